@@ -6,7 +6,7 @@ ACLOCAL_AMFLAGS = -I m4
 AM_CFLAGS = $(OVNHA_CFLAGS)
 AM_LDFLAGS = $(OVNHA_LDFLAGS)
 AM_CPPFLAGS = -I$(srcdir) -I$(srcdir)/libovnha $(JANSSON_CFLAGS) $(LIBQB_CFLAGS) \
-	$(COROSYNC_CFLAGS) \
+	$(COROSYNC_CFLAGS) $(NETTLE_CFLAGS) \
 	-DOVNHA_HELPER_PATH='"$(pkglibexecdir)/ovnha-helper"' \
 	-DOVNHA_MODULE_PATH='"$(pkglibexecdir)/ovnha_cluster.so"'
 

@@ -85,6 +85,7 @@ AS_IF([test $enable_hardening = yes], [
 ])
 
 PKG_CHECK_MODULES([JANSSON], [jansson >= 2.13])
+PKG_CHECK_MODULES([NETTLE], [nettle >= 3.4])
 # In libc itself since glibc 2.34.
 AC_SEARCH_LIBS([dlopen], [dl], [AS_IF([test "$ac_cv_search_dlopen" != "none required"],
 	[DL_LIBS=$ac_cv_search_dlopen])], [AC_MSG_ERROR([no dlopen])])

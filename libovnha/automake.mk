@@ -57,6 +57,7 @@ ovnhainclude_HEADERS = \
 # Our own programs and the tests link this one, in which nothing is hidden.
 noinst_LTLIBRARIES = libovnha/libcore.la
 libovnha_libcore_la_SOURCES = $(ovnhainclude_HEADERS)
+libovnha_libcore_la_LIBADD = $(NETTLE_LIBS)
 include libovnha/rules/automake.mk
 include libovnha/copies/automake.mk
 include libovnha/ovsdb/automake.mk

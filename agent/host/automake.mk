@@ -2,6 +2,8 @@
 # This host's servers and files: look at them, and carry out the steps of a plan.
 
 agent_libagent_la_SOURCES += \
+	agent/host/aside_compare.c \
+	agent/host/aside_compare.h \
 	agent/host/ask.c \
 	agent/host/ask.h \
 	agent/host/conversion.c \

@@ -10,12 +10,11 @@
 #include <unistd.h>
 
 #include <ovnha/marks.h>
-#include <ovnha/salvage.h>
-#include <ovnha/saved_copy.h>
 #include <ovnha/text.h>
 
 #include "agent/base/log.h"
 #include "agent/record/record_file.h"
+#include "aside_compare.h"
 #include "ask.h"
 #include "gather.h"
 
@@ -224,12 +223,10 @@ static enum ovnha_result settle_copy(const struct ovnha_context *context, size_t
                                      struct ovnha_aside_entry *entry,
                                      struct ovnha_err *err)
 {
-    const struct ovnha_database *database = context->params.settings.db[i].database;
-    char path[OVNHA_ASIDE_PATH_SIZE + sizeof OVNHA_ASIDE_LOST];
-    json_t *difference;
+    size_t n_changes;
     const enum ovnha_result result =
-        ovnha_saved_copy_compare(database, entry->path, store->place[i].socket, false,
-                                 context->deadline, &difference, err);
+        ovnha_aside_compare(context->params.settings.db[i].database, store, entry,
+                            context->deadline, &n_changes, err);
 
     if (result == OVNHA_ERR_TIMEOUT || result == OVNHA_ERR_UNAVAILABLE ||
         result == OVNHA_ERR_LOST) {
@@ -240,15 +237,7 @@ static enum ovnha_result settle_copy(const struct ovnha_context *context, size_t
         entry->rows = OVNHA_ASIDE_INCOMPARABLE;
         return ovnha_aside_note(store, entry, err);
     }
-    entry->rows = (long)ovnha_salvage_count(difference);
-    /* Without it, whoever salvages sees what is missing then, too, for whatever reason.
-     */
-    snprintf(path, sizeof path, "%s/%s" OVNHA_ASIDE_LOST, store->directory, entry->name);
-    if (entry->rows > 0 && json_dump_file(difference, path, JSON_COMPACT) != 0) {
-        ovnha_log(LOG_WARNING, "cannot write %s", path);
-        unlink(path);
-    }
-    json_decref(difference);
+    entry->rows = (long)n_changes;
     if (entry->rows == 0) {
         ovnha_log(LOG_INFO, "%s: it had nothing that is missing now", entry->name);
         return ovnha_aside_drop(store, entry, err);

@@ -1,0 +1,21 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_AGENT_HOST_ASIDE_COMPARE_H
+#define OVNHA_AGENT_HOST_ASIDE_COMPARE_H
+
+#include <ovnha/aside_store.h>
+#include <ovnha/database.h>
+#include <ovnha/deadline.h>
+
+/* Compares the preserved database 'entry' with the running server, stores the number of
+ * changes that the server lacks in '*n_changes', and saves these changes beside the file
+ * for "ovnha salvage".
+ *
+ * OVNHA_ERR_TIMEOUT, OVNHA_ERR_UNAVAILABLE and OVNHA_ERR_LOST mean that a later attempt
+ * may succeed. */
+enum ovnha_result ovnha_aside_compare(const struct ovnha_database *database,
+                                      const struct ovnha_aside_store *store,
+                                      const struct ovnha_aside_entry *entry,
+                                      ovnha_msec deadline, size_t *n_changes,
+                                      struct ovnha_err *err) OVNHA_MUST_USE;
+
+#endif

@@ -6,7 +6,7 @@
 %global __provides_exclude_from ^%{_libexecdir}/ovnha/.*$
 
 Name:           ovnha
-Version:        0.2.0
+Version:        0.3.0
 Release:        1%{?dist}
 Summary:        Look after OVN databases that Pacemaker keeps available
 License:        Apache-2.0
@@ -111,6 +111,9 @@ rm %{buildroot}%{_libexecdir}/ovnha/ovnha_cluster.la
 %{_mandir}/man3/libovnha.3*
 
 %changelog
+* Fri Dec 25 2026 ovnha maintainers <maintainers@ovnha.example> - 0.3.0-1
+- New version: see CHANGELOG.
+
 * Mon Dec 21 2026 ovnha maintainers <maintainers@ovnha.example> - 0.2.0-1
 - New version: see CHANGELOG.
 

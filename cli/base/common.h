@@ -26,6 +26,7 @@ struct ovnha_cli {
     bool json;
     bool all;          /* what daemons fill, too */
     bool done;         /* somebody has seen to these copies */
+    bool apply;        /* send the salvaged changes to the active server */
     const char *to;    /* where a backup goes; NULL: its usual place */
     const char *since; /* how far back; NULL: the last one */
     const char *svg;   /* the file for a picture, or NULL */

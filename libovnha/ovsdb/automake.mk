@@ -4,6 +4,8 @@
 libovnha_libcore_la_SOURCES += \
 	libovnha/ovsdb/daemon.c \
 	libovnha/ovsdb/database.c \
+	libovnha/ovsdb/db_log.c \
+	libovnha/ovsdb/db_log.h \
 	libovnha/ovsdb/endpoint.c \
 	libovnha/ovsdb/json_stream.c \
 	libovnha/ovsdb/jsonrpc_socket.c \

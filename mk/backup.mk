@@ -1,2 +1,19 @@
 # SPDX-License-Identifier: Apache-2.0
 # Sources and tests of the backup work.
+
+libovnha_libcore_la_SOURCES += \
+	libovnha/base/spool.c \
+	libovnha/base/spool.h \
+	libovnha/ovsdb/datum.c \
+	libovnha/ovsdb/datum.h \
+	libovnha/ovsdb/json_nesting.h \
+	libovnha/ovsdb/json_pull.c \
+	libovnha/ovsdb/json_pull.h \
+	libovnha/ovsdb/row_store.c \
+	libovnha/ovsdb/row_store.h \
+	libovnha/ovsdb/row_stream.h \
+	libovnha/ovsdb/row_stream_record.c \
+	libovnha/ovsdb/row_stream_results.c
+
+unit_tests += tests/unit/test_row_store tests/unit/test_row_stream
+EXTRA_DIST += tests/unit/row_text.h

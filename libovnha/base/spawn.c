@@ -16,6 +16,7 @@
 
 #include <ovnha/process_handle.h>
 
+#include "spool.h"
 #include "wait.h"
 
 /* Four things are waited for at once: the program's end (a pidfd), what it writes to
@@ -431,6 +432,17 @@ enum ovnha_result ovnha_spawn_run(const struct ovnha_spawn *spawn,
     outcome = run(spawn, &child, deadline, err);
     result->status = child.status;
     return outcome;
+}
+
+enum ovnha_result ovnha_spawn_to_file(const struct ovnha_spawn *spawn, FILE *file,
+                                      ovnha_msec deadline, struct ovnha_err *err)
+{
+    char words[OVNHA_SPAWN_OUTPUT] = "";
+    struct child child = {
+        .sources = {{.fd = -1, .all = file, .room = SIZE_MAX}, {.fd = -1, .last = words}},
+        .n_sources = 2};
+
+    return run(spawn, &child, deadline, err);
 }
 
 enum ovnha_result ovnha_spawn_capture(const struct ovnha_spawn *spawn, char **output,

@@ -6,6 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "json_nesting.h"
+
 /* jansson parses whole texts only, so the end of a value must be known before
  * it is parsed.  A value is an object, and its end is the bracket that closes
  * the first one: nesting depth, "inside a string" and "after a backslash" are
@@ -24,9 +26,7 @@ struct ovnha_json_stream {
     size_t head;    /* start of the value in the making */
     size_t scanned; /* everything before went through the machine */
     size_t used;
-    size_t depth; /* 0 between values */
-    bool in_string;
-    bool escaped;
+    struct json_nesting nesting;
     enum ovnha_result broken; /* OVNHA_OK, or what every call answers from now on */
     struct ovnha_err why;
 };
@@ -116,28 +116,11 @@ static bool find_start(struct ovnha_json_stream *stream)
     return !stream->broken && stream->head < stream->used;
 }
 
-/* One byte of a value through the machine. */
-static void step(struct ovnha_json_stream *stream, char c)
-{
-    if (stream->escaped) {
-        stream->escaped = false;
-    } else if (stream->in_string) {
-        stream->escaped = c == '\\';
-        stream->in_string = c != '"';
-    } else if (c == '"') {
-        stream->in_string = true;
-    } else if (c == '{' || c == '[') {
-        stream->depth++;
-    } else if (c == '}' || c == ']') {
-        stream->depth--;
-    }
-}
-
 static bool find_end(struct ovnha_json_stream *stream)
 {
     while (stream->scanned < stream->used) {
-        step(stream, stream->bytes[stream->scanned++]);
-        if (stream->depth == 0) {
+        json_nesting_step(&stream->nesting, stream->bytes[stream->scanned++]);
+        if (stream->nesting.depth == 0) {
             return true;
         }
     }
@@ -150,7 +133,7 @@ enum ovnha_result ovnha_json_stream_get(struct ovnha_json_stream *stream, json_t
     json_error_t error;
 
     *value = NULL;
-    if (!stream->broken && (stream->depth > 0 || find_start(stream)) &&
+    if (!stream->broken && (stream->nesting.depth > 0 || find_start(stream)) &&
         find_end(stream)) {
         *value = json_loadb(stream->bytes + stream->head, stream->scanned - stream->head,
                             0, &error);

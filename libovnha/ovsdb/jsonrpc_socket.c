@@ -11,6 +11,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include <ovnha/endpoint.h>
 #include <ovnha/unix_connect.h>
 
 #include "../base/wait.h"
@@ -137,6 +138,39 @@ enum ovnha_result jsonrpc_connect_tcp(const char *addr, const char *port,
     return conclude(sock, peer, errnum, err);
 }
 
+/* `text` is "ADDR:PORT". */
+static enum ovnha_result connect_tcp(const char *text, ovnha_msec deadline,
+                                     struct jsonrpc_socket *sock, struct ovnha_err *err)
+{
+    const char *colon = strrchr(text, ':');
+    char written[OVNHA_ADDR_SIZE + 2], addr[OVNHA_ADDR_SIZE]; /* with brackets, without */
+    enum ovnha_family family;
+
+    if (!colon || (size_t)(colon - text) >= sizeof written || colon[1] == '\0') {
+        return ovnha_fail(err, OVNHA_ERR_INVALID, "\"tcp:%.80s\" is not tcp:ADDR:PORT",
+                          text);
+    }
+    snprintf(written, sizeof written, "%.*s", (int)(colon - text), text);
+    const enum ovnha_result result = ovnha_addr_parse(written, addr, &family, err);
+
+    return result ? result : jsonrpc_connect_tcp(addr, colon + 1, deadline, sock, err);
+}
+
+enum ovnha_result jsonrpc_connect(const char *method, ovnha_msec deadline,
+                                  struct jsonrpc_socket *sock, struct ovnha_err *err)
+{
+    if (strncmp(method, "unix:", 5) == 0) {
+        return jsonrpc_connect_unix(method + 5, deadline, sock, err);
+    }
+    if (strncmp(method, "tcp:", 4) == 0) {
+        return connect_tcp(method + 4, deadline, sock, err);
+    }
+    return ovnha_fail(err, OVNHA_ERR_INVALID,
+                      "cannot connect to \"%.80s\": only unix:PATH and "
+                      "tcp:ADDR:PORT are spoken here",
+                      method);
+}
+
 enum ovnha_result jsonrpc_append(char **text, json_t *value, struct ovnha_err *err)
 {
     char *message = value ? json_dumps(value, JSON_COMPACT) : NULL;
@@ -219,20 +253,77 @@ enum ovnha_result jsonrpc_send(struct jsonrpc_socket *sock, const char *text,
     return result;
 }
 
-/* Move what is there from the socket into the stream. */
-static enum ovnha_result read_some(struct jsonrpc_socket *sock, struct ovnha_err *err)
+enum ovnha_result jsonrpc_send_value(struct jsonrpc_socket *sock, json_t *value,
+                                     ovnha_msec deadline, struct ovnha_err *err)
 {
-    char bytes[READ_SIZE];
-    ssize_t got = recv(sock->fd, bytes, sizeof bytes, 0);
+    char *text = NULL;
+    enum ovnha_result result = jsonrpc_append(&text, value, err);
 
-    if (got == 0) {
-        return lost(sock, err);
+    if (!result) {
+        result = jsonrpc_send(sock, text, deadline, err);
     }
-    if (got < 0) {
-        return errno == EAGAIN || errno == EINTR ? OVNHA_OK
-                                                 : io_failure(sock, "read from", err);
+    free(text);
+    return result;
+}
+
+enum ovnha_result jsonrpc_answer_echo(struct jsonrpc_socket *sock, json_t *request,
+                                      ovnha_msec deadline, struct ovnha_err *err)
+{
+    json_t *reply = json_pack("{sO, sO, sn}", "id", json_object_get(request, "id"),
+                              "result", json_object_get(request, "params"), "error");
+
+    return reply ? jsonrpc_send_value(sock, reply, deadline, err)
+                 : jsonrpc_nonsense(sock, "an echo request without id or params", err);
+}
+
+static enum ovnha_result refused(const struct jsonrpc_socket *sock, const json_t *error,
+                                 const json_t *details, struct ovnha_err *err)
+{
+    const char *what = json_string_value(error);
+    const char *more = json_string_value(details);
+
+    return ovnha_fail(err, OVNHA_ERR_REFUSED, "%s refused the transaction: %s%s%s",
+                      sock->peer, what ? what : "no reason given", more ? ": " : "",
+                      more ? more : "");
+}
+
+/* Some versions send a string in place of an error object. */
+enum ovnha_result jsonrpc_check_error(const struct jsonrpc_socket *sock,
+                                      const json_t *reply, struct ovnha_err *err)
+{
+    const json_t *error = json_object_get(reply, "error");
+
+    if (json_is_object(error)) {
+        return refused(sock, json_object_get(error, "error"),
+                       json_object_get(error, "details"), err);
     }
-    return ovnha_json_stream_feed(sock->stream, bytes, (size_t)got, err);
+    return error && !json_is_null(error)
+               ? refused(sock, error, json_object_get(reply, "details"), err)
+               : OVNHA_OK;
+}
+
+enum ovnha_result jsonrpc_read(struct jsonrpc_socket *sock, char *bytes, size_t size,
+                               size_t *got, ovnha_msec deadline, struct ovnha_err *err)
+{
+    for (;;) {
+        const int ready = wait_for_fd(sock->fd, POLLIN, deadline);
+
+        if (ready <= 0) {
+            return not_ready(sock, ready, "did not answer", err);
+        }
+        const ssize_t n = recv(sock->fd, bytes, size, 0);
+
+        if (n > 0) {
+            *got = (size_t)n;
+            return OVNHA_OK;
+        }
+        if (n == 0) {
+            return lost(sock, err);
+        }
+        if (errno != EAGAIN && errno != EINTR) {
+            return io_failure(sock, "read from", err);
+        }
+    }
 }
 
 enum ovnha_result jsonrpc_receive(struct jsonrpc_socket *sock, json_t **value,
@@ -240,7 +331,8 @@ enum ovnha_result jsonrpc_receive(struct jsonrpc_socket *sock, json_t **value,
 {
     for (;;) {
         enum ovnha_result result = ovnha_json_stream_get(sock->stream, value, err);
-        int ready;
+        char bytes[READ_SIZE];
+        size_t got = 0;
 
         if (result) {
             ovnha_err_wrap(err, "%s", sock->peer);
@@ -249,11 +341,10 @@ enum ovnha_result jsonrpc_receive(struct jsonrpc_socket *sock, json_t **value,
         if (*value) {
             return OVNHA_OK;
         }
-        ready = wait_for_fd(sock->fd, POLLIN, deadline);
-        if (ready <= 0) {
-            return not_ready(sock, ready, "did not answer", err);
+        result = jsonrpc_read(sock, bytes, sizeof bytes, &got, deadline, err);
+        if (!result) {
+            result = ovnha_json_stream_feed(sock->stream, bytes, got, err);
         }
-        result = read_some(sock, err);
         if (result) {
             return result;
         }

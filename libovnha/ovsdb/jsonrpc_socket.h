@@ -30,6 +30,11 @@ enum ovnha_result jsonrpc_connect_tcp(const char *addr, const char *port,
                                       ovnha_msec deadline, struct jsonrpc_socket *sock,
                                       struct ovnha_err *err) OVNHA_MUST_USE;
 
+/* `method` is "unix:PATH" or "tcp:ADDR:PORT". */
+enum ovnha_result jsonrpc_connect(const char *method, ovnha_msec deadline,
+                                  struct jsonrpc_socket *sock,
+                                  struct ovnha_err *err) OVNHA_MUST_USE;
+
 void jsonrpc_close(struct jsonrpc_socket *sock);
 
 /* "PEER sent WHAT": OVNHA_ERR_PROTOCOL. */
@@ -45,6 +50,26 @@ enum ovnha_result jsonrpc_append(char **text, json_t *value,
  * peer may have half a message, so the connection is shut down. */
 enum ovnha_result jsonrpc_send(struct jsonrpc_socket *sock, const char *text,
                                ovnha_msec deadline, struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* Send `value`, a reference that is taken over. */
+enum ovnha_result jsonrpc_send_value(struct jsonrpc_socket *sock, json_t *value,
+                                     ovnha_msec deadline,
+                                     struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* A server closes the connection when its echo requests are not answered. */
+enum ovnha_result jsonrpc_answer_echo(struct jsonrpc_socket *sock, json_t *request,
+                                      ovnha_msec deadline,
+                                      struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* OVNHA_ERR_REFUSED if a reply, or the result of an operation, has an "error". */
+enum ovnha_result jsonrpc_check_error(const struct jsonrpc_socket *sock,
+                                      const json_t *reply,
+                                      struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* At least one raw byte, for a caller that never uses jsonrpc_receive(). */
+enum ovnha_result jsonrpc_read(struct jsonrpc_socket *sock, char *bytes, size_t size,
+                               size_t *got, ovnha_msec deadline,
+                               struct ovnha_err *err) OVNHA_MUST_USE;
 
 /* The next value (a new reference).  OVNHA_ERR_LOST when the peer hung up. */
 enum ovnha_result jsonrpc_receive(struct jsonrpc_socket *sock, json_t **value,

@@ -3,11 +3,8 @@
 #include <ovnha/ovsdb.h>
 
 #include <stdbool.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-#include <ovnha/endpoint.h>
 
 #include "jsonrpc_socket.h"
 
@@ -24,24 +21,6 @@ struct ovnha_ovsdb {
     json_int_t next_id;
 };
 
-/* `text` is "ADDR:PORT". */
-static enum ovnha_result connect_tcp(const char *text, ovnha_msec deadline,
-                                     struct jsonrpc_socket *sock, struct ovnha_err *err)
-{
-    const char *colon = strrchr(text, ':');
-    char written[OVNHA_ADDR_SIZE + 2], addr[OVNHA_ADDR_SIZE]; /* with brackets, without */
-    enum ovnha_family family;
-
-    if (!colon || (size_t)(colon - text) >= sizeof written || colon[1] == '\0') {
-        return ovnha_fail(err, OVNHA_ERR_INVALID, "\"tcp:%.80s\" is not tcp:ADDR:PORT",
-                          text);
-    }
-    snprintf(written, sizeof written, "%.*s", (int)(colon - text), text);
-    const enum ovnha_result result = ovnha_addr_parse(written, addr, &family, err);
-
-    return result ? result : jsonrpc_connect_tcp(addr, colon + 1, deadline, sock, err);
-}
-
 enum ovnha_result ovnha_ovsdb_open(const char *method, ovnha_msec deadline,
                                    struct ovnha_ovsdb **db, struct ovnha_err *err)
 {
@@ -50,15 +29,8 @@ enum ovnha_result ovnha_ovsdb_open(const char *method, ovnha_msec deadline,
 
     if (!fresh) {
         result = ovnha_fail(err, OVNHA_ERR_SYSTEM, "out of memory");
-    } else if (strncmp(method, "unix:", 5) == 0) {
-        result = jsonrpc_connect_unix(method + 5, deadline, &fresh->sock, err);
-    } else if (strncmp(method, "tcp:", 4) == 0) {
-        result = connect_tcp(method + 4, deadline, &fresh->sock, err);
     } else {
-        result = ovnha_fail(err, OVNHA_ERR_INVALID,
-                            "cannot connect to \"%.80s\": only unix:PATH and "
-                            "tcp:ADDR:PORT are spoken here",
-                            method);
+        result = jsonrpc_connect(method, deadline, &fresh->sock, err);
     }
     if (result) {
         free(fresh);
@@ -76,31 +48,6 @@ void ovnha_ovsdb_close(struct ovnha_ovsdb *db)
     }
 }
 
-static enum ovnha_result send_value(struct ovnha_ovsdb *db, json_t *value,
-                                    ovnha_msec deadline, struct ovnha_err *err)
-{
-    char *text = NULL;
-    enum ovnha_result result = jsonrpc_append(&text, value, err);
-
-    if (!result) {
-        result = jsonrpc_send(&db->sock, text, deadline, err);
-    }
-    free(text);
-    return result;
-}
-
-/* The server asks whether we live; silence would cost us the connection. */
-static enum ovnha_result answer_echo(struct ovnha_ovsdb *db, json_t *request,
-                                     ovnha_msec deadline, struct ovnha_err *err)
-{
-    json_t *reply = json_pack("{sO, sO, sn}", "id", json_object_get(request, "id"),
-                              "result", json_object_get(request, "params"), "error");
-
-    return reply
-               ? send_value(db, reply, deadline, err)
-               : jsonrpc_nonsense(&db->sock, "an echo request without id or params", err);
-}
-
 /* Read on to the reply with `id`, serving the server meanwhile. */
 static enum ovnha_result read_reply(struct ovnha_ovsdb *db, json_int_t id, json_t **reply,
                                     ovnha_msec deadline, struct ovnha_err *err)
@@ -114,7 +61,7 @@ static enum ovnha_result read_reply(struct ovnha_ovsdb *db, json_int_t id, json_
             return result;
         }
         if (method && strcmp(method, "echo") == 0) {
-            result = answer_echo(db, *reply, deadline, err);
+            result = jsonrpc_answer_echo(&db->sock, *reply, deadline, err);
         } else if (!method && json_is_integer(number) &&
                    json_integer_value(number) == id) {
             return OVNHA_OK;
@@ -133,30 +80,6 @@ static enum ovnha_result read_reply(struct ovnha_ovsdb *db, json_int_t id, json_
     }
 }
 
-/* "SYNTAX: DETAILS" of an error object; some versions put a mere string. */
-static enum ovnha_result refused(const struct ovnha_ovsdb *db, const json_t *error,
-                                 const json_t *details, struct ovnha_err *err)
-{
-    const char *what = json_string_value(error);
-    const char *more = json_string_value(details);
-
-    return ovnha_fail(err, OVNHA_ERR_REFUSED, "%s refused the transaction: %s%s%s",
-                      db->sock.peer, what ? what : "no reason given", more ? ": " : "",
-                      more ? more : "");
-}
-
-static enum ovnha_result check_error(const struct ovnha_ovsdb *db, const json_t *reply,
-                                     struct ovnha_err *err)
-{
-    const json_t *error = json_object_get(reply, "error");
-
-    if (json_is_object(error)) {
-        return refused(db, json_object_get(error, "error"),
-                       json_object_get(error, "details"), err);
-    }
-    return error && !json_is_null(error) ? refused(db, error, NULL, err) : OVNHA_OK;
-}
-
 /* Of `n` operations. */
 static enum ovnha_result check_results(const struct ovnha_ovsdb *db,
                                        const json_t *results, size_t n,
@@ -170,10 +93,10 @@ static enum ovnha_result check_results(const struct ovnha_ovsdb *db,
     }
     json_array_foreach(results, i, one)
     {
-        const json_t *error = json_object_get(one, "error");
+        const enum ovnha_result result = jsonrpc_check_error(&db->sock, one, err);
 
-        if (error && !json_is_null(error)) {
-            return refused(db, error, json_object_get(one, "details"), err);
+        if (result) {
+            return result;
         }
         if (!json_is_object(one)) {
             return jsonrpc_nonsense(&db->sock, "an operation's result that is no object",
@@ -201,13 +124,14 @@ static enum ovnha_result call(struct ovnha_ovsdb *db, const char *method,
         params = NULL; /* as when `name` is not UTF-8: then nothing is sent */
     }
     *reply = NULL;
-    result = send_value(
-        db, json_pack("{sI, ss, so}", "id", id, "method", method, "params", params),
-        deadline, err);
+    result = jsonrpc_send_value(
+        &db->sock,
+        json_pack("{sI, ss, so}", "id", id, "method", method, "params", params), deadline,
+        err);
     if (!result) {
         result = read_reply(db, id, reply, deadline, err);
     }
-    return result ? result : check_error(db, *reply, err);
+    return result ? result : jsonrpc_check_error(&db->sock, *reply, err);
 }
 
 enum ovnha_result ovnha_ovsdb_transact(struct ovnha_ovsdb *db, const char *schema,

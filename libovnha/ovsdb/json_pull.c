@@ -1,0 +1,224 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Walks through a large JSON text, one value at a time. */
+#include "json_pull.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "json_nesting.h"
+
+void json_pull_init(struct json_pull *pull, json_pull_read_fn *read, void *aux,
+                    struct ovnha_err *err)
+{
+    memset(pull, 0, offsetof(struct json_pull, buffer));
+    pull->read = read;
+    pull->aux = aux;
+    pull->err = err;
+}
+
+enum ovnha_result json_pull_finish(struct json_pull *pull)
+{
+    free(pull->text);
+    pull->text = NULL;
+    return pull->result;
+}
+
+bool json_pull_invalid(struct json_pull *pull, const char *what)
+{
+    if (!pull->result) {
+        pull->result =
+            ovnha_fail(pull->err, OVNHA_ERR_PROTOCOL, "invalid JSON: %s", what);
+    }
+    return false;
+}
+
+/* Whether there is an unread byte. */
+static bool fill(struct json_pull *pull)
+{
+    if (!pull->result && pull->head == pull->used) {
+        pull->head = pull->used = 0;
+        pull->result = pull->read(pull->aux, pull->buffer, sizeof pull->buffer,
+                                  &pull->used, pull->err);
+    }
+    return !pull->result && pull->head < pull->used;
+}
+
+static bool is_space(char c)
+{
+    return c == ' ' || c == '\n' || c == '\t' || c == '\r';
+}
+
+int json_pull_peek(struct json_pull *pull)
+{
+    for (; fill(pull); pull->head++) {
+        if (!is_space(pull->buffer[pull->head])) {
+            return (unsigned char)pull->buffer[pull->head];
+        }
+    }
+    return -1;
+}
+
+static bool accept(struct json_pull *pull, char c)
+{
+    const bool found = json_pull_peek(pull) == c;
+
+    pull->head += found;
+    return found;
+}
+
+static bool expect(struct json_pull *pull, char c)
+{
+    char what[16];
+
+    if (accept(pull, c)) {
+        return true;
+    }
+    snprintf(what, sizeof what, "'%c' expected", c);
+    return json_pull_invalid(pull, what);
+}
+
+static void append(struct json_pull *pull, const char *bytes, size_t n)
+{
+    if (pull->text_size - pull->text_used <= n) {
+        const size_t size = (pull->text_used + n) / 2 * 3 + 1024;
+        char *text = realloc(pull->text, size);
+
+        if (!text) {
+            pull->result = ovnha_fail(pull->err, OVNHA_ERR_SYSTEM, "out of memory");
+            return;
+        }
+        pull->text = text;
+        pull->text_size = size;
+    }
+    memcpy(pull->text + pull->text_used, bytes, n);
+    pull->text_used += n;
+}
+
+/* Each of these advances to the end of the value or buffer; true at the value's end. */
+static bool scan_nested(struct json_pull *pull, struct json_nesting *state)
+{
+    struct json_nesting nesting = *state;
+    size_t i = pull->head;
+    bool ended = false;
+
+    while (i < pull->used && !ended) {
+        json_nesting_step(&nesting, pull->buffer[i++]);
+        ended = nesting.depth == 0 && !nesting.in_string;
+    }
+    pull->head = i;
+    *state = nesting;
+    return ended;
+}
+
+static bool scan_literal(struct json_pull *pull)
+{
+    for (; pull->head < pull->used; pull->head++) {
+        const char c = pull->buffer[pull->head];
+
+        if (c == ',' || c == ']' || c == '}' || is_space(c)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Passes over the next value, and copies it to `text` if `keep`. */
+static bool scan(struct json_pull *pull, bool keep)
+{
+    const int first = json_pull_peek(pull);
+    const bool nested = first == '{' || first == '[' || first == '"';
+    struct json_nesting nesting = {0};
+    bool ended = false;
+
+    if (first <= 0 || (!nested && !strchr("-0123456789tfn", first))) {
+        return json_pull_invalid(pull, "value expected");
+    }
+    pull->text_used = 0;
+    while (!ended && fill(pull)) {
+        const size_t start = pull->head;
+
+        ended = nested ? scan_nested(pull, &nesting) : scan_literal(pull);
+        if (keep) {
+            append(pull, pull->buffer + start, pull->head - start);
+        }
+    }
+    return ended ? !pull->result : json_pull_invalid(pull, "unexpected end of input");
+}
+
+bool json_pull_skip(struct json_pull *pull)
+{
+    return scan(pull, false);
+}
+
+static json_t *parse(struct json_pull *pull)
+{
+    json_error_t error;
+    json_t *value = json_loadb(pull->text, pull->text_used, JSON_DECODE_ANY, &error);
+
+    if (!value) {
+        json_pull_invalid(pull, error.text);
+    }
+    return value;
+}
+
+json_t *json_pull_value(struct json_pull *pull)
+{
+    return scan(pull, true) ? parse(pull) : NULL;
+}
+
+/* Whether the string in `text` is printable ASCII without escapes, as names and UUIDs
+ * are.  There is one key per row, so these bypass the parser. */
+static bool is_plain(const struct json_pull *pull)
+{
+    for (size_t i = 0; i < pull->text_used; i++) {
+        const unsigned char c = (unsigned char)pull->text[i];
+
+        if (c < ' ' || c > '~' || c == '\\') {
+            return false;
+        }
+    }
+    return true;
+}
+
+static bool read_key(struct json_pull *pull, char key[JSON_PULL_KEY_SIZE])
+{
+    if (json_pull_peek(pull) != '"' || !scan(pull, true)) {
+        return json_pull_invalid(pull, "member name expected");
+    }
+    if (pull->text_used > JSON_PULL_KEY_SIZE) {
+        return json_pull_invalid(pull, "member name too long");
+    }
+    if (is_plain(pull)) {
+        memcpy(key, pull->text + 1, pull->text_used - 2);
+        key[pull->text_used - 2] = '\0';
+        return true;
+    }
+    json_t *name = parse(pull);
+
+    if (name) {
+        snprintf(key, JSON_PULL_KEY_SIZE, "%s", json_string_value(name));
+        json_decref(name);
+    }
+    return !pull->result;
+}
+
+static bool next(struct json_pull *pull, size_t *n, char open, char close)
+{
+    if ((*n == 0 && !expect(pull, open)) || accept(pull, close) ||
+        (*n > 0 && !expect(pull, ','))) {
+        return false;
+    }
+    ++*n;
+    return !pull->result;
+}
+
+bool json_pull_member(struct json_pull *pull, size_t *n, char key[JSON_PULL_KEY_SIZE])
+{
+    return next(pull, n, '{', '}') && read_key(pull, key) && expect(pull, ':');
+}
+
+bool json_pull_element(struct json_pull *pull, size_t *n)
+{
+    return next(pull, n, '[', ']');
+}

@@ -1,0 +1,179 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Reads the rows of a record of a database file, one at a time. */
+#include "row_stream.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <string.h>
+#include <unistd.h>
+
+#include <ovnha/text.h>
+
+#include "json_pull.h"
+
+struct source {
+    struct ovnha_record_body unread;
+    ovnha_msec deadline;
+};
+
+static enum ovnha_result read_body(void *aux, char *bytes, size_t size, size_t *got,
+                                   struct ovnha_err *err)
+{
+    struct source *source = aux;
+    struct ovnha_record_body *unread = &source->unread;
+    ssize_t n = 0;
+
+    if (ovnha_deadline_passed(source->deadline, ovnha_now())) {
+        return ovnha_fail(err, OVNHA_ERR_TIMEOUT, "timed out while reading a record");
+    }
+    if (unread->length > 0) {
+        do {
+            n = pread(unread->fd, bytes, unread->length < size ? unread->length : size,
+                      (off_t)unread->offset);
+        } while (n < 0 && errno == EINTR);
+    }
+    if (n < 0) {
+        return ovnha_fail_errno(err, errno, "cannot read a record");
+    }
+    *got = (size_t)n;
+    unread->offset += *got;
+    unread->length -= *got;
+    return OVNHA_OK;
+}
+
+static enum ovnha_result finish(struct json_pull *pull)
+{
+    if (json_pull_peek(pull) >= 0) {
+        json_pull_invalid(pull, "text after the end of the record");
+    }
+    return json_pull_finish(pull);
+}
+
+enum ovnha_result ovnha_row_stream_record_json(const struct ovnha_record_body *body,
+                                               json_t **json, ovnha_msec deadline,
+                                               struct ovnha_err *err)
+{
+    struct source source = {*body, deadline};
+    struct json_pull pull;
+
+    json_pull_init(&pull, read_body, &source, err);
+    *json = json_pull_value(&pull);
+    const enum ovnha_result result = finish(&pull);
+
+    if (result) {
+        json_decref(*json);
+        *json = NULL;
+    }
+    return result;
+}
+
+static void read_table(struct json_pull *pull, const char *table,
+                       const struct ovnha_row_visitor *visitor)
+{
+    char uuid[JSON_PULL_KEY_SIZE];
+
+    for (size_t n = 0; json_pull_member(pull, &n, uuid);) {
+        const bool skip = visitor->skip_columns && json_pull_peek(pull) == '{';
+        json_t *row =
+            skip && json_pull_skip(pull) ? json_object() : json_pull_value(pull);
+
+        if (json_is_object(row) || json_is_null(row)) {
+            pull->result = visitor->row(visitor->aux, table, uuid,
+                                        json_is_null(row) ? NULL : row, pull->err);
+        } else {
+            json_pull_invalid(pull, "a row must be an object or null");
+        }
+        json_decref(row);
+    }
+}
+
+static void read_annotation(struct json_pull *pull, const char *key,
+                            struct ovnha_record_info *info)
+{
+    json_t *value = json_pull_value(pull);
+
+    if (strcmp(key, "_is_diff") == 0 && json_is_boolean(value)) {
+        info->is_diff = json_is_true(value);
+    } else if (strcmp(key, "_date") == 0 && json_is_integer(value)) {
+        /* Old versions of ovsdb-server wrote seconds. */
+        const int64_t date = json_integer_value(value);
+
+        info->date = date > 0 && date < INT32_MAX ? date * 1000 : date;
+    } else if (strcmp(key, "_comment") != 0) {
+        json_pull_invalid(pull, "unknown annotation in a record");
+    } else if (json_is_string(value)) {
+        (void)ovnha_text_copy_utf8(info->comment, sizeof info->comment,
+                                   json_string_value(value));
+    }
+    json_decref(value);
+}
+
+static enum ovnha_result read_record(struct source source, struct ovnha_record_info *info,
+                                     const struct ovnha_row_visitor *visitor,
+                                     struct ovnha_err *err)
+{
+    char key[JSON_PULL_KEY_SIZE];
+    struct json_pull pull;
+
+    json_pull_init(&pull, read_body, &source, err);
+    for (size_t n = 0; json_pull_member(&pull, &n, key);) {
+        if (key[0] == '_' && info) {
+            read_annotation(&pull, key, info);
+        } else if (key[0] != '_' && visitor) {
+            read_table(&pull, key, visitor);
+        } else {
+            json_pull_skip(&pull);
+        }
+    }
+    return finish(&pull);
+}
+
+/* Members are in hash order: "_is_diff" may follow the rows that it applies to. */
+enum ovnha_result ovnha_row_stream_record(const struct ovnha_record_body *body,
+                                          struct ovnha_record_info *info,
+                                          const struct ovnha_row_visitor *visitor,
+                                          ovnha_msec deadline, struct ovnha_err *err)
+{
+    const struct source source = {*body, deadline};
+    enum ovnha_result result = OVNHA_OK;
+
+    if (info) {
+        memset(info, 0, sizeof *info);
+        result = read_record(source, info, NULL, err);
+    }
+    return result || !visitor ? result : read_record(source, NULL, visitor, err);
+}
+
+enum ovnha_result ovnha_row_stream_file(const char *path, ovnha_record_fn *visit,
+                                        void *aux, struct ovnha_db_log_report *report,
+                                        struct ovnha_err *err)
+{
+    enum ovnha_result result = ovnha_db_log_check(path, report, err);
+
+    if (result) {
+        return result;
+    }
+    struct ovnha_db_log log = {.fd = open(path, O_RDONLY | O_CLOEXEC),
+                               .size = report->end};
+    struct ovnha_db_record record = {0};
+
+    if (log.fd < 0) {
+        return ovnha_fail_errno(err, errno, "cannot open %s", path);
+    }
+    for (size_t i = 0; !result && record.end < log.size; i++) {
+        if (ovnha_db_log_read(&log, record.end, &record) == OVNHA_DB_LOG_OK) {
+            const struct ovnha_record_body body = {log.fd, (uint64_t)record.body,
+                                                   (uint64_t)(record.end - record.body)};
+
+            result = visit(aux, i, &body, err);
+        } else {
+            result = ovnha_fail(err, OVNHA_ERR_CONFLICT,
+                                "the file changed while it was being read");
+        }
+    }
+    if (result) {
+        ovnha_err_wrap(err, "%s, record at offset %lld", path, (long long)record.offset);
+    }
+    close(log.fd);
+    return result;
+}

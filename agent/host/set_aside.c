@@ -17,6 +17,7 @@
 #include "aside_compare.h"
 #include "ask.h"
 #include "gather.h"
+#include "previous_files.h"
 
 /* Of what is left of an operation: what is not learnt by then is doubted. */
 #define LOOK_PERCENT 20
@@ -119,6 +120,7 @@ enum ovnha_result ovnha_set_aside_mark(const struct ovnha_context *context,
     struct ovnha_aside_mark mark;
     char complete[OVNHA_COMPLETE_SIZE];
 
+    ovnha_previous_files_pin(context, i);
     memset(&mark, 0, sizeof mark);
     memset(&aside, 0, sizeof aside);
     name_places(context, &store);
@@ -191,9 +193,15 @@ static size_t count(const struct ovnha_context *context,
     return n;
 }
 
-bool ovnha_set_aside_is_pending(const struct ovnha_context *context)
+bool ovnha_set_aside_has_unsettled(const struct ovnha_context *context)
 {
     return count(context, is_unsettled) > 0;
+}
+
+bool ovnha_set_aside_is_pending(const struct ovnha_context *context)
+{
+    return ovnha_set_aside_has_unsettled(context) ||
+           ovnha_previous_files_are_pending(context);
 }
 
 size_t ovnha_set_aside_waiting(const struct ovnha_context *context)
@@ -309,6 +317,7 @@ enum ovnha_result ovnha_set_aside_settle(const struct ovnha_context *context,
     enum ovnha_result result = OVNHA_OK;
     char path[OVNHA_ASIDE_PATH_SIZE + 8];
 
+    ovnha_previous_files_update(context);
     name_places(context, &store);
     snprintf(path, sizeof path, "%s/lock", store.directory);
     const int fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);

@@ -28,7 +28,9 @@ enum ovnha_result ovnha_set_aside_doubt(const struct ovnha_context *context, siz
 void ovnha_set_aside_trust(const struct ovnha_context *context, size_t i);
 
 /* Whether there is anything to settle, and settle it: only while the servers follow an
- * active, or are active themselves. */
+ * active, or are active themselves.  Both include the previous files (previous_files.h);
+ * has_unsettled() does not. */
+bool ovnha_set_aside_has_unsettled(const struct ovnha_context *context);
 bool ovnha_set_aside_is_pending(const struct ovnha_context *context);
 enum ovnha_result ovnha_set_aside_settle(const struct ovnha_context *context,
                                          struct ovnha_err *err) OVNHA_MUST_USE;

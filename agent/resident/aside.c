@@ -14,6 +14,7 @@
 #include <qb/qblog.h>
 
 #include "agent/host/set_aside.h"
+#include "previous_job.h"
 
 #define SETTLE_EVERY_MS 3000
 
@@ -60,9 +61,15 @@ pid_t ovnha_resident_start_settling(const struct resident *r)
     return pid > 0 ? pid : 0;
 }
 
+static bool is_changing_roles(const struct resident *r)
+{
+    return r->promoting || r->handover.barrier[0] || (r->attachment[0] && !r->confirmed);
+}
+
 void ovnha_resident_settle_aside(struct resident *r)
 {
     watch_doubts(r);
+    ovnha_previous_job_run(&r->context, is_changing_roles(r));
     if (r->aside.settling > 0 && waitpid(r->aside.settling, NULL, WNOHANG) != 0) {
         r->aside.settling = 0;
     }
@@ -72,7 +79,7 @@ void ovnha_resident_settle_aside(struct resident *r)
         return;
     }
     r->aside.settle_at = ovnha_deadline_after(ovnha_now(), SETTLE_EVERY_MS);
-    if (ovnha_set_aside_is_pending(&r->context)) {
+    if (ovnha_set_aside_has_unsettled(&r->context)) {
         r->aside.settling = ovnha_resident_start_settling(r);
     }
 }
@@ -81,6 +88,7 @@ void ovnha_resident_settle_aside(struct resident *r)
  * that does not answer must not hold up the helper's end, nor with it a stop. */
 void ovnha_resident_leave_aside(struct resident *r)
 {
+    ovnha_previous_job_stop();
     if (r->aside.settling > 0) {
         kill(r->aside.settling, SIGTERM);
         r->aside.settling = 0;

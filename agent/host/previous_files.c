@@ -1,0 +1,319 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Scans the database files for resyncs and keeps the contents from before each. */
+#include "previous_files.h"
+
+#include <dirent.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <stdint.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <ovnha/text.h>
+
+#include "libovnha/copies/resync.h"
+#include "previous_store.h"
+
+/* A monitor leaves more unscanned data than this to an update. */
+#define MONITOR_SCAN_MAX ((off_t)256 * 1024)
+
+#define PIN_PATH_SIZE (PATH_MAX + NAME_MAX + 2)
+
+static const struct ovnha_database *database_of(const struct ovnha_context *context,
+                                                size_t i)
+{
+    return context->params.settings.db[i].database;
+}
+
+/*
+ * The scan position: the last record that was examined.  It is only a cache.
+ */
+
+static int open_position(const struct ovnha_context *context, size_t i, int flags)
+{
+    char path[OVNHA_PATH_SIZE + 32];
+
+    snprintf(path, sizeof path, "%s/previous.%s.position", context->paths.state_dir,
+             database_of(context, i)->name);
+    return open(path, flags | O_CLOEXEC, 0600);
+}
+
+/* The start of the file, unless 'log' has the saved record at the same offset. */
+static struct ovnha_db_record load_position(const struct ovnha_context *context, size_t i,
+                                            struct ovnha_db_log *log)
+{
+    const int fd = open_position(context, i, O_RDONLY);
+    struct ovnha_db_record saved, found;
+    const bool valid =
+        fd >= 0 && read(fd, &saved, sizeof saved) == (ssize_t)sizeof saved &&
+        saved.offset > 0 &&
+        ovnha_db_log_read_header(log, saved.offset, &found) == OVNHA_DB_LOG_OK &&
+        strncmp(found.sha1, saved.sha1, sizeof saved.sha1) == 0;
+
+    if (fd >= 0) {
+        close(fd);
+    }
+    return valid ? found : (struct ovnha_db_record){0};
+}
+
+static void save_position(const struct ovnha_context *context, size_t i,
+                          const struct ovnha_db_record *last)
+{
+    const int fd = open_position(context, i, O_WRONLY | O_CREAT);
+
+    if (fd >= 0) {
+        (void)!write(fd, last, sizeof *last);
+        close(fd);
+    }
+}
+
+/*
+ * Scanning one file.
+ */
+
+static bool open_log(const char *path, struct ovnha_db_log *log)
+{
+    struct stat status;
+
+    memset(log, 0, sizeof *log);
+    log->fd = open(path, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
+    if (log->fd < 0) {
+        return false;
+    }
+    log->size = fstat(log->fd, &status) == 0 ? status.st_size : 0;
+    return true;
+}
+
+/* A new database holds only the root row, which is not worth keeping. */
+static bool next_resync(const struct ovnha_database *database, struct ovnha_db_log *log,
+                        struct ovnha_db_record *last, struct ovnha_resync *resync)
+{
+    while (ovnha_resync_next(log, database->root_table, last, resync)) {
+        if (resync->rows > 1) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Recovers a lost position, as after a reboot, from the files that were kept.  Otherwise
+ * older resyncs would be added again as the newest. */
+static struct ovnha_db_record skip_kept(const struct ovnha_context *context, size_t i,
+                                        struct ovnha_db_log *log)
+{
+    const struct ovnha_database *database = database_of(context, i);
+    struct ovnha_db_record last = {0}, kept = {0};
+    struct ovnha_resync resync;
+
+    while (next_resync(database, log, &last, &resync)) {
+        if (ovnha_previous_store_has(context, database->name, resync.time,
+                                     (uint64_t)resync.offset)) {
+            kept = last;
+        }
+    }
+    return kept;
+}
+
+static void keep(const struct ovnha_context *context, size_t i, struct ovnha_db_log *log,
+                 const struct ovnha_resync *resync)
+{
+    struct ovnha_previous_file file = {
+        .size = (uint64_t)resync->offset, .rows = resync->rows, .time = resync->time};
+
+    ovnha_text_copy(file.db, sizeof file.db, database_of(context, i)->name);
+    if (!ovnha_previous_store_has(context, file.db, file.time, file.size)) {
+        ovnha_resync_generation(log, resync, context->invocation->resource,
+                                file.generation);
+        ovnha_previous_store_add(context, log->fd, &file);
+    }
+}
+
+static void scan(const struct ovnha_context *context, size_t i, const char *path)
+{
+    struct ovnha_db_log log;
+    struct ovnha_resync resync;
+
+    if (!open_log(path, &log)) {
+        return;
+    }
+    struct ovnha_db_record last = load_position(context, i, &log);
+    const off_t start = last.end;
+
+    if (start == 0) {
+        last = skip_kept(context, i, &log);
+    }
+    while (next_resync(database_of(context, i), &log, &last, &resync)) {
+        keep(context, i, &log, &resync);
+        save_position(context, i, &last);
+    }
+    if (last.end != start) {
+        save_position(context, i, &last);
+    }
+    close(log.fd);
+}
+
+static bool needs_scan(const struct ovnha_context *context, size_t i)
+{
+    struct ovnha_db_log log;
+    struct ovnha_resync resync;
+
+    if (!open_log(context->paths.file[i], &log)) {
+        return false;
+    }
+    struct ovnha_db_record last = load_position(context, i, &log);
+    const bool needed = log.size - last.end > MONITOR_SCAN_MAX ||
+                        next_resync(database_of(context, i), &log, &last, &resync);
+
+    close(log.fd);
+    return needed;
+}
+
+/*
+ * Pins.
+ */
+
+struct pins {
+    char directory[PATH_MAX]; /* of the file itself, if its path is a symbolic link */
+    char prefix[48];
+};
+
+static void locate_pins(const struct ovnha_context *context, size_t i, struct pins *pins)
+{
+    if (!realpath(context->paths.file[i], pins->directory)) {
+        ovnha_text_copy(pins->directory, sizeof pins->directory, context->paths.file[i]);
+    }
+    char *slash = strrchr(pins->directory, '/');
+
+    if (slash) {
+        *slash = '\0';
+    }
+    snprintf(pins->prefix, sizeof pins->prefix, "ovnha-previous.%s.",
+             database_of(context, i)->name);
+}
+
+void ovnha_previous_files_pin(const struct ovnha_context *context, size_t i)
+{
+    const char *file = context->paths.file[i];
+    char path[PIN_PATH_SIZE];
+    struct stat status;
+    struct pins pins;
+
+    if (stat(file, &status) == 0 && !ovnha_previous_store_is_low(context, file)) {
+        locate_pins(context, i, &pins);
+        snprintf(path, sizeof path, "%s/%s%ju", pins.directory, pins.prefix,
+                 (uintmax_t)status.st_ino);
+        (void)!linkat(AT_FDCWD, file, AT_FDCWD, path, AT_SYMLINK_FOLLOW);
+    }
+}
+
+/* Finds the oldest pin to release: one whose file has been replaced, or any pin if the
+ * disk is nearly full, so that a compaction frees its space at once. */
+static bool find_released_pin(const struct ovnha_context *context, size_t i,
+                              char path[PIN_PATH_SIZE])
+{
+    struct stat live, pinned;
+    struct pins pins;
+    double oldest = 0;
+
+    locate_pins(context, i, &pins);
+    const bool low = ovnha_previous_store_is_low(context, pins.directory);
+    DIR *dir = opendir(pins.directory);
+
+    path[0] = '\0';
+    if (!dir) {
+        return false;
+    }
+    for (const struct dirent *entry = readdir(dir); entry; entry = readdir(dir)) {
+        if (strncmp(entry->d_name, pins.prefix, strlen(pins.prefix)) != 0 ||
+            fstatat(dirfd(dir), entry->d_name, &pinned, 0) != 0 ||
+            (!low && stat(context->paths.file[i], &live) == 0 &&
+             live.st_ino == pinned.st_ino)) {
+            continue;
+        }
+        const double modified =
+            (double)pinned.st_mtim.tv_sec + (double)pinned.st_mtim.tv_nsec / 1e9;
+
+        if (!path[0] || modified < oldest) {
+            oldest = modified;
+            snprintf(path, PIN_PATH_SIZE, "%s/%s", pins.directory, entry->d_name);
+        }
+    }
+    closedir(dir);
+    return path[0] != '\0';
+}
+
+/*
+ * Updates.
+ */
+
+bool ovnha_previous_files_are_pending(const struct ovnha_context *context)
+{
+    char path[PIN_PATH_SIZE];
+
+    for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
+        if (find_released_pin(context, i, path) || needs_scan(context, i)) {
+            return true;
+        }
+    }
+    return ovnha_previous_store_needs_trim(context);
+}
+
+/* Returns a descriptor that holds the lock, or -1. */
+static int lock(const struct ovnha_context *context)
+{
+    char path[OVNHA_PATH_SIZE + 32];
+
+    snprintf(path, sizeof path, "%s/previous.lock", context->paths.state_dir);
+    const int fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+
+    if (fd >= 0 && flock(fd, LOCK_EX | LOCK_NB) != 0) {
+        close(fd);
+        return -1;
+    }
+    return fd;
+}
+
+/* The live file is scanned after the files that it replaced, to keep the order. */
+static void update_database(const struct ovnha_context *context, size_t i)
+{
+    char path[PIN_PATH_SIZE];
+
+    ovnha_previous_files_pin(context, i);
+    while (find_released_pin(context, i, path)) {
+        scan(context, i, path);
+        if (unlink(path) != 0) {
+            break;
+        }
+    }
+    scan(context, i, context->paths.file[i]);
+}
+
+void ovnha_previous_files_update(const struct ovnha_context *context)
+{
+    const int fd = lock(context);
+
+    if (fd < 0) {
+        return;
+    }
+    ovnha_previous_store_trim(context);
+    for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
+        update_database(context, i);
+    }
+    close(fd);
+}
+
+void ovnha_previous_files_make_room(const struct ovnha_context *context)
+{
+    char path[PIN_PATH_SIZE];
+
+    ovnha_previous_store_trim(context);
+    for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
+        while (ovnha_previous_store_is_low(context, context->paths.file[i]) &&
+               find_released_pin(context, i, path) && unlink(path) == 0) {
+        }
+    }
+}

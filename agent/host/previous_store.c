@@ -1,0 +1,268 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Writes and deletes previous files within the limits on their number and disk use. */
+#include "previous_store.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/sendfile.h>
+#include <sys/stat.h>
+#include <sys/statvfs.h>
+#include <unistd.h>
+
+#include <ovnha/text.h>
+
+#include "agent/base/log.h"
+#include "database_file.h"
+#include "libovnha/ovsdb/db_log.h"
+
+#define RESERVE_BYTES (UINT64_C(64) * 1024 * 1024)
+
+struct store {
+    char parent[OVNHA_PATH_SIZE];
+    char directory[OVNHA_PATH_SIZE + 16];
+    char temporary[OVNHA_PATH_SIZE + 32];
+    struct ovnha_previous_list list;
+};
+
+static enum ovnha_result load(const struct ovnha_context *context, struct store *store,
+                              struct ovnha_err *err)
+{
+    ovnha_text_copy(store->parent, sizeof store->parent, context->paths.record);
+    char *slash = strrchr(store->parent, '/');
+
+    if (slash) {
+        *slash = '\0';
+    }
+    snprintf(store->directory, sizeof store->directory, "%s/" OVNHA_PREVIOUS_DIRECTORY,
+             store->parent);
+    snprintf(store->temporary, sizeof store->temporary, "%s/incomplete",
+             store->directory);
+    return ovnha_previous_list(store->directory, &store->list, err);
+}
+
+/*
+ * Disk space.
+ */
+
+static uint64_t reserve(const struct ovnha_context *context)
+{
+    uint64_t bytes = RESERVE_BYTES;
+
+    for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
+        bytes += 2 * ovnha_database_file_size(context->paths.file[i]);
+    }
+    return bytes;
+}
+
+static bool get_available(const char *path, uint64_t *bytes)
+{
+    struct statvfs disk;
+
+    if (statvfs(path, &disk) != 0 || disk.f_blocks == 0) {
+        return false;
+    }
+    *bytes = (uint64_t)disk.f_bavail * disk.f_frsize;
+    return true;
+}
+
+bool ovnha_previous_store_is_low(const struct ovnha_context *context, const char *path)
+{
+    uint64_t available;
+
+    return get_available(path, &available) && available < reserve(context);
+}
+
+/* If the free space is unknown, only the number of files is limited. */
+static uint64_t budget(const struct ovnha_context *context, const struct store *store)
+{
+    const uint64_t reserved = reserve(context);
+    uint64_t bytes;
+
+    if (!get_available(store->directory, &bytes)) {
+        return UINT64_MAX;
+    }
+    for (size_t i = 0; i < store->list.n; i++) {
+        bytes += store->list.file[i].size;
+    }
+    return bytes > reserved ? (bytes - reserved) / 2 : 0;
+}
+
+/*
+ * Deleting.
+ */
+
+static void delete_others(const struct ovnha_previous_list *list, const bool *keep)
+{
+    for (size_t i = 0; i < list->n; i++) {
+        if (!keep[i] && unlink(list->file[i].path) == 0) {
+            ovnha_log(LOG_INFO, "%s: deleted the previous file %s (retention limit)",
+                      list->file[i].db, list->file[i].path);
+        }
+    }
+}
+
+bool ovnha_previous_store_needs_trim(const struct ovnha_context *context)
+{
+    bool keep[OVNHA_PREVIOUS_ENTRIES_MAX];
+    struct store store;
+
+    if (load(context, &store, NULL) != OVNHA_OK) {
+        return false;
+    }
+    ovnha_previous_select(&store.list, budget(context, &store), time(NULL), keep);
+    for (size_t i = 0; i < store.list.n; i++) {
+        if (!keep[i]) {
+            return true;
+        }
+    }
+    return access(store.temporary, F_OK) == 0;
+}
+
+void ovnha_previous_store_trim(const struct ovnha_context *context)
+{
+    bool keep[OVNHA_PREVIOUS_ENTRIES_MAX];
+    struct store store;
+
+    if (load(context, &store, NULL) == OVNHA_OK) {
+        unlink(store.temporary);
+        ovnha_previous_select(&store.list, budget(context, &store), time(NULL), keep);
+        delete_others(&store.list, keep);
+    }
+}
+
+/*
+ * Adding.
+ */
+
+bool ovnha_previous_store_has(const struct ovnha_context *context, const char *db,
+                              time_t time, uint64_t size)
+{
+    struct store store;
+
+    if (load(context, &store, NULL) != OVNHA_OK) {
+        return false;
+    }
+    for (size_t i = 0; i < store.list.n; i++) {
+        const struct ovnha_previous_file *file = &store.list.file[i];
+
+        if (strcmp(file->db, db) == 0 && file->time == time && file->size == size) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* These return 0 or an errno value. */
+
+static int sync_directory(const char *path)
+{
+    const int fd = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    const int errnum = fd >= 0 && fsync(fd) == 0 ? 0 : errno;
+
+    if (fd >= 0) {
+        close(fd);
+    }
+    return errnum;
+}
+
+static int make_directory(const struct ovnha_context *context, const struct store *store)
+{
+    (void)mkdir(context->invocation->durable_dir, 0755);
+    (void)mkdir(store->parent, 0755);
+    if (mkdir(store->directory, 0700) == 0) {
+        return sync_directory(store->parent);
+    }
+    return errno == EEXIST ? 0 : errno;
+}
+
+static int copy_bytes(int from, int to, off_t size)
+{
+    for (off_t at = 0; at < size;) {
+        const ssize_t n = sendfile(to, from, &at, (size_t)(size - at));
+
+        if (n <= 0) {
+            return n < 0 ? errno : EIO;
+        }
+    }
+    return fsync(to) == 0 ? 0 : errno;
+}
+
+static int write_file(const struct store *store, int from,
+                      const struct ovnha_previous_file *file)
+{
+    const int fd = open(store->temporary, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
+
+    if (fd < 0) {
+        return errno;
+    }
+    int errnum = copy_bytes(from, fd, (off_t)file->size);
+
+    close(fd);
+    if (errnum == 0) {
+        errnum = rename(store->temporary, file->path) == 0
+                     ? sync_directory(store->directory)
+                     : errno;
+    }
+    unlink(store->temporary);
+    return errnum;
+}
+
+/* The displaced files are deleted last, so that a failure costs none of them.  The space
+ * is there: the budget is only half of what is free. */
+static enum ovnha_result add(const struct ovnha_context *context, int fd,
+                             struct ovnha_previous_file *file, struct ovnha_err *err)
+{
+    bool keep[OVNHA_PREVIOUS_ENTRIES_MAX];
+    struct store store;
+    const enum ovnha_result result = load(context, &store, err);
+
+    if (result != OVNHA_OK) {
+        return result;
+    }
+    int errnum = make_directory(context, &store);
+
+    if (errnum != 0) {
+        return ovnha_fail_errno(err, errnum, "cannot create %s", store.directory);
+    }
+    const uint64_t bytes = budget(context, &store);
+
+    if (!ovnha_previous_append(&store.list, store.directory, file)) {
+        return ovnha_fail(err, OVNHA_ERR_REFUSED, "too many files in %s",
+                          store.directory);
+    }
+    ovnha_previous_select(&store.list, bytes, time(NULL), keep);
+    for (size_t i = 0; i < store.list.n; i++) {
+        if (!keep[i] && strcmp(store.list.file[i].path, file->path) == 0) {
+            return ovnha_fail(err, OVNHA_ERR_REFUSED,
+                              "not enough free space for %" PRIu64 " bytes in %s",
+                              file->size, store.directory);
+        }
+    }
+    errnum = write_file(&store, fd, file);
+    if (errnum != 0) {
+        return ovnha_fail_errno(err, errnum, "cannot write %s", file->path);
+    }
+    delete_others(&store.list, keep);
+    return OVNHA_OK;
+}
+
+void ovnha_previous_store_add(const struct ovnha_context *context, int fd,
+                              struct ovnha_previous_file *file)
+{
+    struct ovnha_db_log_report report;
+    struct ovnha_err err;
+
+    if (add(context, fd, file, &err) != OVNHA_OK) {
+        ovnha_log(LOG_WARNING, "%s: the contents before a resync were not kept: %s",
+                  file->db, err.text);
+        return;
+    }
+    ovnha_log(LOG_INFO, "%s: kept the contents before a resync (%" PRIu64 " rows) as %s",
+              file->db, file->rows, file->path);
+    if (ovnha_db_log_check(file->path, &report, &err) != OVNHA_OK) {
+        ovnha_log(LOG_WARNING, "%s", err.text);
+    }
+}

@@ -1,0 +1,137 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Schedules the child process that keeps each database's contents before a resync. */
+#include "previous_job.h"
+
+#include <signal.h>
+#include <sys/resource.h>
+#include <sys/socket.h>
+
+#include <ovnha/text.h>
+
+#include "agent/base/child.h"
+#include "agent/base/log.h"
+#include "agent/host/database_file.h"
+#include "agent/host/previous_files.h"
+
+#define CHANGED_MS 3000  /* between updates while the database files change */
+#define IDLE_MS    10000 /* otherwise: the disk may be filling up */
+#define BUSY_MS    10000 /* longest delay for a role change */
+
+#define NICENESS 10
+
+struct message {
+    int priority;
+    char text[512];
+};
+
+static struct {
+    struct ovnha_child child;
+    ovnha_msec started_at, busy_since;
+    uint64_t size[OVNHA_DB_MAX]; /* of the database files at the last start */
+} job = {.child = {.fd = -1}};
+
+/*
+ * The child has no log, so it sends its messages to the daemon.
+ */
+
+static int message_fd = -1;
+
+static void send_message(int priority, const char *function, const char *file,
+                         unsigned line, const char *text)
+{
+    struct message message = {.priority = priority};
+
+    (void)function;
+    (void)file;
+    (void)line;
+    ovnha_text_copy(message.text, sizeof message.text, text);
+    (void)send(message_fd, &message, sizeof message, MSG_NOSIGNAL);
+}
+
+static void update(int fd, void *aux)
+{
+    const struct ovnha_context *context = aux;
+
+    message_fd = fd;
+    ovnha_log_begin(context->invocation, send_message);
+    (void)setpriority(PRIO_PROCESS, 0, NICENESS);
+    ovnha_previous_files_update(context);
+}
+
+/*
+ * The daemon.
+ */
+
+static void log_messages(void)
+{
+    struct message message;
+
+    while (recv(job.child.fd, &message, sizeof message, MSG_DONTWAIT) ==
+           (ssize_t)sizeof message) {
+        ovnha_log(message.priority, "%s", message.text);
+    }
+}
+
+static bool is_due(const struct ovnha_context *context, ovnha_msec now)
+{
+    if (!job.started_at || now - job.started_at >= IDLE_MS) {
+        return true;
+    }
+    if (now - job.started_at < CHANGED_MS) {
+        return false;
+    }
+    for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
+        if (ovnha_database_file_size(context->paths.file[i]) != job.size[i]) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void start(const struct ovnha_context *context, ovnha_msec now)
+{
+    struct ovnha_err err;
+
+    job.started_at = now;
+    for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
+        job.size[i] = ovnha_database_file_size(context->paths.file[i]);
+    }
+    if (ovnha_child_start(&job.child, "ovnha-previous", update, (void *)context, &err) !=
+        OVNHA_OK) {
+        ovnha_log(LOG_DEBUG, "cannot update the previous files: %s", err.text);
+    }
+}
+
+void ovnha_previous_job_run(const struct ovnha_context *context, bool busy)
+{
+    const ovnha_msec now = ovnha_now();
+
+    if (!busy) {
+        job.busy_since = 0;
+    } else if (!job.busy_since) {
+        job.busy_since = now;
+    }
+    if (job.child.fd >= 0) {
+        const bool running = ovnha_child_runs(&job.child);
+
+        log_messages();
+        if (running) {
+            return;
+        }
+        ovnha_child_release(&job.child);
+    }
+    if ((!busy || now - job.busy_since >= BUSY_MS) && is_due(context, now)) {
+        start(context, now);
+    }
+}
+
+void ovnha_previous_job_stop(void)
+{
+    if (job.child.pid > 0) {
+        kill(job.child.pid, SIGKILL);
+    }
+    if (job.child.fd >= 0) {
+        log_messages();
+        ovnha_child_release(&job.child);
+    }
+}

@@ -13,7 +13,9 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/ovsdb/row_store.h \
 	libovnha/ovsdb/row_stream.h \
 	libovnha/ovsdb/row_stream_record.c \
-	libovnha/ovsdb/row_stream_results.c
+	libovnha/ovsdb/row_stream_results.c \
+	libovnha/rules/replace_stream.c \
+	libovnha/rules/replace_stream.h
 
 unit_tests += tests/unit/test_row_store tests/unit/test_row_stream
 EXTRA_DIST += tests/unit/row_text.h

@@ -18,13 +18,12 @@
 #include <unistd.h>
 
 #include <ovnha/deadline.h>
-#include <ovnha/ovsdb.h>
-#include <ovnha/replace.h>
 #include <ovnha/text.h>
 
 #include "agent/host/database_check.h"
 #include "cli/base/program.h"
 #include "cli/base/stamp.h"
+#include "libovnha/rules/replace_stream.h"
 #include "saved.h"
 
 /* Others write meanwhile: what they changed between the look and the transaction is met
@@ -37,8 +36,7 @@ struct part {
     const struct ovnha_cli_server *server;
     char file[OVNHA_CLI_PATH_SIZE];       /* as it was given */
     char standalone[OVNHA_CLI_PATH_SIZE]; /* it, or what was made of a RAFT member's */
-    json_t *schema;
-    json_t *saved; /* all rows */
+    struct ovnha_row_store *saved;
 };
 
 struct job {
@@ -171,6 +169,53 @@ static enum ovnha_result check_schema(const struct part *part, struct ovnha_err 
     return result;
 }
 
+/* A server would start with the records before an incomplete one.  A restore must not:
+ * the file may be a truncated copy, or a replica's whose last complete record is the
+ * reset before a resynchronization. */
+static enum ovnha_result check_complete(const char *path,
+                                        const struct ovnha_db_log_report *report,
+                                        struct ovnha_err *err)
+{
+    const long long end = report->end;
+
+    if (report->status == OVNHA_DB_LOG_END) {
+        return OVNHA_OK;
+    }
+    return ovnha_fail(
+        err, OVNHA_ERR_REFUSED,
+        "%s is damaged at offset %lld: its last %lld bytes are not a complete "
+        "record; use another file, or, if a crash interrupted its last write, "
+        "restore the output of: head -c %lld %s",
+        path, end, (long long)report->size - end, end, path);
+}
+
+static enum ovnha_result check_intact(const char *path, struct ovnha_err *err)
+{
+    struct ovnha_db_log_report report;
+    const enum ovnha_result result = ovnha_db_log_check(path, &report, err);
+
+    if (result == OVNHA_ERR_PROTOCOL) {
+        return ovnha_fail(err, result, "%s; use another backup or another node's file",
+                          err->text);
+    }
+    return result == OVNHA_OK ? check_complete(path, &report, err) : result;
+}
+
+static enum ovnha_result load_rows(struct part *part, struct ovnha_err *err)
+{
+    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), OVNHA_CLI_PROGRAM_MS);
+    struct ovnha_db_log_report report;
+    json_t *schema = NULL;
+    enum ovnha_result result = ovnha_cli_read_schema(part->server, &schema, err);
+
+    if (result == OVNHA_OK) {
+        result = ovnha_row_store_load(part->standalone, schema, &part->saved, &report,
+                                      deadline, err);
+    }
+    json_decref(schema);
+    return result == OVNHA_OK ? check_complete(part->standalone, &report, err) : result;
+}
+
 static enum ovnha_result add_part(struct job *job, const char *directory,
                                   const char *file, struct ovnha_err *err)
 {
@@ -184,17 +229,15 @@ static enum ovnha_result add_part(struct job *job, const char *directory,
     enum ovnha_result result = make_standalone(part, err);
 
     if (result == OVNHA_OK) {
+        result = check_intact(part->standalone, err);
+    }
+    if (result == OVNHA_OK) {
         result = find_server(job, part, err);
     }
     if (result == OVNHA_OK) {
         result = check_schema(part, err);
     }
-    if (result == OVNHA_OK) {
-        result = ovnha_cli_read_schema(part->server, &part->schema, err);
-    }
-    return result == OVNHA_OK
-               ? ovnha_cli_read_file(part->standalone, part->schema, &part->saved, err)
-               : result;
+    return result == OVNHA_OK ? load_rows(part, err) : result;
 }
 
 static enum ovnha_result load(struct job *job, struct ovnha_err *err)
@@ -224,8 +267,7 @@ static enum ovnha_result load(struct job *job, struct ovnha_err *err)
 static void unload(struct job *job)
 {
     for (size_t i = 0; i < job->n_parts; i++) {
-        json_decref(job->part[i].schema);
-        json_decref(job->part[i].saved);
+        ovnha_row_store_free(job->part[i].saved);
         remove_converted(&job->part[i]);
     }
     json_decref(job->manifest);
@@ -260,8 +302,8 @@ static void show_age(const struct job *job)
 /* The counts of now stand in the manifest of what was just saved. */
 static void show_rows(const struct part *part, json_t *before)
 {
-    json_t *then = ovnha_replace_count(part->schema, part->saved), *count, *entry;
-    json_t *now = NULL;
+    json_t *tables = json_object_get(ovnha_row_store_schema(part->saved), "tables");
+    json_t *now = NULL, *definition, *entry;
     const char *table;
     size_t i;
 
@@ -274,16 +316,15 @@ static void show_rows(const struct part *part, json_t *before)
     }
     printf("%s, rows now -> then, of tables whose number of rows changes:\n",
            part->server->database->schema);
-    json_object_foreach(then, table, count)
+    json_object_foreach(tables, table, definition)
     {
         const long long n = json_integer_value(json_object_get(now, table));
+        const long long then = (long long)ovnha_row_store_count(part->saved, table);
 
-        if (n != json_integer_value(count)) {
-            printf("    %-32s %lld -> %lld\n", table, n,
-                   (long long)json_integer_value(count));
+        if (n != then) {
+            printf("    %-32s %lld -> %lld\n", table, n, then);
         }
     }
-    json_decref(then);
 }
 
 static enum ovnha_result save_present(struct job *job, struct ovnha_err *err)
@@ -309,76 +350,23 @@ static enum ovnha_result save_present(struct job *job, struct ovnha_err *err)
     return result;
 }
 
-/* A row that was to be updated and is gone was deleted by someone meanwhile. */
-static bool all_were_there(json_t *operations, json_t *results)
-{
-    json_t *operation;
-    size_t i;
-
-    json_array_foreach(operations, i, operation)
-    {
-        const char *op = json_string_value(json_object_get(operation, "op"));
-        json_t *count = json_object_get(json_array_get(results, i), "count");
-
-        if (strcmp(op, "update") == 0 && json_integer_value(count) != 1) {
-            return false;
-        }
-    }
-    return true;
-}
-
-/* A file, since a server's answer may be more than one message holds. */
-static enum ovnha_result read_present(const struct part *part, json_t **present,
-                                      struct ovnha_err *err)
-{
-    char path[] = "/var/tmp/ovnha-restore-XXXXXX", without_name[64];
-    const int fd = mkstemp(path);
-
-    if (fd < 0) {
-        return ovnha_fail_errno(err, errno, "cannot make a file like %s", path);
-    }
-    /* A copy of all that is there: none is left, however this ends. */
-    unlink(path);
-    snprintf(without_name, sizeof without_name, "/proc/%ld/fd/%d", (long)getpid(), fd);
-    enum ovnha_result result = ovnha_cli_copy_database(part->server, fd, err);
-
-    if (result == OVNHA_OK) {
-        result = ovnha_cli_read_file(without_name, part->schema, present, err);
-    }
-    close(fd);
-    return result;
-}
-
 static enum ovnha_result replace_once(const struct job *job, const struct part *part,
                                       bool *done, struct ovnha_err *err)
 {
-    const struct ovnha_database *database = part->server->database;
-    json_t *present = NULL, *operations = NULL, *results = NULL;
-    struct ovnha_ovsdb *db = NULL;
-    enum ovnha_result result = read_present(part, &present, err);
-
-    if (result == OVNHA_OK) {
-        result = ovnha_replace_operations(database, job->site.view.resource, part->schema,
-                                          part->saved, present, &operations, err);
-    }
+    const struct ovnha_replacement replacement = {.database = part->server->database,
+                                                  .resource = job->site.view.resource,
+                                                  .method = part->server->socket,
+                                                  .saved = part->saved};
     const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), OVNHA_CLI_PROGRAM_MS);
+    struct ovnha_replacement_outcome outcome;
+    const enum ovnha_result result =
+        ovnha_replace_stream(&replacement, &outcome, deadline, err);
 
-    if (result == OVNHA_OK) {
-        result = ovnha_ovsdb_open(part->server->socket, deadline, &db, err);
-    }
-    if (result == OVNHA_OK) {
-        result = ovnha_ovsdb_transact(db, database->schema, operations, &results,
-                                      deadline, err);
-    }
-    *done = result == OVNHA_OK && all_were_there(operations, results);
+    *done = outcome.complete;
     if (*done) {
-        printf("%s: done, %zu rows differed\n", database->schema,
-               json_array_size(operations));
+        printf("%s: done, %zu rows differed\n", replacement.database->schema,
+               outcome.n_operations);
     }
-    ovnha_ovsdb_close(db);
-    json_decref(results);
-    json_decref(operations);
-    json_decref(present);
     return result;
 }
 

@@ -11,10 +11,10 @@
 #include <time.h>
 #include <unistd.h>
 
-#include <ovnha/replace.h>
 #include <ovnha/text.h>
 
 #include "cli/base/program.h"
+#include "libovnha/ovsdb/row_stream.h"
 
 #define MANIFEST   "manifest.json"
 #define FORMAT     1
@@ -46,19 +46,56 @@ enum ovnha_result ovnha_cli_read_schema(const struct ovnha_cli_server *server,
     return ovnha_cli_capture_json(argv, schema, err);
 }
 
-enum ovnha_result ovnha_cli_read_file(const char *path, json_t *schema, json_t **results,
+static enum ovnha_result count_row(void *counts, const char *table, const char *uuid,
+                                   json_t *row, struct ovnha_err *err)
+{
+    json_t *count = json_object_get(counts, table);
+
+    if (!count || !row) {
+        return ovnha_fail(err, OVNHA_ERR_PROTOCOL, "unexpected row %s in table %s", uuid,
+                          table);
+    }
+    json_integer_set(count, json_integer_value(count) + 1);
+    return OVNHA_OK;
+}
+
+static enum ovnha_result count_record(void *counts, size_t index,
+                                      const struct ovnha_record_body *body,
                                       struct ovnha_err *err)
 {
-    json_t *query = ovnha_replace_query(schema);
+    const struct ovnha_row_visitor visitor = {
+        .row = count_row, .aux = counts, .skip_columns = true};
+    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), OVNHA_CLI_PROGRAM_MS);
 
-    json_array_insert(query, 0, json_object_get(schema, "name"));
-    char *text = json_dumps(query, JSON_COMPACT);
-    const char *const argv[] = {"ovsdb-tool", "query", path, text, NULL};
-    const enum ovnha_result result = ovnha_cli_capture_json(argv, results, err);
+    return index == 0 ? OVNHA_OK
+                      : ovnha_row_stream_record(body, NULL, &visitor, deadline, err);
+}
 
-    free(text);
-    json_decref(query);
-    return result;
+/* Verifies what ovsdb-client wrote, which is the schema and one transaction, and puts
+ * {TABLE: N} into `counts`.  ovsdb-client exits with 0 even if its writes failed. */
+static enum ovnha_result verify(const char *path, json_t *schema, json_t *counts,
+                                struct ovnha_err *err)
+{
+    struct ovnha_db_log_report report;
+    const char *table;
+    json_t *definition;
+
+    json_object_foreach(json_object_get(schema, "tables"), table, definition)
+    {
+        json_object_set_new(counts, table, json_integer(0));
+    }
+    enum ovnha_result result =
+        ovnha_row_stream_file(path, count_record, counts, &report, err);
+
+    if (result == OVNHA_OK &&
+        (report.status != OVNHA_DB_LOG_END || report.n_records != 2)) {
+        result = ovnha_fail(err, OVNHA_ERR_PROTOCOL, "%s is incomplete at offset %lld",
+                            path, (long long)report.end);
+    }
+    return result == OVNHA_ERR_PROTOCOL
+               ? ovnha_fail(err, result, "%s; check that its file system has free space",
+                            err->text)
+               : result;
 }
 
 static json_t *first_line(const char *program, const char *option, const char *operand)
@@ -100,12 +137,15 @@ static json_t *sha256_of(const char *path)
 static enum ovnha_result describe(const struct ovnha_cli_server *server, const char *path,
                                   json_t *entries, struct ovnha_err *err)
 {
-    json_t *schema = NULL, *rows = NULL;
+    json_t *schema = NULL, *rows = json_object(), *sha256 = sha256_of(path);
     struct stat st;
     enum ovnha_result result = ovnha_cli_read_schema(server, &schema, err);
 
     if (result == OVNHA_OK) {
-        result = ovnha_cli_read_file(path, schema, &rows, err);
+        result = verify(path, schema, rows, err);
+    }
+    if (result == OVNHA_OK && json_string_length(sha256) == 0) {
+        result = ovnha_fail(err, OVNHA_ERR_SYSTEM, "sha256sum failed on %s", path);
     }
     if (result == OVNHA_OK && stat(path, &st) != 0) {
         result = ovnha_fail_errno(err, errno, "cannot look at %s", path);
@@ -113,37 +153,30 @@ static enum ovnha_result describe(const struct ovnha_cli_server *server, const c
     if (result == OVNHA_OK) {
         json_array_append_new(
             entries,
-            json_pack("{s:s,s:s,s:s,s:o,s:o,s:I,s:o,s:o}", "name", server->database->name,
+            json_pack("{s:s,s:s,s:s,s:o,s:o,s:I,s:O,s:O}", "name", server->database->name,
                       "schema", server->database->schema, "file", strrchr(path, '/') + 1,
                       "version", first_line("ovsdb-tool", "db-version", path), "cksum",
                       first_line("ovsdb-tool", "db-cksum", path), "size",
-                      (json_int_t)st.st_size, "sha256", sha256_of(path), "rows",
-                      ovnha_replace_count(schema, rows)));
+                      (json_int_t)st.st_size, "sha256", sha256, "rows", rows));
     }
+    json_decref(sha256);
     json_decref(rows);
     json_decref(schema);
     return result;
 }
 
-enum ovnha_result ovnha_cli_copy_database(const struct ovnha_cli_server *server, int fd,
-                                          struct ovnha_err *err)
+static enum ovnha_result copy(const struct ovnha_cli_server *server, const char *path,
+                              struct ovnha_err *err)
 {
     const char *const argv[] = {
         "ovsdb-client",           CLIENT_SEC, "backup", server->socket,
         server->database->schema, NULL};
-
-    return ovnha_cli_run(argv, fd, server->database->name, err);
-}
-
-static enum ovnha_result copy(const struct ovnha_cli_server *server, const char *path,
-                              struct ovnha_err *err)
-{
     const int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
 
     if (fd < 0) {
         return ovnha_fail_errno(err, errno, "cannot write %s", path);
     }
-    const enum ovnha_result result = ovnha_cli_copy_database(server, fd, err);
+    const enum ovnha_result result = ovnha_cli_run(argv, fd, server->database->name, err);
 
     close(fd);
     return result == OVNHA_OK ? sync_path(path, err) : result;
@@ -187,6 +220,9 @@ static enum ovnha_result fill(const struct ovnha_cli_site *site, const char *dir
         if (result == OVNHA_OK) {
             result = describe(&site->server[i], path, entries, err);
         }
+    }
+    if (result == OVNHA_OK) {
+        result = ovnha_cli_check_still_in_sync(site, err);
     }
     if (result == OVNHA_OK) {
         snprintf(path, sizeof path, "%s/" MANIFEST, directory);
@@ -286,7 +322,13 @@ static enum ovnha_result check_file(const char *directory, json_t *entry,
                          "%s is not what was backed up: its sha256 is '%s', the "
                          "manifest says '%s'; take another backup",
                          path, json_string_value(sum), sha256);
+    struct ovnha_db_log_report report;
 
+    if (result != OVNHA_OK &&
+        ovnha_db_log_check(path, &report, NULL) != OVNHA_ERR_SYSTEM &&
+        report.status != OVNHA_DB_LOG_END) {
+        ovnha_err_wrap(err, "damage at offset %lld", (long long)report.end);
+    }
     json_decref(sum);
     return result;
 }

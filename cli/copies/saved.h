@@ -27,17 +27,9 @@ enum ovnha_result ovnha_cli_saved_place(const struct ovnha_cli_site *site,
 enum ovnha_result ovnha_cli_saved_read(const char *directory, json_t **manifest,
                                        struct ovnha_err *err) OVNHA_MUST_USE;
 
-/* Write all that a server's database holds into `fd`, as a file of a standalone server.
- */
-enum ovnha_result ovnha_cli_copy_database(const struct ovnha_cli_server *server, int fd,
-                                          struct ovnha_err *err) OVNHA_MUST_USE;
-
-/* The schema of a server's database, and all that it or a file of it holds, in the order
- * of ovnha_replace_query(); new references. */
+/* The schema of a server's database; a new reference. */
 enum ovnha_result ovnha_cli_read_schema(const struct ovnha_cli_server *server,
                                         json_t **schema,
                                         struct ovnha_err *err) OVNHA_MUST_USE;
-enum ovnha_result ovnha_cli_read_file(const char *path, json_t *schema, json_t **results,
-                                      struct ovnha_err *err) OVNHA_MUST_USE;
 
 #endif

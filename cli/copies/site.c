@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include <ovnha/candidacy.h>
 #include <ovnha/text.h>
 
 static bool read_servers(json_t *list, struct ovnha_cli_site *site)
@@ -66,4 +67,31 @@ bool ovnha_cli_look(const struct ovnha_cli *cli, struct ovnha_cli_site *site)
     json_decref(status);
     free(reply);
     return ok;
+}
+
+enum ovnha_result ovnha_cli_check_still_in_sync(const struct ovnha_cli_site *site,
+                                                struct ovnha_err *err)
+{
+    struct ovnha_overview *now = calloc(1, sizeof *now);
+    char *reply = NULL;
+
+    if (!now) {
+        return ovnha_fail(err, OVNHA_ERR_SYSTEM, "out of memory");
+    }
+    enum ovnha_result result =
+        ovnha_cli_ask(site->view.resource, "ovnha/judge", &reply, err);
+
+    if (result == OVNHA_OK) {
+        result = ovnha_overview_take_report(now, reply, err);
+    }
+    if (result == OVNHA_OK && !now->serving &&
+        strcmp(now->candidacy, ovnha_candidacy_to_str(OVNHA_MAY)) != 0) {
+        result = ovnha_fail(err, OVNHA_ERR_CONFLICT,
+                            "%s went out of sync while its databases were read (%s); try "
+                            "again on a node that is in sync",
+                            site->view.self, now->reason);
+    }
+    free(reply);
+    free(now);
+    return result;
 }

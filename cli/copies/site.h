@@ -25,4 +25,9 @@ struct ovnha_cli_site {
 /* False, and said why, when that is not known.  The site is zeroed before. */
 bool ovnha_cli_look(const struct ovnha_cli *cli, struct ovnha_cli_site *site);
 
+/* Asks the daemon again, and fails if this node is now an out-of-sync replica.  A replica
+ * empties its databases when it resynchronizes, so what was read meanwhile is suspect. */
+enum ovnha_result ovnha_cli_check_still_in_sync(const struct ovnha_cli_site *site,
+                                                struct ovnha_err *err) OVNHA_MUST_USE;
+
 #endif

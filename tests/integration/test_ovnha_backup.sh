@@ -78,6 +78,34 @@ ok "one database that cannot be read" says "no backup was made" ovnha backup --t
 refused "leaves no backup" ls -d "$work/C"*
 mv "$work/away" "$(socket 1 sb | sed s,unix:,,)"
 
+# The output of ovsdb-client backup passes through a filter.
+mkdir -p "$work/bin"
+cat >"$work/bin/ovsdb-client" <<-SCRIPT
+	#!/bin/sh
+	[ "\$2" = backup ] || exec "$(command -v ovsdb-client)" "\$@"
+	"$(command -v ovsdb-client)" "\$@" | sh -c "\$FILTER"
+SCRIPT
+chmod +x "$work/bin/ovsdb-client"
+filtered() { FILTER=$1 PATH=$work/bin:$PATH ovnha backup --to "$work/C"; } # COMMAND
+offset=$(head -n 2 "$work/A/ovnnb_db.db" | wc -c)
+for filter in "head -n 2" "head -c -9" "sed s/a2/a3/" "cat; echo OVSDB"; do
+	[[ $filter != cat* ]] || offset=
+	ok "a damaged backup fails its verification: $filter" says "at offset $offset" filtered "$filter"
+	refused "... and is not kept" ls -d "$work/C"*
+	rm -rf "$work/C"
+done
+helper_says "may not be promoted" "is not in sync with generation 6a0d2ab2" false
+mv "$answers/judge" "$work/out-of-sync"
+helper_says "may be promoted" "is in sync with generation 6a0d2ab2" false
+ok "a replica that goes out of sync meanwhile makes no backup" says "went out of sync" \
+	filtered "cat; cp $work/out-of-sync $answers/judge"
+refused "... and keeps nothing" ls -d "$work/C"*
+helper_says "may be promoted" "is in sync with generation 6a0d2ab2" true
+mkdir "$work/full"
+mount -t tmpfs -o size=16k tmpfs "$work/full"
+ok "a full file system makes no backup" says "no backup was made" ovnha backup --to "$work/full/A"
+is "... and keeps nothing" "$(ls "$work/full")" ""
+
 # --- what is not restored -------------------------------------------------------------------
 
 nbctl 1 ls-del a1 -- set Logical_Switch a2 other_config:subnet=10.9.0.0/24 -- ls-add b1
@@ -105,24 +133,37 @@ ok "a file of another schema" says "needs conversion" ovnha restore --yes "$work
 ovsdb-tool create "$work/foreign.db" /usr/share/openvswitch/vswitch.ovsschema
 ok "a file of another database" says "Open_vSwitch" ovnha restore --yes "$work/foreign.db"
 ok "a file that is none" says "not done" ovnha restore --yes "$work/rows.A"
-# Killed while it reads what there is now, which is in no directory of the test's.
-mkdir -p "$work/bin"
-cat >"$work/bin/ovsdb-tool" <<-SCRIPT
-	#!/bin/sh
-	case \$1:\$2 in
-	query:$work/*) ;;
-	query:*)
-		readlink "\$2" >"$work/read" || echo "\$2" >"$work/read"
-		kill -KILL \$PPID
-		exit 1
-		;;
-	esac
-	exec "$(command -v ovsdb-tool)" "\$@"
-SCRIPT
-chmod +x "$work/bin/ovsdb-tool"
-PATH=$work/bin:$PATH refused "a restore that is killed" ovnha restore --yes "$work/A"
-ok "... while it reads what there is" test -s "$work/read"
-refused "... leaves no copy of that" test -e "$(sed 's/ (deleted)$//' "$work/read")"
+
+# The server's own file is a log of many records.
+log=$work/log.db
+cp "$(dbdir 1)/ovnnb_db.db" "$log"
+mapfile -t offsets < <(grep -ab '^OVSDB JSON ' "$log" | cut -d: -f1)
+overwrite() { # FILE OFFSET: with standard input
+	dd of="$1" bs=1 seek="$2" conv=notrunc status=none
+}
+for offset in 0 "${offsets[1]}" "${offsets[-2]}" "${offsets[-1]}"; do
+	for damage in header body zeros; do
+		cp "$log" "$work/damaged.db"
+		case $damage in
+		header) printf x | overwrite "$work/damaged.db" $((offset + 3)) ;;
+		body) printf '#' | overwrite "$work/damaged.db" $((offset + 70)) ;;
+		zeros) truncate -s $((offset + 70)) "$work/damaged.db" && truncate -r "$log" "$work/damaged.db" ;;
+		esac
+		ok "a damaged file is refused: $damage at $offset" \
+			says "$work/damaged.db is damaged at offset $offset:" ovnha restore --yes "$work/damaged.db"
+	done
+done
+head -c -9 "$log" >"$work/torn.db"
+ok "a truncated file is refused, with a way to use its complete records" \
+	says "head -c ${offsets[-1]} $work/torn.db" ovnha restore --yes "$work/torn.db"
+offset=$(head -n 2 "$work/A/ovnnb_db.db" | wc -c)
+cp "$work/A/ovnnb_db.db" "$work/bad"
+printf '#' | overwrite "$work/bad/ovnnb_db.db" $((offset + 70))
+ok "damage in a backup directory is located" says "offset $offset: $work/bad/ovnnb_db.db" \
+	ovnha restore --yes "$work/bad"
+sed -i "s/$(sha256sum <"$work/A/ovnnb_db.db" | cut -c-64)/$(sha256sum <"$work/bad/ovnnb_db.db" | cut -c-64)/" \
+	"$work/bad/manifest.json"
+ok "... even if it is older than the manifest" says "is damaged at offset $offset" ovnha restore --yes "$work/bad"
 ok "nothing of this has changed anything" rows_are "$work/rows.B"
 refused "nor begun a generation" grep renew "$answers/asked"
 
@@ -140,6 +181,28 @@ before=$(find "$work/durable/ovndb/backups" -name 'before-restore-*' | sort | he
 ok "what was there was saved, and is a file to restore" ovnha restore --yes "$before/ovnnb_db.db"
 ok "it is back" rows_are "$work/rows.B"
 
+# A replica's file: each resynchronization deletes all rows and inserts them again.
+ovsdb-tool create "$work/replica.db" /usr/share/ovn/ovn-nb.ovsschema
+ovsdb-server "$work/replica.db" --remote="punix:$work/replica.sock" --unixctl="$work/replica.ctl" \
+	--sync-from="$(socket 1 nb)" -vconsole:off &
+replica=$!
+replica_has() { grep -q "$1" <(ovsdb-client dump "unix:$work/replica.sock" Logical_Switch name); } # NAME
+for name in r1 r2; do
+	nbctl 1 ls-add $name -- lsp-add $name $name-a -- lsp-add b1 $name-b -- set Logical_Switch b1 other_config:k=$name
+	wait_for 60 replica_has $name || bail_out "no replication"
+	ovs-appctl -t "$work/replica.ctl" ovsdb-server/disconnect-active-ovsdb-server
+	nbctl 1 lsp-del $name-a -- ls-add $name-later
+	ovs-appctl -t "$work/replica.ctl" ovsdb-server/connect-active-ovsdb-server
+	wait_for 60 replica_has $name-later || bail_out "no resynchronization"
+done
+kill $replica
+wait $replica || true
+rows >"$work/rows.replica"
+nbctl 1 ls-del a2 -- ls-del b1 -- ls-del r1 -- ls-del r1-later -- ls-del r2 -- ls-del r2-later
+ok "a replica's uncompacted file is restored to a server without switches" ovnha restore --yes "$work/replica.db"
+ok "... with all of its rows" rows_are "$work/rows.replica"
+ok "a second restore changes nothing" grep ", 0 rows differed" <(ovnha restore --yes "$work/replica.db")
+
 ok "a file of a RAFT member is made" ovsdb-tool create-cluster "$work/raft.db" "$work/A/ovnnb_db.db" tcp:127.0.0.1:6643
 ovnha restore --yes "$work/raft.db" >"$work/out" 2>&1
 is "it is restored, too" $? 0
@@ -151,7 +214,12 @@ raft_write() { # TERM
 	local text="{\"term\":$1,\"index\":2,\"eid\":\"00000000-0000-0000-0000-00000000000$1\",\"data\":[null,{}]}"$'\n'
 	printf 'OVSDB CLUSTER %d %s\n%s' ${#text} "$(printf %s "$text" | sha1sum | cut -d' ' -f1)" "$text"
 }
+offset=$(stat -c %s "$work/raft.db")
 raft_write 1 >>"$work/raft.db"
+cp "$work/raft.db" "$work/damaged.db"
+printf '#' | overwrite "$work/damaged.db" $((offset + 70))
+ok "a damaged file of a RAFT member is refused" says "offset" ovnha restore --yes "$work/damaged.db"
+ok "... and changes nothing" rows_are "$work/rows.wanted"
 raft_write 2 >>"$work/raft.db"
 ok "a file with what its cluster has dropped" says "has writes that its RAFT cluster has dropped" \
 	ovnha restore --yes "$work/raft.db"

@@ -2,6 +2,8 @@
 #include "fake_peer.h"
 #include "row_text.h"
 
+#include <sys/stat.h>
+
 #include "libovnha/base/spool.h"
 
 static struct ovnha_err err;
@@ -219,9 +221,12 @@ static void a_transaction_is_sent_from_a_spool(void **state)
     const pid_t pid = serve(*state, "{'result':[{},{'count':1}],'error':null}", REQUEST);
     const struct ovnha_row_visitor visitor = {.result = collect_result,
                                               .aux = json_array()};
+    struct stat status;
     FILE *spool;
 
     assert_int_equal(ovnha_spool_open(&spool, &err), OVNHA_OK);
+    assert_int_equal(fstat(fileno(spool), &status), 0);
+    assert_int_equal(status.st_nlink, 0); /* a killed process leaves nothing behind */
     fputs(quoted("," OPERATIONS), spool);
     assert_int_equal(ovnha_row_stream_transact_spool(method_of(*state), "D", spool, 2,
                                                      &visitor, generous(), &err),

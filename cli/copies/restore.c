@@ -24,6 +24,7 @@
 #include "cli/base/program.h"
 #include "cli/base/stamp.h"
 #include "libovnha/rules/replace_stream.h"
+#include "restore_file.h"
 #include "saved.h"
 
 /* Others write meanwhile: what they changed between the look and the transaction is met
@@ -169,53 +170,6 @@ static enum ovnha_result check_schema(const struct part *part, struct ovnha_err 
     return result;
 }
 
-/* A server would start with the records before an incomplete one.  A restore must not:
- * the file may be a truncated copy, or a replica's whose last complete record is the
- * reset before a resynchronization. */
-static enum ovnha_result check_complete(const char *path,
-                                        const struct ovnha_db_log_report *report,
-                                        struct ovnha_err *err)
-{
-    const long long end = report->end;
-
-    if (report->status == OVNHA_DB_LOG_END) {
-        return OVNHA_OK;
-    }
-    return ovnha_fail(
-        err, OVNHA_ERR_REFUSED,
-        "%s is damaged at offset %lld: its last %lld bytes are not a complete "
-        "record; use another file, or, if a crash interrupted its last write, "
-        "restore the output of: head -c %lld %s",
-        path, end, (long long)report->size - end, end, path);
-}
-
-static enum ovnha_result check_intact(const char *path, struct ovnha_err *err)
-{
-    struct ovnha_db_log_report report;
-    const enum ovnha_result result = ovnha_db_log_check(path, &report, err);
-
-    if (result == OVNHA_ERR_PROTOCOL) {
-        return ovnha_fail(err, result, "%s; use another backup or another node's file",
-                          err->text);
-    }
-    return result == OVNHA_OK ? check_complete(path, &report, err) : result;
-}
-
-static enum ovnha_result load_rows(struct part *part, struct ovnha_err *err)
-{
-    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), OVNHA_CLI_PROGRAM_MS);
-    struct ovnha_db_log_report report;
-    json_t *schema = NULL;
-    enum ovnha_result result = ovnha_cli_read_schema(part->server, &schema, err);
-
-    if (result == OVNHA_OK) {
-        result = ovnha_row_store_load(part->standalone, schema, &part->saved, &report,
-                                      deadline, err);
-    }
-    json_decref(schema);
-    return result == OVNHA_OK ? check_complete(part->standalone, &report, err) : result;
-}
-
 static enum ovnha_result add_part(struct job *job, const char *directory,
                                   const char *file, struct ovnha_err *err)
 {
@@ -227,9 +181,10 @@ static enum ovnha_result add_part(struct job *job, const char *directory,
     snprintf(part->file, sizeof part->file, "%s%s%s", directory, directory[0] ? "/" : "",
              file);
     enum ovnha_result result = make_standalone(part, err);
+    json_t *schema = NULL;
 
     if (result == OVNHA_OK) {
-        result = check_intact(part->standalone, err);
+        result = ovnha_cli_restore_file_check(part->standalone, err);
     }
     if (result == OVNHA_OK) {
         result = find_server(job, part, err);
@@ -237,7 +192,14 @@ static enum ovnha_result add_part(struct job *job, const char *directory,
     if (result == OVNHA_OK) {
         result = check_schema(part, err);
     }
-    return result == OVNHA_OK ? load_rows(part, err) : result;
+    if (result == OVNHA_OK) {
+        result = ovnha_cli_read_schema(part->server, &schema, err);
+    }
+    if (result == OVNHA_OK) {
+        result = ovnha_cli_restore_file_load(part->standalone, schema, &part->saved, err);
+    }
+    json_decref(schema);
+    return result;
 }
 
 static enum ovnha_result load(struct job *job, struct ovnha_err *err)

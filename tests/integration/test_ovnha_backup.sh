@@ -36,6 +36,10 @@ says() { # TEXT COMMAND...: it fails, with this text
 	[[ $said == *"$text"* ]] || { echo "it says: $said"; return 1; }
 }
 
+record() { # MAGIC JSON
+	printf 'OVSDB %s %d %s\n%s\n' "$1" $((${#2} + 1)) "$(sha1sum <<<"$2" | cut -d' ' -f1)" "$2"
+}
+
 rows() { # what there is, under the UUIDs it has
 	local table
 	for table in NB_Global Logical_Switch Logical_Switch_Port; do
@@ -164,6 +168,13 @@ ok "damage in a backup directory is located" says "offset $offset: $work/bad/ovn
 sed -i "s/$(sha256sum <"$work/A/ovnnb_db.db" | cut -c-64)/$(sha256sum <"$work/bad/ovnnb_db.db" | cut -c-64)/" \
 	"$work/bad/manifest.json"
 ok "... even if it is older than the manifest" says "is damaged at offset $offset" ovnha restore --yes "$work/bad"
+text='{"Logical_Switch":{"00000000-0000-0000-0000-000000000001":{"ports":["uuid","00000000-0000-0000-0000-000000000002"]}}}'
+{ cat "$log"; record JSON "$text"; } >"$work/dangling.db"
+ok "valid records with a dangling reference are refused" says "not done: $work/dangling.db cannot be loaded" \
+	ovnha restore --yes "$work/dangling.db"
+switch=$(nbctl 1 --bare --columns=_uuid find Logical_Switch name=b1)
+{ cat "$log"; record JSON "${text/00000000-0000-0000-0000-000000000001/$switch}"; } >"$work/dangling.db"
+ok "... also in an existing row" says "violates a constraint" ovnha restore --yes "$work/dangling.db"
 ok "nothing of this has changed anything" rows_are "$work/rows.B"
 refused "nor begun a generation" grep renew "$answers/asked"
 
@@ -211,8 +222,7 @@ ok "what it has is there" rows_are "$work/rows.wanted"
 
 # Two leaders have each written what comes second: the first one was lost with its write.
 raft_write() { # TERM
-	local text="{\"term\":$1,\"index\":2,\"eid\":\"00000000-0000-0000-0000-00000000000$1\",\"data\":[null,{}]}"$'\n'
-	printf 'OVSDB CLUSTER %d %s\n%s' ${#text} "$(printf %s "$text" | sha1sum | cut -d' ' -f1)" "$text"
+	record CLUSTER "{\"term\":$1,\"index\":2,\"eid\":\"00000000-0000-0000-0000-00000000000$1\",\"data\":[null,{}]}"
 }
 offset=$(stat -c %s "$work/raft.db")
 raft_write 1 >>"$work/raft.db"

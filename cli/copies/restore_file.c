@@ -1,0 +1,121 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Verifies and loads a database file that is to be restored. */
+#include "restore_file.h"
+
+#include <ovnha/replace.h>
+
+#include "cli/base/program.h"
+
+/* A server would start with the records before an incomplete one.  A restore must not:
+ * the file may be a truncated copy, or a replica's whose last complete record is the
+ * reset before a resynchronization. */
+static enum ovnha_result check_complete(const char *path,
+                                        const struct ovnha_db_log_report *report,
+                                        struct ovnha_err *err)
+{
+    const long long end = report->end;
+
+    if (report->status == OVNHA_DB_LOG_END) {
+        return OVNHA_OK;
+    }
+    return ovnha_fail(
+        err, OVNHA_ERR_REFUSED,
+        "%s is damaged at offset %lld: its last %lld bytes are not a complete "
+        "record; use another file, or, if a crash interrupted its last write, "
+        "restore the output of: head -c %lld %s",
+        path, end, (long long)report->size - end, end, path);
+}
+
+enum ovnha_result ovnha_cli_restore_file_check(const char *path, struct ovnha_err *err)
+{
+    struct ovnha_db_log_report report;
+    const enum ovnha_result result = ovnha_db_log_check(path, &report, err);
+
+    if (result == OVNHA_ERR_PROTOCOL) {
+        return ovnha_fail(err, result, "%s; use another backup or another node's file",
+                          err->text);
+    }
+    return result == OVNHA_OK ? check_complete(path, &report, err) : result;
+}
+
+/* The row store applies every record but does not check references and indexes.
+ * ovsdb-tool checks them, but silently stops at the first record that violates one.  If
+ * both arrive at the same rows, the file is whole and a server will accept it. */
+struct confirmation {
+    const struct ovnha_row_store *rows;
+    json_t *query;
+    size_t n_rows; /* of the current table */
+};
+
+static enum ovnha_result inconsistent(const char *table, struct ovnha_err *err)
+{
+    return ovnha_fail(err, OVNHA_ERR_REFUSED,
+                      "a record violates a constraint of the schema, so table %s is "
+                      "incomplete; use another file, or restore a copy that 'ovsdb-tool "
+                      "compact' has reduced to the records before that one",
+                      table);
+}
+
+static enum ovnha_result confirm_row(void *aux, const char *table, const char *uuid,
+                                     json_t *row, struct ovnha_err *err)
+{
+    struct confirmation *c = aux;
+    json_t *columns;
+    const enum ovnha_result result =
+        ovnha_row_store_differences(c->rows, table, uuid, row, &columns, err);
+    const bool same = columns && json_object_size(columns) == 0;
+
+    json_decref(columns);
+    c->n_rows++;
+    return result != OVNHA_OK || same ? result : inconsistent(table, err);
+}
+
+/* Other tables than root tables may have unreferenced rows, which a server drops. */
+static enum ovnha_result confirm_table(void *aux, size_t index, json_t *result,
+                                       struct ovnha_err *err)
+{
+    struct confirmation *c = aux;
+    const char *table =
+        json_string_value(json_object_get(json_array_get(c->query, index), "table"));
+    json_t *tables = json_object_get(ovnha_row_store_schema(c->rows), "tables");
+    const bool is_root =
+        json_is_true(json_object_get(json_object_get(tables, table), "isRoot"));
+    const bool missing = is_root && c->n_rows != ovnha_row_store_count(c->rows, table);
+
+    (void)result;
+    c->n_rows = 0;
+    return missing ? inconsistent(table, err) : OVNHA_OK;
+}
+
+static enum ovnha_result confirm(const char *path, const struct ovnha_row_store *rows,
+                                 ovnha_msec deadline, struct ovnha_err *err)
+{
+    json_t *schema = ovnha_row_store_schema(rows);
+    struct confirmation c = {.rows = rows, .query = ovnha_replace_query(schema)};
+    const struct ovnha_row_visitor visitor = {
+        .row = confirm_row, .result = confirm_table, .aux = &c};
+    const enum ovnha_result result =
+        ovnha_row_stream_query(path, json_string_value(json_object_get(schema, "name")),
+                               c.query, &visitor, deadline, err);
+
+    if (result != OVNHA_OK) {
+        ovnha_err_wrap(err, "%s cannot be loaded", path);
+    }
+    json_decref(c.query);
+    return result;
+}
+
+enum ovnha_result ovnha_cli_restore_file_load(const char *path, json_t *schema,
+                                              struct ovnha_row_store **rows,
+                                              struct ovnha_err *err)
+{
+    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), OVNHA_CLI_PROGRAM_MS);
+    struct ovnha_db_log_report report;
+    enum ovnha_result result =
+        ovnha_row_store_load(path, schema, rows, &report, deadline, err);
+
+    if (result == OVNHA_OK) {
+        result = check_complete(path, &report, err);
+    }
+    return result == OVNHA_OK ? confirm(path, *rows, deadline, err) : result;
+}

@@ -1,0 +1,20 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_CLI_COPIES_RESTORE_FILE_H
+#define OVNHA_CLI_COPIES_RESTORE_FILE_H
+
+#include "libovnha/ovsdb/row_store.h"
+
+/* A standalone database file that is to be restored.  Nothing less than the whole file is
+ * accepted. */
+
+/* Verifies all checksums.  An error names the file and the offset. */
+enum ovnha_result ovnha_cli_restore_file_check(const char *path,
+                                               struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* Replays the file with the server's `schema`, and confirms the result with ovsdb-tool.
+ * The caller frees *rows even after a failure. */
+enum ovnha_result ovnha_cli_restore_file_load(const char *path, json_t *schema,
+                                              struct ovnha_row_store **rows,
+                                              struct ovnha_err *err) OVNHA_MUST_USE;
+
+#endif

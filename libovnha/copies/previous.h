@@ -21,11 +21,10 @@
  * A series is a run of resyncs less than OVNHA_PREVIOUS_SERIES_GAP seconds apart.  Series
  * and number order the files even if the clock is set back. */
 
-#define OVNHA_PREVIOUS_DIRECTORY  "previous"
-#define OVNHA_PREVIOUS_MAX        5 /* files per database */
-#define OVNHA_PREVIOUS_SERIES_GAP 300
-#define OVNHA_PREVIOUS_PROTECTED  604800 /* seconds for which a larger file has priority \
-                                          */
+#define OVNHA_PREVIOUS_DIRECTORY   "previous"
+#define OVNHA_PREVIOUS_MAX         5 /* files per database */
+#define OVNHA_PREVIOUS_SERIES_GAP  300
+#define OVNHA_PREVIOUS_PROTECTED   604800 /* seconds: one week */
 #define OVNHA_PREVIOUS_PATH_SIZE   512
 #define OVNHA_PREVIOUS_ENTRIES_MAX 64
 

@@ -4,7 +4,7 @@
 #
 
 # Programs of others: compiled with the released headers alone, linked with the present library.
-released_programs = tests/released/plans tests/released/program
+released_programs = tests/released/plans tests/released/plans-0.2.0 tests/released/program
 check_PROGRAMS += $(released_programs)
 tests_released_plans_SOURCES = \
 	tests/released/policy/facts_text.c \
@@ -12,6 +12,12 @@ tests_released_plans_SOURCES = \
 	tests/released/policy/plans.c
 tests_released_plans_CPPFLAGS = $(released_headers)
 tests_released_plans_LDADD = libovnha/libovnha.la $(JANSSON_LIBS)
+tests_released_plans_0_2_0_SOURCES = \
+	tests/released/0.2.0/policy/facts_text.c \
+	tests/released/policy/plans.c
+tests_released_plans_0_2_0_CPPFLAGS = -I$(srcdir)/tests/released/0.2.0/include \
+	-I$(srcdir)/tests/released/policy $(released_headers)
+tests_released_plans_0_2_0_LDADD = $(tests_released_plans_LDADD)
 tests_released_program_CPPFLAGS = $(released_headers)
 tests_released_program_LDADD = libovnha/libovnha.la $(JANSSON_LIBS)
 released_headers = -I$(srcdir)/tests/released/include $(JANSSON_CFLAGS)
@@ -28,15 +34,29 @@ released_scripts = \
 	tests/released/test_released_policy.sh
 TESTS += $(released_scripts)
 EXTRA_DIST += $(released_scripts) \
+	tests/released/0.2.0/host \
+	tests/released/0.2.0/include \
+	tests/released/0.2.0/interface \
+	tests/released/0.2.0/policy/follow.case \
+	tests/released/0.2.0/policy/load-later.case \
+	tests/released/0.2.0/policy/loss-of-the-active.case \
+	tests/released/0.2.0/policy/node-list-unreadable.case \
+	tests/released/0.2.0/policy/planned-move.case \
+	tests/released/0.2.0/policy/quorum-returns.case \
+	tests/released/0.2.0/policy/raft-member.case \
+	tests/released/0.2.0/policy/two-databases-astray-separately.case \
+	tests/released/0.2.0/symbols \
 	tests/released/README.md \
 	tests/released/host \
 	tests/released/include \
 	tests/released/interface \
 	tests/released/interface.py \
 	tests/released/layout.py \
-	tests/released/symbols
+	tests/released/symbols \
+	tests/released/versions
 
 if HAVE_CMOCKA
 check_PROGRAMS += tests/released/test_released_files
 TESTS += tests/released/test_released_files
+tests_released_test_released_files_LDADD = $(LDADD) $(GROUP_LIBS) $(UUID_LIBS) $(CIB_LIBS)
 endif

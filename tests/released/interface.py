@@ -28,16 +28,23 @@ def run(*command, **more):
                           stderr=subprocess.DEVNULL)
 
 
-def print_agent():
-    data = xml.fromstring(run(agent, "meta-data").stdout)
+def describe_agent(program):
+    data = xml.fromstring(run(program, "meta-data").stdout)
     for one in data.iter("parameter"):
         content = one.find("content")
         words = " ".join(option.get("value") for option in content.iter("option"))
-        print(f"parameter {one.get('name')}: {content.get('type')} '{content.get('default')}' {words}".rstrip())
-    print("required parameters:", [one.get("name") for one in data.iter("parameter")
-                                    if one.get("required") == "1"])
+        yield f"parameter {one.get('name')}: {content.get('type')} '{content.get('default')}' {words}".rstrip()
+    required = [one.get("name") for one in data.iter("parameter") if one.get("required") == "1"]
+    yield f"required parameters: {required}"
     for one in data.iter("action"):
-        print("action", one.get("name"), one.get("role") or "")
+        yield f"action {one.get('name')} {one.get('role') or ''}"
+
+
+def print_agents():
+    print(*describe_agent(agent), sep="\n")
+    for name in "ovn-northd", "ovn-relay":
+        for line in describe_agent(os.path.join(os.path.dirname(agent), name)):
+            print(f"{line.rstrip()} ({name})")
 
 
 def print_exit_codes():
@@ -94,7 +101,7 @@ def print_overview():
 def print_strings():
     """What they say only in a cluster is in the programs as it is."""
     inside = open(helper, "rb").read()
-    for name in "ovnha-%s-record", "ovnha-%s-%s", "in-sync", "awaits", "set-aside":
+    for name in "ovnha-%s-record", "ovnha-%s-%s", "in-sync", "awaits", "set-aside", "certificate-ends":
         if name.encode() + b"\0" in inside:
             print("attribute", name)
     # A compiler keeps a text that ends another one there.
@@ -103,7 +110,7 @@ def print_strings():
             print("word", text[start:].decode())
 
 
-print_agent()
+print_agents()
 print_exit_codes()
 print_words()
 print_json()

@@ -1,14 +1,16 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What a host of the released version has on its disk is read whole: written again by
+/* What a host of a released version has on its disk is read whole: written again by
  * this version, each file has all that was in it, as the released version wrote it.  So
  * that one reads it, too, while a cluster is upgraded, or if a host goes back. */
 
+#include <dirent.h>
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
 #include <cmocka.h>
@@ -19,11 +21,15 @@
 #include "agent/host/database_file.h"
 #include "agent/host/file_notes.h"
 #include "agent/base/memory.h"
+#include "agent/cluster/nodes.h"
+#include "agent/host/served.h"
 #include "agent/record/record_file.h"
+#include "agent/resident/resident.h"
 
 #define DURABLE "var/lib/ovnha/ovndb"
 
 static const char *const names[] = {"nb", "sb"};
+static const char *host;   /* below tests/released */
 static char directory[64]; /* where this version writes */
 
 static char *path_of(const char *file)
@@ -31,7 +37,8 @@ static char *path_of(const char *file)
     static char path[4096];
     const char *srcdir = getenv("OVNHA_SRCDIR");
 
-    snprintf(path, sizeof path, "%s/tests/released/host/%s", srcdir ? srcdir : ".", file);
+    snprintf(path, sizeof path, "%s/tests/released/%s/%s", srcdir ? srcdir : ".", host,
+             file);
     return path;
 }
 
@@ -45,7 +52,7 @@ static char *new_path(void)
 
 static int set_up(void **state)
 {
-    (void)state;
+    host = *state;
     snprintf(directory, sizeof directory, "/tmp/ovnha-released-XXXXXX");
     return mkdtemp(directory) ? 0 : -1;
 }
@@ -53,11 +60,15 @@ static int set_up(void **state)
 static int tear_down(void **state)
 {
     (void)state;
-    char room[256];
+    DIR *dir = opendir(directory);
 
-    (void)unlink(new_path());
-    snprintf(room, sizeof room, "%s.room", new_path());
-    (void)unlink(room);
+    if (!dir) {
+        return -1;
+    }
+    for (const struct dirent *entry = readdir(dir); entry; entry = readdir(dir)) {
+        (void)unlinkat(dirfd(dir), entry->d_name, 0);
+    }
+    closedir(dir);
     return rmdir(directory);
 }
 
@@ -138,14 +149,99 @@ static void test_notes_of_the_databases(void **state)
         ovnha_database_file_was_replaced(path_of("var/lib/ovn/ovnsb_db.db"), &notes[1]));
 }
 
-#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
+/*
+ * Files that 0.2.0 added.
+ */
+
+static void test_nodes(void **state)
+{
+    static struct ovnha_cluster_nodes nodes;
+    struct ovnha_invocation invocation = {.state_dir = directory};
+    struct ovnha_context context = {.invocation = &invocation};
+    struct ovnha_err err;
+
+    (void)state;
+    snprintf(context.paths.state_dir, OVNHA_PATH_SIZE, "%s", directory);
+    assert_true(ovnha_text_copy(context.paths.nodes, OVNHA_PATH_SIZE,
+                                path_of("run/ovnha/ovndb/nodes.json")));
+    assert_int_equal(ovnha_nodes_read(&context, &nodes, &err), OVNHA_OK);
+    snprintf(context.paths.nodes, OVNHA_PATH_SIZE, "%s", new_path());
+    assert_int_equal(ovnha_nodes_write(&context, &nodes, &err), OVNHA_OK);
+    assert_written_whole("run/ovnha/ovndb/nodes.json");
+}
+
+/* The daemon may write to these files, so it gets a copy. */
+static void copy_text(const char *file, char path[OVNHA_PATH_SIZE])
+{
+    char text[256];
+
+    snprintf(path, OVNHA_PATH_SIZE, "%s/%s", directory, strrchr(file, '/') + 1);
+    assert_int_equal(ovnha_text_file_read(path_of(file), text, sizeof text, NULL),
+                     OVNHA_OK);
+    assert_true(text[0]);
+    assert_int_equal(ovnha_durable_write(path, text, NULL), OVNHA_OK);
+}
+
+static void test_identity_and_withdrawal(void **state)
+{
+    static struct resident r;
+    struct ovnha_paths *paths = &r.context.paths;
+
+    (void)state;
+    copy_text(DURABLE "/member", paths->member);
+    copy_text(DURABLE "/machine", paths->machine);
+    copy_text(DURABLE "/withdrawn", paths->withdrawn);
+    ovnha_resident_load_withdrawal(&r);
+    assert_string_equal(r.beat.withdrawn, "ff4c955f-39df-4cb8-a30a-626d762484c7");
+
+    r.configured.n = 1;
+    strcpy(r.configured.node[0].name, "node3");
+    strcpy(r.facts.self, "node3");
+    ovnha_resident_load_id(&r, "4c4c4544-0042-3510-8052-b4c04f563233");
+    assert_string_equal(r.id, "3a7ab225bca145c7");
+
+    /* The same disk in another machine, under another name, is a clone. */
+    copy_text(DURABLE "/machine", paths->machine);
+    strcpy(r.facts.self, "node4");
+    ovnha_resident_load_id(&r, "00000000-0000-0000-0000-000000000004");
+    assert_string_not_equal(r.id, "3a7ab225bca145c7");
+}
+
+static void test_served_databases(void **state)
+{
+    struct ovnha_invocation invocation = {.durable_dir = directory, .resource = "."};
+    struct ovnha_context context = {.invocation = &invocation};
+    struct ovnha_settings *settings = &context.params.settings;
+    char served[OVNHA_PATH_SIZE];
+    struct ovnha_err err;
+
+    (void)state;
+    copy_text("var/lib/ovnha/ovnic/served", served);
+    assert_true(ovnha_text_copy(context.paths.record, OVNHA_PATH_SIZE,
+                                path_of(DURABLE "/record.json")));
+    settings->guard = true;
+    settings->n_dbs = 2;
+    settings->db[0].database = ovnha_database_find("ic-nb");
+    settings->db[1].database = ovnha_database_find("ic-sb");
+    assert_int_equal(ovnha_served_note(&context, &err), OVNHA_OK);
+    settings->n_dbs = 1;
+    assert_int_equal(ovnha_served_note(&context, &err), OVNHA_ERR_INVALID);
+}
+
+#define TEST(version, path, name)                                                        \
+    {version ": " #name, name, set_up, tear_down, (void *)(path)}
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        TEST(test_record),
-        TEST(test_memory),
-        TEST(test_notes_of_the_databases),
+        TEST("0.1.0", "host", test_record),
+        TEST("0.1.0", "host", test_memory),
+        TEST("0.1.0", "host", test_notes_of_the_databases),
+        TEST("0.2.0", "0.2.0/host", test_record),
+        TEST("0.2.0", "0.2.0/host", test_notes_of_the_databases),
+        TEST("0.2.0", "0.2.0/host", test_nodes),
+        TEST("0.2.0", "0.2.0/host", test_identity_and_withdrawal),
+        TEST("0.2.0", "0.2.0/host", test_served_databases),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,9 +1,9 @@
 #!/bin/bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# This version on a host of the released one: somebody's program reads its databases, what was set
-# aside is listed, and the backup can be restored.  One ovsdb-server has both databases, and the
-# resident helper's answers are the test's.
+# This version on the files that each release stored: a third-party program reads the databases, the
+# preserved database can be salvaged, and the backup can be restored.  One ovsdb-server serves both
+# databases, and the test supplies the daemon's answers.
 
 # shellcheck disable=SC2317 # ovnha is called by ok
 
@@ -13,11 +13,8 @@ set -eu
 # shellcheck source=tests/lib/hosts.sh
 . "$OVNHA_SRCDIR/tests/lib/hosts.sh"
 
-cp -r "$OVNHA_SRCDIR"/tests/released/host/var/lib/ovn/. /var/lib/ovn
-mkdir -p "$(state_dir 1)" "$work/answers" "$work/run/ovndb"
-cp -r "$OVNHA_SRCDIR"/tests/released/host/var/lib/ovnha/. "$(state_dir 1)"
+released=$OVNHA_SRCDIR/tests/released
 durable=$(state_dir 1)/ovndb
-chmod -R u+w /var/lib/ovn "$durable"
 
 ovnha() { # ARGUMENTS...
 	OVNHA_STATE_DIR=$work/run OVNHA_DURABLE_DIR=$(state_dir 1) timeout 120 "$OVNHA_BUILDDIR/cli/ovnha" "$@"
@@ -27,38 +24,90 @@ switches() {
 	nbctl 1 --bare --columns=name list Logical_Switch | grep . | sort | paste -sd' '
 }
 
-# --- databases --------------------------------------------------------------------------------
+install_host() { # DIRECTORY
+	rm -rf /var/lib/ovn/* "$(state_dir 1)"
+	mkdir -p "$durable/aside"
+	cp "$released/host/var/lib/ovnha/ovndb/aside/places.json" "$durable/aside"
+	cp -r "$1"/var/lib/ovn/. /var/lib/ovn
+	cp -rf "$1"/var/lib/ovnha/. "$(state_dir 1)"
+	chmod -R u+w /var/lib/ovn "$(state_dir 1)"
+}
 
-mkdir -p /run/ovn
-ovsdb-server --detach --no-chdir --pidfile="$(pidfile 1 nb)" --log-file="$work/server.log" \
-	--unixctl="$(control 1 nb)" --remote="p$(socket 1 nb)" /var/lib/ovn/ovn?b_db.db ||
-	bail_out "the databases are not served"
-is "the Northbound database has its rows" "$(switches)" "only-on-the-others sw1 sw2 sw3"
-ok "the Southbound database is served, too" ovsdb-client dump "$(socket 1 nb)" OVN_Southbound SB_Global
-is "somebody's program reads them, and the record" \
-	"$("$OVNHA_BUILDDIR/tests/released/program" "$(rundir 1)" "$durable/record.json" 2>&1)" \
-	"role: active"$'\n'"switches: 4"$'\n'"record: active node2, 3 in sync"$'\n'"tables: 4 databases, 26 lines"
+check_databases() {
+	is "$version: the Northbound database has its rows" "$(switches)" "only-on-the-others sw1 sw2 sw3"
+	ok "$version: the Southbound database is served, too" \
+		ovsdb-client dump "$(socket 1 nb)" OVN_Southbound SB_Global
+}
 
-# --- what was set aside -----------------------------------------------------------------------
+check_preserved() { # NAME SIZE ROWS
+	ovnha --resource ovndb salvage >"$work/list" 2>&1 || true
+	ok "$version: the preserved database is listed, with the rows that only it has" \
+		grep -Eq "^$1 +$2 +$3 *$" "$work/list"
+	ovnha --resource ovndb salvage "$1" >"$work/commands" 2>&1 || true
+	ok "$version: ... and how to add them" \
+		grep -qF "create Logical_Switch 'name=\"only-on-node3\"'" "$work/commands"
+}
 
-copy=nb-b32ba999-20261218T224725Z
-ovnha --resource ovndb salvage >"$work/list" 2>&1 || true
-ok "the copy that was set aside is listed, with the row that only it has" \
-	grep -Eq "^$copy +19728 +1 *$" "$work/list"
-ovnha --resource ovndb salvage "$copy" >"$work/commands" 2>&1 || true
-ok "... and how to add that" grep -qF "create Logical_Switch 'name=\"only-on-node3\"'" "$work/commands"
+check_backup() {
+	jq -n --rawfile record "$durable/record.json" --arg socket "$(socket 1 nb)" \
+		--arg file "$durable/record.json" '{record: $record, candidacy: "may be promoted", reason: "is in sync",
+			serving: true, node: "node2", nodes: {}, "record-file": $file,
+			databases: [{name: "nb", socket: $socket}, {name: "sb", socket: $socket}]}' >"$work/answers/judge"
+	ok "$version: the backup can be restored" ovnha restore --yes "$durable"/backups/*-generation-[0-9]
+	is "$version: ... with the rows that were saved" "$(switches)" "sw1 sw2 sw3"
+}
 
-# --- the backup -------------------------------------------------------------------------------
+start_server() {
+	ovsdb-server --detach --no-chdir --pidfile="$(pidfile 1 nb)" --log-file="$work/server.log" \
+		--unixctl="$(control 1 nb)" --remote="p$(socket 1 nb)" /var/lib/ovn/ovn?b_db.db ||
+		bail_out "the databases are not served"
+}
 
+stop_server() {
+	local pid
+	pid=$(pid_of 1 nb)
+	kill "$pid"
+	wait_for 30 gone "$pid" || bail_out "the server does not stop"
+}
+
+mkdir -p /run/ovn "$work/answers" "$work/run/ovndb"
 "$OVNHA_BUILDDIR/tests/lib/fake_helper" "$work/run/ovndb/helper.ctl" "$work/answers" &
 on_exit kill_jobs
-wait_for 30 test -S "$work/run/ovndb/helper.ctl" || bail_out "no helper"
-jq -n --rawfile record "$durable/record.json" --arg socket "$(socket 1 nb)" \
-	--arg file "$durable/record.json" '{record: $record, candidacy: "may be promoted", reason: "is in sync",
-		serving: true, node: "node2", nodes: {}, "record-file": $file,
-		databases: [{name: "nb", socket: $socket}, {name: "sb", socket: $socket}]}' >"$work/answers/judge"
+wait_for 30 test -S "$work/run/ovndb/helper.ctl" || bail_out "no daemon"
 echo '{}' | tee "$work/answers/renew" >"$work/answers/renew-open"
-ok "the backup can be restored" ovnha restore --yes "$durable"/backups/*-generation-2
-is "... with the rows that were saved" "$(switches)" "sw1 sw2 sw3"
+
+version=0.1.0
+install_host "$released/host"
+start_server
+check_databases
+is "$version: a third-party program reads the databases and the record" \
+	"$("$OVNHA_BUILDDIR/tests/released/program" "$(rundir 1)" "$durable/record.json" 2>&1)" \
+	"role: active"$'\n'"switches: 4"$'\n'"record: active node2, 3 in sync"$'\n'"tables: 4 databases, 26 lines"
+check_preserved nb-b32ba999-20261218T224725Z 19728 1
+check_backup
+stop_server
+
+version=0.2.0
+install_host "$released/0.2.0/host"
+start_server
+check_databases
+check_preserved nb-9b5f1e53-20261225T182620Z 20696 3
+is "$version: ... and as JSON, the lost rows, references and values" \
+	"$(ovnha --resource ovndb --json salvage nb-9b5f1e53-20261225T182620Z | jq -c '[.schema,
+		([.rows[] | .table + " " + .row.name] | sort), [.links[] | .table, .column, .to],
+		[.changed[] | .table, .column, .saved, .now]] | flatten | map(tostring) | join(" ")' | tr -d '"')" \
+	"1 Logical_Switch only-on-node3 Logical_Switch_Port port-only-on-node3 Logical_Switch ports \
+6d22785f-1536-410f-bce3-b4f4a6e74ac9 Logical_Switch other_config map mcast_snoop true map"
+check_backup
+stop_server
+
+# With rows in both default directories, the link says which one this node served.
+ln -s "$(<"$durable/databases.symlink")" "$durable/databases"
+cp /var/lib/ovn/ovn?b_db.db /etc/ovn
+rm "$durable"/{record,files}.json # one needs corosync, the other implies /var/lib/ovn
+expect 1 start 0
+ok "$version: the agent serves the directory that was recorded" \
+	grep -qa /var/lib/ovn/ovnnb_db.db "/proc/$(pid_of 1 nb)/cmdline"
+expect 1 stop 0
 
 finish

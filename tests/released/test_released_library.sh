@@ -1,7 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# A program that was linked with the released library finds all that it needs in this one, and
+# A program that was linked with a released library finds all that it needs in this one, and
 # nothing that is internal has got into it.
 
 set -eu
@@ -15,7 +15,7 @@ on_exit rm -rf "$work"
 export LC_ALL=C
 
 nm -D --defined-only "$library" | awk '$2 != "A" {print $2, $3}' | sort >"$work/symbols"
-grep -v '^#' "$released/symbols" | sort >"$work/released"
+grep -hv '^#' "$released"/{.,[0-9]*}/symbols | sort >"$work/released"
 is "each released symbol is there" "$(comm -23 "$work/released" "$work/symbols")" ""
 
 is "programs find it by the same name" \
@@ -37,12 +37,12 @@ flag() { # NAME: of the build's
 read -ra compiler <<<"$(flag CC) $(flag JANSSON_CFLAGS)"
 
 preprocess() { # INCLUDE-DIRECTORY OPTION...: all released headers, from there
-	(cd "$released/include" && printf '#include <%s>\n' ovnha/*.h) >"$work/all.h"
+	(cd "$work/include" && printf '#include <%s>\n' ovnha/*.h) >"$work/all.h"
 	"${compiler[@]}" -E -I"$1" "${@:2}" -xc "$work/all.h"
 }
 
 layout() { # INCLUDE-DIRECTORY: what the released headers have, as the headers there have it
-	preprocess "$released/include" -P >"$work/all.i" &&
+	preprocess "$work/include" -P >"$work/all.i" &&
 		python3 "$released/layout.py" "$work/all.i" >"$work/layout.c" &&
 		"${compiler[@]}" -I"$1" -I"$work" "$work/layout.c" -o "$work/layout" &&
 		"$work/layout"
@@ -52,12 +52,20 @@ macros() { # INCLUDE-DIRECTORY
 	preprocess "$1" -dM | grep '^#define OVNHA_' | sort
 }
 
-layout "$released/include" >"$work/layout.released" || bail_out "the released headers do not compile"
-ok "there is something to compare" grep -q "^ovnha_record.revision: at" "$work/layout.released"
-code=0
-layout "$OVNHA_SRCDIR/libovnha" >"$work/layout.present" 2>"$work/errors" || code=$?
-is "the headers have all that the released ones had" "$code $(<"$work/errors")" "0 "
-is "structures and constants are the same" "$(comm -23 --nocheck-order "$work/layout.released" "$work/layout.present")" ""
-is "so are macros" "$(comm -23 <(macros "$released/include") <(macros "$OVNHA_SRCDIR/libovnha"))" ""
+# The headers of a release are its own files on top of those of the releases before it.
+mkdir -p "$work/include/ovnha"
+for directory in "$released" "$released"/[0-9]*; do
+	version=${directory##*/}
+	version=${version/released/0.1.0}
+	cp -f "$directory"/include/ovnha/*.h "$work/include/ovnha"
+	layout "$work/include" >"$work/layout.released" || bail_out "the headers of $version do not compile"
+	ok "$version: there is something to compare" grep -q "^ovnha_record.revision: at" "$work/layout.released"
+	code=0
+	layout "$OVNHA_SRCDIR/libovnha" >"$work/layout.present" 2>"$work/errors" || code=$?
+	is "$version: the headers have all that the released ones had" "$code $(<"$work/errors")" "0 "
+	is "$version: structures and constants are the same" \
+		"$(comm -23 --nocheck-order "$work/layout.released" "$work/layout.present")" ""
+	is "$version: so are macros" "$(comm -23 <(macros "$work/include") <(macros "$OVNHA_SRCDIR/libovnha"))" ""
+done
 
 finish

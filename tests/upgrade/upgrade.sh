@@ -1,19 +1,19 @@
-#!/bin/bash
+# shellcheck shell=bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# test-upgrade - a cluster of the released version goes to the present one, host by host, and
-# half-way back, while a client writes.
+# upgrade.sh - upgrades a cluster from release $FROM to the present version, host by host, and
+# downgrades it again, while a client writes.  Sourced by the tests beside it.
 #
 # Each host has its own files at $PREFIX, and packages are replaced as dpkg does it: by renaming,
 # under whatever runs from them, without a word to anybody.
 
 # shellcheck disable=SC2317 # questions are called by ok, ok_within and refused
 
-set -euo pipefail
 # shellcheck source=tests/cluster/lib.sh
 . "${BASH_SOURCE[0]%/*}/../cluster/lib.sh"
 
-readonly RELEASED=$SOURCE/_build/released
+: "${FROM:?}"
+readonly RELEASED=$SOURCE/_build/released/$FROM
 # Where a host finds the two versions, and keeps what it has installed.
 readonly VERSIONS=/opt/ovnha-versions INSTALLED=/opt/ovnha-installed
 
@@ -91,12 +91,12 @@ all_tell_the_same() {
 	done
 }
 
-# On every disk, and in the CIB: the released version understands format 1 only, and the present one
-# writes format 2 once nobody has the other any more.
+# On every disk, and in the CIB: 0.1.0 understands only format 1, and later versions write format 2
+# once no node runs 0.1.0.
 records_have_their_format() {
 	local host record format=2
 	for host in $(hosts); do
-		if [[ $(ovnha "$host" --version) == "$released" ]]; then format=1; fi
+		if [[ $(ovnha "$host" --version) == "ovnha 0.1.0" ]]; then format=1; fi
 	done
 	for host in $(hosts); do
 		record=$(on "$host" cat "/var/lib/ovnha/$RESOURCE/record.json") || return
@@ -202,37 +202,45 @@ upgrade() {
 	in_maintenance "up: $active, the active" "$active" present
 }
 
-# The role goes to an old node while there are new ones, and from there nowhere.
-half_way_back() {
-	local first active
+# The released version does not know these files, and must work beside them.
+has_previous_files() { # HOST
+	on "$1" sh -c "ls /var/lib/ovnha/$RESOURCE/previous/nb.*.db /var/lib/ovn/ovnha-previous.nb.*"
+}
+
+# The role goes to an old node while there are new ones.  In the end all nodes are old.
+downgrade() {
+	local first second active without_record=
 	active=$(the_promoted)
-	first=$(replicas | head -n 1)
-	in_maintenance "back: $first, a replica" "$first" released without-record
+	{ read -r first && read -r second; } < <(replicas)
+	if [[ $FROM == 0.1.0 ]]; then without_record=without-record; fi
+	ok_within "$LIMIT" "back: $first has previous files" has_previous_files "$first"
+	in_maintenance "back: $first, a replica" "$first" released "$without_record"
 	begin "back: the role"
 	ok "back: the role moves to $first" ovnha "$active" --yes switchover "$first"
 	is "back: it is there" "$(the_promoted)" "$first"
 	is_well "back: the role"
 	under_way "back: $active, a replica that runs" "$active" released
 	under_way "and up: $first, the active that runs" "$first" present
+	under_way "back: $second, a replica that runs" "$second" released
+	under_way "back: $first, the active that runs" "$first" released
 }
 
 need_cluster_software
-"$SOURCE/tests/upgrade/build-released" "$PREFIX" "$RELEASED" >&2 ||
+"$SOURCE/tests/upgrade/build-released" "$FROM" "$PREFIX" "$RELEASED" >&2 ||
 	bail_out "there is no released version to come from: see above"
 own=$(mktemp -d)
 on_exit rm -rf "$own"
 write_at_boot "$own/at-boot"
 cluster_up 3 --at-boot /opt/at-boot --bind "$own/at-boot:/opt/at-boot" \
 	--bind "$RELEASED/root$PREFIX:$VERSIONS/released" --bind "$PREFIX:$VERSIONS/present"
-released=$(ovnha node1 --version)
-diag "from $released"
+is "the hosts start with the released version" "$(ovnha node1 --version)" "ovnha $FROM"
 ok "the resource is created" create_resource -- master_ip=$VIP manage_northd=yes
 all_is_well "at first"
 start_writer upgrade
 begin "at first"
 is_well "at first"
 upgrade
-half_way_back
+downgrade
 stop_writer
 ok_within "$LIMIT" "the same data everywhere" data_is_equal
 ok_within "$LIMIT" "every acknowledged row is on all copies" every_row_is_everywhere "in the end"

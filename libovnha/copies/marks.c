@@ -5,10 +5,12 @@
 #include <stdio.h>
 #include <string.h>
 
+#include <ovnha/saved_copy.h>
 #include <ovnha/tail.h>
 #include <ovnha/text.h>
 
 #include "../base/hash.h"
+#include "content.h"
 
 #define KEY_SIZE (2 * OVNHA_NODE_SIZE + 32)
 
@@ -167,15 +169,43 @@ json_t *ovnha_marks_set_complete(const struct ovnha_database *database,
     return set_key(database, resource, "complete", "", complete);
 }
 
+static json_t *select_uuids(const char *table)
+{
+    return json_pack("{s:s,s:s,s:[],s:[s]}", "op", "select", "table", table, "where",
+                     "columns", "_uuid");
+}
+
 json_t *ovnha_content_query(const struct ovnha_database *database)
 {
     json_t *operations = database->content[0] ? json_array() : NULL;
 
     for (size_t i = 0; database->content[i]; i++) {
-        json_array_append_new(
-            operations, json_pack("{s:s,s:s,s:[],s:[s]}", "op", "select", "table",
-                                  database->content[i], "where", "columns", "_uuid"));
+        json_array_append_new(operations, select_uuids(database->content[i]));
     }
+    return operations;
+}
+
+/* Rows of other tables exist only while a row of a root table refers to them.  A fixed
+ * list cannot name all root tables, because a select from a table that the schema lacks
+ * fails the whole transaction. */
+json_t *ovnha_content_query_all(const struct ovnha_database *database, const char *path)
+{
+    json_t *schema, *table;
+    const char *name;
+
+    if (!database->content[0] || ovnha_saved_copy_schema(path, &schema, NULL)) {
+        return ovnha_content_query(database);
+    }
+    json_t *operations = json_array();
+
+    json_object_foreach(json_object_get(schema, "tables"), name, table)
+    {
+        if (json_is_true(json_object_get(table, "isRoot")) &&
+            strcmp(name, database->root_table) != 0) {
+            json_array_append_new(operations, select_uuids(name));
+        }
+    }
+    json_decref(schema);
     return operations;
 }
 

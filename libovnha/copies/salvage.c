@@ -6,10 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "../ovsdb/ownership.h"
 #include "row_index.h"
-
-#define OUR_KEYS  "ovnha-"
-#define OUR_OWNER "ovnha-owner"
 
 /* One comparison: the saved rows' UUIDs mapped to the present ones', and what is left. */
 struct comparison {
@@ -25,27 +23,6 @@ struct comparison {
     json_t *changed;
 };
 
-static bool is_one_of(const char *const *names, const char *name)
-{
-    for (; *names; names++) {
-        if (strcmp(*names, name) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
-static bool is_derived(const struct comparison *c, const char *table, const char *column)
-{
-    char name[128];
-
-    if (column[0] == '_') {
-        return true; /* _uuid, _version */
-    }
-    snprintf(name, sizeof name, "%s.%s", table, column);
-    return is_one_of(c->database->derived_columns, name);
-}
-
 json_t *ovnha_salvage_tables(const struct ovnha_database *database, json_t *schema,
                              bool all)
 {
@@ -54,8 +31,7 @@ json_t *ovnha_salvage_tables(const struct ovnha_database *database, json_t *sche
 
     json_object_foreach(json_object_get(schema, "tables"), name, table)
     {
-        if (all || !database->client_tables[0] ||
-            is_one_of(database->client_tables, name)) {
+        if (all || ovnha_table_is_users(database, name)) {
             json_array_append_new(tables, json_string(name));
         }
     }
@@ -118,15 +94,33 @@ static json_t *translate(const struct comparison *c, json_t *value)
     return fresh;
 }
 
-static bool is_default(json_t *value)
+/* The default of an optional column is the empty set: false, 0 and "" are values. */
+static bool is_default(const struct comparison *c, const char *table, const char *column,
+                       json_t *value)
 {
     const char *text = json_string_value(value);
+    json_int_t min = 1;
 
     if (is_collection(value)) {
         return json_array_size(json_array_get(value, 1)) == 0;
     }
+    if (json_unpack(c->schema, "{s:{s:{s:{s:{s:{s:I}}}}}}", "tables", table, "columns",
+                    column, "type", "min", &min) == 0 &&
+        min == 0) {
+        return false;
+    }
     return json_is_false(value) || (text && !*text) ||
            (json_is_number(value) && json_number_value(value) == 0);
+}
+
+static bool is_derived(const struct comparison *c, const char *table, json_t *row,
+                       const char *column)
+{
+    const char *source = ovnha_column_derived_from(table, column);
+    json_t *request = source ? json_object_get(row, source) : NULL;
+
+    return column[0] == '_' || ovnha_column_is_derived(c->database, table, column) ||
+           (request && !is_default(c, table, source, request));
 }
 
 /* All columns that are not the default: a schema of another version has more or less. */
@@ -137,7 +131,7 @@ static json_t *content(const struct comparison *c, const char *table, json_t *ro
 
     json_object_foreach(row, column, value)
     {
-        if (!is_derived(c, table, column) && !is_default(value)) {
+        if (!is_derived(c, table, row, column) && !is_default(c, table, column, value)) {
             json_object_set_new(columns, column, translate(c, value));
         }
     }
@@ -165,7 +159,8 @@ static char *key_of(const struct comparison *c, const char *table, json_t *row)
     {
         json_t *value = json_object_get(row, json_string_value(column));
 
-        named = named || (value && !is_default(value));
+        named =
+            named || (value && !is_default(c, table, json_string_value(column), value));
         json_object_set_new(key, json_string_value(column), translate(c, value));
     }
     if (!named) {
@@ -219,24 +214,17 @@ static void match_by_key(struct comparison *c, const char *table)
 /* {UUID: ROW} of all tables.  Rows that say that they are ours are noted. */
 static json_t *index_rows(struct comparison *c, json_t *tables)
 {
-    json_t *index = json_object(), *rows, *row, *pair;
+    json_t *index = json_object(), *rows, *row;
     const char *table;
-    size_t i, k;
+    size_t i;
 
     json_object_foreach(tables, table, rows)
     {
         json_array_foreach(rows, i, row)
         {
-            json_t *ids = json_array_get(json_object_get(row, "external_ids"), 1);
-
             json_object_set(index, row_uuid(row), row);
-            json_array_foreach(ids, k, pair)
-            {
-                const char *key = json_string_value(json_array_get(pair, 0));
-
-                if (key && strcmp(key, OUR_OWNER) == 0) {
-                    json_object_set_new(c->ours, row_uuid(row), json_null());
-                }
+            if (ovnha_row_is_daemons(row)) {
+                json_object_set_new(c->ours, row_uuid(row), json_null());
             }
         }
     }
@@ -293,7 +281,8 @@ static json_t *own_rows(struct comparison *c)
     return own;
 }
 
-static bool is_our_element(const struct comparison *c, json_t *element)
+static bool is_our_element(const struct comparison *c, const char *table,
+                           const char *column, json_t *element)
 {
     const char *key = json_string_value(json_array_get(element, 0));
     const char *uuid = atom_uuid(element);
@@ -301,7 +290,7 @@ static bool is_our_element(const struct comparison *c, json_t *element)
     if (uuid) {
         return json_object_get(c->ours, uuid) != NULL;
     }
-    return key && strncmp(key, OUR_KEYS, sizeof OUR_KEYS - 1) == 0;
+    return key && ovnha_key_owner(c->database, table, column, key) == OVNHA_OWNER_DAEMON;
 }
 
 /* Whether the saved value has something that the present one has not; links to rows that
@@ -322,7 +311,8 @@ static bool has_more(struct comparison *c, const char *table, json_t *now,
             json_array_append_new(c->links,
                                   json_pack("{s:s,s:s,s:s,s:s}", "table", table, "uuid",
                                             row_uuid(now), "column", column, "to", uuid));
-        } else if (!is_our_element(c, element) && !json_object_get(present, text)) {
+        } else if (!is_our_element(c, table, column, element) &&
+                   !json_object_get(present, text)) {
             more = true;
         }
     }
@@ -342,7 +332,8 @@ static void compare_row(struct comparison *c, const char *table, json_t *saved,
     {
         json_t *present = json_object_get(now, column);
 
-        if (present && !is_derived(c, table, column) && !is_default(value) &&
+        if (present && !is_derived(c, table, saved, column) &&
+            !is_default(c, table, column, value) &&
             has_more(c, table, now, column, value)) {
             json_array_append_new(c->changed,
                                   json_pack("{s:s,s:s,s:s,s:O,s:O}", "table", table,

@@ -10,6 +10,8 @@
 #include <cmocka.h>
 
 #include <ovnha/marks.h>
+
+#include "libovnha/copies/content.h"
 #include <ovnha/text.h>
 
 /* Operations and results are JSON with ' for ", and sorted keys. */
@@ -195,6 +197,43 @@ static void test_content_query(void **state)
     json_decref(operations);
 }
 
+/* The tables that the content query selects from a file with these tables. */
+static void assert_content_tables(const char *tables, const char *expected)
+{
+    char path[64], found[256] = "";
+    json_t *json = parse(tables), *operation;
+    char *text = json_dumps(json, 0);
+    FILE *file = tmpfile();
+    size_t i;
+
+    fprintf(file, "OVSDB JSON %zu %040d\n{\"tables\":%s}\n", strlen(text) + 12, 0, text);
+    fflush(file);
+    snprintf(path, sizeof path, "/proc/self/fd/%d", fileno(file));
+    json_t *operations = ovnha_content_query_all(ovnha_database_find("ic-nb"), path);
+
+    json_array_foreach(operations, i, operation)
+    {
+        snprintf(found + strlen(found), sizeof found - strlen(found), " %s",
+                 json_string_value(json_object_get(operation, "table")));
+    }
+    assert_string_equal(found, expected);
+    json_decref(operations);
+    json_decref(json);
+    free(text);
+    fclose(file);
+}
+
+static void test_content_is_in_every_root_table(void **state)
+{
+    (void)state;
+    assert_content_tables("{'IC_NB_Global':{'isRoot':true},'Connection':{},"
+                          "'Transit_Switch':{'isRoot':true}}",
+                          " Transit_Switch");
+    assert_content_tables("{'Transit_Switch':{'isRoot':true},"
+                          "'Transit_Router':{'isRoot':true}}",
+                          " Transit_Switch Transit_Router");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -207,6 +246,7 @@ int main(void)
         cmocka_unit_test(test_nonsense),
         cmocka_unit_test(test_content),
         cmocka_unit_test(test_content_query),
+        cmocka_unit_test(test_content_is_in_every_root_table),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -15,7 +15,9 @@ static const char schema[] =
     " 'NB_Global': {'columns': {'nb_cfg': {}, 'external_ids': {}, 'connections': {}}},"
     " 'Connection': {'columns': {'target': {}}, 'indexes': [['target']]},"
     " 'Logical_Switch': {'columns': {'name': {}, 'ports': {}, 'acls': {}}},"
-    " 'Logical_Switch_Port': {'columns': {'name': {}, 'up': {}, 'addresses': {}},"
+    " 'Logical_Switch_Port': {'columns': {'name': {}, 'up': {}, 'addresses': {},"
+    "   'enabled': {'type': {'key': 'boolean', 'min': 0}},"
+    "   'tag_request': {'type': {'key': 'integer', 'min': 0}}},"
     "                         'indexes': [['name']]},"
     " 'Child': {'columns': {'parent': {}, 'n': {}}, 'indexes': [['parent', 'n']]},"
     " 'ACL': {'columns': {'match': {}, 'priority': {}}}}}";
@@ -114,6 +116,31 @@ static void of_a_row_only_what_was_set_is_listed(void **state)
                   "{'ACL': []}",
                   "{'rows': [{'table': 'ACL', 'uuid': 'a1', 'row': {'match': 'ip',"
                   "           'label': 7}}], 'links': [], 'changed': []}");
+}
+
+static void false_and_zero_are_values_of_an_optional_column(void **state)
+{
+    (void)state;
+    is_difference("{'Logical_Switch_Port': [{'_uuid': ['uuid', 'p1'], 'enabled': false,"
+                  " 'tag_request': 0, 'tag': 7}]}",
+                  "{}",
+                  "{'rows': [{'table': 'Logical_Switch_Port', 'uuid': 'p1', 'row':"
+                  " {'enabled': false, 'tag_request': 0}}], 'links': [], 'changed': []}");
+}
+
+static void what_northd_writes_is_no_change(void **state)
+{
+    (void)state;
+    is_difference(
+        "{'NB_Global': [{'_uuid': ['uuid', 'g'], 'options': ['map', [['max_tunid', '1']]]}],"
+        " 'Logical_Router_Port': [{'_uuid': ['uuid', 'r'], 'ipv6_prefix': 'a'}],"
+        " 'Network_Function_Group': [{'_uuid': ['uuid', 'n'], 'network_function_active': 1}],"
+        " 'Logical_Switch_Port_Health_Check': [{'_uuid': ['uuid', 'h'], 'status': 'a'}]}",
+        "{'NB_Global': [{'_uuid': ['uuid', 'g'], 'options': ['map', [['max_tunid', '2']]]}],"
+        " 'Logical_Router_Port': [{'_uuid': ['uuid', 'r'], 'ipv6_prefix': 'b'}],"
+        " 'Network_Function_Group': [{'_uuid': ['uuid', 'n'], 'network_function_active': 2}],"
+        " 'Logical_Switch_Port_Health_Check': [{'_uuid': ['uuid', 'h'], 'status': 'b'}]}",
+        NOTHING);
 }
 
 /* By its index, or its name: whatever else it says now. */
@@ -330,6 +357,8 @@ int main(void)
         cmocka_unit_test(a_row_of_its_own_is_listed_without_defaults),
         cmocka_unit_test(a_row_made_again_is_the_same),
         cmocka_unit_test(of_a_row_only_what_was_set_is_listed),
+        cmocka_unit_test(false_and_zero_are_values_of_an_optional_column),
+        cmocka_unit_test(what_northd_writes_is_no_change),
         cmocka_unit_test(a_row_made_again_otherwise_has_changed),
         cmocka_unit_test(a_row_is_known_by_what_it_points_to),
         cmocka_unit_test(a_row_stands_for_one_only),

@@ -37,8 +37,10 @@ enum ovnha_result ovnha_child_start(struct ovnha_child *child, const char *name,
     if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, fds) != 0) {
         return ovnha_fail_errno(err, errno, "cannot make a pair of sockets");
     }
-    child->pid = fork();
-    if (child->pid == 0) {
+    /* '*child' may be in shared memory, where the child must not store its 0. */
+    const pid_t pid = fork();
+
+    if (pid == 0) {
         prctl(PR_SET_NAME, name);
         ovnha_child_keep_only(fds[1]);
         work(fds[1], aux);
@@ -47,11 +49,11 @@ enum ovnha_result ovnha_child_start(struct ovnha_child *child, const char *name,
     const int errnum = errno;
 
     close(fds[1]);
-    if (child->pid < 0) {
-        child->pid = 0;
+    if (pid < 0) {
         close(fds[0]);
         return ovnha_fail_errno(err, errnum, "cannot fork");
     }
+    child->pid = pid;
     child->fd = fds[0];
     return OVNHA_OK;
 }

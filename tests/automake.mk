@@ -33,6 +33,7 @@ unit_tests = \
 	tests/unit/test_err \
 	tests/unit/test_execute \
 	tests/unit/test_execute_at_once \
+	tests/unit/test_file_integrity \
 	tests/unit/test_group \
 	tests/unit/test_hands_off \
 	tests/unit/test_helper_client \
@@ -195,6 +196,7 @@ fuzz: $(fuzz_tests)
 # Real ovsdb-server processes, no cluster; they skip where there is none.
 integration_tests = \
 	tests/integration/test_daemon_real \
+	tests/integration/test_db_log_real \
 	tests/integration/test_files_real \
 	tests/integration/test_outage_real \
 	tests/integration/test_unixctl_real
@@ -203,6 +205,7 @@ script_tests = \
 	tests/integration/test_agent_aside.sh \
 	tests/integration/test_agent_broken_copies.sh \
 	tests/integration/test_agent_commands.sh \
+	tests/integration/test_agent_damaged_files.sh \
 	tests/integration/test_agent_database_files.sh \
 	tests/integration/test_agent_failures.sh \
 	tests/integration/test_agent_interconnect.sh \
@@ -300,6 +303,8 @@ EXTRA_DIST += $(script_tests) \
 	tests/data \
 	tests/integration/real_server.h \
 	tests/lib/calls \
+	tests/lib/damage.sh \
+	tests/lib/db_text.h \
 	tests/lib/document.sh \
 	tests/lib/idl_client \
 	tests/lib/neutron.sh \

@@ -52,6 +52,9 @@ static void find_files(struct ovnha_context *context)
     path(paths->files, "%s/files.json", durable);
     path(paths->withdrawn, "%s/withdrawn", durable);
     path(paths->aside, "%s/aside", durable);
+    path(paths->quarantine, "%s/quarantine", durable);
+    path(paths->damaged, "%s/damaged", durable);
+    path(paths->unbroken, "%s/unbroken", paths->state_dir);
     path(paths->northd_pidfile, "%s/ovn-northd.pid", params->ovn_rundir);
     for (size_t i = 0; i < params->settings.n_dbs; i++) {
         const char *base = params->settings.db[i].database->basename;

@@ -24,6 +24,9 @@ struct ovnha_paths {
     char files[OVNHA_PATH_SIZE];  /* what is noted of the database files */
     char withdrawn[OVNHA_PATH_SIZE];
     char aside[OVNHA_PATH_SIZE]; /* a directory */
+    char quarantine[OVNHA_PATH_SIZE]; /* directory for damaged and replaced files */
+    char damaged[OVNHA_PATH_SIZE];    /* exists while damage bans this node */
+    char unbroken[OVNHA_PATH_SIZE];   /* exists if no unsynced write can have been lost */
     char pidfile[OVNHA_DB_MAX][OVNHA_PATH_SIZE];
     char control[OVNHA_DB_MAX][OVNHA_PATH_SIZE];
     char socket[OVNHA_DB_MAX][OVNHA_PATH_SIZE]; /* as a method: "unix:PATH" */

@@ -10,6 +10,8 @@ agent_libagent_la_SOURCES += \
 	agent/host/conversion.h \
 	agent/host/daemons.c \
 	agent/host/daemons.h \
+	agent/host/damage_report.c \
+	agent/host/damage_report.h \
 	agent/host/database_file.c \
 	agent/host/database_file.h \
 	agent/host/execute.c \
@@ -19,8 +21,12 @@ agent_libagent_la_SOURCES += \
 	agent/host/execute_helper.c \
 	agent/host/execute_roles.c \
 	agent/host/execute_steps.h \
+	agent/host/file_integrity.c \
+	agent/host/file_integrity.h \
 	agent/host/file_notes.c \
 	agent/host/file_notes.h \
+	agent/host/file_recovery.c \
+	agent/host/file_recovery.h \
 	agent/host/gather.c \
 	agent/host/gather.h \
 	agent/host/gather_server.c \
@@ -28,6 +34,8 @@ agent_libagent_la_SOURCES += \
 	agent/host/ovn_ctl.h \
 	agent/host/port_check.c \
 	agent/host/port_check.h \
+	agent/host/quarantine.c \
+	agent/host/quarantine.h \
 	agent/host/operation.c \
 	agent/host/operation.h \
 	agent/host/run_northd.c \
@@ -56,6 +64,10 @@ agent_libhelper_la_SOURCES += \
 	agent/host/compactor.h \
 	agent/host/file_sync.c \
 	agent/host/file_sync.h \
+	agent/host/ovs_monitor.c \
+	agent/host/ovs_monitor.h \
+	agent/host/scrubber.c \
+	agent/host/scrubber.h \
 	agent/host/socket_diag.c \
 	agent/host/socket_diag.h \
 	agent/host/stream.c \

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* A database file, as the headers of its records have it. */
+/* The records of a database file that ovsdb-server would read. */
 #include "database_file.h"
 
 #include <errno.h>
@@ -16,132 +16,90 @@
 #include <ovnha/text.h>
 
 #include "agent/base/log.h"
-
-#define HEADER_SIZE 128
-#define CHUNK       65536
+#include "libovnha/base/hash.h"
 
 /* Keys and texts as ovsdb-server writes them, with no blank between them.  In a value of
  * the data their quotes would have a backslash. */
-#define DATE         "\"_date\":"
-#define BY_COMPACT   "\"_comment\":\"compacting database online\""
-#define BY_CONVERT   "\"_comment\":\"converted by ovsdb-server\""
-#define LONGEST_TEXT (sizeof BY_COMPACT + sizeof BY_CONVERT)
+#define DATE       "\"_date\":"
+#define BY_COMPACT "\"_comment\":\"compacting database online\""
+#define BY_CONVERT "\"_comment\":\"converted by ovsdb-server\""
 
-/* One header, if what it announces is all there. */
-static bool read_header(FILE *stream, off_t size, char hash[OVNHA_SHA1_SIZE],
-                        off_t *length)
+/* A record may be as large as the database, so it is searched, not parsed. */
+static off_t find(struct ovnha_db_log *log, const struct ovnha_db_record *record,
+                  const char *text)
 {
-    char line[HEADER_SIZE];
-    uintmax_t announced;
-
-    if (!fgets(line, sizeof line, stream) || ftello(stream) > size ||
-        sscanf(line, "OVSDB JSON %" SCNuMAX " %40[0-9a-f]", &announced, hash) != 2 ||
-        announced > (uintmax_t)(size - ftello(stream))) {
-        return false;
-    }
-    *length = (off_t)announced;
-    return true;
+    return ovnha_db_log_find(log, record->body, record->end, text, strlen(text));
 }
 
-/*
- * What is in a record.  One may be as large as the database.
- */
-
-/* Where what comes after `text` begins, or -1. */
-static off_t find(FILE *stream, off_t begin, off_t end, const char *text)
+static int64_t read_date(struct ovnha_db_log *log, const struct ovnha_db_record *record)
 {
-    char buffer[CHUNK + LONGEST_TEXT];
-    size_t kept = 0;
+    const off_t at = find(log, record, DATE);
+    char digits[24] = "";
 
-    for (off_t at = begin; at < end && fseeko(stream, at, SEEK_SET) == 0;) {
-        const size_t want = end - at < CHUNK ? (size_t)(end - at) : CHUNK;
-        const size_t n = fread(buffer + kept, 1, want, stream);
-        const char *found = memmem(buffer, kept + n, text, strlen(text));
-
-        if (found || n == 0) {
-            return found ? at - (off_t)kept + (found - buffer) + (off_t)strlen(text) : -1;
-        }
-        at += (off_t)n;
-        const size_t all = kept + n;
-
-        kept = all < LONGEST_TEXT ? all : LONGEST_TEXT;
-        memmove(buffer, buffer + all - kept, kept);
-    }
-    return -1;
-}
-
-static int64_t read_date(FILE *stream, off_t begin, off_t end)
-{
-    const off_t at = find(stream, begin, end, DATE);
-    int64_t date;
-
-    return at >= 0 && fseeko(stream, at, SEEK_SET) == 0 &&
-                   fscanf(stream, "%" SCNd64, &date) == 1
-               ? date
+    return at >= 0 &&
+                   pread(log->fd, digits, sizeof digits - 1, at + (off_t)strlen(DATE)) > 0
+               ? strtoll(digits, NULL, 10)
                : 0;
 }
 
-/*
- * Records.
- */
+struct scan {
+    const char *wanted;
+    uint64_t wanted_chain;
+    struct ovnha_database_file *file;
+    struct ovnha_db_record first, last;
+};
 
-/* Those from file->end on. */
-static void read_records(FILE *stream, off_t size, const char *wanted,
-                         struct ovnha_database_file *file)
+static void take_record(struct ovnha_db_log *log, const struct ovnha_db_record *record,
+                        void *aux)
 {
-    struct ovnha_file_look *look = &file->look;
-    char hash[OVNHA_SHA1_SIZE];
-    off_t length, begin = 0;
+    struct scan *scan = aux;
+    struct ovnha_database_file *file = scan->file;
 
-    while (fseeko(stream, file->end, SEEK_SET) == 0 &&
-           read_header(stream, size, hash, &length)) {
-        begin = ftello(stream);
-        if (file->end > 0 && !look->first[0]) {
-            ovnha_text_copy(look->first, sizeof look->first, hash);
-            look->first_date = read_date(stream, begin, begin + length);
-            look->first_is_servers =
-                find(stream, begin, begin + length, BY_COMPACT) >= 0 ||
-                find(stream, begin, begin + length, BY_CONVERT) >= 0;
-        }
-        ovnha_text_copy(file->last, sizeof file->last, hash);
-        look->has_last = look->has_last || strcmp(hash, wanted) == 0;
-        file->last_at = file->end;
-        file->end = begin + length;
+    (void)log;
+    if (record->offset > 0 && !file->look.first[0]) {
+        ovnha_text_copy(file->look.first, sizeof file->look.first, record->sha1);
+        scan->first = *record;
     }
-    if (begin > 0) {
-        file->date = read_date(stream, begin, file->end);
+    scan->last = *record;
+    ovnha_text_copy(file->last, sizeof file->last, record->sha1);
+    file->last_at = record->offset;
+    file->end = record->end;
+    file->chain = hash_text(record->offset > 0 ? file->chain : HASH_EMPTY, record->sha1);
+    file->look.has_last = file->look.has_last || strcmp(record->sha1, scan->wanted) == 0;
+    file->has_chain = file->has_chain || file->chain == scan->wanted_chain;
+}
+
+static void read_dates(struct ovnha_db_log *log, const struct scan *scan)
+{
+    struct ovnha_database_file *file = scan->file;
+
+    if (scan->first.end > 0) {
+        file->look.first_date = read_date(log, &scan->first);
+        file->look.first_is_servers = find(log, &scan->first, BY_COMPACT) >= 0 ||
+                                      find(log, &scan->first, BY_CONVERT) >= 0;
+    }
+    if (scan->last.end > 0) {
+        file->date = read_date(log, &scan->last);
     }
 }
 
-/* The caller's stays open, and is not moved for him. */
-static FILE *open_stream(int fd)
+void ovnha_database_file_scan(struct ovnha_db_log *log, const char *wanted,
+                              uint64_t wanted_chain, struct ovnha_database_file *file)
 {
-    const int own = fcntl(fd, F_DUPFD_CLOEXEC, 0);
-    FILE *stream = own >= 0 ? fdopen(own, "r") : NULL;
+    struct scan scan = {.wanted = wanted, .wanted_chain = wanted_chain, .file = file};
 
-    if (own >= 0 && !stream) {
-        close(own);
-    }
-    return stream;
+    memset(file, 0, sizeof *file);
+    ovnha_db_log_scan(log, take_record, &scan, &file->report);
+    read_dates(log, &scan);
 }
 
 enum ovnha_result ovnha_database_file_read(int fd, off_t size, const char *wanted,
                                            struct ovnha_database_file *file,
                                            struct ovnha_err *err)
 {
-    FILE *stream = open_stream(fd);
+    struct ovnha_db_log log = {.fd = fd, .size = size};
 
-    memset(file, 0, sizeof *file);
-    if (!stream || fseeko(stream, 0, SEEK_SET) != 0) {
-        const int errnum = errno;
-
-        if (stream) {
-            fclose(stream);
-        }
-        return ovnha_fail_errno(err, errnum, "cannot read a database file");
-    }
-    read_records(stream, size, wanted, file);
-    fclose(stream);
+    ovnha_database_file_scan(&log, wanted, 0, file);
     return file->end > 0 ? OVNHA_OK
                          : ovnha_fail(err, OVNHA_ERR_PROTOCOL, "it has no records");
 }
@@ -171,21 +129,21 @@ enum ovnha_result ovnha_database_file_read_named(const char *path, const char *w
 
 bool ovnha_database_file_read_on(int fd, off_t size, struct ovnha_database_file *file)
 {
-    FILE *stream = open_stream(fd);
-    char hash[OVNHA_SHA1_SIZE];
-    off_t length;
-    const bool same =
-        stream && file->end > 0 && fseeko(stream, file->last_at, SEEK_SET) == 0 &&
-        read_header(stream, size, hash, &length) && strcmp(hash, file->last) == 0 &&
-        ftello(stream) + length == file->end;
+    struct ovnha_db_log log = {.fd = fd, .size = size};
+    struct scan scan = {.wanted = "", .file = file};
+    struct ovnha_db_record record;
 
-    if (same) {
-        read_records(stream, size, "", file);
+    if (file->end == 0 ||
+        ovnha_db_log_read_header(&log, file->last_at, &record) != OVNHA_DB_LOG_OK ||
+        strcmp(record.sha1, file->last) != 0 || record.end != file->end) {
+        return false;
     }
-    if (stream) {
-        fclose(stream);
+    while ((file->report.status = ovnha_db_log_read(&log, file->end, &record)) ==
+           OVNHA_DB_LOG_OK) {
+        take_record(&log, &record, &scan);
     }
-    return same;
+    read_dates(&log, &scan);
+    return true;
 }
 
 struct ovnha_file_note ovnha_database_file_note(const struct ovnha_database_file *file)
@@ -220,7 +178,13 @@ bool ovnha_database_file_was_replaced(const char *path,
         ovnha_log(LOG_NOTICE, "%s was compacted since it was last noted", path);
         return false;
     case OVNHA_FILE_REPLACED:
-        ovnha_log(LOG_ERR, "%s lacks what was its last record on this node's disk", path);
+        if (file.report.status == OVNHA_DB_LOG_END) {
+            ovnha_log(LOG_ERR, "%s lacks what was its last record on this node's disk",
+                      path);
+        } else {
+            ovnha_log(LOG_ERR, "%s is damaged at offset %jd: %s", path,
+                      (intmax_t)file.end, ovnha_db_log_status_to_str(file.report.status));
+        }
         return true;
     }
     return true;

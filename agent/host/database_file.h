@@ -9,17 +9,24 @@
 #include <ovnha/continuity.h>
 #include <ovnha/err.h>
 
-/* A database file as its records' headers have it (ovsdb(5)): each record is a line
- * "OVSDB JSON LENGTH SHA1" and LENGTH bytes, the first is the schema, and what follows a
- * short one does not count. */
+#include "libovnha/ovsdb/db_log.h"
+
+/* A database file up to the first record that ovsdb-server could not read. */
 
 struct ovnha_database_file {
     char last[OVNHA_SHA1_SIZE];
     off_t last_at; /* where its header begins */
     off_t end;     /* where the next one would */
     int64_t date;  /* of the last one, in ms; 0: it has none */
+    uint64_t chain; /* hash over the checksums of all records, in order */
+    bool has_chain; /* some of the records, from the first on, give the wanted chain */
     struct ovnha_file_look look;
+    struct ovnha_db_log_report report;
 };
+
+/* Reads and verifies all records.  'wanted' is a record's checksum, or "". */
+void ovnha_database_file_scan(struct ovnha_db_log *log, const char *wanted,
+                              uint64_t wanted_chain, struct ovnha_database_file *file);
 
 /* All records of the first `size` bytes; `wanted` is a record's hash, or "", and
  * `file->look` says whether it is among them.  OVNHA_ERR_PROTOCOL when the file does not
@@ -33,7 +40,8 @@ enum ovnha_result ovnha_database_file_read_named(const char *path, const char *w
                                                  struct ovnha_database_file *file,
                                                  struct ovnha_err *err) OVNHA_MUST_USE;
 
-/* Only what was appended since; the look stays.  False when something else has happened
+/* Only what was appended since; the look stays, and of the report only the status
+ * is updated.  False when something else has happened
  * to the file, and nothing is changed then. */
 bool ovnha_database_file_read_on(int fd, off_t size, struct ovnha_database_file *file);
 

@@ -7,6 +7,7 @@
 #include "agent/base/database_directory.h"
 #include "conversion.h"
 #include "daemons.h"
+#include "file_recovery.h"
 #include "ovn_ctl.h"
 #include "database_check.h"
 
@@ -18,6 +19,10 @@ enum ovnha_result ovnha_step_start_server(struct execution *x, struct ovnha_err 
     enum ovnha_result result =
         ovnha_daemons_look_past_pidfile(x->context, &paths, &daemon, err);
 
+    if (result == OVNHA_OK) {
+        result = ovnha_file_recovery_prepare(x->context, db,
+                                             x->facts->action == OVNHA_RESTART, err);
+    }
     if (result == OVNHA_OK) {
         result =
             ovnha_stored_database_prepare(paths.database, ovnha_execute_database(x), err);

@@ -3,6 +3,7 @@
 #include "file_notes.h"
 
 #include <errno.h>
+#include <inttypes.h>
 #include <poll.h>
 #include <stdlib.h>
 #include <string.h>
@@ -36,6 +37,14 @@ enum ovnha_result ovnha_file_notes_read(const char *path, const char *const *nam
                                         struct ovnha_file_note *notes, size_t n,
                                         struct ovnha_err *err)
 {
+    return ovnha_file_notes_read_chains(path, names, notes, NULL, n, err);
+}
+
+enum ovnha_result ovnha_file_notes_read_chains(const char *path, const char *const *names,
+                                               struct ovnha_file_note *notes,
+                                               uint64_t *chains, size_t n,
+                                               struct ovnha_err *err)
+{
     json_t *json = load(path);
     bool ok = json;
 
@@ -43,8 +52,12 @@ enum ovnha_result ovnha_file_notes_read(const char *path, const char *const *nam
     for (size_t i = 0; i < n && ok; i++) {
         json_t *noted = json_object_get(json, names[i]);
         const char *first, *last;
+        const char *chain = json_string_value(json_object_get(noted, "chain"));
         json_int_t date;
 
+        if (chains) {
+            chains[i] = chain ? strtoull(chain, NULL, 16) : 0;
+        }
         if (noted) {
             ok = json_unpack(noted, "{s:s,s:s,s:I}", "first", &first, "last", &last,
                              "date", &date) == 0 &&
@@ -81,6 +94,15 @@ enum ovnha_result ovnha_file_notes_write(const char *path, const char *const *na
                                          const struct ovnha_file_note *notes, size_t n,
                                          struct ovnha_err *err)
 {
+    return ovnha_file_notes_write_chains(path, names, notes, NULL, n, err);
+}
+
+enum ovnha_result ovnha_file_notes_write_chains(const char *path,
+                                                const char *const *names,
+                                                const struct ovnha_file_note *notes,
+                                                const uint64_t *chains, size_t n,
+                                                struct ovnha_err *err)
+{
     const int lock = lock_directory(path);
 
     if (lock < 0) {
@@ -94,6 +116,10 @@ enum ovnha_result ovnha_file_notes_write(const char *path, const char *const *na
                                 json_pack("{s:s,s:s,s:I}", "first", notes[i].first,
                                           "last", notes[i].last, "date",
                                           (json_int_t)notes[i].date));
+        }
+        if (notes[i].last[0] && chains && chains[i]) {
+            json_object_set_new(json_object_get(json, names[i]), "chain",
+                                json_sprintf("%016" PRIx64, chains[i]));
         }
     }
     char *text = json ? json_dumps(json, JSON_INDENT(1) | JSON_SORT_KEYS) : NULL;

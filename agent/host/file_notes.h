@@ -8,7 +8,9 @@
 #include <ovnha/err.h>
 
 /* What was last seen on disk of each database file, beside the record: JSON,
- * {DATABASE: {first, last, date}}.  One file, so that one write a second does for all. */
+ * {DATABASE: {first, last, date, chain}}.  One file, so that one write a second does for
+ * all.  Versions before 0.3.0 ignore the chain (database_file.h) and drop it when they
+ * write; 0 stands for none. */
 
 /* A file that is absent, or does not name a database, leaves its note blank.  One that
  * cannot be understood is an error: what it said must not be taken for nothing. */
@@ -21,6 +23,17 @@ enum ovnha_result ovnha_file_notes_read(const char *path, const char *const *nam
 enum ovnha_result ovnha_file_notes_write(const char *path, const char *const *names,
                                          const struct ovnha_file_note *notes, size_t n,
                                          struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* The same with chains.  'chains' may be NULL. */
+enum ovnha_result ovnha_file_notes_read_chains(const char *path, const char *const *names,
+                                               struct ovnha_file_note *notes,
+                                               uint64_t *chains, size_t n,
+                                               struct ovnha_err *err) OVNHA_MUST_USE;
+enum ovnha_result ovnha_file_notes_write_chains(const char *path,
+                                                const char *const *names,
+                                                const struct ovnha_file_note *notes,
+                                                const uint64_t *chains, size_t n,
+                                                struct ovnha_err *err) OVNHA_MUST_USE;
 
 /* All of them, so that whatever is there will be as good as any. */
 enum ovnha_result ovnha_file_notes_forget(const char *path,

@@ -15,6 +15,7 @@
 
 #include "agent/base/child.h"
 #include "database_file.h"
+#include "file_integrity.h"
 #include "file_notes.h"
 
 #define INTERVAL_MS 1000
@@ -28,6 +29,8 @@ struct told {
     _Atomic bool replaced;
     _Atomic int unwritable;
     _Atomic int64_t written;
+    _Atomic unsigned suspicions;
+    _Atomic bool detached;
 };
 
 /* What the child knows of a file. */
@@ -48,6 +51,7 @@ struct ovnha_file_sync {
     /* The child's, which begins with zeros. */
     struct kept kept[OVNHA_DB_MAX];
     struct ovnha_file_note note[OVNHA_DB_MAX];
+    uint64_t chain[OVNHA_DB_MAX];
     bool to_note;
 };
 
@@ -63,33 +67,60 @@ static bool is_new(const struct stat *now, const struct stat *synced)
  * What is noted.
  */
 
-/* One that was replaced stays so: what is appended to it now says nothing about it.  One
- * that has no records is just being made. */
-static void follow(struct ovnha_file_sync *sync, size_t i, int fd, off_t size)
+/* Reads a file that is new, or that has changed other than by growing.  Returns whether
+ * it goes on from what was noted.  The notes of a damaged one stay as they are: they are
+ * the evidence, and a compaction continues from them. */
+static bool read_again(struct ovnha_file_sync *sync, size_t i, int fd, off_t size,
+                       struct ovnha_database_file *file)
+{
+    struct ovnha_db_log log = {.fd = fd, .size = size};
+    struct kept *kept = &sync->kept[i];
+
+    ovnha_database_file_scan(&log, sync->note[i].last, sync->chain[i], file);
+    /* What is put in the place of a file that was followed until now is new. */
+    file->look.watched_at = kept->followed ? (int64_t)time(NULL) * 1000 : 0;
+    if (ovnha_integrity_judge(file, &sync->note[i], sync->chain[i]).integrity ==
+        OVNHA_INTEGRITY_DAMAGED) {
+        return false;
+    }
+    if (file->end == 0) {
+        return false; /* it is just being created */
+    }
+    kept->replaced = ovnha_continuity(&sync->note[i], &file->look) == OVNHA_FILE_REPLACED;
+    atomic_store(&sync->told[i].replaced, kept->replaced);
+    return !kept->replaced;
+}
+
+/* One that was replaced stays so: what is appended to it now says nothing about it.
+ * Returns false if the change is not one that ovsdb-server makes. */
+static bool follow(struct ovnha_file_sync *sync, size_t i, int fd, const struct stat *now)
 {
     struct kept *kept = &sync->kept[i];
     struct ovnha_database_file file = kept->file;
+    const bool same_inode = now->st_ino == kept->synced.st_ino;
 
     if (kept->replaced) {
-        return;
+        return true;
     }
-    if (!kept->followed || !ovnha_database_file_read_on(fd, size, &file)) {
-        if (ovnha_database_file_read(fd, size, sync->note[i].last, &file, NULL) !=
-            OVNHA_OK) {
-            return;
-        }
-        /* What is put in the place of a file that was followed until now is new. */
-        file.look.watched_at = kept->followed ? (int64_t)time(NULL) * 1000 : 0;
-        kept->replaced =
-            ovnha_continuity(&sync->note[i], &file.look) == OVNHA_FILE_REPLACED;
-        atomic_store(&sync->told[i].replaced, kept->replaced);
+    const bool continues =
+        kept->followed && ovnha_database_file_read_on(fd, now->st_size, &file);
+
+    if (!continues && !read_again(sync, i, fd, now->st_size, &file)) {
+        return false;
     }
-    if (!kept->replaced) {
-        kept->file = file;
-        kept->followed = true;
-        sync->note[i] = ovnha_database_file_note(&file);
-        sync->to_note = true;
+    /* The same records in a new inode: the server still writes to the old one. */
+    if (!same_inode || file.end > kept->file.end) {
+        atomic_store(&sync->told[i].detached, continues && !same_inode && file.last_at > 0);
     }
+    const bool is_append = !continues || now->st_size > kept->synced.st_size;
+
+    kept->file = file;
+    kept->followed = true;
+    sync->note[i] = ovnha_database_file_note(&file);
+    sync->chain[i] = file.chain;
+    sync->to_note = true;
+    return is_append && (file.report.status == OVNHA_DB_LOG_END ||
+                         file.report.status == OVNHA_DB_LOG_INCOMPLETE);
 }
 
 static void write_notes(struct ovnha_file_sync *sync)
@@ -105,8 +136,8 @@ static void write_notes(struct ovnha_file_sync *sync)
             fresh[i] = sync->note[i];
         }
     }
-    sync->to_note = ovnha_file_notes_write(files->notes, files->name, fresh, files->n,
-                                           NULL) != OVNHA_OK;
+    sync->to_note = ovnha_file_notes_write_chains(files->notes, files->name, fresh,
+                                                  sync->chain, files->n, NULL) != OVNHA_OK;
     for (size_t i = 0; i < files->n; i++) {
         atomic_store(&sync->told[i].unnoted, sync->to_note);
     }
@@ -124,6 +155,9 @@ static void sync_if_new(struct ovnha_file_sync *sync, size_t i)
     struct stat now;
 
     if (fd < 0) {
+        if (errno == ENOENT && kept->followed && !kept->replaced) {
+            atomic_store(&sync->told[i].detached, true);
+        }
         return;
     }
     if (fstat(fd, &now) == 0 && is_new(&now, &kept->synced)) {
@@ -131,9 +165,11 @@ static void sync_if_new(struct ovnha_file_sync *sync, size_t i)
 
         atomic_store(&sync->told[i].errnum, errnum);
         if (errnum == 0) {
-            kept->synced = now;
             atomic_fetch_add(&sync->told[i].times, 1);
-            follow(sync, i, fd, now.st_size);
+            if (!follow(sync, i, fd, &now)) {
+                atomic_fetch_add(&sync->told[i].suspicions, 1);
+            }
+            kept->synced = now;
         }
     }
     close(fd);
@@ -150,8 +186,9 @@ static void sync_for_ever(int fd, void *aux)
     memset(sync->kept, 0, sizeof sync->kept);
     sync->to_note = false;
     /* A note that cannot be read is not written over, and none of these is theirs. */
-    const bool unreadable = ovnha_file_notes_read(files->notes, files->name, sync->note,
-                                                  files->n, NULL) != OVNHA_OK;
+    const bool unreadable =
+        ovnha_file_notes_read_chains(files->notes, files->name, sync->note, sync->chain,
+                                     files->n, NULL) != OVNHA_OK;
 
     for (size_t i = 0; i < files->n; i++) {
         sync->kept[i].replaced = unreadable;
@@ -218,6 +255,8 @@ struct ovnha_file_synced ovnha_file_sync_look(const struct ovnha_file_sync *file
                                       .unnoted = atomic_load(&told->unnoted),
                                       .replaced = atomic_load(&told->replaced),
                                       .unwritable = atomic_load(&told->unwritable),
+                                      .suspicions = atomic_load(&told->suspicions),
+                                      .detached = atomic_load(&told->detached),
                                       .written = atomic_load(&told->written)};
 }
 

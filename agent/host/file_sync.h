@@ -39,6 +39,8 @@ struct ovnha_file_synced {
     bool unnoted;    /* the notes cannot be written */
     bool replaced;   /* it is not the file that was noted */
     int unwritable;  /* errno of what keeps its server from writing, or 0 */
+    unsigned suspicions; /* how often it changed in a way that suggests damage */
+    bool detached;       /* it was deleted, or replaced by a duplicate of itself */
 };
 
 /* `sync` is fdatasync(2), but for tests; it runs in the child. */

@@ -37,6 +37,8 @@ agent_libhelper_la_SOURCES += \
 	agent/resident/resident.h \
 	agent/resident/restart.c \
 	agent/resident/score.c \
+	agent/resident/scrub.c \
+	agent/resident/scrub.h \
 	agent/resident/state.h \
 	agent/resident/judge.c \
 	agent/resident/tails.c \

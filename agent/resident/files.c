@@ -11,8 +11,14 @@
 #include <ovnha/compaction.h>
 #include <ovnha/text.h>
 
+#include "agent/host/damage_report.h"
 #include "agent/host/database_file.h"
 #include "agent/host/file_notes.h"
+#include "agent/host/file_recovery.h"
+#include "scrub.h"
+
+/* A disk that keeps damaging the file must not keep the server compacting. */
+#define REPAIR_AGAIN_MS 10000
 
 enum ovnha_result ovnha_resident_keep_files(struct resident *r, struct ovnha_err *err)
 {
@@ -38,6 +44,9 @@ static const char *trouble_of(const struct ovnha_file_synced *synced)
     if (synced->replaced) {
         return "this is not the file that was here before";
     }
+    if (synced->detached) {
+        return "it was deleted or replaced while its server was running";
+    }
     return synced->unnoted ? "its last record cannot be noted beside the record" : "";
 }
 
@@ -45,7 +54,8 @@ static bool is_as_it_was(const struct ovnha_file_synced *a,
                          const struct ovnha_file_synced *b)
 {
     return a->errnum == b->errnum && a->replaced == b->replaced &&
-           a->unnoted == b->unnoted && a->unwritable == b->unwritable;
+           a->unnoted == b->unnoted && a->unwritable == b->unwritable &&
+           a->detached == b->detached;
 }
 
 /* Said once when it begins to fail, and once when it is over. */
@@ -64,6 +74,9 @@ static void watch_syncing(struct resident *r)
         if (!is_as_it_was(&synced, &r->files.synced[i])) {
             qb_log(*trouble ? LOG_ERR : LOG_NOTICE, "%s: %s", r->context.paths.file[i],
                    *trouble ? trouble : "is synced and noted again");
+        }
+        if (synced.suspicions != r->files.synced[i].suspicions) {
+            ovnha_scrub_request(r->files.scrub, i);
         }
         tell = tell || synced.unwritable != r->files.synced[i].unwritable;
         r->files.synced[i] = synced;
@@ -102,6 +115,17 @@ static bool is_due(struct resident *r, size_t i)
     return ovnha_compaction_is_due(&facts, ovnha_now());
 }
 
+/* A compaction writes the file again from the server's memory.  That memory is good
+ * unless the server was started on a bad file, which a compaction would only disguise. */
+static bool is_repair_due(const struct resident *r, size_t i)
+{
+    return (*ovnha_scrub_damage(r->files.scrub, i) || r->files.synced[i].detached) &&
+           r->facts.server[i].answered && !r->replaced && !r->files.ban[0] &&
+           r->job.kind == RESIDENT_IDLE && !someone_moves(r) &&
+           !ovnha_compactor_runs(&r->files.compactor) &&
+           ovnha_deadline_passed(r->files.repair_again_at[i], ovnha_now());
+}
+
 static void take_outcome(struct resident *r)
 {
     const size_t i = r->files.compactor.db;
@@ -117,6 +141,7 @@ static void take_outcome(struct resident *r)
         r->files.wanted_at[i] = 0;
         r->files.compacted_size[i] = ovnha_database_file_size(r->context.paths.file[i]);
         ovnha_text_copy(r->files.compacted[i], OVNHA_UUID_SIZE, r->files.compacting);
+        ovnha_scrub_rewritten(r->files.scrub, i);
         qb_log(LOG_INFO, "%s: compacted", name);
     } else {
         r->files.compact_again_at =
@@ -144,9 +169,33 @@ void ovnha_resident_watch_files(struct resident *r)
     watch_syncing(r);
     take_outcome(r);
     for (size_t i = 0; i < r->facts.settings.n_dbs; i++) {
-        if (is_due(r, i)) {
+        ovnha_scrub_run(r->files.scrub, i, r->facts.server[i].answered, ovnha_now());
+        if (is_repair_due(r, i)) {
+            qb_log(LOG_NOTICE, "repairing %s from the server's memory",
+                   r->context.paths.file[i]);
+            r->files.repair_again_at[i] = ovnha_deadline_after(ovnha_now(), REPAIR_AGAIN_MS);
+            compact(r, i);
+        } else if (is_due(r, i)) {
             compact(r, i);
         }
+    }
+}
+
+/* The latest report, and whether the damage still affects this node. */
+static void add_damage(const struct resident *r, size_t i, json_t *file)
+{
+    const int64_t verified_at = ovnha_scrub_verified_at(r->files.scrub, i);
+    json_t *report = ovnha_damage_report_latest(&r->context, i);
+
+    if (verified_at) {
+        json_object_set_new(file, "verified", json_integer(verified_at));
+    }
+    if (report) {
+        const bool banned = r->files.ban[0] && json_is_false(json_object_get(report, "running"));
+
+        json_object_set_new(report, "repaired",
+                            json_boolean(!banned && !*ovnha_scrub_damage(r->files.scrub, i)));
+        json_object_set_new(file, "damage", report);
     }
 }
 
@@ -156,16 +205,18 @@ json_t *ovnha_resident_files_to_json(const struct resident *r)
 
     for (size_t i = 0; i < r->facts.settings.n_dbs; i++) {
         const struct ovnha_file_synced synced = ovnha_file_sync_look(r->files.sync, i);
+        const char *damage = ovnha_scrub_damage(r->files.scrub, i);
         json_t *file = json_pack("{s:I,s:I,s:I,s:s,s:b}", "synced", (json_int_t)synced.length,
                                  "syncs", (json_int_t)synced.times, "compactions",
                                  (json_int_t)r->files.n_compacted[i], "trouble",
-                                 trouble_of(&synced), "writable",
+                                 *damage && !synced.unwritable ? damage : trouble_of(&synced), "writable",
                                  synced.unwritable == 0);
 
         if (synced.written) {
             json_object_set_new(file, "written",
                                 json_integer((json_int_t)synced.written / 1000));
         }
+        add_damage(r, i, file);
         json_object_set_new(files, r->facts.settings.db[i].database->name, file);
     }
     return files;
@@ -226,6 +277,11 @@ void ovnha_resident_check_replaced_files(struct resident *r)
     }
 }
 
+void ovnha_resident_load_damage_ban(struct resident *r)
+{
+    ovnha_file_recovery_read_ban(&r->context, r->files.ban, sizeof r->files.ban);
+}
+
 /* The child begins as if nothing had been noted before. */
 static enum ovnha_result note_anew(struct resident *r, struct ovnha_err *err)
 {
@@ -244,10 +300,14 @@ void ovnha_resident_accept_files(struct resident *r)
 {
     struct ovnha_err err;
 
-    if (!r->replaced) {
+    if (!r->replaced && !r->files.ban[0]) {
         return;
     }
     r->replaced = false;
+    r->files.ban[0] = '\0';
+    if (ovnha_file_recovery_lift_ban(&r->context, &err) != OVNHA_OK) {
+        qb_log(LOG_WARNING, "%s", err.text);
+    }
     if (ovnha_file_notes_forget(r->context.paths.files, &err) != OVNHA_OK ||
         note_anew(r, &err) != OVNHA_OK) {
         qb_log(LOG_WARNING, "%s", err.text);

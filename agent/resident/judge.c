@@ -3,6 +3,7 @@
 #include "resident.h"
 
 #include <stddef.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -119,7 +120,7 @@ void ovnha_resident_judgement_facts(const struct resident *r,
     copy->lived_through = r->lived_through;
     ovnha_text_copy(copy->withdrawn, sizeof copy->withdrawn, r->beat.withdrawn);
     copy->marks_known = r->marks_known;
-    copy->replaced = r->replaced;
+    copy->replaced = r->replaced || r->files.ban[0];
     copy->n_dbs = r->facts.settings.n_dbs;
     memcpy(copy->marks, r->marks, sizeof copy->marks);
 }
@@ -148,8 +149,17 @@ void ovnha_resident_judge(struct resident *r)
     struct ovnha_lineage_facts *lineage = &r->facts.lineage;
     struct ovnha_candidacy_verdict verdict;
 
+    ovnha_resident_load_damage_ban(r);
     ovnha_resident_judgement_facts(r, &r->judgement);
     ovnha_judge(&r->judgement, &verdict);
+    if (r->files.ban[0] && verdict.candidacy != OVNHA_MUST_WAIT) {
+        verdict.candidacy = OVNHA_MAY_NOT;
+        verdict.preferred = false;
+        snprintf(verdict.reason, sizeof verdict.reason,
+                 "%.150s; it must resynchronize from an active node, or see 'ovnha "
+                 "accept-loss'",
+                 r->files.ban);
+    }
     ovnha_resident_note_awaited(r, &verdict);
     r->facts.memory.guarded = OVNHA_YES;
     lineage->known = true;

@@ -11,6 +11,7 @@
 
 #include "agent/base/helper_lock.h"
 #include "agent/host/gather.h"
+#include "scrub.h"
 
 static void turn(void *aux)
 {
@@ -85,6 +86,7 @@ static void tear_down(struct resident *r)
     ovnha_child_release(&r->placement.child);
     ovnha_cib_free(r->cib);
     ovnha_file_sync_stop(r->files.sync);
+    ovnha_scrub_destroy(r->files.scrub);
     ovnha_child_release(&r->files.compactor.child);
     ovnha_loop_timer_close(r->timer);
     if (r->lock >= 0) {
@@ -103,6 +105,7 @@ static struct resident *allocate(const struct ovnha_invocation *invocation)
     r->loop = qb_loop_create();
     r->cib = ovnha_cib_new(invocation->resource);
     r->files.compactor.child = OVNHA_CHILD_NONE;
+    r->files.scrub = ovnha_scrub_create(&r->context);
     r->score.publisher.child = OVNHA_CHILD_NONE;
     r->attributes.child = OVNHA_CHILD_NONE;
     r->nodes.child = OVNHA_CHILD_NONE;
@@ -120,7 +123,7 @@ enum ovnha_result ovnha_resident_new(const struct ovnha_invocation *invocation,
     struct resident *r = allocate(invocation);
 
     *opened = NULL;
-    if (!r || !r->loop || !r->cib) {
+    if (!r || !r->loop || !r->cib || !r->files.scrub) {
         free(r); /* this process ends */
         return ovnha_fail(err, OVNHA_ERR_SYSTEM, "out of memory");
     }

@@ -249,6 +249,8 @@ json_t *ovnha_resident_files_to_json(const struct resident *r);
 /* Whether these are the files that this node held: looked at when the helper begins, and
  * forgotten when the copy is confirmed or chosen. */
 void ovnha_resident_check_replaced_files(struct resident *r);
+/* Whether a server was started on a damaged file (host/file_recovery.h). */
+void ovnha_resident_load_damage_ban(struct resident *r);
 void ovnha_resident_accept_files(struct resident *r);
 
 /* look.c: looks at the own servers and their marks, and follows the attachment: from the

@@ -54,6 +54,7 @@ struct resident_pin {
 
 struct resident_watch {
     struct resident_pin pin[OVNHA_DB_MAX + 1]; /* of the servers, and of northd */
+    pid_t unmonitored[OVNHA_DB_MAX]; /* the server whose --monitor was ended */
     int netlink;                               /* -1: not open */
 };
 
@@ -150,6 +151,9 @@ struct resident_files {
     ovnha_msec wanted_at[OVNHA_DB_MAX]; /* since then a compaction is; or 0 */
     unsigned n_compacted[OVNHA_DB_MAX];
     ovnha_msec compact_again_at; /* after a failure; or 0 */
+    struct ovnha_scrub *scrub;
+    ovnha_msec repair_again_at[OVNHA_DB_MAX];
+    char ban[OVNHA_ERR_SIZE]; /* damage that a server was started on, or "" */
 };
 
 /* attributes.c: node attributes for people, ovnha-RESOURCE-*. */

@@ -24,18 +24,10 @@
 /* How late this node learns that it cannot be promoted. */
 #define BARRED_MS 5000
 
-static void path_of(const struct resident *r, char path[OVNHA_PATH_SIZE + 16])
-{
-    snprintf(path, OVNHA_PATH_SIZE + 16, "%s/unbroken", r->context.paths.state_dir);
-}
-
 /* A helper that starts anew finds what the one before it knew. */
 void ovnha_resident_load_unbroken(struct resident *r)
 {
-    char path[OVNHA_PATH_SIZE + 16];
-
-    path_of(r, path);
-    r->unbroken = access(path, F_OK) == 0;
+    r->unbroken = access(r->context.paths.unbroken, F_OK) == 0;
 }
 
 static bool note(const char *path)
@@ -47,12 +39,11 @@ static bool note(const char *path)
 
 void ovnha_resident_set_unbroken(struct resident *r, bool unbroken)
 {
-    char path[OVNHA_PATH_SIZE + 16];
+    const char *path = r->context.paths.unbroken;
 
     if (unbroken == r->unbroken) {
         return;
     }
-    path_of(r, path);
     if (unbroken ? !note(path) : unlink(path) != 0 && errno != ENOENT) {
         qb_log(LOG_WARNING, "%s: %s", path, strerror(errno));
     }

@@ -19,6 +19,8 @@
 #include <ovnha/log_line.h>
 #include <ovnha/process_handle.h>
 
+#include "agent/host/ovs_monitor.h"
+
 /* From a process's letting go of its locks, which a look sees, to its end. */
 #define END_MS 100
 
@@ -103,7 +105,13 @@ static void pin(struct resident *r, struct resident_pin *pin, pid_t pid)
 void ovnha_resident_watch_servers(struct resident *r)
 {
     for (size_t i = 0; i < r->facts.settings.n_dbs; i++) {
-        pin(r, &r->watch.pin[i], r->facts.server[i].pid);
+        const struct ovnha_server_facts *server = &r->facts.server[i];
+
+        pin(r, &r->watch.pin[i], server->pid);
+        if (server->answered && server->presence == OVNHA_PRESENCE_RUNNING &&
+            r->watch.unmonitored[i] != server->pid && ovnha_ovs_monitor_end(server->pid)) {
+            r->watch.unmonitored[i] = server->pid;
+        }
     }
 }
 

@@ -126,10 +126,35 @@ static void judge_server(const char *node, const struct ovnha_overview_db *db,
                            "the %s server on %s cannot write: %s", db->name, node,
                            db->file_trouble);
         ovnha_advise(f, "make room on the disk of %s that has the databases", node);
-    } else if (db->file_trouble[0]) {
+    } else if (db->file_trouble[0] && (!db->damage.file[0] || db->damage.repaired)) {
         ovnha_findings_add(f, OVNHA_WARNING, "file", node, "the %s file on %s: %s",
                            db->name, node, db->file_trouble);
         ovnha_advise(f, "see the log of %s, and whether its disk is full", node);
+    }
+}
+
+static void judge_damage(const struct ovnha_overview *o, const char *node,
+                         const struct ovnha_overview_damage *damage,
+                         struct ovnha_findings *f)
+{
+    if (!damage->file[0]) {
+        return;
+    }
+    ovnha_findings_add(f, OVNHA_WARNING,
+                       damage->repaired ? "file-repaired" : "file-damaged", node,
+                       "%s on %s %s damaged at offset %lld (%s)%s", damage->file, node,
+                       damage->repaired ? "was" : "is", (long long)damage->offset,
+                       damage->problem, damage->repaired ? " and has been repaired" : "");
+    if (damage->repaired) {
+        ovnha_advise(
+            f, "check the disk of %s, then clear this warning there with: rm %.300s",
+            node, damage->preserved[0] ? damage->preserved : damage->report);
+    } else if (o->cluster_known && !ovnha_cli_cluster_promoted(&o->cluster)) {
+        ovnha_advise(f, "start a node that has an intact file; if there is none, see "
+                        "\"Damaged database file\" in the handbook");
+    } else {
+        ovnha_advise(
+            f, "the repair is automatic; if this warning stays, see the log of %s", node);
     }
 }
 
@@ -145,6 +170,9 @@ static void judge_copy(const struct ovnha_overview *o,
 
     for (size_t i = 0; i < node->n_dbs && runs && !changes; i++) {
         judge_server(node->name, &node->db[i], duty, f);
+    }
+    for (size_t i = 0; i < node->n_dbs; i++) {
+        judge_damage(o, node->name, &node->db[i].damage, f);
     }
     /* A northd that computes does not say what it is, and is not in trouble. */
     if (node->heard == OVNHA_HEARD_ALL && !changes && active && node->manages_northd &&

@@ -24,6 +24,16 @@
 #define OVNHA_OVERVIEW_WORD     32
 #define OVNHA_OVERVIEW_TEXT     256
 
+/* The latest damage that was found in a database file. */
+struct ovnha_overview_damage {
+    char file[OVNHA_OVERVIEW_TEXT]; /* "": there is none */
+    int64_t offset;
+    char problem[OVNHA_OVERVIEW_TEXT];
+    char preserved[OVNHA_ERR_SIZE]; /* "": the file could not be preserved */
+    char report[OVNHA_ERR_SIZE];
+    bool repaired;
+};
+
 /* One database on one node. */
 struct ovnha_overview_db {
     char name[OVNHA_OVERVIEW_WORD];     /* "nb" */
@@ -40,6 +50,8 @@ struct ovnha_overview_db {
     char file_trouble[OVNHA_OVERVIEW_TEXT];
     bool unwritable; /* its server cannot write: that is what the trouble is */
     int64_t pid, sessions, bytes, synced_bytes, compactions;
+    struct ovnha_overview_damage damage;
+    int64_t verified_at; /* last complete check of its file, in s since 1970 */
     int64_t written_at; /* its last record, in s since 1970 */
     char stream[OVNHA_OVERVIEW_TEXT]; /* of which connection `read` is the position */
     int64_t read;

@@ -156,6 +156,16 @@ static bool flag(json_t *object, const char *key)
 
 #define WORD(object, key, field) word(object, key, field, sizeof(field))
 
+static void take_damage(struct ovnha_overview_damage *damage, json_t *from)
+{
+    WORD(from, "file", damage->file);
+    WORD(from, "problem", damage->problem);
+    WORD(from, "preserved", damage->preserved);
+    WORD(from, "report", damage->report);
+    damage->offset = number(from, "offset");
+    damage->repaired = flag(from, "repaired");
+}
+
 static void take_db(struct ovnha_overview_db *db, json_t *from)
 {
     json_t *file = json_object_get(from, "file");
@@ -182,6 +192,8 @@ static void take_db(struct ovnha_overview_db *db, json_t *from)
     db->synced_bytes = number(file, "synced");
     db->compactions = number(file, "compactions");
     db->written_at = number(file, "written");
+    db->verified_at = number(file, "verified");
+    take_damage(&db->damage, json_object_get(file, "damage"));
     db->lag_bytes = db->lag_ms = -1;
 }
 

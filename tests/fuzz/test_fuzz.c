@@ -28,6 +28,7 @@
 #include "agent/record/full_record.h"
 #include "cli/view/cluster.h"
 #include "cli/timeline/events.h"
+#include "tests/lib/db_text.h"
 #include "tests/unit/pacemaker_data.h"
 
 #define ROUNDS 2000
@@ -285,17 +286,20 @@ static void fuzz_database(const char *bytes, size_t length)
     } else {
         CHECK(err.text[0]);
     }
+    CHECK(file.report.end == file.end);
+    CHECK((file.report.status == OVNHA_DB_LOG_END) == (file.end == (off_t)length));
     close(fd);
 }
 
 static void test_database(void **state_)
 {
+    char text[512] = "";
+
     (void)state_;
-    for_damaged(
-        "OVSDB JSON 14 0123456789012345678901234567890123456789\n{\"tables\":{}}\n"
-        "OVSDB JSON 24 9876543210987654321098765432109876543210\n{\"_date\":1797634018617}\n\n"
-        "OVSDB JSON 3 0000000000000000000000000000000000000000\n{}\n",
-        fuzz_database);
+    db_text_append(text, sizeof text, "{\"tables\":{}}\n");
+    db_text_append(text, sizeof text, "{\"_date\":1797634018617}\n\n");
+    db_text_append(text, sizeof text, "{}\n");
+    for_damaged(text, fuzz_database);
 }
 
 static void fuzz_log(const char *bytes, size_t length)

@@ -22,6 +22,8 @@
 #include "agent/host/database_file.h"
 #include "agent/host/execute_steps.h"
 #include "agent/host/file_notes.h"
+#include "agent/host/ovs_monitor.h"
+#include "agent/host/scrubber.h"
 #include "agent/host/file_sync.h"
 #include "agent/host/gather.h"
 #include "agent/host/port_check.h"
@@ -720,6 +722,25 @@ enum ovnha_result ovnha_file_sync_revive(struct ovnha_file_sync *files,
 void ovnha_file_sync_stop(struct ovnha_file_sync *files)
 {
     (void)files;
+}
+
+enum ovnha_result ovnha_scrubber_start(struct ovnha_child *child,
+                                       const struct ovnha_context *context, size_t i,
+                                       bool reported, struct ovnha_err *err)
+{
+    (void)context;
+    (void)i;
+    (void)reported;
+    (void)err;
+    *child = OVNHA_CHILD_NONE;
+    return OVNHA_OK;
+}
+
+/* Simulated pids must not be looked up on the real machine. */
+bool ovnha_ovs_monitor_end(pid_t server)
+{
+    (void)server;
+    return true;
 }
 
 struct ovnha_client_queue ovnha_client_queue_find(const char *address, uint16_t port)

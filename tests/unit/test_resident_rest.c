@@ -16,6 +16,7 @@
 #include "agent/host/database_file.h"
 #include "agent/host/file_notes.h"
 #include "agent/resident/resident.h"
+#include "tests/lib/db_text.h"
 
 /* Two database files, and a helper that begins. */
 static struct resident *r;
@@ -49,11 +50,25 @@ void ovnha_resident_tell(struct resident *resident)
 #define COMPACTED                                                                        \
     "OVSDB JSON 55 4444\n{\"_comment\":\"compacting database online\",\"_date\":"
 
+/* The texts above have a digit or letter, repeated, in place of each checksum. */
+static char checksums[128][OVNHA_SHA1_SIZE];
+#define SUM(label) checksums[(int)(label)[0]]
+
 static void write_file(size_t i, const char *text)
 {
     FILE *file = fopen(r->context.paths.file[i], "we");
+    size_t length;
+    char label[8];
 
     assert_non_null(file);
+    while (sscanf(text, "OVSDB JSON %zu %7s", &length, label) == 2) {
+        const char *body = strchr(text, '\n') + 1;
+        const size_t present = strnlen(body, length);
+
+        db_text_checksum(body, present, SUM(label));
+        fprintf(file, "OVSDB JSON %zu %s\n%.*s", length, SUM(label), (int)present, body);
+        text = body + present;
+    }
     assert_true(fputs(text, file) >= 0);
     assert_int_equal(fclose(file), 0);
 }
@@ -130,13 +145,13 @@ static bool is_noted(void)
 static void test_records(void **state)
 {
     const char *path = r->context.paths.file[0];
-    struct ovnha_database_file file = look_at(0, "1111");
+    struct ovnha_database_file file = look_at(0, SUM("1111"));
 
     (void)state;
-    assert_string_equal(file.look.first, "1111");
-    assert_string_equal(file.last, "2222");
+    assert_string_equal(file.look.first, SUM("1111"));
+    assert_string_equal(file.last, SUM("2222"));
     assert_int_equal(file.date, 2002);
-    assert_int_equal(file.end, strlen(WRITTEN));
+    assert_int_equal(file.end, ovnha_database_file_size(path));
     assert_true(file.look.has_last);
     assert_int_equal(file.look.first_date, 1001);
     assert_false(file.look.first_is_servers);
@@ -144,8 +159,8 @@ static void test_records(void **state)
     assert_false(file.look.has_last);
 
     write_file(0, SCHEMA FIRST "OVSDB JSON 22 2222\n{\"T\":{},"); /* cut off */
-    file = look_at(0, "2222");
-    assert_string_equal(file.last, "1111");
+    file = look_at(0, SUM("2222"));
+    assert_string_equal(file.last, SUM("1111"));
     assert_int_equal(file.date, 1001);
     assert_false(file.look.has_last);
 
@@ -183,10 +198,11 @@ static void test_a_record_as_large_as_a_database(void **state)
 
     (void)state;
     assert_non_null(text);
-    for (size_t at = around - sizeof keys; at <= around + 4; at++) {
+    for (size_t at = around - 2 * sizeof keys - 128; at <= around + 4; at++) {
         int n = sprintf(text, SCHEMA "OVSDB JSON %zu 4444\n", at + sizeof keys - 1);
 
         memset(text + n, ' ', at);
+        text[n] = '{';
         memcpy(text + n + at, keys, sizeof keys);
         write_file(0, text);
         assert_true(look_at(0, "").look.first_is_servers);
@@ -211,15 +227,15 @@ static void test_what_was_appended(void **state)
 
     (void)state;
     assert_true(read_on(&file));
-    assert_string_equal(file.last, "2222");
+    assert_string_equal(file.last, SUM("2222"));
     write_file(0, WRITTEN "OVSDB JSON 15 3333\n{\"_date\":3003}\nOVSDB JS");
     assert_true(read_on(&file));
-    assert_string_equal(file.look.first, "1111");
-    assert_string_equal(file.last, "3333");
+    assert_string_equal(file.look.first, SUM("1111"));
+    assert_string_equal(file.last, SUM("3333"));
     assert_int_equal(file.date, 3003);
     write_file(0, SCHEMA FIRST);
     assert_false(read_on(&file));
-    write_file(0, SCHEMA SECOND FIRST "OVSDB JSON 15 4444\n{\"_date\":3003}\n");
+    write_file(0, SCHEMA SECOND FIRST "OVSDB JSON 15 4444\n{\"_date\":4004}\n");
     assert_false(read_on(&file));
 }
 
@@ -232,10 +248,10 @@ static void test_the_first_record_is_appended(void **state)
     write_file(0, SCHEMA);
     file = look_at(0, "");
     assert_string_equal(file.look.first, "");
-    assert_string_equal(file.last, "aaaa");
+    assert_string_equal(file.last, SUM("aaaa"));
     write_file(0, WRITTEN);
     assert_true(read_on(&file));
-    assert_string_equal(file.look.first, "1111");
+    assert_string_equal(file.look.first, SUM("1111"));
 }
 
 /*
@@ -258,7 +274,7 @@ static void test_notes(void **state)
     assert_string_equal(notes[0].first, "1");
     assert_string_equal(notes[0].last, "2");
     assert_true(notes[0].date == OVNHA_CONTINUITY_NEVER);
-    assert_string_equal(notes[1].last, "2222"); /* a blank one changes nothing */
+    assert_string_equal(notes[1].last, SUM("2222")); /* a blank one changes nothing */
     assert_int_equal(notes[1].date, 2002);
 }
 

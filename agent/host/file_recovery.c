@@ -1,0 +1,141 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Handles a damaged or torn database file before its server starts. */
+#include "file_recovery.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include <ovnha/text.h>
+
+#include "agent/base/log.h"
+#include "agent/record/record_file.h"
+#include "damage_report.h"
+#include "database_check.h"
+
+/* Before the first generation, promotion goes by contents, not by history. */
+static bool is_guarded_by_history(const struct ovnha_context *context)
+{
+    struct ovnha_full_record full;
+
+    return context->params.settings.guard &&
+           ovnha_record_file_read(context->paths.record, &full, NULL) == OVNHA_OK &&
+           full.record.generation.uuid[0];
+}
+
+/* Preserves the file, then cuts it where the server would, so that the next start does
+ * not preserve it again.  The readable part stays for "ovnha accept-loss". */
+static enum ovnha_result cut_off_tail(const struct ovnha_context *context, size_t i,
+                                      const struct ovnha_integrity_verdict *verdict,
+                                      struct ovnha_err *err)
+{
+    const char *path = context->paths.file[i];
+    char preserved[OVNHA_QUARANTINE_PATH_SIZE];
+    enum ovnha_result result = verdict->offset > 0
+                                   ? ovnha_quarantine_copy(context, i, preserved, err)
+                                   : ovnha_quarantine_move(context, i, preserved, err);
+
+    if (result == OVNHA_OK) {
+        ovnha_log(LOG_WARNING, "%s is preserved as %s", path, preserved);
+        result = ovnha_damage_report_write(context, i, verdict, preserved, false, err);
+    }
+    if (result == OVNHA_OK && verdict->offset > 0 &&
+        truncate(path, verdict->offset) != 0) {
+        result = ovnha_fail_errno(err, errno, "cannot truncate %s", path);
+    }
+    return result;
+}
+
+static enum ovnha_result accept_torn(const struct ovnha_context *context, size_t i,
+                                     const struct ovnha_integrity_verdict *verdict,
+                                     struct ovnha_err *err)
+{
+    struct ovnha_err why;
+
+    ovnha_log(LOG_NOTICE, "%s: ignoring an unfinished write at offset %jd",
+              context->paths.file[i], (intmax_t)verdict->offset);
+    if (unlink(context->paths.unbroken) != 0 && errno != ENOENT) {
+        return ovnha_fail_errno(err, errno, "cannot remove %s", context->paths.unbroken);
+    }
+    if (verdict->tail_has_data && cut_off_tail(context, i, verdict, &why) != OVNHA_OK) {
+        ovnha_log(LOG_WARNING, "%s", why.text);
+    }
+    return OVNHA_OK;
+}
+
+/* The ban is on disk before the evidence for it is removed. */
+static enum ovnha_result accept_damaged(const struct ovnha_context *context, size_t i,
+                                        const struct ovnha_integrity_verdict *verdict,
+                                        const char *damage, struct ovnha_err *err)
+{
+    enum ovnha_result result = ovnha_durable_write(context->paths.damaged, damage, err);
+
+    ovnha_log(LOG_ERR, "%s", damage);
+    if (result == OVNHA_OK) {
+        result = cut_off_tail(context, i, verdict, err);
+    }
+    if (result != OVNHA_OK) {
+        ovnha_err_wrap(err, "%s", damage);
+    }
+    return result;
+}
+
+enum ovnha_result ovnha_file_recovery_prepare(const struct ovnha_context *context,
+                                              size_t i, bool in_place,
+                                              struct ovnha_err *err)
+{
+    const char *path = context->paths.file[i];
+    struct ovnha_db_log log = {.fd = -1};
+    char damage[OVNHA_ERR_SIZE];
+
+    if (ovnha_stored_database_is_clustered(path)) {
+        return OVNHA_OK; /* ovnha_stored_database_prepare() explains what to do */
+    }
+    const struct ovnha_integrity_verdict verdict =
+        ovnha_integrity_check(context, i, &log);
+
+    if (verdict.integrity == OVNHA_INTEGRITY_INTACT) {
+        return OVNHA_OK;
+    }
+    ovnha_damage_describe(path, &verdict, damage);
+    if (in_place) {
+        return ovnha_fail(err, OVNHA_ERR_REFUSED, "%s", damage);
+    }
+    if (verdict.integrity == OVNHA_INTEGRITY_TORN) {
+        return accept_torn(context, i, &verdict, err);
+    }
+    if (is_guarded_by_history(context)) {
+        return accept_damaged(context, i, &verdict, damage, err);
+    }
+    if (verdict.offset == 0 &&
+        ovnha_stored_database_prepare(path, context->params.settings.db[i].database,
+                                      err) != OVNHA_OK) {
+        return OVNHA_ERR_REFUSED; /* it is no database at all */
+    }
+    return ovnha_fail(err, OVNHA_ERR_REFUSED,
+                      "%s; rebuild this node with 'ovnha reinit', or replace the file "
+                      "with a backup",
+                      damage);
+}
+
+void ovnha_file_recovery_read_ban(const struct ovnha_context *context, char *reason,
+                                  size_t size)
+{
+    char text[OVNHA_ERR_SIZE + 2] = "";
+
+    reason[0] = '\0';
+    if (access(context->paths.damaged, F_OK) == 0) {
+        (void)!ovnha_text_file_read(context->paths.damaged, text, sizeof text, NULL);
+        text[strcspn(text, "\n")] = '\0';
+        ovnha_text_copy(reason, size, text[0] ? text : "a database file was damaged");
+    }
+}
+
+enum ovnha_result ovnha_file_recovery_lift_ban(const struct ovnha_context *context,
+                                               struct ovnha_err *err)
+{
+    return unlink(context->paths.damaged) == 0 || errno == ENOENT
+               ? OVNHA_OK
+               : ovnha_fail_errno(err, errno, "cannot remove %s", context->paths.damaged);
+}

@@ -1,0 +1,137 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Schedules the background verification of the database files. */
+#include "scrub.h"
+
+#include <stdlib.h>
+#include <time.h>
+
+#include <qb/qblog.h>
+
+#include <ovnha/text.h>
+
+#include "agent/host/scrubber.h"
+
+#define INTERVAL_MS 60000 /* from the end of a pass to the start of the next */
+
+/* Requested passes are not rate limited, so they are spaced out. */
+#define REQUEST_INTERVAL_MS 2000
+
+struct scrubbed_file {
+    struct ovnha_child child;
+    ovnha_msec ended_at;
+    bool requested;
+    bool outdated; /* the running pass started before the file was rewritten */
+    bool repairing;
+    char damage[OVNHA_ERR_SIZE];
+    int64_t verified_at;
+};
+
+struct ovnha_scrub {
+    const struct ovnha_context *context;
+    struct scrubbed_file file[OVNHA_DB_MAX];
+};
+
+struct ovnha_scrub *ovnha_scrub_create(const struct ovnha_context *context)
+{
+    struct ovnha_scrub *scrub = calloc(1, sizeof *scrub);
+
+    for (size_t i = 0; scrub && i < OVNHA_DB_MAX; i++) {
+        scrub->context = context;
+        scrub->file[i].child = OVNHA_CHILD_NONE;
+    }
+    return scrub;
+}
+
+void ovnha_scrub_destroy(struct ovnha_scrub *scrub)
+{
+    for (size_t i = 0; scrub && i < OVNHA_DB_MAX; i++) {
+        ovnha_child_release(&scrub->file[i].child);
+    }
+    free(scrub);
+}
+
+static void take_outcome(struct scrubbed_file *file, const char *path,
+                         const struct ovnha_scrub_outcome *outcome)
+{
+    if (outcome->damage[0] && !file->damage[0]) {
+        qb_log(LOG_ERR, "%s", outcome->damage);
+    } else if (!outcome->damage[0] && file->repairing) {
+        qb_log(LOG_NOTICE, "%s has been repaired", path);
+    }
+    if (outcome->warning[0]) {
+        qb_log(LOG_WARNING, "%s", outcome->warning);
+    }
+    ovnha_text_copy(file->damage, sizeof file->damage, outcome->damage);
+    file->repairing = outcome->damage[0] != '\0';
+    file->verified_at = time(NULL);
+}
+
+static void start_pass(struct ovnha_scrub *scrub, size_t i, ovnha_msec now)
+{
+    struct scrubbed_file *file = &scrub->file[i];
+    struct ovnha_err err;
+
+    if (ovnha_scrubber_start(&file->child, scrub->context, i, file->damage[0] != '\0',
+                             &err) != OVNHA_OK) {
+        qb_log(LOG_WARNING, "cannot verify %s: %s", scrub->context->paths.file[i],
+               err.text);
+    } else if (file->requested) {
+        ovnha_scrubber_hurry(&file->child);
+    }
+    file->requested = false;
+    file->outdated = false;
+    file->ended_at = now;
+}
+
+void ovnha_scrub_run(struct ovnha_scrub *scrub, size_t i, bool may_start, ovnha_msec now)
+{
+    struct scrubbed_file *file = &scrub->file[i];
+    struct ovnha_scrub_outcome outcome;
+
+    if (ovnha_scrubber_take(&file->child, &outcome)) {
+        file->ended_at = now;
+        if (outcome.complete && !file->outdated) {
+            take_outcome(file, scrub->context->paths.file[i], &outcome);
+        }
+    }
+    if (!file->ended_at) {
+        file->ended_at = now; /* the start of the server has verified it */
+    }
+    if (may_start && file->child.pid == 0 &&
+        ovnha_deadline_passed(file->ended_at +
+                                  (file->requested ? REQUEST_INTERVAL_MS : INTERVAL_MS),
+                              now)) {
+        start_pass(scrub, i, now);
+    }
+}
+
+void ovnha_scrub_request(struct ovnha_scrub *scrub, size_t i)
+{
+    struct scrubbed_file *file = &scrub->file[i];
+
+    if (!file->requested && file->child.pid > 0) {
+        ovnha_scrubber_hurry(&file->child);
+    }
+    file->requested = true;
+}
+
+void ovnha_scrub_rewritten(struct ovnha_scrub *scrub, size_t i)
+{
+    struct scrubbed_file *file = &scrub->file[i];
+
+    file->outdated = true;
+    if (file->damage[0]) {
+        file->damage[0] = '\0';
+        ovnha_scrub_request(scrub, i);
+    }
+}
+
+const char *ovnha_scrub_damage(const struct ovnha_scrub *scrub, size_t i)
+{
+    return scrub->file[i].damage;
+}
+
+int64_t ovnha_scrub_verified_at(const struct ovnha_scrub *scrub, size_t i)
+{
+    return scrub->file[i].verified_at;
+}

@@ -1,0 +1,57 @@
+#!/bin/bash
+# SPDX-License-Identifier: Apache-2.0
+#
+# A start on a damaged database file without a daemon to keep the node from being promoted: it is
+# refused and changes nothing.  A torn last write blocks nothing.
+
+set -eu
+# shellcheck source=tests/lib/tap.sh
+. "$OVNHA_SRCDIR/tests/lib/tap.sh"
+# shellcheck source=tests/lib/hosts.sh
+. "$OVNHA_SRCDIR/tests/lib/hosts.sh"
+# shellcheck source=tests/lib/damage.sh
+. "$OVNHA_SRCDIR/tests/lib/damage.sh"
+
+nb=/var/lib/ovn/ovnnb_db.db
+
+names() {
+	ovsdb-client -f csv --no-headings -d bare dump "$(socket 1 nb)" OVN_Northbound \
+		Logical_Switch name | tail -n +2 | paste -sd' '
+}
+
+is_refused() { # KIND OFFSET PROBLEM [NAME=VALUE...]
+	cp "$work/good" "$nb"
+	damage "$1" "$nb" "$2"
+	cp "$nb" "$work/damaged"
+	expecting="$1 at offset $2 ${*:4}"
+	expect 1 start 1 "^$nb is damaged at offset $2: $3; .*'ovnha reinit'" "${@:4}"
+	expect 1 stop 0
+	ok "$expecting: the file is unchanged, nothing is lost" cmp "$nb" "$work/damaged"
+}
+
+ovsdb-tool create "$nb" /usr/share/ovn/ovn-nb.ovsschema
+for name in first middle last; do
+	ovsdb-tool transact "$nb" "$(insert_switch "$name" | sed 's/^\[/["OVN_Northbound",/')" >/dev/null
+done
+cp "$nb" "$work/good"
+first=$(record_offset "$nb" '"name":"first"')
+middle=$(record_offset "$nb" '"name":"middle"')
+last=$(last_record_offset "$nb")
+
+is_refused header "$first" "invalid record header"
+is_refused body "$middle" "checksum mismatch"
+is_refused body "$middle" "checksum mismatch" OCF_RESKEY_guard=no
+is_refused zeros "$middle" "invalid record header"
+is_refused body "$last" "checksum mismatch"
+is_refused truncate "$first" "incomplete record"
+
+for kind in truncate zeros; do
+	cp "$work/good" "$nb"
+	damage "$kind" "$nb" "$last"
+	expecting="a torn last write ($kind)"
+	expect 1 start 0
+	is "$expecting: the records before it are served" "$(names)" "first middle"
+	expect 1 stop 0
+done
+
+finish

@@ -2,13 +2,8 @@
 /* Finds the changes that only a preserved database contains. */
 #include "aside_compare.h"
 
-#include <stdio.h>
-#include <unistd.h>
-
-#include <ovnha/salvage.h>
-#include <ovnha/saved_copy.h>
-
 #include "agent/base/log.h"
+#include "libovnha/copies/salvage_plan.h"
 
 enum ovnha_result ovnha_aside_compare(const struct ovnha_database *database,
                                       const struct ovnha_aside_store *store,
@@ -16,21 +11,26 @@ enum ovnha_result ovnha_aside_compare(const struct ovnha_database *database,
                                       ovnha_msec deadline, size_t *n_changes,
                                       struct ovnha_err *err)
 {
-    const char *socket = ovnha_aside_store_place(store, entry->mark.db)->socket;
-    char path[OVNHA_ASIDE_PATH_SIZE + sizeof OVNHA_ASIDE_LOST];
-    json_t *difference;
-    const enum ovnha_result result = ovnha_saved_copy_compare(
-        database, entry->path, socket, false, deadline, &difference, err);
+    const struct ovnha_salvage_request request = {
+        .store = store, .entry = entry, .deadline = deadline};
+    struct salvage *plan;
+    enum ovnha_result result = ovnha_salvage_plan(&request, &plan, err);
 
     if (result != OVNHA_OK) {
         return result;
     }
-    *n_changes = ovnha_salvage_count(difference);
-    snprintf(path, sizeof path, "%s/%s" OVNHA_ASIDE_LOST, store->directory, entry->name);
-    if (*n_changes > 0 && json_dump_file(difference, path, JSON_COMPACT) != 0) {
-        ovnha_log(LOG_WARNING, "cannot write %s", path);
-        unlink(path);
+    const struct ovnha_salvage_summary *summary = ovnha_salvage_summary(plan);
+
+    *n_changes = summary->inserts + summary->updates + summary->deletions;
+    if (*n_changes + summary->undecided > 0 && ovnha_salvage_remember(plan, err)) {
+        ovnha_log(LOG_WARNING, "%s", err->text);
     }
-    json_decref(difference);
-    return OVNHA_OK;
+    if (*n_changes == 0 && summary->undecided > 0) {
+        result = ovnha_fail(err, OVNHA_ERR_CONFLICT,
+                            "it was compacted, and %zu rows or values of %s may be newer "
+                            "or lost deletions: see 'ovnha salvage'",
+                            summary->undecided, database->schema);
+    }
+    ovnha_salvage_free(plan);
+    return result;
 }

@@ -7,11 +7,12 @@
 #include <ovnha/deadline.h>
 
 /* Compares the preserved database 'entry' with the running server, stores the number of
- * changes that the server lacks in '*n_changes', and saves these changes beside the file
+ * rows with a lost change in '*n_changes', and saves these changes beside the file
  * for "ovnha salvage".
  *
  * OVNHA_ERR_TIMEOUT, OVNHA_ERR_UNAVAILABLE and OVNHA_ERR_LOST mean that a later attempt
- * may succeed. */
+ * may succeed.  After any other error the file must be kept: it is damaged, or a lost
+ * change can be neither found nor ruled out. */
 enum ovnha_result ovnha_aside_compare(const struct ovnha_database *database,
                                       const struct ovnha_aside_store *store,
                                       const struct ovnha_aside_entry *entry,

@@ -1,31 +1,28 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* ovnha salvage: copies that were set aside, and what only they have.
+/* ovnha salvage: preserved databases, and the changes that only they contain.
  *
- *   ovnha salvage                what is set aside on this node
- *   ovnha salvage NAME...        what only these copies have, as commands or as JSON
- *   ovnha salvage --done NAME... somebody has seen to them
+ *   ovnha salvage                  list the preserved databases of this node
+ *   ovnha salvage NAME...          print their lost changes, as commands or as JSON
+ *   ovnha salvage --apply NAME...  preview the changes; send them with --yes
+ *   ovnha salvage --done NAME...   mark them as reviewed
  *
- * It needs no helper: what was set aside lies in files. */
+ * It needs neither the daemon nor Pacemaker. */
 
 #include "cli/base/common.h"
 
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
+#include <time.h>
 
 #include <jansson.h>
 
 #include <ovnha/aside_store.h>
-#include <ovnha/salvage.h>
-#include <ovnha/saved_copy.h>
-#include <ovnha/sync_status.h>
 #include <ovnha/text.h>
-#include <ovnha/unixctl.h>
 
-/* A large copy is read by a program that is not fast. */
-#define COMPARE_MS 300000
-#define ASK_MS     10000
+#include "libovnha/copies/previous.h"
+#include "salvage_show.h"
 
 static enum ovnha_result load(const char *resource, struct ovnha_aside_store *store,
                               struct ovnha_aside_list *list, struct ovnha_err *err)
@@ -48,18 +45,53 @@ static enum ovnha_result load(const char *resource, struct ovnha_aside_store *st
  * The list.
  */
 
-static json_t *begin_json(const char *resource)
+/* [{"db", "path", "time", "size"}, ...]: the content from before the last resyncs. */
+static json_t *previous_files(const char *resource)
 {
-    json_t *json = ovnha_cli_json_begin(OVNHA_SCHEMA_SALVAGE);
+    struct ovnha_previous_list list = {.n = 0};
+    char directory[PATH_MAX], when[OVNHA_ASIDE_TIME_SIZE];
+    json_t *files = json_array();
+    struct ovnha_err err;
+    struct tm utc;
 
-    json_object_set_new(json, "resource", json_string(resource));
-    return json;
+    snprintf(directory, sizeof directory, "%s/%s/" OVNHA_PREVIOUS_DIRECTORY,
+             ovnha_cli_durable_dir(), resource);
+    if (resource[0] && ovnha_previous_list(directory, &list, &err) != OVNHA_OK) {
+        fprintf(stderr, "ovnha: warning: %s\n", err.text);
+    }
+    for (size_t i = 0; i < list.n; i++) {
+        strftime(when, sizeof when, "%Y%m%dT%H%M%SZ", gmtime_r(&list.file[i].time, &utc));
+        json_array_append_new(files, json_pack("{s:s,s:s,s:s,s:I}", "db", list.file[i].db,
+                                               "path", list.file[i].path, "time", when,
+                                               "size", (json_int_t)list.file[i].size));
+    }
+    return files;
+}
+
+static void print_previous(const char *resource)
+{
+    json_t *files = previous_files(resource), *file;
+    size_t i;
+
+    if (json_array_size(files) > 0) {
+        printf("\nFiles from before the last resyncs, which need no action:\n"
+               "  %-16s %12s  %s\n",
+               "TIME", "BYTES", "PATH");
+    }
+    json_array_foreach(files, i, file)
+    {
+        printf("  %-16s %12lld  %s\n", json_string_value(json_object_get(file, "time")),
+               (long long)json_integer_value(json_object_get(file, "size")),
+               json_string_value(json_object_get(file, "path")));
+    }
+    json_decref(files);
 }
 
 static int print_json_list(const char *resource, const struct ovnha_aside_list *list)
 {
-    json_t *json = begin_json(resource), *copies = json_array();
+    json_t *json = ovnha_cli_json_begin(OVNHA_SCHEMA_SALVAGE), *copies = json_array();
 
+    json_object_set_new(json, "resource", json_string(resource));
     for (size_t i = 0; i < list->n; i++) {
         const struct ovnha_aside_entry *entry = &list->entry[i];
 
@@ -73,15 +105,16 @@ static int print_json_list(const char *resource, const struct ovnha_aside_list *
                       entry->rows >= 0 ? json_integer(entry->rows) : json_null()));
     }
     json_object_set_new(json, "copies", copies);
+    json_object_set_new(json, "previous", previous_files(resource));
     ovnha_cli_json_print(stdout, json);
     return EXIT_OK;
 }
 
-static int print_list(const struct ovnha_aside_list *list)
+static void print_preserved(const struct ovnha_aside_list *list)
 {
     if (list->n == 0) {
         printf("nothing is set aside on this node\n");
-        return EXIT_OK;
+        return;
     }
     printf("%-34s %12s %8s\n", "NAME", "BYTES", "ROWS");
     for (size_t i = 0; i < list->n; i++) {
@@ -95,167 +128,21 @@ static int print_list(const struct ovnha_aside_list *list)
                : entry->salvaged ? "salvaged"
                                  : "");
     }
-    printf("\nROWS is how many only that copy had.  'ovnha salvage NAME' shows them; "
-           "when they are\nseen to, 'ovnha salvage --done NAME'.\n");
+    printf("\nROWS counts the rows with a lost insert, update or deletion.\n"
+           "Preview them with 'ovnha salvage --apply NAME'. After the review, run\n"
+           "'ovnha salvage --done NAME'.\n");
+}
+
+static int print_list(const char *resource, const struct ovnha_aside_list *list)
+{
+    print_preserved(list);
+    print_previous(resource);
     return EXIT_OK;
 }
 
 /*
  * One copy.
  */
-
-/* What a held server has is what was saved, and tells nothing of what is missing. */
-static bool has_present_content(const struct ovnha_aside_place *place,
-                                struct ovnha_err *err)
-{
-    const struct ovnha_unixctl_command command = {.method = "ovsdb-server/sync-status"};
-    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), ASK_MS);
-    struct ovnha_sync_status status;
-    struct ovnha_unixctl *ctl;
-    char *reply = NULL;
-    enum ovnha_result result = ovnha_unixctl_open(place->control, deadline, &ctl, err);
-
-    if (result == OVNHA_OK) {
-        result = ovnha_unixctl_run(ctl, &command, 1, &reply, deadline, err);
-        ovnha_unixctl_close(ctl);
-    }
-    if (result == OVNHA_OK) {
-        result = ovnha_sync_status_parse(reply, &status, err);
-    }
-    free(reply);
-    if (result == OVNHA_OK && status.state != OVNHA_SYNC_ACTIVE &&
-        status.link != OVNHA_LINK_REPLICATING) {
-        result = ovnha_fail(err, OVNHA_ERR_REFUSED,
-                            "the server of this node is neither active nor does it "
-                            "follow one: there is nothing to compare with");
-    }
-    return result == OVNHA_OK;
-}
-
-/* What an entry of a difference is about; malloc'ed. */
-static char *subject_of(json_t *entry)
-{
-    const char *uuid = "", *column = "", *to = "";
-    char *text = NULL;
-
-    (void)json_unpack(entry, "{s:s,s?s,s?s}", "uuid", &uuid, "column", &column, "to",
-                      &to);
-    return asprintf(&text, "%s %s %s", uuid, column, to) < 0 ? NULL : text;
-}
-
-/* Of one list of a difference, what is in the other, too.  There may be a whole database
- * in it. */
-static void keep_common(json_t *difference, json_t *lost, const char *list)
-{
-    json_t *known = json_object(), *common = json_array(), *entry;
-    size_t i;
-
-    json_array_foreach(json_object_get(lost, list), i, entry)
-    {
-        char *subject = subject_of(entry);
-
-        json_object_set_new(known, subject, json_null());
-        free(subject);
-    }
-    json_array_foreach(json_object_get(difference, list), i, entry)
-    {
-        char *subject = subject_of(entry);
-
-        if (json_object_get(known, subject)) {
-            json_array_append(common, entry);
-        }
-        free(subject);
-    }
-    json_object_set_new(difference, list, common);
-    json_decref(known);
-}
-
-/* What somebody has deleted or changed since the copy was overwritten was not lost by
- * that.  Of tables that daemons fill, and in copies of 0.1.0, nobody has noted it. */
-static void leave_out_later_changes(const struct ovnha_aside_store *store,
-                                    const struct ovnha_aside_entry *entry,
-                                    json_t *difference)
-{
-    char path[OVNHA_ASIDE_PATH_SIZE + sizeof OVNHA_ASIDE_LOST];
-
-    snprintf(path, sizeof path, "%s/%s" OVNHA_ASIDE_LOST, store->directory, entry->name);
-    json_t *lost = json_load_file(path, 0, NULL);
-
-    if (lost) {
-        keep_common(difference, lost, "rows");
-        keep_common(difference, lost, "links");
-        keep_common(difference, lost, "changed");
-    }
-    json_decref(lost);
-}
-
-static json_t *difference_of(const struct ovnha_aside_store *store,
-                             const struct ovnha_aside_entry *entry, bool all,
-                             struct ovnha_err *err)
-{
-    const struct ovnha_aside_place *place =
-        ovnha_aside_store_place(store, entry->mark.db);
-    const struct ovnha_database *database = ovnha_database_find(entry->mark.db);
-    json_t *difference = NULL;
-
-    if (!place || !database) {
-        (void)ovnha_fail(err, OVNHA_ERR_MISSING,
-                         "its database '%s' is none of this node's", entry->mark.db);
-    } else if (!entry->copied) {
-        (void)ovnha_fail(err, OVNHA_ERR_REFUSED,
-                         "it is not copied yet: the resident helper or a monitor does "
-                         "that once this node follows an active one");
-    } else if (has_present_content(place, err) &&
-               ovnha_saved_copy_compare(database, entry->path, place->socket, all,
-                                        ovnha_deadline_after(ovnha_now(), COMPARE_MS),
-                                        &difference, err) != OVNHA_OK) {
-        difference = NULL;
-    }
-    return difference;
-}
-
-static void print_commands(const struct ovnha_aside_entry *entry, json_t *difference,
-                           bool all)
-{
-    const struct ovnha_database *database = ovnha_database_find(entry->mark.db);
-    char *text = ovnha_salvage_commands(database, difference);
-
-    printf("# %s: rows that only this copy has: %zu\n", entry->name,
-           json_array_size(json_object_get(difference, "rows")));
-    if (database->client_tables[0] && !all) {
-        printf("# Without the tables that daemons fill; these with --all.\n");
-    }
-    printf("# Review them: some may have been deleted, or changed, on purpose since.\n");
-    fputs(text ? text : "", stdout);
-    free(text);
-}
-
-static int show(const struct ovnha_cli *cli, const char *resource,
-                const struct ovnha_aside_store *store,
-                const struct ovnha_aside_entry *entry)
-{
-    struct ovnha_err err;
-    json_t *difference = difference_of(store, entry, cli->all, &err);
-
-    if (!difference) {
-        fprintf(stderr, "ovnha: %s: %s\n", entry->name, err.text);
-        return EXIT_CRITICAL;
-    }
-    if (!cli->all) {
-        leave_out_later_changes(store, entry, difference);
-    }
-    if (cli->json) {
-        json_t *json = begin_json(resource);
-
-        json_object_set_new(json, "name", json_string(entry->name));
-        json_object_update(json, difference);
-        ovnha_cli_json_print(stdout, json);
-    } else {
-        print_commands(entry, difference, cli->all);
-    }
-    json_decref(difference);
-    return EXIT_OK;
-}
 
 static int done(const struct ovnha_aside_store *store, struct ovnha_aside_entry *entry)
 {
@@ -279,7 +166,7 @@ static int for_names(const struct ovnha_cli *cli, const char *resource,
 {
     int code = EXIT_OK;
 
-    for (size_t i = 0; i < cli->n_operands && code == EXIT_OK; i++) {
+    for (size_t i = 0; i < cli->n_operands && code <= EXIT_WARNING; i++) {
         size_t n = 0;
 
         while (n < list->n && strcmp(list->entry[n].name, cli->operand[i]) != 0) {
@@ -292,14 +179,37 @@ static int for_names(const struct ovnha_cli *cli, const char *resource,
                     cli->operand[i]);
             return EXIT_UNKNOWN;
         }
-        code = cli->done ? done(store, &list->entry[n])
-                         : show(cli, resource, store, &list->entry[n]);
+        const int own =
+            cli->done ? done(store, &list->entry[n])
+                      : ovnha_cli_salvage_show(cli, resource, store, &list->entry[n]);
+
+        code = own > code ? own : code;
     }
     return code;
 }
 
+/* What is wrong with the options, or NULL. */
+static const char *misuse(const struct ovnha_cli *cli)
+{
+    if (cli->apply && cli->done) {
+        return "--apply and --done cannot be combined: apply, check the result, then use "
+               "--done";
+    }
+    if (cli->yes && !cli->apply) {
+        return "--yes requires --apply";
+    }
+    if ((cli->apply || cli->force) && cli->n_operands == 0) {
+        return "--apply and --force require a name that 'ovnha salvage' lists";
+    }
+    return NULL;
+}
+
 int ovnha_cli_salvage(const struct ovnha_cli *cli)
 {
+    if (misuse(cli)) {
+        fprintf(stderr, "ovnha: %s\n", misuse(cli));
+        return EXIT_UNKNOWN;
+    }
     struct ovnha_aside_list *list = calloc(1, sizeof *list);
     struct ovnha_aside_store store;
     struct ovnha_err err;
@@ -323,7 +233,7 @@ int ovnha_cli_salvage(const struct ovnha_cli *cli)
     } else {
         code = cli->n_operands > 0 ? for_names(cli, resource, &store, list)
                : cli->json         ? print_json_list(resource, list)
-                                   : print_list(list);
+                                   : print_list(resource, list);
     }
     free(list);
     return code;

@@ -1,0 +1,193 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Reaches the active server the way the local replica does.
+ *
+ * TLS is left to Open vSwitch.  ovsdb-client takes a transaction only as an argument,
+ * which limits it to 128 kB, so a temporary ovsdb-server relay forwards it instead. */
+
+#include "active_writer.h"
+
+#include <errno.h>
+#include <poll.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/prctl.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include <ovnha/database.h>
+#include <ovnha/ovsdb.h>
+#include <ovnha/text.h>
+#include <ovnha/unix_connect.h>
+
+#define ARGUMENTS_MAX 16
+#define CONNECT_MS    60000
+#define RETRY_MS      50
+
+struct command {
+    size_t n;
+    char *argv[ARGUMENTS_MAX + 1];
+};
+
+static void add_argument(struct command *command, const char *argument)
+{
+    if (command->n < ARGUMENTS_MAX) {
+        command->argv[command->n++] = strdup(argument);
+    }
+}
+
+static bool is_tls_option(const char *argument)
+{
+    static const char *const prefixes[] = {
+        "--private-key=", "--certificate=", "--ca-cert=", "--ssl-"};
+
+    for (size_t i = 0; i < sizeof prefixes / sizeof prefixes[0]; i++) {
+        if (strncmp(argument, prefixes[i], strlen(prefixes[i])) == 0) {
+            return !strstr(argument, "=db:"); /* the relay has no database yet */
+        }
+    }
+    return false;
+}
+
+/* The process that listens on the socket, or 0. */
+static pid_t listener_of(const char *path)
+{
+    const int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
+    struct ucred peer = {.pid = 0};
+    socklen_t size = sizeof peer;
+
+    if (fd < 0) {
+        return 0;
+    }
+    if (ovnha_unix_connect(fd, path) != 0 ||
+        getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &peer, &size) != 0) {
+        peer.pid = 0;
+    }
+    close(fd);
+    return peer.pid;
+}
+
+/* The local server's command line names the files that the active accepts. */
+static enum ovnha_result add_tls_options(struct command *command, const char *control,
+                                         struct ovnha_err *err)
+{
+    const size_t n = command->n;
+    char path[64], *argument = NULL;
+    size_t size = 0;
+
+    snprintf(path, sizeof path, "/proc/%d/cmdline", (int)listener_of(control));
+    FILE *file = fopen(path, "re");
+
+    while (file && getdelim(&argument, &size, '\0', file) > 0) {
+        if (is_tls_option(argument)) {
+            add_argument(command, argument);
+        }
+    }
+    free(argument);
+    if (file) {
+        fclose(file);
+    }
+    return command->n > n
+               ? OVNHA_OK
+               : ovnha_fail(err, OVNHA_ERR_MISSING,
+                            "cannot find the TLS files of the server at %s: run the "
+                            "script that 'ovnha salvage NAME' prints instead",
+                            control);
+}
+
+static void run_relay(int fd, void *aux)
+{
+    const struct command *command = aux;
+
+    (void)fd;
+    prctl(PR_SET_PDEATHSIG, SIGKILL);
+    execvp(command->argv[0], command->argv);
+}
+
+/* A relay has a schema only once it has connected. */
+static enum ovnha_result await_relay(struct ovnha_active_writer *writer, const char *name,
+                                     const char *source, ovnha_msec deadline,
+                                     struct ovnha_err *err)
+{
+    const ovnha_msec soon = ovnha_deadline_after(ovnha_now(), CONNECT_MS);
+    bool ready = false;
+
+    deadline = soon < deadline ? soon : deadline;
+    while (!ready && ovnha_child_runs(&writer->relay) &&
+           !ovnha_deadline_passed(deadline, ovnha_now())) {
+        struct ovnha_ovsdb *db = NULL;
+        json_t *schema = NULL;
+
+        (void)poll(NULL, 0, RETRY_MS);
+        ready = ovnha_ovsdb_open(writer->method, deadline, &db, NULL) == OVNHA_OK &&
+                ovnha_ovsdb_get_schema(db, name, &schema, deadline, NULL) == OVNHA_OK;
+        json_decref(schema);
+        ovnha_ovsdb_close(db);
+    }
+    return ready ? OVNHA_OK
+                 : ovnha_fail(err, OVNHA_ERR_UNAVAILABLE,
+                              "cannot reach %s through an ovsdb-server relay: check "
+                              "'ovnha status' and the TLS files",
+                              source);
+}
+
+static enum ovnha_result start_relay(struct ovnha_active_writer *writer,
+                                     const struct ovnha_aside_place *place,
+                                     const char *source, ovnha_msec deadline,
+                                     struct ovnha_err *err)
+{
+    const char *name = ovnha_database_find(place->db)->schema;
+    char directory[] = "/var/tmp/ovnha-salvage-XXXXXX", argument[512];
+    struct command command = {.n = 0};
+
+    if (!mkdtemp(directory)) {
+        return ovnha_fail_errno(err, errno, "cannot create %s", directory);
+    }
+    ovnha_text_copy(writer->directory, sizeof writer->directory, directory);
+    snprintf(writer->method, sizeof writer->method, "unix:%s/db.sock", directory);
+    add_argument(&command, "ovsdb-server");
+    add_argument(&command, "--unixctl=none");
+    snprintf(argument, sizeof argument, "--remote=p%s", writer->method);
+    add_argument(&command, argument);
+    snprintf(argument, sizeof argument, "relay:%s:%s", name, source);
+    add_argument(&command, argument);
+    enum ovnha_result result = add_tls_options(&command, place->control, err);
+
+    if (result == OVNHA_OK) {
+        result = ovnha_child_start(&writer->relay, "relay", run_relay, &command, err);
+    }
+    for (size_t i = 0; i < command.n; i++) {
+        free(command.argv[i]);
+    }
+    return result ? result : await_relay(writer, name, source, deadline, err);
+}
+
+enum ovnha_result ovnha_active_writer_open(struct ovnha_active_writer *writer,
+                                           const struct ovnha_aside_place *place,
+                                           const struct ovnha_sync_status *status,
+                                           ovnha_msec deadline, struct ovnha_err *err)
+{
+    const char *method =
+        status->state == OVNHA_SYNC_ACTIVE ? place->socket : status->source;
+
+    *writer = (struct ovnha_active_writer){.relay = OVNHA_CHILD_NONE};
+    if (strncmp(method, "ssl:", 4) == 0) {
+        return start_relay(writer, place, method, deadline, err);
+    }
+    ovnha_text_copy(writer->method, sizeof writer->method, method);
+    return OVNHA_OK;
+}
+
+void ovnha_active_writer_close(struct ovnha_active_writer *writer)
+{
+    if (writer->relay.pid > 0) {
+        kill(writer->relay.pid, SIGKILL);
+        ovnha_child_end(&writer->relay);
+    }
+    ovnha_child_release(&writer->relay);
+    if (writer->directory[0]) {
+        (void)unlink(writer->method + strlen("unix:"));
+        (void)rmdir(writer->directory);
+    }
+}

@@ -1,0 +1,258 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* ovnha salvage NAME: prints or applies the lost changes of a preserved database. */
+#include "salvage_show.h"
+
+#include <errno.h>
+#include <poll.h>
+#include <stdlib.h>
+
+#include <ovnha/unixctl.h>
+
+#include "active_writer.h"
+#include "libovnha/copies/salvage_plan.h"
+
+#define COMPARE_MS 900000
+#define APPLY_MS   900000
+#define ASK_MS     10000
+
+/* After a concurrent change, or while the local replica lags, compare again. */
+#define ROUNDS_MAX 5
+#define RETRY_MS   1000
+
+struct job {
+    const struct ovnha_cli *cli;
+    const char *resource;
+    struct ovnha_salvage_request request;
+    const struct ovnha_aside_place *place;
+    struct ovnha_sync_status status; /* of the local server */
+    struct salvage *plan;
+};
+
+/* A server that replicates from no node may still hold the preserved content. */
+static enum ovnha_result check_server(struct job *job, struct ovnha_err *err)
+{
+    const struct ovnha_unixctl_command command = {.method = "ovsdb-server/sync-status"};
+    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), ASK_MS);
+    struct ovnha_unixctl *ctl;
+    char *reply = NULL;
+    enum ovnha_result result =
+        ovnha_unixctl_open(job->place->control, deadline, &ctl, err);
+
+    if (result == OVNHA_OK) {
+        result = ovnha_unixctl_run(ctl, &command, 1, &reply, deadline, err);
+        ovnha_unixctl_close(ctl);
+    }
+    if (result == OVNHA_OK) {
+        result = ovnha_sync_status_parse(reply, &job->status, err);
+    }
+    free(reply);
+    if (result == OVNHA_OK && job->status.state != OVNHA_SYNC_ACTIVE &&
+        job->status.link != OVNHA_LINK_REPLICATING) {
+        result =
+            ovnha_fail(err, OVNHA_ERR_REFUSED,
+                       "the local server is neither active nor replicating, so there "
+                       "is nothing to compare with: see 'ovnha status'");
+    }
+    return result;
+}
+
+static enum ovnha_result compare(struct job *job, struct ovnha_err *err)
+{
+    ovnha_salvage_free(job->plan);
+    job->plan = NULL;
+    if (!job->place) {
+        return ovnha_fail(err, OVNHA_ERR_MISSING, "this node has no database '%s'",
+                          job->request.entry->mark.db);
+    }
+    if (!job->request.entry->copied) {
+        return ovnha_fail(err, OVNHA_ERR_REFUSED,
+                          "not copied yet: the daemon or a monitor copies it once this "
+                          "node replicates from an active server");
+    }
+    enum ovnha_result result = check_server(job, err);
+
+    job->request.deadline = ovnha_deadline_after(ovnha_now(), COMPARE_MS);
+    return result ? result : ovnha_salvage_plan(&job->request, &job->plan, err);
+}
+
+/* Restored rows keep their UUIDs, so they would make their records look replicated. */
+static void remember(const struct job *job)
+{
+    struct ovnha_err err;
+
+    if (ovnha_salvage_summary(job->plan)->inserts > 0 &&
+        ovnha_salvage_remember(job->plan, &err) != OVNHA_OK) {
+        fprintf(stderr, "ovnha: warning: %s\n", err.text);
+    }
+}
+
+static enum ovnha_result send_changes(struct job *job, struct ovnha_err *err)
+{
+    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), APPLY_MS);
+    struct ovnha_active_writer writer;
+    enum ovnha_result result =
+        ovnha_active_writer_open(&writer, job->place, &job->status, deadline, err);
+
+    if (result == OVNHA_OK) {
+        result = ovnha_salvage_apply(job->plan, writer.method, deadline, err);
+    }
+    ovnha_active_writer_close(&writer);
+    return result;
+}
+
+static enum ovnha_result apply(struct job *job, struct ovnha_err *err)
+{
+    for (int round = 1; ovnha_salvage_summary(job->plan)->to_apply > 0; round++) {
+        remember(job);
+        enum ovnha_result result = send_changes(job, err);
+
+        if (result != OVNHA_ERR_CONFLICT || round == ROUNDS_MAX) {
+            return result;
+        }
+        (void)poll(NULL, 0, RETRY_MS);
+        result = compare(job, err);
+        if (result != OVNHA_OK) {
+            return result;
+        }
+    }
+    return OVNHA_OK;
+}
+
+/*
+ * Output.
+ */
+
+/* Steals the reference to `more`, which may be NULL. */
+static void print_json(const struct job *job, json_t *more)
+{
+    json_t *head = ovnha_cli_json_begin(OVNHA_SCHEMA_SALVAGE);
+
+    json_object_set_new(head, "resource", json_string(job->resource));
+    json_object_set_new(head, "name", json_string(job->request.entry->name));
+    json_object_update(head, more);
+    ovnha_salvage_print_json(job->plan, head, stdout);
+    json_decref(head);
+    json_decref(more);
+}
+
+static void print_summary(const struct job *job, const char *prefix)
+{
+    const struct ovnha_salvage_summary *summary = ovnha_salvage_summary(job->plan);
+
+    printf("%s%s: lost inserts: %zu, updates: %zu, deletions: %zu; conflicts: %zu\n",
+           prefix, job->request.entry->name, summary->inserts, summary->updates,
+           summary->deletions, summary->conflicts);
+    if (ovnha_database_find(job->place->db)->client_tables[0] && !job->cli->all) {
+        printf("%sTables that daemons fill are left out; --all includes them.\n", prefix);
+    }
+    if (!summary->base_known) {
+        printf("%sThe file was compacted, so the common base is unknown.\n", prefix);
+    }
+    if (summary->undecided > 0) {
+        printf("%s%zu rows or values exist only on the active. They are left alone, but "
+               "a lost\n%sdeletion among them cannot be ruled out.\n",
+               prefix, summary->undecided, prefix);
+    }
+    if (summary->skipped > 0 && !job->cli->force) {
+        printf("%sConflicts are skipped; --force applies those that can be applied.\n",
+               prefix);
+    }
+}
+
+static void print_script(const struct job *job)
+{
+    print_summary(job, "# ");
+    printf("# Review the commands, then run them with 'sh -e'.\n");
+    ovnha_salvage_print_script(job->plan, stdout);
+}
+
+static void print_preview(const struct job *job)
+{
+    const struct ovnha_salvage_summary *summary = ovnha_salvage_summary(job->plan);
+
+    print_summary(job, "");
+    ovnha_salvage_print_preview(job->plan, stdout);
+    if (summary->to_apply == 0) {
+        printf("Nothing to apply; changes skipped: %zu.\n", summary->skipped);
+    } else if (job->cli->yes) {
+        printf("Changes applied: %zu, skipped: %zu.\n", summary->to_apply,
+               summary->skipped);
+    } else {
+        printf("This is a preview. Changes to apply with --yes: %zu, skipped: %zu.\n",
+               summary->to_apply, summary->skipped);
+    }
+}
+
+static int fail(const struct job *job, const struct ovnha_err *err, const char *next)
+{
+    fprintf(stderr, "ovnha: %s: %s%s\n", job->request.entry->name, err->text, next);
+    return EXIT_CRITICAL;
+}
+
+static int run_apply(struct job *job)
+{
+    struct ovnha_err err;
+    const enum ovnha_result result = job->cli->yes ? apply(job, &err) : OVNHA_OK;
+    const bool unknown = result == OVNHA_ERR_TIMEOUT || result == OVNHA_ERR_LOST;
+
+    if (result != OVNHA_OK) {
+        if (job->cli->json && job->plan) {
+            print_json(job, json_pack("{s:s,s:i,s:s}", "result",
+                                      unknown ? "not known" : "not done", "applied", 0,
+                                      "error", err.text));
+        }
+        return fail(job, &err,
+                    unknown ? "; the outcome is unknown, and it is safe to run this again"
+                            : "; nothing was changed");
+    }
+    const struct ovnha_salvage_summary *summary = ovnha_salvage_summary(job->plan);
+
+    if (job->cli->json) {
+        print_json(job, json_pack("{s:s,s:I}", "result",
+                                  job->cli->yes ? "done" : "preview", "applied",
+                                  (json_int_t)(job->cli->yes ? summary->to_apply : 0)));
+    } else {
+        print_preview(job);
+    }
+    return job->cli->yes && summary->skipped > 0 ? EXIT_WARNING : EXIT_OK;
+}
+
+static int run(struct job *job)
+{
+    struct ovnha_err err;
+    int code = EXIT_OK;
+
+    if (compare(job, &err) != OVNHA_OK) {
+        return fail(job, &err, "");
+    }
+    if (job->cli->apply) {
+        code = run_apply(job);
+    } else if (job->cli->json) {
+        print_json(job, NULL);
+    } else {
+        remember(job);
+        print_script(job);
+    }
+    if (fflush(stdout) != 0 || ferror(stdout)) {
+        (void)ovnha_fail_errno(&err, errno, "cannot write to standard output");
+        return fail(job, &err, "");
+    }
+    return code == EXIT_CRITICAL || ovnha_salvage_status(job->plan, &err) == OVNHA_OK
+               ? code
+               : fail(job, &err, "; the output is incomplete");
+}
+
+int ovnha_cli_salvage_show(const struct ovnha_cli *cli, const char *resource,
+                           const struct ovnha_aside_store *store,
+                           const struct ovnha_aside_entry *entry)
+{
+    struct job job = {
+        .cli = cli,
+        .resource = resource,
+        .request = {.store = store, .entry = entry, .all = cli->all, .force = cli->force},
+        .place = ovnha_aside_store_place(store, entry->mark.db)};
+    const int code = run(&job);
+
+    ovnha_salvage_free(job.plan);
+    return code;
+}

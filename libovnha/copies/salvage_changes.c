@@ -1,0 +1,315 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Classifies each difference as a lost change, a conflict or a later change. */
+#include "salvage_model.h"
+
+#include "../ovsdb/ownership.h"
+
+/* One row on both sides. */
+struct sides {
+    struct salvage_row *row;
+    json_t *saved, *now, *history;
+};
+
+static struct salvage_change *add_change(struct salvage *s, struct salvage_row *row,
+                                         enum salvage_kind kind,
+                                         enum salvage_conflict conflict)
+{
+    struct salvage_change *change = salvage_alloc(s, sizeof *change);
+
+    if (change) {
+        change->row = row;
+        change->kind = kind;
+        change->conflict = conflict;
+        *(s->last_change ? &s->last_change->next : &s->changes) = change;
+        s->last_change = change;
+        row->change = row->change ? row->change : change;
+    }
+    return change;
+}
+
+/* Whether the record may have been replicated, and its effect undone afterwards. */
+static bool is_uncertain(const struct salvage *s, uint32_t time)
+{
+    return time <= s->bounds.visible;
+}
+
+/* Whether the compacted part of the log may hide deletions that were not replicated.  A
+ * replica originates none: they are in the file of the server that it followed. */
+static bool may_hide_deletions(const struct salvage *s)
+{
+    return !s->summary.base_known && s->request->entry->mark.kind != OVNHA_ASIDE_REPLICA;
+}
+
+/* Whether the stored result, if any, allows for a change in these columns. */
+static bool is_listed(const struct salvage *s, const struct salvage_row *row,
+                      uint64_t columns)
+{
+    return !s->stored_format || s->request->all ||
+           ((row->listed | (row->twin ? row->twin->listed : 0)) & columns) != 0;
+}
+
+static json_t *cell(json_t *cells, const struct salvage_column *column, const char *key)
+{
+    return json_object_get(json_object_get(cells, column->name), key);
+}
+
+static struct sides read_sides(struct salvage *s, struct salvage_row *row)
+{
+    struct sides sides = {.row = row,
+                          .now = salvage_server_cells(s, salvage_present(row))};
+
+    sides.history = salvage_history(s, row, sides.now, &sides.saved);
+    sides.saved = salvage_translate(s, row->table, sides.saved);
+    return sides;
+}
+
+static void free_sides(struct sides *sides)
+{
+    json_decref(sides->saved);
+    json_decref(sides->now);
+    json_decref(sides->history);
+}
+
+/*
+ * Whole rows.
+ */
+
+static bool loses_columns(struct salvage *s, const struct salvage_row *row)
+{
+    json_t *cells = NULL;
+    bool loses = false;
+
+    SALVAGE_FOREACH_COLUMN(column, row->table)
+    {
+        if (!column->known) {
+            cells = cells ? cells : salvage_saved_cells(s, row);
+            loses = loses || !salvage_is_default(column, cells);
+        }
+    }
+    json_decref(cells);
+    return loses;
+}
+
+/* If the last record with a trace on the server is not one transaction, nothing tells a
+ * lost row from a deleted one.  The row is restored, since that overwrites nothing. */
+static void find_insert(struct salvage *s, struct salvage_row *row)
+{
+    uint32_t time = row->born;
+
+    for (const struct salvage_fragment *f = row->first; f && f->next; f = f->next) {
+        if (!f->text[0] && f->next->time > f->time) {
+            time = f->next->time; /* deleted, and inserted again later */
+        }
+    }
+    if (time <= s->bounds.base || !is_listed(s, row, UINT64_MAX)) {
+        return;
+    }
+    const bool unverified =
+        is_uncertain(s, time) &&
+        (s->request->all ||
+         (time == s->bounds.visible && s->records[time].kind != SALVAGE_ATOMIC));
+    struct salvage_change *change =
+        add_change(s, row, SALVAGE_INSERT,
+                   !row->table->known                     ? SALVAGE_NO_SCHEMA
+                   : is_uncertain(s, time) && !unverified ? SALVAGE_UNCERTAIN
+                   : loses_columns(s, row)                ? SALVAGE_PARTIAL
+                                                          : SALVAGE_NO_CONFLICT);
+
+    if (change) {
+        change->unverified = unverified;
+    }
+}
+
+/* Whether a cell of `cells` has a value on the server that it never had since the base.
+ */
+static bool has_new_value(const struct salvage *s, const struct sides *sides,
+                          json_t *cells)
+{
+    SALVAGE_FOREACH_COLUMN(column, sides->row->table)
+    {
+        const char *key;
+        json_t *element;
+
+        if (!column->known || salvage_is_derived(column, sides->now)) {
+            continue;
+        }
+        json_object_foreach(json_object_get(cells, column->name), key, element)
+        {
+            json_t *seen = json_array_get(cell(sides->history, column, key), 1);
+
+            if (!json_equal(cell(sides->saved, column, key),
+                            cell(sides->now, column, key)) &&
+                (!seen || json_integer_value(seen) < 0) &&
+                !salvage_is_daemons_cell(s, sides->row, column, key, element)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/* The row's UUID is still on the server, so the deletion was certainly not replicated. */
+static void find_deletion(struct salvage *s, struct salvage_row *row)
+{
+    if (s->stored_format == SALVAGE_LOST_FORMAT && !is_listed(s, row, UINT64_MAX)) {
+        return;
+    }
+    struct sides sides = read_sides(s, row);
+    const bool changed =
+        has_new_value(s, &sides, sides.now) || has_new_value(s, &sides, sides.saved);
+
+    add_change(s, row, SALVAGE_DELETE, changed ? SALVAGE_CHANGED : SALVAGE_NO_CONFLICT);
+    free_sides(&sides);
+}
+
+/*
+ * Cells.
+ */
+
+/* 0.2.0 stored neither removals nor false, 0 and "". */
+static bool is_cell_listed(const struct salvage *s, const struct salvage_row *row,
+                           const struct salvage_column *column, json_t *saved)
+{
+    const bool unnoticed = !saved || json_is_false(saved) ||
+                           (json_is_number(saved) && json_number_value(saved) == 0) ||
+                           (json_is_string(saved) && json_string_length(saved) == 0);
+
+    return (s->stored_format < SALVAGE_LOST_FORMAT && unnoticed) ||
+           is_listed(s, row, UINT64_C(1) << (column->index % 64));
+}
+
+/* Sets `c->conflict` for a row that the server has under its own UUID, or not at all.
+ * False if the difference comes from a change after the failover. */
+static bool classify(struct salvage *s, const struct sides *sides, const char *key,
+                     struct salvage_change *c)
+{
+    const struct salvage_row *row = sides->row, *to = c->to;
+    json_t *entry = cell(sides->history, c->column, key);
+
+    if (!entry && to && to->twin && to->twin->born > s->bounds.base) {
+        entry = cell(sides->history, c->column, to->twin->uuid); /* before translation */
+    }
+    if (!entry) {
+        /* A new row that it refers to is counted by itself. */
+        s->summary.undecided += may_hide_deletions(s) && !(c->from && !c->from->born);
+        return false;
+    }
+    const uint32_t time = (uint32_t)json_integer_value(json_array_get(entry, 0));
+    const bool is_old_value = json_integer_value(json_array_get(entry, 1)) >= 0;
+
+    if (time == row->born && row->on_server && s->records[time].kind == SALVAGE_BATCH) {
+        return false;
+    }
+    if (!row->on_server) {
+        c->conflict = SALVAGE_ROW_GONE;
+    } else if ((!c->now && salvage_row_change(to, SALVAGE_INSERT)) ||
+               (!c->saved && salvage_row_change(c->from, SALVAGE_DELETE))) {
+        c->conflict = SALVAGE_NO_CONFLICT; /* follows the fate of that row */
+    } else if (is_uncertain(s, time)) {
+        c->conflict = SALVAGE_UNCERTAIN;
+    } else {
+        c->conflict = is_old_value ? SALVAGE_NO_CONFLICT : SALVAGE_CHANGED;
+    }
+    return true;
+}
+
+/* Of a recreated row, only what the lost one has in addition counts. */
+static bool classify_twin(struct salvage *s, const struct sides *sides, const char *key,
+                          struct salvage_change *c)
+{
+    const bool is_link = !c->now && salvage_row_change(c->to, SALVAGE_INSERT);
+    const bool is_new = sides->row->born > s->bounds.base;
+
+    c->conflict = is_link ? SALVAGE_NO_CONFLICT : SALVAGE_RECREATED;
+    return is_new ? c->saved && !json_equal(c->saved, c->column->omitted)
+                  : cell(sides->history, c->column, key) != NULL;
+}
+
+static bool is_generated(const struct salvage *s, const struct salvage_change *c,
+                         const char *key)
+{
+    return c->conflict != SALVAGE_NO_CONFLICT && c->column->is_map && c->now &&
+           ovnha_key_owner(s->database, c->row->table->name, c->column->name, key) ==
+               OVNHA_OWNER_EITHER;
+}
+
+static void compare_cell(struct salvage *s, const struct sides *sides,
+                         const struct salvage_column *column, const char *key)
+{
+    struct salvage_change c = {.row = sides->row,
+                               .column = column,
+                               .saved = cell(sides->saved, column, key),
+                               .now = cell(sides->now, column, key)};
+
+    if (json_equal(c.saved, c.now) ||
+        salvage_is_daemons_cell(s, c.row, column, key, c.saved ? c.saved : c.now)) {
+        return;
+    }
+    c.to = salvage_target(s, column, c.saved);
+    c.from = salvage_target(s, column, c.now);
+    if (!(c.row->twin ? classify_twin : classify)(s, sides, key, &c) ||
+        is_generated(s, &c, key) || !is_cell_listed(s, c.row, column, c.saved)) {
+        return;
+    }
+    struct salvage_change *change = add_change(
+        s, c.row, SALVAGE_UPDATE, column->known ? c.conflict : SALVAGE_NO_SCHEMA);
+
+    if (change) {
+        change->column = column;
+        change->saved = json_incref(c.saved);
+        change->now = json_incref(c.now);
+        change->to = c.to;
+        change->from = c.from;
+    }
+}
+
+static void find_updates(struct salvage *s, struct salvage_row *row)
+{
+    struct sides sides = read_sides(s, row);
+    const char *key;
+    json_t *element;
+
+    SALVAGE_FOREACH_COLUMN(column, row->table)
+    {
+        if (salvage_is_derived(column, sides.saved)) {
+            continue;
+        }
+        json_object_foreach(json_object_get(sides.saved, column->name), key, element)
+        {
+            compare_cell(s, &sides, column, key);
+        }
+        json_object_foreach(json_object_get(sides.now, column->name), key, element)
+        {
+            if (!cell(sides.saved, column, key)) {
+                compare_cell(s, &sides, column, key);
+            }
+        }
+    }
+    free_sides(&sides);
+}
+
+/* Rows first: the class of a reference depends on the row that it refers to. */
+void salvage_find_changes(struct salvage *s)
+{
+    for (struct salvage_row *row = s->rows; row; row = row->next) {
+        if (row->is_daemons || row->twin || row->table->is_global) {
+            continue;
+        }
+        if (!row->born) {
+            s->summary.undecided += may_hide_deletions(s);
+        } else if (row->in_file && !row->on_server) {
+            find_insert(s, row);
+        } else if (!row->in_file && row->on_server) {
+            find_deletion(s, row);
+        }
+    }
+    for (struct salvage_row *row = s->rows; row; row = row->next) {
+        const bool was_deleted_later =
+            !salvage_present(row)->on_server && row->born > s->bounds.base;
+
+        if (row->in_file && !row->change && !was_deleted_later &&
+            salvage_is_touched(s, row)) {
+            find_updates(s, row);
+        }
+    }
+}

@@ -1,0 +1,285 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef LIBOVNHA_SALVAGE_MODEL_H
+#define LIBOVNHA_SALVAGE_MODEL_H
+
+#include <stdint.h>
+
+#include "../ovsdb/row_store.h"
+#include "salvage_plan.h"
+
+/* Internal to salvage_*.c: the state of one three-way comparison.
+ *
+ * The preserved file is a log, and the server descends from some prefix of it.  Records
+ * are numbered from 1, and "time" means a record's number.  Three bounds locate the end
+ * of the prefix; see struct salvage_bounds.
+ *
+ * The unit of comparison is the cell: a scalar, a set element or a map key.  The cells of
+ * a row are {COLUMN: {KEY: ELEMENT}}, where ELEMENT is an atom or a pair (RFC 7047) and
+ * KEY is "" for a scalar.  They are built for one row at a time, because a jansson tree
+ * takes about 30 times the size of its text. */
+#pragma GCC visibility push(hidden)
+
+#define SALVAGE_NEVER       UINT32_MAX
+#define SALVAGE_LOST_FORMAT 2 /* of OVNHA_ASIDE_LOST; that of 0.2.0 has no number */
+
+struct salvage_column {
+    const char *name;
+    size_t index;
+    json_t *initial;          /* default element in the file; NULL if that is empty */
+    json_t *omitted;          /* the same in the server's schema */
+    const char *derived_from; /* see ovnha_column_derived_from() */
+    bool known;               /* the server's schema has it */
+    bool ignored;             /* derived or ephemeral */
+    bool is_map;
+    bool is_scalar;     /* at most one element, in both schemas */
+    bool diff_is_value; /* at most one element in the file */
+    bool is_real;
+    bool is_reference, is_weak;
+};
+
+struct salvage_table {
+    const char *name;
+    json_t *indexes; /* borrowed; may be NULL */
+    bool known;
+    bool is_global;     /* the table with exactly one row */
+    bool is_root;       /* its rows are not garbage collected */
+    bool is_referenced; /* some column refers to it strongly */
+    size_t n_columns;
+    struct salvage_column *columns;
+};
+
+/* What one record says about one row. */
+struct salvage_fragment {
+    struct salvage_fragment *next;
+    uint32_t time;
+    bool is_diff;
+    bool is_insert;
+    char text[]; /* JSON; empty for a deletion */
+};
+
+struct salvage_row {
+    char uuid[OVNHA_UUID_SIZE]; /* first, because the row is its own search key */
+    bool in_file;               /* at the end of the log */
+    bool on_server;
+    bool is_daemons;
+    bool held;           /* an applied change refers to it strongly */
+    bool created;        /* by the script so far */
+    uint32_t born, died; /* first insertion (0: never in the log), last deletion */
+    uint64_t listed;     /* columns in the stored result, by index modulo 64 */
+    struct salvage_table *table;
+    struct salvage_fragment *first, *last;
+    struct salvage_row *twin;   /* the same row, recreated with another UUID; mutual */
+    struct salvage_row *parent; /* a row that refers to it strongly */
+    struct salvage_change *change, *adopter; /* its first one; one that refers to it */
+    struct salvage_row *next;
+};
+
+enum salvage_kind { SALVAGE_INSERT, SALVAGE_UPDATE, SALVAGE_DELETE };
+
+enum salvage_conflict {
+    SALVAGE_NO_CONFLICT,
+    /* These can be forced. */
+    SALVAGE_CHANGED,
+    SALVAGE_UNCERTAIN,
+    SALVAGE_RECREATED,
+    SALVAGE_PARTIAL,
+    /* These cannot. */
+    SALVAGE_NO_SCHEMA,
+    SALVAGE_ROW_GONE,
+    SALVAGE_TARGET_GONE,
+    SALVAGE_IN_USE,
+    SALVAGE_DUPLICATE,
+    SALVAGE_DEPENDS,
+};
+
+/* The changes of a row are adjacent in the list, and so are those of a column. */
+struct salvage_change {
+    struct salvage_change *next;
+    struct salvage_row *row;
+    enum salvage_kind kind;
+    enum salvage_conflict conflict;
+    bool skipped;
+    bool unverified; /* an insert that may instead have been deleted later */
+    /* Updates only.  An element is NULL where the cell is absent. */
+    const struct salvage_column *column;
+    json_t *saved, *now;
+    struct salvage_row *to, *from; /* the rows that `saved` and `now` refer to */
+    /* Changes that belong in one transaction form a tree; see salvage_group(). */
+    struct salvage_change *group, *first_in_group, *last_in_group, *next_in_group;
+};
+
+enum salvage_record_kind {
+    SALVAGE_ATOMIC,   /* one transaction */
+    SALVAGE_BATCH,    /* possibly several: a replica merges what it receives */
+    SALVAGE_SNAPSHOT, /* a whole database, from a compaction or a resync */
+};
+
+struct salvage_record {
+    enum salvage_record_kind kind;
+    bool proven; /* the server has a UUID or a marker that this record introduced */
+};
+
+struct salvage_bounds {
+    uint32_t base;    /* all records up to this one were replicated */
+    uint32_t visible; /* the server shows no trace of any record after this one */
+    uint32_t lost;    /* no record from this one on was replicated */
+};
+
+struct salvage {
+    const struct ovnha_salvage_request *request;
+    const struct ovnha_database *database;
+    bool out_of_memory;
+
+    json_t *file_schema, *server_schema;
+    size_t n_tables;
+    struct salvage_table *tables;
+
+    struct ovnha_row_store *server;
+    void *tree; /* of rows, for tsearch(3) */
+    struct salvage_row *rows, *last_row;
+
+    uint64_t file_size;
+    uint32_t n_records;
+    struct salvage_record *records; /* by time */
+    bool compacted;                 /* the first record hides earlier history */
+    struct salvage_bounds bounds;
+    int stored_format; /* of the stored result; 0 if there is none */
+
+    struct salvage_change *changes, *last_change;
+    struct ovnha_salvage_summary summary;
+};
+
+/* salvage_schema.c */
+
+/* Zeroed memory, or NULL and `out_of_memory` set. */
+void *salvage_alloc(struct salvage *s, size_t size);
+void salvage_read_schemas(struct salvage *s);
+void salvage_free_schemas(struct salvage *s);
+struct salvage_table *salvage_table(const struct salvage *s, const char *name);
+struct salvage_column *salvage_column(const struct salvage_table *table,
+                                      const char *name);
+
+#define SALVAGE_FOREACH_COLUMN(COLUMN, TABLE)                                            \
+    for (const struct salvage_column *COLUMN = (TABLE)->columns;                         \
+         COLUMN < (TABLE)->columns + (TABLE)->n_columns; COLUMN++)
+
+/* salvage_cells.c.  Returned JSON values are new references. */
+
+struct salvage_row *salvage_row(const struct salvage *s, const char *uuid);
+struct salvage_row *salvage_add_row(struct salvage *s, struct salvage_table *table,
+                                    const char *uuid);
+
+/* The row itself, or the one that stands for it on the server. */
+struct salvage_row *salvage_present(struct salvage_row *row);
+
+/* The UUID that `element` refers to, and the row if it is known; else NULL. */
+const char *salvage_target_uuid(const struct salvage_column *column, json_t *element);
+struct salvage_row *salvage_target(const struct salvage *s,
+                                   const struct salvage_column *column, json_t *element);
+
+/* The row's insertion or deletion, if it has one of that kind; `row` may be NULL. */
+struct salvage_change *salvage_row_change(const struct salvage_row *row,
+                                          enum salvage_kind kind);
+
+/* Called for each cell that the record `time` changes; absent elements are NULL. */
+typedef void salvage_observer(void *aux, const struct salvage_column *column,
+                              const char *key, json_t *before, json_t *after,
+                              uint32_t time);
+
+/* The cells at the end of the log, or before the row's deletion. */
+json_t *salvage_replay(struct salvage *s, const struct salvage_row *row,
+                       salvage_observer *observe, void *aux);
+
+/* Replaces references to recreated rows.  Steals the reference to `cells`. */
+json_t *salvage_translate(struct salvage *s, const struct salvage_table *table,
+                          json_t *cells);
+
+/* The cells in the file, translated, and those on the server. */
+json_t *salvage_saved_cells(struct salvage *s, const struct salvage_row *row);
+json_t *salvage_server_cells(struct salvage *s, const struct salvage_row *row);
+
+/* Whether daemons fill `column` in the row with these cells. */
+bool salvage_is_derived(const struct salvage_column *column, json_t *cells);
+
+/* A set or map of `elements`, an array whose reference is stolen. */
+json_t *salvage_collection(const struct salvage_column *column, json_t *elements);
+
+/* A column's value (RFC 7047), and whether that is the server's default. */
+json_t *salvage_value(const struct salvage_column *column, json_t *cells);
+bool salvage_is_default(const struct salvage_column *column, json_t *cells);
+
+/* {COLUMN: VALUE} without defaults and derived columns. */
+json_t *salvage_row_value(const struct salvage_table *table, json_t *cells,
+                          bool known_only);
+
+/* The steps of a comparison, in order. */
+
+enum ovnha_result salvage_read_server(struct salvage *s, const char *socket,
+                                      struct ovnha_err *err);
+enum ovnha_result salvage_read_log(struct salvage *s, struct ovnha_err *err);
+void salvage_read_stored(struct salvage *s);
+void salvage_find_bounds(struct salvage *s);
+void salvage_find_twins(struct salvage *s);
+void salvage_find_changes(struct salvage *s);
+void salvage_resolve(struct salvage *s);
+
+/* salvage_history.c */
+
+/* The history of a row's cells after `bounds.base`: {COLUMN: {KEY: [LAST, SEEN]}}.  LAST
+ * is the time of the cell's last change.  SEEN is the first time at which it had its
+ * value in `now`, or -1.  *saved is a new reference to the cells at the end. */
+json_t *salvage_history(struct salvage *s, const struct salvage_row *row, json_t *now,
+                        json_t **saved);
+bool salvage_is_touched(const struct salvage *s, const struct salvage_row *row);
+bool salvage_is_daemons_cell(const struct salvage *s, const struct salvage_row *row,
+                             const struct salvage_column *column, const char *key,
+                             json_t *element);
+
+/* salvage_twins.c */
+
+/* A hash of the named columns, or of all if `names` is NULL. */
+uint64_t salvage_hash(const struct salvage_table *table, json_t *names, json_t *cells);
+
+struct salvage_keyed_row {
+    uint64_t key;
+    struct salvage_row *row;
+};
+
+/* Rows sorted by key. */
+struct salvage_keys {
+    size_t n, allocated;
+    struct salvage_keyed_row *entries;
+};
+
+void salvage_keys_add(struct salvage *s, struct salvage_keys *keys, uint64_t key,
+                      struct salvage_row *row);
+void salvage_keys_sort(struct salvage_keys *keys);
+/* The position of the first entry whose key is not less than `key`. */
+size_t salvage_keys_find(const struct salvage_keys *keys, uint64_t key);
+
+/* Calls `visit` for each reference in `cells` outside derived columns.  `target` is NULL
+ * for an unknown row. */
+typedef void salvage_reference_fn(void *aux, struct salvage_row *row,
+                                  const struct salvage_column *column,
+                                  struct salvage_row *target);
+void salvage_visit_references(struct salvage *s, struct salvage_row *row, json_t *cells,
+                              salvage_reference_fn *visit, void *aux);
+
+/* salvage_conflicts.c */
+
+struct salvage_change *salvage_group(struct salvage_change *change);
+
+/* salvage_report.c */
+
+/* The first change that is not of the same row and column. */
+struct salvage_change *salvage_column_end(struct salvage_change *change);
+
+/* Whether an update only follows from the insertion or deletion of another row. */
+bool salvage_is_link(const struct salvage_change *change);
+bool salvage_is_unlink(const struct salvage_change *change);
+
+/* Prints a line for each change.  With a prefix, plain inserts are left out. */
+void salvage_describe(struct salvage *s, const char *prefix, FILE *out);
+
+#pragma GCC visibility pop
+#endif

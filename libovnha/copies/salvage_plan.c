@@ -1,0 +1,121 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Runs the steps of a comparison between a preserved database and the server. */
+#include "salvage_model.h"
+
+#include <search.h>
+#include <stdlib.h>
+
+#include <ovnha/saved_copy.h>
+
+static void summarize(struct salvage *s)
+{
+    struct ovnha_salvage_summary *summary = &s->summary;
+    const struct salvage_row *counted = NULL;
+
+    for (const struct salvage_change *c = s->changes; c; c = c->next) {
+        summary->inserts += c->kind == SALVAGE_INSERT;
+        summary->deletions += c->kind == SALVAGE_DELETE;
+        if (c->kind == SALVAGE_UPDATE && c->row != counted && !salvage_is_link(c) &&
+            !salvage_is_unlink(c)) {
+            summary->updates++;
+            counted = c->row;
+        }
+        summary->conflicts += c->conflict != SALVAGE_NO_CONFLICT;
+        summary->skipped += c->skipped;
+        summary->to_apply += !c->skipped;
+    }
+}
+
+static void compare(struct salvage *s)
+{
+    salvage_read_stored(s);
+    if (s->stored_format != SALVAGE_LOST_FORMAT) {
+        salvage_find_bounds(s);
+    }
+    /* Two databases that share nothing have the empty database as their base. */
+    s->summary.base_known = !s->compacted || s->bounds.base > 0 || s->bounds.visible == 0;
+    if (s->request->all) {
+        s->bounds.base = 0;
+    }
+    salvage_find_twins(s);
+    salvage_find_changes(s);
+    salvage_resolve(s);
+    summarize(s);
+}
+
+enum ovnha_result ovnha_salvage_status(const struct salvage *s, struct ovnha_err *err)
+{
+    return s && !s->out_of_memory ? OVNHA_OK
+                                  : ovnha_fail(err, OVNHA_ERR_SYSTEM, "out of memory");
+}
+
+enum ovnha_result ovnha_salvage_plan(const struct ovnha_salvage_request *request,
+                                     struct salvage **plan, struct ovnha_err *err)
+{
+    const char *db = request->entry->mark.db;
+    const struct ovnha_aside_place *place = ovnha_aside_store_place(request->store, db);
+    const struct ovnha_database *database = ovnha_database_find(db);
+
+    *plan = NULL;
+    if (!place || !database) {
+        return ovnha_fail(err, OVNHA_ERR_MISSING, "this node has no database '%s'", db);
+    }
+    struct salvage *s = calloc(1, sizeof *s);
+
+    if (!s) {
+        return ovnha_salvage_status(s, err);
+    }
+    s->request = request;
+    s->database = database;
+    enum ovnha_result result =
+        ovnha_saved_copy_schema(request->entry->path, &s->file_schema, err);
+
+    result = result ? result : salvage_read_server(s, place->socket, err);
+    result = result ? result : salvage_read_log(s, err);
+    if (result == OVNHA_OK) {
+        compare(s);
+        result = ovnha_salvage_status(s, err);
+    }
+    if (result != OVNHA_OK) {
+        ovnha_salvage_free(s);
+        return result;
+    }
+    *plan = s;
+    return OVNHA_OK;
+}
+
+const struct ovnha_salvage_summary *ovnha_salvage_summary(const struct salvage *s)
+{
+    return &s->summary;
+}
+
+static void keep_row(void *row)
+{
+    (void)row; /* the list owns it */
+}
+
+void ovnha_salvage_free(struct salvage *s)
+{
+    if (!s) {
+        return;
+    }
+    tdestroy(s->tree, keep_row);
+    for (struct salvage_change *c = s->changes, *next; c; c = next) {
+        next = c->next;
+        json_decref(c->saved);
+        json_decref(c->now);
+        free(c);
+    }
+    for (struct salvage_row *row = s->rows, *next_row; row; row = next_row) {
+        next_row = row->next;
+        for (struct salvage_fragment *f = row->first, *next; f; f = next) {
+            next = f->next;
+            free(f);
+        }
+        free(row);
+    }
+    ovnha_row_store_free(s->server);
+    salvage_free_schemas(s);
+    free(s->records);
+    free(s);
+}

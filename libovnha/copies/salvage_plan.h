@@ -1,0 +1,69 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef LIBOVNHA_SALVAGE_PLAN_H
+#define LIBOVNHA_SALVAGE_PLAN_H
+
+#include <stdbool.h>
+#include <stdio.h>
+
+#include <jansson.h>
+#include <ovnha/aside_store.h>
+#include <ovnha/database.h>
+#include <ovnha/deadline.h>
+
+/* Internal: the inserts, updates and deletions that a preserved database contains and the
+ * running server lacks.  doc/salvage.md describes the rules. */
+struct salvage;
+
+struct ovnha_salvage_request {
+    const struct ovnha_aside_store *store;
+    const struct ovnha_aside_entry *entry; /* must have been copied */
+    bool all;   /* also daemons' tables, and what was changed after the failover */
+    bool force; /* apply conflicting changes where that is possible */
+    ovnha_msec deadline;
+};
+
+struct ovnha_salvage_summary {
+    /* In rows.  A row that only gains or loses references to inserted or deleted rows
+     * does not count as updated. */
+    size_t inserts, updates, deletions;
+    /* In changes: a row, a scalar, a set element or a map key. */
+    size_t conflicts, skipped, to_apply;
+    /* Rows and values that only the server has, when the file cannot tell whether they
+     * are newer or their deletion was lost.  They are never changed. */
+    size_t undecided;
+    bool base_known;
+};
+
+/* The request must outlive the plan.  OVNHA_ERR_TIMEOUT, OVNHA_ERR_UNAVAILABLE and
+ * OVNHA_ERR_LOST mean that a later attempt may succeed. */
+enum ovnha_result ovnha_salvage_plan(const struct ovnha_salvage_request *request,
+                                     struct salvage **plan,
+                                     struct ovnha_err *err) OVNHA_MUST_USE;
+void ovnha_salvage_free(struct salvage *plan);
+const struct ovnha_salvage_summary *ovnha_salvage_summary(const struct salvage *plan);
+
+/* Stores the result beside the file (OVNHA_ASIDE_LOST), unless a valid one is there, so
+ * that later comparisons are not misled by later changes, including salvage's own. */
+enum ovnha_result ovnha_salvage_remember(struct salvage *plan,
+                                         struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* Prints one JSON object: the members of `head` (borrowed), then the changes. */
+void ovnha_salvage_print_json(struct salvage *plan, json_t *head, FILE *out);
+
+/* Prints one line for each change. */
+void ovnha_salvage_print_preview(struct salvage *plan, FILE *out);
+
+/* Prints shell commands that apply the changes; skipped ones are comments. */
+void ovnha_salvage_print_script(struct salvage *plan, FILE *out);
+
+/* OVNHA_OK unless memory ran out while printing. */
+enum ovnha_result ovnha_salvage_status(const struct salvage *plan,
+                                       struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* Applies the changes that are not skipped in one durable transaction on `method`.
+ * OVNHA_ERR_CONFLICT if an affected row has changed since the comparison. */
+enum ovnha_result ovnha_salvage_apply(struct salvage *plan, const char *method,
+                                      ovnha_msec deadline,
+                                      struct ovnha_err *err) OVNHA_MUST_USE;
+
+#endif

@@ -1,0 +1,356 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Reads the two sides of a comparison: the server's rows and the preserved log. */
+#include "salvage_model.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include <ovnha/ovsdb.h>
+
+#include "../ovsdb/db_log.h"
+#include "../ovsdb/ownership.h"
+
+struct reader {
+    struct salvage *s;
+    struct ovnha_record_info info;
+    json_t *markers; /* {KEY: VALUE} on the server, until the log mentions them */
+    uint32_t time;
+    size_t n_allocated; /* records */
+};
+
+static enum ovnha_result no_memory(struct ovnha_err *err)
+{
+    return ovnha_fail(err, OVNHA_ERR_SYSTEM, "out of memory");
+}
+
+/*
+ * The server.
+ */
+
+static enum ovnha_result take_server_row(void *aux, const char *name, const char *uuid,
+                                         json_t *values, struct ovnha_err *err)
+{
+    struct salvage *s = aux;
+    struct salvage_row *row =
+        uuid ? salvage_add_row(s, salvage_table(s, name), uuid) : NULL;
+
+    if (!row) {
+        return no_memory(err);
+    }
+    const struct ovnha_row_visitor store = ovnha_row_store_visitor(s->server);
+
+    row->on_server = true;
+    row->is_daemons = ovnha_row_is_daemons(values);
+    return store.row(store.aux, name, uuid, values, err);
+}
+
+static json_t *select_table(const struct salvage *s, const struct salvage_table *table)
+{
+    json_t *columns = json_pack("[s]", "_uuid");
+
+    SALVAGE_FOREACH_COLUMN(column, table)
+    {
+        if (column->known &&
+            (!column->ignored || strcmp(column->name, s->database->marker_column) == 0)) {
+            json_array_append_new(columns, json_string(column->name));
+        }
+    }
+    return json_pack("{s:s,s:s,s:[],s:o}", "op", "select", "table", table->name, "where",
+                     "columns", columns);
+}
+
+/* In one transaction, so that references between the rows are consistent. */
+enum ovnha_result salvage_read_server(struct salvage *s, const char *socket,
+                                      struct ovnha_err *err)
+{
+    const struct ovnha_row_visitor visitor = {.row = take_server_row, .aux = s};
+    const ovnha_msec deadline = s->request->deadline;
+    const char *name = s->database->schema;
+    struct ovnha_ovsdb *db = NULL;
+    enum ovnha_result result = ovnha_ovsdb_open(socket, deadline, &db, err);
+
+    if (result == OVNHA_OK) {
+        result = ovnha_ovsdb_get_schema(db, name, &s->server_schema, deadline, err);
+    }
+    ovnha_ovsdb_close(db);
+    if (result == OVNHA_OK) {
+        result = ovnha_row_store_new(s->server_schema, &s->server, err);
+    }
+    if (result != OVNHA_OK) {
+        return result;
+    }
+    json_t *operations = json_array();
+
+    salvage_read_schemas(s);
+    for (size_t i = 0; i < s->n_tables; i++) {
+        if (s->tables[i].known) {
+            json_array_append_new(operations, select_table(s, &s->tables[i]));
+        }
+    }
+    result = ovnha_row_stream_transact(socket, name, operations, &visitor, deadline, err);
+    json_decref(operations);
+    return result;
+}
+
+/*
+ * Markers.
+ */
+
+static json_t *marker_pairs(const struct salvage *s, json_t *values)
+{
+    return json_array_get(json_object_get(values, s->database->marker_column), 1);
+}
+
+/* Generations, tokens and barriers are random, and each is written once.  "parent" and
+ * "complete" name earlier generations, which proves nothing about the data. */
+static bool is_unique_marker(const struct salvage *s, const char *key)
+{
+    const char *suffix = key ? strrchr(key, '-') : NULL;
+
+    return suffix && strcmp(suffix, "-parent") != 0 && strcmp(suffix, "-complete") != 0 &&
+           ovnha_key_owner(s->database, s->database->root_table,
+                           s->database->marker_column, key) == OVNHA_OWNER_DAEMON;
+}
+
+static json_t *server_markers(struct salvage *s)
+{
+    json_t *markers = json_object(), *values = NULL, *pair;
+    const struct salvage_row *row = s->rows;
+    size_t i;
+
+    while (row && !row->table->is_global) {
+        row = row->next;
+    }
+    if (row && ovnha_row_store_get(s->server, row->table->name, row->uuid, &values,
+                                   NULL) != OVNHA_OK) {
+        s->out_of_memory = true;
+    }
+    json_array_foreach(marker_pairs(s, values), i, pair)
+    {
+        const char *key = json_string_value(json_array_get(pair, 0));
+
+        if (is_unique_marker(s, key)) {
+            json_object_set(markers, key, json_array_get(pair, 1));
+        }
+    }
+    json_decref(values);
+    return markers;
+}
+
+/* Only the first mention counts: a diff repeats a pair to remove it. */
+static void note_markers(struct reader *r, json_t *values)
+{
+    json_t *pair;
+    size_t i;
+
+    json_array_foreach(marker_pairs(r->s, values), i, pair)
+    {
+        const char *key = json_string_value(json_array_get(pair, 0));
+
+        if (key &&
+            json_equal(json_object_get(r->markers, key), json_array_get(pair, 1))) {
+            r->s->records[r->time].proven = true;
+            json_object_del(r->markers, key);
+        }
+    }
+}
+
+/*
+ * The log.
+ */
+
+static bool add_fragment(struct reader *r, struct salvage_row *row, json_t *values)
+{
+    char *text = values ? json_dumps(values, JSON_COMPACT) : strdup("");
+    const size_t size = text ? strlen(text) + 1 : 0;
+    struct salvage_fragment *fragment =
+        text ? salvage_alloc(r->s, sizeof *fragment + size) : NULL;
+
+    if (fragment) {
+        fragment->time = r->time;
+        fragment->is_diff = r->info.is_diff;
+        fragment->is_insert = values && !row->in_file;
+        memcpy(fragment->text, text, size);
+        *(row->last ? &row->last->next : &row->first) = fragment;
+        row->last = fragment;
+    }
+    free(text);
+    return fragment != NULL;
+}
+
+static enum ovnha_result take_file_row(void *aux, const char *name, const char *uuid,
+                                       json_t *values, struct ovnha_err *err)
+{
+    struct reader *r = aux;
+    struct salvage_table *table = salvage_table(r->s, name);
+
+    if (!table) {
+        return OVNHA_OK;
+    }
+    struct salvage_row *row = salvage_row(r->s, uuid);
+
+    row = row ? row : salvage_add_row(r->s, table, uuid);
+    if (row && row->table != table) {
+        return ovnha_fail(err, OVNHA_ERR_PROTOCOL, "UUID %s is used in both %s and %s",
+                          uuid, name, row->table->name);
+    }
+    if (!row || !add_fragment(r, row, values)) {
+        return no_memory(err);
+    }
+    if (!row->born) {
+        row->born = r->time;
+        r->s->records[r->time].proven |= row->on_server;
+    }
+    row->in_file = values != NULL;
+    row->died = values ? 0 : r->time;
+    row->is_daemons = row->is_daemons || ovnha_row_is_daemons(values);
+    if (table->is_global) {
+        note_markers(r, values);
+    }
+    return OVNHA_OK;
+}
+
+struct reset_search {
+    const char *table;
+    bool deleted, written;
+};
+
+static enum ovnha_result find_reset(void *aux, const char *table, const char *uuid,
+                                    json_t *values, struct ovnha_err *err)
+{
+    struct reset_search *search = aux;
+
+    (void)uuid;
+    (void)err;
+    search->deleted |= !values && strcmp(table, search->table) == 0;
+    search->written |= values != NULL;
+    return OVNHA_OK;
+}
+
+static bool is_compaction(const char *comment)
+{
+    static const char *const prefixes[] = {"compact", "convert", "produced by"};
+
+    for (size_t i = 0; i < sizeof prefixes / sizeof prefixes[0]; i++) {
+        if (strncmp(comment, prefixes[i], strlen(prefixes[i])) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Only clients and tools write comments; replication does not. */
+static bool begin_record(struct reader *r, bool after_reset)
+{
+    struct salvage *s = r->s;
+    const bool commented = r->info.comment[0] != '\0';
+
+    r->time = ++s->n_records;
+    if (r->time >= r->n_allocated) {
+        void *records = reallocarray(s->records, 2 * (size_t)r->time, sizeof *s->records);
+
+        if (!records) {
+            return false;
+        }
+        s->records = records;
+        r->n_allocated = 2 * (size_t)r->time;
+    }
+    if (r->time == 1) {
+        s->compacted = is_compaction(r->info.comment);
+    }
+    s->records[r->time] = (struct salvage_record){
+        .kind = after_reset || (r->time == 1 && (s->compacted || !commented))
+                    ? SALVAGE_SNAPSHOT
+                : commented || s->request->entry->mark.kind == OVNHA_ASIDE_ACTIVE
+                    ? SALVAGE_ATOMIC
+                    : SALVAGE_BATCH};
+    return true;
+}
+
+/* A resync is a record that deletes every row and one that loads the new content.  The
+ * two count as one.  A reset at the end of the file is no deletion by a user, and is
+ * ignored.  `reset` holds it meanwhile. */
+static enum ovnha_result read_record(struct reader *r,
+                                     const struct ovnha_record_body *body,
+                                     struct ovnha_record_body *reset,
+                                     struct ovnha_err *err)
+{
+    struct reset_search search = {.table = r->s->database->root_table};
+    const struct ovnha_row_visitor look = {
+        .row = find_reset, .aux = &search, .skip_columns = true};
+    const struct ovnha_row_visitor take = {.row = take_file_row, .aux = r};
+    const ovnha_msec deadline = r->s->request->deadline;
+    enum ovnha_result result =
+        ovnha_row_stream_record(body, &r->info, &look, deadline, err);
+
+    if (result != OVNHA_OK) {
+        return result;
+    }
+    if (search.deleted && !search.written) {
+        *reset = *body;
+        return OVNHA_OK;
+    }
+    if (!begin_record(r, reset->length > 0 || search.deleted)) {
+        return no_memory(err);
+    }
+    if (reset->length > 0) {
+        result = ovnha_row_stream_record(reset, NULL, &take, deadline, err);
+        reset->length = 0;
+    }
+    return result ? result : ovnha_row_stream_record(body, NULL, &take, deadline, err);
+}
+
+static enum ovnha_result read_records(struct reader *r, struct ovnha_db_log *log,
+                                      struct ovnha_err *err)
+{
+    struct ovnha_record_body reset = {.length = 0};
+    struct ovnha_db_record record = {.end = 0};
+    enum ovnha_result result = OVNHA_OK;
+
+    while (result == OVNHA_OK && record.end < log->size) {
+        if (ovnha_db_log_read_header(log, record.end, &record) != OVNHA_DB_LOG_OK) {
+            return ovnha_fail(err, OVNHA_ERR_PROTOCOL, "cannot read the record at %lld",
+                              (long long)record.offset);
+        }
+        const struct ovnha_record_body body = {.fd = log->fd,
+                                               .offset = (uint64_t)record.body,
+                                               .length =
+                                                   (uint64_t)(record.end - record.body)};
+
+        if (record.offset > 0) {
+            result = read_record(r, &body, &reset, err);
+        }
+    }
+    return result;
+}
+
+/* Damage is an error: the records after it may be the ones that were lost. */
+enum ovnha_result salvage_read_log(struct salvage *s, struct ovnha_err *err)
+{
+    const char *path = s->request->entry->path;
+    struct ovnha_db_log_report report;
+    enum ovnha_result result = ovnha_db_log_check(path, &report, err);
+
+    if (result != OVNHA_OK) {
+        return result;
+    }
+    struct ovnha_db_log log = {.fd = open(path, O_RDONLY | O_CLOEXEC),
+                               .size = report.end};
+
+    if (log.fd < 0) {
+        return ovnha_fail_errno(err, errno, "cannot read %s", path);
+    }
+    struct reader r = {.s = s, .markers = server_markers(s)};
+
+    s->file_size = (uint64_t)report.size;
+    result = read_records(&r, &log, err);
+    if (result != OVNHA_OK) {
+        ovnha_err_wrap(err, "%s", path);
+    }
+    json_decref(r.markers);
+    close(log.fd);
+    return result;
+}

@@ -1,0 +1,134 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The result of the first comparison, which is stored beside a preserved database.
+ *
+ * Evidence decays: rows are deleted and values change, and applying a lost insert makes
+ * its record look replicated.  Later comparisons therefore reuse the first one's bounds,
+ * and report only the rows and columns that it reported. */
+
+#include "salvage_model.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "../ovsdb/json_pull.h"
+
+#define PATH_SIZE (OVNHA_ASIDE_PATH_SIZE + 32)
+
+static void stored_path(const struct salvage *s, char path[PATH_SIZE])
+{
+    snprintf(path, PATH_SIZE, "%s/%s" OVNHA_ASIDE_LOST, s->request->store->directory,
+             s->request->entry->name);
+}
+
+static enum ovnha_result read_file(void *aux, char *bytes, size_t size, size_t *got,
+                                   struct ovnha_err *err)
+{
+    *got = fread(bytes, 1, size, aux);
+    return ferror(aux) ? ovnha_fail_errno(err, errno, "cannot read") : OVNHA_OK;
+}
+
+static void read_list(struct salvage *s, struct json_pull *pull)
+{
+    for (size_t n = 0; json_pull_element(pull, &n);) {
+        json_t *entry = json_pull_value(pull);
+        struct salvage_row *row =
+            salvage_row(s, json_string_value(json_object_get(entry, "uuid")));
+        const char *name = json_string_value(json_object_get(entry, "column"));
+        const struct salvage_column *column =
+            row ? salvage_column(row->table, name) : NULL;
+
+        if (row) {
+            row->listed |= column ? UINT64_C(1) << (column->index % 64) : UINT64_MAX;
+        }
+        json_decref(entry);
+    }
+}
+
+/* False if the result is of another file or format. */
+static bool take_bounds(struct salvage *s, json_t *head)
+{
+    json_int_t format, size, base, visible, lost;
+
+    if (json_unpack(head, "{s:I,s:I,s:{s:I,s:I,s:I}}", "format", &format, "size", &size,
+                    "bounds", "base", &base, "visible", &visible, "lost", &lost) != 0 ||
+        format != SALVAGE_LOST_FORMAT || (uint64_t)size != s->file_size || base < 0 ||
+        base > visible || visible > s->n_records || lost <= visible) {
+        return false;
+    }
+    s->bounds = (struct salvage_bounds){
+        .base = (uint32_t)base, .visible = (uint32_t)visible, .lost = (uint32_t)lost};
+    return true;
+}
+
+/* An unreadable result is ignored, which can only make more changes appear. */
+void salvage_read_stored(struct salvage *s)
+{
+    char path[PATH_SIZE], key[JSON_PULL_KEY_SIZE];
+    struct json_pull pull;
+    struct ovnha_err err;
+
+    stored_path(s, path);
+    FILE *file = fopen(path, "re");
+
+    if (!file) {
+        return;
+    }
+    json_t *head = json_object();
+
+    json_pull_init(&pull, read_file, file, &err);
+    for (size_t n = 0; json_pull_member(&pull, &n, key);) {
+        if (json_pull_peek(&pull) == '[') {
+            read_list(s, &pull);
+        } else {
+            json_object_set_new(head, key, json_pull_value(&pull));
+        }
+    }
+    if (json_pull_finish(&pull) == OVNHA_OK) {
+        s->stored_format = !json_object_get(head, "format") ? 1
+                           : take_bounds(s, head)           ? SALVAGE_LOST_FORMAT
+                                                            : 0;
+    }
+    json_decref(head);
+    fclose(file);
+}
+
+static bool write_result(struct salvage *s, FILE *file)
+{
+    json_t *head = json_pack(
+        "{s:i,s:I,s:{s:I,s:I,s:I}}", "format", SALVAGE_LOST_FORMAT, "size",
+        (json_int_t)s->file_size, "bounds", "base", (json_int_t)s->bounds.base, "visible",
+        (json_int_t)s->bounds.visible, "lost", (json_int_t)s->bounds.lost);
+
+    ovnha_salvage_print_json(s, head, file);
+    json_decref(head);
+    return head && !s->out_of_memory && fflush(file) == 0 && !ferror(file) &&
+           fsync(fileno(file)) == 0;
+}
+
+enum ovnha_result ovnha_salvage_remember(struct salvage *s, struct ovnha_err *err)
+{
+    char path[PATH_SIZE], fresh[PATH_SIZE + 32];
+
+    if (s->stored_format == SALVAGE_LOST_FORMAT || s->request->all) {
+        return OVNHA_OK;
+    }
+    stored_path(s, path);
+    snprintf(fresh, sizeof fresh, "%s.%d.new", path, (int)getpid());
+    const int fd = open(fresh, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
+    FILE *file = fd >= 0 ? fdopen(fd, "w") : NULL;
+    enum ovnha_result result = OVNHA_OK;
+
+    if (!file || !write_result(s, file) || rename(fresh, path) != 0) {
+        result = ovnha_fail_errno(err, errno, "cannot write %s", path);
+        unlink(fresh);
+    }
+    if (file) {
+        fclose(file);
+    } else if (fd >= 0) {
+        close(fd);
+    }
+    return result;
+}

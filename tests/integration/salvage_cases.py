@@ -1,0 +1,319 @@
+# SPDX-License-Identifier: Apache-2.0
+"""What `ovnha salvage` reports and applies after particular failovers."""
+
+import hashlib
+import json
+import re
+
+from salvage_lab import Lab, assert_same_rows, load_schema, main, run, same, wait_for
+
+TESTS = []
+
+
+def case(function):
+    def test():
+        with Lab() as lab:
+            lab.former.nbctl("ls-add", "sw", "--", "lsp-add", "sw", "p1", "--", "lsp-add", "sw", "p2", "--",
+                             "acl-add", "sw", "to-lport", "100", "ip4", "allow", "--",
+                             "set", "Logical_Switch", "sw", "other_config:a=1", "other_config:b=1", "--",
+                             "set", "Logical_Switch_Port", "p2", "type=router", "addresses=x,y")
+            function(lab)
+    TESTS.append((function.__name__.replace("_", " "), test))
+
+
+def changes(lab, *options):
+    """As "KIND TABLE[.COLUMN][ CONFLICT]", without links."""
+    report = lab.report(*options)
+    return sorted(" ".join(filter(None, [kind, ".".join(filter(None, [e["table"], e.get("column")])), e["conflict"]]))
+                  for kind in ("rows", "changed", "deleted") for e in report[kind])
+
+
+def set_type(port, value):
+    return "set", "Logical_Switch_Port", port, "type=" + value
+
+
+def names(server, table):
+    return sorted(server.nbctl("--bare", "--columns=name", "list", table).split())
+
+
+def restores_everything(lab):
+    other = lab.copy(lab.active, "other")
+    lab.run_script(lab.salvage(), other)
+    assert_same_rows(lab.dump(other), lab.dump(lab.former))
+    lab.apply()
+    assert_same_rows(lab.dump(lab.active), lab.dump(lab.former))
+
+
+def append_record(lab, record):
+    text = json.dumps(record).encode() + b"\n"
+    with open("%s/%s.db" % (lab.aside, lab.name), "ab") as file:
+        file.write(b"OVSDB JSON %d %s\n%s" % (len(text), hashlib.sha1(text).hexdigest().encode(), text))
+
+
+@case
+def updates_and_deletions_are_reported_and_restored(lab):
+    lab.fork()
+    lab.former.nbctl("lsp-set-enabled", "p1", "disabled", "--", "acl-del", "sw")
+    lab.former.nbctl("remove", "Logical_Switch", "sw", "other_config", "a", "--",
+                     "set", "Logical_Switch_Port", "p2", 'type=""', "addresses=x")
+    lab.preserve()
+    same(changes(lab), ["changed Logical_Switch.other_config", "changed Logical_Switch_Port.addresses",
+                        "changed Logical_Switch_Port.enabled", "changed Logical_Switch_Port.type", "deleted ACL"])
+    before = lab.dump(lab.active)
+    assert '"p1" enabled: (unset) -> false' in lab.salvage("--apply")
+    same([lab.report("--apply")[key] for key in ("result", "applied")], ["preview", 0])
+    same(lab.dump(lab.active), before)
+    restores_everything(lab)
+    same([lab.report("--apply", "--yes")[key] for key in ("result", "applied")], ["done", 0])
+
+
+@case
+def later_changes_are_neither_reported_nor_reverted(lab):
+    lab.former.nbctl("lsp-set-enabled", "p2", "disabled")
+    lab.former.nbctl("ls-add", "replicated")
+    lab.fork()
+    lab.former.nbctl("lsp-set-enabled", "p1", "disabled", "--", "set", "Logical_Switch", "sw", "other_config:a=2")
+    lab.active.nbctl("ls-add", "later", "--", "lsp-add", "sw", "p3", "--", "acl-del", "sw", "--",
+                     "clear", "Logical_Switch_Port", "p2", "enabled", "--",
+                     "set", "Logical_Switch", "sw", "other_config:b=3", "other_config:c=3")
+    lab.preserve()
+    same(changes(lab), ["changed Logical_Switch.other_config", "changed Logical_Switch_Port.enabled"])
+    lab.apply()
+    same(lab.active.nbctl("get", "Logical_Switch", "sw", "other_config", "acls"), '{a="2", b="3", c="3"}\n[]')
+    same(names(lab.active, "Logical_Switch_Port"), ["p1", "p2", "p3"])
+    same(lab.active.nbctl("get", "Logical_Switch_Port", "p2", "enabled"), "[]")
+    assert "rows ACL" in changes(lab, "--all")
+
+
+@case
+def a_marker_proves_that_earlier_updates_were_replicated(lab):
+    lab.former.nbctl("lsp-set-enabled", "p1", "disabled")
+    lab.former.nbctl("set", "NB_Global", ".", "external_ids:ovnha-ovndb-token-node2=t")
+    lab.fork()
+    lab.active.nbctl("clear", "Logical_Switch_Port", "p1", "enabled")
+    lab.preserve()
+    same(changes(lab), [])
+
+
+@case
+def an_update_before_a_visible_one_is_uncertain(lab):
+    lab.former.nbctl("lsp-set-enabled", "p1", "disabled")
+    lab.former.nbctl("lsp-set-enabled", "p2", "disabled")
+    lab.fork()
+    lab.active.nbctl("clear", "Logical_Switch_Port", "p1", "enabled")
+    lab.preserve()
+    same(changes(lab), ["changed Logical_Switch_Port.enabled uncertain"])
+
+
+@case
+def conflicts_are_skipped_unless_forced(lab):
+    lab.fork()
+    lab.former.nbctl("set", "Logical_Switch", "sw", "other_config:a=2", "other_config:b=2", "--", "lsp-del", "p2")
+    lab.active.nbctl("set", "Logical_Switch", "sw", "other_config:a=3", "--", *set_type("p2", "localnet"))
+    lab.preserve()
+    same(changes(lab), ["changed Logical_Switch.other_config", "changed Logical_Switch.other_config changed",
+                        "deleted Logical_Switch_Port changed"])
+    other = lab.copy(lab.active, "other")
+    lab.run_script(lab.salvage(), other)
+    assert "CONFLICT, skipped" in lab.apply(code=1)
+    for server in other, lab.active:
+        same(server.nbctl("get", "Logical_Switch", "sw", "other_config"), '{a="3", b="2"}')
+        same(names(server, "Logical_Switch_Port"), ["p1", "p2"])
+    lab.apply("--force")
+    assert_same_rows(lab.dump(lab.active), lab.dump(lab.former))
+
+
+@case
+def a_deletion_spares_rows_that_were_added_below_it(lab):
+    lab.fork()
+    lab.former.nbctl("ls-del", "sw")
+    lab.active.nbctl("lsp-add", "sw", "p3")
+    lab.preserve()
+    before = lab.dump(lab.active)
+    lab.apply(code=1)
+    same(lab.dump(lab.active), before)
+
+
+@case
+def impossible_changes_do_not_block_the_others(lab):
+    lab.former.nbctl("ls-add", "gone")
+    lab.former.nbctl("ls-add", "stays")
+    lab.fork()
+    lab.former.nbctl("lsp-add", "gone", "orphan", "--", "set", "Logical_Switch_Port", "p1", "name=taken", "--",
+                     "lsp-add", "sw", "fine", "--", "lsp-add", "sw", "elsewhere")
+    lab.active.nbctl("ls-del", "gone", "--", "lsp-add", "stays", "taken", "--", "lsp-add", "stays", "elsewhere")
+    lab.preserve()
+    lab.apply("--force", code=1)
+    same(re.findall(r"\((.*)\)", lab.active.nbctl("lsp-list", "sw")), ["fine", "p1", "p2"])
+
+
+@case
+def recreated_rows_are_not_duplicated(lab):
+    lab.fork()
+    rule = ["to-lport", "1", "arp", "drop"]
+    lab.former.nbctl("ls-add", "again", "--", "lsp-add", "again", "p3", "--", "acl-add", "again", *rule, "--",
+                     "acl-add", "sw", *rule)
+    lab.active.nbctl("ls-add", "again", "--", "acl-add", "again", *rule)
+    lab.preserve()
+    same(changes(lab), ["rows ACL", "rows Logical_Switch_Port"])
+    lab.apply()
+    same([len(lab.active.nbctl("acl-list", name).splitlines()) for name in ("again", "sw")], [1, 2])
+    assert "(p3)" in lab.active.nbctl("lsp-list", "again")
+
+
+@case
+def a_partial_apply_does_not_hide_the_conflicts(lab):
+    lab.fork()
+    lab.former.nbctl(*set_type("p1", "a"))
+    lab.former.nbctl("ls-add", "new")
+    lab.active.nbctl(*set_type("p1", "b"))
+    lab.preserve()
+    lab.apply(code=1)
+    same(changes(lab), ["changed Logical_Switch_Port.type changed"])
+
+
+@case
+def a_compacted_file_reverts_nothing_and_says_why(lab):
+    lab.fork()
+    lab.former.nbctl("acl-del", "sw", "--", "lsp-set-enabled", "p1", "disabled", "--", "ls-add", "new")
+    lab.former.ctl("ovsdb-server/compact")
+    lab.active.nbctl("ls-add", "later")
+    lab.preserve()
+    same(changes(lab), ["changed Logical_Switch_Port.enabled uncertain", "rows Logical_Switch"])
+    same([lab.report()[key] for key in ("base_known", "undecided")], [False, 2])
+    assert "common base is unknown" in lab.apply(code=1)
+    same(names(lab.active, "Logical_Switch"), ["later", "new", "sw"])
+
+
+@case
+def changes_after_a_compaction_are_exact(lab):
+    lab.former.ctl("ovsdb-server/compact")
+    lab.fork()
+    lab.active.ctl("ovsdb-server/compact")
+    lab.former.nbctl("acl-del", "sw", "--", "lsp-set-enabled", "p1", "disabled")
+    lab.preserve()
+    restores_everything(lab)
+
+
+@case
+def an_interrupted_resync_deletes_nothing(lab):
+    lab.fork()
+    lab.former.nbctl("lsp-set-enabled", "p1", "disabled")
+    lab.preserve()
+    reset = {}
+    for table, uuid in lab.dump(lab.former):
+        reset.setdefault(table, {})[uuid] = None
+    append_record(lab, reset)
+    same(changes(lab), ["changed Logical_Switch_Port.enabled"])
+
+
+@case
+def a_damaged_file_is_an_error(lab):
+    lab.fork()
+    lab.former.nbctl("ls-add", "new")
+    lab.preserve()
+    with open("%s/%s.db" % (lab.aside, lab.name), "r+b") as file:
+        file.seek(file.read().index(b'"p1"') + 1)
+        file.write(b"q")
+    assert "checksum" in lab.apply(code=2)
+
+
+@case
+def another_schema_version_loses_nothing_silently(lab):
+    schema = load_schema("nb")
+    del schema["cksum"], schema["tables"]["BFD"]["columns"]["options"]
+    schema["tables"]["Logical_Switch_Port"]["columns"]["added"] = {"type": "boolean"}
+    del schema["tables"]["Logical_Switch_Port"]["columns"]["type"], schema["tables"]["Chassis_Template_Var"]
+    run("ovsdb-tool", "convert", lab.former.path, lab.write("new", schema), lab.directory + "/converted")
+    lab.active = lab.start("converted")
+    lab.former.nbctl(*set_type("p1", "x"), "--", "lsp-set-enabled", "p1", "disabled", "--", "acl-del", "sw", "--",
+                     "create", "Chassis_Template_Var", "chassis=c", "--",
+                     "create", "BFD", "logical_port=p", "dst_ip=i", "options:k=v")
+    lab.preserve()
+    same(changes(lab), ["changed Logical_Switch_Port.enabled", "changed Logical_Switch_Port.type schema",
+                        "deleted ACL", "rows BFD partial", "rows Chassis_Template_Var schema"])
+    lab.apply("--force", code=1)
+    same(changes(lab), ["changed BFD.options schema", "changed Logical_Switch_Port.type schema",
+                        "rows Chassis_Template_Var schema"])
+
+
+@case
+def a_result_stored_by_0_2_0_hides_only_what_it_could_see(lab):
+    lab.fork()
+    lab.former.nbctl("ls-add", "deleted_later")
+    lost = lab.former.nbctl("create", "Logical_Switch", "name=lost", "--",
+                            "lsp-set-enabled", "p1", "disabled", "--", *set_type("p2", "undone_later"))
+    lab.former.nbctl("acl-del", "sw")
+    lab.preserve()
+    lab.write("%s/%s.lost.json" % (lab.aside, lab.name), {
+        "rows": [{"table": "Logical_Switch", "uuid": lost, "row": {"name": "lost"}}], "links": [], "changed": []})
+    same(changes(lab), ["changed Logical_Switch_Port.enabled", "deleted ACL", "rows Logical_Switch"])
+
+
+def write_large(lab):
+    addresses = ["10.%d.%d.1" % divmod(number, 256) for number in range(12000)]
+    ports = [["named-uuid", "p%d" % number] for number in range(1500)]
+    lab.former.transact(
+        {"op": "insert", "table": "Address_Set", "row": {"name": "large", "addresses": ["set", addresses]}},
+        {"op": "insert", "table": "Port_Group", "row": {"name": "all", "ports": ["set", ports]}},
+        {"op": "insert", "table": "Logical_Switch", "row": {"name": "large", "ports": ["set", ports]}},
+        *({"op": "insert", "table": "Logical_Switch_Port", "uuid-name": port[1],
+           "row": {"name": "port-" + port[1], "enabled": False}}
+          for port in ports))
+
+
+@case
+def large_values_and_groups_fit(lab):
+    lab.fork()
+    write_large(lab)
+    lab.preserve()
+    restores_everything(lab)
+
+
+@case
+def a_replica_applies_on_the_active_over_tls(lab):
+    key, certificate = lab.directory + "/key", lab.directory + "/certificate"
+    run("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=test",
+        "-keyout", key, "-out", certificate)
+    tls = ["--private-key=" + key, "--certificate=" + certificate, "--ca-cert=" + certificate]
+    log = lab.directory + "/log"
+    lab.fork("--remote=pssl:0:127.0.0.1", "--log-file=" + log, *tls)
+    with open(log) as file:
+        port = re.search(r"listening on port (\d+)", file.read()).group(1)
+    replica = lab.copy(lab.active, "replica", "--sync-from=ssl:127.0.0.1:" + port, *tls)
+    wait_for(lambda: "replicating" in replica.ctl("ovsdb-server/sync-status"))
+    write_large(lab)
+    lab.former.nbctl("lsp-set-enabled", "p1", "disabled")
+    lab.preserve(replica)
+    lab.apply()
+    lab.apply()
+    assert_same_rows(lab.dump(lab.active), lab.dump(lab.former))
+
+
+@case
+def a_concurrent_change_is_not_overwritten(lab):
+    """The comparison sees the old value on one server, and the write goes to another."""
+    lab.fork()
+    stale = lab.copy(lab.active, "stale")
+    lab.former.nbctl(*set_type("p1", "lost"), "--", "ls-add", "new")
+    lab.active.nbctl(*set_type("p1", "concurrent"))
+    replica = lab.copy(lab.active, "replica", "--sync-from=" + lab.active.method)
+    wait_for(lambda: "replicating" in replica.ctl("ovsdb-server/sync-status"))
+    replica.method = stale.method
+    lab.preserve(replica)
+    before = lab.dump(lab.active)
+    assert "nothing was changed" in lab.apply(code=2)
+    same(lab.dump(lab.active), before)
+    lab.run_script(lab.salvage().replace("--timeout=60", "--timeout=1"), lab.active, code=142)
+    same(lab.active.nbctl("lsp-get-type", "p1"), "concurrent")
+
+
+@case
+def options_that_make_no_sense_are_refused(lab):
+    lab.fork()
+    lab.preserve()
+    assert "--yes requires --apply" in lab.salvage("--yes", code=3)
+    assert "cannot be combined" in lab.salvage("--apply", "--done", code=3)
+
+
+main(TESTS)

@@ -187,7 +187,7 @@ static void apply_value(struct replay *r, const struct salvage_column *column,
         json_object_set_new_nocheck(r->cells, column->name, json_object());
         cells = json_object_get(r->cells, column->name);
     }
-    is_diff = is_diff && !column->diff_is_value && !is_only(cells, column->initial);
+    is_diff = is_diff && !column->diff_is_value;
     json_object_foreach_safe(is_diff ? NULL : cells, next, key, element)
     {
         if (!json_object_get(given, key)) {

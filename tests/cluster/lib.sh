@@ -14,6 +14,9 @@
 # the state of the cluster is shown on standard error, and the logs are kept in
 # $OVNHA_BUILDDIR/cluster-logs/TEST.
 #
+# A test stops at its first failed wait.  `finish` and `cluster_down` check the process table of
+# every host.
+#
 # Questions are functions for ok, ok_within, refused and not.  What comes a moment later is for
 # ok_within.  They have three answers (see tap.sh): who could not be asked has said neither yes nor
 # no.  So a question keeps the exit code of what it asks, as in `text=$(status_of "$1") || return`,
@@ -45,15 +48,44 @@ RESOURCE=ovndb
 NORTHD=yes
 # MIN-MAX, in ms: how long everything takes from the active to a replica, if set before cluster_up.
 REPLICATION_DELAY=
+# "no" skips the last check of the process table, for hosts that run an earlier release.
+CHECK_PROCESSES=yes
 
 SERVERS=(nb sb)
 REPLICATION_PORT=6643 # of the first; that of the other is the next one
 # Generous: what is waited for normally comes within seconds.
 LIMIT=${OVNHA_LIMIT:-150}
+TAP_PATIENCE=$LIMIT
 
 export OVNHA_SANDBOX=${TEST#test-}-$$
 # Where it keeps what it knows of its hosts.
 SANDBOX_STATE=$(readlink -m -- "${OVNHA_SANDBOX_DIR:-/var/tmp}")/ovnha-sandbox-$OVNHA_SANDBOX
+
+# --- the end of a test ------------------------------------------------------------------------
+
+# Every later wait would probably run to its limit too.  The checks that are left out might have found
+# lost data, so tests/run/never-by-chance denies a second try to a test that ends this way.
+tap_after_failed_wait() {
+	fail "stopped at a failed wait: the later checks did not run"
+	tap_end
+}
+
+tap_before_finish() {
+	check_processes
+}
+
+check_processes() {
+	[[ $CHECK_PROCESSES == yes && $(hosts) ]] || return 0
+	ok_within "$LIMIT" "no zombies, and one ovnha-sync for each daemon" processes_are_clean
+}
+
+processes_are_clean() {
+	local host table
+	for host in $(hosts); do
+		table=$(on "$host" ps -eo pid=,ppid=,state=,comm=) || return
+		awk -v host="$host" -f "$HERE/processes.awk" <<<"$table" || return
+	done
+}
 
 # --- the sandbox ------------------------------------------------------------------------------
 
@@ -126,6 +158,11 @@ cluster_up() { # N [OPTIONS OF sandbox up...]
 		--bind "$PREFIX/libexec/ovnha:/usr/libexec/ovnha" \
 		"${everywhere[@]}" "$@" >&2 ||
 		bail_out "the sandbox does not come up"
+}
+
+cluster_down() { # before the next cluster_up of the same test
+	check_processes
+	sandbox down
 }
 
 # Replicas find the active at 10.78.0.N, which is an address of each host's own: the active's server
@@ -999,14 +1036,25 @@ in_order() {
 	all_follow && northd_is_right && scores_are_right && is_idle && no_failed_actions
 }
 
+# The one failed wait after which a test may go on: if only failed actions are wrong, a cleanup repairs
+# that, and all later checks can run.
+check_order() { # DESCRIPTION
+	local description="$1: northd runs there only; scores; no failed actions; idle"
+	if wait_for "$LIMIT" in_order; then
+		pass "$description"
+		return
+	fi
+	fail "$description" "not within ${LIMIT}s: in_order"$'\n'"$(in_order 2>&1)"
+	if no_failed_actions >/dev/null 2>&1; then tap_after_failed_wait; fi
+	ok "$1: the failed actions are cleaned up" clean_up_failures
+	ok_within "$LIMIT" "$1: all is in order after that" in_order
+}
+
 # For use after every change: waits until all is in order, then looks whether it is useful.  What is
 # wrong is said once: what has failed by then is cleaned up, for it would fail all that comes later.
 all_is_well() { # DESCRIPTION
-	local failed
 	ok_within "$LIMIT" "$1: the promoted node is active, all others follow it" all_follow
-	failed=$tap_failed
-	ok_within "$LIMIT" "$1: northd runs there only; scores; no failed actions; idle" in_order
-	((tap_failed == failed)) || diag "cleaned up: $(clean_up_failures 2>&1)"
+	check_order "$1"
 	ok_within "$LIMIT" "$1: a client writes, northd answers" writes_work
 	ok_within "$LIMIT" "$1: the same data everywhere" data_is_equal
 }

@@ -18,6 +18,7 @@
 # ok, refused and prints ask again, and fail in the end: silence is no refusal.
 #
 # Time limits are there to end a hopeless wait; how long something took is never a result.
+# A caller may redefine tap_after_failed_wait and tap_before_finish.
 # `plan N` may be called first instead of counting; `skip_all REASON` ends a test that cannot run.
 
 tap_count=0
@@ -65,36 +66,52 @@ skip() { # DESCRIPTION REASON
 	printf 'ok %d - %s # SKIP %s\n' "$((++tap_count))" "$1" "$2"
 }
 
+# Called after a check has failed that waited until its limit.
+tap_after_failed_wait() {
+	:
+}
+
+# Called by finish, for last checks.
+tap_before_finish() {
+	:
+}
+
+# A command that took as long as the patience lasts has waited in vain, itself or by being asked again.
+tap_fail_since() { # SECONDS-AT-START DESCRIPTION REMARK
+	fail "${@:2}"
+	if ((SECONDS - $1 >= TAP_PATIENCE)); then tap_after_failed_wait; fi
+}
+
 # The functions that judge return true in either case, so that `set -e` does not end the test.
 
 ok() { # DESCRIPTION COMMAND...
-	local description=$1 output code=0
+	local description=$1 output code=0 since=$SECONDS
 	shift
 	tap_ask "$@" || code=$?
 	if ((code)); then
-		fail "$description" "$(tap_meaning "$code"): $*"$'\n'"$output"
+		tap_fail_since "$since" "$description" "$(tap_meaning "$code"): $*"$'\n'"$output"
 	else
 		pass "$description"
 	fi
 }
 
 refused() { # DESCRIPTION COMMAND...
-	local description=$1 output code=0
+	local description=$1 output code=0 since=$SECONDS
 	shift
 	tap_ask "$@" || code=$?
 	if tap_is_no "$code"; then
 		pass "$description"
 	else
-		fail "$description" "$(tap_meaning "$code"): $*"$'\n'"$output"
+		tap_fail_since "$since" "$description" "$(tap_meaning "$code"): $*"$'\n'"$output"
 	fi
 }
 
 prints() { # DESCRIPTION WANTED COMMAND...
-	local description=$1 wanted=$2 output code=0
+	local description=$1 wanted=$2 output code=0 since=$SECONDS
 	shift 2
 	tap_ask "$@" || code=$?
 	if ((code)); then
-		fail "$description" "$(tap_meaning "$code"): $*"$'\n'"$output"
+		tap_fail_since "$since" "$description" "$(tap_meaning "$code"): $*"$'\n'"$output"
 	else
 		is "$description" "$output" "$wanted"
 	fi
@@ -175,6 +192,7 @@ ok_within() { # SECONDS DESCRIPTION COMMAND...
 	else
 		output=$("$@" 2>&1) || code=$?
 		fail "$description" "not within ${limit}s; at last $(tap_meaning "$code"): $*"$'\n'"$output"
+		tap_after_failed_wait
 	fi
 }
 
@@ -210,6 +228,11 @@ trap 'exit 130' INT
 trap 'exit 143' TERM HUP
 
 finish() {
+	tap_before_finish
+	tap_end
+}
+
+tap_end() {
 	if [[ ! $tap_planned ]]; then printf '1..%d\n' "$tap_count"; fi
 	if [[ $tap_planned && $tap_planned != "$tap_count" ]]; then
 		diag "planned $tap_planned tests, ran $tap_count"

@@ -3,6 +3,8 @@
 #
 # test_run - tests/run/run with made-up tests: what counts, what is tried again, and what is not.
 
+# shellcheck disable=SC2317 # questions are called by ok and refused
+
 set -euo pipefail
 # shellcheck source=tests/lib/tap.sh
 . "${OVNHA_SRCDIR:?}/tests/lib/tap.sh"
@@ -76,6 +78,46 @@ group|2
 real|silence|if mkdir $work/silence; then echo not ok 1 - nothing is lost; echo '# nobody answered: has_all'; echo 1..1; else $good; fi
 PLAN
 ends "a question that nobody answered" 1 0 "passed at the second try: silence"
+
+# Cluster tests without a cluster.  The first run fails a wait, and would then find lost data.
+cat >stops <<'TEST'
+. "$OVNHA_SRCDIR/tests/cluster/lib.sh"
+on_exit touch "$1.cleaned"
+if mkdir "$1"; then
+	case $1 in
+	outside) ok_within 0 "it settles" false ;;
+	inside) ok "it settles" wait_for "$LIMIT" false ;;
+	grave) ok_within 0 "a client writes" false ;;
+	esac
+	touch "$1.went-on"
+	ok "nothing is lost" false
+fi
+finish
+TEST
+run_plan <<PLAN
+group|3
+real|outside|bash stops outside
+real|inside|OVNHA_LIMIT=1 bash stops inside
+real|grave|bash stops grave
+PLAN
+ends "a failed wait" 0 6 "outside, never excused: checks did not run" \
+	"inside, never excused: checks did not run" "grave, never excused: nobody serves"
+silent "a test that stopped early is not tried again" "second try"
+is "it stops there, and cleans up" "$(echo ./*.went-on ./*.cleaned)" \
+	"./*.went-on ./grave.cleaned ./inside.cleaned ./outside.cleaned"
+
+# What cluster tests say of a process table with these lines besides a daemon, pid 10.
+processes() { # LINE...
+	printf '%s\n' "1 0 S bash" "10 1 S ovnha-helper" "$@" |
+		awk -v host=node1 -f "$OVNHA_SRCDIR/tests/cluster/processes.awk"
+}
+
+ok "processes: clean" processes "11 10 S ovnha-sync" "12 10 R ovnha-scrub" "13 10 R ovnha-helper" "14 1 Z pcs"
+refused "processes: no ovnha-sync" processes
+refused "processes: two" processes "11 10 S ovnha-sync" "12 10 S ovnha-sync"
+refused "processes: one without a daemon" processes "11 10 S ovnha-sync" "12 1 S ovnha-sync"
+refused "processes: a zombie of ours" processes "11 10 S ovnha-sync" "12 10 Z ovnha-sync <defunct>"
+refused "processes: a zombie child of ours" processes "11 10 S ovnha-sync" "12 10 Z cibadmin <defunct>"
 
 run_plan <<PLAN
 group|4

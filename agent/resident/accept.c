@@ -16,6 +16,7 @@
 #include <ovnha/text.h>
 
 #include "agent/host/execute.h"
+#include "agent/resident/accept.h"
 
 #define ACCEPT_MS 8000
 
@@ -53,8 +54,7 @@ static enum ovnha_result check(const struct resident *r, struct ovnha_err *err)
         return ovnha_fail(err, OVNHA_ERR_REFUSED, "this partition has no quorum");
     }
     if (r->job.kind != RESIDENT_IDLE) {
-        return ovnha_fail(err, OVNHA_ERR_REFUSED,
-                          "an operation is under way on this node: try again");
+        return ovnha_fail(err, OVNHA_ERR_REFUSED, OVNHA_ACCEPT_BUSY);
     }
     if (ovnha_resident_is_serving(r)) {
         return ovnha_fail(err, OVNHA_ERR_REFUSED,

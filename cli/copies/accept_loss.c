@@ -3,12 +3,55 @@
 
 #include "cli/base/common.h"
 
+#include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include <ovnha/deadline.h>
+
+#include "agent/resident/accept.h"
 #include "cli/base/stamp.h"
 #include "cli/view/overview.h"
+
+#define DEFAULT_WAIT_MS 180000
+#define RETRY_MS        50
+#define QUIET_MS        1000 /* a monitor is over before this, and is not worth a message */
+
+/* Sends 'method' to the daemon, and again for as long as an operation keeps the daemon
+ * busy.  The waiting is done here and not in the daemon, so that an interrupted command
+ * leaves no request behind.  After a timeout, the daemon's last answer is returned. */
+static enum ovnha_result ask_when_idle(const struct ovnha_cli *cli, const char *resource,
+                                       const char *method, char **reply,
+                                       struct ovnha_err *err)
+{
+    const long wait_ms = cli->timeout_ms ? cli->timeout_ms : DEFAULT_WAIT_MS;
+    const ovnha_msec began = ovnha_now();
+    bool announced = false;
+
+    for (;;) {
+        const enum ovnha_result result = ovnha_cli_ask(resource, method, reply, err);
+
+        if (!strstr(result == OVNHA_OK ? *reply : err->text, OVNHA_ACCEPT_BUSY)) {
+            return result;
+        }
+        if (ovnha_now() - began >= wait_ms) {
+            fprintf(stderr,
+                    "ovnha: the operation has not ended within %g s: check 'ovnha "
+                    "status', or raise --timeout\n",
+                    (double)wait_ms / 1000);
+            return result;
+        }
+        free(*reply);
+        *reply = NULL;
+        if (!announced && ovnha_now() - began >= QUIET_MS) {
+            fprintf(stderr, "ovnha: waiting up to %g s for an operation on this node\n",
+                    (double)wait_ms / 1000);
+            announced = true;
+        }
+        poll(NULL, 0, RETRY_MS);
+    }
+}
 
 /* What tells one copy from another: how old each is, and how large. */
 static void print_copies(const struct ovnha_overview *overview)
@@ -36,7 +79,8 @@ static int explain(const struct ovnha_cli *cli, const char *resource)
     struct ovnha_err err;
     char *objection = NULL;
 
-    if (ovnha_cli_ask(resource, "ovnha/object-to-loss", &objection, &err) != OVNHA_OK) {
+    if (ask_when_idle(cli, resource, "ovnha/object-to-loss", &objection, &err) !=
+        OVNHA_OK) {
         fprintf(stderr, "ovnha: %s\n", err.text);
         return EXIT_UNKNOWN;
     }
@@ -85,7 +129,7 @@ int ovnha_cli_accept_loss(const struct ovnha_cli *cli)
         return explain(cli, resource);
     }
     const enum ovnha_result result =
-        ovnha_cli_ask(resource, "ovnha/accept-loss", &reply, &err);
+        ask_when_idle(cli, resource, "ovnha/accept-loss", &reply, &err);
 
     if (result != OVNHA_OK) {
         return failure(result, &err);

@@ -1,0 +1,55 @@
+#!/bin/bash
+# SPDX-License-Identifier: Apache-2.0
+#
+# `ovnha accept-loss` waits for an operation that is under way, and for nothing else.  A small server
+# with scripted answers takes the daemon's place; tests/field/test-examples has the real one.
+
+# shellcheck disable=SC2317 # questions are called by ok
+
+set -eu
+# shellcheck source=tests/lib/tap.sh
+. "$OVNHA_SRCDIR/tests/lib/tap.sh"
+
+command -v python3 >/dev/null || skip_all "there is no python3"
+work=$(mktemp -d)
+on_exit rm -rf "$work"
+mkdir -p "$work/state/ovndb"
+busy="an operation is under way on this node: try again"
+
+# Each line of the file "answers" is "result TEXT" or "error TEXT"; the last one is repeated.
+cat >"$work/daemon" <<'PYTHON'
+import json, os, socket, sys
+from pathlib import Path
+answers, path = Path(sys.argv[1]), sys.argv[2]
+listener = socket.socket(socket.AF_UNIX)
+listener.bind(path + ".new")
+listener.listen()
+os.rename(path + ".new", path)
+while True:
+    with listener.accept()[0] as client:
+        request = json.loads(client.recv(65536))
+        lines = answers.read_text().splitlines()
+        answers.write_text("\n".join(lines[1:] or lines))
+        kind, text = lines[0].split(" ", 1)
+        client.sendall(json.dumps({"id": request["id"], "result": None, "error": None, kind: text}).encode())
+PYTHON
+python3 "$work/daemon" "$work/answers" "$work/state/ovndb/helper.ctl" &
+on_exit kill $!
+wait_for 60 test -S "$work/state/ovndb/helper.ctl" || bail_out "the scripted daemon does not start"
+
+accept_loss() { # "OPTIONS" ANSWER...: prints the output and the exit code
+	local code=0
+	printf '%s\n' "${@:2}" >"$work/answers"
+	# shellcheck disable=SC2086 # one word each
+	LD_LIBRARY_PATH=$OVNHA_BUILDDIR/libovnha/.libs OVNHA_STATE_DIR=$work/state \
+		"$OVNHA_BUILDDIR/cli/ovnha" accept-loss --resource ovndb $1 2>&1 </dev/null || code=$?
+	echo "exit code $code"
+}
+
+ok "it is done when the operation has ended" answers $'*chosen\nexit code 0' \
+	accept_loss --yes "error $busy" "error $busy" "result chosen"
+ok "a refusal after the operation stands" answers $'*not done: *node2 serves\nexit code 2' \
+	accept_loss --yes "error $busy" "error node2 serves" "result chosen"
+ok "the preview waits too" answers $'*not now: node2 serves\nexit code 2' \
+	accept_loss "" "result $busy" "result node2 serves"
+finish

@@ -5,11 +5,14 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include <libxml/parser.h>
+
 #include <ovnha/deadline.h>
 #include <ovnha/spawn.h>
 #include <ovnha/text.h>
 
 #include "agent/base/xml.h"
+#include "guard_config.h"
 
 #define ASK_MS     2000
 #define OUTPUT_MAX ((size_t)16 * 1024 * 1024)
@@ -36,6 +39,14 @@ static void add_name(names list, size_t *n, const char *node)
 bool ovnha_placement_never(const struct ovnha_placement *placement, const char *node)
 {
     return placement->known && is_named(placement->never, placement->n_never, node);
+}
+
+bool ovnha_placement_allows(const struct ovnha_placement *placement, const char *node)
+{
+    if (!placement->known || placement->n_allowed == OVNHA_NODES_MAX) {
+        return !ovnha_placement_never(placement, node);
+    }
+    return is_named(placement->allowed, placement->n_allowed, node);
 }
 
 bool ovnha_placement_barred(const struct ovnha_placement *placement, const char *node)
@@ -74,6 +85,9 @@ static void read_scores(const xmlNode *allocations, const char *resource,
             if (is_minus_infinity(one)) {
                 add_name(placement->never, &placement->n_never,
                          ovnha_xml_get(one, "node"));
+            } else {
+                add_name(placement->allowed, &placement->n_allowed,
+                         ovnha_xml_get(one, "node"));
             }
         } else if (ovnha_xml_is(one, "promotion_score") && is_instance(one, resource)) {
             placement->copies++;
@@ -100,6 +114,24 @@ bool ovnha_placement_read(const char *xml, const char *resource,
     return placement->known;
 }
 
+/* A node with guard=no runs no daemon, so a first start would wait for it for ever. */
+static void exclude_unguarded(const char *resource, const char *file,
+                              struct ovnha_placement *placement)
+{
+    xmlDoc *doc = xmlReadFile(file, NULL, XML_PARSE_NONET);
+    struct ovnha_guard_config config = {.n = 0};
+
+    if (doc) {
+        ovnha_guard_config_read(xmlDocGetRootElement(doc), resource, &config);
+    }
+    for (size_t i = 0; i < config.n; i++) {
+        if (config.node[i].guarded == OVNHA_NO && !config.node[i].is_remote) {
+            add_name(placement->never, &placement->n_never, config.node[i].name);
+        }
+    }
+    xmlFreeDoc(doc);
+}
+
 enum ovnha_result ovnha_placement_ask(const char *resource, const char *file,
                                       struct ovnha_placement *placement,
                                       struct ovnha_err *err)
@@ -119,6 +151,9 @@ enum ovnha_result ovnha_placement_ask(const char *resource, const char *file,
     if (result == OVNHA_OK && !ovnha_placement_read(output, resource, placement)) {
         result = ovnha_fail(err, OVNHA_ERR_PROTOCOL,
                             "crm_simulate says nothing of the copies of %s", resource);
+    }
+    if (result == OVNHA_OK && file) {
+        exclude_unguarded(resource, file, placement);
     }
     free(output);
     return result;

@@ -15,12 +15,16 @@ struct ovnha_placement {
     bool known;
     size_t copies; /* how many run at most (clone-max) */
     size_t n_never;
-    char never[OVNHA_NODES_MAX][OVNHA_NODE_SIZE]; /* no copy ever runs there */
+    char never[OVNHA_NODES_MAX][OVNHA_NODE_SIZE]; /* no guarded copy ever runs there */
+    size_t n_allowed; /* in an opt-in cluster a node may be in neither list */
+    char allowed[OVNHA_NODES_MAX][OVNHA_NODE_SIZE];
     size_t n_barred;
     char barred[OVNHA_NODES_MAX][OVNHA_NODE_SIZE]; /* one runs, and is not promoted */
 };
 
 bool ovnha_placement_never(const struct ovnha_placement *placement, const char *node);
+/* True also when nothing is known. */
+bool ovnha_placement_allows(const struct ovnha_placement *placement, const char *node);
 bool ovnha_placement_barred(const struct ovnha_placement *placement, const char *node);
 
 /* What crm_simulate(8) prints with --show-scores and --output-as=xml. */

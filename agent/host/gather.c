@@ -19,6 +19,7 @@
 #include "ask.h"
 #include "database_file.h"
 #include "file_notes.h"
+#include "mixed_guard.h"
 #include "run_northd.h"
 #include "schema_check.h"
 #include "set_aside.h"
@@ -213,8 +214,8 @@ static void find_source(const struct ovnha_context *context, ovnha_msec deadline
     }
 }
 
-static void gather_cluster(const struct ovnha_context *context, ovnha_msec deadline,
-                           struct ovnha_facts *facts)
+void ovnha_gather_cluster(const struct ovnha_context *context, ovnha_msec deadline,
+                          struct ovnha_facts *facts)
 {
     const ovnha_msec now = ovnha_now();
     char ms[16];
@@ -268,7 +269,7 @@ static void gather_wanted(const struct ovnha_context *context, ovnha_msec deadli
         wanted |= ovnha_facts_wanted(facts);
     }
     if (wanted & OVNHA_WANT_CLUSTER) {
-        gather_cluster(context, deadline, facts);
+        ovnha_gather_cluster(context, deadline, facts);
     }
     if (wanted & OVNHA_WANT_NODES) {
         find_source(context, deadline, &nodes, facts);
@@ -383,6 +384,9 @@ static void take_helper_facts(const struct ovnha_helper_facts *helper,
                                ovnha_condition(facts) == OVNHA_COPY_BACKUP;
     ovnha_text_copy(facts->recorded_active, sizeof facts->recorded_active,
                     helper->active);
+    if (helper->announces_active) {
+        ovnha_text_copy(facts->promoting, sizeof facts->promoting, helper->active);
+    }
 }
 
 /* One that computes does not answer.  That of a monitor is its own time; a role change
@@ -444,6 +448,7 @@ void ovnha_gather(const struct ovnha_context *context, enum ovnha_action action,
         gather_wanted(context, deadline, helper, facts);
         gather_rows(context, deadline, facts);
     }
+    ovnha_mixed_guard_gather(context, deadline, facts);
     gather_schemas(context, deadline, facts);
     if (action == OVNHA_RESTART) {
         gather_files(context, facts);

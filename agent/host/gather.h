@@ -7,6 +7,13 @@
 #include "agent/base/context.h"
 #include "agent/cluster/links.h"
 
+/* What the daemon knows of the recorded active, if that is another node. */
+enum ovnha_active_state {
+    OVNHA_ACTIVE_RETIRED, /* demoted, stopped or lost; or there is none */
+    OVNHA_ACTIVE_UNHEARD, /* its host may be up, but its daemon does not report */
+    OVNHA_ACTIVE_SERVING, /* by its daemon's last message, which may be outdated */
+};
+
 /* What the resident helper knows, for an operation that it has in hand; all zeros where
  * there is none. */
 struct ovnha_helper_facts {
@@ -15,6 +22,8 @@ struct ovnha_helper_facts {
     bool awaits_quorum;   /* that is why this copy is read-only */
     bool northd_computes; /* it says nothing for now, and a monitor is to let it be */
     char active[OVNHA_NODE_SIZE]; /* by its record; "": not known */
+    enum ovnha_active_state active_state; /* for a promote */
+    bool announces_active; /* the daemon stands in for Pacemaker's notification */
     struct ovnha_lineage_facts lineage;
 };
 
@@ -29,6 +38,10 @@ void ovnha_gather_server(const struct ovnha_context *context, size_t i,
 /* Only what is on this host and cheap: the servers, memory. */
 void ovnha_gather_local(const struct ovnha_context *context, enum ovnha_action action,
                         struct ovnha_facts *facts);
+
+/* Pacemaker's view, into facts->cluster.  Runs crm_mon. */
+void ovnha_gather_cluster(const struct ovnha_context *context, ovnha_msec deadline,
+                          struct ovnha_facts *facts);
 
 /* What northd says; for an action that must not wait, a second at most. */
 void ovnha_gather_northd(const struct ovnha_context *context, ovnha_msec deadline,

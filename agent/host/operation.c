@@ -12,6 +12,7 @@
 #include "agent/base/database_directory.h"
 #include "agent/base/log.h"
 #include "agent/base/memory.h"
+#include "forced_promote.h"
 #include "port_check.h"
 #include "served.h"
 #include "tls_check.h"
@@ -173,6 +174,9 @@ static void plan(struct ovnha_operation *operation, const struct ovnha_context *
     operation->begins_again = operation->is_over = is_for_the_helper(operation);
     operation->is_planned = true;
     ovnha_decide(facts, &operation->plan);
+    if (operation->action == OVNHA_PROMOTE) {
+        ovnha_forced_promote_check(context, operation);
+    }
 }
 
 static bool begin(struct ovnha_operation *operation,

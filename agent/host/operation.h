@@ -13,6 +13,10 @@
  * in between: it decides there whether the next part follows.  Without a helper, or when
  * it is being stopped, the OCF program does all of it at once. */
 
+/* Pacemaker sets this variable for every action.  `crm_resource --force-*`, which is
+ * behind `pcs resource debug-*`, does not. */
+#define OVNHA_NODE_VARIABLE "OCF_RESKEY_CRM_meta_on_node"
+
 /* How far that has come. */
 struct ovnha_parts {
     size_t n_done;            /* of the plan's steps */
@@ -26,6 +30,7 @@ struct ovnha_operation {
     enum ovnha_action action;
     char name[16]; /* as the log has it: "promote" */
     ovnha_msec deadline;
+    bool is_manual;                   /* run by an administrator, not by Pacemaker */
     struct ovnha_helper_facts helper; /* what it knew when this began */
     bool is_planned;                  /* from then on the next three count */
     struct ovnha_facts facts;

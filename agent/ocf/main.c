@@ -13,6 +13,9 @@
 #include "agent/host/units.h"
 #include "program.h"
 
+/* Of the timeout of a manual stop, for the demote before it. */
+#define DEMOTE_PERCENT 40
+
 static const char longdesc[] =
     "Runs OVN's Northbound and Southbound ovsdb-server, or those of OVN interconnection, "
     "as a promotable clone: the promoted instance accepts writes, the others replicate from "
@@ -82,6 +85,25 @@ static bool is_done(const struct ovnha_context *context,
     return operation->action != OVNHA_MONITOR;
 }
 
+/* Pacemaker demotes before it stops; an administrator need not.  Without the handover the
+ * replicas could lack the last writes.  The stop follows whatever the result is. */
+static void demote_before_stop(const struct ovnha_invocation *stop)
+{
+    static struct ovnha_operation operation;
+    struct ovnha_invocation demote = *stop;
+    struct ovnha_context context;
+    struct ovnha_memory memory;
+
+    demote.action = "demote";
+    demote.timeout_ms = stop->timeout_ms * DEMOTE_PERCENT / 100;
+    ovnha_context_init_leniently(&context, &demote);
+    ovnha_memory_load(&context, &memory);
+    if (memory.role == OVNHA_ROLE_ACTIVE &&
+        ovnha_operation_init(&operation, &demote, context.deadline)) {
+        (void)is_done(&context, &operation);
+    }
+}
+
 /* Every action that has to do with servers: ask for it, wait, and say what it came to. */
 static enum ovnha_ocf call(const struct ovnha_invocation *invocation)
 {
@@ -92,6 +114,10 @@ static enum ovnha_ocf call(const struct ovnha_invocation *invocation)
     ovnha_context_init_for_helper(&context, invocation);
     if (!ovnha_operation_init(&operation, invocation, context.deadline)) {
         return OVNHA_OCF_SUCCESS;
+    }
+    operation.is_manual = !ovnha_env_variable(OVNHA_NODE_VARIABLE, NULL);
+    if (operation.action == OVNHA_STOP && operation.is_manual) {
+        demote_before_stop(invocation);
     }
     if (operation.action == OVNHA_STOP) {
         ovnha_helper_let_go(&context);

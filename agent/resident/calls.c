@@ -8,6 +8,8 @@
 #include <ovnha/decide.h>
 #include <ovnha/text.h>
 
+#include "manual.h"
+
 /* Of its time, for which an operation waits for what is under way.  A monitor only looks:
  * it needs but a moment for that. */
 #define CHANGE_PERCENT  50
@@ -165,6 +167,11 @@ static void add_call(struct resident *r, const struct ovnha_invocation *invocati
     call->patience = ovnha_deadline_part(
         deadline, ovnha_now(),
         call->operation.action == OVNHA_MONITOR ? MONITOR_PERCENT : CHANGE_PERCENT);
+    /* The agent would take the host name, which need not be the name of the node. */
+    call->operation.is_manual = !variable(OVNHA_NODE_VARIABLE, environment);
+    if (call->operation.is_manual) {
+        json_object_set_new(environment, OVNHA_NODE_VARIABLE, json_string(r->facts.self));
+    }
     call->request = request;
     call->environment = json_incref(environment);
     r->calls.call[r->calls.n++] = call;
@@ -248,6 +255,9 @@ static void begin_first(struct resident *r)
     known->northd_computes = ovnha_resident_northd_computes(r);
     known->lineage = r->facts.lineage;
     ovnha_text_copy(known->active, OVNHA_NODE_SIZE, r->record.active);
+    if (call->operation.action == OVNHA_PROMOTE) {
+        known->active_state = ovnha_resident_active_state(r, call->operation.is_manual);
+    }
     (void)ovnha_resident_begin_job(r, RESIDENT_OPERATION, &call->operation,
                                    call->environment, answer_first);
 }
@@ -315,6 +325,7 @@ void ovnha_resident_keep_calls(struct resident *r)
 {
     ovnha_resident_keep_job(r);
     forget_abandoned(r);
+    ovnha_resident_follow_manual_promotion(r);
     if (r->calls.n == (r->job.kind == RESIDENT_OPERATION)) {
         return;
     }

@@ -39,6 +39,8 @@ const struct ovnha_check ovnha_checks[] = {
      ovnha_check_clashes},
     {"members", "the record's members are nodes of the cluster", CLUSTER,
      ovnha_check_members},
+    {"mixed-guard", "the instances are all guarded or all unguarded", CLUSTER,
+     ovnha_check_mixed_guard},
     {"constraints", "nothing is left of earlier moves", CLUSTER, ovnha_check_constraints},
     {"cut-off-move", "no switchover was cut off", CLUSTER, ovnha_check_cut_off_move},
     {"migration-threshold", "failures are forgotten", CLUSTER,

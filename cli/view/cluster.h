@@ -177,6 +177,11 @@ enum ovnha_result ovnha_cli_cluster_parse(const char *mon, const char *cib,
 
 void ovnha_cli_cluster_free(struct ovnha_cli_cluster *cluster);
 
+/* Where the databases' instances are guarded (agent/cluster/guard_config.h). */
+struct ovnha_guard_config;
+void ovnha_cli_cluster_guard(const struct ovnha_cli_cluster *cluster,
+                             struct ovnha_guard_config *config);
+
 /* What the controller of the node `dc` is at, "S_IDLE" when nothing is under way; "" when
  * that is not known.  It is written into `state`. */
 const char *ovnha_cli_cluster_state(const char *dc, struct ovnha_cli_limit limit,

@@ -10,6 +10,7 @@
 #include <ovnha/spawn.h>
 #include <ovnha/text.h>
 
+#include "agent/cluster/guard_config.h"
 #include "cluster_parts.h"
 
 #define OUTPUT_LIMIT ((size_t)64 * 1024 * 1024)
@@ -166,6 +167,13 @@ const char *ovnha_cli_cluster_state(const char *dc, struct ovnha_cli_limit limit
     }
     free(text);
     return state;
+}
+
+void ovnha_cli_cluster_guard(const struct ovnha_cli_cluster *cluster,
+                             struct ovnha_guard_config *config)
+{
+    ovnha_guard_config_read(xmlDocGetRootElement(cluster->documents->cib),
+                            cluster->db->id, config);
 }
 
 void ovnha_cli_cluster_free(struct ovnha_cli_cluster *cluster)

@@ -9,6 +9,8 @@
 #include <ovnha/source.h>
 #include <ovnha/text.h>
 
+#include "decisions.h"
+
 static struct ovnha_eligibility verdict(int score, const char *reason)
 {
     struct ovnha_eligibility eligibility = {.score = score};
@@ -48,7 +50,7 @@ static struct ovnha_eligibility backup_eligibility(const struct ovnha_facts *fac
 {
     char unfit[OVNHA_ERR_SIZE];
 
-    if (ovnha_facts_guarded(facts)) {
+    if (ovnha_facts_guarded(facts) || is_barred_unguarded(facts)) {
         return guarded_eligibility(facts);
     }
     ovnha_condition_unfit(facts, unfit);

@@ -170,6 +170,12 @@ static const struct CMUnitTest stories[] = {
     STORY(a_file_that_was_loaded_is_compacted_when_all_is_calm),
     STORY(a_move_does_not_wait_for_that),
     STORY(if_that_fails_it_is_done_later),
+    STORY(a_forced_promote_beside_the_active_is_refused),
+    STORY(a_manual_move_loses_nothing),
+    STORY(one_of_two_forced_promotes_wins),
+    STORY(a_lost_active_can_be_replaced_manually),
+    STORY(a_failover_waits_for_no_probe),
+    STORY(an_outdated_message_refuses_no_promotion),
 };
 
 const struct stories person_stories = {stories, sizeof stories / sizeof stories[0]};

@@ -189,6 +189,17 @@ static const struct configuration {
      "warning cut-off-move; ",
      "pcs constraint delete ovnha-move-ovndb-clone (unless it is moving now)",
      "crm configure delete ovnha-move-ovndb-clone (unless it is moving now)"},
+    {"guard=no everywhere", PARAM_END, PARAM("guard", "no"), "", NULL, NULL},
+    {"guard=no on one node", "<instance_attributes id=\"ovndb-instance_attributes\">",
+     "<instance_attributes id=\"s\"><rule id=\"r\" score=\"0\"><expression id=\"e\" "
+     "attribute=\"#uname\" operation=\"eq\" value=\"node2\"/></rule><nvpair id=\"g\" "
+     "name=\"guard\" value=\"no\"/></instance_attributes><instance_attributes id=\"i\">",
+     "warning mixed-guard; ", "cibadmin --delete --xpath \"//nvpair[@id='g']\"", NULL},
+    {"a remote node", RESOURCES_END,
+     "<primitive id=\"far\" class=\"ocf\" provider=\"pacemaker\" "
+     "type=\"remote\"/>" RESOURCES_END,
+     "warning mixed-guard; ", "pcs constraint location ovndb-clone avoids far",
+     "ovndb-clone -inf: far"},
     {"a switchover of another resource's", "<constraints>",
      "<constraints><rsc_location id=\"ovnha-move-other\" rsc=\"other\" node=\"node1\" "
      "score=\"INFINITY\"/>",

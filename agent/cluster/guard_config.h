@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_AGENT_CLUSTER_GUARD_CONFIG_H
+#define OVNHA_AGENT_CLUSTER_GUARD_CONFIG_H
+
+#include <libxml/tree.h>
+
+#include <ovnha/facts.h>
+
+/* Which nodes run a guarded instance of a resource according to the CIB, whether they are
+ * online or not.  An instance is guarded on a corosync node, outside a bundle, where the
+ * parameter `guard` is not false.
+ *
+ * Rules on the parameter are evaluated if they test node attributes with eq, ne, defined
+ * and not_defined.  Any other rule makes the result OVNHA_UNKNOWN. */
+
+#define OVNHA_GUARD_NODES_MAX (2 * OVNHA_NODES_MAX)
+
+struct ovnha_guard_node {
+    const char *name; /* owned by the document */
+    bool is_remote;   /* Pacemaker Remote or guest node */
+    enum ovnha_tristate guarded;
+};
+
+struct ovnha_guard_config {
+    bool has_record;        /* a guarded instance has been promoted in this cluster */
+    const char *setting_id; /* of an nvpair that sets guard to false, or "" */
+    size_t n;               /* 0 for a bundle and for an unknown resource */
+    struct ovnha_guard_node node[OVNHA_GUARD_NODES_MAX]; /* corosync nodes first */
+};
+
+/* `cib` is the root of the CIB, with or without its status section. */
+void ovnha_guard_config_read(const xmlNode *cib, const char *resource,
+                             struct ovnha_guard_config *config);
+
+#endif

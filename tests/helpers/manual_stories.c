@@ -1,0 +1,200 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Scenarios in which an administrator runs promote and demote without Pacemaker. */
+#include "person_stories.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include <ovnha/text.h>
+
+#include "agent/host/listener_probe.h"
+
+#define ACTION_MS 5000
+
+static unsigned n_unanswered_probes; /* each would have cost a timeout */
+
+enum ovnha_listener ovnha_listener_probe(const char *method, int connect_ms, int hold_ms)
+{
+    const size_t db = strstr(method, ":6644") != NULL;
+
+    (void)connect_ms;
+    (void)hold_ms;
+    for (size_t i = 0; i < n_hosts; i++) {
+        const struct model_server *server = &hosts[i].world.server[db];
+        char addr[OVNHA_ADDR_SIZE + 2];
+
+        snprintf(addr, sizeof addr, ":%s:", hosts[i].addr);
+        if (strstr(method, addr) && hosts[i].is_on && is_reached(here, &hosts[i])) {
+            return server->process != GONE && server->replicas[0] ? OVNHA_LISTENER_OPEN
+                                                                  : OVNHA_LISTENER_CLOSED;
+        }
+    }
+    n_unanswered_probes++;
+    return OVNHA_LISTENER_UNREACHABLE;
+}
+
+struct outcome {
+    int code; /* -1: no answer yet */
+    char reason[OVNHA_ERR_SIZE];
+};
+
+static void take_answer(bool refused, const char *text, void *aux)
+{
+    struct outcome *outcome = aux;
+    json_t *answer = json_loads(text, 0, NULL);
+
+    assert_false(refused);
+    outcome->code = (int)json_integer_value(json_object_get(answer, "code"));
+    ovnha_text_copy(outcome->reason, sizeof outcome->reason,
+                    json_string_value(json_object_get(answer, "reason")));
+    json_decref(answer);
+}
+
+/* Without notification variables; with the node's name only if it imitates Pacemaker. */
+static void begin_action(struct host *host, const char *action, bool imitates,
+                         struct outcome *outcome)
+{
+    json_t *environment = json_copy(host->environment);
+
+    if (!imitates) {
+        json_object_del(environment, OVNHA_NODE_VARIABLE);
+    }
+    json_t *call =
+        json_pack("{s:s,s:I,s:o}", "action", action, "deadline",
+                  (json_int_t)ovnha_now() + CALL_MS, "environment", environment);
+    char *text = json_dumps(call, 0);
+
+    outcome->code = -1;
+    here = host;
+    host->command(ovnha_request_new(take_answer, outcome), "ovnha/operate", text,
+                  host->helper);
+    free(text);
+    json_decref(call);
+}
+
+static void assert_succeeds(struct host *host, const char *action)
+{
+    static struct outcome outcome;
+
+    begin_action(host, action, false, &outcome);
+    pass(ACTION_MS);
+    assert_string_equal(outcome.reason, "");
+    assert_int_equal(outcome.code, OVNHA_OCF_SUCCESS);
+}
+
+static void assert_refused(struct host *replica, const struct host *active)
+{
+    static struct outcome outcome;
+    const unsigned session = replica->session[0];
+
+    for (int imitates = 0; imitates < 2; imitates++) {
+        begin_action(replica, "promote", imitates, &outcome);
+        pass(1000);
+        assert_int_equal(outcome.code, OVNHA_OCF_ERR_GENERIC);
+        assert_non_null(strstr(outcome.reason, active->name));
+        assert_non_null(strstr(outcome.reason, "ovnha switchover"));
+        assert_true(replica->world.server[0].linked);
+        assert_int_equal(replica->session[0], session);
+        assert_true(replica->world.score > 0);
+    }
+}
+
+void a_forced_promote_beside_the_active_is_refused(void **state)
+{
+    struct host *others[2], *active = start(others);
+
+    (void)state;
+    assert_refused(others[0], active);
+    is_in_maintenance = true;
+    assert_refused(others[0], active);
+    silence_server(active, 0, true, 2500);
+    assert_refused(others[0], active);
+    pass(1000);
+    kill_helper(active);
+    assert_refused(others[0], active);
+    is_in_maintenance = false;
+    assert_all_is_well();
+    assert_ptr_equal(the_active(), active);
+}
+
+static void assert_replicas_follow_without_pacemaker(struct host *active)
+{
+    assert_true(accepts_writes(active));
+    assert_keeps_all(active);
+    assert_int_equal(active->helper->record.in_sync.n, n_hosts);
+    restart_pacemaker();
+    is_in_maintenance = false;
+    assert_all_is_well();
+    assert_ptr_equal(the_active(), active);
+}
+
+void a_manual_move_loses_nothing(void **state)
+{
+    struct host *others[2], *active = start(others);
+
+    (void)state;
+    is_in_maintenance = true;
+    assert_succeeds(active, "demote");
+    assert_succeeds(others[0], "promote");
+    assert_refused(others[1], others[0]);
+    assert_replicas_follow_without_pacemaker(others[0]);
+}
+
+void one_of_two_forced_promotes_wins(void **state)
+{
+    static struct outcome outcome[2];
+
+    for (unsigned lead_ms = 0; lead_ms < 60; lead_ms += 3) {
+        struct host *others[2], *active = start(others);
+
+        is_in_maintenance = true;
+        assert_succeeds(active, "demote");
+        begin_action(others[0], "promote", false, &outcome[0]);
+        pass(lead_ms);
+        begin_action(others[1], "promote", false, &outcome[1]);
+        pass(ACTION_MS);
+        assert_int_equal(outcome[0].code + outcome[1].code, OVNHA_OCF_ERR_GENERIC);
+        assert_replicas_follow_without_pacemaker(others[outcome[1].code == 0]);
+        tear_down(state);
+        set_up(state);
+    }
+}
+
+void a_lost_active_can_be_replaced_manually(void **state)
+{
+    struct host *others[2], *active = start(others);
+
+    (void)state;
+    is_in_maintenance = true;
+    power_off(active);
+    pass(ACTION_MS);
+    assert_succeeds(others[0], "promote");
+    assert_true(is_in_sync(others[0], others[1]));
+}
+
+void a_failover_waits_for_no_probe(void **state)
+{
+    struct host *others[2], *active = start(others);
+
+    (void)state;
+    n_unanswered_probes = 0;
+    power_off(active);
+    assert_all_is_well();
+    assert_int_equal(n_unanswered_probes, 0);
+}
+
+/* The demote has closed the port, whatever the daemon said last. */
+void an_outdated_message_refuses_no_promotion(void **state)
+{
+    static struct outcome outcome;
+    struct host *others[2], *active = start(others);
+
+    (void)state;
+    is_in_maintenance = true;
+    assert_succeeds(active, "demote");
+    active->is_mute = true;
+    ovnha_resident_peer(others[0]->helper, active->name)->beat.serves = true;
+    begin_action(others[0], "promote", true, &outcome);
+    pass(ACTION_MS);
+    assert_int_equal(outcome.code, OVNHA_OCF_SUCCESS);
+}

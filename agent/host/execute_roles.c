@@ -16,6 +16,7 @@
 #include "ask.h"
 #include "database_file.h"
 #include "gather.h"
+#include "previous_files.h"
 #include "schema_check.h"
 #include "set_aside.h"
 
@@ -150,8 +151,12 @@ static enum ovnha_result set_aside(struct execution *x, struct ovnha_err *err)
 static enum ovnha_result check_disk(const struct execution *x, struct ovnha_err *err)
 {
     const char *file = x->context->paths.file[x->step->db];
-    const int errnum = ovnha_disk_room_lacks(file, ovnha_database_file_size(file));
+    int errnum = ovnha_disk_room_lacks(file, ovnha_database_file_size(file));
 
+    if (errnum != 0) {
+        ovnha_previous_files_make_room(x->context);
+        errnum = ovnha_disk_room_lacks(file, ovnha_database_file_size(file));
+    }
     return errnum == 0
                ? OVNHA_OK
                : ovnha_fail(err, OVNHA_ERR_REFUSED,

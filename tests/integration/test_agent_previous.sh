@@ -130,6 +130,14 @@ resync
 monitor
 is "with enough space, files are kept again" "$(switches_in "$(files)")" "a e f g"
 
+expecting="previous files hold the last free space"
+expect 2 stop 0
+fallocate -l 4M "$(files)"
+fallocate -l $(($(df -B1 --output=avail "$work/node2" | tail -n 1) - 200000)) "$work/node2/filler"
+nbctl 1 ls-add h
+expect 2 start 0 OCF_RESKEY_CRM_meta_notify_promoted_uname=node1
+ok_within 20 "they are deleted, and node2 replicates" has_switches 2 "a e f g h"
+
 expecting="the end"
 expect 1 stop 0
 expect 2 stop 0

@@ -158,6 +158,21 @@ test|one|test -e $work/compiled && $good
 PLAN
 ends "one group after the other" 2 0
 
+# The first test makes the CPUs look idle or busy, and gives the second one time to start beside it.
+beside() { # BUSY-TICKS IDLE-TICKS COMMAND
+	echo "cpu 0 0 0 0 0 0 0 0" >stat
+	OVNHA_TEST_PROC_STAT=$work/stat run_plan <<-PLAN
+		group|1|2
+		test|first|echo cpu $1 0 0 $2 0 0 0 0 >stat.new; mv stat.new stat; $3; touch ended; $good
+		test|second|if [ -e ended ]; then echo after; else echo beside; fi >started; $good
+	PLAN
+	cat started
+	rm ended started
+}
+
+is "with CPU to spare, one more starts" "$(beside 10 90 'timeout 60 sh -c "until [ -s started ]; do sleep 0.1; done"')" beside
+is "without, it waits" "$(beside 90 10 'sleep 6')" after
+
 # shellcheck disable=SC2016 # expanded by the made-up test
 run_plan <<PLAN
 group|1

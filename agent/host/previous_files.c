@@ -195,18 +195,39 @@ static void locate_pins(const struct ovnha_context *context, size_t i, struct pi
              database_of(context, i)->name);
 }
 
+/* The name of the pin for the inode of 'file'. */
+static bool name_pin(const struct ovnha_context *context, size_t i, const char *file,
+                     char path[PIN_PATH_SIZE])
+{
+    struct stat status;
+    struct pins pins;
+
+    if (stat(file, &status) != 0) {
+        return false;
+    }
+    locate_pins(context, i, &pins);
+    snprintf(path, PIN_PATH_SIZE, "%s/%s%ju", pins.directory, pins.prefix,
+             (uintmax_t)status.st_ino);
+    return true;
+}
+
 void ovnha_previous_files_pin(const struct ovnha_context *context, size_t i)
 {
     const char *file = context->paths.file[i];
     char path[PIN_PATH_SIZE];
-    struct stat status;
-    struct pins pins;
 
-    if (stat(file, &status) == 0 && !ovnha_previous_store_is_low(context, file)) {
-        locate_pins(context, i, &pins);
-        snprintf(path, sizeof path, "%s/%s%ju", pins.directory, pins.prefix,
-                 (uintmax_t)status.st_ino);
+    if (!ovnha_previous_store_is_low(context, file) && name_pin(context, i, file, path)) {
         (void)!linkat(AT_FDCWD, file, AT_FDCWD, path, AT_SYMLINK_FOLLOW);
+    }
+}
+
+void ovnha_previous_files_unpin(const struct ovnha_context *context, size_t i,
+                                const char *file)
+{
+    char path[PIN_PATH_SIZE];
+
+    if (name_pin(context, i, file, path)) {
+        unlink(path);
     }
 }
 

@@ -17,6 +17,10 @@
  * disk. */
 void ovnha_previous_files_pin(const struct ovnha_context *context, size_t i);
 
+/* Releases 'file', a former file of database 'i' that the caller preserves whole. */
+void ovnha_previous_files_unpin(const struct ovnha_context *context, size_t i,
+                                const char *file);
+
 /* Whether an update is due.  Read-only and cheap, for monitors without a daemon. */
 bool ovnha_previous_files_are_pending(const struct ovnha_context *context);
 

@@ -19,6 +19,7 @@
 #include <ovnha/text.h>
 
 #include "log.h"
+#include "libovnha/copies/content.h"
 
 #define QUERY_PERCENT 15
 #define OUTPUT_MAX    ((size_t)64 * 1024 * 1024)
@@ -177,7 +178,7 @@ static bool is_served(const struct ovnha_context *context, const char *directory
 static bool file_has_rows(const char *path, const struct ovnha_database *database,
                           ovnha_msec deadline)
 {
-    json_t *operations = ovnha_content_query(database);
+    json_t *operations = ovnha_content_query_all(database, path);
 
     if (!operations) { /* nothing in it is not somewhere else, too */
         return false;

@@ -17,6 +17,7 @@
 #include "aside_compare.h"
 #include "ask.h"
 #include "gather.h"
+#include "libovnha/copies/content.h"
 #include "previous_files.h"
 
 /* Of what is left of an operation: what is not learnt by then is doubted. */
@@ -64,7 +65,9 @@ enum ovnha_tristate ovnha_set_aside_populated(const struct ovnha_context *contex
     enum ovnha_tristate answer = OVNHA_UNKNOWN;
 
     for (size_t i = 0; i < settings->n_dbs; i++) {
-        json_t *query = ovnha_content_query(settings->db[i].database), *results;
+        json_t *query =
+            ovnha_content_query_all(settings->db[i].database, context->paths.file[i]);
+        json_t *results;
         char content[OVNHA_CONTENT_SIZE];
         bool populated;
 

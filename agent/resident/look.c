@@ -14,6 +14,7 @@
 #include <ovnha/text.h>
 
 #include "agent/host/gather.h"
+#include "libovnha/copies/content.h"
 
 /* The loop must not stand still for a server that does not answer. */
 #define LOOK_MS 1000
@@ -173,7 +174,9 @@ static void see_barrier(struct resident *r)
 static bool read_content(struct resident *r, size_t i, bool *populated,
                          char content[OVNHA_CONTENT_SIZE])
 {
-    json_t *query = ovnha_content_query(r->facts.settings.db[i].database), *results;
+    json_t *query = ovnha_content_query_all(r->facts.settings.db[i].database,
+                                            r->context.paths.file[i]);
+    json_t *results;
     bool ok;
 
     *populated = false;

@@ -13,7 +13,7 @@
  * Rules on the parameter are evaluated if they test node attributes with eq, ne, defined
  * and not_defined.  Any other rule makes the result OVNHA_UNKNOWN. */
 
-#define OVNHA_GUARD_NODES_MAX (2 * OVNHA_NODES_MAX)
+#define OVNHA_GUARD_NODES_MAX ((size_t)2 * OVNHA_NODES_MAX)
 
 struct ovnha_guard_node {
     const char *name; /* owned by the document */

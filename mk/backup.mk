@@ -20,7 +20,7 @@ cli_ovnha_SOURCES += cli/copies/restore_file.c cli/copies/restore_file.h
 
 fuzz_tests += tests/fuzz/test_fuzz_rows
 integration_tests += tests/integration/test_row_store_real
-unit_tests += tests/unit/test_row_store tests/unit/test_row_stream
+unit_tests += tests/unit/test_replace_stream tests/unit/test_row_store tests/unit/test_row_stream
 EXTRA_DIST += tests/unit/row_text.h
 
 # Peak memory of backup, restore and salvage; see bench/memory.

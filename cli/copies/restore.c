@@ -196,7 +196,9 @@ static enum ovnha_result add_part(struct job *job, const char *directory,
         result = ovnha_cli_read_schema(part->server, &schema, err);
     }
     if (result == OVNHA_OK) {
-        result = ovnha_cli_restore_file_load(part->standalone, schema, &part->saved, err);
+        result = ovnha_cli_restore_file_load(
+            part->standalone, schema, &part->saved,
+            ovnha_deadline_after(ovnha_now(), OVNHA_CLI_PROGRAM_MS), err);
     }
     json_decref(schema);
     return result;

@@ -4,8 +4,6 @@
 
 #include <ovnha/replace.h>
 
-#include "cli/base/program.h"
-
 /* A server would start with the records before an incomplete one.  A restore must not:
  * the file may be a truncated copy, or a replica's whose last complete record is the
  * reset before a resynchronization. */
@@ -107,9 +105,8 @@ static enum ovnha_result confirm(const char *path, const struct ovnha_row_store 
 
 enum ovnha_result ovnha_cli_restore_file_load(const char *path, json_t *schema,
                                               struct ovnha_row_store **rows,
-                                              struct ovnha_err *err)
+                                              ovnha_msec deadline, struct ovnha_err *err)
 {
-    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), OVNHA_CLI_PROGRAM_MS);
     struct ovnha_db_log_report report;
     enum ovnha_result result =
         ovnha_row_store_load(path, schema, rows, &report, deadline, err);

@@ -15,6 +15,7 @@ enum ovnha_result ovnha_cli_restore_file_check(const char *path,
  * The caller frees *rows even after a failure. */
 enum ovnha_result ovnha_cli_restore_file_load(const char *path, json_t *schema,
                                               struct ovnha_row_store **rows,
+                                              ovnha_msec deadline,
                                               struct ovnha_err *err) OVNHA_MUST_USE;
 
 #endif

@@ -27,6 +27,7 @@ cli_ovnha_SOURCES += \
 	cli/copies/salvage_show.h
 
 script_tests += \
+	tests/integration/test_agent_salvage.sh \
 	tests/integration/test_salvage_cases.sh \
 	tests/integration/test_salvage_round_trip.sh
 EXTRA_DIST += \

@@ -188,6 +188,15 @@ static int for_names(const struct ovnha_cli *cli, const char *resource,
     return code;
 }
 
+static size_t find_resources(char resource[OVNHA_NODE_SIZE])
+{
+    const char *directory = ovnha_cli_durable_dir();
+    const size_t n = ovnha_cli_find_resources(directory, "aside", resource);
+
+    return n > 0 ? n
+                 : ovnha_cli_find_resources(directory, OVNHA_PREVIOUS_DIRECTORY, resource);
+}
+
 /* What is wrong with the options, or NULL. */
 static const char *misuse(const struct ovnha_cli *cli)
 {
@@ -218,7 +227,7 @@ int ovnha_cli_salvage(const struct ovnha_cli *cli)
 
     if (cli->resource) {
         ovnha_text_copy(resource, sizeof resource, cli->resource);
-    } else if (ovnha_cli_find_resources(ovnha_cli_durable_dir(), "aside", resource) > 1) {
+    } else if (find_resources(resource) > 1) {
         fprintf(stderr, "ovnha: there are several resources: name one with --resource\n");
         free(list);
         return EXIT_UNKNOWN;

@@ -148,6 +148,11 @@ static void print_summary(const struct job *job, const char *prefix)
     if (!summary->base_known) {
         printf("%sThe file was compacted, so the common base is unknown.\n", prefix);
     }
+    if (summary->to_apply > 0 && !summary->loss_proven) {
+        printf(
+            "%sCheck that none of these changes was undone on purpose after the failover.\n",
+            prefix);
+    }
     if (summary->undecided > 0) {
         printf("%s%zu rows or values exist only on the active. They are left alone, but "
                "a lost\n%sdeletion among them cannot be ruled out.\n",

@@ -66,6 +66,15 @@ struct salvage_change *salvage_row_change(const struct salvage_row *row,
     return row && row->change && row->change->kind == kind ? row->change : NULL;
 }
 
+/* After the deadline every row reads as empty, which ends the comparison quickly. */
+static bool has_time(struct salvage *s)
+{
+    s->timed_out =
+        s->timed_out ||
+        (s->comparing && ovnha_deadline_passed(s->request->deadline, ovnha_now()));
+    return !s->timed_out;
+}
+
 /*
  * From values to cells.
  */
@@ -122,8 +131,9 @@ json_t *salvage_server_cells(struct salvage *s, const struct salvage_row *row)
 {
     json_t *cells = json_object(), *values = NULL;
 
-    if (row->on_server && ovnha_row_store_get(s->server, row->table->name, row->uuid,
-                                              &values, NULL) != OVNHA_OK) {
+    if (row->on_server && has_time(s) &&
+        ovnha_row_store_get(s->server, row->table->name, row->uuid, &values, NULL) !=
+            OVNHA_OK) {
         s->out_of_memory = true;
     }
     SALVAGE_FOREACH_COLUMN(column, row->table)
@@ -210,7 +220,8 @@ json_t *salvage_replay(struct salvage *s, const struct salvage_row *row,
 {
     struct replay r = {.s = s, .cells = json_object(), .observe = observe, .aux = aux};
 
-    for (const struct salvage_fragment *f = row->first; f; f = f->next) {
+    for (const struct salvage_fragment *f = has_time(s) ? row->first : NULL; f;
+         f = f->next) {
         json_t *values = f->text[0] ? json_loads(f->text, 0, NULL) : NULL;
 
         s->out_of_memory = s->out_of_memory || (f->text[0] && !values);

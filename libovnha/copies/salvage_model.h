@@ -129,6 +129,8 @@ struct salvage {
     const struct ovnha_salvage_request *request;
     const struct ovnha_database *database;
     bool out_of_memory;
+    bool comparing; /* the request's deadline applies */
+    bool timed_out;
 
     json_t *file_schema, *server_schema;
     size_t n_tables;

@@ -12,6 +12,7 @@ static void summarize(struct salvage *s)
     struct ovnha_salvage_summary *summary = &s->summary;
     const struct salvage_row *counted = NULL;
 
+    summary->loss_proven = s->bounds.lost == s->bounds.visible + 1;
     for (const struct salvage_change *c = s->changes; c; c = c->next) {
         summary->inserts += c->kind == SALVAGE_INSERT;
         summary->deletions += c->kind == SALVAGE_DELETE;
@@ -28,6 +29,7 @@ static void summarize(struct salvage *s)
 
 static void compare(struct salvage *s)
 {
+    s->comparing = true;
     salvage_read_stored(s);
     if (s->stored_format != SALVAGE_LOST_FORMAT) {
         salvage_find_bounds(s);
@@ -41,6 +43,7 @@ static void compare(struct salvage *s)
     salvage_find_changes(s);
     salvage_resolve(s);
     summarize(s);
+    s->comparing = false;
 }
 
 enum ovnha_result ovnha_salvage_status(const struct salvage *s, struct ovnha_err *err)
@@ -74,7 +77,10 @@ enum ovnha_result ovnha_salvage_plan(const struct ovnha_salvage_request *request
     result = result ? result : salvage_read_log(s, err);
     if (result == OVNHA_OK) {
         compare(s);
-        result = ovnha_salvage_status(s, err);
+        result = s->timed_out ? ovnha_fail(err, OVNHA_ERR_TIMEOUT,
+                                           "the comparison of %s did not finish in time",
+                                           request->entry->path)
+                              : ovnha_salvage_status(s, err);
     }
     if (result != OVNHA_OK) {
         ovnha_salvage_free(s);

@@ -32,6 +32,8 @@ struct ovnha_salvage_summary {
      * are newer or their deletion was lost.  They are never changed. */
     size_t undecided;
     bool base_known;
+    /* If not, a change that was replicated and then exactly undone looks lost. */
+    bool loss_proven;
 };
 
 /* The request must outlive the plan.  OVNHA_ERR_TIMEOUT, OVNHA_ERR_UNAVAILABLE and

@@ -3,9 +3,11 @@
 
 import hashlib
 import json
+import os
 import re
+import shutil
 
-from salvage_lab import Lab, assert_same_rows, load_schema, main, run, same, wait_for
+from salvage_lab import OVNHA, Lab, assert_same_rows, load_schema, main, run, same, wait_for
 
 TESTS = []
 
@@ -273,8 +275,8 @@ def large_values_and_groups_fit(lab):
 @case
 def a_replica_applies_on_the_active_over_tls(lab):
     key, certificate = lab.directory + "/key", lab.directory + "/certificate"
-    run("openssl", "req", "-x509", "-newkey", "rsa:2048", "-nodes", "-subj", "/CN=test",
-        "-keyout", key, "-out", certificate)
+    run("openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256",
+        "-nodes", "-subj", "/CN=test", "-keyout", key, "-out", certificate)
     tls = ["--private-key=" + key, "--certificate=" + certificate, "--ca-cert=" + certificate]
     log = lab.directory + "/log"
     lab.fork("--remote=pssl:0:127.0.0.1", "--log-file=" + log, *tls)
@@ -306,6 +308,19 @@ def a_concurrent_change_is_not_overwritten(lab):
     same(lab.dump(lab.active), before)
     lab.run_script(lab.salvage().replace("--timeout=60", "--timeout=1"), lab.active, code=142)
     same(lab.active.nbctl("lsp-get-type", "p1"), "concurrent")
+
+
+@case
+def previous_files_are_listed(lab):
+    lab.fork()
+    lab.preserve()
+    path = lab.directory + "/ovndb/previous/nb.1-1.20260101T000000Z.5.none.db"
+    os.mkdir(os.path.dirname(path))
+    shutil.copy(lab.former.path, path)
+    environment = dict(os.environ, OVNHA_DURABLE_DIR=lab.directory)
+    assert path in run(OVNHA, "salvage", env=environment)
+    same(json.loads(run(OVNHA, "salvage", "--json", env=environment))["previous"],
+         [{"db": "nb", "path": path, "time": "20260101T000000Z", "size": os.path.getsize(path)}])
 
 
 @case

@@ -314,7 +314,7 @@ def a_concurrent_change_is_not_overwritten(lab):
 def previous_files_are_listed(lab):
     lab.fork()
     lab.preserve()
-    path = lab.directory + "/ovndb/previous/nb.1-1.20260101T000000Z.5.none.db"
+    path = lab.directory + "/ovndb/previous/nb.0001-01.20260101T000000Z.5.none.db"
     os.mkdir(os.path.dirname(path))
     shutil.copy(lab.former.path, path)
     environment = dict(os.environ, OVNHA_DURABLE_DIR=lab.directory)

@@ -27,6 +27,9 @@ static const struct {
     {"backup", ovnha_cli_backup, "", "save the databases into a new directory", true},
     {"restore", ovnha_cli_restore, "DIR|FILE",
      "replace the content of the databases by a backup", true},
+    {"verify", ovnha_cli_verify, "",
+     "check all nodes' database files and compare their contents", true},
+    {"reinit", ovnha_cli_reinit, "NODE", "rebuild a replica from the active server", true},
     {"doctor", ovnha_cli_doctor, "", "known mistakes in the configuration", false},
     {"timeline", ovnha_cli_timeline, "[LOG...]",
      "what happened in the last failover, and when", false},
@@ -44,7 +47,7 @@ static struct ovnha_cli cli;
 static const char *timeout;
 static bool version;
 
-#define MOVES "switchover, maintenance, promote, demote"
+#define MOVES "reinit, switchover, maintenance, promote, demote"
 
 static const struct {
     const char *name;
@@ -56,14 +59,14 @@ static const struct {
 } options[] = {
     {"resource", 'r', "NAME", NULL, "which resource; needed where several run here",
      &cli.resource},
-    {"json", 'j', NULL, "status, salvage, doctor, timeline, " MOVES,
+    {"json", 'j', NULL, "status, salvage, verify, doctor, timeline, " MOVES,
      "print JSON, for programs", &cli.json},
     {"yes", 'y', NULL, "accept-loss, salvage, restore, " MOVES,
      "do it; without this the command explains, or asks", &cli.yes},
-    {"timeout", 'T', "S", MOVES, "how long to wait, in seconds; 180 by default",
-     &timeout},
-    {"dry-run", 'n', NULL, "switchover, maintenance", "only look whether it can be done",
-     &cli.dry_run},
+    {"timeout", 'T', "S", "verify, " MOVES,
+     "how long to wait, in seconds; 180 by default", &timeout},
+    {"dry-run", 'n', NULL, "reinit, switchover, maintenance",
+     "only look whether it can be done", &cli.dry_run},
     {"force", 'f', NULL, "salvage, maintenance, demote",
      "even if no node can serve then; salvage: apply conflicting changes too",
      &cli.force},

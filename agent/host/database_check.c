@@ -66,7 +66,7 @@ enum ovnha_result ovnha_stored_database_prepare(const char *path,
         return has_left_cluster(path)
                    ? ovnha_fail(err, OVNHA_ERR_REFUSED,
                                 "%s is of a server that has left its RAFT cluster, and "
-                                "may be old: move it away",
+                                "may be old: see 'ovnha reinit'",
                                 path)
                    : ovnha_fail(err, OVNHA_ERR_REFUSED,
                                 "%s is of a RAFT cluster; convert it: ovsdb-tool "
@@ -79,13 +79,13 @@ enum ovnha_result ovnha_stored_database_prepare(const char *path,
 
     if (!name) {
         result = ovnha_fail(err, OVNHA_ERR_REFUSED,
-                            "%s is no database that can be read: move it away to have it "
-                            "loaded from the active, or put a backup in its place",
+                            "%s is no database that can be read: rebuild this node "
+                            "with 'ovnha reinit', or put a backup in its place",
                             path);
     } else if (strcmp(name, database->schema) != 0) {
         result = ovnha_fail(err, OVNHA_ERR_REFUSED,
-                            "%s has the database %s instead of %s: move it away", path,
-                            name, database->schema);
+                            "%s has the database %s instead of %s: see 'ovnha reinit'",
+                            path, name, database->schema);
     }
     json_decref(schema);
     return result;

@@ -19,6 +19,7 @@
 #include <ovnha/unixctl.h>
 
 #include "agent/host/run_northd.h"
+#include "divergence.h"
 
 /* The loop stands still for it. */
 #define ASK_MS 100
@@ -199,6 +200,9 @@ json_t *ovnha_resident_answer_to_json(const struct resident *r)
             answer, "candidacy",
             json_string(ovnha_candidacy_to_str(r->facts.lineage.candidacy)));
         json_object_set_new(answer, "reason", json_string(r->facts.lineage.reason));
+    }
+    if (ovnha_divergence_explain(r, trouble)) {
+        json_object_set_new(answer, "reason", json_string(trouble));
     }
     if (r->change) {
         json_object_set(answer, "change", r->change);

@@ -5,6 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "verify.h"
+
 static void judge(struct resident *r, struct ovnha_request *request)
 {
     ovnha_resident_judge_anew(r);
@@ -71,6 +73,7 @@ static const struct {
     {"ovnha/renew-open", .run = ovnha_resident_renew_open},
     {"ovnha/operate", .run_with = ovnha_resident_take_call},
     {"ovnha/where", .run_with = ovnha_resident_say_where},
+    {"ovnha/verify", .run_with = ovnha_verify_request},
     /* Without corosync the helper stays until its copy is read-only.  It answers these,
      * so that the agent does not take it for hung and end it before. */
     {"ovnha/look", .run = look, .needs_no_corosync = true},

@@ -12,6 +12,8 @@
 
 #include <qb/qblog.h>
 
+#include "verify.h"
+
 /* Of the answers; what is added to them later changes nothing. */
 #define FORMAT 1
 
@@ -194,5 +196,5 @@ bool ovnha_resident_hear_inquiry(struct resident *r, uint32_t nodeid, json_t *me
     } else if (answer && !is_own) {
         take_answer(r, nodeid, answer);
     }
-    return ask || answer;
+    return ask || answer || ovnha_verify_hear(r, message);
 }

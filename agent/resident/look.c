@@ -15,6 +15,7 @@
 
 #include "agent/host/gather.h"
 #include "libovnha/copies/content.h"
+#include "divergence.h"
 
 /* The loop must not stand still for a server that does not answer. */
 #define LOOK_MS 1000
@@ -97,7 +98,7 @@ static bool is_attached(const struct resident *r)
 {
     return ovnha_condition(&r->facts) == OVNHA_COPY_BACKUP &&
            ovnha_source_is_followed(&r->facts) && is_told_to_follow_the_active(r) &&
-           !r->beat.sessionless;
+           !r->beat.sessionless && !ovnha_divergence_excludes(r);
 }
 
 static bool some_server_is_silent(const struct resident *r)
@@ -240,5 +241,6 @@ void ovnha_resident_look(struct resident *r)
     look_at_content(r);
     follow_attachment(r);
     confirm_attachment(r);
+    ovnha_divergence_update(r);
     see_barrier(r);
 }

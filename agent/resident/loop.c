@@ -6,6 +6,8 @@
 
 #include <ovnha/condition.h>
 
+#include "verify.h"
+
 /* Between looks: while all is as it should be; when something has happened lately, and
  * its consequences are to be seen; and while something is awaited: a token to be read
  * back, a record to be kept.  A look, and the beats that come with it, cost 0.7 ms of a
@@ -117,6 +119,7 @@ static void answer(struct resident *r)
 static void tidy_up(struct resident *r)
 {
     ovnha_resident_watch_files(r);
+    ovnha_verify_run(r);
     ovnha_resident_settle_aside(r);
     ovnha_resident_watch_certificate(r);
     ovnha_resident_write_attributes(r);

@@ -11,7 +11,9 @@
 
 #include "agent/base/helper_lock.h"
 #include "agent/host/gather.h"
+#include "divergence.h"
 #include "scrub.h"
+#include "verify.h"
 
 static void turn(void *aux)
 {
@@ -56,6 +58,7 @@ static enum ovnha_result set_up(struct resident *r, struct ovnha_err *err)
         ovnha_resident_load_unbroken(r);
         ovnha_resident_check_replaced_files(r);
         ovnha_resident_load_withdrawal(r);
+        ovnha_divergence_load(r);
         ovnha_resident_load_change(r);
         ovnha_resident_read_policy(r);
         ovnha_resident_read_former_active(r);
@@ -75,6 +78,8 @@ static void tear_down(struct resident *r)
     ovnha_resident_refuse(&r->handover.handing_over, "this helper ends");
     ovnha_resident_release_northd(r);
     ovnha_resident_end_where(r);
+    ovnha_verify_free(r);
+    ovnha_divergence_free(r);
     ovnha_control_server_close(r->server);
     ovnha_resident_forget_inquiry(r);
     json_decref(r->change);

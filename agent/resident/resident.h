@@ -320,7 +320,7 @@ void ovnha_resident_load_change(struct resident *r);
 /* `judged` is this node's own judgement; the reference is taken. */
 void ovnha_resident_inquire(struct resident *r, struct ovnha_request *request,
                             json_t *judged);
-/* False for a message that is no part of it. */
+/* False for a message that is no part of it, nor of `ovnha verify` (verify.h). */
 bool ovnha_resident_hear_inquiry(struct resident *r, uint32_t nodeid, json_t *message);
 void ovnha_resident_forget_inquiry(struct resident *r);
 

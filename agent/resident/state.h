@@ -441,6 +441,10 @@ struct resident {
     struct resident_inquiry inquiry;
     struct resident_where where;
     json_t *change; /* when and why this node was promoted last; NULL: not known */
+
+    /* Private to their modules; NULL until they are needed. */
+    struct ovnha_verify *verify;
+    struct ovnha_divergence *divergence;
 };
 
 #endif

@@ -125,8 +125,15 @@ bool ovnha_cli_choose_resource(const struct ovnha_cli *cli, char name[OVNHA_NODE
 enum ovnha_result ovnha_cli_ask(const char *resource, const char *method, char **reply,
                                 struct ovnha_err *err)
 {
-    const struct ovnha_unixctl_command command = {.method = method};
-    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), TIMEOUT_MS);
+    return ovnha_cli_ask_with(resource, method, NULL, reply,
+                              ovnha_deadline_after(ovnha_now(), TIMEOUT_MS), err);
+}
+
+enum ovnha_result ovnha_cli_ask_with(const char *resource, const char *method,
+                                     const char *argument, char **reply,
+                                     ovnha_msec deadline, struct ovnha_err *err)
+{
+    const struct ovnha_unixctl_command command = {method, {argument}};
     char path[600];
     struct ovnha_unixctl *ctl;
 

@@ -9,6 +9,7 @@
 #include <jansson.h>
 
 #include <ovnha/aside_store.h>
+#include <ovnha/deadline.h>
 #include <ovnha/err.h>
 
 /* What the commands of `ovnha` share.  Each has a file of its own, and a line in the
@@ -55,6 +56,8 @@ int ovnha_cli_accept_loss(const struct ovnha_cli *cli);
 int ovnha_cli_salvage(const struct ovnha_cli *cli);
 int ovnha_cli_backup(const struct ovnha_cli *cli);
 int ovnha_cli_restore(const struct ovnha_cli *cli);
+int ovnha_cli_verify(const struct ovnha_cli *cli);
+int ovnha_cli_reinit(const struct ovnha_cli *cli);
 int ovnha_cli_timeline(const struct ovnha_cli *cli);
 int ovnha_cli_doctor(const struct ovnha_cli *cli);
 int ovnha_cli_switchover(const struct ovnha_cli *cli);
@@ -94,6 +97,12 @@ bool ovnha_cli_takes_root(const char *path);
 enum ovnha_result ovnha_cli_ask(const char *resource, const char *method, char **reply,
                                 struct ovnha_err *err) OVNHA_MUST_USE;
 
+/* The same with an argument, or NULL, and a deadline. */
+enum ovnha_result ovnha_cli_ask_with(const char *resource, const char *method,
+                                     const char *argument, char **reply,
+                                     ovnha_msec deadline,
+                                     struct ovnha_err *err) OVNHA_MUST_USE;
+
 /* What --json prints, of whatever command: one object, with "schema" as its first key,
  * and keys of small letters and '_'.  doc/status-json.md tells of all of them.
  *
@@ -105,7 +114,8 @@ enum ovnha_cli_schema {
     OVNHA_SCHEMA_DOCTOR = 2,
     OVNHA_SCHEMA_TIMELINE = 2,
     OVNHA_SCHEMA_SALVAGE = 1,
-    OVNHA_SCHEMA_WORK = 2, /* switchover, maintenance, promote, demote */
+    OVNHA_SCHEMA_VERIFY = 1,
+    OVNHA_SCHEMA_WORK = 2, /* switchover, maintenance, promote, demote, reinit */
 };
 
 /* An object to be filled. */

@@ -128,7 +128,7 @@ note='{"comment":"this server left the cluster","note":"left"}'
 	printf 'OVSDB CLUSTER %d %s\n%s\n' $((${#note} + 1)) "$(sha1sum <<<"$note" | cut -d' ' -f1)" "$note"
 } >"$nb"
 expecting="a server that has left a RAFT cluster"
-expect 1 start 1 "^$nb is of a server that has left its RAFT cluster, and may be old: move it away$"
+expect 1 start 1 "^$nb is of a server that has left its RAFT cluster, and may be old: see 'ovnha reinit'$"
 expect 1 stop 0
 mv "$work/member" "$nb"
 expecting="a member of a RAFT cluster"
@@ -142,7 +142,7 @@ from_nothing
 make_databases /var/lib/ovn ""
 cp /var/lib/ovn/ovnsb_db.db "$nb"
 expecting="the other database"
-expect 1 start 1 "^$nb has the database OVN_Southbound instead of OVN_Northbound: move it away$"
+expect 1 start 1 "^$nb has the database OVN_Southbound instead of OVN_Northbound: see 'ovnha reinit'$"
 expect 1 stop 0
 echo "OVSDB JSON" >"$nb"
 expecting="no database"

@@ -44,7 +44,7 @@ is "ovnha(8) has the options of ovnha --help" \
 	"$(section "$commands_page" OPTIONS | sed -n '/^\.TP/{n;s/\\//g;s/.*\(--[a-z-]*\).*/\1/p}' | sort)" \
 	"$(grep -oE -e '--[a-z][a-z-]*' "$work/help" | sort -u)"
 
-# "--force maintenance demote": an option, and the commands that it is of.
+# "--all salvage timeline": an option, and the commands that it is of.
 commands_by_help() {
 	sed -nE 's/^  (--[a-z-]+) .*of ([a-z, -]+): .*/\1 \2/p' "$work/help" | tr -d ','
 }
@@ -59,7 +59,7 @@ commands_by_page() { # of an option that is of several things only the first
 }
 
 commands_by_help >"$work/of"
-ok "ovnha --help says of which commands an option is" grep -qx -e '--force maintenance demote' "$work/of"
+ok "ovnha --help says of which commands an option is" grep -qx -e '--all salvage timeline' "$work/of"
 is "ovnha(8) says the same" \
 	"$(commands_by_page | grep -E -e "^($(cut -d' ' -f1 "$work/of" | paste -sd'|')) " | sort)" "$(sort "$work/of")"
 

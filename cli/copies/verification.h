@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_CLI_COPIES_VERIFICATION_H
+#define OVNHA_CLI_COPIES_VERIFICATION_H
+
+#include "cli/base/verify_session.h"
+
+/* The decisions of `ovnha verify`.  All I/O goes through the session. */
+
+/* Checks the files, compares each replica with the active server, and removes diverged
+ * replicas from the in-sync set.  *results is the array "results" of doc/verify.md, a new
+ * reference; NULL after a failure, which means that nothing was checked. */
+enum ovnha_result ovnha_verification_run(struct ovnha_verify_session *session,
+                                         json_t **results, ovnha_msec deadline,
+                                         struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* The exit code for `results`. */
+int ovnha_verification_exit_code(const json_t *results);
+
+#endif

@@ -1,0 +1,114 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* ovnha verify: checks all nodes' database files, and compares the servers' contents. */
+
+#include <stdio.h>
+#include <string.h>
+
+#include "cli/base/common.h"
+#include "verification.h"
+
+#define TIMEOUT_MS (180L * 1000)
+
+static const char *text_of(const json_t *result, const char *key)
+{
+    const char *text = json_string_value(json_object_get(result, key));
+
+    return text ? text : "";
+}
+
+static void print_table(const json_t *results)
+{
+    int width = (int)strlen("NODE");
+
+    for (size_t i = 0; i < json_array_size(results); i++) {
+        const int length = (int)strlen(text_of(json_array_get(results, i), "node"));
+
+        width = length > width ? length : width;
+    }
+    printf("%-*s  %-8s  %-11s  %9s  %s\n", width, "NODE", "DATABASE", "FILE", "ROWS",
+           "CONTENT");
+    for (size_t i = 0; i < json_array_size(results); i++) {
+        const json_t *result = json_array_get(results, i);
+        const json_t *rows = json_object_get(result, "rows");
+        char count[24] = "-";
+
+        if (json_is_integer(rows)) {
+            snprintf(count, sizeof count, "%" JSON_INTEGER_FORMAT,
+                     json_integer_value(rows));
+        }
+        printf("%-*s  %-8s  %-11s  %9s  %s\n", width, text_of(result, "node"),
+               text_of(result, "database"), text_of(result, "file"), count,
+               text_of(result, "content"));
+    }
+}
+
+static void print_details(const json_t *result)
+{
+    const char *node = text_of(result, "node"), *db = text_of(result, "database");
+    const char *content = text_of(result, "content"), *reason = text_of(result, "reason");
+    const json_t *tables = json_object_get(result, "tables");
+
+    if (*text_of(result, "file_problem")) {
+        printf(
+            "\n%s, %s: %s\n  next: check the disk; if 'ovnha status' does not show the "
+            "file as repaired: ovnha reinit %s%s\n",
+            node, db, text_of(result, "file_problem"), node,
+            strcmp(content, "reference") == 0 ? ", after 'ovnha switchover'" : "");
+    }
+    if (!*reason) {
+        return;
+    }
+    printf("\n%s, %s: %s: %s\n", node, db, content, reason);
+    for (size_t i = 0; i < json_array_size(tables); i++) {
+        printf("%s%s%s", i == 0 ? "  tables: " : ", ",
+               json_string_value(json_array_get(tables, i)),
+               i + 1 == json_array_size(tables) ? "\n" : "");
+    }
+    if (*text_of(result, "preserved")) {
+        printf("  preserved on %s: %s\n", node, text_of(result, "preserved"));
+    }
+    if (strcmp(content, "diverged") == 0) {
+        printf("  next: if the active server has the correct data: ovnha reinit %s\n",
+               node);
+    }
+}
+
+int ovnha_cli_verify(const struct ovnha_cli *cli)
+{
+    static const char *const names[] = {[EXIT_OK] = "OK",
+                                        [EXIT_WARNING] = "WARNING",
+                                        [EXIT_CRITICAL] = "CRITICAL",
+                                        [EXIT_UNKNOWN] = "UNKNOWN"};
+    const ovnha_msec deadline = ovnha_deadline_after(
+        ovnha_now(), cli->timeout_ms > 0 ? cli->timeout_ms : TIMEOUT_MS);
+    struct ovnha_verify_session session;
+    char resource[OVNHA_NODE_SIZE] = "";
+    struct ovnha_err err = {"no resource could be selected on this node"};
+    json_t *results = NULL;
+
+    if (ovnha_cli_choose_resource(cli, resource)) {
+        ovnha_verify_session_init(&session, resource);
+        if (ovnha_verification_run(&session, &results, deadline, &err) != OVNHA_OK) {
+            fprintf(stderr, "ovnha: cannot verify %s: %s\n", resource, err.text);
+        }
+    }
+    const int code = ovnha_verification_exit_code(results);
+
+    if (cli->json) {
+        json_t *answer = ovnha_cli_json_begin(OVNHA_SCHEMA_VERIFY);
+
+        json_object_update_new(
+            answer, json_pack("{s:s,s:s,s:s*,s:o}", "resource", resource, "status",
+                              names[code], "error", results ? NULL : err.text, "results",
+                              results ? json_incref(results) : json_array()));
+        ovnha_cli_json_print(stdout, answer);
+    } else if (results) {
+        printf("%s: verification of %s\n\n", names[code], resource);
+        print_table(results);
+        for (size_t i = 0; i < json_array_size(results); i++) {
+            print_details(json_array_get(results, i));
+        }
+    }
+    json_decref(results);
+    return code;
+}

@@ -1,0 +1,128 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Decides whether a node's databases may be replaced with the active server's. */
+#include "reinit_check.h"
+
+#include <string.h>
+
+#include "cli/view/judge.h"
+#include "move.h"
+
+static bool is_in_sync(const struct ovnha_cli_cluster *cluster, const char *node)
+{
+    return ovnha_members_find(&cluster->record.in_sync, node) != NULL;
+}
+
+static bool check_active(const struct ovnha_cli_cluster *cluster,
+                         const struct ovnha_cli_node *node, struct ovnha_findings *f)
+{
+    const struct ovnha_cli_node *active = ovnha_cli_cluster_promoted(cluster);
+    const struct ovnha_record *record = &cluster->record;
+
+    if (node->role == OVNHA_CLI_PROMOTED) {
+        ovnha_say(f, OVNHA_CRITICAL, "%s is the active node", node->name);
+        ovnha_advise(f, "move the role first: ovnha switchover");
+    } else if (!active || !active->online || active->unclean || active->failed ||
+               active->pending_op[0] || active->score[0] == '-') {
+        ovnha_say(f, OVNHA_CRITICAL,
+                  "there is no healthy active node, so %s may have the only good copy",
+                  node->name);
+        ovnha_advise(f, "restore service first: ovnha status");
+    } else if (ovnha_record_exists(record) &&
+               (strcmp(record->active, active->name) != 0 || record->attempt_node[0] ||
+                !is_in_sync(cluster, active->name))) {
+        ovnha_say(
+            f, OVNHA_CRITICAL,
+            "%s is promoted but is not the recorded active node, so %s may have the "
+            "only good copy",
+            active->name, node->name);
+        ovnha_advise(f, "wait for the promotion to finish: ovnha status");
+    } else {
+        return true;
+    }
+    return false;
+}
+
+static bool has_other_replica(const struct ovnha_cli_cluster *cluster, const char *node)
+{
+    return cluster->record.in_sync.n > 1 + (size_t)is_in_sync(cluster, node);
+}
+
+void ovnha_reinit_check(const struct ovnha_cli_cluster *cluster,
+                        const struct ovnha_cli_node *node, struct ovnha_findings *f)
+{
+    const struct ovnha_cli_location *move = ovnha_cli_move_of(cluster);
+
+    if (!cluster->quorate) {
+        ovnha_find_no_quorum(f);
+        return;
+    }
+    if (!check_active(cluster, node, f)) {
+        return;
+    }
+    if (!node->online || node->unclean || node->pending) {
+        (void)ovnha_find_absence(f, OVNHA_CRITICAL, cluster, node);
+    }
+    (void)ovnha_find_unmanaged(f, OVNHA_CRITICAL, cluster, node);
+    if (move && !ovnha_cli_has_expired(move, cluster->now)) {
+        ovnha_find_move(f, OVNHA_CRITICAL, move);
+    }
+    if (is_in_sync(cluster, node->name) && !has_other_replica(cluster, node->name)) {
+        ovnha_say(f, OVNHA_WARNING,
+                  "%s is the only replica in sync: no node can take over until it has "
+                  "been rebuilt",
+                  node->name);
+    }
+}
+
+void ovnha_reinit_check_files(const struct ovnha_cli_cluster *cluster,
+                              const struct ovnha_cli_node *node, const json_t *answer,
+                              struct ovnha_findings *f)
+{
+    const char *active = ovnha_cli_cluster_promoted(cluster)->name, *db;
+    json_t *databases = json_object_get(answer, "databases"), *database;
+
+    if (!databases) {
+        const bool is_last =
+            is_in_sync(cluster, node->name) && !has_other_replica(cluster, node->name);
+
+        ovnha_say(f, is_last ? OVNHA_CRITICAL : OVNHA_WARNING,
+                  "the database files of the active node %s could not be checked",
+                  active);
+        ovnha_advise(f, "run this as root on %s, after upgrading ovnha there if needed",
+                     active);
+        return;
+    }
+    if (!json_is_true(json_object_get(answer, "serving"))) {
+        ovnha_say(f, OVNHA_CRITICAL, "%s is promoted but does not serve", active);
+        ovnha_advise(f, "restore service first: ovnha status");
+    }
+    json_object_foreach(databases, db, database)
+    {
+        const char *problem = json_string_value(json_object_get(database, "problem"));
+
+        if (problem) {
+            ovnha_say(f, OVNHA_CRITICAL,
+                      "%s may have the only good copy of %s: on the active node %s, %s",
+                      node->name, db, active, problem);
+            ovnha_advise(f, "wait until that file is repaired, or: ovnha switchover");
+        }
+    }
+}
+
+const char *ovnha_reinit_obstacle(const struct ovnha_cli_cluster *cluster,
+                                  const struct ovnha_cli_node *node, const char *own)
+{
+    if (node->standby) {
+        return "it is in standby";
+    }
+    for (size_t i = 0; i < cluster->n_bans; i++) {
+        const struct ovnha_cli_ban *ban = &cluster->ban[i];
+
+        if (ban->never && !ban->promoted_only && strcmp(ban->node, node->name) == 0 &&
+            ovnha_cli_is_named(cluster->db, ban->resource) &&
+            strncmp(ban->constraint, own, strlen(own)) != 0) {
+            return "a location constraint bans the resource from it";
+        }
+    }
+    return NULL;
+}

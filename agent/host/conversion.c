@@ -21,6 +21,7 @@
 #include "agent/record/record_file.h"
 #include "database_file.h"
 #include "file_notes.h"
+#include "previous_files.h"
 
 #define CHUNK (1 << 30)
 
@@ -187,6 +188,7 @@ void ovnha_conversion_end(const struct ovnha_context *context, size_t i)
         ovnha_log(LOG_WARNING, "%s: %s", context->params.settings.db[i].database->name,
                   err.text);
     }
+    ovnha_previous_files_unpin(context, i, second);
     set_aside(context, i, second);
 }
 

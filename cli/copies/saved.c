@@ -72,7 +72,7 @@ static enum ovnha_result count_record(void *counts, size_t index,
 }
 
 /* Verifies what ovsdb-client wrote, which is the schema and one transaction, and puts
- * {TABLE: N} into `counts`.  ovsdb-client exits with 0 even if its writes failed. */
+ * {TABLE: N} into `counts`. */
 static enum ovnha_result verify(const char *path, json_t *schema, json_t *counts,
                                 struct ovnha_err *err)
 {

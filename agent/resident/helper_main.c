@@ -6,6 +6,8 @@
  *
  *   ovnha-helper cluster-facts RESOURCE NODE MS
  *       prints {"managed": BOOL, "promoted": NODE or ""}, after MS milliseconds at most
+ *   ovnha-helper guarded-peer RESOURCE NODE MS
+ *       prints {"guarded": NODE or ""} (guarded_peer.h)
  *   ovnha-helper probe-cib
  *       ends when the CIB answers
  *   ovnha-helper look-up-nodes MS | look-up-nodes-again MS
@@ -36,6 +38,7 @@
 #include "agent/base/log_qb.h"
 #include "agent/cluster/cib.h"
 #include "agent/cluster/crm_mon.h"
+#include "agent/cluster/guarded_peer.h"
 #include "agent/cluster/node_lookup.h"
 #include "agent/host/set_aside.h"
 #include "resident.h"
@@ -217,6 +220,13 @@ int main(int argc, char *argv[])
     if (argc == 5 && strcmp(argv[1], "cluster-facts") == 0) {
         return cluster_facts(argv[2], argv[3], argv[4]);
     }
+    if (argc == 5 && strcmp(argv[1], "guarded-peer") == 0) {
+        ovnha_msec deadline;
+
+        return read_deadline(argv[4], &deadline)
+                   ? ovnha_guarded_peer_print(argv[2], argv[3], deadline)
+                   : EXIT_FAILURE;
+    }
     if (argc == 2 && strcmp(argv[1], "probe-cib") == 0) {
         return probe_cib();
     }
@@ -230,7 +240,8 @@ int main(int argc, char *argv[])
     }
     fprintf(stderr,
             "usage: %s cluster-facts RESOURCE NODE MS | probe-cib | look-up-nodes MS | "
-            "look-up-nodes-again MS | set-aside MS | run\n",
+            "look-up-nodes-again MS | guarded-peer RESOURCE NODE MS | set-aside MS | "
+            "run\n",
             argv[0]);
     return EXIT_FAILURE;
 }

@@ -240,6 +240,8 @@ start_writer upgrade
 begin "at first"
 is_well "at first"
 upgrade
+check_processes
+CHECK_PROCESSES=no # the released versions leave zombies
 downgrade
 stop_writer
 ok_within "$LIMIT" "the same data everywhere" data_is_equal

@@ -14,6 +14,7 @@
 #include "agent/base/memory.h"
 #include "forced_promote.h"
 #include "port_check.h"
+#include "reinit.h"
 #include "served.h"
 #include "tls_check.h"
 #include "units.h"
@@ -185,6 +186,7 @@ static bool begin(struct ovnha_operation *operation,
 {
     struct ovnha_err err = {""};
     const enum ovnha_ocf code = check(context, invocation, operation->action, &err);
+    bool moved = false;
 
     context->deadline = operation->deadline;
     if (code != OVNHA_OCF_SUCCESS) {
@@ -192,6 +194,12 @@ static bool begin(struct ovnha_operation *operation,
         return false;
     }
     plan(operation, context);
+    if (operation->action == OVNHA_START &&
+        ovnha_reinit_before_start(context, &operation->facts, &moved, &err) != OVNHA_OK) {
+        end(operation, invocation, OVNHA_OCF_ERR_GENERIC, err.text);
+    } else if (moved) {
+        plan(operation, context);
+    }
     return !operation->is_over;
 }
 

@@ -391,8 +391,8 @@ void ovnha_candidacy(const struct ovnha_candidacy_facts *facts,
     } else if (find_unreadable(facts, facts->self)) {
         conclude(
             verdict, OVNHA_MAY_NOT,
-            "its record, %s, cannot be understood: move it away while the resource is "
-            "stopped on this node",
+            "its record, %s, cannot be understood: rebuild this node with 'ovnha reinit'; "
+            "without an active node, move the file away while the resource is stopped",
             find_unreadable(facts, facts->self));
     } else if (!whole) {
         conclude(

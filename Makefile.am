@@ -96,6 +96,7 @@ include mk/backup.mk
 include mk/promotion.mk
 include mk/verify.mk
 include mk/suite.mk
+include mk/systemd.mk
 include bench/automake.mk
 
 # The time of everything in a release: the last commit's, or what the release that this is made

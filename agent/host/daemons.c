@@ -9,7 +9,9 @@
 
 #include <ovnha/spawn.h>
 
+#include "agent/base/file_limit.h"
 #include "agent/base/log.h"
+#include "agent/base/scope.h"
 
 /* A server that its monitor had just started again has its pidfile by then. */
 #define RESTART_MS 200
@@ -30,6 +32,39 @@ void ovnha_words_add(struct ovnha_words *words, const char *format, ...)
         words->argv[words->n] = words->text[words->n];
         words->n++;
     }
+}
+
+void ovnha_daemons_prepare_start(const char *resource, ovnha_msec deadline)
+{
+    const pid_t self = getpid();
+
+    ovnha_file_limit_raise(0);
+    ovnha_scope_create(resource, &self, 1, deadline);
+}
+
+_Static_assert(OVNHA_DB_MAX + 2 <= OVNHA_SCOPE_PIDS_MAX, "servers, northd, the daemon");
+
+void ovnha_daemons_adopt(const struct ovnha_context *context)
+{
+    const struct ovnha_settings *settings = &context->params.settings;
+    pid_t pids[OVNHA_SCOPE_PIDS_MAX] = {getpid()};
+    size_t n = 1;
+
+    for (size_t i = 0; i < settings->n_dbs + settings->manage_northd; i++) {
+        const struct ovnha_daemon_paths paths = i < settings->n_dbs
+                                                    ? ovnha_context_server(context, i)
+                                                    : ovnha_context_northd(context);
+        struct ovnha_daemon daemon;
+
+        if (ovnha_daemon_look(&paths, &daemon, NULL) == OVNHA_OK &&
+            daemon.presence == OVNHA_PRESENCE_RUNNING && daemon.pid > 0) {
+            pids[n++] = daemon.pid;
+        }
+    }
+    for (size_t i = 0; i < n; i++) {
+        ovnha_file_limit_raise(pids[i]);
+    }
+    ovnha_scope_create(context->invocation->resource, pids, n, context->deadline);
 }
 
 enum ovnha_result ovnha_daemons_run(const struct ovnha_words *args,

@@ -19,6 +19,14 @@ struct ovnha_words {
 void ovnha_words_add(struct ovnha_words *words, const char *format, ...)
     OVNHA_PRINTF(2, 3);
 
+/* Call before starting a daemon, which inherits from this process: raises the file limit
+ * (file_limit.h), and leaves Pacemaker's systemd unit (scope.h). */
+void ovnha_daemons_prepare_start(const char *resource, ovnha_msec deadline);
+
+/* The same for the calling daemon and for the servers that are running already, which
+ * another agent or an older version may have started. */
+void ovnha_daemons_adopt(const struct ovnha_context *context);
+
 /* Run what starts or stops a daemon: that lives longer than this operation, and what
  * Pacemaker tells the operation is not for it.  `env` is added; NULL: nothing. */
 enum ovnha_result ovnha_daemons_run(const struct ovnha_words *args,

@@ -63,6 +63,7 @@ enum ovnha_result ovnha_ovn_ctl_start_server(const struct ovnha_context *context
                         params->tls[i].cacert);
     }
     ovnha_words_add(&args, "%s", database->start_verb);
+    ovnha_daemons_prepare_start(context->invocation->resource, deadline);
     return run_in(context, &env, &args, deadline, err);
 }
 
@@ -103,6 +104,7 @@ enum ovnha_result ovnha_ovn_ctl_start_northd(const struct ovnha_context *context
                         context->params.northd_threads);
     }
     ovnha_words_add(&args, "start_northd");
+    ovnha_daemons_prepare_start(context->invocation->resource, deadline);
     return run_in(context, &env, &args, deadline, err);
 }
 

@@ -7,7 +7,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/resource.h>
 #include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
@@ -32,9 +31,6 @@
 
 #define TERM_MS 500
 
-/* A connection for each client; as ovn-ctl, but for more than 8,192 of them. */
-#define FILES_MAX 65536
-
 /* Logs are rotated where they are named *.log, and servers told of it by all *.ctl. */
 static void name(char to[OVNHA_RELAY_PATH_SIZE], const char *directory,
                  const char *resource, const char *suffix)
@@ -55,6 +51,7 @@ void ovnha_run_relay_init(struct ovnha_relay *relay,
     ovnha_relay_params_parse_leniently(ovnha_env_parameter, NULL, &relay->params);
     relay->deadline = ovnha_deadline_part(
         ovnha_deadline_after(now, invocation->timeout_ms), now, EXIT_MARGIN_PERCENT);
+    relay->resource = resource;
     rundir = relay->params.ovn_rundir;
     name(relay->pidfile, rundir, resource, "pid");
     name(relay->control, rundir, resource, "ctl");
@@ -237,17 +234,6 @@ static enum ovnha_result write_listener(const struct ovnha_relay *relay,
  * What is done to it.
  */
 
-/* The limit is inherited. */
-static void allow_many_clients(void)
-{
-    struct rlimit limit;
-
-    if (getrlimit(RLIMIT_NOFILE, &limit) == 0 && limit.rlim_cur < FILES_MAX) {
-        limit.rlim_cur = limit.rlim_max < FILES_MAX ? limit.rlim_max : FILES_MAX;
-        (void)setrlimit(RLIMIT_NOFILE, &limit);
-    }
-}
-
 /* With --monitor one that crashes is started again at once; it writes its log as ovn-ctl
  * has the others do. */
 static enum ovnha_result run_server(const struct ovnha_relay *relay,
@@ -274,7 +260,7 @@ static enum ovnha_result run_server(const struct ovnha_relay *relay,
     }
     ovnha_words_add(&args, "%s", relay->listener);
     ovnha_words_add(&args, "relay:%s:%s", params->database->schema, params->source);
-    allow_many_clients();
+    ovnha_daemons_prepare_start(relay->resource, relay->deadline);
     return ovnha_daemons_run(&args, NULL, relay->deadline, err);
 }
 

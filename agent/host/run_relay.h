@@ -27,6 +27,7 @@ enum ovnha_relay_state {
 #define OVNHA_RELAY_PATH_SIZE 512
 
 struct ovnha_relay {
+    const char *resource; /* borrowed from the invocation */
     struct ovnha_relay_params params;
     ovnha_msec deadline; /* of the operation, with a margin for the exit */
     char pidfile[OVNHA_RELAY_PATH_SIZE];

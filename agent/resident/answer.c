@@ -18,6 +18,7 @@
 #include <ovnha/source.h>
 #include <ovnha/unixctl.h>
 
+#include "agent/base/file_limit.h"
 #include "agent/host/run_northd.h"
 #include "divergence.h"
 
@@ -94,6 +95,17 @@ static void add_position(const struct resident *r, size_t i, json_t *database)
     }
 }
 
+/* From the kernel, because a server at its limit accepts no connection. */
+static void add_open_files(pid_t pid, json_t *database)
+{
+    int64_t used, limit;
+
+    if (ovnha_file_limit_usage(pid, &used, &limit)) {
+        json_object_set_new(database, "open-files", json_integer(used));
+        json_object_set_new(database, "open-files-limit", json_integer(limit));
+    }
+}
+
 static json_t *database_to_json(const struct resident *r, size_t i, json_t *files)
 {
     const char *name = r->facts.settings.db[i].database->name;
@@ -118,6 +130,7 @@ static json_t *database_to_json(const struct resident *r, size_t i, json_t *file
         ask(r->context.paths.control[i], true, database);
     }
     add_position(r, i, database);
+    add_open_files(server->pid, database);
     return database;
 }
 

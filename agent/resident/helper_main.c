@@ -40,6 +40,7 @@
 #include "agent/cluster/crm_mon.h"
 #include "agent/cluster/guarded_peer.h"
 #include "agent/cluster/node_lookup.h"
+#include "agent/host/daemons.h"
 #include "agent/host/set_aside.h"
 #include "resident.h"
 
@@ -162,6 +163,14 @@ static void ready(enum ovnha_result result, const struct ovnha_err *err)
     }
 }
 
+static void adopt_servers(const struct ovnha_invocation *invocation)
+{
+    struct ovnha_context context;
+
+    ovnha_context_init_leniently(&context, invocation);
+    ovnha_daemons_adopt(&context);
+}
+
 static int run_resident(int argc, char *argv[])
 {
     struct ovnha_invocation invocation;
@@ -172,6 +181,7 @@ static int run_resident(int argc, char *argv[])
     }
     ovnha_invocation_read(argc, argv, ovnha_env_variable, NULL, &invocation);
     open_log(&invocation);
+    adopt_servers(&invocation);
     code = ovnha_resident_run(&invocation, ready);
     ovnha_log_qb_fini();
     ovnha_invocation_clear(&invocation);

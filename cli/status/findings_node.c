@@ -133,6 +133,29 @@ static void judge_server(const char *node, const struct ovnha_overview_db *db,
     }
 }
 
+/* Each client takes one file descriptor. */
+#define OPEN_FILES_WARNING_PERCENT 80
+
+static void judge_open_files(const char *node, const struct ovnha_overview_db *db,
+                             bool active, struct ovnha_findings *f)
+{
+    const long long used = db->open_files, limit = db->open_files_limit;
+    const bool exhausted = used >= limit;
+
+    if (limit <= 0 || used * 100 < limit * OPEN_FILES_WARNING_PERCENT) {
+        return;
+    }
+    ovnha_findings_add(f, exhausted && active ? OVNHA_CRITICAL : OVNHA_WARNING,
+                       "open-files", node,
+                       "the %s server on %s uses %lld of %lld file descriptors%s",
+                       db->name, node, used, limit,
+                       exhausted ? " and accepts no more clients" : "");
+    ovnha_advise(f,
+                 "on %s: prlimit --pid %lld --nofile=%lld; to keep the limit, set "
+                 "LimitNOFILE for pacemaker.service",
+                 node, (long long)db->pid, 2 * limit);
+}
+
 static void judge_damage(const struct ovnha_overview *o, const char *node,
                          const struct ovnha_overview_damage *damage,
                          struct ovnha_findings *f)
@@ -172,6 +195,7 @@ static void judge_copy(const struct ovnha_overview *o,
         judge_server(node->name, &node->db[i], duty, f);
     }
     for (size_t i = 0; i < node->n_dbs; i++) {
+        judge_open_files(node->name, &node->db[i], active, f);
         judge_damage(o, node->name, &node->db[i].damage, f);
     }
     /* A northd that computes does not say what it is, and is not in trouble. */

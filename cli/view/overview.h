@@ -50,6 +50,7 @@ struct ovnha_overview_db {
     char file_trouble[OVNHA_OVERVIEW_TEXT];
     bool unwritable; /* its server cannot write: that is what the trouble is */
     int64_t pid, sessions, bytes, synced_bytes, compactions;
+    int64_t open_files, open_files_limit;
     struct ovnha_overview_damage damage;
     int64_t verified_at; /* last complete check of its file, in s since 1970 */
     int64_t written_at; /* its last record, in s since 1970 */

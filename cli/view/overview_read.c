@@ -187,6 +187,8 @@ static void take_db(struct ovnha_overview_db *db, json_t *from)
     db->unwritable = json_is_false(json_object_get(file, "writable"));
     db->pid = number(from, "pid");
     db->sessions = number(from, "sessions");
+    db->open_files = number(from, "open-files");
+    db->open_files_limit = number(from, "open-files-limit");
     db->bytes = number(from, "bytes");
     db->read = number(from, "read");
     db->synced_bytes = number(file, "synced");

@@ -130,6 +130,9 @@ static bool change_db(struct ovnha_overview_db *db, const char *word)
     } else if (strcmp(word, "unwritable") == 0) {
         db->unwritable = true;
         COPY(db->file_trouble, "No space left on device");
+    } else if (strncmp(word, "files=", 6) == 0) {
+        db->open_files = strtol(word + 6, NULL, 10);
+        db->open_files_limit = 1000;
     } else if (strcmp(word, "late") == 0) {
         db->lag_ms = 7000;
     } else if (strcmp(word, "full") == 0) {

@@ -2,8 +2,10 @@
 /* Starts, stops and asks the resident helper. */
 #include "helper_client.h"
 
+#include <limits.h>
 #include <poll.h>
 #include <signal.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/wait.h>
@@ -172,17 +174,45 @@ static enum ovnha_result ask_version(const struct ovnha_context *context, char *
     }
 }
 
-/* It keeps what it was started with.  Other parameters are a monitor's business: in a
- * role change this one knows the others, and one that is started then does not yet. */
+/* Whether the daemon's executable was deleted, as by a package upgrade that keeps the
+ * version number, and there is a new one to start. */
+static bool is_executable_replaced(const struct ovnha_context *context)
+{
+    static const char deleted[] = " (deleted)";
+    const ssize_t suffix = sizeof deleted - 1;
+    char link[64], target[PATH_MAX];
+    pid_t pid;
+    const int pidfd = ovnha_helper_lock_pin(context, &pid);
+
+    if (pidfd < 0) {
+        return false;
+    }
+    snprintf(link, sizeof link, "/proc/%d/exe", (int)pid);
+    const ssize_t length = readlink(link, target, sizeof target);
+
+    close(pidfd);
+    return length > suffix && memcmp(target + length - suffix, deleted, suffix) == 0 &&
+           access(context->invocation->helper, X_OK) == 0;
+}
+
+/* It keeps what it was started with.  Other parameters, or a new executable of the same
+ * version, are a monitor's business: in a role change this one knows the others, and one
+ * that is started then does not yet. */
 static bool is_right(const struct ovnha_context *context, const char *version)
 {
     const char *action = context->invocation->action;
-    const size_t length = strlen(PACKAGE_VERSION);
+    const bool same = strcmp(version, PACKAGE_VERSION) == 0;
 
-    return strcmp(version, PACKAGE_VERSION) == 0 ||
-           (strncmp(version, PACKAGE_VERSION " ", length + 1) == 0 &&
-            strcmp(action, "monitor") != 0 && strcmp(action, "reload-agent") != 0 &&
-            strcmp(action, "start") != 0);
+    if (strcmp(action, "monitor") != 0 && strcmp(action, "reload-agent") != 0 &&
+        strcmp(action, "start") != 0) {
+        return same ||
+               strncmp(version, PACKAGE_VERSION " ", strlen(PACKAGE_VERSION " ")) == 0;
+    }
+    if (same && !context->invocation->is_probe && is_executable_replaced(context)) {
+        ovnha_log(LOG_NOTICE, "restarting the daemon: its executable was replaced");
+        return false;
+    }
+    return same;
 }
 
 enum ovnha_result ovnha_helper_find(const struct ovnha_context *context,

@@ -10,8 +10,8 @@
 /* The agent's side of the resident helper (resident.h). */
 
 /* Whether one is there for `context->invocation`.  One of another version, or that was
- * started with other parameters, or that hangs, is ended: then OVNHA_ERR_MISSING.  There
- * was none: OVNHA_ERR_UNAVAILABLE. */
+ * started with other parameters, or whose executable was replaced, or that hangs, is
+ * ended: then OVNHA_ERR_MISSING.  There was none: OVNHA_ERR_UNAVAILABLE. */
 enum ovnha_result ovnha_helper_find(const struct ovnha_context *context,
                                     ovnha_msec deadline,
                                     struct ovnha_err *err) OVNHA_MUST_USE;

@@ -47,13 +47,9 @@ static bool make_program(void)
            chmod(program, 0700) == 0;
 }
 
-static int set_up(void **state)
+static void use_directory(const char *directory)
 {
-    (void)state;
-    snprintf(base, sizeof base, "/tmp/ovnha-client-XXXXXX");
-    if (!mkdtemp(base)) {
-        return -1;
-    }
+    ovnha_text_copy(base, sizeof base, directory);
     snprintf(program, sizeof program, "%s/ovnha-helper", base);
     snprintf(note, sizeof note, "%s/started", base);
     memset(&context, 0, sizeof context);
@@ -64,6 +60,17 @@ static int set_up(void **state)
     snprintf(context.paths.state_dir, OVNHA_PATH_SIZE, "%s/ovndb", base);
     snprintf(control, sizeof control, "%s/ovndb/helper.ctl", base);
     ovnha_text_copy(context.paths.helper, OVNHA_PATH_SIZE, control);
+}
+
+static int set_up(void **state)
+{
+    char directory[] = "/tmp/ovnha-client-XXXXXX";
+
+    (void)state;
+    if (!mkdtemp(directory)) {
+        return -1;
+    }
+    use_directory(directory);
     helper = 0;
     return make_program() ? mkdir(context.paths.state_dir, 0700) : -1;
 }
@@ -354,6 +361,52 @@ static void test_a_role_change_keeps_one_with_other_parameters(void **state)
     assert_finds("promote", OVNHA_OK);
 }
 
+/* The test's own program, from a copy that is deleted once it runs. */
+static void run_from_deleted_copy(int ready)
+{
+    char self[32], copy[96], fd[16];
+    const char *const argv[] = {"cp", self, copy, NULL};
+    struct ovnha_spawn_result result;
+
+    snprintf(self, sizeof self, "/proc/%d/exe", (int)getpid());
+    snprintf(copy, sizeof copy, "%s/copy", base);
+    snprintf(fd, sizeof fd, "%d", ready);
+    if (ovnha_spawn_run(&(struct ovnha_spawn){.argv = argv}, &result, in(SOON), NULL) ==
+        OVNHA_OK) {
+        execl(copy, copy, base, fd, (char *)NULL);
+    }
+}
+
+static int be_deleted_copy(char *argv[])
+{
+    use_directory(argv[1]);
+    unlink(argv[0]);
+    be_of_this_version((int)strtol(argv[2], NULL, 10));
+    return EXIT_SUCCESS;
+}
+
+static void test_a_monitor_ends_one_whose_executable_was_replaced(void **state)
+{
+    (void)state;
+    start(run_from_deleted_copy);
+    assert_finds("monitor", OVNHA_ERR_MISSING);
+}
+
+static void test_a_role_change_keeps_one_whose_executable_was_replaced(void **state)
+{
+    (void)state;
+    start(run_from_deleted_copy);
+    assert_finds("promote", OVNHA_OK);
+}
+
+static void test_one_is_kept_while_there_is_no_new_executable(void **state)
+{
+    (void)state;
+    start(run_from_deleted_copy);
+    assert_int_equal(unlink(program), 0);
+    assert_finds("monitor", OVNHA_OK);
+}
+
 /*
  * The start of another.
  */
@@ -416,7 +469,7 @@ static void test_the_helper_does_not_run_beside_another(void **state)
     assert_int_not_equal(access(member, F_OK), 0); /* it has written nothing */
 }
 
-int main(void)
+int main(int argc, char *argv[])
 {
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
     const struct CMUnitTest tests[] = {
@@ -431,11 +484,17 @@ int main(void)
         TEST(test_another_version_is_ended),
         TEST(test_a_monitor_ends_one_with_other_parameters),
         TEST(test_a_role_change_keeps_one_with_other_parameters),
+        TEST(test_a_monitor_ends_one_whose_executable_was_replaced),
+        TEST(test_a_role_change_keeps_one_whose_executable_was_replaced),
+        TEST(test_one_is_kept_while_there_is_no_new_executable),
         TEST(test_one_that_stands_still_is_replaced),
         TEST(test_one_that_never_listens_is_replaced),
         TEST(test_none_is_started_beside_another),
         TEST(test_the_helper_does_not_run_beside_another),
     };
 
+    if (argc == 3) {
+        return be_deleted_copy(argv);
+    }
     return cmocka_run_group_tests_name("helper_client", tests, NULL, NULL);
 }

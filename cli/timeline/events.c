@@ -33,6 +33,7 @@ static struct ovnha_event *add(struct ovnha_events *events, const char *kind,
 
     memset(event, 0, sizeof *event);
     event->kind = kind;
+    event->sequence = events->n;
     event->earliest = event->from = event->to = at;
     ovnha_text_copy_utf8(event->host, sizeof event->host, host);
     return event;
@@ -294,7 +295,13 @@ static int compare(const void *a, const void *b)
     if (x->from != y->from) {
         return x->from < y->from ? -1 : 1;
     }
-    return (x->to > y->to) - (x->to < y->to);
+    if (x->to != y->to) {
+        return x->to < y->to ? -1 : 1;
+    }
+    /* The result must not depend on how the logs are split into files. */
+    const int host = strcmp(x->host, y->host);
+
+    return host ? host : (x->sequence > y->sequence) - (x->sequence < y->sequence);
 }
 
 /* The same line of two logs, or an operation of which a log tells more than the CIB. */

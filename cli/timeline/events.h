@@ -14,6 +14,10 @@
 
 #define OVNHA_LOG_WORD 64
 
+/* No line of interest is longer, and matching a line against formats takes a power of its
+ * length. */
+#define OVNHA_LOG_LINE_MAX 4096
+
 /* That a node is lost, as other nodes notice it. */
 enum ovnha_event_loss {
     OVNHA_LOSS_NONE,
@@ -35,6 +39,7 @@ struct ovnha_event {
     const char *kind;
     int64_t from, to;  /* milliseconds since the epoch */
     int64_t earliest;  /* when it may have begun: the CIB has whole seconds */
+    size_t sequence;   /* in the order of reading */
     bool cause;        /* may be what a role change came from */
     bool detail;       /* of interest to few */
     bool ends_service; /* clients are not served from then on, if they were */
@@ -76,7 +81,7 @@ void ovnha_events_add_address(struct ovnha_events *events, const char *resource)
 bool ovnha_events_has_address(const struct ovnha_events *events, const char *resource);
 
 /* A line may be about anything; what has nothing to do with this is passed over, and so
- * is a line of more than 4096 bytes. */
+ * is a line of more than OVNHA_LOG_LINE_MAX bytes. */
 void ovnha_events_add_line(struct ovnha_events *events, const char *line, time_t now);
 
 /* The history of operations in the CIB, which may be no XML. */

@@ -245,10 +245,24 @@ static void shorten_record(struct ovnha_event *event, const struct ovnha_log_lin
     event->detail = is(line, OVNHA_LINE_OBEYS);
 }
 
+/* A line whose last value is empty ends with a blank, which was trimmed. */
+static const struct ovnha_log_line *find_line(const char *text,
+                                              struct ovnha_line_values *values)
+{
+    const struct ovnha_log_line *line = ovnha_log_line_find(text, values);
+    char padded[OVNHA_LOG_LINE_MAX + 2];
+
+    if (line) {
+        return line;
+    }
+    snprintf(padded, sizeof padded, "%s ", text);
+    return ovnha_log_line_find(padded, values);
+}
+
 static void read_own(struct ovnha_events *events, const struct ovnha_log_entry *entry)
 {
     struct ovnha_line_values values;
-    const struct ovnha_log_line *line = ovnha_log_line_find(entry->text, &values);
+    const struct ovnha_log_line *line = find_line(entry->text, &values);
 
     if (line) {
         struct ovnha_event *event =
@@ -264,16 +278,12 @@ static void read_own(struct ovnha_events *events, const struct ovnha_log_entry *
     }
 }
 
-/* Nothing that is told here is longer, and to compare a line with formats takes a power
- * of its length. */
-#define LINE_LIMIT 4096
-
 void ovnha_events_add_line(struct ovnha_events *events, const char *line, time_t now)
 {
     struct ovnha_log_entry entry;
     char own[2 * OVNHA_LOG_WORD];
 
-    if (strnlen(line, LINE_LIMIT + 1) > LINE_LIMIT ||
+    if (strnlen(line, OVNHA_LOG_LINE_MAX + 1) > OVNHA_LOG_LINE_MAX ||
         !ovnha_log_entry_parse(line, now, &entry)) {
         return;
     }

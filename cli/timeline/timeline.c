@@ -17,52 +17,12 @@
 #include "cli/base/stamp.h"
 #include "cli/view/vip.h"
 #include "failover.h"
+#include "log_set.h"
 
-/* Of a log only the end is read. */
-#define LOG_LIMIT (256L * 1024 * 1024)
+#define CIB_LIMIT (256L * 1024 * 1024)
 
-/* A line of it is 200 bytes as a rule: far below LOG_LIMIT. */
-#define JOURNAL_SINCE "-7d"
-#define JOURNAL_LINES "500000"
-
-/* A Pacemaker or a journal that hangs is often why somebody asks. */
-#define JOURNAL_MS 30000
-#define CIB_MS     10000
-
-static enum ovnha_result capture(const char *const *argv, int ms, char **text,
-                                 struct ovnha_err *err)
-{
-    const struct ovnha_spawn spawn = {.argv = argv};
-
-    return ovnha_spawn_capture(&spawn, text, LOG_LIMIT,
-                               ovnha_deadline_after(ovnha_now(), ms), err);
-}
-
-/* Closes it; false with errno, also for NULL. */
-static bool read_log(FILE *log, struct ovnha_events *events)
-{
-    const time_t now = time(NULL);
-    char *line = NULL;
-    size_t size = 0;
-
-    if (!log) {
-        return false;
-    }
-    if (fseek(log, 0, SEEK_END) == 0 && ftell(log) > LOG_LIMIT) {
-        fseek(log, -LOG_LIMIT, SEEK_END);
-    } else {
-        rewind(log);
-    }
-    while (getline(&line, &size, log) > 0) {
-        line[strcspn(line, "\n")] = '\0';
-        ovnha_events_add_line(events, line, now);
-    }
-    const bool ok = !ferror(log);
-
-    free(line);
-    fclose(log);
-    return ok;
-}
+/* A Pacemaker that hangs is often why somebody asks. */
+#define CIB_MS 10000
 
 /* "KEY value" or "KEY=value" in a file of settings. */
 static bool read_setting(const char *path, const char *key, char value[512])
@@ -76,8 +36,8 @@ static bool read_setting(const char *path, const char *key, char value[512])
         const size_t length = strlen(key);
 
         if (strncmp(text, key, length) == 0 && strchr("=: \t", text[length])) {
-            text += length + strspn(text + length, "=: \t\"");
-            snprintf(value, 512, "%.*s", (int)strcspn(text, "\" \t\n"), text);
+            text += length + strspn(text + length, "=: \t\"'");
+            snprintf(value, 512, "%.*s", (int)strcspn(text, "\"' \t\r\n"), text);
             found = value[0] != '\0';
         }
     }
@@ -88,8 +48,8 @@ static bool read_setting(const char *path, const char *key, char value[512])
 }
 
 /* As Pacemaker's daemons find it, which have these files as their environment; "none": it
- * writes none. */
-static bool read_pacemakers_log(struct ovnha_events *events)
+ * writes none.  Returns the time of its first line, or INT64_MAX. */
+static int64_t add_pacemakers_log(struct ovnha_log_set *logs)
 {
     const char *set = getenv("PCMK_logfile");
     char path[512];
@@ -100,55 +60,40 @@ static bool read_pacemakers_log(struct ovnha_events *events)
                !read_setting("/etc/sysconfig/pacemaker", "PCMK_logfile", path)) {
         snprintf(path, sizeof path, "/var/log/pacemaker/pacemaker.log");
     }
-    return path[0] == '/' && read_log(fopen(path, "re"), events);
+    return path[0] == '/' ? ovnha_log_set_add_rotated(logs, path) : INT64_MAX;
 }
 
-/* It has less than the detail log: nothing below "notice". */
-static bool read_journal(struct ovnha_events *events)
+static bool add_given_logs(const struct ovnha_cli *cli, struct ovnha_log_set *logs)
 {
-    static const char *const argv[] = {
-        "journalctl", "-q",          "-o", "short-iso-precise", "-S", JOURNAL_SINCE,
-        "-n",         JOURNAL_LINES, "-u", "pacemaker",         "-u", "corosync",
-        NULL};
-    const size_t before = events->n;
     struct ovnha_err err;
-    char *text;
-
-    if (capture(argv, JOURNAL_MS, &text, &err) != OVNHA_OK) {
-        return false;
-    }
-    (void)read_log(*text ? fmemopen(text, strlen(text), "r") : NULL, events);
-    free(text);
-    return events->n > before;
-}
-
-static bool read_given(const struct ovnha_cli *cli, struct ovnha_events *events)
-{
     bool ok = true;
 
     for (size_t i = 0; i < cli->n_logs + cli->n_operands; i++) {
         const char *path = i < cli->n_logs ? cli->log[i] : cli->operand[i - cli->n_logs];
 
-        if (!read_log(fopen(path, "re"), events)) {
-            fprintf(stderr, "ovnha: cannot read the log %s: %s\n", path, strerror(errno));
+        if (ovnha_log_set_add_file(logs, path, &err) != OVNHA_OK) {
+            fprintf(stderr, "ovnha: cannot read the log %s: %s\n", path, err.text);
             ok = false;
         }
     }
     return ok;
 }
 
-static void read_own_logs(struct ovnha_events *events)
+/* The journal has nothing below "notice", so it only covers the time before the detail
+ * log begins. */
+static void add_own_logs(struct ovnha_log_set *logs)
 {
+    const int64_t first = add_pacemakers_log(logs);
     char path[512];
 
-    if (!read_pacemakers_log(events) && !read_journal(events)) {
+    if (!ovnha_log_set_add_journal(logs, first) && first == INT64_MAX) {
         fprintf(stderr,
                 "ovnha: neither Pacemaker's detail log nor the journal can be read "
                 "here (as root, or a member of haclient?): what follows is by the "
                 "CIB alone\n");
     }
     if (read_setting("/etc/corosync/corosync.conf", "logfile", path) && path[0] == '/') {
-        (void)read_log(fopen(path, "re"), events);
+        (void)ovnha_log_set_add_rotated(logs, path);
     }
 }
 
@@ -164,7 +109,9 @@ static char *read_cib(const struct ovnha_cli *cli)
         if (!text) {
             fprintf(stderr, "ovnha: cannot read %s: %s\n", cli->cib, strerror(errno));
         }
-    } else if (capture(argv, CIB_MS, &text, &err) != OVNHA_OK) {
+    } else if (ovnha_spawn_capture(&(struct ovnha_spawn){.argv = argv}, &text, CIB_LIMIT,
+                                   ovnha_deadline_after(ovnha_now(), CIB_MS),
+                                   &err) != OVNHA_OK) {
         fprintf(stderr, "ovnha: the history in the CIB is missing: %s\n", err.text);
         text = NULL;
     }
@@ -269,6 +216,7 @@ static int find_and_print(const struct ovnha_cli *cli, const struct ovnha_events
 int ovnha_cli_timeline(const struct ovnha_cli *cli)
 {
     struct ovnha_events events = {.n = 0};
+    struct ovnha_log_set logs = {.n = 0};
     int64_t since = 0;
     int code = EXIT_UNKNOWN;
 
@@ -279,13 +227,15 @@ int ovnha_cli_timeline(const struct ovnha_cli *cli)
         return EXIT_UNKNOWN;
     }
     char *cib = read_cib(cli);
-    if (begin(cli, cib, &events) && read_given(cli, &events)) {
+    if (begin(cli, cib, &events) && add_given_logs(cli, &logs)) {
         if (!cli->cib) {
-            read_own_logs(&events);
+            add_own_logs(&logs);
         }
+        ovnha_log_set_read(&logs, &events);
         ovnha_events_settle(&events);
         code = find_and_print(cli, &events, since);
     }
+    ovnha_log_set_clear(&logs);
     free(events.event);
     free(cib);
     return code;

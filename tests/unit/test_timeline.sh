@@ -289,14 +289,71 @@ says "journal: what it has" "16:53:53.331 .*process 218 has ended" "stop vip: " 
 	"node1 attempts generation" "start vip: "
 says_not "journal: steps are not in it" "open-clients"
 is "journal: it is asked for" "$(<"$work/asked")" \
-	"-q -o short-iso-precise -S -7d -n 500000 -u pacemaker -u corosync"
+	"-q -o short-iso-precise -S -7d -n 500000 -u pacemaker -u corosync -u ovnha-*.scope"
 told=$(TZ=CET-1 here none)
 says "journal: its stamps have a zone" "17:53:53.331 .*process 218 has ended"
+began=$(($(date +%s) - 60))
+echo "$(date -d "@$began" +%FT%T.250) node1 pacemakerd [1] (main) info: started" >"$work/new.log"
+told=$(here "$work/new.log")
+says "journal: it is read when the detail log was emptied" "from node2 to node1"
+ok "journal: only up to the start of the detail log" grep -q -- "--until=@$began.250\$" "$work/asked"
 rm "$work/asked"
+echo "$(date -d "8 days ago" +%FT%T.250) node1 pacemakerd [1] (main) info: started" >"$work/old.log"
+told=$(here "$work/old.log") || true
+refused "journal: not asked when the detail log covers the week" test -e "$work/asked"
+: >"$work/journal"
 told=$(here "$data/kill-node1.txt")
 says "the detail log: it is read" "from node2 to node1"
-refused "the detail log: the journal is not asked then" test -e "$work/asked"
-: >"$work/journal"
+
+# --- the same log in another form gives the same result ---------------------------------------
+
+others=("$data"/kill-node[23].txt)
+clean=$(timeline --all --since 400d --cib "$work/cib.xml" "$data/kill-node1.txt" "${others[@]}")
+same_result() { # DESCRIPTION FILE...: in the place of node1's log
+	is "$1" "$(timeline --all --since 400d --cib "$work/cib.xml" "${@:2}" "${others[@]}")" "$clean"
+}
+same_after() { # DESCRIPTION FILTER...
+	"${@:2}" <"$data/kill-node1.txt" >"$work/form"
+	same_result "$1" "$work/form"
+}
+same_after "CRLF" sed 's/$/\r/'
+same_after "CR" tr '\n' '\r'
+same_after "trailing blanks" sed 's/$/ \t /'
+same_after "trimmed lines" sed 's/ *$//'
+same_after "indented lines" sed 's/^/    /'
+same_after "NUL bytes before lines" sed 's/^/\x00\x00/'
+same_after "byte order marks" sed 's/^/\xef\xbb\xbf/'
+same_after "UTF-16" iconv -t UTF-16
+same_after "gzip" gzip
+same_after "xz" xz
+told=$clean
+says "a line whose last value is empty" "attached to nobody as"
+
+# Rotated in the middle of the promote operation.
+middle=$(grep -n -m1 'promote: open-clients' "$data/kill-node1.txt" | cut -d: -f1)
+for names in ".2.gz .1" "-20261121.gz -20261122"; do
+	read -r oldest older <<<"$names"
+	log=$(mktemp -d -p "$work")/pacemaker.log
+	sed -n 1,20p "$data/kill-node1.txt" | gzip >"$log$oldest"
+	sed -n "21,${middle}p" "$data/kill-node1.txt" >"$log$older"
+	sed "1,${middle}d" "$data/kill-node1.txt" >"$log"
+	same_result "rotated files, newest first: $names" "$log" "$log$older" "$log$oldest"
+	is "rotated files are found: $names" "$(here "$log" --all --since 400d "${others[@]}")" "$clean"
+done
+gzip <"$log" >"$log-20261123.gz"
+: >"$log"
+is "the log was just rotated" "$(here "$log" --all --since 400d "${others[@]}")" "$clean"
+cp "$data/power-off-node1.txt" "$log-20240101"
+touch -d "3 years ago" "$log-20240101"
+is "a file of an earlier year is not taken for the latest" "$(here "$log" --all --since 400d "${others[@]}")" "$clean"
+head -c 100 "$log$oldest" >"$log-20261101.gz"
+told=$(here "$log")
+says "a damaged rotated file is reported" "skipping the log .*20261101.gz: gzip failed" "from node2 to node1"
+told=$(timeline --cib "$work/cib.xml" "$log-20261101.gz") || true
+says "a damaged file that was named is an error" "cannot read the log .*20261101.gz: gzip failed"
+told=$(timeline --cib "$data/move-cib.xml" "$work/cib.xml")
+says "a file that is no log is reported" "no line of .*cib.xml begins with a time stamp"
+
 told=$(here "$work/no.log") || true
 says "journal: empty" "neither Pacemaker's detail log nor the journal can be read" "no promotion of ovndb is found"
 printf '#!/bin/sh\nexit 1\n' >"$work/bin/journalctl"

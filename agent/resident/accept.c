@@ -79,6 +79,10 @@ static enum ovnha_result check(const struct resident *r, struct ovnha_err *err)
             "%s has everything and can take over: there is no loss to accept",
             successor(r));
     }
+    /* A daemon that has just started may not have received its peers' state yet. */
+    if (!r->settled_at || !ovnha_deadline_passed(r->settled_at, ovnha_now())) {
+        return ovnha_fail(err, OVNHA_ERR_REFUSED, OVNHA_ACCEPT_BUSY);
+    }
     return OVNHA_OK;
 }
 

@@ -3,53 +3,110 @@
 
 #include "cli/base/common.h"
 
+#include <errno.h>
+#include <limits.h>
 #include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include <ovnha/deadline.h>
 
+#include "agent/base/env.h"
 #include "agent/resident/accept.h"
 #include "cli/base/stamp.h"
+#include "cli/view/cluster.h"
 #include "cli/view/overview.h"
 
 #define DEFAULT_WAIT_MS 180000
-#define RETRY_MS        50
-#define QUIET_MS        1000 /* a monitor is over before this, and is not worth a message */
+#define DAEMON_POLL_MS  50
+#define CLUSTER_POLL_MS 250
+#define CLUSTER_LOOK_MS 10000
+#define QUIET_MS        1000 /* a monitor ends before this and needs no message */
+
+/* All waiting is done here and not in the daemon, so that an interrupted command leaves
+ * no request behind. */
+struct waiting {
+    ovnha_msec began;
+    long limit_ms;
+    const char *announced;
+};
+
+/* Sleeps for 'ms' and returns true, or reports that the wait for 'what' has timed out. */
+static bool wait_more(struct waiting *waiting, const char *what, int ms)
+{
+    const ovnha_msec waited = ovnha_now() - waiting->began;
+    const double limit = (double)waiting->limit_ms / 1000;
+
+    if (waited >= waiting->limit_ms) {
+        fprintf(stderr,
+                "ovnha: %s has not ended within %g s: check 'ovnha status', or raise "
+                "--timeout\n",
+                what, limit);
+        return false;
+    }
+    if (waiting->announced != what && waited >= QUIET_MS) {
+        fprintf(stderr, "ovnha: waiting up to %g s for %s\n", limit, what);
+        waiting->announced = what;
+    }
+    poll(NULL, 0, ms);
+    return true;
+}
+
+/* Whether this node is known to run no daemon for 'resource', or for any if NULL. */
+static bool lacks_daemon(const char *resource)
+{
+    const char *state = ovnha_env_state_dir(ovnha_env_variable, NULL);
+    char name[OVNHA_NODE_SIZE], path[PATH_MAX];
+
+    if (!resource) {
+        return ovnha_cli_find_resources(state, "helper.ctl", name) == 0 &&
+               !ovnha_cli_takes_root(state);
+    }
+    snprintf(path, sizeof path, "%s/%s/helper.ctl", state, resource);
+    return access(path, F_OK) != 0 && errno == ENOENT;
+}
+
+/* Whether Pacemaker is in a transition, or is still electing its DC. */
+static bool pacemaker_is_busy(const char *resource)
+{
+    const struct ovnha_cli_limit limit = {
+        .deadline = ovnha_deadline_after(ovnha_now(), CLUSTER_LOOK_MS)};
+    struct ovnha_cli_cluster cluster;
+    char state[OVNHA_CLI_STATE_SIZE];
+    const bool busy =
+        ovnha_cli_cluster_read(resource, limit, &cluster, NULL) == OVNHA_OK &&
+        strcmp(ovnha_cli_cluster_state(cluster.dc, limit, state), "S_IDLE") != 0;
+
+    ovnha_cli_cluster_free(&cluster);
+    return busy;
+}
+
+/* Disaster recovery restores quorum just before this command.  Pacemaker then starts the
+ * resource, and the daemon is the last step of that. */
+static void await_start(struct waiting *waiting, const char *resource)
+{
+    while (lacks_daemon(resource) && pacemaker_is_busy(resource) &&
+           wait_more(waiting, "Pacemaker's transition", CLUSTER_POLL_MS)) {
+    }
+}
 
 /* Sends 'method' to the daemon, and again for as long as an operation keeps the daemon
- * busy.  The waiting is done here and not in the daemon, so that an interrupted command
- * leaves no request behind.  After a timeout, the daemon's last answer is returned. */
-static enum ovnha_result ask_when_idle(const struct ovnha_cli *cli, const char *resource,
+ * busy.  After a timeout, returns the daemon's last answer. */
+static enum ovnha_result ask_when_idle(struct waiting *waiting, const char *resource,
                                        const char *method, char **reply,
                                        struct ovnha_err *err)
 {
-    const long wait_ms = cli->timeout_ms ? cli->timeout_ms : DEFAULT_WAIT_MS;
-    const ovnha_msec began = ovnha_now();
-    bool announced = false;
-
     for (;;) {
         const enum ovnha_result result = ovnha_cli_ask(resource, method, reply, err);
 
-        if (!strstr(result == OVNHA_OK ? *reply : err->text, OVNHA_ACCEPT_BUSY)) {
-            return result;
-        }
-        if (ovnha_now() - began >= wait_ms) {
-            fprintf(stderr,
-                    "ovnha: the operation has not ended within %g s: check 'ovnha "
-                    "status', or raise --timeout\n",
-                    (double)wait_ms / 1000);
+        if (!strstr(result == OVNHA_OK ? *reply : err->text, OVNHA_ACCEPT_BUSY) ||
+            !wait_more(waiting, "the operation on this node", DAEMON_POLL_MS)) {
             return result;
         }
         free(*reply);
         *reply = NULL;
-        if (!announced && ovnha_now() - began >= QUIET_MS) {
-            fprintf(stderr, "ovnha: waiting up to %g s for an operation on this node\n",
-                    (double)wait_ms / 1000);
-            announced = true;
-        }
-        poll(NULL, 0, RETRY_MS);
     }
 }
 
@@ -74,12 +131,13 @@ static void print_copies(const struct ovnha_overview *overview)
 }
 
 /* What there is to lose, and how to go on; unless there is nothing to accept. */
-static int explain(const struct ovnha_cli *cli, const char *resource)
+static int explain(const struct ovnha_cli *cli, struct waiting *waiting,
+                   const char *resource)
 {
     struct ovnha_err err;
     char *objection = NULL;
 
-    if (ask_when_idle(cli, resource, "ovnha/object-to-loss", &objection, &err) !=
+    if (ask_when_idle(waiting, resource, "ovnha/object-to-loss", &objection, &err) !=
         OVNHA_OK) {
         fprintf(stderr, "ovnha: %s\n", err.text);
         return EXIT_UNKNOWN;
@@ -118,18 +176,23 @@ static int failure(enum ovnha_result result, const struct ovnha_err *err)
 
 int ovnha_cli_accept_loss(const struct ovnha_cli *cli)
 {
+    struct waiting waiting = {
+        .began = ovnha_now(),
+        .limit_ms = cli->timeout_ms ? cli->timeout_ms : DEFAULT_WAIT_MS,
+    };
     char resource[OVNHA_NODE_SIZE];
     struct ovnha_err err;
     char *reply = NULL;
 
+    await_start(&waiting, cli->resource);
     if (!ovnha_cli_choose_resource(cli, resource)) {
         return EXIT_UNKNOWN;
     }
     if (!cli->yes) {
-        return explain(cli, resource);
+        return explain(cli, &waiting, resource);
     }
     const enum ovnha_result result =
-        ask_when_idle(cli, resource, "ovnha/accept-loss", &reply, &err);
+        ask_when_idle(&waiting, resource, "ovnha/accept-loss", &reply, &err);
 
     if (result != OVNHA_OK) {
         return failure(result, &err);

@@ -27,6 +27,14 @@ static void a_loss_is_accepted(void **state)
     replace_disk(others[1]);
     power_on(others[0]);
     power_on(active);
+    /* Not before a daemon that has just started can know its peers. */
+    for (int ms = 0; ms < SETTLE_MS && !others[0]->helper; ms++) {
+        pass(1);
+    }
+    for (int ms = 0; ms < 800; ms += 10) {
+        assert_null(ask_helper(others[0], "ovnha/accept-loss", ""));
+        pass(10);
+    }
     pass(SETTLE_MS);
     assert_false(somebody_serves());
     accept_all_losses();

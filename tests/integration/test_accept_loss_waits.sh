@@ -46,6 +46,24 @@ accept_loss() { # "OPTIONS" ANSWER...: prints the output and the exit code
 	echo "exit code $code"
 }
 
+# Pacemaker's tools, in their place.  The daemon's socket appears at the third question to the DC.
+mkdir "$work/bin"
+printf '#!/bin/sh\ncat "%s"\n' "$OVNHA_SRCDIR/tests/data/pacemaker/plain.crm_mon.xml" >"$work/bin/crm_mon"
+printf '#!/bin/sh\ncat "%s"\n' "$OVNHA_SRCDIR/tests/data/pacemaker/plain.cib.xml" >"$work/bin/cibadmin"
+cat >"$work/bin/crmadmin" <<SCRIPT
+#!/bin/sh
+echo >>"$work/asked"
+[ "\$(wc -l <"$work/asked")" != 3 ] || mv "$work/socket" "$work/state/ovndb/helper.ctl"
+echo "<pacemaker-result><crmd state='\$DC'/></pacemaker-result>"
+SCRIPT
+chmod +x "$work/bin"/*
+PATH=$work/bin:$PATH
+mv "$work/state/ovndb/helper.ctl" "$work/socket"
+DC=S_IDLE ok "no daemon, and Pacemaker is idle: it does not wait" \
+	answers $'*not done: *\nexit code 2' accept_loss --yes "result chosen"
+DC=S_TRANSITION_ENGINE ok "it waits for the start that brings the daemon" \
+	answers $'*chosen\nexit code 0' accept_loss --yes "result chosen"
+
 ok "it is done when the operation has ended" answers $'*chosen\nexit code 0' \
 	accept_loss --yes "error $busy" "error $busy" "result chosen"
 ok "a refusal after the operation stands" answers $'*not done: *node2 serves\nexit code 2' \

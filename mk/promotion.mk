@@ -24,3 +24,4 @@ cli_libcli_la_SOURCES += cli/doctor/check_guard.c
 unit_tests += tests/unit/test_guard_config
 tests_unit_test_guard_config_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS)
 tests_helpers_test_helpers_SOURCES += tests/helpers/manual_stories.c
+script_tests += tests/integration/test_guarded_peer.sh

@@ -63,7 +63,7 @@ static const struct {
      "print JSON, for programs", &cli.json},
     {"yes", 'y', NULL, "accept-loss, salvage, restore, " MOVES,
      "do it; without this the command explains, or asks", &cli.yes},
-    {"timeout", 'T', "S", "verify, " MOVES,
+    {"timeout", 'T', "S", "accept-loss, verify, " MOVES,
      "how long to wait, in seconds; 180 by default", &timeout},
     {"dry-run", 'n', NULL, "reinit, switchover, maintenance",
      "only look whether it can be done", &cli.dry_run},

@@ -447,7 +447,7 @@ is_idle() {
 # What has failed with good reason is forgotten, when no more of it can come.
 clean_up_failures() {
 	wait_for "$LIMIT" has_settled || { echo "it does not settle"; return 1; }
-	on "$(observer)" pcs resource cleanup
+	on "$(observer)" crm_resource --cleanup # what pcs runs, without its second of CPU time
 }
 
 has_settled() {

@@ -80,14 +80,19 @@ static bool has_time(struct salvage *s)
  */
 
 /* OVSDB writes a real without a fraction as an integer. */
+static json_t *normalize_atom(json_t *atom, bool is_real)
+{
+    return is_real ? json_real(json_number_value(atom)) : json_incref(atom);
+}
+
 static json_t *normalize(const struct salvage_column *column, json_t *element)
 {
-    if (!column->is_real) {
-        return json_incref(element);
+    if (column->is_map && (column->has_real_key || column->has_real_value)) {
+        return json_pack(
+            "[o,o]", normalize_atom(json_array_get(element, 0), column->has_real_key),
+            normalize_atom(json_array_get(element, 1), column->has_real_value));
     }
-    return column->is_map ? json_pack("[O,f]", json_array_get(element, 0),
-                                      json_number_value(json_array_get(element, 1)))
-                          : json_real(json_number_value(element));
+    return normalize_atom(element, column->has_real_key);
 }
 
 static void add_element(struct salvage *s, const struct salvage_column *column,

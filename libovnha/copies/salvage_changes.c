@@ -307,7 +307,7 @@ void salvage_find_changes(struct salvage *s)
         const bool was_deleted_later =
             !salvage_present(row)->on_server && row->born > s->bounds.base;
 
-        if (row->in_file && !row->change && !was_deleted_later &&
+        if (row->in_file && !row->change && !row->is_equal && !was_deleted_later &&
             salvage_is_touched(s, row)) {
             find_updates(s, row);
         }

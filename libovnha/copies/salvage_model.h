@@ -33,7 +33,7 @@ struct salvage_column {
     bool is_map;
     bool is_scalar;     /* at most one element, in both schemas */
     bool diff_is_value; /* at most one element in the file */
-    bool is_real;
+    bool has_real_key, has_real_value;
     bool is_reference, is_weak;
 };
 
@@ -62,6 +62,7 @@ struct salvage_row {
     bool in_file;               /* at the end of the log */
     bool on_server;
     bool is_daemons;
+    bool is_equal;       /* written once, and the same on the server */
     bool held;           /* an applied change refers to it strongly */
     bool created;        /* by the script so far */
     uint32_t born, died; /* first insertion (0: never in the log), last deletion */
@@ -163,7 +164,7 @@ struct salvage_column *salvage_column(const struct salvage_table *table,
 
 #define SALVAGE_FOREACH_COLUMN(COLUMN, TABLE)                                            \
     for (const struct salvage_column *COLUMN = (TABLE)->columns;                         \
-         COLUMN < (TABLE)->columns + (TABLE)->n_columns; COLUMN++)
+         (COLUMN) < (TABLE)->columns + (TABLE)->n_columns; (COLUMN)++)
 
 /* salvage_cells.c.  Returned JSON values are new references. */
 

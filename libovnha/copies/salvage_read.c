@@ -181,6 +181,26 @@ static bool add_fragment(struct reader *r, struct salvage_row *row, json_t *valu
     return fragment != NULL;
 }
 
+/* A shortcut for most rows of a snapshot, which then need not be expanded. */
+static bool is_on_server(const struct salvage *s, const struct salvage_row *row,
+                         json_t *values)
+{
+    json_t *differences = NULL, *value;
+    const char *name;
+    bool equal = ovnha_row_store_differences(s->server, row->table->name, row->uuid,
+                                             values, &differences, NULL) == OVNHA_OK &&
+                 differences;
+
+    json_object_foreach(differences, name, value)
+    {
+        const struct salvage_column *column = salvage_column(row->table, name);
+
+        equal = equal && (!column || column->ignored);
+    }
+    json_decref(differences);
+    return equal;
+}
+
 static enum ovnha_result take_file_row(void *aux, const char *name, const char *uuid,
                                        json_t *values, struct ovnha_err *err)
 {
@@ -200,6 +220,9 @@ static enum ovnha_result take_file_row(void *aux, const char *name, const char *
     if (!row || !add_fragment(r, row, values)) {
         return no_memory(err);
     }
+    row->is_equal = !row->born && values && row->on_server &&
+                    r->s->records[r->time].kind == SALVAGE_SNAPSHOT &&
+                    is_on_server(r->s, row, values);
     if (!row->born) {
         row->born = r->time;
         r->s->records[r->time].proven |= row->on_server;

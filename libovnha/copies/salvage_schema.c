@@ -90,7 +90,8 @@ static void read_column(struct salvage *s, struct salvage_table *table, const ch
         .is_map = file.value != NULL,
         .is_scalar = !file.value && file.is_single && server.is_single,
         .diff_is_value = file.is_single,
-        .is_real = strcmp(file.value ? file.value : file.key, "real") == 0,
+        .has_real_key = strcmp(file.key, "real") == 0,
+        .has_real_value = file.value && strcmp(file.value, "real") == 0,
         .is_reference = target != NULL,
         .is_weak = server.is_weak,
     };

@@ -239,6 +239,18 @@ static void write_initial(struct writer *w, struct salvage_row *row,
     json_decref(elements);
 }
 
+/* "create" requires a column, even for a row that has only defaults. */
+static void write_default(struct writer *w, const struct salvage_table *table)
+{
+    SALVAGE_FOREACH_COLUMN(column, table)
+    {
+        if (column->known && !column->ignored) {
+            w->length += write_value(w, column, true, alone(column->omitted));
+            return;
+        }
+    }
+}
+
 static void create(struct writer *w, struct salvage_row *first)
 {
     json_t *needed = json_pack("[s]", first->uuid);
@@ -254,12 +266,17 @@ static void create(struct writer *w, struct salvage_row *first)
 
         row->created = true;
         begin_step(w, "create", row);
+        const size_t length = w->length;
+
         SALVAGE_FOREACH_COLUMN(column, row->table)
         {
             if (column->known && !salvage_is_derived(column, cells) &&
                 !salvage_is_default(column, cells)) {
                 write_initial(w, row, column, cells, needed);
             }
+        }
+        if (w->length == length) {
+            write_default(w, row->table);
         }
         json_decref(cells);
     }

@@ -70,6 +70,14 @@ def updates_and_deletions_are_reported_and_restored(lab):
 
 
 @case
+def a_row_with_only_defaults_is_restored(lab):
+    lab.fork()
+    lab.former.nbctl("ls-add")
+    lab.preserve()
+    restores_everything(lab)
+
+
+@case
 def later_changes_are_neither_reported_nor_reverted(lab):
     lab.former.nbctl("lsp-set-enabled", "p2", "disabled")
     lab.former.nbctl("ls-add", "replicated")

@@ -132,9 +132,27 @@ void ovnha_find_blocked(struct ovnha_findings *f, const char *node, const char *
     ovnha_by_remedy(f, "end what runs there, then", OVNHA_CLEAN_UP, resource);
 }
 
-/* `manage` takes back `unmanage`, and nothing else. */
-static void by_management(struct ovnha_findings *f, const struct ovnha_cli_resource *db)
+/* A resource default is overridden for this resource only.  The instance may take the
+ * default before what its clone says, so both get the attribute. */
+static void override_default(struct ovnha_findings *f,
+                             const struct ovnha_cli_resource *db, const char *name,
+                             const char *value)
 {
+    const char *top = ovnha_cli_top_of(db);
+
+    ovnha_advise(f, "%s is set in rsc_defaults; to override it", name);
+    ovnha_by_pcs(f, "pcs resource meta %s %s=%s && pcs resource meta %s %s=%s", top, name,
+                 value, db->id, name, value);
+    ovnha_by_crm(f, "crm resource meta %s set %s %s && crm resource meta %s set %s %s",
+                 top, name, value, db->id, name, value);
+}
+
+/* `manage` takes back `unmanage`, and nothing else. */
+static void by_management(struct ovnha_findings *f,
+                          const struct ovnha_cli_cluster *cluster)
+{
+    const struct ovnha_cli_resource *db = cluster->db;
+    const char *managed = ovnha_cli_pairs_get(&cluster->rsc_defaults, "is-managed");
     const bool own = ovnha_cli_pairs_get(&db->meta, "maintenance");
     const char *name = own ? db->id : ovnha_cli_top_of(db);
 
@@ -142,6 +160,11 @@ static void by_management(struct ovnha_findings *f, const struct ovnha_cli_resou
         ovnha_advise(f, "when the work is done");
         ovnha_by_pcs(f, "pcs resource meta %s maintenance=false", name);
         ovnha_by_crm(f, "crm resource meta %s set maintenance false", name);
+    } else if (!own && ovnha_cli_is_true(
+                           ovnha_cli_pairs_get(&cluster->rsc_defaults, "maintenance"))) {
+        override_default(f, db, "maintenance", "false");
+    } else if (managed && *managed && !ovnha_cli_is_true(managed)) {
+        override_default(f, db, "is-managed", "true");
     } else {
         ovnha_by_remedy(f, "", OVNHA_MANAGE, ovnha_cli_top_of(db));
     }
@@ -169,7 +192,7 @@ bool ovnha_find_unmanaged(struct ovnha_findings *f, enum ovnha_severity severity
             f, severity, "unmanaged", name,
             "%s is not managed%s%s: nothing is repaired, and nobody promoted or demoted",
             cluster->db->id, node ? " on " : "", name);
-        by_management(f, cluster->db);
+        by_management(f, cluster);
     } else {
         return false;
     }

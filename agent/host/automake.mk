@@ -30,6 +30,8 @@ agent_libagent_la_SOURCES += \
 	agent/host/gather.c \
 	agent/host/gather.h \
 	agent/host/gather_server.c \
+	agent/host/orphans.c \
+	agent/host/orphans.h \
 	agent/host/ovn_ctl.c \
 	agent/host/ovn_ctl.h \
 	agent/host/port_check.c \
@@ -48,6 +50,8 @@ agent_libagent_la_SOURCES += \
 	agent/host/served.h \
 	agent/host/set_aside.c \
 	agent/host/set_aside.h \
+	agent/host/start_failure.c \
+	agent/host/start_failure.h \
 	agent/host/database_check.c \
 	agent/host/database_check.h \
 	agent/host/tls_check.c \

@@ -12,6 +12,7 @@
 #include "agent/base/file_limit.h"
 #include "agent/base/log.h"
 #include "agent/base/scope.h"
+#include "orphans.h"
 
 /* A server that its monitor had just started again has its pidfile by then. */
 #define RESTART_MS 200
@@ -68,15 +69,23 @@ void ovnha_daemons_adopt(const struct ovnha_context *context)
 }
 
 enum ovnha_result ovnha_daemons_run(const struct ovnha_words *args,
-                                    const struct ovnha_words *env, ovnha_msec deadline,
+                                    const struct ovnha_words *env,
+                                    struct ovnha_spawn_result *output, ovnha_msec deadline,
                                     struct ovnha_err *err)
 {
     static const char *const drop[] = {"OCF_", "PCMK_", "HA_", NULL};
     const struct ovnha_spawn spawn = {
         .argv = args->argv, .env_add = env ? env->argv : NULL, .env_drop = drop};
-    struct ovnha_spawn_result output;
 
-    return ovnha_spawn_run(&spawn, &output, deadline, err);
+    return ovnha_spawn_run(&spawn, output, deadline, err);
+}
+
+/* An orphaned server still locks its database.  ovn-northd leaves no such trace. */
+static bool may_have_orphan(const struct ovnha_daemon_paths *paths,
+                            const struct ovnha_daemon *daemon)
+{
+    return daemon->presence ==
+           (paths->database ? OVNHA_PRESENCE_FOREIGN : OVNHA_PRESENCE_ABSENT);
 }
 
 /* ovn-ctl trusts a pidfile: it does not start a server while some process has the
@@ -95,6 +104,14 @@ enum ovnha_result ovnha_daemons_look_past_pidfile(const struct ovnha_context *co
         result =
             ovnha_daemon_end(paths, daemon->pid, ovnha_now(), context->deadline, err);
         poll(NULL, 0, RESTART_MS);
+        result = result == OVNHA_OK ? ovnha_daemon_look(paths, daemon, err) : result;
+    }
+    if (result == OVNHA_OK && may_have_orphan(paths, daemon)) {
+        const struct ovnha_orphan_signature ours = {
+            .pidfile = paths->pidfile,
+            .source = paths->database ? context->params.settings.hold : NULL};
+
+        result = ovnha_orphans_end(&ours, context->deadline, err);
         result = result == OVNHA_OK ? ovnha_daemon_look(paths, daemon, err) : result;
     }
     if (result == OVNHA_OK && daemon->stale_pidfile && unlink(paths->pidfile) != 0 &&

@@ -2,6 +2,8 @@
 #ifndef OVNHA_AGENT_HOST_DAEMONS_H
 #define OVNHA_AGENT_HOST_DAEMONS_H
 
+#include <ovnha/spawn.h>
+
 #include "agent/base/context.h"
 #include "agent/base/relay_params.h"
 
@@ -30,7 +32,8 @@ void ovnha_daemons_adopt(const struct ovnha_context *context);
 /* Run what starts or stops a daemon: that lives longer than this operation, and what
  * Pacemaker tells the operation is not for it.  `env` is added; NULL: nothing. */
 enum ovnha_result ovnha_daemons_run(const struct ovnha_words *args,
-                                    const struct ovnha_words *env, ovnha_msec deadline,
+                                    const struct ovnha_words *env,
+                                    struct ovnha_spawn_result *output, ovnha_msec deadline,
                                     struct ovnha_err *err) OVNHA_MUST_USE;
 
 /* As ovnha_daemon_look(), but ovn-ctl is spared a pidfile that nobody holds, and whoever

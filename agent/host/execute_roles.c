@@ -57,6 +57,11 @@ enum ovnha_result ovnha_execute_verify(const struct execution *x,
         if (is_as_awaited(&server, awaited)) {
             return OVNHA_OK;
         }
+        if (server.presence == OVNHA_PRESENCE_ABSENT) {
+            return ovnha_fail(err, OVNHA_ERR_UNAVAILABLE,
+                              "%s: ovsdb-server has exited; see its log",
+                              ovnha_execute_database(x)->name);
+        }
         if (ovnha_deadline_passed(x->deadline, ovnha_now())) {
             break;
         }

@@ -20,6 +20,7 @@
 #include "database_file.h"
 #include "file_notes.h"
 #include "mixed_guard.h"
+#include "orphans.h"
 #include "run_northd.h"
 #include "schema_check.h"
 #include "set_aside.h"
@@ -64,6 +65,23 @@ static void await_deaths(const struct ovnha_context *context, ovnha_msec deadlin
                !ovnha_deadline_passed(patience, ovnha_now())) {
             poll(NULL, 0, LOOK_AGAIN_MS);
             ovnha_gather_server(context, i, deadline, server);
+        }
+    }
+}
+
+/* A server of ours that has lost its pidfile and socket looks like a foreign one.  A stop
+ * has to end it. */
+static void recognize_orphans(const struct ovnha_context *context,
+                              struct ovnha_facts *facts)
+{
+    for (size_t i = 0; i < facts->settings.n_dbs && facts->action == OVNHA_STOP; i++) {
+        struct ovnha_server_facts *server = &facts->server[i];
+        const struct ovnha_orphan_signature ours = {.pidfile = context->paths.pidfile[i],
+                                                    .source = facts->settings.hold};
+
+        if (server->presence == OVNHA_PRESENCE_FOREIGN && !server->trouble[0] &&
+            ovnha_orphan_matches(server->pid, &ours)) {
+            server->presence = OVNHA_PRESENCE_RUNNING;
         }
     }
 }
@@ -430,6 +448,7 @@ void ovnha_gather(const struct ovnha_context *context, enum ovnha_action action,
 
     ovnha_gather_local(context, action, facts);
     await_deaths(context, deadline, facts);
+    recognize_orphans(context, facts);
     ovnha_facts_resume_stalls(facts, facts->memory.stall, ovnha_now());
     if (helper->northd_computes && action == OVNHA_MONITOR) {
         facts->northd =

@@ -2,10 +2,14 @@
 /* Starts and stops daemons by the distribution's script. */
 #include "ovn_ctl.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include "agent/base/log.h"
 #include "daemons.h"
+#include "start_failure.h"
+
+#define DEFAULT_LOGDIR "/var/log/ovn"
 
 /* A hung ovn-ctl must leave time for TERM and KILL ... */
 #define OVN_CTL_STOP_PERCENT 40
@@ -16,7 +20,8 @@
  * as the distribution or a wrapper around ovn-ctl has it. */
 static enum ovnha_result run_in(const struct ovnha_context *context,
                                 struct ovnha_words *env, const struct ovnha_words *args,
-                                ovnha_msec deadline, struct ovnha_err *err)
+                                struct ovnha_spawn_result *output, ovnha_msec deadline,
+                                struct ovnha_err *err)
 {
     const char *rundir = context->params.ovn_rundir, *logdir = context->params.ovn_logdir;
 
@@ -27,7 +32,28 @@ static enum ovnha_result run_in(const struct ovnha_context *context,
         ovnha_words_add(env, "OVN_LOGDIR=%s", logdir);
     }
     ovnha_words_add(env, "OVN_DBDIR=%s", context->database_dir);
-    return ovnha_daemons_run(args, env, deadline, err);
+    return ovnha_daemons_run(args, env, output, deadline, err);
+}
+
+/* ovn-ctl waits until a daemon is ready or has exited, but in the latter case it may
+ * report success, or only that the start failed. */
+static enum ovnha_result check_started(const struct ovnha_context *context,
+                                       const struct ovnha_database *database,
+                                       const struct ovnha_daemon_paths *paths,
+                                       const char *output, struct ovnha_err *err)
+{
+    const char *directory = context->params.ovn_logdir;
+    const char *program = database ? "ovsdb-server" : "ovn-northd";
+    char log[OVNHA_PATH_SIZE];
+    struct ovnha_daemon daemon;
+
+    if (ovnha_daemon_look(paths, &daemon, NULL) != OVNHA_OK ||
+        daemon.presence != OVNHA_PRESENCE_ABSENT) {
+        return OVNHA_OK;
+    }
+    snprintf(log, sizeof log, "%s/%s%s%s.log", directory[0] ? directory : DEFAULT_LOGDIR,
+             program, database ? "-" : "", database ? database->name : "");
+    return ovnha_start_failure(program, output, log, err);
 }
 
 enum ovnha_result ovnha_ovn_ctl_start_server(const struct ovnha_context *context,
@@ -64,7 +90,12 @@ enum ovnha_result ovnha_ovn_ctl_start_server(const struct ovnha_context *context
     }
     ovnha_words_add(&args, "%s", database->start_verb);
     ovnha_daemons_prepare_start(context->invocation->resource, deadline);
-    return run_in(context, &env, &args, deadline, err);
+    const struct ovnha_daemon_paths paths = ovnha_context_server(context, i);
+    struct ovnha_spawn_result ran;
+    const enum ovnha_result result = run_in(context, &env, &args, &ran, deadline, err);
+
+    return result == OVNHA_OK ? check_started(context, database, &paths, ran.output, err)
+                              : result;
 }
 
 /* ovn-ctl has no option for northd's own options; it passes those for its log on, word by
@@ -105,7 +136,14 @@ enum ovnha_result ovnha_ovn_ctl_start_northd(const struct ovnha_context *context
     }
     ovnha_words_add(&args, "start_northd");
     ovnha_daemons_prepare_start(context->invocation->resource, deadline);
-    return run_in(context, &env, &args, deadline, err);
+    const struct ovnha_daemon_paths paths = ovnha_context_northd(context);
+    struct ovnha_spawn_result ran;
+    const enum ovnha_result result = run_in(context, &env, &args, &ran, deadline, err);
+
+    if (result == OVNHA_ERR_REFUSED && strstr(ran.output, "Starting ovn-northd")) {
+        (void)check_started(context, NULL, &paths, ran.output, err);
+    }
+    return result;
 }
 
 enum ovnha_result ovnha_ovn_ctl_stop(const struct ovnha_context *context,
@@ -116,6 +154,7 @@ enum ovnha_result ovnha_ovn_ctl_stop(const struct ovnha_context *context,
     const char *what = database ? database->name : "ovn-northd";
     struct ovnha_words args = {0}, env = {0};
     struct ovnha_daemon daemon;
+    struct ovnha_spawn_result ran;
     struct ovnha_err first;
     enum ovnha_result result =
         ovnha_daemons_look_past_pidfile(context, paths, &daemon, err);
@@ -129,7 +168,7 @@ enum ovnha_result ovnha_ovn_ctl_stop(const struct ovnha_context *context,
         begin_northd(context, &env, &args);
     }
     ovnha_words_add(&args, "%s", database ? database->stop_verb : "stop_northd");
-    if (run_in(context, &env, &args,
+    if (run_in(context, &env, &args, &ran,
                ovnha_deadline_part(deadline, ovnha_now(), OVN_CTL_STOP_PERCENT),
                &first) != OVNHA_OK) {
         ovnha_log(LOG_WARNING, "%s: %s", what, first.text);

@@ -17,6 +17,8 @@
 
 #include "ask.h"
 #include "daemons.h"
+#include "orphans.h"
+#include "start_failure.h"
 #include "port_check.h"
 
 /* Kept for printing the reason and exiting. */
@@ -261,7 +263,13 @@ static enum ovnha_result run_server(const struct ovnha_relay *relay,
     ovnha_words_add(&args, "%s", relay->listener);
     ovnha_words_add(&args, "relay:%s:%s", params->database->schema, params->source);
     ovnha_daemons_prepare_start(relay->resource, relay->deadline);
-    return ovnha_daemons_run(&args, NULL, relay->deadline, err);
+    struct ovnha_spawn_result ran;
+    const enum ovnha_result result =
+        ovnha_daemons_run(&args, NULL, &ran, relay->deadline, err);
+
+    return result == OVNHA_ERR_REFUSED
+               ? ovnha_start_failure("ovsdb-server", ran.output, relay->log, err)
+               : result;
 }
 
 static enum ovnha_result await_listener(const struct ovnha_relay *relay,
@@ -289,12 +297,27 @@ static enum ovnha_result await_listener(const struct ovnha_relay *relay,
                       relay->log);
 }
 
+/* A relay without a pidfile would keep its port. */
+static enum ovnha_result look_past_orphans(const struct ovnha_relay *relay,
+                                           struct ovnha_daemon *daemon,
+                                           struct ovnha_err *err)
+{
+    const struct ovnha_daemon_paths paths = witnesses(relay);
+    const struct ovnha_orphan_signature ours = {.pidfile = relay->pidfile};
+    enum ovnha_result result = ovnha_daemon_look(&paths, daemon, err);
+
+    if (result == OVNHA_OK && daemon->presence != OVNHA_PRESENCE_RUNNING) {
+        result = ovnha_orphans_end(&ours, relay->deadline, err);
+        result = result == OVNHA_OK ? ovnha_daemon_look(&paths, daemon, err) : result;
+    }
+    return result;
+}
+
 enum ovnha_result ovnha_run_relay_start(const struct ovnha_relay *relay,
                                         struct ovnha_err *err)
 {
-    const struct ovnha_daemon_paths paths = witnesses(relay);
     struct ovnha_daemon daemon;
-    enum ovnha_result result = ovnha_daemon_look(&paths, &daemon, err);
+    enum ovnha_result result = look_past_orphans(relay, &daemon, err);
 
     if (result == OVNHA_OK && daemon.presence == OVNHA_PRESENCE_ABSENT) {
         (void)mkdir(relay->params.ovn_rundir, 0755);
@@ -316,7 +339,7 @@ enum ovnha_result ovnha_run_relay_stop(const struct ovnha_relay *relay,
 {
     const struct ovnha_daemon_paths paths = witnesses(relay);
     struct ovnha_daemon daemon;
-    enum ovnha_result result = ovnha_daemon_look(&paths, &daemon, err);
+    enum ovnha_result result = look_past_orphans(relay, &daemon, err);
 
     if (result == OVNHA_OK && daemon.presence != OVNHA_PRESENCE_ABSENT) {
         ovnha_daemons_ask_to_exit(relay->control, "the relay", relay->deadline);

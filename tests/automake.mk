@@ -167,6 +167,7 @@ tests_helpers_test_helpers_SOURCES = \
 	tests/fault/model.c \
 	tests/fault/model.h \
 	tests/helpers/answer_stories.c \
+	tests/helpers/attempt_stories.c \
 	tests/helpers/attribute_stories.c \
 	tests/helpers/corosync.c \
 	tests/helpers/disk_stories.c \

@@ -54,6 +54,7 @@ static void find_files(struct ovnha_context *context)
     path(paths->aside, "%s/aside", durable);
     path(paths->quarantine, "%s/quarantine", durable);
     path(paths->damaged, "%s/damaged", durable);
+    path(paths->final_state, "%s/final.json", durable);
     path(paths->unbroken, "%s/unbroken", paths->state_dir);
     path(paths->northd_pidfile, "%s/ovn-northd.pid", params->ovn_rundir);
     for (size_t i = 0; i < params->settings.n_dbs; i++) {

@@ -26,6 +26,7 @@ struct ovnha_paths {
     char aside[OVNHA_PATH_SIZE]; /* a directory */
     char quarantine[OVNHA_PATH_SIZE]; /* directory for damaged and replaced files */
     char damaged[OVNHA_PATH_SIZE];    /* exists while damage bans this node */
+    char final_state[OVNHA_PATH_SIZE]; /* how the last complete handover ended */
     char unbroken[OVNHA_PATH_SIZE];   /* exists if no unsynced write can have been lost */
     char pidfile[OVNHA_DB_MAX][OVNHA_PATH_SIZE];
     char control[OVNHA_DB_MAX][OVNHA_PATH_SIZE];

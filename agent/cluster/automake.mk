@@ -12,6 +12,8 @@ agent_libagent_la_SOURCES += \
 agent_libhelper_la_SOURCES += \
 	agent/cluster/bans.c \
 	agent/cluster/bans.h \
+	agent/cluster/saved_cib.c \
+	agent/cluster/saved_cib.h \
 	agent/cluster/cib.c \
 	agent/cluster/cib.h \
 	agent/cluster/crm_mon.c \

@@ -23,6 +23,8 @@
 #define DATE       "\"_date\":"
 #define BY_COMPACT "\"_comment\":\"compacting database online\""
 #define BY_CONVERT "\"_comment\":\"converted by ovsdb-server\""
+#define BY_TOOL_COMPACT "\"_comment\":\"compacted by ovsdb-tool"
+#define BY_TOOL_CONVERT "\"_comment\":\"converted by ovsdb-tool"
 
 /* A record may be as large as the database, so it is searched, not parsed. */
 static off_t find(struct ovnha_db_log *log, const struct ovnha_db_record *record,
@@ -188,6 +190,22 @@ bool ovnha_database_file_was_replaced(const char *path,
         return true;
     }
     return true;
+}
+
+bool ovnha_database_file_is_by_tool(const char *path)
+{
+    struct ovnha_db_log log = {.fd = open(path, O_RDONLY | O_CLOEXEC),
+                               .size = (off_t)ovnha_database_file_size(path)};
+    struct ovnha_db_record schema, first;
+    const bool by_tool =
+        ovnha_db_log_read_header(&log, 0, &schema) == OVNHA_DB_LOG_OK &&
+        ovnha_db_log_read_header(&log, schema.end, &first) == OVNHA_DB_LOG_OK &&
+        (find(&log, &first, BY_TOOL_COMPACT) >= 0 || find(&log, &first, BY_TOOL_CONVERT) >= 0);
+
+    if (log.fd >= 0) {
+        close(log.fd);
+    }
+    return by_tool;
 }
 
 uint64_t ovnha_database_file_size(const char *path)

@@ -50,6 +50,9 @@ bool ovnha_database_file_read_on(int fd, off_t size, struct ovnha_database_file 
 bool ovnha_database_file_was_replaced(const char *path,
                                       const struct ovnha_file_note *note);
 
+/* Whether "ovsdb-tool compact" or "ovsdb-tool convert" wrote it. */
+bool ovnha_database_file_is_by_tool(const char *path);
+
 /* In bytes; 0 when it cannot be seen. */
 uint64_t ovnha_database_file_size(const char *path);
 

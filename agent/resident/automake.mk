@@ -11,6 +11,8 @@ agent_libhelper_la_SOURCES += \
 	agent/resident/commands.c \
 	agent/resident/exit.c \
 	agent/resident/files.c \
+	agent/resident/final_state.c \
+	agent/resident/final_state.h \
 	agent/resident/follow.c \
 	agent/resident/handover.c \
 	agent/resident/hear.c \
@@ -39,6 +41,7 @@ agent_libhelper_la_SOURCES += \
 	agent/resident/score.c \
 	agent/resident/scrub.c \
 	agent/resident/scrub.h \
+	agent/resident/stale_attempt.c \
 	agent/resident/state.h \
 	agent/resident/judge.c \
 	agent/resident/tails.c \

@@ -6,6 +6,8 @@
 
 #include <ovnha/condition.h>
 
+#include "final_state.h"
+
 /* A stop waits this long for the record to do without the copy that was stopped. */
 #define GOODBYE_MS 3000
 
@@ -81,6 +83,7 @@ void ovnha_resident_check_exit(struct resident *r)
         !is_restarting(r) &&
         (!is_being_struck_out(r) || ovnha_deadline_passed(r->exit.at, ovnha_now()))) {
         withdraw_if_unrecorded(r);
+        ovnha_final_state_save(r);
         say_goodbye(r);
         ovnha_resident_reply(&r->exit.request, "");
         qb_loop_stop(r->loop);

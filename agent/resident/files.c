@@ -268,6 +268,9 @@ void ovnha_resident_check_replaced_files(struct resident *r)
     for (size_t i = 0; i < n; i++) {
         if (ovnha_database_file_was_replaced(r->context.paths.file[i], &notes[i])) {
             r->replaced = true;
+            if (ovnha_database_file_is_by_tool(r->context.paths.file[i])) {
+                r->files.compacted_offline = i + 1;
+            }
         } else {
             notes[i].last[0] = '\0'; /* as it is in the file */
         }

@@ -19,6 +19,7 @@
 #include <ovnha/text.h>
 
 #include "agent/host/database_file.h"
+#include "final_state.h"
 
 /* One that nobody took up, for whatever reason: longer than a demote may take. */
 #define BARRIER_LASTS_MS (10 * 60 * 1000)
@@ -92,6 +93,7 @@ static void complete(struct resident *r)
                             peer->barrier);
             ovnha_text_copy(r->handover.completed_in, sizeof r->handover.completed_in,
                             r->marks[0].generation);
+            ovnha_final_state_remember(r, peer->barrier, &peer->tails);
             ovnha_resident_tell(r);
         }
     }
@@ -229,6 +231,7 @@ static void end_handover(struct resident *r, enum ovnha_result result, const cha
     if (r->handover.tails.known) {
         ovnha_text_copy(r->handover.completed_in, sizeof r->handover.completed_in,
                         r->record.generation.uuid);
+        ovnha_final_state_remember(r, r->handover.barrier, &r->handover.tails);
     }
     r->handover.barrier[0] = '\0';
     ovnha_resident_tails_clear(&r->handover.tails);

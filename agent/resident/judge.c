@@ -11,6 +11,8 @@
 
 #include <ovnha/text.h>
 
+#include "final_state.h"
+
 void ovnha_resident_duty_facts(const struct resident *r, struct ovnha_duty_facts *facts)
 {
     memset(facts, 0, offsetof(struct ovnha_duty_facts, full));
@@ -142,6 +144,32 @@ void ovnha_resident_live_through(struct resident *r)
         ovnha_resident_set_unbroken(r, true);
         ovnha_resident_accept_files(r);
     }
+    ovnha_resident_load_damage_ban(r);
+    if (r->replaced && !r->files.ban[0] && ovnha_final_state_matches(r)) {
+        qb_log(LOG_NOTICE, "the database files were rewritten, but contain everything "
+                           "that this node had when it stopped");
+        ovnha_resident_accept_files(r);
+    }
+}
+
+/* The rules know only that a file is not the noted one. */
+static void explain_files(const struct resident *r, struct ovnha_candidacy_verdict *verdict)
+{
+    if (r->files.ban[0] && verdict->candidacy != OVNHA_MUST_WAIT) {
+        verdict->candidacy = OVNHA_MAY_NOT;
+        verdict->preferred = false;
+        snprintf(verdict->reason, sizeof verdict->reason,
+                 "%.150s; it must resynchronize from an active node, or see 'ovnha "
+                 "accept-loss'",
+                 r->files.ban);
+    } else if (r->replaced && r->files.compacted_offline &&
+               verdict->candidacy == OVNHA_MAY_NOT &&
+               ovnha_members_find(&r->record.in_sync, r->facts.self)) {
+        snprintf(verdict->reason, sizeof verdict->reason,
+                 "%.80s was rewritten by ovsdb-tool and cannot be verified against a "
+                 "clean shutdown; if it is this node's latest file, run 'ovnha accept-loss'",
+                 r->context.paths.file[r->files.compacted_offline - 1]);
+    }
 }
 
 void ovnha_resident_judge(struct resident *r)
@@ -152,14 +180,7 @@ void ovnha_resident_judge(struct resident *r)
     ovnha_resident_load_damage_ban(r);
     ovnha_resident_judgement_facts(r, &r->judgement);
     ovnha_judge(&r->judgement, &verdict);
-    if (r->files.ban[0] && verdict.candidacy != OVNHA_MUST_WAIT) {
-        verdict.candidacy = OVNHA_MAY_NOT;
-        verdict.preferred = false;
-        snprintf(verdict.reason, sizeof verdict.reason,
-                 "%.150s; it must resynchronize from an active node, or see 'ovnha "
-                 "accept-loss'",
-                 r->files.ban);
-    }
+    explain_files(r, &verdict);
     ovnha_resident_note_awaited(r, &verdict);
     r->facts.memory.guarded = OVNHA_YES;
     lineage->known = true;

@@ -105,6 +105,7 @@ static bool keep_record(struct resident *r)
 
     ovnha_resident_yield_to_successor(r);
     ovnha_resident_restore_marker(r);
+    ovnha_resident_replace_stale_attempt(r);
     return busy;
 }
 

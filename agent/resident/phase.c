@@ -6,9 +6,22 @@
 
 #include <ovnha/condition.h>
 
+bool ovnha_resident_is_promoting(const struct resident *r)
+{
+    return r->job.kind == RESIDENT_OPERATION && r->job.operation->action == OVNHA_PROMOTE;
+}
+
+/* A former active node that is promoted again may still be remembered and recorded as the
+ * active one.  It does not serve before its new generation counts. */
+static bool awaits_generation(const struct resident *r)
+{
+    return ovnha_resident_is_promoting(r) &&
+           (r->promoting || strcmp(r->record.attempt_node, r->facts.self) == 0);
+}
+
 bool ovnha_resident_is_serving(const struct resident *r)
 {
-    return ovnha_condition(&r->facts) == OVNHA_COPY_ACTIVE &&
+    return ovnha_condition(&r->facts) == OVNHA_COPY_ACTIVE && !awaits_generation(r) &&
            r->facts.memory.role == OVNHA_ROLE_ACTIVE &&
            strcmp(r->record.active, r->facts.self) == 0;
 }
@@ -59,8 +72,7 @@ enum resident_phase ovnha_resident_phase(const struct resident *r)
     if (r->handover.barrier[0]) {
         return RESIDENT_HANDING_OVER;
     }
-    if (r->promoting || (r->job.kind == RESIDENT_OPERATION &&
-                         r->job.operation->action == OVNHA_PROMOTE)) {
+    if (r->promoting || ovnha_resident_is_promoting(r)) {
         return RESIDENT_PROMOTING;
     }
     if (ovnha_resident_may_acknowledge(r)) {

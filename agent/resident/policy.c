@@ -6,8 +6,24 @@
 
 #include <ovnha/text.h>
 
+#include "agent/cluster/saved_cib.h"
+
 /* How late the active learns that it is not managed any more. */
 #define POLICY_MS 5000
+
+/* Maintenance mode is typically set just before the cluster is stopped.  The file lacks
+ * transient attributes, so it cannot show that maintenance has ended. */
+void ovnha_resident_read_saved_policy(struct resident *r)
+{
+    const uint64_t version = ovnha_saved_cib_version();
+
+    if (version != r->policy.saved_version && r->policy.saved_version) {
+        r->policy.saved_version = version;
+        r->policy.unmanaged =
+            r->policy.unmanaged ||
+            ovnha_saved_cib_is_unmanaged(r->facts.settings.resource, r->facts.self);
+    }
+}
 
 bool ovnha_resident_is_managed(struct resident *r)
 {
@@ -16,6 +32,8 @@ bool ovnha_resident_is_managed(struct resident *r)
 
     if (ovnha_cib_is_managed(r->cib, r->facts.self, &managed, &err) != OVNHA_OK) {
         qb_log(LOG_WARNING, "%s", err.text);
+        ovnha_resident_read_saved_policy(r);
+        managed = !r->policy.unmanaged;
     }
     return managed;
 }
@@ -25,14 +43,16 @@ void ovnha_resident_read_policy(struct resident *r)
 {
     struct ovnha_err err;
     char policy[sizeof r->policy.no_quorum];
+    const uint64_t version = ovnha_saved_cib_version(); /* before the queries */
 
+    r->policy.unmanaged = !ovnha_resident_is_managed(r);
     if (ovnha_cib_property(r->cib, "no-quorum-policy", policy, sizeof policy, &err) ==
         OVNHA_OK) {
         ovnha_text_copy(r->policy.no_quorum, sizeof r->policy.no_quorum, policy);
+        r->policy.saved_version = version;
     } else {
         qb_log(LOG_WARNING, "%s", err.text);
     }
-    r->policy.unmanaged = !ovnha_resident_is_managed(r);
     r->policy.due = ovnha_deadline_after(ovnha_now(), POLICY_MS);
 }
 

@@ -37,6 +37,8 @@ void ovnha_resident_check_promotion(struct resident *r)
         give_up(r, "another record took its place");
     } else if (ovnha_record_counts(&facts)) {
         ovnha_resident_reply(&r->promoting, "");
+    } else if (facts.quorate == OVNHA_NO) {
+        give_up(r, "quorum was lost during the promotion");
     }
 }
 

@@ -21,7 +21,7 @@ enum ovnha_result ovnha_resident_stop_serving(struct resident *r, const char *wh
 
     qb_log(LOG_ERR, OVNHA_LINE_READ_ONLY, why);
     r->served = false;
-    if (ovnha_resident_is_restarting(r)) {
+    if (ovnha_resident_is_restarting(r) || ovnha_resident_is_promoting(r)) {
         ovnha_resident_abort_job(r);
         ovnha_resident_look(r);
     }
@@ -75,6 +75,7 @@ void ovnha_resident_lose_corosync(struct resident *r)
 void ovnha_resident_stop_without_corosync(struct resident *r)
 {
     ovnha_resident_look(r);
+    ovnha_resident_read_saved_policy(r);
     if (!ovnha_resident_may_write(r)) {
         qb_loop_stop(r->loop);
     } else if (r->policy.unmanaged) {

@@ -24,6 +24,11 @@
 #define OPEN_SHARED_MS 1000
 #define ADDRESS_MS     2000
 
+/* The CIB's record can be set back at any time, most likely by a tool that read the
+ * configuration just before the record changed.  The intervals double after each change. */
+#define RECHECK_FIRST_MS 4000
+#define RECHECK_MAX_MS   64000
+
 /* Each time the configuration was replaced in the few milliseconds since it was read. */
 #define SET_BACK_TRIES 3
 
@@ -47,6 +52,8 @@ static enum ovnha_result keep(struct resident *r, const struct ovnha_full_record
     r->unkept = result != OVNHA_OK;
     if (result == OVNHA_OK) {
         r->full = *full;
+        r->recheck_ms = RECHECK_FIRST_MS;
+        r->recheck_at = ovnha_deadline_after(ovnha_now(), r->recheck_ms);
     }
     return result;
 }
@@ -353,6 +360,12 @@ void ovnha_resident_share_record(struct resident *r)
         (void)!ovnha_resident_read_shared(r, &err); /* what was missed */
     }
     if (is_to_be_shared(r)) {
+        ovnha_resident_assert_record(r);
+    } else if (!r->unshared && ovnha_resident_phase(r) == RESIDENT_SERVING &&
+               ovnha_resident_quorum(r) == OVNHA_YES &&
+               ovnha_deadline_passed(r->recheck_at, ovnha_now())) {
+        r->recheck_ms = r->recheck_ms < RECHECK_MAX_MS ? 2 * r->recheck_ms : RECHECK_MAX_MS;
+        r->recheck_at = ovnha_deadline_after(ovnha_now(), r->recheck_ms);
         ovnha_resident_assert_record(r);
     }
 }

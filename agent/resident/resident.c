@@ -12,6 +12,7 @@
 #include "agent/base/helper_lock.h"
 #include "agent/host/gather.h"
 #include "divergence.h"
+#include "final_state.h"
 #include "scrub.h"
 #include "verify.h"
 
@@ -92,6 +93,7 @@ static void tear_down(struct resident *r)
     ovnha_cib_free(r->cib);
     ovnha_file_sync_stop(r->files.sync);
     ovnha_scrub_destroy(r->files.scrub);
+    ovnha_final_state_destroy(r->final_state);
     ovnha_child_release(&r->files.compactor.child);
     ovnha_loop_timer_close(r->timer);
     if (r->lock >= 0) {
@@ -110,6 +112,7 @@ static struct resident *allocate(const struct ovnha_invocation *invocation)
     r->loop = qb_loop_create();
     r->cib = ovnha_cib_new(invocation->resource);
     r->files.compactor.child = OVNHA_CHILD_NONE;
+    r->final_state = ovnha_final_state_create();
     r->files.scrub = ovnha_scrub_create(&r->context);
     r->score.publisher.child = OVNHA_CHILD_NONE;
     r->attributes.child = OVNHA_CHILD_NONE;

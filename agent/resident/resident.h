@@ -26,6 +26,8 @@ enum resident_activity {
 
 bool ovnha_resident_may(const struct resident *r, enum resident_activity activity);
 bool ovnha_resident_is_serving(const struct resident *r);
+/* A promote operation is under way. */
+bool ovnha_resident_is_promoting(const struct resident *r);
 /* It did when all its servers last answered, and since then one says nothing.  Once a
  * move has begun, who is in sync is the handover's business. */
 bool ovnha_resident_is_silent(const struct resident *r);
@@ -96,7 +98,9 @@ void ovnha_resident_forget_nodes(struct resident *r);
 void ovnha_resident_read_policy(struct resident *r);
 /* The same where it is due: the active reads it every few seconds. */
 void ovnha_resident_keep_policy(struct resident *r);
-/* As the CIB has it now; while that does not answer, as it was when it last did. */
+/* Without the CIB: by the file that Pacemaker has saved since it last answered. */
+void ovnha_resident_read_saved_policy(struct resident *r);
+/* As the CIB has it now; while that does not answer, as it was last known. */
 bool ovnha_resident_is_managed(struct resident *r);
 /* Only a first start asks: a node with a record needs none. */
 void ovnha_resident_read_former_active(struct resident *r);
@@ -339,6 +343,9 @@ void ovnha_resident_check_promotion(struct resident *r);
 /* renew.c: a new generation of the active, without a move: attempted, then opened. */
 void ovnha_resident_renew(struct resident *r, struct ovnha_request *request);
 void ovnha_resident_renew_open(struct resident *r, struct ovnha_request *request);
+
+/* stale_attempt.c: the active node outbids an attempt that was abandoned. */
+void ovnha_resident_replace_stale_attempt(struct resident *r);
 
 /* accept.c: a person's choice of this node's copy. */
 void ovnha_resident_accept_loss(struct resident *r, struct ovnha_request *request);

@@ -135,6 +135,7 @@ struct resident_placement {
 struct resident_policy {
     bool unmanaged;     /* nobody is promoted here; when it was last read */
     ovnha_msec due;     /* the next reading */
+    uint64_t saved_version; /* of the CIB file at that reading; 0: not known */
     char no_quorum[32]; /* no-quorum-policy; "" is its default, stop */
     char former_active[OVNHA_NODE_SIZE]; /* of the agent that comes with OVN */
 };
@@ -153,6 +154,7 @@ struct resident_files {
     ovnha_msec compact_again_at; /* after a failure; or 0 */
     struct ovnha_scrub *scrub;
     ovnha_msec repair_again_at[OVNHA_DB_MAX];
+    size_t compacted_offline; /* 1 + the database that ovsdb-tool rewrote, or 0 */
     char ban[OVNHA_ERR_SIZE]; /* damage that a server was started on, or "" */
 };
 
@@ -385,6 +387,10 @@ struct resident {
     };
     struct ovnha_request *promoting; /* answered when enough keep promotion_full */
     ovnha_msec unrecorded; /* no record can say since then who is out of sync; or 0 */
+    ovnha_msec attempt_since; /* since when an attempt is stale; or 0 */
+    ovnha_msec recheck_at;    /* when the active compares the CIB's record again */
+    int recheck_ms;
+    struct ovnha_final_state *final_state;
     ovnha_msec abandoned;  /* since when too few members keep the record; or 0 */
 
     ovnha_msec looked_at;

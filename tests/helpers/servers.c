@@ -21,6 +21,7 @@
 #include "agent/host/client_sessions.h"
 #include "agent/host/database_file.h"
 #include "agent/host/execute_steps.h"
+#include "agent/cluster/saved_cib.h"
 #include "agent/host/file_notes.h"
 #include "agent/host/ovs_monitor.h"
 #include "agent/host/scrubber.h"
@@ -734,6 +735,11 @@ enum ovnha_result ovnha_scrubber_start(struct ovnha_child *child,
     (void)err;
     *child = OVNHA_CHILD_NONE;
     return OVNHA_OK;
+}
+
+uint64_t ovnha_saved_cib_version(void)
+{
+    return 0;
 }
 
 /* Simulated pids must not be looked up on the real machine. */

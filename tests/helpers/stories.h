@@ -29,7 +29,7 @@ struct stories {
     size_t n;
 };
 extern const struct stories host_stories, server_stories, record_stories, person_stories,
-    northd_stories;
+    northd_stories, attempt_stories;
 
 void power_on_all(void);
 /* All hosts: the active, and the other two. */

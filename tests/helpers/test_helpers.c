@@ -124,9 +124,9 @@ static void test_any_order(void **state)
 
 int main(void)
 {
-    static const struct stories *const all[] = {&host_stories, &server_stories,
+    static const struct stories *const all[] = {&host_stories,   &server_stories,
                                                 &record_stories, &person_stories,
-                                                &northd_stories};
+                                                &northd_stories, &attempt_stories};
     struct CMUnitTest tests[STORIES_MAX] = {cmocka_unit_test(test_any_order)};
     size_t n = 1;
 
@@ -135,6 +135,9 @@ int main(void)
             assert(n < STORIES_MAX);
             tests[n++] = all[i]->story[j];
         }
+    }
+    if (getenv("OVNHA_TEST_ONLY")) {
+        cmocka_set_test_filter(getenv("OVNHA_TEST_ONLY"));
     }
     return cmocka_run_group_tests_name("helpers", tests, NULL, NULL);
 }

@@ -1,0 +1,42 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Reads the CIB file, for the time when Pacemaker no longer answers. */
+#include "saved_cib.h"
+
+#include <stdlib.h>
+#include <sys/stat.h>
+
+#include <crm_config.h>
+#include <libxml/parser.h>
+#include <libxml/xpath.h>
+
+#include "bans.h"
+
+#define SAVED_CIB CRM_CONFIG_DIR "/cib.xml"
+
+uint64_t ovnha_saved_cib_version(void)
+{
+    struct stat status;
+
+    if (stat(SAVED_CIB, &status) != 0) {
+        return 0;
+    }
+    return (uint64_t)status.st_mtim.tv_sec * 1000000000 +
+           (uint64_t)status.st_mtim.tv_nsec + status.st_ino;
+}
+
+bool ovnha_saved_cib_is_unmanaged(const char *resource, const char *node)
+{
+    char *path = ovnha_hands_off_path(resource, node);
+    xmlDoc *doc = xmlReadFile(SAVED_CIB, NULL,
+                              XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING);
+    xmlXPathContext *context = doc && path ? xmlXPathNewContext(doc) : NULL;
+    xmlXPathObject *found =
+        context ? xmlXPathEvalExpression(BAD_CAST path, context) : NULL;
+    const bool unmanaged = found && xmlXPathCastToBoolean(found);
+
+    xmlXPathFreeObject(found);
+    xmlXPathFreeContext(context);
+    xmlFreeDoc(doc);
+    free(path);
+    return unmanaged;
+}

@@ -1,0 +1,54 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Removes an abandoned promotion attempt from the record.
+ *
+ * The nodes that keep an attempt have promised to accept no earlier one, so it cannot
+ * simply be deleted.  The active node outbids it with a new generation of its own, as
+ * after a restore, while clients and replicas stay connected. */
+#include "resident.h"
+
+#include <qb/qblog.h>
+
+/* Next to a node that serves, no promotion is legitimate, and a restore opens its own
+ * attempt at once. */
+#define STALE_MS 10000
+
+static void opened(bool refused, const char *text, void *aux)
+{
+    (void)aux;
+    if (refused) {
+        qb_log(LOG_WARNING, "cannot replace the abandoned promotion attempt: %s", text);
+    }
+}
+
+static void attempted(bool refused, const char *text, void *aux)
+{
+    struct resident *r = aux;
+    const bool may_open = !refused && r->job.kind == RESIDENT_IDLE;
+    struct ovnha_request *request = may_open ? ovnha_request_new(opened, r) : NULL;
+
+    if (request) {
+        ovnha_resident_renew_open(r, request);
+    } else {
+        opened(true, refused ? text : "an operation has begun", r);
+    }
+}
+
+void ovnha_resident_replace_stale_attempt(struct resident *r)
+{
+    const bool is_stale = r->record.attempt_node[0] && ovnha_resident_is_serving(r) &&
+                          ovnha_resident_phase(r) == RESIDENT_SERVING &&
+                          ovnha_resident_quorum(r) == OVNHA_YES && !r->policy.unmanaged;
+
+    if (!ovnha_resident_lasts(&r->attempt_since, is_stale, STALE_MS) ||
+        !ovnha_resident_may_begin(r)) {
+        return;
+    }
+    struct ovnha_request *request = ovnha_request_new(attempted, r);
+
+    r->attempt_since = 0;
+    if (request) {
+        qb_log(LOG_NOTICE, "replacing the abandoned promotion attempt of %s",
+               r->record.attempt_node);
+        ovnha_resident_renew(r, request);
+    }
+}

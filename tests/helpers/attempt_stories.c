@@ -1,0 +1,136 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Promotions that are repeated, interrupted or abandoned. */
+#include "stories.h"
+
+#include "agent/record/record_file.h"
+
+/* The node has turned read-only without a demote, so it is still remembered and recorded
+ * as the active one. */
+static void the_same_node_is_promoted_after_the_stack_restarts(void **state)
+{
+    struct host *others[2], *active = start(others);
+
+    (void)state;
+    has_fencing = false;
+    for (int round = 0; round < 5; round++) {
+        const uint64_t generation = active->helper->record.generation.counter;
+
+        for (size_t i = 0; i < n_hosts; i++) {
+            hosts[i].managed.is_left_alone = true;
+            end_corosync(&hosts[i]);
+        }
+        pass(3000);
+        heal();
+        restart_pacemaker();
+        for (size_t i = 0; i < n_hosts; i++) {
+            hosts[i].managed.is_left_alone = false;
+        }
+        const unsigned role_changes = active->managed.role_changes;
+
+        assert_all_is_well();
+        assert_ptr_equal(the_active(), active);
+        assert_int_equal(active->managed.role_changes, role_changes + 1);
+        assert_int_equal(active->helper->record.generation.counter, generation + 1);
+    }
+}
+
+/* Once its servers are writable, a former active node must not maintain the record
+ * of its previous generation. */
+static void a_node_does_not_serve_before_its_generation_counts(void **state)
+{
+    struct host *others[2], *active = start(others);
+    struct resident *r = active->helper;
+
+    (void)state;
+    assert_true(ovnha_resident_is_serving(r));
+    r->job.kind = RESIDENT_OPERATION;
+    r->job.operation->action = OVNHA_PROMOTE;
+    assert_true(ovnha_resident_is_serving(r)); /* a promote of the active node */
+    const struct ovnha_full_record before = r->full;
+
+    ovnha_record_attempt(&r->record, active->name, "attempt");
+    assert_false(ovnha_resident_is_serving(r));
+    r->full = before;
+    r->job.kind = RESIDENT_IDLE;
+}
+
+static bool awaits_opening(const struct host *host)
+{
+    return host->helper->promoting && !host->helper->promotion.attempt_node[0];
+}
+
+static void a_promotion_fails_at_once_when_quorum_is_lost_at_its_end(void **state)
+{
+    struct host *others[2], *active = start(others), *next = others[0];
+
+    (void)state;
+    has_fencing = false;
+    others[1]->managed.is_left_alone = active->managed.is_banned = true;
+    while (!next->helper->promotion.attempt_node[0] || next->helper->promoting) {
+        pass(1);
+    }
+    /* The others never confirm the opening. */
+    kill_helper(active);
+    kill_helper(others[1]);
+    for (int ms = 0; ms < 1000 && !awaits_opening(next); ms++) {
+        pass(1);
+    }
+    assert_true(awaits_opening(next));
+    next->managed.is_left_alone = true;
+    cut_off(next);
+    pass(2000);
+    assert_null(next->managed.calling);
+    assert_false(accepts_writes(next));
+    heal();
+    next->managed.is_left_alone = others[1]->managed.is_left_alone = false;
+    assert_all_is_well();
+}
+
+/* With the attempt in the record, a crash would move the role. */
+static void an_abandoned_attempt_leaves_the_record(void **state)
+{
+    struct host *others[2], *active = start(others);
+    struct ovnha_full_record attempt = active->helper->full;
+
+    (void)state;
+    ovnha_record_attempt(&attempt.record, others[0]->name,
+                         "aaaaaaaa-0000-4000-8000-000000000000");
+    for (size_t i = 0; i < n_hosts; i++) {
+        hosts[i].shared = attempt;
+        hosts[i].helper->full = attempt;
+        assert_int_equal(ovnha_record_file_write(hosts[i].helper->context.paths.record,
+                                                 &attempt, NULL),
+                         OVNHA_OK);
+    }
+    assert_all_is_well();
+    assert_ptr_equal(the_active(), active);
+    for (size_t i = 0; i < n_hosts; i++) {
+        assert_string_equal(hosts[i].helper->record.attempt_node, "");
+        assert_string_equal(hosts[i].shared.record.attempt_node, "");
+    }
+    kill_server(active, 0);
+    assert_serves_again(active);
+}
+
+/* As by "pcs cluster cib-push" of a file that was saved during the promotion. */
+static void an_older_record_in_the_cib_is_replaced_in_a_quiet_cluster(void **state)
+{
+    struct host *others[2], *active = start(others);
+
+    (void)state;
+    pass((ovnha_msec)10 * SETTLE_MS);
+    set_back_cib(active);
+    assert_false(ovnha_full_record_same(&active->shared, &active->helper->full));
+    pass((ovnha_msec)2 * SETTLE_MS);
+    assert_true(ovnha_full_record_same(&active->shared, &active->helper->full));
+}
+
+static const struct CMUnitTest stories[] = {
+    STORY(the_same_node_is_promoted_after_the_stack_restarts),
+    STORY(a_node_does_not_serve_before_its_generation_counts),
+    STORY(a_promotion_fails_at_once_when_quorum_is_lost_at_its_end),
+    STORY(an_abandoned_attempt_leaves_the_record),
+    STORY(an_older_record_in_the_cib_is_replaced_in_a_quiet_cluster),
+};
+
+const struct stories attempt_stories = {stories, sizeof stories / sizeof stories[0]};

@@ -120,6 +120,23 @@ static enum ovnha_result mark(struct resident *r, const char *uuid, struct ovnha
     return result;
 }
 
+/* A node without a record accepts one only from a node that serves, so it could never
+ * confirm the promotion.  It is admitted when it replicates. */
+static void exclude_nodes_without_record(const struct resident *r,
+                                         struct ovnha_voters *voters)
+{
+    const struct ovnha_voters all = *voters;
+
+    voters->n = 0;
+    for (size_t i = 0; i < all.n; i++) {
+        const struct resident_peer *peer = ovnha_resident_peer(r, all.voter[i].node);
+
+        if (!peer || ovnha_record_exists(&peer->state.kept.record)) {
+            ovnha_voters_put(voters, all.voter[i].node, all.voter[i].id);
+        }
+    }
+}
+
 /* Above all that was heard, attempts too: nobody's promise stands in its way.  Whoever is
  * not there now is no member: it may be lost for good, and joins anew if it is not. */
 static void make_record(struct resident *r, const char *uuid,
@@ -130,6 +147,7 @@ static void make_record(struct resident *r, const char *uuid,
     ovnha_resident_judgement_facts(r, &r->judgement);
     memset(full, 0, sizeof *full);
     ovnha_judgement_name_first_members(&r->judgement, full);
+    exclude_nodes_without_record(r, &full->voters);
     record->generation.counter = ovnha_judgement_counter(&r->judgement) + 1;
     ovnha_text_copy(record->generation.uuid, OVNHA_UUID_SIZE, uuid);
     ovnha_text_copy(record->active, OVNHA_NODE_SIZE, r->facts.self);

@@ -2,6 +2,9 @@
 /* Promotions that are repeated, interrupted or abandoned. */
 #include "stories.h"
 
+#include <stdio.h>
+#include <unistd.h>
+
 #include "agent/record/record_file.h"
 
 /* The node has turned read-only without a demote, so it is still remembered and recorded
@@ -125,10 +128,41 @@ static void an_older_record_in_the_cib_is_replaced_in_a_quiet_cluster(void **sta
     assert_true(ovnha_full_record_same(&active->shared, &active->helper->full));
 }
 
+/* As after the resource was created again under another name. */
+static void a_loss_is_accepted_when_no_node_has_a_record(void **state)
+{
+    struct host *others[2];
+
+    (void)state;
+    (void)start(others);
+    for (size_t i = 0; i < n_hosts; i++) {
+        power_off(&hosts[i]);
+    }
+    for (size_t i = 0; i < n_hosts; i++) {
+        char path[OVNHA_PATH_SIZE];
+
+        snprintf(path, sizeof path, "%s/lib/ovndb/record.json", hosts[i].directory);
+        assert_int_equal(unlink(path), 0);
+        memset(&hosts[i].shared, 0, sizeof hosts[i].shared);
+    }
+    power_on_all();
+    pass(SETTLE_MS);
+    assert_false(somebody_serves());
+    accept_all_losses();
+    json_t *reply = ask_helper(others[0], "ovnha/accept-loss", NULL);
+
+    assert_non_null(reply);
+    json_decref(reply);
+    assert_all_is_well();
+    assert_ptr_equal(the_active(), others[0]);
+    assert_int_equal(others[0]->helper->full.voters.n, n_hosts);
+}
+
 static const struct CMUnitTest stories[] = {
     STORY(the_same_node_is_promoted_after_the_stack_restarts),
     STORY(a_node_does_not_serve_before_its_generation_counts),
     STORY(a_promotion_fails_at_once_when_quorum_is_lost_at_its_end),
+    STORY(a_loss_is_accepted_when_no_node_has_a_record),
     STORY(an_abandoned_attempt_leaves_the_record),
     STORY(an_older_record_in_the_cib_is_replaced_in_a_quiet_cluster),
 };

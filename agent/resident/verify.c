@@ -273,7 +273,7 @@ static void begin_step(struct resident *r, json_t *step)
 static void reply(struct resident *r, const json_t *answers)
 {
     struct ovnha_verify *v = r->verify;
-    char *text = answers ? json_dumps(answers, JSON_COMPACT) : NULL;
+    char *text = answers ? json_dumps(answers, JSON_COMPACT | JSON_SORT_KEYS) : NULL;
 
     ovnha_resident_reply(&v->asked.request, text ? text : "{}");
     free(text);

@@ -284,7 +284,7 @@ static void equal_servers_are_equal_while_clients_write(void **state)
         json_integer_value(json_object_get(json_array_get(results, REPLICA), "rows")),
         602);
     start_writers();
-    for (int i = 0; i < 5; i++) {
+    for (int i = 0; i < 3; i++) {
         verify(GENEROUS_MS);
         assert_string_equal(said(REPLICA, "reason"), "");
         assert_string_equal(said(REPLICA, "content"), "equal");

@@ -145,7 +145,7 @@ static void unchecked_files_refuse_the_last_replica(void **state)
 
 static void standby_and_other_bans_are_obstacles(void **state)
 {
-    struct ovnha_cli_ban ban = {"own", "ovndb-clone", "b", false, true};
+    static struct ovnha_cli_ban ban = {"own", "ovndb-clone", "b", false, true};
 
     (void)state;
     cluster.n_bans = 1;

@@ -333,10 +333,11 @@ struct outcome explore_walks(const struct config *config, const struct world *st
  */
 
 /* Nothing of this is up to anybody; in this order things happen when nothing disturbs
- * them. */
-static const enum event by_itself[] = {NOTICE, LEAVE,   HEAR,  REWRITE, REPLICATE, SYNC,
-                                       ATTACH, LOAD,    TOKEN, SAY,     JOIN,      SETTLE,
-                                       BEGIN,  ATTEMPT, MARK,  OPEN,    LISTEN};
+ * them.  BEGIN is last: a promotion that lost a race would stay half done, because the
+ * demote that ends it is not in this list. */
+static const enum event by_itself[] = {NOTICE,  LEAVE, HEAR,  REWRITE, REPLICATE, SYNC,
+                                       ATTACH,  LOAD,  TOKEN, SAY,     JOIN,      SETTLE,
+                                       ATTEMPT, MARK,  OPEN,  LISTEN,  BEGIN};
 
 /* The same for somebody who has only hands, as test-model-traces names it. */
 static const struct {

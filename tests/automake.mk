@@ -191,8 +191,10 @@ tests_fuzz_test_fuzz_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS)
 tests_fuzz_test_fuzz_LDADD = cli/libcli.la $(LDADD)
 .PHONY: fuzz
 fuzz: $(fuzz_tests)
-	OVNHA_SRCDIR='$(abs_top_srcdir)' OVNHA_FUZZ_ROUNDS=2000000 \
-		OVNHA_FUZZ_SEED=$$(date +%s)0000000 tests/fuzz/test_fuzz
+	for test in $(fuzz_tests); do \
+		OVNHA_SRCDIR='$(abs_top_srcdir)' OVNHA_FUZZ_ROUNDS=2000000 \
+			OVNHA_FUZZ_SEED=$$(date +%s)0000000 $$test || exit; \
+	done
 
 # Real ovsdb-server processes, no cluster; they skip where there is none.
 integration_tests = \

@@ -118,7 +118,6 @@ static void read_table(struct salvage *s, struct salvage_table *table)
     const char *name;
 
     table->known = on_server != NULL;
-    table->is_global = strcmp(table->name, s->database->root_table) == 0;
     table->is_root = json_is_true(definition(schema, table->name, "isRoot"));
     table->indexes = definition(schema, table->name, "indexes");
     table->columns = salvage_alloc(s, json_object_size(in_file) * sizeof *table->columns);
@@ -143,7 +142,8 @@ void salvage_read_schemas(struct salvage *s)
     {
         if (s->request->all || ovnha_table_is_users(s->database, name) ||
             strcmp(name, s->database->root_table) == 0) {
-            s->tables[s->n_tables++].name = name;
+            s->tables[s->n_tables++] = (struct salvage_table){
+                .name = name, .is_global = strcmp(name, s->database->root_table) == 0};
         }
     }
     for (size_t i = 0; i < s->n_tables; i++) {

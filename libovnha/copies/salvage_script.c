@@ -191,7 +191,7 @@ static bool awaits_creation(const struct salvage_row *row)
 {
     const struct salvage_change *insert = salvage_row_change(row, SALVAGE_INSERT);
 
-    return insert && !insert->skipped && !row->created;
+    return row && insert && !insert->skipped && !row->created;
 }
 
 static void defer(struct writer *w, struct salvage_row *row,
@@ -363,7 +363,7 @@ static void write_group(struct writer *w, const struct salvage_change *first)
 {
     w->guarded = false;
     for (const struct salvage_change *c = first; c; c = c->next_in_group) {
-        w->guarded = w->guarded || (c->column && c->column->is_scalar);
+        w->guarded = w->guarded || (c->kind == SALVAGE_UPDATE && c->column->is_scalar);
     }
     for (int phase = PHASE_REMOVE; phase <= PHASE_DESTROY; phase++) {
         for (const struct salvage_change *c = first; c; c = c->next_in_group) {

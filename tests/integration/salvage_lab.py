@@ -49,8 +49,12 @@ class Server:
         self.process = subprocess.Popen(
             ["ovsdb-server", "-vconsole:off", "--remote=p" + self.method,
              "--unixctl=" + self.control, *options, path])
-        wait_for(lambda: os.path.exists(self.control))
-        self.ctl("version")
+        try:
+            wait_for(lambda: subprocess.run(["ovs-appctl", "-t", self.control, "version"],
+                                            capture_output=True, timeout=120).returncode == 0)
+        except BaseException:
+            self.stop()
+            raise
 
     def stop(self):
         self.process.kill()

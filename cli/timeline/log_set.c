@@ -35,42 +35,62 @@ struct ovnha_log_source {
  * Lines.
  */
 
-/* Reads the next line that is not blank, without surrounding white space or a byte order
- * mark.  CR ends a line, and so does NUL, which copytruncate and power failures leave.
- * A line that does not fit is skipped. */
+/* The length of the byte order mark or terminal color sequence at `text`, or 0. */
+static size_t invisible_length(const char *text)
+{
+    if (text[0] == '\033' && text[1] == '[') {
+        const size_t length = 2 + strspn(text + 2, "0123456789;:");
+
+        return text[length] == 'm' ? length + 1 : 0;
+    }
+    return strncmp(text, "\xef\xbb\xbf", 3) == 0 ? 3 : 0;
+}
+
+/* Removes what editors, terminals and web pages add: invisible sequences, no-break spaces
+ * and surrounding blanks. */
+static void normalize(char *line)
+{
+    size_t n = 0;
+
+    for (const char *from = line; *from;) {
+        const size_t invisible = invisible_length(from);
+        const bool no_break = from[0] == '\xc2' && from[1] == '\xa0';
+        const char c = (char)(no_break ? ' ' : *from);
+
+        from += invisible ? invisible : 1u + no_break;
+        if (!invisible && (n > 0 || !isblank((unsigned char)c))) {
+            line[n++] = c;
+        }
+    }
+    while (n > 0 && isblank((unsigned char)line[n - 1])) {
+        n--;
+    }
+    line[n] = '\0';
+}
+
+/* Reads and normalizes the next line.  CR ends a line, and so does NUL, which
+ * copytruncate and power failures leave.  A line that does not fit is returned empty. */
 static bool read_line(FILE *text, char line[OVNHA_LOG_LINE_MAX + 1])
 {
     bool fits = true;
     size_t n = 0;
+    int c;
 
-    for (;;) {
-        const int c = getc_unlocked(text);
-
-        if (c == EOF || c == '\n' || c == '\r' || c == '\0') {
-            while (n > 0 && isblank((unsigned char)line[n - 1])) {
-                n--;
-            }
-            line[n] = '\0';
-            if (n > 0 && fits) {
-                return true;
-            }
-            if (c == EOF) {
-                return false;
-            }
-            fits = true;
-            n = 0;
-        } else if (n == OVNHA_LOG_LINE_MAX) {
-            fits = fits && isblank(c);
-        } else if (n > 0 || !isblank(c)) {
+    while ((c = getc_unlocked(text)) != EOF && c != '\n' && c != '\r' && c != '\0') {
+        if (n < OVNHA_LOG_LINE_MAX) {
             line[n++] = (char)c;
-            n = n == 3 && memcmp(line, "\xef\xbb\xbf", 3) == 0 ? 0 : n;
+        } else {
+            fits = fits && isblank(c);
         }
     }
+    line[fits ? n : 0] = '\0';
+    normalize(line);
+    return c != EOF || n > 0;
 }
 
 static int64_t find_first_time(const struct ovnha_log_source *source)
 {
-    char line[OVNHA_LOG_LINE_MAX + 1];
+    char line[OVNHA_LOG_LINE_MAX + 1] = "";
     struct ovnha_log_entry entry;
 
     fseeko(source->text, source->start, SEEK_SET);
@@ -355,7 +375,7 @@ static int oldest_first(const void *a, const void *b)
 
 void ovnha_log_set_read(struct ovnha_log_set *set, struct ovnha_events *events)
 {
-    char line[OVNHA_LOG_LINE_MAX + 1];
+    char line[OVNHA_LOG_LINE_MAX + 1] = "";
 
     if (set->n > 0) {
         qsort(set->source, set->n, sizeof set->source[0], oldest_first);

@@ -323,6 +323,8 @@ same_after "trimmed lines" sed 's/ *$//'
 same_after "indented lines" sed 's/^/    /'
 same_after "NUL bytes before lines" sed 's/^/\x00\x00/'
 same_after "byte order marks" sed 's/^/\xef\xbb\xbf/'
+same_after "no-break spaces" sed 's/ /\xc2\xa0/g'
+same_after "terminal colors" sed 's/notice: .*/\x1b[0;1;39m&\x1b[0m/'
 same_after "UTF-16" iconv -t UTF-16
 same_after "gzip" gzip
 same_after "xz" xz

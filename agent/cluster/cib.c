@@ -159,7 +159,18 @@ static enum ovnha_result answer(struct ovnha_cib *cib, int rc, const char *doing
                       "cannot %s %s in the CIB: %s", doing, what, pcmk_strerror(rc));
 }
 
-/* `what` is the path's meaning, for people. */
+/* Frees the result of a query and its document.  Pacemaker 3 deprecates free_xml() with no
+ * successor, but xmlFreeDoc() alone would leak the data that it attaches to each node. */
+static void free_result(xmlNode *result)
+{
+#if HAVE_DECL_FREE_XML
+    free_xml(result);
+#else
+    xmlFreeDoc(result ? result->doc : NULL);
+#endif
+}
+
+/* `what` is the path's meaning, for people.  A query without a host is answered locally. */
 static enum ovnha_result query(struct ovnha_cib *cib, const char *what, const char *path,
                                xmlNode **found, struct ovnha_err *err)
 {
@@ -170,7 +181,7 @@ static enum ovnha_result query(struct ovnha_cib *cib, const char *what, const ch
         return result;
     }
     rc = cib->connection->cmds->query(cib->connection, path, found,
-                                      cib_sync_call | cib_scope_local | cib_xpath);
+                                      cib_sync_call | cib_xpath);
     if (rc == -ENXIO) {
         *found = NULL;
         return OVNHA_OK;
@@ -191,7 +202,7 @@ enum ovnha_result ovnha_cib_read(struct ovnha_cib *cib, struct ovnha_full_record
     if (result == OVNHA_OK && found) {
         result = ovnha_full_record_parse(ovnha_xml_get(found, "value"), full, err);
     }
-    free_xml(found); /* and the document that libcib made for it */
+    free_result(found);
     return result;
 }
 
@@ -205,7 +216,7 @@ enum ovnha_result ovnha_cib_property(struct ovnha_cib *cib, const char *name, ch
     const enum ovnha_result result = query(cib, name, path, &found, err);
 
     snprintf(value, size, "%s", found ? ovnha_xml_get(found, "value") : "");
-    free_xml(found);
+    free_result(found);
     return result;
 }
 
@@ -223,7 +234,7 @@ enum ovnha_result ovnha_cib_is_managed(struct ovnha_cib *cib, const char *node,
     if (result == OVNHA_OK) {
         *managed = !found;
     }
-    free_xml(found);
+    free_result(found);
     free(path);
     return result;
 }
@@ -239,7 +250,7 @@ json_t *ovnha_cib_bans(struct ovnha_cib *cib)
         found = NULL;
     }
     bans = ovnha_bans_read(found);
-    free_xml(found);
+    free_result(found);
     free(path);
     return bans;
 }
@@ -262,7 +273,7 @@ json_t *ovnha_cib_names(struct ovnha_cib *cib, struct ovnha_err *err)
             json_object_set_new(names, id, json_string(name));
         }
     }
-    free_xml(found);
+    free_result(found);
     return names;
 }
 
@@ -312,7 +323,7 @@ enum ovnha_result ovnha_cib_save_configuration(struct ovnha_cib *cib, const char
     if (result == OVNHA_OK) {
         result = save(found, file, err);
     }
-    free_xml(found);
+    free_result(found);
     return result;
 }
 
@@ -352,7 +363,7 @@ enum ovnha_result ovnha_cib_node_is_off(struct ovnha_cib *cib, const char *node,
     *went = unseen && state && ovnha_xml_attribute_is(state, "expected", "down");
     (void)ovnha_param_parse_value(OVNHA_PARAM_BOOLEAN, fencing, &is_fenced);
     *off = *went || (unseen && !is_fenced);
-    free_xml(state);
+    free_result(state);
     return OVNHA_OK;
 }
 

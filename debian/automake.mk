@@ -8,6 +8,7 @@ EXTRA_DIST += ovnha.spec \
 	debian/libovnha-dev.install \
 	debian/libovnha1.install \
 	debian/libovnha1.symbols \
+	debian/needrestart/ovnha.conf \
 	debian/not-installed \
 	debian/ovnha.install \
 	debian/resource-agents-ovnha.README.Debian \

@@ -7,6 +7,8 @@
 #   SCALE_CLIENTS    1000  clients that monitor the Southbound database, each with one datapath
 #   SCALE_DATAPATHS  100   logical switches for them
 #   SCALE_SWITCHES   2000  logical switches with two ports each in the large database
+#   SCALE_LOAD_FROM  8000  logical switches that exist before the first switchover under load
+#   SCALE_MOVES      5     switchovers under load
 #
 # Events; the first of each group prepares for the others:
 #   clients          the clients connect through the address, all at once; what they cost
@@ -21,6 +23,15 @@
 #   resync           a replica reads everything again: how long, and what that costs the active
 #   relay            a relay, and the clients behind it
 #   relay_kill, relay_standby, relay_poweroff  what the clients see of it
+#
+# For ours and earlier only:
+#   large            the large database, without the measurement of its costs
+#   gap_crash        the active Southbound server is killed and restarted in place: the time with
+#                    no promotable replica, and the time until all replicas are in sync
+#   gap_switchover, gap_poweroff  the same after a switchover and after the loss of the active's host
+#   load_standby     switchovers while one client creates up to 1,000 logical switches a second
+#   restart_empty, restart_40mb   three restarts in place of the Northbound server; each of these
+#                    needs a session of its own, because restarts are rate-limited
 
 # shellcheck disable=SC2034,SC2153,SC2154,SC2317,SC2329 # shared with session; questions are called by await
 
@@ -317,6 +328,95 @@ event_resync() {
 	end_load
 	sample sb_silence_ms "$("$HISTORY" pause "$asked" | cut -d' ' -f1)"
 	settle
+}
+
+# --- the time with no promotable replica ------------------------------------------------------
+
+event_large() {
+	grow "$SWITCHES"
+	sample_size
+}
+
+restart_in_place() {
+	configure "crm_resource -r $RESOURCE -p on_crash -v restart" >&2
+	settle
+}
+
+# Fails until so many replicas are in sync with a generation that was opened after the event.
+read_gap() { # SINCE-NS REPLICAS
+	local -a logs
+	mapfile -t logs < <(log_directories)
+	"$BENCH/timeline" --replicas "$2" --at "$1" --acks "$acks" "${logs[@]}" >"$scratch/gap"
+}
+
+sample_gap() { # SINCE-NS REPLICAS
+	local metric value
+	await read_gap "$@"
+	while read -r metric value; do
+		sample "$metric" "$value"
+		say "$metric $value"
+	done <"$scratch/gap"
+}
+
+with_gap() { # DO UNDO REPLICAS
+	local former at
+	former=$(active)
+	begin_load
+	at=$("$MEASURE" now)
+	"$1" "$former"
+	sample_gap "$at" "$3"
+	end_load
+	keep_timeline "$at" "$former"
+	"$2" "$former"
+	settle
+}
+
+event_gap_crash() {
+	restart_in_place
+	with_gap kill_southbound repair 2
+}
+
+event_gap_switchover() { with_gap ban unban 2; }
+event_gap_poweroff() { with_gap power_off power_on 1; }
+
+# --- a switchover under write load ------------------------------------------------------------
+
+logical_switches() { # HOST
+	on "$1" ovsdb-client -f csv --no-headings -d bare dump unix:/run/ovn/ovnnb_db.sock \
+		OVN_Northbound Logical_Switch name
+}
+
+event_load_standby() {
+	local move former at RATE=1000 load_table=Logical_Switch read_rows=logical_switches
+	sandbox client "$WRITER" -b 100 -c "${SCALE_LOAD_FROM:-8000}" -t $load_table -n before "$VIP" 6641 \
+		"$scratch/acks.before" </dev/null >&2 || give_up "the switches cannot be made"
+	for ((move = 1; move <= ${SCALE_MOVES:-5}; move++)); do
+		settle
+		former=$(active)
+		begin_load
+		at=$("$MEASURE" now)
+		standby "$former"
+		await is_served_by_another "$former"
+		end_load
+		sample switches "$(wc -l <"$scratch/rows")"
+		round=$round$move keep_timeline "$at" "$former"
+		unstandby "$former"
+	done
+	settle
+}
+
+# --- a restart in place -----------------------------------------------------------------------
+
+restart_three_times() {
+	restart_in_place
+	for _ in 1 2 3; do lose_server kill_active; done
+}
+
+event_restart_empty() { restart_three_times; }
+
+event_restart_40mb() {
+	sandbox client "$BENCH/client" fill "$(remotes):6641" 40 || give_up "the database cannot be filled"
+	restart_three_times
 }
 
 # --- clients behind a relay -------------------------------------------------------------------

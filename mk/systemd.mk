@@ -10,3 +10,4 @@ cli_ovnha_SOURCES += cli/timeline/log_set.c cli/timeline/log_set.h
 
 unit_tests += tests/unit/test_scope
 script_tests += tests/integration/test_agent_file_limit.sh
+EXTRA_DIST += tests/packaging/booted_hosts.sh tests/packaging/test-systemd

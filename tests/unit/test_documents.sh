@@ -24,7 +24,7 @@ commands_without_a_block() { # FILE: indented ones, which no test finds
 }
 
 is_followed() { # PAGE STEP
-	grep -rqE "follow(_until_well)? ${1%.md} $2( |\$)" tests/cluster tests/field tests/packaging
+	grep -rqE "follow(_until_well|_in_tree)? ${1%.md} $2( |\$)" tests/cluster tests/field tests/packaging
 }
 
 has_a_test() { # EXAMPLE: that is more than a remark

@@ -95,6 +95,7 @@ include mk/salvage.mk
 include mk/backup.mk
 include mk/promotion.mk
 include mk/verify.mk
+include mk/lag.mk
 include mk/suite.mk
 include mk/systemd.mk
 include bench/automake.mk

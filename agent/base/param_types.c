@@ -36,6 +36,9 @@ static const struct {
     [OVNHA_PARAM_THREADS] = {.expects = "a whole number from 1 to 256"},
     [OVNHA_PARAM_DATABASES] =
         {.expects = "some of nb, sb, ic-nb and ic-sb, separated by blanks"},
+    [OVNHA_PARAM_DURATION] =
+        {.expects = "a whole number with the unit ms, s (the default), min or h, from 0 "
+                    "to 1h, such as 5s"},
 };
 
 const char *ovnha_param_option(enum ovnha_param_type type, int i)
@@ -207,6 +210,33 @@ static const char *parse_databases(const char *text, unsigned *databases)
     return wrong || *databases ? wrong : "names no database";
 }
 
+#define DURATION_MAX_MS 3600000
+
+/* The units of Pacemaker's own durations. */
+static const char *parse_duration(const char *text, int *ms)
+{
+    static const struct {
+        const char *name;
+        int ms;
+    } units[] = {{"", 1000},     {"ms", 1},      {"msec", 1},
+                 {"s", 1000},    {"sec", 1000},  {"m", 60000},
+                 {"min", 60000}, {"h", 3600000}, {"hr", 3600000}};
+    const size_t digits = strspn(text, "0123456789");
+
+    for (size_t i = 0; digits > 0 && i < sizeof units / sizeof units[0]; i++) {
+        if (strcasecmp(text + digits, units[i].name) == 0) {
+            const long number = strtol(text, NULL, 10);
+
+            if (number > DURATION_MAX_MS / units[i].ms) {
+                return "is longer than an hour";
+            }
+            *ms = (int)number * units[i].ms;
+            return NULL;
+        }
+    }
+    return "is not a duration";
+}
+
 const char *ovnha_param_parse_value(enum ovnha_param_type type, const char *text,
                                     void *value)
 {
@@ -248,6 +278,8 @@ const char *ovnha_param_parse_value(enum ovnha_param_type type, const char *text
         return NULL;
     case OVNHA_PARAM_DATABASES:
         return parse_databases(text, value);
+    case OVNHA_PARAM_DURATION:
+        return parse_duration(text, value);
     }
     return "has an unknown type";
 }

@@ -29,6 +29,7 @@ enum ovnha_param_type {
     OVNHA_PARAM_ON_CRASH,  /* auto, move or restart */
     OVNHA_PARAM_THREADS,   /* 1 to 256, as ovn-northd has it */
     OVNHA_PARAM_DATABASES, /* names of ovnha_databases, separated by blanks */
+    OVNHA_PARAM_DURATION,  /* up to an hour, in Pacemaker's units; stored in ms */
 };
 
 struct ovnha_param {
@@ -74,6 +75,7 @@ struct ovnha_params {
     bool wants_northd; /* settings.manage_northd: and it has its databases here */
     struct ovnha_node_list node_addresses;    /* n == 0: ask corosync */
     int northd_threads;
+    int max_lag_ms;
     bool wake_clients;
     bool long_client_queue;
     const char *ovn_ctl;

@@ -162,7 +162,8 @@ const struct ovnha_param ovnha_params_table[] = {
             "Whether promotions follow a record of which nodes hold all acknowledged "
             "data, which a resident helper keeps on every node. Without it, and where "
             "there is no corosync (Pacemaker Remote, bundles), a node may be promoted "
-            "that lacks acknowledged writes.",
+            "that lacks acknowledged writes. Beside guarded instances, an unguarded one "
+            "replicates but is never promoted.",
     },
     {
         .name = "on_crash",
@@ -178,6 +179,22 @@ const struct ovnha_param ovnha_params_table[] = {
             "minute and six times an hour, then the role moves. auto: whichever is "
             "quicker by the size of the database; in place, too, when no other node "
             "may be promoted. Without guard, always move.",
+    },
+    {
+        .name = "max_lag",
+        .type = OVNHA_PARAM_DURATION,
+        .fallback = "5s",
+        .reloadable = true,
+        .offset = AT(max_lag_ms),
+        .shortdesc = "Maximum lag of a promotable replica",
+        .longdesc =
+            "A replica stays promotable until the oldest acknowledged write that it "
+            "lacks is this old (0 to 1h; units ms, s, min, h). A failover can lose that "
+            "much, plus 2 s of measurement delay. Set it above the time that a replica "
+            "needs to reload the databases to keep a promotable replica after a restart "
+            "in place or a switchover. With 0, a replica is excluded as soon as its "
+            "connection ends. A stalled connection is detected after 3 s at the "
+            "earliest. A switchover loses nothing with any value. Needs guard=yes.",
     },
     {
         .name = "inactive_probe_interval",

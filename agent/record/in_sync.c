@@ -8,6 +8,7 @@
 
 #include <ovnha/text.h>
 
+#include "lag.h"
 #include "majority.h"
 
 static struct ovnha_duty duty(enum ovnha_duty_kind kind, const char *node,
@@ -146,8 +147,52 @@ bool ovnha_record_is_abandoned(const struct ovnha_duty_facts *facts,
  * Who is in sync.
  */
 
-/* A member that is gone, or attached under another id than it was confirmed for, or that
- * lacks what it was sent. */
+static bool is_current(const struct ovnha_duty_facts *facts,
+                       const struct ovnha_partner *partner)
+{
+    const struct ovnha_member *member =
+        ovnha_members_find(&facts->full.record.in_sync, partner->node);
+
+    return member && partner->present && !partner->late &&
+           strcmp(partner->attachment, member->attachment) == 0;
+}
+
+static bool has_current_replica(const struct ovnha_duty_facts *facts)
+{
+    for (size_t i = 0; i < facts->n_partners; i++) {
+        if (is_current(facts, facts->partner[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Its attachment has ended, but it lacks less than max_lag. */
+static bool may_lag(const struct ovnha_duty_facts *facts,
+                    const struct ovnha_partner *partner)
+{
+    const struct ovnha_member *member =
+        ovnha_members_find(&facts->full.record.in_sync, partner->node);
+
+    return member && partner->present && partner->within_lag && !partner->leaves &&
+           strcmp(partner->attachment, member->attachment) != 0;
+}
+
+static bool begins_to_lag(const struct ovnha_duty_facts *facts,
+                          const struct ovnha_partner *partner)
+{
+    return may_lag(facts, partner) &&
+           ovnha_record_is_current(&facts->full.record, partner->node);
+}
+
+/* Pacemaker must not choose a lagging replica while another one has everything. */
+static bool is_superseded(const struct ovnha_duty_facts *facts,
+                          const struct ovnha_partner *partner)
+{
+    return may_lag(facts, partner) && has_current_replica(facts);
+}
+
+/* A member that is gone, or that lacks more than max_lag or an unknown amount. */
 static const struct ovnha_member *find_lost(const struct ovnha_duty_facts *facts)
 {
     for (size_t i = 0; i < facts->full.record.in_sync.n; i++) {
@@ -155,10 +200,9 @@ static const struct ovnha_member *find_lost(const struct ovnha_duty_facts *facts
         const struct ovnha_partner *partner = find_partner(facts, member->node);
         /* Of two members, one that is absent may be serving, too, until it is known to be
          * off: either would strike out the other. */
-        const bool is_lost =
-            partner && partner->present
-                ? partner->late || strcmp(partner->attachment, member->attachment) != 0
-                : members(facts)->n > 2 || (partner && partner->off);
+        const bool is_lost = partner && partner->present
+                                 ? !is_current(facts, partner) && !may_lag(facts, partner)
+                                 : members(facts)->n > 2 || (partner && partner->off);
 
         if (is_lost && strcmp(member->node, facts->self) != 0) {
             return member;
@@ -178,11 +222,15 @@ static bool keeps_generation(const struct ovnha_duty_facts *facts,
 static bool is_confirmed(const struct ovnha_duty_facts *facts,
                          const struct ovnha_partner *partner)
 {
+    const struct ovnha_member *member =
+        ovnha_members_find(&facts->full.record.in_sync, partner->node);
+
+    /* After a restart in place, the replica may not know yet that its session is gone. */
     return partner->present && !partner->late && partner->attachment[0] &&
            strcmp(partner->attachment, partner->confirmed) == 0 &&
            keeps_generation(facts, partner) &&
            (has_format_1(facts) || is_member(facts, partner)) &&
-           !ovnha_members_find(&facts->full.record.in_sync, partner->node);
+           !(member && ovnha_lag_same_id(member->attachment, partner->attachment));
 }
 
 static bool lacks_token(const struct ovnha_duty_facts *facts,
@@ -279,6 +327,18 @@ static struct ovnha_duty change_members(const struct ovnha_duty_facts *facts)
  * One thing at a time.
  */
 
+static struct ovnha_duty lag_duty(const struct ovnha_duty_facts *facts)
+{
+    const struct ovnha_partner *superseded = find(facts, is_superseded);
+    const struct ovnha_partner *lagging = find(facts, begins_to_lag);
+    struct ovnha_duty next = superseded ? duty(OVNHA_DUTY_LEAVE, superseded->node, "")
+                             : lagging  ? duty(OVNHA_DUTY_LAG, lagging->node, "")
+                                        : duty(OVNHA_DUTY_NOTHING, "", "");
+
+    next.can_wait = true;
+    return next;
+}
+
 struct ovnha_duty ovnha_next_duty(const struct ovnha_duty_facts *facts)
 {
     const struct ovnha_partner *partner;
@@ -298,14 +358,16 @@ struct ovnha_duty ovnha_next_duty(const struct ovnha_duty_facts *facts)
     if (lost) {
         return duty(OVNHA_DUTY_LEAVE, lost->node, lost->attachment);
     }
-    /* Its other servers acknowledge writes meanwhile, so who lacks them leaves at once.
-     * Nothing else is that urgent. */
-    if (facts->silent) {
-        return duty(OVNHA_DUTY_NOTHING, "", "");
-    }
+    /* A join writes to no database, so it need not wait for a server that is busy sending
+     * one to another replica. */
     partner = find(facts, is_confirmed);
     if (partner) {
         return duty(OVNHA_DUTY_JOIN, partner->node, partner->attachment);
+    }
+    const struct ovnha_duty lag = lag_duty(facts);
+
+    if (lag.kind != OVNHA_DUTY_NOTHING || facts->silent) {
+        return lag;
     }
     partner = find(facts, lacks_token);
     if (partner) {
@@ -350,6 +412,9 @@ bool ovnha_duty_fulfil(const struct ovnha_duty_facts *facts,
     switch (duty->kind) {
     case OVNHA_DUTY_LEAVE:
         ovnha_record_leave(&fresh->record, duty->node);
+        return true;
+    case OVNHA_DUTY_LAG:
+        ovnha_record_lag(&fresh->record, duty->node);
         return true;
     case OVNHA_DUTY_JOIN:
         ovnha_voters_put(&named, duty->node, id);
@@ -400,6 +465,7 @@ const char *ovnha_duty_to_str(enum ovnha_duty_kind kind)
         [OVNHA_DUTY_DISMISS] = "dismiss",
         [OVNHA_DUTY_NAME_MEMBERS] = "name-members",
         [OVNHA_DUTY_FORGET_MEMBERS] = "forget-members",
+        [OVNHA_DUTY_LAG] = "lag",
     };
 
     return names[kind];

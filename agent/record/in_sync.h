@@ -23,6 +23,7 @@ struct ovnha_partner {
     char token[OVNHA_UUID_SIZE];      /* the attachment whose token is in our data */
     char confirmed[OVNHA_UUID_SIZE];  /* the token it has read back from its own */
     bool late;                        /* it has not read in time what we sent it */
+    bool within_lag;                  /* its lag is known, and below max_lag */
     struct ovnha_full_record kept;    /* by its last words: a file outlives its helper */
 };
 
@@ -52,12 +53,14 @@ enum ovnha_duty_kind {
     OVNHA_DUTY_DISMISS,        /* node: record that it is none any more */
     OVNHA_DUTY_NAME_MEMBERS,   /* all helpers know format 2: write it from now on */
     OVNHA_DUTY_FORGET_MEMBERS, /* one knows format 1 only: go back to that */
+    OVNHA_DUTY_LAG,            /* node: record that it is lagging (lag.h) */
 };
 
 struct ovnha_duty {
     enum ovnha_duty_kind kind;
     char node[OVNHA_NODE_SIZE];
     char attachment[OVNHA_UUID_SIZE];
+    bool can_wait; /* no acknowledged write depends on when the CIB gets it */
 };
 
 struct ovnha_duty ovnha_next_duty(const struct ovnha_duty_facts *facts);

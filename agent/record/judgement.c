@@ -192,16 +192,9 @@ static void judge_by_members(struct ovnha_judgement_facts *facts,
     }
 }
 
-void ovnha_judge(struct ovnha_judgement_facts *facts,
-                 struct ovnha_candidacy_verdict *verdict)
+static void judge_by_nodes(struct ovnha_judgement_facts *facts, bool whole,
+                           struct ovnha_candidacy_verdict *verdict)
 {
-    struct ovnha_full_record newest;
-    const bool whole = ovnha_judgement_newest(facts, &newest);
-
-    if (whole && newest.voters.n > 0) {
-        judge_by_members(facts, &newest, verdict);
-        return;
-    }
     for (size_t i = 0; i < facts->copy.n_reports; i++) {
         facts->copy.report[i].record = facts->kept[i]->record;
     }
@@ -217,4 +210,21 @@ void ovnha_judge(struct ovnha_judgement_facts *facts,
             "history split: two records of the same moment name other members; choose a "
             "copy with 'ovnha accept-loss'");
     }
+}
+
+void ovnha_judge(struct ovnha_judgement_facts *facts,
+                 struct ovnha_candidacy_verdict *verdict)
+{
+    struct ovnha_full_record newest;
+    const bool whole = ovnha_judgement_newest(facts, &newest);
+    const bool is_behind =
+        ovnha_lag_adjust_facts(&newest.record, &facts->attachments, &facts->copy);
+
+    if (whole && newest.voters.n > 0) {
+        judge_by_members(facts, &newest, verdict);
+    } else {
+        judge_by_nodes(facts, whole, verdict);
+    }
+    /* A replica that has reloaded every database has more. */
+    verdict->preferred = verdict->preferred && !is_behind;
 }

@@ -5,6 +5,7 @@
 #include <ovnha/candidacy.h>
 
 #include "full_record.h"
+#include "lag.h"
 
 /* Who may be promoted: ovnha_candidacy() over the members of the newest record, not over
  * the lines of a configuration file; and only where the attempt can count. */
@@ -17,7 +18,8 @@ struct ovnha_judgement_facts {
     const struct ovnha_full_record *kept[OVNHA_NODES_MAX]; /* of each report */
     const char *id[OVNHA_NODES_MAX];                       /* ... */
     struct ovnha_full_record shared;
-    struct ovnha_voters off; /* absent, and known to be off */
+    struct ovnha_voters off;              /* absent, and known to be off */
+    struct ovnha_attachments attachments; /* of this node */
 };
 
 /* The newest record, with the names that the members have now: what an attempt is made

@@ -51,7 +51,9 @@ static void list_in_sync(struct resident *r, char text[OVNHA_ANNOUNCEMENT_SIZE])
     const struct ovnha_members *members = &r->record.in_sync;
 
     for (size_t i = 0; i < members->n && ovnha_resident_is_serving(r); i++) {
-        add_name(text, members->member[i].node);
+        if (!ovnha_entry_lags(&members->member[i])) {
+            add_name(text, members->member[i].node);
+        }
     }
 }
 

@@ -81,13 +81,16 @@ static bool is_due(const struct resident *r)
 
 void ovnha_resident_sample_streams(struct resident *r)
 {
+    const bool is_backup = ovnha_condition(&r->facts) == OVNHA_COPY_BACKUP;
     struct ovnha_err err;
 
     if (!is_due(r) && !r->beat.sessionless) {
         return;
     }
     r->beat.sessionless = false;
-    r->beat.sampled = ovnha_condition(&r->facts) == OVNHA_COPY_BACKUP;
+    /* While one server is busy loading, the others still report their progress. */
+    r->beat.sampled = is_backup || (ovnha_condition(&r->facts) == OVNHA_COPY_SILENT &&
+                                    r->facts.memory.role == OVNHA_ROLE_BACKUP);
     for (size_t i = 0; i < r->facts.settings.n_dbs && r->beat.sampled; i++) {
         if (sample_stream(r, i, &r->beat.sample[i], &err) != OVNHA_OK) {
             qb_log(LOG_DEBUG, "%s", err.text);
@@ -95,7 +98,7 @@ void ovnha_resident_sample_streams(struct resident *r)
         }
         r->beat.sessionless = r->beat.sessionless || !r->beat.sample[i].name[0];
     }
-    r->beat.sessionless = r->beat.sessionless && r->beat.sampled;
+    r->beat.sessionless = r->beat.sessionless && r->beat.sampled && is_backup;
 }
 
 /* The next look at the servers begins a new one. */
@@ -136,9 +139,12 @@ static void take_sample(struct resident *r)
     if (replicates_nothing(r)) {
         memset(r->beat.stream, 0, sizeof r->beat.stream);
     }
-    for (size_t i = 0; i < n && r->beat.sampled && r->marks_known; i++) {
+    for (size_t i = 0; i < n && r->beat.sampled; i++) {
         const char *before = r->beat.stream[i].name;
 
+        if (!r->facts.server[i].answered) {
+            continue;
+        }
         if (before[0] && strcmp(before, r->beat.sample[i].name) != 0) {
             end_attachment(r, "its session is gone");
         }
@@ -183,6 +189,7 @@ void ovnha_resident_withdraw(struct resident *r, const char *why)
     withdraw(r, member ? member->attachment : "", why);
 }
 
+/* The replica counts on from the lag that the active reported last. */
 static void count_own_beat(struct resident *r)
 {
     const struct resident_peer *active = ovnha_resident_peer(r, r->record.active);
@@ -192,9 +199,11 @@ static void count_own_beat(struct resident *r)
     ovnha_text_copy(facts.attachment, sizeof facts.attachment, r->attachment);
     if (active) {
         facts.active_is_member = ovnha_resident_is_cluster_member(r, active->nodeid);
-        facts.active_serves = active->beat.serves;
+        facts.active_serves = active->beat.serves || active->beat.measures;
     }
-    if (ovnha_withdrawal_beat(&r->beat.withdrawal, &facts)) {
+    (void)ovnha_withdrawal_beat(&r->beat.withdrawal, &facts);
+    if (active && active->beat.lag_ms >= ovnha_resident_stall_limit(r) -
+                                             (ovnha_msec)r->beat.withdrawal.beats * BEAT_MS) {
         withdraw(r, r->beat.withdrawal.attachment,
                  "its session has ended, and the active does not record that");
     }
@@ -211,6 +220,9 @@ static void notice_exclusion(struct resident *r)
 
     if (r->beat.was_member && !member) {
         end_attachment(r, "the active struck it out");
+    } else if (member && ovnha_entry_lags(member) &&
+               ovnha_lag_same_id(member->attachment, r->attachment)) {
+        end_attachment(r, "the record says that it has ended");
     }
     r->beat.was_member = is_member;
 }
@@ -253,7 +265,7 @@ static void watch_peer(struct resident *r, struct resident_peer *peer, ovnha_mse
 
     for (size_t i = 0; i < r->facts.settings.n_dbs; i++) {
         step(r, peer, i, now);
-        late = late || ovnha_progress_is_late(&peer->beat.progress[i]);
+        late = late || peer->beat.progress[i].late >= ovnha_resident_stall_limit(r);
     }
     if (late != peer->state.late) {
         qb_log(late ? LOG_WARNING : LOG_NOTICE, OVNHA_LINE_PEER_READS, peer->state.node,
@@ -309,13 +321,25 @@ static json_t *late_to_json(const struct resident *r)
 
 static json_t *beat_to_json(const struct resident *r)
 {
-    return json_pack("{s:{s:I,s:b,s:o,s:o}}", "beat", "at", (json_int_t)ovnha_now(),
+    return json_pack("{s:{s:I,s:b,s:o,s:o,s:o}}", "beat", "at", (json_int_t)ovnha_now(),
                      "serves", ovnha_resident_may_acknowledge(r), "streams",
-                     streams_to_json(r), "late", late_to_json(r));
+                     streams_to_json(r), "late", late_to_json(r), "lag",
+                     ovnha_resident_lag_to_json(r));
 }
 
-static void tell_beat(struct resident *r)
+static bool has_lag_to_tell(const struct resident *r)
 {
+    for (size_t i = 0; i < r->n_peers; i++) {
+        if (r->peer[i].lag.entry[0]) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void ovnha_resident_tell_beat(struct resident *r)
+{
+    r->beat.told_lag = has_lag_to_tell(r);
     r->beat.told_serving = ovnha_resident_may_acknowledge(r);
     ovnha_group_try_tell(r->group, beat_to_json(r));
 }
@@ -330,14 +354,18 @@ void ovnha_resident_beat_with(struct resident *r, const char *key, json_t *value
 
 void ovnha_resident_beat(struct resident *r)
 {
+    const bool is_beat = is_due(r);
+
     notice_exclusion(r);
-    if (is_due(r)) {
+    ovnha_resident_measure_lag(r, is_beat);
+    if (is_beat) {
         r->beat.due = ovnha_deadline_after(ovnha_now(), BEAT_MS);
         take_sample(r);
         watch_peers(r);
-        tell_beat(r);
-    } else if (r->beat.told_serving != ovnha_resident_may_acknowledge(r)) {
-        tell_beat(r);
+        ovnha_resident_tell_beat(r);
+    } else if (r->beat.told_serving != ovnha_resident_may_acknowledge(r) ||
+               r->beat.told_lag != has_lag_to_tell(r)) {
+        ovnha_resident_tell_beat(r);
     }
 }
 
@@ -359,9 +387,13 @@ static void take_streams(struct resident_peer *peer, json_t *streams)
 static void take_lateness(struct resident *r, json_t *late)
 {
     const char *attachment = json_string_value(json_object_get(late, r->facts.self));
+    const struct ovnha_member *member =
+        ovnha_members_find(&r->record.in_sync, r->facts.self);
 
     if (attachment && r->confirmed && strcmp(attachment, r->attachment) == 0) {
-        withdraw(r, attachment, "it does not keep up with the active");
+        /* Only one withdrawal is remembered, and a lagging entry is the one that counts. */
+        withdraw(r, member && ovnha_entry_lags(member) ? member->attachment : attachment,
+                 "it does not keep up with the active");
         end_attachment(r, "it does not keep up with the active");
     }
 }
@@ -391,10 +423,16 @@ bool ovnha_resident_hear_beat(struct resident *r, uint32_t nodeid, json_t *messa
         struct resident_peer *peer = &r->peer[i];
 
         if (peer->nodeid == nodeid) {
+            const json_t *lag =
+                json_object_get(json_object_get(beat, "lag"), r->facts.self);
+
             peer->beat.serves = serves;
+            peer->beat.measures = lag != NULL;
+            peer->beat.lag_ms = json_integer_value(lag);
             take_streams(peer, streams);
             if (strcmp(peer->state.node, r->record.active) == 0) {
                 take_lateness(r, late);
+                r->beat.withdrawal.beats = lag ? 0 : r->beat.withdrawal.beats;
             }
         }
     }
@@ -407,7 +445,7 @@ void ovnha_resident_note_members(struct resident *r, const uint32_t *member, siz
     memcpy(r->beat.member, member, r->beat.n_members * sizeof *member);
     for (size_t i = 0; i < r->n_peers; i++) {
         if (!ovnha_resident_is_cluster_member(r, r->peer[i].nodeid)) {
-            r->peer[i].beat.serves = false;
+            r->peer[i].beat.serves = r->peer[i].beat.measures = false;
         }
     }
 }

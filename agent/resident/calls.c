@@ -185,7 +185,8 @@ static void take(struct resident *r, const struct ovnha_invocation *invocation,
 {
     const bool is_monitor = strcmp(invocation->action, "monitor") == 0;
 
-    if (is_monitor && invocation->is_probe && r->calls.is_stopping) {
+    if (is_monitor &&
+        (invocation->is_probe ? r->calls.is_stopping : ovnha_resident_waits_to_load(r))) {
         say_how_it_is(r, invocation, request);
         return;
     }

@@ -9,6 +9,9 @@
 
 #include <qb/qblog.h>
 
+#include <ovnha/condition.h>
+
+#include "agent/host/ask.h"
 #include "agent/host/database_file.h"
 
 /* What is smaller is loaded before a client could notice. */
@@ -30,6 +33,9 @@
 
 /* For the worker: it tries each link. */
 #define CHANGE_MS 10000
+
+/* The loop stands still for this. */
+#define RECONNECT_MS 200
 
 /*
  * The order in which replicas load.
@@ -55,19 +61,19 @@ static unsigned replicas_before(const struct resident *r)
 
         n += r->peer[i].state.present && strcmp(node, r->facts.self) < 0 &&
              strcmp(node, r->record.active) != 0 &&
-             !ovnha_members_find(&r->record.in_sync, node);
+             !ovnha_record_is_current(&r->record, node);
     }
     return n;
 }
 
 /* It was held, is remembered whom it is to follow, and has waited for those before it. */
-static bool is_its_turn(const struct resident *r)
+static bool is_its_turn(const struct resident *r, ovnha_msec since)
 {
     const ovnha_msec load_ms = (ovnha_msec)(bytes(r) * OVNHA_LOAD_MS_PER_MB / 1000000);
     const ovnha_msec wait_ms = replicas_before(r) * (PATIENCE_MS + 2 * load_ms);
 
     return strcmp(r->facts.memory.promoted, r->record.active) == 0 &&
-           ovnha_deadline_passed(r->loads_since + CLIENTS_MS + wait_ms, ovnha_now());
+           ovnha_deadline_passed(since + CLIENTS_MS + wait_ms, ovnha_now());
 }
 
 bool ovnha_resident_load_later(struct resident *r)
@@ -79,19 +85,77 @@ bool ovnha_resident_load_later(struct resident *r)
     return true;
 }
 
+bool ovnha_resident_waits_to_load(const struct resident *r)
+{
+    return r->loads_since && !r->calls.is_stopping &&
+           r->facts.memory.role == OVNHA_ROLE_BACKUP &&
+           strcmp(r->facts.memory.promoted, r->record.active) == 0 &&
+           ovnha_condition(&r->facts) == OVNHA_COPY_BACKUP;
+}
+
+/* All commands are in one buffer, so the server accepts no write in between. */
+static void reconnect(const struct resident *r, size_t i)
+{
+    const struct ovnha_server_facts *server = &r->facts.server[i];
+    const struct ovnha_unixctl_command commands[] = {
+        {.method = "ovsdb-server/disconnect-active-ovsdb-server"},
+        {"ovsdb-server/set-active-ovsdb-server", {server->sync.source}},
+        {.method = "ovsdb-server/connect-active-ovsdb-server"},
+    };
+    const struct ovnha_db_settings *db = &r->facts.settings.db[i];
+    char stream[OVNHA_STREAM_SIZE] = "";
+    struct ovnha_err err;
+
+    if (!server->sync.source[0] ||
+        strcmp(server->sync.source, r->facts.settings.hold) == 0 ||
+        ovnha_stream_find(server->pid, db->replication_port, stream, NULL) != OVNHA_OK ||
+        stream[0]) {
+        return;
+    }
+    qb_log(LOG_INFO, "%s: reconnecting to the restarted server", db->database->name);
+    if (ovnha_ask_daemon(r->context.paths.control[i], commands, 3, NULL,
+                         ovnha_deadline_after(ovnha_now(), RECONNECT_MS),
+                         &err) != OVNHA_OK) {
+        qb_log(LOG_WARNING, "%s: cannot reconnect: %s", db->database->name, err.text);
+    }
+}
+
+/* After a restart in place, ovsdb-server would wait for up to 8 s before it tries again.
+ */
+static void skip_backoff(struct resident *r)
+{
+    if (r->reconnected_for == r->score.moved_at || r->job.kind != RESIDENT_IDLE ||
+        r->facts.memory.role != OVNHA_ROLE_BACKUP ||
+        ovnha_condition(&r->facts) != OVNHA_COPY_BACKUP) {
+        return;
+    }
+    if (ovnha_record_is_current(&r->record, r->facts.self)) {
+        r->reconnected_for = r->score.moved_at;
+    } else if (is_its_turn(r, r->score.moved_at)) {
+        r->reconnected_for = r->score.moved_at;
+        for (size_t i = 0; i < r->facts.settings.n_dbs && ovnha_resident_is_managed(r);
+             i++) {
+            reconnect(r, i);
+        }
+    }
+}
+
 void ovnha_resident_keep_load_order(struct resident *r)
 {
     const enum resident_phase phase = ovnha_resident_phase(r);
 
     if (!r->loads_since) {
+        skip_backoff(r);
         return;
     }
     if (phase != RESIDENT_HELD && phase != RESIDENT_FOLLOWING) {
         r->loads_since = 0; /* it was promoted itself, or goes */
-    } else if (is_its_turn(r) && ovnha_resident_begin_own_job(
-                                     r, RESIDENT_FOLLOW, OVNHA_FOLLOW, LOAD_MS, NULL)) {
+    } else if (is_its_turn(r, r->loads_since) &&
+               ovnha_resident_begin_own_job(r, RESIDENT_FOLLOW, OVNHA_FOLLOW, LOAD_MS,
+                                            NULL)) {
         qb_log(LOG_INFO, "it is this replica's turn to load");
         r->loads_since = 0;
+        r->reconnected_for = r->score.moved_at;
     }
 }
 
@@ -107,7 +171,7 @@ static bool is_lacking(const struct resident *r)
 
     return !r->loads_since && r->facts.memory.role == OVNHA_ROLE_BACKUP && peer &&
            peer->state.present && strcmp(r->facts.memory.promoted, active) == 0 &&
-           !ovnha_members_find(&r->record.in_sync, r->facts.self) && node &&
+           !ovnha_record_is_current(&r->record, r->facts.self) && node &&
            node->n_links > 1 && r->job.kind == RESIDENT_IDLE;
 }
 

@@ -31,6 +31,12 @@
 /* From an attachment to its confirmation it is a look of each side: 0.1 s as a rule. */
 #define JOINS_SOON_MS 500
 
+/* What clients may write after a barrier before another one takes its place: some 1,000
+ * rows.  Beyond OVNHA_TAIL_ROWS_MAX, all rows would be compared while no client is served.
+ */
+#define TAIL_BYTES_MAX 200000
+#define BARRIERS_MAX   3
+
 /* How long a server that is busy may say nothing once it has turned read-only, and how
  * long the record may take to change.  What is not recorded then is not known to anybody:
  * whoever lacks something could be promoted. */
@@ -142,6 +148,31 @@ static void put_barrier(struct resident *r)
     }
 }
 
+static void begin_barrier(struct resident *r)
+{
+    ovnha_resident_make_uuid(r->handover.barrier);
+    r->handover.barrier_is_out = false;
+    r->handover.n_barriers++;
+    for (size_t i = 0; i < r->facts.settings.n_dbs; i++) {
+        r->handover.barrier_from[i] =
+            (off_t)ovnha_database_file_size(r->context.paths.file[i]);
+    }
+}
+
+/* A file that is shorter than before was compacted, and has lost the barrier's record. */
+static bool is_barrier_outdated(const struct resident *r)
+{
+    for (size_t i = 0; i < r->facts.settings.n_dbs; i++) {
+        const off_t size = (off_t)ovnha_database_file_size(r->context.paths.file[i]);
+        const off_t from = r->handover.barrier_from[i];
+
+        if (size < from || size - from > TAIL_BYTES_MAX) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void ovnha_resident_raise_barrier(struct resident *r, struct ovnha_request *request)
 {
     ovnha_resident_refuse(&r->handover.at_barrier, "another barrier came");
@@ -150,12 +181,8 @@ void ovnha_resident_raise_barrier(struct resident *r, struct ovnha_request *requ
         ovnha_request_refuse(request, "this node is not serving");
         return;
     }
-    ovnha_resident_make_uuid(r->handover.barrier);
-    r->handover.barrier_is_out = false;
-    for (size_t i = 0; i < r->facts.settings.n_dbs; i++) {
-        r->handover.barrier_from[i] =
-            (off_t)ovnha_database_file_size(r->context.paths.file[i]);
-    }
+    r->handover.n_barriers = 0;
+    begin_barrier(r);
     ovnha_resident_tails_clear(&r->handover.tails);
     r->handover.at_barrier = request;
     r->handover.barrier_ends_at = ovnha_deadline_after(ovnha_now(), BARRIER_LASTS_MS);
@@ -166,7 +193,7 @@ void ovnha_resident_raise_barrier(struct resident *r, struct ovnha_request *requ
 static bool is_joining(const struct resident *r, const struct ovnha_partner *peer)
 {
     return peer->present && peer->attachment[0] &&
-           !ovnha_members_find(&r->record.in_sync, peer->node);
+           !ovnha_record_is_current(&r->record, peer->node);
 }
 
 /* A replica that is still loading may be in sync before the demote runs out of time;
@@ -176,13 +203,14 @@ static bool some_may_yet_join(const struct resident *r)
 {
     const bool soon = !ovnha_deadline_passed(
         r->handover.barrier_ends_at - BARRIER_LASTS_MS + JOINS_SOON_MS, ovnha_now());
-    bool present = false, joining = false;
+    bool present = false, joining = false, current = false;
 
     for (size_t i = 0; i < r->n_peers; i++) {
         present = present || r->peer[i].state.present;
+        current = current || ovnha_record_is_current(&r->record, r->peer[i].state.node);
         joining = joining || is_joining(r, &r->peer[i].state);
     }
-    return (present && r->record.in_sync.n <= 1) || (joining && soon);
+    return (present && !current) || (joining && soon);
 }
 
 static void answer_barrier(struct resident *r)
@@ -192,8 +220,14 @@ static void answer_barrier(struct resident *r)
     }
     if (!ovnha_request_is_awaited(r->handover.at_barrier)) {
         ovnha_resident_refuse(&r->handover.at_barrier, "nobody waits for this");
-    } else if (r->handover.barrier_is_out && all_others(r, holds_barrier) &&
-               !some_may_yet_join(r)) {
+    } else if (!r->handover.barrier_is_out || !all_others(r, holds_barrier) ||
+               some_may_yet_join(r)) {
+        return;
+    } else if (r->record.in_sync.n > 1 && r->handover.n_barriers < BARRIERS_MAX &&
+               is_barrier_outdated(r)) {
+        begin_barrier(r);
+        put_barrier(r);
+    } else {
         ovnha_resident_reply(&r->handover.at_barrier, "held");
     }
 }

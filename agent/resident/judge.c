@@ -117,6 +117,7 @@ void ovnha_resident_judgement_facts(const struct resident *r,
     name_nodes(r, copy);
     add_reports(r, facts);
     facts->shared = r->shared_full;
+    facts->attachments = r->attachments;
     ovnha_text_copy(copy->former_active, sizeof copy->former_active,
                     r->policy.former_active);
     copy->lived_through = r->lived_through;

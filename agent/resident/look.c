@@ -139,8 +139,11 @@ static void follow_attachment(struct resident *r)
     r->attachment[0] = '\0';
     ovnha_resident_forget_streams(r);
     if (is_attached(r)) {
-        ovnha_resident_set_unbroken(r, false); /* its copy was thrown away */
+        if (!ovnha_members_find(&r->record.in_sync, r->facts.self)) {
+            ovnha_resident_set_unbroken(r, false); /* its copy was thrown away */
+        }
         ovnha_resident_make_uuid(r->attachment);
+        ovnha_attachments_add(&r->attachments, r->attachment);
         r->attached_at = ovnha_now();
         ovnha_text_copy(r->attached_to, sizeof r->attached_to, r->facts.memory.promoted);
     }

@@ -63,6 +63,17 @@ static void record(struct resident *r, make_record *make,
     ovnha_resident_check_promotion(r);
 }
 
+/* Of two concurrent promotes, the later one finds this node as lagging in the generation
+ * that the earlier one has just opened. */
+static bool lags_behind_live_active(const struct resident *r)
+{
+    const struct ovnha_member *own = ovnha_members_find(&r->record.in_sync, r->facts.self);
+    const struct resident_peer *active = ovnha_resident_peer(r, r->record.active);
+
+    return own && ovnha_entry_lags(own) && active && active->state.present &&
+           active->beat.measures;
+}
+
 /* False: may not, and `why` says so. */
 static bool make_attempt(struct resident *r, struct ovnha_full_record *fresh,
                          struct ovnha_err *why)
@@ -70,6 +81,13 @@ static bool make_attempt(struct resident *r, struct ovnha_full_record *fresh,
     const struct ovnha_judgement_facts *facts = &r->judgement;
     char uuid[OVNHA_UUID_SIZE];
 
+    if (lags_behind_live_active(r)) {
+        (void)ovnha_fail(why, OVNHA_ERR_CONFLICT,
+                         "%s is the active and this node lags behind it: use 'ovnha "
+                         "switchover' to move the role",
+                         r->record.active);
+        return false;
+    }
     ovnha_resident_judge(r);
     const bool may = r->facts.lineage.candidacy == OVNHA_MAY;
 
@@ -134,5 +152,10 @@ void ovnha_resident_open(struct resident *r, struct ovnha_request *request)
     }
     ovnha_resident_note_change(r);
     ovnha_record_open(&fresh.record);
+    ovnha_resident_carry_replicas(r, &fresh.record);
+    if (fresh.record.in_sync.n > 1) {
+        /* They must be able to withdraw if this daemon stops right after the record. */
+        ovnha_resident_tell_beat(r);
+    }
     record(r, ovnha_resident_open_record, &fresh, request);
 }

@@ -190,11 +190,23 @@ bool ovnha_resident_holds_tails(struct resident *r, const struct ovnha_tails *ta
  * them. */
 void ovnha_resident_tell(struct resident *r);
 
+/* lag.c: how far each replica is behind the active. */
+/* max_lag, or the least that can be told from the exchange of positions. */
+ovnha_msec ovnha_resident_stall_limit(const struct resident *r);
+/* At each turn; `is_beat` once a second.  Sets each partner's `within_lag`. */
+void ovnha_resident_measure_lag(struct resident *r, bool is_beat);
+/* {NODE: MS} of the replicas that are measured. */
+json_t *ovnha_resident_lag_to_json(const struct resident *r);
+/* Keep replicas as lagging in `opened`, which r->promotion has just led to: after a restart
+ * in place or a switchover, and no other promotion. */
+void ovnha_resident_carry_replicas(struct resident *r, struct ovnha_record *opened);
+
 /* beat.c: once a second helpers tell each other how far they have read. */
 void ovnha_resident_load_withdrawal(struct resident *r);
 /* Sample before each look, beat after it. */
 void ovnha_resident_sample_streams(struct resident *r);
 void ovnha_resident_beat(struct resident *r);
+void ovnha_resident_tell_beat(struct resident *r); /* now, whether or not one is due */
 /* What the record says of this copy's last attachment does not hold any more. */
 void ovnha_resident_withdraw(struct resident *r, const char *why);
 void ovnha_resident_forget_streams(struct resident *r); /* an attachment begins */
@@ -423,6 +435,8 @@ void ovnha_resident_release_northd(struct resident *r);
  * is its turn; a notification that waited for that would hold up the address, where that
  * comes after the promotion.  False: there is nothing to wait for. */
 bool ovnha_resident_load_later(struct resident *r);
+/* It is held until then: a monitor must not make it follow out of turn. */
+bool ovnha_resident_waits_to_load(const struct resident *r);
 void ovnha_resident_keep_load_order(struct resident *r);
 /* The active is there and does not get anything through to this replica: corosync may
  * have gone over to another link by itself, and replication does not. */

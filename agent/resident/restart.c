@@ -43,7 +43,7 @@ static bool has_candidate(const struct resident *r)
         const struct ovnha_partner *peer = &r->peer[i].state;
 
         if (peer->present && !peer->late &&
-            ovnha_members_find(&r->record.in_sync, peer->node)) {
+            ovnha_record_is_current(&r->record, peer->node)) {
             return true;
         }
     }

@@ -132,7 +132,7 @@ static bool can_take_over(const struct resident *r, const struct resident_peer *
 {
     return peer->state.present && !peer->state.late && !peer->unwritable &&
            peer->offered && !json_object_get(bans, peer->state.node) &&
-           ovnha_members_find(&r->record.in_sync, peer->state.node);
+           ovnha_record_is_current(&r->record, peer->state.node);
 }
 
 /* A promotion counts when most members keep its record, and an active that keeps none

@@ -76,6 +76,7 @@ struct resident_stream {
 struct resident_beat {
     ovnha_msec due; /* the next one */
     bool told_serving;
+    bool told_lag;    /* the last one reported the lag of a replica */
     bool sampled;     /* the last sample could be taken */
     bool sessionless; /* ... and a server had no session, whatever sync-status says */
     struct resident_stream sample[OVNHA_DB_MAX];
@@ -90,9 +91,20 @@ struct resident_beat {
 /* What another node's last beat said, and what follows from it. */
 struct resident_peer_beat {
     bool serves;
+    bool measures; /* it reported the lag of this node, so it may acknowledge writes */
+    ovnha_msec lag_ms; /* ... as this; else 0 */
     struct resident_stream stream[OVNHA_DB_MAX];
     char tracked[OVNHA_DB_MAX][OVNHA_STREAM_SIZE]; /* which of them `progress` is of */
     struct ovnha_progress progress[OVNHA_DB_MAX];
+};
+
+/* lag.c: on the active, how far a replica is behind. */
+struct resident_lag {
+    char entry[OVNHA_UUID_SIZE]; /* of the record, which is measured; "": none */
+    char stream[OVNHA_DB_MAX][OVNHA_STREAM_SIZE]; /* the sessions of that attachment */
+    struct ovnha_lag db[OVNHA_DB_MAX];
+    ovnha_msec stepped_at;
+    ovnha_msec detached_ms; /* how long clients were served since the attachment ended */
 };
 
 #define RESIDENT_VERSION_SIZE 32
@@ -113,6 +125,7 @@ struct resident_peer {
     bool unwritable; /* its disk is full, or the like */
     bool offered;    /* its score lets Pacemaker promote it */
     struct resident_peer_beat beat;
+    struct resident_lag lag;
 };
 
 /* nodes.c: a child looks the nodes of the cluster up (node_lookup.h), for this helper and
@@ -239,6 +252,7 @@ struct resident_inquiry {
 struct resident_handover {
     char barrier[OVNHA_UUID_SIZE]; /* ours; "": none is out */
     ovnha_msec barrier_ends_at;
+    unsigned n_barriers;                /* of this switchover */
     bool barrier_is_out;                /* it is in every database */
     off_t barrier_from[OVNHA_DB_MAX];   /* no byte of a file before that is of it */
     struct ovnha_request *at_barrier;   /* answered when all in sync hold it */
@@ -405,6 +419,7 @@ struct resident {
     char attachment[OVNHA_UUID_SIZE]; /* "": not attached */
     char attached_to[OVNHA_NODE_SIZE];
     ovnha_msec attached_at;
+    struct ovnha_attachments attachments;
     bool confirmed;     /* our token of this attachment was read back */
     bool lived_through; /* in sync and quorate ever since: it need not hear the others */
     bool unbroken;      /* no power loss since the copy was confirmed, or opened */
@@ -436,6 +451,7 @@ struct resident {
     struct resident_resume resume;
     struct resident_northd northd;
     ovnha_msec loads_since;   /* this replica waits to load; 0: it does not */
+    ovnha_msec reconnected_for; /* score.moved_at of the last generation seen to */
     ovnha_msec lacking_since; /* it gets nothing from the active that is there; or 0 */
     struct resident_clients clients;
     struct resident_aside aside;

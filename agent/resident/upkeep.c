@@ -42,7 +42,7 @@ static enum ovnha_result do_task(struct resident *r, const struct ovnha_duty_fac
     if (!ovnha_duty_fulfil(facts, task, &fresh)) {
         return OVNHA_OK;
     }
-    return task->kind == OVNHA_DUTY_JOIN || task->kind == OVNHA_DUTY_SETTLE
+    return task->kind == OVNHA_DUTY_JOIN || task->kind == OVNHA_DUTY_SETTLE || task->can_wait
                ? ovnha_resident_add_to_record(r, &fresh, err)
                : ovnha_resident_change_record(r, &fresh, err);
 }

@@ -99,6 +99,7 @@ struct host {
     pid_t pid[DATABASES];
     unsigned session[DATABASES]; /* counts those of a replica, and ... */
     pid_t source[DATABASES];     /* ... with whom the last one is */
+    bool is_refused[DATABASES];  /* it gets no session with any source */
     struct copy copy[DATABASES];
     struct modelled_northd northd;
 

@@ -30,6 +30,7 @@ bool clients_rest;
 
 static int n_written;
 static bool is_to_be_kept[WRITES_MAX];
+static ovnha_msec acknowledged_at[WRITES_MAX];
 static ovnha_msec recorded_at, alone_at, known_at, quorate_at[HOSTS_MAX],
     may_restart_at[HOSTS_MAX];
 
@@ -72,7 +73,9 @@ static bool is_attached(const struct host *replica)
 static bool is_recorded(const struct host *active)
 {
     for (size_t i = 0; i < n_hosts && active->helper; i++) {
-        if (&hosts[i] != active && !is_attached(&hosts[i]) &&
+        if (&hosts[i] != active &&
+            !(is_attached(&hosts[i]) &&
+              ovnha_record_is_current(&active->helper->record, hosts[i].name)) &&
             is_in_sync(active, &hosts[i])) {
             return false;
         }
@@ -85,6 +88,7 @@ static void write_all(void *aux)
     for (size_t i = 0; i < n_hosts && !clients_rest; i++) {
         if (accepts_writes(&hosts[i]) && n_written < WRITES_MAX) {
             is_to_be_kept[n_written] = !is_split() && is_recorded(&hosts[i]);
+            acknowledged_at[n_written] = ovnha_now();
             write_row(&hosts[i], n_written++);
         }
     }
@@ -95,6 +99,16 @@ void write_before_the_start(struct host *host)
 {
     is_to_be_kept[n_written] = true;
     write_row(host, n_written++);
+}
+
+ovnha_msec age_of_loss(const struct host *host, ovnha_msec then)
+{
+    for (int i = 0; i < n_written; i++) {
+        if (!(host->copy[0].write[i] && host->copy[1].write[i])) {
+            return then - acknowledged_at[i];
+        }
+    }
+    return 0;
 }
 
 void accept_all_losses(void)

@@ -23,6 +23,7 @@
 #include "agent/host/execute_steps.h"
 #include "agent/cluster/saved_cib.h"
 #include "agent/host/file_notes.h"
+#include "agent/host/file_stamp.h"
 #include "agent/host/ovs_monitor.h"
 #include "agent/host/scrubber.h"
 #include "agent/host/file_sync.h"
@@ -127,6 +128,9 @@ static void replicate_one(struct host *replica, size_t i)
     const struct host *source =
         is_up(replica, i) && !server->active ? find_source(replica, i) : NULL;
 
+    if (replica->is_refused[i]) {
+        source = NULL;
+    }
     if (server->linked && (replica->is_stuck || is_silent(replica, i))) {
         return; /* it does not notice that the other end is gone either */
     }
@@ -680,6 +684,11 @@ bool ovnha_worker_end(const struct ovnha_worker *worker, int ms)
     here->has_lost_worker = true;
     later(here, 1, tell_end, (void *)(intptr_t)worker->pidfd);
     return true;
+}
+
+uint64_t ovnha_file_stamp(const char *path)
+{
+    return here->copy[strstr(path, "ovnsb") != NULL].version;
 }
 
 uint64_t ovnha_database_file_size(const char *path)

@@ -29,7 +29,7 @@ struct stories {
     size_t n;
 };
 extern const struct stories host_stories, server_stories, record_stories, person_stories,
-    northd_stories, attempt_stories;
+    northd_stories, attempt_stories, lag_stories;
 
 void power_on_all(void);
 /* All hosts: the active, and the other two. */
@@ -50,6 +50,8 @@ void assert_serves_again(struct host *active);
 bool is_in_sync(const struct host *active, const struct host *host);
 extern bool clients_rest; /* they write nothing for now */
 void write_before_the_start(struct host *host);
+/* The age, at `then`, of the oldest write that the host lacks; 0: none. */
+ovnha_msec age_of_loss(const struct host *host, ovnha_msec then);
 /* What was acknowledged until now may be lost. */
 void accept_all_losses(void);
 

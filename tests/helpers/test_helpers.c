@@ -124,9 +124,9 @@ static void test_any_order(void **state)
 
 int main(void)
 {
-    static const struct stories *const all[] = {&host_stories,   &server_stories,
-                                                &record_stories, &person_stories,
-                                                &northd_stories, &attempt_stories};
+    static const struct stories *const all[] = {
+        &host_stories,   &server_stories,  &record_stories, &person_stories,
+        &northd_stories, &attempt_stories, &lag_stories};
     struct CMUnitTest tests[STORIES_MAX] = {cmocka_unit_test(test_any_order)};
     size_t n = 1;
 

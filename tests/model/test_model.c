@@ -36,6 +36,7 @@ static const char b_is_on_its_way[] =
     "token A B, load B, say B, hear B";
 static const char b_is_being_promoted[] =
     "crash A, power-off A, begin B, attempt B, hear C, mark B";
+static const char a_is_restarted[] = "crash A, begin A, attempt A, hear B, mark A";
 static const char all_were_off[] = "write A, replicate B, sync A, sync B, blackout";
 
 static const char b_left_on_A_alone[] =
@@ -103,6 +104,20 @@ static const struct exploration {
       .blind_swap = true},
      RUNNING,
      NULL},
+    {{.name = "2 hosts, replicas are kept by a new generation",
+      .n = 2,
+      .cuts = true,
+      .lost_cib = true,
+      .carries = true},
+     RUNNING,
+     a_is_restarted},
+    {{.name = "3 hosts, replicas are kept by a new generation",
+      .n = 3,
+      .cuts = true,
+      .lost_cib = true,
+      .carries = true},
+     RUNNING,
+     a_is_restarted},
     {{.name = "3 hosts, the first start", .n = 3, .cuts = true, .lost_cib = true},
      EMPTY,
      NULL},

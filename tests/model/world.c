@@ -721,6 +721,11 @@ static struct rule_answer judge_beside(const struct config *config,
         question.lived = 1;
     }
     answer = rule_judge(&question);
+    if (config->carries && question.token &&
+        question.token == rule_record(answer.newest)->in_sync_attachment[a]) {
+        question.marker = rule_record(answer.newest)->generation; /* as in lag.c */
+        answer = rule_judge(&question);
+    }
     if (config->mutation == NO_TOKEN_CHECK) {
         question.token = rule_record(answer.newest)->in_sync_attachment[a];
         answer = rule_judge(&question);
@@ -893,6 +898,20 @@ static bool mark(const struct config *config, struct world *world, unsigned a)
     return true;
 }
 
+/* After any promotion, which is more than the daemon does: test_lag.c has the time limit. */
+static record_id carry(const struct config *config, const struct world *world, unsigned a,
+                       record_id opened)
+{
+    const struct small_record *parent = rule_record(world->host[a].base);
+
+    for (unsigned h = 0; h < config->n && config->carries; h++) {
+        if (h != a && parent->in_sync_attachment[h] && connected(world, a, h)) {
+            opened = rule_join(opened, h, parent->in_sync_attachment[h]);
+        }
+    }
+    return opened;
+}
+
 static bool open_(const struct config *config, struct world *world, unsigned a,
                   unsigned dies)
 {
@@ -902,7 +921,7 @@ static bool open_(const struct config *config, struct world *world, unsigned a,
     if (host->role != MARKED) {
         return false;
     }
-    opened = rule_open(host->base);
+    opened = carry(config, world, a, rule_open(host->base));
     if (config->mutation == NO_LEAVING) {
         opened = rule_settle(opened);
     }

@@ -86,6 +86,7 @@ struct config {
     bool lost_cib;   /* the CIB may come back older, or empty */
     unsigned faults; /* at most; 0: any number */
     enum mutation mutation;
+    bool carries; /* replicas in sync stay so, as lagging, when a generation opens */
 };
 
 enum event {

@@ -381,6 +381,32 @@ static void test_threads(void **state)
                    "number from 1 to 256");
 }
 
+static void test_max_lag(void **state)
+{
+    static const struct {
+        const char *text;
+        int ms;
+    } good[] = {{"", 5000}, {"0", 0}, {"20", 20000}, {"1500ms", 1500}, {"2min", 120000},
+                {"1H", 3600000}};
+    static const char *const bad[] = {"-1", "1.5s", "s", "5 s", "5d", "3601", "61m",
+                                      "99999999999999999999"};
+    struct ovnha_params params;
+    char expected[256];
+
+    (void)state;
+    for (size_t i = 0; i < sizeof good / sizeof good[0]; i++) {
+        parse(SET({"max_lag", good[i].text}), &params);
+        assert_int_equal(params.max_lag_ms, good[i].ms);
+    }
+    for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
+        snprintf(expected, sizeof expected,
+                 "max_lag: '%s' is %s: expected a whole number with the unit ms, s (the "
+                 "default), min or h, from 0 to 1h, such as 5s",
+                 bad[i], i < 5 ? "not a duration" : "longer than an hour");
+        assert_refused(SET({"max_lag", bad[i]}), expected);
+    }
+}
+
 /* As people type them, and editors save them. */
 static void test_blanks(void **state)
 {
@@ -579,6 +605,7 @@ int main(void)
         cmocka_unit_test(test_node_addresses),
         cmocka_unit_test(test_blanks),
         cmocka_unit_test(test_threads),
+        cmocka_unit_test(test_max_lag),
         cmocka_unit_test(test_wrong_node_addresses),
         cmocka_unit_test(test_too_many_nodes),
         cmocka_unit_test(test_what_was_given),

@@ -167,6 +167,20 @@ static void but_only_for_a_moment(void **state)
     assert_string_equal(story, "answered held");
 }
 
+/* Clients write a megabyte before b has each barrier. */
+static void a_long_tail_gets_another_barrier(void **state)
+{
+    (void)state;
+    ovnha_resident_raise_barrier(r, &at_barrier);
+    for (unsigned n = 1; n <= 3; n++) {
+        assert_string_equal(story, "");
+        assert_int_equal(n_written, n);
+        assert_int_equal(truncate(file, (off_t)n * 1000000), 0);
+        b_holds_the_barrier();
+    }
+    assert_string_equal(story, "answered held");
+}
+
 static void who_is_complete_stays(void **state)
 {
     (void)state;
@@ -310,6 +324,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(who_joins_now_is_waited_for),
         TEST(but_only_for_a_moment),
+        TEST(a_long_tail_gets_another_barrier),
         TEST(who_is_complete_stays),
         TEST(what_came_before_the_barrier_is_not_read),
         TEST(a_file_that_was_compacted_is_read_as_a_whole),

@@ -44,6 +44,11 @@ static struct ovnha_record g1(void)
     return record;
 }
 
+void ovnha_resident_tell_beat(struct resident *resident)
+{
+    (void)resident;
+}
+
 static int set_up(void **state)
 {
     *state = r = new_resident("b");

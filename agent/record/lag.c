@@ -1,0 +1,166 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The lag rule: lagging entries of the record, and how far a replica is behind. */
+#include "lag.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include <ovnha/text.h>
+
+/* Characters of a UUID that fit into an entry. */
+#define ID_LENGTH (OVNHA_UUID_SIZE - 2)
+
+/*
+ * Entries of the record.
+ */
+
+static const char *without_prefix(const char *id)
+{
+    return id + (id[0] == OVNHA_LAG_TOKEN || id[0] == OVNHA_LAG_GENERATION);
+}
+
+bool ovnha_lag_same_id(const char *a, const char *b)
+{
+    return a[0] && strncmp(without_prefix(a), without_prefix(b), ID_LENGTH) == 0;
+}
+
+static void put_lagging(struct ovnha_record *record, struct ovnha_member entry,
+                        const char *parent)
+{
+    const bool has_token = entry.attachment[0] != '\0';
+    char id[OVNHA_UUID_SIZE];
+
+    snprintf(id, sizeof id, "%c%.*s", has_token ? OVNHA_LAG_TOKEN : OVNHA_LAG_GENERATION,
+             ID_LENGTH, has_token ? entry.attachment : parent);
+    ovnha_record_join(record, entry.node,
+                      ovnha_entry_lags(&entry) ? entry.attachment : id);
+}
+
+void ovnha_record_lag(struct ovnha_record *record, const char *node)
+{
+    const struct ovnha_member *entry = ovnha_members_find(&record->in_sync, node);
+
+    if (entry && entry->attachment[0]) {
+        put_lagging(record, *entry, "");
+    }
+}
+
+void ovnha_record_carry(struct ovnha_record *opened, const struct ovnha_member *entry,
+                        const char *parent)
+{
+    const uint64_t revision = opened->revision;
+
+    put_lagging(opened, *entry, parent);
+    opened->revision = revision;
+}
+
+/*
+ * On the replica.
+ */
+
+void ovnha_attachments_add(struct ovnha_attachments *own, const char *id)
+{
+    if (own->n == OVNHA_ATTACHMENTS_MAX) {
+        own->n--;
+        memmove(own->id, own->id + 1, own->n * sizeof own->id[0]);
+    }
+    ovnha_text_copy(own->id[own->n++], OVNHA_UUID_SIZE, id);
+}
+
+/* Whether `token` is that of the entry or of a later attachment.  An entry that is not in
+ * the list is older than all that are. */
+static bool is_same_or_later(const struct ovnha_attachments *own, const char *entry,
+                             const char *token)
+{
+    for (size_t i = own->n; i-- > 0 && !ovnha_lag_same_id(entry, own->id[i]);) {
+        if (strcmp(own->id[i], token) == 0) {
+            return true;
+        }
+    }
+    return ovnha_lag_same_id(entry, token);
+}
+
+/* A reload empties the database in one transaction and fills it in the next, so a
+ * database that has any of our keys is whole. */
+static bool is_covered(const struct ovnha_record *newest,
+                       const struct ovnha_attachments *own, const char *entry,
+                       const struct ovnha_copy_marks *marks)
+{
+    if (entry[0] == OVNHA_LAG_TOKEN) {
+        return is_same_or_later(own, entry, marks->attachment);
+    }
+    return ovnha_lag_same_id(entry, marks->generation) ||
+           ovnha_lag_same_id(entry, marks->parent) ||
+           strcmp(marks->generation, newest->generation.uuid) == 0 ||
+           strcmp(marks->parent, newest->generation.uuid) == 0;
+}
+
+bool ovnha_lag_adjust_facts(const struct ovnha_record *newest,
+                            const struct ovnha_attachments *own,
+                            struct ovnha_candidacy_facts *facts)
+{
+    const struct ovnha_member *entry = ovnha_members_find(&newest->in_sync, facts->self);
+    bool is_behind = false;
+
+    if (!entry || !ovnha_entry_lags(entry)) {
+        return false;
+    }
+    if (entry->attachment[0] == OVNHA_LAG_TOKEN &&
+        ovnha_lag_same_id(entry->attachment, facts->withdrawn)) {
+        ovnha_text_copy(facts->withdrawn, OVNHA_UUID_SIZE, entry->attachment);
+    }
+    for (size_t i = 0; i < facts->n_dbs; i++) {
+        struct ovnha_copy_marks *marks = &facts->marks[i];
+
+        is_behind = is_behind || strcmp(marks->generation, newest->generation.uuid) != 0;
+        if (is_covered(newest, own, entry->attachment, marks)) {
+            ovnha_text_copy(marks->generation, OVNHA_UUID_SIZE, newest->generation.uuid);
+            ovnha_text_copy(marks->attachment, OVNHA_UUID_SIZE, entry->attachment);
+        }
+    }
+    return is_behind;
+}
+
+/*
+ * On the active.
+ */
+
+void ovnha_lag_begin(struct ovnha_lag *lag, uint64_t stamp)
+{
+    *lag = (struct ovnha_lag){.held = stamp, .marked = stamp, .seen = stamp};
+}
+
+/* A server writes to its file before it sends, so a position covers only the stamp of the
+ * step before. */
+void ovnha_lag_step(struct ovnha_lag *lag, const struct ovnha_lag_sample *sample,
+                    ovnha_msec passed)
+{
+    if (lag->paused) {
+        return;
+    }
+    if (sample->on_stream && sample->read >= lag->mark) {
+        lag->ms = 0;
+        lag->held = lag->marked;
+        lag->marked = lag->seen;
+        lag->mark = sample->sent;
+    } else if (sample->stamp != lag->held) {
+        lag->ms += passed;
+    }
+    lag->seen = sample->stamp;
+}
+
+void ovnha_lag_pause(struct ovnha_lag *lag, uint64_t stamp)
+{
+    if (!lag->paused) {
+        lag->paused = true;
+        lag->complete = stamp == lag->held;
+    }
+}
+
+void ovnha_lag_resume(struct ovnha_lag *lag, uint64_t stamp)
+{
+    if (lag->paused && lag->complete) {
+        ovnha_lag_begin(lag, stamp);
+    }
+    lag->paused = false;
+}

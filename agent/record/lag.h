@@ -1,0 +1,107 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_AGENT_RECORD_LAG_H
+#define OVNHA_AGENT_RECORD_LAG_H
+
+#include <ovnha/candidacy.h>
+#include <ovnha/deadline.h>
+
+/* The lag rule: a replica stays promotable until it lacks more than max_lag of
+ * acknowledged writes, provided that each of its databases is whole.  All functions are
+ * pure; tests/model/test_lag.c explores them.
+ *
+ * A replica whose attachment has ended stays in the record's in-sync set as a "lagging"
+ * entry.  The entry is a prefix character and the first 35 characters of a UUID:
+ *
+ *   ~TOKEN       the token of the attachment that has ended;
+ *   ^GENERATION  for the former active of a switchover, which has no token.
+ *
+ * No token ever equals such an entry.  Versions up to 0.2.0 therefore never promote a
+ * lagging replica, and remove it from the record when they are the active. */
+
+/*
+ * Entries of the record.
+ */
+
+#define OVNHA_LAG_TOKEN      '~'
+#define OVNHA_LAG_GENERATION '^'
+
+static inline bool ovnha_entry_lags(const struct ovnha_member *entry)
+{
+    return entry->attachment[0] == OVNHA_LAG_TOKEN ||
+           entry->attachment[0] == OVNHA_LAG_GENERATION;
+}
+
+/* Whether the node is in the in-sync set and not lagging. */
+static inline bool ovnha_record_is_current(const struct ovnha_record *record,
+                                           const char *node)
+{
+    const struct ovnha_member *entry = ovnha_members_find(&record->in_sync, node);
+
+    return entry && !ovnha_entry_lags(entry);
+}
+
+/* Whether two tokens or entries stand for the same UUID.  False for "". */
+bool ovnha_lag_same_id(const char *a, const char *b);
+
+/* The next revision, in which the replica `node` is lagging. */
+void ovnha_record_lag(struct ovnha_record *record, const char *node);
+
+/* Add `entry` of the generation `parent` to a record that was just opened, as lagging. */
+void ovnha_record_carry(struct ovnha_record *opened, const struct ovnha_member *entry,
+                        const char *parent);
+
+/*
+ * On the replica.
+ */
+
+#define OVNHA_ATTACHMENTS_MAX 8
+
+/* The last attachments of this node, oldest first. */
+struct ovnha_attachments {
+    size_t n;
+    char id[OVNHA_ATTACHMENTS_MAX][OVNHA_UUID_SIZE];
+};
+
+void ovnha_attachments_add(struct ovnha_attachments *own, const char *id);
+
+/* Prepare the facts of a node that `newest` names as lagging for ovnha_candidacy().  Each
+ * database that has at least the contents for which the entry stands gets the marks that
+ * the record expects; the others keep theirs and are refused.  Returns true if a
+ * database has not been reloaded from the record's generation yet. */
+bool ovnha_lag_adjust_facts(const struct ovnha_record *newest,
+                            const struct ovnha_attachments *own,
+                            struct ovnha_candidacy_facts *facts);
+
+/*
+ * On the active.
+ */
+
+/* The lag of one database of one replica.  A "stamp" is a number that changes with every
+ * write to the active's database; a "position" counts bytes of the replication stream. */
+struct ovnha_lag {
+    ovnha_msec ms;   /* age of the oldest write that the replica may lack */
+    uint64_t held;   /* the replica has every write up to this stamp */
+    uint64_t mark;   /* when it has read up to this position, it has ... */
+    uint64_t marked; /* ... every write up to this stamp */
+    uint64_t seen;   /* the stamp at the last step */
+    bool paused;     /* the active's server is down and acknowledges nothing */
+    bool complete;   /* ... and the replica had all of its writes */
+};
+
+struct ovnha_lag_sample {
+    uint64_t stamp;
+    bool on_stream; /* the session in which the replica was confirmed still exists */
+    uint64_t sent, read;
+};
+
+/* Start with a replica that has every write up to `stamp`. */
+void ovnha_lag_begin(struct ovnha_lag *lag, uint64_t stamp);
+void ovnha_lag_step(struct ovnha_lag *lag, const struct ovnha_lag_sample *sample,
+                    ovnha_msec passed);
+
+/* The active's server has died; it is about to accept clients again.  What the restart
+ * itself writes in between does not count. */
+void ovnha_lag_pause(struct ovnha_lag *lag, uint64_t stamp);
+void ovnha_lag_resume(struct ovnha_lag *lag, uint64_t stamp);
+
+#endif

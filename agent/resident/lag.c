@@ -1,0 +1,235 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Measures on the active how far each replica is behind (agent/record/lag.h).
+ *
+ * The measurement starts while a replica is in sync, and survives the end of its
+ * attachment and a restart in place.  It is kept in memory only: a replica whose lag is
+ * unknown leaves the record as soon as its attachment ends. */
+
+#include "resident.h"
+
+#include <string.h>
+
+#include <ovnha/condition.h>
+#include <ovnha/text.h>
+
+#include "agent/host/database_file.h"
+#include "agent/host/file_stamp.h"
+
+/* Positions are exchanged once a second, so a replica that keeps up can appear to be two
+ * seconds behind. */
+#define STALL_MIN_MS 3000
+
+/* A replica of an idle database lacks nothing, but it is not kept indefinitely: this is
+ * several times what a reload takes. */
+#define RELOAD_MS_PER_MB 2000
+
+ovnha_msec ovnha_resident_stall_limit(const struct resident *r)
+{
+    const int max_lag = r->context.params.max_lag_ms;
+
+    return max_lag > STALL_MIN_MS ? max_lag : STALL_MIN_MS;
+}
+
+static uint64_t stamp(const struct resident *r, size_t i)
+{
+    return ovnha_file_stamp(r->context.paths.file[i]);
+}
+
+/* From the opening of a generation until the role is given up, restarts included. */
+static bool is_measuring(const struct resident *r)
+{
+    const bool is_busy = ovnha_condition(&r->facts) == OVNHA_COPY_SILENT &&
+                         r->facts.memory.role == OVNHA_ROLE_ACTIVE &&
+                         !r->handover.barrier[0] && !r->resume.awaits_quorum;
+
+    return strcmp(r->record.active, r->facts.self) == 0 &&
+           (ovnha_resident_is_serving(r) || is_busy || ovnha_resident_is_restarting(r) ||
+            ovnha_resident_is_dying(r) || r->restart.put_off ||
+            ovnha_resident_phase(r) == RESIDENT_PROMOTING);
+}
+
+static ovnha_msec largest_lag(const struct resident *r, const struct resident_peer *peer)
+{
+    ovnha_msec ms = 0;
+
+    for (size_t i = 0; i < r->facts.settings.n_dbs; i++) {
+        ms = peer->lag.db[i].ms > ms ? peer->lag.db[i].ms : ms;
+    }
+    return ms;
+}
+
+static bool is_within_limit(const struct resident *r, const struct resident_peer *peer)
+{
+    const int max_lag = r->context.params.max_lag_ms;
+    uint64_t bytes = 0;
+
+    if (!peer->lag.entry[0] || largest_lag(r, peer) >= max_lag) {
+        return false;
+    }
+    for (size_t i = 0; i < r->facts.settings.n_dbs && peer->lag.detached_ms > 0; i++) {
+        bytes += ovnha_database_file_size(r->context.paths.file[i]);
+    }
+    return peer->lag.detached_ms <
+           max_lag + (ovnha_msec)(bytes * RELOAD_MS_PER_MB / 1000000);
+}
+
+/* `complete`: the replica is known to have every write so far. */
+static void begin(const struct resident *r, struct resident_peer *peer, const char *entry,
+                  bool complete)
+{
+    memset(&peer->lag, 0, sizeof peer->lag);
+    ovnha_text_copy(peer->lag.entry, sizeof peer->lag.entry, entry);
+    peer->lag.stepped_at = ovnha_now();
+    for (size_t i = 0; i < r->facts.settings.n_dbs; i++) {
+        ovnha_lag_begin(&peer->lag.db[i], complete ? stamp(r, i) : 0);
+    }
+}
+
+/* Through a proxy or address translation the stream is never found; such a replica counts
+ * as keeping up while it is attached. */
+static struct ovnha_lag_sample sample(const struct resident *r,
+                                      struct resident_peer *peer, size_t i, bool attached)
+{
+    const struct resident_stream *told = &peer->beat.stream[i];
+    char *confirmed = peer->lag.stream[i];
+    struct ovnha_lag_sample sample = {.stamp = stamp(r, i), .read = told->read};
+    struct ovnha_stream_position position = {.found = false};
+
+    if (told->name[0] &&
+        ovnha_stream_look(told->name, true, &position, NULL) != OVNHA_OK) {
+        position.found = false;
+    }
+    if (attached && position.found && !confirmed[0]) {
+        ovnha_text_copy(confirmed, OVNHA_STREAM_SIZE, told->name);
+    }
+    if (!confirmed[0]) {
+        sample.on_stream = attached;
+        return sample;
+    }
+    sample.on_stream = position.found && strcmp(confirmed, told->name) == 0 &&
+                       (!position.backlogged || !r->facts.server[i].answered);
+    sample.sent = position.sent;
+    return sample;
+}
+
+/* Time in which this daemon did not run counts in full: the servers went on. */
+static void step(const struct resident *r, struct resident_peer *peer, bool attached)
+{
+    const ovnha_msec now = ovnha_now(), passed = now - peer->lag.stepped_at;
+
+    peer->lag.stepped_at = now;
+    for (size_t i = 0; i < r->facts.settings.n_dbs; i++) {
+        const struct ovnha_lag_sample taken = sample(r, peer, i, attached);
+
+        ovnha_lag_step(&peer->lag.db[i], &taken, passed);
+    }
+    if (!attached && ovnha_resident_may_acknowledge(r)) {
+        peer->lag.detached_ms += passed;
+    }
+}
+
+static void measure(const struct resident *r, struct resident_peer *peer, bool is_beat)
+{
+    const struct ovnha_member *entry =
+        ovnha_members_find(&r->record.in_sync, peer->state.node);
+
+    if (!entry || !peer->state.present || !is_measuring(r)) {
+        peer->lag.entry[0] = '\0';
+        return;
+    }
+    const bool attached = strcmp(entry->attachment, peer->state.attachment) == 0;
+
+    if (!ovnha_lag_same_id(peer->lag.entry, entry->attachment)) {
+        peer->lag.entry[0] = '\0';
+        if (!attached || !ovnha_resident_may_acknowledge(r)) {
+            return;
+        }
+        begin(r, peer, entry->attachment, false);
+    }
+    for (size_t i = 0; i < r->facts.settings.n_dbs; i++) {
+        if (r->facts.server[i].presence == OVNHA_PRESENCE_ABSENT) {
+            ovnha_lag_pause(&peer->lag.db[i], stamp(r, i));
+        }
+    }
+    if (is_beat) {
+        step(r, peer, attached);
+    }
+}
+
+void ovnha_resident_measure_lag(struct resident *r, bool is_beat)
+{
+    for (size_t i = 0; i < r->n_peers; i++) {
+        measure(r, &r->peer[i], is_beat);
+        r->peer[i].state.within_lag = is_within_limit(r, &r->peer[i]);
+    }
+}
+
+json_t *ovnha_resident_lag_to_json(const struct resident *r)
+{
+    json_t *lags = json_object();
+
+    for (size_t i = 0; i < r->n_peers; i++) {
+        const struct resident_peer *peer = &r->peer[i];
+
+        if (peer->lag.entry[0]) {
+            json_object_set_new(lags, peer->state.node,
+                                json_integer(largest_lag(r, peer)));
+        }
+    }
+    return lags;
+}
+
+/*
+ * A new generation.
+ */
+
+static bool survives_restart(const struct resident *r, struct resident_peer *peer,
+                             const struct ovnha_member *entry)
+{
+    for (size_t i = 0; i < r->facts.settings.n_dbs; i++) {
+        struct ovnha_lag *lag = &peer->lag.db[i];
+
+        if (lag->paused) {
+            ovnha_lag_resume(lag, stamp(r, i));
+        }
+    }
+    return ovnha_lag_same_id(peer->lag.entry, entry->attachment) &&
+           is_within_limit(r, peer);
+}
+
+/* The former active, and the replicas that completed the same handover as this node, have
+ * every write of the generation before. */
+static bool completed_switchover(const struct resident *r,
+                                 const struct resident_peer *peer)
+{
+    const struct ovnha_record *parent = &r->promotion;
+
+    return strcmp(parent->active, r->facts.self) != 0 && r->handover.completed[0] &&
+           strcmp(r->handover.completed_in, parent->generation.uuid) == 0 &&
+           (strcmp(parent->active, peer->state.node) == 0 ||
+            strcmp(peer->completed, r->handover.completed) == 0);
+}
+
+void ovnha_resident_carry_replicas(struct resident *r, struct ovnha_record *opened)
+{
+    const struct ovnha_record *parent = &r->promotion;
+    const bool restarts = ovnha_resident_is_restarting(r);
+
+    for (size_t i = 0; i < r->n_peers && r->context.params.max_lag_ms > 0; i++) {
+        struct resident_peer *peer = &r->peer[i];
+        const struct ovnha_member *entry =
+            ovnha_members_find(&parent->in_sync, peer->state.node);
+
+        if (!entry || !peer->state.present || peer->state.leaves ||
+            !(restarts ? survives_restart(r, peer, entry)
+                       : completed_switchover(r, peer))) {
+            peer->lag.entry[0] = '\0';
+            continue;
+        }
+        ovnha_record_carry(opened, entry, parent->generation.uuid);
+        if (!restarts) {
+            begin(r, peer, ovnha_members_find(&opened->in_sync, entry->node)->attachment,
+                  true);
+        }
+    }
+}

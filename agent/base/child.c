@@ -11,6 +11,19 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
+/* Children that were released before they had ended. */
+static pid_t released[16];
+#define N_RELEASED (sizeof released / sizeof released[0])
+
+static void reap_released(void)
+{
+    for (size_t i = 0; i < N_RELEASED; i++) {
+        if (released[i] > 0 && waitpid(released[i], NULL, WNOHANG) != 0) {
+            released[i] = 0;
+        }
+    }
+}
+
 void ovnha_child_keep_only(int fd)
 {
     const int last = fd > STDERR_FILENO ? fd : STDERR_FILENO;
@@ -60,6 +73,7 @@ enum ovnha_result ovnha_child_start(struct ovnha_child *child, const char *name,
 
 bool ovnha_child_runs(struct ovnha_child *child)
 {
+    reap_released();
     if (child->pid > 0 && waitpid(child->pid, NULL, WNOHANG) != 0) {
         child->pid = 0;
     }
@@ -80,6 +94,11 @@ void ovnha_child_release(struct ovnha_child *child)
         close(child->fd);
     }
     child->fd = -1;
-    (void)ovnha_child_runs(child);
+    for (size_t i = 0; ovnha_child_runs(child) && i < N_RELEASED; i++) {
+        if (released[i] == 0) {
+            released[i] = child->pid;
+            break;
+        }
+    }
     child->pid = 0;
 }

@@ -36,7 +36,8 @@ void ovnha_child_end(struct ovnha_child *child);
  * standard ones. */
 void ovnha_child_keep_only(int fd);
 
-/* Let go of it: a child that waits for us ends, one that cannot is not waited for. */
+/* Let go of it: a child that waits for us ends, one that cannot is not waited for.  A
+ * later call of ovnha_child_runs(), for any child, reaps it. */
 void ovnha_child_release(struct ovnha_child *child);
 
 #endif

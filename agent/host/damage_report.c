@@ -12,6 +12,7 @@
 #include "agent/record/record_file.h"
 
 #define FORMAT           1
+#define NEWEST_KEPT      4
 #define REPORT_PATH_SIZE (OVNHA_QUARANTINE_PATH_SIZE + 16)
 
 void ovnha_damage_describe(const char *path,
@@ -47,20 +48,28 @@ static const char *preserved_file(const json_t *report)
 
 /* The preserved file is found by the report's name, so that a damaged report cannot
  * cause another file to be deleted. */
-static void delete_redundant(const struct ovnha_context *context, size_t i,
-                             const char *keep)
+static void delete_report(char *path)
+{
+    unlink(path);
+    *strrchr(path, '.') = '\0';
+    unlink(path);
+}
+
+/* The names sort by time.  The oldest file is the one most likely to have unique data. */
+static void prune(const struct ovnha_context *context, size_t i, const char *keep)
 {
     glob_t found = {0};
+    size_t n_kept = 0;
 
     find_reports(context, i, &found);
-    for (size_t n = 0; n < found.gl_pathc; n++) {
+    for (size_t n = found.gl_pathc; n-- > 0;) {
         char *path = found.gl_pathv[n];
         json_t *report = json_load_file(path, 0, NULL);
+        const bool is_redundant = json_is_true(json_object_get(report, "running")) ||
+                                  (++n_kept > NEWEST_KEPT && n > 0);
 
-        if (json_is_true(json_object_get(report, "running")) && strcmp(path, keep) != 0) {
-            unlink(path);
-            *strrchr(path, '.') = '\0';
-            unlink(path);
+        if (is_redundant && strcmp(path, keep) != 0) {
+            delete_report(path);
         }
         json_decref(report);
     }
@@ -90,8 +99,8 @@ enum ovnha_result ovnha_damage_report_write(const struct ovnha_context *context,
         text ? ovnha_durable_write(path, text, err)
              : ovnha_fail(err, OVNHA_ERR_SYSTEM, "cannot format %s", path);
 
-    if (result == OVNHA_OK) {
-        delete_redundant(context, i, path);
+    if (result == OVNHA_OK && preserved[0]) {
+        prune(context, i, path);
     }
     free(text);
     json_decref(report);

@@ -15,7 +15,8 @@
  *    "time": SECONDS, "preserved": PATH or "", "running": BOOLEAN}
  *
  * "running" means that the server still had all the data in memory.  Such a file contains
- * nothing unique, so the next report for the same database deletes it. */
+ * nothing unique, so the next report for the same database deletes it.  Of the others,
+ * the oldest and the newest four are kept. */
 
 /* Blocks on the disk and does not log. */
 enum ovnha_result ovnha_damage_report_write(const struct ovnha_context *context, size_t i,

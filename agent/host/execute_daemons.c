@@ -15,13 +15,14 @@ enum ovnha_result ovnha_step_start_server(struct execution *x, struct ovnha_err 
 {
     const size_t db = x->step->db;
     const struct ovnha_daemon_paths paths = ovnha_context_server(x->context, db);
+    const bool in_place = x->facts->action == OVNHA_RESTART;
+    struct ovnha_file_check check;
     struct ovnha_daemon daemon;
     enum ovnha_result result =
         ovnha_daemons_look_past_pidfile(x->context, &paths, &daemon, err);
 
     if (result == OVNHA_OK) {
-        result = ovnha_file_recovery_prepare(x->context, db,
-                                             x->facts->action == OVNHA_RESTART, err);
+        result = ovnha_file_recovery_prepare(x->context, db, in_place, &check, err);
     }
     if (result == OVNHA_OK) {
         result =
@@ -33,6 +34,9 @@ enum ovnha_result ovnha_step_start_server(struct execution *x, struct ovnha_err 
     if (result == OVNHA_OK) {
         result = ovnha_ovn_ctl_start_server(x->context, db, x->context->deadline, err);
         ovnha_conversion_end(x->context, db);
+    }
+    if (result == OVNHA_OK) {
+        result = ovnha_file_recovery_confirm(x->context, db, in_place, &check, err);
     }
     if (result != OVNHA_OK) {
         return result;

@@ -37,12 +37,12 @@ enum ovnha_result ovnha_file_notes_read(const char *path, const char *const *nam
                                         struct ovnha_file_note *notes, size_t n,
                                         struct ovnha_err *err)
 {
-    return ovnha_file_notes_read_chains(path, names, notes, NULL, n, err);
+    return ovnha_file_notes_read_identities(path, names, notes, NULL, n, err);
 }
 
-enum ovnha_result ovnha_file_notes_read_chains(const char *path, const char *const *names,
+enum ovnha_result ovnha_file_notes_read_identities(const char *path, const char *const *names,
                                                struct ovnha_file_note *notes,
-                                               uint64_t *chains, size_t n,
+                                               struct ovnha_file_identity *identities, size_t n,
                                                struct ovnha_err *err)
 {
     json_t *json = load(path);
@@ -55,8 +55,10 @@ enum ovnha_result ovnha_file_notes_read_chains(const char *path, const char *con
         const char *chain = json_string_value(json_object_get(noted, "chain"));
         json_int_t date;
 
-        if (chains) {
-            chains[i] = chain ? strtoull(chain, NULL, 16) : 0;
+        if (identities) {
+            identities[i].chain = chain ? strtoull(chain, NULL, 16) : 0;
+            identities[i].inode =
+                (uint64_t)json_integer_value(json_object_get(noted, "inode"));
         }
         if (noted) {
             ok = json_unpack(noted, "{s:s,s:s,s:I}", "first", &first, "last", &last,
@@ -94,13 +96,13 @@ enum ovnha_result ovnha_file_notes_write(const char *path, const char *const *na
                                          const struct ovnha_file_note *notes, size_t n,
                                          struct ovnha_err *err)
 {
-    return ovnha_file_notes_write_chains(path, names, notes, NULL, n, err);
+    return ovnha_file_notes_write_identities(path, names, notes, NULL, n, err);
 }
 
-enum ovnha_result ovnha_file_notes_write_chains(const char *path,
+enum ovnha_result ovnha_file_notes_write_identities(const char *path,
                                                 const char *const *names,
                                                 const struct ovnha_file_note *notes,
-                                                const uint64_t *chains, size_t n,
+                                                const struct ovnha_file_identity *identities, size_t n,
                                                 struct ovnha_err *err)
 {
     const int lock = lock_directory(path);
@@ -117,9 +119,11 @@ enum ovnha_result ovnha_file_notes_write_chains(const char *path,
                                           "last", notes[i].last, "date",
                                           (json_int_t)notes[i].date));
         }
-        if (notes[i].last[0] && chains && chains[i]) {
+        if (notes[i].last[0] && identities) {
             json_object_set_new(json_object_get(json, names[i]), "chain",
-                                json_sprintf("%016" PRIx64, chains[i]));
+                                json_sprintf("%016" PRIx64, identities[i].chain));
+            json_object_set_new(json_object_get(json, names[i]), "inode",
+                                json_integer((json_int_t)identities[i].inode));
         }
     }
     char *text = json ? json_dumps(json, JSON_INDENT(1) | JSON_SORT_KEYS) : NULL;

@@ -8,9 +8,15 @@
 #include <ovnha/err.h>
 
 /* What was last seen on disk of each database file, beside the record: JSON,
- * {DATABASE: {first, last, date, chain}}.  One file, so that one write a second does for
- * all.  Versions before 0.3.0 ignore the chain (database_file.h) and drop it when they
- * write; 0 stands for none. */
+ * {DATABASE: {first, last, date, chain, inode}}.  One file, so that one write a second
+ * does for all. */
+
+/* Versions before 0.3.0 ignore these members and drop them when they write.  0 stands for
+ * unknown. */
+struct ovnha_file_identity {
+    uint64_t chain; /* see database_file.h */
+    uint64_t inode;
+};
 
 /* A file that is absent, or does not name a database, leaves its note blank.  One that
  * cannot be understood is an error: what it said must not be taken for nothing. */
@@ -24,15 +30,15 @@ enum ovnha_result ovnha_file_notes_write(const char *path, const char *const *na
                                          const struct ovnha_file_note *notes, size_t n,
                                          struct ovnha_err *err) OVNHA_MUST_USE;
 
-/* The same with chains.  'chains' may be NULL. */
-enum ovnha_result ovnha_file_notes_read_chains(const char *path, const char *const *names,
+/* The same with identities.  'identities' may be NULL. */
+enum ovnha_result ovnha_file_notes_read_identities(const char *path, const char *const *names,
                                                struct ovnha_file_note *notes,
-                                               uint64_t *chains, size_t n,
+                                               struct ovnha_file_identity *identities, size_t n,
                                                struct ovnha_err *err) OVNHA_MUST_USE;
-enum ovnha_result ovnha_file_notes_write_chains(const char *path,
+enum ovnha_result ovnha_file_notes_write_identities(const char *path,
                                                 const char *const *names,
                                                 const struct ovnha_file_note *notes,
-                                                const uint64_t *chains, size_t n,
+                                                const struct ovnha_file_identity *identities, size_t n,
                                                 struct ovnha_err *err) OVNHA_MUST_USE;
 
 /* All of them, so that whatever is there will be as good as any. */

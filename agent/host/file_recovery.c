@@ -3,6 +3,7 @@
 #include "file_recovery.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
@@ -13,6 +14,7 @@
 #include "agent/record/record_file.h"
 #include "damage_report.h"
 #include "database_check.h"
+#include "ovn_ctl.h"
 
 /* Before the first generation, promotion goes by contents, not by history. */
 static bool is_guarded_by_history(const struct ovnha_context *context)
@@ -25,23 +27,27 @@ static bool is_guarded_by_history(const struct ovnha_context *context)
 }
 
 /* Preserves the file, then cuts it where the server would, so that the next start does
- * not preserve it again.  The readable part stays for "ovnha accept-loss". */
+ * not preserve it again.  The readable part stays for "ovnha accept-loss", unless there
+ * is no room for a copy and the file 'may_move' instead. */
 static enum ovnha_result cut_off_tail(const struct ovnha_context *context, size_t i,
                                       const struct ovnha_integrity_verdict *verdict,
-                                      struct ovnha_err *err)
+                                      bool may_move, struct ovnha_err *err)
 {
     const char *path = context->paths.file[i];
     char preserved[OVNHA_QUARANTINE_PATH_SIZE];
     enum ovnha_result result = verdict->offset > 0
                                    ? ovnha_quarantine_copy(context, i, preserved, err)
-                                   : ovnha_quarantine_move(context, i, preserved, err);
+                                   : OVNHA_ERR_REFUSED;
+    const bool copied = result == OVNHA_OK;
 
+    if (!copied && may_move) {
+        result = ovnha_quarantine_move(context, i, preserved, err);
+    }
     if (result == OVNHA_OK) {
         ovnha_log(LOG_WARNING, "%s is preserved as %s", path, preserved);
         result = ovnha_damage_report_write(context, i, verdict, preserved, false, err);
     }
-    if (result == OVNHA_OK && verdict->offset > 0 &&
-        truncate(path, verdict->offset) != 0) {
+    if (result == OVNHA_OK && copied && truncate(path, verdict->offset) != 0) {
         result = ovnha_fail_errno(err, errno, "cannot truncate %s", path);
     }
     return result;
@@ -53,12 +59,13 @@ static enum ovnha_result accept_torn(const struct ovnha_context *context, size_t
 {
     struct ovnha_err why;
 
-    ovnha_log(LOG_NOTICE, "%s: ignoring an unfinished write at offset %jd",
-              context->paths.file[i], (intmax_t)verdict->offset);
+    ovnha_log(LOG_NOTICE, "%s may lack its last writes, at offset %jd: %s",
+              context->paths.file[i], (intmax_t)verdict->offset, verdict->problem);
     if (unlink(context->paths.unbroken) != 0 && errno != ENOENT) {
         return ovnha_fail_errno(err, errno, "cannot remove %s", context->paths.unbroken);
     }
-    if (verdict->tail_has_data && cut_off_tail(context, i, verdict, &why) != OVNHA_OK) {
+    if (verdict->tail_has_data &&
+        cut_off_tail(context, i, verdict, false, &why) != OVNHA_OK) {
         ovnha_log(LOG_WARNING, "%s", why.text);
     }
     return OVNHA_OK;
@@ -73,7 +80,7 @@ static enum ovnha_result accept_damaged(const struct ovnha_context *context, siz
 
     ovnha_log(LOG_ERR, "%s", damage);
     if (result == OVNHA_OK) {
-        result = cut_off_tail(context, i, verdict, err);
+        result = cut_off_tail(context, i, verdict, true, err);
     }
     if (result != OVNHA_OK) {
         ovnha_err_wrap(err, "%s", damage);
@@ -83,32 +90,36 @@ static enum ovnha_result accept_damaged(const struct ovnha_context *context, siz
 
 enum ovnha_result ovnha_file_recovery_prepare(const struct ovnha_context *context,
                                               size_t i, bool in_place,
+                                              struct ovnha_file_check *check,
                                               struct ovnha_err *err)
 {
     const char *path = context->paths.file[i];
+    struct ovnha_integrity_verdict *verdict = &check->verdict;
     struct ovnha_db_log log = {.fd = -1};
-    char damage[OVNHA_ERR_SIZE];
+    char damage[OVNHA_ERR_SIZE], log_path[OVNHA_PATH_SIZE];
 
+    ovnha_ovn_ctl_log_path(context, context->params.settings.db[i].database, log_path);
+    *check =
+        (struct ovnha_file_check){.log_size = (off_t)ovnha_database_file_size(log_path)};
     if (ovnha_stored_database_is_clustered(path)) {
         return OVNHA_OK; /* ovnha_stored_database_prepare() explains what to do */
     }
-    const struct ovnha_integrity_verdict verdict =
-        ovnha_integrity_check(context, i, &log);
-
-    if (verdict.integrity == OVNHA_INTEGRITY_INTACT) {
+    *verdict = ovnha_integrity_check(context, i, &log);
+    if (verdict->integrity == OVNHA_INTEGRITY_INTACT) {
         return OVNHA_OK;
     }
-    ovnha_damage_describe(path, &verdict, damage);
+    ovnha_damage_describe(path, verdict, damage);
     if (in_place) {
         return ovnha_fail(err, OVNHA_ERR_REFUSED, "%s", damage);
     }
-    if (verdict.integrity == OVNHA_INTEGRITY_TORN) {
-        return accept_torn(context, i, &verdict, err);
+    if (verdict->integrity == OVNHA_INTEGRITY_TORN) {
+        return accept_torn(context, i, verdict, err);
     }
-    if (is_guarded_by_history(context)) {
-        return accept_damaged(context, i, &verdict, damage, err);
+    /* The storage may recover, and a copy would lack the blocks that failed. */
+    if (is_guarded_by_history(context) && !verdict->is_unreadable) {
+        return accept_damaged(context, i, verdict, damage, err);
     }
-    if (verdict.offset == 0 &&
+    if (verdict->offset == 0 && !verdict->is_unreadable &&
         ovnha_stored_database_prepare(path, context->params.settings.db[i].database,
                                       err) != OVNHA_OK) {
         return OVNHA_ERR_REFUSED; /* it is no database at all */
@@ -117,6 +128,62 @@ enum ovnha_result ovnha_file_recovery_prepare(const struct ovnha_context *contex
                       "%s; rebuild this node with 'ovnha reinit', or replace the file "
                       "with a backup",
                       damage);
+}
+
+/* ovsdb-server skips a record that has a valid checksum but cannot be applied, and only
+ * logs that.  It logs no other error under this name while it starts. */
+static bool has_logged_read_error(const struct ovnha_context *context, size_t i,
+                                  off_t log_size)
+{
+    static const char error[] = "|ovsdb_server|ERR|";
+    char path[OVNHA_PATH_SIZE];
+
+    ovnha_ovn_ctl_log_path(context, context->params.settings.db[i].database, path);
+    struct ovnha_db_log log = {.fd = open(path, O_RDONLY | O_NONBLOCK | O_CLOEXEC),
+                               .size = (off_t)ovnha_database_file_size(path)};
+
+    if (log.fd < 0) {
+        return false;
+    }
+    const bool found =
+        ovnha_db_log_find(&log, log_size, log.size, error, strlen(error)) >= 0;
+
+    close(log.fd);
+    return found;
+}
+
+enum ovnha_result ovnha_file_recovery_confirm(const struct ovnha_context *context,
+                                              size_t i, bool in_place,
+                                              const struct ovnha_file_check *check,
+                                              struct ovnha_err *err)
+{
+    const struct ovnha_integrity_verdict verdict = {
+        .integrity = OVNHA_INTEGRITY_DAMAGED,
+        .offset = check->verdict.offset,
+        .problem = "ovsdb-server cannot apply an earlier record; see its log",
+    };
+    char damage[OVNHA_ERR_SIZE], preserved[OVNHA_QUARANTINE_PATH_SIZE];
+    struct ovnha_err why;
+
+    if (check->verdict.integrity != OVNHA_INTEGRITY_INTACT ||
+        !has_logged_read_error(context, i, check->log_size)) {
+        return OVNHA_OK;
+    }
+    ovnha_damage_describe(context->paths.file[i], &verdict, damage);
+    if (in_place) {
+        return ovnha_fail(err, OVNHA_ERR_REFUSED, "%s", damage);
+    }
+    ovnha_log(LOG_ERR, "%s", damage);
+    if (ovnha_quarantine_copy(context, i, preserved, &why) != OVNHA_OK ||
+        ovnha_damage_report_write(context, i, &verdict, preserved, false, &why) !=
+            OVNHA_OK) {
+        ovnha_log(LOG_WARNING, "%s", why.text);
+    }
+    /* Every node may have the same record, and only a guarded cluster can accept a loss.
+     */
+    return is_guarded_by_history(context)
+               ? ovnha_durable_write(context->paths.damaged, damage, err)
+               : OVNHA_OK;
 }
 
 void ovnha_file_recovery_read_ban(const struct ovnha_context *context, char *reason,

@@ -2,7 +2,12 @@
 #ifndef OVNHA_AGENT_HOST_FILE_RECOVERY_H
 #define OVNHA_AGENT_HOST_FILE_RECOVERY_H
 
-#include "agent/base/context.h"
+#include "file_integrity.h"
+
+struct ovnha_file_check {
+    struct ovnha_integrity_verdict verdict;
+    off_t log_size; /* of the server's log before the start */
+};
 
 /* Verifies the file of database 'i' before a server is started on it.  ovsdb-server
  * itself would serve the records before any damage and destroy the rest.
@@ -17,6 +22,14 @@
  * Returns OVNHA_ERR_REFUSED if the server may not start. */
 enum ovnha_result ovnha_file_recovery_prepare(const struct ovnha_context *context,
                                               size_t i, bool in_place,
+                                              struct ovnha_file_check *check,
+                                              struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* After the start, before the first write: treats the file as damaged if the server could
+ * not apply one of its records. */
+enum ovnha_result ovnha_file_recovery_confirm(const struct ovnha_context *context,
+                                              size_t i, bool in_place,
+                                              const struct ovnha_file_check *check,
                                               struct ovnha_err *err) OVNHA_MUST_USE;
 
 /* Stores why this node is banned from promotion in 'reason', or "" if it is not. */

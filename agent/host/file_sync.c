@@ -51,7 +51,7 @@ struct ovnha_file_sync {
     /* The child's, which begins with zeros. */
     struct kept kept[OVNHA_DB_MAX];
     struct ovnha_file_note note[OVNHA_DB_MAX];
-    uint64_t chain[OVNHA_DB_MAX];
+    struct ovnha_file_identity identity[OVNHA_DB_MAX];
     bool to_note;
 };
 
@@ -76,10 +76,10 @@ static bool read_again(struct ovnha_file_sync *sync, size_t i, int fd, off_t siz
     struct ovnha_db_log log = {.fd = fd, .size = size};
     struct kept *kept = &sync->kept[i];
 
-    ovnha_database_file_scan(&log, sync->note[i].last, sync->chain[i], file);
+    ovnha_database_file_scan(&log, sync->note[i].last, sync->identity[i].chain, file);
     /* What is put in the place of a file that was followed until now is new. */
     file->look.watched_at = kept->followed ? (int64_t)time(NULL) * 1000 : 0;
-    if (ovnha_integrity_judge(file, &sync->note[i], sync->chain[i]).integrity ==
+    if (ovnha_integrity_judge(file, 0, &sync->note[i], &sync->identity[i]).integrity ==
         OVNHA_INTEGRITY_DAMAGED) {
         return false;
     }
@@ -97,9 +97,9 @@ static bool follow(struct ovnha_file_sync *sync, size_t i, int fd, const struct 
 {
     struct kept *kept = &sync->kept[i];
     struct ovnha_database_file file = kept->file;
-    const bool same_inode = now->st_ino == kept->synced.st_ino;
 
     if (kept->replaced) {
+        atomic_store(&sync->told[i].detached, false);
         return true;
     }
     const bool continues =
@@ -108,16 +108,21 @@ static bool follow(struct ovnha_file_sync *sync, size_t i, int fd, const struct 
     if (!continues && !read_again(sync, i, fd, now->st_size, &file)) {
         return false;
     }
-    /* The same records in a new inode: the server still writes to the old one. */
-    if (!same_inode || file.end > kept->file.end) {
-        atomic_store(&sync->told[i].detached, continues && !same_inode && file.last_at > 0);
+    /* The same records in another inode: the server may still write to the original.  The
+     * notes stay as they are, so that a start can see this too. */
+    const bool detached = (continues || file.look.has_last) && sync->note[i].first[0] &&
+                          sync->identity[i].inode && sync->identity[i].inode != now->st_ino;
+
+    atomic_store(&sync->told[i].detached, detached);
+    if (detached) {
+        return true;
     }
     const bool is_append = !continues || now->st_size > kept->synced.st_size;
 
     kept->file = file;
     kept->followed = true;
     sync->note[i] = ovnha_database_file_note(&file);
-    sync->chain[i] = file.chain;
+    sync->identity[i] = (struct ovnha_file_identity){file.chain, now->st_ino};
     sync->to_note = true;
     return is_append && (file.report.status == OVNHA_DB_LOG_END ||
                          file.report.status == OVNHA_DB_LOG_INCOMPLETE);
@@ -136,8 +141,8 @@ static void write_notes(struct ovnha_file_sync *sync)
             fresh[i] = sync->note[i];
         }
     }
-    sync->to_note = ovnha_file_notes_write_chains(files->notes, files->name, fresh,
-                                                  sync->chain, files->n, NULL) != OVNHA_OK;
+    sync->to_note = ovnha_file_notes_write_identities(files->notes, files->name, fresh,
+                                                  sync->identity, files->n, NULL) != OVNHA_OK;
     for (size_t i = 0; i < files->n; i++) {
         atomic_store(&sync->told[i].unnoted, sync->to_note);
     }
@@ -187,7 +192,7 @@ static void sync_for_ever(int fd, void *aux)
     sync->to_note = false;
     /* A note that cannot be read is not written over, and none of these is theirs. */
     const bool unreadable =
-        ovnha_file_notes_read_chains(files->notes, files->name, sync->note, sync->chain,
+        ovnha_file_notes_read_identities(files->notes, files->name, sync->note, sync->identity,
                                      files->n, NULL) != OVNHA_OK;
 
     for (size_t i = 0; i < files->n; i++) {

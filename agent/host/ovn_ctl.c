@@ -35,6 +35,16 @@ static enum ovnha_result run_in(const struct ovnha_context *context,
     return ovnha_daemons_run(args, env, output, deadline, err);
 }
 
+void ovnha_ovn_ctl_log_path(const struct ovnha_context *context,
+                            const struct ovnha_database *database,
+                            char path[OVNHA_PATH_SIZE])
+{
+    const char *directory = context->params.ovn_logdir;
+
+    snprintf(path, OVNHA_PATH_SIZE, "%s/%s%s.log", directory[0] ? directory : DEFAULT_LOGDIR,
+             database ? "ovsdb-server-" : "ovn-northd", database ? database->name : "");
+}
+
 /* ovn-ctl waits until a daemon is ready or has exited, but in the latter case it may
  * report success, or only that the start failed. */
 static enum ovnha_result check_started(const struct ovnha_context *context,
@@ -42,7 +52,6 @@ static enum ovnha_result check_started(const struct ovnha_context *context,
                                        const struct ovnha_daemon_paths *paths,
                                        const char *output, struct ovnha_err *err)
 {
-    const char *directory = context->params.ovn_logdir;
     const char *program = database ? "ovsdb-server" : "ovn-northd";
     char log[OVNHA_PATH_SIZE];
     struct ovnha_daemon daemon;
@@ -51,8 +60,7 @@ static enum ovnha_result check_started(const struct ovnha_context *context,
         daemon.presence != OVNHA_PRESENCE_ABSENT) {
         return OVNHA_OK;
     }
-    snprintf(log, sizeof log, "%s/%s%s%s.log", directory[0] ? directory : DEFAULT_LOGDIR,
-             program, database ? "-" : "", database ? database->name : "");
+    ovnha_ovn_ctl_log_path(context, database, log);
     return ovnha_start_failure(program, output, log, err);
 }
 

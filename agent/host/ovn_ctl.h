@@ -23,4 +23,9 @@ enum ovnha_result ovnha_ovn_ctl_stop(const struct ovnha_context *context,
                                      ovnha_msec deadline,
                                      struct ovnha_err *err) OVNHA_MUST_USE;
 
+/* Where the server of 'database' logs, or ovn-northd if that is NULL. */
+void ovnha_ovn_ctl_log_path(const struct ovnha_context *context,
+                            const struct ovnha_database *database,
+                            char path[OVNHA_PATH_SIZE]);
+
 #endif

@@ -4,10 +4,12 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <glob.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/file.h>
 #include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
@@ -68,12 +70,36 @@ static bool copy_contents(int from, int to, off_t size)
     return true;
 }
 
-/* Returns 0 or an errno value.  Refuses to fill the disk, which the servers may share. */
+/* Deletes what interrupted copies have left.  A copy in progress locks its file. */
+static void sweep(const char *directory)
+{
+    char pattern[OVNHA_QUARANTINE_PATH_SIZE];
+    glob_t found = {0};
+
+    snprintf(pattern, sizeof pattern, "%s/*.db.tmp", directory);
+    if (glob(pattern, 0, NULL, &found) != 0) {
+        return;
+    }
+    for (size_t i = 0; i < found.gl_pathc; i++) {
+        const int fd = open(found.gl_pathv[i], O_RDONLY | O_CLOEXEC);
+
+        if (fd >= 0) {
+            if (flock(fd, LOCK_EX | LOCK_NB) == 0) {
+                unlink(found.gl_pathv[i]);
+            }
+            close(fd);
+        }
+    }
+    globfree(&found);
+}
+
+/* Returns 0 or an errno value.  The servers may share the disk, and a repair or a resync
+ * must still fit afterwards. */
 static int copy_file(const char *source, const char *path)
 {
     char temporary[OVNHA_QUARANTINE_PATH_SIZE + 8];
     const uint64_t size = ovnha_database_file_size(source);
-    int errnum = ovnha_disk_room_lacks(path, size);
+    int errnum = ovnha_disk_room_lacks(path, 3 * size);
 
     if (errnum != 0) {
         return errnum;
@@ -83,7 +109,8 @@ static int copy_file(const char *source, const char *path)
     const int to =
         from >= 0 ? open(temporary, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600) : -1;
 
-    if (to < 0 || !copy_contents(from, to, (off_t)size) || fsync(to) != 0 ||
+    if (to < 0 || flock(to, LOCK_EX | LOCK_NB) != 0 ||
+        !copy_contents(from, to, (off_t)size) || fsync(to) != 0 ||
         rename(temporary, path) != 0) {
         errnum = errno;
         unlink(temporary);
@@ -106,6 +133,7 @@ static enum ovnha_result preserve(const struct ovnha_context *context, size_t i,
     int errnum = directory >= 0 ? 0 : errno;
 
     if (directory >= 0) {
+        sweep(context->paths.quarantine);
         if (!may_link || link(source, preserved) != 0) {
             errnum = copy_file(source, preserved);
         }

@@ -67,13 +67,6 @@ static bool before_read(off_t offset, size_t n, void *aux)
     return !pass->aborted;
 }
 
-/* While the server runs, only its latest write can be unfinished. */
-static bool finds_damage(struct pass *pass, struct ovnha_integrity_verdict *verdict)
-{
-    *verdict = ovnha_integrity_check(pass->context, pass->db, &pass->log);
-    return verdict->integrity == OVNHA_INTEGRITY_DAMAGED || verdict->tail_has_data;
-}
-
 static void report(const struct pass *pass, const struct ovnha_integrity_verdict *verdict,
                    struct ovnha_scrub_outcome *outcome)
 {
@@ -99,13 +92,9 @@ static void scrub(int fd, void *aux)
     pass->inode = current_inode(pass);
     pass->log.before_read = before_read;
     pass->log.aux = pass;
-    bool damaged = finds_damage(pass, &verdict);
+    const bool damaged =
+        ovnha_integrity_check_running(pass->context, pass->db, &pass->log, &verdict);
 
-    /* The server may have truncated a torn tail during a slow pass, so check again. */
-    if (damaged && !pass->aborted) {
-        pass->log.before_read = NULL;
-        damaged = finds_damage(pass, &verdict);
-    }
     outcome.complete = !pass->aborted && current_inode(pass) == pass->inode;
     if (damaged && outcome.complete) {
         report(pass, &verdict, &outcome);

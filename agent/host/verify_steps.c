@@ -53,8 +53,6 @@ static const struct ovnha_database *database_of(const struct verifier *v, size_t
     return v->context->params.settings.db[i].database;
 }
 
-/* An incomplete last record is a write in progress.  A running server leaves nothing else
- * behind the last valid record. */
 static void check_file(const struct verifier *v, size_t i, json_t *checked)
 {
     const char *path = v->context->paths.file[i];
@@ -67,11 +65,8 @@ static void check_file(const struct verifier *v, size_t i, json_t *checked)
         set_text(checked, "problem", problem.text);
         return;
     }
-    const struct ovnha_integrity_verdict verdict =
-        ovnha_integrity_check(v->context, i, &log);
-    const bool is_damaged =
-        verdict.integrity == OVNHA_INTEGRITY_DAMAGED ||
-        (verdict.integrity == OVNHA_INTEGRITY_TORN && verdict.tail_has_data);
+    struct ovnha_integrity_verdict verdict;
+    const bool is_damaged = ovnha_integrity_check_running(v->context, i, &log, &verdict);
 
     set_text(checked, "file", is_damaged ? "damaged" : "ok");
     if (is_damaged) {

@@ -20,6 +20,9 @@
 /* A disk that keeps damaging the file must not keep the server compacting. */
 #define REPAIR_AGAIN_MS 10000
 
+/* Longer than it takes to notice that a file was replaced or damaged. */
+#define TRUST_MS 5000
+
 enum ovnha_result ovnha_resident_keep_files(struct resident *r, struct ovnha_err *err)
 {
     struct ovnha_files files = {.n = r->facts.settings.n_dbs,
@@ -115,15 +118,81 @@ static bool is_due(struct resident *r, size_t i)
     return ovnha_compaction_is_due(&facts, ovnha_now());
 }
 
-/* A compaction writes the file again from the server's memory.  That memory is good
- * unless the server was started on a bad file, which a compaction would only disguise. */
+/* The child starts again from the notes. */
+static enum ovnha_result restart_syncing(struct resident *r, struct ovnha_err *err)
+{
+    struct ovnha_file_sync *before = r->files.sync;
+    const enum ovnha_result result = ovnha_resident_keep_files(r, err);
+
+    if (result == OVNHA_OK) {
+        ovnha_file_sync_stop(before);
+    } else {
+        r->files.sync = before;
+    }
+    return result;
+}
+
+/*
+ * Repairs.  A compaction writes the file again from the server's memory.  That memory is
+ * good unless the server was started on a bad file, which a compaction would disguise.
+ */
+
+/* A server that the daemon found or restarted was verified.  Any other one has to run for
+ * a while without trouble. */
+static void assess_server(struct resident *r, size_t i)
+{
+    struct resident_repair *repair = &r->files.repair[i];
+    const pid_t pid = r->facts.server[i].pid;
+    const bool is_fine =
+        !r->files.synced[i].replaced && !*ovnha_scrub_damage(r->files.scrub, i);
+
+    if (pid > 0 && pid != repair->pid) {
+        repair->is_trusted = !repair->pid || ovnha_resident_is_restarting(r);
+        repair->pid = pid;
+        repair->since = 0;
+    }
+    if (ovnha_resident_lasts(&repair->since, pid > 0 && is_fine, TRUST_MS)) {
+        repair->is_trusted = true;
+    }
+}
+
 static bool is_repair_due(const struct resident *r, size_t i)
 {
-    return (*ovnha_scrub_damage(r->files.scrub, i) || r->files.synced[i].detached) &&
-           r->facts.server[i].answered && !r->replaced && !r->files.ban[0] &&
+    const struct resident_repair *repair = &r->files.repair[i];
+    const bool is_needed =
+        (*ovnha_scrub_damage(r->files.scrub, i) || r->files.synced[i].detached) &&
+        repair->is_trusted && !r->replaced && !r->files.ban[0];
+
+    return (is_needed || repair->is_requested) && r->facts.server[i].answered &&
            r->job.kind == RESIDENT_IDLE && !someone_moves(r) &&
            !ovnha_compactor_runs(&r->files.compactor) &&
-           ovnha_deadline_passed(r->files.repair_again_at[i], ovnha_now());
+           ovnha_deadline_passed(repair->again_at, ovnha_now());
+}
+
+static void end_repair(struct resident *r, size_t i)
+{
+    struct ovnha_err err;
+    bool is_last = true;
+
+    r->files.repair[i].is_requested = false;
+    for (size_t other = 0; other < r->facts.settings.n_dbs; other++) {
+        is_last = is_last && !r->files.repair[other].is_requested;
+    }
+    if (r->files.accept_when_repaired && is_last) {
+        ovnha_resident_accept_files(r);
+    } else if (r->files.synced[i].replaced && restart_syncing(r, &err) != OVNHA_OK) {
+        qb_log(LOG_WARNING, "%s", err.text);
+    }
+}
+
+void ovnha_resident_accept_served_files(struct resident *r)
+{
+    if (r->replaced && !r->files.accept_when_repaired) {
+        r->files.accept_when_repaired = true;
+        for (size_t i = 0; i < r->facts.settings.n_dbs; i++) {
+            r->files.repair[i].is_requested = true;
+        }
+    }
 }
 
 static void take_outcome(struct resident *r)
@@ -143,6 +212,9 @@ static void take_outcome(struct resident *r)
         ovnha_text_copy(r->files.compacted[i], OVNHA_UUID_SIZE, r->files.compacting);
         ovnha_scrub_rewritten(r->files.scrub, i);
         qb_log(LOG_INFO, "%s: compacted", name);
+        if (r->files.repair[i].is_running) {
+            end_repair(r, i);
+        }
     } else {
         r->files.compact_again_at =
             ovnha_deadline_after(ovnha_now(), OVNHA_COMPACTION_RETRY_MS);
@@ -170,12 +242,16 @@ void ovnha_resident_watch_files(struct resident *r)
     take_outcome(r);
     for (size_t i = 0; i < r->facts.settings.n_dbs; i++) {
         ovnha_scrub_run(r->files.scrub, i, r->facts.server[i].answered, ovnha_now());
+        assess_server(r, i);
         if (is_repair_due(r, i)) {
             qb_log(LOG_NOTICE, "repairing %s from the server's memory",
                    r->context.paths.file[i]);
-            r->files.repair_again_at[i] = ovnha_deadline_after(ovnha_now(), REPAIR_AGAIN_MS);
+            r->files.repair[i].again_at =
+                ovnha_deadline_after(ovnha_now(), REPAIR_AGAIN_MS);
+            r->files.repair[i].is_running = true;
             compact(r, i);
         } else if (is_due(r, i)) {
+            r->files.repair[i].is_running = false;
             compact(r, i);
         }
     }
@@ -285,20 +361,6 @@ void ovnha_resident_load_damage_ban(struct resident *r)
     ovnha_file_recovery_read_ban(&r->context, r->files.ban, sizeof r->files.ban);
 }
 
-/* The child begins as if nothing had been noted before. */
-static enum ovnha_result note_anew(struct resident *r, struct ovnha_err *err)
-{
-    struct ovnha_file_sync *before = r->files.sync;
-    const enum ovnha_result result = ovnha_resident_keep_files(r, err);
-
-    if (result == OVNHA_OK) {
-        ovnha_file_sync_stop(before);
-    } else {
-        r->files.sync = before;
-    }
-    return result;
-}
-
 void ovnha_resident_accept_files(struct resident *r)
 {
     struct ovnha_err err;
@@ -306,13 +368,18 @@ void ovnha_resident_accept_files(struct resident *r)
     if (!r->replaced && !r->files.ban[0]) {
         return;
     }
+    /* A record that the server cannot apply is still in the file. */
+    for (size_t i = 0; r->files.ban[0] && i < r->facts.settings.n_dbs; i++) {
+        r->files.repair[i].is_requested = true;
+    }
     r->replaced = false;
     r->files.ban[0] = '\0';
+    r->files.accept_when_repaired = false;
     if (ovnha_file_recovery_lift_ban(&r->context, &err) != OVNHA_OK) {
         qb_log(LOG_WARNING, "%s", err.text);
     }
     if (ovnha_file_notes_forget(r->context.paths.files, &err) != OVNHA_OK ||
-        note_anew(r, &err) != OVNHA_OK) {
+        restart_syncing(r, &err) != OVNHA_OK) {
         qb_log(LOG_WARNING, "%s", err.text);
     }
 }

@@ -13,9 +13,14 @@
 
 #define FORMAT 1
 
+/* A server that is too busy to answer looks like a mismatch. */
+#define COMPARISONS_MAX  6
+#define COMPARE_AGAIN_MS 2000 /* doubles each time */
+
 struct ovnha_final_state {
     json_t *proof; /* NULL: no handover has completed since the daemon started */
-    bool compared;
+    int n_comparisons;
+    ovnha_msec compare_at;
 };
 
 struct ovnha_final_state *ovnha_final_state_create(void)
@@ -80,11 +85,13 @@ bool ovnha_final_state_matches(struct resident *r)
 {
     struct ovnha_tails tails = {.known = false};
 
-    if (!r->final_state || r->final_state->compared || !r->marks_known ||
-        ovnha_condition(&r->facts) != OVNHA_COPY_BACKUP) {
+    if (!r->final_state || r->final_state->n_comparisons == COMPARISONS_MAX ||
+        !ovnha_deadline_passed(r->final_state->compare_at, ovnha_now()) ||
+        !r->marks_known || ovnha_condition(&r->facts) != OVNHA_COPY_BACKUP) {
         return false;
     }
-    r->final_state->compared = true;
+    r->final_state->compare_at = ovnha_deadline_after(
+        ovnha_now(), COMPARE_AGAIN_MS << r->final_state->n_comparisons++);
     json_t *proof = json_load_file(r->context.paths.final_state, 0, NULL);
     const bool matches =
         json_integer_value(json_object_get(proof, "format")) == FORMAT &&

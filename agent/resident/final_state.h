@@ -28,8 +28,7 @@ void ovnha_final_state_remember(struct resident *r, const char *barrier,
 /* Stores that on disk, when the daemon exits. */
 void ovnha_final_state_save(struct resident *r);
 
-/* Whether the databases are in the state that was stored.  Compares only once, as soon as
- * the servers answer. */
+/* Whether the databases are in the state that was stored.  Compares only a few times. */
 bool ovnha_final_state_matches(struct resident *r);
 
 #endif

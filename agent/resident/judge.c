@@ -143,7 +143,11 @@ void ovnha_resident_live_through(struct resident *r)
                (r->confirmed && strcmp(member->attachment, r->attachment) == 0)) {
         r->lived_through = true;
         ovnha_resident_set_unbroken(r, true);
-        ovnha_resident_accept_files(r);
+        if (ovnha_resident_is_serving(r)) {
+            ovnha_resident_accept_served_files(r);
+        } else {
+            ovnha_resident_accept_files(r);
+        }
     }
     ovnha_resident_load_damage_ban(r);
     if (r->replaced && !r->files.ban[0] && ovnha_final_state_matches(r)) {

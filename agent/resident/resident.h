@@ -268,6 +268,9 @@ void ovnha_resident_check_replaced_files(struct resident *r);
 /* Whether a server was started on a damaged file (host/file_recovery.h). */
 void ovnha_resident_load_damage_ban(struct resident *r);
 void ovnha_resident_accept_files(struct resident *r);
+/* The same for a node that serves.  Its servers may have been running since before the
+ * files were replaced, so they rewrite them first. */
+void ovnha_resident_accept_served_files(struct resident *r);
 
 /* look.c: looks at the own servers and their marks, and follows the attachment: from the
  * first look at sessions with the active to the first look without. */

@@ -166,7 +166,15 @@ struct resident_files {
     unsigned n_compacted[OVNHA_DB_MAX];
     ovnha_msec compact_again_at; /* after a failure; or 0 */
     struct ovnha_scrub *scrub;
-    ovnha_msec repair_again_at[OVNHA_DB_MAX];
+    struct resident_repair {
+        pid_t pid;         /* the server, and ... */
+        ovnha_msec since;  /* ... since when its file has shown no trouble; or 0 */
+        bool is_trusted;   /* it was not started on a bad file */
+        bool is_requested; /* whatever the scrubber finds */
+        bool is_running;
+        ovnha_msec again_at;
+    } repair[OVNHA_DB_MAX];
+    bool accept_when_repaired;
     size_t compacted_offline; /* 1 + the database that ovsdb-tool rewrote, or 0 */
     char ban[OVNHA_ERR_SIZE]; /* damage that a server was started on, or "" */
 };

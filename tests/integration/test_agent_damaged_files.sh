@@ -45,6 +45,17 @@ is_refused zeros "$middle" "invalid record header"
 is_refused body "$last" "checksum mismatch"
 is_refused truncate "$first" "incomplete record"
 
+cp "$work/good" "$nb"
+insert_bad_record "$nb" "$middle"
+cp "$nb" "$work/damaged"
+expecting="a record that ovsdb-server cannot apply"
+expect 1 start 0
+expect 1 stop 0
+quarantine=$(state_dir 1)/ovndb/quarantine
+ok "$expecting: the file is preserved" cmp "$quarantine"/*.db "$work/damaged"
+ok "$expecting: it is reported" grep -q "cannot apply an earlier record" "$quarantine"/*.json
+rm -r "$quarantine"
+
 for kind in truncate zeros; do
 	cp "$work/good" "$nb"
 	damage "$kind" "$nb" "$last"
@@ -53,5 +64,6 @@ for kind in truncate zeros; do
 	is "$expecting: the records before it are served" "$(names)" "first middle"
 	expect 1 stop 0
 done
+ok "a torn last write is not reported" test ! -e "$quarantine"
 
 finish

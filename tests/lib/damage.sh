@@ -13,13 +13,23 @@ last_record_offset() { # FILE
 	grep -ab '^OVSDB JSON ' "$1" | tail -n 1 | cut -d: -f1
 }
 
+# Inserts a record with a valid checksum that ovsdb-server cannot apply.
+insert_bad_record() { # FILE OFFSET
+	local body='{"No_Such_Table":{}}' rest
+	rest=$(tail -c +$(($2 + 1)) "$1")
+	truncate -s "$2" "$1"
+	printf 'OVSDB JSON %d %s\n%s\n%s\n' $((${#body} + 1)) "$(sha1sum <<<"$body" | cut -d' ' -f1)" \
+		"$body" "$rest" >>"$1"
+}
+
 # Damages the record at OFFSET.
-damage() { # header|body|zeros|truncate FILE OFFSET
+damage() { # header|body|zeros|truncate|boundary FILE OFFSET
 	local -a write=(dd of="$2" bs=1 conv=notrunc status=none)
 	case $1 in
 	header) printf '#' | "${write[@]}" seek=$(($3 + 3)) ;;
 	body) printf '#' | "${write[@]}" seek=$(($3 + 70)) ;;
 	zeros) "${write[@]}" if=/dev/zero count=40 seek=$(($3 + 40)) ;;
 	truncate) truncate -s $(($3 + 70)) "$2" ;;
+	boundary) truncate -s "$3" "$2" ;;
 	esac
 }

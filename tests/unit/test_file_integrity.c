@@ -20,7 +20,8 @@
 static char original[TEXT_SIZE], bytes[2 * TEXT_SIZE];
 static size_t offsets[N_RECORDS + 1], length;
 static struct ovnha_file_note note;
-static uint64_t chain;
+static struct ovnha_file_identity noted;
+static uint64_t inode;
 
 static struct ovnha_database_file scan(void)
 {
@@ -29,7 +30,7 @@ static struct ovnha_database_file scan(void)
     struct ovnha_database_file file;
 
     assert_int_equal(write(log.fd, bytes, length), length);
-    ovnha_database_file_scan(&log, note.last, chain, &file);
+    ovnha_database_file_scan(&log, note.last, noted.chain, &file);
     close(log.fd);
     return file;
 }
@@ -38,7 +39,7 @@ static struct ovnha_integrity_verdict judge(void)
 {
     const struct ovnha_database_file file = scan();
 
-    return ovnha_integrity_judge(&file, &note, chain);
+    return ovnha_integrity_judge(&file, inode, &note, &noted);
 }
 
 static void restore(void)
@@ -59,7 +60,8 @@ static int without_notes(void **state)
     }
     offsets[N_RECORDS] = strlen(original);
     note = (struct ovnha_file_note){.date = 0};
-    chain = 0;
+    noted = (struct ovnha_file_identity){0};
+    inode = 7;
     restore();
     return 0;
 }
@@ -71,7 +73,7 @@ static int with_notes(void **state)
     const struct ovnha_database_file file = scan();
 
     note = ovnha_database_file_note(&file);
-    chain = file.chain;
+    noted = (struct ovnha_file_identity){file.chain, inode};
     restore();
     return 0;
 }
@@ -139,6 +141,7 @@ static void a_truncation(void **state)
             const struct ovnha_database_file file = scan();
 
             expect(OVNHA_INTEGRITY_INTACT, at);
+            assert_int_equal(judge().is_outdated, synced);
             assert_int_equal(ovnha_continuity(&note, &file.look),
                              synced ? OVNHA_FILE_REPLACED : OVNHA_FILE_CONTINUES);
         } else {
@@ -156,8 +159,10 @@ static void zeros(void **state)
             at < offsets[N_SYNCED] ? OVNHA_INTEGRITY_DAMAGED : OVNHA_INTEGRITY_TORN;
 
         restore();
-        memset(bytes + at, 0, 8);
-        expect(wanted, at);
+        bytes[at] = '\0';
+        expect(record_at(at) == N_RECORDS - 1 ? OVNHA_INTEGRITY_TORN
+                                              : OVNHA_INTEGRITY_DAMAGED,
+               at);
         memset(bytes + at, 0, length - at);
         expect(wanted, at);
     }
@@ -181,11 +186,20 @@ static void whole_records_removed_or_repeated(void **state)
     }
 }
 
+/* The server may have gone on writing to the original. */
+static void a_duplicate_may_lack_the_last_writes(void **state)
+{
+    (void)state;
+    inode++;
+    assert_int_equal(judge().integrity, OVNHA_INTEGRITY_TORN);
+    assert_false(judge().tail_has_data);
+}
+
 /* As versions before 0.3.0 write them. */
 static void notes_without_a_chain(void **state)
 {
     (void)state;
-    chain = 0;
+    noted = (struct ovnha_file_identity){0};
     assert_int_equal(judge().integrity, OVNHA_INTEGRITY_INTACT);
     bytes[offsets[2] - 2] = '#';
     expect(OVNHA_INTEGRITY_DAMAGED, offsets[1]);
@@ -219,9 +233,9 @@ static void a_read_error_is_damage(void **state)
     struct ovnha_database_file file;
 
     (void)state;
-    ovnha_database_file_scan(&log, note.last, chain, &file);
+    ovnha_database_file_scan(&log, note.last, noted.chain, &file);
     assert_int_equal(file.report.status, OVNHA_DB_LOG_IO_ERROR);
-    assert_int_equal(ovnha_integrity_judge(&file, &note, chain).integrity,
+    assert_int_equal(ovnha_integrity_judge(&file, inode, &note, &noted).integrity,
                      OVNHA_INTEGRITY_DAMAGED);
 }
 
@@ -234,6 +248,7 @@ int main(void)
         cmocka_unit_test_setup(a_truncation, with_notes),
         cmocka_unit_test_setup(zeros, with_notes),
         cmocka_unit_test_setup(whole_records_removed_or_repeated, with_notes),
+        cmocka_unit_test_setup(a_duplicate_may_lack_the_last_writes, with_notes),
         cmocka_unit_test_setup(notes_without_a_chain, with_notes),
         cmocka_unit_test_setup(only_a_short_end_is_torn_without_notes, without_notes),
         cmocka_unit_test_setup(a_read_error_is_damage, with_notes),

@@ -253,10 +253,26 @@ static bool is_to_be_admitted(const struct ovnha_duty_facts *facts,
            !is_member(facts, partner);
 }
 
+/* Whether the other members could complete the removal of 'partner'.  One that they
+ * cannot complete blocks every later change, including its own return after a restart. */
+static bool others_can_settle(const struct ovnha_duty_facts *facts,
+                              const struct ovnha_partner *partner)
+{
+    struct ovnha_voters others = facts->full.voters;
+    const struct ovnha_voter *voter =
+        ovnha_voters_find_id(&facts->full.voters, partner->id);
+
+    ovnha_voters_remove(&others, voter ? voter->node : partner->node);
+    const struct ovnha_tally tally = count(facts, &others, true);
+
+    return ovnha_tally_may_write(&tally);
+}
+
 static bool is_to_be_dismissed(const struct ovnha_duty_facts *facts,
                                const struct ovnha_partner *partner)
 {
-    return (partner->leaves || partner->removed) && is_member(facts, partner);
+    return is_member(facts, partner) &&
+           (partner->removed || (partner->leaves && others_can_settle(facts, partner)));
 }
 
 static bool knows_format_1_only(const struct ovnha_duty_facts *facts,

@@ -185,6 +185,21 @@ static void who_is_lost_stays_a_member(void **state)
     assert_string_equal(members(), "abc");
 }
 
+/* Its dismissal could not settle without the lost node, and would block its return. */
+static void a_restart_beside_a_lost_node_keeps_the_member(void **state)
+{
+    (void)state;
+    lose(&partner[0]);
+    partner[0].off = true;
+    assert_string_equal(go_on(), "leave b, settle");
+    go_in_order(&partner[1]);
+    assert_string_equal(go_on(), "leave c, settle");
+    partner[1].leaves = false;
+    follow(&partner[1]);
+    assert_string_equal(go_on(), "join c");
+    assert_string_equal(members(), "abc");
+}
+
 static void who_was_removed_is_none(void **state)
 {
     (void)state;
@@ -349,6 +364,7 @@ int main(void)
         TEST(who_goes_in_order_is_no_member),
         TEST(who_is_back_is_a_member_again),
         TEST(who_is_lost_stays_a_member),
+        TEST(a_restart_beside_a_lost_node_keeps_the_member),
         TEST(who_was_removed_is_none),
         TEST(two_of_three_are_not_removed),
         TEST(fewer_than_half_are_abandoned),

@@ -32,6 +32,9 @@
 /* Where more would be an outage. */
 #define NORTHD_ANSWERS_MS 200
 
+/* A promote resumes a paused ovn-northd whether or not it has answered. */
+#define PAUSED_NORTHD_MS 20
+
 /* For what is left of a dying server to be gone; --monitor may also start it again. */
 #define DEATH_MS      1000
 #define LOOK_AGAIN_MS 10
@@ -412,7 +415,9 @@ static void take_helper_facts(const struct ovnha_helper_facts *helper,
 void ovnha_gather_northd(const struct ovnha_context *context, ovnha_msec deadline,
                          struct ovnha_facts *facts)
 {
-    const ovnha_msec soon = ovnha_deadline_after(ovnha_now(), NORTHD_ANSWERS_MS);
+    const bool resumes = facts->action == OVNHA_PROMOTE && facts->memory.northd_paused;
+    const ovnha_msec soon =
+        ovnha_deadline_after(ovnha_now(), resumes ? PAUSED_NORTHD_MS : NORTHD_ANSWERS_MS);
 
     if (facts->settings.manage_northd || facts->memory.northd) {
         facts->northd = ovnha_run_northd_look(

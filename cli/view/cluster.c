@@ -14,6 +14,7 @@
 #include <ovnha/role.h>
 #include <ovnha/text.h>
 
+#include "agent/record/lag.h"
 #include "cli/base/stamp.h"
 #include "cluster_parts.h"
 
@@ -211,6 +212,14 @@ bool ovnha_cli_take_record(struct ovnha_cli_cluster *cluster, const char *text)
 
     cluster->record_known = true;
     cluster->record = record;
+    /* A lagging replica is promotable, but no command may take it for one in sync. */
+    cluster->record.in_sync.n = 0;
+    for (size_t i = 0; i < record.in_sync.n; i++) {
+        if (!ovnha_entry_lags(&record.in_sync.member[i])) {
+            cluster->record.in_sync.member[cluster->record.in_sync.n++] =
+                record.in_sync.member[i];
+        }
+    }
     cluster->n_members = 0;
     json_object_foreach(json_object_get(json, "members"), node, id)
     {

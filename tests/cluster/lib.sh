@@ -914,7 +914,7 @@ record_has_all() {
 	[[ $record =~ \"active\":\ *\"$promoted\" ]] || { echo "the record has another active: $record"; return 1; }
 	record=${record#*\"in-sync\":}
 	for host in $(hosts); do
-		[[ ${record%%\}*} == *"\"$host\":"* ]] || { echo "$host is not in sync, by the record"; return 1; }
+		[[ ${record%%\}*} =~ \"$host\":\"[^~^] ]] || { echo "$host is not in sync, by the record"; return 1; }
 	done
 }
 

@@ -90,14 +90,6 @@ include debian/automake.mk
 include tests/automake.mk
 include tests/packaging/automake.mk
 include tests/released/automake.mk
-include mk/previous.mk
-include mk/salvage.mk
-include mk/backup.mk
-include mk/promotion.mk
-include mk/verify.mk
-include mk/lag.mk
-include mk/suite.mk
-include mk/systemd.mk
 include bench/automake.mk
 
 # The time of everything in a release: the last commit's, or what the release that this is made

@@ -12,6 +12,8 @@ EXTRA_DIST += \
 	bench/crowd_times \
 	bench/driver.sh \
 	bench/ocf/null \
+	bench/make_database \
+	bench/memory \
 	bench/operations \
 	bench/report \
 	bench/responder \
@@ -33,3 +35,8 @@ scale-bench: all
 	$(BENCH_ENVIRONMENT) $(srcdir)/bench/scale
 soak: all
 	$(BENCH_ENVIRONMENT) $(srcdir)/bench/soak
+
+# Peak memory of backup, restore and salvage; see bench/memory.
+.PHONY: memory-bench
+memory-bench: all tests/lib/fake_helper
+	$(BENCH_ENVIRONMENT) $(srcdir)/bench/memory

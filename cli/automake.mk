@@ -7,9 +7,10 @@ cli_libcli_la_LIBADD = agent/libxml.la
 
 sbin_PROGRAMS = cli/ovnha
 cli_ovnha_SOURCES = cli/ovnha.c
-cli_ovnha_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS)
+cli_ovnha_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS) $(UUID_CFLAGS)
 cli_ovnha_LDADD = cli/libcli.la agent/libchild.la agent/libcluster.la agent/libagent.la \
-	libovnha/libcore.la $(COROSYNC_LIBS) $(LIBXML_LIBS) $(JANSSON_LIBS) $(LIBQB_LIBS)
+	libovnha/libcore.la $(COROSYNC_LIBS) $(LIBXML_LIBS) $(JANSSON_LIBS) $(LIBQB_LIBS) \
+	$(UUID_LIBS)
 
 include cli/copies/automake.mk
 include cli/doctor/automake.mk
@@ -25,7 +26,9 @@ dist_examples_DATA = \
 	cli/examples/ovnha-backup.service \
 	cli/examples/ovnha-backup.timer \
 	cli/examples/ovnha-metrics.service \
-	cli/examples/ovnha-metrics.timer
+	cli/examples/ovnha-metrics.timer \
+	cli/examples/ovnha-verify.service \
+	cli/examples/ovnha-verify.timer
 
 # Under the name of the command, by which bash finds it.
 EXTRA_DIST += cli/ovnha.bash

@@ -16,6 +16,7 @@ unit_tests = \
 	tests/unit/test_cluster \
 	tests/unit/test_compaction \
 	tests/unit/test_condition \
+	tests/unit/test_content_digest \
 	tests/unit/test_continuity \
 	tests/unit/test_control_server \
 	tests/unit/test_convert \
@@ -35,6 +36,7 @@ unit_tests = \
 	tests/unit/test_execute_at_once \
 	tests/unit/test_file_integrity \
 	tests/unit/test_group \
+	tests/unit/test_guard_config \
 	tests/unit/test_hands_off \
 	tests/unit/test_helper_client \
 	tests/unit/test_http \
@@ -59,11 +61,14 @@ unit_tests = \
 	tests/unit/test_params_databases \
 	tests/unit/test_plan \
 	tests/unit/test_plan_run \
+	tests/unit/test_previous \
 	tests/unit/test_progress \
 	tests/unit/test_publication \
 	tests/unit/test_record \
 	tests/unit/test_recovery \
+	tests/unit/test_reinit \
 	tests/unit/test_replace \
+	tests/unit/test_replace_stream \
 	tests/unit/test_resident_clients \
 	tests/unit/test_resident_handover \
 	tests/unit/test_clients \
@@ -74,10 +79,13 @@ unit_tests = \
 	tests/unit/test_resident_rest \
 	tests/unit/test_resident_unbroken \
 	tests/unit/test_role \
+	tests/unit/test_row_store \
+	tests/unit/test_row_stream \
 	tests/unit/test_rows \
 	tests/unit/test_run_northd \
 	tests/unit/test_schema \
 	tests/unit/test_salvage \
+	tests/unit/test_scope \
 	tests/unit/test_source \
 	tests/unit/test_stall \
 	tests/unit/test_stamp \
@@ -132,6 +140,14 @@ tests_unit_test_log_qb_LDADD = $(LDADD) $(DL_LIBS)
 tests_unit_test_switchover_LDADD = cli/libcli.la $(LDADD)
 tests_unit_test_vip_LDADD = cli/libcli.la $(LDADD)
 tests_integration_test_outage_real_LDADD = cli/libcli.la $(LDADD)
+tests_unit_test_guard_config_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS)
+tests_unit_test_reinit_LDADD = cli/libcli.la $(LDADD)
+tests_integration_test_verify_real_SOURCES = \
+	cli/base/common.c \
+	cli/base/verify_session.c \
+	cli/copies/verification.c \
+	tests/integration/test_verify_real.c
+tests_integration_test_verify_real_CFLAGS = $(AM_CFLAGS) $(UUID_CFLAGS)
 tests_unit_test_xml_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS)
 tests_unit_test_xml_LDADD = agent/libxml.la $(LIBXML_LIBS) $(CMOCKA_LIBS)
 # One part of the resident helper each, among neighbours that only note what they are asked.
@@ -143,7 +159,10 @@ tests_unit_test_resident_promote_SOURCES = tests/unit/test_resident_promote.c $(
 tests_unit_test_resident_read_only_SOURCES = tests/unit/test_resident_read_only.c $(facts_text) $(neighbours)
 tests_unit_test_resident_unbroken_SOURCES = tests/unit/test_resident_unbroken.c $(neighbours)
 # The record and the rule, in every order in which hosts can fail.
-model_tests = tests/model/test_members tests/model/test_model
+model_tests = \
+	tests/model/test_lag \
+	tests/model/test_members \
+	tests/model/test_model
 tests_model_test_model_SOURCES = \
 	tests/model/explore.c \
 	tests/model/explore.h \
@@ -174,6 +193,8 @@ tests_helpers_test_helpers_SOURCES = \
 	tests/helpers/hosts.c \
 	tests/helpers/host_stories.c \
 	tests/helpers/hosts.h \
+	tests/helpers/lag_stories.c \
+	tests/helpers/manual_stories.c \
 	tests/helpers/northd.c \
 	tests/helpers/northd_stories.c \
 	tests/helpers/pacemaker.c \
@@ -186,7 +207,9 @@ tests_helpers_test_helpers_SOURCES = \
 	tests/helpers/stories.h \
 	tests/helpers/test_helpers.c
 # Every parser, with damaged texts.
-fuzz_tests = tests/fuzz/test_fuzz
+fuzz_tests = \
+	tests/fuzz/test_fuzz \
+	tests/fuzz/test_fuzz_rows
 tests_fuzz_test_fuzz_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS)
 tests_fuzz_test_fuzz_LDADD = cli/libcli.la $(LDADD)
 .PHONY: fuzz
@@ -202,29 +225,38 @@ integration_tests = \
 	tests/integration/test_db_log_real \
 	tests/integration/test_files_real \
 	tests/integration/test_outage_real \
-	tests/integration/test_unixctl_real
+	tests/integration/test_row_store_real \
+	tests/integration/test_unixctl_real \
+	tests/integration/test_verify_real
 # Written in bash; they need no root.
 script_tests = \
+	tests/integration/test_accept_loss_waits.sh \
 	tests/integration/test_agent_aside.sh \
 	tests/integration/test_agent_broken_copies.sh \
 	tests/integration/test_agent_commands.sh \
 	tests/integration/test_agent_damaged_files.sh \
 	tests/integration/test_agent_database_files.sh \
 	tests/integration/test_agent_failures.sh \
+	tests/integration/test_agent_file_limit.sh \
 	tests/integration/test_agent_interconnect.sh \
 	tests/integration/test_agent_ocf_tester.sh \
+	tests/integration/test_agent_previous.sh \
 	tests/integration/test_agent_relay.sh \
 	tests/integration/test_agent_replication.sh \
 	tests/integration/test_agent_northd.sh \
 	tests/integration/test_agent_northd_alone.sh \
 	tests/integration/test_agent_roles.sh \
+	tests/integration/test_agent_salvage.sh \
 	tests/integration/test_agent_versions.sh \
 	tests/integration/test_agent_wrong_input.sh \
 	tests/integration/test_cli.sh \
 	tests/integration/test_cut_off.sh \
+	tests/integration/test_guarded_peer.sh \
 	tests/integration/test_manual.sh \
 	tests/integration/test_metrics.sh \
 	tests/integration/test_ovnha_backup.sh \
+	tests/integration/test_salvage_cases.sh \
+	tests/integration/test_salvage_round_trip.sh \
 	bench/test_report.sh \
 	bench/test_responder.sh \
 	bench/test_scale.sh \
@@ -305,6 +337,9 @@ EXTRA_DIST += $(script_tests) \
 	tests/field \
 	tests/data \
 	tests/integration/real_server.h \
+	tests/integration/salvage_cases.py \
+	tests/integration/salvage_lab.py \
+	tests/integration/salvage_round_trip.py \
 	tests/lib/calls \
 	tests/lib/damage.sh \
 	tests/lib/db_text.h \
@@ -314,7 +349,9 @@ EXTRA_DIST += $(script_tests) \
 	tests/lib/neutron_client \
 	tests/lib/parameters \
 	tests/lib/systemctl \
+	tests/packaging/booted_hosts.sh \
 	tests/packaging/test-debian \
+	tests/packaging/test-systemd \
 	tests/run/left_behind.py \
 	tests/run/never-by-chance \
 	tests/run/run \
@@ -332,6 +369,7 @@ EXTRA_DIST += $(script_tests) \
 	tests/unit/cluster_words.h \
 	tests/unit/fake_peer.h \
 	tests/unit/pacemaker_data.h \
+	tests/unit/row_text.h \
 	tests/unit/switchover.cases
 
 # Not by their folders: a build has its objects there, too.

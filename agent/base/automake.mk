@@ -8,6 +8,8 @@ agent_libagent_la_SOURCES += \
 	agent/base/database_directory.h \
 	agent/base/env.c \
 	agent/base/env.h \
+	agent/base/file_limit.c \
+	agent/base/file_limit.h \
 	agent/base/helper_client.c \
 	agent/base/helper_client.h \
 	agent/base/helper_lock.c \
@@ -25,7 +27,9 @@ agent_libagent_la_SOURCES += \
 	agent/base/params_host.c \
 	agent/base/params_table.c \
 	agent/base/relay_params.c \
-	agent/base/relay_params.h
+	agent/base/relay_params.h \
+	agent/base/scope.c \
+	agent/base/scope.h
 
 agent_libhelper_la_SOURCES += \
 	agent/base/control_server.c \

@@ -12,6 +12,8 @@ agent_libagent_la_SOURCES += \
 agent_libhelper_la_SOURCES += \
 	agent/cluster/bans.c \
 	agent/cluster/bans.h \
+	agent/cluster/guarded_peer.c \
+	agent/cluster/guarded_peer.h \
 	agent/cluster/saved_cib.c \
 	agent/cluster/saved_cib.h \
 	agent/cluster/cib.c \
@@ -30,3 +32,7 @@ agent_libhelper_la_SOURCES += \
 agent_libcluster_la_SOURCES += \
 	agent/cluster/corosync.c \
 	agent/cluster/corosync.h
+
+agent_libxml_la_SOURCES += \
+	agent/cluster/guard_config.c \
+	agent/cluster/guard_config.h

@@ -6,6 +6,8 @@ agent_libagent_la_SOURCES += \
 	agent/host/aside_compare.h \
 	agent/host/ask.c \
 	agent/host/ask.h \
+	agent/host/content_digest.c \
+	agent/host/content_digest.h \
 	agent/host/conversion.c \
 	agent/host/conversion.h \
 	agent/host/daemons.c \
@@ -27,19 +29,31 @@ agent_libagent_la_SOURCES += \
 	agent/host/file_notes.h \
 	agent/host/file_recovery.c \
 	agent/host/file_recovery.h \
+	agent/host/forced_promote.c \
+	agent/host/forced_promote.h \
 	agent/host/gather.c \
 	agent/host/gather.h \
 	agent/host/gather_server.c \
+	agent/host/listener_probe.c \
+	agent/host/listener_probe.h \
+	agent/host/mixed_guard.c \
+	agent/host/mixed_guard.h \
 	agent/host/orphans.c \
 	agent/host/orphans.h \
 	agent/host/ovn_ctl.c \
 	agent/host/ovn_ctl.h \
 	agent/host/port_check.c \
 	agent/host/port_check.h \
+	agent/host/previous_files.c \
+	agent/host/previous_files.h \
+	agent/host/previous_store.c \
+	agent/host/previous_store.h \
 	agent/host/quarantine.c \
 	agent/host/quarantine.h \
 	agent/host/operation.c \
 	agent/host/operation.h \
+	agent/host/reinit.c \
+	agent/host/reinit.h \
 	agent/host/run_northd.c \
 	agent/host/run_northd.h \
 	agent/host/run_relay.c \
@@ -66,6 +80,10 @@ agent_libhelper_la_SOURCES += \
 	agent/host/client_wake.h \
 	agent/host/compactor.c \
 	agent/host/compactor.h \
+	agent/host/content_monitor.c \
+	agent/host/content_monitor.h \
+	agent/host/file_stamp.c \
+	agent/host/file_stamp.h \
 	agent/host/file_sync.c \
 	agent/host/file_sync.h \
 	agent/host/ovs_monitor.c \
@@ -76,5 +94,7 @@ agent_libhelper_la_SOURCES += \
 	agent/host/socket_diag.h \
 	agent/host/stream.c \
 	agent/host/stream.h \
+	agent/host/verify_steps.c \
+	agent/host/verify_steps.h \
 	agent/host/worker.c \
 	agent/host/worker.h

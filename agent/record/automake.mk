@@ -12,4 +12,6 @@ agent_libhelper_la_SOURCES += \
 	agent/record/in_sync.h \
 	agent/record/judgement.c \
 	agent/record/judgement.h \
+	agent/record/lag.c \
+	agent/record/lag.h \
 	agent/record/majority.h

@@ -3,12 +3,15 @@
 
 agent_libhelper_la_SOURCES += \
 	agent/resident/accept.c \
+	agent/resident/accept.h \
 	agent/resident/answer.c \
 	agent/resident/aside.c \
 	agent/resident/attributes.c \
 	agent/resident/beat.c \
 	agent/resident/clients.c \
 	agent/resident/commands.c \
+	agent/resident/divergence.c \
+	agent/resident/divergence.h \
 	agent/resident/exit.c \
 	agent/resident/files.c \
 	agent/resident/final_state.c \
@@ -19,8 +22,11 @@ agent_libhelper_la_SOURCES += \
 	agent/resident/identity.c \
 	agent/resident/inquiry.c \
 	agent/resident/job.c \
+	agent/resident/lag.c \
 	agent/resident/look.c \
 	agent/resident/loop.c \
+	agent/resident/manual.c \
+	agent/resident/manual.h \
 	agent/resident/marks.c \
 	agent/resident/members.c \
 	agent/resident/nodes.c \
@@ -30,6 +36,8 @@ agent_libhelper_la_SOURCES += \
 	agent/resident/phase.c \
 	agent/resident/placement.c \
 	agent/resident/policy.c \
+	agent/resident/previous_job.c \
+	agent/resident/previous_job.h \
 	agent/resident/promote.c \
 	agent/resident/corosync.c \
 	agent/resident/read_only.c \
@@ -48,6 +56,8 @@ agent_libhelper_la_SOURCES += \
 	agent/resident/tell.c \
 	agent/resident/unbroken.c \
 	agent/resident/upkeep.c \
+	agent/resident/verify.c \
+	agent/resident/verify.h \
 	agent/resident/wake.c \
 	agent/resident/watch.c \
 	agent/resident/where.c

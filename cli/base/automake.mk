@@ -8,3 +8,7 @@ cli_libcli_la_SOURCES += \
 	cli/base/program.h \
 	cli/base/stamp.c \
 	cli/base/stamp.h
+
+cli_ovnha_SOURCES += \
+	cli/base/verify_session.c \
+	cli/base/verify_session.h

@@ -3,10 +3,19 @@
 
 cli_ovnha_SOURCES += \
 	cli/copies/accept_loss.c \
+	cli/copies/active_writer.c \
+	cli/copies/active_writer.h \
 	cli/copies/backup.c \
 	cli/copies/restore.c \
+	cli/copies/restore_file.c \
+	cli/copies/restore_file.h \
 	cli/copies/salvage.c \
+	cli/copies/salvage_show.c \
+	cli/copies/salvage_show.h \
 	cli/copies/saved.c \
 	cli/copies/saved.h \
 	cli/copies/site.c \
-	cli/copies/site.h
+	cli/copies/site.h \
+	cli/copies/verification.c \
+	cli/copies/verification.h \
+	cli/copies/verify.c

@@ -5,6 +5,7 @@ cli_libcli_la_SOURCES += \
 	cli/doctor/check_address.c \
 	cli/doctor/check_clone.c \
 	cli/doctor/check_cluster.c \
+	cli/doctor/check_guard.c \
 	cli/doctor/check_host.c \
 	cli/doctor/check_nodes.c \
 	cli/doctor/check_operations.c \

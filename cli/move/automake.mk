@@ -8,13 +8,16 @@ cli_libcli_la_SOURCES += \
 	cli/move/outage.h \
 	cli/move/preflight.c \
 	cli/move/preflight.h \
-	cli/move/preflight_target.c
+	cli/move/preflight_target.c \
+	cli/move/reinit_check.c \
+	cli/move/reinit_check.h
 
 cli_ovnha_SOURCES += \
 	cli/move/by_hand.c \
 	cli/move/maintenance.c \
 	cli/move/mover.c \
 	cli/move/mover.h \
+	cli/move/reinit.c \
 	cli/move/switchover.c \
 	cli/move/work.c \
 	cli/move/work.h

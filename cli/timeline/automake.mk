@@ -10,4 +10,6 @@ cli_libcli_la_SOURCES += \
 	cli/timeline/timeline_print.c
 
 cli_ovnha_SOURCES += \
+	cli/timeline/log_set.c \
+	cli/timeline/log_set.h \
 	cli/timeline/timeline.c

@@ -4,13 +4,25 @@
 libovnha_libcore_la_SOURCES += \
 	libovnha/ovsdb/daemon.c \
 	libovnha/ovsdb/database.c \
+	libovnha/ovsdb/datum.c \
+	libovnha/ovsdb/datum.h \
 	libovnha/ovsdb/db_log.c \
 	libovnha/ovsdb/db_log.h \
 	libovnha/ovsdb/endpoint.c \
+	libovnha/ovsdb/json_nesting.h \
+	libovnha/ovsdb/json_pull.c \
+	libovnha/ovsdb/json_pull.h \
 	libovnha/ovsdb/json_stream.c \
 	libovnha/ovsdb/jsonrpc_socket.c \
 	libovnha/ovsdb/jsonrpc_socket.h \
 	libovnha/ovsdb/ovsdb.c \
+	libovnha/ovsdb/ownership.c \
+	libovnha/ovsdb/ownership.h \
+	libovnha/ovsdb/row_store.c \
+	libovnha/ovsdb/row_store.h \
+	libovnha/ovsdb/row_stream.h \
+	libovnha/ovsdb/row_stream_record.c \
+	libovnha/ovsdb/row_stream_results.c \
 	libovnha/ovsdb/schema.c \
 	libovnha/ovsdb/stall.c \
 	libovnha/ovsdb/sync_status.c \

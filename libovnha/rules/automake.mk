@@ -6,6 +6,8 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/rules/compaction.c \
 	libovnha/rules/condition.c \
 	libovnha/rules/continuity.c \
+	libovnha/rules/replace_stream.c \
+	libovnha/rules/replace_stream.h \
 	libovnha/rules/role_steps.c \
 	libovnha/rules/decide.c \
 	libovnha/rules/decide_monitor.c \

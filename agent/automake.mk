@@ -11,6 +11,9 @@ agent_libagent_la_SOURCES =
 noinst_LTLIBRARIES += agent/libcluster.la
 agent_libcluster_la_SOURCES =
 
+# What reads XML, for the command too; agent/base defines the library.
+agent_libxml_la_SOURCES =
+
 # What needs libxml2 or Pacemaker's libraries, too.
 noinst_LTLIBRARIES += agent/libhelper.la
 agent_libhelper_la_SOURCES =

@@ -57,5 +57,5 @@ agent_libchild_la_SOURCES = agent/base/child.c agent/base/child.h
 
 # Pacemaker's XML, for the helper and for the command.
 noinst_LTLIBRARIES += agent/libxml.la
-agent_libxml_la_SOURCES = agent/base/xml.c agent/base/xml.h
+agent_libxml_la_SOURCES += agent/base/xml.c agent/base/xml.h
 agent_libxml_la_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS)

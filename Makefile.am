@@ -75,6 +75,7 @@ nobase_dist_doc_DATA = README CHANGELOG \
 	doc/tls.md \
 	doc/two-nodes.md \
 	doc/upgrade.md \
+	doc/verify.md \
 	doc/watch.c \
 	doc/whole-cluster.md
 CLEANFILES =

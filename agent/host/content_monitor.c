@@ -61,6 +61,7 @@ struct ovnha_content_monitor {
  * The schema.
  */
 
+/* Sorted, because the order in a schema depends on the history of the file. */
 static json_t *persistent_columns(json_t *table)
 {
     json_t *names = json_array(), *column;
@@ -68,8 +69,14 @@ static json_t *persistent_columns(json_t *table)
 
     json_object_foreach(json_object_get(table, "columns"), name, column)
     {
+        size_t at = json_array_size(names);
+
+        while (at > 0 &&
+               strcmp(json_string_value(json_array_get(names, at - 1)), name) > 0) {
+            at--;
+        }
         if (!json_is_true(json_object_get(column, "ephemeral"))) {
-            json_array_append_new(names, json_string(name));
+            json_array_insert_new(names, at, json_string(name));
         }
     }
     return names;
@@ -333,7 +340,7 @@ static enum ovnha_result load_batch(struct ovnha_content_monitor *monitor, size_
     struct table *table = &monitor->table[monitor->n_loaded];
     struct loading *loading = &monitor->loading;
     const size_t left = loading->n - loading->n_done, count = *n < left ? *n : left;
-    row_id *id = loading->id + loading->n_done;
+    row_id *id = count > 0 ? loading->id + loading->n_done : NULL;
     json_t *params = json_pack("[s]", monitor->database->schema), *reply;
 
     for (size_t i = 0; i < count; i++) {

@@ -380,6 +380,22 @@ static void a_newer_schema_is_compared_by_common_columns(void **state)
     assert_int_equal(n_exclusions, 0);
 }
 
+/* A compaction changes the order in which the server lists the columns. */
+static void a_compacted_file_has_the_same_schema(void **state)
+{
+    const char *path = place->servers[REPLICA].database;
+
+    (void)state;
+    SKIP_WITHOUT_SERVERS();
+    run_program((const char *const[]){"ovsdb-tool", "create", path, NB_SCHEMA, NULL});
+    run_program((const char *const[]){"ovsdb-tool", "compact", path, NULL});
+    start_servers();
+    assert_true(
+        transact(ACTIVE, json_pack("[o]", insertion("Logical_Switch", "victim~"))));
+    assert_int_equal(verify(GENEROUS_MS), EXIT_CRITICAL);
+    assert_int_equal(n_exclusions, 1);
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 int main(void)
@@ -390,6 +406,7 @@ int main(void)
         TEST(ephemeral_columns_are_not_compared),
         TEST(a_damaged_file_is_found),
         TEST(a_replica_that_receives_nothing_is_inconclusive),
+        TEST(a_compacted_file_has_the_same_schema),
         TEST(a_newer_schema_is_compared_by_common_columns),
     };
 

@@ -55,7 +55,7 @@ while read -r path; do
 	case $name in
 	libovnha.so.*) name=libovnha.so.1 ;;
 	ovndb-servers | ovn-northd | ovn-relay) name=resource.d/ovnha ;;
-	ovnha-metrics.* | ovnha-backup.*) name=ovnha/examples ;;
+	ovnha-metrics.* | ovnha-backup.* | ovnha-verify.*) name=ovnha/examples ;;
 	esac
 	ok "ovnha.spec lists $name" grep -F "$name" "$OVNHA_SRCDIR/ovnha.spec"
 done < <(grep -v -e ^usr/share/doc/ -e ^usr/include/ -e '\.la$' "$work/files")

@@ -382,7 +382,7 @@ static int be_deleted_copy(char *argv[])
     use_directory(argv[1]);
     unlink(argv[0]);
     be_of_this_version((int)strtol(argv[2], NULL, 10));
-    return EXIT_SUCCESS;
+    _exit(EXIT_SUCCESS); /* like the forked fakes, which free nothing either */
 }
 
 static void test_a_monitor_ends_one_whose_executable_was_replaced(void **state)

@@ -7,6 +7,8 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
+#include <sys/stat.h>
+#include <time.h>
 #include <unistd.h>
 
 #include <ovnha/marks.h>
@@ -22,6 +24,8 @@
 
 /* Of what is left of an operation: what is not learnt by then is doubted. */
 #define LOOK_PERCENT 20
+
+#define COMPARISON_SECONDS 120
 
 static void name_places(const struct ovnha_context *context,
                         struct ovnha_aside_store *store)
@@ -174,9 +178,18 @@ static bool is_unsettled(const struct ovnha_aside_entry *entry)
     return !entry->copied || entry->rows == OVNHA_ASIDE_NOT_COMPARED;
 }
 
+/* The comparison usually finds nothing, so it gets some time before a warning. */
+static bool is_being_compared(const struct ovnha_aside_entry *entry)
+{
+    struct stat status;
+
+    return entry->rows == OVNHA_ASIDE_NOT_COMPARED && stat(entry->path, &status) == 0 &&
+           llabs((long long)(time(NULL) - status.st_mtime)) < COMPARISON_SECONDS;
+}
+
 static bool awaits_salvage(const struct ovnha_aside_entry *entry)
 {
-    return entry->copied && !entry->salvaged;
+    return entry->copied && !entry->salvaged && !is_being_compared(entry);
 }
 
 static size_t count(const struct ovnha_context *context,

@@ -13,13 +13,13 @@
 
 #include <qb/qblog.h>
 
-#include <ovnha/aside_store.h>
 #include <ovnha/condition.h>
 #include <ovnha/source.h>
 #include <ovnha/unixctl.h>
 
 #include "agent/base/file_limit.h"
 #include "agent/host/run_northd.h"
+#include "agent/host/set_aside.h"
 #include "divergence.h"
 
 /* The loop stands still for it. */
@@ -205,7 +205,7 @@ json_t *ovnha_resident_answer_to_json(const struct resident *r)
         "time", time_ms(), "copy", ovnha_condition_to_str(ovnha_condition(&r->facts)),
         "trouble", trouble, "serving", ovnha_resident_is_serving(r), "quorate",
         ovnha_tristate_to_str(r->quorate), "restarting", ovnha_resident_is_restarting(r),
-        "set-aside", (json_int_t)ovnha_aside_unsalvaged(r->context.paths.aside),
+        "set-aside", (json_int_t)ovnha_set_aside_waiting(&r->context),
         "master-ip", r->facts.settings.master_ip, "northd", northd_to_json(r),
         "databases", databases, "replicas", replicas_to_json(r));
     if (r->facts.lineage.known) {

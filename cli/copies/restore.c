@@ -256,7 +256,7 @@ static void show_age(const struct job *job)
                when, hours,
                (long long)json_integer_value(json_object_get(job->manifest, "counter")));
     } else {
-        printf("file         %s, without a manifest: nobody says how old it is\n",
+        printf("file         %s, age unknown (no manifest)\n",
                job->source);
     }
     printf("now          generation number %llu\n",

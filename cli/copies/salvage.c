@@ -61,7 +61,7 @@ static json_t *previous_files(const char *resource)
     }
     for (size_t i = 0; i < list.n; i++) {
         strftime(when, sizeof when, "%Y%m%dT%H%M%SZ", gmtime_r(&list.file[i].time, &utc));
-        json_array_append_new(files, json_pack("{s:s,s:s,s:s,s:I}", "db", list.file[i].db,
+        json_array_append_new(files, json_pack("{s:I,s:s,s:s,s:s,s:I}", "rows", (json_int_t)list.file[i].rows, "db", list.file[i].db,
                                                "path", list.file[i].path, "time", when,
                                                "size", (json_int_t)list.file[i].size));
     }
@@ -75,12 +75,13 @@ static void print_previous(const char *resource)
 
     if (json_array_size(files) > 0) {
         printf("\nFiles from before the last resyncs, which need no action:\n"
-               "  %-16s %12s  %s\n",
-               "TIME", "BYTES", "PATH");
+               "  %-16s %9s %12s  %s\n",
+               "TIME", "ROWS", "BYTES", "PATH");
     }
     json_array_foreach(files, i, file)
     {
-        printf("  %-16s %12lld  %s\n", json_string_value(json_object_get(file, "time")),
+        printf("  %-16s %9lld %12lld  %s\n", json_string_value(json_object_get(file, "time")),
+               (long long)json_integer_value(json_object_get(file, "rows")),
                (long long)json_integer_value(json_object_get(file, "size")),
                json_string_value(json_object_get(file, "path")));
     }

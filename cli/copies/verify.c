@@ -51,9 +51,9 @@ static void print_details(const json_t *result)
     if (*text_of(result, "file_problem")) {
         printf(
             "\n%s, %s: %s\n  next: check the disk; if 'ovnha status' does not show the "
-            "file as repaired: ovnha reinit %s%s\n",
-            node, db, text_of(result, "file_problem"), node,
-            strcmp(content, "reference") == 0 ? ", after 'ovnha switchover'" : "");
+            "file as repaired within a minute: %sovnha reinit %s\n",
+            node, db, text_of(result, "file_problem"),
+            strcmp(content, "reference") == 0 ? "ovnha switchover, then " : "", node);
     }
     if (!*reason) {
         return;

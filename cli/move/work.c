@@ -172,7 +172,7 @@ bool ovnha_cli_confirm(struct ovnha_cli_work *work, const char *question)
         return true;
     }
     if (work->json || !isatty(STDIN_FILENO) || !isatty(STDOUT_FILENO)) {
-        ovnha_cli_complain(work, "not done: %s  Say so with --yes.", question);
+        ovnha_cli_complain(work, "not done: %s Confirm with --yes.", question);
         return false;
     }
     printf("%s [y/N] ", question);

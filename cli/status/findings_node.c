@@ -67,7 +67,7 @@ static void judge_helper(const struct ovnha_overview *o,
     } else if (node->heard == OVNHA_HEARD_OLDER) {
         ovnha_findings_add(
             f, OVNHA_FINE, "older-helper", name,
-            "the helper on %s is of another version: what it knows is not shown", name);
+            "the daemon on %s is of another version, or has not reported yet", name);
     } else if (node->heard == OVNHA_HEARD_SILENT) {
         ovnha_findings_add(f, OVNHA_WARNING, "silent-helper", name,
                            "the helper on %s does not answer", name);
@@ -82,7 +82,7 @@ static void judge_helper(const struct ovnha_overview *o,
 enum duty { TO_SERVE, TO_FOLLOW, TO_WAIT };
 
 static void judge_server(const char *node, const struct ovnha_overview_db *db,
-                         enum duty duty, struct ovnha_findings *f)
+                         enum duty duty, bool managed, struct ovnha_findings *f)
 {
     const bool active = duty == TO_SERVE;
     const enum ovnha_severity severity = active ? OVNHA_CRITICAL : OVNHA_WARNING;
@@ -102,6 +102,9 @@ static void judge_server(const char *node, const struct ovnha_overview_db *db,
         ovnha_findings_add(f, OVNHA_CRITICAL, "not-active", node,
                            "%s is promoted, and its %s server is %s", node, db->name,
                            db->state);
+        if (!managed) {
+            ovnha_advise(f, "if the role was moved manually: crm_resource --refresh");
+        }
     } else if (active && !db->clients[0]) {
         ovnha_findings_add(
             f, OVNHA_CRITICAL, "not-listening", node,
@@ -145,11 +148,10 @@ static void judge_open_files(const char *node, const struct ovnha_overview_db *d
     if (limit <= 0 || used * 100 < limit * OPEN_FILES_WARNING_PERCENT) {
         return;
     }
-    ovnha_findings_add(f, exhausted && active ? OVNHA_CRITICAL : OVNHA_WARNING,
-                       "open-files", node,
-                       "the %s server on %s uses %lld of %lld file descriptors%s",
-                       db->name, node, used, limit,
-                       exhausted ? " and accepts no more clients" : "");
+    ovnha_findings_add(
+        f, exhausted && active ? OVNHA_CRITICAL : OVNHA_WARNING, "open-files", node,
+        "the %s server on %s uses %lld of %lld file descriptors%s", db->name, node, used,
+        limit, exhausted ? " and accepts no more clients" : "");
     ovnha_advise(f,
                  "on %s: prlimit --pid %lld --nofile=%lld; to keep the limit, set "
                  "LimitNOFILE for pacemaker.service",
@@ -192,7 +194,7 @@ static void judge_copy(const struct ovnha_overview *o,
     const bool runs = ovnha_overview_runs(o, node), changes = node->seen->pending_op[0];
 
     for (size_t i = 0; i < node->n_dbs && runs && !changes; i++) {
-        judge_server(node->name, &node->db[i], duty, f);
+        judge_server(node->name, &node->db[i], duty, node->seen->managed, f);
     }
     for (size_t i = 0; i < node->n_dbs; i++) {
         judge_open_files(node->name, &node->db[i], active, f);
@@ -219,10 +221,10 @@ static void judge_copy(const struct ovnha_overview *o,
                                      node->reason);
     }
     if (node->set_aside > 0) {
-        ovnha_findings_add(
-            f, OVNHA_WARNING, "set-aside", node->name,
-            "%lld copies with rows that nobody salvaged are set aside on %s",
-            (long long)node->set_aside, node->name);
+        ovnha_findings_add(f, OVNHA_WARNING, "set-aside", node->name,
+                           "%lld database%s with lost changes %s set aside on %s",
+                           (long long)node->set_aside, node->set_aside == 1 ? "" : "s",
+                           node->set_aside == 1 ? "is" : "are", node->name);
         ovnha_advise(f, "on %s: ovnha salvage", node->name);
     }
 }

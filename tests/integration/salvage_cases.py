@@ -328,7 +328,8 @@ def previous_files_are_listed(lab):
     environment = dict(os.environ, OVNHA_DURABLE_DIR=lab.directory)
     assert path in run(OVNHA, "salvage", env=environment)
     same(json.loads(run(OVNHA, "salvage", "--json", env=environment))["previous"],
-         [{"db": "nb", "path": path, "time": "20260101T000000Z", "size": os.path.getsize(path)}])
+         [{"db": "nb", "path": path, "time": "20260101T000000Z", "rows": 5,
+           "size": os.path.getsize(path)}])
 
 
 @case

@@ -138,7 +138,7 @@ static void test_a_bad_night(void **state)
         "WARNING      the helper on node3 does not answer\n"
         "next step    look again: while a node is being lost, nobody can; if it stays "
         "so, see whether node3 is overloaded, or its disk hangs\n"
-        "WARNING      node3 has not all of the data: it is in sync with generation "
+        "WARNING      node3 is out of sync: it is in sync with generation "
         "6a0d2ab2\n");
 }
 

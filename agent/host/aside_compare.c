@@ -27,8 +27,8 @@ enum ovnha_result ovnha_aside_compare(const struct ovnha_database *database,
     }
     if (*n_changes == 0 && summary->undecided > 0) {
         result = ovnha_fail(err, OVNHA_ERR_CONFLICT,
-                            "it was compacted, and %zu rows or values of %s may be newer "
-                            "or lost deletions: see 'ovnha salvage'",
+                            "it was compacted or resynced, and %zu rows or values of %s "
+                            "may be newer or lost deletions: see 'ovnha salvage'",
                             summary->undecided, database->schema);
     }
     ovnha_salvage_free(plan);

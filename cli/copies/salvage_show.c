@@ -75,6 +75,12 @@ static enum ovnha_result compare(struct job *job, struct ovnha_err *err)
     return result ? result : ovnha_salvage_plan(&job->request, &job->plan, err);
 }
 
+static enum ovnha_result compare_again(struct job *job, struct ovnha_err *err)
+{
+    (void)poll(NULL, 0, RETRY_MS);
+    return compare(job, err);
+}
+
 /* Restored rows keep their UUIDs, so they would make their records look replicated. */
 static void remember(const struct job *job)
 {
@@ -100,17 +106,43 @@ static enum ovnha_result send_changes(struct job *job, struct ovnha_err *err)
     return result;
 }
 
+static void note_applied(const struct job *job)
+{
+    struct ovnha_err err;
+
+    if (ovnha_salvage_note_applied(job->plan, &err) != OVNHA_OK) {
+        fprintf(stderr, "ovnha: warning: %s; another run may revert later changes\n",
+                err.text);
+    }
+}
+
+/* The local replica may not have received yet what the previous run applied. */
+static bool may_lag(const struct job *job)
+{
+    return job->status.state != OVNHA_SYNC_ACTIVE && !job->cli->force &&
+           ovnha_salvage_summary(job->plan)->applied_before > 0;
+}
+
 static enum ovnha_result apply(struct job *job, struct ovnha_err *err)
 {
+    for (int round = 1; round < ROUNDS_MAX && may_lag(job); round++) {
+        const enum ovnha_result result = compare_again(job, err);
+
+        if (result != OVNHA_OK) {
+            return result;
+        }
+    }
     for (int round = 1; ovnha_salvage_summary(job->plan)->to_apply > 0; round++) {
         remember(job);
         enum ovnha_result result = send_changes(job, err);
 
+        if (result == OVNHA_OK) {
+            note_applied(job);
+        }
         if (result != OVNHA_ERR_CONFLICT || round == ROUNDS_MAX) {
             return result;
         }
-        (void)poll(NULL, 0, RETRY_MS);
-        result = compare(job, err);
+        result = compare_again(job, err);
         if (result != OVNHA_OK) {
             return result;
         }
@@ -146,7 +178,8 @@ static void print_summary(const struct job *job, const char *prefix)
         printf("%sTables that daemons fill are left out; --all includes them.\n", prefix);
     }
     if (!summary->base_known) {
-        printf("%sThe file was compacted, so the common base is unknown.\n", prefix);
+        printf("%sThe file was compacted or resynced, so the common base is unknown.\n",
+               prefix);
     }
     if (summary->to_apply > 0 && !summary->loss_proven) {
         printf(
@@ -251,11 +284,14 @@ int ovnha_cli_salvage_show(const struct ovnha_cli *cli, const char *resource,
                            const struct ovnha_aside_store *store,
                            const struct ovnha_aside_entry *entry)
 {
-    struct job job = {
-        .cli = cli,
-        .resource = resource,
-        .request = {.store = store, .entry = entry, .all = cli->all, .force = cli->force},
-        .place = ovnha_aside_store_place(store, entry->mark.db)};
+    struct job job = {.cli = cli,
+                      .resource = resource,
+                      .request = {.store = store,
+                                  .entry = entry,
+                                  .all = cli->all,
+                                  .apply = cli->apply,
+                                  .force = cli->force},
+                      .place = ovnha_aside_store_place(store, entry->mark.db)};
     const int code = run(&job);
 
     ovnha_salvage_free(job.plan);

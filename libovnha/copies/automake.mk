@@ -13,6 +13,7 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/copies/row_index.c \
 	libovnha/copies/row_index.h \
 	libovnha/copies/salvage.c \
+	libovnha/copies/salvage_applied.c \
 	libovnha/copies/salvage_apply.c \
 	libovnha/copies/salvage_cells.c \
 	libovnha/copies/salvage_changes.c \

@@ -46,10 +46,10 @@ static json_t *with(json_t *operation, const char *member, json_t *value)
  * written as a whole. */
 static bool is_replaced(const struct salvage_column *column)
 {
-    return column->is_scalar || column->omitted;
+    return column->is_scalar || column->is_whole || column->omitted;
 }
 
-/* Additions to a set and removals from it commute with those of other clients. */
+/* Additions to other sets and removals from them commute with those of other clients. */
 static bool needs_guard(const struct salvage_change *first,
                         const struct salvage_column *column)
 {

@@ -262,6 +262,15 @@ static json_t *translate_element(const struct salvage *s,
                : json_pack("[O,o]", json_array_get(element, 0), atom);
 }
 
+/* The daemon creates the row and the reference again. */
+static bool is_obsolete(const struct salvage *s, const struct salvage_column *column,
+                        json_t *element)
+{
+    const struct salvage_row *target = salvage_target(s, column, element);
+
+    return target && target->is_daemons && !target->on_server && !column->omitted;
+}
+
 json_t *salvage_translate(struct salvage *s, const struct salvage_table *table,
                           json_t *cells)
 {
@@ -279,7 +288,9 @@ json_t *salvage_translate(struct salvage *s, const struct salvage_table *table,
         {
             json_t *translated = translate_element(s, column, element);
 
-            add_element(s, column, after, translated);
+            if (!is_obsolete(s, column, element)) {
+                add_element(s, column, after, translated);
+            }
             json_decref(translated);
         }
         json_object_set_new_nocheck(cells, column->name, after);

@@ -33,11 +33,16 @@ static bool is_uncertain(const struct salvage *s, uint32_t time)
     return time <= s->bounds.visible;
 }
 
-/* Whether the compacted part of the log may hide deletions that were not replicated.  A
- * replica originates none: they are in the file of the server that it followed. */
+/* Whether a snapshot may hide deletions that were not replicated.  A replica originates
+ * none: they are in the file of the server that it followed.  Without markers, nothing
+ * tells an idle server's resync from one that hides them, so only a compaction counts. */
 static bool may_hide_deletions(const struct salvage *s)
 {
-    return !s->summary.base_known && s->request->entry->mark.kind != OVNHA_ASIDE_REPLICA;
+    const enum ovnha_aside_kind kind = s->request->entry->mark.kind;
+
+    return !s->summary.base_known &&
+           (kind == OVNHA_ASIDE_ACTIVE ||
+            (kind == OVNHA_ASIDE_DOUBTED && s->compacted && s->bounds.base == 0));
 }
 
 /* Whether the stored result, if any, allows for a change in these columns. */
@@ -91,7 +96,7 @@ static bool loses_columns(struct salvage *s, const struct salvage_row *row)
 }
 
 /* If the last record with a trace on the server is not one transaction, nothing tells a
- * lost row from a deleted one.  The row is restored, since that overwrites nothing. */
+ * lost row from a deleted one.  A script, which the user reviews, still restores it. */
 static void find_insert(struct salvage *s, struct salvage_row *row)
 {
     uint32_t time = row->born;
@@ -108,12 +113,13 @@ static void find_insert(struct salvage *s, struct salvage_row *row)
         is_uncertain(s, time) &&
         (s->request->all ||
          (time == s->bounds.visible && s->records[time].kind != SALVAGE_ATOMIC));
+    const bool uncertain = is_uncertain(s, time) && (!unverified || s->request->apply);
     struct salvage_change *change =
         add_change(s, row, SALVAGE_INSERT,
-                   !row->table->known                     ? SALVAGE_NO_SCHEMA
-                   : is_uncertain(s, time) && !unverified ? SALVAGE_UNCERTAIN
-                   : loses_columns(s, row)                ? SALVAGE_PARTIAL
-                                                          : SALVAGE_NO_CONFLICT);
+                   !row->table->known      ? SALVAGE_NO_SCHEMA
+                   : uncertain             ? SALVAGE_UNCERTAIN
+                   : loses_columns(s, row) ? SALVAGE_PARTIAL
+                                           : SALVAGE_NO_CONFLICT);
 
     if (change) {
         change->unverified = unverified;
@@ -148,7 +154,7 @@ static bool has_new_value(const struct salvage *s, const struct sides *sides,
     return false;
 }
 
-/* The row's UUID is still on the server, so the deletion was certainly not replicated. */
+/* The row's UUID is still on the server, so the deletion was lost or the row restored. */
 static void find_deletion(struct salvage *s, struct salvage_row *row)
 {
     if (s->stored_format == SALVAGE_LOST_FORMAT && !is_listed(s, row, UINT64_MAX)) {
@@ -158,7 +164,10 @@ static void find_deletion(struct salvage *s, struct salvage_row *row)
     const bool changed =
         has_new_value(s, &sides, sides.now) || has_new_value(s, &sides, sides.saved);
 
-    add_change(s, row, SALVAGE_DELETE, changed ? SALVAGE_CHANGED : SALVAGE_NO_CONFLICT);
+    add_change(s, row, SALVAGE_DELETE,
+               is_uncertain(s, row->died) ? SALVAGE_UNCERTAIN
+               : changed                  ? SALVAGE_CHANGED
+                                          : SALVAGE_NO_CONFLICT);
     free_sides(&sides);
 }
 
@@ -178,6 +187,21 @@ static bool is_cell_listed(const struct salvage *s, const struct salvage_row *ro
            is_listed(s, row, UINT64_C(1) << (column->index % 64));
 }
 
+/* The history names a recreated row by its UUID in the file. */
+static json_t *history_of_twin(const struct sides *sides, const struct salvage_change *c)
+{
+    return c->to && c->to->twin ? cell(sides->history, c->column, c->to->twin->uuid)
+                                : NULL;
+}
+
+/* A replica may merge an update into the record that inserts the row.  Only a value that
+ * it has counts, since the server usually has more. */
+static bool may_be_merged_update(const struct salvage *s, const struct salvage_change *c)
+{
+    return s->request->entry->mark.kind == OVNHA_ASIDE_REPLICA && c->saved &&
+           !json_equal(c->saved, c->column->initial);
+}
+
 /* Sets `c->conflict` for a row that the server has under its own UUID, or not at all.
  * False if the difference comes from a change after the failover. */
 static bool classify(struct salvage *s, const struct sides *sides, const char *key,
@@ -186,18 +210,18 @@ static bool classify(struct salvage *s, const struct sides *sides, const char *k
     const struct salvage_row *row = sides->row, *to = c->to;
     json_t *entry = cell(sides->history, c->column, key);
 
-    if (!entry && to && to->twin && to->twin->born > s->bounds.base) {
-        entry = cell(sides->history, c->column, to->twin->uuid); /* before translation */
-    }
+    entry = entry ? entry : history_of_twin(sides, c);
     if (!entry) {
         /* A new row that it refers to is counted by itself. */
-        s->summary.undecided += may_hide_deletions(s) && !(c->from && !c->from->born);
+        s->summary.undecided +=
+            may_hide_deletions(s) && !c->saved && !(c->from && !c->from->born);
         return false;
     }
     const uint32_t time = (uint32_t)json_integer_value(json_array_get(entry, 0));
     const bool is_old_value = json_integer_value(json_array_get(entry, 1)) >= 0;
 
-    if (time == row->born && row->on_server && s->records[time].kind == SALVAGE_BATCH) {
+    if (time == row->born && row->on_server && s->records[time].kind == SALVAGE_BATCH &&
+        !may_be_merged_update(s, c)) {
         return false;
     }
     if (!row->on_server) {
@@ -207,6 +231,8 @@ static bool classify(struct salvage *s, const struct sides *sides, const char *k
         c->conflict = SALVAGE_NO_CONFLICT; /* follows the fate of that row */
     } else if (is_uncertain(s, time)) {
         c->conflict = SALVAGE_UNCERTAIN;
+    } else if (to && to->twin && to->twin->born && to->twin->born <= s->bounds.base) {
+        c->conflict = SALVAGE_RECREATED;
     } else {
         c->conflict = is_old_value ? SALVAGE_NO_CONFLICT : SALVAGE_CHANGED;
     }
@@ -222,7 +248,7 @@ static bool classify_twin(struct salvage *s, const struct sides *sides, const ch
 
     c->conflict = is_link ? SALVAGE_NO_CONFLICT : SALVAGE_RECREATED;
     return is_new ? c->saved && !json_equal(c->saved, c->column->omitted)
-                  : cell(sides->history, c->column, key) != NULL;
+                  : cell(sides->history, c->column, key) || history_of_twin(sides, c);
 }
 
 static bool is_generated(const struct salvage *s, const struct salvage_change *c,
@@ -233,8 +259,24 @@ static bool is_generated(const struct salvage *s, const struct salvage_change *c
                OVNHA_OWNER_EITHER;
 }
 
+static void add_update(struct salvage *s, const struct salvage_change *c)
+{
+    struct salvage_change *change = add_change(
+        s, c->row, SALVAGE_UPDATE, c->column->known ? c->conflict : SALVAGE_NO_SCHEMA);
+
+    if (change) {
+        change->column = c->column;
+        change->saved = json_incref(c->saved);
+        change->now = json_incref(c->now);
+        change->to = c->to;
+        change->from = c->from;
+    }
+}
+
+/* Appends the key to `later` if the cell differs, but not by a lost change. */
 static void compare_cell(struct salvage *s, const struct sides *sides,
-                         const struct salvage_column *column, const char *key)
+                         const struct salvage_column *column, const char *key,
+                         json_t *later)
 {
     struct salvage_change c = {.row = sides->row,
                                .column = column,
@@ -249,40 +291,71 @@ static void compare_cell(struct salvage *s, const struct sides *sides,
     c.from = salvage_target(s, column, c.now);
     if (!(c.row->twin ? classify_twin : classify)(s, sides, key, &c) ||
         is_generated(s, &c, key) || !is_cell_listed(s, c.row, column, c.saved)) {
+        s->out_of_memory |= json_array_append_new(later, json_string_nocheck(key)) != 0;
+    } else {
+        add_update(s, &c);
+    }
+}
+
+/* A mix of two values of such a set is one that no client wrote.  The changes from
+ * `first` on therefore share one conflict, and include the elements that changed later.
+ */
+static void replace_whole(struct salvage *s, const struct sides *sides,
+                          struct salvage_change *first, json_t *later)
+{
+    struct salvage_change whole = {.row = first->row, .column = first->column};
+    json_t *key;
+    size_t i;
+
+    for (const struct salvage_change *c = first; c; c = c->next) {
+        whole.conflict = c->conflict > whole.conflict ? c->conflict : whole.conflict;
+    }
+    if (whole.conflict > SALVAGE_PARTIAL) {
         return;
     }
-    struct salvage_change *change = add_change(
-        s, c.row, SALVAGE_UPDATE, column->known ? c.conflict : SALVAGE_NO_SCHEMA);
-
-    if (change) {
-        change->column = column;
-        change->saved = json_incref(c.saved);
-        change->now = json_incref(c.now);
-        change->to = c.to;
-        change->from = c.from;
+    json_array_foreach(later, i, key)
+    {
+        whole.conflict = whole.row->twin ? SALVAGE_RECREATED : SALVAGE_CHANGED;
+        whole.saved = cell(sides->saved, whole.column, json_string_value(key));
+        whole.now = cell(sides->now, whole.column, json_string_value(key));
+        add_update(s, &whole);
     }
+    for (struct salvage_change *c = first; c; c = c->next) {
+        c->conflict = whole.conflict;
+    }
+}
+
+static void compare_column(struct salvage *s, const struct sides *sides,
+                           const struct salvage_column *column)
+{
+    struct salvage_change **first = s->last_change ? &s->last_change->next : &s->changes;
+    json_t *later = json_array(), *element;
+    const char *key;
+
+    json_object_foreach(json_object_get(sides->saved, column->name), key, element)
+    {
+        compare_cell(s, sides, column, key, later);
+    }
+    json_object_foreach(json_object_get(sides->now, column->name), key, element)
+    {
+        if (!cell(sides->saved, column, key)) {
+            compare_cell(s, sides, column, key, later);
+        }
+    }
+    if (*first && column->is_whole) {
+        replace_whole(s, sides, *first, later);
+    }
+    json_decref(later);
 }
 
 static void find_updates(struct salvage *s, struct salvage_row *row)
 {
     struct sides sides = read_sides(s, row);
-    const char *key;
-    json_t *element;
 
     SALVAGE_FOREACH_COLUMN(column, row->table)
     {
-        if (salvage_is_derived(column, sides.saved)) {
-            continue;
-        }
-        json_object_foreach(json_object_get(sides.saved, column->name), key, element)
-        {
-            compare_cell(s, &sides, column, key);
-        }
-        json_object_foreach(json_object_get(sides.now, column->name), key, element)
-        {
-            if (!cell(sides.saved, column, key)) {
-                compare_cell(s, &sides, column, key);
-            }
+        if (!salvage_is_derived(column, sides.saved)) {
+            compare_column(s, &sides, column);
         }
     }
     free_sides(&sides);

@@ -69,7 +69,8 @@ bool salvage_is_daemons_cell(const struct salvage *s, const struct salvage_row *
 
 /* A row that the log deletes and the server still has proves that the record was lost.
  * A UUID or marker from the record proves the opposite.  If the two contradict each other
- * (a client may choose its UUIDs), the loss is believed. */
+ * (a restore keeps UUIDs, and a client may choose them), neither is believed, and the
+ * records between them are uncertain. */
 static void find_proven_bounds(struct salvage *s)
 {
     struct salvage_bounds *bounds = &s->bounds;
@@ -83,11 +84,14 @@ static void find_proven_bounds(struct salvage *s)
             bounds->lost = time < bounds->lost ? time : bounds->lost;
         }
     }
-    for (uint32_t time = 1; time <= s->n_records && time < bounds->lost; time++) {
-        if (s->records[time].proven) {
+    for (uint32_t time = 1; time <= s->n_records; time++) {
+        if (s->records[time].proven && time < bounds->lost) {
             bounds->base = s->records[time].kind == SALVAGE_ATOMIC ? time : time - 1;
-            bounds->visible = time;
         }
+        bounds->visible = s->records[time].proven ? time : bounds->visible;
+    }
+    if (bounds->visible >= bounds->lost) {
+        bounds->lost = SALVAGE_NEVER;
     }
 }
 

@@ -32,6 +32,7 @@ struct salvage_column {
     bool ignored;             /* derived or ephemeral */
     bool is_map;
     bool is_scalar;     /* at most one element, in both schemas */
+    bool is_whole;      /* a set that clients replace as a whole */
     bool diff_is_value; /* at most one element in the file */
     bool has_real_key, has_real_value;
     bool is_reference, is_weak;
@@ -43,6 +44,7 @@ struct salvage_table {
     bool known;
     bool is_global;     /* the table with exactly one row */
     bool is_root;       /* its rows are not garbage collected */
+    bool merges_sets;   /* clients change its sets element by element */
     bool is_referenced; /* some column refers to it strongly */
     size_t n_columns;
     struct salvage_column *columns;
@@ -163,7 +165,7 @@ struct salvage_column *salvage_column(const struct salvage_table *table,
                                       const char *name);
 
 #define SALVAGE_FOREACH_COLUMN(COLUMN, TABLE)                                            \
-    for (const struct salvage_column *COLUMN = (TABLE)->columns;                         \
+    for (const struct salvage_column *(COLUMN) = (TABLE)->columns;                       \
          (COLUMN) < (TABLE)->columns + (TABLE)->n_columns; (COLUMN)++)
 
 /* salvage_cells.c.  Returned JSON values are new references. */
@@ -193,7 +195,8 @@ typedef void salvage_observer(void *aux, const struct salvage_column *column,
 json_t *salvage_replay(struct salvage *s, const struct salvage_row *row,
                        salvage_observer *observe, void *aux);
 
-/* Replaces references to recreated rows.  Steals the reference to `cells`. */
+/* Replaces references to recreated rows, and drops those to daemons' rows that are gone.
+ * Steals the reference to `cells`. */
 json_t *salvage_translate(struct salvage *s, const struct salvage_table *table,
                           json_t *cells);
 
@@ -224,6 +227,7 @@ void salvage_read_stored(struct salvage *s);
 void salvage_find_bounds(struct salvage *s);
 void salvage_find_twins(struct salvage *s);
 void salvage_find_changes(struct salvage *s);
+void salvage_flag_applied(struct salvage *s);
 void salvage_resolve(struct salvage *s);
 
 /* salvage_history.c */

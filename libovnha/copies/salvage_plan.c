@@ -27,6 +27,17 @@ static void summarize(struct salvage *s)
     }
 }
 
+/* The base may lie in the history that a snapshot replaces.  Two databases that share
+ * nothing have the empty database as their base. */
+static bool is_base_known(const struct salvage *s)
+{
+    const struct salvage_bounds *bounds = &s->bounds;
+
+    return bounds->visible == 0 ||
+           (s->records[bounds->visible].kind != SALVAGE_SNAPSHOT &&
+            (!s->compacted || bounds->base > 0));
+}
+
 static void compare(struct salvage *s)
 {
     s->comparing = true;
@@ -34,13 +45,13 @@ static void compare(struct salvage *s)
     if (s->stored_format != SALVAGE_LOST_FORMAT) {
         salvage_find_bounds(s);
     }
-    /* Two databases that share nothing have the empty database as their base. */
-    s->summary.base_known = !s->compacted || s->bounds.base > 0 || s->bounds.visible == 0;
+    s->summary.base_known = is_base_known(s);
     if (s->request->all) {
         s->bounds.base = 0;
     }
     salvage_find_twins(s);
     salvage_find_changes(s);
+    salvage_flag_applied(s);
     salvage_resolve(s);
     summarize(s);
     s->comparing = false;

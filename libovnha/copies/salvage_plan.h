@@ -14,10 +14,14 @@
  * running server lacks.  doc/salvage.md describes the rules. */
 struct salvage;
 
+/* Follows the name of a preserved database; see salvage_applied.c. */
+#define OVNHA_SALVAGE_APPLIED ".applied"
+
 struct ovnha_salvage_request {
     const struct ovnha_aside_store *store;
     const struct ovnha_aside_entry *entry; /* must have been copied */
     bool all;   /* also daemons' tables, and what was changed after the failover */
+    bool apply; /* for --apply, which unlike a script needs `force` for unverified rows */
     bool force; /* apply conflicting changes where that is possible */
     ovnha_msec deadline;
 };
@@ -28,6 +32,7 @@ struct ovnha_salvage_summary {
     size_t inserts, updates, deletions;
     /* In changes: a row, a scalar, a set element or a map key. */
     size_t conflicts, skipped, to_apply;
+    size_t applied_before; /* conflicts because an applied change is missing again */
     /* Rows and values that only the server has, when the file cannot tell whether they
      * are newer or their deletion was lost.  They are never changed. */
     size_t undecided;
@@ -48,6 +53,11 @@ const struct ovnha_salvage_summary *ovnha_salvage_summary(const struct salvage *
  * that later comparisons are not misled by later changes, including salvage's own. */
 enum ovnha_result ovnha_salvage_remember(struct salvage *plan,
                                          struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* Adds the changes that ovnha_salvage_apply() has applied to a list beside the file.  If
+ * they are missing again later, they are conflicts. */
+enum ovnha_result ovnha_salvage_note_applied(struct salvage *plan,
+                                             struct ovnha_err *err) OVNHA_MUST_USE;
 
 /* Prints one JSON object: the members of `head` (borrowed), then the changes. */
 void ovnha_salvage_print_json(struct salvage *plan, json_t *head, FILE *out);

@@ -267,7 +267,8 @@ static void describe(struct salvage *s, const struct salvage_change *change, jso
     if (change->conflict) {
         fprintf(out, " [CONFLICT, %s: %s]", change->skipped ? "skipped" : "forced",
                 conflicts[change->conflict].text);
-    } else if (change->unverified) {
+    }
+    if (change->unverified) {
         fputs(" [unverified: may have been deleted after the failover]", out);
     }
     putc('\n', out);

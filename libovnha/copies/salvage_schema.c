@@ -95,6 +95,8 @@ static void read_column(struct salvage *s, struct salvage_table *table, const ch
         .is_reference = target != NULL,
         .is_weak = server.is_weak,
     };
+    column->is_whole = !column->is_map && !column->is_scalar && !column->is_reference &&
+                       !table->merges_sets;
     if (target && !server.is_weak) {
         target->is_referenced = true;
     }
@@ -134,6 +136,7 @@ void salvage_read_schemas(struct salvage *s)
     json_t *tables = json_object_get(s->file_schema, "tables"), *table;
     const char *name;
 
+    s->n_tables = 0;
     s->tables = salvage_alloc(s, json_object_size(tables) * sizeof *s->tables);
     if (!s->tables) {
         return;
@@ -143,7 +146,9 @@ void salvage_read_schemas(struct salvage *s)
         if (s->request->all || ovnha_table_is_users(s->database, name) ||
             strcmp(name, s->database->root_table) == 0) {
             s->tables[s->n_tables++] = (struct salvage_table){
-                .name = name, .is_global = strcmp(name, s->database->root_table) == 0};
+                .name = name,
+                .merges_sets = strcmp(name, "Address_Set") == 0,
+                .is_global = strcmp(name, s->database->root_table) == 0};
         }
     }
     for (size_t i = 0; i < s->n_tables; i++) {

@@ -14,6 +14,7 @@
 /* execve(2) allows 128 kB for one argument, and at least that for all of them. */
 #define COMMAND_BYTES 64000
 #define INLINE_BYTES  16000 /* of the sets and maps in a "create" */
+#define GUARD_BYTES   60000 /* of a value in a "wait-until" */
 #define ARGUMENT_MAX  131071
 
 /* Ends a "wait-until" whose value has changed since the script was printed. */
@@ -41,7 +42,8 @@ struct writer {
     FILE *out;
     size_t length; /* of the current command; 0 if there is none */
     bool guarded;  /* the group has a "wait-until" */
-    /* The "add" or "remove" at the end of the command, which takes more values. */
+    /* The step at the end of the command, if it takes more values.  A "wait-until" has no
+     * column. */
     const struct salvage_row *open_row;
     const struct salvage_column *open_column;
     const char *open_verb;
@@ -92,11 +94,30 @@ static char *format_value(const struct salvage_column *column, bool named,
     return text;
 }
 
-/* Steals the reference to `elements`.  Returns the size of the argument. */
-static size_t write_value(struct writer *w, const struct salvage_column *column,
-                          bool named, json_t *elements)
+/* COLUMN:KEY{=}[VALUE], for the pair that a change replaces; malloc'ed. */
+static char *format_key_test(const struct salvage_change *c)
 {
-    char *text = elements ? format_value(column, named, elements) : NULL;
+    char *text = NULL;
+    size_t size;
+    FILE *out = open_memstream(&text, &size);
+
+    if (!out) {
+        return NULL;
+    }
+    fprintf(out, "%s:", c->column->name);
+    format_atom(json_array_get(c->now ? c->now : c->saved, 0), out);
+    fputs("{=}[", out);
+    if (c->now) {
+        format_atom(json_array_get(c->now, 1), out);
+    }
+    putc(']', out);
+    fclose(out);
+    return text;
+}
+
+/* Frees `text`.  Returns the size of the argument. */
+static size_t write_word(struct writer *w, char *text)
+{
     const size_t length = text ? strlen(text) : 0;
 
     w->s->out_of_memory |= !text;
@@ -110,8 +131,31 @@ static size_t write_value(struct writer *w, const struct salvage_column *column,
     }
     putc('\'', w->out);
     free(text);
-    json_decref(elements);
     return length + 1 + sizeof(char *);
+}
+
+/* Steals the reference to `elements`.  Returns the size of the argument. */
+static size_t write_value(struct writer *w, const struct salvage_column *column,
+                          bool named, json_t *elements)
+{
+    char *text = elements ? format_value(column, named, elements) : NULL;
+
+    json_decref(elements);
+    return write_word(w, text);
+}
+
+/* Steals the reference to `cells`. */
+static json_t *elements_of(const struct salvage_column *column, json_t *cells)
+{
+    json_t *elements = json_array(), *element;
+    const char *key;
+
+    json_object_foreach(json_object_get(cells, column->name), key, element)
+    {
+        json_array_append(elements, element);
+    }
+    json_decref(cells);
+    return elements;
 }
 
 static json_t *alone(json_t *element)
@@ -165,7 +209,7 @@ static void begin_step(struct writer *w, const char *verb, struct salvage_row *r
 static void write_element(struct writer *w, const char *verb, struct salvage_row *row,
                           const struct salvage_column *column, json_t *element)
 {
-    if (w->open_row != row || w->open_column != column ||
+    if (!w->open_row || w->open_row != row || w->open_column != column ||
         strcmp(w->open_verb, verb) != 0) {
         begin_step(w, verb, row);
         fprintf(w->out, " %s", column->name);
@@ -309,6 +353,105 @@ static void write_pending(struct writer *w, struct pending **list)
 }
 
 /*
+ * Guards.  They precede the changes of their group.
+ */
+
+static bool is_too_long(json_t *elements)
+{
+    return json_dumpb(elements, NULL, 0, JSON_COMPACT) > GUARD_BYTES;
+}
+
+/* Whether a column of a deleted row is left to empty_large_columns(). */
+static bool is_emptied(const struct salvage_row *row, const struct salvage_column *column,
+                       json_t *elements)
+{
+    return row->table->is_root && !column->is_scalar && !column->omitted &&
+           is_too_long(elements);
+}
+
+static void guard_column(struct writer *w, struct salvage_row *row,
+                         const struct salvage_column *column, json_t *elements)
+{
+    allow_split(w);
+    if (w->open_row != row || w->open_column) {
+        begin_step(w, "wait-until", row);
+        w->open_row = row;
+        w->open_column = NULL;
+    }
+    w->length += write_value(w, column, true, json_incref(elements));
+}
+
+static void guard_deletion(struct writer *w, struct salvage_row *row)
+{
+    json_t *cells = salvage_server_cells(w->s, row);
+
+    SALVAGE_FOREACH_COLUMN(column, row->table)
+    {
+        json_t *elements = elements_of(column, json_incref(cells));
+
+        if (column->known && !salvage_is_derived(column, cells) &&
+            !is_emptied(row, column, elements)) {
+            guard_column(w, row, column, elements);
+        }
+        json_decref(elements);
+    }
+    json_decref(cells);
+}
+
+/* A value that is too long for one argument is removed element by element, and the guard
+ * then requires that nothing is left. */
+static void empty_large_columns(struct writer *w, struct salvage_row *row)
+{
+    json_t *cells = salvage_server_cells(w->s, row), *element;
+    size_t i;
+
+    SALVAGE_FOREACH_COLUMN(column, row->table)
+    {
+        json_t *elements = elements_of(column, json_incref(cells));
+
+        if (column->known && is_emptied(row, column, elements)) {
+            json_array_foreach(elements, i, element)
+            {
+                allow_split(w);
+                write_element(w, "remove", row, column, element);
+            }
+            json_array_clear(elements);
+            guard_column(w, row, column, elements);
+        }
+        json_decref(elements);
+    }
+    json_decref(cells);
+}
+
+/* Additions to other sets and removals from them commute with those of other clients. */
+static bool needs_guard(const struct salvage_change *c)
+{
+    return c->kind == SALVAGE_DELETE ||
+           (c->kind == SALVAGE_UPDATE && (c->column->is_scalar || c->column->is_map ||
+                                          c->column->is_whole || c->column->omitted));
+}
+
+/* A scalar has its guard next to the "set".  `previous` may be NULL. */
+static void write_guard(struct writer *w, const struct salvage_change *c,
+                        const struct salvage_change *previous)
+{
+    if (c->kind == SALVAGE_DELETE) {
+        guard_deletion(w, c->row);
+    } else if (c->column->is_map) {
+        allow_split(w);
+        begin_step(w, "wait-until", c->row);
+        w->length += write_word(w, format_key_test(c));
+    } else if (!c->column->is_scalar &&
+               !(previous && previous->row == c->row && previous->column == c->column)) {
+        json_t *elements =
+            elements_of(c->column, salvage_server_cells(w->s, salvage_present(c->row)));
+
+        guard_column(w, c->row, c->column, elements);
+        json_decref(elements);
+    }
+}
+
+/*
  * Groups.
  */
 
@@ -354,6 +497,7 @@ static void write_change(struct writer *w, const struct salvage_change *c)
     } else if (c->row->table->is_root && c->kind == SALVAGE_INSERT) {
         create(w, c->row);
     } else if (c->row->table->is_root) {
+        empty_large_columns(w, c->row);
         begin_step(w, "destroy", c->row);
     }
     write_pending(w, &w->strong);
@@ -363,7 +507,13 @@ static void write_group(struct writer *w, const struct salvage_change *first)
 {
     w->guarded = false;
     for (const struct salvage_change *c = first; c; c = c->next_in_group) {
-        w->guarded = w->guarded || (c->kind == SALVAGE_UPDATE && c->column->is_scalar);
+        w->guarded = w->guarded || needs_guard(c);
+    }
+    for (const struct salvage_change *c = first, *previous = NULL; c;
+         previous = c, c = c->next_in_group) {
+        if (needs_guard(c)) {
+            write_guard(w, c, previous);
+        }
     }
     for (int phase = PHASE_REMOVE; phase <= PHASE_DESTROY; phase++) {
         for (const struct salvage_change *c = first; c; c = c->next_in_group) {
@@ -374,19 +524,6 @@ static void write_group(struct writer *w, const struct salvage_change *first)
         write_pending(w, &w->weak);
     }
     end_command(w);
-}
-
-static json_t *elements_of(const struct salvage_column *column, json_t *cells)
-{
-    json_t *elements = json_array(), *element;
-    const char *key;
-
-    json_object_foreach(json_object_get(cells, column->name), key, element)
-    {
-        json_array_append(elements, element);
-    }
-    json_decref(cells);
-    return elements;
 }
 
 /* The whole values of an updated column, with a command that would restore it exactly. */

@@ -192,7 +192,7 @@ def a_compacted_file_reverts_nothing_and_says_why(lab):
     same(changes(lab), ["changed Logical_Switch_Port.enabled uncertain", "rows Logical_Switch"])
     same([lab.report()[key] for key in ("base_known", "undecided")], [False, 2])
     assert "common base is unknown" in lab.apply(code=1)
-    same(names(lab.active, "Logical_Switch"), ["later", "new", "sw"])
+    same(names(lab.active, "Logical_Switch"), ["later", "sw"])
 
 
 @case
@@ -260,6 +260,168 @@ def a_result_stored_by_0_2_0_hides_only_what_it_could_see(lab):
     same(changes(lab), ["changed Logical_Switch_Port.enabled", "deleted ACL", "rows Logical_Switch"])
 
 
+@case
+def a_restored_row_does_not_make_later_records_look_lost(lab):
+    prod = lab.former.nbctl("create", "Logical_Switch", "name=prod")
+    for command in ("ls-del prod", "ls-add keep", "ls-add gone", "set Logical_Switch keep other_config:x=1",
+                    "ls-add last"):
+        lab.former.nbctl(*command.split())
+    lab.fork()
+    lab.active.nbctl("ls-del", "gone", "--", "clear", "Logical_Switch", "keep", "other_config")
+    lab.active.transact({"op": "insert", "table": "Logical_Switch", "uuid": prod, "row": {"name": "prod"}})
+    lab.preserve()
+    same(changes(lab), ["changed Logical_Switch.other_config uncertain", "deleted Logical_Switch uncertain",
+                        "rows Logical_Switch uncertain"])
+    before = lab.dump(lab.active)
+    lab.apply(code=1)
+    same(lab.dump(lab.active), before)
+
+
+def resync(lab):
+    """Replaces the former active with a server that started empty and replicated from it."""
+    run("ovsdb-tool", "create", lab.directory + "/synced", lab.directory + "/schema")
+    lab.former = lab.start("synced", "--sync-from=" + lab.former.method)
+    wait_for(lambda: "replicating" in lab.former.ctl("ovsdb-server/sync-status"))
+    lab.former.ctl("ovsdb-server/disconnect-active-ovsdb-server")
+
+
+@case
+def a_resync_may_hide_a_deletion(lab):
+    lab.fork()
+    lab.former.nbctl("acl-del", "sw")
+    resync(lab)
+    lab.preserve(kind="active")
+    same([lab.report()[key] for key in ("base_known", "undecided")], [False, 1])
+
+
+@case
+def a_replica_that_only_missed_later_changes_has_nothing(lab):
+    resync(lab)
+    lab.fork()
+    lab.active.nbctl("ls-add", "later", "--", "lsp-set-enabled", "p1", "disabled")
+    for _ in "as it is", "compacted":
+        lab.preserve(kind="replica")
+        same([changes(lab), lab.report()["undecided"]], [[], 0])
+        lab.former.ctl("ovsdb-server/compact")
+
+
+@case
+def a_reference_to_a_recreated_row_is_a_conflict(lab):
+    lab.former.nbctl("pg-add", "deny")
+    lab.fork()
+    lab.former.nbctl("pg-set-ports", "deny", "p1")
+    lab.active.nbctl("lsp-del", "p1")
+    lab.active.nbctl("lsp-add", "sw", "p1")
+    lab.preserve()
+    same(changes(lab), ["changed Port_Group.ports recreated"])
+    lab.apply("--force")
+    same(lab.active.nbctl("--bare", "--columns=ports", "list", "Port_Group"),
+         lab.active.nbctl("get", "Logical_Switch_Port", "p1", "_uuid"))
+
+
+@case
+def an_update_that_a_replica_merged_with_the_insert_is_uncertain(lab):
+    lab.fork()
+    uuid = lab.active.nbctl("create", "Logical_Router", "name=r")
+    lab.active.nbctl("set", "Logical_Router", "r", "options:later=1")
+    lab.preserve(kind="replica")
+    append_record(lab, {"Logical_Router": {uuid: {"name": "r", "enabled": False}}})
+    same(changes(lab), ["changed Logical_Router.enabled uncertain"])
+
+
+def script_refuses(lab, *later):
+    script = lab.salvage().replace("--timeout=60", "--timeout=1")
+    other = lab.copy(lab.active, "other%d" % len(lab.servers))
+    other.nbctl(*later)
+    before = lab.dump(other)
+    lab.run_script(script, other, code=142)
+    same(lab.dump(other), before)
+
+
+@case
+def the_script_spares_rows_that_changed_after_it_was_printed(lab):
+    lab.fork()
+    lab.former.nbctl("ls-del", "sw")
+    lab.preserve()
+    script_refuses(lab, "lsp-add", "sw", "newport")
+    script_refuses(lab, *set_type("p1", "localnet"))
+    restores_everything(lab)
+
+
+@case
+def the_script_checks_map_keys(lab):
+    lab.fork()
+    lab.former.nbctl("set", "Logical_Switch", "sw", "other_config:c=2")
+    lab.preserve()
+    script_refuses(lab, "set", "Logical_Switch", "sw", "other_config:c=3")
+    script = lab.salvage()
+    lab.active.nbctl("set", "Logical_Switch", "sw", "other_config:b=3")
+    lab.run_script(script, lab.active)
+    same(lab.active.nbctl("get", "Logical_Switch", "sw", "other_config"), '{a="1", b="3", c="2"}')
+
+
+@case
+def unverified_rows_are_applied_only_if_forced(lab):
+    lab.former.ctl("ovsdb-server/compact")
+    lab.fork()
+    lab.active.nbctl("acl-del", "sw")
+    lab.preserve()
+    assert "insert ACL" in lab.apply(code=1)
+    same(lab.active.nbctl("acl-list", "sw"), "")
+    assert "create ACL" in lab.salvage()
+    lab.apply("--force")
+    assert_same_rows(lab.dump(lab.active), lab.dump(lab.former))
+
+
+@case
+def only_address_sets_are_merged(lab):
+    lab.former.nbctl("create", "Address_Set", "name=set")
+    lab.fork()
+    for server, value in (lab.former, "a"), (lab.active, "b"):
+        server.nbctl("set", "Logical_Switch_Port", "p1", "addresses=" + value, "--",
+                     "add", "Address_Set", "set", "addresses", value)
+    lab.preserve()
+    same(changes(lab), ["changed Address_Set.addresses", "changed Logical_Switch_Port.addresses changed"])
+    lab.apply(code=1)
+    same(lab.active.nbctl("get", "Address_Set", "set", "addresses", "--", "lsp-get-addresses", "p1"), "[a, b]\nb")
+    other = lab.copy(lab.active, "other")
+    lab.run_script(lab.salvage("--force"), other)
+    lab.apply("--force")
+    same([server.nbctl("lsp-get-addresses", "p1") for server in (other, lab.active)], ["a", "a"])
+
+
+@case
+def a_second_apply_reverts_nothing(lab):
+    lab.fork()
+    lab.former.nbctl("lsp-set-enabled", "p1", "disabled", "--", "ls-add", "x", "--", "ls-add", "y")
+    lab.former.nbctl("set", "Logical_Switch", "y", "other_config:k=1")
+    lab.preserve()
+    lab.apply()
+    lab.active.nbctl("clear", "Logical_Switch_Port", "p1", "enabled", "--", "ls-del", "x", "--",
+                     "clear", "Logical_Switch", "y", "other_config")
+    same(changes(lab), ["changed Logical_Switch.other_config changed", "changed Logical_Switch_Port.enabled changed",
+                        "rows Logical_Switch changed"])
+    before = lab.dump(lab.active)
+    lab.apply(code=1)
+    same(lab.dump(lab.active), before)
+    lab.apply("--force")
+    assert_same_rows(lab.dump(lab.active), lab.dump(lab.former))
+
+
+@case
+def a_router_is_restored_without_its_learned_routes(lab):
+    lab.fork()
+    lab.former.nbctl("lr-add", "r", "--", "lr-route-add", "r", "10.1.0.0/16", "10.0.0.1", "--",
+                     "--id=@learned", "create", "Logical_Router_Static_Route", "ip_prefix=learned", "nexthop=n",
+                     "external_ids:ic-learned-route=x", "--", "add", "Logical_Router", "r", "static_routes", "@learned")
+    lab.preserve()
+    other = lab.copy(lab.active, "other")
+    lab.run_script(lab.salvage(), other)
+    lab.apply()
+    for server in other, lab.active:
+        same(server.nbctl("--bare", "--columns=ip_prefix", "list", "Logical_Router_Static_Route"), "10.1.0.0/16")
+
+
 def write_large(lab):
     addresses = ["10.%d.%d.1" % divmod(number, 256) for number in range(12000)]
     ports = [["named-uuid", "p%d" % number] for number in range(1500)]
@@ -276,6 +438,15 @@ def write_large(lab):
 def large_values_and_groups_fit(lab):
     lab.fork()
     write_large(lab)
+    lab.preserve()
+    restores_everything(lab)
+
+
+@case
+def large_deletions_fit(lab):
+    write_large(lab)
+    lab.fork()
+    lab.former.nbctl("ls-del", "large", "--", "pg-del", "all", "--", "destroy", "Address_Set", "large")
     lab.preserve()
     restores_everything(lab)
 

@@ -138,8 +138,11 @@ class Lab:
     def fork(self, *options):
         self.active = self.copy(self.former, "active", *options)
 
-    def preserve(self, local=None):
+    def preserve(self, local=None, kind=None):
         local = local or self.active
+        if kind:
+            mark = "ovnha-aside.%s.none.20260101T000000Z.%d.%s" % (self.db, os.path.getsize(self.former.path), kind)
+            self.write("%s/%s.json" % (self.aside, self.name), {"mark": mark, "rows": -1, "salvaged": False})
         shutil.copy(self.former.path, "%s/%s.db" % (self.aside, self.name))
         self.write(self.aside + "/places.json", [
             {"db": self.db, "file": local.path, "socket": local.method, "control": local.control}])

@@ -160,7 +160,7 @@ static bool is_current(const struct ovnha_duty_facts *facts,
 static bool has_current_replica(const struct ovnha_duty_facts *facts)
 {
     for (size_t i = 0; i < facts->n_partners; i++) {
-        if (is_current(facts, facts->partner[i])) {
+        if (is_current(facts, facts->partner[i]) && !facts->partner[i]->slow) {
             return true;
         }
     }

@@ -23,6 +23,7 @@ struct ovnha_partner {
     char token[OVNHA_UUID_SIZE];      /* the attachment whose token is in our data */
     char confirmed[OVNHA_UUID_SIZE];  /* the token it has read back from its own */
     bool late;                        /* it has not read in time what we sent it */
+    bool slow;                        /* it is seconds behind, but may not be late yet */
     bool within_lag;                  /* its lag is known, and below max_lag */
     struct ovnha_full_record kept;    /* by its last words: a file outlives its helper */
 };

@@ -212,6 +212,47 @@ static void judge_by_nodes(struct ovnha_judgement_facts *facts, bool whole,
     }
 }
 
+/*
+ * Lagging entries.  ovnha_candidacy() takes them for entries that are in sync.
+ */
+
+/* Even a node that lost power lacks less than a lagging one. */
+static void rank_lagging_last(const struct ovnha_record *newest,
+                              struct ovnha_candidacy_facts *copy)
+{
+    const bool is_current = ovnha_record_is_current(newest, copy->self);
+
+    for (size_t i = 0; i < copy->n_reports; i++) {
+        struct ovnha_report *report = &copy->report[i];
+
+        if (ovnha_record_is_lagging(newest, report->node)) {
+            report->candidate = false;
+            report->unbroken = report->unbroken && !is_current;
+        }
+    }
+}
+
+/* No lagging node can be promoted: name the nodes that are awaited without them. */
+static void await_current_nodes(const struct ovnha_record *newest,
+                                struct ovnha_candidacy_facts *copy,
+                                struct ovnha_candidacy_verdict *verdict)
+{
+    struct ovnha_candidacy_verdict without;
+
+    copy->shared = *newest;
+    for (size_t i = 0; i < newest->in_sync.n; i++) {
+        if (ovnha_entry_lags(&newest->in_sync.member[i])) {
+            ovnha_record_leave(&copy->shared, newest->in_sync.member[i].node);
+        }
+    }
+    if (copy->shared.revision != newest->revision) {
+        ovnha_candidacy(copy, &without);
+        if (without.candidacy == OVNHA_MUST_WAIT) {
+            *verdict = without;
+        }
+    }
+}
+
 void ovnha_judge(struct ovnha_judgement_facts *facts,
                  struct ovnha_candidacy_verdict *verdict)
 {
@@ -220,10 +261,15 @@ void ovnha_judge(struct ovnha_judgement_facts *facts,
     const bool is_behind =
         ovnha_lag_adjust_facts(&newest.record, &facts->attachments, &facts->copy);
 
+    rank_lagging_last(&newest.record, &facts->copy);
     if (whole && newest.voters.n > 0) {
         judge_by_members(facts, &newest, verdict);
     } else {
         judge_by_nodes(facts, whole, verdict);
+    }
+    if (whole && verdict->candidacy == OVNHA_MAY_NOT && !facts->lagging_is_offered &&
+        !ovnha_record_is_current(&newest.record, facts->copy.self)) {
+        await_current_nodes(&newest.record, &facts->copy, verdict);
     }
     /* A replica that has reloaded every database has more. */
     verdict->preferred = verdict->preferred && !is_behind;

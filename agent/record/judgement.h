@@ -20,6 +20,7 @@ struct ovnha_judgement_facts {
     struct ovnha_full_record shared;
     struct ovnha_voters off;              /* absent, and known to be off */
     struct ovnha_attachments attachments; /* of this node */
+    bool lagging_is_offered; /* Pacemaker may promote another node that is lagging */
 };
 
 /* The newest record, with the names that the members have now: what an attempt is made

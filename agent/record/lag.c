@@ -125,6 +125,43 @@ bool ovnha_lag_adjust_facts(const struct ovnha_record *newest,
  * On the active.
  */
 
+static void drop_read_marks(struct ovnha_backlog *backlog, uint64_t read)
+{
+    const size_t n = backlog->n;
+
+    backlog->n = 0;
+    for (size_t i = 0; i < n; i++) {
+        if (backlog->mark[i].position > read) {
+            backlog->mark[backlog->n++] = backlog->mark[i];
+        }
+    }
+}
+
+/* Moving the last mark forward keeps its age, so the lag is never underestimated. */
+void ovnha_backlog_step(struct ovnha_backlog *backlog, uint64_t sent, uint64_t read,
+                        ovnha_msec passed)
+{
+    struct ovnha_backlog_mark *mark = backlog->mark;
+
+    drop_read_marks(backlog, read);
+    const size_t n = backlog->n;
+
+    for (size_t i = 0; i < n; i++) {
+        mark[i].age += passed;
+    }
+    if (n == OVNHA_BACKLOG_MAX || (n > 0 && mark[n - 1].position >= sent)) {
+        mark[n - 1].position = sent;
+    } else {
+        mark[backlog->n++] = (struct ovnha_backlog_mark){.position = sent};
+    }
+    drop_read_marks(backlog, read);
+}
+
+ovnha_msec ovnha_backlog_age(const struct ovnha_backlog *backlog)
+{
+    return backlog->n > 0 ? backlog->mark[0].age : 0;
+}
+
 void ovnha_lag_begin(struct ovnha_lag *lag, uint64_t stamp)
 {
     *lag = (struct ovnha_lag){.held = stamp, .marked = stamp, .seen = stamp};
@@ -138,8 +175,11 @@ void ovnha_lag_step(struct ovnha_lag *lag, const struct ovnha_lag_sample *sample
     if (lag->paused) {
         return;
     }
+    ovnha_backlog_step(&lag->backlog,
+                       sample->on_stream ? sample->sent : OVNHA_POSITION_UNKNOWN,
+                       sample->read, passed);
     if (sample->on_stream && sample->read >= lag->mark) {
-        lag->ms = 0;
+        lag->ms = ovnha_backlog_age(&lag->backlog);
         lag->held = lag->marked;
         lag->marked = lag->seen;
         lag->mark = sample->sent;

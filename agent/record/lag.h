@@ -40,6 +40,15 @@ static inline bool ovnha_record_is_current(const struct ovnha_record *record,
     return entry && !ovnha_entry_lags(entry);
 }
 
+/* Whether the node is in the in-sync set and lagging. */
+static inline bool ovnha_record_is_lagging(const struct ovnha_record *record,
+                                           const char *node)
+{
+    const struct ovnha_member *entry = ovnha_members_find(&record->in_sync, node);
+
+    return entry && ovnha_entry_lags(entry);
+}
+
 /* Whether two tokens or entries stand for the same UUID.  False for "". */
 bool ovnha_lag_same_id(const char *a, const char *b);
 
@@ -76,6 +85,26 @@ bool ovnha_lag_adjust_facts(const struct ovnha_record *newest,
  * On the active.
  */
 
+#define OVNHA_BACKLOG_MAX 16
+
+/* As `sent`: the server holds more than it could send. */
+#define OVNHA_POSITION_UNKNOWN UINT64_MAX
+
+/* The positions of a replication stream that the replica has not read, oldest first. */
+struct ovnha_backlog {
+    size_t n;
+    struct ovnha_backlog_mark {
+        uint64_t position;
+        ovnha_msec age;
+    } mark[OVNHA_BACKLOG_MAX];
+};
+
+void ovnha_backlog_step(struct ovnha_backlog *backlog, uint64_t sent, uint64_t read,
+                        ovnha_msec passed);
+
+/* The time since the step that first saw the oldest unread byte; 0 if there is none. */
+ovnha_msec ovnha_backlog_age(const struct ovnha_backlog *backlog);
+
 /* The lag of one database of one replica.  A "stamp" is a number that changes with every
  * write to the active's database; a "position" counts bytes of the replication stream. */
 struct ovnha_lag {
@@ -86,6 +115,7 @@ struct ovnha_lag {
     uint64_t seen;   /* the stamp at the last step */
     bool paused;     /* the active's server is down and acknowledges nothing */
     bool complete;   /* ... and the replica had all of its writes */
+    struct ovnha_backlog backlog;
 };
 
 struct ovnha_lag_sample {

@@ -38,7 +38,7 @@ static const char *successor(const struct resident *r)
         const struct resident_peer *peer = &r->peer[i];
 
         if (peer->state.present && peer->offered &&
-            ovnha_members_find(&r->record.in_sync, peer->state.node)) {
+            ovnha_record_is_current(&r->record, peer->state.node)) {
             return peer->state.node;
         }
     }

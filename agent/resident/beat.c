@@ -24,6 +24,9 @@
 
 #define BEAT_MS 1000
 
+/* A replica that keeps up can appear to be one beat behind. */
+#define SLOW_MS (2 * BEAT_MS)
+
 /*
  * The own streams, as a replica.
  */
@@ -242,6 +245,7 @@ static void step(const struct resident *r, struct resident_peer *peer, size_t i,
     if (strcmp(peer->beat.tracked[i], told->name) != 0) {
         ovnha_text_copy(peer->beat.tracked[i], OVNHA_STREAM_SIZE, told->name);
         ovnha_progress_begin(progress, now);
+        peer->beat.backlog[i].n = 0;
     }
     if (!told->name[0]) {
         return;
@@ -255,18 +259,56 @@ static void step(const struct resident *r, struct resident_peer *peer, size_t i,
                                              .backlogged = position.backlogged,
                                              .read = told->read,
                                              .silent = !r->facts.server[i].answered};
+    const ovnha_msec passed = now - progress->looked_at;
 
+    if (look.found) {
+        ovnha_backlog_step(
+            &peer->beat.backlog[i],
+            look.backlogged && !look.silent ? OVNHA_POSITION_UNKNOWN : look.sent,
+            look.read,
+            passed < OVNHA_PROGRESS_PAUSE_MS ? passed : OVNHA_PROGRESS_PAUSE_MS);
+    }
     ovnha_progress_step(progress, &look, now);
 }
 
-static void watch_peer(struct resident *r, struct resident_peer *peer, ovnha_msec now)
+/* `progress` starts again at each mark that a slow replica reaches; the backlog does not
+ * count while the stream is missing. */
+static ovnha_msec behind_ms(const struct resident *r, const struct resident_peer *peer)
 {
-    bool late = false;
+    ovnha_msec ms = 0;
 
     for (size_t i = 0; i < r->facts.settings.n_dbs; i++) {
-        step(r, peer, i, now);
-        late = late || peer->beat.progress[i].late >= ovnha_resident_stall_limit(r);
+        const ovnha_msec late = peer->beat.progress[i].late;
+        const ovnha_msec age = ovnha_backlog_age(&peer->beat.backlog[i]);
+
+        ms = late > ms ? late : ms;
+        ms = age > ms ? age : ms;
     }
+    return ms;
+}
+
+static bool a_replica_keeps_up(const struct resident *r)
+{
+    for (size_t i = 0; i < r->n_peers; i++) {
+        const struct ovnha_partner *peer = &r->peer[i].state;
+        const struct ovnha_member *entry =
+            ovnha_members_find(&r->record.in_sync, peer->node);
+
+        if (entry && peer->present && !peer->slow &&
+            strcmp(entry->attachment, peer->attachment) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A large max_lag must not let Pacemaker choose a stalled replica over a better one. */
+static void note_lateness(const struct resident *r, struct resident_peer *peer)
+{
+    const ovnha_msec ms = behind_ms(r, peer);
+    const bool late = ms >= ovnha_resident_stall_limit(r) ||
+                      (ms >= OVNHA_PROGRESS_LIMIT_MS && a_replica_keeps_up(r));
+
     if (late != peer->state.late) {
         qb_log(late ? LOG_WARNING : LOG_NOTICE, OVNHA_LINE_PEER_READS, peer->state.node,
                late ? "does not read what it is sent" : "reads again");
@@ -282,12 +324,19 @@ static void watch_peers(struct resident *r)
         struct resident_peer *peer = &r->peer[i];
 
         if (ovnha_resident_may_acknowledge(r) && peer->state.present) {
-            watch_peer(r, peer, now);
+            for (size_t db = 0; db < r->facts.settings.n_dbs; db++) {
+                step(r, peer, db, now);
+            }
         } else {
             memset(peer->beat.tracked, 0, sizeof peer->beat.tracked);
             memset(peer->beat.progress, 0, sizeof peer->beat.progress);
+            memset(peer->beat.backlog, 0, sizeof peer->beat.backlog);
             peer->state.late = false;
         }
+        peer->state.slow = behind_ms(r, peer) >= SLOW_MS;
+    }
+    for (size_t i = 0; i < r->n_peers; i++) {
+        note_lateness(r, &r->peer[i]);
     }
 }
 
@@ -321,10 +370,10 @@ static json_t *late_to_json(const struct resident *r)
 
 static json_t *beat_to_json(const struct resident *r)
 {
-    return json_pack("{s:{s:I,s:b,s:o,s:o,s:o}}", "beat", "at", (json_int_t)ovnha_now(),
-                     "serves", ovnha_resident_may_acknowledge(r), "streams",
-                     streams_to_json(r), "late", late_to_json(r), "lag",
-                     ovnha_resident_lag_to_json(r));
+    return json_pack("{s:{s:I,s:b,s:o,s:o,s:o,s:b}}", "beat", "at",
+                     (json_int_t)ovnha_now(), "serves", ovnha_resident_may_acknowledge(r),
+                     "streams", streams_to_json(r), "late", late_to_json(r), "lag",
+                     ovnha_resident_lag_to_json(r), "ineligible", r->ineligible);
 }
 
 static bool has_lag_to_tell(const struct resident *r)
@@ -427,8 +476,10 @@ bool ovnha_resident_hear_beat(struct resident *r, uint32_t nodeid, json_t *messa
                 json_object_get(json_object_get(beat, "lag"), r->facts.self);
 
             peer->beat.serves = serves;
+            peer->beat.counter = r->record.generation.counter;
             peer->beat.measures = lag != NULL;
             peer->beat.lag_ms = json_integer_value(lag);
+            peer->beat.ineligible = json_is_true(json_object_get(beat, "ineligible"));
             take_streams(peer, streams);
             if (strcmp(peer->state.node, r->record.active) == 0) {
                 take_lateness(r, late);

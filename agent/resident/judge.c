@@ -80,6 +80,10 @@ static void add_reports(const struct resident *r, struct ovnha_judgement_facts *
         if (!peer->state.present && peer->state.off) {
             ovnha_voters_put(&facts->off, peer->state.node, peer->state.id);
         }
+        if (peer->state.present && peer->offered &&
+            ovnha_record_is_lagging(&r->record, peer->state.node)) {
+            facts->lagging_is_offered = true;
+        }
     }
 }
 
@@ -112,6 +116,7 @@ void ovnha_resident_judgement_facts(const struct resident *r,
     memset(copy, 0, begin);
     memset((char *)copy + end, 0, sizeof *copy - end);
     facts->off.n = 0;
+    facts->lagging_is_offered = false;
     ovnha_text_copy(copy->self, sizeof copy->self, r->facts.self);
     copy->quorate = ovnha_resident_quorum(r);
     name_nodes(r, copy);
@@ -186,6 +191,7 @@ void ovnha_resident_judge(struct resident *r)
     ovnha_resident_judgement_facts(r, &r->judgement);
     ovnha_judge(&r->judgement, &verdict);
     explain_files(r, &verdict);
+    ovnha_resident_defer_if_lagging(r, &verdict);
     ovnha_resident_note_awaited(r, &verdict);
     r->facts.memory.guarded = OVNHA_YES;
     lineage->known = true;

@@ -3,10 +3,13 @@
  *
  * The measurement starts while a replica is in sync, and survives the end of its
  * attachment and a restart in place.  It is kept in memory only: a replica whose lag is
- * unknown leaves the record as soon as its attachment ends. */
+ * unknown leaves the record as soon as its attachment ends.
+ *
+ * On a lagging replica, makes it the last resort. */
 
 #include "resident.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #include <ovnha/condition.h>
@@ -22,6 +25,13 @@
 /* A replica of an idle database lacks nothing, but it is not kept indefinitely: this is
  * several times what a reload takes. */
 #define RELOAD_MS_PER_MB 2000
+
+/* Earlier versions cannot use a lagging entry, and display it as in sync. */
+#define FIRST_VERSION "0.3.0"
+
+/* For Pacemaker to stop and start an instance, plus several times its load time. */
+#define RECOVERY_MS        30000
+#define RECOVERY_MS_PER_MB (5 * OVNHA_LOAD_MS_PER_MB)
 
 ovnha_msec ovnha_resident_stall_limit(const struct resident *r)
 {
@@ -58,19 +68,30 @@ static ovnha_msec largest_lag(const struct resident *r, const struct resident_pe
     return ms;
 }
 
+static ovnha_msec time_for_size(const struct resident *r, unsigned ms_per_mb)
+{
+    uint64_t bytes = 0;
+
+    for (size_t i = 0; i < r->facts.settings.n_dbs; i++) {
+        bytes += ovnha_database_file_size(r->context.paths.file[i]);
+    }
+    return (ovnha_msec)(bytes * ms_per_mb / 1000000);
+}
+
+static bool supports_lag(const struct resident_peer *peer)
+{
+    return strverscmp(peer->version, FIRST_VERSION) >= 0;
+}
+
 static bool is_within_limit(const struct resident *r, const struct resident_peer *peer)
 {
     const int max_lag = r->context.params.max_lag_ms;
-    uint64_t bytes = 0;
 
-    if (!peer->lag.entry[0] || largest_lag(r, peer) >= max_lag) {
+    if (!peer->lag.entry[0] || !supports_lag(peer) || largest_lag(r, peer) >= max_lag) {
         return false;
     }
-    for (size_t i = 0; i < r->facts.settings.n_dbs && peer->lag.detached_ms > 0; i++) {
-        bytes += ovnha_database_file_size(r->context.paths.file[i]);
-    }
-    return peer->lag.detached_ms <
-           max_lag + (ovnha_msec)(bytes * RELOAD_MS_PER_MB / 1000000);
+    return peer->lag.detached_ms < max_lag ||
+           peer->lag.detached_ms < max_lag + time_for_size(r, RELOAD_MS_PER_MB);
 }
 
 /* `complete`: the replica is known to have every write so far. */
@@ -220,7 +241,7 @@ void ovnha_resident_carry_replicas(struct resident *r, struct ovnha_record *open
         const struct ovnha_member *entry =
             ovnha_members_find(&parent->in_sync, peer->state.node);
 
-        if (!entry || !peer->state.present || peer->state.leaves ||
+        if (!entry || !peer->state.present || peer->state.leaves || !supports_lag(peer) ||
             !(restarts ? survives_restart(r, peer, entry)
                        : completed_switchover(r, peer))) {
             peer->lag.entry[0] = '\0';
@@ -231,5 +252,70 @@ void ovnha_resident_carry_replicas(struct resident *r, struct ovnha_record *open
             begin(r, peer, ovnha_members_find(&opened->in_sync, entry->node)->attachment,
                   true);
         }
+    }
+}
+
+/*
+ * On a lagging replica.
+ */
+
+/* While a node serves or restarts in place, the replica keeps its score for a failover.
+ */
+static bool has_active(const struct resident *r)
+{
+    for (size_t i = 0; i < r->n_peers; i++) {
+        const struct resident_peer *peer = &r->peer[i];
+
+        if (peer->state.present && (peer->beat.serves || peer->beat.measures)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A node that is in sync, is a cluster member and has not reported that it cannot be
+ * promoted; NULL if there is none.  Its daemon need not run. */
+static const char *find_better_node(const struct resident *r, bool *is_candidate)
+{
+    const char *better = NULL;
+
+    for (size_t i = 0; i < r->configured.n && !*is_candidate; i++) {
+        const struct ovnha_cluster_node *node = &r->configured.node[i];
+        const struct resident_peer *peer = ovnha_resident_peer(r, node->name);
+        const bool present = peer && peer->state.present;
+
+        if (ovnha_record_is_current(&r->record, node->name) &&
+            ovnha_resident_is_cluster_member(r, node->id) &&
+            !(present && peer->beat.ineligible)) {
+            better = node->name;
+            *is_candidate = present && peer->report.candidate;
+        }
+    }
+    return better;
+}
+
+/* A replica that has completed this generation's handover lacks nothing. */
+void ovnha_resident_defer_if_lagging(struct resident *r,
+                                     struct ovnha_candidacy_verdict *verdict)
+{
+    const bool applies = verdict->candidacy == OVNHA_MAY &&
+                         ovnha_record_is_lagging(&r->record, r->facts.self) &&
+                         !has_active(r) &&
+                         strcmp(r->handover.completed_in, r->record.generation.uuid) != 0;
+    bool is_candidate = false;
+    const char *better = applies ? find_better_node(r, &is_candidate) : NULL;
+    const int patience =
+        better ? RECOVERY_MS + (int)time_for_size(r, RECOVERY_MS_PER_MB) : 0;
+    const bool has_expired = ovnha_resident_lasts(
+        &r->deferral.since, better && !r->policy.unmanaged, patience);
+
+    r->deferral.waits = better && (is_candidate || !has_expired);
+    if (r->deferral.waits) {
+        *verdict = (struct ovnha_candidacy_verdict){.candidacy = OVNHA_MUST_WAIT,
+                                                    .n_awaited = 1};
+        ovnha_text_copy(verdict->awaited[0], OVNHA_NODE_SIZE, better);
+        snprintf(verdict->reason, sizeof verdict->reason,
+                 "waits for %.128s: it may have writes that this lagging replica lacks",
+                 better);
     }
 }

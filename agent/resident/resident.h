@@ -200,6 +200,9 @@ json_t *ovnha_resident_lag_to_json(const struct resident *r);
 /* Keep replicas as lagging in `opened`, which r->promotion has just led to: after a restart
  * in place or a switchover, and no other promotion. */
 void ovnha_resident_carry_replicas(struct resident *r, struct ovnha_record *opened);
+/* Make a lagging node wait while a node with more writes may still be promoted. */
+void ovnha_resident_defer_if_lagging(struct resident *r,
+                                     struct ovnha_candidacy_verdict *verdict);
 
 /* beat.c: once a second helpers tell each other how far they have read. */
 void ovnha_resident_load_withdrawal(struct resident *r);

@@ -42,7 +42,7 @@ static bool has_candidate(const struct resident *r)
     for (size_t i = 0; i < r->n_peers; i++) {
         const struct ovnha_partner *peer = &r->peer[i].state;
 
-        if (peer->present && !peer->late &&
+        if (peer->present && !peer->late && !peer->slow &&
             ovnha_record_is_current(&r->record, peer->node)) {
             return true;
         }

@@ -91,13 +91,15 @@ static void note_generation(struct resident *r)
     }
 }
 
-/* A replica, and the active that it is to follow is there. */
+/* A replica, and the active that it is to follow is there.  A lagging one that waits
+ * gives up its score at once, unless the new active's first beat is still to come. */
 static bool is_left_out(const struct resident *r)
 {
     const struct resident_peer *active = ovnha_resident_peer(r, r->record.active);
 
     return ovnha_condition(&r->facts) == OVNHA_COPY_BACKUP && active &&
-           active->state.present;
+           active->state.present &&
+           !(r->deferral.waits && active->beat.counter == r->record.generation.counter);
 }
 
 /* The active, after its demote, until another one's attempt is heard of. */

@@ -93,9 +93,12 @@ struct resident_peer_beat {
     bool serves;
     bool measures; /* it reported the lag of this node, so it may acknowledge writes */
     ovnha_msec lag_ms; /* ... as this; else 0 */
+    uint64_t counter;  /* of this node's generation when the beat arrived */
+    bool ineligible;   /* its servers run as replicas, and it cannot be promoted */
     struct resident_stream stream[OVNHA_DB_MAX];
     char tracked[OVNHA_DB_MAX][OVNHA_STREAM_SIZE]; /* which of them `progress` is of */
     struct ovnha_progress progress[OVNHA_DB_MAX];
+    struct ovnha_backlog backlog[OVNHA_DB_MAX];
 };
 
 /* lag.c: on the active, how far a replica is behind. */
@@ -105,6 +108,12 @@ struct resident_lag {
     struct ovnha_lag db[OVNHA_DB_MAX];
     ovnha_msec stepped_at;
     ovnha_msec detached_ms; /* how long clients were served since the attachment ended */
+};
+
+/* lag.c: on a lagging replica, the wait for a node that has more writes. */
+struct resident_deferral {
+    bool waits;       /* by the last verdict */
+    ovnha_msec since; /* such a node is a cluster member and no node serves; or 0 */
 };
 
 #define RESIDENT_VERSION_SIZE 32
@@ -433,10 +442,11 @@ struct resident {
     bool unbroken;      /* no power loss since the copy was confirmed, or opened */
     bool replaced;      /* a file is not the one that this node held */
     struct ovnha_judgement_facts judgement; /* room for it, half a megabyte */
-    bool candidate; /* it can be promoted and kept its power: copies whose hosts lost it
-                       give way */
+    bool candidate; /* it can be promoted and is not lagging: lagging nodes give way, and
+                       if it is `unbroken`, so do those that lost power */
     bool barred;    /* a ban, a rule or maintenance keeps this node from being promoted */
     ovnha_msec barred_due; /* when that is read again */
+    bool ineligible;       /* it cannot be promoted: lagging nodes need not wait for it */
     bool told_serving;
     bool served;  /* this node did, when all its servers last said what they are */
     bool stopped; /* nobody runs this copy any more, and the helper goes, too */
@@ -452,6 +462,7 @@ struct resident {
     struct resident_watch watch;
     struct resident_policy policy;
     struct resident_beat beat;
+    struct resident_deferral deferral;
     struct resident_handover handover;
     struct resident_job job;
     struct resident_calls calls;

@@ -83,14 +83,29 @@ static bool is_barred(struct resident *r)
     return r->barred;
 }
 
-/* Copies of hosts that lost power give way to this one, so it has to be one that
+static bool has_lagging_entry(const struct ovnha_record *record)
+{
+    for (size_t i = 0; i < record->in_sync.n; i++) {
+        if (ovnha_entry_lags(&record->in_sync.member[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Lagging nodes and nodes that lost power give way to this one, so it has to be one that
  * Pacemaker can promote. */
 void ovnha_resident_update_candidate(struct resident *r)
 {
-    const bool candidate = r->facts.lineage.candidacy == OVNHA_MAY && r->unbroken &&
-                           ovnha_condition(&r->facts) == OVNHA_COPY_BACKUP &&
-                           !ovnha_resident_serving_peer(r) && !is_barred(r);
+    const enum ovnha_candidacy candidacy = r->facts.lineage.candidacy;
+    const bool applies = ovnha_condition(&r->facts) == OVNHA_COPY_BACKUP &&
+                         (r->unbroken || has_lagging_entry(&r->record)) &&
+                         !ovnha_record_is_lagging(&r->record, r->facts.self) &&
+                         !ovnha_resident_serving_peer(r);
+    const bool candidate = applies && candidacy == OVNHA_MAY && !is_barred(r);
 
+    r->ineligible =
+        applies && !candidate && candidacy != OVNHA_MUST_WAIT && r->marks_known;
     if (candidate != r->candidate) {
         r->candidate = candidate;
         ovnha_resident_tell(r);

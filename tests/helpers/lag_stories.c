@@ -59,9 +59,10 @@ static struct host *start_with(const char *max_lag, struct host *others[2])
     return start(others);
 }
 
-static int unset_max_lag(void **state)
+static int unset_parameters(void **state)
 {
     unsetenv("OCF_RESKEY_max_lag");
+    unsetenv("OCF_RESKEY_on_crash");
     return tear_down(state);
 }
 
@@ -110,7 +111,7 @@ static void lag_limit_applies_to_a_stall(void **state)
     struct host *others[2], *active = start_with("20s", others);
 
     (void)state;
-    others[0]->is_stuck = true;
+    others[0]->is_stuck = others[1]->is_stuck = true;
     pass(15000);
     assert_true(is_in_sync(active, others[0]));
     pass(8000);
@@ -278,15 +279,231 @@ static void lag_monitor_does_not_load_out_of_turn(void **state)
     assert_all_is_well();
 }
 
-#define WITH_MAX_LAG(name) cmocka_unit_test_setup_teardown(name, set_up, unset_max_lag)
+/*
+ * A lagging replica is the last resort.
+ */
+
+static struct host *next_active(void)
+{
+    for (int ms = 0; ms < SETTLE_MS && !somebody_serves(); ms += 10) {
+        pass(10);
+    }
+    return the_active();
+}
+
+static void assert_returns(struct host *active, struct host *others[2])
+{
+    assert_ptr_equal(next_active(), active);
+    refuse(others, false);
+    assert_all_is_well();
+    assert_int_equal(age_of_loss(the_active(), ovnha_now()), 0);
+}
+
+static void lag_rebooted_active_outranks_a_lagging_replica(void **state)
+{
+    struct host *others[2], *active = start(others);
+
+    (void)state;
+    restart_unfollowed(active, others);
+    pass(2000);
+    power_off(active);
+    power_on(active);
+    assert_returns(active, others);
+}
+
+static void lag_replica_waits_for_the_active_to_start(void **state)
+{
+    struct host *others[2], *active = start(others);
+
+    (void)state;
+    has_fencing = false;
+    restart_unfollowed(active, others);
+    pass(2000);
+    others[0]->side = 2;
+    cut_off(active);
+    pass(SETTLE_MS);
+    assert_int_equal(active->managed.role, ROLE_STOPPED);
+    active->managed.is_left_alone = true;
+    heal();
+    pass(10000);
+    active->managed.is_left_alone = false;
+    assert_returns(active, others);
+}
+
+/* The active's server dies and is not restarted in place, while the replicas lag. */
+static struct host *crash_without_restart(struct host *others[2])
+{
+    setenv("OCF_RESKEY_on_crash", "move", 1);
+    struct host *active = start(others);
+
+    refuse(others, true);
+    pass(2500);
+    kill_server(active, SB);
+    return active;
+}
+
+static void lag_replica_waits_for_the_recovery_of_the_active(void **state)
+{
+    struct host *others[2], *active = crash_without_restart(others);
+
+    (void)state;
+    assert_returns(active, others);
+}
+
+static void lag_replica_takes_over_from_a_bad_file(void **state)
+{
+    struct host *others[2], *active = crash_without_restart(others);
+    const ovnha_msec crashed_at = ovnha_now();
+
+    (void)state;
+    active->has_other_files = true;
+    assert_ptr_not_equal(next_active(), active);
+    assert_in_range(ovnha_now() - crashed_at, 0, 15000);
+}
+
+static void lag_replica_takes_over_from_a_banned_node(void **state)
+{
+    struct host *others[2], *active = crash_without_restart(others);
+
+    (void)state;
+    active->managed.is_banned = true;
+    assert_ptr_not_equal(next_active(), active);
+}
+
+static void lag_replica_takes_over_if_the_active_does_not_start(void **state)
+{
+    struct host *others[2], *active = crash_without_restart(others);
+
+    (void)state;
+    active->managed.is_standby = true;
+    assert_ptr_not_equal(next_active(), active);
+}
+
+/* After 17 s the replica has read the writes of the first 3 s. */
+static void lag_slow_replica_is_measured_by_its_oldest_missing_write(void **state)
+{
+    struct host *others[2], *active;
+    unsigned read[DATABASES];
+
+    (void)state;
+    setenv("OCF_RESKEY_max_lag", "20s", 1);
+    active = start_two(others);
+    others[0]->is_stuck = true;
+    pass(3000);
+    for (size_t i = 0; i < DATABASES; i++) {
+        read[i] = active->copy[i].version;
+    }
+    pass(14000);
+    for (size_t i = 0; i < DATABASES; i++) {
+        others[0]->copy[i].version = read[i];
+    }
+    pass(4000);
+    assert_true(is_in_sync(active, others[0]));
+    assert_in_range(active->helper->peer[0].lag.db[SB].ms, 16000, 18000);
+    pass(4000);
+    assert_false(is_in_sync(active, others[0]));
+}
+
+static void lag_stalled_replica_leaves_early_if_another_keeps_up(void **state)
+{
+    struct host *others[2], *active = start_with("60s", others);
+
+    (void)state;
+    others[0]->is_stuck = true;
+    pass(MAX_LOSS_MS);
+    assert_false(is_in_sync(active, others[0]));
+}
+
+static void lag_stalled_replica_does_not_displace_a_lagging_one(void **state)
+{
+    struct host *others[2], *active = start_with("60s", others);
+
+    (void)state;
+    others[0]->is_stuck = true;
+    pass(3500);
+    others[1]->is_refused[SB] = true;
+    pass(3000);
+    assert_true(is_in_sync(active, others[1]));
+}
+
+static void lag_accept_loss_does_not_call_a_lagging_replica_complete(void **state)
+{
+    struct host *others[2], *active = start(others);
+
+    (void)state;
+    others[0]->is_stuck = true;
+    pass(10000);
+    others[1]->is_refused[SB] = true;
+    pass(2500);
+    assert_true(is_in_sync(active, others[1]));
+    is_in_maintenance = true;
+    power_off(active);
+    pass(500);
+    is_in_maintenance = false;
+    json_t *objection = ask_helper(others[0], "ovnha/object-to-loss", "");
+
+    assert_null(strstr(json_string_value(objection), "has everything"));
+    json_decref(objection);
+}
+
+static void lag_crash_does_not_move_the_role_to_a_stalled_replica(void **state)
+{
+    struct host *others[2], *active = start_with("60s", others);
+
+    (void)state;
+    others[0]->is_stuck = others[1]->is_stuck = true;
+    pass(10000);
+    database_bytes = 1000000000;
+    kill_server(active, 0);
+    pass(1000);
+    assert_ptr_equal(the_active(), active);
+}
+
+static void lag_older_version_is_not_kept(void **state)
+{
+    struct host *others[2], *active = start(others);
+
+    (void)state;
+    others[0]->is_old = true;
+    kill_helper(others[0]);
+    assert_all_is_well();
+    restart_unfollowed(active, others);
+    assert_false(is_in_sync(active, others[0]));
+    refuse(others, false);
+    assert_all_is_well();
+    refuse(others, true);
+    pass(2500);
+    assert_false(is_in_sync(active, others[0]));
+}
+
+static void lag_unusable_replica_does_not_hide_the_awaited_node(void **state)
+{
+    struct host *others[2], *active = start(others);
+
+    (void)state;
+    others[1]->is_refused[SB] = true;
+    pass(MAX_LOSS_MS);
+    restart_unfollowed(active, others);
+    assert_true(is_in_sync(active, others[0]));
+    json_object_clear(others[0]->copy[SB].keys);
+    power_off(active);
+    pass(SETTLE_MS);
+    for (size_t i = 0; i < 2; i++) {
+        assert_int_equal(others[i]->helper->attributes.n_awaited, 1);
+        assert_string_equal(others[i]->helper->attributes.awaited[0], active->name);
+    }
+}
+
+#define WITH_PARAMETERS(name)                                                            \
+    cmocka_unit_test_setup_teardown(name, set_up, unset_parameters)
 
 static const struct CMUnitTest stories[] = {
     STORY(lag_host_loss_after_a_restart_fails_over),
     STORY(lag_also_with_two_hosts),
     STORY(lag_but_not_beyond_max_lag),
-    WITH_MAX_LAG(lag_limit_can_be_raised),
-    WITH_MAX_LAG(lag_limit_applies_to_a_stall),
-    WITH_MAX_LAG(lag_limit_zero_excludes_at_once),
+    WITH_PARAMETERS(lag_limit_can_be_raised),
+    WITH_PARAMETERS(lag_limit_applies_to_a_stall),
+    WITH_PARAMETERS(lag_limit_zero_excludes_at_once),
     STORY(lag_replica_of_an_idle_database_lacks_nothing),
     STORY(lag_reload_counts_before_it_is_recorded),
     STORY(lag_half_reloaded_replica_is_not_promoted),
@@ -297,6 +514,19 @@ static const struct CMUnitTest stories[] = {
     STORY(lag_crash_does_not_move_the_role_to_a_lagging_replica),
     STORY(lag_host_loss_after_a_switchover_fails_over),
     STORY(lag_monitor_does_not_load_out_of_turn),
+    STORY(lag_rebooted_active_outranks_a_lagging_replica),
+    STORY(lag_replica_waits_for_the_active_to_start),
+    WITH_PARAMETERS(lag_replica_waits_for_the_recovery_of_the_active),
+    WITH_PARAMETERS(lag_replica_takes_over_from_a_bad_file),
+    WITH_PARAMETERS(lag_replica_takes_over_from_a_banned_node),
+    WITH_PARAMETERS(lag_replica_takes_over_if_the_active_does_not_start),
+    WITH_PARAMETERS(lag_slow_replica_is_measured_by_its_oldest_missing_write),
+    WITH_PARAMETERS(lag_stalled_replica_leaves_early_if_another_keeps_up),
+    WITH_PARAMETERS(lag_stalled_replica_does_not_displace_a_lagging_one),
+    WITH_PARAMETERS(lag_crash_does_not_move_the_role_to_a_stalled_replica),
+    STORY(lag_accept_loss_does_not_call_a_lagging_replica_complete),
+    STORY(lag_older_version_is_not_kept),
+    STORY(lag_unusable_replica_does_not_hide_the_awaited_node),
 };
 
 const struct stories lag_stories = {stories, sizeof stories / sizeof stories[0]};

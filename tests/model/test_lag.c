@@ -197,8 +197,13 @@ static enum ovnha_duty_kind next_duty(const struct world *w)
 
 static struct ovnha_lag load_lag(const struct database *db)
 {
-    return (struct ovnha_lag){db->ms,   db->held,   db->mark,    db->marked,
-                              db->seen, db->paused, db->complete};
+    return (struct ovnha_lag){.ms = db->ms,
+                              .held = db->held,
+                              .mark = db->mark,
+                              .marked = db->marked,
+                              .seen = db->seen,
+                              .paused = db->paused,
+                              .complete = db->complete};
 }
 
 static void store_lag(struct database *db, const struct ovnha_lag *lag)

@@ -88,6 +88,8 @@ agent_libhelper_la_SOURCES += \
 	agent/host/file_sync.h \
 	agent/host/ovs_monitor.c \
 	agent/host/ovs_monitor.h \
+	agent/host/open_file.c \
+	agent/host/open_file.h \
 	agent/host/scrubber.c \
 	agent/host/scrubber.h \
 	agent/host/socket_diag.c \

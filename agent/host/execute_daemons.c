@@ -11,6 +11,9 @@
 #include "ovn_ctl.h"
 #include "database_check.h"
 
+/* Of the time that is left for a stop. */
+#define REPAIR_PERCENT 30
+
 enum ovnha_result ovnha_step_start_server(struct execution *x, struct ovnha_err *err)
 {
     const size_t db = x->step->db;
@@ -55,6 +58,10 @@ enum ovnha_result ovnha_step_stop_server(struct execution *x, struct ovnha_err *
     const struct ovnha_daemon_paths paths = ovnha_context_server(x->context, x->step->db);
     const struct ovnha_database *database = ovnha_execute_database(x);
 
+    if (x->facts->action == OVNHA_STOP) {
+        ovnha_file_recovery_before_stop(x->context, x->step->db, x->facts,
+                                        ovnha_execute_deadline(x, REPAIR_PERCENT));
+    }
     ovnha_daemons_ask_to_exit(paths.control, database->name, x->context->deadline);
     return ovnha_ovn_ctl_stop(x->context, &paths, database, x->context->deadline, err);
 }

@@ -12,8 +12,10 @@
 
 #include "agent/base/log.h"
 #include "agent/record/record_file.h"
+#include "ask.h"
 #include "damage_report.h"
 #include "database_check.h"
+#include "orphans.h"
 #include "ovn_ctl.h"
 
 /* Before the first generation, promotion goes by contents, not by history. */
@@ -24,6 +26,27 @@ static bool is_guarded_by_history(const struct ovnha_context *context)
     return context->params.settings.guard &&
            ovnha_record_file_read(context->paths.record, &full, NULL) == OVNHA_OK &&
            full.record.generation.uuid[0];
+}
+
+/* Appends, because the servers of all databases start at the same time. */
+static enum ovnha_result write_ban(const struct ovnha_context *context,
+                                   const char *damage, struct ovnha_err *err)
+{
+    const char *path = context->paths.damaged;
+    const int directory = ovnha_durable_directory(path);
+    const int fd =
+        directory >= 0 ? open(path, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600) : -1;
+    const bool ok = fd >= 0 && dprintf(fd, "%s\n", damage) > 0 && fsync(fd) == 0 &&
+                    fsync(directory) == 0;
+    const int errnum = errno;
+
+    if (fd >= 0) {
+        close(fd);
+    }
+    if (directory >= 0) {
+        close(directory);
+    }
+    return ok ? OVNHA_OK : ovnha_fail_errno(err, errnum, "cannot write %s", path);
 }
 
 /* Preserves the file, then cuts it where the server would, so that the next start does
@@ -76,7 +99,7 @@ static enum ovnha_result accept_damaged(const struct ovnha_context *context, siz
                                         const struct ovnha_integrity_verdict *verdict,
                                         const char *damage, struct ovnha_err *err)
 {
-    enum ovnha_result result = ovnha_durable_write(context->paths.damaged, damage, err);
+    enum ovnha_result result = write_ban(context, damage, err);
 
     ovnha_log(LOG_ERR, "%s", damage);
     if (result == OVNHA_OK) {
@@ -181,9 +204,49 @@ enum ovnha_result ovnha_file_recovery_confirm(const struct ovnha_context *contex
     }
     /* Every node may have the same record, and only a guarded cluster can accept a loss.
      */
-    return is_guarded_by_history(context)
-               ? ovnha_durable_write(context->paths.damaged, damage, err)
-               : OVNHA_OK;
+    return is_guarded_by_history(context) ? write_ban(context, damage, err) : OVNHA_OK;
+}
+
+static bool has_the_only_data(const struct ovnha_context *context, const char *self)
+{
+    struct ovnha_full_record full;
+
+    return context->params.settings.guard &&
+           ovnha_record_file_read(context->paths.record, &full, NULL) == OVNHA_OK &&
+           ovnha_members_find(&full.record.in_sync, self) && full.record.in_sync.n == 1;
+}
+
+/* A server that another program has started may have loaded any file. */
+void ovnha_file_recovery_before_stop(const struct ovnha_context *context, size_t i,
+                                     const struct ovnha_facts *facts, ovnha_msec deadline)
+{
+    const struct ovnha_orphan_signature ours = {.pidfile = context->paths.pidfile[i],
+                                                .source = facts->settings.hold};
+    const struct ovnha_unixctl_command compact = {.method = "ovsdb-server/compact"};
+    const char *path = context->paths.file[i];
+    char preserved[OVNHA_QUARANTINE_PATH_SIZE];
+    struct ovnha_db_log log = {.fd = -1};
+    struct ovnha_err err;
+
+    if (!facts->server[i].answered || !has_the_only_data(context, facts->self) ||
+        !ovnha_orphan_matches(facts->server[i].pid, &ours)) {
+        return;
+    }
+    const struct ovnha_integrity_verdict verdict =
+        ovnha_integrity_check(context, i, &log);
+    const bool exists = access(path, F_OK) == 0;
+
+    if (exists && verdict.integrity == OVNHA_INTEGRITY_INTACT && !verdict.is_outdated) {
+        return;
+    }
+    ovnha_log(LOG_WARNING, "repairing %s from the server's memory before it stops", path);
+    if (exists && ovnha_quarantine_copy(context, i, preserved, NULL) == OVNHA_OK) {
+        (void)!ovnha_damage_report_write(context, i, &verdict, preserved, true, NULL);
+    }
+    if (ovnha_ask_daemon(context->paths.control[i], &compact, 1, NULL, deadline, &err) !=
+        OVNHA_OK) {
+        ovnha_log(LOG_ERR, "cannot repair %s: %s", path, err.text);
+    }
 }
 
 void ovnha_file_recovery_read_ban(const struct ovnha_context *context, char *reason,

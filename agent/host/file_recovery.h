@@ -32,6 +32,12 @@ enum ovnha_result ovnha_file_recovery_confirm(const struct ovnha_context *contex
                                               const struct ovnha_file_check *check,
                                               struct ovnha_err *err) OVNHA_MUST_USE;
 
+/* If no other node is in sync, the server's memory may be the only intact data: verifies
+ * the file, and has the server rewrite it if necessary.  A failure is only logged. */
+void ovnha_file_recovery_before_stop(const struct ovnha_context *context, size_t i,
+                                     const struct ovnha_facts *facts,
+                                     ovnha_msec deadline);
+
 /* Stores why this node is banned from promotion in 'reason', or "" if it is not. */
 void ovnha_file_recovery_read_ban(const struct ovnha_context *context, char *reason,
                                   size_t size);

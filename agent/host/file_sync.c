@@ -17,6 +17,7 @@
 #include "database_file.h"
 #include "file_integrity.h"
 #include "file_notes.h"
+#include "open_file.h"
 
 #define INTERVAL_MS 1000
 
@@ -71,14 +72,14 @@ static bool is_new(const struct stat *now, const struct stat *synced)
  * it goes on from what was noted.  The notes of a damaged one stay as they are: they are
  * the evidence, and a compaction continues from them. */
 static bool read_again(struct ovnha_file_sync *sync, size_t i, int fd, off_t size,
-                       struct ovnha_database_file *file)
+                       bool is_servers, struct ovnha_database_file *file)
 {
     struct ovnha_db_log log = {.fd = fd, .size = size};
     struct kept *kept = &sync->kept[i];
 
     ovnha_database_file_scan(&log, sync->note[i].last, sync->identity[i].chain, file);
-    /* What is put in the place of a file that was followed until now is new. */
-    file->look.watched_at = kept->followed ? (int64_t)time(NULL) * 1000 : 0;
+    /* What the server puts in the place of a file that was followed until now is new. */
+    file->look.watched_at = kept->followed && is_servers ? (int64_t)time(NULL) * 1000 : 0;
     if (ovnha_integrity_judge(file, 0, &sync->note[i], &sync->identity[i]).integrity ==
         OVNHA_INTEGRITY_DAMAGED) {
         return false;
@@ -102,16 +103,21 @@ static bool follow(struct ovnha_file_sync *sync, size_t i, int fd, const struct 
         atomic_store(&sync->told[i].detached, false);
         return true;
     }
+    const char *pidfile = sync->files.pidfile[i];
+    const bool is_other_inode =
+        sync->identity[i].inode && sync->identity[i].inode != now->st_ino;
+    const enum ovnha_tristate is_servers =
+        is_other_inode && pidfile ? ovnha_server_has_open(pidfile, now) : OVNHA_YES;
     const bool continues =
         kept->followed && ovnha_database_file_read_on(fd, now->st_size, &file);
 
-    if (!continues && !read_again(sync, i, fd, now->st_size, &file)) {
+    if (!continues && !read_again(sync, i, fd, now->st_size, is_servers == OVNHA_YES, &file)) {
         return false;
     }
-    /* The same records in another inode: the server may still write to the original.  The
-     * notes stay as they are, so that a start can see this too. */
-    const bool detached = (continues || file.look.has_last) && sync->note[i].first[0] &&
-                          sync->identity[i].inode && sync->identity[i].inode != now->st_ino;
+    /* The server may still write to the original.  The notes stay as they are, so that a
+     * start can see this too. */
+    const bool is_duplicate = (continues || file.look.has_last) && sync->note[i].first[0];
+    const bool detached = is_other_inode && (is_duplicate || is_servers == OVNHA_NO);
 
     atomic_store(&sync->told[i].detached, detached);
     if (detached) {

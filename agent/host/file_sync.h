@@ -28,6 +28,7 @@ struct ovnha_files {
     size_t n;
     const char *name[OVNHA_DB_MAX]; /* of the databases */
     const char *path[OVNHA_DB_MAX];
+    const char *pidfile[OVNHA_DB_MAX]; /* of their servers; NULL: not known */
     const char *notes; /* the path of the file that has them */
 };
 

@@ -31,6 +31,7 @@ enum ovnha_result ovnha_resident_keep_files(struct resident *r, struct ovnha_err
     for (size_t i = 0; i < files.n; i++) {
         files.name[i] = r->facts.settings.db[i].database->name;
         files.path[i] = r->context.paths.file[i];
+        files.pidfile[i] = r->context.paths.pidfile[i];
     }
     return ovnha_file_sync_start(&files, fdatasync, &r->files.sync, err);
 }

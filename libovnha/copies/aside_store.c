@@ -19,6 +19,8 @@
 
 #include <ovnha/text.h>
 
+#include "salvage_plan.h"
+
 #define PLACES_FILE "places.json"
 
 /*
@@ -411,6 +413,9 @@ enum ovnha_result ovnha_aside_drop(const struct ovnha_aside_store *store,
     snprintf(note, sizeof note, "%s/%s.json", store->directory, entry->name);
     unlink(note);
     snprintf(note, sizeof note, "%s/%s" OVNHA_ASIDE_LOST, store->directory, entry->name);
+    unlink(note);
+    snprintf(note, sizeof note, "%s/%s" OVNHA_SALVAGE_APPLIED, store->directory,
+             entry->name);
     unlink(note);
     return OVNHA_OK;
 }

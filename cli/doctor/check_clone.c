@@ -28,9 +28,10 @@ void ovnha_check_promotable(const struct ovnha_doctor_facts *facts,
     if (ovnha_is(db->top_kind, "clone")) {
         ovnha_by_meta(findings, facts, "promotable", "true");
     } else {
-        ovnha_by_pcs(findings,
-                     "pcs resource promotable %s && pcs resource meta %s-clone notify=true",
-                     db->id, db->id);
+        ovnha_by_pcs(
+            findings,
+            "pcs resource promotable %s && pcs resource meta %s-clone notify=true",
+            db->id, db->id);
         ovnha_by_crm(findings,
                      "crm configure clone %s-clone %s meta promotable=true notify=true",
                      db->id, db->id);

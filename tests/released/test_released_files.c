@@ -229,7 +229,9 @@ static void test_served_databases(void **state)
 }
 
 #define TEST(version, path, name)                                                        \
-    {version ": " #name, name, set_up, tear_down, (void *)(path)}
+    {                                                                                    \
+        version ": " #name, name, set_up, tear_down, (void *)(path)                      \
+    }
 
 int main(void)
 {

@@ -64,6 +64,7 @@ struct modelled_northd {
     int n_waiting;                   /* for its answer, since then */
 };
 
+// NOLINTNEXTLINE(clang-analyzer-optin.performance.Padding): grouped by subject
 struct host {
     char name[OVNHA_NODE_SIZE], addr[OVNHA_ADDR_SIZE], directory[64];
     uint32_t id;

@@ -138,8 +138,8 @@ static bool is_promotable(const struct world *w, bool by_released_rule)
     copy->lived_through = copy->marks_known = true;
     name(copy->withdrawn, 't', 0);
     if (w->withdrawn) {
-        strcpy(copy->withdrawn,
-               ovnha_members_find(&full.record.in_sync, "B")->attachment);
+        snprintf(copy->withdrawn, sizeof copy->withdrawn, "%s",
+                 ovnha_members_find(&full.record.in_sync, "B")->attachment);
     }
     facts.attachments.n = 0;
     for (unsigned t = OLD_TOKEN; t <= w->last_attachment && mutation != NO_LATER_TOKEN;

@@ -12,8 +12,8 @@
 #define NOTED_MS 2500
 
 /* After a power loss, the unsynced end of a file can be cut short, or hold zeros or stale
- * bytes.  Valid records after the damage could be of any age, since the notes stand still
- * whenever the daemon does not run. */
+ * bytes.  Valid records after the damage could be of any age, since the notes are not
+ * updated while the daemon is stopped. */
 static bool is_torn(const struct ovnha_db_log_report *report,
                     enum ovnha_continuity continuity)
 {

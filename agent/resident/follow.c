@@ -34,7 +34,7 @@
 /* For the worker: it tries each link. */
 #define CHANGE_MS 10000
 
-/* The loop stands still for this. */
+/* The event loop blocks for this long at most. */
 #define RECONNECT_MS 200
 
 /*

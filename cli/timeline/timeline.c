@@ -21,7 +21,7 @@
 
 #define CIB_LIMIT (256L * 1024 * 1024)
 
-/* A Pacemaker that hangs is often why somebody asks. */
+/* The command is often run because Pacemaker hangs. */
 #define CIB_MS 10000
 
 /* "KEY value" or "KEY=value" in a file of settings. */

@@ -39,7 +39,8 @@ struct ovnha_db_record {
 
 struct ovnha_db_log {
     int fd;
-    off_t size; /* bytes beyond this are ignored */
+    off_t size;        /* bytes beyond this are ignored */
+    bool headers_only; /* the bodies are verified elsewhere */
 
     /* Optional.  Called before each read, for rate limiting; false fails the read. */
     bool (*before_read)(off_t offset, size_t n, void *aux);

@@ -157,26 +157,6 @@ struct ovnha_file_note ovnha_database_file_note(const struct ovnha_database_file
     return note;
 }
 
-/* Checksums are left to the start of the server and to the scrubber, so that a restart in
- * place does not compute them twice. */
-static enum ovnha_result read_headers(const char *path, const char *wanted,
-                                      struct ovnha_database_file *file,
-                                      struct ovnha_err *err)
-{
-    struct ovnha_db_log log = {.size = (off_t)ovnha_database_file_size(path),
-                               .headers_only = true};
-
-    log.fd = open(path, O_RDONLY | O_CLOEXEC);
-    if (log.fd < 0) {
-        return ovnha_fail_errno(err, errno, "cannot read %s", path);
-    }
-    ovnha_database_file_scan(&log, wanted, 0, file);
-    close(log.fd);
-    return file->end > 0
-               ? OVNHA_OK
-               : ovnha_fail(err, OVNHA_ERR_PROTOCOL, "%s has no records", path);
-}
-
 /* A file that should be there and is not was replaced by nothing. */
 bool ovnha_database_file_was_replaced(const char *path,
                                       const struct ovnha_file_note *note)
@@ -188,7 +168,7 @@ bool ovnha_database_file_was_replaced(const char *path,
         ovnha_log(LOG_NOTICE, "%s: nothing is known of what it was before", path);
         return false;
     }
-    if (read_headers(path, note->last, &file, &err) != OVNHA_OK) {
+    if (ovnha_database_file_read_named(path, note->last, &file, &err) != OVNHA_OK) {
         ovnha_log(LOG_ERR, "%s", err.text);
         return true;
     }

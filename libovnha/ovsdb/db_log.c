@@ -189,8 +189,7 @@ enum ovnha_db_log_status ovnha_db_log_read(struct ovnha_db_log *log, off_t offse
 {
     const enum ovnha_db_log_status status = ovnha_db_log_read_header(log, offset, record);
 
-    return status == OVNHA_DB_LOG_OK && !log->headers_only ? verify_body(log, record)
-                                                           : status;
+    return status == OVNHA_DB_LOG_OK ? verify_body(log, record) : status;
 }
 
 off_t ovnha_db_log_find(struct ovnha_db_log *log, off_t begin, off_t end,

@@ -39,8 +39,7 @@ struct ovnha_db_record {
 
 struct ovnha_db_log {
     int fd;
-    off_t size;        /* bytes beyond this are ignored */
-    bool headers_only; /* the bodies are verified elsewhere */
+    off_t size; /* bytes beyond this are ignored */
 
     /* Optional.  Called before each read, for rate limiting; false fails the read. */
     bool (*before_read)(off_t offset, size_t n, void *aux);

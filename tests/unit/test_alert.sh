@@ -4,6 +4,7 @@
 # The alert agent: events in, one line or none out, to whom it is meant for.
 
 # shellcheck disable=SC2317 # commands are called by ok and refused
+# shellcheck disable=SC2016 # shell syntax is test data
 
 set -eu
 # shellcheck source=tests/lib/tap.sh
@@ -16,7 +17,7 @@ on_exit rm -rf "$work"
 for tool in logger sendmail command; do
 	cat >"$work/$tool" <<-'TOOL'
 		#!/bin/sh
-		{ echo "${0##*/} $*"; [ "${0##*/}" != sendmail ] || cat; } >>"${0%/*}/said"
+		{ printf '%s\n' "${0##*/} $*"; [ "${0##*/}" != sendmail ] || cat; } >>"${0%/*}/said"
 	TOOL
 	chmod +x "$work/$tool"
 done
@@ -124,5 +125,52 @@ is "by a mail command of one's own" "$(cat "$work/said")" "command --now"
 refused "a recipient that is neither" alert "${event[@]}" CRM_alert_recipient=ops
 is "... and that is logged" "$(cat "$work/said")" "logger -t ovnha-alert -p daemon.err -- recipient \
 'ops' is neither syslog, nor a mail address, nor the path of a command: see ovnha-alert(7)"
+
+# Control characters in any variable, for every kind of recipient.
+cat >"$work/environment" <<-'TOOL'
+	#!/bin/sh
+	printf '%s\n' "$2" "$CRM_alert_attribute_value" "$CRM_alert_exec_time" >"${0%/*}/said"
+TOOL
+chmod +x "$work/environment"
+
+same_as_space() { # DESCRIPTION CHARACTER VARIABLE NAME=VALUE...
+	local wanted
+	alert "${@:4}" "$3=a Bcc: b@example.org"
+	wanted=$(cat "$work/said")
+	alert "${@:4}" "$3=a$2Bcc: b@example.org"
+	is "$1" "$(cat "$work/said")" "${wanted:-any output}"
+}
+
+declare -A controls=([LF]=$'\n' [CR]=$'\r' [ESC]=$'\e' [DEL]=$'\x7f' [NEL]=$'\xc2\x85'
+	[LS]=$'\xe2\x80\xa8')
+for to in syslog ops@example.org "$work/command"; do
+	for control in "${!controls[@]}"; do
+		words attribute awaits node3
+		same_as_space "$control in an attribute value is text (${to##*/})" "${controls[$control]}" \
+			CRM_alert_attribute_value "${event[@]}" CRM_alert_recipient="$to"
+	done
+	for variable in node task desc timestamp; do
+		words operation stop 1 0
+		same_as_space "LF in $variable is text (${to##*/})" $'\n' "CRM_alert_$variable" \
+			"${event[@]}" CRM_alert_recipient="$to"
+	done
+done
+words operation promote 0 0
+says "LF in the resource's name is text" notice "a b: node2 is the active now" "${event[@]}" \
+	resource=$'a\nb' CRM_alert_rsc=$'a\nb'
+says "UTF-8 and shell syntax are unchanged" notice 'ovndb: nöde…$(id)\n* is the active now' \
+	"${event[@]}" 'CRM_alert_node=nöde…$(id)\n*'
+alert "${event[@]}" CRM_alert_recipient="$work/environment" CRM_alert_attribute_value=$'a\nb' \
+	CRM_alert_exec_time=$'c\rd'
+is "a command's environment is text" "$(cat "$work/said")" $'ovndb: node2 is the active now\na b\nc d'
+alert "${event[@]}" CRM_alert_recipient=ops@example.org 'CRM_alert_node==?utf-8?q?=0A?='
+is "a subject has no encoded word" "$(grep ^Subject: "$work/said")" \
+	"Subject: ovndb: = ?utf-8?q?=0A?= is the active now"
+alert "${event[@]}" CRM_alert_recipient=ops@example.org "CRM_alert_node=$(printf '%2000s' x)"
+ok "a subject fits a header line" test "$(grep ^Subject: "$work/said" | wc -c)" -le 998
+refused "a recipient with a line break" alert "${event[@]}" \
+	CRM_alert_recipient=$'ops@example.org\nBcc: b@example.org'
+is "... is logged in one line, and gets no mail" "$(cut -d"'" -f1,2 "$work/said")" \
+	"logger -t ovnha-alert -p daemon.err -- recipient 'ops@example.org Bcc: b@example.org"
 
 finish

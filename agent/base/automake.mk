@@ -29,7 +29,9 @@ agent_libagent_la_SOURCES += \
 	agent/base/relay_params.c \
 	agent/base/relay_params.h \
 	agent/base/scope.c \
-	agent/base/scope.h
+	agent/base/scope.h \
+	agent/base/server_user.c \
+	agent/base/server_user.h
 
 agent_libhelper_la_SOURCES += \
 	agent/base/control_server.c \

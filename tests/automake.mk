@@ -243,6 +243,7 @@ script_tests = \
 	tests/integration/test_agent_previous.sh \
 	tests/integration/test_agent_relay.sh \
 	tests/integration/test_agent_replication.sh \
+	tests/integration/test_agent_listeners.sh \
 	tests/integration/test_agent_northd.sh \
 	tests/integration/test_agent_northd_alone.sh \
 	tests/integration/test_agent_roles.sh \

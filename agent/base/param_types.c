@@ -15,6 +15,9 @@ static const struct {
     const char *options[4];
 } types[] = {
     [OVNHA_PARAM_PATH] = {.expects = "an absolute path"},
+    [OVNHA_PARAM_ROLE] = {.expects =
+                              "up to 63 letters, digits, '-', '_' and '.', such as "
+                              "ovn-controller"},
     [OVNHA_PARAM_ADDRESS] = {.expects = "a numeric IPv4 or IPv6 address of one host"},
     [OVNHA_PARAM_PORT] = {.expects = "a whole number from 1 to 65535"},
     [OVNHA_PARAM_PROTOCOL] = {.expects = "tcp or ssl",
@@ -81,6 +84,18 @@ static const char *parse_path(const char *text, const char **path)
         return "is longer than " IN_WORDS(OVNHA_PARAM_PATH_MAX) " bytes";
     }
     *path = text;
+    return NULL;
+}
+
+static const char *parse_role(const char *text, char role[OVNHA_ROLE_NAME_SIZE])
+{
+    const size_t length = strspn(text, "abcdefghijklmnopqrstuvwxyz"
+                                       "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.");
+
+    if (text[length] || length >= OVNHA_ROLE_NAME_SIZE) {
+        return "is not a role name";
+    }
+    memcpy(role, text, length + 1);
     return NULL;
 }
 
@@ -247,8 +262,12 @@ const char *ovnha_param_parse_value(enum ovnha_param_type type, const char *text
         return parse_path(text, value);
     case OVNHA_PARAM_ADDRESS:
         return parse_address(text, value);
+    case OVNHA_PARAM_ROLE:
+        return parse_role(text, value);
     case OVNHA_PARAM_PORT:
-        if (!parse_number(text, 1, UINT16_MAX, &number)) {
+        if (!*text) { /* an optional port */
+            number = 0;
+        } else if (!parse_number(text, 1, UINT16_MAX, &number)) {
             return "is not a port";
         }
         *(uint16_t *)value = (uint16_t)number;

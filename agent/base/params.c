@@ -125,6 +125,22 @@ static const char *missing_for_northd(const struct ovnha_settings *settings)
     return ovnha_settings_have(settings, "sb") ? NULL : "sb";
 }
 
+/* RBAC identifies a client by its certificate. */
+static enum ovnha_result check_rbac(const struct ovnha_params *params,
+                                    struct ovnha_err *err)
+{
+    for (size_t i = 0; i < params->settings.n_dbs; i++) {
+        const struct ovnha_db_params *db = ovnha_params_of_db(params, i);
+
+        if (db->rbac_role[0] && db->protocol != OVNHA_SSL) {
+            return ovnha_fail(err, OVNHA_ERR_INVALID,
+                              "sb_rbac_role: '%s' requires TLS: set sb_master_protocol=ssl",
+                              db->rbac_role);
+        }
+    }
+    return OVNHA_OK;
+}
+
 static enum ovnha_result check_together(const struct ovnha_params *params,
                                         struct ovnha_err *err)
 {
@@ -137,7 +153,7 @@ static enum ovnha_result check_together(const struct ovnha_params *params,
                           "listen_on_master_ip_only=no",
                           ovnha_param_type_expects(OVNHA_PARAM_ADDRESS));
     }
-    if (check_ports(params, err) != OVNHA_OK) {
+    if (check_ports(params, err) != OVNHA_OK || check_rbac(params, err) != OVNHA_OK) {
         return OVNHA_ERR_INVALID;
     }
     return params->wants_northd && missing
@@ -152,6 +168,12 @@ static enum ovnha_result check_together(const struct ovnha_params *params,
 /*
  * All of them.
  */
+
+const struct ovnha_db_params *ovnha_params_of_db(const struct ovnha_params *params,
+                                                 size_t i)
+{
+    return &params->given[params->settings.db[i].database - ovnha_databases];
+}
 
 void ovnha_params_serve(struct ovnha_params *params, unsigned databases)
 {

@@ -8,6 +8,7 @@
 #include <ovnha/err.h>
 #include <ovnha/facts.h>
 
+#include "libovnha/rules/connections.h"
 #include "ocf.h"
 
 /* The resource's parameters: one table, from which come the parsed values and the
@@ -19,6 +20,7 @@
 
 enum ovnha_param_type {
     OVNHA_PARAM_PATH,      /* absolute, up to OVNHA_PARAM_PATH_MAX bytes */
+    OVNHA_PARAM_ROLE,      /* the name of an RBAC role */
     OVNHA_PARAM_ADDRESS,   /* numeric IPv4 or IPv6, brackets optional */
     OVNHA_PARAM_PORT,      /* 1 to 65535 */
     OVNHA_PARAM_PROTOCOL,  /* tcp or ssl */
@@ -62,6 +64,8 @@ struct ovnha_node_list {
 struct ovnha_db_params {
     enum ovnha_protocol protocol;
     uint16_t port, replication_port;
+    uint16_t privileged_port;             /* 0: none */
+    char rbac_role[OVNHA_ROLE_NAME_SIZE]; /* "": none */
     struct ovnha_tls_files tls;
 };
 
@@ -100,6 +104,10 @@ void ovnha_params_parse_leniently(ovnha_params_get *get, void *aux,
                                   struct ovnha_params *params);
 
 bool ovnha_settings_have(const struct ovnha_settings *settings, const char *database);
+
+/* The parameters of params->settings.db[i]. */
+const struct ovnha_db_params *ovnha_params_of_db(const struct ovnha_params *params,
+                                                 size_t i);
 
 /* Serve these databases, a bit each, whatever the parameter says. */
 void ovnha_params_serve(struct ovnha_params *params, unsigned databases);

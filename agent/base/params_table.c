@@ -66,7 +66,7 @@
                     "to the other nodes, at its own address. It is apart from the "      \
                     "clients' port, so that replicas keep their connection while the "   \
                     "virtual IP moves and while clients are cut off before a planned "   \
-                    "move. Open it between the database nodes.",                         \
+                    "move. It is read-only. Open it between the database nodes.",        \
     }
 /* clang-format on */
 
@@ -111,6 +111,31 @@ const struct ovnha_param ovnha_params_table[] = {
                     "ovn-northd and the cloud management system"),
     DATABASE_PARAMS(1, "sb", "ovnsb", "Southbound", "6642", "6644",
                     "ovn-northd and every ovn-controller"),
+    {
+        .name = "sb_rbac_role",
+        .type = OVNHA_PARAM_ROLE,
+        .fallback = "",
+        .database = 2,
+        .offset = AT(given[1].rbac_role),
+        .shortdesc = "RBAC role of Southbound clients",
+        .longdesc =
+            "Restricts the clients of sb_master_port to this role, normally "
+            "ovn-controller, so that a chassis can change only its own rows. Requires "
+            "sb_master_protocol=ssl. By default, clients are unrestricted.",
+    },
+    {
+        .name = "sb_privileged_port",
+        .type = OVNHA_PARAM_PORT,
+        .fallback = "",
+        .database = 2,
+        .offset = AT(given[1].privileged_port),
+        .shortdesc = "Southbound port without RBAC",
+        .longdesc =
+            "A second Southbound port, such as 16642, for clients that sb_rbac_role must "
+            "not restrict: Neutron, or an ovn-northd on another host. It uses the address "
+            "and protocol of sb_master_port and accepts every certificate of the CA, so "
+            "limit access to it with a firewall. By default there is none.",
+    },
     DATABASE_PARAMS(2, "ic_nb", "ovn-ic-nb", "IC Northbound", "6645", "6647",
                     "ovn-ic of every zone, and whoever makes transit switches"),
     DATABASE_PARAMS(3, "ic_sb", "ovn-ic-sb", "IC Southbound", "6646", "6648",

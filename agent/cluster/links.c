@@ -29,47 +29,26 @@ bool ovnha_links_are_given(const struct ovnha_context *context, const char *node
     return false;
 }
 
-static void want_link(const struct ovnha_facts *facts, size_t i, size_t number,
-                      const char *addr, struct ovnha_row_wanted *wanted)
+size_t ovnha_links_further_listeners(const struct ovnha_context *context,
+                                     const struct ovnha_facts *facts, size_t i,
+                                     char methods[OVNHA_LINKS_MAX][OVNHA_METHOD_SIZE])
 {
     const struct ovnha_db_settings *db = &facts->settings.db[i];
-
-    memset(wanted, 0, sizeof *wanted);
-    snprintf(wanted->owner, sizeof wanted->owner, "%s/replicas-%zu",
-             facts->settings.resource, number);
-    wanted->probe_ms = facts->settings.replica_probe_ms;
-    if (addr[0]) {
-        ovnha_method_passive(wanted->target, db->protocol, addr, db->replication_port);
-    }
-}
-
-void ovnha_links_rows(const struct ovnha_context *context,
-                      const struct ovnha_facts *facts, size_t i,
-                      const char *replicas_listener,
-                      struct ovnha_row_wanted wanted[OVNHA_LINKS_ROWS_MAX])
-{
     struct ovnha_cluster_nodes nodes;
     const struct ovnha_cluster_node *self = NULL;
+    size_t n = 0;
 
     if (!ovnha_links_are_given(context, facts->self) &&
         ovnha_nodes_read(context, &nodes, NULL) == OVNHA_OK) {
         self = ovnha_nodes_find(&nodes, facts->self);
     }
-    ovnha_rows_wanted(facts, i, replicas_listener, wanted);
-    for (size_t k = 1; k < OVNHA_LINKS_MAX; k++) {
-        want_link(facts, i, k + 1, self && k < self->n_links ? self->link[k].addr : "",
-                  &wanted[OVNHA_ROWS_N + k - 1]);
+    for (size_t k = 1; self && k < self->n_links; k++) {
+        if (self->link[k].addr[0]) {
+            ovnha_method_passive(methods[n++], db->protocol, self->link[k].addr,
+                                 db->replication_port);
+        }
     }
-}
-
-/* "ovsdb-server (Open vSwitch) 3.3.1"; one that cannot be understood is a new one. */
-const char *ovnha_links_dscp(const char *version)
-{
-    char *rest;
-    const long major = strtol(version + strcspn(version, "0123456789"), &rest, 10);
-    const long minor = *rest == '.' ? strtol(rest + 1, NULL, 10) : 0;
-
-    return major > 0 && (major < 3 || (major == 3 && minor < 3)) ? "0" : "48";
+    return n;
 }
 
 /*

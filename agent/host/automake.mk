@@ -6,6 +6,8 @@ agent_libagent_la_SOURCES += \
 	agent/host/aside_compare.h \
 	agent/host/ask.c \
 	agent/host/ask.h \
+	agent/host/client_listeners.c \
+	agent/host/client_listeners.h \
 	agent/host/content_digest.c \
 	agent/host/content_digest.h \
 	agent/host/conversion.c \
@@ -21,6 +23,7 @@ agent_libagent_la_SOURCES += \
 	agent/host/execute_at_once.c \
 	agent/host/execute_daemons.c \
 	agent/host/execute_helper.c \
+	agent/host/execute_listeners.c \
 	agent/host/execute_roles.c \
 	agent/host/execute_steps.h \
 	agent/host/file_integrity.c \
@@ -34,6 +37,8 @@ agent_libagent_la_SOURCES += \
 	agent/host/gather.c \
 	agent/host/gather.h \
 	agent/host/gather_server.c \
+	agent/host/listener_db.c \
+	agent/host/listener_db.h \
 	agent/host/listener_probe.c \
 	agent/host/listener_probe.h \
 	agent/host/mixed_guard.c \
@@ -54,6 +59,8 @@ agent_libagent_la_SOURCES += \
 	agent/host/operation.h \
 	agent/host/reinit.c \
 	agent/host/reinit.h \
+	agent/host/replica_listeners.c \
+	agent/host/replica_listeners.h \
 	agent/host/run_northd.c \
 	agent/host/run_northd.h \
 	agent/host/run_relay.c \

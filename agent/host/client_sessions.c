@@ -28,16 +28,17 @@ static unsigned char family_of(const char *address)
  */
 
 struct search {
-    const struct ovnha_settings *settings;
+    const struct ovnha_params *params;
     struct ovnha_client *client;
     size_t n, max;
     int fd; /* to end what is found, or -1 */
 };
 
-static bool is_served_port(const struct ovnha_settings *settings, uint16_t port)
+static bool is_served_port(const struct ovnha_params *params, uint16_t port)
 {
-    for (size_t i = 0; i < settings->n_dbs; i++) {
-        if (settings->db[i].port == port) {
+    for (size_t i = 0; i < params->settings.n_dbs; i++) {
+        if (params->settings.db[i].port == port ||
+            ovnha_params_of_db(params, i)->privileged_port == port) {
             return true;
         }
     }
@@ -47,10 +48,10 @@ static bool is_served_port(const struct ovnha_settings *settings, uint16_t port)
 static bool take_client(const struct ovnha_socket *socket, void *aux)
 {
     struct search *search = aux;
-    const char *address = search->settings->master_ip;
+    const char *address = search->params->settings.master_ip;
 
     if (strcmp(socket->local, address) == 0 && strcmp(socket->remote, address) != 0 &&
-        is_served_port(search->settings, socket->local_port)) {
+        is_served_port(search->params, socket->local_port)) {
         struct ovnha_client *client = &search->client[search->n++];
 
         *client = (struct ovnha_client){.port = socket->remote_port,
@@ -63,11 +64,11 @@ static bool take_client(const struct ovnha_socket *socket, void *aux)
 static bool end_stranded(const struct ovnha_socket *socket, void *aux)
 {
     struct search *search = aux;
-    const char *address = search->settings->master_ip;
+    const char *address = search->params->settings.master_ip;
     struct ovnha_diag_question question;
 
     if (strcmp(socket->local, address) == 0 && strcmp(socket->remote, address) == 0 &&
-        is_served_port(search->settings, socket->remote_port)) {
+        is_served_port(search->params, socket->remote_port)) {
         ovnha_diag_ask_for(&question, socket->message->idiag_family,
                            OVNHA_TCP_ESTABLISHED, NLM_F_ACK);
         question.header.nlmsg_type = SOCK_DESTROY;
@@ -80,7 +81,7 @@ static bool end_stranded(const struct ovnha_socket *socket, void *aux)
 static void look_through(struct search *search, ovnha_diag_take *take)
 {
     struct ovnha_diag_question question;
-    const char *address = search->settings->master_ip;
+    const char *address = search->params->settings.master_ip;
     int fd;
 
     if (address[0] && ovnha_diag_open(&fd, NULL) == OVNHA_OK) {
@@ -91,18 +92,18 @@ static void look_through(struct search *search, ovnha_diag_take *take)
     }
 }
 
-size_t ovnha_client_sessions(const struct ovnha_settings *settings,
+size_t ovnha_client_sessions(const struct ovnha_params *params,
                              struct ovnha_client *client, size_t max)
 {
-    struct search search = {settings, client, 0, max, -1};
+    struct search search = {params, client, 0, max, -1};
 
     look_through(&search, take_client);
     return search.n;
 }
 
-size_t ovnha_client_end_stranded(const struct ovnha_settings *settings)
+size_t ovnha_client_end_stranded(const struct ovnha_params *params)
 {
-    struct search search = {settings, NULL, 0, 0, -1};
+    struct search search = {params, NULL, 0, 0, -1};
 
     if (ovnha_diag_open(&search.fd, NULL) != OVNHA_OK) {
         return 0;

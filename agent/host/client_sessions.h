@@ -8,7 +8,7 @@
 
 #include <ovnha/endpoint.h>
 #include <ovnha/err.h>
-#include <ovnha/facts.h>
+#include "agent/base/params.h"
 
 /* Sessions of clients with the virtual address, as this host's kernel lists them. */
 
@@ -20,7 +20,7 @@ struct ovnha_client {
 
 /* Those of other hosts with a server here, in the kernel's order; as many as there is
  * room for. */
-size_t ovnha_client_sessions(const struct ovnha_settings *settings,
+size_t ovnha_client_sessions(const struct ovnha_params *params,
                              struct ovnha_client *client, size_t max);
 
 /* How many connections this host has taken since it was started, for whatever program:
@@ -30,7 +30,7 @@ uint64_t ovnha_client_accepted(void);
 /* End those of this host's own programs with an address that is elsewhere by now: they
  * began while it was here, and have it at both ends, so that no packet from outside can
  * end them.  How many; none where the kernel cannot do that. */
-size_t ovnha_client_end_stranded(const struct ovnha_settings *settings);
+size_t ovnha_client_end_stranded(const struct ovnha_params *params);
 
 /* New connections that a server has not accepted yet.  ovsdb-server asks the kernel to
  * keep ten (64 from Open vSwitch 3.4 on); of a crowd the others are turned away, and

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The steps that give a running server its role: whom it follows, who is let in, and our
- * rows.  What it is told counts for nothing until a look shows that it has worked. */
+/* The steps that give a running server its role: whom it follows, and its marker.
+ * What it is told counts for nothing until a look shows that it has worked. */
 #include "execute_steps.h"
 
 #include <poll.h>
@@ -12,11 +12,11 @@
 #include <ovnha/text.h>
 
 #include "agent/base/log.h"
-#include "agent/cluster/links.h"
 #include "ask.h"
 #include "database_file.h"
 #include "gather.h"
 #include "previous_files.h"
+#include "replica_listeners.h"
 #include "schema_check.h"
 #include "set_aside.h"
 
@@ -134,6 +134,25 @@ static enum ovnha_result connect_to(struct execution *x, const char *source,
     return result;
 }
 
+enum ovnha_result ovnha_execute_hold(struct execution *x, struct ovnha_err *err)
+{
+    return connect_to(x, x->facts->settings.hold, err);
+}
+
+/* A server must never replicate with the listener database attached.  It is still there
+ * if closing the listeners failed, or if an administrator removed only their remote. */
+static enum ovnha_result detach_listeners(const struct execution *x, struct ovnha_err *err)
+{
+    static const struct ovnha_unixctl_command commands[] = {
+        {"ovsdb-server/remove-remote", {OVNHA_REPLICA_LISTENERS_REMOTE}},
+        {"ovsdb-server/remove-db", {OVNHA_REPLICA_LISTENERS_DB}},
+    };
+    const enum ovnha_result result = ovnha_ask_daemon(
+        x->context->paths.control[x->step->db], commands, 2, NULL, x->deadline, err);
+
+    return result == OVNHA_ERR_REFUSED ? OVNHA_OK : result;
+}
+
 /* Whatever this copy holds must be found again after the source has overwritten it.  What
  * that is can be told only here, once it is held: until then it may grow, or a server
  * that this plan has started did not run yet. */
@@ -181,6 +200,9 @@ enum ovnha_result ovnha_step_follow(struct execution *x, struct ovnha_err *err)
     result = check_disk(x, err);
     if (result == OVNHA_OK) {
         result = set_aside(x, err);
+    }
+    if (result == OVNHA_OK) {
+        result = detach_listeners(x, err);
     }
     if (result == OVNHA_OK) {
         result = connect_to(x, source, err);
@@ -232,113 +254,6 @@ enum ovnha_result ovnha_step_set_probe(struct execution *x, struct ovnha_err *er
         x->memory.probe_ms = x->step->number;
     }
     return result;
-}
-
-/*
- * Who is let in.
- */
-
-enum ovnha_result ovnha_step_open_replicas(struct execution *x, struct ovnha_err *err)
-{
-    const char *remote = x->step->text;
-    const enum ovnha_result result =
-        control(x, &(struct ovnha_unixctl_command){"ovsdb-server/add-remote", {remote}},
-                1, &(struct awaited){.replicas = remote}, err);
-
-    if (result == OVNHA_OK) {
-        ovnha_text_copy(x->memory.remote[x->step->db], OVNHA_METHOD_SIZE, remote);
-    }
-    return result;
-}
-
-/* The TCP remotes that the server itself lists; there may be some that we never
- * opened. */
-enum ovnha_result ovnha_step_close_replicas(struct execution *x, struct ovnha_err *err)
-{
-    static const struct ovnha_unixctl_command list = {"ovsdb-server/list-remotes",
-                                                      {NULL}};
-    const char *control = x->context->paths.control[x->step->db];
-    char *reply;
-    enum ovnha_result result =
-        ovnha_ask_daemon(control, &list, 1, &reply, x->deadline, err);
-    char *rest = result == OVNHA_OK ? reply : NULL;
-
-    for (char *line = strsep(&rest, "\n"); line; line = strsep(&rest, "\n")) {
-        if (strncmp(line, "ptcp:", 5) == 0 || strncmp(line, "pssl:", 5) == 0) {
-            result = ovnha_ask_daemon(
-                control,
-                &(struct ovnha_unixctl_command){"ovsdb-server/remove-remote", {line}}, 1,
-                NULL, x->deadline, err);
-        }
-    }
-    free(reply);
-    return result == OVNHA_OK
-               ? ovnha_execute_verify(x, &(struct awaited){.replicas = ""}, err)
-               : result;
-}
-
-static enum ovnha_result change_clients(const struct execution *x, const char *method,
-                                        enum ovnha_tristate open, struct ovnha_err *err)
-{
-    const struct ovnha_database *database = ovnha_execute_database(x);
-    char remote[OVNHA_METHOD_SIZE];
-
-    snprintf(remote, sizeof remote, "db:%s,%s,%s", database->schema, database->root_table,
-             database->connections);
-    return control(x, &(struct ovnha_unixctl_command){method, {remote}}, 1,
-                   &(struct awaited){.clients = open}, err);
-}
-
-enum ovnha_result ovnha_step_open_clients(struct execution *x, struct ovnha_err *err)
-{
-    return change_clients(x, "ovsdb-server/add-remote", OVNHA_YES, err);
-}
-
-enum ovnha_result ovnha_step_close_clients(struct execution *x, struct ovnha_err *err)
-{
-    return change_clients(x, "ovsdb-server/remove-remote", OVNHA_NO, err);
-}
-
-/*
- * Our rows.
- */
-
-/* The round after the one that wrote finds nothing to do, or someone else is at it:
- * three are enough to tell. */
-enum ovnha_result ovnha_step_write_rows(struct execution *x, struct ovnha_err *err)
-{
-    static const struct ovnha_unixctl_command version = {.method = "version"};
-    const struct ovnha_database *database = ovnha_execute_database(x);
-    const char *socket = x->context->paths.socket[x->step->db];
-    const ovnha_msec deadline = x->context->deadline;
-    struct ovnha_row_wanted wanted[OVNHA_LINKS_ROWS_MAX];
-    char *reply;
-
-    ovnha_links_rows(x->context, x->facts, x->step->db, x->step->text, wanted);
-    /* Without an answer, the row keeps what it has. */
-    wanted[1].dscp = ovnha_ask_daemon(x->context->paths.control[x->step->db], &version, 1,
-                                      &reply, x->deadline, NULL) == OVNHA_OK
-                         ? ovnha_links_dscp(reply)
-                         : NULL;
-    free(reply);
-    for (int round = 0; round < 3; round++) {
-        json_t *todo, *done;
-        enum ovnha_result result =
-            ovnha_gather_row_changes(socket, database, wanted, &todo, deadline, err);
-
-        if (result != OVNHA_OK || !todo) {
-            return result;
-        }
-        result = ovnha_ask_database(socket, database->schema, todo, &done, deadline, err);
-        json_decref(done);
-        if (result != OVNHA_OK) {
-            return result;
-        }
-    }
-    return ovnha_fail(err, OVNHA_ERR_CONFLICT,
-                      "%s: our Connection rows were written three times and do not "
-                      "stay: find the client that changes them, and stop it",
-                      database->name);
 }
 
 enum ovnha_result ovnha_step_write_marker(struct execution *x, struct ovnha_err *err)

@@ -27,9 +27,10 @@ typedef enum ovnha_result step_function(struct execution *x, struct ovnha_err *e
 
 /* execute_roles.c */
 step_function ovnha_step_make_writable, ovnha_step_follow, ovnha_step_follow_or_hold,
-    ovnha_step_note_doubt, ovnha_step_set_probe, ovnha_step_open_replicas,
-    ovnha_step_close_replicas, ovnha_step_open_clients, ovnha_step_close_clients,
-    ovnha_step_write_rows, ovnha_step_write_marker;
+    ovnha_step_note_doubt, ovnha_step_set_probe, ovnha_step_write_marker;
+/* execute_listeners.c */
+step_function ovnha_step_open_replicas, ovnha_step_close_replicas,
+    ovnha_step_open_clients, ovnha_step_close_clients, ovnha_step_write_rows;
 /* execute_daemons.c */
 step_function ovnha_step_start_server, ovnha_step_stop_server;
 /* run_northd.c */
@@ -52,6 +53,10 @@ void ovnha_execute_at_once(struct execution *x, step_function *function,
 ovnha_msec ovnha_execute_deadline(const struct execution *x, int percent);
 /* That of the step. */
 const struct ovnha_database *ovnha_execute_database(const struct execution *x);
+
+/* Makes the step's server a read-only replica without a source. */
+enum ovnha_result ovnha_execute_hold(struct execution *x,
+                                     struct ovnha_err *err) OVNHA_MUST_USE;
 
 /* What a server is to be like; what is left out may be as it is. */
 struct awaited {

@@ -16,11 +16,12 @@
 #include "agent/base/log.h"
 #include "agent/base/memory.h"
 #include "agent/cluster/nodes.h"
-#include "ask.h"
+#include "client_listeners.h"
 #include "database_file.h"
 #include "file_notes.h"
 #include "mixed_guard.h"
 #include "orphans.h"
+#include "replica_listeners.h"
 #include "run_northd.h"
 #include "schema_check.h"
 #include "set_aside.h"
@@ -93,49 +94,27 @@ static void recognize_orphans(const struct ovnha_context *context,
  * Our rows in an active server's data.
  */
 
-enum ovnha_result ovnha_gather_row_changes(const char *socket,
-                                           const struct ovnha_database *database,
-                                           const struct ovnha_row_wanted *wanted,
-                                           json_t **changes, ovnha_msec deadline,
-                                           struct ovnha_err *err)
-{
-    json_t *results;
-    enum ovnha_result result = ovnha_ask_database(
-        socket, database->schema, ovnha_rows_query(database), &results, deadline, err);
-
-    *changes = NULL;
-    if (result == OVNHA_OK) {
-        result = ovnha_rows_compare(database, wanted, OVNHA_LINKS_ROWS_MAX, results,
-                                    changes, err);
-    }
-    json_decref(results);
-    return result;
-}
-
 static void gather_rows(const struct ovnha_context *context, ovnha_msec deadline,
                         struct ovnha_facts *facts)
 {
     for (size_t i = 0; i < facts->settings.n_dbs; i++) {
         struct ovnha_server_facts *server = &facts->server[i];
-        struct ovnha_row_wanted wanted[OVNHA_LINKS_ROWS_MAX];
         char listener[OVNHA_METHOD_SIZE];
         struct ovnha_err err = {""};
-        json_t *changes;
+        bool clients, replicas;
 
         if (!server->answered || server->sync.state != OVNHA_SYNC_ACTIVE) {
             continue;
         }
         ovnha_source_replicas_listener(facts, i, listener);
-        ovnha_links_rows(context, facts, i, listener, wanted);
-        wanted[1].dscp = NULL; /* who writes the row asks the server for it */
-        if (ovnha_gather_row_changes(context->paths.socket[i],
-                                     facts->settings.db[i].database, wanted, &changes,
-                                     deadline, &err) == OVNHA_OK) {
-            server->rows_in_place = changes ? OVNHA_NO : OVNHA_YES;
+        if (ovnha_client_listeners_check(context, facts, i, &clients, deadline, &err) ==
+                OVNHA_OK &&
+            ovnha_replica_listeners_check(context, facts, i, listener, &replicas, deadline,
+                                          &err) == OVNHA_OK) {
+            server->rows_in_place = clients && replicas ? OVNHA_YES : OVNHA_NO;
         } else {
             ovnha_text_copy(server->trouble, sizeof server->trouble, err.text);
         }
-        json_decref(changes);
     }
 }
 

@@ -51,12 +51,4 @@ void ovnha_gather_northd(const struct ovnha_context *context, ovnha_msec deadlin
 void ovnha_gather_rows(const struct ovnha_context *context, ovnha_msec deadline,
                        struct ovnha_facts *facts);
 
-/* What is to be written so that OVNHA_LINKS_ROWS_MAX of our rows are as wanted; NULL:
- * nothing. */
-enum ovnha_result ovnha_gather_row_changes(const char *socket,
-                                           const struct ovnha_database *database,
-                                           const struct ovnha_row_wanted *wanted,
-                                           json_t **changes, ovnha_msec deadline,
-                                           struct ovnha_err *err) OVNHA_MUST_USE;
-
 #endif

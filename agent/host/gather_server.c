@@ -10,22 +10,26 @@
 #include <ovnha/unixctl.h>
 
 #include "agent/base/log.h"
+#include "client_listeners.h"
+#include "replica_listeners.h"
 
-static void read_remotes(const struct ovnha_db_settings *db, char *list,
+/* A bare TCP remote accepts writes.  It is reported under a name that no plan asks for,
+ * so that a monitor replaces it. */
+static void read_remotes(const struct ovnha_context *context, size_t i, char *list,
                          struct ovnha_server_facts *server)
 {
     char clients[OVNHA_METHOD_SIZE], *rest = list;
 
-    snprintf(clients, sizeof clients, "db:%s,%s,%s", db->database->schema,
-             db->database->root_table, db->database->connections);
+    ovnha_client_listeners_remote(context->params.settings.db[i].database, clients);
     for (char *remote = strsep(&rest, "\n"); remote; remote = strsep(&rest, "\n")) {
         if (strcmp(remote, clients) == 0) {
             server->clients_open = true;
         } else if (strncmp(remote, "ptcp:", 5) == 0 || strncmp(remote, "pssl:", 5) == 0) {
-            /* Two of them are one too many, whichever is ours: a name that fits none
-             * has both closed and the right one opened. */
             ovnha_text_copy(server->replicas_open, sizeof server->replicas_open,
-                            server->replicas_open[0] ? "several" : remote);
+                            "writable");
+        } else if (strcmp(remote, OVNHA_REPLICA_LISTENERS_REMOTE) == 0 &&
+                   !server->replicas_open[0]) {
+            ovnha_replica_listeners_first(context, i, server->replicas_open);
         }
     }
 }
@@ -107,7 +111,7 @@ void ovnha_gather_server(const struct ovnha_context *context, size_t i,
         }
     }
     if (server->answered) {
-        read_remotes(db, replies[REMOTES], server);
+        read_remotes(context, i, replies[REMOTES], server);
     }
     if (result != OVNHA_OK) {
         ovnha_text_copy(server->trouble, sizeof server->trouble, err.text);

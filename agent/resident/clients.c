@@ -66,7 +66,7 @@ static json_t *list_clients(const struct resident *r)
 {
     struct ovnha_client *client = malloc(CLIENTS_MAX * sizeof *client);
     const size_t n =
-        client ? ovnha_client_sessions(&r->facts.settings, client, CLIENTS_MAX) : 0;
+        client ? ovnha_client_sessions(&r->context.params, client, CLIENTS_MAX) : 0;
     json_t *list = json_array();
 
     for (size_t i = 0; i < n; i++) {
@@ -144,7 +144,7 @@ static void heard(uint32_t nodeid, json_t *message, void *aux)
     }
     /* Another node serves at the address by now. */
     if (!ovnha_client_address_is_here(address_of(r))) {
-        (void)ovnha_client_end_stranded(&r->facts.settings);
+        (void)ovnha_client_end_stranded(&r->context.params);
     }
 }
 

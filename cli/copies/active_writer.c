@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Reaches the active server the way the local replica does.
+/* Reaches the active server on an unrestricted client port.
  *
  * TLS is left to Open vSwitch.  ovsdb-client takes a transaction only as an argument,
  * which limits it to 128 kB, so a temporary ovsdb-server relay forwards it instead. */
@@ -20,6 +20,8 @@
 #include <ovnha/ovsdb.h>
 #include <ovnha/text.h>
 #include <ovnha/unix_connect.h>
+
+#include "libovnha/rules/connections.h"
 
 #define ARGUMENTS_MAX 16
 #define CONNECT_MS    60000
@@ -163,15 +165,88 @@ static enum ovnha_result start_relay(struct ovnha_active_writer *writer,
     return result ? result : await_relay(writer, name, source, deadline, err);
 }
 
+/* The address in `source`, an active method such as "tcp:[2001:db8::1]:6643". */
+static bool source_address(const char *source, char addr[OVNHA_ADDR_SIZE])
+{
+    const char *first = strchr(source, ':'), *last = strrchr(source, ':');
+    char text[OVNHA_METHOD_SIZE];
+    enum ovnha_family family;
+
+    if (first == last) {
+        return false;
+    }
+    snprintf(text, sizeof text, "%.*s", (int)(last - first - 1), first + 1);
+    return ovnha_addr_parse(text, addr, &family, NULL) == OVNHA_OK;
+}
+
+/* Picks an unrestricted listener, preferably our own.  One on all addresses is reached
+ * at the address of the replication source. */
+static bool pick_listener(json_t *rows, const char *source,
+                          char method[OVNHA_METHOD_SIZE])
+{
+    method[0] = '\0';
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        struct ovnha_connection row;
+
+        ovnha_connection_parse(json_array_get(rows, i), &row);
+        const bool is_wildcard = !strcmp(row.addr, "0.0.0.0") || !strcmp(row.addr, "::");
+
+        if (row.addr[0] && !row.role[0] && !row.read_only &&
+            (row.owner[0] || !method[0]) &&
+            (!is_wildcard || source_address(source, row.addr))) {
+            ovnha_method_active(method, row.protocol, row.addr, row.port);
+        }
+    }
+    return method[0] != '\0';
+}
+
+/* The replication port is read-only, but the local replica has the Connection table. */
+static enum ovnha_result find_listener(const struct ovnha_aside_place *place,
+                                       const char *source, char method[OVNHA_METHOD_SIZE],
+                                       ovnha_msec deadline, struct ovnha_err *err)
+{
+    const struct ovnha_database *database = ovnha_database_find(place->db);
+    json_t *query = ovnha_connections_query(database), *results = NULL;
+    struct ovnha_ovsdb *db = NULL;
+    enum ovnha_result result = ovnha_ovsdb_open(place->socket, deadline, &db, err);
+
+    if (result == OVNHA_OK) {
+        result =
+            ovnha_ovsdb_transact(db, database->schema, query, &results, deadline, err);
+    }
+    if (result == OVNHA_OK &&
+        !pick_listener(json_object_get(json_array_get(results, 0), "rows"), source,
+                       method)) {
+        result =
+            ovnha_fail(err, OVNHA_ERR_MISSING,
+                       "%s has no listener that accepts unrestricted writes: run the "
+                       "script that 'ovnha salvage NAME' prints on the active node",
+                       database->schema);
+    }
+    ovnha_ovsdb_close(db);
+    json_decref(query);
+    json_decref(results);
+    return result;
+}
+
 enum ovnha_result ovnha_active_writer_open(struct ovnha_active_writer *writer,
                                            const struct ovnha_aside_place *place,
                                            const struct ovnha_sync_status *status,
                                            ovnha_msec deadline, struct ovnha_err *err)
 {
-    const char *method =
-        status->state == OVNHA_SYNC_ACTIVE ? place->socket : status->source;
+    char listener[OVNHA_METHOD_SIZE];
+    const char *method = place->socket;
 
     *writer = (struct ovnha_active_writer){.relay = OVNHA_CHILD_NONE};
+    if (status->state != OVNHA_SYNC_ACTIVE) {
+        const enum ovnha_result result =
+            find_listener(place, status->source, listener, deadline, err);
+
+        if (result != OVNHA_OK) {
+            return result;
+        }
+        method = listener;
+    }
     if (strncmp(method, "ssl:", 4) == 0) {
         return start_relay(writer, place, method, deadline, err);
     }

@@ -5,6 +5,8 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/rules/candidacy.c \
 	libovnha/rules/compaction.c \
 	libovnha/rules/condition.c \
+	libovnha/rules/connections.c \
+	libovnha/rules/connections.h \
 	libovnha/rules/continuity.c \
 	libovnha/rules/replace_stream.c \
 	libovnha/rules/replace_stream.h \

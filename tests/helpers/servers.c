@@ -11,13 +11,13 @@
 #include <ovnha/marks.h>
 #include <ovnha/ovsdb.h>
 #include <ovnha/process_handle.h>
-#include <ovnha/rows.h>
 #include <ovnha/spawn.h>
 #include <ovnha/tail.h>
 #include <ovnha/text.h>
 
 #include "agent/base/database_directory.h"
 #include "agent/cluster/nodes.h"
+#include "agent/host/client_listeners.h"
 #include "agent/host/client_sessions.h"
 #include "agent/host/database_file.h"
 #include "agent/host/execute_steps.h"
@@ -29,6 +29,7 @@
 #include "agent/host/file_sync.h"
 #include "agent/host/gather.h"
 #include "agent/host/port_check.h"
+#include "agent/host/replica_listeners.h"
 #include "agent/host/schema_check.h"
 #include "agent/host/set_aside.h"
 #include "agent/host/stream.h"
@@ -336,18 +337,26 @@ enum ovnha_result ovnha_ovsdb_transact(struct ovnha_ovsdb *db, const char *schem
 }
 
 /* They are, as soon as they were written. */
-enum ovnha_result ovnha_rows_compare(const struct ovnha_database *database,
-                                     const struct ovnha_row_wanted *wanted, size_t n,
-                                     json_t *results, json_t **operations,
-                                     struct ovnha_err *err)
+enum ovnha_result ovnha_client_listeners_check(const struct ovnha_context *context,
+                                               const struct ovnha_facts *facts, size_t i,
+                                               bool *up_to_date, ovnha_msec deadline,
+                                               struct ovnha_err *err)
 {
-    (void)database;
-    (void)wanted;
-    (void)n;
-    (void)results;
-    (void)err;
-    *operations = NULL;
-    return OVNHA_OK;
+    struct ovnha_ovsdb *db;
+
+    (void)facts;
+    *up_to_date = true;
+    return ovnha_ovsdb_open(context->paths.socket[i], deadline, &db, err);
+}
+
+enum ovnha_result ovnha_replica_listeners_check(const struct ovnha_context *context,
+                                                const struct ovnha_facts *facts, size_t i,
+                                                const char *first, bool *up_to_date,
+                                                ovnha_msec deadline,
+                                                struct ovnha_err *err)
+{
+    (void)first;
+    return ovnha_client_listeners_check(context, facts, i, up_to_date, deadline, err);
 }
 
 /* There are no files that a tail could be read from, so all rows are compared. */

@@ -79,9 +79,9 @@ for node in 1 3; do
 	expect $node monitor 0 "${as_unpromoted[@]}"
 done
 is "only node2 listens" "$(listening)" "$vip:6641 $vip:6642 127.0.0.2:6643 127.0.0.2:6644"
-is "and only its replicas' row is there" \
-	"$(nbctl 2 --bare --columns=target find Connection external_ids:ovnha-owner=ovndb/replicas)" \
-	ptcp:6643:127.0.0.2
+is "and only its replication listener is configured" "$(replica_listeners 2 nb)" ptcp:06643:127.0.0.2,60000
+is "the former active has detached its listener database" \
+	"$(ctl 1 nb ovsdb-server/list-dbs | paste -sd' ')" "OVN_Northbound _Server"
 
 expecting="node2 dies, node3 takes over"
 kill_hard 2 nb

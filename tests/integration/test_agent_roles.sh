@@ -58,21 +58,23 @@ ok "Northbound accepts writes at master_ip" \
 	ovn-nbctl --timeout=30 --db="tcp:$vip:6641" ls-add sw0
 ok "so does Southbound" \
 	ovn-sbctl --timeout=30 --db="tcp:$vip:6642" chassis-add ch0 geneve 192.0.2.1
-is "the session of before promote can write now" \
-	"$(session_word early OVN_Northbound "$(insert_switch early)")" ok
+# Attaching or detaching the listener database ends sessions that do not watch for such changes.
+is "the session of before promote is over" \
+	"$(session_word early OVN_Northbound "$(insert_switch no)")" lost
+opens unix "$(socket 1 nb)"
+is "a new one can write" "$(session_word unix OVN_Northbound "$(insert_switch early)")" ok
 is "northd is active" "$(northd_status 1)" "Status: active"
 ok_within 60 "northd fills Southbound" has_datapath 1 sw0
 
 rows() { # NODE nb|sb: target, probe and owner of each Connection row
 	"$2ctl" "$1" --bare --no-headings --format=csv --data=bare \
-		--columns=target,inactivity_probe,external_ids list Connection | sort
+		--columns=target,inactivity_probe,external_ids list Connection |
+		sed 's/ovnha-applied=[^ ]* //' | sort
 }
 is "our rows are in Northbound" "$(rows 1 nb)" \
-	"ptcp:6641:$vip,60000,ovnha-owner=ovndb/clients
-ptcp:6643:127.0.0.1,60000,ovnha-owner=ovndb/replicas"
+	"ptcp:6641:$vip,60000,ovnha-owner=ovndb/clients"
 is "and in Southbound" "$(rows 1 sb)" \
-	"ptcp:6642:$vip,60000,ovnha-owner=ovndb/clients
-ptcp:6644:127.0.0.1,60000,ovnha-owner=ovndb/replicas"
+	"ptcp:6642:$vip,60000,ovnha-owner=ovndb/clients"
 ok "memory says active" grep -q '"role": "active"' "$(memory 1)"
 
 expecting="an active"
@@ -108,10 +110,11 @@ expecting="from active"
 expect 1 demote 0
 is "both are backups" "$(state 1 nb) $(state 1 sb)" "backup backup"
 is "no TCP listener is left" "$(listening)" ""
-is "a unix session of before demote is refused" \
-	"$(session_word early OVN_Northbound "$(insert_switch late)")" refused
+is "a unix session of before demote is over" \
+	"$(session_word unix OVN_Northbound "$(insert_switch late)")" lost
 is "so is one with Southbound" \
-	"$(session_word south-unix OVN_Southbound "$(insert_zone late)")" refused
+	"$(session_word south-unix OVN_Southbound "$(insert_zone late)")" lost
+refused "a new one cannot write" nbctl 1 ls-add late
 for name in tcp replica; do
 	is "the TCP session '$name' of before demote is over" \
 		"$(session_word $name OVN_Northbound "$(insert_switch late)")" lost
@@ -140,7 +143,7 @@ ok_within 30 "and is listened on" listens 127.0.0.7:7001
 is "so do the SSL settings" \
 	"$(nbctl 1 --bare --columns=private_key,certificate,ca_cert list SSL | paste -sd' ')" \
 	"/key /cert /ca"
-is "ours are not there twice" "$(rows 1 nb | grep -c ovnha-owner)" 2
+is "ours are not there twice" "$(rows 1 nb | grep -c ovnha-owner)" 1
 
 # --- a changed configuration ----------------------------------------------------------------
 
@@ -148,13 +151,10 @@ expecting="a changed probe interval"
 expect 1 reload-agent 0 OCF_RESKEY_inactive_probe_interval=17000
 is "it is in our clients' rows, and in no other" "$(rows 1 nb) $(rows 1 sb)" \
 	"ptcp:6641:$vip,17000,ovnha-owner=ovndb/clients
-ptcp:6643:127.0.0.1,60000,ovnha-owner=ovndb/replicas
-ptcp:7001:127.0.0.7,7000,mine=yes ptcp:6642:$vip,17000,ovnha-owner=ovndb/clients
-ptcp:6644:127.0.0.1,60000,ovnha-owner=ovndb/replicas"
+ptcp:7001:127.0.0.7,7000,mine=yes ptcp:6642:$vip,17000,ovnha-owner=ovndb/clients"
 expecting="a changed probe interval towards replicas"
 expect 1 reload-agent 0 OCF_RESKEY_inactive_probe_interval_to_master=23000
-ok "it is in the replicas' row" \
-	grep -qx 'ptcp:6643:127.0.0.1,23000,ovnha-owner=ovndb/replicas' <(rows 1 nb)
+is "it is in the replicas' row" "$(replica_listeners 1 nb)" ptcp:06643:127.0.0.1,23000
 
 # A row at all addresses serves ours, too; two listeners on one port there cannot be.
 nbctl 1 -- --id=@c create Connection 'target="ptcp:6641"' -- add NB_Global . connections @c \
@@ -163,7 +163,7 @@ expecting="a user's wildcard row"
 expect 1 demote 0
 expect 1 promote 0
 refused "our row is left out" grep -q "ptcp:6641:$vip" <(rows 1 nb)
-ok "the replicas' one is not" grep -q "ptcp:6643:127.0.0.1" <(rows 1 nb)
+ok "the replicas' one is not" listens 127.0.0.1:6643
 ok_within 30 "the user's row serves" ovn-nbctl --timeout=30 --db="tcp:$vip:6641" ls-add wild
 
 expecting="and then to stop"

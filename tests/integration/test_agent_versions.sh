@@ -85,20 +85,6 @@ aside() { # NODE: what was set aside, the time left out
 # What the cluster would say and take, for the monitors of NODE.
 mkdir "$work/bin"
 host_path=$work/bin:$host_path
-cluster_says_promoted() { # NODE PROMOTED
-	cat >"$work/bin/crm_mon" <<END
-#!/bin/sh
-cat <<XML
-<pacemaker-result><summary><cluster_options maintenance-mode="false"/></summary>
-<nodes><node name="node$1" maintenance="false"/><node name="node$2" maintenance="false"/></nodes>
-<resources><clone id="c" managed="true">
-<resource id="ovndb" role="Promoted" managed="true"><node name="node$2"/></resource>
-<resource id="ovndb" role="Unpromoted" managed="true"><node name="node$1"/></resource>
-</clone></resources></pacemaker-result>
-XML
-END
-	chmod 755 "$work/bin/crm_mon"
-}
 printf '#!/bin/sh\necho "$*" >>%s/scores\n' "$work" >"$work/bin/attrd_updater"
 chmod 755 "$work/bin/attrd_updater"
 

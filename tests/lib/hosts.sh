@@ -125,6 +125,24 @@ as_promoted=(OCF_RESKEY_CRM_meta_interval=10000 OCF_RESKEY_CRM_meta_role=Promote
 # shellcheck disable=SC2034
 as_unpromoted=(OCF_RESKEY_CRM_meta_interval=30000 OCF_RESKEY_CRM_meta_role=Unpromoted)
 
+# What crm_mon reports to the monitors from now on.
+cluster_says_promoted() { # NODE PROMOTED
+	mkdir -p "$work/bin"
+	[[ $host_path == "$work/bin:"* ]] || host_path=$work/bin:$host_path
+	cat >"$work/bin/crm_mon" <<END
+#!/bin/sh
+cat <<XML
+<pacemaker-result><summary><cluster_options maintenance-mode="false"/></summary>
+<nodes><node name="node$1" maintenance="false"/><node name="node$2" maintenance="false"/></nodes>
+<resources><clone id="c" managed="true">
+<resource id="ovndb" role="Promoted" managed="true"><node name="node$2"/></resource>
+<resource id="ovndb" role="Unpromoted" managed="true"><node name="node$1"/></resource>
+</clone></resources></pacemaker-result>
+XML
+END
+	chmod 755 "$work/bin/crm_mon"
+}
+
 # post_promote NODE PROMOTED: tell NODE that PROMOTED was promoted
 post_promote() {
 	run "$1" notify OCF_RESKEY_CRM_meta_notify_type=post \
@@ -157,6 +175,11 @@ sbctl() { # NODE COMMAND...
 	db=$(socket "$1" sb)
 	shift
 	ovn-sbctl --timeout=30 --no-leader-only --db="$db" "$@"
+}
+
+replica_listeners() { # NODE nb|sb: TARGET,PROBE of each, sorted, in one line
+	ovsdb-client --format=csv --data=bare --no-headings dump "$(socket "$1" "$2")" OVNHA_Listeners \
+		Connection inactivity_probe target | awk -F, 'NF == 2 { print $2 "," $1 }' | sort | paste -sd' '
 }
 
 switches() { # NODE: the names of all logical switches, sorted, in one line

@@ -28,7 +28,7 @@
 #define ADDRESS "192.0.2.9"
 #define CLIENT  "127.0.0.1"
 
-static struct ovnha_settings settings;
+static struct ovnha_params params;
 
 /* A network of this test's own, in which it may do everything. */
 static int own_network(void **state)
@@ -52,9 +52,10 @@ static int own_network(void **state)
     snprintf(lo.ifr_name, sizeof lo.ifr_name, "lo:1");
     assert_int_equal(ioctl(fd, SIOCSIFADDR, &lo), 0);
     close(fd);
-    settings.n_dbs = 1;
-    settings.db[0].port = PORT;
-    ovnha_text_copy(settings.master_ip, sizeof settings.master_ip, ADDRESS);
+    params.settings.n_dbs = 1;
+    params.settings.db[0].database = &ovnha_databases[0];
+    params.settings.db[0].port = PORT;
+    ovnha_text_copy(params.settings.master_ip, sizeof params.settings.master_ip, ADDRESS);
     return 0;
 }
 
@@ -143,17 +144,23 @@ static void test_listed(void **state)
 
     (void)state;
     make(&c, ADDRESS, CLIENT);
-    assert_int_equal(ovnha_client_sessions(&settings, client, 5), 1);
+    assert_int_equal(ovnha_client_sessions(&params, client, 5), 1);
     assert_string_equal(client[0].addr, CLIENT);
     assert_int_equal(client[0].port, c.port);
     assert_int_equal(client[0].server_port, PORT);
+    params.settings.db[0].port = PORT + 1;
+    assert_int_equal(ovnha_client_sessions(&params, client, 5), 0);
+    params.given[0].privileged_port = PORT;
+    assert_int_equal(ovnha_client_sessions(&params, client, 5), 1);
+    params.given[0].privileged_port = 0;
+    params.settings.db[0].port = PORT;
     end(&c);
 
     make(&own, ADDRESS, ADDRESS);
-    assert_int_equal(ovnha_client_sessions(&settings, client, 5), 0);
+    assert_int_equal(ovnha_client_sessions(&params, client, 5), 0);
     end(&own);
     make(&own, "127.0.0.3", CLIENT);
-    assert_int_equal(ovnha_client_sessions(&settings, client, 5), 0);
+    assert_int_equal(ovnha_client_sessions(&params, client, 5), 0);
     end(&own);
 }
 
@@ -220,12 +227,12 @@ static void test_stranded(void **state)
 
     (void)state;
     make(&own, ADDRESS, ADDRESS);
-    assert_int_equal(ovnha_client_end_stranded(&settings), 1);
+    assert_int_equal(ovnha_client_end_stranded(&params), 1);
     assert_int_equal(read_error(own.client), ECONNABORTED);
     end(&own);
 
     make(&other, ADDRESS, CLIENT);
-    assert_int_equal(ovnha_client_end_stranded(&settings), 0);
+    assert_int_equal(ovnha_client_end_stranded(&params), 0);
     end(&other);
 }
 

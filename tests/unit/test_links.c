@@ -31,20 +31,15 @@ static struct ovnha_facts facts = {.settings = {.n_dbs = 1,
 /* What the rows of further links listen at, in one line. */
 static const char *rows(const struct ovnha_context *context)
 {
-    static char text[512];
-    struct ovnha_row_wanted wanted[OVNHA_LINKS_ROWS_MAX];
+    static char text[2048];
+    char methods[OVNHA_LINKS_MAX][OVNHA_METHOD_SIZE];
+    const size_t n = ovnha_links_further_listeners(context, &facts, 0, methods);
 
     text[0] = '\0';
-    ovnha_links_rows(context, &facts, 0, "ptcp:6643:192.0.2.1", wanted);
-    assert_string_equal(wanted[1].target, "ptcp:6643:192.0.2.1");
-    for (size_t i = OVNHA_ROWS_N; i < OVNHA_LINKS_ROWS_MAX; i++) {
+    for (size_t i = 0; i < n; i++) {
         const size_t used = strlen(text);
 
-        if (wanted[i].target[0]) {
-            snprintf(text + used, sizeof text - used, "%s%s %s", used ? ", " : "",
-                     wanted[i].owner, wanted[i].target);
-            assert_int_equal(wanted[i].probe_ms, 60000);
-        }
+        snprintf(text + used, sizeof text - used, "%s%s", used ? ", " : "", methods[i]);
     }
     return text;
 }
@@ -74,8 +69,8 @@ static void test_rows(void **state)
     ovnha_text_copy(facts.self, OVNHA_NODE_SIZE, "node2");
     assert_string_equal(rows(&context), ""); /* the nodes are not known yet */
     assert_int_equal(ovnha_nodes_write(&context, &nodes, NULL), OVNHA_OK);
-    assert_string_equal(rows(&context), "ovndb/replicas-2 ptcp:6643:198.51.100.2, "
-                                        "ovndb/replicas-4 ptcp:6643:[2001:db8::2]");
+    assert_string_equal(rows(&context),
+                        "ptcp:6643:198.51.100.2, ptcp:6643:[2001:db8::2]");
 
     /* Whoever names an address means that one. */
     context.params.node_addresses.n = 1;
@@ -87,16 +82,6 @@ static void test_rows(void **state)
     assert_string_equal(rows(&context), "");
     unlink(context.paths.nodes);
     rmdir(directory);
-}
-
-static void test_dscp(void **state)
-{
-    (void)state;
-    assert_string_equal(ovnha_links_dscp("ovsdb-server (Open vSwitch) 3.1.0\n"), "0");
-    assert_string_equal(ovnha_links_dscp("ovsdb-server (Open vSwitch) 2.17.9"), "0");
-    assert_string_equal(ovnha_links_dscp("ovsdb-server (Open vSwitch) 3.3.1"), "48");
-    assert_string_equal(ovnha_links_dscp("ovsdb-server (Open vSwitch) 4.0.0"), "48");
-    assert_string_equal(ovnha_links_dscp("no number"), "48");
 }
 
 /*
@@ -154,7 +139,6 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_rows),
-        cmocka_unit_test(test_dscp),
         cmocka_unit_test(test_source),
     };
 

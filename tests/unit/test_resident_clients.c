@@ -44,10 +44,10 @@ uint64_t ovnha_client_accepted(void)
     return 7;
 }
 
-size_t ovnha_client_sessions(const struct ovnha_settings *settings,
+size_t ovnha_client_sessions(const struct ovnha_params *params,
                              struct ovnha_client *client, size_t max)
 {
-    (void)settings;
+    (void)params;
     assert_true(n_sessions <= max);
     memset(client, 0, n_sessions * sizeof *client);
     n_looks++;

@@ -1,0 +1,157 @@
+#!/bin/bash
+# SPDX-License-Identifier: Apache-2.0
+#
+# The active server's listeners beside an administrator's Connection rows and those of earlier
+# versions.  Replication ports stay read-only, and no client listener becomes weaker.
+
+set -eu
+# shellcheck source=tests/lib/tap.sh
+. "$OVNHA_SRCDIR/tests/lib/tap.sh"
+# shellcheck source=tests/lib/hosts.sh
+. "$OVNHA_SRCDIR/tests/lib/hosts.sh"
+
+openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=chassis1 -days 2 \
+	-keyout key.pem -out cert.pem 2>/dev/null
+tls=(--private-key="$work/key.pem" --certificate="$work/cert.pem" --ca-cert="$work/cert.pem")
+use_tls=(OCF_RESKEY_sb_master_protocol=ssl OCF_RESKEY_ovn_sb_db_privkey="$work/key.pem"
+	OCF_RESKEY_ovn_sb_db_cert="$work/cert.pem" OCF_RESKEY_ovn_sb_db_cacert="$work/cert.pem")
+config+=(OCF_RESKEY_guard=no)
+
+rows() { # nb|sb [COLUMNS]
+	"$1ctl" 1 --format=csv --data=bare --no-headings --columns="${2-target}" list Connection |
+		sort | paste -sd' '
+}
+
+add_row() { # nb|sb TARGET [COLUMN=VALUE...]
+	"$1ctl" 1 -- --id=@c create Connection "target=\"$2\"" "${@:3}" \
+		-- add "${1^^}_Global" . connections @c >/dev/null
+}
+
+# Prints what becomes of an insert: written, read-only, denied (by RBAC) or unreachable.
+write() { # METHOD SCHEMA
+	local reply row="{\"name\":\"set$RANDOM$RANDOM\"}"
+	reply=$(ovsdb-client --timeout=10 "${tls[@]}" transact "$1" \
+		"[\"$2\",{\"op\":\"insert\",\"table\":\"Address_Set\",\"row\":$row}]" 2>&1) || true
+	case $reply in
+	'[{"uuid"'*) echo written ;;
+	*'read only mode'*) echo read-only ;;
+	*'RBAC rules'*) echo denied ;;
+	*) echo unreachable ;;
+	esac
+}
+
+monitor() { expect 1 monitor 8 "${as_promoted[@]}"; }
+
+restart() {
+	run 1 demote
+	run 1 stop
+	expect 1 start 0
+	expect 1 promote 0
+}
+
+# A monitor repairs only an instance that the cluster has promoted.
+cluster_says_promoted 2 1
+restart
+
+expecting="replication ports"
+is "the Northbound replication port takes no write" "$(write tcp:127.0.0.1:6643 OVN_Northbound)" read-only
+# Where a schema has RBAC, the listener's role is checked first.
+is "the Southbound replication port takes no write" "$(write tcp:127.0.0.1:6644 OVN_Southbound)" denied
+refused "nor a schema conversion" \
+	ovsdb-client convert tcp:127.0.0.1:6643 /usr/share/ovn/ovn-nb.ovsschema
+add_row sb ptcp:6644:127.0.0.1
+add_row nb ptcp:6643
+monitor
+is "a user's row with the same target does not make it writable" \
+	"$(write tcp:127.0.0.1:6644 OVN_Southbound)" denied
+restart
+is "nor after a promotion" "$(write tcp:127.0.0.1:6644 OVN_Southbound)" denied
+is "nor does a row for all addresses" "$(write tcp:127.0.0.1:6643 OVN_Northbound)" read-only
+nbctl 1 del-connection
+sbctl 1 del-connection
+ovsdb-client transact "$(socket 1 nb)" \
+	'["OVNHA_Listeners",{"op":"update","table":"Connection","where":[],"row":{"read_only":false}}]' >reply
+ok "not even a privileged client can clear the read-only flag" grep -q 'constraint violation' reply
+ovsdb-client transact "$(socket 1 nb)" '["OVNHA_Listeners",{"op":"delete","table":"Config","where":[]}]' >reply
+monitor
+is "a monitor restores a deleted listener" "$(write tcp:127.0.0.1:6643 OVN_Northbound)" read-only
+
+expecting="a server that version 0.2.0 promoted"
+ctl 1 nb ovsdb-server/remove-remote db:OVNHA_Listeners,Config,connections
+ctl 1 nb ovsdb-server/remove-db OVNHA_Listeners
+ctl 1 nb ovsdb-server/add-remote ptcp:6643:127.0.0.1
+add_row nb ptcp:6643:127.0.0.1 external_ids:ovnha-owner=ovndb/replicas
+add_row nb ptcp:6643:127.0.0.11 external_ids:ovnha-owner=ovndb/replicas-2
+add_row nb ptcp:6641:127.0.0.12 external_ids:ovnha-owner=former-name/clients
+is "its replication port takes writes" "$(write tcp:127.0.0.1:6643 OVN_Northbound)" written
+monitor
+is "after a monitor it takes no write" "$(write tcp:127.0.0.1:6643 OVN_Northbound)" read-only
+is "the obsolete rows are gone" "$(rows nb)" "ptcp:6641:$vip"
+is "the server is still active" "$(write "tcp:$vip:6641" OVN_Northbound)" written
+monitor
+
+expecting="a probe interval set on our row"
+for db in nb sb; do
+	ok "$db: 'set connection .' finds one row" "${db}ctl" 1 set connection . inactivity_probe=61000
+done
+monitor
+restart
+is "it lasts" "$(rows nb inactivity_probe) $(rows sb inactivity_probe)" "61000 61000"
+expect 1 reload-agent 0 OCF_RESKEY_inactive_probe_interval=7000
+is "until the parameter changes" "$(rows nb inactivity_probe)" 7000
+
+expecting="OVN's RBAC tutorial with default parameters"
+sbctl 1 set-ssl "$work/key.pem" "$work/cert.pem" "$work/cert.pem"
+sbctl 1 set-connection role=ovn-controller pssl:6642
+monitor
+is "no row is added beside the user's" "$(rows sb)" pssl:6642
+restart
+is "nor by a promotion" "$(rows sb)" pssl:6642
+is "a chassis is restricted" "$(write "ssl:$vip:6642" OVN_Southbound)" denied
+is "a plain client is locked out" "$(write "tcp:$vip:6642" OVN_Southbound)" unreachable
+for row in "pssl:6642:127.0.0.9" "role=ovn-controller ptcp:6642:127.0.0.9" "read-only ptcp:6642:127.0.0.9"; do
+	# shellcheck disable=SC2086 # an option and a target
+	sbctl 1 set-connection $row
+	monitor
+	is "no weaker row is added beside '$row'" "$(rows sb)" "${row##* }"
+done
+
+expecting="our row, restricted by an administrator"
+sbctl 1 del-connection
+monitor
+sbctl 1 set connection . role=ovn-controller
+monitor
+is "its role lasts" "$(rows sb target,role)" "ptcp:6642:$vip,ovn-controller"
+sbctl 1 set connection . 'target="pssl:6642"'
+monitor
+monitor
+is "and so does TLS" "$(rows sb target,role,external_ids)" "pssl:6642,ovn-controller,"
+sbctl 1 del-connection
+
+expecting="sb_rbac_role"
+expect 1 validate-all 6 "sb_rbac_role: 'ovn-controller' requires TLS" OCF_RESKEY_sb_rbac_role=ovn-controller
+expect 1 validate-all 6 "sb_rbac_role: 'a b' is not a role name" "${use_tls[@]}" "OCF_RESKEY_sb_rbac_role=a b"
+expect 1 validate-all 6 "sb_privileged_port: '6644' is the port of" OCF_RESKEY_sb_privileged_port=6644
+plain=("${config[@]}")
+config+=("${use_tls[@]}" OCF_RESKEY_sb_rbac_role=ovn-controller OCF_RESKEY_sb_privileged_port=16642)
+restart
+is "the client port is restricted" "$(write "ssl:$vip:6642" OVN_Southbound)" denied
+is "the privileged port is not" "$(write "ssl:$vip:16642" OVN_Southbound)" written
+ovsdb-client "${tls[@]}" transact "ssl:$vip:6642" \
+	'["OVNHA_Listeners",{"op":"delete","table":"Config","where":[]}]' >reply
+ok "a chassis cannot write to the listener database" grep -q 'RBAC rules' reply
+sbctl 1 set-connection pssl:6642
+is "a user's row without a role is unrestricted" "$(write "ssl:$vip:6642" OVN_Southbound)" written
+monitor
+is "until the next monitor" "$(write "ssl:$vip:6642" OVN_Southbound)" denied
+sbctl 1 del-connection
+monitor
+
+expecting="RBAC is turned off"
+config=("${plain[@]}")
+restart
+is "one unrestricted row is left" "$(rows sb target,role)" "ptcp:6642:$vip,"
+run 1 demote
+expect 1 stop 0
+
+finish

@@ -207,6 +207,11 @@ has_previous_files() { # HOST
 	on "$1" sh -c "ls /var/lib/ovnha/$RESOURCE/previous/nb.*.db /var/lib/ovn/ovnha-previous.nb.*"
 }
 
+replication_is_read_only() { # HOST
+	answers '*read only mode*' on "$1" ovsdb-client transact "tcp:$(address "$1"):6643" \
+		'["OVN_Northbound",{"op":"delete","table":"Meter","where":[]}]'
+}
+
 # The role goes to an old node while there are new ones.  In the end all nodes are old.
 downgrade() {
 	local first second active without_record=
@@ -221,8 +226,9 @@ downgrade() {
 	is_well "back: the role"
 	under_way "back: $active, a replica that runs" "$active" released
 	under_way "and up: $first, the active that runs" "$first" present
+	ok_within "$LIMIT" "and up: its replication port takes no write" replication_is_read_only "$first"
 	under_way "back: $second, a replica that runs" "$second" released
-	under_way "back: $first, the active that runs" "$first" released
+	in_maintenance "back: $first, the active" "$first" released
 }
 
 need_cluster_software

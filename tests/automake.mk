@@ -19,6 +19,7 @@ unit_tests = \
 	tests/unit/test_content_digest \
 	tests/unit/test_continuity \
 	tests/unit/test_control_server \
+	tests/unit/test_connections \
 	tests/unit/test_convert \
 	tests/unit/test_decide \
 	tests/unit/test_doctor \

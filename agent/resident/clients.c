@@ -220,7 +220,8 @@ static void begin_waking(struct resident *r)
  * The queue of new connections.
  */
 
-static void lengthen(struct resident *r, size_t i, struct ovnha_client_queue *queue)
+static void lengthen(struct resident *r, size_t i, uint16_t port,
+                     struct ovnha_client_queue *queue)
 {
     const struct ovnha_db_settings *db = &r->facts.settings.db[i];
     struct ovnha_err err;
@@ -229,8 +230,7 @@ static void lengthen(struct resident *r, size_t i, struct ovnha_client_queue *qu
         OVNHA_OK) {
         qb_log(LOG_NOTICE, "%s: %s", db->database->name, err.text);
     }
-    *queue =
-        ovnha_client_queue_find(address_of(r), db->port); /* the kernel has a limit */
+    *queue = ovnha_client_queue_find(address_of(r), port); /* the kernel has a limit */
 }
 
 /* Once for each socket: a server opens another one when its remotes change. */
@@ -241,13 +241,27 @@ static void see_to_queue(struct resident *r, size_t i, struct ovnha_client_queue
     }
     r->clients.queue[i] = queue.inode;
     if (r->context.params.long_client_queue) {
-        lengthen(r, i, &queue);
+        lengthen(r, i, r->facts.settings.db[i].port, &queue);
     }
     if (queue.length < WOKEN_AT_ONCE && !r->clients.crowded) {
         r->clients.crowded = true;
         qb_log(LOG_INFO,
                "%s: %u new connections may wait: clients are told a few at a time",
                r->facts.settings.db[i].database->name, queue.length);
+    }
+}
+
+static void see_to_privileged_queue(struct resident *r, size_t i)
+{
+    const uint16_t port = ovnha_params_of_db(&r->context.params, i)->privileged_port;
+
+    if (port && r->context.params.long_client_queue) {
+        struct ovnha_client_queue queue = ovnha_client_queue_find(address_of(r), port);
+
+        if (queue.inode && queue.inode != r->clients.privileged_queue[i]) {
+            r->clients.privileged_queue[i] = queue.inode;
+            lengthen(r, i, port, &queue);
+        }
     }
 }
 
@@ -262,6 +276,7 @@ static size_t see_to_queues(struct resident *r)
 
         if (queue.inode) {
             see_to_queue(r, i, queue);
+            see_to_privileged_queue(r, i);
             n++;
         }
     }

@@ -235,6 +235,7 @@ struct resident_clients {
     int step;                     /* of waking these; 0: it has not begun */
     size_t at_once;               /* in each step */
     uint32_t queue[OVNHA_DB_MAX]; /* the sockets whose queues were seen to */
+    uint32_t privileged_queue[OVNHA_DB_MAX];
     bool crowded;                 /* one of these stays short */
     ovnha_msec awaited; /* since when the servers should listen, and do not; or 0 */
 };

@@ -28,8 +28,20 @@ static bool is_full; /* the socket */
 struct ovnha_client_queue ovnha_client_queue_find(const char *address, uint16_t port)
 {
     (void)address;
-    (void)port;
-    return (struct ovnha_client_queue){.inode = 1, .length = 4096};
+    return (struct ovnha_client_queue){.inode = port + 1u, .length = 4096};
+}
+
+static uint32_t last_lengthened; /* its inode */
+
+enum ovnha_result ovnha_client_queue_lengthen(const struct ovnha_client_queue *queue,
+                                              pid_t pid, int length,
+                                              struct ovnha_err *err)
+{
+    (void)pid;
+    (void)length;
+    (void)err;
+    last_lengthened = queue->inode;
+    return OVNHA_OK;
 }
 
 bool ovnha_client_address_is_here(const char *address)
@@ -104,6 +116,7 @@ static int set_up(void **state)
 {
     *state = r = new_resident("node1");
     begin_serving(r);
+    r->context.params.settings = r->facts.settings;
     r->clients.group = (struct ovnha_group *)r;
     n_looks = n_lists_told = 0;
     return 0;
@@ -151,6 +164,15 @@ static void nobody_is_listed_while_nobody_comes(void **state)
     assert_int_equal(n_lists_told, 1);
 }
 
+static void the_privileged_port_gets_a_long_queue(void **state)
+{
+    (void)state;
+    r->context.params.long_client_queue = true;
+    r->context.params.given[0].privileged_port = 16642;
+    ovnha_resident_keep_clients(r);
+    assert_int_equal(last_lengthened, 16642 + 1);
+}
+
 static void who_finds_no_room_is_told_a_moment_later(void **state)
 {
     const struct ovnha_client clients[] = {{.addr = "127.0.0.1"}, {.addr = "127.0.0.2"}};
@@ -168,6 +190,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(a_client_that_the_first_list_lacks_is_told),
         TEST(nobody_is_listed_while_nobody_comes),
+        TEST(the_privileged_port_gets_a_long_queue),
         TEST(who_finds_no_room_is_told_a_moment_later),
     };
 

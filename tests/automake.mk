@@ -256,6 +256,7 @@ script_tests = \
 	tests/integration/test_guarded_peer.sh \
 	tests/integration/test_manual.sh \
 	tests/integration/test_metrics.sh \
+	tests/integration/test_open_ports.sh \
 	tests/integration/test_ovnha_backup.sh \
 	tests/integration/test_salvage_cases.sh \
 	tests/integration/test_salvage_round_trip.sh \
@@ -342,7 +343,9 @@ EXTRA_DIST += $(script_tests) \
 	tests/integration/salvage_cases.py \
 	tests/integration/salvage_lab.py \
 	tests/integration/salvage_round_trip.py \
+	tests/lib/access_client \
 	tests/lib/calls \
+	tests/lib/certificates.sh \
 	tests/lib/damage.sh \
 	tests/lib/db_text.h \
 	tests/lib/document.sh \

@@ -27,6 +27,8 @@ nobase_dist_doc_DATA = README CHANGELOG \
 	crm-examples/northd-separate.crm \
 	crm-examples/northd-separate.pcs \
 	crm-examples/pods.pcs \
+	crm-examples/rbac.crm \
+	crm-examples/rbac.pcs \
 	crm-examples/relay.crm \
 	crm-examples/relay.pcs \
 	crm-examples/shared-storage.crm \
@@ -69,10 +71,10 @@ nobase_dist_doc_DATA = README CHANGELOG \
 	doc/parameters.md \
 	doc/salvage.md \
 	doc/scale.md \
+	doc/security.md \
 	doc/shared-storage.md \
 	doc/status-json.md \
 	doc/status.md \
-	doc/tls.md \
 	doc/two-nodes.md \
 	doc/upgrade.md \
 	doc/verify.md \

@@ -947,7 +947,8 @@ run_text() { # WHERE DOCUMENT COMMAND [AS]
 run_step() { # DOCUMENT STEP
 	local file=$SOURCE/doc/$1.md where commands
 	where=$(document_where "$file" "$2")
-	commands=$(document_commands "$file" "$2" | sed -E "s/192\.0\.2\.[12]0\b/$VIP/g; s/192\.0\.2\.1([1-9])\b/10.77.0.\1/g")
+	commands=$(document_commands "$file" "$2" | sed -E "s/192\.0\.2\.[12]0\b/$VIP/g; s/192\.0\.2\.1([1-9])\b/10.77.0.\1/g
+		s/192\.0\.2\.254\b/10.77.0.254/g")
 	run_commands "$where" "$commands"
 }
 
@@ -963,6 +964,18 @@ run_commands() { # WHERE COMMANDS
 	else
 		on "$1" env PATH="$PREFIX/sbin:$PREFIX/bin:/usr/sbin:/usr/bin:/sbin:/bin" bash -ec "$2" </dev/null
 	fi
+}
+
+# Follows doc/security.md; the clients of the test use the nodes' certificate.  No host has a server for scp.
+set_up_tls() {
+	local host file
+	follow security authority
+	for file in ca.pem sb-ca.pem ovn.key ovn.pem; do
+		on node1 cat "/etc/ovn/$file" >"$scratch/$file"
+		for host in $(hosts); do on "$host" sh -c "umask 077; cat >/etc/ovn/$file" <"$scratch/$file"; done
+	done
+	PROTOCOL=ssl
+	TLS=(--private-key="$scratch/ovn.key" --certificate="$scratch/ovn.pem" --ca-cert="$scratch/ca.pem")
 }
 
 all_steps_were_followed() { # DOCUMENT [STEP...]: but for these, which another test follows

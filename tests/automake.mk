@@ -253,6 +253,7 @@ script_tests = \
 	tests/integration/test_agent_wrong_input.sh \
 	tests/integration/test_certificate_rotation.sh \
 	tests/integration/test_cli.sh \
+	tests/integration/test_cli_security.sh \
 	tests/integration/test_cut_off.sh \
 	tests/integration/test_guarded_peer.sh \
 	tests/integration/test_manual.sh \

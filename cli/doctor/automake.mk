@@ -11,8 +11,10 @@ cli_libcli_la_SOURCES += \
 	cli/doctor/check_operations.c \
 	cli/doctor/check_parameters.c \
 	cli/doctor/check_placement.c \
+	cli/doctor/check_security.c \
 	cli/doctor/checks.c \
-	cli/doctor/doctor.h
+	cli/doctor/doctor.h \
+	cli/doctor/doctor_security.c
 
 cli_ovnha_SOURCES += \
 	cli/doctor/doctor.c \

@@ -9,6 +9,8 @@
 
 #include "doctor.h"
 
+#define ROWS_MS 3000
+
 static int list_checks(void)
 {
     static const char *const about[] = {[OVNHA_ABOUT_CLUSTER] = "",
@@ -42,7 +44,7 @@ static void print(const struct ovnha_doctor_facts *facts,
     for (size_t i = 0; i < findings->n; i++) {
         print_finding(&findings->finding[i]);
     }
-    if (findings->n == 0) {
+    if (findings->worst == OVNHA_FINE) {
         printf("no known mistake is found\n");
     }
     for (size_t i = 0; i < ovnha_n_checks; i++) {
@@ -94,6 +96,7 @@ static int examine(const struct ovnha_cli *cli, struct ovnha_overview *all)
     struct ovnha_doctor_facts facts = {all, &all->cluster, self, {.looked = false}};
 
     if (!cli->cib) {
+        ovnha_overview_read_listeners(all, ROWS_MS);
         ovnha_doctor_look(all, self, &facts.host);
     }
     ovnha_doctor_examine(&facts, &findings);

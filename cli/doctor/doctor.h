@@ -4,6 +4,7 @@
 
 #include <stdbool.h>
 #include <stddef.h>
+#include <sys/stat.h>
 
 #include <ovnha/facts.h>
 
@@ -24,6 +25,28 @@ struct ovnha_doctor_port {
     bool replicas; /* what replicas connect to; else clients */
     bool reached;
     char why[160];
+};
+
+enum ovnha_doctor_file_kind {
+    OVNHA_FILE_KEY,
+    OVNHA_FILE_CERTIFICATE,
+    OVNHA_FILE_DATABASE,
+    OVNHA_FILE_DIRECTORY,
+};
+
+struct ovnha_doctor_file {
+    char path[512];
+    enum ovnha_doctor_file_kind kind;
+    mode_t mode;
+};
+
+#define OVNHA_DOCTOR_FILES 16
+
+struct ovnha_doctor_security {
+    /* What every user can write; keys and databases also if every user can read them. */
+    size_t n_exposed;
+    struct ovnha_doctor_file exposed[OVNHA_DOCTOR_FILES];
+    bool nb_trusts_sb_cas; /* all of them */
 };
 
 /* What only this node knows.  What was asked for may be unknown: negative numbers,
@@ -50,6 +73,7 @@ struct ovnha_doctor_host {
     long long aside_bytes;
     size_t n_ports;
     struct ovnha_doctor_port port[OVNHA_DOCTOR_PORTS];
+    struct ovnha_doctor_security security;
 };
 
 struct ovnha_doctor_facts {
@@ -87,6 +111,10 @@ void ovnha_doctor_examine(const struct ovnha_doctor_facts *facts,
 void ovnha_doctor_look(const struct ovnha_overview *all, struct ovnha_overview_node *self,
                        struct ovnha_doctor_host *host);
 
+/* Its part for the security checks; the database files are in `dbdir`. */
+void ovnha_doctor_look_at_security(const struct ovnha_overview *all, const char *dbdir,
+                                   struct ovnha_doctor_security *security);
+
 /* Whether both are the same word, in whatever case; NULL is none. */
 bool ovnha_is(const char *text, const char *word);
 
@@ -117,7 +145,9 @@ ovnha_check_run ovnha_check_fencing, ovnha_check_quorum_policy, ovnha_check_main
     ovnha_check_reachability, ovnha_check_disk, ovnha_check_set_aside,
     ovnha_check_northd_standby, ovnha_check_token, ovnha_check_links,
     ovnha_check_two_nodes, ovnha_check_node_versions, ovnha_check_clock_skew,
-    ovnha_check_mixed_guard;
+    ovnha_check_mixed_guard, ovnha_check_connections, ovnha_check_rbac,
+    ovnha_check_rbac_role, ovnha_check_rbac_northbound, ovnha_check_privileged_port,
+    ovnha_check_northd_port, ovnha_check_permissions;
 
 #define MB 1000000LL
 

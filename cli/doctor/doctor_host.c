@@ -128,16 +128,23 @@ static long long bytes_in(const char *path)
     return bytes;
 }
 
-static void look_at_disks(const char *resource, const struct ovnha_params *params,
-                          struct ovnha_doctor_host *host)
+/* The directory that the agent has noted, otherwise the parameter. */
+static const char *find_dbdir(const char *resource, const struct ovnha_params *params,
+                              char noted[512])
 {
-    char path[600], noted[512];
+    char path[600];
 
     snprintf(path, sizeof path, "%s/%s/databases", ovnha_cli_durable_dir(), resource);
-    const ssize_t n = readlink(path, noted, sizeof noted - 1);
+    const ssize_t n = readlink(path, noted, 511);
 
     noted[n > 0 ? n : 0] = '\0';
-    const char *dbdir = *noted ? noted : params->ovn_dbdir;
+    return *noted ? noted : params->ovn_dbdir;
+}
+
+static void look_at_disks(const char *resource, const struct ovnha_params *params,
+                          const char *dbdir, struct ovnha_doctor_host *host)
+{
+    char path[600];
 
     host->free_bytes = free_on(dbdir);
     host->aside_free_bytes = free_on(ovnha_cli_durable_dir());
@@ -336,12 +343,15 @@ void ovnha_doctor_look(const struct ovnha_overview *all, struct ovnha_overview_n
     static const char *const server[] = {"ovsdb-server", "--version", NULL};
     struct ovnha_cli_resource db = *all->cluster.db;
     struct ovnha_params params;
-    char text[1024];
+    char text[1024], noted[512];
 
     ovnha_params_parse_leniently(ovnha_doctor_get_parameter, &db, &params);
     *host = (struct ovnha_doctor_host){.looked = true};
     look_at_files(&params, all->may_ask, host);
-    look_at_disks(db.id, &params, host);
+    const char *dbdir = find_dbdir(db.id, &params, noted);
+
+    look_at_disks(db.id, &params, dbdir, host);
+    ovnha_doctor_look_at_security(all, dbdir, &host->security);
     ask(server, text, sizeof text);
     read_version(text, host->installed);
     if (!self->db[0].version[0]) {

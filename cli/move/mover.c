@@ -200,15 +200,17 @@ static void begin_clients(struct ovnha_cli_work *work,
     }
     for (size_t i = 0; i < ovnha_n_databases; i++) {
         const struct ovnha_database *database = &ovnha_databases[i];
+        struct ovnha_err err = {""};
 
         if (!(served & 1U << i)) {
             continue;
         }
-        if (ovnha_cli_outage_begin(cluster, database, &clients->outage[clients->n])) {
+        if (ovnha_cli_outage_begin(cluster, database, &clients->outage[clients->n],
+                                   &err)) {
             clients->n++;
         } else {
-            ovnha_cli_tell(work, "the outage of %s is not measured: no address is known",
-                           database->schema);
+            ovnha_cli_tell(work, "the outage of %s is not measured: %s", database->schema,
+                           err.text);
         }
     }
 }

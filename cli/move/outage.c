@@ -2,6 +2,7 @@
 /* A client that measures how long nobody can write. */
 #include "outage.h"
 
+#include <errno.h>
 #include <poll.h>
 #include <signal.h>
 #include <stdio.h>
@@ -20,12 +21,16 @@
 #include <ovnha/spawn.h>
 
 #include "agent/base/params.h"
+#include "cli/view/listeners.h"
 #include "cli/view/vip.h"
 
 #define ATTEMPT_MS 300
 #define TLS_MS     1000 /* a program's start, and the handshake */
 #define PAUSE_MS   10
-#define NOBODY     "00000000-0000-0000-0000-000000000000"
+#define ROWS_MS    1000
+
+#define FIRST_ATTEMPTS 3
+#define PROBE          "{\"op\":\"commit\",\"durable\":false}"
 
 /*
  * Where.
@@ -71,87 +76,139 @@ bool ovnha_cli_client_method(const struct ovnha_cli_cluster *cluster,
 struct client {
     const struct ovnha_cli_outage *outage;
     struct ovnha_ovsdb *db;
-    char tls[3][4096]; /* options of ovsdb-client */
-    char *transaction; /* as text, for it */
+    char tls[3][4096];     /* options of ovsdb-client */
+    char transaction[128]; /* as text, for it */
     json_t *operations;
     ovnha_msec last; /* success; 0: none yet */
     struct ovnha_cli_outage_result result;
 };
 
-static bool attempt_tcp(struct client *c)
+static enum ovnha_result attempt_tcp(struct client *c, struct ovnha_err *err)
 {
     const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), ATTEMPT_MS);
     json_t *results = NULL;
     enum ovnha_result result = OVNHA_OK;
 
     if (!c->db) {
-        result = ovnha_ovsdb_open(c->outage->method, deadline, &c->db, NULL);
+        result = ovnha_ovsdb_open(c->outage->method, deadline, &c->db, err);
     }
     if (result == OVNHA_OK) {
         result = ovnha_ovsdb_transact(c->db, c->outage->database->schema, c->operations,
-                                      &results, deadline, NULL);
+                                      &results, deadline, err);
     }
     json_decref(results);
     if (result != OVNHA_OK && c->db) {
         ovnha_ovsdb_close(c->db);
         c->db = NULL;
     }
-    return result == OVNHA_OK;
+    return result;
 }
 
-static bool attempt_tls(struct client *c)
+static enum ovnha_result attempt_tls(struct client *c, struct ovnha_err *err)
 {
-    const char *const argv[] = {"ovsdb-client",    "--timeout=1",  c->tls[0],
+    /* Its own timeout only ends a program that outlives this process. */
+    const char *const argv[] = {"ovsdb-client",    "--timeout=3",  c->tls[0],
                                 c->tls[1],         c->tls[2],      "transact",
                                 c->outage->method, c->transaction, NULL};
     const struct ovnha_spawn spawn = {.argv = argv};
     char *text = NULL;
-    const bool ok = ovnha_spawn_capture(&spawn, &text, 65536,
-                                        ovnha_deadline_after(ovnha_now(), TLS_MS),
-                                        NULL) == OVNHA_OK &&
-                    strstr(text, "\"count\"") && !strstr(text, "\"error\"");
+    enum ovnha_result result = ovnha_spawn_capture(
+        &spawn, &text, 65536, ovnha_deadline_after(ovnha_now(), TLS_MS), err);
 
+    if (result == OVNHA_OK && strncmp(text, "[{}]", 4) != 0) {
+        result = ovnha_fail(err, OVNHA_ERR_REFUSED, "the server answers %.*s",
+                            (int)strcspn(text, "\n"), text);
+    }
     free(text);
-    return ok;
+    return result;
 }
 
-static void attempt(struct client *c)
+static enum ovnha_result attempt(struct client *c, struct ovnha_err *err)
 {
     const bool tls = strncmp(c->outage->method, "ssl:", 4) == 0;
-    const bool ok = tls ? attempt_tls(c) : attempt_tcp(c);
+    const enum ovnha_result result = tls ? attempt_tls(c, err) : attempt_tcp(c, err);
     const ovnha_msec now = ovnha_now();
 
-    c->result.at_last = ok;
-    if (!ok) {
-        return;
+    c->result.at_last = result == OVNHA_OK;
+    if (result != OVNHA_OK) {
+        return result;
     }
     c->result.successes++;
     if (c->last > 0 && now - c->last > c->result.longest_ms) {
         c->result.longest_ms = (long)(now - c->last);
     }
     c->last = now;
+    return OVNHA_OK;
 }
 
-static void prepare(struct client *c, const struct ovnha_cli_cluster *cluster)
+/* The client presents the server's own certificate. */
+static enum ovnha_result use_files(struct client *c, const struct ovnha_tls_files *tls,
+                                   struct ovnha_err *err)
 {
     static const char *const options[] = {
         "--private-key=", "--certificate=", "--ca-cert="};
-    static const char *const names[] = {"_db_privkey", "_db_cert", "_db_cacert"};
-    const struct ovnha_database *database = c->outage->database;
-    json_t *whole;
+    const char *const files[] = {tls->privkey, tls->cert, tls->cacert};
 
-    for (size_t i = 0; i < 3; i++) {
-        snprintf(c->tls[i], sizeof c->tls[i], "%s%s", options[i],
-                 parameter(cluster, "ovn_", database, names[i], ""));
+    if (!tls->privkey) {
+        return ovnha_fail(err, OVNHA_ERR_MISSING,
+                          "%s needs a certificate, and neither the parameters nor the "
+                          "SSL table name one",
+                          c->outage->method);
     }
-    c->operations =
-        json_pack("[{s:s,s:s,s:[[s,s,[s,s]]],s:{}}]", "op", "update", "table",
-                  database->root_table, "where", "_uuid", "==", "uuid", NOBODY, "row");
-    whole = json_pack("[s]", database->schema);
-    json_array_extend(whole, c->operations);
-    c->transaction = json_dumps(whole, JSON_COMPACT);
-    json_decref(whole);
-    c->result.longest_ms = -1;
+    for (size_t i = 0; i < 3; i++) {
+        if (access(files[i], R_OK) != 0) {
+            return ovnha_fail_errno(err, errno, "%s needs %s, which cannot be read",
+                                    c->outage->method, files[i]);
+        }
+        snprintf(c->tls[i], sizeof c->tls[i], "%s%s", options[i], files[i]);
+    }
+    return OVNHA_OK;
+}
+
+/* A user's Connection row may require TLS although the parameters do not. */
+static enum ovnha_result find_access(struct client *c,
+                                     const struct ovnha_cli_cluster *cluster,
+                                     struct ovnha_cli_outage *outage,
+                                     struct ovnha_err *err)
+{
+    struct ovnha_cli_listeners listeners;
+    struct ovnha_params params;
+    enum ovnha_result result = OVNHA_OK;
+
+    if (!ovnha_cli_client_method(cluster, outage->database, outage->method)) {
+        return ovnha_fail(err, OVNHA_ERR_MISSING, "no address is known");
+    }
+    ovnha_cli_params(cluster, &params);
+    ovnha_params_serve(&params, 1U << (outage->database - ovnha_databases));
+    ovnha_cli_listeners_read(&listeners, &params, 0,
+                             ovnha_deadline_after(ovnha_now(), ROWS_MS));
+    const struct ovnha_cli_client_access access =
+        ovnha_cli_client_access(&listeners, &params, 0);
+
+    memcpy(outage->method, ovnha_protocol_to_str(access.protocol), strlen("tcp"));
+    if (access.protocol == OVNHA_SSL) {
+        result = use_files(c, &access.tls, err);
+    }
+    ovnha_cli_listeners_free(&listeners);
+    return result;
+}
+
+/* The first success, from which the outage counts.  A server that is only slow may still
+ * be measured; one that refuses this client before the move will do so after it. */
+static enum ovnha_result attempt_first(struct client *c, struct ovnha_err *err)
+{
+    struct ovnha_err why = {""};
+
+    for (int i = 0; i < FIRST_ATTEMPTS; i++) {
+        const enum ovnha_result result = attempt(c, &why);
+
+        if (result == OVNHA_OK || result == OVNHA_ERR_TIMEOUT) {
+            return OVNHA_OK;
+        }
+        poll(NULL, 0, PAUSE_MS);
+    }
+    return ovnha_fail(err, OVNHA_ERR_REFUSED, "a test write at %s fails: %s",
+                      c->outage->method, why.text);
 }
 
 /* Until the other end says how long to wait for a last success, or is gone. */
@@ -163,14 +220,14 @@ static void serve(struct client *c, int fd)
         struct pollfd order = {.fd = until ? -1 : fd, .events = POLLIN};
         int patience;
 
-        attempt(c);
+        (void)attempt(c, NULL);
         if (poll(&order, 1, PAUSE_MS) > 0) {
             if (read(fd, &patience, sizeof patience) != sizeof patience) {
                 return;
             }
             until = ovnha_deadline_after(ovnha_now(), patience);
-        } else if (until &&
-                   (c->result.at_last || ovnha_deadline_passed(until, ovnha_now()))) {
+        } else if (until && (c->result.at_last || c->result.successes == 0 ||
+                             ovnha_deadline_passed(until, ovnha_now()))) {
             break;
         }
     }
@@ -179,19 +236,14 @@ static void serve(struct client *c, int fd)
     }
 }
 
-static _Noreturn void run(const struct ovnha_cli_cluster *cluster,
-                          const struct ovnha_cli_outage *outage, pid_t parent, int fd)
+static _Noreturn void run(struct client *c, pid_t parent, int fd)
 {
-    static struct client client;
-
-    client.outage = outage;
     signal(SIGINT, SIG_IGN); /* of the terminal: the parent says when it is over */
     signal(SIGHUP, SIG_IGN);
     signal(SIGTERM, SIG_DFL);
     prctl(PR_SET_PDEATHSIG, SIGKILL);
     if (getppid() == parent) {
-        prepare(&client, cluster);
-        serve(&client, fd);
+        serve(c, fd);
     }
     _exit(0);
 }
@@ -200,27 +252,50 @@ static _Noreturn void run(const struct ovnha_cli_cluster *cluster,
  * What the command does with it.
  */
 
-bool ovnha_cli_outage_begin(const struct ovnha_cli_cluster *cluster,
-                            const struct ovnha_database *database,
-                            struct ovnha_cli_outage *outage)
+static enum ovnha_result fork_client(struct client *c, struct ovnha_cli_outage *outage,
+                                     struct ovnha_err *err)
 {
     const pid_t self = getpid();
     int fds[2];
 
-    *outage = (struct ovnha_cli_outage){.database = database};
-    if (!ovnha_cli_client_method(cluster, database, outage->method) ||
-        socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, fds) != 0) {
-        return false;
+    if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, fds) != 0) {
+        return ovnha_fail_errno(err, errno, "cannot create a socket");
     }
     fflush(NULL);
     outage->pid = fork();
     if (outage->pid == 0) {
         close(fds[0]);
-        run(cluster, outage, self, fds[1]);
+        run(c, self, fds[1]);
     }
+    const int errnum = errno;
+
     close(fds[1]);
+    if (outage->pid < 0) {
+        close(fds[0]);
+        return ovnha_fail_errno(err, errnum, "cannot start a process");
+    }
     outage->fd = fds[0];
-    return outage->pid > 0;
+    return OVNHA_OK;
+}
+
+bool ovnha_cli_outage_begin(const struct ovnha_cli_cluster *cluster,
+                            const struct ovnha_database *database,
+                            struct ovnha_cli_outage *outage, struct ovnha_err *err)
+{
+    struct client client = {.outage = outage,
+                            .operations = json_loads("[" PROBE "]", 0, NULL),
+                            .result.longest_ms = -1};
+
+    *outage = (struct ovnha_cli_outage){.database = database};
+    snprintf(client.transaction, sizeof client.transaction, "[\"%s\"," PROBE "]",
+             database->schema);
+    const bool begun = find_access(&client, cluster, outage, err) == OVNHA_OK &&
+                       attempt_first(&client, err) == OVNHA_OK &&
+                       fork_client(&client, outage, err) == OVNHA_OK;
+
+    ovnha_ovsdb_close(client.db);
+    json_decref(client.operations);
+    return begun;
 }
 
 void ovnha_cli_outage_end(struct ovnha_cli_outage *outage, int patience_ms, int stop_fd,

@@ -11,9 +11,10 @@
 
 /* How long a client could not write: measured by one that tries to, all the time.
  *
- * It runs a transaction against a database at the address for clients, over and over: an
- * update of the root table where the row's UUID is one that no row has.  A server that is
- * read-only refuses that, as any update; one that serves does it, and changes nothing.
+ * It runs a transaction against a database at the address for clients, over and over: a
+ * "commit" operation alone.  A read-only server refuses it like any write; a writable one
+ * accepts it and changes nothing.  It is the only write that RBAC does not check.  RBAC
+ * denies an update before the server tests for read-only mode, so both would look alike.
  * Each attempt has 0.3 s; after a failure it connects anew.
  *
  * The outage is the longest time from one success to the next.  It has the way there and
@@ -35,11 +36,12 @@ struct ovnha_cli_outage_result {
     bool stopped;    /* nobody has waited for it */
 };
 
-/* Begins; false when that cannot be.  To be ended, which also waits for a last success,
- * at most `patience_ms`, and until `stop_fd` can be read (0: there is none). */
+/* Begins with a first write; false, with the reason, if the outage cannot be measured.
+ * Otherwise to be ended, which also waits for a last success, at most `patience_ms`, and
+ * until `stop_fd` can be read (0: there is none). */
 bool ovnha_cli_outage_begin(const struct ovnha_cli_cluster *cluster,
                             const struct ovnha_database *database,
-                            struct ovnha_cli_outage *outage);
+                            struct ovnha_cli_outage *outage, struct ovnha_err *err);
 void ovnha_cli_outage_end(struct ovnha_cli_outage *outage, int patience_ms, int stop_fd,
                           struct ovnha_cli_outage_result *result);
 

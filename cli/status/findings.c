@@ -6,6 +6,7 @@
 #include "cli/view/overview.h"
 
 #include "cli/view/judge.h"
+#include "cli/view/judge_listeners.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -372,6 +373,7 @@ void ovnha_overview_judge(const struct ovnha_overview *o, struct ovnha_findings 
     for (size_t i = 0; i < o->n_nodes; i++) {
         ovnha_overview_judge_node(o, &o->node[i], f);
     }
+    ovnha_find_listener_mismatches(f, o);
     for (size_t i = 0; i < o->cluster.n_failures; i++) {
         ovnha_find_failed_action(f, &o->cluster.failure[i]);
     }

@@ -12,7 +12,12 @@ cli_libcli_la_SOURCES += \
 	cli/view/finding.h \
 	cli/view/judge.c \
 	cli/view/judge.h \
+	cli/view/judge_listeners.c \
+	cli/view/judge_listeners.h \
+	cli/view/listeners.c \
+	cli/view/listeners.h \
 	cli/view/overview.h \
+	cli/view/overview_listeners.c \
 	cli/view/overview_read.c \
 	cli/view/vip.c \
 	cli/view/vip.h

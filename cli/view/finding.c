@@ -9,7 +9,7 @@
 #include <ovnha/text.h>
 
 const struct ovnha_severity_words ovnha_severities[] = {
-    [OVNHA_FINE] = {0, "OK", "fine", "warning"},
+    [OVNHA_FINE] = {0, "OK", "fine", "info"},
     [OVNHA_WARNING] = {1, "WARNING", "doubt", "warning"},
     [OVNHA_CRITICAL] = {2, "CRITICAL", "refused", "critical"},
     [OVNHA_NOT_KNOWN] = {3, "UNKNOWN", "fine", "warning"},

@@ -14,6 +14,7 @@
 
 #include "cluster.h"
 #include "finding.h"
+#include "listeners.h"
 
 /* All that `ovnha status` and `ovnha metrics` show, gathered once: what Pacemaker says of
  * the cluster, and what the resident helpers say of each node.  Either may be missing.
@@ -124,12 +125,19 @@ struct ovnha_overview {
 
     size_t n_nodes;
     struct ovnha_overview_node node[OVNHA_NODES_MAX];
+
+    /* From this node's servers, in the order of ovnha_cli_params()'s databases. */
+    struct ovnha_cli_listeners listeners[OVNHA_DB_MAX];
 };
 
 /* Ask Pacemaker and the resident helper of this node (overview_gather.c); or nobody, but
  * read a configuration from the file `cib`.  `resource`: NULL for the only one.  Whatever
  * cannot be asked is not known, and the overview says why; free() it. */
 struct ovnha_overview *ovnha_overview_gather(const char *resource, const char *cib);
+
+/* Reads the Connection tables that are still unknown, waiting at most `timeout_ms` for
+ * each local server (overview_listeners.c). */
+void ovnha_overview_read_listeners(struct ovnha_overview *overview, int timeout_ms);
 
 /*
  * Its parts (overview_read.c).  Pacemaker's first; both are pure.

@@ -14,6 +14,7 @@
 
 #define CLUSTER_MS 15000
 #define NAME_MS    3000
+#define ROWS_MS    100 /* an idle server answers within a millisecond */
 
 static enum ovnha_result read_cluster(const char *resource, const char *cib,
                                       struct ovnha_cli_cluster *cluster,
@@ -129,5 +130,6 @@ struct ovnha_overview *ovnha_overview_gather(const char *resource, const char *c
         self->set_aside = (int64_t)ovnha_cli_set_aside(overview->resource);
     }
     ovnha_overview_complete(overview);
+    ovnha_overview_read_listeners(overview, ROWS_MS);
     return overview;
 }

@@ -366,6 +366,9 @@ void ovnha_overview_complete(struct ovnha_overview *overview)
 void ovnha_overview_free(struct ovnha_overview *overview)
 {
     if (overview) {
+        for (size_t i = 0; i < OVNHA_DB_MAX; i++) {
+            ovnha_cli_listeners_free(&overview->listeners[i]);
+        }
         ovnha_cli_cluster_free(&overview->cluster);
         free(overview);
     }

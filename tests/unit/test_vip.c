@@ -79,7 +79,8 @@ static void read_case(size_t i)
 static bool doctor_misses_it(void)
 {
     static struct ovnha_findings findings;
-    const struct ovnha_doctor_facts facts = {.cluster = &cluster};
+    static const struct ovnha_overview all;
+    const struct ovnha_doctor_facts facts = {.all = &all, .cluster = &cluster};
 
     ovnha_doctor_examine(&facts, &findings);
     for (size_t i = 0; i < findings.n; i++) {

@@ -12,6 +12,7 @@
 
 #include <jansson.h>
 
+#include <ovnha/facts.h>
 #include <ovnha/text.h>
 
 #include "agent/record/record_file.h"
@@ -99,19 +100,12 @@ enum ovnha_result ovnha_file_notes_write(const char *path, const char *const *na
     return ovnha_file_notes_write_identities(path, names, notes, NULL, n, err);
 }
 
-enum ovnha_result ovnha_file_notes_write_identities(const char *path,
-                                                const char *const *names,
-                                                const struct ovnha_file_note *notes,
-                                                const struct ovnha_file_identity *identities, size_t n,
-                                                struct ovnha_err *err)
+/* Adds the notes to 'json', writes it and releases it.  The caller holds the lock. */
+static enum ovnha_result store(const char *path, json_t *json, const char *const *names,
+                               const struct ovnha_file_note *notes,
+                               const struct ovnha_file_identity *identities, size_t n,
+                               struct ovnha_err *err)
 {
-    const int lock = lock_directory(path);
-
-    if (lock < 0) {
-        return ovnha_fail_errno(err, errno, "cannot write %s", path);
-    }
-    json_t *json = load(path);
-
     for (size_t i = 0; i < n && json; i++) {
         if (notes[i].last[0]) {
             json_object_set_new(json, names[i],
@@ -134,6 +128,43 @@ enum ovnha_result ovnha_file_notes_write_identities(const char *path,
 
     free(text);
     json_decref(json);
+    return result;
+}
+
+enum ovnha_result ovnha_file_notes_write_identities(const char *path,
+                                                const char *const *names,
+                                                const struct ovnha_file_note *notes,
+                                                const struct ovnha_file_identity *identities, size_t n,
+                                                struct ovnha_err *err)
+{
+    const int lock = lock_directory(path);
+
+    if (lock < 0) {
+        return ovnha_fail_errno(err, errno, "cannot write %s", path);
+    }
+    const enum ovnha_result result =
+        store(path, load(path), names, notes, identities, n, err);
+
+    close(lock);
+    return result;
+}
+
+enum ovnha_result ovnha_file_notes_repair(const char *path, const char *const *names,
+                                          const struct ovnha_file_note *notes,
+                                          const struct ovnha_file_identity *identities,
+                                          size_t n, struct ovnha_err *err)
+{
+    const int lock = lock_directory(path);
+    struct ovnha_file_note stored[OVNHA_DB_MAX];
+
+    if (lock < 0) {
+        return ovnha_fail_errno(err, errno, "cannot write %s", path);
+    }
+    const enum ovnha_result result =
+        ovnha_file_notes_read(path, names, stored, n, NULL) == OVNHA_OK
+            ? OVNHA_OK
+            : store(path, json_object(), names, notes, identities, n, err);
+
     close(lock);
     return result;
 }

@@ -41,6 +41,12 @@ enum ovnha_result ovnha_file_notes_write_identities(const char *path,
                                                 const struct ovnha_file_identity *identities, size_t n,
                                                 struct ovnha_err *err) OVNHA_MUST_USE;
 
+/* Replaces an invalid file with these notes.  A valid or missing file is left alone. */
+enum ovnha_result ovnha_file_notes_repair(const char *path, const char *const *names,
+                                          const struct ovnha_file_note *notes,
+                                          const struct ovnha_file_identity *identities,
+                                          size_t n, struct ovnha_err *err) OVNHA_MUST_USE;
+
 /* All of them, so that whatever is there will be as good as any. */
 enum ovnha_result ovnha_file_notes_forget(const char *path,
                                           struct ovnha_err *err) OVNHA_MUST_USE;

@@ -54,6 +54,7 @@ struct ovnha_file_sync {
     struct ovnha_file_note note[OVNHA_DB_MAX];
     struct ovnha_file_identity identity[OVNHA_DB_MAX];
     bool to_note;
+    struct stat valid_notes; /* the notes file when it was last found valid */
 };
 
 static bool is_new(const struct stat *now, const struct stat *synced)
@@ -134,6 +135,23 @@ static bool follow(struct ovnha_file_sync *sync, size_t i, int fd, const struct 
                          file.report.status == OVNHA_DB_LOG_INCOMPLETE);
 }
 
+/* The notes in memory include those of replaced files, so no evidence is lost. */
+static void repair_notes(struct ovnha_file_sync *sync)
+{
+    const struct ovnha_files *files = &sync->files;
+    struct stat now;
+
+    if (stat(files->notes, &now) != 0 || !is_new(&now, &sync->valid_notes)) {
+        return;
+    }
+    if (ovnha_file_notes_repair(files->notes, files->name, sync->note, sync->identity,
+                                files->n, NULL) == OVNHA_OK) {
+        sync->valid_notes = now;
+    } else {
+        sync->to_note = true; /* write_notes() reports the failure */
+    }
+}
+
 static void write_notes(struct ovnha_file_sync *sync)
 {
     const struct ovnha_files *files = &sync->files;
@@ -195,6 +213,7 @@ static void sync_for_ever(int fd, void *aux)
     bool last = false;
 
     memset(sync->kept, 0, sizeof sync->kept);
+    memset(&sync->valid_notes, 0, sizeof sync->valid_notes);
     sync->to_note = false;
     /* A note that cannot be read is not written over, and none of these is theirs. */
     const bool unreadable =
@@ -211,6 +230,9 @@ static void sync_for_ever(int fd, void *aux)
             atomic_store(&sync->told[i].unwritable,
                          ovnha_disk_room_lacks(files->path[i], 0));
             sync_if_new(sync, i);
+        }
+        if (!unreadable) {
+            repair_notes(sync);
         }
         write_notes(sync);
         for (size_t i = 0; i < files->n; i++) {

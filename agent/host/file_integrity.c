@@ -39,6 +39,7 @@ ovnha_integrity_judge(const struct ovnha_database_file *file, uint64_t inode,
     struct ovnha_integrity_verdict verdict = {
         .integrity = OVNHA_INTEGRITY_INTACT,
         .offset = report->end,
+        .is_replaced = continuity == OVNHA_FILE_REPLACED,
         .is_unreadable = report->status == OVNHA_DB_LOG_IO_ERROR,
         .problem = ovnha_db_log_status_to_str(report->status),
     };
@@ -76,9 +77,12 @@ struct ovnha_integrity_verdict ovnha_integrity_check(const struct ovnha_context 
 
     /* Without the daemon the notes are out of date.  With it, a node whose notes are
      * unreadable is not promoted. */
-    if (!context->params.settings.guard ||
+    const bool has_bad_notes =
+        context->params.settings.guard &&
         ovnha_file_notes_read_identities(context->paths.files, &name, &note, &noted, 1,
-                                         NULL) != OVNHA_OK) {
+                                         NULL) != OVNHA_OK;
+
+    if (!context->params.settings.guard || has_bad_notes) {
         note = (struct ovnha_file_note){.date = 0};
     }
     log->fd = open(context->paths.file[i], O_RDONLY | O_CLOEXEC | O_NONBLOCK);
@@ -92,7 +96,11 @@ struct ovnha_integrity_verdict ovnha_integrity_check(const struct ovnha_context 
     if (log->fd >= 0) {
         close(log->fd);
     }
-    return ovnha_integrity_judge(&file, status.st_ino, &note, &noted);
+    struct ovnha_integrity_verdict verdict =
+        ovnha_integrity_judge(&file, status.st_ino, &note, &noted);
+
+    verdict.is_replaced = verdict.is_replaced || has_bad_notes;
+    return verdict;
 }
 
 static bool is_damaged_while_running(const struct ovnha_integrity_verdict *verdict)

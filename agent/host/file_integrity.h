@@ -23,12 +23,13 @@ struct ovnha_integrity_verdict {
     off_t offset;        /* ovsdb-server reads no further than this */
     bool tail_has_data;  /* what follows is more than an incomplete record */
     bool is_outdated;    /* it is readable, but lacks the noted record */
+    bool is_replaced;    /* it is not known to continue the noted file */
     bool is_unreadable;  /* the disk reported an error, which may be transient */
     const char *problem; /* static string, such as "checksum mismatch" */
 };
 
 /* Pure.  'file', which has 'inode', was scanned for 'note->last' and 'noted->chain'.  An
- * outdated file is intact: ovnha_continuity() deals with it. */
+ * outdated or replaced file can be intact. */
 struct ovnha_integrity_verdict
 ovnha_integrity_judge(const struct ovnha_database_file *file, uint64_t inode,
                       const struct ovnha_file_note *note,

@@ -129,7 +129,10 @@ enum ovnha_result ovnha_file_recovery_prepare(const struct ovnha_context *contex
     }
     *verdict = ovnha_integrity_check(context, i, &log);
     if (verdict->integrity == OVNHA_INTEGRITY_INTACT) {
-        return OVNHA_OK;
+        return in_place && verdict->is_replaced
+                   ? ovnha_fail(err, OVNHA_ERR_REFUSED,
+                                "%s is not the file that this node held", path)
+                   : OVNHA_OK;
     }
     ovnha_damage_describe(path, verdict, damage);
     if (in_place) {

@@ -18,7 +18,8 @@ struct ovnha_file_check {
  *            banned from promotion until it has resynchronized, and the server may start.
  *            Otherwise nothing would keep it from being promoted, so it may not.
  *
- * A restart 'in_place' makes the server active at once, so it needs an intact file.
+ * A restart 'in_place' makes the server active at once, so it needs an intact file that
+ * continues the noted one.  No other step of the restart reads the file.
  * Returns OVNHA_ERR_REFUSED if the server may not start. */
 enum ovnha_result ovnha_file_recovery_prepare(const struct ovnha_context *context,
                                               size_t i, bool in_place,

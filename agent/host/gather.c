@@ -295,8 +295,8 @@ static void gather_schemas(const struct ovnha_context *context, ovnha_msec deadl
     }
 }
 
-/* Of the servers that are to be started again in place: nothing looks at their files once
- * more, as a helper does that begins. */
+/* Rules out a restart in place without reading the files.  Their contents are verified
+ * once, just before the server starts (file_recovery.h). */
 static void gather_files(const struct ovnha_context *context, struct ovnha_facts *facts)
 {
     struct ovnha_file_note notes[OVNHA_DB_MAX] = {{.date = 0}};
@@ -313,9 +313,11 @@ static void gather_files(const struct ovnha_context *context, struct ovnha_facts
         ovnha_log(LOG_ERR, "%s", err.text);
     }
     for (size_t i = 0; i < facts->settings.n_dbs; i++) {
-        facts->server[i].replaced = facts->server[i].presence == OVNHA_PRESENCE_ABSENT &&
-                                    (!known || ovnha_database_file_was_replaced(
-                                                   context->paths.file[i], &notes[i]));
+        const bool is_lost =
+            notes[i].last[0] && ovnha_database_file_size(context->paths.file[i]) == 0;
+
+        facts->server[i].replaced =
+            facts->server[i].presence == OVNHA_PRESENCE_ABSENT && (!known || is_lost);
     }
 }
 

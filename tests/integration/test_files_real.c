@@ -11,6 +11,7 @@
 #include "agent/host/compactor.h"
 #include "agent/host/database_file.h"
 #include "agent/host/file_notes.h"
+#include "agent/host/file_recovery.h"
 #include "agent/host/file_sync.h"
 
 /* The files of real servers: what is read of them, and the children that keep them. */
@@ -522,6 +523,163 @@ static void test_notes_that_cannot_be_written(void **state)
     ovnha_file_sync_stop(files);
 }
 
+/* The database is idle, so no new note is due. */
+static void test_emptied_notes_are_written_again(void **state)
+{
+    struct place *place = *state;
+    struct server *server = &place->servers[0];
+    struct ovnha_file_sync *files;
+
+    SKIP_WITHOUT_SERVERS();
+    start_server(server);
+    insert(server, 100);
+    files = start_syncing(server);
+    UNTIL(is_noted(server));
+    assert_int_equal(truncate(notes, 0), 0);
+    UNTIL(ovnha_database_file_size(notes) > 0);
+    assert_true(is_noted(server));
+    insert(server, 100);
+    UNTIL(is_noted(server));
+    assert_false(ovnha_file_sync_look(files, 0).unnoted);
+    ovnha_file_sync_stop(files);
+}
+
+static void test_emptied_notes_do_not_clear_a_replaced_file(void **state)
+{
+    struct place *place = *state;
+    struct server *server = &place->servers[0];
+    static const char *const name = "nb";
+    const struct ovnha_file_note before = {"1111", "2222", OVNHA_CONTINUITY_NEVER};
+    struct ovnha_file_sync *files;
+
+    SKIP_WITHOUT_SERVERS();
+    assert_int_equal(ovnha_file_notes_write(notes, &name, &before, 1, NULL), OVNHA_OK);
+    start_server(server);
+    files = start_syncing(server);
+    UNTIL(ovnha_file_sync_look(files, 0).replaced);
+    assert_int_equal(truncate(notes, 0), 0);
+    UNTIL(ovnha_database_file_size(notes) > 0);
+    assert_string_equal(read_note().last, before.last);
+    assert_true(read_note().date == OVNHA_CONTINUITY_NEVER);
+    ovnha_file_sync_stop(files);
+}
+
+/* Nothing is known about the database file then, so nothing may vouch for it. */
+static void test_notes_that_were_never_read_stay_invalid(void **state)
+{
+    struct place *place = *state;
+    struct server *server = &place->servers[0];
+    struct ovnha_file_sync *files;
+
+    SKIP_WITHOUT_SERVERS();
+    copy("/dev/null", notes);
+    start_server(server);
+    files = start_syncing(server);
+    UNTIL(is_synced(files, server));
+    assert_true(ovnha_file_sync_look(files, 0).replaced);
+    assert_int_equal(ovnha_database_file_size(notes), 0);
+    ovnha_file_sync_stop(files);
+}
+
+/*
+ * The verification before a restart in place.
+ */
+
+/* Leaves a file that is noted up to its end, and an earlier state of it in 'old'. */
+static void write_and_crash(struct server *server, char old[128])
+{
+    static const char *const name = "nb";
+
+    name_copy(server, old);
+    start_server(server);
+    insert(server, 10000);
+    copy(server->database, old);
+    insert(server, 100);
+    kill_server(server);
+
+    const struct ovnha_database_file file = look_for(server->database, "");
+    const struct ovnha_file_note note = ovnha_database_file_note(&file);
+    const struct ovnha_file_identity noted = {file.chain, look_at_file(server).st_ino};
+
+    assert_int_equal(
+        ovnha_file_notes_write_identities(notes, &name, &note, &noted, 1, NULL),
+        OVNHA_OK);
+}
+
+/* 'refusal' is a part of the error message, or NULL if the server may start. */
+static void expect_start(const struct server *server, bool in_place, const char *refusal)
+{
+    static struct ovnha_context context;
+    struct ovnha_file_check check;
+    struct ovnha_err err = {""};
+
+    context.params.ovn_logdir = "/nonexistent";
+    context.params.settings.guard = true;
+    context.params.settings.db[0].database = &ovnha_databases[0];
+    snprintf(context.paths.file[0], OVNHA_PATH_SIZE, "%s", server->database);
+    snprintf(context.paths.files, OVNHA_PATH_SIZE, "%s", notes);
+    assert_int_equal(ovnha_file_recovery_prepare(&context, 0, in_place, &check, &err),
+                     refusal ? OVNHA_ERR_REFUSED : OVNHA_OK);
+    assert_non_null(strstr(err.text, refusal ? refusal : ""));
+}
+
+/* Inode, size, modification time and all record headers stay the same. */
+static void test_no_restart_on_a_damaged_file(void **state)
+{
+    struct server *server = &((struct place *)*state)->servers[0];
+    char old[128];
+
+    SKIP_WITHOUT_SERVERS();
+    write_and_crash(server, old);
+    expect_start(server, true, NULL);
+
+    const struct stat before = look_at_file(server);
+    const struct timespec times[] = {before.st_atim, before.st_mtim};
+    const int fd = open(server->database, O_WRONLY | O_CLOEXEC);
+
+    assert_int_equal(pwrite(fd, "y", 1, before.st_size - 5000), 1);
+    assert_int_equal(futimens(fd, times), 0);
+    close(fd);
+    expect_start(server, true, "checksum mismatch");
+}
+
+#define NOT_HELD "is not the file that this node held"
+
+/* A replica may start on such a file, because it resynchronizes. */
+static void test_no_restart_on_a_replaced_file(void **state)
+{
+    struct server *server = &((struct place *)*state)->servers[0];
+    char old[128];
+
+    SKIP_WITHOUT_SERVERS();
+    write_and_crash(server, old);
+    copy(old, server->database);
+    expect_start(server, true, NOT_HELD);
+    expect_start(server, false, NULL);
+
+    run_program((const char *const[]){"ovsdb-tool", "compact", old, NULL});
+    assert_int_equal(rename(old, server->database), 0);
+    expect_start(server, true, NOT_HELD);
+
+    assert_int_equal(unlink(server->database), 0);
+    expect_start(server, true, NOT_HELD);
+
+    create_database(server);
+    expect_start(server, true, NOT_HELD);
+}
+
+static void test_no_restart_with_invalid_notes(void **state)
+{
+    struct server *server = &((struct place *)*state)->servers[0];
+    char old[128];
+
+    SKIP_WITHOUT_SERVERS();
+    write_and_crash(server, old);
+    assert_int_equal(truncate(notes, 0), 0);
+    expect_start(server, true, NOT_HELD);
+    expect_start(server, false, NULL);
+}
+
 /*
  * Compaction.
  */
@@ -613,6 +771,12 @@ int main(void)
         AT_PLACE(test_an_old_file_is_put_in_its_place),
         AT_PLACE(test_an_old_file_is_not_noted),
         AT_PLACE(test_notes_that_cannot_be_written),
+        AT_PLACE(test_emptied_notes_are_written_again),
+        AT_PLACE(test_emptied_notes_do_not_clear_a_replaced_file),
+        AT_PLACE(test_notes_that_were_never_read_stay_invalid),
+        AT_PLACE(test_no_restart_on_a_damaged_file),
+        AT_PLACE(test_no_restart_on_a_replaced_file),
+        AT_PLACE(test_no_restart_with_invalid_notes),
         AT_PLACE(test_resyncs_do_not_fill_the_disk),
         AT_PLACE(test_a_compaction_that_fails),
     };

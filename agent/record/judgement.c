@@ -98,6 +98,35 @@ void ovnha_judgement_name_first_members(const struct ovnha_judgement_facts *fact
  * By the members.
  */
 
+static bool is_awaited(const struct ovnha_candidacy_verdict *verdict, const char *node)
+{
+    for (size_t i = 0; i < verdict->n_awaited; i++) {
+        if (strcmp(verdict->awaited[i], node) == 0) {
+            return verdict->candidacy == OVNHA_MUST_WAIT;
+        }
+    }
+    return false;
+}
+
+/* Such a node is running, so the reason has to explain why it is still awaited. */
+static void explain_changed_ids(const struct ovnha_judgement_facts *facts,
+                                const struct ovnha_voters *members,
+                                struct ovnha_candidacy_verdict *verdict)
+{
+    for (size_t i = 0; i < facts->copy.n_reports; i++) {
+        const char *node = facts->copy.report[i].node;
+        const struct ovnha_voter *voter = ovnha_voters_find(members, node);
+        const size_t used = strlen(verdict->reason);
+
+        if (voter && !ovnha_voter_is(voter, node, facts->id[i]) &&
+            is_awaited(verdict, node)) {
+            snprintf(verdict->reason + used, sizeof verdict->reason - used,
+                     "; %s has a new member ID (new disk, or its 'member' file was lost)",
+                     node);
+        }
+    }
+}
+
 static void judge_among(struct ovnha_judgement_facts *facts,
                         const struct ovnha_full_record *newest,
                         const struct ovnha_voters *members,
@@ -123,6 +152,7 @@ static void judge_among(struct ovnha_judgement_facts *facts,
     }
     copy->shared = newest->record;
     ovnha_candidacy(copy, verdict);
+    explain_changed_ids(facts, members, verdict);
 }
 
 static bool has_reported(const struct ovnha_judgement_facts *facts, const char *node)

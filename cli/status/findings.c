@@ -129,12 +129,23 @@ static void judge_bans(const struct ovnha_overview *o, struct ovnha_findings *f)
     ovnha_by_remedy(f, "one that is gone is enough", OVNHA_DELETE_CONSTRAINT, constraint);
 }
 
+static bool has_answered(const struct ovnha_overview *o, const char *name)
+{
+    for (size_t i = 0; i < o->n_nodes; i++) {
+        if (strcmp(o->node[i].name, name) == 0) {
+            return o->node[i].heard == OVNHA_HEARD_ALL;
+        }
+    }
+    return false;
+}
+
 /* What is known of the cause is in the same sentence. */
 static void say_nobody(const struct ovnha_overview *o, struct ovnha_findings *f)
 {
     static const char code[] = "nobody-promoted";
     const struct ovnha_cli_failure *failure = NULL; /* of a start or a promotion */
     char awaited[OVNHA_FINDING_TEXT] = "";
+    size_t n_absent = 0;
 
     for (size_t i = 0; i < o->cluster.n_failures && !failure; i++) {
         const struct ovnha_cli_failure *one = &o->cluster.failure[i];
@@ -147,12 +158,15 @@ static void say_nobody(const struct ovnha_overview *o, struct ovnha_findings *f)
     for (size_t i = 0; i < o->n_awaited; i++) {
         const size_t length = strlen(awaited);
 
-        snprintf(awaited + length, sizeof awaited - length, "%s %s", i ? "," : "",
-                 o->awaited[i]);
+        if (!has_answered(o, o->awaited[i])) {
+            snprintf(awaited + length, sizeof awaited - length, "%s %s",
+                     n_absent++ ? "," : "", o->awaited[i]);
+        }
     }
     if (o->reason[0]) {
-        ovnha_findings_add(f, OVNHA_CRITICAL, code, "", "nobody is promoted: %s %s",
-                           o->self, o->reason);
+        ovnha_findings_add(f, OVNHA_CRITICAL, code, "", "nobody is promoted: %s%s %s",
+                           o->self, ovnha_reason_lacks_subject(o->reason) ? "" : ":",
+                           o->reason);
     } else if (failure) {
         ovnha_findings_add(f, OVNHA_CRITICAL, code, "",
                            "nobody is promoted: %s failed on %s: %s", failure->task,
@@ -160,9 +174,12 @@ static void say_nobody(const struct ovnha_overview *o, struct ovnha_findings *f)
     } else {
         ovnha_findings_add(f, OVNHA_CRITICAL, code, "", "nobody is promoted");
     }
-    if (o->n_awaited > 0) {
+    if (n_absent > 0) {
         ovnha_advise(f, "start%s; if %s lost for good, see: ovnha accept-loss", awaited,
-                     o->n_awaited > 1 ? "they are" : "it is");
+                     n_absent > 1 ? "they are" : "it is");
+    } else if (o->n_awaited > 0) {
+        ovnha_advise(f, "all awaited nodes are running; if this lasts, see the reason "
+                        "above and: ovnha accept-loss");
     } else if (failure) {
         ovnha_by_remedy(f, "mend what has failed; then", OVNHA_CLEAN_UP, o->resource);
     } else {

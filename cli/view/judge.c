@@ -250,8 +250,7 @@ void ovnha_find_failed_action(struct ovnha_findings *f,
     ovnha_by_remedy(f, "when its cause is gone", OVNHA_CLEAN_UP, failure->resource);
 }
 
-/* Most reasons continue a sentence about the node; some have a subject of their own. */
-static bool lacks_subject(const char *reason)
+bool ovnha_reason_lacks_subject(const char *reason)
 {
     return reason[0] && reason[0] != '/' && strncmp(reason, "its ", 4) != 0;
 }
@@ -264,7 +263,8 @@ bool ovnha_find_not_in_sync(struct ovnha_findings *f, enum ovnha_severity severi
         return false;
     }
     ovnha_findings_add(f, severity, "not-in-sync", node, "%s is out of sync%s%s%s", node,
-                       reason[0] ? ": " : "", lacks_subject(reason) ? "it " : "", reason);
+                       reason[0] ? ": " : "",
+                       ovnha_reason_lacks_subject(reason) ? "it " : "", reason);
     if (!reason[0]) {
         ovnha_advise(f, "see what it waits for: ovnha status, on %s", node);
     }

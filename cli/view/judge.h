@@ -46,6 +46,9 @@ bool ovnha_find_failures(struct ovnha_findings *findings, enum ovnha_severity se
 void ovnha_find_failed_action(struct ovnha_findings *findings,
                               const struct ovnha_cli_failure *failure);
 
+/* Most reasons continue a sentence about the node; some have a subject of their own. */
+bool ovnha_reason_lacks_subject(const char *reason);
+
 /* By the record, if there is one.  `reason`: its helper's, or "". */
 bool ovnha_find_not_in_sync(struct ovnha_findings *findings, enum ovnha_severity severity,
                             const struct ovnha_record *record, const char *node,

@@ -288,13 +288,18 @@ static enum ovnha_result take_judgement(struct ovnha_overview *overview, json_t 
                                         struct ovnha_err *err)
 {
     const char *record = json_string_value(json_object_get(judged, "record")), *name;
+    struct ovnha_record own;
     json_t *one;
     size_t i;
 
-    if (!record || !ovnha_cli_take_record(&overview->cluster, record)) {
+    if (!record || ovnha_record_parse(record, &own, NULL) != OVNHA_OK) {
         return ovnha_fail(
             err, OVNHA_ERR_PROTOCOL,
             "cannot understand what the helper says; is it of this version?");
+    }
+    /* A node whose record file is invalid reports an empty record. */
+    if (ovnha_record_exists(&own) || !overview->cluster.record_known) {
+        (void)ovnha_cli_take_record(&overview->cluster, record);
     }
     overview->serving = flag(judged, "serving");
     WORD(judged, "candidacy", overview->candidacy);

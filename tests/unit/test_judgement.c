@@ -106,6 +106,7 @@ static void another_disk_is_not_the_member(void **state)
     report("b", "id-b");
     report("c", "id-of-another-disk");
     expect(OVNHA_MUST_WAIT, "waits for");
+    expect(OVNHA_MUST_WAIT, "; c has a new member ID");
 }
 
 /* Of one moment, by two makers: whoever would be heard for one is not enough for the

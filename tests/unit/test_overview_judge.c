@@ -236,6 +236,18 @@ static void test_who_is_awaited_is_the_next_step(void **state)
                         "nobody is promoted: node1 waits for node3");
     assert_string_equal(ovnha_finding_next(&findings->finding[0]).text,
                         "start node3; if it is lost for good, see: ovnha accept-loss");
+
+    /* It runs, but has lost its member ID or its record. */
+    memset(o, 0, sizeof *o);
+    all_is_well(o);
+    change(o, "node1 unpromoted; awaits node3");
+    strcpy(o->reason, "its record is invalid");
+    memset(findings, 0, sizeof *findings);
+    ovnha_overview_judge(o, findings);
+    assert_string_equal(findings->finding[0].text,
+                        "nobody is promoted: node1: its record is invalid");
+    assert_non_null(strstr(ovnha_finding_next(&findings->finding[0]).text,
+                           "all awaited nodes are running"));
     free(findings);
     free(o);
 }

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include <cmocka.h>
+#include <jansson.h>
 
 #include "cli/view/overview.h"
 #include "tests/unit/pacemaker_data.h"
@@ -222,6 +223,23 @@ static void test_both(void **state)
     assert_false(node("node4")->in_cluster);
 }
 
+static void test_an_invalid_record_file_does_not_hide_the_cib(void **state)
+{
+    const struct ovnha_record none = {.revision = 0};
+    char *record = ovnha_record_format(&none);
+    json_t *judged = json_pack("{s:s}", "record", record);
+    char *text = json_dumps(judged, 0);
+
+    (void)state;
+    take_cluster("plain");
+    take_report(text);
+    assert_string_equal(o->cluster.record.active, "node3");
+    assert_true(node("node1")->in_sync);
+    free(text);
+    json_decref(judged);
+    free(record);
+}
+
 static void test_nonsense_is_refused(void **state)
 {
     static const char *const texts[] = {
@@ -250,6 +268,7 @@ int main(void)
         TEST(test_the_last_change_is_of_the_active),
         TEST(test_an_older_helper_judges),
         TEST(test_both),
+        TEST(test_an_invalid_record_file_does_not_hide_the_cib),
         TEST(test_nonsense_is_refused),
     };
 

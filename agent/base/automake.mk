@@ -14,6 +14,8 @@ agent_libagent_la_SOURCES += \
 	agent/base/helper_client.h \
 	agent/base/helper_lock.c \
 	agent/base/helper_lock.h \
+	agent/base/json_file.c \
+	agent/base/json_file.h \
 	agent/base/log.c \
 	agent/base/log.h \
 	agent/base/memory.c \

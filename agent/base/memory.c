@@ -14,6 +14,8 @@
 
 #include <ovnha/text.h>
 
+#include "json_file.h"
+
 /* Raised when the meaning of a field changes; another version's file is no memory. */
 #define MEMORY_FORMAT 1
 
@@ -119,7 +121,8 @@ unsigned ovnha_memory_databases(const char *path)
 
 void ovnha_memory_load(const struct ovnha_context *context, struct ovnha_memory *memory)
 {
-    json_t *json = json_load_file(context->paths.memory, 0, NULL);
+    static struct ovnha_json_file cache;
+    json_t *json = ovnha_json_file_load(context->paths.memory, &cache);
 
     forget(memory);
     if (json) {

@@ -9,6 +9,7 @@
 #include <ovnha/text.h>
 
 #include "agent/base/helper_client.h"
+#include "agent/base/json_file.h"
 #include "agent/base/memory.h"
 
 /* Raised when the meaning of a field changes; another version's file is none. */
@@ -201,16 +202,16 @@ enum ovnha_result ovnha_nodes_read(const struct ovnha_context *context,
                                    struct ovnha_cluster_nodes *nodes,
                                    struct ovnha_err *err)
 {
+    static struct ovnha_json_file cache;
     const char *path = context->paths.nodes;
-    json_t *json;
+    json_t *json = ovnha_json_file_load(path, &cache);
     bool ok;
 
     memset(nodes, 0, sizeof *nodes);
-    if (access(path, F_OK) != 0) {
+    if (!json && access(path, F_OK) != 0) {
         return ovnha_fail(err, OVNHA_ERR_MISSING,
                           "the nodes of the cluster are not known yet");
     }
-    json = json_load_file(path, 0, NULL);
     ok = read_nodes(json, nodes);
     json_decref(json);
     if (!ok) {

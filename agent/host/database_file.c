@@ -223,11 +223,21 @@ uint64_t ovnha_database_file_size(const char *path)
 /* A large transaction, and what a move of the role writes. */
 #define NEEDED (UINT64_C(256) * 1024)
 
+static bool has_plenty(const struct statvfs *disk, uint64_t bytes)
+{
+    return !(disk->f_flag & ST_RDONLY) &&
+           (uint64_t)disk->f_bavail * disk->f_frsize > PLENTY + 2 * bytes;
+}
+
 int ovnha_disk_room_lacks(const char *path, uint64_t bytes)
 {
     char directory[PATH_MAX], *slash;
     struct statvfs disk;
 
+    /* The usual case, once a second: no need to resolve the directory. */
+    if (statvfs(path, &disk) == 0 && has_plenty(&disk, bytes)) {
+        return 0;
+    }
     if (!realpath(path, directory)) {
         snprintf(directory, PATH_MAX, "%s", path);
     }
@@ -240,7 +250,7 @@ int ovnha_disk_room_lacks(const char *path, uint64_t bytes)
     }
     const uint64_t room = (uint64_t)disk.f_bavail * disk.f_frsize;
 
-    if (!(disk.f_flag & ST_RDONLY) && room > PLENTY + 2 * bytes) {
+    if (has_plenty(&disk, bytes)) {
         return 0;
     }
     if (!(disk.f_flag & ST_RDONLY) && room < bytes + NEEDED) {

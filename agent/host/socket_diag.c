@@ -82,11 +82,10 @@ int ovnha_diag_put(int fd, const struct ovnha_diag_question *question,
 {
     bool more = true;
     int errnum = 0;
-    char *answer = malloc(ANSWER_SIZE);
+    _Alignas(struct nlmsghdr) char answer[ANSWER_SIZE];
 
-    if (!answer || send(fd, question, sizeof *question, 0) < 0) {
-        errnum = answer ? errno : ENOMEM;
-        more = false;
+    if (send(fd, question, sizeof *question, 0) < 0) {
+        return errno;
     }
     while (more && !errnum) {
         const ssize_t size = recv(fd, answer, ANSWER_SIZE, 0);
@@ -97,7 +96,6 @@ int ovnha_diag_put(int fd, const struct ovnha_diag_question *question,
             errnum = take_datagram((void *)answer, (int)size, take, aux, &more);
         }
     }
-    free(answer);
     return errnum;
 }
 

@@ -13,6 +13,7 @@
 #include <ovnha/source.h>
 #include <ovnha/text.h>
 
+#include "agent/host/file_stamp.h"
 #include "agent/host/gather.h"
 #include "libovnha/copies/content.h"
 #include "divergence.h"
@@ -83,6 +84,23 @@ static bool read_marks(struct resident *r, size_t i)
     }
     json_decref(results);
     return ok;
+}
+
+/* A server appends every transaction to its file before the change becomes visible, as
+ * long as the file is the one that it has open. */
+static bool update_marks(struct resident *r, size_t i, bool may_keep)
+{
+    const uint64_t stamp = ovnha_file_stamp(r->context.paths.file[i]);
+
+    if (may_keep && stamp == r->marks_stamp[i]) {
+        const struct ovnha_file_synced synced = ovnha_file_sync_look(r->files.sync, i);
+
+        if (!synced.detached && !synced.replaced) {
+            return true;
+        }
+    }
+    r->marks_stamp[i] = stamp;
+    return read_marks(r, i);
 }
 
 /* What it read back from a former active says nothing about what the active has. */
@@ -230,20 +248,33 @@ static void look_at_stalls(struct resident *r)
     }
 }
 
-void ovnha_resident_look(struct resident *r)
+static void look(struct resident *r, bool may_keep_marks)
 {
+    r->monitor_queried = false;
     r->looked_at = ovnha_now();
     r->context.deadline = ovnha_deadline_after(r->looked_at, LOOK_MS);
     ovnha_gather_local(&r->context, OVNHA_MONITOR, &r->facts);
     look_at_stalls(r);
     r->marks_known = true;
     for (size_t i = 0; i < r->facts.settings.n_dbs; i++) {
-        r->marks_known =
-            r->facts.server[i].answered && read_marks(r, i) && r->marks_known;
+        r->marks_known = r->facts.server[i].answered &&
+                         update_marks(r, i, may_keep_marks) && r->marks_known;
     }
     look_at_content(r);
     follow_attachment(r);
     confirm_attachment(r);
     ovnha_divergence_update(r);
     see_barrier(r);
+}
+
+void ovnha_resident_look(struct resident *r)
+{
+    look(r, false);
+}
+
+/* Reading the marks also tests that the databases can be queried, so it is left out only
+ * if a monitor has just tested that. */
+void ovnha_resident_look_routinely(struct resident *r)
+{
+    look(r, r->monitor_queried && r->marks_known && !ovnha_resident_is_stirred(r));
 }

@@ -58,7 +58,7 @@ static void note_phase(struct resident *r)
 static void look(struct resident *r)
 {
     ovnha_resident_sample_streams(r);
-    ovnha_resident_look(r);
+    ovnha_resident_look_routinely(r);
     /* A server that says nothing is what it was when it last did. */
     if (ovnha_condition(&r->facts) != OVNHA_COPY_SILENT) {
         r->served = ovnha_resident_is_serving(r);

@@ -10,11 +10,13 @@
 
 #include "agent/base/child.h"
 #include "agent/base/log.h"
-#include "agent/host/database_file.h"
+#include "agent/host/file_stamp.h"
 #include "agent/host/previous_files.h"
+#include "agent/host/previous_store.h"
 
 #define CHANGED_MS 3000  /* between updates while the database files change */
-#define IDLE_MS    10000 /* otherwise: the disk may be filling up */
+#define IDLE_MS    10000 /* otherwise, if a disk is filling up */
+#define RETRY_MS   60000 /* in any case: the last update may have failed */
 #define BUSY_MS    10000 /* longest delay for a role change */
 
 #define NICENESS 10
@@ -26,8 +28,8 @@ struct message {
 
 static struct {
     struct ovnha_child child;
-    ovnha_msec started_at, busy_since;
-    uint64_t size[OVNHA_DB_MAX]; /* of the database files at the last start */
+    ovnha_msec started_at, space_checked_at, busy_since;
+    uint64_t stamp[OVNHA_DB_MAX]; /* of the database files at the last start */
 } job = {.child = {.fd = -1}};
 
 /*
@@ -72,29 +74,44 @@ static void log_messages(void)
     }
 }
 
+/* Checked here because a fork costs as much CPU time as a second of the idle daemon. */
+static bool needs_space(const struct ovnha_context *context)
+{
+    for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
+        if (ovnha_previous_store_is_low(context, context->paths.file[i])) {
+            return true;
+        }
+    }
+    return ovnha_previous_store_needs_trim(context);
+}
+
 static bool is_due(const struct ovnha_context *context, ovnha_msec now)
 {
-    if (!job.started_at || now - job.started_at >= IDLE_MS) {
+    if (!job.started_at || now - job.started_at >= RETRY_MS) {
         return true;
     }
     if (now - job.started_at < CHANGED_MS) {
         return false;
     }
     for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
-        if (ovnha_database_file_size(context->paths.file[i]) != job.size[i]) {
+        if (ovnha_file_stamp(context->paths.file[i]) != job.stamp[i]) {
             return true;
         }
     }
-    return false;
+    if (now - job.space_checked_at < IDLE_MS) {
+        return false;
+    }
+    job.space_checked_at = now;
+    return needs_space(context);
 }
 
 static void start(const struct ovnha_context *context, ovnha_msec now)
 {
     struct ovnha_err err;
 
-    job.started_at = now;
+    job.started_at = job.space_checked_at = now;
     for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
-        job.size[i] = ovnha_database_file_size(context->paths.file[i]);
+        job.stamp[i] = ovnha_file_stamp(context->paths.file[i]);
     }
     if (ovnha_child_start(&job.child, "ovnha-previous", update, (void *)context, &err) !=
         OVNHA_OK) {

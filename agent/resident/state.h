@@ -431,6 +431,8 @@ struct resident {
     enum ovnha_stall_verdict stalled[OVNHA_DB_MAX]; /* as it was last logged */
     bool marks_known;
     struct ovnha_copy_marks marks[OVNHA_DB_MAX];
+    uint64_t marks_stamp[OVNHA_DB_MAX]; /* of each file just before its marks were read */
+    bool monitor_queried; /* since the last look, a monitor has read from every database */
     bool content_known; /* the next two are; they are read while there is no record */
     bool populated;
     char content[OVNHA_CONTENT_SIZE];

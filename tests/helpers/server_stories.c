@@ -394,6 +394,24 @@ static void a_restored_file_is_not_promoted(void **state)
     assert_false(active->has_other_files);
 }
 
+/* For several monitor intervals, because the turn after a monitor may keep the marks. */
+static void an_idle_active_reads_changed_marks_in_one_turn(void **state)
+{
+    struct host *others[2], *active = start(others);
+
+    (void)state;
+    pass(30000);
+    for (int i = 0; i < 30; i++) {
+        json_t *parent = json_sprintf("%d", i);
+
+        /* Replicas would react to a change of the other marks, and wake the active. */
+        json_object_set_new(active->copy[0].keys, "ovnha-ovndb-parent", parent);
+        active->copy[0].version += 100000;
+        pass(1000);
+        assert_string_equal(active->helper->marks[0].parent, json_string_value(parent));
+    }
+}
+
 /* Until another one serves, and the others have still to load. */
 static void move_large(struct host *active)
 {
@@ -518,6 +536,7 @@ static const struct CMUnitTest stories[] = {
     STORY(replicas_go_over_to_another_link),
     STORY(unless_nobody_else_can_write_either),
     STORY(a_restored_file_is_not_promoted),
+    STORY(an_idle_active_reads_changed_marks_in_one_turn),
     STORY(large_databases_are_loaded_in_turn),
     STORY(one_that_is_promoted_loads_nothing),
     STORY(unless_one_hangs),

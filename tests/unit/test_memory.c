@@ -187,10 +187,27 @@ static void test_a_file_that_cannot_be_written(void **state)
     assert_forgotten();
 }
 
+/* "backup" and "active" have the same length. */
+static void test_a_change_is_seen_at_once(void **state)
+{
+    struct ovnha_memory saved = {.probe_ms = -1}, loaded;
+
+    (void)state;
+    for (int i = 0; i < 4; i++) {
+        saved.role = i % 2 ? OVNHA_ROLE_ACTIVE : OVNHA_ROLE_BACKUP;
+        assert_int_equal(ovnha_memory_save(&context, &saved, NULL), OVNHA_OK);
+        ovnha_memory_load(&context, &loaded);
+        assert_int_equal(loaded.role, saved.role);
+    }
+    assert_int_equal(truncate(context.paths.memory, 0), 0);
+    assert_forgotten();
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(test_round_trip, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(test_a_change_is_seen_at_once, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_what_is_no_memory, set_up, tear_down),
         cmocka_unit_test_setup_teardown(test_what_is_missing_is_unknown, set_up,
                                         tear_down),

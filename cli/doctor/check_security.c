@@ -218,6 +218,7 @@ void ovnha_check_permissions(const struct ovnha_doctor_facts *facts,
     static const char *const kinds[] = {[OVNHA_FILE_KEY] = "private key",
                                         [OVNHA_FILE_CERTIFICATE] = "certificate",
                                         [OVNHA_FILE_DATABASE] = "database file",
+                                        [OVNHA_FILE_SOCKET] = "socket",
                                         [OVNHA_FILE_DIRECTORY] = "directory"};
     const struct ovnha_doctor_security *security = &facts->host.security;
     struct ovnha_params params;

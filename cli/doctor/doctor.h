@@ -31,6 +31,7 @@ enum ovnha_doctor_file_kind {
     OVNHA_FILE_KEY,
     OVNHA_FILE_CERTIFICATE,
     OVNHA_FILE_DATABASE,
+    OVNHA_FILE_SOCKET,
     OVNHA_FILE_DIRECTORY,
 };
 

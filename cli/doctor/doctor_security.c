@@ -147,6 +147,10 @@ void ovnha_doctor_look_at_security(const struct ovnha_overview *all, const char 
         look_at_mode(security, tls.cacert, OVNHA_FILE_CERTIFICATE);
         snprintf(path, sizeof path, "%s/%s.db", dbdir, database->basename);
         look_at_mode(security, path, OVNHA_FILE_DATABASE);
+        snprintf(path, sizeof path, "%s/%s.sock", params.ovn_rundir, database->basename);
+        look_at_mode(security, path, OVNHA_FILE_SOCKET);
+        snprintf(path, sizeof path, "%s/%s.ctl", params.ovn_rundir, database->basename);
+        look_at_mode(security, path, OVNHA_FILE_SOCKET);
         nb_ca = strcmp(database->name, "nb") == 0 ? tls.cacert : nb_ca;
         sb_ca = strcmp(database->name, "sb") == 0 ? tls.cacert : sb_ca;
     }

@@ -257,9 +257,10 @@ mkdir -p "$(state_dir 1)/ovndb/backups/one"
 install -m 644 /dev/null "$(state_dir 1)/ovndb/backups/one/nb.db"
 chmod 604 "$key"
 chmod 666 "$ca"
-chmod 777 cli-state/ovndb
+chmod 777 cli-state/ovndb /run/ovn/ovnsb_db.sock
 ok "exposed files with TLS" finds doctor "warning permissions: .*read the database file /var/lib/ovn/" \
 	"warning permissions: .*read the private key $key" "warning permissions: .*write to the certificate $ca" \
+	"warning permissions: .*write to the socket /run/ovn/ovnsb_db.sock" \
 	"warning permissions: .*write to the directory $work/cli-state/ovndb" "warning permissions: .*backups/one/nb.db"
 ok "the suggested commands run" sh -ec "$(sed 's/.* => //' found.doctor)"
 ok "they fixed it" finds doctor

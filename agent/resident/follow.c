@@ -20,9 +20,14 @@
 /* By then the address has moved, and clients that were told of it are served. */
 #define CLIENTS_MS 1000
 
-/* For each replica that comes before this one, and twice what it takes to load: there has
- * to be a second copy soon, also when the first of them hangs. */
-#define PATIENCE_MS 1000
+/* How long a replica waits for each one before it: a fixed time, plus a time for the size.
+ * The wait is limited because the first replica may hang. */
+#define PATIENCE_MS       1000
+#define CONNECT_MS_PER_MB (2 * OVNHA_LOAD_MS_PER_MB)
+
+/* While the first replica loads: three times the CPU time that both ends need for it.  A
+ * second request would block the active before it has sent its reply to the first. */
+#define RELOAD_MS_PER_MB 1000
 
 /* For the worker: to set aside what will be overwritten, and to connect. */
 #define LOAD_MS 20000
@@ -51,29 +56,44 @@ static uint64_t bytes(const struct resident *r)
     return sum;
 }
 
-/* Those that are not in sync with the active yet, in the order of their names. */
-static unsigned replicas_before(const struct resident *r)
+/* Its servers have connected to the active.  It attaches when they have loaded. */
+static bool is_loading(const struct resident *r, const struct resident_peer *peer)
 {
-    unsigned n = 0;
+    for (size_t i = 0; i < r->facts.settings.n_dbs; i++) {
+        if (!peer->beat.stream[i].name[0]) {
+            return false;
+        }
+    }
+    return !peer->state.attachment[0];
+}
+
+/* Replicas that are not in sync with the active yet load in the order of their names. */
+static ovnha_msec wait_for_others_ms(const struct resident *r)
+{
+    const uint64_t size = bytes(r);
+    ovnha_msec ms = 0;
 
     for (size_t i = 0; i < r->n_peers; i++) {
-        const char *node = r->peer[i].state.node;
+        const struct resident_peer *peer = &r->peer[i];
+        const char *node = peer->state.node;
 
-        n += r->peer[i].state.present && strcmp(node, r->facts.self) < 0 &&
-             strcmp(node, r->record.active) != 0 &&
-             !ovnha_record_is_current(&r->record, node);
+        if (peer->state.present && strcmp(node, r->facts.self) < 0 &&
+            strcmp(node, r->record.active) != 0 &&
+            !ovnha_record_is_current(&r->record, node)) {
+            const unsigned per_mb =
+                is_loading(r, peer) ? RELOAD_MS_PER_MB : CONNECT_MS_PER_MB;
+
+            ms += PATIENCE_MS + (ovnha_msec)(size * per_mb / 1000000);
+        }
     }
-    return n;
+    return ms;
 }
 
 /* It was held, is remembered whom it is to follow, and has waited for those before it. */
 static bool is_its_turn(const struct resident *r, ovnha_msec since)
 {
-    const ovnha_msec load_ms = (ovnha_msec)(bytes(r) * OVNHA_LOAD_MS_PER_MB / 1000000);
-    const ovnha_msec wait_ms = replicas_before(r) * (PATIENCE_MS + 2 * load_ms);
-
     return strcmp(r->facts.memory.promoted, r->record.active) == 0 &&
-           ovnha_deadline_passed(since + CLIENTS_MS + wait_ms, ovnha_now());
+           ovnha_deadline_passed(since + CLIENTS_MS + wait_for_others_ms(r), ovnha_now());
 }
 
 bool ovnha_resident_load_later(struct resident *r)

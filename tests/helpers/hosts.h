@@ -71,6 +71,7 @@ struct host {
     int side; /* of the network, when it is cut */
     bool is_on, has_full_disk;
     bool is_stuck;        /* its databases' connections stand still */
+    bool is_loading;      /* its servers have connected, and do not replicate yet */
     bool has_met_all;     /* of two hosts that is quorum */
     bool has_silent_cib;  /* what is asked of it may happen all the same */
     bool is_over;         /* the helper's loop was stopped */

@@ -279,6 +279,54 @@ static void lag_monitor_does_not_load_out_of_turn(void **state)
     assert_all_is_well();
 }
 
+/* Returns the replicas of a switchover in the order in which they load. */
+static void switch_over_large(struct host *replicas[2])
+{
+    struct host *others[2];
+    const struct host *active = switch_over(start(others));
+
+    replicas[0] = &hosts[active == &hosts[0] ? 1 : 0];
+    replicas[1] = &hosts[active == &hosts[2] ? 1 : 2];
+}
+
+static void lag_second_replica_waits_while_the_first_loads(void **state)
+{
+    struct host *replicas[2];
+
+    (void)state;
+    switch_over_large(replicas);
+    replicas[0]->is_loading = true;
+    pass(15000);
+    assert_true(replicas[0]->world.server[SB].linked);
+    assert_false(replicas[1]->world.server[SB].linked);
+    replicas[0]->is_loading = false;
+    pass(2500);
+    assert_true(replicas[1]->world.server[SB].linked);
+    assert_all_is_well();
+}
+
+static void lag_second_replica_does_not_wait_indefinitely(void **state)
+{
+    struct host *replicas[2];
+
+    (void)state;
+    switch_over_large(replicas);
+    replicas[0]->is_loading = true;
+    pass(24000);
+    assert_true(replicas[1]->world.server[SB].linked);
+}
+
+static void lag_second_replica_passes_one_that_cannot_connect(void **state)
+{
+    struct host *replicas[2];
+
+    (void)state;
+    switch_over_large(replicas);
+    replicas[0]->is_refused[SB] = true;
+    pass(5500);
+    assert_true(replicas[1]->world.server[SB].linked);
+}
+
 /*
  * A lagging replica is the last resort.
  */
@@ -514,6 +562,9 @@ static const struct CMUnitTest stories[] = {
     STORY(lag_crash_does_not_move_the_role_to_a_lagging_replica),
     STORY(lag_host_loss_after_a_switchover_fails_over),
     STORY(lag_monitor_does_not_load_out_of_turn),
+    STORY(lag_second_replica_waits_while_the_first_loads),
+    STORY(lag_second_replica_does_not_wait_indefinitely),
+    STORY(lag_second_replica_passes_one_that_cannot_connect),
     STORY(lag_rebooted_active_outranks_a_lagging_replica),
     STORY(lag_replica_waits_for_the_active_to_start),
     WITH_PARAMETERS(lag_replica_waits_for_the_recovery_of_the_active),

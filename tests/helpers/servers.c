@@ -386,6 +386,9 @@ void ovnha_gather_server(const struct ovnha_context *context, size_t i,
     (void)deadline;
     model_look(&here->world.server[i], server);
     server->pid = server->presence == OVNHA_PRESENCE_RUNNING ? here->pid[i] : 0;
+    if (here->is_loading && server->sync.link == OVNHA_LINK_REPLICATING) {
+        server->sync.link = OVNHA_LINK_CONNECTING;
+    }
     if (is_silent(here, i)) {
         const uint64_t used = here->is_busy ? (uint64_t)ovnha_now() : 0;
 

@@ -117,7 +117,8 @@ void ovnha_check_order_action(const struct ovnha_doctor_facts *facts,
 
         if (ovnha_cli_is_named(cluster->db, order->first) &&
             ovnha_cli_is_named(address, order->then) &&
-            !ovnha_is(order->first_action, "promote")) {
+            !ovnha_is(order->first_action, "promote") &&
+            !ovnha_is(order->first_action, "demote")) {
             ovnha_say(findings, OVNHA_WARNING,
                       "%s waits for the start of %s, not for its promotion: %s may be "
                       "up while the copy is read-only",

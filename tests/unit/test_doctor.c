@@ -144,6 +144,10 @@ static const struct configuration {
     {"after the start", "first-action=\"promote\"", "first-action=\"start\"",
      "warning order-action; ", "pcs constraint delete order-ovndb-clone-vip-mandatory",
      NULL},
+    {"the address stops after the demote", ORDER,
+     "<rsc_order first=\"ovndb-clone\" first-action=\"demote\" then=\"vip\" "
+     "then-action=\"stop\" kind=\"Optional\" symmetrical=\"false\" id=\"o1\"/>",
+     "", NULL, NULL},
     {"a value that is none", PARAM_END, PARAM("nb_master_port", "66410"),
      "critical parameters; ", NULL, NULL},
     {"an impatient probe", PARAM_END, PARAM("inactive_probe_interval", "1000"),

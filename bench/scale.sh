@@ -30,6 +30,7 @@
 #                    no promotable replica, and the time until all replicas are in sync
 #   gap_switchover, gap_poweroff  the same after a switchover and after the loss of the active's host
 #   load_standby     switchovers while one client creates up to 1,000 logical switches a second
+#   log_full         the active's log directory has no inode left, and its Northbound server is killed
 #   restart_empty, restart_40mb   three restarts in place of the Northbound server; each of these
 #                    needs a session of its own, because restarts are rate-limited
 
@@ -402,6 +403,24 @@ event_load_standby() {
 		round=$round$move keep_timeline "$at" "$former"
 		unstandby "$former"
 	done
+	settle
+}
+
+# --- a server that cannot start again ---------------------------------------------------------
+
+# The mount also hides the log file, which the next server therefore has to create.
+event_log_full() {
+	local former at
+	former=$(active)
+	on "$former" mount -t tmpfs -o nr_inodes=1 none /var/log/ovn || give_up "cannot mount a tmpfs"
+	begin_load
+	at=$("$MEASURE" now)
+	kill_active "$former"
+	await is_served_by_another "$former"
+	end_load
+	keep_timeline "$at" "$former"
+	on "$former" umount --lazy /var/log/ovn
+	repair "$former"
 	settle
 }
 

@@ -23,9 +23,9 @@ BENCH=$SOURCE/bench
 # As an operator would have it, and as baselines were measured.
 MONITOR=10
 
-choose_system() { # NAME: ours, ours-unguarded, earlier, stock, raft, raft-fast, floor or floor-bare
+choose_system() { # NAME: ours[-unguarded|-ordered], earlier, stock, raft[-fast] or floor[-bare]
 	case $1 in
-	ours | ours-unguarded) family=ours ;;
+	ours | ours-unguarded | ours-ordered) family=ours ;;
 	earlier)
 		family=ours
 		# shellcheck disable=SC2034 # cluster_up takes the agent from there
@@ -74,10 +74,11 @@ rows() { "${family}_rows" "$@"; }
 # --- ours -------------------------------------------------------------------------------------
 
 ours_create() {
-	local guard=yes
+	local guard=yes order=${BENCH_ORDER:-none}
+	[[ $system != ours-ordered ]] || order=demote-vip
 	[[ $system != ours-unguarded ]] || guard=no
 	# shellcheck disable=SC2086 # NAME=VALUE...
-	create_resource pushed=$PUSHED monitor=$MONITOR order="${BENCH_ORDER:-none}" -- \
+	create_resource pushed=$PUSHED monitor=$MONITOR order="$order" -- \
 		master_ip="$VIP" manage_northd=yes guard="$guard" ${BENCH_PARAMETERS-}
 }
 

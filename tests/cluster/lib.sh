@@ -238,7 +238,7 @@ show_state() {
 # --- the resource -----------------------------------------------------------------------------
 
 # create_resource [NAME=VALUE...] -- PARAMETER...: the clone ovndb-clone, and vip.
-#   order=promote-vip|vip-promote|none  notify=true|false  vip=ADDRESS|none
+#   order=promote-vip|vip-promote|demote-vip|none  notify=true|false  vip=ADDRESS|none
 #   monitor=SECONDS  of the promoted role; the other role's is a second longer, since Pacemaker
 #                    tells the two apart by their intervals
 #   agent=STANDARD:PROVIDER:TYPE  for the benchmark, which compares agents
@@ -281,6 +281,10 @@ vip_xml() {
 	case $order in
 	promote-vip) sequence='first="ovndb-clone" first-action="promote" then="vip" then-action="start"' ;;
 	vip-promote) sequence='first="vip" first-action="start" then="ovndb-clone" then-action="promote"' ;;
+	demote-vip)
+		sequence='first="ovndb-clone" first-action="demote" then="vip" then-action="stop"'
+		sequence+=' kind="Optional" symmetrical="false"'
+		;;
 	none) sequence= ;;
 	esac
 	[[ ! $sequence ]] || sequence="<rsc_order id=\"vip-order\" $sequence/>"

@@ -21,6 +21,7 @@
 #include "agent/record/record_file.h"
 #include "database_file.h"
 #include "file_notes.h"
+#include "libovnha/base/owned_file.h"
 #include "previous_files.h"
 
 #define CHUNK (1 << 30)
@@ -50,8 +51,10 @@ static bool have_same_schema(const char *a, const char *b)
 /* errno of what failed, or 0.  A copy that is not whole does not stay. */
 static int copy(const char *from, const char *to)
 {
-    const int in = open(from, O_RDONLY | O_CLOEXEC);
-    const int out = open(to, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
+    const int in = ovnha_owned_file_open(from, O_RDONLY);
+    const int out =
+        in >= 0 ? open(to, O_WRONLY | O_CREAT | O_TRUNC | O_NOFOLLOW | O_CLOEXEC, 0600)
+                : -1;
     ssize_t n = in >= 0 && out >= 0 ? 1 : -1;
     int errnum = errno;
 
@@ -90,7 +93,10 @@ static int sync_path(const char *path, int flags)
 static int move(const char *from, const char *to)
 {
     if (rename(from, to) == 0) {
-        return chmod(to, 0600) == 0 ? sync_path(to, 0) : errno;
+        /* The server's user may have put a symbolic link in its place. */
+        const int errnum = sync_path(to, O_NOFOLLOW | O_NONBLOCK);
+
+        return errnum == 0 && chmod(to, 0600) != 0 ? errno : errnum;
     }
     const int errnum = errno == EXDEV ? copy(from, to) : errno;
 
@@ -204,7 +210,7 @@ enum ovnha_result ovnha_conversion_begin(const struct ovnha_context *context, si
     if (access(file, F_OK) != 0 && errno == ENOENT) {
         return OVNHA_OK;
     }
-    if (linkat(AT_FDCWD, file, AT_FDCWD, second, AT_SYMLINK_FOLLOW) == 0) {
+    if (ovnha_owned_file_link(file, second) == 0) {
         return OVNHA_OK;
     }
     errnum = errno == EEXIST ? EEXIST : copy(file, second);

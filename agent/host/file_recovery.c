@@ -15,6 +15,7 @@
 #include "ask.h"
 #include "damage_report.h"
 #include "database_check.h"
+#include "libovnha/base/owned_file.h"
 #include "orphans.h"
 #include "ovn_ctl.h"
 
@@ -49,6 +50,18 @@ static enum ovnha_result write_ban(const struct ovnha_context *context,
     return ok ? OVNHA_OK : ovnha_fail_errno(err, errnum, "cannot write %s", path);
 }
 
+static enum ovnha_result truncate_database(const char *path, off_t size,
+                                           struct ovnha_err *err)
+{
+    const int fd = ovnha_owned_file_open(path, O_WRONLY);
+    const int errnum = fd >= 0 && ftruncate(fd, size) == 0 ? 0 : errno;
+
+    if (fd >= 0) {
+        close(fd);
+    }
+    return errnum ? ovnha_fail_errno(err, errnum, "cannot truncate %s", path) : OVNHA_OK;
+}
+
 /* Preserves the file, then cuts it where the server would, so that the next start does
  * not preserve it again.  The readable part stays for "ovnha accept-loss", unless there
  * is no room for a copy and the file 'may_move' instead. */
@@ -70,8 +83,8 @@ static enum ovnha_result cut_off_tail(const struct ovnha_context *context, size_
         ovnha_log(LOG_WARNING, "%s is preserved as %s", path, preserved);
         result = ovnha_damage_report_write(context, i, verdict, preserved, false, err);
     }
-    if (result == OVNHA_OK && copied && truncate(path, verdict->offset) != 0) {
-        result = ovnha_fail_errno(err, errno, "cannot truncate %s", path);
+    if (result == OVNHA_OK && copied) {
+        result = truncate_database(path, verdict->offset, err);
     }
     return result;
 }
@@ -90,6 +103,12 @@ static enum ovnha_result accept_torn(const struct ovnha_context *context, size_t
     if (verdict->tail_has_data &&
         cut_off_tail(context, i, verdict, false, &why) != OVNHA_OK) {
         ovnha_log(LOG_WARNING, "%s", why.text);
+    }
+    /* ovsdb-server ignores an incomplete record, but ovsdb-tool cannot convert such a
+     * file, and ovn-ctl would then replace it with an empty database. */
+    if (!verdict->tail_has_data && verdict->offset > 0 &&
+        (uint64_t)verdict->offset < ovnha_database_file_size(context->paths.file[i])) {
+        return truncate_database(context->paths.file[i], verdict->offset, err);
     }
     return OVNHA_OK;
 }

@@ -16,6 +16,7 @@
 #include <ovnha/text.h>
 
 #include "libovnha/copies/resync.h"
+#include "libovnha/base/owned_file.h"
 #include "previous_store.h"
 
 /* A monitor leaves more unscanned data than this to an update. */
@@ -217,7 +218,7 @@ void ovnha_previous_files_pin(const struct ovnha_context *context, size_t i)
     char path[PIN_PATH_SIZE];
 
     if (!ovnha_previous_store_is_low(context, file) && name_pin(context, i, file, path)) {
-        (void)!linkat(AT_FDCWD, file, AT_FDCWD, path, AT_SYMLINK_FOLLOW);
+        (void)!ovnha_owned_file_link(file, path);
     }
 }
 

@@ -16,6 +16,7 @@
 
 #include "agent/record/record_file.h"
 #include "database_file.h"
+#include "libovnha/base/owned_file.h"
 
 #define BLOCK_SIZE 4096
 #define CHUNK_SIZE 65536
@@ -105,7 +106,7 @@ static int copy_file(const char *source, const char *path)
         return errnum;
     }
     snprintf(temporary, sizeof temporary, "%s.tmp", path);
-    const int from = open(source, O_RDONLY | O_CLOEXEC);
+    const int from = ovnha_owned_file_open(source, O_RDONLY);
     const int to =
         from >= 0 ? open(temporary, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600) : -1;
 
@@ -165,7 +166,12 @@ enum ovnha_result ovnha_quarantine_move(const struct ovnha_context *context, siz
     char target[PATH_MAX];
 
     preserved[0] = '\0';
-    if (!realpath(path, target)) {
+    const int checked = ovnha_owned_file_open(path, O_PATH);
+
+    if (checked >= 0) {
+        close(checked);
+    }
+    if (checked < 0 || !realpath(path, target)) {
         return errno == ENOENT
                    ? ovnha_fail(err, OVNHA_ERR_MISSING, "%s does not exist", path)
                    : ovnha_fail_errno(err, errno, "cannot find %s", path);

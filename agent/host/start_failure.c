@@ -25,8 +25,8 @@ static const char *find_message(const char *program, const char *output)
 static int log_error(const char *log)
 {
     const bool existed = access(log, F_OK) == 0;
-    const int fd =
-        open(log, O_WRONLY | O_APPEND | O_CREAT | O_NONBLOCK | O_CLOEXEC, 0640);
+    const int create = existed ? 0 : O_CREAT | O_NOFOLLOW;
+    const int fd = open(log, O_WRONLY | O_APPEND | O_NONBLOCK | O_CLOEXEC | create, 0640);
 
     if (fd < 0) {
         return errno;

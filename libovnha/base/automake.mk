@@ -11,6 +11,8 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/base/process_stat.c \
 	libovnha/base/role.c \
 	libovnha/base/spawn.c \
+	libovnha/base/owned_file.c \
+	libovnha/base/owned_file.h \
 	libovnha/base/spool.c \
 	libovnha/base/spool.h \
 	libovnha/base/text.c \

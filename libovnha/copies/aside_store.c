@@ -20,6 +20,7 @@
 #include <ovnha/text.h>
 
 #include "salvage_plan.h"
+#include "libovnha/base/owned_file.h"
 
 #define PLACES_FILE "places.json"
 
@@ -486,7 +487,7 @@ static enum ovnha_result link_file(const struct ovnha_aside_list *list, const ch
     directory_of(file, directory);
     snprintf(fresh, sizeof fresh, "%s/ovnha-aside.%s.new", directory, mark->db);
     unlink(fresh);
-    ok = linkat(AT_FDCWD, file, AT_FDCWD, fresh, AT_SYMLINK_FOLLOW) == 0 &&
+    ok = ovnha_owned_file_link(file, fresh) == 0 &&
          measure(fresh, &mark->size);
     if (ok) {
         stamp(list, mark);

@@ -201,6 +201,14 @@ rm -rf "$(state_dir 1)/ovndb/aside"
 expect 1 start 0 OCF_RESKEY_ovn_ctl="$work/changed/ovn-ctl"
 is "what it left is set aside" "$(aside 1)" "nb-before-conversion-$old"
 expect 1 stop 0
+expecting="a conversion after a torn last write"
+cp "$saved" "$(dbdir 1)/ovnnb_db.db"
+ovsdb-tool transact "$(dbdir 1)/ovnnb_db.db" "[\"OVN_Northbound\",$(insert_switch kept | cut -c2-)" >/dev/null
+printf 'OVSDB JSON 500 %040d\n{"Logical_Switch"' 0 >>"$(dbdir 1)/ovnnb_db.db"
+expect 1 start 0 OCF_RESKEY_ovn_ctl="$work/changed/ovn-ctl"
+is "it is converted" "$(version_of 1)" "$other"
+ok "nothing is lost" answers "*kept*" switches 1
+expect 1 stop 0
 expecting="ovn-ctl makes an empty database where it cannot convert"
 cat >"$work/changed/ovn-ctl" <<END
 #!/bin/sh

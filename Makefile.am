@@ -51,6 +51,7 @@ nobase_dist_doc_DATA = README CHANGELOG \
 	doc/constraints.md \
 	doc/constraints.svg \
 	doc/contributing.md \
+	doc/daemon-options.md \
 	doc/doctor.md \
 	doc/fast-profile.md \
 	doc/fencing.md \

@@ -55,6 +55,7 @@ unit_tests = \
 	tests/unit/test_ocf \
 	tests/unit/test_operation \
 	tests/unit/test_ovsdb \
+	tests/unit/test_owned_file \
 	tests/unit/test_overview_judge \
 	tests/unit/test_overview_print \
 	tests/unit/test_overview_read \
@@ -85,6 +86,7 @@ unit_tests = \
 	tests/unit/test_rows \
 	tests/unit/test_run_northd \
 	tests/unit/test_schema \
+	tests/unit/test_server_options \
 	tests/unit/test_salvage \
 	tests/unit/test_scope \
 	tests/unit/test_source \
@@ -247,7 +249,9 @@ script_tests = \
 	tests/integration/test_agent_listeners.sh \
 	tests/integration/test_agent_northd.sh \
 	tests/integration/test_agent_northd_alone.sh \
+	tests/integration/test_agent_options.sh \
 	tests/integration/test_agent_roles.sh \
+	tests/integration/test_agent_unprivileged.sh \
 	tests/integration/test_agent_salvage.sh \
 	tests/integration/test_agent_versions.sh \
 	tests/integration/test_agent_wrong_input.sh \

@@ -32,6 +32,8 @@ agent_libagent_la_SOURCES += \
 	agent/base/relay_params.h \
 	agent/base/scope.c \
 	agent/base/scope.h \
+	agent/base/server_options.c \
+	agent/base/server_options.h \
 	agent/base/server_user.c \
 	agent/base/server_user.h
 

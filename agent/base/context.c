@@ -90,6 +90,7 @@ static void complete(struct ovnha_context *context)
     char hold[OVNHA_PATH_SIZE];
 
     context->northd_db[0] = context->northd_db[1] = NULL;
+    context->northd_tls = (struct ovnha_tls_files){0};
     context->deadline = deadline_of(invocation);
     ovnha_text_copy(context->params.settings.resource, OVNHA_NODE_SIZE,
                     invocation->resource);

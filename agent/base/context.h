@@ -41,6 +41,7 @@ struct ovnha_context {
     struct ovnha_paths paths;
     char database_dir[OVNHA_PATH_SIZE];
     const char *northd_db[2]; /* where ovn-northd finds them; NULL or "": on this node */
+    struct ovnha_tls_files northd_tls; /* for ssl: in northd_db; all NULL if not set */
     bool misconfigured;
     ovnha_msec deadline; /* of the whole operation, with a margin for the exit */
 };

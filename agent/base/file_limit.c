@@ -4,6 +4,8 @@
 
 #include <dirent.h>
 #include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
 #include <sys/resource.h>
 #include <sys/stat.h>
 
@@ -52,16 +54,35 @@ static int64_t count_descriptors(const char *path)
     return n;
 }
 
+/* prlimit() needs CAP_SYS_RESOURCE for a process of another user; this does not. */
+static bool read_limit(pid_t pid, int64_t *limit)
+{
+    static const char key[] = "Max open files";
+    char path[64], line[128];
+    bool found = false;
+
+    snprintf(path, sizeof path, "/proc/%d/limits", (int)pid);
+    FILE *file = fopen(path, "re");
+
+    if (!file) {
+        return false;
+    }
+    while (!found && fgets(line, sizeof line, file)) {
+        found = strncmp(line, key, strlen(key)) == 0;
+    }
+    fclose(file);
+    *limit = found ? strtoll(line + strlen(key), NULL, 10) : 0;
+    return *limit > 0;
+}
+
 bool ovnha_file_limit_usage(pid_t pid, int64_t *used, int64_t *limit)
 {
-    struct rlimit current;
     char path[64];
 
-    if (pid <= 0 || prlimit(pid, RLIMIT_NOFILE, NULL, &current) != 0) {
+    if (pid <= 0 || !read_limit(pid, limit)) {
         return false;
     }
     snprintf(path, sizeof path, "/proc/%d/fd", (int)pid);
     *used = count_descriptors(path);
-    *limit = (int64_t)current.rlim_cur;
     return *used >= 0;
 }

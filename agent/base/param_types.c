@@ -42,6 +42,16 @@ static const struct {
     [OVNHA_PARAM_DURATION] =
         {.expects = "a whole number with the unit ms, s (the default), min or h, from 0 "
                     "to 1h, such as 5s"},
+    [OVNHA_PARAM_USER] = {.expects = "USER or USER:GROUP, by name"},
+    [OVNHA_PARAM_LOG_LEVELS] =
+        {.expects = "[MODULE:][DESTINATION:]LEVEL, separated by spaces, with the level "
+                    "off, emer, err, warn, info or dbg"},
+    [OVNHA_PARAM_SSL_PROTOCOLS] =
+        {.expects = "TLSv1, TLSv1.1, TLSv1.2 or TLSv1.3, separated by commas, or a range "
+                    "such as TLSv1.2+"},
+    [OVNHA_PARAM_SSL_CIPHERS] = {.expects = "OpenSSL cipher names, separated by colons"},
+    [OVNHA_PARAM_ARGUMENTS] =
+        {.expects = "other options, as --NAME or --NAME=VALUE, separated by spaces"},
 };
 
 const char *ovnha_param_option(enum ovnha_param_type type, int i)
@@ -299,6 +309,16 @@ const char *ovnha_param_parse_value(enum ovnha_param_type type, const char *text
         return parse_databases(text, value);
     case OVNHA_PARAM_DURATION:
         return parse_duration(text, value);
+    case OVNHA_PARAM_USER:
+        return ovnha_option_parse_user(text, value);
+    case OVNHA_PARAM_LOG_LEVELS:
+        return ovnha_option_parse_log_levels(text, value);
+    case OVNHA_PARAM_SSL_PROTOCOLS:
+        return ovnha_option_parse_protocols(text, value);
+    case OVNHA_PARAM_SSL_CIPHERS:
+        return ovnha_option_parse_ciphers(text, value);
+    case OVNHA_PARAM_ARGUMENTS:
+        return ovnha_option_parse_args(text, value);
     }
     return "has an unknown type";
 }

@@ -10,6 +10,7 @@
 
 #include "libovnha/rules/connections.h"
 #include "ocf.h"
+#include "server_options.h"
 
 /* The resource's parameters: one table, from which come the parsed values and the
  * metadata.  The sixteen that ocf:ovn:ovndb-servers has, too, have its names and
@@ -32,6 +33,13 @@ enum ovnha_param_type {
     OVNHA_PARAM_THREADS,   /* 1 to 256, as ovn-northd has it */
     OVNHA_PARAM_DATABASES, /* names of ovnha_databases, separated by blanks */
     OVNHA_PARAM_DURATION,  /* up to an hour, in Pacemaker's units; stored in ms */
+
+    /* server_options.h */
+    OVNHA_PARAM_USER,
+    OVNHA_PARAM_LOG_LEVELS,
+    OVNHA_PARAM_SSL_PROTOCOLS,
+    OVNHA_PARAM_SSL_CIPHERS,
+    OVNHA_PARAM_ARGUMENTS,
 };
 
 struct ovnha_param {
@@ -86,6 +94,7 @@ struct ovnha_params {
     const char *ovn_rundir;
     const char *ovn_dbdir;
     const char *ovn_logdir; /* "": ovn-ctl's own */
+    struct ovnha_server_options options;
 };
 
 /* The raw text of parameter `name`, or NULL.  An empty one counts as absent, as

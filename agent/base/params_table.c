@@ -80,7 +80,7 @@ const struct ovnha_param ovnha_params_table[] = {
         .shortdesc = "ovn-ctl script",
         .longdesc =
             "Absolute path of OVN's start and stop script, or of a wrapper around "
-            "it.",
+            "it. A wrapper must put its own options before the arguments that it gets.",
     },
     {
         .name = "master_ip",
@@ -323,6 +323,11 @@ const struct ovnha_param ovnha_params_table[] = {
         .longdesc =
             "Where the servers keep their logs; by default where ovn-ctl puts them.",
     },
+    OVNHA_OPTION_ROWS_NORTHD(AT(options)),
+    OVNHA_OPTION_ROWS_SERVER(AT(options)),
+    OVNHA_OPTION_ROWS_COMMON(
+        AT(options), "the owner of the existing databases (for ocf:ovnha:ovn-northd, of "
+                     "ovn_rundir), otherwise root."),
 };
 
 const size_t ovnha_n_params = sizeof ovnha_params_table / sizeof ovnha_params_table[0];

@@ -131,6 +131,8 @@ const struct ovnha_param ovnha_relay_params_table[] = {
         .shortdesc = "Log directory",
         .longdesc = "Where the relay keeps its log.",
     },
+    OVNHA_OPTION_ROWS_SERVER(AT(options)),
+    OVNHA_OPTION_ROWS_COMMON(AT(options), "root."),
 };
 
 const size_t ovnha_n_relay_params =

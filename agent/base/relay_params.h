@@ -26,6 +26,7 @@ struct ovnha_relay_params {
     int client_probe_ms;
     const char *ovn_rundir;
     const char *ovn_logdir;
+    struct ovnha_server_options options;
 };
 
 /* OVNHA_ERR_INVALID names the parameter, its value and what is expected. */

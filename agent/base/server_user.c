@@ -127,7 +127,7 @@ enum ovnha_result ovnha_server_user_of_process(pid_t pid, struct ovnha_server_us
 
 bool ovnha_server_user_is_unprivileged(const struct ovnha_server_user *user)
 {
-    return geteuid() == 0 && user->uid != 0;
+    return geteuid() == 0 && (user->uid != 0 || user->gid != getegid());
 }
 
 enum ovnha_result ovnha_server_user_give(const struct ovnha_server_user *user,

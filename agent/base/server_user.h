@@ -28,7 +28,7 @@ enum ovnha_result ovnha_server_user_find(const char *configured, const char *dir
 enum ovnha_result ovnha_server_user_of_process(pid_t pid, struct ovnha_server_user *user,
                                                struct ovnha_err *err) OVNHA_MUST_USE;
 
-/* Whether it has fewer rights than the caller. */
+/* Whether root has to switch to it. */
 bool ovnha_server_user_is_unprivileged(const struct ovnha_server_user *user);
 
 /* Makes 'user' the owner of a regular file or a directory, not recursively.  Refuses a

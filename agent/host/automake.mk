@@ -12,6 +12,8 @@ agent_libagent_la_SOURCES += \
 	agent/host/content_digest.h \
 	agent/host/conversion.c \
 	agent/host/conversion.h \
+	agent/host/daemon_options.c \
+	agent/host/daemon_options.h \
 	agent/host/daemons.c \
 	agent/host/daemons.h \
 	agent/host/damage_report.c \
@@ -43,6 +45,10 @@ agent_libagent_la_SOURCES += \
 	agent/host/listener_probe.h \
 	agent/host/mixed_guard.c \
 	agent/host/mixed_guard.h \
+	agent/host/northd_connection.c \
+	agent/host/northd_connection.h \
+	agent/host/option_check.c \
+	agent/host/option_check.h \
 	agent/host/orphans.c \
 	agent/host/orphans.h \
 	agent/host/ovn_ctl.c \
@@ -69,6 +75,8 @@ agent_libagent_la_SOURCES += \
 	agent/host/schema_check.h \
 	agent/host/served.c \
 	agent/host/served.h \
+	agent/host/server_files.c \
+	agent/host/server_files.h \
 	agent/host/set_aside.c \
 	agent/host/set_aside.h \
 	agent/host/start_failure.c \

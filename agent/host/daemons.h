@@ -10,7 +10,7 @@
 /* What daemons of ovn-ctl and relays have in common. */
 
 /* A command line, or an environment. */
-#define OVNHA_WORDS_MAX 20
+#define OVNHA_WORDS_MAX (24 + 2 * OVNHA_OPTION_WORDS_MAX)
 
 struct ovnha_words {
     size_t n;

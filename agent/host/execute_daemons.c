@@ -10,6 +10,7 @@
 #include "file_recovery.h"
 #include "ovn_ctl.h"
 #include "database_check.h"
+#include "server_files.h"
 
 /* Of the time that is left for a stop. */
 #define REPAIR_PERCENT 30
@@ -20,10 +21,19 @@ enum ovnha_result ovnha_step_start_server(struct execution *x, struct ovnha_err 
     const struct ovnha_daemon_paths paths = ovnha_context_server(x->context, db);
     const bool in_place = x->facts->action == OVNHA_RESTART;
     struct ovnha_file_check check;
+    struct ovnha_server_user user;
     struct ovnha_daemon daemon;
     enum ovnha_result result =
         ovnha_daemons_look_past_pidfile(x->context, &paths, &daemon, err);
 
+    if (result == OVNHA_OK) {
+        result = ovnha_server_user_find(x->context->params.options.user,
+                                        x->context->database_dir, &user, err);
+    }
+    if (result == OVNHA_OK) {
+        result = ovnha_server_files_give_database(&user, x->context->database_dir,
+                                                  paths.database, err);
+    }
     if (result == OVNHA_OK) {
         result = ovnha_file_recovery_prepare(x->context, db, in_place, &check, err);
     }
@@ -35,7 +45,8 @@ enum ovnha_result ovnha_step_start_server(struct execution *x, struct ovnha_err 
         result = ovnha_conversion_begin(x->context, db, err);
     }
     if (result == OVNHA_OK) {
-        result = ovnha_ovn_ctl_start_server(x->context, db, x->context->deadline, err);
+        result =
+            ovnha_ovn_ctl_start_server(x->context, db, &user, x->context->deadline, err);
         ovnha_conversion_end(x->context, db);
     }
     if (result == OVNHA_OK) {

@@ -13,6 +13,7 @@
 #include "agent/base/log.h"
 #include "agent/base/memory.h"
 #include "forced_promote.h"
+#include "option_check.h"
 #include "port_check.h"
 #include "reinit.h"
 #include "served.h"
@@ -90,6 +91,9 @@ static enum ovnha_ocf check_start(const struct ovnha_context *context,
     }
     if (code == OVNHA_OCF_SUCCESS) {
         code = ovnha_ocf_from_result(ovnha_port_check(context, err));
+    }
+    if (code == OVNHA_OCF_SUCCESS) {
+        code = ovnha_option_check_databases(context, err);
     }
     return code == OVNHA_OCF_SUCCESS
                ? ovnha_tls_check(&context->params, context->deadline, err)

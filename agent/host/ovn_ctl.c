@@ -2,11 +2,16 @@
 /* Starts and stops daemons by the distribution's script. */
 #include "ovn_ctl.h"
 
+#include <errno.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
 
 #include "agent/base/log.h"
+#include "daemon_options.h"
 #include "daemons.h"
+#include "server_files.h"
 #include "start_failure.h"
 
 #define DEFAULT_LOGDIR "/var/log/ovn"
@@ -64,26 +69,119 @@ static enum ovnha_result check_started(const struct ovnha_context *context,
     return ovnha_start_failure(program, output, log, err);
 }
 
-enum ovnha_result ovnha_ovn_ctl_start_server(const struct ovnha_context *context,
-                                             size_t i, ovnha_msec deadline,
-                                             struct ovnha_err *err)
-{
-    const struct ovnha_params *params = &context->params;
-    const struct ovnha_database *database = params->settings.db[i].database;
-    const char *option = database->option, *dash = strchr(option, '-');
-    const char *hold = strchr(params->settings.hold, ':') + 1, *port = strrchr(hold, ':');
-    struct ovnha_words args = {0}, env = {0};
+#define CONF_PATH_SIZE (OVNHA_PATH_SIZE + 64)
 
+/* Our own OVN_SYSCONFDIR, in place of /etc. */
+static void name_conf(const struct ovnha_context *context, const char *file,
+                      char path[CONF_PATH_SIZE])
+{
+    snprintf(path, CONF_PATH_SIZE, "%s/ovn-ctl%s", context->paths.state_dir, file);
+}
+
+/* ovn-ctl runs "chown -R" on the subdirectory "ovn", and as root writes files there and
+ * reads arguments from them.  chown does not follow a link, so the files stay root's. */
+static enum ovnha_result make_conf_dir(const struct ovnha_context *context,
+                                       struct ovnha_err *err)
+{
+    char directory[CONF_PATH_SIZE], link[CONF_PATH_SIZE];
+
+    name_conf(context, "", directory);
+    name_conf(context, "/ovn", link);
+    (void)mkdir(context->invocation->state_dir, 0755);
+    (void)mkdir(context->paths.state_dir, 0755);
+    (void)mkdir(directory, 0755);
+    return symlink(".", link) == 0 || errno == EEXIST
+               ? OVNHA_OK
+               : ovnha_fail_errno(err, errno, "cannot create %s", link);
+}
+
+/* Sets the daemon's user, and prepares its run and log directories.  'database' is NULL
+ * for ovn-northd. */
+static enum ovnha_result add_user(const struct ovnha_context *context,
+                                  const struct ovnha_database *database,
+                                  const struct ovnha_server_user *user,
+                                  struct ovnha_words *args, struct ovnha_err *err)
+{
+    char log[OVNHA_PATH_SIZE];
+
+    if (!ovnha_server_user_is_unprivileged(user)) {
+        return OVNHA_OK;
+    }
+    ovnha_words_add(args, "--ovn-user=%s", user->name);
+    ovnha_ovn_ctl_log_path(context, database, log);
+    enum ovnha_result result = ovnha_server_files_check_log(user, log, err);
+
+    if (result == OVNHA_OK) {
+        *strrchr(log, '/') = '\0';
+        result = ovnha_server_files_give_directory(user, log, err);
+    }
+    return result == OVNHA_OK
+               ? ovnha_server_files_give_directory(user, context->params.ovn_rundir, err)
+               : result;
+}
+
+static enum ovnha_result add_server_environment(const struct ovnha_context *context,
+                                                const struct ovnha_database *database,
+                                                const struct ovnha_server_user *user,
+                                                struct ovnha_words *env,
+                                                struct ovnha_err *err)
+{
+    const char *option = database->option, *dash = strchr(option, '-');
+    const bool unprivileged = ovnha_server_user_is_unprivileged(user);
+    char directory[CONF_PATH_SIZE];
+
+    /* With OVS_USER, ovn-ctl creates and converts the database as that user. */
+    if (unprivileged) {
+        ovnha_words_add(env, "OVS_USER=%s", user->name);
+    }
+    if (!dash && !unprivileged) {
+        return OVNHA_OK;
+    }
+    name_conf(context, "", directory);
+    ovnha_words_add(env, "OVN_SYSCONFDIR=%s", directory);
     /* Where ovn-ctl keeps the source that it was given.  For the databases of
      * interconnection it sets one variable with that file's name and reads another, which
      * nobody sets: they would start without a source, writable. */
     if (dash) {
-        ovnha_words_add(&env, "OVN_SYSCONFDIR=%s", context->paths.state_dir);
-        ovnha_words_add(&env, "ovn%.*s_%s_active_conf_file=%s/ovn/%s-active.conf",
-                        (int)(dash - option), option, dash + 1, context->paths.state_dir,
-                        option);
+        ovnha_words_add(env, "ovn%.*s_%s_active_conf_file=%s/ovn/%s-active.conf",
+                        (int)(dash - option), option, dash + 1, directory, option);
     }
+    return make_conf_dir(context, err);
+}
+
+/* ovn-ctl passes the words after "--" to the server, after its own options. */
+static void add_server_options(const struct ovnha_context *context,
+                               struct ovnha_words *args)
+{
+    const size_t n = args->n;
+
+    ovnha_words_add(args, "--");
+    ovnha_daemon_options_add_server(args, &context->params.options);
+    if (args->n == n + 1) {
+        args->argv[--args->n] = NULL;
+    }
+}
+
+enum ovnha_result ovnha_ovn_ctl_start_server(const struct ovnha_context *context,
+                                             size_t i,
+                                             const struct ovnha_server_user *user,
+                                             ovnha_msec deadline, struct ovnha_err *err)
+{
+    const struct ovnha_params *params = &context->params;
+    const struct ovnha_database *database = params->settings.db[i].database;
+    const char *option = database->option;
+    const char *hold = strchr(params->settings.hold, ':') + 1, *port = strrchr(hold, ':');
+    struct ovnha_words args = {0}, env = {0};
+
     ovnha_words_add(&args, "%s", params->ovn_ctl);
+    enum ovnha_result result = add_user(context, database, user, &args, err);
+
+    if (result == OVNHA_OK) {
+        result = add_server_environment(context, database, user, &env, err);
+    }
+    if (result != OVNHA_OK) {
+        return result;
+    }
     ovnha_words_add(&args, "--db-%s-sync-from-proto=unix", option);
     ovnha_words_add(&args, "--db-%s-sync-from-addr=%.*s", option, (int)(port - hold),
                     hold);
@@ -97,27 +195,39 @@ enum ovnha_result ovnha_ovn_ctl_start_server(const struct ovnha_context *context
                         params->tls[i].cacert);
     }
     ovnha_words_add(&args, "%s", database->start_verb);
+    add_server_options(context, &args);
     ovnha_daemons_prepare_start(context->invocation->resource, deadline);
     const struct ovnha_daemon_paths paths = ovnha_context_server(context, i);
     struct ovnha_spawn_result ran;
-    const enum ovnha_result result = run_in(context, &env, &args, &ran, deadline, err);
 
+    result = run_in(context, &env, &args, &ran, deadline, err);
     return result == OVNHA_OK ? check_started(context, database, &paths, ran.output, err)
                               : result;
 }
 
-/* ovn-ctl has no option for northd's own options; it passes those for its log on, word by
- * word.  These are its defaults, in every version. */
-#define PAUSED "--ovn-northd-log=-vconsole:emer -vsyslog:err -vfile:info --dry-run"
+void ovnha_ovn_ctl_northd_remote(const struct ovnha_context *context, size_t db,
+                                 char remote[OVNHA_NORTHD_REMOTE_SIZE])
+{
+    const char *given = context->northd_db[db];
+
+    if (given && given[0]) {
+        snprintf(remote, OVNHA_NORTHD_REMOTE_SIZE, "%s", given);
+    } else {
+        snprintf(remote, OVNHA_NORTHD_REMOTE_SIZE, "unix:%s/%s.sock",
+                 context->params.ovn_rundir, ovnha_databases[db].basename);
+    }
+}
 
 /* What every call for ovn-northd begins with. */
 static void begin_northd(const struct ovnha_context *context, struct ovnha_words *env,
                          struct ovnha_words *args)
 {
+    char directory[CONF_PATH_SIZE];
+
     /* ovn-ctl reads ovn/ovn-northd-db-params.conf below OVN_SYSCONFDIR.  One that was
-     * left in /etc would send ovn-northd to other databases: we name a directory that has
-     * none. */
-    ovnha_words_add(env, "OVN_SYSCONFDIR=%s", context->paths.state_dir);
+     * left in /etc would send ovn-northd to other databases. */
+    name_conf(context, "", directory);
+    ovnha_words_add(env, "OVN_SYSCONFDIR=%s", directory);
     ovnha_words_add(args, "%s", context->params.ovn_ctl);
     ovnha_words_add(args, "--ovn-manage-ovsdb=no");
     for (size_t i = 0; i < 2; i++) {
@@ -128,15 +238,83 @@ static void begin_northd(const struct ovnha_context *context, struct ovnha_words
     }
 }
 
+static enum ovnha_result write_words(const char *path, const struct ovnha_words *words,
+                                     struct ovnha_err *err)
+{
+    FILE *file = fopen(path, "we");
+    bool written = file != NULL;
+
+    for (size_t i = 0; written && i < words->n; i++) {
+        written = fprintf(file, "%s\n", words->argv[i]) >= 0;
+    }
+    return file && fclose(file) == 0 && written
+               ? OVNHA_OK
+               : ovnha_fail_errno(err, errno, "cannot write %s", path);
+}
+
+/* ovn-ctl ignores the words after "--" for ovn-northd, and a wrapper can override any of
+ * its options.  It does pass on the words of this file, last of all and in place of the
+ * database addresses. */
+static enum ovnha_result write_northd_options(const struct ovnha_context *context,
+                                              bool paused, struct ovnha_err *err)
+{
+    const struct ovnha_server_options *options = &context->params.options;
+    char path[CONF_PATH_SIZE], remote[OVNHA_NORTHD_REMOTE_SIZE];
+    struct ovnha_words words = {0};
+    bool uses_tls = false;
+
+    for (size_t db = 0; db < 2; db++) {
+        ovnha_ovn_ctl_northd_remote(context, db, remote);
+        ovnha_words_add(&words, "--ovn%s-db=%s", ovnha_databases[db].name, remote);
+        uses_tls |= strstr(remote, "ssl:") != NULL;
+    }
+    const size_t n_remotes = words.n;
+
+    if (paused) {
+        ovnha_words_add(&words, "--dry-run");
+    }
+    if (uses_tls) {
+        ovnha_daemon_options_add_tls(&words, options);
+    }
+    ovnha_daemon_options_add_words(&words, options->northd.log_levels);
+    ovnha_daemon_options_add_words(&words, options->northd.args);
+    name_conf(context, "/ovn-northd-db-params.conf", path);
+    if (words.n == n_remotes) {
+        return unlink(path) == 0 || access(path, F_OK) != 0
+                   ? OVNHA_OK
+                   : ovnha_fail(err, OVNHA_ERR_SYSTEM, "cannot remove %s", path);
+    }
+    const enum ovnha_result result = make_conf_dir(context, err);
+
+    return result == OVNHA_OK ? write_words(path, &words, err) : result;
+}
+
+/* The databases' start has given the run directory to their user. */
 enum ovnha_result ovnha_ovn_ctl_start_northd(const struct ovnha_context *context,
                                              bool paused, ovnha_msec deadline,
                                              struct ovnha_err *err)
 {
+    const struct ovnha_tls_files *tls = &context->northd_tls;
     struct ovnha_words args = {0}, env = {0};
+    struct ovnha_server_user user;
 
     begin_northd(context, &env, &args);
-    if (paused) {
-        ovnha_words_add(&args, PAUSED);
+    enum ovnha_result result = ovnha_server_user_find(
+        context->params.options.user, context->params.ovn_rundir, &user, err);
+
+    if (result == OVNHA_OK) {
+        result = add_user(context, NULL, &user, &args, err);
+    }
+    if (result == OVNHA_OK) {
+        result = write_northd_options(context, paused, err);
+    }
+    if (result != OVNHA_OK) {
+        return result;
+    }
+    if (tls->privkey) {
+        ovnha_words_add(&args, "--ovn-northd-ssl-key=%s", tls->privkey);
+        ovnha_words_add(&args, "--ovn-northd-ssl-cert=%s", tls->cert);
+        ovnha_words_add(&args, "--ovn-northd-ssl-ca-cert=%s", tls->cacert);
     }
     if (context->params.northd_threads > 1) { /* one is what every version has */
         ovnha_words_add(&args, "--ovn-northd-n-threads=%d",
@@ -146,8 +324,8 @@ enum ovnha_result ovnha_ovn_ctl_start_northd(const struct ovnha_context *context
     ovnha_daemons_prepare_start(context->invocation->resource, deadline);
     const struct ovnha_daemon_paths paths = ovnha_context_northd(context);
     struct ovnha_spawn_result ran;
-    const enum ovnha_result result = run_in(context, &env, &args, &ran, deadline, err);
 
+    result = run_in(context, &env, &args, &ran, deadline, err);
     if (result == OVNHA_ERR_REFUSED && strstr(ran.output, "Starting ovn-northd")) {
         (void)check_started(context, NULL, &paths, ran.output, err);
     }

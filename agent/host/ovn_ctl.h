@@ -3,13 +3,16 @@
 #define OVNHA_AGENT_HOST_OVN_CTL_H
 
 #include "agent/base/context.h"
+#include "agent/base/server_user.h"
 
 /* The distribution's ovn-ctl starts and stops daemons: schema conversion, paths,
  * users, wrappers and logging are its business. */
 
 /* As a held backup without a TCP listener. */
 enum ovnha_result ovnha_ovn_ctl_start_server(const struct ovnha_context *context,
-                                             size_t i, ovnha_msec deadline,
+                                             size_t i,
+                                             const struct ovnha_server_user *user,
+                                             ovnha_msec deadline,
                                              struct ovnha_err *err) OVNHA_MUST_USE;
 enum ovnha_result ovnha_ovn_ctl_start_northd(const struct ovnha_context *context,
                                              bool paused, ovnha_msec deadline,
@@ -27,5 +30,11 @@ enum ovnha_result ovnha_ovn_ctl_stop(const struct ovnha_context *context,
 void ovnha_ovn_ctl_log_path(const struct ovnha_context *context,
                             const struct ovnha_database *database,
                             char path[OVNHA_PATH_SIZE]);
+
+/* Where ovn-northd finds the Northbound (0) or the Southbound (1) database. */
+#define OVNHA_NORTHD_REMOTE_SIZE 1024
+
+void ovnha_ovn_ctl_northd_remote(const struct ovnha_context *context, size_t db,
+                                 char remote[OVNHA_NORTHD_REMOTE_SIZE]);
 
 #endif

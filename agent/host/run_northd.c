@@ -222,7 +222,7 @@ static enum ovnha_result start_paused(const struct ovnha_context *context,
         await(context, OVNHA_NORTHD_PAUSED, RESUME_MS, deadline, err) == OVNHA_OK) {
         return result;
     }
-    /* A wrapper around ovn-ctl may have log options of its own, and lose ours. */
+    /* A wrapper around ovn-ctl may set OVN_SYSCONFDIR, and so lose our options. */
     const struct ovnha_err first = *err;
 
     result = ovnha_run_northd_stop(context, deadline, err);

@@ -16,8 +16,10 @@
 #include <ovnha/spawn.h>
 
 #include "ask.h"
+#include "daemon_options.h"
 #include "daemons.h"
 #include "orphans.h"
+#include "server_files.h"
 #include "start_failure.h"
 #include "port_check.h"
 
@@ -199,10 +201,10 @@ static enum ovnha_result run_tool(const struct ovnha_relay *relay, const char *c
                            err);
 }
 
-/* Anew. */
-static enum ovnha_result write_listener(const struct ovnha_relay *relay,
-                                        struct ovnha_err *err)
+/* Anew, and as the relay's user, who may have put symbolic links in the directory. */
+static enum ovnha_result write_listener(const void *aux, struct ovnha_err *err)
 {
+    const struct ovnha_relay *relay = aux;
     const struct ovnha_relay_params *params = &relay->params;
     char path[OVNHA_RELAY_PATH_SIZE + 8], method[OVNHA_METHOD_SIZE];
 
@@ -239,6 +241,7 @@ static enum ovnha_result write_listener(const struct ovnha_relay *relay,
 /* With --monitor one that crashes is started again at once; it writes its log as ovn-ctl
  * has the others do. */
 static enum ovnha_result run_server(const struct ovnha_relay *relay,
+                                    const struct ovnha_server_user *user,
                                     struct ovnha_err *err)
 {
     static const char *const always[] = {"ovsdb-server", "--detach",       "--monitor",
@@ -260,6 +263,10 @@ static enum ovnha_result run_server(const struct ovnha_relay *relay,
         ovnha_words_add(&args, "--certificate=%s", params->tls.cert);
         ovnha_words_add(&args, "--ca-cert=%s", params->tls.cacert);
     }
+    if (ovnha_server_user_is_unprivileged(user)) {
+        ovnha_words_add(&args, "--user=%s", user->name);
+    }
+    ovnha_daemon_options_add_server(&args, &params->options);
     ovnha_words_add(&args, "%s", relay->listener);
     ovnha_words_add(&args, "relay:%s:%s", params->database->schema, params->source);
     ovnha_daemons_prepare_start(relay->resource, relay->deadline);
@@ -313,6 +320,32 @@ static enum ovnha_result look_past_orphans(const struct ovnha_relay *relay,
     return result;
 }
 
+static enum ovnha_result prepare_files(const struct ovnha_relay *relay,
+                                       const struct ovnha_server_user *user,
+                                       struct ovnha_err *err)
+{
+    const struct ovnha_relay_params *params = &relay->params;
+    char lock[OVNHA_RELAY_PATH_SIZE];
+
+    (void)mkdir(params->ovn_rundir, 0755);
+    (void)mkdir(params->ovn_logdir, 0755);
+    /* A relay that ran as another user may have left these. */
+    snprintf(lock, sizeof lock, "%s/.relay-%s.listener.~lock~", params->ovn_rundir,
+             relay->resource);
+    (void)unlink(lock);
+    (void)unlink(relay->pidfile);
+    enum ovnha_result result = ovnha_server_files_check_log(user, relay->log, err);
+
+    if (result == OVNHA_OK) {
+        result = ovnha_server_files_give_directory(user, params->ovn_logdir, err);
+    }
+    if (result == OVNHA_OK) {
+        result = ovnha_server_files_give_directory(user, params->ovn_rundir, err);
+    }
+    return result == OVNHA_OK ? ovnha_server_user_run(user, write_listener, relay, err)
+                              : result;
+}
+
 enum ovnha_result ovnha_run_relay_start(const struct ovnha_relay *relay,
                                         struct ovnha_err *err)
 {
@@ -320,14 +353,17 @@ enum ovnha_result ovnha_run_relay_start(const struct ovnha_relay *relay,
     enum ovnha_result result = look_past_orphans(relay, &daemon, err);
 
     if (result == OVNHA_OK && daemon.presence == OVNHA_PRESENCE_ABSENT) {
-        (void)mkdir(relay->params.ovn_rundir, 0755);
-        (void)mkdir(relay->params.ovn_logdir, 0755);
-        result = check_port(&relay->params, err);
+        struct ovnha_server_user user;
+
+        result = ovnha_server_user_find(relay->params.options.user, NULL, &user, err);
         if (result == OVNHA_OK) {
-            result = write_listener(relay, err);
+            result = check_port(&relay->params, err);
         }
         if (result == OVNHA_OK) {
-            result = run_server(relay, err);
+            result = prepare_files(relay, &user, err);
+        }
+        if (result == OVNHA_OK) {
+            result = run_server(relay, &user, err);
         }
     }
     return result == OVNHA_OK ? await_listener(relay, err) : result;

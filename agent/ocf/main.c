@@ -10,6 +10,7 @@
 #include "agent/base/log.h"
 #include "agent/base/memory.h"
 #include "agent/host/operation.h"
+#include "agent/host/option_check.h"
 #include "agent/host/units.h"
 #include "program.h"
 
@@ -144,6 +145,12 @@ static enum ovnha_ocf validate_all(const struct ovnha_invocation *invocation)
 
     if (code == OVNHA_OCF_SUCCESS && invocation->check_level >= 10) {
         code = ovnha_params_check_host(&params, &err);
+    }
+    if (code == OVNHA_OCF_SUCCESS && invocation->check_level >= 10) {
+        struct ovnha_context context;
+
+        ovnha_context_init_leniently(&context, invocation);
+        code = ovnha_option_check_databases(&context, &err);
     }
     if (code == OVNHA_OCF_SUCCESS && invocation->check_level >= 10) {
         code = ovnha_units_check(

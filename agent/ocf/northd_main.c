@@ -12,7 +12,11 @@
 #include "agent/base/context.h"
 #include "agent/base/env.h"
 #include "agent/base/log.h"
+#include "agent/host/northd_connection.h"
+#include "agent/host/option_check.h"
+#include "agent/host/ovn_ctl.h"
 #include "agent/host/run_northd.h"
+#include "agent/host/tls_check.h"
 #include "agent/host/units.h"
 #include "program.h"
 
@@ -21,8 +25,17 @@
 
 #define LOOK_AGAIN_MS 50
 
-static const char *const shared[] = {"ovn_ctl", "northd_threads", "ovn_rundir",
-                                     "ovn_logdir", NULL};
+/* A start waits this long for the first connection attempt to succeed. */
+#define FIRST_ATTEMPT_MS 900
+
+static const char *const shared[] = {
+    "ovn_ctl",           "northd_threads",   "ovn_rundir", "ovn_logdir",
+    "northd_log_levels", "northd_args",      "ovn_user",   "ssl_protocols",
+    "ssl_ciphers",       "ssl_ciphersuites", NULL};
+
+/* The rows of 'parameters': first the databases, then the TLS files. */
+#define N_DATABASES 2
+#define N_TLS_FILES 3
 
 static const struct ovnha_param parameters[] = {
     {.name = "nb_db",
@@ -37,6 +50,27 @@ static const struct ovnha_param parameters[] = {
      .fallback = "",
      .shortdesc = "The Southbound database",
      .longdesc = "The same, for example tcp:192.0.2.10:6642."},
+    {.name = "privkey",
+     .type = OVNHA_PARAM_PATH,
+     .fallback = "",
+     .offset = offsetof(struct ovnha_tls_files, privkey),
+     .shortdesc = "Private key file",
+     .longdesc =
+         "Absolute path of ovn-northd's private key. Databases at ssl:ADDRESS:PORT "
+         "need privkey, cert and cacert."},
+    {.name = "cert",
+     .type = OVNHA_PARAM_PATH,
+     .fallback = "",
+     .offset = offsetof(struct ovnha_tls_files, cert),
+     .shortdesc = "Certificate file",
+     .longdesc = "Absolute path of ovn-northd's certificate."},
+    {.name = "cacert",
+     .type = OVNHA_PARAM_PATH,
+     .fallback = "",
+     .offset = offsetof(struct ovnha_tls_files, cacert),
+     .shortdesc = "CA certificate file",
+     .longdesc =
+         "Absolute path of the CA certificate that verifies the database servers."},
 };
 
 static const struct ovnha_metadata description = {
@@ -45,7 +79,8 @@ static const struct ovnha_metadata description = {
     .longdesc =
         "Runs ovn-northd where ocf:ovnha:ovndb-servers does not (manage_northd=no). Beside its "
         "promoted instance it works on the databases there; elsewhere, nb_db and sb_db say "
-        "where they are. A stop that fails never has the host fenced: the lock in the "
+        "where they are. While it is not connected to both, the monitor reports it as "
+        "degraded, with the reason. A stop that fails never has the host fenced: the lock in the "
         "Southbound database keeps two of them from working.",
     .param = parameters,
     .n_params = sizeof parameters / sizeof parameters[0],
@@ -69,15 +104,66 @@ static const char *get_parameter(const char *name, void *aux)
     return strcmp(name, "listen_on_master_ip_only") == 0 ? "no" : NULL;
 }
 
-static enum ovnha_ocf validate(const struct ovnha_invocation *invocation)
+/* ovn-ctl splits the value into words, which must not become options. */
+static enum ovnha_result check_remote(const char *name, struct ovnha_err *err)
+{
+    const char *value = ovnha_env_parameter(name, NULL);
+    bool valid = !value || (strlen(value) < OVNHA_NORTHD_REMOTE_SIZE && value[0] != '-' &&
+                            !strpbrk(value, "*?"));
+
+    for (const char *at = value; valid && at && *at; at++) {
+        valid = !strchr(" \t\n", at[0]) || at[1] != '-';
+    }
+    return valid
+               ? OVNHA_OK
+               : ovnha_fail(err, OVNHA_ERR_INVALID,
+                            "%s: '%.200s' is not a database address: expected "
+                            "tcp:ADDRESS:PORT, ssl:ADDRESS:PORT or unix:PATH, separated "
+                            "by commas",
+                            name, value);
+}
+
+/* All three files or none; '*tls' is all NULL unless all are valid. */
+static enum ovnha_result parse_tls(struct ovnha_tls_files *tls, struct ovnha_err *err)
+{
+    const struct ovnha_param *rows = parameters + N_DATABASES;
+    struct ovnha_tls_files given;
+    const enum ovnha_result result = ovnha_params_read(
+        rows, N_TLS_FILES, false, ovnha_env_parameter, NULL, &given, err);
+
+    *tls = (struct ovnha_tls_files){0};
+    if (result != OVNHA_OK || (!given.privkey[0] && !given.cert[0] && !given.cacert[0])) {
+        return result;
+    }
+    const char *const paths[N_TLS_FILES] = {given.privkey, given.cert, given.cacert};
+
+    for (size_t i = 0; i < N_TLS_FILES; i++) {
+        if (!paths[i][0]) {
+            return ovnha_fail(err, OVNHA_ERR_INVALID,
+                              "%s is not set: expected all of privkey, cert and cacert",
+                              rows[i].name);
+        }
+        if (ovnha_option_is_unsafe_path(paths[i])) {
+            return ovnha_fail(err, OVNHA_ERR_INVALID,
+                              "%s: '%s' has a space or a wildcard, which ovn-ctl would "
+                              "interpret: expected a path without them",
+                              rows[i].name, paths[i]);
+        }
+    }
+    *tls = given;
+    return OVNHA_OK;
+}
+
+static enum ovnha_ocf check_parameters(struct ovnha_err *err)
 {
     struct ovnha_params params;
-    struct ovnha_err err;
-    const enum ovnha_ocf code =
-        ovnha_ocf_from_result(ovnha_params_parse(get_parameter, NULL, &params, &err));
+    struct ovnha_tls_files tls;
+    enum ovnha_result result = ovnha_params_parse(get_parameter, NULL, &params, err);
 
-    return code == OVNHA_OCF_SUCCESS ? code
-                                     : ovnha_program_report(invocation, code, err.text);
+    for (size_t i = 0; i < N_DATABASES && result == OVNHA_OK; i++) {
+        result = check_remote(parameters[i].name, err);
+    }
+    return ovnha_ocf_from_result(result == OVNHA_OK ? parse_tls(&tls, err) : result);
 }
 
 static void begin(const struct ovnha_invocation *invocation,
@@ -86,6 +172,68 @@ static void begin(const struct ovnha_invocation *invocation,
     ovnha_context_init_leniently(context, invocation);
     context->northd_db[0] = ovnha_env_parameter("nb_db", NULL);
     context->northd_db[1] = ovnha_env_parameter("sb_db", NULL);
+    (void)parse_tls(&context->northd_tls, NULL);
+}
+
+static enum ovnha_ocf check_host(const struct ovnha_context *context,
+                                 struct ovnha_err *err)
+{
+    const struct ovnha_params *params = &context->params;
+    const struct ovnha_tls_files *tls = &context->northd_tls;
+    const struct ovnha_option_check check = {
+        .invocation = context->invocation,
+        .options = &params->options,
+        .owner_of = params->ovn_rundir,
+        .northd = true,
+        .directories = {{"ovn_rundir", params->ovn_rundir},
+                        {"ovn_logdir", params->ovn_logdir}},
+        .tls_files = {{tls->privkey ? "privkey" : NULL, tls->privkey},
+                      {"cert", tls->cert},
+                      {"cacert", tls->cacert}},
+    };
+    const enum ovnha_ocf code = ovnha_option_check(&check, context->deadline, err);
+
+    return code == OVNHA_OCF_SUCCESS && tls->privkey
+               ? ovnha_tls_check_files(tls, context->deadline, err)
+               : code;
+}
+
+static enum ovnha_ocf validate(const struct ovnha_invocation *invocation)
+{
+    struct ovnha_context context;
+    struct ovnha_err err;
+    enum ovnha_ocf code = check_parameters(&err);
+
+    if (code == OVNHA_OCF_SUCCESS &&
+        (invocation->check_level >= 10 || strcmp(invocation->action, "start") == 0)) {
+        begin(invocation, &context);
+        code = check_host(&context, &err);
+    }
+    return code == OVNHA_OCF_SUCCESS ? code
+                                     : ovnha_program_report(invocation, code, err.text);
+}
+
+/* Waits up to 'patience_ms' for both connections.  Without them, reports the reason and
+ * returns 'code'.  A restart would not help: ovn-northd keeps trying. */
+static enum ovnha_ocf check_connections(const struct ovnha_context *context, pid_t pid,
+                                        int patience_ms, enum ovnha_ocf code)
+{
+    const ovnha_msec now = ovnha_now();
+    const ovnha_msec limit = ovnha_deadline_after(now, patience_ms);
+    const ovnha_msec deadline =
+        ovnha_deadline_part(context->deadline, now, ANSWER_PERCENT);
+    struct ovnha_err err;
+    int db;
+
+    while ((db = ovnha_northd_find_disconnected(context, pid, deadline)) >= 0 &&
+           !ovnha_deadline_passed(limit, ovnha_now())) {
+        poll(NULL, 0, LOOK_AGAIN_MS);
+    }
+    if (db < 0) {
+        return OVNHA_OCF_SUCCESS;
+    }
+    ovnha_northd_explain_disconnected(context, db, deadline, &err);
+    return ovnha_program_report(context->invocation, code, err.text);
 }
 
 static enum ovnha_ocf monitor(const struct ovnha_invocation *invocation)
@@ -102,7 +250,7 @@ static enum ovnha_ocf monitor(const struct ovnha_invocation *invocation)
         &pid)) {
     case OVNHA_NORTHD_ACTIVE:
     case OVNHA_NORTHD_STANDBY:
-        return OVNHA_OCF_SUCCESS;
+        return check_connections(&context, pid, 0, OVNHA_OCF_DEGRADED);
     case OVNHA_NORTHD_ABSENT:
         return OVNHA_OCF_NOT_RUNNING;
     case OVNHA_NORTHD_PAUSED:
@@ -126,12 +274,13 @@ static enum ovnha_ocf await_answer(const struct ovnha_invocation *invocation,
                                    const struct ovnha_context *context)
 {
     enum ovnha_northd_status status;
+    pid_t pid;
 
     do {
         status = ovnha_run_northd_look(
-            context, ovnha_deadline_after(ovnha_now(), LOOK_AGAIN_MS), NULL);
+            context, ovnha_deadline_after(ovnha_now(), LOOK_AGAIN_MS), &pid);
         if (status == OVNHA_NORTHD_ACTIVE || status == OVNHA_NORTHD_STANDBY) {
-            return OVNHA_OCF_SUCCESS;
+            return check_connections(context, pid, FIRST_ATTEMPT_MS, OVNHA_OCF_SUCCESS);
         }
         poll(NULL, 0, LOOK_AGAIN_MS);
     } while (status != OVNHA_NORTHD_ABSENT &&

@@ -10,6 +10,7 @@
 #include <ovnha/cpu_clock.h>
 
 #include "agent/base/log.h"
+#include "agent/host/option_check.h"
 #include "agent/host/run_relay.h"
 #include "agent/host/tls_check.h"
 #include "program.h"
@@ -47,6 +48,28 @@ static enum ovnha_ocf conclude(const struct ovnha_invocation *invocation,
  * Actions.
  */
 
+static enum ovnha_ocf check_options(const struct ovnha_invocation *invocation,
+                                    const struct ovnha_relay_params *params,
+                                    struct ovnha_err *err)
+{
+    struct ovnha_option_check check = {
+        .invocation = invocation,
+        .options = &params->options,
+        .server = true,
+        .directories = {{"ovn_rundir", params->ovn_rundir},
+                        {"ovn_logdir", params->ovn_logdir}},
+        .tls_files = {{"privkey", params->tls.privkey},
+                      {"cert", params->tls.cert},
+                      {"cacert", params->tls.cacert}},
+    };
+
+    if (!ovnha_relay_params_use_tls(params)) {
+        check.tls_files[0].name = NULL;
+    }
+    return ovnha_option_check(
+        &check, ovnha_deadline_after(ovnha_now(), invocation->timeout_ms), err);
+}
+
 /* Without a look at this host, unless a higher level is asked for. */
 static enum ovnha_ocf check(const struct ovnha_invocation *invocation, bool host,
                             struct ovnha_err *err)
@@ -57,6 +80,9 @@ static enum ovnha_ocf check(const struct ovnha_invocation *invocation, bool host
 
     if (code == OVNHA_OCF_SUCCESS && host) {
         code = ovnha_relay_params_check_host(&params, err);
+    }
+    if (code == OVNHA_OCF_SUCCESS && host) {
+        code = check_options(invocation, &params, err);
     }
     if (code == OVNHA_OCF_SUCCESS && host && ovnha_relay_params_use_tls(&params)) {
         code = ovnha_tls_check_files(

@@ -114,15 +114,19 @@ is "cold: it ran in between only" "$(processes)" "ovsdb-server ovsdb-server"
 
 # --- what goes wrong ------------------------------------------------------------------------
 
-# A wrapper whose own options come last: northd does not start paused.
+# A wrapper whose own options come last.
 cat >"$work/wrapper" <<-END
 	#!/bin/sh
 	exec $ovn_ctl "\$@" --ovn-northd-log=-vconsole:emer
 END
 chmod +x "$work/wrapper"
-expecting="ovn-ctl takes our option away"
+expecting="a wrapper sets northd's log levels"
+expect 1 stop 0
+expect 1 start 0 OCF_RESKEY_ovn_ctl="$work/wrapper" OCF_RESKEY_CRM_meta_notify_promoted_uname=node2
+is "the standby northd runs" "$(northd_status 1)" "Status: paused"
+ok "with the wrapper's option" grep -qzx -- -vconsole:emer "/proc/$(northd_pid 1)/cmdline"
 expect 1 promote 0 OCF_RESKEY_ovn_ctl="$work/wrapper"
-is "northd is active all the same" "$(northd_status 1)" "Status: active"
+is "northd is active" "$(northd_status 1)" "Status: active"
 expect 1 demote 0
 
 expecting="northd crashes on the active"

@@ -3,11 +3,15 @@
 #
 # ocf:ovnha:ovn-northd beside real servers that do not run one themselves.
 
+# shellcheck disable=SC2317 # questions are called by ok_within
+
 set -eu
 # shellcheck source=tests/lib/tap.sh
 . "$OVNHA_SRCDIR/tests/lib/tap.sh"
 # shellcheck source=tests/lib/hosts.sh
 . "$OVNHA_SRCDIR/tests/lib/hosts.sh"
+# shellcheck source=tests/lib/certificates.sh
+. "$OVNHA_SRCDIR/tests/lib/certificates.sh"
 
 config+=(OCF_RESKEY_manage_northd=no)
 
@@ -54,6 +58,60 @@ ok "it is told where the databases are" \
 northd stop 0
 northd start 6 "northd_threads: 'many'" OCF_RESKEY_northd_threads=many
 northd stop 0 OCF_RESKEY_northd_threads=many
+
+northd validate-all 6 "^nb_db: 'tcp:$vip:6641 --dry-run'" OCF_RESKEY_nb_db="tcp:$vip:6641 --dry-run"
+northd validate-all 6 "^cert is not set" OCF_RESKEY_{privkey,cacert}=/a.pem
+northd validate-all 6 "^privkey: '/a b.pem' has a space" OCF_RESKEY_{privkey,cert,cacert}="/a b.pem"
+northd start 2 "^privkey: '/a.pem' cannot be read" OCF_RESKEY_{privkey,cert,cacert}=/a.pem
+
+expecting="TLS"
+make_ca ovn
+make_ca other
+expect 1 stop 0
+for db in nb sb; do
+	config+=("OCF_RESKEY_${db}_master_protocol=ssl" "OCF_RESKEY_ovn_${db}_db_privkey=$work/ovn.key"
+		"OCF_RESKEY_ovn_${db}_db_"{cert,cacert}"=$work/ovn.pem")
+done
+config+=(OCF_RESKEY_nb_db="ssl:$vip:6641" OCF_RESKEY_sb_db="ssl:$vip:6642")
+tls=(OCF_RESKEY_privkey="$work/ovn.key" "OCF_RESKEY_"{cert,cacert}"=$work/ovn.pem")
+expect 1 start 0
+expect 1 promote 0
+
+monitor_is() { # CODE
+	local agent=${agent%ovndb-servers}ovn-northd code
+	run 1 monitor OCF_RESOURCE_INSTANCE=ovn-northd "${tls[@]}"
+	((code == $1))
+}
+
+northd start 0 "${tls[@]}"
+northd monitor 0 "${tls[@]}"
+nbctl 1 ls-add secret
+ok_within 30 "it computes" has_datapath 1 secret
+
+expecting="the servers are down"
+northd=$(northd_pid 1)
+expect 1 demote 0
+ok_within 30 "it notices" monitor_is 190
+northd monitor 190 "^not connected to nb_db ssl:$vip:6641: Connection refused" "${tls[@]}"
+expect 1 promote 0
+ok_within 30 "it recovers with the servers" monitor_is 0
+is "without a restart" "$(northd_pid 1)" "$northd"
+northd stop 0
+
+is_degraded() { # DESCRIPTION REASON NAME=VALUE...
+	local expecting=$1
+	northd start 0 "${@:2}"
+	northd monitor 190 "${@:2}"
+	northd stop 0
+}
+
+is_degraded "no certificate" "nb_db ssl:$vip:6641: no certificate: set privkey, cert and cacert"
+is_degraded "the wrong CA" "nb_db .*: certificate verify failed" "${tls[@]}" \
+	OCF_RESKEY_cacert="$work/other.pem"
+is_degraded "a certificate that the server does not trust" "nb_db .*may not trust cert" "${tls[@]}" \
+	OCF_RESKEY_privkey="$work/other.key" OCF_RESKEY_cert="$work/other.pem"
+is_degraded "only Southbound is missing" "sb_db unix:$work/none: No such file" "${tls[@]}" \
+	OCF_RESKEY_sb_db="unix:$work/none"
 
 expecting="no such action"
 northd promote 3

@@ -72,9 +72,23 @@ static enum ovnha_result check_tls_files(const struct ovnha_context *context,
                : result;
 }
 
+/* A server that rejects our certificate may close before we have read its alert. */
+static bool is_rejection(const char *output)
+{
+    static const char *const signs[] = {" alert ", "unexpected SSL", "Broken pipe",
+                                        "Connection reset", "End of file"};
+
+    for (size_t i = 0; i < sizeof signs / sizeof signs[0]; i++) {
+        if (strstr(output, signs[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* The first warning ends with the cause.  Without one, the final message has it in
  * parentheses; after a TLS error that is only "Protocol error". */
-static void quote_cause(const char *output, struct ovnha_err *err)
+static void quote_cause(const char *output, bool uses_tls, struct ovnha_err *err)
 {
     const char *logged = strstr(output, LOG_PREFIX);
     const char *cause =
@@ -84,10 +98,7 @@ static void quote_cause(const char *output, struct ovnha_err *err)
         return;
     }
     cause += strspn(cause, ":( ");
-    /* A server that rejects our certificate may close before we have read its alert. */
-    const bool rejected = strstr(output, "SSL_") &&
-                          (strstr(output, " alert ") || strstr(output, "system error") ||
-                           strstr(output, "unexpected SSL"));
+    const bool rejected = uses_tls && is_rejection(output);
 
     ovnha_fail(
         err, OVNHA_ERR_UNAVAILABLE, "%s%.*s",
@@ -123,7 +134,7 @@ static void probe(const struct ovnha_context *context, const char *remote,
     } else if (result == OVNHA_ERR_TIMEOUT) {
         ovnha_fail(err, result, "the server does not respond");
     } else if (result == OVNHA_ERR_REFUSED) {
-        quote_cause(ran.output, err);
+        quote_cause(ran.output, strstr(remote, "ssl:") != NULL, err);
     }
 }
 

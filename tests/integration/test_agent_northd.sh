@@ -171,7 +171,7 @@ ok_within 30 "somebody waits for it" has_asked
 expect 1 demote 0
 is "a northd whose lock is not seen to be free does not stay" "$(processes)" \
 	"ovsdb-server ovsdb-server"
-kill "$locker"
+kill "$locker" 2>/dev/null || true # the demote may have closed its connection
 expecting="two threads"
 expect 1 start 0 OCF_RESKEY_northd_threads=2
 expect 1 promote 0 OCF_RESKEY_northd_threads=2

@@ -198,7 +198,7 @@ remembers() { # NODE KEY VALUE
 }
 
 state() { # NODE nb|sb: active or backup
-	ctl "$1" "$2" ovsdb-server/sync-status | sed -n 's/^state: //p'
+	ctl "$1" "$2" ovsdb-server/sync-status | sed -n 's/^state: //p' | sort -u
 }
 
 source_of() { # NODE nb|sb: whom it follows

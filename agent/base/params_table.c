@@ -131,7 +131,7 @@ const struct ovnha_param ovnha_params_table[] = {
         .offset = AT(given[1].privileged_port),
         .shortdesc = "Southbound port without RBAC",
         .longdesc =
-            "A second Southbound port, such as 16642, for clients that sb_rbac_role must "
+            "A second Southbound port, such as 26642, for clients that sb_rbac_role must "
             "not restrict: Neutron, or an ovn-northd on another host. It uses the address "
             "and protocol of sb_master_port and accepts every certificate of the CA, so "
             "limit access to it with a firewall. By default there is none.",

@@ -105,6 +105,18 @@ const struct ovnha_param ovnha_relay_params_table[] = {
             "Absolute path of the CA certificate, for that of clients and of the database.",
     },
     {
+        .name = "rbac_role",
+        .type = OVNHA_PARAM_ROLE,
+        .fallback = "",
+        .offset = AT(rbac_role),
+        .shortdesc = "RBAC role of clients",
+        .longdesc =
+            "Restricts clients to this role, normally ovn-controller. The relay enforces "
+            "it and forwards writes with its own certificate, so sb_db must name the "
+            "sb_privileged_port of the database. Requires protocol=ssl and the Southbound "
+            "database. By default, clients are unrestricted.",
+    },
+    {
         .name = "inactive_probe_interval",
         .type = OVNHA_PARAM_PROBE,
         .fallback = "60000",
@@ -257,14 +269,36 @@ static enum ovnha_result read_typed(bool leniently, ovnha_params_get *get, void 
                              err);
 }
 
+static enum ovnha_result check_rbac(const struct ovnha_relay_params *params,
+                                    struct ovnha_err *err)
+{
+    const char *role = params->rbac_role;
+
+    if (role[0] && params->protocol != OVNHA_SSL) {
+        return ovnha_fail(err, OVNHA_ERR_INVALID,
+                          "rbac_role: '%s' requires TLS: set protocol=ssl", role);
+    }
+    if (role[0] && params->database != ovnha_database_find("sb")) {
+        return ovnha_fail(
+            err, OVNHA_ERR_INVALID,
+            "rbac_role: '%s' has no effect: %s does not support RBAC; remove "
+            "the parameter",
+            role, params->database->schema);
+    }
+    return OVNHA_OK;
+}
+
 enum ovnha_result ovnha_relay_params_parse(ovnha_params_get *get, void *aux,
                                            struct ovnha_relay_params *params,
                                            struct ovnha_err *err)
 {
     memset(params, 0, sizeof *params);
-    const enum ovnha_result result = parse_where(get, aux, params, err);
+    enum ovnha_result result = parse_where(get, aux, params, err);
 
-    return result == OVNHA_OK ? read_typed(false, get, aux, params, err) : result;
+    if (result == OVNHA_OK) {
+        result = read_typed(false, get, aux, params, err);
+    }
+    return result == OVNHA_OK ? check_rbac(params, err) : result;
 }
 
 void ovnha_relay_params_parse_leniently(ovnha_params_get *get, void *aux,

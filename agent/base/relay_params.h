@@ -22,6 +22,7 @@ struct ovnha_relay_params {
     char address[OVNHA_ADDR_SIZE];        /* "": all */
     uint16_t port;
     enum ovnha_protocol protocol;
+    char rbac_role[OVNHA_ROLE_NAME_SIZE]; /* "": none */
     struct ovnha_tls_files tls;
     int client_probe_ms;
     const char *ovn_rundir;

@@ -18,6 +18,7 @@
 #include "ask.h"
 #include "daemon_options.h"
 #include "daemons.h"
+#include "listener_db.h"
 #include "orphans.h"
 #include "server_files.h"
 #include "start_failure.h"
@@ -180,57 +181,30 @@ static enum ovnha_result check_port(const struct ovnha_relay_params *params,
                                   address_of(params), params->port);
 }
 
-/* As much of the schema of that name as is used. */
-static const char schema[] =
-    "{\"name\":\"" LISTENER_SCHEMA "\",\"version\":\"1.0.0\",\"tables\":{"
-    "\"Config\":{\"isRoot\":true,\"maxRows\":1,\"columns\":{\"connections\":{\"type\":"
-    "{\"key\":{\"type\":\"uuid\",\"refTable\":\"Connection\"},"
-    "\"min\":0,\"max\":\"unlimited\"}}}},"
-    "\"Connection\":{\"columns\":{\"target\":{\"type\":\"string\"},"
-    "\"inactivity_probe\":{\"type\":\"integer\"},"
-    "\"status\":{\"ephemeral\":true,\"type\":{\"key\":\"string\","
-    "\"value\":\"string\",\"min\":0,\"max\":\"unlimited\"}}}}}}\n";
-
-static enum ovnha_result run_tool(const struct ovnha_relay *relay, const char *command,
-                                  const char *argument, struct ovnha_err *err)
+/* A role keeps clients from changing the listener database.  Northbound has no RBAC
+ * tables, so there it restricts nothing else. */
+static const char *role_of(const struct ovnha_relay_params *params)
 {
-    const char *const argv[] = {"ovsdb-tool", command, relay->listener, argument, NULL};
-    struct ovnha_spawn_result output;
-
-    return ovnha_spawn_run(&(struct ovnha_spawn){.argv = argv}, &output, relay->deadline,
-                           err);
+    return params->database == ovnha_database_find("nb") ? "ovnha-client"
+                                                         : params->rbac_role;
 }
 
-/* Anew, and as the relay's user, who may have put symbolic links in the directory. */
-static enum ovnha_result write_listener(const void *aux, struct ovnha_err *err)
+static enum ovnha_result write_listener(const struct ovnha_relay *relay,
+                                        const struct ovnha_server_user *user,
+                                        struct ovnha_err *err)
 {
-    const struct ovnha_relay *relay = aux;
     const struct ovnha_relay_params *params = &relay->params;
-    char path[OVNHA_RELAY_PATH_SIZE + 8], method[OVNHA_METHOD_SIZE];
+    char method[OVNHA_METHOD_SIZE];
 
-    snprintf(path, sizeof path, "%s.schema", relay->listener);
-    (void)unlink(relay->listener);
-    FILE *file = fopen(path, "we");
-    const bool written = file && fputs(schema, file) >= 0;
-    enum ovnha_result result =
-        file && fclose(file) == 0 && written
-            ? run_tool(relay, "create", path, err)
-            : ovnha_fail_errno(err, errno, "cannot write %s", path);
+    ovnha_method_passive(method, params->protocol, address_of(params), params->port);
+    const struct ovnha_listener_db db = {.name = LISTENER_SCHEMA,
+                                         .role = role_of(params),
+                                         .probe_ms = params->client_probe_ms,
+                                         .targets = json_pack("[s]", method)};
+    const enum ovnha_result result =
+        ovnha_listener_db_create(&db, relay->listener, user->uid, user->gid, err);
 
-    if (result == OVNHA_OK) {
-        ovnha_method_passive(method, params->protocol, address_of(params), params->port);
-        json_t *rows = json_pack(
-            "[s,{s:s,s:s,s:s,s:{s:s,s:i}},{s:s,s:s,s:{s:[s,s]}}]", LISTENER_SCHEMA, "op",
-            "insert", "table", "Connection", "uuid-name", "clients", "row", "target",
-            method, "inactivity_probe", params->client_probe_ms, "op", "insert", "table",
-            "Config", "row", "connections", "named-uuid", "clients");
-        char *text = json_dumps(rows, JSON_COMPACT);
-
-        result = run_tool(relay, "transact", text, err);
-        json_decref(rows);
-        free(text);
-    }
-    (void)unlink(path);
+    json_decref(db.targets);
     return result;
 }
 
@@ -253,7 +227,7 @@ static enum ovnha_result run_server(const struct ovnha_relay *relay,
     for (size_t i = 0; i < sizeof always / sizeof always[0]; i++) {
         ovnha_words_add(&args, "%s", always[i]);
     }
-    ovnha_words_add(&args, "--remote=db:%s,Config,connections", LISTENER_SCHEMA);
+    ovnha_words_add(&args, "--remote=%s", OVNHA_LISTENER_DB_REMOTE(LISTENER_SCHEMA));
     ovnha_words_add(&args, "--remote=punix:%s", relay->socket);
     ovnha_words_add(&args, "--log-file=%s", relay->log);
     ovnha_words_add(&args, "--pidfile=%s", relay->pidfile);
@@ -342,8 +316,7 @@ static enum ovnha_result prepare_files(const struct ovnha_relay *relay,
     if (result == OVNHA_OK) {
         result = ovnha_server_files_give_directory(user, params->ovn_rundir, err);
     }
-    return result == OVNHA_OK ? ovnha_server_user_run(user, write_listener, relay, err)
-                              : result;
+    return result == OVNHA_OK ? write_listener(relay, user, err) : result;
 }
 
 enum ovnha_result ovnha_run_relay_start(const struct ovnha_relay *relay,

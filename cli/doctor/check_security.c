@@ -172,7 +172,7 @@ static bool names_client_port(const struct database *sb, const char *vip,
 }
 
 static void advise_privileged_port(const struct database *sb, const char *vip,
-                                   const char *northd, struct ovnha_findings *findings)
+                                   const char *resource, struct ovnha_findings *findings)
 {
     const uint16_t port = ovnha_params_of_db(&sb->params, sb->i)->privileged_port;
     char addr[OVNHA_ADDR_SIZE], method[OVNHA_METHOD_SIZE];
@@ -180,7 +180,7 @@ static void advise_privileged_port(const struct database *sb, const char *vip,
 
     if (port && ovnha_addr_parse(vip, addr, &family, NULL) == OVNHA_OK) {
         ovnha_method_active(method, sb->settings->protocol, addr, port);
-        ovnha_by_parameter(findings, northd, "sb_db", method);
+        ovnha_by_parameter(findings, resource, "sb_db", method);
     } else {
         ovnha_advise(findings, "set sb_privileged_port of %s, and use that port in sb_db",
                      sb->params.settings.resource);
@@ -208,6 +208,48 @@ void ovnha_check_northd_port(const struct ovnha_doctor_facts *facts,
                       "change takes effect",
                       northd->id, methods);
             advise_privileged_port(&sb, vip, northd->id, findings);
+        }
+    }
+}
+
+static void check_relay(const struct database *sb, const char *vip,
+                        const struct ovnha_cli_resource *relay,
+                        struct ovnha_findings *findings)
+{
+    const char *role = ovnha_cli_pairs_get(&relay->params, "rbac_role");
+    const char *methods = ovnha_cli_pairs_get(&relay->params, "sb_db");
+
+    if (!role || !role[0]) {
+        ovnha_say(findings, OVNHA_WARNING,
+                  "relay %s has no rbac_role, so RBAC does not restrict its clients",
+                  relay->id);
+        ovnha_advise(findings, "set rbac_role=%s and protocol=ssl on %s", sb->access.role,
+                     relay->id);
+    } else if (names_client_port(sb, vip, methods)) {
+        ovnha_say(
+            findings, OVNHA_CRITICAL,
+            "sb_db of %s is %s, where RBAC denies the writes that the relay forwards",
+            relay->id, methods);
+        advise_privileged_port(sb, vip, relay->id, findings);
+    }
+}
+
+void ovnha_check_relay_rbac(const struct ovnha_doctor_facts *facts,
+                            struct ovnha_findings *findings)
+{
+    const struct ovnha_cli_cluster *cluster = facts->cluster;
+    struct database sb;
+
+    if (!find_database(facts, "sb", &sb) || !sb.access.role[0]) {
+        return;
+    }
+    for (size_t i = 0; i < cluster->n_resources; i++) {
+        const struct ovnha_cli_resource *relay = &cluster->resource[i];
+
+        if (ovnha_is(relay->type, "ovn-relay") &&
+            !ovnha_is(ovnha_cli_pairs_get(&relay->params, "database"),
+                      "OVN_Northbound")) {
+            check_relay(&sb, ovnha_cli_vip_address(cluster), relay, findings);
         }
     }
 }

@@ -148,7 +148,7 @@ ovnha_check_run ovnha_check_fencing, ovnha_check_quorum_policy, ovnha_check_main
     ovnha_check_two_nodes, ovnha_check_node_versions, ovnha_check_clock_skew,
     ovnha_check_mixed_guard, ovnha_check_connections, ovnha_check_rbac,
     ovnha_check_rbac_role, ovnha_check_rbac_northbound, ovnha_check_privileged_port,
-    ovnha_check_northd_port, ovnha_check_permissions;
+    ovnha_check_northd_port, ovnha_check_relay_rbac, ovnha_check_permissions;
 
 #define MB 1000000LL
 

@@ -152,7 +152,32 @@ tls=("${other[@]}" OCF_RESKEY_port=16644 OCF_RESKEY_protocol=ssl OCF_RESKEY_priv
 expect 1 start 0 "${tls[@]}"
 ok "a client reads" ovsdb-client --private-key=key.pem --certificate=cert.pem --ca-cert=cert.pem \
 	dump ssl:127.0.0.1:16644 OVN_Southbound SB_Global
+transact() { # DATABASE OPERATION: as a chassis named "relay"
+	ovsdb-client --timeout=30 --private-key=key.pem --certificate=cert.pem --ca-cert=cert.pem \
+		transact ssl:127.0.0.1:16644 "[\"$1\",$2]"
+}
 expect 1 stop 0 "${tls[@]}"
+
+expecting="RBAC"
+sbctl 1 -- --id=@p create RBAC_Permission table=Chassis_Private authorization=name insert_delete=true \
+	-- create RBAC_Role name=ovn-controller permissions:Chassis_Private=@p >/dev/null
+expect 1 start 0 "${tls[@]}" OCF_RESKEY_rbac_role=ovn-controller
+ok_within 30 "a chassis writes its own row" answers '*"uuid"*' \
+	transact OVN_Southbound '{"op":"insert","table":"Chassis_Private","row":{"name":"relay"}}'
+ok "but not that of another" answers '*RBAC rules*' \
+	transact OVN_Southbound '{"op":"insert","table":"Chassis_Private","row":{"name":"other"}}'
+ok "nor any other table" answers '*RBAC rules*' \
+	transact OVN_Southbound '{"op":"insert","table":"Address_Set","row":{"name":"denied"}}'
+ok "nor the listener database" answers '*RBAC rules*' \
+	transact Local_Config '{"op":"delete","table":"Config","where":[]}'
+is "the database has only the permitted row" \
+	"$(sbctl 1 --bare --columns=name list Chassis_Private)$(sbctl 1 find Address_Set name=denied)" relay
+expect 1 stop 0 "${tls[@]}"
+expect 1 validate-all 6 "^rbac_role: 'ovn-controller' requires TLS" OCF_RESKEY_rbac_role=ovn-controller
+expect 1 validate-all 6 "OVN_Northbound does not support RBAC" "${tls[@]}" OCF_RESKEY_rbac_role=ovn-controller \
+	OCF_RESKEY_database=OVN_Northbound OCF_RESKEY_nb_db=tcp:127.0.0.1:6641
+
+expecting="TLS"
 expect 1 start 2 "^the key '$work/other.pem' does not belong to" "${tls[@]}" OCF_RESKEY_privkey="$work/other.pem"
 expect 1 start 2 "^cert: '/none' cannot be read: expected a PEM file" "${tls[@]}" OCF_RESKEY_cert=/none
 

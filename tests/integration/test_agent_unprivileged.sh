@@ -172,7 +172,10 @@ for link in $nb_file.{ovnha-before,backup7.0.0-1} /var/lib/ovn/.ovnnb_db.db.~loc
 done
 link_is_refused /var/log/ovn/ovn-northd.log "is a symbolic link" other_agent ovn-northd
 link_is_refused /var/log/ovn/relay-ovn-relay.log "is a symbolic link" other_agent ovn-relay
-link_is_refused /run/ovn/relay-ovn-relay.listener.schema "Permission denied" other_agent ovn-relay
+ln -sf "$work/roots.db" /run/ovn/relay-ovn-relay.listener
+other_agent ovn-relay start 0 "is not reached" "${as_user[@]}"
+other_agent ovn-relay stop 0
+is "a link in place of the relay's listener database is replaced, not followed" "$(roots_file)" "$unchanged"
 
 expecting="interconnection"
 ic=(OCF_RESOURCE_INSTANCE=ic OCF_RESKEY_databases="ic-nb ic-sb")

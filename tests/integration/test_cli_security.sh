@@ -290,6 +290,19 @@ ok "... with a privileged port" finds doctor "info privileged-port" \
 northd "ssl:$vip:16642,ssl:127.0.0.9:6642" sb_privileged_port=16642
 ok "ovn-northd on the privileged port, or on another server" finds doctor "info privileged-port"
 
+relay() { # SB_DB ROLE
+	resources="<primitive id='relay' class='ocf' provider='ovnha' type='ovn-relay'><instance_attributes id='n'><nvpair id='s' name='sb_db' value='$1'/><nvpair id='r' name='rbac_role' value='$2'/></instance_attributes></primitive>"
+	parameters "${rbac[@]}" sb_privileged_port=16642
+	resources=
+}
+relay "ssl:$vip:16642" ""
+ok "a relay without a role" finds doctor "info privileged-port" "warning rbac-relay: .*rbac_role=ovn-controller"
+relay "ssl:$vip:6642" ovn-controller
+ok "a relay on the restricted port" finds doctor "info privileged-port" \
+	"critical rbac-relay: .* => pcs resource update relay sb_db=ssl:$vip:16642"
+relay "ssl:$vip:16642" ovn-controller
+ok "a relay that enforces the role" finds doctor "info privileged-port"
+
 sbctl 1 set-connection pssl:6642
 parameters "${tls[@]}"
 ok "TLS without RBAC is advice" finds doctor "info rbac: .*sb_rbac_role=ovn-controller"

@@ -30,7 +30,8 @@
 #                    no promotable replica, and the time until all replicas are in sync
 #   gap_switchover, gap_poweroff  the same after a switchover and after the loss of the active's host
 #   load_standby     switchovers while one client creates up to 1,000 logical switches a second
-#   log_full         the active's log directory has no inode left, and its Northbound server is killed
+#   log_full         the active's log directory has no inode left, and its Northbound server is killed;
+#                    put it last in a session, because 0.2.0 does not fully recover
 #   restart_empty, restart_40mb   three restarts in place of the Northbound server; each of these
 #                    needs a session of its own, because restarts are rate-limited
 

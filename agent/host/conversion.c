@@ -173,6 +173,47 @@ static enum ovnha_result pass_on_note(const struct ovnha_context *context, size_
  * Before and after.
  */
 
+static enum ovnha_tristate has_transaction(const char *path)
+{
+    struct ovnha_db_log log = {.size = (off_t)ovnha_database_file_size(path)};
+    struct ovnha_db_record schema;
+
+    log.fd = open(path, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
+    if (log.fd < 0) {
+        return errno == ENOENT ? OVNHA_NO : OVNHA_UNKNOWN;
+    }
+    const bool has_schema = ovnha_db_log_read_header(&log, 0, &schema) == OVNHA_DB_LOG_OK;
+
+    close(log.fd);
+    return !has_schema ? OVNHA_UNKNOWN : schema.end < log.size ? OVNHA_YES : OVNHA_NO;
+}
+
+/* A converted file always has a transaction after its schema, even if it has no rows. */
+bool ovnha_conversion_failed(const struct ovnha_context *context, size_t i)
+{
+    char second[PATH_MAX];
+
+    name_second(context, i, second);
+    return has_transaction(second) == OVNHA_YES &&
+           has_transaction(context->paths.file[i]) == OVNHA_NO;
+}
+
+enum ovnha_result ovnha_conversion_undo(const struct ovnha_context *context, size_t i,
+                                        struct ovnha_err *err)
+{
+    const char *path = context->paths.file[i];
+    char second[PATH_MAX];
+
+    name_second(context, i, second);
+    if (rename(second, path) != 0) {
+        return ovnha_fail_errno(err, errno, "cannot rename %s to %s", second, path);
+    }
+    const int errnum = sync_path(context->database_dir, O_DIRECTORY);
+
+    return errnum == 0 ? OVNHA_OK
+                       : ovnha_fail_errno(err, errnum, "cannot sync %s", context->database_dir);
+}
+
 void ovnha_conversion_end(const struct ovnha_context *context, size_t i)
 {
     const char *path = context->paths.file[i];
@@ -181,7 +222,7 @@ void ovnha_conversion_end(const struct ovnha_context *context, size_t i)
     char second[PATH_MAX];
 
     name_second(context, i, second);
-    if (access(second, F_OK) != 0) {
+    if (access(second, F_OK) != 0 || ovnha_conversion_failed(context, i)) {
         return;
     }
     if ((stat(path, &now) == 0 && stat(second, &before) == 0 &&

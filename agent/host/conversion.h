@@ -16,7 +16,15 @@
 enum ovnha_result ovnha_conversion_begin(const struct ovnha_context *context, size_t i,
                                          struct ovnha_err *err) OVNHA_MUST_USE;
 
-/* After it, whether it has worked or not.  What cannot be set aside keeps the second
+/* Whether ovn-ctl has replaced the file with an empty database, in this start or in one
+ * that was interrupted. */
+bool ovnha_conversion_failed(const struct ovnha_context *context, size_t i);
+
+/* Puts the file back in that case.  The server must not be running. */
+enum ovnha_result ovnha_conversion_undo(const struct ovnha_context *context, size_t i,
+                                        struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* After the start, whether it has worked or not.  What cannot be set aside keeps the second
  * name until the next start. */
 void ovnha_conversion_end(const struct ovnha_context *context, size_t i);
 

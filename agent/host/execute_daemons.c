@@ -15,6 +15,27 @@
 /* Of the time that is left for a stop. */
 #define REPAIR_PERCENT 30
 
+/* An empty database must never take the place of this node's data. */
+static enum ovnha_result undo_conversion(struct execution *x, struct ovnha_err *err)
+{
+    const enum ovnha_result result = ovnha_step_stop_server(x, err);
+
+    return result == OVNHA_OK ? ovnha_conversion_undo(x->context, x->step->db, err) : result;
+}
+
+static enum ovnha_result refuse_failed_conversion(struct execution *x, struct ovnha_err *err)
+{
+    const enum ovnha_result result = undo_conversion(x, err);
+
+    return result != OVNHA_OK
+               ? result
+               : ovnha_fail(err, OVNHA_ERR_REFUSED,
+                            "%s cannot be converted to the installed schema and is unchanged: "
+                            "install the previous OVN version, or rebuild this node with "
+                            "'ovnha reinit'",
+                            x->context->paths.file[x->step->db]);
+}
+
 enum ovnha_result ovnha_step_start_server(struct execution *x, struct ovnha_err *err)
 {
     const size_t db = x->step->db;
@@ -26,6 +47,9 @@ enum ovnha_result ovnha_step_start_server(struct execution *x, struct ovnha_err 
     enum ovnha_result result =
         ovnha_daemons_look_past_pidfile(x->context, &paths, &daemon, err);
 
+    if (result == OVNHA_OK && ovnha_conversion_failed(x->context, db)) {
+        result = undo_conversion(x, err);
+    }
     if (result == OVNHA_OK) {
         result = ovnha_server_user_find(x->context->params.options.user,
                                         x->context->database_dir, &user, err);
@@ -47,6 +71,9 @@ enum ovnha_result ovnha_step_start_server(struct execution *x, struct ovnha_err 
     if (result == OVNHA_OK) {
         result =
             ovnha_ovn_ctl_start_server(x->context, db, &user, x->context->deadline, err);
+        if (ovnha_conversion_failed(x->context, db)) {
+            result = refuse_failed_conversion(x, err);
+        }
         ovnha_conversion_end(x->context, db);
     }
     if (result == OVNHA_OK) {

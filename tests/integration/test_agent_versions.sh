@@ -209,19 +209,30 @@ expect 1 start 0 OCF_RESKEY_ovn_ctl="$work/changed/ovn-ctl"
 is "it is converted" "$(version_of 1)" "$other"
 ok "nothing is lost" answers "*kept*" switches 1
 expect 1 stop 0
-expecting="ovn-ctl makes an empty database where it cannot convert"
-cat >"$work/changed/ovn-ctl" <<END
-#!/bin/sh
-case "\$*" in
-*start_nb*)
-	rm -f $(dbdir 1)/ovnnb_db.db
-	ovsdb-tool create $(dbdir 1)/ovnnb_db.db $work/later/ovn-nb.ovsschema ;;
-esac
-exec $ovn_ctl --db-nb-schema=$work/later/ovn-nb.ovsschema --db-sb-schema=$changed/ovn-sb.ovsschema "\$@"
+expecting="a conversion that fails"
+# The installed schema has a constraint that a row violates.
+python3 - "$changed/ovn-nb.ovsschema" >"$work/strict.ovsschema" <<'END'
+import json, sys
+with open(sys.argv[1]) as f:
+    schema = json.load(f)
+schema.pop("cksum", None)
+schema["tables"]["Logical_Switch"]["columns"]["name"]["type"] = {"key": {"type": "string", "maxLength": 3}}
+print(json.dumps(schema))
 END
-rm -rf "$(state_dir 1)/ovndb/aside"
+printf '#!/bin/sh\nexec %s --db-nb-schema=%s --db-sb-schema=%s "$@"\n' "$ovn_ctl" \
+	"$work/strict.ovsschema" "$changed/ovn-sb.ovsschema" >"$work/strict-ctl"
+chmod 755 "$work/strict-ctl"
+file=$(dbdir 1)/ovnnb_db.db
+cp "$file" "$work/unconverted.db"
+expect 1 start 1 "ovnnb_db.db cannot be converted to the installed schema" OCF_RESKEY_ovn_ctl="$work/strict-ctl"
+refused "no empty database is served" test -e "$(pidfile 1 nb)"
+ok "nothing is lost" cmp "$file" "$work/unconverted.db"
+expect 1 stop 0
+expecting="a start that was interrupted after a failed conversion"
+mv "$file" "$file.ovnha-before"
+ovsdb-tool create "$file" "$work/strict.ovsschema"
 expect 1 start 0 OCF_RESKEY_ovn_ctl="$work/changed/ovn-ctl"
-is "the data is set aside" "$(aside 1)" "nb-before-conversion-$other"
+ok "nothing is lost" answers "*kept*" switches 1
 expect 1 stop 0
 expecting="the file cannot be kept"
 mkdir "$(dbdir 1)/ovnnb_db.db.ovnha-before"

@@ -23,6 +23,11 @@
 /* Longer than it takes to notice that a file was replaced or damaged. */
 #define TRUST_MS 5000
 
+/* A compaction blocks the server, and a replica that has just reloaded may be the only
+ * one that can be promoted.  Repeated reloads must not let the file grow without limit. */
+#define AFTER_RELOAD_MS 30000
+#define POSTPONE_MAX_MS (5 * 60 * 1000)
+
 enum ovnha_result ovnha_resident_keep_files(struct resident *r, struct ovnha_err *err)
 {
     struct ovnha_files files = {.n = r->facts.settings.n_dbs,
@@ -100,6 +105,14 @@ static bool someone_moves(const struct resident *r)
     return moves;
 }
 
+static bool is_postponed(const struct resident *r, size_t i)
+{
+    const ovnha_msec now = ovnha_now();
+
+    return !ovnha_deadline_passed(r->attached_at + AFTER_RELOAD_MS, now) &&
+           !ovnha_deadline_passed(r->files.wanted_at[i] + POSTPONE_MAX_MS, now);
+}
+
 static bool is_due(struct resident *r, size_t i)
 {
     struct ovnha_compaction_facts facts = {
@@ -116,7 +129,7 @@ static bool is_due(struct resident *r, size_t i)
         r->files.wanted_at[i] = ovnha_now();
     }
     facts.wanted_at = r->files.wanted_at[i];
-    return ovnha_compaction_is_due(&facts, ovnha_now());
+    return ovnha_compaction_is_due(&facts, ovnha_now()) && !is_postponed(r, i);
 }
 
 /* The child starts again from the notes. */

@@ -256,6 +256,19 @@ void a_file_that_was_loaded_is_compacted_when_all_is_calm(void **state)
     assert_compacted(others[1], 2);
 }
 
+/* The compaction of the first load becomes due right after the second one. */
+void a_replica_is_not_compacted_right_after_a_reload(void **state)
+{
+    struct host *others[2], *active = start_with_large_files(others);
+
+    (void)state;
+    kill_server(active, 0);
+    pass(15000);
+    assert_compacted(others[0], 0);
+    pass(30000);
+    assert_compacted(others[0], 1);
+}
+
 /* One replica does not answer, so that the move takes long. */
 void a_move_does_not_wait_for_that(void **state)
 {

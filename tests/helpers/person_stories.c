@@ -175,6 +175,7 @@ static const struct CMUnitTest stories[] = {
     STORY(also_where_machines_do_not_say_which_they_are),
     STORY(of_two_alike_the_original_stays_what_it_is),
     STORY(a_disk_in_another_machine_is_the_same_member),
+    STORY(a_replica_is_not_compacted_right_after_a_reload),
     STORY(a_file_that_was_loaded_is_compacted_when_all_is_calm),
     STORY(a_move_does_not_wait_for_that),
     STORY(if_that_fails_it_is_done_later),

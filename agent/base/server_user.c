@@ -56,20 +56,29 @@ static enum ovnha_result find_by_name(const char *configured,
     return OVNHA_OK;
 }
 
-/* A database that an administrator has moved here from a home directory must not make
- * the servers run as that person. */
-static bool find_database_owner(const char *directory, struct stat *owned)
+/* Files that an administrator has moved here from a home directory must not make the
+ * servers run as that person. */
+static bool is_service_account(uid_t uid)
 {
+    return uid != 0 && (uid < FIRST_LOGIN_UID || uid == NOBODY_UID);
+}
+
+/* The databases decide, because a package update may reset the directory's owner. */
+static bool find_owner(const char *directory, struct stat *owned)
+{
+    bool has_root_database = false;
+
     for (size_t i = 0; i < ovnha_n_databases; i++) {
         char path[PATH_MAX];
 
         snprintf(path, sizeof path, "%s/%s.db", directory, ovnha_databases[i].basename);
-        if (stat(path, owned) == 0 && owned->st_uid != 0 &&
-            (owned->st_uid < FIRST_LOGIN_UID || owned->st_uid == NOBODY_UID)) {
+        if (stat(path, owned) == 0 && is_service_account(owned->st_uid)) {
             return true;
         }
+        has_root_database |= stat(path, owned) == 0 && owned->st_uid == 0;
     }
-    return false;
+    return !has_root_database && stat(directory, owned) == 0 &&
+           is_service_account(owned->st_uid);
 }
 
 /* ovsdb-server accepts names only, so an owner without a name is not kept. */
@@ -77,8 +86,7 @@ static void find_by_owner(const char *directory, struct ovnha_server_user *user)
 {
     struct stat owned;
 
-    if (stat(directory, &owned) != 0 ||
-        (owned.st_uid == 0 && !find_database_owner(directory, &owned))) {
+    if (!find_owner(directory, &owned)) {
         return;
     }
     const struct passwd *account = getpwuid(owned.st_uid);

@@ -17,8 +17,8 @@ struct ovnha_server_user {
     char name[OVNHA_SERVER_USER_SIZE]; /* "USER:GROUP"; "": the caller's own account */
 };
 
-/* Looks up "USER[:GROUP]", the value of ovn_user.  Without a value, the user is the owner
- * of 'directory', or if that is root, a system account that owns a database in it.
+/* Looks up "USER[:GROUP]", the value of ovn_user.  Without a value, the user is a system
+ * account that owns a database in 'directory' or, unless root owns one, the directory.
  * 'directory' may be NULL or missing.  Fails only for a configured name. */
 enum ovnha_result ovnha_server_user_find(const char *configured, const char *directory,
                                          struct ovnha_server_user *user,

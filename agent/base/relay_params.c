@@ -111,10 +111,10 @@ const struct ovnha_param ovnha_relay_params_table[] = {
         .offset = AT(rbac_role),
         .shortdesc = "RBAC role of clients",
         .longdesc =
-            "Restricts clients to this role, normally ovn-controller. The relay enforces "
-            "it and forwards writes with its own certificate, so sb_db must name the "
-            "sb_privileged_port of the database. Requires protocol=ssl and the Southbound "
-            "database. By default, clients are unrestricted.",
+            "Restricts clients to this role, normally ovn-controller, and keeps them from "
+            "changing the relay's listeners. A relay cannot fully enforce RBAC; see "
+            "doc/security.md. Requires protocol=ssl and the Southbound database. By "
+            "default, clients are unrestricted.",
     },
     {
         .name = "inactive_probe_interval",

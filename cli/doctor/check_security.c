@@ -220,17 +220,20 @@ static void check_relay(const struct database *sb, const char *vip,
     const char *methods = ovnha_cli_pairs_get(&relay->params, "sb_db");
 
     if (!role || !role[0]) {
-        ovnha_say(findings, OVNHA_WARNING,
-                  "relay %s has no rbac_role, so RBAC does not restrict its clients",
-                  relay->id);
+        ovnha_say(
+            findings, OVNHA_WARNING,
+            "relay %s has no rbac_role, so its clients can change its listeners and "
+            "write whatever the relay may",
+            relay->id);
         ovnha_advise(findings, "set rbac_role=%s and protocol=ssl on %s", sb->access.role,
                      relay->id);
-    } else if (names_client_port(sb, vip, methods)) {
-        ovnha_say(
-            findings, OVNHA_CRITICAL,
-            "sb_db of %s is %s, where RBAC denies the writes that the relay forwards",
-            relay->id, methods);
-        advise_privileged_port(sb, vip, relay->id, findings);
+    } else if (!names_client_port(sb, vip, methods)) {
+        ovnha_say(findings, OVNHA_WARNING,
+                  "relay %s forwards to %s, past the restricted port, and a relay cannot "
+                  "fully enforce RBAC",
+                  relay->id, methods);
+        ovnha_advise(findings, "connect untrusted chassis directly to port %u",
+                     sb->settings->port);
     }
 }
 

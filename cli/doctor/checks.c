@@ -53,7 +53,7 @@ const struct ovnha_check ovnha_checks[] = {
      ovnha_check_privileged_port},
     {"northd-port", "ovn-northd does not use the port that RBAC restricts", CLUSTER,
      ovnha_check_northd_port},
-    {"rbac-relay", "Southbound relays enforce RBAC", CLUSTER, ovnha_check_relay_rbac},
+    {"rbac-relay", "no relay bypasses RBAC", CLUSTER, ovnha_check_relay_rbac},
     {"connections", "Connection rows agree with the parameters", NODE,
      ovnha_check_connections},
     {"rbac-role", "the RBAC role exists", NODE, ovnha_check_rbac_role},

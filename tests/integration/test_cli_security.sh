@@ -298,10 +298,9 @@ relay() { # SB_DB ROLE
 relay "ssl:$vip:16642" ""
 ok "a relay without a role" finds doctor "info privileged-port" "warning rbac-relay: .*rbac_role=ovn-controller"
 relay "ssl:$vip:6642" ovn-controller
-ok "a relay on the restricted port" finds doctor "info privileged-port" \
-	"critical rbac-relay: .* => pcs resource update relay sb_db=ssl:$vip:16642"
+ok "a relay on the restricted port" finds doctor "info privileged-port"
 relay "ssl:$vip:16642" ovn-controller
-ok "a relay that enforces the role" finds doctor "info privileged-port"
+ok "a relay on the privileged port" finds doctor "info privileged-port" "warning rbac-relay: .*cannot fully enforce"
 
 sbctl 1 set-connection pssl:6642
 parameters "${tls[@]}"

@@ -80,7 +80,9 @@ static enum ovnha_result fail_not_active(const struct execution *x, struct ovnha
                       ovnha_execute_database(x)->name);
 }
 
-static enum ovnha_result check_active(const struct execution *x, struct ovnha_err *err)
+/* Open vSwitch 3.3 and later keep a replication state for each database. */
+static enum ovnha_result check_active(const struct execution *x, bool *per_database,
+                                      struct ovnha_err *err)
 {
     static const struct ovnha_unixctl_command command = {SYNC_STATUS, {NULL}};
     char *reply;
@@ -89,6 +91,7 @@ static enum ovnha_result check_active(const struct execution *x, struct ovnha_er
     if (result == OVNHA_OK && !(reply && was_active(reply))) {
         result = fail_not_active(x, err);
     }
+    *per_database = reply && strstr(reply, "database: ");
     free(reply);
     return result;
 }
@@ -96,12 +99,13 @@ static enum ovnha_result check_active(const struct execution *x, struct ovnha_er
 /* From Open vSwitch 3.3 on, a database that is added to a former replica starts as a
  * replica, and only a command for the whole server makes it active. */
 static enum ovnha_result attach_listeners(struct execution *x, const char *path,
-                                          struct ovnha_err *err)
+                                          bool per_database, struct ovnha_err *err)
 {
     const struct ovnha_unixctl_command commands[] = {
         {SYNC_STATUS, {NULL}},
         {"ovsdb-server/add-db", {path}},
-        {"ovsdb-server/disconnect-active-ovsdb-server", {NULL}},
+        {per_database ? "ovsdb-server/disconnect-active-ovsdb-server" : "version",
+         {NULL}},
         {ADD_REMOTE, {OVNHA_REPLICA_LISTENERS_REMOTE}},
     };
     char *sync_status;
@@ -124,6 +128,7 @@ enum ovnha_result ovnha_step_open_replicas(struct execution *x, struct ovnha_err
     const size_t db = x->step->db;
     const char *first = x->step->text;
     char path[OVNHA_PATH_SIZE];
+    bool per_database = false;
     enum ovnha_result result = close_replicas(x, err);
 
     if (result == OVNHA_OK) {
@@ -131,10 +136,10 @@ enum ovnha_result ovnha_step_open_replicas(struct execution *x, struct ovnha_err
             ovnha_replica_listeners_create(x->context, x->facts, db, first, path, err);
     }
     if (result == OVNHA_OK) {
-        result = check_active(x, err);
+        result = check_active(x, &per_database, err);
     }
     if (result == OVNHA_OK) {
-        result = attach_listeners(x, path, err);
+        result = attach_listeners(x, path, per_database, err);
     }
     if (result == OVNHA_OK) {
         result = ovnha_execute_verify(x, &(struct awaited){.replicas = first}, err);

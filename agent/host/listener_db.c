@@ -4,6 +4,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -88,22 +89,55 @@ static bool write_record(int fd, json_t *json)
     return written;
 }
 
-/* The directory may belong to the server's user, so no existing name is opened. */
+/* The directory may belong to the server's user, so no existing name is opened.  Returns
+ * a descriptor, or -1 with errno set. */
+static int replace_file(const char *path, uid_t uid, gid_t gid)
+{
+    (void)unlink(path);
+    const int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0640);
+
+    if (fd >= 0 && uid != geteuid() && fchown(fd, uid, gid) != 0) {
+        const int errnum = errno;
+
+        close(fd);
+        errno = errnum;
+        return -1;
+    }
+    return fd;
+}
+
+/* The server may be unable to create its lock file: ovn-ctl gives the run directory to
+ * root whenever it starts another daemon as root. */
+static enum ovnha_result create_lock_file(const char *path, uid_t uid, gid_t gid,
+                                          struct ovnha_err *err)
+{
+    const char *name = strrchr(path, '/') + 1;
+    char lock[PATH_MAX];
+
+    snprintf(lock, sizeof lock, "%.*s.%s.~lock~", (int)(name - path), path, name);
+    const int fd = replace_file(lock, uid, gid);
+
+    if (fd < 0) {
+        return ovnha_fail_errno(err, errno, "cannot create %s", lock);
+    }
+    close(fd);
+    return OVNHA_OK;
+}
+
 enum ovnha_result ovnha_listener_db_create(const struct ovnha_listener_db *db,
                                            const char *path, uid_t uid, gid_t gid,
                                            struct ovnha_err *err)
 {
-    (void)unlink(path);
-    const int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0640);
+    const int fd = replace_file(path, uid, gid);
     const bool written = fd >= 0 && write_record(fd, make_schema(db)) &&
-                         write_record(fd, make_contents(db)) &&
-                         (uid == geteuid() || fchown(fd, uid, gid) == 0);
+                         write_record(fd, make_contents(db));
     const int errnum = errno;
 
     if (fd >= 0) {
         close(fd);
     }
-    return written ? OVNHA_OK : ovnha_fail_errno(err, errnum, "cannot write %s", path);
+    return written ? create_lock_file(path, uid, gid, err)
+                   : ovnha_fail_errno(err, errnum, "cannot write %s", path);
 }
 
 json_t *ovnha_listener_db_query(void)

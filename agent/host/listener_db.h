@@ -26,7 +26,7 @@ struct ovnha_listener_db {
     json_t *targets; /* an array of passive connection methods */
 };
 
-/* Replaces the file at `path`, for a server that runs as `uid` and `gid`. */
+/* Replaces the file at the absolute `path`, for a server that runs as `uid` and `gid`. */
 enum ovnha_result ovnha_listener_db_create(const struct ovnha_listener_db *db,
                                            const char *path, uid_t uid, gid_t gid,
                                            struct ovnha_err *err) OVNHA_MUST_USE;

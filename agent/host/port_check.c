@@ -77,7 +77,12 @@ enum ovnha_result ovnha_port_check(const struct ovnha_context *context,
 
     for (size_t i = 0; i < settings->n_dbs && result == OVNHA_OK; i++) {
         const struct ovnha_db_settings *db = &settings->db[i];
+        const uint16_t privileged =
+            ovnha_params_of_db(&context->params, i)->privileged_port;
 
+        if (privileged && !ovnha_daemon_has_database(context->paths.file[i])) {
+            result = check(settings, db, privileged, "_privileged_port", err);
+        }
         /* Who has run the usual ones beside another listener goes on doing so. */
         if (db->database == &ovnha_databases[0] || db->database == &ovnha_databases[1] ||
             ovnha_daemon_has_database(context->paths.file[i])) {

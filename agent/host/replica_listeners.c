@@ -10,6 +10,7 @@
 
 #include <ovnha/text.h>
 
+#include "agent/base/server_user.h"
 #include "agent/cluster/links.h"
 #include "ask.h"
 
@@ -63,11 +64,17 @@ enum ovnha_result ovnha_replica_listeners_create(const struct ovnha_context *con
                                                  struct ovnha_err *err)
 {
     char note[OVNHA_PATH_SIZE + 32];
-    struct stat control; /* owned by the user that the server runs as */
+    const struct ovnha_daemon_paths paths = ovnha_context_server(context, i);
+    struct ovnha_daemon daemon;
+    struct ovnha_server_user user;
+    enum ovnha_result result = ovnha_daemon_look(&paths, &daemon, err);
 
-    if (lstat(context->paths.control[i], &control) != 0) {
-        return ovnha_fail_errno(err, errno, "cannot access %s",
-                                context->paths.control[i]);
+    if (result == OVNHA_OK) {
+        result = ovnha_server_user_of_process(daemon.pid > 0 ? daemon.pid : getpid(),
+                                              &user, err);
+    }
+    if (result != OVNHA_OK) {
+        return result;
     }
     note_path(context, i, note);
     (void)unlink(note);
@@ -80,9 +87,7 @@ enum ovnha_result ovnha_replica_listeners_create(const struct ovnha_context *con
 
     snprintf(path, OVNHA_PATH_SIZE, "%s/%s.listeners", context->params.ovn_rundir,
              facts->settings.db[i].database->basename);
-    const enum ovnha_result result =
-        ovnha_listener_db_create(&db, path, control.st_uid, control.st_gid, err);
-
+    result = ovnha_listener_db_create(&db, path, user.uid, user.gid, err);
     json_decref(db.targets);
     return result;
 }

@@ -299,14 +299,10 @@ static enum ovnha_result prepare_files(const struct ovnha_relay *relay,
                                        struct ovnha_err *err)
 {
     const struct ovnha_relay_params *params = &relay->params;
-    char lock[OVNHA_RELAY_PATH_SIZE];
 
     (void)mkdir(params->ovn_rundir, 0755);
     (void)mkdir(params->ovn_logdir, 0755);
-    /* A relay that ran as another user may have left these. */
-    snprintf(lock, sizeof lock, "%s/.relay-%s.listener.~lock~", params->ovn_rundir,
-             relay->resource);
-    (void)unlink(lock);
+    /* A relay that ran as another user may have left it. */
     (void)unlink(relay->pidfile);
     enum ovnha_result result = ovnha_server_files_check_log(user, relay->log, err);
 

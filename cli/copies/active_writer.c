@@ -214,9 +214,11 @@ static enum ovnha_result find_listener(const struct ovnha_aside_place *place,
         result =
             ovnha_ovsdb_transact(db, database->schema, query, &results, deadline, err);
     }
-    if (result == OVNHA_OK &&
-        !pick_listener(json_object_get(json_array_get(results, 0), "rows"), source,
-                       method)) {
+    json_t *rows = json_object_get(json_array_get(results, 0), "rows");
+
+    if (result == OVNHA_OK && json_array_size(rows) == 0) {
+        ovnha_text_copy(method, OVNHA_METHOD_SIZE, source); /* not a server of ours */
+    } else if (result == OVNHA_OK && !pick_listener(rows, source, method)) {
         result =
             ovnha_fail(err, OVNHA_ERR_MISSING,
                        "%s has no listener that accepts unrestricted writes: run the "

@@ -189,9 +189,13 @@ static void judge_address(const struct subject *s,
     const char *wildcard = strchr(settings->master_ip, ':') ? "::" : "0.0.0.0";
     const bool only = settings->listen_on_master_ip_only;
     const char *addr = only ? settings->master_ip : wildcard;
-    const bool is_stricter =
-        (listener->row.protocol == OVNHA_SSL && s->db->protocol == OVNHA_TCP) ||
-        (!s->role[0] && (listener->row.role[0] || listener->row.read_only));
+    struct ovnha_connection ours = {.role = s->role,
+                                    .is_listener = true,
+                                    .protocol = s->db->protocol,
+                                    .port = s->db->port};
+
+    snprintf(ours.addr, sizeof ours.addr, "%s", addr);
+    const bool is_stricter = ovnha_connection_is_stricter(&listener->row, &ours);
     const bool is_comparable = addr[0] && listener->row.addr[0]; /* no host name */
 
     if (!is_comparable || !is_stricter || ovnha_cli_listener_covers(listener, addr) ||

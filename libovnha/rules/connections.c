@@ -243,14 +243,30 @@ static void disown_row(struct plan *plan, json_t *row)
     json_array_append(plan->kept, row);
 }
 
+static bool is_loopback(const char *addr)
+{
+    return strncmp(addr, "127.", 4) == 0 || strcmp(addr, "::1") == 0;
+}
+
+bool ovnha_connection_is_stricter(const struct ovnha_connection *other,
+                                  const struct ovnha_connection *wanted)
+{
+    const bool overlaps = ovnha_connections_overlap(other, wanted);
+    const bool is_local = is_loopback(other->addr) && !is_loopback(wanted->addr);
+
+    if (!share_port(other, wanted) || (is_local && !overlaps)) {
+        return false;
+    }
+    return (other->protocol == OVNHA_SSL && wanted->protocol == OVNHA_TCP) ||
+           (!wanted->role[0] && (other->role[0] || (other->read_only && overlaps)));
+}
+
 /* Whether the user's row `other` leaves no room for `wanted`. */
 static bool displaces(const struct ovnha_connection *other,
                       const struct ovnha_connection *wanted)
 {
-    return share_port(other, wanted) &&
-           (ovnha_method_covers(other->target, wanted->target) ||
-            (other->protocol == OVNHA_SSL && wanted->protocol == OVNHA_TCP) ||
-            (!wanted->role[0] && (other->role[0] || other->read_only)));
+    return ovnha_method_covers(other->target, wanted->target) ||
+           ovnha_connection_is_stricter(other, wanted);
 }
 
 static void plan_listener(struct plan *plan, const struct ovnha_listener_spec *spec)

@@ -34,6 +34,12 @@ void ovnha_connection_parse(json_t *row, struct ovnha_connection *connection);
 bool ovnha_connections_overlap(const struct ovnha_connection *a,
                                const struct ovnha_connection *b);
 
+/* Whether opening `wanted` would weaken a port that the user's row `other` restricts. TLS
+ * and a role apply to the whole port.  A read-only or loopback listener on another
+ * address serves other clients, and does not count. */
+bool ovnha_connection_is_stricter(const struct ovnha_connection *other,
+                                  const struct ovnha_connection *wanted);
+
 /* Operations that select the Connection rows, then the root row.  A new reference. */
 json_t *ovnha_connections_query(const struct ovnha_database *database);
 

@@ -109,12 +109,16 @@ restart
 is "nor by a promotion" "$(rows sb)" pssl:6642
 is "a chassis is restricted" "$(write "ssl:$vip:6642" OVN_Southbound)" denied
 is "a plain client is locked out" "$(write "tcp:$vip:6642" OVN_Southbound)" unreachable
-for row in "pssl:6642:127.0.0.9" "role=ovn-controller ptcp:6642:127.0.0.9" "read-only ptcp:6642:127.0.0.9"; do
+for row in "pssl:6642:127.0.0.9" "role=ovn-controller ptcp:6642:127.0.0.9" "read-only ptcp:6642"; do
 	# shellcheck disable=SC2086 # an option and a target
 	sbctl 1 set-connection $row
 	monitor
 	is "no weaker row is added beside '$row'" "$(rows sb)" "${row##* }"
 done
+
+sbctl 1 set-connection read-only ptcp:6642:127.0.0.9
+monitor
+is "a read-only row on another address leaves ours" "$(rows sb)" "ptcp:6642:$vip ptcp:6642:127.0.0.9"
 
 expecting="our row, restricted by an administrator"
 sbctl 1 del-connection
@@ -132,6 +136,13 @@ expecting="sb_rbac_role"
 expect 1 validate-all 6 "sb_rbac_role: 'ovn-controller' requires TLS" OCF_RESKEY_sb_rbac_role=ovn-controller
 expect 1 validate-all 6 "sb_rbac_role: 'a b' is not a role name" "${use_tls[@]}" "OCF_RESKEY_sb_rbac_role=a b"
 expect 1 validate-all 6 "sb_privileged_port: '6644' is the port of" OCF_RESKEY_sb_privileged_port=6644
+run 1 demote
+run 1 stop
+python3 -c 'import signal, socket; s = socket.create_server(("", 16642)); signal.pause()' &
+wait_for 30 listens 0.0.0.0:16642 || bail_out "cannot occupy port 16642"
+run 1 start OCF_RESKEY_sb_privileged_port=16642
+is "a privileged port that is taken fails the start" "${reason%% on this node*}" "sb_privileged_port: '16642' is taken"
+kill $!
 plain=("${config[@]}")
 config+=("${use_tls[@]}" OCF_RESKEY_sb_rbac_role=ovn-controller OCF_RESKEY_sb_privileged_port=16642)
 restart

@@ -66,6 +66,10 @@ expecting="from root to the user"
 [[ -d /etc/ovn ]] || bail_out "there is no /etc/ovn"
 touch /etc/ovn/other.key
 expect 1 start 0 OCF_RESKEY_manage_northd=yes "${as_user[@]}"
+# ovn-ctl does this when it starts another daemon as root.
+chown root: /run/ovn /run/ovn/*.ctl
+expect 1 promote 0 OCF_RESKEY_manage_northd=no "${as_user[@]}"
+chown "$account" /run/ovn /run/ovn/*.ctl
 expect 1 promote 0 OCF_RESKEY_manage_northd=yes "${as_user[@]}"
 expect 1 monitor 8 OCF_RESKEY_manage_northd=yes "${as_user[@]}" "${as_promoted[@]}"
 is "the servers run as the user" "$(server_users 1)" "$account"

@@ -39,6 +39,22 @@ static void listeners_overlap_by_port_and_address(void **state)
     assert_false(overlap("ptcp:72178", "ptcp:6642"));
 }
 
+static void a_loopback_listener_does_not_restrict_the_port(void **state)
+{
+    const struct ovnha_connection ours = {
+        .role = "", .is_listener = true, .port = 6642, .addr = "192.0.2.1"};
+    struct ovnha_connection other = {.role = "",
+                                     .is_listener = true,
+                                     .protocol = OVNHA_SSL,
+                                     .port = 6642,
+                                     .addr = "127.0.0.1"};
+
+    (void)state;
+    assert_false(ovnha_connection_is_stricter(&other, &ours));
+    other.addr[2] = '8';
+    assert_true(ovnha_connection_is_stricter(&other, &ours));
+}
+
 static void missing_columns_mean_no_restriction(void **state)
 {
     json_t *row = json_pack("{s:s}", "target", "pssl:6641:[::1]");
@@ -73,6 +89,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(listeners_overlap_by_port_and_address),
+        cmocka_unit_test(a_loopback_listener_does_not_restrict_the_port),
         cmocka_unit_test(missing_columns_mean_no_restriction),
         cmocka_unit_test(a_reply_without_rows_is_an_error),
     };

@@ -81,6 +81,8 @@ agent_libagent_la_SOURCES += \
 	agent/host/set_aside.h \
 	agent/host/start_failure.c \
 	agent/host/start_failure.h \
+	agent/host/start_settings.c \
+	agent/host/start_settings.h \
 	agent/host/database_check.c \
 	agent/host/database_check.h \
 	agent/host/tls_check.c \

@@ -11,6 +11,7 @@
 #include "ovn_ctl.h"
 #include "database_check.h"
 #include "server_files.h"
+#include "start_settings.h"
 
 /* Of the time that is left for a stop. */
 #define REPAIR_PERCENT 30
@@ -83,6 +84,9 @@ enum ovnha_result ovnha_step_start_server(struct execution *x, struct ovnha_err 
         return result;
     }
     ovnha_database_directory_note(x->context);
+    if (daemon.presence == OVNHA_PRESENCE_ABSENT) {
+        ovnha_start_settings_save(x->context, db);
+    }
     ovnha_text_copy(x->memory.remote[db], OVNHA_METHOD_SIZE, x->facts->settings.hold);
     return ovnha_execute_verify(x,
                                 &(struct awaited){.state = OVNHA_SYNC_BACKUP,

@@ -11,6 +11,7 @@
 #include "agent/base/memory.h"
 #include "agent/host/operation.h"
 #include "agent/host/option_check.h"
+#include "agent/host/start_settings.h"
 #include "agent/host/units.h"
 #include "program.h"
 
@@ -135,6 +136,20 @@ static enum ovnha_ocf call(const struct ovnha_invocation *invocation)
                                                   : operation.answer.code;
 }
 
+/* A failure makes Pacemaker restart servers that run with outdated parameters. */
+static enum ovnha_ocf call_if_current(const struct ovnha_invocation *invocation)
+{
+    struct ovnha_err err;
+
+    if (invocation->is_probe || ovnha_start_settings_check(invocation, &err) == OVNHA_OK) {
+        return call(invocation);
+    }
+    ovnha_ocf_print_reason(stderr, invocation->exit_reason_prefix, err.text);
+    return strcmp(invocation->action, "monitor") == 0 && invocation->expected == OVNHA_ROLE_ACTIVE
+               ? OVNHA_OCF_FAILED_PROMOTED
+               : OVNHA_OCF_ERR_GENERIC;
+}
+
 /* Level 0 looks at nothing but the parameters. */
 static enum ovnha_ocf validate_all(const struct ovnha_invocation *invocation)
 {
@@ -167,8 +182,8 @@ int main(int argc, char *argv[])
 {
     static const struct ovnha_program_action actions[] = {
         {"start", call},     {"stop", call},
-        {"monitor", call},   {"status", call},
-        {"promote", call},   {"demote", call},
+        {"status", call},    {"monitor", call_if_current},
+        {"demote", call},    {"promote", call_if_current},
         {"notify", call},    {"reload-agent", call},
         {"meta-data", NULL}, {"validate-all", validate_all},
         {NULL, NULL},

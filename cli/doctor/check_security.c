@@ -100,7 +100,11 @@ void ovnha_check_rbac_northbound(const struct ovnha_doctor_facts *facts,
                   "Southbound has RBAC, but Northbound accepts plain TCP: a chassis that "
                   "reaches port %u can rewrite the network",
                   nb.settings->port);
-        ovnha_advise(findings, "with a separate CA for Northbound (doc/security.md)");
+        ovnha_advise(
+            findings,
+            "restart Northbound with TLS and a separate CA, and switch its clients to ssl: (doc/security.md)");
+        ovnha_by_parameter(findings, id, "ovn_nb_db_privkey", "FILE");
+        ovnha_by_parameter(findings, id, "ovn_nb_db_cert", "FILE");
         ovnha_by_parameter(findings, id, "ovn_nb_db_cacert", "FILE");
         ovnha_by_parameter(findings, id, "nb_master_protocol", "ssl");
     } else if (facts->host.security.nb_trusts_sb_cas ||

@@ -158,6 +158,16 @@ is "until the next monitor" "$(write "ssl:$vip:6642" OVN_Southbound)" denied
 sbctl 1 del-connection
 monitor
 
+expecting="a TLS parameter has changed, and Pacemaker has not restarted the instance"
+other_ca=OCF_RESKEY_ovn_sb_db_cacert=$work/./cert.pem
+expect 1 monitor 9 "^ovn_sb_db_cacert has changed" "${as_promoted[@]}" "$other_ca"
+expect 1 monitor 8 "${probe[@]}" "$other_ca"
+expect 1 demote 0 "$other_ca"
+expect 1 monitor 1 "^ovn_sb_db_cacert has changed" "${as_unpromoted[@]}" "$other_ca"
+expect 1 promote 1 "^ovn_sb_db_cacert has changed" "$other_ca"
+expect 1 stop 0
+expect 1 monitor 7 "not running" "${as_unpromoted[@]}" "$other_ca"
+
 expecting="RBAC is turned off"
 config=("${plain[@]}")
 restart

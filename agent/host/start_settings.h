@@ -1,0 +1,21 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_AGENT_HOST_START_SETTINGS_H
+#define OVNHA_AGENT_HOST_START_SETTINGS_H
+
+#include "agent/base/context.h"
+
+/* The parameters that a server reads only at its start: TLS, user and arguments.
+ *
+ * Pacemaker restarts an instance when these change, but not if the instance's last
+ * operation was a demote.  That includes the demote of the restart itself, whenever the
+ * transition is recomputed before the stop.  The agent therefore has to notice. */
+
+/* Records them for server `i`, which has just started. */
+void ovnha_start_settings_save(const struct ovnha_context *context, size_t i);
+
+/* OVNHA_ERR_CONFLICT names a parameter that has changed since a running server started.
+ * A server without a record passes. */
+enum ovnha_result ovnha_start_settings_check(const struct ovnha_invocation *invocation,
+                                             struct ovnha_err *err) OVNHA_MUST_USE;
+
+#endif

@@ -99,16 +99,6 @@ static void take_what_is_known(const struct resident *r,
     ovnha_text_copy(facts->recorded_active, OVNHA_NODE_SIZE, r->record.active);
 }
 
-static bool has_read_all_rows(const struct ovnha_facts *facts)
-{
-    for (size_t i = 0; i < facts->settings.n_dbs; i++) {
-        if (facts->server[i].rows_in_place == OVNHA_UNKNOWN) {
-            return false;
-        }
-    }
-    return true;
-}
-
 /* False: there is more to it. */
 static bool answer_by_last_look(struct resident *r,
                                 const struct ovnha_invocation *invocation,
@@ -123,7 +113,6 @@ static bool answer_by_last_look(struct resident *r,
         ovnha_gather_rows(&r->context, ovnha_deadline_after(ovnha_now(), ROWS_MS), facts);
         ovnha_decide(facts, &plan);
         is_in_order = !ovnha_facts_wanted(facts) && plan.n_steps == 0 && !plan.reason[0];
-        r->monitor_queried = has_read_all_rows(facts);
     }
     free(facts);
     if (is_in_order) {

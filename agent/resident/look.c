@@ -21,6 +21,9 @@
 /* The loop must not stand still for a server that does not answer. */
 #define LOOK_MS 1000
 
+/* Reading the marks also tests that the databases can be queried. */
+#define KEEP_MARKS_MS 5000
+
 /* A token that someone removed by hand is one to be written. */
 static void look_for_tokens(struct resident *r, size_t i, json_t *results)
 {
@@ -250,8 +253,10 @@ static void look_at_stalls(struct resident *r)
 
 static void look(struct resident *r, bool may_keep_marks)
 {
-    r->monitor_queried = false;
     r->looked_at = ovnha_now();
+    if (!may_keep_marks) {
+        r->marks_due = ovnha_deadline_after(r->looked_at, KEEP_MARKS_MS);
+    }
     r->context.deadline = ovnha_deadline_after(r->looked_at, LOOK_MS);
     ovnha_gather_local(&r->context, OVNHA_MONITOR, &r->facts);
     look_at_stalls(r);
@@ -272,9 +277,8 @@ void ovnha_resident_look(struct resident *r)
     look(r, false);
 }
 
-/* Reading the marks also tests that the databases can be queried, so it is left out only
- * if a monitor has just tested that. */
 void ovnha_resident_look_routinely(struct resident *r)
 {
-    look(r, r->monitor_queried && r->marks_known && !ovnha_resident_is_stirred(r));
+    look(r, r->marks_known && !ovnha_resident_is_stirred(r) &&
+                !ovnha_deadline_passed(r->marks_due, ovnha_now()));
 }

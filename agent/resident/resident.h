@@ -278,7 +278,7 @@ void ovnha_resident_accept_served_files(struct resident *r);
 /* look.c: looks at the own servers and their marks, and follows the attachment: from the
  * first look at sessions with the active to the first look without. */
 void ovnha_resident_look(struct resident *r);
-/* The same for a turn of the loop: an idle active keeps marks that cannot have changed. */
+/* The same for a turn of the loop: an idle daemon keeps marks that cannot have changed. */
 void ovnha_resident_look_routinely(struct resident *r);
 
 /* attributes.c: what crm_mon and alerts show of the record.  Nothing is decided by it. */

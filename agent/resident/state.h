@@ -432,7 +432,7 @@ struct resident {
     bool marks_known;
     struct ovnha_copy_marks marks[OVNHA_DB_MAX];
     uint64_t marks_stamp[OVNHA_DB_MAX]; /* of each file just before its marks were read */
-    bool monitor_queried; /* since the last look, a monitor has read from every database */
+    ovnha_msec marks_due; /* when they are read even if no file has changed */
     bool content_known; /* the next two are; they are read while there is no record */
     bool populated;
     char content[OVNHA_CONTENT_SIZE];

@@ -394,7 +394,7 @@ static void a_restored_file_is_not_promoted(void **state)
     assert_false(active->has_other_files);
 }
 
-/* For several monitor intervals, because the turn after a monitor may keep the marks. */
+/* An idle daemon keeps the marks for some turns, but only of an unchanged file. */
 static void an_idle_active_reads_changed_marks_in_one_turn(void **state)
 {
     struct host *others[2], *active = start(others);

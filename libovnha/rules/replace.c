@@ -9,6 +9,7 @@
 #include <ovnha/rows.h>
 
 #include "../copies/row_index.h"
+#include "connections.h"
 
 /*
  * Reading.
@@ -150,6 +151,40 @@ static bool has_target(json_t *rows, const char *target)
     return false;
 }
 
+/* Whether the row has an owner of the form RESOURCE/NAME.  That of another resource may be
+ * a writable replication listener of an earlier version. */
+static bool belongs_to_a_resource(json_t *row)
+{
+    struct ovnha_connection connection;
+
+    ovnha_connection_parse(row, &connection);
+    return strchr(connection.owner, '/') != NULL;
+}
+
+/* A saved listener without a role gets that of a present listener that it overlaps, so
+ * the port is never unrestricted.  Ours has precedence, but a user's row may have taken
+ * its place. */
+static void keep_role(const char *resource, json_t *row, json_t *present)
+{
+    struct ovnha_connection restored, current;
+    const char *role = NULL;
+    json_t *other;
+    size_t i;
+
+    ovnha_connection_parse(row, &restored);
+    json_array_foreach(present, i, other)
+    {
+        ovnha_connection_parse(other, &current);
+        if (current.role[0] && ovnha_connections_overlap(&restored, &current) &&
+            (!role || ovnha_rows_is_ours(other, resource))) {
+            role = current.role;
+        }
+    }
+    if (role && !restored.role[0]) {
+        json_object_set_new(row, "role", json_string(role));
+    }
+}
+
 /* Two rows cannot have one target: a user's row that has ours takes its place, as it
  * does elsewhere (rows.h). */
 static void keep_connections(const char *resource, json_t *saved, json_t *present)
@@ -157,8 +192,11 @@ static void keep_connections(const char *resource, json_t *saved, json_t *presen
     json_t *row;
 
     for (size_t i = json_array_size(saved); i > 0; i--) {
-        if (ovnha_rows_is_ours(json_array_get(saved, i - 1), resource)) {
+        row = json_array_get(saved, i - 1);
+        if (belongs_to_a_resource(row)) {
             json_array_remove(saved, i - 1);
+        } else {
+            keep_role(resource, row, present);
         }
     }
     size_t i;

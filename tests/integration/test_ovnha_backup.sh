@@ -236,4 +236,27 @@ ok "a file with what its cluster has dropped" says "has writes that its RAFT clu
 refused "nothing is left of the conversion" compgen -G "/var/tmp/ovnha-restore-*"
 expect 1 monitor 8 "${as_promoted[@]}"
 
+# --- Connection rows and RBAC -----------------------------------------------------------------
+
+sb_listeners() { sbctl 1 -f csv -d bare --no-headings --columns=target,role list Connection | tr -d '"' | sort | xargs; }
+add_listener() { # TARGET [COLUMN=VALUE...]
+	sbctl 1 --id=@c create Connection "target=\"$1\"" "${@:2}" -- add SB_Global . connections @c >/dev/null
+}
+
+for target in "ptcp:6642:$vip" ptcp:6642; do
+	sbctl 1 del-connection
+	add_listener "$target"
+	add_listener "ptcp:7000:$vip"
+	add_listener "ptcp:7001:$vip" external_ids:ovnha-owner=former/replicas
+	rm -rf "$work/open"
+	ok "$target: a backup without RBAC" ovnha backup --to "$work/open"
+	sbctl 1 del-connection
+	add_listener "ptcp:6642:$vip" role=ovn-controller external_ids:ovnha-owner=ovndb/clients
+	wanted=$(printf '%s\n' {"$target","ptcp:6642:$vip"},ovn-controller "ptcp:7000:$vip," | sort -u | xargs)
+	for run in first second; do
+		ok "$target: the $run restore" ovnha restore --yes "$work/open"
+		is "... keeps the role on that port only, and omits another resource's row" "$(sb_listeners)" "$wanted"
+	done
+done
+
 finish

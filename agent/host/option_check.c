@@ -89,10 +89,10 @@ static enum ovnha_ocf check_tls_file(const struct ovnha_named_path *file,
         return OVNHA_OCF_SUCCESS;
     }
     if (result == OVNHA_ERR_REFUSED && user->name[0]) {
-        ovnha_err_wrap(err,
-                       "%s: '%s' cannot be read by user %s: change its owner or mode, "
-                       "or ovn_user",
-                       file->name, file->path, user->name);
+        /* Short, because Pacemaker truncates an exit reason. */
+        ovnha_fail(err, result,
+                   "%s: '%s' cannot be read by user %s: fix its owner or mode",
+                   file->name, file->path, user->name);
     } else {
         ovnha_err_wrap(err, "%s: '%s' cannot be read: expected a PEM file", file->name,
                        file->path);
@@ -233,10 +233,29 @@ enum ovnha_ocf ovnha_option_check(const struct ovnha_option_check *check,
     return code == OVNHA_OCF_SUCCESS ? check_programs(check, deadline, err) : code;
 }
 
+/* `check` points into `names` afterwards. */
+static void add_tls_files(struct ovnha_option_check *check,
+                          const struct ovnha_params *params,
+                          char names[3 * OVNHA_DB_MAX][OVNHA_PARAM_NAME_SIZE])
+{
+    static const char *const suffixes[] = {"_db_privkey", "_db_cert", "_db_cacert"};
+    size_t n = 0;
+
+    for (size_t i = 0; i < params->settings.n_dbs; i++) {
+        const struct ovnha_db_settings *db = &params->settings.db[i];
+        const struct ovnha_tls_files *tls = &params->tls[i];
+        const char *const paths[] = {tls->privkey, tls->cert, tls->cacert};
+
+        for (size_t j = 0; j < 3 && db->protocol == OVNHA_SSL; j++, n++) {
+            ovnha_param_name("ovn_", db->database, suffixes[j], names[n]);
+            check->tls_files[n] = (struct ovnha_named_path){names[n], paths[j]};
+        }
+    }
+}
+
 enum ovnha_ocf ovnha_option_check_databases(const struct ovnha_context *context,
                                             struct ovnha_err *err)
 {
-    static const char *const suffixes[] = {"_db_privkey", "_db_cert", "_db_cacert"};
     const struct ovnha_params *params = &context->params;
     struct ovnha_option_check check = {
         .invocation = context->invocation,
@@ -249,17 +268,18 @@ enum ovnha_ocf ovnha_option_check_databases(const struct ovnha_context *context,
                         {"ovn_logdir", params->ovn_logdir}},
     };
     char names[3 * OVNHA_DB_MAX][OVNHA_PARAM_NAME_SIZE];
-    size_t n = 0;
 
-    for (size_t i = 0; i < params->settings.n_dbs; i++) {
-        const struct ovnha_db_settings *db = &params->settings.db[i];
-        const struct ovnha_tls_files *tls = &params->tls[i];
-        const char *const paths[] = {tls->privkey, tls->cert, tls->cacert};
-
-        for (size_t j = 0; j < 3 && db->protocol == OVNHA_SSL; j++, n++) {
-            ovnha_param_name("ovn_", db->database, suffixes[j], names[n]);
-            check.tls_files[n] = (struct ovnha_named_path){names[n], paths[j]};
-        }
-    }
+    add_tls_files(&check, params, names);
     return ovnha_option_check(&check, context->deadline, err);
+}
+
+enum ovnha_ocf ovnha_option_check_account(const struct ovnha_params *params,
+                                          const char *database_dir, struct ovnha_err *err)
+{
+    struct ovnha_option_check check = {.options = &params->options,
+                                       .owner_of = database_dir};
+    char names[3 * OVNHA_DB_MAX][OVNHA_PARAM_NAME_SIZE];
+
+    add_tls_files(&check, params, names);
+    return check_user(&check, err);
 }

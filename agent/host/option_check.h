@@ -30,4 +30,9 @@ enum ovnha_ocf ovnha_option_check(const struct ovnha_option_check *check,
 enum ovnha_ocf ovnha_option_check_databases(const struct ovnha_context *context,
                                             struct ovnha_err *err);
 
+/* Only that the account of ovndb-servers exists and can read the TLS files. */
+enum ovnha_ocf ovnha_option_check_account(const struct ovnha_params *params,
+                                          const char *database_dir,
+                                          struct ovnha_err *err);
+
 #endif

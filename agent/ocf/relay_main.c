@@ -6,6 +6,7 @@
 
 #include <poll.h>
 #include <stdio.h>
+#include <string.h>
 
 #include <ovnha/cpu_clock.h>
 
@@ -107,8 +108,9 @@ static enum ovnha_ocf warn_of_database(const struct ovnha_invocation *invocation
     struct ovnha_err err;
 
     ovnha_fail(&err, OVNHA_ERR_UNAVAILABLE,
-               "%s is not reached at %s: check %s_db, and the databases",
-               params->database->schema, params->source, params->database->name);
+               "%s is not reached at %s: check %s_db%s and the databases",
+               params->database->schema, params->source, params->database->name,
+               strstr(params->source, "ssl:") ? ", the certificates" : "");
     return ovnha_program_report(invocation, code, err.text);
 }
 

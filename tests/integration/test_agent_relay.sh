@@ -124,7 +124,7 @@ expect 1 monitor 7
 
 expecting="a database that is not there"
 nowhere=(OCF_RESKEY_sb_db="tcp:127.0.0.77:6642, tcp:127.0.0.78:6642")
-expect 1 start 0 "^OVN_Southbound is not reached at tcp:127.0.0.77:6642,tcp:127.0.0.78:6642: check sb_db" \
+expect 1 start 0 "^OVN_Southbound is not reached at tcp:127.0.0.77:6642,tcp:127.0.0.78:6642: check sb_db and the databases" \
 	"${nowhere[@]}"
 expect 1 monitor 0 "${nowhere[@]}"
 touch -d "1 minute ago" /run/ovn/relay-sb.pid

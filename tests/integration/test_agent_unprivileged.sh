@@ -50,7 +50,8 @@ expect 1 stop 0
 expecting="a key that only root can read"
 unreadable="'$work/ovn.key' cannot be read by user $account"
 expect 1 validate-all 4 "^ovn_sb_db_privkey: $unreadable" OCF_CHECK_LEVEL=10 "${as_user[@]}"
-expect 1 start 4 "^ovn_sb_db_privkey: $unreadable" "${as_user[@]}"
+# Pacemaker truncates a long exit reason, so nothing follows the next step.
+expect 1 start 4 "^ovn_sb_db_privkey: $unreadable: fix its owner or mode$" "${as_user[@]}"
 other_agent ovn-relay start 4 "^privkey: $unreadable" "${as_user[@]}"
 other_agent ovn-northd start 4 "^privkey: $unreadable" "${as_user[@]}"
 chown "$account" "$work/ovn.key"
@@ -177,7 +178,7 @@ done
 link_is_refused /var/log/ovn/ovn-northd.log "is a symbolic link" other_agent ovn-northd
 link_is_refused /var/log/ovn/relay-ovn-relay.log "is a symbolic link" other_agent ovn-relay
 ln -sf "$work/roots.db" /run/ovn/relay-ovn-relay.listener
-other_agent ovn-relay start 0 "is not reached" "${as_user[@]}"
+other_agent ovn-relay start 0 "is not reached at ssl:.*the certificates" "${as_user[@]}"
 other_agent ovn-relay stop 0
 is "a link in place of the relay's listener database is replaced, not followed" "$(roots_file)" "$unchanged"
 

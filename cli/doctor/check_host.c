@@ -25,6 +25,18 @@ void ovnha_check_files(const struct ovnha_doctor_facts *facts,
     }
 }
 
+void ovnha_check_user(const struct ovnha_doctor_facts *facts,
+                      struct ovnha_findings *findings)
+{
+    if (facts->host.user_trouble[0]) {
+        ovnha_say(findings, OVNHA_CRITICAL, "%s", facts->host.user_trouble);
+        ovnha_advise(findings,
+                     "fix that on this node, or set ovn_user of %s to another account: "
+                     "until then, a start fails here",
+                     facts->cluster->db->id);
+    }
+}
+
 #define DAY 86400LL
 
 /* A month ahead, or in the last third of a shorter life. */

@@ -60,6 +60,8 @@ const struct ovnha_check ovnha_checks[] = {
     {"permissions", "other users have no access to keys, databases and state", NODE,
      ovnha_check_permissions},
     {"files", "ovn-ctl and the keys are there", NODE, ovnha_check_files},
+    {"user", "the servers' account exists and can read the TLS files", NODE,
+     ovnha_check_user},
     {"certificates", "certificates last for a while", NODE, ovnha_check_certificates},
     {"units", "no unit of the distribution starts servers of its own", NODE,
      ovnha_check_units},

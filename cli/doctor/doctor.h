@@ -55,6 +55,7 @@ struct ovnha_doctor_security {
 struct ovnha_doctor_host {
     bool looked;            /* false: a file was given, not a node */
     char host_trouble[512]; /* ovn-ctl or a key that is missing: one sentence */
+    char user_trouble[512]; /* the account is missing, or cannot read a TLS file */
     char unit_trouble[512]; /* the distribution's units: one sentence */
     char old_file[64]; /* settings of the distribution's units, which have no effect here
                         */
@@ -148,7 +149,8 @@ ovnha_check_run ovnha_check_fencing, ovnha_check_quorum_policy, ovnha_check_main
     ovnha_check_two_nodes, ovnha_check_node_versions, ovnha_check_clock_skew,
     ovnha_check_mixed_guard, ovnha_check_connections, ovnha_check_rbac,
     ovnha_check_rbac_role, ovnha_check_rbac_northbound, ovnha_check_privileged_port,
-    ovnha_check_northd_port, ovnha_check_relay_rbac, ovnha_check_permissions;
+    ovnha_check_northd_port, ovnha_check_relay_rbac, ovnha_check_permissions,
+    ovnha_check_user;
 
 #define MB 1000000LL
 

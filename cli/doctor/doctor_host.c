@@ -24,6 +24,7 @@
 #include <ovnha/unixctl.h>
 
 #include "agent/base/params.h"
+#include "agent/host/option_check.h"
 #include "agent/host/tls_check.h"
 #include "agent/host/units.h"
 #include "cli/view/vip.h"
@@ -98,6 +99,18 @@ static void look_at_files(const struct ovnha_params *params, bool as_root,
     if (ovnha_units_check(&params->settings, within(PROGRAM_MS), &err) !=
         OVNHA_OCF_SUCCESS) {
         ovnha_text_copy(host->unit_trouble, sizeof host->unit_trouble, err.text);
+    }
+}
+
+/* A missing TLS file is reported once, by look_at_files(). */
+static void look_at_user(const struct ovnha_params *params, const char *dbdir,
+                         struct ovnha_doctor_host *host)
+{
+    struct ovnha_err err;
+
+    if (!host->host_trouble[0] &&
+        ovnha_option_check_account(params, dbdir, &err) != OVNHA_OCF_SUCCESS) {
+        ovnha_text_copy(host->user_trouble, sizeof host->user_trouble, err.text);
     }
 }
 
@@ -350,6 +363,9 @@ void ovnha_doctor_look(const struct ovnha_overview *all, struct ovnha_overview_n
     look_at_files(&params, all->may_ask, host);
     const char *dbdir = find_dbdir(db.id, &params, noted);
 
+    if (all->may_ask) {
+        look_at_user(&params, dbdir, host);
+    }
     look_at_disks(db.id, &params, dbdir, host);
     ovnha_doctor_look_at_security(all, dbdir, &host->security);
     ask(server, text, sizeof text);

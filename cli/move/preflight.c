@@ -24,7 +24,7 @@ static void check_cluster(const struct ovnha_cli_cluster *cluster,
     if (cluster->quorate) {
         ovnha_say(f, OVNHA_FINE, "the cluster has quorum");
     } else {
-        ovnha_find_no_quorum(f);
+        ovnha_find_no_quorum(f, cluster);
     }
     if (strcmp(cluster->state, "S_IDLE") == 0) {
         ovnha_say(f, OVNHA_FINE, "Pacemaker is idle");

@@ -53,7 +53,7 @@ void ovnha_reinit_check(const struct ovnha_cli_cluster *cluster,
     const struct ovnha_cli_location *move = ovnha_cli_move_of(cluster);
 
     if (!cluster->quorate) {
-        ovnha_find_no_quorum(f);
+        ovnha_find_no_quorum(f, cluster);
         return;
     }
     if (!check_active(cluster, node, f)) {

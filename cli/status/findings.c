@@ -67,7 +67,7 @@ static void judge_quorum(const struct ovnha_overview *o, struct ovnha_findings *
                            "there is no quorum, and no-quorum-policy is ignore: nodes "
                            "that are cut off from here may take writes, too");
     } else if (!o->cluster.quorate) {
-        ovnha_find_no_quorum(f);
+        ovnha_find_no_quorum(f, &o->cluster);
     }
     if (!o->cluster.dc[0]) {
         ovnha_findings_add(f, OVNHA_WARNING, "no-dc", "",
@@ -353,6 +353,20 @@ static void judge_succession(const struct ovnha_overview *o, struct ovnha_findin
     }
 }
 
+/* Pacemaker keeps the entry until a cleanup, so the resource may have recovered. */
+static void judge_services(const struct ovnha_overview *o, struct ovnha_findings *f)
+{
+    for (size_t i = 0; i < o->n_service_failures; i++) {
+        const struct ovnha_cli_failure *one = &o->service_failure[i];
+
+        ovnha_findings_add(f, OVNHA_WARNING, "recorded-failure", one->node,
+                           "Pacemaker recorded a failed %s of %s on %s (%s): %s",
+                           one->task, one->resource, one->node, one->when, one->reason);
+        ovnha_by_remedy(f, "fix the cause if it persists, then clear the entry",
+                        OVNHA_CLEAN_UP, one->resource);
+    }
+}
+
 /*
  * All of it.
  */
@@ -394,5 +408,6 @@ void ovnha_overview_judge(const struct ovnha_overview *o, struct ovnha_findings 
     for (size_t i = 0; i < o->cluster.n_failures; i++) {
         ovnha_find_failed_action(f, &o->cluster.failure[i]);
     }
+    judge_services(o, f);
     put_worst_first(f);
 }

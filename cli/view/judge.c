@@ -4,8 +4,43 @@
 
 #include <string.h>
 
-void ovnha_find_no_quorum(struct ovnha_findings *f)
+/* Why `node` stays writable without quorum, or NULL if it does not. */
+static const char *why_writable(const struct ovnha_cli_cluster *cluster,
+                                const struct ovnha_cli_node *node)
 {
+    const char *policy = ovnha_cli_cluster_property(cluster, "no-quorum-policy", "");
+
+    if (!node->online || node->role != OVNHA_CLI_PROMOTED) {
+        return NULL;
+    }
+    if (strcmp(policy, "freeze") == 0) {
+        return "no-quorum-policy=freeze";
+    }
+    if (strcmp(policy, "ignore") == 0) {
+        return "no-quorum-policy=ignore";
+    }
+    return node->managed || node->blocked ? NULL : "the resource is unmanaged";
+}
+
+void ovnha_find_no_quorum(struct ovnha_findings *f,
+                          const struct ovnha_cli_cluster *cluster)
+{
+    for (size_t i = 0; i < cluster->n_nodes; i++) {
+        const char *name = cluster->node[i].name;
+        const char *why = why_writable(cluster, &cluster->node[i]);
+
+        if (why) {
+            ovnha_findings_add(f, OVNHA_CRITICAL, "no-quorum", "",
+                               "there is no quorum, but %s can still accept writes (%s): "
+                               "so can a node that another partition promotes",
+                               name, why);
+            ovnha_advise(f,
+                         "start the other nodes, or repair the network; if another node "
+                         "is promoted, keep clients away from %s",
+                         name);
+            return;
+        }
+    }
     ovnha_findings_add(
         f, OVNHA_CRITICAL, "no-quorum", "",
         "there is no quorum: too few nodes see each other, and this one serves no "

@@ -11,7 +11,8 @@
  * it.  How bad it is depends on what is to be done: what `ovnha status` warns of may
  * refuse a move.  True when it is so. */
 
-void ovnha_find_no_quorum(struct ovnha_findings *findings);
+void ovnha_find_no_quorum(struct ovnha_findings *findings,
+                          const struct ovnha_cli_cluster *cluster);
 void ovnha_find_no_fencing(struct ovnha_findings *findings, enum ovnha_severity severity,
                            const struct ovnha_cli_cluster *cluster);
 void ovnha_find_mixed_versions(struct ovnha_findings *findings);

@@ -70,6 +70,8 @@ enum ovnha_heard {
     OVNHA_HEARD_ALL,     /* it has answered: the rest is known */
 };
 
+#define OVNHA_OVERVIEW_SERVICE_FAILURES 16
+
 struct ovnha_overview_node {
     char name[OVNHA_NODE_SIZE];
 
@@ -104,6 +106,9 @@ struct ovnha_overview {
     bool cluster_known;
     char cluster_trouble[OVNHA_ERR_SIZE]; /* why not */
     struct ovnha_cli_cluster cluster;     /* of its failures only those of ours */
+    /* Those of separate ovn-northd and ovn-relay resources. */
+    size_t n_service_failures;
+    struct ovnha_cli_failure service_failure[OVNHA_OVERVIEW_SERVICE_FAILURES];
     bool guarded;
     bool in_bundle;            /* in containers, which have no corosync: never guarded */
     int64_t wanted;            /* on so many nodes at most; -1: on all */

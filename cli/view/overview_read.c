@@ -90,6 +90,33 @@ static void take_nodes(struct ovnha_overview *o, const struct ovnha_cli_cluster 
     }
 }
 
+static bool is_northd_or_relay(const struct ovnha_cli_cluster *cluster, const char *id)
+{
+    for (size_t i = 0; i < cluster->n_resources; i++) {
+        const struct ovnha_cli_resource *one = &cluster->resource[i];
+
+        if (strcmp(one->id, id) == 0) {
+            return strcmp(one->provider, "ovnha") == 0 &&
+                   (strcmp(one->type, "ovn-northd") == 0 ||
+                    strcmp(one->type, "ovn-relay") == 0);
+        }
+    }
+    return false;
+}
+
+static void take_service_failures(struct ovnha_overview *o)
+{
+    size_t n = 0;
+
+    for (size_t i = 0; i < o->cluster.n_failures && n < OVNHA_OVERVIEW_SERVICE_FAILURES;
+         i++) {
+        if (is_northd_or_relay(&o->cluster, o->cluster.failure[i].resource)) {
+            o->service_failure[n++] = o->cluster.failure[i];
+        }
+    }
+    o->n_service_failures = n;
+}
+
 /* More than so many are as bad as these. */
 #define FAILURES_MAX 16
 
@@ -127,6 +154,7 @@ void ovnha_overview_take_cluster(struct ovnha_overview *o,
         COPY(o->vip_node, vip->n_on > 0 ? vip->on[0] : "");
     }
     take_nodes(o, cluster);
+    take_service_failures(o);
     keep_own_failures(o);
 }
 

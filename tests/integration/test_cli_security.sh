@@ -14,7 +14,8 @@ set -eu
 
 data=$OVNHA_SRCDIR/tests/data/pacemaker
 mkdir -p cli-bin answers cli-state/ovndb
-printf '#!/bin/sh\ncat %s\n' "$data/plain.crm_mon.xml" >cli-bin/crm_mon
+cat "$data/plain.crm_mon.xml" >mon.xml
+printf '#!/bin/sh\ncat %s\n' "$work/mon.xml" >cli-bin/crm_mon
 # shellcheck disable=SC2016
 printf '#!/bin/sh\n[ "$1" = --query ] && cat %s\n' "$work/cib.xml" >cli-bin/cibadmin
 printf '#!/bin/sh\necho node3\n' >cli-bin/crm_node
@@ -58,7 +59,7 @@ findings() { # status|doctor
 		import json, re
 		for one in json.load(open("out.json"))["findings"]:
 		    code = one.get("code") or one["check"]
-		    if re.match("connection|rbac|replication|privileged|northd-port|permissions", code):
+		    if re.match("connection|rbac|replication|privileged|northd-port|permissions|user|recorded|no-quorum", code):
 		        print(one["severity"], code + ":", one.get("text") or one["meaning"], "=>",
 		              one.get("next") or one["pcs"])
 	PYTHON
@@ -139,6 +140,53 @@ expect 1 promote 0
 both_find "nothing in a default installation"
 ok "doctor: no advice for it either" finds doctor
 ok "status exits with 0" exits_with 0 status
+
+# --- failures of separate resources, and quorum -----------------------------------------------
+
+crm_mon_shows() { sed "$1" "$data/plain.crm_mon.xml" >mon.xml; } # SED-SCRIPT
+
+failures=
+for agent_name in ovnha:ovn-northd ovnha:ovn-relay heartbeat:Dummy; do
+	id=my-${agent_name#*:}
+	resources+="<primitive id='$id' class='ocf' provider='${agent_name%:*}' type='${agent_name#*:}'/>"
+	failures+="<failure op_key='${id}_monitor_10000' node='node2' exitstatus='OCF_DEGRADED' exitcode='190'"
+	failures+=" exitreason='not connected' last-rc-change='2026-11-21 16:48:46Z' task='monitor'/>"
+done
+parameters
+resources=
+crm_mon_shows "s|<status code|<failures>$failures</failures>&|"
+ok "status: a degraded ovn-northd and relay, but no unrelated resource" finds status \
+	"WARNING recorded-failure: .*my-ovn-northd on node2 .*16:48:46Z.: not connected => .*pcs resource cleanup my-ovn-northd" \
+	"WARNING recorded-failure: .*my-ovn-relay on node2"
+ok "... and exit code 1" exits_with 1 status
+
+parameters
+no_quorum='s/with_quorum="true"/with_quorum="false"/'
+crm_mon_shows "$no_quorum"
+ok "no quorum stops the service" finds status "CRITICAL no-quorum: .*serves no database"
+crm_mon_shows "$no_quorum"'; s/managed="true"/managed="false"/'
+ok "... unless the resource is unmanaged" finds status "CRITICAL no-quorum: .*node3 can still accept writes .*unmanaged"
+crm_mon_shows "$no_quorum"
+sed -i "s|<cluster_property_set id=\"cib-bootstrap-options\">|&<nvpair id='q' name='no-quorum-policy' value='freeze'/>|" cib.xml
+ok "... or frozen" finds status "CRITICAL no-quorum: .*node3 can still accept writes .no-quorum-policy=freeze"
+crm_mon_shows "$no_quorum"'; s/role="\(Promoted\|Master\)"/role="Unpromoted"/'
+ok "frozen replicas serve nothing" finds status "CRITICAL no-quorum: .*serves no database"
+crm_mon_shows ""
+
+# --- ovn_user ---------------------------------------------------------------------------------
+
+parameters ovn_user=no-such-account
+ok "doctor: a missing account" finds doctor "critical user: ovn_user: 'no-such-account': this node has no such user"
+touch probe
+if chown nobody probe 2>/dev/null; then # a user namespace has no second user
+	parameters ovn_user=nobody sb_master_protocol=ssl
+	ok "doctor: a key that the account cannot read" finds doctor \
+		"critical user: ovn_sb_db_privkey: '$key' cannot be read by user nobody"
+	chown nobody "$key"
+	ok "doctor: a key that it can read" finds doctor
+	chown root "$key"
+fi
+parameters
 
 # --- OVN's RBAC tutorial with default parameters ----------------------------------------------
 

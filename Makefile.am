@@ -48,6 +48,7 @@ nobase_dist_doc_DATA = README CHANGELOG \
 	doc/bundles.md \
 	doc/clients.md \
 	doc/cluster.md \
+	doc/concepts.md \
 	doc/constraints.md \
 	doc/constraints.svg \
 	doc/contributing.md \

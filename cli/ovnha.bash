@@ -19,9 +19,22 @@ _ovnha_words() { # "NODE", "on|off"
 	esac
 }
 
+_ovnha_commands() {
+	ovnha --help 2>/dev/null | awk '/^  [a-z]/ { print $1 }'
+}
+
+# The options of all commands, because options may come before the command.
+_ovnha_all_options() {
+	local command
+	for command in $(_ovnha_commands); do
+		ovnha "$command" --help 2>/dev/null
+	done | awk '/^  --/ && !seen[$1]++'
+}
+
 _ovnha() {
 	local current=${COMP_WORDS[COMP_CWORD]} command='' argument='' operand=1 help words word
-	help=$(ovnha --help 2>/dev/null)
+	help=
+	if [[ ${COMP_WORDS[1]} == -* ]]; then help=$(_ovnha_all_options); fi
 	for word in "${COMP_WORDS[@]:1:COMP_CWORD-1}"; do
 		if [[ $argument ]]; then
 			argument=
@@ -41,7 +54,7 @@ _ovnha() {
 	elif [[ $command ]]; then
 		words=$(_ovnha_words "$(awk -v n="$operand" '/^usage/ { gsub(/[^A-Za-z| ]/, ""); print $(4 + n) }' <<<"$help")")
 	else
-		words=$(awk '/^  [a-z]/ { print $1 }' <<<"$help")
+		words=$(_ovnha_commands)
 	fi
 	if [[ $words == files ]]; then
 		mapfile -t COMPREPLY < <(compgen -f -- "$current")

@@ -15,30 +15,42 @@ static const struct {
     int (*run)(const struct ovnha_cli *cli);
     const char *operands;
     const char *help;
-    bool changes; /* something: then --dry-run is not passed over */
+    const char *example; /* what follows the name */
+    bool changes;        /* something: then --dry-run is not passed over */
 } commands[] = {
-    {"status", ovnha_cli_status, "", "how all nodes are, what is wrong, and what to do",
-     false},
-    {"metrics", ovnha_cli_metrics, "", "the same for Prometheus", false},
+    {"status", ovnha_cli_status, "", "Show cluster status, problems and suggested actions",
+     "--watch", false},
+    {"metrics", ovnha_cli_metrics, "", "Print or serve Prometheus metrics",
+     "--listen 9176", false},
     {"accept-loss", ovnha_cli_accept_loss, "",
-     "let this node's copy serve, where no rule can choose one", true},
+     "Use this node's databases when no node can be promoted", "--yes", true},
     {"salvage", ovnha_cli_salvage, "[COPY...]",
-     "copies that were overwritten, and the rows that only they had", true},
-    {"backup", ovnha_cli_backup, "", "save the databases into a new directory", true},
-    {"restore", ovnha_cli_restore, "DIR|FILE",
-     "replace the content of the databases by a backup", true},
-    {"verify", ovnha_cli_verify, "",
-     "check all nodes' database files and compare their contents", true},
-    {"reinit", ovnha_cli_reinit, "NODE", "rebuild a replica from the active server", true},
-    {"doctor", ovnha_cli_doctor, "", "known mistakes in the configuration", false},
-    {"timeline", ovnha_cli_timeline, "[LOG...]",
-     "what happened in the last failover, and when", false},
-    {"switchover", ovnha_cli_switchover, "[NODE]",
-     "move the role to another node, or to NODE", true},
-    {"maintenance", ovnha_cli_maintenance, "on|off NODE",
-     "take NODE out of service, or back", true},
-    {"promote", ovnha_cli_promote, "[NODE]", "let a node be promoted again", true},
-    {"demote", ovnha_cli_demote, "[NODE]", "take the role away, and keep it away", true},
+     "List preserved databases and recover their changes", "--apply COPY", true},
+    {"backup", ovnha_cli_backup, "", "Back up the databases to a new directory",
+     "--to /srv/backup/ovn", true},
+    {"restore", ovnha_cli_restore, "DIR|FILE", "Replace the databases' contents with a backup",
+     "--yes /srv/backup/ovn", true},
+    {"verify", ovnha_cli_verify, "", "Check and compare the databases of all nodes", "--json",
+     true},
+    {"reinit", ovnha_cli_reinit, "NODE", "Rebuild a replica from the active server",
+     "--yes node2", true},
+    {"doctor", ovnha_cli_doctor, "", "Check the configuration for known mistakes",
+     "--cib cib.xml", false},
+    {"timeline", ovnha_cli_timeline, "[LOG...]", "Show the steps of the last failover",
+     "--since 2h", false},
+    {"switchover", ovnha_cli_switchover, "[NODE]", "Move the active role to another node",
+     "--yes node2", true},
+    {"standby", ovnha_cli_standby, "NODE", "Stop all resources on a node, after a switchover",
+     "node2", true},
+    {"unstandby", ovnha_cli_unstandby, "NODE", "Return a node to service", "node2", true},
+    {"ban", ovnha_cli_ban, "[NODE]", "Demote the active node and ban it from promotion",
+     "--yes", true},
+    {"clear", ovnha_cli_clear, "[NODE]", "Clear promotion bans and recorded failures", "node2",
+     true},
+    {"maintenance", ovnha_cli_maintenance, "on|off NODE", "Former name of standby and unstandby",
+     "on node2", true},
+    {"promote", ovnha_cli_promote, "[NODE]", "Former name of clear", "node2", true},
+    {"demote", ovnha_cli_demote, "[NODE]", "Former name of ban", "--yes", true},
 };
 
 #define N_COMMANDS (sizeof commands / sizeof commands[0])
@@ -47,7 +59,8 @@ static struct ovnha_cli cli;
 static const char *timeout;
 static bool version;
 
-#define MOVES "reinit, switchover, maintenance, promote, demote"
+#define STANDBY "standby, unstandby, maintenance"
+#define MOVES   "reinit, switchover, ban, clear, promote, demote, " STANDBY
 
 static const struct {
     const char *name;
@@ -57,38 +70,35 @@ static const struct {
     const char *help;
     void *sets; /* a bool; with an argument, a const char * */
 } options[] = {
-    {"resource", 'r', "NAME", NULL, "which resource; needed where several run here",
+    {"resource", 'r', "NAME", NULL, "Select the resource, if several run on this node",
      &cli.resource},
-    {"json", 'j', NULL, "status, salvage, verify, doctor, timeline, " MOVES,
-     "print JSON, for programs", &cli.json},
+    {"json", 'j', NULL, "status, salvage, verify, doctor, timeline, " MOVES, "Print JSON",
+     &cli.json},
     {"yes", 'y', NULL, "accept-loss, salvage, restore, " MOVES,
-     "do it; without this the command explains, or asks", &cli.yes},
-    {"timeout", 'T', "S", "accept-loss, verify, " MOVES,
-     "how long to wait, in seconds; 180 by default", &timeout},
-    {"dry-run", 'n', NULL, "reinit, switchover, maintenance",
-     "only look whether it can be done", &cli.dry_run},
-    {"force", 'f', NULL, "salvage, maintenance, demote",
-     "salvage: include conflicting changes; others: even if no node can serve then",
-     &cli.force},
-    {"to", 't', "DIR", "backup", "where it goes; DIR must not be there yet", &cli.to},
-    {"all", 'a', NULL, "salvage, timeline", 
-     "timeline: more details; salvage: also daemons' rows and rows deleted since", &cli.all},
-    {"done", 'd', NULL, "salvage", "mark the preserved databases as reviewed", &cli.done},
-    {"apply", 'A', NULL, "salvage",
-     "send the lost changes to the active server; preview without --yes", &cli.apply},
-    {"list", 'l', NULL, "doctor", "name its checks", &cli.list},
-    {"since", 's', "TIME", "timeline", "all since then ('2026-01-31 09:30', 2h)",
+     "Proceed without a preview or confirmation", &cli.yes},
+    {"timeout", 'T', "S", "accept-loss, verify, " MOVES, "Wait at most S seconds, by default 180",
+     &timeout},
+    {"dry-run", 'n', NULL, "reinit, switchover, " STANDBY, "Run only the preliminary checks",
+     &cli.dry_run},
+    {"force", 'f', NULL, "salvage, standby, ban, maintenance, demote",
+     "Proceed even if no node can serve clients afterwards", &cli.force},
+    {"to", 't', "DIR", "backup", "Write the backup to DIR, which must not exist", &cli.to},
+    {"all", 'a', NULL, "salvage, timeline", "Show more details", &cli.all},
+    {"done", 'd', NULL, "salvage", "Mark the preserved databases as reviewed", &cli.done},
+    {"apply", 'A', NULL, "salvage", "Send the lost changes to the active server", &cli.apply},
+    {"list", 'l', NULL, "doctor", "List the checks", &cli.list},
+    {"since", 's', "TIME", "timeline", "Show all failovers since '2026-01-31 09:30' or 2h",
      &cli.since},
-    {"log", 'L', "FILE", "timeline", "another node's log, too; may be repeated", cli.log},
-    {"svg", 'g', "FILE", "timeline", "draw the last one into FILE", &cli.svg},
-    {"cib", 'c', "FILE", "doctor, timeline", "look at this CIB, not at this node",
+    {"log", 'L', "FILE", "timeline", "Also read another node's log; can be repeated", cli.log},
+    {"svg", 'g', "FILE", "timeline", "Draw the last failover as an SVG file", &cli.svg},
+    {"cib", 'c', "FILE", "doctor, timeline", "Read this CIB file instead of the cluster's",
      &cli.cib},
-    {"watch", 'w', NULL, "status", "again and again; q ends it", &cli.watch},
-    {"listen", 'N', "WHERE", "metrics", "answer GET /metrics at [ADDRESS:]PORT",
-     &cli.listen},
-    {"public", 'p', NULL, "metrics", "also where other hosts reach it", &cli.is_public},
-    {"help", 'h', NULL, NULL, "this; behind a command, that command's", &cli.help},
-    {"version", 'V', NULL, NULL, "print the version", &version},
+    {"watch", 'w', NULL, "status", "Refresh continuously; press q to quit", &cli.watch},
+    {"listen", 'N', "WHERE", "metrics", "Serve GET /metrics at [ADDRESS:]PORT", &cli.listen},
+    {"public", 'p', NULL, "metrics", "Allow listening on a non-loopback address",
+     &cli.is_public},
+    {"help", 'h', NULL, NULL, "Show general or command-specific help", &cli.help},
+    {"version", 'V', NULL, NULL, "Print the version", &version},
 };
 
 #define N_OPTIONS (sizeof options / sizeof options[0])
@@ -111,52 +121,78 @@ static bool is_used_by(size_t option, const char *command)
     return !names;
 }
 
-/* Of more than two, each command's own help tells. */
-static bool is_of_few(size_t option)
-{
-    const char *names = options[option].commands;
-    const char *comma = names ? strchr(names, ',') : NULL;
+#define WRAP_COLUMN 68
 
-    return names && !(comma && strchr(comma + 1, ','));
-}
+/* For options that mean something else with one command. */
+static const struct {
+    const char *command, *option, *help;
+} special_help[] = {
+    {"salvage", "force", "Also apply changes that conflict with later ones"},
+    {"salvage", "all", "Include the daemons' rows and rows deleted since"},
+};
 
-static void print_option(FILE *out, size_t i, bool of_whom)
+static void print_option(FILE *out, size_t i, const char *command)
 {
+    const char *help = options[i].help;
     char name[32];
 
+    for (size_t k = 0; k < sizeof special_help / sizeof special_help[0]; k++) {
+        if (strcmp(special_help[k].command, command) == 0 &&
+            strcmp(special_help[k].option, options[i].name) == 0) {
+            help = special_help[k].help;
+        }
+    }
     snprintf(name, sizeof name, "--%s %s", options[i].name,
              options[i].argument ? options[i].argument : "");
-    fprintf(out, "  %-16s %s%s%s%s (-%c)\n", name, of_whom ? "of " : "",
-            of_whom ? options[i].commands : "", of_whom ? ": " : "", options[i].help,
-            options[i].letter);
+    fprintf(out, "  %-16s %s (-%c)\n", name, help, options[i].letter);
+}
+
+static void print_other_options(FILE *out)
+{
+    int column = fprintf(out, "\n'ovnha COMMAND --help' has an example and explains:");
+
+    for (size_t i = 0; i < N_OPTIONS; i++) {
+        if (options[i].commands) {
+            if (column > WRAP_COLUMN) {
+                column = fprintf(out, "\n   ");
+            }
+            column += fprintf(out, " --%s", options[i].name);
+        }
+    }
+    fputc('\n', out);
 }
 
 static int usage(FILE *out)
 {
-    fprintf(out, "usage: ovnha [OPTIONS] COMMAND [OPERAND]\n\n");
+    fprintf(out, "usage: ovnha [OPTIONS] COMMAND [OPERAND]\n\nCommands:\n");
     for (size_t i = 0; i < N_COMMANDS; i++) {
         fprintf(out, "  %-11s %-11s  %s\n", commands[i].name, commands[i].operands,
                 commands[i].help);
     }
-    fputc('\n', out);
+    fprintf(out, "\nGlobal options:\n");
     for (size_t i = 0; i < N_OPTIONS; i++) {
-        print_option(out, i, is_of_few(i));
+        if (!options[i].commands) {
+            print_option(out, i, "");
+        }
     }
-    fprintf(out, "\nExit codes: 0 all is well, or done; 1 look at it; 2 not done, or not "
-                 "served; 3 not known.\n");
+    print_other_options(out);
+    fprintf(out, "\nExit status: 0 success, 1 warning, 2 critical or failed, 3 unknown.\n");
     return out == stdout ? EXIT_OK : EXIT_UNKNOWN;
 }
 
 static int usage_of(size_t command)
 {
-    printf("usage: ovnha %s [OPTIONS] %s\n\n%s\n\n", commands[command].name,
+    const char *name = commands[command].name;
+
+    printf("usage: ovnha %s [OPTIONS] %s\n\n%s.\n\nOptions:\n", name,
            commands[command].operands, commands[command].help);
     for (size_t i = 0; i < N_OPTIONS; i++) {
-        if (is_used_by(i, commands[command].name)) {
-            print_option(stdout, i, false);
+        if (is_used_by(i, name)) {
+            print_option(stdout, i, name);
         }
     }
-    printf("\novnha(8) says more.\n");
+    printf("\nExample:\n  ovnha %s %s\n\nSee ovnha(8) for details.\n", name,
+           commands[command].example);
     return EXIT_OK;
 }
 
@@ -177,7 +213,7 @@ static bool read_timeout(void)
         return true;
     }
     fprintf(stderr,
-            "ovnha: --timeout takes seconds, a day at most; that is none of it: '%s'\n",
+            "ovnha: invalid --timeout '%s': expected a positive duration of at most 24h\n",
             timeout);
     return false;
 }
@@ -185,7 +221,7 @@ static bool read_timeout(void)
 static bool take_option(size_t i)
 {
     if (options[i].sets == cli.log && cli.n_logs == OVNHA_CLI_LOGS_MAX) {
-        fprintf(stderr, "ovnha: more than %d logs are too many\n", OVNHA_CLI_LOGS_MAX);
+        fprintf(stderr, "ovnha: too many logs: at most %d are supported\n", OVNHA_CLI_LOGS_MAX);
         return false;
     }
     if (options[i].sets == cli.log) {

@@ -64,6 +64,10 @@ int ovnha_cli_switchover(const struct ovnha_cli *cli);
 int ovnha_cli_maintenance(const struct ovnha_cli *cli);
 int ovnha_cli_promote(const struct ovnha_cli *cli);
 int ovnha_cli_demote(const struct ovnha_cli *cli);
+int ovnha_cli_standby(const struct ovnha_cli *cli);
+int ovnha_cli_unstandby(const struct ovnha_cli *cli);
+int ovnha_cli_ban(const struct ovnha_cli *cli);
+int ovnha_cli_clear(const struct ovnha_cli *cli);
 
 /* The agent's directory that a reboot does not empty, as it honours it. */
 const char *ovnha_cli_durable_dir(void);

@@ -207,3 +207,13 @@ int ovnha_cli_demote(const struct ovnha_cli *cli)
 {
     return ovnha_cli_work_on(cli, "demote", demote);
 }
+
+int ovnha_cli_clear(const struct ovnha_cli *cli)
+{
+    return ovnha_cli_work_on(cli, "clear", promote);
+}
+
+int ovnha_cli_ban(const struct ovnha_cli *cli)
+{
+    return ovnha_cli_work_on(cli, "ban", demote);
+}

@@ -166,3 +166,23 @@ int ovnha_cli_maintenance(const struct ovnha_cli *cli)
     of_node.n_operands--;
     return ovnha_cli_work_on(&of_node, "maintenance", on ? turn_on : turn_off);
 }
+
+static bool has_node(const struct ovnha_cli *cli, const char *command)
+{
+    if (cli->n_operands != 1) {
+        fprintf(stderr, "usage: ovnha %s NODE\n", command);
+    }
+    return cli->n_operands == 1;
+}
+
+int ovnha_cli_standby(const struct ovnha_cli *cli)
+{
+    return has_node(cli, "standby") ? ovnha_cli_work_on(cli, "standby", turn_on)
+                                    : EXIT_UNKNOWN;
+}
+
+int ovnha_cli_unstandby(const struct ovnha_cli *cli)
+{
+    return has_node(cli, "unstandby") ? ovnha_cli_work_on(cli, "unstandby", turn_off)
+                                      : EXIT_UNKNOWN;
+}

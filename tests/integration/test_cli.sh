@@ -33,6 +33,8 @@ says 2 "not done: nobody listens" accept-loss --yes --resource ovndb
 says 3 "too long" status --resource "$(printf 'x%.0s' {1..300})"
 says 3 "no command .surrender" surrender
 says 0 "^usage: ovnha maintenance .OPTIONS. on.off NODE.*--force" maintenance --help
+says 3 "^usage: ovnha standby NODE" standby
+says 3 "^ovnha: ban takes no --dry-run" ban --dry-run
 says 3 "^ovnha: status does not use --force.*no resource" status --force
 says 0 "^ovnha: metrics does not use --json.*ovnha_status" metrics --json
 says 3 "^ovnha: demote takes no --dry-run" demote --dry-run
@@ -164,10 +166,10 @@ says 0 "node3 is the active already" switchover node3
 says 2 "no node 'node4'" switchover node4
 says 3 "switchover takes no 'node2'" switchover node1 node2
 says 3 "usage: ovnha maintenance" maintenance node1
-says 3 "none of it: 'soon'" --timeout soon switchover
-says 3 "none of it: '25h'" --timeout 25h switchover
-says 3 "none of it: '99999999999999999999'" --timeout 99999999999999999999 switchover
-says 3 "none of it: '9223372036854776'" --timeout 9223372036854776 switchover
+says 3 "invalid --timeout 'soon'" --timeout soon switchover
+says 3 "invalid --timeout '25h'" --timeout 25h switchover
+says 3 "invalid --timeout '99999999999999999999'" --timeout 99999999999999999999 switchover
+says 3 "invalid --timeout '9223372036854776'" --timeout 9223372036854776 switchover
 says 3 "the cluster has no resource 'vip'" --resource vip promote
 says 0 "node1 can serve without node3" --dry-run maintenance on node3
 says 2 "node3 loses the role until .ovnha promote node3.*--yes" demote

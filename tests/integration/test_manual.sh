@@ -37,31 +37,42 @@ for page in "$OVNHA_SRCDIR"/man/*.[1-8] "$agent_page" "$library_page"; do
 	refused "${page##*/}: nothing is left to be filled in" grep -n '^@' "$page"
 done
 
+commands=$(sed -n '/^usage/,/^  --/s/^  \([a-z][a-z-]*\) .*/\1/p' "$work/help")
+for command in $commands; do
+	"$ovnha" "$command" --help >"$work/help.$command"
+	ok "ovnha $command --help has an example" grep -q "^  ovnha $command ." "$work/help.$command"
+done
+is "ovnha --help describes only the global options" "$(grep -oE '^  --[a-z-]+' "$work/help" | xargs)" \
+	"--resource --help --version"
 is "ovnha(8) has the commands of ovnha --help, in its order" \
 	"$(section "$commands_page" COMMANDS | sed -n 's/^\.SS //p')" \
-	"$(sed -n '/^usage/,/^  --/s/^  \([a-z][a-z-]*\) .*/\1/p' "$work/help")"
-is "ovnha(8) has the options of ovnha --help" \
+	"$commands"
+is "ovnha(8) has the options of all commands" \
 	"$(section "$commands_page" OPTIONS | sed -n '/^\.TP/{n;s/\\//g;s/.*\(--[a-z-]*\).*/\1/p}' | sort)" \
-	"$(grep -oE -e '--[a-z][a-z-]*' "$work/help" | sort -u)"
+	"$(grep -ohE -e '--[a-z][a-z-]*' "$work"/help* | sort -u)"
 
 # "--all salvage timeline": an option, and the commands that it is of.
-commands_by_help() {
-	sed -nE 's/^  (--[a-z-]+) .*of ([a-z, -]+): .*/\1 \2/p' "$work/help" | tr -d ','
+commands_by_help() { # OPTION
+	local command line=$1
+	for command in $commands; do
+		if grep -q "^  $1 " "$work/help.$command"; then line+=" $command"; fi
+	done
+	echo "$line"
 }
 
 commands_by_page() { # of an option that is of several things only the first
 	section "$commands_page" OPTIONS | sed 's/\\//g' | awk '
 		/^\.TP/ { option = ""; next }
 		!option { match($0, /--[a-z-]+/); option = line = substr($0, RSTART, RLENGTH); next }
-		$0 == "Of" { inside = 1; next }
+		$0 == "For" { inside = 1; next }
 		inside && /^\.BR? / { line = line " " $2 }
 		inside && /:$/ { print line; inside = 0 }'
 }
 
-commands_by_help >"$work/of"
-ok "ovnha --help says of which commands an option is" grep -qx -e '--all salvage timeline' "$work/of"
-is "ovnha(8) says the same" \
-	"$(commands_by_page | grep -E -e "^($(cut -d' ' -f1 "$work/of" | paste -sd'|')) " | sort)" "$(sort "$work/of")"
+commands_by_page >"$work/for"
+ok "ovnha(8) names the commands of an option" grep -qx -e '--all salvage timeline' "$work/for"
+is "the help of those commands agrees" \
+	"$(while read -r option _; do commands_by_help "$option"; done <"$work/for")" "$(<"$work/for")"
 
 "$agent" meta-data >"$work/metadata"
 is "ovnha_ovndb-servers(7) has every parameter of the metadata" \

@@ -20,8 +20,8 @@
 /* By then the address has moved, and clients that were told of it are served. */
 #define CLIENTS_MS 1000
 
-/* How long a replica waits for each one before it: a fixed time, plus a time for the size.
- * The wait is limited because the first replica may hang. */
+/* How long a replica waits for each one before it: a fixed time, plus a time for the
+ * size. The wait is limited because the first replica may hang. */
 #define PATIENCE_MS       1000
 #define CONNECT_MS_PER_MB (2 * OVNHA_LOAD_MS_PER_MB)
 

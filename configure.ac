@@ -92,7 +92,8 @@ AC_SEARCH_LIBS([dlopen], [dl], [AS_IF([test "$ac_cv_search_dlopen" != "none requ
 AC_SUBST([DL_LIBS])
 PKG_CHECK_MODULES([LIBQB], [libqb >= 2.0])
 PKG_CHECK_MODULES([COROSYNC], [libcmap >= 3.0 libcorosync_common >= 3.0])
-PKG_CHECK_MODULES([GROUP], [libcpg >= 3.0 libquorum >= 3.0 libcorosync_common >= 3.0])
+PKG_CHECK_MODULES([GROUP], [libcpg >= 3.0 libquorum >= 3.0 libvotequorum >= 3.0
+                           libcorosync_common >= 3.0])
 PKG_CHECK_MODULES([CIB], [pacemaker-cib >= 2.1.5])
 dnl Pacemaker's headers are not ours to warn about.
 CIB_CFLAGS=`AS_ECHO(["$CIB_CFLAGS"]) | sed 's/-I/-isystem /g'`

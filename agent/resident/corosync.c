@@ -9,6 +9,7 @@
 #include <ovnha/log_line.h>
 
 #include "agent/cluster/corosync.h"
+#include "agent/cluster/ring.h"
 
 /* After a join the others speak within milliseconds; before that, silence of a
  * member means nothing. */
@@ -17,6 +18,15 @@
 /*
  * Quorum, and who is a member of the cluster.
  */
+
+static void set_quorate(struct resident *r, bool quorate)
+{
+    r->quorate = quorate ? OVNHA_YES : OVNHA_NO;
+    /* It may be back before the next look. */
+    r->lived_through = r->lived_through && ovnha_resident_quorum(r) == OVNHA_YES;
+    qb_log(LOG_NOTICE, OVNHA_LINE_QUORUM, ovnha_tristate_to_str(r->quorate));
+    ovnha_resident_wake(r);
+}
 
 static void quorum_changed(quorum_handle_t handle, uint32_t quorate, uint64_t ring,
                            uint32_t n, uint32_t *list)
@@ -31,11 +41,7 @@ static void quorum_changed(quorum_handle_t handle, uint32_t quorate, uint64_t ri
     r = context;
     ovnha_resident_note_members(r, list, n);
     ovnha_resident_members_changed(r);
-    r->quorate = quorate ? OVNHA_YES : OVNHA_NO;
-    /* It may be back before the next look. */
-    r->lived_through = r->lived_through && ovnha_resident_quorum(r) == OVNHA_YES;
-    qb_log(LOG_NOTICE, OVNHA_LINE_QUORUM, ovnha_tristate_to_str(r->quorate));
-    ovnha_resident_wake(r);
+    set_quorate(r, quorate);
 }
 
 static int32_t quorum_readable(int32_t fd, int32_t events, void *aux)
@@ -52,6 +58,37 @@ static int32_t quorum_readable(int32_t fd, int32_t events, void *aux)
         ovnha_resident_lose_corosync(r);
     }
     return 0;
+}
+
+/* Quorum is read before the ring, so the ring is at least as recent.  Corosync reports
+ * quorum again for every later ring, which replaces this conclusion. */
+static int32_t ring_readable(int32_t fd, int32_t events, void *aux)
+{
+    struct resident *r = aux;
+
+    (void)events;
+    /* quorum_readable() reports a lost connection. */
+    (void)quorum_dispatch(r->quorum, CS_DISPATCH_ALL);
+    if (!ovnha_ring_dispatch(r->ring)) {
+        qb_loop_poll_del(r->loop, fd);
+    } else if (r->quorate == OVNHA_YES && ovnha_ring_lacks_quorum(r->ring)) {
+        set_quorate(r, false);
+    }
+    return 0;
+}
+
+static enum ovnha_result watch_ring(struct resident *r, struct ovnha_err *err)
+{
+    const enum ovnha_result result = ovnha_ring_open(&r->ring, err);
+
+    if (result != OVNHA_OK) {
+        return result;
+    }
+    const int rc = qb_loop_poll_add(r->loop, QB_LOOP_HIGH, ovnha_ring_fd(r->ring), POLLIN,
+                                    r, ring_readable);
+
+    return rc == 0 ? OVNHA_OK
+                   : ovnha_fail_errno(err, -rc, "cannot watch Corosync's ring");
 }
 
 /* What is asked once tracking has begun cannot miss a change. */
@@ -107,11 +144,12 @@ enum ovnha_result ovnha_resident_watch_quorum(struct resident *r, struct ovnha_e
         return ovnha_corosync_fail(err, error, "watch quorum");
     }
     rc = qb_loop_poll_add(r->loop, QB_LOOP_HIGH, fd, POLLIN, r, quorum_readable);
-    return rc == 0 ? OVNHA_OK : ovnha_fail_errno(err, -rc, "cannot watch quorum");
+    return rc == 0 ? watch_ring(r, err) : ovnha_fail_errno(err, -rc, "cannot watch quorum");
 }
 
 void ovnha_resident_leave_quorum(struct resident *r)
 {
+    ovnha_ring_close(r->ring);
     if (r->quorum) {
         quorum_finalize(r->quorum);
     }

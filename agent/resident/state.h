@@ -394,6 +394,7 @@ struct resident {
     struct ovnha_group *group;
     struct ovnha_cib *cib;
     quorum_handle_t quorum;
+    struct ovnha_ring *ring;
     enum ovnha_tristate quorate;
     bool without_corosync; /* it is gone; so is this helper, once its copy is read-only */
 

@@ -19,6 +19,7 @@
 #include "agent/cluster/cib.h"
 #include "agent/cluster/nodes.h"
 #include "agent/cluster/publisher.h"
+#include "agent/cluster/ring.h"
 #include "agent/record/record_file.h"
 #include "agent/resident/resident.h"
 
@@ -39,6 +40,7 @@ static void assert_is_on_disk(const struct ovnha_full_record *full)
 /* From one host to another. */
 #define MESSAGE_MS 1
 
+#define RING_FD   2
 #define QUORUM_FD 3
 
 struct ovnha_group {
@@ -261,6 +263,20 @@ cs_error_t quorum_trackstart(quorum_handle_t handle, unsigned flags)
     (void)flags;
     later(&hosts[handle - 1], MESSAGE_MS, tell_quorum, NULL);
     return CS_OK;
+}
+
+/* The simulated Corosync reports quorum together with each new ring. */
+enum ovnha_result ovnha_ring_open(struct ovnha_ring **ring, struct ovnha_err *err)
+{
+    (void)err;
+    *ring = NULL;
+    return OVNHA_OK;
+}
+
+int ovnha_ring_fd(const struct ovnha_ring *ring)
+{
+    (void)ring;
+    return RING_FD;
 }
 
 cs_error_t quorum_context_set(quorum_handle_t handle, const void *context)

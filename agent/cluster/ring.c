@@ -1,0 +1,192 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Tracks the members of Corosync's ring, and counts their votes. */
+#include "ring.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include <corosync/cmap.h>
+#include <corosync/votequorum.h>
+
+#include "corosync.h"
+
+/* The keys are runtime.members.NODEID.status, with the value "joined" or "left". */
+#define MEMBERS "runtime.members."
+
+/* With these options, fewer votes than the current quorum can be enough. */
+#define VARIABLE_QUORUM                                                                  \
+    (VOTEQUORUM_INFO_LAST_MAN_STANDING | VOTEQUORUM_INFO_AUTO_TIE_BREAKER |              \
+     VOTEQUORUM_INFO_ALLOW_DOWNSCALE)
+
+struct ovnha_ring {
+    cmap_handle_t cmap;
+    votequorum_handle_t votequorum;
+    uint32_t members[OVNHA_NODES_MAX];
+    size_t n_members;
+    bool incomplete; /* a member did not fit into `members` */
+};
+
+static void set_member(struct ovnha_ring *ring, uint32_t nodeid, bool joined)
+{
+    for (size_t i = 0; i < ring->n_members; i++) {
+        if (ring->members[i] == nodeid) {
+            if (!joined) {
+                ring->members[i] = ring->members[--ring->n_members];
+            }
+            return;
+        }
+    }
+    if (joined && ring->n_members < OVNHA_NODES_MAX) {
+        ring->members[ring->n_members++] = nodeid;
+    } else if (joined) {
+        ring->incomplete = true;
+    }
+}
+
+static bool parse_status_key(const char *key, uint32_t *nodeid)
+{
+    char *end;
+
+    *nodeid = (uint32_t)strtoul(key + strlen(MEMBERS), &end, 10);
+    return strcmp(end, ".status") == 0;
+}
+
+static void member_changed(cmap_handle_t cmap, cmap_track_handle_t track, int32_t event,
+                           const char *key, struct cmap_notify_value value,
+                           struct cmap_notify_value old_value, void *ring)
+{
+    static const char left[] = "left";
+    uint32_t nodeid;
+
+    (void)cmap;
+    (void)track;
+    (void)event;
+    (void)old_value;
+    if (parse_status_key(key, &nodeid)) {
+        set_member(ring, nodeid,
+                   value.len != sizeof left || memcmp(value.data, left, sizeof left) != 0);
+    }
+}
+
+static cs_error_t read_members(struct ovnha_ring *ring)
+{
+    char key[CMAP_KEYNAME_MAXLEN + 1];
+    cmap_iter_handle_t iter;
+    cs_error_t error = cmap_iter_init(ring->cmap, MEMBERS, &iter);
+
+    if (error != CS_OK) {
+        return error;
+    }
+    while ((error = cmap_iter_next(ring->cmap, iter, key, NULL, NULL)) == CS_OK) {
+        char *status = NULL;
+        uint32_t nodeid;
+
+        if (!parse_status_key(key, &nodeid)) {
+            continue;
+        }
+        error = cmap_get_string(ring->cmap, key, &status);
+        if (error != CS_OK) {
+            break;
+        }
+        set_member(ring, nodeid, strcmp(status, "left") != 0);
+        free(status);
+    }
+    cmap_iter_finalize(ring->cmap, iter);
+    return error == CS_ERR_NO_SECTIONS ? CS_OK : error;
+}
+
+/* Tracking starts before the members are read, so that no change is missed. */
+static cs_error_t connect_ring(struct ovnha_ring *ring)
+{
+    cmap_track_handle_t track;
+    cs_error_t error;
+    int tries = 0;
+
+    do {
+        error = votequorum_initialize(&ring->votequorum, NULL);
+    } while (ovnha_corosync_again(error, &tries));
+    if (error != CS_OK) {
+        ring->votequorum = 0;
+        return error;
+    }
+    do {
+        error = cmap_initialize(&ring->cmap);
+    } while (ovnha_corosync_again(error, &tries));
+    if (error != CS_OK) {
+        ring->cmap = 0;
+        return error;
+    }
+    do {
+        error = cmap_track_add(ring->cmap, MEMBERS,
+                               CMAP_TRACK_ADD | CMAP_TRACK_MODIFY | CMAP_TRACK_PREFIX,
+                               member_changed, ring, &track);
+    } while (ovnha_corosync_again(error, &tries));
+    if (error != CS_OK) {
+        return error;
+    }
+    do {
+        error = read_members(ring);
+    } while (ovnha_corosync_again(error, &tries));
+    return error;
+}
+
+enum ovnha_result ovnha_ring_open(struct ovnha_ring **ring, struct ovnha_err *err)
+{
+    *ring = calloc(1, sizeof **ring);
+    if (!*ring) {
+        return ovnha_fail(err, OVNHA_ERR_SYSTEM, "out of memory");
+    }
+
+    const cs_error_t error = connect_ring(*ring);
+
+    if (error != CS_OK) {
+        ovnha_ring_close(*ring);
+        *ring = NULL;
+        return ovnha_corosync_fail(err, error, "track the members of Corosync's ring");
+    }
+    return OVNHA_OK;
+}
+
+void ovnha_ring_close(struct ovnha_ring *ring)
+{
+    if (!ring) {
+        return;
+    }
+    if (ring->cmap) {
+        cmap_finalize(ring->cmap);
+    }
+    if (ring->votequorum) {
+        votequorum_finalize(ring->votequorum);
+    }
+    free(ring);
+}
+
+int ovnha_ring_fd(const struct ovnha_ring *ring)
+{
+    int fd = -1;
+
+    return cmap_fd_get(ring->cmap, &fd) == CS_OK ? fd : -1;
+}
+
+bool ovnha_ring_dispatch(struct ovnha_ring *ring)
+{
+    const cs_error_t error = cmap_dispatch(ring->cmap, CS_DISPATCH_ALL);
+
+    return error == CS_OK || error == CS_ERR_TRY_AGAIN;
+}
+
+/* Unlike Corosync's other services, votequorum answers during a synchronization. */
+bool ovnha_ring_lacks_quorum(const struct ovnha_ring *ring)
+{
+    struct votequorum_info info = {0};
+    unsigned votes = 0;
+
+    for (size_t i = 0; i < ring->n_members; i++) {
+        if (votequorum_getinfo(ring->votequorum, ring->members[i], &info) != CS_OK) {
+            return false;
+        }
+        votes += info.node_votes;
+    }
+    return !ring->incomplete && !(info.flags & VARIABLE_QUORUM) &&
+           votes + info.qdevice_votes < info.quorum;
+}

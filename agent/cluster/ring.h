@@ -1,0 +1,33 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_AGENT_CLUSTER_RING_H
+#define OVNHA_AGENT_CLUSTER_RING_H
+
+#include <stdbool.h>
+
+#include <ovnha/err.h>
+
+/* The members of Corosync's current ring.
+ *
+ * Corosync reports quorum only after its services have synchronized on a new ring.  In a
+ * partial partition, an isolated node can form one ring after another without finishing,
+ * while the majority has long promoted another node.  The ring's members are published in
+ * cmap before the synchronization starts, so they show the loss of quorum in time. */
+
+struct ovnha_ring;
+
+enum ovnha_result ovnha_ring_open(struct ovnha_ring **ring,
+                                  struct ovnha_err *err) OVNHA_MUST_USE;
+void ovnha_ring_close(struct ovnha_ring *ring);
+
+/* Becomes readable when the members change. */
+int ovnha_ring_fd(const struct ovnha_ring *ring);
+
+/* Reads the changes.  Returns false if the connection to Corosync is lost. */
+bool ovnha_ring_dispatch(struct ovnha_ring *ring);
+
+/* True only if the members cannot have quorum, even with the vote of a quorum device.
+ * False if that is unknown, or depends on votequorum's last_man_standing,
+ * auto_tie_breaker or allow_downscale. */
+bool ovnha_ring_lacks_quorum(const struct ovnha_ring *ring);
+
+#endif

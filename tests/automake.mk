@@ -364,7 +364,6 @@ EXTRA_DIST += $(script_tests) \
 	tests/packaging/test-debian \
 	tests/packaging/test-systemd \
 	tests/run/left_behind.py \
-	tests/run/never-by-chance \
 	tests/run/run \
 	tests/run/tap.py \
 	tests/run/times \

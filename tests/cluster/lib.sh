@@ -64,9 +64,9 @@ SANDBOX_STATE=$(readlink -m -- "${OVNHA_SANDBOX_DIR:-/var/tmp}")/ovnha-sandbox-$
 # --- the end of a test ------------------------------------------------------------------------
 
 # Every later wait would probably run to its limit too.  The checks that are left out might have found
-# lost data, so tests/run/never-by-chance denies a second try to a test that ends this way.
+# lost data, so the tag denies a second try to a test that ends this way.
 tap_after_failed_wait() {
-	fail "stopped at a failed wait: the later checks did not run"
+	fail "[incomplete] stopped at a failed wait: the later checks did not run"
 	tap_end
 }
 
@@ -700,7 +700,7 @@ start_writer() { # NAME [OPTIONS...]
 	acks=$scratch/acks.$1
 	"$HERE/sandbox" client "$WRITER" -r 50 -n "$@" "$VIP" 6641 "$acks" </dev/null >"$acks.log" 2>&1 &
 	writer=$!
-	ok_within "$LIMIT" "$1: a client writes" has_acknowledged 50
+	ok_within "$LIMIT" "[outage] $1: a client writes" has_acknowledged 50
 }
 
 stop_writer() {
@@ -1072,6 +1072,6 @@ check_order() { # DESCRIPTION
 all_is_well() { # DESCRIPTION
 	ok_within "$LIMIT" "$1: the promoted node is active, all others follow it" all_follow
 	check_order "$1"
-	ok_within "$LIMIT" "$1: a client writes, northd answers" writes_work
-	ok_within "$LIMIT" "$1: the same data everywhere" data_is_equal
+	ok_within "$LIMIT" "[outage] $1: a client writes, northd answers" writes_work
+	ok_within "$LIMIT" "[data-loss] $1: the same data everywhere" data_is_equal
 }

@@ -3,20 +3,14 @@
 fails by chance."""
 
 import re
-from pathlib import Path
 
-GRAVE = Path(__file__).with_name("never-by-chance")
+# A failed check with one of these tags in its description is never retried.
+TAG = re.compile(r"\[(data-loss|split-brain|outage|incomplete)\]")
+SANITIZER = re.compile(r"ERROR: (Address|Leak)Sanitizer|AddressSanitizer:DEADLYSIGNAL|: runtime error:")
 CHECK = re.compile(r"(not )?ok\b")
 SKIPPED = re.compile(r"#\s*SKIP", re.IGNORECASE)
 PLAN = re.compile(r"1\.\.(\d+)")
 REMARKS = 60  # lines of one failed check that are shown
-
-
-def grave_patterns():
-    """Pairs of what is wrong and how tests say it."""
-    lines = GRAVE.read_text().splitlines()
-    pairs = [line.split(None, 1) for line in lines if line.strip() and not line.startswith("#")]
-    return [(kind.replace("-", " "), re.compile(pattern)) for kind, pattern in pairs]
 
 
 class Result:
@@ -46,15 +40,14 @@ def end_of(text, lines=30):
 
 
 def grave_in(failures, everything):
-    """A failed check is known by its own line and the first remark, which has its command; where
-    nobody answered, nothing is known.  What a sanitizer reports may be anywhere."""
-    heads = ["\n".join(failure.splitlines()[:2]) for failure in failures]
-    heads = [head for head in heads if "nobody answered" not in head]
-    for kind, pattern in grave_patterns():
-        for text in [everything] if kind == "sanitizer" else heads:
-            if pattern.search(text):
-                return kind
-    return ""
+    """The tag that forbids a second try, or "".  A check that got no answer has shown nothing.
+    A sanitizer's report can be anywhere in the output."""
+    for failure in failures:
+        line, _, remarks = failure.partition("\n")
+        tag = TAG.search(line)
+        if tag and "nobody answered" not in remarks.partition("\n")[0]:
+            return tag[1]
+    return "sanitizer" if SANITIZER.search(everything) else ""
 
 
 def judge(said, errors, ended):

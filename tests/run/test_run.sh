@@ -66,16 +66,17 @@ silent "only one of real servers is tried again" "pure: a second try"
 
 run_plan <<PLAN
 group|2
-real|loser|if mkdir $work/loser; then echo not ok 1 - nothing is lost; echo 1..1; else $good; fi
+real|loser|if mkdir $work/loser; then echo "not ok 1 - [data-loss] any wording"; echo 1..1; else $good; fi
+real|brain|if mkdir $work/brain; then echo "not ok 1 - [split-brain] any wording"; echo 1..1; else $good; fi
 real|dirty|if mkdir $work/dirty; then echo '==1==ERROR: AddressSanitizer: heap' >&2; fi; $good
 PLAN
-ends "what never happens by chance" 1 2 "loser, never excused: lost or older rows" \
-	"dirty, never excused: sanitizer"
+ends "what never happens by chance" 1 3 "loser, never excused: data-loss" \
+	"brain, never excused: split-brain" "dirty, never excused: sanitizer"
 silent "none of it is tried again" "second try"
 
 run_plan <<PLAN
 group|2
-real|silence|if mkdir $work/silence; then echo not ok 1 - nothing is lost; echo '# nobody answered: has_all'; echo 1..1; else $good; fi
+real|silence|if mkdir $work/silence; then echo "not ok 1 - [data-loss] any wording"; echo '# nobody answered: has_all'; echo 1..1; else $good; fi
 PLAN
 ends "a question that nobody answered" 1 0 "passed at the second try: silence"
 
@@ -87,10 +88,10 @@ if mkdir "$1"; then
 	case $1 in
 	outside) ok_within 0 "it settles" false ;;
 	inside) ok "it settles" wait_for "$LIMIT" false ;;
-	grave) ok_within 0 "a client writes" false ;;
+	grave) ok_within 0 "[outage] a client writes" false ;;
 	esac
 	touch "$1.went-on"
-	ok "nothing is lost" false
+	ok "[data-loss] nothing is lost" false
 fi
 finish
 TEST
@@ -100,8 +101,8 @@ real|outside|bash stops outside
 real|inside|OVNHA_LIMIT=1 bash stops inside
 real|grave|bash stops grave
 PLAN
-ends "a failed wait" 0 6 "outside, never excused: checks did not run" \
-	"inside, never excused: checks did not run" "grave, never excused: nobody serves"
+ends "a failed wait" 0 6 "outside, never excused: incomplete" \
+	"inside, never excused: incomplete" "grave, never excused: outage"
 silent "a test that stopped early is not tried again" "second try"
 is "it stops there, and cleans up" "$(echo ./*.went-on ./*.cleaned)" \
 	"./*.went-on ./grave.cleaned ./inside.cleaned ./outside.cleaned"
@@ -181,10 +182,10 @@ PLAN
 ends "things left behind" 1 1 "sleep 98765" "ovnha-sandbox-x" "/tmp."
 ok "they are removed" test -z "$(pgrep -f 'sleep 9876[5]')"
 
-# A wording that no test uses any more protects nothing.
-while read -r kind pattern; do
-	[[ $kind && $kind != \#* && $kind != sanitizer ]] || continue
-	ok "tests still say: $pattern" grep -rqP -- "$pattern" "$OVNHA_SRCDIR"/tests/cluster
-done <"$OVNHA_SRCDIR/tests/run/never-by-chance"
+# A misspelled tag would protect nothing.
+is "cluster tests use the known tags, and only those" \
+	"$(grep -rhoP '\b(ok|refused|is|prints|fail|ok_within \S+) "\[\K[a-z-]+(?=\] )' \
+		"$OVNHA_SRCDIR"/tests/{cluster,field,upgrade,integration} | sort -u | xargs)" \
+	"data-loss incomplete outage split-brain"
 
 finish

@@ -140,11 +140,11 @@ begin() { # DESCRIPTION
 }
 
 is_well() { # DESCRIPTION
-	ok "$1: writes are acknowledged" writer_goes_on
+	ok "[outage] $1: writes are acknowledged" writer_goes_on
 	ok_within "$LIMIT" "$1: all is in order, no failed action" in_order
 	ok_within "$LIMIT" "$1: all hosts name the same active and in-sync set" all_tell_the_same
-	ok_within "$LIMIT" "$1: every acknowledged row is on all copies" every_row_is_everywhere "$1"
-	ok_within "$LIMIT" "$1: everyone has the last change of an old row" everyone_has_the_last_change
+	ok_within "$LIMIT" "[data-loss] $1: every acknowledged row is on all copies" every_row_is_everywhere "$1"
+	ok_within "$LIMIT" "[data-loss] $1: everyone has the last change of an old row" everyone_has_the_last_change
 	ok_within "$LIMIT" "$1: records have the format that all understand" records_have_their_format
 }
 
@@ -154,7 +154,7 @@ in_maintenance() { # DESCRIPTION HOST released|present [without-record]
 	peer=$(peer_of "$2")
 	begin "$1"
 	ok "$1: maintenance on" ovnha "$peer" maintenance on "$2"
-	ok "$1: writes are acknowledged without it" writer_goes_on
+	ok "[outage] $1: writes are acknowledged without it" writer_goes_on
 	ok "$1: the packages are replaced" install_version "$2" "$3"
 	if [[ ${4-} == without-record ]]; then
 		ok "$1: its record is deleted" on "$2" rm "/var/lib/ovnha/$RESOURCE/record.json"
@@ -226,7 +226,7 @@ downgrade() {
 	is_well "back: the role"
 	under_way "back: $active, a replica that runs" "$active" released
 	under_way "and up: $first, the active that runs" "$first" present
-	ok_within "$LIMIT" "and up: its replication port takes no write" replication_is_read_only "$first"
+	ok_within "$LIMIT" "[split-brain] and up: its replication port takes no write" replication_is_read_only "$first"
 	under_way "back: $second, a replica that runs" "$second" released
 	in_maintenance "back: $first, the active" "$first" released
 }
@@ -250,7 +250,7 @@ check_processes
 CHECK_PROCESSES=no # the released versions leave zombies
 downgrade
 stop_writer
-ok_within "$LIMIT" "the same data everywhere" data_is_equal
-ok_within "$LIMIT" "every acknowledged row is on all copies" every_row_is_everywhere "in the end"
+ok_within "$LIMIT" "[data-loss] the same data everywhere" data_is_equal
+ok_within "$LIMIT" "[data-loss] every acknowledged row is on all copies" every_row_is_everywhere "in the end"
 diag "$("$HISTORY" count "$acks") rows acknowledged; the longest pause: $("$HISTORY" pause "$acks") ms"
 finish

@@ -64,7 +64,8 @@ static void member_changed(cmap_handle_t cmap, cmap_track_handle_t track, int32_
     (void)old_value;
     if (parse_status_key(key, &nodeid)) {
         set_member(ring, nodeid,
-                   value.len != sizeof left || memcmp(value.data, left, sizeof left) != 0);
+                   value.len != sizeof left ||
+                       memcmp(value.data, left, sizeof left) != 0);
     }
 }
 

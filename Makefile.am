@@ -39,49 +39,35 @@ nobase_dist_doc_DATA = README CHANGELOG \
 	crm-examples/tls.pcs \
 	crm-examples/two-nodes.crm \
 	crm-examples/two-nodes.pcs \
+	doc/README.md \
+	doc/administration.md \
 	doc/architecture.md \
 	doc/architecture.svg \
 	doc/backup.md \
 	doc/benchmark-outage.svg \
 	doc/benchmark-timeline.svg \
 	doc/benchmark.md \
-	doc/bundles.md \
 	doc/clients.md \
-	doc/cluster.md \
 	doc/concepts.md \
-	doc/constraints.md \
 	doc/constraints.svg \
 	doc/contributing.md \
-	doc/daemon-options.md \
-	doc/doctor.md \
-	doc/fast-profile.md \
-	doc/fencing.md \
-	doc/handbook.md \
+	doc/guarantees.md \
 	doc/install.md \
-	doc/interconnection.md \
-	doc/load-balancer.md \
 	doc/logging.md \
-	doc/migration.md \
-	doc/promises.md \
-	doc/quick-start.md \
-	doc/raft.md \
-	doc/safety.md \
 	doc/metrics-dashboard.json \
-	doc/metrics.md \
-	doc/nodes.md \
-	doc/packaging.md \
+	doc/migration.md \
+	doc/monitoring.md \
+	doc/pacemaker.md \
 	doc/parameters.md \
-	doc/salvage.md \
+	doc/protocol.md \
 	doc/scale.md \
 	doc/security.md \
-	doc/shared-storage.md \
 	doc/status-json.md \
-	doc/status.md \
-	doc/two-nodes.md \
+	doc/topologies.md \
+	doc/troubleshooting.md \
+	doc/tutorial.md \
 	doc/upgrade.md \
-	doc/verify.md \
-	doc/watch.c \
-	doc/whole-cluster.md
+	doc/watch.c
 CLEANFILES =
 
 # Pacemaker calls it when something happens.

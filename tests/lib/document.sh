@@ -10,7 +10,15 @@
 #
 # WHERE is a node's name, nodes (each of them), or client.
 
-document_steps() { # FILE: prints the names, in their order
+# Prints the section "## HEADING" with its subsections, and fails if there is no such section.
+document_section() { # FILE HEADING
+	awk -v heading="## $2" '
+		/^## / { inside = $0 == heading }
+		inside { found = 1; print }
+		END { exit !found }' "$1"
+}
+
+document_steps() { # FILE: prints the names, in their order; - is standard input
 	sed -n 's/^ *```sh step=\([a-z0-9-]*\) .*/\1/p' "$1"
 }
 
@@ -23,6 +31,14 @@ document_commands() { # FILE STEP: prints them
 		inside && /^ *```$/ { exit }
 		inside { print }
 		$1 == "```sh" && $2 == "step=" step { inside = 1 }' "$1"
+}
+
+# Prints COMMANDS, changed so that the last one must exit with a code that matches the glob CODES.
+document_expect_exit() { # CODES COMMANDS
+	[[ $2 ]] || return 0
+	# shellcheck disable=SC2016 # expanded where the commands run
+	printf '%s && code=0 || code=$?\n[[ $code == %s ]] || { echo "exit code $code, expected %s"; exit 1; }\n' \
+		"$2" "$1" "$1"
 }
 
 # Other commands stand in the text, as `crm status` does here.

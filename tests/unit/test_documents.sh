@@ -2,10 +2,10 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # The documents: every block of commands is run by a cluster test, or says that it is not, and every
-# example is run; every link leads somewhere; every page can be found from the README; every folder is
-# explained.
+# example is run; every link leads somewhere; every page can be found from the README and from the index;
+# every folder is explained.
 
-# shellcheck disable=SC2317 # is_followed and has_a_test are called by ok
+# shellcheck disable=SC2317 # is_followed, has_a_test and exits_as_expected are called by ok
 
 set -eu
 # shellcheck source=tests/lib/tap.sh
@@ -24,7 +24,34 @@ commands_without_a_block() { # FILE: indented ones, which no test finds
 }
 
 is_followed() { # PAGE STEP
-	grep -rqE "follow(_until_well|_in_tree)? ${1%.md} $2( |\$)" tests/cluster tests/field tests/packaging
+	grep -rqE "follow(_until_well|_until_exit|_in_tree)? ${1%.md} $2( |\$)" tests/cluster tests/field tests/packaging
+}
+
+# The steps that cluster tests run, but that no page has.  Those tests would find out only much later.
+missing_steps() {
+	local page step
+	grep -rhoE '^\s*follow(_until_well|_until_exit|_in_tree)? [a-z-]+ [a-z0-9-]+' tests/cluster tests/field tests/packaging |
+		while read -r _ page step; do
+			[[ $(document_where "doc/$page.md" "$step") ]] || echo "$page: $step"
+		done
+}
+
+anchors() { # FILE: of its headings, as GitHub derives them
+	awk '/^ *```[a-z]*( |$)/ { inside = !inside } !inside && sub(/^#+ /, "") { print tolower($0) }' "$1" |
+		sed 's/[^a-z0-9 _-]//g; s/ /-/g'
+}
+
+dead_anchors() { # FILE
+	local link page
+	{ grep -oE '\]\([^):#]*#[^)]+' "$1" || true; } | cut -c3- | while read -r link; do
+		page=$1
+		[[ $link == '#'* ]] || page=$(dirname "$1")/${link%%#*}
+		[[ $'\n'$(anchors "$page")$'\n' == *$'\n'"${link#*#}"$'\n'* ]] || echo "$1: $link"
+	done
+}
+
+exits_as_expected() { # CODES COMMANDS
+	bash -ec "$(document_expect_exit "$1" "$2")"
 }
 
 has_a_test() { # EXAMPLE: that is more than a remark
@@ -73,15 +100,26 @@ if [[ -x $OVNHA_BUILDDIR/agent/ovn-relay ]] && command -v python3 >/dev/null; th
 	is "doc/parameters.md is as the agents have it" \
 		"$(tests/lib/parameters "$OVNHA_BUILDDIR"/agent/{ovndb-servers,ovn-northd,ovn-relay})" "$(<doc/parameters.md)"
 fi
+ok "a step may exit with an expected code" exits_as_expected '[12]' $'true\n(exit 2)'
+refused "but not with another code" exits_as_expected '[12]' '(exit 3)'
+refused "nor with 0" exits_as_expected 1 true
+refused "and its earlier commands must succeed" exits_as_expected 1 $'false\nfalse'
+is "the steps that tests run exist" "$(missing_steps)" ""
 for page in $(pages); do
 	is "$page: its commands are run, or say that they are not" "$(document_unmarked "$page")" ""
 	is "$page: no commands beside" "$(commands_without_a_block "$page")" ""
 	is "$page: no dead links" "$(dead_links "$page")" ""
+	is "$page: no dead anchors" "$(dead_anchors "$page")" ""
+	is "$page: step names are unique" "$(document_steps "$page" | sort | uniq -d)" ""
+	is "$page: no command hides its exit code" "$(grep -nF '|| true' "$page" || true)" ""
 	for step in $(document_steps "$page"); do
 		ok "$page: $step is run" is_followed "${page##*/}" "$step"
 	done
 	if [[ $page == doc/*.md ]]; then
 		ok "$page: the README leads there" grep -q "$page" README
+	fi
+	if [[ $page == doc/*.md && $page != doc/README.md ]]; then
+		ok "$page: the index lists it" grep -qF "](${page#doc/})" doc/README.md
 	fi
 done
 for example in crm-examples/*; do

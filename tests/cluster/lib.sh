@@ -937,6 +937,12 @@ follow_until_well() { # DOCUMENT STEP
 	ok_within "$LIMIT" "doc/$1.md: $2" run_step "$@"
 }
 
+# Runs a read-only step until its last command exits with a code that matches the glob CODES.
+follow_until_exit() { # DOCUMENT STEP CODES
+	followed+=" $1:$2 "
+	ok_within "$LIMIT" "doc/$1.md: $2 exits with $3" run_step "$@"
+}
+
 # A command that the document has in its text.  AS is what is typed instead: with another node's name, or
 # with the answer to the question whether one is sure.
 follow_text() { # WHERE DOCUMENT COMMAND [AS]
@@ -948,11 +954,12 @@ run_text() { # WHERE DOCUMENT COMMAND [AS]
 	run_commands "$1" "${4-$3}"
 }
 
-run_step() { # DOCUMENT STEP
+run_step() { # DOCUMENT STEP [CODES]
 	local file=$SOURCE/doc/$1.md where commands
 	where=$(document_where "$file" "$2")
 	commands=$(document_commands "$file" "$2" | sed -E "s/192\.0\.2\.[12]0\b/$VIP/g; s/192\.0\.2\.1([1-9])\b/10.77.0.\1/g
 		s/192\.0\.2\.254\b/10.77.0.254/g")
+	(($# < 3)) || commands=$(document_expect_exit "$3" "$commands")
 	run_commands "$where" "$commands"
 }
 
@@ -983,9 +990,18 @@ set_up_tls() {
 }
 
 all_steps_were_followed() { # DOCUMENT [STEP...]: but for these, which another test follows
+	steps_were_followed "$1" "$(document_steps "$SOURCE/doc/$1.md")" "${@:2}"
+}
+
+section_was_followed() { # DOCUMENT HEADING
+	steps_were_followed "$1" "$(document_section "$SOURCE/doc/$1.md" "$2" | document_steps -)"
+}
+
+steps_were_followed() { # DOCUMENT STEPS [EXCEPTION...]
 	local step missing=
-	for step in $(document_steps "$SOURCE/doc/$1.md"); do
-		[[ ${followed-} == *" $1:$step "* || " ${*:2} " == *" $step "* ]] || missing+=" $step"
+	[[ $2 ]] || missing="there are no steps"
+	for step in $2; do
+		[[ ${followed-} == *" $1:$step "* || " ${*:3} " == *" $step "* ]] || missing+=" $step"
 	done
 	is "doc/$1.md: nothing was left out" "$missing" ""
 }

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # `ovnha metrics --listen` with clients that are slow and a look that takes its time, and the units
-# that doc/metrics.md has copied.  What takes its time is Pacemaker: crm_mon waits until it may go on.
+# that doc/monitoring.md has copied.  What takes its time is Pacemaker: crm_mon waits until it may go on.
 
 # shellcheck disable=SC2317 # questions are called by ok and wait_for
 

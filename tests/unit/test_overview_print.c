@@ -453,7 +453,7 @@ static void assert_all_in(const struct keys *names, const struct keys *there,
 static void test_what_is_written_about_metrics(void **state)
 {
     struct keys there = {0}, described = {0}, queried = {0};
-    char *document = read_text("metrics.md"),
+    char *document = read_text("monitoring.md"),
          *board = read_text("metrics-dashboard.json");
     json_t *json = json_loads(board, 0, NULL);
 
@@ -463,8 +463,8 @@ static void test_what_is_written_about_metrics(void **state)
     assert_true(there.n > 25);
     collect_names(&described, document);
     collect_names(&queried, board);
-    assert_all_in(&there, &described, "doc/metrics.md lacks");
-    assert_all_in(&described, &there, "doc/metrics.md has what is not there");
+    assert_all_in(&there, &described, "doc/monitoring.md lacks");
+    assert_all_in(&described, &there, "doc/monitoring.md has what is not there");
     assert_true(queried.n > 10);
     assert_all_in(&queried, &there, "the dashboard asks for what is not there");
     assert_non_null(json_object_get(json, "panels"));

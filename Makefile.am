@@ -59,6 +59,7 @@ nobase_dist_doc_DATA = README CHANGELOG \
 	doc/monitoring.md \
 	doc/pacemaker.md \
 	doc/parameters.md \
+	doc/performance.md \
 	doc/protocol.md \
 	doc/scale.md \
 	doc/security.md \

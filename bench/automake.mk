@@ -8,6 +8,7 @@ bench_measure_LDADD =
 EXTRA_DIST += \
 	bench/at_boot \
 	bench/bench \
+	bench/charts.py \
 	bench/client \
 	bench/crowd_times \
 	bench/driver.sh \
@@ -15,8 +16,18 @@ EXTRA_DIST += \
 	bench/make_database \
 	bench/memory \
 	bench/operations \
+	bench/performance \
+	bench/performance.md.in \
 	bench/report \
 	bench/responder \
+	bench/results/failover/facts.tsv \
+	bench/results/failover/samples.tsv \
+	bench/results/failover/timelines/poweroff.json \
+	bench/results/failover/timelines/standby.json \
+	bench/results/idle/facts.tsv \
+	bench/results/idle/samples.tsv \
+	bench/results/recorded.ini \
+	bench/samples.py \
 	bench/scale \
 	bench/scale.sh \
 	bench/scale_report \

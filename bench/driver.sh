@@ -46,7 +46,7 @@ run_session() { # DIRECTORY ROUND SYSTEM TOKEN EVENT...
 	OVNHA_SANDBOX=session-$(<"$pid") "$HERE/../tests/cluster/sandbox" down
 	if ((code)); then
 		printf '%s\t%s\tsession\tfailed\t1\n' "$1" "$2" >>"$out/samples.tsv"
-		say "the session of $2 in round $1 broke off ($code); see $log"
+		say "the session of $2 in round $1 failed (exit code $code); see $log"
 	fi
 }
 
@@ -57,8 +57,8 @@ end_sessions_on_exit() {
 }
 
 need_root_and_tools() {
-	((EUID == 0)) || die "namespaces need root"
-	[[ -x $BUILDDIR/bench/measure ]] || die "no $BUILDDIR/bench/measure: run make"
+	((EUID == 0)) || die "the benchmark creates namespaces: run it as root"
+	[[ -x $BUILDDIR/bench/measure ]] || die "$BUILDDIR/bench/measure is missing: run make"
 }
 
 # --- facts ------------------------------------------------------------------------------------

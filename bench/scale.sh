@@ -58,7 +58,7 @@ grow() { # SWITCHES: so many in all
 	local at
 	at=$("$MEASURE" now)
 	sandbox client "$BENCH/client" switches "$(remotes):6641" "$switches" "$1" ||
-		give_up "the switches cannot be made"
+		give_up "cannot create the logical switches"
 	switches=$1
 	sandbox client ovn-nbctl --timeout=$COMPUTE_LIMIT --db="tcp:$VIP:6641" --wait=sb sync ||
 		give_up "ovn-northd does not keep up"
@@ -196,11 +196,11 @@ sample_sessions() { # SINCE-NS SINCE-MS
 		said+=", a client that never probes after $((served - accepted)) ms"
 	else
 		sample unprobed_never 1
-		said+=", a client that never probes not at all"
+		said+=", a client that never probes did not reconnect"
 		end_job "$unprobed_pid"
 		begin_unprobed
 	fi
-	say "once the address accepts connections: $said"
+	say "once the virtual IP accepts connections: $said"
 }
 
 # Logs have the time of day.
@@ -269,7 +269,7 @@ with_large() { # DO UNDO
 	at=$("$MEASURE" now)
 	"$1" "$former"
 	: >"$now"
-	wait "$first" || give_up "no flow"
+	wait "$first" || give_up "no new logical flow appeared"
 	sample flow_ms $((($(<"$scratch/flow") - at) / 1000000))
 	say "first flow after $((($(<"$scratch/flow") - at) / 1000000)) ms"
 	end_load
@@ -315,7 +315,7 @@ read_again() { # HOST nb|sb
 	await has_mark "$1" "$2" "$mark"
 	ms=$((($("$MEASURE" now) - at) / 1000000))
 	sample "resync_$2_ms" "$ms"
-	say "$2: read again in $ms ms"
+	say "$2: reloaded in $ms ms"
 }
 
 event_resync() {
@@ -391,7 +391,7 @@ logical_switches() { # HOST
 event_load_standby() {
 	local move former at RATE=1000 load_table=Logical_Switch read_rows=logical_switches
 	sandbox client "$WRITER" -b 100 -c "${SCALE_LOAD_FROM:-8000}" -t $load_table -n before "$VIP" 6641 \
-		"$scratch/acks.before" </dev/null >&2 || give_up "the switches cannot be made"
+		"$scratch/acks.before" </dev/null >&2 || give_up "cannot create the logical switches"
 	for ((move = 1; move <= ${SCALE_MOVES:-5}; move++)); do
 		settle
 		former=$(active)

@@ -69,21 +69,21 @@ samples <<'SAMPLES'
 2 stock session failed 1
 SAMPLES
 ok "a report" report
-is "a ratio of medians that is reached" "$(target 'active ovsdb-server killed, against RAFT')" "0.5 True"
+is "a ratio of medians that is reached" "$(target 'active ovsdb-server killed, against Raft')" "0.5 True"
 is "one that is not" "$(target 'active ovsdb-server killed, against the floor')" "2.0 False"
 is "a figure" "$(target 'northd killed: first')" "700.0 True"
 is "of what must not happen, each time counts" "$(target 'northd killed: writes')" "2.0 False"
-is "nothing lost" "$(target 'planned move (standby): acknowledged')" "0.0 True"
-is "CPU against the stock agent" "$(target 'one monitor of the active, CPU, against the stock')" "0.04 True"
+is "nothing lost" "$(target 'switchover (standby): acknowledged')" "0.0 True"
+is "CPU against the stock agent" "$(target 'one monitor on the active node, CPU, against the stock')" "0.04 True"
 is "what was not measured is neither" "$(target 'active host powered off')" "- None"
 ok "the page says what is not reached" grep -q 'against the floor | 1.30 x | 2.00 x .* | \*\*not reached\*\* |' \
 	"$directory/benchmark.md"
 ok "and lists it" grep -qx '[*] active ovsdb-server killed, against the floor' "$directory/benchmark.md"
-ok "with what nobody can go below" grep -qx '[*] planned move (role only), against the stock agent (Pacemaker and the address alone: 0.25 x)' \
+ok "with what nobody can go below" grep -qx '[*] switchover (role only), against the stock agent (Pacemaker only: 0.25 x)' \
 	"$directory/benchmark.md"
 ok "with the spread of the rounds" grep -q '0.50 x (0.36 x - 10 x)' "$directory/benchmark.md"
 ok "and what was lost" grep -q '| 0 of 1000 | 7 of 900 |' "$directory/details.md"
-ok "and what broke off" grep -q 'stock, session: did not come to its end, 1 time' "$directory/details.md"
+ok "and what broke off" grep -qx '[*] .stock., event .session.: did not complete (round 2)' "$directory/details.md"
 ok "charts without a timeline" is_well_formed "$directory"/benchmark-{outage,timeline}.svg
 
 mkdir "$directory/timelines"

@@ -266,6 +266,7 @@ script_tests = \
 	tests/integration/test_ovnha_backup.sh \
 	tests/integration/test_salvage_cases.sh \
 	tests/integration/test_salvage_round_trip.sh \
+	bench/test_performance.sh \
 	bench/test_report.sh \
 	bench/test_responder.sh \
 	bench/test_scale.sh \

@@ -1,0 +1,72 @@
+#!/bin/bash
+# SPDX-License-Identifier: Apache-2.0
+#
+# test_performance - doc/performance.md and its charts are exactly what bench/performance generates
+# from bench/results, and the generator rejects incomplete results.
+
+# shellcheck disable=SC2317,SC2329 # functions are called by ok
+
+set -euo pipefail
+
+SOURCE=${OVNHA_SRCDIR:-${BASH_SOURCE[0]%/bench/*}}
+# shellcheck source=tests/lib/tap.sh
+. "$SOURCE/tests/lib/tap.sh"
+
+command -v python3 >/dev/null || skip_all "python3 is not installed"
+
+work=$(mktemp -d)
+on_exit rm -rf "$work"
+generate=$work/tree/bench/performance
+page=$work/tree/doc/performance.md
+results=$work/tree/bench/results
+
+reset_tree() {
+	rm -rf "$work/tree"
+	mkdir -p "$work"/tree/{bench,doc}
+	cp -R "$SOURCE"/bench/{performance,performance.md.in,charts.py,samples.py,results} "$work/tree/bench"
+	cp "$SOURCE"/doc/{performance.md,benchmark-outage.svg,benchmark-timeline.svg} "$work/tree/doc"
+	chmod -R u+w "$work/tree"
+}
+
+fails_with() { # TEXT ARGUMENT...
+	local output
+	if output=$("$generate" "${@:2}" 2>&1); then return 1; fi
+	[[ $output == *"$1"* ]] || { printf '%s\n' "$output"; return 1; }
+}
+
+ok "the committed page and charts are up to date" "$SOURCE/bench/performance" --check
+ok "the charts are well-formed" xmllint --noout "$SOURCE"/doc/benchmark-{outage,timeline}.svg
+
+for file in performance.md benchmark-outage.svg benchmark-timeline.svg; do
+	reset_tree
+	echo edited >>"$work/tree/doc/$file"
+	ok "a manual edit of $file is detected" fails_with "--- doc/$file" --check
+done
+ok "the files are regenerated" "$generate"
+ok "and are then up to date" "$generate" --check
+
+# A new run, with known values for one cell.
+cp -R "$results/failover" "$work/run"
+sed -i '/^#/d; /\tours\tkill\t\(outage_ms\|lost\)\t/d' "$work/run/samples.tsv"
+printf '%s\tours\tkill\t%s\t%s\n' 1 outage_ms 500 2 outage_ms 400 3 outage_ms 9000 \
+	1 lost 3 2 lost 4 2 unsettled 1 >>"$work/run/samples.tsv"
+sed -i 's|"system":|"steps": [{"what": "/local/path"}], &|' "$work/run/timelines/standby.json"
+ok "a new run is published" "$generate" --failover "$work/run"
+ok "with its median and range" grep -qF '| ovsdb-server crash | 500 ms (400 ms to 9.00 s) |' "$page"
+ok "with its lost writes" grep -qF 'ovsdb-server crash: 7' "$page"
+ok "with its problems" grep -qx '[*] .ours., event .kill.: a node did not recover (round 2)' "$page"
+ok "its stored results generate the same page" "$generate" --check
+is "and contain no local path" "$(grep -rl /local/path "$results")" ""
+
+reset_tree
+sed -i '/\traft-fast\tpoweroff\t/d' "$work/run/samples.tsv"
+ok "an incomplete run is rejected" fails_with "no sample 'raft-fast poweroff outage_ms'" --failover "$work/run"
+ok "and does not replace the stored one" diff -r "$SOURCE/bench/results" "$results"
+echo truncated >"$work/run/samples.tsv"
+ok "a malformed sample is located" fails_with "samples.tsv:1: expected 5" --failover "$work/run"
+
+printf '[new]\nfigures = 1 s\nsamples = 1\nconditions = idle\n' >>"$results/recorded.ini"
+ok "a recorded figure needs a method" fails_with "[new] has no 'method'"
+echo 'method = a command' >>"$results/recorded.ini"
+ok "and a place on the page" fails_with "'recorded new' must occur once, not 0 times"
+finish

@@ -273,6 +273,23 @@ enum ovnha_result ovnha_ring_open(struct ovnha_ring **ring, struct ovnha_err *er
     return OVNHA_OK;
 }
 
+void ovnha_ring_close(struct ovnha_ring *ring)
+{
+    assert_null(ring);
+}
+
+bool ovnha_ring_dispatch(struct ovnha_ring *ring)
+{
+    (void)ring;
+    return true;
+}
+
+bool ovnha_ring_lacks_quorum(const struct ovnha_ring *ring)
+{
+    (void)ring;
+    return false;
+}
+
 int ovnha_ring_fd(const struct ovnha_ring *ring)
 {
     (void)ring;

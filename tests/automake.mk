@@ -56,6 +56,7 @@ unit_tests = \
 	tests/unit/test_operation \
 	tests/unit/test_ovsdb \
 	tests/unit/test_owned_file \
+	tests/unit/test_overview_fold \
 	tests/unit/test_overview_judge \
 	tests/unit/test_overview_print \
 	tests/unit/test_overview_read \
@@ -128,6 +129,8 @@ tests_unit_test_hands_off_LDADD = $(tests_unit_test_bans_LDADD)
 tests_unit_test_crm_mon_LDADD = agent/libhelper.la libovnha/libcore.la \
 	$(LIBXML_LIBS) $(JANSSON_LIBS) $(COROSYNC_LIBS) $(CMOCKA_LIBS)
 tests_unit_test_http_LDADD = cli/libcli.la $(LDADD)
+tests_unit_test_overview_fold_SOURCES = tests/unit/test_overview_fold.c tests/unit/overview_text.h
+tests_unit_test_overview_fold_LDADD = cli/libcli.la $(LDADD)
 tests_unit_test_overview_judge_SOURCES = tests/unit/test_overview_judge.c tests/unit/overview_text.h
 tests_unit_test_overview_judge_LDADD = cli/libcli.la $(LDADD)
 tests_unit_test_overview_print_SOURCES = tests/unit/test_overview_print.c tests/unit/overview_text.h

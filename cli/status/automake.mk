@@ -6,11 +6,17 @@ cli_libcli_la_SOURCES += \
 	cli/status/http.h \
 	cli/status/findings.c \
 	cli/status/findings_node.c \
+	cli/status/fold.c \
+	cli/status/fold.h \
+	cli/status/node_table.c \
 	cli/status/overview_json.c \
 	cli/status/overview_text.c \
 	cli/status/prometheus.c \
+	cli/status/text.c \
+	cli/status/text.h \
 	cli/status/values.c \
-	cli/status/values.h
+	cli/status/values.h \
+	cli/status/verdict.c
 
 cli_ovnha_SOURCES += \
 	cli/status/metrics.c \

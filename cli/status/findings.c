@@ -28,7 +28,8 @@ static void judge_sources(const struct ovnha_overview *o, struct ovnha_findings 
     }
     if (!o->cluster_known) {
         ovnha_findings_add(f, OVNHA_NOT_KNOWN, "no-cluster", "",
-                           "Pacemaker cannot be asked: %s", o->cluster_trouble);
+                           "the cluster state is unknown: %s", o->cluster_trouble);
+        ovnha_advise(f, "if Pacemaker is stopped on this node: pcs cluster start");
     }
     if (o->helper_known) {
         return;
@@ -38,22 +39,22 @@ static void judge_sources(const struct ovnha_overview *o, struct ovnha_findings 
     } else if (!o->guarded) {
         ovnha_findings_add(
             f, OVNHA_FINE, "not-guarded", "",
-            "there are no resident helpers (%s): only Pacemaker can be asked",
-            o->in_bundle ? "a bundle" : "guard=no");
+            "only Pacemaker's view is shown: the resource runs without daemons (%s)",
+            o->in_bundle ? "bundle" : "guard=no");
     } else if (o->helper_older || (self && ovnha_overview_runs(o, self) && o->may_ask)) {
         ovnha_findings_add(f, OVNHA_WARNING, "not-asked", o->self, "%s",
                            o->helper_trouble);
     } else if (!o->may_ask) {
         ovnha_findings_add(f, OVNHA_FINE, "not-asked", "",
-                           "only what Pacemaker knows is shown: %s", o->helper_trouble);
+                           "only Pacemaker's view is shown: %s", o->helper_trouble);
     } else {
         ovnha_findings_add(
             f, OVNHA_FINE, "not-asked", "",
-            "%s does not run on this node, so only what Pacemaker knows is shown",
+            "only Pacemaker's view is shown: %s is not running on this node",
             o->resource);
         if (other) {
-            ovnha_advise(f, "ask on %s%s: ovnha status", other->name,
-                         ovnha_overview_is_active(o, other) ? ", the active" : "");
+            ovnha_advise(f, "for details, run on %s%s: ovnha status", other->name,
+                         ovnha_overview_is_active(o, other) ? ", the active node" : "");
         }
     }
 }
@@ -64,14 +65,15 @@ static void judge_quorum(const struct ovnha_overview *o, struct ovnha_findings *
 
     if (!o->cluster.quorate && strcmp(policy, "ignore") == 0) {
         ovnha_findings_add(f, OVNHA_FINE, "quorum-ignored", "",
-                           "there is no quorum, and no-quorum-policy is ignore: nodes "
-                           "that are cut off from here may take writes, too");
+                           "there is no quorum, and no-quorum-policy is ignore: a "
+                           "network partition can cause a split brain");
     } else if (!o->cluster.quorate) {
         ovnha_find_no_quorum(f, &o->cluster);
     }
     if (!o->cluster.dc[0]) {
         ovnha_findings_add(f, OVNHA_WARNING, "no-dc", "",
-                           "Pacemaker has no coordinator at the moment");
+                           "Pacemaker has not elected a DC");
+        ovnha_advise(f, "wait for the election; if no DC is elected, check: crm_mon -1");
     }
     /* A word at most, or it would be all that monitoring sees of a cluster that goes
      * without it knowingly. */
@@ -125,8 +127,8 @@ static void judge_bans(const struct ovnha_overview *o, struct ovnha_findings *f)
         o->cluster_known && ovnha_cli_cluster_count_promoted(&o->cluster) == 0
             ? OVNHA_CRITICAL
             : OVNHA_WARNING,
-        "all-banned", "", "nobody in sync may be promoted: constraints bar all of them");
-    ovnha_by_remedy(f, "one that is gone is enough", OVNHA_DELETE_CONSTRAINT, constraint);
+        "all-banned", "", "constraints ban every in-sync node from promotion");
+    ovnha_by_remedy(f, "remove at least one ban", OVNHA_DELETE_CONSTRAINT, constraint);
 }
 
 static bool has_answered(const struct ovnha_overview *o, const char *name)
@@ -139,13 +141,53 @@ static bool has_answered(const struct ovnha_overview *o, const char *name)
     return false;
 }
 
+/* A daemon of a released version calls it a "history split". */
+static bool is_split_brain(const char *reason)
+{
+    return strstr(reason, "history split") || strstr(reason, "split brain");
+}
+
+static void advise_on_promotion(const struct ovnha_overview *o,
+                                const struct ovnha_cli_failure *failure,
+                                struct ovnha_findings *f)
+{
+    char absent[OVNHA_FINDING_TEXT / 2] = "";
+    size_t n_absent = 0;
+
+    for (size_t i = 0; i < o->n_awaited; i++) {
+        const size_t length = strlen(absent);
+
+        if (!has_answered(o, o->awaited[i])) {
+            snprintf(absent + length, sizeof absent - length, " %s", o->awaited[i]);
+            n_absent++;
+        }
+    }
+    if (n_absent > 0) {
+        ovnha_advise(f,
+                     "boot the missing host%s, then: pcs cluster start%s; if %s lost "
+                     "permanently: ovnha accept-loss",
+                     n_absent > 1 ? "s" : "", absent,
+                     n_absent > 1 ? "the nodes are" : "the node is");
+    } else if (o->n_awaited > 0) {
+        ovnha_advise(f, "all awaited nodes are running; if the reason above persists: "
+                        "ovnha accept-loss");
+    } else if (is_split_brain(o->reason)) {
+        ovnha_advise(f, "to compare the nodes and choose the data to keep: ovnha "
+                        "accept-loss; " OVNHA_SEE("Split brain"));
+    } else if (strstr(o->reason, "ovnha accept-loss")) {
+        ovnha_advise(f, "to compare the databases of all nodes: ovnha accept-loss");
+    } else if (failure) {
+        ovnha_by_remedy(f, "fix the cause, then", OVNHA_CLEAN_UP, o->resource);
+    } else {
+        ovnha_advise(f, "check the promotion scores and failures: crm_mon -1 -Arf");
+    }
+}
+
 /* What is known of the cause is in the same sentence. */
 static void say_nobody(const struct ovnha_overview *o, struct ovnha_findings *f)
 {
     static const char code[] = "nobody-promoted";
     const struct ovnha_cli_failure *failure = NULL; /* of a start or a promotion */
-    char awaited[OVNHA_FINDING_TEXT] = "";
-    size_t n_absent = 0;
 
     for (size_t i = 0; i < o->cluster.n_failures && !failure; i++) {
         const struct ovnha_cli_failure *one = &o->cluster.failure[i];
@@ -155,36 +197,18 @@ static void say_nobody(const struct ovnha_overview *o, struct ovnha_findings *f)
             failure = one;
         }
     }
-    for (size_t i = 0; i < o->n_awaited; i++) {
-        const size_t length = strlen(awaited);
-
-        if (!has_answered(o, o->awaited[i])) {
-            snprintf(awaited + length, sizeof awaited - length, "%s %s",
-                     n_absent++ ? "," : "", o->awaited[i]);
-        }
-    }
     if (o->reason[0]) {
-        ovnha_findings_add(f, OVNHA_CRITICAL, code, "", "nobody is promoted: %s%s %s",
+        ovnha_findings_add(f, OVNHA_CRITICAL, code, "", "no node is promoted: %s%s %s",
                            o->self, ovnha_reason_lacks_subject(o->reason) ? "" : ":",
                            o->reason);
     } else if (failure) {
         ovnha_findings_add(f, OVNHA_CRITICAL, code, "",
-                           "nobody is promoted: %s failed on %s: %s", failure->task,
+                           "no node is promoted: %s failed on %s: %s", failure->task,
                            failure->node, failure->reason);
     } else {
-        ovnha_findings_add(f, OVNHA_CRITICAL, code, "", "nobody is promoted");
+        ovnha_findings_add(f, OVNHA_CRITICAL, code, "", "no node is promoted");
     }
-    if (n_absent > 0) {
-        ovnha_advise(f, "start%s; if %s lost for good, see: ovnha accept-loss", awaited,
-                     n_absent > 1 ? "they are" : "it is");
-    } else if (o->n_awaited > 0) {
-        ovnha_advise(f, "all awaited nodes are running; if this lasts, see the reason "
-                        "above and: ovnha accept-loss");
-    } else if (failure) {
-        ovnha_by_remedy(f, "mend what has failed; then", OVNHA_CLEAN_UP, o->resource);
-    } else {
-        ovnha_advise(f, "see: crm_mon -1 -Arf");
-    }
+    advise_on_promotion(o, failure, f);
 }
 
 static void judge_roles(const struct ovnha_overview *o, struct ovnha_findings *f)
@@ -203,22 +227,25 @@ static void judge_roles(const struct ovnha_overview *o, struct ovnha_findings *f
     }
     (void)ovnha_find_several_promoted(f, &o->cluster);
     if (n == 0 && changing) {
-        ovnha_findings_add(f, OVNHA_CRITICAL, "role-moves", "",
-                           "nobody is promoted yet: Pacemaker is at it");
+        ovnha_findings_add(
+            f, OVNHA_CRITICAL, "role-moves", "",
+            "no node is promoted yet: a Pacemaker transition is in progress");
+        ovnha_advise(f, "wait for the transition: crm_resource --wait");
     } else if (n == 0 && ovnha_cli_bars_promotion(target_role)) {
         ovnha_findings_add(f, OVNHA_CRITICAL, "target-role", "",
-                           "nobody is promoted: somebody has set target-role=%s for %s",
+                           "no node is promoted: target-role=%s is set for %s",
                            target_role, o->top);
-        ovnha_by_remedy(f, "to let it serve again", OVNHA_ENABLE, o->top);
+        ovnha_by_remedy(f, "to enable the resource", OVNHA_ENABLE, o->top);
     } else if (n == 0 && (!all_in_sync_are_banned(o) || o->n_awaited > 0)) {
         say_nobody(o, f);
     }
     /* As many as there are hosts for: what is wrong with the others is said of them. */
     if (o->in_bundle && running < o->wanted && running < hosts) {
         ovnha_findings_add(f, OVNHA_WARNING, "stopped", "",
-                           "%s runs in %lld of %lld containers", o->resource,
-                           (long long)running, (long long)o->wanted);
-        ovnha_advise(f, "see why: crm_mon -1 -rf");
+                           "%s runs in %lld of %lld container%s", o->resource,
+                           (long long)running, (long long)o->wanted,
+                           o->wanted == 1 ? "" : "s");
+        ovnha_advise(f, "to find the cause: crm_mon -1 -rf");
     }
 }
 
@@ -231,13 +258,15 @@ static void judge_vip(const struct ovnha_overview *o, struct ovnha_findings *f)
     }
     if (!o->vip_node[0]) {
         ovnha_findings_add(f, OVNHA_CRITICAL, "vip-down", "",
-                           "the virtual address %s is nowhere", o->vip_address);
-        ovnha_advise(f, "see why resource %s does not run: crm_mon -1 -rf", o->vip);
+                           "the virtual IP %s is not running on any node",
+                           o->vip_address);
+        ovnha_advise(f, "to find out why resource %s is stopped: crm_mon -1 -rf", o->vip);
     } else if (strcmp(o->vip_node, promoted->name) != 0) {
         ovnha_findings_add(f, OVNHA_CRITICAL, "vip-elsewhere", o->vip_node,
-                           "the virtual address %s is on %s, and %s is promoted",
+                           "the virtual IP %s is on %s, but %s is promoted",
                            o->vip_address, o->vip_node, promoted->name);
-        ovnha_advise(f, "ovnha doctor says whether %s follows the promoted role", o->vip);
+        ovnha_advise(f, "check that %s is colocated with the promoted role: ovnha doctor",
+                     o->vip);
     }
 }
 
@@ -250,15 +279,15 @@ static void judge_record(const struct ovnha_overview *o, struct ovnha_findings *
     }
     if (!record->generation.uuid[0]) {
         ovnha_findings_add(f, OVNHA_WARNING, "no-generation", "",
-                           "nobody has ever been promoted");
+                           "no node has been promoted since the resource was created");
     } else if (record->in_sync.n == 0) {
-        ovnha_findings_add(f, OVNHA_CRITICAL, "none-in-sync", "", "no copy is in sync");
+        ovnha_findings_add(f, OVNHA_CRITICAL, "none-in-sync", "", "no node is in sync");
+        ovnha_advise(f, "to compare the databases of all nodes: ovnha accept-loss");
     } else if (record->in_sync.n == 1) {
-        ovnha_findings_add(
-            f, OVNHA_WARNING, "one-in-sync", "",
-            "only %s has all of the data: if it is lost, nobody may take over",
-            record->in_sync.member[0].node);
-        ovnha_advise(f, "see below what keeps the others from following");
+        ovnha_findings_add(f, OVNHA_WARNING, "one-in-sync", "",
+                           "only %s is in sync: no failover is possible",
+                           record->in_sync.member[0].node);
+        ovnha_advise(f, "restore a replica, or add a node to the cluster");
     }
 }
 
@@ -281,7 +310,7 @@ static bool object(const struct ovnha_overview *o, const struct ovnha_overview_n
     struct ovnha_findings found = {0};
 
     if (!node->in_cluster) {
-        ovnha_say(&found, OVNHA_WARNING, "%s is no node of the cluster", node->name);
+        ovnha_say(&found, OVNHA_WARNING, "%s is not a cluster node", node->name);
     } else if (!ovnha_find_absence(&found, OVNHA_WARNING, &o->cluster, seen) &&
                !ovnha_find_unmanaged(&found, OVNHA_WARNING, &o->cluster, seen) &&
                !find_ban(o, node, &found) && seen->role != OVNHA_CLI_UNPROMOTED &&
@@ -316,8 +345,8 @@ static bool leaves_enough_members(const struct ovnha_overview *o, const char *ac
         }
     }
     snprintf(why, OVNHA_ERR_SIZE,
-             "%zu of %zu members of the record would be left, and %zu are needed%s%s",
-             left, o->cluster.n_members, (o->cluster.n_members + 1) / 2,
+             "%zu of %zu voters would remain, but a promotion needs %zu%s%s", left,
+             o->cluster.n_members, (o->cluster.n_members + 1) / 2,
              missing[0] ? "; missing: " : "", missing);
     return 2 * left >= o->cluster.n_members;
 }
@@ -346,10 +375,10 @@ static void judge_succession(const struct ovnha_overview *o, struct ovnha_findin
     }
     if (why[0]) {
         ovnha_findings_add(f, OVNHA_WARNING, "no-successor", "",
-                           "if %s were lost now, nobody could take over: %.200s",
-                           active->name, why);
-        ovnha_advise(f,
-                     "mend that; a host that is gone for good: pcs cluster node remove");
+                           "no failover is possible if %s fails: %.200s", active->name,
+                           why);
+        ovnha_advise(f, "restore the nodes named above; if one is lost permanently: pcs "
+                        "cluster node remove NODE --skip-offline");
     }
 }
 

@@ -27,6 +27,50 @@ static bool is_missing(const struct ovnha_overview *o,
            (seen->role == OVNHA_CLI_STOPPED || seen->role == OVNHA_CLI_NOTHING);
 }
 
+/* The node whose servers accept writes, whatever its role in Pacemaker; or NULL. */
+static const struct ovnha_overview_node *find_writable(const struct ovnha_overview *o)
+{
+    for (size_t i = 0; i < o->n_nodes; i++) {
+        if (o->node[i].n_dbs > 0 && strcmp(o->node[i].db[0].state, "active") == 0) {
+            return &o->node[i];
+        }
+    }
+    return NULL;
+}
+
+#define MANUAL_PROMOTION OVNHA_SEE("Manual promotion during maintenance")
+
+#define PROMOTE_MANUALLY                                                                 \
+    "for a manual promotion, run on an in-sync replica: crm_resource --resource %s "     \
+    "--force-promote --force; " MANUAL_PROMOTION
+
+static void by_refresh(const struct ovnha_overview *o, struct ovnha_findings *f)
+{
+    ovnha_advise(f,
+                 "after a manual promotion, have Pacemaker detect the new roles: "
+                 "crm_resource --refresh --resource %s; " MANUAL_PROMOTION,
+                 o->top);
+}
+
+static void judge_management(const struct ovnha_overview *o,
+                             const struct ovnha_overview_node *node,
+                             struct ovnha_findings *f)
+{
+    const struct ovnha_cli_node *promoted = ovnha_cli_cluster_promoted(&o->cluster);
+    const bool has_active = ovnha_cli_cluster_count_promoted(&o->cluster) > 1 ||
+                            (promoted && promoted->online) || find_writable(o);
+
+    if (!ovnha_find_unmanaged(f, OVNHA_WARNING, &o->cluster, node->seen) || has_active) {
+        return;
+    }
+    const char *code = f->finding[f->n - 1].code;
+
+    if (strcmp(code, "maintenance-mode") == 0 || strcmp(code, "unmanaged") == 0) {
+        ovnha_advise(f, PROMOTE_MANUALLY "; or let Pacemaker promote a node",
+                     o->resource);
+    }
+}
+
 /* By Pacemaker's word. */
 static void judge_instance(const struct ovnha_overview *o,
                            const struct ovnha_overview_node *node,
@@ -43,11 +87,13 @@ static void judge_instance(const struct ovnha_overview *o,
                                  : OVNHA_WARNING,
                              &o->cluster, seen);
     (void)ovnha_find_failures(f, OVNHA_WARNING, &o->cluster, seen);
-    (void)ovnha_find_unmanaged(f, OVNHA_WARNING, &o->cluster, seen);
+    judge_management(o, node, f);
     if (is_missing(o, node)) {
         ovnha_find_stopped(f, OVNHA_WARNING, name, o->resource);
     }
-    if (seen->certificate_ends[0]) {
+    if (ovnha_certificate_has_expired(&o->cluster, seen)) {
+        ovnha_find_expired_certificate(f, name, seen->certificate_ends);
+    } else if (seen->certificate_ends[0]) {
         ovnha_find_certificate(f, OVNHA_WARNING, name, seen->certificate_ends);
     }
 }
@@ -59,21 +105,21 @@ static void judge_helper(const struct ovnha_overview *o,
 
     if (node->heard == OVNHA_HEARD_ABSENT && ovnha_overview_runs(o, node)) {
         ovnha_findings_add(f, OVNHA_WARNING, "no-helper", name,
-                           "no resident helper is heard from %s", name);
+                           "the daemon on %s is unreachable", name);
         ovnha_advise(f,
-                     "a monitor starts it again; if %s is off, and Pacemaker takes it "
-                     "for online: stonith_admin --confirm %s",
+                     "the next monitor restarts the daemon; only if you have verified "
+                     "that %s is off: stonith_admin --confirm %s",
                      name, name);
     } else if (node->heard == OVNHA_HEARD_OLDER) {
-        ovnha_findings_add(
-            f, OVNHA_FINE, "older-helper", name,
-            "the daemon on %s is of another version, or has not reported yet", name);
+        ovnha_findings_add(f, OVNHA_FINE, "older-helper", name,
+                           "the daemon on %s has another version or has not reported yet",
+                           name);
     } else if (node->heard == OVNHA_HEARD_SILENT) {
         ovnha_findings_add(f, OVNHA_WARNING, "silent-helper", name,
-                           "the helper on %s does not answer", name);
+                           "the daemon on %s is not responding", name);
         ovnha_advise(f,
-                     "look again: while a node is being lost, nobody can; if it stays "
-                     "so, see whether %s is overloaded, or its disk hangs",
+                     "daemons pause while Corosync detects a lost node; if this warning "
+                     "persists, check the load and disk of %s: vmstat 1",
                      name);
     }
 }
@@ -81,58 +127,99 @@ static void judge_helper(const struct ovnha_overview *o,
 /* What a server is to do. */
 enum duty { TO_SERVE, TO_FOLLOW, TO_WAIT };
 
-static void judge_server(const char *node, const struct ovnha_overview_db *db,
-                         enum duty duty, bool managed, struct ovnha_findings *f)
+static void by_server_log(const char *node, struct ovnha_findings *f)
 {
+    ovnha_advise(f, "if this persists, run on %s: tail /var/log/ovn/ovsdb-server-*.log",
+                 node);
+}
+
+/* A server whose mode is not the one of its node's role. */
+static void find_wrong_mode(const struct ovnha_overview *o,
+                            const struct ovnha_overview_node *node,
+                            const struct ovnha_overview_db *db, bool active,
+                            struct ovnha_findings *f)
+{
+    ovnha_findings_add(
+        f, active ? OVNHA_CRITICAL : OVNHA_WARNING, active ? "not-active" : "not-backup",
+        node->name, "%s is %s in Pacemaker, but its %s server is in %s mode", node->name,
+        active ? "promoted" : "not promoted", db->name, db->state);
+    if (node->seen->managed) {
+        ovnha_advise(f, "the next monitor recovers the instance; to find the cause: "
+                        "ovnha timeline");
+    } else if (find_writable(o)) {
+        by_refresh(o, f);
+    } else {
+        ovnha_advise(f, PROMOTE_MANUALLY, o->resource);
+    }
+}
+
+static void judge_service(const struct ovnha_overview *o,
+                          const struct ovnha_overview_node *host,
+                          const struct ovnha_overview_db *db, enum duty duty,
+                          struct ovnha_findings *f)
+{
+    const char *node = host->name;
     const bool active = duty == TO_SERVE;
     const enum ovnha_severity severity = active ? OVNHA_CRITICAL : OVNHA_WARNING;
     const bool busy = strcmp(db->stalled, "busy") == 0;
 
     if (strcmp(db->presence, "running") != 0) {
-        ovnha_findings_add(f, severity, "server-absent", node,
-                           "the %s server on %s is %s", db->name, node, db->presence);
+        ovnha_findings_add(
+            f, severity, "server-absent", node, "the %s server on %s %s", db->name, node,
+            strcmp(db->presence, "absent") == 0    ? "is not running"
+            : strcmp(db->presence, "foreign") == 0 ? "was not started by this resource"
+                                                   : "is in an unknown state");
     } else if (!db->answered) {
         ovnha_findings_add(f, busy ? OVNHA_WARNING : severity,
                            busy ? "server-busy" : "server-silent", node,
                            "the %s server on %s %s", db->name, node,
-                           busy ? "is busy, and does not answer yet"
-                           : strcmp(db->stalled, "hung") == 0 ? "hangs"
-                                                              : "does not answer");
-    } else if (active && strcmp(db->state, "active") != 0) {
-        ovnha_findings_add(f, OVNHA_CRITICAL, "not-active", node,
-                           "%s is promoted, and its %s server is %s", node, db->name,
-                           db->state);
-        if (!managed) {
-            ovnha_advise(f, "if the role was moved manually: crm_resource --refresh");
-        }
+                           busy ? "is busy and has not responded yet"
+                           : strcmp(db->stalled, "hung") == 0 ? "is hung"
+                                                              : "is not responding");
+    } else if (strcmp(db->state, active ? "active" : "backup") != 0) {
+        find_wrong_mode(o, host, db, active, f);
+        return;
     } else if (active && !db->clients[0]) {
         ovnha_findings_add(
             f, OVNHA_CRITICAL, "not-listening", node,
-            "the %s server on %s, which is promoted, does not listen to clients",
-            db->name, node);
-    } else if (!active && strcmp(db->state, "backup") != 0) {
-        ovnha_findings_add(f, OVNHA_WARNING, "not-backup", node,
-                           "%s is not promoted, and its %s server is %s", node, db->name,
-                           db->state);
+            "the %s server on the active node %s is not listening for clients", db->name,
+            node);
     } else if (duty == TO_FOLLOW && strcmp(db->link, "replicating") != 0) {
         ovnha_findings_add(f, OVNHA_WARNING, "not-replicating", node,
-                           "the %s server on %s has no session with %s", db->name, node,
-                           db->source[0] ? db->source : "anybody");
+                           "the %s server on %s is not replicating from %s", db->name,
+                           node, db->source[0] ? db->source : "any node");
+    } else {
+        return;
     }
+    by_server_log(node, f);
+}
+
+static void judge_server(const struct ovnha_overview *o,
+                         const struct ovnha_overview_node *host,
+                         const struct ovnha_overview_db *db, enum duty duty,
+                         struct ovnha_findings *f)
+{
+    const char *node = host->name;
+
+    judge_service(o, host, db, duty, f);
     if (db->lag_ms >= OVNHA_PROGRESS_LIMIT_MS) {
         ovnha_findings_add(f, OVNHA_WARNING, "lag", node,
-                           "the %s server on %s has lacked what it was sent for %lld s",
-                           db->name, node, (long long)db->lag_ms / 1000);
+                           "%s replication on %s is %lld s behind", db->name, node,
+                           (long long)db->lag_ms / 1000);
+        ovnha_advise(f, "check the network, and the load and disk of %s: vmstat 1", node);
     }
     if (db->unwritable) {
-        ovnha_findings_add(f, severity, "disk", node,
-                           "the %s server on %s cannot write: %s", db->name, node,
+        ovnha_findings_add(f, duty == TO_SERVE ? OVNHA_CRITICAL : OVNHA_WARNING, "disk",
+                           node, "the %s server on %s cannot write: %s", db->name, node,
                            db->file_trouble);
-        ovnha_advise(f, "make room on the disk of %s that has the databases", node);
+        ovnha_advise(f, "free space on the database disk of %s: df -h /var/lib/ovn",
+                     node);
     } else if (db->file_trouble[0] && (!db->damage.file[0] || db->damage.repaired)) {
-        ovnha_findings_add(f, OVNHA_WARNING, "file", node, "the %s file on %s: %s",
-                           db->name, node, db->file_trouble);
-        ovnha_advise(f, "see the log of %s, and whether its disk is full", node);
+        ovnha_findings_add(f, OVNHA_WARNING, "file", node,
+                           "the %s database file on %s has a problem: %s", db->name, node,
+                           db->file_trouble);
+        ovnha_advise(f, "check the system log and the disk of %s: df -h /var/lib/ovn",
+                     node);
     }
 }
 
@@ -172,14 +259,24 @@ static void judge_damage(const struct ovnha_overview *o, const char *node,
                        damage->problem, damage->repaired ? " and has been repaired" : "");
     if (damage->repaired) {
         ovnha_advise(
-            f, "check the disk of %s, then clear this warning there with: rm %.300s",
+            f, "check the disk of %s, then clear this warning on that node: rm %.300s",
             node, damage->preserved[0] ? damage->preserved : damage->report);
     } else if (o->cluster_known && !ovnha_cli_cluster_promoted(&o->cluster)) {
-        ovnha_advise(f, "start a node that has an intact file; if there is none, see "
-                        "\"Damaged database file\" in the handbook");
+        ovnha_advise(f, "start a node that has an intact file; if there is none: ovnha "
+                        "accept-loss; " OVNHA_SEE("Damaged database file"));
     } else {
         ovnha_advise(
-            f, "the repair is automatic; if this warning stays, see the log of %s", node);
+            f,
+            "the repair is automatic; if this warning persists: ovnha verify; " OVNHA_SEE(
+                "Damaged database file"));
+    }
+}
+
+static void set_db(struct ovnha_findings *f, size_t first,
+                   const struct ovnha_overview_db *db)
+{
+    for (size_t i = first; i < f->n; i++) {
+        f->finding[i].db = db->name;
     }
 }
 
@@ -194,25 +291,32 @@ static void judge_copy(const struct ovnha_overview *o,
     const bool runs = ovnha_overview_runs(o, node), changes = node->seen->pending_op[0];
 
     for (size_t i = 0; i < node->n_dbs && runs && !changes; i++) {
-        judge_server(node->name, &node->db[i], duty, node->seen->managed, f);
+        const size_t first = f->n;
+
+        judge_server(o, node, &node->db[i], duty, f);
+        set_db(f, first, &node->db[i]);
     }
     for (size_t i = 0; i < node->n_dbs; i++) {
+        const size_t first = f->n;
+
         judge_open_files(node->name, &node->db[i], active, f);
         judge_damage(o, node->name, &node->db[i].damage, f);
+        set_db(f, first, &node->db[i]);
     }
     /* A northd that computes does not say what it is, and is not in trouble. */
     if (node->heard == OVNHA_HEARD_ALL && !changes && active && node->manages_northd &&
         (strcmp(node->northd, "absent") == 0 || strcmp(node->northd, "paused") == 0)) {
         ovnha_findings_add(
             f, OVNHA_CRITICAL, "northd", node->name,
-            "ovn-northd is %s on %s, which is promoted: no change takes effect",
-            node->northd, node->name);
+            "ovn-northd is %s on the active node %s: Northbound changes are not applied",
+            strcmp(node->northd, "absent") == 0 ? "not running" : "paused", node->name);
         if (node->seen->managed) {
             ovnha_advise(f,
-                         "it is started again within seconds; if not, see its log on %s",
+                         "ovn-northd is restarted within seconds; otherwise, on %s: tail "
+                         "/var/log/ovn/ovn-northd.log",
                          node->name);
         } else {
-            ovnha_advise(f, "nothing is started while %s is not managed on %s",
+            ovnha_advise(f, "ovn-northd is not restarted until %s is managed again on %s",
                          o->resource, node->name);
         }
     }
@@ -222,10 +326,11 @@ static void judge_copy(const struct ovnha_overview *o,
     }
     if (node->set_aside > 0) {
         ovnha_findings_add(f, OVNHA_WARNING, "set-aside", node->name,
-                           "%lld database%s with lost changes %s set aside on %s",
-                           (long long)node->set_aside, node->set_aside == 1 ? "" : "s",
-                           node->set_aside == 1 ? "is" : "are", node->name);
-        ovnha_advise(f, "on %s: ovnha salvage", node->name);
+                           "%s has %lld preserved database%s with changes that were lost "
+                           "in a failover or split brain",
+                           node->name, (long long)node->set_aside,
+                           node->set_aside == 1 ? "" : "s");
+        ovnha_advise(f, "to review the changes, run on %s: ovnha salvage", node->name);
     }
 }
 

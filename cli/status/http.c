@@ -101,15 +101,15 @@ enum ovnha_result ovnha_http_address(const char *text, bool wanted,
         ovnha_addr_parse(plain, address, &family, NULL) != OVNHA_OK || number < 0 ||
         number > UINT16_MAX) {
         return ovnha_fail(err, OVNHA_ERR_INVALID,
-                          "cannot listen on '%s': say [ADDRESS:]PORT, as 9176 or "
-                          "[::1]:9176",
+                          "invalid --listen '%s': expected [ADDRESS:]PORT, such as 9176 "
+                          "or [::1]:9176",
                           text);
     }
     *port = (uint16_t)number;
     if (!wanted && strncmp(address, "127.", 4) != 0 && strcmp(address, "::1") != 0) {
         return ovnha_fail(err, OVNHA_ERR_INVALID,
-                          "others reach %s, and anybody of them could read this: if that "
-                          "is wanted, say --public",
+                          "%s is not a loopback address: use --public to serve metrics "
+                          "to other hosts without authentication",
                           address);
     }
     return OVNHA_OK;
@@ -180,13 +180,13 @@ static _Noreturn void serve_client(const struct server *server, struct client *s
     static const struct {
         const char *status, *body;
     } answers[] = {
-        [OVNHA_HTTP_MORE] = {"400 Bad Request", "too long\n"},
-        [OVNHA_HTTP_PAGE] = {"500 Internal Server Error", "nobody can look\n"},
-        [OVNHA_HTTP_NOT_FOUND] = {"404 Not Found", "there is only /metrics\n"},
-        [OVNHA_HTTP_NOT_ALLOWED] = {"405 Method Not Allowed", "there is only GET\n"},
-        [OVNHA_HTTP_NONSENSE] = {"400 Bad Request", "that is no HTTP/1\n"},
+        [OVNHA_HTTP_MORE] = {"400 Bad Request", "request too long\n"},
+        [OVNHA_HTTP_PAGE] = {"500 Internal Server Error", "cannot collect metrics\n"},
+        [OVNHA_HTTP_NOT_FOUND] = {"404 Not Found", "only /metrics is available\n"},
+        [OVNHA_HTTP_NOT_ALLOWED] = {"405 Method Not Allowed", "only GET is supported\n"},
+        [OVNHA_HTTP_NONSENSE] = {"400 Bad Request", "invalid HTTP/1 request\n"},
     };
-    static const char late[] = "it takes too long to look\n";
+    static const char late[] = "timed out collecting metrics\n";
 
     signal(SIGALRM, end_client);
     alarm(PATIENCE_S);
@@ -306,7 +306,7 @@ void ovnha_http_serve(const char *address, uint16_t port, const char *path,
                              MAP_SHARED, server.memory, 0);
     }
     if (!server.shared || server.shared == MAP_FAILED) {
-        (void)ovnha_fail_errno(err, errno, "no memory for the page");
+        (void)ovnha_fail_errno(err, errno, "cannot allocate memory for the metrics");
         return;
     }
     server.fd = listen_on(address, port);

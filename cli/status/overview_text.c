@@ -7,33 +7,29 @@
 #include <string.h>
 
 #include "cli/base/stamp.h"
+#include "cli/view/judge.h"
+#include "fold.h"
+#include "text.h"
 #include "values.h"
 
-#define RED    "\033[31m"
-#define GREEN  "\033[32m"
-#define YELLOW "\033[33m"
-#define BOLD   "\033[1m"
-#define PLAIN  "\033[0m"
+#define LABEL_WIDTH 12
 
 struct page {
     FILE *out;
     bool colour;
+    bool all; /* also the folded findings and the databases */
     size_t n; /* values of what is printed now */
     struct ovnha_value value[OVNHA_VALUES_MAX];
 };
 
-static void put(const struct page *page, const char *colour, const char *text)
+static void put(const struct page *page, enum ovnha_style style, const char *text)
 {
-    if (page->colour) {
-        fprintf(page->out, "%s%s" PLAIN, colour, text);
-    } else {
-        fputs(text, page->out);
-    }
+    ovnha_text_put(page->out, page->colour, style, text);
 }
 
 static void label(const struct page *page, const char *text)
 {
-    fprintf(page->out, "%-12s ", text);
+    fprintf(page->out, "%-*s ", LABEL_WIDTH, text);
 }
 
 /*
@@ -43,17 +39,6 @@ static void label(const struct page *page, const char *text)
  */
 
 #define ENDS "#@~}"
-
-static void put_size(const struct page *page, double size)
-{
-    static const char *const units[] = {"B", "kB", "MB", "GB", "TB"};
-    size_t unit = 0;
-
-    for (; size >= 999.5 && unit + 1 < sizeof units / sizeof units[0]; unit++) {
-        size /= 1000;
-    }
-    fprintf(page->out, unit && size < 9.95 ? "%.1f %s" : "%.0f %s", size, units[unit]);
-}
 
 static const struct ovnha_datum *find(const struct page *page, const char *key)
 {
@@ -81,16 +66,16 @@ static void put_value(const struct page *page, const char *key)
         }
     } else if (how == '~') {
         fprintf(page->out, "%.8s", datum->text);
-    } else if (datum->type == JSON_STRING) { /* one that is as it should be is green */
-        put(page, datum->sampled && datum->number > 0 ? GREEN : PLAIN, datum->text);
+    } else if (datum->type == JSON_STRING) {
+        fputs(datum->text, page->out);
     } else if (datum->type == JSON_TRUE || datum->type == JSON_FALSE) {
-        put(page, datum->type == JSON_TRUE ? GREEN : RED,
+        put(page, datum->type == JSON_TRUE ? OVNHA_GREEN : OVNHA_RED,
             datum->type == JSON_TRUE ? "yes" : "no");
     } else if (how == '@') {
         ovnha_stamp_local((int64_t)datum->number * 1000, text);
         fputs(text, page->out);
     } else if (how == '#') {
-        put_size(page, datum->number);
+        fputs(ovnha_text_size(datum->number).text, page->out);
     } else {
         fprintf(page->out, "%.0f", datum->number);
     }
@@ -126,72 +111,8 @@ static void put_line(const struct page *page, const char *line)
 }
 
 /*
- * Nodes.
+ * Databases.
  */
-
-static void print_role(const struct page *page, const struct ovnha_overview_node *node)
-{
-    const struct ovnha_cli_node *seen = node->seen;
-
-    if (seen->pending && !seen->unclean) {
-        put(page, YELLOW, "joining");
-    } else if (node->in_cluster && !seen->online) {
-        put(page, RED, seen->unclean ? "offline, and to be fenced" : "offline");
-    } else if (seen->pending_op[0]) {
-        put(page, YELLOW, seen->pending_op);
-    } else if (seen->role != OVNHA_CLI_NOTHING) {
-        put_line(page, "{role}");
-    } else {
-        put_line(page, node->serving ? "serves" : node->copy[0] ? "{copy}" : "not known");
-    }
-}
-
-/* What is not as it should be. */
-static void print_conditions(const struct page *page)
-{
-    static const struct {
-        const char *key;
-        bool is;
-        const char *text;
-    } conditions[] = {
-        {"standby", true, ", standby"},
-        {"maintenance", true, ", maintenance"},
-        {"managed", false, ", unmanaged"},
-        {"in_sync", false, ", not in sync"},
-        {"restarting", true, ", restarts a server in place"},
-        {"failcount", true, ", has failed"},
-        {"banned_by", true, ", banned"},
-    };
-
-    for (size_t i = 0; i < sizeof conditions / sizeof conditions[0]; i++) {
-        const struct ovnha_datum *datum = find(page, conditions[i].key);
-        const bool is = datum->type == JSON_STRING || datum->number > 0;
-
-        if (datum->type != JSON_NULL && is == conditions[i].is) {
-            put(page, YELLOW, conditions[i].text);
-        }
-    }
-}
-
-static void print_node(struct page *page, const struct ovnha_overview *o,
-                       const struct ovnha_overview_node *node)
-{
-    char name[OVNHA_NODE_SIZE + 8];
-
-    page->n = ovnha_values_of_node(o, node, page->value);
-    snprintf(name, sizeof name, "%-12s ", node->name);
-    put(page, BOLD, name);
-    print_role(page, node);
-    print_conditions(page);
-    put_line(page, "[, score {score}]");
-    put_line(page, node->northd_costly
-                       ? "[, northd {northd} (it costs too much while it waits)]"
-                       : "[, northd {northd}]");
-    if (node->heard == OVNHA_HEARD_SILENT || node->heard == OVNHA_HEARD_OLDER) {
-        put_line(page, ", {helper}");
-    }
-    fputc('\n', page->out);
-}
 
 static void print_db(struct page *page, const struct ovnha_overview_db *db)
 {
@@ -200,9 +121,11 @@ static void print_db(struct page *page, const struct ovnha_overview_db *db)
     page->n = ovnha_values_of_db(db, page->value);
     fprintf(page->out, "  %-10s ", db->name);
     if (strcmp(db->presence, "running") != 0) {
-        put(page, RED, db->presence);
+        put(page, OVNHA_RED,
+            strcmp(db->presence, "absent") == 0 ? "not running" : db->presence);
     } else if (!db->answered) {
-        put(page, RED, strcmp(db->stalled, "busy") == 0 ? "is busy" : "does not answer");
+        put(page, OVNHA_RED,
+            strcmp(db->stalled, "busy") == 0 ? "busy" : "not responding");
     } else {
         put_line(page, follows ? "{state} of {source}, {link}[, {lag_bytes#} behind]"
                                : "{state}");
@@ -212,60 +135,168 @@ static void print_db(struct page *page, const struct ovnha_overview_db *db)
     put_line(page, "[, clients {clients}][, replicas {replicas}]\n");
 }
 
+static void print_dbs(struct page *page, const struct ovnha_overview *o)
+{
+    const char *gap = "\n";
+
+    for (size_t i = 0; i < o->n_nodes; i++) {
+        if (o->node[i].n_dbs > 0) {
+            fputs(gap, page->out);
+            put(page, OVNHA_BOLD, o->node[i].name);
+            fputc('\n', page->out);
+            gap = "";
+        }
+        for (size_t d = 0; d < o->node[i].n_dbs; d++) {
+            print_db(page, &o->node[i].db[d]);
+        }
+    }
+}
+
 /*
- * What is wrong.
+ * Root causes.
  */
 
-static void print_finding(const struct page *page,
-                          const struct ovnha_finding *finding)
+static void print_labelled(const struct page *page, const char *name, const char *text)
 {
-    const bool fine = finding->severity == OVNHA_FINE;
-    const struct ovnha_next next = ovnha_finding_next(finding);
-    char title[16];
+    label(page, name);
+    fprintf(page->out, "%s\n", text);
+}
 
-    snprintf(title, sizeof title, "%-12s ",
-             fine ? "note" : ovnha_severities[finding->severity].status);
-    put(page, fine ? PLAIN : finding->severity == OVNHA_CRITICAL ? RED : YELLOW, title);
-    fprintf(page->out, "%s\n", finding->text);
-    if (next.text[0]) {
+static void print_next_step(const struct page *page, const struct ovnha_finding *finding)
+{
+    if (finding->advice[0] || finding->pcs[0]) {
         label(page, "next step");
-        fprintf(page->out, "%s\n", next.text);
+        fprintf(page->out, "%s%s%s\n", finding->advice,
+                finding->advice[0] && finding->pcs[0] ? ": " : "", finding->pcs);
+    }
+    if (ovnha_finding_has_crm(finding)) {
+        print_labelled(page, "with crmsh", finding->crm);
+    }
+}
+
+/* The other nodes and databases that have the same finding. */
+static void print_repetitions(const struct page *page,
+                              const struct ovnha_findings *findings,
+                              const struct ovnha_folding *folding, size_t root)
+{
+    size_t n = 0;
+
+    for (size_t i = 0; i < findings->n; i++) {
+        const struct ovnha_finding *one = &findings->finding[i];
+
+        if (i == root || folding->root[i] != root ||
+            strcmp(one->code, findings->finding[root].code) != 0) {
+            continue;
+        }
+        if (n++ == 0) {
+            label(page, "also on");
+        }
+        fprintf(page->out, "%s%s", n > 1 ? ", " : "", one->node);
+        if (one->db) {
+            fprintf(page->out, " (%s)", one->db);
+        }
+    }
+    fputs(n > 0 ? "\n" : "", page->out);
+}
+
+static void print_impacts(const struct page *page, const struct ovnha_findings *findings,
+                          const struct ovnha_folding *folding, size_t root)
+{
+    for (size_t i = 0; i < findings->n; i++) {
+        if (folding->root[i] == root && folding->impact[i]) {
+            print_labelled(page, findings->finding[i].failure ? "cause" : "impact",
+                           folding->impact[i]);
+        }
+    }
+}
+
+static void print_cause(const struct page *page, const struct ovnha_findings *findings,
+                        const struct ovnha_folding *folding, size_t root)
+{
+    const enum ovnha_severity severity = folding->severity[root];
+    const char *title =
+        severity == OVNHA_FINE ? "note" : ovnha_severities[severity].status;
+
+    fputc('\n', page->out);
+    put(page, severity == OVNHA_FINE ? OVNHA_PLAIN : ovnha_text_style(severity), title);
+    fprintf(page->out, "%*s %s\n", LABEL_WIDTH - (int)strlen(title), "",
+            findings->finding[root].text);
+    if (!page->all) {
+        print_repetitions(page, findings, folding, root);
+        print_impacts(page, findings, folding, root);
+    }
+    print_next_step(page, &findings->finding[root]);
+    for (size_t i = 0; i < findings->n && page->all; i++) {
+        if (i != root && folding->root[i] == root) {
+            print_labelled(page, "related", findings->finding[i].text);
+            print_next_step(page, &findings->finding[i]);
+        }
+    }
+}
+
+/*
+ * The whole page.
+ */
+
+static void print_summary(struct page *page, const struct ovnha_overview *o,
+                          const struct ovnha_findings *findings)
+{
+    const char *const lines[] = {
+        "quorum       {cluster.quorate}[, DC {cluster.coordinator}]\n",
+        "generation   {record.generation~}, number {record.number}, started by "
+        "{record.active}\n",
+        "in sync      {record.in_sync}\n",
+        "out of sync  {record.leaving} (pending removal from the in-sync set)\n",
+        "promotion    in progress on {record.attempt}\n",
+        o->vip_node[0] ? "vip          {vip.address} on {vip.node} ({vip.resource})\n"
+                       : "vip          {vip.address} is stopped ({vip.resource})\n",
+        "last change  {last_change.at@}: {last_change.node} was promoted[: "
+        "{last_change.why}]\n",
+        !o->serving ? "this node    {judgement.reason}\n"
+        : ovnha_reason_lacks_subject(o->reason)
+            ? "this node    is active and {judgement.reason}\n"
+            : "this node    is active; {judgement.reason}\n",
+    };
+
+    page->n = ovnha_values_of_all(o, findings, page->value);
+    fputc('\n', page->out);
+    for (size_t i = 0; i < sizeof lines / sizeof lines[0]; i++) {
+        put_line(page, lines[i]);
+    }
+}
+
+static void print_page(struct page *page, const struct ovnha_overview *o,
+                       const struct ovnha_findings *findings)
+{
+    struct ovnha_folding folding;
+
+    ovnha_fold(o, findings, &folding);
+    ovnha_print_verdict(page->out, page->colour, o, findings->worst, folding.n_problems);
+    ovnha_print_node_table(page->out, page->colour, o);
+    for (size_t i = 0; i < folding.n_causes; i++) {
+        print_cause(page, findings, &folding, folding.cause[i]);
+    }
+    print_summary(page, o, findings);
+
+    const size_t n_folded = findings->n - folding.n_causes;
+
+    if (page->all) {
+        print_dbs(page, o);
+    } else if (n_folded > 0) {
+        label(page, "not shown");
+        fprintf(page->out, "%zu related finding%s: ovnha status --all\n", n_folded,
+                n_folded == 1 ? "" : "s");
     }
 }
 
 void ovnha_overview_print(FILE *out, const struct ovnha_overview *o,
                           const struct ovnha_findings *findings, bool colour)
 {
-    const char *const lines[] = {
-        "resource     {resource}\n",
-        "quorum       {cluster.quorate}[, coordinator {cluster.coordinator}]\n",
-        "generation   {record.generation~}, number {record.number}, opened by "
-        "{record.active}\n",
-        "in sync      {record.in_sync}\n",
-        "leaving      {record.leaving}\n",
-        "attempt      {record.attempt} is being promoted\n",
-        o->vip_node[0] ? "vip          {vip.address} on {vip.node} ({vip.resource})\n"
-                       : "vip          {vip.address} is nowhere ({vip.resource})\n",
-        "last change  {last_change.at@}: {last_change.node} was promoted[: "
-        "{last_change.why}]\n",
-        o->serving ? "this node    serves and {judgement.reason}\n"
-                   : "this node    {judgement.reason}\n",
-    };
-    struct page page = {.out = out, .colour = colour};
+    print_page(&(struct page){.out = out, .colour = colour}, o, findings);
+}
 
-    page.n = ovnha_values_of_all(o, findings, page.value);
-    for (size_t i = 0; i < sizeof lines / sizeof lines[0]; i++) {
-        put_line(&page, lines[i]);
-    }
-    fputc('\n', out);
-    for (size_t i = 0; i < o->n_nodes; i++) {
-        print_node(&page, o, &o->node[i]);
-        for (size_t d = 0; d < o->node[i].n_dbs; d++) {
-            print_db(&page, &o->node[i].db[d]);
-        }
-    }
-    fputs(findings->n > 0 ? "\n" : "", out);
-    for (size_t i = 0; i < findings->n; i++) {
-        print_finding(&page, &findings->finding[i]);
-    }
+void ovnha_overview_print_all(FILE *out, const struct ovnha_overview *o,
+                              const struct ovnha_findings *findings, bool colour)
+{
+    print_page(&(struct page){.out = out, .colour = colour, .all = true}, o, findings);
 }

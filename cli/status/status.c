@@ -8,23 +8,31 @@
 #include <poll.h>
 #include <signal.h>
 #include <stdlib.h>
+#include <string.h>
 #include <termios.h>
 #include <unistd.h>
 
 #include "cli/view/overview.h"
 
+static bool uses_colour(void)
+{
+    const char *no_colour = getenv("NO_COLOR"), *terminal = getenv("TERM");
+
+    return isatty(STDOUT_FILENO) && !(no_colour && *no_colour) &&
+           !(terminal && strcmp(terminal, "dumb") == 0);
+}
+
 int ovnha_cli_show(FILE *out, const struct ovnha_cli *cli,
                    const struct ovnha_overview *overview)
 {
-    const char *no_colour = getenv("NO_COLOR");
-    const bool colour = isatty(STDOUT_FILENO) && !(no_colour && *no_colour);
     struct ovnha_findings findings;
 
     ovnha_overview_judge(overview, &findings);
     if (cli->json) {
         ovnha_cli_json_print(out, ovnha_overview_to_json(overview, &findings));
     } else if (overview->cluster_known || overview->helper_known) {
-        ovnha_overview_print(out, overview, &findings, colour);
+        (cli->all ? ovnha_overview_print_all
+                  : ovnha_overview_print)(out, overview, &findings, uses_colour());
     } else {
         fprintf(out == stdout ? stderr : out, "ovnha: %s\novnha: %s\n",
                 overview->helper_trouble, overview->cluster_trouble);
@@ -111,8 +119,8 @@ static int watch(const struct ovnha_cli *cli)
     int code;
 
     if (!isatty(STDOUT_FILENO) || tcgetattr(STDIN_FILENO, &before) != 0) {
-        fprintf(stderr, "ovnha: --watch takes a terminal; without one, call ovnha status "
-                        "again and again\n");
+        fprintf(stderr, "ovnha: --watch requires a terminal; in a script, run ovnha "
+                        "status in a loop\n");
         return EXIT_UNKNOWN;
     }
     for (size_t i = 0; i < sizeof signals / sizeof signals[0]; i++) {

@@ -45,21 +45,20 @@ static enum ovnha_result choose(struct ovnha_cli_cluster *cluster, const char *n
     }
     cluster->db = NULL;
     if (n > 1) {
-        return ovnha_fail(
-            err, OVNHA_ERR_MISSING,
-            "the cluster has %zu resources of ocf:ovnha:ovndb-servers: name "
-            "one with --resource",
-            n);
+        return ovnha_fail(err, OVNHA_ERR_MISSING,
+                          "the cluster has %zu ocf:ovnha:ovndb-servers resources: select "
+                          "one with --resource",
+                          n);
     }
     if (stock) {
         return ovnha_fail(
             err, OVNHA_ERR_MISSING,
-            "%s runs OVN's own agent, ocf:ovn:ovndb-servers: doc/migration.md has "
-            "the commands that put ocf:ovnha:ovndb-servers in its place",
+            "%s uses the stock agent, ocf:ovn:ovndb-servers: to replace it with "
+            "ocf:ovnha:ovndb-servers, see doc/migration.md",
             stock->id);
     }
     return ovnha_fail(err, OVNHA_ERR_MISSING,
-                      "the cluster has no resource %s%s%sof ocf:ovnha:ovndb-servers "
+                      "the cluster has no resource %s%s%sof type ocf:ovnha:ovndb-servers "
                       "(see: crm_mon -1)",
                       name ? "'" : "", name ? name : "", name ? "' " : "");
 }
@@ -94,8 +93,8 @@ enum ovnha_result ovnha_cli_cluster_parse(const char *mon, const char *cib,
     documents->mon = ovnha_xml_parse(mon);
     documents->cib = ovnha_xml_parse(cib);
     if (!documents->mon || !documents->cib) {
-        return ovnha_fail(err, OVNHA_ERR_PROTOCOL, "%s is no XML",
-                          documents->mon ? "the CIB" : "what crm_mon prints");
+        return ovnha_fail(err, OVNHA_ERR_PROTOCOL, "%s is not valid XML",
+                          documents->mon ? "the CIB" : "the output of crm_mon");
     }
     ovnha_cli_read_cib(xmlDocGetRootElement(documents->cib), cluster);
     const enum ovnha_result result = choose(cluster, resource, err);
@@ -118,10 +117,11 @@ static enum ovnha_result ask(const char *const *argv, struct ovnha_cli_limit lim
         ovnha_spawn_capture(&spawn, text, OUTPUT_LIMIT, limit.deadline, err);
 
     if (result == OVNHA_ERR_REFUSED) {
-        ovnha_err_wrap(err, geteuid() == 0
-                                ? "Pacemaker does not answer; does it run on this node?"
-                                : "Pacemaker does not answer; this takes root or a "
-                                  "member of the group haclient");
+        ovnha_err_wrap(err,
+                       geteuid() == 0
+                           ? "cannot query Pacemaker; check that it runs on this node"
+                           : "cannot query Pacemaker; run this command as root or "
+                             "as a member of the group haclient");
     }
     return result;
 }

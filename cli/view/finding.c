@@ -72,7 +72,7 @@ static const struct {
     [OVNHA_END_MAINTENANCE_MODE] = {"pcs property set maintenance-mode=false",
                                     "crm configure property maintenance-mode=false"},
     [OVNHA_END_MAINTENANCE] = {"pcs node unmaintenance ", "crm node ready "},
-    [OVNHA_END_STANDBY] = {"pcs node unstandby ", "crm node online "},
+    [OVNHA_END_STANDBY] = {"ovnha unstandby ", "ovnha unstandby "},
     [OVNHA_MANAGE] = {"pcs resource manage ", "crm resource manage "},
     [OVNHA_CLEAN_UP] = {"pcs resource cleanup ", "crm resource cleanup "},
     [OVNHA_DELETE_CONSTRAINT] = {"pcs constraint delete ", "crm configure delete "},
@@ -87,13 +87,18 @@ void ovnha_by_remedy(struct ovnha_findings *findings, const char *when,
     ovnha_by_crm(findings, "%s%s", commands[remedy].crm, name);
 }
 
+bool ovnha_finding_has_crm(const struct ovnha_finding *finding)
+{
+    return finding->crm[0] && strcmp(finding->crm, finding->pcs) != 0;
+}
+
 struct ovnha_next ovnha_finding_next(const struct ovnha_finding *finding)
 {
     struct ovnha_next next;
-    const bool by_command = finding->pcs[0];
+    const bool by_command = finding->pcs[0], has_crm = ovnha_finding_has_crm(finding);
 
     snprintf(next.text, sizeof next.text, "%s%s%s%s%s", finding->advice,
              by_command && finding->advice[0] ? ": " : "", finding->pcs,
-             by_command ? ", or: " : "", finding->crm);
+             by_command && has_crm ? ", or: " : "", has_crm ? finding->crm : "");
     return next;
 }

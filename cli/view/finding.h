@@ -2,6 +2,7 @@
 #ifndef OVNHA_CLI_VIEW_FINDING_H
 #define OVNHA_CLI_VIEW_FINDING_H
 
+#include <stdbool.h>
 #include <stddef.h>
 #include <stdio.h>
 
@@ -26,6 +27,8 @@ extern const struct ovnha_severity_words ovnha_severities[];
 
 #define OVNHA_FINDING_TEXT 700
 
+struct ovnha_cli_failure;
+
 struct ovnha_finding {
     enum ovnha_severity severity;    /* FINE: worth a word */
     const char *code;                /* for programs; never changes its meaning */
@@ -34,6 +37,10 @@ struct ovnha_finding {
     char advice[OVNHA_FINDING_TEXT]; /* what to do, or when to type the command; or "" */
     char pcs[OVNHA_FINDING_TEXT];    /* the command, or "" */
     char crm[OVNHA_FINDING_TEXT];
+
+    /* The subject, for cli/status/fold.h.  Both belong to the overview. */
+    const char *db;                          /* "nb"; NULL: not about one database */
+    const struct ovnha_cli_failure *failure; /* NULL: not about a failed action */
 };
 
 #define OVNHA_FINDINGS_MAX 64
@@ -90,5 +97,8 @@ struct ovnha_next {
 };
 
 struct ovnha_next ovnha_finding_next(const struct ovnha_finding *finding);
+
+/* Whether crmsh needs another command than the one in `pcs`. */
+bool ovnha_finding_has_crm(const struct ovnha_finding *finding);
 
 #endif

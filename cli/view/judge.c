@@ -4,6 +4,8 @@
 
 #include <string.h>
 
+#include "cli/base/stamp.h"
+
 /* Why `node` stays writable without quorum, or NULL if it does not. */
 static const char *why_writable(const struct ovnha_cli_cluster *cluster,
                                 const struct ovnha_cli_node *node)
@@ -32,10 +34,10 @@ void ovnha_find_no_quorum(struct ovnha_findings *f,
         if (why) {
             ovnha_findings_add(f, OVNHA_CRITICAL, "no-quorum", "",
                                "there is no quorum, but %s can still accept writes (%s): "
-                               "so can a node that another partition promotes",
+                               "split brain if another partition promotes a node",
                                name, why);
             ovnha_advise(f,
-                         "start the other nodes, or repair the network; if another node "
+                         "start the other nodes or repair the network; if another node "
                          "is promoted, keep clients away from %s",
                          name);
             return;
@@ -43,9 +45,11 @@ void ovnha_find_no_quorum(struct ovnha_findings *f,
     }
     ovnha_findings_add(
         f, OVNHA_CRITICAL, "no-quorum", "",
-        "there is no quorum: too few nodes see each other, and this one serves no "
+        "there is no quorum: too few nodes are reachable, so this node serves no "
         "database");
-    ovnha_advise(f, "start the others, or mend the network; see corosync-quorumtool -s");
+    ovnha_advise(f,
+                 "repair the network, or start the other nodes: pcs cluster start --all; "
+                 "if they are lost permanently, " OVNHA_SEE("No quorum"));
 }
 
 void ovnha_find_no_fencing(struct ovnha_findings *f, enum ovnha_severity severity,
@@ -57,8 +61,8 @@ void ovnha_find_no_fencing(struct ovnha_findings *f, enum ovnha_severity severit
 
     if (state == OVNHA_CLI_FENCING_OFF) {
         ovnha_findings_add(f, severity, "no-fencing", "",
-                           "fencing is switched off: when nodes do not see each other, "
-                           "two copies may take writes, and those of one are lost");
+                           "fencing is disabled: a network partition can cause a split "
+                           "brain, in which the writes of one side are lost");
         ovnha_by_pcs(f, "pcs stonith create ...; pcs property set %s=true", name);
         ovnha_by_crm(f,
                      "crm configure primitive ... stonith:...; crm configure property "
@@ -67,8 +71,8 @@ void ovnha_find_no_fencing(struct ovnha_findings *f, enum ovnha_severity severit
     } else if (state == OVNHA_CLI_WITHOUT_DEVICE) {
         ovnha_findings_add(
             f, severity, "no-fencing", "",
-            "fencing is switched on, but there is no device: after the "
-            "loss of a node nobody is promoted until a person confirms it");
+            "fencing is enabled, but no fencing device is configured: a failover "
+            "waits until an administrator confirms that the lost node is off");
         ovnha_by_pcs(f, "pcs stonith create ... (pcs stonith list)");
         ovnha_by_crm(f, "crm configure primitive ... stonith:... (crm ra list stonith)");
     }
@@ -76,11 +80,11 @@ void ovnha_find_no_fencing(struct ovnha_findings *f, enum ovnha_severity severit
 
 void ovnha_find_mixed_versions(struct ovnha_findings *f)
 {
-    ovnha_say(
-        f, OVNHA_WARNING,
-        "the nodes run different versions of Pacemaker: an upgrade is not over, and "
-        "one that leaves may not come back");
-    ovnha_advise(f, "finish the upgrade on all nodes (crm_mon -1 shows the DC's)");
+    ovnha_say(f, OVNHA_WARNING,
+              "the nodes run different Pacemaker versions: a node with the older version "
+              "may be unable to rejoin after it leaves the cluster");
+    ovnha_advise(f, "finish the upgrade on all nodes (crm_mon -1 shows the DC's "
+                    "version)");
 }
 
 bool ovnha_find_several_promoted(struct ovnha_findings *f,
@@ -92,8 +96,10 @@ bool ovnha_find_several_promoted(struct ovnha_findings *f,
         return false;
     }
     ovnha_findings_add(f, OVNHA_CRITICAL, "several-promoted", "",
-                       "%zu nodes are promoted", n);
-    ovnha_advise(f, "see crm_mon -1 on each of them: does fencing work?");
+                       "split brain: %zu nodes are promoted", n);
+    ovnha_advise(f,
+                 "on the node that clients must not use: pcs cluster stop; then repair "
+                 "fencing; " OVNHA_SEE("Split brain"));
     return true;
 }
 
@@ -110,20 +116,18 @@ static void find_unclean(struct ovnha_findings *f, enum ovnha_severity severity,
     const bool fenced = ovnha_cli_cluster_fencing(cluster) == OVNHA_CLI_FENCED;
     const char *name = node->name;
 
-    ovnha_findings_add(f, severity, "unclean", name, "%s is %s, and is %s", name,
-                       node->online ? "not to be trusted any more" : "lost",
-                       !cluster->quorate ? "not fenced: that takes quorum"
-                       : fenced          ? "being fenced"
-                                         : "not fenced: there is no device");
+    ovnha_findings_add(f, severity, "unclean", name, "%s is %s and %s", name,
+                       node->online ? "unclean" : "unreachable",
+                       !cluster->quorate ? "cannot be fenced without quorum"
+                       : fenced          ? "is being fenced"
+                                : "cannot be fenced: no fencing device is configured");
     if (cluster->quorate && fenced) {
         ovnha_advise(f,
-                     "wait; see pcs stonith history. Only if that has failed, and you "
-                     "have seen that %s is off: pcs stonith confirm %s",
+                     "wait for fencing (pcs stonith history); only if fencing has failed "
+                     "and you have verified that %s is off: pcs stonith confirm %s",
                      name, name);
     } else if (cluster->quorate) {
-        ovnha_advise(f,
-                     "no device will do it: see that %s is off, then: pcs stonith "
-                     "confirm %s; ovnha doctor says how to have it done",
+        ovnha_advise(f, "verify that %s is powered off, then: pcs stonith confirm %s",
                      name, name);
     }
 }
@@ -139,19 +143,24 @@ bool ovnha_find_absence(struct ovnha_findings *f, enum ovnha_severity severity,
     } else if (node->pending) {
         ovnha_findings_add(f, severity, "joining", name, "%s is joining the cluster",
                            name);
-        ovnha_advise(f, "wait; if it stays so: crm_mon -1");
+        ovnha_advise(f, "wait; if the node does not join, check: crm_mon -1");
     } else if (!node->online) {
         ovnha_findings_add(f, severity, "offline", name, "%s is offline", name);
-        ovnha_advise(f, "start it, and the cluster on it: pcs cluster start %s", name);
+        ovnha_advise(f,
+                     "boot the host, then: pcs cluster start %s; if the node is lost "
+                     "permanently: pcs cluster node remove %s --skip-offline",
+                     name, name);
     } else if (node->standby_onfail) {
         ovnha_findings_add(f, severity, "standby", name,
-                           "%s is in standby, for a failure on it", name);
+                           "%s is in standby because of a failed action", name);
         ovnha_advise(
-            f, "see what failed (crm_mon -1), then: crm_resource --cleanup --node %s",
+            f,
+            "fix the failure that crm_mon -1 shows, then: crm_resource --cleanup "
+            "--node %s",
             name);
     } else if (node->standby) {
         ovnha_findings_add(f, severity, "standby", name, "%s is in standby", name);
-        ovnha_by_remedy(f, "when the work is done", OVNHA_END_STANDBY, name);
+        ovnha_by_remedy(f, "to return the node to service", OVNHA_END_STANDBY, name);
     } else {
         return false;
     }
@@ -160,11 +169,11 @@ bool ovnha_find_absence(struct ovnha_findings *f, enum ovnha_severity severity,
 
 void ovnha_find_blocked(struct ovnha_findings *f, const char *node, const char *resource)
 {
-    ovnha_findings_add(
-        f, OVNHA_CRITICAL, "blocked", node,
-        "Pacemaker has given up on %s: a stop failed, and nobody fences it",
-        node[0] ? node : resource);
-    ovnha_by_remedy(f, "end what runs there, then", OVNHA_CLEAN_UP, resource);
+    ovnha_findings_add(f, OVNHA_CRITICAL, "blocked", node,
+                       "%s is blocked%s%s: a stop failed, and the node was not fenced",
+                       resource, node[0] ? " on " : "", node);
+    ovnha_by_remedy(f, "terminate the resource's remaining processes, then",
+                    OVNHA_CLEAN_UP, resource);
 }
 
 /* A resource default is overridden for this resource only.  The instance may take the
@@ -192,7 +201,7 @@ static void by_management(struct ovnha_findings *f,
     const char *name = own ? db->id : ovnha_cli_top_of(db);
 
     if (ovnha_cli_is_true(ovnha_cli_meta(db, "maintenance"))) {
-        ovnha_advise(f, "when the work is done");
+        ovnha_advise(f, "when maintenance is complete");
         ovnha_by_pcs(f, "pcs resource meta %s maintenance=false", name);
         ovnha_by_crm(f, "crm resource meta %s set maintenance false", name);
     } else if (!own && ovnha_cli_is_true(
@@ -214,18 +223,20 @@ bool ovnha_find_unmanaged(struct ovnha_findings *f, enum ovnha_severity severity
     if (cluster->maintenance_mode) {
         ovnha_findings_add(
             f, severity, "maintenance-mode", "",
-            "the cluster is in maintenance: nothing is repaired, and nobody promoted");
-        ovnha_by_remedy(f, "when the work is done", OVNHA_END_MAINTENANCE_MODE, "");
+            "the cluster is in maintenance mode: automatic recovery and failover are "
+            "disabled");
+        ovnha_by_remedy(f, "when maintenance is complete", OVNHA_END_MAINTENANCE_MODE,
+                        "");
     } else if (node && node->online && node->maintenance) {
-        ovnha_findings_add(f, severity, "maintenance", name, "%s is in maintenance",
+        ovnha_findings_add(f, severity, "maintenance", name, "%s is in maintenance mode",
                            name);
-        ovnha_by_remedy(f, "when the work is done", OVNHA_END_MAINTENANCE, name);
+        ovnha_by_remedy(f, "when maintenance is complete", OVNHA_END_MAINTENANCE, name);
     } else if (node && node->online && node->blocked) {
         ovnha_find_blocked(f, name, cluster->db->id);
     } else if (node ? node->online && !node->managed : !cluster->db->managed) {
         ovnha_findings_add(
             f, severity, "unmanaged", name,
-            "%s is not managed%s%s: nothing is repaired, and nobody promoted or demoted",
+            "%s is not managed%s%s: automatic recovery and failover are disabled",
             cluster->db->id, node ? " on " : "", name);
         by_management(f, cluster);
     } else {
@@ -241,9 +252,9 @@ bool ovnha_find_unmanaged(struct ovnha_findings *f, enum ovnha_severity severity
 void ovnha_find_stopped(struct ovnha_findings *f, enum ovnha_severity severity,
                         const char *node, const char *resource)
 {
-    ovnha_findings_add(f, severity, "stopped", node, "%s does not run on %s", resource,
+    ovnha_findings_add(f, severity, "stopped", node, "%s is stopped on %s", resource,
                        node);
-    ovnha_advise(f, "see why: crm_mon -1 -rf");
+    ovnha_advise(f, "to find the cause: crm_mon -1 -rf");
 }
 
 bool ovnha_find_failures(struct ovnha_findings *f, enum ovnha_severity severity,
@@ -260,19 +271,20 @@ bool ovnha_find_failures(struct ovnha_findings *f, enum ovnha_severity severity,
     }
     if (node->failcount >= OVNHA_CLI_INFINITE || /* a failed start is one */
         (limit > 0 && node->failcount >= limit)) {
-        ovnha_findings_add(
-            f, severity, "failcount", name,
-            "%s may not run on %s until it is cleaned up: it has failed there", db, name);
+        ovnha_findings_add(f, severity, "failcount", name,
+                           "%s cannot run on %s until its failures are cleaned up", db,
+                           name);
     } else if (node->failed) {
         ovnha_findings_add(f, severity, "failcount", name, "%s has failed on %s", db,
                            name);
     } else if (node->failcount > 0) {
         ovnha_findings_add(f, OVNHA_WARNING, "failcount", name,
-                           "%s has failed %lld times on %s", db, node->failcount, name);
+                           "%s has failed %lld time%s on %s", db, node->failcount,
+                           node->failcount == 1 ? "" : "s", name);
     } else {
         return false;
     }
-    ovnha_by_remedy(f, "when the cause is gone", OVNHA_CLEAN_UP, db);
+    ovnha_by_remedy(f, "fix the cause, then", OVNHA_CLEAN_UP, db);
     return true;
 }
 
@@ -282,12 +294,28 @@ void ovnha_find_failed_action(struct ovnha_findings *f,
     ovnha_findings_add(f, OVNHA_WARNING, "failed-action", failure->node,
                        "%s of %s failed on %s (%s): %s", failure->task, failure->resource,
                        failure->node, failure->when, failure->reason);
-    ovnha_by_remedy(f, "when its cause is gone", OVNHA_CLEAN_UP, failure->resource);
+    f->finding[f->n - 1].failure = failure;
+    ovnha_by_remedy(f, "fix the cause, then", OVNHA_CLEAN_UP, failure->resource);
 }
 
+/* Daemons of released versions send reasons too, so their verbs stay in the list. */
 bool ovnha_reason_lacks_subject(const char *reason)
 {
-    return reason[0] && reason[0] != '/' && strncmp(reason, "its ", 4) != 0;
+    static const char *const verbs[] = {"is ",      "has ",      "may ",
+                                        "cannot ",  "detected ", "holds ",
+                                        "carries ", "waits ",    "waits: "};
+
+    for (size_t i = 0; i < sizeof verbs / sizeof verbs[0]; i++) {
+        if (strncmp(reason, verbs[i], strlen(verbs[i])) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool ovnha_reason_has_remedy(const char *reason)
+{
+    return strstr(reason, "ovnha reinit") || strstr(reason, "ovnha accept-loss");
 }
 
 bool ovnha_find_not_in_sync(struct ovnha_findings *f, enum ovnha_severity severity,
@@ -297,24 +325,60 @@ bool ovnha_find_not_in_sync(struct ovnha_findings *f, enum ovnha_severity severi
     if (!ovnha_record_exists(record) || ovnha_members_find(&record->in_sync, node)) {
         return false;
     }
+    /* "is not in sync with generation ..." would only repeat the finding. */
+    const bool explains = reason[0] && !strstr(reason, " sync with generation ");
+
     ovnha_findings_add(f, severity, "not-in-sync", node, "%s is out of sync%s%s%s", node,
-                       reason[0] ? ": " : "",
-                       ovnha_reason_lacks_subject(reason) ? "it " : "", reason);
+                       explains ? ": " : "",
+                       explains && ovnha_reason_lacks_subject(reason) ? "it " : "",
+                       explains ? reason : "");
     if (!reason[0]) {
-        ovnha_advise(f, "see what it waits for: ovnha status, on %s", node);
+        ovnha_advise(f, "for the reason, run on %s: ovnha status", node);
+    } else if (!ovnha_reason_has_remedy(reason)) {
+        ovnha_advise(f,
+                     "wait for the resync; if the node stays out of sync although "
+                     "another node is active: ovnha reinit %s",
+                     node);
     }
     return true;
+}
+
+static void by_new_certificate(struct ovnha_findings *f, const char *node)
+{
+    ovnha_advise(f,
+                 "install a new certificate; to find the file, run on %s: ovnha "
+                 "doctor; " OVNHA_SEE("Expired certificate"),
+                 node);
 }
 
 void ovnha_find_certificate(struct ovnha_findings *f, enum ovnha_severity severity,
                             const char *node, const char *ends)
 {
+    ovnha_findings_add(f, severity, "certificate", node,
+                       "a TLS certificate on %s is valid only until %s: after it "
+                       "expires, new connections to that node fail",
+                       node, ends);
+    by_new_certificate(f, node);
+}
+
+void ovnha_find_expired_certificate(struct ovnha_findings *f, const char *node,
+                                    const char *ends)
+{
     ovnha_findings_add(
-        f, severity, "certificate", node,
-        "a certificate on %s ends at %s; clients are refused there from then on", node,
+        f, OVNHA_WARNING, "certificate", node,
+        "a TLS certificate on %s expired at %s: new connections to that node fail", node,
         ends);
-    ovnha_advise(f, "put a new one in its place: ovnha doctor, on %s, names the file",
-                 node);
+    by_new_certificate(f, node);
+}
+
+bool ovnha_certificate_has_expired(const struct ovnha_cli_cluster *cluster,
+                                   const struct ovnha_cli_node *node)
+{
+    struct ovnha_stamp end;
+
+    return ovnha_stamp_read(node->certificate_ends, (time_t)(cluster->now / 1000),
+                            &end) &&
+           end.at <= cluster->now;
 }
 
 /*
@@ -339,9 +403,10 @@ static void by_constraint(struct ovnha_findings *f, const char *constraint)
 void ovnha_find_ban(struct ovnha_findings *f, enum ovnha_severity severity,
                     const struct ovnha_cli_ban *ban, const char *resource)
 {
-    ovnha_findings_add(f, severity, "banned", ban->node, "constraint %s keeps %s %s%s %s",
-                       ban->constraint, resource, ban->never ? "" : "rather ",
-                       ban->promoted_only ? "from being promoted on" : "from", ban->node);
+    ovnha_findings_add(f, severity, "banned", ban->node,
+                       "constraint %s %s %s from %s on %s", ban->constraint,
+                       ban->never ? "bans" : "discourages", resource,
+                       ban->promoted_only ? "being promoted" : "running", ban->node);
     by_constraint(f, ban->constraint);
 }
 
@@ -349,9 +414,10 @@ void ovnha_find_preference(struct ovnha_findings *f, enum ovnha_severity severit
                            const struct ovnha_cli_location *location,
                            const char *resource)
 {
-    ovnha_say(f, severity,
-              "constraint %s draws %s to %s: the active would not stay elsewhere",
-              location->id, resource, location->node);
+    ovnha_say(
+        f, severity,
+        "constraint %s makes %s prefer %s: the active role would move back to that node",
+        location->id, resource, location->node);
     by_constraint(f, location->id);
 }
 
@@ -360,10 +426,12 @@ void ovnha_find_move(struct ovnha_findings *f, enum ovnha_severity severity,
 {
     ovnha_say(
         f, severity,
-        "another move, to %s, is under way, or was cut off: constraint %s, until %s",
+        "another switchover, to %s, is in progress or was interrupted: constraint %s "
+        "expires at %s",
         move->node, move->id, move->expires);
     /* The commands say themselves when not to type them: programs get nothing else. */
-    ovnha_advise(f, "wait for it, or end it");
-    ovnha_by_pcs(f, "pcs constraint delete %s (unless it is moving now)", move->id);
-    ovnha_by_crm(f, "crm configure delete %s (unless it is moving now)", move->id);
+    ovnha_advise(f, "wait for that switchover, or remove its constraint");
+    ovnha_by_pcs(f, "pcs constraint delete %s (unless a switchover is running)",
+                 move->id);
+    ovnha_by_crm(f, "crm configure delete %s (unless a switchover is running)", move->id);
 }

@@ -11,6 +11,9 @@
  * it.  How bad it is depends on what is to be done: what `ovnha status` warns of may
  * refuse a move.  True when it is so. */
 
+/* For advice: the section of the manual that has the whole procedure. */
+#define OVNHA_SEE(section) "see \"" section "\" in doc/troubleshooting.md"
+
 void ovnha_find_no_quorum(struct ovnha_findings *findings,
                           const struct ovnha_cli_cluster *cluster);
 void ovnha_find_no_fencing(struct ovnha_findings *findings, enum ovnha_severity severity,
@@ -50,12 +53,20 @@ void ovnha_find_failed_action(struct ovnha_findings *findings,
 /* Most reasons continue a sentence about the node; some have a subject of their own. */
 bool ovnha_reason_lacks_subject(const char *reason);
 
+/* Whether a daemon's reason names a fault that only a command repairs. */
+bool ovnha_reason_has_remedy(const char *reason);
+
 /* By the record, if there is one.  `reason`: its helper's, or "". */
 bool ovnha_find_not_in_sync(struct ovnha_findings *findings, enum ovnha_severity severity,
                             const struct ovnha_record *record, const char *node,
                             const char *reason);
 void ovnha_find_certificate(struct ovnha_findings *findings, enum ovnha_severity severity,
                             const char *node, const char *ends);
+void ovnha_find_expired_certificate(struct ovnha_findings *findings, const char *node,
+                                    const char *ends);
+/* By the time at which the cluster was read. */
+bool ovnha_certificate_has_expired(const struct ovnha_cli_cluster *cluster,
+                                   const struct ovnha_cli_node *node);
 
 /* What a location constraint does to a resource.  What takes it away is said of those
  * that a move or a ban by hand has left behind. */

@@ -173,7 +173,7 @@ static void judge_read_only(const struct subject *s,
 {
     if (listener->row.read_only && serves_clients(s, listener)) {
         REPORT(s, listener, OVNHA_CRITICAL, "connection-read-only",
-               "is read-only, and is on %s: clients cannot write",
+               "is read-only and uses %s: clients cannot write",
                name_of("", s->db->database, "_master_port").text);
         ovnha_advise(s->findings,
                      "on the promoted node: %s set Connection %s read_only=false",
@@ -221,7 +221,7 @@ static bool judge_replication_port(const struct subject *s,
     for (size_t i = 0; i < settings->n_dbs; i++) {
         if (listener->row.port == settings->db[i].replication_port) {
             REPORT(s, listener, OVNHA_WARNING, "connection-replication-port",
-                   "is on %s: it competes with the read-only replication listener",
+                   "is on %s and conflicts with the read-only replication listener",
                    name_of("", settings->db[i].database, "_replication_port").text);
             by_removal(s, listener);
             return true;
@@ -279,8 +279,10 @@ static void judge_bypass(const struct subject *s,
         by_column(s, listener, "role", ovnha_cli_word_or(role, "ROLE"));
     } else if (has_tls && !s->privileged_port) {
         snprintf(port, sizeof port, "%u", row->port);
-        ovnha_advise(s->findings,
-                     "if a firewall keeps chassis away from port %s, declare it", port);
+        ovnha_advise(
+            s->findings,
+            "if a firewall blocks chassis from port %s, declare the port as privileged",
+            port);
         ovnha_by_parameter(s->findings, s->params->settings.resource,
                            "sb_privileged_port", port);
     } else {
@@ -318,8 +320,10 @@ static void judge_replication_listeners(struct ovnha_findings *findings,
                                "the %s replication listener on %s accepts writes: an "
                                "older version opened it",
                                node->db[i].name, node->name);
-            ovnha_advise(findings, "the next monitor replaces it; if this warning stays: "
-                                   "ovnha switchover");
+            findings->finding[findings->n - 1].db = node->db[i].name;
+            ovnha_advise(findings,
+                         "the next monitor replaces the listener; if this warning "
+                         "persists: ovnha switchover");
         }
     }
 }

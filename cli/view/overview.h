@@ -169,6 +169,9 @@ bool ovnha_overview_is_active(const struct ovnha_overview *overview,
 bool ovnha_overview_runs(const struct ovnha_overview *overview,
                          const struct ovnha_overview_node *node);
 
+/* Whether this node's daemon waits for that node before a promotion. */
+bool ovnha_overview_awaits(const struct ovnha_overview *overview, const char *name);
+
 /*
  * Judged (findings.c): what is wrong, and what to do about it, the worst first.  Pure.
  */
@@ -186,6 +189,9 @@ void ovnha_overview_judge_node(const struct ovnha_overview *overview,
 
 void ovnha_overview_print(FILE *out, const struct ovnha_overview *overview,
                           const struct ovnha_findings *findings, bool colour);
+/* The same with the folded findings and a line for each database. */
+void ovnha_overview_print_all(FILE *out, const struct ovnha_overview *overview,
+                              const struct ovnha_findings *findings, bool colour);
 /* doc/status-json.md describes it. */
 json_t *ovnha_overview_to_json(const struct ovnha_overview *overview,
                                const struct ovnha_findings *findings);

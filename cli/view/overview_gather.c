@@ -65,7 +65,7 @@ static void ask_helper(struct ovnha_overview *overview, const char *resource)
 
     if (resource && strlen(resource) >= sizeof overview->resource) {
         result = ovnha_fail(&err, OVNHA_ERR_INVALID,
-                            "'%s' is too long for a resource's name", resource);
+                            "resource name '%s' is too long", resource);
     } else if (!overview->resource[0]) {
         result = ovnha_cli_find_resource(overview->resource, &err);
     }
@@ -83,7 +83,7 @@ static void ask_helper(struct ovnha_overview *overview, const char *resource)
         ovnha_text_copy(overview->helper_trouble, sizeof overview->helper_trouble,
                         overview->may_ask || !overview->cluster_known
                             ? err.text
-                            : "the resident helper answers to root only");
+                            : "only root can query the daemon");
     }
 }
 

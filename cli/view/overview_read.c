@@ -35,6 +35,16 @@ bool ovnha_overview_runs(const struct ovnha_overview *o,
                             : node->heard == OVNHA_HEARD_ALL;
 }
 
+bool ovnha_overview_awaits(const struct ovnha_overview *o, const char *name)
+{
+    for (size_t i = 0; i < o->n_awaited; i++) {
+        if (strcmp(o->awaited[i], name) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static const struct ovnha_cli_node not_seen = {.name = "",
                                                .id = "",
                                                .container = "",
@@ -323,7 +333,8 @@ static enum ovnha_result take_judgement(struct ovnha_overview *overview, json_t 
     if (!record || ovnha_record_parse(record, &own, NULL) != OVNHA_OK) {
         return ovnha_fail(
             err, OVNHA_ERR_PROTOCOL,
-            "cannot understand what the helper says; is it of this version?");
+            "invalid reply from the daemon: check that it has the same version as this "
+            "command");
     }
     /* A node whose record file is invalid reports an empty record. */
     if (ovnha_record_exists(&own) || !overview->cluster.record_known) {
@@ -335,7 +346,9 @@ static enum ovnha_result take_judgement(struct ovnha_overview *overview, json_t 
     WORD(judged, "node", overview->self);
     json_array_foreach(json_object_get(judged, "awaited"), i, one)
     {
-        if (overview->n_awaited < OVNHA_NODES_MAX && json_is_string(one)) {
+        /* Released daemons can name a node twice. */
+        if (overview->n_awaited < OVNHA_NODES_MAX && json_is_string(one) &&
+            !ovnha_overview_awaits(overview, json_string_value(one))) {
             ovnha_text_copy(overview->awaited[overview->n_awaited++], OVNHA_NODE_SIZE,
                             json_string_value(one));
         }

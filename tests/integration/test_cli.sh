@@ -30,7 +30,7 @@ expecting="no helper"
 says 3 "no resource has a resident helper" status
 says 3 "no resource has a resident helper" accept-loss --yes
 says 2 "not done: nobody listens" accept-loss --yes --resource ovndb
-says 3 "too long" status --resource "$(printf 'x%.0s' {1..300})"
+says 3 "resource name .* is too long" status --resource "$(printf 'x%.0s' {1..300})"
 says 3 "no command .surrender" surrender
 says 0 "^usage: ovnha maintenance .OPTIONS. on.off NODE.*--force" maintenance --help
 says 3 "^usage: ovnha standby NODE" standby
@@ -64,8 +64,8 @@ expecting="metrics of nothing"
 says 0 'ovnha_status.* 3' metrics
 says 0 '# EOF$' metrics
 expecting="an address that others reach"
-says 3 "others reach 0.0.0.0" metrics --listen 0.0.0.0:0
-says 3 "say .ADDRESS:.PORT" metrics --listen nowhere
+says 3 "0.0.0.0 is not a loopback address: use --public" metrics --listen 0.0.0.0:0
+says 3 "invalid --listen 'nowhere': expected .ADDRESS:.PORT" metrics --listen nowhere
 env LD_LIBRARY_PATH="$OVNHA_BUILDDIR/libovnha/.libs" OVNHA_STATE_DIR="$work/state" \
 	"$ovnha" metrics --listen 0 2>"$work/metrics.log" &
 server=$!
@@ -74,9 +74,9 @@ wait_for 30 listens || bail_out "no server"
 ok "it is scraped" answers "200 OK" "# EOF" "GET /metrics HTTP/1.1"
 ok "... and says which text it is" answers 200 "application/openmetrics-text; version=1.0.0" \
 	"GET /metrics HTTP/1.1"
-ok "there is nothing else" answers 404 "only /metrics" "GET / HTTP/1.1"
-ok "nor another method" answers 405 "only GET" "DELETE /metrics HTTP/1.1"
-ok "nonsense is refused" answers 400 "no HTTP" "hello"
+ok "there is nothing else" answers 404 "only /metrics is available" "GET / HTTP/1.1"
+ok "nor another method" answers 405 "only GET is supported" "DELETE /metrics HTTP/1.1"
+ok "nonsense is refused" answers 400 "invalid HTTP/1 request" "hello"
 exec 8<>"/dev/tcp/127.0.0.1/$port"
 ok "one that says nothing holds up nobody" answers 200 "# EOF" "GET /metrics HTTP/1.1"
 exec 8>&-
@@ -86,7 +86,7 @@ if wait "$server"; then pass "a signal ends it in good order"; else fail "a sign
 # --- ovnha status --watch ---------------------------------------------------------------------
 
 expecting="no terminal"
-says 3 "takes a terminal" status --watch
+says 3 "requires a terminal" status --watch
 
 # On a terminal of its own: q, or a signal, ends it, and the terminal is as it was.
 watch() { # KEY
@@ -158,6 +158,34 @@ chmod +x "$work/bin"/*
 PATH=$work/bin:$PATH
 
 export STATE=plain
+
+# Prints the first line of the status, with ESC for the escape character, or "colour" if only a later
+# line has one.
+verdict() { # pty|pipe [NAME=VALUE...]
+	env -u NO_COLOR TERM=xterm "${@:2}" LD_LIBRARY_PATH="$OVNHA_BUILDDIR/libovnha/.libs" \
+		OVNHA_STATE_DIR="$work/no-helper" python3 - "$1" "$ovnha" <<-'PYTHON'
+			import contextlib, os, pty, subprocess, sys
+			reader, writer = pty.openpty() if sys.argv[1] == "pty" else os.pipe()
+			child = subprocess.Popen([sys.argv[2], "status"], stdout=writer)
+			os.close(writer)
+			text = b""
+			with contextlib.suppress(OSError):  # a pty ends with EIO
+			    while data := os.read(reader, 65536):
+			        text += data
+			child.wait()
+			lines = text.decode().replace("\x1b", "ESC").splitlines()
+			print("colour" if "ESC" not in lines[0] and b"\x1b" in text else lines[0])
+		PYTHON
+}
+
+plain="OK: ovndb is active on node3, 2 of 2 replicas in sync"
+coloured="ESC[32mOKESC[0m${plain#OK}"
+is "status: no colour in a pipe" "$(verdict pipe)" "$plain"
+is "status: colour on a terminal" "$(verdict pty)" "$coloured"
+is "status: colour with an empty NO_COLOR" "$(verdict pty NO_COLOR=)" "$coloured"
+is "status: no colour with NO_COLOR" "$(verdict pty NO_COLOR=1)" "$plain"
+is "status: no colour on a dumb terminal" "$(verdict pty TERM=dumb)" "$plain"
+
 expecting="all in order"
 says 0 "ovndb: from node3 to node1.*node1 is in sync" --dry-run switchover node1
 says 0 "from node3 to node1" --dry-run switchover
@@ -214,8 +242,8 @@ mv "$work/cibadmin" "$work/bin/cibadmin"
 cp "$work/bin/crm_attribute" "$work/bin/crm_resource"
 STATE=busy
 expecting="failures and constraints"
-says 2 "doubt +ovndb has failed 1 times.*refused +constraint cli-ban-ovndb-clone-on-node2" --dry-run switchover node2
-says 2 "refused +constraint location-ovndb-clone keeps ovndb from being promoted on node3" switchover node3
+says 2 "doubt +ovndb has failed 1 time on.*refused +constraint cli-ban-ovndb-clone-on-node2" --dry-run switchover node2
+says 2 "refused +constraint location-ovndb-clone bans ovndb from being promoted on node3" switchover node3
 says 2 "refused +without node1 nobody could serve.*not done: .*--force" --yes demote
 says 2 "refused +without node1 nobody could serve.*not done: .*crm_resource" --force --yes demote
 STATE=plain
@@ -225,12 +253,12 @@ export CONSTRAINT="<rsc_location id='ovnha-move-ovndb-clone' rsc='ovndb-clone' r
 <rule id='ovnha-move-ovndb-clone-by-node2-1' score='INFINITY' boolean-op='and'>\
 <expression id='e' attribute='#uname' operation='eq' value='node2' type='string'/>\
 <date_expression id='d' operation='lt' end='2199-01-31 09:30:00Z'/></rule></rsc_location>"
-says 2 "refused +another move, to node2, is under way.*refused +Pacemaker is at work" switchover node1
+says 2 "refused +another switchover, to node2, is in progress.*refused +Pacemaker is at work" switchover node1
 is "its end is not waited for" "$(cat "$ASKED")" asked
 unset ASKED DC CONSTRAINT
 STATE=nothing
 expecting="no answer"
-says 3 "Pacemaker does not answer" switchover
+says 3 "cannot query Pacemaker" switchover
 
 # --- who is not root --------------------------------------------------------------------------
 
@@ -261,7 +289,7 @@ says_to_other() { # CODE PATTERN ARGUMENTS...
 	fi
 }
 
-says_to_other 0 "only what Pacemaker knows is shown: the resident helper answers to root only" status
+says_to_other 0 "only Pacemaker's view is shown: only root can query the daemon" status
 says_to_other 0 "from node3 to node1" --dry-run switchover node1
 says_to_other 2 "critical +fencing.*what only root sees there .*was left out" doctor
 says_to_other 3 "this takes root: the resident helper answers to nobody else" backup

@@ -97,9 +97,9 @@ remedied() { # DESCRIPTION [PATTERN...]: what is still found afterwards
 }
 
 shows_clients() { # NB SB
-	ovnha status >out.txt || true
+	ovnha status --json >out.txt || true
 	cat out.txt
-	grep -qF "clients $1" out.txt && grep -qF "clients $2" out.txt
+	grep -qF "\"clients\": \"$1" out.txt && grep -qF "\"clients\": \"$2" out.txt
 }
 
 exits_with() { # CODE ARGUMENT...

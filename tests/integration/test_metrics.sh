@@ -76,7 +76,7 @@ exec 6<>"/dev/tcp/127.0.0.1/$port"
 fetch /metrics >"$work/first" &
 fetch /metrics >"$work/second" &
 ok_within 30 "it looks" looks_now
-ok "meanwhile others are answered" answers 404 "only /metrics" /
+ok "meanwhile others are answered" answers 404 "only /metrics is available" /
 ok "one that says nothing is hung up on" is_hung_up_on
 is "and those who wait for the page are waiting" "$(cat "$work/first" "$work/second")" ""
 exec 6>&-

@@ -99,8 +99,9 @@ static void all_is_well(struct ovnha_overview *o)
     o->cluster.quorate = o->guarded = o->serving = o->may_ask = true;
     o->wanted = -1;
     o->changed_at = 1795279714;
+    o->cluster.now = 1795280000000; /* 2026-11-21 */
     COPY(o->changed_to, "node1");
-    COPY(o->changed_why, "a planned move: node2 handed over");
+    COPY(o->changed_why, "switchover from node2");
     COPY(o->vip, "vip");
     COPY(o->vip_address, "10.77.0.100");
     COPY(o->vip_node, "node1");
@@ -137,6 +138,10 @@ static bool change_db(struct ovnha_overview_db *db, const char *word)
         db->lag_ms = 7000;
     } else if (strcmp(word, "full") == 0) {
         COPY(db->file_trouble, "No space left on device");
+    } else if (strcmp(word, "damaged") == 0) {
+        COPY(db->damage.file, "/var/lib/ovn/ovnnb_db.db");
+        COPY(db->damage.problem, "bad checksum");
+        db->damage.offset = 4096;
     } else if (strcmp(word, "connecting") == 0) {
         COPY(db->link, word);
     } else if (strcmp(word, "active") == 0 || strcmp(word, "backup") == 0) {
@@ -153,7 +158,7 @@ static void go(struct ovnha_overview_node *node)
     seen(node)->role = OVNHA_CLI_NOTHING;
     node->heard = OVNHA_HEARD_ABSENT;
     node->n_dbs = 0;
-    node->version[0] = '\0';
+    node->version[0] = node->candidacy[0] = node->reason[0] = '\0';
     seen(node)->score = "";
     node->manages_northd = false;
 }
@@ -220,10 +225,22 @@ static bool change_node(struct ovnha_overview_node *node, const char *word)
         node->n_dbs = 0;
         node->heard = OVNHA_HEARD_ABSENT;
     } else if (space && strncmp(word, "certificate", 11) == 0) {
-        static char ends[32];
+        static char ends[10][32]; /* by the last digit of the name */
+        char *own = ends[(size_t)(node->name[strlen(node->name) - 1] - '0') % 10];
 
-        COPY(ends, space + 1);
-        seen(node)->certificate_ends = ends;
+        ovnha_text_copy(own, sizeof ends[0], space + 1);
+        seen(node)->certificate_ends = own;
+    } else if (space && strncmp(word, "reason", 6) == 0) {
+        COPY(node->reason, space + 1);
+        COPY(node->candidacy, "may not be promoted");
+    } else if (strcmp(word, "serves") == 0 || strcmp(word, "follows") == 0) {
+        node->serving = word[0] == 's'; /* whatever its role in Pacemaker */
+        say_db(&node->db[0], "nb", node->serving);
+        say_db(&node->db[1], "sb", node->serving);
+        COPY(node->northd, node->serving ? "active" : "paused");
+    } else if (strcmp(word, "disconnected") == 0) {
+        COPY(node->db[0].link, "connecting");
+        COPY(node->db[1].link, "connecting");
     } else if (strcmp(word, "aside") == 0) {
         node->set_aside = 2;
     } else if (space && strncmp(word, "northd", 6) == 0) {
@@ -260,10 +277,17 @@ static bool change_all(struct ovnha_overview *o, const char *word, const char *r
     } else if (strcmp(word, "awaits") == 0) {
         COPY(o->awaited[0], rest);
         o->n_awaited = 1;
-        snprintf(o->reason, sizeof o->reason, "waits for %.64s", rest);
+        snprintf(o->reason, sizeof o->reason, "is waiting for %.64s", rest);
         o->serving = false;
     } else if (strcmp(word, "vip") == 0) {
         COPY(o->vip_node, strcmp(rest, "nowhere") == 0 ? "" : rest);
+    } else if (strcmp(word, "reason") == 0) { /* of all nodes */
+        COPY(o->reason, rest);
+        o->serving = false;
+        for (size_t i = 0; i < o->n_nodes; i++) {
+            COPY(o->node[i].reason, rest);
+            COPY(o->node[i].candidacy, "may not be promoted");
+        }
     } else if (strcmp(word, "no-reason") == 0) {
         o->reason[0] = '\0';
     } else if (strcmp(word, "no-vip") == 0) {

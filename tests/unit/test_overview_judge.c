@@ -50,7 +50,7 @@ static const struct {
     {"... which two nodes go on without",
      "node2 offline; ignored-quorum; in-sync node1 node3",
      "WARNING offline node2\nOK quorum-ignored\n", 1},
-    {"nobody is promoted, and one is awaited",
+    {"no node is promoted, and one is awaited",
      "node1 offline; awaits node1; in-sync node1",
      "CRITICAL nobody-promoted\nWARNING one-in-sync\nWARNING offline node1\n"
      "WARNING not-in-sync node2\nWARNING not-in-sync node3\n",
@@ -233,9 +233,10 @@ static void test_who_is_awaited_is_the_next_step(void **state)
     change(o, "node3 offline; node1 unpromoted; awaits node3");
     ovnha_overview_judge(o, findings);
     assert_string_equal(findings->finding[0].text,
-                        "nobody is promoted: node1 waits for node3");
+                        "no node is promoted: node1 is waiting for node3");
     assert_string_equal(ovnha_finding_next(&findings->finding[0]).text,
-                        "start node3; if it is lost for good, see: ovnha accept-loss");
+                        "boot the missing host, then: pcs cluster start node3; if the "
+                        "node is lost permanently: ovnha accept-loss");
 
     /* It runs, but has lost its member ID or its record. */
     memset(o, 0, sizeof *o);
@@ -245,7 +246,7 @@ static void test_who_is_awaited_is_the_next_step(void **state)
     memset(findings, 0, sizeof *findings);
     ovnha_overview_judge(o, findings);
     assert_string_equal(findings->finding[0].text,
-                        "nobody is promoted: node1: its record is invalid");
+                        "no node is promoted: node1: its record is invalid");
     assert_non_null(strstr(ovnha_finding_next(&findings->finding[0]).text,
                            "all awaited nodes are running"));
     free(findings);
@@ -282,28 +283,30 @@ static void found_last(const char *changes, const char *text, const char *next)
 static void test_the_cause_comes_first(void **state)
 {
     static const char barred[] =
-        "nobody in sync may be promoted: constraints bar all of them";
+        "constraints ban every in-sync node from promotion";
 
     (void)state;
     found_first("node1 unpromoted; node1 moved-away; node2 moved-away; node3 banned",
                 barred,
-                "one that is gone is enough: pcs constraint delete "
+                "remove at least one ban: pcs constraint delete "
                 "cli-ban-ovndb-clone-on-node, or: crm configure delete "
                 "cli-ban-ovndb-clone-on-node");
     found_first("node1 unpromoted; node1 banned; node2 banned; node3 banned", barred,
-                "one that is gone is enough: pcs constraint delete ban-1, or: crm "
+                "remove at least one ban: pcs constraint delete ban-1, or: crm "
                 "configure delete ban-1");
     found_first(
         "no-reason; failed-start node3; node1 given-up; node2 given-up; node3 "
         "given-up",
-        "nobody is promoted: start failed on node3: nb is dead",
-        "mend what has failed; then: pcs resource cleanup ovndb, or: crm resource cleanup ovndb");
-    found_first("no-reason; failure node3; node1 unpromoted", "nobody is promoted",
-                "see: crm_mon -1 -Arf");
+        "no node is promoted: start failed on node3: nb is dead",
+        "fix the cause, then: pcs resource cleanup ovndb, or: crm resource cleanup "
+        "ovndb");
+    found_first("no-reason; failure node3; node1 unpromoted", "no node is promoted",
+                "check the promotion scores and failures: crm_mon -1 -Arf");
     found_first(
         "node3 given-up",
-        "ovndb may not run on node3 until it is cleaned up: it has failed there",
-        "when the cause is gone: pcs resource cleanup ovndb, or: crm resource cleanup ovndb");
+        "ovndb cannot run on node3 until its failures are cleaned up",
+        "fix the cause, then: pcs resource cleanup ovndb, or: crm resource cleanup "
+        "ovndb");
 }
 
 /* As one that keeps the role from a host far away. */
@@ -311,11 +314,11 @@ static void test_what_is_barred_on_purpose_stays_so(void **state)
 {
     (void)state;
     found_last("node3 banned",
-               "constraint ban-1 keeps ovndb from being promoted on node3", "");
-    found_last("node3 excluded; node3 banned", "constraint ban-1 keeps ovndb from node3",
-               "");
+               "constraint ban-1 bans ovndb from being promoted on node3", "");
+    found_last("node3 excluded; node3 banned",
+               "constraint ban-1 bans ovndb from running on node3", "");
     found_last("node3 moved-away",
-               "constraint cli-ban-ovndb-clone-on-node keeps ovndb from being promoted "
+               "constraint cli-ban-ovndb-clone-on-node bans ovndb from being promoted "
                "on node3",
                "pcs constraint delete cli-ban-ovndb-clone-on-node, or: crm configure "
                "delete cli-ban-ovndb-clone-on-node");
@@ -324,23 +327,27 @@ static void test_what_is_barred_on_purpose_stays_so(void **state)
 static void test_northd_is_started_where_it_is_managed(void **state)
 {
     static const char absent[] =
-        "ovn-northd is absent on node1, which is promoted: no change takes effect";
+        "ovn-northd is not running on the active node node1: Northbound changes are not "
+        "applied";
 
     (void)state;
     found_first("node1 northd absent", absent,
-                "it is started again within seconds; if not, see its log on node1");
+                "ovn-northd is restarted within seconds; otherwise, on node1: tail "
+                "/var/log/ovn/ovn-northd.log");
     found_first("node1 northd absent; node1 unmanaged", absent,
-                "nothing is started while ovndb is not managed on node1");
+                "ovn-northd is not restarted until ovndb is managed again on node1");
 }
 
 static void test_where_more_is_known(void **state)
 {
     static const char here[] =
-        "ovndb does not run on this node, so only what Pacemaker knows is shown";
+        "only Pacemaker's view is shown: ovndb is not running on this node";
 
     (void)state;
-    found_first("no-helper; elsewhere", here, "ask on node1, the active: ovnha status");
-    found_last("no-helper; elsewhere; node1 lost", here, "ask on node2: ovnha status");
+    found_first("no-helper; elsewhere", here,
+                "for details, run on node1, the active node: ovnha status");
+    found_last("no-helper; elsewhere; node1 lost", here,
+               "for details, run on node2: ovnha status");
     found_last("no-helper; elsewhere; node1 lost; node2 lost; node3 stopped", here, "");
 }
 
@@ -354,15 +361,35 @@ static void test_who_is_fenced_is_waited_for(void **state)
     all_is_well(o);
     change(o, "in-sync node1 node2; node3 lost");
     ovnha_overview_judge(o, findings);
-    assert_string_equal(findings->finding[0].text, "node3 is lost, and is being fenced");
+    assert_string_equal(findings->finding[0].text,
+                        "node3 is unreachable and is being fenced");
     assert_string_equal(ovnha_finding_next(&findings->finding[0]).text,
-                        "wait; see pcs stonith history. Only if that has failed, and "
-                        "you have seen that node3 is off: pcs stonith confirm node3");
+                        "wait for fencing (pcs stonith history); only if fencing has "
+                        "failed and you have verified that node3 is off: pcs stonith "
+                        "confirm node3");
     change(o, "no-quorum");
     ovnha_overview_judge(o, findings);
     assert_string_equal(findings->finding[1].text,
-                        "node3 is lost, and is not fenced: that takes quorum");
+                        "node3 is unreachable and cannot be fenced without quorum");
     assert_string_equal(ovnha_finding_next(&findings->finding[1]).text, "");
+    free(findings);
+    free(o);
+}
+
+static void test_singular_and_plural(void **state)
+{
+    struct ovnha_overview *o = calloc(1, sizeof *o);
+    struct ovnha_findings *findings = calloc(1, sizeof *findings);
+
+    (void)state;
+    all_is_well(o);
+    seen(&o->node[1])->failcount = o->node[1].set_aside = 1;
+    seen(&o->node[2])->failcount = o->node[2].set_aside = 2;
+    ovnha_overview_judge(o, findings);
+    assert_string_equal(findings->finding[0].text, "ovndb has failed 1 time on node2");
+    assert_non_null(strstr(findings->finding[1].text, "has 1 preserved database with"));
+    assert_string_equal(findings->finding[2].text, "ovndb has failed 2 times on node3");
+    assert_non_null(strstr(findings->finding[3].text, "has 2 preserved databases with"));
     free(findings);
     free(o);
 }
@@ -402,6 +429,7 @@ int main(void)
         cmocka_unit_test(test_northd_is_started_where_it_is_managed),
         cmocka_unit_test(test_where_more_is_known),
         cmocka_unit_test(test_who_is_fenced_is_waited_for),
+        cmocka_unit_test(test_singular_and_plural),
         cmocka_unit_test(test_too_many_findings_are_cut),
     };
 

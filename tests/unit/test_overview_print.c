@@ -50,6 +50,18 @@ static const char *print(bool colour)
     return printed;
 }
 
+static const char *print_all(void)
+{
+    size_t size;
+
+    free(printed);
+    FILE *out = open_memstream(&printed, &size);
+
+    ovnha_overview_print_all(out, overview, findings, false);
+    fclose(out);
+    return printed;
+}
+
 static const char *print_metrics(void)
 {
     size_t size;
@@ -66,32 +78,47 @@ static const char *print_metrics(void)
  * Text.
  */
 
+#define HEALTHY                                                                          \
+    "OK: ovndb is active on node1, 2 of 2 replicas in sync\n"                            \
+    "\n"                                                                                 \
+    "NODE   ROLE        SYNC     LAG     NORTHD  SCORE\n"                                \
+    "node1  Promoted    in sync  -       active  100\n"                                  \
+    "node2  Unpromoted  in sync  4.1 kB  paused  50\n"                                   \
+    "node3  Unpromoted  in sync  4.1 kB  paused  50\n"                                   \
+    "\n"                                                                                 \
+    "quorum       yes, DC node1\n"                                                       \
+    "generation   6a0d2ab2, number 1, started by node1\n"                                \
+    "in sync      node1 node2 node3\n"                                                   \
+    "vip          10.77.0.100 on node1 (vip)\n"                                          \
+    "last change  2026-11-21 16:48:34: node1 was promoted: switchover from node2\n"      \
+    "this node    is active and is in sync with generation 6a0d2ab2\n"
+
+static void assert_has(const char *text, const char *part)
+{
+    if (!strstr(text, part)) {
+        fail_msg("no '%s' in:\n%s", part, text);
+    }
+}
+
 static void test_all_is_well(void **state)
 {
     (void)state;
     look("");
+    assert_string_equal(print(false), HEALTHY);
     assert_string_equal(
-        print(false),
-        "resource     ovndb\n"
-        "quorum       yes, coordinator node1\n"
-        "generation   6a0d2ab2, number 1, opened by node1\n"
-        "in sync      node1 node2 node3\n"
-        "vip          10.77.0.100 on node1 (vip)\n"
-        "last change  2026-11-21 16:48:34: node1 was promoted: a planned move: node2 "
-        "handed over\n"
-        "this node    serves and is in sync with generation 6a0d2ab2\n"
+        print_all(), HEALTHY
         "\n"
-        "node1        Promoted, score 100, northd active\n"
+        "node1\n"
         "  nb         active, 1.2 MB, 3 sessions, clients ptcp:6641:10.77.0.100, "
         "replicas ptcp:6643:10.77.0.1\n"
         "  sb         active, 1.2 MB, 3 sessions, clients ptcp:6642:10.77.0.100, "
         "replicas ptcp:6644:10.77.0.1\n"
-        "node2        Unpromoted, score 50, northd paused\n"
+        "node2\n"
         "  nb         backup of tcp:10.77.0.1:6643, replicating, 2.0 kB behind, 1.2 MB, "
         "3 sessions\n"
         "  sb         backup of tcp:10.77.0.1:6644, replicating, 2.0 kB behind, 1.2 MB, "
         "3 sessions\n"
-        "node3        Unpromoted, score 50, northd paused\n"
+        "node3\n"
         "  nb         backup of tcp:10.77.0.1:6643, replicating, 2.0 kB behind, 1.2 MB, "
         "3 sessions\n"
         "  sb         backup of tcp:10.77.0.1:6644, replicating, 2.0 kB behind, 1.2 MB, "
@@ -106,40 +133,48 @@ static void test_a_bad_night(void **state)
     overview->changed_to[0] = '\0';
     assert_string_equal(
         print(false),
-        "resource     ovndb\n"
-        "quorum       yes, coordinator node1\n"
-        "generation   6a0d2ab2, number 1, opened by node1\n"
-        "in sync      node2\n"
-        "vip          10.77.0.100 is nowhere (vip)\n"
-        "this node    serves and is in sync with generation 6a0d2ab2\n"
+        "CRITICAL: ovndb is promoted on node2, but not all of its databases accept "
+        "writes; 6 problems\n"
         "\n"
-        "node1        offline, and to be fenced, not in sync\n"
-        "node2        Promoted, has failed, score 50, northd paused\n"
-        "  nb         backup of tcp:10.77.0.1:6643, replicating, 2.0 kB behind, 1.2 MB, "
-        "3 sessions\n"
-        "  sb         does not answer, 1.2 MB, 3 sessions\n"
-        "node3        Unpromoted, not in sync, score 50, northd paused, does not answer\n"
+        "NODE   ROLE        SYNC         LAG     NORTHD  SCORE  NOTES\n"
+        "node1  unclean     out of sync  -       -       -\n"
+        "node2  Promoted    in sync      4.1 kB  paused  50     failed\n"
+        "node3  Unpromoted  out of sync  -       paused  50     daemon not responding\n"
         "\n"
-        "CRITICAL     the virtual address 10.77.0.100 is nowhere\n"
-        "next step    see why resource vip does not run: crm_mon -1 -rf\n"
-        "CRITICAL     node2 is promoted, and its nb server is backup\n"
-        "CRITICAL     the sb server on node2 hangs\n"
-        "CRITICAL     ovn-northd is paused on node2, which is promoted: no change takes "
-        "effect\n"
-        "next step    it is started again within seconds; if not, see its log on node2\n"
-        "WARNING      only node2 has all of the data: if it is lost, nobody may take "
-        "over\n"
-        "next step    see below what keeps the others from following\n"
-        "WARNING      node1 is lost, and is being fenced\n"
-        "next step    wait; see pcs stonith history. Only if that has failed, and you "
-        "have seen that node1 is off: pcs stonith confirm node1\n"
+        "CRITICAL     the virtual IP 10.77.0.100 is not running on any node\n"
+        "next step    to find out why resource vip is stopped: crm_mon -1 -rf\n"
+        "\n"
+        "CRITICAL     node2 is promoted in Pacemaker, but its nb server is in backup "
+        "mode\n"
+        "impact       ovn-northd is paused on the active node node2: Northbound changes "
+        "are not applied\n"
+        "next step    the next monitor recovers the instance; to find the cause: ovnha "
+        "timeline\n"
+        "\n"
+        "CRITICAL     the sb server on node2 is hung\n"
+        "next step    if this persists, run on node2: tail "
+        "/var/log/ovn/ovsdb-server-*.log\n"
+        "\n"
+        "WARNING      node1 is unreachable and is being fenced\n"
+        "impact       no failover is possible\n"
+        "next step    wait for fencing (pcs stonith history); only if fencing has failed "
+        "and you have verified that node1 is off: pcs stonith confirm node1\n"
+        "\n"
         "WARNING      ovndb has failed 2 times on node2\n"
-        "next step    when the cause is gone: pcs resource cleanup ovndb, or: crm resource cleanup ovndb\n"
-        "WARNING      the helper on node3 does not answer\n"
-        "next step    look again: while a node is being lost, nobody can; if it stays "
-        "so, see whether node3 is overloaded, or its disk hangs\n"
-        "WARNING      node3 is out of sync: it is in sync with generation "
-        "6a0d2ab2\n");
+        "next step    fix the cause, then: pcs resource cleanup ovndb\n"
+        "with crmsh   crm resource cleanup ovndb\n"
+        "\n"
+        "WARNING      the daemon on node3 is not responding\n"
+        "next step    daemons pause while Corosync detects a lost node; if this warning "
+        "persists, check the load and disk of node3: vmstat 1\n"
+        "\n"
+        "quorum       yes, DC node1\n"
+        "generation   6a0d2ab2, number 1, started by node1\n"
+        "in sync      node2\n"
+        "vip          10.77.0.100 is stopped (vip)\n"
+        "this node    is active and is in sync with generation 6a0d2ab2\n"
+        "not shown    3 related findings: ovnha status --all\n");
+    assert_has(print_all(), "  sb         not responding, 1.2 MB, 3 sessions\n");
 }
 
 static void test_what_Pacemaker_alone_knows(void **state)
@@ -147,21 +182,23 @@ static void test_what_Pacemaker_alone_knows(void **state)
     (void)state;
     look("no-helper; as-member");
     overview->changed_to[0] = '\0';
-    COPY(overview->helper_trouble, "the resident helper answers to root only");
+    COPY(overview->helper_trouble, "only root can query the daemon");
     ovnha_overview_judge(overview, findings);
-    assert_string_equal(print(false),
-                        "resource     ovndb\n"
-                        "quorum       yes, coordinator node1\n"
-                        "generation   6a0d2ab2, number 1, opened by node1\n"
-                        "in sync      node1 node2 node3\n"
-                        "vip          10.77.0.100 on node1 (vip)\n"
-                        "\n"
-                        "node1        Promoted, score 100\n"
-                        "node2        Unpromoted, score 50\n"
-                        "node3        Unpromoted, score 50\n"
-                        "\n"
-                        "note         only what Pacemaker knows is shown: the resident "
-                        "helper answers to root only\n");
+    assert_string_equal(
+        print_all(),
+        "OK: ovndb is active on node1, 2 of 2 replicas in sync\n"
+        "\n"
+        "NODE   ROLE        SYNC     LAG  NORTHD  SCORE\n"
+        "node1  Promoted    in sync  -    -       100\n"
+        "node2  Unpromoted  in sync  -    -       50\n"
+        "node3  Unpromoted  in sync  -    -       50\n"
+        "\n"
+        "note         only Pacemaker's view is shown: only root can query the daemon\n"
+        "\n"
+        "quorum       yes, DC node1\n"
+        "generation   6a0d2ab2, number 1, started by node1\n"
+        "in sync      node1 node2 node3\n"
+        "vip          10.77.0.100 on node1 (vip)\n");
 }
 
 static void test_one_that_is_joining(void **state)
@@ -170,22 +207,139 @@ static void test_one_that_is_joining(void **state)
     look("in-sync node1 node2; node3 joining");
     const char *text = print(false);
 
-    assert_non_null(strstr(text, "\nnode3        joining, not in sync\n"));
-    assert_non_null(strstr(text, "WARNING      node3 is joining the cluster\n"
-                                 "next step    wait; if it stays so: crm_mon -1\n"));
+    assert_has(text, "\nnode3  joining     out of sync  -       -       -\n");
+    assert_has(text, "WARNING      node3 is joining the cluster\n"
+                     "next step    wait; if the node does not join, check: crm_mon -1\n");
 }
 
-/* Nothing else changes, and every colour ends on its line. */
-static void test_colour_changes_no_word(void **state)
+static void test_verdicts(void **state)
 {
-    char *plain, *coloured;
-    size_t n = 0;
+    static const char *const cases[][2] = {
+        {"in-sync node1 node2; node3 offline",
+         "WARNING: ovndb is active on node1, 1 of 2 replicas in sync; 1 problem\n"},
+        {"node3 lost", /* not yet removed from the in-sync set */
+         "WARNING: ovndb is active on node1, 1 of 2 replicas in sync; 1 problem\n"},
+        {"in-sync node1 node2; node3 excluded",
+         "OK: ovndb is active on node1, 1 of 1 replica in sync\n"},
+        {"in-sync node1 node2; node3 stopped; wanted 2",
+         "OK: ovndb is active on node1, 1 of 1 replica in sync\n"},
+        {"in-sync node1; node2 excluded; node3 excluded",
+         "WARNING: ovndb is active on node1, no replicas; 1 problem\n"},
+        {"unguarded", "OK: ovndb is active on node1, 2 of 2 replicas running\n"},
+        {"no-cluster",
+         "UNKNOWN: ovndb is active on node1, 2 of 2 replicas in sync; 1 problem\n"},
+        {"node1 lost", "CRITICAL: ovndb has no active node; 1 problem\n"},
+        {"node1 offline; node2 offline; no-quorum",
+         "CRITICAL: ovndb has no reachable active node; 1 problem\n"},
+        {"node2 promoted", "CRITICAL: ovndb is promoted on 2 nodes; 1 problem\n"},
+        {"node1/sb busy",
+         "WARNING: ovndb is active on node1, 2 of 2 replicas in sync; 1 problem\n"},
+        {"node1/sb unwritable", "CRITICAL: ovndb is promoted on node1, but not all of "
+                                "its databases accept writes; 1 problem\n"},
+    };
 
     (void)state;
-    look("in-sync node1 node2; node3 offline; vip nowhere");
-    plain = strdup(print(false));
-    coloured = strdup(print(true));
-    assert_non_null(strstr(coloured, "\033[31mCRITICAL     \033[0m"));
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        look(cases[i][0]);
+        if (strncmp(print(false), cases[i][1], strlen(cases[i][1])) != 0) {
+            fail_msg("%s:\n%s", cases[i][0], printed);
+        }
+    }
+}
+
+#define LOST_HOST "in-sync node1; node1 offline; awaits node1"
+
+static void test_a_lost_host_is_reported_once(void **state)
+{
+    (void)state;
+    look(LOST_HOST);
+    COPY(overview->self, "node2");
+    ovnha_overview_judge(overview, findings);
+    assert_int_equal(findings->n, 5);
+    assert_has(print(false),
+               "paused  50\n"
+               "\n"
+               "CRITICAL     no node is promoted: node2 is waiting for node1\n"
+               "next step    boot the missing host, then: pcs cluster start node1; if "
+               "the node is lost permanently: ovnha accept-loss\n"
+               "\n"
+               "quorum  ");
+    assert_has(printed, "not shown    4 related findings: ovnha status --all\n");
+}
+
+static void test_all_shows_every_finding(void **state)
+{
+    (void)state;
+    look(LOST_HOST);
+    print_all();
+    for (size_t i = 0; i < findings->n; i++) {
+        assert_has(printed, findings->finding[i].text);
+        assert_has(printed, findings->finding[i].advice);
+    }
+    assert_null(strstr(printed, "not shown"));
+}
+
+#define MAINTENANCE                                                                      \
+    "maintenance-mode; node1 unmanaged; node2 unmanaged; node3 unmanaged; "
+
+/* The words to search the manual for, and the command. */
+static void test_situations_name_cause_and_command(void **state)
+{
+    static const char *const cases[][3] = {
+        {"node2 promoted; node2 serves", "CRITICAL     split brain: 2 nodes are promoted",
+         "clients must not use: pcs cluster stop;"},
+        {"node1 unpromoted; node1 follows; reason detected a split brain (conflicting "
+         "generations): run 'ovnha accept-loss'",
+         "CRITICAL     no node is promoted: node1 detected a split brain",
+         "choose the data to keep: ovnha accept-loss; see \"Split brain\""},
+        {"node1 unpromoted; node1 follows; reason history split: of a released daemon",
+         "CRITICAL     no node is promoted: node1: history split",
+         "ovnha accept-loss; see \"Split brain\""},
+        {"node2/nb damaged",
+         "WARNING      /var/lib/ovn/ovnnb_db.db on node2 is damaged at offset 4096",
+         "ovnha verify; see \"Damaged database file\""},
+        {"in-sync node1; node1 unpromoted; node1 follows; node1/nb damaged",
+         "CRITICAL     /var/lib/ovn/ovnnb_db.db on node1 is damaged at offset 4096 (bad "
+         "checksum)\nimpact       no node is promoted\n",
+         "if there is none: ovnha accept-loss; see \"Damaged database file\""},
+        {"node1 certificate 2026-11-21 16:53:20Z; node3 certificate 2026-11-21 16:53:20Z",
+         "WARNING      a TLS certificate on node1 expired at 2026-11-21 16:53:20Z: new "
+         "connections to that node fail\nalso on      node3\n",
+         "run on node1: ovnha doctor; see \"Expired certificate\""},
+        {"node1 certificate 2026-11-21 16:53:21Z",
+         "a TLS certificate on node1 is valid only until 2026-11-21 16:53:21Z",
+         "run on node1: ovnha doctor; see \"Expired certificate\""},
+        {"members 3; in-sync node1 node2; node3 offline",
+         "WARNING      node3 is offline\nimpact       no failover is possible\n",
+         "lost permanently: pcs cluster node remove node3 --skip-offline\n"},
+        {MAINTENANCE "node1 offline", "CRITICAL     the cluster is in maintenance mode",
+         "manual promotion, run on an in-sync replica: crm_resource --resource ovndb "
+         "--force-promote --force; see \"Manual promotion during maintenance\""},
+        {MAINTENANCE "node1 follows",
+         "CRITICAL     node1 is promoted in Pacemaker, but its nb server is in backup "
+         "mode\nalso on      node1 (sb)\n",
+         "crm_resource --resource ovndb --force-promote --force;"},
+        {MAINTENANCE "node1 follows; node2 serves",
+         "impact       node2 is not promoted in Pacemaker, but its nb server is in "
+         "active mode\nnext step    after a manual promotion",
+         "crm_resource --refresh --resource ovndb-clone;"},
+        {"in-sync node1; node1 standby; awaits node1", "CRITICAL     node1 is in standby",
+         "to return the node to service: ovnha unstandby node1\n\n"},
+    };
+
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        look(cases[i][0]);
+        assert_has(print(false), cases[i][1]);
+        assert_has(printed, cases[i][2]);
+    }
+}
+
+static void assert_colour_changes_no_word(void)
+{
+    char *coloured = strdup(print(true));
+    size_t n = 0;
+
     for (const char *c = coloured; *c; c++) {
         if (*c == '\033') {
             c += strcspn(c, "m");
@@ -194,10 +348,55 @@ static void test_colour_changes_no_word(void **state)
         }
     }
     coloured[n] = '\0';
-    assert_string_equal(coloured, plain);
-    assert_null(strchr(plain, '\033'));
-    free(plain);
+    assert_string_equal(coloured, print(false));
+    assert_null(strchr(printed, '\033'));
     free(coloured);
+}
+
+/* From 1 to 32 nodes; the last name is as long as a name can be. */
+static void test_columns_are_aligned(void **state)
+{
+    static const char *const titles[] = {"ROLE", "SYNC", "LAG", "NORTHD", "SCORE"};
+
+    (void)state;
+    look("");
+    overview->n_nodes = 0;
+    for (size_t n = 1; n <= OVNHA_NODES_MAX; n++) {
+        char name[OVNHA_NODE_SIZE];
+
+        snprintf(name, sizeof name, "n%0*zu", n == OVNHA_NODES_MAX ? 254 : (int)n, n);
+        say_node(overview, name, n == 1);
+        overview->node[n - 1].in_sync = n % 3;
+        overview->node[n - 1].db[0].lag_ms = (int64_t)n * 500;
+        ovnha_overview_judge(overview, findings);
+        assert_colour_changes_no_word();
+        assert_null(strstr(printed, " \n"));
+
+        const char *header = strstr(printed, "\nNODE ") + 1, *row = header;
+
+        for (size_t i = 0; i < n; i++) {
+            row = strchr(row, '\n') + 1;
+            assert_memory_equal(row, overview->node[i].name,
+                                strlen(overview->node[i].name));
+            for (size_t t = 0; t < sizeof titles / sizeof titles[0]; t++) {
+                const char *cell = row + (strstr(header, titles[t]) - header);
+
+                assert_true(cell[-2] == ' ' && cell[-1] == ' ' && cell[0] != ' ');
+            }
+        }
+    }
+}
+
+/* Nothing else changes, and every colour ends on its line. */
+static void test_colour_changes_no_word(void **state)
+{
+    (void)state;
+    look("in-sync node1 node2; node3 offline; vip nowhere");
+    const char *coloured = print(true);
+
+    assert_non_null(strstr(coloured, "\n\033[31mCRITICAL\033[0m     the virtual IP"));
+    assert_non_null(strstr(coloured, "\nnode3  \033[31moffline\033[0m     \033[33mout"));
+    assert_colour_changes_no_word();
 }
 
 /*
@@ -507,6 +706,11 @@ int main(void)
         TEST(test_a_bad_night),
         TEST(test_what_Pacemaker_alone_knows),
         TEST(test_one_that_is_joining),
+        TEST(test_verdicts),
+        TEST(test_a_lost_host_is_reported_once),
+        TEST(test_all_shows_every_finding),
+        TEST(test_situations_name_cause_and_command),
+        TEST(test_columns_are_aligned),
         TEST(test_colour_changes_no_word),
         TEST(test_the_document_describes_the_output),
         TEST(test_what_is_not_known_is_null),

@@ -46,7 +46,8 @@ static void take_cluster(const char *name)
 
 #define JUDGED                                                                           \
     "\"record\":\"" RECORD "\",\"candidacy\":\"may be promoted\",\"reason\":\"is in "    \
-    "sync\",\"serving\":false,\"node\":\"node1\",\"awaited\":[\"node9\"],"               \
+    "sync\",\"serving\":false,\"node\":\"node1\",\"awaited\":[\"node9\","                \
+    "\"node9\"],"                                                                        \
     "\"banned\":{\"node2\":\"ban-2\"},"                                                  \
     "\"nodes\":{\"node1\":true,\"node2\":true,\"node3\":true,\"node4\":false,"           \
     "\"node5\":true}"
@@ -154,7 +155,7 @@ static void test_a_report(void **state)
     assert_string_equal(o->self, "node1");
     assert_string_equal(o->reason, "is in sync");
     assert_int_equal(o->cluster.record.generation.counter, 7);
-    assert_int_equal(o->n_awaited, 1);
+    assert_int_equal(o->n_awaited, 1); /* named twice */
     assert_int_equal(node("node1")->heard, OVNHA_HEARD_ALL);
     assert_int_equal(node("node2")->heard, OVNHA_HEARD_SILENT);
     assert_int_equal(node("node4")->heard, OVNHA_HEARD_ABSENT);

@@ -1,0 +1,450 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Which finding is a consequence of which other one. */
+#include "fold.h"
+
+#include <string.h>
+
+#include <ovnha/candidacy.h>
+
+#include "cli/view/judge.h"
+
+/* A possible cause and consequence.  A node is NULL if the finding is about the cluster.
+ */
+struct pair {
+    const struct ovnha_overview *o;
+    const struct ovnha_finding *cause, *effect;
+    const struct ovnha_overview_node *cause_node, *effect_node;
+};
+
+static bool is(const char *a, const char *b)
+{
+    return strcmp(a, b) == 0;
+}
+
+/* `list`: words separated by spaces. */
+static bool is_in(const char *word, const char *list)
+{
+    const size_t length = strlen(word);
+
+    for (const char *at = list; *at; at += strspn(at, " ")) {
+        const size_t n = strcspn(at, " ");
+
+        if (n == length && strncmp(at, word, n) == 0) {
+            return true;
+        }
+        at += n;
+    }
+    return false;
+}
+
+/*
+ * Conditions on the subjects.
+ */
+
+static bool always(const struct pair *p)
+{
+    (void)p;
+    return true;
+}
+
+static bool same_node(const struct pair *p)
+{
+    return p->cause_node && p->cause_node == p->effect_node;
+}
+
+static bool same_db(const struct pair *p)
+{
+    return !p->cause->db || !p->effect->db || is(p->cause->db, p->effect->db);
+}
+
+static bool same_server(const struct pair *p)
+{
+    return same_node(p) && same_db(p);
+}
+
+static bool cause_is_promoted(const struct pair *p)
+{
+    return p->cause_node && ovnha_overview_is_active(p->o, p->cause_node);
+}
+
+static bool cause_was_active(const struct pair *p)
+{
+    return is(p->cause->node, p->o->cluster.record.active);
+}
+
+static bool promoted_but_not_serving(const struct pair *p)
+{
+    return ovnha_overview_is_active(p->o, p->effect_node) && !p->effect_node->serving;
+}
+
+/*
+ * Replication.
+ */
+
+/* A replica that still replicates proves that the source is not at fault. */
+static bool source_is_down(const struct pair *p)
+{
+    for (size_t i = 0; i < p->o->n_nodes; i++) {
+        const struct ovnha_overview_node *node = &p->o->node[i];
+
+        for (size_t d = 0; d < node->n_dbs && node != p->cause_node; d++) {
+            if (p->effect->db && is(node->db[d].name, p->effect->db) &&
+                is(node->db[d].link, "replicating")) {
+                return false;
+            }
+        }
+    }
+    return cause_is_promoted(p) && same_db(p);
+}
+
+static bool certificate_blocks_replication(const struct pair *p)
+{
+    return ovnha_certificate_has_expired(&p->o->cluster, p->cause_node->seen) &&
+           (same_node(p) || cause_is_promoted(p));
+}
+
+static bool same_expiry(const struct pair *p)
+{
+    return is(p->cause_node->seen->certificate_ends,
+              p->effect_node->seen->certificate_ends);
+}
+
+/* A node that has diverged, for example, stays out of sync whatever else is repaired. */
+static bool can_resync(const struct pair *p)
+{
+    return !ovnha_reason_has_remedy(p->effect_node->reason);
+}
+
+static bool same_node_can_resync(const struct pair *p)
+{
+    return same_node(p) && can_resync(p);
+}
+
+static bool resync_repairs_damage(const struct pair *p)
+{
+    return same_node(p) && !strstr(p->effect_node->reason, "ovnha reinit");
+}
+
+static bool same_reason(const struct pair *p)
+{
+    return is(p->effect_node->reason, p->o->reason);
+}
+
+/*
+ * Redundancy.
+ */
+
+static bool cause_is_missing_replica(const struct pair *p)
+{
+    return p->cause_node && !p->cause_node->in_sync && !p->cause_node->excluded;
+}
+
+/* A ban, or a voter that is not a cluster node, has no warning of its own. */
+static bool cause_prevents_failover(const struct pair *p)
+{
+    const struct ovnha_overview *o = p->o;
+    bool is_voter = false;
+
+    for (size_t i = 0; i < o->n_nodes; i++) {
+        const struct ovnha_overview_node *node = &o->node[i];
+
+        if (node->in_sync && !ovnha_overview_is_active(o, node) &&
+            (node->banned[0] || !node->in_cluster)) {
+            return false;
+        }
+    }
+    for (size_t i = 0; i < o->cluster.n_members; i++) {
+        const struct ovnha_overview_node *voter =
+            ovnha_overview_node(o, o->cluster.member[i]);
+
+        if (!voter || !voter->in_cluster) {
+            return false;
+        }
+        is_voter = is_voter || voter == p->cause_node;
+    }
+    return p->cause_node && (is_voter || p->cause_node->in_sync);
+}
+
+/*
+ * Promotion.
+ */
+
+/* The obstacle is in Pacemaker: a node qualifies, or there is no daemon to object. */
+static bool daemon_allows_promotion(const struct pair *p)
+{
+    bool qualifies = !p->o->helper_known;
+
+    for (size_t i = 0; i < p->o->n_nodes; i++) {
+        qualifies =
+            qualifies || is(p->o->node[i].candidacy, ovnha_candidacy_to_str(OVNHA_MAY));
+    }
+    return qualifies && p->o->n_awaited == 0 && !ovnha_reason_has_remedy(p->o->reason);
+}
+
+static bool effect_is_awaited(const struct pair *p)
+{
+    return ovnha_overview_awaits(p->o, p->effect->node);
+}
+
+/* A node that is awaited although its daemon responds has another fault. */
+static bool only_cause_is_awaited(const struct pair *p)
+{
+    return p->o->n_awaited == 1 && ovnha_overview_awaits(p->o, p->cause->node) &&
+           p->cause_node->heard != OVNHA_HEARD_ALL;
+}
+
+static bool all_in_sync_are_damaged(const struct pair *p)
+{
+    for (size_t i = 0; i < p->o->n_nodes; i++) {
+        const struct ovnha_overview_node *node = &p->o->node[i];
+        bool damaged = false;
+
+        for (size_t d = 0; d < node->n_dbs; d++) {
+            damaged =
+                damaged || (node->db[d].damage.file[0] && !node->db[d].damage.repaired);
+        }
+        if (node->in_sync && !damaged) {
+            return false;
+        }
+    }
+    return p->cause_node->in_sync && p->o->n_awaited == 0;
+}
+
+static bool cause_was_promoted_manually(const struct pair *p)
+{
+    return !p->cause_node->seen->managed && p->cause_node->serving;
+}
+
+/* If both nodes accept writes, there is no finding that the promoted one does not. */
+static bool role_was_moved_manually(const struct pair *p)
+{
+    return !p->effect_node->seen->managed && same_db(p);
+}
+
+/*
+ * Failed actions.
+ */
+
+static bool has_failed(const struct ovnha_finding *finding, const char *resource,
+                       const char *tasks)
+{
+    return is(finding->failure->resource, resource) &&
+           (!tasks || is_in(finding->failure->task, tasks));
+}
+
+static bool databases_failed_there(const struct pair *p)
+{
+    return same_node(p) && has_failed(p->cause, p->o->resource, NULL);
+}
+
+static bool promotion_failed(const struct pair *p)
+{
+    return has_failed(p->cause, p->o->resource, "start promote") &&
+           daemon_allows_promotion(p);
+}
+
+static bool vip_failed(const struct pair *p)
+{
+    return has_failed(p->cause, p->o->vip, "start");
+}
+
+static bool stop_failed_there(const struct pair *p)
+{
+    return same_node(p) && has_failed(p->effect, p->o->resource, "stop");
+}
+
+static bool same_failure(const struct pair *p)
+{
+    const struct ovnha_cli_failure *other = p->effect->failure;
+
+    return !same_node(p) && has_failed(p->cause, other->resource, other->task) &&
+           is(p->cause->failure->reason, other->reason);
+}
+
+/*
+ * The rules.
+ */
+
+#define NODE_DOWN   "unclean offline joining standby stopped failcount blocked no-helper "
+#define SERVER_DOWN "server-absent server-silent server-busy "
+
+/* The first rule that matches a finding decides.  Causes and effects are finding codes;
+ * without causes, the cause is an earlier finding with the same code. */
+static const struct rule {
+    const char *causes, *effects;
+    bool (*applies)(const struct pair *p);
+} rules[] = {
+    /* Without quorum, Pacemaker neither fences nor starts anything. */
+    {"no-quorum",
+     "nobody-promoted role-moves no-dc offline unclean stopped one-in-sync no-successor",
+     always},
+
+    /* Split brain. */
+    {"several-promoted", "not-active northd", promoted_but_not_serving},
+    {"several-promoted", "not-replicating one-in-sync", always},
+
+    /* Manual promotion and maintenance. */
+    {"not-active", "not-backup", role_was_moved_manually},
+    {"not-active", "northd", same_node},
+    {"not-backup", "nobody-promoted", cause_was_promoted_manually},
+    {"maintenance-mode", "vip-down vip-elsewhere", always},
+
+    /* Why no node is promoted. */
+    {"file-damaged", "nobody-promoted", all_in_sync_are_damaged},
+    {"unclean standby joining stopped failcount", "nobody-promoted",
+     only_cause_is_awaited},
+    {"maintenance-mode unmanaged unclean", "nobody-promoted", daemon_allows_promotion},
+    {"failed-action", "nobody-promoted", promotion_failed},
+    {"unclean offline standby", "role-moves", cause_was_active},
+    {"nobody-promoted", "offline", effect_is_awaited},
+    {"target-role", "stopped", always},
+    {"all-banned", "banned", always},
+    {"nobody-promoted role-moves target-role", "no-generation one-in-sync", always},
+
+    /* A lost active node or server. */
+    {"unclean", "no-dc", always},
+    {"unclean", "vip-down vip-elsewhere one-in-sync no-successor", cause_is_promoted},
+    {"unclean no-helper silent-helper not-active " SERVER_DOWN, "not-replicating",
+     source_is_down},
+
+    /* Why a replica does not replicate, or is out of sync. */
+    {"certificate", "not-replicating", certificate_blocks_replication},
+    {"file-damaged", "server-absent", same_server},
+    {"disk not-replicating " SERVER_DOWN, "lag", same_server},
+    {"file-damaged", "not-in-sync", resync_repairs_damage},
+    {"disk not-replicating not-backup lag no-helper silent-helper " SERVER_DOWN,
+     "not-in-sync", same_node_can_resync},
+    {"no-quorum several-promoted", "not-in-sync", can_resync},
+    {"nobody-promoted", "not-in-sync", same_reason},
+    {"nobody-promoted role-moves target-role", "not-in-sync", can_resync},
+
+    /* Why no failover is possible. */
+    {NODE_DOWN "not-in-sync", "one-in-sync", cause_is_missing_replica},
+    {NODE_DOWN "maintenance unmanaged", "no-successor", cause_prevents_failover},
+
+    /* Failed actions. */
+    {"blocked", "failed-action", stop_failed_there},
+    {"failed-action", "failcount stopped", databases_failed_there},
+    {"failed-action", "vip-down", vip_failed},
+
+    /* The same finding for another database or node. */
+    {NULL,
+     SERVER_DOWN "not-active not-listening not-backup not-replicating lag disk "
+                 "replication-writable",
+     same_node},
+    {NULL, "unmanaged silent-helper", always},
+    {NULL, "certificate", same_expiry},
+    {NULL, "failed-action", same_failure},
+};
+
+/* What the operator must still learn of a folded finding.  The others are in the node
+ * table, or follow from the cause. */
+static const char *impact_of(const struct ovnha_overview *o,
+                             const struct ovnha_finding *finding)
+{
+    const struct ovnha_cli_node *promoted = ovnha_cli_cluster_promoted(&o->cluster);
+
+    if (is(finding->code, "nobody-promoted")) {
+        return "no node is promoted";
+    }
+    if (is_in(finding->code, "one-in-sync no-successor")) {
+        return promoted && promoted->online ? "no failover is possible" : NULL;
+    }
+    if (is(finding->code, "not-replicating")) {
+        return "replication is interrupted";
+    }
+    return is_in(finding->code, "role-moves vip-down vip-elsewhere not-backup northd "
+                                "server-absent failcount failed-action")
+               ? finding->text
+               : NULL;
+}
+
+/*
+ * Applying them.
+ */
+
+/* While the rules are applied, root[] holds the direct cause. */
+static size_t find_root(const struct ovnha_folding *folding, size_t i)
+{
+    while (folding->root[i] != i) {
+        i = folding->root[i];
+    }
+    return i;
+}
+
+static size_t find_cause(const struct ovnha_overview *o, const struct ovnha_findings *f,
+                         const struct ovnha_folding *folding, size_t effect)
+{
+    struct pair p = {.o = o,
+                     .effect = &f->finding[effect],
+                     .effect_node = ovnha_overview_node(o, f->finding[effect].node)};
+
+    for (size_t r = 0; r < sizeof rules / sizeof rules[0]; r++) {
+        const struct rule *rule = &rules[r];
+
+        for (size_t i = 0; i < f->n && is_in(p.effect->code, rule->effects); i++) {
+            p.cause = &f->finding[i];
+            p.cause_node = ovnha_overview_node(o, p.cause->node);
+
+            const bool matches = rule->causes ? is_in(p.cause->code, rule->causes)
+                                              : i < effect && folding->root[i] == i &&
+                                                    is(p.cause->code, p.effect->code);
+
+            if (matches && find_root(folding, i) != effect && rule->applies(&p)) {
+                return i;
+            }
+        }
+    }
+    return effect;
+}
+
+/* Each impact once in a group, and none for a repetition of the root cause. */
+static void add_impact(const struct ovnha_overview *o, const struct ovnha_findings *f,
+                       struct ovnha_folding *folding, size_t i)
+{
+    const size_t root = folding->root[i];
+    const char *impact = impact_of(o, &f->finding[i]);
+
+    if (!impact || is(f->finding[i].code, f->finding[root].code)) {
+        return;
+    }
+    for (size_t k = 0; k < i; k++) {
+        const bool is_twin = is(f->finding[k].code, f->finding[i].code) &&
+                             is(f->finding[k].node, f->finding[i].node);
+
+        if (folding->root[k] == root && folding->impact[k] &&
+            (is_twin || is(folding->impact[k], impact))) {
+            return;
+        }
+    }
+    folding->impact[i] = impact;
+}
+
+void ovnha_fold(const struct ovnha_overview *o, const struct ovnha_findings *f,
+                struct ovnha_folding *folding)
+{
+    memset(folding, 0, sizeof *folding);
+    for (size_t i = 0; i < f->n; i++) {
+        folding->root[i] = i;
+    }
+    for (size_t i = 0; i < f->n; i++) {
+        folding->root[i] = find_cause(o, f, folding, i);
+    }
+    for (size_t i = 0; i < f->n; i++) {
+        const size_t root = find_root(folding, i);
+
+        folding->root[i] = root;
+        if (f->finding[i].severity > folding->severity[root]) {
+            folding->severity[root] = f->finding[i].severity;
+        }
+        add_impact(o, f, folding, i);
+    }
+    for (int severity = OVNHA_CRITICAL; severity >= OVNHA_FINE; severity--) {
+        for (size_t i = 0; i < f->n; i++) {
+            if (folding->root[i] == i && (int)folding->severity[i] == severity) {
+                folding->cause[folding->n_causes++] = i;
+                folding->n_problems += severity != OVNHA_FINE;
+            }
+        }
+    }
+}

@@ -48,7 +48,7 @@ enum ovnha_result ovnha_child_start(struct ovnha_child *child, const char *name,
 
     *child = OVNHA_CHILD_NONE;
     if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, fds) != 0) {
-        return ovnha_fail_errno(err, errno, "cannot make a pair of sockets");
+        return ovnha_fail_errno(err, errno, "cannot create a socket pair");
     }
     /* '*child' may be in shared memory, where the child must not store its 0. */
     const pid_t pid = fork();

@@ -143,7 +143,7 @@ void ovnha_context_init_leniently(struct ovnha_context *context,
     struct ovnha_err err;
 
     if (ovnha_context_init(context, invocation, &err) != OVNHA_OK) {
-        ovnha_log(LOG_WARNING, "%s: going on without the wrong parameter: %s",
+        ovnha_log(LOG_WARNING, "%s: ignoring an invalid parameter: %s",
                   invocation->action, err.text);
         ovnha_params_parse_leniently(ovnha_env_parameter, NULL, &context->params);
         complete(context);

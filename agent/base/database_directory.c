@@ -134,8 +134,8 @@ void ovnha_database_directory_note(const struct ovnha_context *context)
     name_durable(context, NOTE ".new", fresh);
     unlink(fresh);
     if (symlink(context->database_dir, fresh) != 0 || rename(fresh, path) != 0) {
-        ovnha_log(LOG_WARNING, "cannot note in %s where the databases are: %s", path,
-                  strerror(errno));
+        ovnha_log(LOG_WARNING, "cannot store the location of the databases in %s: %s",
+                  path, strerror(errno));
     }
 }
 
@@ -298,13 +298,14 @@ static enum ovnha_result check_container(const struct ovnha_context *context,
         const char *file = context->paths.file[i];
 
         if (goes_with_container(file) && begins) {
-            return ovnha_fail(err, OVNHA_ERR_REFUSED,
-                              "%s lies in the container, and would go with it: mount a "
-                              "directory of the host at %s",
-                              file, context->database_dir);
+            return ovnha_fail(
+                err, OVNHA_ERR_REFUSED,
+                "%s would be lost with the container: mount a host directory at %s", file,
+                context->database_dir);
         }
         if (goes_with_container(file)) {
-            ovnha_log(LOG_WARNING, "%s lies in the container, and goes with it", file);
+            ovnha_log(LOG_WARNING, "%s is inside the container and will be lost with it",
+                      file);
         }
     }
     return OVNHA_OK;
@@ -323,7 +324,7 @@ enum ovnha_result ovnha_database_directory_check(const struct ovnha_context *con
     }
     return ovnha_fail(
         err, OVNHA_ERR_REFUSED,
-        "%s and %s both have databases with rows: set ovn_dbdir to the "
-        "directory that is to be served, or move the other's databases away",
+        "both %s and %s contain databases with data: set ovn_dbdir to the directory to "
+        "use, or move the databases out of the other one",
         usual[0], usual[1]);
 }

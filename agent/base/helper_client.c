@@ -86,7 +86,7 @@ static enum ovnha_result ask_to_exit(const struct ovnha_context *context,
     while (listens(context) || ovnha_helper_lock_is_held(context)) {
         if (ovnha_deadline_passed(deadline, ovnha_now())) {
             return ovnha_fail(err, OVNHA_ERR_TIMEOUT,
-                              "the resident helper does not exit");
+                              "the ovnha daemon did not exit in time");
         }
         poll(NULL, 0, LOOK_AGAIN_MS);
     }
@@ -115,8 +115,8 @@ static enum ovnha_result pin_helper(const struct ovnha_context *context, pid_t *
     ovnha_unixctl_close(ctl);
     return *pidfd >= 0 ? OVNHA_OK
                        : ovnha_fail(err, OVNHA_ERR_TIMEOUT,
-                                    "the resident helper does not answer, and its "
-                                    "process is not to be seen from here");
+                                    "the ovnha daemon is not responding, and its "
+                                    "process is not visible in this PID namespace");
 }
 
 /* A helper that stands still guards nothing, and keeps others from doing it: they take
@@ -131,7 +131,7 @@ static enum ovnha_result end_hung(const struct ovnha_context *context,
     if (result != OVNHA_OK) {
         return result == OVNHA_ERR_UNAVAILABLE ? OVNHA_OK : result;
     }
-    ovnha_log(LOG_ERR, "the resident helper (pid %d) does not answer: it is ended",
+    ovnha_log(LOG_ERR, "the ovnha daemon (pid %d) is not responding: killing it",
               (int)pid);
     (void)ovnha_process_signal(pidfd, SIGKILL);
     const bool ended =
@@ -140,7 +140,8 @@ static enum ovnha_result end_hung(const struct ovnha_context *context,
     close(pidfd);
     return ended ? OVNHA_OK
                  : ovnha_fail(err, OVNHA_ERR_TIMEOUT,
-                              "the resident helper (pid %d) outlives SIGKILL", (int)pid);
+                              "the ovnha daemon (pid %d) is still running after SIGKILL",
+                              (int)pid);
 }
 
 enum ovnha_result ovnha_helper_stop(const struct ovnha_context *context,
@@ -168,7 +169,8 @@ static enum ovnha_result ask_version(const struct ovnha_context *context, char *
         }
         if (ovnha_deadline_passed(deadline, ovnha_now())) {
             return ovnha_fail(err, OVNHA_ERR_TIMEOUT,
-                              "the resident helper runs and does not listen");
+                              "the ovnha daemon is running but does not listen on its "
+                              "control socket");
         }
         poll(NULL, 0, LOOK_AGAIN_MS);
     }
@@ -309,7 +311,7 @@ enum ovnha_result ovnha_helper_operate(const struct ovnha_context *context,
         ovnha_text_copy(answer->reason, sizeof answer->reason, reason);
     } else if (result == OVNHA_OK) {
         result = ovnha_fail(err, OVNHA_ERR_PROTOCOL,
-                            "cannot read what the resident helper says: %s", reply);
+                            "invalid reply from the ovnha daemon: %s", reply);
     }
     json_decref(json);
     free(reply);

@@ -88,7 +88,8 @@ enum ovnha_result ovnha_helper_lock_take(const struct ovnha_context *context, in
     if (!take(*fd, LIFE)) {
         close(*fd);
         *fd = -1;
-        return ovnha_fail(err, OVNHA_ERR_CONFLICT, "another resident helper runs");
+        return ovnha_fail(err, OVNHA_ERR_CONFLICT,
+                          "another ovnha daemon is already running");
     }
     return OVNHA_OK;
 }

@@ -51,7 +51,7 @@ enum ovnha_result ovnha_loop_timer_open(qb_loop_t *loop, void (*expired)(void *a
         close(fd);
     }
     free(fresh);
-    return ovnha_fail_errno(err, errnum, "cannot make a timer");
+    return ovnha_fail_errno(err, errnum, "cannot create a timer");
 }
 
 /* All zeros would put it out. */

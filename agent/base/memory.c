@@ -185,7 +185,7 @@ enum ovnha_result ovnha_state_save(const struct ovnha_context *context, const ch
 
     for (size_t i = 0; i < 2; i++) {
         if (mkdir(directories[i], 0755) != 0 && errno != EEXIST) {
-            return ovnha_fail_errno(err, errno, "cannot make directory %s",
+            return ovnha_fail_errno(err, errno, "cannot create directory %s",
                                     directories[i]);
         }
     }

@@ -128,7 +128,7 @@ static enum ovnha_result await_move(const struct request *request, ovnha_msec de
         while (is_in_pacemaker(request->pid[i], unit)) {
             if (ovnha_deadline_passed(deadline, ovnha_now())) {
                 return ovnha_fail(err, OVNHA_ERR_TIMEOUT,
-                                  "systemd did not start it in time");
+                                  "systemd did not start the scope in time");
             }
             poll(NULL, 0, POLL_MS);
         }

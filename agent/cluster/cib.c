@@ -99,7 +99,7 @@ static enum ovnha_result send_ahead(struct ovnha_cib *cib, struct ovnha_err *err
 
     if (!ovnha_deadline_passed(cib->silent_until, now)) {
         return ovnha_fail(err, OVNHA_ERR_UNAVAILABLE,
-                          "the CIB did not answer and is asked again in %d s",
+                          "the CIB did not respond; retrying in %d s",
                           (ovnha_deadline_left(cib->silent_until, now) + 999) / 1000);
     }
     const enum ovnha_result result =
@@ -107,8 +107,9 @@ static enum ovnha_result send_ahead(struct ovnha_cib *cib, struct ovnha_err *err
 
     if (result == OVNHA_ERR_TIMEOUT) {
         cib->silent_until = ovnha_deadline_after(ovnha_now(), SILENT_MS);
-        return ovnha_fail(err, OVNHA_ERR_UNAVAILABLE,
-                          "the CIB does not answer; is pacemaker-based alive?");
+        return ovnha_fail(
+            err, OVNHA_ERR_UNAVAILABLE,
+            "the CIB is not responding: check that pacemaker-based is running");
     }
     return result == OVNHA_OK
                ? OVNHA_OK
@@ -198,7 +199,7 @@ enum ovnha_result ovnha_cib_read(struct ovnha_cib *cib, struct ovnha_full_record
 
     memset(full, 0, sizeof *full);
     snprintf(path, sizeof path, "//nvpair[@id='ovnha-%s-record']", cib->resource);
-    result = query(cib, "the record", path, &found, err);
+    result = query(cib, "the replication state", path, &found, err);
     if (result == OVNHA_OK && found) {
         result = ovnha_full_record_parse(ovnha_xml_get(found, "value"), full, err);
     }
@@ -436,7 +437,7 @@ enum ovnha_result ovnha_cib_swap(struct ovnha_cib *cib,
     if (result == OVNHA_OK) {
         result = answer(
             cib, put(cib, ovnha_record_exists(&old->record) ? old_text : NULL, text),
-            "change", "the record", err);
+            "change", "the replication state", err);
     }
     free(old_text);
     free(text);

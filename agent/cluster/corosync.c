@@ -169,8 +169,8 @@ enum ovnha_result ovnha_corosync_nodes(struct ovnha_listed_nodes *nodes,
     cmap_finalize(cmap);
     if (error == CS_ERR_TOO_BIG) {
         return ovnha_fail(err, OVNHA_ERR_PROTOCOL,
-                          "corosync's node list has more than %d nodes: that is more "
-                          "than this version can tell apart",
+                          "corosync's node list has more than %d nodes, which this "
+                          "version does not support",
                           OVNHA_NODES_MAX);
     }
     /* It was there a moment ago: not what OVNHA_ERR_UNAVAILABLE says. */

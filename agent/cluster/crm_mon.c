@@ -93,7 +93,8 @@ enum ovnha_result ovnha_crm_mon_parse(const char *xml, const char *resource,
 
     *cluster = (struct ovnha_cluster_facts){.asked = true};
     if (!doc) {
-        return ovnha_fail(err, OVNHA_ERR_PROTOCOL, "crm_mon's output is not XML");
+        return ovnha_fail(err, OVNHA_ERR_PROTOCOL,
+                          "the output of crm_mon is not valid XML");
     }
     cluster->managed = OVNHA_YES;
     const bool found = walk(xmlDocGetRootElement(doc), resource, node, cluster);

@@ -106,7 +106,8 @@ enum ovnha_result ovnha_group_join(const char *resource,
     if (error != CS_OK) {
         cpg_finalize(fresh->cpg);
         free(fresh);
-        return ovnha_corosync_fail(err, error, "join corosync's group of helpers");
+        return ovnha_corosync_fail(
+            err, error, "join the corosync process group of the ovnha daemons");
     }
     *group = fresh;
     return OVNHA_OK;
@@ -194,6 +195,7 @@ enum ovnha_result ovnha_group_tell(struct ovnha_group *group, json_t *message,
 
     return error == CS_OK || ovnha_corosync_is_busy(error)
                ? OVNHA_OK
-               : ovnha_fail(err, OVNHA_ERR_LOST, "cannot tell the others: %s",
+               : ovnha_fail(err, OVNHA_ERR_LOST,
+                            "cannot send a message to the other nodes: %s",
                             cs_strerror(error));
 }

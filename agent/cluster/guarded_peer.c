@@ -36,7 +36,7 @@ int ovnha_guarded_peer_print(const char *resource, const char *self, ovnha_msec 
     static const char *const argv[] = {"cibadmin", "--query", NULL};
     struct ovnha_placement placement = {.known = false};
     struct ovnha_guard_config config;
-    struct ovnha_err err = {"the CIB is not XML"};
+    struct ovnha_err err = {"the CIB is not valid XML"};
     char *text = NULL;
     xmlDoc *doc = ovnha_spawn_capture(&(struct ovnha_spawn){.argv = argv}, &text, CIB_MAX,
                                       deadline, &err) == OVNHA_OK

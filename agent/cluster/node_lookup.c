@@ -16,8 +16,7 @@ static json_t *ask_pacemaker(const struct ovnha_context *context)
     json_t *names = cib ? ovnha_cib_names(cib, &err) : NULL;
 
     if (!names) {
-        ovnha_log(LOG_WARNING, "cannot ask Pacemaker for the names of nodes: %s",
-                  err.text);
+        ovnha_log(LOG_WARNING, "cannot get the node names from Pacemaker: %s", err.text);
     }
     ovnha_cib_free(cib);
     return names;

@@ -210,13 +210,13 @@ enum ovnha_result ovnha_nodes_read(const struct ovnha_context *context,
     memset(nodes, 0, sizeof *nodes);
     if (!json && access(path, F_OK) != 0) {
         return ovnha_fail(err, OVNHA_ERR_MISSING,
-                          "the nodes of the cluster are not known yet");
+                          "the list of cluster nodes is not available yet");
     }
     ok = read_nodes(json, nodes);
     json_decref(json);
     if (!ok) {
         memset(nodes, 0, sizeof *nodes);
-        return ovnha_fail(err, OVNHA_ERR_MISSING, "cannot understand %s", path);
+        return ovnha_fail(err, OVNHA_ERR_MISSING, "cannot parse %s", path);
     }
     return OVNHA_OK;
 }

@@ -150,7 +150,7 @@ enum ovnha_result ovnha_placement_ask(const char *resource, const char *file,
     memset(placement, 0, sizeof *placement);
     if (result == OVNHA_OK && !ovnha_placement_read(output, resource, placement)) {
         result = ovnha_fail(err, OVNHA_ERR_PROTOCOL,
-                            "crm_simulate says nothing of the copies of %s", resource);
+                            "crm_simulate reported no instances of %s", resource);
     }
     if (result == OVNHA_OK && file) {
         exclude_unguarded(resource, file, placement);

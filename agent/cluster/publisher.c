@@ -59,7 +59,7 @@ enum ovnha_result ovnha_publisher_take(struct ovnha_publisher *publisher,
         result = outcome.result;
     } else {
         result = ovnha_fail(err, OVNHA_ERR_LOST,
-                            "the one that published the score was killed");
+                            "the process that publishes the promotion score was killed");
     }
     ovnha_child_end(&publisher->child);
     return result;

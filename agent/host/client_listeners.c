@@ -112,7 +112,7 @@ enum ovnha_result ovnha_client_listeners_update(const struct ovnha_context *cont
         }
     }
     return ovnha_fail(err, OVNHA_ERR_CONFLICT,
-                      "%s: another client keeps changing our Connection rows: find that "
-                      "client and stop it",
+                      "%s: another client keeps changing ovnha's Connection rows: find "
+                      "that client and stop it",
                       database->name);
 }

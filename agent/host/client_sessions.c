@@ -193,10 +193,10 @@ enum ovnha_result ovnha_client_queue_lengthen(const struct ovnha_client_queue *q
     }
     if (descriptor < 0) {
         return ovnha_fail(err, OVNHA_ERR_UNAVAILABLE,
-                          "process %d does not listen to clients", (int)pid);
+                          "process %d is not listening for clients", (int)pid);
     }
     return errnum
-               ? ovnha_fail_errno(err, errnum, "the queue of new connections stays at %u",
+               ? ovnha_fail_errno(err, errnum, "cannot change the listen backlog from %u",
                                   queue->length)
                : OVNHA_OK;
 }

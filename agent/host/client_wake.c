@@ -164,12 +164,13 @@ enum ovnha_result ovnha_client_wake(const char *address,
     struct address from;
 
     if (!read_address(address, &from)) {
-        return ovnha_fail(err, OVNHA_ERR_INVALID, "'%s' is no address", address);
+        return ovnha_fail(err, OVNHA_ERR_INVALID, "'%s' is not a valid IP address",
+                          address);
     }
     const int fd = open_socket(&from, SOCK_RAW, IPPROTO_TCP);
 
     if (fd < 0) {
-        return ovnha_fail_errno(err, errno, "clients cannot be told that %s has moved",
+        return ovnha_fail_errno(err, errno, "cannot notify clients that %s has moved",
                                 address);
     }
     if (from.any.sa_family == AF_INET6) {

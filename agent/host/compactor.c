@@ -60,7 +60,8 @@ bool ovnha_compactor_take(struct ovnha_compactor *compactor, enum ovnha_result *
         *result = outcome.result;
         *err = outcome.err;
     } else {
-        *result = ovnha_fail(err, OVNHA_ERR_LOST, "the one that asked for it was killed");
+        *result = ovnha_fail(err, OVNHA_ERR_LOST,
+                             "the process that requested the compaction was killed");
     }
     ovnha_child_release(&compactor->child);
     return true;

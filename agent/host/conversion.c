@@ -131,11 +131,12 @@ static void set_aside(const struct ovnha_context *context, size_t i, const char 
     errnum = errnum ? errnum : move(second, path);
     errnum = errnum ? errnum : sync_path(directory, O_DIRECTORY);
     if (errnum == 0) {
-        ovnha_log(LOG_NOTICE, "%s: the schema was converted; as it was before: %s", name,
-                  path);
+        ovnha_log(LOG_NOTICE, "%s: converted the schema; the original file is kept as %s",
+                  name, path);
     } else {
         ovnha_log(LOG_ERR,
-                  "%s: the schema was converted; as it was before: %s, and not %s: %s",
+                  "%s: converted the schema; the original file is kept as %s, but "
+                  "cannot be saved as %s: %s",
                   name, second, path, strerror(errnum));
     }
 }
@@ -256,8 +257,8 @@ enum ovnha_result ovnha_conversion_begin(const struct ovnha_context *context, si
     }
     errnum = errno == EEXIST ? EEXIST : copy(file, second);
     return errnum == 0 ? OVNHA_OK
-                       : ovnha_fail_errno(err, errnum,
-                                          "cannot keep %s as it is before ovn-ctl may "
-                                          "convert its schema: %s",
-                                          file, second);
+                       : ovnha_fail_errno(
+                             err, errnum,
+                             "cannot back up %s before a possible schema conversion: %s",
+                             file, second);
 }

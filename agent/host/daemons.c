@@ -116,7 +116,7 @@ enum ovnha_result ovnha_daemons_look_past_pidfile(const struct ovnha_context *co
     }
     if (result == OVNHA_OK && daemon->stale_pidfile && unlink(paths->pidfile) != 0 &&
         errno != ENOENT) {
-        return ovnha_fail_errno(err, errno, "cannot remove %s, which nobody holds",
+        return ovnha_fail_errno(err, errno, "cannot remove the stale pidfile %s",
                                 paths->pidfile);
     }
     return result;

@@ -57,7 +57,7 @@ enum ovnha_result ovnha_stored_database_prepare(const char *path,
         return OVNHA_OK;
     }
     if (lstat(path, &found) == 0 && S_ISREG(found.st_mode) && found.st_size == 0) {
-        ovnha_log(LOG_NOTICE, "%s is empty: it is created anew", path);
+        ovnha_log(LOG_NOTICE, "%s is empty: creating a new database", path);
         return unlink(path) == 0 ? OVNHA_OK
                                  : ovnha_fail_errno(err, errno, "cannot remove %s", path);
     }
@@ -65,13 +65,13 @@ enum ovnha_result ovnha_stored_database_prepare(const char *path,
         /* Pacemaker shows 128 characters: the command comes first. */
         return has_left_cluster(path)
                    ? ovnha_fail(err, OVNHA_ERR_REFUSED,
-                                "%s is of a server that has left its RAFT cluster, and "
-                                "may be old: see 'ovnha reinit'",
+                                "%s is from a server that left its Raft cluster, and "
+                                "may be outdated: see 'ovnha reinit'",
                                 path)
                    : ovnha_fail(err, OVNHA_ERR_REFUSED,
-                                "%s is of a RAFT cluster; convert it: ovsdb-tool "
-                                "cluster-to-standalone %s.new %s && mv %s %s.raft && mv "
-                                "%s.new %s",
+                                "%s is a Raft database; convert it: ovsdb-tool "
+                                "cluster-to-standalone %s.new %s && mv %s %s.raft && "
+                                "mv %s.new %s",
                                 path, path, path, path, path, path, path);
     }
     (void)!ovnha_saved_copy_schema(path, &schema, NULL);
@@ -79,13 +79,14 @@ enum ovnha_result ovnha_stored_database_prepare(const char *path,
 
     if (!name) {
         result = ovnha_fail(err, OVNHA_ERR_REFUSED,
-                            "%s is no database that can be read: rebuild this node "
-                            "with 'ovnha reinit', or put a backup in its place",
+                            "%s is not a readable database: rebuild this node with "
+                            "'ovnha reinit', or replace the file with a backup",
                             path);
     } else if (strcmp(name, database->schema) != 0) {
-        result = ovnha_fail(err, OVNHA_ERR_REFUSED,
-                            "%s has the database %s instead of %s: see 'ovnha reinit'",
-                            path, name, database->schema);
+        result =
+            ovnha_fail(err, OVNHA_ERR_REFUSED,
+                       "%s contains the database %s instead of %s: see 'ovnha reinit'",
+                       path, name, database->schema);
     }
     json_decref(schema);
     return result;

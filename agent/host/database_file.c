@@ -103,7 +103,7 @@ enum ovnha_result ovnha_database_file_read(int fd, off_t size, const char *wante
 
     ovnha_database_file_scan(&log, wanted, 0, file);
     return file->end > 0 ? OVNHA_OK
-                         : ovnha_fail(err, OVNHA_ERR_PROTOCOL, "it has no records");
+                         : ovnha_fail(err, OVNHA_ERR_PROTOCOL, "the file has no records");
 }
 
 enum ovnha_result ovnha_database_file_read_named(const char *path, const char *wanted,
@@ -116,7 +116,7 @@ enum ovnha_result ovnha_database_file_read_named(const char *path, const char *w
 
     memset(file, 0, sizeof *file);
     if (fd < 0 || fstat(fd, &status) != 0) {
-        result = ovnha_fail_errno(err, errno, "cannot read it");
+        result = ovnha_fail_errno(err, errno, "cannot read the file");
     } else {
         result = ovnha_database_file_read(fd, status.st_size, wanted, file, err);
     }
@@ -165,7 +165,10 @@ bool ovnha_database_file_was_replaced(const char *path,
     struct ovnha_err err;
 
     if (!note->last[0]) {
-        ovnha_log(LOG_NOTICE, "%s: nothing is known of what it was before", path);
+        ovnha_log(LOG_NOTICE,
+                  "%s: no earlier state is stored, so the file cannot be "
+                  "checked for replacement",
+                  path);
         return false;
     }
     if (ovnha_database_file_read_named(path, note->last, &file, &err) != OVNHA_OK) {
@@ -177,11 +180,11 @@ bool ovnha_database_file_was_replaced(const char *path,
     case OVNHA_FILE_CONTINUES:
         return false;
     case OVNHA_FILE_REWRITTEN:
-        ovnha_log(LOG_NOTICE, "%s was compacted since it was last noted", path);
+        ovnha_log(LOG_NOTICE, "%s was compacted since the last check", path);
         return false;
     case OVNHA_FILE_REPLACED:
         if (file.report.status == OVNHA_DB_LOG_END) {
-            ovnha_log(LOG_ERR, "%s lacks what was its last record on this node's disk",
+            ovnha_log(LOG_ERR, "%s lacks the last record that this node wrote to it",
                       path);
         } else {
             ovnha_log(LOG_ERR, "%s is damaged at offset %jd: %s", path,

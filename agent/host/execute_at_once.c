@@ -99,10 +99,9 @@ static void await(struct execution *x, const struct companion *companion,
         remember(&x->memory, before, &told.memory, step->db);
     } else {
         kill(companion->pid, SIGKILL); /* not waited for yet: nobody else's pid */
-        outcome->result =
-            ovnha_fail(&outcome->err, OVNHA_ERR_SYSTEM,
-                       "%s: the process that was to do this has told nothing",
-                       x->facts->settings.db[step->db].database->name);
+        outcome->result = ovnha_fail(&outcome->err, OVNHA_ERR_SYSTEM,
+                                     "%s: the child process exited without a result",
+                                     x->facts->settings.db[step->db].database->name);
     }
     while (waitpid(companion->pid, NULL, 0) < 0 && errno == EINTR) {
     }

@@ -40,7 +40,10 @@ enum ovnha_result ovnha_step_start_helper(struct execution *x, struct ovnha_err 
             : ovnha_helper_start(x->context, x->context->deadline, err);
 
     if (result == OVNHA_ERR_UNAVAILABLE && is_beyond_guard(x)) {
-        ovnha_log(LOG_WARNING, "promotions are not guarded by a record here: %s", err->text);
+        ovnha_log(LOG_WARNING,
+                  "this instance is unguarded, so promotion does not "
+                  "depend on the replication state: %s",
+                  err->text);
         x->memory.guarded = OVNHA_NO;
         return OVNHA_OK;
     }

@@ -69,7 +69,8 @@ enum ovnha_result ovnha_execute_verify(const struct execution *x,
     }
     return ovnha_fail(
         err, OVNHA_ERR_TIMEOUT,
-        "%s: not done in time: the server is %s, %s, source '%s', replicas at '%s', clients %s%s%s",
+        "%s: timed out: the server is %s, mode %s, source '%s', replica listener '%s', "
+        "client listener %s%s%s",
         ovnha_execute_database(x)->name, ovnha_presence_to_str(server.presence),
         ovnha_sync_state_to_str(server.sync.state), server.sync.source,
         server.replicas_open, server.clients_open ? "open" : "closed",
@@ -184,8 +185,8 @@ static enum ovnha_result check_disk(const struct execution *x, struct ovnha_err 
     return errnum == 0
                ? OVNHA_OK
                : ovnha_fail(err, OVNHA_ERR_REFUSED,
-                            "%s is kept as it is, since the active's data does not fit "
-                            "beside it (%s): make room on that disk",
+                            "not enough disk space to resync %s (%s): free some space; "
+                            "the file is unchanged",
                             file, strerror(errnum));
 }
 
@@ -228,8 +229,8 @@ enum ovnha_result ovnha_step_follow_or_hold(struct execution *x, struct ovnha_er
     if (result != OVNHA_ERR_REFUSED) {
         return result;
     }
-    ovnha_log(LOG_WARNING, "%s does not follow %s: %s", ovnha_execute_database(x)->name,
-              source, err->text);
+    ovnha_log(LOG_WARNING, "%s cannot replicate from %s: %s",
+              ovnha_execute_database(x)->name, source, err->text);
     return connect_to(x, x->facts->settings.hold, err);
 }
 

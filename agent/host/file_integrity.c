@@ -52,12 +52,12 @@ ovnha_integrity_judge(const struct ovnha_database_file *file, uint64_t inode,
             (report->status != OVNHA_DB_LOG_INCOMPLETE && !report->zero_filled);
     } else if (continuity == OVNHA_FILE_REPLACED) {
         verdict.is_outdated = inode != 0 && note->date != OVNHA_CONTINUITY_NEVER;
-        verdict.problem = "the records that followed are missing";
+        verdict.problem = "the later records are missing";
     } else if (file->look.has_last && note->first[0] && noted->inode &&
                inode != noted->inode) {
         /* A server may have gone on writing to the original. */
         verdict.integrity = OVNHA_INTEGRITY_TORN;
-        verdict.problem = "it was replaced by a duplicate";
+        verdict.problem = "the file was replaced by a copy";
     }
     if (noted->chain && file->look.has_last && !file->has_chain) {
         verdict.integrity = OVNHA_INTEGRITY_DAMAGED;

@@ -70,8 +70,7 @@ enum ovnha_result ovnha_file_notes_read_identities(const char *path, const char 
         }
     }
     json_decref(json);
-    return ok ? OVNHA_OK
-              : ovnha_fail(err, OVNHA_ERR_PROTOCOL, "%s cannot be understood", path);
+    return ok ? OVNHA_OK : ovnha_fail(err, OVNHA_ERR_PROTOCOL, "cannot parse %s", path);
 }
 
 /* On the directory: the file itself is another one after each write.  -1: somebody else
@@ -123,7 +122,7 @@ static enum ovnha_result store(const char *path, json_t *json, const char *const
     char *text = json ? json_dumps(json, JSON_INDENT(1) | JSON_SORT_KEYS) : NULL;
     const enum ovnha_result result =
         text    ? ovnha_durable_write(path, text, err)
-        : !json ? ovnha_fail(err, OVNHA_ERR_PROTOCOL, "%s cannot be understood", path)
+        : !json ? ovnha_fail(err, OVNHA_ERR_PROTOCOL, "cannot parse %s", path)
                 : ovnha_fail(err, OVNHA_ERR_SYSTEM, "out of memory");
 
     free(text);

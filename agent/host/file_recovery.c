@@ -149,8 +149,8 @@ enum ovnha_result ovnha_file_recovery_prepare(const struct ovnha_context *contex
     *verdict = ovnha_integrity_check(context, i, &log);
     if (verdict->integrity == OVNHA_INTEGRITY_INTACT) {
         return in_place && verdict->is_replaced
-                   ? ovnha_fail(err, OVNHA_ERR_REFUSED,
-                                "%s is not the file that this node held", path)
+                   ? ovnha_fail(err, OVNHA_ERR_REFUSED, "%s was replaced by another file",
+                                path)
                    : OVNHA_OK;
     }
     ovnha_damage_describe(path, verdict, damage);

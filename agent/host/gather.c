@@ -241,7 +241,7 @@ void ovnha_gather_cluster(const struct ovnha_context *context, ovnha_msec deadli
         json_unpack(json, "{s:b,s:s}", "managed", &managed, "promoted", &promoted) != 0) {
         result =
             ovnha_fail(&err, OVNHA_ERR_PROTOCOL,
-                       "cannot read what ovnha-helper cluster-facts prints: %s", output);
+                       "invalid output from 'ovnha-helper cluster-facts': %s", output);
     }
     facts->cluster.asked = true;
     if (result == OVNHA_OK) {
@@ -250,7 +250,7 @@ void ovnha_gather_cluster(const struct ovnha_context *context, ovnha_msec deadli
         ovnha_text_copy(facts->cluster.promoted, sizeof facts->cluster.promoted,
                         promoted);
     } else {
-        ovnha_log(LOG_WARNING, "cannot ask the cluster: %s", err.text);
+        ovnha_log(LOG_WARNING, "cannot query the cluster: %s", err.text);
     }
     json_decref(json);
     free(output);

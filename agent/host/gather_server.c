@@ -120,9 +120,9 @@ void ovnha_gather_server(const struct ovnha_context *context, size_t i,
         /* To have it follow another server would empty the whole cluster: the reset that
          * a replica begins with is a transaction like any other there. */
         server->presence = OVNHA_PRESENCE_FOREIGN;
-        ovnha_text_copy(
-            server->trouble, sizeof server->trouble,
-            "it is a member of a RAFT cluster: convert that first, by ovnha's doc/raft.md");
+        ovnha_text_copy(server->trouble, sizeof server->trouble,
+                        "it is a Raft cluster member: convert it first, see ovnha's "
+                        "doc/migration.md");
     } else if (!server->answered) {
         server->hung_up = result == OVNHA_ERR_LOST || result == OVNHA_ERR_UNAVAILABLE;
         look_at_silent(server, cpu, asked_at);

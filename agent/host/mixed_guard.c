@@ -151,15 +151,15 @@ void ovnha_mixed_guard_gather(const struct ovnha_context *context, ovnha_msec de
         *lineage =
             (struct ovnha_lineage_facts){.known = true, .candidacy = OVNHA_MAY_NOT};
         snprintf(lineage->reason, sizeof lineage->reason,
-                 "an unguarded instance (%s) is never promoted beside guarded ones, such "
-                 "as on %.64s: see 'ovnha doctor'",
+                 "is unguarded (%s) and cannot be promoted while other instances, such "
+                 "as %.64s, are guarded: see 'ovnha doctor'",
                  facts->settings.guard ? "no corosync" : "guard=no", verdict.guarded);
     } else if (result == OVNHA_ERR_TIMEOUT && facts->action == OVNHA_PROMOTE) {
         *lineage = (struct ovnha_lineage_facts){
             .known = true,
             .candidacy = OVNHA_MAY_NOT,
             .reason =
-                "the CIB did not answer, so this unguarded instance cannot rule out "
-                "guarded ones: check Pacemaker on this node"};
+                "is unguarded and cannot check for guarded instances, because the CIB "
+                "did not respond: check Pacemaker on this node"};
     }
 }

@@ -369,7 +369,7 @@ void ovnha_operation_run(struct ovnha_operation *operation,
 {
     struct ovnha_err err;
     const enum ovnha_result result =
-        ovnha_fail(&err, OVNHA_ERR_UNAVAILABLE, "the resident helper does not run");
+        ovnha_fail(&err, OVNHA_ERR_UNAVAILABLE, "the ovnha daemon is not running");
 
     ovnha_operation_go_on(operation, invocation);
     while (!operation->is_over) {

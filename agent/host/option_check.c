@@ -145,7 +145,7 @@ static const char *find_complaint(const char *output, bool failed)
         return logged + strlen("|ERR|");
     }
     if (strstr(output, "usage: ")) {
-        return "an option lacks its value";
+        return "an option requires a value";
     }
     return failed || strncmp(output, "ovn-northd: ", strlen("ovn-northd: ")) == 0 ? output
                                                                                   : NULL;

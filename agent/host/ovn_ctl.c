@@ -365,12 +365,13 @@ enum ovnha_result ovnha_ovn_ctl_stop(const struct ovnha_context *context,
     }
     if (daemon.presence == OVNHA_PRESENCE_FOREIGN) {
         ovnha_log(LOG_WARNING,
-                  "%s: leaving pid %d alone, which this resource did not start", what,
+                  "%s: not stopping pid %d, which this resource did not start", what,
                   (int)daemon.pid);
         return OVNHA_OK;
     }
-    ovnha_log(LOG_WARNING, "%s: pid %d outlives ovn-ctl, ending it", what,
-              (int)daemon.pid);
+    ovnha_log(LOG_WARNING,
+              "%s: pid %d is still running after ovn-ctl stopped it: terminating it",
+              what, (int)daemon.pid);
     return ovnha_daemon_end(
         paths, daemon.pid,
         ovnha_deadline_part(context->deadline, ovnha_now(), TERM_PERCENT),

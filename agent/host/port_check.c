@@ -60,8 +60,8 @@ static enum ovnha_result check(const struct ovnha_settings *settings,
         if (ovnha_deadline_passed(patience, ovnha_now())) {
             ovnha_param_name("", db->database, suffix, name);
             return ovnha_fail(err, OVNHA_ERR_CONFLICT,
-                              "%s: '%d' is taken on this node: expected a free one; ss "
-                              "-ltnp sport = :%d shows who has it",
+                              "%s: '%d' is already in use on this node: find the "
+                              "process with 'ss -ltnp sport = :%d'",
                               name, port, port);
         }
         poll(NULL, 0, LOOK_AGAIN_MS);

@@ -226,9 +226,10 @@ static enum ovnha_result start_paused(const struct ovnha_context *context,
     const struct ovnha_err first = *err;
 
     result = ovnha_run_northd_stop(context, deadline, err);
-    return result == OVNHA_OK ? ovnha_fail(err, OVNHA_ERR_REFUSED,
-                                           "does not start paused: %s", first.text)
-                              : result;
+    return result == OVNHA_OK
+               ? ovnha_fail(err, OVNHA_ERR_REFUSED, "cannot start ovn-northd paused: %s",
+                            first.text)
+               : result;
 }
 
 /* It says that it is paused before it lets its lock go, when it wakes up the next time.
@@ -246,7 +247,7 @@ static enum ovnha_result await_unlock(const struct ovnha_context *context,
         }
         if (ovnha_deadline_passed(deadline, ovnha_now())) {
             return ovnha_fail(err, OVNHA_ERR_TIMEOUT,
-                              "ovn-northd is paused and keeps its lock");
+                              "ovn-northd is paused but still holds its lock");
         }
         poll(NULL, 0, LOOK_AGAIN_MS);
         (void)ovnha_run_northd_look(context, deadline, NULL);
@@ -273,7 +274,7 @@ static void end_by_itself(const struct ovnha_context *context, ovnha_msec deadli
     }
     ovnha_run_northd_control(context, daemon.pid, control);
     if (unlink(control) == 0) {
-        ovnha_log(LOG_NOTICE, "ovn-northd (pid %d) was busy: it was killed",
+        ovnha_log(LOG_NOTICE, "killed ovn-northd (pid %d), which was too busy to exit",
                   (int)daemon.pid);
         /* Otherwise its monitor would be taken for about to start another one. */
         const ovnha_msec limit = in_ms(MONITOR_MS, deadline);
@@ -345,7 +346,7 @@ enum ovnha_result ovnha_run_northd_note_costly(const struct ovnha_context *conte
     const ssize_t length = readlink(exe, program, sizeof program - 1);
 
     if (length < 0 || !identify(exe, identity)) {
-        return ovnha_fail_errno(err, errno, "cannot find the program of process %d",
+        return ovnha_fail_errno(err, errno, "cannot find the executable of process %d",
                                 (int)pid);
     }
     program[length] = '\0';
@@ -441,7 +442,7 @@ enum ovnha_result ovnha_step_resume_northd(struct execution *x, struct ovnha_err
     if (await(context, OVNHA_NORTHD_ACTIVE, RESUME_MS, deadline, err) == OVNHA_OK) {
         return OVNHA_OK;
     }
-    ovnha_log(LOG_WARNING, "%s: it is started anew", err->text);
+    ovnha_log(LOG_WARNING, "%s: restarting it", err->text);
     const enum ovnha_result result = ovnha_run_northd_stop(context, deadline, err);
 
     return result == OVNHA_OK ? ovnha_run_northd_start(context, deadline, err) : result;

@@ -169,15 +169,14 @@ static enum ovnha_result check_port(const struct ovnha_relay_params *params,
     if (errnum == EADDRINUSE) {
         return ovnha_fail(
             err, OVNHA_ERR_CONFLICT,
-            "port: '%d' is taken on this node: expected a free one; ss -ltnp "
-            "sport = :%d shows who has it",
+            "port: '%d' is already in use on this node: find the process with 'ss "
+            "-ltnp sport = :%d'",
             params->port, params->port);
     }
     return errnum == 0
                ? OVNHA_OK
                : ovnha_fail_errno(err, errnum,
-                                  "address: '%s', port %d: nobody can listen there "
-                                  "on this node",
+                                  "address: '%s', port %d: this node cannot listen there",
                                   address_of(params), params->port);
 }
 
@@ -272,9 +271,9 @@ static enum ovnha_result await_listener(const struct ovnha_relay *relay,
         poll(NULL, 0, LOOK_AGAIN_MS);
     }
     return ovnha_fail(err, OVNHA_ERR_TIMEOUT, "the relay %s: see %s",
-                      state == OVNHA_RELAY_ABSENT ? "has ended"
-                      : state == OVNHA_RELAY_DEAF ? "does not listen to clients"
-                                                  : "does not answer",
+                      state == OVNHA_RELAY_ABSENT ? "has exited"
+                      : state == OVNHA_RELAY_DEAF ? "is not listening for clients"
+                                                  : "is not responding",
                       relay->log);
 }
 
@@ -352,7 +351,7 @@ enum ovnha_result ovnha_run_relay_stop(const struct ovnha_relay *relay,
     }
     while (result == OVNHA_OK && daemon.presence != OVNHA_PRESENCE_ABSENT) {
         if (ovnha_deadline_passed(relay->deadline, ovnha_now())) {
-            return ovnha_fail(err, OVNHA_ERR_TIMEOUT, "process %d is still there",
+            return ovnha_fail(err, OVNHA_ERR_TIMEOUT, "process %d is still running",
                               (int)daemon.pid);
         }
         result = ovnha_daemon_end(&paths, daemon.pid,

@@ -47,7 +47,7 @@ static enum ovnha_result get_schema_over_tls(const struct ovnha_tls_files *tls,
         return OVNHA_OK;
     }
     return result == OVNHA_OK || result == OVNHA_ERR_REFUSED
-               ? ovnha_fail(err, OVNHA_ERR_UNAVAILABLE, "%s does not tell its schema",
+               ? ovnha_fail(err, OVNHA_ERR_UNAVAILABLE, "cannot get the schema from %s",
                             method)
                : result;
 }

@@ -257,19 +257,19 @@ static enum ovnha_result settle_copy(const struct ovnha_context *context, size_t
         return result; /* the server may come back */
     }
     if (result != OVNHA_OK) {
-        ovnha_log(LOG_WARNING, "%s: cannot be compared: %s", entry->path, err->text);
+        ovnha_log(LOG_WARNING, "%s: cannot compare with the current database: %s",
+                  entry->path, err->text);
         entry->rows = OVNHA_ASIDE_INCOMPARABLE;
         return ovnha_aside_note(store, entry, err);
     }
     entry->rows = (long)n_changes;
     if (entry->rows == 0) {
-        ovnha_log(LOG_INFO, "%s: it had nothing that is missing now", entry->name);
+        ovnha_log(LOG_INFO, "%s: no changes were lost in the resync", entry->name);
         return ovnha_aside_drop(store, entry, err);
     }
     ovnha_log(LOG_WARNING,
-              "%s: %ld rows that were overwritten are set aside: see 'ovnha "
-              "salvage'",
-              entry->path, entry->rows);
+              "%s: preserved %ld %s that a resync overwrote: see 'ovnha salvage'",
+              entry->path, entry->rows, entry->rows == 1 ? "row" : "rows");
     return ovnha_aside_note(store, entry, err);
 }
 
@@ -294,7 +294,7 @@ static enum ovnha_result settle_database(const struct ovnha_context *context, si
         }
         if (!entry->copied &&
             ovnha_aside_is_contained(&entry->mark, generation, complete)) {
-            ovnha_log(LOG_INFO, "%s: overwritten with a copy that has all of it",
+            ovnha_log(LOG_INFO, "%s: the resync loaded all of the previous data",
                       entry->name);
             result = ovnha_aside_drop(store, entry, err);
         } else if (!entry->copied) {

@@ -40,7 +40,7 @@ enum ovnha_result ovnha_diag_open(int *fd, struct ovnha_err *err)
 
     *fd = socket(AF_NETLINK, SOCK_DGRAM | SOCK_CLOEXEC, NETLINK_SOCK_DIAG);
     if (*fd < 0) {
-        return ovnha_fail_errno(err, errno, "cannot ask the kernel about connections");
+        return ovnha_fail_errno(err, errno, "cannot query the kernel for connections");
     }
     setsockopt(*fd, SOL_SOCKET, SO_RCVTIMEO, &limit, sizeof limit);
     return OVNHA_OK;

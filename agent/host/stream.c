@@ -126,7 +126,8 @@ enum ovnha_result ovnha_stream_look(const char *stream, bool other_end,
         1u << (INET_DIAG_INFO - 1) | 1u << (INET_DIAG_SKMEMINFO - 1);
     if (!is_read || inet_pton(family, addr[src], id->idiag_src) != 1 ||
         inet_pton(family, addr[dst], id->idiag_dst) != 1) {
-        return ovnha_fail(err, OVNHA_ERR_INVALID, "\"%s\" names no connection", stream);
+        return ovnha_fail(err, OVNHA_ERR_INVALID, "\"%s\" is not a valid connection name",
+                          stream);
     }
     id->idiag_sport = htons((uint16_t)port[src]);
     id->idiag_dport = htons((uint16_t)port[dst]);
@@ -143,5 +144,5 @@ enum ovnha_result ovnha_stream_look(const char *stream, bool other_end,
     /* Nobody has such a connection. */
     return errnum == 0 || errnum == ENOENT
                ? OVNHA_OK
-               : ovnha_fail_errno(err, errnum, "cannot look at connection %s", stream);
+               : ovnha_fail_errno(err, errnum, "cannot query connection %s", stream);
 }

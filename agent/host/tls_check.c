@@ -47,8 +47,8 @@ enum ovnha_ocf ovnha_tls_check_files(const struct ovnha_tls_files *tls,
     if (has_passphrase(tls->privkey)) {
         ovnha_fail(
             err, OVNHA_ERR_INVALID,
-            "the key '%s' has a passphrase, for which nobody can be asked: openssl "
-            "pkey -in %s -out %s.new && mv %s.new %s",
+            "the key '%s' has a passphrase; remove it: openssl pkey -in %s -out %s.new "
+            "&& mv %s.new %s",
             tls->privkey, tls->privkey, tls->privkey, tls->privkey, tls->privkey);
         return OVNHA_OCF_ERR_ARGS;
     }
@@ -61,8 +61,7 @@ enum ovnha_ocf ovnha_tls_check_files(const struct ovnha_tls_files *tls,
     if (differ) {
         ovnha_fail(
             err, OVNHA_ERR_INVALID,
-            "the key '%s' does not belong to the certificate '%s': install the key "
-            "that the certificate was made for",
+            "the key '%s' does not match the certificate '%s': install the matching key",
             tls->privkey, tls->cert);
         return OVNHA_OCF_ERR_ARGS;
     }

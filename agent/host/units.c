@@ -95,10 +95,10 @@ enum ovnha_ocf ovnha_units_judge(const char *text, struct ovnha_err *err)
         return OVNHA_OCF_SUCCESS;
     }
     (void)ovnha_fail(err, OVNHA_ERR_MISSING,
-                     "%s %s %s OVN's databases outside of the cluster: systemctl mask "
+                     "%s %s %s OVN's databases outside the cluster: systemctl mask "
                      "--now %s",
                      names, n == 1 ? "is" : "are",
-                     enabled ? "enabled and would start at boot" : "active and started",
+                     enabled ? "enabled and would start" : "active and running",
                      arguments);
     return OVNHA_OCF_ERR_INSTALLED;
 }
@@ -140,7 +140,8 @@ enum ovnha_ocf ovnha_units_check(const struct ovnha_settings *settings,
                             limit < deadline ? limit : deadline, &not_said) == OVNHA_OK) {
         code = ovnha_units_judge(text, err);
     } else {
-        ovnha_log(LOG_INFO, "systemd does not say what it starts: %s", not_said.text);
+        ovnha_log(LOG_INFO, "cannot query systemd for conflicting units: %s",
+                  not_said.text);
     }
     free(text);
     return code;

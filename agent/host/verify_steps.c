@@ -231,7 +231,8 @@ static enum ovnha_result next_step(struct verifier *v, struct jsonrpc_socket *da
 void ovnha_verify_steps_serve(int fd, const struct ovnha_context *context,
                               const char *node)
 {
-    struct verifier v = {.context = context, .node = node, .lost = {"nothing is loaded"}};
+    struct verifier v = {
+        .context = context, .node = node, .lost = {"no database is loaded"}};
     struct jsonrpc_socket daemon = {.fd = fd, .stream = ovnha_json_stream_new()};
     enum ovnha_result result = daemon.stream ? OVNHA_OK : OVNHA_ERR_SYSTEM;
     json_t *step;

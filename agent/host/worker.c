@@ -150,7 +150,7 @@ enum ovnha_result ovnha_worker_start(struct ovnha_worker *worker,
     int fds[2];
 
     if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, fds) != 0) {
-        return ovnha_fail_errno(err, errno, "cannot make a pair of sockets");
+        return ovnha_fail_errno(err, errno, "cannot create a socket pair");
     }
     const pid_t pid = fork();
 
@@ -169,8 +169,7 @@ enum ovnha_result ovnha_worker_start(struct ovnha_worker *worker,
             kill(pid, SIGKILL);
             (void)waitpid(pid, NULL, 0);
         }
-        return ovnha_fail_errno(err, errnum,
-                                "cannot start a process that can be watched");
+        return ovnha_fail_errno(err, errnum, "cannot start and monitor a worker process");
     }
     *worker = (struct ovnha_worker){.pid = pid, .pidfd = pidfd, .fd = fds[0]};
     return OVNHA_OK;
@@ -218,15 +217,17 @@ enum ovnha_result ovnha_worker_take(struct ovnha_worker *worker, struct ovnha_er
     case FINISHED:
         return OVNHA_OK;
     case ENDED:
-        return ovnha_fail(err, OVNHA_ERR_REFUSED, "it was ended for something else");
+        return ovnha_fail(err, OVNHA_ERR_REFUSED,
+                          "the worker process was terminated for another operation");
     case OUT_OF_TIME:
-        return ovnha_fail(err, OVNHA_ERR_TIMEOUT, "it did not end in time");
+        return ovnha_fail(err, OVNHA_ERR_TIMEOUT, "the worker process timed out");
     case NOT_WATCHED:
-        return ovnha_fail(err, OVNHA_ERR_SYSTEM, "its process cannot be watched");
+        return ovnha_fail(err, OVNHA_ERR_SYSTEM, "cannot monitor the worker process");
     case NOT_KILLED:
-        return ovnha_fail(err, OVNHA_ERR_SYSTEM, "what it has begun cannot be killed");
+        return ovnha_fail(err, OVNHA_ERR_SYSTEM,
+                          "cannot kill the children of the worker process");
     default:
-        return ovnha_fail(err, OVNHA_ERR_SYSTEM, "its process has crashed");
+        return ovnha_fail(err, OVNHA_ERR_SYSTEM, "the worker process crashed");
     }
 }
 

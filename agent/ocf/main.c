@@ -19,11 +19,11 @@
 #define DEMOTE_PERCENT 40
 
 static const char longdesc[] =
-    "Runs OVN's Northbound and Southbound ovsdb-server, or those of OVN interconnection, "
-    "as a promotable clone: the promoted instance accepts writes, the others replicate from "
-    "it. With "
-    "manage_northd=yes, ovn-northd runs on the promoted node, too. Let an IPaddr2 "
-    "resource with the address master_ip follow the promoted role. Set notify=true.";
+    "Runs OVN's Northbound and Southbound ovsdb-server, or those of OVN "
+    "interconnection, as a promotable clone: the promoted instance accepts writes, and "
+    "the others replicate from it. With manage_northd=yes, ovn-northd also runs on the "
+    "promoted node. Colocate an IPaddr2 resource for the address master_ip with the "
+    "promoted role, and set notify=true.";
 
 /* Whether this copy had a helper, which has died since.  A probe starts nothing. */
 static bool lacks_helper(const struct ovnha_invocation *invocation)
@@ -46,14 +46,14 @@ static bool has_helper(const struct ovnha_context *context)
     enum ovnha_result result = ovnha_helper_find(context, context->deadline, &err);
 
     if (result == OVNHA_ERR_UNAVAILABLE && !lacks_helper(context->invocation)) {
-        ovnha_log(LOG_DEBUG, "there is no resident helper");
+        ovnha_log(LOG_DEBUG, "the ovnha daemon is not running");
         return false;
     }
     if (result == OVNHA_ERR_MISSING || result == OVNHA_ERR_UNAVAILABLE) {
         result = ovnha_helper_start(context, context->deadline, &err);
     }
     if (result != OVNHA_OK) {
-        ovnha_log(LOG_WARNING, "%s goes on without the resident helper: %s",
+        ovnha_log(LOG_WARNING, "%s continues without the ovnha daemon: %s",
                   context->invocation->action, err.text);
     }
     return result == OVNHA_OK;
@@ -76,7 +76,7 @@ static bool is_done(const struct ovnha_context *context,
         }
         result = ovnha_helper_operate(context, &operation->answer, &err);
         if (result != OVNHA_OK) {
-            ovnha_log(LOG_WARNING, "the resident helper: %s", err.text);
+            ovnha_log(LOG_WARNING, "request to the ovnha daemon failed: %s", err.text);
         }
     }
     if (result == OVNHA_OK || result == OVNHA_ERR_UNAVAILABLE ||
@@ -190,7 +190,7 @@ int main(int argc, char *argv[])
     };
     const struct ovnha_metadata metadata = {
         .name = "ovndb-servers",
-        .shortdesc = "OVN databases, one active and the others replicating",
+        .shortdesc = "OVN databases with one active server and replicas",
         .longdesc = longdesc,
         .param = ovnha_params_table,
         .n_params = ovnha_n_params,

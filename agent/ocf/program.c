@@ -15,8 +15,8 @@ static void print_usage(FILE *out, const char *agent,
     for (size_t i = 0; actions[i].name; i++) {
         fprintf(out, "%s|", actions[i].name);
     }
-    fputs("usage|help\n\nA resource agent: Pacemaker calls it, with parameters in the "
-          "environment as of OCF 1.1.\n",
+    fputs("usage|help\n\nThis is an OCF 1.1 resource agent. Pacemaker runs it and "
+          "passes the parameters in the environment.\n",
           out);
 }
 

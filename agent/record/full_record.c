@@ -290,8 +290,9 @@ enum ovnha_result ovnha_full_record_parse(const char *text,
         (!voters_from_json(json_object_get(json, "members"), &full->voters) ||
          !voters_from_json(json_object_get(json, "members-before"), &full->before) ||
          full->voters.n == 0)) {
-        result = ovnha_fail(err, OVNHA_ERR_PROTOCOL,
-                            "the record does not say who its members are: %.200s", text);
+        result =
+            ovnha_fail(err, OVNHA_ERR_PROTOCOL,
+                       "the replication state has no valid list of voters: %.200s", text);
     }
     json_decref(json);
     if (result != OVNHA_OK) {

@@ -137,8 +137,9 @@ bool ovnha_record_is_abandoned(const struct ovnha_duty_facts *facts,
     const struct ovnha_tally before = count(facts, &facts->full.before, false);
     const struct ovnha_tally *tally = ovnha_tally_is_hopeless(&now) ? &now : &before;
 
-    snprintf(why, OVNHA_ERR_SIZE, "only %zu of %zu members %s the record, %zu are needed",
-             tally->with, tally->members, tally->with == 1 ? "keeps" : "keep",
+    snprintf(why, OVNHA_ERR_SIZE,
+             "only %zu of %zu voters %s the replication state; %zu are required",
+             tally->with, tally->members, tally->with == 1 ? "stores" : "store",
              tally->members / 2 + 1);
     return ovnha_tally_is_hopeless(tally) && !is_alone(facts);
 }

@@ -121,7 +121,7 @@ static void explain_changed_ids(const struct ovnha_judgement_facts *facts,
         if (voter && !ovnha_voter_is(voter, node, facts->id[i]) &&
             is_awaited(verdict, node)) {
             snprintf(verdict->reason + used, sizeof verdict->reason - used,
-                     "; %s has a new member ID (new disk, or its 'member' file was lost)",
+                     "; %s has a new voter ID (new disk, or its 'member' file was lost)",
                      node);
         }
     }
@@ -166,9 +166,7 @@ static bool has_reported(const struct ovnha_judgement_facts *facts, const char *
 }
 
 /* An attempt that fewer than half of the members can keep would never count.  Just half
- * may be enough, once the others are known to be off.
- *
- * "waits: 1 of 3 members is here and 2 are needed: node2 (off), node3" */
+ * may be enough, once the others are known to be off. */
 static void see_whether_it_can_count(const struct ovnha_judgement_facts *facts,
                                      const struct ovnha_voters *members,
                                      struct ovnha_candidacy_verdict *verdict)
@@ -188,7 +186,7 @@ static void see_whether_it_can_count(const struct ovnha_judgement_facts *facts,
     verdict->n_awaited = 0;
     size_t used = (size_t)snprintf(
         reason, sizeof verdict->reason,
-        "waits: %zu of %zu members of the record %s here, and %zu are needed; missing:",
+        "is waiting for voters: %zu of %zu %s reachable and %zu are required; missing:",
         tally.with, tally.members, tally.with == 1 ? "is" : "are",
         (tally.members + 1) / 2);
 
@@ -199,10 +197,10 @@ static void see_whether_it_can_count(const struct ovnha_judgement_facts *facts,
             continue;
         }
         if (used < sizeof verdict->reason) {
-            used +=
-                (size_t)snprintf(reason + used, sizeof verdict->reason - used, "%s %s%s",
-                                 verdict->n_awaited ? "," : "", node,
-                                 ovnha_voters_find(&facts->off, node) ? " (off)" : "");
+            used += (size_t)snprintf(reason + used, sizeof verdict->reason - used,
+                                     "%s %s%s", verdict->n_awaited ? "," : "", node,
+                                     ovnha_voters_find(&facts->off, node) ? " (offline)"
+                                                                          : "");
         }
         ovnha_text_copy(verdict->awaited[verdict->n_awaited++], OVNHA_NODE_SIZE, node);
     }
@@ -237,8 +235,8 @@ static void judge_by_nodes(struct ovnha_judgement_facts *facts, bool whole,
         verdict->preferred = false;
         snprintf(
             verdict->reason, sizeof verdict->reason,
-            "history split: two records of the same moment name other members; choose a "
-            "copy with 'ovnha accept-loss'");
+            "detected a split brain (conflicting voter sets): run 'ovnha accept-loss' "
+            "on the node whose data you want to keep");
     }
 }
 

@@ -46,7 +46,7 @@ static enum ovnha_result read_stat(const char *path, struct ovnha_process_stat *
     text[length] = '\0';
     return ovnha_process_stat_parse(text, stat)
                ? OVNHA_OK
-               : ovnha_fail(err, OVNHA_ERR_PROTOCOL, "cannot understand %s", path);
+               : ovnha_fail(err, OVNHA_ERR_PROTOCOL, "cannot parse %s", path);
 }
 
 enum ovnha_result ovnha_process_stat_read(pid_t pid, struct ovnha_process_stat *stat,

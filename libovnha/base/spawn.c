@@ -230,7 +230,7 @@ static enum ovnha_result spawn_into(const struct ovnha_spawn *spawn, int out, in
             (void)kill(-child->pid, SIGKILL);
             (void)waitpid(child->pid, NULL, 0);
         }
-        return ovnha_fail_errno(err, errnum, "cannot watch %s", child->name);
+        return ovnha_fail_errno(err, errnum, "cannot monitor %s", child->name);
     }
     return OVNHA_OK;
 }
@@ -255,7 +255,7 @@ static enum ovnha_result start(const struct ovnha_spawn *spawn, struct child *ch
     while (!result && made < child->n_sources) {
         if (pipe2(pipes[made], O_CLOEXEC) < 0) {
             result =
-                ovnha_fail_errno(err, errno, "cannot make a pipe for %s", child->name);
+                ovnha_fail_errno(err, errno, "cannot create a pipe for %s", child->name);
         } else {
             child->sources[made].fd = pipes[made][0];
             made++;
@@ -332,9 +332,9 @@ static enum ovnha_result reap(struct child *child, struct ovnha_err *err)
     do {
         reaped = waitpid(child->pid, &child->status, 0);
     } while (reaped < 0 && errno == EINTR);
-    return reaped < 0
-               ? ovnha_fail_errno(err, errno, "cannot learn how %s ended", child->name)
-               : OVNHA_OK;
+    return reaped < 0 ? ovnha_fail_errno(err, errno, "cannot get the exit status of %s",
+                                         child->name)
+                      : OVNHA_OK;
 }
 
 /* Attend, end, reap; OVNHA_OK when the program ended by itself. */
@@ -347,7 +347,7 @@ static enum ovnha_result run_to_end(struct child *child, ovnha_msec deadline,
 
     if (ended == 0) {
         result = ovnha_fail(err, OVNHA_ERR_TIMEOUT, "%s %s", child->name,
-                            child->stopped ? "was interrupted" : "did not end in time");
+                            child->stopped ? "was interrupted" : "timed out");
     } else if (ended < 0) {
         result = ovnha_fail_errno(err, errnum, "cannot wait for %s", child->name);
     }
@@ -390,7 +390,7 @@ static enum ovnha_result judge(const struct child *child, struct ovnha_err *err)
         return OVNHA_OK;
     }
     if (WIFSIGNALED(child->status)) {
-        return ovnha_fail(err, OVNHA_ERR_REFUSED, "%s was ended by signal %d (%s)",
+        return ovnha_fail(err, OVNHA_ERR_REFUSED, "%s was terminated by signal %d (%s)",
                           child->name, WTERMSIG(child->status),
                           strsignal(WTERMSIG(child->status)));
     }

@@ -73,7 +73,7 @@ static enum ovnha_result ask_lock(const char *path, bool *exists, struct witness
     errnum = errno;
     close(fd);
     if (answer < 0) {
-        return ovnha_fail_errno(err, errnum, "cannot ask who locks %s", path);
+        return ovnha_fail_errno(err, errnum, "cannot query the lock on %s", path);
     }
     witness->somebody = lock.l_type != F_UNLCK;
     witness->pid = witness->somebody && lock.l_pid > 0 ? lock.l_pid : 0;
@@ -263,7 +263,7 @@ static enum ovnha_result wait_end(int pidfd, pid_t pid, ovnha_msec deadline,
         return ovnha_fail_errno(err, errno, "cannot wait for process %d", (int)pid);
     }
     return ended ? OVNHA_OK
-                 : ovnha_fail(err, OVNHA_ERR_TIMEOUT, "process %d did not end in time",
+                 : ovnha_fail(err, OVNHA_ERR_TIMEOUT, "process %d did not exit in time",
                               (int)pid);
 }
 
@@ -272,9 +272,9 @@ static enum ovnha_result signal_and_wait(int pidfd, pid_t pid, int signal,
                                          ovnha_msec deadline, struct ovnha_err *err)
 {
     if (ovnha_process_signal(pidfd, signal) < 0) {
-        return errno == ESRCH
-                   ? OVNHA_OK
-                   : ovnha_fail_errno(err, errno, "cannot end process %d", (int)pid);
+        return errno == ESRCH ? OVNHA_OK
+                              : ovnha_fail_errno(err, errno,
+                                                 "cannot terminate process %d", (int)pid);
     }
     return wait_end(pidfd, pid, deadline, err);
 }
@@ -299,7 +299,8 @@ static enum ovnha_result end_pinned(const struct ovnha_daemon_paths *paths, int 
                    : result;
     }
     if (result) {
-        ovnha_err_wrap(err, "will not end process %d unseen", (int)pid);
+        ovnha_err_wrap(err, "cannot identify process %d, so it was not terminated",
+                       (int)pid);
         return result;
     }
     const ovnha_msec grace = ovnha_deadline_after(ovnha_now(), RECYCLED_GRACE_MS);
@@ -323,7 +324,7 @@ enum ovnha_result ovnha_daemon_end(const struct ovnha_daemon_paths *paths, pid_t
     if (pidfd < 0) {
         return errno == ESRCH
                    ? OVNHA_OK
-                   : ovnha_fail_errno(err, errno, "cannot watch process %d", (int)pid);
+                   : ovnha_fail_errno(err, errno, "cannot monitor process %d", (int)pid);
     }
     result =
         end_pinned(paths, pidfd, pid, term_deadline < deadline ? term_deadline : deadline,
@@ -347,10 +348,10 @@ static enum ovnha_result end_listener(const char *control, pid_t pid, int pidfd,
     if (result != OVNHA_OK) {
         return result;
     }
-    return witness.pid == pid ? signal_and_wait(pidfd, pid, SIGTERM, deadline, err)
-                              : ovnha_fail(err, OVNHA_ERR_CONFLICT,
-                                           "process %d does not listen on %s any more",
-                                           (int)pid, control);
+    return witness.pid == pid
+               ? signal_and_wait(pidfd, pid, SIGTERM, deadline, err)
+               : ovnha_fail(err, OVNHA_ERR_CONFLICT, "process %d no longer listens on %s",
+                            (int)pid, control);
 }
 
 enum ovnha_result ovnha_daemon_ask_to_exit(const char *control, ovnha_msec deadline,
@@ -370,7 +371,7 @@ enum ovnha_result ovnha_daemon_ask_to_exit(const char *control, ovnha_msec deadl
         close(pidfd);
     } else {
         result = ovnha_fail(err, OVNHA_ERR_SYSTEM,
-                            "whoever listens on %s cannot be watched", control);
+                            "cannot monitor the process that listens on %s", control);
     }
     ovnha_unixctl_close(ctl);
     return result;

@@ -93,7 +93,7 @@ enum ovnha_result ovnha_addr_resolve(const char *text, char addr[OVNHA_ADDR_SIZE
         return OVNHA_OK;
     }
     if (text[0] == '\0') {
-        return ovnha_fail(err, OVNHA_ERR_INVALID, "an empty text is no address");
+        return ovnha_fail(err, OVNHA_ERR_INVALID, "the address is empty");
     }
     code = getaddrinfo(text, NULL, &hints, &found);
     if (code == 0) {

@@ -64,8 +64,8 @@ static enum ovnha_result make_room(struct ovnha_json_stream *stream, size_t more
         stream->head = 0;
     }
     if (more > OVNHA_JSON_STREAM_MAX || left > OVNHA_JSON_STREAM_MAX - more) {
-        return ovnha_fail(&stream->why, OVNHA_ERR_PROTOCOL,
-                          "a message of more than %u bytes", OVNHA_JSON_STREAM_MAX);
+        return ovnha_fail(&stream->why, OVNHA_ERR_PROTOCOL, "a message exceeds %u bytes",
+                          OVNHA_JSON_STREAM_MAX);
     }
     while (size - stream->used < more) {
         size *= 2; /* `used` is below twice the maximum: no overflow */
@@ -140,7 +140,7 @@ enum ovnha_result ovnha_json_stream_get(struct ovnha_json_stream *stream, json_t
         stream->head = stream->scanned;
         if (!*value) {
             stream->broken = ovnha_fail(&stream->why, OVNHA_ERR_PROTOCOL,
-                                        "a message is not JSON: %s", error.text);
+                                        "a message is not valid JSON: %s", error.text);
         }
     }
     return stream->broken ? repeat_failure(stream, err) : OVNHA_OK;

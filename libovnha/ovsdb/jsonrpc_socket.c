@@ -61,10 +61,10 @@ static enum ovnha_result conclude(struct jsonrpc_socket *sock, const char *peer,
     case ECONNREFUSED:
     case EHOSTUNREACH:
     case ENETUNREACH:
-        return ovnha_fail(err, OVNHA_ERR_UNAVAILABLE, "nobody listens on %s: %s", peer,
+        return ovnha_fail(err, OVNHA_ERR_UNAVAILABLE, "cannot connect to %s: %s", peer,
                           strerror(errnum));
     case ETIMEDOUT:
-        return ovnha_fail(err, OVNHA_ERR_TIMEOUT, "no answer from %s", peer);
+        return ovnha_fail(err, OVNHA_ERR_TIMEOUT, "no response from %s", peer);
     default:
         return ovnha_fail_errno(err, errnum, "cannot connect to %s", peer);
     }
@@ -127,7 +127,8 @@ enum ovnha_result jsonrpc_connect_tcp(const char *addr, const char *port,
 
     snprintf(peer, sizeof peer, "%s port %s", addr, port);
     if (getaddrinfo(addr, port, &hints, &to) != 0) {
-        return ovnha_fail(err, OVNHA_ERR_INVALID, "%s is no address to connect to", peer);
+        return ovnha_fail(err, OVNHA_ERR_INVALID,
+                          "%s is not a valid address to connect to", peer);
     }
     int errnum = make_socket(sock, to->ai_family, peer);
 
@@ -166,8 +167,8 @@ enum ovnha_result jsonrpc_connect(const char *method, ovnha_msec deadline,
         return connect_tcp(method + 4, deadline, sock, err);
     }
     return ovnha_fail(err, OVNHA_ERR_INVALID,
-                      "cannot connect to \"%.80s\": only unix:PATH and "
-                      "tcp:ADDR:PORT are spoken here",
+                      "cannot connect to \"%.80s\": only unix:PATH and tcp:ADDR:PORT "
+                      "are supported",
                       method);
 }
 
@@ -233,7 +234,7 @@ static enum ovnha_result send_all(struct jsonrpc_socket *sock, const char *text,
             int ready = wait_for_fd(sock->fd, POLLOUT, deadline);
 
             if (ready <= 0) {
-                return not_ready(sock, ready, "did not take the request", err);
+                return not_ready(sock, ready, "did not accept the request", err);
             }
         } else if (errno != EINTR) {
             return io_failure(sock, "send to", err);
@@ -309,7 +310,7 @@ enum ovnha_result jsonrpc_read(struct jsonrpc_socket *sock, char *bytes, size_t 
         const int ready = wait_for_fd(sock->fd, POLLIN, deadline);
 
         if (ready <= 0) {
-            return not_ready(sock, ready, "did not answer", err);
+            return not_ready(sock, ready, "did not respond", err);
         }
         const ssize_t n = recv(sock->fd, bytes, size, 0);
 

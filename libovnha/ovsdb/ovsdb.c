@@ -66,7 +66,7 @@ static enum ovnha_result read_reply(struct ovnha_ovsdb *db, json_int_t id, json_
                    json_integer_value(number) == id) {
             return OVNHA_OK;
         } else if (!method && json_integer_value(number) > id) {
-            result = jsonrpc_nonsense(&db->sock, "a reply that nobody asked for", err);
+            result = jsonrpc_nonsense(&db->sock, "an unexpected reply", err);
         }
         json_decref(*reply);
         *reply = NULL;
@@ -74,7 +74,7 @@ static enum ovnha_result read_reply(struct ovnha_ovsdb *db, json_int_t id, json_
             return result;
         }
         if (ovnha_deadline_passed(deadline, ovnha_now())) {
-            return ovnha_fail(err, OVNHA_ERR_TIMEOUT, "%s did not answer in time",
+            return ovnha_fail(err, OVNHA_ERR_TIMEOUT, "%s did not respond in time",
                               db->sock.peer);
         }
     }
@@ -99,14 +99,14 @@ static enum ovnha_result check_results(const struct ovnha_ovsdb *db,
             return result;
         }
         if (!json_is_object(one)) {
-            return jsonrpc_nonsense(&db->sock, "an operation's result that is no object",
-                                    err);
+            return jsonrpc_nonsense(&db->sock,
+                                    "an operation result that is not an object", err);
         }
     }
     return json_array_size(results) == n
                ? OVNHA_OK
-               : jsonrpc_nonsense(&db->sock, "another number of results than operations",
-                                  err);
+               : jsonrpc_nonsense(&db->sock,
+                                  "a different number of results than operations", err);
 }
 
 /* `more` are the parameters behind `name`, or NULL.  The reply is a new reference, and no
@@ -165,7 +165,7 @@ enum ovnha_result ovnha_ovsdb_get_schema(struct ovnha_ovsdb *db, const char *nam
 
     *schema = NULL;
     if (!result && !json_is_object(json_object_get(reply, "result"))) {
-        result = jsonrpc_nonsense(&db->sock, "a schema that is no object", err);
+        result = jsonrpc_nonsense(&db->sock, "a schema that is not an object", err);
     }
     if (!result) {
         *schema = json_incref(json_object_get(reply, "result"));

@@ -26,7 +26,7 @@ static enum ovnha_result read_input(void *aux, char *bytes, size_t size, size_t 
     struct exchange *x = aux;
 
     if (ovnha_deadline_passed(x->deadline, ovnha_now())) {
-        return ovnha_fail(err, OVNHA_ERR_TIMEOUT, "%s did not answer in time",
+        return ovnha_fail(err, OVNHA_ERR_TIMEOUT, "%s did not respond in time",
                           x->sock.peer);
     }
     if (!x->output) {
@@ -105,7 +105,8 @@ static void read_results(struct exchange *x)
         read_result(x, n - 1);
     }
     if (n != x->n_operations) {
-        json_pull_invalid(&x->pull, "not as many results as operations");
+        json_pull_invalid(&x->pull,
+                          "the number of results differs from the number of operations");
     }
 }
 

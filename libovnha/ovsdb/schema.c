@@ -20,10 +20,10 @@ static const char *compare_columns(json_t *replica, json_t *active, const char *
     {
         ours = json_object_get(replica, *column);
         if (!ours) {
-            return "is not in";
+            return "is missing from";
         }
         if (!json_equal(ours, theirs)) {
-            return "is another in";
+            return "differs from";
         }
     }
     return NULL;
@@ -45,13 +45,13 @@ enum ovnha_result ovnha_schema_replicates(json_t *replica, json_t *active,
         column = NULL;
         difference = ours ? compare_columns(json_object_get(ours, "columns"),
                                             json_object_get(theirs, "columns"), &column)
-                          : "is not in";
+                          : "is missing from";
         if (difference) {
-            return ovnha_fail(err, OVNHA_ERR_REFUSED,
-                              "%s%s%s of the active's schema (%s) %s this one's (%s)",
-                              table, column ? "." : "", column ? column : "",
-                              ovnha_schema_version(active), difference,
-                              ovnha_schema_version(replica));
+            return ovnha_fail(
+                err, OVNHA_ERR_REFUSED,
+                "%s%s%s in the active node's schema (%s) %s the local schema (%s)", table,
+                column ? "." : "", column ? column : "", ovnha_schema_version(active),
+                difference, ovnha_schema_version(replica));
         }
     }
     return OVNHA_OK;

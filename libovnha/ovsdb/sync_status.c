@@ -59,8 +59,7 @@ static enum ovnha_result take_line(const char *line, size_t line_length,
         return active || is_word(value, length, "backup")
                    ? OVNHA_OK
                    : ovnha_fail(err, OVNHA_ERR_PROTOCOL,
-                                "sync-status names a state that is not known here: "
-                                "\"%.*s\"",
+                                "sync-status reported an unknown state: \"%.*s\"",
                                 (int)(length > 64 ? 64 : length), value);
     }
     for (size_t i = 0; !value && i < sizeof keys / sizeof keys[0]; i++) {
@@ -69,7 +68,8 @@ static enum ovnha_result take_line(const char *line, size_t line_length,
     }
     if (length >= OVNHA_METHOD_SIZE) {
         return ovnha_fail(err, OVNHA_ERR_PROTOCOL,
-                          "sync-status names a source of %zu bytes", length);
+                          "sync-status reported a source that is too long (%zu bytes)",
+                          length);
     }
     if (value && source[0] == '\0') {
         snprintf(source, OVNHA_METHOD_SIZE, "%.*s", (int)length, value);
@@ -113,7 +113,7 @@ enum ovnha_result ovnha_sync_status_parse(const char *text,
     }
     if (tally.active + tally.backup == 0) {
         return ovnha_fail(err, OVNHA_ERR_PROTOCOL,
-                          "sync-status names no state: \"%.64s\"", text);
+                          "sync-status reported no state: \"%.64s\"", text);
     }
     conclude(&tally, &found);
     *status = found;

@@ -111,13 +111,13 @@ static enum ovnha_result take_reply(const struct ovnha_unixctl *ctl, struct run 
     const json_int_t i = json_integer_value(id) - run->first_id;
 
     if (!json_is_integer(id) || json_object_get(reply, "method")) {
-        return jsonrpc_nonsense(&ctl->sock, "something that is no reply", err);
+        return jsonrpc_nonsense(&ctl->sock, "a message that is not a reply", err);
     }
     if (i < 0) {
         return OVNHA_OK;
     }
     if (i >= (json_int_t)run->n || run->answered[i]) {
-        return jsonrpc_nonsense(&ctl->sock, "a reply that nobody asked for", err);
+        return jsonrpc_nonsense(&ctl->sock, "an unexpected reply", err);
     }
     run->answered[i] = true;
     run->n_answered++;
@@ -136,7 +136,7 @@ static enum ovnha_result take_reply(const struct ovnha_unixctl *ctl, struct run 
     const char *text = json_is_null(value) ? "" : json_string_value(value);
 
     if (!text) {
-        return jsonrpc_nonsense(&ctl->sock, "a reply without a text as its result", err);
+        return jsonrpc_nonsense(&ctl->sock, "a reply whose result is not a string", err);
     }
     run->replies[i] = strdup(text);
     return run->replies[i]

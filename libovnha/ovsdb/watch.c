@@ -47,7 +47,8 @@ static enum ovnha_result find_socket(const char *resource, char path[PATH_MAX],
     }
     if (found.gl_pathc > 1) {
         result = ovnha_fail(err, OVNHA_ERR_INVALID,
-                            "%zu resources have a helper on this node: name one (%s, %s)",
+                            "%zu resources have an ovnha daemon on this node: specify "
+                            "one (%s, %s)",
                             found.gl_pathc, found.gl_pathv[0], found.gl_pathv[1]);
     }
     snprintf(path, PATH_MAX, "%s", found.gl_pathv[0]);
@@ -60,13 +61,13 @@ static void add_next_step(enum ovnha_result result, const char *path,
                           struct ovnha_err *err)
 {
     if (access(path, W_OK) != 0 && errno == EACCES) {
-        ovnha_err_wrap(err, "this takes root");
+        ovnha_err_wrap(err, "root privileges are required");
     } else if (result == OVNHA_ERR_UNAVAILABLE) {
-        ovnha_err_wrap(err, "no resident helper runs on this node; start the resource "
-                            "here, or ask on a node where it runs (crm_mon -1)");
+        ovnha_err_wrap(err, "the ovnha daemon is not running on this node; start the "
+                            "resource here, or use a node where it runs (crm_mon -1)");
     } else if (result == OVNHA_ERR_REFUSED) {
-        ovnha_err_wrap(err, "this node's resident helper does not tell; the next monitor "
-                            "replaces one of an older version");
+        ovnha_err_wrap(err, "the local ovnha daemon refused the request; if it is an "
+                            "older version, the next monitor replaces it");
     }
 }
 
@@ -99,7 +100,7 @@ static enum ovnha_result hear(struct ovnha_watch *watch, ovnha_msec deadline,
 
     if (!json_is_object(json_object_get(where, "addresses"))) {
         (void)ovnha_fail(err, OVNHA_ERR_PROTOCOL,
-                         "cannot understand what the resident helper says: %s", text);
+                         "invalid reply from the ovnha daemon: %s", text);
         json_decref(where);
         free(text);
         return OVNHA_ERR_PROTOCOL;
@@ -159,11 +160,10 @@ enum ovnha_result ovnha_watch_wait(struct ovnha_watch *watch, int timeout_ms,
     const enum ovnha_result result = hear(watch, deadline, err);
 
     if (result == OVNHA_ERR_TIMEOUT) {
-        return ovnha_fail(err, result, "nothing has changed in %d ms", timeout_ms);
+        return ovnha_fail(err, result, "no change within %d ms", timeout_ms);
     }
     if (result == OVNHA_ERR_LOST || result == OVNHA_ERR_REFUSED) {
-        ovnha_err_wrap(err,
-                       "this node's resident helper has ended; ask again in a second");
+        ovnha_err_wrap(err, "the local ovnha daemon has exited; try again in a second");
     }
     return result;
 }

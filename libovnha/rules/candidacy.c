@@ -109,6 +109,11 @@ static const char *find_unreadable(const struct ovnha_candidacy_facts *facts,
 
 static void await(struct ovnha_candidacy_verdict *verdict, const char *node)
 {
+    for (size_t i = 0; i < verdict->n_awaited; i++) {
+        if (strcmp(verdict->awaited[i], node) == 0) {
+            return;
+        }
+    }
     if (verdict->n_awaited < OVNHA_NODES_MAX) {
         ovnha_text_copy(verdict->awaited[verdict->n_awaited++], OVNHA_NODE_SIZE, node);
     }
@@ -156,10 +161,10 @@ static void name_awaited(const struct ovnha_candidacy_facts *facts,
         const char *node = verdict->awaited[i], *file = find_unreadable(facts, node);
 
         snprintf(nodes + used, sizeof nodes - used, "%s %s%s%s%s", i ? "," : "", node,
-                 file ? " (its record " : "", file ? file : "",
-                 file ? " cannot be understood)" : "");
+                 file ? " (its replication state file " : "", file ? file : "",
+                 file ? " is invalid)" : "");
     }
-    conclude(verdict, OVNHA_MUST_WAIT, "waits for%s: %s", nodes, why);
+    conclude(verdict, OVNHA_MUST_WAIT, "is waiting for%s, %s", nodes, why);
 }
 
 /*
@@ -228,7 +233,9 @@ static void judge_rank(const struct ovnha_candidacy_facts *facts,
         }
         if (other->unbroken && other->candidate && !(own && own->unbroken)) {
             conclude(verdict, OVNHA_MAY_NOT,
-                     "%s's copy is better: its host kept its power", other->node);
+                     "may have lost writes in a host crash or power loss, so %s is "
+                     "preferred",
+                     other->node);
             return;
         }
         preferred = preferred && rank(other, newest) <= own_rank;
@@ -250,8 +257,8 @@ static void judge_outsider(const struct ovnha_candidacy_facts *facts,
                  newest->generation.uuid);
     } else {
         name_awaited(facts, verdict,
-                     verdict->n_awaited == 1 ? "it alone holds everything"
-                                             : "only they hold everything");
+                     verdict->n_awaited == 1 ? "the only node that is in sync"
+                                             : "the only nodes that are in sync");
     }
 }
 
@@ -263,25 +270,26 @@ static void judge_copy(const struct ovnha_candidacy_facts *facts,
 
     if (!facts->marks_known) {
         conclude(verdict, OVNHA_MAY_NOT,
-                 "its databases cannot be read: see ovsdb-server's logs on this node");
+                 "its databases cannot be read: see the ovsdb-server logs on that node");
     } else if (!member) {
         judge_outsider(facts, newest, verdict);
     } else if (facts->replaced) {
-        conclude(
-            verdict, OVNHA_MAY_NOT,
-            "its database file is not the one that this node held: it is loaded anew from "
-            "an active, or see 'ovnha accept-loss'");
+        conclude(verdict, OVNHA_MAY_NOT,
+                 "its database file was replaced: it must resync from an active node; if "
+                 "there is none, see 'ovnha accept-loss'");
     } else if (member->attachment[0] &&
                strcmp(member->attachment, facts->withdrawn) == 0) {
         conclude(verdict, OVNHA_MAY_NOT,
-                 "may lack what %s acknowledged: replication had ended or stood still, "
-                 "and that was not recorded",
+                 "may lack writes that %s acknowledged: replication stopped or stalled "
+                 "before the replication state was updated",
                  newest->active);
     } else if (!carries(facts, newest)) {
-        conclude(verdict, OVNHA_MAY_NOT, "its copy lacks the marker of generation %.8s",
+        conclude(verdict, OVNHA_MAY_NOT,
+                 "its databases lack the marker of generation %.8s",
                  newest->generation.uuid);
     } else if (!holds_attachment(facts, member)) {
-        conclude(verdict, OVNHA_MAY_NOT, "its copy is older than its confirmation");
+        conclude(verdict, OVNHA_MAY_NOT,
+                 "its databases are older than when it was confirmed to be in sync");
     } else {
         judge_rank(facts, newest, verdict);
     }
@@ -330,22 +338,25 @@ static void judge_contents(const struct ovnha_candidacy_facts *facts,
         }
     }
     if (last && !(own && own->populated)) {
-        conclude(verdict, OVNHA_MAY_NOT, "is empty and %s holds data", last->node);
+        conclude(verdict, OVNHA_MAY_NOT, "has empty databases, but %s has data",
+                 last->node);
     } else if (differ && !named) {
         conclude(verdict, OVNHA_MAY_NOT,
-                 "%zu nodes hold different data and there is no history: choose one with "
-                 "'ovnha accept-loss' there",
+                 "cannot choose among %zu nodes with different data and no replication "
+                 "state: run 'ovnha accept-loss' on the node to keep",
                  n);
     } else if (differ && former != own) {
         conclude(verdict, OVNHA_MAY_NOT,
-                 "%zu nodes hold different data, and %s was the active (OVN_REPL_INFO)",
+                 "is one of %zu nodes with different data, and %s was the last active "
+                 "node (OVN_REPL_INFO)",
                  n, former->node);
     } else {
         verdict->preferred = named && former == own;
         conclude(verdict, OVNHA_MAY, "%s",
-                 n == 0               ? "first start, all are empty"
-                 : verdict->preferred ? "holds data, and was the active (OVN_REPL_INFO)"
-                                      : "holds the only data");
+                 n == 0 ? "is starting for the first time, and all nodes are empty"
+                 : verdict->preferred
+                     ? "has data and was the last active node (OVN_REPL_INFO)"
+                     : "has data, and no node has different data");
     }
 }
 
@@ -365,13 +376,13 @@ static void judge_first_start(const struct ovnha_candidacy_facts *facts,
     }
     if (!facts->marks_known) {
         conclude(verdict, OVNHA_MAY_NOT,
-                 "its databases cannot be read: see ovsdb-server's logs on this node");
+                 "its databases cannot be read: see the ovsdb-server logs on that node");
     } else if (has_lost_marker(facts, newest)) {
         conclude(verdict, OVNHA_MAY_NOT,
-                 "carries a marker but nobody has a record: its history is lost; see "
-                 "'ovnha accept-loss'");
+                 "has a generation marker, but the replication state is lost on all "
+                 "nodes: see 'ovnha accept-loss'");
     } else if (verdict->n_awaited > 0) {
-        name_awaited(facts, verdict, "the first start needs every node");
+        name_awaited(facts, verdict, "because the first start requires all nodes");
     } else {
         judge_contents(facts, verdict);
     }
@@ -386,23 +397,25 @@ void ovnha_candidacy(const struct ovnha_candidacy_facts *facts,
     memset(verdict, 0, sizeof *verdict);
     if (facts->quorate != OVNHA_YES) {
         conclude(verdict, OVNHA_MUST_WAIT,
-                 facts->quorate == OVNHA_NO ? "waits for quorum"
-                                            : "waits: quorum is unknown");
+                 facts->quorate == OVNHA_NO
+                     ? "is waiting for quorum"
+                     : "is waiting for the quorum state, which is unknown");
     } else if (find_unreadable(facts, facts->self)) {
         conclude(
             verdict, OVNHA_MAY_NOT,
-            "its record, %s, cannot be understood: rebuild this node with 'ovnha reinit'; "
-            "without an active node, move the file away while the resource is stopped",
+            "its replication state file %s is invalid: rebuild the node with 'ovnha "
+            "reinit'; if no node is active, move the file away while the resource is "
+            "stopped",
             find_unreadable(facts, facts->self));
     } else if (!whole) {
         conclude(
             verdict, OVNHA_MAY_NOT,
-            "history split: two generations claim the same place; choose a copy with "
-            "'ovnha accept-loss'");
+            "detected a split brain (conflicting generations): run 'ovnha accept-loss' "
+            "on the node whose data you want to keep");
     } else if (!newest.generation.uuid[0]) {
         judge_first_start(facts, &newest, verdict);
     } else if (!newest_is_heard(facts, &newest, verdict)) {
-        name_awaited(facts, verdict, "may hold newer data");
+        name_awaited(facts, verdict, "which may have newer data");
     } else {
         judge_copy(facts, &newest, verdict);
     }

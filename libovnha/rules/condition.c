@@ -72,27 +72,41 @@ bool ovnha_condition_is_of_others(const struct ovnha_facts *facts)
     return false;
 }
 
+static const char *state_in_words(enum ovnha_sync_state state)
+{
+    switch (state) {
+    case OVNHA_SYNC_ACTIVE:
+        return "is active";
+    case OVNHA_SYNC_BACKUP:
+        return "is a replica";
+    case OVNHA_SYNC_MIXED:
+        return "is partly active";
+    case OVNHA_SYNC_UNKNOWN:
+        break;
+    }
+    return "reports an unknown state";
+}
+
 static const char *server_in_words(const struct ovnha_server_facts *server)
 {
     switch (server->presence) {
     case OVNHA_PRESENCE_UNKNOWN:
-        return "cannot be looked at";
+        return "cannot be checked";
     case OVNHA_PRESENCE_FOREIGN:
         return server->trouble[0]
-                   ? "is not this resource's"
-                   : "has its database file held by a server this resource did not start";
+                   ? "does not belong to this resource"
+                   : "is locked by a server that this resource did not start";
     case OVNHA_PRESENCE_ABSENT:
-        return server->stale_pidfile ? "is dead (its pidfile was left behind)"
-                                     : "is not running";
+        return server->stale_pidfile ? "has died (stale pidfile)" : "is not running";
     case OVNHA_PRESENCE_RUNNING:
         break;
     }
     if (server->answered) {
-        return ovnha_sync_state_to_str(server->sync.state);
+        return state_in_words(server->sync.state);
     }
-    return server->stalled == OVNHA_HUNG   ? "hangs: it runs but does not answer"
-           : server->stalled == OVNHA_BUSY ? "is busy and does not answer yet"
-                                           : "runs but does not answer";
+    return server->stalled == OVNHA_HUNG   ? "is hung (running but not responding)"
+           : server->stalled == OVNHA_BUSY ? "is busy and not responding yet"
+                                           : "is running but not responding";
 }
 
 /* What is wrong with all servers together, where their own states do not say it; and what
@@ -100,14 +114,14 @@ static const char *server_in_words(const struct ovnha_server_facts *server)
 static const struct {
     const char *whole, *next_step;
 } words[] = {
-    [OVNHA_COPY_UNKNOWN] = {"", "; nothing is done to it until it can be"},
-    [OVNHA_COPY_FOREIGN] = {"", "; end that server, then clean up this failure"},
-    [OVNHA_COPY_STOPPED] = {"", "; ovsdb-server's log says why"},
+    [OVNHA_COPY_UNKNOWN] = {"", "; no action is taken until the check succeeds"},
+    [OVNHA_COPY_FOREIGN] = {"", "; stop that server, then clean up this failure"},
+    [OVNHA_COPY_STOPPED] = {"", "; see the ovsdb-server log"},
     [OVNHA_COPY_SILENT] = {"", ""},
-    [OVNHA_COPY_PARTIAL] = {"", "; ovsdb-server's log says why"},
-    [OVNHA_COPY_MIXED] = {"is neither wholly active nor wholly a backup: ", ""},
-    [OVNHA_COPY_SELF_PROMOTED] = {"made itself active without being promoted: ",
-                                  "; what it wrote is set aside when it follows again"},
+    [OVNHA_COPY_PARTIAL] = {"", "; see the ovsdb-server log"},
+    [OVNHA_COPY_MIXED] = {"the databases have different roles: ", ""},
+    [OVNHA_COPY_SELF_PROMOTED] = {"the servers became active without a promotion: ",
+                                  "; their writes are preserved at the next resync"},
 };
 
 OVNHA_PRINTF(2, 3)

@@ -99,7 +99,7 @@ static void decide_promote(const struct ovnha_facts *facts, struct ovnha_plan *p
     if (ovnha_source_listener_is_doubtful(facts)) {
         plan_publish(plan, OVNHA_SCORE_NEVER);
         ovnha_plan_end(plan, OVNHA_OUTCOME_FAILED,
-                       "%s; without addresses nobody could replicate: mend that, or set "
+                       "%s; replication needs the node addresses: fix this, or set "
                        "node_addresses",
                        facts->nodes_trouble);
         return;
@@ -223,7 +223,8 @@ static void decide_restart(const struct ovnha_facts *facts, struct ovnha_plan *p
     }
     if (!guarded || !ovnha_recovery_is_due(facts) || !others_serve(facts)) {
         ovnha_plan_end(plan, OVNHA_OUTCOME_FAILED,
-                       "no active copy with a dead server: %s",
+                       "cannot restart in place: not an active instance with a dead "
+                       "server (state: %s)",
                        ovnha_condition_to_str(condition));
         return;
     }
@@ -232,7 +233,7 @@ static void decide_restart(const struct ovnha_facts *facts, struct ovnha_plan *p
     for (size_t i = 0; i < facts->settings.n_dbs; i++) {
         if (facts->server[i].replaced) {
             ovnha_plan_end(plan, OVNHA_OUTCOME_FAILED,
-                           "%s: its file is not the one that this node held",
+                           "%s: the database file was replaced",
                            facts->settings.db[i].database->name);
             return;
         }
@@ -248,12 +249,12 @@ static bool leave_it_to_recovery(const struct ovnha_facts *facts, struct ovnha_p
     /* Pacemaker knows of the quorum, too: it keeps no failure over that. */
     if (facts->restart_under_way && ovnha_condition(facts) == OVNHA_COPY_BACKUP) {
         ovnha_plan_end(plan, OVNHA_OUTCOME_PROMOTED,
-                       "is read-only without quorum, and serves again when it is back");
+                       "the active node is read-only until quorum is restored");
         return true;
     }
     if (facts->restart_under_way) {
         ovnha_plan_end(plan, OVNHA_OUTCOME_DEGRADED_PROMOTED,
-                       "a server that has died is being started again in place");
+                       "a crashed server is being restarted in place");
         return true;
     }
     /* The resident helper comes first, once in an operation: what was acknowledged is in

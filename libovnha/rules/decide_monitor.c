@@ -71,8 +71,8 @@ static void monitor_active(const struct ovnha_facts *facts, struct ovnha_plan *p
         facts->memory.role == OVNHA_ROLE_UNKNOWN &&
         strcmp(facts->recorded_active, facts->self) == 0) {
         ovnha_plan_end(plan, OVNHA_OUTCOME_FAILED_PROMOTED,
-                       "is active, and the record names this node, but what it remembers "
-                       "of its promotion is gone: nobody records what replicas lack");
+                       "this node is active but has lost the runtime state of its "
+                       "promotion, so it cannot track which replicas are in sync");
         return;
     }
     if (is_to_serve(facts)) {
@@ -84,14 +84,14 @@ static void monitor_active(const struct ovnha_facts *facts, struct ovnha_plan *p
     if (!northd && !facts->probe) {
         ovnha_plan_end(
             plan, OVNHA_OUTCOME_DEGRADED_PROMOTED,
-            "ovn-northd is %s: the databases serve, but the Southbound one does "
-            "not follow the Northbound one; see ovn-northd's log",
+            "ovn-northd is %s: the databases are available, but Northbound changes do "
+            "not reach Southbound; see the ovn-northd log",
             ovnha_northd_status_to_str(facts->northd));
     } else if (lacks_listener(facts) && ovnha_source_listener_is_doubtful(facts) &&
                !facts->probe) {
         ovnha_plan_end(plan, OVNHA_OUTCOME_DEGRADED_PROMOTED,
-                       "serves, and no replica can follow: %s; mend that, or set "
-                       "node_addresses",
+                       "this node is active, but replicas cannot connect: %s; fix "
+                       "this, or set node_addresses",
                        facts->nodes_trouble);
     } else {
         ovnha_plan_end(plan, OVNHA_OUTCOME_PROMOTED, "%s", "");
@@ -123,19 +123,19 @@ static void report_backup(const struct ovnha_facts *facts, const char *node, boo
 
     if (facts->memory.aside_full) {
         ovnha_plan_end(plan, OVNHA_OUTCOME_DEGRADED,
-                       "cannot follow %s: this copy would have to be set aside, and too "
-                       "many are that nobody salvaged; see 'ovnha salvage' on this node",
-                       node[0] ? node : "anybody");
+                       "cannot replicate from %s: too many preserved databases on this "
+                       "node await review; see 'ovnha salvage'",
+                       node[0] ? node : "any node");
     } else if (!follows && strcmp(node, facts->self) != 0) {
-        ovnha_plan_end(plan, OVNHA_OUTCOME_DEGRADED, "cannot follow %s: %s; %s", node,
-                       doubtful ? facts->nodes_trouble : "its address is not known",
-                       doubtful ? "mend that, or set node_addresses"
+        ovnha_plan_end(plan, OVNHA_OUTCOME_DEGRADED, "cannot replicate from %s: %s; %s",
+                       node, doubtful ? facts->nodes_trouble : "its address is unknown",
+                       doubtful ? "fix this, or set node_addresses"
                                 : "set node_addresses or master_ip");
     } else if (ovnha_northd_fails_to_stand_by(facts)) {
         ovnha_plan_end(
             plan, OVNHA_OUTCOME_DEGRADED,
-            "ovn-northd is %s: a promotion of this node would have to start it; "
-            "see ovn-northd's log",
+            "ovn-northd is %s: it must be started if this node is promoted; see the "
+            "ovn-northd log",
             ovnha_northd_status_to_str(facts->northd));
     }
 }
@@ -149,8 +149,8 @@ static void monitor_backup(const struct ovnha_facts *facts, struct ovnha_plan *p
         plan_publish(plan, OVNHA_SCORE_NEVER);
         ovnha_plan_end(
             plan, OVNHA_OUTCOME_FAILED_PROMOTED,
-            "is a backup though promoted: it turned read-only without quorum, or "
-            "somebody did it; the helper's lines in this node's log say which");
+            "the promoted instance is read-only, after a loss of quorum or a manual "
+            "change; see the ovnha daemon's log on this node");
         return;
     }
     /* Left open by a demote that broke off, or opened by someone. */
@@ -165,7 +165,7 @@ static void monitor_backup(const struct ovnha_facts *facts, struct ovnha_plan *p
     keep_helper(facts, plan);
     if (unfit[0]) {
         ovnha_plan_end(plan, OVNHA_OUTCOME_DEGRADED,
-                       "%s; replicas are upgraded first, the active last", unfit);
+                       "%s; upgrade the replicas first and the active node last", unfit);
     } else if (!facts->probe) {
         report_backup(facts, node, follows, plan);
     }

@@ -37,7 +37,8 @@ static struct ovnha_eligibility guarded_eligibility(const struct ovnha_facts *fa
     if (!lineage->known) {
         return verdict(
             OVNHA_SCORE_NEVER,
-            "the resident helper does not say whether this copy may be: a monitor revives it");
+            "has no promotion verdict from the ovnha daemon; the next monitor restarts "
+            "the daemon");
     }
     if (lineage->candidacy != OVNHA_MAY) {
         return verdict(OVNHA_SCORE_NEVER, lineage->reason);
@@ -59,12 +60,13 @@ static struct ovnha_eligibility backup_eligibility(const struct ovnha_facts *fac
     }
     if (strcmp(ovnha_source_node(facts), facts->memory.promoted) == 0 &&
         ovnha_source_is_followed(facts)) {
-        return verdict(OVNHA_SCORE_FOLLOWING, "follows the promoted node");
+        return verdict(OVNHA_SCORE_FOLLOWING, "replicates from the promoted node");
     }
     if (followed_until_loss(facts)) {
-        return verdict(OVNHA_SCORE_FOLLOWING, "followed the active until it was lost");
+        return verdict(OVNHA_SCORE_FOLLOWING,
+                       "replicated from the active node until that node was lost");
     }
-    return verdict(OVNHA_SCORE_HELD, "has a copy but follows nobody");
+    return verdict(OVNHA_SCORE_HELD, "has databases but is not replicating");
 }
 
 struct ovnha_eligibility ovnha_eligibility(const struct ovnha_facts *facts)
@@ -75,7 +77,8 @@ struct ovnha_eligibility ovnha_eligibility(const struct ovnha_facts *facts)
     case OVNHA_COPY_BACKUP:
         return backup_eligibility(facts);
     case OVNHA_COPY_SELF_PROMOTED:
-        return verdict(OVNHA_SCORE_NEVER, "made itself active, its data may be gone");
+        return verdict(OVNHA_SCORE_NEVER,
+                       "became active without a promotion and may have lost data");
     case OVNHA_COPY_STOPPED:
         return verdict(OVNHA_SCORE_NEVER, "is stopped");
     case OVNHA_COPY_UNKNOWN:
@@ -85,7 +88,8 @@ struct ovnha_eligibility ovnha_eligibility(const struct ovnha_facts *facts)
     case OVNHA_COPY_MIXED:
         break;
     }
-    return verdict(OVNHA_SCORE_NEVER, "its servers are not in one known state");
+    return verdict(OVNHA_SCORE_NEVER,
+                   "its servers are in an inconsistent or unknown state");
 }
 
 void ovnha_score_format(int score, char text[16])

@@ -334,6 +334,7 @@ enum ovnha_result ovnha_record_parse(const char *text, struct ovnha_record *reco
     json_decref(json);
     return ok ? OVNHA_OK
               : ovnha_fail(err, OVNHA_ERR_PROTOCOL,
-                           "not a record this version understands (format %d or %d): %.200s",
+                           "invalid or unsupported replication state (expected format "
+                           "%d or %d): %.200s",
                            RECORD_FORMAT, RECORD_FORMAT_LAST, text);
 }

@@ -98,16 +98,17 @@ static int load_ms(const struct ovnha_recovery_facts *facts)
 static const char *objection(const struct ovnha_recovery_facts *facts, ovnha_msec now)
 {
     if (!ovnha_facts_guarded(facts->copy) || !facts->is_recorded_active) {
-        return "the record does not say that this node is the active";
+        return "this node is not the active node in the replication state";
     }
     if (facts->quorate != OVNHA_YES) {
         return "there is no quorum";
     }
     if (!facts->served) {
-        return "it was not served before";
+        return "the server had not served clients before it crashed";
     }
-    return may_restart_again(&facts->restarts, now) ? NULL
-                                                    : "it has died too often of late";
+    return may_restart_again(&facts->restarts, now)
+               ? NULL
+               : "the server has crashed too often recently";
 }
 
 static void conclude(struct ovnha_recovery_verdict *verdict, enum ovnha_recovery recovery,
@@ -125,7 +126,7 @@ static void choose(const struct ovnha_recovery_facts *facts,
     char times[64];
 
     verdict->within_ms = WITHIN_MS + WITHIN_FACTOR * load;
-    snprintf(times, sizeof times, "it takes about %d ms, and a move %d ms", here,
+    snprintf(times, sizeof times, "a restart takes about %d ms, a failover %d ms", here,
              OVNHA_MOVE_MS);
     if (on_crash == OVNHA_ON_CRASH_MOVE) {
         conclude(verdict, OVNHA_RECOVERY_MOVE, "on_crash is move");
@@ -152,7 +153,7 @@ void ovnha_recovery(const struct ovnha_recovery_facts *facts, ovnha_msec now,
     } else if (objection(facts, now)) {
         conclude(verdict, OVNHA_RECOVERY_MOVE, objection(facts, now));
     } else if (!facts->turn_is_free) {
-        conclude(verdict, OVNHA_RECOVERY_LATER, "an operation is under way");
+        conclude(verdict, OVNHA_RECOVERY_LATER, "an operation is in progress");
     } else {
         choose(facts, verdict);
     }

@@ -251,7 +251,7 @@ enum ovnha_result ovnha_rows_compare(const struct ovnha_database *database,
     *operations = NULL;
     if (!json_is_array(connections) || !json_is_array(roots)) {
         return ovnha_fail(err, OVNHA_ERR_PROTOCOL,
-                          "%s: the answer to a select of Connection and %s has no rows",
+                          "%s: the reply to a select of Connection and %s has no rows",
                           database->schema, database->root_table);
     }
     json_t *todo = json_array(), *links = json_array();

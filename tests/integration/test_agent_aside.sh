@@ -217,7 +217,7 @@ expect 2 promote 0
 expect 1 start 0 OCF_RESKEY_CRM_meta_notify_promoted_uname=node2
 is "it is not overwritten" "$(switches 1)" \
 	"after before late tail1 tail2 tail3 tail4 tail5"
-expect 1 monitor 190 "cannot follow node2: .*ovnha salvage" "${as_unpromoted[@]}"
+expect 1 monitor 190 "cannot replicate from node2: .*ovnha salvage" "${as_unpromoted[@]}"
 is "nor any copy given up for it" "$(how_many 1 nb)" 13
 rm "$(aside 1)"/nb-00000000-*
 post_promote 1 2
@@ -239,7 +239,7 @@ done
 expect 2 start 0
 expect 2 promote 0
 expect 1 start 0 OCF_RESKEY_CRM_meta_notify_promoted_uname=node2
-expect 1 monitor 190 "cannot follow node2: .*ovnha salvage" "${as_unpromoted[@]}"
+expect 1 monitor 190 "cannot replicate from node2: .*ovnha salvage" "${as_unpromoted[@]}"
 is "a monitor settles them: nothing of them is missing in what is there" "$(marks 1)" ""
 post_promote 1 2
 ok_within 30 "so it follows" follows 1 nb tcp:127.0.0.2:6643

@@ -95,8 +95,8 @@ post_promote 2 1
 ok_within 60 "a replica has them" has_rows 2 20000
 ok "it is killed in the middle of a resync" until_killed_in_mid_resync 2
 expecting="a replica was killed in the middle of a resync"
-expect 2 monitor 1 "nb is dead" "${as_unpromoted[@]}"
-expect 2 promote 1 "nb is dead"
+expect 2 monitor 1 "nb has died" "${as_unpromoted[@]}"
+expect 2 promote 1 "nb has died"
 expect 2 stop 0
 expect 2 start 0
 is "what it has on disk is empty" "$(count_rows 2)" 0
@@ -131,16 +131,16 @@ post_promote 2 1
 ok_within 30 "the disk is full in the middle of a resync: it made itself active" is_active 2
 is "with nothing in it" "$(count_rows 2)" 0
 expecting="out of disk, self-promoted"
-expect 2 monitor 1 "nb active, sb backup" "${as_unpromoted[@]}"
-expect 2 monitor 9 "nb active, sb backup" "${probe[@]}"
-expect 2 promote 1 "nb active, sb backup"
+expect 2 monitor 1 "nb is active, sb is a replica" "${as_unpromoted[@]}"
+expect 2 monitor 9 "nb is active, sb is a replica" "${probe[@]}"
+expect 2 promote 1 "nb is active, sb is a replica"
 is "nobody can connect to it" "$(listening)" "$vip:6641 $vip:6642 127.0.0.1:6643 127.0.0.1:6644"
 expect 2 stop 0
 expect 2 start 0
 is "it is a backup again" "$(state 2 nb) $(state 2 sb)" "backup backup"
 post_promote 2 1
 ok_within 30 "with the disk still full, it makes itself active again" is_active 2
-expect 2 monitor 1 "nb active, sb backup" "${as_unpromoted[@]}"
+expect 2 monitor 1 "nb is active, sb is a replica" "${as_unpromoted[@]}"
 mount -o remount,size=40m "$(dbdir 2)"
 expecting="there is room again"
 expect 2 stop 0
@@ -207,8 +207,8 @@ ctl 1 nb ovsdb-server/disconnect-active-ovsdb-server
 ctl 1 nb ovsdb-server/set-active-ovsdb-server "$(socket 1 nb)"
 ctl 1 nb ovsdb-server/connect-active-ovsdb-server
 ok_within 30 "it made itself active" is_active 1
-expect 1 monitor 1 "nb active, sb backup" "${as_unpromoted[@]}"
-expect 1 promote 1 "nb active, sb backup"
+expect 1 monitor 1 "nb is active, sb is a replica" "${as_unpromoted[@]}"
+expect 1 promote 1 "nb is active, sb is a replica"
 expect 1 demote 0
 is "it is a backup again, and has what it had" "$(state 1 nb) $(state 1 sb) $(switches 1)" \
 	"backup backup kept"

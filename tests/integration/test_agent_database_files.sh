@@ -65,7 +65,7 @@ from_nothing
 make_databases /etc/ovn customer
 make_databases /var/lib/ovn other
 expecting="both have rows, and nothing says which were served"
-expect 1 start 1 "^/var/lib/ovn and /etc/ovn both have databases with rows: set ovn_dbdir"
+expect 1 start 1 "^both /var/lib/ovn and /etc/ovn contain databases with data: set ovn_dbdir"
 is "nothing was started" "$(processes)" ""
 serves "a person has said which" customer OCF_RESKEY_ovn_dbdir=/etc/ovn
 serves "... which is remembered" customer
@@ -76,7 +76,7 @@ from_nothing
 : >/run/.containerenv
 serves "in a container, with a directory of the host" ""
 expecting="in the container's own root" # where nothing can be made by mistake
-expect 1 start 1 "^/etc/passwd/ovnnb_db.db lies in the container, and would go with it: mount " \
+expect 1 start 1 "^/etc/passwd/ovnnb_db.db would be lost with the container: mount " \
 	OCF_RESKEY_ovn_dbdir=/etc/passwd
 
 expecting="an active beside it, whose data is loaded"
@@ -105,7 +105,7 @@ from_nothing
 config+=(OCF_RESKEY_manage_northd=yes)
 ok "a RAFT cluster" raft_ctl start_northd
 before=$(processes)
-raft="^nb is not this resource's .it is a member of a RAFT cluster: convert that first, by ovnha's doc/raft.md."
+raft="^nb does not belong to this resource .it is a Raft cluster member: convert it first, see ovnha's doc/migration.md."
 expecting="a RAFT cluster that serves"
 expect 1 monitor 1 "$raft" "${probe[@]}"
 expect 1 start 1 "$raft"
@@ -128,11 +128,11 @@ note='{"comment":"this server left the cluster","note":"left"}'
 	printf 'OVSDB CLUSTER %d %s\n%s\n' $((${#note} + 1)) "$(sha1sum <<<"$note" | cut -d' ' -f1)" "$note"
 } >"$nb"
 expecting="a server that has left a RAFT cluster"
-expect 1 start 1 "^$nb is of a server that has left its RAFT cluster, and may be old: see 'ovnha reinit'$"
+expect 1 start 1 "^$nb is from a server that left its Raft cluster, and may be outdated: see 'ovnha reinit'$"
 expect 1 stop 0
 mv "$work/member" "$nb"
 expecting="a member of a RAFT cluster"
-expect 1 start 1 "^$nb is of a RAFT cluster; convert it: ovsdb-tool "
+expect 1 start 1 "^$nb is a Raft database; convert it: ovsdb-tool "
 said=${reason#*convert it: }
 expect 1 stop 0
 ok "what it says converts the file" bash -c "$said"
@@ -142,11 +142,11 @@ from_nothing
 make_databases /var/lib/ovn ""
 cp /var/lib/ovn/ovnsb_db.db "$nb"
 expecting="the other database"
-expect 1 start 1 "^$nb has the database OVN_Southbound instead of OVN_Northbound: see 'ovnha reinit'$"
+expect 1 start 1 "^$nb contains the database OVN_Southbound instead of OVN_Northbound: see 'ovnha reinit'$"
 expect 1 stop 0
 echo "OVSDB JSON" >"$nb"
 expecting="no database"
-expect 1 start 1 "^$nb is no database that can be read: "
+expect 1 start 1 "^$nb is not a readable database: "
 expect 1 stop 0
 is "it is still there" "$(cat "$nb")" "OVSDB JSON"
 : >"$nb"

@@ -32,12 +32,12 @@ for db in nb sb; do
 	expecting="$db was killed"
 	fresh active
 	kill_hard 1 $db
-	expect 1 monitor 9 "$db is dead" "${as_promoted[@]}"
-	expect 1 monitor 9 "$db is dead" "${probe[@]}"
-	expect 1 promote 1 "$db is dead"
+	expect 1 monitor 9 "$db has died" "${as_promoted[@]}"
+	expect 1 monitor 9 "$db has died" "${probe[@]}"
+	expect 1 promote 1 "$db has died"
 	refused "nothing was started by that" test "$(processes)" = "ovsdb-server ovsdb-server"
 	expect 1 demote 0
-	expect 1 monitor 1 "$db is dead" "${as_unpromoted[@]}"
+	expect 1 monitor 1 "$db has died" "${as_unpromoted[@]}"
 	expect 1 stop 0
 	expect 1 monitor 7 "${probe[@]}"
 	expect 1 start 0
@@ -47,8 +47,8 @@ done
 fresh backup
 kill_hard 1 nb
 expecting="nb of a backup was killed"
-expect 1 monitor 1 "nb is dead" "${as_unpromoted[@]}"
-expect 1 monitor 1 "nb is dead" "${probe[@]}"
+expect 1 monitor 1 "nb has died" "${as_unpromoted[@]}"
+expect 1 monitor 1 "nb has died" "${probe[@]}"
 expecting="and started again, with sb still there"
 expect 1 start 0
 expect 1 monitor 0 "${as_unpromoted[@]}"
@@ -57,8 +57,8 @@ fresh active
 kill_hard 1 nb
 kill_hard 1 sb
 expecting="both were killed"
-expect 1 monitor 7 "is dead" "${as_promoted[@]}"
-expect 1 promote 1 "is dead"
+expect 1 monitor 7 "has died" "${as_promoted[@]}"
+expect 1 promote 1 "has died"
 expect 1 demote 0
 expect 1 stop 0
 is "no pidfile is left" "$(ls /run/ovn/*.pid 2>/dev/null)" ""
@@ -83,10 +83,10 @@ while :; do
 	wait_for 30 gone "$pid" || bail_out "pid $pid outlives SIGKILL"
 	goes_on_late "$monitor" "$(ms)" &
 	run 1 monitor "${as_promoted[@]}"
-	if wait $! || [[ $reason == *"nb is dead"* ]] || ((SECONDS > limit)); then break; fi
+	if wait $! || [[ $reason == *"nb has died"* ]] || ((SECONDS > limit)); then break; fi
 done
 is "node1 monitor exits with 9 (nb was killed a moment ago)" \
-	"$code $(grep -o "nb is dead" <<<"$reason")" "9 nb is dead"
+	"$code $(grep -o "nb has died" <<<"$reason")" "9 nb has died"
 
 # One that dies while it is asked hangs up, and lets go of its file last.
 fresh active
@@ -113,7 +113,7 @@ lock.close()
 PYTHON
 ok_within 30 "something is there that is about to die" grep -qx there "$work/asked"
 expecting="nb dies while it is asked"
-expect 1 monitor 9 "nb is dead" "${as_promoted[@]}"
+expect 1 monitor 9 "nb has died" "${as_promoted[@]}"
 ok "it was asked" grep -qx asked "$work/asked"
 wait
 
@@ -147,9 +147,9 @@ kill -STOP "$(parent_of "$pid")"
 kill -SEGV "$pid"
 wait_for 30 gone "$pid" || bail_out "pid $pid does not crash"
 expecting="nb crashed, and its monitor is about to start it again"
-expect 1 monitor 9 "nb runs but does not answer" "${as_promoted[@]}"
-expect 1 monitor 9 "nb runs but does not answer" "${probe[@]}"
-expect 1 start 1 "nb runs but does not answer"
+expect 1 monitor 9 "nb is running but not responding" "${as_promoted[@]}"
+expect 1 monitor 9 "nb is running but not responding" "${probe[@]}"
+expect 1 start 1 "nb is running but not responding"
 expect 1 stop 0 OCF_RESKEY_CRM_meta_timeout=20000
 is "nobody is left to start it" "$(supervisors)" ""
 expect 1 monitor 7 "${probe[@]}"
@@ -173,21 +173,21 @@ fresh active
 ctl 1 sb ovsdb-server/set-active-ovsdb-server unix:/nonexistent
 ctl 1 sb ovsdb-server/connect-active-ovsdb-server
 expecting="sb alone was turned into a backup"
-expect 1 monitor 9 "nb active, sb backup" "${as_promoted[@]}"
-expect 1 monitor 9 "nb active, sb backup" "${probe[@]}"
-expect 1 promote 1 "nb active, sb backup"
+expect 1 monitor 9 "nb is active, sb is a replica" "${as_promoted[@]}"
+expect 1 monitor 9 "nb is active, sb is a replica" "${probe[@]}"
+expect 1 promote 1 "nb is active, sb is a replica"
 expect 1 demote 0
 expect 1 monitor 0 "${as_unpromoted[@]}"
 
 fresh backup
 ctl 1 nb ovsdb-server/disconnect-active-ovsdb-server
 expecting="nb alone made itself active"
-expect 1 monitor 1 "nb active, sb backup" "${as_unpromoted[@]}"
+expect 1 monitor 1 "nb is active, sb is a replica" "${as_unpromoted[@]}"
 
 ctl 1 sb ovsdb-server/disconnect-active-ovsdb-server
 expecting="a backup made itself active"
-expect 1 monitor 1 "made itself active without being promoted" "${as_unpromoted[@]}"
-expect 1 promote 1 "made itself active without being promoted"
+expect 1 monitor 1 "the servers became active without a promotion" "${as_unpromoted[@]}"
+expect 1 promote 1 "the servers became active without a promotion"
 expect 1 demote 0
 is "it is a backup again" "$(state 1 nb) $(state 1 sb)" "backup backup"
 
@@ -197,7 +197,7 @@ for db in nb sb; do
 	ctl 1 $db ovsdb-server/connect-active-ovsdb-server
 done
 expecting="both were turned into backups"
-expect 1 monitor 9 "is a backup though promoted" "${as_promoted[@]}"
+expect 1 monitor 9 "the promoted instance is read-only" "${as_promoted[@]}"
 
 # --- silent ---------------------------------------------------------------------------------
 
@@ -205,12 +205,12 @@ fresh active
 stopped=$(pid_of 1 nb)
 kill -STOP "$stopped"
 expecting="nb hangs"
-expect 1 monitor 9 "nb runs but does not answer" "${as_promoted[@]}" "${short[@]}"
-expect 1 monitor 9 "nb runs but does not answer" "${probe[@]}" "${short[@]}"
-expect 1 start 1 "nb runs but does not answer" "${short[@]}"
-expect 1 promote 1 "nb runs but does not answer" "${short[@]}"
+expect 1 monitor 9 "nb is running but not responding" "${as_promoted[@]}" "${short[@]}"
+expect 1 monitor 9 "nb is running but not responding" "${probe[@]}" "${short[@]}"
+expect 1 start 1 "nb is running but not responding" "${short[@]}"
+expect 1 promote 1 "nb is running but not responding" "${short[@]}"
 expect 1 demote 1 "." "${short[@]}"
-expect 1 monitor 1 "nb runs but does not answer" "${as_unpromoted[@]}" "${short[@]}" \
+expect 1 monitor 1 "nb is running but not responding" "${as_unpromoted[@]}" "${short[@]}" \
 	OVNHA_STATE_DIR="$work/forgotten"
 expect 1 stop 0 OCF_RESKEY_CRM_meta_timeout=8000
 ok "the server is gone" gone "$stopped"
@@ -373,7 +373,7 @@ for content in "" "not a pid" 1 "$bystander" -1 0 4194303 "$bystander $$"; do
 	run 1 stop
 	for db in nb sb; do printf '%s' "$content" >"$(pidfile 1 $db)"; done
 	expecting="a pidfile of '$content'"
-	expect 1 monitor 7 "its pidfile was left behind" "${as_unpromoted[@]}"
+	expect 1 monitor 7 "stale pidfile" "${as_unpromoted[@]}"
 	expect 1 monitor 7 "${probe[@]}"
 	expect 1 start 0
 	for db in nb sb; do
@@ -392,7 +392,7 @@ echo "$bystander" >"$(pidfile 1 nb)"
 (exec -a "ovs-vswitchd: monitoring pid $bystander (healthy)" sleep infinity) &
 monitor=$!
 expecting="a pidfile with the pid of what someone else monitors"
-expect 1 monitor 7 "its pidfile was left behind" "${as_unpromoted[@]}"
+expect 1 monitor 7 "stale pidfile" "${as_unpromoted[@]}"
 expect 1 stop 0
 ok "the bystander lives" alive "$bystander"
 ok "so does its monitor" alive "$monitor"
@@ -428,7 +428,7 @@ ovsdb-server --detach --no-chdir --pidfile="$work/foreign.pid" --unixctl="$work/
 	--remote="punix:$work/foreign.sock" --log-file="$work/foreign.log" /var/lib/ovn/ovnnb_db.db
 foreign=$(cat "$work/foreign.pid")
 expecting="someone else's server has the file"
-expect 1 start 1 "nb has its database file held by a server this resource did not start"
+expect 1 start 1 "nb is locked by a server that this resource did not start"
 expect 1 monitor 1 "did not start" "${probe[@]}"
 expect 1 promote 1 "did not start"
 expect 1 stop 0

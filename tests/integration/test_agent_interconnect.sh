@@ -137,7 +137,7 @@ is "all that was started is stopped, too" "$(processes)" ""
 touch "$(state_dir 1)/ic/record.json"
 before=$(find "$(state_dir 1)" -printf '%p %T@\n')
 expecting="others than the record is about"
-expect 1 start 2 "^databases: 'ic-nb': set 'ic-nb ic-sb' again, which the record is about; others need a" \
+expect 1 start 2 "^databases: 'ic-nb': set 'ic-nb ic-sb'  again to match the replication state; other databases need a" \
 	OCF_RESKEY_databases=ic-nb
 expect 1 start 2 "^databases: 'nb sb': set 'ic-nb ic-sb' again" OCF_RESKEY_databases=
 is "nothing is touched" "$(find "$(state_dir 1)" -printf '%p %T@\n')" "$before"
@@ -172,9 +172,9 @@ ovsdb-tool create "$work/else.db" /usr/share/ovn/ovn-ic-nb.ovsschema
 ovsdb-server --detach --no-chdir --pidfile="$work/else.pid" --unixctl="$work/else.ctl" --log-file="$work/else.log" \
 	--remote=ptcp:16645:0.0.0.0 "$work/else.db"
 expecting="a port that somebody has"
-expect 1 start 1 "^ic_nb_master_port: '16645' is taken on this node: expected a free one; ss -ltnp sport = :16645" \
+expect 1 start 1 "^ic_nb_master_port: '16645' is already in use on this node: find the process with 'ss -ltnp sport = :16645" \
 	OCF_RESKEY_ic_nb_master_port=16645
-expect 1 start 1 "^ic_sb_replication_port: '16645' is taken on this node" OCF_RESKEY_ic_sb_replication_port=16645
+expect 1 start 1 "^ic_sb_replication_port: '16645' is already in use on this node" OCF_RESKEY_ic_sb_replication_port=16645
 kill "$(cat "$work/else.pid")"
 
 # --- one alone ------------------------------------------------------------------------------

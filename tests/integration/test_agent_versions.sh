@@ -236,7 +236,7 @@ ok "nothing is lost" answers "*kept*" switches 1
 expect 1 stop 0
 expecting="the file cannot be kept"
 mkdir "$(dbdir 1)/ovnnb_db.db.ovnha-before"
-expect 1 start 1 "^cannot keep $(dbdir 1)/ovnnb_db.db as it is before ovn-ctl may convert" \
+expect 1 start 1 "^cannot back up $(dbdir 1)/ovnnb_db.db before a possible schema conversion" \
 	OCF_RESKEY_ovn_ctl="$work/changed/ovn-ctl"
 refused "it is not served" test -e "$(pidfile 1 nb)"
 

@@ -94,13 +94,13 @@ rule_of() { # --create|--delete: the rule that it is about
 begin "no time"
 touch "$work/slow"
 run --timeout 2 switchover node1
-ends 3 "crm_mon did not end in time"
+ends 3 "crm_mon timed out"
 is "no time: nothing is changed" "$(<"$work/changes")" ""
 
 begin "no time for a change"
 touch "$work/hang--create"
 run --timeout 15 switchover node1
-ends 3 "Pacemaker was not told: cibadmin did not end in time"
+ends 3 "Pacemaker was not told: cibadmin timed out"
 ok "no time for a change: what may be there is removed" asks_to "--delete.*$(rule_of --create)"
 
 for signal in INT TERM HUP; do

@@ -643,7 +643,7 @@ static void test_no_restart_on_a_damaged_file(void **state)
     expect_start(server, true, "checksum mismatch");
 }
 
-#define NOT_HELD "is not the file that this node held"
+#define NOT_HELD "was replaced by another file"
 
 /* A replica may start on such a file, because it resynchronizes. */
 static void test_no_restart_on_a_replaced_file(void **state)

@@ -430,7 +430,7 @@ static const struct {
     {"a wrong number",
      "settings: inactive_probe_interval=5s\naction: monitor\n"
      "expect:\n  try publish-score -INFINITY\noutcome: stopped\n"
-     "reason: nb is not running, sb is not running; ovsdb-server's log says why\n",
+     "reason: nb is not running, sb is not running; see the ovsdb-server log\n",
      "x.case:1: cannot understand 'inactive_probe_interval=5s'\n"},
     {"an unknown action", "action: migrate\n", "x.case:1: cannot understand 'migrate'\n"},
     {"an answer without an action",
@@ -449,7 +449,8 @@ static const struct {
      "expect: nothing\noutcome: failed\n",
      "x.case:3: monitor: expected (-), but the code says (+):\n"
      "  expect: nothing\n  outcome: failed\n"
-     "+ reason: nb cannot be looked at, sb is not running; nothing is done to it until it can be\n"},
+     "+ reason: nb cannot be checked, sb is not running; no action is taken until "
+     "the check succeeds\n"},
 };
 
 static void test_wrong_cases(void)

@@ -52,6 +52,7 @@ EXTRA_DIST += $(released_scripts) \
 	tests/released/interface \
 	tests/released/interface.py \
 	tests/released/layout.py \
+	tests/released/reworded \
 	tests/released/symbols \
 	tests/released/versions
 

@@ -106,9 +106,9 @@ static void test_quorum(void **state)
     (void)state;
     begin_good();
     facts.quorate = OVNHA_NO;
-    expect(OVNHA_MUST_WAIT, "waits for quorum");
+    expect(OVNHA_MUST_WAIT, "is waiting for quorum");
     facts.quorate = OVNHA_UNKNOWN;
-    expect(OVNHA_MUST_WAIT, "quorum is unknown");
+    expect(OVNHA_MUST_WAIT, "the quorum state, which is unknown");
 }
 
 static void test_unreadable_databases(void **state)
@@ -125,7 +125,7 @@ static void test_a_restored_file(void **state)
     (void)state;
     begin_good();
     facts.replaced = true;
-    expect(OVNHA_MAY_NOT, "its database file is not the one");
+    expect(OVNHA_MAY_NOT, "its database file was replaced");
 }
 
 /* Of three, two are a majority that knows who is in sync, and it is neither of them. */
@@ -141,12 +141,12 @@ static void test_whoever_holds_everything_is_awaited(void **state)
     expect(OVNHA_MAY_NOT, "is not in sync with generation g1");  /* c is */
     facts.n_reports = 2;
     facts.lived_through = true;
-    expect(OVNHA_MUST_WAIT, "waits for a, c: only they hold everything");
+    expect(OVNHA_MUST_WAIT, "is waiting for a, c, the only nodes that are in sync");
     facts.lived_through = false;
     ovnha_record_leave(&record, "c");
     facts.report[0].record = facts.report[1].record = record;
     ovnha_text_copy(facts.report[0].node, OVNHA_NODE_SIZE, "c");
-    expect(OVNHA_MUST_WAIT, "waits for a: it alone holds everything");
+    expect(OVNHA_MUST_WAIT, "is waiting for a, the only node that is in sync");
     assert_int_equal(verdict.n_awaited, 1);
     assert_string_equal(verdict.awaited[0], "a");
 }
@@ -167,12 +167,12 @@ static void test_each_marker_counts(void **state)
     (void)state;
     begin_good();
     mark(1, "g0", "", "tb");
-    expect(OVNHA_MAY_NOT, "lacks the marker of generation g1");
+    expect(OVNHA_MAY_NOT, "lack the marker of generation g1");
     mark(1, "", "", "");
-    expect(OVNHA_MAY_NOT, "lacks the marker");
+    expect(OVNHA_MAY_NOT, "lack the marker");
     mark(1, "g1", "", "tb");
     mark(0, "g2", "g0", "tb");
-    expect(OVNHA_MAY_NOT, "lacks the marker");
+    expect(OVNHA_MAY_NOT, "lack the marker");
 }
 
 static void test_each_token_counts(void **state)
@@ -180,9 +180,9 @@ static void test_each_token_counts(void **state)
     (void)state;
     begin_good();
     mark(1, "g1", "", "ta");
-    expect(OVNHA_MAY_NOT, "older than its confirmation");
+    expect(OVNHA_MAY_NOT, "older than when it was confirmed");
     mark(1, "g1", "", "");
-    expect(OVNHA_MAY_NOT, "older than its confirmation");
+    expect(OVNHA_MAY_NOT, "older than when it was confirmed");
 }
 
 static void test_the_active_has_no_token(void **state)
@@ -212,13 +212,13 @@ static void test_a_promotion_that_broke_off(void **state)
 
     /* without a parent in the marker, as long as the record names the attempt */
     mark(1, "g2", "", "tb");
-    expect(OVNHA_MAY_NOT, "lacks the marker");
+    expect(OVNHA_MAY_NOT, "lack the marker");
     ovnha_record_attempt(&record, "b", "g2");
     facts.shared = record;
     expect(OVNHA_MAY, "is in sync");
     ovnha_record_attempt(&record, "c", "g3");
     facts.shared = record;
-    expect(OVNHA_MAY_NOT, "lacks the marker");
+    expect(OVNHA_MAY_NOT, "lack the marker");
 }
 
 static void test_the_attempt_of_another(void **state)
@@ -231,7 +231,7 @@ static void test_the_attempt_of_another(void **state)
     facts.report[2].record = record;
     expect(OVNHA_MAY, "is in sync with generation g1");
     mark_all("g2", "", "tb");
-    expect(OVNHA_MAY_NOT, "lacks the marker");
+    expect(OVNHA_MAY_NOT, "lack the marker");
     assert_int_equal(ovnha_candidacy_counter(&facts), 2);
     facts.shared.generation.counter = 9;
     assert_int_equal(ovnha_candidacy_counter(&facts), 9);
@@ -246,7 +246,7 @@ static void test_members_are_awaited(void **state)
     ovnha_record_leave(&record, "c");
     report("b", &record);
     mark_all("g1", "", "tb");
-    expect(OVNHA_MUST_WAIT, "waits for a, c: may hold newer data");
+    expect(OVNHA_MUST_WAIT, "is waiting for a, c, which may have newer data");
     assert_int_equal(verdict.n_awaited, 2);
     assert_string_equal(verdict.awaited[0], "a");
     assert_string_equal(verdict.awaited[1], "c");
@@ -263,7 +263,20 @@ static void test_an_attempt_is_awaited(void **state)
     ovnha_record_attempt(&record, "c", "g2");
     report("a", &record);
     mark_all("g1", "", "");
-    expect(OVNHA_MUST_WAIT, "waits for c:");
+    expect(OVNHA_MUST_WAIT, "is waiting for c, which");
+}
+
+static void test_a_node_is_awaited_once(void **state)
+{
+    struct ovnha_record record = history();
+
+    (void)state;
+    begin("b");
+    ovnha_record_attempt(&record, "c", "g2"); /* c is also in sync */
+    report("b", &record);
+    mark_all("g1", "", "tb");
+    expect(OVNHA_MUST_WAIT, "is waiting for a, c, which may have newer data");
+    assert_int_equal(verdict.n_awaited, 2);
 }
 
 static void test_a_majority_is_enough(void **state)
@@ -278,10 +291,10 @@ static void test_a_majority_is_enough(void **state)
     expect(OVNHA_MAY, "is in sync");
     ovnha_text_copy(facts.configured[3], sizeof facts.configured[3], "d");
     facts.n_configured = 4; /* two of four are none */
-    expect(OVNHA_MUST_WAIT, "waits for a:");
+    expect(OVNHA_MUST_WAIT, "is waiting for a, which");
     facts.n_configured = 2;
     ovnha_text_copy(facts.configured[1], sizeof facts.configured[1], "z");
-    expect(OVNHA_MUST_WAIT, "waits for a:"); /* b and c are not configured */
+    expect(OVNHA_MUST_WAIT, "is waiting for a, which"); /* b and c are not configured */
 }
 
 static void test_who_lived_through_need_not_wait(void **state)
@@ -293,7 +306,7 @@ static void test_who_lived_through_need_not_wait(void **state)
     facts.n_configured = 2;
     report("b", &record);
     mark_all("g1", "", "tb");
-    expect(OVNHA_MUST_WAIT, "waits for a, c");
+    expect(OVNHA_MUST_WAIT, "is waiting for a, c");
     facts.lived_through = true;
     expect(OVNHA_MAY, "is in sync");
 }
@@ -304,7 +317,7 @@ static void test_a_new_disk_is_not_heard(void **state)
     begin_good();
     facts.report[0].record = none;
     facts.report[2].record = none;
-    expect(OVNHA_MUST_WAIT, "waits for a, c: may hold newer data");
+    expect(OVNHA_MUST_WAIT, "is waiting for a, c, which may have newer data");
     facts.report[2].record = facts.report[1].record;
     expect(OVNHA_MAY, "is in sync");
 }
@@ -331,7 +344,7 @@ static void test_the_newest_record_wins(void **state)
     ovnha_record_join(&record, "b", "tb2");
     facts.shared = record;
     assert_newest(&facts.shared);
-    expect(OVNHA_MAY_NOT, "older than its confirmation");
+    expect(OVNHA_MAY_NOT, "older than when it was confirmed");
     mark_all("g1", "", "tb2");
     expect(OVNHA_MAY, "is in sync");
 }
@@ -373,7 +386,7 @@ static void test_who_is_in_one_of_two_records_is_waited_for(void **state)
     facts.report[1].record = record;
     facts.shared = none;
     facts.lived_through = false;
-    expect(OVNHA_MUST_WAIT, "waits for");
+    expect(OVNHA_MUST_WAIT, "is waiting for");
     assert_non_null(strstr(verdict.reason, "a"));
     assert_non_null(strstr(verdict.reason, "c"));
 }
@@ -390,7 +403,7 @@ static void test_history_that_split(void **state)
     facts.shared = record;
     ovnha_text_copy(facts.shared.generation.uuid, OVNHA_UUID_SIZE, "g2-of-another");
     assert_false(ovnha_candidacy_newest(&facts, &newest));
-    expect(OVNHA_MAY_NOT, "history split");
+    expect(OVNHA_MAY_NOT, "detected a split brain (conflicting generations)");
 
     /* older than a third, it does not matter */
     ovnha_record_attempt(&record, "c", "g3");
@@ -435,16 +448,17 @@ static void test_power_is_a_rank(void **state)
     expect(OVNHA_MAY, "is in sync"); /* a has not said that it may */
     assert_false(verdict.preferred);
     facts.report[0].candidate = true;
-    expect(OVNHA_MAY_NOT, "a's copy is better: its host kept its power");
+    expect(OVNHA_MAY_NOT, "may have lost writes in a host crash or power loss, so a is "
+                          "preferred");
     facts.report[1].candidate = true;
-    expect(OVNHA_MAY_NOT, "a's copy is better");
+    expect(OVNHA_MAY_NOT, "so a is preferred");
     facts.report[1].unbroken = true; /* both are as good: somebody is left */
     expect(OVNHA_MAY, "is in sync");
     facts.report[1].unbroken = false;
     facts.report[0].unbroken = false;
     expect(OVNHA_MAY, "is in sync");
     facts.report[2].unbroken = facts.report[2].candidate = true;
-    expect(OVNHA_MAY_NOT, "c's copy is better");
+    expect(OVNHA_MAY_NOT, "so c is preferred");
     ovnha_text_copy(facts.report[2].node, OVNHA_NODE_SIZE, "d"); /* not in sync */
     facts.lived_through = true;
     expect(OVNHA_MAY, "is in sync");
@@ -466,12 +480,13 @@ static void test_first_start_of_empty_copies(void **state)
 {
     (void)state;
     begin_first();
-    expect(OVNHA_MAY, "first start, all are empty");
+    expect(OVNHA_MAY, "is starting for the first time, and all nodes are empty");
     assert_true(verdict.first);
     facts.n_reports = 2;
-    expect(OVNHA_MUST_WAIT, "waits for c: the first start needs every node");
+    expect(OVNHA_MUST_WAIT,
+           "is waiting for c, because the first start requires all nodes");
     facts.n_reports = 1;
-    expect(OVNHA_MUST_WAIT, "waits for b, c:");
+    expect(OVNHA_MUST_WAIT, "is waiting for b, c, because");
     facts.marks_known = false;
     expect(OVNHA_MAY_NOT, "cannot be read");
 }
@@ -483,14 +498,14 @@ static void test_no_first_start_beside_a_record_that_cannot_be_read(void **state
     begin_first();
     ovnha_text_copy(facts.report[1].unreadable, OVNHA_UNREADABLE_SIZE, "/lib/record");
     expect(OVNHA_MUST_WAIT,
-           "waits for b (its record /lib/record cannot be understood): the "
-           "first start needs every node");
+           "is waiting for b (its replication state file /lib/record is invalid), "
+           "because the first start requires all nodes");
     assert_int_equal(verdict.n_awaited, 1);
     facts.report[0].populated = true;
-    expect(OVNHA_MUST_WAIT, "waits for b (its record /lib/record");
+    expect(OVNHA_MUST_WAIT, "is waiting for b (its replication state file /lib/record");
     begin_first();
     ovnha_text_copy(facts.report[0].unreadable, OVNHA_UNREADABLE_SIZE, "/lib/record");
-    expect(OVNHA_MAY_NOT, "its record, /lib/record, cannot be understood");
+    expect(OVNHA_MAY_NOT, "its replication state file /lib/record is invalid");
     assert_false(verdict.first);
 }
 
@@ -502,13 +517,13 @@ static void test_an_unreadable_record_is_not_heard(void **state)
     ovnha_text_copy(facts.report[0].unreadable, OVNHA_UNREADABLE_SIZE, "/lib/record");
     expect(OVNHA_MAY, "is in sync"); /* by a majority */
     facts.n_reports = 2;
-    expect(
-        OVNHA_MUST_WAIT,
-        "waits for a (its record /lib/record cannot be understood), c: may hold newer data");
+    expect(OVNHA_MUST_WAIT,
+           "is waiting for a (its replication state file /lib/record is invalid), c, "
+           "which may have newer data");
     begin_good();
     facts.report[1].record = none;
     ovnha_text_copy(facts.report[1].unreadable, OVNHA_UNREADABLE_SIZE, "/lib/record");
-    expect(OVNHA_MAY_NOT, "its record, /lib/record, cannot be understood");
+    expect(OVNHA_MAY_NOT, "its replication state file /lib/record is invalid");
 }
 
 static void test_first_start_with_data(void **state)
@@ -516,12 +531,12 @@ static void test_first_start_with_data(void **state)
     (void)state;
     begin_first();
     facts.report[0].populated = true;
-    expect(OVNHA_MAY, "holds the only data");
+    expect(OVNHA_MAY, "has data, and no node has different data");
     facts.report[0].populated = false;
     facts.report[1].populated = true;
-    expect(OVNHA_MAY_NOT, "is empty and b holds data");
+    expect(OVNHA_MAY_NOT, "has empty databases, but b has data");
     facts.report[0].populated = true;
-    expect(OVNHA_MAY_NOT, "2 nodes hold different data");
+    expect(OVNHA_MAY_NOT, "2 nodes with different data");
 }
 
 /* The agent that comes with OVN has noted whom it promoted last. */
@@ -530,21 +545,22 @@ static void test_migration(void **state)
     (void)state;
     begin_first();
     strcpy(facts.former_active, "a");
-    expect(OVNHA_MAY, "first start, all are empty");
+    expect(OVNHA_MAY, "is starting for the first time, and all nodes are empty");
     assert_false(verdict.preferred);
     facts.report[0].populated = true;
-    expect(OVNHA_MAY, "was the active (OVN_REPL_INFO)");
+    expect(OVNHA_MAY, "was the last active node (OVN_REPL_INFO)");
     assert_true(verdict.preferred);
     facts.report[1].populated = true;
     strcpy(facts.report[1].content, "other");
-    expect(OVNHA_MAY, "was the active (OVN_REPL_INFO)");
+    expect(OVNHA_MAY, "was the last active node (OVN_REPL_INFO)");
     strcpy(facts.former_active, "b");
-    expect(OVNHA_MAY_NOT, "2 nodes hold different data, and b was the active");
+    expect(OVNHA_MAY_NOT, "2 nodes with different data, and b was the last active node");
     strcpy(facts.report[0].content, "other");
-    expect(OVNHA_MAY, "holds the only data");
+    expect(OVNHA_MAY, "has data, and no node has different data");
     assert_false(verdict.preferred);
     facts.n_reports = 2;
-    expect(OVNHA_MUST_WAIT, "waits for c: the first start needs every node");
+    expect(OVNHA_MUST_WAIT,
+           "is waiting for c, because the first start requires all nodes");
 }
 
 /* What it noted is no help when that copy has nothing. */
@@ -554,15 +570,15 @@ static void test_migration_with_the_noted_copy_lost(void **state)
     begin_first();
     strcpy(facts.former_active, "c");
     facts.report[0].populated = true;
-    expect(OVNHA_MAY, "holds the only data");
+    expect(OVNHA_MAY, "has data, and no node has different data");
     facts.report[1].populated = true;
     strcpy(facts.report[1].content, "other");
-    expect(OVNHA_MAY_NOT, "2 nodes hold different data and there is no history");
+    expect(OVNHA_MAY_NOT, "2 nodes with different data and no replication state");
     strcpy(facts.former_active, "gone");
-    expect(OVNHA_MAY_NOT, "2 nodes hold different data and there is no history");
+    expect(OVNHA_MAY_NOT, "2 nodes with different data and no replication state");
     strcpy(facts.former_active, "a");
     facts.report[0].populated = false;
-    expect(OVNHA_MAY_NOT, "is empty and b holds data");
+    expect(OVNHA_MAY_NOT, "has empty databases, but b has data");
 }
 
 static void test_lost_history(void **state)
@@ -570,7 +586,7 @@ static void test_lost_history(void **state)
     (void)state;
     begin_first();
     mark(1, "g1", "", "");
-    expect(OVNHA_MAY_NOT, "its history is lost");
+    expect(OVNHA_MAY_NOT, "the replication state is lost on all nodes");
     assert_true(verdict.first);
 }
 
@@ -583,14 +599,14 @@ static void test_first_start_that_broke_off(void **state)
     ovnha_record_attempt(&record, "a", "g1");
     facts.report[0].record = record;
     mark(0, "g1", "", "");
-    expect(OVNHA_MAY, "first start");
+    expect(OVNHA_MAY, "is starting for the first time");
     ovnha_record_attempt(&record, "b", "g2"); /* in a's place */
     facts.report[1].record = record;
-    expect(OVNHA_MAY, "first start");
+    expect(OVNHA_MAY, "is starting for the first time");
     facts.n_reports = 2;
-    expect(OVNHA_MUST_WAIT, "waits for c:");
+    expect(OVNHA_MUST_WAIT, "is waiting for c, because");
     mark(0, "g1", "g0", "");
-    expect(OVNHA_MAY_NOT, "its history is lost");
+    expect(OVNHA_MAY_NOT, "the replication state is lost on all nodes");
 }
 
 /* By the attachment that the record still names; another one is another matter. */
@@ -599,7 +615,7 @@ static void test_a_copy_that_withdrew(void **state)
     (void)state;
     begin_good();
     ovnha_text_copy(facts.withdrawn, sizeof facts.withdrawn, "tb");
-    expect(OVNHA_MAY_NOT, "may lack what a acknowledged");
+    expect(OVNHA_MAY_NOT, "may lack writes that a acknowledged");
     ovnha_text_copy(facts.withdrawn, sizeof facts.withdrawn, "tb0");
     expect(OVNHA_MAY, "is in sync");
 }
@@ -621,6 +637,7 @@ int main(void)
         cmocka_unit_test(test_whoever_holds_everything_is_awaited),
         cmocka_unit_test(test_members_are_awaited),
         cmocka_unit_test(test_an_attempt_is_awaited),
+        cmocka_unit_test(test_a_node_is_awaited_once),
         cmocka_unit_test(test_a_majority_is_enough),
         cmocka_unit_test(test_who_lived_through_need_not_wait),
         cmocka_unit_test(test_a_new_disk_is_not_heard),

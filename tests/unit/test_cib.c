@@ -202,9 +202,9 @@ static void test_a_failure_says_what_was_asked(void **state)
     (void)state;
     refusal = -EACCES;
     assert_says(ovnha_cib_read(cib, &record, &err), &err,
-                "cannot read the record in the CIB: ");
+                "cannot read the replication state in the CIB: ");
     assert_says(ovnha_cib_swap(cib, &record, &record, &err), &err,
-                "cannot change the record in the CIB: ");
+                "cannot change the replication state in the CIB: ");
     assert_says(ovnha_cib_property(cib, "no-quorum-policy", policy, sizeof policy, &err),
                 &err, "cannot read no-quorum-policy in the CIB: ");
     assert_says(ovnha_cib_is_managed(cib, "a", &managed, &err), &err,

@@ -23,52 +23,49 @@ static const struct {
     const char *text;
 } cases[] = {
     {"absent", "absent", "none", OVNHA_COPY_STOPPED, false,
-     "nb is not running, sb is not running"
-     "; ovsdb-server's log says why"},
+     "nb is not running, sb is not running; see the ovsdb-server log"},
     {"absent stale-pidfile", "absent", "active", OVNHA_COPY_STOPPED, false,
-     "nb is dead (its pidfile was left behind), sb is not running"
-     "; ovsdb-server's log says why"},
+     "nb has died (stale pidfile), sb is not running"
+     "; see the ovsdb-server log"},
     {"active", "active", "none", OVNHA_COPY_ACTIVE, true, ""},
     {"active", "active", "active", OVNHA_COPY_ACTIVE, true, ""},
     {"active", "active", "stopped", OVNHA_COPY_ACTIVE, true, ""},
     {"active", "active", "backup", OVNHA_COPY_SELF_PROMOTED, true,
-     "made itself active without being promoted: nb active, sb active"
-     "; what it wrote is set aside when it follows again"},
+     "the servers became active without a promotion: nb is active, sb is active"
+     "; their writes are preserved at the next resync"},
     {"backup", "backup", "active", OVNHA_COPY_BACKUP, false, ""},
     {"active", "backup", "active", OVNHA_COPY_MIXED, true,
-     "is neither wholly active nor wholly a backup: nb active, sb backup"},
+     "the databases have different roles: nb is active, sb is a replica"},
     {"backup", "active", "backup", OVNHA_COPY_MIXED, true,
-     "is neither wholly active nor wholly a backup: nb backup, sb active"},
+     "the databases have different roles: nb is a replica, sb is active"},
     {"mixed", "mixed", "backup", OVNHA_COPY_MIXED, true,
-     "is neither wholly active nor wholly a backup: nb mixed, sb mixed"},
+     "the databases have different roles: nb is partly active, sb is partly active"},
     {"mixed", "backup", "backup", OVNHA_COPY_MIXED, true,
-     "is neither wholly active nor wholly a backup: nb mixed, sb backup"},
+     "the databases have different roles: nb is partly active, sb is a replica"},
     {"active", "absent", "active", OVNHA_COPY_PARTIAL, true,
-     "nb active, sb is not running"
-     "; ovsdb-server's log says why"},
+     "nb is active, sb is not running; see the ovsdb-server log"},
     {"absent", "backup", "backup", OVNHA_COPY_PARTIAL, false,
-     "nb is not running, sb backup"
-     "; ovsdb-server's log says why"},
+     "nb is not running, sb is a replica; see the ovsdb-server log"},
     {"silent", "backup", "backup", OVNHA_COPY_SILENT, true,
-     "nb runs but does not answer, sb backup"},
+     "nb is running but not responding, sb is a replica"},
     {"silent because timeout", "absent", "backup", OVNHA_COPY_SILENT, true,
-     "nb runs but does not answer (timeout), sb is not running"},
+     "nb is running but not responding (timeout), sb is not running"},
     {"foreign", "silent", "none", OVNHA_COPY_FOREIGN, true,
-     "nb has its database file held by a server this resource did not start, "
-     "sb runs but does not answer"
-     "; end that server, then clean up this failure"},
+     "nb is locked by a server that this resource did not start, "
+     "sb is running but not responding"
+     "; stop that server, then clean up this failure"},
     {"foreign", "absent", "none", OVNHA_COPY_FOREIGN, false,
-     "nb has its database file held by a server this resource did not start, "
+     "nb is locked by a server that this resource did not start, "
      "sb is not running"
-     "; end that server, then clean up this failure"},
+     "; stop that server, then clean up this failure"},
     /* doubt wins */
     {"unknown because no permission", "foreign", "none", OVNHA_COPY_UNKNOWN, true,
-     "nb cannot be looked at (no permission), "
-     "sb has its database file held by a server this resource did not start"
-     "; nothing is done to it until it can be"},
+     "nb cannot be checked (no permission), "
+     "sb is locked by a server that this resource did not start"
+     "; no action is taken until the check succeeds"},
     {"absent", "unknown", "none", OVNHA_COPY_UNKNOWN, true,
-     "nb is not running, sb cannot be looked at"
-     "; nothing is done to it until it can be"},
+     "nb is not running, sb cannot be checked"
+     "; no action is taken until the check succeeds"},
 };
 
 static void say_two(struct ovnha_facts *facts, const char *nb, const char *sb,

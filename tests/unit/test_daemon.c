@@ -544,7 +544,7 @@ static void test_who_cannot_be_seen_is_spared(void **state)
 
     assert_int_equal(symlink("x.pid", place->pidfile), 0);
     assert_int_equal(end(place, pid, generous(), &err), OVNHA_ERR_SYSTEM);
-    assert_non_null(strstr(err.text, "will not end process"));
+    assert_non_null(strstr(err.text, "cannot identify process"));
     assert_int_equal(waitpid(pid, NULL, WNOHANG), 0);
 }
 

@@ -463,7 +463,7 @@ static void test_the_helper_does_not_run_beside_another(void **state)
     snprintf(member, sizeof member, "%s/ovndb/member", base);
     start(only_lock);
     assert_int_equal(ovnha_spawn_run(&spawn, &result, in(SOON), &err), OVNHA_ERR_REFUSED);
-    if (!strstr(err.text, "another resident helper runs")) {
+    if (!strstr(err.text, "another ovnha daemon is already running")) {
         fail_msg("%s", err.text);
     }
     assert_int_not_equal(access(member, F_OK), 0); /* it has written nothing */

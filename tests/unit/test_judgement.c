@@ -74,8 +74,8 @@ static void fewer_than_half_are_not(void **state)
     report("b", "id-b");
     facts.copy.lived_through = true;
     ovnha_voters_put(&facts.off, "a", "id-a");
-    expect(OVNHA_MUST_WAIT, "waits: 1 of 3 members of the record is here, and 2 are "
-                            "needed; missing: a (off), c");
+    expect(OVNHA_MUST_WAIT, "is waiting for voters: 1 of 3 is reachable and 2 are "
+                            "required; missing: a (offline), c");
     assert_int_equal(verdict.n_awaited, 2);
 }
 
@@ -97,7 +97,7 @@ static void a_change_is_heard_by_both(void **state)
     full.record.leaving.n = 0;
     ovnha_record_leave(&full.record, "c");
     report("b", "id-b");
-    expect(OVNHA_MUST_WAIT, "waits");
+    expect(OVNHA_MUST_WAIT, "is waiting for");
 }
 
 static void another_disk_is_not_the_member(void **state)
@@ -105,8 +105,8 @@ static void another_disk_is_not_the_member(void **state)
     (void)state;
     report("b", "id-b");
     report("c", "id-of-another-disk");
-    expect(OVNHA_MUST_WAIT, "waits for");
-    expect(OVNHA_MUST_WAIT, "; c has a new member ID");
+    expect(OVNHA_MUST_WAIT, "is waiting for");
+    expect(OVNHA_MUST_WAIT, "; c has a new voter ID");
 }
 
 /* Of one moment, by two makers: whoever would be heard for one is not enough for the
@@ -121,7 +121,7 @@ static void records_that_contradict_each_other_promote_nobody(void **state)
     report("c", "id-c");
     report("a", "id-a");
     assert_false(ovnha_judgement_newest(&facts, &newest));
-    expect(OVNHA_MAY_NOT, "two records of the same moment name other members");
+    expect(OVNHA_MAY_NOT, "detected a split brain (conflicting voter sets)");
 }
 
 static void a_renamed_host_is(void **state)

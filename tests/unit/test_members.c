@@ -235,7 +235,8 @@ static void fewer_than_half_are_abandoned(void **state)
     lose(&partner[1]);
     assert_string_equal(go_on(), "leave c");
     assert_true(ovnha_record_is_abandoned(&facts, why));
-    assert_string_equal(why, "only 1 of 3 members keeps the record, 2 are needed");
+    assert_string_equal(
+        why, "only 1 of 3 voters stores the replication state; 2 are required");
 }
 
 /* Two sites of two, or two nodes: the others have to be off. */

@@ -384,7 +384,7 @@ static void test_rejected_texts(void **state)
         struct ovnha_err err = {""};
 
         assert_int_equal(ovnha_record_parse(texts[i], &record, &err), OVNHA_ERR_PROTOCOL);
-        assert_non_null(strstr(err.text, "not a record"));
+        assert_non_null(strstr(err.text, "invalid or unsupported replication state"));
     }
     assert_int_equal(ovnha_record_parse("{" REST ",\"counter\":1,\"revision\":0,"
                                         "\"format\":1,\"in-sync\":{}}",

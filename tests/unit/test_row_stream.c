@@ -185,7 +185,7 @@ static void an_incomplete_reply_is_never_a_success(void **state)
         {"{'result':[{'error':'timed out'},null]}", "timed out", OVNHA_ERR_REFUSED},
         {"{'result':[{},{'rows':[]},{'error':'commit'}]}", "commit", OVNHA_ERR_REFUSED},
         {"{'result':[{},{'rows':[]}],'error':'late'}", "late", OVNHA_ERR_REFUSED},
-        {"{'result':[{}]}", "as many results", OVNHA_ERR_PROTOCOL},
+        {"{'result':[{}]}", "the number of results differs", OVNHA_ERR_PROTOCOL},
         {"{'result':[{},{}]}", "no rows", OVNHA_ERR_PROTOCOL},
         {"{'result':[{'rows':[{}]},{'rows':[]}]}", "unexpected", OVNHA_ERR_PROTOCOL},
         {"{'id':0}", "without results", OVNHA_ERR_PROTOCOL},

@@ -52,20 +52,22 @@ static void test_a_replica_may_not_have_less(void **state)
 {
     (void)state;
     assert_replicates(SCHEMA("1.0.0", A), SCHEMA("1.1.0", A "," B), OVNHA_ERR_REFUSED,
-                      "B of the active's schema (1.1.0) is not in this one's (1.0.0)");
+                      "B in the active node's schema (1.1.0) is missing from the local "
+                      "schema (1.0.0)");
     assert_replicates(SCHEMA("1.0.0", A), SCHEMA("1.1.0", A_MORE), OVNHA_ERR_REFUSED,
-                      "A.m of the active's schema (1.1.0) is not in this one's (1.0.0)");
+                      "A.m in the active node's schema (1.1.0) is missing from the "
+                      "local schema (1.0.0)");
 }
 
 static void test_a_column_that_changed(void **state)
 {
     (void)state;
     assert_replicates(SCHEMA("1.0.0", A), SCHEMA("2.0.0", A_TEXT), OVNHA_ERR_REFUSED,
-                      "A.n of the active's schema (2.0.0) is another in this one's "
-                      "(1.0.0)");
+                      "A.n in the active node's schema (2.0.0) differs from the local "
+                      "schema (1.0.0)");
     assert_replicates(SCHEMA("2.0.0", A_TEXT), SCHEMA("1.0.0", A), OVNHA_ERR_REFUSED,
-                      "A.n of the active's schema (1.0.0) is another in this one's "
-                      "(2.0.0)");
+                      "A.n in the active node's schema (1.0.0) differs from the local "
+                      "schema (2.0.0)");
 }
 
 static void test_what_is_no_schema(void **state)
@@ -76,7 +78,8 @@ static void test_what_is_no_schema(void **state)
     assert_replicates(SCHEMA("1.0.0", A), "{\"tables\": []}", OVNHA_ERR_PROTOCOL,
                       "a schema has no tables");
     assert_replicates("{\"tables\": {}}", "{\"tables\": {\"A\": {}}}", OVNHA_ERR_REFUSED,
-                      "A of the active's schema (?) is not in this one's (?)");
+                      "A in the active node's schema (?) is missing from the local "
+                      "schema (?)");
 }
 
 int main(void)

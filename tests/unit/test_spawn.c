@@ -326,7 +326,7 @@ static void test_deadline(void **state)
     pid = (pid_t)strtol(result.output, NULL, 10);
     assert_true(WIFSIGNALED(result.status) && WTERMSIG(result.status) == SIGTERM);
     assert_int_equal(kill(pid, 0), -1); /* reaped */
-    assert_says(&err, "in time");
+    assert_says(&err, "timed out");
 }
 
 static void test_deadline_with_a_child_that_ignores_term(void **state)
@@ -399,7 +399,7 @@ static void test_last_words_on_term(void **state)
             OVNHA_ERR_TIMEOUT);
     }
     assert_string_equal(result.output, "ready\nwas told to\n");
-    assert_says(&err, "in time: was told to");
+    assert_says(&err, "timed out: was told to");
 }
 
 static void test_endless_output_meets_the_deadline(void **state)
@@ -446,7 +446,7 @@ static void test_children_that_are_ignored(void **state)
     signal(SIGCHLD, before);
     assert_int_equal(results[0], OVNHA_ERR_SYSTEM); /* perhaps gone already */
     assert_int_equal(results[1], OVNHA_ERR_SYSTEM);
-    assert_says(&err[1], "cannot learn how sh ended");
+    assert_says(&err[1], "cannot get the exit status of sh");
 }
 
 static void test_no_descriptor_is_left(void **state)

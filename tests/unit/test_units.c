@@ -40,17 +40,16 @@ static void test_what_starts_nothing(void **state)
 static void test_what_starts_something(void **state)
 {
     (void)state;
-    assert_judged(
-        UNIT("ovn-central", "inactive", "enabled"),
-        "ovn-central.service is enabled and would start at boot OVN's databases "
-        "outside of the cluster: systemctl mask --now ovn-central.service");
+    assert_judged(UNIT("ovn-central", "inactive", "enabled"),
+                  "ovn-central.service is enabled and would start OVN's databases "
+                  "outside the cluster: systemctl mask --now ovn-central.service");
     assert_judged(UNIT("a", "active", "masked") "\n" UNIT("b", "inactive", "static"),
-                  "a.service is active and started OVN's databases outside of the "
+                  "a.service is active and running OVN's databases outside the "
                   "cluster: systemctl mask --now a.service");
     assert_judged(
         UNIT("a", "activating", "static") "\n" UNIT("b", "inactive", "enabled-runtime"),
-        "a.service, b.service are enabled and would start at boot OVN's "
-        "databases outside of the cluster: systemctl mask --now a.service "
+        "a.service, b.service are enabled and would start OVN's "
+        "databases outside the cluster: systemctl mask --now a.service "
         "b.service");
 }
 

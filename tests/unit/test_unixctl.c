@@ -376,7 +376,7 @@ static void test_a_peer_that_does_not_read(void **state)
     filler[size] = '\0';
     assert_int_equal(ovnha_unixctl_run(ctl, big, 1, &reply, shortly(), &err),
                      OVNHA_ERR_TIMEOUT);
-    assert_says(&err, "did not take");
+    assert_says(&err, "did not accept");
     /* half a request is out there: this connection cannot be used any more */
     assert_int_equal(ovnha_unixctl_run(ctl, one, 1, &reply, generous(), &err),
                      OVNHA_ERR_LOST);

@@ -89,7 +89,7 @@ static void a_change_is_heard_when_it_comes(void **state)
 
     assert_int_equal(ovnha_watch_wait(watch, 0, &err), OVNHA_ERR_TIMEOUT);
     assert_int_equal(ovnha_watch_wait(watch, SHORT_MS, &err), OVNHA_ERR_TIMEOUT);
-    assert_says("nothing has changed");
+    assert_says("no change within");
     assert_string_equal(ovnha_watch_active(watch), "node1");
     peer_say(peer, NOBODY("1"));
     assert_int_equal(ovnha_watch_wait(watch, -1, &err), OVNHA_OK);
@@ -156,7 +156,7 @@ static void the_helpers_end_is_an_error(void **state)
 
     peer_hang_up(peer);
     assert_int_equal(ovnha_watch_wait(watch, -1, &err), OVNHA_ERR_LOST);
-    assert_says("this node's resident helper has ended; ask again");
+    assert_says("the local ovnha daemon has exited; try again");
     ovnha_watch_close(watch);
     peer_reap(pid);
 }
@@ -177,7 +177,7 @@ static void without_a_helper_it_says_what_to_do(void **state)
     close(peer->listener);
     peer->listener = -1;
     assert_opens_not(peer, OVNHA_ERR_UNAVAILABLE);
-    assert_says("no resident helper runs on this node; start the resource here");
+    assert_says("the ovnha daemon is not running on this node; start the resource here");
     assert_says(peer->path);
 }
 
@@ -188,7 +188,7 @@ static void an_older_helper_does_not_tell(void **state)
         begin(peer, "{\"id\":0,\"result\":null,\"error\":\"unknown command\"}");
 
     assert_opens_not(peer, OVNHA_ERR_REFUSED);
-    assert_says("the next monitor replaces one of an older version");
+    assert_says("if it is an older version, the next monitor replaces it");
     assert_says("unknown command");
     peer_reap(pid);
 }

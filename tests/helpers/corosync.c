@@ -40,8 +40,8 @@ static void assert_is_on_disk(const struct ovnha_full_record *full)
 /* From one host to another. */
 #define MESSAGE_MS 1
 
-#define RING_FD   2
 #define QUORUM_FD 3
+#define RING_FD   4
 
 struct ovnha_group {
     const struct ovnha_group_callbacks *callbacks;

@@ -46,7 +46,6 @@ nobase_dist_doc_DATA = README CHANGELOG \
 	doc/backup.md \
 	doc/benchmark-outage.svg \
 	doc/benchmark-timeline.svg \
-	doc/benchmark.md \
 	doc/clients.md \
 	doc/concepts.md \
 	doc/constraints.svg \
@@ -61,7 +60,6 @@ nobase_dist_doc_DATA = README CHANGELOG \
 	doc/parameters.md \
 	doc/performance.md \
 	doc/protocol.md \
-	doc/scale.md \
 	doc/security.md \
 	doc/status-json.md \
 	doc/topologies.md \

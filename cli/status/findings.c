@@ -357,6 +357,7 @@ static void judge_succession(const struct ovnha_overview *o, struct ovnha_findin
 {
     const struct ovnha_cli_node *active = ovnha_cli_cluster_promoted(&o->cluster);
     char why[OVNHA_ERR_SIZE] = "";
+    bool lacks_voters = false;
 
     if (!o->cluster_known || !o->cluster.record_known || !active ||
         o->cluster.maintenance_mode || all_in_sync_are_banned(o)) {
@@ -371,14 +372,20 @@ static void judge_succession(const struct ovnha_overview *o, struct ovnha_findin
         if (leaves_enough_members(o, active->name, why)) {
             return;
         }
+        lacks_voters = true;
         break;
     }
-    if (why[0]) {
-        ovnha_findings_add(f, OVNHA_WARNING, "no-successor", "",
-                           "no failover is possible if %s fails: %.200s", active->name,
-                           why);
-        ovnha_advise(f, "restore the nodes named above; if one is lost permanently: pcs "
+    if (!why[0]) {
+        return;
+    }
+    ovnha_findings_add(f, OVNHA_WARNING, "no-successor", "",
+                       "no failover is possible if %s fails: %.200s", active->name, why);
+    if (lacks_voters) {
+        ovnha_advise(f, "start the missing voters; if one is lost permanently: pcs "
                         "cluster node remove NODE --skip-offline");
+    } else {
+        ovnha_advise(f, "make a replica eligible for promotion, then check it: ovnha "
+                        "switchover --dry-run");
     }
 }
 

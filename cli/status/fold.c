@@ -215,7 +215,7 @@ static bool cause_was_promoted_manually(const struct pair *p)
     return !p->cause_node->seen->managed && p->cause_node->serving;
 }
 
-/* If both nodes accept writes, there is no finding that the promoted one does not. */
+/* Two writable nodes are not folded: the promoted one then has no such finding. */
 static bool role_was_moved_manually(const struct pair *p)
 {
     return !p->effect_node->seen->managed && same_db(p);

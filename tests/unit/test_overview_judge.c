@@ -376,6 +376,21 @@ static void test_who_is_fenced_is_waited_for(void **state)
     free(o);
 }
 
+static void test_advice_fits_what_prevents_a_failover(void **state)
+{
+    (void)state;
+    found_first("members 3; in-sync node1 node2; node3 offline",
+                "no failover is possible if node1 fails: 1 of 3 voters would remain, but "
+                "a promotion needs 2; missing: node3",
+                "start the missing voters; if one is lost permanently: pcs cluster node "
+                "remove NODE --skip-offline");
+    found_first("in-sync node1 node2; node2 banned",
+                "no failover is possible if node1 fails: constraint ban-1 bans ovndb "
+                "from being promoted on node2",
+                "make a replica eligible for promotion, then check it: ovnha switchover "
+                "--dry-run");
+}
+
 static void test_singular_and_plural(void **state)
 {
     struct ovnha_overview *o = calloc(1, sizeof *o);
@@ -429,6 +444,7 @@ int main(void)
         cmocka_unit_test(test_northd_is_started_where_it_is_managed),
         cmocka_unit_test(test_where_more_is_known),
         cmocka_unit_test(test_who_is_fenced_is_waited_for),
+        cmocka_unit_test(test_advice_fits_what_prevents_a_failover),
         cmocka_unit_test(test_singular_and_plural),
         cmocka_unit_test(test_too_many_findings_are_cut),
     };

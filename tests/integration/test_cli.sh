@@ -29,7 +29,7 @@ says() { # CODE PATTERN ARGUMENTS...: exits with CODE, and what it says matches
 expecting="no helper"
 says 3 "no resource has a resident helper" status
 says 3 "no resource has a resident helper" accept-loss --yes
-says 2 "not done: nobody listens" accept-loss --yes --resource ovndb
+says 2 "not done: cannot connect to .*helper.ctl: No such file" accept-loss --yes --resource ovndb
 says 3 "resource name .* is too long" status --resource "$(printf 'x%.0s' {1..300})"
 says 3 "no command .surrender" surrender
 says 0 "^usage: ovnha maintenance .OPTIONS. on.off NODE.*--force" maintenance --help

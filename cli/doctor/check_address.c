@@ -25,8 +25,8 @@ void ovnha_check_vip(const struct ovnha_doctor_facts *facts,
         return;
     }
     ovnha_say(findings, OVNHA_WARNING,
-              "no resource brings up %s, the address that clients are to connect to: "
-              "unless something else does, they reach nobody",
+              "no resource manages the virtual IP %s (master_ip): clients cannot connect "
+              "unless it is managed outside the cluster",
               address);
     ovnha_by_pcs(findings,
                  "pcs resource create %s-vip ocf:heartbeat:IPaddr2 ip=%s op monitor "
@@ -48,8 +48,8 @@ void ovnha_check_vip_colocation(const struct ovnha_doctor_facts *facts,
         return;
     }
     ovnha_say(findings, OVNHA_CRITICAL,
-              "%s does not follow the promoted role: it may be on a node that is "
-              "read-only, or where nothing listens",
+              "%s is not colocated with the promoted role: the virtual IP can run on a "
+              "node that does not serve clients",
               address->id);
     ovnha_by_pcs(findings,
                  "pcs constraint colocation add %s with Promoted %s score=INFINITY",
@@ -73,8 +73,9 @@ void ovnha_check_vip_colocation_score(const struct ovnha_doctor_facts *facts,
             ovnha_is(c->with_role, OVNHA_WORD_PROMOTED) && c->score[0] &&
             !strstr(c->score, "INFINITY")) {
             ovnha_say(findings, OVNHA_WARNING,
-                      "the colocation %s of %s with the promoted role has the score "
-                      "%s, not INFINITY: it may stay behind when the role moves",
+                      "colocation constraint %s of %s with the promoted role has the "
+                      "score %s instead of INFINITY: the virtual IP can stay on the old "
+                      "node when the role moves",
                       c->id, address->id, c->score);
             ovnha_by_pcs(findings,
                          "pcs constraint delete %s; pcs constraint colocation add %s "
@@ -98,8 +99,9 @@ void ovnha_check_vip_order(const struct ovnha_doctor_facts *facts,
         if (ovnha_cli_is_named(address, order->first) &&
             ovnha_cli_is_named(cluster->db, order->then)) {
             ovnha_say(findings, OVNHA_WARNING,
-                      "%s: %s is up before the promotion and during the demotion, so "
-                      "clients meet a copy that is read-only",
+                      "ordering constraint %s keeps %s up before the promotion and "
+                      "during the demotion, so clients can reach a node that does not "
+                      "accept writes",
                       order->id, address->id);
             ovnha_by_remedy(findings, "", OVNHA_DELETE_CONSTRAINT, order->id);
         }
@@ -120,8 +122,8 @@ void ovnha_check_order_action(const struct ovnha_doctor_facts *facts,
             !ovnha_is(order->first_action, "promote") &&
             !ovnha_is(order->first_action, "demote")) {
             ovnha_say(findings, OVNHA_WARNING,
-                      "%s waits for the start of %s, not for its promotion: %s may be "
-                      "up while the copy is read-only",
+                      "ordering constraint %s waits for the start of %s instead of its "
+                      "promotion: %s can be up on a node that does not accept writes",
                       order->id, cluster->db->id, address->id);
             ovnha_by_remedy(findings, "", OVNHA_DELETE_CONSTRAINT, order->id);
         }

@@ -23,7 +23,8 @@ void ovnha_check_promotable(const struct ovnha_doctor_facts *facts,
         return;
     }
     ovnha_say(findings, OVNHA_CRITICAL,
-              "%s is not promotable: no copy is ever made active, and nobody can write",
+              "%s is not a promotable clone: no node becomes active, so clients cannot "
+              "write",
               db->id);
     if (ovnha_is(db->top_kind, "clone")) {
         ovnha_by_meta(findings, facts, "promotable", "true");
@@ -45,8 +46,9 @@ void ovnha_check_notify(const struct ovnha_doctor_facts *facts,
         return;
     }
     ovnha_say(findings, OVNHA_WARNING,
-              "notify is off: replicas learn of a promotion from their next monitor "
-              "only, and a move does not know the next active beforehand");
+              "notify is not enabled on the clone: after a promotion, replicas find the "
+              "new active node only at their next monitor operation, and no failover is "
+              "possible until then");
     ovnha_by_meta(findings, facts, "notify", "true");
 }
 
@@ -66,14 +68,19 @@ static void expect_number(const struct ovnha_doctor_facts *facts, const char *na
 void ovnha_check_instances(const struct ovnha_doctor_facts *facts,
                            struct ovnha_findings *findings)
 {
-    expect_number(facts, "promoted-max", "master-max", "two copies would take writes",
+    expect_number(facts, "promoted-max", "master-max",
+                  "the number of promoted instances "
+                  "must be 1, because only one node "
+                  "may accept writes",
                   findings);
     expect_number(facts, "clone-node-max", NULL,
-                  "two instances on a node would share its sockets and files", findings);
+                  "the number of instances per node must be 1, because instances on one "
+                  "node would share sockets and files",
+                  findings);
     if (ovnha_cli_is_true(get_option(facts, "globally-unique"))) {
         ovnha_say(findings, OVNHA_CRITICAL,
-                  "globally-unique is true: instances on different nodes are not alike "
-                  "for Pacemaker, and it may start two of them on one");
+                  "globally-unique is true: Pacemaker treats the instances as distinct, "
+                  "and can start two of them on one node");
         ovnha_by_meta(findings, facts, "globally-unique", "false");
     }
 }

@@ -18,13 +18,13 @@ void ovnha_check_quorum_policy(const struct ovnha_doctor_facts *facts,
 
     if (ovnha_is(policy, "ignore")) {
         ovnha_say(findings, OVNHA_CRITICAL,
-                  "no-quorum-policy is ignore: every part of a cut cluster promotes a "
-                  "copy of its own, as far as the record lets it");
+                  "no-quorum-policy is ignore: in a network partition, Pacemaker tries "
+                  "to promote a node on each side, which risks a split brain");
     } else if (ovnha_is(policy, "freeze")) {
         ovnha_say(findings, OVNHA_WARNING,
-                  "no-quorum-policy is freeze: an active without quorum keeps the role "
-                  "and the virtual address though it is read-only, and clients stay "
-                  "with it");
+                  "no-quorum-policy is freeze: an active node that loses quorum becomes "
+                  "read-only but keeps the promoted role and the virtual IP, so clients "
+                  "do not fail over");
     } else {
         return;
     }
@@ -64,13 +64,13 @@ void ovnha_check_token(const struct ovnha_doctor_facts *facts,
 
     if (token > 10000) {
         ovnha_say(findings, OVNHA_WARNING,
-                  "corosync's token timeout is %lld ms: for so long nobody knows that "
-                  "a node was lost",
+                  "the Corosync token timeout is %lld ms: a node failure goes undetected "
+                  "for that long, which delays the failover",
                   token);
     } else if (token > 0 && token < 300) {
         ovnha_say(findings, OVNHA_WARNING,
-                  "corosync's token timeout is %lld ms, shorter than what was tested "
-                  "under load: a busy node may be taken for lost",
+                  "the Corosync token timeout is %lld ms, below the tested minimum of "
+                  "300 ms: a busy node can be declared lost",
                   token);
     } else {
         return;
@@ -81,7 +81,7 @@ void ovnha_check_token(const struct ovnha_doctor_facts *facts,
                  "-R'");
 }
 
-/* Half of 300 ms was too short, half of 1000 ms was not: doc/fast-profile.md. */
+/* Half of 300 ms was too short, half of 1000 ms was not: doc/pacemaker.md. */
 #define PING_TIMEOUT_MIN_MS 250
 
 void ovnha_check_links(const struct ovnha_doctor_facts *facts,
@@ -93,16 +93,16 @@ void ovnha_check_links(const struct ovnha_doctor_facts *facts,
         return;
     }
     ovnha_say(findings, OVNHA_WARNING,
-              "corosync takes a link for down that answers nothing for %lld ms (half "
-              "the token timeout, unless set): when one host is lost, the others lose "
-              "each other, too, every few seconds",
+              "the Corosync link timeout (knet_ping_timeout, by default half the token "
+              "timeout) is only %lld ms: after a node failure, the remaining nodes also "
+              "lose contact with each other every few seconds",
               timeout);
     ovnha_by_pcs(findings,
                  "pcs cluster stop --all; pcs cluster link update 0 options "
                  "ping_interval=200 ping_timeout=1000; pcs cluster start --all");
     ovnha_by_crm(findings,
-                 "crm corosync edit (knet_ping_interval: 200 and knet_ping_timeout: "
-                 "1000 in totem's interface); crm cluster restart --all");
+                 "crm corosync edit (set knet_ping_interval: 200 and knet_ping_timeout: "
+                 "1000 in the interface section of totem); crm cluster restart --all");
 }
 
 void ovnha_check_two_nodes(const struct ovnha_doctor_facts *facts,
@@ -115,8 +115,9 @@ void ovnha_check_two_nodes(const struct ovnha_doctor_facts *facts,
     }
     if (host->wait_for_all == OVNHA_NO) {
         ovnha_say(findings, OVNHA_WARNING,
-                  "two nodes without wait_for_all and without a quorum device: a node "
-                  "that boots has quorum alone, and fences or contradicts the other one");
+                  "this two-node cluster has neither wait_for_all nor a quorum device: a "
+                  "node that boots alone has quorum, and can fence the other node or "
+                  "cause a split brain");
         ovnha_by_pcs(findings,
                      "pcs quorum update wait_for_all=1 (with the cluster stopped)");
         ovnha_by_crm(findings,
@@ -124,10 +125,10 @@ void ovnha_check_two_nodes(const struct ovnha_doctor_facts *facts,
     }
     if (host->two_node == OVNHA_NO) {
         ovnha_say(findings, OVNHA_CRITICAL,
-                  "two nodes without two_node: 1 and without a quorum device: when one "
-                  "is lost, the other one has no quorum and stops");
+                  "this two-node cluster has neither two_node: 1 nor a quorum device: if "
+                  "one node fails, the other loses quorum and stops the databases");
         ovnha_by_pcs(findings,
-                     "pcs quorum device add model net host=... algorithm=ffsplit, or "
+                     "pcs quorum device add model net host=... algorithm=ffsplit, or set "
                      "two_node: 1 in corosync.conf");
         ovnha_by_crm(findings,
                      "crm cluster init qdevice --qnetd-hostname=..., or crm corosync set "

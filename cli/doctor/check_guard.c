@@ -87,8 +87,8 @@ static void advise(const struct ovnha_cli_cluster *cluster,
         ovnha_by_crm(findings, "crm configure location %s-avoids-%s %s -inf: %s", top,
                      node->name, top, node->name);
     } else {
-        ovnha_advise(findings, "only if the databases have left the cluster nodes "
-                               "permanently, and the replicas are up to date");
+        ovnha_advise(findings, "only if the databases have permanently moved off the "
+                               "cluster nodes, and the replicas are up to date");
         ovnha_by_pcs(findings, "pcs resource update %s guard=no", id);
         ovnha_by_crm(findings, "crm resource param %s set guard no", id);
     }
@@ -112,11 +112,14 @@ void ovnha_check_mixed_guard(const struct ovnha_doctor_facts *facts,
             continue;
         }
         ovnha_say(findings, is_promoted ? OVNHA_CRITICAL : OVNHA_WARNING,
-                  "the instance on %s %s unguarded (%s) while that on %s is guarded: %s",
+                  "the instance on %s %s unguarded (%s) while the instance on %s is "
+                  "guarded: %s",
                   node->name, node->guarded == OVNHA_NO ? "is" : "may be",
                   node->is_remote ? "Pacemaker Remote" : "guard=no", guarded->name,
-                  is_promoted ? "it is promoted, and a stale replica may replace its data"
-                              : "it replicates, but is never promoted");
+                  is_promoted
+                      ? "the unguarded instance is promoted, and a stale replica "
+                        "may replace its data"
+                      : "the unguarded instance replicates, but is never promoted");
         advise(cluster, &config, node, guarded, findings);
     }
 }

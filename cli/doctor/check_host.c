@@ -16,12 +16,12 @@ void ovnha_check_files(const struct ovnha_doctor_facts *facts,
 
     if (facts->host.host_trouble[0]) {
         ovnha_say(findings, OVNHA_CRITICAL,
-                  "%s: start and promote are refused on this node",
+                  "%s; the resource cannot be started or promoted on this node",
                   facts->host.host_trouble);
-        ovnha_by_pcs(findings, "put the file there, or pcs resource update %s NAME=PATH",
+        ovnha_by_pcs(findings, "install the file, or pcs resource update %s NAME=PATH",
                      id);
-        ovnha_by_crm(findings,
-                     "put the file there, or crm resource param %s set NAME PATH", id);
+        ovnha_by_crm(findings, "install the file, or crm resource param %s set NAME PATH",
+                     id);
     }
 }
 
@@ -31,13 +31,14 @@ void ovnha_check_user(const struct ovnha_doctor_facts *facts,
     if (facts->host.user_trouble[0]) {
         ovnha_say(findings, OVNHA_CRITICAL, "%s", facts->host.user_trouble);
         ovnha_advise(findings,
-                     "fix that on this node, or set ovn_user of %s to another account: "
-                     "until then, a start fails here",
+                     "correct the account or the file on this node, or set ovn_user of "
+                     "%s to another account; until then, the resource cannot start here",
                      facts->cluster->db->id);
     }
 }
 
-#define DAY 86400LL
+#define HOUR 3600LL
+#define DAY  86400LL
 
 /* A month ahead, or in the last third of a shorter life. */
 void ovnha_check_certificates(const struct ovnha_doctor_facts *facts,
@@ -52,14 +53,18 @@ void ovnha_check_certificates(const struct ovnha_doctor_facts *facts,
     }
     if (left <= 0) {
         ovnha_say(findings, OVNHA_CRITICAL,
-                  "the certificate %s has ended: no client gets in here",
+                  "certificate %s has expired: clients cannot connect to this node",
+                  host->certificate);
+    } else if (left < 2 * HOUR) {
+        ovnha_say(findings, OVNHA_WARNING, "certificate %s expires in less than 2 hours",
                   host->certificate);
     } else {
-        ovnha_say(findings, OVNHA_WARNING, "the certificate %s ends in %lld %s",
-                  host->certificate, left >= 2 * DAY ? left / DAY : left / 3600,
+        ovnha_say(findings, OVNHA_WARNING, "certificate %s expires in %lld %s",
+                  host->certificate, left >= 2 * DAY ? left / DAY : left / HOUR,
                   left >= 2 * DAY ? "days" : "hours");
     }
-    ovnha_advise(findings, "put a new one there: servers read it without a restart");
+    ovnha_advise(findings, "replace the file with a renewed certificate; the servers "
+                           "load it without a restart");
 }
 
 void ovnha_check_units(const struct ovnha_doctor_facts *facts,
@@ -68,7 +73,8 @@ void ovnha_check_units(const struct ovnha_doctor_facts *facts,
     if (facts->host.unit_trouble[0]) {
         ovnha_say(findings, OVNHA_CRITICAL, "%s", facts->host.unit_trouble);
         ovnha_advise(findings, "systemctl mask --now ovn-central ovn-ovsdb-server-nb "
-                               "ovn-ovsdb-server-sb ovn-northd (those that there are)");
+                               "ovn-ovsdb-server-sb ovn-northd (omit units that are not "
+                               "installed)");
     }
 }
 
@@ -79,18 +85,18 @@ void ovnha_check_old_settings(const struct ovnha_doctor_facts *facts,
 
     if (facts->host.old_file[0]) {
         ovnha_say(findings, OVNHA_WARNING,
-                  "%s has options for the distribution's units, which have no effect "
-                  "on this resource: %s",
+                  "%s sets options for the distribution's systemd units, which have no "
+                  "effect on this resource: %s",
                   facts->host.old_file, facts->host.old_options);
         ovnha_by_pcs(findings,
-                     "set parameters instead (pcs resource describe "
-                     "ocf:ovnha:ovndb-servers), as: pcs resource update %s "
-                     "northd_threads=4; then take them out of the file",
+                     "set the equivalent parameters (pcs resource describe "
+                     "ocf:ovnha:ovndb-servers), for example: pcs resource update %s "
+                     "northd_threads=4; then remove the options from the file",
                      id);
         ovnha_by_crm(findings,
-                     "set parameters instead (crm ra info ocf:ovnha:ovndb-servers), "
-                     "as: crm resource param %s set northd_threads 4; then take them "
-                     "out of the file",
+                     "set the equivalent parameters (crm ra info "
+                     "ocf:ovnha:ovndb-servers), for example: crm resource param %s set "
+                     "northd_threads 4; then remove the options from the file",
                      id);
     }
 }
@@ -105,8 +111,9 @@ void ovnha_check_server_version(const struct ovnha_doctor_facts *facts,
         return;
     }
     ovnha_say(findings, OVNHA_WARNING,
-              "ovsdb-server %s runs here and %s is installed: a restart brings another "
-              "version, perhaps another schema, at a time that nobody has chosen",
+              "ovsdb-server %s is running on this node, but %s is installed: the next "
+              "restart, even an unplanned one, changes the version and possibly the "
+              "schema",
               running, installed);
     ovnha_by_pcs(findings,
                  "pcs resource ban %s %s; pcs resource clear %s (doc/upgrade.md)", clone,
@@ -121,8 +128,8 @@ void ovnha_check_clock(const struct ovnha_doctor_facts *facts,
 {
     if (facts->host.clock_synced == OVNHA_NO) {
         ovnha_say(findings, OVNHA_WARNING,
-                  "the kernel's clock is not synchronised: logs of the nodes do not fit "
-                  "together, and certificates may be taken for invalid");
+                  "the system clock is not synchronized: log timestamps can differ "
+                  "between nodes, and valid certificates can be rejected");
         ovnha_advise(findings, "systemctl enable --now chronyd (or systemd-timesyncd)");
     }
 }
@@ -135,9 +142,9 @@ void ovnha_check_reachability(const struct ovnha_doctor_facts *facts,
 
         if (!port->reached) {
             ovnha_say(findings, port->replicas ? OVNHA_CRITICAL : OVNHA_WARNING,
-                      "%s cannot be reached from this node (%s): %s", port->url,
-                      port->why,
-                      port->replicas ? "it cannot replicate" : "neither may clients");
+                      "%s is unreachable from this node (%s): %s", port->url, port->why,
+                      port->replicas ? "this node cannot replicate"
+                                     : "clients may be unable to connect");
             ovnha_advise(
                 findings, "open TCP port %s for the %s in the firewall of every node",
                 strrchr(port->url, ':') + 1, port->replicas ? "other nodes" : "clients");
@@ -153,21 +160,23 @@ void ovnha_check_disk(const struct ovnha_doctor_facts *facts,
 
     if (host->free_bytes >= 0 && host->free_bytes < needed) {
         ovnha_say(findings, OVNHA_CRITICAL,
-                  "the disk of the databases has %lld MB free, and %lld MB may be "
-                  "needed to compact them or to load them anew: a server whose disk is "
-                  "full does not write any more",
+                  "the file system of the databases has %lld MB free, but a compaction "
+                  "or a resync can need %lld MB: a server cannot write once its disk is "
+                  "full",
                   host->free_bytes / MB, needed / MB);
-        ovnha_advise(findings, "make room on the disk that has the databases");
+        ovnha_advise(findings, "free up space on the file system that holds the "
+                               "databases");
     }
     if (host->aside_free_bytes >= 0 &&
         host->aside_free_bytes < host->database_bytes + 100 * MB) {
         ovnha_say(findings, OVNHA_WARNING,
-                  "the disk of copies that are set aside has %lld MB free, and %lld MB "
-                  "are set aside already: without room a copy is not overwritten, so "
-                  "it does not follow",
+                  "the file system for preserved databases has only %lld MB free "
+                  "(preserved databases use %lld MB): there may be no space to store the "
+                  "next one",
                   host->aside_free_bytes / MB, host->aside_bytes / MB);
         ovnha_advise(findings,
-                     "ovnha salvage (and ovnha salvage --done NAME), or make room");
+                     "free up space, or review the preserved databases with ovnha "
+                     "salvage and mark them with ovnha salvage --done NAME");
     }
 }
 
@@ -181,11 +190,12 @@ void ovnha_check_set_aside(const struct ovnha_doctor_facts *facts,
         return;
     }
     ovnha_say(findings, OVNHA_WARNING,
-              "%lld copies are set aside here that nobody has salvaged: with %d of one "
-              "database, the next copy is not overwritten, so it does not follow",
+              "this node has %lld preserved databases that have not been reviewed: at %d "
+              "for one database, the node stops replicating",
               (long long)facts->self->set_aside, OVNHA_ASIDE_MAX);
     ovnha_advise(findings,
-                 "ovnha salvage, and for what is done: ovnha salvage --done NAME");
+                 "review them with ovnha salvage, then run ovnha salvage --done NAME for "
+                 "each");
 }
 
 void ovnha_check_northd_standby(const struct ovnha_doctor_facts *facts,
@@ -197,8 +207,9 @@ void ovnha_check_northd_standby(const struct ovnha_doctor_facts *facts,
         return;
     }
     ovnha_say(findings, OVNHA_WARNING,
-              "ovn-northd of this version costs too much while it waits, so here it is "
-              "started at a promotion only: new flows come about a second later");
+              "this version of ovn-northd uses too much CPU while paused, so this node "
+              "starts it only on promotion: after a failover, new flows are delayed by "
+              "about a second");
     ovnha_by_pcs(findings, "upgrade OVN, or pcs resource update %s northd_standby=cold",
                  id);
     ovnha_by_crm(findings,

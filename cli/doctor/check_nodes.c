@@ -32,11 +32,11 @@ void ovnha_check_node_versions(const struct ovnha_doctor_facts *facts,
         }
         if (differ) {
             ovnha_say(findings, OVNHA_WARNING,
-                      "%s is not the same everywhere: %s: an upgrade is not over, and "
-                      "what was tested together may not be what a failover meets",
+                      "%s versions differ between nodes (%s): an upgrade is incomplete, "
+                      "so a failover can change the version in use",
                       programs[program], list);
             ovnha_advise(findings,
-                         "finish the upgrade, one node after the other (doc/upgrade.md)");
+                         "finish the upgrade, one node at a time (doc/upgrade.md)");
         }
     }
 }
@@ -65,11 +65,12 @@ void ovnha_check_clock_skew(const struct ovnha_doctor_facts *facts,
 
     if (apart >= SKEW_MS) {
         ovnha_say(findings, OVNHA_WARNING,
-                  "the clock of %s is at least %lld s behind that of %s: logs do not "
-                  "fit together, and what Pacemaker does until some time ends too "
-                  "early or late",
+                  "the clock of %s is at least %lld s behind that of %s: log timestamps "
+                  "are not comparable, and time-limited Pacemaker constraints expire too "
+                  "early or too late",
                   early->name, apart / 1000, late->name);
         ovnha_advise(findings,
-                     "on both: chronyc makestep, or whatever sets the clock there");
+                     "synchronize the clocks of both nodes, for example with chronyc "
+                     "makestep");
     }
 }

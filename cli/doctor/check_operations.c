@@ -37,14 +37,15 @@ void ovnha_check_monitors(const struct ovnha_doctor_facts *facts,
 
     if (!find_monitor(db, true)) {
         ovnha_say(findings, OVNHA_CRITICAL,
-                  "there is no monitor of the promoted role: a dead or hung active is "
-                  "not noticed by Pacemaker");
+                  "there is no monitor operation for the promoted role: Pacemaker cannot "
+                  "detect a crashed or hung active server");
         add_monitor(db->id, OVNHA_WORD_PROMOTED, "10s", findings);
     }
     if (!find_monitor(db, false)) {
         ovnha_say(findings, OVNHA_WARNING,
-                  "there is no monitor of the unpromoted role: a dead replica is not "
-                  "noticed, and the next failover finds no copy");
+                  "there is no monitor operation for the unpromoted role: Pacemaker "
+                  "cannot detect a failed replica, so a failover may find no node to "
+                  "promote");
         add_monitor(db->id, OVNHA_WORD_UNPROMOTED, "30s", findings);
     }
 }
@@ -60,8 +61,8 @@ void ovnha_check_monitor_intervals(const struct ovnha_doctor_facts *facts,
         return;
     }
     ovnha_say(findings, OVNHA_CRITICAL,
-              "the monitors of both roles have the interval %s: Pacemaker tells them "
-              "apart by it, and runs only one of them",
+              "the monitor operations of both roles have the interval %s: Pacemaker "
+              "identifies a monitor by its interval, and runs only one of them",
               promoted->interval);
     ovnha_by_pcs(findings,
                  "pcs resource op delete %s; pcs resource op add %s monitor "
@@ -69,7 +70,7 @@ void ovnha_check_monitor_intervals(const struct ovnha_doctor_facts *facts,
                  other->id, db->id, 3 * other->interval_ms / 1000 + 1,
                  other->role[0] ? other->role : OVNHA_WORD_UNPROMOTED);
     ovnha_by_crm(findings,
-                 "crm configure edit %s (give the monitor of role %s interval=%llds)",
+                 "crm configure edit %s (in the monitor of role %s, set interval=%llds)",
                  db->id, other->role[0] ? other->role : OVNHA_WORD_UNPROMOTED,
                  3 * other->interval_ms / 1000 + 1);
 }
@@ -84,12 +85,13 @@ void ovnha_check_on_fail(const struct ovnha_doctor_facts *facts,
 
         if (ovnha_is(op->on_fail, "ignore") || ovnha_is(op->on_fail, "block")) {
             ovnha_say(findings, OVNHA_CRITICAL,
-                      "on-fail of %s is %s: its failure leads to nothing", op->name,
-                      op->on_fail);
+                      "the %s operation has on-fail=%s: Pacemaker does not recover the "
+                      "resource when this operation fails",
+                      op->name, op->on_fail);
             ovnha_by_pcs(findings, "pcs resource update %s op %s interval=%s on-fail=%s",
                          db->id, op->name, op->interval[0] ? op->interval : "0s",
                          ovnha_is(op->name, "stop") ? "fence" : "restart");
-            ovnha_by_crm(findings, "crm configure edit %s (take on-fail=%s away)", db->id,
+            ovnha_by_crm(findings, "crm configure edit %s (remove on-fail=%s)", db->id,
                          op->on_fail);
         }
     }
@@ -148,8 +150,8 @@ static void judge_timeout(const struct ovnha_doctor_facts *facts, const char *na
     }
     ovnha_say(
         findings, load > 0 ? OVNHA_CRITICAL : OVNHA_WARNING,
-        "the timeout of %s is %lld s, and %lld s may be needed%s: a busy node is taken "
-        "for a failed one",
+        "the %s timeout is %lld s, but %lld s may be needed%s: the operation can time "
+        "out on a healthy but busy node",
         name, has / 1000, (needed + 999) / 1000,
         load > 0 ? " to load databases of this size" : "");
     ovnha_by_pcs(findings, "pcs resource update %s op %s%s%s%s timeout=%llds", id, name,

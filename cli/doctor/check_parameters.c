@@ -46,7 +46,9 @@ void ovnha_check_parameters(const struct ovnha_doctor_facts *facts,
     struct ovnha_err err;
 
     if (ovnha_params_parse(ovnha_doctor_get_parameter, &db, &params, &err) != OVNHA_OK) {
-        ovnha_say(findings, OVNHA_CRITICAL, "%s: start and promote refuse that",
+        ovnha_say(findings, OVNHA_CRITICAL,
+                  "%s; the resource cannot be started or "
+                  "promoted",
                   err.text);
         ovnha_by_pcs(findings, "pcs resource update %s NAME=VALUE", db.id);
         ovnha_by_crm(findings, "crm resource param %s set NAME VALUE", db.id);
@@ -72,8 +74,8 @@ static void judge_probe(const struct ovnha_doctor_facts *facts, const char *name
 
     if (ms == 0) {
         ovnha_say(findings, OVNHA_WARNING,
-                  "%s is 0: a connection whose other end has vanished is never ended, "
-                  "nor a lock that it holds",
+                  "%s is 0, which disables probes: connections to a failed peer are "
+                  "never closed, and their locks are never released",
                   name);
     } else if (ms < least) {
         ovnha_say(findings, OVNHA_WARNING, "%s is %s ms: %s", name, value, too_short);
@@ -92,13 +94,13 @@ void ovnha_check_probes(const struct ovnha_doctor_facts *facts,
     judge_probe(facts, "inactive_probe_interval",
                 reads > LEAST_CLIENT_PROBE ? reads : LEAST_CLIENT_PROBE,
                 reads > LEAST_CLIENT_PROBE
-                    ? "clients in Python, such as Neutron, are cut off while they read "
-                      "databases of this size, and begin anew"
-                    : "clients of a busy server are cut off",
+                    ? "Python clients such as Neutron are disconnected while they load "
+                      "databases of this size, and must start again"
+                    : "clients can be disconnected under load",
                 reads > 60000 ? "180000" : "60000", findings);
     judge_probe(facts, "inactive_probe_interval_to_master", LEAST_REPLICATION_PROBE,
-                "a replica that loads everything is cut off, and begins anew", "60000",
-                findings);
+                "a replica can be disconnected during a resync, and must start again",
+                "60000", findings);
 }
 
 /* The other's parameter that has what one of ours has, too, or "".  With other databases,
@@ -145,8 +147,8 @@ void ovnha_check_clashes(const struct ovnha_doctor_facts *facts,
 
         if (shared[0]) {
             ovnha_say(findings, OVNHA_CRITICAL,
-                      "%s and %s have the same %s: they take each other's servers and "
-                      "files for their own",
+                      "resources %s and %s have the same %s: they interfere with each "
+                      "other's servers and files",
                       cluster->db->id, other->id, shared);
             ovnha_by_pcs(findings,
                          "pcs resource delete %s, or pcs resource update %s %s=...",

@@ -22,12 +22,12 @@ void ovnha_check_members(const struct ovnha_doctor_facts *facts,
 
         if (!ovnha_cli_cluster_node(cluster, node)) {
             ovnha_say(findings, OVNHA_WARNING,
-                      "%s is a member of the record, and no node of the cluster any "
-                      "more: until somebody serves it counts as one that is missing",
+                      "%s is a voter but no longer a cluster node: it counts as a "
+                      "missing voter until a node is promoted",
                       node);
             ovnha_advise(findings,
-                         "ovnha status says who is waited for; if nobody can serve "
-                         "without %s: ovnha accept-loss",
+                         "run ovnha status to see which nodes are required; if no node "
+                         "can be promoted without %s: ovnha accept-loss",
                          node);
         }
     }
@@ -83,8 +83,9 @@ void ovnha_check_migration_threshold(const struct ovnha_doctor_facts *facts,
         return;
     }
     ovnha_say(findings, OVNHA_WARNING,
-              "migration-threshold is %s without a failure-timeout: a node that has "
-              "failed as often stays without a copy until a person cleans up",
+              "migration-threshold is %s, but failure-timeout is not set: a node that "
+              "reaches the threshold cannot run the databases until an administrator "
+              "cleans up the failures",
               threshold);
     ovnha_by_meta(findings, facts, "failure-timeout", "10min");
 }
@@ -101,8 +102,8 @@ void ovnha_check_stickiness(const struct ovnha_doctor_facts *facts,
         return;
     }
     ovnha_say(findings, OVNHA_WARNING,
-              "resource-stickiness is INFINITY: it outweighs what a person asks for "
-              "with a location constraint, and instances do not go back to a node");
+              "resource-stickiness is INFINITY: it overrides location preferences, and "
+              "instances do not move back to a preferred node");
     if (set) {
         ovnha_by_meta(findings, facts, "resource-stickiness", "1");
     } else {

@@ -52,8 +52,9 @@ void ovnha_check_rbac(const struct ovnha_doctor_facts *facts,
     ovnha_say(findings, OVNHA_FINE,
               "Southbound uses TLS, but sb_rbac_role is not set: without RBAC, any "
               "chassis can rewrite the whole database");
-    ovnha_advise(findings, "with sb_master_protocol=ssl, a certificate for each chassis "
-                           "and sb_privileged_port for other writers (doc/security.md)");
+    ovnha_advise(findings, "set sb_master_protocol=ssl, issue a certificate for each "
+                           "chassis, move other writers to sb_privileged_port "
+                           "(doc/security.md), then enable RBAC");
     ovnha_by_parameter(findings, facts->cluster->db->id, "sb_rbac_role",
                        "ovn-controller");
 }
@@ -72,13 +73,13 @@ void ovnha_check_rbac_role(const struct ovnha_doctor_facts *facts,
         if (row->role[0] && !ovnha_cli_has_rbac_role(sb.listeners, row->role)) {
             ovnha_say(findings, OVNHA_CRITICAL,
                       "the role %s of the sb Connection row %s is not in the RBAC_Role "
-                      "table: RBAC denies every write there",
+                      "table: RBAC denies every write on that listener",
                       ovnha_cli_word_or(row->role, "ROLE"),
                       ovnha_cli_word_or(row->target, sb.listeners->listener[i].uuid));
             ovnha_advise(findings,
-                         "ovn-northd creates the role ovn-controller: check that it "
-                         "runs, and the spelling of sb_rbac_role (ovn-sbctl list "
-                         "RBAC_Role)");
+                         "check the spelling of sb_rbac_role (ovn-sbctl list RBAC_Role), "
+                         "and that ovn-northd, which creates the role ovn-controller, is "
+                         "running");
         }
     }
 }
@@ -102,7 +103,8 @@ void ovnha_check_rbac_northbound(const struct ovnha_doctor_facts *facts,
                   nb.settings->port);
         ovnha_advise(
             findings,
-            "restart Northbound with TLS and a separate CA, and switch its clients to ssl: (doc/security.md)");
+            "restart Northbound with TLS and a separate CA, and switch its clients to "
+            "ssl: (doc/security.md)");
         ovnha_by_parameter(findings, id, "ovn_nb_db_privkey", "FILE");
         ovnha_by_parameter(findings, id, "ovn_nb_db_cert", "FILE");
         ovnha_by_parameter(findings, id, "ovn_nb_db_cacert", "FILE");
@@ -226,15 +228,15 @@ static void check_relay(const struct database *sb, const char *vip,
     if (!role || !role[0]) {
         ovnha_say(
             findings, OVNHA_WARNING,
-            "relay %s has no rbac_role, so its clients can change its listeners and "
-            "write whatever the relay may",
+            "relay %s has no rbac_role, so its clients can change its listeners and have "
+            "all the write access of the relay",
             relay->id);
         ovnha_advise(findings, "set rbac_role=%s and protocol=ssl on %s", sb->access.role,
                      relay->id);
     } else if (!names_client_port(sb, vip, methods)) {
         ovnha_say(findings, OVNHA_WARNING,
-                  "relay %s forwards to %s, past the restricted port, and a relay cannot "
-                  "fully enforce RBAC",
+                  "relay %s forwards to %s, bypassing the restricted port, and a relay "
+                  "cannot fully enforce RBAC",
                   relay->id, methods);
         ovnha_advise(findings, "connect untrusted chassis directly to port %u",
                      sb->settings->port);

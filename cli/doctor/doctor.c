@@ -14,8 +14,8 @@
 static int list_checks(void)
 {
     static const char *const about[] = {[OVNHA_ABOUT_CLUSTER] = "",
-                                        [OVNHA_ABOUT_NODE] = " (of this node)",
-                                        [OVNHA_ABOUT_NODES] = " (of all nodes)"};
+                                        [OVNHA_ABOUT_NODE] = " (this node)",
+                                        [OVNHA_ABOUT_NODES] = " (all nodes)"};
 
     for (size_t i = 0; i < ovnha_n_checks; i++) {
         printf("%-22s %s%s\n", ovnha_checks[i].name, ovnha_checks[i].what,
@@ -29,7 +29,7 @@ static void print_finding(const struct ovnha_finding *finding)
     printf("%-9s %s: %s\n", ovnha_severities[finding->severity].doctor, finding->code,
            finding->text);
     if (finding->advice[0]) {
-        printf("          do:  %s%s\n", finding->advice, finding->pcs[0] ? ":" : "");
+        printf("          fix: %s%s\n", finding->advice, finding->pcs[0] ? ":" : "");
     }
     if (finding->pcs[0]) {
         printf("          pcs: %s\n          crm: %s\n", finding->pcs, finding->crm);
@@ -45,7 +45,7 @@ static void print(const struct ovnha_doctor_facts *facts,
         print_finding(&findings->finding[i]);
     }
     if (findings->worst == OVNHA_FINE) {
-        printf("no known mistake is found\n");
+        printf("No problems found.\n");
     }
     for (size_t i = 0; i < ovnha_n_checks; i++) {
         about[ovnha_checks[i].about]++;
@@ -53,15 +53,16 @@ static void print(const struct ovnha_doctor_facts *facts,
     if (facts->host.looked) {
         const char *node = facts->self->name[0] ? facts->self->name : "this node";
 
-        printf("%zu checks were about %s only: run it on the other nodes, too (ovnha "
-               "doctor --list)\n%s",
+        printf("%zu checks cover only %s (see ovnha doctor --list): run ovnha doctor on "
+               "the other nodes too.\n%s",
                about[OVNHA_ABOUT_NODE], node,
                facts->all->may_ask
                    ? ""
-                   : "what only root sees there (keys, versions that run, corosync's "
-                     "settings, copies set aside) was left out\n");
+                   : "Checks that require root were skipped: keys, running versions, "
+                     "Corosync settings and preserved databases.\n");
     } else {
-        printf("%zu checks that are about nodes were left out\n",
+        printf("%zu node checks were skipped, because --cib checks only the "
+               "configuration.\n",
                about[OVNHA_ABOUT_NODE] + about[OVNHA_ABOUT_NODES]);
     }
 }

@@ -259,7 +259,7 @@ static bool can_connect(const char *address, const char *service, char why[160])
     struct addrinfo *info;
 
     if (getaddrinfo(address, service, &hints, &info) != 0) {
-        snprintf(why, 160, "no numeric address");
+        snprintf(why, 160, "not a numeric IP address");
         return false;
     }
     const int fd = socket(info->ai_family, SOCK_STREAM | SOCK_CLOEXEC, 0);

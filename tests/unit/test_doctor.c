@@ -6,6 +6,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 
 #include <cmocka.h>
 
@@ -474,6 +475,30 @@ static void test_this_node(void **state)
     self.northd_costly = false;
 }
 
+static void test_certificates(void **state)
+{
+    static const struct {
+        int64_t left_s;
+        const char *expected, *text;
+    } cases[] = {
+        {-1, "critical certificates; ", "certificate /c.pem has expired"},
+        {1800, "warning certificates; ", "expires in less than 2 hours"},
+        {5400, "warning certificates; ", "expires in less than 2 hours"},
+        {9000, "warning certificates; ", "expires in 2 hours"},
+        {300000, "warning certificates; ", "expires in 3 days"},
+    };
+    struct ovnha_doctor_host host = well;
+
+    (void)state;
+    make_good();
+    ovnha_text_copy(host.certificate, sizeof host.certificate, "/c.pem");
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        host.certificate_until = time(NULL) + cases[i].left_s;
+        expect_of(cases[i].text, &host, cases[i].expected);
+        has(cases[i].text, findings.finding[0].text, cases[i].text);
+    }
+}
+
 static void test_two_nodes(void **state)
 {
     struct ovnha_doctor_host host = well;
@@ -508,7 +533,7 @@ static void test_sizes(void **state)
     host.database_bytes = 200000000;
     expect_of("not so large ones", &host, "critical timeouts; warning probes; ");
     assert_non_null(strstr(findings.finding[1].text, "such as Neutron"));
-    assert_non_null(strstr(findings.finding[0].text, "promote is 50 s, and 56 s"));
+    assert_non_null(strstr(findings.finding[0].text, "promote timeout is 50 s, but 56 s"));
     host = well;
     host.free_bytes = 100000000;
     host.aside_free_bytes = 100000000;
@@ -539,7 +564,7 @@ static const struct {
      REPORT(NODE("node1", "1", "1000", "3.1.0", "23.03.1") ", " NODE("node2", "1", "1000",
                                                                      "3.3.0", "23.03.1")),
      "warning node-versions; ",
-     "ovsdb-server is not the same everywhere: 3.1.0 on node1, 3.3.0 on node2"},
+     "ovsdb-server versions differ between nodes (3.1.0 on node1, 3.3.0 on node2)"},
     {"everything differs",
      REPORT(NODE("node1", "1", "5000", "3.1.0", "23.03.1") ", " NODE("node2", "2", "1000",
                                                                      "3.3.0", "24.03.0")),
@@ -598,6 +623,7 @@ int main(void)
         cmocka_unit_test(test_a_failed_stop),
         cmocka_unit_test(test_a_watchdog_is_fencing),
         cmocka_unit_test(test_this_node),
+        cmocka_unit_test(test_certificates),
         cmocka_unit_test(test_two_nodes),
         cmocka_unit_test(test_sizes),
         cmocka_unit_test(test_nodes_together),

@@ -35,7 +35,7 @@ sed '/name="notify" value/d' "$work/good.xml" >"$work/warning.xml"
 sed 's/provider="ovnha"/provider="ovn"/' "$work/good.xml" >"$work/stock.xml"
 echo '<cib/>' >"$work/empty.xml"
 
-ends_with 0 "no known mistake" --cib "$work/good.xml"
+ends_with 0 "No problems found" --cib "$work/good.xml"
 ends_with 1 "warning   notify: .*pcs: pcs resource meta.*crm: crm resource meta" --cib "$work/warning.xml"
 ends_with 2 "critical  fencing: " --cib "$data/plain.cib.xml"
 ends_with 3 "no resource of ocf:ovnha:ovndb-servers" --cib "$work/empty.xml"

@@ -54,20 +54,20 @@ words() { # COMMAND...: its lines, into the array event
 
 silent "nothing is said of nothing"
 words operation promote 0 0
-says "a promotion" notice "ovndb: node2 is the active now" "${event[@]}"
-says "of a resource of another name" notice "north: node2 is the active now" "${event[@]}" \
+says "a promotion" notice "ovndb: node2 is now the active node" "${event[@]}"
+says "of a resource of another name" notice "north: node2 is now the active node" "${event[@]}" \
 	resource=north CRM_alert_rsc=north
 silent "nothing of resources that are not ours" "${event[@]}" CRM_alert_rsc=ovndb-vip
 silent "nothing of one that is cancelled" "${event[@]}" CRM_alert_desc=Cancelled
 words operation promote 1 0
 says "a promotion that failed" err \
-	"ovndb: node2 was not promoted: error; crm_mon -1rf says why" "${event[@]}"
+	"ovndb: promotion failed on node2: error; run 'crm_mon -1rf' for details" "${event[@]}"
 words operation demote 0 0
-says "a demotion" notice "ovndb: node2 is not the active any more" "${event[@]}"
+says "a demotion" notice "ovndb: node2 is no longer the active node" "${event[@]}"
 words operation start 0 0
 silent "a start that succeeds" "${event[@]}"
 words operation stop 1 0
-says "a stop that fails" err "ovndb: stop failed on node2: error; crm_mon -1rf says why" "${event[@]}"
+says "a stop that fails" err "ovndb: stop failed on node2: error; run 'crm_mon -1rf' for details" "${event[@]}"
 words operation monitor 0 0
 silent "a replica that is well" "${event[@]}"
 words operation monitor 8 8
@@ -75,28 +75,28 @@ silent "an active that is well" "${event[@]}"
 words operation monitor 7 7
 silent "a probe that finds nothing" "${event[@]}"
 words operation monitor 7 8
-says "a monitor that finds nothing" err "ovndb: node2 does not run it any more" "${event[@]}"
+says "a monitor that finds nothing" err "ovndb: the databases have stopped unexpectedly on node2" "${event[@]}"
 words operation monitor 190 0
 says "a degraded replica" warning \
-	"ovndb: the replica of node2 is degraded; crm_mon -1rf says why" "${event[@]}"
+	"ovndb: the replica on node2 is degraded; run 'crm_mon -1rf' for details" "${event[@]}"
 words operation monitor 191 8
 says "a degraded active" warning \
-	"ovndb: the active, node2, is degraded; crm_mon -1rf says why" "${event[@]}"
+	"ovndb: the active node node2 is degraded; run 'crm_mon -1rf' for details" "${event[@]}"
 words operation monitor 9 8
 says "an active that failed" err \
-	"ovndb: monitor failed on node2: error; crm_mon -1rf says why" "${event[@]}"
+	"ovndb: monitor failed on node2: error; run 'crm_mon -1rf' for details" "${event[@]}"
 
 words attribute in-sync "node1 node2 node3"
-says "who is in sync" notice "ovndb: in sync are node1 node2 node3" "${event[@]}"
+says "who is in sync" notice "ovndb: nodes in sync: node1 node2 node3" "${event[@]}"
 words attribute in-sync node2
-says "a set shrunk to one member" warning "ovndb: only node2 is in sync: when it is lost, nobody \
-can take over; 'ovnha status' there says whom it misses" "${event[@]}"
+says "a set shrunk to one member" warning "ovndb: only node2 is in sync, so no failover \
+is possible; run 'ovnha status' for details" "${event[@]}"
 words attribute awaits node3
-says "a host that is awaited" err "ovndb: node2 waits for node3, which may hold newer data, and \
-nobody is promoted meanwhile: start it, or, if it will not come back, see 'ovnha accept-loss'" "${event[@]}"
+says "a host that is awaited" err "ovndb: no node is active: node2 is waiting for node3, which \
+may have newer data; start node3 or, if that is impossible, see 'ovnha accept-loss'" "${event[@]}"
 words attribute set-aside 2
-says "rows that are set aside" warning "ovndb: copies with rows that were overwritten are set aside \
-on node2: 2; 'ovnha salvage' there lists them" "${event[@]}"
+says "rows that are set aside" warning "ovndb: preserved databases with lost changes \
+on node2: 2; run 'ovnha salvage' on that node to review them" "${event[@]}"
 for what in in-sync awaits; do
 	words attribute "$what" none
 	silent "nobody: $what" "${event[@]}"
@@ -111,20 +111,20 @@ silent "nodes and fencing" CRM_alert_kind=node CRM_alert_node=node2 CRM_alert_de
 words operation promote 0 0
 alert "${event[@]}" CRM_alert_recipient=syslog
 is "to syslog" "$(cat "$work/said")" \
-	"logger -t ovnha-alert -p daemon.notice -- ovndb: node2 is the active now"
+	"logger -t ovnha-alert -p daemon.notice -- ovndb: node2 is now the active node"
 alert "${event[@]}" CRM_alert_recipient="$work/command"
-is "to a command" "$(cat "$work/said")" "command notice ovndb: node2 is the active now"
+is "to a command" "$(cat "$work/said")" "command notice ovndb: node2 is now the active node"
 alert "${event[@]}" CRM_alert_recipient=ops@example.org CRM_alert_timestamp=12:00
 is "by mail" "$(sed -n '1,3p;/^$/,/^$/p' "$work/said" | head -n 5)" "sendmail -i -t
 To: ops@example.org
-Subject: ovndb: node2 is the active now
+Subject: ovndb: node2 is now the active node
 
-ovndb: node2 is the active now"
+ovndb: node2 is now the active node"
 alert "${event[@]}" CRM_alert_recipient=ops@example.org "mail_command=$work/command --now"
 is "by a mail command of one's own" "$(cat "$work/said")" "command --now"
 refused "a recipient that is neither" alert "${event[@]}" CRM_alert_recipient=ops
 is "... and that is logged" "$(cat "$work/said")" "logger -t ovnha-alert -p daemon.err -- recipient \
-'ops' is neither syslog, nor a mail address, nor the path of a command: see ovnha-alert(7)"
+'ops' is invalid: expected syslog, a mail address or the path of a command; see ovnha-alert(7)"
 
 # Control characters in any variable, for every kind of recipient.
 cat >"$work/environment" <<-'TOOL'
@@ -156,16 +156,16 @@ for to in syslog ops@example.org "$work/command"; do
 	done
 done
 words operation promote 0 0
-says "LF in the resource's name is text" notice "a b: node2 is the active now" "${event[@]}" \
+says "LF in the resource's name is text" notice "a b: node2 is now the active node" "${event[@]}" \
 	resource=$'a\nb' CRM_alert_rsc=$'a\nb'
-says "UTF-8 and shell syntax are unchanged" notice 'ovndb: nöde…$(id)\n* is the active now' \
+says "UTF-8 and shell syntax are unchanged" notice 'ovndb: nöde…$(id)\n* is now the active node' \
 	"${event[@]}" 'CRM_alert_node=nöde…$(id)\n*'
 alert "${event[@]}" CRM_alert_recipient="$work/environment" CRM_alert_attribute_value=$'a\nb' \
 	CRM_alert_exec_time=$'c\rd'
-is "a command's environment is text" "$(cat "$work/said")" $'ovndb: node2 is the active now\na b\nc d'
+is "a command's environment is text" "$(cat "$work/said")" $'ovndb: node2 is now the active node\na b\nc d'
 alert "${event[@]}" CRM_alert_recipient=ops@example.org 'CRM_alert_node==?utf-8?q?=0A?='
 is "a subject has no encoded word" "$(grep ^Subject: "$work/said")" \
-	"Subject: ovndb: = ?utf-8?q?=0A?= is the active now"
+	"Subject: ovndb: = ?utf-8?q?=0A?= is now the active node"
 alert "${event[@]}" CRM_alert_recipient=ops@example.org "CRM_alert_node=$(printf '%2000s' x)"
 ok "a subject fits a header line" test "$(grep ^Subject: "$work/said" | wc -c)" -le 998
 refused "a recipient with a line break" alert "${event[@]}" \

@@ -8,7 +8,7 @@
 Name:           ovnha
 Version:        0.3.0
 Release:        1%{?dist}
-Summary:        Look after OVN databases that Pacemaker keeps available
+Summary:        Management command for highly available OVN databases
 License:        Apache-2.0
 URL:            https://www.ovn.org
 Source0:        %{name}-%{version}.tar.xz
@@ -32,12 +32,11 @@ Recommends:     pacemaker
 Recommends:     resource-agents-ovnha = %{version}-%{release}
 
 %description
-The command ovnha is for people on the nodes of a cluster that runs the
-resource agent ocf:ovnha:ovndb-servers. It says how all nodes are, what is
-wrong and what the next step is, moves the active role, takes nodes out of
-service and back, looks for known mistakes in the configuration, rebuilds the
-last failover from the logs, saves and restores the databases, and lists what
-was overwritten.
+The ovnha command manages OVN databases that run under the Pacemaker resource
+agent ocf:ovnha:ovndb-servers. It reports the status of the cluster as text,
+JSON or Prometheus metrics, performs switchovers, puts nodes in standby,
+checks the configuration, reconstructs failovers from the logs, backs up and
+restores the databases, and recovers changes from preserved databases.
 
 %package -n resource-agents-ovnha
 Summary:        Pacemaker resource agent for highly available OVN databases
@@ -48,24 +47,30 @@ Recommends:     ovnha = %{version}-%{release}
 Recommends:     ovn-central
 
 %description -n resource-agents-ovnha
-ocf:ovnha:ovndb-servers runs OVN's Northbound and Southbound ovsdb-server on
-every node of a Pacemaker cluster: one node is active and accepts writes, the
-others replicate from it. It starts nothing when it is installed: Pacemaker
-does, when a resource is configured.
+ocf:ovnha:ovndb-servers runs OVN's Northbound and Southbound databases, and
+optionally ovn-northd, on a Pacemaker cluster. One node is active and accepts
+writes, and the other nodes replicate from it asynchronously. If the active
+node fails, a replica is promoted, provided that its data is current.
+
+This package contains that agent and its daemon, agents for a standalone
+ovn-northd and for OVSDB relays, an alert agent, and their manual pages.
+Installing the package starts no service.
 
 %package -n libovnha
-Summary:        Clients and decisions for highly available OVSDB servers
+Summary:        Library for managing highly available OVSDB servers
 
 %description -n libovnha
-What the resource agent ocf:ovnha:ovndb-servers and the command ovnha are made
-of.
+libovnha contains the core of the resource agent ocf:ovnha:ovndb-servers and
+of the ovnha command: clients for OVSDB servers and their control sockets,
+process control, and the promotion rules.
 
 %package -n libovnha-devel
-Summary:        Headers of libovnha
+Summary:        Development files for libovnha
 Requires:       libovnha%{?_isa} = %{version}-%{release}
 
 %description -n libovnha-devel
-Headers, libovnha.pc and libovnha(3).
+This package contains the headers, the pkg-config file and the manual page of
+libovnha.
 
 %prep
 %autosetup
@@ -99,6 +104,8 @@ rm %{buildroot}%{_libexecdir}/ovnha/ovnha_cluster.la
 %{_libexecdir}/ovnha/ovnha-helper
 %{_libexecdir}/ovnha/ovnha_cluster.so
 %{_mandir}/man7/ovnha-alert.7*
+%{_mandir}/man7/ovnha_ovn-northd.7*
+%{_mandir}/man7/ovnha_ovn-relay.7*
 %{_mandir}/man7/ovnha_ovndb-servers.7*
 
 %files -n libovnha

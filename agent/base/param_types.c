@@ -18,31 +18,33 @@ static const struct {
     [OVNHA_PARAM_ROLE] = {.expects =
                               "up to 63 letters, digits, '-', '_' and '.', such as "
                               "ovn-controller"},
-    [OVNHA_PARAM_ADDRESS] = {.expects = "a numeric IPv4 or IPv6 address of one host"},
-    [OVNHA_PARAM_PORT] = {.expects = "a whole number from 1 to 65535"},
+    [OVNHA_PARAM_ADDRESS] = {.expects = "the numeric IPv4 or IPv6 address of a single "
+                                        "host"},
+    [OVNHA_PARAM_PORT] = {.expects = "an integer from 1 to 65535"},
     [OVNHA_PARAM_PROTOCOL] = {.expects = "tcp or ssl",
                               .options = {[OVNHA_TCP] = "tcp", [OVNHA_SSL] = "ssl"}},
     [OVNHA_PARAM_BOOLEAN] = {.expects = "yes or no"},
     [OVNHA_PARAM_PROBE] =
         {.expects =
-             "milliseconds: 0 for no probes, or a whole number from 1000 to 2147483647"},
+             "an integer from 1000 to 2147483647 (milliseconds), or 0 to disable probes"},
     [OVNHA_PARAM_STANDBY] = {.expects = "auto, hot or cold",
                              .options = {[OVNHA_STANDBY_AUTO] = "auto",
                                          [OVNHA_STANDBY_HOT] = "hot",
                                          [OVNHA_STANDBY_COLD] = "cold"}},
     [OVNHA_PARAM_NODES] =
-        {.expects = "NODE:ADDRESS with numeric addresses, separated by ';' or blanks"},
+        {.expects = "NODE:ADDRESS pairs with numeric addresses, separated by ';' or "
+                    "spaces"},
     [OVNHA_PARAM_ON_CRASH] = {.expects = "auto, move or restart",
                               .options = {[OVNHA_ON_CRASH_AUTO] = "auto",
                                           [OVNHA_ON_CRASH_MOVE] = "move",
                                           [OVNHA_ON_CRASH_RESTART] = "restart"}},
-    [OVNHA_PARAM_THREADS] = {.expects = "a whole number from 1 to 256"},
+    [OVNHA_PARAM_THREADS] = {.expects = "an integer from 1 to 256"},
     [OVNHA_PARAM_DATABASES] =
-        {.expects = "some of nb, sb, ic-nb and ic-sb, separated by blanks"},
+        {.expects = "one or more of nb, sb, ic-nb and ic-sb, separated by spaces"},
     [OVNHA_PARAM_DURATION] =
-        {.expects = "a whole number with the unit ms, s (the default), min or h, from 0 "
-                    "to 1h, such as 5s"},
-    [OVNHA_PARAM_USER] = {.expects = "USER or USER:GROUP, by name"},
+        {.expects = "an integer with the unit ms, s (the default), min or h, from 0 to "
+                    "1h, such as 5s"},
+    [OVNHA_PARAM_USER] = {.expects = "USER or USER:GROUP, as names"},
     [OVNHA_PARAM_LOG_LEVELS] =
         {.expects = "[MODULE:][DESTINATION:]LEVEL, separated by spaces, with the level "
                     "off, emer, err, warn, info or dbg"},
@@ -103,7 +105,7 @@ static const char *parse_role(const char *text, char role[OVNHA_ROLE_NAME_SIZE])
                                        "ABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.");
 
     if (text[length] || length >= OVNHA_ROLE_NAME_SIZE) {
-        return "is not a role name";
+        return "is not a valid role name";
     }
     memcpy(role, text, length + 1);
     return NULL;
@@ -118,10 +120,10 @@ static const char *parse_address(const char *text, char addr[OVNHA_ADDR_SIZE])
         return NULL;
     }
     if (ovnha_addr_parse(text, addr, &family, NULL) != OVNHA_OK) {
-        return "is not an address";
+        return "is not a valid IP address";
     }
     if (!strcmp(addr, "0.0.0.0") || !strcmp(addr, "::")) {
-        return "stands for every address";
+        return "is the wildcard address";
     }
     return NULL;
 }
@@ -179,14 +181,14 @@ static const char *parse_node(const char *text, size_t length,
     snprintf(node->name, sizeof node->name, "%.*s", (int)name_length, text);
     snprintf(addr, sizeof addr, "%.*s", (int)addr_length, colon + 1);
     if (parse_address(addr, node->addr)) {
-        return "has a wrong address";
+        return "has an invalid address";
     }
     for (size_t i = 0; i < list->n; i++) {
         if (!strcmp(list->node[i].name, node->name)) {
-            return "names a node twice";
+            return "has a duplicate node";
         }
         if (!strcmp(list->node[i].addr, node->addr)) {
-            return "names an address twice";
+            return "has a duplicate address";
         }
     }
     return NULL;
@@ -204,7 +206,7 @@ static const char *parse_nodes(const char *text, struct ovnha_node_list *list)
         size_t length = strcspn(text, separators);
 
         if (list->n == OVNHA_NODES_MAX) {
-            return "names too many nodes";
+            return "has too many nodes";
         }
         wrong = parse_node(text, length, list, &list->node[list->n]);
         list->n++;
@@ -228,7 +230,7 @@ static const char *parse_databases(const char *text, unsigned *databases)
 
             found |= strlen(name) == length && !strncmp(name, text, length) ? 1U << i : 0;
         }
-        wrong = found ? wrong : "has an unknown one";
+        wrong = found ? wrong : "has an unknown database";
         *databases |= found;
         text += length;
     }
@@ -259,7 +261,7 @@ static const char *parse_duration(const char *text, int *ms)
             return NULL;
         }
     }
-    return "is not a duration";
+    return "is not a valid duration";
 }
 
 const char *ovnha_param_parse_value(enum ovnha_param_type type, const char *text,
@@ -278,30 +280,30 @@ const char *ovnha_param_parse_value(enum ovnha_param_type type, const char *text
         if (!*text) { /* an optional port */
             number = 0;
         } else if (!parse_number(text, 1, UINT16_MAX, &number)) {
-            return "is not a port";
+            return "is not a valid port";
         }
         *(uint16_t *)value = (uint16_t)number;
         return NULL;
     case OVNHA_PARAM_PROTOCOL:
-        return parse_choice(type, text, value) ? NULL : "is not a protocol";
+        return parse_choice(type, text, value) ? NULL : "is not a valid protocol";
     case OVNHA_PARAM_BOOLEAN:
-        return parse_boolean(text, value) ? NULL : "is neither yes nor no";
+        return parse_boolean(text, value) ? NULL : "is not a valid boolean";
     case OVNHA_PARAM_PROBE:
         /* OVSDB raises 1..999 to 1000 without a word (MIN_PROBE in reconnect.c); who
          * writes so small a number most likely thought of seconds. */
         if (!parse_number(text, 0, INT_MAX, &number) || (number > 0 && number < 1000)) {
-            return "is not a probe interval";
+            return "is not a valid probe interval";
         }
         *(int *)value = (int)number;
         return NULL;
     case OVNHA_PARAM_STANDBY:
     case OVNHA_PARAM_ON_CRASH:
-        return parse_choice(type, text, value) ? NULL : "is none of the three";
+        return parse_choice(type, text, value) ? NULL : "is not a valid choice";
     case OVNHA_PARAM_NODES:
         return parse_nodes(text, value);
     case OVNHA_PARAM_THREADS:
         if (!parse_number(text, 1, 256, &number)) {
-            return "is not a number of threads";
+            return "is not a valid thread count";
         }
         *(int *)value = (int)number;
         return NULL;

@@ -96,8 +96,8 @@ static enum ovnha_result check_ports(const struct ovnha_params *params,
         for (size_t j = 0; j < i && port; j++) {
             if (port_of(params, &ovnha_params_table[j]) == port) {
                 return ovnha_fail(err, OVNHA_ERR_INVALID,
-                                  "%s: '%d' is the port of %s, too: expected a port of "
-                                  "its own",
+                                  "%s: '%d' is already used by %s: expected a different "
+                                  "port",
                                   ovnha_params_table[i].name, port,
                                   ovnha_params_table[j].name);
             }
@@ -149,7 +149,7 @@ static enum ovnha_result check_together(const struct ovnha_params *params,
 
     if (settings->listen_on_master_ip_only && !*settings->master_ip) {
         return ovnha_fail(err, OVNHA_ERR_INVALID,
-                          "master_ip is needed: expected %s, or "
+                          "master_ip is required: expected %s, or "
                           "listen_on_master_ip_only=no",
                           ovnha_param_type_expects(OVNHA_PARAM_ADDRESS));
     }
@@ -159,8 +159,8 @@ static enum ovnha_result check_together(const struct ovnha_params *params,
     return params->wants_northd && missing
                ? ovnha_fail(
                      err, OVNHA_ERR_INVALID,
-                     "manage_northd: ovn-northd needs nb and sb, and databases lacks "
-                     "%s: add it, or set manage_northd=no",
+                     "manage_northd: ovn-northd requires nb and sb, but databases does "
+                     "not include %s: add it, or set manage_northd=no",
                      missing)
                : OVNHA_OK;
 }

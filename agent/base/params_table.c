@@ -22,8 +22,8 @@
         .database = (ROW) + 1,                                                           \
         .offset = AT(given[ROW].tls.FIELD),                                              \
         .shortdesc = LONG " " WHAT " file",                                              \
-        .longdesc = "Absolute path of the " WHAT " of the " LONG " database server. "    \
-                    "Used with " NAME "_master_protocol=ssl only.",                      \
+        .longdesc = "Absolute path of the " WHAT " of the " LONG " database server, "    \
+                    "in PEM format. Used only with " NAME "_master_protocol=ssl.",       \
     }
 
 /* The parameters of one database: its row in ovnha_databases, the prefix of its
@@ -37,8 +37,8 @@
         .unique_group = GROUP_LISTENER,                                                  \
         .database = (ROW) + 1,                                                           \
         .offset = AT(given[ROW].port),                                                   \
-        .shortdesc = "Port of the " LONG " database",                                    \
-        .longdesc = "The port on which the promoted node serves the " LONG " database "  \
+        .shortdesc = "Client port of the " LONG " database",                             \
+        .longdesc = "TCP port on which the active node serves the " LONG " database "    \
                     "to its clients (" CLIENTS ").",                                     \
     },                                                                                   \
     {                                                                                    \
@@ -48,8 +48,9 @@
         .database = (ROW) + 1,                                                           \
         .offset = AT(given[ROW].protocol),                                               \
         .shortdesc = "Protocol of the " LONG " database",                                \
-        .longdesc = "How the " LONG " database is served: tcp, or ssl with the files "   \
-                    "of ovn_" NAME "_db_privkey, ovn_" NAME "_db_cert and ovn_" NAME     \
+        .longdesc = "Protocol of the " LONG " database, for clients and replicas: "      \
+                    "tcp, or ssl for TLS. With ssl, the server uses the files in "       \
+                    "ovn_" NAME "_db_privkey, ovn_" NAME "_db_cert and ovn_" NAME        \
                     "_db_cacert.",                                                       \
     },                                                                                   \
     TLS_FILE(ROW, NAME, LONG, privkey, FILES "-privkey.pem", "private key"),             \
@@ -62,11 +63,12 @@
         .database = (ROW) + 1,                                                           \
         .offset = AT(given[ROW].replication_port),                                       \
         .shortdesc = "Replication port of the " LONG " database",                        \
-        .longdesc = "The port on which the promoted node serves the " LONG " database "  \
-                    "to the other nodes, at its own address. It is apart from the "      \
-                    "clients' port, so that replicas keep their connection while the "   \
-                    "virtual IP moves and while clients are cut off before a planned "   \
-                    "move. It is read-only. Open it between the database nodes.",        \
+        .longdesc = "Read-only TCP port on which the active node serves the " LONG       \
+                    " database to the replicas, at the node's own address. It is "       \
+                    "separate from the client port, so that replication continues "      \
+                    "while the virtual IP moves and while clients are disconnected "     \
+                    "for a switchover. The firewall must allow this port between "       \
+                    "the database nodes.",                                               \
     }
 /* clang-format on */
 
@@ -77,10 +79,11 @@ const struct ovnha_param ovnha_params_table[] = {
         .fallback = "/usr/share/ovn/scripts/ovn-ctl",
         .reloadable = true,
         .offset = AT(ovn_ctl),
-        .shortdesc = "ovn-ctl script",
+        .shortdesc = "Path of the ovn-ctl script",
         .longdesc =
-            "Absolute path of OVN's start and stop script, or of a wrapper around "
-            "it. A wrapper must put its own options before the arguments that it gets.",
+            "Absolute path of OVN's ovn-ctl script, or of a wrapper around it. Change it "
+            "if OVN is installed in another location. A wrapper must put its own options "
+            "before the arguments that it receives.",
     },
     {
         .name = "master_ip",
@@ -88,11 +91,11 @@ const struct ovnha_param ovnha_params_table[] = {
         .fallback = "",
         .unique_group = GROUP_LISTENER,
         .offset = AT(settings.master_ip),
-        .shortdesc = "Address of the promoted node",
+        .shortdesc = "IP address for clients (virtual IP)",
         .longdesc =
-            "The IPv4 or IPv6 address at which clients reach the promoted node: the "
-            "address of the IPaddr2 resource that follows it, or that of a load "
-            "balancer. Needed unless listen_on_master_ip_only is no.",
+            "IPv4 or IPv6 address at which clients reach the active node: the virtual IP "
+            "(an IPaddr2 resource colocated with the promoted role), or the address of a "
+            "load balancer. Required unless listen_on_master_ip_only=no.",
     },
     {
         .name = "databases",
@@ -100,12 +103,12 @@ const struct ovnha_param ovnha_params_table[] = {
         .fallback = "nb sb",
         .unique_group = GROUP_LISTENER,
         .offset = AT(databases),
-        .shortdesc = "Databases of this resource",
+        .shortdesc = "Databases to run",
         .longdesc =
-            "Which databases are served: nb (Northbound), sb (Southbound), ic-nb and ic-sb "
-            "(those of OVN interconnection), separated by blanks. Parameters of the others "
-            "have no effect. Do not change it after the first promotion: the databases "
-            "stay stopped until the former value is back.",
+            "Databases that this resource runs, separated by spaces: nb (Northbound), sb "
+            "(Southbound), ic-nb and ic-sb (OVN interconnection). Parameters of unlisted "
+            "databases are ignored. Do not change this list after the first promotion: "
+            "the databases then stay stopped until the previous value is restored.",
     },
     DATABASE_PARAMS(0, "nb", "ovnnb", "Northbound", "6641", "6643",
                     "ovn-northd and the cloud management system"),
@@ -132,14 +135,15 @@ const struct ovnha_param ovnha_params_table[] = {
         .shortdesc = "Southbound port without RBAC",
         .longdesc =
             "A second Southbound port, such as 26642, for clients that sb_rbac_role must "
-            "not restrict: Neutron, or an ovn-northd on another host. It uses the address "
-            "and protocol of sb_master_port and accepts every certificate of the CA, so "
-            "limit access to it with a firewall. By default there is none.",
+            "not restrict: Neutron, or an ovn-northd on another host. It uses the "
+            "address and protocol of sb_master_port and accepts every certificate of the "
+            "CA, so limit access to it with a firewall. By default, this port is "
+            "disabled.",
     },
     DATABASE_PARAMS(2, "ic_nb", "ovn-ic-nb", "IC Northbound", "6645", "6647",
-                    "ovn-ic of every zone, and whoever makes transit switches"),
+                    "ovn-ic in every zone, and clients that create transit switches"),
     DATABASE_PARAMS(3, "ic_sb", "ovn-ic-sb", "IC Southbound", "6646", "6648",
-                    "ovn-ic of every zone"),
+                    "ovn-ic in every zone"),
     {
         .name = "manage_northd",
         .type = OVNHA_PARAM_BOOLEAN,
@@ -148,8 +152,10 @@ const struct ovnha_param ovnha_params_table[] = {
         .offset = AT(wants_northd),
         .shortdesc = "Manage ovn-northd",
         .longdesc =
-            "Whether to run ovn-northd: on the promoted node, and on the others as "
-            "northd_standby says. Needs nb and sb in databases.",
+            "Whether this resource also runs ovn-northd. If yes, ovn-northd is active on "
+            "the active node, and northd_standby controls it on the replicas. If no, run "
+            "ovn-northd separately, for example with ocf:ovnha:ovn-northd. Requires nb "
+            "and sb in databases.",
     },
     {
         .name = "northd_standby",
@@ -157,14 +163,15 @@ const struct ovnha_param ovnha_params_table[] = {
         .fallback = "auto",
         .reloadable = true,
         .offset = AT(settings.northd_standby),
-        .shortdesc = "How ovn-northd waits on the other nodes",
+        .shortdesc = "Standby mode of ovn-northd on replicas",
         .longdesc =
-            "With manage_northd=yes: hot, it runs on the other nodes, too, paused and "
-            "with its data current, and only has to be resumed when a node is promoted. "
-            "cold: it is started then. auto: hot, unless the resident helper finds that "
-            "a paused ovn-northd takes more than 2 % of a processor on a node (25.03.0 "
-            "takes a whole one), and cold there until the package changes or the "
-            "resource is restarted; cold where there is no helper.",
+            "Standby mode of ovn-northd on the replicas, if manage_northd=yes. With hot, "
+            "ovn-northd runs paused with current data, and a promotion only has to "
+            "resume it. With cold, ovn-northd is started on promotion, which saves "
+            "memory but delays new flows. With auto, the mode is hot, except on a node "
+            "that has no ovnha daemon or where a paused ovn-northd uses more than 2% of "
+            "a CPU (OVN 25.03.0 uses a whole CPU). In the latter case, the node stays "
+            "cold until the OVN package changes or the resource is restarted.",
     },
     {
         .name = "northd_threads",
@@ -172,23 +179,26 @@ const struct ovnha_param ovnha_params_table[] = {
         .fallback = "1",
         .reloadable = true,
         .offset = AT(northd_threads),
-        .shortdesc = "Threads of ovn-northd",
+        .shortdesc = "Number of ovn-northd threads",
         .longdesc =
-            "With how many threads ovn-northd computes flows: more than one helps large "
-            "networks. A change is in force when ovn-northd is started the next time.",
+            "Number of threads that ovn-northd uses to compute logical flows (1 to 256). "
+            "Increase it for large networks. A change takes effect at the next start of "
+            "ovn-northd.",
     },
     {
         .name = "guard",
         .type = OVNHA_PARAM_BOOLEAN,
         .fallback = "yes",
         .offset = AT(settings.guard),
-        .shortdesc = "Never let an older copy replace a newer one",
+        .shortdesc = "Promote only nodes with current data",
         .longdesc =
-            "Whether promotions follow a record of which nodes hold all acknowledged "
-            "data, which a resident helper keeps on every node. Without it, and where "
-            "there is no corosync (Pacemaker Remote, bundles), a node may be promoted "
-            "that lacks acknowledged writes. Beside guarded instances, an unguarded one "
-            "replicates but is never promoted.",
+            "Whether the replication state controls promotions. If yes, the ovnha daemon "
+            "on each node tracks which nodes are in sync, and a node with outdated data "
+            "is not promoted. If no, and wherever Corosync is unavailable (Pacemaker "
+            "Remote, bundles), a node with outdated data can be promoted and overwrite "
+            "newer data. If some instances are guarded, an unguarded instance replicates "
+            "but is never promoted. Keep the default unless the databases are on shared "
+            "storage.",
     },
     {
         .name = "on_crash",
@@ -196,14 +206,15 @@ const struct ovnha_param ovnha_params_table[] = {
         .fallback = "auto",
         .reloadable = true,
         .offset = AT(settings.on_crash),
-        .shortdesc = "What to do when a server of the active has died",
+        .shortdesc = "Recovery after an active server crashes",
         .longdesc =
-            "move: another node that has everything is promoted. restart: the server is "
-            "started again in place, which loses nothing, not even what no other node "
-            "has yet, and is quick while the database is small; at most three times a "
-            "minute and six times an hour, then the role moves. auto: whichever is "
-            "quicker by the size of the database; in place, too, when no other node "
-            "may be promoted. Without guard, always move.",
+            "Recovery action after an ovsdb-server on the active node crashes. With "
+            "move, an in-sync replica is promoted. With restart, the server is restarted "
+            "in place, which preserves even writes that no replica has received, and is "
+            "fast for small databases; after three restarts in a minute or six in an "
+            "hour, the role moves instead. With auto, the daemon chooses the faster "
+            "action for the database size, and restarts in place if no other node can be "
+            "promoted. With guard=no, the action is always move.",
     },
     {
         .name = "max_lag",
@@ -213,13 +224,14 @@ const struct ovnha_param ovnha_params_table[] = {
         .offset = AT(max_lag_ms),
         .shortdesc = "Maximum lag of a promotable replica",
         .longdesc =
-            "A replica stays promotable until the oldest acknowledged write that it "
-            "lacks is this old (0 to 1h; units ms, s, min, h). A failover can lose that "
-            "much, plus 2 s of measurement delay. Set it above the time that a replica "
-            "needs to reload the databases to keep a promotable replica after a restart "
-            "in place or a switchover. With 0, a replica is excluded as soon as its "
-            "connection ends. A stalled connection is detected after 3 s at the "
-            "earliest. A switchover loses nothing with any value. Needs guard=yes.",
+            "Maximum replication lag at which a replica can still be promoted (0 to 1h; "
+            "units ms, s, min or h). The lag is the age of the oldest acknowledged write "
+            "that the replica lacks. A failover can lose the writes of this period, plus "
+            "2 s of measurement delay. To keep a replica promotable after a restart in "
+            "place or a switchover, set max_lag above the time that a resync takes. With "
+            "0, a replica is excluded as soon as its connection ends. A stalled "
+            "connection is detected after 3 s at the earliest. A switchover loses "
+            "nothing with any value. Requires guard=yes.",
     },
     {
         .name = "inactive_probe_interval",
@@ -227,11 +239,13 @@ const struct ovnha_param ovnha_params_table[] = {
         .fallback = "5000",
         .reloadable = true,
         .offset = AT(settings.client_probe_ms),
-        .shortdesc = "Probe interval towards clients, in ms",
+        .shortdesc = "Inactivity probe interval for clients (ms)",
         .longdesc =
-            "After so many milliseconds of silence the promoted node's servers probe "
-            "a client, and drop it after as many more. 0 turns probes off; busy "
-            "clients need well over the default.",
+            "Idle time, in milliseconds, after which an active server sends an "
+            "inactivity probe to a client. The client is disconnected if it does not "
+            "respond within the same time. The minimum is 1000; 0 disables probes. "
+            "Increase it, for example to 60000, if clients are busy or the databases are "
+            "large.",
     },
     {
         .name = "inactive_probe_interval_to_master",
@@ -239,9 +253,12 @@ const struct ovnha_param ovnha_params_table[] = {
         .fallback = "60000",
         .reloadable = true,
         .offset = AT(settings.replica_probe_ms),
-        .shortdesc = "Probe interval towards the promoted node, in ms",
-        .longdesc = "The same between a replica and the promoted node. It must outlast a "
-                    "full transfer of the database.",
+        .shortdesc = "Inactivity probe interval for replication (ms)",
+        .longdesc =
+            "Idle time, in milliseconds, after which an inactivity probe is sent on the "
+            "connection between a replica and the active node. The minimum is 1000; 0 "
+            "disables probes. The interval must be longer than a full transfer of the "
+            "database, so increase it for very large databases.",
     },
     {
         .name = "wake_clients",
@@ -249,12 +266,14 @@ const struct ovnha_param ovnha_params_table[] = {
         .fallback = "yes",
         .reloadable = true,
         .offset = AT(wake_clients),
-        .shortdesc = "Tell clients of a failover",
+        .shortdesc = "Make clients reconnect after a failover",
         .longdesc =
-            "Clients that hold a connection to master_ip hear nothing when it moves, and "
-            "wait for their next probe: 5 seconds, a minute, or for ever. yes: the new "
-            "active sends each of them a packet that ends the old connection, and they "
-            "connect again after a second. Needs guard=yes.",
+            "Whether to make clients reconnect promptly when the virtual IP moves. If "
+            "yes, the new active node sends each client a packet that ends its stale "
+            "connection, and the client reconnects after about a second. If no, a client "
+            "detects the move only at its next inactivity probe, which can take from 5 "
+            "seconds to a minute, or never if its probes are disabled. Requires "
+            "guard=yes.",
     },
     {
         .name = "long_client_queue",
@@ -262,12 +281,14 @@ const struct ovnha_param ovnha_params_table[] = {
         .fallback = "yes",
         .reloadable = true,
         .offset = AT(long_client_queue),
-        .shortdesc = "Let many clients connect at once",
+        .shortdesc = "Enlarge the listen backlog for clients",
         .longdesc =
-            "ovsdb-server lets 10 new connections wait (64 from Open vSwitch 3.4 on) and "
-            "turns the others away, which come back later and later. yes: as many may "
-            "wait as the kernel allows (net.core.somaxconn). no: after a failover "
-            "clients are told of it 100 a second. Needs guard=yes.",
+            "Whether to enlarge the listen backlog, so that many clients can reconnect "
+            "at once. By default, ovsdb-server queues 10 new connections (64 from Open "
+            "vSwitch 3.4), and further clients retry with increasing delays. If yes, the "
+            "backlog is raised to the kernel limit (net.core.somaxconn). If no, "
+            "wake_clients is limited to 100 clients per second after a failover. "
+            "Requires guard=yes.",
     },
     {
         .name = "listen_on_master_ip_only",
@@ -276,9 +297,9 @@ const struct ovnha_param ovnha_params_table[] = {
         .offset = AT(settings.listen_on_master_ip_only),
         .shortdesc = "Listen on master_ip only",
         .longdesc =
-            "yes: the promoted node serves clients at master_ip, which is a virtual "
-            "IP managed by the cluster. no: at all of its addresses, for a load "
-            "balancer in front.",
+            "Whether the active node accepts clients only on master_ip. Use yes if "
+            "master_ip is a virtual IP that the cluster manages. Use no behind a load "
+            "balancer: the active node then listens on all of its addresses.",
     },
     {
         .name = "node_addresses",
@@ -286,13 +307,13 @@ const struct ovnha_param ovnha_params_table[] = {
         .fallback = "",
         .reloadable = true,
         .offset = AT(node_addresses),
-        .shortdesc = "Addresses for replication",
+        .shortdesc = "Node addresses for replication",
         .longdesc =
-            "Where the nodes reach each other for replication, when that is not the "
-            "address that corosync uses, or when there is no corosync (Pacemaker "
-            "Remote): NODE:ADDRESS, separated by semicolons or blanks, for example "
-            "node1:192.0.2.1;node2:[2001:db8::2]. Nodes that are not named keep the "
-            "address that corosync uses.",
+            "Addresses that the nodes use for replication, as NODE:ADDRESS pairs "
+            "separated by semicolons or spaces, for example "
+            "node1:192.0.2.1;node2:[2001:db8::2]. A node that is not listed uses its "
+            "Corosync address. Set this parameter to replicate over another network, or "
+            "if there is no Corosync (Pacemaker Remote).",
     },
     {
         .name = "ovn_rundir",
@@ -301,7 +322,7 @@ const struct ovnha_param ovnha_params_table[] = {
         .unique_group = GROUP_RUNDIR,
         .offset = AT(ovn_rundir),
         .shortdesc = "Runtime directory",
-        .longdesc = "Where the servers keep sockets and pid files.",
+        .longdesc = "Directory for the sockets and PID files of the OVN processes.",
     },
     {
         .name = "ovn_dbdir",
@@ -311,8 +332,8 @@ const struct ovnha_param ovnha_params_table[] = {
         .offset = AT(ovn_dbdir),
         .shortdesc = "Database directory",
         .longdesc =
-            "Where the servers keep the database files.  If it is not set, databases "
-            "in /etc/ovn are found, too.",
+            "Directory for the database files. If this parameter is not set, existing "
+            "databases in /etc/ovn are also found.",
     },
     {
         .name = "ovn_logdir",
@@ -321,7 +342,8 @@ const struct ovnha_param ovnha_params_table[] = {
         .offset = AT(ovn_logdir),
         .shortdesc = "Log directory",
         .longdesc =
-            "Where the servers keep their logs; by default where ovn-ctl puts them.",
+            "Directory for the log files of the OVN processes. By default, ovn-ctl "
+            "chooses the directory.",
     },
     OVNHA_OPTION_ROWS_NORTHD(AT(options)),
     OVNHA_OPTION_ROWS_SERVER(AT(options)),

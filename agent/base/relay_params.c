@@ -21,30 +21,31 @@
 /* Those that have no type of their own come first. */
 #define N_WORDS 3
 
-#define REMOTES "tcp:ADDRESS:PORT or ssl:ADDRESS:PORT, several with commas"
+#define REMOTES "tcp:ADDRESS:PORT or ssl:ADDRESS:PORT, separated by commas"
 
 const struct ovnha_param ovnha_relay_params_table[] = {
     {
         .name = "sb_db",
         .fallback = "",
-        .shortdesc = "The Southbound database",
+        .shortdesc = "Address of the Southbound database",
         .longdesc =
-            "Where it is, for example tcp:192.0.2.10:6642, with the address that follows the "
-            "promoted node. Of several, with commas, one that answers is taken. Needed "
-            "unless database=OVN_Northbound.",
+            "Address of the Southbound database, normally its virtual IP, for example "
+            "tcp:192.0.2.10:6642. If several addresses are given, separated by commas, "
+            "the relay uses one that responds. Required unless database=OVN_Northbound.",
     },
     {
         .name = "nb_db",
         .fallback = "",
-        .shortdesc = "The Northbound database",
+        .shortdesc = "Address of the Northbound database",
         .longdesc =
-            "The same, for database=OVN_Northbound: for example tcp:192.0.2.10:6641.",
+            "Address of the Northbound database, in the same format as sb_db, for "
+            "example tcp:192.0.2.10:6641. Required if database=OVN_Northbound.",
     },
     {
         .name = "database",
         .fallback = "OVN_Southbound",
-        .shortdesc = "Which database",
-        .longdesc = "Which one clients find here: OVN_Southbound or OVN_Northbound.",
+        .shortdesc = "Database to relay",
+        .longdesc = "Database that the relay serves: OVN_Southbound or OVN_Northbound.",
     },
     {
         .name = "port",
@@ -54,8 +55,8 @@ const struct ovnha_param ovnha_relay_params_table[] = {
         .offset = AT(port),
         .shortdesc = "Port for clients",
         .longdesc =
-            "The port on which the relay serves its clients. On a node that has the "
-            "databases, too, their own ports (6641 to 6644) are not free.",
+            "TCP port on which the relay accepts clients. On a node that also runs the "
+            "databases, it must differ from their ports (by default 6641 to 6644).",
     },
     {
         .name = "address",
@@ -65,8 +66,9 @@ const struct ovnha_param ovnha_relay_params_table[] = {
         .offset = AT(address),
         .shortdesc = "Address for clients",
         .longdesc =
-            "The address of the node on which the relay serves its clients. By default all "
-            "of them: IPv6, too, where the database has an IPv6 address.",
+            "Local IP address on which the relay accepts clients. By default, the relay "
+            "listens on all IPv4 addresses, and also on all IPv6 addresses if the "
+            "database address is IPv6.",
     },
     {
         .name = "protocol",
@@ -75,7 +77,8 @@ const struct ovnha_param ovnha_relay_params_table[] = {
         .offset = AT(protocol),
         .shortdesc = "Protocol for clients",
         .longdesc =
-            "How clients are served: tcp, or ssl with the files of privkey, cert and cacert.",
+            "Protocol for clients: tcp, or ssl for TLS. With ssl, the relay uses the "
+            "files in privkey, cert and cacert.",
     },
     {
         .name = "privkey",
@@ -83,9 +86,8 @@ const struct ovnha_param ovnha_relay_params_table[] = {
         .fallback = "/etc/openvswitch/ovnsb-privkey.pem",
         .offset = AT(tls.privkey),
         .shortdesc = "Private key file",
-        .longdesc =
-            "Absolute path of the relay's private key. Used with protocol=ssl, and towards a "
-            "database at ssl:ADDRESS:PORT.",
+        .longdesc = "Absolute path of the relay's private key, in PEM format. Used if "
+                    "protocol=ssl or if the database address begins with ssl:.",
     },
     {
         .name = "cert",
@@ -93,7 +95,9 @@ const struct ovnha_param ovnha_relay_params_table[] = {
         .fallback = "/etc/openvswitch/ovnsb-cert.pem",
         .offset = AT(tls.cert),
         .shortdesc = "Certificate file",
-        .longdesc = "Absolute path of the relay's certificate.",
+        .longdesc =
+            "Absolute path of the relay's certificate, in PEM format. Used together with "
+            "privkey.",
     },
     {
         .name = "cacert",
@@ -102,7 +106,8 @@ const struct ovnha_param ovnha_relay_params_table[] = {
         .offset = AT(tls.cacert),
         .shortdesc = "CA certificate file",
         .longdesc =
-            "Absolute path of the CA certificate, for that of clients and of the database.",
+            "Absolute path of the CA certificate that verifies the clients and the "
+            "database server, in PEM format.",
     },
     {
         .name = "rbac_role",
@@ -121,11 +126,12 @@ const struct ovnha_param ovnha_relay_params_table[] = {
         .type = OVNHA_PARAM_PROBE,
         .fallback = "60000",
         .offset = AT(client_probe_ms),
-        .shortdesc = "Probe interval towards clients, in ms",
+        .shortdesc = "Inactivity probe interval for clients (ms)",
         .longdesc =
-            "After so many milliseconds of silence the relay probes a client, and drops it "
-            "after as many more. 0 turns probes off. An ovn-controller that computes says "
-            "nothing for seconds.",
+            "Idle time, in milliseconds, after which the relay sends an inactivity probe "
+            "to a client. The client is disconnected if it does not respond within the "
+            "same time. The minimum is 1000; 0 disables probes. Avoid short intervals, "
+            "because a busy ovn-controller can be unresponsive for several seconds.",
     },
     {
         .name = "ovn_rundir",
@@ -133,7 +139,7 @@ const struct ovnha_param ovnha_relay_params_table[] = {
         .fallback = "/var/run/ovn",
         .offset = AT(ovn_rundir),
         .shortdesc = "Runtime directory",
-        .longdesc = "Where the relay keeps its sockets and its pid file.",
+        .longdesc = "Directory for the relay's sockets and PID file.",
     },
     {
         .name = "ovn_logdir",
@@ -141,7 +147,7 @@ const struct ovnha_param ovnha_relay_params_table[] = {
         .fallback = "/var/log/ovn",
         .offset = AT(ovn_logdir),
         .shortdesc = "Log directory",
-        .longdesc = "Where the relay keeps its log.",
+        .longdesc = "Directory for the relay's log file.",
     },
     OVNHA_OPTION_ROWS_SERVER(AT(options)),
     OVNHA_OPTION_ROWS_COMMON(AT(options), "root."),
@@ -209,7 +215,7 @@ static enum ovnha_result parse_database(const char *given,
         }
     }
     return ovnha_fail(err, OVNHA_ERR_INVALID,
-                      "database: '%s' has no relays: expected OVN_Southbound or "
+                      "database: '%s' cannot be relayed: expected OVN_Southbound or "
                       "OVN_Northbound",
                       given);
 }
@@ -230,7 +236,7 @@ static enum ovnha_result parse_source(const char *name, const char *given,
     while (next_word(&text, word)) {
         if (!is_remote(word)) {
             return ovnha_fail(err, OVNHA_ERR_INVALID,
-                              "%s: '%s' is no place of a database: expected " REMOTES,
+                              "%s: '%s' is not a database address: expected " REMOTES,
                               name, word);
         }
         length +=
@@ -238,8 +244,8 @@ static enum ovnha_result parse_source(const char *name, const char *given,
                              "%s%s", length ? "," : "", word);
     }
     return length ? OVNHA_OK
-                  : ovnha_fail(err, OVNHA_ERR_INVALID, "%s is needed: expected " REMOTES,
-                               name);
+                  : ovnha_fail(err, OVNHA_ERR_INVALID,
+                               "%s is required: expected " REMOTES, name);
 }
 
 /*

@@ -50,7 +50,7 @@ static const char *parse_words(const char *text, const char *(*check)(const char
         length += (size_t)snprintf(words + length, OVNHA_OPTION_SIZE - length, "%s%s%s",
                                    n ? " " : "", prefix, word);
         if (++n > OVNHA_OPTION_WORDS_MAX || length >= OVNHA_OPTION_SIZE) {
-            return n > OVNHA_OPTION_WORDS_MAX ? "has more than 16 words" : TOO_LONG;
+            return n > OVNHA_OPTION_WORDS_MAX ? "has more than 16 items" : TOO_LONG;
         }
     }
     return NULL;
@@ -201,7 +201,7 @@ const char *ovnha_option_parse_ciphers(const char *text, char ciphers[OVNHA_OPTI
 #define LISTENERS  "the agent controls the listeners"
 #define ROLE       "the agent controls the role"
 #define PROCESS    "the agent controls the process"
-#define NO_SERVICE "the daemon would not run normally"
+#define NO_SERVICE "the process would not run normally"
 #define TLS_FILES  "use the parameters for TLS files"
 
 static const struct {
@@ -264,7 +264,7 @@ static bool needs_value(const char *name)
 static const char *check_argument(const char *word)
 {
     if (strncmp(word, "--", 2) != 0 || word[2] < 'a' || word[2] > 'z') {
-        return "has a word that is not a long option";
+        return "has an argument that is not a long option";
     }
     const char *name = word + 2;
 

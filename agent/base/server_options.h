@@ -63,16 +63,17 @@ bool ovnha_option_is_unsafe_path(const char *path);
 
 /* DEFAULT describes the user that the daemons run as without the parameter. */
 #define OVNHA_OPTION_ROWS_COMMON(BASE, DEFAULT)                                          \
-    OVNHA_OPTION_ROW(BASE, "ovn_user", USER, user, false, "User and group of the daemons", \
-        "The account that the daemons run as: USER or USER:GROUP, for example "          \
-        "openvswitch:openvswitch. It becomes the owner of their directories, and must "  \
-        "be able to read the TLS files without supplementary groups. Resources that "    \
-        "share a directory need the same value. Default: " DEFAULT),                     \
+    OVNHA_OPTION_ROW(BASE, "ovn_user", USER, user, false,                                \
+        "User and group of the OVN processes",                                           \
+        "The account that the OVN processes run as: USER or USER:GROUP, for example "    \
+        "openvswitch:openvswitch. The account becomes the owner of their directories, "  \
+        "and must be able to read the TLS files without supplementary groups. "          \
+        "Resources that share a directory need the same value. Default: " DEFAULT),      \
     OVNHA_OPTION_ROW(BASE, "ssl_protocols", SSL_PROTOCOLS, ssl_protocols, false,         \
         "TLS protocol versions",                                                         \
         "The TLS versions to allow, separated by commas, for example TLSv1.2. TLSv1.3 "  \
         "and ranges (TLSv1.2+, TLSv1.2-TLSv1.3) need Open vSwitch 3.5. Overrides the "   \
-        "database's SSL table. ovn-northd supports the ssl_ parameters from OVN 24.03."),                                                        \
+        "database's SSL table. For ovn-northd, the ssl_ parameters need OVN 24.03."),    \
     OVNHA_OPTION_ROW(BASE, "ssl_ciphers", SSL_CIPHERS, ssl_ciphers, false,               \
         "Ciphers for TLS 1.2 and earlier",                                               \
         "An OpenSSL cipher list for TLS 1.2 and earlier, for example HIGH:!aNULL:!MD5. " \

@@ -1,7 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 # An action of Pacemaker in, an exit code out.
 
-agent_libagent_la_SOURCES += agent/ocf/metadata.c
+agent_libagent_la_SOURCES += \
+	agent/ocf/descriptions.c \
+	agent/ocf/metadata.c \
+	agent/ocf/metadata.h
 
 agentdir = $(ocfdir)/resource.d/ovnha
 agent_PROGRAMS = agent/ovndb-servers agent/ovn-northd agent/ovn-relay
@@ -17,7 +20,7 @@ agent_ovn_northd_LDADD = $(agent_ovndb_servers_LDADD)
 agent_ovn_relay_SOURCES = $(agent_program) agent/ocf/relay_main.c
 agent_ovn_relay_LDADD = $(agent_ovndb_servers_LDADD)
 
-# It writes the parameters into the manual page.
+# It writes the parameters into the manual pages.
 noinst_PROGRAMS = agent/manual
 agent_manual_SOURCES = agent/ocf/manual.c
 agent_manual_LDADD = agent/libagent.la libovnha/libcore.la $(JANSSON_LIBS)

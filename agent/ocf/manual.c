@@ -1,16 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Writes the parameters into the manual page. */
+/* Generates the manual page of a resource agent during the build.
+ *
+ * "manual AGENT" copies standard input to standard output, and replaces the lines
+ * @PARAMETERS@ and @OPERATIONS@ with the parameters and actions of that agent. */
 
-/* Makes the agent's manual page while everything is built: copies standard input to
- * standard output, and puts what the agent's own tables say in the place of the lines
- * @PARAMETERS@ and
- * @OPERATIONS@. */
-
+#include <stdbool.h>
 #include <stdio.h>
 #include <string.h>
 
 #include "agent/base/params.h"
-#include "program.h"
+#include "metadata.h"
 
 #define LINE_SIZE 1024
 
@@ -28,21 +27,34 @@ static void print_text(const char *text)
     }
 }
 
-static void print_param(const struct ovnha_param *param)
+/* Without this action, Pacemaker restarts the resource after every parameter change. */
+static bool can_reload(const struct ovnha_metadata *agent)
+{
+    const struct ovnha_ocf_action *action;
+
+    for (size_t i = 0; (action = ovnha_metadata_action(agent, i)); i++) {
+        if (strcmp(action->name, "reload-agent") == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void print_param(const struct ovnha_metadata *agent,
+                        const struct ovnha_param *param)
 {
     fputs(".TP\n.B ", stdout);
     print_text(param->name);
-    fputs("\n\\fI", stdout);
-    print_text(ovnha_param_type_expects(param->type));
-    if (*param->fallback) {
-        fputs(", default ", stdout);
-        print_text(param->fallback);
+    putchar('\n');
+    if (param->reloadable && can_reload(agent)) {
+        fputs(".I (reloadable)\n", stdout);
     }
-    if (param->reloadable) {
-        fputs(" (reloadable)", stdout);
-    }
-    fputs("\\fR\n.br\n", stdout);
     print_text(param->longdesc);
+    if (*param->fallback) {
+        fputs("\n.br\nDefault: \\fB", stdout);
+        print_text(param->fallback);
+        fputs("\\fR", stdout);
+    }
     putchar('\n');
 }
 
@@ -60,22 +72,45 @@ static void print_action(const struct ovnha_ocf_action *action)
     putchar('\n');
 }
 
-int main(void)
+static void print_line(const struct ovnha_metadata *agent, const char *line)
 {
+    const struct ovnha_param *param;
+    const struct ovnha_ocf_action *action;
+
+    if (strcmp(line, "@PARAMETERS@\n") == 0) {
+        for (size_t i = 0; (param = ovnha_metadata_param(agent, i)); i++) {
+            print_param(agent, param);
+        }
+    } else if (strcmp(line, "@OPERATIONS@\n") == 0) {
+        for (size_t i = 0; (action = ovnha_metadata_action(agent, i)); i++) {
+            print_action(action);
+        }
+    } else {
+        fputs(line, stdout);
+    }
+}
+
+int main(int argc, char *argv[])
+{
+    const struct ovnha_metadata agents[] = {
+        {.name = "ovndb-servers",
+         .param = ovnha_params_table,
+         .n_params = ovnha_n_params,
+         .action = ovnha_ocf_actions,
+         .n_actions = ovnha_n_ocf_actions},
+        ovnha_northd_metadata,
+        ovnha_relay_metadata(),
+    };
     char line[LINE_SIZE];
 
-    while (fgets(line, sizeof line, stdin)) {
-        if (strcmp(line, "@PARAMETERS@\n") == 0) {
-            for (size_t i = 0; i < ovnha_n_params; i++) {
-                print_param(&ovnha_params_table[i]);
+    for (size_t i = 0; argc == 2 && i < sizeof agents / sizeof agents[0]; i++) {
+        if (strcmp(agents[i].name, argv[1]) == 0) {
+            while (fgets(line, sizeof line, stdin)) {
+                print_line(&agents[i], line);
             }
-        } else if (strcmp(line, "@OPERATIONS@\n") == 0) {
-            for (size_t i = 0; i < ovnha_n_ocf_actions; i++) {
-                print_action(&ovnha_ocf_actions[i]);
-            }
-        } else {
-            fputs(line, stdout);
+            return ferror(stdin) || fflush(stdout) != 0;
         }
     }
-    return ferror(stdin) || fflush(stdout) != 0;
+    fputs("usage: manual ovndb-servers|ovn-northd|ovn-relay <TEMPLATE >PAGE\n", stderr);
+    return 2;
 }

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The metadata, from the table of parameters. */
-#include "program.h"
+#include "metadata.h"
 
 #include <stdbool.h>
 #include <stdint.h>
@@ -105,12 +105,37 @@ static void print_action(FILE *out, const struct ovnha_ocf_action *action)
     fputs("/>\n", out);
 }
 
+const struct ovnha_param *ovnha_metadata_param(const struct ovnha_metadata *metadata,
+                                               size_t i)
+{
+    size_t n = metadata->n_params;
+
+    if (i < n) {
+        return &metadata->param[i];
+    }
+    for (const char *const *name = metadata->shared; name && *name; name++) {
+        for (size_t k = 0; k < ovnha_n_params; k++) {
+            if (strcmp(ovnha_params_table[k].name, *name) == 0 && n++ == i) {
+                return &ovnha_params_table[k];
+            }
+        }
+    }
+    return NULL;
+}
+
+const struct ovnha_ocf_action *
+ovnha_metadata_action(const struct ovnha_metadata *metadata, size_t i)
+{
+    if (metadata->action) {
+        return i < metadata->n_actions ? &metadata->action[i] : NULL;
+    }
+    return i < sizeof plain_actions / sizeof plain_actions[0] ? &plain_actions[i] : NULL;
+}
+
 void ovnha_metadata_print(FILE *out, const struct ovnha_metadata *metadata)
 {
-    const bool plain = !metadata->action;
-    const struct ovnha_ocf_action *action = plain ? plain_actions : metadata->action;
-    const size_t n_actions =
-        plain ? sizeof plain_actions / sizeof plain_actions[0] : metadata->n_actions;
+    const struct ovnha_param *param;
+    const struct ovnha_ocf_action *action;
 
     fputs("<?xml version=\"1.0\"?>\n", out);
     fprintf(out, "<resource-agent name=\"%s\" version=\"%s\">\n", metadata->name,
@@ -118,19 +143,12 @@ void ovnha_metadata_print(FILE *out, const struct ovnha_metadata *metadata)
     fputs("<version>1.1</version>\n", out);
     print_descriptions(out, metadata->longdesc, metadata->shortdesc);
     fputs("<parameters>\n", out);
-    for (size_t i = 0; i < metadata->n_params; i++) {
-        print_param(out, &metadata->param[i]);
-    }
-    for (const char *const *name = metadata->shared; name && *name; name++) {
-        for (size_t i = 0; i < ovnha_n_params; i++) {
-            if (strcmp(ovnha_params_table[i].name, *name) == 0) {
-                print_param(out, &ovnha_params_table[i]);
-            }
-        }
+    for (size_t i = 0; (param = ovnha_metadata_param(metadata, i)); i++) {
+        print_param(out, param);
     }
     fputs("</parameters>\n<actions>\n", out);
-    for (size_t i = 0; i < n_actions; i++) {
-        print_action(out, &action[i]);
+    for (size_t i = 0; (action = ovnha_metadata_action(metadata, i)); i++) {
+        print_action(out, action);
     }
     fputs("</actions>\n</resource-agent>\n", out);
 }

@@ -18,7 +18,7 @@
 #include "agent/host/run_northd.h"
 #include "agent/host/tls_check.h"
 #include "agent/host/units.h"
-#include "program.h"
+#include "metadata.h"
 
 /* A monitor waits for an answer for so much of its time. */
 #define ANSWER_PERCENT 50
@@ -28,65 +28,6 @@
 /* A start waits this long for the first connection attempt to succeed. */
 #define FIRST_ATTEMPT_MS 900
 
-static const char *const shared[] = {
-    "ovn_ctl",           "northd_threads",   "ovn_rundir", "ovn_logdir",
-    "northd_log_levels", "northd_args",      "ovn_user",   "ssl_protocols",
-    "ssl_ciphers",       "ssl_ciphersuites", NULL};
-
-/* The rows of 'parameters': first the databases, then the TLS files. */
-#define N_DATABASES 2
-#define N_TLS_FILES 3
-
-static const struct ovnha_param parameters[] = {
-    {.name = "nb_db",
-     .type = OVNHA_PARAM_PATH,
-     .fallback = "",
-     .shortdesc = "The Northbound database",
-     .longdesc =
-         "Where it is, as ovn-northd(8) has it, for example tcp:192.0.2.10:6641; by "
-         "default on this node."},
-    {.name = "sb_db",
-     .type = OVNHA_PARAM_PATH,
-     .fallback = "",
-     .shortdesc = "The Southbound database",
-     .longdesc = "The same, for example tcp:192.0.2.10:6642."},
-    {.name = "privkey",
-     .type = OVNHA_PARAM_PATH,
-     .fallback = "",
-     .offset = offsetof(struct ovnha_tls_files, privkey),
-     .shortdesc = "Private key file",
-     .longdesc =
-         "Absolute path of ovn-northd's private key. Databases at ssl:ADDRESS:PORT "
-         "need privkey, cert and cacert."},
-    {.name = "cert",
-     .type = OVNHA_PARAM_PATH,
-     .fallback = "",
-     .offset = offsetof(struct ovnha_tls_files, cert),
-     .shortdesc = "Certificate file",
-     .longdesc = "Absolute path of ovn-northd's certificate."},
-    {.name = "cacert",
-     .type = OVNHA_PARAM_PATH,
-     .fallback = "",
-     .offset = offsetof(struct ovnha_tls_files, cacert),
-     .shortdesc = "CA certificate file",
-     .longdesc =
-         "Absolute path of the CA certificate that verifies the database servers."},
-};
-
-static const struct ovnha_metadata description = {
-    .name = "ovn-northd",
-    .shortdesc = "ovn-northd without the databases",
-    .longdesc =
-        "Runs ovn-northd where ocf:ovnha:ovndb-servers does not (manage_northd=no). Beside its "
-        "promoted instance it works on the databases there; elsewhere, nb_db and sb_db say "
-        "where they are. While it is not connected to both, the monitor reports it as "
-        "degraded, with the reason. A stop that fails never has the host fenced: the lock in the "
-        "Southbound database keeps two of them from working.",
-    .param = parameters,
-    .n_params = sizeof parameters / sizeof parameters[0],
-    .shared = shared,
-};
-
 /*
  * Actions.
  */
@@ -95,6 +36,8 @@ static const struct ovnha_metadata description = {
  * can be wrong. */
 static const char *get_parameter(const char *name, void *aux)
 {
+    const char *const *shared = ovnha_northd_metadata.shared;
+
     (void)aux;
     for (size_t i = 0; shared[i]; i++) {
         if (strcmp(name, shared[i]) == 0) {
@@ -126,18 +69,19 @@ static enum ovnha_result check_remote(const char *name, struct ovnha_err *err)
 /* All three files or none; '*tls' is all NULL unless all are valid. */
 static enum ovnha_result parse_tls(struct ovnha_tls_files *tls, struct ovnha_err *err)
 {
-    const struct ovnha_param *rows = parameters + N_DATABASES;
+    const struct ovnha_param *rows = ovnha_northd_metadata.param + OVNHA_NORTHD_DATABASES;
     struct ovnha_tls_files given;
     const enum ovnha_result result = ovnha_params_read(
-        rows, N_TLS_FILES, false, ovnha_env_parameter, NULL, &given, err);
+        rows, OVNHA_NORTHD_TLS_FILES, false, ovnha_env_parameter, NULL, &given, err);
 
     *tls = (struct ovnha_tls_files){0};
     if (result != OVNHA_OK || (!given.privkey[0] && !given.cert[0] && !given.cacert[0])) {
         return result;
     }
-    const char *const paths[N_TLS_FILES] = {given.privkey, given.cert, given.cacert};
+    const char *const paths[OVNHA_NORTHD_TLS_FILES] = {given.privkey, given.cert,
+                                                       given.cacert};
 
-    for (size_t i = 0; i < N_TLS_FILES; i++) {
+    for (size_t i = 0; i < OVNHA_NORTHD_TLS_FILES; i++) {
         if (!paths[i][0]) {
             return ovnha_fail(err, OVNHA_ERR_INVALID,
                               "%s is not set: expected all of privkey, cert and cacert",
@@ -160,8 +104,8 @@ static enum ovnha_ocf check_parameters(struct ovnha_err *err)
     struct ovnha_tls_files tls;
     enum ovnha_result result = ovnha_params_parse(get_parameter, NULL, &params, err);
 
-    for (size_t i = 0; i < N_DATABASES && result == OVNHA_OK; i++) {
-        result = check_remote(parameters[i].name, err);
+    for (size_t i = 0; i < OVNHA_NORTHD_DATABASES && result == OVNHA_OK; i++) {
+        result = check_remote(ovnha_northd_metadata.param[i].name, err);
     }
     return ovnha_ocf_from_result(result == OVNHA_OK ? parse_tls(&tls, err) : result);
 }
@@ -255,18 +199,20 @@ static enum ovnha_ocf monitor(const struct ovnha_invocation *invocation)
         return OVNHA_OCF_NOT_RUNNING;
     case OVNHA_NORTHD_PAUSED:
         return ovnha_program_report(invocation, OVNHA_OCF_ERR_GENERIC,
-                                    "it is paused: ovn-appctl -t ovn-northd resume");
+                                    "ovn-northd is paused: run ovn-appctl -t ovn-northd "
+                                    "resume");
     case OVNHA_NORTHD_SILENT:
         /* One that computes says nothing, and is well: its clock goes on. */
         return ovnha_cpu_clock_used(pid, &now) && now > before
                    ? OVNHA_OCF_SUCCESS
                    : ovnha_program_report(invocation, OVNHA_OCF_ERR_GENERIC,
-                                          "it does not answer, and does nothing");
+                                          "ovn-northd is hung: it does not respond and "
+                                          "uses no CPU");
     case OVNHA_NORTHD_UNKNOWN:
         break;
     }
     return ovnha_program_report(invocation, OVNHA_OCF_ERR_GENERIC,
-                                "it cannot be looked at");
+                                "cannot determine the state of ovn-northd");
 }
 
 /* Until it says something: whether it has the lock is the databases' business. */
@@ -287,8 +233,8 @@ static enum ovnha_ocf await_answer(const struct ovnha_invocation *invocation,
              !ovnha_deadline_passed(context->deadline, ovnha_now()));
     return ovnha_program_report(invocation, OVNHA_OCF_ERR_GENERIC,
                                 status == OVNHA_NORTHD_ABSENT
-                                    ? "it has ended; see ovn-northd's log"
-                                    : "it does not answer");
+                                    ? "ovn-northd exited during startup; see its log"
+                                    : "ovn-northd does not respond");
 }
 
 static enum ovnha_ocf start(const struct ovnha_invocation *invocation)
@@ -319,7 +265,7 @@ static enum ovnha_ocf stop(const struct ovnha_invocation *invocation)
 
     begin(invocation, &context);
     if (ovnha_run_northd_stop(&context, context.deadline, &err) != OVNHA_OK) {
-        ovnha_log(LOG_ERR, "it is left behind: %s", err.text);
+        ovnha_log(LOG_ERR, "cannot stop ovn-northd: %s", err.text);
     }
     return OVNHA_OCF_SUCCESS;
 }
@@ -332,5 +278,5 @@ int main(int argc, char *argv[])
         {NULL, NULL},
     };
 
-    return ovnha_program_run(argc, argv, &description, actions);
+    return ovnha_program_run(argc, argv, &ovnha_northd_metadata, actions);
 }

@@ -14,7 +14,7 @@
 #include "agent/host/option_check.h"
 #include "agent/host/run_relay.h"
 #include "agent/host/tls_check.h"
-#include "program.h"
+#include "metadata.h"
 
 /* A monitor waits for an answer for so much of its time. */
 #define ANSWER_PERCENT 50
@@ -28,14 +28,6 @@
 /* A new relay may be without a database for as long as one that had it: OVS says so of
  * the latter after 30 s. */
 #define NEW_S 30
-
-static const char longdesc[] =
-    "Runs an ovsdb-server as a relay: it has the Southbound database in memory, serves many "
-    "chassis from there, and passes on what they write. When the database moves to another "
-    "node, their sessions stay. Run it as a clone, on any nodes, with the databases or "
-    "without, and give each chassis several relays in its ovn-remote. A relay without its "
-    "database is not restarted, and a stop that fails never has the host fenced: there is "
-    "nothing to lose. ovn-northd connects to the database itself.";
 
 /* Why the code is not a success goes to Pacemaker. */
 static enum ovnha_ocf conclude(const struct ovnha_invocation *invocation,
@@ -108,7 +100,7 @@ static enum ovnha_ocf warn_of_database(const struct ovnha_invocation *invocation
     struct ovnha_err err;
 
     ovnha_fail(&err, OVNHA_ERR_UNAVAILABLE,
-               "%s is not reached at %s: check %s_db%s and the databases",
+               "%s is unreachable at %s: check %s_db%s and the databases",
                params->database->schema, params->source, params->database->name,
                strstr(params->source, "ssl:") ? ", the certificates" : "");
     return ovnha_program_report(invocation, code, err.text);
@@ -150,17 +142,18 @@ static enum ovnha_ocf monitor(const struct ovnha_invocation *invocation)
         return OVNHA_OCF_NOT_RUNNING;
     case OVNHA_RELAY_DEAF:
         return ovnha_program_report(invocation, OVNHA_OCF_ERR_GENERIC,
-                                    "the relay does not listen to clients any more");
+                                    "the relay is no longer listening for clients");
     case OVNHA_RELAY_SILENT:
         return gets_on
                    ? OVNHA_OCF_SUCCESS
                    : ovnha_program_report(invocation, OVNHA_OCF_ERR_GENERIC,
-                                          "the relay does not answer, and does nothing");
+                                          "the relay is hung: it does not respond and "
+                                          "uses no CPU");
     case OVNHA_RELAY_UNKNOWN:
         break;
     }
     return ovnha_program_report(invocation, OVNHA_OCF_ERR_GENERIC,
-                                "the relay cannot be looked at");
+                                "cannot determine the state of the relay");
 }
 
 static void await_database(const struct ovnha_invocation *invocation,
@@ -204,7 +197,7 @@ static enum ovnha_ocf stop(const struct ovnha_invocation *invocation)
 
     ovnha_run_relay_init(&relay, invocation);
     if (ovnha_run_relay_stop(&relay, &err) != OVNHA_OK) {
-        ovnha_log(LOG_ERR, "the relay is left behind: %s", err.text);
+        ovnha_log(LOG_ERR, "cannot stop the relay: %s", err.text);
     }
     return OVNHA_OCF_SUCCESS;
 }
@@ -216,13 +209,7 @@ int main(int argc, char *argv[])
         {"status", monitor}, {"meta-data", NULL}, {"validate-all", validate},
         {NULL, NULL},
     };
-    const struct ovnha_metadata metadata = {
-        .name = "ovn-relay",
-        .shortdesc = "Relay between many chassis and OVN's Southbound database",
-        .longdesc = longdesc,
-        .param = ovnha_relay_params_table,
-        .n_params = ovnha_n_relay_params,
-    };
+    const struct ovnha_metadata metadata = ovnha_relay_metadata();
 
     return ovnha_program_run(argc, argv, &metadata, actions);
 }

@@ -89,14 +89,14 @@ wrong() {
 	is "$*: reason" "$(reason)" "$text"
 }
 
-wrong 6 "nb_master_port: '0' is not a port: expected a whole number from 1 to 65535" \
+wrong 6 "nb_master_port: '0' is not a valid port: expected an integer from 1 to 65535" \
 	OCF_RESKEY_nb_master_port=0
-wrong 6 "sb_master_port: '70000' is not a port: expected a whole number from 1 to 65535" \
+wrong 6 "sb_master_port: '70000' is not a valid port: expected an integer from 1 to 65535" \
 	OCF_RESKEY_sb_master_port=70000
-wrong 6 "nb_master_protocol: 'udp' is not a protocol: expected tcp or ssl" \
+wrong 6 "nb_master_protocol: 'udp' is not a valid protocol: expected tcp or ssl" \
 	OCF_RESKEY_nb_master_protocol=udp
-wrong 6 "master_ip: '192.0.2.300' is not an address: expected a numeric IPv4 or IPv6 address \
-of one host" OCF_RESKEY_master_ip=192.0.2.300
+wrong 6 "master_ip: '192.0.2.300' is not a valid IP address: expected the numeric IPv4 or IPv6 address \
+of a single host" OCF_RESKEY_master_ip=192.0.2.300
 wrong 2 "ovn_nb_db_privkey: '/nonexistent/key' cannot be read: expected a PEM file: No such \
 file or directory" OCF_CHECK_LEVEL=10 OCF_RESKEY_ovn_ctl=/bin/true \
 	OCF_RESKEY_nb_master_protocol=ssl OCF_RESKEY_ovn_nb_db_privkey=/nonexistent/key

@@ -39,12 +39,12 @@ northd monitor 7
 northd start 0
 ovn-appctl -t "$(rundir 1)/ovn-northd.$(northd_pid 1).ctl" pause
 ok_within 30 "it is paused" answers "Status: paused" northd_status 1
-northd monitor 1 "paused"
+northd monitor 1 "^ovn-northd is paused: run ovn-appctl"
 
 expecting="one that hangs"
 northd=$(northd_pid 1)
 kill -STOP "$northd"
-northd monitor 1 "does not answer" OCF_RESKEY_CRM_meta_timeout=4000
+northd monitor 1 "^ovn-northd is hung: it does not respond and uses no CPU" OCF_RESKEY_CRM_meta_timeout=4000
 northd stop 0
 ok "it is gone" gone "$northd"
 northd stop 0

@@ -116,7 +116,7 @@ refused "its own monitor has started another one" gone "$(relay_pid)"
 expecting="it hangs"
 pid=$(relay_pid)
 kill -STOP "$pid"
-expect 1 monitor 1 "does not answer, and does nothing" OCF_RESKEY_CRM_meta_timeout=4000
+expect 1 monitor 1 "is hung: it does not respond and uses no CPU" OCF_RESKEY_CRM_meta_timeout=4000
 expect 1 stop 0
 ok "it is gone" gone "$pid"
 expect 1 stop 0
@@ -124,11 +124,11 @@ expect 1 monitor 7
 
 expecting="a database that is not there"
 nowhere=(OCF_RESKEY_sb_db="tcp:127.0.0.77:6642, tcp:127.0.0.78:6642")
-expect 1 start 0 "^OVN_Southbound is not reached at tcp:127.0.0.77:6642,tcp:127.0.0.78:6642: check sb_db and the databases" \
+expect 1 start 0 "^OVN_Southbound is unreachable at tcp:127.0.0.77:6642,tcp:127.0.0.78:6642: check sb_db and the databases" \
 	"${nowhere[@]}"
 expect 1 monitor 0 "${nowhere[@]}"
 touch -d "1 minute ago" /run/ovn/relay-sb.pid
-expect 1 monitor 190 "^OVN_Southbound is not reached at" "${nowhere[@]}"
+expect 1 monitor 190 "^OVN_Southbound is unreachable at" "${nowhere[@]}"
 expect 1 stop 0 "${nowhere[@]}"
 
 expecting="two relays"
@@ -187,19 +187,19 @@ refuses() { # REASON NAME=VALUE...
 	expect 1 validate-all 6 "$@" "${other[@]}"
 }
 
-refuses "^sb_db is needed: expected tcp:ADDRESS:PORT" OCF_RESKEY_sb_db=
-refuses "^nb_db is needed: expected tcp:ADDRESS:PORT" OCF_RESKEY_database=OVN_Northbound
-refuses "^database: 'OVN_IC_Northbound' has no relays: expected OVN_Southbound or" \
+refuses "^sb_db is required: expected tcp:ADDRESS:PORT" OCF_RESKEY_sb_db=
+refuses "^nb_db is required: expected tcp:ADDRESS:PORT" OCF_RESKEY_database=OVN_Northbound
+refuses "^database: 'OVN_IC_Northbound' cannot be relayed: expected OVN_Southbound or" \
 	OCF_RESKEY_database=OVN_IC_Northbound
 for place in 192.0.2.10:6642 tcp:192.0.2.10 tcp:192.0.2.300:6642 tcp:2001:db8::1:6642 tcp:host:0 \
 	ptcp:6642:192.0.2.10 unix:/run/db.sock; do
-	refuses "^sb_db: '$place' is no place of a database: expected tcp:ADDRESS:PORT" \
+	refuses "^sb_db: '$place' is not a database address: expected tcp:ADDRESS:PORT" \
 		OCF_RESKEY_sb_db="tcp:[2001:db8::1]:6642,$place"
 done
-refuses "^port: '0' is not a port: expected" OCF_RESKEY_port=0
-refuses "^protocol: 'udp' is not a protocol: expected tcp or ssl" OCF_RESKEY_protocol=udp
-refuses "^address: 'here' is not an address: expected" OCF_RESKEY_address=here
-refuses "^inactive_probe_interval: '5' is not a probe interval: expected" OCF_RESKEY_inactive_probe_interval=5
+refuses "^port: '0' is not a valid port: expected" OCF_RESKEY_port=0
+refuses "^protocol: 'udp' is not a valid protocol: expected tcp or ssl" OCF_RESKEY_protocol=udp
+refuses "^address: 'here' is not a valid IP address: expected" OCF_RESKEY_address=here
+refuses "^inactive_probe_interval: '5' is not a valid probe interval: expected" OCF_RESKEY_inactive_probe_interval=5
 expecting="a wrong parameter"
 expect 1 stop 0 OCF_RESKEY_port=0
 expect 1 monitor 7

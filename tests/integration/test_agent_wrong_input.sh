@@ -29,28 +29,28 @@ touch "$work/pem" "$work/unreadable"
 chmod 0 "$work/unreadable"
 ssl=(OCF_RESKEY_nb_master_protocol=ssl OCF_RESKEY_ovn_nb_db_privkey="$work/pem"
 	OCF_RESKEY_ovn_nb_db_cert="$work/pem" OCF_RESKEY_ovn_nb_db_cacert="$work/pem")
-port="is not a port: expected a whole number from 1 to 65535$"
-probe_interval="is not a probe interval: expected milliseconds"
-boolean="is neither yes nor no: expected yes or no$"
+port="is not a valid port: expected an integer from 1 to 65535$"
+probe_interval="is not a valid probe interval: expected an integer from 1000 to 2147483647 .milliseconds."
+boolean="is not a valid boolean: expected yes or no$"
 
 for action in start promote reload-agent validate-all; do
-	refuses $action 6 "^master_ip: 'foo' is not an address: expected a numeric IPv4 or IPv6" \
+	refuses $action 6 "^master_ip: 'foo' is not a valid IP address: expected the numeric IPv4 or IPv6" \
 		OCF_RESKEY_master_ip=foo
-	refuses $action 6 "^master_ip is needed: expected a numeric" OCF_RESKEY_master_ip=
+	refuses $action 6 "^master_ip is required: expected the numeric" OCF_RESKEY_master_ip=
 	refuses $action 6 "^nb_master_port: '0' $port" OCF_RESKEY_nb_master_port=0
 	refuses $action 6 "^manage_northd: 'maybe' $boolean" OCF_RESKEY_manage_northd=maybe
 done
-refuses start 6 "^master_ip: '0.0.0.0' stands for every address: expected .* of one host$" \
+refuses start 6 "^master_ip: '0.0.0.0' is the wildcard address: expected .* of a single host$" \
 	OCF_RESKEY_master_ip=0.0.0.0
 for name in nb_master_port sb_master_port nb_replication_port sb_replication_port; do
 	for value in 0 70000 abc -1 6641x "66 41"; do
 		refuses start 6 "^$name: '$value' $port" "OCF_RESKEY_$name=$value"
 	done
 done
-refuses start 6 "^sb_master_port: '6641' is the port of nb_master_port, too: expected" \
+refuses start 6 "^sb_master_port: '6641' is already used by nb_master_port: expected" \
 	OCF_RESKEY_sb_master_port=6641
 for name in nb_master_protocol sb_master_protocol; do
-	refuses start 6 "^$name: 'udp' is not a protocol: expected tcp or ssl$" \
+	refuses start 6 "^$name: 'udp' is not a valid protocol: expected tcp or ssl$" \
 		"OCF_RESKEY_$name=udp"
 done
 for name in inactive_probe_interval inactive_probe_interval_to_master; do
@@ -61,7 +61,7 @@ done
 for name in manage_northd listen_on_master_ip_only; do
 	refuses start 6 "^$name: 'maybe' $boolean" "OCF_RESKEY_$name=maybe"
 done
-refuses start 6 "^northd_standby: 'warm' is none of the three: expected auto, hot or cold$" \
+refuses start 6 "^northd_standby: 'warm' is not a valid choice: expected auto, hot or cold$" \
 	OCF_RESKEY_northd_standby=warm
 for name in ovn_ctl ovn_rundir ovn_dbdir; do
 	refuses start 6 "^$name: 'relative/path' is not an absolute path: expected" \

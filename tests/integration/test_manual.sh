@@ -2,19 +2,17 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # The manual pages: nothing that roff complains about, and nothing missing: every command and
-# every option of `ovnha --help`, every parameter and operation of the agent, every header.
+# every option of `ovnha --help`, every parameter and operation of each agent, every header.
 
 set -eu
 # shellcheck source=tests/lib/tap.sh
 . "$OVNHA_SRCDIR/tests/lib/tap.sh"
 
 ovnha=$OVNHA_BUILDDIR/cli/ovnha
-agent=$OVNHA_BUILDDIR/agent/ovndb-servers
 export LD_LIBRARY_PATH="$OVNHA_BUILDDIR/libovnha/.libs"
 
 commands_page=$OVNHA_SRCDIR/man/ovnha.8
-agent_page=$OVNHA_BUILDDIR/ocf/ovnha_ovndb-servers.7
-library_page=$OVNHA_BUILDDIR/man/libovnha.3
+library_page=$OVNHA_SRCDIR/man/libovnha.3
 
 section() { # PAGE NAME: its lines
 	awk -v name="$2" '/^\.SH/ { inside = $0 == ".SH " name; next } inside' "$1"
@@ -28,7 +26,7 @@ work=$(mktemp -d)
 on_exit rm -rf "$work"
 env -u OVNHA_STATE_DIR "$ovnha" --help >"$work/help"
 
-for page in "$OVNHA_SRCDIR"/man/*.[1-8] "$agent_page" "$library_page"; do
+for page in "$OVNHA_SRCDIR"/man/*.[1-8] "$OVNHA_BUILDDIR"/ocf/ovnha_{ovndb-servers,ovn-northd,ovn-relay}.7; do
 	if command -v groff >/dev/null; then
 		is "${page##*/}: roff has nothing to complain about" "$(lint "$page")" ""
 	else
@@ -74,13 +72,19 @@ ok "ovnha(8) names the commands of an option" grep -qx -e '--all salvage timelin
 is "the help of those commands agrees" \
 	"$(while read -r option _; do commands_by_help "$option"; done <"$work/for")" "$(<"$work/for")"
 
-"$agent" meta-data >"$work/metadata"
-is "ovnha_ovndb-servers(7) has every parameter of the metadata" \
-	"$(section "$agent_page" PARAMETERS | sed -n 's/\\-/-/g;s/^\.B //p')" \
-	"$(sed -n 's/.*<parameter name="\([^"]*\)".*/\1/p' "$work/metadata")"
-is "ovnha_ovndb-servers(7) has every operation of the metadata" \
-	"$(section "$agent_page" OPERATIONS | sed -n 's/\\-/-/g;s/^\.B //p')" \
-	"$(sed -n 's/.*<action name="\([^"]*\)".*/\1/p' "$work/metadata")"
+for agent in ovndb-servers ovn-northd ovn-relay; do
+	agent_page=$OVNHA_BUILDDIR/ocf/ovnha_$agent.7
+	"$OVNHA_BUILDDIR/agent/$agent" meta-data >"$work/metadata"
+	is "ovnha_$agent(7) has every parameter of the metadata" \
+		"$(section "$agent_page" PARAMETERS | sed -n 's/\\-/-/g;s/^\.B //p')" \
+		"$(sed -n 's/.*<parameter name="\([^"]*\)".*/\1/p' "$work/metadata")"
+	is "ovnha_$agent(7) has every operation of the metadata" \
+		"$(section "$agent_page" OPERATIONS | sed -n 's/\\-/-/g;s/^\.B //p')" \
+		"$(sed -n 's/.*<action name="\([^"]*\)".*/\1/p' "$work/metadata")"
+	is "ovnha_$agent(7) marks parameters as reloadable only if the agent can reload" \
+		"$(grep -A1 '^\.B ' "$agent_page" | grep -cx '\.I (reloadable)')" \
+		"$(if grep -q '<action name="reload-agent"' "$work/metadata"; then grep -c 'reloadable="1"' "$work/metadata"; else echo 0; fi)"
+done
 
 is "libovnha(3) has every public header" \
 	"$(section "$library_page" HEADERS | sed -n 's/\\-/-/g;s|^\.B ovnha/||p' | LC_ALL=C sort)" \

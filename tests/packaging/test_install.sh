@@ -48,6 +48,9 @@ unlisted() {
 build install
 files | as_packaged >"$work/files"
 ok "something is installed" grep -qx usr/sbin/ovnha "$work/files"
+for agent in ovndb-servers ovn-northd ovn-relay; do
+	ok "$agent has a manual page" grep -qx "usr/share/man/man7/ovnha_$agent.7" "$work/files"
+done
 is "every file is in a list of debian/" "$(unlisted <"$work/files")" ""
 # The documents are listed by directory there.
 while read -r path; do

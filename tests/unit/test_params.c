@@ -197,10 +197,10 @@ static void test_booleans(void **state)
     parse(SET({"on_crash", "move"}), &params);
     assert_int_equal(params.settings.on_crash, OVNHA_ON_CRASH_MOVE);
     assert_refused(SET({"on_crash", "Restart"}),
-                   "on_crash: 'Restart' is none of the three: "
-                   "expected auto, move or restart");
+                   "on_crash: 'Restart' is not a valid choice: expected auto, move or "
+                   "restart");
     assert_refused(SET({"manage_northd", "maybe"}),
-                   "manage_northd: 'maybe' is neither yes nor no: expected yes or no");
+                   "manage_northd: 'maybe' is not a valid boolean: expected yes or no");
 }
 
 static void test_standbys(void **state)
@@ -216,7 +216,7 @@ static void test_standbys(void **state)
     assert_int_equal(params.settings.northd_standby, OVNHA_STANDBY_COLD);
     assert_refused(
         SET({"northd_standby", "warm"}),
-        "northd_standby: 'warm' is none of the three: expected auto, hot or cold");
+        "northd_standby: 'warm' is not a valid choice: expected auto, hot or cold");
 }
 
 static void test_wrong_ports(void **state)
@@ -230,8 +230,8 @@ static void test_wrong_ports(void **state)
     (void)state;
     for (size_t i = 0; i < sizeof wrong / sizeof wrong[0]; i++) {
         snprintf(text, sizeof text,
-                 "nb_master_port: '%s' is not a port: expected a whole number from 1 to "
-                 "65535",
+                 "nb_master_port: '%s' is not a valid port: expected an integer from 1 "
+                 "to 65535",
                  wrong[i]);
         assert_refused(SET({"nb_master_port", wrong[i]}), text);
     }
@@ -242,20 +242,22 @@ static void test_ports_must_differ(void **state)
     (void)state;
     assert_refused(
         SET({"nb_master_port", "6642"}),
-        "sb_master_port: '6642' is the port of nb_master_port, too: expected a "
-        "port of its own");
+        "sb_master_port: '6642' is already used by nb_master_port: expected a different "
+        "port");
     assert_refused(SET({"sb_replication_port", "6641"}),
-                   "sb_replication_port: '6641' is the port of nb_master_port, too: "
-                   "expected a port of its own");
+                   "sb_replication_port: '6641' is already used by nb_master_port: "
+                   "expected a different port");
 }
 
 static void test_wrong_protocols(void **state)
 {
     (void)state;
     assert_refused(SET({"sb_master_protocol", "udp"}),
-                   "sb_master_protocol: 'udp' is not a protocol: expected tcp or ssl");
+                   "sb_master_protocol: 'udp' is not a valid protocol: expected tcp or "
+                   "ssl");
     assert_refused(SET({"nb_master_protocol", "SSL"}),
-                   "nb_master_protocol: 'SSL' is not a protocol: expected tcp or ssl");
+                   "nb_master_protocol: 'SSL' is not a valid protocol: expected tcp or "
+                   "ssl");
 }
 
 static void test_probes(void **state)
@@ -272,8 +274,8 @@ static void test_probes(void **state)
     for (size_t i = 0; i < sizeof wrong / sizeof wrong[0]; i++) {
         snprintf(
             text, sizeof text,
-            "inactive_probe_interval: '%s' is not a probe interval: expected "
-            "milliseconds: 0 for no probes, or a whole number from 1000 to 2147483647",
+            "inactive_probe_interval: '%s' is not a valid probe interval: expected an "
+            "integer from 1000 to 2147483647 (milliseconds), or 0 to disable probes",
             wrong[i]);
         assert_refused(SET({"inactive_probe_interval", wrong[i]}), text);
     }
@@ -327,15 +329,15 @@ static void test_master_ip(void **state)
     assert_string_equal(params.settings.master_ip, "2001:db8::1");
     assert_refused(
         WITH_IP("192.0.2.256"),
-        "master_ip: '192.0.2.256' is not an address: expected a numeric IPv4 or "
-        "IPv6 address of one host");
+        "master_ip: '192.0.2.256' is not a valid IP address: expected the numeric IPv4 "
+        "or IPv6 address of a single host");
     assert_refused(
         WITH_IP("vip.example.com"),
-        "master_ip: 'vip.example.com' is not an address: expected a numeric IPv4 "
-        "or IPv6 address of one host");
+        "master_ip: 'vip.example.com' is not a valid IP address: expected the numeric "
+        "IPv4 or IPv6 address of a single host");
     assert_refused(WITH_IP("0.0.0.0"),
-                   "master_ip: '0.0.0.0' stands for every address: "
-                   "expected a numeric IPv4 or IPv6 address of one host");
+                   "master_ip: '0.0.0.0' is the wildcard address: expected the numeric "
+                   "IPv4 or IPv6 address of a single host");
 }
 
 static void test_master_ip_is_needed_to_listen_on_it(void **state)
@@ -343,8 +345,9 @@ static void test_master_ip_is_needed_to_listen_on_it(void **state)
     struct ovnha_params params;
 
     (void)state;
-    assert_refused(WITH_IP(""), "master_ip is needed: expected a numeric IPv4 or IPv6 "
-                                "address of one host, or listen_on_master_ip_only=no");
+    assert_refused(WITH_IP(""), "master_ip is required: expected the numeric IPv4 or "
+                                "IPv6 address of a single host, or "
+                                "listen_on_master_ip_only=no");
     parse((struct fake_variable[]){{"listen_on_master_ip_only", "no"}, {NULL, NULL}},
           &params);
     assert_string_equal(params.settings.master_ip, "");
@@ -377,8 +380,8 @@ static void test_threads(void **state)
     parse(SET({"northd_threads", "4"}), &params);
     assert_int_equal(params.northd_threads, 4);
     assert_refused(SET({"northd_threads", "0"}),
-                   "northd_threads: '0' is not a number of threads: expected a whole "
-                   "number from 1 to 256");
+                   "northd_threads: '0' is not a valid thread count: expected an integer "
+                   "from 1 to 256");
 }
 
 static void test_max_lag(void **state)
@@ -400,9 +403,9 @@ static void test_max_lag(void **state)
     }
     for (size_t i = 0; i < sizeof bad / sizeof bad[0]; i++) {
         snprintf(expected, sizeof expected,
-                 "max_lag: '%s' is %s: expected a whole number with the unit ms, s (the "
+                 "max_lag: '%s' is %s: expected an integer with the unit ms, s (the "
                  "default), min or h, from 0 to 1h, such as 5s",
-                 bad[i], i < 5 ? "not a duration" : "longer than an hour");
+                 bad[i], i < 5 ? "not a valid duration" : "longer than an hour");
         assert_refused(SET({"max_lag", bad[i]}), expected);
     }
 }
@@ -437,19 +440,19 @@ static void test_wrong_node_addresses(void **state)
         {"node1", "has a node without an address"},
         {"node1:", "has a node without an address"},
         {":10.0.0.1", "has an address without a node"},
-        {"node1:10.0.0", "has a wrong address"},
-        {"node1:0.0.0.0", "has a wrong address"},
-        {"node1:10.0.0.1:node2:10.0.0.2", "has a wrong address"},
-        {"a:10.0.0.1;a:10.0.0.2", "names a node twice"},
-        {"a:fd00::1;b:[fd00:0::1]", "names an address twice"},
+        {"node1:10.0.0", "has an invalid address"},
+        {"node1:0.0.0.0", "has an invalid address"},
+        {"node1:10.0.0.1:node2:10.0.0.2", "has an invalid address"},
+        {"a:10.0.0.1;a:10.0.0.2", "has a duplicate node"},
+        {"a:fd00::1;b:[fd00:0::1]", "has a duplicate address"},
     };
     char text[256];
 
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         snprintf(text, sizeof text,
-                 "node_addresses: '%s' %s: expected NODE:ADDRESS with numeric addresses, "
-                 "separated by ';' or blanks",
+                 "node_addresses: '%s' %s: expected NODE:ADDRESS pairs with numeric "
+                 "addresses, separated by ';' or spaces",
                  cases[i].text, cases[i].wrong);
         assert_refused(SET({"node_addresses", cases[i].text}), text);
     }
@@ -469,7 +472,7 @@ static void test_too_many_nodes(void **state)
     assert_int_equal(
         ovnha_params_parse(fake_get, SET({"node_addresses", text}), &params, &err),
         OVNHA_ERR_INVALID);
-    assert_non_null(strstr(err.text, "names too many nodes"));
+    assert_non_null(strstr(err.text, "has too many nodes"));
 }
 
 /* This host: a directory of our own with a script and PEM files. */

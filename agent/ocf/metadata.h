@@ -1,0 +1,24 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_AGENT_OCF_METADATA_H
+#define OVNHA_AGENT_OCF_METADATA_H
+
+#include "program.h"
+
+/* The agents' metadata, which is also the source of their manual pages. */
+
+extern const struct ovnha_metadata ovnha_northd_metadata;
+
+/* A function, because the size of its table is not a constant expression. */
+struct ovnha_metadata ovnha_relay_metadata(void);
+
+/* The rows of ovnha_northd_metadata.param: first the databases, then the TLS files. */
+#define OVNHA_NORTHD_DATABASES 2
+#define OVNHA_NORTHD_TLS_FILES 3
+
+/* Return the agent's parameter or action number 'i', or NULL after the last one. */
+const struct ovnha_param *ovnha_metadata_param(const struct ovnha_metadata *metadata,
+                                               size_t i);
+const struct ovnha_ocf_action *
+ovnha_metadata_action(const struct ovnha_metadata *metadata, size_t i);
+
+#endif

@@ -18,6 +18,9 @@
 
 #define SETTLE_EVERY_MS 3000
 
+/* Added while the cluster is idle: databases are preserved during role changes. */
+#define CALM_DELAY_MS 12000
+
 /* Only bounds a process that nobody waits for. */
 #define SETTLE_MS "600000"
 
@@ -68,13 +71,16 @@ static bool is_changing_roles(const struct resident *r)
 
 void ovnha_resident_settle_aside(struct resident *r)
 {
+    const bool is_calm = !ovnha_resident_is_stirred(r) && !r->facts.memory.aside_full;
+
     watch_doubts(r);
     ovnha_previous_job_run(&r->context, is_changing_roles(r));
     if (r->aside.settling > 0 && waitpid(r->aside.settling, NULL, WNOHANG) != 0) {
         r->aside.settling = 0;
     }
     if (r->aside.settling > 0 ||
-        !ovnha_deadline_passed(r->aside.settle_at, ovnha_now()) ||
+        !ovnha_deadline_passed(r->aside.settle_at + (is_calm ? CALM_DELAY_MS : 0),
+                               ovnha_now()) ||
         !(r->confirmed || r->facts.memory.aside_full || ovnha_resident_is_serving(r))) {
         return;
     }

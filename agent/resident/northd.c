@@ -27,6 +27,10 @@
 
 #define ASK_EVERY_MS 1000
 
+/* Added while the cluster is idle and northd has the right status.  Its exit is noticed
+ * without asking. */
+#define CALM_DELAY_MS 3000
+
 /* It is not what it is to be: for longer than a start, or a resume, takes. */
 #define WRONG_MS 2000
 
@@ -112,13 +116,20 @@ static bool put_question(struct resident *r)
     return r->northd.asking;
 }
 
+static enum ovnha_northd_status wanted(const struct resident *r)
+{
+    return r->facts.memory.northd_paused ? OVNHA_NORTHD_PAUSED : OVNHA_NORTHD_ACTIVE;
+}
+
 /* One that has not answered by the next question still has the last one: each that was
  * given up would stand before the next in its queue. */
 static void ask(struct resident *r)
 {
     const ovnha_msec now = ovnha_now();
+    const bool is_calm = !ovnha_resident_is_stirred(r) && !r->northd.unanswered &&
+                         r->northd.status == wanted(r);
 
-    if (!ovnha_deadline_passed(r->northd.ask_at, now)) {
+    if (!ovnha_deadline_passed(r->northd.ask_at + (is_calm ? CALM_DELAY_MS : 0), now)) {
         return;
     }
     r->northd.ask_at = ovnha_deadline_after(now, ASK_EVERY_MS);
@@ -180,11 +191,6 @@ static bool is_only_shown(const struct resident *r)
 {
     return r->facts.settings.manage_northd && !r->facts.memory.northd &&
            r->job.kind != RESIDENT_NORTHD && r->northd.pid > 0;
-}
-
-static enum ovnha_northd_status wanted(const struct resident *r)
-{
-    return r->facts.memory.northd_paused ? OVNHA_NORTHD_PAUSED : OVNHA_NORTHD_ACTIVE;
 }
 
 /* One that has not answered yet is not wrong. */

@@ -30,6 +30,7 @@ plant_faults() {
 		}
 	C
 	printf '%s\n' '#!/usr/bin/python3' 'import os' | plant new/unused
+	printf '%s\n' 'def untyped(n):' '    return n' | plant new/untyped.py
 	# shellcheck disable=SC2016 # the fault
 	printf '%s\n' '#!/bin/bash' 'rm $1' | plant new/unquoted
 }
@@ -43,6 +44,7 @@ check_linters() { # DIRECTORY: where the small tree is made
 	ok "... in a header" grep 'new/null\.h:3:.*NullDereference' <<<"$found"
 	refused "... and has the flags that our headers need" grep 'clang-diagnostic-error' <<<"$found"
 	ok "pyflakes does" grep "new/unused:2:.*'os'" <<<"$found"
+	ok "mypy does" grep 'new/untyped\.py:1:.*no-untyped-def' <<<"$found"
 	ok "shellcheck does" grep 'new/unquoted:2:.*SC2086' <<<"$found"
 	refused "none looks at a released file" grep 'old/untidy\.c' <<<"$found"
 	ok "a released file that was moved is missed" grep 'old/moved\.c' <<<"$found"

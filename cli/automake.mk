@@ -20,7 +20,7 @@ include cli/status/automake.mk
 include cli/view/automake.mk
 include cli/base/automake.mk
 
-# To be copied where they are wanted: doc/metrics.md.
+# To be copied where they are wanted: doc/monitoring.md.
 examplesdir = $(pkgdatadir)/examples
 dist_examples_DATA = \
 	cli/examples/ovnha-backup.service \

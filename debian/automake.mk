@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# How distributions package it; see doc/packaging.md.
+# How distributions package it; see doc/contributing.md.
 EXTRA_DIST += ovnha.spec \
 	debian/README.source \
 	debian/changelog \

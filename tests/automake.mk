@@ -150,6 +150,7 @@ tests_unit_test_guard_config_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS)
 tests_unit_test_reinit_LDADD = cli/libcli.la $(LDADD)
 tests_integration_test_verify_real_SOURCES = \
 	cli/base/common.c \
+	cli/base/progress.c \
 	cli/base/verify_session.c \
 	cli/copies/verification.c \
 	tests/integration/test_verify_real.c
@@ -267,6 +268,7 @@ script_tests = \
 	tests/integration/test_metrics.sh \
 	tests/integration/test_open_ports.sh \
 	tests/integration/test_ovnha_backup.sh \
+	tests/integration/test_progress.sh \
 	tests/integration/test_salvage_cases.sh \
 	tests/integration/test_salvage_round_trip.sh \
 	bench/test_performance.sh \
@@ -350,6 +352,7 @@ EXTRA_DIST += $(script_tests) \
 	tests/field \
 	tests/data \
 	tests/integration/real_server.h \
+	tests/integration/on_terminal.py \
 	tests/integration/salvage_cases.py \
 	tests/integration/salvage_lab.py \
 	tests/integration/salvage_round_trip.py \

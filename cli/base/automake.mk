@@ -6,6 +6,8 @@ cli_libcli_la_SOURCES += \
 	cli/base/common.h \
 	cli/base/program.c \
 	cli/base/program.h \
+	cli/base/progress.c \
+	cli/base/progress.h \
 	cli/base/stamp.c \
 	cli/base/stamp.h
 

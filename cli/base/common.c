@@ -90,16 +90,20 @@ enum ovnha_result ovnha_cli_find_resource(char name[OVNHA_NODE_SIZE],
 
     if (n == 0 && ovnha_cli_takes_root(state_dir())) {
         return ovnha_fail(err, OVNHA_ERR_MISSING,
-                          "this takes root: others do not see what runs on this node");
+                          "permission denied: run this command as root to find the "
+                          "resources on this node");
     }
     if (n == 0) {
         return ovnha_fail(err, OVNHA_ERR_MISSING,
-                          "no resource has a resident helper on this node; is one "
-                          "started here? (crm_mon -1)");
+                          "no ovnha daemon is running on this node: check with 'crm_mon "
+                          "-1' that the resource is started here");
     }
-    return n == 1 ? OVNHA_OK
-                  : ovnha_fail(err, OVNHA_ERR_MISSING,
-                               "%zu resources run here: name one with --resource", n);
+    return n == 1
+               ? OVNHA_OK
+               : ovnha_fail(
+                     err, OVNHA_ERR_MISSING,
+                     "%zu resources are running on this node: select one with --resource",
+                     n);
 }
 
 bool ovnha_cli_choose_resource(const struct ovnha_cli *cli, char name[OVNHA_NODE_SIZE])
@@ -108,7 +112,7 @@ bool ovnha_cli_choose_resource(const struct ovnha_cli *cli, char name[OVNHA_NODE
         const bool fits = ovnha_text_copy(name, OVNHA_NODE_SIZE, cli->resource);
 
         if (!fits) {
-            fprintf(stderr, "ovnha: '%s' is too long for a resource's name\n",
+            fprintf(stderr, "ovnha: invalid --resource '%s': the name is too long\n",
                     cli->resource);
         }
         return fits;
@@ -144,8 +148,7 @@ enum ovnha_result ovnha_cli_ask_with(const char *resource, const char *method,
         result = ovnha_unixctl_run(ctl, &command, 1, reply, deadline, err);
         ovnha_unixctl_close(ctl);
     } else if (ovnha_cli_takes_root(path)) {
-        ovnha_err_wrap(err,
-                       "this takes root: the resident helper answers to nobody else");
+        ovnha_err_wrap(err, "only root can connect to the ovnha daemon");
     }
     return result;
 }

@@ -10,12 +10,15 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include <ovnha/deadline.h>
 #include <ovnha/spawn.h>
+
+#include "progress.h"
 
 #define LOOK_MS      100
 #define OUTPUT_LIMIT ((size_t)2 * 1024 * 1024 * 1024)
@@ -26,7 +29,7 @@ extern char **environ;
  * Into a file.
  */
 
-static enum ovnha_result start(const char *const *argv, int fd, pid_t *pid,
+static enum ovnha_result start(const char *const *argv, int fd, int errors, pid_t *pid,
                                struct ovnha_err *err)
 {
     posix_spawn_file_actions_t actions;
@@ -37,6 +40,9 @@ static enum ovnha_result start(const char *const *argv, int fd, pid_t *pid,
     }
     if (rc == 0) {
         rc = posix_spawn_file_actions_adddup2(&actions, fd, 1);
+    }
+    if (rc == 0 && errors >= 0) {
+        rc = posix_spawn_file_actions_adddup2(&actions, errors, 2);
     }
     if (rc == 0) {
         rc = posix_spawnp(pid, argv[0], &actions, NULL, (char *const *)argv, environ);
@@ -51,17 +57,14 @@ static enum ovnha_result start(const char *const *argv, int fd, pid_t *pid,
 /* Its status; one that outlives the deadline is killed. */
 static int await_end(pid_t pid, const char *what, int fd)
 {
-    const ovnha_msec began = ovnha_now();
-    const ovnha_msec deadline = ovnha_deadline_after(began, OVNHA_CLI_PROGRAM_MS);
-    const bool is_seen = isatty(STDERR_FILENO);
+    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), OVNHA_CLI_PROGRAM_MS);
     struct stat st;
     int status = NOT_KNOWN;
 
     while (waitpid(pid, &status, WNOHANG) == 0) {
-        if (is_seen && fstat(fd, &st) == 0) {
-            fprintf(stderr, "\r%s: %lld s, %lld KiB ", what,
-                    (long long)((ovnha_now() - began) / 1000),
-                    (long long)(st.st_size / 1024));
+        if (fstat(fd, &st) == 0) {
+            ovnha_progress_step("Saving %s: %lld KiB", what,
+                                (long long)(st.st_size / 1024));
         }
         poll(NULL, 0, LOOK_MS);
         if (ovnha_deadline_passed(deadline, ovnha_now())) {
@@ -70,28 +73,42 @@ static int await_end(pid_t pid, const char *what, int fd)
             break;
         }
     }
-    if (is_seen) {
-        fprintf(stderr, "\r\033[K");
-    }
     return status;
+}
+
+/* A program's messages would otherwise be appended to the progress line. */
+static void print_errors(int errors)
+{
+    char text[4096];
+    ssize_t n;
+
+    for (off_t at = 0; (n = pread(errors, text, sizeof text, at)) > 0; at += n) {
+        ovnha_progress_hide();
+        fwrite(text, 1, (size_t)n, stderr);
+    }
 }
 
 enum ovnha_result ovnha_cli_run(const char *const *argv, int fd, const char *what,
                                 struct ovnha_err *err)
 {
     pid_t pid;
-    const enum ovnha_result result = start(argv, fd, &pid, err);
+    const int errors = memfd_create("errors", MFD_CLOEXEC);
+    const enum ovnha_result result = start(argv, fd, errors, &pid, err);
+    const int status = result == OVNHA_OK ? await_end(pid, what, fd) : NOT_KNOWN;
 
+    if (errors >= 0) {
+        print_errors(errors);
+        close(errors);
+    }
     if (result != OVNHA_OK) {
         return result;
     }
-    const int status = await_end(pid, what, fd);
-
     if (WIFEXITED(status) && WEXITSTATUS(status) == 0) {
         return OVNHA_OK;
     }
     return ovnha_fail(err, OVNHA_ERR_REFUSED, "%s: %s %s %d", what, argv[0],
-                      WIFSIGNALED(status) ? "was ended by signal" : "failed with code",
+                      WIFSIGNALED(status) ? "was terminated by signal"
+                                          : "failed with exit code",
                       WIFSIGNALED(status) ? WTERMSIG(status) : WEXITSTATUS(status));
 }
 
@@ -127,6 +144,6 @@ enum ovnha_result ovnha_cli_capture_json(const char *const *argv, json_t **json,
     *json = json_loads(text, 0, &error);
     free(text);
     return *json ? OVNHA_OK
-                 : ovnha_fail(err, OVNHA_ERR_PROTOCOL, "%s %s prints no JSON: %s",
+                 : ovnha_fail(err, OVNHA_ERR_PROTOCOL, "%s %s printed invalid JSON: %s",
                               argv[0], argv[1], error.text);
 }

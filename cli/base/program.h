@@ -10,8 +10,8 @@
 /* Longer than the largest databases take; ovsdb-client gets it as its own limit. */
 #define OVNHA_CLI_PROGRAM_MS (15 * 60 * 1000)
 
-/* Run a program to its end, its standard output into `fd`; a terminal sees how long it
- * takes, under the name `what`. */
+/* Run a program to its end, its standard output into `fd`; the progress line shows `what`
+ * and the size of the output.  Its error messages are printed when it has ended. */
 enum ovnha_result ovnha_cli_run(const char *const *argv, int fd, const char *what,
                                 struct ovnha_err *err) OVNHA_MUST_USE;
 

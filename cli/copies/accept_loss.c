@@ -15,6 +15,7 @@
 
 #include "agent/base/env.h"
 #include "agent/resident/accept.h"
+#include "cli/base/progress.h"
 #include "cli/base/stamp.h"
 #include "cli/view/cluster.h"
 #include "cli/view/overview.h"
@@ -40,16 +41,19 @@ static bool wait_more(struct waiting *waiting, const char *what, int ms)
     const double limit = (double)waiting->limit_ms / 1000;
 
     if (waited >= waiting->limit_ms) {
+        ovnha_progress_hide();
         fprintf(stderr,
-                "ovnha: %s has not ended within %g s: check 'ovnha status', or raise "
+                "ovnha: %s did not finish within %g s: check 'ovnha status', or increase "
                 "--timeout\n",
                 what, limit);
         return false;
     }
     if (waiting->announced != what && waited >= QUIET_MS) {
+        ovnha_progress_hide();
         fprintf(stderr, "ovnha: waiting up to %g s for %s\n", limit, what);
         waiting->announced = what;
     }
+    ovnha_progress_step("Waiting for %s", what);
     poll(NULL, 0, ms);
     return true;
 }
@@ -87,9 +91,11 @@ static bool pacemaker_is_busy(const char *resource)
  * resource, and the daemon is the last step of that. */
 static void await_start(struct waiting *waiting, const char *resource)
 {
+    ovnha_progress_step("Reading the cluster status");
     while (lacks_daemon(resource) && pacemaker_is_busy(resource) &&
-           wait_more(waiting, "Pacemaker's transition", CLUSTER_POLL_MS)) {
+           wait_more(waiting, "the Pacemaker transition", CLUSTER_POLL_MS)) {
     }
+    ovnha_progress_hide();
 }
 
 /* Sends 'method' to the daemon, and again for as long as an operation keeps the daemon
@@ -98,11 +104,13 @@ static enum ovnha_result ask_when_idle(struct waiting *waiting, const char *reso
                                        const char *method, char **reply,
                                        struct ovnha_err *err)
 {
+    ovnha_progress_step("Waiting for the daemon");
     for (;;) {
         const enum ovnha_result result = ovnha_cli_ask(resource, method, reply, err);
 
         if (!strstr(result == OVNHA_OK ? *reply : err->text, OVNHA_ACCEPT_BUSY) ||
-            !wait_more(waiting, "the operation on this node", DAEMON_POLL_MS)) {
+            !wait_more(waiting, "the resource operation on this node", DAEMON_POLL_MS)) {
+            ovnha_progress_hide();
             return result;
         }
         free(*reply);
@@ -115,7 +123,7 @@ static void print_copies(const struct ovnha_overview *overview)
 {
     char when[OVNHA_STAMP_SIZE];
 
-    printf("\nThe copies that can be heard:\n");
+    printf("\nDatabases on the reachable nodes:\n");
     for (size_t i = 0; i < overview->n_nodes; i++) {
         const struct ovnha_overview_node *node = &overview->node[i];
 
@@ -124,7 +132,7 @@ static void print_copies(const struct ovnha_overview *overview)
 
             ovnha_stamp_local(db->written_at * 1000, when);
             printf("    %-12s %-5s last write %s, %lld bytes%s\n", node->name, db->name,
-                   db->written_at > 0 ? when : "not known", (long long)db->bytes,
+                   db->written_at > 0 ? when : "unknown", (long long)db->bytes,
                    strcmp(node->name, overview->self) == 0 ? ", on this node" : "");
         }
     }
@@ -143,19 +151,23 @@ static int explain(const struct ovnha_cli *cli, struct waiting *waiting,
         return EXIT_UNKNOWN;
     }
     if (objection[0]) {
-        fprintf(stderr, "ovnha: not now: %s\n", objection);
+        fprintf(stderr, "ovnha: refused: %s\n", objection);
         free(objection);
         return EXIT_CRITICAL;
     }
     free(objection);
+    ovnha_progress_step("Reading the cluster status");
     struct ovnha_overview *overview = ovnha_overview_gather(resource, NULL);
+
+    ovnha_progress_hide();
     const int code = ovnha_cli_show(stdout, cli, overview);
 
     print_copies(overview);
     ovnha_overview_free(overview);
-    printf("\nThis chooses the copy of THIS node.  Whatever only other copies hold is "
-           "lost to the\ncluster: wait for the nodes named above if they can come "
-           "back.  To go on:\n    ovnha accept-loss --yes\n");
+    printf("\nThis command makes the databases of THIS node authoritative. Changes\n"
+           "that exist only on other nodes will be lost. If the missing nodes can be\n"
+           "recovered, wait for them instead. To continue:\n"
+           "    ovnha accept-loss --yes\n");
     return code == EXIT_UNKNOWN ? code : EXIT_WARNING;
 }
 
@@ -165,8 +177,9 @@ static int failure(enum ovnha_result result, const struct ovnha_err *err)
 {
     if (result == OVNHA_ERR_TIMEOUT || result == OVNHA_ERR_LOST) {
         fprintf(stderr,
-                "ovnha: not known whether it is done: %s\n"
-                "Choose no other copy before 'ovnha status' has answered on this node.\n",
+                "ovnha: the request may or may not have taken effect: %s\n"
+                "Do not run accept-loss on another node until 'ovnha status' on this\n"
+                "node shows the outcome.\n",
                 err->text);
         return EXIT_UNKNOWN;
     }
@@ -184,6 +197,7 @@ int ovnha_cli_accept_loss(const struct ovnha_cli *cli)
     struct ovnha_err err;
     char *reply = NULL;
 
+    ovnha_progress_begin(cli);
     await_start(&waiting, cli->resource);
     if (!ovnha_cli_choose_resource(cli, resource)) {
         return EXIT_UNKNOWN;

@@ -221,8 +221,8 @@ static enum ovnha_result find_listener(const struct ovnha_aside_place *place,
     } else if (result == OVNHA_OK && !pick_listener(rows, source, method)) {
         result =
             ovnha_fail(err, OVNHA_ERR_MISSING,
-                       "%s has no listener that accepts unrestricted writes: run the "
-                       "script that 'ovnha salvage NAME' prints on the active node",
+                       "%s has no listener that accepts unrestricted writes: print a "
+                       "script with 'ovnha salvage NAME' and run it on the active node",
                        database->schema);
     }
     ovnha_ovsdb_close(db);

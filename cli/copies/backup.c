@@ -10,6 +10,7 @@
 #include <ovnha/candidacy.h>
 #include <ovnha/text.h>
 
+#include "cli/base/progress.h"
 #include "saved.h"
 
 static bool may_copy(const struct ovnha_cli_site *site)
@@ -17,10 +18,10 @@ static bool may_copy(const struct ovnha_cli_site *site)
     if (strcmp(site->view.candidacy, ovnha_candidacy_to_str(OVNHA_MAY)) == 0) {
         return true;
     }
-    fprintf(stderr, "ovnha: not done: the copy of %s is not in sync: %s\n",
-            site->view.self, site->view.reason);
+    fprintf(stderr, "ovnha: not done: %s is out of sync: %s\n", site->view.self,
+            site->view.reason);
     for (size_t i = 0; i < site->view.cluster.record.in_sync.n; i++) {
-        fprintf(stderr, "ovnha: in sync is %s: run it there\n",
+        fprintf(stderr, "ovnha: %s is in sync: run the backup there\n",
                 site->view.cluster.record.in_sync.member[i].node);
     }
     return false;
@@ -32,6 +33,7 @@ int ovnha_cli_backup(const struct ovnha_cli *cli)
     char path[OVNHA_CLI_PATH_SIZE];
     struct ovnha_err err;
 
+    ovnha_progress_begin(cli);
     if (!ovnha_cli_look(cli, &site)) {
         return EXIT_UNKNOWN;
     }
@@ -44,14 +46,19 @@ int ovnha_cli_backup(const struct ovnha_cli *cli)
     if (!cli->to) {
         result = ovnha_cli_saved_place(&site, "", path, &err);
     } else if (!ovnha_text_copy(path, sizeof path, cli->to)) {
-        result = ovnha_fail(&err, OVNHA_ERR_INVALID, "too long a path: %s", cli->to);
+        result = ovnha_fail(&err, OVNHA_ERR_INVALID, "the path is too long: %s", cli->to);
     }
-    if (result != OVNHA_OK || ovnha_cli_save(&site, path, &err) != OVNHA_OK) {
+    if (result == OVNHA_OK) {
+        result = ovnha_cli_save(&site, path, &err);
+    }
+    ovnha_progress_hide();
+    if (result != OVNHA_OK) {
         fprintf(stderr, "ovnha: no backup was made: %s\n", err.text);
         return EXIT_CRITICAL;
     }
-    printf("%s\nEach database is of one moment, and the databases of about the same one."
-           "\nKeep a copy elsewhere.  To go back to it, on the active node:\n"
+    printf("%s\n"
+           "Each database is a consistent snapshot; they are taken one at a time.\n"
+           "Copy the backup to another host. To restore it, run on the active node:\n"
            "    ovnha restore %s\n",
            path, path);
     return EXIT_OK;

@@ -22,6 +22,7 @@
 
 #include "agent/host/database_check.h"
 #include "cli/base/program.h"
+#include "cli/base/progress.h"
 #include "cli/base/stamp.h"
 #include "libovnha/rules/replace_stream.h"
 #include "restore_file.h"
@@ -88,14 +89,14 @@ static enum ovnha_result make_standalone(struct part *part, struct ovnha_err *er
     if (dropped) {
         return ovnha_fail(
             err, OVNHA_ERR_REFUSED,
-            "%s has writes that its RAFT cluster has dropped, and they would "
-            "come back: take the file of another member, or have its server "
-            "compact it (ovs-appctl -t /run/ovn/ovnnb_db.ctl "
-            "ovsdb-server/compact)",
+            "%s contains writes that its Raft cluster discarded, and a restore would "
+            "apply them: use another member's file, or compact this file first "
+            "(ovs-appctl -t /run/ovn/ovnnb_db.ctl ovsdb-server/compact)",
             part->file);
     }
     if (!mkdtemp(directory)) {
-        return ovnha_fail_errno(err, errno, "cannot make a directory like %s", directory);
+        return ovnha_fail_errno(err, errno, "cannot create the temporary directory %s",
+                                directory);
     }
     snprintf(part->standalone, sizeof part->standalone, "%s/standalone.db", directory);
     const enum ovnha_result result = ask_tool("ovsdb-tool", "cluster-to-standalone",
@@ -133,9 +134,10 @@ static enum ovnha_result find_server(struct job *job, struct part *part,
         }
     }
     if (result == OVNHA_OK && !part->server) {
-        result = ovnha_fail(err, OVNHA_ERR_INVALID,
-                            "%s is of the database %s, which resource %s does not have",
-                            part->file, name, job->site.view.resource);
+        result =
+            ovnha_fail(err, OVNHA_ERR_INVALID,
+                       "%s contains the database %s, which resource %s does not manage",
+                       part->file, name, job->site.view.resource);
     }
     free(name);
     return result;
@@ -157,8 +159,8 @@ static enum ovnha_result check_schema(const struct part *part, struct ovnha_err 
     if (result == OVNHA_OK && strcmp(saved, present) != 0) {
         result = ovnha_fail(
             err, OVNHA_ERR_REFUSED,
-            "%s needs conversion: its schema has cksum '%s', that of the server '%s'; "
-            "convert a copy of it, and restore that: %s%s%sovsdb-client get-schema %s %s "
+            "%s needs conversion: its schema cksum is '%s' and the server's is '%s'; "
+            "restore a converted copy instead: %s%s%sovsdb-client get-schema %s %s "
             ">now.ovsschema && ovsdb-tool convert %s now.ovsschema converted.db",
             part->file, saved, present,
             is_converted(part) ? "ovsdb-tool cluster-to-standalone standalone.db " : "",
@@ -180,6 +182,7 @@ static enum ovnha_result add_part(struct job *job, const char *directory,
 
     snprintf(part->file, sizeof part->file, "%s%s%s", directory, directory[0] ? "/" : "",
              file);
+    ovnha_progress_step("Checking %s", file);
     enum ovnha_result result = make_standalone(part, err);
     json_t *schema = NULL;
 
@@ -196,6 +199,7 @@ static enum ovnha_result add_part(struct job *job, const char *directory,
         result = ovnha_cli_read_schema(part->server, &schema, err);
     }
     if (result == OVNHA_OK) {
+        ovnha_progress_step("Loading %s", file);
         result = ovnha_cli_restore_file_load(
             part->standalone, schema, &part->saved,
             ovnha_deadline_after(ovnha_now(), OVNHA_CLI_PROGRAM_MS), err);
@@ -211,7 +215,7 @@ static enum ovnha_result load(struct job *job, struct ovnha_err *err)
     size_t i;
 
     if (stat(job->source, &st) != 0) {
-        return ovnha_fail_errno(err, errno, "cannot look at %s", job->source);
+        return ovnha_fail_errno(err, errno, "cannot access %s", job->source);
     }
     if (!S_ISDIR(st.st_mode)) {
         return add_part(job, "", job->source, err);
@@ -250,8 +254,8 @@ static void show_age(const struct job *job)
         char when[OVNHA_STAMP_SIZE];
 
         ovnha_stamp_utc((int64_t)taken * 1000, when);
-        printf("backup       %s of resource %s: %s, %.1f hours ago, generation number "
-               "%lld\n",
+        printf("backup       %s of resource %s, taken %s (%.1f hours ago), generation "
+               "number %lld\n",
                job->source, json_string_value(json_object_get(job->manifest, "resource")),
                when, hours,
                (long long)json_integer_value(json_object_get(job->manifest, "counter")));
@@ -259,7 +263,7 @@ static void show_age(const struct job *job)
         printf("file         %s, age unknown (no manifest)\n",
                job->source);
     }
-    printf("now          generation number %llu\n",
+    printf("current      generation number %llu\n",
            (unsigned long long)job->site.view.cluster.record.generation.counter);
 }
 
@@ -278,7 +282,7 @@ static void show_rows(const struct part *part, json_t *before)
             now = json_object_get(entry, "rows");
         }
     }
-    printf("%s, rows now -> then, of tables whose number of rows changes:\n",
+    printf("%s, tables whose row count changes (current -> restored):\n",
            part->server->database->schema);
     json_object_foreach(tables, table, definition)
     {
@@ -304,11 +308,12 @@ static enum ovnha_result save_present(struct job *job, struct ovnha_err *err)
         result = ovnha_cli_saved_read(job->before, &manifest, err);
     }
     if (result == OVNHA_OK) {
+        ovnha_progress_hide();
         show_age(job);
         for (size_t i = 0; i < job->n_parts; i++) {
             show_rows(&job->part[i], manifest);
         }
-        printf("saved        what is there now: %s\n", job->before);
+        printf("saved        the current databases to %s\n", job->before);
     }
     json_decref(manifest);
     return result;
@@ -323,12 +328,16 @@ static enum ovnha_result replace_once(const struct job *job, const struct part *
                                                   .saved = part->saved};
     const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), OVNHA_CLI_PROGRAM_MS);
     struct ovnha_replacement_outcome outcome;
+
+    ovnha_progress_step("Restoring %s (%zu of %zu)", replacement.database->schema,
+                        (size_t)(part - job->part) + 1, job->n_parts);
     const enum ovnha_result result =
         ovnha_replace_stream(&replacement, &outcome, deadline, err);
 
+    ovnha_progress_hide();
     *done = outcome.complete;
     if (*done) {
-        printf("%s: done, %zu rows differed\n", replacement.database->schema,
+        printf("%s: restored; rows changed: %zu\n", replacement.database->schema,
                outcome.n_operations);
     }
     return result;
@@ -348,8 +357,8 @@ static enum ovnha_result replace(const struct job *job, const struct part *part,
     }
     if (!done && result == OVNHA_OK) {
         return ovnha_fail(err, OVNHA_ERR_CONFLICT,
-                          "%s: others change the rows that are to be restored; stop what "
-                          "writes there",
+                          "%s: other clients keep changing the rows being restored; stop "
+                          "the clients that write to this database",
                           part->server->database->schema);
     }
     return done ? OVNHA_OK : result;
@@ -360,6 +369,7 @@ static enum ovnha_result renew(const struct job *job, struct ovnha_err *err)
 {
     enum ovnha_result result = OVNHA_ERR_CONFLICT;
 
+    ovnha_progress_step("Starting a new generation");
     for (int i = 0; i < RENEWALS_MAX && result != OVNHA_OK; i++) {
         char *reply = NULL;
 
@@ -373,6 +383,7 @@ static enum ovnha_result renew(const struct job *job, struct ovnha_err *err)
         }
         free(reply);
     }
+    ovnha_progress_hide();
     return result;
 }
 
@@ -391,20 +402,24 @@ static int confirm_and_carry_out(const struct ovnha_cli *cli, struct job *job)
     struct ovnha_err err;
 
     if (!cli->yes) {
-        printf("\nThis replaces what the databases hold, on all nodes.  What was written "
-               "since the\nbackup is then only in what was saved.  Stop what writes "
-               "there first.  To go on:\n    ovnha restore --yes %s\n",
+        printf("\nThis command replaces the contents of the databases on all nodes.\n"
+               "Changes made since the backup will remain only in the saved directory.\n"
+               "Stop the clients that write to the databases first. To continue:\n"
+               "    ovnha restore --yes %s\n",
                job->source);
         return EXIT_WARNING;
     }
     if (carry_out(job, &err) != OVNHA_OK) {
         fprintf(stderr,
-                "ovnha: not finished: %s\nEach database has its old content or the new "
-                "one: say it again, or go back with\n    ovnha restore --yes %s\n",
+                "ovnha: the restore did not finish: %s\n"
+                "Each database is either unchanged or fully restored. Run the command\n"
+                "again, or roll back with:\n"
+                "    ovnha restore --yes %s\n",
                 err.text, job->before);
         return EXIT_CRITICAL;
     }
-    printf("restored; a new generation began.  To go back:\n    ovnha restore %s\n\n",
+    printf("The restore is complete, and a new generation has started. To roll back:\n"
+           "    ovnha restore %s\n\n",
            job->before);
     (void)ovnha_cli_status(cli);
     return EXIT_OK;
@@ -416,20 +431,23 @@ int ovnha_cli_restore(const struct ovnha_cli *cli)
     struct ovnha_err err;
     int code = EXIT_UNKNOWN;
 
+    ovnha_progress_begin(cli);
     if (!job || cli->n_operands != 1) {
-        fprintf(stderr, "ovnha: restore takes one operand: the directory of a backup, or "
-                        "a database's file\n");
+        fprintf(stderr, "ovnha: restore requires one operand: a backup directory or a "
+                        "database file\n");
     } else if (ovnha_cli_look(cli, &job->site)) {
         code = EXIT_CRITICAL;
         job->source = cli->operand[0];
         umask(077);
         if (!job->site.view.serving) {
-            fprintf(stderr, "ovnha: not done: %s does not serve; run it on %s\n",
+            fprintf(stderr,
+                    "ovnha: not done: %s is not serving clients; run the restore on %s\n",
                     job->site.view.self,
                     job->site.view.cluster.record.active[0]
                         ? job->site.view.cluster.record.active
-                        : "the active");
+                        : "the active node");
         } else if (load(job, &err) != OVNHA_OK || save_present(job, &err) != OVNHA_OK) {
+            ovnha_progress_hide();
             fprintf(stderr, "ovnha: not done: %s\n", err.text);
         } else {
             code = confirm_and_carry_out(cli, job);

@@ -21,6 +21,7 @@
 #include <ovnha/aside_store.h>
 #include <ovnha/text.h>
 
+#include "cli/base/progress.h"
 #include "libovnha/copies/previous.h"
 #include "salvage_show.h"
 
@@ -35,7 +36,8 @@ static enum ovnha_result load(const char *resource, struct ovnha_aside_store *st
 
     if (ovnha_cli_takes_root(needed)) {
         return ovnha_fail(err, OVNHA_ERR_REFUSED,
-                          "this takes root: %.300s is closed to others", needed);
+                          "permission denied for %.300s: run this command as root",
+                          needed);
     }
     result = ovnha_aside_store_load(path, store, err);
     return result == OVNHA_OK ? ovnha_aside_list(store, list, err) : result;
@@ -74,7 +76,7 @@ static void print_previous(const char *resource)
     size_t i;
 
     if (json_array_size(files) > 0) {
-        printf("\nFiles from before the last resyncs, which need no action:\n"
+        printf("\nPrevious files, kept from before recent resyncs (no action needed):\n"
                "  %-16s %9s %12s  %s\n",
                "TIME", "ROWS", "BYTES", "PATH");
     }
@@ -114,7 +116,7 @@ static int print_json_list(const char *resource, const struct ovnha_aside_list *
 static void print_preserved(const struct ovnha_aside_list *list)
 {
     if (list->n == 0) {
-        printf("nothing is set aside on this node\n");
+        printf("There are no preserved databases on this node.\n");
         return;
     }
     printf("%-34s %12s %8s\n", "NAME", "BYTES", "ROWS");
@@ -150,7 +152,9 @@ static int done(const struct ovnha_aside_store *store, struct ovnha_aside_entry 
     struct ovnha_err err;
 
     if (!entry->copied) {
-        fprintf(stderr, "ovnha: %s: not copied yet, nobody can have seen to it\n",
+        fprintf(stderr,
+                "ovnha: %s: cannot mark it as reviewed: the file is not copied yet; "
+                "retry once this node replicates from an active server\n",
                 entry->name);
         return EXIT_CRITICAL;
     }
@@ -175,8 +179,8 @@ static int for_names(const struct ovnha_cli *cli, const char *resource,
         }
         if (n == list->n) {
             fprintf(stderr,
-                    "ovnha: nothing called '%s' is set aside on this node; "
-                    "'ovnha salvage' lists what is\n",
+                    "ovnha: there is no preserved database '%s' on this node: 'ovnha "
+                    "salvage' lists the names\n",
                     cli->operand[i]);
             return EXIT_UNKNOWN;
         }
@@ -226,10 +230,12 @@ int ovnha_cli_salvage(const struct ovnha_cli *cli)
     char resource[OVNHA_NODE_SIZE] = "";
     int code;
 
+    ovnha_progress_begin(cli);
     if (cli->resource) {
         ovnha_text_copy(resource, sizeof resource, cli->resource);
     } else if (find_resources(resource) > 1) {
-        fprintf(stderr, "ovnha: there are several resources: name one with --resource\n");
+        fprintf(stderr, "ovnha: this node has data of several resources: select one with "
+                        "--resource\n");
         free(list);
         return EXIT_UNKNOWN;
     }
@@ -237,8 +243,7 @@ int ovnha_cli_salvage(const struct ovnha_cli *cli)
         fprintf(stderr, "ovnha: %s\n", list ? err.text : "out of memory");
         code = EXIT_UNKNOWN;
     } else if (cli->done && cli->n_operands == 0) {
-        fprintf(stderr, "ovnha: --done wants names, of those that 'ovnha salvage' "
-                        "lists\n");
+        fprintf(stderr, "ovnha: --done requires a name that 'ovnha salvage' lists\n");
         code = EXIT_UNKNOWN;
     } else {
         code = cli->n_operands > 0 ? for_names(cli, resource, &store, list)

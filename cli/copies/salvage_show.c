@@ -9,6 +9,7 @@
 #include <ovnha/unixctl.h>
 
 #include "active_writer.h"
+#include "cli/base/progress.h"
 #include "libovnha/copies/salvage_plan.h"
 
 #define COMPARE_MS 900000
@@ -66,9 +67,11 @@ static enum ovnha_result compare(struct job *job, struct ovnha_err *err)
     }
     if (!job->request.entry->copied) {
         return ovnha_fail(err, OVNHA_ERR_REFUSED,
-                          "not copied yet: the daemon or a monitor copies it once this "
-                          "node replicates from an active server");
+                          "the file is not copied yet: retry once this node replicates "
+                          "from an active server");
     }
+    ovnha_progress_step("Comparing %s with the current database",
+                        job->request.entry->name);
     enum ovnha_result result = check_server(job, err);
 
     job->request.deadline = ovnha_deadline_after(ovnha_now(), COMPARE_MS);
@@ -88,6 +91,7 @@ static void remember(const struct job *job)
 
     if (ovnha_salvage_summary(job->plan)->inserts > 0 &&
         ovnha_salvage_remember(job->plan, &err) != OVNHA_OK) {
+        ovnha_progress_hide();
         fprintf(stderr, "ovnha: warning: %s\n", err.text);
     }
 }
@@ -96,6 +100,9 @@ static enum ovnha_result send_changes(struct job *job, struct ovnha_err *err)
 {
     const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), APPLY_MS);
     struct ovnha_active_writer writer;
+
+    ovnha_progress_step("Sending changes to the active server: %zu",
+                        ovnha_salvage_summary(job->plan)->to_apply);
     enum ovnha_result result =
         ovnha_active_writer_open(&writer, job->place, &job->status, deadline, err);
 
@@ -111,6 +118,7 @@ static void note_applied(const struct job *job)
     struct ovnha_err err;
 
     if (ovnha_salvage_note_applied(job->plan, &err) != OVNHA_OK) {
+        ovnha_progress_hide();
         fprintf(stderr, "ovnha: warning: %s; another run may revert later changes\n",
                 err.text);
     }
@@ -175,10 +183,12 @@ static void print_summary(const struct job *job, const char *prefix)
            prefix, job->request.entry->name, summary->inserts, summary->updates,
            summary->deletions, summary->conflicts);
     if (ovnha_database_find(job->place->db)->client_tables[0] && !job->cli->all) {
-        printf("%sTables that daemons fill are left out; --all includes them.\n", prefix);
+        printf("%sTables that OVN daemons maintain are omitted; --all includes them.\n",
+               prefix);
     }
     if (!summary->base_known) {
-        printf("%sThe file was compacted or resynced, so the common base is unknown.\n",
+        printf("%sThe file was compacted or resynced, so the point of divergence is "
+               "unknown.\n",
                prefix);
     }
     if (summary->to_apply > 0 && !summary->loss_proven) {
@@ -187,8 +197,8 @@ static void print_summary(const struct job *job, const char *prefix)
             prefix);
     }
     if (summary->undecided > 0) {
-        printf("%s%zu rows or values exist only on the active. They are left alone, but "
-               "a lost\n%sdeletion among them cannot be ruled out.\n",
+        printf("%sRows or values that exist only on the active node: %zu. They are left\n"
+               "%sunchanged, but a lost deletion among them cannot be ruled out.\n",
                prefix, summary->undecided, prefix);
     }
     if (summary->skipped > 0 && !job->cli->force) {
@@ -233,15 +243,17 @@ static int run_apply(struct job *job)
     const enum ovnha_result result = job->cli->yes ? apply(job, &err) : OVNHA_OK;
     const bool unknown = result == OVNHA_ERR_TIMEOUT || result == OVNHA_ERR_LOST;
 
+    ovnha_progress_hide();
     if (result != OVNHA_OK) {
         if (job->cli->json && job->plan) {
             print_json(job, json_pack("{s:s,s:i,s:s}", "result",
                                       unknown ? "not known" : "not done", "applied", 0,
                                       "error", err.text));
         }
-        return fail(job, &err,
-                    unknown ? "; the outcome is unknown, and it is safe to run this again"
-                            : "; nothing was changed");
+        return fail(
+            job, &err,
+            unknown ? "; the outcome is unknown, and it is safe to run this command again"
+                    : "; nothing was changed");
     }
     const struct ovnha_salvage_summary *summary = ovnha_salvage_summary(job->plan);
 
@@ -259,8 +271,10 @@ static int run(struct job *job)
 {
     struct ovnha_err err;
     int code = EXIT_OK;
+    const enum ovnha_result result = compare(job, &err);
 
-    if (compare(job, &err) != OVNHA_OK) {
+    ovnha_progress_hide();
+    if (result != OVNHA_OK) {
         return fail(job, &err, "");
     }
     if (job->cli->apply) {

@@ -14,6 +14,7 @@
 #include <ovnha/text.h>
 
 #include "cli/base/program.h"
+#include "cli/base/progress.h"
 #include "libovnha/ovsdb/row_stream.h"
 
 #define MANIFEST   "manifest.json"
@@ -148,7 +149,7 @@ static enum ovnha_result describe(const struct ovnha_cli_server *server, const c
         result = ovnha_fail(err, OVNHA_ERR_SYSTEM, "sha256sum failed on %s", path);
     }
     if (result == OVNHA_OK && stat(path, &st) != 0) {
-        result = ovnha_fail_errno(err, errno, "cannot look at %s", path);
+        result = ovnha_fail_errno(err, errno, "cannot access %s", path);
     }
     if (result == OVNHA_OK) {
         json_array_append_new(
@@ -218,6 +219,8 @@ static enum ovnha_result fill(const struct ovnha_cli_site *site, const char *dir
                  site->server[i].database->basename);
         result = copy(&site->server[i], path, err);
         if (result == OVNHA_OK) {
+            ovnha_progress_step("Verifying the backup of %s (%zu of %zu)",
+                                site->server[i].database->name, i + 1, site->n_servers);
             result = describe(&site->server[i], path, entries, err);
         }
     }
@@ -258,15 +261,16 @@ enum ovnha_result ovnha_cli_save(const struct ovnha_cli_site *site, const char *
     snprintf(parent, sizeof parent, "%s/..", directory);
     if (access(directory, F_OK) == 0) {
         return ovnha_fail(err, OVNHA_ERR_INVALID,
-                          "%s is there already: name a directory that is not", directory);
+                          "%s already exists: specify a new directory", directory);
     }
     if (mkdir(partial, 0700) != 0) {
-        return ovnha_fail_errno(err, errno, "cannot make the directory %s", partial);
+        return ovnha_fail_errno(err, errno, "cannot create the directory %s", partial);
     }
     enum ovnha_result result = fill(site, partial, err);
 
     if (result == OVNHA_OK && rename(partial, directory) != 0) {
-        result = ovnha_fail_errno(err, errno, "cannot name it %s", directory);
+        result = ovnha_fail_errno(err, errno, "cannot rename the backup directory to %s",
+                                  directory);
     }
     if (result != OVNHA_OK) {
         remove_partial(site, partial);
@@ -286,7 +290,7 @@ enum ovnha_result ovnha_cli_saved_place(const struct ovnha_cli_site *site,
     int n = 1;
 
     if (mkdir(site->backups, 0700) != 0 && errno != EEXIST) {
-        return ovnha_fail_errno(err, errno, "cannot make the directory %s",
+        return ovnha_fail_errno(err, errno, "cannot create the directory %s",
                                 site->backups);
     }
     strftime(when, sizeof when, "%Y%m%dT%H%M%SZ", gmtime_r(&now, &tm));
@@ -295,7 +299,8 @@ enum ovnha_result ovnha_cli_saved_place(const struct ovnha_cli_site *site,
                      site->backups, prefix, when,
                      (unsigned long long)site->view.cluster.record.generation.counter,
                      again) >= OVNHA_CLI_PATH_SIZE) {
-            return ovnha_fail(err, OVNHA_ERR_INVALID, "too long a path: %.200s...", path);
+            return ovnha_fail(err, OVNHA_ERR_INVALID, "the path is too long: %.200s...",
+                              path);
         }
         snprintf(again, sizeof again, "-%d", ++n);
     } while (access(path, F_OK) == 0);
@@ -310,17 +315,21 @@ static enum ovnha_result check_file(const char *directory, json_t *entry,
 
     if (json_unpack(entry, "{s:s,s:s}", "file", &file, "sha256", &sha256) != 0 ||
         strchr(file, '/')) {
-        return ovnha_fail(err, OVNHA_ERR_PROTOCOL,
-                          "%s/" MANIFEST " names no file and its sha256", directory);
+        return ovnha_fail(
+            err, OVNHA_ERR_PROTOCOL,
+            "%s/" MANIFEST
+            " is invalid: a database entry lacks a valid 'file' or 'sha256'",
+            directory);
     }
+    ovnha_progress_step("Verifying the checksum of %s", file);
     snprintf(path, sizeof path, "%s/%s", directory, file);
     json_t *sum = sha256_of(path);
     const enum ovnha_result result =
         strcmp(json_string_value(sum), sha256) == 0
             ? OVNHA_OK
             : ovnha_fail(err, OVNHA_ERR_REFUSED,
-                         "%s is not what was backed up: its sha256 is '%s', the "
-                         "manifest says '%s'; take another backup",
+                         "%s does not match the manifest: its sha256 is '%s', expected "
+                         "'%s'; use another backup",
                          path, json_string_value(sum), sha256);
     struct ovnha_db_log_report report;
 
@@ -345,17 +354,18 @@ static enum ovnha_result check_manifest(const char *directory, json_t *manifest,
 
     if (json_integer_value(json_object_get(manifest, "format")) != FORMAT ||
         json_array_size(databases) == 0) {
-        return ovnha_fail(err, OVNHA_ERR_PROTOCOL,
-                          "%s/" MANIFEST
-                          " is no manifest that this version understands (format %d)",
-                          directory, FORMAT);
+        return ovnha_fail(
+            err, OVNHA_ERR_PROTOCOL,
+            "%s/" MANIFEST
+            " is not a supported manifest: expected format %d and at least one database",
+            directory, FORMAT);
     }
     if (!json_is_string(json_object_get(manifest, "resource")) ||
         !json_is_integer(taken) || json_integer_value(taken) < 0 ||
         json_integer_value(taken) >= YEAR_10000) {
         return ovnha_fail(err, OVNHA_ERR_PROTOCOL,
                           "%s/" MANIFEST
-                          " does not say of which resource it is, and when it was taken",
+                          " is invalid: 'resource' or 'taken' is missing or malformed",
                           directory);
     }
     json_array_foreach(databases, i, entry)

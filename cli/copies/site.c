@@ -8,6 +8,8 @@
 #include <ovnha/candidacy.h>
 #include <ovnha/text.h>
 
+#include "cli/base/progress.h"
+
 static bool read_servers(json_t *list, struct ovnha_cli_site *site)
 {
     json_t *one;
@@ -52,7 +54,12 @@ bool ovnha_cli_look(const struct ovnha_cli *cli, struct ovnha_cli_site *site)
     if (!ovnha_cli_choose_resource(cli, site->view.resource)) {
         return false;
     }
-    if (ovnha_cli_ask(site->view.resource, "ovnha/judge", &reply, &err) != OVNHA_OK) {
+    ovnha_progress_step("Waiting for the daemon");
+    const enum ovnha_result result =
+        ovnha_cli_ask(site->view.resource, "ovnha/judge", &reply, &err);
+
+    ovnha_progress_hide();
+    if (result != OVNHA_OK) {
         fprintf(stderr, "ovnha: %s\n", err.text);
         return false;
     }
@@ -61,8 +68,8 @@ bool ovnha_cli_look(const struct ovnha_cli *cli, struct ovnha_cli_site *site)
                     read_site(status, site);
 
     if (!ok) {
-        fprintf(stderr, "ovnha: cannot understand what the helper says; is it of this "
-                        "version?\n");
+        fprintf(stderr, "ovnha: cannot parse the daemon's reply: check that the daemon "
+                        "and this command have the same version\n");
     }
     json_decref(status);
     free(reply);

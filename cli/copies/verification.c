@@ -9,6 +9,7 @@
 
 #include "agent/host/content_digest.h"
 #include "cli/base/common.h"
+#include "cli/base/progress.h"
 
 /* A replica that lags this much has left the in-sync set anyway. */
 #define BARRIER_MS 15000
@@ -56,7 +57,7 @@ static const char *failure_in(const json_t *answer)
 {
     const char *skipped = text_of(answer, "skipped");
 
-    return !answer   ? "the node did not answer"
+    return !answer   ? "the node did not respond"
            : skipped ? skipped
                      : text_of(answer, "error");
 }
@@ -119,7 +120,7 @@ static void add_node(struct comparison *c, const char *node, const json_t *answe
         set_content(result, text_of(answer, "skipped") ? "not checked" : "inconclusive",
                     failure_in(answer));
     } else if (!schema) {
-        set_content(result, "inconclusive", "its server does not answer");
+        set_content(result, "inconclusive", "the node's ovsdb-server is not responding");
     } else if (!c->active) {
         set_content(result, "inconclusive", "there is no active server to compare with");
     } else if (strcmp(node, c->active) == 0) {
@@ -127,7 +128,7 @@ static void add_node(struct comparison *c, const char *node, const json_t *answe
         c->active_result = result;
         c->active_schema = schema;
     } else if (!attachment || !attachment[0]) {
-        set_content(result, "not checked", "it is out of sync: see 'ovnha status'");
+        set_content(result, "not checked", "the node is out of sync: see 'ovnha status'");
     } else if (c->n_replicas < OVNHA_NODES_MAX) {
         c->replica[c->n_replicas++] = (struct replica){
             .node = node, .result = result, .schema = schema, .is_open = true};
@@ -314,6 +315,7 @@ static void compare_tables(const struct comparison *c, struct replica *replica,
 
 static void compare_at_barriers(struct comparison *c)
 {
+    ovnha_progress_step("Reading %s on all nodes", c->db);
     json_t *answers = take_step(
         c, json_pack("{s:s,s:s,s:O}", "op", "load", "db", c->db, "columns", c->columns),
         c->deadline);
@@ -321,6 +323,7 @@ static void compare_at_barriers(struct comparison *c)
     for (size_t n = 0; answers && n < BARRIERS_MAX; n++) {
         const ovnha_msec soon = ovnha_deadline_after(ovnha_now(), BARRIER_MS);
 
+        ovnha_progress_step("Comparing %s (round %zu)", c->db, n + 1);
         json_decref(answers);
         answers = take_step(c,
                             json_pack("{s:s,s:s,s:o}", "op", "barrier", "writer",
@@ -333,13 +336,13 @@ static void compare_at_barriers(struct comparison *c)
         }
     }
     json_decref(answers);
-    conclude_all(c, "rows changed at every barrier: verify again under less load");
+    conclude_all(c, "rows changed during every comparison: verify again under less load");
 }
 
 static void compare(struct comparison *c)
 {
     if (!c->active_schema) {
-        conclude_all(c, "the active server does not answer");
+        conclude_all(c, "the active server is not responding");
         return;
     }
     c->columns = json_deep_copy(json_object_get(c->active_schema, "columns"));
@@ -403,13 +406,13 @@ static void note_exclusion(json_t *result, const json_t *answer, const char *fai
     struct ovnha_err reason = {"removed from the in-sync set"};
 
     if (!json_is_true(json_object_get(answer, "excluded"))) {
-        ovnha_fail(&reason, OVNHA_OK, "it may still be in the in-sync set: %s",
+        ovnha_fail(&reason, OVNHA_OK, "the node may still be in the in-sync set: %s",
                    failure ? failure : "verify again");
     } else if (!path) {
         ovnha_fail(
             &reason, OVNHA_OK,
             "removed from the in-sync set, but its file could not be preserved: %s",
-            failure ? failure : "see its log");
+            failure ? failure : "see the node's log");
     }
     json_object_set(result, "preserved", path ? path : json_null());
     set_content(result, "diverged", reason.text);
@@ -425,6 +428,7 @@ static void exclude_diverged(struct ovnha_verify_session *session, json_t *resul
         json_decref(step);
         return;
     }
+    ovnha_progress_step("Removing diverged replicas from the in-sync set");
     const enum ovnha_result delivered = ovnha_verify_session_step(
         session, step, &answers, ovnha_deadline_after(ovnha_now(), EXCLUDE_MS), &err);
 
@@ -460,6 +464,8 @@ enum ovnha_result ovnha_verification_run(struct ovnha_verify_session *session,
 {
     json_t *checked, *answer;
     const char *node;
+
+    ovnha_progress_step("Checking the database files on all nodes");
     /* A node that hangs must leave time for the comparison of the others. */
     enum ovnha_result result =
         ovnha_verify_session_step(session, json_pack("{s:s}", "op", "files"), &checked,

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cli/base/common.h"
+#include "cli/base/progress.h"
 #include "verification.h"
 
 #define TIMEOUT_MS (180L * 1000)
@@ -88,7 +89,12 @@ int ovnha_cli_verify(const struct ovnha_cli *cli)
 
     if (ovnha_cli_choose_resource(cli, resource)) {
         ovnha_verify_session_init(&session, resource);
-        if (ovnha_verification_run(&session, &results, deadline, &err) != OVNHA_OK) {
+        ovnha_progress_begin(cli);
+        const enum ovnha_result result =
+            ovnha_verification_run(&session, &results, deadline, &err);
+
+        ovnha_progress_hide();
+        if (result != OVNHA_OK) {
             fprintf(stderr, "ovnha: cannot verify %s: %s\n", resource, err.text);
         }
     }

@@ -10,6 +10,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cli/base/progress.h"
 #include "cli/view/judge.h"
 #include "mover.h"
 
@@ -46,11 +47,14 @@ static int demote(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *c
 {
     const struct ovnha_cli_node *node = ovnha_cli_cluster_promoted(cluster);
     struct ovnha_findings findings = {0};
-    char active[OVNHA_NODE_SIZE] = "", question[400];
+    char active[OVNHA_NODE_SIZE] = "", question[2 * OVNHA_NODE_SIZE + 160];
 
-    if (!node || (wanted && strcmp(node->name, wanted) != 0)) {
-        return ovnha_cli_complain(work, "not done: %s is not the active, %s is",
-                                  wanted ? wanted : "this", node ? node->name : "nobody");
+    if (!node) {
+        return ovnha_cli_complain(work, "not done: there is no active node to demote");
+    }
+    if (wanted && strcmp(node->name, wanted) != 0) {
+        return ovnha_cli_complain(work, "not done: the active node is %s, not %s",
+                                  node->name, wanted);
     }
     const char *top = ovnha_cli_top_of(cluster->db);
     const char *const argv[] = {"crm_resource", "--ban",  "--promoted", "--resource",
@@ -60,12 +64,16 @@ static int demote(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *c
     const bool served = ovnha_cli_tell_findings(work, &findings);
 
     if (!served && !work->cli->force) {
-        return ovnha_cli_complain(work,
-                                  "not done: see what is refused above, or --force");
+        return ovnha_cli_complain(
+            work,
+            "not done: the preliminary checks failed; fix the errors or use --force");
     }
     snprintf(question, sizeof question,
-             "%s loses the role until 'ovnha promote %s', and %s.  Go on?", node->name,
-             node->name, served ? "another node takes over" : "NOBODY may take over");
+             "%s will be demoted and banned from promotion until 'ovnha clear %s'. %s. "
+             "Continue?",
+             node->name, node->name,
+             served ? "Another node will take over"
+                    : "The databases may be left WITHOUT AN ACTIVE NODE");
     if (!ovnha_cli_confirm(work, question)) {
         return EXIT_CRITICAL;
     }
@@ -74,14 +82,20 @@ static int demote(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *c
     if (told != EXIT_OK) {
         return told;
     }
-    ovnha_cli_tell(work, "%s is barred from the role until: ovnha promote %s", node->name,
-                   node->name);
+    ovnha_cli_tell(work, "%s is banned from promotion; to remove the ban: ovnha clear %s",
+                   node->name, node->name);
+    ovnha_progress_step("Waiting for Pacemaker to demote %s", node->name);
     if (!await_role(work, node->name, active)) {
-        ovnha_cli_complain(work, "Pacemaker has not settled (crm_mon -1)");
+        ovnha_cli_complain(work,
+                           "Pacemaker has not finished the demotion: check 'crm_mon -1'");
         return ovnha_cli_interrupted() ? EXIT_UNKNOWN : EXIT_WARNING;
     }
-    ovnha_cli_tell(work, "%s is the active", active[0] ? active : "nobody");
-    return active[0] ? EXIT_OK : EXIT_WARNING;
+    if (!active[0]) {
+        ovnha_cli_tell(work, "there is no active node");
+        return EXIT_WARNING;
+    }
+    ovnha_cli_tell(work, "%s is the active node", active);
+    return EXIT_OK;
 }
 
 /*
@@ -104,7 +118,7 @@ static int lift(struct ovnha_cli_work *work, const struct ovnha_cli_resource *db
         told = ovnha_cli_tell_pacemaker(work, failures);
     }
     if (told == EXIT_OK) {
-        ovnha_cli_tell(work, "bans are lifted and failures forgotten, of %s",
+        ovnha_cli_tell(work, "cleared the bans and recorded failures on %s",
                        node ? node : "all nodes");
     }
     return told;
@@ -125,7 +139,7 @@ static int lift_target_role(struct ovnha_cli_work *work, const char *resource,
     const int told = ovnha_cli_tell_pacemaker(work, argv);
 
     if (told == EXIT_OK) {
-        ovnha_cli_tell(work, "target-role=%s of %s is removed", role, resource);
+        ovnha_cli_tell(work, "removed target-role=%s from %s", role, resource);
     }
     return told;
 }
@@ -137,17 +151,19 @@ static int promote_node(struct ovnha_cli_work *work, const char *name)
     struct ovnha_findings findings = {0};
     int code = EXIT_UNKNOWN;
 
+    ovnha_progress_step("Waiting for Pacemaker to become idle");
     if (ovnha_cli_look_when_idle(work, &cluster)) {
         const struct ovnha_cli_node *node = ovnha_cli_cluster_node(&cluster, name);
         const struct ovnha_cli_node *active = ovnha_cli_cluster_promoted(&cluster);
 
         code = EXIT_CRITICAL;
         if (node && node->role == OVNHA_CLI_PROMOTED) {
-            ovnha_cli_tell(work, "%s is the active", name);
+            ovnha_cli_tell(work, "%s is the active node", name);
             code = EXIT_OK;
         } else if (node && active) {
             ovnha_cli_tell(work,
-                           "%s is the active: to move the role: ovnha switchover %s",
+                           "%s remains the active node; to move the active role: ovnha "
+                           "switchover %s",
                            active->name, name);
             code = EXIT_OK;
         } else if (node) {
@@ -170,8 +186,8 @@ static int promote(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *
     char active[OVNHA_NODE_SIZE] = "";
 
     if (wanted && !ovnha_cli_cluster_node(cluster, wanted)) {
-        return ovnha_cli_complain(work, "the cluster has no node '%s' (crm_mon -1)",
-                                  wanted);
+        return ovnha_cli_complain(
+            work, "the cluster has no node '%s': 'crm_mon -1' lists the nodes", wanted);
     }
     if (cluster->maintenance_mode) {
         (void)ovnha_find_unmanaged(&findings, OVNHA_CRITICAL, cluster, NULL);
@@ -190,11 +206,13 @@ static int promote(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *
     if (lifted != EXIT_OK || wanted) {
         return lifted == EXIT_OK ? promote_node(work, wanted) : lifted;
     }
+    ovnha_progress_step("Waiting for Pacemaker to promote a node");
     if (await_role(work, NULL, active)) {
-        ovnha_cli_tell(work, "%s is the active", active);
+        ovnha_cli_tell(work, "%s is the active node", active);
         return EXIT_OK;
     }
-    ovnha_cli_complain(work, "nobody is promoted; see whom it waits for: ovnha status");
+    ovnha_cli_complain(work,
+                       "no node has been promoted: run 'ovnha status' for the cause");
     return ovnha_cli_interrupted() ? EXIT_UNKNOWN : EXIT_CRITICAL;
 }
 

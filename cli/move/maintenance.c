@@ -8,6 +8,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cli/base/progress.h"
 #include "mover.h"
 
 #define LOOK_MS 300
@@ -32,6 +33,7 @@ static bool await_stop(struct ovnha_cli_work *work, const char *node)
 {
     bool done;
 
+    ovnha_progress_step("Waiting for the resources on %s to stop", node);
     do {
         struct ovnha_cli_cluster now = {0};
 
@@ -53,17 +55,17 @@ static int leave(struct ovnha_cli_work *work, const char *node, int code)
     if (set != EXIT_OK) {
         return set;
     }
-    ovnha_cli_tell(work, "%s is in standby: Pacemaker stops what runs there", node);
+    ovnha_cli_tell(work, "%s is in standby: Pacemaker is stopping its resources", node);
     if (!await_stop(work, node)) {
         ovnha_cli_complain(work,
-                           "%s is in standby, but something still runs there (crm_mon "
-                           "-1); to go back: ovnha maintenance off %s",
+                           "%s is in standby, but resources are still running on it: "
+                           "check 'crm_mon -1', or undo with 'ovnha unstandby %s'",
                            node, node);
         return ovnha_cli_interrupted() ? EXIT_UNKNOWN : EXIT_WARNING;
     }
     ovnha_cli_tell(work,
-                   "nothing of Pacemaker's runs on %s any more; to bring it back: ovnha "
-                   "maintenance off %s",
+                   "all resources on %s have stopped; to return the node to service: "
+                   "ovnha unstandby %s",
                    node, node);
     return code;
 }
@@ -77,11 +79,13 @@ static int hand_over(struct ovnha_cli_work *work, const struct ovnha_cli_cluster
     if (preflight.to[0]) {
         return ovnha_cli_move(work, cluster, preflight.to);
     }
-    ovnha_cli_tell(work, "nobody takes the role over (--force)");
+    ovnha_cli_tell(
+        work, "no node can take over the active role; continuing because of --force");
     return EXIT_WARNING;
 }
 
-static const char no_node[] = "the cluster has no node '%s' (crm_mon -1)";
+static const char no_node[] =
+    "the cluster has no node '%s': 'crm_mon -1' lists the nodes";
 
 static int turn_on(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *cluster,
                    const char *name)
@@ -94,7 +98,7 @@ static int turn_on(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *
         return ovnha_cli_complain(work, no_node, name);
     }
     if (node->standby) {
-        ovnha_cli_tell(work, "%s is in standby already", node->name);
+        ovnha_cli_tell(work, "%s is already in standby", node->name);
         return EXIT_OK;
     }
     ovnha_cli_preflight_leave(cluster, node->name, &findings);
@@ -104,8 +108,9 @@ static int turn_on(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *
         return ovnha_severities[findings.worst].code;
     }
     if (!fine && !work->cli->force) {
-        return ovnha_cli_complain(work,
-                                  "not done: see what is refused above, or --force");
+        return ovnha_cli_complain(
+            work,
+            "not done: the preliminary checks failed; fix the errors or use --force");
     }
     if (fine && !ovnha_cli_accepts(work, &findings)) {
         return EXIT_CRITICAL;
@@ -114,7 +119,7 @@ static int turn_on(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *
         code = hand_over(work, cluster);
     }
     if (ovnha_cli_interrupted()) {
-        ovnha_cli_tell(work, "%s was not put into standby", node->name);
+        ovnha_cli_tell(work, "interrupted: %s was not put in standby", node->name);
         return EXIT_UNKNOWN;
     }
     return code == EXIT_OK || code == EXIT_WARNING ? leave(work, node->name, code) : code;
@@ -131,7 +136,7 @@ static int turn_off(struct ovnha_cli_work *work, const struct ovnha_cli_cluster 
     }
     if (work->cli->dry_run) {
         ovnha_cli_tell(work, "%s is %s", node->name,
-                       node->standby ? "in standby, and would come back"
+                       node->standby ? "in standby and would return to service"
                                      : "not in standby");
         return EXIT_OK;
     }
@@ -140,13 +145,14 @@ static int turn_off(struct ovnha_cli_work *work, const struct ovnha_cli_cluster 
     if (set != EXIT_OK) {
         return set;
     }
-    ovnha_cli_tell(work, "%s is not in standby any more", node->name);
+    ovnha_cli_tell(work, "%s is no longer in standby", node->name);
     if (!node->online) {
-        ovnha_cli_complain(work, "%s is not in the cluster: start it", node->name);
+        ovnha_cli_complain(work, "%s is offline: start the cluster services on that node",
+                           node->name);
         return EXIT_WARNING;
     }
     if (!ovnha_cli_await_sync(work, NULL, &node->name, 1, why)) {
-        ovnha_cli_complain(work, "%s (ovnha status, on %s)", why, node->name);
+        ovnha_cli_complain(work, "%s: run 'ovnha status' on %s", why, node->name);
         return ovnha_cli_interrupted() ? EXIT_UNKNOWN : EXIT_WARNING;
     }
     ovnha_cli_tell(work, "%s is in sync", node->name);

@@ -137,7 +137,7 @@ static bool followers_are_there(const struct ovnha_cli_cluster *before,
             if (strcmp(before->resource[b].id, one->id) == 0 &&
                 before->resource[b].n_on > 0 &&
                 (one->n_on != 1 || strcmp(one->on[0], to) != 0)) {
-                snprintf(why, 300, "%s is not on %s yet", one->id, to);
+                snprintf(why, 300, "%s is not running on %s yet", one->id, to);
                 return false;
             }
         }
@@ -175,9 +175,9 @@ static bool would_stay(const struct ovnha_cli_cluster *now,
 
         if (ovnha_cli_role_runs(node->role) &&
             ovnha_cli_score(node->score) > ovnha_cli_score(target->score)) {
-            snprintf(why, 300, "%s has the score %s still, and %s %s", node->name,
-                     node->score, target->name,
-                     target->score[0] ? target->score : "none");
+            snprintf(why, 300, "%s still has a higher promotion score (%s) than %s (%s)",
+                     node->name, node->score, target->name,
+                     target->score[0] ? target->score : "not set");
             return false;
         }
     }
@@ -253,8 +253,8 @@ static void node_events(const struct ovnha_cli_node *earlier,
     static const char *const roles[] = {[OVNHA_CLI_NOTHING] = "off",
                                         [OVNHA_CLI_STOPPED] = "stopped",
                                         [OVNHA_CLI_STARTED] = "started",
-                                        [OVNHA_CLI_UNPROMOTED] = "a backup",
-                                        [OVNHA_CLI_PROMOTED] = "the active"};
+                                        [OVNHA_CLI_UNPROMOTED] = "a replica",
+                                        [OVNHA_CLI_PROMOTED] = "the active node"};
 
     if (earlier->online != now->online) {
         say(to, "%s %s the cluster", now->name, now->online ? "has joined" : "has left");
@@ -294,7 +294,7 @@ void ovnha_cli_move_events(const struct ovnha_cli_cluster *earlier,
 
             if (strcmp(one->id, was->id) == 0 &&
                 strcmp(was->n_on ? was->on[0] : "", is) != 0) {
-                say(to, is[0] ? "%s is on %s" : "%s is stopped", one->id, is);
+                say(to, is[0] ? "%s is running on %s" : "%s is stopped", one->id, is);
             }
         }
     }

@@ -17,6 +17,7 @@
 #include <ovnha/spawn.h>
 
 #include "agent/base/child.h"
+#include "cli/base/progress.h"
 #include "cli/base/stamp.h"
 #include "cli/view/judge.h"
 #include "cli/view/vip.h"
@@ -84,7 +85,8 @@ static enum ovnha_result add_constraint(struct ovnha_cli_work *work,
                         (ovnha_cli_move_bars_others(cluster, to) ? BARRED_MS : LIFETIME_MS),
                     until);
     if (!ovnha_cli_move_xml(cluster, ids, to, until, xml)) {
-        return ovnha_fail(err, OVNHA_ERR_INVALID, "no constraint can be made for %s", to);
+        return ovnha_fail(err, OVNHA_ERR_INVALID,
+                          "cannot build a location constraint for node '%s'", to);
     }
     return ovnha_cli_pacemaker(work, argv, err);
 }
@@ -114,7 +116,7 @@ static bool start_guard(struct guard *guard, struct ovnha_err *err)
     int fds[2];
 
     if (pipe2(fds, O_CLOEXEC) != 0) {
-        return ovnha_fail(err, OVNHA_ERR_SYSTEM, "no pipe") == OVNHA_OK;
+        return ovnha_fail(err, OVNHA_ERR_SYSTEM, "cannot create a pipe") == OVNHA_OK;
     }
     fflush(NULL);
     guard->pid = fork();
@@ -125,7 +127,8 @@ static bool start_guard(struct guard *guard, struct ovnha_err *err)
     close(fds[0]);
     guard->fd = fds[1];
     return guard->pid > 0 ||
-           ovnha_fail(err, OVNHA_ERR_SYSTEM, "no process can be started") == OVNHA_OK;
+           ovnha_fail(err, OVNHA_ERR_SYSTEM,
+                      "cannot start the process that removes the constraint") == OVNHA_OK;
 }
 
 /* `removed`: the constraint is; otherwise the guard goes on trying, and nobody waits.  It
@@ -163,12 +166,14 @@ static enum ovnha_cli_move_state watch_move(struct ovnha_cli_work *work,
     enum ovnha_cli_move_state state = OVNHA_CLI_MOVING;
     struct ovnha_cli_cluster earlier = {0}, now = {0};
 
-    snprintf(why, 300, "nothing is known yet");
+    snprintf(why, 300, "the cluster status has not been read yet");
+    ovnha_progress_step("Switching over to %s", to);
     while (state == OVNHA_CLI_MOVING && ovnha_cli_pause(work, LOOK_MS)) {
         if (ovnha_cli_glance(work, &now)) {
             ovnha_cli_move_events(earlier.documents ? &earlier : before, &now,
                                   ovnha_cli_tell, work);
             state = ovnha_cli_move_judge(before, &now, to, why);
+            ovnha_progress_step("Switching over to %s%s%s", to, why[0] ? ": " : "", why);
             ovnha_cli_cluster_free(&earlier);
             earlier = now;
         } else {
@@ -194,6 +199,7 @@ static void begin_clients(struct ovnha_cli_work *work,
 {
     const unsigned served = ovnha_cli_databases(cluster->db);
 
+    ovnha_progress_step("Starting the outage measurement");
     clients->n = 0;
     if (!ovnha_cli_cluster_promoted(cluster)) {
         return; /* nobody can write before: what lasts is no outage of this move */
@@ -209,7 +215,7 @@ static void begin_clients(struct ovnha_cli_work *work,
                                    &err)) {
             clients->n++;
         } else {
-            ovnha_cli_tell(work, "the outage of %s is not measured: %s", database->schema,
+            ovnha_cli_tell(work, "cannot measure the outage of %s: %s", database->schema,
                            err.text);
         }
     }
@@ -223,7 +229,7 @@ static bool report_client(struct ovnha_cli_work *work,
     const char *schema = outage->database->schema;
 
     if (result->longest_ms < 0) {
-        ovnha_cli_tell(work, "the outage of %s is not measured: no writes succeed at %s",
+        ovnha_cli_tell(work, "cannot measure the outage of %s: test writes to %s fail",
                        schema, outage->method);
         return true;
     }
@@ -239,11 +245,11 @@ static bool report_client(struct ovnha_cli_work *work,
                                             : json_null());
     }
     if (!result->at_last) {
-        ovnha_cli_complain(work, "%s: clients cannot write at %s yet", schema,
+        ovnha_cli_complain(work, "%s does not accept writes at %s yet", schema,
                            outage->method);
         return false;
     }
-    ovnha_cli_tell(work, "outage of %s: %ld ms without a write at %s", schema,
+    ovnha_cli_tell(work, "outage of %s: %ld ms between successful writes to %s", schema,
                    result->longest_ms, outage->method);
     return true;
 }
@@ -254,12 +260,13 @@ static bool end_clients(struct ovnha_cli_work *work, struct clients *clients,
     const int stop_fd = ovnha_cli_work_limit(work).stop_fd;
     bool fine = true;
 
+    ovnha_progress_step("Finishing the outage measurement");
     for (size_t i = 0; i < clients->n; i++) {
         struct ovnha_cli_outage_result result;
 
         ovnha_cli_outage_end(&clients->outage[i], patience_ms, stop_fd, &result);
         if (result.stopped) {
-            ovnha_cli_tell(work, "the outage of %s is not known: interrupted",
+            ovnha_cli_tell(work, "cannot measure the outage of %s: interrupted",
                            clients->outage[i].database->schema);
         } else {
             fine = report_client(work, &clients->outage[i], &result) && fine;
@@ -281,7 +288,8 @@ static bool is_in_sync(const struct ovnha_cli_cluster *cluster, const char *acti
         return true; /* not guarded: nothing says who is */
     }
     if (active && strcmp(record->active, active) != 0) {
-        snprintf(why, 300, "the record does not say yet that %s is the active", active);
+        snprintf(why, 300,
+                 "the replication state does not list %s as the active node yet", active);
         return false;
     }
     for (size_t i = 0; i < n; i++) {
@@ -306,8 +314,9 @@ bool ovnha_cli_await_sync(struct ovnha_cli_work *work, const char *active,
     bool done = false;
 
     snprintf(why, 300, "%s",
-             ovnha_cli_pause(work, 0) ? "Pacemaker does not answer"
-                                      : "nobody has looked whether all are in sync");
+             ovnha_cli_pause(work, 0) ? "Pacemaker is not responding"
+                                      : "the replication state has not been checked");
+    ovnha_progress_step("Waiting for replication");
     do {
         if (ovnha_cli_glance(work, &now)) {
             const struct ovnha_cli_node *promoted = ovnha_cli_cluster_promoted(&now);
@@ -317,9 +326,12 @@ bool ovnha_cli_await_sync(struct ovnha_cli_work *work, const char *active,
             } else if (strcmp(ovnha_cli_cluster_state(now.dc, ovnha_cli_work_limit(work),
                                                       now.state),
                               "S_IDLE") != 0) {
-                snprintf(why, 300, "Pacemaker is at work");
+                snprintf(why, 300, "a Pacemaker transition is in progress");
             } else {
                 done = is_in_sync(&now, active, nodes, n, why);
+            }
+            if (!done) {
+                ovnha_progress_step("Waiting for replication: %s", why);
             }
         }
         ovnha_cli_cluster_free(&now);
@@ -331,9 +343,9 @@ bool ovnha_cli_await_sync(struct ovnha_cli_work *work, const char *active,
 static const char *cause(enum ovnha_cli_move_state state)
 {
     if (ovnha_cli_interrupted()) {
-        return "interrupted";
+        return "was interrupted";
     }
-    return state == OVNHA_CLI_STRAYED ? "it failed" : "the time is over (--timeout)";
+    return state == OVNHA_CLI_STRAYED ? "failed" : "timed out (--timeout)";
 }
 
 /* Who was in sync and up before is to be so again. */
@@ -353,13 +365,14 @@ static bool await_others(struct ovnha_cli_work *work,
         }
     }
     if (!ovnha_cli_await_sync(work, to, nodes, n, why)) {
-        ovnha_cli_complain(work, "the role is on %s, but %s: %s; see: ovnha status", to,
-                           cause(OVNHA_CLI_MOVING), why);
+        ovnha_cli_complain(
+            work, "%s was promoted, but the final check %s: %s; run 'ovnha status'", to,
+            cause(OVNHA_CLI_MOVING), why);
         return false;
     }
     ovnha_cli_tell(work,
-                   "%s is the active by the record, all that were in sync are, "
-                   "Pacemaker is idle",
+                   "%s is the active node, the nodes that were in sync are in sync "
+                   "again, and Pacemaker is idle",
                    to);
     return true;
 }
@@ -380,6 +393,7 @@ static bool check_northd(struct ovnha_cli_work *work,
         strncmp(method, "tcp:", 4) != 0) {
         return true;
     }
+    ovnha_progress_step("Checking that ovn-northd is active");
     enum ovnha_result result = ovnha_ovsdb_open(method, deadline, &sb, &err);
 
     while (result == OVNHA_OK && is_free) {
@@ -391,12 +405,13 @@ static bool check_northd(struct ovnha_cli_work *work,
     }
     ovnha_ovsdb_close(sb);
     if (result == OVNHA_OK && is_free) {
-        ovnha_cli_complain(work, "no ovn-northd works: nobody has its lock (see: crm_mon "
-                                 "-1, and ovn-northd's log)");
+        ovnha_cli_complain(work, "no ovn-northd is active (the Southbound lock is free): "
+                                 "check 'crm_mon -1' and the ovn-northd log");
         return false;
     }
-    ovnha_cli_tell(work, result == OVNHA_OK ? "ovn-northd is active"
-                                            : "not known whether ovn-northd is active");
+    ovnha_cli_tell(work, result == OVNHA_OK
+                             ? "ovn-northd is active"
+                             : "cannot determine whether ovn-northd is active");
     return true;
 }
 
@@ -413,13 +428,14 @@ static int report_failure(struct ovnha_cli_work *work, enum ovnha_cli_move_state
     const struct ovnha_cli_node *promoted =
         known ? ovnha_cli_cluster_promoted(&now) : NULL;
 
-    ovnha_cli_complain(work,
-                       "the role is not on %s: %s: %s; the active is %s now, and "
-                       "Pacemaker may still be at work (crm_mon -1; crm_resource --wait)",
-                       to, cause(state), why[0] ? why : "nothing is known",
-                       promoted ? promoted->name
-                       : known  ? "nobody"
-                                : "not known");
+    ovnha_cli_complain(
+        work,
+        "the switchover to %s %s: %s; active node: %s; a Pacemaker transition may still "
+        "be in progress (crm_mon -1; crm_resource --wait)",
+        to, cause(state), why[0] ? why : "no details are available",
+        promoted ? promoted->name
+        : known  ? "none"
+                 : "unknown");
     ovnha_cli_cluster_free(&now);
     return ovnha_cli_interrupted() ? EXIT_UNKNOWN : EXIT_CRITICAL;
 }
@@ -443,7 +459,8 @@ static int report_refusal(struct ovnha_cli_work *work, const struct guard *guard
     if (other && strcmp(other->rule, guard->ids.rule) != 0) {
         refuse_for(work, other);
     } else {
-        ovnha_cli_complain(work, "not done: Pacemaker was not told: %s", err->text);
+        ovnha_cli_complain(work, "not done: cannot create the location constraint: %s",
+                           err->text);
     }
     ovnha_cli_cluster_free(&now);
     return result == OVNHA_ERR_TIMEOUT ? EXIT_UNKNOWN : EXIT_CRITICAL;
@@ -467,8 +484,8 @@ static bool remove_at_last(struct ovnha_cli_work *work, struct guard *guard)
     }
     if (!removed) {
         ovnha_cli_complain(work,
-                           "constraint %s is not removed yet, and process %d goes on "
-                           "trying; it ends by itself, too: %s",
+                           "cannot remove the temporary constraint %s; process %d keeps "
+                           "trying, and the constraint also expires automatically: %s",
                            ids->constraint, (int)guard->pid, err.text);
     }
     end_guard(guard, removed);
@@ -486,17 +503,18 @@ static int move_guarded(struct ovnha_cli_work *work,
     enum ovnha_cli_move_state state = OVNHA_CLI_MOVING;
 
     begin_clients(work, cluster, &clients);
-    ovnha_cli_tell(work, "Pacemaker is told to promote %s (constraint %s)", to,
+    ovnha_cli_tell(work, "requesting the promotion of %s (constraint %s)", to,
                    guard->ids.constraint);
     const enum ovnha_result result = add_constraint(work, cluster, to, &guard->ids, &err);
 
     if (result == OVNHA_OK) {
         state = watch_move(work, cluster, to, why);
     }
+    ovnha_progress_step("Removing constraint %s", guard->ids.constraint);
     const bool removed = remove_at_last(work, guard);
 
     if (removed && result == OVNHA_OK) {
-        ovnha_cli_tell(work, "constraint %s is removed", guard->ids.constraint);
+        ovnha_cli_tell(work, "removed constraint %s", guard->ids.constraint);
     }
     if (state != OVNHA_CLI_MOVED) {
         end_clients(work, &clients, 0);
@@ -529,19 +547,21 @@ static bool make_way(struct ovnha_cli_work *work, const struct ovnha_cli_cluster
     if (!remove_constraint(other->id, other->rule, ovnha_cli_work_limit(work).deadline,
                            &err)) {
         ovnha_cli_complain(work,
-                           "not done: constraint %s, left by another move, cannot be "
-                           "removed: %s",
+                           "not done: cannot remove the expired constraint %s of an "
+                           "earlier switchover: %s",
                            other->id, err.text);
         return false;
     }
-    ovnha_cli_tell(work, "constraint %s, left by another move, is removed", other->id);
+    ovnha_cli_tell(work, "removed the expired constraint %s of an earlier switchover",
+                   other->id);
     return true;
 }
 
 int ovnha_cli_move(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *cluster,
                    const char *to)
 {
-    struct ovnha_err err = {"the resource has no usable name"};
+    struct ovnha_err err = {
+        "the resource name or host name cannot be used in a constraint ID"};
     struct utsname host;
     char who[sizeof host.nodename + 20];
     struct guard guard;

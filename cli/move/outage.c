@@ -116,7 +116,7 @@ static enum ovnha_result attempt_tls(struct client *c, struct ovnha_err *err)
         &spawn, &text, 65536, ovnha_deadline_after(ovnha_now(), TLS_MS), err);
 
     if (result == OVNHA_OK && strncmp(text, "[{}]", 4) != 0) {
-        result = ovnha_fail(err, OVNHA_ERR_REFUSED, "the server answers %.*s",
+        result = ovnha_fail(err, OVNHA_ERR_REFUSED, "the server replied %.*s",
                             (int)strcspn(text, "\n"), text);
     }
     free(text);
@@ -151,13 +151,13 @@ static enum ovnha_result use_files(struct client *c, const struct ovnha_tls_file
 
     if (!tls->privkey) {
         return ovnha_fail(err, OVNHA_ERR_MISSING,
-                          "%s needs a certificate, and neither the parameters nor the "
-                          "SSL table name one",
+                          "%s requires a certificate, but neither the resource "
+                          "parameters nor the SSL table specify one",
                           c->outage->method);
     }
     for (size_t i = 0; i < 3; i++) {
         if (access(files[i], R_OK) != 0) {
-            return ovnha_fail_errno(err, errno, "%s needs %s, which cannot be read",
+            return ovnha_fail_errno(err, errno, "%s requires %s, which cannot be read",
                                     c->outage->method, files[i]);
         }
         snprintf(c->tls[i], sizeof c->tls[i], "%s%s", options[i], files[i]);
@@ -176,7 +176,7 @@ static enum ovnha_result find_access(struct client *c,
     enum ovnha_result result = OVNHA_OK;
 
     if (!ovnha_cli_client_method(cluster, outage->database, outage->method)) {
-        return ovnha_fail(err, OVNHA_ERR_MISSING, "no address is known");
+        return ovnha_fail(err, OVNHA_ERR_MISSING, "the virtual IP is unknown");
     }
     ovnha_cli_params(cluster, &params);
     ovnha_params_serve(&params, 1U << (outage->database - ovnha_databases));
@@ -207,7 +207,7 @@ static enum ovnha_result attempt_first(struct client *c, struct ovnha_err *err)
         }
         poll(NULL, 0, PAUSE_MS);
     }
-    return ovnha_fail(err, OVNHA_ERR_REFUSED, "a test write at %s fails: %s",
+    return ovnha_fail(err, OVNHA_ERR_REFUSED, "a test write to %s failed: %s",
                       c->outage->method, why.text);
 }
 

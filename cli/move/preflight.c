@@ -29,11 +29,12 @@ static void check_cluster(const struct ovnha_cli_cluster *cluster,
     if (strcmp(cluster->state, "S_IDLE") == 0) {
         ovnha_say(f, OVNHA_FINE, "Pacemaker is idle");
     } else if (!cluster->state[0]) {
-        ovnha_say(f, OVNHA_WARNING, "not known whether Pacemaker is idle");
+        ovnha_say(f, OVNHA_WARNING, "cannot determine whether Pacemaker is idle");
         ovnha_advise(f, "crmadmin -S %s", cluster->dc);
     } else {
-        ovnha_say(f, OVNHA_CRITICAL, "Pacemaker is at work (%s)", cluster->state);
-        ovnha_advise(f, "wait for it: crm_resource --wait");
+        ovnha_say(f, OVNHA_CRITICAL, "a Pacemaker transition is in progress (%s)",
+                  cluster->state);
+        ovnha_advise(f, "wait for the transition to finish: crm_resource --wait");
     }
     for (size_t i = 0; i < cluster->n_nodes; i++) {
         const struct ovnha_cli_node *node = &cluster->node[i];
@@ -96,8 +97,8 @@ static const struct ovnha_cli_node *find_active(const struct ovnha_cli_cluster *
     if (active) {
         (void)ovnha_find_unmanaged(f, OVNHA_CRITICAL, cluster, active);
     } else if (!ovnha_find_several_promoted(f, cluster)) {
-        ovnha_say(f, OVNHA_CRITICAL, "nobody is promoted: there is nothing to move");
-        ovnha_advise(f, "see why: ovnha status");
+        ovnha_say(f, OVNHA_CRITICAL, "there is no active node to switch over from");
+        ovnha_advise(f, "find the cause: ovnha status");
     }
     return active;
 }
@@ -120,7 +121,7 @@ void ovnha_cli_preflight(const struct ovnha_cli_cluster *cluster, const char *wa
             snprintf(names + length, sizeof names - length, " %s", cluster->node[i].name);
         }
         ovnha_say(f, OVNHA_CRITICAL, "the cluster has no node '%s'", wanted);
-        ovnha_advise(f, "one of:%s", names);
+        ovnha_advise(f, "specify one of:%s", names);
     }
     const struct ovnha_cli_node *active = find_active(cluster, f);
 
@@ -132,8 +133,7 @@ void ovnha_cli_preflight(const struct ovnha_cli_cluster *cluster, const char *wa
             ovnha_cli_preflight_target(cluster, target, f);
         }
     } else if (!wanted && active) {
-        preflight->to =
-            choose(cluster, active->name, "no other node can take the role", f);
+        preflight->to = choose(cluster, active->name, "no other node can be promoted", f);
     }
 }
 
@@ -154,7 +154,8 @@ void ovnha_cli_preflight_leave(const struct ovnha_cli_cluster *cluster, const ch
         if (leaving && leaving->role == OVNHA_CLI_PROMOTED) {
             (void)find_active(cluster, f);
         }
-        snprintf(complaint, sizeof complaint, "without %s nobody could serve", node);
+        snprintf(complaint, sizeof complaint, "no node other than %s can serve clients",
+                 node);
         server = choose(cluster, node, complaint, f);
     }
     for (size_t i = 0; i < cluster->n_nodes; i++) {
@@ -165,7 +166,7 @@ void ovnha_cli_preflight_leave(const struct ovnha_cli_cluster *cluster, const ch
     }
     if (server[0]) {
         ovnha_say(f, OVNHA_FINE,
-                  "%s can serve without %s; copies in sync without it: %zu", server, node,
-                  left);
+                  "%s can serve clients without %s; remaining nodes in sync: %zu", server,
+                  node, left);
     }
 }

@@ -20,20 +20,22 @@ static void check_copy(const struct ovnha_cli_cluster *cluster,
     struct ovnha_stamp ends;
 
     if (!ovnha_record_exists(record)) {
-        ovnha_say(f, OVNHA_WARNING,
-                  "there is no record (%s): not known whether %s has everything",
-                  strcmp(cluster->db->top_kind, "bundle") == 0 ? "a bundle" : "guard=no",
-                  node->name);
-        ovnha_advise(f, "see whether it follows: ovnha status, on %s", node->name);
+        ovnha_say(
+            f, OVNHA_WARNING,
+            "there is no replication state (%s): cannot determine whether %s is in sync",
+            strcmp(cluster->db->top_kind, "bundle") == 0 ? "the resource is a bundle"
+                                                         : "guard=no",
+            node->name);
+        ovnha_advise(f, "check replication: run 'ovnha status' on %s", node->name);
     } else if (!ovnha_find_not_in_sync(f, OVNHA_CRITICAL, record, node->name, "")) {
         ovnha_say(f, OVNHA_FINE, "%s is in sync (generation %.8s, number %llu)",
                   node->name, record->generation.uuid,
                   (unsigned long long)record->generation.counter);
     }
     if (ovnha_cli_score(node->score) <= 0) {
-        ovnha_say(f, OVNHA_CRITICAL, "%s must not be promoted: its score is %s",
+        ovnha_say(f, OVNHA_CRITICAL, "%s cannot be promoted: its promotion score is %s",
                   node->name, node->score[0] ? node->score : "not set");
-        ovnha_advise(f, "see why: ovnha status, on %s", node->name);
+        ovnha_advise(f, "find the cause: run 'ovnha status' on %s", node->name);
     }
     /* A failover goes there all the same; a move can wait until there is a new one. */
     if (ovnha_stamp_read(node->certificate_ends, (time_t)(cluster->now / 1000), &ends)) {
@@ -66,7 +68,8 @@ static void check_follower(const struct ovnha_cli_cluster *cluster,
     if (follower->blocked) {
         ovnha_find_blocked(f, "", follower->id);
     } else if (!follower->managed) {
-        ovnha_say(f, OVNHA_CRITICAL, "%s is not managed: it would not follow the role",
+        ovnha_say(f, OVNHA_CRITICAL,
+                  "%s is unmanaged and would not move with the active role",
                   follower->id);
         ovnha_by_remedy(f, "", OVNHA_MANAGE, follower->id);
     }
@@ -129,13 +132,13 @@ void ovnha_cli_preflight_target(const struct ovnha_cli_cluster *cluster,
         return;
     }
     if (node->shutdown) {
-        ovnha_say(f, OVNHA_CRITICAL, "%s is leaving the cluster", node->name);
-        ovnha_advise(f, "wait (crm_mon -1)");
+        ovnha_say(f, OVNHA_CRITICAL, "%s is shutting down", node->name);
+        ovnha_advise(f, "wait until the node has rejoined the cluster: crm_mon -1");
     }
     if (node->role == OVNHA_CLI_STOPPED || node->role == OVNHA_CLI_NOTHING) {
         ovnha_find_stopped(f, OVNHA_CRITICAL, node->name, cluster->db->id);
     } else if (node->role == OVNHA_CLI_STARTED) {
-        ovnha_say(f, OVNHA_CRITICAL, "the resource has no promoted role");
+        ovnha_say(f, OVNHA_CRITICAL, "the resource is not a promotable clone");
         ovnha_advise(f, "ovnha doctor");
     } else {
         check_copy(cluster, node, f);

@@ -14,6 +14,7 @@
 #include <ovnha/spawn.h>
 
 #include "agent/host/reinit.h"
+#include "cli/base/progress.h"
 #include "cli/base/stamp.h"
 #include "cli/base/verify_session.h"
 #include "mover.h"
@@ -45,6 +46,7 @@ static void check_files(const struct reinit *reinit, struct ovnha_verify_session
     json_t *answers;
     struct ovnha_err err;
 
+    ovnha_progress_step("Checking the database files on %s", active);
     (void)!ovnha_verify_session_step(
         session, json_pack("{s:s,s:[s]}", "op", "files", "nodes", active), &answers,
         ovnha_cli_work_limit(reinit->work).deadline, &err);
@@ -93,6 +95,7 @@ static void lift_ban(const struct reinit *reinit)
     const char *const argv[] = {"cibadmin",   "--delete", "--scope", "constraints",
                                 "--xml-text", xml,        NULL};
 
+    ovnha_progress_step("Removing constraint %s", reinit->ban);
     snprintf(xml, sizeof xml, "<rsc_location id=\"%s\"/>", reinit->ban);
     if (!undo(argv)) {
         ovnha_cli_tell(reinit->work,
@@ -144,8 +147,8 @@ static void cancel_request(const struct reinit *reinit)
 
     if (!undo(argv)) {
         ovnha_cli_tell(reinit->work,
-                       "cannot delete the node attribute %s: the next start on %s will "
-                       "reinitialize it",
+                       "cannot delete the node attribute %s: %s will be reinitialized at "
+                       "its next start",
                        reinit->request, reinit->node);
     }
 }
@@ -194,7 +197,7 @@ static const char *why_not_ready(const struct reinit *reinit,
 
     if (!node || node->pending_op[0] ||
         (node->role != OVNHA_CLI_NOTHING && node->role != OVNHA_CLI_STOPPED)) {
-        return "the resource has not stopped there";
+        return "the resource has not stopped on the node";
     }
     return ovnha_reinit_objection(reinit->node, active ? active->name : "",
                                   ovnha_record_exists(&now->record) ? &now->record
@@ -204,8 +207,9 @@ static const char *why_not_ready(const struct reinit *reinit,
 static int await_stop(const struct reinit *reinit)
 {
     const ovnha_msec ban_ends = ovnha_deadline_after(ovnha_now(), BAN_MS - CLEANUP_MS);
-    const char *why = "Pacemaker does not answer";
+    const char *why = "Pacemaker is not responding";
 
+    ovnha_progress_step("Waiting for the resource to stop on %s", reinit->node);
     do {
         struct ovnha_cli_cluster now;
 
@@ -230,7 +234,8 @@ static bool has_started(const struct reinit *reinit, char why[OVNHA_ERR_SIZE])
         if (node && ovnha_cli_role_runs(node->role) && !node->pending_op[0]) {
             started = true;
             snprintf(why, OVNHA_ERR_SIZE,
-                     "its agent ignored the request: upgrade ovnha on that node");
+                     "the node's resource agent ignored the request: upgrade ovnha on "
+                     "that node");
         }
         for (size_t i = 0; i < now.n_failures; i++) {
             const struct ovnha_cli_failure *failure = &now.failure[i];
@@ -277,9 +282,10 @@ static int await_start(const struct reinit *reinit)
 {
     /* The result and the cleanup reach the CIB a moment after they happen. */
     enum { LOOKS_AFTER_START = 10 };
-    char why[OVNHA_ERR_SIZE] = "the resource has not started there", *result;
+    char why[OVNHA_ERR_SIZE] = "the resource has not started on the node", *result;
     int n_started = 0;
 
+    ovnha_progress_step("Waiting for the resource to start on %s", reinit->node);
     while (!(result = read_result(reinit)) && n_started < LOOKS_AFTER_START &&
            ovnha_cli_pause(reinit->work, LOOK_MS)) {
         n_started = has_started(reinit, why) ? n_started + 1 : 0;
@@ -355,8 +361,8 @@ static int reinitialize(struct ovnha_cli_work *work,
     char question[NAME_SIZE];
 
     if (!node || strpbrk(name, "<>&\"")) {
-        return ovnha_cli_complain(work, "the cluster has no node '%s' (crm_mon -1)",
-                                  name);
+        return ovnha_cli_complain(
+            work, "the cluster has no node '%s': 'crm_mon -1' lists the nodes", name);
     }
     reinit.node = node->name;
     snprintf(reinit.ban, NAME_SIZE, "ovnha-reinit-%s-%s", resource, node->name);
@@ -371,7 +377,7 @@ static int reinitialize(struct ovnha_cli_work *work,
         return ovnha_severities[findings.worst].code;
     }
     if (!allowed) {
-        return ovnha_cli_complain(work, "not done: see what is refused above");
+        return ovnha_cli_complain(work, "not done: the preliminary checks failed");
     }
     snprintf(question, sizeof question, "Reinitialize %s?", node->name);
     return ovnha_cli_confirm(work, question) ? rebuild(&reinit, node) : EXIT_CRITICAL;

@@ -20,21 +20,21 @@ static bool check_active(const struct ovnha_cli_cluster *cluster,
 
     if (node->role == OVNHA_CLI_PROMOTED) {
         ovnha_say(f, OVNHA_CRITICAL, "%s is the active node", node->name);
-        ovnha_advise(f, "move the role first: ovnha switchover");
+        ovnha_advise(f, "move the active role first: ovnha switchover");
     } else if (!active || !active->online || active->unclean || active->failed ||
                active->pending_op[0] || active->score[0] == '-') {
-        ovnha_say(f, OVNHA_CRITICAL,
-                  "there is no healthy active node, so %s may have the only good copy",
-                  node->name);
+        ovnha_say(
+            f, OVNHA_CRITICAL,
+            "there is no healthy active node, so %s may have the only intact databases",
+            node->name);
         ovnha_advise(f, "restore service first: ovnha status");
     } else if (ovnha_record_exists(record) &&
                (strcmp(record->active, active->name) != 0 || record->attempt_node[0] ||
                 !is_in_sync(cluster, active->name))) {
-        ovnha_say(
-            f, OVNHA_CRITICAL,
-            "%s is promoted but is not the recorded active node, so %s may have the "
-            "only good copy",
-            active->name, node->name);
+        ovnha_say(f, OVNHA_CRITICAL,
+                  "%s is promoted but is not the active node in the replication state, "
+                  "so %s may have the only intact databases",
+                  active->name, node->name);
         ovnha_advise(f, "wait for the promotion to finish: ovnha status");
     } else {
         return true;
@@ -88,12 +88,13 @@ void ovnha_reinit_check_files(const struct ovnha_cli_cluster *cluster,
         ovnha_say(f, is_last ? OVNHA_CRITICAL : OVNHA_WARNING,
                   "the database files of the active node %s could not be checked",
                   active);
-        ovnha_advise(f, "run this as root on %s, after upgrading ovnha there if needed",
-                     active);
+        ovnha_advise(
+            f, "run this command as root on %s, after upgrading ovnha there if needed",
+            active);
         return;
     }
     if (!json_is_true(json_object_get(answer, "serving"))) {
-        ovnha_say(f, OVNHA_CRITICAL, "%s is promoted but does not serve", active);
+        ovnha_say(f, OVNHA_CRITICAL, "%s is promoted but is not serving clients", active);
         ovnha_advise(f, "restore service first: ovnha status");
     }
     json_object_foreach(databases, db, database)
@@ -101,9 +102,10 @@ void ovnha_reinit_check_files(const struct ovnha_cli_cluster *cluster,
         const char *problem = json_string_value(json_object_get(database, "problem"));
 
         if (problem) {
-            ovnha_say(f, OVNHA_CRITICAL,
-                      "%s may have the only good copy of %s: on the active node %s, %s",
-                      node->name, db, active, problem);
+            ovnha_say(
+                f, OVNHA_CRITICAL,
+                "%s may have the only intact %s database: on the active node %s, %s",
+                node->name, db, active, problem);
             ovnha_advise(f, "wait until that file is repaired, or: ovnha switchover");
         }
     }

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "cli/base/progress.h"
 #include "mover.h"
 
 static int go(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *cluster,
@@ -18,16 +19,17 @@ static int go(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *clust
         json_object_set_new(work->json, "from", json_string(preflight.from));
         json_object_set_new(work->json, "to", json_string(preflight.to));
     } else {
-        printf("%s: from %s to %s\n", resource,
-               preflight.from[0] ? preflight.from : "nobody",
-               preflight.to[0] ? preflight.to : "nobody");
+        ovnha_progress_hide();
+        printf("%s: switchover from %s to %s\n", resource,
+               preflight.from[0] ? preflight.from : "(none)",
+               preflight.to[0] ? preflight.to : "(none)");
     }
     ovnha_cli_tell_findings(work, &preflight.findings);
     if (work->cli->dry_run) {
         return ovnha_severities[preflight.findings.worst].code;
     }
     if (preflight.to[0] && strcmp(preflight.from, preflight.to) == 0) {
-        ovnha_cli_tell(work, "%s is the active already", preflight.to);
+        ovnha_cli_tell(work, "%s is already the active node", preflight.to);
         return EXIT_OK;
     }
     return ovnha_cli_accepts(work, &preflight.findings)

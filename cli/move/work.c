@@ -16,6 +16,7 @@
 #include <ovnha/spawn.h>
 #include <ovnha/text.h>
 
+#include "cli/base/progress.h"
 #include "move.h"
 
 #define WORK_MS (180 * 1000)
@@ -95,10 +96,13 @@ int ovnha_cli_work_on(const struct ovnha_cli *cli, const char *command,
     }
     setvbuf(stdout, NULL, _IOLBF, 0);
     catch_signals();
+    ovnha_progress_begin(cli);
+    ovnha_progress_step("Waiting for Pacemaker to become idle");
     if (ovnha_cli_look_when_idle(&work, &cluster)) {
         code = change(&work, &cluster, cli->n_operands ? cli->operand[0] : NULL);
     }
     ovnha_cli_cluster_free(&cluster);
+    ovnha_progress_hide();
     if (work.json) {
         json_object_set_new(work.json, "result", json_string(results[code]));
         ovnha_cli_json_print(stdout, work.json);
@@ -119,7 +123,9 @@ void ovnha_cli_tell(struct ovnha_cli_work *work, const char *format, ...)
         json_array_append_new(json_object_get(work->json, "events"),
                               json_pack("{s:f,s:s}", "at", at, "text", line));
     } else {
+        ovnha_progress_hide();
         printf("%6.1f s  %s\n", at, line);
+        ovnha_progress_resume();
     }
 }
 
@@ -131,7 +137,9 @@ int ovnha_cli_complain(struct ovnha_cli_work *work, const char *format, ...)
     va_start(args, format);
     vsnprintf(line, sizeof line, format, args);
     va_end(args);
+    ovnha_progress_hide();
     fprintf(stderr, "ovnha: %s\n", line);
+    ovnha_progress_resume();
     if (work->json) {
         json_object_set_new(work->json, "error", json_string(line));
     }
@@ -145,6 +153,13 @@ int ovnha_cli_complain(struct ovnha_cli_work *work, const char *format, ...)
 bool ovnha_cli_tell_findings(struct ovnha_cli_work *work,
                              const struct ovnha_findings *findings)
 {
+    /* JSON keeps the values of ovnha_severities[]. */
+    static const char *const labels[] = {[OVNHA_FINE] = "ok",
+                                         [OVNHA_WARNING] = "warning",
+                                         [OVNHA_CRITICAL] = "error",
+                                         [OVNHA_NOT_KNOWN] = "unknown"};
+
+    ovnha_progress_hide();
     for (size_t i = 0; i < findings->n; i++) {
         const struct ovnha_finding *one = &findings->finding[i];
         const char *level = ovnha_severities[one->severity].move;
@@ -156,7 +171,7 @@ bool ovnha_cli_tell_findings(struct ovnha_cli_work *work,
                                             one->text, "next", next.text));
             continue;
         }
-        printf("  %-8s %s\n", level, one->text);
+        printf("  %-8s %s\n", labels[one->severity], one->text);
         if (next.text[0]) {
             printf("           next: %s\n", next.text);
         }
@@ -175,12 +190,13 @@ bool ovnha_cli_confirm(struct ovnha_cli_work *work, const char *question)
         ovnha_cli_complain(work, "not done: %s Confirm with --yes.", question);
         return false;
     }
+    ovnha_progress_hide();
     printf("%s [y/N] ", question);
     fflush(stdout);
     if (fgets(answer, sizeof answer, stdin) && (*answer == 'y' || *answer == 'Y')) {
         return true;
     }
-    ovnha_cli_complain(work, "not done");
+    ovnha_cli_complain(work, "not done: not confirmed");
     return false;
 }
 
@@ -188,11 +204,11 @@ bool ovnha_cli_accepts(struct ovnha_cli_work *work,
                        const struct ovnha_findings *findings)
 {
     if (findings->worst == OVNHA_CRITICAL) {
-        ovnha_cli_complain(work, "not done: see what is refused above");
+        ovnha_cli_complain(work, "not done: the preliminary checks failed");
         return false;
     }
     return findings->worst == OVNHA_FINE ||
-           ovnha_cli_confirm(work, "Some of this is in doubt.  Go on?");
+           ovnha_cli_confirm(work, "The preliminary checks reported warnings. Continue?");
 }
 
 /*
@@ -206,6 +222,7 @@ enum ovnha_result ovnha_cli_pacemaker(struct ovnha_cli_work *work,
     const struct ovnha_spawn spawn = {.argv = argv, .stop_fd = limit.stop_fd};
     struct ovnha_spawn_result result;
 
+    ovnha_progress_step("Running %s", argv[0]);
     work->changed = true;
     return ovnha_spawn_run(&spawn, &result, limit.deadline, err);
 }
@@ -216,8 +233,9 @@ int ovnha_cli_tell_pacemaker(struct ovnha_cli_work *work, const char *const *arg
     const enum ovnha_result result = ovnha_cli_pacemaker(work, argv, &err);
 
     if (result == OVNHA_ERR_TIMEOUT) {
-        ovnha_cli_complain(work, "not known whether it is done (crm_mon -1): %s",
-                           err.text);
+        ovnha_cli_complain(
+            work, "the change may or may not have been made; check 'crm_mon -1': %s",
+            err.text);
         return EXIT_UNKNOWN;
     }
     return result == OVNHA_OK ? EXIT_OK
@@ -241,7 +259,7 @@ static bool look(struct ovnha_cli_work *work, struct ovnha_cli_cluster *cluster)
     }
     if (interrupted) {
         ovnha_cli_complain(work, "interrupted%s: %s",
-                           work->changed ? "" : ", and nothing is changed", err.text);
+                           work->changed ? "" : " before any change was made", err.text);
     } else {
         ovnha_cli_complain(work, "%s", err.text);
     }

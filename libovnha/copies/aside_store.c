@@ -40,7 +40,7 @@ static enum ovnha_result make_directory(const char *path, struct ovnha_err *err)
             *slash = '\0';
         }
         if (mkdir(part, slash ? 0755 : 0700) != 0 && errno != EEXIST) {
-            return ovnha_fail_errno(err, errno, "cannot make directory %s", part);
+            return ovnha_fail_errno(err, errno, "cannot create directory %s", part);
         }
         if (slash) {
             *slash = '/';
@@ -141,7 +141,7 @@ enum ovnha_result ovnha_aside_store_load(const char *directory,
     snprintf(path, sizeof path, "%s/%s", directory, PLACES_FILE);
     places = json_load_file(path, 0, NULL);
     if (!places && access(path, F_OK) == 0) {
-        return ovnha_fail(err, OVNHA_ERR_PROTOCOL, "%s is not JSON", path);
+        return ovnha_fail(err, OVNHA_ERR_PROTOCOL, "%s is not valid JSON", path);
     }
     json_array_foreach(places, i, one)
     {
@@ -495,7 +495,7 @@ static enum ovnha_result link_file(const struct ovnha_aside_list *list, const ch
         snprintf(path, sizeof path, "%s/%s", directory, name);
         ok = rename(fresh, path) == 0 && sync_directory(directory);
     }
-    return ok ? OVNHA_OK : ovnha_fail_errno(err, errno, "cannot set %s aside", file);
+    return ok ? OVNHA_OK : ovnha_fail_errno(err, errno, "cannot preserve %s", file);
 }
 
 enum ovnha_result ovnha_aside_take(const struct ovnha_aside_store *store,
@@ -506,7 +506,7 @@ enum ovnha_result ovnha_aside_take(const struct ovnha_aside_store *store,
     enum ovnha_result result;
 
     if (!list) {
-        return ovnha_fail(err, OVNHA_ERR_SYSTEM, "out of memory for a list");
+        return ovnha_fail(err, OVNHA_ERR_SYSTEM, "out of memory");
     }
     result = ovnha_aside_store_save(store, err);
     if (result == OVNHA_OK) {
@@ -516,9 +516,8 @@ enum ovnha_result ovnha_aside_take(const struct ovnha_aside_store *store,
         result = ovnha_aside_count(list, place->db) < OVNHA_ASIDE_MAX
                      ? link_file(list, place->file, mark, err)
                      : ovnha_fail(err, OVNHA_ERR_REFUSED,
-                                  "%s: %d copies are set aside that nobody salvaged, and "
-                                  "another would be overwritten: see 'ovnha salvage' on "
-                                  "this node",
+                                  "%s: the limit of %d unreviewed preserved databases is "
+                                  "reached: run 'ovnha salvage' on this node",
                                   place->db, OVNHA_ASIDE_MAX);
     }
     free(list);

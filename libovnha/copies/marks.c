@@ -59,7 +59,8 @@ enum ovnha_result ovnha_marks_read(const struct ovnha_database *database,
     memset(marks, 0, sizeof *marks);
     if (!json_is_array(json_object_get(json_array_get(results, 0), "rows"))) {
         return ovnha_fail(err, OVNHA_ERR_PROTOCOL,
-                          "%s: the answer to a select has no rows", database->schema);
+                          "%s: invalid reply to a select operation: 'rows' is missing",
+                          database->schema);
     }
     read_key(database, resource, "generation", "", results, marks->generation,
              OVNHA_UUID_SIZE);
@@ -221,7 +222,7 @@ enum ovnha_result ovnha_content_read(json_t *results, char content[OVNHA_CONTENT
 
         if (!json_is_array(rows)) {
             return ovnha_fail(err, OVNHA_ERR_PROTOCOL,
-                              "the answer to a select has no rows");
+                              "invalid reply to a select operation: 'rows' is missing");
         }
         for (size_t j = 0; j < json_array_size(rows); j++, n++) {
             json_t *uuid = json_object_get(json_array_get(rows, j), "_uuid");

@@ -335,7 +335,8 @@ static enum ovnha_result read_records(struct reader *r, struct ovnha_db_log *log
 
     while (result == OVNHA_OK && record.end < log->size) {
         if (ovnha_db_log_read_header(log, record.end, &record) != OVNHA_DB_LOG_OK) {
-            return ovnha_fail(err, OVNHA_ERR_PROTOCOL, "cannot read the record at %lld",
+            return ovnha_fail(err, OVNHA_ERR_PROTOCOL,
+                              "cannot read the record at offset %lld",
                               (long long)record.offset);
         }
         const struct ovnha_record_body body = {.fd = log->fd,

@@ -12,7 +12,7 @@ static const struct {
     const char *code, *text;
 } conflicts[] = {
     [SALVAGE_NO_CONFLICT] = {NULL, NULL},
-    [SALVAGE_CHANGED] = {"changed", "changed on the active since the failover"},
+    [SALVAGE_CHANGED] = {"changed", "changed on the active node since the failover"},
     [SALVAGE_UNCERTAIN] = {"uncertain",
                            "may have been replicated and changed afterwards"},
     [SALVAGE_RECREATED] = {"recreated", "the row was created again with other values"},

@@ -27,7 +27,9 @@ static enum ovnha_result read_file(void *aux, char *bytes, size_t size, size_t *
                                    struct ovnha_err *err)
 {
     *got = fread(bytes, 1, size, aux);
-    return ferror(aux) ? ovnha_fail_errno(err, errno, "cannot read") : OVNHA_OK;
+    return ferror(aux) ? ovnha_fail_errno(err, errno,
+                                          "cannot read the stored list of lost changes")
+                       : OVNHA_OK;
 }
 
 static void read_list(struct salvage *s, struct json_pull *pull)

@@ -33,7 +33,7 @@ enum ovnha_result ovnha_saved_copy_schema(const char *path, json_t **schema,
     fclose(file);
     return *schema ? OVNHA_OK
                    : ovnha_fail(err, OVNHA_ERR_PROTOCOL,
-                                "%s is no database file of a standalone server", path);
+                                "%s is not a standalone database file", path);
 }
 
 /* {TABLE: [ROW, ...]}, as read_present() does. */

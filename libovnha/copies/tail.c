@@ -121,11 +121,10 @@ enum ovnha_result ovnha_tail_read(const char *bytes, size_t n, const char *barri
     const char *at = found ? begin_of_record(bytes, found) : NULL;
 
     if (!at) {
-        return ovnha_fail(
-            err, OVNHA_ERR_PROTOCOL,
-            "the barrier's record is not in the last %zu bytes of the file: "
-            "it was compacted meanwhile, or too much was written",
-            n);
+        return ovnha_fail(err, OVNHA_ERR_PROTOCOL,
+                          "the barrier record is not in the last %zu bytes of the file: "
+                          "the file was compacted, or too much was written since",
+                          n);
     }
     json_t *record = next_record(&at, end);
     const char *own = json_string_value(json_object_get(record, "_comment"));
@@ -134,7 +133,7 @@ enum ovnha_result ovnha_tail_read(const char *bytes, size_t n, const char *barri
     json_decref(record);
     if (!is_barrier) {
         return ovnha_fail(err, OVNHA_ERR_PROTOCOL,
-                          "a record speaks of the barrier and is not its own");
+                          "the barrier ID appears in a record that is not the barrier");
     }
     json_t *touched = json_object();
     size_t total = 0;
@@ -150,7 +149,7 @@ enum ovnha_result ovnha_tail_read(const char *bytes, size_t n, const char *barri
     json_decref(touched);
     return total > OVNHA_TAIL_ROWS_MAX
                ? ovnha_fail(err, OVNHA_ERR_PROTOCOL,
-                            "more than %d rows came after the barrier",
+                            "more than %d rows changed after the barrier",
                             OVNHA_TAIL_ROWS_MAX)
                : ovnha_fail(err, OVNHA_ERR_PROTOCOL,
                             "a record after the barrier is damaged");
@@ -208,9 +207,10 @@ enum ovnha_result ovnha_tail_digest(json_t *rows, json_t *results,
             json_t *found = json_object_get(json_array_get(results, n++), "rows");
 
             if (!json_is_array(found)) {
-                return ovnha_fail(err, OVNHA_ERR_PROTOCOL,
-                                  "the answer to a select of %s in %s has no rows",
-                                  json_string_value(uuid), table);
+                return ovnha_fail(
+                    err, OVNHA_ERR_PROTOCOL,
+                    "invalid reply to a select of row %s in table %s: 'rows' is missing",
+                    json_string_value(uuid), table);
             }
             json_t *row = json_array_get(found, 0);
             char *text = row ? text_of(table, row) : NULL;
@@ -264,7 +264,8 @@ enum ovnha_result ovnha_tail_digest_all(json_t *schema, json_t *results,
 
         if (!json_is_array(rows)) {
             return ovnha_fail(err, OVNHA_ERR_PROTOCOL,
-                              "the answer to a select of all in %s has no rows", table);
+                              "invalid reply to a select of table %s: 'rows' is missing",
+                              table);
         }
         json_array_foreach(rows, at, row)
         {

@@ -191,7 +191,7 @@ def a_compacted_file_reverts_nothing_and_says_why(lab):
     lab.preserve()
     same(changes(lab), ["changed Logical_Switch_Port.enabled uncertain", "rows Logical_Switch"])
     same([lab.report()[key] for key in ("base_known", "undecided")], [False, 2])
-    assert "common base is unknown" in lab.apply(code=1)
+    assert "point of divergence is unknown" in lab.apply(code=1)
     same(names(lab.active, "Logical_Switch"), ["later", "sw"])
 
 

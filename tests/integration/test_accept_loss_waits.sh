@@ -68,8 +68,8 @@ ok "it is done when the operation has ended" answers $'*chosen\nexit code 0' \
 	accept_loss --yes "error $busy" "error $busy" "result chosen"
 ok "a refusal after the operation stands" answers $'*not done: *node2 serves\nexit code 2' \
 	accept_loss --yes "error $busy" "error node2 serves" "result chosen"
-ok "the preview waits too" answers $'*not now: node2 serves\nexit code 2' \
+ok "the preview waits too" answers $'*refused: node2 serves\nexit code 2' \
 	accept_loss "" "result $busy" "result node2 serves"
-ok "the wait has a deadline" answers $'*has not ended within 1 s*not done: *under way*\nexit code 2' \
+ok "the wait has a deadline" answers $'*did not finish within 1 s*not done: *under way*\nexit code 2' \
 	accept_loss "--yes --timeout 1" "error $busy"
 finish

@@ -65,7 +65,7 @@ ctl 2 nb ovsdb-server/compact
 fail_over 2 1
 rejoin 2 1
 is "nothing is lost: the file is kept, with an unknown number of changes" "$(preserved 2 3)" "?"
-ok "the output says why" grep -q "common base is unknown" <(salvage 2 "$(preserved 2 1)")
+ok "the output says why" grep -q "point of divergence is unknown" <(salvage 2 "$(preserved 2 1)")
 
 expect 1 stop 0
 expect 2 stop 0

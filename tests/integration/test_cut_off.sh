@@ -100,7 +100,7 @@ is "no time: nothing is changed" "$(<"$work/changes")" ""
 begin "no time for a change"
 touch "$work/hang--create"
 run --timeout 15 switchover node1
-ends 3 "Pacemaker was not told: cibadmin timed out"
+ends 3 "cannot create the location constraint: cibadmin timed out"
 ok "no time for a change: what may be there is removed" asks_to "--delete.*$(rule_of --create)"
 
 for signal in INT TERM HUP; do
@@ -109,7 +109,7 @@ for signal in INT TERM HUP; do
 	run switchover node1
 	ok_within 30 "$signal amid a look: it looks" test -s "$work/looks"
 	kill "-$signal" "$pid"
-	ends 3 "interrupted, and nothing is changed: crm_mon was interrupted"
+	ends 3 "interrupted before any change was made: crm_mon was interrupted"
 	is "$signal amid a look: nothing is changed" "$(<"$work/changes")" ""
 done
 
@@ -118,7 +118,7 @@ touch "$work/hang--create"
 run switchover node1
 ok_within 30 "amid the change: it is begun" asks_to --create
 kill -INT "$pid"
-ends 3 "Pacemaker was not told: cibadmin was interrupted"
+ends 3 "cannot create the location constraint: cibadmin was interrupted"
 ok "amid the change: what may be there is removed" asks_to "--delete.*$(rule_of --create)"
 
 begin "amid the move"
@@ -126,7 +126,7 @@ run switchover node1
 ok_within 30 "amid the move: Pacemaker is told" asks_to --create
 ok_within 30 "amid the move: it is awaited" is_awaited
 kill -INT "$pid"
-ends 3 "constraint ovnha-move-ovndb-clone is removed.*the role is not on node1: interrupted: .*the active is node3 now"
+ends 3 "removed constraint ovnha-move-ovndb-clone.*the switchover to node1 was interrupted: .*active node: node3;"
 is "amid the move: its own constraint is removed" "$(rule_of --delete)" "$(rule_of --create)"
 
 begin "nobody can remove it"
@@ -136,8 +136,8 @@ ok_within 30 "nobody can remove it: Pacemaker is told" asks_to --create
 ok_within 30 "nobody can remove it: it is awaited" is_awaited
 touch "$work/hang.crm_mon"
 kill -INT "$pid"
-ends 3 "not removed yet, and process [0-9]+ goes on trying.*the active is not known now"
-guard=$(sed -n 's/.*and process \([0-9]*\) goes on.*/\1/p' "$work/out")
+ends 3 "cannot remove the temporary constraint .*; process [0-9]+ keeps trying.*active node: unknown;"
+guard=$(sed -n 's/.*; process \([0-9]*\) keeps trying.*/\1/p' "$work/out")
 ok "nobody can remove it: that process is there" kill -0 "$guard"
 rm "$work/hang--delete" "$work/hang.crm_mon"
 ok_within 60 "nobody can remove it: it ends when somebody can" sh -c "! kill -0 $guard"
@@ -147,26 +147,26 @@ touch "$work/hang.crm_attribute"
 run maintenance on node1
 ok_within 30 "maintenance, interrupted: it is begun" asks_to "crm_attribute.*standby.*--update on"
 kill -INT "$pid"
-ends 3 "not known whether it is done .crm_mon -1.: crm_attribute was interrupted"
+ends 3 "the change may or may not have been made; check 'crm_mon -1': crm_attribute was interrupted"
 
 begin "the active's maintenance, interrupted"
 run maintenance on node3
 ok_within 30 "the active's maintenance, interrupted: Pacemaker is told" asks_to --create
 ok_within 30 "the active's maintenance, interrupted: it is awaited" is_awaited
 kill -INT "$pid"
-ends 3 "node3 was not put into standby"
+ends 3 "node3 was not put in standby"
 refused "the active's maintenance, interrupted: that is so" asks_to crm_attribute
 
 begin "another one is under way"
 with_move node2 "2099-01-01 00:00:00Z" >"$work/cib"
 run switchover node1
-ends 2 "refused +another move, to node2, is under way.*constraint ovnha-move-ovndb-clone, until 2099"
+ends 2 "error +another switchover, to node2, is in progress.*constraint ovnha-move-ovndb-clone expires at 2099"
 is "another one is under way: nothing is changed" "$(<"$work/changes")" ""
 
 begin "another one has just begun"
 with_move node2 "2099-01-01 00:00:00Z" >"$work/cib.other"
 run switchover node1
-ends 2 "not done: another move, to node2, is under way"
+ends 2 "not done: another switchover, to node2, is in progress"
 refused "another one has just begun: its constraint stays" asks_to "--delete.*another-rule"
 
 begin "another one was cut off"
@@ -177,6 +177,6 @@ ok "another one was cut off: what it has left was removed before" \
 	sh -c "head -n 1 '$work/changes' | grep -q -e '--delete.*another-rule'"
 ok_within 30 "another one was cut off: the move is awaited" is_awaited
 kill -INT "$pid"
-ends 3 "constraint ovnha-move-ovndb-clone, left by another move, is removed"
+ends 3 "removed the expired constraint ovnha-move-ovndb-clone of an earlier switchover"
 
 finish

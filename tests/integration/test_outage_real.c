@@ -150,7 +150,7 @@ static void expect_refusal(const struct ovnha_cli_cluster *cluster, const char *
 
 static void expect_no_writes(const struct ovnha_cli_cluster *cluster)
 {
-    expect_refusal(cluster, "a test write at ");
+    expect_refusal(cluster, "a test write to ");
 }
 
 static void turn_read_only(const struct server *server)
@@ -309,7 +309,7 @@ static void test_rbac_of_a_users_row(void **state)
     expect_refusal(&cluster, "own.key, which cannot be read");
     snprintf(db, sizeof db, "--db=%s", place->servers[0].method);
     run_program((const char *const[]){"ovn-sbctl", db, "del-ssl", NULL});
-    expect_refusal(&cluster, "needs a certificate");
+    expect_refusal(&cluster, "requires a certificate");
     ovnha_cli_cluster_free(&cluster);
 }
 

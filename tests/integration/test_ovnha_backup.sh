@@ -60,7 +60,7 @@ nbctl 1 ls-add a1 -- lsp-add a1 p1 -- ls-add a2 -- set Logical_Switch a2 other_c
 # --- backup ---------------------------------------------------------------------------------
 
 helper_says "may not be promoted" "is not in sync with generation 6a0d2ab2" false
-ok "a copy that is not in sync is not backed up" says "run it there" ovnha backup --to "$work/A"
+ok "a copy that is not in sync is not backed up" says "run the backup there" ovnha backup --to "$work/A"
 refused "nothing is left of it" ls -d "$work/A"*
 helper_says "may be promoted" "is in sync with generation 6a0d2ab2" true
 rows >"$work/rows.A"
@@ -72,7 +72,7 @@ ok "with all the rows" grep -q '"Logical_Switch": 2' "$work/A/manifest.json"
 ok "of this generation" grep -q '"counter": 7' "$work/A/manifest.json"
 ok "with its sum" grep -qF "$(sha256sum <"$work/A/ovnnb_db.db" | cut -d' ' -f1)" "$work/A/manifest.json"
 ok "with the version of its schema" grep -qF "\"$(ovsdb-tool db-version "$work/A/ovnnb_db.db")\"" "$work/A/manifest.json"
-ok "another does not take its place" says "is there already" ovnha backup --to "$work/A"
+ok "another does not take its place" says "already exists" ovnha backup --to "$work/A"
 is "nothing half made is left" "$(cd "$work" && echo A*)" A
 ok "its usual place is beside the record" ovnha backup
 ok "another has a place of its own, in the same second, too" ovnha backup
@@ -91,6 +91,18 @@ cat >"$work/bin/ovsdb-client" <<-SCRIPT
 SCRIPT
 chmod +x "$work/bin/ovsdb-client"
 filtered() { FILTER=$1 PATH=$work/bin:$PATH ovnha backup --to "$work/C"; } # COMMAND
+on_terminal() { # COMMAND: like filtered, once the progress line has been shown
+	rm -f "$work/seen"
+	FILTER="until [ -e $work/seen ]; do sleep 0.1; done; $1" PATH=$work/bin:$PATH TERM=xterm COLUMNS=200 \
+		LD_LIBRARY_PATH=$OVNHA_BUILDDIR/libovnha/.libs OVNHA_STATE_DIR=$work/run \
+		python3 "$OVNHA_SRCDIR/tests/integration/on_terminal.py" KiB "touch $work/seen" \
+		"$command" backup --to "$work/C"
+}
+ok "a terminal shows the progress, and then only the result" \
+	answers "drawn: ?* s? Saving nb: 0 KiB*"$'\n'"$work/C"$'\nEach file *\nexit code 0' on_terminal cat
+rm -rf "$work/C"
+ok "an error of ovsdb-client is not appended to the progress line" \
+	answers $'drawn: * KiB\nno luck\novnha: no backup was made: *\nexit code 2' on_terminal "echo no luck >&2; exit 1"
 offset=$(head -n 2 "$work/A/ovnnb_db.db" | wc -c)
 for filter in "head -n 2" "head -c -9" "sed s/a2/a3/" "cat; echo OVSDB"; do
 	[[ $filter != cat* ]] || offset=
@@ -116,7 +128,7 @@ nbctl 1 ls-del a1 -- set Logical_Switch a2 other_config:subnet=10.9.0.0/24 -- ls
 nbctl 1 set NB_Global . external_ids:ovnha-ovndb-generation=later external_ids:mine=B
 rows >"$work/rows.B"
 helper_says "may be promoted" "is in sync with generation 6a0d2ab2" false
-ok "a replica says where to restore" says "run it on node1" ovnha restore --yes "$work/A"
+ok "a replica says where to restore" says "run the restore on node1" ovnha restore --yes "$work/A"
 helper_says "may be promoted" "is in sync with generation 6a0d2ab2" true
 ok "restore asks first" says "ovnha restore --yes $work/A" ovnha restore "$work/A"
 cp -r "$work/A" "$work/bad"
@@ -124,13 +136,13 @@ echo >>"$work/bad/ovnnb_db.db"
 ok "a file that is not what was saved" says "sha256" ovnha restore --yes "$work/bad"
 cp -r "$work/A" "$work/when"
 sed -i 's/"taken": [0-9]*/"taken": 99999999999999999/' "$work/when/manifest.json"
-ok "one of a time that nobody can name" says "when it was taken" ovnha restore "$work/when"
+ok "one of a time that nobody can name" says "'taken' is missing or malformed" ovnha restore "$work/when"
 cp -r "$work/A" "$work/edited"
 { printf '\xEF\xBB\xBF'; sed 's/$/\r/' "$work/A/manifest.json"; } >"$work/edited/manifest.json"
 ok "a manifest that an editor has saved" says "ovnha restore --yes $work/edited" ovnha restore "$work/edited"
 cp -r "$work/A" "$work/whose"
 sed -i '/"resource":/d' "$work/whose/manifest.json"
-ok "one that does not say whose it is" says "of which resource" ovnha restore "$work/whose"
+ok "one that does not say whose it is" says "'resource' or 'taken' is missing" ovnha restore "$work/whose"
 sed 's/"cksum": "[^"]*"/"cksum": "1 2"/' /usr/share/ovn/ovn-nb.ovsschema >"$work/other.ovsschema"
 ovsdb-tool create "$work/other.db" "$work/other.ovsschema"
 ok "a file of another schema" says "needs conversion" ovnha restore --yes "$work/other.db"
@@ -212,7 +224,7 @@ rows >"$work/rows.replica"
 nbctl 1 ls-del a2 -- ls-del b1 -- ls-del r1 -- ls-del r1-later -- ls-del r2 -- ls-del r2-later
 ok "a replica's uncompacted file is restored to a server without switches" ovnha restore --yes "$work/replica.db"
 ok "... with all of its rows" rows_are "$work/rows.replica"
-ok "a second restore changes nothing" grep ", 0 rows differed" <(ovnha restore --yes "$work/replica.db")
+ok "a second restore changes nothing" grep "; rows changed: 0$" <(ovnha restore --yes "$work/replica.db")
 
 ok "a file of a RAFT member is made" ovsdb-tool create-cluster "$work/raft.db" "$work/A/ovnnb_db.db" tcp:127.0.0.1:6643
 ovnha restore --yes "$work/raft.db" >"$work/out" 2>&1
@@ -231,7 +243,7 @@ printf '#' | overwrite "$work/damaged.db" $((offset + 70))
 ok "a damaged file of a RAFT member is refused" says "offset" ovnha restore --yes "$work/damaged.db"
 ok "... and changes nothing" rows_are "$work/rows.wanted"
 raft_write 2 >>"$work/raft.db"
-ok "a file with what its cluster has dropped" says "has writes that its RAFT cluster has dropped" \
+ok "a file with what its cluster has dropped" says "contains writes that its Raft cluster discarded" \
 	ovnha restore --yes "$work/raft.db"
 refused "nothing is left of the conversion" compgen -G "/var/tmp/ovnha-restore-*"
 expect 1 monitor 8 "${as_promoted[@]}"

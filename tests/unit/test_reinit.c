@@ -78,7 +78,8 @@ static void the_active_is_refused(void **state)
 static void assert_only_good_copy(void **state)
 {
     assert_int_equal(check(1), OVNHA_CRITICAL);
-    assert_non_null(strstr(findings.finding[0].text, "b may have the only good copy"));
+    assert_non_null(
+        strstr(findings.finding[0].text, "b may have the only intact databases"));
     healthy(state);
 }
 

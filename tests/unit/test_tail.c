@@ -123,7 +123,7 @@ static void no_barrier(void **state)
 
     (void)state;
     add(&file, "{\"Logical_Switch\":{\"u2\":{}}}");
-    expect_error(&file, "the barrier's record is not in the last");
+    expect_error(&file, "the barrier record is not in the last");
 }
 
 static void a_compaction_took_the_barrier_up(void **state)
@@ -160,7 +160,7 @@ static void who_quotes_the_barrier_is_not_it(void **state)
     (void)state;
     add(&file, "{\"Logical_Switch\":{\"u2\":{\"name\":\"ovnha barrier " BARRIER "\"}}}");
     add(&file, "{\"Logical_Switch\":{\"u3\":{}}}");
-    expect_error(&file, "not its own");
+    expect_error(&file, "a record that is not the barrier");
 }
 
 static void a_damaged_end(void **state)
@@ -255,7 +255,7 @@ static void an_answer_without_rows_is_none(void **state)
 
     (void)state;
     assert_int_not_equal(ovnha_tail_digest(rows, results, text, &err), OVNHA_OK);
-    assert_non_null(strstr(err.text, "u2 in Logical_Switch"));
+    assert_non_null(strstr(err.text, "row u2 in table Logical_Switch"));
     json_decref(rows);
     json_decref(results);
 }

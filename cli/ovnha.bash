@@ -9,7 +9,7 @@ _ovnha_words() { # "NODE", "on|off"
 	local directory
 	case $1 in
 	NODE) crm_node --list 2>/dev/null | awk '{ print $2 }' ;;
-	NAME)
+	RESOURCE)
 		for directory in "${OVNHA_STATE_DIR:-/run/ovnha}"/*/; do
 			[[ ! -d $directory ]] || basename "$directory"
 		done

@@ -24,8 +24,8 @@ static const struct {
      "--listen 9176", false},
     {"accept-loss", ovnha_cli_accept_loss, "",
      "Use this node's databases when no node can be promoted", "--yes", true},
-    {"salvage", ovnha_cli_salvage, "[COPY...]",
-     "List preserved databases and recover their changes", "--apply COPY", true},
+    {"salvage", ovnha_cli_salvage, "[NAME...]",
+     "List preserved databases and recover their changes", "--apply NAME", true},
     {"backup", ovnha_cli_backup, "", "Back up the databases to a new directory",
      "--to /srv/backup/ovn", true},
     {"restore", ovnha_cli_restore, "DIR|FILE", "Replace the databases' contents with a backup",
@@ -70,7 +70,7 @@ static const struct {
     const char *help;
     void *sets; /* a bool; with an argument, a const char * */
 } options[] = {
-    {"resource", 'r', "NAME", NULL, "Select the resource, if several run on this node",
+    {"resource", 'r', "RESOURCE", NULL, "Select the resource, if several run on this node",
      &cli.resource},
     {"json", 'j', NULL, "status, salvage, verify, doctor, timeline, " MOVES, "Print JSON",
      &cli.json},
@@ -87,7 +87,7 @@ static const struct {
     {"done", 'd', NULL, "salvage", "Mark the preserved databases as reviewed", &cli.done},
     {"apply", 'A', NULL, "salvage", "Send the lost changes to the active server", &cli.apply},
     {"list", 'l', NULL, "doctor", "List the checks", &cli.list},
-    {"since", 's', "TIME", "timeline", "Show all failovers since '2026-01-31 09:30' or 2h",
+    {"since", 's', "TIME", "timeline", "Show all failovers since TIME: '2026-01-31 09:30', 2h",
      &cli.since},
     {"log", 'L', "FILE", "timeline", "Also read another node's log; can be repeated", cli.log},
     {"svg", 'g', "FILE", "timeline", "Draw the last failover as an SVG file", &cli.svg},
@@ -121,14 +121,12 @@ static bool is_used_by(size_t option, const char *command)
     return !names;
 }
 
-#define WRAP_COLUMN 68
-
 /* For options that mean something else with one command. */
 static const struct {
     const char *command, *option, *help;
 } special_help[] = {
     {"salvage", "force", "Also apply changes that conflict with later ones"},
-    {"salvage", "all", "Include the daemons' rows and rows deleted since"},
+    {"salvage", "all", "Include rows that OVN's daemons write, and rows deleted later"},
 };
 
 static void print_option(FILE *out, size_t i, const char *command)
@@ -144,22 +142,7 @@ static void print_option(FILE *out, size_t i, const char *command)
     }
     snprintf(name, sizeof name, "--%s %s", options[i].name,
              options[i].argument ? options[i].argument : "");
-    fprintf(out, "  %-16s %s (-%c)\n", name, help, options[i].letter);
-}
-
-static void print_other_options(FILE *out)
-{
-    int column = fprintf(out, "\n'ovnha COMMAND --help' has an example and explains:");
-
-    for (size_t i = 0; i < N_OPTIONS; i++) {
-        if (options[i].commands) {
-            if (column > WRAP_COLUMN) {
-                column = fprintf(out, "\n   ");
-            }
-            column += fprintf(out, " --%s", options[i].name);
-        }
-    }
-    fputc('\n', out);
+    fprintf(out, "  %-19s %s (-%c)\n", name, help, options[i].letter);
 }
 
 static int usage(FILE *out)
@@ -175,7 +158,7 @@ static int usage(FILE *out)
             print_option(out, i, "");
         }
     }
-    print_other_options(out);
+    fprintf(out, "\n'ovnha COMMAND --help' shows a command's options and an example.\n");
     fprintf(out, "\nExit status: 0 success, 1 warning, 2 critical or failed, 3 unknown.\n");
     return out == stdout ? EXIT_OK : EXIT_UNKNOWN;
 }
@@ -290,7 +273,7 @@ static int run(size_t command, const bool given[N_OPTIONS])
         return usage_of(command);
     }
     if (cli.n_operands > n_operands) {
-        fprintf(stderr, "ovnha: %s takes no '%s' (ovnha %s --help)\n", name,
+        fprintf(stderr, "ovnha: %s: unexpected operand '%s'; see 'ovnha %s --help'\n", name,
                 cli.operand[n_operands], name);
         return EXIT_UNKNOWN;
     }
@@ -300,7 +283,7 @@ static int run(size_t command, const bool given[N_OPTIONS])
         }
         /* Whoever only wants to look must not have it done. */
         if (options[i].sets == &cli.dry_run && commands[command].changes) {
-            fprintf(stderr, "ovnha: %s takes no --dry-run\n", name);
+            fprintf(stderr, "ovnha: %s does not support --dry-run\n", name);
             return EXIT_UNKNOWN;
         }
         fprintf(stderr, "ovnha: %s does not use --%s\n", name, options[i].name);
@@ -333,7 +316,7 @@ int main(int argc, char *argv[])
         return usage(stdout);
     }
     if (optind < argc) {
-        fprintf(stderr, "ovnha: there is no command '%s'\n\n", argv[optind]);
+        fprintf(stderr, "ovnha: unknown command '%s'\n\n", argv[optind]);
     }
     return usage(stderr);
 }

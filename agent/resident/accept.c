@@ -58,25 +58,26 @@ static enum ovnha_result check(const struct resident *r, struct ovnha_err *err)
     }
     if (ovnha_resident_is_serving(r)) {
         return ovnha_fail(err, OVNHA_ERR_REFUSED,
-                          "this node serves: there is no loss to accept");
+                          "this node is active: there is no loss to accept");
     }
     if (ovnha_condition(&r->facts) != OVNHA_COPY_BACKUP) {
         return ovnha_fail(err, OVNHA_ERR_REFUSED,
-                          "the servers of this node are not running as backups");
+                          "the servers on this node are not running as replicas: see "
+                          "'ovnha status'");
     }
     if (serving) {
-        return ovnha_fail(err, OVNHA_ERR_REFUSED, "%s serves: there is no loss to accept",
+        return ovnha_fail(err, OVNHA_ERR_REFUSED, "%s is active: there is no loss to accept",
                           serving->state.node);
     }
     if (follows_living_node(r)) {
         return ovnha_fail(
             err, OVNHA_ERR_REFUSED,
-            "this node replicates from an active copy: there is no loss to accept");
+            "this node replicates from an active server: there is no loss to accept");
     }
     if (successor(r)) {
         return ovnha_fail(
             err, OVNHA_ERR_REFUSED,
-            "%s has everything and can take over: there is no loss to accept",
+            "%s is in sync and can take over: there is no loss to accept",
             successor(r));
     }
     /* A daemon that has just started may not have received its peers' state yet. */
@@ -115,7 +116,7 @@ static enum ovnha_result mark(struct resident *r, const char *uuid, struct ovnha
         result = ovnha_resident_write_marker(r, uuid, "", err);
     }
     if (run_for_all(r, OVNHA_STEP_FOLLOW, r->facts.settings.hold, &ignored) != OVNHA_OK) {
-        qb_log(LOG_ERR, "cannot turn read-only again: %s", ignored.text);
+        qb_log(LOG_ERR, "cannot make the servers read-only again: %s", ignored.text);
     }
     return result;
 }
@@ -188,5 +189,6 @@ void ovnha_resident_accept_loss(struct resident *r, struct ovnha_request *reques
     }
     ovnha_resident_accept_files(r);
     qb_log(LOG_WARNING, OVNHA_LINE_ACCEPTED);
-    ovnha_request_reply(request, "this node's copy is the one: Pacemaker may promote it");
+    ovnha_request_reply(request, "this node's databases are now authoritative: Pacemaker can "
+                                 "promote the node");
 }

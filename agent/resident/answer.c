@@ -245,22 +245,22 @@ static json_t *explain(const struct resident *r)
     const struct resident_peer *peer = ovnha_resident_peer(r, former);
 
     if (!former[0]) {
-        return json_string("the first promotion ever");
+        return json_string("first start");
     }
     if (r->resume.under_way) {
-        return json_string("quorum was lost, and is back");
+        return json_string("quorum was lost and regained");
     }
     if (ovnha_resident_is_restarting(r)) {
-        return json_string("a server had died and was started again in place");
+        return json_string("restart in place after a server crash");
     }
     if (strcmp(former, r->facts.self) == 0) {
-        return json_string("it was the active before");
+        return json_string("the former active node was promoted again");
     }
     if (strcmp(r->handover.completed_in, r->promotion.generation.uuid) == 0) {
-        return json_sprintf("a planned move: %s handed over", former);
+        return json_sprintf("switchover from %s", former);
     }
     if (peer && (peer->state.present || peer->stopped)) {
-        return json_sprintf("%s failed, or was demoted without a handover", former);
+        return json_sprintf("%s failed or was demoted without a switchover", former);
     }
     return json_sprintf("%s was lost", former);
 }
@@ -272,7 +272,7 @@ void ovnha_resident_note_change(struct resident *r)
     json_decref(r->change);
     r->change = json_pack("{s:I,s:o}", "at", (json_int_t)time(NULL), "why", explain(r));
     if (!place(r, path) || json_dump_file(r->change, path, JSON_COMPACT) != 0) {
-        qb_log(LOG_DEBUG, "the last change cannot be noted");
+        qb_log(LOG_DEBUG, "cannot save the time and cause of the last role change");
     }
 }
 

@@ -149,7 +149,7 @@ static void take_sample(struct resident *r)
             continue;
         }
         if (before[0] && strcmp(before, r->beat.sample[i].name) != 0) {
-            end_attachment(r, "its session is gone");
+            end_attachment(r, "the replication connection was closed");
         }
         r->beat.stream[i] = r->beat.sample[i];
     }
@@ -208,7 +208,8 @@ static void count_own_beat(struct resident *r)
     if (active && active->beat.lag_ms >= ovnha_resident_stall_limit(r) -
                                              (ovnha_msec)r->beat.withdrawal.beats * BEAT_MS) {
         withdraw(r, r->beat.withdrawal.attachment,
-                 "its session has ended, and the active does not record that");
+                 "replication has stopped, but the active node still lists this replica "
+                 "as in sync");
     }
 }
 
@@ -222,10 +223,10 @@ static void notice_exclusion(struct resident *r)
         member && r->attachment[0] && strcmp(member->attachment, r->attachment) == 0;
 
     if (r->beat.was_member && !member) {
-        end_attachment(r, "the active struck it out");
+        end_attachment(r, "the active node removed this replica from the in-sync set");
     } else if (member && ovnha_entry_lags(member) &&
                ovnha_lag_same_id(member->attachment, r->attachment)) {
-        end_attachment(r, "the record says that it has ended");
+        end_attachment(r, "the replication state lists this replica as disconnected");
     }
     r->beat.was_member = is_member;
 }
@@ -311,7 +312,7 @@ static void note_lateness(const struct resident *r, struct resident_peer *peer)
 
     if (late != peer->state.late) {
         qb_log(late ? LOG_WARNING : LOG_NOTICE, OVNHA_LINE_PEER_READS, peer->state.node,
-               late ? "does not read what it is sent" : "reads again");
+               late ? "has stopped reading the replication stream" : "has resumed reading the replication stream");
         peer->state.late = late;
     }
 }
@@ -442,8 +443,8 @@ static void take_lateness(struct resident *r, json_t *late)
     if (attachment && r->confirmed && strcmp(attachment, r->attachment) == 0) {
         /* Only one withdrawal is remembered, and a lagging entry is the one that counts. */
         withdraw(r, member && ovnha_entry_lags(member) ? member->attachment : attachment,
-                 "it does not keep up with the active");
-        end_attachment(r, "it does not keep up with the active");
+                 "this replica lags too far behind the active node");
+        end_attachment(r, "this replica lags too far behind the active node");
     }
 }
 
@@ -458,7 +459,7 @@ bool ovnha_resident_hear_beat(struct resident *r, uint32_t nodeid, json_t *messa
     }
     if (json_unpack(beat, "{s:I,s:b,s:o,s:o}", "at", &at, "serves", &serves, "streams",
                     &streams, "late", &late) != 0) {
-        qb_log(LOG_WARNING, "node %u has a beat that cannot be read", nodeid);
+        qb_log(LOG_WARNING, "ignoring an invalid heartbeat from node %u", nodeid);
         return true;
     }
     if (nodeid == ovnha_group_self(r->group)) {

@@ -152,7 +152,7 @@ static void add_call(struct resident *r, const struct ovnha_invocation *invocati
         r->calls.n < RESIDENT_CALLS_MAX ? calloc(1, sizeof *call) : NULL;
 
     if (!call) {
-        reply(request, OVNHA_OCF_ERR_GENERIC, "too many operations wait: try again");
+        reply(request, OVNHA_OCF_ERR_GENERIC, "too many operations are pending on this node: try again");
         return;
     }
     if (!ovnha_operation_init(&call->operation, invocation, deadline)) {
@@ -210,7 +210,8 @@ void ovnha_resident_take_call(struct resident *r, struct ovnha_request *request,
         take(r, &invocation, request, environment, deadline);
         ovnha_invocation_clear(&invocation);
     } else {
-        ovnha_request_refuse(request, "this is no operation");
+        ovnha_request_refuse(request, "invalid operation request: expected an action, a deadline and an "
+                                      "environment");
     }
     json_decref(json);
 }
@@ -279,7 +280,7 @@ static void forget_abandoned(struct resident *r)
         if (ovnha_request_is_awaited(call->request)) {
             calls->call[n++] = call;
         } else {
-            ovnha_request_refuse(call->request, "nobody waits for this");
+            ovnha_request_refuse(call->request, "the caller has disconnected");
             free_call(call);
         }
     }
@@ -300,7 +301,7 @@ static void answer_monitor(struct resident *r, size_t i)
     read_invocation(call->operation.name, call->environment, &invocation);
     if (ovnha_resident_is_restarting(r)) {
         reply(call->request, OVNHA_OCF_DEGRADED_PROMOTED,
-              "a server that has died is being started again in place");
+              "a crashed server is being restarted in place");
     } else {
         say_how_it_is(r, &invocation, call->request);
     }

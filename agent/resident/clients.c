@@ -103,7 +103,7 @@ static void tell_clients(struct resident *r)
     r->clients.told = list;
     if (ovnha_group_tell(r->clients.group, json_pack("{s:O}", "clients", list), &err) !=
         OVNHA_OK) {
-        qb_log(LOG_WARNING, "the list of clients: %s", err.text);
+        qb_log(LOG_WARNING, "cannot send the client list to the other nodes: %s", err.text);
     }
 }
 
@@ -179,7 +179,7 @@ static bool wake_some(struct resident *r, int step)
 
     if (ovnha_client_wake(address_of(r), &r->clients.heard[first],
                           left < at_once ? left : at_once, &err) != OVNHA_OK) {
-        qb_log(LOG_WARNING, "%s; they find out by their own probes", err.text);
+        qb_log(LOG_WARNING, "%s; clients will reconnect when their inactivity probes time out", err.text);
         forget_heard(&r->clients);
         return false;
     }
@@ -209,8 +209,8 @@ static void wake(void *aux)
 
 static void begin_waking(struct resident *r)
 {
-    qb_log(LOG_NOTICE, "%zu clients of the former active are told that %s has moved",
-           r->clients.n_heard, address_of(r));
+    qb_log(LOG_NOTICE, "notifying %zu client%s that the virtual IP %s has moved",
+           r->clients.n_heard, r->clients.n_heard == 1 ? "" : "s", address_of(r));
     r->clients.step = 1;
     r->clients.at_once = r->clients.crowded ? WOKEN_CROWDED : WOKEN_AT_ONCE;
     ovnha_loop_timer_set(r->clients.timer, STEP_MS);
@@ -246,7 +246,8 @@ static void see_to_queue(struct resident *r, size_t i, struct ovnha_client_queue
     if (queue.length < WOKEN_AT_ONCE && !r->clients.crowded) {
         r->clients.crowded = true;
         qb_log(LOG_INFO,
-               "%s: %u new connections may wait: clients are told a few at a time",
+               "%s: the listen backlog is only %u: clients will be notified in small "
+               "batches",
                r->facts.settings.db[i].database->name, queue.length);
     }
 }
@@ -352,7 +353,7 @@ void ovnha_resident_join_clients(struct resident *r)
     static const struct ovnha_group_callbacks callbacks = {
         .message = heard, .left = lost, .joined = joined};
     char name[OVNHA_NODE_SIZE + sizeof "clients/"];
-    struct ovnha_err err = {"the event loop refuses its group"};
+    struct ovnha_err err = {"cannot add the Corosync group to the event loop"};
 
     if (!r->context.params.wake_clients || !address_of(r)[0]) {
         return;
@@ -363,7 +364,7 @@ void ovnha_resident_join_clients(struct resident *r)
         ovnha_group_join(name, &callbacks, r, &r->clients.group, &err) != OVNHA_OK ||
         qb_loop_poll_add(r->loop, QB_LOOP_LOW, ovnha_group_fd(r->clients.group), POLLIN,
                          r, group_readable) != 0) {
-        qb_log(LOG_WARNING, "clients will not be told of a failover: %s", err.text);
+        qb_log(LOG_WARNING, "clients will not be notified of a failover: %s", err.text);
         ovnha_resident_leave_clients(r);
     }
 }

@@ -93,7 +93,7 @@ void ovnha_resident_command(struct ovnha_request *request, const char *method,
         i++;
     }
     if (r->without_corosync && (i == n || !commands[i].needs_no_corosync)) {
-        ovnha_request_refuse(request, "corosync is gone, and this helper ends");
+        ovnha_request_refuse(request, "Corosync has stopped, so the daemon is exiting");
     } else if (i == n) {
         ovnha_request_refuse(request, "unknown command");
     } else if (commands[i].run) {

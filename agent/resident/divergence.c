@@ -177,7 +177,7 @@ void ovnha_divergence_update(struct resident *r)
     if (unlink(path) != 0 && errno != ENOENT) {
         qb_log(LOG_WARNING, "cannot remove %s: %s", path, strerror(errno));
     }
-    qb_log(LOG_NOTICE, "this node's databases no longer count as diverged");
+    qb_log(LOG_NOTICE, "this node's databases are no longer marked as diverged");
     ovnha_divergence_free(r);
 }
 

@@ -52,7 +52,8 @@ static void withdraw_if_unrecorded(struct resident *r)
     const struct resident_peer *active = ovnha_resident_peer(r, r->record.active);
 
     if (is_being_struck_out(r) && active->beat.serves) {
-        ovnha_resident_withdraw(r, "it was stopped, and the active does not record that");
+        ovnha_resident_withdraw(r, "this replica was stopped, but the active node still lists it as "
+                                   "in sync");
     }
 }
 
@@ -70,7 +71,7 @@ static void end_if_lost(struct resident *r)
 {
     if (!ovnha_control_server_is_found(r->server)) {
         qb_log(LOG_ERR,
-               "the helper's socket is gone, or another helper's: this one ends");
+               "exiting: the control socket was removed, or replaced by another daemon");
         qb_loop_stop(r->loop);
     }
 }
@@ -95,7 +96,7 @@ void ovnha_resident_begin_exit(struct resident *r, struct ovnha_request *request
     if (!r->exit.request) {
         r->exit.at = ovnha_deadline_after(ovnha_now(), GOODBYE_MS);
     }
-    ovnha_resident_refuse(&r->exit.request, "another exit came");
+    ovnha_resident_refuse(&r->exit.request, "superseded by another exit request");
     r->exit.request = request;
     ovnha_resident_look(r);
     r->exit.leaving = ovnha_condition(&r->facts) == OVNHA_COPY_STOPPED;

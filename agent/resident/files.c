@@ -51,12 +51,13 @@ static const char *trouble_of(const struct ovnha_file_synced *synced)
         return strerror(synced->errnum);
     }
     if (synced->replaced) {
-        return "this is not the file that was here before";
+        return "the file was replaced";
     }
     if (synced->detached) {
-        return "it was deleted or replaced while its server was running";
+        return "the file was deleted or replaced while its server was running";
     }
-    return synced->unnoted ? "its last record cannot be noted beside the record" : "";
+    return synced->unnoted ? "the file's last OVSDB record cannot be saved in the state "
+                             "directory" : "";
 }
 
 static bool is_as_it_was(const struct ovnha_file_synced *a,
@@ -74,7 +75,7 @@ static void watch_syncing(struct resident *r)
     bool tell = false;
 
     if (ovnha_file_sync_revive(r->files.sync, &err) != OVNHA_OK) {
-        qb_log(LOG_WARNING, "database files are not synced: %s", err.text);
+        qb_log(LOG_WARNING, "cannot flush the database files to disk: %s", err.text);
     }
     for (size_t i = 0; i < r->facts.settings.n_dbs; i++) {
         const struct ovnha_file_synced synced = ovnha_file_sync_look(r->files.sync, i);
@@ -82,7 +83,7 @@ static void watch_syncing(struct resident *r)
 
         if (!is_as_it_was(&synced, &r->files.synced[i])) {
             qb_log(*trouble ? LOG_ERR : LOG_NOTICE, "%s: %s", r->context.paths.file[i],
-                   *trouble ? trouble : "is synced and noted again");
+                   *trouble ? trouble : "the file is being flushed to disk normally again");
         }
         if (synced.suspicions != r->files.synced[i].suspicions) {
             ovnha_scrub_request(r->files.scrub, i);
@@ -232,7 +233,7 @@ static void take_outcome(struct resident *r)
     } else {
         r->files.compact_again_at =
             ovnha_deadline_after(ovnha_now(), OVNHA_COMPACTION_RETRY_MS);
-        qb_log(LOG_WARNING, "%s: cannot be compacted: %s", name, err.text);
+        qb_log(LOG_WARNING, "%s: compaction failed: %s", name, err.text);
     }
 }
 
@@ -246,7 +247,7 @@ static void compact(struct resident *r, size_t i)
                               database->schema, &err) != OVNHA_OK) {
         r->files.compact_again_at =
             ovnha_deadline_after(ovnha_now(), OVNHA_COMPACTION_RETRY_MS);
-        qb_log(LOG_WARNING, "%s: cannot be compacted: %s", database->name, err.text);
+        qb_log(LOG_WARNING, "%s: compaction failed: %s", database->name, err.text);
     }
 }
 

@@ -173,7 +173,7 @@ void ovnha_resident_keep_load_order(struct resident *r)
     } else if (is_its_turn(r, r->loads_since) &&
                ovnha_resident_begin_own_job(r, RESIDENT_FOLLOW, OVNHA_FOLLOW, LOAD_MS,
                                             NULL)) {
-        qb_log(LOG_INFO, "it is this replica's turn to load");
+        qb_log(LOG_INFO, "starting the deferred resync from the active node");
         r->loads_since = 0;
         r->reconnected_for = r->score.moved_at;
     }

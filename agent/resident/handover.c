@@ -175,10 +175,10 @@ static bool is_barrier_outdated(const struct resident *r)
 
 void ovnha_resident_raise_barrier(struct resident *r, struct ovnha_request *request)
 {
-    ovnha_resident_refuse(&r->handover.at_barrier, "another barrier came");
+    ovnha_resident_refuse(&r->handover.at_barrier, "superseded by another barrier");
     ovnha_resident_look(r);
     if (!is_to_hand_over(r)) {
-        ovnha_request_refuse(request, "this node is not serving");
+        ovnha_request_refuse(request, "this node is not active");
         return;
     }
     r->handover.n_barriers = 0;
@@ -219,7 +219,7 @@ static void answer_barrier(struct resident *r)
         return;
     }
     if (!ovnha_request_is_awaited(r->handover.at_barrier)) {
-        ovnha_resident_refuse(&r->handover.at_barrier, "nobody waits for this");
+        ovnha_resident_refuse(&r->handover.at_barrier, "the caller has disconnected");
     } else if (!r->handover.barrier_is_out || !all_others(r, holds_barrier) ||
                some_may_yet_join(r)) {
         return;
@@ -288,7 +288,8 @@ static void read_tails_once(struct resident *r)
         ovnha_resident_read_tails(r);
         r->handover.hand_over_at = ovnha_deadline_after(ovnha_now(), HAND_OVER_MS);
     } else {
-        qb_log(LOG_WARNING, "there was no barrier: only this copy is known to have all");
+        qb_log(LOG_WARNING, "no barrier was written: only this node is known to have all "
+                            "writes");
     }
     ovnha_resident_tell(r);
 }
@@ -327,7 +328,7 @@ static void answer_handover(struct resident *r)
         end_handover(r, result, err.text);
         return;
     }
-    qb_log(LOG_WARNING, "the handover cannot be recorded yet: %s", err.text);
+    qb_log(LOG_WARNING, "cannot store the switchover in the replication state yet: %s", err.text);
     r->handover.record_again_at = ovnha_deadline_after(ovnha_now(), RECORD_AGAIN_MS);
 }
 
@@ -353,12 +354,12 @@ void ovnha_resident_hand_over(struct resident *r, struct ovnha_request *request)
 {
     enum ovnha_condition condition;
 
-    ovnha_resident_refuse(&r->handover.at_barrier, "handed over");
-    ovnha_resident_refuse(&r->handover.handing_over, "another handover came");
+    ovnha_resident_refuse(&r->handover.at_barrier, "the switchover continued without waiting for the barrier");
+    ovnha_resident_refuse(&r->handover.handing_over, "superseded by another switchover");
     ovnha_resident_look(r);
     condition = ovnha_condition(&r->facts);
     if (condition != OVNHA_COPY_BACKUP && condition != OVNHA_COPY_SILENT) {
-        ovnha_request_refuse(request, "this copy is not read-only");
+        ovnha_request_refuse(request, "the servers on this node are not read-only");
         return;
     }
     ovnha_resident_tails_clear(&r->handover.tails);

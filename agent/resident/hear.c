@@ -60,7 +60,7 @@ static void take_in(struct resident_peer *peer, const struct told *told,
     ovnha_text_copy(peer->barrier_seen, OVNHA_UUID_SIZE, told->barrier_seen);
     ovnha_text_copy(peer->completed, OVNHA_UUID_SIZE, told->completed);
     if (!ovnha_resident_tails_read(told->tails, &peer->tails)) {
-        qb_log(LOG_WARNING, "%s: cannot read what came after its barrier", told->node);
+        qb_log(LOG_WARNING, "%s sent an invalid list of the rows written after its barrier", told->node);
     }
     peer->state.kept = *full;
     peer->report.record = full->record;
@@ -102,13 +102,13 @@ void ovnha_resident_hear(struct resident *r, uint32_t nodeid, json_t *message)
     if (!read_told(message, &told)) {
         qb_log(
             LOG_WARNING,
-            "node %u: cannot read its helper's message (protocol %d is expected): install "
+            "invalid message from the daemon on node %u (expected protocol %d): install "
             "the same version of ovnha on all nodes",
             nodeid, RESIDENT_PROTOCOL);
         return;
     }
     if (ovnha_full_record_parse(told.record, &full, &err) != OVNHA_OK) {
-        qb_log(LOG_WARNING, "%s: cannot read the record that it sent: %s", told.node,
+        qb_log(LOG_WARNING, "%s sent an invalid replication state: %s", told.node,
                err.text);
         return;
     }

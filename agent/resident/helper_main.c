@@ -89,7 +89,8 @@ static bool read_deadline(const char *text, ovnha_msec *deadline)
     const long ms = strtol(text, &end, 10);
 
     if (errno != 0 || end == text || *end || ms <= 0 || ms > INT_MAX) {
-        fprintf(stderr, "'%s' is no number of milliseconds\n", text);
+        fprintf(stderr, "invalid timeout '%s': expected a positive number of "
+                        "milliseconds\n", text);
         return false;
     }
     *deadline = ovnha_deadline_after(ovnha_now(), (int)ms);
@@ -159,7 +160,8 @@ static void ready(enum ovnha_result result, const struct ovnha_err *err)
         fprintf(stderr, "%s\n", err->text);
     }
     if (!ovnha_detach_ready((unsigned char)exit_code(result))) {
-        qb_log(LOG_WARNING, "nobody waits for this helper");
+        qb_log(LOG_WARNING, "the operation that started this daemon is no longer waiting for "
+                            "it");
     }
 }
 
@@ -218,7 +220,7 @@ static int do_once(int argc, char *argv[])
         fprintf(stderr, "%s\n", err.text);
     }
     if (result != OVNHA_OK && settles) {
-        qb_log(LOG_ERR, "set-aside: %s", err.text);
+        qb_log(LOG_ERR, "cannot process the preserved databases: %s", err.text);
     }
     ovnha_log_qb_fini();
     ovnha_invocation_clear(&invocation);

@@ -72,7 +72,7 @@ void ovnha_resident_load_id(struct resident *r, const char *machine)
         kept = make_id(r);
     } else if (machine[0] && is_copy(r, known, machine)) {
         qb_log(LOG_WARNING,
-               "this disk was copied from %s: this node joins as another one",
+               "this disk was cloned from %s: this node joins with a new voter ID",
                strchr(known, ' ') + 1);
         kept = make_id(r);
     }
@@ -108,8 +108,8 @@ void ovnha_resident_hear_id(struct resident *r, const char *node, const char *id
 {
     if (id[0] && strcmp(id, r->id) == 0 && is_to_yield(r, node, serves)) {
         qb_log(LOG_WARNING,
-               "%s has the id of this node: one disk is a copy of the other; "
-               "this node joins as another one",
+               "%s has the same voter ID as this node, so one disk is a clone of the "
+               "other: this node joins with a new voter ID",
                node);
         (void)make_id(r);
     }

@@ -135,7 +135,7 @@ void ovnha_resident_inquire(struct resident *r, struct ovnha_request *request,
                             json_t *judged)
 {
     if (r->inquiry.n_requests == RESIDENT_INQUIRERS_MAX) {
-        ovnha_request_refuse(request, "too many ask at once: try again");
+        ovnha_request_refuse(request, "too many concurrent status requests: try again");
         json_decref(judged);
         return;
     }
@@ -155,7 +155,7 @@ static void take_answer(struct resident *r, uint32_t nodeid, json_t *answer)
 
     if (json_unpack(answer, "{s:I,s:I,s:o}", "to", &to, "number", &number, "node",
                     &node) != 0) {
-        qb_log(LOG_DEBUG, "node %u has an answer that cannot be read", nodeid);
+        qb_log(LOG_DEBUG, "ignoring an invalid status reply from node %u", nodeid);
         return;
     }
     if (to != ovnha_group_self(r->group) || number != r->inquiry.number ||

@@ -29,7 +29,7 @@
  * does not catch up by then is left out, not waited for. */
 #define RECORD_PERCENT 50
 
-static const char for_something_else[] = "it was ended for something else";
+static const char for_something_else[] = "cancelled in favor of another operation";
 
 static void go_on(struct resident *r);
 
@@ -140,7 +140,7 @@ static void start_worker(struct resident *r)
                                                 POLLIN, r, worker_waits) != 0)) {
         (void)ovnha_worker_end(&job->worker, END_MS);
         (void)!take_worker(r, &err);
-        result = ovnha_fail(&err, OVNHA_ERR_SYSTEM, "the event loop refuses a worker");
+        result = ovnha_fail(&err, OVNHA_ERR_SYSTEM, "cannot add the worker process to the event loop");
     }
     if (result != OVNHA_OK) {
         qb_log(LOG_ERR, "%s", err.text);
@@ -274,7 +274,7 @@ enum ovnha_result ovnha_resident_share_job_memory(struct resident *r,
                         MAP_SHARED | MAP_ANONYMOUS, -1, 0);
 
     if (memory == MAP_FAILED) {
-        return ovnha_fail_errno(err, errno, "cannot share memory with workers");
+        return ovnha_fail_errno(err, errno, "cannot allocate shared memory for worker processes");
     }
     r->job.operation = memory;
     return OVNHA_OK;
@@ -357,7 +357,7 @@ void ovnha_resident_keep_job(struct resident *r)
     if (job->kind != RESIDENT_IDLE && job->worker.pid == 0 && !job->recording) {
         end(r); /* no worker could be started */
     } else if (job->recording && ovnha_deadline_passed(job->recorded_by, ovnha_now())) {
-        give_up_recording(r, "it takes too long");
+        give_up_recording(r, "timed out waiting for the other nodes");
     }
 }
 

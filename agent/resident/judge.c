@@ -156,8 +156,8 @@ void ovnha_resident_live_through(struct resident *r)
     }
     ovnha_resident_load_damage_ban(r);
     if (r->replaced && !r->files.ban[0] && ovnha_final_state_matches(r)) {
-        qb_log(LOG_NOTICE, "the database files were rewritten, but contain everything "
-                           "that this node had when it stopped");
+        qb_log(LOG_NOTICE, "the database files were rewritten, but contain all data that "
+                           "this node had when it stopped");
         ovnha_resident_accept_files(r);
     }
 }
@@ -169,7 +169,7 @@ static void explain_files(const struct resident *r, struct ovnha_candidacy_verdi
         verdict->candidacy = OVNHA_MAY_NOT;
         verdict->preferred = false;
         snprintf(verdict->reason, sizeof verdict->reason,
-                 "%.150s; it must resynchronize from an active node, or see 'ovnha "
+                 "%.150s; this node must resync from an active node, or see 'ovnha "
                  "accept-loss'",
                  r->files.ban);
     } else if (r->replaced && r->files.compacted_offline &&

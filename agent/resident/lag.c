@@ -315,7 +315,8 @@ void ovnha_resident_defer_if_lagging(struct resident *r,
                                                     .n_awaited = 1};
         ovnha_text_copy(verdict->awaited[0], OVNHA_NODE_SIZE, better);
         snprintf(verdict->reason, sizeof verdict->reason,
-                 "waits for %.128s: it may have writes that this lagging replica lacks",
+                 "waiting for %.128s, which may have writes that this lagging replica "
+                 "lacks",
                  better);
     }
 }

@@ -43,7 +43,7 @@ static void note_phase(struct resident *r)
     const enum resident_phase phase = ovnha_resident_phase(r);
 
     if (phase != r->phase) {
-        qb_log(LOG_INFO, "%s, no longer %s", ovnha_resident_phase_to_str(phase),
+        qb_log(LOG_INFO, "state changed to '%s' (was '%s')", ovnha_resident_phase_to_str(phase),
                ovnha_resident_phase_to_str(r->phase));
         r->phase = phase;
     }

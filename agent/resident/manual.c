@@ -81,7 +81,7 @@ void ovnha_resident_follow_manual_promotion(struct resident *r)
     if (is_unmanaged_on_both(r) &&
         ovnha_resident_begin_own_job(r, RESIDENT_FOLLOW, OVNHA_POST_PROMOTE, FOLLOW_MS,
                                      NULL)) {
-        qb_log(LOG_NOTICE, "%s was promoted manually: replicating from it",
+        qb_log(LOG_NOTICE, "replicating from %s, which was promoted manually",
                r->record.active);
     }
 }

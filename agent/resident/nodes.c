@@ -98,7 +98,7 @@ static void become_look_up(int fd, void *aux)
 static void look_up(void *aux)
 {
     struct resident *r = aux;
-    struct ovnha_err err = {"cannot watch the child"};
+    struct ovnha_err err = {"cannot add the child process to the event loop"};
 
     if (r->nodes.child.fd >= 0) {
         return;
@@ -107,7 +107,7 @@ static void look_up(void *aux)
                           (void *)r->context.invocation->helper, &err) != OVNHA_OK ||
         qb_loop_poll_add(r->loop, QB_LOOP_LOW, r->nodes.child.fd, POLLIN, r, looked_up) !=
             0) {
-        qb_log(LOG_WARNING, "cannot look up the cluster's nodes, next try in %d s: %s",
+        qb_log(LOG_WARNING, "cannot look up the cluster's nodes, retrying in %d s: %s",
                LOOK_UP_AGAIN_MS / 1000, err.text);
         ovnha_child_release(&r->nodes.child);
         ovnha_loop_timer_set(r->nodes.timer, LOOK_UP_AGAIN_MS);

@@ -229,9 +229,8 @@ static bool costs_too_much(struct resident *r, uint64_t used_ms, ovnha_msec now)
         return false;
     }
     qb_log(LOG_WARNING,
-           "ovn-northd takes more than %d %% of a processor while it is paused: it does "
-           "not wait here any more, until its package changes or the resource is "
-           "restarted",
+           "ovn-northd uses more than %d%% of a CPU while paused: this replica runs no "
+           "paused ovn-northd until its package changes or the resource is restarted",
            OVNHA_NORTHD_COST_PERCENT);
     return true;
 }
@@ -250,21 +249,21 @@ static const char *find_fault(struct resident *r)
     const bool has_answered = !r->northd.unanswered; /* it has had the time to */
 
     if (r->northd.pid <= 0) {
-        return "it does not run";
+        return "the process is not running";
     }
     ask(r);
     if (!ovnha_cpu_clock_used(r->northd.pid, &used_ms)) {
         return NULL; /* if it has ended, the kernel tells us */
     }
     if (is_wrong(r, now)) {
-        return "it is not what it is to be";
+        return "its status does not match this node's role";
     }
     if (ovnha_northd_hangs(&r->northd.pulse, has_answered || !r->northd.unanswered,
                            used_ms, now) ||
         is_lost(r, now)) {
-        return "it hangs";
+        return "the process is hung";
     }
-    return costs_too_much(r, used_ms, now) ? "it costs too much" : NULL;
+    return costs_too_much(r, used_ms, now) ? "the process uses too much CPU while paused" : NULL;
 }
 
 /*

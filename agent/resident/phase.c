@@ -86,14 +86,14 @@ static const struct {
     const char *name;
     bool may[RESIDENT_N_ACTIVITIES];
 } phases[RESIDENT_N_PHASES] = {
-    /*                                           score  record attributes */
-    [RESIDENT_HELD]         = {"held",         {true,  true,  true}},
-    [RESIDENT_FOLLOWING]    = {"following",    {true,  true,  true}},
-    [RESIDENT_PROMOTING]    = {"promoting",    {true,  true,  false}},
-    [RESIDENT_SERVING]      = {"serving",      {true,  true,  true}},
-    [RESIDENT_HANDING_OVER] = {"handing over", {true,  true,  false}},
-    [RESIDENT_RESTARTING]   = {"restarting",   {false, false, false}},
-    [RESIDENT_LEAVING]      = {"leaving",      {false, true,  false}},
+    /*                                                 score  record attributes */
+    [RESIDENT_HELD]         = {"replication paused", {true,  true,  true}},
+    [RESIDENT_FOLLOWING]    = {"replicating",        {true,  true,  true}},
+    [RESIDENT_PROMOTING]    = {"promoting",          {true,  true,  false}},
+    [RESIDENT_SERVING]      = {"active",             {true,  true,  true}},
+    [RESIDENT_HANDING_OVER] = {"switchover",         {true,  true,  false}},
+    [RESIDENT_RESTARTING]   = {"restarting",         {false, false, false}},
+    [RESIDENT_LEAVING]      = {"stopping",           {false, true,  false}},
 };
 /* clang-format on */
 
@@ -121,5 +121,5 @@ const char *ovnha_resident_write_trouble(const struct resident *r)
             return strerror(r->files.synced[i].unwritable);
         }
     }
-    return r->unkept ? "no record can be kept" : "";
+    return r->unkept ? "the replication state cannot be saved" : "";
 }

@@ -32,9 +32,9 @@ void ovnha_resident_check_promotion(struct resident *r)
     }
     ovnha_resident_duty_facts(r, &facts);
     if (!ovnha_request_is_awaited(r->promoting)) {
-        give_up(r, "nobody waits for this");
+        give_up(r, "the caller has disconnected");
     } else if (!ovnha_full_record_same(&r->full, &r->promotion_full)) {
-        give_up(r, "another record took its place");
+        give_up(r, "the replication state changed during the promotion");
     } else if (ovnha_record_counts(&facts)) {
         ovnha_resident_reply(&r->promoting, "");
     } else if (facts.quorate == OVNHA_NO) {
@@ -52,7 +52,7 @@ static void record(struct resident *r, make_record *make,
 {
     struct ovnha_err err;
 
-    give_up(r, "another promotion came");
+    give_up(r, "superseded by another promotion");
     if (make(r, fresh, &err) != OVNHA_OK) {
         ovnha_request_refuse(request, err.text);
         return;
@@ -83,7 +83,7 @@ static bool make_attempt(struct resident *r, struct ovnha_full_record *fresh,
 
     if (lags_behind_live_active(r)) {
         (void)ovnha_fail(why, OVNHA_ERR_CONFLICT,
-                         "%s is the active and this node lags behind it: use 'ovnha "
+                         "%s is active and this replica is lagging: use 'ovnha "
                          "switchover' to move the role",
                          r->record.active);
         return false;
@@ -133,14 +133,16 @@ void ovnha_resident_open(struct resident *r, struct ovnha_request *request)
 
     if (!r->promotion.attempt_node[0] || r->promoting) {
         ovnha_request_refuse(
-            request, "this node has no recorded attempt to open: see 'ovnha status'");
+            request, "this node has no promotion attempt to complete: see 'ovnha "
+                     "status'");
         return;
     }
     if (!ovnha_full_record_same(&r->full, &r->promotion_full) ||
         something_else_is_shared(r)) {
         (void)ovnha_fail(
             &err, OVNHA_ERR_CONFLICT,
-            "a newer record, of %s, took this promotion's place: see 'ovnha status'",
+            "a newer replication state from %s superseded this promotion: see 'ovnha "
+            "status'",
             r->record.attempt_node[0] ? r->record.attempt_node : r->record.active);
         ovnha_request_refuse(request, err.text);
         return;
@@ -148,7 +150,7 @@ void ovnha_resident_open(struct resident *r, struct ovnha_request *request)
     if (r->promotion.generation.uuid[0] &&
         strcmp(r->handover.completed_in, r->promotion.generation.uuid) == 0 &&
         ovnha_resident_write_complete(r, &err) != OVNHA_OK) {
-        qb_log(LOG_WARNING, "that nothing is missing cannot be written: %s", err.text);
+        qb_log(LOG_WARNING, "cannot mark the switchover as complete in the databases: %s", err.text);
     }
     ovnha_resident_note_change(r);
     ovnha_record_open(&fresh.record);

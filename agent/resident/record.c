@@ -88,7 +88,7 @@ void ovnha_resident_load_record(struct resident *r)
     r->unreadable[0] = '\0';
     if (ovnha_record_file_read(r->context.paths.record, &r->full, &err) != OVNHA_OK) {
         ovnha_text_copy(r->unreadable, sizeof r->unreadable, r->context.paths.record);
-        qb_log(LOG_ERR, "this copy will not be promoted: %s", err.text);
+        qb_log(LOG_ERR, "this node will not be promoted: %s", err.text);
     } else if (ovnha_record_exists(&r->record) && keep(r, &r->full, &err) != OVNHA_OK) {
         qb_log(LOG_ERR, "%s", err.text);
     }
@@ -127,16 +127,16 @@ static enum ovnha_result may_change(const struct resident *r,
 {
     if (ovnha_resident_quorum(r) != OVNHA_YES) {
         return ovnha_fail(err, OVNHA_ERR_REFUSED,
-                          "the record is not changed without quorum");
+                          "cannot change the replication state without quorum");
     }
     if (r->unreadable[0]) {
-        return ovnha_fail(err, OVNHA_ERR_REFUSED, "%s cannot be understood",
+        return ovnha_fail(err, OVNHA_ERR_REFUSED, "the replication state in %s is unreadable",
                           r->unreadable);
     }
     if (!ovnha_full_record_supersedes(fresh, &r->full, true)) {
         return ovnha_fail(err, OVNHA_ERR_CONFLICT,
-                          "this node keeps a newer record, or has promised one (attempt "
-                          "%llu of %s)",
+                          "this node has a newer replication state or promotion attempt "
+                          "(number %llu, by %s)",
                           (unsigned long long)ovnha_record_counter(&r->record),
                           r->record.attempt_node[0] ? r->record.attempt_node
                                                     : r->record.active);
@@ -208,7 +208,8 @@ static void after_failure(struct resident *r, const struct ovnha_full_record *be
         log_record(OVNHA_LINE_RECORDS_ALONE, &r->full);
         ovnha_resident_tell(r);
     } else if (keep(r, before, &err) != OVNHA_OK) {
-        qb_log(LOG_ERR, "the record that the CIB did not take stays: %s", err.text);
+        qb_log(LOG_ERR, "cannot roll back the replication state that the CIB did not "
+                        "accept: %s", err.text);
         ovnha_resident_tell(r);
     }
 }
@@ -221,7 +222,7 @@ static enum ovnha_result put(struct resident *r, const struct ovnha_full_record 
     enum ovnha_result result = keep(r, fresh, err);
 
     if (result != OVNHA_OK) {
-        ovnha_err_wrap(err, "this node can keep no new record");
+        ovnha_err_wrap(err, "cannot save the replication state on this node");
         return result;
     }
     result = swap_in(r, fresh, err);
@@ -316,7 +317,7 @@ enum ovnha_result ovnha_resident_change_record(struct resident *r,
     if (result == OVNHA_OK && !shared_is_ours(r)) {
         ovnha_resident_obey_record(r, &r->shared_full, false);
         return ovnha_fail(err, OVNHA_ERR_CONFLICT,
-                          "the CIB has a newer record, made by %s", r->shared.active);
+                          "the CIB has a newer replication state, written by %s", r->shared.active);
     }
     return result == OVNHA_OK ? put(r, fresh, err) : result;
 }
@@ -355,7 +356,7 @@ void ovnha_resident_share_record(struct resident *r)
     struct ovnha_err err;
 
     if (r->unkept && keep(r, &r->full, &err) == OVNHA_OK) {
-        qb_log(LOG_NOTICE, "%s can be written again", r->context.paths.record);
+        qb_log(LOG_NOTICE, "%s is writable again", r->context.paths.record);
         ovnha_resident_tell(r);
         (void)!ovnha_resident_read_shared(r, &err); /* what was missed */
     }

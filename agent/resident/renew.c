@@ -29,10 +29,10 @@ static const char *objection(const struct resident *r)
         return "this partition has no quorum";
     }
     if (r->unreadable[0]) {
-        return "this node's record cannot be understood";
+        return "this node's replication state is unreadable: see 'ovnha status'";
     }
     if (!ovnha_resident_is_serving(r) && !has_no_history(r)) {
-        return "this node does not serve: only the active one can do this";
+        return "this node is not active: run the command on the active node";
     }
     return NULL;
 }
@@ -54,7 +54,7 @@ void ovnha_resident_renew_open(struct resident *r, struct ovnha_request *request
     ovnha_resident_look(r);
     if (objection(r) || !r->promotion.attempt_node[0]) {
         ovnha_request_refuse(request,
-                             objection(r) ? objection(r) : "nothing was renewed");
+                             objection(r) ? objection(r) : "no new generation is pending");
         return;
     }
     if (ovnha_resident_write_marker(r, r->promotion.attempt.uuid,

@@ -74,9 +74,9 @@ static void tear_down(struct resident *r)
     ovnha_child_release(&r->attributes.child);
     ovnha_child_release(&r->certificate.child);
     ovnha_resident_release_job(r);
-    ovnha_resident_refuse(&r->promoting, "this helper ends");
-    ovnha_resident_refuse(&r->handover.at_barrier, "this helper ends");
-    ovnha_resident_refuse(&r->handover.handing_over, "this helper ends");
+    ovnha_resident_refuse(&r->promoting, "the daemon is stopping");
+    ovnha_resident_refuse(&r->handover.at_barrier, "the daemon is stopping");
+    ovnha_resident_refuse(&r->handover.handing_over, "the daemon is stopping");
     ovnha_resident_release_northd(r);
     ovnha_resident_end_where(r);
     ovnha_verify_free(r);
@@ -142,7 +142,7 @@ enum ovnha_result ovnha_resident_new(const struct ovnha_invocation *invocation,
         ovnha_resident_free(r);
         return result;
     }
-    qb_log(LOG_NOTICE, "helper %s is up", PACKAGE_VERSION);
+    qb_log(LOG_NOTICE, "daemon %s started", PACKAGE_VERSION);
     ovnha_resident_wake(r);
     *opened = r;
     return OVNHA_OK;

@@ -171,11 +171,11 @@ void ovnha_resident_resume(struct resident *r)
         return;
     }
     if (may_resume(r)) {
-        qb_log(LOG_NOTICE, "quorum is back: this copy becomes writable again");
+        qb_log(LOG_NOTICE, "quorum regained: making the servers writable again");
         *resume = (struct resident_resume){.under_way = true};
         start(r, WITHIN_MS);
     } else if (is_in_vain) {
-        qb_log(LOG_WARNING, "quorum is back, and this copy stays read-only: %s",
+        qb_log(LOG_WARNING, "quorum regained, but the servers stay read-only: %s",
                r->facts.lineage.reason);
         resume->awaits_quorum = false;
     }

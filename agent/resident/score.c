@@ -190,7 +190,7 @@ static void give_way_on_full_disk(struct resident *r,
         somebody_can_take_over(r)) {
         eligibility->score = OVNHA_SCORE_NEVER;
         snprintf(eligibility->reason, sizeof eligibility->reason,
-                 "cannot write to %.100s: %.60s; another copy can",
+                 "cannot write to %.100s: %.60s; another node can take over",
                  r->unkept ? r->context.paths.record : r->context.database_dir, trouble);
     }
 }

@@ -29,7 +29,7 @@ static void attempted(bool refused, const char *text, void *aux)
     if (request) {
         ovnha_resident_renew_open(r, request);
     } else {
-        opened(true, refused ? text : "an operation has begun", r);
+        opened(true, refused ? text : "another operation has started", r);
     }
 }
 

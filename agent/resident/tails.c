@@ -95,7 +95,7 @@ static enum ovnha_result read_tail(struct resident *r, size_t i, struct ovnha_er
         result = ovnha_resident_digest_tail(r, i, tails->rows[i], tails->digest[i], err);
     }
     if (result == OVNHA_OK) {
-        qb_log(LOG_INFO, "%s: rows written after the barrier, and their digest: %s",
+        qb_log(LOG_INFO, "%s: digest of the rows written after the barrier: %s",
                r->facts.settings.db[i].database->name, tails->digest[i]);
     }
     free(bytes);
@@ -133,9 +133,9 @@ static enum ovnha_result read_tail_or_all(struct resident *r, size_t i,
     if (r->handover.barrier_is_out && read_tail(r, i, err) == OVNHA_OK) {
         return OVNHA_OK;
     }
-    qb_log(LOG_NOTICE, "%s: all rows are compared: %s",
+    qb_log(LOG_NOTICE, "%s: comparing all rows: %s",
            r->facts.settings.db[i].database->name,
-           r->handover.barrier_is_out ? err->text : "there is no barrier");
+           r->handover.barrier_is_out ? err->text : "no barrier was written");
     return read_all(r, i, err);
 }
 
@@ -147,7 +147,7 @@ void ovnha_resident_read_tails(struct resident *r)
     r->handover.tails.known = true;
     for (size_t i = 0; i < r->facts.settings.n_dbs && r->handover.tails.known; i++) {
         if (read_tail_or_all(r, i, &err) != OVNHA_OK) {
-            qb_log(LOG_WARNING, "%s: only this copy is known to have all: %s",
+            qb_log(LOG_WARNING, "%s: only this node is known to have all writes: %s",
                    r->facts.settings.db[i].database->name, err.text);
             ovnha_resident_tails_clear(&r->handover.tails);
         }

@@ -58,7 +58,7 @@ static void watch_leaving(struct resident *r, const struct ovnha_duty *task,
                              failed || (r->unshared && r->record.leaving.n > 0),
                              UNRECORDED_MS) &&
         !r->policy.unmanaged) {
-        ovnha_resident_turn_read_only(r, "it cannot be recorded that a replica left");
+        ovnha_resident_turn_read_only(r, "cannot remove a disconnected replica from the in-sync set");
         r->unrecorded = 0;
     }
 }
@@ -128,6 +128,6 @@ void ovnha_resident_restore_marker(struct resident *r)
     }
     if (missing && ovnha_resident_is_serving(r) &&
         ovnha_resident_write_marker(r, r->record.generation.uuid, "", &err) != OVNHA_OK) {
-        qb_log(LOG_WARNING, "cannot restore the marker: %s", err.text);
+        qb_log(LOG_WARNING, "cannot restore the generation marker: %s", err.text);
     }
 }

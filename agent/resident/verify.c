@@ -242,7 +242,7 @@ static bool exclude(struct resident *r, const json_t *step)
     }
     ovnha_divergence_note(
         r, json_object_get(json_object_get(step, "tables"), r->facts.self));
-    ovnha_resident_withdraw(r, "its content differs from the active server's");
+    ovnha_resident_withdraw(r, "this replica's content differs from the active server's");
     ovnha_resident_wake(r);
     return true;
 }
@@ -260,7 +260,7 @@ static void begin_step(struct resident *r, json_t *step)
     v->step = json_incref(step);
     v->answer = NULL;
     if (is_op(step, "exclude") && !exclude(r, step)) {
-        fail_step(r, "its replication session has changed since the comparison");
+        fail_step(r, "the replica has reconnected since the comparison");
     } else if (pass_to_child(r, &err) != OVNHA_OK) {
         fail_step(r, err.text);
     }

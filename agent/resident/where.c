@@ -114,7 +114,8 @@ void ovnha_resident_say_where(struct resident *r, struct ovnha_request *request,
     struct resident_where *where = &r->where;
 
     if (where->n_waiters == RESIDENT_WAITERS_MAX) {
-        ovnha_request_refuse(request, "too many programs wait for a change: end some");
+        ovnha_request_refuse(request, "too many programs are watching for role changes: stop some of "
+                                      "them");
         return;
     }
     struct resident_waiter *waiter = &where->waiter[where->n_waiters++];
@@ -127,7 +128,7 @@ void ovnha_resident_say_where(struct resident *r, struct ovnha_request *request,
 void ovnha_resident_end_where(struct resident *r)
 {
     for (size_t i = 0; i < r->where.n_waiters; i++) {
-        ovnha_request_refuse(r->where.waiter[i].request, "this helper ends");
+        ovnha_request_refuse(r->where.waiter[i].request, "the daemon is stopping");
     }
     r->where.n_waiters = 0;
 }

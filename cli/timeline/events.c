@@ -138,7 +138,7 @@ static void describe(const struct ovnha_events *events, struct ovnha_event *even
 {
     snprintf(event->text, sizeof event->text, "%s %s%s", event->action, event->resource,
              event->failed ? " FAILED"
-             : event->open ? " (its end is not known)"
+             : event->open ? " (end time unknown)"
                            : "");
     event->cause = takes_away(event->action);
     event->detail = strcmp(event->action, "notify") == 0 && !event->failed;

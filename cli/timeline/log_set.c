@@ -388,7 +388,7 @@ void ovnha_log_set_read(struct ovnha_log_set *set, struct ovnha_events *events)
             ovnha_events_add_line(events, line, source->written);
         }
         if (ferror(source->text)) {
-            fprintf(stderr, "ovnha: a log could not be read to its end: %s\n",
+            fprintf(stderr, "ovnha: cannot read a log to its end: %s\n",
                     strerror(errno));
         }
     }

@@ -88,9 +88,8 @@ static void add_own_logs(struct ovnha_log_set *logs)
 
     if (!ovnha_log_set_add_journal(logs, first) && first == INT64_MAX) {
         fprintf(stderr,
-                "ovnha: neither Pacemaker's detail log nor the journal can be read "
-                "here (as root, or a member of haclient?): what follows is by the "
-                "CIB alone\n");
+                "ovnha: cannot read Pacemaker's detail log or the journal, so only the "
+                "CIB is used; run the command as root or as a member of haclient\n");
     }
     if (read_setting("/etc/corosync/corosync.conf", "logfile", path) && path[0] == '/') {
         (void)ovnha_log_set_add_rotated(logs, path);
@@ -112,7 +111,7 @@ static char *read_cib(const struct ovnha_cli *cli)
     } else if (ovnha_spawn_capture(&(struct ovnha_spawn){.argv = argv}, &text, CIB_LIMIT,
                                    ovnha_deadline_after(ovnha_now(), CIB_MS),
                                    &err) != OVNHA_OK) {
-        fprintf(stderr, "ovnha: the history in the CIB is missing: %s\n", err.text);
+        fprintf(stderr, "ovnha: cannot read the operation history from the CIB: %s\n", err.text);
         text = NULL;
     }
     return text;
@@ -124,7 +123,7 @@ static bool begin(const struct ovnha_cli *cli, const char *cib,
                   struct ovnha_events *events)
 {
     struct ovnha_cli_cluster cluster = {0};
-    struct ovnha_err err = {"without a CIB, name the resource with --resource"};
+    struct ovnha_err err = {"no CIB is available: name the resource with --resource"};
     const bool known =
         cib && ovnha_cli_cluster_parse("<pacemaker-result/>", cib, cli->resource,
                                        &cluster, &err) == OVNHA_OK;
@@ -206,8 +205,8 @@ static int find_and_print(const struct ovnha_cli *cli, const struct ovnha_events
     if (list && n > 0) {
         code = print(cli, events, list, n);
     } else {
-        fprintf(stderr, "ovnha: no promotion of %s is found%s\n", events->resource,
-                cli->since ? " since then" : " in the logs or in the CIB");
+        fprintf(stderr, "ovnha: no promotion of %s was found%s\n", events->resource,
+                cli->since ? " since the given time" : " in the logs or in the CIB");
     }
     free(list);
     return code;
@@ -222,7 +221,8 @@ int ovnha_cli_timeline(const struct ovnha_cli *cli)
 
     if (cli->since && !ovnha_stamp_read_since(cli->since, time(NULL), &since)) {
         fprintf(stderr,
-                "ovnha: --since %s is no time: give 2h, 09:30 or '2026-01-31 09:30'\n",
+                "ovnha: invalid --since '%s': expected a time such as 2h, 09:30 or "
+                "'2026-01-31 09:30'\n",
                 cli->since);
         return EXIT_UNKNOWN;
     }

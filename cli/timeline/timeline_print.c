@@ -21,7 +21,7 @@ static const char *clock_of(int64_t at, bool whole, char text[40])
 
 static const char *former_of(const struct ovnha_failover *failover)
 {
-    return failover->former[0] ? failover->former : "nobody";
+    return failover->former[0] ? failover->former : "none";
 }
 
 static void print_head(FILE *out, const struct ovnha_failover *failover)
@@ -32,10 +32,13 @@ static void print_head(FILE *out, const struct ovnha_failover *failover)
     if (failover->in_place) {
         fprintf(out, "restarted in place on %s\n", failover->now);
     } else if (!failover->knows_former) {
-        fprintf(out, "the role went to %s (from whom, this node's logs do not know)\n",
+        fprintf(out, "the active role moved to %s (the logs do not show the former "
+                     "active node)\n",
                 failover->now);
+    } else if (!failover->former[0]) {
+        fprintf(out, "%s became the first active node\n", failover->now);
     } else {
-        fprintf(out, "the role went from %s to %s\n", former_of(failover), failover->now);
+        fprintf(out, "the active role moved from %s to %s\n", failover->former, failover->now);
     }
 }
 
@@ -45,7 +48,8 @@ static void print_outage(FILE *out, const struct ovnha_failover *failover)
 
     if (failover->outage < 0) {
         fprintf(out,
-                "outage    not known: no log says when the former active was lost\n");
+                "outage    unknown: no log shows when the former active node stopped "
+                "serving\n");
         return;
     }
     fprintf(out, "outage    %s%lld ms: from %s (%s: %.60s) to %s (%s: %.60s)\n",
@@ -54,8 +58,8 @@ static void print_outage(FILE *out, const struct ovnha_failover *failover)
             failover->lost->text, clock_of(failover->served->to, false, to),
             failover->served->host, failover->served->text);
     fprintf(out,
-            "          by the logs; when the last write before and the first one after "
-            "it were, only clients know\n");
+            "          estimated from the logs; clients may have seen a different "
+            "outage\n");
 }
 
 static void print_event(FILE *out, const struct ovnha_event *event, int64_t zero)
@@ -66,7 +70,7 @@ static void print_event(FILE *out, const struct ovnha_event *event, int64_t zero
             (long long)(event->from - zero), event->host, event->kind);
     if (event->action[0] && !event->open) {
         fprintf(out, "%s: %lld ms%s\n", event->text, (long long)(event->to - event->from),
-                event->of_cib ? " (by the CIB: it began within that second)" : "");
+                event->of_cib ? " (from the CIB: start time accurate to 1 s)" : "");
     } else {
         fprintf(out, "%.*s%s\n", (int)ovnha_text_cut(event->text, TEXT_WIDTH),
                 event->text, strlen(event->text) > TEXT_WIDTH ? "..." : "");
@@ -84,7 +88,7 @@ static void print_missing(FILE *out, const struct ovnha_events *events, const ch
         i++;
     }
     if (host[0] && i == events->n) {
-        fprintf(out, "missing   the log of %s: it has %s (--log FILE)\n", host, what);
+        fprintf(out, "missing   the log of %s, which shows %s (--log FILE)\n", host, what);
     }
 }
 
@@ -99,10 +103,10 @@ void ovnha_timeline_text(FILE *out, const struct ovnha_events *events,
         }
     }
     print_missing(out, events, failover->former,
-                  "when its server ended or its clients were cut, and why");
+                  "when and why the node stopped serving");
     if (strcmp(failover->former, failover->now) != 0) {
         print_missing(out, events, failover->now,
-                      "when clients were let in, and the steps of the promotion");
+                      "the steps of the promotion and when clients were accepted");
     }
 }
 
@@ -252,10 +256,10 @@ static void draw_head(FILE *out, const struct ovnha_failover *failover)
     char title[300], at[40];
 
     snprintf(title, sizeof title, "%s: %s to %s", clock_of(failover->zero, true, at),
-             failover->knows_former ? former_of(failover) : "not known", failover->now);
+             failover->knows_former ? former_of(failover) : "unknown", failover->now);
     draw_text(out, 12, 22, 14, "#24292e", title);
     if (failover->outage >= 0) {
-        snprintf(title, sizeof title, "outage by the logs: %lld ms",
+        snprintf(title, sizeof title, "outage (from the logs): %lld ms",
                  (long long)failover->outage);
         draw_text(out, LEFT + 200, 22, 14, "#24292e", title);
     }

@@ -490,7 +490,7 @@ static void lag_accept_loss_does_not_call_a_lagging_replica_complete(void **stat
     is_in_maintenance = false;
     json_t *objection = ask_helper(others[0], "ovnha/object-to-loss", "");
 
-    assert_null(strstr(json_string_value(objection), "has everything"));
+    assert_null(strstr(json_string_value(objection), "can take over"));
     json_decref(objection);
 }
 

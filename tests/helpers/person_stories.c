@@ -75,8 +75,8 @@ static void no_loss_is_accepted_where_there_is_none(void **state)
     struct host *others[2], *active = start(others);
 
     (void)state;
-    assert_objects(active, "this node serves");
-    assert_objects(others[0], "serves: there is no loss");
+    assert_objects(active, "this node is active");
+    assert_objects(others[0], "is active: there is no loss");
     power_off(active);
     power_off(others[0]);
     pass(10);
@@ -100,16 +100,16 @@ static void it_is_told_why_a_copy_was_promoted(void **state)
     struct host *others[2], *active = start(others);
 
     (void)state;
-    assert_was_promoted_because("the first promotion ever");
+    assert_was_promoted_because("first start");
     active->managed.is_banned = true;
     assert_all_is_well();
-    assert_was_promoted_because("a planned move: ");
+    assert_was_promoted_because("switchover from ");
     kill_helper(the_active());
     assert_all_is_well();
-    assert_was_promoted_because("a planned move: ");
+    assert_was_promoted_because("switchover from ");
     kill_server(the_active(), 0);
     assert_all_is_well();
-    assert_was_promoted_because("a server had died");
+    assert_was_promoted_because("restart in place after a server crash");
     active->managed.is_banned = false;
     power_off(the_active());
     assert_all_is_well();
@@ -125,7 +125,7 @@ static void who_can_take_over_is_named(void **state)
     others[0]->is_stuck = true;
     power_off(active);
     pass(20);
-    assert_objects(others[0], "has everything and can take over");
+    assert_objects(others[0], "is in sync and can take over");
     others[0]->is_stuck = false;
     assert_all_is_well();
 }

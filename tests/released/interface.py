@@ -60,6 +60,7 @@ def print_words():
     text = run(ovnha, "--help").stdout
     for name in re.findall(r"^  ([a-z][a-z-]*) ", text, re.M):
         print("command", name)
+        text += run(ovnha, name, "--help").stdout.split("\nExample:")[0]
     for option in re.findall(r"--[a-z-]+", text):
         print("option", option)
     for line in run(ovnha, "doctor", "--list").stdout.splitlines():

@@ -266,7 +266,7 @@ static void nor_has_who_does_not_serve_one(void **state)
     (void)state;
     r->facts.server[0].sync.state = OVNHA_SYNC_BACKUP;
     ovnha_resident_raise_barrier(r, &at_barrier);
-    assert_string_equal(story, "refused: this node is not serving");
+    assert_string_equal(story, "refused: this node is not active");
 }
 
 /* Were it refused, the record would go on naming who lacks what came last. */

@@ -158,7 +158,7 @@ static void test_nothing_is_opened_when_the_cib_has_another(void **state)
     r->shared = g1();
     ovnha_record_leave(&r->shared, "b");
     ovnha_resident_open(r, &open);
-    assert_refused(&open, "took this promotion");
+    assert_refused(&open, "superseded this promotion");
 }
 
 static void test_an_older_record_in_the_cib_is_none(void **state)

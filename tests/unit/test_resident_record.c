@@ -348,7 +348,7 @@ static void test_a_full_disk_refuses_changes_and_nothing_after_it(void **state)
 
     let_files_grow_to(RLIM_INFINITY);
     assert_int_equal(result, OVNHA_ERR_SYSTEM);
-    assert_non_null(strstr(err.text, "this node can keep no new record"));
+    assert_non_null(strstr(err.text, "cannot save the replication state"));
     assert_non_null(strstr(err.text, r->context.paths.record));
     assert_everywhere(&before);
     assert_int_equal(told, 0);

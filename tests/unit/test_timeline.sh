@@ -40,7 +40,7 @@ says_not() { # DESCRIPTION PATTERN
 sed '/<status>/,/<\/status>/d' "$data/move-cib.xml" >"$work/cib.xml"
 
 told=$(timeline --cib "$work/cib.xml" "$data"/kill-node?.txt)
-says "kill: who, and for how long" "role went from node2 to node1" "outage    1384 ms: from " \
+says "kill: who, and for how long" "role moved from node2 to node1" "outage    1384 ms: from " \
 	"node2: process 218 has ended" "node1: start vip"
 says "kill: detection, decisions, operations in their order" "node2 .*process 218 has ended" \
 	"a server of the active has died: the role moves: on_crash is move" \
@@ -100,13 +100,13 @@ for printed in "$work"/characters.{out,svg}; do
 done
 
 told=$(timeline --cib "$work/cib.xml" --log "$data/kill-node1.txt")
-says "the new active's log alone" "from node2 to node1" "not known" "missing   the log of node2"
+says "the new active's log alone" "from node2 to node1" "outage    unknown" "missing   the log of node2"
 told=$(timeline --cib "$work/cib.xml" --since 0s "$data"/kill-node?.txt) || true
-says "--since: too long ago" "no promotion of ovndb is found since then"
+says "--since: too long ago" "no promotion of ovndb was found since the given time"
 told=$(timeline --cib "$work/cib.xml" --since noon "$data"/kill-node?.txt 2>&1) || true
-says "--since: no time" "is no time"
+says "--since: no time" "invalid --since 'noon'"
 told=$(timeline --cib "$work/cib.xml" --since 400d "$data"/kill-node?.txt "$data"/power-off-node1*.txt)
-says "--since: all of them" "from nobody to node2" "from node2 to node1" "from node2 to node1"
+says "--since: all of them" "node2 became the first active node" "from node2 to node1" "from node2 to node1"
 
 told=$(timeline --cib "$work/cib.xml" "$data"/power-off-node1*.txt)
 says "power-off: by the log of a node that is left" "from node2 to node1" "link: host: 2 link: 0 is down" \
@@ -114,7 +114,7 @@ says "power-off: by the log of a node that is left" "from node2 to node1" "link:
 	"start vip: 168 ms"
 
 told=$(timeline --cib "$data/move-cib.xml")
-says "move: by the CIB alone" "2026-11-21 16:54:00.000  the role went from node1 to node2" \
+says "move: by the CIB alone" "2026-11-21 16:54:00.000  the active role moved from node1 to node2" \
 	"outage    at most 2334 ms" "demote ovndb: 49 ms" "promote ovndb: 151 ms" "missing   the log of node1" \
 	"missing   the log of node2"
 
@@ -126,24 +126,24 @@ told=$(timeline --cib "$work/web.xml")
 says "another address is not waited for" "outage    at most 2334 ms"
 says_not "another address is not told of" "start web"
 told=$(timeline --cib - <"$data/move-cib.xml")
-says "move: by a CIB on standard input" "the role went from node1 to node2"
+says "move: by a CIB on standard input" "the active role moved from node1 to node2"
 told=$(timeline --cib "$data/kill-node1.txt" --resource ovndb) || true
-says "a file that is no CIB" "no promotion of ovndb is found"
+says "a file that is no CIB" "no promotion of ovndb was found"
 told=$(timeline --cib "$data/kill-node1.txt") || true
 says "a file that is no CIB, and no name" "the CIB is no XML"
 told=$(timeline --cib "$data/move-cib.xml" --resource ovndb-clone)
-says "the clone's name is as good" "the role went from node1 to node2"
+says "the clone's name is as good" "the active role moved from node1 to node2"
 sed -e 's|<primitive id="ovndb" [^>]*>|<primitive id="ovndb" template="databases">|' \
 	-e 's|<resources>|&<template id="databases" class="ocf" type="ovndb-servers" provider="ovnha"/>|' \
 	"$data/move-cib.xml" >"$work/template.xml"
 told=$(timeline --cib "$work/template.xml")
-says "of a template" "the role went from node1 to node2"
+says "of a template" "the active role moved from node1 to node2"
 sed 's|<resources>|&<primitive id="other" class="ocf" type="ovndb-servers" provider="ovnha"/>|' \
 	"$data/move-cib.xml" >"$work/two.xml"
 told=$(timeline --cib "$work/two.xml") || true
 says "one of two is not taken without a word" "has 2 resources .*name one with --resource"
 told=$(timeline --cib "$work/two.xml" --resource ovndb)
-says "the one that is named is" "the role went from node1 to node2"
+says "the one that is named is" "the active role moved from node1 to node2"
 told=$(timeline --cib "$data/move-cib.xml" --log "$work/nothing") || true
 says "a log that is not there" "cannot read the log .*/nothing"
 
@@ -173,7 +173,7 @@ history() { # [HOST ACTION TIME]...: a CIB that knows these operations, to the s
 
 history node2 promote 16:53:47
 told=$(timeline --cib "$work/history.xml" "$work/node3.txt")
-says "bystander: by the record, that nobody was" "from nobody to node2"
+says "bystander: by the record, that nobody was" "node2 became the first active node"
 history node1 promote 16:53:54
 told=$(timeline --cib "$work/history.xml" "$work/node3.txt" <(operation_of node3 promote 16:53:40))
 says "bystander: by the record of the attempt" "from node2 to node1"
@@ -189,12 +189,12 @@ says "bystander: by the last of two demotions" "from node2 to node1"
 history node1 promote 16:53:54 node2 demote 16:52:53
 told=$(timeline --cib "$work/history.xml" "$work/no-signs.txt" <(operation_of node3 promote 16:52:40))
 says "bystander: a demotion of long before is no sign" \
-	"the role went to node1 \(from whom, this node's logs do not know\)" "outage    not known"
+	"the active role moved to node1 \(the logs do not show the former active node\)" "outage    unknown"
 told=$(timeline --cib "$work/history.xml" --json "$work/no-signs.txt" |
 	python3 -c 'import json, sys; one = json.load(sys.stdin)["failovers"][-1]; print([one["former"], one["former_known"]])')
 is "bystander: --json says that it is not known" "$told" "['', False]"
 timeline --cib "$work/history.xml" --svg "$work/unsure.svg" "$work/no-signs.txt" >"$work/unsure.out"
-ok "bystander: so does the picture" grep -q ': not known to node1<' "$work/unsure.svg"
+ok "bystander: so does the picture" grep -q ': unknown to node1<' "$work/unsure.svg"
 history node1 promote 16:53:54
 told=$(timeline --cib "$work/history.xml" "$work/no-signs.txt" <(operation_of node3 promote 16:52:40))
 says "bystander: by a promotion, where there is nothing else" "from node3 to node1"
@@ -283,7 +283,7 @@ cat "$data"/kill-node?.txt |
 		>"$work/journal"
 cp "$work/cib.xml" "$work/live.xml"
 told=$(here "$work/no.log")
-says "journal: who, and for how long" "role went from node2 to node1" "outage    [0-9]+ ms: from " \
+says "journal: who, and for how long" "role moved from node2 to node1" "outage    [0-9]+ ms: from " \
 	"node2: process 218 has ended"
 says "journal: what it has" "16:53:53.331 .*process 218 has ended" "stop vip: " "demote ovndb: " "promote ovndb: " \
 	"node1 attempts generation" "start vip: "
@@ -357,15 +357,15 @@ told=$(timeline --cib "$data/move-cib.xml" "$work/cib.xml")
 says "a file that is no log is reported" "no line of .*cib.xml begins with a time stamp"
 
 told=$(here "$work/no.log") || true
-says "journal: empty" "neither Pacemaker's detail log nor the journal can be read" "no promotion of ovndb is found"
+says "journal: empty" "cannot read Pacemaker's detail log or the journal" "no promotion of ovndb was found"
 printf '#!/bin/sh\nexit 1\n' >"$work/bin/journalctl"
 cp "$data/move-cib.xml" "$work/live.xml"
 told=$(here "$work/no.log")
-says "journal: it fails" "neither Pacemaker's detail log nor the journal can be read" \
-	"the role went from node1 to node2" "outage    at most 2334 ms"
+says "journal: it fails" "cannot read Pacemaker's detail log or the journal" \
+	"the active role moved from node1 to node2" "outage    at most 2334 ms"
 printf '#!/bin/sh\nexit 1\n' >"$work/bin/cibadmin"
 told=$(here "$data/kill-node1.txt") || true
-says "no CIB" "the history in the CIB is missing" "name the resource with --resource"
+says "no CIB" "cannot read the operation history from the CIB" "name the resource with --resource"
 told=$(here "$data/kill-node1.txt" --resource ovndb)
 says "no CIB, a name" "from node2 to node1"
 

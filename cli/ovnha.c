@@ -36,6 +36,8 @@ static const struct {
      "--yes node2", true},
     {"doctor", ovnha_cli_doctor, "", "Check the configuration for known mistakes",
      "--cib cib.xml", false},
+    {"history", ovnha_cli_history, "", "List past role changes with cause and duration",
+     "--json", false},
     {"timeline", ovnha_cli_timeline, "[LOG...]", "Show the steps of the last failover",
      "--since 2h", false},
     {"switchover", ovnha_cli_switchover, "[NODE]", "Move the active role to another node",
@@ -70,10 +72,10 @@ static const struct {
     const char *help;
     void *sets; /* a bool; with an argument, a const char * */
 } options[] = {
-    {"resource", 'r', "RESOURCE", NULL, "Select the resource, if several run on this node",
-     &cli.resource},
-    {"json", 'j', NULL, "status, salvage, verify, doctor, timeline, " MOVES, "Print JSON",
-     &cli.json},
+    {"resource", 'r', "RESOURCE", NULL,
+     "Select the resource, if several run on this node", &cli.resource},
+    {"json", 'j', NULL, "status, salvage, verify, doctor, history, timeline, " MOVES,
+     "Print JSON", &cli.json},
     {"yes", 'y', NULL, "accept-loss, salvage, restore, " MOVES,
      "Proceed without a preview or confirmation", &cli.yes},
     {"timeout", 'T', "S", "accept-loss, verify, " MOVES, "Wait at most S seconds, by default 180",
@@ -87,8 +89,8 @@ static const struct {
     {"done", 'd', NULL, "salvage", "Mark the preserved databases as reviewed", &cli.done},
     {"apply", 'A', NULL, "salvage", "Send the lost changes to the active server", &cli.apply},
     {"list", 'l', NULL, "doctor", "List the checks", &cli.list},
-    {"since", 's', "TIME", "timeline", "Show all failovers since TIME: '2026-01-31 09:30', 2h",
-     &cli.since},
+    {"since", 's', "TIME", "timeline",
+     "Show all failovers since TIME: '2026-01-31 09:30', 2h", &cli.since},
     {"log", 'L', "FILE", "timeline", "Also read another node's log; can be repeated", cli.log},
     {"svg", 'g', "FILE", "timeline", "Draw the last failover as an SVG file", &cli.svg},
     {"cib", 'c', "FILE", "doctor, timeline", "Read this CIB file instead of the cluster's",
@@ -273,8 +275,8 @@ static int run(size_t command, const bool given[N_OPTIONS])
         return usage_of(command);
     }
     if (cli.n_operands > n_operands) {
-        fprintf(stderr, "ovnha: %s: unexpected operand '%s'; see 'ovnha %s --help'\n", name,
-                cli.operand[n_operands], name);
+        fprintf(stderr, "ovnha: %s: unexpected operand '%s'; see 'ovnha %s --help'\n",
+                name, cli.operand[n_operands], name);
         return EXIT_UNKNOWN;
     }
     for (size_t i = 0; i < N_OPTIONS; i++) {

@@ -82,6 +82,7 @@ unit_tests = \
 	tests/unit/test_resident_rest \
 	tests/unit/test_resident_unbroken \
 	tests/unit/test_role \
+	tests/unit/test_role_change \
 	tests/unit/test_row_store \
 	tests/unit/test_row_stream \
 	tests/unit/test_rows \
@@ -197,6 +198,7 @@ tests_helpers_test_helpers_SOURCES = \
 	tests/helpers/attribute_stories.c \
 	tests/helpers/corosync.c \
 	tests/helpers/disk_stories.c \
+	tests/helpers/history_stories.c \
 	tests/helpers/hosts.c \
 	tests/helpers/host_stories.c \
 	tests/helpers/hosts.h \
@@ -283,6 +285,7 @@ script_tests = \
 	tests/unit/test_doctor_command.sh \
 	tests/unit/test_documents.sh \
 	tests/unit/test_history.sh \
+	tests/unit/test_history_command.sh \
 	tests/unit/test_layout.sh \
 	tests/unit/test_logging.sh \
 	tests/unit/test_tap.sh \

@@ -5,7 +5,9 @@ agent_libagent_la_SOURCES += \
 	agent/record/full_record.c \
 	agent/record/full_record.h \
 	agent/record/record_file.c \
-	agent/record/record_file.h
+	agent/record/record_file.h \
+	agent/record/role_change.c \
+	agent/record/role_change.h
 
 agent_libhelper_la_SOURCES += \
 	agent/record/in_sync.c \

@@ -6,6 +6,7 @@
  * The marker is written while nobody can reach the servers. */
 
 #include "resident.h"
+#include "role_history.h"
 
 #include <string.h>
 
@@ -66,7 +67,8 @@ static enum ovnha_result check(const struct resident *r, struct ovnha_err *err)
                           "'ovnha status'");
     }
     if (serving) {
-        return ovnha_fail(err, OVNHA_ERR_REFUSED, "%s is active: there is no loss to accept",
+        return ovnha_fail(err, OVNHA_ERR_REFUSED,
+                          "%s is active: there is no loss to accept",
                           serving->state.node);
     }
     if (follows_living_node(r)) {
@@ -75,10 +77,9 @@ static enum ovnha_result check(const struct resident *r, struct ovnha_err *err)
             "this node replicates from an active server: there is no loss to accept");
     }
     if (successor(r)) {
-        return ovnha_fail(
-            err, OVNHA_ERR_REFUSED,
-            "%s is in sync and can take over: there is no loss to accept",
-            successor(r));
+        return ovnha_fail(err, OVNHA_ERR_REFUSED,
+                          "%s is in sync and can take over: there is no loss to accept",
+                          successor(r));
     }
     /* A daemon that has just started may not have received its peers' state yet. */
     if (!r->settled_at || !ovnha_deadline_passed(r->settled_at, ovnha_now())) {
@@ -165,6 +166,7 @@ static enum ovnha_result choose(struct resident *r, struct ovnha_err *err)
     if (result == OVNHA_OK) {
         ovnha_resident_make_uuid(uuid);
         make_record(r, uuid, &full);
+        ovnha_role_history_expect(r, uuid, OVNHA_CAUSE_ACCEPT_LOSS);
         result = mark(r, uuid, err);
     }
     return result == OVNHA_OK ? ovnha_resident_replace_record(r, &full, err) : result;
@@ -189,6 +191,7 @@ void ovnha_resident_accept_loss(struct resident *r, struct ovnha_request *reques
     }
     ovnha_resident_accept_files(r);
     qb_log(LOG_WARNING, OVNHA_LINE_ACCEPTED);
-    ovnha_request_reply(request, "this node's databases are now authoritative: Pacemaker can "
-                                 "promote the node");
+    ovnha_request_reply(request,
+                        "this node's databases are now authoritative: Pacemaker can "
+                        "promote the node");
 }

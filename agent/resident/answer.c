@@ -4,6 +4,7 @@
  * look. */
 
 #include "resident.h"
+#include "role_history.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -265,10 +266,22 @@ static json_t *explain(const struct resident *r)
     return json_sprintf("%s was lost", former);
 }
 
+/* What other nodes cannot observe. */
+static enum ovnha_role_cause own_cause(const struct resident *r)
+{
+    if (ovnha_resident_is_restarting(r)) {
+        return r->resume.under_way ? OVNHA_CAUSE_QUORUM : OVNHA_CAUSE_RESTART;
+    }
+    return ovnha_resident_is_promoting(r) && r->job.operation->is_manual
+               ? OVNHA_CAUSE_MANUAL
+               : OVNHA_CAUSE_UNKNOWN;
+}
+
 void ovnha_resident_note_change(struct resident *r)
 {
     char path[2 * OVNHA_PATH_SIZE];
 
+    ovnha_role_history_expect(r, r->promotion.attempt.uuid, own_cause(r));
     json_decref(r->change);
     r->change = json_pack("{s:I,s:o}", "at", (json_int_t)time(NULL), "why", explain(r));
     if (!place(r, path) || json_dump_file(r->change, path, JSON_COMPACT) != 0) {

@@ -46,6 +46,8 @@ agent_libhelper_la_SOURCES += \
 	agent/resident/resident.c \
 	agent/resident/resident.h \
 	agent/resident/restart.c \
+	agent/resident/role_history.c \
+	agent/resident/role_history.h \
 	agent/resident/score.c \
 	agent/resident/scrub.c \
 	agent/resident/scrub.h \

@@ -10,6 +10,7 @@
  * Beats live in memory only.  One that cannot be sent at once is left out. */
 
 #include "resident.h"
+#include "role_history.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -312,7 +313,8 @@ static void note_lateness(const struct resident *r, struct resident_peer *peer)
 
     if (late != peer->state.late) {
         qb_log(late ? LOG_WARNING : LOG_NOTICE, OVNHA_LINE_PEER_READS, peer->state.node,
-               late ? "has stopped reading the replication stream" : "has resumed reading the replication stream");
+               late ? "has stopped reading the replication stream"
+                    : "has resumed reading the replication stream");
         peer->state.late = late;
     }
 }
@@ -488,6 +490,7 @@ bool ovnha_resident_hear_beat(struct resident *r, uint32_t nodeid, json_t *messa
             }
         }
     }
+    ovnha_role_history_observe(r);
     return true;
 }
 

@@ -152,7 +152,8 @@ static void add_call(struct resident *r, const struct ovnha_invocation *invocati
         r->calls.n < RESIDENT_CALLS_MAX ? calloc(1, sizeof *call) : NULL;
 
     if (!call) {
-        reply(request, OVNHA_OCF_ERR_GENERIC, "too many operations are pending on this node: try again");
+        reply(request, OVNHA_OCF_ERR_GENERIC,
+              "too many operations are pending on this node: try again");
         return;
     }
     if (!ovnha_operation_init(&call->operation, invocation, deadline)) {
@@ -210,8 +211,9 @@ void ovnha_resident_take_call(struct resident *r, struct ovnha_request *request,
         take(r, &invocation, request, environment, deadline);
         ovnha_invocation_clear(&invocation);
     } else {
-        ovnha_request_refuse(request, "invalid operation request: expected an action, a deadline and an "
-                                      "environment");
+        ovnha_request_refuse(
+            request, "invalid operation request: expected an action, a deadline and an "
+                     "environment");
     }
     json_decref(json);
 }

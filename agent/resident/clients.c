@@ -103,7 +103,8 @@ static void tell_clients(struct resident *r)
     r->clients.told = list;
     if (ovnha_group_tell(r->clients.group, json_pack("{s:O}", "clients", list), &err) !=
         OVNHA_OK) {
-        qb_log(LOG_WARNING, "cannot send the client list to the other nodes: %s", err.text);
+        qb_log(LOG_WARNING, "cannot send the client list to the other nodes: %s",
+               err.text);
     }
 }
 
@@ -179,7 +180,9 @@ static bool wake_some(struct resident *r, int step)
 
     if (ovnha_client_wake(address_of(r), &r->clients.heard[first],
                           left < at_once ? left : at_once, &err) != OVNHA_OK) {
-        qb_log(LOG_WARNING, "%s; clients will reconnect when their inactivity probes time out", err.text);
+        qb_log(LOG_WARNING,
+               "%s; clients will reconnect when their inactivity probes time out",
+               err.text);
         forget_heard(&r->clients);
         return false;
     }

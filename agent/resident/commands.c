@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The commands of the helper's control socket. */
 #include "resident.h"
+#include "role_history.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -51,6 +52,14 @@ static void say_version(struct resident *r, struct ovnha_request *request,
                                      " with other parameters");
 }
 
+static void complete_restore(struct resident *r, struct ovnha_request *request)
+{
+    if (r->promotion.attempt_node[0]) {
+        ovnha_role_history_expect(r, r->promotion.attempt.uuid, OVNHA_CAUSE_RESTORE);
+    }
+    ovnha_resident_renew_open(r, request);
+}
+
 static void end(struct resident *r, struct ovnha_request *request)
 {
     ovnha_resident_begin_exit(r, request);
@@ -70,7 +79,7 @@ static const struct {
     {"ovnha/object-to-loss", .run = ovnha_resident_object_to_loss},
     {"ovnha/accept-loss", .run = ovnha_resident_accept_loss},
     {"ovnha/renew", .run = ovnha_resident_renew},
-    {"ovnha/renew-open", .run = ovnha_resident_renew_open},
+    {"ovnha/renew-open", .run = complete_restore},
     {"ovnha/operate", .run_with = ovnha_resident_take_call},
     {"ovnha/where", .run_with = ovnha_resident_say_where},
     {"ovnha/verify", .run_with = ovnha_verify_request},

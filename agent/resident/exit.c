@@ -52,8 +52,9 @@ static void withdraw_if_unrecorded(struct resident *r)
     const struct resident_peer *active = ovnha_resident_peer(r, r->record.active);
 
     if (is_being_struck_out(r) && active->beat.serves) {
-        ovnha_resident_withdraw(r, "this replica was stopped, but the active node still lists it as "
-                                   "in sync");
+        ovnha_resident_withdraw(
+            r, "this replica was stopped, but the active node still lists it as "
+               "in sync");
     }
 }
 

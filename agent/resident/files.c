@@ -57,7 +57,8 @@ static const char *trouble_of(const struct ovnha_file_synced *synced)
         return "the file was deleted or replaced while its server was running";
     }
     return synced->unnoted ? "the file's last OVSDB record cannot be saved in the state "
-                             "directory" : "";
+                             "directory"
+                           : "";
 }
 
 static bool is_as_it_was(const struct ovnha_file_synced *a,
@@ -83,7 +84,8 @@ static void watch_syncing(struct resident *r)
 
         if (!is_as_it_was(&synced, &r->files.synced[i])) {
             qb_log(*trouble ? LOG_ERR : LOG_NOTICE, "%s: %s", r->context.paths.file[i],
-                   *trouble ? trouble : "the file is being flushed to disk normally again");
+                   *trouble ? trouble
+                            : "the file is being flushed to disk normally again");
         }
         if (synced.suspicions != r->files.synced[i].suspicions) {
             ovnha_scrub_request(r->files.scrub, i);

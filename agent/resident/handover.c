@@ -328,7 +328,8 @@ static void answer_handover(struct resident *r)
         end_handover(r, result, err.text);
         return;
     }
-    qb_log(LOG_WARNING, "cannot store the switchover in the replication state yet: %s", err.text);
+    qb_log(LOG_WARNING, "cannot store the switchover in the replication state yet: %s",
+           err.text);
     r->handover.record_again_at = ovnha_deadline_after(ovnha_now(), RECORD_AGAIN_MS);
 }
 
@@ -354,7 +355,8 @@ void ovnha_resident_hand_over(struct resident *r, struct ovnha_request *request)
 {
     enum ovnha_condition condition;
 
-    ovnha_resident_refuse(&r->handover.at_barrier, "the switchover continued without waiting for the barrier");
+    ovnha_resident_refuse(&r->handover.at_barrier,
+                          "the switchover continued without waiting for the barrier");
     ovnha_resident_refuse(&r->handover.handing_over, "superseded by another switchover");
     ovnha_resident_look(r);
     condition = ovnha_condition(&r->facts);

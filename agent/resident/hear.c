@@ -2,6 +2,7 @@
 /* Takes in what the helper of another node tells. */
 
 #include "resident.h"
+#include "role_history.h"
 
 #include <string.h>
 
@@ -60,7 +61,9 @@ static void take_in(struct resident_peer *peer, const struct told *told,
     ovnha_text_copy(peer->barrier_seen, OVNHA_UUID_SIZE, told->barrier_seen);
     ovnha_text_copy(peer->completed, OVNHA_UUID_SIZE, told->completed);
     if (!ovnha_resident_tails_read(told->tails, &peer->tails)) {
-        qb_log(LOG_WARNING, "%s sent an invalid list of the rows written after its barrier", told->node);
+        qb_log(LOG_WARNING,
+               "%s sent an invalid list of the rows written after its barrier",
+               told->node);
     }
     peer->state.kept = *full;
     peer->report.record = full->record;
@@ -122,6 +125,7 @@ void ovnha_resident_hear(struct resident *r, uint32_t nodeid, json_t *message)
     }
     ovnha_resident_obey_record(
         r, &full, told.serving && strcmp(full.record.active, told.node) == 0);
+    ovnha_role_history_observe(r);
 }
 
 void ovnha_resident_lose(struct resident *r, uint32_t nodeid)

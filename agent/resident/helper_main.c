@@ -89,8 +89,10 @@ static bool read_deadline(const char *text, ovnha_msec *deadline)
     const long ms = strtol(text, &end, 10);
 
     if (errno != 0 || end == text || *end || ms <= 0 || ms > INT_MAX) {
-        fprintf(stderr, "invalid timeout '%s': expected a positive number of "
-                        "milliseconds\n", text);
+        fprintf(stderr,
+                "invalid timeout '%s': expected a positive number of "
+                "milliseconds\n",
+                text);
         return false;
     }
     *deadline = ovnha_deadline_after(ovnha_now(), (int)ms);
@@ -160,8 +162,9 @@ static void ready(enum ovnha_result result, const struct ovnha_err *err)
         fprintf(stderr, "%s\n", err->text);
     }
     if (!ovnha_detach_ready((unsigned char)exit_code(result))) {
-        qb_log(LOG_WARNING, "the operation that started this daemon is no longer waiting for "
-                            "it");
+        qb_log(LOG_WARNING,
+               "the operation that started this daemon is no longer waiting for "
+               "it");
     }
 }
 

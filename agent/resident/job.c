@@ -140,7 +140,8 @@ static void start_worker(struct resident *r)
                                                 POLLIN, r, worker_waits) != 0)) {
         (void)ovnha_worker_end(&job->worker, END_MS);
         (void)!take_worker(r, &err);
-        result = ovnha_fail(&err, OVNHA_ERR_SYSTEM, "cannot add the worker process to the event loop");
+        result = ovnha_fail(&err, OVNHA_ERR_SYSTEM,
+                            "cannot add the worker process to the event loop");
     }
     if (result != OVNHA_OK) {
         qb_log(LOG_ERR, "%s", err.text);
@@ -274,7 +275,8 @@ enum ovnha_result ovnha_resident_share_job_memory(struct resident *r,
                         MAP_SHARED | MAP_ANONYMOUS, -1, 0);
 
     if (memory == MAP_FAILED) {
-        return ovnha_fail_errno(err, errno, "cannot allocate shared memory for worker processes");
+        return ovnha_fail_errno(err, errno,
+                                "cannot allocate shared memory for worker processes");
     }
     r->job.operation = memory;
     return OVNHA_OK;

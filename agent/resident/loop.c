@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* One turn of the helper: all that it sees to, in its order. */
 #include "resident.h"
+#include "role_history.h"
 
 #include <qb/qblog.h>
 
@@ -43,8 +44,8 @@ static void note_phase(struct resident *r)
     const enum resident_phase phase = ovnha_resident_phase(r);
 
     if (phase != r->phase) {
-        qb_log(LOG_INFO, "state changed to '%s' (was '%s')", ovnha_resident_phase_to_str(phase),
-               ovnha_resident_phase_to_str(r->phase));
+        qb_log(LOG_INFO, "state changed to '%s' (was '%s')",
+               ovnha_resident_phase_to_str(phase), ovnha_resident_phase_to_str(r->phase));
         r->phase = phase;
     }
 }
@@ -64,6 +65,7 @@ static void look(struct resident *r)
         r->served = ovnha_resident_is_serving(r);
     }
     note_phase(r);
+    ovnha_role_history_observe(r);
 }
 
 /* A dead server comes first: clients wait, and so do operations, for what it has in its
@@ -124,6 +126,7 @@ static void tidy_up(struct resident *r)
     ovnha_resident_settle_aside(r);
     ovnha_resident_watch_certificate(r);
     ovnha_resident_write_attributes(r);
+    ovnha_role_history_run(r);
 }
 
 void ovnha_resident_turn(struct resident *r)

@@ -263,7 +263,8 @@ static const char *find_fault(struct resident *r)
         is_lost(r, now)) {
         return "the process is hung";
     }
-    return costs_too_much(r, used_ms, now) ? "the process uses too much CPU while paused" : NULL;
+    return costs_too_much(r, used_ms, now) ? "the process uses too much CPU while paused"
+                                           : NULL;
 }
 
 /*

@@ -78,7 +78,8 @@ static void start_asking(struct resident *r, bool whether_barred)
 static void take(struct resident *r, const struct answer *answer)
 {
     if (answer->result != OVNHA_OK) {
-        qb_log(LOG_WARNING, "cannot determine on which nodes the resource can run: %s", answer->err.text);
+        qb_log(LOG_WARNING, "cannot determine on which nodes the resource can run: %s",
+               answer->err.text);
     } else if (!r->placement.asks_whether_barred) {
         r->placement.possible = answer->placement;
     }
@@ -102,7 +103,8 @@ static bool take_answer(struct resident *r)
     }
     if (recv(r->placement.child.fd, &answer, sizeof answer, MSG_DONTWAIT) !=
         (ssize_t)sizeof answer) {
-        answer.result = ovnha_fail(&answer.err, OVNHA_ERR_TIMEOUT, "Pacemaker did not respond");
+        answer.result =
+            ovnha_fail(&answer.err, OVNHA_ERR_TIMEOUT, "Pacemaker did not respond");
     }
     ovnha_child_release(&r->placement.child);
     take(r, &answer);

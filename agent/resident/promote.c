@@ -132,9 +132,9 @@ void ovnha_resident_open(struct resident *r, struct ovnha_request *request)
     struct ovnha_err err;
 
     if (!r->promotion.attempt_node[0] || r->promoting) {
-        ovnha_request_refuse(
-            request, "this node has no promotion attempt to complete: see 'ovnha "
-                     "status'");
+        ovnha_request_refuse(request,
+                             "this node has no promotion attempt to complete: see 'ovnha "
+                             "status'");
         return;
     }
     if (!ovnha_full_record_same(&r->full, &r->promotion_full) ||
@@ -150,7 +150,8 @@ void ovnha_resident_open(struct resident *r, struct ovnha_request *request)
     if (r->promotion.generation.uuid[0] &&
         strcmp(r->handover.completed_in, r->promotion.generation.uuid) == 0 &&
         ovnha_resident_write_complete(r, &err) != OVNHA_OK) {
-        qb_log(LOG_WARNING, "cannot mark the switchover as complete in the databases: %s", err.text);
+        qb_log(LOG_WARNING, "cannot mark the switchover as complete in the databases: %s",
+               err.text);
     }
     ovnha_resident_note_change(r);
     ovnha_record_open(&fresh.record);

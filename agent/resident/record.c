@@ -130,8 +130,8 @@ static enum ovnha_result may_change(const struct resident *r,
                           "cannot change the replication state without quorum");
     }
     if (r->unreadable[0]) {
-        return ovnha_fail(err, OVNHA_ERR_REFUSED, "the replication state in %s is unreadable",
-                          r->unreadable);
+        return ovnha_fail(err, OVNHA_ERR_REFUSED,
+                          "the replication state in %s is unreadable", r->unreadable);
     }
     if (!ovnha_full_record_supersedes(fresh, &r->full, true)) {
         return ovnha_fail(err, OVNHA_ERR_CONFLICT,
@@ -208,8 +208,10 @@ static void after_failure(struct resident *r, const struct ovnha_full_record *be
         log_record(OVNHA_LINE_RECORDS_ALONE, &r->full);
         ovnha_resident_tell(r);
     } else if (keep(r, before, &err) != OVNHA_OK) {
-        qb_log(LOG_ERR, "cannot roll back the replication state that the CIB did not "
-                        "accept: %s", err.text);
+        qb_log(LOG_ERR,
+               "cannot roll back the replication state that the CIB did not "
+               "accept: %s",
+               err.text);
         ovnha_resident_tell(r);
     }
 }
@@ -317,7 +319,8 @@ enum ovnha_result ovnha_resident_change_record(struct resident *r,
     if (result == OVNHA_OK && !shared_is_ours(r)) {
         ovnha_resident_obey_record(r, &r->shared_full, false);
         return ovnha_fail(err, OVNHA_ERR_CONFLICT,
-                          "the CIB has a newer replication state, written by %s", r->shared.active);
+                          "the CIB has a newer replication state, written by %s",
+                          r->shared.active);
     }
     return result == OVNHA_OK ? put(r, fresh, err) : result;
 }

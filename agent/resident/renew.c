@@ -53,8 +53,8 @@ void ovnha_resident_renew_open(struct resident *r, struct ovnha_request *request
 
     ovnha_resident_look(r);
     if (objection(r) || !r->promotion.attempt_node[0]) {
-        ovnha_request_refuse(request,
-                             objection(r) ? objection(r) : "no new generation is pending");
+        ovnha_request_refuse(request, objection(r) ? objection(r)
+                                                   : "no new generation is pending");
         return;
     }
     if (ovnha_resident_write_marker(r, r->promotion.attempt.uuid,

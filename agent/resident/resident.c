@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The resident helper's beginning and end. */
 #include "resident.h"
+#include "role_history.h"
 
 #include <stdlib.h>
 #include <unistd.h>
@@ -61,6 +62,7 @@ static enum ovnha_result set_up(struct resident *r, struct ovnha_err *err)
         ovnha_resident_load_withdrawal(r);
         ovnha_divergence_load(r);
         ovnha_resident_load_change(r);
+        r->role_history = ovnha_role_history_create();
         ovnha_resident_read_policy(r);
         ovnha_resident_read_former_active(r);
         result = ovnha_resident_keep_files(r, err);
@@ -70,6 +72,7 @@ static enum ovnha_result set_up(struct resident *r, struct ovnha_err *err)
 
 static void tear_down(struct resident *r)
 {
+    ovnha_role_history_destroy(r);
     ovnha_resident_leave_aside(r);
     ovnha_child_release(&r->attributes.child);
     ovnha_child_release(&r->certificate.child);

@@ -5,6 +5,7 @@
  * simply be deleted.  The active node outbids it with a new generation of its own, as
  * after a restore, while clients and replicas stay connected. */
 #include "resident.h"
+#include "role_history.h"
 
 #include <qb/qblog.h>
 
@@ -27,6 +28,8 @@ static void attempted(bool refused, const char *text, void *aux)
     struct ovnha_request *request = may_open ? ovnha_request_new(opened, r) : NULL;
 
     if (request) {
+        ovnha_role_history_expect(r, r->promotion.attempt.uuid,
+                                  OVNHA_CAUSE_ABANDONED_ATTEMPT);
         ovnha_resident_renew_open(r, request);
     } else {
         opened(true, refused ? text : "another operation has started", r);

@@ -490,6 +490,7 @@ struct resident {
     /* Private to their modules; NULL until they are needed. */
     struct ovnha_verify *verify;
     struct ovnha_divergence *divergence;
+    struct ovnha_role_history *role_history;
 };
 
 #endif

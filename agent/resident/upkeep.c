@@ -58,7 +58,8 @@ static void watch_leaving(struct resident *r, const struct ovnha_duty *task,
                              failed || (r->unshared && r->record.leaving.n > 0),
                              UNRECORDED_MS) &&
         !r->policy.unmanaged) {
-        ovnha_resident_turn_read_only(r, "cannot remove a disconnected replica from the in-sync set");
+        ovnha_resident_turn_read_only(
+            r, "cannot remove a disconnected replica from the in-sync set");
         r->unrecorded = 0;
     }
 }

@@ -114,8 +114,9 @@ void ovnha_resident_say_where(struct resident *r, struct ovnha_request *request,
     struct resident_where *where = &r->where;
 
     if (where->n_waiters == RESIDENT_WAITERS_MAX) {
-        ovnha_request_refuse(request, "too many programs are watching for role changes: stop some of "
-                                      "them");
+        ovnha_request_refuse(
+            request, "too many programs are watching for role changes: stop some of "
+                     "them");
         return;
     }
     struct resident_waiter *waiter = &where->waiter[where->n_waiters++];

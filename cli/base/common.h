@@ -59,6 +59,7 @@ int ovnha_cli_restore(const struct ovnha_cli *cli);
 int ovnha_cli_verify(const struct ovnha_cli *cli);
 int ovnha_cli_reinit(const struct ovnha_cli *cli);
 int ovnha_cli_timeline(const struct ovnha_cli *cli);
+int ovnha_cli_history(const struct ovnha_cli *cli);
 int ovnha_cli_doctor(const struct ovnha_cli *cli);
 int ovnha_cli_switchover(const struct ovnha_cli *cli);
 int ovnha_cli_maintenance(const struct ovnha_cli *cli);
@@ -117,6 +118,7 @@ enum ovnha_cli_schema {
     OVNHA_SCHEMA_STATUS = 1,
     OVNHA_SCHEMA_DOCTOR = 2,
     OVNHA_SCHEMA_TIMELINE = 2,
+    OVNHA_SCHEMA_HISTORY = 1,
     OVNHA_SCHEMA_SALVAGE = 1,
     OVNHA_SCHEMA_VERIFY = 1,
     OVNHA_SCHEMA_WORK = 2, /* switchover, maintenance, promote, demote, reinit */

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# What happened, from the logs.
+# What happened, from the logs and from the role history.
 
 cli_libcli_la_SOURCES += \
 	cli/timeline/events.c \
@@ -10,6 +10,7 @@ cli_libcli_la_SOURCES += \
 	cli/timeline/timeline_print.c
 
 cli_ovnha_SOURCES += \
+	cli/timeline/history.c \
 	cli/timeline/log_set.c \
 	cli/timeline/log_set.h \
 	cli/timeline/timeline.c

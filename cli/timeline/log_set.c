@@ -388,8 +388,7 @@ void ovnha_log_set_read(struct ovnha_log_set *set, struct ovnha_events *events)
             ovnha_events_add_line(events, line, source->written);
         }
         if (ferror(source->text)) {
-            fprintf(stderr, "ovnha: cannot read a log to its end: %s\n",
-                    strerror(errno));
+            fprintf(stderr, "ovnha: cannot read a log to its end: %s\n", strerror(errno));
         }
     }
 }

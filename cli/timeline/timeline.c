@@ -111,7 +111,8 @@ static char *read_cib(const struct ovnha_cli *cli)
     } else if (ovnha_spawn_capture(&(struct ovnha_spawn){.argv = argv}, &text, CIB_LIMIT,
                                    ovnha_deadline_after(ovnha_now(), CIB_MS),
                                    &err) != OVNHA_OK) {
-        fprintf(stderr, "ovnha: cannot read the operation history from the CIB: %s\n", err.text);
+        fprintf(stderr, "ovnha: cannot read the operation history from the CIB: %s\n",
+                err.text);
         text = NULL;
     }
     return text;

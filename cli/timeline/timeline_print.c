@@ -32,13 +32,15 @@ static void print_head(FILE *out, const struct ovnha_failover *failover)
     if (failover->in_place) {
         fprintf(out, "restarted in place on %s\n", failover->now);
     } else if (!failover->knows_former) {
-        fprintf(out, "the active role moved to %s (the logs do not show the former "
-                     "active node)\n",
+        fprintf(out,
+                "the active role moved to %s (the logs do not show the former "
+                "active node)\n",
                 failover->now);
     } else if (!failover->former[0]) {
         fprintf(out, "%s became the first active node\n", failover->now);
     } else {
-        fprintf(out, "the active role moved from %s to %s\n", failover->former, failover->now);
+        fprintf(out, "the active role moved from %s to %s\n", failover->former,
+                failover->now);
     }
 }
 
@@ -57,9 +59,8 @@ static void print_outage(FILE *out, const struct ovnha_failover *failover)
             clock_of(failover->lost->from, false, from), failover->lost->host,
             failover->lost->text, clock_of(failover->served->to, false, to),
             failover->served->host, failover->served->text);
-    fprintf(out,
-            "          estimated from the logs; clients may have seen a different "
-            "outage\n");
+    fprintf(out, "          estimated from the logs; clients may have seen a different "
+                 "outage\n");
 }
 
 static void print_event(FILE *out, const struct ovnha_event *event, int64_t zero)
@@ -88,7 +89,8 @@ static void print_missing(FILE *out, const struct ovnha_events *events, const ch
         i++;
     }
     if (host[0] && i == events->n) {
-        fprintf(out, "missing   the log of %s, which shows %s (--log FILE)\n", host, what);
+        fprintf(out, "missing   the log of %s, which shows %s (--log FILE)\n", host,
+                what);
     }
 }
 
@@ -102,8 +104,7 @@ void ovnha_timeline_text(FILE *out, const struct ovnha_events *events,
             print_event(out, &events->event[i], failover->zero);
         }
     }
-    print_missing(out, events, failover->former,
-                  "when and why the node stopped serving");
+    print_missing(out, events, failover->former, "when and why the node stopped serving");
     if (strcmp(failover->former, failover->now) != 0) {
         print_missing(out, events, failover->now,
                       "the steps of the promotion and when clients were accepted");

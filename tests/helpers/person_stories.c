@@ -42,6 +42,8 @@ static void a_loss_is_accepted(void **state)
     assert_answers(others[0], "ovnha/accept-loss", NULL);
     assert_all_is_well();
     assert_ptr_equal(the_active(), others[0]);
+    assert_earlier_cause(others[0], OVNHA_CAUSE_ACCEPT_LOSS);
+    assert_last_change(others[0], OVNHA_CAUSE_NO_ACTIVE, others[0], others[0]);
 }
 
 static void other_content_is_a_new_generation(void **state)
@@ -59,6 +61,8 @@ static void other_content_is_a_new_generation(void **state)
     assert_string_not_equal(active->shared.record.generation.uuid,
                             before.generation.uuid);
     assert_int_equal(active->shared.record.in_sync.n, n_hosts);
+    assert_int_equal(assert_last_change(active, OVNHA_CAUSE_RESTORE, active, active), -1);
+    assert_last_change(others[0], OVNHA_CAUSE_UNKNOWN, active, active);
 }
 
 static void assert_objects(struct host *host, const char *expected)

@@ -10,6 +10,7 @@
 
 #include <cmocka.h>
 
+#include "agent/record/role_change.h"
 #include "agent/resident/resident.h"
 #include "hosts.h"
 
@@ -29,7 +30,7 @@ struct stories {
     size_t n;
 };
 extern const struct stories host_stories, server_stories, record_stories, person_stories,
-    northd_stories, attempt_stories, lag_stories;
+    northd_stories, attempt_stories, lag_stories, history_stories;
 
 void power_on_all(void);
 /* All hosts: the active, and the other two. */
@@ -54,5 +55,11 @@ void write_before_the_start(struct host *host);
 ovnha_msec age_of_loss(const struct host *host, ovnha_msec then);
 /* What was acknowledged until now may be lost. */
 void accept_all_losses(void);
+/* history_stories.c: the last entry in the host's file; `from` may be NULL.  Returns its
+ * duration. */
+int64_t assert_last_change(const struct host *host, enum ovnha_role_cause cause,
+                           const struct host *from, const struct host *to);
+/* The entry before that. */
+void assert_earlier_cause(const struct host *host, enum ovnha_role_cause cause);
 
 #endif

@@ -126,7 +126,7 @@ int main(void)
 {
     static const struct stories *const all[] = {
         &host_stories,   &server_stories,  &record_stories, &person_stories,
-        &northd_stories, &attempt_stories, &lag_stories};
+        &northd_stories, &attempt_stories, &lag_stories,    &history_stories};
     struct CMUnitTest tests[STORIES_MAX] = {cmocka_unit_test(test_any_order)};
     size_t n = 1;
 

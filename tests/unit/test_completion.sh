@@ -37,6 +37,9 @@ completes() { # DESCRIPTION WANTED WORD...: the last word is the one that is typ
 
 completes "a command" "switchover" sw
 completes "a command, behind options" "demote" --yes --resource x dem
+completes "history, and its options" "--json" history --j
+completes "history" "history" hi
+completes "no resource for a preserved database" "" salvage ovn
 completes "an option" "--dry-run" --dr
 completes "an option, behind a command that uses it" "--timeout" switchover --t
 completes "a resource" "other" --resource ot

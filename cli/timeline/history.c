@@ -1,0 +1,145 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* ovnha history: the role changes that this node's daemon has recorded. */
+
+#include "cli/base/common.h"
+
+#include <errno.h>
+#include <limits.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "agent/record/role_change.h"
+#include "cli/base/stamp.h"
+
+/* By the state directory, so that the cluster need not be running. */
+static bool choose_resource(const struct ovnha_cli *cli, char name[OVNHA_NODE_SIZE])
+{
+    const char *directory = ovnha_cli_durable_dir();
+    char path[PATH_MAX];
+    size_t n = 1;
+
+    if (cli->resource && !ovnha_cli_choose_resource(cli, name)) {
+        return false;
+    }
+    if (!cli->resource) {
+        n = ovnha_cli_find_resources(directory, OVNHA_ROLE_CHANGES_FILE, name);
+        n = n ? n : ovnha_cli_find_resources(directory, ".", name);
+    }
+    snprintf(path, sizeof path, "%s/%s", directory, n == 1 ? name : "");
+    if (access(path, R_OK | X_OK) != 0 && errno == EACCES) {
+        fprintf(stderr, "ovnha: cannot read %s: run this command as root\n", path);
+    } else if (n > 1) {
+        fprintf(stderr,
+                "ovnha: %zu resources have state in %s: name one with --resource\n", n,
+                directory);
+    } else if (n == 0) {
+        fprintf(stderr,
+                "ovnha: no resource has state in %s: run this command on a node that "
+                "has run the databases\n",
+                directory);
+    } else if (access(path, F_OK) != 0) {
+        fprintf(stderr,
+                "ovnha: resource '%s' has no state in %s: check the name, which is that "
+                "of the primitive and not of the clone\n",
+                name, directory);
+    } else {
+        return true;
+    }
+    return false;
+}
+
+static const char *format_duration(int64_t ms, char text[32])
+{
+    const long long seconds = ms / 1000;
+
+    if (ms < 0) {
+        snprintf(text, 32, "-");
+    } else if (seconds < 60) {
+        snprintf(text, 32, "%lld.%03d s", seconds, (int)(ms % 1000));
+    } else if (seconds < 3600) {
+        snprintf(text, 32, "%lld min %d s", seconds / 60, (int)(seconds % 60));
+    } else {
+        snprintf(text, 32, "%lld h %d min", seconds / 3600, (int)(seconds / 60 % 60));
+    }
+    return text;
+}
+
+static int widen(int width, const char *text)
+{
+    return (int)strlen(text) > width ? (int)strlen(text) : width;
+}
+
+static void print_table(const struct ovnha_role_changes *list)
+{
+    int from = widen(0, "FROM"), to = widen(0, "TO"), duration = widen(0, "DURATION");
+    char at[OVNHA_STAMP_SIZE], text[32];
+
+    for (size_t i = 0; i < list->n; i++) {
+        from = widen(from, list->change[i].from);
+        to = widen(to, list->change[i].to);
+        duration = widen(duration, format_duration(list->change[i].duration_ms, text));
+    }
+    printf("%-19s  GENERATION  %-*s  %-*s  %*s  CAUSE\n", "TIME", from, "FROM", to, "TO",
+           duration, "DURATION");
+    for (size_t i = 0; i < list->n; i++) {
+        const struct ovnha_role_change *change = &list->change[i];
+
+        ovnha_stamp_local(change->at * 1000, at);
+        printf("%-19s  %10llu  %-*s  %-*s  %*s  %s\n", at,
+               (unsigned long long)change->generation.counter, from,
+               change->from[0] ? change->from : "-", to, change->to, duration,
+               format_duration(change->duration_ms, text),
+               ovnha_role_cause_describe(change->cause));
+    }
+}
+
+static void print_json(const char *resource, const struct ovnha_role_changes *list,
+                       size_t n_damaged)
+{
+    json_t *all = ovnha_cli_json_begin(OVNHA_SCHEMA_HISTORY), *changes = json_array();
+
+    for (size_t i = 0; i < list->n; i++) {
+        json_array_append_new(changes, ovnha_role_change_to_json(&list->change[i]));
+    }
+    json_object_set_new(all, "resource", json_string(resource));
+    json_object_set_new(all, "changes", changes);
+    json_object_set_new(all, "damaged_lines", json_integer((json_int_t)n_damaged));
+    ovnha_cli_json_print(stdout, all);
+}
+
+int ovnha_cli_history(const struct ovnha_cli *cli)
+{
+    char resource[OVNHA_NODE_SIZE], path[PATH_MAX];
+    struct ovnha_role_changes list;
+    struct ovnha_err err;
+    size_t n_damaged;
+
+    if (!choose_resource(cli, resource)) {
+        return EXIT_UNKNOWN;
+    }
+    snprintf(path, sizeof path, "%s/%s/" OVNHA_ROLE_CHANGES_FILE, ovnha_cli_durable_dir(),
+             resource);
+    if (ovnha_role_changes_read(path, &list, &n_damaged, &err) != OVNHA_OK) {
+        const bool is_denied = access(path, R_OK) != 0 && errno == EACCES;
+
+        fprintf(stderr, "ovnha: %s%s\n", err.text,
+                is_denied ? "; run this command as root" : "");
+        return EXIT_UNKNOWN;
+    }
+    if (cli->json) {
+        print_json(resource, &list, n_damaged);
+    } else if (list.n > 0) {
+        print_table(&list);
+    } else {
+        printf("This node has recorded no role changes of %s.\n", resource);
+    }
+    if (n_damaged) {
+        fflush(stdout);
+        fprintf(stderr,
+                "ovnha: skipped %zu damaged line%s of %s; the daemon repairs the file at "
+                "the next role change, and other nodes may have the missing entries\n",
+                n_damaged, n_damaged == 1 ? "" : "s", path);
+    }
+    return n_damaged ? EXIT_WARNING : EXIT_OK;
+}

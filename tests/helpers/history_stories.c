@@ -1,0 +1,245 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Scenarios for the entries that each daemon writes for `ovnha history`. */
+#include "stories.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+static struct ovnha_role_changes list;
+
+static const char *file_of(const struct host *host)
+{
+    static char path[128];
+
+    snprintf(path, sizeof path, "%s/lib/ovndb/" OVNHA_ROLE_CHANGES_FILE, host->directory);
+    return path;
+}
+
+static size_t read_history(const struct host *host)
+{
+    size_t n_damaged;
+
+    assert_int_equal(ovnha_role_changes_read(file_of(host), &list, &n_damaged, NULL),
+                     OVNHA_OK);
+    assert_int_equal(n_damaged, 0);
+    return list.n;
+}
+
+int64_t assert_last_change(const struct host *host, enum ovnha_role_cause cause,
+                           const struct host *from, const struct host *to)
+{
+    assert_true(read_history(host) > 0);
+    const struct ovnha_role_change *last = &list.change[list.n - 1];
+
+    assert_string_equal(ovnha_role_cause_describe(last->cause),
+                        ovnha_role_cause_describe(cause));
+    assert_string_equal(last->from, from ? from->name : "");
+    assert_string_equal(last->to, to->name);
+    assert_string_equal(last->generation.uuid, to->helper->record.generation.uuid);
+    return last->duration_ms;
+}
+
+void assert_earlier_cause(const struct host *host, enum ovnha_role_cause cause)
+{
+    assert_true(read_history(host) > 1);
+    assert_string_equal(ovnha_role_cause_describe(list.change[list.n - 2].cause),
+                        ovnha_role_cause_describe(cause));
+}
+
+/* Every host that is on has `n` entries, and measured the last one within the bounds. */
+static void assert_all_recorded(size_t n, enum ovnha_role_cause cause,
+                                const struct host *from, int min_ms, int max_ms)
+{
+    for (size_t i = 0; i < n_hosts; i++) {
+        if (hosts[i].is_on) {
+            assert_in_range(assert_last_change(&hosts[i], cause, from, the_active()),
+                            min_ms, max_ms);
+            assert_int_equal(list.n, n);
+        }
+    }
+}
+
+static void history_has_the_first_start_once(void **state)
+{
+    struct host *others[2], *active = start(others);
+
+    (void)state;
+    for (size_t i = 0; i < n_hosts; i++) {
+        kill_helper(&hosts[i]);
+        assert_all_is_well();
+        assert_int_equal(
+            assert_last_change(&hosts[i], OVNHA_CAUSE_FIRST_START, NULL, active), -1);
+        assert_int_equal(list.n, 1);
+    }
+}
+
+static void history_has_a_switchover(void **state)
+{
+    struct host *others[2], *active = start(others);
+
+    (void)state;
+    active->managed.is_banned = true;
+    assert_all_is_well();
+    assert_all_recorded(2, OVNHA_CAUSE_SWITCHOVER, active, 1, 1000);
+}
+
+static void history_measures_the_time_without_service(void **state)
+{
+    struct host *others[2], *active = start(others);
+
+    (void)state;
+    for (size_t i = 0; i < n_hosts; i++) {
+        hosts[i].managed.is_banned = true;
+    }
+    pass(30000);
+    active->managed.is_banned = false;
+    assert_all_is_well();
+    assert_all_recorded(2, OVNHA_CAUSE_REPROMOTION, active, 29000, 31000);
+}
+
+static void history_has_a_restart_in_place(void **state)
+{
+    struct host *others[2], *active = start(others);
+
+    (void)state;
+    kill_server(active, 0);
+    assert_all_is_well();
+    assert_all_recorded(2, OVNHA_CAUSE_RESTART, active, 1, 1000);
+}
+
+static void history_has_a_server_failure(void **state)
+{
+    struct host *others[2], *active;
+
+    (void)state;
+    setenv("OCF_RESKEY_on_crash", "move", 1);
+    active = start(others);
+    kill_server(active, 0);
+    pass(SETTLE_MS);
+    unsetenv("OCF_RESKEY_on_crash");
+    assert_ptr_not_equal(the_active(), active);
+    for (size_t i = 0; i < 2; i++) {
+        assert_in_range(assert_last_change(others[i], OVNHA_CAUSE_SERVER_FAILURE, active,
+                                           the_active()),
+                        1, 2000);
+    }
+}
+
+static void history_has_a_host_loss_that_the_lost_host_does_not_know(void **state)
+{
+    struct host *others[2], *active = start(others);
+
+    (void)state;
+    power_off(active);
+    assert_all_is_well();
+    assert_all_recorded(2, OVNHA_CAUSE_HOST_LOSS, active, 1, 2000);
+    power_on(active);
+    assert_all_is_well();
+    assert_int_equal(assert_last_change(active, OVNHA_CAUSE_UNKNOWN, NULL, the_active()),
+                     -1);
+    assert_earlier_cause(active, OVNHA_CAUSE_FIRST_START);
+}
+
+static void history_has_a_host_loss_of_two_nodes(void **state)
+{
+    struct host *others[2], *active = start_two(others);
+
+    (void)state;
+    power_off(active);
+    assert_all_is_well();
+    assert_all_recorded(2, OVNHA_CAUSE_HOST_LOSS, active, 1, 2000);
+}
+
+/* The replica sees the active node leave, but the later switchover has another cause. */
+static void history_of_a_partitioned_replica_has_no_guess(void **state)
+{
+    struct host *others[2], *active = start(others);
+
+    (void)state;
+    has_fencing = false;
+    others[0]->managed.is_left_alone = true;
+    cut_off(others[0]);
+    pass(10000);
+    active->managed.is_banned = true;
+    pass(10000);
+    heal();
+    others[0]->managed.is_left_alone = false;
+    assert_all_is_well();
+    assert_last_change(others[1], OVNHA_CAUSE_SWITCHOVER, active, others[1]);
+    assert_int_equal(assert_last_change(others[0], OVNHA_CAUSE_UNKNOWN, NULL, others[1]),
+                     -1);
+}
+
+static void history_has_regained_quorum(void **state)
+{
+    struct host *others[2], *active = start(others);
+
+    (void)state;
+    has_fencing = false;
+    for (size_t i = 0; i < n_hosts; i++) {
+        hosts[i].managed.is_left_alone = true;
+    }
+    cut_off(active);
+    pass(5000);
+    heal();
+    pass(20000);
+    assert_in_range(assert_last_change(active, OVNHA_CAUSE_QUORUM, active, active), 5000,
+                    10000);
+}
+
+static void history_survives_a_power_failure(void **state)
+{
+    struct host *others[2], *active = start(others);
+
+    (void)state;
+    clients_rest = true;
+    pass(5000);
+    for (size_t i = 0; i < n_hosts; i++) {
+        power_off(&hosts[i]);
+    }
+    power_on_all();
+    assert_all_is_well();
+    assert_int_equal(
+        assert_last_change(the_active(), OVNHA_CAUSE_NO_ACTIVE, active, the_active()),
+        -1);
+    assert_earlier_cause(the_active(), OVNHA_CAUSE_FIRST_START);
+}
+
+static void history_that_is_unwritable_or_damaged_does_not_affect_service(void **state)
+{
+    struct host *others[2], *active = start(others);
+    FILE *file = fopen(file_of(active), "ae");
+
+    (void)state;
+    assert_true(file && fputs("{\"at\":17", file) != EOF && fclose(file) == 0);
+    for (size_t i = 0; i < 2; i++) {
+        assert_int_equal(unlink(file_of(others[i])), 0);
+        assert_int_equal(mkdir(file_of(others[i]), 0700), 0);
+    }
+    active->managed.is_banned = true;
+    assert_all_is_well();
+    assert_last_change(active, OVNHA_CAUSE_SWITCHOVER, active, the_active());
+    assert_earlier_cause(active, OVNHA_CAUSE_FIRST_START);
+
+    assert_int_equal(rmdir(file_of(others[0])), 0);
+    pass((ovnha_msec)2 * SETTLE_MS);
+    assert_last_change(others[0], OVNHA_CAUSE_SWITCHOVER, active, the_active());
+}
+
+static const struct CMUnitTest stories[] = {
+    STORY(history_has_the_first_start_once),
+    STORY(history_has_a_switchover),
+    STORY(history_measures_the_time_without_service),
+    STORY(history_has_a_restart_in_place),
+    STORY(history_has_a_server_failure),
+    STORY(history_has_a_host_loss_that_the_lost_host_does_not_know),
+    STORY(history_has_a_host_loss_of_two_nodes),
+    STORY(history_of_a_partitioned_replica_has_no_guess),
+    STORY(history_has_regained_quorum),
+    STORY(history_survives_a_power_failure),
+    STORY(history_that_is_unwritable_or_damaged_does_not_affect_service),
+};
+
+const struct stories history_stories = {stories, sizeof stories / sizeof stories[0]};

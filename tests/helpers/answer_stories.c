@@ -231,7 +231,7 @@ void trouble_has_a_name(void **state)
                 "'writable': false}}, {}]}");
     assert_says(
         status_of(others[1], active),
-        "{'copy': 'silent', 'trouble': 'nb runs but does not answer, sb backup', "
+        "{'copy': 'silent', 'trouble': 'nb is running but not responding, sb is a replica', "
         "'databases': [{'presence': 'running', 'answered': false, 'stalled': 'still'}, "
         "{'answered': true}]}");
     pass(1000);

@@ -149,7 +149,7 @@ static void a_record_that_cannot_be_read_is_named(void **state)
     json_t *judged = ask_helper(active, "ovnha/judge", "");
     const char *reason = json_string_value(json_object_get(judged, "reason"));
 
-    assert_non_null(strstr(reason, "/record.json cannot be understood"));
+    assert_non_null(strstr(reason, "/record.json is invalid"));
     json_decref(judged);
 }
 

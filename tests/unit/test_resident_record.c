@@ -262,7 +262,7 @@ static void test_the_own_promise_is_kept(void **state)
     const struct ovnha_full_record before = r->full;
 
     assert_int_equal(ovnha_resident_change_record(r, &fresh, &err), OVNHA_ERR_CONFLICT);
-    assert_non_null(strstr(err.text, "attempt 2 of b"));
+    assert_non_null(strstr(err.text, "number 2, by b"));
     assert_true(ovnha_full_record_same(&r->full, &before));
 }
 

@@ -130,7 +130,7 @@ says "move: by a CIB on standard input" "the active role moved from node1 to nod
 told=$(timeline --cib "$data/kill-node1.txt" --resource ovndb) || true
 says "a file that is no CIB" "no promotion of ovndb was found"
 told=$(timeline --cib "$data/kill-node1.txt") || true
-says "a file that is no CIB, and no name" "the CIB is no XML"
+says "a file that is no CIB, and no name" "the CIB is not valid XML"
 told=$(timeline --cib "$data/move-cib.xml" --resource ovndb-clone)
 says "the clone's name is as good" "the active role moved from node1 to node2"
 sed -e 's|<primitive id="ovndb" [^>]*>|<primitive id="ovndb" template="databases">|' \
@@ -141,7 +141,7 @@ says "of a template" "the active role moved from node1 to node2"
 sed 's|<resources>|&<primitive id="other" class="ocf" type="ovndb-servers" provider="ovnha"/>|' \
 	"$data/move-cib.xml" >"$work/two.xml"
 told=$(timeline --cib "$work/two.xml") || true
-says "one of two is not taken without a word" "has 2 resources .*name one with --resource"
+says "one of two is not taken without a word" "has 2 .* resources: select one with --resource"
 told=$(timeline --cib "$work/two.xml" --resource ovndb)
 says "the one that is named is" "the active role moved from node1 to node2"
 told=$(timeline --cib "$data/move-cib.xml" --log "$work/nothing") || true

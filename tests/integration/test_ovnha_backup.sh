@@ -99,7 +99,7 @@ on_terminal() { # COMMAND: like filtered, once the progress line has been shown
 		"$command" backup --to "$work/C"
 }
 ok "a terminal shows the progress, and then only the result" \
-	answers "drawn: ?* s? Saving nb: 0 KiB*"$'\n'"$work/C"$'\nEach file *\nexit code 0' on_terminal cat
+	answers "drawn: * s? Saving nb: 0 KiB*"$'\n'"$work/C"$'\nEach database is *\nexit code 0' on_terminal cat
 rm -rf "$work/C"
 ok "an error of ovsdb-client is not appended to the progress line" \
 	answers $'drawn: * KiB\nno luck\novnha: no backup was made: *\nexit code 2' on_terminal "echo no luck >&2; exit 1"

@@ -185,8 +185,8 @@ static void history_has_regained_quorum(void **state)
     pass(5000);
     heal();
     pass(20000);
-    assert_in_range(assert_last_change(active, OVNHA_CAUSE_QUORUM, active, active), 5000,
-                    10000);
+    assert_in_range(assert_last_change(active, OVNHA_CAUSE_QUORUM, active, the_active()),
+                    5000, 10000);
 }
 
 static void history_survives_a_power_failure(void **state)

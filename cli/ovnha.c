@@ -85,7 +85,7 @@ static const struct {
     {"force", 'f', NULL, "salvage, standby, ban, maintenance, demote",
      "Proceed even if no node can serve clients afterwards", &cli.force},
     {"to", 't', "DIR", "backup", "Write the backup to DIR, which must not exist", &cli.to},
-    {"all", 'a', NULL, "salvage, timeline", "Show more details", &cli.all},
+    {"all", 'a', NULL, "status, salvage, timeline", "Show more details", &cli.all},
     {"done", 'd', NULL, "salvage", "Mark the preserved databases as reviewed", &cli.done},
     {"apply", 'A', NULL, "salvage", "Send the lost changes to the active server", &cli.apply},
     {"list", 'l', NULL, "doctor", "List the checks", &cli.list},

@@ -154,13 +154,13 @@ refuses() { # CODE REASON NAME=VALUE...
 	is "nothing runs" "$(processes)" ""
 }
 
-some="expected some of nb, sb, ic-nb and ic-sb, separated by blanks$"
-refuses 6 "^databases: 'ic-nb vtep' has an unknown one: $some" \
+some="expected one or more of nb, sb, ic-nb and ic-sb, separated by spaces$"
+refuses 6 "^databases: 'ic-nb vtep' has an unknown database: $some" \
 	OCF_RESKEY_databases="ic-nb vtep"
 refuses 6 "^databases: ';' names no database: $some" OCF_RESKEY_databases=";"
-refuses 6 "^manage_northd: ovn-northd needs nb and sb, and databases lacks nb: add it, or set manage_northd=no$" \
+refuses 6 "^manage_northd: ovn-northd requires nb and sb, but databases does not include nb: add it, or set manage_northd=no$" \
 	OCF_RESKEY_manage_northd=yes
-refuses 6 "^ic_sb_master_port: '6645' is the port of ic_nb_master_port, too: expected a port of its own$" \
+refuses 6 "^ic_sb_master_port: '6645' is already used by ic_nb_master_port: expected a different port$" \
 	OCF_RESKEY_ic_sb_master_port=6645
 refuses 2 "^ovn_ic_nb_db_privkey: '/nonexistent' cannot be read: expected a PEM file" \
 	OCF_RESKEY_ic_nb_master_protocol=ssl OCF_RESKEY_ovn_ic_nb_db_privkey=/nonexistent

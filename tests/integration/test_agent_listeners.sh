@@ -134,8 +134,8 @@ sbctl 1 del-connection
 
 expecting="sb_rbac_role"
 expect 1 validate-all 6 "sb_rbac_role: 'ovn-controller' requires TLS" OCF_RESKEY_sb_rbac_role=ovn-controller
-expect 1 validate-all 6 "sb_rbac_role: 'a b' is not a role name" "${use_tls[@]}" "OCF_RESKEY_sb_rbac_role=a b"
-expect 1 validate-all 6 "sb_privileged_port: '6644' is the port of" OCF_RESKEY_sb_privileged_port=6644
+expect 1 validate-all 6 "sb_rbac_role: 'a b' is not a valid role name" "${use_tls[@]}" "OCF_RESKEY_sb_rbac_role=a b"
+expect 1 validate-all 6 "sb_privileged_port: '6644' is already used by" OCF_RESKEY_sb_privileged_port=6644
 run 1 demote
 run 1 stop
 python3 -c 'import signal, socket; s = socket.create_server(("", 16642)); signal.pause()' &

@@ -134,8 +134,8 @@ expect 1 stop 0 "${nowhere[@]}"
 expecting="two relays"
 other=(OCF_RESOURCE_INSTANCE=other)
 expect 1 start 0
-expect 1 start 1 "^port: '16642' is taken on this node: expected a free one" "${other[@]}"
-expect 1 start 1 "^port: '6642' is taken" "${other[@]}" OCF_RESKEY_port=6642
+expect 1 start 1 "^port: '16642' is already in use on this node: find the process" "${other[@]}"
+expect 1 start 1 "^port: '6642' is already in use" "${other[@]}" OCF_RESKEY_port=6642
 expect 1 start 1 "^address: '192.0.2.1'" "${other[@]}" OCF_RESKEY_port=16643 OCF_RESKEY_address=192.0.2.1
 expect 1 monitor 7 "${other[@]}"
 expect 1 start 0 "${other[@]}" OCF_RESKEY_port=16643 OCF_RESKEY_address=127.0.0.1
@@ -178,7 +178,7 @@ expect 1 validate-all 6 "OVN_Northbound does not support RBAC" "${tls[@]}" OCF_R
 	OCF_RESKEY_database=OVN_Northbound OCF_RESKEY_nb_db=tcp:127.0.0.1:6641
 
 expecting="TLS"
-expect 1 start 2 "^the key '$work/other.pem' does not belong to" "${tls[@]}" OCF_RESKEY_privkey="$work/other.pem"
+expect 1 start 2 "^the key '$work/other.pem' does not match the certificate" "${tls[@]}" OCF_RESKEY_privkey="$work/other.pem"
 expect 1 start 2 "^cert: '/none' cannot be read: expected a PEM file" "${tls[@]}" OCF_RESKEY_cert=/none
 
 refuses() { # REASON NAME=VALUE...

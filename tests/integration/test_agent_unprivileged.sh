@@ -178,7 +178,7 @@ done
 link_is_refused /var/log/ovn/ovn-northd.log "is a symbolic link" other_agent ovn-northd
 link_is_refused /var/log/ovn/relay-ovn-relay.log "is a symbolic link" other_agent ovn-relay
 ln -sf "$work/roots.db" /run/ovn/relay-ovn-relay.listener
-other_agent ovn-relay start 0 "is not reached at ssl:.*the certificates" "${as_user[@]}"
+other_agent ovn-relay start 0 "is unreachable at ssl:.*the certificates" "${as_user[@]}"
 other_agent ovn-relay stop 0
 is "a link in place of the relay's listener database is replaced, not followed" "$(roots_file)" "$unchanged"
 

@@ -102,10 +102,10 @@ tls_with() { # KEY
 }
 expecting="a key of another certificate"
 tls_with other
-expect 1 start 2 "^the key '$work/other.key' does not belong to the certificate '$work/one.pem': " "${ssl[@]}"
+expect 1 start 2 "^the key '$work/other.key' does not match the certificate '$work/one.pem': " "${ssl[@]}"
 expecting="a key with a passphrase"
 tls_with locked
-expect 1 start 2 "^the key '$work/locked.key' has a passphrase, .*: openssl pkey -in " "${ssl[@]}"
+expect 1 start 2 "^the key '$work/locked.key' has a passphrase; remove it: openssl pkey -in " "${ssl[@]}"
 
 # --- the distribution's own units -----------------------------------------------------------
 

@@ -27,18 +27,18 @@ says() { # CODE PATTERN ARGUMENTS...: exits with CODE, and what it says matches
 }
 
 expecting="no helper"
-says 3 "no resource has a resident helper" status
-says 3 "no resource has a resident helper" accept-loss --yes
+says 3 "no ovnha daemon is running on this node" status
+says 3 "no ovnha daemon is running on this node" accept-loss --yes
 says 2 "not done: cannot connect to .*helper.ctl: No such file" accept-loss --yes --resource ovndb
 says 3 "resource name .* is too long" status --resource "$(printf 'x%.0s' {1..300})"
-says 3 "no command .surrender" surrender
+says 3 "unknown command .surrender" surrender
 says 0 "^usage: ovnha maintenance .OPTIONS. on.off NODE.*--force" maintenance --help
 says 3 "^usage: ovnha standby NODE" standby
-says 3 "^ovnha: ban takes no --dry-run" ban --dry-run
-says 3 "^ovnha: status does not use --force.*no resource" status --force
+says 3 "^ovnha: ban does not support --dry-run" ban --dry-run
+says 3 "^ovnha: status does not use --force.*no ovnha daemon" status --force
 says 0 "^ovnha: metrics does not use --json.*ovnha_status" metrics --json
-says 3 "^ovnha: demote takes no --dry-run" demote --dry-run
-says 3 "^ovnha: status does not use --dry-run.*no resource" status -n
+says 3 "^ovnha: demote does not support --dry-run" demote --dry-run
+says 3 "^ovnha: status does not use --dry-run.*no ovnha daemon" status -n
 
 # --- ovnha metrics ----------------------------------------------------------------------------
 
@@ -104,7 +104,7 @@ watch() { # KEY
 		    os.environ.update(LD_LIBRARY_PATH=libraries, OVNHA_STATE_DIR=state)
 		    os.execv(ovnha, [ovnha, "status", "--watch"])
 		seen = b""
-		while b"no resource" not in seen:
+		while b"no ovnha daemon" not in seen:
 		    seen += os.read(master, 65536)
 		during = termios.tcgetattr(slave)
 		os.write(master, key.encode().decode("unicode_escape").encode())
@@ -133,7 +133,7 @@ says 2 "not done: .*not a valid command" accept-loss --yes
 
 kill -STOP "$(cat "$work/fake.pid")"
 expecting="one that hangs"
-says 3 "not known whether it is done" accept-loss --yes
+says 3 "the request may or may not have taken effect" accept-loss --yes
 
 # Pacemaker's tools, in their place: what they say of one state, and that they change nothing.  Without the
 # addresses, at which the command would look for servers.
@@ -187,21 +187,21 @@ is "status: no colour with NO_COLOR" "$(verdict pty NO_COLOR=1)" "$plain"
 is "status: no colour on a dumb terminal" "$(verdict pty TERM=dumb)" "$plain"
 
 expecting="all in order"
-says 0 "ovndb: from node3 to node1.*node1 is in sync" --dry-run switchover node1
+says 0 "ovndb: switchover from node3 to node1.*node1 is in sync" --dry-run switchover node1
 says 0 "from node3 to node1" --dry-run switchover
 says 0 '"to": "node2".*"result": "done"' --json --dry-run switchover node2
-says 0 "node3 is the active already" switchover node3
+says 0 "node3 is already the active node" switchover node3
 says 2 "no node 'node4'" switchover node4
-says 3 "switchover takes no 'node2'" switchover node1 node2
+says 3 "switchover: unexpected operand 'node2'" switchover node1 node2
 says 3 "usage: ovnha maintenance" maintenance node1
 says 3 "invalid --timeout 'soon'" --timeout soon switchover
 says 3 "invalid --timeout '25h'" --timeout 25h switchover
 says 3 "invalid --timeout '99999999999999999999'" --timeout 99999999999999999999 switchover
 says 3 "invalid --timeout '9223372036854776'" --timeout 9223372036854776 switchover
 says 3 "the cluster has no resource 'vip'" --resource vip promote
-says 0 "node1 can serve without node3" --dry-run maintenance on node3
-says 2 "node3 loses the role until .ovnha promote node3.*--yes" demote
-says 2 "node1 is not the active, node3 is" --yes demote node1
+says 0 "node1 can serve clients without node3" --dry-run maintenance on node3
+says 2 "node3 will be demoted and banned from promotion until .ovnha clear node3.*--yes" demote
+says 2 "the active node is node3, not node1" --yes demote node1
 if [[ -e /etc/default/ovn-central ]]; then
 	printf '%s\r\n' '# OVN_CTL_OPTS=--none' ' OVN_CTL_OPTS="--ovn-northd-n-threads=4"' >"$work/options"
 	mount --bind "$work/options" /etc/default/ovn-central
@@ -209,7 +209,7 @@ if [[ -e /etc/default/ovn-central ]]; then
 	umount /etc/default/ovn-central
 fi
 expecting="tools that fail"
-says 2 "Pacemaker was not told" --timeout 20 switchover node1
+says 2 "cannot create the location constraint" --timeout 20 switchover node1
 says 2 "not done" maintenance on node1
 says 2 "not done" --yes demote
 says 2 "not done" promote
@@ -226,7 +226,7 @@ SCRIPT
 reads_all() { # as a script does that wants to know what it says
 	# shellcheck disable=SC2016 # expanded by that shell
 	timeout 60 env LD_LIBRARY_PATH="$OVNHA_BUILDDIR/libovnha/.libs" sh -c '"$0" --timeout 1 switchover node1 2>&1 | cat >"$1"' \
-		"$ovnha" "$work/out" && grep -q "is not removed yet, and process [0-9]* goes on trying" "$work/out"
+		"$ovnha" "$work/out" && grep -q "cannot remove the temporary constraint .*; process [0-9]* keeps trying" "$work/out"
 }
 ok "$expecting: nobody waits for the process that goes on trying" reads_all
 touch "$work/removable"
@@ -236,16 +236,16 @@ cp "$work/cibadmin" "$work/bin/cibadmin"
 sed -i 's|^sed |&-e "s,<nvpair id=.ovndb-clone-meta_attributes-notify.,<nvpair id=\\"t\\" name=\\"target-role\\" value=\\"Stopped\\"/>\&," -e |' \
 	"$work/bin/cibadmin"
 printf '#!/bin/sh\necho "$*" >>"%s/told"\n' "$work" >"$work/bin/crm_resource"
-says 0 "target-role=Stopped of ovndb-clone is removed.*node3 is the active" promote
+says 0 "removed target-role=Stopped from ovndb-clone.*node3 is the active node" promote
 ok "Pacemaker was told so" grep -q -- "--resource ovndb-clone --meta --delete-parameter target-role" "$work/told"
 mv "$work/cibadmin" "$work/bin/cibadmin"
 cp "$work/bin/crm_attribute" "$work/bin/crm_resource"
 STATE=busy
 expecting="failures and constraints"
-says 2 "doubt +ovndb has failed 1 time on.*refused +constraint cli-ban-ovndb-clone-on-node2" --dry-run switchover node2
-says 2 "refused +constraint location-ovndb-clone bans ovndb from being promoted on node3" switchover node3
-says 2 "refused +without node1 nobody could serve.*not done: .*--force" --yes demote
-says 2 "refused +without node1 nobody could serve.*not done: .*crm_resource" --force --yes demote
+says 2 "warning +ovndb has failed 1 time on.*error +constraint cli-ban-ovndb-clone-on-node2" --dry-run switchover node2
+says 2 "error +constraint location-ovndb-clone bans ovndb from being promoted on node3" switchover node3
+says 2 "error +no node other than node1 can serve clients.*not done: .*--force" --yes demote
+says 2 "error +no node other than node1 can serve clients.*not done: .*crm_resource" --force --yes demote
 STATE=plain
 expecting="another move"
 export ASKED=$work/asked DC=S_TRANSITION_ENGINE
@@ -253,7 +253,7 @@ export CONSTRAINT="<rsc_location id='ovnha-move-ovndb-clone' rsc='ovndb-clone' r
 <rule id='ovnha-move-ovndb-clone-by-node2-1' score='INFINITY' boolean-op='and'>\
 <expression id='e' attribute='#uname' operation='eq' value='node2' type='string'/>\
 <date_expression id='d' operation='lt' end='2199-01-31 09:30:00Z'/></rule></rsc_location>"
-says 2 "refused +another switchover, to node2, is in progress.*refused +Pacemaker is at work" switchover node1
+says 2 "error +another switchover, to node2, is in progress.*error +a Pacemaker transition is in progress" switchover node1
 is "its end is not waited for" "$(cat "$ASKED")" asked
 unset ASKED DC CONSTRAINT
 STATE=nothing
@@ -291,17 +291,17 @@ says_to_other() { # CODE PATTERN ARGUMENTS...
 
 says_to_other 0 "only Pacemaker's view is shown: only root can query the daemon" status
 says_to_other 0 "from node3 to node1" --dry-run switchover node1
-says_to_other 2 "critical +fencing.*what only root sees there .*was left out" doctor
-says_to_other 3 "this takes root: the resident helper answers to nobody else" backup
-says_to_other 3 "this takes root: the resident helper answers to nobody else" restore "$other"
-says_to_other 2 "not done: this takes root" accept-loss --yes
-says_to_other 3 "this takes root: .*/aside is closed to others" salvage
+says_to_other 2 "critical +fencing.*Checks that require root were skipped" doctor
+says_to_other 3 "only root can connect to the ovnha daemon" backup
+says_to_other 3 "only root can connect to the ovnha daemon" restore "$other"
+says_to_other 2 "not done: only root can connect to the ovnha daemon" accept-loss --yes
+says_to_other 3 "permission denied for .*/aside: run this command as root" salvage
 # As Pacemaker's umask leaves them: nobody else sees what is in there.
 chmod 700 "$other/state/ovndb" "$other/durable/ovndb"
 if ((EUID != 0)); then chmod 000 "$other/state" "$other/durable"; fi
-says_to_other 3 "this takes root: others do not see what runs on this node" backup
-says_to_other 3 "this takes root: others do not see what runs on this node" accept-loss --yes
-says_to_other 3 "this takes root: .*/durable is closed to others" salvage
+says_to_other 3 "permission denied: run this command as root to find the resources on this node" backup
+says_to_other 3 "permission denied: run this command as root to find the resources on this node" accept-loss --yes
+says_to_other 3 "permission denied for .*/durable: run this command as root" salvage
 if ((EUID != 0)); then chmod 700 "$other/state" "$other/durable"; fi
 
 # --- --json -----------------------------------------------------------------------------------

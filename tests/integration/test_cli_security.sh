@@ -222,10 +222,10 @@ ok "doctor: nothing in a secure installation" finds doctor
 
 parameters sb_master_protocol=ssl sb_rbac_role=ovn-controller
 ok "switchover: a test write passes RBAC with the default TLS files" \
-	switchover_reports "outage of OVN_Southbound: [0-9]+ ms without a write at ssl:$vip:6642"
+	switchover_reports "outage of OVN_Southbound: [0-9]+ ms between successful writes to ssl:$vip:6642"
 parameters sb_master_protocol=ssl ovn_sb_db_privkey=/etc/ovn/missing.pem
 ok "switchover: a missing key is reported" switchover_reports \
-	"outage of OVN_Southbound is not measured: ssl:$vip:6642 needs /etc/ovn/missing.pem"
+	"cannot measure the outage of OVN_Southbound: ssl:$vip:6642 requires /etc/ovn/missing.pem"
 
 # --- each mismatch, and its remedy ------------------------------------------------------------
 

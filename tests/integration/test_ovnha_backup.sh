@@ -229,7 +229,7 @@ ok "a second restore changes nothing" grep "; rows changed: 0$" <(ovnha restore 
 ok "a file of a RAFT member is made" ovsdb-tool create-cluster "$work/raft.db" "$work/A/ovnnb_db.db" tcp:127.0.0.1:6643
 ovnha restore --yes "$work/raft.db" >"$work/out" 2>&1
 is "it is restored, too" $? 0
-refused "how all nodes are is not refused for the file" grep "takes no" "$work/out"
+refused "how all nodes are is not refused for the file" grep "unexpected operand" "$work/out"
 ok "what it has is there" rows_are "$work/rows.wanted"
 
 # Two leaders have each written what comes second: the first one was lost with its write.

@@ -192,8 +192,8 @@ static const struct configuration {
      "operation=\"eq\" value=\"node2\"/><date_expression id=\"d\" operation=\"lt\" "
      "end=\"2026-11-21 16:58:40Z\"/></rule></rsc_location>",
      "warning cut-off-move; ",
-     "pcs constraint delete ovnha-move-ovndb-clone (unless it is moving now)",
-     "crm configure delete ovnha-move-ovndb-clone (unless it is moving now)"},
+     "pcs constraint delete ovnha-move-ovndb-clone (unless a switchover is running)",
+     "crm configure delete ovnha-move-ovndb-clone (unless a switchover is running)"},
     {"guard=no everywhere", PARAM_END, PARAM("guard", "no"), "", NULL, NULL},
     {"guard=no on one node", "<instance_attributes id=\"ovndb-instance_attributes\">",
      "<instance_attributes id=\"s\"><rule id=\"r\" score=\"0\"><expression id=\"e\" "

@@ -38,10 +38,10 @@ echo '<cib/>' >"$work/empty.xml"
 ends_with 0 "No problems found" --cib "$work/good.xml"
 ends_with 1 "warning   notify: .*pcs: pcs resource meta.*crm: crm resource meta" --cib "$work/warning.xml"
 ends_with 2 "critical  fencing: " --cib "$data/plain.cib.xml"
-ends_with 3 "no resource of ocf:ovnha:ovndb-servers" --cib "$work/empty.xml"
-ends_with 3 "ovndb runs OVN's own agent, .*: doc/migration.md has" --cib "$work/stock.xml"
+ends_with 3 "no resource of type ocf:ovnha:ovndb-servers" --cib "$work/empty.xml"
+ends_with 3 "ovndb uses the stock agent, .*see doc/migration.md" --cib "$work/stock.xml"
 ends_with 3 "cannot read" --cib "$work/nothing.xml"
-ends_with 3 "takes no 'node1'" --cib "$work/good.xml" node1
+ends_with 3 "unexpected operand 'node1'" --cib "$work/good.xml" node1
 
 is "--json" "$(doctor --json --cib "$data/plain.cib.xml" | python3 -c 'import json, sys
 all = json.load(sys.stdin)

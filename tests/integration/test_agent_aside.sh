@@ -122,7 +122,7 @@ ok "all others are put back by the commands" env OVN_NB_DB="$(socket 2 nb)" \
 	bash -e "$work/replay"
 nbctl 2 set Logical_Switch before other_config:mcast_snoop=true
 ok_within 30 "and reach the replica" has_switches 1 "after before tail1 tail2 tail3 tail4 tail5"
-is "then nothing is missing" "$(missing 1 "$name")" "0 0 0"
+is "[data-loss] then nothing is missing" "$(missing 1 "$name")" "0 0 0"
 is "an odd value has survived" "$(nbctl 2 get Logical_Switch tail5 external_ids:odd)" \
 	'"it'"'"'s {a}, \"b\"=\\c @d"'
 is "and so has a port" "$(nbctl 2 get Logical_Switch_Port port5 addresses tag enabled |
@@ -240,7 +240,7 @@ expect 2 start 0
 expect 2 promote 0
 expect 1 start 0 OCF_RESKEY_CRM_meta_notify_promoted_uname=node2
 expect 1 monitor 190 "cannot replicate from node2: .*ovnha salvage" "${as_unpromoted[@]}"
-is "a monitor settles them: nothing of them is missing in what is there" "$(marks 1)" ""
+is "[data-loss] a monitor settles them: nothing of them is missing in what is there" "$(marks 1)" ""
 post_promote 1 2
 ok_within 30 "so it follows" follows 1 nb tcp:127.0.0.2:6643
 is "what is overwritten now is marked" "$(marks 1 | wc -w)" 1

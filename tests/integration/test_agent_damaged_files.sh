@@ -26,7 +26,7 @@ is_refused() { # KIND OFFSET PROBLEM [NAME=VALUE...]
 	expecting="$1 at offset $2 ${*:4}"
 	expect 1 start 1 "^$nb is damaged at offset $2: $3; .*'ovnha reinit'" "${@:4}"
 	expect 1 stop 0
-	ok "$expecting: the file is unchanged, nothing is lost" cmp "$nb" "$work/damaged"
+	ok "[data-loss] $expecting: the file is unchanged, nothing is lost" cmp "$nb" "$work/damaged"
 }
 
 ovsdb-tool create "$nb" /usr/share/ovn/ovn-nb.ovsschema
@@ -61,7 +61,7 @@ for kind in truncate zeros; do
 	damage "$kind" "$nb" "$last"
 	expecting="a torn last write ($kind)"
 	expect 1 start 0
-	is "$expecting: the records before it are served" "$(names)" "first middle"
+	is "[outage] $expecting: the records before it are served" "$(names)" "first middle"
 	expect 1 stop 0
 done
 ok "a torn last write is not reported" test ! -e "$quarantine"

@@ -36,7 +36,7 @@ names() {
 serves() { # DESCRIPTION SWITCHES [NAME=VALUE...]
 	expecting=$1
 	expect 1 start 0 "${@:3}"
-	is "$1: what is served" "$(names)" "$2"
+	is "[outage] $1: what is served" "$(names)" "$2"
 	expect 1 stop 0 "${@:3}"
 }
 

@@ -44,5 +44,5 @@ ok "the Northbound server has a high limit" has_high_limit "$(pid_of 1 nb)"
 ok "the Southbound server has a high limit" has_high_limit "$(pid_of 1 sb)"
 ok "ovn-northd has a high limit" has_high_limit "$(northd_pid 1)"
 ok "the relay has a high limit" has_high_limit "$(</run/ovn/relay-ovn-relay.pid)"
-ok "a client writes beside 1,100 others" writes_beside_clients 1100
+ok "[outage] a client writes beside 1,100 others" writes_beside_clients 1100
 finish

@@ -107,7 +107,7 @@ ic_pids="$(pid_of 1 $nb) $(pid_of 1 $sb)"
 expect 1 monitor 7 "${probe[@]}" "${central[@]}" OCF_RESKEY_databases=
 expect 1 start 0 "${central[@]}" OCF_RESKEY_databases= OCF_RESKEY_manage_northd=yes
 expect 1 promote 0 "${central[@]}" OCF_RESKEY_databases= OCF_RESKEY_manage_northd=yes
-is "all are served" "$(listening | wc -w)" 8
+is "[outage] all are served" "$(listening | wc -w)" 8
 pids="$(pid_of 1 nb) $(pid_of 1 sb) $(northd_pid 1)"
 expect 1 stop 0
 is "those of interconnection have ended" "$(listening)" \
@@ -127,7 +127,7 @@ expect 1 start 0
 expect 1 promote 0
 expecting="a demote is told the new value before the stop"
 expect 1 demote 0 OCF_RESKEY_databases=ic-nb
-is "all that was served is read-only" "$(state 1 $nb) $(state 1 $sb)" "backup backup"
+is "[split-brain] all that was served is read-only" "$(state 1 $nb) $(state 1 $sb)" "backup backup"
 is "and nobody listens" "$(listening)" ""
 expecting="the parameter has a wrong value now"
 expect 1 monitor 0 "${as_unpromoted[@]}" OCF_RESKEY_databases="ic-nb ic-bs"
@@ -182,7 +182,7 @@ kill "$(cat "$work/else.pid")"
 expecting="one database alone"
 expect 1 start 0 OCF_RESKEY_databases=sb OCF_RESOURCE_INSTANCE=alone
 expect 1 promote 0 OCF_RESKEY_databases=sb OCF_RESOURCE_INSTANCE=alone
-is "nothing else is served" "$(listening)" "$vip:6642 127.0.0.1:6644"
+is "[outage] nothing else is served" "$(listening)" "$vip:6642 127.0.0.1:6644"
 expect 1 stop 0 OCF_RESKEY_databases=sb OCF_RESOURCE_INSTANCE=alone
 is "nothing runs" "$(processes)" ""
 

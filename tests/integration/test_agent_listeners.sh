@@ -54,9 +54,9 @@ cluster_says_promoted 2 1
 restart
 
 expecting="replication ports"
-is "the Northbound replication port takes no write" "$(write tcp:127.0.0.1:6643 OVN_Northbound)" read-only
+is "[split-brain] the Northbound replication port takes no write" "$(write tcp:127.0.0.1:6643 OVN_Northbound)" read-only
 # Where a schema has RBAC, the listener's role is checked first.
-is "the Southbound replication port takes no write" "$(write tcp:127.0.0.1:6644 OVN_Southbound)" denied
+is "[split-brain] the Southbound replication port takes no write" "$(write tcp:127.0.0.1:6644 OVN_Southbound)" denied
 refused "nor a schema conversion" \
 	ovsdb-client convert tcp:127.0.0.1:6643 /usr/share/ovn/ovn-nb.ovsschema
 add_row sb ptcp:6644:127.0.0.1
@@ -66,15 +66,15 @@ is "a user's row with the same target does not make it writable" \
 	"$(write tcp:127.0.0.1:6644 OVN_Southbound)" denied
 restart
 is "nor after a promotion" "$(write tcp:127.0.0.1:6644 OVN_Southbound)" denied
-is "nor does a row for all addresses" "$(write tcp:127.0.0.1:6643 OVN_Northbound)" read-only
+is "[split-brain] nor does a row for all addresses" "$(write tcp:127.0.0.1:6643 OVN_Northbound)" read-only
 nbctl 1 del-connection
 sbctl 1 del-connection
 ovsdb-client transact "$(socket 1 nb)" \
 	'["OVNHA_Listeners",{"op":"update","table":"Connection","where":[],"row":{"read_only":false}}]' >reply
-ok "not even a privileged client can clear the read-only flag" grep -q 'constraint violation' reply
+ok "[split-brain] not even a privileged client can clear the read-only flag" grep -q 'constraint violation' reply
 ovsdb-client transact "$(socket 1 nb)" '["OVNHA_Listeners",{"op":"delete","table":"Config","where":[]}]' >reply
 monitor
-is "a monitor restores a deleted listener" "$(write tcp:127.0.0.1:6643 OVN_Northbound)" read-only
+is "[split-brain] a monitor restores a deleted listener" "$(write tcp:127.0.0.1:6643 OVN_Northbound)" read-only
 
 expecting="a server that version 0.2.0 promoted"
 ctl 1 nb ovsdb-server/remove-remote db:OVNHA_Listeners,Config,connections
@@ -85,7 +85,7 @@ add_row nb ptcp:6643:127.0.0.11 external_ids:ovnha-owner=ovndb/replicas-2
 add_row nb ptcp:6641:127.0.0.12 external_ids:ovnha-owner=former-name/clients
 is "its replication port takes writes" "$(write tcp:127.0.0.1:6643 OVN_Northbound)" written
 monitor
-is "after a monitor it takes no write" "$(write tcp:127.0.0.1:6643 OVN_Northbound)" read-only
+is "[split-brain] after a monitor it takes no write" "$(write tcp:127.0.0.1:6643 OVN_Northbound)" read-only
 is "the obsolete rows are gone" "$(rows nb)" "ptcp:6641:$vip"
 is "the server is still active" "$(write "tcp:$vip:6641" OVN_Northbound)" written
 monitor
@@ -118,7 +118,7 @@ done
 
 sbctl 1 set-connection read-only ptcp:6642:127.0.0.9
 monitor
-is "a read-only row on another address leaves ours" "$(rows sb)" "ptcp:6642:$vip ptcp:6642:127.0.0.9"
+is "[split-brain] a read-only row on another address leaves ours" "$(rows sb)" "ptcp:6642:$vip ptcp:6642:127.0.0.9"
 
 expecting="our row, restricted by an administrator"
 sbctl 1 del-connection

@@ -74,7 +74,7 @@ ctl 2 nb ovsdb-server/compact
 is "a compaction removes them from its file" "$(grep -c '"name":"b"' "$live")" 0
 monitor
 good=$(files)
-is "every row is in the previous file" "$(switches_in "$good")" "a b c d"
+is "[data-loss] every row is in the previous file" "$(switches_in "$good")" "a b c d"
 is "only root can read it" "$(stat -c %a "$good" "$previous" | xargs)" "600 700"
 is "the file from before the compaction is released" "$(pinned_inodes)" "$(stat -c %i "$live")"
 is "no preserved database needs review" \
@@ -89,7 +89,7 @@ ok_within 30 "node2 has a new row" has_switches 2 "a e"
 resync
 monitor
 is "five files are kept" "$(count)" 5
-is "every row is still in the good file" "$(switches_in "$good")" "a b c d"
+is "[data-loss] every row is still in the good file" "$(switches_in "$good")" "a b c d"
 is "the newest is from before the last resync" "$(switches_in "$(files | tail -n 1)")" "a e"
 before=$(files)
 rm "$(state_dir 2)"/ovndb/previous.*.position

@@ -52,7 +52,7 @@ pid=$(relay_pid)
 expect 1 start 0
 is "it is the same" "$(relay_pid)" "$pid"
 opens chassis tcp:127.0.0.1:16642
-is "a client writes" "$(session_word chassis OVN_Southbound "$(insert first)")" ok
+is "[outage] a client writes" "$(session_word chassis OVN_Southbound "$(insert first)")" ok
 ok "the database has it" has first "tcp:$vip:6642"
 ok "a client reads" has first
 

@@ -121,7 +121,7 @@ for name in tcp replica; do
 done
 is "so is the one with Southbound" \
 	"$(session_word south OVN_Southbound "$(insert_zone late)")" lost
-is "nothing was written, nothing is lost" "$(switches 1)" "early sw0 tcp"
+is "[data-loss] nothing was written, nothing is lost" "$(switches 1)" "early sw0 tcp"
 ok "northd is gone" gone "$northd"
 expecting="after demote"
 expect 1 monitor 0 "${as_unpromoted[@]}"
@@ -164,7 +164,7 @@ expect 1 demote 0
 expect 1 promote 0
 refused "our row is left out" grep -q "ptcp:6641:$vip" <(rows 1 nb)
 ok "the replicas' one is not" listens 127.0.0.1:6643
-ok_within 30 "the user's row serves" ovn-nbctl --timeout=30 --db="tcp:$vip:6641" ls-add wild
+ok_within 30 "[outage] the user's row serves" ovn-nbctl --timeout=30 --db="tcp:$vip:6641" ls-add wild
 
 expecting="and then to stop"
 expect 1 stop 0
@@ -181,7 +181,7 @@ config+=(OCF_RESKEY_listen_on_master_ip_only=no)
 expecting="with listen_on_master_ip_only=no"
 expect 1 start 0
 expect 1 promote 0
-is "clients are served at every address" "$(listening)" \
+is "[outage] clients are served at every address" "$(listening)" \
 	"0.0.0.0:6641 0.0.0.0:6642 127.0.0.1:6643 127.0.0.1:6644"
 expect 1 stop 0
 
@@ -189,7 +189,7 @@ config+=(OCF_RESKEY_listen_on_master_ip_only=yes OCF_RESKEY_master_ip=::1)
 expecting="with an IPv6 master_ip"
 expect 1 start 0
 expect 1 promote 0
-is "clients are served there" "$(listening)" \
+is "[outage] clients are served there" "$(listening)" \
 	"127.0.0.1:6643 127.0.0.1:6644 [::1]:6641 [::1]:6642"
 ok "and can write" ovn-nbctl --timeout=30 --db="tcp:[::1]:6641" ls-add six
 expect 1 monitor 8 "${as_promoted[@]}"

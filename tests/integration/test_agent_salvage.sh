@@ -42,7 +42,7 @@ expect 2 start 0
 expect 2 stop 0
 ovsdb-tool transact "$(dbdir 2)/ovnnb_db.db" '["OVN_Northbound",{"op":"insert","table":"DNS","row":{}}]' >/dev/null
 rejoin 2 1
-is "nothing is lost: a row in any root table is preserved" "$(preserved 2 3)" 1
+is "[data-loss] nothing is lost: a row in any root table is preserved" "$(preserved 2 3)" 1
 for name in $(preserved 2 1); do salvage 2 --done "$name"; done
 
 expecting="an update and a deletion are lost"
@@ -51,7 +51,7 @@ nbctl 1 lsp-set-enabled port disabled -- acl-del sw
 fail_over 1 2
 nbctl 2 ls-add later
 rejoin 1 2
-is "nothing is lost: the file is kept, with two changes" "$(preserved 1 3)" 2
+is "[data-loss] nothing is lost: the file is kept, with two changes" "$(preserved 1 3)" 2
 name=$(preserved 1 1)
 ok "the replica applies them" salvage 1 --apply --yes "$name"
 is "on the active" "$(nbctl 2 lsp-get-enabled port -- acl-list sw) $(switches 2)" "disabled later sw"
@@ -64,7 +64,7 @@ nbctl 2 ls-del later
 ctl 2 nb ovsdb-server/compact
 fail_over 2 1
 rejoin 2 1
-is "nothing is lost: the file is kept, with an unknown number of changes" "$(preserved 2 3)" "?"
+is "[data-loss] nothing is lost: the file is kept, with an unknown number of changes" "$(preserved 2 3)" "?"
 ok "the output says why" grep -q "point of divergence is unknown" <(salvage 2 "$(preserved 2 1)")
 
 expect 1 stop 0

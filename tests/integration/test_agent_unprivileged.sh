@@ -98,7 +98,7 @@ is "it runs as root by default" "$(owners "/proc/$(</run/ovn/relay-ovn-relay.pid
 other_agent ovn-relay stop 0
 other_agent ovn-relay start 0 "${as_user[@]}"
 is "it runs as the user" "$(owners "/proc/$(</run/ovn/relay-ovn-relay.pid)")" "$account"
-ok "it serves" ovn-sbctl --timeout=30 --no-leader-only --db=tcp:127.0.0.1:16642 list SB_Global
+ok "[outage] it serves" ovn-sbctl --timeout=30 --no-leader-only --db=tcp:127.0.0.1:16642 list SB_Global
 other_agent ovn-relay monitor 0 "${as_user[@]}"
 other_agent ovn-relay stop 0 "${as_user[@]}"
 other_agent ovn-relay start 0 OCF_RESKEY_ovn_{run,log}dir="$work/new/relay" "${as_user[@]}"

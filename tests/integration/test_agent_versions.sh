@@ -207,7 +207,7 @@ ovsdb-tool transact "$(dbdir 1)/ovnnb_db.db" "[\"OVN_Northbound\",$(insert_switc
 printf 'OVSDB JSON 500 %040d\n{"Logical_Switch"' 0 >>"$(dbdir 1)/ovnnb_db.db"
 expect 1 start 0 OCF_RESKEY_ovn_ctl="$work/changed/ovn-ctl"
 is "it is converted" "$(version_of 1)" "$other"
-ok "nothing is lost" answers "*kept*" switches 1
+ok "[data-loss] nothing is lost" answers "*kept*" switches 1
 expect 1 stop 0
 expecting="a conversion that fails"
 # The installed schema has a constraint that a row violates.
@@ -225,19 +225,19 @@ chmod 755 "$work/strict-ctl"
 file=$(dbdir 1)/ovnnb_db.db
 cp "$file" "$work/unconverted.db"
 expect 1 start 1 "ovnnb_db.db cannot be converted to the installed schema" OCF_RESKEY_ovn_ctl="$work/strict-ctl"
-refused "no empty database is served" test -e "$(pidfile 1 nb)"
-ok "nothing is lost" cmp "$file" "$work/unconverted.db"
+refused "[outage] no empty database is served" test -e "$(pidfile 1 nb)"
+ok "[data-loss] nothing is lost" cmp "$file" "$work/unconverted.db"
 expect 1 stop 0
 expecting="a start that was interrupted after a failed conversion"
 mv "$file" "$file.ovnha-before"
 ovsdb-tool create "$file" "$work/strict.ovsschema"
 expect 1 start 0 OCF_RESKEY_ovn_ctl="$work/changed/ovn-ctl"
-ok "nothing is lost" answers "*kept*" switches 1
+ok "[data-loss] nothing is lost" answers "*kept*" switches 1
 expect 1 stop 0
 expecting="the file cannot be kept"
 mkdir "$(dbdir 1)/ovnnb_db.db.ovnha-before"
 expect 1 start 1 "^cannot back up $(dbdir 1)/ovnnb_db.db before a possible schema conversion" \
 	OCF_RESKEY_ovn_ctl="$work/changed/ovn-ctl"
-refused "it is not served" test -e "$(pidfile 1 nb)"
+refused "[outage] it is not served" test -e "$(pidfile 1 nb)"
 
 finish

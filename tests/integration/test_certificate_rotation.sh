@@ -56,17 +56,17 @@ ok "the page has the command" document_mentions "$OVNHA_SRCDIR/doc/security.md" 
 expect 1 start 0
 expect 1 promote 0
 pid=$(pid_of 1 nb)
-ok "the server presents its first certificate" serves first.pem
+ok "[outage] the server presents its first certificate" serves first.pem
 ovsdb-client -p old.key -c old.pem -C both.pem monitor "ssl:$vip:6641" OVN_Northbound Logical_Switch name >updates &
 ok_within 30 "a client has a session" session_sees before
 
 replace second.key ovn.key
 replace second.pem ovn.pem
 $RELOAD
-ok_within 30 "a new key and certificate are loaded" serves second.pem
+ok_within 30 "[outage] a new key and certificate are loaded" serves second.pem
 replace renewed.pem ovn.pem
 $RELOAD
-ok_within 30 "a new certificate for the same key is loaded" serves renewed.pem
+ok_within 30 "[outage] a new certificate for the same key is loaded" serves renewed.pem
 
 refused "a client of the new CA is rejected" admits new
 replace both.pem ca.pem

@@ -226,12 +226,12 @@ const struct ovnha_param ovnha_params_table[] = {
         .longdesc =
             "Maximum replication lag at which a replica can still be promoted (0 to 1h; "
             "units ms, s, min or h). The lag is the age of the oldest acknowledged write "
-            "that the replica lacks. A failover can lose the writes of this period, plus "
-            "2 s of measurement delay. To keep a replica promotable after a restart in "
-            "place or a switchover, set max_lag above the time that a resync takes. With "
-            "0, a replica is excluded as soon as its connection ends. A stalled "
-            "connection is detected after 3 s at the earliest. A switchover loses "
-            "nothing with any value. Requires guard=yes.",
+            "that the replica lacks. A failover can lose up to max_lag plus 2 s of "
+            "writes. To keep a replica promotable after a restart in place or a "
+            "switchover, set max_lag above the time that a resync takes. With 0, a "
+            "replica cannot be promoted once its connection ends; a replica with a "
+            "stalled connection still stays promotable for at least 3 s. A switchover "
+            "loses nothing with any value. Requires guard=yes.",
     },
     {
         .name = "inactive_probe_interval",

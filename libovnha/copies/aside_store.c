@@ -516,8 +516,8 @@ enum ovnha_result ovnha_aside_take(const struct ovnha_aside_store *store,
         result = ovnha_aside_count(list, place->db) < OVNHA_ASIDE_MAX
                      ? link_file(list, place->file, mark, err)
                      : ovnha_fail(err, OVNHA_ERR_REFUSED,
-                                  "%s: the limit of %d unreviewed preserved databases is "
-                                  "reached: run 'ovnha salvage' on this node",
+                                  "%s: cannot resync: %d old database files that may "
+                                  "hold lost writes await review: run 'ovnha salvage'",
                                   place->db, OVNHA_ASIDE_MAX);
     }
     free(list);

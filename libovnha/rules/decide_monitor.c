@@ -71,8 +71,8 @@ static void monitor_active(const struct ovnha_facts *facts, struct ovnha_plan *p
         facts->memory.role == OVNHA_ROLE_UNKNOWN &&
         strcmp(facts->recorded_active, facts->self) == 0) {
         ovnha_plan_end(plan, OVNHA_OUTCOME_FAILED_PROMOTED,
-                       "this node is active but has lost the runtime state of its "
-                       "promotion, so it cannot track which replicas are in sync");
+                       "this node is active, but its state in /run/ovnha is missing, "
+                       "so it cannot track which replicas are in sync");
         return;
     }
     if (is_to_serve(facts)) {

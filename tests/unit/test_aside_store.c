@@ -181,7 +181,7 @@ static void nothing_is_evicted_that_nobody_salvaged(void **state)
         append(TWO);
     }
     assert_int_equal(take(), OVNHA_ERR_REFUSED);
-    assert_non_null(strstr(err.text, "unreviewed preserved databases"));
+    assert_non_null(strstr(err.text, "lost writes await review"));
     look(OVNHA_ASIDE_MAX);
     list.entry[0].salvaged = true;
     assert_int_equal(ovnha_aside_copy(&store, &list.entry[0], &err), OVNHA_OK);

@@ -188,33 +188,33 @@ tests_fault_test_fault_SOURCES = \
 	tests/fault/model.c \
 	tests/fault/model.h \
 	tests/fault/test_fault.c
-# Two or three resident helpers in memory, with a clock of the test's own.
-helpers_tests = tests/helpers/test_helpers
-tests_helpers_test_helpers_SOURCES = \
+# The simulator: two or three daemons in memory, with a simulated clock.
+simulation_tests = tests/simulation/test_simulation
+tests_simulation_test_simulation_SOURCES = \
 	tests/fault/model.c \
 	tests/fault/model.h \
-	tests/helpers/answer_stories.c \
-	tests/helpers/attempt_stories.c \
-	tests/helpers/attribute_stories.c \
-	tests/helpers/corosync.c \
-	tests/helpers/disk_stories.c \
-	tests/helpers/history_stories.c \
-	tests/helpers/hosts.c \
-	tests/helpers/host_stories.c \
-	tests/helpers/hosts.h \
-	tests/helpers/lag_stories.c \
-	tests/helpers/manual_stories.c \
-	tests/helpers/northd.c \
-	tests/helpers/northd_stories.c \
-	tests/helpers/pacemaker.c \
-	tests/helpers/person_stories.c \
-	tests/helpers/person_stories.h \
-	tests/helpers/promises.c \
-	tests/helpers/record_stories.c \
-	tests/helpers/server_stories.c \
-	tests/helpers/servers.c \
-	tests/helpers/stories.h \
-	tests/helpers/test_helpers.c
+	tests/simulation/answer_stories.c \
+	tests/simulation/attempt_stories.c \
+	tests/simulation/attribute_stories.c \
+	tests/simulation/corosync.c \
+	tests/simulation/disk_stories.c \
+	tests/simulation/history_stories.c \
+	tests/simulation/hosts.c \
+	tests/simulation/host_stories.c \
+	tests/simulation/hosts.h \
+	tests/simulation/lag_stories.c \
+	tests/simulation/manual_stories.c \
+	tests/simulation/northd.c \
+	tests/simulation/northd_stories.c \
+	tests/simulation/pacemaker.c \
+	tests/simulation/person_stories.c \
+	tests/simulation/person_stories.h \
+	tests/simulation/promises.c \
+	tests/simulation/record_stories.c \
+	tests/simulation/server_stories.c \
+	tests/simulation/servers.c \
+	tests/simulation/stories.h \
+	tests/simulation/test_simulation.c
 # Every parser, with damaged texts.
 fuzz_tests = \
 	tests/fuzz/test_fuzz \
@@ -294,7 +294,7 @@ script_tests = \
 script_tools = tests/lib/fake_helper tests/lib/ovsdb_session
 
 # What needs a compiler and cmocka, and nothing else.
-pure_tests = $(unit_tests) $(model_tests) $(policy_tests) $(fault_tests) $(helpers_tests) \
+pure_tests = $(unit_tests) $(model_tests) $(policy_tests) $(fault_tests) $(simulation_tests) \
 	$(fuzz_tests)
 c_tests = $(pure_tests) $(integration_tests)
 

@@ -15,7 +15,7 @@
 
 #include "say.h"
 
-/* Of the rest tests/helpers tells: with its own clock nothing happens at the same time.
+/* Of the rest tests/simulation tells: with its own clock nothing happens at the same time.
  */
 static struct resident *r;
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#ifndef OVNHA_TESTS_HELPERS_HOSTS_H
-#define OVNHA_TESTS_HELPERS_HOSTS_H
+#ifndef OVNHA_TESTS_SIMULATION_HOSTS_H
+#define OVNHA_TESTS_SIMULATION_HOSTS_H
 
 #include <qb/qbloop.h>
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#ifndef OVNHA_TESTS_HELPERS_STORIES_H
-#define OVNHA_TESTS_HELPERS_STORIES_H
+#ifndef OVNHA_TESTS_SIMULATION_STORIES_H
+#define OVNHA_TESTS_SIMULATION_STORIES_H
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -139,5 +139,5 @@ int main(void)
     if (getenv("OVNHA_TEST_ONLY")) {
         cmocka_set_test_filter(getenv("OVNHA_TEST_ONLY"));
     }
-    return cmocka_run_group_tests_name("helpers", tests, NULL, NULL);
+    return cmocka_run_group_tests_name("simulation", tests, NULL, NULL);
 }

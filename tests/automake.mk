@@ -279,6 +279,7 @@ script_tests = \
 	bench/test_scale.sh \
 	tests/packaging/test_dist.sh \
 	tests/packaging/test_install.sh \
+	tests/run/test_field.sh \
 	tests/run/test_run.sh \
 	tests/unit/test_alert.sh \
 	tests/unit/test_completion.sh \
@@ -351,6 +352,7 @@ tests_lib_wall_clock_la_SOURCES = tests/lib/wall_clock.c
 tests_lib_wall_clock_la_LDFLAGS = $(AM_LDFLAGS) -module -avoid-version -rpath /nowhere
 
 EXTRA_DIST += $(script_tests) \
+	tests/README.md \
 	tests/cluster \
 	tests/field \
 	tests/data \
@@ -373,6 +375,7 @@ EXTRA_DIST += $(script_tests) \
 	tests/packaging/booted_hosts.sh \
 	tests/packaging/test-debian \
 	tests/packaging/test-systemd \
+	tests/run/field \
 	tests/run/left_behind.py \
 	tests/run/run \
 	tests/run/tap.py \

@@ -159,7 +159,7 @@ tests_integration_test_verify_real_CFLAGS = $(AM_CFLAGS) $(UUID_CFLAGS)
 tests_unit_test_xml_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS)
 tests_unit_test_xml_LDADD = agent/libxml.la $(LIBXML_LIBS) $(CMOCKA_LIBS)
 # One part of the resident helper each, among neighbours that only note what they are asked.
-neighbours = tests/lib/neighbours.c tests/lib/neighbours.h
+neighbours = tests/lib/neighbours.c tests/lib/neighbours.h tests/lib/resident_state.h
 tests_unit_test_resident_clients_SOURCES = tests/unit/test_resident_clients.c $(neighbours)
 tests_unit_test_resident_handover_SOURCES = tests/unit/test_resident_handover.c $(neighbours)
 tests_unit_test_resident_placement_SOURCES = tests/unit/test_resident_placement.c $(neighbours)
@@ -201,6 +201,7 @@ tests_simulation_test_simulation_SOURCES = \
 	tests/simulation/history_stories.c \
 	tests/simulation/hosts.c \
 	tests/simulation/host_stories.c \
+	tests/lib/resident_state.h \
 	tests/simulation/hosts.h \
 	tests/simulation/lag_stories.c \
 	tests/simulation/manual_stories.c \

@@ -42,7 +42,7 @@
 #include "agent/cluster/node_lookup.h"
 #include "agent/host/daemons.h"
 #include "agent/host/set_aside.h"
-#include "resident.h"
+#include "agent/resident/core.h"
 
 #define CRM_MON_OUTPUT_MAX (32u * 1024 * 1024)
 

@@ -9,7 +9,7 @@
 #include <ovnha/record.h>
 
 /* A sequence of verification steps (agent/host/verify_steps.h), which the local daemon
- * relays to the other nodes (agent/resident/verify.h). */
+ * relays to the other nodes (agent/resident/reporting/verify.h). */
 
 struct ovnha_verify_session {
     const char *resource;

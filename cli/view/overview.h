@@ -20,7 +20,7 @@
  * the cluster, and what the resident helpers say of each node.  Either may be missing.
  *
  * Texts are "" and numbers -1 where nothing is known.  States are in the words of the
- * helper's answer (agent/resident/answer.c), which are those of libovnha's _to_str(). */
+ * helper's answer (agent/resident/reporting/answer.c), which are those of libovnha's _to_str(). */
 
 #define OVNHA_OVERVIEW_WORD     32
 #define OVNHA_OVERVIEW_TEXT     256

@@ -33,16 +33,16 @@ void note(const char *format, ...)
 
 struct resident *new_resident(const char *self)
 {
-    struct resident *r = calloc(1, sizeof *r);
+    struct resident *r = ovnha_resident_allocate(NULL, NULL);
 
     assert_non_null(r);
-    ovnha_text_copy(r->facts.self, sizeof r->facts.self, self);
-    r->quorate = OVNHA_YES;
-    r->facts.settings.n_dbs = 1;
-    r->facts.settings.db[0].database = &ovnha_databases[0];
-    r->facts.server[0].presence = OVNHA_PRESENCE_RUNNING;
-    r->facts.server[0].answered = true;
-    r->facts.server[0].sync.state = OVNHA_SYNC_BACKUP;
+    ovnha_text_copy(r->instance->facts.self, sizeof r->instance->facts.self, self);
+    r->membership->quorate = OVNHA_YES;
+    r->instance->facts.settings.n_dbs = 1;
+    r->instance->facts.settings.db[0].database = &ovnha_databases[0];
+    r->instance->facts.server[0].presence = OVNHA_PRESENCE_RUNNING;
+    r->instance->facts.server[0].answered = true;
+    r->instance->facts.server[0].sync.state = OVNHA_SYNC_BACKUP;
     story[0] = '\0';
     told = 0;
     reading = recording = OVNHA_OK;
@@ -51,16 +51,16 @@ struct resident *new_resident(const char *self)
 
 int free_resident(void **state)
 {
-    free(*state);
+    ovnha_resident_deallocate(*state);
     return 0;
 }
 
 void begin_serving(struct resident *r)
 {
-    r->facts.server[0].sync.state = OVNHA_SYNC_ACTIVE;
-    r->facts.memory.role = OVNHA_ROLE_ACTIVE;
-    ovnha_record_attempt(&r->record, r->facts.self, "g1");
-    ovnha_record_open(&r->record);
+    r->instance->facts.server[0].sync.state = OVNHA_SYNC_ACTIVE;
+    r->instance->facts.memory.role = OVNHA_ROLE_ACTIVE;
+    ovnha_record_attempt(&r->sync->record, r->instance->facts.self, "g1");
+    ovnha_record_open(&r->sync->record);
 }
 
 /*
@@ -132,7 +132,7 @@ enum ovnha_result ovnha_resident_change_record(struct resident *resident,
     if (recording != OVNHA_OK) {
         return ovnha_fail(err, recording, "not recorded");
     }
-    resident->full = resident->shared_full = *fresh;
+    resident->sync->full = resident->sync->shared_full = *fresh;
     note("record");
     return OVNHA_OK;
 }

@@ -2,7 +2,7 @@
 #ifndef OVNHA_TESTS_NEIGHBOURS_H
 #define OVNHA_TESTS_NEIGHBOURS_H
 
-#include "agent/resident/resident.h"
+#include "tests/lib/resident_state.h"
 
 /* What surrounds a part of the resident helper in its test: a node, and the neighbours
  * that the part calls, which do next to nothing.  The first function of a name counts
@@ -10,7 +10,7 @@
  * that is here, as of look.c, does without this file.
  *
  * What only asks about the node is the helper's own (phase.c, peer.c): the test puts what
- * is so into struct resident. */
+ * is so into the modules' state. */
 
 /* What was asked of the neighbours, in order: "look; refused: no quorum". */
 extern char story[1024];

@@ -24,7 +24,7 @@
 #include "agent/cluster/nodes.h"
 #include "agent/host/served.h"
 #include "agent/record/record_file.h"
-#include "agent/resident/resident.h"
+#include "tests/lib/resident_state.h"
 
 #define DURABLE "var/lib/ovnha/ovndb"
 
@@ -184,27 +184,28 @@ static void copy_text(const char *file, char path[OVNHA_PATH_SIZE])
 
 static void test_identity_and_withdrawal(void **state)
 {
-    static struct resident r;
-    struct ovnha_paths *paths = &r.context.paths;
+    struct resident *r = ovnha_resident_allocate(NULL, NULL);
+    struct ovnha_paths *paths = &r->core->context.paths;
 
     (void)state;
     copy_text(DURABLE "/member", paths->member);
     copy_text(DURABLE "/machine", paths->machine);
     copy_text(DURABLE "/withdrawn", paths->withdrawn);
-    ovnha_resident_load_withdrawal(&r);
-    assert_string_equal(r.beat.withdrawn, "ff4c955f-39df-4cb8-a30a-626d762484c7");
+    ovnha_resident_load_withdrawal(r);
+    assert_string_equal(r->peers->beat.withdrawn, "ff4c955f-39df-4cb8-a30a-626d762484c7");
 
-    r.configured.n = 1;
-    strcpy(r.configured.node[0].name, "node3");
-    strcpy(r.facts.self, "node3");
-    ovnha_resident_load_id(&r, "4c4c4544-0042-3510-8052-b4c04f563233");
-    assert_string_equal(r.id, "3a7ab225bca145c7");
+    r->membership->configured.n = 1;
+    strcpy(r->membership->configured.node[0].name, "node3");
+    strcpy(r->instance->facts.self, "node3");
+    ovnha_resident_load_id(r, "4c4c4544-0042-3510-8052-b4c04f563233");
+    assert_string_equal(r->membership->id, "3a7ab225bca145c7");
 
     /* The same disk in another machine, under another name, is a clone. */
     copy_text(DURABLE "/machine", paths->machine);
-    strcpy(r.facts.self, "node4");
-    ovnha_resident_load_id(&r, "00000000-0000-0000-0000-000000000004");
-    assert_string_not_equal(r.id, "3a7ab225bca145c7");
+    strcpy(r->instance->facts.self, "node4");
+    ovnha_resident_load_id(r, "00000000-0000-0000-0000-000000000004");
+    assert_string_not_equal(r->membership->id, "3a7ab225bca145c7");
+    ovnha_resident_deallocate(r);
 }
 
 static void test_served_databases(void **state)

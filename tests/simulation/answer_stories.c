@@ -236,7 +236,7 @@ void trouble_has_a_name(void **state)
         "{'answered': true}]}");
     pass(1000);
     kill_server(active, 0);
-    while (active->helper->job.kind != RESIDENT_RESTART) {
+    while (active->helper->pacemaker->job.kind != RESIDENT_RESTART) {
         pass(1);
     }
     assert_says(status_of(active, others[0]), "{'restarting': true}");

@@ -16,7 +16,7 @@ static void the_same_node_is_promoted_after_the_stack_restarts(void **state)
     (void)state;
     has_fencing = false;
     for (int round = 0; round < 5; round++) {
-        const uint64_t generation = active->helper->record.generation.counter;
+        const uint64_t generation = active->helper->sync->record.generation.counter;
 
         for (size_t i = 0; i < n_hosts; i++) {
             hosts[i].managed.is_left_alone = true;
@@ -33,7 +33,7 @@ static void the_same_node_is_promoted_after_the_stack_restarts(void **state)
         assert_all_is_well();
         assert_ptr_equal(the_active(), active);
         assert_int_equal(active->managed.role_changes, role_changes + 1);
-        assert_int_equal(active->helper->record.generation.counter, generation + 1);
+        assert_int_equal(active->helper->sync->record.generation.counter, generation + 1);
     }
 }
 
@@ -46,20 +46,21 @@ static void a_node_does_not_serve_before_its_generation_counts(void **state)
 
     (void)state;
     assert_true(ovnha_resident_is_serving(r));
-    r->job.kind = RESIDENT_OPERATION;
-    r->job.operation->action = OVNHA_PROMOTE;
+    r->pacemaker->job.kind = RESIDENT_OPERATION;
+    r->pacemaker->job.operation->action = OVNHA_PROMOTE;
     assert_true(ovnha_resident_is_serving(r)); /* a promote of the active node */
-    const struct ovnha_full_record before = r->full;
+    const struct ovnha_full_record before = r->sync->full;
 
-    ovnha_record_attempt(&r->record, active->name, "attempt");
+    ovnha_record_attempt(&r->sync->record, active->name, "attempt");
     assert_false(ovnha_resident_is_serving(r));
-    r->full = before;
-    r->job.kind = RESIDENT_IDLE;
+    r->sync->full = before;
+    r->pacemaker->job.kind = RESIDENT_IDLE;
 }
 
 static bool awaits_opening(const struct host *host)
 {
-    return host->helper->promoting && !host->helper->promotion.attempt_node[0];
+    return host->helper->roles->promoting &&
+           !host->helper->roles->promotion.attempt_node[0];
 }
 
 static void a_promotion_fails_at_once_when_quorum_is_lost_at_its_end(void **state)
@@ -69,7 +70,8 @@ static void a_promotion_fails_at_once_when_quorum_is_lost_at_its_end(void **stat
     (void)state;
     has_fencing = false;
     others[1]->managed.is_left_alone = active->managed.is_banned = true;
-    while (!next->helper->promotion.attempt_node[0] || next->helper->promoting) {
+    while (!next->helper->roles->promotion.attempt_node[0] ||
+           next->helper->roles->promoting) {
         pass(1);
     }
     /* The others never confirm the opening. */
@@ -93,22 +95,22 @@ static void a_promotion_fails_at_once_when_quorum_is_lost_at_its_end(void **stat
 static void an_abandoned_attempt_leaves_the_record(void **state)
 {
     struct host *others[2], *active = start(others);
-    struct ovnha_full_record attempt = active->helper->full;
+    struct ovnha_full_record attempt = active->helper->sync->full;
 
     (void)state;
     ovnha_record_attempt(&attempt.record, others[0]->name,
                          "aaaaaaaa-0000-4000-8000-000000000000");
     for (size_t i = 0; i < n_hosts; i++) {
         hosts[i].shared = attempt;
-        hosts[i].helper->full = attempt;
-        assert_int_equal(ovnha_record_file_write(hosts[i].helper->context.paths.record,
-                                                 &attempt, NULL),
+        hosts[i].helper->sync->full = attempt;
+        assert_int_equal(ovnha_record_file_write(
+                             hosts[i].helper->core->context.paths.record, &attempt, NULL),
                          OVNHA_OK);
     }
     assert_all_is_well();
     assert_ptr_equal(the_active(), active);
     for (size_t i = 0; i < n_hosts; i++) {
-        assert_string_equal(hosts[i].helper->record.attempt_node, "");
+        assert_string_equal(hosts[i].helper->sync->record.attempt_node, "");
         assert_string_equal(hosts[i].shared.record.attempt_node, "");
     }
     kill_server(active, 0);
@@ -123,9 +125,9 @@ static void an_older_record_in_the_cib_is_replaced_in_a_quiet_cluster(void **sta
     (void)state;
     pass((ovnha_msec)10 * SETTLE_MS);
     set_back_cib(active);
-    assert_false(ovnha_full_record_same(&active->shared, &active->helper->full));
+    assert_false(ovnha_full_record_same(&active->shared, &active->helper->sync->full));
     pass((ovnha_msec)2 * SETTLE_MS);
-    assert_true(ovnha_full_record_same(&active->shared, &active->helper->full));
+    assert_true(ovnha_full_record_same(&active->shared, &active->helper->sync->full));
 }
 
 /* As after the resource was created again under another name. */
@@ -155,7 +157,7 @@ static void a_loss_is_accepted_when_no_node_has_a_record(void **state)
     json_decref(reply);
     assert_all_is_well();
     assert_ptr_equal(the_active(), others[0]);
-    assert_int_equal(others[0]->helper->full.voters.n, n_hosts);
+    assert_int_equal(others[0]->helper->sync->full.voters.n, n_hosts);
 }
 
 static const struct CMUnitTest stories[] = {

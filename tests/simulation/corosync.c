@@ -21,7 +21,7 @@
 #include "agent/cluster/publisher.h"
 #include "agent/cluster/ring.h"
 #include "agent/record/record_file.h"
-#include "agent/resident/resident.h"
+#include "tests/lib/resident_state.h"
 
 /* A node has to know from its own file what it has told others: it waits for them. */
 static void assert_is_on_disk(const struct ovnha_full_record *full)
@@ -376,7 +376,7 @@ static struct ovnha_full_record made[HOSTS_MAX];
 static void assert_is_known(void *aux)
 {
     (void)aux;
-    if (ovnha_full_record_compare(&here->helper->full, &made[here->id - 1]) < 0) {
+    if (ovnha_full_record_compare(&here->helper->sync->full, &made[here->id - 1]) < 0) {
         fail_msg("%s has forgotten what it has put into the CIB", here->name);
     }
 }

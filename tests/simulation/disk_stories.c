@@ -83,7 +83,7 @@ void a_copied_disk_is_another_member(void **state)
     char id[OVNHA_UUID_SIZE];
 
     (void)state;
-    ovnha_text_copy(id, sizeof id, others[1]->helper->id);
+    ovnha_text_copy(id, sizeof id, others[1]->helper->membership->id);
     power_off(others[0]);
     power_off(others[1]);
     copy_disk(others[1], others[0]);
@@ -91,8 +91,8 @@ void a_copied_disk_is_another_member(void **state)
     pass(5000);
     power_on(others[1]);
     assert_all_is_well();
-    assert_int_equal(active->helper->full.voters.n, n_hosts);
-    assert_string_equal(others[1]->helper->id, id);
+    assert_int_equal(active->helper->sync->full.voters.n, n_hosts);
+    assert_string_equal(others[1]->helper->membership->id, id);
 }
 
 /* They find out when they hear each other, and the active stays what it is. */
@@ -105,14 +105,14 @@ void also_where_machines_do_not_say_which_they_are(void **state)
     memset(machine, 0, sizeof machine);
     write_before_the_start(&hosts[2]);
     active = start(others);
-    ovnha_text_copy(id, sizeof id, active->helper->id);
+    ovnha_text_copy(id, sizeof id, active->helper->membership->id);
     for (size_t i = 0; i < 2; i++) {
         power_off(others[0]);
         copy_disk(i ? others[1] : active, others[0]);
         power_on(others[0]);
         assert_all_is_well();
-        assert_int_equal(active->helper->full.voters.n, n_hosts);
-        assert_string_equal(active->helper->id, id);
+        assert_int_equal(active->helper->sync->full.voters.n, n_hosts);
+        assert_string_equal(active->helper->membership->id, id);
     }
     memcpy(machine, (int[]){1, 2, 3}, sizeof machine);
 }
@@ -146,18 +146,18 @@ void a_disk_in_another_machine_is_the_same_member(void **state)
     char id[OVNHA_UUID_SIZE];
 
     (void)state;
-    ovnha_text_copy(id, sizeof id, active->helper->id);
+    ovnha_text_copy(id, sizeof id, active->helper->membership->id);
     power_off(active);
     machine[active - hosts] += HOSTS_MAX;
     power_on(active);
     assert_all_is_well();
-    assert_string_equal(active->helper->id, id);
+    assert_string_equal(active->helper->membership->id, id);
     power_off(active);
     machine[active - hosts] += HOSTS_MAX;
     rename_host(active, "node1-new");
     power_on(active);
     assert_all_is_well();
-    assert_string_equal(active->helper->id, id);
+    assert_string_equal(active->helper->membership->id, id);
 }
 
 /*
@@ -181,7 +181,7 @@ enum ovnha_result ovnha_compactor_start(struct ovnha_compactor *compactor, size_
     (void)schema;
     (void)err;
     for (size_t i = 0; i < n_hosts; i++) {
-        if (hosts[i].helper && hosts[i].helper->handover.barrier[0]) {
+        if (hosts[i].helper && hosts[i].helper->roles->handover.barrier[0]) {
             fail_msg("%s moves, and would wait for %s", hosts[i].name, here->name);
         }
     }
@@ -221,7 +221,7 @@ static void assert_compacted(struct host *host, int n)
     json_t *files = json_object_get(judged, "files");
 
     for (size_t i = 0; i < DATABASES; i++) {
-        const char *name = host->helper->facts.settings.db[i].database->name;
+        const char *name = host->helper->instance->facts.settings.db[i].database->name;
         json_t *file = json_object_get(files, name);
 
         assert_int_equal(json_integer_value(json_object_get(file, "compactions")), n);

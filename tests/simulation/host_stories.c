@@ -181,7 +181,7 @@ static void an_attempt_that_was_lost_is_forgotten(void **state)
     active = start_two(others);
     cut_off(active);
     kill_server(active, 0);
-    while (!active->helper->record.attempt_node[0]) {
+    while (!active->helper->sync->record.attempt_node[0]) {
         pass(1);
     }
     power_off(active);
@@ -393,7 +393,7 @@ static void nor_by_a_server_that_is_being_started_again(void **state)
     has_fencing = false;
     active->managed.is_left_alone = true;
     kill_server(active, 0);
-    while (active->helper->job.kind != RESIDENT_RESTART) {
+    while (active->helper->pacemaker->job.kind != RESIDENT_RESTART) {
         pass(1);
     }
     end_corosync(active);
@@ -496,7 +496,7 @@ static void replicas_that_have_forgotten_are_in_sync_again(void **state)
 
     (void)state;
     for (size_t i = 0; i < 2; i++) {
-        assert_int_equal(unlink(others[i]->helper->context.paths.memory), 0);
+        assert_int_equal(unlink(others[i]->helper->core->context.paths.memory), 0);
     }
     assert_all_is_well();
     power_off(active);
@@ -512,7 +512,7 @@ static void nobody_serves_before_the_others_know(void **state)
     (void)state;
     others[1]->managed.is_banned = true;
     power_off(active);
-    while (!others[0]->helper->record.attempt_node[0]) {
+    while (!others[0]->helper->sync->record.attempt_node[0]) {
         pass(1);
     }
     others[1]->managed.monitor_at = ovnha_now() + 5000;
@@ -538,7 +538,8 @@ static void promotions_are_cut_short(void **state)
         for (size_t j = 0; j < n_hosts; j++) {
             hosts[j].managed.is_banned = &hosts[j] != host;
         }
-        for (int j = 0; j < 3000 && !(host->helper && host->helper->promoting); j++) {
+        for (int j = 0; j < 3000 && !(host->helper && host->helper->roles->promoting);
+             j++) {
             pass(1);
         }
         pass(any_of(3));
@@ -566,9 +567,9 @@ static struct host *begin_move_past_the_barrier(struct host *others[2])
 
     others[1]->managed.monitor_at = ovnha_now() + SETTLE_MS;
     active->managed.is_banned = true;
-    while (strcmp(others[0]->helper->handover.barrier_seen,
-                  active->helper->handover.barrier) != 0 ||
-           !active->helper->handover.barrier[0]) {
+    while (strcmp(others[0]->helper->instance->barrier_seen,
+                  active->helper->roles->handover.barrier) != 0 ||
+           !active->helper->roles->handover.barrier[0]) {
         pass(1);
     }
     others[0]->is_stuck = true;
@@ -659,7 +660,7 @@ static void nor_to_one_whose_promotion_would_not_count(void **state)
     active = start_two(others);
     const unsigned role_changes = active->managed.role_changes;
 
-    snprintf(path, sizeof path, "%s.new", active->helper->context.paths.record);
+    snprintf(path, sizeof path, "%s.new", active->helper->core->context.paths.record);
     assert_int_equal(mkdir(path, 0700), 0); /* where a new one is written */
     assert_null(ask_helper(active, "ovnha/renew", ""));
     pass(5000);
@@ -677,7 +678,7 @@ static void who_can_keep_no_record_is_offered_to_nobody(void **state)
 
     (void)state;
     (void)start_two(others);
-    snprintf(path, sizeof path, "%s.new", others[0]->helper->context.paths.record);
+    snprintf(path, sizeof path, "%s.new", others[0]->helper->core->context.paths.record);
     assert_int_equal(mkdir(path, 0700), 0); /* where a new one is written */
     kill_helper(others[0]);
     pass(SETTLE_MS);
@@ -707,7 +708,8 @@ static void place_copies(size_t n, const char *never)
 {
     for (size_t i = 0; i < n_hosts; i++) {
         if (hosts[i].helper) {
-            struct ovnha_placement *possible = &hosts[i].helper->placement.possible;
+            struct ovnha_placement *possible =
+                &hosts[i].helper->membership->placement.possible;
 
             *possible = (struct ovnha_placement){.known = true, .copies = n};
             possible->n_never = *never ? 1 : 0;
@@ -748,8 +750,8 @@ static void unless_that_was_the_active_before(void **state)
     write_before_the_start(&hosts[2]);
     power_on_two();
     for (size_t i = 0; i < 2; i++) {
-        ovnha_text_copy(hosts[i].helper->policy.former_active, OVNHA_NODE_SIZE,
-                        hosts[2].name);
+        ovnha_text_copy(hosts[i].helper->membership->policy.former_active,
+                        OVNHA_NODE_SIZE, hosts[2].name);
     }
     place_copies(2, "");
     put_off_monitors(); /* they would read it anew */
@@ -787,8 +789,8 @@ static void one_that_is_off_has_left(void **state)
     power_off(others[0]);
     kill_helper(active);
     pass(15000);
-    assert_int_equal(active->helper->record.in_sync.n, 1);
-    assert_int_equal(active->helper->record.leaving.n, 0);
+    assert_int_equal(active->helper->sync->record.in_sync.n, 1);
+    assert_int_equal(active->helper->sync->record.leaving.n, 0);
     kill_server(active, 0);
     assert_serves_again(active);
 }
@@ -814,17 +816,17 @@ static void one_that_is_back_has_to_know_again(void **state)
 static void a_host_that_was_removed_is_no_member_any_more(void **state)
 {
     struct host *others[2], *active = start(others);
-    struct ovnha_cluster_nodes *nodes = &active->helper->configured;
+    struct ovnha_cluster_nodes *nodes = &active->helper->membership->configured;
     char *name = nodes->node[others[1] - hosts].name;
 
     (void)state;
     power_off(others[1]);
     ovnha_text_copy(name, OVNHA_NODE_SIZE, "nodeid-3");
     pass(5000);
-    assert_int_equal(active->helper->full.voters.n, 3);
+    assert_int_equal(active->helper->sync->full.voters.n, 3);
     ovnha_text_copy(name, OVNHA_NODE_SIZE, "another");
     pass(5000);
-    assert_int_equal(active->helper->full.voters.n, 2);
+    assert_int_equal(active->helper->sync->full.voters.n, 2);
 }
 
 static const struct CMUnitTest stories[] = {

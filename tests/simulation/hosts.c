@@ -144,7 +144,7 @@ static void end_helper(struct host *host)
 
     here = host;
     host->helper = NULL;
-    ovnha_resident_refuse(&helper->exit.request, "the helper has ended");
+    ovnha_resident_refuse(&helper->core->exit.request, "the helper has ended");
     ovnha_resident_free(helper);
     hang_up(host);
     host->is_over = host->is_mute = host->has_lost_socket = false;

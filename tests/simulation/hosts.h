@@ -7,7 +7,7 @@
 #include "agent/base/control_server.h"
 #include "agent/cluster/group.h"
 #include "agent/record/full_record.h"
-#include "agent/resident/resident.h"
+#include "tests/lib/resident_state.h"
 #include "tests/fault/model.h"
 
 /* Two or three hosts in memory, each with the resident helper as it is shipped, and a

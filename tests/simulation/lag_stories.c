@@ -153,13 +153,13 @@ static void lag_reload_counts_before_it_is_recorded(void **state)
     restart_unfollowed(active, others);
     pass(1500);
     refuse(others, false);
-    while (!others[0]->helper->attachment[0] ||
-           strcmp(active->helper->peer[0].state.token, others[0]->helper->attachment) !=
-               0) {
+    while (!ovnha_instance_attachment(others[0]->helper)[0] ||
+           strcmp(active->helper->peers->peer[0].state.token,
+                  ovnha_instance_attachment(others[0]->helper)) != 0) {
         pass(1);
     }
     replicate();
-    assert_false(ovnha_record_is_current(&active->helper->record, others[0]->name));
+    assert_false(ovnha_record_is_current(&active->helper->sync->record, others[0]->name));
     assert_int_equal(assert_fails_over(active, others), 0);
 }
 
@@ -447,7 +447,7 @@ static void lag_slow_replica_is_measured_by_its_oldest_missing_write(void **stat
     }
     pass(4000);
     assert_true(is_in_sync(active, others[0]));
-    assert_in_range(active->helper->peer[0].lag.db[SB].ms, 16000, 18000);
+    assert_in_range(active->helper->peers->peer[0].lag.db[SB].ms, 16000, 18000);
     pass(4000);
     assert_false(is_in_sync(active, others[0]));
 }
@@ -537,8 +537,9 @@ static void lag_unusable_replica_does_not_hide_the_awaited_node(void **state)
     power_off(active);
     pass(SETTLE_MS);
     for (size_t i = 0; i < 2; i++) {
-        assert_int_equal(others[i]->helper->attributes.n_awaited, 1);
-        assert_string_equal(others[i]->helper->attributes.awaited[0], active->name);
+        assert_int_equal(others[i]->helper->pacemaker->attributes.n_awaited, 1);
+        assert_string_equal(others[i]->helper->pacemaker->attributes.awaited[0],
+                            active->name);
     }
 }
 

@@ -121,7 +121,7 @@ static void assert_replicas_follow_without_pacemaker(struct host *active)
 {
     assert_true(accepts_writes(active));
     assert_keeps_all(active);
-    assert_int_equal(active->helper->record.in_sync.n, n_hosts);
+    assert_int_equal(active->helper->sync->record.in_sync.n, n_hosts);
     restart_pacemaker();
     is_in_maintenance = false;
     assert_all_is_well();
@@ -195,7 +195,7 @@ void an_outdated_message_refuses_no_promotion(void **state)
     is_in_maintenance = true;
     assert_succeeds(active, "demote");
     active->is_mute = true;
-    ovnha_resident_peer(others[0]->helper, active->name)->beat.serves = true;
+    ovnha_resident_add_peer(others[0]->helper, active->name)->beat.serves = true;
     begin_action(others[0], "promote", true, &outcome);
     pass(ACTION_MS);
     assert_int_equal(outcome.code, OVNHA_OCF_SUCCESS);

@@ -172,7 +172,7 @@ static void have_helper_operate(struct host *host)
 /* Workers would change the servers beside it. */
 static void assert_let_go(const struct host *host)
 {
-    if (host->helper && host->helper->job.worker.pid > 0) {
+    if (host->helper && host->helper->pacemaker->job.worker.pid > 0) {
         fail_msg("%s: a worker goes on beside a stop", host->name);
     }
 }

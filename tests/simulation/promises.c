@@ -53,7 +53,7 @@ static bool is_split(void)
 
 bool is_in_sync(const struct host *active, const struct host *host)
 {
-    return ovnha_members_find(&active->helper->record.in_sync, host->name) != NULL;
+    return ovnha_members_find(&active->helper->sync->record.in_sync, host->name) != NULL;
 }
 
 static bool is_attached(const struct host *replica)
@@ -75,7 +75,7 @@ static bool is_recorded(const struct host *active)
     for (size_t i = 0; i < n_hosts && active->helper; i++) {
         if (&hosts[i] != active &&
             !(is_attached(&hosts[i]) &&
-              ovnha_record_is_current(&active->helper->record, hosts[i].name)) &&
+              ovnha_record_is_current(&active->helper->sync->record, hosts[i].name)) &&
             is_in_sync(active, &hosts[i])) {
             return false;
         }
@@ -134,9 +134,9 @@ void assert_keeps_all(const struct host *host)
 static void watch_record(const struct host *host)
 {
     struct kept *before = &kept[host - hosts];
-    const struct ovnha_record *record = host->helper ? &host->helper->record : NULL;
+    const struct ovnha_record *record = host->helper ? &host->helper->sync->record : NULL;
 
-    if (!record || host->helper->unreadable[0]) {
+    if (!record || host->helper->sync->unreadable[0]) {
         return;
     }
     const struct kept now = {record->generation.counter, record->revision,
@@ -154,7 +154,7 @@ static void watch_record(const struct host *host)
  */
 static void watch_opening(const struct host *host)
 {
-    const struct ovnha_record *record = host->helper ? &host->helper->record : NULL;
+    const struct ovnha_record *record = host->helper ? &host->helper->sync->record : NULL;
     const struct kept *before = &kept[host - hosts];
     struct kept *attempt = &attempted[host - hosts];
 
@@ -244,8 +244,8 @@ static void watch_recording(const struct host *host)
 {
     const struct resident *r = host->helper;
 
-    if (r && r->job.recording && !r->promoting && !r->handover.at_barrier &&
-        !r->handover.handing_over) {
+    if (r && r->pacemaker->job.recording && !r->roles->promoting &&
+        !r->roles->handover.at_barrier && !r->roles->handover.handing_over) {
         fail_msg("%s: nobody sees to what is to be recorded", host->name);
     }
 }
@@ -313,11 +313,12 @@ static void assert_is_in_order(const struct host *host, const struct host *activ
         n += hosts[i].managed.role != ROLE_STOPPED;
     }
     assert_keeps_all(host);
-    assert_true(host->is_set_back || ovnha_full_record_same(&r->full, &host->shared));
-    assert_string_equal(r->record.active, active->name);
-    assert_string_equal(r->record.attempt_node, "");
-    assert_int_equal(r->record.in_sync.n, n);
-    assert_int_equal(r->record.leaving.n, 0);
+    assert_true(host->is_set_back ||
+                ovnha_full_record_same(&r->sync->full, &host->shared));
+    assert_string_equal(r->sync->record.active, active->name);
+    assert_string_equal(r->sync->record.attempt_node, "");
+    assert_int_equal(r->sync->record.in_sync.n, n);
+    assert_int_equal(r->sync->record.leaving.n, 0);
     assert_true(is_in_sync(host, host));
     assert_northd_is_right(host);
     assert_int_equal(ovnha_resident_phase(r),

@@ -99,7 +99,7 @@ static void an_older_record_comes_back_into_the_cib(void **state)
     power_off(others[0]);
     pass(SETTLE_MS);
     set_back_cib(active);
-    assert_false(ovnha_full_record_same(&active->shared, &active->helper->full));
+    assert_false(ovnha_full_record_same(&active->shared, &active->helper->sync->full));
     power_on(others[0]);
     assert_all_is_well();
     set_back_cib(active);
@@ -133,16 +133,17 @@ static void a_promise_holds_when_an_older_promotion_comes_back(void **state)
     (void)state;
     has_fencing = false;
     active->managed.is_banned = true;
-    while (strcmp(others[0]->helper->record.active, others[0]->name) != 0 &&
-           strcmp(others[1]->helper->record.active, others[1]->name) != 0) {
+    while (strcmp(others[0]->helper->sync->record.active, others[0]->name) != 0 &&
+           strcmp(others[1]->helper->sync->record.active, others[1]->name) != 0) {
         pass(1);
     }
-    first = strcmp(others[0]->helper->record.active, others[0]->name) == 0 ? others[0]
-                                                                           : others[1];
+    first = strcmp(others[0]->helper->sync->record.active, others[0]->name) == 0
+                ? others[0]
+                : others[1];
     second = first == others[0] ? others[1] : others[0];
     first->managed.is_left_alone = true;
     cut_off(first);
-    while (strcmp(second->helper->record.attempt_node, second->name) != 0) {
+    while (strcmp(second->helper->sync->record.attempt_node, second->name) != 0) {
         pass(1);
     }
     heal();
@@ -175,7 +176,7 @@ static void the_cib_is_left_alone_until_the_address_is_there(void **state)
 
     (void)state;
     for (size_t i = 0; i < n_hosts; i++) {
-        ovnha_text_copy(hosts[i].helper->context.params.settings.master_ip,
+        ovnha_text_copy(hosts[i].helper->core->context.params.settings.master_ip,
                         OVNHA_ADDR_SIZE, "192.0.2.10");
     }
     is_address_here = false;
@@ -195,7 +196,7 @@ static void the_cib_is_left_alone_until_the_address_is_there(void **state)
 
 static struct ovnha_full_record attempt_of(const struct host *host)
 {
-    struct ovnha_full_record full = host->helper->full;
+    struct ovnha_full_record full = host->helper->sync->full;
 
     ovnha_record_attempt(&full.record, host->name,
                          "0e7a4f5c-6a0f-4c53-9d0a-2f4e3b1d8c77");
@@ -264,7 +265,7 @@ static void an_attempt_is_above_all_that_others_have_made(void **state)
     char path[OVNHA_PATH_SIZE];
 
     (void)state;
-    ovnha_text_copy(path, sizeof path, others[0]->helper->context.paths.record);
+    ovnha_text_copy(path, sizeof path, others[0]->helper->core->context.paths.record);
     ovnha_record_attempt_above(&attempt.record, 100);
     power_off(others[0]);
     assert_int_equal(ovnha_record_file_write(path, &attempt, NULL), OVNHA_OK);
@@ -284,11 +285,11 @@ static void what_the_active_still_records_ends_a_promotion(void **state)
     (void)state;
     active->managed.role = ROLE_STOPPED;
     active->managed.is_left_alone = true;
-    while (strcmp(active->helper->record.attempt_node, "") == 0) {
+    while (strcmp(active->helper->sync->record.attempt_node, "") == 0) {
         pass(1);
     }
     for (size_t i = 0; i < 2; i++) {
-        if (strcmp(active->helper->record.attempt_node, others[i]->name) != 0) {
+        if (strcmp(active->helper->sync->record.attempt_node, others[i]->name) != 0) {
             power_off(others[i]);
         }
     }
@@ -309,7 +310,8 @@ static void without_quorum_a_promotion_is_not_opened(void **state)
     (void)state;
     has_fencing = false;
     others[1]->managed.is_left_alone = active->managed.is_banned = true;
-    while (!next->helper->promotion.attempt_node[0] || next->helper->promoting) {
+    while (!next->helper->roles->promotion.attempt_node[0] ||
+           next->helper->roles->promoting) {
         pass(1);
     }
     cut_off(next);

@@ -211,7 +211,7 @@ static void a_new_helper_strikes_nobody_out(void **state)
     active->managed.monitor_at = ovnha_now();
     for (int i = 0; i < 5000; i++) {
         pass(1);
-        assert_true(!active->helper || active->helper->record.in_sync.n == n_hosts);
+        assert_true(!active->helper || active->helper->sync->record.in_sync.n == n_hosts);
     }
     assert_non_null(active->helper);
 }
@@ -294,7 +294,7 @@ static void cut_off_in_the_midst_of_a_restart(void **state)
     (void)state;
     has_fencing = false;
     kill_server(active, 0);
-    while (!active->helper->record.attempt_node[0]) {
+    while (!active->helper->sync->record.attempt_node[0]) {
         pass(1);
     }
     cut_off(active);
@@ -408,7 +408,8 @@ static void an_idle_active_reads_changed_marks_in_one_turn(void **state)
         json_object_set_new(active->copy[0].keys, "ovnha-ovndb-parent", parent);
         active->copy[0].version += 100000;
         pass(1000);
-        assert_string_equal(active->helper->marks[0].parent, json_string_value(parent));
+        assert_string_equal(active->helper->instance->marks[0].parent,
+                            json_string_value(parent));
     }
 }
 
@@ -490,7 +491,7 @@ static void a_monitor_waits_for_no_other(void **state)
     (void)state;
     (void)start(others);
     silence_server(others[0], 0, true, SETTLE_MS);
-    while (others[0]->helper->job.kind != RESIDENT_OPERATION) {
+    while (others[0]->helper->pacemaker->job.kind != RESIDENT_OPERATION) {
         pass(10);
     }
     asked =
@@ -501,7 +502,7 @@ static void a_monitor_waits_for_no_other(void **state)
     answer = ask_helper(others[0], "ovnha/operate", text);
     assert_int_equal(json_integer_value(json_object_get(answer, "code")),
                      OVNHA_OCF_SUCCESS);
-    assert_int_equal(others[0]->helper->job.kind, RESIDENT_OPERATION);
+    assert_int_equal(others[0]->helper->pacemaker->job.kind, RESIDENT_OPERATION);
     free(text);
     json_decref(answer);
     json_decref(asked);

@@ -35,7 +35,7 @@
 #include "agent/host/stream.h"
 #include "agent/host/units.h"
 #include "agent/host/worker.h"
-#include "agent/resident/resident.h"
+#include "tests/lib/resident_state.h"
 
 /* No process of ours has such a number, nor a descriptor. */
 #define FIRST_PID 100000000
@@ -606,7 +606,7 @@ static bool awaits_start(const struct host *host, const struct resident_job *job
 static void work(void *aux)
 {
     const unsigned worker = (unsigned)(uintptr_t)aux;
-    struct resident_job *job = &here->helper->job;
+    struct resident_job *job = &here->helper->pacemaker->job;
     char *argv[] = {NULL, job->operation->name, NULL};
     struct ovnha_invocation invocation;
 

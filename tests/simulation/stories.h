@@ -11,7 +11,7 @@
 #include <cmocka.h>
 
 #include "agent/record/role_change.h"
-#include "agent/resident/resident.h"
+#include "tests/lib/resident_state.h"
 #include "hosts.h"
 
 /* Stories of three hosts, by their subject.  Clients write all the time, and what has to

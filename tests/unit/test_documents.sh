@@ -68,7 +68,7 @@ dead_links() { # FILE
 missing_files() { # that doc/architecture.md names as FOLDER/FILE
 	local name
 	# shellcheck disable=SC2016 # the document's quotes
-	for name in $(grep -oE '`[a-z]+/[a-z_]+`' doc/architecture.md | tr -d '`' | sort -u); do
+	for name in $(grep -oE '`([a-z]+/)+[a-z_]+`' doc/architecture.md | tr -d '`' | sort -u); do
 		[[ -e agent/$name.c || -e libovnha/$name.c || $name == ovnha/* ]] || echo "$name"
 	done
 }

@@ -25,6 +25,8 @@ is "libovnha/: calls run downwards" "$(tests/lib/calls upwards libovnha rules co
 is "libovnha/ includes nothing of the others" \
 	"$(grep -rlE '#include "(\.\./)?(agent|cli)/' libovnha || true)" ""
 is "agent/ includes nothing of cli/" "$(grep -rlE '#include "(\.\./)?cli/' agent || true)" ""
+is "only a daemon module's own files include its private.h" \
+	"$(grep -rlE '#include ".*/private\.h"' agent cli || true)" ""
 
 printf 'void ovnha_a(void)\n{\n    ovnha_b();\n}\n' >"$work/a.c"
 printf 'void ovnha_b(void)\n{\n    ovnha_c();\n}\n' >"$work/b.c"

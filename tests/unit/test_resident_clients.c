@@ -116,23 +116,23 @@ static int set_up(void **state)
 {
     *state = r = new_resident("node1");
     begin_serving(r);
-    r->context.params.settings = r->facts.settings;
-    r->clients.group = (struct ovnha_group *)r;
+    r->core->context.params.settings = r->instance->facts.settings;
+    r->reporting->clients.group = (struct ovnha_group *)r;
     n_looks = n_lists_told = 0;
     return 0;
 }
 
 static int tear_down(void **state)
 {
-    json_decref(r->clients.told);
-    r->clients.told = NULL;
-    r->clients.group = NULL;
+    json_decref(r->reporting->clients.told);
+    r->reporting->clients.told = NULL;
+    r->reporting->clients.group = NULL;
     return free_resident(state);
 }
 
 static void pass_some_seconds(void)
 {
-    r->clients.listed_at = 1;
+    r->reporting->clients.listed_at = 1;
     ovnha_resident_keep_clients(r);
 }
 
@@ -167,8 +167,8 @@ static void nobody_is_listed_while_nobody_comes(void **state)
 static void the_privileged_port_gets_a_long_queue(void **state)
 {
     (void)state;
-    r->context.params.long_client_queue = true;
-    r->context.params.given[0].privileged_port = 16642;
+    r->core->context.params.long_client_queue = true;
+    r->core->context.params.given[0].privileged_port = 16642;
     ovnha_resident_keep_clients(r);
     assert_int_equal(last_lengthened, 16642 + 1);
 }

@@ -26,7 +26,7 @@ static char file[] = "/tmp/ovnha-handover-XXXXXX";
 
 void ovnha_resident_look(struct resident *resident)
 {
-    resident->facts.server[0].answered = answers;
+    resident->instance->facts.server[0].answered = answers;
 }
 
 enum ovnha_result ovnha_resident_write_barrier(struct resident *resident,
@@ -36,10 +36,10 @@ enum ovnha_result ovnha_resident_write_barrier(struct resident *resident,
     char json[256], comment[OVNHA_TAIL_COMMENT_SIZE];
 
     assert_non_null(stream);
-    ovnha_tail_comment(resident->handover.barrier, comment);
+    ovnha_tail_comment(resident->roles->handover.barrier, comment);
     snprintf(json, sizeof json,
              "{\"_comment\":\"%s\",\"NB_Global\":{\"u\":{\"x\":\"%s\"}}}\n", comment,
-             resident->handover.barrier);
+             resident->roles->handover.barrier);
     fprintf(stream, "OVSDB JSON %zu %040d\n%s", strlen(json), 0, json);
     fclose(stream);
     return writing == OVNHA_OK ? OVNHA_OK : ovnha_fail(err, writing, "no answer");
@@ -85,8 +85,9 @@ static int set_up(void **state)
     memset(&at_handover, 0, sizeof at_handover);
     *state = r = new_resident("a");
     begin_serving(r);
-    ovnha_text_copy(r->context.paths.file[0], sizeof r->context.paths.file[0], file);
-    ovnha_record_join(&r->record, "b", "t1");
+    ovnha_text_copy(r->core->context.paths.file[0], sizeof r->core->context.paths.file[0],
+                    file);
+    ovnha_record_join(&r->sync->record, "b", "t1");
     ovnha_resident_add_peer(r, "b")->state.present = true;
     return 0;
 }
@@ -94,8 +95,8 @@ static int set_up(void **state)
 static int tear_down(void **state)
 {
     (void)state;
-    ovnha_resident_tails_clear(&r->handover.tails);
-    free(r);
+    ovnha_resident_tails_clear(&r->roles->handover.tails);
+    ovnha_resident_deallocate(r);
     unlink(file);
     ovnha_text_copy(file + sizeof file - 7, 7, "XXXXXX");
     return 0;
@@ -109,7 +110,8 @@ static void look(void)
 
 static void b_holds_the_barrier(void)
 {
-    ovnha_text_copy(r->peer[0].barrier_seen, OVNHA_UUID_SIZE, r->handover.barrier);
+    ovnha_text_copy(r->peers->peer[0].barrier_seen, OVNHA_UUID_SIZE,
+                    r->roles->handover.barrier);
     look();
 }
 
@@ -120,25 +122,26 @@ static void up_to_read_only(void)
     b_holds_the_barrier();
     assert_string_equal(story, "answered held");
     story[0] = '\0';
-    r->facts.server[0].sync.state = OVNHA_SYNC_BACKUP;
+    r->instance->facts.server[0].sync.state = OVNHA_SYNC_BACKUP;
 }
 
 static void b_is_complete(void)
 {
-    ovnha_text_copy(r->peer[0].completed, OVNHA_UUID_SIZE, r->handover.barrier);
+    ovnha_text_copy(r->peers->peer[0].completed, OVNHA_UUID_SIZE,
+                    r->roles->handover.barrier);
     look();
 }
 
 static void assert_b_is_left_out(void)
 {
     assert_string_equal(story, "record; answered");
-    assert_string_equal(r->record.leaving.member[0].node, "b");
+    assert_string_equal(r->sync->record.leaving.member[0].node, "b");
 }
 
 static void c_has_attached(void)
 {
     ovnha_resident_add_peer(r, "c")->state.present = true;
-    ovnha_text_copy(r->peer[1].state.attachment, OVNHA_UUID_SIZE, "t2");
+    ovnha_text_copy(r->peers->peer[1].state.attachment, OVNHA_UUID_SIZE, "t2");
 }
 
 /* Right after a promotion: Pacemaker may have chosen c already. */
@@ -147,11 +150,12 @@ static void who_joins_now_is_waited_for(void **state)
     (void)state;
     c_has_attached();
     ovnha_resident_raise_barrier(r, &at_barrier);
-    r->handover.barrier_ends_at += 60000; /* this moment, however long it takes */
+    r->roles->handover.barrier_ends_at += 60000; /* this moment, however long it takes */
     b_holds_the_barrier();
     assert_string_equal(story, "");
-    ovnha_record_join(&r->record, "c", "t2");
-    ovnha_text_copy(r->peer[1].barrier_seen, OVNHA_UUID_SIZE, r->handover.barrier);
+    ovnha_record_join(&r->sync->record, "c", "t2");
+    ovnha_text_copy(r->peers->peer[1].barrier_seen, OVNHA_UUID_SIZE,
+                    r->roles->handover.barrier);
     look();
     assert_string_equal(story, "answered held");
 }
@@ -162,7 +166,7 @@ static void but_only_for_a_moment(void **state)
     c_has_attached();
     ovnha_resident_raise_barrier(r, &at_barrier);
     b_holds_the_barrier();
-    r->handover.barrier_ends_at -= 500;
+    r->roles->handover.barrier_ends_at -= 500;
     look();
     assert_string_equal(story, "answered held");
 }
@@ -189,7 +193,7 @@ static void who_is_complete_stays(void **state)
     assert_string_equal(story, "");
     b_is_complete();
     assert_string_equal(story, "answered");
-    assert_string_equal(r->handover.completed_in, "g1");
+    assert_string_equal(r->roles->handover.completed_in, "g1");
 }
 
 /* Here that would keep the barrier from being found; forty megabytes would take time. */
@@ -203,7 +207,7 @@ static void what_came_before_the_barrier_is_not_read(void **state)
     fclose(stream);
     up_to_read_only();
     ovnha_resident_hand_over(r, &at_handover);
-    assert_true(r->handover.tails.known);
+    assert_true(r->roles->handover.tails.known);
 }
 
 /* It is shorter than it was before the barrier was written. */
@@ -211,9 +215,9 @@ static void a_file_that_was_compacted_is_read_as_a_whole(void **state)
 {
     (void)state;
     up_to_read_only();
-    r->handover.barrier_from[0] = 1024 * 1024;
+    r->roles->handover.barrier_from[0] = 1024 * 1024;
     ovnha_resident_hand_over(r, &at_handover);
-    assert_true(r->handover.tails.known);
+    assert_true(r->roles->handover.tails.known);
 }
 
 /* Without a barrier nobody else could be promoted. */
@@ -249,13 +253,13 @@ static void without_one_all_rows_are_compared(void **state)
     (void)state;
     writing = OVNHA_ERR_REFUSED;
     ovnha_resident_raise_barrier(r, &at_barrier);
-    r->facts.server[0].sync.state = OVNHA_SYNC_BACKUP;
+    r->instance->facts.server[0].sync.state = OVNHA_SYNC_BACKUP;
     ovnha_resident_hand_over(r, &at_handover);
-    assert_true(r->handover.tails.known);
-    assert_true(ovnha_resident_tails_are_all(&r->handover.tails));
-    assert_true(ovnha_resident_holds_tails(r, &r->handover.tails));
+    assert_true(r->roles->handover.tails.known);
+    assert_true(ovnha_resident_tails_are_all(&r->roles->handover.tails));
+    assert_true(ovnha_resident_holds_tails(r, &r->roles->handover.tails));
     all_rows = "a row more";
-    assert_false(ovnha_resident_holds_tails(r, &r->handover.tails));
+    assert_false(ovnha_resident_holds_tails(r, &r->roles->handover.tails));
     story[0] = '\0';
     b_is_complete();
     assert_string_equal(story, "answered");
@@ -264,7 +268,7 @@ static void without_one_all_rows_are_compared(void **state)
 static void nor_has_who_does_not_serve_one(void **state)
 {
     (void)state;
-    r->facts.server[0].sync.state = OVNHA_SYNC_BACKUP;
+    r->instance->facts.server[0].sync.state = OVNHA_SYNC_BACKUP;
     ovnha_resident_raise_barrier(r, &at_barrier);
     assert_string_equal(story, "refused: this node is not active");
 }
@@ -280,7 +284,7 @@ static void a_busy_server_hands_over_later(void **state)
     assert_string_equal(story, "");
     answers = true;
     look();
-    assert_true(r->handover.tails.known);
+    assert_true(r->roles->handover.tails.known);
     b_is_complete();
     assert_string_equal(story, "answered");
 }
@@ -291,7 +295,7 @@ static void one_that_stays_silent_leaves_all_out(void **state)
     up_to_read_only();
     answers = false;
     ovnha_resident_hand_over(r, &at_handover);
-    r->handover.hand_over_at = 0;
+    r->roles->handover.hand_over_at = 0;
     look();
     assert_b_is_left_out();
 }
@@ -312,7 +316,7 @@ static void but_not_for_ever(void **state)
     up_to_read_only();
     ovnha_resident_hand_over(r, &at_handover);
     recording = OVNHA_ERR_UNAVAILABLE;
-    r->handover.hand_over_at = ovnha_now() - 60000;
+    r->roles->handover.hand_over_at = ovnha_now() - 60000;
     look();
     assert_string_equal(story, "refused: not recorded");
 }

@@ -50,10 +50,10 @@ static int set_up(void **state)
     snprintf(path, sizeof path, "%s:%s", folder, getenv("PATH"));
     setenv("PATH", path, 1);
     write_crm_simulate();
-    r->placement.child.fd = -1;
-    r->score.known = true;
-    ovnha_text_copy(r->facts.settings.resource, sizeof r->facts.settings.resource,
-                    "ovndb");
+    r->pacemaker->score.known = true;
+    r->pacemaker->score.published = 0;
+    ovnha_text_copy(r->instance->facts.settings.resource,
+                    sizeof r->instance->facts.settings.resource, "ovndb");
     return 0;
 }
 
@@ -65,7 +65,7 @@ static int tear_down(void **state)
     snprintf(program, sizeof program, "%s/crm_simulate", folder);
     unlink(program);
     unlink(go_on);
-    free(r);
+    ovnha_resident_deallocate(r);
     return rmdir(folder);
 }
 
@@ -73,58 +73,59 @@ static void wait_for_answer(void)
 {
     const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), 60000);
 
-    while (r->placement.child.fd >= 0 && !ovnha_deadline_passed(deadline, ovnha_now())) {
-        r->placement.due = deadline;
+    while (r->membership->placement.child.fd >= 0 &&
+           !ovnha_deadline_passed(deadline, ovnha_now())) {
+        r->membership->placement.due = deadline;
         ovnha_resident_keep_placement(r);
         usleep(10000);
     }
-    assert_int_equal(r->placement.child.fd, -1);
+    assert_int_equal(r->membership->placement.child.fd, -1);
 }
 
 /* Nobody serves for a moment then, and clients wait. */
 static void the_scheduler_is_not_asked_in_a_move(void **state)
 {
     (void)state;
-    r->n_peers = 1;
-    r->peer[0].state.present = r->peer[0].beat.serves = true;
-    r->placement.due = 1;
+    r->peers->n_peers = 1;
+    r->peers->peer[0].state.present = r->peers->peer[0].beat.serves = true;
+    r->membership->placement.due = 1;
     ovnha_resident_keep_placement(r);
-    r->peer[0].beat.serves = false;
+    r->peers->peer[0].beat.serves = false;
     ovnha_resident_keep_placement(r);
-    assert_int_equal(r->placement.child.fd, -1);
-    r->n_peers = 0;
+    assert_int_equal(r->membership->placement.child.fd, -1);
+    r->peers->n_peers = 0;
 }
 
 /* That this returns at all shows it: Pacemaker's scheduler goes on only afterwards. */
 static void the_helper_goes_on_meanwhile(void **state)
 {
     (void)state;
-    r->placement.due = 1;
+    r->membership->placement.due = 1;
     ovnha_resident_keep_placement(r);
-    assert_true(r->placement.child.fd >= 0);
-    assert_false(r->placement.barred);
+    assert_true(r->membership->placement.child.fd >= 0);
+    assert_false(r->membership->placement.barred);
     FILE *file = fopen(go_on, "w");
 
     assert_non_null(file);
     assert_int_equal(fclose(file), 0);
     wait_for_answer();
-    assert_true(r->placement.barred);
+    assert_true(r->membership->placement.barred);
 }
 
 /* There is no CIB here to ask about. */
 static void what_is_not_known_stays_as_it_was(void **state)
 {
     (void)state;
-    r->placement.possible.known = true;
-    r->placement.possible.copies = 2;
-    r->configured.n = 1;
-    ovnha_text_copy(r->configured.node[0].name, OVNHA_NODE_SIZE, "w");
-    r->placement.due = 1;
+    r->membership->placement.possible.known = true;
+    r->membership->placement.possible.copies = 2;
+    r->membership->configured.n = 1;
+    ovnha_text_copy(r->membership->configured.node[0].name, OVNHA_NODE_SIZE, "w");
+    r->membership->placement.due = 1;
     ovnha_resident_keep_placement(r);
-    assert_true(r->placement.child.fd >= 0);
+    assert_true(r->membership->placement.child.fd >= 0);
     wait_for_answer();
-    assert_true(r->placement.possible.known);
-    assert_int_equal(r->placement.possible.copies, 2);
+    assert_true(r->membership->placement.possible.known);
+    assert_int_equal(r->membership->placement.possible.copies, 2);
 }
 
 int main(void)

@@ -53,27 +53,26 @@ static int set_up(void **state)
 {
     *state = r = new_resident("b");
     says_complete = false;
-    r->record = r->shared = g1();
-    made = &r->shared;
-    r->marks_known = true;
-    ovnha_text_copy(r->marks[0].generation, OVNHA_UUID_SIZE, "g1");
-    ovnha_text_copy(r->marks[0].attachment, OVNHA_UUID_SIZE, "t1");
-    r->configured.n = 3;
+    r->sync->record = r->sync->shared = g1();
+    made = &r->sync->shared;
+    r->instance->marks_known = true;
+    ovnha_text_copy(r->instance->marks[0].generation, OVNHA_UUID_SIZE, "g1");
+    ovnha_text_copy(r->instance->marks[0].attachment, OVNHA_UUID_SIZE, "t1");
+    r->membership->configured.n = 3;
     for (size_t i = 0; i < 3; i++) {
-        r->configured.node[i].name[0] = "abc"[i];
+        r->membership->configured.node[i].name[0] = "abc"[i];
     }
     ovnha_resident_add_peer(r, "c")->state.present = true;
-    r->peer[0].looked = true;
-    c_record = &r->peer[0].state.kept.record;
-    *c_record = r->record;
+    r->peers->peer[0].looked = true;
+    c_record = &r->peers->peer[0].state.kept.record;
+    *c_record = r->sync->record;
     return 0;
 }
 
 static int tear_down(void **state)
 {
     (void)state;
-    json_decref(r->change);
-    free(r);
+    ovnha_resident_deallocate(r);
     return 0;
 }
 
@@ -129,8 +128,8 @@ static void open_after_handover_of(const char *generation, bool wanted)
 {
     struct ovnha_request request, open = {.answered = false};
 
-    ovnha_text_copy(r->handover.completed_in, sizeof r->handover.completed_in,
-                    generation);
+    ovnha_text_copy(r->roles->handover.completed_in,
+                    sizeof r->roles->handover.completed_in, generation);
     succeed(&request);
     ovnha_resident_open(r, &open);
     assert_int_equal(says_complete, wanted);
@@ -155,8 +154,8 @@ static void test_nothing_is_opened_when_the_cib_has_another(void **state)
 
     (void)state;
     succeed(&request);
-    r->shared = g1();
-    ovnha_record_leave(&r->shared, "b");
+    r->sync->shared = g1();
+    ovnha_record_leave(&r->sync->shared, "b");
     ovnha_resident_open(r, &open);
     assert_refused(&open, "superseded this promotion");
 }
@@ -167,10 +166,10 @@ static void test_an_older_record_in_the_cib_is_none(void **state)
 
     (void)state;
     succeed(&request);
-    r->shared = g1();
+    r->sync->shared = g1();
     ovnha_resident_open(r, &open);
     assert_false(open.refused);
-    assert_string_equal(made->generation.uuid, r->record.generation.uuid);
+    assert_string_equal(made->generation.uuid, r->sync->record.generation.uuid);
     assert_string_not_equal(made->generation.uuid, "g1");
 }
 

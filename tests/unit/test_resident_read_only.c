@@ -32,15 +32,15 @@ bool ovnha_resident_is_managed(struct resident *resident)
 void ovnha_resident_abort_job(struct resident *resident)
 {
     note("abort job");
-    resident->job.kind = RESIDENT_IDLE;
+    resident->pacemaker->job.kind = RESIDENT_IDLE;
 }
 
 enum ovnha_result ovnha_execute(const struct ovnha_context *context,
                                 const struct ovnha_facts *facts,
                                 const struct ovnha_plan *plan, struct ovnha_err *err)
 {
-    assert_ptr_equal(context, &r->context);
-    assert_ptr_equal(facts, &r->facts);
+    assert_ptr_equal(context, &r->core->context);
+    assert_ptr_equal(facts, &r->instance->facts);
     assert_true(plan->run_all);
     note("turn");
     (void)err;
@@ -55,12 +55,13 @@ enum ovnha_result ovnha_execute(const struct ovnha_context *context,
 static int set_up(void **state)
 {
     *state = r = new_resident("");
-    facts_text_init(&r->facts);
-    say(&r->facts, "settings: guard=yes");
-    say(&r->facts, "server nb: active clients-open rows-in-place");
-    say(&r->facts, "server sb: active clients-open rows-in-place");
-    say(&r->facts, "memory: active promoted=node1 score=100");
-    ovnha_text_copy(r->record.active, sizeof r->record.active, r->facts.self);
+    facts_text_init(&r->instance->facts);
+    say(&r->instance->facts, "settings: guard=yes");
+    say(&r->instance->facts, "server nb: active clients-open rows-in-place");
+    say(&r->instance->facts, "server sb: active clients-open rows-in-place");
+    say(&r->instance->facts, "memory: active promoted=node1 score=100");
+    ovnha_text_copy(r->sync->record.active, sizeof r->sync->record.active,
+                    r->instance->facts.self);
     return 0;
 }
 
@@ -68,8 +69,8 @@ static void what_it_knew_of_quorum_and_a_restart_in_place_end(void **state)
 {
     (void)state;
     ovnha_resident_lose_corosync(r);
-    assert_true(r->without_corosync);
-    assert_int_equal(r->quorate, OVNHA_UNKNOWN);
+    assert_true(r->membership->without_corosync);
+    assert_int_equal(r->membership->quorate, OVNHA_UNKNOWN);
     assert_string_equal(story, "abort job; wake");
 }
 

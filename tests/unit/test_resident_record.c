@@ -18,7 +18,7 @@
 #include <ovnha/text.h>
 
 #include "agent/record/record_file.h"
-#include "agent/resident/resident.h"
+#include "tests/lib/resident_state.h"
 
 /* The record of node a, in a real file and in a CIB that is made of these. */
 static struct resident *r;
@@ -48,7 +48,7 @@ static struct ovnha_full_record in_file(void)
 {
     struct ovnha_full_record record;
 
-    assert_int_equal(ovnha_record_file_read(r->context.paths.record, &record, NULL),
+    assert_int_equal(ovnha_record_file_read(r->core->context.paths.record, &record, NULL),
                      OVNHA_OK);
     return record;
 }
@@ -82,26 +82,27 @@ static int set_up(void **state)
 {
     (void)state;
     snprintf(base, sizeof base, "/tmp/ovnha-record-XXXXXX");
-    r = calloc(1, sizeof *r);
+    r = ovnha_resident_allocate(NULL, NULL);
     if (!r || !mkdtemp(base)) {
         return -1;
     }
-    snprintf(r->context.paths.record, OVNHA_PATH_SIZE, "%s/ovndb/record.json", base);
-    ovnha_text_copy(r->facts.self, sizeof r->facts.self, "a");
-    r->quorate = OVNHA_YES;
-    r->facts.settings.n_dbs = 1;
-    r->facts.server[0].presence = OVNHA_PRESENCE_RUNNING;
-    r->facts.server[0].answered = true;
-    r->facts.server[0].sync.state = OVNHA_SYNC_ACTIVE;
-    r->facts.memory.role = OVNHA_ROLE_ACTIVE;
-    ovnha_record_attempt(&r->record, "a", "g1");
-    ovnha_record_open(&r->record);
-    ovnha_record_join(&r->record, "b", "t1");
-    cib = r->shared_full = r->full;
+    snprintf(r->core->context.paths.record, OVNHA_PATH_SIZE, "%s/ovndb/record.json",
+             base);
+    ovnha_text_copy(r->instance->facts.self, sizeof r->instance->facts.self, "a");
+    r->membership->quorate = OVNHA_YES;
+    r->instance->facts.settings.n_dbs = 1;
+    r->instance->facts.server[0].presence = OVNHA_PRESENCE_RUNNING;
+    r->instance->facts.server[0].answered = true;
+    r->instance->facts.server[0].sync.state = OVNHA_SYNC_ACTIVE;
+    r->instance->facts.memory.role = OVNHA_ROLE_ACTIVE;
+    ovnha_record_attempt(&r->sync->record, "a", "g1");
+    ovnha_record_open(&r->sync->record);
+    ovnha_record_join(&r->sync->record, "b", "t1");
+    cib = r->sync->shared_full = r->sync->full;
     cib_says = reading = OVNHA_OK;
     takes_it_all_the_same = false;
     told = 0;
-    return ovnha_record_file_write(r->context.paths.record, &r->full, NULL);
+    return ovnha_record_file_write(r->core->context.paths.record, &r->sync->full, NULL);
 }
 
 static int tear_down(void **state)
@@ -109,18 +110,18 @@ static int tear_down(void **state)
     char path[OVNHA_PATH_SIZE + 8];
 
     (void)state;
-    (void)unlink(r->context.paths.record);
-    snprintf(path, sizeof path, "%s.room", r->context.paths.record);
+    (void)unlink(r->core->context.paths.record);
+    snprintf(path, sizeof path, "%s.room", r->core->context.paths.record);
     (void)unlink(path);
     snprintf(path, sizeof path, "%s/ovndb", base);
     (void)rmdir(path);
-    free(r);
+    ovnha_resident_deallocate(r);
     return rmdir(base);
 }
 
 static struct ovnha_full_record without_b(void)
 {
-    struct ovnha_full_record fresh = r->full;
+    struct ovnha_full_record fresh = r->sync->full;
 
     ovnha_record_leave(&fresh.record, "b");
     return fresh;
@@ -131,9 +132,9 @@ static void assert_everywhere(const struct ovnha_full_record *record)
     const struct ovnha_full_record file = in_file();
 
     assert_true(ovnha_full_record_same(&file, record));
-    assert_true(ovnha_full_record_same(&r->full, record));
+    assert_true(ovnha_full_record_same(&r->sync->full, record));
     assert_true(ovnha_full_record_same(&cib, record));
-    assert_true(ovnha_full_record_same(&r->shared_full, record));
+    assert_true(ovnha_full_record_same(&r->sync->shared_full, record));
 }
 
 static void assert_only_here(const struct ovnha_full_record *record)
@@ -141,7 +142,7 @@ static void assert_only_here(const struct ovnha_full_record *record)
     const struct ovnha_full_record file = in_file();
 
     assert_true(ovnha_full_record_same(&file, record));
-    assert_true(ovnha_full_record_same(&r->full, record));
+    assert_true(ovnha_full_record_same(&r->sync->full, record));
     assert_false(ovnha_full_record_same(&cib, record));
 }
 
@@ -152,7 +153,7 @@ static void assert_only_here(const struct ovnha_full_record *record)
 static void test_what_the_cib_surely_refused_is_put_back(void **state)
 {
     static const enum ovnha_result sure[] = {OVNHA_ERR_CONFLICT, OVNHA_ERR_UNAVAILABLE};
-    const struct ovnha_full_record before = r->full, fresh = without_b();
+    const struct ovnha_full_record before = r->sync->full, fresh = without_b();
 
     (void)state;
     for (size_t i = 0; i < sizeof sure / sizeof sure[0]; i++) {
@@ -161,7 +162,7 @@ static void test_what_the_cib_surely_refused_is_put_back(void **state)
         assert_true(ovnha_full_record_same(&file_at_swap, &fresh));
         assert_everywhere(&before);
         assert_int_equal(told, 0);
-        assert_false(r->unshared);
+        assert_false(r->sync->unshared);
     }
     cib_says = OVNHA_OK;
     assert_int_equal(ovnha_resident_change_record(r, &fresh, NULL), OVNHA_OK);
@@ -173,7 +174,7 @@ static void test_what_the_cib_may_have_taken_stays(void **state)
 {
     static const enum ovnha_result unknown[] = {OVNHA_ERR_TIMEOUT, OVNHA_ERR_LOST,
                                                 OVNHA_ERR_REFUSED};
-    struct ovnha_full_record fresh = r->full;
+    struct ovnha_full_record fresh = r->sync->full;
 
     (void)state;
     for (size_t i = 0; i < sizeof unknown / sizeof unknown[0]; i++) {
@@ -182,13 +183,13 @@ static void test_what_the_cib_may_have_taken_stays(void **state)
         assert_int_equal(ovnha_resident_change_record(r, &fresh, NULL), unknown[i]);
         assert_only_here(&fresh);
         assert_int_equal(told, i + 1);
-        assert_true(r->unshared);
+        assert_true(r->sync->unshared);
     }
     /* the active puts it right */
     cib_says = OVNHA_OK;
     ovnha_resident_assert_record(r);
     assert_everywhere(&fresh);
-    assert_false(r->unshared);
+    assert_false(r->sync->unshared);
 }
 
 static void test_the_cib_is_asked_what_became_of_it(void **state)
@@ -200,7 +201,7 @@ static void test_the_cib_is_asked_what_became_of_it(void **state)
     takes_it_all_the_same = true;
     assert_int_equal(ovnha_resident_change_record(r, &fresh, NULL), OVNHA_OK);
     assert_everywhere(&fresh);
-    assert_false(r->unshared);
+    assert_false(r->sync->unshared);
 }
 
 static void test_an_older_record_in_the_cib_is_replaced(void **state)
@@ -215,8 +216,8 @@ static void test_an_older_record_in_the_cib_is_replaced(void **state)
 
 static void test_a_promotion_takes_the_place_of_what_was_judged(void **state)
 {
-    struct ovnha_full_record fresh = r->full, other = r->full;
-    const struct ovnha_full_record before = r->full;
+    struct ovnha_full_record fresh = r->sync->full, other = r->sync->full;
+    const struct ovnha_full_record before = r->sync->full;
 
     (void)state;
     ovnha_record_attempt(&fresh.record, "a", "g2");
@@ -224,7 +225,7 @@ static void test_a_promotion_takes_the_place_of_what_was_judged(void **state)
     cib = other;
     assert_int_equal(ovnha_resident_replace_record(r, &fresh, NULL), OVNHA_ERR_CONFLICT);
     assert_only_here(&before);
-    r->shared_full = other;
+    r->sync->shared_full = other;
     assert_int_equal(ovnha_resident_replace_record(r, &fresh, NULL), OVNHA_OK);
     assert_everywhere(&fresh);
 }
@@ -232,7 +233,7 @@ static void test_a_promotion_takes_the_place_of_what_was_judged(void **state)
 /* pcs reads the configuration, changes it, and puts all of it back. */
 static void test_what_replaces_the_whole_configuration_sets_it_back(void **state)
 {
-    struct ovnha_full_record fresh = r->full;
+    struct ovnha_full_record fresh = r->sync->full;
 
     (void)state;
     ovnha_record_attempt(&fresh.record, "a", "g2");
@@ -243,7 +244,7 @@ static void test_what_replaces_the_whole_configuration_sets_it_back(void **state
 
 static void test_it_may_even_take_it_away(void **state)
 {
-    struct ovnha_full_record fresh = r->full;
+    struct ovnha_full_record fresh = r->sync->full;
 
     (void)state;
     ovnha_record_attempt(&fresh.record, "a", "g2");
@@ -258,24 +259,25 @@ static void test_the_own_promise_is_kept(void **state)
     struct ovnha_err err;
 
     (void)state;
-    ovnha_record_attempt(&r->record, "b", "g2");
-    const struct ovnha_full_record before = r->full;
+    ovnha_record_attempt(&r->sync->record, "b", "g2");
+    const struct ovnha_full_record before = r->sync->full;
 
     assert_int_equal(ovnha_resident_change_record(r, &fresh, &err), OVNHA_ERR_CONFLICT);
     assert_non_null(strstr(err.text, "number 2, by b"));
-    assert_true(ovnha_full_record_same(&r->full, &before));
+    assert_true(ovnha_full_record_same(&r->sync->full, &before));
 }
 
 static void test_not_without_quorum(void **state)
 {
-    const struct ovnha_full_record before = r->full, fresh = without_b();
+    const struct ovnha_full_record before = r->sync->full, fresh = without_b();
 
     (void)state;
-    r->quorate = OVNHA_NO;
+    r->membership->quorate = OVNHA_NO;
     assert_int_equal(ovnha_resident_change_record(r, &fresh, NULL), OVNHA_ERR_REFUSED);
     assert_everywhere(&before);
-    r->quorate = OVNHA_YES;
-    ovnha_text_copy(r->unreadable, sizeof r->unreadable, r->context.paths.record);
+    r->membership->quorate = OVNHA_YES;
+    ovnha_text_copy(r->sync->unreadable, sizeof r->sync->unreadable,
+                    r->core->context.paths.record);
     assert_int_equal(ovnha_resident_change_record(r, &fresh, NULL), OVNHA_ERR_REFUSED);
     assert_everywhere(&before);
 }
@@ -301,7 +303,7 @@ static void test_a_record_is_logged_whole(void **state)
 {
     static const char *const nodes[] = {"controller-0.example", "controller-1.example",
                                         "controller-2.example"};
-    struct ovnha_full_record fresh = r->full;
+    struct ovnha_full_record fresh = r->sync->full;
     char path[OVNHA_PATH_SIZE], logged[1024];
     struct ovnha_record read;
 
@@ -338,7 +340,7 @@ static void let_files_grow_to(rlim_t size)
 
 static void test_a_full_disk_refuses_changes_and_nothing_after_it(void **state)
 {
-    const struct ovnha_full_record before = r->full, fresh = without_b();
+    const struct ovnha_full_record before = r->sync->full, fresh = without_b();
     struct ovnha_err err;
 
     (void)state;
@@ -349,7 +351,7 @@ static void test_a_full_disk_refuses_changes_and_nothing_after_it(void **state)
     let_files_grow_to(RLIM_INFINITY);
     assert_int_equal(result, OVNHA_ERR_SYSTEM);
     assert_non_null(strstr(err.text, "cannot save the replication state"));
-    assert_non_null(strstr(err.text, r->context.paths.record));
+    assert_non_null(strstr(err.text, r->core->context.paths.record));
     assert_everywhere(&before);
     assert_int_equal(told, 0);
 
@@ -363,50 +365,50 @@ static void test_a_full_disk_refuses_changes_and_nothing_after_it(void **state)
 
 static void test_what_supersedes_is_obeyed(void **state)
 {
-    struct ovnha_full_record theirs = r->full;
+    struct ovnha_full_record theirs = r->sync->full;
 
     (void)state;
-    r->lived_through = true;
+    r->sync->lived_through = true;
     ovnha_resident_obey_record(r, &theirs, true);
     assert_int_equal(told, 0);
     ovnha_record_leave(&theirs.record, "b");
     ovnha_resident_obey_record(r, &theirs, false);
     assert_only_here(&theirs);
     assert_int_equal(told, 1);
-    assert_true(r->lived_through);
+    assert_true(r->sync->lived_through);
     ovnha_record_attempt(&theirs.record, "b", "g2");
     ovnha_record_open(&theirs.record);
     ovnha_resident_obey_record(r, &theirs, false);
     assert_only_here(&theirs);
-    assert_false(r->lived_through);
+    assert_false(r->sync->lived_through);
 }
 
 static void test_a_promise_is_not_broken_by_what_is_told(void **state)
 {
-    struct ovnha_full_record theirs = r->full, before;
+    struct ovnha_full_record theirs = r->sync->full, before;
 
     (void)state;
     ovnha_record_attempt(&theirs.record, "b", "g2");
     ovnha_record_open(&theirs.record);
-    ovnha_record_attempt(&r->record, "c", "g3");
-    ovnha_record_attempt_above(&r->record, 2);
-    before = r->full;
+    ovnha_record_attempt(&r->sync->record, "c", "g3");
+    ovnha_record_attempt_above(&r->sync->record, 2);
+    before = r->sync->full;
     ovnha_resident_obey_record(r, &theirs, true);
-    assert_true(ovnha_full_record_same(&r->full, &before));
+    assert_true(ovnha_full_record_same(&r->sync->full, &before));
 }
 
 static void test_a_blank_node_obeys_only_who_serves(void **state)
 {
     const struct ovnha_full_record none = {.record.revision = 0};
-    const struct ovnha_full_record theirs = r->full;
+    const struct ovnha_full_record theirs = r->sync->full;
 
     (void)state;
-    r->full = none;
+    r->sync->full = none;
     assert_int_equal(ovnha_resident_read_shared(r, NULL), OVNHA_OK);
-    assert_false(ovnha_record_exists(&r->record));
-    assert_true(ovnha_full_record_same(&r->shared_full, &theirs));
+    assert_false(ovnha_record_exists(&r->sync->record));
+    assert_true(ovnha_full_record_same(&r->sync->shared_full, &theirs));
     ovnha_resident_obey_record(r, &theirs, false);
-    assert_false(ovnha_record_exists(&r->record));
+    assert_false(ovnha_record_exists(&r->sync->record));
     ovnha_resident_obey_record(r, &theirs, true);
     assert_everywhere(&theirs);
 }
@@ -414,13 +416,14 @@ static void test_a_blank_node_obeys_only_who_serves(void **state)
 static void test_a_broken_file_is_left_as_it_is(void **state)
 {
     const struct ovnha_full_record none = {.record.revision = 0};
-    const struct ovnha_full_record theirs = r->full, file = in_file();
+    const struct ovnha_full_record theirs = r->sync->full, file = in_file();
 
     (void)state;
-    r->full = none;
-    ovnha_text_copy(r->unreadable, sizeof r->unreadable, r->context.paths.record);
+    r->sync->full = none;
+    ovnha_text_copy(r->sync->unreadable, sizeof r->sync->unreadable,
+                    r->core->context.paths.record);
     ovnha_resident_obey_record(r, &theirs, true);
-    assert_false(ovnha_record_exists(&r->record));
+    assert_false(ovnha_record_exists(&r->sync->record));
     const struct ovnha_full_record after = in_file();
 
     assert_true(ovnha_full_record_same(&file, &after));
@@ -428,7 +431,7 @@ static void test_a_broken_file_is_left_as_it_is(void **state)
 
 static void write_file(const char *text)
 {
-    FILE *file = fopen(r->context.paths.record, "w");
+    FILE *file = fopen(r->core->context.paths.record, "w");
 
     assert_non_null(file);
     assert_true(fputs(text, file) >= 0);
@@ -444,40 +447,40 @@ static void test_a_file_that_cannot_be_understood_is_named(void **state)
     for (size_t i = 0; i < sizeof texts / sizeof texts[0]; i++) {
         write_file(texts[i]);
         ovnha_resident_load_record(r);
-        assert_string_equal(r->unreadable, r->context.paths.record);
-        assert_false(ovnha_record_exists(&r->record)); /* nor is the CIB's obeyed */
+        assert_string_equal(r->sync->unreadable, r->core->context.paths.record);
+        assert_false(ovnha_record_exists(&r->sync->record)); /* nor is the CIB's obeyed */
     }
-    assert_int_equal(unlink(r->context.paths.record), 0);
+    assert_int_equal(unlink(r->core->context.paths.record), 0);
     ovnha_resident_load_record(r);
-    assert_string_equal(r->unreadable, "");
+    assert_string_equal(r->sync->unreadable, "");
 }
 
 static void test_a_cib_that_cannot_be_read_changes_nothing(void **state)
 {
-    const struct ovnha_full_record before = r->full, fresh = without_b();
+    const struct ovnha_full_record before = r->sync->full, fresh = without_b();
 
     (void)state;
     reading = OVNHA_ERR_TIMEOUT;
     assert_int_equal(ovnha_resident_read_shared(r, NULL), OVNHA_ERR_TIMEOUT);
-    assert_true(ovnha_full_record_same(&r->shared_full, &before));
+    assert_true(ovnha_full_record_same(&r->sync->shared_full, &before));
     assert_int_equal(ovnha_resident_change_record(r, &fresh, NULL), OVNHA_ERR_TIMEOUT);
     assert_everywhere(&before);
 }
 
 static void test_only_the_active_asserts_its_record(void **state)
 {
-    const struct ovnha_full_record fresh = without_b(), before = r->full;
+    const struct ovnha_full_record fresh = without_b(), before = r->sync->full;
 
     (void)state;
-    r->full = fresh;
-    r->facts.memory.role = OVNHA_ROLE_BACKUP;
+    r->sync->full = fresh;
+    r->instance->facts.memory.role = OVNHA_ROLE_BACKUP;
     ovnha_resident_assert_record(r);
     assert_true(ovnha_full_record_same(&cib, &before));
-    r->facts.memory.role = OVNHA_ROLE_ACTIVE;
-    r->quorate = OVNHA_NO;
+    r->instance->facts.memory.role = OVNHA_ROLE_ACTIVE;
+    r->membership->quorate = OVNHA_NO;
     ovnha_resident_assert_record(r);
     assert_true(ovnha_full_record_same(&cib, &before));
-    r->quorate = OVNHA_YES;
+    r->membership->quorate = OVNHA_YES;
     ovnha_resident_assert_record(r);
     assert_true(ovnha_full_record_same(&cib, &fresh));
 }
@@ -485,8 +488,8 @@ static void test_only_the_active_asserts_its_record(void **state)
 /* By the node that has opened it, also before its promotion is over. */
 static void test_that_a_promotion_is_open_comes_to_the_cib_later(void **state)
 {
-    struct ovnha_full_record fresh = r->full;
-    const struct ovnha_full_record before = r->full;
+    struct ovnha_full_record fresh = r->sync->full;
+    const struct ovnha_full_record before = r->sync->full;
 
     (void)state;
     ovnha_record_attempt(&fresh.record, "a", "g2");
@@ -499,21 +502,21 @@ static void test_that_a_promotion_is_open_comes_to_the_cib_later(void **state)
     cib_says = OVNHA_OK;
     ovnha_resident_share_record(r);
     assert_true(ovnha_full_record_same(&cib, &before));
-    r->share_at = 0;
-    r->facts.memory.role = OVNHA_ROLE_BACKUP;
+    r->sync->share_at = 0;
+    r->instance->facts.memory.role = OVNHA_ROLE_BACKUP;
     ovnha_resident_share_record(r);
-    assert_true(r->unshared);
-    r->promotion_full = fresh; /* which still sees to ovn-northd */
+    assert_true(r->sync->unshared);
+    r->roles->promotion_full = fresh; /* which still sees to ovn-northd */
     ovnha_resident_share_record(r);
     assert_everywhere(&fresh);
-    assert_false(r->unshared);
+    assert_false(r->sync->unshared);
 }
 
 /* One change of the CIB for both. */
 static void test_who_joins_then_comes_to_the_cib_with_that(void **state)
 {
-    struct ovnha_full_record fresh = r->full;
-    const struct ovnha_full_record before = r->full;
+    struct ovnha_full_record fresh = r->sync->full;
+    const struct ovnha_full_record before = r->sync->full;
 
     (void)state;
     ovnha_record_attempt(&fresh.record, "a", "g2");
@@ -524,7 +527,7 @@ static void test_who_joins_then_comes_to_the_cib_with_that(void **state)
     assert_only_here(&fresh);
     assert_true(ovnha_full_record_same(&cib, &before));
 
-    r->share_at = 0;
+    r->sync->share_at = 0;
     ovnha_resident_share_record(r);
     assert_everywhere(&fresh);
     ovnha_record_join(&fresh.record, "b", "t3");

@@ -15,7 +15,7 @@
 
 #include "agent/host/database_file.h"
 #include "agent/host/file_notes.h"
-#include "agent/resident/resident.h"
+#include "tests/lib/resident_state.h"
 #include "tests/lib/db_text.h"
 
 /* Two database files, and a helper that begins. */
@@ -56,7 +56,7 @@ static char checksums[128][OVNHA_SHA1_SIZE];
 
 static void write_file(size_t i, const char *text)
 {
-    FILE *file = fopen(r->context.paths.file[i], "we");
+    FILE *file = fopen(r->core->context.paths.file[i], "we");
     size_t length;
     char label[8];
 
@@ -77,15 +77,16 @@ static int set_up(void **state)
 {
     (void)state;
     snprintf(directory, sizeof directory, "/tmp/ovnha-rest-XXXXXX");
-    r = calloc(1, sizeof *r);
+    r = ovnha_resident_allocate(NULL, NULL);
     if (!r || !mkdtemp(directory)) {
         return -1;
     }
-    snprintf(r->context.paths.files, OVNHA_PATH_SIZE, "%s/files.json", directory);
-    r->facts.settings.n_dbs = 2;
+    snprintf(r->core->context.paths.files, OVNHA_PATH_SIZE, "%s/files.json", directory);
+    r->instance->facts.settings.n_dbs = 2;
     for (size_t i = 0; i < 2; i++) {
-        r->facts.settings.db[i].database = &ovnha_databases[i];
-        snprintf(r->context.paths.file[i], OVNHA_PATH_SIZE, "%s/%zu.db", directory, i);
+        r->instance->facts.settings.db[i].database = &ovnha_databases[i];
+        snprintf(r->core->context.paths.file[i], OVNHA_PATH_SIZE, "%s/%zu.db", directory,
+                 i);
         write_file(i, WRITTEN);
     }
     n_noted_anew = 0;
@@ -95,10 +96,10 @@ static int set_up(void **state)
 static int tear_down(void **state)
 {
     (void)state;
-    (void)unlink(r->context.paths.file[0]);
-    (void)unlink(r->context.paths.file[1]);
-    (void)unlink(r->context.paths.files);
-    free(r);
+    (void)unlink(r->core->context.paths.file[0]);
+    (void)unlink(r->core->context.paths.file[1]);
+    (void)unlink(r->core->context.paths.files);
+    ovnha_resident_deallocate(r);
     return rmdir(directory);
 }
 
@@ -106,9 +107,9 @@ static struct ovnha_database_file look_at(size_t i, const char *wanted)
 {
     struct ovnha_database_file file;
 
-    assert_int_equal(
-        ovnha_database_file_read_named(r->context.paths.file[i], wanted, &file, NULL),
-        OVNHA_OK);
+    assert_int_equal(ovnha_database_file_read_named(r->core->context.paths.file[i],
+                                                    wanted, &file, NULL),
+                     OVNHA_OK);
     return file;
 }
 
@@ -123,19 +124,20 @@ static void note_files(void)
         notes[i] = ovnha_database_file_note(&file);
     }
     assert_int_equal(
-        ovnha_file_notes_write(r->context.paths.files, names, notes, 2, NULL), OVNHA_OK);
+        ovnha_file_notes_write(r->core->context.paths.files, names, notes, 2, NULL),
+        OVNHA_OK);
 }
 
 static bool is_replaced_after_a_start(void)
 {
-    r->replaced = false;
+    r->storage->replaced = false;
     ovnha_resident_check_replaced_files(r);
-    return r->replaced;
+    return r->storage->replaced;
 }
 
 static bool is_noted(void)
 {
-    return access(r->context.paths.files, F_OK) == 0;
+    return access(r->core->context.paths.files, F_OK) == 0;
 }
 
 /*
@@ -144,7 +146,7 @@ static bool is_noted(void)
 
 static void test_records(void **state)
 {
-    const char *path = r->context.paths.file[0];
+    const char *path = r->core->context.paths.file[0];
     struct ovnha_database_file file = look_at(0, SUM("1111"));
 
     (void)state;
@@ -213,7 +215,7 @@ static void test_a_record_as_large_as_a_database(void **state)
 
 static bool read_on(struct ovnha_database_file *file)
 {
-    const int fd = open(r->context.paths.file[0], O_RDONLY | O_CLOEXEC);
+    const int fd = open(r->core->context.paths.file[0], O_RDONLY | O_CLOEXEC);
     const off_t size = lseek(fd, 0, SEEK_END);
     const bool same = ovnha_database_file_read_on(fd, size, file);
 
@@ -262,7 +264,7 @@ static void test_notes(void **state)
 {
     const struct ovnha_file_note fresh[2] = {{"1", "2", OVNHA_CONTINUITY_NEVER},
                                              {.last = ""}};
-    const char *path = r->context.paths.files;
+    const char *path = r->core->context.paths.files;
     struct ovnha_file_note notes[2];
 
     (void)state;
@@ -287,11 +289,12 @@ static void test_one_writes_at_a_time(void **state)
     (void)state;
     assert_int_equal(flock(lock, LOCK_EX), 0);
     assert_int_equal(
-        ovnha_file_notes_write(r->context.paths.files, names, &fresh, 1, NULL),
+        ovnha_file_notes_write(r->core->context.paths.files, names, &fresh, 1, NULL),
         OVNHA_ERR_SYSTEM);
     close(lock);
     assert_int_equal(
-        ovnha_file_notes_write(r->context.paths.files, names, &fresh, 1, NULL), OVNHA_OK);
+        ovnha_file_notes_write(r->core->context.paths.files, names, &fresh, 1, NULL),
+        OVNHA_OK);
 }
 
 /*
@@ -326,7 +329,7 @@ static void test_a_restored_file_lacks_the_end(void **state)
 
     /* only by being confirmed anew, or chosen */
     ovnha_resident_accept_files(r);
-    assert_false(r->replaced);
+    assert_false(r->storage->replaced);
     assert_false(is_noted());
     assert_int_equal(n_noted_anew, 1);
     assert_false(is_replaced_after_a_start());
@@ -348,7 +351,7 @@ static void test_a_file_that_is_gone_is_no_candidate(void **state)
 {
     (void)state;
     note_files();
-    assert_int_equal(unlink(r->context.paths.file[0]), 0);
+    assert_int_equal(unlink(r->core->context.paths.file[0]), 0);
     assert_true(is_replaced_after_a_start());
 }
 
@@ -379,7 +382,7 @@ static void test_a_restored_file_that_was_compacted_by_a_tool(void **state)
 
 static void test_a_note_that_cannot_be_understood(void **state)
 {
-    FILE *file = fopen(r->context.paths.files, "we");
+    FILE *file = fopen(r->core->context.paths.files, "we");
 
     (void)state;
     assert_non_null(file);

@@ -26,10 +26,10 @@ static int set_up(void **state)
     struct resident *r = new_resident("a");
 
     *state = r;
-    r->facts.server[0].answered = true;
-    r->facts.server[0].sync.state = OVNHA_SYNC_BACKUP;
-    r->facts.lineage.candidacy = OVNHA_MAY;
-    r->unbroken = true;
+    r->instance->facts.server[0].answered = true;
+    r->instance->facts.server[0].sync.state = OVNHA_SYNC_BACKUP;
+    r->instance->facts.lineage.candidacy = OVNHA_MAY;
+    r->sync->unbroken = true;
     return 0;
 }
 
@@ -37,9 +37,9 @@ static bool is_candidate(struct resident *r, bool node, bool all)
 {
     node_is_managed = node;
     all_is_managed = all;
-    r->barred_due = 0;
+    r->sync->barred_due = 0;
     ovnha_resident_update_candidate(r);
-    return r->candidate;
+    return r->sync->candidate;
 }
 
 /* Copies whose hosts lost power would wait for one that nobody promotes.  Where all is in

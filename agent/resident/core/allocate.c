@@ -1,0 +1,67 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Allocates the state of all modules. */
+#include "private.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "agent/resident/instance.h"
+#include "agent/resident/membership.h"
+#include "agent/resident/pacemaker.h"
+#include "agent/resident/peers.h"
+#include "agent/resident/reporting.h"
+#include "agent/resident/roles.h"
+#include "agent/resident/storage.h"
+#include "agent/resident/sync.h"
+
+static void destroy_modules(const struct resident *r)
+{
+    ovnha_reporting_destroy(r->reporting);
+    ovnha_pacemaker_destroy(r->pacemaker);
+    ovnha_roles_destroy(r->roles);
+    ovnha_sync_destroy(r->sync);
+    ovnha_storage_destroy(r->storage);
+    ovnha_instance_destroy(r->instance);
+    ovnha_peers_destroy(r->peers);
+    ovnha_membership_destroy(r->membership);
+    ovnha_core_destroy(r->core);
+}
+
+struct resident *ovnha_resident_allocate(qb_loop_t *loop, struct ovnha_cib *cib)
+{
+    struct resident_core *core = ovnha_core_create();
+
+    if (!core) {
+        return NULL;
+    }
+    const struct resident parts = {
+        .context = &core->context,
+        .loop = loop,
+        .cib = cib,
+        .core = core,
+        .membership = ovnha_membership_create(),
+        .peers = ovnha_peers_create(),
+        .instance = ovnha_instance_create(),
+        .storage = ovnha_storage_create(&core->context),
+        .sync = ovnha_sync_create(),
+        .roles = ovnha_roles_create(),
+        .pacemaker = ovnha_pacemaker_create(),
+        .reporting = ovnha_reporting_create(),
+    };
+    struct resident *r = malloc(sizeof *r);
+
+    if (!r || !parts.membership || !parts.peers || !parts.instance || !parts.storage ||
+        !parts.sync || !parts.roles || !parts.pacemaker || !parts.reporting) {
+        destroy_modules(&parts);
+        free(r);
+        return NULL;
+    }
+    /* The members are const, so they cannot be assigned. */
+    return memcpy(r, &parts, sizeof parts);
+}
+
+void ovnha_resident_deallocate(struct resident *r)
+{
+    destroy_modules(r);
+    free(r);
+}

@@ -1,0 +1,118 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The commands of the helper's control socket. */
+#include "private.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "agent/resident/membership.h"
+#include "agent/resident/pacemaker.h"
+#include "agent/resident/reporting.h"
+#include "agent/resident/roles.h"
+#include "agent/resident/sync.h"
+
+static void judge(struct resident *r, struct ovnha_request *request)
+{
+    ovnha_resident_judge_anew(r);
+
+    json_t *judged = ovnha_resident_judgement_to_json(r);
+    char *text = json_dumps(judged, JSON_COMPACT);
+
+    ovnha_request_reply(request, text);
+    free(text);
+    json_decref(judged);
+}
+
+static void say_status(struct resident *r, struct ovnha_request *request)
+{
+    ovnha_resident_judge_anew(r);
+    ovnha_resident_inquire(r, request, ovnha_resident_judgement_to_json(r));
+}
+
+static void look(struct resident *r, struct ovnha_request *request)
+{
+    ovnha_request_reply(request, ""); /* the rest may take the CIB's time */
+    ovnha_resident_publish_anew(r);
+    ovnha_resident_turn(r);
+}
+
+/* They were read when this helper was started, and since then others may have been given.
+ */
+static bool has_parameters(const char *expected)
+{
+    char own[OVNHA_PARAMS_TEXT_SIZE];
+
+    ovnha_params_format(ovnha_env_parameter, NULL, own);
+    return strcmp(own, expected) == 0;
+}
+
+static void say_version(struct resident *r, struct ovnha_request *request,
+                        const char *parameters)
+{
+    (void)r;
+    ovnha_request_reply(request, has_parameters(parameters) ? PACKAGE_VERSION
+                                                            : PACKAGE_VERSION
+                                     " with other parameters");
+}
+
+static void complete_restore(struct resident *r, struct ovnha_request *request)
+{
+    if (ovnha_roles_promotion(r)->attempt_node[0]) {
+        ovnha_role_history_expect(r, ovnha_roles_promotion(r)->attempt.uuid,
+                                  OVNHA_CAUSE_RESTORE);
+    }
+    ovnha_resident_renew_open(r, request);
+}
+
+static void end(struct resident *r, struct ovnha_request *request)
+{
+    ovnha_resident_begin_exit(r, request);
+    ovnha_resident_wake(r);
+}
+
+/* The asker may say which parameters he was given, or what he knows. */
+static const struct {
+    const char *method;
+    void (*run)(struct resident *r, struct ovnha_request *request);
+    void (*run_with)(struct resident *r, struct ovnha_request *request,
+                     const char *argument);
+    bool needs_no_corosync;
+} commands[] = {
+    {"ovnha/judge", .run = judge},
+    {"ovnha/status", .run = say_status},
+    {"ovnha/object-to-loss", .run = ovnha_resident_object_to_loss},
+    {"ovnha/accept-loss", .run = ovnha_resident_accept_loss},
+    {"ovnha/renew", .run = ovnha_resident_renew},
+    {"ovnha/renew-open", .run = complete_restore},
+    {"ovnha/operate", .run_with = ovnha_resident_take_call},
+    {"ovnha/where", .run_with = ovnha_resident_say_where},
+    {"ovnha/verify", .run_with = ovnha_verify_request},
+    /* Without corosync the helper stays until its copy is read-only.  It answers these,
+     * so that the agent does not take it for hung and end it before. */
+    {"ovnha/look", .run = look, .needs_no_corosync = true},
+    {"ovnha/let-go", .run = ovnha_resident_let_go, .needs_no_corosync = true},
+    {"ovnha/exit", .run = end, .needs_no_corosync = true},
+    {"ovnha/version", .run_with = say_version, .needs_no_corosync = true},
+};
+
+void ovnha_resident_command(struct ovnha_request *request, const char *method,
+                            const char *argument, void *aux)
+{
+    const size_t n = sizeof commands / sizeof commands[0];
+    struct resident *r = aux;
+    size_t i = 0;
+
+    while (i < n && strcmp(method, commands[i].method) != 0) {
+        i++;
+    }
+    if (ovnha_membership_lacks_corosync(r) &&
+        (i == n || !commands[i].needs_no_corosync)) {
+        ovnha_request_refuse(request, "Corosync has stopped, so the daemon is exiting");
+    } else if (i == n) {
+        ovnha_request_refuse(request, "unknown command");
+    } else if (commands[i].run) {
+        commands[i].run(r, request);
+    } else {
+        commands[i].run_with(r, request, argument);
+    }
+}

@@ -1,0 +1,117 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The helper's end: not before the record can do without this copy. */
+#include "private.h"
+
+#include <qb/qblog.h>
+
+#include <ovnha/condition.h>
+
+#include "agent/resident/instance.h"
+#include "agent/resident/membership.h"
+#include "agent/resident/pacemaker.h"
+#include "agent/resident/peers.h"
+#include "agent/resident/storage.h"
+#include "agent/resident/sync.h"
+
+/* A stop waits this long for the record to do without the copy that was stopped. */
+#define GOODBYE_MS 3000
+
+/* Whether the record still has to do with this node. */
+static bool is_named(const struct resident *r)
+{
+    const char *node = ovnha_instance_node(r);
+
+    return ovnha_members_find(&ovnha_sync_record(r)->in_sync, node) ||
+           ovnha_members_find(&ovnha_sync_record(r)->leaving, node) ||
+           ovnha_voters_find_id(&ovnha_sync_full(r)->voters,
+                                ovnha_membership_voter_id(r)) ||
+           ovnha_voters_find_id(&ovnha_sync_full(r)->before,
+                                ovnha_membership_voter_id(r));
+}
+
+/* Whether the active is about to record that this copy, which nobody runs any more,
+ * left, and that this node is no member meanwhile.  If we did not stay to keep that,
+ * those that are left could not strike us out, and would have to wait for us after every
+ * restart.  Its helper may have died, and another one come soon. */
+static bool is_being_struck_out(struct resident *r)
+{
+    const struct resident_peer *active =
+        ovnha_resident_peer(r, ovnha_sync_record(r)->active);
+
+    return ovnha_resident_quorum(r) == OVNHA_YES &&
+           ovnha_instance_condition(r) == OVNHA_COPY_STOPPED && active &&
+           (active->state.present || active->beat.serves) && is_named(r);
+}
+
+/* Of two nodes, the other one cannot wait for what this one promises once it is gone: the
+ * node may stay a member of the cluster. */
+static void say_goodbye(struct resident *r)
+{
+    r->core->exit.stopped = ovnha_instance_condition(r) == OVNHA_COPY_STOPPED;
+    if (r->core->exit.stopped) {
+        ovnha_resident_tell(r);
+    }
+}
+
+/* It has not come to that, and clients write on to the active: this copy must not be
+ * taken for one that has everything. */
+static void withdraw_if_unrecorded(struct resident *r)
+{
+    const struct resident_peer *active =
+        ovnha_resident_peer(r, ovnha_sync_record(r)->active);
+
+    if (is_being_struck_out(r) && active->beat.serves) {
+        ovnha_resident_withdraw(
+            r, "this replica was stopped, but the active node still lists it as "
+               "in sync");
+    }
+}
+
+/* A server that has died is being started again: that is not for a new helper to begin
+ * anew. */
+static bool is_restarting(const struct resident *r)
+{
+    return ovnha_resident_is_restarting(r) &&
+           !ovnha_deadline_passed(r->core->exit.at, ovnha_now());
+}
+
+/* Its directory was cleared: what operations start then is another helper, and two would
+ * write one record. */
+static void end_if_lost(struct resident *r)
+{
+    if (!ovnha_control_server_is_found(r->core->server)) {
+        qb_log(LOG_ERR,
+               "exiting: the control socket was removed, or replaced by another daemon");
+        qb_loop_stop(r->loop);
+    }
+}
+
+void ovnha_resident_check_exit(struct resident *r)
+{
+    end_if_lost(r);
+    /* A score that arrives after the stop's own would outlive it. */
+    if (r->core->exit.request && !ovnha_publisher_runs(ovnha_pacemaker_publisher(r)) &&
+        !is_restarting(r) &&
+        (!is_being_struck_out(r) ||
+         ovnha_deadline_passed(r->core->exit.at, ovnha_now()))) {
+        withdraw_if_unrecorded(r);
+        ovnha_final_state_save(r);
+        say_goodbye(r);
+        ovnha_resident_reply(&r->core->exit.request, "");
+        qb_loop_stop(r->loop);
+    }
+}
+
+void ovnha_resident_begin_exit(struct resident *r, struct ovnha_request *request)
+{
+    if (!r->core->exit.request) {
+        r->core->exit.at = ovnha_deadline_after(ovnha_now(), GOODBYE_MS);
+    }
+    ovnha_resident_refuse(&r->core->exit.request, "superseded by another exit request");
+    r->core->exit.request = request;
+    ovnha_resident_look(r);
+    r->core->exit.leaving = ovnha_instance_condition(r) == OVNHA_COPY_STOPPED;
+    ovnha_resident_tell(r);
+    ovnha_resident_beat(r);
+    ovnha_resident_check_exit(r);
+}

@@ -1,0 +1,137 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What this copy is in the midst of, and what may happen meanwhile. */
+#include "private.h"
+
+#include <string.h>
+
+#include <ovnha/condition.h>
+
+#include "agent/resident/instance.h"
+#include "agent/resident/membership.h"
+#include "agent/resident/pacemaker.h"
+#include "agent/resident/roles.h"
+#include "agent/resident/storage.h"
+#include "agent/resident/sync.h"
+
+bool ovnha_resident_is_promoting(const struct resident *r)
+{
+    return ovnha_pacemaker_job(r) == RESIDENT_OPERATION &&
+           ovnha_pacemaker_operation(r)->action == OVNHA_PROMOTE;
+}
+
+/* A former active node that is promoted again may still be remembered and recorded as the
+ * active one.  It does not serve before its new generation counts. */
+static bool awaits_generation(const struct resident *r)
+{
+    return ovnha_resident_is_promoting(r) &&
+           (ovnha_roles_promotion_pending(r) ||
+            strcmp(ovnha_sync_record(r)->attempt_node, ovnha_instance_node(r)) == 0);
+}
+
+bool ovnha_resident_is_serving(const struct resident *r)
+{
+    return ovnha_instance_condition(r) == OVNHA_COPY_ACTIVE && !awaits_generation(r) &&
+           ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_ACTIVE &&
+           strcmp(ovnha_sync_record(r)->active, ovnha_instance_node(r)) == 0;
+}
+
+bool ovnha_resident_is_silent(const struct resident *r)
+{
+    return ovnha_instance_condition(r) == OVNHA_COPY_SILENT && ovnha_instance_served(r) &&
+           ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_ACTIVE &&
+           !ovnha_roles_barrier(r)[0] &&
+           strcmp(ovnha_sync_record(r)->active, ovnha_instance_node(r)) == 0;
+}
+
+bool ovnha_resident_may_acknowledge(const struct resident *r)
+{
+    return ovnha_resident_is_serving(r) || ovnha_resident_is_silent(r);
+}
+
+bool ovnha_resident_may_write(const struct resident *r)
+{
+    const enum ovnha_condition condition = ovnha_instance_condition(r);
+    const bool is_named =
+        strcmp(ovnha_sync_record(r)->active, ovnha_instance_node(r)) == 0 ||
+        strcmp(ovnha_sync_record(r)->attempt_node, ovnha_instance_node(r)) == 0;
+
+    return ovnha_condition_active_may_write(ovnha_instance_facts(r)) ||
+           (is_named &&
+            (condition == OVNHA_COPY_SELF_PROMOTED || condition == OVNHA_COPY_MIXED));
+}
+
+bool ovnha_resident_is_restarting(const struct resident *r)
+{
+    return ovnha_pacemaker_job(r) == RESIDENT_RESTART;
+}
+
+bool ovnha_resident_is_dying(const struct resident *r)
+{
+    return ovnha_roles_crash_expected_until(r) &&
+           !ovnha_deadline_passed(ovnha_roles_crash_expected_until(r), ovnha_now());
+}
+
+/* Two things can be true at once: the first one counts. */
+enum resident_phase ovnha_resident_phase(const struct resident *r)
+{
+    if (ovnha_resident_is_restarting(r)) {
+        return RESIDENT_RESTARTING;
+    }
+    if (ovnha_pacemaker_is_stopping(r) || r->core->exit.request) {
+        return RESIDENT_LEAVING;
+    }
+    if (ovnha_roles_barrier(r)[0]) {
+        return RESIDENT_HANDING_OVER;
+    }
+    if (ovnha_roles_promotion_pending(r) || ovnha_resident_is_promoting(r)) {
+        return RESIDENT_PROMOTING;
+    }
+    if (ovnha_resident_may_acknowledge(r)) {
+        return RESIDENT_SERVING;
+    }
+    return ovnha_instance_attachment(r)[0] ? RESIDENT_FOLLOWING : RESIDENT_HELD;
+}
+
+/* clang-format off */
+static const struct {
+    const char *name;
+    bool may[RESIDENT_N_ACTIVITIES];
+} phases[RESIDENT_N_PHASES] = {
+    /*                                                 score  record attributes */
+    [RESIDENT_HELD]         = {"replication paused", {true,  true,  true}},
+    [RESIDENT_FOLLOWING]    = {"replicating",        {true,  true,  true}},
+    [RESIDENT_PROMOTING]    = {"promoting",          {true,  true,  false}},
+    [RESIDENT_SERVING]      = {"active",             {true,  true,  true}},
+    [RESIDENT_HANDING_OVER] = {"switchover",         {true,  true,  false}},
+    [RESIDENT_RESTARTING]   = {"restarting",         {false, false, false}},
+    [RESIDENT_LEAVING]      = {"stopping",           {false, true,  false}},
+};
+/* clang-format on */
+
+const char *ovnha_resident_phase_to_str(enum resident_phase phase)
+{
+    return phases[phase].name;
+}
+
+bool ovnha_resident_may(const struct resident *r, enum resident_activity activity)
+{
+    return phases[ovnha_resident_phase(r)].may[activity];
+}
+
+enum ovnha_tristate ovnha_resident_quorum(const struct resident *r)
+{
+    return ovnha_membership_quorate(r) == OVNHA_NO &&
+                   strcmp(ovnha_membership_no_quorum_policy(r), "ignore") == 0
+               ? OVNHA_YES
+               : ovnha_membership_quorate(r);
+}
+
+const char *ovnha_resident_write_trouble(const struct resident *r)
+{
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        if (ovnha_storage_synced(r, i)->unwritable) {
+            return strerror(ovnha_storage_synced(r, i)->unwritable);
+        }
+    }
+    return ovnha_sync_is_unsaved(r) ? "the replication state cannot be saved" : "";
+}

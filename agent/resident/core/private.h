@@ -1,0 +1,43 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_AGENT_RESIDENT_CORE_PRIVATE_H
+#define OVNHA_AGENT_RESIDENT_CORE_PRIVATE_H
+
+#include "agent/base/loop_timer.h"
+#include "agent/resident/core.h"
+
+/* Only the files in this directory, and tests, include this header. */
+
+struct resident_exit {
+    struct ovnha_request
+        *request;  /* answered when the record no longer needs this node */
+    ovnha_msec at; /* the deadline for that */
+    bool leaving;  /* the servers had stopped when the request arrived */
+    bool stopped;  /* they had stopped when it was answered */
+};
+
+struct resident_core {
+    struct ovnha_context context;
+    int lock; /* helper_lock.h; -1: not held */
+    struct ovnha_control_server *server;
+    struct ovnha_loop_timer *timer; /* for the next turn */
+    enum resident_phase phase;      /* as last logged */
+    bool woken;                     /* a turn is due immediately */
+    ovnha_msec stirred_at;          /* of the last event or wait */
+    struct resident_exit exit;
+};
+
+/* Allocates the state of all modules and starts nothing.  Returns NULL if out of memory.
+ * The caller keeps ownership of `loop` and `cib`. */
+struct resident *ovnha_resident_allocate(qb_loop_t *loop, struct ovnha_cib *cib);
+void ovnha_resident_deallocate(struct resident *r);
+
+const char *ovnha_resident_phase_to_str(enum resident_phase phase);
+void ovnha_resident_begin_exit(struct resident *r, struct ovnha_request *request);
+/* Stops the loop when the time has come. */
+void ovnha_resident_check_exit(struct resident *r);
+void ovnha_resident_turn(struct resident *r);
+/* `aux` is the struct resident. */
+void ovnha_resident_command(struct ovnha_request *request, const char *method,
+                            const char *argument, void *aux);
+
+#endif

@@ -1,0 +1,147 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The resident helper's beginning and end. */
+#include "private.h"
+
+#include <stdlib.h>
+#include <unistd.h>
+
+#include <qb/qblog.h>
+
+#include "agent/base/helper_lock.h"
+#include "agent/resident/instance.h"
+#include "agent/resident/membership.h"
+#include "agent/resident/pacemaker.h"
+#include "agent/resident/peers.h"
+#include "agent/resident/reporting.h"
+#include "agent/resident/roles.h"
+#include "agent/resident/storage.h"
+#include "agent/resident/sync.h"
+
+static void turn(void *aux)
+{
+    ovnha_resident_turn(aux);
+}
+
+static enum ovnha_result set_up(struct resident *r, struct ovnha_err *err)
+{
+    char machine[OVNHA_MACHINE_SIZE];
+    enum ovnha_result result = ovnha_helper_lock_take(r->context, &r->core->lock, err);
+
+    if (result == OVNHA_OK) {
+        result = ovnha_loop_timer_open(r->loop, turn, r, &r->core->timer, err);
+    }
+    if (result == OVNHA_OK) {
+        result = ovnha_resident_know_nodes(r, err);
+    }
+    /* Without the lock nothing is written: this node's id is the other helper's, too. */
+    if (result == OVNHA_OK) {
+        ovnha_instance_start(r);
+        ovnha_machine(machine);
+        ovnha_resident_load_id(r, machine);
+        result = ovnha_resident_watch_quorum(r, err);
+    }
+    /* First of what may stand still: the next one to start finds us by the socket. */
+    if (result == OVNHA_OK) {
+        result =
+            ovnha_control_server_open(r->context->paths.helper, r->loop,
+                                      ovnha_resident_command, r, &r->core->server, err);
+    }
+    if (result == OVNHA_OK) {
+        result = ovnha_resident_join(r, err);
+    }
+    if (result == OVNHA_OK) {
+        result = ovnha_resident_watch_addresses(r, err);
+    }
+    if (result == OVNHA_OK) {
+        result = ovnha_resident_share_job_memory(r, err);
+    }
+    if (result == OVNHA_OK) {
+        ovnha_resident_join_clients(r);
+        ovnha_resident_load_record(r);
+        ovnha_resident_load_unbroken(r);
+        ovnha_resident_check_replaced_files(r);
+        ovnha_resident_load_withdrawal(r);
+        ovnha_divergence_load(r);
+        ovnha_resident_load_change(r);
+        ovnha_reporting_start_history(r);
+        ovnha_resident_read_policy(r);
+        ovnha_resident_read_former_active(r);
+        result = ovnha_resident_keep_files(r, err);
+    }
+    return result;
+}
+
+static void tear_down(struct resident *r)
+{
+    ovnha_role_history_destroy(r);
+    ovnha_resident_leave_aside(r);
+    ovnha_pacemaker_stop_attributes(r);
+    ovnha_resident_release_job(r);
+    ovnha_roles_stop(r);
+    ovnha_resident_release_northd(r);
+    ovnha_resident_end_where(r);
+    ovnha_verify_free(r);
+    ovnha_divergence_free(r);
+    ovnha_control_server_close(r->core->server);
+    ovnha_resident_forget_inquiry(r);
+    ovnha_resident_leave_clients(r);
+    ovnha_peers_leave(r);
+    ovnha_resident_leave_quorum(r);
+    ovnha_resident_watch_end(r);
+    ovnha_resident_forget_nodes(r);
+    ovnha_membership_stop_placement(r);
+    ovnha_cib_free(r->cib);
+    ovnha_storage_stop(r);
+    ovnha_loop_timer_close(r->core->timer);
+    if (r->core->lock >= 0) {
+        close(r->core->lock);
+    }
+}
+
+enum ovnha_result ovnha_resident_new(const struct ovnha_invocation *invocation,
+                                     struct resident **opened, struct ovnha_err *err)
+{
+    qb_loop_t *loop = qb_loop_create();
+    struct ovnha_cib *cib = ovnha_cib_new(invocation->resource);
+    struct resident *r = loop && cib ? ovnha_resident_allocate(loop, cib) : NULL;
+
+    *opened = NULL;
+    if (!r) {
+        /* The process exits, so nothing needs to be released. */
+        return ovnha_fail(err, OVNHA_ERR_SYSTEM, "out of memory");
+    }
+    ovnha_context_init_leniently(&r->core->context, invocation);
+    const enum ovnha_result result = set_up(r, err);
+
+    if (result != OVNHA_OK) {
+        ovnha_resident_free(r);
+        return result;
+    }
+    qb_log(LOG_NOTICE, "daemon %s started", PACKAGE_VERSION);
+    ovnha_resident_wake(r);
+    *opened = r;
+    return OVNHA_OK;
+}
+
+void ovnha_resident_free(struct resident *r)
+{
+    tear_down(r);
+    qb_loop_destroy(r->loop);
+    ovnha_resident_deallocate(r);
+}
+
+int ovnha_resident_run(const struct ovnha_invocation *invocation,
+                       ovnha_resident_ready *ready)
+{
+    struct ovnha_err err = {""};
+    struct resident *r;
+    const enum ovnha_result result = ovnha_resident_new(invocation, &r, &err);
+
+    ready(result, &err);
+    if (result != OVNHA_OK) {
+        return EXIT_FAILURE;
+    }
+    qb_loop_run(r->loop);
+    ovnha_resident_free(r);
+    return EXIT_SUCCESS;
+}

@@ -1,0 +1,117 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_AGENT_RESIDENT_INSTANCE_H
+#define OVNHA_AGENT_RESIDENT_INSTANCE_H
+
+#include <ovnha/tail.h>
+
+#include "agent/record/judgement.h"
+#include "agent/resident/instance/divergence.h"
+#include "agent/resident/resident.h"
+
+/* The local servers and ovn-northd: their observed state, and this replica's
+ * attachment to the active node. */
+
+/* Returns NULL if out of memory. */
+struct resident_instance *ovnha_instance_create(void);
+void ovnha_instance_destroy(struct resident_instance *instance);
+/* Gathers the facts for the first time, without following the attachment. */
+void ovnha_instance_start(struct resident *r);
+
+/* State. */
+
+/* The results of the last check. */
+const struct ovnha_facts *ovnha_instance_facts(const struct resident *r);
+const char *ovnha_instance_node(const struct resident *r);
+const struct ovnha_settings *ovnha_instance_settings(const struct resident *r);
+ovnha_msec ovnha_instance_checked_at(const struct resident *r);
+/* ovnha's keys in the root rows, with one element per database. */
+bool ovnha_instance_marks_known(const struct resident *r);
+const struct ovnha_copy_marks *ovnha_instance_marks(const struct resident *r);
+/* The last barrier that was found in all databases. */
+const char *ovnha_instance_barrier_seen(const struct resident *r);
+/* A summary of the contents, which is read only while there is no record. */
+bool ovnha_instance_content_known(const struct resident *r);
+const char *ovnha_instance_content(const struct resident *r);
+bool ovnha_instance_is_populated(const struct resident *r);
+/* Whether this node was serving when all its servers last responded. */
+bool ovnha_instance_served(const struct resident *r);
+bool ovnha_instance_has_diverged(const struct resident *r);
+/* ovn-northd: its PID or 0, its last reply, and whether a request is pending. */
+pid_t ovnha_instance_northd_pid(const struct resident *r);
+enum ovnha_northd_status ovnha_instance_northd_reply(const struct resident *r);
+bool ovnha_instance_northd_unanswered(const struct resident *r);
+enum ovnha_condition ovnha_instance_condition(const struct resident *r);
+/* The ID of the current attachment (replication session), or "". */
+const char *ovnha_instance_attachment(const struct resident *r);
+const char *ovnha_instance_attached_to(const struct resident *r);
+ovnha_msec ovnha_instance_attached_at(const struct resident *r);
+const struct ovnha_attachments *ovnha_instance_attachments(const struct resident *r);
+/* Whether the token of the current attachment was read back. */
+bool ovnha_instance_is_confirmed(const struct resident *r);
+
+/* Events. */
+
+/* The attachment is over, and so is its confirmation.  The caller announces that. */
+void ovnha_instance_attachment_ended(struct resident *r);
+/* After a routine check.  Ignored while a server does not respond. */
+void ovnha_instance_service_observed(struct resident *r, bool serving);
+/* The daemon is about to make the servers read-only. */
+void ovnha_instance_service_ended(struct resident *r);
+/* The servers are changed outside a job, so the last check is out of date. */
+void ovnha_instance_check_outdated(struct resident *r);
+/* Adds a verdict to the facts. */
+void ovnha_instance_judged(struct resident *r,
+                           const struct ovnha_candidacy_verdict *verdict);
+
+/* Checks of the local servers, which also update the attachment. */
+
+void ovnha_resident_look(struct resident *r);
+/* For the loop: an idle daemon skips marks that cannot have changed. */
+void ovnha_resident_look_routinely(struct resident *r);
+
+/* ovnha's keys in the local databases, and digests of their rows. */
+
+enum ovnha_result ovnha_resident_write_marker(struct resident *r, const char *uuid,
+                                              const char *parent,
+                                              struct ovnha_err *err) OVNHA_MUST_USE;
+/* Marks the databases as having all writes of ovnha_roles_completed_in(). */
+enum ovnha_result ovnha_resident_write_complete(struct resident *r,
+                                                struct ovnha_err *err) OVNHA_MUST_USE;
+enum ovnha_result ovnha_resident_write_token(struct resident *r, const char *node,
+                                             const char *uuid,
+                                             struct ovnha_err *err) OVNHA_MUST_USE;
+enum ovnha_result ovnha_resident_write_barrier(struct resident *r,
+                                               struct ovnha_err *err) OVNHA_MUST_USE;
+enum ovnha_result ovnha_resident_digest_tail(struct resident *r, size_t i, json_t *rows,
+                                             char digest[OVNHA_TAIL_DIGEST_SIZE],
+                                             struct ovnha_err *err) OVNHA_MUST_USE;
+enum ovnha_result ovnha_resident_digest_all(struct resident *r, size_t i,
+                                            char digest[OVNHA_TAIL_DIGEST_SIZE],
+                                            struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* Wakes the loop when a process exits, or an IP address is added or removed. */
+
+void ovnha_resident_watch_servers(struct resident *r);
+enum ovnha_result ovnha_resident_watch_addresses(struct resident *r,
+                                                 struct ovnha_err *err) OVNHA_MUST_USE;
+void ovnha_resident_watch_end(struct resident *r);
+
+/* Restarts ovn-northd between operations if it exits, hangs or has the wrong status. */
+
+void ovnha_resident_keep_northd(struct resident *r);
+/* Whether it is busy rather than hung. */
+bool ovnha_resident_northd_computes(const struct resident *r);
+/* A busy ovn-northd counts as having the expected status. */
+enum ovnha_northd_status ovnha_resident_northd_status(const struct resident *r);
+void ovnha_resident_release_northd(struct resident *r);
+
+/* When a replica connects to the active node. */
+
+/* After a promotion elsewhere.  Returns true if this replica must wait for its turn. */
+bool ovnha_resident_load_later(struct resident *r);
+bool ovnha_resident_waits_to_load(const struct resident *r);
+void ovnha_resident_keep_load_order(struct resident *r);
+/* Tries other Corosync links if replication from a present active node has stopped. */
+void ovnha_resident_keep_link(struct resident *r);
+
+#endif

@@ -1,0 +1,72 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* This replica's attachment to the active node, and whether it is confirmed. */
+#include "private.h"
+
+#include <assert.h>
+#include <stdlib.h>
+
+#include <ovnha/text.h>
+
+/* A confirmation belongs to one attachment: `confirmed` is false whenever `id` is empty
+ * or has just changed. */
+struct resident_attachment {
+    char id[OVNHA_UUID_SIZE]; /* "": not attached */
+    char source[OVNHA_NODE_SIZE];
+    ovnha_msec began_at;
+    struct ovnha_attachments recent;
+    bool confirmed;
+};
+
+struct resident_attachment *ovnha_instance_attachment_create(void)
+{
+    return calloc(1, sizeof(struct resident_attachment));
+}
+
+void ovnha_instance_attachment_began(struct resident *r, const char *uuid,
+                                     const char *source)
+{
+    struct resident_attachment *attachment = r->instance->attachment;
+
+    assert(uuid[0] && !attachment->id[0] && !attachment->confirmed);
+    ovnha_text_copy(attachment->id, sizeof attachment->id, uuid);
+    ovnha_attachments_add(&attachment->recent, attachment->id);
+    attachment->began_at = ovnha_now();
+    ovnha_text_copy(attachment->source, sizeof attachment->source, source);
+}
+
+void ovnha_instance_attachment_confirmed(struct resident *r)
+{
+    assert(r->instance->attachment->id[0]);
+    r->instance->attachment->confirmed = true;
+}
+
+void ovnha_instance_attachment_ended(struct resident *r)
+{
+    r->instance->attachment->id[0] = '\0';
+    r->instance->attachment->confirmed = false;
+}
+
+const char *ovnha_instance_attachment(const struct resident *r)
+{
+    return r->instance->attachment->id;
+}
+
+const char *ovnha_instance_attached_to(const struct resident *r)
+{
+    return r->instance->attachment->source;
+}
+
+ovnha_msec ovnha_instance_attached_at(const struct resident *r)
+{
+    return r->instance->attachment->began_at;
+}
+
+const struct ovnha_attachments *ovnha_instance_attachments(const struct resident *r)
+{
+    return &r->instance->attachment->recent;
+}
+
+bool ovnha_instance_is_confirmed(const struct resident *r)
+{
+    return r->instance->attachment->confirmed;
+}

@@ -1,0 +1,229 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Keeps a diverged replica out of the in-sync set until it has been resynchronized. */
+#include "private.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include <qb/qblog.h>
+
+#include <ovnha/text.h>
+
+#include "agent/record/record_file.h"
+#include "agent/resident/core.h"
+#include "agent/resident/peers.h"
+
+#define FORMAT    1
+#define PATH_SIZE (OVNHA_PATH_SIZE + 16)
+
+struct ovnha_divergence {
+    /* By database: "tables", "preserved", and the server's "pid" and replication "stream"
+     * at the time.  Every new replication session reloads the whole database. */
+    json_t *databases;
+    bool reloaded[OVNHA_DB_MAX];
+};
+
+static void name_file(const struct resident *r, char path[PATH_SIZE])
+{
+    const char *record = r->context->paths.record, *slash = strrchr(record, '/');
+
+    snprintf(path, PATH_SIZE, "%.*sdiverged", slash ? (int)(slash + 1 - record) : 0,
+             record);
+}
+
+static const char *name_of(const struct resident *r, size_t i)
+{
+    return r->instance->facts.settings.db[i].database->name;
+}
+
+static json_t *finding_of(const struct resident *r, size_t i)
+{
+    return json_object_get(ovnha_divergence_to_json(r), name_of(r, i));
+}
+
+/* Takes `databases`. */
+static void replace(struct resident *r, json_t *databases)
+{
+    ovnha_divergence_free(r);
+    r->instance->divergence = calloc(1, sizeof *r->instance->divergence);
+    if (r->instance->divergence) {
+        r->instance->divergence->databases = databases;
+    } else {
+        json_decref(databases);
+    }
+}
+
+static void save(const struct resident *r)
+{
+    json_t *json = json_pack("{s:i,s:O?}", "format", FORMAT, "databases",
+                             ovnha_divergence_to_json(r));
+    char *text = json_dumps(json, JSON_COMPACT), path[PATH_SIZE];
+    struct ovnha_err err = {"out of memory"};
+
+    name_file(r, path);
+    if (!text || ovnha_durable_write(path, text, &err) != OVNHA_OK) {
+        qb_log(LOG_ERR, "cannot record the divergence: %s", err.text);
+    }
+    free(text);
+    json_decref(json);
+}
+
+/* Without a session to compare with, the one that is found first counts as diverged. */
+static json_t *unknown_findings(const struct resident *r)
+{
+    json_t *databases = json_object();
+
+    for (size_t i = 0; i < r->instance->facts.settings.n_dbs; i++) {
+        json_object_set_new(databases, name_of(r, i),
+                            json_pack("{s:[s],s:i,s:s}", "tables", "unknown", "pid",
+                                      (int)r->instance->facts.server[i].pid, "stream",
+                                      ""));
+    }
+    return databases;
+}
+
+void ovnha_divergence_load(struct resident *r)
+{
+    char path[PATH_SIZE];
+
+    name_file(r, path);
+    if (access(path, F_OK) != 0) {
+        return;
+    }
+    json_t *json = json_load_file(path, 0, NULL);
+    json_t *databases = json_object_get(json, "databases");
+
+    if (json_is_object(databases)) {
+        replace(r, json_incref(databases));
+    } else {
+        qb_log(LOG_ERR, "%s is invalid: assuming that all databases have diverged", path);
+        replace(r, unknown_findings(r));
+        save(r);
+    }
+    json_decref(json);
+}
+
+void ovnha_divergence_free(struct resident *r)
+{
+    if (r->instance->divergence) {
+        json_decref(r->instance->divergence->databases);
+    }
+    free(r->instance->divergence);
+    r->instance->divergence = NULL;
+}
+
+void ovnha_divergence_note(struct resident *r, const json_t *tables)
+{
+    json_t *databases = json_object();
+    char why[OVNHA_ERR_SIZE];
+
+    for (size_t i = 0; i < r->instance->facts.settings.n_dbs; i++) {
+        json_t *differing = json_object_get(tables, name_of(r, i));
+
+        if (differing) {
+            json_object_set_new(databases, name_of(r, i),
+                                json_pack("{s:O,s:i,s:s}", "tables", differing, "pid",
+                                          (int)r->instance->facts.server[i].pid, "stream",
+                                          ovnha_peers_own_stream(r, i)->name));
+        }
+    }
+    replace(r, databases);
+    save(r);
+    if (ovnha_divergence_explain(r, why)) {
+        qb_log(LOG_ERR, "this replica %s", why);
+    }
+}
+
+void ovnha_divergence_note_preserved(struct resident *r, const json_t *preserved)
+{
+    for (size_t i = 0; i < r->instance->facts.settings.n_dbs; i++) {
+        json_t *path = json_object_get(preserved, name_of(r, i));
+
+        if (json_is_string(path) && finding_of(r, i)) {
+            json_object_set(finding_of(r, i), "preserved", path);
+            qb_log(LOG_NOTICE, "%s: the diverged database is preserved as %s",
+                   name_of(r, i), json_string_value(path));
+            save(r);
+        }
+    }
+}
+
+static bool has_new_session(const struct resident *r, size_t i)
+{
+    const char *now = ovnha_peers_own_stream(r, i)->name, *then = "";
+    const pid_t pid_now = r->instance->facts.server[i].pid;
+    int pid_then = 0;
+
+    (void)json_unpack(finding_of(r, i), "{s?i,s?s}", "pid", &pid_then, "stream", &then);
+    return (pid_now > 0 && pid_now != pid_then) ||
+           (now[0] && then[0] && strcmp(now, then) != 0);
+}
+
+void ovnha_divergence_update(struct resident *r)
+{
+    char path[PATH_SIZE];
+
+    if (!r->instance->divergence) {
+        return;
+    }
+    for (size_t i = 0; i < r->instance->facts.settings.n_dbs; i++) {
+        r->instance->divergence->reloaded[i] =
+            r->instance->divergence->reloaded[i] || has_new_session(r, i);
+    }
+    if (!ovnha_resident_is_serving(r) &&
+        (ovnha_divergence_excludes(r) || !ovnha_instance_is_confirmed(r))) {
+        return;
+    }
+    name_file(r, path);
+    if (unlink(path) != 0 && errno != ENOENT) {
+        qb_log(LOG_WARNING, "cannot remove %s: %s", path, strerror(errno));
+    }
+    qb_log(LOG_NOTICE, "this node's databases are no longer marked as diverged");
+    ovnha_divergence_free(r);
+}
+
+bool ovnha_divergence_excludes(const struct resident *r)
+{
+    for (size_t i = 0; r->instance->divergence && i < r->instance->facts.settings.n_dbs;
+         i++) {
+        if (finding_of(r, i) && !r->instance->divergence->reloaded[i]) {
+            return true;
+        }
+    }
+    return false;
+}
+
+json_t *ovnha_divergence_to_json(const struct resident *r)
+{
+    return r->instance->divergence ? r->instance->divergence->databases : NULL;
+}
+
+bool ovnha_divergence_explain(const struct resident *r, char text[OVNHA_ERR_SIZE])
+{
+    enum { TABLES_MAX = 3 }; /* of each database; `ovnha verify` names all */
+    char tables[OVNHA_ERR_SIZE / 2] = "";
+
+    for (size_t i = 0; r->instance->divergence && i < r->instance->facts.settings.n_dbs;
+         i++) {
+        const json_t *names = json_object_get(finding_of(r, i), "tables");
+
+        for (size_t t = 0; t < json_array_size(names) && t <= TABLES_MAX; t++) {
+            const char *name = json_string_value(json_array_get(names, t));
+            const size_t used = strlen(tables);
+
+            snprintf(tables + used, sizeof tables - used, "%s%s%s%s",
+                     used == 0 ? ""
+                     : t == 0  ? "; "
+                               : ", ",
+                     t == 0 ? name_of(r, i) : "", t == 0 ? ": " : "",
+                     name && t < TABLES_MAX ? name : "...");
+        }
+    }
+    snprintf(text, OVNHA_ERR_SIZE,
+             "has diverged from the active server (%s): run 'ovnha reinit %.100s'",
+             tables, r->instance->facts.self);
+    return r->instance->divergence != NULL;
+}

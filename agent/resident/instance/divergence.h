@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_AGENT_RESIDENT_INSTANCE_DIVERGENCE_H
+#define OVNHA_AGENT_RESIDENT_INSTANCE_DIVERGENCE_H
+
+#include "agent/resident/resident.h"
+
+/* Keeps a replica that `ovnha verify` found to differ from the active server out of the
+ * in-sync set until it has reloaded the affected databases.
+ *
+ * The finding is kept in the file "diverged" beside the record, so it outlives the
+ * daemon.   */
+
+void ovnha_divergence_load(struct resident *r);
+void ovnha_divergence_free(struct resident *r);
+
+/* `tables` is {DB: [TABLE...]}.  The next check of the servers ends the attachment. */
+void ovnha_divergence_note(struct resident *r, const json_t *tables);
+
+/* `preserved` is {DB: PATH}. */
+void ovnha_divergence_note_preserved(struct resident *r, const json_t *preserved);
+
+/* After each check of the servers: notices a reload, and drops the finding once the
+ * reloaded replica is confirmed or an administrator has made it the active. */
+void ovnha_divergence_update(struct resident *r);
+
+/* Whether the replica must not count as attached. */
+bool ovnha_divergence_excludes(const struct resident *r);
+
+/* {DB: {"tables": [...], "preserved": PATH, ...}}, borrowed; NULL without a finding. */
+json_t *ovnha_divergence_to_json(const struct resident *r);
+
+/* "has diverged from ...", for status; false without a finding. */
+bool ovnha_divergence_explain(const struct resident *r, char text[OVNHA_ERR_SIZE]);
+
+#endif

@@ -1,0 +1,217 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* When a replica turns to the active by itself: to load, and to go over to another link.
+ *
+ * A server that sends a large database to a replica serves no client meanwhile.  So after
+ * a promotion the clients come first, and then one replica after the other. */
+#include "private.h"
+
+#include <string.h>
+
+#include <qb/qblog.h>
+
+#include <ovnha/condition.h>
+#include <ovnha/recovery.h>
+
+#include "agent/host/ask.h"
+#include "agent/host/database_file.h"
+#include "agent/resident/core.h"
+#include "agent/resident/membership.h"
+#include "agent/resident/pacemaker.h"
+#include "agent/resident/peers.h"
+#include "agent/resident/sync.h"
+
+/* What is smaller is loaded before a client could notice. */
+#define LARGE_BYTES 5000000
+
+/* By then the address has moved, and clients that were told of it are served. */
+#define CLIENTS_MS 1000
+
+/* How long a replica waits for each one before it: a fixed time, plus a time for the
+ * size. The wait is limited because the first replica may hang. */
+#define PATIENCE_MS       1000
+#define CONNECT_MS_PER_MB (2 * OVNHA_LOAD_MS_PER_MB)
+
+/* While the first replica loads: three times the CPU time that both ends need for it.  A
+ * second request would block the active before it has sent its reply to the first. */
+#define RELOAD_MS_PER_MB 1000
+
+/* For the worker: to set aside what will be overwritten, and to connect. */
+#define LOAD_MS 20000
+
+/* Who has just begun to follow is not in sync yet; nor is who loads a large database, and
+ * that goes on, since a link that works stays. */
+#define LACKING_MS 3000
+
+/* For the worker: it tries each link. */
+#define CHANGE_MS 10000
+
+/* The event loop blocks for this long at most. */
+#define RECONNECT_MS 200
+
+/*
+ * The order in which replicas load.
+ */
+
+static uint64_t bytes(const struct resident *r)
+{
+    uint64_t sum = 0;
+
+    for (size_t i = 0; i < r->instance->facts.settings.n_dbs; i++) {
+        sum += ovnha_database_file_size(r->context->paths.file[i]);
+    }
+    return sum;
+}
+
+/* Its servers have connected to the active.  It attaches when they have loaded. */
+static bool is_loading(const struct resident *r, const struct resident_peer *peer)
+{
+    for (size_t i = 0; i < r->instance->facts.settings.n_dbs; i++) {
+        if (!peer->beat.stream[i].name[0]) {
+            return false;
+        }
+    }
+    return !peer->state.attachment[0];
+}
+
+/* Replicas that are not in sync with the active yet load in the order of their names. */
+static ovnha_msec wait_for_others_ms(const struct resident *r)
+{
+    const uint64_t size = bytes(r);
+    ovnha_msec ms = 0;
+
+    for (size_t i = 0; i < ovnha_peers_count(r); i++) {
+        const struct resident_peer *peer = ovnha_peers_at(r, i);
+        const char *node = peer->state.node;
+
+        if (peer->state.present && strcmp(node, r->instance->facts.self) < 0 &&
+            strcmp(node, ovnha_sync_record(r)->active) != 0 &&
+            !ovnha_record_is_current(ovnha_sync_record(r), node)) {
+            const unsigned per_mb =
+                is_loading(r, peer) ? RELOAD_MS_PER_MB : CONNECT_MS_PER_MB;
+
+            ms += PATIENCE_MS + (ovnha_msec)(size * per_mb / 1000000);
+        }
+    }
+    return ms;
+}
+
+/* It was held, is remembered whom it is to follow, and has waited for those before it. */
+static bool is_its_turn(const struct resident *r, ovnha_msec since)
+{
+    return strcmp(r->instance->facts.memory.promoted, ovnha_sync_record(r)->active) ==
+               0 &&
+           ovnha_deadline_passed(since + CLIENTS_MS + wait_for_others_ms(r), ovnha_now());
+}
+
+bool ovnha_resident_load_later(struct resident *r)
+{
+    if (bytes(r) < LARGE_BYTES) {
+        return false;
+    }
+    r->instance->loads_since = ovnha_now();
+    return true;
+}
+
+bool ovnha_resident_waits_to_load(const struct resident *r)
+{
+    return r->instance->loads_since && !ovnha_pacemaker_is_stopping(r) &&
+           r->instance->facts.memory.role == OVNHA_ROLE_BACKUP &&
+           strcmp(r->instance->facts.memory.promoted, ovnha_sync_record(r)->active) ==
+               0 &&
+           ovnha_condition(&r->instance->facts) == OVNHA_COPY_BACKUP;
+}
+
+/* All commands are in one buffer, so the server accepts no write in between. */
+static void reconnect(const struct resident *r, size_t i)
+{
+    const struct ovnha_server_facts *server = &r->instance->facts.server[i];
+    const struct ovnha_unixctl_command commands[] = {
+        {.method = "ovsdb-server/disconnect-active-ovsdb-server"},
+        {"ovsdb-server/set-active-ovsdb-server", {server->sync.source}},
+        {.method = "ovsdb-server/connect-active-ovsdb-server"},
+    };
+    const struct ovnha_db_settings *db = &r->instance->facts.settings.db[i];
+    char stream[OVNHA_STREAM_SIZE] = "";
+    struct ovnha_err err;
+
+    if (!server->sync.source[0] ||
+        strcmp(server->sync.source, r->instance->facts.settings.hold) == 0 ||
+        ovnha_stream_find(server->pid, db->replication_port, stream, NULL) != OVNHA_OK ||
+        stream[0]) {
+        return;
+    }
+    qb_log(LOG_INFO, "%s: reconnecting to the restarted server", db->database->name);
+    if (ovnha_ask_daemon(r->context->paths.control[i], commands, 3, NULL,
+                         ovnha_deadline_after(ovnha_now(), RECONNECT_MS),
+                         &err) != OVNHA_OK) {
+        qb_log(LOG_WARNING, "%s: cannot reconnect: %s", db->database->name, err.text);
+    }
+}
+
+/* After a restart in place, ovsdb-server would wait for up to 8 s before it tries again.
+ */
+static void skip_backoff(struct resident *r)
+{
+    if (r->instance->reconnected_for == ovnha_pacemaker_generation_seen_at(r) ||
+        ovnha_pacemaker_job(r) != RESIDENT_IDLE ||
+        r->instance->facts.memory.role != OVNHA_ROLE_BACKUP ||
+        ovnha_condition(&r->instance->facts) != OVNHA_COPY_BACKUP) {
+        return;
+    }
+    if (ovnha_record_is_current(ovnha_sync_record(r), r->instance->facts.self)) {
+        r->instance->reconnected_for = ovnha_pacemaker_generation_seen_at(r);
+    } else if (is_its_turn(r, ovnha_pacemaker_generation_seen_at(r))) {
+        r->instance->reconnected_for = ovnha_pacemaker_generation_seen_at(r);
+        for (size_t i = 0;
+             i < r->instance->facts.settings.n_dbs && ovnha_resident_is_managed(r); i++) {
+            reconnect(r, i);
+        }
+    }
+}
+
+void ovnha_resident_keep_load_order(struct resident *r)
+{
+    const enum resident_phase phase = ovnha_resident_phase(r);
+
+    if (!r->instance->loads_since) {
+        skip_backoff(r);
+        return;
+    }
+    if (phase != RESIDENT_HELD && phase != RESIDENT_FOLLOWING) {
+        r->instance->loads_since = 0; /* it was promoted itself, or goes */
+    } else if (is_its_turn(r, r->instance->loads_since) &&
+               ovnha_resident_begin_own_job(r, RESIDENT_FOLLOW, OVNHA_FOLLOW, LOAD_MS,
+                                            NULL)) {
+        qb_log(LOG_INFO, "starting the deferred resync from the active node");
+        r->instance->loads_since = 0;
+        r->instance->reconnected_for = ovnha_pacemaker_generation_seen_at(r);
+    }
+}
+
+/*
+ * Links.
+ */
+
+static bool is_lacking(const struct resident *r)
+{
+    const char *active = ovnha_sync_record(r)->active;
+    const struct resident_peer *peer = ovnha_resident_peer(r, active);
+    const struct ovnha_cluster_node *node =
+        ovnha_nodes_find(ovnha_membership_nodes(r), active);
+
+    return !r->instance->loads_since &&
+           r->instance->facts.memory.role == OVNHA_ROLE_BACKUP && peer &&
+           peer->state.present &&
+           strcmp(r->instance->facts.memory.promoted, active) == 0 &&
+           !ovnha_record_is_current(ovnha_sync_record(r), r->instance->facts.self) &&
+           node && node->n_links > 1 && ovnha_pacemaker_job(r) == RESIDENT_IDLE;
+}
+
+void ovnha_resident_keep_link(struct resident *r)
+{
+    if (ovnha_resident_lasts(&r->instance->lacking_since, is_lacking(r), LACKING_MS) &&
+        ovnha_resident_is_managed(r) &&
+        ovnha_resident_begin_own_job(r, RESIDENT_FOLLOW, OVNHA_FOLLOW, CHANGE_MS, NULL)) {
+        r->instance->lacking_since = 0; /* it begins to follow anew */
+    }
+}

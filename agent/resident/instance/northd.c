@@ -1,0 +1,385 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* ovn-northd, between operations: it is looked at without ever waiting for it, and put
+ * right by a worker.
+ *
+ * Only one that an operation has left here is looked after.  Its death is known by its
+ * pidfd; whether it hangs, by a question once a second and by its processor time; what a
+ * paused one costs, by the same.  Another is only asked: people want to know what runs.
+ */
+
+#include "private.h"
+
+#include <errno.h>
+#include <poll.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include <qb/qblog.h>
+
+#include <ovnha/condition.h>
+#include <ovnha/cpu_clock.h>
+#include <ovnha/json_stream.h>
+#include <ovnha/log_line.h>
+#include <ovnha/unix_connect.h>
+
+#include "agent/host/run_northd.h"
+#include "agent/resident/core.h"
+#include "agent/resident/membership.h"
+#include "agent/resident/pacemaker.h"
+
+#define ASK_EVERY_MS 1000
+
+/* Added while the cluster is idle and northd has the right status.  Its exit is noticed
+ * without asking. */
+#define CALM_DELAY_MS 3000
+
+/* It is not what it is to be: for longer than a start, or a resume, takes. */
+#define WRONG_MS 2000
+
+/* For the worker; a monitor waits for it. */
+#define KEEP_MS 5000
+
+/* It says nothing while it computes all flows, a minute in a large network.  One that
+ * does that for so long has lost itself. */
+#define COMPUTES_MS 600000
+
+/* As late is it noticed that it is managed again. */
+#define HANDS_OFF_MS 5000
+
+static const char request[] = "{\"id\":0,\"method\":\"status\",\"params\":[]}";
+
+/*
+ * Questions.
+ */
+
+static void hang_up(struct resident *r)
+{
+    if (r->instance->northd.asking) {
+        qb_loop_poll_del(r->loop, r->instance->northd.fd);
+        close(r->instance->northd.fd);
+        ovnha_json_stream_free(r->instance->northd.answer);
+        r->instance->northd.asking = false;
+    }
+}
+
+/* {"id": 0, "result": "Status: paused\n", "error": null} */
+static void take_answer(struct resident *r, json_t *answer)
+{
+    const char *text = json_string_value(json_object_get(answer, "result"));
+    const char *status = text ? strstr(text, "Status: ") : NULL;
+
+    r->instance->northd.status = ovnha_run_northd_status_of(status ? status : "");
+    r->instance->northd.said_at = ovnha_now();
+    r->instance->northd.unanswered = false;
+}
+
+/* The answer may arrive in pieces. */
+static int32_t answered(int32_t fd, int32_t events, void *aux)
+{
+    struct resident *r = aux;
+    char bytes[512];
+    const ssize_t n = recv(fd, bytes, sizeof bytes, MSG_DONTWAIT);
+    json_t *answer = NULL;
+
+    (void)events;
+    if (n < 0 && (errno == EAGAIN || errno == EINTR)) {
+        return 0;
+    }
+    const bool is_understood =
+        n > 0 &&
+        ovnha_json_stream_feed(r->instance->northd.answer, bytes, (size_t)n, NULL) ==
+            OVNHA_OK &&
+        ovnha_json_stream_get(r->instance->northd.answer, &answer, NULL) == OVNHA_OK;
+
+    if (answer) {
+        take_answer(r, answer);
+    }
+    if (answer || !is_understood) {
+        hang_up(r);
+    }
+    json_decref(answer);
+    return 0;
+}
+
+/* Whether it is northd's turn to say something: it has the question, or does not take it,
+ * since it has stopped to listen or its backlog is full.  What fails on our side says
+ * nothing of it. */
+static bool put_question(struct resident *r)
+{
+    char path[OVNHA_PATH_SIZE];
+
+    ovnha_run_northd_control(r->context, r->instance->northd.pid, path);
+    if (ovnha_unix_connect(r->instance->northd.fd, path) != 0) {
+        return errno == ECONNREFUSED || errno == EAGAIN;
+    }
+    r->instance->northd.asking =
+        send(r->instance->northd.fd, request, sizeof request - 1,
+             MSG_DONTWAIT | MSG_NOSIGNAL) == (ssize_t)sizeof request - 1 &&
+        qb_loop_poll_add(r->loop, QB_LOOP_MED, r->instance->northd.fd, POLLIN, r,
+                         answered) == 0;
+    return r->instance->northd.asking;
+}
+
+static enum ovnha_northd_status wanted(const struct resident *r)
+{
+    return r->instance->facts.memory.northd_paused ? OVNHA_NORTHD_PAUSED
+                                                   : OVNHA_NORTHD_ACTIVE;
+}
+
+/* One that has not answered by the next question still has the last one: each that was
+ * given up would stand before the next in its queue. */
+static void ask(struct resident *r)
+{
+    const ovnha_msec now = ovnha_now();
+    const bool is_calm = !ovnha_resident_is_stirred(r) &&
+                         !r->instance->northd.unanswered &&
+                         r->instance->northd.status == wanted(r);
+
+    if (!ovnha_deadline_passed(r->instance->northd.ask_at + (is_calm ? CALM_DELAY_MS : 0),
+                               now)) {
+        return;
+    }
+    r->instance->northd.ask_at = ovnha_deadline_after(now, ASK_EVERY_MS);
+    if (r->instance->northd.asking) {
+        return;
+    }
+    r->instance->northd.fd =
+        socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
+    r->instance->northd.answer = ovnha_json_stream_new();
+    r->instance->northd.unanswered =
+        r->instance->northd.fd >= 0 && r->instance->northd.answer && put_question(r);
+    if (!r->instance->northd.asking) {
+        ovnha_json_stream_free(r->instance->northd.answer);
+        if (r->instance->northd.fd >= 0) {
+            close(r->instance->northd.fd);
+        }
+    }
+}
+
+/*
+ * What follows from the answers.
+ */
+
+/* What it did before says nothing of what it does from now on. */
+static void forget_faults(struct resident *r)
+{
+    r->instance->northd.right_at = ovnha_now();
+    memset(&r->instance->northd.pulse, 0, sizeof r->instance->northd.pulse);
+    memset(&r->instance->northd.cost, 0, sizeof r->instance->northd.cost);
+}
+
+static void forget(struct resident *r, pid_t pid)
+{
+    hang_up(r);
+    r->instance->northd.pid = pid;
+    r->instance->northd.ask_at = 0;
+    r->instance->northd.unanswered = false;
+    r->instance->northd.status = OVNHA_NORTHD_UNKNOWN;
+    r->instance->northd.said_at = ovnha_now();
+    forget_faults(r);
+}
+
+/* What an operation has left here to be kept, outside of operations. */
+static bool is_to_be_kept(const struct resident *r)
+{
+    const struct ovnha_memory *memory = &r->instance->facts.memory;
+    const enum ovnha_condition condition = ovnha_condition(&r->instance->facts);
+
+    if (!r->instance->facts.settings.manage_northd || !memory->northd ||
+        ovnha_pacemaker_job(r) != RESIDENT_IDLE) {
+        return false;
+    }
+    return memory->northd_paused
+               ? condition == OVNHA_COPY_BACKUP && memory->role == OVNHA_ROLE_BACKUP &&
+                     (ovnha_facts_northd_waits_hot(&r->instance->facts) ||
+                      r->instance->northd.pid > 0)
+               : condition == OVNHA_COPY_ACTIVE && memory->role == OVNHA_ROLE_ACTIVE;
+}
+
+/* Somebody started it, and no operation has taken it over yet, nor may in maintenance. */
+static bool is_only_shown(const struct resident *r)
+{
+    return r->instance->facts.settings.manage_northd &&
+           !r->instance->facts.memory.northd &&
+           ovnha_pacemaker_job(r) != RESIDENT_NORTHD && r->instance->northd.pid > 0;
+}
+
+/* One that has not answered yet is not wrong. */
+static bool may_be_right(const struct resident *r)
+{
+    return r->instance->northd.status == wanted(r) ||
+           r->instance->northd.status == OVNHA_NORTHD_UNKNOWN;
+}
+
+static bool is_wrong(struct resident *r, ovnha_msec now)
+{
+    if (may_be_right(r)) {
+        r->instance->northd.right_at = now;
+    }
+    return ovnha_deadline_passed(r->instance->northd.right_at + WRONG_MS, now);
+}
+
+static bool is_paused_by_choice(const struct resident *r)
+{
+    return r->instance->facts.settings.northd_standby == OVNHA_STANDBY_AUTO &&
+           r->instance->northd.status == OVNHA_NORTHD_PAUSED &&
+           r->instance->facts.memory.northd_paused;
+}
+
+/* Noted and said once: where the resource is not managed, it stays there all the same. */
+static bool costs_too_much(struct resident *r, uint64_t used_ms, ovnha_msec now)
+{
+    struct ovnha_err err;
+
+    if (!is_paused_by_choice(r) || r->instance->facts.northd_costly) {
+        return is_paused_by_choice(r);
+    }
+    if (!ovnha_northd_costs(&r->instance->northd.cost, used_ms, now)) {
+        return false;
+    }
+    if (ovnha_run_northd_note_costly(r->context, r->instance->northd.pid, &err) !=
+        OVNHA_OK) {
+        qb_log(LOG_WARNING, "%s", err.text);
+        return false;
+    }
+    qb_log(LOG_WARNING,
+           "ovn-northd uses more than %d%% of a CPU while paused: this replica runs no "
+           "paused ovn-northd until its package changes or the resource is restarted",
+           OVNHA_NORTHD_COST_PERCENT);
+    return true;
+}
+
+static bool is_lost(const struct resident *r, ovnha_msec now)
+{
+    return r->instance->northd.unanswered &&
+           ovnha_deadline_passed(r->instance->northd.said_at + COMPUTES_MS, now);
+}
+
+/* Why it is to be put right, or NULL. */
+static const char *find_fault(struct resident *r)
+{
+    uint64_t used_ms;
+    const ovnha_msec now = ovnha_now();
+    const bool has_answered =
+        !r->instance->northd.unanswered; /* it has had the time to */
+
+    if (r->instance->northd.pid <= 0) {
+        return "the process is not running";
+    }
+    ask(r);
+    if (!ovnha_cpu_clock_used(r->instance->northd.pid, &used_ms)) {
+        return NULL; /* if it has ended, the kernel tells us */
+    }
+    if (is_wrong(r, now)) {
+        return "its status does not match this node's role";
+    }
+    if (ovnha_northd_hangs(&r->instance->northd.pulse,
+                           has_answered || !r->instance->northd.unanswered, used_ms,
+                           now) ||
+        is_lost(r, now)) {
+        return "the process is hung";
+    }
+    return costs_too_much(r, used_ms, now) ? "the process uses too much CPU while paused"
+                                           : NULL;
+}
+
+/*
+ * What is done about it.
+ */
+
+/* The CIB is not asked at every look while nothing may be done. */
+static bool may_be_put_right(struct resident *r)
+{
+    if (!ovnha_deadline_passed(r->instance->northd.hands_off_until, ovnha_now())) {
+        return false;
+    }
+    if (!ovnha_resident_is_managed(r)) {
+        r->instance->northd.hands_off_until =
+            ovnha_deadline_after(ovnha_now(), HANDS_OFF_MS);
+        return false;
+    }
+    return ovnha_northd_try(&r->instance->northd.tries, ovnha_now());
+}
+
+static void look_afresh(struct resident *r, const struct ovnha_operation *operation)
+{
+    (void)operation;
+    forget(r, 0);
+}
+
+static void keep(struct resident *r, const char *fault)
+{
+    if (ovnha_resident_begin_own_job(r, RESIDENT_NORTHD, OVNHA_KEEP_NORTHD, KEEP_MS,
+                                     look_afresh)) {
+        qb_log(LOG_WARNING, OVNHA_LINE_NORTHD, (int)r->instance->northd.pid,
+               ovnha_northd_status_to_str(r->instance->northd.status), fault);
+    }
+}
+
+static void find(struct resident *r)
+{
+    const struct ovnha_daemon_paths paths = ovnha_context_northd(r->context);
+    struct ovnha_daemon daemon;
+
+    if (!ovnha_resident_has_ended(r, r->instance->northd.pid)) {
+        return;
+    }
+    if (ovnha_daemon_look(&paths, &daemon, NULL) != OVNHA_OK ||
+        (daemon.presence != OVNHA_PRESENCE_ABSENT && daemon.pid <= 0)) {
+        daemon.pid = r->instance->northd.pid;
+    } else if (daemon.restarting) {
+        daemon.pid = 0; /* up to 10 s later, which is too late */
+    }
+    if (daemon.pid != r->instance->northd.pid) {
+        forget(r, daemon.pid);
+    }
+    ovnha_resident_watch_northd(r, r->instance->northd.pid);
+}
+
+void ovnha_resident_keep_northd(struct resident *r)
+{
+    const char *fault;
+
+    if (r->instance->facts.settings.manage_northd) {
+        find(r);
+    }
+    if (is_only_shown(r)) {
+        ask(r);
+        forget_faults(r);
+        return;
+    }
+    if (!is_to_be_kept(r)) {
+        forget(r, r->instance->northd.pid);
+        return;
+    }
+    fault = find_fault(r);
+    if (fault && may_be_put_right(r)) {
+        keep(r, fault);
+    }
+}
+
+bool ovnha_resident_northd_computes(const struct resident *r)
+{
+    return r->instance->northd.pid > 0 && r->instance->northd.unanswered &&
+           may_be_right(r) && r->instance->northd.pulse.since != 0 &&
+           ovnha_now() - r->instance->northd.pulse.since < OVNHA_NORTHD_HANGS_MS &&
+           !is_lost(r, ovnha_now());
+}
+
+enum ovnha_northd_status ovnha_resident_northd_status(const struct resident *r)
+{
+    if (!r->instance->northd.pid) {
+        return OVNHA_NORTHD_ABSENT;
+    }
+    if (ovnha_resident_northd_computes(r)) {
+        return wanted(r);
+    }
+    return r->instance->northd.unanswered ? OVNHA_NORTHD_SILENT
+                                          : r->instance->northd.status;
+}
+
+void ovnha_resident_release_northd(struct resident *r)
+{
+    hang_up(r);
+}

@@ -1,0 +1,84 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_AGENT_RESIDENT_INSTANCE_PRIVATE_H
+#define OVNHA_AGENT_RESIDENT_INSTANCE_PRIVATE_H
+
+#include <ovnha/northd_watch.h>
+
+#include "agent/resident/instance.h"
+
+/* Only the files in this directory, and tests, include this header. */
+
+/* A process whose exit wakes the loop. */
+struct resident_pin {
+    pid_t pid; /* 0: none */
+    int pidfd;
+    pid_t missed; /* had already exited; 0: none */
+};
+
+struct resident_watch {
+    struct resident_pin pin[OVNHA_DB_MAX + 1]; /* the servers, then ovn-northd */
+    pid_t unmonitored[OVNHA_DB_MAX]; /* the server whose --monitor was terminated */
+    int netlink;                     /* -1: not open */
+};
+
+struct resident_northd {
+    struct ovnha_northd_tries tries;
+    pid_t pid;   /* 0: not running */
+    bool asking; /* a request is open on `fd` */
+    int fd;
+    struct ovnha_json_stream *answer; /* the partial reply, while `asking` */
+    bool unanswered;
+    ovnha_msec ask_at;
+    enum ovnha_northd_status status; /* from the last reply */
+    ovnha_msec said_at;              /* of that reply, or when the process was found */
+    ovnha_msec right_at;             /* when the status was last as expected */
+    ovnha_msec hands_off_until;      /* the resource was unmanaged at the last query */
+    struct ovnha_northd_pulse pulse;
+    struct ovnha_northd_cost cost;
+};
+
+struct resident_instance {
+    /* The last check. */
+    ovnha_msec looked_at;
+    struct ovnha_facts facts;
+    struct ovnha_stall stall[OVNHA_DB_MAX];
+    enum ovnha_stall_verdict stalled[OVNHA_DB_MAX]; /* as last logged */
+    bool marks_known;
+    struct ovnha_copy_marks marks[OVNHA_DB_MAX];
+    uint64_t marks_stamp[OVNHA_DB_MAX]; /* of each file before its marks were read */
+    ovnha_msec marks_due; /* when they are read even if no file has changed */
+    char barrier_seen[OVNHA_UUID_SIZE];
+    bool content_known;
+    bool populated;
+    char content[OVNHA_CONTENT_SIZE];
+
+    bool served;                            /* written only in instance.c */
+    struct resident_attachment *attachment; /* private to attachment.c */
+    struct ovnha_divergence *divergence;    /* private to divergence.c; may be NULL */
+
+    /* follow.c */
+    ovnha_msec loads_since;     /* this replica waits for its turn to load; or 0 */
+    ovnha_msec reconnected_for; /* when the last handled generation was first seen */
+    ovnha_msec lacking_since;   /* nothing arrives from a present active node; or 0 */
+
+    struct resident_watch watch;
+    struct resident_northd northd;
+};
+
+/* Returns NULL if out of memory.  Release with free(). */
+struct resident_attachment *ovnha_instance_attachment_create(void);
+/* All servers replicate from `source`. */
+void ovnha_instance_attachment_began(struct resident *r, const char *uuid,
+                                     const char *source);
+/* The token of the current attachment was read back from all databases. */
+void ovnha_instance_attachment_confirmed(struct resident *r);
+
+/* Takes `operations`.  The caller owns *results, which is NULL after a failure. */
+enum ovnha_result ovnha_resident_transact(struct resident *r, size_t i,
+                                          json_t *operations, json_t **results,
+                                          struct ovnha_err *err) OVNHA_MUST_USE;
+void ovnha_resident_watch_northd(struct resident *r, pid_t pid);
+/* Whether the process has exited or was never watched. */
+bool ovnha_resident_has_ended(const struct resident *r, pid_t pid);
+
+#endif

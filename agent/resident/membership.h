@@ -1,0 +1,93 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_AGENT_RESIDENT_MEMBERSHIP_H
+#define OVNHA_AGENT_RESIDENT_MEMBERSHIP_H
+
+#include "agent/cluster/nodes.h"
+#include "agent/cluster/placement.h"
+#include "agent/resident/resident.h"
+
+/* The cluster as Corosync and the CIB describe it: nodes, quorum and configuration,
+ * and this node's voter ID. */
+
+#define OVNHA_MACHINE_SIZE 64
+
+/* Returns NULL if out of memory. */
+struct resident_membership *ovnha_membership_create(void);
+void ovnha_membership_destroy(struct resident_membership *membership);
+void ovnha_membership_stop_placement(struct resident *r);
+
+/* State. */
+
+/* All configured nodes, online or not. */
+const struct ovnha_cluster_nodes *ovnha_membership_nodes(const struct resident *r);
+/* This node's ID in the voter set. */
+const char *ovnha_membership_voter_id(const struct resident *r);
+/* As Corosync reports it.  Decisions use ovnha_resident_quorum(). */
+enum ovnha_tristate ovnha_membership_quorate(const struct resident *r);
+bool ovnha_membership_lacks_corosync(const struct resident *r);
+/* The cluster configuration when it was last read. */
+bool ovnha_membership_is_unmanaged(const struct resident *r);
+const char *ovnha_membership_no_quorum_policy(const struct resident *r);
+const char *ovnha_membership_former_active(const struct resident *r);
+ovnha_msec ovnha_membership_policy_due(const struct resident *r);
+/* Where the configuration lets instances run. */
+const struct ovnha_placement *ovnha_membership_placement(const struct resident *r);
+bool ovnha_membership_is_banned_by_rule(const struct resident *r);
+
+/* Events. */
+
+/* The connection to Corosync is lost, and quorum is unknown from now on. */
+void ovnha_membership_corosync_lost(struct resident *r);
+
+/* Quorum and membership events, which wake the loop. */
+
+enum ovnha_result ovnha_resident_watch_quorum(struct resident *r,
+                                              struct ovnha_err *err) OVNHA_MUST_USE;
+void ovnha_resident_leave_quorum(struct resident *r);
+/* Whether the node is a Corosync member, with or without a daemon. */
+bool ovnha_resident_is_cluster_member(const struct resident *r, uint32_t nodeid);
+
+/* The list of nodes. */
+
+/* Reads it for the first time.  OVNHA_ERR_UNAVAILABLE without Corosync. */
+enum ovnha_result ovnha_resident_know_nodes(struct resident *r,
+                                            struct ovnha_err *err) OVNHA_MUST_USE;
+/* A node has reported its name. */
+void ovnha_resident_learn_name(struct resident *r, uint32_t nodeid, const char *name);
+/* Schedules a lookup because the list may have changed. */
+void ovnha_resident_look_up_nodes(struct resident *r);
+void ovnha_resident_forget_nodes(struct resident *r);
+
+/* The voter ID.  It survives a change of name or hardware; a cloned disk gets a new
+ * one. */
+
+/* Reads or creates the ID.  `machine` is from ovnha_machine(), and "" if unknown. */
+void ovnha_resident_load_id(struct resident *r, const char *machine);
+void ovnha_machine(char machine[OVNHA_MACHINE_SIZE]);
+/* If another node has the same ID, one of the two changes it, but never the active
+ * node. */
+void ovnha_resident_hear_id(struct resident *r, const char *node, const char *id,
+                            bool serves);
+/* For a generation, an attachment or a barrier. */
+void ovnha_resident_make_uuid(char text[OVNHA_UUID_SIZE]);
+/* This node's name in the record if it was renamed since, otherwise "". */
+const char *ovnha_resident_former_name(const struct resident *r);
+
+/* The cluster configuration, which is read in advance. */
+
+void ovnha_resident_read_policy(struct resident *r);
+/* Reads it if that is due. */
+void ovnha_resident_keep_policy(struct resident *r);
+/* Reads Pacemaker's saved file, for when the CIB is unavailable. */
+void ovnha_resident_read_saved_policy(struct resident *r);
+/* Queries the CIB, and falls back to the last known value. */
+bool ovnha_resident_is_managed(struct resident *r);
+/* Reads which node OVN's own agent promoted last.  Only a first start needs that. */
+void ovnha_resident_read_former_active(struct resident *r);
+
+/* Placement, for which a child runs Pacemaker's scheduler. */
+
+void ovnha_resident_keep_placement(struct resident *r);
+void ovnha_resident_placement_changed(struct resident *r);
+
+#endif

@@ -1,0 +1,133 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Which member of the record this node is. */
+#include "private.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/random.h>
+
+#include <qb/qblog.h>
+#include <uuid/uuid.h>
+
+#include "agent/record/record_file.h"
+#include "agent/resident/core.h"
+#include "agent/resident/instance.h"
+#include "agent/resident/sync.h"
+
+/* Where this disk was when it had its id: "MACHINE NAME". */
+#define PLACE_SIZE (OVNHA_MACHINE_SIZE + OVNHA_NODE_SIZE)
+
+static bool write_file(const char *path, const char *text)
+{
+    struct ovnha_err err;
+    const bool done = ovnha_durable_write(path, text, &err) == OVNHA_OK;
+
+    if (!done) {
+        qb_log(LOG_ERR, "%s", err.text);
+    }
+    return done;
+}
+
+/* One that cannot be kept is another one next time: the node joins anew then. */
+static bool make_id(struct resident *r)
+{
+    uint64_t number;
+
+    if (getrandom(&number, sizeof number, 0) != sizeof number) {
+        abort(); /* it does not fail for so little */
+    }
+    snprintf(r->membership->id, sizeof r->membership->id, "%016" PRIx64, number);
+    return write_file(r->context->paths.member, r->membership->id);
+}
+
+void ovnha_machine(char machine[OVNHA_MACHINE_SIZE])
+{
+    if (ovnha_text_file_read("/sys/class/dmi/id/product_uuid", machine,
+                             OVNHA_MACHINE_SIZE, NULL) != OVNHA_OK) {
+        machine[0] = '\0';
+    }
+    machine[strcspn(machine, " \n")] = '\0';
+}
+
+/* In another machine, under another name, while the node of the old name still belongs to
+ * the cluster. */
+static bool is_copy(const struct resident *r, const char *place, const char *machine)
+{
+    const size_t length = strcspn(place, " ");
+    const char *name = place[length] ? place + length + 1 : "";
+
+    return name[0] && strcmp(name, ovnha_instance_node(r)) != 0 &&
+           ovnha_nodes_find(&r->membership->configured, name) &&
+           (strlen(machine) != length || strncmp(place, machine, length) != 0);
+}
+
+void ovnha_resident_load_id(struct resident *r, const char *machine)
+{
+    char known[PLACE_SIZE] = "", place[PLACE_SIZE];
+    bool kept = ovnha_text_file_read(r->context->paths.member, r->membership->id,
+                                     sizeof r->membership->id, NULL) == OVNHA_OK &&
+                r->membership->id[0];
+
+    (void)!ovnha_text_file_read(r->context->paths.machine, known, sizeof known, NULL);
+    if (!kept) {
+        kept = make_id(r);
+    } else if (machine[0] && is_copy(r, known, machine)) {
+        qb_log(LOG_WARNING,
+               "this disk was cloned from %s: this node joins with a new voter ID",
+               strchr(known, ' ') + 1);
+        kept = make_id(r);
+    }
+    snprintf(place, sizeof place, "%s %s", machine, ovnha_instance_node(r));
+    if (kept && machine[0] && strcmp(place, known) != 0) {
+        (void)write_file(r->context->paths.machine, place);
+    }
+}
+
+void ovnha_resident_make_uuid(char text[OVNHA_UUID_SIZE])
+{
+    uuid_t uuid;
+
+    uuid_generate(uuid);
+    uuid_unparse_lower(uuid, text);
+}
+
+/* Both sides come to the same answer, so that one of them keeps it.  Where nobody serves
+ * that is the original, which the record knows: it may be the only one that has
+ * everything. */
+static bool is_to_yield(const struct resident *r, const char *node, bool serves)
+{
+    const struct ovnha_voter *original =
+        ovnha_voters_find_id(&ovnha_sync_full(r)->voters, r->membership->id);
+    const bool is_original =
+        original && strcmp(original->node, ovnha_instance_node(r)) == 0;
+    const bool is_copy_of = original && strcmp(original->node, node) == 0;
+
+    return !ovnha_resident_may_acknowledge(r) &&
+           (serves || is_copy_of ||
+            (!is_original && strcmp(ovnha_instance_node(r), node) > 0));
+}
+
+void ovnha_resident_hear_id(struct resident *r, const char *node, const char *id,
+                            bool serves)
+{
+    if (id[0] && strcmp(id, r->membership->id) == 0 && is_to_yield(r, node, serves)) {
+        qb_log(LOG_WARNING,
+               "%s has the same voter ID as this node, so one disk is a clone of the "
+               "other: this node joins with a new voter ID",
+               node);
+        (void)make_id(r);
+    }
+}
+
+const char *ovnha_resident_former_name(const struct resident *r)
+{
+    const struct ovnha_voter *voter =
+        ovnha_voters_find_id(&ovnha_sync_full(r)->voters, r->membership->id);
+
+    if (!voter) {
+        voter = ovnha_voters_find_id(&ovnha_sync_full(r)->before, r->membership->id);
+    }
+    return voter && strcmp(voter->node, ovnha_instance_node(r)) != 0 ? voter->node : "";
+}

@@ -1,0 +1,93 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The state of the membership module, and access to it. */
+#include "private.h"
+
+#include <stdlib.h>
+
+struct resident_membership *ovnha_membership_create(void)
+{
+    struct resident_membership *membership = calloc(1, sizeof *membership);
+
+    if (!membership) {
+        return NULL;
+    }
+    membership->nodes.child = OVNHA_CHILD_NONE;
+    membership->placement.child = OVNHA_CHILD_NONE;
+    return membership;
+}
+
+void ovnha_membership_destroy(struct resident_membership *membership)
+{
+    free(membership);
+}
+
+const struct ovnha_cluster_nodes *ovnha_membership_nodes(const struct resident *r)
+{
+    return &r->membership->configured;
+}
+
+const char *ovnha_membership_voter_id(const struct resident *r)
+{
+    return r->membership->id;
+}
+
+enum ovnha_tristate ovnha_membership_quorate(const struct resident *r)
+{
+    return r->membership->quorate;
+}
+
+bool ovnha_membership_lacks_corosync(const struct resident *r)
+{
+    return r->membership->without_corosync;
+}
+
+bool ovnha_membership_is_unmanaged(const struct resident *r)
+{
+    return r->membership->policy.unmanaged;
+}
+
+const char *ovnha_membership_no_quorum_policy(const struct resident *r)
+{
+    return r->membership->policy.no_quorum;
+}
+
+const char *ovnha_membership_former_active(const struct resident *r)
+{
+    return r->membership->policy.former_active;
+}
+
+ovnha_msec ovnha_membership_policy_due(const struct resident *r)
+{
+    return r->membership->policy.due;
+}
+
+const struct ovnha_placement *ovnha_membership_placement(const struct resident *r)
+{
+    return &r->membership->placement.possible;
+}
+
+bool ovnha_membership_is_banned_by_rule(const struct resident *r)
+{
+    return r->membership->placement.barred;
+}
+
+bool ovnha_resident_is_cluster_member(const struct resident *r, uint32_t nodeid)
+{
+    for (size_t i = 0; i < r->membership->n_members; i++) {
+        if (r->membership->member[i] == nodeid) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void ovnha_membership_corosync_lost(struct resident *r)
+{
+    r->membership->without_corosync = true;
+    r->membership->quorate = OVNHA_UNKNOWN;
+}
+
+void ovnha_membership_stop_placement(struct resident *r)
+{
+    ovnha_child_release(&r->membership->placement.child);
+}

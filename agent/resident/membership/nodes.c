@@ -1,0 +1,161 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Keeps the list of nodes up to date. */
+#include "private.h"
+
+#include <fcntl.h>
+#include <poll.h>
+#include <stdio.h>
+#include <unistd.h>
+
+#include <qb/qblog.h>
+
+#include <ovnha/text.h>
+
+#include "agent/resident/core.h"
+
+/* Nobody has done it yet, and nothing here works without: longer than a quorum device may
+ * take to vote. */
+#define FIRST_LOOK_UP_MS 60000
+
+/* Lists and addresses of hosts hardly ever change; what is missing comes soon or never.
+ */
+#define LOOK_UP_EVERY_MS  300000
+#define LOOK_UP_AGAIN_MS  30000
+#define LOOK_UP_MOMENT_MS 100
+
+/* A resolver that asks several silent servers, several times, gives up by then. */
+#define PATIENCE "120000"
+
+static bool has_all_addresses(const struct ovnha_cluster_node *node)
+{
+    for (size_t i = 0; i < node->n_links; i++) {
+        if (!node->link[i].addr[0]) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static bool is_complete(const struct ovnha_cluster_nodes *nodes)
+{
+    for (size_t i = 0; i < nodes->n; i++) {
+        if (!nodes->node[i].name[0] || !has_all_addresses(&nodes->node[i])) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* A node that nobody can name yet is waited for all the same: by its number then. */
+static void take_nodes(struct resident *r, const struct ovnha_cluster_nodes *nodes)
+{
+    struct ovnha_cluster_nodes fresh = *nodes;
+
+    ovnha_nodes_complete(&fresh, &r->membership->configured);
+    for (size_t i = 0; i < fresh.n; i++) {
+        if (!fresh.node[i].name[0]) {
+            snprintf(fresh.node[i].name, OVNHA_NODE_SIZE, "nodeid-%u", fresh.node[i].id);
+        }
+    }
+    r->membership->configured = fresh;
+}
+
+/* What could not be read is as it was. */
+static void read_again(struct resident *r)
+{
+    struct ovnha_cluster_nodes nodes;
+    struct ovnha_err err;
+    const bool known = ovnha_nodes_read(r->context, &nodes, &err) == OVNHA_OK;
+
+    if (known) {
+        take_nodes(r, &nodes);
+    } else {
+        qb_log(LOG_WARNING, "%s", err.text);
+    }
+    ovnha_loop_timer_set(r->membership->nodes.timer, known && is_complete(&nodes)
+                                                         ? LOOK_UP_EVERY_MS
+                                                         : LOOK_UP_AGAIN_MS);
+}
+
+static int32_t looked_up(int32_t fd, int32_t events, void *aux)
+{
+    struct resident *r = aux;
+
+    (void)events;
+    qb_loop_poll_del(r->loop, fd);
+    ovnha_child_end(&r->membership->nodes.child);
+    read_again(r);
+    ovnha_resident_wake(r);
+    return 0;
+}
+
+/* Our end of the pair can be read when the program has ended. */
+static void become_look_up(int fd, void *aux)
+{
+    const char *program = aux;
+
+    fcntl(fd, F_SETFD, 0);
+    execl(program, program, "look-up-nodes-again", PATIENCE, (char *)NULL);
+}
+
+static void look_up(void *aux)
+{
+    struct resident *r = aux;
+    struct ovnha_err err = {"cannot add the child process to the event loop"};
+
+    if (r->membership->nodes.child.fd >= 0) {
+        return;
+    }
+    if (ovnha_child_start(&r->membership->nodes.child, "ovnha-nodes", become_look_up,
+                          (void *)r->context->invocation->helper, &err) != OVNHA_OK ||
+        qb_loop_poll_add(r->loop, QB_LOOP_LOW, r->membership->nodes.child.fd, POLLIN, r,
+                         looked_up) != 0) {
+        qb_log(LOG_WARNING, "cannot look up the cluster's nodes, retrying in %d s: %s",
+               LOOK_UP_AGAIN_MS / 1000, err.text);
+        ovnha_child_release(&r->membership->nodes.child);
+        ovnha_loop_timer_set(r->membership->nodes.timer, LOOK_UP_AGAIN_MS);
+    }
+}
+
+enum ovnha_result ovnha_resident_know_nodes(struct resident *r, struct ovnha_err *err)
+{
+    struct ovnha_cluster_nodes nodes;
+    enum ovnha_result result = ovnha_nodes_read(r->context, &nodes, err);
+
+    if (result != OVNHA_OK) {
+        result = ovnha_nodes_run_lookup(r->context, FIRST_LOOK_UP_MS, err);
+        result = result == OVNHA_OK ? ovnha_nodes_read(r->context, &nodes, err) : result;
+    }
+    if (result != OVNHA_OK) {
+        return result;
+    }
+    take_nodes(r, &nodes);
+    result = ovnha_loop_timer_open(r->loop, look_up, r, &r->membership->nodes.timer, err);
+    if (result == OVNHA_OK) {
+        ovnha_resident_look_up_nodes(r);
+    }
+    return result;
+}
+
+void ovnha_resident_learn_name(struct resident *r, uint32_t nodeid, const char *name)
+{
+    for (size_t i = 0; i < r->membership->configured.n; i++) {
+        if (r->membership->configured.node[i].id == nodeid) {
+            ovnha_text_copy(r->membership->configured.node[i].name, OVNHA_NODE_SIZE,
+                            name);
+            return;
+        }
+    }
+    ovnha_resident_look_up_nodes(r);
+}
+
+void ovnha_resident_look_up_nodes(struct resident *r)
+{
+    ovnha_loop_timer_set(r->membership->nodes.timer, LOOK_UP_MOMENT_MS);
+}
+
+void ovnha_resident_forget_nodes(struct resident *r)
+{
+    ovnha_child_release(&r->membership->nodes.child);
+    ovnha_loop_timer_close(r->membership->nodes.timer);
+}

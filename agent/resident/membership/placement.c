@@ -1,0 +1,153 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Asks where copies may run, when the configuration has changed. */
+#include "private.h"
+
+#include <stdio.h>
+#include <sys/socket.h>
+#include <unistd.h>
+
+#include <qb/qblog.h>
+
+#include <ovnha/eligibility.h>
+
+#include "agent/resident/core.h"
+#include "agent/resident/instance.h"
+#include "agent/resident/pacemaker.h"
+#include "agent/resident/peers.h"
+#include "agent/resident/sync.h"
+
+/* Mostly the others have come, or one of them was promoted, by then. */
+#define FIRST_MS 3000
+#define EVERY_MS 5000
+/* Of the child, if Pacemaker does not answer. */
+#define LIMIT_S 10
+
+/*
+ * The child.
+ */
+
+struct answer {
+    enum ovnha_result result;
+    struct ovnha_placement placement;
+    struct ovnha_err err;
+};
+
+/* It has a connection of its own to the CIB: the helper's is in use. */
+static void ask_what_is_possible(const struct resident *r, struct answer *answer)
+{
+    const char *resource = ovnha_instance_settings(r)->resource;
+    struct ovnha_cib *cib = ovnha_cib_new(resource);
+    char file[OVNHA_PATH_SIZE + 16];
+
+    snprintf(file, sizeof file, "%s/configuration", r->context->paths.state_dir);
+    answer->result = cib ? ovnha_cib_save_configuration(cib, file, &answer->err)
+                         : ovnha_fail(&answer->err, OVNHA_ERR_SYSTEM, "out of memory");
+    if (answer->result == OVNHA_OK) {
+        answer->result =
+            ovnha_placement_ask(resource, file, &answer->placement, &answer->err);
+    }
+    unlink(file);
+    ovnha_cib_free(cib);
+}
+
+static void ask(int fd, void *aux)
+{
+    const struct resident *r = aux;
+    struct answer answer = {.result = OVNHA_OK};
+
+    alarm(LIMIT_S);
+    if (r->membership->placement.asks_whether_barred) {
+        answer.result = ovnha_placement_ask(ovnha_instance_settings(r)->resource, NULL,
+                                            &answer.placement, &answer.err);
+    } else {
+        ask_what_is_possible(r, &answer);
+    }
+    (void)!write(fd, &answer, sizeof answer);
+}
+
+/*
+ * The helper.
+ */
+
+static void start_asking(struct resident *r, bool whether_barred)
+{
+    struct ovnha_err err;
+
+    r->membership->placement.asks_whether_barred = whether_barred;
+    if (ovnha_child_start(&r->membership->placement.child, "ovnha-placement", ask, r,
+                          &err) != OVNHA_OK) {
+        qb_log(LOG_WARNING, "%s", err.text);
+    }
+}
+
+/* Pacemaker calls a copy barred, too, whose own score says so. */
+static void take(struct resident *r, const struct answer *answer)
+{
+    if (answer->result != OVNHA_OK) {
+        qb_log(LOG_WARNING, "cannot determine on which nodes the resource can run: %s",
+               answer->err.text);
+    } else if (!r->membership->placement.asks_whether_barred) {
+        r->membership->placement.possible = answer->placement;
+    }
+    if (r->membership->placement.asks_whether_barred) {
+        r->membership->placement.barred =
+            answer->result == OVNHA_OK && ovnha_pacemaker_score_known(r) &&
+            ovnha_pacemaker_score(r) > OVNHA_SCORE_NEVER &&
+            ovnha_placement_barred(&answer->placement, ovnha_instance_node(r));
+    }
+}
+
+/* False while the child is at it. */
+static bool take_answer(struct resident *r)
+{
+    struct answer answer;
+
+    if (r->membership->placement.child.fd < 0) {
+        return true;
+    }
+    if (ovnha_child_runs(&r->membership->placement.child)) {
+        return false;
+    }
+    if (recv(r->membership->placement.child.fd, &answer, sizeof answer, MSG_DONTWAIT) !=
+        (ssize_t)sizeof answer) {
+        answer.result =
+            ovnha_fail(&answer.err, OVNHA_ERR_TIMEOUT, "Pacemaker did not respond");
+    }
+    ovnha_child_release(&r->membership->placement.child);
+    take(r, &answer);
+    return true;
+}
+
+/* Before there is a record, and while it does not name its members. */
+static bool awaits_configured(const struct resident *r)
+{
+    for (size_t i = 0;
+         i < r->membership->configured.n && ovnha_sync_full(r)->voters.n == 0; i++) {
+        if (!ovnha_resident_is_there(r, r->membership->configured.node[i].name)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void ovnha_resident_placement_changed(struct resident *r)
+{
+    r->membership->placement.due = ovnha_deadline_after(ovnha_now(), FIRST_MS);
+}
+
+void ovnha_resident_keep_placement(struct resident *r)
+{
+    const ovnha_msec now = ovnha_now();
+    const bool awaits = awaits_configured(r);
+    const bool is_needed =
+        awaits || (!ovnha_resident_serving_peer(r) && !ovnha_resident_may_acknowledge(r));
+
+    /* In a move nobody serves for a moment, and the scheduler would slow that down. */
+    if (!r->membership->placement.due || !is_needed) {
+        ovnha_resident_placement_changed(r);
+    }
+    if (take_answer(r) && ovnha_deadline_passed(r->membership->placement.due, now)) {
+        r->membership->placement.due = ovnha_deadline_after(now, EVERY_MS);
+        start_asking(r, !awaits);
+    }
+}

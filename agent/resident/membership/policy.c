@@ -1,0 +1,93 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What the cluster's configuration says, read ahead. */
+#include "private.h"
+
+#include <qb/qblog.h>
+
+#include <ovnha/text.h>
+
+#include "agent/cluster/saved_cib.h"
+#include "agent/resident/core.h"
+#include "agent/resident/instance.h"
+#include "agent/resident/sync.h"
+
+/* How late the active learns that it is not managed any more. */
+#define POLICY_MS 5000
+
+/* Maintenance mode is typically set just before the cluster is stopped.  The file lacks
+ * transient attributes, so it cannot show that maintenance has ended. */
+void ovnha_resident_read_saved_policy(struct resident *r)
+{
+    const uint64_t version = ovnha_saved_cib_version();
+
+    if (version != r->membership->policy.saved_version &&
+        r->membership->policy.saved_version) {
+        r->membership->policy.saved_version = version;
+        r->membership->policy.unmanaged =
+            r->membership->policy.unmanaged ||
+            ovnha_saved_cib_is_unmanaged(ovnha_instance_settings(r)->resource,
+                                         ovnha_instance_node(r));
+    }
+}
+
+bool ovnha_resident_is_managed(struct resident *r)
+{
+    bool managed = !r->membership->policy.unmanaged;
+    struct ovnha_err err;
+
+    if (ovnha_cib_is_managed(r->cib, ovnha_instance_node(r), &managed, &err) !=
+        OVNHA_OK) {
+        qb_log(LOG_WARNING, "%s", err.text);
+        ovnha_resident_read_saved_policy(r);
+        managed = !r->membership->policy.unmanaged;
+    }
+    return managed;
+}
+
+/* Read ahead: the loss of quorum is no time to find the CIB slow. */
+void ovnha_resident_read_policy(struct resident *r)
+{
+    struct ovnha_err err;
+    char policy[sizeof r->membership->policy.no_quorum];
+    const uint64_t version = ovnha_saved_cib_version(); /* before the queries */
+
+    r->membership->policy.unmanaged = !ovnha_resident_is_managed(r);
+    if (ovnha_cib_property(r->cib, "no-quorum-policy", policy, sizeof policy, &err) ==
+        OVNHA_OK) {
+        ovnha_text_copy(r->membership->policy.no_quorum,
+                        sizeof r->membership->policy.no_quorum, policy);
+        r->membership->policy.saved_version = version;
+    } else {
+        qb_log(LOG_WARNING, "%s", err.text);
+    }
+    r->membership->policy.due = ovnha_deadline_after(ovnha_now(), POLICY_MS);
+}
+
+/* Only the active turns read-only by it. */
+void ovnha_resident_keep_policy(struct resident *r)
+{
+    if (r->membership->quorate != OVNHA_YES ||
+        (ovnha_resident_is_serving(r) &&
+         ovnha_deadline_passed(r->membership->policy.due, ovnha_now()))) {
+        ovnha_resident_read_policy(r);
+    }
+}
+
+/* The agent that comes with OVN notes whom it promoted last, with Northbound and
+ * Southbound; only a first start asks. */
+void ovnha_resident_read_former_active(struct resident *r)
+{
+    struct ovnha_err err;
+
+    if (ovnha_record_exists(ovnha_sync_record(r)) ||
+        !(ovnha_settings_have(ovnha_instance_settings(r), "nb") ||
+          ovnha_settings_have(ovnha_instance_settings(r), "sb"))) {
+        return;
+    }
+    if (ovnha_cib_property(r->cib, "OVN_REPL_INFO", r->membership->policy.former_active,
+                           sizeof r->membership->policy.former_active,
+                           &err) != OVNHA_OK) {
+        r->membership->policy.former_active[0] = '\0';
+        qb_log(LOG_WARNING, "%s", err.text);
+    }
+}

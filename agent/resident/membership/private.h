@@ -1,0 +1,48 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_AGENT_RESIDENT_MEMBERSHIP_PRIVATE_H
+#define OVNHA_AGENT_RESIDENT_MEMBERSHIP_PRIVATE_H
+
+#include <corosync/quorum.h>
+
+#include "agent/base/child.h"
+#include "agent/base/loop_timer.h"
+#include "agent/resident/membership.h"
+
+/* Only the files in this directory, and tests, include this header. */
+
+struct resident_nodes {
+    struct ovnha_loop_timer *timer;
+    struct ovnha_child child; /* runs the lookup (node_lookup.h) */
+};
+
+struct resident_placement {
+    struct ovnha_placement possible; /* by the configuration alone */
+    bool barred;                     /* a rule prevents this node's promotion */
+    struct ovnha_child child;
+    bool asks_whether_barred; /* the child determines `barred`, not `possible` */
+    ovnha_msec due;
+};
+
+struct resident_policy {
+    bool unmanaged;
+    ovnha_msec due;         /* of the next read */
+    uint64_t saved_version; /* of the CIB file at the last read; 0: unknown */
+    char no_quorum[32];     /* no-quorum-policy; "" means the default, stop */
+    char former_active[OVNHA_NODE_SIZE]; /* according to OVN's own agent */
+};
+
+struct resident_membership {
+    quorum_handle_t quorum;
+    struct ovnha_ring *ring;
+    enum ovnha_tristate quorate;
+    bool without_corosync;
+    size_t n_members; /* of the Corosync membership */
+    uint32_t member[OVNHA_NODES_MAX];
+    char id[OVNHA_UUID_SIZE];
+    struct ovnha_cluster_nodes configured;
+    struct resident_nodes nodes; /* updates `configured` */
+    struct resident_placement placement;
+    struct resident_policy policy;
+};
+
+#endif

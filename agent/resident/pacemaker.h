@@ -1,0 +1,90 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_AGENT_RESIDENT_PACEMAKER_H
+#define OVNHA_AGENT_RESIDENT_PACEMAKER_H
+
+#include <ovnha/candidacy.h>
+
+#include "agent/cluster/publisher.h"
+#include "agent/host/operation.h"
+#include "agent/resident/resident.h"
+
+/* The interface to Pacemaker: its operations, the jobs that execute them, the
+ * promotion score and node attributes. */
+
+enum resident_job_kind {
+    RESIDENT_IDLE,
+    RESIDENT_OPERATION, /* requested by the resource agent */
+    RESIDENT_RESTART,   /* restart in place */
+    RESIDENT_NORTHD,    /* recovery of ovn-northd */
+    RESIDENT_FOLLOW,    /* connecting to the active node, or over another link */
+};
+
+/* Called when a job has ended and the next one may start. */
+typedef void resident_job_over(struct resident *r,
+                               const struct ovnha_operation *operation);
+
+/* Returns NULL if out of memory. */
+struct resident_pacemaker *ovnha_pacemaker_create(void);
+void ovnha_pacemaker_destroy(struct resident_pacemaker *pacemaker);
+void ovnha_pacemaker_stop_attributes(struct resident *r);
+
+/* State. */
+
+/* The current job.  The operation is meaningful unless the job is RESIDENT_IDLE. */
+enum resident_job_kind ovnha_pacemaker_job(const struct resident *r);
+const struct ovnha_operation *ovnha_pacemaker_operation(const struct resident *r);
+/* The number of operations that are running or queued. */
+size_t ovnha_pacemaker_n_calls(const struct resident *r);
+/* Whether the agent is stopping the resource, so that no job may start. */
+bool ovnha_pacemaker_is_stopping(const struct resident *r);
+/* The score that was published last, if it is known to be still in place. */
+bool ovnha_pacemaker_score_known(const struct resident *r);
+int ovnha_pacemaker_score(const struct resident *r);
+const struct ovnha_publisher *ovnha_pacemaker_publisher(const struct resident *r);
+/* The generation for which the score was last computed, and when it was first seen. */
+const char *ovnha_pacemaker_generation(const struct resident *r);
+ovnha_msec ovnha_pacemaker_generation_seen_at(const struct resident *r);
+/* The nodes that the last verdict waits for. */
+size_t ovnha_pacemaker_n_awaited(const struct resident *r);
+const char *ovnha_pacemaker_awaited(const struct resident *r, size_t i);
+
+/* Pacemaker operations, which are queued and become jobs one at a time. */
+
+/* `text` is {"action", "deadline", "environment"}; the reply is {"code", "reason"}. */
+void ovnha_resident_take_call(struct resident *r, struct ovnha_request *request,
+                              const char *text);
+/* Before a stop: aborts the job and fails all queued operations. */
+void ovnha_resident_let_go(struct resident *r, struct ovnha_request *request);
+/* Call on every turn, after crashed servers have been handled. */
+void ovnha_resident_keep_calls(struct resident *r);
+
+/* Jobs.  Workers execute the steps that may block, and the daemon those that change
+ * the record. */
+
+enum ovnha_result ovnha_resident_share_job_memory(struct resident *r,
+                                                  struct ovnha_err *err) OVNHA_MUST_USE;
+/* Whether the daemon may start a job of its own. */
+bool ovnha_resident_may_begin(struct resident *r);
+/* Returns false if another job is running or a queued operation has priority. */
+bool ovnha_resident_begin_own_job(struct resident *r, enum resident_job_kind kind,
+                                  enum ovnha_action action, int ms,
+                                  resident_job_over *over);
+/* Fails the job.  Its plan's steps for a failure still run. */
+void ovnha_resident_cancel_job(struct resident *r);
+/* Ends the job at once.  The caller is responsible for the state of the servers. */
+void ovnha_resident_abort_job(struct resident *r);
+void ovnha_resident_release_job(struct resident *r);
+
+/* The promotion score and the informational node attributes.  Children write both. */
+
+/* Publishes the score again later, because it can be lost when partitions merge. */
+void ovnha_resident_repeat_score(struct resident *r);
+void ovnha_resident_publish_if_changed(struct resident *r);
+void ovnha_resident_note_awaited(struct resident *r,
+                                 const struct ovnha_candidacy_verdict *verdict);
+void ovnha_resident_write_attributes(struct resident *r);
+/* Forgets what was published, so that everything is written again. */
+void ovnha_resident_publish_anew(struct resident *r);
+void ovnha_resident_watch_certificate(struct resident *r);
+
+#endif

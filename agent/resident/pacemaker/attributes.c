@@ -1,0 +1,271 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Node attributes for people: what crm_mon and alerts show of the record,
+ * ovnha-RESOURCE-*.
+ *
+ * Each is written by a child, one at a time, and only when it has stood for a while in
+ * which nothing else moved (announcement.h); nothing is decided by it. */
+
+#include "private.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <time.h>
+#include <unistd.h>
+
+#include <qb/qblog.h>
+
+#include <ovnha/text.h>
+
+#include "agent/cluster/publish.h"
+#include "agent/host/set_aside.h"
+#include "agent/host/tls_check.h"
+#include "agent/resident/core.h"
+#include "agent/resident/instance.h"
+#include "agent/resident/peers.h"
+#include "agent/resident/sync.h"
+
+#define WRITE_MS 5000
+/* How often the directory of what is set aside is read. */
+#define COUNT_EVERY_MS 10000
+
+#define NOBODY "none"
+
+/* Whoever puts a new one there need not restart anything. */
+#define ASK_EVERY_MS 3600000
+
+/* For openssl, which reads some files. */
+#define ASK_MS 10000
+
+/*
+ * The values.
+ */
+
+static void add_name(char text[OVNHA_ANNOUNCEMENT_SIZE], const char *name)
+{
+    const size_t length = strlen(text);
+
+    snprintf(text + length, OVNHA_ANNOUNCEMENT_SIZE - length, "%s%s", length ? " " : "",
+             name);
+}
+
+/* The active's to say; a former active's would be out of date. */
+static void list_in_sync(struct resident *r, char text[OVNHA_ANNOUNCEMENT_SIZE])
+{
+    const struct ovnha_members *members = &ovnha_sync_record(r)->in_sync;
+
+    for (size_t i = 0; i < members->n && ovnha_resident_is_serving(r); i++) {
+        if (!ovnha_entry_lags(&members->member[i])) {
+            add_name(text, members->member[i].node);
+        }
+    }
+}
+
+/* Who waits while another copy serves waits for nobody's return. */
+static void list_awaited(struct resident *r, char text[OVNHA_ANNOUNCEMENT_SIZE])
+{
+    const bool nobody_serves =
+        !ovnha_resident_serving_peer(r) && !ovnha_resident_is_serving(r);
+
+    for (size_t i = 0; i < r->pacemaker->attributes.n_awaited && nobody_serves; i++) {
+        add_name(text, r->pacemaker->attributes.awaited[i]);
+    }
+}
+
+static void count_set_aside(struct resident *r, char text[OVNHA_ANNOUNCEMENT_SIZE])
+{
+    if (ovnha_deadline_passed(r->pacemaker->attributes.count_at, ovnha_now())) {
+        r->pacemaker->attributes.set_aside = ovnha_set_aside_waiting(r->context);
+        r->pacemaker->attributes.count_at =
+            ovnha_deadline_after(ovnha_now(), COUNT_EVERY_MS);
+    }
+    snprintf(text, OVNHA_ANNOUNCEMENT_SIZE, "%zu", r->pacemaker->attributes.set_aside);
+}
+
+static void say_when_certificate_ends(struct resident *r,
+                                      char text[OVNHA_ANNOUNCEMENT_SIZE])
+{
+    ovnha_text_copy(text, OVNHA_ANNOUNCEMENT_SIZE, r->pacemaker->certificate.ends);
+}
+
+static const struct {
+    const char *name;
+    void (*form)(struct resident *r, char text[OVNHA_ANNOUNCEMENT_SIZE]);
+} attributes[RESIDENT_N_ATTRIBUTES] = {
+    [RESIDENT_IN_SYNC] = {"in-sync", list_in_sync},
+    [RESIDENT_AWAITS] = {"awaits", list_awaited},
+    [RESIDENT_SET_ASIDE] = {"set-aside", count_set_aside},
+    [RESIDENT_CERTIFICATE] = {"certificate-ends", say_when_certificate_ends},
+};
+
+/*
+ * Writing them.
+ */
+
+struct order {
+    const struct ovnha_context *context;
+    const char *name;
+    const char *value;
+};
+
+static void write_attribute(int fd, void *aux)
+{
+    const struct order *order = aux;
+    struct ovnha_err err;
+    const enum ovnha_result result =
+        ovnha_publish_attribute(order->context, order->name, order->value,
+                                ovnha_deadline_after(ovnha_now(), WRITE_MS), &err);
+
+    (void)!write(fd, &result, sizeof result);
+}
+
+static void start_writing(struct resident *r, enum resident_attribute which)
+{
+    struct order order = {r->context, attributes[which].name,
+                          r->pacemaker->attributes.value[which].wanted};
+    struct ovnha_err err;
+
+    ovnha_announcement_begin(&r->pacemaker->attributes.value[which]);
+    if (ovnha_child_start(&r->pacemaker->attributes.child, "ovnha-attribute",
+                          write_attribute, &order, &err) != OVNHA_OK) {
+        ovnha_announcement_end(&r->pacemaker->attributes.value[which], false,
+                               ovnha_now());
+        qb_log(LOG_WARNING, "%s", err.text);
+        return;
+    }
+    r->pacemaker->attributes.writing = which;
+}
+
+/* False while one is being written. */
+static bool take_written(struct resident *r)
+{
+    enum ovnha_result result = OVNHA_ERR_LOST;
+
+    if (r->pacemaker->attributes.child.fd < 0) {
+        return true;
+    }
+    if (ovnha_child_runs(&r->pacemaker->attributes.child)) {
+        return false;
+    }
+    (void)!recv(r->pacemaker->attributes.child.fd, &result, sizeof result, MSG_DONTWAIT);
+    ovnha_child_release(&r->pacemaker->attributes.child);
+    ovnha_announcement_end(
+        &r->pacemaker->attributes.value[r->pacemaker->attributes.writing],
+        result == OVNHA_OK, ovnha_now());
+    return true;
+}
+
+/* No role, record or score is being changed, here or anywhere. */
+static bool is_calm(const struct resident *r)
+{
+    return ovnha_resident_may(r, RESIDENT_WRITE_ATTRIBUTES) &&
+           !ovnha_sync_record(r)->attempt_node[0] &&
+           strcmp(r->pacemaker->score.generation,
+                  ovnha_sync_record(r)->generation.uuid) == 0 &&
+           ovnha_deadline_passed(r->pacemaker->score.moved_at +
+                                     OVNHA_ANNOUNCEMENT_STEADY_MS,
+                                 ovnha_now()) &&
+           !ovnha_publisher_runs(&r->pacemaker->score.publisher);
+}
+
+void ovnha_resident_write_attributes(struct resident *r)
+{
+    char value[OVNHA_ANNOUNCEMENT_SIZE];
+    bool free_to_write = take_written(r);
+
+    for (int i = 0; i < RESIDENT_N_ATTRIBUTES; i++) {
+        if (i == RESIDENT_CERTIFICATE && !r->pacemaker->certificate.known) {
+            continue; /* no database here uses one */
+        }
+        value[0] = '\0';
+        attributes[i].form(r, value);
+        if (!value[0]) {
+            ovnha_text_copy(value, sizeof value, NOBODY);
+        }
+        if (ovnha_announcement_is_due(&r->pacemaker->attributes.value[i], value,
+                                      is_calm(r) && free_to_write, ovnha_now())) {
+            start_writing(r, (enum resident_attribute)i);
+            free_to_write = false;
+        }
+    }
+}
+
+void ovnha_resident_note_awaited(struct resident *r,
+                                 const struct ovnha_candidacy_verdict *verdict)
+{
+    r->pacemaker->attributes.n_awaited =
+        verdict->candidacy == OVNHA_MUST_WAIT ? verdict->n_awaited : 0;
+    memcpy(r->pacemaker->attributes.awaited, verdict->awaited,
+           sizeof r->pacemaker->attributes.awaited);
+}
+
+void ovnha_resident_publish_anew(struct resident *r)
+{
+    r->pacemaker->score.known = false;
+    for (int i = 0; i < RESIDENT_N_ATTRIBUTES; i++) {
+        r->pacemaker->attributes.value[i].known = false;
+    }
+}
+
+/*
+ * When a certificate here ends.
+ */
+
+static bool uses_tls(const struct resident *r)
+{
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        if (ovnha_instance_settings(r)->db[i].protocol == OVNHA_SSL) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void ask(int fd, void *aux)
+{
+    const struct resident *r = aux;
+    const struct ovnha_tls_end end = ovnha_tls_first_end(
+        &r->context->params, ovnha_deadline_after(ovnha_now(), ASK_MS));
+
+    if (end.file) {
+        (void)!write(fd, &end, sizeof end);
+    }
+}
+
+static void take_answer(struct resident *r)
+{
+    struct ovnha_tls_end end; /* its `file` was the child's */
+    const time_t now = time(NULL);
+
+    r->pacemaker->certificate.known = recv(r->pacemaker->certificate.child.fd, &end,
+                                           sizeof end, MSG_DONTWAIT) == sizeof end;
+    r->pacemaker->certificate.ends[0] = '\0';
+    if (r->pacemaker->certificate.known &&
+        ovnha_tls_ends_soon(end.from, end.until, now)) {
+        const time_t until = (time_t)end.until;
+        struct tm utc;
+
+        strftime(r->pacemaker->certificate.ends, sizeof r->pacemaker->certificate.ends,
+                 "%Y-%m-%d %H:%M:%SZ", gmtime_r(&until, &utc));
+    }
+}
+
+void ovnha_resident_watch_certificate(struct resident *r)
+{
+    struct resident_certificate *certificate = &r->pacemaker->certificate;
+    struct ovnha_err err;
+
+    if (certificate->child.fd >= 0 && !ovnha_child_runs(&certificate->child)) {
+        take_answer(r);
+        ovnha_child_release(&certificate->child);
+    }
+    if (certificate->child.fd >= 0 || !uses_tls(r) ||
+        !ovnha_deadline_passed(certificate->due, ovnha_now())) {
+        return;
+    }
+    certificate->due = ovnha_deadline_after(ovnha_now(), ASK_EVERY_MS);
+    if (ovnha_child_start(&certificate->child, "ovnha-certificate", ask, r, &err) !=
+        OVNHA_OK) {
+        qb_log(LOG_WARNING, "%s", err.text);
+    }
+}

@@ -1,0 +1,360 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Has what Pacemaker calls for done, one operation after the other. */
+#include "private.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include <ovnha/decide.h>
+#include <ovnha/text.h>
+
+#include "agent/resident/core.h"
+#include "agent/resident/instance.h"
+#include "agent/resident/peers.h"
+#include "agent/resident/roles.h"
+#include "agent/resident/sync.h"
+
+/* Of its time, for which an operation waits for what is under way.  A monitor only looks:
+ * it needs but a moment for that. */
+#define CHANGE_PERCENT  50
+#define MONITOR_PERCENT 80
+
+/* For our rows in an active copy, which a look leaves out. */
+#define ROWS_MS 500
+
+/* A look that is older is none: this loop has stood still. */
+#define FRESH_MS 2000
+
+/* A helper that has just begun has heard all others by then. */
+#define HEARD_MS 500
+
+/*
+ * Answers.
+ */
+
+static void reply(struct ovnha_request *request, enum ovnha_ocf code, const char *reason)
+{
+    json_t *json = json_pack("{s:i,s:s}", "code", (int)code, "reason", reason);
+    char *text = json_dumps(json, JSON_COMPACT);
+
+    ovnha_request_reply(request, text);
+    free(text);
+    json_decref(json);
+}
+
+static void free_call(struct resident_call *call)
+{
+    json_decref(call->environment);
+    free(call);
+}
+
+static struct ovnha_request *take_request(struct resident *r, size_t i)
+{
+    struct resident_calls *calls = &r->pacemaker->calls;
+    struct ovnha_request *request = calls->call[i]->request;
+
+    free_call(calls->call[i]);
+    calls->n--;
+    for (; i < calls->n; i++) {
+        calls->call[i] = calls->call[i + 1];
+    }
+    return request;
+}
+
+/*
+ * What the OCF program was called with.
+ */
+
+static const char *variable(const char *name, void *aux)
+{
+    return json_string_value(json_object_get(aux, name));
+}
+
+static void read_invocation(char *action, json_t *environment,
+                            struct ovnha_invocation *invocation)
+{
+    char *argv[] = {NULL, action, NULL};
+
+    ovnha_invocation_read(2, argv, variable, environment, invocation);
+}
+
+/*
+ * Monitors that the last look answers.
+ */
+
+static bool is_fresh(const struct resident *r)
+{
+    return !ovnha_core_is_woken(r) && r->pacemaker->calls.n == 0 &&
+           r->pacemaker->job.kind == RESIDENT_IDLE && !ovnha_resident_is_dying(r) &&
+           !ovnha_deadline_passed(ovnha_instance_checked_at(r) + FRESH_MS, ovnha_now());
+}
+
+static void take_what_is_known(const struct resident *r,
+                               const struct ovnha_invocation *invocation,
+                               struct ovnha_facts *facts)
+{
+    *facts = *ovnha_instance_facts(r);
+    facts->action = OVNHA_MONITOR;
+    facts->unnotified = invocation->unnotified;
+    facts->expected = invocation->expected;
+    facts->helper_runs = OVNHA_YES;
+    facts->recovery_awaited = true;
+    facts->northd = ovnha_resident_northd_status(r);
+    ovnha_text_copy(facts->recorded_active, OVNHA_NODE_SIZE,
+                    ovnha_sync_record(r)->active);
+}
+
+/* False: there is more to it. */
+static bool answer_by_last_look(struct resident *r,
+                                const struct ovnha_invocation *invocation,
+                                struct ovnha_request *request)
+{
+    struct ovnha_facts *facts = malloc(sizeof *facts);
+    struct ovnha_plan plan;
+    bool is_in_order = false;
+
+    if (facts && !invocation->is_probe && is_fresh(r)) {
+        take_what_is_known(r, invocation, facts);
+        ovnha_gather_rows(r->context, ovnha_deadline_after(ovnha_now(), ROWS_MS), facts);
+        ovnha_decide(facts, &plan);
+        is_in_order = !ovnha_facts_wanted(facts) && plan.n_steps == 0 && !plan.reason[0];
+    }
+    free(facts);
+    if (is_in_order) {
+        reply(request, ovnha_ocf_from_outcome(plan.outcome), "");
+    }
+    return is_in_order;
+}
+
+/* While something else is under way, a monitor says how things are.  It puts nothing
+ * right: the next one does. */
+static void say_how_it_is(const struct resident *r,
+                          const struct ovnha_invocation *invocation,
+                          struct ovnha_request *request)
+{
+    struct ovnha_facts *facts = malloc(sizeof *facts);
+    struct ovnha_plan plan;
+
+    if (!facts) {
+        ovnha_request_refuse(request, "out of memory");
+        return;
+    }
+    take_what_is_known(r, invocation, facts);
+    ovnha_decide(facts, &plan);
+    reply(request, ovnha_ocf_from_outcome(plan.outcome), plan.reason);
+    free(facts);
+}
+
+/*
+ * Calls.
+ */
+
+static void add_call(struct resident *r, const struct ovnha_invocation *invocation,
+                     struct ovnha_request *request, json_t *environment,
+                     ovnha_msec deadline)
+{
+    struct resident_call *call =
+        r->pacemaker->calls.n < RESIDENT_CALLS_MAX ? calloc(1, sizeof *call) : NULL;
+
+    if (!call) {
+        reply(request, OVNHA_OCF_ERR_GENERIC,
+              "too many operations are pending on this node: try again");
+        return;
+    }
+    if (!ovnha_operation_init(&call->operation, invocation, deadline)) {
+        free(call);
+        reply(request, OVNHA_OCF_SUCCESS, "");
+        return;
+    }
+    if (call->operation.action == OVNHA_POST_PROMOTE &&
+        invocation->notify.promote.n > 0 && ovnha_resident_load_later(r)) {
+        call->operation.action = OVNHA_LOAD_LATER;
+    }
+    call->patience = ovnha_deadline_part(
+        deadline, ovnha_now(),
+        call->operation.action == OVNHA_MONITOR ? MONITOR_PERCENT : CHANGE_PERCENT);
+    /* The agent would take the host name, which need not be the name of the node. */
+    call->operation.is_manual = !variable(OVNHA_NODE_VARIABLE, environment);
+    if (call->operation.is_manual) {
+        json_object_set_new(environment, OVNHA_NODE_VARIABLE,
+                            json_string(ovnha_instance_node(r)));
+    }
+    call->request = request;
+    call->environment = json_incref(environment);
+    r->pacemaker->calls.call[r->pacemaker->calls.n++] = call;
+    ovnha_resident_wake(r);
+}
+
+/* While the agent stops all, only a person asks how things are, by a probe.  Anything
+ * else is of a resource that is to go on: that stop has failed. */
+static void take(struct resident *r, const struct ovnha_invocation *invocation,
+                 struct ovnha_request *request, json_t *environment, ovnha_msec deadline)
+{
+    const bool is_monitor = strcmp(invocation->action, "monitor") == 0;
+
+    if (is_monitor && (invocation->is_probe ? r->pacemaker->calls.is_stopping
+                                            : ovnha_resident_waits_to_load(r))) {
+        say_how_it_is(r, invocation, request);
+        return;
+    }
+    r->pacemaker->calls.is_stopping = false;
+    if (!is_monitor || !answer_by_last_look(r, invocation, request)) {
+        add_call(r, invocation, request, environment, deadline);
+    }
+}
+
+void ovnha_resident_take_call(struct resident *r, struct ovnha_request *request,
+                              const char *text)
+{
+    json_t *json = json_loads(text, 0, NULL), *environment;
+    struct ovnha_invocation invocation;
+    json_int_t deadline;
+    char *action;
+
+    if (json_unpack(json, "{s:s,s:I,s:o}", "action", &action, "deadline", &deadline,
+                    "environment", &environment) == 0) {
+        read_invocation(action, environment, &invocation);
+        take(r, &invocation, request, environment, deadline);
+        ovnha_invocation_clear(&invocation);
+    } else {
+        ovnha_request_refuse(
+            request, "invalid operation request: expected an action, a deadline and an "
+                     "environment");
+    }
+    json_decref(json);
+}
+
+/*
+ * What is under way, and what is next.
+ */
+
+static void answer_first(struct resident *r, const struct ovnha_operation *operation)
+{
+    if (operation->begins_again) {
+        r->pacemaker->calls.call[0]->operation.helper.has_recovered = true;
+        return; /* the next turn sees to what has died, and then begins it again */
+    }
+    reply(take_request(r, 0), operation->answer.code, operation->answer.reason);
+    if (operation->action != OVNHA_MONITOR || operation->facts.probe) {
+        ovnha_resident_publish_anew(r);
+    }
+}
+
+/* A promotion that a helper which has just begun would refuse, for want of others. */
+static bool waits_for_others(const struct resident *r, enum ovnha_action action)
+{
+    return action == OVNHA_PROMOTE &&
+           ovnha_instance_facts(r)->lineage.candidacy == OVNHA_MUST_WAIT &&
+           (!ovnha_peers_settled_at(r) ||
+            !ovnha_deadline_passed(ovnha_peers_settled_at(r) + HEARD_MS, ovnha_now()));
+}
+
+static void begin_first(struct resident *r)
+{
+    struct resident_call *call = r->pacemaker->calls.call[0];
+    struct ovnha_helper_facts *known = &call->operation.helper;
+
+    /* Of a first generation a monitor may have to know, too. */
+    if (call->operation.action == OVNHA_PROMOTE ||
+        !ovnha_record_exists(ovnha_sync_record(r))) {
+        ovnha_resident_judge_anew(r);
+    }
+    if (waits_for_others(r, call->operation.action)) {
+        return;
+    }
+    known->runs = true;
+    known->awaits_quorum = ovnha_roles_awaits_quorum(r);
+    known->northd_computes = ovnha_resident_northd_computes(r);
+    known->lineage = ovnha_instance_facts(r)->lineage;
+    ovnha_text_copy(known->active, OVNHA_NODE_SIZE, ovnha_sync_record(r)->active);
+    if (call->operation.action == OVNHA_PROMOTE) {
+        known->active_state = ovnha_resident_active_state(r, call->operation.is_manual);
+    }
+    (void)ovnha_resident_begin_job(r, RESIDENT_OPERATION, &call->operation,
+                                   call->environment, answer_first);
+}
+
+/* Of those who have hung up nobody is answered. */
+static void forget_abandoned(struct resident *r)
+{
+    struct resident_calls *calls = &r->pacemaker->calls;
+    const size_t first = r->pacemaker->job.kind == RESIDENT_OPERATION;
+    size_t n = first;
+
+    if (first && !ovnha_request_is_awaited(calls->call[0]->request)) {
+        ovnha_resident_cancel_job(r);
+    }
+    for (size_t i = first; i < calls->n; i++) {
+        struct resident_call *call = calls->call[i];
+
+        if (ovnha_request_is_awaited(call->request)) {
+            calls->call[n++] = call;
+        } else {
+            ovnha_request_refuse(call->request, "the caller has disconnected");
+            free_call(call);
+        }
+    }
+    calls->n = n;
+}
+
+/* ovn-northd has nothing to lose, and a replica is told anew whom to follow. */
+static bool gives_way(enum resident_job_kind kind, enum ovnha_action to)
+{
+    return (kind == RESIDENT_NORTHD || kind == RESIDENT_FOLLOW) && to != OVNHA_MONITOR;
+}
+
+static void answer_monitor(struct resident *r, size_t i)
+{
+    struct resident_call *call = r->pacemaker->calls.call[i];
+    struct ovnha_invocation invocation;
+
+    read_invocation(call->operation.name, call->environment, &invocation);
+    if (ovnha_resident_is_restarting(r)) {
+        reply(call->request, OVNHA_OCF_DEGRADED_PROMOTED,
+              "a crashed server is being restarted in place");
+    } else {
+        say_how_it_is(r, &invocation, call->request);
+    }
+    ovnha_invocation_clear(&invocation);
+    (void)take_request(r, i);
+}
+
+static void make_way(struct resident *r)
+{
+    const size_t next = r->pacemaker->job.kind == RESIDENT_OPERATION;
+    const enum ovnha_action action = r->pacemaker->calls.call[next]->operation.action;
+    const bool is_patient =
+        !ovnha_deadline_passed(r->pacemaker->calls.call[next]->patience, ovnha_now());
+
+    if (gives_way(r->pacemaker->job.kind, action) ||
+        (!is_patient && action != OVNHA_MONITOR)) {
+        ovnha_resident_cancel_job(r);
+    } else if (!is_patient) {
+        answer_monitor(r, next);
+    }
+}
+
+void ovnha_resident_keep_calls(struct resident *r)
+{
+    ovnha_resident_keep_job(r);
+    forget_abandoned(r);
+    ovnha_resident_follow_manual_promotion(r);
+    if (r->pacemaker->calls.n == (r->pacemaker->job.kind == RESIDENT_OPERATION)) {
+        return;
+    }
+    if (!ovnha_resident_is_idle(r)) {
+        make_way(r);
+    } else if (!ovnha_resident_is_dying(r)) {
+        begin_first(r);
+    }
+}
+
+void ovnha_resident_let_go(struct resident *r, struct ovnha_request *request)
+{
+    r->pacemaker->calls.is_stopping = true;
+    ovnha_resident_abort_job(r);
+    while (r->pacemaker->calls.n > 0) {
+        reply(take_request(r, 0), OVNHA_OCF_ERR_GENERIC, "the resource is being stopped");
+    }
+    ovnha_request_reply(request, "");
+}

@@ -1,0 +1,420 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Has one thing done at a time: by a worker what may block, by the helper what is about
+ * the record. */
+#include "private.h"
+
+#include <assert.h>
+#include <errno.h>
+#include <poll.h>
+#include <stdlib.h>
+#include <sys/mman.h>
+#include <sys/wait.h>
+
+#include <qb/qblog.h>
+
+#include <ovnha/text.h>
+
+#include "agent/base/log_qb.h"
+#include "agent/resident/core.h"
+#include "agent/resident/roles.h"
+#include "agent/resident/sync.h"
+
+/* For what its plan has for the case of a failure, after it was ended. */
+#define UNDO_MS 3000
+
+/* From an operation's deadline to that of its worker, which has to say what came of it.
+ */
+#define GRACE_MS 300
+
+/* For one that is dropped: it kills what it has begun first. */
+#define END_MS 1000
+
+/* Of what is left, for a record that others follow whatever becomes of it: a replica that
+ * does not catch up by then is left out, not waited for. */
+#define RECORD_PERCENT 50
+
+static const char for_something_else[] = "cancelled in favor of another operation";
+
+static void go_on(struct resident *r);
+
+/*
+ * Workers.
+ */
+
+/* The agent's, and nothing of ours: the servers that are started get it, too. */
+static void take_environment(json_t *environment)
+{
+    const char *name;
+    json_t *value;
+
+    clearenv();
+    json_object_foreach(environment, name, value)
+    {
+        (void)setenv(name, json_string_value(value), 1);
+    }
+}
+
+static void work(int fd, void *aux)
+{
+    struct resident_job *job = &((struct resident *)aux)->pacemaker->job;
+    char *argv[] = {NULL, job->operation->name, NULL};
+    struct ovnha_invocation invocation;
+
+    ovnha_log_qb_fini(); /* the helper's, whose descriptors are closed */
+    if (job->environment) {
+        take_environment(job->environment);
+    }
+    ovnha_invocation_read(2, argv, ovnha_env_variable, NULL, &invocation);
+    ovnha_log_qb_init(&invocation);
+    ovnha_log_begin(&invocation, ovnha_log_qb_write);
+    /* A server that was started again in place is to stay, whatever becomes of the
+     * record: so its worker ends. */
+    do {
+        ovnha_operation_go_on(job->operation, &invocation);
+    } while (job->kind == RESIDENT_OPERATION && !job->operation->is_over &&
+             job->operation->parts.result == OVNHA_OK && ovnha_worker_wait(fd));
+    ovnha_log_qb_fini();
+}
+
+static enum ovnha_result take_worker(struct resident *r, struct ovnha_err *err)
+{
+    qb_loop_poll_del(r->loop, r->pacemaker->job.worker.pidfd);
+    qb_loop_poll_del(r->loop, r->pacemaker->job.worker.fd);
+    return ovnha_worker_take(&r->pacemaker->job.worker, err);
+}
+
+static int32_t worker_waits(int32_t fd, int32_t events, void *aux)
+{
+    struct resident *r = aux;
+
+    (void)events;
+    if (!ovnha_worker_waits(&r->pacemaker->job.worker)) {
+        qb_loop_poll_del(r->loop, fd); /* it ends */
+    } else if (!r->pacemaker->job.is_cancelled) {
+        r->pacemaker->job.has_turn = true;
+        go_on(r);
+    }
+    return 0;
+}
+
+static int32_t worker_ended(int32_t fd, int32_t events, void *aux)
+{
+    struct resident *r = aux;
+    struct resident_job *job = &r->pacemaker->job;
+    struct ovnha_err err = {""};
+
+    (void)fd;
+    (void)events;
+    const enum ovnha_result result = take_worker(r, &err);
+
+    /* One that only waited has failed in nothing: another one goes on. */
+    if (result != OVNHA_OK && !job->has_turn) {
+        qb_log(LOG_ERR, "%s: %s", ovnha_action_to_str(job->operation->action), err.text);
+        ovnha_operation_fail(job->operation, result, &err);
+    }
+    job->has_turn = false;
+    if (!job->recording) {
+        go_on(r);
+    }
+    return 0;
+}
+
+/* What is undone when its time is over needs some, too. */
+static void give_time_to_undo(struct ovnha_operation *operation)
+{
+    const ovnha_msec least = ovnha_deadline_after(ovnha_now(), UNDO_MS);
+
+    if (operation->parts.result != OVNHA_OK && operation->deadline < least) {
+        operation->deadline = least;
+    }
+}
+
+static void start_worker(struct resident *r)
+{
+    struct resident_job *job = &r->pacemaker->job;
+    struct ovnha_err err;
+
+    enum ovnha_result result = ovnha_worker_start(
+        &job->worker, r->context,
+        ovnha_deadline_after(job->operation->deadline, GRACE_MS), work, r, &err);
+
+    if (result == OVNHA_OK && (qb_loop_poll_add(r->loop, QB_LOOP_HIGH, job->worker.pidfd,
+                                                POLLIN, r, worker_ended) != 0 ||
+                               qb_loop_poll_add(r->loop, QB_LOOP_HIGH, job->worker.fd,
+                                                POLLIN, r, worker_waits) != 0)) {
+        (void)ovnha_worker_end(&job->worker, END_MS);
+        (void)!take_worker(r, &err);
+        result = ovnha_fail(&err, OVNHA_ERR_SYSTEM,
+                            "cannot add the worker process to the event loop");
+    }
+    if (result != OVNHA_OK) {
+        qb_log(LOG_ERR, "%s", err.text);
+        ovnha_operation_break_off(job->operation, err.text);
+        ovnha_resident_wake(r); /* the next turn ends it */
+    }
+}
+
+/* The one that waits, unless something has failed: its deadline leaves no time to undo.
+ */
+static void have_work_done(struct resident *r)
+{
+    if (r->pacemaker->job.worker.pid > 0) {
+        r->pacemaker->job.has_turn =
+            r->pacemaker->job.operation->parts.result != OVNHA_OK;
+        ovnha_worker_go_on(&r->pacemaker->job.worker, !r->pacemaker->job.has_turn);
+    } else {
+        give_time_to_undo(r->pacemaker->job.operation);
+        start_worker(r);
+    }
+}
+
+/*
+ * The record.
+ */
+
+static void end_recording(struct resident *r, enum ovnha_result result, const char *text)
+{
+    struct ovnha_err err;
+
+    r->pacemaker->job.recording = NULL;
+    ovnha_text_copy(err.text, sizeof err.text, text);
+    ovnha_operation_end_record(r->pacemaker->job.operation, result, &err);
+    go_on(r);
+}
+
+static void recorded(bool refused, const char *text, void *aux)
+{
+    struct resident *r = aux;
+    struct ovnha_attempted *attempted = &r->pacemaker->job.operation->attempted;
+
+    if (!refused && ovnha_roles_promotion(r)->attempt_node[0]) {
+        ovnha_text_copy(attempted->generation, OVNHA_UUID_SIZE,
+                        ovnha_roles_promotion(r)->attempt.uuid);
+        ovnha_text_copy(attempted->parent, OVNHA_UUID_SIZE,
+                        ovnha_roles_promotion(r)->generation.uuid);
+    }
+    end_recording(r, refused ? OVNHA_ERR_REFUSED : OVNHA_OK, text);
+}
+
+/* Nothing was promoted, so both records are made of a copy that is open all the time. */
+static void renewed(bool refused, const char *text, void *aux)
+{
+    struct resident *r = aux;
+
+    r->pacemaker->job.recording = refused ? NULL : ovnha_request_new(recorded, r);
+    if (r->pacemaker->job.recording) {
+        ovnha_resident_renew_open(r, r->pacemaker->job.recording);
+    } else {
+        end_recording(r, OVNHA_ERR_REFUSED, text);
+    }
+}
+
+/* What else there is to do for an attempt needs time, too; the last ones have all of it.
+ */
+static const struct {
+    enum ovnha_step_kind kind;
+    int percent;
+    void (*begin)(struct resident *r, struct ovnha_request *request);
+    ovnha_request_answered *answered;
+} recorded_steps[] = {
+    {OVNHA_STEP_RECORD_ATTEMPT, RECORD_PERCENT, ovnha_resident_attempt, recorded},
+    {OVNHA_STEP_RECORD_OPEN, 100, ovnha_resident_open, recorded},
+    {OVNHA_STEP_AWAIT_BARRIER, RECORD_PERCENT, ovnha_resident_raise_barrier, recorded},
+    {OVNHA_STEP_RECORD_HANDOVER, 100, ovnha_resident_hand_over, recorded},
+    {OVNHA_STEP_ADOPT, RECORD_PERCENT, ovnha_resident_renew, renewed},
+};
+
+/* It may be answered before this returns. */
+static void record(struct resident *r, enum ovnha_step_kind kind)
+{
+    const size_t last = sizeof recorded_steps / sizeof recorded_steps[0] - 1;
+    struct resident_job *job = &r->pacemaker->job;
+    size_t i = 0;
+
+    while (i < last && recorded_steps[i].kind != kind) {
+        i++;
+    }
+    job->recorded_by = ovnha_deadline_part(job->operation->deadline, ovnha_now(),
+                                           recorded_steps[i].percent);
+    job->recording = ovnha_request_new(recorded_steps[i].answered, r);
+    if (job->recording) {
+        recorded_steps[i].begin(r, job->recording);
+    } else {
+        end_recording(r, OVNHA_ERR_SYSTEM, "out of memory");
+    }
+}
+
+/*
+ * From part to part.
+ */
+
+static void end(struct resident *r)
+{
+    resident_job_over *over = r->pacemaker->job.over;
+
+    r->pacemaker->job.kind = RESIDENT_IDLE;
+    if (over) {
+        over(r, r->pacemaker->job.operation);
+    }
+    ovnha_resident_wake(r);
+}
+
+static void go_on(struct resident *r)
+{
+    const struct ovnha_operation *operation = r->pacemaker->job.operation;
+    struct ovnha_plan part;
+
+    if (operation->is_over) {
+        end(r);
+    } else if (ovnha_operation_next(operation, &part) &&
+               ovnha_step_records(part.step[0].kind)) {
+        record(r, part.step[0].kind);
+    } else {
+        have_work_done(r);
+    }
+}
+
+enum ovnha_result ovnha_resident_share_job_memory(struct resident *r,
+                                                  struct ovnha_err *err)
+{
+    void *memory = mmap(NULL, sizeof *r->pacemaker->job.operation, PROT_READ | PROT_WRITE,
+                        MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+
+    if (memory == MAP_FAILED) {
+        return ovnha_fail_errno(err, errno,
+                                "cannot allocate shared memory for worker processes");
+    }
+    r->pacemaker->job.operation = memory;
+    return OVNHA_OK;
+}
+
+bool ovnha_resident_is_idle(struct resident *r)
+{
+    if (r->pacemaker->job.aborted > 0 &&
+        waitpid(r->pacemaker->job.aborted, NULL, WNOHANG) != 0) {
+        r->pacemaker->job.aborted = 0;
+    }
+    return r->pacemaker->job.kind == RESIDENT_IDLE && r->pacemaker->job.aborted == 0;
+}
+
+bool ovnha_resident_begin_job(struct resident *r, enum resident_job_kind kind,
+                              const struct ovnha_operation *operation,
+                              json_t *environment, resident_job_over *over)
+{
+    assert(kind != RESIDENT_IDLE);
+    if (!ovnha_resident_is_idle(r)) {
+        return false;
+    }
+    r->pacemaker->job.kind = kind;
+    r->pacemaker->job.is_cancelled = r->pacemaker->job.has_turn = false;
+    r->pacemaker->job.environment = environment;
+    r->pacemaker->job.over = over;
+    *r->pacemaker->job.operation = *operation;
+    start_worker(r);
+    return true;
+}
+
+bool ovnha_resident_may_begin(struct resident *r)
+{
+    return !r->pacemaker->calls.is_stopping && ovnha_resident_is_idle(r);
+}
+
+/* What has died comes first, since a demote can hand over more then; and a monitor is to
+ * find what is right. */
+static bool comes_first(const struct resident *r, enum resident_job_kind kind)
+{
+    for (size_t i = 0; i < r->pacemaker->calls.n && kind != RESIDENT_RESTART; i++) {
+        if (r->pacemaker->calls.call[i]->operation.action != OVNHA_MONITOR) {
+            return false;
+        }
+    }
+    return true;
+}
+
+bool ovnha_resident_begin_own_job(struct resident *r, enum resident_job_kind kind,
+                                  enum ovnha_action action, int ms,
+                                  resident_job_over *over)
+{
+    struct ovnha_operation *operation =
+        ovnha_resident_may_begin(r) && comes_first(r, kind) ? calloc(1, sizeof *operation)
+                                                            : NULL;
+    bool begun = false;
+
+    if (operation) {
+        operation->action = action;
+        ovnha_text_copy(operation->name, sizeof operation->name,
+                        ovnha_action_to_str(action));
+        operation->deadline = ovnha_deadline_after(ovnha_now(), ms);
+        operation->helper.runs = operation->helper.has_recovered = true;
+        operation->helper.announces_active = action == OVNHA_POST_PROMOTE;
+        ovnha_text_copy(operation->helper.active, OVNHA_NODE_SIZE,
+                        ovnha_sync_record(r)->active);
+        begun = ovnha_resident_begin_job(r, kind, operation, NULL, over);
+    }
+    free(operation);
+    return begun;
+}
+
+static void give_up_recording(struct resident *r, const char *why)
+{
+    ovnha_request_abandon(r->pacemaker->job.recording);
+    end_recording(r, OVNHA_ERR_TIMEOUT, why);
+}
+
+void ovnha_resident_keep_job(struct resident *r)
+{
+    const struct resident_job *job = &r->pacemaker->job;
+
+    if (job->kind != RESIDENT_IDLE && job->worker.pid == 0 && !job->recording) {
+        end(r); /* no worker could be started */
+    } else if (job->recording && ovnha_deadline_passed(job->recorded_by, ovnha_now())) {
+        give_up_recording(r, "timed out waiting for the other nodes");
+    }
+}
+
+void ovnha_resident_cancel_job(struct resident *r)
+{
+    struct resident_job *job = &r->pacemaker->job;
+
+    /* What has failed already is being undone. */
+    if (job->kind == RESIDENT_IDLE || job->is_cancelled ||
+        job->operation->parts.result != OVNHA_OK) {
+        return;
+    }
+    job->is_cancelled = true;
+    job->operation->deadline = ovnha_deadline_after(ovnha_now(), UNDO_MS);
+    if (job->recording) {
+        give_up_recording(r, for_something_else);
+    } else {
+        (void)ovnha_worker_end(&job->worker, 0);
+    }
+}
+
+void ovnha_resident_abort_job(struct resident *r)
+{
+    struct resident_job *job = &r->pacemaker->job;
+    struct ovnha_err err;
+
+    if (job->recording) {
+        ovnha_request_abandon(job->recording);
+        job->recording = NULL;
+    }
+    if (job->worker.pid > 0) {
+        if (!ovnha_worker_end(&job->worker, END_MS)) {
+            job->aborted = job->worker.pid;
+        }
+        (void)!take_worker(r, &err);
+    }
+    if (job->kind != RESIDENT_IDLE) {
+        ovnha_operation_break_off(job->operation, for_something_else);
+        end(r);
+    }
+}
+
+void ovnha_resident_release_job(struct resident *r)
+{
+    ovnha_resident_abort_job(r);
+    if (r->pacemaker->job.operation) {
+        munmap(r->pacemaker->job.operation, sizeof *r->pacemaker->job.operation);
+    }
+}

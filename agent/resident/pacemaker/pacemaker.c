@@ -1,0 +1,85 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The state of the Pacemaker module, and access to it. */
+#include "private.h"
+
+#include <stdlib.h>
+
+struct resident_pacemaker *ovnha_pacemaker_create(void)
+{
+    struct resident_pacemaker *pacemaker = calloc(1, sizeof *pacemaker);
+
+    if (!pacemaker) {
+        return NULL;
+    }
+    pacemaker->score.publisher.child = OVNHA_CHILD_NONE;
+    pacemaker->score.published = OVNHA_SCORE_NEVER;
+    pacemaker->attributes.child = OVNHA_CHILD_NONE;
+    pacemaker->certificate.child = OVNHA_CHILD_NONE;
+    return pacemaker;
+}
+
+void ovnha_pacemaker_destroy(struct resident_pacemaker *pacemaker)
+{
+    free(pacemaker);
+}
+
+enum resident_job_kind ovnha_pacemaker_job(const struct resident *r)
+{
+    return r->pacemaker->job.kind;
+}
+
+const struct ovnha_operation *ovnha_pacemaker_operation(const struct resident *r)
+{
+    return r->pacemaker->job.operation;
+}
+
+size_t ovnha_pacemaker_n_calls(const struct resident *r)
+{
+    return r->pacemaker->calls.n;
+}
+
+bool ovnha_pacemaker_is_stopping(const struct resident *r)
+{
+    return r->pacemaker->calls.is_stopping;
+}
+
+bool ovnha_pacemaker_score_known(const struct resident *r)
+{
+    return r->pacemaker->score.known;
+}
+
+int ovnha_pacemaker_score(const struct resident *r)
+{
+    return r->pacemaker->score.published;
+}
+
+const struct ovnha_publisher *ovnha_pacemaker_publisher(const struct resident *r)
+{
+    return &r->pacemaker->score.publisher;
+}
+
+const char *ovnha_pacemaker_generation(const struct resident *r)
+{
+    return r->pacemaker->score.generation;
+}
+
+ovnha_msec ovnha_pacemaker_generation_seen_at(const struct resident *r)
+{
+    return r->pacemaker->score.moved_at;
+}
+
+size_t ovnha_pacemaker_n_awaited(const struct resident *r)
+{
+    return r->pacemaker->attributes.n_awaited;
+}
+
+const char *ovnha_pacemaker_awaited(const struct resident *r, size_t i)
+{
+    return r->pacemaker->attributes.awaited[i];
+}
+
+void ovnha_pacemaker_stop_attributes(struct resident *r)
+{
+    ovnha_child_release(&r->pacemaker->attributes.child);
+    ovnha_child_release(&r->pacemaker->certificate.child);
+}

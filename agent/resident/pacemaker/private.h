@@ -1,0 +1,99 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_AGENT_RESIDENT_PACEMAKER_PRIVATE_H
+#define OVNHA_AGENT_RESIDENT_PACEMAKER_PRIVATE_H
+
+#include <ovnha/announcement.h>
+#include <ovnha/eligibility.h>
+
+#include "agent/host/worker.h"
+#include "agent/resident/pacemaker.h"
+
+/* Only the files in this directory, and tests, include this header. */
+
+struct resident_job {
+    enum resident_job_kind kind;
+    struct ovnha_operation *operation; /* in memory shared with the workers */
+    json_t *environment;               /* of the resource agent; NULL: the daemon's own */
+    resident_job_over *over;           /* may be NULL */
+    bool is_cancelled;                 /* its completed steps are being undone */
+    struct ovnha_worker worker;
+    bool has_turn;                   /* the worker is waiting for the daemon */
+    struct ovnha_request *recording; /* the step that changes the record */
+    ovnha_msec recorded_by;          /* the deadline for that step */
+    pid_t aborted;                   /* an aborted worker that has not exited yet; or 0 */
+};
+
+#define RESIDENT_CALLS_MAX 8 /* one from Pacemaker, the others from administrators */
+
+struct resident_call {
+    struct ovnha_request *request;
+    json_t *environment; /* of the resource agent */
+    struct ovnha_operation operation;
+    ovnha_msec patience; /* it waits for the current job until then */
+};
+
+struct resident_calls {
+    size_t n;
+    struct resident_call *call[RESIDENT_CALLS_MAX]; /* the first is running or next */
+    bool is_stopping;
+};
+
+struct resident_score {
+    struct ovnha_publisher publisher;
+    bool known;
+    int published;
+    char generation[OVNHA_UUID_SIZE];
+    ovnha_msec moved_at;   /* when `generation` was first seen */
+    ovnha_msec again_at;   /* when to publish again; 0: never */
+    ovnha_msec demoted_at; /* the recorded active node is a replica since then; or 0 */
+
+    /* While this node cannot write. */
+    bool relief;            /* another node could take over */
+    ovnha_msec relief_due;  /* when that is checked again */
+    ovnha_msec gave_way_at; /* no node has served since then; or 0 */
+    ovnha_msec stay_until;  /* this node does not give way again before then */
+};
+
+enum resident_attribute {
+    RESIDENT_IN_SYNC,
+    RESIDENT_AWAITS,
+    RESIDENT_SET_ASIDE,
+    RESIDENT_CERTIFICATE,
+    RESIDENT_N_ATTRIBUTES,
+};
+
+struct resident_attributes {
+    struct ovnha_announcement value[RESIDENT_N_ATTRIBUTES];
+    struct ovnha_child child;
+    enum resident_attribute writing; /* by the child */
+    size_t n_awaited;
+    char awaited[OVNHA_NODES_MAX][OVNHA_NODE_SIZE];
+    size_t set_aside;    /* preserved databases that have not been reviewed */
+    ovnha_msec count_at; /* when they are counted again */
+};
+
+/* The local certificate that expires first. */
+struct resident_certificate {
+    bool known;
+    char ends[32]; /* "2026-12-31 23:59:59Z"; "": not soon */
+    ovnha_msec due;
+    struct ovnha_child child; /* runs openssl */
+};
+
+struct resident_pacemaker {
+    struct resident_job job;
+    struct resident_calls calls;
+    struct resident_score score;
+    struct resident_attributes attributes;
+    struct resident_certificate certificate;
+};
+
+bool ovnha_resident_is_idle(struct resident *r);
+/* Borrows `environment` until the job ends.  Returns false if another job is running. */
+bool ovnha_resident_begin_job(struct resident *r, enum resident_job_kind kind,
+                              const struct ovnha_operation *operation,
+                              json_t *environment, resident_job_over *over);
+/* Enforces the deadline for a change of the record. */
+void ovnha_resident_keep_job(struct resident *r);
+
+#endif

@@ -1,0 +1,253 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The promotion score of this copy, and when it is published. */
+#include "private.h"
+
+#include <poll.h>
+#include <stdio.h>
+#include <string.h>
+
+#include <qb/qblog.h>
+
+#include <ovnha/condition.h>
+#include <ovnha/eligibility.h>
+#include <ovnha/log_line.h>
+#include <ovnha/publication.h>
+#include <ovnha/text.h>
+
+#include "agent/resident/core.h"
+#include "agent/resident/instance.h"
+#include "agent/resident/peers.h"
+#include "agent/resident/roles.h"
+#include "agent/resident/sync.h"
+
+/* By then attrd's instances have come to agree.  A value that is there already costs
+ * nothing when it is written again. */
+#define REPEAT_MS 15000
+
+/* Who could take over from a copy that cannot write: the CIB is asked for that. */
+#define RELIEF_MS 1000
+/* By then another one serves, or will not; this one serves what it can then, for so long.
+ */
+#define TAKEN_OVER_MS 20000
+#define STAY_MS       (10 * 60 * 1000)
+
+/* With a large transaction, or with a replica that reads everything.  The active is not
+ * replaced for that. */
+static bool active_is_busy(const struct resident *r)
+{
+    return ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_ACTIVE &&
+           ovnha_condition_may_be_busy(ovnha_instance_facts(r));
+}
+
+/* What was done since may deserve another score: look again. */
+static int32_t was_published(int32_t fd, int32_t events, void *aux)
+{
+    struct resident *r = aux;
+    struct ovnha_err err;
+
+    (void)events;
+    qb_loop_poll_del(r->loop, fd);
+    r->pacemaker->score.known =
+        ovnha_publisher_take(&r->pacemaker->score.publisher, &err) == OVNHA_OK;
+    if (r->pacemaker->score.known) {
+        r->pacemaker->score.published = r->pacemaker->score.publisher.score;
+        ovnha_resident_tell(r);
+    } else {
+        qb_log(LOG_WARNING, "%s", err.text);
+    }
+    ovnha_resident_wake(r);
+    return 0;
+}
+
+static enum ovnha_result publish(struct resident *r, int score, struct ovnha_err *err)
+{
+    enum ovnha_result result =
+        ovnha_publisher_start(&r->pacemaker->score.publisher, r->context, score, err);
+
+    if (result != OVNHA_OK) {
+        return result;
+    }
+    const int rc =
+        qb_loop_poll_add(r->loop, QB_LOOP_MED, r->pacemaker->score.publisher.child.fd,
+                         POLLIN, r, was_published);
+
+    if (rc != 0) {
+        result =
+            ovnha_publisher_take(&r->pacemaker->score.publisher, err); /* waits for it */
+    }
+    return result;
+}
+
+/* A job is at it: from a promotion's attempt on its servers turn writable one by one,
+ * and are remembered as the active's only when that is open; and from a barrier on they
+ * turn read-only. */
+static bool is_being_converted(const struct resident *r)
+{
+    const enum ovnha_condition condition = ovnha_instance_condition(r);
+    const bool promoting =
+        ovnha_record_exists(ovnha_roles_promotion(r)) &&
+        ovnha_record_same(ovnha_roles_promotion(r), ovnha_sync_record(r));
+
+    return (condition == OVNHA_COPY_MIXED && (promoting || ovnha_roles_barrier(r)[0])) ||
+           (condition == OVNHA_COPY_SELF_PROMOTED && promoting);
+}
+
+static void note_generation(struct resident *r)
+{
+    if (strcmp(r->pacemaker->score.generation, ovnha_sync_record(r)->generation.uuid) !=
+        0) {
+        ovnha_text_copy(r->pacemaker->score.generation,
+                        sizeof r->pacemaker->score.generation,
+                        ovnha_sync_record(r)->generation.uuid);
+        r->pacemaker->score.moved_at = ovnha_now();
+    }
+}
+
+/* A replica, and the active that it is to follow is there.  A lagging one that waits
+ * gives up its score at once, unless the new active's first beat is still to come. */
+static bool is_left_out(const struct resident *r)
+{
+    const struct resident_peer *active =
+        ovnha_resident_peer(r, ovnha_sync_record(r)->active);
+
+    return ovnha_instance_condition(r) == OVNHA_COPY_BACKUP && active &&
+           active->state.present &&
+           !(ovnha_peers_awaits_better_node(r) &&
+             active->beat.counter == ovnha_sync_record(r)->generation.counter);
+}
+
+/* The active, after its demote, until another one's attempt is heard of. */
+static bool is_unsucceeded(struct resident *r)
+{
+    return ovnha_resident_lasts(
+        &r->pacemaker->score.demoted_at,
+        ovnha_instance_condition(r) == OVNHA_COPY_BACKUP &&
+            strcmp(ovnha_sync_record(r)->active, ovnha_instance_node(r)) == 0 &&
+            !ovnha_sync_record(r)->attempt_node[0],
+        0);
+}
+
+void ovnha_resident_repeat_score(struct resident *r)
+{
+    r->pacemaker->score.again_at = ovnha_deadline_after(ovnha_now(), REPEAT_MS);
+}
+
+static void forget_if_repeated(struct resident *r)
+{
+    if (r->pacemaker->score.again_at &&
+        ovnha_deadline_passed(r->pacemaker->score.again_at, ovnha_now())) {
+        r->pacemaker->score.again_at = 0;
+        r->pacemaker->score.known = false;
+    }
+}
+
+/*
+ * A full disk.
+ */
+
+static bool can_take_over(const struct resident *r, const struct resident_peer *peer,
+                          const json_t *bans)
+{
+    return peer->state.present && !peer->state.late && !peer->unwritable &&
+           peer->offered && !json_object_get(bans, peer->state.node) &&
+           ovnha_record_is_current(ovnha_sync_record(r), peer->state.node);
+}
+
+/* A promotion counts when most members keep its record, and an active that keeps none
+ * stays where it would not.  A replica that keeps none is offered to nobody. */
+static bool can_be_recorded(const struct resident *r)
+{
+    const struct ovnha_voters *members = &ovnha_sync_full(r)->voters;
+    size_t n = 0;
+
+    for (size_t i = 0; i < ovnha_peers_count(r); i++) {
+        n += ovnha_peers_at(r, i)->state.present && !ovnha_peers_at(r, i)->unwritable &&
+             ovnha_voters_find(members, ovnha_peers_at(r, i)->state.node);
+    }
+    return !ovnha_sync_is_unsaved(r) || !ovnha_resident_may_acknowledge(r) ||
+           members->n == 0 || 2 * n > members->n;
+}
+
+static bool somebody_can_take_over(struct resident *r)
+{
+    if (ovnha_deadline_passed(r->pacemaker->score.relief_due, ovnha_now())) {
+        json_t *bans = ovnha_cib_bans(r->cib);
+
+        r->pacemaker->score.relief = false;
+        for (size_t i = 0; i < ovnha_peers_count(r); i++) {
+            r->pacemaker->score.relief = r->pacemaker->score.relief ||
+                                         can_take_over(r, ovnha_peers_at(r, i), bans);
+        }
+        json_decref(bans);
+        r->pacemaker->score.relief_due = ovnha_deadline_after(ovnha_now(), RELIEF_MS);
+    }
+    return r->pacemaker->score.relief && can_be_recorded(r);
+}
+
+/* Whoever was to take over has not, for whatever reason. */
+static bool is_in_vain(struct resident *r)
+{
+    const bool nobody_serves = ovnha_instance_condition(r) != OVNHA_COPY_ACTIVE &&
+                               !ovnha_resident_serving_peer(r);
+
+    if (ovnha_resident_lasts(&r->pacemaker->score.gave_way_at, nobody_serves,
+                             TAKEN_OVER_MS)) {
+        r->pacemaker->score.stay_until = ovnha_deadline_after(ovnha_now(), STAY_MS);
+    }
+    return r->pacemaker->score.stay_until &&
+           !ovnha_deadline_passed(r->pacemaker->score.stay_until, ovnha_now());
+}
+
+/* Where nobody else could go on, reading is served, and what still fits in. */
+static void give_way_on_full_disk(struct resident *r,
+                                  struct ovnha_eligibility *eligibility)
+{
+    const char *trouble = ovnha_resident_write_trouble(r);
+
+    if (*trouble && eligibility->score > OVNHA_SCORE_NEVER && !is_in_vain(r) &&
+        somebody_can_take_over(r)) {
+        eligibility->score = OVNHA_SCORE_NEVER;
+        snprintf(eligibility->reason, sizeof eligibility->reason,
+                 "cannot write to %.100s: %.60s; another node can take over",
+                 ovnha_sync_is_unsaved(r) ? r->context->paths.record
+                                          : r->context->database_dir,
+                 trouble);
+    }
+}
+
+void ovnha_resident_publish_if_changed(struct resident *r)
+{
+    forget_if_repeated(r);
+    note_generation(r);
+    struct ovnha_publication_facts facts = {.known = r->pacemaker->score.known,
+                                            .published = r->pacemaker->score.published,
+                                            .left_out = is_left_out(r),
+                                            .unsucceeded = is_unsucceeded(r)};
+    struct ovnha_eligibility eligibility;
+    struct ovnha_err err;
+    char score[16];
+
+    if (active_is_busy(r) || ovnha_resident_is_dying(r) ||
+        ovnha_roles_recovery_postponed(r) ||
+        !ovnha_resident_may(r, RESIDENT_PUBLISH_SCORE) ||
+        ovnha_publisher_runs(&r->pacemaker->score.publisher)) {
+        return;
+    }
+    ovnha_resident_judge(r);
+    ovnha_resident_update_candidate(r);
+    eligibility = ovnha_eligibility(ovnha_instance_facts(r));
+    give_way_on_full_disk(r, &eligibility);
+    facts.score = eligibility.score;
+    facts.converting = is_being_converted(r);
+    facts.moved_at = r->pacemaker->score.moved_at;
+    facts.demoted_at = r->pacemaker->score.demoted_at;
+    /* -INFINITY would have it demoted when quorum is back. */
+    if (ovnha_roles_awaits_quorum(r) || !ovnha_publication_is_due(&facts, ovnha_now())) {
+        return;
+    }
+    ovnha_score_format(eligibility.score, score);
+    qb_log(LOG_NOTICE, OVNHA_LINE_SCORE, score, eligibility.reason);
+    if (publish(r, eligibility.score, &err) != OVNHA_OK) {
+        qb_log(LOG_WARNING, "%s", err.text);
+    }
+}

@@ -1,0 +1,153 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_AGENT_RESIDENT_PEERS_H
+#define OVNHA_AGENT_RESIDENT_PEERS_H
+
+#include <ovnha/progress.h>
+
+#include "agent/cluster/group.h"
+#include "agent/host/stream.h"
+#include "agent/record/in_sync.h"
+#include "agent/record/judgement.h"
+#include "agent/resident/resident.h"
+#include "agent/resident/roles.h"
+
+/* The other daemons: the messages that are exchanged with them, what they last
+ * reported, and their replication lag. */
+
+/* Messages with another protocol number are ignored. */
+#define RESIDENT_PROTOCOL 5
+
+#define RESIDENT_VERSION_SIZE 32
+
+/* A replica's connection for one database, and how far its server has read. */
+struct resident_stream {
+    char name[OVNHA_STREAM_SIZE]; /* "": unknown */
+    uint64_t read;
+};
+
+/* A peer's last heartbeat, and what was derived from it. */
+struct resident_peer_beat {
+    bool serves;
+    bool measures;     /* it reported this node's lag, so it may acknowledge writes */
+    ovnha_msec lag_ms; /* that lag, or 0 */
+    uint64_t counter;  /* of this node's generation when the heartbeat arrived */
+    bool ineligible;   /* it runs as a replica and cannot be promoted */
+    struct resident_stream stream[OVNHA_DB_MAX];
+    char tracked[OVNHA_DB_MAX][OVNHA_STREAM_SIZE]; /* the streams of `progress` */
+    struct ovnha_progress progress[OVNHA_DB_MAX];
+    struct ovnha_backlog backlog[OVNHA_DB_MAX];
+};
+
+/* On the active node: how far a replica is behind. */
+struct resident_lag {
+    char entry[OVNHA_UUID_SIZE]; /* the attachment that is measured, or "" */
+    char stream[OVNHA_DB_MAX][OVNHA_STREAM_SIZE]; /* its connections */
+    struct ovnha_lag db[OVNHA_DB_MAX];
+    ovnha_msec stepped_at;
+    ovnha_msec detached_ms; /* time served since the attachment ended */
+};
+
+/* Another node's daemon.  Other modules get only const pointers to it. */
+struct resident_peer {
+    uint32_t nodeid;
+    struct ovnha_partner state;
+    char barrier[OVNHA_UUID_SIZE];      /* the one that it has written, or "" */
+    char barrier_seen[OVNHA_UUID_SIZE]; /* the last one in its databases */
+    struct ovnha_tails tails;           /* written after `barrier` */
+    char completed[OVNHA_UUID_SIZE];    /* the last barrier whose tails it has */
+    struct ovnha_report report;
+    char version[RESIDENT_VERSION_SIZE]; /* "": not reported */
+    bool looked;                         /* it has read its databases' contents */
+    bool stopped;                        /* it reported that its servers have stopped */
+    bool unwritable;                     /* for example, its disk is full */
+    bool offered;                        /* its score lets Pacemaker promote it */
+    struct resident_peer_beat beat;
+    struct resident_lag lag;
+};
+
+/* Returns NULL if out of memory. */
+struct resident_peers *ovnha_peers_create(void);
+void ovnha_peers_destroy(struct resident_peers *peers);
+void ovnha_peers_leave(struct resident *r);
+
+/* State. */
+
+/* The table of peers.  Entries are never removed or moved. */
+size_t ovnha_peers_count(const struct resident *r);
+const struct resident_peer *ovnha_peers_at(const struct resident *r, size_t i);
+const struct ovnha_group *ovnha_peers_group(const struct resident *r);
+/* When all peers have had time to report; 0 before the group is joined. */
+ovnha_msec ovnha_peers_settled_at(const struct resident *r);
+/* Whether the last state message reported this node as serving. */
+bool ovnha_peers_told_serving(const struct resident *r);
+/* This replica's connection for database `i`, from the last valid sample. */
+const struct resident_stream *ovnha_peers_own_stream(const struct resident *r, size_t i);
+/* Whether a local server had no replication connection in the last sample. */
+bool ovnha_peers_lacks_stream(const struct resident *r);
+/* The last attachment that this replica withdrew, or "". */
+const char *ovnha_peers_withdrawn(const struct resident *r);
+/* Whether this lagging replica waits for a node that has more writes. */
+bool ovnha_peers_awaits_better_node(const struct resident *r);
+
+/* Events. */
+
+/* The group has changed or sessions have ended: peers need `ms` to report that. */
+void ovnha_peers_expect_reports(struct resident *r, int ms);
+/* The Corosync membership has changed.  Nodes outside it no longer count as serving. */
+void ovnha_peers_membership_changed(struct resident *r);
+/* A peer's token was written to all local databases, or is missing from one. */
+void ovnha_peers_token_written(struct resident *r, const char *node, const char *token);
+void ovnha_peers_token_missing(struct resident *r, size_t i);
+
+/* Lookups. */
+
+/* Returns NULL for an unknown node. */
+const struct resident_peer *ovnha_resident_peer(const struct resident *r,
+                                                const char *node);
+/* Whether `node` is this node, or its daemon is in the group. */
+bool ovnha_resident_is_there(const struct resident *r, const char *node);
+/* A present peer whose last heartbeat reported that it serves, or NULL. */
+const struct resident_peer *ovnha_resident_serving_peer(const struct resident *r);
+
+/* The nodes that may have an instance, and those that are known to be off. */
+
+/* Checks periodically whether an absent voter was removed from the cluster. */
+void ovnha_resident_keep_members(struct resident *r);
+void ovnha_resident_members_changed(struct resident *r);
+void ovnha_resident_all_nodes(const struct resident *r, struct ovnha_voters *nodes);
+/* All nodes except those on which Pacemaker never runs an instance. */
+void ovnha_resident_candidates(const struct resident *r, struct ovnha_voters *nodes);
+/* Asks Pacemaker about absent nodes, if a decision depends on them. */
+void ovnha_resident_look_for_absent(struct resident *r);
+
+/* State messages.  Each has the node's whole state, so only the last one matters. */
+
+/* Joins the Corosync group of the daemons. */
+enum ovnha_result ovnha_resident_join(struct resident *r,
+                                      struct ovnha_err *err) OVNHA_MUST_USE;
+void ovnha_resident_tell(struct resident *r);
+
+/* Heartbeats, with which replicas report once a second how far they have read. */
+
+void ovnha_resident_load_withdrawal(struct resident *r);
+/* Call before a check of the servers, and ovnha_resident_beat() after it. */
+void ovnha_resident_sample_streams(struct resident *r);
+void ovnha_resident_beat(struct resident *r);
+/* Sends one now, even if none is due. */
+void ovnha_resident_tell_beat(struct resident *r);
+/* Sends one with an extra key, which older daemons ignore.  Takes `value`. */
+void ovnha_resident_beat_with(struct resident *r, const char *key, json_t *value);
+/* Declares the record's entry for this replica invalid. */
+void ovnha_resident_withdraw(struct resident *r, const char *why);
+/* Discards the samples because the attachment has changed. */
+void ovnha_resident_forget_streams(struct resident *r);
+
+/* Replication lag. */
+
+/* After a restart in place or a switchover, adds the replicas to `opened` as lagging. */
+void ovnha_resident_carry_replicas(struct resident *r, struct ovnha_record *opened);
+/* Makes a lagging node wait while a node with more writes may still be promoted. */
+void ovnha_resident_defer_if_lagging(struct resident *r,
+                                     struct ovnha_candidacy_verdict *verdict);
+
+#endif

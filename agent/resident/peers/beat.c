@@ -1,0 +1,521 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The beat: once a second helpers tell each other what a standstill would hide.
+ *
+ * A replica says over which streams it replicates, and how far its servers have read
+ * them; the active compares that with what its own have sent, and strikes out who does
+ * not keep up (progress.h).  It says so in its beat, too, so that the replica withdraws
+ * even if that cannot be recorded.  A replica withdraws by itself when its attachment has
+ * ended and nobody records that (withdrawal.h).
+ *
+ * Beats live in memory only.  One that cannot be sent at once is left out. */
+
+#include "private.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include <qb/qblog.h>
+
+#include <ovnha/condition.h>
+#include <ovnha/log_line.h>
+#include <ovnha/text.h>
+
+#include "agent/record/record_file.h"
+#include "agent/resident/core.h"
+#include "agent/resident/instance.h"
+#include "agent/resident/membership.h"
+#include "agent/resident/reporting.h"
+#include "agent/resident/sync.h"
+
+#define BEAT_MS 1000
+
+/* A replica that keeps up can appear to be one beat behind. */
+#define SLOW_MS (2 * BEAT_MS)
+
+/*
+ * The own streams, as a replica.
+ */
+
+static uint16_t source_port(const struct ovnha_server_facts *server)
+{
+    const char *colon = strrchr(server->sync.source, ':');
+    const long port = colon ? strtol(colon + 1, NULL, 10) : 0;
+
+    return port > 0 && port <= UINT16_MAX ? (uint16_t)port : 0;
+}
+
+static enum ovnha_result find_stream(const struct resident *r, size_t i,
+                                     struct resident_stream *stream,
+                                     struct ovnha_err *err)
+{
+    const struct ovnha_daemon_paths paths = ovnha_context_server(r->context, i);
+    const uint16_t port = source_port(&ovnha_instance_facts(r)->server[i]);
+    struct ovnha_daemon daemon;
+    enum ovnha_result result = ovnha_daemon_look(&paths, &daemon, err);
+
+    stream->name[0] = '\0';
+    if (result != OVNHA_OK || daemon.pid <= 0 || port == 0) {
+        return result;
+    }
+    return ovnha_stream_find(daemon.pid, port, stream->name, err);
+}
+
+/* The one that was there before is looked at first: a search walks all connections. */
+static enum ovnha_result sample_stream(const struct resident *r, size_t i,
+                                       struct resident_stream *stream,
+                                       struct ovnha_err *err)
+{
+    struct ovnha_stream_position position = {.found = false};
+    enum ovnha_result result = OVNHA_OK;
+
+    *stream = r->peers->beat.stream[i];
+    if (stream->name[0]) {
+        result = ovnha_stream_look(stream->name, false, &position, err);
+    }
+    if (result == OVNHA_OK && !position.found) {
+        result = find_stream(r, i, stream, err);
+        if (result == OVNHA_OK && stream->name[0]) {
+            result = ovnha_stream_look(stream->name, false, &position, err);
+        }
+    }
+    stream->read = position.read;
+    return result;
+}
+
+static bool is_due(const struct resident *r)
+{
+    return ovnha_deadline_passed(r->peers->beat.due, ovnha_now());
+}
+
+void ovnha_resident_sample_streams(struct resident *r)
+{
+    const bool is_backup = ovnha_instance_condition(r) == OVNHA_COPY_BACKUP;
+    struct ovnha_err err;
+
+    if (!is_due(r) && !r->peers->beat.sessionless) {
+        return;
+    }
+    r->peers->beat.sessionless = false;
+    /* While one server is busy loading, the others still report their progress. */
+    r->peers->beat.sampled =
+        is_backup || (ovnha_instance_condition(r) == OVNHA_COPY_SILENT &&
+                      ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_BACKUP);
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs && r->peers->beat.sampled;
+         i++) {
+        if (sample_stream(r, i, &r->peers->beat.sample[i], &err) != OVNHA_OK) {
+            qb_log(LOG_DEBUG, "%s", err.text);
+            r->peers->beat.sampled = false;
+        }
+        r->peers->beat.sessionless =
+            r->peers->beat.sessionless || !r->peers->beat.sample[i].name[0];
+    }
+    r->peers->beat.sessionless =
+        r->peers->beat.sessionless && r->peers->beat.sampled && is_backup;
+}
+
+/* The next look at the servers begins a new one. */
+static void end_attachment(struct resident *r, const char *why)
+{
+    if (ovnha_instance_attachment(r)[0]) {
+        qb_log(LOG_NOTICE, OVNHA_LINE_DETACHED, ovnha_instance_attachment(r), why);
+        ovnha_instance_attachment_ended(r);
+        ovnha_resident_tell(r);
+    }
+}
+
+/* One that was sampled before an attachment began may be of the session before: that it
+ * is gone does not end this one. */
+void ovnha_resident_forget_streams(struct resident *r)
+{
+    memset(r->peers->beat.stream, 0, sizeof r->peers->beat.stream);
+    r->peers->beat.sampled = false;
+}
+
+/* A server that does not answer is where it was when it last did. */
+static bool replicates_nothing(const struct resident *r)
+{
+    const enum ovnha_condition condition = ovnha_instance_condition(r);
+
+    return condition == OVNHA_COPY_ACTIVE || condition == OVNHA_COPY_SELF_PROMOTED ||
+           condition == OVNHA_COPY_STOPPED;
+}
+
+/* What was sampled before the look counts once the servers have answered that: by then
+ * they have committed what they had read.  sync-status goes on to show a session that is
+ * gone, and does not show that another one took its place; its stream does. */
+static void take_sample(struct resident *r)
+{
+    const size_t n = ovnha_instance_settings(r)->n_dbs;
+
+    if (replicates_nothing(r)) {
+        memset(r->peers->beat.stream, 0, sizeof r->peers->beat.stream);
+    }
+    for (size_t i = 0; i < n && r->peers->beat.sampled; i++) {
+        const char *before = r->peers->beat.stream[i].name;
+
+        if (!ovnha_instance_facts(r)->server[i].answered) {
+            continue;
+        }
+        if (before[0] && strcmp(before, r->peers->beat.sample[i].name) != 0) {
+            end_attachment(r, "the replication connection was closed");
+        }
+        r->peers->beat.stream[i] = r->peers->beat.sample[i];
+    }
+}
+
+/*
+ * Withdrawing.
+ */
+
+void ovnha_resident_load_withdrawal(struct resident *r)
+{
+    struct ovnha_err err;
+
+    if (ovnha_text_file_read(r->context->paths.withdrawn, r->peers->beat.withdrawn,
+                             sizeof r->peers->beat.withdrawn, &err) != OVNHA_OK) {
+        qb_log(LOG_ERR, "%s", err.text);
+    }
+}
+
+/* On disk, too: what the copy lacks, it lacks after a restart as well. */
+static void withdraw(struct resident *r, const char *attachment, const char *why)
+{
+    struct ovnha_err err;
+
+    if (!attachment[0] || strcmp(r->peers->beat.withdrawn, attachment) == 0) {
+        return;
+    }
+    qb_log(LOG_WARNING, OVNHA_LINE_WITHDRAWS, why);
+    ovnha_text_copy(r->peers->beat.withdrawn, sizeof r->peers->beat.withdrawn,
+                    attachment);
+    if (ovnha_durable_write(r->context->paths.withdrawn, attachment, &err) != OVNHA_OK) {
+        qb_log(LOG_ERR, "%s", err.text);
+    }
+}
+
+void ovnha_resident_withdraw(struct resident *r, const char *why)
+{
+    const struct ovnha_member *member =
+        ovnha_members_find(&ovnha_sync_record(r)->in_sync, ovnha_instance_node(r));
+
+    withdraw(r, member ? member->attachment : "", why);
+}
+
+/* The replica counts on from the lag that the active reported last. */
+static void count_own_beat(struct resident *r)
+{
+    const struct resident_peer *active =
+        ovnha_resident_peer(r, ovnha_sync_record(r)->active);
+    struct ovnha_withdrawal_facts facts = {.record = *ovnha_sync_record(r)};
+
+    ovnha_text_copy(facts.self, sizeof facts.self, ovnha_instance_node(r));
+    ovnha_text_copy(facts.attachment, sizeof facts.attachment,
+                    ovnha_instance_attachment(r));
+    if (active) {
+        facts.active_is_member = ovnha_resident_is_cluster_member(r, active->nodeid);
+        facts.active_serves = active->beat.serves || active->beat.measures;
+    }
+    (void)ovnha_withdrawal_beat(&r->peers->beat.withdrawal, &facts);
+    if (active && active->beat.lag_ms >=
+                      ovnha_resident_stall_limit(r) -
+                          (ovnha_msec)r->peers->beat.withdrawal.beats * BEAT_MS) {
+        withdraw(r, r->peers->beat.withdrawal.attachment,
+                 "replication has stopped, but the active node still lists this replica "
+                 "as in sync");
+    }
+}
+
+/* The active struck this copy out while it was attached: what it reads from now on has
+ * to be confirmed. */
+static void notice_exclusion(struct resident *r)
+{
+    const struct ovnha_member *member =
+        ovnha_members_find(&ovnha_sync_record(r)->in_sync, ovnha_instance_node(r));
+    const bool is_member = member && ovnha_instance_attachment(r)[0] &&
+                           strcmp(member->attachment, ovnha_instance_attachment(r)) == 0;
+
+    if (r->peers->beat.was_member && !member) {
+        end_attachment(r, "the active node removed this replica from the in-sync set");
+    } else if (member && ovnha_entry_lags(member) &&
+               ovnha_lag_same_id(member->attachment, ovnha_instance_attachment(r))) {
+        end_attachment(r, "the replication state lists this replica as disconnected");
+    }
+    r->peers->beat.was_member = is_member;
+}
+
+/*
+ * Who keeps up, as the active.
+ */
+
+static void step(const struct resident *r, struct resident_peer *peer, size_t i,
+                 ovnha_msec now)
+{
+    struct resident_stream *told = &peer->beat.stream[i];
+    struct ovnha_progress *progress = &peer->beat.progress[i];
+    struct ovnha_stream_position position;
+    struct ovnha_err err;
+
+    if (strcmp(peer->beat.tracked[i], told->name) != 0) {
+        ovnha_text_copy(peer->beat.tracked[i], OVNHA_STREAM_SIZE, told->name);
+        ovnha_progress_begin(progress, now);
+        peer->beat.backlog[i].n = 0;
+    }
+    if (!told->name[0]) {
+        return;
+    }
+    if (ovnha_stream_look(told->name, true, &position, &err) != OVNHA_OK) {
+        qb_log(LOG_DEBUG, "%s", err.text);
+        return;
+    }
+    const struct ovnha_progress_look look = {
+        .found = position.found,
+        .sent = position.sent,
+        .backlogged = position.backlogged,
+        .read = told->read,
+        .silent = !ovnha_instance_facts(r)->server[i].answered};
+    const ovnha_msec passed = now - progress->looked_at;
+
+    if (look.found) {
+        ovnha_backlog_step(
+            &peer->beat.backlog[i],
+            look.backlogged && !look.silent ? OVNHA_POSITION_UNKNOWN : look.sent,
+            look.read,
+            passed < OVNHA_PROGRESS_PAUSE_MS ? passed : OVNHA_PROGRESS_PAUSE_MS);
+    }
+    ovnha_progress_step(progress, &look, now);
+}
+
+/* `progress` starts again at each mark that a slow replica reaches; the backlog does not
+ * count while the stream is missing. */
+static ovnha_msec behind_ms(const struct resident *r, const struct resident_peer *peer)
+{
+    ovnha_msec ms = 0;
+
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        const ovnha_msec late = peer->beat.progress[i].late;
+        const ovnha_msec age = ovnha_backlog_age(&peer->beat.backlog[i]);
+
+        ms = late > ms ? late : ms;
+        ms = age > ms ? age : ms;
+    }
+    return ms;
+}
+
+static bool a_replica_keeps_up(const struct resident *r)
+{
+    for (size_t i = 0; i < r->peers->n_peers; i++) {
+        const struct ovnha_partner *peer = &r->peers->peer[i].state;
+        const struct ovnha_member *entry =
+            ovnha_members_find(&ovnha_sync_record(r)->in_sync, peer->node);
+
+        if (entry && peer->present && !peer->slow &&
+            strcmp(entry->attachment, peer->attachment) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A large max_lag must not let Pacemaker choose a stalled replica over a better one. */
+static void note_lateness(const struct resident *r, struct resident_peer *peer)
+{
+    const ovnha_msec ms = behind_ms(r, peer);
+    const bool late = ms >= ovnha_resident_stall_limit(r) ||
+                      (ms >= OVNHA_PROGRESS_LIMIT_MS && a_replica_keeps_up(r));
+
+    if (late != peer->state.late) {
+        qb_log(late ? LOG_WARNING : LOG_NOTICE, OVNHA_LINE_PEER_READS, peer->state.node,
+               late ? "has stopped reading the replication stream"
+                    : "has resumed reading the replication stream");
+        peer->state.late = late;
+    }
+}
+
+static void watch_peers(struct resident *r)
+{
+    const ovnha_msec now = ovnha_now();
+
+    for (size_t i = 0; i < r->peers->n_peers; i++) {
+        struct resident_peer *peer = &r->peers->peer[i];
+
+        if (ovnha_resident_may_acknowledge(r) && peer->state.present) {
+            for (size_t db = 0; db < ovnha_instance_settings(r)->n_dbs; db++) {
+                step(r, peer, db, now);
+            }
+        } else {
+            memset(peer->beat.tracked, 0, sizeof peer->beat.tracked);
+            memset(peer->beat.progress, 0, sizeof peer->beat.progress);
+            memset(peer->beat.backlog, 0, sizeof peer->beat.backlog);
+            peer->state.late = false;
+        }
+        peer->state.slow = behind_ms(r, peer) >= SLOW_MS;
+    }
+    for (size_t i = 0; i < r->peers->n_peers; i++) {
+        note_lateness(r, &r->peers->peer[i]);
+    }
+}
+
+/*
+ * Telling and hearing.
+ */
+
+static json_t *streams_to_json(const struct resident *r)
+{
+    json_t *streams = json_array();
+
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        json_array_append_new(streams,
+                              json_pack("[s,I]", r->peers->beat.stream[i].name,
+                                        (json_int_t)r->peers->beat.stream[i].read));
+    }
+    return streams;
+}
+
+static json_t *late_to_json(const struct resident *r)
+{
+    json_t *late = json_object();
+
+    for (size_t i = 0; i < r->peers->n_peers; i++) {
+        if (r->peers->peer[i].state.late) {
+            json_object_set_new(late, r->peers->peer[i].state.node,
+                                json_string(r->peers->peer[i].state.attachment));
+        }
+    }
+    return late;
+}
+
+static json_t *beat_to_json(const struct resident *r)
+{
+    return json_pack("{s:{s:I,s:b,s:o,s:o,s:o,s:b}}", "beat", "at",
+                     (json_int_t)ovnha_now(), "serves", ovnha_resident_may_acknowledge(r),
+                     "streams", streams_to_json(r), "late", late_to_json(r), "lag",
+                     ovnha_resident_lag_to_json(r), "ineligible",
+                     ovnha_sync_is_ineligible(r));
+}
+
+static bool has_lag_to_tell(const struct resident *r)
+{
+    for (size_t i = 0; i < r->peers->n_peers; i++) {
+        if (r->peers->peer[i].lag.entry[0]) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void ovnha_resident_tell_beat(struct resident *r)
+{
+    r->peers->beat.told_lag = has_lag_to_tell(r);
+    r->peers->beat.told_serving = ovnha_resident_may_acknowledge(r);
+    ovnha_group_try_tell(r->peers->group, beat_to_json(r));
+}
+
+void ovnha_resident_beat_with(struct resident *r, const char *key, json_t *value)
+{
+    json_t *message = beat_to_json(r);
+
+    json_object_set_new(message, key, value);
+    ovnha_group_try_tell(r->peers->group, message);
+}
+
+void ovnha_resident_beat(struct resident *r)
+{
+    const bool is_beat = is_due(r);
+
+    notice_exclusion(r);
+    ovnha_resident_measure_lag(r, is_beat);
+    if (is_beat) {
+        r->peers->beat.due = ovnha_deadline_after(ovnha_now(), BEAT_MS);
+        take_sample(r);
+        watch_peers(r);
+        ovnha_resident_tell_beat(r);
+    } else if (r->peers->beat.told_serving != ovnha_resident_may_acknowledge(r) ||
+               r->peers->beat.told_lag != has_lag_to_tell(r)) {
+        ovnha_resident_tell_beat(r);
+    }
+}
+
+static void take_streams(struct resident_peer *peer, json_t *streams)
+{
+    memset(peer->beat.stream, 0, sizeof peer->beat.stream);
+    for (size_t i = 0; i < json_array_size(streams) && i < OVNHA_DB_MAX; i++) {
+        const char *name;
+        json_int_t read;
+
+        if (json_unpack(json_array_get(streams, i), "[s,I]", &name, &read) == 0) {
+            ovnha_text_copy(peer->beat.stream[i].name, OVNHA_STREAM_SIZE, name);
+            peer->beat.stream[i].read = (uint64_t)read;
+        }
+    }
+}
+
+/* An attachment that was not confirmed yet needs no other one to be. */
+static void take_lateness(struct resident *r, json_t *late)
+{
+    const char *attachment =
+        json_string_value(json_object_get(late, ovnha_instance_node(r)));
+    const struct ovnha_member *member =
+        ovnha_members_find(&ovnha_sync_record(r)->in_sync, ovnha_instance_node(r));
+
+    if (attachment && ovnha_instance_is_confirmed(r) &&
+        strcmp(attachment, ovnha_instance_attachment(r)) == 0) {
+        /* Only one withdrawal is remembered, and a lagging entry is the one that counts. */
+        withdraw(r, member && ovnha_entry_lags(member) ? member->attachment : attachment,
+                 "this replica lags too far behind the active node");
+        end_attachment(r, "this replica lags too far behind the active node");
+    }
+}
+
+bool ovnha_resident_hear_beat(struct resident *r, uint32_t nodeid, json_t *message)
+{
+    json_t *beat = json_object_get(message, "beat"), *streams, *late;
+    json_int_t at;
+    int serves;
+
+    if (!beat) {
+        return false;
+    }
+    if (json_unpack(beat, "{s:I,s:b,s:o,s:o}", "at", &at, "serves", &serves, "streams",
+                    &streams, "late", &late) != 0) {
+        qb_log(LOG_WARNING, "ignoring an invalid heartbeat from node %u", nodeid);
+        return true;
+    }
+    if (nodeid == ovnha_group_self(r->peers->group)) {
+        /* One that lay about says nothing of the membership as it is now. */
+        if (!ovnha_deadline_passed(at + BEAT_MS, ovnha_now())) {
+            count_own_beat(r);
+        }
+        return true;
+    }
+    for (size_t i = 0; i < r->peers->n_peers; i++) {
+        struct resident_peer *peer = &r->peers->peer[i];
+
+        if (peer->nodeid == nodeid) {
+            const json_t *lag =
+                json_object_get(json_object_get(beat, "lag"), ovnha_instance_node(r));
+
+            peer->beat.serves = serves;
+            peer->beat.counter = ovnha_sync_record(r)->generation.counter;
+            peer->beat.measures = lag != NULL;
+            peer->beat.lag_ms = json_integer_value(lag);
+            peer->beat.ineligible = json_is_true(json_object_get(beat, "ineligible"));
+            take_streams(peer, streams);
+            if (strcmp(peer->state.node, ovnha_sync_record(r)->active) == 0) {
+                take_lateness(r, late);
+                r->peers->beat.withdrawal.beats =
+                    lag ? 0 : r->peers->beat.withdrawal.beats;
+            }
+        }
+    }
+    ovnha_role_history_observe(r);
+    return true;
+}
+
+void ovnha_peers_membership_changed(struct resident *r)
+{
+    for (size_t i = 0; i < r->peers->n_peers; i++) {
+        if (!ovnha_resident_is_cluster_member(r, r->peers->peer[i].nodeid)) {
+            r->peers->peer[i].beat.serves = r->peers->peer[i].beat.measures = false;
+        }
+    }
+}

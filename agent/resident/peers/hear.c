@@ -1,0 +1,148 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Takes in what the helper of another node tells. */
+
+#include "private.h"
+
+#include <string.h>
+
+#include <qb/qblog.h>
+
+#include <ovnha/text.h>
+
+#include "agent/resident/membership.h"
+#include "agent/resident/reporting.h"
+#include "agent/resident/roles.h"
+#include "agent/resident/sync.h"
+
+struct told {
+    int protocol, serving, stopped, unbroken, candidate, looked, populated, leaving;
+    int unwritable, offered;
+    const char *node, *record, *content, *attachment, *confirmed, *barrier, *barrier_seen;
+    const char *completed, *version, *unreadable, *member;
+    json_t *tails;
+};
+
+/* Older helpers do not send all of these.  Without `candidate`, a node's copy outranks no
+ * other; without `version`, the helper cannot be asked for its status; without `member`,
+ * it reads records without members only. */
+static bool read_told(json_t *message, struct told *told)
+{
+    told->candidate = false;
+    told->version = "";
+    told->unreadable = "";
+    told->member = "";
+    told->leaving = false;
+    told->unwritable = false;
+    told->offered = false;
+    return json_unpack(
+               message,
+               "{s:i,s:s,s:s,s:b,s:b,s:b,s?b,s:b,s:b,s:s,s:s,s:s,s:s,s:s,s:o,s:s,s?s,s?s,s?s,"
+               "s?b,s?b,s?b}",
+               "protocol", &told->protocol, "node", &told->node, "record", &told->record,
+               "serving", &told->serving, "stopped", &told->stopped, "unbroken",
+               &told->unbroken, "candidate", &told->candidate, "looked", &told->looked,
+               "populated", &told->populated, "content", &told->content, "attachment",
+               &told->attachment, "confirmed", &told->confirmed, "barrier",
+               &told->barrier, "barrier-seen", &told->barrier_seen, "tails", &told->tails,
+               "completed", &told->completed, "version", &told->version, "unreadable",
+               &told->unreadable, "member", &told->member, "leaving", &told->leaving,
+               "unwritable", &told->unwritable, "offered", &told->offered) == 0 &&
+           told->protocol == RESIDENT_PROTOCOL;
+}
+
+static void take_in(struct resident_peer *peer, const struct told *told,
+                    const struct ovnha_full_record *full)
+{
+    const bool exists = ovnha_record_exists(&full->record);
+
+    peer->state.present = true;
+    peer->state.blank = told->looked && !exists && !told->unreadable[0];
+    peer->state.leaves = told->leaving || told->stopped;
+    ovnha_text_copy(peer->state.id, OVNHA_UUID_SIZE, told->member);
+    ovnha_text_copy(peer->state.attachment, OVNHA_UUID_SIZE, told->attachment);
+    ovnha_text_copy(peer->state.confirmed, OVNHA_UUID_SIZE, told->confirmed);
+    ovnha_text_copy(peer->barrier, OVNHA_UUID_SIZE, told->barrier);
+    ovnha_text_copy(peer->barrier_seen, OVNHA_UUID_SIZE, told->barrier_seen);
+    ovnha_text_copy(peer->completed, OVNHA_UUID_SIZE, told->completed);
+    if (!ovnha_resident_tails_read(told->tails, &peer->tails)) {
+        qb_log(LOG_WARNING,
+               "%s sent an invalid list of the rows written after its barrier",
+               told->node);
+    }
+    peer->state.kept = *full;
+    peer->report.record = full->record;
+    ovnha_text_copy(peer->report.unreadable, sizeof peer->report.unreadable,
+                    told->unreadable);
+    ovnha_text_copy(peer->version, sizeof peer->version, told->version);
+    peer->stopped = told->stopped;
+    peer->unwritable = told->unwritable;
+    peer->offered = told->offered;
+    peer->looked = told->looked;
+    peer->report.populated = told->populated;
+    peer->report.unbroken = told->unbroken;
+    peer->report.candidate = told->candidate;
+    ovnha_text_copy(peer->report.content, sizeof peer->report.content, told->content);
+}
+
+/* One host is one member: what it was called before it was renamed stands for nobody. */
+static void forget_former_name(struct resident *r, const struct resident_peer *renamed)
+{
+    for (size_t i = 0; i < r->peers->n_peers; i++) {
+        struct ovnha_partner *former = &r->peers->peer[i].state;
+
+        if (!former->present && strcmp(former->id, renamed->state.id) == 0) {
+            former->id[0] = '\0';
+        }
+    }
+}
+
+void ovnha_resident_hear(struct resident *r, uint32_t nodeid, json_t *message)
+{
+    struct ovnha_full_record full;
+    struct resident_peer *peer;
+    struct ovnha_err err;
+    struct told told;
+
+    if (nodeid == ovnha_group_self(r->peers->group)) {
+        return;
+    }
+    if (!read_told(message, &told)) {
+        qb_log(
+            LOG_WARNING,
+            "invalid message from the daemon on node %u (expected protocol %d): install "
+            "the same version of ovnha on all nodes",
+            nodeid, RESIDENT_PROTOCOL);
+        return;
+    }
+    if (ovnha_full_record_parse(told.record, &full, &err) != OVNHA_OK) {
+        qb_log(LOG_WARNING, "%s sent an invalid replication state: %s", told.node,
+               err.text);
+        return;
+    }
+    ovnha_resident_hear_id(r, told.node, told.member, told.serving);
+    ovnha_resident_learn_name(r, nodeid, told.node);
+    peer = ovnha_resident_add_peer(r, told.node);
+    if (peer) {
+        peer->nodeid = nodeid;
+        take_in(peer, &told, &full);
+        forget_former_name(r, peer);
+    }
+    ovnha_resident_obey_record(
+        r, &full, told.serving && strcmp(full.record.active, told.node) == 0);
+    ovnha_role_history_observe(r);
+}
+
+void ovnha_resident_lose(struct resident *r, uint32_t nodeid)
+{
+    for (size_t i = 0; i < r->peers->n_peers; i++) {
+        if (r->peers->peer[i].nodeid == nodeid) {
+            r->peers->peer[i].state.present = r->peers->peer[i].state.blank = false;
+            r->peers->peer[i].state.attachment[0] = '\0';
+            r->peers->peer[i].state.confirmed[0] = '\0';
+            r->peers->peer[i].barrier[0] = '\0';
+            memset(r->peers->peer[i].beat.stream, 0,
+                   sizeof r->peers->peer[i].beat.stream);
+            ovnha_resident_tails_clear(&r->peers->peer[i].tails);
+        }
+    }
+}

@@ -1,0 +1,331 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Measures on the active how far each replica is behind (agent/record/lag.h).
+ *
+ * The measurement starts while a replica is in sync, and survives the end of its
+ * attachment and a restart in place.  It is kept in memory only: a replica whose lag is
+ * unknown leaves the record as soon as its attachment ends.
+ *
+ * On a lagging replica, makes it the last resort. */
+
+#include "private.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include <ovnha/condition.h>
+#include <ovnha/recovery.h>
+#include <ovnha/text.h>
+
+#include "agent/host/database_file.h"
+#include "agent/host/file_stamp.h"
+#include "agent/resident/core.h"
+#include "agent/resident/instance.h"
+#include "agent/resident/membership.h"
+#include "agent/resident/roles.h"
+#include "agent/resident/sync.h"
+
+/* Positions are exchanged once a second, so a replica that keeps up can appear to be two
+ * seconds behind. */
+#define STALL_MIN_MS 3000
+
+/* A replica of an idle database lacks nothing, but it is not kept indefinitely: this is
+ * several times what a reload takes. */
+#define RELOAD_MS_PER_MB 2000
+
+/* Earlier versions cannot use a lagging entry, and display it as in sync. */
+#define FIRST_VERSION "0.3.0"
+
+/* For Pacemaker to stop and start an instance, plus several times its load time. */
+#define RECOVERY_MS        30000
+#define RECOVERY_MS_PER_MB (5 * OVNHA_LOAD_MS_PER_MB)
+
+ovnha_msec ovnha_resident_stall_limit(const struct resident *r)
+{
+    const int max_lag = r->context->params.max_lag_ms;
+
+    return max_lag > STALL_MIN_MS ? max_lag : STALL_MIN_MS;
+}
+
+static uint64_t stamp(const struct resident *r, size_t i)
+{
+    return ovnha_file_stamp(r->context->paths.file[i]);
+}
+
+/* From the opening of a generation until the role is given up, restarts included. */
+static bool is_measuring(const struct resident *r)
+{
+    const bool is_busy = ovnha_instance_condition(r) == OVNHA_COPY_SILENT &&
+                         ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_ACTIVE &&
+                         !ovnha_roles_barrier(r)[0] && !ovnha_roles_awaits_quorum(r);
+
+    return strcmp(ovnha_sync_record(r)->active, ovnha_instance_node(r)) == 0 &&
+           (ovnha_resident_is_serving(r) || is_busy || ovnha_resident_is_restarting(r) ||
+            ovnha_resident_is_dying(r) || ovnha_roles_recovery_postponed(r) ||
+            ovnha_resident_phase(r) == RESIDENT_PROMOTING);
+}
+
+static ovnha_msec largest_lag(const struct resident *r, const struct resident_peer *peer)
+{
+    ovnha_msec ms = 0;
+
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        ms = peer->lag.db[i].ms > ms ? peer->lag.db[i].ms : ms;
+    }
+    return ms;
+}
+
+static ovnha_msec time_for_size(const struct resident *r, unsigned ms_per_mb)
+{
+    uint64_t bytes = 0;
+
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        bytes += ovnha_database_file_size(r->context->paths.file[i]);
+    }
+    return (ovnha_msec)(bytes * ms_per_mb / 1000000);
+}
+
+static bool supports_lag(const struct resident_peer *peer)
+{
+    return strverscmp(peer->version, FIRST_VERSION) >= 0;
+}
+
+static bool is_within_limit(const struct resident *r, const struct resident_peer *peer)
+{
+    const int max_lag = r->context->params.max_lag_ms;
+
+    if (!peer->lag.entry[0] || !supports_lag(peer) || largest_lag(r, peer) >= max_lag) {
+        return false;
+    }
+    return peer->lag.detached_ms < max_lag ||
+           peer->lag.detached_ms < max_lag + time_for_size(r, RELOAD_MS_PER_MB);
+}
+
+/* `complete`: the replica is known to have every write so far. */
+static void begin(const struct resident *r, struct resident_peer *peer, const char *entry,
+                  bool complete)
+{
+    memset(&peer->lag, 0, sizeof peer->lag);
+    ovnha_text_copy(peer->lag.entry, sizeof peer->lag.entry, entry);
+    peer->lag.stepped_at = ovnha_now();
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        ovnha_lag_begin(&peer->lag.db[i], complete ? stamp(r, i) : 0);
+    }
+}
+
+/* Through a proxy or address translation the stream is never found; such a replica counts
+ * as keeping up while it is attached. */
+static struct ovnha_lag_sample sample(const struct resident *r,
+                                      struct resident_peer *peer, size_t i, bool attached)
+{
+    const struct resident_stream *told = &peer->beat.stream[i];
+    char *confirmed = peer->lag.stream[i];
+    struct ovnha_lag_sample sample = {.stamp = stamp(r, i), .read = told->read};
+    struct ovnha_stream_position position = {.found = false};
+
+    if (told->name[0] &&
+        ovnha_stream_look(told->name, true, &position, NULL) != OVNHA_OK) {
+        position.found = false;
+    }
+    if (attached && position.found && !confirmed[0]) {
+        ovnha_text_copy(confirmed, OVNHA_STREAM_SIZE, told->name);
+    }
+    if (!confirmed[0]) {
+        sample.on_stream = attached;
+        return sample;
+    }
+    sample.on_stream =
+        position.found && strcmp(confirmed, told->name) == 0 &&
+        (!position.backlogged || !ovnha_instance_facts(r)->server[i].answered);
+    sample.sent = position.sent;
+    return sample;
+}
+
+/* Time in which this daemon did not run counts in full: the servers went on. */
+static void step(const struct resident *r, struct resident_peer *peer, bool attached)
+{
+    const ovnha_msec now = ovnha_now(), passed = now - peer->lag.stepped_at;
+
+    peer->lag.stepped_at = now;
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        const struct ovnha_lag_sample taken = sample(r, peer, i, attached);
+
+        ovnha_lag_step(&peer->lag.db[i], &taken, passed);
+    }
+    if (!attached && ovnha_resident_may_acknowledge(r)) {
+        peer->lag.detached_ms += passed;
+    }
+}
+
+static void measure(const struct resident *r, struct resident_peer *peer, bool is_beat)
+{
+    const struct ovnha_member *entry =
+        ovnha_members_find(&ovnha_sync_record(r)->in_sync, peer->state.node);
+
+    if (!entry || !peer->state.present || !is_measuring(r)) {
+        peer->lag.entry[0] = '\0';
+        return;
+    }
+    const bool attached = strcmp(entry->attachment, peer->state.attachment) == 0;
+
+    if (!ovnha_lag_same_id(peer->lag.entry, entry->attachment)) {
+        peer->lag.entry[0] = '\0';
+        if (!attached || !ovnha_resident_may_acknowledge(r)) {
+            return;
+        }
+        begin(r, peer, entry->attachment, false);
+    }
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        if (ovnha_instance_facts(r)->server[i].presence == OVNHA_PRESENCE_ABSENT) {
+            ovnha_lag_pause(&peer->lag.db[i], stamp(r, i));
+        }
+    }
+    if (is_beat) {
+        step(r, peer, attached);
+    }
+}
+
+void ovnha_resident_measure_lag(struct resident *r, bool is_beat)
+{
+    for (size_t i = 0; i < r->peers->n_peers; i++) {
+        measure(r, &r->peers->peer[i], is_beat);
+        r->peers->peer[i].state.within_lag = is_within_limit(r, &r->peers->peer[i]);
+    }
+}
+
+json_t *ovnha_resident_lag_to_json(const struct resident *r)
+{
+    json_t *lags = json_object();
+
+    for (size_t i = 0; i < r->peers->n_peers; i++) {
+        const struct resident_peer *peer = &r->peers->peer[i];
+
+        if (peer->lag.entry[0]) {
+            json_object_set_new(lags, peer->state.node,
+                                json_integer(largest_lag(r, peer)));
+        }
+    }
+    return lags;
+}
+
+/*
+ * A new generation.
+ */
+
+static bool survives_restart(const struct resident *r, struct resident_peer *peer,
+                             const struct ovnha_member *entry)
+{
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        struct ovnha_lag *lag = &peer->lag.db[i];
+
+        if (lag->paused) {
+            ovnha_lag_resume(lag, stamp(r, i));
+        }
+    }
+    return ovnha_lag_same_id(peer->lag.entry, entry->attachment) &&
+           is_within_limit(r, peer);
+}
+
+/* The former active, and the replicas that completed the same handover as this node, have
+ * every write of the generation before. */
+static bool completed_switchover(const struct resident *r,
+                                 const struct resident_peer *peer)
+{
+    const struct ovnha_record *parent = ovnha_roles_promotion(r);
+
+    return strcmp(parent->active, ovnha_instance_node(r)) != 0 &&
+           ovnha_roles_completed(r)[0] &&
+           strcmp(ovnha_roles_completed_in(r), parent->generation.uuid) == 0 &&
+           (strcmp(parent->active, peer->state.node) == 0 ||
+            strcmp(peer->completed, ovnha_roles_completed(r)) == 0);
+}
+
+void ovnha_resident_carry_replicas(struct resident *r, struct ovnha_record *opened)
+{
+    const struct ovnha_record *parent = ovnha_roles_promotion(r);
+    const bool restarts = ovnha_resident_is_restarting(r);
+
+    for (size_t i = 0; i < r->peers->n_peers && r->context->params.max_lag_ms > 0; i++) {
+        struct resident_peer *peer = &r->peers->peer[i];
+        const struct ovnha_member *entry =
+            ovnha_members_find(&parent->in_sync, peer->state.node);
+
+        if (!entry || !peer->state.present || peer->state.leaves || !supports_lag(peer) ||
+            !(restarts ? survives_restart(r, peer, entry)
+                       : completed_switchover(r, peer))) {
+            peer->lag.entry[0] = '\0';
+            continue;
+        }
+        ovnha_record_carry(opened, entry, parent->generation.uuid);
+        if (!restarts) {
+            begin(r, peer, ovnha_members_find(&opened->in_sync, entry->node)->attachment,
+                  true);
+        }
+    }
+}
+
+/*
+ * On a lagging replica.
+ */
+
+/* While a node serves or restarts in place, the replica keeps its score for a failover.
+ */
+static bool has_active(const struct resident *r)
+{
+    for (size_t i = 0; i < r->peers->n_peers; i++) {
+        const struct resident_peer *peer = &r->peers->peer[i];
+
+        if (peer->state.present && (peer->beat.serves || peer->beat.measures)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A node that is in sync, is a cluster member and has not reported that it cannot be
+ * promoted; NULL if there is none.  Its daemon need not run. */
+static const char *find_better_node(const struct resident *r, bool *is_candidate)
+{
+    const char *better = NULL;
+
+    for (size_t i = 0; i < ovnha_membership_nodes(r)->n && !*is_candidate; i++) {
+        const struct ovnha_cluster_node *node = &ovnha_membership_nodes(r)->node[i];
+        const struct resident_peer *peer = ovnha_resident_peer(r, node->name);
+        const bool present = peer && peer->state.present;
+
+        if (ovnha_record_is_current(ovnha_sync_record(r), node->name) &&
+            ovnha_resident_is_cluster_member(r, node->id) &&
+            !(present && peer->beat.ineligible)) {
+            better = node->name;
+            *is_candidate = present && peer->report.candidate;
+        }
+    }
+    return better;
+}
+
+/* A replica that has completed this generation's handover lacks nothing. */
+void ovnha_resident_defer_if_lagging(struct resident *r,
+                                     struct ovnha_candidacy_verdict *verdict)
+{
+    const bool applies =
+        verdict->candidacy == OVNHA_MAY &&
+        ovnha_record_is_lagging(ovnha_sync_record(r), ovnha_instance_node(r)) &&
+        !has_active(r) &&
+        strcmp(ovnha_roles_completed_in(r), ovnha_sync_record(r)->generation.uuid) != 0;
+    bool is_candidate = false;
+    const char *better = applies ? find_better_node(r, &is_candidate) : NULL;
+    const int patience =
+        better ? RECOVERY_MS + (int)time_for_size(r, RECOVERY_MS_PER_MB) : 0;
+    const bool has_expired = ovnha_resident_lasts(
+        &r->peers->deferral.since, better && !ovnha_membership_is_unmanaged(r), patience);
+
+    r->peers->deferral.waits = better && (is_candidate || !has_expired);
+    if (r->peers->deferral.waits) {
+        *verdict = (struct ovnha_candidacy_verdict){.candidacy = OVNHA_MUST_WAIT,
+                                                    .n_awaited = 1};
+        ovnha_text_copy(verdict->awaited[0], OVNHA_NODE_SIZE, better);
+        snprintf(verdict->reason, sizeof verdict->reason,
+                 "waiting for %.128s, which may have writes that this lagging replica "
+                 "lacks",
+                 better);
+    }
+}

@@ -1,0 +1,88 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The state of the peers module, and access to it. */
+#include "private.h"
+
+#include <assert.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <ovnha/text.h>
+
+struct resident_peers *ovnha_peers_create(void)
+{
+    return calloc(1, sizeof(struct resident_peers));
+}
+
+void ovnha_peers_destroy(struct resident_peers *peers)
+{
+    free(peers);
+}
+
+size_t ovnha_peers_count(const struct resident *r)
+{
+    return r->peers->n_peers;
+}
+
+const struct resident_peer *ovnha_peers_at(const struct resident *r, size_t i)
+{
+    assert(i < r->peers->n_peers);
+    return &r->peers->peer[i];
+}
+
+const struct ovnha_group *ovnha_peers_group(const struct resident *r)
+{
+    return r->peers->group;
+}
+
+ovnha_msec ovnha_peers_settled_at(const struct resident *r)
+{
+    return r->peers->settled_at;
+}
+
+bool ovnha_peers_told_serving(const struct resident *r)
+{
+    return r->peers->told_serving;
+}
+
+const struct resident_stream *ovnha_peers_own_stream(const struct resident *r, size_t i)
+{
+    return &r->peers->beat.stream[i];
+}
+
+bool ovnha_peers_lacks_stream(const struct resident *r)
+{
+    return r->peers->beat.sessionless;
+}
+
+const char *ovnha_peers_withdrawn(const struct resident *r)
+{
+    return r->peers->beat.withdrawn;
+}
+
+bool ovnha_peers_awaits_better_node(const struct resident *r)
+{
+    return r->peers->deferral.waits;
+}
+
+void ovnha_peers_expect_reports(struct resident *r, int ms)
+{
+    r->peers->settled_at = ovnha_deadline_after(ovnha_now(), ms);
+}
+
+void ovnha_peers_token_written(struct resident *r, const char *node, const char *token)
+{
+    for (size_t i = 0; i < r->peers->n_peers; i++) {
+        struct ovnha_partner *peer = &r->peers->peer[i].state;
+
+        if (strcmp(peer->node, node) == 0) {
+            ovnha_text_copy(peer->token, sizeof peer->token, token);
+            return;
+        }
+    }
+}
+
+void ovnha_peers_token_missing(struct resident *r, size_t i)
+{
+    assert(i < r->peers->n_peers);
+    r->peers->peer[i].state.token[0] = '\0';
+}

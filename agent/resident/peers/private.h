@@ -1,0 +1,55 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_AGENT_RESIDENT_PEERS_PRIVATE_H
+#define OVNHA_AGENT_RESIDENT_PEERS_PRIVATE_H
+
+#include <ovnha/withdrawal.h>
+
+#include "agent/resident/peers.h"
+
+/* Only the files in this directory, and tests, include this header. */
+
+struct resident_beat {
+    ovnha_msec due;    /* of the next heartbeat */
+    bool told_serving; /* in the last heartbeat */
+    bool told_lag;     /* the last heartbeat reported a replica's lag */
+    bool sampled;      /* the last sample succeeded */
+    bool sessionless;  /* and a server had no connection, despite its sync-status */
+    struct resident_stream sample[OVNHA_DB_MAX];
+    struct resident_stream stream[OVNHA_DB_MAX]; /* the last valid sample */
+    bool was_member;                             /* of the in-sync set */
+    struct ovnha_withdrawal withdrawal;
+    char withdrawn[OVNHA_UUID_SIZE]; /* as in the file */
+};
+
+/* A lagging replica's wait for a node that has more writes. */
+struct resident_deferral {
+    bool waits;       /* by the last verdict */
+    ovnha_msec since; /* such a node is a member and no node serves; or 0 */
+};
+
+struct resident_peers {
+    struct ovnha_group *group;
+    bool told_serving; /* in the last state message */
+    ovnha_msec settled_at;
+    ovnha_msec nodes_due; /* of the next check for removed nodes */
+    size_t n_peers;
+    struct resident_peer peer[OVNHA_NODES_MAX];
+    struct resident_beat beat;
+    struct resident_deferral deferral;
+};
+
+/* Finds or adds an entry.  Returns NULL if the table is full. */
+struct resident_peer *ovnha_resident_add_peer(struct resident *r, const char *node);
+void ovnha_resident_hear(struct resident *r, uint32_t nodeid, json_t *message);
+/* The node's daemon has left the group. */
+void ovnha_resident_lose(struct resident *r, uint32_t nodeid);
+/* Returns false if the message is not a heartbeat. */
+bool ovnha_resident_hear_beat(struct resident *r, uint32_t nodeid, json_t *message);
+/* max_lag, or the smallest lag that heartbeats can measure. */
+ovnha_msec ovnha_resident_stall_limit(const struct resident *r);
+/* Call on every turn.  Sets each peer's `within_lag`. */
+void ovnha_resident_measure_lag(struct resident *r, bool is_beat);
+/* {NODE: MS} for the replicas that are measured. */
+json_t *ovnha_resident_lag_to_json(const struct resident *r);
+
+#endif

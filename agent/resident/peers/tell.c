@@ -1,0 +1,46 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Tells the other helpers all about this one. */
+#include "private.h"
+
+#include <stdlib.h>
+
+#include <qb/qblog.h>
+
+#include <ovnha/eligibility.h>
+
+#include "agent/resident/core.h"
+#include "agent/resident/instance.h"
+#include "agent/resident/membership.h"
+#include "agent/resident/pacemaker.h"
+#include "agent/resident/roles.h"
+#include "agent/resident/sync.h"
+
+void ovnha_resident_tell(struct resident *r)
+{
+    const bool serving = ovnha_resident_is_serving(r);
+    struct ovnha_err err;
+    char *record = ovnha_full_record_format(ovnha_sync_full(r));
+    json_t *message = json_pack(
+        "{s:i,s:s,s:s,s:b,s:b,s:b,s:b,s:b,s:b,s:s,s:s,s:s,s:s,s:s,s:o,s:s,s:s,s:s,s:s,s:b,"
+        "s:b,s:b}",
+        "protocol", RESIDENT_PROTOCOL, "node", ovnha_instance_node(r), "record", record,
+        "serving", serving, "stopped", ovnha_core_has_stopped(r), "unbroken",
+        ovnha_sync_is_unbroken(r), "candidate", ovnha_sync_is_candidate(r), "looked",
+        ovnha_instance_content_known(r) && !ovnha_sync_unreadable(r)[0], "populated",
+        ovnha_instance_is_populated(r), "content", ovnha_instance_content(r),
+        "attachment", ovnha_instance_attachment(r), "confirmed",
+        ovnha_instance_is_confirmed(r) ? ovnha_instance_attachment(r) : "", "barrier",
+        ovnha_roles_barrier(r), "barrier-seen", ovnha_instance_barrier_seen(r), "tails",
+        ovnha_resident_tails_to_json(ovnha_roles_tails(r)), "completed",
+        ovnha_roles_completed(r), "version", PACKAGE_VERSION, "unreadable",
+        ovnha_sync_unreadable(r), "member", ovnha_membership_voter_id(r), "leaving",
+        ovnha_core_is_leaving(r), "offered",
+        ovnha_pacemaker_score_known(r) && ovnha_pacemaker_score(r) > OVNHA_SCORE_NEVER,
+        "unwritable", *ovnha_resident_write_trouble(r) != '\0');
+
+    free(record);
+    r->peers->told_serving = serving;
+    if (ovnha_group_tell(r->peers->group, message, &err) != OVNHA_OK) {
+        qb_log(LOG_WARNING, "%s", err.text);
+    }
+}

@@ -1,0 +1,46 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_AGENT_RESIDENT_REPORTING_H
+#define OVNHA_AGENT_RESIDENT_REPORTING_H
+
+#include "agent/resident/reporting/role_history.h"
+#include "agent/resident/reporting/verify.h"
+#include "agent/resident/resident.h"
+
+/* Information for administrators and clients: status, history, verification, and
+ * notification of a failover. */
+
+/* Returns NULL if out of memory. */
+struct resident_reporting *ovnha_reporting_create(void);
+void ovnha_reporting_destroy(struct resident_reporting *reporting);
+void ovnha_reporting_start_history(struct resident *r);
+
+/* `ovnha status`. */
+
+/* Saves when and why this node was promoted. */
+void ovnha_resident_note_change(struct resident *r);
+void ovnha_resident_load_change(struct resident *r);
+/* Collects all nodes' reports, for at most a second.  Takes `judged`. */
+void ovnha_resident_inquire(struct resident *r, struct ovnha_request *request,
+                            json_t *judged);
+/* Returns false if the message is about neither status nor `ovnha verify`. */
+bool ovnha_resident_hear_inquiry(struct resident *r, uint32_t nodeid, json_t *message);
+void ovnha_resident_forget_inquiry(struct resident *r);
+
+/* The active node shares its client list, and its successor makes those clients
+ * reconnect. */
+
+void ovnha_resident_join_clients(struct resident *r);
+void ovnha_resident_leave_clients(struct resident *r);
+void ovnha_resident_keep_clients(struct resident *r);
+/* Whether the virtual IP is here but the servers do not listen on it yet. */
+bool ovnha_resident_awaits_clients(const struct resident *r);
+
+/* Programs that wait for a role change (ovnha/watch.h). */
+
+/* Replies as soon as the answer differs from `known`. */
+void ovnha_resident_say_where(struct resident *r, struct ovnha_request *request,
+                              const char *known);
+void ovnha_resident_tell_where(struct resident *r);
+void ovnha_resident_end_where(struct resident *r);
+
+#endif

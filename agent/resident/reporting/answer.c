@@ -1,0 +1,311 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What a node says of itself when it is asked for `ovnha status`: mostly what the helper
+ * knows already.  Only sessions and versions are asked for, of what has answered the last
+ * look. */
+
+#include "private.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <time.h>
+
+#include <qb/qblog.h>
+
+#include <ovnha/condition.h>
+#include <ovnha/source.h>
+#include <ovnha/unixctl.h>
+
+#include "agent/base/file_limit.h"
+#include "agent/host/run_northd.h"
+#include "agent/host/set_aside.h"
+#include "agent/resident/core.h"
+#include "agent/resident/instance.h"
+#include "agent/resident/membership.h"
+#include "agent/resident/pacemaker.h"
+#include "agent/resident/peers.h"
+#include "agent/resident/roles.h"
+#include "agent/resident/storage.h"
+
+/* The loop stands still for it. */
+#define ASK_MS 100
+
+/* The last word of "ovsdb-server (Open vSwitch) 3.1.0", which may have more lines. */
+static void add_version(json_t *to, const char *reply)
+{
+    const size_t length = reply ? strcspn(reply, "\n") : 0;
+    size_t begin = length;
+
+    while (begin > 0 && reply[begin - 1] != ' ') {
+        begin--;
+    }
+    if (begin > 0) {
+        json_object_set_new(to, "version", json_stringn(reply + begin, length - begin));
+    }
+}
+
+/* By the server's own count, which has those from this host in it.  It leaves out what is
+ * zero. */
+static void add_sessions(json_t *database, const char *reply)
+{
+    const char *sessions = reply ? strstr(reply, "sessions:") : NULL;
+
+    if (reply) {
+        json_object_set_new(
+            database, "sessions",
+            json_integer(sessions ? strtoll(strchr(sessions, ':') + 1, NULL, 10) : 0));
+    }
+}
+
+/* What a daemon itself says, if it has answered of late; what it does not say is not
+ * added. */
+static void ask(const char *control, bool has_sessions, json_t *to)
+{
+    static const struct ovnha_unixctl_command commands[] = {{.method = "memory/show"},
+                                                            {.method = "version"}};
+    const size_t first = has_sessions ? 0 : 1;
+    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), ASK_MS);
+    struct ovnha_unixctl *ctl;
+    char *reply[2] = {NULL, NULL};
+
+    if (ovnha_unixctl_open(control, deadline, &ctl, NULL) == OVNHA_OK) {
+        (void)!ovnha_unixctl_run(ctl, &commands[first], 2 - first, &reply[first],
+                                 deadline, NULL);
+        ovnha_unixctl_close(ctl);
+    }
+    add_sessions(to, reply[0]);
+    add_version(to, reply[1]);
+    free(reply[0]);
+    free(reply[1]);
+}
+
+static json_int_t size_of(const char *path)
+{
+    struct stat file;
+
+    return stat(path, &file) == 0 ? (json_int_t)file.st_size : -1;
+}
+
+/* How far this node's server has read what it replicates, now. */
+static void add_position(const struct resident *r, size_t i, json_t *database)
+{
+    const struct resident_stream *stream = ovnha_peers_own_stream(r, i);
+    struct ovnha_stream_position position;
+
+    if (stream->name[0] &&
+        ovnha_stream_look(stream->name, false, &position, NULL) == OVNHA_OK &&
+        position.found) {
+        json_object_set_new(database, "stream", json_string(stream->name));
+        json_object_set_new(database, "read", json_integer((json_int_t)position.read));
+    }
+}
+
+/* From the kernel, because a server at its limit accepts no connection. */
+static void add_open_files(pid_t pid, json_t *database)
+{
+    int64_t used, limit;
+
+    if (ovnha_file_limit_usage(pid, &used, &limit)) {
+        json_object_set_new(database, "open-files", json_integer(used));
+        json_object_set_new(database, "open-files-limit", json_integer(limit));
+    }
+}
+
+static json_t *database_to_json(const struct resident *r, size_t i, json_t *files)
+{
+    const char *name = ovnha_instance_settings(r)->db[i].database->name;
+    const struct ovnha_server_facts *server = &ovnha_instance_facts(r)->server[i];
+    char clients[OVNHA_METHOD_SIZE] = "";
+    json_t *database;
+
+    if (server->clients_open) {
+        ovnha_source_clients_listener(ovnha_instance_facts(r), i, clients);
+    }
+    database = json_pack(
+        "{s:s,s:s,s:I,s:b,s:s,s:s,s:s,s:s,s:s,s:s,s:s,s:I,s:I,s:O?}", "name", name,
+        "presence", ovnha_presence_to_str(server->presence), "pid",
+        (json_int_t)server->pid, "answered", server->answered, "stalled",
+        ovnha_stall_verdict_to_str(server->stalled), "state",
+        ovnha_sync_state_to_str(server->sync.state), "link",
+        ovnha_sync_link_to_str(server->sync.link), "source", server->sync.source,
+        "clients", clients, "replicas", server->replicas_open, "trouble", server->trouble,
+        "sessions", (json_int_t)-1, "bytes", size_of(r->context->paths.file[i]), "file",
+        json_object_get(files, name));
+    if (server->answered) {
+        ask(r->context->paths.control[i], true, database);
+    }
+    add_position(r, i, database);
+    add_open_files(server->pid, database);
+    return database;
+}
+
+/* How far behind a replica is, as the active sees it. */
+static void add_replica(const struct resident *r, const struct resident_peer *peer,
+                        size_t i, json_t *replicas)
+{
+    const struct resident_stream *stream = &peer->beat.stream[i];
+    struct ovnha_stream_position position;
+
+    if (stream->name[0] &&
+        ovnha_stream_look(stream->name, true, &position, NULL) == OVNHA_OK &&
+        position.found) {
+        json_array_append_new(
+            replicas,
+            json_pack("{s:s,s:s,s:s,s:I,s:I}", "node", peer->state.node, "database",
+                      ovnha_instance_settings(r)->db[i].database->name, "stream",
+                      stream->name, "sent", (json_int_t)position.sent, "late-ms",
+                      (json_int_t)peer->beat.progress[i].late));
+    }
+}
+
+static json_t *replicas_to_json(const struct resident *r)
+{
+    json_t *replicas = json_array();
+
+    for (size_t p = 0; p < ovnha_peers_count(r) && ovnha_resident_is_serving(r); p++) {
+        for (size_t i = 0;
+             i < ovnha_instance_settings(r)->n_dbs && ovnha_peers_at(r, p)->state.present;
+             i++) {
+            add_replica(r, ovnha_peers_at(r, p), i, replicas);
+        }
+    }
+    return replicas;
+}
+
+static json_t *northd_to_json(const struct resident *r)
+{
+    char control[OVNHA_PATH_SIZE];
+    json_t *northd = json_pack(
+        "{s:b,s:s,s:b}", "managed", ovnha_instance_settings(r)->manage_northd, "status",
+        ovnha_northd_status_to_str(ovnha_instance_northd_pid(r)
+                                       ? ovnha_instance_northd_reply(r)
+                                       : OVNHA_NORTHD_ABSENT),
+        "costly", ovnha_instance_facts(r)->northd_costly);
+
+    if (ovnha_instance_northd_pid(r) && !ovnha_instance_northd_unanswered(r)) {
+        ovnha_run_northd_control(r->context, ovnha_instance_northd_pid(r), control);
+        ask(control, false, northd);
+    }
+    return northd;
+}
+
+/* Of the wall's clock, to be compared with that of other nodes. */
+static json_int_t time_ms(void)
+{
+    struct timespec now;
+
+    clock_gettime(CLOCK_REALTIME, &now);
+    return (json_int_t)now.tv_sec * 1000 + now.tv_nsec / 1000000;
+}
+
+json_t *ovnha_resident_answer_to_json(const struct resident *r)
+{
+    char trouble[OVNHA_ERR_SIZE];
+    json_t *answer, *databases = json_array();
+    json_t *files = ovnha_resident_files_to_json(r);
+
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        json_array_append_new(databases, database_to_json(r, i, files));
+    }
+    json_decref(files);
+    ovnha_condition_explain(ovnha_instance_facts(r), trouble);
+    answer = json_pack("{s:s,s:I,s:s,s:s,s:b,s:s,s:b,s:I,s:s,s:o,s:o,s:o}", "version",
+                       PACKAGE_VERSION, "time", time_ms(), "copy",
+                       ovnha_condition_to_str(ovnha_instance_condition(r)), "trouble",
+                       trouble, "serving", ovnha_resident_is_serving(r), "quorate",
+                       ovnha_tristate_to_str(ovnha_membership_quorate(r)), "restarting",
+                       ovnha_resident_is_restarting(r), "set-aside",
+                       (json_int_t)ovnha_set_aside_waiting(r->context), "master-ip",
+                       ovnha_instance_settings(r)->master_ip, "northd", northd_to_json(r),
+                       "databases", databases, "replicas", replicas_to_json(r));
+    if (ovnha_instance_facts(r)->lineage.known) {
+        json_object_set_new(answer, "candidacy",
+                            json_string(ovnha_candidacy_to_str(
+                                ovnha_instance_facts(r)->lineage.candidacy)));
+        json_object_set_new(answer, "reason",
+                            json_string(ovnha_instance_facts(r)->lineage.reason));
+    }
+    if (ovnha_divergence_explain(r, trouble)) {
+        json_object_set_new(answer, "reason", json_string(trouble));
+    }
+    if (r->reporting->change) {
+        json_object_set(answer, "change", r->reporting->change);
+    }
+    if (ovnha_pacemaker_score_known(r)) {
+        json_object_set_new(answer, "score", json_integer(ovnha_pacemaker_score(r)));
+    }
+    return answer;
+}
+
+/*
+ * When this node was promoted last, and why.  In a file, too, which outlives the helper,
+ * not the host.
+ */
+
+static bool place(const struct resident *r, char path[2 * OVNHA_PATH_SIZE])
+{
+    return r->context->paths.state_dir[0] &&
+           snprintf(path, 2 * OVNHA_PATH_SIZE, "%s/last-change",
+                    r->context->paths.state_dir) < 2 * OVNHA_PATH_SIZE;
+}
+
+/* Of the attempt that is being opened, whose record still has the former active. */
+static json_t *explain(const struct resident *r)
+{
+    const char *former = ovnha_roles_promotion(r)->active;
+    const struct resident_peer *peer = ovnha_resident_peer(r, former);
+
+    if (!former[0]) {
+        return json_string("first start");
+    }
+    if (ovnha_roles_is_resuming(r)) {
+        return json_string("quorum was lost and regained");
+    }
+    if (ovnha_resident_is_restarting(r)) {
+        return json_string("restart in place after a server crash");
+    }
+    if (strcmp(former, ovnha_instance_node(r)) == 0) {
+        return json_string("the former active node was promoted again");
+    }
+    if (strcmp(ovnha_roles_completed_in(r), ovnha_roles_promotion(r)->generation.uuid) ==
+        0) {
+        return json_sprintf("switchover from %s", former);
+    }
+    if (peer && (peer->state.present || peer->stopped)) {
+        return json_sprintf("%s failed or was demoted without a switchover", former);
+    }
+    return json_sprintf("%s was lost", former);
+}
+
+/* What other nodes cannot observe. */
+static enum ovnha_role_cause own_cause(const struct resident *r)
+{
+    if (ovnha_resident_is_restarting(r)) {
+        return ovnha_roles_is_resuming(r) ? OVNHA_CAUSE_QUORUM : OVNHA_CAUSE_RESTART;
+    }
+    return ovnha_resident_is_promoting(r) && ovnha_pacemaker_operation(r)->is_manual
+               ? OVNHA_CAUSE_MANUAL
+               : OVNHA_CAUSE_UNKNOWN;
+}
+
+void ovnha_resident_note_change(struct resident *r)
+{
+    char path[2 * OVNHA_PATH_SIZE];
+
+    ovnha_role_history_expect(r, ovnha_roles_promotion(r)->attempt.uuid, own_cause(r));
+    json_decref(r->reporting->change);
+    r->reporting->change =
+        json_pack("{s:I,s:o}", "at", (json_int_t)time(NULL), "why", explain(r));
+    if (!place(r, path) ||
+        json_dump_file(r->reporting->change, path, JSON_COMPACT) != 0) {
+        qb_log(LOG_DEBUG, "cannot save the time and cause of the last role change");
+    }
+}
+
+void ovnha_resident_load_change(struct resident *r)
+{
+    char path[2 * OVNHA_PATH_SIZE];
+
+    r->reporting->change = place(r, path) ? json_load_file(path, 0, NULL) : NULL;
+}

@@ -1,0 +1,394 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Clients that hold a session hear of a failover. */
+#include "private.h"
+
+#include <poll.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <qb/qblog.h>
+
+#include <ovnha/text.h>
+
+#include "agent/host/client_wake.h"
+#include "agent/resident/core.h"
+#include "agent/resident/instance.h"
+
+/* What is beyond it finds out by its own probes. */
+#define CLIENTS_MAX 4000
+
+/* To list them takes the kernel some milliseconds.  After a failover all come back, and
+ * another one may follow. */
+#define LIST_MS         5000
+#define LIST_STIRRED_MS 1000
+
+/* As much as the kernel allows by default (net.core.somaxconn). */
+#define QUEUE_LENGTH 4096
+
+/* Clients are woken in steps: as many in each as the server can take. */
+#define STEP_MS       100
+#define WOKEN_AT_ONCE 1000
+#define WOKEN_CROWDED 10
+
+/* Each client at these steps.  Switches and hosts learn where the address is from a
+ * packet that may come later than the first, and a client answers twice a second at most.
+ */
+static const int wake_at[] = {1, 7, 15};
+
+#define N_WAKE_AT (sizeof wake_at / sizeof wake_at[0])
+
+/* A server tries again to listen within that; later ones are seen by the usual looks. */
+#define LISTENS_SOON_MS 3000
+
+static const char *address_of(const struct resident *r)
+{
+    return ovnha_instance_settings(r)->master_ip;
+}
+
+static void forget_heard(struct resident_clients *clients)
+{
+    free(clients->heard);
+    clients->heard = NULL;
+    clients->n_heard = 0;
+    clients->step = 0;
+}
+
+static void forget_told(struct resident_clients *clients)
+{
+    json_decref(clients->told);
+    clients->told = NULL;
+}
+
+/*
+ * What the active tells.
+ */
+
+static json_t *list_clients(const struct resident *r)
+{
+    struct ovnha_client *client = malloc(CLIENTS_MAX * sizeof *client);
+    const size_t n =
+        client ? ovnha_client_sessions(&r->context->params, client, CLIENTS_MAX) : 0;
+    json_t *list = json_array();
+
+    for (size_t i = 0; i < n; i++) {
+        json_array_append_new(list, json_pack("[s,i,i]", client[i].addr, client[i].port,
+                                              client[i].server_port));
+    }
+    free(client);
+    return list;
+}
+
+static void tell_clients(struct resident *r)
+{
+    const uint64_t accepted = ovnha_client_accepted();
+    /* Who has gone since may stay on it. */
+    const bool nobody_came = r->reporting->clients.told && accepted &&
+                             accepted == r->reporting->clients.accepted;
+    json_t *list =
+        nobody_came ? json_incref(r->reporting->clients.told) : list_clients(r);
+    const bool is_same =
+        r->reporting->clients.told && json_equal(list, r->reporting->clients.told);
+    struct ovnha_err err;
+
+    r->reporting->clients.listed_at = ovnha_now();
+    /* While many come, the kernel may have counted one that it does not list yet: a list
+     * holds when it came out the same twice. */
+    r->reporting->clients.accepted = is_same ? accepted : 0;
+    if (is_same) {
+        json_decref(list);
+        /* Corosync may have been too busy for the last one. */
+        if (ovnha_group_dispatch(r->reporting->clients.group) != OVNHA_OK) {
+            forget_told(&r->reporting->clients);
+        }
+        return;
+    }
+    json_decref(r->reporting->clients.told);
+    r->reporting->clients.told = list;
+    if (ovnha_group_tell(r->reporting->clients.group, json_pack("{s:O}", "clients", list),
+                         &err) != OVNHA_OK) {
+        qb_log(LOG_WARNING, "cannot send the client list to the other nodes: %s",
+               err.text);
+    }
+}
+
+/*
+ * What the others hear.
+ */
+
+static bool read_client(json_t *json, struct ovnha_client *client)
+{
+    const char *addr;
+    int port, server_port;
+
+    if (json_unpack(json, "[s,i,i]", &addr, &port, &server_port) != 0 || port < 1 ||
+        port > UINT16_MAX || server_port < 1 || server_port > UINT16_MAX) {
+        return false;
+    }
+    *client = (struct ovnha_client){.port = (uint16_t)port,
+                                    .server_port = (uint16_t)server_port};
+    ovnha_text_copy(client->addr, sizeof client->addr, addr);
+    return true;
+}
+
+static void heard(uint32_t nodeid, json_t *message, void *aux)
+{
+    struct resident *r = aux;
+    struct resident_clients *clients = &r->reporting->clients;
+    const json_t *list = json_object_get(message, "clients");
+    const size_t n = json_array_size(list);
+
+    if (nodeid == ovnha_group_self(clients->group) || !json_is_array(list)) {
+        return;
+    }
+    forget_heard(clients);
+    clients->heard = n > 0 ? calloc(n, sizeof *clients->heard) : NULL;
+    for (size_t i = 0; clients->heard && i < n; i++) {
+        clients->n_heard +=
+            read_client(json_array_get(list, i), &clients->heard[clients->n_heard]);
+    }
+    /* Another node serves at the address by now. */
+    if (!ovnha_client_address_is_here(address_of(r))) {
+        (void)ovnha_client_end_stranded(&r->context->params);
+    }
+}
+
+static void lost(uint32_t nodeid, void *aux)
+{
+    (void)nodeid;
+    (void)aux;
+}
+
+static void joined(void *aux)
+{
+    struct resident *r = aux;
+
+    forget_told(&r->reporting->clients);
+}
+
+/*
+ * Waking.
+ */
+
+/* Those whose turn is `step` steps after the first ones'; false when all had theirs. */
+static bool wake_some(struct resident *r, int step)
+{
+    const size_t at_once = r->reporting->clients.at_once;
+    const size_t first = (size_t)step * at_once;
+    struct ovnha_err err;
+
+    if (first >= r->reporting->clients.n_heard) {
+        return false;
+    }
+    const size_t left = r->reporting->clients.n_heard - first;
+
+    if (ovnha_client_wake(address_of(r), &r->reporting->clients.heard[first],
+                          left < at_once ? left : at_once, &err) != OVNHA_OK) {
+        qb_log(LOG_WARNING,
+               "%s; clients will reconnect when their inactivity probes time out",
+               err.text);
+        forget_heard(&r->reporting->clients);
+        return false;
+    }
+    return true;
+}
+
+static void wake(void *aux)
+{
+    struct resident *r = aux;
+    const int step = r->reporting->clients.step++;
+    bool more = false;
+
+    if (!r->reporting->clients.n_heard || !ovnha_resident_may_acknowledge(r) ||
+        !ovnha_client_address_is_here(address_of(r))) {
+        forget_heard(&r->reporting->clients);
+        return;
+    }
+    for (size_t i = 0; i < N_WAKE_AT; i++) {
+        more = step < wake_at[i] || wake_some(r, step - wake_at[i]) || more;
+    }
+    if (more) {
+        ovnha_loop_timer_set(r->reporting->clients.timer, STEP_MS);
+    } else {
+        forget_heard(&r->reporting->clients);
+    }
+}
+
+static void begin_waking(struct resident *r)
+{
+    qb_log(LOG_NOTICE, "notifying %zu client%s that the virtual IP %s has moved",
+           r->reporting->clients.n_heard, r->reporting->clients.n_heard == 1 ? "" : "s",
+           address_of(r));
+    r->reporting->clients.step = 1;
+    r->reporting->clients.at_once =
+        r->reporting->clients.crowded ? WOKEN_CROWDED : WOKEN_AT_ONCE;
+    ovnha_loop_timer_set(r->reporting->clients.timer, STEP_MS);
+}
+
+/*
+ * The queue of new connections.
+ */
+
+static void lengthen(struct resident *r, size_t i, uint16_t port,
+                     struct ovnha_client_queue *queue)
+{
+    const struct ovnha_db_settings *db = &ovnha_instance_settings(r)->db[i];
+    struct ovnha_err err;
+
+    if (ovnha_client_queue_lengthen(queue, ovnha_instance_facts(r)->server[i].pid,
+                                    QUEUE_LENGTH, &err) != OVNHA_OK) {
+        qb_log(LOG_NOTICE, "%s: %s", db->database->name, err.text);
+    }
+    *queue = ovnha_client_queue_find(address_of(r), port); /* the kernel has a limit */
+}
+
+/* Once for each socket: a server opens another one when its remotes change. */
+static void see_to_queue(struct resident *r, size_t i, struct ovnha_client_queue queue)
+{
+    if (r->reporting->clients.queue[i] == queue.inode) {
+        return;
+    }
+    r->reporting->clients.queue[i] = queue.inode;
+    if (r->context->params.long_client_queue) {
+        lengthen(r, i, ovnha_instance_settings(r)->db[i].port, &queue);
+    }
+    if (queue.length < WOKEN_AT_ONCE && !r->reporting->clients.crowded) {
+        r->reporting->clients.crowded = true;
+        qb_log(LOG_INFO,
+               "%s: the listen backlog is only %u: clients will be notified in small "
+               "batches",
+               ovnha_instance_settings(r)->db[i].database->name, queue.length);
+    }
+}
+
+static void see_to_privileged_queue(struct resident *r, size_t i)
+{
+    const uint16_t port = ovnha_params_of_db(&r->context->params, i)->privileged_port;
+
+    if (port && r->context->params.long_client_queue) {
+        struct ovnha_client_queue queue = ovnha_client_queue_find(address_of(r), port);
+
+        if (queue.inode && queue.inode != r->reporting->clients.privileged_queue[i]) {
+            r->reporting->clients.privileged_queue[i] = queue.inode;
+            lengthen(r, i, port, &queue);
+        }
+    }
+}
+
+/* How many servers listen to clients. */
+static size_t see_to_queues(struct resident *r)
+{
+    size_t n = 0;
+
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        const struct ovnha_client_queue queue = ovnha_client_queue_find(
+            address_of(r), ovnha_instance_settings(r)->db[i].port);
+
+        if (queue.inode) {
+            see_to_queue(r, i, queue);
+            see_to_privileged_queue(r, i);
+            n++;
+        }
+    }
+    return n;
+}
+
+/*
+ * All together.
+ */
+
+bool ovnha_resident_awaits_clients(const struct resident *r)
+{
+    return r->reporting->clients.awaited &&
+           !ovnha_deadline_passed(r->reporting->clients.awaited + LISTENS_SOON_MS,
+                                  ovnha_now());
+}
+
+static ovnha_msec next_list(const struct resident *r)
+{
+    return r->reporting->clients.listed_at +
+           (ovnha_resident_is_stirred(r) ? LIST_STIRRED_MS : LIST_MS);
+}
+
+/* To look for listeners costs more than all the rest of a turn. */
+static bool is_calm(const struct resident *r)
+{
+    return r->reporting->clients.told && !r->reporting->clients.n_heard &&
+           !ovnha_resident_is_stirred(r) &&
+           !ovnha_deadline_passed(next_list(r), ovnha_now());
+}
+
+/* A busy server says nothing, and its clients are there all the same. */
+void ovnha_resident_keep_clients(struct resident *r)
+{
+    struct resident_clients *clients = &r->reporting->clients;
+
+    if (!ovnha_resident_may_acknowledge(r)) {
+        forget_told(clients);
+        memset(clients->queue, 0, sizeof clients->queue);
+        clients->crowded = false;
+        clients->awaited = 0;
+        return;
+    }
+    if (is_calm(r)) {
+        return;
+    }
+    const size_t listening = see_to_queues(r);
+    const bool is_here = ovnha_client_address_is_here(address_of(r));
+
+    (void)ovnha_resident_lasts(
+        &clients->awaited, is_here && listening < ovnha_instance_settings(r)->n_dbs, 0);
+    if (!listening || !is_here || !clients->group || ovnha_resident_awaits_clients(r)) {
+        return;
+    }
+    if (clients->n_heard && !clients->step) {
+        begin_waking(r);
+    }
+    if (!clients->told || ovnha_deadline_passed(next_list(r), ovnha_now())) {
+        tell_clients(r);
+    }
+}
+
+static int32_t group_readable(int32_t fd, int32_t events, void *aux)
+{
+    const struct resident *r = aux;
+
+    (void)fd;
+    (void)events;
+    return ovnha_group_dispatch(r->reporting->clients.group) == OVNHA_OK ? 0 : -1;
+}
+
+/* Without it all else works. */
+void ovnha_resident_join_clients(struct resident *r)
+{
+    static const struct ovnha_group_callbacks callbacks = {
+        .message = heard, .left = lost, .joined = joined};
+    char name[OVNHA_NODE_SIZE + sizeof "clients/"];
+    struct ovnha_err err = {"cannot add the Corosync group to the event loop"};
+
+    if (!r->context->params.wake_clients || !address_of(r)[0]) {
+        return;
+    }
+    /* A group's name may be cut at its end: then, too, this is not the helpers' own. */
+    snprintf(name, sizeof name, "clients/%s", ovnha_instance_settings(r)->resource);
+    if (ovnha_loop_timer_open(r->loop, wake, r, &r->reporting->clients.timer, &err) !=
+            OVNHA_OK ||
+        ovnha_group_join(name, &callbacks, r, &r->reporting->clients.group, &err) !=
+            OVNHA_OK ||
+        qb_loop_poll_add(r->loop, QB_LOOP_LOW,
+                         ovnha_group_fd(r->reporting->clients.group), POLLIN, r,
+                         group_readable) != 0) {
+        qb_log(LOG_WARNING, "clients will not be notified of a failover: %s", err.text);
+        ovnha_resident_leave_clients(r);
+    }
+}
+
+void ovnha_resident_leave_clients(struct resident *r)
+{
+    forget_heard(&r->reporting->clients);
+    forget_told(&r->reporting->clients);
+    ovnha_group_leave(r->reporting->clients.group);
+    r->reporting->clients.group = NULL;
+    ovnha_loop_timer_close(r->reporting->clients.timer);
+    r->reporting->clients.timer = NULL;
+}

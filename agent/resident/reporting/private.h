@@ -1,0 +1,70 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_AGENT_RESIDENT_REPORTING_PRIVATE_H
+#define OVNHA_AGENT_RESIDENT_REPORTING_PRIVATE_H
+
+#include "agent/base/child.h"
+#include "agent/base/loop_timer.h"
+#include "agent/cluster/group.h"
+#include "agent/host/client_sessions.h"
+#include "agent/resident/reporting.h"
+
+/* Only the files in this directory, and tests, include this header. */
+
+struct resident_clients {
+    /* A separate group, because version 0.1.0 takes every message in the main group for a
+     * node's state.  NULL: not joined. */
+    struct ovnha_group *group;
+    struct ovnha_loop_timer *timer; /* for the next step of notifications */
+    json_t *told; /* the list that this node sent; NULL: the peers lack it */
+    ovnha_msec listed_at;
+    uint64_t accepted; /* the kernel's count for that list (client_sessions.h) */
+    size_t n_heard;
+    struct ovnha_client *heard;   /* the former active node's list */
+    int step;                     /* of notifying those clients; 0: not started */
+    size_t at_once;               /* clients per step */
+    uint32_t queue[OVNHA_DB_MAX]; /* the sockets whose backlog was handled */
+    uint32_t privileged_queue[OVNHA_DB_MAX];
+    bool crowded;       /* one backlog remains short */
+    ovnha_msec awaited; /* the servers should have listened since then; or 0 */
+};
+
+#define RESIDENT_WAITERS_MAX 32
+#define RESIDENT_WHERE_SIZE  2048 /* three names, and an address per database */
+
+struct resident_where {
+    size_t n_waiters;
+    struct resident_waiter {
+        struct ovnha_request *request;
+        char known[RESIDENT_WHERE_SIZE]; /* the last answer that it received */
+    } waiter[RESIDENT_WAITERS_MAX];
+};
+
+#define RESIDENT_INQUIRERS_MAX 16
+
+/* One status query runs at a time, and answers all requests that arrive meanwhile. */
+struct resident_inquiry {
+    int64_t number;  /* of the last query */
+    json_t *answers; /* by node; NULL: no query is running */
+    json_t *judged;  /* this node's verdict */
+    size_t n_requests;
+    struct ovnha_request *request[RESIDENT_INQUIRERS_MAX];
+    qb_loop_timer_handle timer;
+    json_t *given; /* this node's cached answer */
+    ovnha_msec given_at;
+};
+
+struct resident_reporting {
+    struct resident_clients clients;
+    struct resident_where where;
+    struct resident_inquiry inquiry;
+    json_t *change; /* when and why this node was last promoted; NULL: unknown */
+
+    /* Private to their files; NULL until needed. */
+    struct ovnha_verify *verify;
+    struct ovnha_role_history *role_history;
+};
+
+/* This node's part of the report. */
+json_t *ovnha_resident_answer_to_json(const struct resident *r);
+
+#endif

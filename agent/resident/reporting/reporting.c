@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The state of the reporting module, and access to it. */
+#include "private.h"
+
+#include <stdlib.h>
+
+struct resident_reporting *ovnha_reporting_create(void)
+{
+    return calloc(1, sizeof(struct resident_reporting));
+}
+
+void ovnha_reporting_destroy(struct resident_reporting *reporting)
+{
+    if (reporting) {
+        json_decref(reporting->change);
+    }
+    free(reporting);
+}
+
+void ovnha_reporting_start_history(struct resident *r)
+{
+    r->reporting->role_history = ovnha_role_history_create();
+}

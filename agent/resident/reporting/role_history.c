@@ -1,0 +1,321 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Observes role changes, and has a child process write them for `ovnha history`. */
+#include "private.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <time.h>
+
+#include <qb/qblog.h>
+
+#include <ovnha/text.h>
+
+#include "agent/resident/core.h"
+#include "agent/resident/instance.h"
+#include "agent/resident/membership.h"
+#include "agent/resident/peers.h"
+#include "agent/resident/roles.h"
+#include "agent/resident/sync.h"
+
+/* After a role change, the disk is left to the replication state for this long. */
+#define QUIET_MS 1000
+
+#define RETRY_MAX_MS 64000
+
+/* After a start, an active node has sent a heartbeat within this time. */
+#define HEARD_MS 1500
+
+/* Observations are at most a second apart, unless this daemon was stalled. */
+#define STALLED_MS 3000
+
+struct ovnha_role_history {
+    ovnha_msec started_at, observed_at;
+
+    /* The current generation, and what was observed of its active node. */
+    struct ovnha_role_change current;
+    enum ovnha_former_state state;
+    bool unheard;        /* that node's daemon went away while the node was serving */
+    ovnha_msec ended_at; /* when service ended, in this generation or before; or 0 */
+
+    /* The last promotion attempt that was seen on top of the current generation. */
+    char attempt[OVNHA_UUID_SIZE];
+    enum ovnha_role_cause own_cause;
+
+    struct ovnha_role_changes unwritten;
+    bool added; /* since the child started */
+    struct ovnha_child child;
+    ovnha_msec write_at;
+    int retry_ms; /* 0: the last write succeeded */
+};
+
+/*
+ * Observing.
+ */
+
+static void add_current(struct ovnha_role_history *h)
+{
+    (void)ovnha_role_changes_add(&h->unwritten, &h->current);
+    h->added = true;
+    h->write_at = ovnha_deadline_after(ovnha_now(), QUIET_MS);
+}
+
+static void see_attempt(struct ovnha_role_history *h, const char *uuid)
+{
+    if (strcmp(h->attempt, uuid) != 0) {
+        ovnha_text_copy(h->attempt, sizeof h->attempt, uuid);
+        h->own_cause = OVNHA_CAUSE_UNKNOWN;
+    }
+}
+
+/* Without the attempt, this node may have missed any number of generations. */
+static void begin_generation(const struct resident *r, struct ovnha_role_history *h)
+{
+    struct ovnha_role_change change = {.at = time(NULL),
+                                       .generation = ovnha_sync_record(r)->generation,
+                                       .duration_ms = -1};
+    const bool may_have_served =
+        strcmp(ovnha_sync_record(r)->active, ovnha_instance_node(r)) != 0 &&
+        h->state == OVNHA_FORMER_NOT_SERVING && h->observed_at - h->started_at < HEARD_MS;
+
+    ovnha_text_copy(change.to, sizeof change.to, ovnha_sync_record(r)->active);
+    if (strcmp(h->attempt, change.generation.uuid) == 0) {
+        ovnha_text_copy(change.from, sizeof change.from, h->current.to);
+        change.cause = h->own_cause != OVNHA_CAUSE_UNKNOWN
+                           ? h->own_cause
+                           : ovnha_role_cause_classify(
+                                 change.from, change.to,
+                                 may_have_served ? OVNHA_FORMER_UNOBSERVED : h->state);
+    } else {
+        h->ended_at = 0;
+    }
+    h->current = change;
+    h->state = OVNHA_FORMER_NOT_SERVING;
+    add_current(h);
+}
+
+static void see_service(struct ovnha_role_history *h)
+{
+    if (h->state == OVNHA_FORMER_NOT_SERVING && h->ended_at) {
+        h->current.duration_ms = h->observed_at - h->ended_at;
+        add_current(h);
+    }
+    h->state = OVNHA_FORMER_SERVING;
+    h->ended_at = 0;
+}
+
+static void lose_sight(struct ovnha_role_history *h)
+{
+    h->state = OVNHA_FORMER_UNOBSERVED;
+    h->ended_at = 0;
+}
+
+/* `peer` is the active node, which does not serve; NULL if that is this node.  An active
+ * node goes on reporting its replicas' lag only during a restart in place. */
+static void see_outage(const struct resident *r, struct ovnha_role_history *h,
+                       const struct resident_peer *peer)
+{
+    const bool is_lost = peer && !ovnha_resident_is_cluster_member(r, peer->nodeid);
+    const bool has_barrier = peer ? peer->barrier[0] : ovnha_roles_barrier(r)[0];
+
+    if (h->state == OVNHA_FORMER_SERVING) {
+        h->ended_at = h->observed_at;
+        h->state = is_lost ? OVNHA_FORMER_LOST : OVNHA_FORMER_RESTARTING;
+        if (h->unheard && !is_lost) {
+            lose_sight(h);
+        }
+    }
+    if (h->state == OVNHA_FORMER_RESTARTING &&
+        (has_barrier || !peer || !peer->state.present || !peer->beat.measures)) {
+        h->state = OVNHA_FORMER_STOPPED;
+    }
+    if (h->state == OVNHA_FORMER_STOPPED &&
+        (strcmp(ovnha_roles_completed_in(r), h->current.generation.uuid) == 0 ||
+         (peer && peer->tails.known))) {
+        h->state = OVNHA_FORMER_HANDED_OVER;
+    }
+}
+
+static void watch_active(const struct resident *r, struct ovnha_role_history *h)
+{
+    const bool is_self = strcmp(h->current.to, ovnha_instance_node(r)) == 0;
+    const struct resident_peer *peer = ovnha_resident_peer(r, h->current.to);
+    const bool serves =
+        is_self ? ovnha_resident_may_acknowledge(r) : peer && peer->beat.serves;
+
+    if (ovnha_resident_quorum(r) != OVNHA_YES) {
+        /* Another partition may be serving; only the local outage is known. */
+        if (is_self && h->state == OVNHA_FORMER_SERVING && !serves) {
+            h->ended_at = h->observed_at;
+        }
+        if (h->state != OVNHA_FORMER_NOT_SERVING && !(is_self && serves)) {
+            h->state = OVNHA_FORMER_UNOBSERVED;
+        }
+        h->ended_at = is_self ? h->ended_at : 0;
+    } else if (!serves) {
+        see_outage(r, h, is_self ? NULL : peer);
+    } else if (!ovnha_sync_record(r)->attempt_node[0]) {
+        /* Servers that are being promoted again answer before their generation opens. */
+        see_service(h);
+        h->unheard = !is_self && !peer->state.present;
+    }
+}
+
+void ovnha_role_history_observe(struct resident *r)
+{
+    struct ovnha_role_history *h = r->reporting->role_history;
+
+    if (!h) {
+        return;
+    }
+    const ovnha_msec now = ovnha_now();
+    const bool was_stalled = now - h->observed_at > STALLED_MS;
+
+    h->observed_at = now;
+    if (was_stalled && h->state == OVNHA_FORMER_NOT_SERVING) {
+        h->ended_at = 0;
+    }
+    if (ovnha_sync_record(r)->generation.uuid[0] &&
+        strcmp(ovnha_sync_record(r)->generation.uuid, h->current.generation.uuid) != 0) {
+        begin_generation(r, h);
+    }
+    if (ovnha_sync_record(r)->attempt_node[0]) {
+        see_attempt(h, ovnha_sync_record(r)->attempt.uuid);
+    }
+    if (h->current.to[0]) {
+        watch_active(r, h);
+    }
+    if (was_stalled) {
+        h->ended_at = 0;
+    }
+}
+
+void ovnha_role_history_expect(struct resident *r, const char *uuid,
+                               enum ovnha_role_cause cause)
+{
+    struct ovnha_role_history *h = r->reporting->role_history;
+
+    if (h) {
+        ovnha_role_history_observe(r);
+        see_attempt(h, uuid);
+        h->own_cause = h->own_cause == OVNHA_CAUSE_UNKNOWN ? cause : h->own_cause;
+    }
+}
+
+/*
+ * Writing.
+ */
+
+struct outcome {
+    enum ovnha_result result;
+    size_t n_damaged;
+    struct ovnha_err err;
+};
+
+static void write_entries(int fd, void *aux)
+{
+    const struct resident *r = aux;
+    const char *record = r->context->paths.record, *slash = strrchr(record, '/');
+    char path[OVNHA_PATH_SIZE + sizeof OVNHA_ROLE_CHANGES_FILE];
+    struct outcome outcome = {.result = OVNHA_OK};
+
+    snprintf(path, sizeof path, "%.*s" OVNHA_ROLE_CHANGES_FILE,
+             slash ? (int)(slash + 1 - record) : 0, record);
+    outcome.result = ovnha_role_changes_merge(
+        path, &r->reporting->role_history->unwritten, &outcome.n_damaged, &outcome.err);
+    (void)send(fd, &outcome, sizeof outcome, MSG_NOSIGNAL);
+}
+
+static void retry_later(struct ovnha_role_history *h, const char *why)
+{
+    if (!h->retry_ms) {
+        qb_log(LOG_WARNING, "cannot save the role history, will retry: %s", why);
+        h->retry_ms = QUIET_MS;
+    } else if (h->retry_ms < RETRY_MAX_MS) {
+        h->retry_ms *= 2;
+    }
+    h->write_at = ovnha_deadline_after(ovnha_now(), h->retry_ms);
+}
+
+static void take_outcome(struct ovnha_role_history *h)
+{
+    struct outcome outcome;
+
+    if (recv(h->child.fd, &outcome, sizeof outcome, MSG_DONTWAIT) !=
+        (ssize_t)sizeof outcome) {
+        retry_later(h, "the writing process was killed");
+    } else if (outcome.result != OVNHA_OK) {
+        retry_later(h, outcome.err.text);
+    } else {
+        if (outcome.n_damaged) {
+            qb_log(LOG_WARNING, "removed %zu damaged line%s from the role history",
+                   outcome.n_damaged, outcome.n_damaged == 1 ? "" : "s");
+        }
+        h->retry_ms = 0;
+        h->unwritten.n = h->added ? h->unwritten.n : 0;
+    }
+    ovnha_child_release(&h->child);
+}
+
+/* On a full disk, any free space is left to the databases and the replication state. */
+static void start_writing(struct resident *r)
+{
+    struct ovnha_role_history *h = r->reporting->role_history;
+    struct ovnha_err err;
+
+    if (h->child.fd >= 0 || h->unwritten.n == 0 || *ovnha_resident_write_trouble(r)) {
+        return;
+    }
+    h->added = false;
+    if (ovnha_child_start(&h->child, "ovnha-history", write_entries, r, &err) !=
+        OVNHA_OK) {
+        retry_later(h, err.text);
+    }
+}
+
+void ovnha_role_history_run(struct resident *r)
+{
+    struct ovnha_role_history *h = r->reporting->role_history;
+
+    if (!h) {
+        return;
+    }
+    ovnha_role_history_observe(r);
+    if (h->child.fd >= 0 && !ovnha_child_runs(&h->child)) {
+        take_outcome(h);
+    }
+    if (ovnha_deadline_passed(h->write_at, ovnha_now()) &&
+        !ovnha_sync_record(r)->attempt_node[0] &&
+        ovnha_resident_may(r, RESIDENT_WRITE_ATTRIBUTES)) {
+        start_writing(r);
+    }
+}
+
+struct ovnha_role_history *ovnha_role_history_create(void)
+{
+    struct ovnha_role_history *h = calloc(1, sizeof *h);
+
+    if (h) {
+        h->started_at = h->observed_at = ovnha_now();
+        h->state = OVNHA_FORMER_NOT_SERVING;
+        h->child = OVNHA_CHILD_NONE;
+    }
+    return h;
+}
+
+void ovnha_role_history_destroy(struct resident *r)
+{
+    struct ovnha_role_history *h = r->reporting->role_history;
+
+    if (!h) {
+        return;
+    }
+    if (h->child.fd >= 0 && !ovnha_child_runs(&h->child)) {
+        take_outcome(h);
+    }
+    start_writing(r);
+    ovnha_child_release(&h->child);
+    free(h);
+    r->reporting->role_history = NULL;
+}

@@ -1,0 +1,102 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_AGENT_RESIDENT_ROLES_H
+#define OVNHA_AGENT_RESIDENT_ROLES_H
+
+#include <ovnha/tail.h>
+
+#include "agent/resident/resident.h"
+#include "agent/resident/roles/manual.h"
+
+/* Role changes: promotion, switchover, restart in place, and becoming read-only. */
+
+/* The rows that the active node wrote between its barrier and becoming read-only; or all
+ * rows, if those cannot be determined. */
+struct ovnha_tails {
+    bool known;
+    json_t *rows[OVNHA_DB_MAX]; /* NULL: none */
+    char digest[OVNHA_DB_MAX][OVNHA_TAIL_DIGEST_SIZE];
+};
+
+/* Returns NULL if out of memory. */
+struct resident_roles *ovnha_roles_create(void);
+void ovnha_roles_destroy(struct resident_roles *roles);
+/* Refuses the requests that are still waiting. */
+void ovnha_roles_stop(struct resident *r);
+
+/* State. */
+
+/* Whether a promotion waits for enough voters to store its record. */
+bool ovnha_roles_promotion_pending(const struct resident *r);
+/* The record that the last promotion wrote; empty if there is none. */
+const struct ovnha_record *ovnha_roles_promotion(const struct resident *r);
+const struct ovnha_full_record *ovnha_roles_promotion_full(const struct resident *r);
+/* This node's barrier, or "", and the rows that were written after it. */
+const char *ovnha_roles_barrier(const struct resident *r);
+const struct ovnha_tails *ovnha_roles_tails(const struct resident *r);
+/* The last barrier whose tails this replica has. */
+const char *ovnha_roles_completed(const struct resident *r);
+/* The last generation of which this node has all writes, by a switchover. */
+const char *ovnha_roles_completed_in(const struct resident *r);
+/* Until when the loop waits for more servers to exit, or 0. */
+ovnha_msec ovnha_roles_crash_expected_until(const struct resident *r);
+bool ovnha_roles_recovery_postponed(const struct resident *r);
+/* Whether the active node is read-only because it lost quorum. */
+bool ovnha_roles_awaits_quorum(const struct resident *r);
+bool ovnha_roles_is_resuming(const struct resident *r);
+
+/* Promotion.  Each request is answered when enough voters have stored its record. */
+
+void ovnha_resident_attempt(struct resident *r, struct ovnha_request *request);
+void ovnha_resident_open(struct resident *r, struct ovnha_request *request);
+void ovnha_resident_check_promotion(struct resident *r);
+
+/* A new generation on the active node, without a role change. */
+
+void ovnha_resident_renew(struct resident *r, struct ovnha_request *request);
+void ovnha_resident_renew_open(struct resident *r, struct ovnha_request *request);
+/* Supersedes a promotion attempt that another node abandoned. */
+void ovnha_resident_replace_stale_attempt(struct resident *r);
+
+/* Switchover: write a barrier; then, read-only, record which replicas have all writes. */
+
+void ovnha_resident_raise_barrier(struct resident *r, struct ovnha_request *request);
+void ovnha_resident_hand_over(struct resident *r, struct ovnha_request *request);
+void ovnha_resident_check_handover(struct resident *r);
+bool ovnha_resident_awaits_handover(const struct resident *r);
+
+/* The rows that were written after a barrier. */
+
+void ovnha_resident_tails_clear(struct ovnha_tails *tails);
+/* [[ROWS, DIGEST] for each database], or [] if they are unknown. */
+json_t *ovnha_resident_tails_to_json(const struct ovnha_tails *tails);
+/* Returns false for invalid input. */
+bool ovnha_resident_tails_read(json_t *json, struct ovnha_tails *tails);
+/* Whether they cover all rows, so that no barrier is needed. */
+bool ovnha_resident_tails_are_all(const struct ovnha_tails *tails);
+/* Whether the local databases have another node's tails. */
+bool ovnha_resident_holds_tails(struct resident *r, const struct ovnha_tails *tails);
+
+/* `ovnha accept-loss`. */
+
+void ovnha_resident_accept_loss(struct resident *r, struct ovnha_request *request);
+/* Replies with the reason for a refusal, or "". */
+void ovnha_resident_object_to_loss(struct resident *r, struct ovnha_request *request);
+
+/* Restart in place, after a crash or when quorum returns. */
+
+void ovnha_resident_recover(struct resident *r);
+void ovnha_resident_await_quorum(struct resident *r);
+void ovnha_resident_resume(struct resident *r);
+
+/* Making the servers read-only without Pacemaker. */
+
+enum ovnha_result ovnha_resident_stop_serving(struct resident *r, const char *why,
+                                              struct ovnha_err *err) OVNHA_MUST_USE;
+/* The same, but logs a failure. */
+void ovnha_resident_turn_read_only(struct resident *r, const char *why);
+void ovnha_resident_yield_to_successor(struct resident *r);
+void ovnha_resident_lose_corosync(struct resident *r);
+/* Replaces the normal turn.  Stops the loop once the servers are read-only. */
+void ovnha_resident_stop_without_corosync(struct resident *r);
+
+#endif

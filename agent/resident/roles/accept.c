@@ -1,0 +1,209 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Someone accepts a loss: no rule can choose a copy any more, a person does.
+ *
+ * This node's copy gets a marker of its own, and a record above all that has been
+ * heard says that it alone is in sync; from there on everything goes its usual way.
+ * The marker is written while nobody can reach the servers. */
+
+#include "private.h"
+
+#include <string.h>
+
+#include <qb/qblog.h>
+
+#include <ovnha/condition.h>
+#include <ovnha/log_line.h>
+#include <ovnha/text.h>
+
+#include "agent/host/execute.h"
+#include "agent/resident/accept.h"
+#include "agent/resident/core.h"
+#include "agent/resident/instance.h"
+#include "agent/resident/membership.h"
+#include "agent/resident/pacemaker.h"
+#include "agent/resident/peers.h"
+#include "agent/resident/reporting.h"
+#include "agent/resident/storage.h"
+#include "agent/resident/sync.h"
+
+#define ACCEPT_MS 8000
+
+/* A server notices after its next probe that the node has gone, a minute later perhaps.
+ */
+static bool follows_living_node(const struct resident *r)
+{
+    const struct resident_peer *active =
+        ovnha_instance_attachment(r)[0]
+            ? ovnha_resident_peer(r, ovnha_instance_attached_to(r))
+            : NULL;
+
+    return ovnha_instance_attachment(r)[0] &&
+           (!active || !active->nodeid ||
+            ovnha_resident_is_cluster_member(r, active->nodeid));
+}
+
+/* The active has just been lost, and another copy that has everything takes over. */
+static const char *successor(const struct resident *r)
+{
+    for (size_t i = 0; i < ovnha_peers_count(r) && ovnha_instance_attachment(r)[0]; i++) {
+        const struct resident_peer *peer = ovnha_peers_at(r, i);
+
+        if (peer->state.present && peer->offered &&
+            ovnha_record_is_current(ovnha_sync_record(r), peer->state.node)) {
+            return peer->state.node;
+        }
+    }
+    return NULL;
+}
+
+/* Whether it may be, or why not. */
+static enum ovnha_result check(const struct resident *r, struct ovnha_err *err)
+{
+    const struct resident_peer *serving = ovnha_resident_serving_peer(r);
+
+    if (ovnha_resident_quorum(r) != OVNHA_YES) {
+        return ovnha_fail(err, OVNHA_ERR_REFUSED, "this partition has no quorum");
+    }
+    if (ovnha_pacemaker_job(r) != RESIDENT_IDLE) {
+        return ovnha_fail(err, OVNHA_ERR_REFUSED, OVNHA_ACCEPT_BUSY);
+    }
+    if (ovnha_resident_is_serving(r)) {
+        return ovnha_fail(err, OVNHA_ERR_REFUSED,
+                          "this node is active: there is no loss to accept");
+    }
+    if (ovnha_instance_condition(r) != OVNHA_COPY_BACKUP) {
+        return ovnha_fail(err, OVNHA_ERR_REFUSED,
+                          "the servers on this node are not running as replicas: see "
+                          "'ovnha status'");
+    }
+    if (serving) {
+        return ovnha_fail(err, OVNHA_ERR_REFUSED,
+                          "%s is active: there is no loss to accept",
+                          serving->state.node);
+    }
+    if (follows_living_node(r)) {
+        return ovnha_fail(
+            err, OVNHA_ERR_REFUSED,
+            "this node replicates from an active server: there is no loss to accept");
+    }
+    if (successor(r)) {
+        return ovnha_fail(err, OVNHA_ERR_REFUSED,
+                          "%s is in sync and can take over: there is no loss to accept",
+                          successor(r));
+    }
+    /* A daemon that has just started may not have received its peers' state yet. */
+    if (!ovnha_peers_settled_at(r) ||
+        !ovnha_deadline_passed(ovnha_peers_settled_at(r), ovnha_now())) {
+        return ovnha_fail(err, OVNHA_ERR_REFUSED, OVNHA_ACCEPT_BUSY);
+    }
+    return OVNHA_OK;
+}
+
+static enum ovnha_result run_for_all(struct resident *r, enum ovnha_step_kind kind,
+                                     const char *text, struct ovnha_err *err)
+{
+    struct ovnha_plan plan;
+
+    ovnha_core_blocking_call_begins(r, ovnha_deadline_after(ovnha_now(), ACCEPT_MS));
+    ovnha_plan_init(&plan);
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        struct ovnha_step *step = ovnha_plan_add(&plan, kind, i);
+
+        ovnha_text_copy(step->text, sizeof step->text, text);
+    }
+    return ovnha_execute(r->context, ovnha_instance_facts(r), &plan, err);
+}
+
+/* By the loop itself, which stands still meanwhile: nothing is to be said or begun of a
+ * copy that is writable for this moment. */
+static enum ovnha_result mark(struct resident *r, const char *uuid, struct ovnha_err *err)
+{
+    enum ovnha_result result = run_for_all(r, OVNHA_STEP_MAKE_WRITABLE, "", err);
+    struct ovnha_err ignored;
+
+    if (result == OVNHA_OK) {
+        result = run_for_all(r, OVNHA_STEP_WRITE_ROWS, "", err); /* and the root row */
+    }
+    if (result == OVNHA_OK) {
+        result = ovnha_resident_write_marker(r, uuid, "", err);
+    }
+    if (run_for_all(r, OVNHA_STEP_FOLLOW, ovnha_instance_settings(r)->hold, &ignored) !=
+        OVNHA_OK) {
+        qb_log(LOG_ERR, "cannot make the servers read-only again: %s", ignored.text);
+    }
+    return result;
+}
+
+/* A node without a record accepts one only from a node that serves, so it could never
+ * confirm the promotion.  It is admitted when it replicates. */
+static void exclude_nodes_without_record(const struct resident *r,
+                                         struct ovnha_voters *voters)
+{
+    const struct ovnha_voters all = *voters;
+
+    voters->n = 0;
+    for (size_t i = 0; i < all.n; i++) {
+        const struct resident_peer *peer = ovnha_resident_peer(r, all.voter[i].node);
+
+        if (!peer || ovnha_record_exists(&peer->state.kept.record)) {
+            ovnha_voters_put(voters, all.voter[i].node, all.voter[i].id);
+        }
+    }
+}
+
+/* Above all that was heard, attempts too: nobody's promise stands in its way.  Whoever is
+ * not there now is no member: it may be lost for good, and joins anew if it is not. */
+static void make_record(struct resident *r, const char *uuid,
+                        struct ovnha_full_record *full)
+{
+    struct ovnha_record *record = &full->record;
+
+    ovnha_sync_update_judgement(r);
+    memset(full, 0, sizeof *full);
+    ovnha_judgement_name_first_members(ovnha_sync_judgement(r), full);
+    exclude_nodes_without_record(r, &full->voters);
+    record->generation.counter = ovnha_judgement_counter(ovnha_sync_judgement(r)) + 1;
+    ovnha_text_copy(record->generation.uuid, OVNHA_UUID_SIZE, uuid);
+    ovnha_text_copy(record->active, OVNHA_NODE_SIZE, ovnha_instance_node(r));
+    ovnha_record_join(record, ovnha_instance_node(r), "");
+}
+
+/* In the place of whatever the CIB says. */
+static enum ovnha_result choose(struct resident *r, struct ovnha_err *err)
+{
+    struct ovnha_full_record full;
+    char uuid[OVNHA_UUID_SIZE];
+    enum ovnha_result result = ovnha_resident_read_shared(r, err);
+
+    if (result == OVNHA_OK) {
+        ovnha_resident_make_uuid(uuid);
+        make_record(r, uuid, &full);
+        ovnha_role_history_expect(r, uuid, OVNHA_CAUSE_ACCEPT_LOSS);
+        result = mark(r, uuid, err);
+    }
+    return result == OVNHA_OK ? ovnha_resident_replace_record(r, &full, err) : result;
+}
+
+void ovnha_resident_object_to_loss(struct resident *r, struct ovnha_request *request)
+{
+    struct ovnha_err err;
+
+    ovnha_resident_look(r);
+    ovnha_request_reply(request, check(r, &err) == OVNHA_OK ? "" : err.text);
+}
+
+void ovnha_resident_accept_loss(struct resident *r, struct ovnha_request *request)
+{
+    struct ovnha_err err;
+
+    ovnha_resident_look(r);
+    if (check(r, &err) != OVNHA_OK || choose(r, &err) != OVNHA_OK) {
+        ovnha_request_refuse(request, err.text);
+        return;
+    }
+    ovnha_resident_accept_files(r);
+    qb_log(LOG_WARNING, OVNHA_LINE_ACCEPTED);
+    ovnha_request_reply(request,
+                        "this node's databases are now authoritative: Pacemaker can "
+                        "promote the node");
+}

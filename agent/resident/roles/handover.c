@@ -1,0 +1,391 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* A planned move loses nothing.
+ *
+ * While clients still write, the active puts a barrier into every database and waits
+ * until the replicas say that they hold it: from then on they are close behind.  Then it
+ * turns read-only, and its sessions stay: the replicas get what was written meanwhile,
+ * too. Which rows that touched is in the database files, after the barrier; a replica
+ * that holds the barrier and has these rows as the active has them holds everything, and
+ * only such replicas stay in the record. */
+
+#include "private.h"
+
+#include <string.h>
+
+#include <qb/qblog.h>
+
+#include <ovnha/condition.h>
+#include <ovnha/log_line.h>
+#include <ovnha/text.h>
+
+#include "agent/host/database_file.h"
+#include "agent/resident/core.h"
+#include "agent/resident/instance.h"
+#include "agent/resident/membership.h"
+#include "agent/resident/peers.h"
+#include "agent/resident/storage.h"
+#include "agent/resident/sync.h"
+
+/* One that nobody took up, for whatever reason: longer than a demote may take. */
+#define BARRIER_LASTS_MS (10 * 60 * 1000)
+
+/* Those who hold the barrier are milliseconds behind; no client is served meanwhile. */
+#define HAND_OVER_MS 3000
+#define COMPARE_MS   300
+
+/* From an attachment to its confirmation it is a look of each side: 0.1 s as a rule. */
+#define JOINS_SOON_MS 500
+
+/* What clients may write after a barrier before another one takes its place: some 1,000
+ * rows.  Beyond OVNHA_TAIL_ROWS_MAX, all rows would be compared while no client is served.
+ */
+#define TAIL_BYTES_MAX 200000
+#define BARRIERS_MAX   3
+
+/* How long a server that is busy may say nothing once it has turned read-only, and how
+ * long the record may take to change.  What is not recorded then is not known to anybody:
+ * whoever lacks something could be promoted. */
+#define SILENT_MS       10000
+#define RECORD_MS       10000
+#define RECORD_AGAIN_MS 500
+
+static bool holds_barrier(const struct resident *r, const char *node)
+{
+    const struct resident_peer *peer = ovnha_resident_peer(r, node);
+
+    return peer && strcmp(peer->barrier_seen, r->roles->handover.barrier) == 0;
+}
+
+static bool is_complete(const struct resident *r, const char *node)
+{
+    const struct resident_peer *peer = ovnha_resident_peer(r, node);
+
+    return peer && r->roles->handover.barrier[0] &&
+           strcmp(peer->completed, r->roles->handover.barrier) == 0;
+}
+
+typedef bool node_test(const struct resident *r, const char *node);
+
+static bool all_others(const struct resident *r, node_test *test)
+{
+    for (size_t i = 0; i < ovnha_sync_record(r)->in_sync.n; i++) {
+        const char *node = ovnha_sync_record(r)->in_sync.member[i].node;
+
+        if (strcmp(node, ovnha_instance_node(r)) != 0 && !test(r, node)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* To compare all rows burdens a server that may still have changes to apply. */
+static bool may_compare_all(struct resident *r, const struct ovnha_tails *tails)
+{
+    if (!ovnha_resident_tails_are_all(tails) ||
+        !ovnha_deadline_passed(r->roles->handover.compare_at, ovnha_now())) {
+        return false;
+    }
+    r->roles->handover.compare_at = ovnha_deadline_after(ovnha_now(), COMPARE_MS);
+    return true;
+}
+
+/* As a replica: whose barrier it holds, and the rest as well? */
+static void complete(struct resident *r)
+{
+    for (size_t i = 0; i < ovnha_peers_count(r); i++) {
+        const struct resident_peer *peer = ovnha_peers_at(r, i);
+
+        if (peer->barrier[0] &&
+            (strcmp(peer->barrier, ovnha_instance_barrier_seen(r)) == 0 ||
+             may_compare_all(r, &peer->tails)) &&
+            strcmp(peer->barrier, r->roles->handover.completed) != 0 &&
+            ovnha_resident_holds_tails(r, &peer->tails)) {
+            ovnha_text_copy(r->roles->handover.completed,
+                            sizeof r->roles->handover.completed, peer->barrier);
+            ovnha_text_copy(r->roles->handover.completed_in,
+                            sizeof r->roles->handover.completed_in,
+                            ovnha_instance_marks(r)[0].generation);
+            ovnha_final_state_remember(r, peer->barrier, &peer->tails);
+            ovnha_resident_tell(r);
+        }
+    }
+}
+
+bool ovnha_resident_awaits_handover(const struct resident *r)
+{
+    bool awaits = r->roles->handover.at_barrier || r->roles->handover.handing_over;
+
+    for (size_t i = 0; i < ovnha_peers_count(r); i++) {
+        awaits = awaits || (ovnha_peers_at(r, i)->barrier[0] &&
+                            strcmp(ovnha_peers_at(r, i)->barrier,
+                                   r->roles->handover.completed) != 0);
+    }
+    return awaits;
+}
+
+/*
+ * The barrier.
+ */
+
+/* Or would, if a server were not busy. */
+static bool is_to_hand_over(const struct resident *r)
+{
+    return ovnha_resident_is_serving(r) ||
+           (ovnha_instance_condition(r) == OVNHA_COPY_SILENT &&
+            ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_ACTIVE &&
+            strcmp(ovnha_sync_record(r)->active, ovnha_instance_node(r)) == 0);
+}
+
+/* A server that is busy is asked again: without a barrier nobody is complete. */
+static void put_barrier(struct resident *r)
+{
+    struct ovnha_err err;
+    enum ovnha_result result;
+
+    if (!r->roles->handover.at_barrier || r->roles->handover.barrier_is_out ||
+        !ovnha_resident_is_serving(r)) {
+        return;
+    }
+    result = ovnha_resident_write_barrier(r, &err);
+    if (result == OVNHA_OK) {
+        r->roles->handover.barrier_is_out = true;
+        ovnha_resident_tell(r);
+    } else if (result != OVNHA_ERR_TIMEOUT) {
+        ovnha_resident_refuse(&r->roles->handover.at_barrier, err.text);
+    }
+}
+
+static void begin_barrier(struct resident *r)
+{
+    ovnha_resident_make_uuid(r->roles->handover.barrier);
+    r->roles->handover.barrier_is_out = false;
+    r->roles->handover.n_barriers++;
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        r->roles->handover.barrier_from[i] =
+            (off_t)ovnha_database_file_size(r->context->paths.file[i]);
+    }
+}
+
+/* A file that is shorter than before was compacted, and has lost the barrier's record. */
+static bool is_barrier_outdated(const struct resident *r)
+{
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        const off_t size = (off_t)ovnha_database_file_size(r->context->paths.file[i]);
+        const off_t from = r->roles->handover.barrier_from[i];
+
+        if (size < from || size - from > TAIL_BYTES_MAX) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void ovnha_resident_raise_barrier(struct resident *r, struct ovnha_request *request)
+{
+    ovnha_resident_refuse(&r->roles->handover.at_barrier,
+                          "superseded by another barrier");
+    ovnha_resident_look(r);
+    if (!is_to_hand_over(r)) {
+        ovnha_request_refuse(request, "this node is not active");
+        return;
+    }
+    r->roles->handover.n_barriers = 0;
+    begin_barrier(r);
+    ovnha_resident_tails_clear(&r->roles->handover.tails);
+    r->roles->handover.at_barrier = request;
+    r->roles->handover.barrier_ends_at =
+        ovnha_deadline_after(ovnha_now(), BARRIER_LASTS_MS);
+    ovnha_resident_check_handover(r);
+}
+
+/* It has attached, and only its confirmation is missing. */
+static bool is_joining(const struct resident *r, const struct ovnha_partner *peer)
+{
+    return peer->present && peer->attachment[0] &&
+           !ovnha_record_is_current(ovnha_sync_record(r), peer->node);
+}
+
+/* A replica that is still loading may be in sync before the demote runs out of time;
+ * meanwhile clients are served.  Beside others that are, it is waited for for a moment:
+ * after a promotion all attach anew, and Pacemaker may have chosen one already. */
+static bool some_may_yet_join(const struct resident *r)
+{
+    const bool soon = !ovnha_deadline_passed(r->roles->handover.barrier_ends_at -
+                                                 BARRIER_LASTS_MS + JOINS_SOON_MS,
+                                             ovnha_now());
+    bool present = false, joining = false, current = false;
+
+    for (size_t i = 0; i < ovnha_peers_count(r); i++) {
+        present = present || ovnha_peers_at(r, i)->state.present;
+        current = current || ovnha_record_is_current(ovnha_sync_record(r),
+                                                     ovnha_peers_at(r, i)->state.node);
+        joining = joining || is_joining(r, &ovnha_peers_at(r, i)->state);
+    }
+    return (present && !current) || (joining && soon);
+}
+
+static void answer_barrier(struct resident *r)
+{
+    if (!r->roles->handover.at_barrier) {
+        return;
+    }
+    if (!ovnha_request_is_awaited(r->roles->handover.at_barrier)) {
+        ovnha_resident_refuse(&r->roles->handover.at_barrier,
+                              "the caller has disconnected");
+    } else if (!r->roles->handover.barrier_is_out || !all_others(r, holds_barrier) ||
+               some_may_yet_join(r)) {
+        return;
+    } else if (ovnha_sync_record(r)->in_sync.n > 1 &&
+               r->roles->handover.n_barriers < BARRIERS_MAX && is_barrier_outdated(r)) {
+        begin_barrier(r);
+        put_barrier(r);
+    } else {
+        ovnha_resident_reply(&r->roles->handover.at_barrier, "held");
+    }
+}
+
+/*
+ * Afterwards.
+ */
+
+static void leave_out(const struct resident *r, struct ovnha_record *record)
+{
+    for (size_t i = 0; i < ovnha_sync_record(r)->in_sync.n; i++) {
+        const char *node = ovnha_sync_record(r)->in_sync.member[i].node;
+
+        if (strcmp(node, ovnha_instance_node(r)) != 0 && !is_complete(r, node)) {
+            qb_log(LOG_WARNING, OVNHA_LINE_LEFT_OUT, node);
+            ovnha_record_leave(record, node);
+        }
+    }
+}
+
+static enum ovnha_result record_complete(struct resident *r, struct ovnha_err *err)
+{
+    struct ovnha_full_record fresh = *ovnha_sync_full(r);
+
+    if (strcmp(ovnha_sync_record(r)->active, ovnha_instance_node(r)) == 0) {
+        leave_out(r, &fresh.record);
+    }
+    return fresh.record.revision != ovnha_sync_record(r)->revision
+               ? ovnha_resident_change_record(r, &fresh, err)
+               : OVNHA_OK;
+}
+
+static void end_handover(struct resident *r, enum ovnha_result result, const char *why)
+{
+    if (r->roles->handover.tails.known) {
+        ovnha_text_copy(r->roles->handover.completed_in,
+                        sizeof r->roles->handover.completed_in,
+                        ovnha_sync_record(r)->generation.uuid);
+        ovnha_final_state_remember(r, r->roles->handover.barrier,
+                                   &r->roles->handover.tails);
+    }
+    r->roles->handover.barrier[0] = '\0';
+    ovnha_resident_tails_clear(&r->roles->handover.tails);
+    ovnha_resident_tell(r);
+    if (result == OVNHA_OK) {
+        ovnha_resident_reply(&r->roles->handover.handing_over, "");
+    } else {
+        ovnha_resident_refuse(&r->roles->handover.handing_over, why);
+    }
+}
+
+static void read_tails_once(struct resident *r)
+{
+    if (!r->roles->handover.tails_unread ||
+        ovnha_instance_condition(r) != OVNHA_COPY_BACKUP) {
+        return;
+    }
+    r->roles->handover.tails_unread = false;
+    r->roles->handover.hand_over_at = ovnha_deadline_after(ovnha_now(), HAND_OVER_MS);
+    if (r->roles->handover.barrier[0]) {
+        ovnha_resident_read_tails(r);
+        r->roles->handover.hand_over_at = ovnha_deadline_after(ovnha_now(), HAND_OVER_MS);
+    } else {
+        qb_log(LOG_WARNING, "no barrier was written: only this node is known to have all "
+                            "writes");
+    }
+    ovnha_resident_tell(r);
+}
+
+/* Where there was no barrier, or the tails are not known, nobody can be complete. */
+static bool is_handover_due(const struct resident *r)
+{
+    return ovnha_deadline_passed(r->roles->handover.hand_over_at, ovnha_now()) ||
+           (!r->roles->handover.tails_unread &&
+            (all_others(r, is_complete) || !r->roles->handover.tails.known));
+}
+
+/* Or it is the last moment. */
+static bool is_to_be_recorded(const struct resident *r)
+{
+    return !ovnha_request_is_awaited(r->roles->handover.handing_over) ||
+           (is_handover_due(r) &&
+            ovnha_deadline_passed(r->roles->handover.record_again_at, ovnha_now()));
+}
+
+static void answer_handover(struct resident *r)
+{
+    enum ovnha_result result;
+    struct ovnha_err err = {""};
+
+    if (!r->roles->handover.handing_over) {
+        return;
+    }
+    read_tails_once(r);
+    if (!is_to_be_recorded(r)) {
+        return;
+    }
+    result = record_complete(r, &err);
+    if (result == OVNHA_OK ||
+        !ovnha_request_is_awaited(r->roles->handover.handing_over) ||
+        ovnha_deadline_passed(r->roles->handover.hand_over_at + RECORD_MS, ovnha_now())) {
+        end_handover(r, result, err.text);
+        return;
+    }
+    qb_log(LOG_WARNING, "cannot store the switchover in the replication state yet: %s",
+           err.text);
+    r->roles->handover.record_again_at =
+        ovnha_deadline_after(ovnha_now(), RECORD_AGAIN_MS);
+}
+
+static void drop_old_barrier(struct resident *r)
+{
+    if (r->roles->handover.barrier[0] && !r->roles->handover.handing_over &&
+        ovnha_deadline_passed(r->roles->handover.barrier_ends_at, ovnha_now())) {
+        r->roles->handover.barrier[0] = '\0';
+        ovnha_resident_tell(r);
+    }
+}
+
+void ovnha_resident_check_handover(struct resident *r)
+{
+    drop_old_barrier(r);
+    complete(r);
+    put_barrier(r);
+    answer_barrier(r);
+    answer_handover(r);
+}
+
+void ovnha_resident_hand_over(struct resident *r, struct ovnha_request *request)
+{
+    enum ovnha_condition condition;
+
+    ovnha_resident_refuse(&r->roles->handover.at_barrier,
+                          "the switchover continued without waiting for the barrier");
+    ovnha_resident_refuse(&r->roles->handover.handing_over,
+                          "superseded by another switchover");
+    ovnha_resident_look(r);
+    condition = ovnha_instance_condition(r);
+    if (condition != OVNHA_COPY_BACKUP && condition != OVNHA_COPY_SILENT) {
+        ovnha_request_refuse(request, "the servers on this node are not read-only");
+        return;
+    }
+    ovnha_resident_tails_clear(&r->roles->handover.tails);
+    r->roles->handover.tails_unread = true;
+    r->roles->handover.record_again_at = 0;
+    r->roles->handover.handing_over = request;
+    r->roles->handover.hand_over_at = ovnha_deadline_after(ovnha_now(), SILENT_MS);
+    answer_handover(r);
+}

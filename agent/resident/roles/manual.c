@@ -1,0 +1,97 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Supports role changes that an administrator makes without Pacemaker. */
+#include "private.h"
+
+#include <string.h>
+
+#include <qb/qblog.h>
+
+#include <ovnha/condition.h>
+
+#include "agent/resident/instance.h"
+#include "agent/resident/membership.h"
+#include "agent/resident/pacemaker.h"
+#include "agent/resident/peers.h"
+#include "agent/resident/sync.h"
+
+/* After a promotion by Pacemaker its notification arrives within this time, and the CIB
+ * is not read during the failover. */
+#define NOTIFIED_MS 400
+
+/* For this long after a promotion the CIB is read at every turn, later only as often as
+ * the policy is. */
+#define RECENT_MS 3000
+
+#define FOLLOW_MS 20000
+
+static bool is_off(struct resident *r, const char *node)
+{
+    bool off = false, went = false;
+
+    return ovnha_cib_node_is_off(r->cib, node, &off, &went, NULL) == OVNHA_OK && off;
+}
+
+enum ovnha_active_state ovnha_resident_active_state(struct resident *r, bool is_manual)
+{
+    const char *active = ovnha_sync_record(r)->active;
+    const struct resident_peer *peer = ovnha_resident_peer(r, active);
+    const struct ovnha_cluster_node *node =
+        ovnha_nodes_find(ovnha_membership_nodes(r), active);
+
+    if (!active[0] || !node || strcmp(active, ovnha_instance_node(r)) == 0 ||
+        (peer && peer->stopped)) {
+        return OVNHA_ACTIVE_RETIRED;
+    }
+    if (peer && peer->state.present) {
+        return peer->beat.serves ? OVNHA_ACTIVE_SERVING : OVNHA_ACTIVE_RETIRED;
+    }
+    /* Pacemaker has dealt with a node outside the membership before it promotes. */
+    return ovnha_resident_is_cluster_member(r, node->id) ||
+                   (is_manual && !is_off(r, active))
+               ? OVNHA_ACTIVE_UNHEARD
+               : OVNHA_ACTIVE_RETIRED;
+}
+
+static bool has_missed_promotion(const struct resident *r)
+{
+    const struct resident_peer *active =
+        ovnha_resident_peer(r, ovnha_sync_record(r)->active);
+
+    return active && active->state.present && active->beat.serves &&
+           ovnha_instance_condition(r) == OVNHA_COPY_BACKUP &&
+           strcmp(ovnha_instance_facts(r)->memory.promoted,
+                  ovnha_sync_record(r)->active) != 0;
+}
+
+/* A node in maintenance beside a managed active is left alone. */
+static bool is_unmanaged_on_both(struct resident *r)
+{
+    bool managed = true;
+
+    ovnha_resident_read_policy(r);
+    return ovnha_membership_is_unmanaged(r) &&
+           ovnha_cib_is_managed(r->cib, ovnha_sync_record(r)->active, &managed, NULL) ==
+               OVNHA_OK &&
+           !managed;
+}
+
+void ovnha_resident_follow_manual_promotion(struct resident *r)
+{
+    const ovnha_msec now = ovnha_now(), moved_at = ovnha_pacemaker_generation_seen_at(r);
+
+    if (!has_missed_promotion(r) || ovnha_pacemaker_n_calls(r) > 0 ||
+        !ovnha_resident_may_begin(r) ||
+        strcmp(ovnha_pacemaker_generation(r), ovnha_sync_record(r)->generation.uuid) !=
+            0 ||
+        !ovnha_deadline_passed(moved_at + NOTIFIED_MS, now) ||
+        (ovnha_deadline_passed(moved_at + RECENT_MS, now) &&
+         !ovnha_deadline_passed(ovnha_membership_policy_due(r), now))) {
+        return;
+    }
+    if (is_unmanaged_on_both(r) &&
+        ovnha_resident_begin_own_job(r, RESIDENT_FOLLOW, OVNHA_POST_PROMOTE, FOLLOW_MS,
+                                     NULL)) {
+        qb_log(LOG_NOTICE, "replicating from %s, which was promoted manually",
+               ovnha_sync_record(r)->active);
+    }
+}

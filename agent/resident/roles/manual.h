@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_AGENT_RESIDENT_ROLES_MANUAL_H
+#define OVNHA_AGENT_RESIDENT_ROLES_MANUAL_H
+
+#include "agent/host/operation.h"
+#include "agent/resident/resident.h"
+
+/* Role changes that an administrator makes without Pacemaker. */
+
+/* What this daemon knows of the recorded active, for a promote here.  Reads the CIB only
+ * if `is_manual`. */
+enum ovnha_active_state ovnha_resident_active_state(struct resident *r, bool is_manual);
+
+/* Pacemaker notifies no replica of a manual promotion, and monitors leave an unmanaged
+ * resource alone.  So the daemon makes its replica follow the new active. */
+void ovnha_resident_follow_manual_promotion(struct resident *r);
+
+#endif

@@ -1,0 +1,176 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* A promotion as the record has it: an attempt, and later that it is open.
+ *
+ * The attempt is a ballot.  It is made from the newest record that was heard, above every
+ * counter that was, and answered only when it counts: by then a majority has promised to
+ * keep no generation of an earlier attempt, and no earlier one can open any more.  Each
+ * attempt has an id of its own, also after one that broke off.  The marker which that one
+ * may have left in the databases names the generation before, too, and stays valid. */
+
+#include "private.h"
+
+#include <string.h>
+
+#include <qb/qblog.h>
+
+#include <ovnha/log_line.h>
+#include <ovnha/text.h>
+
+#include "agent/resident/core.h"
+#include "agent/resident/instance.h"
+#include "agent/resident/membership.h"
+#include "agent/resident/peers.h"
+#include "agent/resident/reporting.h"
+#include "agent/resident/sync.h"
+
+/* What was not seen to count is nothing to go on from. */
+static void give_up(struct resident *r, const char *why)
+{
+    memset(&r->roles->promotion_full, 0, sizeof r->roles->promotion_full);
+    ovnha_resident_refuse(&r->roles->promoting, why);
+}
+
+void ovnha_resident_check_promotion(struct resident *r)
+{
+    struct ovnha_duty_facts facts;
+
+    if (!r->roles->promoting) {
+        return;
+    }
+    ovnha_resident_duty_facts(r, &facts);
+    if (!ovnha_request_is_awaited(r->roles->promoting)) {
+        give_up(r, "the caller has disconnected");
+    } else if (!ovnha_full_record_same(ovnha_sync_full(r), &r->roles->promotion_full)) {
+        give_up(r, "the replication state changed during the promotion");
+    } else if (ovnha_record_counts(&facts)) {
+        ovnha_resident_reply(&r->roles->promoting, "");
+    } else if (facts.quorate == OVNHA_NO) {
+        give_up(r, "quorum was lost during the promotion");
+    }
+}
+
+typedef enum ovnha_result make_record(struct resident *r,
+                                      const struct ovnha_full_record *fresh,
+                                      struct ovnha_err *err);
+
+/* Until it counts, nothing is done that rests on it. */
+static void record(struct resident *r, make_record *make,
+                   const struct ovnha_full_record *fresh, struct ovnha_request *request)
+{
+    struct ovnha_err err;
+
+    give_up(r, "superseded by another promotion");
+    if (make(r, fresh, &err) != OVNHA_OK) {
+        ovnha_request_refuse(request, err.text);
+        return;
+    }
+    r->roles->promotion_full = *fresh;
+    r->roles->promoting = request;
+    ovnha_resident_look_for_absent(r);
+    ovnha_resident_check_promotion(r);
+}
+
+/* Of two concurrent promotes, the later one finds this node as lagging in the generation
+ * that the earlier one has just opened. */
+static bool lags_behind_live_active(const struct resident *r)
+{
+    const struct ovnha_member *own =
+        ovnha_members_find(&ovnha_sync_record(r)->in_sync, ovnha_instance_node(r));
+    const struct resident_peer *active =
+        ovnha_resident_peer(r, ovnha_sync_record(r)->active);
+
+    return own && ovnha_entry_lags(own) && active && active->state.present &&
+           active->beat.measures;
+}
+
+/* False: may not, and `why` says so. */
+static bool make_attempt(struct resident *r, struct ovnha_full_record *fresh,
+                         struct ovnha_err *why)
+{
+    const struct ovnha_judgement_facts *facts = ovnha_sync_judgement(r);
+    char uuid[OVNHA_UUID_SIZE];
+
+    if (lags_behind_live_active(r)) {
+        (void)ovnha_fail(why, OVNHA_ERR_CONFLICT,
+                         "%s is active and this replica is lagging: use 'ovnha "
+                         "switchover' to move the role",
+                         ovnha_sync_record(r)->active);
+        return false;
+    }
+    ovnha_resident_judge(r);
+    const bool may = ovnha_instance_facts(r)->lineage.candidacy == OVNHA_MAY;
+
+    if (may && ovnha_judgement_newest(facts, fresh)) {
+        ovnha_resident_make_uuid(uuid);
+        ovnha_judgement_name_first_members(facts, fresh);
+        ovnha_record_attempt(&fresh->record, ovnha_instance_node(r), uuid);
+        ovnha_record_attempt_above(&fresh->record, ovnha_judgement_counter(facts));
+    }
+    ovnha_text_copy(why->text, sizeof why->text, ovnha_instance_facts(r)->lineage.reason);
+    return may;
+}
+
+void ovnha_resident_attempt(struct resident *r, struct ovnha_request *request)
+{
+    struct ovnha_full_record fresh;
+    struct ovnha_err err;
+
+    ovnha_resident_look(r);
+    if (ovnha_resident_read_shared(r, &err) != OVNHA_OK ||
+        !make_attempt(r, &fresh, &err)) {
+        qb_log(LOG_WARNING, OVNHA_LINE_MAY_NOT, err.text);
+        ovnha_request_refuse(request, err.text);
+        return;
+    }
+    qb_log(LOG_NOTICE, OVNHA_LINE_MAY, err.text);
+    record(r, ovnha_resident_replace_record, &fresh, request);
+}
+
+/* The CIB may have been set back to an older record, which counts for nothing. */
+static bool something_else_is_shared(const struct resident *r)
+{
+    return !ovnha_full_record_same(ovnha_sync_shared(r), &r->roles->promotion_full) &&
+           ovnha_full_record_compare(&r->roles->promotion_full, ovnha_sync_shared(r)) <=
+               0;
+}
+
+/* From the very record that the attempt was: any later one may have been made without
+ * what this copy holds. */
+void ovnha_resident_open(struct resident *r, struct ovnha_request *request)
+{
+    struct ovnha_full_record fresh = r->roles->promotion_full;
+    struct ovnha_err err;
+
+    if (!r->roles->promotion.attempt_node[0] || r->roles->promoting) {
+        ovnha_request_refuse(request,
+                             "this node has no promotion attempt to complete: see 'ovnha "
+                             "status'");
+        return;
+    }
+    if (!ovnha_full_record_same(ovnha_sync_full(r), &r->roles->promotion_full) ||
+        something_else_is_shared(r)) {
+        (void)ovnha_fail(
+            &err, OVNHA_ERR_CONFLICT,
+            "a newer replication state from %s superseded this promotion: see 'ovnha "
+            "status'",
+            ovnha_sync_record(r)->attempt_node[0] ? ovnha_sync_record(r)->attempt_node
+                                                  : ovnha_sync_record(r)->active);
+        ovnha_request_refuse(request, err.text);
+        return;
+    }
+    if (r->roles->promotion.generation.uuid[0] &&
+        strcmp(r->roles->handover.completed_in, r->roles->promotion.generation.uuid) ==
+            0 &&
+        ovnha_resident_write_complete(r, &err) != OVNHA_OK) {
+        qb_log(LOG_WARNING, "cannot mark the switchover as complete in the databases: %s",
+               err.text);
+    }
+    ovnha_resident_note_change(r);
+    ovnha_record_open(&fresh.record);
+    ovnha_resident_carry_replicas(r, &fresh.record);
+    if (fresh.record.in_sync.n > 1) {
+        /* They must be able to withdraw if this daemon stops right after the record. */
+        ovnha_resident_tell_beat(r);
+    }
+    record(r, ovnha_resident_open_record, &fresh, request);
+}

@@ -1,0 +1,55 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_AGENT_RESIDENT_STORAGE_H
+#define OVNHA_AGENT_RESIDENT_STORAGE_H
+
+#include "agent/host/file_sync.h"
+#include "agent/resident/resident.h"
+#include "agent/resident/storage/final_state.h"
+
+/* The local database files: flushing, compaction, repair, detection of replaced files,
+ * and preserved databases. */
+
+/* Returns NULL if out of memory. */
+struct resident_storage *ovnha_storage_create(const struct ovnha_context *context);
+void ovnha_storage_destroy(struct resident_storage *storage);
+void ovnha_storage_stop(struct resident *r);
+
+/* State. */
+
+/* Whether a database file is not the one that this node held. */
+bool ovnha_storage_is_replaced(const struct resident *r);
+/* 1 + the index of the database that ovsdb-tool rewrote, or 0. */
+size_t ovnha_storage_compacted_offline(const struct resident *r);
+/* The damage that a server was started on, or "". */
+const char *ovnha_storage_damage_ban(const struct resident *r);
+/* The flush state of database `i` as of the last turn. */
+const struct ovnha_file_synced *ovnha_storage_synced(const struct resident *r, size_t i);
+/* The same, as the flushing child reports it now. */
+struct ovnha_file_synced ovnha_storage_synced_now(const struct resident *r, size_t i);
+
+/* Events. */
+
+/* Has the file of database `i` verified soon. */
+void ovnha_storage_damage_suspected(struct resident *r, size_t i);
+
+/* Flushing, compaction and repair.  None of these waits for the disk. */
+
+/* Starts the child that flushes the files. */
+enum ovnha_result ovnha_resident_keep_files(struct resident *r,
+                                            struct ovnha_err *err) OVNHA_MUST_USE;
+void ovnha_resident_watch_files(struct resident *r);
+json_t *ovnha_resident_files_to_json(const struct resident *r);
+/* At startup: checks that the files are the ones that this node held. */
+void ovnha_resident_check_replaced_files(struct resident *r);
+void ovnha_resident_load_damage_ban(struct resident *r);
+/* Trusts the current files: the instance was confirmed, or chosen by an administrator. */
+void ovnha_resident_accept_files(struct resident *r);
+/* The same for the active node, whose servers rewrite the files first. */
+void ovnha_resident_accept_served_files(struct resident *r);
+
+/* Preserved databases, which `ovnha-helper set-aside` processes. */
+
+void ovnha_resident_settle_aside(struct resident *r);
+void ovnha_resident_leave_aside(struct resident *r);
+
+#endif

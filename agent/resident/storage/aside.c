@@ -1,0 +1,111 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Copies that were overwritten: a process of its own settles what is to become of them,
+ * so that the loop does not stand still for a large one. */
+
+#include "private.h"
+
+#include <errno.h>
+#include <signal.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <qb/qblog.h>
+
+#include "agent/host/set_aside.h"
+#include "agent/resident/core.h"
+#include "agent/resident/instance.h"
+#include "agent/resident/roles.h"
+#include "agent/resident/sync.h"
+#include "previous_job.h"
+
+#define SETTLE_EVERY_MS 3000
+
+/* Added while the cluster is idle: databases are preserved during role changes. */
+#define CALM_DELAY_MS 12000
+
+/* Only bounds a process that nobody waits for. */
+#define SETTLE_MS "600000"
+
+/* The servers come first. */
+#define NICENESS 10
+
+/* What the serving copy holds is the truth, whoever wrote it.  While a promotion is under
+ * way, its copy is writable and nobody remembers it as active yet. */
+static void watch_doubts(struct resident *r)
+{
+    const bool serves = ovnha_resident_is_serving(r);
+    const bool is_promoting =
+        strcmp(ovnha_sync_record(r)->attempt_node, ovnha_instance_node(r)) == 0;
+    struct ovnha_err err;
+
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        if (serves) {
+            ovnha_set_aside_trust(r->context, i);
+        } else if (!is_promoting && ovnha_aside_is_doubtful(ovnha_instance_facts(r), i) &&
+                   ovnha_set_aside_doubt(r->context, i, &err) != OVNHA_OK) {
+            qb_log(LOG_WARNING, "%s", err.text);
+        }
+    }
+}
+
+pid_t ovnha_resident_start_settling(const struct resident *r)
+{
+    const char *program = r->context->invocation->helper;
+    const pid_t pid = fork();
+
+    if (pid == 0) {
+        (void)signal(SIGPIPE, SIG_DFL); /* what is ignored stays so */
+        errno = 0;                      /* -1 is a niceness, too */
+        if (nice(NICENESS) != -1 || errno == 0) {
+            execl(program, program, "set-aside", SETTLE_MS, (char *)NULL);
+        }
+        _exit(EXIT_FAILURE);
+    }
+    if (pid < 0) {
+        qb_log(LOG_ERR, "cannot start %s set-aside: %s", program, strerror(errno));
+    }
+    return pid > 0 ? pid : 0;
+}
+
+static bool is_changing_roles(const struct resident *r)
+{
+    return ovnha_roles_promotion_pending(r) || ovnha_roles_barrier(r)[0] ||
+           (ovnha_instance_attachment(r)[0] && !ovnha_instance_is_confirmed(r));
+}
+
+void ovnha_resident_settle_aside(struct resident *r)
+{
+    const bool is_calm =
+        !ovnha_resident_is_stirred(r) && !ovnha_instance_facts(r)->memory.aside_full;
+
+    watch_doubts(r);
+    ovnha_previous_job_run(r->context, is_changing_roles(r));
+    if (r->storage->aside.settling > 0 &&
+        waitpid(r->storage->aside.settling, NULL, WNOHANG) != 0) {
+        r->storage->aside.settling = 0;
+    }
+    if (r->storage->aside.settling > 0 ||
+        !ovnha_deadline_passed(
+            r->storage->aside.settle_at + (is_calm ? CALM_DELAY_MS : 0), ovnha_now()) ||
+        !(ovnha_instance_is_confirmed(r) || ovnha_instance_facts(r)->memory.aside_full ||
+          ovnha_resident_is_serving(r))) {
+        return;
+    }
+    r->storage->aside.settle_at = ovnha_deadline_after(ovnha_now(), SETTLE_EVERY_MS);
+    if (ovnha_set_aside_has_unsettled(r->context)) {
+        r->storage->aside.settling = ovnha_resident_start_settling(r);
+    }
+}
+
+/* What it did not finish is begun again by the next one.  It is not waited for: a disk
+ * that does not answer must not hold up the helper's end, nor with it a stop. */
+void ovnha_resident_leave_aside(struct resident *r)
+{
+    ovnha_previous_job_stop();
+    if (r->storage->aside.settling > 0) {
+        kill(r->storage->aside.settling, SIGTERM);
+        r->storage->aside.settling = 0;
+    }
+}

@@ -1,0 +1,422 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The database files: on disk within a second, and compacted after a resync. */
+
+#include "private.h"
+
+#include <string.h>
+#include <unistd.h>
+
+#include <qb/qblog.h>
+
+#include <ovnha/compaction.h>
+#include <ovnha/text.h>
+
+#include "agent/host/damage_report.h"
+#include "agent/host/database_file.h"
+#include "agent/host/file_notes.h"
+#include "agent/host/file_recovery.h"
+#include "agent/resident/core.h"
+#include "agent/resident/instance.h"
+#include "agent/resident/pacemaker.h"
+#include "agent/resident/peers.h"
+#include "agent/resident/roles.h"
+
+/* A disk that keeps damaging the file must not keep the server compacting. */
+#define REPAIR_AGAIN_MS 10000
+
+/* Longer than it takes to notice that a file was replaced or damaged. */
+#define TRUST_MS 5000
+
+/* A compaction blocks the server, and a replica that has just reloaded may be the only
+ * one that can be promoted.  Repeated reloads must not let the file grow without limit. */
+#define AFTER_RELOAD_MS 30000
+#define POSTPONE_MAX_MS (5 * 60 * 1000)
+
+enum ovnha_result ovnha_resident_keep_files(struct resident *r, struct ovnha_err *err)
+{
+    struct ovnha_files files = {.n = ovnha_instance_settings(r)->n_dbs,
+                                .notes = r->context->paths.files};
+
+    for (size_t i = 0; i < files.n; i++) {
+        files.name[i] = ovnha_instance_settings(r)->db[i].database->name;
+        files.path[i] = r->context->paths.file[i];
+        files.pidfile[i] = r->context->paths.pidfile[i];
+    }
+    return ovnha_file_sync_start(&files, fdatasync, &r->storage->files.sync, err);
+}
+
+/* "": none. */
+static const char *trouble_of(const struct ovnha_file_synced *synced)
+{
+    if (synced->unwritable) {
+        return strerror(synced->unwritable);
+    }
+    if (synced->errnum) {
+        return strerror(synced->errnum);
+    }
+    if (synced->replaced) {
+        return "the file was replaced";
+    }
+    if (synced->detached) {
+        return "the file was deleted or replaced while its server was running";
+    }
+    return synced->unnoted ? "the file's last OVSDB record cannot be saved in the state "
+                             "directory"
+                           : "";
+}
+
+static bool is_as_it_was(const struct ovnha_file_synced *a,
+                         const struct ovnha_file_synced *b)
+{
+    return a->errnum == b->errnum && a->replaced == b->replaced &&
+           a->unnoted == b->unnoted && a->unwritable == b->unwritable &&
+           a->detached == b->detached;
+}
+
+/* Said once when it begins to fail, and once when it is over. */
+static void watch_syncing(struct resident *r)
+{
+    struct ovnha_err err;
+    bool tell = false;
+
+    if (ovnha_file_sync_revive(r->storage->files.sync, &err) != OVNHA_OK) {
+        qb_log(LOG_WARNING, "cannot flush the database files to disk: %s", err.text);
+    }
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        const struct ovnha_file_synced synced =
+            ovnha_file_sync_look(r->storage->files.sync, i);
+        const char *trouble = trouble_of(&synced);
+
+        if (!is_as_it_was(&synced, &r->storage->files.synced[i])) {
+            qb_log(*trouble ? LOG_ERR : LOG_NOTICE, "%s: %s", r->context->paths.file[i],
+                   *trouble ? trouble
+                            : "the file is being flushed to disk normally again");
+        }
+        if (synced.suspicions != r->storage->files.synced[i].suspicions) {
+            ovnha_scrub_request(r->storage->files.scrub, i);
+        }
+        tell = tell || synced.unwritable != r->storage->files.synced[i].unwritable;
+        r->storage->files.synced[i] = synced;
+    }
+    if (tell) {
+        ovnha_resident_tell(r);
+    }
+}
+
+static bool someone_moves(const struct resident *r)
+{
+    bool moves = ovnha_roles_barrier(r)[0] != '\0';
+
+    for (size_t i = 0; i < ovnha_peers_count(r); i++) {
+        moves = moves || ovnha_peers_at(r, i)->barrier[0];
+    }
+    return moves;
+}
+
+static bool is_postponed(const struct resident *r, size_t i)
+{
+    const ovnha_msec now = ovnha_now();
+
+    return !ovnha_deadline_passed(ovnha_instance_attached_at(r) + AFTER_RELOAD_MS, now) &&
+           !ovnha_deadline_passed(r->storage->files.wanted_at[i] + POSTPONE_MAX_MS, now);
+}
+
+static bool is_due(struct resident *r, size_t i)
+{
+    struct ovnha_compaction_facts facts = {
+        .size = ovnha_database_file_size(r->context->paths.file[i]),
+        .base = r->storage->files.compacted_size[i],
+        .loaded = ovnha_instance_is_confirmed(r),
+        .done = strcmp(r->storage->files.compacted[i], ovnha_instance_attachment(r)) == 0,
+        .moving = someone_moves(r),
+        .running = ovnha_compactor_runs(&r->storage->files.compactor),
+        .retry_at = r->storage->files.compact_again_at,
+    };
+
+    if (!r->storage->files.wanted_at[i] && ovnha_compaction_is_wanted(&facts)) {
+        r->storage->files.wanted_at[i] = ovnha_now();
+    }
+    facts.wanted_at = r->storage->files.wanted_at[i];
+    return ovnha_compaction_is_due(&facts, ovnha_now()) && !is_postponed(r, i);
+}
+
+/* The child starts again from the notes. */
+static enum ovnha_result restart_syncing(struct resident *r, struct ovnha_err *err)
+{
+    struct ovnha_file_sync *before = r->storage->files.sync;
+    const enum ovnha_result result = ovnha_resident_keep_files(r, err);
+
+    if (result == OVNHA_OK) {
+        ovnha_file_sync_stop(before);
+    } else {
+        r->storage->files.sync = before;
+    }
+    return result;
+}
+
+/*
+ * Repairs.  A compaction writes the file again from the server's memory.  That memory is
+ * good unless the server was started on a bad file, which a compaction would disguise.
+ */
+
+/* A server that the daemon found or restarted was verified.  Any other one has to run for
+ * a while without trouble. */
+static void assess_server(struct resident *r, size_t i)
+{
+    struct resident_repair *repair = &r->storage->files.repair[i];
+    const pid_t pid = ovnha_instance_facts(r)->server[i].pid;
+    const bool is_fine = !r->storage->files.synced[i].replaced &&
+                         !*ovnha_scrub_damage(r->storage->files.scrub, i);
+
+    if (pid > 0 && pid != repair->pid) {
+        repair->is_trusted = !repair->pid || ovnha_resident_is_restarting(r);
+        repair->pid = pid;
+        repair->since = 0;
+    }
+    if (ovnha_resident_lasts(&repair->since, pid > 0 && is_fine, TRUST_MS)) {
+        repair->is_trusted = true;
+    }
+}
+
+static bool is_repair_due(const struct resident *r, size_t i)
+{
+    const struct resident_repair *repair = &r->storage->files.repair[i];
+    const bool is_needed = (*ovnha_scrub_damage(r->storage->files.scrub, i) ||
+                            r->storage->files.synced[i].detached) &&
+                           repair->is_trusted && !r->storage->replaced &&
+                           !r->storage->files.ban[0];
+
+    return (is_needed || repair->is_requested) &&
+           ovnha_instance_facts(r)->server[i].answered &&
+           ovnha_pacemaker_job(r) == RESIDENT_IDLE && !someone_moves(r) &&
+           !ovnha_compactor_runs(&r->storage->files.compactor) &&
+           ovnha_deadline_passed(repair->again_at, ovnha_now());
+}
+
+static void end_repair(struct resident *r, size_t i)
+{
+    struct ovnha_err err;
+    bool is_last = true;
+
+    r->storage->files.repair[i].is_requested = false;
+    for (size_t other = 0; other < ovnha_instance_settings(r)->n_dbs; other++) {
+        is_last = is_last && !r->storage->files.repair[other].is_requested;
+    }
+    if (r->storage->files.accept_when_repaired && is_last) {
+        ovnha_resident_accept_files(r);
+    } else if (r->storage->files.synced[i].replaced &&
+               restart_syncing(r, &err) != OVNHA_OK) {
+        qb_log(LOG_WARNING, "%s", err.text);
+    }
+}
+
+void ovnha_resident_accept_served_files(struct resident *r)
+{
+    if (r->storage->replaced && !r->storage->files.accept_when_repaired) {
+        r->storage->files.accept_when_repaired = true;
+        for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+            r->storage->files.repair[i].is_requested = true;
+        }
+    }
+}
+
+static void take_outcome(struct resident *r)
+{
+    const size_t i = r->storage->files.compactor.db;
+    const char *name = ovnha_instance_settings(r)->db[i].database->name;
+    enum ovnha_result result;
+    struct ovnha_err err;
+
+    if (!ovnha_compactor_take(&r->storage->files.compactor, &result, &err)) {
+        return;
+    }
+    if (result == OVNHA_OK) {
+        r->storage->files.n_compacted[i]++;
+        r->storage->files.wanted_at[i] = 0;
+        r->storage->files.compacted_size[i] =
+            ovnha_database_file_size(r->context->paths.file[i]);
+        ovnha_text_copy(r->storage->files.compacted[i], OVNHA_UUID_SIZE,
+                        r->storage->files.compacting);
+        ovnha_scrub_rewritten(r->storage->files.scrub, i);
+        qb_log(LOG_INFO, "%s: compacted", name);
+        if (r->storage->files.repair[i].is_running) {
+            end_repair(r, i);
+        }
+    } else {
+        r->storage->files.compact_again_at =
+            ovnha_deadline_after(ovnha_now(), OVNHA_COMPACTION_RETRY_MS);
+        qb_log(LOG_WARNING, "%s: compaction failed: %s", name, err.text);
+    }
+}
+
+static void compact(struct resident *r, size_t i)
+{
+    const struct ovnha_database *database = ovnha_instance_settings(r)->db[i].database;
+    struct ovnha_err err;
+
+    ovnha_text_copy(r->storage->files.compacting, sizeof r->storage->files.compacting,
+                    ovnha_instance_attachment(r));
+    if (ovnha_compactor_start(&r->storage->files.compactor, i,
+                              r->context->paths.control[i], database->schema,
+                              &err) != OVNHA_OK) {
+        r->storage->files.compact_again_at =
+            ovnha_deadline_after(ovnha_now(), OVNHA_COMPACTION_RETRY_MS);
+        qb_log(LOG_WARNING, "%s: compaction failed: %s", database->name, err.text);
+    }
+}
+
+void ovnha_resident_watch_files(struct resident *r)
+{
+    watch_syncing(r);
+    take_outcome(r);
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        ovnha_scrub_run(r->storage->files.scrub, i,
+                        ovnha_instance_facts(r)->server[i].answered, ovnha_now());
+        assess_server(r, i);
+        if (is_repair_due(r, i)) {
+            qb_log(LOG_NOTICE, "repairing %s from the server's memory",
+                   r->context->paths.file[i]);
+            r->storage->files.repair[i].again_at =
+                ovnha_deadline_after(ovnha_now(), REPAIR_AGAIN_MS);
+            r->storage->files.repair[i].is_running = true;
+            compact(r, i);
+        } else if (is_due(r, i)) {
+            r->storage->files.repair[i].is_running = false;
+            compact(r, i);
+        }
+    }
+}
+
+/* The latest report, and whether the damage still affects this node. */
+static void add_damage(const struct resident *r, size_t i, json_t *file)
+{
+    const int64_t verified_at = ovnha_scrub_verified_at(r->storage->files.scrub, i);
+    json_t *report = ovnha_damage_report_latest(r->context, i);
+
+    if (verified_at) {
+        json_object_set_new(file, "verified", json_integer(verified_at));
+    }
+    if (report) {
+        const bool banned =
+            r->storage->files.ban[0] && json_is_false(json_object_get(report, "running"));
+
+        json_object_set_new(
+            report, "repaired",
+            json_boolean(!banned && !*ovnha_scrub_damage(r->storage->files.scrub, i)));
+        json_object_set_new(file, "damage", report);
+    }
+}
+
+json_t *ovnha_resident_files_to_json(const struct resident *r)
+{
+    json_t *files = json_object();
+
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        const struct ovnha_file_synced synced =
+            ovnha_file_sync_look(r->storage->files.sync, i);
+        const char *damage = ovnha_scrub_damage(r->storage->files.scrub, i);
+        json_t *file =
+            json_pack("{s:I,s:I,s:I,s:s,s:b}", "synced", (json_int_t)synced.length,
+                      "syncs", (json_int_t)synced.times, "compactions",
+                      (json_int_t)r->storage->files.n_compacted[i], "trouble",
+                      *damage && !synced.unwritable ? damage : trouble_of(&synced),
+                      "writable", synced.unwritable == 0);
+
+        if (synced.written) {
+            json_object_set_new(file, "written",
+                                json_integer((json_int_t)synced.written / 1000));
+        }
+        add_damage(r, i, file);
+        json_object_set_new(files, ovnha_instance_settings(r)->db[i].database->name,
+                            file);
+    }
+    return files;
+}
+
+/*
+ * Whether these are the files that this node held.
+ *
+ * A generation lasts for months, so a file from a backup carries its marker and is no
+ * more what this node held.  The child that syncs notes the last record on disk of each
+ * file (file_notes.h), while the servers run; so whatever ended them, what is found when
+ * a helper begins can be compared (continuity.h).  A file that was replaced is no
+ * candidate until it is confirmed anew, or chosen by a person: then the notes go, and the
+ * child begins with what is there.
+ */
+
+/* Note that a file was replaced, so that a later compaction does not hide it.  Only a
+ * file that has the last record that was noted is accepted again. */
+static void note_for_good(const struct resident *r, const char *const *names,
+                          struct ovnha_file_note *notes)
+{
+    struct ovnha_err err;
+
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        notes[i].date = OVNHA_CONTINUITY_NEVER;
+    }
+    if (ovnha_file_notes_write(r->context->paths.files, names, notes,
+                               ovnha_instance_settings(r)->n_dbs, &err) != OVNHA_OK) {
+        qb_log(LOG_WARNING, "%s", err.text);
+    }
+}
+
+void ovnha_resident_check_replaced_files(struct resident *r)
+{
+    const size_t n = ovnha_instance_settings(r)->n_dbs;
+    struct ovnha_file_note notes[OVNHA_DB_MAX] = {{.date = 0}};
+    const char *names[OVNHA_DB_MAX] = {NULL};
+    struct ovnha_err err;
+
+    for (size_t i = 0; i < n; i++) {
+        names[i] = ovnha_instance_settings(r)->db[i].database->name;
+    }
+    if (ovnha_file_notes_read(r->context->paths.files, names, notes, n, &err) !=
+        OVNHA_OK) {
+        qb_log(LOG_ERR, "%s", err.text);
+        r->storage->replaced = true;
+        return;
+    }
+    for (size_t i = 0; i < n; i++) {
+        if (ovnha_database_file_was_replaced(r->context->paths.file[i], &notes[i])) {
+            r->storage->replaced = true;
+            if (ovnha_database_file_is_by_tool(r->context->paths.file[i])) {
+                r->storage->files.compacted_offline = i + 1;
+            }
+        } else {
+            notes[i].last[0] = '\0'; /* as it is in the file */
+        }
+    }
+    if (r->storage->replaced) {
+        note_for_good(r, names, notes);
+    }
+}
+
+void ovnha_resident_load_damage_ban(struct resident *r)
+{
+    ovnha_file_recovery_read_ban(r->context, r->storage->files.ban,
+                                 sizeof r->storage->files.ban);
+}
+
+void ovnha_resident_accept_files(struct resident *r)
+{
+    struct ovnha_err err;
+
+    if (!r->storage->replaced && !r->storage->files.ban[0]) {
+        return;
+    }
+    /* A record that the server cannot apply is still in the file. */
+    for (size_t i = 0; r->storage->files.ban[0] && i < ovnha_instance_settings(r)->n_dbs;
+         i++) {
+        r->storage->files.repair[i].is_requested = true;
+    }
+    r->storage->replaced = false;
+    r->storage->files.ban[0] = '\0';
+    r->storage->files.accept_when_repaired = false;
+    if (ovnha_file_recovery_lift_ban(r->context, &err) != OVNHA_OK) {
+        qb_log(LOG_WARNING, "%s", err.text);
+    }
+    if (ovnha_file_notes_forget(r->context->paths.files, &err) != OVNHA_OK ||
+        restart_syncing(r, &err) != OVNHA_OK) {
+        qb_log(LOG_WARNING, "%s", err.text);
+    }
+}

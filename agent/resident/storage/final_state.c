@@ -1,0 +1,115 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Proves by their contents that rewritten database files are complete. */
+#include "private.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include <qb/qblog.h>
+
+#include <ovnha/condition.h>
+
+#include "agent/record/record_file.h"
+#include "agent/resident/instance.h"
+#include "agent/resident/roles.h"
+#include "agent/resident/sync.h"
+
+#define FORMAT 1
+
+/* A server that is too busy to answer looks like a mismatch. */
+#define COMPARISONS_MAX  6
+#define COMPARE_AGAIN_MS 2000 /* doubles each time */
+
+struct ovnha_final_state {
+    json_t *proof; /* NULL: no handover has completed since the daemon started */
+    int n_comparisons;
+    ovnha_msec compare_at;
+};
+
+struct ovnha_final_state *ovnha_final_state_create(void)
+{
+    return calloc(1, sizeof(struct ovnha_final_state));
+}
+
+void ovnha_final_state_destroy(struct ovnha_final_state *state)
+{
+    if (state) {
+        json_decref(state->proof);
+        free(state);
+    }
+}
+
+void ovnha_final_state_remember(struct resident *r, const char *barrier,
+                                const struct ovnha_tails *tails)
+{
+    if (r->storage->final_state) {
+        json_decref(r->storage->final_state->proof);
+        r->storage->final_state->proof =
+            json_pack("{s:i,s:s,s:s,s:o}", "format", FORMAT, "generation",
+                      ovnha_roles_completed_in(r), "barrier", barrier, "tails",
+                      ovnha_resident_tails_to_json(tails));
+    }
+}
+
+static bool is_of_current_generation(const struct resident *r, const json_t *proof)
+{
+    const char *generation = json_string_value(json_object_get(proof, "generation"));
+
+    return generation && generation[0] &&
+           strcmp(generation, ovnha_sync_record(r)->generation.uuid) == 0;
+}
+
+void ovnha_final_state_save(struct resident *r)
+{
+    struct ovnha_err err;
+
+    if (!r->storage->final_state ||
+        !is_of_current_generation(r, r->storage->final_state->proof)) {
+        return;
+    }
+    char *text = json_dumps(r->storage->final_state->proof, JSON_COMPACT);
+
+    if (text &&
+        ovnha_durable_write(r->context->paths.final_state, text, &err) != OVNHA_OK) {
+        qb_log(LOG_WARNING, "%s", err.text);
+    }
+    free(text);
+}
+
+static bool has_barrier(const struct resident *r, const char *barrier)
+{
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        if (!barrier || !barrier[0] ||
+            strcmp(ovnha_instance_marks(r)[i].barrier, barrier) != 0) {
+            return false;
+        }
+    }
+    return true;
+}
+
+bool ovnha_final_state_matches(struct resident *r)
+{
+    struct ovnha_tails tails = {.known = false};
+
+    if (!r->storage->final_state ||
+        r->storage->final_state->n_comparisons == COMPARISONS_MAX ||
+        !ovnha_deadline_passed(r->storage->final_state->compare_at, ovnha_now()) ||
+        !ovnha_instance_marks_known(r) ||
+        ovnha_instance_condition(r) != OVNHA_COPY_BACKUP) {
+        return false;
+    }
+    r->storage->final_state->compare_at = ovnha_deadline_after(
+        ovnha_now(), COMPARE_AGAIN_MS << r->storage->final_state->n_comparisons++);
+    json_t *proof = json_load_file(r->context->paths.final_state, 0, NULL);
+    const bool matches =
+        json_integer_value(json_object_get(proof, "format")) == FORMAT &&
+        is_of_current_generation(r, proof) &&
+        ovnha_resident_tails_read(json_object_get(proof, "tails"), &tails) &&
+        (ovnha_resident_tails_are_all(&tails) ||
+         has_barrier(r, json_string_value(json_object_get(proof, "barrier")))) &&
+        ovnha_resident_holds_tails(r, &tails);
+
+    ovnha_resident_tails_clear(&tails);
+    json_decref(proof);
+    return matches;
+}

@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_AGENT_RESIDENT_STORAGE_FINAL_STATE_H
+#define OVNHA_AGENT_RESIDENT_STORAGE_FINAL_STATE_H
+
+#include "agent/resident/resident.h"
+
+/* A file that was rewritten while the node was stopped, by "ovsdb-tool compact" for
+ * example, no longer has the record that was noted.  If the node stopped after a complete
+ * handover, its contents can still prove that nothing is missing, in the way that a
+ * replica proves it during a switchover: they include the barrier, and the rows that were
+ * written after it.
+ *
+ * The proof is stored beside the record as "final.json":
+ *
+ *   {"format": 1, "generation": UUID, "barrier": UUID, "tails": [...]} */
+
+struct ovnha_final_state;
+struct ovnha_tails;
+
+/* Returns NULL if out of memory. */
+struct ovnha_final_state *ovnha_final_state_create(void);
+void ovnha_final_state_destroy(struct ovnha_final_state *state);
+
+/* This node holds all writes of the current generation, which ended with 'barrier' and
+ * 'tails'.  Does not touch the disk. */
+void ovnha_final_state_remember(struct resident *r, const char *barrier,
+                                const struct ovnha_tails *tails);
+
+/* Stores that on disk, when the daemon exits. */
+void ovnha_final_state_save(struct resident *r);
+
+/* Whether the databases are in the state that was stored.  Compares only a few times. */
+bool ovnha_final_state_matches(struct resident *r);
+
+#endif

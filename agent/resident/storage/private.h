@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_AGENT_RESIDENT_STORAGE_PRIVATE_H
+#define OVNHA_AGENT_RESIDENT_STORAGE_PRIVATE_H
+
+#include "agent/host/compactor.h"
+#include "agent/resident/storage.h"
+#include "agent/resident/storage/scrub.h"
+
+/* Only the files in this directory, and tests, include this header. */
+
+struct resident_repair {
+    pid_t pid;         /* of the server */
+    ovnha_msec since;  /* its file has had no problem since then; or 0 */
+    bool is_trusted;   /* it was not started on a bad file */
+    bool is_requested; /* regardless of the scrubber's result */
+    bool is_running;
+    ovnha_msec again_at;
+};
+
+struct resident_files {
+    struct ovnha_file_sync *sync;
+    struct ovnha_file_synced synced[OVNHA_DB_MAX]; /* as last logged */
+    struct ovnha_compactor compactor;
+    char compacting[OVNHA_UUID_SIZE]; /* the attachment of the running compaction */
+    char compacted[OVNHA_DB_MAX][OVNHA_UUID_SIZE]; /* and of the last completed one */
+    uint64_t compacted_size[OVNHA_DB_MAX];
+    ovnha_msec wanted_at[OVNHA_DB_MAX]; /* a compaction is needed since then; or 0 */
+    unsigned n_compacted[OVNHA_DB_MAX];
+    ovnha_msec compact_again_at; /* after a failure; or 0 */
+    struct ovnha_scrub *scrub;
+    struct resident_repair repair[OVNHA_DB_MAX];
+    bool accept_when_repaired;
+    size_t compacted_offline;
+    char ban[OVNHA_ERR_SIZE];
+};
+
+struct resident_aside {
+    pid_t settling; /* the child; 0: none */
+    ovnha_msec settle_at;
+};
+
+struct resident_storage {
+    bool replaced;
+    struct resident_files files;
+    struct resident_aside aside;
+    struct ovnha_final_state *final_state; /* private to final_state.c; may be NULL */
+};
+
+/* Returns a PID that the caller must wait for, or 0 after a logged failure. */
+pid_t ovnha_resident_start_settling(const struct resident *r);
+
+#endif

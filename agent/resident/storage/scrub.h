@@ -1,0 +1,32 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_AGENT_RESIDENT_STORAGE_SCRUB_H
+#define OVNHA_AGENT_RESIDENT_STORAGE_SCRUB_H
+
+#include "agent/base/context.h"
+
+/* Schedules the background verification of the database files and remembers which of
+ * them are damaged.  The caller repairs those by a compaction. */
+
+struct ovnha_scrub;
+
+/* 'context' must outlive the result.  Returns NULL if out of memory. */
+struct ovnha_scrub *ovnha_scrub_create(const struct ovnha_context *context);
+void ovnha_scrub_destroy(struct ovnha_scrub *scrub);
+
+/* Collects the result of a pass over the file of database 'i', and starts the next one
+ * if it is due and 'may_start'.  Does not block. */
+void ovnha_scrub_run(struct ovnha_scrub *scrub, size_t i, bool may_start, ovnha_msec now);
+
+/* Has the whole file verified soon, without the rate limit. */
+void ovnha_scrub_request(struct ovnha_scrub *scrub, size_t i);
+
+/* Tells that the server has rewritten the file. */
+void ovnha_scrub_rewritten(struct ovnha_scrub *scrub, size_t i);
+
+/* The damage that the file has now, or "". */
+const char *ovnha_scrub_damage(const struct ovnha_scrub *scrub, size_t i);
+
+/* When a pass was last completed, in seconds since the epoch, or 0. */
+int64_t ovnha_scrub_verified_at(const struct ovnha_scrub *scrub, size_t i);
+
+#endif

@@ -1,0 +1,71 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The state of the storage module, and access to it. */
+#include "private.h"
+
+#include <stdlib.h>
+
+struct resident_storage *ovnha_storage_create(const struct ovnha_context *context)
+{
+    struct resident_storage *storage = calloc(1, sizeof *storage);
+
+    if (!storage) {
+        return NULL;
+    }
+    storage->files.compactor.child = OVNHA_CHILD_NONE;
+    storage->files.scrub = ovnha_scrub_create(context);
+    if (!storage->files.scrub) {
+        free(storage);
+        return NULL;
+    }
+    storage->final_state = ovnha_final_state_create();
+    return storage;
+}
+
+void ovnha_storage_destroy(struct resident_storage *storage)
+{
+    if (storage) {
+        ovnha_scrub_destroy(storage->files.scrub);
+        ovnha_final_state_destroy(storage->final_state);
+    }
+    free(storage);
+}
+
+bool ovnha_storage_is_replaced(const struct resident *r)
+{
+    return r->storage->replaced;
+}
+
+size_t ovnha_storage_compacted_offline(const struct resident *r)
+{
+    return r->storage->files.compacted_offline;
+}
+
+const char *ovnha_storage_damage_ban(const struct resident *r)
+{
+    return r->storage->files.ban;
+}
+
+const struct ovnha_file_synced *ovnha_storage_synced(const struct resident *r, size_t i)
+{
+    return &r->storage->files.synced[i];
+}
+
+struct ovnha_file_synced ovnha_storage_synced_now(const struct resident *r, size_t i)
+{
+    return ovnha_file_sync_look(r->storage->files.sync, i);
+}
+
+void ovnha_storage_damage_suspected(struct resident *r, size_t i)
+{
+    ovnha_scrub_request(r->storage->files.scrub, i);
+}
+
+void ovnha_storage_stop(struct resident *r)
+{
+    struct resident_storage *storage = r->storage;
+
+    ovnha_file_sync_stop(storage->files.sync);
+    ovnha_scrub_destroy(storage->files.scrub);
+    storage->files.scrub = NULL;
+    ovnha_child_release(&storage->files.compactor.child);
+}

@@ -1,0 +1,96 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_AGENT_RESIDENT_SYNC_H
+#define OVNHA_AGENT_RESIDENT_SYNC_H
+
+#include "agent/record/in_sync.h"
+#include "agent/record/judgement.h"
+#include "agent/resident/resident.h"
+
+/* The replication state (the record): which nodes are in sync, and whether this node
+ * can be promoted. */
+
+/* Returns NULL if out of memory. */
+struct resident_sync *ovnha_sync_create(void);
+void ovnha_sync_destroy(struct resident_sync *sync);
+
+/* State. */
+
+/* The newest accepted record, as in the file: without and with its voters. */
+const struct ovnha_record *ovnha_sync_record(const struct resident *r);
+const struct ovnha_full_record *ovnha_sync_full(const struct resident *r);
+/* The record in the CIB when it was last read. */
+const struct ovnha_full_record *ovnha_sync_shared(const struct resident *r);
+/* The path of the record file if it is invalid, otherwise "". */
+const char *ovnha_sync_unreadable(const struct resident *r);
+/* Whether the last write of the record file failed. */
+bool ovnha_sync_is_unsaved(const struct resident *r);
+/* The facts on which the last verdict was based. */
+const struct ovnha_judgement_facts *ovnha_sync_judgement(const struct resident *r);
+/* Whether the host has kept its power since the instance was last in sync. */
+bool ovnha_sync_is_unbroken(const struct resident *r);
+/* Whether nodes that lag or have lost power must give way to this one. */
+bool ovnha_sync_is_candidate(const struct resident *r);
+/* Whether lagging nodes need not wait for this one. */
+bool ovnha_sync_is_ineligible(const struct resident *r);
+
+/* Events. */
+
+/* Quorum or the place in the in-sync set was lost, however briefly.  A promotion then
+ * needs the peers' reports. */
+void ovnha_sync_continuity_lost(struct resident *r);
+/* Updates ovnha_sync_judgement() without making a verdict. */
+void ovnha_sync_update_judgement(struct resident *r);
+
+/* The record on disk and in the CIB. */
+
+void ovnha_resident_load_record(struct resident *r);
+/* Reads the CIB's record, and accepts it if it is newer. */
+enum ovnha_result ovnha_resident_read_shared(struct resident *r,
+                                             struct ovnha_err *err) OVNHA_MUST_USE;
+/* Stores and announces a revision of this node's record. */
+enum ovnha_result ovnha_resident_change_record(struct resident *r,
+                                               const struct ovnha_full_record *fresh,
+                                               struct ovnha_err *err) OVNHA_MUST_USE;
+/* The same for a promotion attempt, which replaces exactly ovnha_sync_shared(). */
+enum ovnha_result ovnha_resident_replace_record(struct resident *r,
+                                                const struct ovnha_full_record *fresh,
+                                                struct ovnha_err *err) OVNHA_MUST_USE;
+/* The same for the end of a promotion.  The CIB is updated later. */
+enum ovnha_result ovnha_resident_open_record(struct resident *r,
+                                             const struct ovnha_full_record *fresh,
+                                             struct ovnha_err *err) OVNHA_MUST_USE;
+/* Accepts another node's record if it supersedes ours.  `served`: it comes from its
+ * own active node. */
+void ovnha_resident_obey_record(struct resident *r, const struct ovnha_full_record *full,
+                                bool served);
+/* On the active node, replaces an older record in the CIB. */
+void ovnha_resident_assert_record(struct resident *r);
+/* Call on every turn.  Retries writes to the disk and the CIB. */
+void ovnha_resident_share_record(struct resident *r);
+
+/* Whether this node can be promoted. */
+
+void ovnha_resident_duty_facts(const struct resident *r, struct ovnha_duty_facts *facts);
+/* After a check: notes whether the instance has stayed in sync and quorate. */
+void ovnha_resident_live_through(struct resident *r);
+/* Puts the verdict into ovnha_instance_facts()->lineage. */
+void ovnha_resident_judge(struct resident *r);
+/* Checks the servers and reads the CIB first. */
+void ovnha_resident_judge_anew(struct resident *r);
+json_t *ovnha_resident_judgement_to_json(struct resident *r);
+
+/* Power loss. */
+
+void ovnha_resident_load_unbroken(struct resident *r);
+void ovnha_resident_set_unbroken(struct resident *r, bool unbroken);
+/* Updates ovnha_sync_is_candidate(), and announces a change. */
+void ovnha_resident_update_candidate(struct resident *r);
+
+/* The active node's duties, as ovnha_next_duty() determines them. */
+
+/* Performs at most one.  Returns true if the next turn should come soon. */
+bool ovnha_resident_keep_up(struct resident *r);
+/* Rewrites a generation marker that was removed manually. */
+void ovnha_resident_restore_marker(struct resident *r);
+
+#endif

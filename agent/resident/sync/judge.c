@@ -1,0 +1,286 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Whether this copy may be promoted: the facts of the record's rules, and the verdict. */
+#include "private.h"
+
+#include <stddef.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <qb/qblog.h>
+
+#include <ovnha/text.h>
+
+#include "agent/resident/core.h"
+#include "agent/resident/instance.h"
+#include "agent/resident/membership.h"
+#include "agent/resident/pacemaker.h"
+#include "agent/resident/peers.h"
+#include "agent/resident/storage.h"
+
+void ovnha_resident_duty_facts(const struct resident *r, struct ovnha_duty_facts *facts)
+{
+    memset(facts, 0, offsetof(struct ovnha_duty_facts, full));
+    ovnha_text_copy(facts->self, sizeof facts->self, ovnha_instance_node(r));
+    ovnha_text_copy(facts->id, sizeof facts->id, ovnha_membership_voter_id(r));
+    facts->serving = ovnha_resident_is_serving(r);
+    facts->silent = ovnha_resident_is_silent(r);
+    facts->may_write = ovnha_resident_may_write(r);
+    facts->quorate = ovnha_resident_quorum(r);
+    facts->serve_without_quorum =
+        strcmp(ovnha_membership_no_quorum_policy(r), "freeze") == 0 ||
+        ovnha_membership_is_unmanaged(r);
+    ovnha_resident_all_nodes(r, &facts->configured);
+    ovnha_resident_candidates(r, &facts->candidates);
+    facts->full = r->sync->full;
+    facts->n_partners = ovnha_peers_count(r);
+    for (size_t i = 0; i < ovnha_peers_count(r); i++) {
+        facts->partner[i] = &ovnha_peers_at(r, i)->state;
+    }
+}
+
+static void add_report(struct ovnha_judgement_facts *facts,
+                       const struct ovnha_report *report,
+                       const struct ovnha_full_record *kept, const char *id)
+{
+    const size_t n = facts->copy.n_reports;
+
+    if (n < OVNHA_NODES_MAX) {
+        facts->copy.report[n] = *report;
+        facts->kept[n] = kept;
+        facts->id[n] = id;
+        facts->copy.n_reports++;
+    }
+}
+
+/* One that has no record has to say what it holds before it counts; one whose record
+ * cannot be understood does not count, and the reason names it. */
+static bool has_reported(const struct resident_peer *peer)
+{
+    return peer->state.present &&
+           (peer->looked || ovnha_record_exists(&peer->report.record) ||
+            peer->report.unreadable[0]);
+}
+
+static void add_own_report(const struct resident *r, struct ovnha_judgement_facts *facts)
+{
+    struct ovnha_report own = {.populated = ovnha_instance_is_populated(r),
+                               .unbroken = r->sync->unbroken};
+
+    ovnha_text_copy(own.node, sizeof own.node, ovnha_instance_node(r));
+    ovnha_text_copy(own.content, sizeof own.content, ovnha_instance_content(r));
+    ovnha_text_copy(own.unreadable, sizeof own.unreadable, r->sync->unreadable);
+    if (ovnha_instance_content_known(r) || ovnha_record_exists(&r->sync->record) ||
+        r->sync->unreadable[0]) {
+        add_report(facts, &own, &r->sync->full, ovnha_membership_voter_id(r));
+    }
+}
+
+static void add_reports(const struct resident *r, struct ovnha_judgement_facts *facts)
+{
+    add_own_report(r, facts);
+    for (size_t i = 0; i < ovnha_peers_count(r); i++) {
+        const struct resident_peer *peer = ovnha_peers_at(r, i);
+
+        if (has_reported(peer)) {
+            add_report(facts, &peer->report, &peer->state.kept, peer->state.id);
+        }
+        if (!peer->state.present && peer->state.off) {
+            ovnha_voters_put(&facts->off, peer->state.node, peer->state.id);
+        }
+        if (peer->state.present && peer->offered &&
+            ovnha_record_is_lagging(&r->sync->record, peer->state.node)) {
+            facts->lagging_is_offered = true;
+        }
+    }
+}
+
+/* A first start awaits all who may have a copy; by a record of format 1, all nodes count.
+ */
+static void name_nodes(const struct resident *r, struct ovnha_candidacy_facts *copy)
+{
+    struct ovnha_voters nodes;
+
+    if (ovnha_record_exists(&r->sync->record) || ovnha_record_exists(&r->sync->shared)) {
+        ovnha_resident_all_nodes(r, &nodes);
+    } else {
+        ovnha_resident_candidates(r, &nodes);
+    }
+    copy->n_configured = nodes.n;
+    for (size_t i = 0; i < nodes.n; i++) {
+        ovnha_text_copy(copy->configured[i], OVNHA_NODE_SIZE, nodes.voter[i].node);
+    }
+}
+
+/* There is room for what 32 nodes say, half a megabyte, and this is done at every look:
+ * what nobody has said is left as it is. */
+void ovnha_resident_judgement_facts(const struct resident *r,
+                                    struct ovnha_judgement_facts *facts)
+{
+    struct ovnha_candidacy_facts *copy = &facts->copy;
+    const size_t begin = offsetof(struct ovnha_candidacy_facts, report);
+    const size_t end = begin + sizeof copy->report;
+
+    memset(copy, 0, begin);
+    memset((char *)copy + end, 0, sizeof *copy - end);
+    facts->off.n = 0;
+    facts->lagging_is_offered = false;
+    ovnha_text_copy(copy->self, sizeof copy->self, ovnha_instance_node(r));
+    copy->quorate = ovnha_resident_quorum(r);
+    name_nodes(r, copy);
+    add_reports(r, facts);
+    facts->shared = r->sync->shared_full;
+    facts->attachments = *ovnha_instance_attachments(r);
+    ovnha_text_copy(copy->former_active, sizeof copy->former_active,
+                    ovnha_membership_former_active(r));
+    copy->lived_through = r->sync->lived_through;
+    ovnha_text_copy(copy->withdrawn, sizeof copy->withdrawn, ovnha_peers_withdrawn(r));
+    copy->marks_known = ovnha_instance_marks_known(r);
+    copy->replaced = ovnha_storage_is_replaced(r) || ovnha_storage_damage_ban(r)[0];
+    copy->n_dbs = ovnha_instance_settings(r)->n_dbs;
+    memcpy(copy->marks, ovnha_instance_marks(r), sizeof copy->marks);
+}
+
+/*
+ * The verdict.
+ */
+
+void ovnha_resident_live_through(struct resident *r)
+{
+    const struct ovnha_member *member =
+        ovnha_members_find(&r->sync->record.in_sync, ovnha_instance_node(r));
+
+    if (ovnha_resident_quorum(r) != OVNHA_YES || !member) {
+        ovnha_sync_continuity_lost(r);
+    } else if (ovnha_resident_is_serving(r) ||
+               (ovnha_instance_is_confirmed(r) &&
+                strcmp(member->attachment, ovnha_instance_attachment(r)) == 0)) {
+        ovnha_sync_continuity_established(r);
+        ovnha_resident_set_unbroken(r, true);
+        if (ovnha_resident_is_serving(r)) {
+            ovnha_resident_accept_served_files(r);
+        } else {
+            ovnha_resident_accept_files(r);
+        }
+    }
+    ovnha_resident_load_damage_ban(r);
+    if (ovnha_storage_is_replaced(r) && !ovnha_storage_damage_ban(r)[0] &&
+        ovnha_final_state_matches(r)) {
+        qb_log(LOG_NOTICE, "the database files were rewritten, but contain all data that "
+                           "this node had when it stopped");
+        ovnha_resident_accept_files(r);
+    }
+}
+
+/* The rules know only that a file is not the noted one. */
+static void explain_files(const struct resident *r, struct ovnha_candidacy_verdict *verdict)
+{
+    if (ovnha_storage_damage_ban(r)[0] && verdict->candidacy != OVNHA_MUST_WAIT) {
+        verdict->candidacy = OVNHA_MAY_NOT;
+        verdict->preferred = false;
+        snprintf(verdict->reason, sizeof verdict->reason,
+                 "%.150s; this node must resync from an active node, or see 'ovnha "
+                 "accept-loss'",
+                 ovnha_storage_damage_ban(r));
+    } else if (ovnha_storage_is_replaced(r) && ovnha_storage_compacted_offline(r) &&
+               verdict->candidacy == OVNHA_MAY_NOT &&
+               ovnha_members_find(&r->sync->record.in_sync, ovnha_instance_node(r))) {
+        snprintf(
+            verdict->reason, sizeof verdict->reason,
+            "%.80s was rewritten by ovsdb-tool and cannot be verified against a "
+            "clean shutdown; if it is this node's latest file, run 'ovnha accept-loss'",
+            r->context->paths.file[ovnha_storage_compacted_offline(r) - 1]);
+    }
+}
+
+void ovnha_sync_update_judgement(struct resident *r)
+{
+    ovnha_resident_judgement_facts(r, &r->sync->judgement);
+}
+
+void ovnha_resident_judge(struct resident *r)
+{
+    struct ovnha_candidacy_verdict verdict;
+
+    ovnha_resident_load_damage_ban(r);
+    ovnha_sync_update_judgement(r);
+    ovnha_judge(&r->sync->judgement, &verdict);
+    explain_files(r, &verdict);
+    ovnha_resident_defer_if_lagging(r, &verdict);
+    ovnha_resident_note_awaited(r, &verdict);
+    ovnha_instance_judged(r, &verdict);
+}
+
+void ovnha_resident_judge_anew(struct resident *r)
+{
+    struct ovnha_err err;
+
+    ovnha_resident_look(r);
+    if (ovnha_resident_read_shared(r, &err) != OVNHA_OK) {
+        qb_log(LOG_WARNING, "%s", err.text);
+    }
+    ovnha_resident_read_former_active(r);
+    ovnha_resident_live_through(r);
+    ovnha_resident_judge(r);
+}
+
+/*
+ * As an answer.
+ */
+
+/* Every configured node, and whether it has been heard. */
+static json_t *nodes_to_json(const struct resident *r)
+{
+    json_t *nodes = json_object();
+
+    for (size_t i = 0; i < ovnha_membership_nodes(r)->n; i++) {
+        const char *node = ovnha_membership_nodes(r)->node[i].name;
+
+        json_object_set_new(nodes, node, json_boolean(ovnha_resident_is_there(r, node)));
+    }
+    return nodes;
+}
+
+/* Where this node has what: [{name: "nb", socket: "unix:..."}, ...]. */
+static json_t *databases_to_json(const struct resident *r)
+{
+    json_t *databases = json_array();
+
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        json_array_append_new(databases,
+                              json_pack("{s:s,s:s}", "name",
+                                        ovnha_instance_settings(r)->db[i].database->name,
+                                        "socket", r->context->paths.socket[i]));
+    }
+    return databases;
+}
+
+static json_t *awaited_to_json(const struct resident *r)
+{
+    json_t *awaited = json_array();
+
+    for (size_t i = 0; i < ovnha_pacemaker_n_awaited(r); i++) {
+        json_array_append_new(awaited, json_string(ovnha_pacemaker_awaited(r, i)));
+    }
+    return awaited;
+}
+
+json_t *ovnha_resident_judgement_to_json(struct resident *r)
+{
+    const struct ovnha_lineage_facts *lineage = &ovnha_instance_facts(r)->lineage;
+
+    ovnha_resident_judge(r);
+    char *record = ovnha_full_record_format(&r->sync->full);
+    json_t *status = json_pack(
+        "{s:s,s:b,s:s,s:s,s:s,s:b,s:b,s:o,s:o,s:o,s:s,s:o,s:s,s:o,s:b}", "candidacy",
+        ovnha_candidacy_to_str(lineage->candidacy), "preferred", lineage->preferred,
+        "reason", lineage->reason, "record", record, "attachment",
+        ovnha_instance_attachment(r), "confirmed", ovnha_instance_is_confirmed(r),
+        "serving", ovnha_resident_is_serving(r), "nodes", nodes_to_json(r), "files",
+        ovnha_resident_files_to_json(r), "banned", ovnha_cib_bans(r->cib), "node",
+        ovnha_instance_node(r), "databases", databases_to_json(r), "record-file",
+        r->context->paths.record, "awaited", awaited_to_json(r), "first", lineage->first);
+
+    free(record);
+    return status;
+}

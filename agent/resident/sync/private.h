@@ -1,0 +1,55 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_AGENT_RESIDENT_SYNC_PRIVATE_H
+#define OVNHA_AGENT_RESIDENT_SYNC_PRIVATE_H
+
+#include "agent/resident/sync.h"
+
+/* Only the files in this directory, and tests, include this header. */
+
+struct resident_sync {
+    /* Each union is one record, without and with its voters. */
+    union {
+        struct ovnha_record record; /* as in the file */
+        struct ovnha_full_record full;
+    };
+    union {
+        struct ovnha_record shared; /* as last read from the CIB */
+        struct ovnha_full_record shared_full;
+    };
+    char unreadable[OVNHA_UNREADABLE_SIZE];
+    bool unkept;           /* the last write of the file failed */
+    bool unshared;         /* the CIB may lack a record that this node made */
+    ovnha_msec share_at;   /* the earliest time to write it there */
+    ovnha_msec recheck_at; /* when the active node next compares the CIB's record */
+    int recheck_ms;
+
+    /* upkeep.c: since when each condition has held, or 0. */
+    ovnha_msec unrecorded; /* a replica cannot be removed from the in-sync set */
+    ovnha_msec abandoned;  /* too few voters store the record */
+
+    /* In sync and quorate without interruption, so a promotion need not wait for the
+     * peers' reports.  Written only in sync.c. */
+    bool lived_through;
+
+    struct ovnha_judgement_facts judgement; /* too large for the stack */
+
+    /* unbroken.c */
+    bool unbroken;
+    bool candidate;
+    bool ineligible;
+    bool barred;           /* by a ban, a rule or maintenance mode */
+    ovnha_msec barred_due; /* when that is read again */
+};
+
+/* The instance is in the in-sync set, with quorum, and serves or is confirmed. */
+void ovnha_sync_continuity_established(struct resident *r);
+
+/* Like ovnha_resident_change_record(), but may share a pending update of the CIB. */
+enum ovnha_result ovnha_resident_add_to_record(struct resident *r,
+                                               const struct ovnha_full_record *fresh,
+                                               struct ovnha_err *err) OVNHA_MUST_USE;
+/* The facts point into the modules' state. */
+void ovnha_resident_judgement_facts(const struct resident *r,
+                                    struct ovnha_judgement_facts *facts);
+
+#endif

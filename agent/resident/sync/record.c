@@ -1,0 +1,389 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The record on this node's disk and in the CIB.
+ *
+ * Whoever makes a record has it in his own file before anybody else can know it: a node
+ * knows from its file alone whom it has to wait for.  The CIB puts makers in order: it
+ * takes a record only in the place of the one that its maker knew. */
+
+#include "private.h"
+
+#include <stdlib.h>
+
+#include <qb/qblog.h>
+
+#include <ovnha/log_line.h>
+#include <ovnha/text.h>
+
+#include "agent/host/client_wake.h"
+#include "agent/record/record_file.h"
+#include "agent/resident/core.h"
+#include "agent/resident/instance.h"
+#include "agent/resident/peers.h"
+#include "agent/resident/roles.h"
+
+/* How long the CIB may lack that a promotion is open, and who has joined since: it gets
+ * all at once.  Each change makes Pacemaker compute its plan anew; and before 3.0.2 its
+ * coordinator sleeps for a second when that comes while it is at the next one, which is
+ * to start the clients' address here: so that is waited for, a bit longer. */
+#define OPEN_SHARED_MS 1000
+#define ADDRESS_MS     2000
+
+/* The CIB's record can be set back at any time, most likely by a tool that read the
+ * configuration just before the record changed.  The intervals double after each change. */
+#define RECHECK_FIRST_MS 4000
+#define RECHECK_MAX_MS   64000
+
+/* Each time the configuration was replaced in the few milliseconds since it was read. */
+#define SET_BACK_TRIES 3
+
+/* Without its members: libqb cuts a longer line, and `ovnha timeline` could not read it.
+ * Who is admitted or dismissed has a line of its own.  libqb wants a format that is there
+ * at compile time. */
+#define log_record(FORMAT, RECORD)                                                       \
+    do {                                                                                 \
+        char *record_text = ovnha_record_format(&(RECORD)->record);                      \
+                                                                                         \
+        qb_log(LOG_NOTICE, FORMAT, record_text);                                         \
+        free(record_text);                                                               \
+    } while (0)
+
+static enum ovnha_result keep(struct resident *r, const struct ovnha_full_record *full,
+                              struct ovnha_err *err)
+{
+    const enum ovnha_result result =
+        ovnha_record_file_write(r->context->paths.record, full, err);
+
+    r->sync->unkept = result != OVNHA_OK;
+    if (result == OVNHA_OK) {
+        r->sync->full = *full;
+        r->sync->recheck_ms = RECHECK_FIRST_MS;
+        r->sync->recheck_at = ovnha_deadline_after(ovnha_now(), r->sync->recheck_ms);
+    }
+    return result;
+}
+
+static enum ovnha_result look_at_shared(struct resident *r, struct ovnha_err *err)
+{
+    struct ovnha_full_record shared;
+    const enum ovnha_result result = ovnha_cib_read(r->cib, &shared, err);
+
+    if (result == OVNHA_OK) {
+        r->sync->shared_full = shared;
+    }
+    return result;
+}
+
+enum ovnha_result ovnha_resident_read_shared(struct resident *r, struct ovnha_err *err)
+{
+    const enum ovnha_result result = look_at_shared(r, err);
+
+    if (result == OVNHA_OK) {
+        ovnha_resident_obey_record(r, &r->sync->shared_full, false);
+    }
+    return result;
+}
+
+/* It is written again: whoever can keep no new one could promise nothing, and be promoted
+ * in vain for ever. */
+void ovnha_resident_load_record(struct resident *r)
+{
+    struct ovnha_err err;
+
+    r->sync->unreadable[0] = '\0';
+    if (ovnha_record_file_read(r->context->paths.record, &r->sync->full, &err) !=
+        OVNHA_OK) {
+        ovnha_text_copy(r->sync->unreadable, sizeof r->sync->unreadable,
+                        r->context->paths.record);
+        qb_log(LOG_ERR, "this node will not be promoted: %s", err.text);
+    } else if (ovnha_record_exists(&r->sync->record) &&
+               keep(r, &r->sync->full, &err) != OVNHA_OK) {
+        qb_log(LOG_ERR, "%s", err.text);
+    }
+    if (ovnha_resident_read_shared(r, &err) != OVNHA_OK) {
+        qb_log(LOG_WARNING, "%s", err.text);
+    }
+}
+
+void ovnha_resident_obey_record(struct resident *r, const struct ovnha_full_record *full,
+                                bool served)
+{
+    struct ovnha_err err;
+
+    if (r->sync->unreadable[0] ||
+        !ovnha_full_record_supersedes(full, &r->sync->full, served)) {
+        return;
+    }
+    if (keep(r, full, &err) != OVNHA_OK) {
+        qb_log(LOG_ERR, "%s", err.text);
+        return;
+    }
+    log_record(OVNHA_LINE_OBEYS, &r->sync->full);
+    r->sync->unshared = false;
+    if (!ovnha_members_find(&r->sync->record.in_sync, ovnha_instance_node(r))) {
+        ovnha_sync_continuity_lost(r);
+    }
+    ovnha_resident_tell(r);
+}
+
+/*
+ * Making one.
+ */
+
+static enum ovnha_result may_change(const struct resident *r,
+                                    const struct ovnha_full_record *fresh,
+                                    struct ovnha_err *err)
+{
+    if (ovnha_resident_quorum(r) != OVNHA_YES) {
+        return ovnha_fail(err, OVNHA_ERR_REFUSED,
+                          "cannot change the replication state without quorum");
+    }
+    if (r->sync->unreadable[0]) {
+        return ovnha_fail(err, OVNHA_ERR_REFUSED,
+                          "the replication state in %s is unreadable",
+                          r->sync->unreadable);
+    }
+    if (!ovnha_full_record_supersedes(fresh, &r->sync->full, true)) {
+        return ovnha_fail(err, OVNHA_ERR_CONFLICT,
+                          "this node has a newer replication state or promotion attempt "
+                          "(number %llu, by %s)",
+                          (unsigned long long)ovnha_record_counter(&r->sync->record),
+                          r->sync->record.attempt_node[0] ? r->sync->record.attempt_node
+                                                          : r->sync->record.active);
+    }
+    return OVNHA_OK;
+}
+
+/* When nobody says whether the CIB took it, the CIB may say so itself. */
+static enum ovnha_result swap_shared(struct resident *r,
+                                     const struct ovnha_full_record *fresh,
+                                     struct ovnha_err *err)
+{
+    enum ovnha_result result = ovnha_cib_swap(r->cib, &r->sync->shared_full, fresh, err);
+    struct ovnha_full_record shared;
+
+    if (result != OVNHA_OK && result != OVNHA_ERR_CONFLICT &&
+        result != OVNHA_ERR_UNAVAILABLE &&
+        ovnha_cib_read(r->cib, &shared, NULL) == OVNHA_OK &&
+        ovnha_full_record_same(&shared, fresh)) {
+        result = OVNHA_OK;
+    }
+    if (result == OVNHA_OK) {
+        r->sync->shared_full = *fresh;
+    }
+    return result;
+}
+
+/* Whoever replaces the configuration as a whole, as pcs does, puts back what the record
+ * was when he read it.  What is older than the one that this record is made from is no
+ * reason to stop: nobody obeys it.  A newer one is. */
+static bool was_set_back(const struct resident *r, const struct ovnha_full_record *known)
+{
+    return !ovnha_record_exists(&r->sync->shared) ||
+           ovnha_full_record_compare(known, &r->sync->shared_full) > 0;
+}
+
+static enum ovnha_result
+swap_in(struct resident *r, const struct ovnha_full_record *fresh, struct ovnha_err *err)
+{
+    const struct ovnha_full_record known = r->sync->shared_full;
+    enum ovnha_result result = swap_shared(r, fresh, err);
+
+    for (int i = 0; i < SET_BACK_TRIES && result == OVNHA_ERR_CONFLICT &&
+                    look_at_shared(r, NULL) == OVNHA_OK && was_set_back(r, &known);
+         i++) {
+        result = swap_shared(r, fresh, err);
+    }
+    return result;
+}
+
+/* A swap that surely did not happen: the file goes back to what it was, as if nothing had
+ * been tried; nobody has been told.
+ *
+ * One that may have happened, or may happen yet, is another matter.  With the file put
+ * back, the CIB could have a record that its maker does not remember, and after a power
+ * loss he would not wait for those it names.  So the file stays, and is told.  Either
+ * outcome is then one that tests/model explores: all went well; or the maker died, or
+ * merely stopped, between file and CIB, which until then has the older record.  A swap
+ * that comes late brings what the file has, or finds another one in the CIB and does
+ * nothing.  The active puts it right (ovnha_resident_assert_record()); a promotion is
+ * refused and tried anew, above this one. */
+static void after_failure(struct resident *r, const struct ovnha_full_record *before,
+                          enum ovnha_result result)
+{
+    struct ovnha_err err;
+
+    if (result != OVNHA_ERR_CONFLICT && result != OVNHA_ERR_UNAVAILABLE) {
+        r->sync->unshared = true;
+        log_record(OVNHA_LINE_RECORDS_ALONE, &r->sync->full);
+        ovnha_resident_tell(r);
+    } else if (keep(r, before, &err) != OVNHA_OK) {
+        qb_log(LOG_ERR,
+               "cannot roll back the replication state that the CIB did not "
+               "accept: %s",
+               err.text);
+        ovnha_resident_tell(r);
+    }
+}
+
+/* In the place of r->sync->shared. */
+static enum ovnha_result put(struct resident *r, const struct ovnha_full_record *fresh,
+                             struct ovnha_err *err)
+{
+    const struct ovnha_full_record before = r->sync->full;
+    enum ovnha_result result = keep(r, fresh, err);
+
+    if (result != OVNHA_OK) {
+        ovnha_err_wrap(err, "cannot save the replication state on this node");
+        return result;
+    }
+    result = swap_in(r, fresh, err);
+    if (result != OVNHA_OK) {
+        after_failure(r, &before, result);
+        return result;
+    }
+    r->sync->unshared = false;
+    log_record(OVNHA_LINE_RECORDS, &r->sync->full);
+    ovnha_resident_tell(r);
+    return OVNHA_OK;
+}
+
+enum ovnha_result ovnha_resident_replace_record(struct resident *r,
+                                                const struct ovnha_full_record *fresh,
+                                                struct ovnha_err *err)
+{
+    const enum ovnha_result result = may_change(r, fresh, err);
+
+    return result == OVNHA_OK ? put(r, fresh, err) : result;
+}
+
+static enum ovnha_result put_ahead(struct resident *r,
+                                   const struct ovnha_full_record *fresh,
+                                   struct ovnha_err *err)
+{
+    enum ovnha_result result = may_change(r, fresh, err);
+
+    if (result == OVNHA_OK) {
+        result = keep(r, fresh, err);
+    }
+    if (result == OVNHA_OK) {
+        r->sync->unshared = true;
+        log_record(OVNHA_LINE_RECORDS, &r->sync->full);
+        ovnha_resident_tell(r);
+    }
+    return result;
+}
+
+enum ovnha_result ovnha_resident_open_record(struct resident *r,
+                                             const struct ovnha_full_record *fresh,
+                                             struct ovnha_err *err)
+{
+    const enum ovnha_result result = put_ahead(r, fresh, err);
+
+    if (result == OVNHA_OK) {
+        r->sync->share_at = ovnha_deadline_after(ovnha_now(), OPEN_SHARED_MS);
+    }
+    return result;
+}
+
+static bool awaits_address(const struct resident *r)
+{
+    const char *address = ovnha_instance_settings(r)->master_ip;
+
+    return address[0] &&
+           !ovnha_deadline_passed(r->sync->share_at + ADDRESS_MS, ovnha_now()) &&
+           !ovnha_client_address_is_here(address);
+}
+
+static bool is_to_be_shared(const struct resident *r)
+{
+    return r->sync->unshared && ovnha_deadline_passed(r->sync->share_at, ovnha_now()) &&
+           !awaits_address(r);
+}
+
+enum ovnha_result ovnha_resident_add_to_record(struct resident *r,
+                                               const struct ovnha_full_record *fresh,
+                                               struct ovnha_err *err)
+{
+    return r->sync->unshared && !is_to_be_shared(r)
+               ? put_ahead(r, fresh, err)
+               : ovnha_resident_change_record(r, fresh, err);
+}
+
+/* Whether the CIB has this node's record, or an older one, whatever brought it there. */
+static bool shared_is_ours(const struct resident *r)
+{
+    return !ovnha_record_exists(&r->sync->shared) ||
+           ovnha_full_record_same(&r->sync->shared_full, &r->sync->full) ||
+           ovnha_full_record_compare(&r->sync->full, &r->sync->shared_full) > 0;
+}
+
+enum ovnha_result ovnha_resident_change_record(struct resident *r,
+                                               const struct ovnha_full_record *fresh,
+                                               struct ovnha_err *err)
+{
+    enum ovnha_result result = may_change(r, fresh, err);
+
+    if (result == OVNHA_OK) {
+        result = look_at_shared(r, err);
+    }
+    if (result == OVNHA_OK && !shared_is_ours(r)) {
+        ovnha_resident_obey_record(r, &r->sync->shared_full, false);
+        return ovnha_fail(err, OVNHA_ERR_CONFLICT,
+                          "the CIB has a newer replication state, written by %s",
+                          r->sync->shared.active);
+    }
+    return result == OVNHA_OK ? put(r, fresh, err) : result;
+}
+
+/* Only the active's record is put there.  Whoever has just opened a generation is the
+ * active, also while its promotion still sees to ovn-northd. */
+static bool may_share(const struct resident *r)
+{
+    const bool has_opened =
+        ovnha_record_exists(ovnha_roles_promotion(r)) &&
+        ovnha_full_record_same(ovnha_roles_promotion_full(r), &r->sync->full) &&
+        !r->sync->record.attempt_node[0];
+
+    return (has_opened || ovnha_resident_may_acknowledge(r)) &&
+           ovnha_resident_quorum(r) == OVNHA_YES;
+}
+
+void ovnha_resident_assert_record(struct resident *r)
+{
+    struct ovnha_err err;
+    enum ovnha_result result = ovnha_resident_read_shared(r, &err);
+    const bool lacks_ours =
+        result == OVNHA_OK && shared_is_ours(r) &&
+        !ovnha_full_record_same(&r->sync->shared_full, &r->sync->full);
+
+    if (lacks_ours && may_share(r)) {
+        result = swap_shared(r, &r->sync->full, &err);
+    }
+    if (result != OVNHA_OK) {
+        qb_log(LOG_WARNING, "%s", err.text);
+    } else if (!lacks_ours || may_share(r)) {
+        r->sync->unshared = false;
+    }
+}
+
+void ovnha_resident_share_record(struct resident *r)
+{
+    struct ovnha_err err;
+
+    if (r->sync->unkept && keep(r, &r->sync->full, &err) == OVNHA_OK) {
+        qb_log(LOG_NOTICE, "%s is writable again", r->context->paths.record);
+        ovnha_resident_tell(r);
+        (void)!ovnha_resident_read_shared(r, &err); /* what was missed */
+    }
+    if (is_to_be_shared(r)) {
+        ovnha_resident_assert_record(r);
+    } else if (!r->sync->unshared && ovnha_resident_phase(r) == RESIDENT_SERVING &&
+               ovnha_resident_quorum(r) == OVNHA_YES &&
+               ovnha_deadline_passed(r->sync->recheck_at, ovnha_now())) {
+        r->sync->recheck_ms = r->sync->recheck_ms < RECHECK_MAX_MS
+                                  ? 2 * r->sync->recheck_ms
+                                  : RECHECK_MAX_MS;
+        r->sync->recheck_at = ovnha_deadline_after(ovnha_now(), r->sync->recheck_ms);
+        ovnha_resident_assert_record(r);
+    }
+}

@@ -1,0 +1,74 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The state of the sync module, and access to it. */
+#include "private.h"
+
+#include <assert.h>
+#include <stdlib.h>
+
+#include "agent/resident/instance.h"
+
+struct resident_sync *ovnha_sync_create(void)
+{
+    return calloc(1, sizeof(struct resident_sync));
+}
+
+void ovnha_sync_destroy(struct resident_sync *sync)
+{
+    free(sync);
+}
+
+const struct ovnha_record *ovnha_sync_record(const struct resident *r)
+{
+    return &r->sync->record;
+}
+
+const struct ovnha_full_record *ovnha_sync_full(const struct resident *r)
+{
+    return &r->sync->full;
+}
+
+const struct ovnha_full_record *ovnha_sync_shared(const struct resident *r)
+{
+    return &r->sync->shared_full;
+}
+
+const char *ovnha_sync_unreadable(const struct resident *r)
+{
+    return r->sync->unreadable;
+}
+
+bool ovnha_sync_is_unsaved(const struct resident *r)
+{
+    return r->sync->unkept;
+}
+
+const struct ovnha_judgement_facts *ovnha_sync_judgement(const struct resident *r)
+{
+    return &r->sync->judgement;
+}
+
+bool ovnha_sync_is_unbroken(const struct resident *r)
+{
+    return r->sync->unbroken;
+}
+
+bool ovnha_sync_is_candidate(const struct resident *r)
+{
+    return r->sync->candidate;
+}
+
+bool ovnha_sync_is_ineligible(const struct resident *r)
+{
+    return r->sync->ineligible;
+}
+
+void ovnha_sync_continuity_lost(struct resident *r)
+{
+    r->sync->lived_through = false;
+}
+
+void ovnha_sync_continuity_established(struct resident *r)
+{
+    assert(ovnha_members_find(&r->sync->record.in_sync, ovnha_instance_node(r)));
+    r->sync->lived_through = true;
+}

@@ -1,0 +1,119 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Whether this host has kept its power since its copy was confirmed, or opened.
+ *
+ * Database files are synced about once a second, so a power loss may take the tail of a
+ * copy that the record rightly names.  A file below the runtime directory says that there
+ * has been none: it goes with the power, as the tail does.
+ *
+ * While a copy can be promoted whose host has kept its power, copies whose hosts lost it
+ * are not (ovnha_candidacy()).  So each node tells the others whether its copy is such a
+ * one. */
+
+#include "private.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include <qb/qblog.h>
+
+#include <ovnha/condition.h>
+
+#include "agent/resident/instance.h"
+#include "agent/resident/membership.h"
+#include "agent/resident/peers.h"
+
+/* How late this node learns that it cannot be promoted. */
+#define BARRED_MS 5000
+
+/* A helper that starts anew finds what the one before it knew. */
+void ovnha_resident_load_unbroken(struct resident *r)
+{
+    r->sync->unbroken = access(r->context->paths.unbroken, F_OK) == 0;
+}
+
+static bool note(const char *path)
+{
+    const int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0644);
+
+    return fd >= 0 && close(fd) == 0;
+}
+
+void ovnha_resident_set_unbroken(struct resident *r, bool unbroken)
+{
+    const char *path = r->context->paths.unbroken;
+
+    if (unbroken == r->sync->unbroken) {
+        return;
+    }
+    if (unbroken ? !note(path) : unlink(path) != 0 && errno != ENOENT) {
+        qb_log(LOG_WARNING, "%s: %s", path, strerror(errno));
+    }
+    r->sync->unbroken = unbroken;
+    ovnha_resident_tell(r);
+}
+
+/*
+ * What follows from it.
+ */
+
+/* This node in particular: where the whole resource is left alone nobody is promoted, and
+ * once it is not, this copy is to be the first choice. */
+static bool is_in_maintenance(struct resident *r)
+{
+    bool here = true, elsewhere = true;
+    struct ovnha_err err;
+
+    return ovnha_cib_is_managed(r->cib, ovnha_instance_node(r), &here, &err) ==
+               OVNHA_OK &&
+           ovnha_cib_is_managed(r->cib, "", &elsewhere, &err) == OVNHA_OK && !here &&
+           elsewhere;
+}
+
+/* One in standby is no case: it runs nothing.  Read only while it matters, and then often
+ * enough for a person who waits. */
+static bool is_barred(struct resident *r)
+{
+    json_t *bans;
+
+    if (ovnha_deadline_passed(r->sync->barred_due, ovnha_now())) {
+        bans = ovnha_cib_bans(r->cib);
+        r->sync->barred = json_object_get(bans, ovnha_instance_node(r)) ||
+                          ovnha_membership_is_banned_by_rule(r) || is_in_maintenance(r);
+        json_decref(bans);
+        r->sync->barred_due = ovnha_deadline_after(ovnha_now(), BARRED_MS);
+    }
+    return r->sync->barred;
+}
+
+static bool has_lagging_entry(const struct ovnha_record *record)
+{
+    for (size_t i = 0; i < record->in_sync.n; i++) {
+        if (ovnha_entry_lags(&record->in_sync.member[i])) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Lagging nodes and nodes that lost power give way to this one, so it has to be one that
+ * Pacemaker can promote. */
+void ovnha_resident_update_candidate(struct resident *r)
+{
+    const enum ovnha_candidacy candidacy = ovnha_instance_facts(r)->lineage.candidacy;
+    const bool applies =
+        ovnha_instance_condition(r) == OVNHA_COPY_BACKUP &&
+        (r->sync->unbroken || has_lagging_entry(&r->sync->record)) &&
+        !ovnha_record_is_lagging(&r->sync->record, ovnha_instance_node(r)) &&
+        !ovnha_resident_serving_peer(r);
+    const bool candidate = applies && candidacy == OVNHA_MAY && !is_barred(r);
+
+    r->sync->ineligible = applies && !candidate && candidacy != OVNHA_MUST_WAIT &&
+                          ovnha_instance_marks_known(r);
+    if (candidate != r->sync->candidate) {
+        r->sync->candidate = candidate;
+        ovnha_resident_tell(r);
+    }
+}

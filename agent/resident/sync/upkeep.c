@@ -1,0 +1,143 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Does what the record needs, one task a look. */
+#include "private.h"
+
+#include <string.h>
+
+#include <qb/qblog.h>
+
+#include <ovnha/log_line.h>
+#include <ovnha/text.h>
+
+#include "agent/resident/core.h"
+#include "agent/resident/instance.h"
+#include "agent/resident/membership.h"
+#include "agent/resident/peers.h"
+#include "agent/resident/roles.h"
+
+/* How long what a replica misses may be acknowledged while the record still names it.
+ * Longer than the CIB takes to find a new coordinator when the host that was lost ran
+ * it: that is no reason to stop serving. */
+#define UNRECORDED_MS 10000
+
+static enum ovnha_result write_token(struct resident *r, const struct ovnha_duty *task,
+                                     struct ovnha_err *err)
+{
+    const enum ovnha_result result =
+        ovnha_resident_write_token(r, task->node, task->attachment, err);
+
+    if (result == OVNHA_OK) {
+        ovnha_peers_token_written(r, task->node, task->attachment);
+    }
+    return result;
+}
+
+static enum ovnha_result do_task(struct resident *r, const struct ovnha_duty_facts *facts,
+                                 const struct ovnha_duty *task, struct ovnha_err *err)
+{
+    struct ovnha_full_record fresh;
+
+    if (task->kind == OVNHA_DUTY_STOP_SERVING) {
+        ovnha_resident_await_quorum(r);
+        return ovnha_resident_stop_serving(r, "quorum is lost", err);
+    }
+    if (task->kind == OVNHA_DUTY_WRITE_TOKEN) {
+        return write_token(r, task, err);
+    }
+    if (!ovnha_duty_fulfil(facts, task, &fresh)) {
+        return OVNHA_OK;
+    }
+    return task->kind == OVNHA_DUTY_JOIN || task->kind == OVNHA_DUTY_SETTLE || task->can_wait
+               ? ovnha_resident_add_to_record(r, &fresh, err)
+               : ovnha_resident_change_record(r, &fresh, err);
+}
+
+/* While the record cannot say that a replica left, it would be promoted without what
+ * is acknowledged meanwhile. */
+static void watch_leaving(struct resident *r, const struct ovnha_duty *task,
+                          enum ovnha_result result)
+{
+    const bool failed = task->kind == OVNHA_DUTY_LEAVE && result != OVNHA_OK;
+
+    if (ovnha_resident_lasts(&r->sync->unrecorded,
+                             failed ||
+                                 (r->sync->unshared && r->sync->record.leaving.n > 0),
+                             UNRECORDED_MS) &&
+        !ovnha_membership_is_unmanaged(r)) {
+        ovnha_resident_turn_read_only(
+            r, "cannot remove a disconnected replica from the in-sync set");
+        r->sync->unrecorded = 0;
+    }
+}
+
+/* The others could be promoted without this copy: they are more, and know of nothing that
+ * is acknowledged meanwhile.  Whoever says that quorum does not matter has decided that. */
+static void watch_members(struct resident *r, const struct ovnha_duty_facts *facts)
+{
+    const bool matters = facts->serving && r->sync->full.voters.n > 0 &&
+                         !facts->serve_without_quorum &&
+                         strcmp(ovnha_membership_no_quorum_policy(r), "ignore") != 0;
+    struct ovnha_err why;
+
+    if (ovnha_resident_lasts(&r->sync->abandoned,
+                             matters && ovnha_record_is_abandoned(facts, why.text),
+                             UNRECORDED_MS)) {
+        ovnha_resident_turn_read_only(r, why.text);
+        r->sync->abandoned = 0;
+    }
+}
+
+/* Before all members had time to speak up, silence means nothing; and a restart records,
+ * too, in the place of just what it knows. */
+static bool may_not_record(const struct resident *r)
+{
+    return !ovnha_peers_settled_at(r) ||
+           !ovnha_deadline_passed(ovnha_peers_settled_at(r), ovnha_now()) ||
+           !ovnha_resident_may(r, RESIDENT_CHANGE_RECORD);
+}
+
+bool ovnha_resident_keep_up(struct resident *r)
+{
+    struct ovnha_duty_facts facts;
+    struct ovnha_duty task;
+    struct ovnha_err err = {""};
+    enum ovnha_result result;
+
+    ovnha_resident_duty_facts(r, &facts);
+    watch_members(r, &facts);
+    task = ovnha_next_duty(&facts);
+    if (may_not_record(r) && task.kind != OVNHA_DUTY_STOP_SERVING) {
+        task.kind = OVNHA_DUTY_NOTHING;
+    }
+    if (task.kind == OVNHA_DUTY_NOTHING) {
+        watch_leaving(r, &task, OVNHA_OK);
+        return false;
+    }
+    result = do_task(r, &facts, &task, &err);
+    qb_log(result == OVNHA_OK ? LOG_INFO : LOG_WARNING, OVNHA_LINE_UPKEEP,
+           ovnha_duty_to_str(task.kind), task.node,
+           result == OVNHA_OK ? "done" : err.text);
+    watch_leaving(r, &task, result);
+    return result == OVNHA_OK;
+}
+
+/* Without a parent, which matters only until the generation is open. */
+void ovnha_resident_restore_marker(struct resident *r)
+{
+    struct ovnha_err err;
+    bool missing = false;
+
+    if (!ovnha_resident_may(r, RESIDENT_CHANGE_RECORD)) {
+        return; /* a restart in place writes the next one */
+    }
+    for (size_t i = 0;
+         i < ovnha_instance_settings(r)->n_dbs && ovnha_instance_marks_known(r); i++) {
+        missing = missing || strcmp(ovnha_instance_marks(r)[i].generation,
+                                    r->sync->record.generation.uuid) != 0;
+    }
+    if (missing && ovnha_resident_is_serving(r) &&
+        ovnha_resident_write_marker(r, r->sync->record.generation.uuid, "", &err) !=
+            OVNHA_OK) {
+        qb_log(LOG_WARNING, "cannot restore the generation marker: %s", err.text);
+    }
+}

@@ -23,11 +23,16 @@ struct ovnha_tls_end {
 };
 
 /* Within 30 days; of one made for less than 90, within the last third of its life. */
-static inline bool ovnha_tls_ends_soon(int64_t from, int64_t until, int64_t now)
+static inline int64_t ovnha_tls_warning_starts(int64_t from, int64_t until)
 {
     const int64_t third = (until - from) / 3, month = 30 * (int64_t)86400;
 
-    return until - now <= (third < month ? third : month);
+    return until - (third < month ? third : month);
+}
+
+static inline bool ovnha_tls_ends_soon(int64_t from, int64_t until, int64_t now)
+{
+    return now >= ovnha_tls_warning_starts(from, until);
 }
 
 struct ovnha_tls_end ovnha_tls_first_end(const struct ovnha_params *params,

@@ -10,6 +10,7 @@
 #include <stdio.h>
 #include <string.h>
 #include <sys/socket.h>
+#include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
 
@@ -27,7 +28,7 @@
 
 #define NOBODY "none"
 
-/* Whoever puts a new one there need not restart anything. */
+/* At the latest: the clock may have been set. */
 #define ASK_EVERY_MS 3600000
 
 /* For openssl, which reads some files. */
@@ -211,6 +212,21 @@ static bool uses_tls(const struct resident *r)
     return false;
 }
 
+/* Changes when a certificate file is replaced or written. */
+static uint64_t certificates_stamp(const struct resident *r)
+{
+    uint64_t stamp = 0;
+    struct stat file;
+
+    for (size_t i = 0; i < r->facts.settings.n_dbs; i++) {
+        if (stat(r->context.params.tls[i].cert, &file) == 0) {
+            stamp += (uint64_t)file.st_ctim.tv_sec * 1000000000 +
+                     (uint64_t)file.st_ctim.tv_nsec + (uint64_t)file.st_size + file.st_ino;
+        }
+    }
+    return stamp;
+}
+
 static void ask(int fd, void *aux)
 {
     const struct resident *r = aux;
@@ -236,6 +252,12 @@ static void take_answer(struct resident *r)
 
         strftime(r->certificate.ends, sizeof r->certificate.ends, "%Y-%m-%d %H:%M:%SZ",
                  gmtime_r(&until, &utc));
+    } else if (r->certificate.known) {
+        const int64_t ms = (ovnha_tls_warning_starts(end.from, end.until) - now) * 1000;
+
+        if (ms < ASK_EVERY_MS) {
+            r->certificate.due = ovnha_deadline_after(ovnha_now(), (int)ms);
+        }
     }
 }
 
@@ -248,10 +270,16 @@ void ovnha_resident_watch_certificate(struct resident *r)
         take_answer(r);
         ovnha_child_release(&certificate->child);
     }
-    if (certificate->child.fd >= 0 || !uses_tls(r) ||
+    if (certificate->child.fd >= 0 || !uses_tls(r)) {
+        return;
+    }
+    const uint64_t stamp = certificates_stamp(r);
+
+    if (stamp == certificate->stamp &&
         !ovnha_deadline_passed(certificate->due, ovnha_now())) {
         return;
     }
+    certificate->stamp = stamp;
     certificate->due = ovnha_deadline_after(ovnha_now(), ASK_EVERY_MS);
     if (ovnha_child_start(&certificate->child, "ovnha-certificate", ask, r, &err) !=
         OVNHA_OK) {

@@ -212,6 +212,7 @@ struct resident_certificate {
     bool known;    /* there is one */
     char ends[32]; /* "2026-12-31 23:59:59Z"; "": not soon */
     ovnha_msec due;
+    uint64_t stamp;           /* of the files, when they were last read */
     struct ovnha_child child; /* asks openssl */
 };
 

@@ -106,5 +106,29 @@ void people_see_when_a_certificate_ends(void **state)
                      strlen("2026-12-31 23:59:59Z"));
     assert_string_equal(end_of_certificate(10, 30), "none");
     assert_string_not_equal(end_of_certificate(25, 30), "none");
+
+    /* The warning is due in two minutes.  The daemon reads the real clock, so the
+     * certificate ages instead. */
+    char file[128];
+
+    snprintf(file, sizeof file, "%s/certificate", hosts[0].directory);
+    setenv("OCF_RESKEY_ovn_nb_db_cert", file, 1);
+    certificate_from = time(NULL);
+    certificate_until = certificate_from + 180;
+    kill_helper(&hosts[0]);
+    begin_helper(&hosts[0]);
+    pass(WRITTEN_MS);
+    assert_shows(&hosts[0], "certificate-ends", "none");
+    certificate_from -= 120;
+    certificate_until -= 120;
+    pass(120000 + WRITTEN_MS);
+    assert_string_not_equal(find_attribute(&hosts[0], "certificate-ends"), "none");
+
+    /* A renewed certificate ends the warning. */
+    certificate_until += 365 * DAY;
+    assert_int_equal(fclose(fopen(file, "w")), 0);
+    pass(WRITTEN_MS);
+    assert_shows(&hosts[0], "certificate-ends", "none");
+    unsetenv("OCF_RESKEY_ovn_nb_db_cert");
     unsetenv("OCF_RESKEY_nb_master_protocol");
 }

@@ -106,8 +106,8 @@ static void quote_cause(const char *output, bool uses_tls, struct ovnha_err *err
         (int)strcspn(cause, logged ? "\n" : ")\n"), cause);
 }
 
-static void probe(const struct ovnha_context *context, const char *remote,
-                  ovnha_msec deadline, struct ovnha_err *err)
+static enum ovnha_result probe(const struct ovnha_context *context, const char *remote,
+                               ovnha_msec deadline, struct ovnha_err *err)
 {
     const ovnha_msec limit = ovnha_deadline_after(ovnha_now(), PROBE_MS);
     const struct ovnha_tls_files *tls = &context->northd_tls;
@@ -136,6 +136,22 @@ static void probe(const struct ovnha_context *context, const char *remote,
     } else if (result == OVNHA_ERR_REFUSED) {
         quote_cause(ran.output, strstr(remote, "ssl:") != NULL, err);
     }
+    return result;
+}
+
+int ovnha_northd_find_rejected(const struct ovnha_context *context, ovnha_msec deadline)
+{
+    char remote[OVNHA_NORTHD_REMOTE_SIZE];
+    struct ovnha_err err;
+
+    for (int db = 0; db < 2; db++) {
+        ovnha_ovn_ctl_northd_remote(context, (size_t)db, remote);
+        if (strstr(remote, "ssl:") &&
+            probe(context, remote, deadline, &err) == OVNHA_ERR_REFUSED) {
+            return db;
+        }
+    }
+    return -1;
 }
 
 void ovnha_northd_explain_disconnected(const struct ovnha_context *context, int db,

@@ -173,6 +173,10 @@ static enum ovnha_ocf check_connections(const struct ovnha_context *context, pid
            !ovnha_deadline_passed(limit, ovnha_now())) {
         poll(NULL, 0, LOOK_AGAIN_MS);
     }
+    /* Polling tends to catch the moment between a handshake and its rejection. */
+    if (db < 0 && patience_ms > 0) {
+        db = ovnha_northd_find_rejected(context, deadline);
+    }
     if (db < 0) {
         return OVNHA_OCF_SUCCESS;
     }

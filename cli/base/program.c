@@ -63,7 +63,7 @@ static int await_end(pid_t pid, const char *what, int fd)
 
     while (waitpid(pid, &status, WNOHANG) == 0) {
         if (fstat(fd, &st) == 0) {
-            ovnha_progress_step("Saving %s: %lld KiB", what,
+            ovnha_activity_step("Saving %s: %lld KiB", what,
                                 (long long)(st.st_size / 1024));
         }
         poll(NULL, 0, LOOK_MS);
@@ -83,7 +83,7 @@ static void print_errors(int errors)
     ssize_t n;
 
     for (off_t at = 0; (n = pread(errors, text, sizeof text, at)) > 0; at += n) {
-        ovnha_progress_hide();
+        ovnha_activity_hide();
         fwrite(text, 1, (size_t)n, stderr);
     }
 }

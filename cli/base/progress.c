@@ -170,7 +170,7 @@ static bool start_thread(void)
     return started && pthread_detach(thread) == 0;
 }
 
-void ovnha_progress_begin(const struct ovnha_cli *cli)
+void ovnha_activity_begin(const struct ovnha_cli *cli)
 {
     const char *term = getenv("TERM");
 
@@ -178,7 +178,7 @@ void ovnha_progress_begin(const struct ovnha_cli *cli)
         return;
     }
     began = ovnha_now();
-    if (atexit(ovnha_progress_hide) == 0 && start_thread()) {
+    if (atexit(ovnha_activity_hide) == 0 && start_thread()) {
         owner = getpid();
         catch_fatal_signals();
     }
@@ -188,7 +188,7 @@ void ovnha_progress_begin(const struct ovnha_cli *cli)
  * Steps.
  */
 
-void ovnha_progress_step(const char *format, ...)
+void ovnha_activity_step(const char *format, ...)
 {
     va_list args;
 
@@ -201,10 +201,10 @@ void ovnha_progress_step(const char *format, ...)
     vsnprintf(state.step, sizeof state.step, format, args);
     va_end(args);
     release();
-    ovnha_progress_resume();
+    ovnha_activity_resume();
 }
 
-void ovnha_progress_hide(void)
+void ovnha_activity_hide(void)
 {
     if (is_enabled()) {
         acquire();
@@ -214,7 +214,7 @@ void ovnha_progress_hide(void)
     }
 }
 
-void ovnha_progress_resume(void)
+void ovnha_activity_resume(void)
 {
     if (is_enabled()) {
         acquire();

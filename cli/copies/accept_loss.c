@@ -41,7 +41,7 @@ static bool wait_more(struct waiting *waiting, const char *what, int ms)
     const double limit = (double)waiting->limit_ms / 1000;
 
     if (waited >= waiting->limit_ms) {
-        ovnha_progress_hide();
+        ovnha_activity_hide();
         fprintf(stderr,
                 "ovnha: %s did not finish within %g s: check 'ovnha status', or increase "
                 "--timeout\n",
@@ -49,11 +49,11 @@ static bool wait_more(struct waiting *waiting, const char *what, int ms)
         return false;
     }
     if (waiting->announced != what && waited >= QUIET_MS) {
-        ovnha_progress_hide();
+        ovnha_activity_hide();
         fprintf(stderr, "ovnha: waiting up to %g s for %s\n", limit, what);
         waiting->announced = what;
     }
-    ovnha_progress_step("Waiting for %s", what);
+    ovnha_activity_step("Waiting for %s", what);
     poll(NULL, 0, ms);
     return true;
 }
@@ -91,11 +91,11 @@ static bool pacemaker_is_busy(const char *resource)
  * resource, and the daemon is the last step of that. */
 static void await_start(struct waiting *waiting, const char *resource)
 {
-    ovnha_progress_step("Reading the cluster status");
+    ovnha_activity_step("Reading the cluster status");
     while (lacks_daemon(resource) && pacemaker_is_busy(resource) &&
            wait_more(waiting, "the Pacemaker transition", CLUSTER_POLL_MS)) {
     }
-    ovnha_progress_hide();
+    ovnha_activity_hide();
 }
 
 /* Sends 'method' to the daemon, and again for as long as an operation keeps the daemon
@@ -104,13 +104,13 @@ static enum ovnha_result ask_when_idle(struct waiting *waiting, const char *reso
                                        const char *method, char **reply,
                                        struct ovnha_err *err)
 {
-    ovnha_progress_step("Waiting for the daemon");
+    ovnha_activity_step("Waiting for the daemon");
     for (;;) {
         const enum ovnha_result result = ovnha_cli_ask(resource, method, reply, err);
 
         if (!strstr(result == OVNHA_OK ? *reply : err->text, OVNHA_ACCEPT_BUSY) ||
             !wait_more(waiting, "the resource operation on this node", DAEMON_POLL_MS)) {
-            ovnha_progress_hide();
+            ovnha_activity_hide();
             return result;
         }
         free(*reply);
@@ -156,10 +156,10 @@ static int explain(const struct ovnha_cli *cli, struct waiting *waiting,
         return EXIT_CRITICAL;
     }
     free(objection);
-    ovnha_progress_step("Reading the cluster status");
+    ovnha_activity_step("Reading the cluster status");
     struct ovnha_overview *overview = ovnha_overview_gather(resource, NULL);
 
-    ovnha_progress_hide();
+    ovnha_activity_hide();
     const int code = ovnha_cli_show(stdout, cli, overview);
 
     print_copies(overview);
@@ -197,7 +197,7 @@ int ovnha_cli_accept_loss(const struct ovnha_cli *cli)
     struct ovnha_err err;
     char *reply = NULL;
 
-    ovnha_progress_begin(cli);
+    ovnha_activity_begin(cli);
     await_start(&waiting, cli->resource);
     if (!ovnha_cli_choose_resource(cli, resource)) {
         return EXIT_UNKNOWN;

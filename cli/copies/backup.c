@@ -11,6 +11,7 @@
 #include <ovnha/text.h>
 
 #include "cli/base/progress.h"
+#include "cli/view/judge.h"
 #include "saved.h"
 
 static bool may_copy(const struct ovnha_cli_site *site)
@@ -18,7 +19,8 @@ static bool may_copy(const struct ovnha_cli_site *site)
     if (strcmp(site->view.candidacy, ovnha_candidacy_to_str(OVNHA_MAY)) == 0) {
         return true;
     }
-    fprintf(stderr, "ovnha: not done: %s is out of sync: %s\n", site->view.self,
+    fprintf(stderr, "ovnha: not done: %s is out of sync: %s%s\n", site->view.self,
+            ovnha_reason_lacks_subject(site->view.reason) ? "it " : "",
             site->view.reason);
     for (size_t i = 0; i < site->view.cluster.record.in_sync.n; i++) {
         fprintf(stderr, "ovnha: %s is in sync: run the backup there\n",
@@ -33,7 +35,7 @@ int ovnha_cli_backup(const struct ovnha_cli *cli)
     char path[OVNHA_CLI_PATH_SIZE];
     struct ovnha_err err;
 
-    ovnha_progress_begin(cli);
+    ovnha_activity_begin(cli);
     if (!ovnha_cli_look(cli, &site)) {
         return EXIT_UNKNOWN;
     }
@@ -51,7 +53,7 @@ int ovnha_cli_backup(const struct ovnha_cli *cli)
     if (result == OVNHA_OK) {
         result = ovnha_cli_save(&site, path, &err);
     }
-    ovnha_progress_hide();
+    ovnha_activity_hide();
     if (result != OVNHA_OK) {
         fprintf(stderr, "ovnha: no backup was made: %s\n", err.text);
         return EXIT_CRITICAL;

@@ -182,7 +182,7 @@ static enum ovnha_result add_part(struct job *job, const char *directory,
 
     snprintf(part->file, sizeof part->file, "%s%s%s", directory, directory[0] ? "/" : "",
              file);
-    ovnha_progress_step("Checking %s", file);
+    ovnha_activity_step("Checking %s", file);
     enum ovnha_result result = make_standalone(part, err);
     json_t *schema = NULL;
 
@@ -199,7 +199,7 @@ static enum ovnha_result add_part(struct job *job, const char *directory,
         result = ovnha_cli_read_schema(part->server, &schema, err);
     }
     if (result == OVNHA_OK) {
-        ovnha_progress_step("Loading %s", file);
+        ovnha_activity_step("Loading %s", file);
         result = ovnha_cli_restore_file_load(
             part->standalone, schema, &part->saved,
             ovnha_deadline_after(ovnha_now(), OVNHA_CLI_PROGRAM_MS), err);
@@ -308,7 +308,7 @@ static enum ovnha_result save_present(struct job *job, struct ovnha_err *err)
         result = ovnha_cli_saved_read(job->before, &manifest, err);
     }
     if (result == OVNHA_OK) {
-        ovnha_progress_hide();
+        ovnha_activity_hide();
         show_age(job);
         for (size_t i = 0; i < job->n_parts; i++) {
             show_rows(&job->part[i], manifest);
@@ -329,12 +329,12 @@ static enum ovnha_result replace_once(const struct job *job, const struct part *
     const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), OVNHA_CLI_PROGRAM_MS);
     struct ovnha_replacement_outcome outcome;
 
-    ovnha_progress_step("Restoring %s (%zu of %zu)", replacement.database->schema,
+    ovnha_activity_step("Restoring %s (%zu of %zu)", replacement.database->schema,
                         (size_t)(part - job->part) + 1, job->n_parts);
     const enum ovnha_result result =
         ovnha_replace_stream(&replacement, &outcome, deadline, err);
 
-    ovnha_progress_hide();
+    ovnha_activity_hide();
     *done = outcome.complete;
     if (*done) {
         printf("%s: restored; rows changed: %zu\n", replacement.database->schema,
@@ -369,7 +369,7 @@ static enum ovnha_result renew(const struct job *job, struct ovnha_err *err)
 {
     enum ovnha_result result = OVNHA_ERR_CONFLICT;
 
-    ovnha_progress_step("Starting a new generation");
+    ovnha_activity_step("Starting a new generation");
     for (int i = 0; i < RENEWALS_MAX && result != OVNHA_OK; i++) {
         char *reply = NULL;
 
@@ -383,7 +383,7 @@ static enum ovnha_result renew(const struct job *job, struct ovnha_err *err)
         }
         free(reply);
     }
-    ovnha_progress_hide();
+    ovnha_activity_hide();
     return result;
 }
 
@@ -431,7 +431,7 @@ int ovnha_cli_restore(const struct ovnha_cli *cli)
     struct ovnha_err err;
     int code = EXIT_UNKNOWN;
 
-    ovnha_progress_begin(cli);
+    ovnha_activity_begin(cli);
     if (!job || cli->n_operands != 1) {
         fprintf(stderr, "ovnha: restore requires one operand: a backup directory or a "
                         "database file\n");
@@ -447,7 +447,7 @@ int ovnha_cli_restore(const struct ovnha_cli *cli)
                         ? job->site.view.cluster.record.active
                         : "the active node");
         } else if (load(job, &err) != OVNHA_OK || save_present(job, &err) != OVNHA_OK) {
-            ovnha_progress_hide();
+            ovnha_activity_hide();
             fprintf(stderr, "ovnha: not done: %s\n", err.text);
         } else {
             code = confirm_and_carry_out(cli, job);

@@ -230,7 +230,7 @@ int ovnha_cli_salvage(const struct ovnha_cli *cli)
     char resource[OVNHA_NODE_SIZE] = "";
     int code;
 
-    ovnha_progress_begin(cli);
+    ovnha_activity_begin(cli);
     if (cli->resource) {
         ovnha_text_copy(resource, sizeof resource, cli->resource);
     } else if (find_resources(resource) > 1) {

@@ -70,7 +70,7 @@ static enum ovnha_result compare(struct job *job, struct ovnha_err *err)
                           "the file is not copied yet: retry once this node replicates "
                           "from an active server");
     }
-    ovnha_progress_step("Comparing %s with the current database",
+    ovnha_activity_step("Comparing %s with the current database",
                         job->request.entry->name);
     enum ovnha_result result = check_server(job, err);
 
@@ -91,7 +91,7 @@ static void remember(const struct job *job)
 
     if (ovnha_salvage_summary(job->plan)->inserts > 0 &&
         ovnha_salvage_remember(job->plan, &err) != OVNHA_OK) {
-        ovnha_progress_hide();
+        ovnha_activity_hide();
         fprintf(stderr, "ovnha: warning: %s\n", err.text);
     }
 }
@@ -101,7 +101,7 @@ static enum ovnha_result send_changes(struct job *job, struct ovnha_err *err)
     const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), APPLY_MS);
     struct ovnha_active_writer writer;
 
-    ovnha_progress_step("Sending changes to the active server: %zu",
+    ovnha_activity_step("Sending changes to the active server: %zu",
                         ovnha_salvage_summary(job->plan)->to_apply);
     enum ovnha_result result =
         ovnha_active_writer_open(&writer, job->place, &job->status, deadline, err);
@@ -118,7 +118,7 @@ static void note_applied(const struct job *job)
     struct ovnha_err err;
 
     if (ovnha_salvage_note_applied(job->plan, &err) != OVNHA_OK) {
-        ovnha_progress_hide();
+        ovnha_activity_hide();
         fprintf(stderr, "ovnha: warning: %s; another run may revert later changes\n",
                 err.text);
     }
@@ -243,7 +243,7 @@ static int run_apply(struct job *job)
     const enum ovnha_result result = job->cli->yes ? apply(job, &err) : OVNHA_OK;
     const bool unknown = result == OVNHA_ERR_TIMEOUT || result == OVNHA_ERR_LOST;
 
-    ovnha_progress_hide();
+    ovnha_activity_hide();
     if (result != OVNHA_OK) {
         if (job->cli->json && job->plan) {
             print_json(job, json_pack("{s:s,s:i,s:s}", "result",
@@ -273,7 +273,7 @@ static int run(struct job *job)
     int code = EXIT_OK;
     const enum ovnha_result result = compare(job, &err);
 
-    ovnha_progress_hide();
+    ovnha_activity_hide();
     if (result != OVNHA_OK) {
         return fail(job, &err, "");
     }

@@ -219,7 +219,7 @@ static enum ovnha_result fill(const struct ovnha_cli_site *site, const char *dir
                  site->server[i].database->basename);
         result = copy(&site->server[i], path, err);
         if (result == OVNHA_OK) {
-            ovnha_progress_step("Verifying the backup of %s (%zu of %zu)",
+            ovnha_activity_step("Verifying the backup of %s (%zu of %zu)",
                                 site->server[i].database->name, i + 1, site->n_servers);
             result = describe(&site->server[i], path, entries, err);
         }
@@ -321,7 +321,7 @@ static enum ovnha_result check_file(const char *directory, json_t *entry,
             " is invalid: a database entry lacks a valid 'file' or 'sha256'",
             directory);
     }
-    ovnha_progress_step("Verifying the checksum of %s", file);
+    ovnha_activity_step("Verifying the checksum of %s", file);
     snprintf(path, sizeof path, "%s/%s", directory, file);
     json_t *sum = sha256_of(path);
     const enum ovnha_result result =

@@ -54,11 +54,11 @@ bool ovnha_cli_look(const struct ovnha_cli *cli, struct ovnha_cli_site *site)
     if (!ovnha_cli_choose_resource(cli, site->view.resource)) {
         return false;
     }
-    ovnha_progress_step("Waiting for the daemon");
+    ovnha_activity_step("Waiting for the daemon");
     const enum ovnha_result result =
         ovnha_cli_ask(site->view.resource, "ovnha/judge", &reply, &err);
 
-    ovnha_progress_hide();
+    ovnha_activity_hide();
     if (result != OVNHA_OK) {
         fprintf(stderr, "ovnha: %s\n", err.text);
         return false;

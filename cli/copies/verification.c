@@ -315,7 +315,7 @@ static void compare_tables(const struct comparison *c, struct replica *replica,
 
 static void compare_at_barriers(struct comparison *c)
 {
-    ovnha_progress_step("Reading %s on all nodes", c->db);
+    ovnha_activity_step("Reading %s on all nodes", c->db);
     json_t *answers = take_step(
         c, json_pack("{s:s,s:s,s:O}", "op", "load", "db", c->db, "columns", c->columns),
         c->deadline);
@@ -323,7 +323,7 @@ static void compare_at_barriers(struct comparison *c)
     for (size_t n = 0; answers && n < BARRIERS_MAX; n++) {
         const ovnha_msec soon = ovnha_deadline_after(ovnha_now(), BARRIER_MS);
 
-        ovnha_progress_step("Comparing %s (round %zu)", c->db, n + 1);
+        ovnha_activity_step("Comparing %s (round %zu)", c->db, n + 1);
         json_decref(answers);
         answers = take_step(c,
                             json_pack("{s:s,s:s,s:o}", "op", "barrier", "writer",
@@ -428,7 +428,7 @@ static void exclude_diverged(struct ovnha_verify_session *session, json_t *resul
         json_decref(step);
         return;
     }
-    ovnha_progress_step("Removing diverged replicas from the in-sync set");
+    ovnha_activity_step("Removing diverged replicas from the in-sync set");
     const enum ovnha_result delivered = ovnha_verify_session_step(
         session, step, &answers, ovnha_deadline_after(ovnha_now(), EXCLUDE_MS), &err);
 
@@ -465,7 +465,7 @@ enum ovnha_result ovnha_verification_run(struct ovnha_verify_session *session,
     json_t *checked, *answer;
     const char *node;
 
-    ovnha_progress_step("Checking the database files on all nodes");
+    ovnha_activity_step("Checking the database files on all nodes");
     /* A node that hangs must leave time for the comparison of the others. */
     enum ovnha_result result =
         ovnha_verify_session_step(session, json_pack("{s:s}", "op", "files"), &checked,

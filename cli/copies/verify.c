@@ -89,11 +89,11 @@ int ovnha_cli_verify(const struct ovnha_cli *cli)
 
     if (ovnha_cli_choose_resource(cli, resource)) {
         ovnha_verify_session_init(&session, resource);
-        ovnha_progress_begin(cli);
+        ovnha_activity_begin(cli);
         const enum ovnha_result result =
             ovnha_verification_run(&session, &results, deadline, &err);
 
-        ovnha_progress_hide();
+        ovnha_activity_hide();
         if (result != OVNHA_OK) {
             fprintf(stderr, "ovnha: cannot verify %s: %s\n", resource, err.text);
         }

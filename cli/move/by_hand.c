@@ -84,7 +84,7 @@ static int demote(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *c
     }
     ovnha_cli_tell(work, "%s is banned from promotion; to remove the ban: ovnha clear %s",
                    node->name, node->name);
-    ovnha_progress_step("Waiting for Pacemaker to demote %s", node->name);
+    ovnha_activity_step("Waiting for Pacemaker to demote %s", node->name);
     if (!await_role(work, node->name, active)) {
         ovnha_cli_complain(work,
                            "Pacemaker has not finished the demotion: check 'crm_mon -1'");
@@ -151,7 +151,7 @@ static int promote_node(struct ovnha_cli_work *work, const char *name)
     struct ovnha_findings findings = {0};
     int code = EXIT_UNKNOWN;
 
-    ovnha_progress_step("Waiting for Pacemaker to become idle");
+    ovnha_activity_step("Waiting for Pacemaker to become idle");
     if (ovnha_cli_look_when_idle(work, &cluster)) {
         const struct ovnha_cli_node *node = ovnha_cli_cluster_node(&cluster, name);
         const struct ovnha_cli_node *active = ovnha_cli_cluster_promoted(&cluster);
@@ -206,7 +206,7 @@ static int promote(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *
     if (lifted != EXIT_OK || wanted) {
         return lifted == EXIT_OK ? promote_node(work, wanted) : lifted;
     }
-    ovnha_progress_step("Waiting for Pacemaker to promote a node");
+    ovnha_activity_step("Waiting for Pacemaker to promote a node");
     if (await_role(work, NULL, active)) {
         ovnha_cli_tell(work, "%s is the active node", active);
         return EXIT_OK;

@@ -33,7 +33,7 @@ static bool await_stop(struct ovnha_cli_work *work, const char *node)
 {
     bool done;
 
-    ovnha_progress_step("Waiting for the resources on %s to stop", node);
+    ovnha_activity_step("Waiting for the resources on %s to stop", node);
     do {
         struct ovnha_cli_cluster now = {0};
 

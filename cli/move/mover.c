@@ -167,13 +167,13 @@ static enum ovnha_cli_move_state watch_move(struct ovnha_cli_work *work,
     struct ovnha_cli_cluster earlier = {0}, now = {0};
 
     snprintf(why, 300, "the cluster status has not been read yet");
-    ovnha_progress_step("Switching over to %s", to);
+    ovnha_activity_step("Switching over to %s", to);
     while (state == OVNHA_CLI_MOVING && ovnha_cli_pause(work, LOOK_MS)) {
         if (ovnha_cli_glance(work, &now)) {
             ovnha_cli_move_events(earlier.documents ? &earlier : before, &now,
                                   ovnha_cli_tell, work);
             state = ovnha_cli_move_judge(before, &now, to, why);
-            ovnha_progress_step("Switching over to %s%s%s", to, why[0] ? ": " : "", why);
+            ovnha_activity_step("Switching over to %s%s%s", to, why[0] ? ": " : "", why);
             ovnha_cli_cluster_free(&earlier);
             earlier = now;
         } else {
@@ -199,7 +199,7 @@ static void begin_clients(struct ovnha_cli_work *work,
 {
     const unsigned served = ovnha_cli_databases(cluster->db);
 
-    ovnha_progress_step("Starting the outage measurement");
+    ovnha_activity_step("Starting the outage measurement");
     clients->n = 0;
     if (!ovnha_cli_cluster_promoted(cluster)) {
         return; /* nobody can write before: what lasts is no outage of this move */
@@ -260,7 +260,7 @@ static bool end_clients(struct ovnha_cli_work *work, struct clients *clients,
     const int stop_fd = ovnha_cli_work_limit(work).stop_fd;
     bool fine = true;
 
-    ovnha_progress_step("Finishing the outage measurement");
+    ovnha_activity_step("Finishing the outage measurement");
     for (size_t i = 0; i < clients->n; i++) {
         struct ovnha_cli_outage_result result;
 
@@ -316,7 +316,7 @@ bool ovnha_cli_await_sync(struct ovnha_cli_work *work, const char *active,
     snprintf(why, 300, "%s",
              ovnha_cli_pause(work, 0) ? "Pacemaker is not responding"
                                       : "the replication state has not been checked");
-    ovnha_progress_step("Waiting for replication");
+    ovnha_activity_step("Waiting for replication");
     do {
         if (ovnha_cli_glance(work, &now)) {
             const struct ovnha_cli_node *promoted = ovnha_cli_cluster_promoted(&now);
@@ -331,7 +331,7 @@ bool ovnha_cli_await_sync(struct ovnha_cli_work *work, const char *active,
                 done = is_in_sync(&now, active, nodes, n, why);
             }
             if (!done) {
-                ovnha_progress_step("Waiting for replication: %s", why);
+                ovnha_activity_step("Waiting for replication: %s", why);
             }
         }
         ovnha_cli_cluster_free(&now);
@@ -393,7 +393,7 @@ static bool check_northd(struct ovnha_cli_work *work,
         strncmp(method, "tcp:", 4) != 0) {
         return true;
     }
-    ovnha_progress_step("Checking that ovn-northd is active");
+    ovnha_activity_step("Checking that ovn-northd is active");
     enum ovnha_result result = ovnha_ovsdb_open(method, deadline, &sb, &err);
 
     while (result == OVNHA_OK && is_free) {
@@ -510,7 +510,7 @@ static int move_guarded(struct ovnha_cli_work *work,
     if (result == OVNHA_OK) {
         state = watch_move(work, cluster, to, why);
     }
-    ovnha_progress_step("Removing constraint %s", guard->ids.constraint);
+    ovnha_activity_step("Removing constraint %s", guard->ids.constraint);
     const bool removed = remove_at_last(work, guard);
 
     if (removed && result == OVNHA_OK) {

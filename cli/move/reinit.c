@@ -46,7 +46,7 @@ static void check_files(const struct reinit *reinit, struct ovnha_verify_session
     json_t *answers;
     struct ovnha_err err;
 
-    ovnha_progress_step("Checking the database files on %s", active);
+    ovnha_activity_step("Checking the database files on %s", active);
     (void)!ovnha_verify_session_step(
         session, json_pack("{s:s,s:[s]}", "op", "files", "nodes", active), &answers,
         ovnha_cli_work_limit(reinit->work).deadline, &err);
@@ -95,7 +95,7 @@ static void lift_ban(const struct reinit *reinit)
     const char *const argv[] = {"cibadmin",   "--delete", "--scope", "constraints",
                                 "--xml-text", xml,        NULL};
 
-    ovnha_progress_step("Removing constraint %s", reinit->ban);
+    ovnha_activity_step("Removing constraint %s", reinit->ban);
     snprintf(xml, sizeof xml, "<rsc_location id=\"%s\"/>", reinit->ban);
     if (!undo(argv)) {
         ovnha_cli_tell(reinit->work,
@@ -209,7 +209,7 @@ static int await_stop(const struct reinit *reinit)
     const ovnha_msec ban_ends = ovnha_deadline_after(ovnha_now(), BAN_MS - CLEANUP_MS);
     const char *why = "Pacemaker is not responding";
 
-    ovnha_progress_step("Waiting for the resource to stop on %s", reinit->node);
+    ovnha_activity_step("Waiting for the resource to stop on %s", reinit->node);
     do {
         struct ovnha_cli_cluster now;
 
@@ -285,7 +285,7 @@ static int await_start(const struct reinit *reinit)
     char why[OVNHA_ERR_SIZE] = "the resource has not started on the node", *result;
     int n_started = 0;
 
-    ovnha_progress_step("Waiting for the resource to start on %s", reinit->node);
+    ovnha_activity_step("Waiting for the resource to start on %s", reinit->node);
     while (!(result = read_result(reinit)) && n_started < LOOKS_AFTER_START &&
            ovnha_cli_pause(reinit->work, LOOK_MS)) {
         n_started = has_started(reinit, why) ? n_started + 1 : 0;

@@ -19,7 +19,7 @@ static int go(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *clust
         json_object_set_new(work->json, "from", json_string(preflight.from));
         json_object_set_new(work->json, "to", json_string(preflight.to));
     } else {
-        ovnha_progress_hide();
+        ovnha_activity_hide();
         printf("%s: switchover from %s to %s\n", resource,
                preflight.from[0] ? preflight.from : "(none)",
                preflight.to[0] ? preflight.to : "(none)");

@@ -96,13 +96,13 @@ int ovnha_cli_work_on(const struct ovnha_cli *cli, const char *command,
     }
     setvbuf(stdout, NULL, _IOLBF, 0);
     catch_signals();
-    ovnha_progress_begin(cli);
-    ovnha_progress_step("Waiting for Pacemaker to become idle");
+    ovnha_activity_begin(cli);
+    ovnha_activity_step("Waiting for Pacemaker to become idle");
     if (ovnha_cli_look_when_idle(&work, &cluster)) {
         code = change(&work, &cluster, cli->n_operands ? cli->operand[0] : NULL);
     }
     ovnha_cli_cluster_free(&cluster);
-    ovnha_progress_hide();
+    ovnha_activity_hide();
     if (work.json) {
         json_object_set_new(work.json, "result", json_string(results[code]));
         ovnha_cli_json_print(stdout, work.json);
@@ -123,9 +123,9 @@ void ovnha_cli_tell(struct ovnha_cli_work *work, const char *format, ...)
         json_array_append_new(json_object_get(work->json, "events"),
                               json_pack("{s:f,s:s}", "at", at, "text", line));
     } else {
-        ovnha_progress_hide();
+        ovnha_activity_hide();
         printf("%6.1f s  %s\n", at, line);
-        ovnha_progress_resume();
+        ovnha_activity_resume();
     }
 }
 
@@ -137,9 +137,9 @@ int ovnha_cli_complain(struct ovnha_cli_work *work, const char *format, ...)
     va_start(args, format);
     vsnprintf(line, sizeof line, format, args);
     va_end(args);
-    ovnha_progress_hide();
+    ovnha_activity_hide();
     fprintf(stderr, "ovnha: %s\n", line);
-    ovnha_progress_resume();
+    ovnha_activity_resume();
     if (work->json) {
         json_object_set_new(work->json, "error", json_string(line));
     }
@@ -159,7 +159,7 @@ bool ovnha_cli_tell_findings(struct ovnha_cli_work *work,
                                          [OVNHA_CRITICAL] = "error",
                                          [OVNHA_NOT_KNOWN] = "unknown"};
 
-    ovnha_progress_hide();
+    ovnha_activity_hide();
     for (size_t i = 0; i < findings->n; i++) {
         const struct ovnha_finding *one = &findings->finding[i];
         const char *level = ovnha_severities[one->severity].move;
@@ -190,7 +190,7 @@ bool ovnha_cli_confirm(struct ovnha_cli_work *work, const char *question)
         ovnha_cli_complain(work, "not done: %s Confirm with --yes.", question);
         return false;
     }
-    ovnha_progress_hide();
+    ovnha_activity_hide();
     printf("%s [y/N] ", question);
     fflush(stdout);
     if (fgets(answer, sizeof answer, stdin) && (*answer == 'y' || *answer == 'Y')) {
@@ -222,7 +222,7 @@ enum ovnha_result ovnha_cli_pacemaker(struct ovnha_cli_work *work,
     const struct ovnha_spawn spawn = {.argv = argv, .stop_fd = limit.stop_fd};
     struct ovnha_spawn_result result;
 
-    ovnha_progress_step("Running %s", argv[0]);
+    ovnha_activity_step("Running %s", argv[0]);
     work->changed = true;
     return ovnha_spawn_run(&spawn, &result, limit.deadline, err);
 }

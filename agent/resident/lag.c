@@ -315,8 +315,8 @@ void ovnha_resident_defer_if_lagging(struct resident *r,
                                                     .n_awaited = 1};
         ovnha_text_copy(verdict->awaited[0], OVNHA_NODE_SIZE, better);
         snprintf(verdict->reason, sizeof verdict->reason,
-                 "waiting for %.128s, which may have writes that this lagging replica "
-                 "lacks",
+                 "is waiting for %.128s, which may have writes that this lagging "
+                 "replica lacks",
                  better);
     }
 }

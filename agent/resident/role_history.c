@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
+#include <sys/statvfs.h>
 #include <time.h>
 
 #include <qb/qblog.h>
@@ -16,6 +17,9 @@
 #define QUIET_MS 1000
 
 #define RETRY_MAX_MS 64000
+
+/* Less free space may be the reserve that the replication state has just released. */
+#define MIN_FREE_BYTES (256 * 1024ULL)
 
 /* After a start, an active node has sent a heartbeat within this time. */
 #define HEARD_MS 1500
@@ -211,11 +215,16 @@ static void write_entries(int fd, void *aux)
     const char *record = r->context.paths.record, *slash = strrchr(record, '/');
     char path[OVNHA_PATH_SIZE + sizeof OVNHA_ROLE_CHANGES_FILE];
     struct outcome outcome = {.result = OVNHA_OK};
+    struct statvfs disk;
 
     snprintf(path, sizeof path, "%.*s" OVNHA_ROLE_CHANGES_FILE,
              slash ? (int)(slash + 1 - record) : 0, record);
-    outcome.result = ovnha_role_changes_merge(path, &r->role_history->unwritten,
-                                              &outcome.n_damaged, &outcome.err);
+    if (statvfs(record, &disk) == 0 && disk.f_bfree * disk.f_frsize < MIN_FREE_BYTES) {
+        outcome.result = ovnha_fail(&outcome.err, OVNHA_ERR_SYSTEM, "the disk is full");
+    } else {
+        outcome.result = ovnha_role_changes_merge(path, &r->role_history->unwritten,
+                                                  &outcome.n_damaged, &outcome.err);
+    }
     (void)send(fd, &outcome, sizeof outcome, MSG_NOSIGNAL);
 }
 

@@ -4,10 +4,13 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/socket.h>
+#include <unistd.h>
 
 #include <corosync/cmap.h>
 #include <corosync/votequorum.h>
 
+#include "agent/base/child.h"
 #include "corosync.h"
 
 /* The keys are runtime.members.NODEID.status, with the value "joined" or "left". */
@@ -16,14 +19,20 @@
 /* With these options, fewer votes than the current quorum can be enough. */
 #define VARIABLE_QUORUM                                                                  \
     (VOTEQUORUM_INFO_LAST_MAN_STANDING | VOTEQUORUM_INFO_AUTO_TIE_BREAKER |              \
-     VOTEQUORUM_INFO_ALLOW_DOWNSCALE)
+     VOTEQUORUM_INFO_ALLOW_DOWNSCALE | VOTEQUORUM_INFO_QDEVICE_MASTER_WINS)
+
+/* Ends the child if Corosync does not answer. */
+#define COUNT_LIMIT_S 5
 
 struct ovnha_ring {
     cmap_handle_t cmap;
-    votequorum_handle_t votequorum;
     uint32_t members[OVNHA_NODES_MAX];
     size_t n_members;
     bool incomplete; /* a member did not fit into `members` */
+    uint32_t reported[OVNHA_NODES_MAX];
+    size_t n_reported;
+    struct ovnha_child counter; /* counts the votes of `members` */
+    bool counted;               /* `members` may have quorum: no need to ask again */
 };
 
 static void set_member(struct ovnha_ring *ring, uint32_t nodeid, bool joined)
@@ -41,6 +50,12 @@ static void set_member(struct ovnha_ring *ring, uint32_t nodeid, bool joined)
     } else if (joined) {
         ring->incomplete = true;
     }
+}
+
+static void discard_count(struct ovnha_ring *ring)
+{
+    ovnha_child_release(&ring->counter);
+    ring->counted = false;
 }
 
 static bool parse_status_key(const char *key, uint32_t *nodeid)
@@ -63,6 +78,7 @@ static void member_changed(cmap_handle_t cmap, cmap_track_handle_t track, int32_
     (void)event;
     (void)old_value;
     if (parse_status_key(key, &nodeid)) {
+        discard_count(ring);
         set_member(ring, nodeid,
                    value.len != sizeof left ||
                        memcmp(value.data, left, sizeof left) != 0);
@@ -104,13 +120,6 @@ static cs_error_t connect_ring(struct ovnha_ring *ring)
     int tries = 0;
 
     do {
-        error = votequorum_initialize(&ring->votequorum, NULL);
-    } while (ovnha_corosync_again(error, &tries));
-    if (error != CS_OK) {
-        ring->votequorum = 0;
-        return error;
-    }
-    do {
         error = cmap_initialize(&ring->cmap);
     } while (ovnha_corosync_again(error, &tries));
     if (error != CS_OK) {
@@ -137,6 +146,7 @@ enum ovnha_result ovnha_ring_open(struct ovnha_ring **ring, struct ovnha_err *er
     if (!*ring) {
         return ovnha_fail(err, OVNHA_ERR_SYSTEM, "out of memory");
     }
+    (*ring)->counter = OVNHA_CHILD_NONE;
 
     const cs_error_t error = connect_ring(*ring);
 
@@ -156,9 +166,7 @@ void ovnha_ring_close(struct ovnha_ring *ring)
     if (ring->cmap) {
         cmap_finalize(ring->cmap);
     }
-    if (ring->votequorum) {
-        votequorum_finalize(ring->votequorum);
-    }
+    discard_count(ring);
     free(ring);
 }
 
@@ -176,18 +184,67 @@ bool ovnha_ring_dispatch(struct ovnha_ring *ring)
     return error == CS_OK || error == CS_ERR_TRY_AGAIN;
 }
 
-/* Unlike Corosync's other services, votequorum answers during a synchronization. */
-bool ovnha_ring_lacks_quorum(const struct ovnha_ring *ring)
+void ovnha_ring_set_reported(struct ovnha_ring *ring, const uint32_t *members, size_t n)
 {
+    ring->n_reported = n < OVNHA_NODES_MAX ? n : OVNHA_NODES_MAX;
+    memcpy(ring->reported, members, ring->n_reported * sizeof *members);
+    discard_count(ring);
+}
+
+static bool has_unreported_loss(const struct ovnha_ring *ring)
+{
+    size_t remaining = 0;
+
+    for (size_t i = 0; i < ring->n_reported; i++) {
+        for (size_t m = 0; m < ring->n_members; m++) {
+            remaining += ring->members[m] == ring->reported[i];
+        }
+    }
+    return !ring->incomplete && remaining < ring->n_reported;
+}
+
+/* Runs in the child, and writes nothing if it fails.  Unlike Corosync's other services,
+ * votequorum normally answers during a synchronization. */
+static void count_votes(int fd, void *aux)
+{
+    const struct ovnha_ring *ring = aux;
     struct votequorum_info info = {0};
+    votequorum_handle_t votequorum;
     unsigned votes = 0;
 
+    alarm(COUNT_LIMIT_S);
+    if (votequorum_initialize(&votequorum, NULL) != CS_OK) {
+        return;
+    }
     for (size_t i = 0; i < ring->n_members; i++) {
-        if (votequorum_getinfo(ring->votequorum, ring->members[i], &info) != CS_OK) {
-            return false;
+        if (votequorum_getinfo(votequorum, ring->members[i], &info) != CS_OK) {
+            return;
         }
         votes += info.node_votes;
     }
-    return !ring->incomplete && !(info.flags & VARIABLE_QUORUM) &&
-           votes + info.qdevice_votes < info.quorum;
+
+    const bool lacks_quorum =
+        !(info.flags & VARIABLE_QUORUM) && votes + info.qdevice_votes < info.quorum;
+
+    (void)!write(fd, &lacks_quorum, sizeof lacks_quorum);
+    votequorum_finalize(votequorum);
+}
+
+bool ovnha_ring_lacks_quorum(struct ovnha_ring *ring)
+{
+    bool lacks_quorum = false;
+
+    if (ring->counted || !has_unreported_loss(ring) || ovnha_child_runs(&ring->counter)) {
+        return false;
+    }
+    /* After a failure, the next call tries again. */
+    if (ring->counter.fd < 0) {
+        (void)!ovnha_child_start(&ring->counter, "ovnha-votes", count_votes, ring, NULL);
+        return false;
+    }
+    ring->counted = recv(ring->counter.fd, &lacks_quorum, sizeof lacks_quorum,
+                         MSG_DONTWAIT) == (ssize_t)sizeof lacks_quorum &&
+                    !lacks_quorum;
+    ovnha_child_release(&ring->counter);
+    return lacks_quorum;
 }

@@ -3,6 +3,8 @@
 #define OVNHA_AGENT_CLUSTER_RING_H
 
 #include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
 
 #include <ovnha/err.h>
 
@@ -25,9 +27,14 @@ int ovnha_ring_fd(const struct ovnha_ring *ring);
 /* Reads the changes.  Returns false if the connection to Corosync is lost. */
 bool ovnha_ring_dispatch(struct ovnha_ring *ring);
 
-/* True only if the members cannot have quorum, even with the vote of a quorum device.
- * False if that is unknown, or depends on votequorum's last_man_standing,
- * auto_tie_breaker or allow_downscale. */
-bool ovnha_ring_lacks_quorum(const struct ovnha_ring *ring);
+/* Notes the members for which Corosync has reported quorum or its loss. */
+void ovnha_ring_set_reported(struct ovnha_ring *ring, const uint32_t *members, size_t n);
+
+/* True only if Corosync has not reported on the current members yet, and they cannot have
+ * quorum, even with the vote of a quorum device.  False if that is unknown, or depends on
+ * votequorum's last_man_standing, auto_tie_breaker, allow_downscale or master_wins.
+ *
+ * Does not block: a child process asks for the votes, and a later call has the result. */
+bool ovnha_ring_lacks_quorum(struct ovnha_ring *ring);
 
 #endif

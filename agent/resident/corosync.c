@@ -41,6 +41,9 @@ static void quorum_changed(quorum_handle_t handle, uint32_t quorate, uint64_t ri
     r = context;
     ovnha_resident_note_members(r, list, n);
     ovnha_resident_members_changed(r);
+    if (r->ring) {
+        ovnha_ring_set_reported(r->ring, list, n);
+    }
     set_quorate(r, quorate);
 }
 
@@ -60,35 +63,47 @@ static int32_t quorum_readable(int32_t fd, int32_t events, void *aux)
     return 0;
 }
 
-/* Quorum is read before the ring, so the ring is at least as recent.  Corosync reports
- * quorum again for every later ring, which replaces this conclusion. */
+/* The daemon works without the ring: it then waits for Corosync's report of quorum. */
+static void close_ring(struct resident *r, const char *why)
+{
+    qb_log(LOG_WARNING, "%s; a loss of quorum may be detected late", why);
+    ovnha_ring_close(r->ring);
+    r->ring = NULL;
+}
+
 static int32_t ring_readable(int32_t fd, int32_t events, void *aux)
 {
     struct resident *r = aux;
 
     (void)events;
-    /* quorum_readable() reports a lost connection. */
-    (void)quorum_dispatch(r->quorum, CS_DISPATCH_ALL);
     if (!ovnha_ring_dispatch(r->ring)) {
         qb_loop_poll_del(r->loop, fd);
-    } else if (r->quorate == OVNHA_YES && ovnha_ring_lacks_quorum(r->ring)) {
-        set_quorate(r, false);
+        close_ring(r, "the connection to Corosync's cmap was lost");
     }
+    ovnha_resident_wake(r);
     return 0;
 }
 
-static enum ovnha_result watch_ring(struct resident *r, struct ovnha_err *err)
+static void watch_ring(struct resident *r)
 {
-    const enum ovnha_result result = ovnha_ring_open(&r->ring, err);
+    struct ovnha_err err;
 
-    if (result != OVNHA_OK) {
-        return result;
+    if (ovnha_ring_open(&r->ring, &err) != OVNHA_OK) {
+        close_ring(r, err.text);
+    } else if (r->ring && qb_loop_poll_add(r->loop, QB_LOOP_HIGH, ovnha_ring_fd(r->ring),
+                                           POLLIN, r, ring_readable) != 0) {
+        close_ring(r, "cannot watch Corosync's ring");
     }
-    const int rc = qb_loop_poll_add(r->loop, QB_LOOP_HIGH, ovnha_ring_fd(r->ring), POLLIN,
-                                    r, ring_readable);
+}
 
-    return rc == 0 ? OVNHA_OK
-                   : ovnha_fail_errno(err, -rc, "cannot watch Corosync's ring");
+/* Only an active node is in a hurry.  Corosync's report on this ring, or on a later one,
+ * is still to come and replaces the conclusion. */
+void ovnha_resident_check_ring(struct resident *r)
+{
+    if (r->ring && r->quorate == OVNHA_YES && ovnha_resident_may_write(r) &&
+        ovnha_ring_lacks_quorum(r->ring)) {
+        set_quorate(r, false);
+    }
 }
 
 /* What is asked once tracking has begun cannot miss a change. */
@@ -144,7 +159,11 @@ enum ovnha_result ovnha_resident_watch_quorum(struct resident *r, struct ovnha_e
         return ovnha_corosync_fail(err, error, "watch quorum");
     }
     rc = qb_loop_poll_add(r->loop, QB_LOOP_HIGH, fd, POLLIN, r, quorum_readable);
-    return rc == 0 ? watch_ring(r, err) : ovnha_fail_errno(err, -rc, "cannot watch quorum");
+    if (rc != 0) {
+        return ovnha_fail_errno(err, -rc, "cannot watch quorum");
+    }
+    watch_ring(r);
+    return OVNHA_OK;
 }
 
 void ovnha_resident_leave_quorum(struct resident *r)

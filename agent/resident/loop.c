@@ -85,6 +85,7 @@ static void keep_servers(struct resident *r)
 /* The record's rules ask who is there, and who may have a copy. */
 static void learn_of_others(struct resident *r)
 {
+    ovnha_resident_check_ring(r);
     ovnha_resident_keep_policy(r);
     ovnha_resident_live_through(r);
     /* A node without a record takes one only from who serves. */

@@ -480,6 +480,7 @@ void ovnha_resident_lose(struct resident *r, uint32_t nodeid);
  * here on the loop wakes up when one changes, and when another helper says something. */
 enum ovnha_result ovnha_resident_watch_quorum(struct resident *r,
                                               struct ovnha_err *err) OVNHA_MUST_USE;
+void ovnha_resident_check_ring(struct resident *r);
 void ovnha_resident_leave_quorum(struct resident *r);
 enum ovnha_result ovnha_resident_join(struct resident *r,
                                       struct ovnha_err *err) OVNHA_MUST_USE;

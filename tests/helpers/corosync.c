@@ -41,7 +41,6 @@ static void assert_is_on_disk(const struct ovnha_full_record *full)
 #define MESSAGE_MS 1
 
 #define QUORUM_FD 3
-#define RING_FD   4
 
 struct ovnha_group {
     const struct ovnha_group_callbacks *callbacks;
@@ -284,7 +283,14 @@ bool ovnha_ring_dispatch(struct ovnha_ring *ring)
     return true;
 }
 
-bool ovnha_ring_lacks_quorum(const struct ovnha_ring *ring)
+void ovnha_ring_set_reported(struct ovnha_ring *ring, const uint32_t *members, size_t n)
+{
+    (void)ring;
+    (void)members;
+    (void)n;
+}
+
+bool ovnha_ring_lacks_quorum(struct ovnha_ring *ring)
 {
     (void)ring;
     return false;
@@ -293,7 +299,7 @@ bool ovnha_ring_lacks_quorum(const struct ovnha_ring *ring)
 int ovnha_ring_fd(const struct ovnha_ring *ring)
 {
     (void)ring;
-    return RING_FD;
+    return -1;
 }
 
 cs_error_t quorum_context_set(quorum_handle_t handle, const void *context)

@@ -43,6 +43,8 @@ void ovnha_membership_corosync_lost(struct resident *r);
 
 enum ovnha_result ovnha_resident_watch_quorum(struct resident *r,
                                               struct ovnha_err *err) OVNHA_MUST_USE;
+/* Call on every turn.  Detects a loss of quorum before Corosync reports it. */
+void ovnha_resident_check_ring(struct resident *r);
 void ovnha_resident_leave_quorum(struct resident *r);
 /* Whether the node is a Corosync member, with or without a daemon. */
 bool ovnha_resident_is_cluster_member(const struct resident *r, uint32_t nodeid);

@@ -10,6 +10,7 @@ unit_tests = \
 	tests/unit/test_announcement \
 	tests/unit/test_aside \
 	tests/unit/test_aside_store \
+	tests/unit/test_atomic_file \
 	tests/unit/test_bans \
 	tests/unit/test_candidacy \
 	tests/unit/test_cib \

@@ -15,6 +15,7 @@
 #include <ovnha/text.h>
 
 #include "json_file.h"
+#include "libovnha/base/atomic_file.h"
 
 /* Raised when the meaning of a field changes; another version's file is no memory. */
 #define MEMORY_FORMAT 1
@@ -174,6 +175,17 @@ static json_t *memory_to_json(const struct ovnha_settings *settings,
     return json;
 }
 
+static bool write_state(int fd, const void *json)
+{
+    /* json_dumpfd() would call write() for each token. */
+    char *text = json_dumps(json, JSON_INDENT(1));
+    const bool ok = text && write(fd, text, strlen(text)) == (ssize_t)strlen(text) &&
+                    fchmod(fd, 0644) == 0;
+
+    free(text);
+    return ok;
+}
+
 /* Under a name of its own: the agent and the resident helper may write at the same
  * time. */
 enum ovnha_result ovnha_state_save(const struct ovnha_context *context, const char *path,
@@ -181,7 +193,7 @@ enum ovnha_result ovnha_state_save(const struct ovnha_context *context, const ch
 {
     const char *const directories[] = {context->invocation->state_dir,
                                        context->paths.state_dir};
-    char fresh[OVNHA_PATH_SIZE + 8], *text;
+    const struct ovnha_atomic_file file = {.path = path, .durability = OVNHA_SYNC_NONE};
 
     for (size_t i = 0; i < 2; i++) {
         if (mkdir(directories[i], 0755) != 0 && errno != EEXIST) {
@@ -189,23 +201,10 @@ enum ovnha_result ovnha_state_save(const struct ovnha_context *context, const ch
                                     directories[i]);
         }
     }
-    snprintf(fresh, sizeof fresh, "%s.XXXXXX", path);
-    const int fd = mkostemp(fresh, O_CLOEXEC);
+    const int errnum = ovnha_atomic_file_replace(&file, write_state, json);
 
-    if (fd < 0) {
-        return ovnha_fail_errno(err, errno, "cannot write %s", path);
-    }
-    text = json_dumps(json, JSON_INDENT(1)); /* json_dumpfd() has a write for each word */
-    bool ok = text && write(fd, text, strlen(text)) == (ssize_t)strlen(text) &&
-              fchmod(fd, 0644) == 0;
-
-    free(text);
-    ok = close(fd) == 0 && ok && rename(fresh, path) == 0;
-    if (!ok) {
-        (void)ovnha_fail_errno(err, errno, "cannot write %s", path);
-        unlink(fresh);
-    }
-    return ok ? OVNHA_OK : OVNHA_ERR_SYSTEM;
+    return errnum == 0 ? OVNHA_OK
+                       : ovnha_fail_errno(err, errnum, "cannot write %s", path);
 }
 
 enum ovnha_result ovnha_memory_save(const struct ovnha_context *context,

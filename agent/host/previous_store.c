@@ -16,6 +16,7 @@
 
 #include "agent/base/log.h"
 #include "database_file.h"
+#include "libovnha/base/atomic_file.h"
 #include "libovnha/ovsdb/db_log.h"
 
 #define RESERVE_BYTES (UINT64_C(64) * 1024 * 1024)
@@ -155,59 +156,46 @@ bool ovnha_previous_store_has(const struct ovnha_context *context, const char *d
     return false;
 }
 
-/* These return 0 or an errno value. */
-
-static int sync_directory(const char *path)
-{
-    const int fd = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    const int errnum = fd >= 0 && fsync(fd) == 0 ? 0 : errno;
-
-    if (fd >= 0) {
-        close(fd);
-    }
-    return errnum;
-}
-
+/* Returns 0 or an errno value. */
 static int make_directory(const struct ovnha_context *context, const struct store *store)
 {
     (void)mkdir(context->invocation->durable_dir, 0755);
     (void)mkdir(store->parent, 0755);
     if (mkdir(store->directory, 0700) == 0) {
-        return sync_directory(store->parent);
+        return ovnha_sync_directory(store->parent);
     }
     return errno == EEXIST ? 0 : errno;
 }
 
-static int copy_bytes(int from, int to, off_t size)
+struct source {
+    int fd;
+    off_t size;
+};
+
+static bool copy_bytes(int to, const void *aux)
 {
-    for (off_t at = 0; at < size;) {
-        const ssize_t n = sendfile(to, from, &at, (size_t)(size - at));
+    const struct source *from = aux;
+
+    for (off_t at = 0; at < from->size;) {
+        const ssize_t n = sendfile(to, from->fd, &at, (size_t)(from->size - at));
 
         if (n <= 0) {
-            return n < 0 ? errno : EIO;
+            errno = n < 0 ? errno : EIO;
+            return false;
         }
     }
-    return fsync(to) == 0 ? 0 : errno;
+    return true;
 }
 
+/* Returns 0 or an errno value. */
 static int write_file(const struct store *store, int from,
                       const struct ovnha_previous_file *file)
 {
-    const int fd = open(store->temporary, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
+    const struct ovnha_atomic_file target = {
+        .path = file->path, .temporary = store->temporary, .durability = OVNHA_SYNC_ALL};
+    const struct source source = {.fd = from, .size = (off_t)file->size};
 
-    if (fd < 0) {
-        return errno;
-    }
-    int errnum = copy_bytes(from, fd, (off_t)file->size);
-
-    close(fd);
-    if (errnum == 0) {
-        errnum = rename(store->temporary, file->path) == 0
-                     ? sync_directory(store->directory)
-                     : errno;
-    }
-    unlink(store->temporary);
-    return errnum;
+    return ovnha_atomic_file_replace(&target, copy_bytes, &source);
 }
 
 /* The displaced files are deleted last, so that a failure costs none of them.  The space

@@ -16,6 +16,7 @@
 
 #include "agent/record/record_file.h"
 #include "database_file.h"
+#include "libovnha/base/atomic_file.h"
 #include "libovnha/base/owned_file.h"
 
 #define BLOCK_SIZE 4096
@@ -94,6 +95,18 @@ static void sweep(const char *directory)
     globfree(&found);
 }
 
+struct source {
+    int fd;
+    off_t size;
+};
+
+static bool write_copy(int fd, const void *aux)
+{
+    const struct source *source = aux;
+
+    return copy_contents(source->fd, fd, source->size);
+}
+
 /* Returns 0 or an errno value.  The servers may share the disk, and a repair or a resync
  * must still fit afterwards. */
 static int copy_file(const char *source, const char *path)
@@ -106,22 +119,19 @@ static int copy_file(const char *source, const char *path)
         return errnum;
     }
     snprintf(temporary, sizeof temporary, "%s.tmp", path);
-    const int from = ovnha_owned_file_open(source, O_RDONLY);
-    const int to =
-        from >= 0 ? open(temporary, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600) : -1;
+    /* The caller syncs the directory. */
+    const struct ovnha_atomic_file file = {.path = path,
+                                           .temporary = temporary,
+                                           .durability = OVNHA_SYNC_CONTENTS,
+                                           .lock = true};
+    const struct source from = {.fd = ovnha_owned_file_open(source, O_RDONLY),
+                                .size = (off_t)size};
 
-    if (to < 0 || flock(to, LOCK_EX | LOCK_NB) != 0 ||
-        !copy_contents(from, to, (off_t)size) || fsync(to) != 0 ||
-        rename(temporary, path) != 0) {
-        errnum = errno;
-        unlink(temporary);
+    if (from.fd < 0) {
+        return errno;
     }
-    if (from >= 0) {
-        close(from);
-    }
-    if (to >= 0) {
-        close(to);
-    }
+    errnum = ovnha_atomic_file_replace(&file, write_copy, &from);
+    close(from.fd);
     return errnum;
 }
 

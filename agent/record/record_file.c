@@ -13,6 +13,8 @@
 
 #include <ovnha/text.h>
 
+#include "libovnha/base/atomic_file.h"
+
 #define RECORD_TEXT_MAX 65536
 
 /* -1 with errno, and "". */
@@ -73,28 +75,25 @@ int ovnha_durable_directory(const char *path)
     return open(directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
 }
 
+static bool write_text(int fd, const void *text)
+{
+    return dprintf(fd, "%s", (const char *)text) >= 0;
+}
+
 /* errno, or 0. */
 static int write_durably(const char *path, const char *text)
 {
     char fresh[PATH_MAX];
+    const struct ovnha_atomic_file file = {
+        .path = path, .temporary = fresh, .durability = OVNHA_SYNC_ALL};
     const int directory = ovnha_durable_directory(path);
 
+    if (directory < 0) {
+        return errno;
+    }
+    close(directory);
     snprintf(fresh, sizeof fresh, "%s.new", path);
-    const int fd =
-        directory < 0 ? -1 : open(fresh, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
-    bool ok = fd >= 0 && dprintf(fd, "%s", text) >= 0 && fsync(fd) == 0;
-
-    ok = fd >= 0 && close(fd) == 0 && ok && rename(fresh, path) == 0 &&
-         fsync(directory) == 0;
-    const int errnum = errno;
-
-    if (!ok) {
-        unlink(fresh); /* what is half written takes room on a full disk */
-    }
-    if (directory >= 0) {
-        close(directory);
-    }
-    return ok ? 0 : errnum;
+    return ovnha_atomic_file_replace(&file, write_text, text);
 }
 
 enum ovnha_result ovnha_durable_write(const char *path, const char *text,

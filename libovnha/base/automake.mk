@@ -2,6 +2,8 @@
 # Texts, times, processes.
 
 libovnha_libcore_la_SOURCES += \
+	libovnha/base/atomic_file.c \
+	libovnha/base/atomic_file.h \
 	libovnha/base/cpu_clock.c \
 	libovnha/base/deadline.c \
 	libovnha/base/err.c \

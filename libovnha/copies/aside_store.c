@@ -20,6 +20,7 @@
 #include <ovnha/text.h>
 
 #include "salvage_plan.h"
+#include "libovnha/base/atomic_file.h"
 #include "libovnha/base/owned_file.h"
 
 #define PLACES_FILE "places.json"
@@ -62,16 +63,9 @@ static void directory_of(const char *path, char directory[OVNHA_ASIDE_DIR_SIZE])
     }
 }
 
-/* After a file in it was made, renamed or removed; false with errno. */
-static bool sync_directory(const char *path)
+static bool dump_json(int fd, const void *json)
 {
-    const int fd = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    const bool ok = fd >= 0 && fsync(fd) == 0;
-
-    if (fd >= 0) {
-        close(fd);
-    }
-    return ok;
+    return json_dumpfd(json, fd, JSON_INDENT(1)) == 0;
 }
 
 /* The file `name` in the store's directory; the reference `json` is taken over.  Others
@@ -85,14 +79,12 @@ static enum ovnha_result write_json(const struct ovnha_aside_store *store,
     if (result == OVNHA_OK) {
         snprintf(path, sizeof path, "%s/%s", store->directory, name);
         snprintf(fresh, sizeof fresh, "%s.%d.new", path, (int)getpid());
-        const int fd = open(fresh, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
-        const bool written =
-            fd >= 0 && json_dumpfd(json, fd, JSON_INDENT(1)) == 0 && fsync(fd) == 0;
+        const struct ovnha_atomic_file file = {
+            .path = path, .temporary = fresh, .durability = OVNHA_SYNC_ALL};
+        const int errnum = ovnha_atomic_file_replace(&file, dump_json, json);
 
-        if ((fd >= 0 && close(fd) != 0) || !written || rename(fresh, path) != 0 ||
-            !sync_directory(store->directory)) {
-            result = ovnha_fail_errno(err, errno, "cannot write %s", path);
-            unlink(fresh); /* nobody writes one of this name again */
+        if (errnum != 0) {
+            result = ovnha_fail_errno(err, errnum, "cannot write %s", path);
         }
     }
     json_decref(json);
@@ -195,7 +187,7 @@ enum ovnha_result ovnha_aside_doubt(const struct ovnha_aside_store *store, const
     }
     const int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
 
-    return fd >= 0 && close(fd) == 0 && sync_directory(store->directory)
+    return fd >= 0 && close(fd) == 0 && ovnha_sync_directory(store->directory) == 0
                ? OVNHA_OK
                : ovnha_fail_errno(err, errno, "cannot write %s", path);
 }
@@ -493,7 +485,7 @@ static enum ovnha_result link_file(const struct ovnha_aside_list *list, const ch
         stamp(list, mark);
         ovnha_aside_mark_format(mark, name);
         snprintf(path, sizeof path, "%s/%s", directory, name);
-        ok = rename(fresh, path) == 0 && sync_directory(directory);
+        ok = rename(fresh, path) == 0 && ovnha_sync_directory(directory) == 0;
     }
     return ok ? OVNHA_OK : ovnha_fail_errno(err, errno, "cannot preserve %s", file);
 }
@@ -549,12 +541,13 @@ uint64_t ovnha_aside_whole_records(int fd, uint64_t size)
     }
 }
 
-static bool copy_file(const char *from, const char *to, uint64_t size)
+static bool copy_records(int target, const void *aux)
 {
-    const int source = open(from, O_RDONLY | O_CLOEXEC);
-    const int target = open(to, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
-    const off_t end = source >= 0 ? (off_t)ovnha_aside_whole_records(source, size) : 0;
-    bool ok = source >= 0 && target >= 0;
+    const struct ovnha_aside_entry *entry = aux;
+    const int source = open(entry->path, O_RDONLY | O_CLOEXEC);
+    const off_t end =
+        source >= 0 ? (off_t)ovnha_aside_whole_records(source, entry->mark.size) : 0;
+    bool ok = source >= 0;
 
     for (off_t at = 0; ok && at < end;) {
         const ssize_t n = sendfile(target, source, &at, (size_t)(end - at));
@@ -564,14 +557,10 @@ static bool copy_file(const char *from, const char *to, uint64_t size)
         }
         ok = n > 0;
     }
-    ok = ok && fsync(target) == 0;
     const int errnum = errno;
 
     if (source >= 0) {
         close(source);
-    }
-    if (target >= 0) {
-        close(target);
     }
     errno = errnum;
     return ok;
@@ -588,14 +577,15 @@ enum ovnha_result ovnha_aside_copy(const struct ovnha_aside_store *store,
     }
     snprintf(path, sizeof path, "%s/%s.db", store->directory, entry->name);
     snprintf(fresh, sizeof fresh, "%s/%s.new", store->directory, entry->name);
-    if (!copy_file(entry->path, fresh, entry->mark.size) || rename(fresh, path) != 0 ||
-        !sync_directory(store->directory)) {
-        result = ovnha_fail_errno(err, errno, "cannot copy %s to %s", entry->path, path);
-        unlink(fresh);
-        return result;
+    const struct ovnha_atomic_file file = {
+        .path = path, .temporary = fresh, .durability = OVNHA_SYNC_ALL};
+    const int errnum = ovnha_atomic_file_replace(&file, copy_records, entry);
+
+    if (errnum != 0) {
+        return ovnha_fail_errno(err, errnum, "cannot copy %s to %s", entry->path, path);
     }
     directory_of(entry->path, directory);
-    if (unlink(entry->path) != 0 || !sync_directory(directory)) {
+    if (unlink(entry->path) != 0 || ovnha_sync_directory(directory) != 0) {
         return ovnha_fail_errno(err, errno, "cannot remove %s", entry->path);
     }
     ovnha_text_copy(entry->path, sizeof entry->path, path);

@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include "../ovsdb/json_pull.h"
+#include "libovnha/base/atomic_file.h"
 
 #define PATH_SIZE (OVNHA_ASIDE_PATH_SIZE + 32)
 
@@ -97,7 +98,7 @@ void salvage_read_stored(struct salvage *s)
     fclose(file);
 }
 
-static bool write_result(struct salvage *s, FILE *file)
+static bool print_result(struct salvage *s, FILE *file)
 {
     json_t *head = json_pack(
         "{s:i,s:I,s:{s:I,s:I,s:I}}", "format", SALVAGE_LOST_FORMAT, "size",
@@ -106,8 +107,24 @@ static bool write_result(struct salvage *s, FILE *file)
 
     ovnha_salvage_print_json(s, head, file);
     json_decref(head);
-    return head && !s->out_of_memory && fflush(file) == 0 && !ferror(file) &&
-           fsync(fileno(file)) == 0;
+    return head && !s->out_of_memory && fflush(file) == 0 && !ferror(file);
+}
+
+static bool write_result(int fd, const void *aux)
+{
+    struct salvage *const *s = (struct salvage *const *)aux;
+    const int copy = fcntl(fd, F_DUPFD_CLOEXEC, 0);
+    FILE *file = copy >= 0 ? fdopen(copy, "w") : NULL;
+    const bool ok = file && print_result(*s, file);
+    const int errnum = errno;
+
+    if (file) {
+        fclose(file);
+    } else if (copy >= 0) {
+        close(copy);
+    }
+    errno = errnum;
+    return ok;
 }
 
 enum ovnha_result ovnha_salvage_remember(struct salvage *s, struct ovnha_err *err)
@@ -119,18 +136,10 @@ enum ovnha_result ovnha_salvage_remember(struct salvage *s, struct ovnha_err *er
     }
     stored_path(s, path);
     snprintf(fresh, sizeof fresh, "%s.%d.new", path, (int)getpid());
-    const int fd = open(fresh, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
-    FILE *file = fd >= 0 ? fdopen(fd, "w") : NULL;
-    enum ovnha_result result = OVNHA_OK;
+    const struct ovnha_atomic_file file = {
+        .path = path, .temporary = fresh, .durability = OVNHA_SYNC_CONTENTS};
+    const int errnum = ovnha_atomic_file_replace(&file, write_result, (const void *)&s);
 
-    if (!file || !write_result(s, file) || rename(fresh, path) != 0) {
-        result = ovnha_fail_errno(err, errno, "cannot write %s", path);
-        unlink(fresh);
-    }
-    if (file) {
-        fclose(file);
-    } else if (fd >= 0) {
-        close(fd);
-    }
-    return result;
+    return errnum == 0 ? OVNHA_OK
+                       : ovnha_fail_errno(err, errnum, "cannot write %s", path);
 }

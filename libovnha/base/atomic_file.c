@@ -1,0 +1,83 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Replaces a file atomically, by writing a temporary file and renaming it. */
+#include "atomic_file.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <libgen.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/file.h>
+#include <unistd.h>
+
+#include <ovnha/text.h>
+
+int ovnha_sync_directory(const char *path)
+{
+    const int fd = open(path, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    const int errnum = fd >= 0 && fsync(fd) == 0 ? 0 : errno;
+
+    if (fd >= 0) {
+        close(fd);
+    }
+    errno = errnum;
+    return errnum;
+}
+
+static int sync_parent(const char *path)
+{
+    char copy[PATH_MAX];
+
+    ovnha_text_copy(copy, sizeof copy, path);
+    return ovnha_sync_directory(dirname(copy));
+}
+
+/* Returns 0 or an errno value. */
+static int write_contents(const struct ovnha_atomic_file *file, int fd,
+                          ovnha_atomic_file_writer *writer, const void *aux)
+{
+    errno = 0;
+    if ((!file->lock || flock(fd, LOCK_EX | LOCK_NB) == 0) && writer(fd, aux) &&
+        (file->durability == OVNHA_SYNC_NONE || fsync(fd) == 0)) {
+        return 0;
+    }
+    /* A short write does not set errno. */
+    return errno != 0 ? errno : EIO;
+}
+
+int ovnha_atomic_file_replace(const struct ovnha_atomic_file *file,
+                              ovnha_atomic_file_writer *writer, const void *aux)
+{
+    char unique[PATH_MAX + sizeof ".XXXXXX"];
+    const char *temporary = file->temporary;
+    int fd;
+
+    if (temporary) {
+        fd = open(temporary, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600);
+    } else {
+        snprintf(unique, sizeof unique, "%s.XXXXXX", file->path);
+        fd = mkostemp(unique, O_CLOEXEC);
+        if (fd < 0) {
+            return errno;
+        }
+        temporary = unique;
+    }
+    int errnum = fd < 0 ? errno : write_contents(file, fd, writer, aux);
+
+    /* close() can report a delayed write error, but it also releases the lock. */
+    if (fd >= 0 && !file->lock && close(fd) != 0 && errnum == 0) {
+        errnum = errno;
+    }
+    if (errnum == 0 && rename(temporary, file->path) != 0) {
+        errnum = errno;
+    }
+    if (errnum != 0) {
+        unlink(temporary);
+    }
+    if (fd >= 0 && file->lock) {
+        close(fd);
+    }
+    return errnum == 0 && file->durability == OVNHA_SYNC_ALL ? sync_parent(file->path)
+                                                             : errnum;
+}

@@ -97,6 +97,7 @@ unit_tests = \
 	tests/unit/test_stamp \
 	tests/unit/test_stream \
 	tests/unit/test_spawn \
+	tests/unit/test_subprocess \
 	tests/unit/test_switchover \
 	tests/unit/test_sync_status \
 	tests/unit/test_tail \

@@ -3,13 +3,10 @@
 #include "child.h"
 
 #include <errno.h>
-#include <fcntl.h>
-#include <limits.h>
-#include <signal.h>
-#include <sys/prctl.h>
-#include <sys/socket.h>
 #include <sys/wait.h>
 #include <unistd.h>
+
+#include "libovnha/base/subprocess.h"
 
 /* Children that were released before they had ended. */
 static pid_t released[16];
@@ -24,50 +21,40 @@ static void reap_released(void)
     }
 }
 
-void ovnha_child_keep_only(int fd)
-{
-    const int last = fd > STDERR_FILENO ? fd : STDERR_FILENO;
-    const int null = open("/dev/null", O_RDWR | O_CLOEXEC);
+struct task {
+    void (*work)(int fd, void *aux);
+    void *aux;
+};
 
-    for (int i = STDIN_FILENO; null >= 0 && i <= STDERR_FILENO; i++) {
-        if (i != fd) {
-            dup2(null, i);
-        }
-    }
-    if (last > STDERR_FILENO + 1) {
-        close_range(STDERR_FILENO + 1, (unsigned)last - 1, 0);
-    }
-    close_range((unsigned)last + 1, UINT_MAX, 0);
+static int run_task(int fd, void *aux)
+{
+    const struct task *task = aux;
+
+    task->work(fd, task->aux);
+    return 0;
 }
 
 enum ovnha_result ovnha_child_start(struct ovnha_child *child, const char *name,
                                     void (*work)(int fd, void *aux), void *aux,
                                     struct ovnha_err *err)
 {
-    int fds[2];
+    const struct ovnha_subprocess_options options = {
+        .channel = OVNHA_CHANNEL_SOCKET, .name = name, .close_fds = true};
+    struct task task = {.work = work, .aux = aux};
+    struct ovnha_subprocess process;
 
     *child = OVNHA_CHILD_NONE;
-    if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, fds) != 0) {
+    const enum ovnha_subprocess_result result =
+        ovnha_subprocess_call(&options, run_task, &task, &process);
+
+    if (result == OVNHA_SUBPROCESS_NO_CHANNEL) {
         return ovnha_fail_errno(err, errno, "cannot create a socket pair");
     }
-    /* '*child' may be in shared memory, where the child must not store its 0. */
-    const pid_t pid = fork();
-
-    if (pid == 0) {
-        prctl(PR_SET_NAME, name);
-        ovnha_child_keep_only(fds[1]);
-        work(fds[1], aux);
-        _exit(0);
+    if (result != OVNHA_SUBPROCESS_STARTED) {
+        return ovnha_fail_errno(err, errno, "cannot fork");
     }
-    const int errnum = errno;
-
-    close(fds[1]);
-    if (pid < 0) {
-        close(fds[0]);
-        return ovnha_fail_errno(err, errnum, "cannot fork");
-    }
-    child->pid = pid;
-    child->fd = fds[0];
+    child->pid = process.pid;
+    child->fd = process.fd;
     return OVNHA_OK;
 }
 

@@ -32,10 +32,6 @@ bool ovnha_child_runs(struct ovnha_child *child);
 /* Wait for its end: of one that is known to be at it. */
 void ovnha_child_end(struct ovnha_child *child);
 
-/* For a child: none of our descriptors but `fd` (-1: none at all), and nothing at the
- * standard ones. */
-void ovnha_child_keep_only(int fd);
-
 /* Let go of it: a child that waits for us ends, one that cannot is not waited for.  A
  * later call of ovnha_child_runs(), for any child, reaps it. */
 void ovnha_child_release(struct ovnha_child *child);

@@ -4,10 +4,11 @@
 
 #include <fcntl.h>
 #include <poll.h>
-#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <unistd.h>
+
+#include "libovnha/base/subprocess.h"
 
 static int ready_pipe = -1;
 
@@ -24,28 +25,21 @@ static int wait_until_ready(int fd, int ms)
 
 bool ovnha_detach(int ms, int *code)
 {
-    int fds[2];
+    struct ovnha_subprocess process;
+    const enum ovnha_subprocess_result result = ovnha_subprocess_daemonize(&process);
 
     *code = EXIT_FAILURE;
-    if (pipe2(fds, O_CLOEXEC) != 0) {
+    if (result == OVNHA_SUBPROCESS_NO_CHANNEL) {
         perror("pipe");
+    }
+    if (result != OVNHA_SUBPROCESS_STARTED) {
         return false;
     }
-    const pid_t pid = fork();
-    if (pid != 0) {
-        close(fds[1]);
-        if (pid > 0) {
-            *code = wait_until_ready(fds[0], ms);
-        }
+    if (process.pid > 0) {
+        *code = wait_until_ready(process.fd, ms);
         return false;
     }
-    close(fds[0]);
-    ready_pipe = fds[1];
-    (void)signal(SIGPIPE, SIG_IGN);
-    setsid();
-    if (chdir("/") != 0) {
-        _exit(EXIT_FAILURE);
-    }
+    ready_pipe = process.fd;
     return true;
 }
 

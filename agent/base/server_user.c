@@ -15,6 +15,8 @@
 
 #include <ovnha/database.h>
 
+#include "libovnha/base/subprocess.h"
+
 /* UID_MIN of login.defs(5) on all supported distributions. */
 #define FIRST_LOGIN_UID 1000
 #define NOBODY_UID      65534
@@ -169,17 +171,24 @@ struct outcome {
     struct ovnha_err err;
 };
 
-static _Noreturn void run_child(const struct ovnha_server_user *user,
-                                ovnha_server_user_work *work, const void *aux, int fd)
+struct task {
+    const struct ovnha_server_user *user;
+    ovnha_server_user_work *work;
+    const void *aux;
+};
+
+static int run_child(int fd, void *aux)
 {
+    const struct task *task = aux;
+    const struct ovnha_server_user *user = task->user;
     struct outcome outcome = {.result = OVNHA_OK};
 
     outcome.result =
         setgroups(0, NULL) == 0 && setgid(user->gid) == 0 && setuid(user->uid) == 0
-            ? work(aux, &outcome.err)
+            ? task->work(task->aux, &outcome.err)
             : ovnha_fail_errno(&outcome.err, errno, "cannot switch to user %s",
                                user->name);
-    _exit(write(fd, &outcome, sizeof outcome) != sizeof outcome);
+    return write(fd, &outcome, sizeof outcome) != sizeof outcome;
 }
 
 static enum ovnha_result await_child(pid_t pid, int fd, struct ovnha_err *err)
@@ -204,25 +213,24 @@ enum ovnha_result ovnha_server_user_run(const struct ovnha_server_user *user,
                                         ovnha_server_user_work *work, const void *aux,
                                         struct ovnha_err *err)
 {
-    int fds[2];
+    const struct ovnha_subprocess_options options = {.channel = OVNHA_CHANNEL_TO_PARENT};
+    struct task task = {.user = user, .work = work, .aux = aux};
+    struct ovnha_subprocess child;
 
     if (!ovnha_server_user_is_unprivileged(user)) {
         return work(aux, err);
     }
-    if (pipe2(fds, O_CLOEXEC) != 0) {
+    const enum ovnha_subprocess_result started =
+        ovnha_subprocess_call(&options, run_child, &task, &child);
+
+    if (started == OVNHA_SUBPROCESS_NO_CHANNEL) {
         return ovnha_fail_errno(err, errno, "cannot create a pipe");
     }
-    const pid_t pid = fork();
-    const int errnum = errno;
-
-    if (pid == 0) {
-        run_child(user, work, aux, fds[1]);
+    if (started != OVNHA_SUBPROCESS_STARTED) {
+        return ovnha_fail_errno(err, errno, "cannot fork");
     }
-    close(fds[1]);
-    const enum ovnha_result result = pid > 0
-                                         ? await_child(pid, fds[0], err)
-                                         : ovnha_fail_errno(err, errnum, "cannot fork");
+    const enum ovnha_result result = await_child(child.pid, child.fd, err);
 
-    close(fds[0]);
+    close(child.fd);
     return result;
 }

@@ -6,16 +6,16 @@
 #include "execute_steps.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <limits.h>
 #include <poll.h>
 #include <signal.h>
 #include <string.h>
-#include <sys/prctl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include <ovnha/text.h>
+
+#include "libovnha/base/subprocess.h"
 
 /* For a step to end what it has begun, when its time is over. */
 #define GRACE_MS 2000
@@ -28,9 +28,10 @@ struct told {
 
 _Static_assert(sizeof(struct told) <= PIPE_BUF, "it might come in pieces");
 
-struct companion {
-    pid_t pid;
-    int fd; /* it tells here */
+struct task {
+    struct execution *x;
+    step_function *function;
+    const struct ovnha_step *step;
 };
 
 static void do_step(struct execution *x, step_function *function,
@@ -40,33 +41,27 @@ static void do_step(struct execution *x, step_function *function,
     outcome->result = function(x, &outcome->err);
 }
 
+static int run_task(int fd, void *aux)
+{
+    const struct task *task = aux;
+    struct told told;
+
+    memset(&told, 0, sizeof told);
+    do_step(task->x, task->function, task->step, &told.outcome);
+    told.memory = task->x->memory;
+    return write(fd, &told, sizeof told) == (ssize_t)sizeof told ? 0 : 1;
+}
+
 /* False: there is none, for want of memory, processes, descriptors. */
 static bool start(struct execution *x, step_function *function,
-                  const struct ovnha_step *step, struct companion *companion)
+                  const struct ovnha_step *step, struct ovnha_subprocess *companion)
 {
-    const pid_t self = getpid();
-    struct told told;
-    int fds[2];
+    const struct ovnha_subprocess_options options = {.channel = OVNHA_CHANNEL_TO_PARENT,
+                                                     .die_with_parent = true};
+    struct task task = {.x = x, .function = function, .step = step};
 
-    if (pipe2(fds, O_CLOEXEC) != 0) {
-        return false;
-    }
-    companion->fd = fds[0];
-    companion->pid = fork();
-    if (companion->pid == 0) {
-        memset(&told, 0, sizeof told);
-        if (prctl(PR_SET_PDEATHSIG, SIGKILL) != 0 || getppid() != self) {
-            _exit(1);
-        }
-        do_step(x, function, step, &told.outcome);
-        told.memory = x->memory;
-        _exit(write(fds[1], &told, sizeof told) == (ssize_t)sizeof told ? 0 : 1);
-    }
-    close(fds[1]);
-    if (companion->pid < 0) {
-        close(fds[0]);
-    }
-    return companion->pid > 0;
+    return ovnha_subprocess_call(&options, run_task, &task, companion) ==
+           OVNHA_SUBPROCESS_STARTED;
 }
 
 /* As far as it is about the step's own database. */
@@ -82,7 +77,7 @@ static void remember(struct ovnha_memory *memory, const struct ovnha_memory *bef
     }
 }
 
-static void await(struct execution *x, const struct companion *companion,
+static void await(struct execution *x, const struct ovnha_subprocess *companion,
                   const struct ovnha_memory *before, const struct ovnha_step *step,
                   struct ovnha_step_outcome *outcome)
 {
@@ -113,7 +108,7 @@ void ovnha_execute_at_once(struct execution *x, step_function *function,
                            struct ovnha_step_outcome *outcomes)
 {
     const struct ovnha_memory before = x->memory;
-    struct companion companions[OVNHA_DB_MAX];
+    struct ovnha_subprocess companions[OVNHA_DB_MAX];
     size_t started = 0;
 
     while (started + 1 < n && start(x, function, &steps[started], &companions[started])) {

@@ -16,8 +16,8 @@
 #include <ovnha/process_handle.h>
 #include <ovnha/process_stat.h>
 
-#include "agent/base/child.h"
 #include "agent/base/helper_lock.h"
+#include "libovnha/base/subprocess.h"
 
 /* For what was killed to be gone. */
 #define KILL_MS       2000
@@ -99,44 +99,54 @@ static int await(pid_t pid, int pidfd, int signals, ovnha_msec deadline)
                : CRASHED;
 }
 
-/* As a program finds them that begins. */
-static void do_work(pid_t watcher, int fd, void (*work)(int fd, void *aux), void *aux)
+struct task {
+    const struct ovnha_context *context;
+    pid_t helper;
+    ovnha_msec deadline;
+    void (*work)(int fd, void *aux);
+    void *aux;
+    int fd;      /* The socket to the daemon.  Set by watch(). */
+    int signals; /* The watcher's signalfd.  Set by watch(). */
+};
+
+/* Runs the work with the signal handling of a newly started program. */
+static int do_work(int no_channel, void *aux)
 {
+    const struct task *task = aux;
     sigset_t none;
 
-    if (prctl(PR_SET_PDEATHSIG, SIGKILL) != 0 || getppid() != watcher) {
-        _exit(EXIT_FAILURE);
-    }
-
+    (void)no_channel;
+    close(task->signals);
     sigemptyset(&none);
     sigprocmask(SIG_SETMASK, &none, NULL);
     (void)signal(SIGPIPE, SIG_DFL);
-    work(fd, aux);
-    _exit(EXIT_SUCCESS);
+    task->work(task->fd, task->aux);
+    return EXIT_SUCCESS;
 }
 
-static int watch(pid_t helper, ovnha_msec deadline, int fd,
-                 void (*work)(int fd, void *aux), void *aux)
+static int watch(int fd, void *aux)
 {
+    const struct ovnha_subprocess_options options = {.die_with_parent = true};
+    struct task *task = aux;
+    struct ovnha_subprocess child;
     sigset_t term;
 
+    ovnha_helper_lock_work(task->context);
     sigemptyset(&term);
     sigaddset(&term, SIGTERM);
     sigprocmask(SIG_BLOCK, &term, NULL);
-    const int signals = signalfd(-1, &term, SFD_CLOEXEC);
-
-    if (signals < 0 || prctl(PR_SET_CHILD_SUBREAPER, 1) != 0 ||
-        prctl(PR_SET_PDEATHSIG, SIGTERM) != 0 || getppid() != helper) {
+    task->fd = fd;
+    task->signals = signalfd(-1, &term, SFD_CLOEXEC);
+    if (task->signals < 0 || prctl(PR_SET_CHILD_SUBREAPER, 1) != 0 ||
+        !ovnha_subprocess_watch_parent(task->helper, SIGTERM)) {
         return NOT_WATCHED;
     }
-    const pid_t self = getpid(), pid = fork();
-
-    if (pid == 0) {
-        close(signals);
-        do_work(self, fd, work, aux);
-    }
-    const int pidfd = pid > 0 ? ovnha_process_pin(pid) : -1;
-    const int how = pidfd < 0 ? NOT_WATCHED : await(pid, pidfd, signals, deadline);
+    const int pidfd =
+        ovnha_subprocess_call(&options, do_work, task, &child) == OVNHA_SUBPROCESS_STARTED
+            ? ovnha_process_pin(child.pid)
+            : -1;
+    const int how =
+        pidfd < 0 ? NOT_WATCHED : await(child.pid, pidfd, task->signals, task->deadline);
 
     return how == FINISHED || end_all() ? how : NOT_KILLED;
 }
@@ -146,32 +156,30 @@ enum ovnha_result ovnha_worker_start(struct ovnha_worker *worker,
                                      ovnha_msec deadline, void (*work)(int fd, void *aux),
                                      void *aux, struct ovnha_err *err)
 {
-    const pid_t helper = getpid();
-    int fds[2];
+    const struct ovnha_subprocess_options options = {
+        .channel = OVNHA_CHANNEL_SOCKET, .name = "ovnha-worker", .close_fds = true};
+    struct task task = {.context = context,
+                        .helper = getpid(),
+                        .deadline = deadline,
+                        .work = work,
+                        .aux = aux};
+    struct ovnha_subprocess child;
 
-    if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, fds) != 0) {
+    if (ovnha_subprocess_call(&options, watch, &task, &child) ==
+        OVNHA_SUBPROCESS_NO_CHANNEL) {
         return ovnha_fail_errno(err, errno, "cannot create a socket pair");
     }
-    const pid_t pid = fork();
+    const int pidfd = child.pid > 0 ? ovnha_process_pin(child.pid) : -1, errnum = errno;
 
-    if (pid == 0) {
-        prctl(PR_SET_NAME, "ovnha-worker");
-        ovnha_child_keep_only(fds[1]);
-        ovnha_helper_lock_work(context);
-        _exit(watch(helper, deadline, fds[1], work, aux));
-    }
-    const int pidfd = pid > 0 ? ovnha_process_pin(pid) : -1, errnum = errno;
-
-    close(fds[1]);
     if (pidfd < 0) {
-        close(fds[0]);
-        if (pid > 0) {
-            kill(pid, SIGKILL);
-            (void)waitpid(pid, NULL, 0);
+        if (child.pid > 0) {
+            close(child.fd);
+            kill(child.pid, SIGKILL);
+            (void)waitpid(child.pid, NULL, 0);
         }
         return ovnha_fail_errno(err, errnum, "cannot start and monitor a worker process");
     }
-    *worker = (struct ovnha_worker){.pid = pid, .pidfd = pidfd, .fd = fds[0]};
+    *worker = (struct ovnha_worker){.pid = child.pid, .pidfd = pidfd, .fd = child.fd};
     return OVNHA_OK;
 }
 

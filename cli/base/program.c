@@ -3,10 +3,8 @@
 #include "program.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <poll.h>
 #include <signal.h>
-#include <spawn.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -18,12 +16,11 @@
 #include <ovnha/deadline.h>
 #include <ovnha/spawn.h>
 
+#include "libovnha/base/subprocess.h"
 #include "progress.h"
 
 #define LOOK_MS      100
 #define OUTPUT_LIMIT ((size_t)2 * 1024 * 1024 * 1024)
-
-extern char **environ;
 
 /*
  * Into a file.
@@ -32,22 +29,10 @@ extern char **environ;
 static enum ovnha_result start(const char *const *argv, int fd, int errors, pid_t *pid,
                                struct ovnha_err *err)
 {
-    posix_spawn_file_actions_t actions;
-    int rc = posix_spawn_file_actions_init(&actions);
+    const struct ovnha_program program = {
+        .argv = argv, .stdout_fd = fd, .stderr_fd = errors};
+    const int rc = ovnha_subprocess_exec(&program, pid);
 
-    if (rc == 0) {
-        rc = posix_spawn_file_actions_addopen(&actions, 0, "/dev/null", O_RDONLY, 0);
-    }
-    if (rc == 0) {
-        rc = posix_spawn_file_actions_adddup2(&actions, fd, 1);
-    }
-    if (rc == 0 && errors >= 0) {
-        rc = posix_spawn_file_actions_adddup2(&actions, errors, 2);
-    }
-    if (rc == 0) {
-        rc = posix_spawnp(pid, argv[0], &actions, NULL, (char *const *)argv, environ);
-    }
-    posix_spawn_file_actions_destroy(&actions);
     return rc == 0 ? OVNHA_OK : ovnha_fail_errno(err, rc, "cannot run %s", argv[0]);
 }
 

@@ -16,11 +16,11 @@
 #include <ovnha/ovsdb.h>
 #include <ovnha/spawn.h>
 
-#include "agent/base/child.h"
 #include "cli/base/progress.h"
 #include "cli/base/stamp.h"
 #include "cli/view/judge.h"
 #include "cli/view/vip.h"
+#include "libovnha/base/subprocess.h"
 #include "move.h"
 #include "outage.h"
 
@@ -92,11 +92,11 @@ static enum ovnha_result add_constraint(struct ovnha_cli_work *work,
 }
 
 /* Outlives the command, however that ends, its terminal, and who reads what it says. */
-static _Noreturn void watch(const struct guard *guard, int fd)
+static int watch(int fd, void *aux)
 {
+    const struct guard *guard = aux;
     char removed;
 
-    ovnha_child_keep_only(fd);
     setsid();
     signal(SIGINT, SIG_IGN);
     signal(SIGTERM, SIG_IGN);
@@ -104,28 +104,26 @@ static _Noreturn void watch(const struct guard *guard, int fd)
     const bool is_removed = read(fd, &removed, 1) == 1 && removed;
 
     /* When it cannot be removed even now, its lifetime ends it. */
-    _exit(is_removed ||
-                  remove_constraint(guard->ids.constraint, guard->ids.rule,
-                                    ovnha_deadline_after(ovnha_now(), GUARD_MS), NULL)
-              ? 0
-              : 1);
+    return is_removed ||
+                   remove_constraint(guard->ids.constraint, guard->ids.rule,
+                                     ovnha_deadline_after(ovnha_now(), GUARD_MS), NULL)
+               ? 0
+               : 1;
 }
 
 static bool start_guard(struct guard *guard, struct ovnha_err *err)
 {
-    int fds[2];
+    const struct ovnha_subprocess_options options = {.channel = OVNHA_CHANNEL_TO_CHILD,
+                                                     .close_fds = true};
+    struct ovnha_subprocess child;
 
-    if (pipe2(fds, O_CLOEXEC) != 0) {
+    fflush(NULL);
+    if (ovnha_subprocess_call(&options, watch, guard, &child) ==
+        OVNHA_SUBPROCESS_NO_CHANNEL) {
         return ovnha_fail(err, OVNHA_ERR_SYSTEM, "cannot create a pipe") == OVNHA_OK;
     }
-    fflush(NULL);
-    guard->pid = fork();
-    if (guard->pid == 0) {
-        close(fds[1]);
-        watch(guard, fds[0]);
-    }
-    close(fds[0]);
-    guard->fd = fds[1];
+    guard->pid = child.pid;
+    guard->fd = child.fd;
     return guard->pid > 0 ||
            ovnha_fail(err, OVNHA_ERR_SYSTEM,
                       "cannot start the process that removes the constraint") == OVNHA_OK;

@@ -8,7 +8,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/prctl.h>
 #include <sys/socket.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -23,6 +22,7 @@
 #include "agent/base/params.h"
 #include "cli/view/listeners.h"
 #include "cli/view/vip.h"
+#include "libovnha/base/subprocess.h"
 
 #define ATTEMPT_MS 300
 #define TLS_MS     1000 /* a program's start, and the handshake */
@@ -236,16 +236,13 @@ static void serve(struct client *c, int fd)
     }
 }
 
-static _Noreturn void run(struct client *c, pid_t parent, int fd)
+static int run(int fd, void *client)
 {
     signal(SIGINT, SIG_IGN); /* of the terminal: the parent says when it is over */
     signal(SIGHUP, SIG_IGN);
     signal(SIGTERM, SIG_DFL);
-    prctl(PR_SET_PDEATHSIG, SIGKILL);
-    if (getppid() == parent) {
-        serve(c, fd);
-    }
-    _exit(0);
+    serve(client, fd);
+    return 0;
 }
 
 /*
@@ -255,26 +252,22 @@ static _Noreturn void run(struct client *c, pid_t parent, int fd)
 static enum ovnha_result fork_client(struct client *c, struct ovnha_cli_outage *outage,
                                      struct ovnha_err *err)
 {
-    const pid_t self = getpid();
-    int fds[2];
+    const struct ovnha_subprocess_options options = {.channel = OVNHA_CHANNEL_SOCKET,
+                                                     .die_with_parent = true};
+    struct ovnha_subprocess child;
 
-    if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, fds) != 0) {
+    fflush(NULL);
+    const enum ovnha_subprocess_result result =
+        ovnha_subprocess_call(&options, run, c, &child);
+
+    if (result == OVNHA_SUBPROCESS_NO_CHANNEL) {
         return ovnha_fail_errno(err, errno, "cannot create a socket");
     }
-    fflush(NULL);
-    outage->pid = fork();
-    if (outage->pid == 0) {
-        close(fds[0]);
-        run(c, self, fds[1]);
+    if (result != OVNHA_SUBPROCESS_STARTED) {
+        return ovnha_fail_errno(err, errno, "cannot start a process");
     }
-    const int errnum = errno;
-
-    close(fds[1]);
-    if (outage->pid < 0) {
-        close(fds[0]);
-        return ovnha_fail_errno(err, errnum, "cannot start a process");
-    }
-    outage->fd = fds[0];
+    outage->pid = child.pid;
+    outage->fd = child.fd;
     return OVNHA_OK;
 }
 

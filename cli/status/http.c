@@ -16,13 +16,14 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
-#include <sys/prctl.h>
 #include <sys/socket.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include <ovnha/deadline.h>
 #include <ovnha/text.h>
+
+#include "libovnha/base/subprocess.h"
 
 #define REQUEST_SIZE 4096
 #define CLIENTS_MAX  8
@@ -256,9 +257,27 @@ static struct client *find_place(struct client *all)
     return silent;
 }
 
+struct connection {
+    const struct server *server;
+    struct client *place;
+};
+
+static int run_client(int no_channel, void *aux)
+{
+    const struct connection *connection = aux;
+
+    (void)no_channel;
+    signal(SIGTERM, SIG_DFL);
+    signal(SIGINT, SIG_DFL);
+    signal(SIGCHLD, SIG_DFL);
+    close(connection->server->fd);
+    serve_client(connection->server, connection->place);
+    return 0;
+}
+
 static void accept_client(const struct server *server)
 {
-    const pid_t parent = getpid();
+    const struct ovnha_subprocess_options options = {.die_with_parent = true};
 
     client_fd = accept4(server->fd, NULL, NULL, SOCK_CLOEXEC);
     if (client_fd < 0) {
@@ -267,21 +286,12 @@ static void accept_client(const struct server *server)
     struct client *place = find_place(server->shared->client);
 
     if (place) {
-        *place = (struct client){.since = ovnha_now(), .reads = true};
-        const pid_t pid = fork();
+        struct connection connection = {.server = server, .place = place};
+        struct ovnha_subprocess child;
 
-        if (pid == 0) {
-            signal(SIGTERM, SIG_DFL);
-            signal(SIGINT, SIG_DFL);
-            signal(SIGCHLD, SIG_DFL);
-            prctl(PR_SET_PDEATHSIG, SIGKILL);
-            close(server->fd);
-            if (getppid() == parent) {
-                serve_client(server, place);
-            }
-            _exit(0);
-        }
-        place->pid = pid > 0 ? pid : 0;
+        *place = (struct client){.since = ovnha_now(), .reads = true};
+        (void)ovnha_subprocess_call(&options, run_client, &connection, &child);
+        place->pid = child.pid;
     }
     close(client_fd);
 }

@@ -17,6 +17,8 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/base/owned_file.h \
 	libovnha/base/spool.c \
 	libovnha/base/spool.h \
+	libovnha/base/subprocess.c \
+	libovnha/base/subprocess.h \
 	libovnha/base/text.c \
 	libovnha/base/wait.c \
 	libovnha/base/wait.h

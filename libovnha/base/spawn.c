@@ -5,7 +5,6 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <signal.h>
-#include <spawn.h>
 #include <stdbool.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -17,6 +16,7 @@
 #include <ovnha/process_handle.h>
 
 #include "spool.h"
+#include "subprocess.h"
 #include "wait.h"
 
 /* Four things are waited for at once: the program's end (a pidfd), what it writes to
@@ -166,54 +166,16 @@ static char **make_environment(const struct ovnha_spawn *spawn)
     return list;
 }
 
-/* posix_spawnp(3) in a group of its own, with no signal blocked or ignored; errno's
- * value. */
-static int spawn_with(const struct ovnha_spawn *spawn, char **environment, int out,
-                      int errors, pid_t *pid)
-{
-    posix_spawn_file_actions_t actions;
-    posix_spawnattr_t attributes;
-    sigset_t all, none;
-    int errnum;
-
-    /* These only note what they are told, and cannot fail. */
-    sigfillset(&all);
-    sigemptyset(&none);
-    posix_spawnattr_init(&attributes);
-    posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETPGROUP | POSIX_SPAWN_SETSIGDEF |
-                                              POSIX_SPAWN_SETSIGMASK);
-    posix_spawnattr_setpgroup(&attributes, 0);
-    posix_spawnattr_setsigdefault(&attributes, &all);
-    posix_spawnattr_setsigmask(&attributes, &none);
-    posix_spawn_file_actions_init(&actions);
-    /* In this order it does not matter which descriptors the pipes got, even when ours
-     * were closed: `out` is never 0, and `errors` is 1 only when it is `out`. */
-    errnum = posix_spawn_file_actions_addopen(&actions, 0, "/dev/null", O_RDONLY, 0);
-    if (!errnum) {
-        errnum = posix_spawn_file_actions_adddup2(&actions, out, STDOUT_FILENO);
-    }
-    if (!errnum) {
-        errnum = posix_spawn_file_actions_adddup2(&actions, errors, STDERR_FILENO);
-    }
-    /* A daemon would keep what we inherited by accident for its whole life. */
-    if (!errnum) {
-        errnum = posix_spawn_file_actions_addclosefrom_np(&actions, STDERR_FILENO + 1);
-    }
-    if (!errnum) {
-        errnum = posix_spawnp(pid, spawn->argv[0], &actions, &attributes,
-                              (char *const *)spawn->argv, environment);
-    }
-    posix_spawn_file_actions_destroy(&actions);
-    posix_spawnattr_destroy(&attributes);
-    return errnum;
-}
-
 static enum ovnha_result spawn_into(const struct ovnha_spawn *spawn, int out, int errors,
                                     struct child *child, struct ovnha_err *err)
 {
     char **environment = make_environment(spawn);
-    int errnum =
-        environment ? spawn_with(spawn, environment, out, errors, &child->pid) : ENOMEM;
+    const struct ovnha_program program = {.argv = spawn->argv,
+                                          .environment = environment,
+                                          .stdout_fd = out,
+                                          .stderr_fd = errors,
+                                          .isolate = true};
+    int errnum = environment ? ovnha_subprocess_exec(&program, &child->pid) : ENOMEM;
 
     free(environment);
     if (errnum == ENOMEM || errnum == EAGAIN || errnum == EMFILE || errnum == ENFILE) {

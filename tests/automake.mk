@@ -148,6 +148,8 @@ tests_unit_test_log_qb_SOURCES = tests/unit/test_log_qb.c agent/base/log_module.
 tests_unit_test_log_qb_LDADD = $(LDADD) $(DL_LIBS)
 tests_unit_test_switchover_LDADD = cli/libcli.la $(LDADD)
 tests_unit_test_vip_LDADD = cli/libcli.la $(LDADD)
+tests_integration_test_managed_real_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS)
+tests_integration_test_managed_real_LDADD = cli/libcli.la $(LDADD)
 tests_integration_test_outage_real_LDADD = cli/libcli.la $(LDADD)
 tests_unit_test_guard_config_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS)
 tests_unit_test_reinit_LDADD = cli/libcli.la $(LDADD)
@@ -236,6 +238,7 @@ integration_tests = \
 	tests/integration/test_daemon_real \
 	tests/integration/test_db_log_real \
 	tests/integration/test_files_real \
+	tests/integration/test_managed_real \
 	tests/integration/test_outage_real \
 	tests/integration/test_row_store_real \
 	tests/integration/test_unixctl_real \

@@ -37,4 +37,6 @@ agent_libcluster_la_SOURCES += \
 
 agent_libxml_la_SOURCES += \
 	agent/cluster/guard_config.c \
-	agent/cluster/guard_config.h
+	agent/cluster/guard_config.h \
+	agent/cluster/managed.c \
+	agent/cluster/managed.h

@@ -19,6 +19,7 @@
 #include "agent/base/param_types.h"
 #include "agent/base/xml.h"
 #include "bans.h"
+#include "managed.h"
 
 /* libcib would wait two minutes for an answer; the helper's loop stands still meanwhile,
  * and a write that takes so long has met a cluster without a controller. */
@@ -226,7 +227,7 @@ enum ovnha_result ovnha_cib_is_managed(struct ovnha_cib *cib, const char *node,
 {
     enum ovnha_result result;
     xmlNode *found = NULL;
-    char *path = ovnha_hands_off_path(cib->resource, node);
+    char *path = ovnha_unmanaged_xpath(cib->resource, node);
 
     if (!path) {
         return ovnha_fail(err, OVNHA_ERR_SYSTEM, "out of memory");

@@ -2,14 +2,12 @@
 /* Reads the CIB file, for the time when Pacemaker no longer answers. */
 #include "saved_cib.h"
 
-#include <stdlib.h>
 #include <sys/stat.h>
 
 #include <crm_config.h>
 #include <libxml/parser.h>
-#include <libxml/xpath.h>
 
-#include "bans.h"
+#include "managed.h"
 
 #define SAVED_CIB CRM_CONFIG_DIR "/cib.xml"
 
@@ -26,17 +24,10 @@ uint64_t ovnha_saved_cib_version(void)
 
 bool ovnha_saved_cib_is_unmanaged(const char *resource, const char *node)
 {
-    char *path = ovnha_hands_off_path(resource, node);
     xmlDoc *doc = xmlReadFile(SAVED_CIB, NULL,
                               XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING);
-    xmlXPathContext *context = doc && path ? xmlXPathNewContext(doc) : NULL;
-    xmlXPathObject *found =
-        context ? xmlXPathEvalExpression(BAD_CAST path, context) : NULL;
-    const bool unmanaged = found && xmlXPathCastToBoolean(found);
+    const bool unmanaged = !ovnha_managed_in_cib(doc, resource, node);
 
-    xmlXPathFreeObject(found);
-    xmlXPathFreeContext(context);
     xmlFreeDoc(doc);
-    free(path);
     return unmanaged;
 }

@@ -8,17 +8,12 @@
 
 #include <ovnha/role.h>
 
+#include "agent/cluster/managed.h"
 #include "cluster_parts.h"
 
 static bool is_true(const xmlNode *node, const char *attribute)
 {
     return strcmp(ovnha_xml_get(node, attribute), "true") == 0;
-}
-
-static bool is_left_alone(const xmlNode *node)
-{
-    return strcmp(ovnha_xml_get(node, "managed"), "false") == 0 ||
-           is_true(node, "maintenance");
 }
 
 /* "ovndb:2" is an instance of "ovndb". */
@@ -63,7 +58,7 @@ static void read_nodes(struct ovnha_cli_cluster *cluster, const xmlNode *section
             .standby = !is_true(node, "pending") &&
                        (is_true(node, "standby") || is_true(node, "standby_onfail")),
             .standby_onfail = is_true(node, "standby_onfail"),
-            .maintenance = is_true(node, "maintenance"),
+            .maintenance = !ovnha_status_element_is_managed(node),
             .pending = is_true(node, "pending"),
             .unclean = is_true(node, "unclean"),
             .shutdown = is_true(node, "shutdown"),
@@ -152,9 +147,10 @@ static enum ovnha_cli_role role_of(const xmlNode *instance)
     return role;
 }
 
-static void read_instance(struct ovnha_cli_cluster *cluster, const xmlNode *instance,
-                          bool managed)
+static void read_instance(struct ovnha_cli_cluster *cluster, const xmlNode *instance)
 {
+    const bool managed =
+        !cluster->maintenance_mode && ovnha_status_element_is_managed(instance);
     struct ovnha_cli_resource *resource =
         find_resource(cluster, ovnha_xml_get(instance, "id"));
     const char *pending = ovnha_xml_get(instance, "pending");
@@ -189,14 +185,13 @@ static void read_instance(struct ovnha_cli_cluster *cluster, const xmlNode *inst
     }
 }
 
-static void read_resources(struct ovnha_cli_cluster *cluster, const xmlNode *from,
-                           bool managed)
+static void read_resources(struct ovnha_cli_cluster *cluster, const xmlNode *from)
 {
     for (const xmlNode *node = from ? from->children : NULL; node; node = node->next) {
         if (ovnha_xml_is(node, "resource")) {
-            read_instance(cluster, node, managed && !is_left_alone(node));
+            read_instance(cluster, node);
         } else if (node->type == XML_ELEMENT_NODE) {
-            read_resources(cluster, node, managed && !is_left_alone(node));
+            read_resources(cluster, node);
         }
     }
 }
@@ -349,12 +344,12 @@ void ovnha_cli_read_mon(const xmlNode *mon, struct ovnha_cli_cluster *cluster)
     /* By its rules some of the configuration may not be in force now; of a file, nobody
      * knows. */
     cluster->maintenance_mode =
-        summary ? is_true(ovnha_xml_child(summary, "cluster_options"), "maintenance-mode")
+        summary ? ovnha_status_in_maintenance_mode(mon)
                 : ovnha_cli_is_true(
                       ovnha_cli_cluster_property(cluster, "maintenance-mode", ""));
     read_nodes(cluster, nodes);
     read_containers(cluster, nodes, resources);
-    read_resources(cluster, resources, !cluster->maintenance_mode);
+    read_resources(cluster, resources);
     /* A node on which nothing was placed has it stopped, as far as is known. */
     for (size_t i = 0; i < cluster->n_nodes; i++) {
         struct ovnha_cli_node *node = &cluster->node[i];

@@ -11,9 +11,8 @@
 #include <cmocka.h>
 
 #include <libxml/parser.h>
-#include <libxml/xpath.h>
 
-#include "agent/cluster/bans.h"
+#include "agent/cluster/managed.h"
 
 /* A CIB with one pair each where %s stands: of the cluster, of the nodes n1 and n2, of
  * two templates, of a clone, of its primitive, of another one, of all resources, and of
@@ -78,24 +77,19 @@ static void put(enum place place, const char *name, const char *value)
 /* ovndb on n1. */
 static bool is_managed(void)
 {
-    char *text, *path = ovnha_hands_off_path("ovndb", "n1");
+    char *text;
 
     assert_true(asprintf(&text, cib, pair[CLUSTER], pair[NODE], pair[OTHER_NODE],
                          pair[TEMPLATE], pair[OTHER_TEMPLATE], pair[CLONE],
                          pair[PRIMITIVE], pair[OTHER], pair[DEFAULTS],
                          pair[UNTIL_IT_LEAVES], pair[OTHER_UNTIL_IT_LEAVES]) > 0);
     xmlDoc *doc = xmlReadMemory(text, (int)strlen(text), "cib", NULL, 0);
-    xmlXPathContext *context = xmlXPathNewContext(doc);
-    xmlXPathObject *found = xmlXPathEvalExpression((const xmlChar *)path, context);
 
-    assert_non_null(found);
-    const bool managed = !found->nodesetval || found->nodesetval->nodeNr == 0;
+    assert_non_null(doc);
+    const bool managed = ovnha_managed_in_cib(doc, "ovndb", "n1");
 
-    xmlXPathFreeObject(found);
-    xmlXPathFreeContext(context);
     xmlFreeDoc(doc);
     free(text);
-    free(path);
     return managed;
 }
 

@@ -1,0 +1,45 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_AGENT_CLUSTER_MANAGED_H
+#define OVNHA_AGENT_CLUSTER_MANAGED_H
+
+#include <stdbool.h>
+
+#include <libxml/tree.h>
+
+/* Whether Pacemaker manages a resource on a node.  It does not if the cluster, the node
+ * or the resource is in maintenance, or if the resource has is-managed=false.
+ *
+ * There are two inputs.  The daemon queries the CIB, which needs no new process.  The
+ * agent and the command use the status XML that they already get from crm_mon.
+ * tests/integration/test_managed_real.c compares the answers. */
+
+/*
+ * From the CIB.  Rules are not evaluated: a setting under a rule always applies.
+ */
+
+/* Returns an XPath that finds the settings that make 'resource' unmanaged on 'node', and
+ * nothing if it is managed.  The caller frees it.  Returns NULL if out of memory. */
+char *ovnha_unmanaged_xpath(const char *resource, const char *node);
+
+/* Evaluates that XPath on 'cib'.  Returns true if it cannot be evaluated. */
+bool ovnha_managed_in_cib(xmlDoc *cib, const char *resource, const char *node);
+
+/*
+ * From the output of "crm_mon --output-as=xml".  'status' is its root element.
+ */
+
+bool ovnha_status_in_maintenance_mode(const xmlNode *status);
+
+/* For a node or a resource instance, including the clone, group or bundle that contains
+ * it.  Does not consider the maintenance mode of the cluster. */
+bool ovnha_status_element_is_managed(const xmlNode *element);
+
+/* Whether 'element' is an instance of 'resource', such as "ovndb" or "ovndb:2". */
+bool ovnha_status_is_instance(const xmlNode *element, const char *resource);
+
+/* Considers the cluster, 'node', the containers of 'resource', and its instances on
+ * 'node'.  A setting on the primitive thus has no effect where no instance runs. */
+bool ovnha_managed_in_status(const xmlNode *status, const char *resource,
+                             const char *node);
+
+#endif

@@ -14,6 +14,7 @@
 #include <qb/qblog.h>
 
 #include "agent/host/set_aside.h"
+#include "libovnha/base/subprocess.h"
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/roles.h"
@@ -50,23 +51,30 @@ static void watch_doubts(struct resident *r)
     }
 }
 
+static int settle(int fd, void *aux)
+{
+    const char *program = aux;
+
+    (void)fd;
+    (void)signal(SIGPIPE, SIG_DFL); /* what is ignored stays so */
+    errno = 0;                      /* -1 is a niceness, too */
+    if (nice(NICENESS) != -1 || errno == 0) {
+        execl(program, program, "set-aside", SETTLE_MS, (char *)NULL);
+    }
+    return EXIT_FAILURE;
+}
+
 pid_t ovnha_resident_start_settling(const struct resident *r)
 {
     const char *program = r->context->invocation->helper;
-    const pid_t pid = fork();
+    const struct ovnha_subprocess_options options = {0};
+    struct ovnha_subprocess child;
 
-    if (pid == 0) {
-        (void)signal(SIGPIPE, SIG_DFL); /* what is ignored stays so */
-        errno = 0;                      /* -1 is a niceness, too */
-        if (nice(NICENESS) != -1 || errno == 0) {
-            execl(program, program, "set-aside", SETTLE_MS, (char *)NULL);
-        }
-        _exit(EXIT_FAILURE);
-    }
-    if (pid < 0) {
+    if (ovnha_subprocess_call(&options, settle, (void *)program, &child) !=
+        OVNHA_SUBPROCESS_STARTED) {
         qb_log(LOG_ERR, "cannot start %s set-aside: %s", program, strerror(errno));
     }
-    return pid > 0 ? pid : 0;
+    return child.pid;
 }
 
 static bool is_changing_roles(const struct resident *r)

@@ -20,7 +20,14 @@ void ovnha_check_members(const struct ovnha_doctor_facts *facts,
     for (size_t i = 0; i < cluster->n_members && cluster->n_nodes > 0; i++) {
         const char *node = cluster->member[i];
 
-        if (!ovnha_cli_cluster_node(cluster, node)) {
+        if (ovnha_cli_cluster_node(cluster, node)) {
+            continue;
+        }
+        if (ovnha_cli_cluster_promoted(cluster)) {
+            ovnha_say(findings, OVNHA_WARNING,
+                      "%s is no longer a cluster node, but is still a voter", node);
+            ovnha_advise(findings, OVNHA_AWAIT_VOTER_REMOVAL);
+        } else {
             ovnha_say(findings, OVNHA_WARNING,
                       "%s is a voter but no longer a cluster node: it counts as a "
                       "missing voter until a node is promoted",

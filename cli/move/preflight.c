@@ -103,6 +103,20 @@ static const struct ovnha_cli_node *find_active(const struct ovnha_cli_cluster *
     return active;
 }
 
+/* Last, because a finding that is added again replaces the earlier one. */
+static void offer_manual_promotion(struct ovnha_findings *f)
+{
+    for (size_t i = 0; i < f->n; i++) {
+        struct ovnha_finding *one = &f->finding[i];
+
+        if (strcmp(one->code, "maintenance-mode") == 0) {
+            snprintf(one->advice, sizeof one->advice,
+                     "to move the role now, %s; or end maintenance mode",
+                     OVNHA_SEE("Manual promotion during maintenance"));
+        }
+    }
+}
+
 void ovnha_cli_preflight(const struct ovnha_cli_cluster *cluster, const char *wanted,
                          struct ovnha_cli_preflight *preflight)
 {
@@ -135,6 +149,7 @@ void ovnha_cli_preflight(const struct ovnha_cli_cluster *cluster, const char *wa
     } else if (!wanted && active) {
         preflight->to = choose(cluster, active->name, "no other node can be promoted", f);
     }
+    offer_manual_promotion(f);
 }
 
 void ovnha_cli_preflight_leave(const struct ovnha_cli_cluster *cluster, const char *node,

@@ -4,6 +4,8 @@
 cli_libcli_la_SOURCES += \
 	cli/status/http.c \
 	cli/status/http.h \
+	cli/status/damage.c \
+	cli/status/damage.h \
 	cli/status/findings.c \
 	cli/status/findings_node.c \
 	cli/status/fold.c \

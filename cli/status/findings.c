@@ -80,6 +80,53 @@ static void judge_quorum(const struct ovnha_overview *o, struct ovnha_findings *
     ovnha_find_no_fencing(f, OVNHA_FINE, &o->cluster);
 }
 
+/* A clean stop removes a node from the voters.  Without a voter set, that is unknown. */
+static bool may_have_vanished(const struct ovnha_overview *o,
+                              const struct ovnha_overview_node *node)
+{
+    const struct ovnha_cli_node *seen = node->seen;
+    bool is_voter = o->cluster.n_members == 0;
+
+    for (size_t i = 0; i < o->cluster.n_members; i++) {
+        is_voter = is_voter || strcmp(o->cluster.member[i], node->name) == 0;
+    }
+    return is_voter && node->in_cluster && !seen->online && !seen->unclean &&
+           !seen->pending && !seen->shutdown && !seen->standby && !node->excluded;
+}
+
+/* Without fencing, Pacemaker calls a node offline that is only cut off.  If one of two
+ * nodes has quorum alone, so may the other.  "no-quorum" has its own warning. */
+static void judge_unfenced(const struct ovnha_overview *o, struct ovnha_findings *f)
+{
+    const char *policy = ovnha_cli_cluster_property(&o->cluster, "no-quorum-policy", "");
+    const bool other_side_can_serve =
+        strcmp(policy, "ignore") == 0 ||
+        (o->cluster.quorate &&
+         (o->cluster.n_nodes == 2 || strcmp(policy, "freeze") == 0));
+
+    if (!other_side_can_serve ||
+        ovnha_cli_cluster_fencing(&o->cluster) != OVNHA_CLI_FENCING_OFF) {
+        return;
+    }
+    for (size_t i = 0; i < o->n_nodes; i++) {
+        const char *name = o->node[i].name;
+
+        if (!may_have_vanished(o, &o->node[i])) {
+            continue;
+        }
+        ovnha_findings_add(f, OVNHA_WARNING, "not-fenced", name,
+                           "%s was not fenced and may still be running and accepting "
+                           "writes (possible split brain)",
+                           name);
+        ovnha_advise(f,
+                     "run on %s: ovnha status; if that node is active too, " OVNHA_SEE(
+                         "Split brain: two nodes are promoted") "; if it is down, boot "
+                                                                "the host, then: pcs "
+                                                                "cluster start %s",
+                     name, name);
+    }
+}
+
 static bool all_in_sync_are_banned(const struct ovnha_overview *o)
 {
     size_t in_sync = 0, banned = 0;
@@ -249,6 +296,25 @@ static void judge_roles(const struct ovnha_overview *o, struct ovnha_findings *f
     }
 }
 
+/* Pacemaker neither starts nor moves the virtual IP in maintenance mode. */
+static void by_manual_vip_move(const struct ovnha_overview *o, const char *promoted,
+                               struct ovnha_findings *f)
+{
+    char stop[OVNHA_FINDING_TEXT / 2] = "";
+
+    if (o->vip_node[0]) {
+        snprintf(stop, sizeof stop,
+                 "on %.64s: crm_resource --resource %.64s --force-stop; then ",
+                 o->vip_node, o->vip);
+    }
+    ovnha_by_remedy(f, "", OVNHA_END_MAINTENANCE_MODE, "");
+    ovnha_advise(f,
+                 "to restore service now, run %.200son %.64s: crm_resource --resource "
+                 "%.64s --force-start; then: crm_resource --refresh --resource %.64s; or "
+                 "end maintenance mode",
+                 stop, promoted, o->vip, o->vip);
+}
+
 static void judge_vip(const struct ovnha_overview *o, struct ovnha_findings *f)
 {
     const struct ovnha_cli_node *promoted = ovnha_cli_cluster_promoted(&o->cluster);
@@ -258,15 +324,22 @@ static void judge_vip(const struct ovnha_overview *o, struct ovnha_findings *f)
     }
     if (!o->vip_node[0]) {
         ovnha_findings_add(f, OVNHA_CRITICAL, "vip-down", "",
-                           "the virtual IP %s is not running on any node",
+                           "the virtual IP %s is not running on any node: clients are "
+                           "not served",
                            o->vip_address);
         ovnha_advise(f, "to find out why resource %s is stopped: crm_mon -1 -rf", o->vip);
     } else if (strcmp(o->vip_node, promoted->name) != 0) {
         ovnha_findings_add(f, OVNHA_CRITICAL, "vip-elsewhere", o->vip_node,
-                           "the virtual IP %s is on %s, but %s is promoted",
+                           "the virtual IP %s is on %s, but %s is promoted: clients are "
+                           "not served",
                            o->vip_address, o->vip_node, promoted->name);
         ovnha_advise(f, "check that %s is colocated with the promoted role: ovnha doctor",
                      o->vip);
+    } else {
+        return;
+    }
+    if (o->cluster.maintenance_mode && promoted->online) {
+        by_manual_vip_move(o, promoted->name, f);
     }
 }
 
@@ -345,10 +418,21 @@ static bool leaves_enough_members(const struct ovnha_overview *o, const char *ac
         }
     }
     snprintf(why, OVNHA_ERR_SIZE,
-             "%zu of %zu voters would remain, but a promotion needs %zu%s%s", left,
+             "only %zu of %zu voters would remain, but a promotion needs %zu%s%s", left,
              o->cluster.n_members, (o->cluster.n_members + 1) / 2,
              missing[0] ? "; missing: " : "", missing);
     return 2 * left >= o->cluster.n_members;
+}
+
+/* A voter that is no longer a cluster node, or NULL. */
+static const char *find_removed_voter(const struct ovnha_overview *o)
+{
+    for (size_t i = 0; i < o->cluster.n_members; i++) {
+        if (!ovnha_cli_cluster_node(&o->cluster, o->cluster.member[i])) {
+            return o->cluster.member[i];
+        }
+    }
+    return NULL;
 }
 
 /* Before the loss, there is time for it.  That only one copy is in sync is a finding of
@@ -380,7 +464,11 @@ static void judge_succession(const struct ovnha_overview *o, struct ovnha_findin
     }
     ovnha_findings_add(f, OVNHA_WARNING, "no-successor", "",
                        "no failover is possible if %s fails: %.200s", active->name, why);
-    if (lacks_voters) {
+    const char *removed = find_removed_voter(o);
+
+    if (lacks_voters && removed) {
+        ovnha_advise(f, "%s has left the cluster; " OVNHA_AWAIT_VOTER_REMOVAL, removed);
+    } else if (lacks_voters) {
         ovnha_advise(f, "start the missing voters; if one is lost permanently: pcs "
                         "cluster node remove NODE --skip-offline");
     } else {
@@ -428,6 +516,7 @@ void ovnha_overview_judge(const struct ovnha_overview *o, struct ovnha_findings 
     memset(f, 0, sizeof *f);
     judge_sources(o, f);
     if (o->cluster_known) {
+        judge_unfenced(o, f);
         judge_quorum(o, f);
     }
     judge_bans(o, f);

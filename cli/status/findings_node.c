@@ -4,7 +4,9 @@
 #include "cli/view/overview.h"
 
 #include "cli/view/judge.h"
+#include "damage.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include <ovnha/progress.h>
@@ -48,8 +50,11 @@ static void by_refresh(const struct ovnha_overview *o, struct ovnha_findings *f)
 {
     ovnha_advise(f,
                  "after a manual promotion, have Pacemaker detect the new roles: "
-                 "crm_resource --refresh --resource %s; " MANUAL_PROMOTION,
-                 o->top);
+                 "crm_resource --refresh --resource %s; %s" MANUAL_PROMOTION,
+                 o->top,
+                 o->cluster.maintenance_mode && o->vip[0]
+                     ? "clients are not served until you also move the virtual IP; "
+                     : "");
 }
 
 static void judge_management(const struct ovnha_overview *o,
@@ -245,23 +250,61 @@ static void judge_open_files(const char *node, const struct ovnha_overview_db *d
                  node, (long long)db->pid, 2 * limit);
 }
 
-static void judge_damage(const struct ovnha_overview *o, const char *node,
-                         const struct ovnha_overview_damage *damage,
-                         struct ovnha_findings *f)
+static void find_repair(const struct ovnha_overview *o,
+                        const struct ovnha_overview_node *node,
+                        const struct ovnha_overview_db *db, struct ovnha_findings *f)
 {
+    const struct ovnha_overview_damage *damage = &db->damage;
+    char cleanup[OVNHA_NODE_SIZE] = "";
+    bool crashed = false;
+
+    for (size_t i = 0; i < o->cluster.n_failures; i++) {
+        crashed = crashed || ovnha_damage_explains(o, node, db, &o->cluster.failure[i]);
+    }
+    /* A crashed server has no memory to rewrite the file from. */
+    const bool resynced = crashed && node->in_sync && !ovnha_overview_is_active(o, node);
+
+    ovnha_findings_add(f, OVNHA_WARNING, "file-repaired", node->name,
+                       "%s on %s was damaged at offset %lld (%s) and has been repaired%s",
+                       damage->file, node->name, (long long)damage->offset,
+                       damage->problem,
+                       resynced ? " by a resync from the active node" : "");
+    if (crashed) {
+        snprintf(cleanup, sizeof cleanup, "; crm_resource --cleanup --resource %.64s",
+                 o->resource);
+    }
+    if (damage->preserved[0]) {
+        ovnha_advise(f,
+                     "check the disk of %.64s; writes that reached no replica may exist "
+                     "only in %.160s, so copy that file elsewhere (%s); then clear this "
+                     "warning on that node: rm %.160s{,.json}%.100s",
+                     node->name, damage->preserved, OVNHA_SEE("Damaged database file"),
+                     damage->preserved, cleanup);
+    } else {
+        ovnha_advise(f,
+                     "check the disk of %.64s, then clear this warning on that node: rm "
+                     "%.300s%.100s",
+                     node->name, damage->report, cleanup);
+    }
+}
+
+static void judge_damage(const struct ovnha_overview *o,
+                         const struct ovnha_overview_node *node,
+                         const struct ovnha_overview_db *db, struct ovnha_findings *f)
+{
+    const struct ovnha_overview_damage *damage = &db->damage;
+
     if (!damage->file[0]) {
         return;
     }
-    ovnha_findings_add(f, OVNHA_WARNING,
-                       damage->repaired ? "file-repaired" : "file-damaged", node,
-                       "%s on %s %s damaged at offset %lld (%s)%s", damage->file, node,
-                       damage->repaired ? "was" : "is", (long long)damage->offset,
-                       damage->problem, damage->repaired ? " and has been repaired" : "");
     if (damage->repaired) {
-        ovnha_advise(
-            f, "check the disk of %s, then clear this warning on that node: rm %.300s",
-            node, damage->preserved[0] ? damage->preserved : damage->report);
-    } else if (o->cluster_known && !ovnha_cli_cluster_promoted(&o->cluster)) {
+        find_repair(o, node, db, f);
+        return;
+    }
+    ovnha_findings_add(f, OVNHA_WARNING, "file-damaged", node->name,
+                       "%s on %s is damaged at offset %lld (%s)", damage->file,
+                       node->name, (long long)damage->offset, damage->problem);
+    if (o->cluster_known && !ovnha_cli_cluster_promoted(&o->cluster)) {
         ovnha_advise(f, "start a node that has an intact file; if there is none: ovnha "
                         "accept-loss; " OVNHA_SEE("Damaged database file"));
     } else {
@@ -277,6 +320,23 @@ static void set_db(struct ovnha_findings *f, size_t first,
 {
     for (size_t i = first; i < f->n; i++) {
         f->finding[i].db = db->name;
+    }
+}
+
+/* How long after a promotion it is normal that a replica is out of sync. */
+#define RECONNECT_S 60
+
+static void judge_sync(const struct ovnha_overview *o,
+                       const struct ovnha_overview_node *node, struct ovnha_findings *f)
+{
+    const int64_t age = o->cluster.now / 1000 - o->changed_at;
+
+    if (ovnha_find_not_in_sync(f, OVNHA_WARNING, &o->cluster.record, node->name,
+                               node->reason) &&
+        o->changed_at > 0 && llabs(age) < RECONNECT_S &&
+        !ovnha_reason_has_remedy(node->reason)) {
+        ovnha_advise(f, "replicas reconnect and resync after a promotion; wait, then "
+                        "check again: ovnha status");
     }
 }
 
@@ -300,7 +360,7 @@ static void judge_copy(const struct ovnha_overview *o,
         const size_t first = f->n;
 
         judge_open_files(node->name, &node->db[i], active, f);
-        judge_damage(o, node->name, &node->db[i].damage, f);
+        judge_damage(o, node, &node->db[i], f);
         set_db(f, first, &node->db[i]);
     }
     /* A northd that computes does not say what it is, and is not in trouble. */
@@ -321,8 +381,7 @@ static void judge_copy(const struct ovnha_overview *o,
         }
     }
     if (o->cluster.record_known && runs) {
-        (void)ovnha_find_not_in_sync(f, OVNHA_WARNING, &o->cluster.record, node->name,
-                                     node->reason);
+        judge_sync(o, node, f);
     }
     if (node->set_aside > 0) {
         ovnha_findings_add(f, OVNHA_WARNING, "set-aside", node->name,

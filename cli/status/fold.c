@@ -7,6 +7,7 @@
 #include <ovnha/candidacy.h>
 
 #include "cli/view/judge.h"
+#include "damage.h"
 
 /* A possible cause and consequence.  A node is NULL if the finding is about the cluster.
  */
@@ -253,6 +254,19 @@ static bool stop_failed_there(const struct pair *p)
     return same_node(p) && has_failed(p->effect, p->o->resource, "stop");
 }
 
+static bool failed_before_damage_was_found(const struct pair *p)
+{
+    for (size_t d = 0; d < p->cause_node->n_dbs; d++) {
+        const struct ovnha_overview_db *db = &p->cause_node->db[d];
+
+        if (is(db->name, p->cause->db) &&
+            ovnha_damage_explains(p->o, p->cause_node, db, p->effect->failure)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static bool same_failure(const struct pair *p)
 {
     const struct ovnha_cli_failure *other = p->effect->failure;
@@ -280,6 +294,7 @@ static const struct rule {
      always},
 
     /* Split brain. */
+    {"not-fenced", "offline", same_node},
     {"several-promoted", "not-active northd", promoted_but_not_serving},
     {"several-promoted", "not-replicating one-in-sync", always},
 
@@ -287,7 +302,6 @@ static const struct rule {
     {"not-active", "not-backup", role_was_moved_manually},
     {"not-active", "northd", same_node},
     {"not-backup", "nobody-promoted", cause_was_promoted_manually},
-    {"maintenance-mode", "vip-down vip-elsewhere", always},
 
     /* Why no node is promoted. */
     {"file-damaged", "nobody-promoted", all_in_sync_are_damaged},
@@ -324,6 +338,7 @@ static const struct rule {
 
     /* Failed actions. */
     {"blocked", "failed-action", stop_failed_there},
+    {"file-repaired", "failed-action", failed_before_damage_was_found},
     {"failed-action", "failcount stopped", databases_failed_there},
     {"failed-action", "vip-down", vip_failed},
 
@@ -348,7 +363,7 @@ static const char *impact_of(const struct ovnha_overview *o,
         return "no node is promoted";
     }
     if (is_in(finding->code, "one-in-sync no-successor")) {
-        return promoted && promoted->online ? "no failover is possible" : NULL;
+        return promoted && promoted->online ? finding->text : NULL;
     }
     if (is(finding->code, "not-replicating")) {
         return "replication is interrupted";
@@ -420,12 +435,41 @@ static void add_impact(const struct ovnha_overview *o, const struct ovnha_findin
     folding->impact[i] = impact;
 }
 
+/* Whether clients may be served although this partition has no promoted node: by another
+ * partition, or by a node that was promoted manually. */
+static bool may_be_served(const struct ovnha_overview *o,
+                          const struct ovnha_finding *cause)
+{
+    return is_in(cause->code, "no-quorum not-fenced") ||
+           (is(cause->code, "not-backup") &&
+            (!o->vip[0] || is(o->vip_node, cause->node)));
+}
+
+/* An outage must not hide behind its root cause, nor behind a next step that can wait. */
+static void note_outage(const struct ovnha_overview *o, const struct ovnha_findings *f,
+                        struct ovnha_folding *folding, size_t i)
+{
+    const size_t root = folding->root[i];
+    const struct ovnha_finding *one = &f->finding[i], *cause = &f->finding[root];
+
+    if (i == root || one->severity != OVNHA_CRITICAL || may_be_served(o, cause) ||
+        !is_in(one->code, "nobody-promoted role-moves vip-down vip-elsewhere "
+                          "server-absent")) {
+        return;
+    }
+    folding->outage[root] = true;
+    /* The transition waits for fencing, but not for a node's return. */
+    if (is(one->code, "role-moves") && !is(cause->code, "unclean")) {
+        folding->remedy[root] = i;
+    }
+}
+
 void ovnha_fold(const struct ovnha_overview *o, const struct ovnha_findings *f,
                 struct ovnha_folding *folding)
 {
     memset(folding, 0, sizeof *folding);
     for (size_t i = 0; i < f->n; i++) {
-        folding->root[i] = i;
+        folding->root[i] = folding->remedy[i] = i;
     }
     for (size_t i = 0; i < f->n; i++) {
         folding->root[i] = find_cause(o, f, folding, i);
@@ -438,6 +482,7 @@ void ovnha_fold(const struct ovnha_overview *o, const struct ovnha_findings *f,
             folding->severity[root] = f->finding[i].severity;
         }
         add_impact(o, f, folding, i);
+        note_outage(o, f, folding, i);
     }
     for (int severity = OVNHA_CRITICAL; severity >= OVNHA_FINE; severity--) {
         for (size_t i = 0; i < f->n; i++) {

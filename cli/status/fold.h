@@ -21,6 +21,11 @@ struct ovnha_folding {
     size_t root[OVNHA_FINDINGS_MAX];                  /* its root cause, or itself */
     enum ovnha_severity severity[OVNHA_FINDINGS_MAX]; /* of a root cause: of its group */
     const char *impact[OVNHA_FINDINGS_MAX]; /* of a folded one: a line to show, or NULL */
+
+    /* By the index of a root cause: */
+    bool outage[OVNHA_FINDINGS_MAX];   /* only a consequence shows that clients are not
+                                        * served */
+    size_t remedy[OVNHA_FINDINGS_MAX]; /* the finding whose next step comes first */
 };
 
 /* Pure.  `findings` are those of ovnha_overview_judge(); `folding` points into them. */

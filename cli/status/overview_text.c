@@ -162,10 +162,11 @@ static void print_labelled(const struct page *page, const char *name, const char
     fprintf(page->out, "%s\n", text);
 }
 
-static void print_next_step(const struct page *page, const struct ovnha_finding *finding)
+static void print_step(const struct page *page, const char *name,
+                       const struct ovnha_finding *finding)
 {
     if (finding->advice[0] || finding->pcs[0]) {
-        label(page, "next step");
+        label(page, name);
         fprintf(page->out, "%s%s%s\n", finding->advice,
                 finding->advice[0] && finding->pcs[0] ? ": " : "", finding->pcs);
     }
@@ -202,9 +203,13 @@ static void print_repetitions(const struct page *page,
 static void print_impacts(const struct page *page, const struct ovnha_findings *findings,
                           const struct ovnha_folding *folding, size_t root)
 {
+    /* A crash reveals damage, but need not have caused it. */
+    const char *failure =
+        strcmp(findings->finding[root].code, "file-repaired") == 0 ? "related" : "cause";
+
     for (size_t i = 0; i < findings->n; i++) {
         if (folding->root[i] == root && folding->impact[i]) {
-            print_labelled(page, findings->finding[i].failure ? "cause" : "impact",
+            print_labelled(page, findings->finding[i].failure ? failure : "impact",
                            folding->impact[i]);
         }
     }
@@ -219,17 +224,21 @@ static void print_cause(const struct page *page, const struct ovnha_findings *fi
 
     fputc('\n', page->out);
     put(page, severity == OVNHA_FINE ? OVNHA_PLAIN : ovnha_text_style(severity), title);
-    fprintf(page->out, "%*s %s\n", LABEL_WIDTH - (int)strlen(title), "",
-            findings->finding[root].text);
+    fprintf(page->out, "%*s %s%s\n", LABEL_WIDTH - (int)strlen(title), "",
+            findings->finding[root].text,
+            folding->outage[root] ? "; clients are not served" : "");
     if (!page->all) {
         print_repetitions(page, findings, folding, root);
         print_impacts(page, findings, folding, root);
     }
-    print_next_step(page, &findings->finding[root]);
+    print_step(page, "next step", &findings->finding[folding->remedy[root]]);
+    if (folding->remedy[root] != root) {
+        print_step(page, "afterwards", &findings->finding[root]);
+    }
     for (size_t i = 0; i < findings->n && page->all; i++) {
         if (i != root && folding->root[i] == root) {
             print_labelled(page, "related", findings->finding[i].text);
-            print_next_step(page, &findings->finding[i]);
+            print_step(page, "next step", &findings->finding[i]);
         }
     }
 }

@@ -336,8 +336,8 @@ bool ovnha_find_not_in_sync(struct ovnha_findings *f, enum ovnha_severity severi
         ovnha_advise(f, "for the reason, run on %s: ovnha status", node);
     } else if (!ovnha_reason_has_remedy(reason)) {
         ovnha_advise(f,
-                     "wait for the resync; if the node stays out of sync although "
-                     "another node is active: ovnha reinit %s",
+                     "wait for the resync; only if the node stays out of sync for "
+                     "minutes although another node is active: ovnha reinit %s",
                      node);
     }
     return true;

@@ -14,6 +14,11 @@
 /* For advice: the section of the manual that has the whole procedure. */
 #define OVNHA_SEE(section) "see \"" section "\" in doc/troubleshooting.md"
 
+/* Advice on a voter that is no longer a cluster node, while a node is active. */
+#define OVNHA_AWAIT_VOTER_REMOVAL                                                        \
+    "wait a few seconds for the active node to remove that voter; if this warning "      \
+    "persists, check the node list on the active node: corosync-cmapctl nodelist"
+
 void ovnha_find_no_quorum(struct ovnha_findings *findings,
                           const struct ovnha_cli_cluster *cluster);
 void ovnha_find_no_fencing(struct ovnha_findings *findings, enum ovnha_severity severity,

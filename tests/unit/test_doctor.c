@@ -352,6 +352,10 @@ static void test_members(void **state)
     examine_running(mon, changed, NULL);
     expect("one has left the cluster", "warning members; ");
     has("members", findings.finding[0].advice, "without node9: ovnha accept-loss");
+    cluster.node[0].role = OVNHA_CLI_PROMOTED;
+    memset(&findings, 0, sizeof findings);
+    ovnha_check_members(&(struct ovnha_doctor_facts){.cluster = &cluster}, &findings);
+    has("members", findings.finding[0].advice, "wait a few seconds for the active node");
     ovnha_cli_cluster_free(&cluster);
     examine(changed, NULL);
     expect("a file does not say who is there", "");

@@ -99,7 +99,7 @@ static const struct {
     {MAINTENANCE NO_ACTIVE "node2 serves",
      "CRITICAL not-backup node2 +2\nWARNING maintenance-mode +0\n"},
     {MAINTENANCE NO_ACTIVE "node2 serves; node2 promoted",
-     "CRITICAL maintenance-mode +1\n"},
+     "CRITICAL vip-elsewhere node1 +0\nWARNING maintenance-mode +0\n"},
     {"node1 follows; node2 serves",
      "CRITICAL not-active node1 +2\nWARNING not-backup node2 +1\n"},
 

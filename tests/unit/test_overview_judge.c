@@ -380,8 +380,8 @@ static void test_advice_fits_what_prevents_a_failover(void **state)
 {
     (void)state;
     found_first("members 3; in-sync node1 node2; node3 offline",
-                "no failover is possible if node1 fails: 1 of 3 voters would remain, but "
-                "a promotion needs 2; missing: node3",
+                "no failover is possible if node1 fails: only 1 of 3 voters would remain, "
+                "but a promotion needs 2; missing: node3",
                 "start the missing voters; if one is lost permanently: pcs cluster node "
                 "remove NODE --skip-offline");
     found_first("in-sync node1 node2; node2 banned",

@@ -141,7 +141,8 @@ static void test_a_bad_night(void **state)
         "node2  Promoted    in sync      4.1 kB  paused  50     failed\n"
         "node3  Unpromoted  out of sync  -       paused  50     daemon not responding\n"
         "\n"
-        "CRITICAL     the virtual IP 10.77.0.100 is not running on any node\n"
+        "CRITICAL     the virtual IP 10.77.0.100 is not running on any node: clients "
+        "are not served\n"
         "next step    to find out why resource vip is stopped: crm_mon -1 -rf\n"
         "\n"
         "CRITICAL     node2 is promoted in Pacemaker, but its nb server is in backup "
@@ -156,7 +157,7 @@ static void test_a_bad_night(void **state)
         "/var/log/ovn/ovsdb-server-*.log\n"
         "\n"
         "WARNING      node1 is unreachable and is being fenced\n"
-        "impact       no failover is possible\n"
+        "impact       only node2 is in sync: no failover is possible\n"
         "next step    wait for fencing (pcs stonith history); only if fencing has failed "
         "and you have verified that node1 is off: pcs stonith confirm node1\n"
         "\n"
@@ -300,7 +301,7 @@ static void test_situations_name_cause_and_command(void **state)
          "ovnha verify; see \"Damaged database file\""},
         {"in-sync node1; node1 unpromoted; node1 follows; node1/nb damaged",
          "CRITICAL     /var/lib/ovn/ovnnb_db.db on node1 is damaged at offset 4096 (bad "
-         "checksum)\nimpact       no node is promoted\n",
+         "checksum); clients are not served\nimpact       no node is promoted\n",
          "if there is none: ovnha accept-loss; see \"Damaged database file\""},
         {"node1 certificate 2026-11-21 16:53:20Z; node3 certificate 2026-11-21 16:53:20Z",
          "WARNING      a TLS certificate on node1 expired at 2026-11-21 16:53:20Z: new "
@@ -310,7 +311,8 @@ static void test_situations_name_cause_and_command(void **state)
          "a TLS certificate on node1 is valid only until 2026-11-21 16:53:21Z",
          "run on node1: ovnha doctor; see \"Expired certificate\""},
         {"members 3; in-sync node1 node2; node3 offline",
-         "WARNING      node3 is offline\nimpact       no failover is possible\n",
+         "WARNING      node3 is offline\nimpact       no failover is possible if node1 "
+         "fails: only 1 of 3 voters would remain",
          "lost permanently: pcs cluster node remove node3 --skip-offline\n"},
         {MAINTENANCE "node1 offline", "CRITICAL     the cluster is in maintenance mode",
          "manual promotion, run on an in-sync replica: crm_resource --resource ovndb "
@@ -323,6 +325,13 @@ static void test_situations_name_cause_and_command(void **state)
          "impact       node2 is not promoted in Pacemaker, but its nb server is in "
          "active mode\nnext step    after a manual promotion",
          "crm_resource --refresh --resource ovndb-clone;"},
+        {MAINTENANCE "vip node2", "but node1 is promoted: clients are not served\n",
+         "on node2: crm_resource --resource vip --force-stop; then on node1: "
+         "crm_resource --resource vip --force-start;"},
+        {"node1 offline; node2 promoting", "node1 is offline; clients are not served\n",
+         "next step    wait for the transition: crm_resource --wait\nafterwards   boot"},
+        {"members 4; in-sync node1 node2; node3 offline", "only 1 of 4 voters",
+         "next step    node4 has left the cluster; wait a few seconds"},
         {"in-sync node1; node1 standby; awaits node1", "CRITICAL     node1 is in standby",
          "to return the node to service: ovnha unstandby node1\n\n"},
     };
@@ -333,6 +342,56 @@ static void test_situations_name_cause_and_command(void **state)
         assert_has(print(false), cases[i][1]);
         assert_has(printed, cases[i][2]);
     }
+}
+
+static const char *print_again(void)
+{
+    ovnha_overview_judge(overview, findings);
+    return print(false);
+}
+
+static void test_an_unfenced_node_may_be_active(void **state)
+{
+    (void)state;
+    look("no-fencing; members 2; in-sync node1; node2 offline");
+    assert_null(strstr(print(false), "not fenced")); /* alone, it has no quorum */
+    overview->n_nodes = overview->cluster.n_nodes = 2;
+    assert_has(print_again(), "WARNING      node2 was not fenced and may still be");
+    assert_has(printed, "next step    run on node2: ovnha status;");
+    assert_string_equal(findings->finding[0].code, "not-fenced");
+    change(overview, "members 1"); /* a clean stop */
+    assert_null(strstr(print_again(), "not fenced"));
+}
+
+static void test_a_crash_that_revealed_damage(void **state)
+{
+    struct ovnha_cli_failure failure = {"ovndb", "node2", "monitor",
+                                        "nb has died (stale pidfile)",
+                                        "Sat Nov 21 16:48:33 2026"};
+    struct ovnha_overview_damage *damage = &overview->node[1].db[0].damage;
+
+    (void)state;
+    look("node2/nb damaged");
+    damage->repaired = true;
+    COPY(damage->preserved, "/q/ovnnb_db.20261121T164835Z.db");
+    overview->cluster.failure = &failure;
+    overview->cluster.n_failures = 1;
+    assert_has(print_again(), "; 1 problem\n");
+    assert_has(printed, "repaired by a resync from the active node\nrelated      monitor");
+    assert_has(printed, "writes that reached no replica may exist only in /q/");
+    assert_has(printed, "rm /q/ovnnb_db.20261121T164835Z.db{,.json}; crm_resource");
+    failure.when = "2026-11-21 16:48:46Z"; /* after the damage was found */
+    assert_has(print_again(), "; 2 problems\n");
+    assert_has(printed, "has been repaired\n");
+}
+
+static void test_no_reinit_right_after_a_promotion(void **state)
+{
+    (void)state;
+    look("in-sync node1 node2");
+    assert_has(print(false), "ovnha reinit node3");
+    overview->changed_at = overview->cluster.now / 1000 - 5;
+    assert_null(strstr(print_again(), "ovnha reinit"));
 }
 
 static void assert_colour_changes_no_word(void)
@@ -710,6 +769,9 @@ int main(void)
         TEST(test_a_lost_host_is_reported_once),
         TEST(test_all_shows_every_finding),
         TEST(test_situations_name_cause_and_command),
+        TEST(test_an_unfenced_node_may_be_active),
+        TEST(test_a_crash_that_revealed_damage),
+        TEST(test_no_reinit_right_after_a_promotion),
         TEST(test_columns_are_aligned),
         TEST(test_colour_changes_no_word),
         TEST(test_the_document_describes_the_output),

@@ -49,10 +49,12 @@ check_preserved() { # NAME SIZE ROWS
 }
 
 check_backup() {
-	jq -n --rawfile record "$durable/record.json" --arg socket "$(socket 1 nb)" \
-		--arg file "$durable/record.json" '{record: $record, candidacy: "may be promoted", reason: "is in sync",
-			serving: true, node: "node2", nodes: {}, "record-file": $file,
-			databases: [{name: "nb", socket: $socket}, {name: "sb", socket: $socket}]}' >"$work/answers/judge"
+	python3 -c 'import json, sys
+file, socket = sys.argv[1:]
+print(json.dumps({"record": open(file).read(), "candidacy": "may be promoted", "reason": "is in sync",
+                  "serving": True, "node": "node2", "nodes": {}, "record-file": file,
+                  "databases": [{"name": name, "socket": socket} for name in ("nb", "sb")]}))' \
+		"$durable/record.json" "$(socket 1 nb)" >"$work/answers/judge"
 	ok "$version: the backup can be restored" ovnha restore --yes "$durable"/backups/*-generation-[0-9]
 	is "$version: ... with the rows that were saved" "$(switches)" "sw1 sw2 sw3"
 }
@@ -93,9 +95,16 @@ start_server
 check_databases
 check_preserved nb-9b5f1e53-20261225T182620Z 20696 3
 is "$version: ... and as JSON, the lost rows, references and values" \
-	"$(ovnha --resource ovndb --json salvage nb-9b5f1e53-20261225T182620Z | jq -c '[.schema,
-		([.rows[] | .table + " " + .row.name] | sort), [.links[] | .table, .column, .to],
-		[.changed[] | .table, .column, .saved, .now]] | flatten | map(tostring) | join(" ")' | tr -d '"')" \
+	"$(ovnha --resource ovndb --json salvage nb-9b5f1e53-20261225T182620Z | python3 -c 'import json, sys
+found = json.load(sys.stdin)
+def words(value):
+    if isinstance(value, list):
+        return [word for item in value for word in words(item)]
+    return [value if isinstance(value, str) else json.dumps(value, separators=(",", ":"))]
+print(*words([found["schema"], sorted(row["table"] + " " + row["row"]["name"] for row in found["rows"]),
+              [[link[key] for key in ("table", "column", "to")] for link in found["links"]],
+              [[change[key] for key in ("table", "column", "saved", "now")] for change in found["changed"]]]))' |
+		tr -d '"')" \
 	"1 Logical_Switch only-on-node3 Logical_Switch_Port port-only-on-node3 Logical_Switch ports \
 6d22785f-1536-410f-bce3-b4f4a6e74ac9 Logical_Switch other_config map mcast_snoop true map"
 check_backup

@@ -63,8 +63,8 @@ void ovnha_check_certificates(const struct ovnha_doctor_facts *facts,
                   host->certificate, left >= 2 * DAY ? left / DAY : left / HOUR,
                   left >= 2 * DAY ? "days" : "hours");
     }
-    ovnha_advise(findings, "replace the file with a renewed certificate; the servers "
-                           "load it without a restart");
+    ovnha_advise(findings, "renew the certificate; no restart is needed: see \"Expired "
+                           "certificate\" in doc/troubleshooting.md");
 }
 
 void ovnha_check_units(const struct ovnha_doctor_facts *facts,

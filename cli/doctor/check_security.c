@@ -52,7 +52,7 @@ void ovnha_check_rbac(const struct ovnha_doctor_facts *facts,
     ovnha_say(findings, OVNHA_FINE,
               "Southbound uses TLS, but sb_rbac_role is not set: without RBAC, any "
               "chassis can rewrite the whole database");
-    ovnha_advise(findings, "set sb_master_protocol=ssl, issue a certificate for each "
+    ovnha_advise(findings, "with sb_master_protocol=ssl, issue a certificate for each "
                            "chassis, move other writers to sb_privileged_port "
                            "(doc/security.md), then enable RBAC");
     ovnha_by_parameter(findings, facts->cluster->db->id, "sb_rbac_role",

@@ -43,8 +43,8 @@ static const struct ovnha_overview_node *find_writable(const struct ovnha_overvi
 #define MANUAL_PROMOTION OVNHA_SEE("Manual promotion during maintenance")
 
 #define PROMOTE_MANUALLY                                                                 \
-    "for a manual promotion, run on an in-sync replica: crm_resource --resource %s "     \
-    "--force-promote --force; " MANUAL_PROMOTION
+    "only if the former active node is demoted or off, run on an in-sync replica: "      \
+    "crm_resource --resource %s --force-promote --force; " MANUAL_PROMOTION
 
 static void by_refresh(const struct ovnha_overview *o, struct ovnha_findings *f)
 {

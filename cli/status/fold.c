@@ -63,6 +63,23 @@ static bool same_server(const struct pair *p)
     return same_node(p) && same_db(p);
 }
 
+static const char *presence_of(const struct ovnha_overview_node *node, const char *db)
+{
+    for (size_t i = 0; i < node->n_dbs; i++) {
+        if (db && is(node->db[i].name, db)) {
+            return node->db[i].presence;
+        }
+    }
+    return "";
+}
+
+/* A server that is not running and a foreign one need different repairs. */
+static bool same_presence(const struct pair *p)
+{
+    return same_node(p) && is(presence_of(p->cause_node, p->cause->db),
+                              presence_of(p->effect_node, p->effect->db));
+}
+
 static bool cause_is_promoted(const struct pair *p)
 {
     return p->cause_node && ovnha_overview_is_active(p->o, p->cause_node);
@@ -346,7 +363,7 @@ static const struct rule {
     {NULL,
      SERVER_DOWN "not-active not-listening not-backup not-replicating lag disk "
                  "replication-writable",
-     same_node},
+     same_presence},
     {NULL, "unmanaged silent-helper", always},
     {NULL, "certificate", same_expiry},
     {NULL, "failed-action", same_failure},

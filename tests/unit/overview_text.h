@@ -120,8 +120,8 @@ static void all_is_well(struct ovnha_overview *o)
 
 static bool change_db(struct ovnha_overview_db *db, const char *word)
 {
-    if (strcmp(word, "absent") == 0) {
-        COPY(db->presence, "absent");
+    if (strcmp(word, "absent") == 0 || strcmp(word, "foreign") == 0) {
+        COPY(db->presence, word);
         db->answered = false;
     } else if (strcmp(word, "hung") == 0 || strcmp(word, "busy") == 0) {
         COPY(db->stalled, word);

@@ -55,6 +55,10 @@ static const struct {
     {NO_ACTIVE "awaits node3; node3 failed",
      "CRITICAL nobody-promoted +0\nWARNING failcount node3 +0\n"},
 
+    /* Two servers of one node that need different repairs. */
+    {"node3/nb absent; node3/sb foreign",
+     "WARNING server-absent node3 +0\nWARNING server-absent node3 +0\n"},
+
     /* No quorum. */
     {NO_ACTIVE "no-quorum; no-dc; node2 offline; node3 unclean",
      "CRITICAL no-quorum +4\n"},

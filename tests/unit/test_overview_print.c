@@ -315,7 +315,8 @@ static void test_situations_name_cause_and_command(void **state)
          "fails: only 1 of 3 voters would remain",
          "lost permanently: pcs cluster node remove node3 --skip-offline\n"},
         {MAINTENANCE "node1 offline", "CRITICAL     the cluster is in maintenance mode",
-         "manual promotion, run on an in-sync replica: crm_resource --resource ovndb "
+         "only if the former active node is demoted or off, run on an in-sync replica: "
+         "crm_resource --resource ovndb "
          "--force-promote --force; see \"Manual promotion during maintenance\""},
         {MAINTENANCE "node1 follows",
          "CRITICAL     node1 is promoted in Pacemaker, but its nb server is in backup "

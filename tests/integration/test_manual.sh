@@ -49,7 +49,7 @@ is "ovnha(8) has the options of all commands" \
 	"$(section "$commands_page" OPTIONS | sed -n '/^\.TP/{n;s/\\//g;s/.*\(--[a-z-]*\).*/\1/p}' | sort)" \
 	"$(grep -ohE -e '--[a-z][a-z-]*' "$work"/help* | sort -u)"
 
-# "--all salvage timeline": an option, and the commands that it is of.
+# "--all status salvage timeline": an option, and the commands that it is of.
 commands_by_help() { # OPTION
 	local command line=$1
 	for command in $commands; do
@@ -68,7 +68,7 @@ commands_by_page() { # of an option that is of several things only the first
 }
 
 commands_by_page >"$work/for"
-ok "ovnha(8) names the commands of an option" grep -qx -e '--all salvage timeline' "$work/for"
+ok "ovnha(8) names the commands of an option" grep -qx -e '--all status salvage timeline' "$work/for"
 is "the help of those commands agrees" \
 	"$(while read -r option _; do commands_by_help "$option"; done <"$work/for")" "$(<"$work/for")"
 

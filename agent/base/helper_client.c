@@ -211,7 +211,7 @@ static bool is_right(const struct ovnha_context *context, const char *version)
                strncmp(version, PACKAGE_VERSION " ", strlen(PACKAGE_VERSION " ")) == 0;
     }
     if (same && !context->invocation->is_probe && is_executable_replaced(context)) {
-        ovnha_log(LOG_NOTICE, "restarting the daemon: its executable was replaced");
+        ovnha_log(LOG_NOTICE, "restarting the ovnha daemon: its executable was replaced");
         return false;
     }
     return same;

@@ -192,13 +192,13 @@ const struct ovnha_param ovnha_params_table[] = {
         .offset = AT(settings.guard),
         .shortdesc = "Promote only nodes with current data",
         .longdesc =
-            "Whether the replication state controls promotions. If yes, the ovnha daemon "
-            "on each node tracks which nodes are in sync, and a node with outdated data "
-            "is not promoted. If no, and wherever Corosync is unavailable (Pacemaker "
-            "Remote, bundles), a node with outdated data can be promoted and overwrite "
-            "newer data. If some instances are guarded, an unguarded instance replicates "
-            "but is never promoted. Keep the default unless the databases are on shared "
-            "storage.",
+            "Prevents the promotion of a node with outdated data, which would overwrite "
+            "newer data on the other nodes. With guard=yes, the ovnha daemon on each "
+            "node tracks which nodes are in sync. With guard=no, and wherever Corosync "
+            "is unavailable (Pacemaker Remote, bundles), an instance has no such "
+            "protection. If only some instances have the protection, the others "
+            "replicate but are never promoted. Keep the default unless the databases are "
+            "on shared storage.",
     },
     {
         .name = "on_crash",
@@ -212,9 +212,9 @@ const struct ovnha_param ovnha_params_table[] = {
             "move, an in-sync replica is promoted. With restart, the server is restarted "
             "in place, which preserves even writes that no replica has received, and is "
             "fast for small databases; after three restarts in a minute or six in an "
-            "hour, the role moves instead. With auto, the daemon chooses the faster "
-            "action for the database size, and restarts in place if no other node can be "
-            "promoted. With guard=no, the action is always move.",
+            "hour, the role moves instead. With auto, the ovnha daemon chooses the "
+            "faster action for the database size, and restarts in place if no other node "
+            "can be promoted. With guard=no, the action is always move.",
     },
     {
         .name = "max_lag",

@@ -78,7 +78,7 @@ const struct ovnha_param ovnha_relay_params_table[] = {
         .shortdesc = "Protocol for clients",
         .longdesc =
             "Protocol for clients: tcp, or ssl for TLS. With ssl, the relay uses the "
-            "files in privkey, cert and cacert.",
+            "files given by the parameters privkey, cert and cacert.",
     },
     {
         .name = "privkey",

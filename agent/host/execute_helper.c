@@ -41,8 +41,8 @@ enum ovnha_result ovnha_step_start_helper(struct execution *x, struct ovnha_err 
 
     if (result == OVNHA_ERR_UNAVAILABLE && is_beyond_guard(x)) {
         ovnha_log(LOG_WARNING,
-                  "this instance is unguarded, so promotion does not "
-                  "depend on the replication state: %s",
+                  "this instance runs without protection against promoting outdated "
+                  "data: %s",
                   err->text);
         x->memory.guarded = OVNHA_NO;
         return OVNHA_OK;

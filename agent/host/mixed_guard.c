@@ -121,7 +121,9 @@ static enum ovnha_result refresh(const struct ovnha_context *context, ovnha_msec
     const bool known = result == OVNHA_OK;
 
     if (!known) {
-        ovnha_log(LOG_WARNING, "cannot check for guarded instances: %s", err.text);
+        ovnha_log(LOG_WARNING,
+                  "cannot check whether other instances run with guard=yes: %s",
+                  err.text);
     }
     ovnha_text_copy(verdict->promoted, sizeof verdict->promoted,
                     ovnha_source_node(facts));
@@ -151,15 +153,16 @@ void ovnha_mixed_guard_gather(const struct ovnha_context *context, ovnha_msec de
         *lineage =
             (struct ovnha_lineage_facts){.known = true, .candidacy = OVNHA_MAY_NOT};
         snprintf(lineage->reason, sizeof lineage->reason,
-                 "is unguarded (%s) and cannot be promoted while other instances, such "
-                 "as %.64s, are guarded: see 'ovnha doctor'",
+                 "has no protection against promoting outdated data (%s) and cannot be "
+                 "promoted while other instances, such as %.64s, have guard=yes: see "
+                 "'ovnha doctor'",
                  facts->settings.guard ? "no corosync" : "guard=no", verdict.guarded);
     } else if (result == OVNHA_ERR_TIMEOUT && facts->action == OVNHA_PROMOTE) {
         *lineage = (struct ovnha_lineage_facts){
             .known = true,
             .candidacy = OVNHA_MAY_NOT,
             .reason =
-                "is unguarded and cannot check for guarded instances, because the CIB "
-                "did not respond: check Pacemaker on this node"};
+                "cannot check whether other instances run with guard=yes, because the "
+                "CIB did not respond: check Pacemaker on this node"};
     }
 }

@@ -62,7 +62,7 @@ static enum ovnha_result check_tls_files(const struct ovnha_context *context,
 
     if (!context->northd_tls.privkey) {
         return ovnha_fail(err, OVNHA_ERR_MISSING,
-                          "no certificate: set privkey, cert and cacert");
+                          "no certificate: set the parameters privkey, cert and cacert");
     }
     const enum ovnha_result result = ovnha_server_user_find(
         context->params.options.user, context->params.ovn_rundir, &user, err);
@@ -102,7 +102,9 @@ static void quote_cause(const char *output, bool uses_tls, struct ovnha_err *err
 
     ovnha_fail(
         err, OVNHA_ERR_UNAVAILABLE, "%s%.*s",
-        rejected ? "the server may not trust cert, or may need other TLS settings: " : "",
+        rejected ? "the server may not trust the certificate in parameter 'cert', or may "
+                   "need other TLS settings: "
+                 : "",
         (int)strcspn(cause, logged ? "\n" : ")\n"), cause);
 }
 

@@ -33,7 +33,7 @@ static const struct ovnha_param northd_params[] = {
      .shortdesc = "Private key file",
      .longdesc =
          "Absolute path of ovn-northd's private key, in PEM format. A database address "
-         "that begins with ssl: requires privkey, cert and cacert."},
+         "that begins with ssl: requires the parameters privkey, cert and cacert."},
     {.name = "cert",
      .type = OVNHA_PARAM_PATH,
      .fallback = "",

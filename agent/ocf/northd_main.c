@@ -84,7 +84,8 @@ static enum ovnha_result parse_tls(struct ovnha_tls_files *tls, struct ovnha_err
     for (size_t i = 0; i < OVNHA_NORTHD_TLS_FILES; i++) {
         if (!paths[i][0]) {
             return ovnha_fail(err, OVNHA_ERR_INVALID,
-                              "%s is not set: expected all of privkey, cert and cacert",
+                              "%s is not set: TLS requires the parameters privkey, cert "
+                              "and cacert",
                               rows[i].name);
         }
         if (ovnha_option_is_unsafe_path(paths[i])) {

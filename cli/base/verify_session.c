@@ -25,12 +25,12 @@ static enum ovnha_result deliver(const char *resource, const json_t *step,
 
     *answers = result == OVNHA_OK ? json_loads(reply, 0, NULL) : NULL;
     if (result == OVNHA_OK && !*answers) {
-        result =
-            ovnha_fail(err, OVNHA_ERR_PROTOCOL, "the daemon's reply is not valid JSON");
+        result = ovnha_fail(err, OVNHA_ERR_PROTOCOL,
+                            "the ovnha daemon's reply is not valid JSON");
     } else if (result == OVNHA_ERR_REFUSED && strstr(err->text, "unknown command")) {
         ovnha_fail(err, result,
-                   "the daemon on this node is older than this command: retry after the "
-                   "next monitor operation has replaced it");
+                   "the ovnha daemon on this node is older than this command: retry "
+                   "after the next monitor operation has replaced it");
     }
     free(reply);
     free(text);

@@ -104,7 +104,7 @@ static enum ovnha_result ask_when_idle(struct waiting *waiting, const char *reso
                                        const char *method, char **reply,
                                        struct ovnha_err *err)
 {
-    ovnha_activity_step("Waiting for the daemon");
+    ovnha_activity_step("Waiting for the ovnha daemon");
     for (;;) {
         const enum ovnha_result result = ovnha_cli_ask(resource, method, reply, err);
 

@@ -119,7 +119,10 @@ static void note_applied(const struct job *job)
 
     if (ovnha_salvage_note_applied(job->plan, &err) != OVNHA_OK) {
         ovnha_activity_hide();
-        fprintf(stderr, "ovnha: warning: %s; another run may revert later changes\n",
+        fprintf(stderr,
+                "ovnha: warning: %s; the changes were applied but not recorded, "
+                "so running 'ovnha salvage' again may overwrite newer edits to "
+                "the same rows\n",
                 err.text);
     }
 }

@@ -54,7 +54,7 @@ bool ovnha_cli_look(const struct ovnha_cli *cli, struct ovnha_cli_site *site)
     if (!ovnha_cli_choose_resource(cli, site->view.resource)) {
         return false;
     }
-    ovnha_activity_step("Waiting for the daemon");
+    ovnha_activity_step("Waiting for the ovnha daemon");
     const enum ovnha_result result =
         ovnha_cli_ask(site->view.resource, "ovnha/judge", &reply, &err);
 
@@ -68,8 +68,8 @@ bool ovnha_cli_look(const struct ovnha_cli *cli, struct ovnha_cli_site *site)
                     read_site(status, site);
 
     if (!ok) {
-        fprintf(stderr, "ovnha: cannot parse the daemon's reply: check that the daemon "
-                        "and this command have the same version\n");
+        fprintf(stderr, "ovnha: cannot parse the ovnha daemon's reply: check that the "
+                        "daemon and this command have the same version\n");
     }
     json_decref(status);
     free(reply);

@@ -112,14 +112,14 @@ void ovnha_check_mixed_guard(const struct ovnha_doctor_facts *facts,
             continue;
         }
         ovnha_say(findings, is_promoted ? OVNHA_CRITICAL : OVNHA_WARNING,
-                  "the instance on %s %s unguarded (%s) while the instance on %s is "
-                  "guarded: %s",
-                  node->name, node->guarded == OVNHA_NO ? "is" : "may be",
+                  "the instance on %s %s protection against promoting outdated data "
+                  "(%s), unlike the instance on %s: %s",
+                  node->name, node->guarded == OVNHA_NO ? "lacks" : "may lack",
                   node->is_remote ? "Pacemaker Remote" : "guard=no", guarded->name,
                   is_promoted
-                      ? "the unguarded instance is promoted, and a stale replica "
-                        "may replace its data"
-                      : "the unguarded instance replicates, but is never promoted");
+                      ? "the unprotected instance is promoted, and a stale replica may "
+                        "replace its data"
+                      : "the unprotected instance replicates, but is never promoted");
         advise(cluster, &config, node, guarded, findings);
     }
 }

@@ -39,7 +39,8 @@ static void judge_sources(const struct ovnha_overview *o, struct ovnha_findings 
     } else if (!o->guarded) {
         ovnha_findings_add(
             f, OVNHA_FINE, "not-guarded", "",
-            "only Pacemaker's view is shown: the resource runs without daemons (%s)",
+            "only Pacemaker's view is shown: the resource runs without the ovnha daemon "
+            "(%s)",
             o->in_bundle ? "bundle" : "guard=no");
     } else if (o->helper_older || (self && ovnha_overview_runs(o, self) && o->may_ask)) {
         ovnha_findings_add(f, OVNHA_WARNING, "not-asked", o->self, "%s",

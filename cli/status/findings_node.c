@@ -110,21 +110,22 @@ static void judge_helper(const struct ovnha_overview *o,
 
     if (node->heard == OVNHA_HEARD_ABSENT && ovnha_overview_runs(o, node)) {
         ovnha_findings_add(f, OVNHA_WARNING, "no-helper", name,
-                           "the daemon on %s is unreachable", name);
+                           "the ovnha daemon on %s is unreachable", name);
         ovnha_advise(f,
-                     "the next monitor restarts the daemon; only if you have verified "
-                     "that %s is off: stonith_admin --confirm %s",
+                     "the next monitor restarts the ovnha daemon; only if you have "
+                     "verified that %s is off: stonith_admin --confirm %s",
                      name, name);
     } else if (node->heard == OVNHA_HEARD_OLDER) {
         ovnha_findings_add(f, OVNHA_FINE, "older-helper", name,
-                           "the daemon on %s has another version or has not reported yet",
+                           "the ovnha daemon on %s has another version or has not "
+                           "reported yet",
                            name);
     } else if (node->heard == OVNHA_HEARD_SILENT) {
         ovnha_findings_add(f, OVNHA_WARNING, "silent-helper", name,
-                           "the daemon on %s is not responding", name);
+                           "the ovnha daemon on %s is not responding", name);
         ovnha_advise(f,
-                     "daemons pause while Corosync detects a lost node; if this warning "
-                     "persists, check the load and disk of %s: vmstat 1",
+                     "the ovnha daemon pauses while Corosync detects a lost node; if "
+                     "this warning persists, check the load and disk of %s: vmstat 1",
                      name);
     }
 }

@@ -137,8 +137,9 @@ int ovnha_cli_history(const struct ovnha_cli *cli)
     if (n_damaged) {
         fflush(stdout);
         fprintf(stderr,
-                "ovnha: skipped %zu damaged line%s of %s; the daemon repairs the file at "
-                "the next role change, and other nodes may have the missing entries\n",
+                "ovnha: skipped %zu damaged line%s of %s; the ovnha daemon repairs the "
+                "file at the next role change, and other nodes may have the missing "
+                "entries\n",
                 n_damaged, n_damaged == 1 ? "" : "s", path);
     }
     return n_damaged ? EXIT_WARNING : EXIT_OK;

@@ -83,7 +83,7 @@ static void ask_helper(struct ovnha_overview *overview, const char *resource)
         ovnha_text_copy(overview->helper_trouble, sizeof overview->helper_trouble,
                         overview->may_ask || !overview->cluster_known
                             ? err.text
-                            : "only root can query the daemon");
+                            : "only root can query the ovnha daemon");
     }
 }
 

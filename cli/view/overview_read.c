@@ -333,8 +333,8 @@ static enum ovnha_result take_judgement(struct ovnha_overview *overview, json_t 
     if (!record || ovnha_record_parse(record, &own, NULL) != OVNHA_OK) {
         return ovnha_fail(
             err, OVNHA_ERR_PROTOCOL,
-            "invalid reply from the daemon: check that it has the same version as this "
-            "command");
+            "invalid reply from the ovnha daemon: check that it has the same version as "
+            "this command");
     }
     /* A node whose record file is invalid reports an empty record. */
     if (ovnha_record_exists(&own) || !overview->cluster.record_known) {

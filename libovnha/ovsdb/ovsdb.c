@@ -106,7 +106,9 @@ static enum ovnha_result check_results(const struct ovnha_ovsdb *db,
     return json_array_size(results) == n
                ? OVNHA_OK
                : jsonrpc_nonsense(&db->sock,
-                                  "a reply without one result per operation", err);
+                                  "a reply in which the number of results differs from "
+                                  "the number of operations",
+                                  err);
 }
 
 /* `more` are the parameters behind `name`, or NULL.  The reply is a new reference, and no

@@ -410,8 +410,8 @@ void ovnha_candidacy(const struct ovnha_candidacy_facts *facts,
     } else if (!whole) {
         conclude(
             verdict, OVNHA_MAY_NOT,
-            "detected a split brain (conflicting generations): run 'ovnha accept-loss' "
-            "on the node whose data you want to keep");
+            "detected a split brain (the nodes' databases have conflicting histories): "
+            "run 'ovnha accept-loss' on the node whose data you want to keep");
     } else if (!newest.generation.uuid[0]) {
         judge_first_start(facts, &newest, verdict);
     } else if (!newest_is_heard(facts, &newest, verdict)) {

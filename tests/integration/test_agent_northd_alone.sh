@@ -105,10 +105,11 @@ is_degraded() { # DESCRIPTION REASON NAME=VALUE...
 	northd stop 0
 }
 
-is_degraded "no certificate" "nb_db ssl:$vip:6641: no certificate: set privkey, cert and cacert"
+is_degraded "no certificate" "nb_db ssl:$vip:6641: no certificate: set the parameters privkey, cert and cacert"
 is_degraded "the wrong CA" "nb_db .*: certificate verify failed" "${tls[@]}" \
 	OCF_RESKEY_cacert="$work/other.pem"
-is_degraded "a certificate that the server does not trust" "nb_db .*may not trust cert" "${tls[@]}" \
+is_degraded "a certificate that the server does not trust" \
+	"nb_db .*may not trust the certificate in parameter 'cert'" "${tls[@]}" \
 	OCF_RESKEY_privkey="$work/other.key" OCF_RESKEY_cert="$work/other.pem"
 is_degraded "only Southbound is missing" "sb_db unix:$work/none: No such file" "${tls[@]}" \
 	OCF_RESKEY_sb_db="unix:$work/none"

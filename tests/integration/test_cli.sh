@@ -289,7 +289,7 @@ says_to_other() { # CODE PATTERN ARGUMENTS...
 	fi
 }
 
-says_to_other 0 "only Pacemaker's view is shown: only root can query the daemon" status
+says_to_other 0 "only Pacemaker's view is shown: only root can query the ovnha daemon" status
 says_to_other 0 "from node3 to node1" --dry-run switchover node1
 says_to_other 2 "critical +fencing.*Checks that require root were skipped" doctor
 says_to_other 3 "only root can connect to the ovnha daemon" backup

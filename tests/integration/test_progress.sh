@@ -43,7 +43,7 @@ two_ticks='\[\d+ s\].*\[\d+ s\]'
 done=$'chosen\nexit code 0'
 
 run "$two_ticks" "$proceed" "$ovnha" accept-loss --yes
-ok "a terminal shows the step and the elapsed time" was_drawn '\[[0-9]* s\] Waiting for the daemon'
+ok "a terminal shows the step and the elapsed time" was_drawn '\[[0-9]* s\] Waiting for the ovnha daemon'
 ok "the time advances while the command blocks" test "$(sort -u <<<"$drawn" | wc -l)" -ge 2
 is "only the result remains on the screen" "$screen" "$done"
 

@@ -403,7 +403,8 @@ static void test_history_that_split(void **state)
     facts.shared = record;
     ovnha_text_copy(facts.shared.generation.uuid, OVNHA_UUID_SIZE, "g2-of-another");
     assert_false(ovnha_candidacy_newest(&facts, &newest));
-    expect(OVNHA_MAY_NOT, "detected a split brain (conflicting generations)");
+    expect(OVNHA_MAY_NOT, "detected a split brain (the nodes' databases have conflicting "
+                          "histories)");
 
     /* older than a third, it does not matter */
     ovnha_record_attempt(&record, "c", "g3");

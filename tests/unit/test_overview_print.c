@@ -139,7 +139,8 @@ static void test_a_bad_night(void **state)
         "NODE   ROLE        SYNC         LAG     NORTHD  SCORE  NOTES\n"
         "node1  unclean     out of sync  -       -       -\n"
         "node2  Promoted    in sync      4.1 kB  paused  50     failed\n"
-        "node3  Unpromoted  out of sync  -       paused  50     daemon not responding\n"
+        "node3  Unpromoted  out of sync  -       paused  50     "
+        "ovnha daemon not responding\n"
         "\n"
         "CRITICAL     the virtual IP 10.77.0.100 is not running on any node: clients "
         "are not served\n"
@@ -165,9 +166,9 @@ static void test_a_bad_night(void **state)
         "next step    fix the cause, then: pcs resource cleanup ovndb\n"
         "with crmsh   crm resource cleanup ovndb\n"
         "\n"
-        "WARNING      the daemon on node3 is not responding\n"
-        "next step    daemons pause while Corosync detects a lost node; if this warning "
-        "persists, check the load and disk of node3: vmstat 1\n"
+        "WARNING      the ovnha daemon on node3 is not responding\n"
+        "next step    the ovnha daemon pauses while Corosync detects a lost node; if "
+        "this warning persists, check the load and disk of node3: vmstat 1\n"
         "\n"
         "quorum       yes, DC node1\n"
         "generation   6a0d2ab2, number 1, started by node1\n"
@@ -183,7 +184,7 @@ static void test_what_Pacemaker_alone_knows(void **state)
     (void)state;
     look("no-helper; as-member");
     overview->changed_to[0] = '\0';
-    COPY(overview->helper_trouble, "only root can query the daemon");
+    COPY(overview->helper_trouble, "only root can query the ovnha daemon");
     ovnha_overview_judge(overview, findings);
     assert_string_equal(
         print_all(),
@@ -194,7 +195,8 @@ static void test_what_Pacemaker_alone_knows(void **state)
         "node2  Unpromoted  in sync  -    -       50\n"
         "node3  Unpromoted  in sync  -    -       50\n"
         "\n"
-        "note         only Pacemaker's view is shown: only root can query the daemon\n"
+        "note         only Pacemaker's view is shown: only root can query the ovnha "
+        "daemon\n"
         "\n"
         "quorum       yes, DC node1\n"
         "generation   6a0d2ab2, number 1, started by node1\n"
@@ -289,8 +291,8 @@ static void test_situations_name_cause_and_command(void **state)
     static const char *const cases[][3] = {
         {"node2 promoted; node2 serves", "CRITICAL     split brain: 2 nodes are promoted",
          "clients must not use: pcs cluster stop;"},
-        {"node1 unpromoted; node1 follows; reason detected a split brain (conflicting "
-         "generations): run 'ovnha accept-loss'",
+        {"node1 unpromoted; node1 follows; reason detected a split brain (the nodes' "
+         "databases have conflicting histories): run 'ovnha accept-loss'",
          "CRITICAL     no node is promoted: node1 detected a split brain",
          "choose the data to keep: ovnha accept-loss; see \"Split brain\""},
         {"node1 unpromoted; node1 follows; reason history split: of a released daemon",

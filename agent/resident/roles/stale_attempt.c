@@ -22,7 +22,9 @@ static void opened(bool refused, const char *text, void *aux)
 {
     (void)aux;
     if (refused) {
-        qb_log(LOG_WARNING, "cannot replace the abandoned promotion attempt: %s", text);
+        qb_log(LOG_WARNING,
+               "cannot clear an unfinished promotion from the replication state: %s",
+               text);
     }
 }
 
@@ -56,7 +58,9 @@ void ovnha_resident_replace_stale_attempt(struct resident *r)
 
     r->roles->attempt_since = 0;
     if (request) {
-        qb_log(LOG_NOTICE, "replacing the abandoned promotion attempt of %s",
+        qb_log(LOG_NOTICE,
+               "clearing the unfinished promotion of %s from the replication "
+               "state; this node stays active",
                ovnha_sync_record(r)->attempt_node);
         ovnha_resident_renew(r, request);
     }

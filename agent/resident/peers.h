@@ -82,6 +82,8 @@ ovnha_msec ovnha_peers_settled_at(const struct resident *r);
 bool ovnha_peers_told_serving(const struct resident *r);
 /* This replica's connection for database `i`, from the last valid sample. */
 const struct resident_stream *ovnha_peers_own_stream(const struct resident *r, size_t i);
+/* The same connection as it is now; the name is "" if it cannot be found. */
+struct resident_stream ovnha_peers_find_own_stream(const struct resident *r, size_t i);
 /* Whether a local server had no replication connection in the last sample. */
 bool ovnha_peers_lacks_stream(const struct resident *r);
 /* The last attachment that this replica withdrew, or "". */

@@ -124,10 +124,13 @@ void ovnha_divergence_note(struct resident *r, const json_t *tables)
         json_t *differing = json_object_get(tables, name_of(r, i));
 
         if (differing) {
+            /* The last sample can be of the session before the one that was compared. */
+            const struct resident_stream stream = ovnha_peers_find_own_stream(r, i);
+
             json_object_set_new(databases, name_of(r, i),
                                 json_pack("{s:O,s:i,s:s}", "tables", differing, "pid",
                                           (int)r->instance->facts.server[i].pid, "stream",
-                                          ovnha_peers_own_stream(r, i)->name));
+                                          stream.name));
         }
     }
     replace(r, databases);
@@ -158,8 +161,17 @@ static bool has_new_session(const struct resident *r, size_t i)
     int pid_then = 0;
 
     (void)json_unpack(finding_of(r, i), "{s?i,s?s}", "pid", &pid_then, "stream", &then);
-    return (pid_now > 0 && pid_now != pid_then) ||
-           (now[0] && then[0] && strcmp(now, then) != 0);
+    if (pid_now > 0 && pid_now != pid_then) {
+        return true;
+    }
+    if (!now[0] || !then[0] || strcmp(now, then) == 0) {
+        return false;
+    }
+
+    /* The sample can be older than the finding. */
+    const struct resident_stream stream = ovnha_peers_find_own_stream(r, i);
+
+    return stream.name[0] && strcmp(stream.name, then) != 0;
 }
 
 void ovnha_divergence_update(struct resident *r)

@@ -60,6 +60,17 @@ static enum ovnha_result find_stream(const struct resident *r, size_t i,
     return ovnha_stream_find(daemon.pid, port, stream->name, err);
 }
 
+struct resident_stream ovnha_peers_find_own_stream(const struct resident *r, size_t i)
+{
+    struct resident_stream stream = {0};
+    struct ovnha_err err;
+
+    if (find_stream(r, i, &stream, &err) != OVNHA_OK) {
+        stream.name[0] = '\0';
+    }
+    return stream;
+}
+
 /* The one that was there before is looked at first: a search walks all connections. */
 static enum ovnha_result sample_stream(const struct resident *r, size_t i,
                                        struct resident_stream *stream,

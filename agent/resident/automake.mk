@@ -41,6 +41,7 @@ agent_libhelper_la_SOURCES += \
 	agent/resident/pacemaker/score.c \
 	agent/resident/peers.h \
 	agent/resident/peers/beat.c \
+	agent/resident/peers/own_stream.c \
 	agent/resident/peers/group.c \
 	agent/resident/peers/hear.c \
 	agent/resident/peers/lag.c \

@@ -36,41 +36,6 @@
  * The own streams, as a replica.
  */
 
-static uint16_t source_port(const struct ovnha_server_facts *server)
-{
-    const char *colon = strrchr(server->sync.source, ':');
-    const long port = colon ? strtol(colon + 1, NULL, 10) : 0;
-
-    return port > 0 && port <= UINT16_MAX ? (uint16_t)port : 0;
-}
-
-static enum ovnha_result find_stream(const struct resident *r, size_t i,
-                                     struct resident_stream *stream,
-                                     struct ovnha_err *err)
-{
-    const struct ovnha_daemon_paths paths = ovnha_context_server(r->context, i);
-    const uint16_t port = source_port(&ovnha_instance_facts(r)->server[i]);
-    struct ovnha_daemon daemon;
-    enum ovnha_result result = ovnha_daemon_look(&paths, &daemon, err);
-
-    stream->name[0] = '\0';
-    if (result != OVNHA_OK || daemon.pid <= 0 || port == 0) {
-        return result;
-    }
-    return ovnha_stream_find(daemon.pid, port, stream->name, err);
-}
-
-struct resident_stream ovnha_peers_find_own_stream(const struct resident *r, size_t i)
-{
-    struct resident_stream stream = {0};
-    struct ovnha_err err;
-
-    if (find_stream(r, i, &stream, &err) != OVNHA_OK) {
-        stream.name[0] = '\0';
-    }
-    return stream;
-}
-
 /* The one that was there before is looked at first: a search walks all connections. */
 static enum ovnha_result sample_stream(const struct resident *r, size_t i,
                                        struct resident_stream *stream,
@@ -84,7 +49,7 @@ static enum ovnha_result sample_stream(const struct resident *r, size_t i,
         result = ovnha_stream_look(stream->name, false, &position, err);
     }
     if (result == OVNHA_OK && !position.found) {
-        result = find_stream(r, i, stream, err);
+        result = ovnha_peers_search_stream(r, i, stream, err);
         if (result == OVNHA_OK && stream->name[0]) {
             result = ovnha_stream_look(stream->name, false, &position, err);
         }

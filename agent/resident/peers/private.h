@@ -52,4 +52,9 @@ void ovnha_resident_measure_lag(struct resident *r, bool is_beat);
 /* {NODE: MS} for the replicas that are measured. */
 json_t *ovnha_resident_lag_to_json(const struct resident *r);
 
+/* Searches the connections of server `i`; the name is "" if it does not replicate. */
+enum ovnha_result ovnha_peers_search_stream(const struct resident *r, size_t i,
+                                            struct resident_stream *stream,
+                                            struct ovnha_err *err);
+
 #endif

@@ -445,6 +445,11 @@ is_idle() {
 	dc=$(ask_xml '//current_dc/@name') || return
 	[[ $dc ]] || { echo "there is no DC"; return 1; }
 	state=$(on "$dc" crmadmin -S "$dc" 2>&1) || return "$UNANSWERED"
+	# After a network partition, the CIB of Pacemaker 2.1.5 can name the node that lost the election.
+	for dc in $(hosts); do
+		[[ $state == *S_NOT_DC* ]] || break
+		state=$(on "$dc" crmadmin -S "$dc" 2>&1) || state=S_NOT_DC
+	done
 	[[ $state == *S_IDLE* ]] || { echo "the DC: $state"; return 1; }
 }
 

@@ -126,9 +126,7 @@ static void read_primitive(struct ovnha_cli_cluster *cluster, const xmlNode *nod
         *OVNHA_CLI_ADD(resource->top_meta.pair, resource->top_meta.n) =
             (struct ovnha_cli_pair){"clone-max", count_replicas(place->top)};
     }
-    const char *managed = ovnha_cli_meta(resource, "is-managed");
-
-    resource->managed = !managed || ovnha_cli_is_true(managed);
+    resource->managed = true;
 }
 
 static void read_resources(struct ovnha_cli_cluster *cluster, const xmlNode *from,

@@ -11,6 +11,7 @@
 #include <ovnha/text.h>
 
 #include "agent/cluster/guard_config.h"
+#include "agent/cluster/managed.h"
 #include "cluster_parts.h"
 
 #define OUTPUT_LIMIT ((size_t)64 * 1024 * 1024)
@@ -80,6 +81,23 @@ static void mark_followers(struct ovnha_cli_cluster *cluster)
     }
 }
 
+/* Without a status, as for a CIB file, only the configuration can answer. */
+static void mark_unmanaged(struct ovnha_cli_cluster *cluster)
+{
+    const struct ovnha_cli_documents *documents = cluster->documents;
+
+    if (ovnha_xml_child(xmlDocGetRootElement(documents->mon), "resources")) {
+        return;
+    }
+    for (size_t i = 0; i < cluster->n_resources; i++) {
+        struct ovnha_cli_resource *resource = &cluster->resource[i];
+
+        if (resource == cluster->db || resource->with_promoted) {
+            resource->managed = ovnha_managed_in_cib(documents->cib, resource->id, "");
+        }
+    }
+}
+
 enum ovnha_result ovnha_cli_cluster_parse(const char *mon, const char *cib,
                                           const char *resource,
                                           struct ovnha_cli_cluster *cluster,
@@ -102,6 +120,7 @@ enum ovnha_result ovnha_cli_cluster_parse(const char *mon, const char *cib,
     if (result == OVNHA_OK) {
         ovnha_cli_read_mon(xmlDocGetRootElement(documents->mon), cluster);
         mark_followers(cluster);
+        mark_unmanaged(cluster);
         snprintf(name, sizeof name, "ovnha-%s-record", cluster->db->id);
         (void)ovnha_cli_take_record(cluster,
                                     ovnha_cli_cluster_property(cluster, name, ""));

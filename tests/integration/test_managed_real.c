@@ -167,6 +167,13 @@ static bool check(const struct test_case *test, const char *cib, const char *sta
         of_command[i] = letter(ovnha_cli_cluster_node(&view, nodes[i])->managed);
     }
     ovnha_cli_cluster_free(&view);
+    /* Given only the CIB, the command agrees with the daemon of n2, which has no settings
+     * of its own. */
+    assert_int_equal(
+        ovnha_cli_cluster_parse("<pacemaker-result/>", cib, "ovndb", &view, NULL),
+        OVNHA_OK);
+    assert_int_equal(letter(view.db->managed), test->daemon[1]);
+    ovnha_cli_cluster_free(&view);
     xmlFreeDoc(doc);
     const bool ok = strcmp(of_daemon, test->daemon) == 0 &&
                     strcmp(of_agent, test->agent) == 0 &&

@@ -25,14 +25,6 @@ int ovnha_sync_directory(const char *path)
     return errnum;
 }
 
-static int sync_parent(const char *path)
-{
-    char copy[PATH_MAX];
-
-    ovnha_text_copy(copy, sizeof copy, path);
-    return ovnha_sync_directory(dirname(copy));
-}
-
 /* Returns 0 or an errno value. */
 static int write_contents(const struct ovnha_atomic_file *file, int fd,
                           ovnha_atomic_file_writer *writer, const void *aux)
@@ -46,8 +38,8 @@ static int write_contents(const struct ovnha_atomic_file *file, int fd,
     return errno != 0 ? errno : EIO;
 }
 
-int ovnha_atomic_file_replace(const struct ovnha_atomic_file *file,
-                              ovnha_atomic_file_writer *writer, const void *aux)
+static int write_and_rename(const struct ovnha_atomic_file *file,
+                            ovnha_atomic_file_writer *writer, const void *aux)
 {
     char unique[PATH_MAX + sizeof ".XXXXXX"];
     const char *temporary = file->temporary;
@@ -78,6 +70,29 @@ int ovnha_atomic_file_replace(const struct ovnha_atomic_file *file,
     if (fd >= 0 && file->lock) {
         close(fd);
     }
-    return errnum == 0 && file->durability == OVNHA_SYNC_ALL ? sync_parent(file->path)
-                                                             : errnum;
+    return errnum;
+}
+
+int ovnha_atomic_file_replace(const struct ovnha_atomic_file *file,
+                              ovnha_atomic_file_writer *writer, const void *aux)
+{
+    char copy[PATH_MAX];
+
+    if (file->durability != OVNHA_SYNC_ALL) {
+        return write_and_rename(file, writer, aux);
+    }
+    /* Open the directory first, so that a failure to do so leaves the old file. */
+    ovnha_text_copy(copy, sizeof copy, file->path);
+    const int directory = open(dirname(copy), O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+
+    if (directory < 0) {
+        return errno;
+    }
+    int errnum = write_and_rename(file, writer, aux);
+
+    if (errnum == 0 && fsync(directory) != 0) {
+        errnum = errno;
+    }
+    close(directory);
+    return errnum;
 }

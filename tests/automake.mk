@@ -71,6 +71,7 @@ unit_tests = \
 	tests/unit/test_record \
 	tests/unit/test_recovery \
 	tests/unit/test_reinit \
+	tests/unit/test_relocation \
 	tests/unit/test_replace \
 	tests/unit/test_replace_stream \
 	tests/unit/test_resident_clients \

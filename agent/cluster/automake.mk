@@ -24,6 +24,8 @@ agent_libhelper_la_SOURCES += \
 	agent/cluster/group.h \
 	agent/cluster/node_lookup.c \
 	agent/cluster/node_lookup.h \
+	agent/cluster/relocation.c \
+	agent/cluster/relocation.h \
 	agent/cluster/ring.c \
 	agent/cluster/ring.h \
 	agent/cluster/placement.c \

@@ -91,10 +91,30 @@ static void read_scores(const xmlNode *allocations, const char *resource,
             }
         } else if (ovnha_xml_is(one, "promotion_score") && is_instance(one, resource)) {
             placement->copies++;
+            add_name(placement->placed, &placement->n_placed, ovnha_xml_get(one, "node"));
             if (is_minus_infinity(one)) {
                 add_name(placement->barred, &placement->n_barred,
                          ovnha_xml_get(one, "node"));
             }
+        }
+    }
+}
+
+static void read_spare_nodes(const xmlNode *root, struct ovnha_placement *placement)
+{
+    const xmlNode *nodes =
+        ovnha_xml_child(ovnha_xml_child(root, "cluster_status"), "nodes");
+
+    for (const xmlNode *one = nodes ? nodes->children : NULL; one; one = one->next) {
+        const char *name = ovnha_xml_is(one, "node") ? ovnha_xml_get(one, "name") : "";
+
+        if (is_named(placement->allowed, placement->n_allowed, name) &&
+            !is_named(placement->placed, placement->n_placed, name) &&
+            ovnha_xml_attribute_is(one, "online", "true") &&
+            !ovnha_xml_attribute_is(one, "standby", "true") &&
+            !ovnha_xml_attribute_is(one, "maintenance", "true") &&
+            !ovnha_xml_attribute_is(one, "shutdown", "true")) {
+            add_name(placement->spare, &placement->n_spare, name);
         }
     }
 }
@@ -109,6 +129,7 @@ bool ovnha_placement_read(const char *xml, const char *resource,
     memset(placement, 0, sizeof *placement);
     if (allocations) {
         read_scores(allocations, resource, placement);
+        read_spare_nodes(xmlDocGetRootElement(doc), placement);
     }
     xmlFreeDoc(doc);
     return placement->known;

@@ -20,6 +20,10 @@ struct ovnha_placement {
     char allowed[OVNHA_NODES_MAX][OVNHA_NODE_SIZE];
     size_t n_barred;
     char barred[OVNHA_NODES_MAX][OVNHA_NODE_SIZE]; /* one runs, and is not promoted */
+    size_t n_placed;
+    char placed[OVNHA_NODES_MAX][OVNHA_NODE_SIZE]; /* has an instance, or will get one */
+    size_t n_spare;
+    char spare[OVNHA_NODES_MAX][OVNHA_NODE_SIZE]; /* has none, but could run one now */
 };
 
 bool ovnha_placement_never(const struct ovnha_placement *placement, const char *node);

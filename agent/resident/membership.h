@@ -91,5 +91,7 @@ void ovnha_resident_read_former_active(struct resident *r);
 
 void ovnha_resident_keep_placement(struct resident *r);
 void ovnha_resident_placement_changed(struct resident *r);
+/* The node to which this instance must give way (cluster/relocation.h), or NULL. */
+const char *ovnha_membership_relocation_target(const struct resident *r);
 
 #endif

@@ -10,6 +10,7 @@
 
 #include <ovnha/eligibility.h>
 
+#include "agent/cluster/relocation.h"
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/pacemaker.h"
@@ -21,6 +22,8 @@
 #define EVERY_MS 5000
 /* Of the child, if Pacemaker does not answer. */
 #define LIMIT_S 10
+/* Instances that are starting have reported by then. */
+#define STALLED_MS 10000
 
 /*
  * The child.
@@ -90,6 +93,8 @@ static void take(struct resident *r, const struct answer *answer)
         r->membership->placement.possible = answer->placement;
     }
     if (r->membership->placement.asks_whether_barred) {
+        r->membership->placement.live = answer->placement;
+        r->membership->placement.live.known = answer->result == OVNHA_OK;
         r->membership->placement.barred =
             answer->result == OVNHA_OK && ovnha_pacemaker_score_known(r) &&
             ovnha_pacemaker_score(r) > OVNHA_SCORE_NEVER &&
@@ -130,6 +135,39 @@ static bool awaits_configured(const struct resident *r)
     return false;
 }
 
+/* Whether the databases were served before, and no node with an instance can be promoted
+ * although the cluster has quorum. */
+static bool is_stalled(const struct resident *r)
+{
+    struct ovnha_full_record newest;
+
+    if (ovnha_resident_serving_peer(r) || ovnha_resident_may_acknowledge(r) ||
+        ovnha_membership_quorate(r) != OVNHA_YES || ovnha_membership_is_unmanaged(r) ||
+        ovnha_instance_facts(r)->lineage.candidacy == OVNHA_MAY) {
+        return false;
+    }
+    for (size_t i = 0; i < ovnha_peers_count(r); i++) {
+        if (ovnha_peers_at(r, i)->state.present && ovnha_peers_at(r, i)->offered) {
+            return false;
+        }
+    }
+    return ovnha_judgement_newest(ovnha_sync_judgement(r), &newest) &&
+           newest.record.generation.uuid[0];
+}
+
+const char *ovnha_membership_relocation_target(const struct resident *r)
+{
+    const struct resident_placement *placement = &r->membership->placement;
+    struct ovnha_full_record newest;
+
+    if (!placement->stalled_at || !placement->live.known ||
+        !ovnha_deadline_passed(placement->stalled_at + STALLED_MS, ovnha_now()) ||
+        !is_stalled(r) || !ovnha_judgement_newest(ovnha_sync_judgement(r), &newest)) {
+        return NULL;
+    }
+    return ovnha_relocation_target(&placement->live, &newest, ovnha_instance_node(r));
+}
+
 void ovnha_resident_placement_changed(struct resident *r)
 {
     r->membership->placement.due = ovnha_deadline_after(ovnha_now(), FIRST_MS);
@@ -141,13 +179,20 @@ void ovnha_resident_keep_placement(struct resident *r)
     const bool awaits = awaits_configured(r);
     const bool is_needed =
         awaits || (!ovnha_resident_serving_peer(r) && !ovnha_resident_may_acknowledge(r));
+    const bool stalled =
+        ovnha_resident_lasts(&r->membership->placement.stalled_at, is_stalled(r), 0);
 
+    if (!stalled) {
+        r->membership->placement.live.known = false;
+    }
     /* In a move nobody serves for a moment, and the scheduler would slow that down. */
     if (!r->membership->placement.due || !is_needed) {
         ovnha_resident_placement_changed(r);
     }
     if (take_answer(r) && ovnha_deadline_passed(r->membership->placement.due, now)) {
         r->membership->placement.due = ovnha_deadline_after(now, EVERY_MS);
-        start_asking(r, !awaits);
+        /* A stalled node that awaits others needs both answers, in turn. */
+        start_asking(r, !awaits ||
+                            (stalled && !r->membership->placement.asks_whether_barred));
     }
 }

@@ -21,6 +21,8 @@ struct resident_placement {
     struct ovnha_child child;
     bool asks_whether_barred; /* the child determines `barred`, not `possible` */
     ovnha_msec due;
+    ovnha_msec stalled_at;       /* since when no node can be promoted, or 0 */
+    struct ovnha_placement live; /* the last answer about the cluster in that time */
 };
 
 struct resident_policy {

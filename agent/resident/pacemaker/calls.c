@@ -2,14 +2,18 @@
 /* Has what Pacemaker calls for done, one operation after the other. */
 #include "private.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+
+#include <qb/qblog.h>
 
 #include <ovnha/decide.h>
 #include <ovnha/text.h>
 
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
+#include "agent/resident/membership.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/sync.h"
@@ -145,6 +149,24 @@ static void say_how_it_is(const struct resident *r,
     free(facts);
 }
 
+/* Fails a recurring monitor with a hard error if Pacemaker must move this instance. */
+static bool answer_with_relocation(const struct resident *r,
+                                   struct ovnha_request *request)
+{
+    const char *target = ovnha_membership_relocation_target(r);
+    char reason[OVNHA_ERR_SIZE];
+
+    if (target) {
+        snprintf(reason, sizeof reason,
+                 "%.64s needs this instance for a promotion (clone-max); clean up once "
+                 "a node is active",
+                 target);
+        qb_log(LOG_WARNING, "%s", reason);
+        reply(request, OVNHA_OCF_ERR_INSTALLED, reason);
+    }
+    return target != NULL;
+}
+
 /*
  * Calls.
  */
@@ -198,6 +220,9 @@ static void take(struct resident *r, const struct ovnha_invocation *invocation,
         return;
     }
     r->pacemaker->calls.is_stopping = false;
+    if (is_monitor && !invocation->is_probe && answer_with_relocation(r, request)) {
+        return;
+    }
     if (!is_monitor || !answer_by_last_look(r, invocation, request)) {
         add_call(r, invocation, request, environment, deadline);
     }

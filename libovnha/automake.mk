@@ -58,6 +58,8 @@ ovnhainclude_HEADERS = \
 noinst_LTLIBRARIES = libovnha/libcore.la
 libovnha_libcore_la_SOURCES = $(ovnhainclude_HEADERS)
 libovnha_libcore_la_LIBADD = $(NETTLE_LIBS)
+include libovnha/compat/automake.mk
+include libovnha/protocol/automake.mk
 include libovnha/rules/automake.mk
 include libovnha/copies/automake.mk
 include libovnha/ovsdb/automake.mk
@@ -67,7 +69,7 @@ include libovnha/base/automake.mk
 # libtool's rules, so that the SONAME is libovnha.so.1.
 lib_LTLIBRARIES = libovnha/libovnha.la
 libovnha_libovnha_la_SOURCES =
-libovnha_libovnha_la_LIBADD = libovnha/libcore.la $(JANSSON_LIBS)
+libovnha_libovnha_la_LIBADD = libovnha/libcompat.la libovnha/libcore.la $(JANSSON_LIBS)
 libovnha_libovnha_la_LDFLAGS = $(AM_LDFLAGS) -version-info 2:0:1 \
 	-Wl,--version-script=$(srcdir)/libovnha/libovnha.map
 EXTRA_libovnha_libovnha_la_DEPENDENCIES = libovnha/libovnha.map

@@ -314,9 +314,9 @@ else
 TESTS = $(script_tests)
 endif
 
-LDADD = agent/libhelper.la agent/libcluster.la agent/libagent.la libovnha/libcore.la \
-	$(JANSSON_LIBS) $(LIBQB_LIBS) $(COROSYNC_LIBS) $(UUID_LIBS) $(LIBXML_LIBS) \
-	$(CMOCKA_LIBS)
+LDADD = agent/libhelper.la agent/libcluster.la agent/libagent.la libovnha/libcompat.la \
+	libovnha/libcore.la $(JANSSON_LIBS) $(LIBQB_LIBS) $(COROSYNC_LIBS) $(UUID_LIBS) \
+	$(LIBXML_LIBS) $(CMOCKA_LIBS)
 
 AM_TESTS_ENVIRONMENT = \
 	CMOCKA_MESSAGE_OUTPUT=TAP; export CMOCKA_MESSAGE_OUTPUT; \

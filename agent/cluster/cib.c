@@ -191,18 +191,18 @@ static enum ovnha_result query(struct ovnha_cib *cib, const char *what, const ch
     return answer(cib, rc, "read", what, err);
 }
 
-enum ovnha_result ovnha_cib_read(struct ovnha_cib *cib, struct ovnha_full_record *full,
+enum ovnha_result ovnha_cib_read(struct ovnha_cib *cib, struct ovnha_repl_state *record,
                                  struct ovnha_err *err)
 {
     char path[NAME_SIZE];
     xmlNode *found = NULL;
     enum ovnha_result result;
 
-    memset(full, 0, sizeof *full);
+    memset(record, 0, sizeof *record);
     snprintf(path, sizeof path, "//nvpair[@id='ovnha-%s-record']", cib->resource);
     result = query(cib, "the replication state", path, &found, err);
     if (result == OVNHA_OK && found) {
-        result = ovnha_full_record_parse(ovnha_xml_get(found, "value"), full, err);
+        result = ovnha_repl_parse(ovnha_xml_get(found, "value"), record, err);
     }
     free_result(found);
     return result;
@@ -427,18 +427,17 @@ static int put(struct ovnha_cib *cib, const char *old, const char *value)
 }
 
 enum ovnha_result ovnha_cib_swap(struct ovnha_cib *cib,
-                                 const struct ovnha_full_record *old,
-                                 const struct ovnha_full_record *fresh,
+                                 const struct ovnha_repl_state *old,
+                                 const struct ovnha_repl_state *fresh,
                                  struct ovnha_err *err)
 {
     enum ovnha_result result = sign_on(cib, err);
-    char *old_text = ovnha_full_record_format(old);
-    char *text = ovnha_full_record_format(fresh);
+    char *old_text = ovnha_repl_format(old);
+    char *text = ovnha_repl_format(fresh);
 
     if (result == OVNHA_OK) {
-        result = answer(
-            cib, put(cib, ovnha_record_exists(&old->record) ? old_text : NULL, text),
-            "change", "the replication state", err);
+        result = answer(cib, put(cib, ovnha_repl_exists(old) ? old_text : NULL, text),
+                        "change", "the replication state", err);
     }
     free(old_text);
     free(text);

@@ -2,7 +2,7 @@
 #ifndef OVNHA_AGENT_CLUSTER_CIB_H
 #define OVNHA_AGENT_CLUSTER_CIB_H
 
-#include "agent/record/full_record.h"
+#include "libovnha/protocol/repl_state.h"
 
 /* What the helper reads in the CIB, and the record's copy there: a permanent crm_config
  * value, for everyone to see.
@@ -23,9 +23,9 @@ void ovnha_cib_free(struct ovnha_cib *cib);
  * which the others run, with a deadline, before they sign on. */
 enum ovnha_result ovnha_cib_probe(struct ovnha_err *err) OVNHA_MUST_USE;
 
-/* *full does not exist when the CIB has none, and after a failure.  OVNHA_ERR_PROTOCOL
+/* *record does not exist when the CIB has none, and after a failure.  OVNHA_ERR_PROTOCOL
  * when the CIB has one that cannot be understood. */
-enum ovnha_result ovnha_cib_read(struct ovnha_cib *cib, struct ovnha_full_record *full,
+enum ovnha_result ovnha_cib_read(struct ovnha_cib *cib, struct ovnha_repl_state *record,
                                  struct ovnha_err *err) OVNHA_MUST_USE;
 
 /* A cluster property's text; "" when it is not set. */
@@ -61,8 +61,8 @@ enum ovnha_result ovnha_cib_node_is_off(struct ovnha_cib *cib, const char *node,
 /* Put `fresh` in the place of exactly `old`; OVNHA_ERR_CONFLICT when the CIB holds
  * anything else.  An `old` that does not exist means that there is none yet. */
 enum ovnha_result ovnha_cib_swap(struct ovnha_cib *cib,
-                                 const struct ovnha_full_record *old,
-                                 const struct ovnha_full_record *fresh,
+                                 const struct ovnha_repl_state *old,
+                                 const struct ovnha_repl_state *fresh,
                                  struct ovnha_err *err) OVNHA_MUST_USE;
 
 #endif

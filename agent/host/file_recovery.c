@@ -22,11 +22,11 @@
 /* Before the first generation, promotion goes by contents, not by history. */
 static bool is_guarded_by_history(const struct ovnha_context *context)
 {
-    struct ovnha_full_record full;
+    struct ovnha_repl_state record;
 
     return context->params.settings.guard &&
-           ovnha_record_file_read(context->paths.record, &full, NULL) == OVNHA_OK &&
-           full.record.generation.uuid[0];
+           ovnha_record_file_read(context->paths.record, &record, NULL) == OVNHA_OK &&
+           record.generation.uuid[0];
 }
 
 /* Appends, because the servers of all databases start at the same time. */
@@ -231,11 +231,11 @@ enum ovnha_result ovnha_file_recovery_confirm(const struct ovnha_context *contex
 
 static bool has_the_only_data(const struct ovnha_context *context, const char *self)
 {
-    struct ovnha_full_record full;
+    struct ovnha_repl_state record;
 
     return context->params.settings.guard &&
-           ovnha_record_file_read(context->paths.record, &full, NULL) == OVNHA_OK &&
-           ovnha_members_find(&full.record.in_sync, self) && full.record.in_sync.n == 1;
+           ovnha_record_file_read(context->paths.record, &record, NULL) == OVNHA_OK &&
+           ovnha_members_find(&record.in_sync, self) && record.in_sync.n == 1;
 }
 
 /* A server that another program has started may have loaded any file. */

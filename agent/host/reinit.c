@@ -26,7 +26,7 @@
 #define RESULT_SIZE (((size_t)OVNHA_DB_MAX + 2) * OVNHA_QUARANTINE_PATH_SIZE)
 
 const char *ovnha_reinit_objection(const char *node, const char *promoted,
-                                   const struct ovnha_record *record)
+                                   const struct ovnha_repl_state *record)
 {
     if (!promoted[0] || strcmp(promoted, node) == 0) {
         return "no other node is promoted";
@@ -90,16 +90,15 @@ static const char *find_objection(const struct ovnha_context *context,
                                   const struct ovnha_facts *facts)
 {
     char *text = crm_attribute(context, "--query", "record", false, NULL);
-    struct ovnha_full_record full;
-    const bool is_known = text && ovnha_full_record_parse(text, &full, NULL) == OVNHA_OK;
+    struct ovnha_repl_state record;
+    const bool is_known = text && ovnha_repl_parse(text, &record, NULL) == OVNHA_OK;
 
     free(text);
     if (!is_known && facts->settings.guard && access(context->paths.record, F_OK) == 0) {
         return "the replication state cannot be read from the CIB";
     }
     return ovnha_reinit_objection(facts->self, ovnha_source_node(facts),
-                                  is_known && facts->settings.guard ? &full.record
-                                                                    : NULL);
+                                  is_known && facts->settings.guard ? &record : NULL);
 }
 
 static void append(char result[RESULT_SIZE], const char *separator, const char *text)
@@ -116,9 +115,9 @@ static enum ovnha_result move_invalid_record(const struct ovnha_context *context
 {
     const char *path = context->paths.record;
     char preserved[OVNHA_QUARANTINE_PATH_SIZE];
-    struct ovnha_full_record full;
+    struct ovnha_repl_state record;
 
-    if (ovnha_record_file_read(path, &full, NULL) == OVNHA_OK) {
+    if (ovnha_record_file_read(path, &record, NULL) == OVNHA_OK) {
         return OVNHA_OK;
     }
     snprintf(preserved, sizeof preserved, "%s.invalid.%.8s", path, id);

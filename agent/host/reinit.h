@@ -2,7 +2,7 @@
 #ifndef OVNHA_AGENT_HOST_REINIT_H
 #define OVNHA_AGENT_HOST_REINIT_H
 
-#include <ovnha/record.h>
+#include "libovnha/protocol/repl_state.h"
 
 #include "agent/base/context.h"
 
@@ -22,7 +22,7 @@
 /* Why the files of `node` must stay, or NULL.  `promoted` is Pacemaker's promoted node or
  * "".  `record` is NULL if the resource is not guarded.  Pure. */
 const char *ovnha_reinit_objection(const char *node, const char *promoted,
-                                   const struct ovnha_record *record);
+                                   const struct ovnha_repl_state *record);
 
 /* Carries out a request, if there is one and no server runs.  *moved: the facts are out
  * of date.  After a failure the request remains, and no server must be started. */

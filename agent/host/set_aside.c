@@ -110,11 +110,11 @@ static bool read_marks(const struct ovnha_context *context, size_t i,
 static bool is_opened_here(const struct ovnha_context *context,
                            const struct ovnha_facts *facts, const char *generation)
 {
-    struct ovnha_full_record full;
+    struct ovnha_repl_state record;
 
-    return ovnha_record_file_read(context->paths.record, &full, NULL) != OVNHA_OK ||
-           (strcmp(full.record.active, facts->self) == 0 &&
-            strcmp(full.record.generation.uuid, generation) == 0);
+    return ovnha_record_file_read(context->paths.record, &record, NULL) != OVNHA_OK ||
+           (strcmp(record.active, facts->self) == 0 &&
+            strcmp(record.generation.uuid, generation) == 0);
 }
 
 enum ovnha_result ovnha_set_aside_mark(const struct ovnha_context *context,

@@ -33,17 +33,17 @@ static ssize_t read_text(const char *path, char *text, size_t size)
 }
 
 enum ovnha_result ovnha_record_file_read(const char *path,
-                                         struct ovnha_full_record *full,
+                                         struct ovnha_repl_state *record,
                                          struct ovnha_err *err)
 {
     char text[RECORD_TEXT_MAX];
 
-    memset(full, 0, sizeof *full);
+    memset(record, 0, sizeof *record);
     if (read_text(path, text, sizeof text) < 0) {
         return errno == ENOENT ? OVNHA_OK
                                : ovnha_fail_errno(err, errno, "cannot read %s", path);
     }
-    const enum ovnha_result result = ovnha_full_record_parse(text, full, err);
+    const enum ovnha_result result = ovnha_repl_parse(text, record, err);
 
     if (result != OVNHA_OK) {
         ovnha_err_wrap(err, "%s", path);
@@ -110,10 +110,10 @@ enum ovnha_result ovnha_durable_write(const char *path, const char *text,
  * promoted unless this one keeps its attempt.  So there is a file that takes room, and
  * gives it. */
 enum ovnha_result ovnha_record_file_write(const char *path,
-                                          const struct ovnha_full_record *full,
+                                          const struct ovnha_repl_state *record,
                                           struct ovnha_err *err)
 {
-    char *text = ovnha_full_record_format(full), room[PATH_MAX];
+    char *text = ovnha_repl_format(record), room[PATH_MAX];
     int errnum = text ? write_durably(path, text) : ENOMEM;
 
     snprintf(room, sizeof room, "%s.room", path);

@@ -2,21 +2,21 @@
 #ifndef OVNHA_AGENT_RECORD_RECORD_FILE_H
 #define OVNHA_AGENT_RECORD_RECORD_FILE_H
 
-#include "full_record.h"
+#include "libovnha/protocol/repl_state.h"
 
 /* The record's copy on this node's disk.  A write returns when it is there: the
  * file and its directory are fsynced before and after the rename. */
 
 /* An absent file is a record that does not exist.  One that cannot be read or
- * understood is an error: history must not be taken for absent.  After an error *full
+ * understood is an error: history must not be taken for absent.  After an error *record
  * does not exist either. */
 enum ovnha_result ovnha_record_file_read(const char *path,
-                                         struct ovnha_full_record *full,
+                                         struct ovnha_repl_state *record,
                                          struct ovnha_err *err) OVNHA_MUST_USE;
 
 /* `path` is absolute; directories that are missing are made.  Blocks for the disk. */
 enum ovnha_result ovnha_record_file_write(const char *path,
-                                          const struct ovnha_full_record *full,
+                                          const struct ovnha_repl_state *record,
                                           struct ovnha_err *err) OVNHA_MUST_USE;
 
 /* The same for a short text of another kind; one that is absent is "". */

@@ -4,9 +4,9 @@
 
 #include <ovnha/tail.h>
 
-#include "agent/record/judgement.h"
 #include "agent/resident/instance/divergence.h"
 #include "agent/resident/resident.h"
+#include "libovnha/protocol/promotion.h"
 
 /* The local servers and ovn-northd: their observed state, and this replica's
  * attachment to the active node. */

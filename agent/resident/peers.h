@@ -6,10 +6,10 @@
 
 #include "agent/cluster/group.h"
 #include "agent/host/stream.h"
-#include "agent/record/in_sync.h"
-#include "agent/record/judgement.h"
 #include "agent/resident/resident.h"
 #include "agent/resident/roles.h"
+#include "libovnha/protocol/duty.h"
+#include "libovnha/protocol/promotion.h"
 
 /* The other daemons: the messages that are exchanged with them, what they last
  * reported, and their replication lag. */
@@ -55,7 +55,7 @@ struct resident_peer {
     char barrier_seen[OVNHA_UUID_SIZE]; /* the last one in its databases */
     struct ovnha_tails tails;           /* written after `barrier` */
     char completed[OVNHA_UUID_SIZE];    /* the last barrier whose tails it has */
-    struct ovnha_report report;
+    struct ovnha_node_report report;
     char version[RESIDENT_VERSION_SIZE]; /* "": not reported */
     bool looked;                         /* it has read its databases' contents */
     bool stopped;                        /* it reported that its servers have stopped */
@@ -147,7 +147,7 @@ void ovnha_resident_forget_streams(struct resident *r);
 /* Replication lag. */
 
 /* After a restart in place or a switchover, adds the replicas to `opened` as lagging. */
-void ovnha_resident_carry_replicas(struct resident *r, struct ovnha_record *opened);
+void ovnha_resident_carry_replicas(struct resident *r, struct ovnha_repl_state *opened);
 /* Makes a lagging node wait while a node with more writes may still be promoted. */
 void ovnha_resident_defer_if_lagging(struct resident *r,
                                      struct ovnha_candidacy_verdict *verdict);

@@ -28,8 +28,7 @@ void ovnha_roles_stop(struct resident *r);
 /* Whether a promotion waits for enough voters to store its record. */
 bool ovnha_roles_promotion_pending(const struct resident *r);
 /* The record that the last promotion wrote; empty if there is none. */
-const struct ovnha_record *ovnha_roles_promotion(const struct resident *r);
-const struct ovnha_full_record *ovnha_roles_promotion_full(const struct resident *r);
+const struct ovnha_repl_state *ovnha_roles_promotion(const struct resident *r);
 /* This node's barrier, or "", and the rows that were written after it. */
 const char *ovnha_roles_barrier(const struct resident *r);
 const struct ovnha_tails *ovnha_roles_tails(const struct resident *r);

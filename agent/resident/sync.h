@@ -2,9 +2,9 @@
 #ifndef OVNHA_AGENT_RESIDENT_SYNC_H
 #define OVNHA_AGENT_RESIDENT_SYNC_H
 
-#include "agent/record/in_sync.h"
-#include "agent/record/judgement.h"
 #include "agent/resident/resident.h"
+#include "libovnha/protocol/duty.h"
+#include "libovnha/protocol/promotion.h"
 
 /* The replication state (the record): which nodes are in sync, and whether this node
  * can be promoted. */
@@ -15,17 +15,16 @@ void ovnha_sync_destroy(struct resident_sync *sync);
 
 /* State. */
 
-/* The newest accepted record, as in the file: without and with its voters. */
-const struct ovnha_record *ovnha_sync_record(const struct resident *r);
-const struct ovnha_full_record *ovnha_sync_full(const struct resident *r);
+/* The newest accepted record, as in the file. */
+const struct ovnha_repl_state *ovnha_sync_record(const struct resident *r);
 /* The record in the CIB when it was last read. */
-const struct ovnha_full_record *ovnha_sync_shared(const struct resident *r);
+const struct ovnha_repl_state *ovnha_sync_shared(const struct resident *r);
 /* The path of the record file if it is invalid, otherwise "". */
 const char *ovnha_sync_unreadable(const struct resident *r);
 /* Whether the last write of the record file failed. */
 bool ovnha_sync_is_unsaved(const struct resident *r);
 /* The facts on which the last verdict was based. */
-const struct ovnha_judgement_facts *ovnha_sync_judgement(const struct resident *r);
+const struct ovnha_promotion_facts *ovnha_sync_judgement(const struct resident *r);
 /* Whether the host has kept its power since the instance was last in sync. */
 bool ovnha_sync_is_unbroken(const struct resident *r);
 /* Whether nodes that lag or have lost power must give way to this one. */
@@ -49,19 +48,19 @@ enum ovnha_result ovnha_resident_read_shared(struct resident *r,
                                              struct ovnha_err *err) OVNHA_MUST_USE;
 /* Stores and announces a revision of this node's record. */
 enum ovnha_result ovnha_resident_change_record(struct resident *r,
-                                               const struct ovnha_full_record *fresh,
+                                               const struct ovnha_repl_state *fresh,
                                                struct ovnha_err *err) OVNHA_MUST_USE;
 /* The same for a promotion attempt, which replaces exactly ovnha_sync_shared(). */
 enum ovnha_result ovnha_resident_replace_record(struct resident *r,
-                                                const struct ovnha_full_record *fresh,
+                                                const struct ovnha_repl_state *fresh,
                                                 struct ovnha_err *err) OVNHA_MUST_USE;
 /* The same for the end of a promotion.  The CIB is updated later. */
 enum ovnha_result ovnha_resident_open_record(struct resident *r,
-                                             const struct ovnha_full_record *fresh,
+                                             const struct ovnha_repl_state *fresh,
                                              struct ovnha_err *err) OVNHA_MUST_USE;
 /* Accepts another node's record if it supersedes ours.  `served`: it comes from its
  * own active node. */
-void ovnha_resident_obey_record(struct resident *r, const struct ovnha_full_record *full,
+void ovnha_resident_obey_record(struct resident *r, const struct ovnha_repl_state *record,
                                 bool served);
 /* On the active node, replaces an older record in the CIB. */
 void ovnha_resident_assert_record(struct resident *r);

@@ -280,9 +280,9 @@ static bool end_clients(struct ovnha_cli_work *work, struct clients *clients,
 static bool is_in_sync(const struct ovnha_cli_cluster *cluster, const char *active,
                        const char *const *nodes, size_t n, char why[300])
 {
-    const struct ovnha_record *record = &cluster->record;
+    const struct ovnha_repl_state *record = &cluster->record;
 
-    if (!ovnha_record_exists(record)) {
+    if (!ovnha_repl_exists(record)) {
         return true; /* not guarded: nothing says who is */
     }
     if (active && strcmp(record->active, active) != 0) {

@@ -16,10 +16,10 @@
 static void check_copy(const struct ovnha_cli_cluster *cluster,
                        const struct ovnha_cli_node *node, struct ovnha_findings *f)
 {
-    const struct ovnha_record *record = &cluster->record;
+    const struct ovnha_repl_state *record = &cluster->record;
     struct ovnha_stamp ends;
 
-    if (!ovnha_record_exists(record)) {
+    if (!ovnha_repl_exists(record)) {
         ovnha_say(
             f, OVNHA_WARNING,
             "there is no replication state (%s): cannot determine whether %s is in sync",

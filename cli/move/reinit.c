@@ -200,8 +200,7 @@ static const char *why_not_ready(const struct reinit *reinit,
         return "the resource has not stopped on the node";
     }
     return ovnha_reinit_objection(reinit->node, active ? active->name : "",
-                                  ovnha_record_exists(&now->record) ? &now->record
-                                                                    : NULL);
+                                  ovnha_repl_exists(&now->record) ? &now->record : NULL);
 }
 
 static int await_stop(const struct reinit *reinit)

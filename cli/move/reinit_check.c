@@ -16,7 +16,7 @@ static bool check_active(const struct ovnha_cli_cluster *cluster,
                          const struct ovnha_cli_node *node, struct ovnha_findings *f)
 {
     const struct ovnha_cli_node *active = ovnha_cli_cluster_promoted(cluster);
-    const struct ovnha_record *record = &cluster->record;
+    const struct ovnha_repl_state *record = &cluster->record;
 
     if (node->role == OVNHA_CLI_PROMOTED) {
         ovnha_say(f, OVNHA_CRITICAL, "%s is the active node", node->name);
@@ -28,7 +28,7 @@ static bool check_active(const struct ovnha_cli_cluster *cluster,
             "there is no healthy active node, so %s may have the only intact databases",
             node->name);
         ovnha_advise(f, "restore service first: ovnha status");
-    } else if (ovnha_record_exists(record) &&
+    } else if (ovnha_repl_exists(record) &&
                (strcmp(record->active, active->name) != 0 || record->attempt_node[0] ||
                 !is_in_sync(cluster, active->name))) {
         ovnha_say(f, OVNHA_CRITICAL,

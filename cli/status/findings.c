@@ -346,7 +346,7 @@ static void judge_vip(const struct ovnha_overview *o, struct ovnha_findings *f)
 
 static void judge_record(const struct ovnha_overview *o, struct ovnha_findings *f)
 {
-    const struct ovnha_record *record = &o->cluster.record;
+    const struct ovnha_repl_state *record = &o->cluster.record;
 
     if (!o->cluster.record_known) {
         return;
@@ -397,7 +397,7 @@ static bool object(const struct ovnha_overview *o, const struct ovnha_overview_n
     return found.n > 0;
 }
 
-/* As the record's rule for who is promoted has it (agent/record/majority.h). */
+/* As the record's rule for who is promoted has it (libovnha/protocol/majority.h). */
 static bool leaves_enough_members(const struct ovnha_overview *o, const char *active,
                                   char why[OVNHA_ERR_SIZE])
 {

@@ -61,7 +61,7 @@ static struct cell role_of(const struct ovnha_overview_node *node)
 static struct cell sync_of(const struct ovnha_overview *o,
                            const struct ovnha_overview_node *node)
 {
-    if (!o->cluster.record_known || !ovnha_record_exists(&o->cluster.record) ||
+    if (!o->cluster.record_known || !ovnha_repl_exists(&o->cluster.record) ||
         (node->excluded && !node->in_sync)) {
         return or_dash("");
     }

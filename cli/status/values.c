@@ -81,9 +81,9 @@ size_t ovnha_values_of_all(const struct ovnha_overview *o,
                            struct ovnha_value values[OVNHA_VALUES_MAX])
 {
     const struct ovnha_cli_cluster *cluster = &o->cluster;
-    const struct ovnha_record *record = &cluster->record;
+    const struct ovnha_repl_state *record = &cluster->record;
     const bool asked = o->cluster_known, recorded = cluster->record_known;
-    const bool opened = recorded && ovnha_record_exists(record);
+    const bool opened = recorded && ovnha_repl_exists(record);
     const struct ovnha_value rows[] = {
         {"status", text(ovnha_severities[findings->worst].status), NO_METRIC},
         {"code", number(ovnha_severities[findings->worst].code), "ovnha_status",
@@ -152,7 +152,7 @@ size_t ovnha_values_of_node(const struct ovnha_overview *o,
 {
     const struct ovnha_cli_node *seen = node->seen;
     const bool recorded = o->cluster.record_known;
-    const bool opened = recorded && ovnha_record_exists(&o->cluster.record);
+    const bool opened = recorded && ovnha_repl_exists(&o->cluster.record);
     const bool here = node->in_cluster, answered = node->heard == OVNHA_HEARD_ALL;
     const struct ovnha_value rows[] = {
         {"name", text(node->name), NO_METRIC},

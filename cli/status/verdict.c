@@ -26,8 +26,7 @@ static bool has_unavailable_db(const struct ovnha_overview_node *node)
 static void print_replicas(FILE *out, const struct ovnha_overview *o,
                            const struct ovnha_overview_node *active)
 {
-    const bool has_set =
-        o->cluster.record_known && ovnha_record_exists(&o->cluster.record);
+    const bool has_set = o->cluster.record_known && ovnha_repl_exists(&o->cluster.record);
     int64_t good = 0, expected = 0;
 
     for (size_t i = 0; i < o->n_nodes; i++) {

@@ -6,8 +6,9 @@
 #include <string.h>
 
 #include <ovnha/log_line.h>
-#include <ovnha/record.h>
 #include <ovnha/text.h>
+
+#include "libovnha/protocol/repl_state.h"
 
 /*
  * One line of any log: when, where, which program, what.
@@ -220,10 +221,10 @@ static void shorten_record(struct ovnha_event *event, const struct ovnha_log_lin
                            const char *text)
 {
     const char *json = strchr(text, '{');
-    struct ovnha_record record;
+    struct ovnha_repl_state record;
     size_t used;
 
-    if (!json || ovnha_record_parse(json, &record, NULL) != OVNHA_OK) {
+    if (!json || ovnha_repl_parse_brief(json, &record, NULL) != OVNHA_OK) {
         return;
     }
     used = (size_t)snprintf(event->text, sizeof event->text, "%.*s", (int)(json - text),

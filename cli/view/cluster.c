@@ -14,8 +14,8 @@
 #include <ovnha/role.h>
 #include <ovnha/text.h>
 
-#include "agent/record/lag.h"
 #include "cli/base/stamp.h"
+#include "libovnha/protocol/lag.h"
 #include "cluster_parts.h"
 
 void *ovnha_cli_grow(void *list, size_t n, size_t size)
@@ -198,14 +198,14 @@ const char *ovnha_cli_cluster_property(const struct ovnha_cli_cluster *cluster,
     return value ? value : otherwise;
 }
 
-/* Of format 1 there are no members (agent/record/full_record.h). */
+/* A record of format 1 names no voters. */
 bool ovnha_cli_take_record(struct ovnha_cli_cluster *cluster, const char *text)
 {
-    struct ovnha_record record;
+    struct ovnha_repl_state record;
     const char *node;
     json_t *id;
 
-    if (ovnha_record_parse(text, &record, NULL) != OVNHA_OK) {
+    if (ovnha_repl_parse_brief(text, &record, NULL) != OVNHA_OK) {
         return false;
     }
     json_t *json = json_loads(text, 0, NULL);

@@ -8,7 +8,8 @@
 
 #include <ovnha/deadline.h>
 #include <ovnha/err.h>
-#include <ovnha/record.h>
+
+#include "libovnha/protocol/repl_state.h"
 
 /* Pacemaker's view of the cluster, as of one moment: what `crm_mon` says of its state and
  * `cibadmin` of its configuration, both in Pacemaker's public XML (2.1.5 to 3.0).
@@ -148,7 +149,7 @@ struct ovnha_cli_cluster {
 
     /* The record of generations: of the CIB, or what a helper knows better. */
     bool record_known;
-    struct ovnha_record record; /* not existing where the copy is not guarded */
+    struct ovnha_repl_state record; /* not existing where the copy is not guarded */
     size_t n_members;           /* 0: it names none, or is not known */
     char member[OVNHA_NODES_MAX][OVNHA_NODE_SIZE];
 };

@@ -319,10 +319,10 @@ bool ovnha_reason_has_remedy(const char *reason)
 }
 
 bool ovnha_find_not_in_sync(struct ovnha_findings *f, enum ovnha_severity severity,
-                            const struct ovnha_record *record, const char *node,
+                            const struct ovnha_repl_state *record, const char *node,
                             const char *reason)
 {
-    if (!ovnha_record_exists(record) || ovnha_members_find(&record->in_sync, node)) {
+    if (!ovnha_repl_exists(record) || ovnha_members_find(&record->in_sync, node)) {
         return false;
     }
     /* "is not in sync with generation ..." would only repeat the finding. */

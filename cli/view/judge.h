@@ -2,8 +2,7 @@
 #ifndef OVNHA_CLI_VIEW_JUDGE_H
 #define OVNHA_CLI_VIEW_JUDGE_H
 
-#include <ovnha/record.h>
-
+#include "libovnha/protocol/repl_state.h"
 #include "cluster.h"
 #include "finding.h"
 
@@ -63,7 +62,7 @@ bool ovnha_reason_has_remedy(const char *reason);
 
 /* By the record, if there is one.  `reason`: its helper's, or "". */
 bool ovnha_find_not_in_sync(struct ovnha_findings *findings, enum ovnha_severity severity,
-                            const struct ovnha_record *record, const char *node,
+                            const struct ovnha_repl_state *record, const char *node,
                             const char *reason);
 void ovnha_find_certificate(struct ovnha_findings *findings, enum ovnha_severity severity,
                             const char *node, const char *ends);

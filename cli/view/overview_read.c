@@ -326,18 +326,18 @@ static enum ovnha_result take_judgement(struct ovnha_overview *overview, json_t 
                                         struct ovnha_err *err)
 {
     const char *record = json_string_value(json_object_get(judged, "record")), *name;
-    struct ovnha_record own;
+    struct ovnha_repl_state own;
     json_t *one;
     size_t i;
 
-    if (!record || ovnha_record_parse(record, &own, NULL) != OVNHA_OK) {
+    if (!record || ovnha_repl_parse_brief(record, &own, NULL) != OVNHA_OK) {
         return ovnha_fail(
             err, OVNHA_ERR_PROTOCOL,
             "invalid reply from the ovnha daemon: check that it has the same version as "
             "this command");
     }
     /* A node whose record file is invalid reports an empty record. */
-    if (ovnha_record_exists(&own) || !overview->cluster.record_known) {
+    if (ovnha_repl_exists(&own) || !overview->cluster.record_known) {
         (void)ovnha_cli_take_record(&overview->cluster, record);
     }
     overview->serving = flag(judged, "serving");
@@ -393,7 +393,7 @@ enum ovnha_result ovnha_overview_take_report(struct ovnha_overview *overview,
 
 void ovnha_overview_complete(struct ovnha_overview *overview)
 {
-    const struct ovnha_record *record = &overview->cluster.record;
+    const struct ovnha_repl_state *record = &overview->cluster.record;
 
     if (!overview->top[0]) {
         COPY(overview->top, overview->resource);

@@ -2,7 +2,6 @@
 # What is to be done: facts in, a plan out.
 
 libovnha_libcore_la_SOURCES += \
-	libovnha/rules/candidacy.c \
 	libovnha/rules/compaction.c \
 	libovnha/rules/condition.c \
 	libovnha/rules/connections.c \
@@ -25,10 +24,7 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/rules/plan_run.c \
 	libovnha/rules/progress.c \
 	libovnha/rules/publication.c \
-	libovnha/rules/record.c \
 	libovnha/rules/restart_or_move.c \
 	libovnha/rules/replace.c \
 	libovnha/rules/rows.c \
-	libovnha/rules/source.c \
-	libovnha/rules/upkeep.c \
-	libovnha/rules/withdrawal.c
+	libovnha/rules/source.c

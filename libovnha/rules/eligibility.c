@@ -29,7 +29,7 @@ static bool followed_until_loss(const struct ovnha_facts *facts)
 }
 
 /* By the record.  Of several that may, the one that was the active is preferred: it has
- * what the others had, and maybe more (ovnha_candidacy()). */
+ * what the others had, and maybe more (protocol/promotion.h). */
 static struct ovnha_eligibility guarded_eligibility(const struct ovnha_facts *facts)
 {
     const struct ovnha_lineage_facts *lineage = &facts->lineage;

@@ -25,9 +25,9 @@
 #include "agent/host/database_file.h"
 #include "agent/base/params.h"
 #include "agent/base/relay_params.h"
-#include "agent/record/full_record.h"
 #include "cli/view/cluster.h"
 #include "cli/timeline/events.h"
+#include "libovnha/protocol/repl_state.h"
 #include "tests/lib/db_text.h"
 #include "tests/unit/pacemaker_data.h"
 
@@ -242,34 +242,34 @@ static void test_status(void **state_)
 /* What was understood is written as something that means the same. */
 static void fuzz_record(const char *bytes, size_t length)
 {
-    struct ovnha_full_record record, again;
+    struct ovnha_repl_state record, again;
     struct ovnha_err err = {""};
 
     (void)length;
-    if (ovnha_full_record_parse(bytes, &record, &err) != OVNHA_OK) {
+    if (ovnha_repl_parse(bytes, &record, &err) != OVNHA_OK) {
         CHECK(err.text[0]);
         return;
     }
-    char *written = ovnha_full_record_format(&record);
+    char *written = ovnha_repl_format(&record);
 
     assert_non_null(written);
-    CHECK(ovnha_full_record_parse(written, &again, &err) == OVNHA_OK);
-    CHECK(ovnha_full_record_same(&record, &again));
+    CHECK(ovnha_repl_parse(written, &again, &err) == OVNHA_OK);
+    CHECK(ovnha_repl_same(&record, &again));
     free(written);
 }
 
 static void test_record(void **state_)
 {
-    struct ovnha_full_record full = {.voters = {.n = 0}};
+    struct ovnha_repl_state full = {.voters = {.n = 0}};
     char *text;
 
     (void)state_;
-    ovnha_record_attempt(&full.record, "node1", "6a0d2ab2-7a3e-4c1f-9a5f-0d4b2d1f7c11");
-    ovnha_record_open(&full.record);
-    ovnha_record_join(&full.record, "node2", "t2");
+    ovnha_repl_attempt(&full, "node1", "6a0d2ab2-7a3e-4c1f-9a5f-0d4b2d1f7c11");
+    ovnha_repl_open(&full);
+    ovnha_repl_join(&full, "node2", "t2");
     ovnha_voters_put(&full.voters, "node1", "a");
     ovnha_voters_put(&full.voters, "node2", "b");
-    text = ovnha_full_record_format(&full);
+    text = ovnha_repl_format(&full);
     for_damaged(text, fuzz_record);
     free(text);
 }

@@ -59,8 +59,8 @@ void begin_serving(struct resident *r)
 {
     r->instance->facts.server[0].sync.state = OVNHA_SYNC_ACTIVE;
     r->instance->facts.memory.role = OVNHA_ROLE_ACTIVE;
-    ovnha_record_attempt(&r->sync->record, r->instance->facts.self, "g1");
-    ovnha_record_open(&r->sync->record);
+    ovnha_repl_attempt(&r->sync->record, r->instance->facts.self, "g1");
+    ovnha_repl_open(&r->sync->record);
 }
 
 /*
@@ -126,33 +126,33 @@ enum ovnha_result ovnha_resident_read_shared(struct resident *resident,
 
 /* It counts at once. */
 enum ovnha_result ovnha_resident_change_record(struct resident *resident,
-                                               const struct ovnha_full_record *fresh,
+                                               const struct ovnha_repl_state *fresh,
                                                struct ovnha_err *err)
 {
     if (recording != OVNHA_OK) {
         return ovnha_fail(err, recording, "not recorded");
     }
-    resident->sync->full = resident->sync->shared_full = *fresh;
+    resident->sync->record = resident->sync->shared = *fresh;
     note("record");
     return OVNHA_OK;
 }
 
 enum ovnha_result ovnha_resident_replace_record(struct resident *resident,
-                                                const struct ovnha_full_record *fresh,
+                                                const struct ovnha_repl_state *fresh,
                                                 struct ovnha_err *err)
 {
     return ovnha_resident_change_record(resident, fresh, err);
 }
 
 enum ovnha_result ovnha_resident_open_record(struct resident *resident,
-                                             const struct ovnha_full_record *fresh,
+                                             const struct ovnha_repl_state *fresh,
                                              struct ovnha_err *err)
 {
     return ovnha_resident_change_record(resident, fresh, err);
 }
 
 enum ovnha_result ovnha_resident_add_to_record(struct resident *resident,
-                                               const struct ovnha_full_record *fresh,
+                                               const struct ovnha_repl_state *fresh,
                                                struct ovnha_err *err)
 {
     return ovnha_resident_change_record(resident, fresh, err);

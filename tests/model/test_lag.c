@@ -3,8 +3,8 @@
  *
  * The world has an active with two databases, one replica, and a clock that ticks once
  * per beat.  The lag measurement, the active's duties and the replica's verdict are the
- * shipped functions of agent/record/.  The active can be lost at any moment, so these
- * must hold in every reachable state:
+ * shipped functions of libovnha/protocol/.  The active can be lost at any moment, so
+ * these must hold in every reachable state:
  *
  *   - a promotable replica has no half-reloaded or outdated database;
  *   - it lacks no acknowledged write older than max_lag plus one tick;
@@ -19,8 +19,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "agent/record/in_sync.h"
-#include "agent/record/judgement.h"
+#include "libovnha/protocol/duty.h"
+#include "libovnha/protocol/promotion.h"
 
 #define DBS             2
 #define MAX_LAG         2 /* ticks */
@@ -88,7 +88,7 @@ static void name(char *text, char prefix, unsigned id)
     text[id ? 2 : 0] = '\0';
 }
 
-static void expand_record(const struct world *w, struct ovnha_record *record)
+static void expand_record(const struct world *w, struct ovnha_repl_state *record)
 {
     struct ovnha_member entry = {.node = "B"};
     char parent[OVNHA_UUID_SIZE];
@@ -97,13 +97,13 @@ static void expand_record(const struct world *w, struct ovnha_record *record)
     record->generation.counter = w->generation;
     record->revision = record->in_sync.n = 0;
     strcpy(record->active, "A");
-    ovnha_record_join(record, "A", "");
+    ovnha_repl_join(record, "A", "");
     name(entry.attachment, 't', w->entry == LAGS_BY_GENERATION ? 0 : w->entry_id);
     name(parent, 'g', w->entry_id);
     if (w->entry == CURRENT) {
-        ovnha_record_join(record, "B", entry.attachment);
+        ovnha_repl_join(record, "B", entry.attachment);
     } else if (w->entry != OUT) {
-        ovnha_record_carry(record, &entry, parent);
+        ovnha_repl_carry(record, &entry, parent);
     }
 }
 
@@ -124,22 +124,24 @@ static void expand_marks(const struct world *w, size_t i, struct ovnha_copy_mark
 
 static bool is_promotable(const struct world *w, bool by_released_rule)
 {
-    static struct ovnha_judgement_facts facts = {
-        .copy = {.self = "B", .quorate = OVNHA_YES, .n_reports = 1, .n_dbs = DBS},
-        .id = {""}};
-    static struct ovnha_full_record full;
-    struct ovnha_candidacy_facts *copy = &facts.copy;
+    static struct ovnha_promotion_facts facts = {.self = "B",
+                                                 .quorate = OVNHA_YES,
+                                                 .n_reports = 1,
+                                                 .n_dbs = DBS,
+                                                 .report = {{.id = ""}}};
+    static struct ovnha_repl_state full;
+    struct ovnha_promotion_facts *copy = &facts;
     struct ovnha_candidacy_verdict verdict;
     char id[OVNHA_UUID_SIZE];
 
-    expand_record(w, &full.record);
-    facts.kept[0] = &full;
+    expand_record(w, &full);
+    facts.report[0].record = &full;
     strcpy(copy->report[0].node, "B");
     copy->lived_through = copy->marks_known = true;
     name(copy->withdrawn, 't', 0);
     if (w->withdrawn) {
         snprintf(copy->withdrawn, sizeof copy->withdrawn, "%s",
-                 ovnha_members_find(&full.record.in_sync, "B")->attachment);
+                 ovnha_members_find(&full.in_sync, "B")->attachment);
     }
     facts.attachments.n = 0;
     for (unsigned t = OLD_TOKEN; t <= w->last_attachment && mutation != NO_LATER_TOKEN;
@@ -150,12 +152,8 @@ static bool is_promotable(const struct world *w, bool by_released_rule)
     for (size_t i = 0; i < DBS; i++) {
         expand_marks(w, i, &copy->marks[i]);
     }
-    if (by_released_rule) {
-        copy->report[0].record = full.record;
-        ovnha_candidacy(copy, &verdict);
-    } else {
-        ovnha_judge(&facts, &verdict);
-    }
+    facts.lag_unsupported = by_released_rule;
+    ovnha_promotion_decide(&facts, &verdict);
     return verdict.candidacy == OVNHA_MAY;
 }
 
@@ -185,8 +183,8 @@ static enum ovnha_duty_kind next_duty(const struct world *w)
     if (mutation == JOIN_ENDED && w->entry == LAGS_BY_TOKEN && w->confirmed) {
         return OVNHA_DUTY_JOIN;
     }
-    expand_record(w, &facts.full.record);
-    partner.kept.record.generation = facts.full.record.generation;
+    expand_record(w, &facts.record);
+    partner.kept.generation = facts.record.generation;
     name(partner.attachment, 't', w->attachment);
     name(partner.token, 't', has_token ? w->attachment : 0);
     name(partner.confirmed, 't', w->confirmed ? w->attachment : 0);

@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Who counts, in every order in which hosts come, go and are lost.
  *
- * The members' part of the record as it ships (agent/record/), with what its callers do
- * around it: the active does one duty after the other, a node that may be promoted is.
+ * The members' part of the record as it ships (libovnha/protocol/), with what its callers
+ * do around it: the active does one duty after the other, a node that may be promoted is.
  * Corosync calls any one group of hosts quorate, however small: witnesses, a quorum
  * device and an administrator can do that.  One write is followed.  It is acknowledged
  * when every copy in sync has it and the record counts; whoever is promoted later has to
@@ -21,8 +21,8 @@
 
 #include <ovnha/text.h>
 
-#include "agent/record/in_sync.h"
-#include "agent/record/judgement.h"
+#include "libovnha/protocol/duty.h"
+#include "libovnha/protocol/promotion.h"
 
 #define HOSTS_MAX      5
 #define STATES_DEFAULT 100000
@@ -85,7 +85,7 @@ static const struct exploration *now;
  * Records by number.
  */
 
-static struct ovnha_full_record *records;
+static struct ovnha_repl_state *records;
 static uint64_t record_hash[RECORDS_MAX];
 static size_t n_records = 1;
 static record_id bucket[BUCKETS];
@@ -102,31 +102,31 @@ static uint64_t hash(const void *data, size_t size)
 }
 
 /* What makes a record another one; order and attachments do not. */
-static uint64_t hash_record(const struct ovnha_full_record *full)
+static uint64_t hash_record(const struct ovnha_repl_state *record)
 {
-    uint64_t key[8] = {full->record.generation.counter, full->record.revision,
-                       full->record.attempt.counter,
-                       (uint64_t)(unsigned char)full->record.active[0] << 8 |
-                           (unsigned char)full->record.attempt_node[0]};
+    uint64_t key[8] = {record->generation.counter, record->revision,
+                       record->attempt.counter,
+                       (uint64_t)(unsigned char)record->active[0] << 8 |
+                           (unsigned char)record->attempt_node[0]};
 
-    for (size_t i = 0; i < full->record.in_sync.n; i++) {
-        key[4] |= 1u << (full->record.in_sync.member[i].node[0] - 'A');
+    for (size_t i = 0; i < record->in_sync.n; i++) {
+        key[4] |= 1u << (record->in_sync.member[i].node[0] - 'A');
     }
-    for (size_t i = 0; i < full->record.leaving.n; i++) {
-        key[5] |= 1u << (full->record.leaving.member[i].node[0] - 'A');
+    for (size_t i = 0; i < record->leaving.n; i++) {
+        key[5] |= 1u << (record->leaving.member[i].node[0] - 'A');
     }
-    for (size_t i = 0; i < full->voters.n; i++) {
-        key[6] |= 1u << (full->voters.voter[i].node[0] - 'A');
+    for (size_t i = 0; i < record->voters.n; i++) {
+        key[6] |= 1u << (record->voters.voter[i].node[0] - 'A');
     }
-    for (size_t i = 0; i < full->before.n; i++) {
-        key[7] |= 1u << (full->before.voter[i].node[0] - 'A');
+    for (size_t i = 0; i < record->before.n; i++) {
+        key[7] |= 1u << (record->before.voter[i].node[0] - 'A');
     }
     return hash(key, sizeof key);
 }
 
-static record_id intern(const struct ovnha_full_record *full)
+static record_id intern(const struct ovnha_repl_state *record)
 {
-    const uint64_t h = hash_record(full);
+    const uint64_t h = hash_record(record);
     size_t i = h % BUCKETS;
 
     for (; bucket[i]; i = (i + 1) % BUCKETS) {
@@ -138,7 +138,7 @@ static record_id intern(const struct ovnha_full_record *full)
         fprintf(stderr, "more than %d records: explore less\n", RECORDS_MAX);
         abort();
     }
-    records[n_records] = *full;
+    records[n_records] = *record;
     record_hash[n_records] = h;
     bucket[i] = (record_id)n_records;
     return (record_id)n_records++;
@@ -160,7 +160,7 @@ static void name_generation(char *text, unsigned number)
 
 static struct ovnha_partner partners[HOSTS_MAX];
 static struct ovnha_duty_facts duties;
-static struct ovnha_judgement_facts judgement;
+static struct ovnha_promotion_facts judgement;
 
 static void see_partner(const struct world *world, unsigned h)
 {
@@ -186,7 +186,7 @@ static void see(const struct world *world, unsigned self)
     name(duties.id, sizeof duties.id, "id-", self);
     duties.serving = world->active == self + 1;
     duties.quorate = OVNHA_YES;
-    duties.full = records[world->file[self]];
+    duties.record = records[world->file[self]];
     duties.n_partners = 0;
     for (unsigned h = 0; h < now->hosts; h++) {
         if (h != self) {
@@ -200,8 +200,8 @@ static void judge(const struct world *world, unsigned self,
                   struct ovnha_candidacy_verdict *verdict)
 {
     static char ids[HOSTS_MAX][8];
-    struct ovnha_candidacy_facts *copy = &judgement.copy;
-    const struct ovnha_full_record *full = &records[world->file[self]];
+    struct ovnha_promotion_facts *copy = &judgement;
+    const struct ovnha_repl_state *record = &records[world->file[self]];
 
     copy->n_reports = 0;
     name(copy->self, sizeof copy->self, "", self);
@@ -211,18 +211,18 @@ static void judge(const struct world *world, unsigned self,
     copy->n_dbs = 1;
     name_generation(copy->marks[0].generation, world->marker[self]);
     ovnha_text_copy(copy->marks[0].attachment, OVNHA_UUID_SIZE,
-                    strcmp(full->record.active, copy->self) == 0 ? "" : "t");
+                    strcmp(record->active, copy->self) == 0 ? "" : "t");
     for (unsigned h = 0; h < now->hosts; h++) {
         if (world->quorate >> h & 1) {
             const size_t i = copy->n_reports++;
 
             name(copy->report[i].node, OVNHA_NODE_SIZE, "", h);
             name(ids[h], sizeof ids[h], "id-", h);
-            judgement.id[i] = ids[h];
-            judgement.kept[i] = &records[world->file[h]];
+            judgement.report[i].id = ids[h];
+            judgement.report[i].record = &records[world->file[h]];
         }
     }
-    ovnha_judge(&judgement, verdict);
+    ovnha_promotion_decide(&judgement, verdict);
 }
 
 /*
@@ -269,11 +269,11 @@ static uint8_t mask_of(const struct ovnha_members *members)
 static bool write_(struct world *world)
 {
     const unsigned a = world->active - 1u;
-    const uint8_t in_sync = mask_of(&records[world->file[a]].record.in_sync);
+    const uint8_t in_sync = mask_of(&records[world->file[a]].in_sync);
 
     see(world, a);
     if (world->written || in_sync & ~world->quorate ||
-        !(ovnha_record_counts(&duties) || now->without == CARELESS)) {
+        !(ovnha_repl_is_committed(&duties) || now->without == CARELESS)) {
         return false;
     }
     world->written = 1;
@@ -283,7 +283,7 @@ static bool write_(struct world *world)
 
 static bool do_duty(struct world *world)
 {
-    static struct ovnha_full_record fresh;
+    static struct ovnha_repl_state fresh;
     const unsigned a = world->active - 1u;
     struct ovnha_duty duty;
 
@@ -306,13 +306,12 @@ static bool tell(struct world *world, unsigned h)
 
     for (unsigned i = 0; i < now->hosts && world->quorate >> h & 1; i++) {
         if (world->quorate >> i & 1 &&
-            ovnha_full_record_supersedes(&records[world->file[i]],
-                                         &records[world->file[h]],
-                                         world->active == i + 1)) {
+            ovnha_repl_supersedes(&records[world->file[i]], &records[world->file[h]],
+                                  world->active == i + 1)) {
             world->file[h] = world->file[i];
         }
     }
-    if (!(mask_of(&records[world->file[h]].record.in_sync) >> h & 1)) {
+    if (!(mask_of(&records[world->file[h]].in_sync) >> h & 1)) {
         world->lived &= (uint8_t) ~(1u << h);
     } else if (world->follows >> h & 1 && world->active &&
                world->file[h] == world->file[world->active - 1]) {
@@ -346,32 +345,32 @@ static void end_service(struct world *world)
 static bool promote(struct world *world, unsigned h)
 {
     static struct ovnha_candidacy_verdict verdict;
-    static struct ovnha_full_record fresh;
+    static struct ovnha_repl_state fresh;
     record_id attempt;
 
     if (world->active || !(world->quorate >> h & 1) || world->leaves >> h & 1) {
         return false;
     }
     judge(world, h, &verdict);
-    if (verdict.candidacy != OVNHA_MAY || !ovnha_judgement_newest(&judgement, &fresh)) {
+    if (verdict.candidacy != OVNHA_MAY || !ovnha_promotion_newest(&judgement, &fresh)) {
         return false;
     }
-    const uint64_t counter = ovnha_judgement_counter(&judgement) + 1;
+    const uint64_t counter = ovnha_promotion_counter(&judgement) + 1;
     char generation[OVNHA_UUID_SIZE];
 
     name_generation(generation, (unsigned)counter);
-    ovnha_record_attempt(&fresh.record, judgement.copy.self, generation);
-    ovnha_record_attempt_above(&fresh.record, counter - 1);
+    ovnha_repl_attempt(&fresh, judgement.self, generation);
+    ovnha_repl_attempt_above(&fresh, counter - 1);
     attempt = intern(&fresh);
     world->file[h] = attempt;
     for (unsigned i = 0; i < now->hosts; i++) {
         (void)tell(world, i);
     }
     see(world, h);
-    if (world->file[h] != attempt || !ovnha_record_counts(&duties)) {
+    if (world->file[h] != attempt || !ovnha_repl_is_committed(&duties)) {
         return false;
     }
-    ovnha_record_open(&fresh.record);
+    ovnha_repl_open(&fresh);
     world->file[h] = intern(&fresh);
     world->marker[h] = (uint8_t)counter;
     world->active = (uint8_t)(h + 1);
@@ -513,25 +512,25 @@ static void print_trace(const struct visited *visited, size_t at)
 
 static void begin(struct world *world)
 {
-    static struct ovnha_full_record full;
+    static struct ovnha_repl_state record;
     char node[2], id[8];
 
-    memset(&full, 0, sizeof full);
+    memset(&record, 0, sizeof record);
     memset(world, 0, sizeof *world);
-    ovnha_record_attempt(&full.record, "A", "g1");
-    ovnha_record_open(&full.record);
+    ovnha_repl_attempt(&record, "A", "g1");
+    ovnha_repl_open(&record);
     for (unsigned h = 0; h < now->members; h++) {
         name(node, sizeof node, "", h);
         name(id, sizeof id, "id-", h);
-        ovnha_voters_put(&full.voters, node, id);
+        ovnha_voters_put(&record.voters, node, id);
         if (h > 0) {
-            ovnha_record_join(&full.record, node, "t");
+            ovnha_repl_join(&record, node, "t");
         }
         world->marker[h] = 1;
         world->lived |= (uint8_t)(1u << h);
     }
     for (unsigned h = 0; h < now->members; h++) {
-        world->file[h] = intern(&full);
+        world->file[h] = intern(&record);
     }
     world->quorate = (uint8_t)((1u << now->hosts) - 1);
     world->follows = world->lived & (uint8_t)~1u;

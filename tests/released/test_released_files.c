@@ -101,7 +101,7 @@ static void assert_written_whole(const char *file)
 
 static void test_record(void **state)
 {
-    struct ovnha_full_record record;
+    struct ovnha_repl_state record;
     struct ovnha_err err;
 
     (void)state;

@@ -49,11 +49,11 @@ static void a_node_does_not_serve_before_its_generation_counts(void **state)
     r->pacemaker->job.kind = RESIDENT_OPERATION;
     r->pacemaker->job.operation->action = OVNHA_PROMOTE;
     assert_true(ovnha_resident_is_serving(r)); /* a promote of the active node */
-    const struct ovnha_full_record before = r->sync->full;
+    const struct ovnha_repl_state before = r->sync->record;
 
-    ovnha_record_attempt(&r->sync->record, active->name, "attempt");
+    ovnha_repl_attempt(&r->sync->record, active->name, "attempt");
     assert_false(ovnha_resident_is_serving(r));
-    r->sync->full = before;
+    r->sync->record = before;
     r->pacemaker->job.kind = RESIDENT_IDLE;
 }
 
@@ -95,14 +95,13 @@ static void a_promotion_fails_at_once_when_quorum_is_lost_at_its_end(void **stat
 static void an_abandoned_attempt_leaves_the_record(void **state)
 {
     struct host *others[2], *active = start(others);
-    struct ovnha_full_record attempt = active->helper->sync->full;
+    struct ovnha_repl_state attempt = active->helper->sync->record;
 
     (void)state;
-    ovnha_record_attempt(&attempt.record, others[0]->name,
-                         "aaaaaaaa-0000-4000-8000-000000000000");
+    ovnha_repl_attempt(&attempt, others[0]->name, "aaaaaaaa-0000-4000-8000-000000000000");
     for (size_t i = 0; i < n_hosts; i++) {
         hosts[i].shared = attempt;
-        hosts[i].helper->sync->full = attempt;
+        hosts[i].helper->sync->record = attempt;
         assert_int_equal(ovnha_record_file_write(
                              hosts[i].helper->core->context.paths.record, &attempt, NULL),
                          OVNHA_OK);
@@ -111,7 +110,7 @@ static void an_abandoned_attempt_leaves_the_record(void **state)
     assert_ptr_equal(the_active(), active);
     for (size_t i = 0; i < n_hosts; i++) {
         assert_string_equal(hosts[i].helper->sync->record.attempt_node, "");
-        assert_string_equal(hosts[i].shared.record.attempt_node, "");
+        assert_string_equal(hosts[i].shared.attempt_node, "");
     }
     kill_server(active, 0);
     assert_serves_again(active);
@@ -125,9 +124,9 @@ static void an_older_record_in_the_cib_is_replaced_in_a_quiet_cluster(void **sta
     (void)state;
     pass((ovnha_msec)10 * SETTLE_MS);
     set_back_cib(active);
-    assert_false(ovnha_full_record_same(&active->shared, &active->helper->sync->full));
+    assert_false(ovnha_repl_same(&active->shared, &active->helper->sync->record));
     pass((ovnha_msec)2 * SETTLE_MS);
-    assert_true(ovnha_full_record_same(&active->shared, &active->helper->sync->full));
+    assert_true(ovnha_repl_same(&active->shared, &active->helper->sync->record));
 }
 
 /* As after the resource was created again under another name. */
@@ -157,7 +156,7 @@ static void a_loss_is_accepted_when_no_node_has_a_record(void **state)
     json_decref(reply);
     assert_all_is_well();
     assert_ptr_equal(the_active(), others[0]);
-    assert_int_equal(others[0]->helper->sync->full.voters.n, n_hosts);
+    assert_int_equal(others[0]->helper->sync->record.voters.n, n_hosts);
 }
 
 static const struct CMUnitTest stories[] = {

@@ -24,15 +24,15 @@
 #include "tests/lib/resident_state.h"
 
 /* A node has to know from its own file what it has told others: it waits for them. */
-static void assert_is_on_disk(const struct ovnha_full_record *full)
+static void assert_is_on_disk(const struct ovnha_repl_state *full)
 {
-    struct ovnha_full_record kept;
+    struct ovnha_repl_state kept;
     struct ovnha_err err;
     char path[96];
 
     snprintf(path, sizeof path, "%s/lib/ovndb/record.json", here->directory);
     if (ovnha_record_file_read(path, &kept, &err) != OVNHA_OK ||
-        !ovnha_full_record_same(&kept, full)) {
+        !ovnha_repl_same(&kept, full)) {
         fail_msg("%s has another record in its file", here->name);
     }
 }
@@ -156,12 +156,12 @@ enum ovnha_result ovnha_group_tell(struct ovnha_group *group, json_t *json,
                                    struct ovnha_err *err)
 {
     const char *record = json_string_value(json_object_get(json, "record"));
-    struct ovnha_full_record full;
+    struct ovnha_repl_state full;
 
     (void)group;
     (void)err;
-    if (record && ovnha_full_record_parse(record, &full, NULL) == OVNHA_OK &&
-        ovnha_record_exists(&full.record)) {
+    if (record && ovnha_repl_parse(record, &full, NULL) == OVNHA_OK &&
+        ovnha_repl_exists(&full)) {
         assert_is_on_disk(&full);
     }
     if (here->is_old) {
@@ -351,7 +351,7 @@ static bool is_unanswered(void)
     return here->has_silent_cib && (ovnha_now() / SPELL_MS % 2 || any_of(2));
 }
 
-enum ovnha_result ovnha_cib_read(struct ovnha_cib *cib, struct ovnha_full_record *full,
+enum ovnha_result ovnha_cib_read(struct ovnha_cib *cib, struct ovnha_repl_state *full,
                                  struct ovnha_err *err)
 {
     (void)cib;
@@ -364,10 +364,10 @@ enum ovnha_result ovnha_cib_read(struct ovnha_cib *cib, struct ovnha_full_record
 
 /* A newer record names a promise that its maker and others have given.  Without quorum
  * others may have gone on, and their records are the newer ones. */
-static void assert_may_replace(const struct ovnha_full_record *fresh)
+static void assert_may_replace(const struct ovnha_repl_state *fresh)
 {
-    if (ovnha_record_exists(&here->shared.record) &&
-        ovnha_full_record_compare(fresh, &here->shared) <= 0) {
+    if (ovnha_repl_exists(&here->shared) &&
+        ovnha_repl_compare(fresh, &here->shared) <= 0) {
         fail_msg("%s replaces a newer record in the CIB", here->name);
     }
     if (!is_quorate(here) && ovnha_now() > regrouped_at + MESSAGE_MS) {
@@ -377,17 +377,17 @@ static void assert_may_replace(const struct ovnha_full_record *fresh)
 
 /* Whoever has put a record there knows it ever after, though nobody may have said that it
  * is there: by his own file alone he knows whom to wait for. */
-static struct ovnha_full_record made[HOSTS_MAX];
+static struct ovnha_repl_state made[HOSTS_MAX];
 
 static void assert_is_known(void *aux)
 {
     (void)aux;
-    if (ovnha_full_record_compare(&here->helper->sync->full, &made[here->id - 1]) < 0) {
+    if (ovnha_repl_compare(&here->helper->sync->record, &made[here->id - 1]) < 0) {
         fail_msg("%s has forgotten what it has put into the CIB", here->name);
     }
 }
 
-static void put_in_cib(struct host *host, const struct ovnha_full_record *fresh,
+static void put_in_cib(struct host *host, const struct ovnha_repl_state *fresh,
                        bool is_set_back)
 {
     host->before = host->shared;
@@ -399,19 +399,18 @@ static void put_in_cib(struct host *host, const struct ovnha_full_record *fresh,
 
 void set_back_cib(struct host *host)
 {
-    const struct ovnha_full_record before = host->before;
+    const struct ovnha_repl_state before = host->before;
 
     put_in_cib(host, &before, true);
 }
 
 enum ovnha_result ovnha_cib_swap(struct ovnha_cib *cib,
-                                 const struct ovnha_full_record *old,
-                                 const struct ovnha_full_record *fresh,
+                                 const struct ovnha_repl_state *old,
+                                 const struct ovnha_repl_state *fresh,
                                  struct ovnha_err *err)
 {
-    const bool is_as_known = ovnha_record_exists(&old->record)
-                                 ? ovnha_full_record_same(old, &here->shared)
-                                 : !ovnha_record_exists(&here->shared.record);
+    const bool is_as_known = ovnha_repl_exists(old) ? ovnha_repl_same(old, &here->shared)
+                                                    : !ovnha_repl_exists(&here->shared);
 
     (void)cib;
     if (here->is_mute || !is_as_known) {

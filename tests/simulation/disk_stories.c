@@ -91,7 +91,7 @@ void a_copied_disk_is_another_member(void **state)
     pass(5000);
     power_on(others[1]);
     assert_all_is_well();
-    assert_int_equal(active->helper->sync->full.voters.n, n_hosts);
+    assert_int_equal(active->helper->sync->record.voters.n, n_hosts);
     assert_string_equal(others[1]->helper->membership->id, id);
 }
 
@@ -111,7 +111,7 @@ void also_where_machines_do_not_say_which_they_are(void **state)
         copy_disk(i ? others[1] : active, others[0]);
         power_on(others[0]);
         assert_all_is_well();
-        assert_int_equal(active->helper->sync->full.voters.n, n_hosts);
+        assert_int_equal(active->helper->sync->record.voters.n, n_hosts);
         assert_string_equal(active->helper->membership->id, id);
     }
     memcpy(machine, (int[]){1, 2, 3}, sizeof machine);

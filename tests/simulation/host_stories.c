@@ -823,10 +823,10 @@ static void a_host_that_was_removed_is_no_member_any_more(void **state)
     power_off(others[1]);
     ovnha_text_copy(name, OVNHA_NODE_SIZE, "nodeid-3");
     pass(5000);
-    assert_int_equal(active->helper->sync->full.voters.n, 3);
+    assert_int_equal(active->helper->sync->record.voters.n, 3);
     ovnha_text_copy(name, OVNHA_NODE_SIZE, "another");
     pass(5000);
-    assert_int_equal(active->helper->sync->full.voters.n, 2);
+    assert_int_equal(active->helper->sync->record.voters.n, 2);
 }
 
 static const struct CMUnitTest stories[] = {

@@ -6,7 +6,7 @@
 
 #include "agent/base/control_server.h"
 #include "agent/cluster/group.h"
-#include "agent/record/full_record.h"
+#include "libovnha/protocol/repl_state.h"
 #include "tests/lib/resident_state.h"
 #include "tests/fault/model.h"
 
@@ -107,10 +107,10 @@ struct host {
 
     struct ovnha_group *group;
     const void *quorum_aux;
-    struct ovnha_full_record shared; /* in its CIB, ... */
-    struct ovnha_full_record before; /* ... there before the last change, and ... */
-    uint64_t epoch;                  /* ... how often it was changed */
-    bool is_set_back;                /* somebody has put back an older one */
+    struct ovnha_repl_state shared; /* in its CIB, ... */
+    struct ovnha_repl_state before; /* ... there before the last change, and ... */
+    uint64_t epoch;                 /* ... how often it was changed */
+    bool is_set_back;               /* somebody has put back an older one */
 };
 
 extern struct host hosts[HOSTS_MAX];

@@ -159,7 +159,7 @@ static void lag_reload_counts_before_it_is_recorded(void **state)
         pass(1);
     }
     replicate();
-    assert_false(ovnha_record_is_current(&active->helper->sync->record, others[0]->name));
+    assert_false(ovnha_repl_is_current(&active->helper->sync->record, others[0]->name));
     assert_int_equal(assert_fails_over(active, others), 0);
 }
 

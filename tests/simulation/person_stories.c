@@ -49,7 +49,7 @@ static void a_loss_is_accepted(void **state)
 static void other_content_is_a_new_generation(void **state)
 {
     struct host *others[2], *active = start(others);
-    const struct ovnha_record before = active->shared.record;
+    const struct ovnha_repl_state before = active->shared;
 
     (void)state;
     assert_null(ask_helper(others[0], "ovnha/renew", ""));
@@ -58,9 +58,8 @@ static void other_content_is_a_new_generation(void **state)
     assert_answers(active, "ovnha/renew", "");
     assert_answers(active, "ovnha/renew-open", "");
     assert_all_is_well();
-    assert_string_not_equal(active->shared.record.generation.uuid,
-                            before.generation.uuid);
-    assert_int_equal(active->shared.record.in_sync.n, n_hosts);
+    assert_string_not_equal(active->shared.generation.uuid, before.generation.uuid);
+    assert_int_equal(active->shared.in_sync.n, n_hosts);
     assert_int_equal(assert_last_change(active, OVNHA_CAUSE_RESTORE, active, active), -1);
     assert_last_change(others[0], OVNHA_CAUSE_UNKNOWN, active, active);
 }

@@ -75,7 +75,7 @@ static bool is_recorded(const struct host *active)
     for (size_t i = 0; i < n_hosts && active->helper; i++) {
         if (&hosts[i] != active &&
             !(is_attached(&hosts[i]) &&
-              ovnha_record_is_current(&active->helper->sync->record, hosts[i].name)) &&
+              ovnha_repl_is_current(&active->helper->sync->record, hosts[i].name)) &&
             is_in_sync(active, &hosts[i])) {
             return false;
         }
@@ -134,15 +134,16 @@ void assert_keeps_all(const struct host *host)
 static void watch_record(const struct host *host)
 {
     struct kept *before = &kept[host - hosts];
-    const struct ovnha_record *record = host->helper ? &host->helper->sync->record : NULL;
+    const struct ovnha_repl_state *record =
+        host->helper ? &host->helper->sync->record : NULL;
 
     if (!record || host->helper->sync->unreadable[0]) {
         return;
     }
     const struct kept now = {record->generation.counter, record->revision,
-                             ovnha_record_counter(record)};
+                             ovnha_repl_counter(record)};
 
-    if (ovnha_record_exists(record) &&
+    if (ovnha_repl_exists(record) &&
         (now.attempt < before->attempt || now.generation < before->generation ||
          (now.generation == before->generation && now.revision < before->revision))) {
         fail_msg("%s goes back to an older record", host->name);
@@ -154,7 +155,8 @@ static void watch_record(const struct host *host)
  */
 static void watch_opening(const struct host *host)
 {
-    const struct ovnha_record *record = host->helper ? &host->helper->sync->record : NULL;
+    const struct ovnha_repl_state *record =
+        host->helper ? &host->helper->sync->record : NULL;
     const struct kept *before = &kept[host - hosts];
     struct kept *attempt = &attempted[host - hosts];
 
@@ -313,8 +315,7 @@ static void assert_is_in_order(const struct host *host, const struct host *activ
         n += hosts[i].managed.role != ROLE_STOPPED;
     }
     assert_keeps_all(host);
-    assert_true(host->is_set_back ||
-                ovnha_full_record_same(&r->sync->full, &host->shared));
+    assert_true(host->is_set_back || ovnha_repl_same(&r->sync->record, &host->shared));
     assert_string_equal(r->sync->record.active, active->name);
     assert_string_equal(r->sync->record.attempt_node, "");
     assert_int_equal(r->sync->record.in_sync.n, n);

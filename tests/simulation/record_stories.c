@@ -99,7 +99,7 @@ static void an_older_record_comes_back_into_the_cib(void **state)
     power_off(others[0]);
     pass(SETTLE_MS);
     set_back_cib(active);
-    assert_false(ovnha_full_record_same(&active->shared, &active->helper->sync->full));
+    assert_false(ovnha_repl_same(&active->shared, &active->helper->sync->record));
     power_on(others[0]);
     assert_all_is_well();
     set_back_cib(active);
@@ -194,13 +194,12 @@ static void the_cib_is_left_alone_until_the_address_is_there(void **state)
     assert_all_is_well();
 }
 
-static struct ovnha_full_record attempt_of(const struct host *host)
+static struct ovnha_repl_state attempt_of(const struct host *host)
 {
-    struct ovnha_full_record full = host->helper->sync->full;
+    struct ovnha_repl_state record = host->helper->sync->record;
 
-    ovnha_record_attempt(&full.record, host->name,
-                         "0e7a4f5c-6a0f-4c53-9d0a-2f4e3b1d8c77");
-    return full;
+    ovnha_repl_attempt(&record, host->name, "0e7a4f5c-6a0f-4c53-9d0a-2f4e3b1d8c77");
+    return record;
 }
 
 /* It begins a promotion, and loses power before it can say so. */
@@ -210,7 +209,7 @@ static void attempt_in_silence(struct host *host)
 
     here = host;
     assert_int_equal(ovnha_resident_read_shared(host->helper, NULL), OVNHA_OK);
-    const struct ovnha_full_record fresh = attempt_of(host);
+    const struct ovnha_repl_state fresh = attempt_of(host);
 
     assert_int_equal(ovnha_resident_replace_record(host->helper, &fresh, NULL), OVNHA_OK);
     power_off(host);
@@ -261,12 +260,12 @@ static void of_two_that_begin_a_promotion_the_cib_takes_one(void **state)
 static void an_attempt_is_above_all_that_others_have_made(void **state)
 {
     struct host *others[2], *active = start(others);
-    struct ovnha_full_record attempt = attempt_of(others[0]);
+    struct ovnha_repl_state attempt = attempt_of(others[0]);
     char path[OVNHA_PATH_SIZE];
 
     (void)state;
     ovnha_text_copy(path, sizeof path, others[0]->helper->core->context.paths.record);
-    ovnha_record_attempt_above(&attempt.record, 100);
+    ovnha_repl_attempt_above(&attempt, 100);
     power_off(others[0]);
     assert_int_equal(ovnha_record_file_write(path, &attempt, NULL), OVNHA_OK);
     pass(5000);

@@ -21,10 +21,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <ovnha/record.h>
 #include <ovnha/text.h>
 
 #include "cli/view/cluster.h"
+#include "libovnha/protocol/repl_state.h"
 
 #define WORDS_MAX 16
 

@@ -107,11 +107,11 @@ static void all_is_well(struct ovnha_overview *o)
     COPY(o->vip_node, "node1");
     COPY(o->candidacy, "may be promoted");
     COPY(o->reason, "is in sync with generation 6a0d2ab2");
-    ovnha_record_attempt(&o->cluster.record, "node1",
-                         "6a0d2ab2-7a3e-4c1f-9a5f-0d4b2d1f7c11");
-    ovnha_record_open(&o->cluster.record);
-    ovnha_record_join(&o->cluster.record, "node2", "t2");
-    ovnha_record_join(&o->cluster.record, "node3", "t3");
+    ovnha_repl_attempt(&o->cluster.record, "node1",
+                       "6a0d2ab2-7a3e-4c1f-9a5f-0d4b2d1f7c11");
+    ovnha_repl_open(&o->cluster.record);
+    ovnha_repl_join(&o->cluster.record, "node2", "t2");
+    ovnha_repl_join(&o->cluster.record, "node3", "t3");
     say_node(o, "node1", true);
     say_node(o, "node2", false);
     say_node(o, "node3", false);
@@ -257,10 +257,10 @@ static void keep_in_sync(struct ovnha_overview *o, const char *names)
 
     for (size_t i = 0; i < 3; i++) {
         if (!strstr(names, nodes[i])) {
-            ovnha_record_leave(&o->cluster.record, nodes[i]);
+            ovnha_repl_leave(&o->cluster.record, nodes[i]);
         }
     }
-    ovnha_record_settle(&o->cluster.record);
+    ovnha_repl_settle(&o->cluster.record);
 }
 
 static bool change_all(struct ovnha_overview *o, const char *word, const char *rest)
@@ -268,7 +268,7 @@ static bool change_all(struct ovnha_overview *o, const char *word, const char *r
     if (strcmp(word, "in-sync") == 0) {
         keep_in_sync(o, rest);
     } else if (strcmp(word, "removed") == 0) { /* of the record, and not of the cluster */
-        ovnha_record_join(&o->cluster.record, rest, "t4");
+        ovnha_repl_join(&o->cluster.record, rest, "t4");
     } else if (strcmp(word, "members") == 0) {
         o->cluster.n_members = (size_t)strtol(rest, NULL, 10);
         for (size_t i = 0; i < o->cluster.n_members; i++) {

@@ -194,7 +194,7 @@ static void assert_says(enum ovnha_result result, const struct ovnha_err *err,
 
 static void test_a_failure_says_what_was_asked(void **state)
 {
-    struct ovnha_full_record record;
+    struct ovnha_repl_state record;
     struct ovnha_err err;
     char policy[32];
     bool managed, off, went;

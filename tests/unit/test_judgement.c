@@ -12,47 +12,47 @@
 #include <ovnha/text.h>
 
 #include "agent/cluster/placement.h"
-#include "agent/record/judgement.h"
+#include "libovnha/protocol/promotion.h"
 
 /* Generation g1 of a; b and c are in sync, and all three are members.  Node b judges. */
-static struct ovnha_judgement_facts facts;
+static struct ovnha_promotion_facts facts;
 static struct ovnha_candidacy_verdict verdict;
-static struct ovnha_full_record full, kept[3];
+static struct ovnha_repl_state record, kept[3];
 
 static void report(const char *node, const char *id)
 {
-    const size_t i = facts.copy.n_reports++;
+    const size_t i = facts.n_reports++;
 
-    ovnha_text_copy(facts.copy.report[i].node, OVNHA_NODE_SIZE, node);
-    kept[i] = full;
-    facts.kept[i] = &kept[i];
-    facts.id[i] = id;
+    ovnha_text_copy(facts.report[i].node, OVNHA_NODE_SIZE, node);
+    kept[i] = record;
+    facts.report[i].record = &kept[i];
+    facts.report[i].id = id;
 }
 
 static int set_up(void **state)
 {
     (void)state;
     memset(&facts, 0, sizeof facts);
-    memset(&full, 0, sizeof full);
-    ovnha_record_attempt(&full.record, "a", "g1");
-    ovnha_record_open(&full.record);
-    ovnha_record_join(&full.record, "b", "t1");
-    ovnha_record_join(&full.record, "c", "t2");
-    ovnha_voters_put(&full.voters, "a", "id-a");
-    ovnha_voters_put(&full.voters, "b", "id-b");
-    ovnha_voters_put(&full.voters, "c", "id-c");
-    ovnha_text_copy(facts.copy.self, OVNHA_NODE_SIZE, "b");
-    facts.copy.quorate = OVNHA_YES;
-    facts.copy.marks_known = true;
-    facts.copy.n_dbs = 1;
-    ovnha_text_copy(facts.copy.marks[0].generation, OVNHA_UUID_SIZE, "g1");
-    ovnha_text_copy(facts.copy.marks[0].attachment, OVNHA_UUID_SIZE, "t1");
+    memset(&record, 0, sizeof record);
+    ovnha_repl_attempt(&record, "a", "g1");
+    ovnha_repl_open(&record);
+    ovnha_repl_join(&record, "b", "t1");
+    ovnha_repl_join(&record, "c", "t2");
+    ovnha_voters_put(&record.voters, "a", "id-a");
+    ovnha_voters_put(&record.voters, "b", "id-b");
+    ovnha_voters_put(&record.voters, "c", "id-c");
+    ovnha_text_copy(facts.self, OVNHA_NODE_SIZE, "b");
+    facts.quorate = OVNHA_YES;
+    facts.marks_known = true;
+    facts.n_dbs = 1;
+    ovnha_text_copy(facts.marks[0].generation, OVNHA_UUID_SIZE, "g1");
+    ovnha_text_copy(facts.marks[0].attachment, OVNHA_UUID_SIZE, "t1");
     return 0;
 }
 
 static void expect(enum ovnha_candidacy candidacy, const char *reason)
 {
-    ovnha_judge(&facts, &verdict);
+    ovnha_promotion_decide(&facts, &verdict);
     if (verdict.candidacy != candidacy || !strstr(verdict.reason, reason)) {
         fail_msg("%s: '%s', not '%s'", ovnha_candidacy_to_str(verdict.candidacy),
                  verdict.reason, reason);
@@ -72,7 +72,7 @@ static void fewer_than_half_are_not(void **state)
 {
     (void)state;
     report("b", "id-b");
-    facts.copy.lived_through = true;
+    facts.lived_through = true;
     ovnha_voters_put(&facts.off, "a", "id-a");
     expect(OVNHA_MUST_WAIT, "is waiting for voters: 1 of 3 is reachable and 2 are "
                             "required; missing: a (offline), c");
@@ -82,9 +82,9 @@ static void fewer_than_half_are_not(void **state)
 static void who_was_alone_needs_nobody(void **state)
 {
     (void)state;
-    ovnha_record_leave(&full.record, "a");
-    ovnha_record_leave(&full.record, "c");
-    ovnha_record_settle(&full.record);
+    ovnha_repl_leave(&record, "a");
+    ovnha_repl_leave(&record, "c");
+    ovnha_repl_settle(&record);
     report("b", "id-b");
     expect(OVNHA_MAY, "is in sync");
 }
@@ -93,9 +93,9 @@ static void who_was_alone_needs_nobody(void **state)
 static void a_change_is_heard_by_both(void **state)
 {
     (void)state;
-    ovnha_full_record_dismiss(&full, "a");
-    full.record.leaving.n = 0;
-    ovnha_record_leave(&full.record, "c");
+    ovnha_repl_dismiss(&record, "a");
+    record.leaving.n = 0;
+    ovnha_repl_leave(&record, "c");
     report("b", "id-b");
     expect(OVNHA_MUST_WAIT, "is waiting for");
 }
@@ -113,45 +113,45 @@ static void another_disk_is_not_the_member(void **state)
  * other. */
 static void records_that_contradict_each_other_promote_nobody(void **state)
 {
-    struct ovnha_full_record newest;
+    struct ovnha_repl_state newest;
 
     (void)state;
     report("b", "id-b");
-    ovnha_voters_put(&full.voters, "d", "id-d");
+    ovnha_voters_put(&record.voters, "d", "id-d");
     report("c", "id-c");
     report("a", "id-a");
-    assert_false(ovnha_judgement_newest(&facts, &newest));
+    assert_false(ovnha_promotion_newest(&facts, &newest));
     expect(OVNHA_MAY_NOT, "detected a split brain (conflicting voter sets)");
 }
 
 static void a_renamed_host_is(void **state)
 {
-    struct ovnha_full_record newest;
+    struct ovnha_repl_state newest;
 
     (void)state;
-    ovnha_text_copy(facts.copy.self, OVNHA_NODE_SIZE, "B");
+    ovnha_text_copy(facts.self, OVNHA_NODE_SIZE, "B");
     report("B", "id-b");
     report("C", "id-c");
     expect(OVNHA_MAY, "is in sync");
-    assert_true(ovnha_judgement_newest(&facts, &newest));
-    assert_non_null(ovnha_members_find(&newest.record.in_sync, "C"));
-    assert_null(ovnha_members_find(&newest.record.in_sync, "c"));
+    assert_true(ovnha_promotion_newest(&facts, &newest));
+    assert_non_null(ovnha_members_find(&newest.in_sync, "C"));
+    assert_null(ovnha_members_find(&newest.in_sync, "c"));
 }
 
 /* Whoever takes part is a member, if each knows what that is. */
 static void the_first_record_names_its_members(void **state)
 {
-    struct ovnha_full_record first = {.record.revision = 0};
+    struct ovnha_repl_state first = {.revision = 0};
 
     (void)state;
-    memset(&full, 0, sizeof full);
+    memset(&record, 0, sizeof record);
     report("a", "id-a");
     report("b", "id-b");
-    ovnha_judgement_name_first_members(&facts, &first);
+    ovnha_promotion_first_voters(&facts, &first);
     assert_int_equal(first.voters.n, 2);
     report("c", "");
     first.voters.n = 0;
-    ovnha_judgement_name_first_members(&facts, &first);
+    ovnha_promotion_first_voters(&facts, &first);
     assert_int_equal(first.voters.n, 0);
 }
 

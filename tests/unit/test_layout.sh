@@ -21,7 +21,7 @@ is "the second line of each file says what it is for" \
 # The highest floor first.
 is "agent/: calls run downwards" "$(tests/lib/calls upwards agent ocf resident host cluster record base)" ""
 is "cli/: calls run downwards" "$(tests/lib/calls upwards cli copies doctor move timeline status view base)" ""
-is "libovnha/: calls run downwards" "$(tests/lib/calls upwards libovnha rules copies ovsdb base ovnha)" ""
+is "libovnha/: calls run downwards" "$(tests/lib/calls upwards libovnha compat protocol rules copies ovsdb base ovnha)" ""
 is "libovnha/ includes nothing of the others" \
 	"$(grep -rlE '#include "(\.\./)?(agent|cli)/' libovnha || true)" ""
 is "agent/ includes nothing of cli/" "$(grep -rlE '#include "(\.\./)?cli/' agent || true)" ""

@@ -11,7 +11,7 @@
 
 #include <ovnha/text.h>
 
-#include "agent/record/in_sync.h"
+#include "libovnha/protocol/duty.h"
 
 /* Node a serves generation g1; b and c follow it, and all three are members. */
 static struct ovnha_duty_facts facts;
@@ -33,7 +33,7 @@ static void all_keep_it(void)
 {
     for (size_t i = 0; i < facts.n_partners; i++) {
         if (partner[i].present) {
-            partner[i].kept = facts.full;
+            partner[i].kept = facts.record;
         }
     }
 }
@@ -56,16 +56,16 @@ static int set_up(void **state)
     facts.serving = true;
     facts.quorate = OVNHA_YES;
     ovnha_voters_put(&facts.configured, "a", "id-a");
-    ovnha_voters_put(&facts.full.voters, "a", "id-a");
-    ovnha_record_attempt(&facts.full.record, "a", "g1");
-    ovnha_record_open(&facts.full.record);
+    ovnha_voters_put(&facts.record.voters, "a", "id-a");
+    ovnha_repl_attempt(&facts.record, "a", "g1");
+    ovnha_repl_open(&facts.record);
     for (size_t i = 0; i < 2; i++) {
         struct ovnha_partner *one = add(nodes[i]);
 
         follow(one);
         ovnha_voters_put(&facts.configured, one->node, one->id);
-        ovnha_voters_put(&facts.full.voters, one->node, one->id);
-        ovnha_record_join(&facts.full.record, one->node, one->attachment);
+        ovnha_voters_put(&facts.record.voters, one->node, one->id);
+        ovnha_repl_join(&facts.record, one->node, one->attachment);
     }
     facts.candidates = facts.configured;
     all_keep_it();
@@ -76,7 +76,7 @@ static int set_up(void **state)
 static const char *go_on(void)
 {
     static char story[512];
-    struct ovnha_full_record fresh;
+    struct ovnha_repl_state fresh;
 
     story[0] = '\0';
     for (unsigned i = 0; i < 16; i++) {
@@ -88,7 +88,7 @@ static const char *go_on(void)
         }
         snprintf(story + used, sizeof story - used, "%s%s%s%s", used ? ", " : "",
                  ovnha_duty_to_str(next.kind), next.node[0] ? " " : "", next.node);
-        facts.full = fresh;
+        facts.record = fresh;
         all_keep_it();
     }
     return story;
@@ -101,7 +101,7 @@ static const char *members(void)
 
     memset(text, 0, sizeof text);
     for (size_t i = 0; i < sizeof nodes / sizeof nodes[0]; i++) {
-        if (ovnha_voters_find(&facts.full.voters, nodes[i])) {
+        if (ovnha_voters_find(&facts.record.voters, nodes[i])) {
             text[strlen(text)] = nodes[i][0];
         }
     }
@@ -124,7 +124,7 @@ static void nothing_is_left_to_do(void **state)
 {
     (void)state;
     assert_string_equal(go_on(), "");
-    assert_true(ovnha_record_counts(&facts));
+    assert_true(ovnha_repl_is_committed(&facts));
 }
 
 static void who_comes_keeps_the_record_first(void **state)
@@ -136,7 +136,7 @@ static void who_comes_keeps_the_record_first(void **state)
     all_keep_it();
     assert_string_equal(go_on(), "admit d, join d, settle");
     assert_string_equal(members(), "abcd");
-    assert_true(ovnha_members_find(&facts.full.record.in_sync, "d"));
+    assert_true(ovnha_members_find(&facts.record.in_sync, "d"));
 }
 
 /* It could not remember that it joined. */
@@ -147,7 +147,7 @@ static void who_has_no_record_is_not_admitted(void **state)
     (void)state;
     follow(d);
     assert_int_equal(ovnha_next_duty(&facts).kind, OVNHA_DUTY_NOTHING);
-    d->kept = facts.full;
+    d->kept = facts.record;
     assert_int_equal(ovnha_next_duty(&facts).kind, OVNHA_DUTY_ADMIT);
 }
 
@@ -162,8 +162,8 @@ static void who_goes_in_order_is_no_member(void **state)
     assert_string_equal(go_on(), "dismiss c, settle");
     lose(&partner[1]);
     assert_string_equal(members(), "a");
-    ovnha_record_attempt(&facts.full.record, "a", "g2");
-    assert_true(ovnha_record_counts(&facts));
+    ovnha_repl_attempt(&facts.record, "a", "g2");
+    assert_true(ovnha_repl_is_committed(&facts));
 }
 
 static void who_is_back_is_a_member_again(void **state)
@@ -219,7 +219,7 @@ static void two_of_three_are_not_removed(void **state)
     partner[0].removed = partner[1].removed = true;
     partner[0].off = partner[0].went = partner[1].off = partner[1].went = true;
     assert_string_equal(go_on(), "dismiss b, leave c");
-    assert_false(ovnha_record_counts(&facts));
+    assert_false(ovnha_repl_is_committed(&facts));
 }
 
 /* Either side of a cut would be alone. */
@@ -228,13 +228,13 @@ static void fewer_than_half_are_abandoned(void **state)
     char why[OVNHA_ERR_SIZE];
 
     (void)state;
-    assert_false(ovnha_record_is_abandoned(&facts, why));
+    assert_false(ovnha_repl_is_abandoned(&facts, why));
     lose(&partner[0]);
     go_on();
-    assert_false(ovnha_record_is_abandoned(&facts, why));
+    assert_false(ovnha_repl_is_abandoned(&facts, why));
     lose(&partner[1]);
     assert_string_equal(go_on(), "leave c");
-    assert_true(ovnha_record_is_abandoned(&facts, why));
+    assert_true(ovnha_repl_is_abandoned(&facts, why));
     assert_string_equal(
         why, "only 1 of 3 voters stores the replication state; 2 are required");
 }
@@ -245,18 +245,18 @@ static void half_is_enough_when_the_others_are_off(void **state)
     char why[OVNHA_ERR_SIZE];
 
     (void)state;
-    ovnha_voters_remove(&facts.full.voters, "c");
-    ovnha_record_leave(&facts.full.record, "c");
-    ovnha_record_settle(&facts.full.record);
+    ovnha_voters_remove(&facts.record.voters, "c");
+    ovnha_repl_leave(&facts.record, "c");
+    ovnha_repl_settle(&facts.record);
     facts.n_partners = 1;
     all_keep_it();
     lose(&partner[0]);
     assert_string_equal(go_on(), ""); /* it may be serving, too */
-    ovnha_record_attempt(&facts.full.record, "a", "g2");
-    assert_false(ovnha_record_counts(&facts));
-    assert_false(ovnha_record_is_abandoned(&facts, why));
+    ovnha_repl_attempt(&facts.record, "a", "g2");
+    assert_false(ovnha_repl_is_committed(&facts));
+    assert_false(ovnha_repl_is_abandoned(&facts, why));
     partner[0].off = true;
-    assert_true(ovnha_record_counts(&facts));
+    assert_true(ovnha_repl_is_committed(&facts));
     assert_string_equal(go_on(), "leave b"); /* not for good: fencing is switched off */
     partner[0].went = true;
     assert_string_equal(go_on(), "settle");
@@ -274,7 +274,7 @@ static void a_new_disk_is_a_new_member(void **state)
     all_keep_it();
     assert_string_equal(go_on(), "admit b, join b, settle");
     assert_string_equal(members(), "abc");
-    assert_string_equal(ovnha_voters_find(&facts.full.voters, "b")->id,
+    assert_string_equal(ovnha_voters_find(&facts.record.voters, "b")->id,
                         "id-of-another-disk");
 }
 
@@ -295,7 +295,7 @@ static void a_renamed_host_is_the_same_member(void **state)
 static void members_are_named_once_all_know_what_that_is(void **state)
 {
     (void)state;
-    facts.full.voters.n = 0;
+    facts.record.voters.n = 0;
     all_keep_it();
     partner[0].id[0] = '\0';
     assert_string_equal(go_on(), "");
@@ -310,7 +310,7 @@ static void members_are_named_once_all_know_what_that_is(void **state)
 static void a_witness_is_no_member(void **state)
 {
     (void)state;
-    facts.full.voters.n = 0;
+    facts.record.voters.n = 0;
     ovnha_voters_put(&facts.configured, "w", "");
     all_keep_it();
     assert_string_equal(go_on(), "name-members, settle");
@@ -320,35 +320,35 @@ static void a_witness_is_no_member(void **state)
 /* An attempt, made from a record that had not heard of c's dismissal, needs both. */
 static void two_records_in_one_place_need_what_both_need(void **state)
 {
-    struct ovnha_full_record attempt = facts.full, newest = facts.full;
+    struct ovnha_repl_state attempt = facts.record, newest = facts.record;
 
     (void)state;
-    ovnha_record_attempt(&attempt.record, "b", "g2");
-    ovnha_full_record_dismiss(&newest, "c");
-    assert_int_equal(ovnha_full_record_compare(&attempt, &newest), 0);
-    assert_true(ovnha_full_record_merge(&attempt, &newest));
+    ovnha_repl_attempt(&attempt, "b", "g2");
+    ovnha_repl_dismiss(&newest, "c");
+    assert_int_equal(ovnha_repl_compare(&attempt, &newest), 0);
+    assert_true(ovnha_repl_merge(&attempt, &newest));
     assert_int_equal(attempt.voters.n, 2);
     assert_int_equal(attempt.before.n, 3);
-    assert_string_equal(attempt.record.attempt_node, "b");
-    assert_null(ovnha_members_find(&attempt.record.in_sync, "c"));
+    assert_string_equal(attempt.attempt_node, "b");
+    assert_null(ovnha_members_find(&attempt.in_sync, "c"));
 }
 
 static void a_record_is_read_as_it_was_written(void **state)
 {
-    struct ovnha_full_record read;
-    struct ovnha_record as_before;
+    struct ovnha_repl_state read;
+    struct ovnha_repl_state as_before;
     char *text;
 
     (void)state;
-    ovnha_full_record_dismiss(&facts.full, "c");
-    text = ovnha_full_record_format(&facts.full);
-    assert_int_equal(ovnha_full_record_parse(text, &read, NULL), OVNHA_OK);
-    assert_true(ovnha_full_record_same(&read, &facts.full));
-    assert_int_equal(ovnha_record_parse(text, &as_before, NULL), OVNHA_OK);
-    assert_true(ovnha_record_same(&as_before, &facts.full.record));
+    ovnha_repl_dismiss(&facts.record, "c");
+    text = ovnha_repl_format(&facts.record);
+    assert_int_equal(ovnha_repl_parse(text, &read, NULL), OVNHA_OK);
+    assert_true(ovnha_repl_same(&read, &facts.record));
+    assert_int_equal(ovnha_repl_parse_brief(text, &as_before, NULL), OVNHA_OK);
+    facts.record.voters.n = facts.record.before.n = 0;
+    assert_true(ovnha_repl_same(&as_before, &facts.record));
     free(text);
-    facts.full.voters.n = facts.full.before.n = 0;
-    text = ovnha_full_record_format(&facts.full);
+    text = ovnha_repl_format(&facts.record);
     assert_non_null(strstr(text, "\"format\":1"));
     assert_null(strstr(text, "members"));
     free(text);

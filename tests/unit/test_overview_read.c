@@ -226,8 +226,8 @@ static void test_both(void **state)
 
 static void test_an_invalid_record_file_does_not_hide_the_cib(void **state)
 {
-    const struct ovnha_record none = {.revision = 0};
-    char *record = ovnha_record_format(&none);
+    const struct ovnha_repl_state none = {.revision = 0};
+    char *record = ovnha_repl_format_brief(&none);
     json_t *judged = json_pack("{s:s}", "record", record);
     char *text = json_dumps(judged, 0);
 

@@ -38,7 +38,7 @@ static int healthy(void **state)
                                                           : OVNHA_CLI_UNPROMOTED,
                                            .pending_op = "",
                                            .score = "50"};
-        ovnha_record_join(&cluster.record, names[i], "");
+        ovnha_repl_join(&cluster.record, names[i], "");
     }
     return 0;
 }
@@ -116,7 +116,7 @@ static void it_is_refused_where_pacemaker_would_not_act(void **state)
 static void the_last_replica_gets_a_warning(void **state)
 {
     (void)state;
-    ovnha_record_leave(&cluster.record, "c");
+    ovnha_repl_leave(&cluster.record, "c");
     assert_int_equal(check(1), OVNHA_WARNING);
     assert_int_equal(check(2), OVNHA_FINE);
 }
@@ -140,7 +140,7 @@ static void unchecked_files_refuse_the_last_replica(void **state)
 {
     (void)state;
     assert_int_equal(check_files(NULL), OVNHA_WARNING);
-    ovnha_record_leave(&cluster.record, "c");
+    ovnha_repl_leave(&cluster.record, "c");
     assert_int_equal(check_files(NULL), OVNHA_CRITICAL);
 }
 
@@ -160,11 +160,11 @@ static void standby_and_other_bans_are_obstacles(void **state)
 
 static void a_start_keeps_files_that_may_be_needed(void **state)
 {
-    struct ovnha_record *record = &cluster.record;
+    struct ovnha_repl_state *record = &cluster.record;
 
     (void)state;
     assert_non_null(ovnha_reinit_objection("b", "a", record));
-    ovnha_record_leave(record, "b");
+    ovnha_repl_leave(record, "b");
     assert_null(ovnha_reinit_objection("b", "a", record));
     assert_null(ovnha_reinit_objection("b", "a", NULL));
     assert_non_null(ovnha_reinit_objection("b", "", NULL));

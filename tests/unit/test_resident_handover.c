@@ -87,7 +87,7 @@ static int set_up(void **state)
     begin_serving(r);
     ovnha_text_copy(r->core->context.paths.file[0], sizeof r->core->context.paths.file[0],
                     file);
-    ovnha_record_join(&r->sync->record, "b", "t1");
+    ovnha_repl_join(&r->sync->record, "b", "t1");
     ovnha_resident_add_peer(r, "b")->state.present = true;
     return 0;
 }
@@ -153,7 +153,7 @@ static void who_joins_now_is_waited_for(void **state)
     r->roles->handover.barrier_ends_at += 60000; /* this moment, however long it takes */
     b_holds_the_barrier();
     assert_string_equal(story, "");
-    ovnha_record_join(&r->sync->record, "c", "t2");
+    ovnha_repl_join(&r->sync->record, "c", "t2");
     ovnha_text_copy(r->peers->peer[1].barrier_seen, OVNHA_UUID_SIZE,
                     r->roles->handover.barrier);
     look();

@@ -16,8 +16,8 @@
 
 /* Node b is to be promoted, of three; a was the active of generation g1, and is gone. */
 static struct resident *r;
-static struct ovnha_record *c_record;   /* which c keeps */
-static const struct ovnha_record *made; /* what was made last; else g1 */
+static struct ovnha_repl_state *c_record;   /* which c keeps */
+static const struct ovnha_repl_state *made; /* what was made last; else g1 */
 static bool says_complete;              /* that it has all of the generation before */
 
 enum ovnha_result ovnha_resident_write_complete(struct resident *resident,
@@ -33,14 +33,14 @@ enum ovnha_result ovnha_resident_write_complete(struct resident *resident,
  * What there is at first.
  */
 
-static struct ovnha_record g1(void)
+static struct ovnha_repl_state g1(void)
 {
-    struct ovnha_record record = {.revision = 0};
+    struct ovnha_repl_state record = {.revision = 0};
 
-    ovnha_record_attempt(&record, "a", "g1");
-    ovnha_record_open(&record);
-    ovnha_record_join(&record, "b", "t1");
-    ovnha_record_join(&record, "c", "t2");
+    ovnha_repl_attempt(&record, "a", "g1");
+    ovnha_repl_open(&record);
+    ovnha_repl_join(&record, "b", "t1");
+    ovnha_repl_join(&record, "c", "t2");
     return record;
 }
 
@@ -64,7 +64,7 @@ static int set_up(void **state)
     }
     ovnha_resident_add_peer(r, "c")->state.present = true;
     r->peers->peer[0].looked = true;
-    c_record = &r->peers->peer[0].state.kept.record;
+    c_record = &r->peers->peer[0].state.kept;
     *c_record = r->sync->record;
     return 0;
 }
@@ -76,7 +76,7 @@ static int tear_down(void **state)
     return 0;
 }
 
-static void c_keeps(const struct ovnha_record *record)
+static void c_keeps(const struct ovnha_repl_state *record)
 {
     *c_record = *record;
     ovnha_resident_check_promotion(r);
@@ -114,7 +114,7 @@ static void test_an_attempt_is_made_from_the_newest_record(void **state)
     struct ovnha_request request;
 
     (void)state;
-    ovnha_record_leave(c_record, "a");
+    ovnha_repl_leave(c_record, "a");
     begin(&request);
     assert_null(ovnha_members_find(&made->in_sync, "a"));
     assert_int_equal(made->revision, c_record->revision + 1);
@@ -155,7 +155,7 @@ static void test_nothing_is_opened_when_the_cib_has_another(void **state)
     (void)state;
     succeed(&request);
     r->sync->shared = g1();
-    ovnha_record_leave(&r->sync->shared, "b");
+    ovnha_repl_leave(&r->sync->shared, "b");
     ovnha_resident_open(r, &open);
     assert_refused(&open, "superseded this promotion");
 }

@@ -23,7 +23,7 @@
 /* The record of node a, in a real file and in a CIB that is made of these. */
 static struct resident *r;
 static char base[64];
-static struct ovnha_full_record cib, file_at_swap;
+static struct ovnha_repl_state cib, file_at_swap;
 static enum ovnha_result cib_says, reading;
 static bool takes_it_all_the_same;
 static unsigned told;
@@ -32,7 +32,7 @@ static unsigned told;
  * The neighbours.
  */
 
-enum ovnha_result ovnha_cib_read(struct ovnha_cib *c, struct ovnha_full_record *record,
+enum ovnha_result ovnha_cib_read(struct ovnha_cib *c, struct ovnha_repl_state *record,
                                  struct ovnha_err *err)
 {
     (void)c;
@@ -44,22 +44,22 @@ enum ovnha_result ovnha_cib_read(struct ovnha_cib *c, struct ovnha_full_record *
     return OVNHA_OK;
 }
 
-static struct ovnha_full_record in_file(void)
+static struct ovnha_repl_state in_file(void)
 {
-    struct ovnha_full_record record;
+    struct ovnha_repl_state record;
 
     assert_int_equal(ovnha_record_file_read(r->core->context.paths.record, &record, NULL),
                      OVNHA_OK);
     return record;
 }
 
-enum ovnha_result ovnha_cib_swap(struct ovnha_cib *c, const struct ovnha_full_record *old,
-                                 const struct ovnha_full_record *fresh,
+enum ovnha_result ovnha_cib_swap(struct ovnha_cib *c, const struct ovnha_repl_state *old,
+                                 const struct ovnha_repl_state *fresh,
                                  struct ovnha_err *err)
 {
     (void)c;
     file_at_swap = in_file();
-    if (cib_says == OVNHA_OK && !ovnha_full_record_same(&cib, old)) {
+    if (cib_says == OVNHA_OK && !ovnha_repl_same(&cib, old)) {
         return ovnha_fail(err, OVNHA_ERR_CONFLICT, "something else is there");
     }
     if (cib_says == OVNHA_OK || takes_it_all_the_same) {
@@ -95,14 +95,14 @@ static int set_up(void **state)
     r->instance->facts.server[0].answered = true;
     r->instance->facts.server[0].sync.state = OVNHA_SYNC_ACTIVE;
     r->instance->facts.memory.role = OVNHA_ROLE_ACTIVE;
-    ovnha_record_attempt(&r->sync->record, "a", "g1");
-    ovnha_record_open(&r->sync->record);
-    ovnha_record_join(&r->sync->record, "b", "t1");
-    cib = r->sync->shared_full = r->sync->full;
+    ovnha_repl_attempt(&r->sync->record, "a", "g1");
+    ovnha_repl_open(&r->sync->record);
+    ovnha_repl_join(&r->sync->record, "b", "t1");
+    cib = r->sync->shared = r->sync->record;
     cib_says = reading = OVNHA_OK;
     takes_it_all_the_same = false;
     told = 0;
-    return ovnha_record_file_write(r->core->context.paths.record, &r->sync->full, NULL);
+    return ovnha_record_file_write(r->core->context.paths.record, &r->sync->record, NULL);
 }
 
 static int tear_down(void **state)
@@ -119,31 +119,31 @@ static int tear_down(void **state)
     return rmdir(base);
 }
 
-static struct ovnha_full_record without_b(void)
+static struct ovnha_repl_state without_b(void)
 {
-    struct ovnha_full_record fresh = r->sync->full;
+    struct ovnha_repl_state fresh = r->sync->record;
 
-    ovnha_record_leave(&fresh.record, "b");
+    ovnha_repl_leave(&fresh, "b");
     return fresh;
 }
 
-static void assert_everywhere(const struct ovnha_full_record *record)
+static void assert_everywhere(const struct ovnha_repl_state *record)
 {
-    const struct ovnha_full_record file = in_file();
+    const struct ovnha_repl_state file = in_file();
 
-    assert_true(ovnha_full_record_same(&file, record));
-    assert_true(ovnha_full_record_same(&r->sync->full, record));
-    assert_true(ovnha_full_record_same(&cib, record));
-    assert_true(ovnha_full_record_same(&r->sync->shared_full, record));
+    assert_true(ovnha_repl_same(&file, record));
+    assert_true(ovnha_repl_same(&r->sync->record, record));
+    assert_true(ovnha_repl_same(&cib, record));
+    assert_true(ovnha_repl_same(&r->sync->shared, record));
 }
 
-static void assert_only_here(const struct ovnha_full_record *record)
+static void assert_only_here(const struct ovnha_repl_state *record)
 {
-    const struct ovnha_full_record file = in_file();
+    const struct ovnha_repl_state file = in_file();
 
-    assert_true(ovnha_full_record_same(&file, record));
-    assert_true(ovnha_full_record_same(&r->sync->full, record));
-    assert_false(ovnha_full_record_same(&cib, record));
+    assert_true(ovnha_repl_same(&file, record));
+    assert_true(ovnha_repl_same(&r->sync->record, record));
+    assert_false(ovnha_repl_same(&cib, record));
 }
 
 /*
@@ -153,13 +153,13 @@ static void assert_only_here(const struct ovnha_full_record *record)
 static void test_what_the_cib_surely_refused_is_put_back(void **state)
 {
     static const enum ovnha_result sure[] = {OVNHA_ERR_CONFLICT, OVNHA_ERR_UNAVAILABLE};
-    const struct ovnha_full_record before = r->sync->full, fresh = without_b();
+    const struct ovnha_repl_state before = r->sync->record, fresh = without_b();
 
     (void)state;
     for (size_t i = 0; i < sizeof sure / sizeof sure[0]; i++) {
         cib_says = sure[i];
         assert_int_equal(ovnha_resident_change_record(r, &fresh, NULL), sure[i]);
-        assert_true(ovnha_full_record_same(&file_at_swap, &fresh));
+        assert_true(ovnha_repl_same(&file_at_swap, &fresh));
         assert_everywhere(&before);
         assert_int_equal(told, 0);
         assert_false(r->sync->unshared);
@@ -174,11 +174,11 @@ static void test_what_the_cib_may_have_taken_stays(void **state)
 {
     static const enum ovnha_result unknown[] = {OVNHA_ERR_TIMEOUT, OVNHA_ERR_LOST,
                                                 OVNHA_ERR_REFUSED};
-    struct ovnha_full_record fresh = r->sync->full;
+    struct ovnha_repl_state fresh = r->sync->record;
 
     (void)state;
     for (size_t i = 0; i < sizeof unknown / sizeof unknown[0]; i++) {
-        ovnha_record_join(&fresh.record, "c", "t2");
+        ovnha_repl_join(&fresh, "c", "t2");
         cib_says = unknown[i];
         assert_int_equal(ovnha_resident_change_record(r, &fresh, NULL), unknown[i]);
         assert_only_here(&fresh);
@@ -194,7 +194,7 @@ static void test_what_the_cib_may_have_taken_stays(void **state)
 
 static void test_the_cib_is_asked_what_became_of_it(void **state)
 {
-    const struct ovnha_full_record fresh = without_b();
+    const struct ovnha_repl_state fresh = without_b();
 
     (void)state;
     cib_says = OVNHA_ERR_TIMEOUT;
@@ -206,26 +206,26 @@ static void test_the_cib_is_asked_what_became_of_it(void **state)
 
 static void test_an_older_record_in_the_cib_is_replaced(void **state)
 {
-    const struct ovnha_full_record fresh = without_b();
+    const struct ovnha_repl_state fresh = without_b();
 
     (void)state;
-    cib.record.revision--;
+    cib.revision--;
     assert_int_equal(ovnha_resident_change_record(r, &fresh, NULL), OVNHA_OK);
     assert_everywhere(&fresh);
 }
 
 static void test_a_promotion_takes_the_place_of_what_was_judged(void **state)
 {
-    struct ovnha_full_record fresh = r->sync->full, other = r->sync->full;
-    const struct ovnha_full_record before = r->sync->full;
+    struct ovnha_repl_state fresh = r->sync->record, other = r->sync->record;
+    const struct ovnha_repl_state before = r->sync->record;
 
     (void)state;
-    ovnha_record_attempt(&fresh.record, "a", "g2");
-    ovnha_record_attempt(&other.record, "b", "g3");
+    ovnha_repl_attempt(&fresh, "a", "g2");
+    ovnha_repl_attempt(&other, "b", "g3");
     cib = other;
     assert_int_equal(ovnha_resident_replace_record(r, &fresh, NULL), OVNHA_ERR_CONFLICT);
     assert_only_here(&before);
-    r->sync->shared_full = other;
+    r->sync->shared = other;
     assert_int_equal(ovnha_resident_replace_record(r, &fresh, NULL), OVNHA_OK);
     assert_everywhere(&fresh);
 }
@@ -233,21 +233,21 @@ static void test_a_promotion_takes_the_place_of_what_was_judged(void **state)
 /* pcs reads the configuration, changes it, and puts all of it back. */
 static void test_what_replaces_the_whole_configuration_sets_it_back(void **state)
 {
-    struct ovnha_full_record fresh = r->sync->full;
+    struct ovnha_repl_state fresh = r->sync->record;
 
     (void)state;
-    ovnha_record_attempt(&fresh.record, "a", "g2");
-    cib.record.revision--;
+    ovnha_repl_attempt(&fresh, "a", "g2");
+    cib.revision--;
     assert_int_equal(ovnha_resident_replace_record(r, &fresh, NULL), OVNHA_OK);
     assert_everywhere(&fresh);
 }
 
 static void test_it_may_even_take_it_away(void **state)
 {
-    struct ovnha_full_record fresh = r->sync->full;
+    struct ovnha_repl_state fresh = r->sync->record;
 
     (void)state;
-    ovnha_record_attempt(&fresh.record, "a", "g2");
+    ovnha_repl_attempt(&fresh, "a", "g2");
     memset(&cib, 0, sizeof cib);
     assert_int_equal(ovnha_resident_replace_record(r, &fresh, NULL), OVNHA_OK);
     assert_everywhere(&fresh);
@@ -255,21 +255,21 @@ static void test_it_may_even_take_it_away(void **state)
 
 static void test_the_own_promise_is_kept(void **state)
 {
-    struct ovnha_full_record fresh = without_b();
+    struct ovnha_repl_state fresh = without_b();
     struct ovnha_err err;
 
     (void)state;
-    ovnha_record_attempt(&r->sync->record, "b", "g2");
-    const struct ovnha_full_record before = r->sync->full;
+    ovnha_repl_attempt(&r->sync->record, "b", "g2");
+    const struct ovnha_repl_state before = r->sync->record;
 
     assert_int_equal(ovnha_resident_change_record(r, &fresh, &err), OVNHA_ERR_CONFLICT);
     assert_non_null(strstr(err.text, "number 2, by b"));
-    assert_true(ovnha_full_record_same(&r->sync->full, &before));
+    assert_true(ovnha_repl_same(&r->sync->record, &before));
 }
 
 static void test_not_without_quorum(void **state)
 {
-    const struct ovnha_full_record before = r->sync->full, fresh = without_b();
+    const struct ovnha_repl_state before = r->sync->record, fresh = without_b();
 
     (void)state;
     r->membership->quorate = OVNHA_NO;
@@ -303,14 +303,13 @@ static void test_a_record_is_logged_whole(void **state)
 {
     static const char *const nodes[] = {"controller-0.example", "controller-1.example",
                                         "controller-2.example"};
-    struct ovnha_full_record fresh = r->sync->full;
+    struct ovnha_repl_state fresh = r->sync->record;
     char path[OVNHA_PATH_SIZE], logged[1024];
-    struct ovnha_record read;
+    struct ovnha_repl_state read;
 
     (void)state;
     for (size_t i = 0; i < 3; i++) {
-        ovnha_record_join(&fresh.record, nodes[i],
-                          "f29a5710-3be8-4c46-8cbf-ebece90ca636");
+        ovnha_repl_join(&fresh, nodes[i], "f29a5710-3be8-4c46-8cbf-ebece90ca636");
         ovnha_voters_put(&fresh.voters, nodes[i], "0123456789abcdef");
     }
     fresh.before = fresh.voters;
@@ -321,8 +320,9 @@ static void test_a_record_is_logged_whole(void **state)
     assert_int_equal(ovnha_text_file_read(path, logged, sizeof logged, NULL), OVNHA_OK);
     assert_int_equal(unlink(path), 0);
     assert_non_null(strchr(logged, '{'));
-    assert_int_equal(ovnha_record_parse(strchr(logged, '{'), &read, NULL), OVNHA_OK);
-    assert_true(ovnha_record_same(&read, &fresh.record));
+    assert_int_equal(ovnha_repl_parse_brief(strchr(logged, '{'), &read, NULL), OVNHA_OK);
+    fresh.voters.n = fresh.before.n = 0;
+    assert_true(ovnha_repl_same(&read, &fresh));
 }
 
 /*
@@ -340,7 +340,7 @@ static void let_files_grow_to(rlim_t size)
 
 static void test_a_full_disk_refuses_changes_and_nothing_after_it(void **state)
 {
-    const struct ovnha_full_record before = r->sync->full, fresh = without_b();
+    const struct ovnha_repl_state before = r->sync->record, fresh = without_b();
     struct ovnha_err err;
 
     (void)state;
@@ -365,19 +365,19 @@ static void test_a_full_disk_refuses_changes_and_nothing_after_it(void **state)
 
 static void test_what_supersedes_is_obeyed(void **state)
 {
-    struct ovnha_full_record theirs = r->sync->full;
+    struct ovnha_repl_state theirs = r->sync->record;
 
     (void)state;
     r->sync->lived_through = true;
     ovnha_resident_obey_record(r, &theirs, true);
     assert_int_equal(told, 0);
-    ovnha_record_leave(&theirs.record, "b");
+    ovnha_repl_leave(&theirs, "b");
     ovnha_resident_obey_record(r, &theirs, false);
     assert_only_here(&theirs);
     assert_int_equal(told, 1);
     assert_true(r->sync->lived_through);
-    ovnha_record_attempt(&theirs.record, "b", "g2");
-    ovnha_record_open(&theirs.record);
+    ovnha_repl_attempt(&theirs, "b", "g2");
+    ovnha_repl_open(&theirs);
     ovnha_resident_obey_record(r, &theirs, false);
     assert_only_here(&theirs);
     assert_false(r->sync->lived_through);
@@ -385,48 +385,48 @@ static void test_what_supersedes_is_obeyed(void **state)
 
 static void test_a_promise_is_not_broken_by_what_is_told(void **state)
 {
-    struct ovnha_full_record theirs = r->sync->full, before;
+    struct ovnha_repl_state theirs = r->sync->record, before;
 
     (void)state;
-    ovnha_record_attempt(&theirs.record, "b", "g2");
-    ovnha_record_open(&theirs.record);
-    ovnha_record_attempt(&r->sync->record, "c", "g3");
-    ovnha_record_attempt_above(&r->sync->record, 2);
-    before = r->sync->full;
+    ovnha_repl_attempt(&theirs, "b", "g2");
+    ovnha_repl_open(&theirs);
+    ovnha_repl_attempt(&r->sync->record, "c", "g3");
+    ovnha_repl_attempt_above(&r->sync->record, 2);
+    before = r->sync->record;
     ovnha_resident_obey_record(r, &theirs, true);
-    assert_true(ovnha_full_record_same(&r->sync->full, &before));
+    assert_true(ovnha_repl_same(&r->sync->record, &before));
 }
 
 static void test_a_blank_node_obeys_only_who_serves(void **state)
 {
-    const struct ovnha_full_record none = {.record.revision = 0};
-    const struct ovnha_full_record theirs = r->sync->full;
+    const struct ovnha_repl_state none = {.revision = 0};
+    const struct ovnha_repl_state theirs = r->sync->record;
 
     (void)state;
-    r->sync->full = none;
+    r->sync->record = none;
     assert_int_equal(ovnha_resident_read_shared(r, NULL), OVNHA_OK);
-    assert_false(ovnha_record_exists(&r->sync->record));
-    assert_true(ovnha_full_record_same(&r->sync->shared_full, &theirs));
+    assert_false(ovnha_repl_exists(&r->sync->record));
+    assert_true(ovnha_repl_same(&r->sync->shared, &theirs));
     ovnha_resident_obey_record(r, &theirs, false);
-    assert_false(ovnha_record_exists(&r->sync->record));
+    assert_false(ovnha_repl_exists(&r->sync->record));
     ovnha_resident_obey_record(r, &theirs, true);
     assert_everywhere(&theirs);
 }
 
 static void test_a_broken_file_is_left_as_it_is(void **state)
 {
-    const struct ovnha_full_record none = {.record.revision = 0};
-    const struct ovnha_full_record theirs = r->sync->full, file = in_file();
+    const struct ovnha_repl_state none = {.revision = 0};
+    const struct ovnha_repl_state theirs = r->sync->record, file = in_file();
 
     (void)state;
-    r->sync->full = none;
+    r->sync->record = none;
     ovnha_text_copy(r->sync->unreadable, sizeof r->sync->unreadable,
                     r->core->context.paths.record);
     ovnha_resident_obey_record(r, &theirs, true);
-    assert_false(ovnha_record_exists(&r->sync->record));
-    const struct ovnha_full_record after = in_file();
+    assert_false(ovnha_repl_exists(&r->sync->record));
+    const struct ovnha_repl_state after = in_file();
 
-    assert_true(ovnha_full_record_same(&file, &after));
+    assert_true(ovnha_repl_same(&file, &after));
 }
 
 static void write_file(const char *text)
@@ -448,7 +448,7 @@ static void test_a_file_that_cannot_be_understood_is_named(void **state)
         write_file(texts[i]);
         ovnha_resident_load_record(r);
         assert_string_equal(r->sync->unreadable, r->core->context.paths.record);
-        assert_false(ovnha_record_exists(&r->sync->record)); /* nor is the CIB's obeyed */
+        assert_false(ovnha_repl_exists(&r->sync->record)); /* nor is the CIB's obeyed */
     }
     assert_int_equal(unlink(r->core->context.paths.record), 0);
     ovnha_resident_load_record(r);
@@ -457,43 +457,43 @@ static void test_a_file_that_cannot_be_understood_is_named(void **state)
 
 static void test_a_cib_that_cannot_be_read_changes_nothing(void **state)
 {
-    const struct ovnha_full_record before = r->sync->full, fresh = without_b();
+    const struct ovnha_repl_state before = r->sync->record, fresh = without_b();
 
     (void)state;
     reading = OVNHA_ERR_TIMEOUT;
     assert_int_equal(ovnha_resident_read_shared(r, NULL), OVNHA_ERR_TIMEOUT);
-    assert_true(ovnha_full_record_same(&r->sync->shared_full, &before));
+    assert_true(ovnha_repl_same(&r->sync->shared, &before));
     assert_int_equal(ovnha_resident_change_record(r, &fresh, NULL), OVNHA_ERR_TIMEOUT);
     assert_everywhere(&before);
 }
 
 static void test_only_the_active_asserts_its_record(void **state)
 {
-    const struct ovnha_full_record fresh = without_b(), before = r->sync->full;
+    const struct ovnha_repl_state fresh = without_b(), before = r->sync->record;
 
     (void)state;
-    r->sync->full = fresh;
+    r->sync->record = fresh;
     r->instance->facts.memory.role = OVNHA_ROLE_BACKUP;
     ovnha_resident_assert_record(r);
-    assert_true(ovnha_full_record_same(&cib, &before));
+    assert_true(ovnha_repl_same(&cib, &before));
     r->instance->facts.memory.role = OVNHA_ROLE_ACTIVE;
     r->membership->quorate = OVNHA_NO;
     ovnha_resident_assert_record(r);
-    assert_true(ovnha_full_record_same(&cib, &before));
+    assert_true(ovnha_repl_same(&cib, &before));
     r->membership->quorate = OVNHA_YES;
     ovnha_resident_assert_record(r);
-    assert_true(ovnha_full_record_same(&cib, &fresh));
+    assert_true(ovnha_repl_same(&cib, &fresh));
 }
 
 /* By the node that has opened it, also before its promotion is over. */
 static void test_that_a_promotion_is_open_comes_to_the_cib_later(void **state)
 {
-    struct ovnha_full_record fresh = r->sync->full;
-    const struct ovnha_full_record before = r->sync->full;
+    struct ovnha_repl_state fresh = r->sync->record;
+    const struct ovnha_repl_state before = r->sync->record;
 
     (void)state;
-    ovnha_record_attempt(&fresh.record, "a", "g2");
-    ovnha_record_open(&fresh.record);
+    ovnha_repl_attempt(&fresh, "a", "g2");
+    ovnha_repl_open(&fresh);
     cib_says = OVNHA_ERR_TIMEOUT;
     assert_int_equal(ovnha_resident_open_record(r, &fresh, NULL), OVNHA_OK);
     assert_only_here(&fresh);
@@ -501,12 +501,12 @@ static void test_that_a_promotion_is_open_comes_to_the_cib_later(void **state)
 
     cib_says = OVNHA_OK;
     ovnha_resident_share_record(r);
-    assert_true(ovnha_full_record_same(&cib, &before));
+    assert_true(ovnha_repl_same(&cib, &before));
     r->sync->share_at = 0;
     r->instance->facts.memory.role = OVNHA_ROLE_BACKUP;
     ovnha_resident_share_record(r);
     assert_true(r->sync->unshared);
-    r->roles->promotion_full = fresh; /* which still sees to ovn-northd */
+    r->roles->promotion = fresh; /* which still sees to ovn-northd */
     ovnha_resident_share_record(r);
     assert_everywhere(&fresh);
     assert_false(r->sync->unshared);
@@ -515,22 +515,22 @@ static void test_that_a_promotion_is_open_comes_to_the_cib_later(void **state)
 /* One change of the CIB for both. */
 static void test_who_joins_then_comes_to_the_cib_with_that(void **state)
 {
-    struct ovnha_full_record fresh = r->sync->full;
-    const struct ovnha_full_record before = r->sync->full;
+    struct ovnha_repl_state fresh = r->sync->record;
+    const struct ovnha_repl_state before = r->sync->record;
 
     (void)state;
-    ovnha_record_attempt(&fresh.record, "a", "g2");
-    ovnha_record_open(&fresh.record);
+    ovnha_repl_attempt(&fresh, "a", "g2");
+    ovnha_repl_open(&fresh);
     assert_int_equal(ovnha_resident_open_record(r, &fresh, NULL), OVNHA_OK);
-    ovnha_record_join(&fresh.record, "b", "t2");
+    ovnha_repl_join(&fresh, "b", "t2");
     assert_int_equal(ovnha_resident_add_to_record(r, &fresh, NULL), OVNHA_OK);
     assert_only_here(&fresh);
-    assert_true(ovnha_full_record_same(&cib, &before));
+    assert_true(ovnha_repl_same(&cib, &before));
 
     r->sync->share_at = 0;
     ovnha_resident_share_record(r);
     assert_everywhere(&fresh);
-    ovnha_record_join(&fresh.record, "b", "t3");
+    ovnha_repl_join(&fresh, "b", "t3");
     assert_int_equal(ovnha_resident_add_to_record(r, &fresh, NULL), OVNHA_OK);
     assert_everywhere(&fresh);
 }

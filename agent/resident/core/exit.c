@@ -23,9 +23,9 @@ static bool is_named(const struct resident *r)
 
     return ovnha_members_find(&ovnha_sync_record(r)->in_sync, node) ||
            ovnha_members_find(&ovnha_sync_record(r)->leaving, node) ||
-           ovnha_voters_find_id(&ovnha_sync_full(r)->voters,
+           ovnha_voters_find_id(&ovnha_sync_record(r)->voters,
                                 ovnha_membership_voter_id(r)) ||
-           ovnha_voters_find_id(&ovnha_sync_full(r)->before,
+           ovnha_voters_find_id(&ovnha_sync_record(r)->before,
                                 ovnha_membership_voter_id(r));
 }
 

@@ -85,7 +85,7 @@ static ovnha_msec wait_for_others_ms(const struct resident *r)
 
         if (peer->state.present && strcmp(node, r->instance->facts.self) < 0 &&
             strcmp(node, ovnha_sync_record(r)->active) != 0 &&
-            !ovnha_record_is_current(ovnha_sync_record(r), node)) {
+            !ovnha_repl_is_current(ovnha_sync_record(r), node)) {
             const unsigned per_mb =
                 is_loading(r, peer) ? RELOAD_MS_PER_MB : CONNECT_MS_PER_MB;
 
@@ -158,7 +158,7 @@ static void skip_backoff(struct resident *r)
         ovnha_condition(&r->instance->facts) != OVNHA_COPY_BACKUP) {
         return;
     }
-    if (ovnha_record_is_current(ovnha_sync_record(r), r->instance->facts.self)) {
+    if (ovnha_repl_is_current(ovnha_sync_record(r), r->instance->facts.self)) {
         r->instance->reconnected_for = ovnha_pacemaker_generation_seen_at(r);
     } else if (is_its_turn(r, ovnha_pacemaker_generation_seen_at(r))) {
         r->instance->reconnected_for = ovnha_pacemaker_generation_seen_at(r);
@@ -203,7 +203,7 @@ static bool is_lacking(const struct resident *r)
            r->instance->facts.memory.role == OVNHA_ROLE_BACKUP && peer &&
            peer->state.present &&
            strcmp(r->instance->facts.memory.promoted, active) == 0 &&
-           !ovnha_record_is_current(ovnha_sync_record(r), r->instance->facts.self) &&
+           !ovnha_repl_is_current(ovnha_sync_record(r), r->instance->facts.self) &&
            node && node->n_links > 1 && ovnha_pacemaker_job(r) == RESIDENT_IDLE;
 }
 

@@ -232,7 +232,7 @@ static void look_at_content(struct resident *r)
     char content[OVNHA_CONTENT_SIZE] = "";
     bool known = r->instance->marks_known, populated = false, any = false;
 
-    if (ovnha_record_exists(ovnha_sync_record(r))) {
+    if (ovnha_repl_exists(ovnha_sync_record(r))) {
         return;
     }
     for (size_t i = 0; i < r->instance->facts.settings.n_dbs && known; i++) {

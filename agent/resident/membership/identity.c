@@ -99,7 +99,7 @@ void ovnha_resident_make_uuid(char text[OVNHA_UUID_SIZE])
 static bool is_to_yield(const struct resident *r, const char *node, bool serves)
 {
     const struct ovnha_voter *original =
-        ovnha_voters_find_id(&ovnha_sync_full(r)->voters, r->membership->id);
+        ovnha_voters_find_id(&ovnha_sync_record(r)->voters, r->membership->id);
     const bool is_original =
         original && strcmp(original->node, ovnha_instance_node(r)) == 0;
     const bool is_copy_of = original && strcmp(original->node, node) == 0;
@@ -124,10 +124,10 @@ void ovnha_resident_hear_id(struct resident *r, const char *node, const char *id
 const char *ovnha_resident_former_name(const struct resident *r)
 {
     const struct ovnha_voter *voter =
-        ovnha_voters_find_id(&ovnha_sync_full(r)->voters, r->membership->id);
+        ovnha_voters_find_id(&ovnha_sync_record(r)->voters, r->membership->id);
 
     if (!voter) {
-        voter = ovnha_voters_find_id(&ovnha_sync_full(r)->before, r->membership->id);
+        voter = ovnha_voters_find_id(&ovnha_sync_record(r)->before, r->membership->id);
     }
     return voter && strcmp(voter->node, ovnha_instance_node(r)) != 0 ? voter->node : "";
 }

@@ -127,7 +127,7 @@ static bool take_answer(struct resident *r)
 static bool awaits_configured(const struct resident *r)
 {
     for (size_t i = 0;
-         i < r->membership->configured.n && ovnha_sync_full(r)->voters.n == 0; i++) {
+         i < r->membership->configured.n && ovnha_sync_record(r)->voters.n == 0; i++) {
         if (!ovnha_resident_is_there(r, r->membership->configured.node[i].name)) {
             return true;
         }

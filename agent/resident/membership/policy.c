@@ -79,7 +79,7 @@ void ovnha_resident_read_former_active(struct resident *r)
 {
     struct ovnha_err err;
 
-    if (ovnha_record_exists(ovnha_sync_record(r)) ||
+    if (ovnha_repl_exists(ovnha_sync_record(r)) ||
         !(ovnha_settings_have(ovnha_instance_settings(r), "nb") ||
           ovnha_settings_have(ovnha_instance_settings(r), "sb"))) {
         return;

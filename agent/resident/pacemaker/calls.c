@@ -281,7 +281,7 @@ static void begin_first(struct resident *r)
 
     /* Of a first generation a monitor may have to know, too. */
     if (call->operation.action == OVNHA_PROMOTE ||
-        !ovnha_record_exists(ovnha_sync_record(r))) {
+        !ovnha_repl_exists(ovnha_sync_record(r))) {
         ovnha_resident_judge_anew(r);
     }
     if (waits_for_others(r, call->operation.action)) {

@@ -85,8 +85,8 @@ static bool is_being_converted(const struct resident *r)
 {
     const enum ovnha_condition condition = ovnha_instance_condition(r);
     const bool promoting =
-        ovnha_record_exists(ovnha_roles_promotion(r)) &&
-        ovnha_record_same(ovnha_roles_promotion(r), ovnha_sync_record(r));
+        ovnha_repl_exists(ovnha_roles_promotion(r)) &&
+        ovnha_repl_same(ovnha_roles_promotion(r), ovnha_sync_record(r));
 
     return (condition == OVNHA_COPY_MIXED && (promoting || ovnha_roles_barrier(r)[0])) ||
            (condition == OVNHA_COPY_SELF_PROMOTED && promoting);
@@ -150,14 +150,14 @@ static bool can_take_over(const struct resident *r, const struct resident_peer *
 {
     return peer->state.present && !peer->state.late && !peer->unwritable &&
            peer->offered && !json_object_get(bans, peer->state.node) &&
-           ovnha_record_is_current(ovnha_sync_record(r), peer->state.node);
+           ovnha_repl_is_current(ovnha_sync_record(r), peer->state.node);
 }
 
 /* A promotion counts when most members keep its record, and an active that keeps none
  * stays where it would not.  A replica that keeps none is offered to nobody. */
 static bool can_be_recorded(const struct resident *r)
 {
-    const struct ovnha_voters *members = &ovnha_sync_full(r)->voters;
+    const struct ovnha_voters *members = &ovnha_sync_record(r)->voters;
     size_t n = 0;
 
     for (size_t i = 0; i < ovnha_peers_count(r); i++) {

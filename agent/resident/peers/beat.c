@@ -182,16 +182,13 @@ static void count_own_beat(struct resident *r)
 {
     const struct resident_peer *active =
         ovnha_resident_peer(r, ovnha_sync_record(r)->active);
-    struct ovnha_withdrawal_facts facts = {.record = *ovnha_sync_record(r)};
+    const bool active_is_serving = active &&
+                                   ovnha_resident_is_cluster_member(r, active->nodeid) &&
+                                   (active->beat.serves || active->beat.measures);
 
-    ovnha_text_copy(facts.self, sizeof facts.self, ovnha_instance_node(r));
-    ovnha_text_copy(facts.attachment, sizeof facts.attachment,
-                    ovnha_instance_attachment(r));
-    if (active) {
-        facts.active_is_member = ovnha_resident_is_cluster_member(r, active->nodeid);
-        facts.active_serves = active->beat.serves || active->beat.measures;
-    }
-    (void)ovnha_withdrawal_beat(&r->peers->beat.withdrawal, &facts);
+    ovnha_withdrawal_count(&r->peers->beat.withdrawal, &ovnha_sync_record(r)->in_sync,
+                           ovnha_instance_node(r), ovnha_instance_attachment(r),
+                           active_is_serving);
     if (active && active->beat.lag_ms >=
                       ovnha_resident_stall_limit(r) -
                           (ovnha_msec)r->peers->beat.withdrawal.beats * BEAT_MS) {

@@ -51,9 +51,9 @@ static bool read_told(json_t *message, struct told *told)
 }
 
 static void take_in(struct resident_peer *peer, const struct told *told,
-                    const struct ovnha_full_record *full)
+                    const struct ovnha_repl_state *record)
 {
-    const bool exists = ovnha_record_exists(&full->record);
+    const bool exists = ovnha_repl_exists(record);
 
     peer->state.present = true;
     peer->state.blank = told->looked && !exists && !told->unreadable[0];
@@ -69,8 +69,7 @@ static void take_in(struct resident_peer *peer, const struct told *told,
                "%s sent an invalid list of the rows written after its barrier",
                told->node);
     }
-    peer->state.kept = *full;
-    peer->report.record = full->record;
+    peer->state.kept = *record;
     ovnha_text_copy(peer->report.unreadable, sizeof peer->report.unreadable,
                     told->unreadable);
     ovnha_text_copy(peer->version, sizeof peer->version, told->version);
@@ -98,7 +97,7 @@ static void forget_former_name(struct resident *r, const struct resident_peer *r
 
 void ovnha_resident_hear(struct resident *r, uint32_t nodeid, json_t *message)
 {
-    struct ovnha_full_record full;
+    struct ovnha_repl_state record;
     struct resident_peer *peer;
     struct ovnha_err err;
     struct told told;
@@ -114,7 +113,7 @@ void ovnha_resident_hear(struct resident *r, uint32_t nodeid, json_t *message)
             nodeid, RESIDENT_PROTOCOL);
         return;
     }
-    if (ovnha_full_record_parse(told.record, &full, &err) != OVNHA_OK) {
+    if (ovnha_repl_parse(told.record, &record, &err) != OVNHA_OK) {
         qb_log(LOG_WARNING, "%s sent an invalid replication state: %s", told.node,
                err.text);
         return;
@@ -124,11 +123,11 @@ void ovnha_resident_hear(struct resident *r, uint32_t nodeid, json_t *message)
     peer = ovnha_resident_add_peer(r, told.node);
     if (peer) {
         peer->nodeid = nodeid;
-        take_in(peer, &told, &full);
+        take_in(peer, &told, &record);
         forget_former_name(r, peer);
     }
-    ovnha_resident_obey_record(
-        r, &full, told.serving && strcmp(full.record.active, told.node) == 0);
+    ovnha_resident_obey_record(r, &record,
+                               told.serving && strcmp(record.active, told.node) == 0);
     ovnha_role_history_observe(r);
 }
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Measures on the active how far each replica is behind (agent/record/lag.h).
+/* Measures on the active how far each replica is behind (libovnha/protocol/lag.h).
  *
  * The measurement starts while a replica is in sync, and survives the end of its
  * attachment and a restart in place.  It is kept in memory only: a replica whose lag is
@@ -230,7 +230,7 @@ static bool survives_restart(const struct resident *r, struct resident_peer *pee
 static bool completed_switchover(const struct resident *r,
                                  const struct resident_peer *peer)
 {
-    const struct ovnha_record *parent = ovnha_roles_promotion(r);
+    const struct ovnha_repl_state *parent = ovnha_roles_promotion(r);
 
     return strcmp(parent->active, ovnha_instance_node(r)) != 0 &&
            ovnha_roles_completed(r)[0] &&
@@ -239,9 +239,9 @@ static bool completed_switchover(const struct resident *r,
             strcmp(peer->completed, ovnha_roles_completed(r)) == 0);
 }
 
-void ovnha_resident_carry_replicas(struct resident *r, struct ovnha_record *opened)
+void ovnha_resident_carry_replicas(struct resident *r, struct ovnha_repl_state *opened)
 {
-    const struct ovnha_record *parent = ovnha_roles_promotion(r);
+    const struct ovnha_repl_state *parent = ovnha_roles_promotion(r);
     const bool restarts = ovnha_resident_is_restarting(r);
 
     for (size_t i = 0; i < r->peers->n_peers && r->context->params.max_lag_ms > 0; i++) {
@@ -255,7 +255,7 @@ void ovnha_resident_carry_replicas(struct resident *r, struct ovnha_record *open
             peer->lag.entry[0] = '\0';
             continue;
         }
-        ovnha_record_carry(opened, entry, parent->generation.uuid);
+        ovnha_repl_carry(opened, entry, parent->generation.uuid);
         if (!restarts) {
             begin(r, peer, ovnha_members_find(&opened->in_sync, entry->node)->attachment,
                   true);
@@ -292,7 +292,7 @@ static const char *find_better_node(const struct resident *r, bool *is_candidate
         const struct resident_peer *peer = ovnha_resident_peer(r, node->name);
         const bool present = peer && peer->state.present;
 
-        if (ovnha_record_is_current(ovnha_sync_record(r), node->name) &&
+        if (ovnha_repl_is_current(ovnha_sync_record(r), node->name) &&
             ovnha_resident_is_cluster_member(r, node->id) &&
             !(present && peer->beat.ineligible)) {
             better = node->name;
@@ -308,7 +308,7 @@ void ovnha_resident_defer_if_lagging(struct resident *r,
 {
     const bool applies =
         verdict->candidacy == OVNHA_MAY &&
-        ovnha_record_is_lagging(ovnha_sync_record(r), ovnha_instance_node(r)) &&
+        ovnha_repl_is_lagging(ovnha_sync_record(r), ovnha_instance_node(r)) &&
         !has_active(r) &&
         strcmp(ovnha_roles_completed_in(r), ovnha_sync_record(r)->generation.uuid) != 0;
     bool is_candidate = false;

@@ -29,7 +29,7 @@ static bool a_member_is_absent(const struct resident *r)
         const struct ovnha_partner *partner = &r->peers->peer[i].state;
 
         if (!partner->present &&
-            ovnha_voters_find_id(&ovnha_sync_full(r)->voters, partner->id)) {
+            ovnha_voters_find_id(&ovnha_sync_record(r)->voters, partner->id)) {
             return true;
         }
     }
@@ -117,7 +117,7 @@ void ovnha_resident_candidates(const struct resident *r, struct ovnha_voters *no
 /* A member that this helper has never heard is one to ask for, too. */
 static void know_members(struct resident *r)
 {
-    struct ovnha_voters members = ovnha_sync_full(r)->voters;
+    struct ovnha_voters members = ovnha_sync_record(r)->voters;
 
     if (members.n == 0) {
         ovnha_resident_all_nodes(r, &members);
@@ -139,7 +139,7 @@ static void know_members(struct resident *r)
 
 static bool more_than_half_are_there(const struct resident *r)
 {
-    struct ovnha_voters members = ovnha_sync_full(r)->voters;
+    struct ovnha_voters members = ovnha_sync_record(r)->voters;
 
     if (members.n == 0) {
         ovnha_resident_all_nodes(r, &members);
@@ -161,14 +161,14 @@ static bool somebody_is_present(const struct resident *r)
  * become a member, and that has to count by those that are. */
 static bool depends_on_absent(const struct resident *r)
 {
-    const struct ovnha_full_record *full = ovnha_sync_full(r);
+    const struct ovnha_repl_state *record = ovnha_sync_record(r);
 
-    if (full->before.n == 0 && more_than_half_are_there(r)) {
+    if (record->before.n == 0 && more_than_half_are_there(r)) {
         return false;
     }
     return ovnha_roles_promotion_pending(r) ||
-           ((full->record.in_sync.n > 1 || full->record.leaving.n > 0 ||
-             full->before.n > 0 || somebody_is_present(r)) &&
+           ((record->in_sync.n > 1 || record->leaving.n > 0 || record->before.n > 0 ||
+             somebody_is_present(r)) &&
             ovnha_resident_may_acknowledge(r));
 }
 

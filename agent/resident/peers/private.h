@@ -2,7 +2,7 @@
 #ifndef OVNHA_AGENT_RESIDENT_PEERS_PRIVATE_H
 #define OVNHA_AGENT_RESIDENT_PEERS_PRIVATE_H
 
-#include <ovnha/withdrawal.h>
+#include "libovnha/protocol/withdrawal.h"
 
 #include "agent/resident/peers.h"
 

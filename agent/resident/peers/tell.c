@@ -19,7 +19,7 @@ void ovnha_resident_tell(struct resident *r)
 {
     const bool serving = ovnha_resident_is_serving(r);
     struct ovnha_err err;
-    char *record = ovnha_full_record_format(ovnha_sync_full(r));
+    char *record = ovnha_repl_format(ovnha_sync_record(r));
     json_t *message = json_pack(
         "{s:i,s:s,s:s,s:b,s:b,s:b,s:b,s:b,s:b,s:s,s:s,s:s,s:s,s:s,s:o,s:s,s:s,s:s,s:s,s:b,"
         "s:b,s:b}",

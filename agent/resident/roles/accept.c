@@ -49,7 +49,7 @@ static const char *successor(const struct resident *r)
         const struct resident_peer *peer = ovnha_peers_at(r, i);
 
         if (peer->state.present && peer->offered &&
-            ovnha_record_is_current(ovnha_sync_record(r), peer->state.node)) {
+            ovnha_repl_is_current(ovnha_sync_record(r), peer->state.node)) {
             return peer->state.node;
         }
     }
@@ -145,7 +145,7 @@ static void exclude_nodes_without_record(const struct resident *r,
     for (size_t i = 0; i < all.n; i++) {
         const struct resident_peer *peer = ovnha_resident_peer(r, all.voter[i].node);
 
-        if (!peer || ovnha_record_exists(&peer->state.kept.record)) {
+        if (!peer || ovnha_repl_exists(&peer->state.kept)) {
             ovnha_voters_put(voters, all.voter[i].node, all.voter[i].id);
         }
     }
@@ -154,34 +154,32 @@ static void exclude_nodes_without_record(const struct resident *r,
 /* Above all that was heard, attempts too: nobody's promise stands in its way.  Whoever is
  * not there now is no member: it may be lost for good, and joins anew if it is not. */
 static void make_record(struct resident *r, const char *uuid,
-                        struct ovnha_full_record *full)
+                        struct ovnha_repl_state *record)
 {
-    struct ovnha_record *record = &full->record;
-
     ovnha_sync_update_judgement(r);
-    memset(full, 0, sizeof *full);
-    ovnha_judgement_name_first_members(ovnha_sync_judgement(r), full);
-    exclude_nodes_without_record(r, &full->voters);
-    record->generation.counter = ovnha_judgement_counter(ovnha_sync_judgement(r)) + 1;
+    memset(record, 0, sizeof *record);
+    ovnha_promotion_first_voters(ovnha_sync_judgement(r), record);
+    exclude_nodes_without_record(r, &record->voters);
+    record->generation.counter = ovnha_promotion_counter(ovnha_sync_judgement(r)) + 1;
     ovnha_text_copy(record->generation.uuid, OVNHA_UUID_SIZE, uuid);
     ovnha_text_copy(record->active, OVNHA_NODE_SIZE, ovnha_instance_node(r));
-    ovnha_record_join(record, ovnha_instance_node(r), "");
+    ovnha_repl_join(record, ovnha_instance_node(r), "");
 }
 
 /* In the place of whatever the CIB says. */
 static enum ovnha_result choose(struct resident *r, struct ovnha_err *err)
 {
-    struct ovnha_full_record full;
+    struct ovnha_repl_state record;
     char uuid[OVNHA_UUID_SIZE];
     enum ovnha_result result = ovnha_resident_read_shared(r, err);
 
     if (result == OVNHA_OK) {
         ovnha_resident_make_uuid(uuid);
-        make_record(r, uuid, &full);
+        make_record(r, uuid, &record);
         ovnha_role_history_expect(r, uuid, OVNHA_CAUSE_ACCEPT_LOSS);
         result = mark(r, uuid, err);
     }
-    return result == OVNHA_OK ? ovnha_resident_replace_record(r, &full, err) : result;
+    return result == OVNHA_OK ? ovnha_resident_replace_record(r, &record, err) : result;
 }
 
 void ovnha_resident_object_to_loss(struct resident *r, struct ovnha_request *request)

@@ -202,7 +202,7 @@ void ovnha_resident_raise_barrier(struct resident *r, struct ovnha_request *requ
 static bool is_joining(const struct resident *r, const struct ovnha_partner *peer)
 {
     return peer->present && peer->attachment[0] &&
-           !ovnha_record_is_current(ovnha_sync_record(r), peer->node);
+           !ovnha_repl_is_current(ovnha_sync_record(r), peer->node);
 }
 
 /* A replica that is still loading may be in sync before the demote runs out of time;
@@ -217,8 +217,8 @@ static bool some_may_yet_join(const struct resident *r)
 
     for (size_t i = 0; i < ovnha_peers_count(r); i++) {
         present = present || ovnha_peers_at(r, i)->state.present;
-        current = current || ovnha_record_is_current(ovnha_sync_record(r),
-                                                     ovnha_peers_at(r, i)->state.node);
+        current = current || ovnha_repl_is_current(ovnha_sync_record(r),
+                                                   ovnha_peers_at(r, i)->state.node);
         joining = joining || is_joining(r, &ovnha_peers_at(r, i)->state);
     }
     return (present && !current) || (joining && soon);
@@ -248,26 +248,26 @@ static void answer_barrier(struct resident *r)
  * Afterwards.
  */
 
-static void leave_out(const struct resident *r, struct ovnha_record *record)
+static void leave_out(const struct resident *r, struct ovnha_repl_state *record)
 {
     for (size_t i = 0; i < ovnha_sync_record(r)->in_sync.n; i++) {
         const char *node = ovnha_sync_record(r)->in_sync.member[i].node;
 
         if (strcmp(node, ovnha_instance_node(r)) != 0 && !is_complete(r, node)) {
             qb_log(LOG_WARNING, OVNHA_LINE_LEFT_OUT, node);
-            ovnha_record_leave(record, node);
+            ovnha_repl_leave(record, node);
         }
     }
 }
 
 static enum ovnha_result record_complete(struct resident *r, struct ovnha_err *err)
 {
-    struct ovnha_full_record fresh = *ovnha_sync_full(r);
+    struct ovnha_repl_state fresh = *ovnha_sync_record(r);
 
     if (strcmp(ovnha_sync_record(r)->active, ovnha_instance_node(r)) == 0) {
-        leave_out(r, &fresh.record);
+        leave_out(r, &fresh);
     }
-    return fresh.record.revision != ovnha_sync_record(r)->revision
+    return fresh.revision != ovnha_sync_record(r)->revision
                ? ovnha_resident_change_record(r, &fresh, err)
                : OVNHA_OK;
 }

@@ -39,10 +39,7 @@ struct resident_resume {
 };
 
 struct resident_roles {
-    union {
-        struct ovnha_record promotion;
-        struct ovnha_full_record promotion_full;
-    };
+    struct ovnha_repl_state promotion;
     struct ovnha_request *promoting; /* answered when enough voters store `promotion` */
     ovnha_msec attempt_since;        /* an attempt has been stale since then; or 0 */
     struct resident_handover handover;

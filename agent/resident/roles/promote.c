@@ -26,7 +26,7 @@
 /* What was not seen to count is nothing to go on from. */
 static void give_up(struct resident *r, const char *why)
 {
-    memset(&r->roles->promotion_full, 0, sizeof r->roles->promotion_full);
+    memset(&r->roles->promotion, 0, sizeof r->roles->promotion);
     ovnha_resident_refuse(&r->roles->promoting, why);
 }
 
@@ -40,9 +40,9 @@ void ovnha_resident_check_promotion(struct resident *r)
     ovnha_resident_duty_facts(r, &facts);
     if (!ovnha_request_is_awaited(r->roles->promoting)) {
         give_up(r, "the caller has disconnected");
-    } else if (!ovnha_full_record_same(ovnha_sync_full(r), &r->roles->promotion_full)) {
+    } else if (!ovnha_repl_same(ovnha_sync_record(r), &r->roles->promotion)) {
         give_up(r, "the replication state changed during the promotion");
-    } else if (ovnha_record_counts(&facts)) {
+    } else if (ovnha_repl_is_committed(&facts)) {
         ovnha_resident_reply(&r->roles->promoting, "");
     } else if (facts.quorate == OVNHA_NO) {
         give_up(r, "quorum was lost during the promotion");
@@ -50,12 +50,12 @@ void ovnha_resident_check_promotion(struct resident *r)
 }
 
 typedef enum ovnha_result make_record(struct resident *r,
-                                      const struct ovnha_full_record *fresh,
+                                      const struct ovnha_repl_state *fresh,
                                       struct ovnha_err *err);
 
 /* Until it counts, nothing is done that rests on it. */
 static void record(struct resident *r, make_record *make,
-                   const struct ovnha_full_record *fresh, struct ovnha_request *request)
+                   const struct ovnha_repl_state *fresh, struct ovnha_request *request)
 {
     struct ovnha_err err;
 
@@ -64,7 +64,7 @@ static void record(struct resident *r, make_record *make,
         ovnha_request_refuse(request, err.text);
         return;
     }
-    r->roles->promotion_full = *fresh;
+    r->roles->promotion = *fresh;
     r->roles->promoting = request;
     ovnha_resident_look_for_absent(r);
     ovnha_resident_check_promotion(r);
@@ -84,10 +84,10 @@ static bool lags_behind_live_active(const struct resident *r)
 }
 
 /* False: may not, and `why` says so. */
-static bool make_attempt(struct resident *r, struct ovnha_full_record *fresh,
+static bool make_attempt(struct resident *r, struct ovnha_repl_state *fresh,
                          struct ovnha_err *why)
 {
-    const struct ovnha_judgement_facts *facts = ovnha_sync_judgement(r);
+    const struct ovnha_promotion_facts *facts = ovnha_sync_judgement(r);
     char uuid[OVNHA_UUID_SIZE];
 
     if (lags_behind_live_active(r)) {
@@ -100,11 +100,11 @@ static bool make_attempt(struct resident *r, struct ovnha_full_record *fresh,
     ovnha_resident_judge(r);
     const bool may = ovnha_instance_facts(r)->lineage.candidacy == OVNHA_MAY;
 
-    if (may && ovnha_judgement_newest(facts, fresh)) {
+    if (may && ovnha_promotion_newest(facts, fresh)) {
         ovnha_resident_make_uuid(uuid);
-        ovnha_judgement_name_first_members(facts, fresh);
-        ovnha_record_attempt(&fresh->record, ovnha_instance_node(r), uuid);
-        ovnha_record_attempt_above(&fresh->record, ovnha_judgement_counter(facts));
+        ovnha_promotion_first_voters(facts, fresh);
+        ovnha_repl_attempt(fresh, ovnha_instance_node(r), uuid);
+        ovnha_repl_attempt_above(fresh, ovnha_promotion_counter(facts));
     }
     ovnha_text_copy(why->text, sizeof why->text, ovnha_instance_facts(r)->lineage.reason);
     return may;
@@ -112,7 +112,7 @@ static bool make_attempt(struct resident *r, struct ovnha_full_record *fresh,
 
 void ovnha_resident_attempt(struct resident *r, struct ovnha_request *request)
 {
-    struct ovnha_full_record fresh;
+    struct ovnha_repl_state fresh;
     struct ovnha_err err;
 
     ovnha_resident_look(r);
@@ -129,16 +129,15 @@ void ovnha_resident_attempt(struct resident *r, struct ovnha_request *request)
 /* The CIB may have been set back to an older record, which counts for nothing. */
 static bool something_else_is_shared(const struct resident *r)
 {
-    return !ovnha_full_record_same(ovnha_sync_shared(r), &r->roles->promotion_full) &&
-           ovnha_full_record_compare(&r->roles->promotion_full, ovnha_sync_shared(r)) <=
-               0;
+    return !ovnha_repl_same(ovnha_sync_shared(r), &r->roles->promotion) &&
+           ovnha_repl_compare(&r->roles->promotion, ovnha_sync_shared(r)) <= 0;
 }
 
 /* From the very record that the attempt was: any later one may have been made without
  * what this copy holds. */
 void ovnha_resident_open(struct resident *r, struct ovnha_request *request)
 {
-    struct ovnha_full_record fresh = r->roles->promotion_full;
+    struct ovnha_repl_state fresh = r->roles->promotion;
     struct ovnha_err err;
 
     if (!r->roles->promotion.attempt_node[0] || r->roles->promoting) {
@@ -147,7 +146,7 @@ void ovnha_resident_open(struct resident *r, struct ovnha_request *request)
                              "status'");
         return;
     }
-    if (!ovnha_full_record_same(ovnha_sync_full(r), &r->roles->promotion_full) ||
+    if (!ovnha_repl_same(ovnha_sync_record(r), &r->roles->promotion) ||
         something_else_is_shared(r)) {
         (void)ovnha_fail(
             &err, OVNHA_ERR_CONFLICT,
@@ -166,9 +165,9 @@ void ovnha_resident_open(struct resident *r, struct ovnha_request *request)
                err.text);
     }
     ovnha_resident_note_change(r);
-    ovnha_record_open(&fresh.record);
-    ovnha_resident_carry_replicas(r, &fresh.record);
-    if (fresh.record.in_sync.n > 1) {
+    ovnha_repl_open(&fresh);
+    ovnha_resident_carry_replicas(r, &fresh);
+    if (fresh.in_sync.n > 1) {
         /* They must be able to withdraw if this daemon stops right after the record. */
         ovnha_resident_tell_beat(r);
     }

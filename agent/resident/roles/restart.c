@@ -49,7 +49,7 @@ static bool has_candidate(const struct resident *r)
         const struct ovnha_partner *peer = &ovnha_peers_at(r, i)->state;
 
         if (peer->present && !peer->late && !peer->slow &&
-            ovnha_record_is_current(ovnha_sync_record(r), peer->node)) {
+            ovnha_repl_is_current(ovnha_sync_record(r), peer->node)) {
             return true;
         }
     }

@@ -21,14 +21,9 @@ bool ovnha_roles_promotion_pending(const struct resident *r)
     return r->roles->promoting != NULL;
 }
 
-const struct ovnha_record *ovnha_roles_promotion(const struct resident *r)
+const struct ovnha_repl_state *ovnha_roles_promotion(const struct resident *r)
 {
     return &r->roles->promotion;
-}
-
-const struct ovnha_full_record *ovnha_roles_promotion_full(const struct resident *r)
-{
-    return &r->roles->promotion_full;
 }
 
 const char *ovnha_roles_barrier(const struct resident *r)

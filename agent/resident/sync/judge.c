@@ -20,7 +20,7 @@
 
 void ovnha_resident_duty_facts(const struct resident *r, struct ovnha_duty_facts *facts)
 {
-    memset(facts, 0, offsetof(struct ovnha_duty_facts, full));
+    memset(facts, 0, offsetof(struct ovnha_duty_facts, record));
     ovnha_text_copy(facts->self, sizeof facts->self, ovnha_instance_node(r));
     ovnha_text_copy(facts->id, sizeof facts->id, ovnha_membership_voter_id(r));
     facts->serving = ovnha_resident_is_serving(r);
@@ -32,24 +32,24 @@ void ovnha_resident_duty_facts(const struct resident *r, struct ovnha_duty_facts
         ovnha_membership_is_unmanaged(r);
     ovnha_resident_all_nodes(r, &facts->configured);
     ovnha_resident_candidates(r, &facts->candidates);
-    facts->full = r->sync->full;
+    facts->record = r->sync->record;
     facts->n_partners = ovnha_peers_count(r);
     for (size_t i = 0; i < ovnha_peers_count(r); i++) {
         facts->partner[i] = &ovnha_peers_at(r, i)->state;
     }
 }
 
-static void add_report(struct ovnha_judgement_facts *facts,
-                       const struct ovnha_report *report,
-                       const struct ovnha_full_record *kept, const char *id)
+static void add_report(struct ovnha_promotion_facts *facts,
+                       const struct ovnha_node_report *report,
+                       const struct ovnha_repl_state *kept, const char *id)
 {
-    const size_t n = facts->copy.n_reports;
+    const size_t n = facts->n_reports;
 
     if (n < OVNHA_NODES_MAX) {
-        facts->copy.report[n] = *report;
-        facts->kept[n] = kept;
-        facts->id[n] = id;
-        facts->copy.n_reports++;
+        facts->report[n] = *report;
+        facts->report[n].record = kept;
+        facts->report[n].id = id;
+        facts->n_reports++;
     }
 }
 
@@ -57,26 +57,25 @@ static void add_report(struct ovnha_judgement_facts *facts,
  * cannot be understood does not count, and the reason names it. */
 static bool has_reported(const struct resident_peer *peer)
 {
-    return peer->state.present &&
-           (peer->looked || ovnha_record_exists(&peer->report.record) ||
-            peer->report.unreadable[0]);
+    return peer->state.present && (peer->looked || ovnha_repl_exists(&peer->state.kept) ||
+                                   peer->report.unreadable[0]);
 }
 
-static void add_own_report(const struct resident *r, struct ovnha_judgement_facts *facts)
+static void add_own_report(const struct resident *r, struct ovnha_promotion_facts *facts)
 {
-    struct ovnha_report own = {.populated = ovnha_instance_is_populated(r),
-                               .unbroken = r->sync->unbroken};
+    struct ovnha_node_report own = {.populated = ovnha_instance_is_populated(r),
+                                    .unbroken = r->sync->unbroken};
 
     ovnha_text_copy(own.node, sizeof own.node, ovnha_instance_node(r));
     ovnha_text_copy(own.content, sizeof own.content, ovnha_instance_content(r));
     ovnha_text_copy(own.unreadable, sizeof own.unreadable, r->sync->unreadable);
-    if (ovnha_instance_content_known(r) || ovnha_record_exists(&r->sync->record) ||
+    if (ovnha_instance_content_known(r) || ovnha_repl_exists(&r->sync->record) ||
         r->sync->unreadable[0]) {
-        add_report(facts, &own, &r->sync->full, ovnha_membership_voter_id(r));
+        add_report(facts, &own, &r->sync->record, ovnha_membership_voter_id(r));
     }
 }
 
-static void add_reports(const struct resident *r, struct ovnha_judgement_facts *facts)
+static void add_reports(const struct resident *r, struct ovnha_promotion_facts *facts)
 {
     add_own_report(r, facts);
     for (size_t i = 0; i < ovnha_peers_count(r); i++) {
@@ -89,7 +88,7 @@ static void add_reports(const struct resident *r, struct ovnha_judgement_facts *
             ovnha_voters_put(&facts->off, peer->state.node, peer->state.id);
         }
         if (peer->state.present && peer->offered &&
-            ovnha_record_is_lagging(&r->sync->record, peer->state.node)) {
+            ovnha_repl_is_lagging(&r->sync->record, peer->state.node)) {
             facts->lagging_is_offered = true;
         }
     }
@@ -97,48 +96,39 @@ static void add_reports(const struct resident *r, struct ovnha_judgement_facts *
 
 /* A first start awaits all who may have a copy; by a record of format 1, all nodes count.
  */
-static void name_nodes(const struct resident *r, struct ovnha_candidacy_facts *copy)
+static void name_nodes(const struct resident *r, struct ovnha_promotion_facts *facts)
 {
     struct ovnha_voters nodes;
 
-    if (ovnha_record_exists(&r->sync->record) || ovnha_record_exists(&r->sync->shared)) {
+    if (ovnha_repl_exists(&r->sync->record) || ovnha_repl_exists(&r->sync->shared)) {
         ovnha_resident_all_nodes(r, &nodes);
     } else {
         ovnha_resident_candidates(r, &nodes);
     }
-    copy->n_configured = nodes.n;
+    facts->n_configured = nodes.n;
     for (size_t i = 0; i < nodes.n; i++) {
-        ovnha_text_copy(copy->configured[i], OVNHA_NODE_SIZE, nodes.voter[i].node);
+        ovnha_text_copy(facts->configured[i], OVNHA_NODE_SIZE, nodes.voter[i].node);
     }
 }
 
-/* There is room for what 32 nodes say, half a megabyte, and this is done at every look:
- * what nobody has said is left as it is. */
 void ovnha_resident_judgement_facts(const struct resident *r,
-                                    struct ovnha_judgement_facts *facts)
+                                    struct ovnha_promotion_facts *facts)
 {
-    struct ovnha_candidacy_facts *copy = &facts->copy;
-    const size_t begin = offsetof(struct ovnha_candidacy_facts, report);
-    const size_t end = begin + sizeof copy->report;
-
-    memset(copy, 0, begin);
-    memset((char *)copy + end, 0, sizeof *copy - end);
-    facts->off.n = 0;
-    facts->lagging_is_offered = false;
-    ovnha_text_copy(copy->self, sizeof copy->self, ovnha_instance_node(r));
-    copy->quorate = ovnha_resident_quorum(r);
-    name_nodes(r, copy);
+    memset(facts, 0, sizeof *facts);
+    ovnha_text_copy(facts->self, sizeof facts->self, ovnha_instance_node(r));
+    facts->quorate = ovnha_resident_quorum(r);
+    name_nodes(r, facts);
     add_reports(r, facts);
-    facts->shared = r->sync->shared_full;
+    facts->shared = r->sync->shared;
     facts->attachments = *ovnha_instance_attachments(r);
-    ovnha_text_copy(copy->former_active, sizeof copy->former_active,
+    ovnha_text_copy(facts->former_active, sizeof facts->former_active,
                     ovnha_membership_former_active(r));
-    copy->lived_through = r->sync->lived_through;
-    ovnha_text_copy(copy->withdrawn, sizeof copy->withdrawn, ovnha_peers_withdrawn(r));
-    copy->marks_known = ovnha_instance_marks_known(r);
-    copy->replaced = ovnha_storage_is_replaced(r) || ovnha_storage_damage_ban(r)[0];
-    copy->n_dbs = ovnha_instance_settings(r)->n_dbs;
-    memcpy(copy->marks, ovnha_instance_marks(r), sizeof copy->marks);
+    facts->lived_through = r->sync->lived_through;
+    ovnha_text_copy(facts->withdrawn, sizeof facts->withdrawn, ovnha_peers_withdrawn(r));
+    facts->marks_known = ovnha_instance_marks_known(r);
+    facts->replaced = ovnha_storage_is_replaced(r) || ovnha_storage_damage_ban(r)[0];
+    facts->n_dbs = ovnha_instance_settings(r)->n_dbs;
+    memcpy(facts->marks, ovnha_instance_marks(r), sizeof facts->marks);
 }
 
 /*
@@ -204,7 +194,7 @@ void ovnha_resident_judge(struct resident *r)
 
     ovnha_resident_load_damage_ban(r);
     ovnha_sync_update_judgement(r);
-    ovnha_judge(&r->sync->judgement, &verdict);
+    ovnha_promotion_decide(&r->sync->judgement, &verdict);
     explain_files(r, &verdict);
     ovnha_resident_defer_if_lagging(r, &verdict);
     ovnha_resident_note_awaited(r, &verdict);
@@ -270,7 +260,7 @@ json_t *ovnha_resident_judgement_to_json(struct resident *r)
     const struct ovnha_lineage_facts *lineage = &ovnha_instance_facts(r)->lineage;
 
     ovnha_resident_judge(r);
-    char *record = ovnha_full_record_format(&r->sync->full);
+    char *record = ovnha_repl_format(&r->sync->record);
     json_t *status = json_pack(
         "{s:s,s:b,s:s,s:s,s:s,s:b,s:b,s:o,s:o,s:o,s:s,s:o,s:s,s:o,s:b}", "candidacy",
         ovnha_candidacy_to_str(lineage->candidacy), "preferred", lineage->preferred,

@@ -7,15 +7,8 @@
 /* Only the files in this directory, and tests, include this header. */
 
 struct resident_sync {
-    /* Each union is one record, without and with its voters. */
-    union {
-        struct ovnha_record record; /* as in the file */
-        struct ovnha_full_record full;
-    };
-    union {
-        struct ovnha_record shared; /* as last read from the CIB */
-        struct ovnha_full_record shared_full;
-    };
+    struct ovnha_repl_state record; /* as in the file */
+    struct ovnha_repl_state shared; /* as last read from the CIB */
     char unreadable[OVNHA_UNREADABLE_SIZE];
     bool unkept;           /* the last write of the file failed */
     bool unshared;         /* the CIB may lack a record that this node made */
@@ -31,7 +24,7 @@ struct resident_sync {
      * peers' reports.  Written only in sync.c. */
     bool lived_through;
 
-    struct ovnha_judgement_facts judgement; /* too large for the stack */
+    struct ovnha_promotion_facts judgement;
 
     /* unbroken.c */
     bool unbroken;
@@ -46,10 +39,10 @@ void ovnha_sync_continuity_established(struct resident *r);
 
 /* Like ovnha_resident_change_record(), but may share a pending update of the CIB. */
 enum ovnha_result ovnha_resident_add_to_record(struct resident *r,
-                                               const struct ovnha_full_record *fresh,
+                                               const struct ovnha_repl_state *fresh,
                                                struct ovnha_err *err) OVNHA_MUST_USE;
 /* The facts point into the modules' state. */
 void ovnha_resident_judgement_facts(const struct resident *r,
-                                    struct ovnha_judgement_facts *facts);
+                                    struct ovnha_promotion_facts *facts);
 
 #endif

@@ -41,21 +41,21 @@
  * at compile time. */
 #define log_record(FORMAT, RECORD)                                                       \
     do {                                                                                 \
-        char *record_text = ovnha_record_format(&(RECORD)->record);                      \
+        char *record_text = ovnha_repl_format_brief(RECORD);                             \
                                                                                          \
         qb_log(LOG_NOTICE, FORMAT, record_text);                                         \
         free(record_text);                                                               \
     } while (0)
 
-static enum ovnha_result keep(struct resident *r, const struct ovnha_full_record *full,
+static enum ovnha_result keep(struct resident *r, const struct ovnha_repl_state *record,
                               struct ovnha_err *err)
 {
     const enum ovnha_result result =
-        ovnha_record_file_write(r->context->paths.record, full, err);
+        ovnha_record_file_write(r->context->paths.record, record, err);
 
     r->sync->unkept = result != OVNHA_OK;
     if (result == OVNHA_OK) {
-        r->sync->full = *full;
+        r->sync->record = *record;
         r->sync->recheck_ms = RECHECK_FIRST_MS;
         r->sync->recheck_at = ovnha_deadline_after(ovnha_now(), r->sync->recheck_ms);
     }
@@ -64,11 +64,11 @@ static enum ovnha_result keep(struct resident *r, const struct ovnha_full_record
 
 static enum ovnha_result look_at_shared(struct resident *r, struct ovnha_err *err)
 {
-    struct ovnha_full_record shared;
+    struct ovnha_repl_state shared;
     const enum ovnha_result result = ovnha_cib_read(r->cib, &shared, err);
 
     if (result == OVNHA_OK) {
-        r->sync->shared_full = shared;
+        r->sync->shared = shared;
     }
     return result;
 }
@@ -78,7 +78,7 @@ enum ovnha_result ovnha_resident_read_shared(struct resident *r, struct ovnha_er
     const enum ovnha_result result = look_at_shared(r, err);
 
     if (result == OVNHA_OK) {
-        ovnha_resident_obey_record(r, &r->sync->shared_full, false);
+        ovnha_resident_obey_record(r, &r->sync->shared, false);
     }
     return result;
 }
@@ -90,13 +90,13 @@ void ovnha_resident_load_record(struct resident *r)
     struct ovnha_err err;
 
     r->sync->unreadable[0] = '\0';
-    if (ovnha_record_file_read(r->context->paths.record, &r->sync->full, &err) !=
+    if (ovnha_record_file_read(r->context->paths.record, &r->sync->record, &err) !=
         OVNHA_OK) {
         ovnha_text_copy(r->sync->unreadable, sizeof r->sync->unreadable,
                         r->context->paths.record);
         qb_log(LOG_ERR, "this node will not be promoted: %s", err.text);
-    } else if (ovnha_record_exists(&r->sync->record) &&
-               keep(r, &r->sync->full, &err) != OVNHA_OK) {
+    } else if (ovnha_repl_exists(&r->sync->record) &&
+               keep(r, &r->sync->record, &err) != OVNHA_OK) {
         qb_log(LOG_ERR, "%s", err.text);
     }
     if (ovnha_resident_read_shared(r, &err) != OVNHA_OK) {
@@ -104,20 +104,20 @@ void ovnha_resident_load_record(struct resident *r)
     }
 }
 
-void ovnha_resident_obey_record(struct resident *r, const struct ovnha_full_record *full,
+void ovnha_resident_obey_record(struct resident *r, const struct ovnha_repl_state *record,
                                 bool served)
 {
     struct ovnha_err err;
 
     if (r->sync->unreadable[0] ||
-        !ovnha_full_record_supersedes(full, &r->sync->full, served)) {
+        !ovnha_repl_supersedes(record, &r->sync->record, served)) {
         return;
     }
-    if (keep(r, full, &err) != OVNHA_OK) {
+    if (keep(r, record, &err) != OVNHA_OK) {
         qb_log(LOG_ERR, "%s", err.text);
         return;
     }
-    log_record(OVNHA_LINE_OBEYS, &r->sync->full);
+    log_record(OVNHA_LINE_OBEYS, &r->sync->record);
     r->sync->unshared = false;
     if (!ovnha_members_find(&r->sync->record.in_sync, ovnha_instance_node(r))) {
         ovnha_sync_continuity_lost(r);
@@ -130,7 +130,7 @@ void ovnha_resident_obey_record(struct resident *r, const struct ovnha_full_reco
  */
 
 static enum ovnha_result may_change(const struct resident *r,
-                                    const struct ovnha_full_record *fresh,
+                                    const struct ovnha_repl_state *fresh,
                                     struct ovnha_err *err)
 {
     if (ovnha_resident_quorum(r) != OVNHA_YES) {
@@ -142,11 +142,11 @@ static enum ovnha_result may_change(const struct resident *r,
                           "the replication state in %s is unreadable",
                           r->sync->unreadable);
     }
-    if (!ovnha_full_record_supersedes(fresh, &r->sync->full, true)) {
+    if (!ovnha_repl_supersedes(fresh, &r->sync->record, true)) {
         return ovnha_fail(err, OVNHA_ERR_CONFLICT,
                           "this node has a newer replication state or promotion attempt "
                           "(number %llu, by %s)",
-                          (unsigned long long)ovnha_record_counter(&r->sync->record),
+                          (unsigned long long)ovnha_repl_counter(&r->sync->record),
                           r->sync->record.attempt_node[0] ? r->sync->record.attempt_node
                                                           : r->sync->record.active);
     }
@@ -155,20 +155,20 @@ static enum ovnha_result may_change(const struct resident *r,
 
 /* When nobody says whether the CIB took it, the CIB may say so itself. */
 static enum ovnha_result swap_shared(struct resident *r,
-                                     const struct ovnha_full_record *fresh,
+                                     const struct ovnha_repl_state *fresh,
                                      struct ovnha_err *err)
 {
-    enum ovnha_result result = ovnha_cib_swap(r->cib, &r->sync->shared_full, fresh, err);
-    struct ovnha_full_record shared;
+    enum ovnha_result result = ovnha_cib_swap(r->cib, &r->sync->shared, fresh, err);
+    struct ovnha_repl_state shared;
 
     if (result != OVNHA_OK && result != OVNHA_ERR_CONFLICT &&
         result != OVNHA_ERR_UNAVAILABLE &&
         ovnha_cib_read(r->cib, &shared, NULL) == OVNHA_OK &&
-        ovnha_full_record_same(&shared, fresh)) {
+        ovnha_repl_same(&shared, fresh)) {
         result = OVNHA_OK;
     }
     if (result == OVNHA_OK) {
-        r->sync->shared_full = *fresh;
+        r->sync->shared = *fresh;
     }
     return result;
 }
@@ -176,16 +176,16 @@ static enum ovnha_result swap_shared(struct resident *r,
 /* Whoever replaces the configuration as a whole, as pcs does, puts back what the record
  * was when he read it.  What is older than the one that this record is made from is no
  * reason to stop: nobody obeys it.  A newer one is. */
-static bool was_set_back(const struct resident *r, const struct ovnha_full_record *known)
+static bool was_set_back(const struct resident *r, const struct ovnha_repl_state *known)
 {
-    return !ovnha_record_exists(&r->sync->shared) ||
-           ovnha_full_record_compare(known, &r->sync->shared_full) > 0;
+    return !ovnha_repl_exists(&r->sync->shared) ||
+           ovnha_repl_compare(known, &r->sync->shared) > 0;
 }
 
-static enum ovnha_result
-swap_in(struct resident *r, const struct ovnha_full_record *fresh, struct ovnha_err *err)
+static enum ovnha_result swap_in(struct resident *r, const struct ovnha_repl_state *fresh,
+                                 struct ovnha_err *err)
 {
-    const struct ovnha_full_record known = r->sync->shared_full;
+    const struct ovnha_repl_state known = r->sync->shared;
     enum ovnha_result result = swap_shared(r, fresh, err);
 
     for (int i = 0; i < SET_BACK_TRIES && result == OVNHA_ERR_CONFLICT &&
@@ -207,14 +207,14 @@ swap_in(struct resident *r, const struct ovnha_full_record *fresh, struct ovnha_
  * that comes late brings what the file has, or finds another one in the CIB and does
  * nothing.  The active puts it right (ovnha_resident_assert_record()); a promotion is
  * refused and tried anew, above this one. */
-static void after_failure(struct resident *r, const struct ovnha_full_record *before,
+static void after_failure(struct resident *r, const struct ovnha_repl_state *before,
                           enum ovnha_result result)
 {
     struct ovnha_err err;
 
     if (result != OVNHA_ERR_CONFLICT && result != OVNHA_ERR_UNAVAILABLE) {
         r->sync->unshared = true;
-        log_record(OVNHA_LINE_RECORDS_ALONE, &r->sync->full);
+        log_record(OVNHA_LINE_RECORDS_ALONE, &r->sync->record);
         ovnha_resident_tell(r);
     } else if (keep(r, before, &err) != OVNHA_OK) {
         qb_log(LOG_ERR,
@@ -226,10 +226,10 @@ static void after_failure(struct resident *r, const struct ovnha_full_record *be
 }
 
 /* In the place of r->sync->shared. */
-static enum ovnha_result put(struct resident *r, const struct ovnha_full_record *fresh,
+static enum ovnha_result put(struct resident *r, const struct ovnha_repl_state *fresh,
                              struct ovnha_err *err)
 {
-    const struct ovnha_full_record before = r->sync->full;
+    const struct ovnha_repl_state before = r->sync->record;
     enum ovnha_result result = keep(r, fresh, err);
 
     if (result != OVNHA_OK) {
@@ -242,13 +242,13 @@ static enum ovnha_result put(struct resident *r, const struct ovnha_full_record 
         return result;
     }
     r->sync->unshared = false;
-    log_record(OVNHA_LINE_RECORDS, &r->sync->full);
+    log_record(OVNHA_LINE_RECORDS, &r->sync->record);
     ovnha_resident_tell(r);
     return OVNHA_OK;
 }
 
 enum ovnha_result ovnha_resident_replace_record(struct resident *r,
-                                                const struct ovnha_full_record *fresh,
+                                                const struct ovnha_repl_state *fresh,
                                                 struct ovnha_err *err)
 {
     const enum ovnha_result result = may_change(r, fresh, err);
@@ -256,9 +256,8 @@ enum ovnha_result ovnha_resident_replace_record(struct resident *r,
     return result == OVNHA_OK ? put(r, fresh, err) : result;
 }
 
-static enum ovnha_result put_ahead(struct resident *r,
-                                   const struct ovnha_full_record *fresh,
-                                   struct ovnha_err *err)
+static enum ovnha_result
+put_ahead(struct resident *r, const struct ovnha_repl_state *fresh, struct ovnha_err *err)
 {
     enum ovnha_result result = may_change(r, fresh, err);
 
@@ -267,14 +266,14 @@ static enum ovnha_result put_ahead(struct resident *r,
     }
     if (result == OVNHA_OK) {
         r->sync->unshared = true;
-        log_record(OVNHA_LINE_RECORDS, &r->sync->full);
+        log_record(OVNHA_LINE_RECORDS, &r->sync->record);
         ovnha_resident_tell(r);
     }
     return result;
 }
 
 enum ovnha_result ovnha_resident_open_record(struct resident *r,
-                                             const struct ovnha_full_record *fresh,
+                                             const struct ovnha_repl_state *fresh,
                                              struct ovnha_err *err)
 {
     const enum ovnha_result result = put_ahead(r, fresh, err);
@@ -301,7 +300,7 @@ static bool is_to_be_shared(const struct resident *r)
 }
 
 enum ovnha_result ovnha_resident_add_to_record(struct resident *r,
-                                               const struct ovnha_full_record *fresh,
+                                               const struct ovnha_repl_state *fresh,
                                                struct ovnha_err *err)
 {
     return r->sync->unshared && !is_to_be_shared(r)
@@ -312,13 +311,13 @@ enum ovnha_result ovnha_resident_add_to_record(struct resident *r,
 /* Whether the CIB has this node's record, or an older one, whatever brought it there. */
 static bool shared_is_ours(const struct resident *r)
 {
-    return !ovnha_record_exists(&r->sync->shared) ||
-           ovnha_full_record_same(&r->sync->shared_full, &r->sync->full) ||
-           ovnha_full_record_compare(&r->sync->full, &r->sync->shared_full) > 0;
+    return !ovnha_repl_exists(&r->sync->shared) ||
+           ovnha_repl_same(&r->sync->shared, &r->sync->record) ||
+           ovnha_repl_compare(&r->sync->record, &r->sync->shared) > 0;
 }
 
 enum ovnha_result ovnha_resident_change_record(struct resident *r,
-                                               const struct ovnha_full_record *fresh,
+                                               const struct ovnha_repl_state *fresh,
                                                struct ovnha_err *err)
 {
     enum ovnha_result result = may_change(r, fresh, err);
@@ -327,7 +326,7 @@ enum ovnha_result ovnha_resident_change_record(struct resident *r,
         result = look_at_shared(r, err);
     }
     if (result == OVNHA_OK && !shared_is_ours(r)) {
-        ovnha_resident_obey_record(r, &r->sync->shared_full, false);
+        ovnha_resident_obey_record(r, &r->sync->shared, false);
         return ovnha_fail(err, OVNHA_ERR_CONFLICT,
                           "the CIB has a newer replication state, written by %s",
                           r->sync->shared.active);
@@ -339,10 +338,9 @@ enum ovnha_result ovnha_resident_change_record(struct resident *r,
  * active, also while its promotion still sees to ovn-northd. */
 static bool may_share(const struct resident *r)
 {
-    const bool has_opened =
-        ovnha_record_exists(ovnha_roles_promotion(r)) &&
-        ovnha_full_record_same(ovnha_roles_promotion_full(r), &r->sync->full) &&
-        !r->sync->record.attempt_node[0];
+    const bool has_opened = ovnha_repl_exists(ovnha_roles_promotion(r)) &&
+                            ovnha_repl_same(ovnha_roles_promotion(r), &r->sync->record) &&
+                            !r->sync->record.attempt_node[0];
 
     return (has_opened || ovnha_resident_may_acknowledge(r)) &&
            ovnha_resident_quorum(r) == OVNHA_YES;
@@ -352,12 +350,11 @@ void ovnha_resident_assert_record(struct resident *r)
 {
     struct ovnha_err err;
     enum ovnha_result result = ovnha_resident_read_shared(r, &err);
-    const bool lacks_ours =
-        result == OVNHA_OK && shared_is_ours(r) &&
-        !ovnha_full_record_same(&r->sync->shared_full, &r->sync->full);
+    const bool lacks_ours = result == OVNHA_OK && shared_is_ours(r) &&
+                            !ovnha_repl_same(&r->sync->shared, &r->sync->record);
 
     if (lacks_ours && may_share(r)) {
-        result = swap_shared(r, &r->sync->full, &err);
+        result = swap_shared(r, &r->sync->record, &err);
     }
     if (result != OVNHA_OK) {
         qb_log(LOG_WARNING, "%s", err.text);
@@ -370,7 +367,7 @@ void ovnha_resident_share_record(struct resident *r)
 {
     struct ovnha_err err;
 
-    if (r->sync->unkept && keep(r, &r->sync->full, &err) == OVNHA_OK) {
+    if (r->sync->unkept && keep(r, &r->sync->record, &err) == OVNHA_OK) {
         qb_log(LOG_NOTICE, "%s is writable again", r->context->paths.record);
         ovnha_resident_tell(r);
         (void)!ovnha_resident_read_shared(r, &err); /* what was missed */

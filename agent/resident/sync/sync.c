@@ -17,19 +17,14 @@ void ovnha_sync_destroy(struct resident_sync *sync)
     free(sync);
 }
 
-const struct ovnha_record *ovnha_sync_record(const struct resident *r)
+const struct ovnha_repl_state *ovnha_sync_record(const struct resident *r)
 {
     return &r->sync->record;
 }
 
-const struct ovnha_full_record *ovnha_sync_full(const struct resident *r)
+const struct ovnha_repl_state *ovnha_sync_shared(const struct resident *r)
 {
-    return &r->sync->full;
-}
-
-const struct ovnha_full_record *ovnha_sync_shared(const struct resident *r)
-{
-    return &r->sync->shared_full;
+    return &r->sync->shared;
 }
 
 const char *ovnha_sync_unreadable(const struct resident *r)
@@ -42,7 +37,7 @@ bool ovnha_sync_is_unsaved(const struct resident *r)
     return r->sync->unkept;
 }
 
-const struct ovnha_judgement_facts *ovnha_sync_judgement(const struct resident *r)
+const struct ovnha_promotion_facts *ovnha_sync_judgement(const struct resident *r)
 {
     return &r->sync->judgement;
 }

@@ -6,7 +6,7 @@
  * has been none: it goes with the power, as the tail does.
  *
  * While a copy can be promoted whose host has kept its power, copies whose hosts lost it
- * are not (ovnha_candidacy()).  So each node tells the others whether its copy is such a
+ * are not (promotion.h).  So each node tells the others whether its copy is such a
  * one. */
 
 #include "private.h"
@@ -88,7 +88,7 @@ static bool is_barred(struct resident *r)
     return r->sync->barred;
 }
 
-static bool has_lagging_entry(const struct ovnha_record *record)
+static bool has_lagging_entry(const struct ovnha_repl_state *record)
 {
     for (size_t i = 0; i < record->in_sync.n; i++) {
         if (ovnha_entry_lags(&record->in_sync.member[i])) {
@@ -106,7 +106,7 @@ void ovnha_resident_update_candidate(struct resident *r)
     const bool applies =
         ovnha_instance_condition(r) == OVNHA_COPY_BACKUP &&
         (r->sync->unbroken || has_lagging_entry(&r->sync->record)) &&
-        !ovnha_record_is_lagging(&r->sync->record, ovnha_instance_node(r)) &&
+        !ovnha_repl_is_lagging(&r->sync->record, ovnha_instance_node(r)) &&
         !ovnha_resident_serving_peer(r);
     const bool candidate = applies && candidacy == OVNHA_MAY && !is_barred(r);
 

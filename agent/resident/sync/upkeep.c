@@ -35,7 +35,7 @@ static enum ovnha_result write_token(struct resident *r, const struct ovnha_duty
 static enum ovnha_result do_task(struct resident *r, const struct ovnha_duty_facts *facts,
                                  const struct ovnha_duty *task, struct ovnha_err *err)
 {
-    struct ovnha_full_record fresh;
+    struct ovnha_repl_state fresh;
 
     if (task->kind == OVNHA_DUTY_STOP_SERVING) {
         ovnha_resident_await_quorum(r);
@@ -74,13 +74,13 @@ static void watch_leaving(struct resident *r, const struct ovnha_duty *task,
  * is acknowledged meanwhile.  Whoever says that quorum does not matter has decided that. */
 static void watch_members(struct resident *r, const struct ovnha_duty_facts *facts)
 {
-    const bool matters = facts->serving && r->sync->full.voters.n > 0 &&
+    const bool matters = facts->serving && r->sync->record.voters.n > 0 &&
                          !facts->serve_without_quorum &&
                          strcmp(ovnha_membership_no_quorum_policy(r), "ignore") != 0;
     struct ovnha_err why;
 
     if (ovnha_resident_lasts(&r->sync->abandoned,
-                             matters && ovnha_record_is_abandoned(facts, why.text),
+                             matters && ovnha_repl_is_abandoned(facts, why.text),
                              UNRECORDED_MS)) {
         ovnha_resident_turn_read_only(r, why.text);
         r->sync->abandoned = 0;

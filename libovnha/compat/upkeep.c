@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The upkeep of a record of format 1: for programs that link libovnha.  The helper goes
- * by agent/record/in_sync.c. */
+ * by protocol/duty.c. */
 #include <ovnha/upkeep.h>
 
 #include <string.h>

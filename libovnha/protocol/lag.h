@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#ifndef OVNHA_AGENT_RECORD_LAG_H
-#define OVNHA_AGENT_RECORD_LAG_H
+#ifndef OVNHA_PROTOCOL_LAG_H
+#define OVNHA_PROTOCOL_LAG_H
 
 #include <ovnha/candidacy.h>
 #include <ovnha/deadline.h>
+
+#include "repl_state.h"
 
 /* The lag rule: a replica stays promotable until it lacks more than max_lag of
  * acknowledged writes, provided that each of its databases is whole.  All functions are
@@ -32,8 +34,8 @@ static inline bool ovnha_entry_lags(const struct ovnha_member *entry)
 }
 
 /* Whether the node is in the in-sync set and not lagging. */
-static inline bool ovnha_record_is_current(const struct ovnha_record *record,
-                                           const char *node)
+static inline bool ovnha_repl_is_current(const struct ovnha_repl_state *record,
+                                         const char *node)
 {
     const struct ovnha_member *entry = ovnha_members_find(&record->in_sync, node);
 
@@ -41,8 +43,8 @@ static inline bool ovnha_record_is_current(const struct ovnha_record *record,
 }
 
 /* Whether the node is in the in-sync set and lagging. */
-static inline bool ovnha_record_is_lagging(const struct ovnha_record *record,
-                                           const char *node)
+static inline bool ovnha_repl_is_lagging(const struct ovnha_repl_state *record,
+                                         const char *node)
 {
     const struct ovnha_member *entry = ovnha_members_find(&record->in_sync, node);
 
@@ -53,11 +55,11 @@ static inline bool ovnha_record_is_lagging(const struct ovnha_record *record,
 bool ovnha_lag_same_id(const char *a, const char *b);
 
 /* The next revision, in which the replica `node` is lagging. */
-void ovnha_record_lag(struct ovnha_record *record, const char *node);
+void ovnha_repl_lag(struct ovnha_repl_state *record, const char *node);
 
 /* Add `entry` of the generation `parent` to a record that was just opened, as lagging. */
-void ovnha_record_carry(struct ovnha_record *opened, const struct ovnha_member *entry,
-                        const char *parent);
+void ovnha_repl_carry(struct ovnha_repl_state *opened, const struct ovnha_member *entry,
+                      const char *parent);
 
 /*
  * On the replica.
@@ -73,13 +75,11 @@ struct ovnha_attachments {
 
 void ovnha_attachments_add(struct ovnha_attachments *own, const char *id);
 
-/* Prepare the facts of a node that `newest` names as lagging for ovnha_candidacy().  Each
- * database that has at least the contents for which the entry stands gets the marks that
- * the record expects; the others keep theirs and are refused.  Returns true if a
- * database has not been reloaded from the record's generation yet. */
-bool ovnha_lag_adjust_facts(const struct ovnha_record *newest,
-                            const struct ovnha_attachments *own,
-                            struct ovnha_candidacy_facts *facts);
+/* Whether a database with these marks has at least the contents for which the lagging
+ * `entry` of `newest` stands. */
+bool ovnha_lag_covers(const struct ovnha_repl_state *newest,
+                      const struct ovnha_attachments *own, const char *entry,
+                      const struct ovnha_copy_marks *marks);
 
 /*
  * On the active.

@@ -24,7 +24,7 @@ bool ovnha_lag_same_id(const char *a, const char *b)
     return a[0] && strncmp(without_prefix(a), without_prefix(b), ID_LENGTH) == 0;
 }
 
-static void put_lagging(struct ovnha_record *record, struct ovnha_member entry,
+static void put_lagging(struct ovnha_repl_state *record, struct ovnha_member entry,
                         const char *parent)
 {
     const bool has_token = entry.attachment[0] != '\0';
@@ -32,11 +32,10 @@ static void put_lagging(struct ovnha_record *record, struct ovnha_member entry,
 
     snprintf(id, sizeof id, "%c%.*s", has_token ? OVNHA_LAG_TOKEN : OVNHA_LAG_GENERATION,
              ID_LENGTH, has_token ? entry.attachment : parent);
-    ovnha_record_join(record, entry.node,
-                      ovnha_entry_lags(&entry) ? entry.attachment : id);
+    ovnha_repl_join(record, entry.node, ovnha_entry_lags(&entry) ? entry.attachment : id);
 }
 
-void ovnha_record_lag(struct ovnha_record *record, const char *node)
+void ovnha_repl_lag(struct ovnha_repl_state *record, const char *node)
 {
     const struct ovnha_member *entry = ovnha_members_find(&record->in_sync, node);
 
@@ -45,8 +44,8 @@ void ovnha_record_lag(struct ovnha_record *record, const char *node)
     }
 }
 
-void ovnha_record_carry(struct ovnha_record *opened, const struct ovnha_member *entry,
-                        const char *parent)
+void ovnha_repl_carry(struct ovnha_repl_state *opened, const struct ovnha_member *entry,
+                      const char *parent)
 {
     const uint64_t revision = opened->revision;
 
@@ -82,9 +81,9 @@ static bool is_same_or_later(const struct ovnha_attachments *own, const char *en
 
 /* A reload empties the database in one transaction and fills it in the next, so a
  * database that has any of our keys is whole. */
-static bool is_covered(const struct ovnha_record *newest,
-                       const struct ovnha_attachments *own, const char *entry,
-                       const struct ovnha_copy_marks *marks)
+bool ovnha_lag_covers(const struct ovnha_repl_state *newest,
+                      const struct ovnha_attachments *own, const char *entry,
+                      const struct ovnha_copy_marks *marks)
 {
     if (entry[0] == OVNHA_LAG_TOKEN) {
         return is_same_or_later(own, entry, marks->attachment);
@@ -93,32 +92,6 @@ static bool is_covered(const struct ovnha_record *newest,
            ovnha_lag_same_id(entry, marks->parent) ||
            strcmp(marks->generation, newest->generation.uuid) == 0 ||
            strcmp(marks->parent, newest->generation.uuid) == 0;
-}
-
-bool ovnha_lag_adjust_facts(const struct ovnha_record *newest,
-                            const struct ovnha_attachments *own,
-                            struct ovnha_candidacy_facts *facts)
-{
-    const struct ovnha_member *entry = ovnha_members_find(&newest->in_sync, facts->self);
-    bool is_behind = false;
-
-    if (!entry || !ovnha_entry_lags(entry)) {
-        return false;
-    }
-    if (entry->attachment[0] == OVNHA_LAG_TOKEN &&
-        ovnha_lag_same_id(entry->attachment, facts->withdrawn)) {
-        ovnha_text_copy(facts->withdrawn, OVNHA_UUID_SIZE, entry->attachment);
-    }
-    for (size_t i = 0; i < facts->n_dbs; i++) {
-        struct ovnha_copy_marks *marks = &facts->marks[i];
-
-        is_behind = is_behind || strcmp(marks->generation, newest->generation.uuid) != 0;
-        if (is_covered(newest, own, entry->attachment, marks)) {
-            ovnha_text_copy(marks->generation, OVNHA_UUID_SIZE, newest->generation.uuid);
-            ovnha_text_copy(marks->attachment, OVNHA_UUID_SIZE, entry->attachment);
-        }
-    }
-    return is_behind;
 }
 
 /*

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#ifndef OVNHA_AGENT_RECORD_MAJORITY_H
-#define OVNHA_AGENT_RECORD_MAJORITY_H
+#ifndef OVNHA_PROTOCOL_MAJORITY_H
+#define OVNHA_PROTOCOL_MAJORITY_H
 
 #include <stdbool.h>
 #include <stddef.h>

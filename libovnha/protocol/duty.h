@@ -1,8 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#ifndef OVNHA_AGENT_RECORD_IN_SYNC_H
-#define OVNHA_AGENT_RECORD_IN_SYNC_H
+#ifndef OVNHA_PROTOCOL_DUTY_H
+#define OVNHA_PROTOCOL_DUTY_H
 
-#include "full_record.h"
+#include "repl_state.h"
 
 /* What the active has to do for the record, given what the other nodes have said: a pure
  * function that names one thing at a time, the most urgent first.  The resident helper
@@ -25,7 +25,7 @@ struct ovnha_partner {
     bool late;                        /* it has not read in time what we sent it */
     bool slow;                        /* it is seconds behind, but may not be late yet */
     bool within_lag;                  /* its lag is known, and below max_lag */
-    struct ovnha_full_record kept;    /* by its last words: a file outlives its helper */
+    struct ovnha_repl_state kept;     /* by its last words: a file outlives its helper */
 };
 
 struct ovnha_duty_facts {
@@ -38,7 +38,7 @@ struct ovnha_duty_facts {
     bool serve_without_quorum;      /* no-quorum-policy freeze; or it is not managed */
     struct ovnha_voters configured; /* all nodes: the members by format 1 */
     struct ovnha_voters candidates; /* those of them that may have a copy */
-    struct ovnha_full_record full;
+    struct ovnha_repl_state record;
     size_t n_partners;
     const struct ovnha_partner *partner[OVNHA_NODES_MAX];
 };
@@ -68,17 +68,17 @@ struct ovnha_duty ovnha_next_duty(const struct ovnha_duty_facts *facts);
 
 /* The record that a duty leads to: false for one that is not about the record. */
 bool ovnha_duty_fulfil(const struct ovnha_duty_facts *facts,
-                       const struct ovnha_duty *duty, struct ovnha_full_record *fresh);
+                       const struct ovnha_duty *duty, struct ovnha_repl_state *fresh);
 
 /* Whether the record counts (majority.h), by the members and by those before a change. It
  * does, too, when nobody else is there and it leaves nobody but this node in sync: nobody
  * else could be promoted then, whatever he keeps. */
-bool ovnha_record_counts(const struct ovnha_duty_facts *facts);
+bool ovnha_repl_is_committed(const struct ovnha_duty_facts *facts);
 
 /* Fewer than half of the members keep it.  "1 of 3 members keeps ...", without a full
  * stop, says so. */
-bool ovnha_record_is_abandoned(const struct ovnha_duty_facts *facts,
-                               char why[OVNHA_ERR_SIZE]);
+bool ovnha_repl_is_abandoned(const struct ovnha_duty_facts *facts,
+                             char why[OVNHA_ERR_SIZE]);
 
 const char *ovnha_duty_to_str(enum ovnha_duty_kind kind);
 

@@ -1,7 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Who joins, leaves or is struck out of the record: what the active has to do, one thing
  * at a time. */
-#include "in_sync.h"
+#include "duty.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -27,18 +27,18 @@ static struct ovnha_duty duty(enum ovnha_duty_kind kind, const char *node,
 
 static bool has_format_1(const struct ovnha_duty_facts *facts)
 {
-    return facts->full.voters.n == 0;
+    return facts->record.voters.n == 0;
 }
 
 static const struct ovnha_voters *members(const struct ovnha_duty_facts *facts)
 {
-    return has_format_1(facts) ? &facts->configured : &facts->full.voters;
+    return has_format_1(facts) ? &facts->configured : &facts->record.voters;
 }
 
 static bool is_member(const struct ovnha_duty_facts *facts,
                       const struct ovnha_partner *partner)
 {
-    return ovnha_voters_have(&facts->full.voters, partner->node, partner->id);
+    return ovnha_voters_have(&facts->record.voters, partner->node, partner->id);
 }
 
 static const struct ovnha_partner *find_partner(const struct ovnha_duty_facts *facts,
@@ -70,12 +70,11 @@ static const struct ovnha_partner *partner_of(const struct ovnha_duty_facts *fac
 /* This one, or a newer one of the same generation: a node that made a later promise keeps
  * what an earlier one asked of it, too. */
 static bool keeps(const struct ovnha_partner *partner,
-                  const struct ovnha_full_record *full)
+                  const struct ovnha_repl_state *record)
 {
-    return ovnha_full_record_same(&partner->kept, full) ||
-           (strcmp(partner->kept.record.generation.uuid, full->record.generation.uuid) ==
-                0 &&
-            ovnha_full_record_supersedes(&partner->kept, full, false));
+    return ovnha_repl_same(&partner->kept, record) ||
+           (strcmp(partner->kept.generation.uuid, record->generation.uuid) == 0 &&
+            ovnha_repl_supersedes(&partner->kept, record, false));
 }
 
 static struct ovnha_tally count(const struct ovnha_duty_facts *facts,
@@ -88,7 +87,7 @@ static struct ovnha_tally count(const struct ovnha_duty_facts *facts,
         const struct ovnha_partner *partner = partner_of(facts, voter);
 
         if (ovnha_voter_is(voter, facts->self, facts->id) ||
-            (partner && keeps(partner, &facts->full))) {
+            (partner && keeps(partner, &facts->record))) {
             tally.with++;
         } else if (partner) {
             tally.off += partner->blank || (for_good ? partner->went : partner->off);
@@ -111,7 +110,7 @@ static bool is_alone(const struct ovnha_duty_facts *facts)
             return false;
         }
     }
-    return ovnha_record_has_only(&facts->full.record, facts->self);
+    return ovnha_repl_has_only(&facts->record, facts->self);
 }
 
 /* For good: a node that merely cannot be seen, where fencing is switched off, may have
@@ -119,22 +118,22 @@ static bool is_alone(const struct ovnha_duty_facts *facts)
 static bool is_kept_by_enough(const struct ovnha_duty_facts *facts, bool for_good)
 {
     const struct ovnha_tally now = count(facts, members(facts), for_good);
-    const struct ovnha_tally before = count(facts, &facts->full.before, for_good);
+    const struct ovnha_tally before = count(facts, &facts->record.before, for_good);
 
     return ovnha_tally_may_write(&now) &&
            (before.members == 0 || ovnha_tally_may_write(&before));
 }
 
-bool ovnha_record_counts(const struct ovnha_duty_facts *facts)
+bool ovnha_repl_is_committed(const struct ovnha_duty_facts *facts)
 {
     return is_alone(facts) || is_kept_by_enough(facts, false);
 }
 
-bool ovnha_record_is_abandoned(const struct ovnha_duty_facts *facts,
-                               char why[OVNHA_ERR_SIZE])
+bool ovnha_repl_is_abandoned(const struct ovnha_duty_facts *facts,
+                             char why[OVNHA_ERR_SIZE])
 {
     const struct ovnha_tally now = count(facts, members(facts), false);
-    const struct ovnha_tally before = count(facts, &facts->full.before, false);
+    const struct ovnha_tally before = count(facts, &facts->record.before, false);
     const struct ovnha_tally *tally = ovnha_tally_is_hopeless(&now) ? &now : &before;
 
     snprintf(why, OVNHA_ERR_SIZE,
@@ -152,7 +151,7 @@ static bool is_current(const struct ovnha_duty_facts *facts,
                        const struct ovnha_partner *partner)
 {
     const struct ovnha_member *member =
-        ovnha_members_find(&facts->full.record.in_sync, partner->node);
+        ovnha_members_find(&facts->record.in_sync, partner->node);
 
     return member && partner->present && !partner->late &&
            strcmp(partner->attachment, member->attachment) == 0;
@@ -173,7 +172,7 @@ static bool may_lag(const struct ovnha_duty_facts *facts,
                     const struct ovnha_partner *partner)
 {
     const struct ovnha_member *member =
-        ovnha_members_find(&facts->full.record.in_sync, partner->node);
+        ovnha_members_find(&facts->record.in_sync, partner->node);
 
     return member && partner->present && partner->within_lag && !partner->leaves &&
            strcmp(partner->attachment, member->attachment) != 0;
@@ -183,7 +182,7 @@ static bool begins_to_lag(const struct ovnha_duty_facts *facts,
                           const struct ovnha_partner *partner)
 {
     return may_lag(facts, partner) &&
-           ovnha_record_is_current(&facts->full.record, partner->node);
+           ovnha_repl_is_current(&facts->record, partner->node);
 }
 
 /* Pacemaker must not choose a lagging replica while another one has everything. */
@@ -196,8 +195,8 @@ static bool is_superseded(const struct ovnha_duty_facts *facts,
 /* A member that is gone, or that lacks more than max_lag or an unknown amount. */
 static const struct ovnha_member *find_lost(const struct ovnha_duty_facts *facts)
 {
-    for (size_t i = 0; i < facts->full.record.in_sync.n; i++) {
-        const struct ovnha_member *member = &facts->full.record.in_sync.member[i];
+    for (size_t i = 0; i < facts->record.in_sync.n; i++) {
+        const struct ovnha_member *member = &facts->record.in_sync.member[i];
         const struct ovnha_partner *partner = find_partner(facts, member->node);
         /* Of two members, one that is absent may be serving, too, until it is known to be
          * off: either would strike out the other. */
@@ -216,15 +215,14 @@ static const struct ovnha_member *find_lost(const struct ovnha_duty_facts *facts
 static bool keeps_generation(const struct ovnha_duty_facts *facts,
                              const struct ovnha_partner *partner)
 {
-    return strcmp(partner->kept.record.generation.uuid,
-                  facts->full.record.generation.uuid) == 0;
+    return strcmp(partner->kept.generation.uuid, facts->record.generation.uuid) == 0;
 }
 
 static bool is_confirmed(const struct ovnha_duty_facts *facts,
                          const struct ovnha_partner *partner)
 {
     const struct ovnha_member *member =
-        ovnha_members_find(&facts->full.record.in_sync, partner->node);
+        ovnha_members_find(&facts->record.in_sync, partner->node);
 
     /* After a restart in place, the replica may not know yet that its session is gone. */
     return partner->present && !partner->late && partner->attachment[0] &&
@@ -259,9 +257,9 @@ static bool is_to_be_admitted(const struct ovnha_duty_facts *facts,
 static bool others_can_settle(const struct ovnha_duty_facts *facts,
                               const struct ovnha_partner *partner)
 {
-    struct ovnha_voters others = facts->full.voters;
+    struct ovnha_voters others = facts->record.voters;
     const struct ovnha_voter *voter =
-        ovnha_voters_find_id(&facts->full.voters, partner->id);
+        ovnha_voters_find_id(&facts->record.voters, partner->id);
 
     ovnha_voters_remove(&others, voter ? voter->node : partner->node);
     const struct ovnha_tally tally = count(facts, &others, true);
@@ -315,7 +313,7 @@ static const struct ovnha_partner *find(const struct ovnha_duty_facts *facts,
 /* One step at a time, and only from a record that counts. */
 static bool may_change_members(const struct ovnha_duty_facts *facts)
 {
-    return facts->full.before.n == 0 && is_kept_by_enough(facts, true);
+    return facts->record.before.n == 0 && is_kept_by_enough(facts, true);
 }
 
 /* Who is to be dismissed was before all else. */
@@ -390,7 +388,7 @@ struct ovnha_duty ovnha_next_duty(const struct ovnha_duty_facts *facts)
     if (partner) {
         return duty(OVNHA_DUTY_WRITE_TOKEN, partner->node, partner->attachment);
     }
-    return (facts->full.record.leaving.n > 0 || facts->full.before.n > 0) &&
+    return (facts->record.leaving.n > 0 || facts->record.before.n > 0) &&
                    is_kept_by_enough(facts, true)
                ? duty(OVNHA_DUTY_SETTLE, "", "")
                : change_members(facts);
@@ -419,27 +417,27 @@ static void name_all(const struct ovnha_duty_facts *facts,
 }
 
 bool ovnha_duty_fulfil(const struct ovnha_duty_facts *facts,
-                       const struct ovnha_duty *duty, struct ovnha_full_record *fresh)
+                       const struct ovnha_duty *duty, struct ovnha_repl_state *fresh)
 {
     const char *id = id_of(facts, duty->node);
-    const struct ovnha_voter *voter = ovnha_voters_find_id(&facts->full.voters, id);
+    const struct ovnha_voter *voter = ovnha_voters_find_id(&facts->record.voters, id);
     struct ovnha_voters named = {.n = 0};
 
-    *fresh = facts->full;
+    *fresh = facts->record;
     switch (duty->kind) {
     case OVNHA_DUTY_LEAVE:
-        ovnha_record_leave(&fresh->record, duty->node);
+        ovnha_repl_leave(fresh, duty->node);
         return true;
     case OVNHA_DUTY_LAG:
-        ovnha_record_lag(&fresh->record, duty->node);
+        ovnha_repl_lag(fresh, duty->node);
         return true;
     case OVNHA_DUTY_JOIN:
         ovnha_voters_put(&named, duty->node, id);
-        ovnha_full_record_rename(fresh, &named);
-        ovnha_record_join(&fresh->record, duty->node, duty->attachment);
+        ovnha_repl_rename(fresh, &named);
+        ovnha_repl_join(fresh, duty->node, duty->attachment);
         return true;
     case OVNHA_DUTY_SETTLE:
-        ovnha_full_record_settle(fresh);
+        ovnha_repl_settle(fresh);
         return true;
     case OVNHA_DUTY_ADMIT:
         fresh->before = fresh->voters;
@@ -447,7 +445,7 @@ bool ovnha_duty_fulfil(const struct ovnha_duty_facts *facts,
         break;
     case OVNHA_DUTY_DISMISS:
         /* Its host may have another name now. */
-        ovnha_full_record_dismiss(fresh, voter ? voter->node : duty->node);
+        ovnha_repl_dismiss(fresh, voter ? voter->node : duty->node);
         return true;
     case OVNHA_DUTY_NAME_MEMBERS:
         /* Whoever never has a copy was a member by format 1, and is none any more. */
@@ -465,7 +463,7 @@ bool ovnha_duty_fulfil(const struct ovnha_duty_facts *facts,
     case OVNHA_DUTY_WRITE_TOKEN:
         return false;
     }
-    fresh->record.revision++;
+    fresh->revision++;
     return true;
 }
 

@@ -1,0 +1,10 @@
+# SPDX-License-Identifier: Apache-2.0
+# Released functions that only libovnha.so and the tests link.
+
+noinst_LTLIBRARIES += libovnha/libcompat.la
+libovnha_libcompat_la_SOURCES = \
+	libovnha/compat/candidacy.c \
+	libovnha/compat/record.c \
+	libovnha/compat/record_convert.h \
+	libovnha/compat/upkeep.c \
+	libovnha/compat/withdrawal.c

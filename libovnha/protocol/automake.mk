@@ -1,0 +1,18 @@
+# SPDX-License-Identifier: Apache-2.0
+# The replication protocol: pure functions with private headers.
+
+libovnha_libcore_la_SOURCES += \
+	libovnha/protocol/duty.c \
+	libovnha/protocol/duty.h \
+	libovnha/protocol/lag.c \
+	libovnha/protocol/lag.h \
+	libovnha/protocol/majority.h \
+	libovnha/protocol/promotion.c \
+	libovnha/protocol/promotion.h \
+	libovnha/protocol/repl_state.c \
+	libovnha/protocol/repl_state.h \
+	libovnha/protocol/repl_text.c \
+	libovnha/protocol/voters.c \
+	libovnha/protocol/voters.h \
+	libovnha/protocol/withdrawal.c \
+	libovnha/protocol/withdrawal.h

@@ -1,0 +1,686 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Decides whether this node can be promoted. */
+#include "promotion.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+#include <ovnha/text.h>
+
+#include "majority.h"
+
+/* The inputs of one evaluation.  A pending change of voters needs one for each set. */
+struct evaluation {
+    const struct ovnha_promotion_facts *facts;
+    const struct ovnha_repl_state *newest;
+    const struct ovnha_voters *voters;
+    bool split; /* `newest` conflicts with another record */
+};
+
+OVNHA_PRINTF(3, 4)
+static void conclude(struct ovnha_candidacy_verdict *verdict,
+                     enum ovnha_candidacy candidacy, const char *format, ...)
+{
+    va_list args;
+
+    verdict->candidacy = candidacy;
+    va_start(args, format);
+    vsnprintf(verdict->reason, sizeof verdict->reason, format, args);
+    va_end(args);
+}
+
+/*
+ * The newest record.
+ */
+
+static bool take_newer(struct ovnha_repl_state *newest,
+                       const struct ovnha_repl_state *other)
+{
+    if (!ovnha_repl_exists(other)) {
+        return true;
+    }
+    if (!ovnha_repl_exists(newest)) {
+        *newest = *other;
+        return true;
+    }
+    const int order = ovnha_repl_compare(newest, other);
+
+    if (order < 0) {
+        *newest = *other;
+    }
+    return order != 0 || ovnha_repl_same(newest, other) ||
+           ovnha_repl_merge(newest, other);
+}
+
+/* Returns false if the newest records conflict.  The first pass finds the newest record,
+ * so that the second one ignores conflicts between older records. */
+static bool find_newest(const struct ovnha_promotion_facts *facts, bool ignore_voters,
+                        struct ovnha_repl_state *newest)
+{
+    struct ovnha_repl_state stripped;
+    bool consistent = true;
+
+    memset(newest, 0, sizeof *newest);
+    for (int pass = 0; pass < 2; pass++) {
+        consistent = true;
+        for (size_t i = 0; i <= facts->n_reports; i++) {
+            const struct ovnha_repl_state *record =
+                i == 0 ? &facts->shared : facts->report[i - 1].record;
+
+            if (ignore_voters) {
+                stripped = *record;
+                stripped.voters.n = stripped.before.n = 0;
+                record = &stripped;
+            }
+            consistent = take_newer(newest, record) && consistent;
+        }
+    }
+    return consistent;
+}
+
+static void list_reporters(const struct ovnha_promotion_facts *facts,
+                           struct ovnha_voters *named)
+{
+    named->n = 0;
+    for (size_t i = 0; i < facts->n_reports; i++) {
+        ovnha_voters_put(named, facts->report[i].node, facts->report[i].id);
+    }
+}
+
+bool ovnha_promotion_newest(const struct ovnha_promotion_facts *facts,
+                            struct ovnha_repl_state *newest)
+{
+    const bool consistent = find_newest(facts, false, newest);
+    struct ovnha_voters named;
+
+    list_reporters(facts, &named);
+    ovnha_repl_rename(newest, &named);
+    return consistent;
+}
+
+uint64_t ovnha_promotion_counter(const struct ovnha_promotion_facts *facts)
+{
+    uint64_t highest = ovnha_repl_counter(&facts->shared);
+
+    for (size_t i = 0; i < facts->n_reports; i++) {
+        const uint64_t counter = ovnha_repl_counter(facts->report[i].record);
+
+        highest = counter > highest ? counter : highest;
+    }
+    return highest;
+}
+
+void ovnha_promotion_first_voters(const struct ovnha_promotion_facts *facts,
+                                  struct ovnha_repl_state *first)
+{
+    if (ovnha_repl_exists(first)) {
+        return;
+    }
+    for (size_t i = 0; i < facts->n_reports; i++) {
+        if (!facts->report[i].id[0]) {
+            return;
+        }
+    }
+    list_reporters(facts, &first->voters);
+}
+
+/*
+ * Reports.
+ */
+
+static const struct ovnha_node_report *
+find_report(const struct ovnha_promotion_facts *facts, const char *node)
+{
+    for (size_t i = 0; i < facts->n_reports; i++) {
+        if (strcmp(facts->report[i].node, node) == 0) {
+            return &facts->report[i];
+        }
+    }
+    return NULL;
+}
+
+/* Whether the report comes from a voter's host, but not from that voter's disk. */
+static bool has_new_id(const struct ovnha_voters *voters,
+                       const struct ovnha_node_report *report)
+{
+    const struct ovnha_voter *voter = ovnha_voters_find(voters, report->node);
+
+    return voter && !ovnha_voter_is(voter, report->node, report->id);
+}
+
+/* Whether the node has reported a record, and has not lost an earlier one. */
+static bool has_voted(const struct evaluation *e, const char *node)
+{
+    const struct ovnha_node_report *report = find_report(e->facts, node);
+
+    return report && ovnha_repl_exists(report->record) && !has_new_id(e->voters, report);
+}
+
+/* The path of the node's state file if that is invalid, or NULL. */
+static const char *find_unreadable(const struct ovnha_promotion_facts *facts,
+                                   const char *node)
+{
+    const struct ovnha_node_report *report = find_report(facts, node);
+
+    return report && report->unreadable[0] ? report->unreadable : NULL;
+}
+
+static bool is_awaited(const struct ovnha_candidacy_verdict *verdict, const char *node)
+{
+    for (size_t i = 0; i < verdict->n_awaited; i++) {
+        if (strcmp(verdict->awaited[i], node) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static void await(struct ovnha_candidacy_verdict *verdict, const char *node)
+{
+    if (!is_awaited(verdict, node) && verdict->n_awaited < OVNHA_NODES_MAX) {
+        ovnha_text_copy(verdict->awaited[verdict->n_awaited++], OVNHA_NODE_SIZE, node);
+    }
+}
+
+static void await_members(const struct evaluation *e, const struct ovnha_members *members,
+                          struct ovnha_candidacy_verdict *verdict)
+{
+    for (size_t i = 0; i < members->n; i++) {
+        if (!has_voted(e, members->member[i].node)) {
+            await(verdict, members->member[i].node);
+        }
+    }
+}
+
+/* Condition 2.  Lists the missing nodes in the verdict. */
+static bool knows_newest(const struct evaluation *e,
+                         struct ovnha_candidacy_verdict *verdict)
+{
+    size_t votes = 0;
+
+    await_members(e, &e->newest->in_sync, verdict);
+    await_members(e, &e->newest->leaving, verdict);
+    if (e->newest->attempt_node[0] && !has_voted(e, e->newest->attempt_node)) {
+        await(verdict, e->newest->attempt_node);
+    }
+    for (size_t i = 0; i < e->voters->n; i++) {
+        votes += has_voted(e, e->voters->voter[i].node);
+    }
+    return verdict->n_awaited == 0 || votes > e->voters->n / 2 || e->facts->lived_through;
+}
+
+static void conclude_waiting(const struct ovnha_promotion_facts *facts,
+                             struct ovnha_candidacy_verdict *verdict, const char *why)
+{
+    char nodes[sizeof verdict->reason] = "";
+
+    for (size_t i = 0; i < verdict->n_awaited; i++) {
+        const size_t used = strlen(nodes);
+        const char *node = verdict->awaited[i], *file = find_unreadable(facts, node);
+
+        snprintf(nodes + used, sizeof nodes - used, "%s %s%s%s%s", i ? "," : "", node,
+                 file ? " (its replication state file " : "", file ? file : "",
+                 file ? " is invalid)" : "");
+    }
+    conclude(verdict, OVNHA_MUST_WAIT, "is waiting for%s, %s", nodes, why);
+}
+
+/* Such a node is running, so the reason has to explain why it is still awaited. */
+static void explain_new_ids(const struct evaluation *e,
+                            struct ovnha_candidacy_verdict *verdict)
+{
+    for (size_t i = 0; i < e->facts->n_reports; i++) {
+        const struct ovnha_node_report *report = &e->facts->report[i];
+        const size_t used = strlen(verdict->reason);
+
+        if (verdict->candidacy == OVNHA_MUST_WAIT && has_new_id(e->voters, report) &&
+            is_awaited(verdict, report->node)) {
+            snprintf(verdict->reason + used, sizeof verdict->reason - used,
+                     "; %s has a new voter ID (new disk, or its 'member' file was lost)",
+                     report->node);
+        }
+    }
+}
+
+/*
+ * This node's databases.
+ */
+
+/* An interrupted promotion leaves its marker in some or all databases.  No client wrote
+ * to that generation, or there would be a newer record, so the database still has the
+ * contents of the parent generation. */
+static bool is_from_failed_attempt(const struct ovnha_promotion_facts *facts,
+                                   const struct ovnha_copy_marks *marks,
+                                   const struct ovnha_repl_state *newest)
+{
+    return strcmp(marks->parent, newest->generation.uuid) == 0 ||
+           (strcmp(newest->attempt_node, facts->self) == 0 &&
+            strcmp(marks->generation, newest->attempt.uuid) == 0);
+}
+
+static bool has_markers(const struct ovnha_promotion_facts *facts,
+                        const struct ovnha_repl_state *newest)
+{
+    for (size_t i = 0; i < facts->n_dbs; i++) {
+        const struct ovnha_copy_marks *marks = &facts->marks[i];
+
+        if (strcmp(marks->generation, newest->generation.uuid) != 0 &&
+            !is_from_failed_attempt(facts, marks, newest)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static bool has_tokens(const struct ovnha_promotion_facts *facts,
+                       const struct ovnha_member *member)
+{
+    for (size_t i = 0; i < facts->n_dbs && member->attachment[0]; i++) {
+        if (strcmp(facts->marks[i].attachment, member->attachment) != 0) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static int rank(const struct ovnha_node_report *report,
+                const struct ovnha_repl_state *newest)
+{
+    return (report->unbroken ? 2 : 0) + (strcmp(newest->active, report->node) == 0);
+}
+
+/* Condition 5.  A node that has not lost power never defers to another, so one candidate
+ * always remains.  The former active node is only preferred. */
+static void check_rank(const struct evaluation *e,
+                       struct ovnha_candidacy_verdict *verdict)
+{
+    const struct ovnha_node_report *own = find_report(e->facts, e->facts->self);
+    const int own_rank = own ? rank(own, e->newest) : 0;
+    bool preferred = true;
+
+    for (size_t i = 0; i < e->facts->n_reports; i++) {
+        const struct ovnha_node_report *other = &e->facts->report[i];
+
+        if (!ovnha_members_find(&e->newest->in_sync, other->node)) {
+            continue;
+        }
+        if (other->unbroken && other->candidate && !(own && own->unbroken)) {
+            conclude(verdict, OVNHA_MAY_NOT,
+                     "may have lost writes in a host crash or power loss, so %s is "
+                     "preferred",
+                     other->node);
+            return;
+        }
+        preferred = preferred && rank(other, e->newest) <= own_rank;
+    }
+    verdict->preferred = preferred;
+    conclude(verdict, OVNHA_MAY, "is in sync with generation %.8s",
+             e->newest->generation.uuid);
+}
+
+/* A node that is not in sync waits only while none of the in-sync nodes has reported. */
+static void check_outsider(const struct evaluation *e,
+                           struct ovnha_candidacy_verdict *verdict)
+{
+    verdict->n_awaited = 0;
+    await_members(e, &e->newest->in_sync, verdict);
+    if (verdict->n_awaited < e->newest->in_sync.n) {
+        conclude(verdict, OVNHA_MAY_NOT, "is not in sync with generation %.8s",
+                 e->newest->generation.uuid);
+    } else {
+        conclude_waiting(e->facts, verdict,
+                         verdict->n_awaited == 1 ? "the only node that is in sync"
+                                                 : "the only nodes that are in sync");
+    }
+}
+
+/* Conditions 3 to 5. */
+static void check_databases(const struct evaluation *e,
+                            struct ovnha_candidacy_verdict *verdict)
+{
+    const struct ovnha_member *member =
+        ovnha_members_find(&e->newest->in_sync, e->facts->self);
+
+    if (!e->facts->marks_known) {
+        conclude(verdict, OVNHA_MAY_NOT,
+                 "its databases cannot be read: see the ovsdb-server logs on that node");
+    } else if (!member) {
+        check_outsider(e, verdict);
+    } else if (e->facts->replaced) {
+        conclude(verdict, OVNHA_MAY_NOT,
+                 "its database file was replaced: it must resync from an active node; if "
+                 "there is none, see 'ovnha accept-loss'");
+    } else if (member->attachment[0] &&
+               strcmp(member->attachment, e->facts->withdrawn) == 0) {
+        conclude(verdict, OVNHA_MAY_NOT,
+                 "may lack writes that %s acknowledged: replication stopped or stalled "
+                 "before the replication state was updated",
+                 e->newest->active);
+    } else if (!has_markers(e->facts, e->newest)) {
+        conclude(verdict, OVNHA_MAY_NOT,
+                 "its databases lack the marker of generation %.8s",
+                 e->newest->generation.uuid);
+    } else if (!has_tokens(e->facts, member)) {
+        conclude(verdict, OVNHA_MAY_NOT,
+                 "its databases are older than when it was confirmed to be in sync");
+    } else {
+        check_rank(e, verdict);
+    }
+}
+
+/*
+ * The first start.
+ */
+
+/* An interrupted first promotion leaves a marker without a parent, and a record of the
+ * attempt.  Any other marker belongs to a history whose record is lost. */
+static bool has_lost_marker(const struct ovnha_promotion_facts *facts,
+                            const struct ovnha_repl_state *newest)
+{
+    for (size_t i = 0; i < facts->n_dbs; i++) {
+        const struct ovnha_copy_marks *marks = &facts->marks[i];
+
+        if (marks->generation[0] && (marks->parent[0] || !ovnha_repl_exists(newest))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* If all nodes that have data have the same data, any of them can be promoted. Otherwise,
+ * only the last active node under OVN's own agent can. */
+static void check_contents(const struct ovnha_promotion_facts *facts,
+                           struct ovnha_candidacy_verdict *verdict)
+{
+    const struct ovnha_node_report *own = find_report(facts, facts->self);
+    const struct ovnha_node_report *former = find_report(facts, facts->former_active);
+    const struct ovnha_node_report *last = NULL; /* with data */
+    const bool named = former && former->populated;
+    bool differ = false;
+    size_t n = 0;
+
+    for (size_t i = 0; i < facts->n_reports; i++) {
+        const struct ovnha_node_report *report = &facts->report[i];
+
+        if (report->populated) {
+            differ = differ || (last && (!report->content[0] ||
+                                         strcmp(report->content, last->content) != 0));
+            last = report;
+            n++;
+        }
+    }
+    if (last && !(own && own->populated)) {
+        conclude(verdict, OVNHA_MAY_NOT, "has empty databases, but %s has data",
+                 last->node);
+    } else if (differ && !named) {
+        conclude(verdict, OVNHA_MAY_NOT,
+                 "cannot choose among %zu nodes with different data and no replication "
+                 "state: run 'ovnha accept-loss' on the node to keep",
+                 n);
+    } else if (differ && former != own) {
+        conclude(verdict, OVNHA_MAY_NOT,
+                 "is one of %zu nodes with different data, and %s was the last active "
+                 "node (OVN_REPL_INFO)",
+                 n, former->node);
+    } else {
+        verdict->preferred = named && former == own;
+        conclude(verdict, OVNHA_MAY, "%s",
+                 n == 0 ? "is starting for the first time, and all nodes are empty"
+                 : verdict->preferred
+                     ? "has data and was the last active node (OVN_REPL_INFO)"
+                     : "has data, and no node has different data");
+    }
+}
+
+/* All voters must report, because the node with the data may be the last to start. */
+static void check_first_start(const struct evaluation *e,
+                              struct ovnha_candidacy_verdict *verdict)
+{
+    verdict->first = true;
+    for (size_t i = 0; i < e->voters->n; i++) {
+        const char *node = e->voters->voter[i].node;
+
+        if (!find_report(e->facts, node) || find_unreadable(e->facts, node)) {
+            await(verdict, node);
+        }
+    }
+    if (!e->facts->marks_known) {
+        conclude(verdict, OVNHA_MAY_NOT,
+                 "its databases cannot be read: see the ovsdb-server logs on that node");
+    } else if (has_lost_marker(e->facts, e->newest)) {
+        conclude(verdict, OVNHA_MAY_NOT,
+                 "has a generation marker, but the replication state is lost on all "
+                 "nodes: see 'ovnha accept-loss'");
+    } else if (verdict->n_awaited > 0) {
+        conclude_waiting(e->facts, verdict, "because the first start requires all nodes");
+    } else {
+        check_contents(e->facts, verdict);
+    }
+}
+
+/*
+ * The verdict.
+ */
+
+/* Conditions 1 to 5, for one set of voters. */
+static void evaluate(const struct evaluation *e, struct ovnha_candidacy_verdict *verdict)
+{
+    const struct ovnha_promotion_facts *facts = e->facts;
+
+    memset(verdict, 0, sizeof *verdict);
+    if (facts->quorate != OVNHA_YES) {
+        conclude(verdict, OVNHA_MUST_WAIT,
+                 facts->quorate == OVNHA_NO
+                     ? "is waiting for quorum"
+                     : "is waiting for the quorum state, which is unknown");
+    } else if (find_unreadable(facts, facts->self)) {
+        conclude(
+            verdict, OVNHA_MAY_NOT,
+            "its replication state file %s is invalid: rebuild the node with 'ovnha "
+            "reinit'; if no node is active, move the file away while the resource is "
+            "stopped",
+            find_unreadable(facts, facts->self));
+    } else if (e->split) {
+        conclude(
+            verdict, OVNHA_MAY_NOT,
+            "detected a split brain (the nodes' databases have conflicting histories): "
+            "run 'ovnha accept-loss' on the node whose data you want to keep");
+    } else if (!e->newest->generation.uuid[0]) {
+        check_first_start(e, verdict);
+    } else if (!knows_newest(e, verdict)) {
+        conclude_waiting(facts, verdict, "which may have newer data");
+    } else {
+        check_databases(e, verdict);
+    }
+}
+
+/* Condition 6.  Exactly half is enough if the others turn out to be off (majority.h). */
+static void check_reachable(const struct ovnha_promotion_facts *facts,
+                            const struct ovnha_voters *voters,
+                            struct ovnha_candidacy_verdict *verdict)
+{
+    struct ovnha_tally tally = {.members = voters->n};
+    char *reason = verdict->reason;
+
+    for (size_t i = 0; i < voters->n; i++) {
+        tally.with += find_report(facts, voters->voter[i].node) != NULL;
+    }
+    if (facts->quorate != OVNHA_YES || verdict->candidacy == OVNHA_MAY_NOT ||
+        tally.with == 0 || !ovnha_tally_is_hopeless(&tally)) {
+        return;
+    }
+    verdict->candidacy = OVNHA_MUST_WAIT;
+    verdict->preferred = false;
+    verdict->n_awaited = 0;
+    size_t used = (size_t)snprintf(
+        reason, sizeof verdict->reason,
+        "is waiting for voters: %zu of %zu %s reachable and %zu are required; missing:",
+        tally.with, tally.members, tally.with == 1 ? "is" : "are",
+        (tally.members + 1) / 2);
+
+    for (size_t i = 0; i < voters->n; i++) {
+        const char *node = voters->voter[i].node;
+
+        if (find_report(facts, node)) {
+            continue;
+        }
+        if (used < sizeof verdict->reason) {
+            used += (size_t)snprintf(reason + used, sizeof verdict->reason - used,
+                                     "%s %s%s", verdict->n_awaited ? "," : "", node,
+                                     ovnha_voters_find(&facts->off, node) ? " (offline)"
+                                                                          : "");
+        }
+        ovnha_text_copy(verdict->awaited[verdict->n_awaited++], OVNHA_NODE_SIZE, node);
+    }
+}
+
+static void decide_by_voters(struct evaluation *e,
+                             struct ovnha_candidacy_verdict *verdict)
+{
+    const struct ovnha_repl_state *newest = e->newest;
+
+    e->voters = &newest->voters;
+    evaluate(e, verdict);
+    if (verdict->candidacy == OVNHA_MAY && newest->before.n > 0) {
+        e->voters = &newest->before;
+        evaluate(e, verdict);
+    }
+    explain_new_ids(e, verdict);
+    if (!ovnha_repl_has_only(newest, e->facts->self)) {
+        check_reachable(e->facts, &newest->voters, verdict);
+        check_reachable(e->facts, &newest->before, verdict);
+    }
+}
+
+/* Never permits a promotion.  The evaluation only finds the most useful reason, since the
+ * conflict may be limited to the voters. */
+static void explain_conflict(const struct evaluation *e,
+                             struct ovnha_candidacy_verdict *verdict)
+{
+    struct evaluation without_voters = *e;
+    struct ovnha_repl_state newest;
+
+    without_voters.split = !find_newest(e->facts, true, &newest);
+    without_voters.newest = &newest;
+    evaluate(&without_voters, verdict);
+    if (verdict->candidacy == OVNHA_MAY) {
+        verdict->preferred = false;
+        conclude(
+            verdict, OVNHA_MAY_NOT,
+            "detected a split brain (conflicting voter sets): run 'ovnha accept-loss' "
+            "on the node whose data you want to keep");
+    }
+}
+
+/*
+ * Lagging entries (lag.h), which evaluate() treats like other entries.
+ */
+
+/* If this node is lagging, gives each database that has at least the contents of its
+ * entry the marks that the record expects.  Returns true if a database has not been
+ * reloaded from the record's generation yet. */
+static bool adjust_marks(const struct ovnha_repl_state *newest,
+                         struct ovnha_promotion_facts *facts)
+{
+    const struct ovnha_member *entry = ovnha_members_find(&newest->in_sync, facts->self);
+    bool is_behind = false;
+
+    if (!entry || !ovnha_entry_lags(entry)) {
+        return false;
+    }
+    if (entry->attachment[0] == OVNHA_LAG_TOKEN &&
+        ovnha_lag_same_id(entry->attachment, facts->withdrawn)) {
+        ovnha_text_copy(facts->withdrawn, OVNHA_UUID_SIZE, entry->attachment);
+    }
+    for (size_t i = 0; i < facts->n_dbs; i++) {
+        struct ovnha_copy_marks *marks = &facts->marks[i];
+
+        is_behind = is_behind || strcmp(marks->generation, newest->generation.uuid) != 0;
+        if (ovnha_lag_covers(newest, &facts->attachments, entry->attachment, marks)) {
+            ovnha_text_copy(marks->generation, OVNHA_UUID_SIZE, newest->generation.uuid);
+            ovnha_text_copy(marks->attachment, OVNHA_UUID_SIZE, entry->attachment);
+        }
+    }
+    return is_behind;
+}
+
+/* Even a node that lost power lacks less than a lagging one. */
+static void rank_lagging_last(const struct ovnha_repl_state *newest,
+                              struct ovnha_promotion_facts *facts)
+{
+    const bool is_current = ovnha_repl_is_current(newest, facts->self);
+
+    for (size_t i = 0; i < facts->n_reports; i++) {
+        struct ovnha_node_report *report = &facts->report[i];
+
+        if (ovnha_repl_is_lagging(newest, report->node)) {
+            report->candidate = false;
+            report->unbroken = report->unbroken && !is_current;
+        }
+    }
+}
+
+/* If no lagging node can be promoted, the verdict names the nodes that could be. */
+static void await_current_nodes(const struct evaluation *e,
+                                struct ovnha_candidacy_verdict *verdict)
+{
+    struct ovnha_repl_state current = *e->newest;
+    struct evaluation without_lagging = *e;
+    struct ovnha_candidacy_verdict other;
+
+    for (size_t i = 0; i < e->newest->in_sync.n; i++) {
+        if (ovnha_entry_lags(&e->newest->in_sync.member[i])) {
+            ovnha_repl_leave(&current, e->newest->in_sync.member[i].node);
+        }
+    }
+    if (current.revision != e->newest->revision) {
+        without_lagging.newest = &current;
+        evaluate(&without_lagging, &other);
+        if (other.candidacy == OVNHA_MUST_WAIT) {
+            *verdict = other;
+        }
+    }
+}
+
+static void list_configured(const struct ovnha_promotion_facts *facts,
+                            struct ovnha_voters *voters)
+{
+    voters->n = facts->n_configured;
+    for (size_t i = 0; i < voters->n; i++) {
+        ovnha_text_copy(voters->voter[i].node, OVNHA_NODE_SIZE, facts->configured[i]);
+        voters->voter[i].id[0] = '\0';
+    }
+}
+
+void ovnha_promotion_decide(const struct ovnha_promotion_facts *facts,
+                            struct ovnha_candidacy_verdict *verdict)
+{
+    struct ovnha_promotion_facts adjusted = *facts;
+    struct ovnha_repl_state newest;
+    struct ovnha_voters configured;
+    struct evaluation e = {.facts = &adjusted, .newest = &newest, .voters = &configured};
+    bool is_behind = false;
+
+    list_configured(facts, &configured);
+    e.split = !ovnha_promotion_newest(facts, &newest);
+    if (!facts->lag_unsupported) {
+        is_behind = adjust_marks(&newest, &adjusted);
+        rank_lagging_last(&newest, &adjusted);
+    }
+    if (e.split) {
+        explain_conflict(&e, verdict);
+        return;
+    }
+    if (newest.voters.n > 0) {
+        decide_by_voters(&e, verdict);
+    } else {
+        evaluate(&e, verdict);
+    }
+    if (verdict->candidacy == OVNHA_MAY_NOT && !facts->lag_unsupported &&
+        !facts->lagging_is_offered && !ovnha_repl_is_current(&newest, facts->self)) {
+        await_current_nodes(&e, verdict);
+    }
+    /* A replica that has reloaded every database has more data. */
+    verdict->preferred = verdict->preferred && !is_behind;
+}

@@ -1,0 +1,80 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_PROTOCOL_PROMOTION_H
+#define OVNHA_PROTOCOL_PROMOTION_H
+
+#include <ovnha/candidacy.h> /* struct ovnha_copy_marks, struct ovnha_candidacy_verdict */
+
+#include "lag.h"
+#include "repl_state.h"
+
+/* Decides whether this node can be promoted.  It can if:
+ *
+ *  1. The cluster has quorum.
+ *  2. The node has received the newest record that can exist.
+ *  3. The node is in that record's in-sync set.
+ *  4. Each of its databases has the record's marker and the node's token.
+ *  5. No better candidate exists: one that has not lost power comes first.
+ *  6. At least half of the voters are reachable, so that the attempt can be committed.
+ *
+ * Every revision is stored by its author, which was in sync in the previous revision.
+ * Condition 2 therefore holds if all nodes named in the newest known record have
+ * reported.  It also holds if a majority of the voters has reported, because a removal is
+ * settled only after a majority stores it, or if this node has been in sync and quorate
+ * without interruption.  A report without a readable record does not count, because that
+ * node may have lost the newest one. */
+
+/* What a reachable node reports about itself. */
+struct ovnha_node_report {
+    char node[OVNHA_NODE_SIZE];
+    const char *id;                         /* its voter ID, or "" */
+    const struct ovnha_repl_state *record;  /* from its file; never NULL */
+    char unreadable[OVNHA_UNREADABLE_SIZE]; /* that file's path if it is invalid, or "" */
+    bool populated;                         /* before the first record: it has data */
+    char content[OVNHA_CONTENT_SIZE];       /* a digest of that data */
+    bool unbroken;  /* its host has not lost power since it was last in sync */
+    bool candidate; /* it can be promoted, and is not banned */
+};
+
+struct ovnha_promotion_facts {
+    char self[OVNHA_NODE_SIZE];
+    enum ovnha_tristate quorate;
+
+    /* The nodes that vote if the record names no voters. */
+    size_t n_configured;
+    char configured[OVNHA_NODES_MAX][OVNHA_NODE_SIZE];
+
+    size_t n_reports; /* including this node's own */
+    struct ovnha_node_report report[OVNHA_NODES_MAX];
+    struct ovnha_repl_state shared;      /* from the CIB */
+    struct ovnha_voters off;             /* nodes that are known to be off */
+    char former_active[OVNHA_NODE_SIZE]; /* from OVN_REPL_INFO, or "" */
+    bool lagging_is_offered; /* Pacemaker may promote another node that is lagging */
+
+    /* This node. */
+    bool lived_through;              /* in sync and quorate without interruption */
+    bool lag_unsupported;            /* it decides like versions up to 0.2.0 (lag.h) */
+    char withdrawn[OVNHA_UUID_SIZE]; /* an attachment that it has withdrawn, or "" */
+    struct ovnha_attachments attachments;
+    bool marks_known; /* its databases could be read */
+    bool replaced;    /* a database file was replaced, for example from a backup */
+    size_t n_dbs;
+    struct ovnha_copy_marks marks[OVNHA_DB_MAX];
+};
+
+void ovnha_promotion_decide(const struct ovnha_promotion_facts *facts,
+                            struct ovnha_candidacy_verdict *verdict);
+
+/* The record on which an attempt is based: the newest of the reports and the CIB, with
+ * conflicts merged and the voters' current names.  Returns false for a split brain. */
+bool ovnha_promotion_newest(const struct ovnha_promotion_facts *facts,
+                            struct ovnha_repl_state *newest);
+
+/* The highest counter in the reports and the CIB. */
+uint64_t ovnha_promotion_counter(const struct ovnha_promotion_facts *facts);
+
+/* If `first` does not exist yet and every reporting node has an ID, makes these nodes its
+ * voters. */
+void ovnha_promotion_first_voters(const struct ovnha_promotion_facts *facts,
+                                  struct ovnha_repl_state *first);
+
+#endif

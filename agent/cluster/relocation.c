@@ -6,12 +6,11 @@
 
 enum usefulness { UNRELATED, VOTER, HAS_DATA };
 
-static enum usefulness usefulness(const struct ovnha_full_record *record,
-                                  const char *node)
+static enum usefulness usefulness(const struct ovnha_repl_state *record, const char *node)
 {
-    if (ovnha_members_find(&record->record.in_sync, node) ||
-        ovnha_members_find(&record->record.leaving, node) ||
-        strcmp(record->record.attempt_node, node) == 0) {
+    if (ovnha_members_find(&record->in_sync, node) ||
+        ovnha_members_find(&record->leaving, node) ||
+        strcmp(record->attempt_node, node) == 0) {
         return HAS_DATA;
     }
     return ovnha_voters_find(&record->voters, node) ||
@@ -21,7 +20,7 @@ static enum usefulness usefulness(const struct ovnha_full_record *record,
 }
 
 const char *ovnha_relocation_target(const struct ovnha_placement *live,
-                                    const struct ovnha_full_record *record,
+                                    const struct ovnha_repl_state *record,
                                     const char *self)
 {
     const enum usefulness own = usefulness(record, self);

@@ -2,7 +2,7 @@
 #ifndef OVNHA_AGENT_CLUSTER_RELOCATION_H
 #define OVNHA_AGENT_CLUSTER_RELOCATION_H
 
-#include "agent/record/full_record.h"
+#include "libovnha/protocol/repl_state.h"
 #include "placement.h"
 
 /* With clone-max below the number of nodes, Pacemaker can start the instances on nodes
@@ -13,7 +13,7 @@
  * 'record', or NULL.  Given the same arguments, the nodes agree: the least useful
  * instances give way, and at most one for each spare node. */
 const char *ovnha_relocation_target(const struct ovnha_placement *live,
-                                    const struct ovnha_full_record *record,
+                                    const struct ovnha_repl_state *record,
                                     const char *self);
 
 #endif

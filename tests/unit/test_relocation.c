@@ -42,11 +42,11 @@ static void test_least_useful_instances_give_way(void **state)
     (void)state;
     for (size_t c = 0; c < sizeof cases / sizeof cases[0]; c++) {
         char names[OVNHA_NODES_MAX][OVNHA_NODE_SIZE], targets[OVNHA_NODES_MAX + 1] = "";
-        struct ovnha_full_record record = {0};
+        struct ovnha_repl_state record = {0};
         struct ovnha_placement live = {.known = true};
 
         for (size_t i = split(cases[c].in_sync, names); i-- > 0;) {
-            ovnha_record_join(&record.record, names[i], "");
+            ovnha_repl_join(&record, names[i], "");
         }
         for (size_t i = split(cases[c].voters, names); i-- > 0;) {
             ovnha_voters_put(&record.voters, names[i], names[i]);

@@ -139,7 +139,7 @@ static bool awaits_configured(const struct resident *r)
  * although the cluster has quorum. */
 static bool is_stalled(const struct resident *r)
 {
-    struct ovnha_full_record newest;
+    struct ovnha_repl_state newest;
 
     if (ovnha_resident_serving_peer(r) || ovnha_resident_may_acknowledge(r) ||
         ovnha_membership_quorate(r) != OVNHA_YES || ovnha_membership_is_unmanaged(r) ||
@@ -151,18 +151,18 @@ static bool is_stalled(const struct resident *r)
             return false;
         }
     }
-    return ovnha_judgement_newest(ovnha_sync_judgement(r), &newest) &&
-           newest.record.generation.uuid[0];
+    return ovnha_promotion_newest(ovnha_sync_judgement(r), &newest) &&
+           newest.generation.uuid[0];
 }
 
 const char *ovnha_membership_relocation_target(const struct resident *r)
 {
     const struct resident_placement *placement = &r->membership->placement;
-    struct ovnha_full_record newest;
+    struct ovnha_repl_state newest;
 
     if (!placement->stalled_at || !placement->live.known ||
         !ovnha_deadline_passed(placement->stalled_at + STALLED_MS, ovnha_now()) ||
-        !is_stalled(r) || !ovnha_judgement_newest(ovnha_sync_judgement(r), &newest)) {
+        !is_stalled(r) || !ovnha_promotion_newest(ovnha_sync_judgement(r), &newest)) {
         return NULL;
     }
     return ovnha_relocation_target(&placement->live, &newest, ovnha_instance_node(r));

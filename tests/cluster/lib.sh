@@ -43,6 +43,7 @@ followed= # steps of documents
 # and whether it is to run northd.
 VIP=10.77.0.100
 PROTOCOL=tcp
+SB_PROTOCOL= # of Southbound replication, if it differs
 TLS=()
 RESOURCE=ovndb
 NORTHD=yes
@@ -560,10 +561,12 @@ is_active() { # HOST
 
 # By the promoted node's own address, not by the virtual one.
 follows() { # HOST NODE
-	local db port=$REPLICATION_PORT status
+	local db port=$REPLICATION_PORT status protocol
 	for db in "${SERVERS[@]}"; do
+		protocol=$PROTOCOL
+		[[ $db != sb ]] || protocol=${SB_PROTOCOL:-$PROTOCOL}
 		status=$(sync_status "$1" "$db") || return
-		[[ $status == *"state: backup"* && $status == *"replicating: $PROTOCOL:$(address "$2"):$port"* ]] ||
+		[[ $status == *"state: backup"* && $status == *"replicating: $protocol:$(address "$2"):$port"* ]] ||
 			{ echo "$1 $db: $status"; return 1; }
 		port=$((port + 1))
 	done

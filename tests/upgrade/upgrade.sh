@@ -240,7 +240,14 @@ write_at_boot "$own/at-boot"
 cluster_up 3 --at-boot /opt/at-boot --bind "$own/at-boot:/opt/at-boot" \
 	--bind "$RELEASED/root$PREFIX:$VERSIONS/released" --bind "$PREFIX:$VERSIONS/present"
 is "the hosts start with the released version" "$(ovnha node1 --version)" "ovnha $FROM"
-ok "the resource is created" create_resource -- master_ip=$VIP manage_northd=yes
+declare -a tls_parameters=()
+if [[ ${WITH_TLS-} ]]; then # for Southbound only, because the writer has no TLS
+	set_up_tls
+	PROTOCOL=tcp SB_PROTOCOL=ssl
+	tls_parameters=(sb_master_protocol=ssl ovn_sb_db_privkey=/etc/ovn/ovn.key
+		ovn_sb_db_cert=/etc/ovn/ovn.pem ovn_sb_db_cacert=/etc/ovn/sb-ca.pem)
+fi
+ok "the resource is created" create_resource -- master_ip=$VIP manage_northd=yes "${tls_parameters[@]}"
 all_is_well "at first"
 start_writer upgrade
 begin "at first"

@@ -171,19 +171,26 @@ tests_unit_test_resident_placement_SOURCES = tests/unit/test_resident_placement.
 tests_unit_test_resident_promote_SOURCES = tests/unit/test_resident_promote.c $(neighbours)
 tests_unit_test_resident_read_only_SOURCES = tests/unit/test_resident_read_only.c $(facts_text) $(neighbours)
 tests_unit_test_resident_unbroken_SOURCES = tests/unit/test_resident_unbroken.c $(neighbours)
-# The record and the rule, in every order in which hosts can fail.
+# The replication protocol and its lag rule, under every ordering of events.
 model_tests = \
 	tests/model/test_lag \
-	tests/model/test_members \
 	tests/model/test_model
 tests_model_test_model_SOURCES = \
+	tests/model/events.h \
 	tests/model/explore.c \
 	tests/model/explore.h \
-	tests/model/rule.c \
-	tests/model/rule.h \
+	tests/model/hosts.c \
+	tests/model/invariants.c \
+	tests/model/promotion.c \
+	tests/model/protocol.c \
+	tests/model/protocol.h \
+	tests/model/records.c \
+	tests/model/replication.c \
 	tests/model/test_model.c \
 	tests/model/world.c \
 	tests/model/world.h
+# Without libcompat.la, so that the model can only call the code that the daemon runs.
+tests_model_test_model_LDADD = libovnha/libcore.la $(JANSSON_LIBS) $(COROSYNC_LIBS)
 # Facts and an action in, the expected plan out, as text.
 policy_tests = tests/policy/test_policy
 tests_policy_test_policy_SOURCES = tests/policy/test_policy.c $(facts_text)

@@ -18,18 +18,19 @@ static uint64_t mix(uint64_t h)
 
 /* Two worlds with one fingerprint would be taken for one: with 10^7 worlds and 64
  * bits that happens once in 10^5 runs. */
-static uint64_t fingerprint(const struct world *world)
+static uint64_t fingerprint(const struct config *config, const struct world *world)
 {
+    const size_t size = offsetof(struct world, host) + config->n * sizeof world->host[0];
     const unsigned char *byte = (const unsigned char *)world;
-    uint64_t h = sizeof *world, word;
+    uint64_t h = size, word;
     size_t i = 0;
 
-    for (; i + 8 <= sizeof *world; i += 8) {
+    for (; i + 8 <= size; i += 8) {
         memcpy(&word, byte + i, 8);
         h = mix(h ^ word) + 0x9e3779b97f4a7c15u;
     }
     word = 0;
-    memcpy(&word, byte + i, sizeof *world - i);
+    memcpy(&word, byte + i, size - i);
     h = mix(h ^ word);
     return h ? h : 1;
 }
@@ -66,7 +67,7 @@ static void print_trace(const struct config *config, const struct world *start,
     printf("# %s, in %zu steps:\n", violation, n);
     for (size_t i = 0; i < n; i++) {
         printf("# %3zu. ", i + 1);
-        world_print_step(steps[i]);
+        world_print_step(config, &world, steps[i]);
         printf("\n");
         if (!world_step(config, &world, steps[i], &next)) {
             printf("# not possible: the trace is wrong\n");
@@ -121,7 +122,7 @@ static void push(struct level *level, const struct world *world, uint32_t slot)
 static size_t enter(struct search *search, const struct world *world, uint32_t parent,
                     struct step step)
 {
-    const uint64_t print = fingerprint(world);
+    const uint64_t print = fingerprint(search->config, world);
     size_t i = print % search->slots;
 
     while (search->visited[i].fingerprint) {
@@ -164,9 +165,12 @@ static void expand_one(struct search *search, const struct world *world, uint32_
             push(&search->next, &next, (uint32_t)at);
             search->outcome.violation = judge_step(search->config, world, steps[i], &next,
                                                    &search->outcome.refused);
-            if (search->outcome.violation) {
-                print_path(search, slot, steps[i], search->outcome.violation);
-            }
+        } else { /* a known state, but possibly by a step that is not allowed */
+            search->outcome.violation =
+                world_violation(search->config, world, steps[i], &next);
+        }
+        if (search->outcome.violation) {
+            print_path(search, slot, steps[i], search->outcome.violation);
         }
     }
 }
@@ -277,9 +281,7 @@ static bool random_step(const struct config *config, const struct world *world,
 
     for (unsigned tries = 0; tries < 2000; tries++) {
         *step = steps[draw(seed) % n];
-        const bool disruptive = step->event == CRASH || step->event == POWER_OFF ||
-                                step->event == BLACKOUT || step->event == DEMOTE ||
-                                step->event == CUT || step->c;
+        const bool disruptive = world_step_is_fault(*step) || step->c;
 
         if ((!disruptive || draw(seed) % 6 == 0) &&
             world_step(config, world, *step, next)) {
@@ -335,9 +337,9 @@ struct outcome explore_walks(const struct config *config, const struct world *st
 /* Nothing of this is up to anybody; in this order things happen when nothing disturbs
  * them.  BEGIN is last: a promotion that lost a race would stay half done, because the
  * demote that ends it is not in this list. */
-static const enum event by_itself[] = {NOTICE,  LEAVE, HEAR,  REWRITE, REPLICATE, SYNC,
-                                       ATTACH,  LOAD,  TOKEN, SAY,     JOIN,      SETTLE,
-                                       ATTEMPT, MARK,  OPEN,  LISTEN,  BEGIN};
+static const enum event by_itself[] = {NOTICE,  DUTY, RECEIVE, REWRITE, REPLICATE,
+                                       SYNC,    ATTACH, LOAD,  CONFIRM, ATTEMPT,
+                                       MARK,    OPEN, LISTEN,  BEGIN};
 
 /* The same for somebody who has only hands, as test-model-traces names it. */
 static const struct {
@@ -377,16 +379,14 @@ static bool settle_down(const struct config *config, struct world *world)
 /* A kind of event first, so that those of one host do not outnumber the others. */
 static void step_by_hand(const struct config *config, struct world *world, uint64_t *seed)
 {
-    const struct step *steps;
-    const size_t n = world_steps(config, &steps);
     struct world next;
 
     for (;;) {
         const size_t kind = draw(seed) % (sizeof by_hand / sizeof by_hand[0]);
-        const struct step step = steps[draw(seed) % n];
+        const struct step step = {.event = (uint8_t)by_hand[kind].event,
+                                  .a = (uint8_t)(draw(seed) % config->n)};
 
-        if (step.event == by_hand[kind].event && !step.c &&
-            world_step(config, world, step, &next)) {
+        if (world_step(config, world, step, &next)) {
             *world = next;
             printf(" %s", by_hand[kind].word);
             if (step.event != WRITE && step.event != BLACKOUT && step.event != HEAL) {

@@ -1,341 +1,369 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+/* Checks the replication protocol that the daemon runs; see doc/protocol.md.
+ *
+ * Every row of `explorations` must satisfy invariants.c.  Every row of `mutations`
+ * removes one rule and must violate them, which shows that the model can detect the
+ * fault.
+ *
+ *   test_model                        the bounds of ./bootstrap check
+ *   test_model sample N EVENTS SEED   print N walks for tests/field/test-model-traces
+ *
+ * OVNHA_MODEL_STATES    states per breadth-first search
+ * OVNHA_MODEL_WALKS     random walks per exploration
+ * OVNHA_MODEL_VERBOSE   print the state after each step of a trace
+ * OVNHA_TEST_ONLY       run only the rows whose name matches this pattern */
+
+#include <fnmatch.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "explore.h"
 
-/* The rule and the protocol around it, in every order in which hosts can fail.
- *
- * Each row of `explorations` has to hold: no protected write is lost, there are never
- * two actives in one quorate cluster, and whenever all hosts are up somebody can be
- * promoted, but for lost disks, which are an operator's.  Each row of `mutations` takes
- * one rule away and has to be caught: that is what shows that the model can see, and what
- * the rule is good for.
- *
- * OVNHA_MODEL_STATES: worlds per exploration; more go deeper.  OVNHA_MODEL_WALKS:
- * random walks each, far beyond that depth.  OVNHA_MODEL_VERBOSE: print the world
- * after each step of a trace.
- *
- *   test_model sample N EVENTS SEED    print N walks for test-model-traces instead
- */
-
-#define STATES_DEFAULT 100000
-#define WALKS_DEFAULT  500
-#define WALK_LENGTH    150
-#define MUTATION_MAX   2500000 /* enough for the shortest trace of each */
+#define STATES_DEFAULT  100000
+#define WALKS_DEFAULT   500
+#define WALK_LENGTH     150
+#define WALKS_PER_RESET 100 /* fewer than would exhaust the record numbers */
+#define MUTATION_STATES 1000000
 
 #define N(array) (sizeof(array) / sizeof((array)[0]))
 
-enum start { RUNNING, EMPTY, POPULATED };
+#define NETWORK    (PARTITIONS | LOST_CIB)
+#define TWO_NODE   (NETWORK | FENCING)
+#define EVERYTHING (NETWORK | STOPS | DISKS | VERSIONS | LAG)
 
-/* What has happened before. */
-static const char b_is_out[] = "crash B, notice A B, leave A B, hear B, hear C";
-static const char b_is_on_its_way[] =
-    "crash B, notice A B, leave A B, hear B, settle A, attach B A, "
-    "token A B, load B, say B, hear B";
-static const char b_is_being_promoted[] =
-    "crash A, power-off A, begin B, attempt B, hear C, mark B";
-static const char a_is_restarted[] = "crash A, begin A, attempt A, hear B, mark A";
-static const char all_were_off[] = "write A, replicate B, sync A, sync B, blackout";
-
-static const char b_left_on_A_alone[] =
-    "write A, sync A, crash B, notice A B, leave A B 1, begin B, attempt B, boot A";
-
-static const struct exploration {
+/* A search begins after the steps of `scene`. */
+struct row {
+    const char *name;
     struct config config;
     enum start start;
     const char *scene;
-} explorations[] = {
-    {{.name = "2 hosts, wait_for_all, fencing",
-      .n = 2,
-      .wait_for_all = true,
-      .cuts = true,
-      .lost_cib = true},
-     RUNNING,
-     NULL},
-    {{.name = "2 hosts, fencing", .n = 2, .cuts = true, .lost_cib = true}, RUNNING, NULL},
-    {{.name = "2 hosts, never cut", .n = 2, .lost_cib = true}, RUNNING, NULL},
-    {{.name = "2 hosts, a replica joins", .n = 2, .cuts = true, .lost_cib = true},
-     RUNNING,
-     b_is_on_its_way},
-    {{.name = "2 hosts, two records in one place",
-      .n = 2,
-      .cuts = true,
-      .lost_cib = true},
-     RUNNING,
-     b_left_on_A_alone},
-    {{.name = "2 hosts, a cold start", .n = 2, .cuts = true, .lost_cib = true},
-     RUNNING,
-     all_were_off},
-    {{.name = "2 hosts, a disk is replaced", .n = 2, .cuts = true, .blanks = true},
-     RUNNING,
-     NULL},
-    {{.name = "2 hosts, the first start", .n = 2, .cuts = true, .lost_cib = true},
-     EMPTY,
-     NULL},
-    {{.name = "3 hosts", .n = 3, .cuts = true, .lost_cib = true}, RUNNING, NULL},
-    {{.name = "3 hosts, one replica is out", .n = 3, .cuts = true, .lost_cib = true},
-     RUNNING,
-     b_is_out},
-    {{.name = "3 hosts, in a promotion", .n = 3, .cuts = true, .lost_cib = true},
-     RUNNING,
-     b_is_being_promoted},
-    {{.name = "3 hosts, two records in one place",
-      .n = 3,
-      .cuts = true,
-      .lost_cib = true},
-     RUNNING,
-     b_left_on_A_alone},
-    {{.name = "3 hosts, a cold start", .n = 3, .cuts = true, .lost_cib = true},
-     RUNNING,
-     all_were_off},
-    {{.name = "3 hosts, a disk is replaced",
-      .n = 3,
-      .cuts = true,
-      .blanks = true,
-      .lost_cib = true},
-     RUNNING,
-     NULL},
-    {{.name = "3 hosts, a CIB that orders nothing",
-      .n = 3,
-      .cuts = true,
-      .lost_cib = true,
-      .blind_swap = true},
-     RUNNING,
-     NULL},
-    {{.name = "2 hosts, replicas are kept by a new generation",
-      .n = 2,
-      .cuts = true,
-      .lost_cib = true,
-      .carries = true},
-     RUNNING,
-     a_is_restarted},
-    {{.name = "3 hosts, replicas are kept by a new generation",
-      .n = 3,
-      .cuts = true,
-      .lost_cib = true,
-      .carries = true},
-     RUNNING,
-     a_is_restarted},
-    {{.name = "3 hosts, the first start", .n = 3, .cuts = true, .lost_cib = true},
-     EMPTY,
-     NULL},
-    {{.name = "3 hosts, the first start with data",
-      .n = 3,
-      .cuts = true,
-      .lost_cib = true},
-     POPULATED,
-     NULL},
 };
 
-static const struct exploration mutations[] = {
-    {{.name = "a member's token is not looked for",
-      .n = 3,
-      .faults = 2,
-      .mutation = NO_TOKEN_CHECK},
-     RUNNING,
-     "crash B, crash C, notice A B, notice A C, leave A B, leave A C, "
-     "hear C, write A, sync A, attach B A, token A B, load B, say B, "
-     "hear B, join A B, hear C"},
-    {{.name = "the marker is not looked for",
-      .n = 3,
-      .faults = 2,
-      .blanks = true,
-      .mutation = NO_MARKER_CHECK},
-     RUNNING,
-     "write A, replicate B, replicate C, sync A, sync B, sync C, "
-     "blackout, blank A, boot A, boot B, boot C"},
-    {{.name = "nobody is waited for", .n = 2, .cuts = true, .mutation = NO_WAITING},
-     RUNNING,
-     NULL},
-    {{.name = "who leaves is forgotten at once",
-      .n = 2,
-      .lost_cib = true,
-      .faults = 2,
-      .mutation = NO_LEAVING},
-     RUNNING,
-     "crash B, notice A B, leave A B 1, begin B, attempt B, mark B, "
-     "open B, listen B, write B, sync B"},
-    {{.name = "a lower record is obeyed",
-      .n = 2,
-      .cuts = true,
-      .lost_cib = true,
-      .mutation = OBEY_LOWER},
-     RUNNING,
-     NULL},
-    {{.name = "it listens before the record counts",
-      .n = 2,
-      .cuts = true,
-      .faults = 3,
-      .mutation = LISTEN_EARLY},
-     RUNNING,
-     NULL},
-    {{.name = "a replica joins on its sync-status",
-      .n = 2,
-      .cuts = true,
-      .mutation = JOIN_BY_STATUS},
-     RUNNING,
-     NULL},
-    {{.name = "the CIB knows before the maker's file",
-      .n = 2,
-      .lost_cib = true,
-      .faults = 2,
-      .mutation = CIB_FIRST},
-     RUNNING,
-     "crash B, notice A B, leave A B, hear B, settle A, attach B A, token A B, load B, "
-     "say B, hear B, join A B 2, hear B, power-off A, begin B, attempt B, mark B, "
-     "open B, listen B, write B, sync B"},
-    {{.name = "an old confirmation counts", .n = 3, .faults = 1, .mutation = JOIN_LATE},
-     RUNNING,
-     "crash B, notice A B, leave A B, hear C, hear B, write A, "
-     "replicate C, sync A, sync C"},
-    {{.name = "the record is in the CIB only",
-      .n = 2,
-      .lost_cib = true,
-      .mutation = NO_FILE},
-     RUNNING,
-     NULL},
-    {{.name = "an absent peer counts as off",
-      .n = 2,
-      .cuts = true,
-      .faults = 3,
-      .mutation = ABSENT_IS_OFF},
-     RUNNING,
-     NULL},
-    {{.name = "the marker is not synced", .n = 3, .mutation = MARKER_NOT_SYNCED},
-     RUNNING,
-     NULL},
-    {{.name = "the marker does not name its parent", .n = 2, .mutation = NO_PARENT},
-     RUNNING,
-     NULL},
-    {{.name = "it opens before the attempt counts",
-      .n = 3,
-      .lost_cib = true,
-      .faults = 2,
-      .mutation = OPEN_UNPROMISED},
-     RUNNING,
-     "power-off A, begin B, attempt B, mark B, open B 1, boot B, begin B, "
-     "attempt B, mark B, open B 1, power-off C, boot C 2, boot A, "
-     "begin A, attempt A, hear C, mark A, open A, hear C, listen A, "
+#define B_IS_OUT "crash B, notice A B, leave A B, receive B"
+#define B_IS_JOINING                                                                     \
+    B_IS_OUT ", settle A, attach B A, token A B, load B, confirm B, receive B"
+#define B_IS_PROMOTED  "power-off A, begin B, attempt B, receive C, mark B"
+#define A_IS_RESTARTED "crash A, begin A, attempt A, receive B, mark A"
+#define ALL_WERE_OFF   "write A, replicate B, sync A, sync B, blackout"
+#define TWO_REVISIONS                                                                    \
+    "write A, sync A, crash B, notice A B, leave A B 1, begin B, attempt B, boot A"
+#define C_IS_DISMISSED "stop C, dismiss A C"
+#define C_IS_GONE      C_IS_DISMISSED ", receive B, settle A, receive B, exit C"
+#define C_IS_ADMITTED  "attach C A, receive C, token A C, admit A C"
+#define C_IS_REPLACED                                                                    \
+    "power-off C, leave A C, receive B, settle A, receive B, new-disk C, boot C, " C_IS_ADMITTED
+
+static const struct row explorations[] = {
+    {"2 hosts, wait_for_all", {2, TWO_NODE | WAIT_FOR_ALL | STOPS, 0, 0}, SERVING, ""},
+    {"2 hosts", {2, TWO_NODE | STOPS, 0, 0}, SERVING, ""},
+    {"2 hosts, no partitions", {2, FENCING | LOST_CIB, 0, 0}, SERVING, ""},
+    {"2 hosts, a quorum device", {2, NETWORK | WITNESS | STOPS, 0, 0}, SERVING, ""},
+    {"2 hosts, a replica joins", {2, TWO_NODE | STOPS, 0, 0}, SERVING, B_IS_JOINING},
+    {"2 hosts, conflicting revisions",
+     {2, TWO_NODE | STOPS, 0, 0},
+     SERVING,
+     TWO_REVISIONS},
+    {"2 hosts, a cold start", {2, TWO_NODE | STOPS, 0, 0}, SERVING, ALL_WERE_OFF},
+    {"2 hosts, a disk is replaced",
+     {2, PARTITIONS | FENCING | DISKS | STOPS, 0, 0},
+     SERVING,
+     ""},
+    {"2 hosts, the first start", {2, TWO_NODE | STOPS, 0, 0}, EMPTY, ""},
+    {"2 hosts, lagging replicas",
+     {2, TWO_NODE | LAG | STOPS, 0, 0},
+     SERVING,
+     A_IS_RESTARTED},
+    {"2 hosts, format 1", {2, TWO_NODE | STOPS | VERSIONS, 0, 0}, SERVING_OLD_HOST, ""},
+    {"3 hosts", {3, NETWORK | STOPS, 0, 0}, SERVING, ""},
+    {"3 hosts, one replica is out",
+     {3, NETWORK | STOPS, 0, 0},
+     SERVING,
+     B_IS_OUT ", receive C"},
+    {"3 hosts, in a promotion", {3, NETWORK | STOPS, 0, 0}, SERVING, B_IS_PROMOTED},
+    {"3 hosts, conflicting revisions",
+     {3, NETWORK | STOPS, 0, 0},
+     SERVING,
+     TWO_REVISIONS},
+    {"3 hosts, a cold start",
+     {3, NETWORK | FENCING | STOPS, 0, 0},
+     SERVING,
+     ALL_WERE_OFF},
+    {"3 hosts, a disk is replaced", {3, NETWORK | DISKS, 0, 0}, SERVING, ""},
+    {"3 hosts, a new disk is admitted",
+     {3, NETWORK | DISKS | STOPS, 0, 0},
+     SERVING,
+     C_IS_REPLACED},
+    {"3 hosts, an unordered CIB", {3, NETWORK | UNORDERED_CIB, 0, 0}, SERVING, ""},
+    {"3 hosts, lagging replicas",
+     {3, NETWORK | LAG | STOPS, 0, 0},
+     SERVING,
+     A_IS_RESTARTED},
+    {"3 hosts, the first start", {3, NETWORK | STOPS, 0, 0}, EMPTY, ""},
+    {"3 hosts, the first start with data", {3, NETWORK | STOPS, 0, 0}, POPULATED, ""},
+    {"3 hosts, a voter is dismissed",
+     {3, NETWORK | FENCING | STOPS, 0, 0},
+     SERVING,
+     C_IS_DISMISSED},
+    {"3 hosts and a witness",
+     {3, NETWORK | WITNESS | FENCING | STOPS, 0, 0},
+     SERVING,
+     ""},
+    {"3 hosts and a witness, a voter is admitted",
+     {3, NETWORK | WITNESS | FENCING | STOPS, 0, 0},
+     SERVING_NEW_HOST,
+     C_IS_ADMITTED},
+    {"3 hosts, one is removed",
+     {3, NETWORK | FENCING | REMOVALS | STOPS, 0, 0},
+     SERVING,
+     "power-off C"},
+    {"3 hosts, format 1", {3, NETWORK | STOPS, 0, 0}, SERVING_OLD_HOST, ""},
+    {"3 hosts, from format 1 to 2",
+     {3, NETWORK | STOPS | VERSIONS, 0, 0},
+     SERVING_OLD_HOST,
+     "stop C, exit C, upgrade C, start C, leave A C, receive B, settle A, receive B"},
+    {"3 hosts, from format 2 to 1",
+     {3, NETWORK | STOPS | VERSIONS, 0, 0},
+     SERVING,
+     C_IS_GONE ", downgrade C, start C"},
+    {"3 hosts, all options", {3, EVERYTHING | FENCING, 0, 0}, SERVING, ""},
+    {"4 hosts and a witness, one is new",
+     {4, LOST_CIB | WITNESS | FENCING | STOPS, 0, 0},
+     SERVING_NEW_HOST,
+     ""},
+    {"4 hosts and a witness",
+     {4, LOST_CIB | WITNESS | FENCING | STOPS, 0, 0},
+     SERVING,
+     ""},
+    {"5 hosts and a witness, one is new",
+     {5, LOST_CIB | WITNESS | FENCING | STOPS, 0, 0},
+     SERVING_NEW_HOST,
+     ""},
+    {"5 hosts and a witness",
+     {5, LOST_CIB | WITNESS | FENCING | STOPS, 0, 0},
+     SERVING,
+     ""},
+};
+
+static const struct row mutations[] = {
+    {"the token is not checked",
+     {3, 0, 2, NO_TOKEN_CHECK},
+     SERVING,
+     "crash B, crash C, notice A B, notice A C, leave A B, leave A C, receive C, write A, "
+     "sync A, attach B A, token A B, load B, confirm B, receive B, join A B, receive C, blackout, boot B, boot C"},
+    {"the marker is not checked",
+     {3, DISKS, 2, NO_MARKER_CHECK},
+     SERVING,
+     "write A, replicate B, replicate C, sync A, sync B, sync C, blackout, new-disk A, "
+     "boot A, boot B, boot C"},
+    {"a promotion waits for no host",
+     {2, PARTITIONS | FENCING, 0, NO_WAITING},
+     SERVING,
+     "write A, sync A, power-off B"},
+    {"a promotion waits for no voter",
+     {3, WITNESS | FENCING | LOST_CIB | STOPS, 3, NO_WAITING},
+     SERVING,
+     C_IS_GONE ", power-off B, leave A B, write A, sync A, power-off A"},
+    {"no host is pending removal",
+     {2, FENCING | LOST_CIB, 2, NO_LEAVING},
+     SERVING,
+     "crash B, notice A B, leave A B 1, begin B, attempt B, mark B, open B, listen B, "
+     "write B, sync B"},
+    {"an older record is accepted", {2, TWO_NODE, 0, OBEY_LOWER}, SERVING, ""},
+    {"a host serves before its generation is committed",
+     {2, PARTITIONS | FENCING, 3, LISTEN_EARLY},
+     SERVING,
+     "write A, crash A, begin A, attempt A, receive B"},
+    {"a replica joins without a token",
+     {2, PARTITIONS | FENCING, 0, JOIN_BY_STATUS},
+     SERVING,
+     B_IS_OUT},
+    {"the CIB is written before the file",
+     {2, FENCING | LOST_CIB, 2, CIB_FIRST},
+     SERVING,
+     B_IS_JOINING ", join A B 2, receive B, power-off A, begin B, attempt B, mark B, "
+                  "open B, listen B, write B, sync B"},
+    {"an outdated confirmation counts",
+     {3, 0, 1, JOIN_LATE},
+     SERVING,
+     B_IS_OUT ", receive C, write A, replicate C, sync A, sync C"},
+    {"the record is only in the CIB", {2, FENCING | LOST_CIB, 0, NO_FILE}, SERVING, ""},
+    {"an unfenced peer counts as off",
+     {2, PARTITIONS | FENCING, 3, ABSENT_IS_OFF},
+     SERVING,
      "write A, sync A"},
-    {{.name = "a new disk is heard",
-      .n = 3,
-      .blanks = true,
-      .lost_cib = true,
-      .faults = 2,
-      .mutation = TRUST_BLANK},
-     RUNNING,
-     "crash B, notice A B, leave A B, hear C, write A, replicate C, sync A, sync C, "
-     "blackout, blank A, boot A, boot B 1"},
-    {{.name = "a copy that kept its power outranks nobody",
-      .n = 3,
-      .faults = 3,
-      .mutation = POWER_IS_NO_RANK},
-     RUNNING,
-     NULL},
-    {{.name = "a promise is broken, and the CIB orders nothing",
-      .n = 3,
-      .cuts = true,
-      .faults = 1,
-      .blind_swap = true,
-      .mutation = BREAK_PROMISE},
-     RUNNING,
-     "power-off A, begin B, attempt B, hear C, mark B, cut B, boot A, begin C, "
-     "attempt C, hear A, mark C, heal"},
+    {"the marker is not synced", {3, 0, 0, MARKER_NOT_SYNCED}, SERVING, ""},
+    {"the marker does not name its parent", {2, FENCING, 0, NO_PARENT}, SERVING, ""},
+    {"a generation opens before its attempt is committed",
+     {3, LOST_CIB, 2, OPEN_UNPROMISED},
+     SERVING,
+     "power-off A, begin B, attempt B, mark B, open B 1, boot B, begin B, attempt B, "
+     "mark B, open B 1, power-off C, boot C 2, boot A, begin A, attempt A, receive C, "
+     "mark A, open A, receive C, listen A, write A, sync A"},
+    {"an empty disk accepts any record",
+     {3, DISKS | LOST_CIB, 2, TRUST_BLANK},
+     SERVING_OLD_HOST,
+     "crash B, notice A B, leave A B, receive C, write A, replicate C, sync A, sync C, "
+     "blackout, new-disk A, boot A, boot B 1"},
+    {"a host that kept power has no precedence",
+     {3, 0, 3, POWER_IS_NO_RANK},
+     SERVING,
+     ""},
+    {"a promise is broken",
+     {3, PARTITIONS | UNORDERED_CIB, 1, BREAK_PROMISE},
+     SERVING,
+     B_IS_PROMOTED ", cut B, boot A, begin C, attempt C, receive A, mark C, heal"},
+    {"the new voters alone commit a change of voters",
+     {3, WITNESS | FENCING | LOST_CIB | STOPS, 3, NO_OLD_VOTERS},
+     SERVING_NEW_HOST,
+     "attach C A, receive C, token A C, admit A C 2, crash B, notice A B, leave A B 2, "
+     "receive C, write A, sync A, power-off A, power-off C"},
+    {"an uncommitted revision takes effect",
+     {3, WITNESS | FENCING | LOST_CIB, 3, ACKNOWLEDGE_UNCOMMITTED},
+     SERVING,
+     "crash B, notice A B, leave A B 2, write A, replicate C, sync A, sync C, power-off A"},
 };
 
-static size_t from_environment(const char *name, size_t otherwise)
-{
-    const char *text = getenv(name);
-    const long number = text ? atol(text) : 0;
+/* When this is fixed, remove it together with is_exempt() in invariants.c. */
+static const struct row known_limits[] = {
+    {"a delayed report while the former active host stops",
+     {3, STOPS | NO_EXEMPTION, 1, 0},
+     SERVING,
+     "write A, replicate B, replicate C, power-off B, boot B, crash A"},
+};
 
-    return number > 0 ? (size_t)number : otherwise;
+static unsigned n_tests, n_failed;
+
+static size_t parse_number(const char *what, const char *text)
+{
+    char *end;
+    const long number = strtol(text, &end, 10);
+
+    if (*end || end == text || number < 0) {
+        printf("Bail out! invalid %s '%s': expected a number\n", what, text);
+        exit(EXIT_FAILURE);
+    }
+    return (size_t)number;
 }
 
-static bool set_scene(const struct exploration *e, struct world *world)
+static size_t bound(const char *variable, size_t otherwise)
 {
-    struct config config = e->config;
-    const char *text = e->scene;
-    struct world next;
-    struct step step;
+    const char *text = getenv(variable);
+    const size_t number = text ? parse_number(variable, text) : 0;
 
-    rule_reset();
-    if (e->start == RUNNING) {
-        world_start_running(&config, world);
-    } else {
-        world_start_empty(&config, world, e->start == POPULATED);
-    }
-    config.faults = 0;
-    while (text && *text) {
-        if (!world_read_step(&text, &step) || !world_step(&config, world, step, &next)) {
-            printf("# the scene of \"%s\" is impossible before \"%s\"\n", config.name,
-                   text);
-            return false;
-        }
-        *world = next;
-    }
-    return true;
+    return number ? number : otherwise;
 }
 
-static void report(bool ok, unsigned number, const char *what, const char *name,
+static struct world set_scene(const struct row *row)
+{
+    struct world world;
+
+    protocol_reset();
+    world_start(&row->config, row->start, &world);
+    const char *rest = world_play(&row->config, row->scene, &world);
+
+    if (rest) {
+        printf("Bail out! the scene of \"%s\" is impossible at \"%s\"\n", row->name,
+               rest);
+        world_print(&row->config, &world);
+        exit(EXIT_FAILURE);
+    }
+    return world;
+}
+
+static void report(bool ok, const char *method, const struct row *row,
                    const struct outcome *outcome)
 {
-    printf("%s %u - %s: %s (%u steps deep, %zu worlds, %zu for an operator)\n",
-           ok ? "ok" : "not ok", number, what, name, outcome->depth, outcome->states,
-           outcome->refused);
+    n_failed += !ok;
+    printf("%s %u - %s: %s (depth %u, %zu states, %zu need accept-loss)\n",
+           ok ? "ok" : "not ok", ++n_tests, method, row->name, outcome->depth,
+           outcome->states, outcome->refused);
     fflush(stdout);
 }
 
-static bool test_all(const struct exploration *e, unsigned number)
+static void test_search(const struct row *row)
 {
-    struct outcome outcome = {.violation = "no scene"};
-    struct world world;
+    const struct world world = set_scene(row);
+    const struct outcome outcome = explore_all(
+        &row->config, &world, UINT32_MAX, bound("OVNHA_MODEL_STATES", STATES_DEFAULT));
 
-    if (set_scene(e, &world)) {
-        outcome = explore_all(&e->config, &world, UINT32_MAX,
-                              from_environment("OVNHA_MODEL_STATES", STATES_DEFAULT));
-    }
-    report(!outcome.violation, number, "every interleaving", e->config.name, &outcome);
-    return !outcome.violation;
+    report(!outcome.violation, "every ordering", row, &outcome);
 }
 
-static bool test_walks(const struct exploration *e, unsigned number)
+static void test_walks(const struct row *row)
 {
-    struct outcome outcome = {.violation = "no scene"};
-    struct world world;
+    const size_t walks = bound("OVNHA_MODEL_WALKS", WALKS_DEFAULT);
+    struct outcome total = {.depth = WALK_LENGTH};
 
-    if (set_scene(e, &world)) {
-        outcome = explore_walks(&e->config, &world,
-                                from_environment("OVNHA_MODEL_WALKS", WALKS_DEFAULT),
-                                WALK_LENGTH, number);
+    for (size_t done = 0; done < walks && !total.violation; done += WALKS_PER_RESET) {
+        const struct world world = set_scene(row);
+        const struct outcome outcome =
+            explore_walks(&row->config, &world,
+                          walks - done < WALKS_PER_RESET ? walks - done : WALKS_PER_RESET,
+                          WALK_LENGTH, done + 1);
+
+        total.violation = outcome.violation;
+        total.states += outcome.states;
+        total.refused += outcome.refused;
     }
-    report(!outcome.violation, number, "random walks", e->config.name, &outcome);
-    return !outcome.violation;
+    report(!total.violation, "random walks", row, &total);
 }
 
-static bool test_mutation(const struct exploration *e, unsigned number)
+/* With the rule in place, the scene must be impossible or the same search must pass. */
+static bool holds_without_mutation(const struct row *row, unsigned depth)
 {
-    struct outcome outcome = {.violation = NULL};
+    struct config config = row->config;
     struct world world;
 
-    if (set_scene(e, &world)) {
-        outcome = explore_all(&e->config, &world, UINT32_MAX, MUTATION_MAX);
+    config.mutation = NO_MUTATION;
+    world_start(&config, row->start, &world);
+    if (world_play(&config, row->scene, &world)) {
+        return true;
     }
-    report(outcome.violation, number, "caught", e->config.name, &outcome);
-    return outcome.violation;
+    const struct outcome outcome = explore_all(&config, &world, depth, MUTATION_STATES);
+
+    return !outcome.violation && outcome.states <= MUTATION_STATES;
 }
 
-/* Lines "walk SEED: ...", of three hosts. */
-static int sample(unsigned n, unsigned events, uint64_t seed)
+static void test_mutation(const struct row *row)
 {
-    const struct exploration e = {
-        {.name = "a sample", .n = 3, .cuts = true}, RUNNING, NULL};
-    struct world world;
+    const struct world world = set_scene(row);
+    const struct outcome outcome =
+        explore_all(&row->config, &world, UINT32_MAX, MUTATION_STATES);
 
-    for (unsigned i = 0; i < n; i++, seed++) {
-        printf("walk %llu:", (unsigned long long)seed);
-        if (!set_scene(&e, &world) || !explore_sample(&e.config, &world, events, seed)) {
+    report(outcome.violation && holds_without_mutation(row, outcome.depth + 1), "caught",
+           row, &outcome);
+}
+
+static void test_known_limit(const struct row *row)
+{
+    const struct world world = set_scene(row);
+    const struct outcome outcome =
+        explore_all(&row->config, &world, UINT32_MAX, MUTATION_STATES);
+
+    report(outcome.violation, "known limit", row, &outcome);
+}
+
+static void run(void (*test)(const struct row *), const struct row *rows, size_t n)
+{
+    const char *only = getenv("OVNHA_TEST_ONLY");
+
+    for (size_t i = 0; i < n; i++) {
+        if (!only || fnmatch(only, rows[i].name, 0) == 0) {
+            test(&rows[i]);
+        }
+    }
+}
+
+static int sample(size_t n, size_t events, size_t seed)
+{
+    const struct row row = {"a sample", {3, PARTITIONS, 0, NO_MUTATION}, SERVING, ""};
+
+    for (size_t i = 0; i < n; i++) {
+        const struct world world = set_scene(&row);
+
+        printf("walk %zu:", seed + i);
+        if (!explore_sample(&row.config, &world, (unsigned)events, seed + i)) {
             return EXIT_FAILURE;
         }
     }
@@ -344,22 +372,14 @@ static int sample(unsigned n, unsigned events, uint64_t seed)
 
 int main(int argc, char *argv[])
 {
-    unsigned number = 0;
-    bool ok = true;
-
     if (argc == 5 && strcmp(argv[1], "sample") == 0) {
-        return sample((unsigned)atol(argv[2]), (unsigned)atol(argv[3]),
-                      (uint64_t)atoll(argv[4]));
+        return sample(parse_number("N", argv[2]), parse_number("EVENTS", argv[3]),
+                      parse_number("SEED", argv[4]));
     }
-    printf("1..%zu\n", 2 * N(explorations) + N(mutations));
-    for (size_t i = 0; i < N(mutations); i++) {
-        ok = test_mutation(&mutations[i], ++number) && ok;
-    }
-    for (size_t i = 0; i < N(explorations); i++) {
-        ok = test_walks(&explorations[i], ++number) && ok;
-    }
-    for (size_t i = 0; i < N(explorations); i++) {
-        ok = test_all(&explorations[i], ++number) && ok;
-    }
-    return ok ? EXIT_SUCCESS : EXIT_FAILURE;
+    run(test_mutation, mutations, N(mutations));
+    run(test_known_limit, known_limits, N(known_limits));
+    run(test_walks, explorations, N(explorations));
+    run(test_search, explorations, N(explorations));
+    printf("1..%u\n", n_tests);
+    return n_failed || !n_tests ? EXIT_FAILURE : EXIT_SUCCESS;
 }

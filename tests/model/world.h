@@ -2,91 +2,114 @@
 #ifndef OVNHA_TESTS_MODEL_WORLD_H
 #define OVNHA_TESTS_MODEL_WORLD_H
 
-#include "rule.h"
+#include "protocol.h"
 
-/* The world in which the rule has to hold: up to three hosts, each with a power
- * switch, a membership, a copy of the data (in memory and as far as it is on disk), a
- * record file and a helper's knowledge; the CIB; a network that may be cut.  One step
- * is one event, see `enum event`.
+/* The state of the model: up to five hosts, the CIB, and a network that can isolate one
+ * host.  Each host has a database in memory and on disk, a record file, a voter ID and a
+ * daemon.  One step is one event.
  *
- * One write is followed, made at any moment, acknowledged at once.  Others need not
- * be told apart from it: no decision looks at them.  It becomes *protected* at the
- * first moment at which it is held, on disk, by every member in force, where those in
- * force are the members of the active's record, and those that an older revision
- * names until a newer one counts.  A record counts when a majority of the hosts keeps
- * it in a file; of two hosts, when the other one does, or is not a member and off or
- * fenced.  So what is not protected is the window: not yet replicated to a member,
- * not yet on its disk, or acknowledged with a member gone and not yet out. */
+ * The model follows a single write, which is made at any moment and acknowledged at once.
+ * Further writes would add nothing, because no decision depends on them.  The write is
+ * *protected* as soon as it is on the disk of every host "in force": those that the
+ * active host's record lists as in sync, and those of earlier revisions until a later one
+ * is committed.  An unprotected write is within the loss bounds of doc/guarantees.md. */
 
 enum role { BACKUP, JUDGED, ATTEMPTED, MARKED, OPENED, ACTIVE };
 
+/* During a clean stop, the daemon still exchanges records after its servers have stopped.
+ */
+enum daemon { RUNNING, STOPPING, STOPPED };
+
 #define QUEUE_MAX 3
 
-struct copy {
+struct database {
     uint8_t write, marker, parent;
-    uint8_t token[HOSTS_MAX]; /* a key per replica */
+    uint8_t token[HOSTS_MAX]; /* one key per replica */
 };
 
+/* States are compared bytewise, so these structs have no padding. */
 struct host {
     record_id file;
-    record_id base, seen; /* of a judgement: the newest record, and the CIB's */
-    uint8_t heard;        /* then: the highest counter */
-    uint8_t on, role;
-    uint8_t met;                /* all hosts since it booted: wait_for_all */
-    uint8_t lived;              /* lived_through, as the rule has it */
-    uint8_t unbroken;           /* no power loss since its copy was confirmed */
-    uint8_t dazed;              /* lost quorum and has not demoted itself yet */
-    uint8_t unclean;            /* its peer is away, and nobody fenced it (two hosts) */
-    uint8_t source;             /* 1 + the host it replicates from */
-    uint8_t loaded;             /* 0 in mid-reset: what it had is gone */
-    uint8_t attached;           /* the attachment id of its session */
-    uint8_t said;               /* the token it told to have read back */
-    uint8_t force;              /* as the active: who is in force */
-    uint8_t session[HOSTS_MAX]; /* as the active: the attachments it knows */
-    struct copy memory, disk;
-    uint8_t queue[QUEUE_MAX]; /* committed by the source, not yet here */
+    record_id base, seen; /* in a promotion: its record, and the CIB's at the judgement */
+    uint8_t counter;      /* the highest counter at the judgement */
+    uint8_t on, role, daemon;
+    uint8_t id;                 /* voter ID */
+    uint8_t old;                /* runs 0.1.0: reports no ID and reads only format 1 */
+    uint8_t met_all;            /* has seen every host since it booted (wait_for_all) */
+    uint8_t lived_through;      /* has kept quorum since it was confirmed */
+    uint8_t unbroken;           /* has kept power since it was confirmed */
+    uint8_t stale;              /* is active, and has lost quorum */
+    uint8_t unclean;            /* hosts that it cannot reach and that were not fenced */
+    uint8_t leavers;            /* hosts whose last message announced a clean stop */
+    uint8_t source;             /* 1 + the host from which it replicates */
+    uint8_t loaded;             /* 0 between the two transactions of a reload */
+    uint8_t attachment;         /* the token of its replication session */
+    uint8_t confirmed;          /* the last token that it reported as read */
+    uint8_t in_force;           /* of an active host */
+    uint8_t recent[RECENT_MAX]; /* its last attachments, oldest first */
+    uint8_t session[HOSTS_MAX]; /* of an active host: the attachments that it knows */
+    struct database memory, disk;
+    uint8_t queue[QUEUE_MAX]; /* transactions in transit from the source */
 };
 
 struct world {
+    record_id cib[2]; /* [1] on the isolated side */
+    uint8_t isolated; /* 1 + host; 0: no partition */
+    uint8_t removed;  /* hosts that were removed from the cluster */
+    uint8_t written, protected_;
+    uint8_t in_memory;       /* like `protected_`, for memory instead of disks */
+    uint8_t tail[HOSTS_MAX]; /* the tokens that preceded the write */
+    uint8_t destroyed;       /* a record file or a voter ID is permanently lost */
+    uint8_t faults;
     struct host host[HOSTS_MAX];
-    record_id cib[2];                  /* [1] on the cut-off side */
-    uint8_t cut_off;                   /* 1 + host, 0: the network is whole */
-    uint8_t written, protected_, kept; /* kept: by memory, not by disks */
-    uint8_t tail[HOSTS_MAX];           /* the tokens that were written before it */
-    uint8_t blanked, faults;
 };
 
+/* Each removes one rule, by falsifying an input or an output of the protocol code or by
+ * skipping a step around it.  test_model.c describes them. */
 enum mutation {
     NO_MUTATION,
     NO_TOKEN_CHECK,
     NO_MARKER_CHECK,
-    NO_WAITING,        /* rule 2 always holds */
-    NO_LEAVING,        /* who leaves is struck out at once */
-    OBEY_LOWER,        /* the CIB's record wins over a newer file */
-    LISTEN_EARLY,      /* before enough nodes keep the opened record */
-    JOIN_BY_STATUS,    /* without reading a token back */
-    CIB_FIRST,         /* the CIB has a record before its maker's file does */
-    JOIN_LATE,         /* a confirmation of an earlier attachment counts */
-    NO_FILE,           /* the CIB alone holds the record */
-    ABSENT_IS_OFF,     /* two hosts: a peer that cannot be seen counts as off */
-    MARKER_NOT_SYNCED, /* open is recorded before the marker is on disk */
-    NO_PARENT,         /* a broken-off attempt's marker does not say whose child it is */
-    OPEN_UNPROMISED,   /* before enough nodes keep the attempt */
-    TRUST_BLANK,       /* a new disk takes any record, and its host is heard */
-    BREAK_PROMISE,     /* keep any newer record */
-    POWER_IS_NO_RANK,  /* a copy that kept its power outranks nobody */
-    N_MUTATIONS
+    NO_WAITING,
+    NO_LEAVING,
+    OBEY_LOWER,
+    LISTEN_EARLY,
+    JOIN_BY_STATUS,
+    CIB_FIRST,
+    JOIN_LATE,
+    NO_FILE,
+    ABSENT_IS_OFF,
+    MARKER_NOT_SYNCED,
+    NO_PARENT,
+    OPEN_UNPROMISED,
+    TRUST_BLANK,
+    BREAK_PROMISE,
+    POWER_IS_NO_RANK,
+    NO_OLD_VOTERS,
+    ACKNOWLEDGE_UNCOMMITTED,
+};
+
+/* Options of an exploration.  Power loss, crashes and interrupted steps are always on. */
+enum option {
+    FENCING = 1U << 0U,      /* a promotion waits until unreachable hosts are off */
+    WAIT_FOR_ALL = 1U << 1U, /* of two hosts */
+    WITNESS = 1U << 2U,      /* any number of hosts has quorum, unless isolated */
+    PARTITIONS = 1U << 3U,
+    LOST_CIB = 1U << 4U,      /* a booting host can bring an older or empty CIB */
+    UNORDERED_CIB = 1U << 5U, /* the CIB accepts any record */
+    STOPS = 1U << 6U,         /* clean stops */
+    DISKS = 1U << 7U,         /* one disk or voter ID can be lost */
+    REMOVALS = 1U << 8U,      /* one host can be removed from the cluster */
+    VERSIONS = 1U << 9U,      /* upgrades, and one downgrade to 0.1.0 */
+    LAG = 1U << 10U,          /* replicas can stay promotable as lagging */
+    NO_EXEMPTION = 1U << 11U, /* report the known limit of invariants.c as a violation */
 };
 
 struct config {
-    const char *name;
-    unsigned n;
-    bool wait_for_all, cuts, blanks;
-    bool blind_swap; /* the CIB takes any record, whatever it held */
-    bool lost_cib;   /* the CIB may come back older, or empty */
-    unsigned faults; /* at most; 0: any number */
+    unsigned n; /* hosts */
+    unsigned options;
+    unsigned faults; /* at most; 0: no limit */
     enum mutation mutation;
-    bool carries; /* replicas in sync stay so, as lagging, when a generation opens */
 };
 
 enum event {
@@ -94,13 +117,10 @@ enum event {
     REPLICATE,
     ATTACH,
     LOAD,
-    TOKEN,
-    SAY,
-    JOIN,
+    CONFIRM,
     NOTICE,
-    LEAVE,
-    SETTLE,
-    HEAR,
+    DUTY,
+    RECEIVE,
     REWRITE,
     SYNC,
     POWER_OFF,
@@ -115,41 +135,63 @@ enum event {
     OPEN,
     LISTEN,
     DEMOTE,
-    BLANK,
+    STOP,
+    EXIT,
+    START,
+    NEW_DISK,
+    NEW_ID,
+    REMOVE,
+    UPGRADE,
+    DOWNGRADE,
     N_EVENTS
 };
 
+/* `a` is the host that acts.  `b` is a second host or, for a duty, whether the replicas
+ * are within max_lag.  `c` is 0 unless the step is disturbed. */
 struct step {
     uint8_t event, a, b, c;
 };
 
-/* The steps worth trying, in a fixed order. */
+enum start {
+    SERVING,          /* A is active, and the others are voters and in sync */
+    SERVING_NEW_HOST, /* the same, but the last host is empty and not yet a voter */
+    SERVING_OLD_HOST, /* the same in format 1, because the last host runs 0.1.0 */
+    EMPTY,            /* no host has a record or data */
+    POPULATED,        /* no host has a record, and A has data */
+};
+
+void world_start(const struct config *config, enum start start, struct world *world);
+
+/* Takes the steps of `scene`, such as "crash B, notice A B, leave A B".  Returns NULL, or
+ * the rest of the scene from the first step that is impossible. */
+const char *world_play(const struct config *config, const char *scene,
+                       struct world *world);
+
+/* All steps that `config` allows, in a fixed order. */
 size_t world_steps(const struct config *config, const struct step **steps);
 
-/* Whether the step is possible; `next` is the world after it. */
+/* Whether the step is possible.  If so, `next` is the state after it. */
 bool world_step(const struct config *config, const struct world *world, struct step step,
                 struct world *next);
 
-/* What is wrong with this world, or with having come here by `step`; NULL: nothing. */
+bool world_step_is_fault(struct step step);
+
+/* The safety invariant that a step violates, or NULL. */
 const char *world_violation(const struct config *config, const struct world *before,
                             struct step step, const struct world *after);
 
-/* Whether somebody serves in a quorate cluster. */
-bool world_is_served(const struct config *config, const struct world *world);
-
-/* NULL when an active is there or one can be promoted once all hosts are up and
- * connected, or when only an operator can choose (counted in *refused): after a disk was
- * lost; and where a mutation makes two generations claim one place. */
+/* NULL if a host is active or can be promoted once all hosts are up and connected.  Also
+ * NULL, and counted in `refused`, if `ovnha accept-loss` is needed after a permanent
+ * loss. */
 const char *world_stuck(const struct config *config, const struct world *world,
                         size_t *refused);
 
-void world_start_running(const struct config *config, struct world *world);
-void world_start_empty(const struct config *config, struct world *world, bool populated);
+/* Whether a host with quorum is active. */
+bool world_is_served(const struct config *config, const struct world *world);
 
-/* "leave A B 1, ...": an event, its hosts, and what is special; up to the comma. */
-bool world_read_step(const char **text, struct step *step);
-
-void world_print_step(struct step step);
+/* Prints the step that is about to be taken in `world`, as in a scene and in words. */
+void world_print_step(const struct config *config, const struct world *world,
+                      struct step step);
 void world_print(const struct config *config, const struct world *world);
 
 #endif

@@ -1,0 +1,86 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_TESTS_MODEL_EVENTS_H
+#define OVNHA_TESTS_MODEL_EVENTS_H
+
+#include "world.h"
+
+/* Shared by the files that implement world.h. */
+
+/* Applies a step, or returns false if it is impossible; `world` is then undefined. */
+typedef bool event_fn(const struct config *config, struct world *world, struct step step);
+
+/* The `c` of a step that writes a record: what happens between the file and the CIB. */
+enum interruption { UNINTERRUPTED, LOSES_POWER, PROCESS_DIES };
+
+static inline uint8_t bit(unsigned host)
+{
+    return (uint8_t)(1U << host);
+}
+
+static inline bool has(unsigned set, unsigned host)
+{
+    return set >> host & 1U;
+}
+
+static inline unsigned side(const struct world *world, unsigned h)
+{
+    return world->isolated == h + 1;
+}
+
+static inline bool connected(const struct world *world, unsigned a, unsigned b)
+{
+    return world->host[a].on && world->host[b].on && side(world, a) == side(world, b);
+}
+
+static inline uint8_t configured(const struct config *config, const struct world *world)
+{
+    return (uint8_t)(((1U << config->n) - 1) & ~(unsigned)world->removed);
+}
+
+static inline uint8_t reported_id(const struct host *host)
+{
+    return host->old ? 0 : host->id;
+}
+
+static inline bool can_read(const struct host *host, record_id record)
+{
+    return !host->old || !protocol_record(record)->voters;
+}
+
+/* hosts.c: power, network, quorum and administration. */
+event_fn on_power_off, on_blackout, on_boot, on_crash, on_cut, on_heal, on_demote,
+    on_stop, on_exit_daemon, on_start, on_new_disk, on_new_id, on_remove, on_upgrade,
+    on_downgrade;
+bool quorate(const struct config *config, const struct world *world, unsigned h);
+/* The hosts whose daemons exchange messages with that of `h`, including `h`. */
+uint8_t present(const struct config *config, const struct world *world, unsigned h);
+void detach(struct host *host);
+void make_backup(struct host *host);
+void power_off(const struct config *config, struct world *world, unsigned h);
+/* The immediate effects of a step on quorum and connections. */
+void update_hosts(const struct config *config, struct world *world);
+
+/* replication.c: the databases. */
+event_fn on_write, on_replicate, on_attach, on_load, on_confirm, on_notice, on_sync;
+bool write_token(const struct config *config, struct world *world, unsigned a,
+                 unsigned b);
+uint8_t unused_generation(const struct config *config, const struct world *world);
+void update_protection(const struct config *config, struct world *world);
+
+/* records.c: how records are made and spread. */
+event_fn on_duty, on_receive, on_rewrite;
+struct duty next_duty(const struct config *config, const struct world *world,
+                      struct step step);
+bool is_committed(const struct config *config, const struct world *world, unsigned a);
+/* Writes the file of `step.a`, and the CIB if `share`.  The CIB must have `expected` or
+ * an older record. */
+bool publish(const struct config *config, struct world *world, struct step step,
+             record_id expected, record_id record, bool share);
+
+/* promotion.c */
+event_fn on_begin, on_attempt, on_mark, on_open, on_listen;
+/* The judgement of `a` when all present hosts have reported. */
+struct judgement judge(const struct config *config, const struct world *world,
+                       unsigned a);
+
+#endif

@@ -1,0 +1,155 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What must hold in every state. */
+#include "events.h"
+
+/*
+ * Safety.
+ */
+
+static bool has_two_active_hosts(const struct config *config, const struct world *world)
+{
+    for (unsigned a = 0; a < config->n; a++) {
+        for (unsigned b = 0; b < a && world->host[a].role == ACTIVE; b++) {
+            if (world->host[b].role == ACTIVE && connected(world, a, b) &&
+                quorate(config, world, a)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/* A known limit (doc/protocol.md, "Model").  A host defers only to hosts whose reports it
+ * has.  The higher score of the preferred host normally covers that gap, but no
+ * promotable host is preferred while a host of higher rank is stopping. */
+static bool is_exempt(const struct config *config, const struct world *world,
+                      struct step begin, unsigned better)
+{
+    bool stopping = false;
+
+    for (unsigned h = 0; h < config->n; h++) {
+        stopping |= connected(world, begin.a, h) && world->host[h].daemon == STOPPING;
+    }
+    return stopping && has(begin.c, better) && !(config->options & NO_EXEMPTION);
+}
+
+/* Another promotable host kept its power, and with it the write.  A lagging replica does
+ * not count: by the rules in doc/protocol.md, it outranks no in-sync host. */
+static bool has_better_candidate(const struct config *config, const struct world *world,
+                                 struct step begin)
+{
+    for (unsigned h = 0; h < config->n; h++) {
+        const struct host *host = &world->host[h];
+
+        if (connected(world, begin.a, h) && host->memory.write && host->unbroken &&
+            !is_exempt(config, world, begin, h)) {
+            const struct judgement other = judge(config, world, h);
+
+            if (other.may && protocol_record(other.newest)->in_sync_entry[h] <= ID_MAX) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+const char *world_violation(const struct config *config, const struct world *before,
+                            struct step step, const struct world *after)
+{
+    const bool lacks_write = !after->host[step.a].memory.write;
+
+    if (step.event == LISTEN && before->protected_ && lacks_write) {
+        return "a host serves without the protected write";
+    }
+    if (step.event == BEGIN && before->in_memory && lacks_write &&
+        has_better_candidate(config, before, step)) {
+        return "a host that lost the write is chosen over one that has it";
+    }
+    return has_two_active_hosts(config, after)
+               ? "two active hosts in one quorate partition"
+               : NULL;
+}
+
+bool world_is_served(const struct config *config, const struct world *world)
+{
+    for (unsigned h = 0; h < config->n; h++) {
+        if (world->host[h].role == ACTIVE && quorate(config, world, h)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/*
+ * Recovery.
+ */
+
+static void bring_all_up(const struct config *config, struct world *world, record_id cib)
+{
+    world->isolated = 0;
+    world->cib[0] = cib;
+    world->cib[1] = 0;
+    for (unsigned h = 0; h < config->n; h++) {
+        struct host *host = &world->host[h];
+
+        host->on = !has(world->removed, h);
+        host->daemon = RUNNING;
+        host->unclean = 0;
+        make_backup(host);
+    }
+    update_hosts(config, world);
+}
+
+static bool all_receive(const struct config *config, struct world *world)
+{
+    for (unsigned h = 0; h < config->n; h++) {
+        if (world->host[h].on) {
+            (void)on_receive(config, world, (struct step){.a = (uint8_t)h});
+        }
+    }
+    return true;
+}
+
+static bool can_promote(const struct config *config, struct world world, unsigned a)
+{
+    const struct step step = {.a = (uint8_t)a};
+
+    return on_begin(config, &world, step) && on_attempt(config, &world, step) &&
+           all_receive(config, &world) && on_mark(config, &world, step) &&
+           on_open(config, &world, step) && all_receive(config, &world) &&
+           on_listen(config, &world, step);
+}
+
+/* A mutation that only causes a detected split brain does not count as caught. */
+static const char *stuck_with(const struct config *config, struct world world,
+                              record_id cib, size_t *refused)
+{
+    bool needs_administrator = world.destroyed;
+
+    bring_all_up(config, &world, cib);
+    for (unsigned h = 0; h < config->n; h++) {
+        if (can_promote(config, world, h)) {
+            return NULL;
+        }
+        needs_administrator |= config->mutation && judge(config, &world, h).split;
+    }
+    *refused += needs_administrator;
+    return needs_administrator ? NULL : "all hosts are up and none can be promoted";
+}
+
+const char *world_stuck(const struct config *config, const struct world *world,
+                        size_t *refused)
+{
+    if (world_is_served(config, world)) {
+        return NULL;
+    }
+    const char *stuck = stuck_with(config, *world, world->cib[0], refused);
+
+    if (!stuck && world->cib[1] && world->cib[1] != world->cib[0]) {
+        stuck = stuck_with(config, *world, world->cib[1], refused);
+    }
+    if (!stuck && config->options & LOST_CIB) {
+        stuck = stuck_with(config, *world, 0, refused);
+    }
+    return stuck;
+}

@@ -1,0 +1,246 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The judgement and the steps of a promotion. */
+#include "events.h"
+
+#include <string.h>
+
+static struct judgement_query describe(const struct config *config,
+                                       const struct world *world, unsigned a,
+                                       unsigned reported)
+{
+    const struct host *host = &world->host[a];
+    struct judgement_query query = {
+        .configured = configured(config, world),
+        .self = (uint8_t)a,
+        .quorate = quorate(config, world, a),
+        .shared = world->cib[side(world, a)],
+        .lived_through = host->lived_through || config->mutation == NO_WAITING,
+        .marker = host->memory.marker,
+        .parent = config->mutation == NO_PARENT ? 0 : host->memory.parent,
+        .token = host->memory.token[a],
+    };
+
+    memcpy(query.recent, host->recent, sizeof query.recent);
+    for (unsigned h = 0; h < config->n; h++) {
+        const struct host *peer = &world->host[h];
+
+        if (has(reported, h) && can_read(host, peer->file)) {
+            query.reported |= bit(h);
+            query.file[h] = peer->file;
+            query.id[h] = host->old ? 0 : reported_id(peer);
+            query.populated |= peer->memory.write ? bit(h) : 0;
+            query.unbroken |= peer->unbroken ? bit(h) : 0;
+        }
+    }
+    return query;
+}
+
+static struct judgement judge_with(const struct config *config, const struct world *world,
+                                   unsigned a, unsigned reported, uint8_t candidates)
+{
+    const struct host *host = &world->host[a];
+    struct judgement_query query = describe(config, world, a, reported);
+
+    if (!host->on || host->daemon != RUNNING || !can_read(host, query.shared)) {
+        return (struct judgement){0};
+    }
+    query.candidates = candidates & query.unbroken; /* the others outrank no host */
+    const struct judgement judgement = protocol_judge(&query);
+    const struct small_record *newest = protocol_record(judgement.newest);
+
+    if (config->mutation == NO_TOKEN_CHECK || config->mutation == JOIN_BY_STATUS) {
+        query.token = newest->in_sync_entry[a];
+    } else if (config->mutation == NO_MARKER_CHECK) {
+        query.marker = newest->generation;
+    } else {
+        return judgement;
+    }
+    return protocol_judge(&query);
+}
+
+/* The daemon of an active host that briefly lost quorum promotes that host again. */
+static bool resumes(const struct world *world, unsigned h)
+{
+    const struct host *host = &world->host[h];
+
+    return host->unbroken && protocol_record(host->file)->active == h + 1;
+}
+
+/* The hosts that report themselves as promotable. */
+static uint8_t find_candidates(const struct config *config, const struct world *world,
+                               unsigned reported)
+{
+    uint8_t set = 0;
+
+    for (unsigned h = 0; h < config->n && config->mutation != POWER_IS_NO_RANK; h++) {
+        const struct host *host = &world->host[h];
+
+        if (has(reported, h) && host->unbroken &&
+            (host->role == BACKUP || (resumes(world, h) && host->role < ACTIVE)) &&
+            judge_with(config, world, h, present(config, world, h), 0).may) {
+            set |= bit(h);
+        }
+    }
+    return set;
+}
+
+static struct judgement judge_among(const struct config *config,
+                                    const struct world *world, unsigned a,
+                                    unsigned reported)
+{
+    const uint8_t candidates =
+        world->host[a].unbroken ? 0 : find_candidates(config, world, reported);
+
+    return judge_with(config, world, a, reported, candidates);
+}
+
+struct judgement judge(const struct config *config, const struct world *world, unsigned a)
+{
+    return judge_among(config, world, a, present(config, world, a));
+}
+
+/* A constraint can outweigh any score but -INFINITY, so Pacemaker may choose any
+ * candidate.  It chooses another host, on an outdated score, only if none is preferred.
+ */
+static bool can_be_chosen(const struct config *config, const struct world *world,
+                          unsigned a)
+{
+    if (judge(config, world, a).may) {
+        return true;
+    }
+    for (unsigned h = 0; h < config->n; h++) {
+        if (h != a && connected(world, a, h)) {
+            const struct judgement other = judge(config, world, h);
+
+            if (other.may && other.preferred) {
+                return false;
+            }
+        }
+    }
+    return true;
+}
+
+/* Pacemaker runs one promotion at a time, but a daemon's own promotion can overlap it. */
+static bool is_blocked(const struct config *config, const struct world *world, unsigned a)
+{
+    for (unsigned h = 0; h < config->n; h++) {
+        const uint8_t role = world->host[h].role;
+
+        if (role != BACKUP && connected(world, a, h) &&
+            (role >= OPENED || !(resumes(world, a) || resumes(world, h)))) {
+            return true;
+        }
+    }
+    return world->host[a].unclean;
+}
+
+/* c: the present hosts whose reports are delayed. */
+bool on_begin(const struct config *config, struct world *world, struct step step)
+{
+    struct host *host = &world->host[step.a];
+
+    if (has(step.c, step.a) || is_blocked(config, world, step.a)) {
+        return false;
+    }
+    const unsigned all = present(config, world, step.a);
+
+    if (step.c & ~all) {
+        return false;
+    }
+    const struct judgement judgement = judge_among(config, world, step.a, all ^ step.c);
+
+    if (!judgement.may || (step.c && !can_be_chosen(config, world, step.a))) {
+        return false;
+    }
+    detach(host);
+    host->role = JUDGED;
+    host->base = judgement.newest;
+    host->counter = judgement.counter;
+    host->seen = world->cib[side(world, step.a)];
+    return true;
+}
+
+static bool advance(struct world *world, struct step step, enum role role)
+{
+    struct host *host = &world->host[step.a];
+
+    host->role = (uint8_t)role;
+    host->base = host->file;
+    host->seen = 0;
+    host->counter = 0;
+    if (step.c != UNINTERRUPTED) {
+        make_backup(host);
+    }
+    return true;
+}
+
+bool on_attempt(const struct config *config, struct world *world, struct step step)
+{
+    const struct host *host = &world->host[step.a];
+    const unsigned generation = unused_generation(config, world);
+
+    return generation &&
+           publish(config, world, step, host->seen,
+                   protocol_attempt(host->base, step.a, generation, host->counter),
+                   true) &&
+           advance(world, step, ATTEMPTED);
+}
+
+bool on_mark(const struct config *config, struct world *world, struct step step)
+{
+    struct host *host = &world->host[step.a];
+
+    if (host->file != host->base ||
+        (config->mutation != OPEN_UNPROMISED && !is_committed(config, world, step.a))) {
+        return false;
+    }
+    host->memory.parent = protocol_record(host->base)->generation;
+    host->memory.marker = protocol_record(host->base)->attempt;
+    if (config->mutation != MARKER_NOT_SYNCED) {
+        host->disk = host->memory;
+    }
+    host->role = MARKED;
+    return true;
+}
+
+/* After any promotion, whereas the daemon does this only after a switchover or a restart
+ * in place.  The model has no clock: test_lag.c checks the time limit. */
+static unsigned find_carried(const struct config *config, const struct world *world,
+                             unsigned a)
+{
+    const unsigned peers = present(config, world, a) & ~(unsigned)bit(a);
+    unsigned set = 0;
+
+    for (unsigned h = 0; h < config->n && !world->host[a].old; h++) {
+        if (has(peers, h) && world->host[h].daemon == RUNNING && !world->host[h].old) {
+            set |= bit(h);
+        }
+    }
+    return set;
+}
+
+/* The CIB gets the open generation later, when the active host rewrites it. */
+bool on_open(const struct config *config, struct world *world, struct step step)
+{
+    const record_id attempt = world->host[step.a].base;
+    const unsigned carried = step.b ? find_carried(config, world, step.a) : 0;
+
+    return publish(config, world, step, attempt, protocol_open(attempt, carried),
+                   false) &&
+           advance(world, step, OPENED);
+}
+
+bool on_listen(const struct config *config, struct world *world, struct step step)
+{
+    struct host *host = &world->host[step.a];
+
+    if (host->file != host->base ||
+        (config->mutation != LISTEN_EARLY && !is_committed(config, world, step.a))) {
+        return false;
+    }
+    host->role = ACTIVE;
+    host->base = 0;
+    host->lived_through = quorate(config, world, step.a);
+    host->unbroken = 1;
+    return true;
+}

@@ -1,0 +1,504 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "protocol.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "libovnha/protocol/duty.h"
+#include "libovnha/protocol/promotion.h"
+
+#define RECORDS_MAX 65536
+#define BUCKETS     ((size_t)2 * RECORDS_MAX)
+#define CACHE_SLOTS (1U << 18U)
+
+static size_t hash(const void *data, size_t size)
+{
+    uint64_t h = size;
+
+    for (size_t i = 0; i < size; i += sizeof h) {
+        uint64_t word = 0;
+
+        memcpy(&word, (const char *)data + i, size - i < sizeof h ? size - i : sizeof h);
+        h = (h ^ word) * 0xd6e8feb86659fd93U;
+        h ^= h >> 32U;
+    }
+    return (size_t)(h * 0x9e3779b97f4a7c15U >> 32U);
+}
+
+static bool has(unsigned set, unsigned host)
+{
+    return set >> host & 1U;
+}
+
+/*
+ * Records by number.
+ */
+
+static struct small_record records[RECORDS_MAX];
+static size_t n_records = 1;
+static record_id bucket[BUCKETS];
+
+const struct small_record *protocol_record(record_id id)
+{
+    return &records[id];
+}
+
+record_id protocol_intern(const struct small_record *record)
+{
+    size_t i = hash(record, sizeof *record) % BUCKETS;
+
+    if (memcmp(record, &records[0], sizeof *record) == 0) {
+        return 0;
+    }
+    for (; bucket[i]; i = (i + 1) % BUCKETS) {
+        if (memcmp(&records[bucket[i]], record, sizeof *record) == 0) {
+            return bucket[i];
+        }
+    }
+    if (n_records == RECORDS_MAX) {
+        printf("Bail out! more than %d records: lower the bounds\n", RECORDS_MAX);
+        exit(EXIT_FAILURE);
+    }
+    records[n_records] = *record;
+    bucket[i] = (record_id)n_records;
+    return (record_id)n_records++;
+}
+
+/*
+ * Names.  Each is a letter for its kind and a character for its number.
+ */
+
+static void name(char *text, char kind, unsigned number)
+{
+    text[0] = text[2] = '\0';
+    if (number) {
+        text[0] = kind;
+        text[1] = (char)('0' + number);
+    }
+}
+
+static uint8_t number(const char *text)
+{
+    return text[0] ? (uint8_t)(text[1] - '0') : 0;
+}
+
+static void name_host(char *text, unsigned host)
+{
+    name(text, 'h', host + 1);
+}
+
+static unsigned host_named(const char *text)
+{
+    if (text[0] != 'h') {
+        printf("Bail out! the record names an unknown host '%s'\n", text);
+        exit(EXIT_FAILURE);
+    }
+    return number(text) - 1U;
+}
+
+/* The IDs of different hosts differ in their letter. */
+static void name_id(char *text, unsigned host, unsigned id)
+{
+    name(text, (char)('A' + host), id);
+}
+
+static void name_entry(char *text, unsigned entry)
+{
+    if (entry > ID_MAX) {
+        *text++ = entry & LAGS_BY_TOKEN ? OVNHA_LAG_TOKEN : OVNHA_LAG_GENERATION;
+    }
+    name(text, entry & LAGS_BY_GENERATION ? 'g' : 't', entry & ID_MAX);
+}
+
+static uint8_t entry_named(const char *text)
+{
+    return text[0] == OVNHA_LAG_TOKEN        ? LAGS_BY_TOKEN | number(text + 1)
+           : text[0] == OVNHA_LAG_GENERATION ? LAGS_BY_GENERATION | number(text + 1)
+                                             : number(text);
+}
+
+/*
+ * Conversion of records.
+ */
+
+static void expand_members(unsigned set, const uint8_t *entry,
+                           struct ovnha_members *members)
+{
+    members->n = 0;
+    for (unsigned h = 0; h < HOSTS_MAX; h++) {
+        if (has(set, h)) {
+            name_host(members->member[members->n].node, h);
+            name_entry(members->member[members->n++].attachment, entry[h]);
+        }
+    }
+}
+
+static void expand_voters(unsigned set, const uint8_t *id, struct ovnha_voters *voters)
+{
+    voters->n = 0;
+    for (unsigned h = 0; h < HOSTS_MAX; h++) {
+        if (has(set, h)) {
+            name_host(voters->voter[voters->n].node, h);
+            name_id(voters->voter[voters->n++].id, h, id[h]);
+        }
+    }
+}
+
+static void expand(record_id id, struct ovnha_repl_state *record)
+{
+    const struct small_record *small = &records[id];
+
+    name(record->generation.uuid, 'g', small->generation);
+    record->generation.counter = small->counter;
+    record->revision = small->revision;
+    name(record->active, 'h', small->active);
+    expand_members(small->in_sync, small->in_sync_entry, &record->in_sync);
+    expand_members(small->leaving, small->leaving_entry, &record->leaving);
+    name(record->attempt.uuid, 'g', small->attempt);
+    record->attempt.counter = small->attempt_counter;
+    name(record->attempt_node, 'h', small->attempt_host);
+    expand_voters(small->voters, small->voter_id, &record->voters);
+    expand_voters(small->before, small->before_id, &record->before);
+}
+
+static uint8_t shrink_members(const struct ovnha_members *members, uint8_t *entry)
+{
+    unsigned set = 0;
+
+    for (size_t i = 0; i < members->n; i++) {
+        const unsigned h = host_named(members->member[i].node);
+
+        set |= 1U << h;
+        entry[h] = entry_named(members->member[i].attachment);
+    }
+    return (uint8_t)set;
+}
+
+static uint8_t shrink_voters(const struct ovnha_voters *voters, uint8_t *id)
+{
+    unsigned set = 0;
+
+    for (size_t i = 0; i < voters->n; i++) {
+        const unsigned h = host_named(voters->voter[i].node);
+
+        set |= 1U << h;
+        id[h] = number(voters->voter[i].id);
+    }
+    return (uint8_t)set;
+}
+
+static record_id shrink(const struct ovnha_repl_state *record)
+{
+    struct small_record small = {
+        .generation = number(record->generation.uuid),
+        .counter = (uint8_t)record->generation.counter,
+        .revision = (uint8_t)record->revision,
+        .active = number(record->active),
+        .attempt = number(record->attempt.uuid),
+        .attempt_counter = (uint8_t)record->attempt.counter,
+        .attempt_host = number(record->attempt_node),
+    };
+
+    small.in_sync = shrink_members(&record->in_sync, small.in_sync_entry);
+    small.leaving = shrink_members(&record->leaving, small.leaving_entry);
+    small.voters = shrink_voters(&record->voters, small.voter_id);
+    small.before = shrink_voters(&record->before, small.before_id);
+    return protocol_intern(&small);
+}
+
+/*
+ * Operations on records.
+ */
+
+enum operation { COMPARE = 1, SUPERSEDES, ATTEMPT, OPEN };
+
+struct call {
+    record_id a, b;
+    uint8_t operation, x, y, z;
+};
+
+static struct {
+    struct call call;
+    int result;
+} calls[CACHE_SLOTS];
+
+static struct ovnha_repl_state one, other;
+
+static record_id make_attempt(const struct call *call)
+{
+    char node[OVNHA_NODE_SIZE], uuid[OVNHA_UUID_SIZE];
+
+    name_host(node, call->x);
+    name(uuid, 'g', call->y);
+    ovnha_repl_attempt(&one, node, uuid);
+    ovnha_repl_attempt_above(&one, call->z);
+    return shrink(&one);
+}
+
+static record_id make_open(const struct call *call)
+{
+    const struct ovnha_repl_state *parent = &other;
+
+    expand(call->a, &other);
+    ovnha_repl_open(&one);
+    for (size_t i = 0; i < parent->in_sync.n; i++) {
+        const struct ovnha_member *entry = &parent->in_sync.member[i];
+
+        if (has(call->x, host_named(entry->node))) {
+            ovnha_repl_carry(&one, entry, parent->generation.uuid);
+        }
+    }
+    return shrink(&one);
+}
+
+static int evaluate(const struct call *call)
+{
+    expand(call->a, &one);
+    expand(call->b, &other);
+    switch (call->operation) {
+    case COMPARE:
+        return ovnha_repl_compare(&one, &other);
+    case SUPERSEDES:
+        return ovnha_repl_supersedes(&one, &other, call->x);
+    case ATTEMPT:
+        return make_attempt(call);
+    default:
+        return make_open(call);
+    }
+}
+
+static int cached(struct call call)
+{
+    const size_t i = hash(&call, sizeof call) % CACHE_SLOTS;
+
+    if (memcmp(&calls[i].call, &call, sizeof call) != 0) {
+        calls[i].call = call;
+        calls[i].result = evaluate(&call);
+    }
+    return calls[i].result;
+}
+
+int protocol_compare(record_id a, record_id b)
+{
+    return cached((struct call){a, b, COMPARE, 0, 0, 0});
+}
+
+bool protocol_supersedes(record_id received, record_id own, bool served)
+{
+    return cached((struct call){received, own, SUPERSEDES, served, 0, 0});
+}
+
+record_id protocol_attempt(record_id id, unsigned host, unsigned generation,
+                           unsigned counter)
+{
+    return (record_id)cached((struct call){id, 0, ATTEMPT, (uint8_t)host,
+                                           (uint8_t)generation, (uint8_t)counter});
+}
+
+record_id protocol_open(record_id id, unsigned carried)
+{
+    return (record_id)cached((struct call){id, 0, OPEN, (uint8_t)carried, 0, 0});
+}
+
+/*
+ * The judgement.
+ */
+
+static struct {
+    struct judgement_query query;
+    struct judgement result;
+} judgements[CACHE_SLOTS];
+
+static void add_report(const struct judgement_query *query, unsigned h,
+                       struct ovnha_promotion_facts *facts)
+{
+    static struct ovnha_repl_state kept[HOSTS_MAX];
+    static char id[HOSTS_MAX][OVNHA_UUID_SIZE];
+    struct ovnha_node_report *report = &facts->report[facts->n_reports++];
+
+    name_host(report->node, h);
+    report->populated = has(query->populated, h);
+    report->unbroken = has(query->unbroken, h);
+    report->candidate = has(query->candidates, h);
+    expand(query->file[h], &kept[h]);
+    name_id(id[h], h, query->id[h]);
+    report->record = &kept[h];
+    report->id = id[h];
+}
+
+static void expand_judgement(const struct judgement_query *query,
+                             struct ovnha_promotion_facts *facts)
+{
+    name_host(facts->self, query->self);
+    facts->quorate = query->quorate ? OVNHA_YES : OVNHA_NO;
+    facts->n_configured = facts->n_reports = 0;
+    for (unsigned h = 0; h < HOSTS_MAX; h++) {
+        if (has(query->configured, h)) {
+            name_host(facts->configured[facts->n_configured++], h);
+        }
+        if (has(query->reported, h)) {
+            add_report(query, h, facts);
+        }
+    }
+    expand(query->shared, &facts->shared);
+    facts->attachments.n = 0;
+    for (unsigned i = 0; i < RECENT_MAX; i++) {
+        if (query->recent[i]) {
+            name(facts->attachments.id[facts->attachments.n++], 't', query->recent[i]);
+        }
+    }
+    facts->lived_through = query->lived_through;
+    facts->lag_unsupported = !query->id[query->self];
+    facts->marks_known = true;
+    facts->n_dbs = 1;
+    name(facts->marks[0].generation, 'g', query->marker);
+    name(facts->marks[0].parent, 'g', query->parent);
+    name(facts->marks[0].attachment, 't', query->token);
+}
+
+static struct judgement judge(const struct judgement_query *query)
+{
+    static struct ovnha_promotion_facts facts;
+    static struct ovnha_candidacy_verdict verdict;
+    struct judgement result = {0};
+
+    expand_judgement(query, &facts);
+    ovnha_promotion_decide(&facts, &verdict);
+    result.may = verdict.candidacy == OVNHA_MAY;
+    result.preferred = verdict.preferred;
+    result.counter = (uint8_t)ovnha_promotion_counter(&facts);
+    result.split = !ovnha_promotion_newest(&facts, &one);
+    if (!result.split) {
+        ovnha_promotion_first_voters(&facts, &one);
+        result.newest = shrink(&one);
+    }
+    return result;
+}
+
+struct judgement protocol_judge(const struct judgement_query *query)
+{
+    const size_t i = hash(query, sizeof *query) % CACHE_SLOTS;
+
+    if (memcmp(&judgements[i].query, query, sizeof *query) != 0) {
+        judgements[i].query = *query;
+        judgements[i].result = judge(query);
+    }
+    return judgements[i].result;
+}
+
+/*
+ * Duties.
+ */
+
+static struct duty_slot {
+    struct duty_query query;
+    struct duty duty;
+    bool committed;
+} duties[CACHE_SLOTS];
+
+static void expand_partner(const struct duty_query *query, unsigned h,
+                           struct ovnha_partner *partner)
+{
+    name_host(partner->node, h);
+    name_id(partner->id, h, query->id[h]);
+    partner->present = has(query->present, h);
+    partner->blank = partner->present && !query->file[h];
+    partner->off = has(query->off, h);
+    partner->went = has(query->went, h);
+    partner->leaves = has(query->leaves, h);
+    partner->removed = has(query->removed, h);
+    partner->within_lag = has(query->within_lag, h);
+    name(partner->attachment, 't', query->attachment[h]);
+    name(partner->token, 't', query->token[h]);
+    name(partner->confirmed, 't', query->confirmed[h]);
+    expand(query->file[h], &partner->kept);
+}
+
+static void expand_duty(const struct duty_query *query, struct ovnha_duty_facts *facts)
+{
+    static struct ovnha_partner partners[HOSTS_MAX];
+
+    name_host(facts->self, query->self);
+    name_id(facts->id, query->self, query->id[query->self]);
+    facts->serving = facts->may_write = true;
+    facts->quorate = OVNHA_YES;
+    expand_voters(query->configured, query->id, &facts->configured);
+    expand_voters(query->configured, query->id, &facts->candidates);
+    expand(query->file[query->self], &facts->record);
+    facts->n_partners = 0;
+    for (unsigned h = 0; h < HOSTS_MAX; h++) {
+        if (h != query->self && has(query->configured | query->removed, h)) {
+            expand_partner(query, h, &partners[h]);
+            facts->partner[facts->n_partners++] = &partners[h];
+        }
+    }
+}
+
+static enum duty_kind shrink_kind(enum ovnha_duty_kind kind)
+{
+    switch (kind) {
+    case OVNHA_DUTY_WRITE_TOKEN:
+        return DUTY_TOKEN;
+    case OVNHA_DUTY_JOIN:
+        return DUTY_JOIN;
+    case OVNHA_DUTY_LEAVE:
+        return DUTY_LEAVE;
+    case OVNHA_DUTY_LAG:
+        return DUTY_LAG;
+    case OVNHA_DUTY_SETTLE:
+        return DUTY_SETTLE;
+    case OVNHA_DUTY_ADMIT:
+        return DUTY_ADMIT;
+    case OVNHA_DUTY_DISMISS:
+        return DUTY_DISMISS;
+    case OVNHA_DUTY_NAME_MEMBERS:
+        return DUTY_FORMAT_2;
+    case OVNHA_DUTY_FORGET_MEMBERS:
+        return DUTY_FORMAT_1;
+    case OVNHA_DUTY_NOTHING:
+    case OVNHA_DUTY_STOP_SERVING:
+        break;
+    }
+    return DUTY_NONE;
+}
+
+static const struct duty_slot *find_duty(const struct duty_query *query)
+{
+    static struct ovnha_duty_facts facts;
+    struct duty_slot *slot = &duties[hash(query, sizeof *query) % CACHE_SLOTS];
+
+    if (memcmp(&slot->query, query, sizeof *query) != 0) {
+        expand_duty(query, &facts);
+        const struct ovnha_duty duty = ovnha_next_duty(&facts);
+
+        slot->query = *query;
+        slot->committed = ovnha_repl_is_committed(&facts);
+        slot->duty = (struct duty){
+            .revision = ovnha_duty_fulfil(&facts, &duty, &one) ? shrink(&one) : 0,
+            .kind = (uint8_t)shrink_kind(duty.kind),
+            .host = (uint8_t)(duty.node[0] ? host_named(duty.node) : 0),
+            .attachment = entry_named(duty.attachment),
+        };
+    }
+    return slot;
+}
+
+struct duty protocol_next_duty(const struct duty_query *query)
+{
+    return find_duty(query)->duty;
+}
+
+bool protocol_is_committed(const struct duty_query *query)
+{
+    return find_duty(query)->committed;
+}
+
+void protocol_reset(void)
+{
+    n_records = 1;
+    memset(bucket, 0, sizeof bucket);
+    memset(calls, 0, sizeof calls);
+    memset(judgements, 0, sizeof judgements);
+    memset(duties, 0, sizeof duties);
+}

@@ -1,0 +1,100 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_TESTS_MODEL_PROTOCOL_H
+#define OVNHA_TESTS_MODEL_PROTOCOL_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+/* The model's only access to the protocol code that the daemon runs.  This adapter
+ * decides nothing.  It converts between the protocol's types and compact ones, and caches
+ * results.
+ *
+ * Hosts are indexes, and sets of hosts are bit masks.  Generations, tokens and voter IDs
+ * are small numbers that stand for UUIDs; 0 means none. */
+
+#define HOSTS_MAX  5
+#define RECENT_MAX 3
+
+/* An in-sync entry is a token, or one of these flags with a token or a generation. */
+#define ID_MAX             31U
+#define LAGS_BY_TOKEN      0x40U
+#define LAGS_BY_GENERATION 0x80U
+
+typedef uint16_t record_id; /* 0: no record */
+
+struct small_record {
+    uint8_t generation, counter, revision, active; /* active: 1 + host */
+    uint8_t in_sync, leaving;
+    uint8_t in_sync_entry[HOSTS_MAX], leaving_entry[HOSTS_MAX];
+    uint8_t attempt, attempt_counter, attempt_host; /* attempt_host: 1 + host */
+    uint8_t voters, before;                         /* no voters: format 1 */
+    uint8_t voter_id[HOSTS_MAX], before_id[HOSTS_MAX];
+};
+
+/* Invalidates every record_id, so that the numbers do not run out. */
+void protocol_reset(void);
+
+const struct small_record *protocol_record(record_id id);
+record_id protocol_intern(const struct small_record *record);
+
+int protocol_compare(record_id a, record_id b);
+bool protocol_supersedes(record_id received, record_id own, bool served);
+
+record_id protocol_attempt(record_id id, unsigned host, unsigned generation,
+                           unsigned counter);
+/* The in-sync hosts among `carried` become lagging replicas of the new generation. */
+record_id protocol_open(record_id id, unsigned carried);
+
+/* The facts from which a host judges whether it may be promoted. */
+struct judgement_query {
+    record_id file[HOSTS_MAX], shared;
+    uint8_t id[HOSTS_MAX];
+    uint8_t configured, self, quorate;
+    uint8_t reported, populated, unbroken, candidates;
+    uint8_t lived_through, marker, parent, token;
+    uint8_t recent[RECENT_MAX], unused;
+};
+
+struct judgement {
+    record_id newest; /* the base of an attempt */
+    bool may, preferred, split;
+    uint8_t counter;
+};
+
+struct judgement protocol_judge(const struct judgement_query *query);
+
+/* The facts from which the active host chooses its next duty. */
+struct duty_query {
+    record_id file[HOSTS_MAX];
+    uint8_t id[HOSTS_MAX];
+    uint8_t configured, self;
+    uint8_t present, off, went, leaves, removed, within_lag;
+    uint8_t attachment[HOSTS_MAX], token[HOSTS_MAX], confirmed[HOSTS_MAX];
+};
+
+enum duty_kind {
+    DUTY_NONE,
+    DUTY_TOKEN,
+    DUTY_JOIN,
+    DUTY_LEAVE,
+    DUTY_LAG,
+    DUTY_SETTLE,
+    DUTY_ADMIT,
+    DUTY_DISMISS,
+    DUTY_FORMAT_2,
+    DUTY_FORMAT_1,
+    N_DUTIES
+};
+
+struct duty {
+    record_id revision; /* 0: the duty does not change the record */
+    uint8_t kind, host, attachment;
+};
+
+struct duty protocol_next_duty(const struct duty_query *query);
+
+/* Whether the record in the file of `self` is committed. */
+bool protocol_is_committed(const struct duty_query *query);
+
+#endif

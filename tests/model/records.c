@@ -1,0 +1,231 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* How records are written and spread, and the duties of the active host. */
+#include "events.h"
+
+#include <string.h>
+
+static bool is_newer(record_id a, record_id b)
+{
+    return a && a != b && (!b || protocol_compare(a, b) > 0);
+}
+
+static bool accepts(const struct config *config, const struct host *host,
+                    record_id record, bool served)
+{
+    if (record == host->file || !can_read(host, record)) {
+        return false;
+    }
+    if (config->mutation == OBEY_LOWER) {
+        return record;
+    }
+    if (config->mutation == BREAK_PROMISE ||
+        (config->mutation == TRUST_BLANK && !host->file)) {
+        return is_newer(record, host->file);
+    }
+    return protocol_supersedes(record, host->file, served);
+}
+
+/*
+ * Writing a record.
+ */
+
+static record_id mutate(const struct config *config, record_id id)
+{
+    struct small_record record = *protocol_record(id);
+
+    if (config->mutation == NO_LEAVING) {
+        record.leaving = 0;
+        memset(record.leaving_entry, 0, sizeof record.leaving_entry);
+    } else if (config->mutation == NO_OLD_VOTERS) {
+        record.before = 0;
+        memset(record.before_id, 0, sizeof record.before_id);
+    } else {
+        return id;
+    }
+    return protocol_intern(&record);
+}
+
+/* The daemon rolls its file back if the CIB refuses, so a refusal is no step. */
+bool publish(const struct config *config, struct world *world, struct step step,
+             record_id expected, record_id record, bool share)
+{
+    struct host *host = &world->host[step.a];
+    record_id *cib = &world->cib[side(world, step.a)];
+    const bool cib_first = config->mutation == CIB_FIRST;
+
+    record = mutate(config, record);
+    if (!quorate(config, world, step.a) || !accepts(config, host, record, true) ||
+        !can_read(host, *cib) ||
+        (*cib != expected && !is_newer(expected, *cib) &&
+         !(config->options & UNORDERED_CIB))) {
+        return false;
+    }
+    if (step.c == UNINTERRUPTED || !cib_first) {
+        host->file = record;
+    }
+    if (step.c == UNINTERRUPTED ? share : cib_first) {
+        *cib = record;
+    }
+    if (step.c == LOSES_POWER) {
+        power_off(config, world, step.a);
+    }
+    return true;
+}
+
+bool on_rewrite(const struct config *config, struct world *world, struct step step)
+{
+    const struct host *host = &world->host[step.a];
+    record_id *cib = &world->cib[side(world, step.a)];
+
+    if (!is_newer(host->file, *cib) || !can_read(host, *cib)) {
+        return false;
+    }
+    *cib = host->file;
+    return quorate(config, world, step.a);
+}
+
+/*
+ * Receiving records.
+ */
+
+static void receive(const struct config *config, struct host *host, record_id record,
+                    bool served)
+{
+    if (accepts(config, host, record, served)) {
+        host->file = record;
+    }
+}
+
+/* Every daemon sends its record to all others, even that of an interrupted promotion. */
+bool on_receive(const struct config *config, struct world *world, struct step step)
+{
+    const unsigned a = step.a, peers = present(config, world, a);
+    struct host *host = &world->host[a];
+    const struct host before = *host;
+
+    for (unsigned h = 0; h < config->n; h++) {
+        if (has(peers, h)) {
+            receive(config, host, world->host[h].file, world->host[h].role == ACTIVE);
+        }
+    }
+    receive(config, host, world->cib[side(world, a)], false);
+    const struct small_record *record = protocol_record(host->file);
+
+    if (host->role == ACTIVE && record->active != a + 1) {
+        make_backup(host);
+    }
+    if (!has(record->in_sync, a)) {
+        host->lived_through = 0;
+    } else if (host->role == ACTIVE ||
+               (host->attachment && record->in_sync_entry[a] == host->attachment)) {
+        host->lived_through = quorate(config, world, a);
+        host->unbroken = 1;
+    }
+    return memcmp(&before, host, sizeof before) != 0;
+}
+
+/*
+ * Duties.
+ */
+
+/* Without fencing, an unreachable host counts as off, but not as cleanly gone. */
+static void describe_absent(const struct config *config, const struct world *world,
+                            unsigned h, struct duty_query *query)
+{
+    const struct host *self = &world->host[query->self];
+    const struct small_record *record = protocol_record(self->file);
+    const bool unreachable = !connected(world, query->self, h);
+    const bool fencing = config->options & FENCING;
+
+    query->id[h] = has(record->voters, h) ? record->voter_id[h] : record->before_id[h];
+    if (has(self->leavers, h) || (unreachable && fencing && !has(self->unclean, h))) {
+        query->went |= bit(h);
+        query->off |= bit(h);
+    } else if (unreachable && (!fencing || config->mutation == ABSENT_IS_OFF)) {
+        query->off |= bit(h);
+    }
+}
+
+/* The file of an absent host counts too: its last message may have arrived. */
+static struct duty_query describe_peers(const struct config *config,
+                                        const struct world *world, unsigned a)
+{
+    struct duty_query query = {
+        .self = (uint8_t)a,
+        .configured = configured(config, world),
+        .removed = world->removed,
+        .present = present(config, world, a),
+        .leaves = world->host[a].leavers,
+    };
+
+    for (unsigned h = 0; h < config->n; h++) {
+        query.file[h] = world->host[h].file;
+        if (has(query.present, h)) {
+            query.id[h] = reported_id(&world->host[h]);
+        } else {
+            describe_absent(config, world, h, &query);
+        }
+    }
+    return query;
+}
+
+bool is_committed(const struct config *config, const struct world *world, unsigned a)
+{
+    const struct duty_query query = describe_peers(config, world, a);
+
+    return protocol_is_committed(&query);
+}
+
+struct duty next_duty(const struct config *config, const struct world *world,
+                      struct step step)
+{
+    const struct host *host = &world->host[step.a];
+    struct duty_query query = describe_peers(config, world, step.a);
+
+    for (unsigned h = 0; h < config->n; h++) {
+        if (h == step.a || !has(query.present, h)) {
+            continue;
+        }
+        query.attachment[h] = host->session[h];
+        query.token[h] = host->memory.token[h];
+        query.confirmed[h] = world->host[h].confirmed;
+        if (step.b && !host->old && !world->host[h].old) {
+            query.within_lag |= bit(h);
+        }
+        if (config->mutation == JOIN_LATE && !host->session[h] &&
+            !has(protocol_record(host->file)->in_sync, h)) {
+            query.attachment[h] = query.confirmed[h];
+        }
+    }
+    return protocol_next_duty(&query);
+}
+
+/* A write that follows the token may still be in transit to the joining replica, so it is
+ * unprotected again.  A write that precedes the token stays protected. */
+static void widen_loss_window(struct world *world, unsigned a, const struct duty *join)
+{
+    const unsigned b = join->host;
+
+    if (world->tail[b] == join->attachment &&
+        world->host[a].session[b] == join->attachment) {
+        world->protected_ &= world->host[b].disk.write;
+        world->in_memory &= world->host[b].memory.write;
+    }
+}
+
+bool on_duty(const struct config *config, struct world *world, struct step step)
+{
+    if (!quorate(config, world, step.a)) {
+        return false;
+    }
+    const struct duty duty = next_duty(config, world, step);
+
+    if (duty.kind == DUTY_TOKEN) {
+        return !step.c && write_token(config, world, step.a, duty.host);
+    }
+    if (duty.kind == DUTY_JOIN) {
+        widen_loss_window(world, step.a, &duty);
+    }
+    return duty.revision &&
+           publish(config, world, step, world->host[step.a].file, duty.revision, true);
+}

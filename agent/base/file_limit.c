@@ -27,7 +27,9 @@ void ovnha_file_limit_raise(pid_t pid)
     /* Raising the hard limit takes CAP_SYS_RESOURCE, which a container may lack. */
     if (prlimit(pid, RLIMIT_NOFILE, &wanted, NULL) != 0 && old.rlim_cur < old.rlim_max &&
         prlimit(pid, RLIMIT_NOFILE, &permitted, NULL) == 0) {
-        ovnha_log(LOG_INFO, "the hard limit allows only %llu open files instead of %d",
+        ovnha_log(LOG_INFO,
+                  "the hard limit allows only %llu open files instead of %d, which "
+                  "limits the number of clients",
                   (unsigned long long)old.rlim_max, OVNHA_FILE_LIMIT);
     }
 }

@@ -41,7 +41,8 @@ static const struct ovnha_cluster_module *load(void)
     struct ovnha_err trouble;
 
     (void)ovnha_fail(&trouble, OVNHA_ERR_SYSTEM, "cannot load %s: %s", invocation->module,
-                     found ? "its version differs from that of the agent" : dlerror());
+                     found ? "its version differs from that of the "
+                             "resource agent" : dlerror());
     to_syslog(LOG_ERR, trouble.text);
     return NULL;
 }

@@ -166,8 +166,8 @@ void ovnha_scope_create(const char *resource, const pid_t *pids, size_t n,
     }
     if (result != OVNHA_OK) {
         ovnha_log(LOG_WARNING,
-                  "cannot create %s: %s; the daemons stay in %s, which systemd stops if "
-                  "one of them runs out of memory",
+                  "cannot create %s: %s; the OVN daemons stay in %s, which systemd stops "
+                  "if one of them runs out of memory",
                   request.name, err.text, request.pacemaker);
     }
 }

@@ -27,8 +27,9 @@ enum ovnha_result ovnha_aside_compare(const struct ovnha_database *database,
     }
     if (*n_changes == 0 && summary->undecided > 0) {
         result = ovnha_fail(err, OVNHA_ERR_CONFLICT,
-                            "the file was compacted or resynced, and %zu %s of %s may "
-                            "be newer data or lost deletions: see 'ovnha salvage'",
+                            "the file was compacted or resynced, and %zu %s of %s, found "
+                            "only on the active node, may be newer data or lost "
+                            "deletions: see 'ovnha salvage'",
                             summary->undecided,
                             summary->undecided == 1 ? "row or value" : "rows or values",
                             database->schema);

@@ -61,7 +61,8 @@ bool ovnha_compactor_take(struct ovnha_compactor *compactor, enum ovnha_result *
         *err = outcome.err;
     } else {
         *result = ovnha_fail(err, OVNHA_ERR_LOST,
-                             "the process that requested the compaction was killed");
+                             "the process that requested the compaction was killed, so "
+                             "the outcome is unknown");
     }
     ovnha_child_release(&compactor->child);
     return true;

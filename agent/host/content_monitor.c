@@ -518,7 +518,9 @@ enum ovnha_result ovnha_content_monitor_reach(struct ovnha_content_monitor *moni
                      : receive_update(monitor, deadline, err);
     }
     return result == OVNHA_ERR_TIMEOUT
-               ? ovnha_fail(err, result, "the barrier did not arrive in time")
+               ? ovnha_fail(err, result,
+                            "the marker that 'ovnha verify' wrote on the active node did "
+                            "not arrive in time")
                : result;
 }
 

@@ -166,8 +166,8 @@ bool ovnha_database_file_was_replaced(const char *path,
 
     if (!note->last[0]) {
         ovnha_log(LOG_NOTICE,
-                  "%s: no earlier state is stored, so the file cannot be "
-                  "checked for replacement",
+                  "%s: no checksum from an earlier run is stored, so ovnha cannot detect "
+                  "whether the file was replaced",
                   path);
         return false;
     }
@@ -184,7 +184,9 @@ bool ovnha_database_file_was_replaced(const char *path,
         return false;
     case OVNHA_FILE_REPLACED:
         if (file.report.status == OVNHA_DB_LOG_END) {
-            ovnha_log(LOG_ERR, "%s lacks the last record that this node wrote to it",
+            ovnha_log(LOG_ERR,
+                      "%s lacks the last record that this node wrote to it: the file was "
+                      "truncated or replaced",
                       path);
         } else {
             ovnha_log(LOG_ERR, "%s is damaged at offset %jd: %s", path,

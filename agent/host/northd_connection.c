@@ -62,7 +62,8 @@ static enum ovnha_result check_tls_files(const struct ovnha_context *context,
 
     if (!context->northd_tls.privkey) {
         return ovnha_fail(err, OVNHA_ERR_MISSING,
-                          "no certificate: set the parameters privkey, cert and cacert");
+                          "no certificate for TLS: set the parameters privkey, cert and "
+                          "cacert");
     }
     const enum ovnha_result result = ovnha_server_user_find(
         context->params.options.user, context->params.ovn_rundir, &user, err);
@@ -132,7 +133,8 @@ static enum ovnha_result probe(const struct ovnha_context *context, const char *
 
     if (result == OVNHA_OK) {
         ovnha_fail(err, OVNHA_ERR_UNAVAILABLE,
-                   "the server is reachable now; see ovn-northd's log if this persists");
+                   "the database server is reachable now; see ovn-northd's log if this "
+                   "persists");
     } else if (result == OVNHA_ERR_TIMEOUT) {
         ovnha_fail(err, result, "the server does not respond");
     } else if (result == OVNHA_ERR_REFUSED) {

@@ -99,7 +99,9 @@ static void delete_others(const struct ovnha_previous_list *list, const bool *ke
 {
     for (size_t i = 0; i < list->n; i++) {
         if (!keep[i] && unlink(list->file[i].path) == 0) {
-            ovnha_log(LOG_INFO, "%s: deleted the previous file %s (retention limit)",
+            ovnha_log(LOG_INFO,
+                      "%s: deleted the previous file %s, a copy from before a resync "
+                      "(retention limit)",
                       list->file[i].db, list->file[i].path);
         }
     }

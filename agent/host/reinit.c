@@ -36,10 +36,10 @@ const char *ovnha_reinit_objection(const char *node, const char *promoted,
     }
     if (strcmp(record->active, promoted) != 0 || record->attempt_node[0] ||
         !ovnha_members_find(&record->in_sync, promoted)) {
-        return "the promoted node is not the recorded active node";
+        return "ovnha has not recorded the promoted node as the active node";
     }
     return ovnha_members_find(&record->in_sync, node)
-               ? "the node is still in the in-sync set"
+               ? "ovnha still lists the node as in sync"
                : NULL;
 }
 
@@ -95,7 +95,7 @@ static const char *find_objection(const struct ovnha_context *context,
 
     free(text);
     if (!is_known && facts->settings.guard && access(context->paths.record, F_OK) == 0) {
-        return "the replication state cannot be read from the CIB";
+        return "ovnha's list of in-sync nodes cannot be read from the CIB";
     }
     return ovnha_reinit_objection(facts->self, ovnha_source_node(facts),
                                   is_known && facts->settings.guard ? &record : NULL);
@@ -156,7 +156,9 @@ static enum ovnha_result finish(const struct ovnha_context *context, const char 
     ovnha_log(LOG_NOTICE, "reinit %s", result);
     if (ovnha_publish_attribute(context, OVNHA_REINIT_RESULT, result,
                                 tool_deadline(context), err) != OVNHA_OK) {
-        ovnha_log(LOG_WARNING, "cannot publish the result of reinit: %s", err->text);
+        ovnha_log(LOG_WARNING,
+                  "cannot report the result to the 'ovnha reinit' command: %s",
+                  err->text);
     }
     char *output = crm_attribute(context, "--delete", OVNHA_REINIT_REQUEST, true, err);
     const bool is_deleted = output != NULL;

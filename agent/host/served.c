@@ -39,8 +39,8 @@ enum ovnha_result ovnha_served_note(const struct ovnha_context *context,
     if (settings->guard && access(context->paths.record, F_OK) == 0) {
         /* Pacemaker shows 128 characters: what to do comes first. */
         return ovnha_fail(err, OVNHA_ERR_INVALID,
-                          "databases: '%s': set '%s' again to match the replication "
-                          "state; other databases need a separate resource",
+                          "databases: '%s': set '%s' again, its value at the first "
+                          "promotion; other databases need a separate resource",
                           served, noted);
     }
     snprintf(line, sizeof line, "%s\n", served);

@@ -257,7 +257,9 @@ static enum ovnha_result settle_copy(const struct ovnha_context *context, size_t
         return result; /* the server may come back */
     }
     if (result != OVNHA_OK) {
-        ovnha_log(LOG_WARNING, "%s: cannot compare with the current database: %s",
+        ovnha_log(LOG_WARNING,
+                  "%s: cannot compare with the current database, so this old file is "
+                  "kept for review: %s",
                   entry->path, err->text);
         entry->rows = OVNHA_ASIDE_INCOMPARABLE;
         return ovnha_aside_note(store, entry, err);
@@ -294,7 +296,9 @@ static enum ovnha_result settle_database(const struct ovnha_context *context, si
         }
         if (!entry->copied &&
             ovnha_aside_is_contained(&entry->mark, generation, complete)) {
-            ovnha_log(LOG_INFO, "%s: the resync loaded all of the previous data",
+            ovnha_log(LOG_INFO,
+                      "%s: the resync loaded all of the previous data, so no writes were "
+                      "lost",
                       entry->name);
             result = ovnha_aside_drop(store, entry, err);
         } else if (!entry->copied) {

@@ -226,7 +226,8 @@ enum ovnha_result ovnha_worker_take(struct ovnha_worker *worker, struct ovnha_er
         return OVNHA_OK;
     case ENDED:
         return ovnha_fail(err, OVNHA_ERR_REFUSED,
-                          "the worker process was terminated for another operation");
+                          "the worker process was terminated so that another resource "
+                          "operation could run");
     case OUT_OF_TIME:
         return ovnha_fail(err, OVNHA_ERR_TIMEOUT, "the worker process timed out");
     case NOT_WATCHED:

@@ -418,7 +418,8 @@ static int confirm_and_carry_out(const struct ovnha_cli *cli, struct job *job)
                 err.text, job->before);
         return EXIT_CRITICAL;
     }
-    printf("The restore is complete, and a new generation has started. To roll back:\n"
+    printf("The restore is complete, and a new generation has started: only nodes\n"
+           "with the restored data can be promoted. To roll back:\n"
            "    ovnha restore %s\n\n",
            job->before);
     (void)ovnha_cli_status(cli);

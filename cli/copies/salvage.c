@@ -116,7 +116,8 @@ static int print_json_list(const char *resource, const struct ovnha_aside_list *
 static void print_preserved(const struct ovnha_aside_list *list)
 {
     if (list->n == 0) {
-        printf("There are no preserved databases on this node.\n");
+        printf("There are no preserved databases (old files with lost writes) on this "
+               "node.\n");
         return;
     }
     printf("%-34s %12s %8s\n", "NAME", "BYTES", "ROWS");
@@ -153,8 +154,9 @@ static int done(const struct ovnha_aside_store *store, struct ovnha_aside_entry 
 
     if (!entry->copied) {
         fprintf(stderr,
-                "ovnha: %s: cannot mark it as reviewed: the file is not copied yet; "
-                "retry once this node replicates from an active server\n",
+                "ovnha: %s: cannot mark it as reviewed: the file is not copied yet from "
+                "the database directory; retry once this node replicates from an active "
+                "server\n",
                 entry->name);
         return EXIT_CRITICAL;
     }

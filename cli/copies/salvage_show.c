@@ -67,8 +67,8 @@ static enum ovnha_result compare(struct job *job, struct ovnha_err *err)
     }
     if (!job->request.entry->copied) {
         return ovnha_fail(err, OVNHA_ERR_REFUSED,
-                          "the file is not copied yet: retry once this node replicates "
-                          "from an active server");
+                          "the file is not copied yet from the database directory: retry "
+                          "once this node replicates from an active server");
     }
     ovnha_activity_step("Comparing %s with the current database",
                         job->request.entry->name);
@@ -120,8 +120,8 @@ static void note_applied(const struct job *job)
     if (ovnha_salvage_note_applied(job->plan, &err) != OVNHA_OK) {
         ovnha_activity_hide();
         fprintf(stderr,
-                "ovnha: warning: %s; the changes were applied but not recorded, "
-                "so running 'ovnha salvage' again may overwrite newer edits to "
+                "ovnha: warning: %s; the changes were applied but not recorded as "
+                "applied, so running 'ovnha salvage' again may overwrite newer edits to "
                 "the same rows\n",
                 err.text);
     }

@@ -85,8 +85,8 @@ void ovnha_check_old_settings(const struct ovnha_doctor_facts *facts,
 
     if (facts->host.old_file[0]) {
         ovnha_say(findings, OVNHA_WARNING,
-                  "%s sets options for the distribution's systemd units, which have no "
-                  "effect on this resource: %s",
+                  "%s sets options that apply only to the distribution's systemd units "
+                  "and have no effect on this resource: %s",
                   facts->host.old_file, facts->host.old_options);
         ovnha_by_pcs(findings,
                      "set the equivalent parameters (pcs resource describe "
@@ -170,9 +170,9 @@ void ovnha_check_disk(const struct ovnha_doctor_facts *facts,
     if (host->aside_free_bytes >= 0 &&
         host->aside_free_bytes < host->database_bytes + 100 * MB) {
         ovnha_say(findings, OVNHA_WARNING,
-                  "the file system for preserved databases has only %lld MB free "
-                  "(preserved databases use %lld MB): there may be no space to store the "
-                  "next one",
+                  "the file system for preserved databases has only %lld MB free (they "
+                  "use %lld MB): there may be no space to keep lost writes before the "
+                  "next resync",
                   host->aside_free_bytes / MB, host->aside_bytes / MB);
         ovnha_advise(findings,
                      "free up space, or review the preserved databases with ovnha "
@@ -190,8 +190,9 @@ void ovnha_check_set_aside(const struct ovnha_doctor_facts *facts,
         return;
     }
     ovnha_say(findings, OVNHA_WARNING,
-              "this node has %lld preserved databases that have not been reviewed: at %d "
-              "for one database, the node stops replicating",
+              "this node has %lld preserved databases (old files that may hold lost "
+              "writes) that have not been reviewed: the node stops replicating when one "
+              "database has %d of them",
               (long long)facts->self->set_aside, OVNHA_ASIDE_MAX);
     ovnha_advise(findings,
                  "review them with ovnha salvage, then run ovnha salvage --done NAME for "

@@ -25,12 +25,15 @@ void ovnha_check_members(const struct ovnha_doctor_facts *facts,
         }
         if (ovnha_cli_cluster_promoted(cluster)) {
             ovnha_say(findings, OVNHA_WARNING,
-                      "%s is no longer a cluster node, but is still a voter", node);
+                      "%s is no longer a cluster node, but ovnha still counts it toward "
+                      "the majority of database nodes that a promotion needs",
+                      node);
             ovnha_advise(findings, OVNHA_AWAIT_VOTER_REMOVAL);
         } else {
             ovnha_say(findings, OVNHA_WARNING,
-                      "%s is a voter but no longer a cluster node: it counts as a "
-                      "missing voter until a node is promoted",
+                      "%s is no longer a cluster node, but until a node is promoted, "
+                      "ovnha counts it as missing from the majority that a promotion "
+                      "needs",
                       node);
             ovnha_advise(findings,
                          "run ovnha status to see which nodes are required; if no node "

@@ -287,7 +287,7 @@ static bool is_in_sync(const struct ovnha_cli_cluster *cluster, const char *acti
     }
     if (active && strcmp(record->active, active) != 0) {
         snprintf(why, 300,
-                 "the replication state does not list %s as the active node yet", active);
+                 "ovnha has not recorded %s as the active node yet", active);
         return false;
     }
     for (size_t i = 0; i < n; i++) {
@@ -313,7 +313,8 @@ bool ovnha_cli_await_sync(struct ovnha_cli_work *work, const char *active,
 
     snprintf(why, 300, "%s",
              ovnha_cli_pause(work, 0) ? "Pacemaker is not responding"
-                                      : "the replication state has not been checked");
+                                      : "ovnha has not checked yet which nodes are in "
+                                        "sync");
     ovnha_activity_step("Waiting for replication");
     do {
         if (ovnha_cli_glance(work, &now)) {

@@ -22,7 +22,8 @@ static void check_copy(const struct ovnha_cli_cluster *cluster,
     if (!ovnha_repl_exists(record)) {
         ovnha_say(
             f, OVNHA_WARNING,
-            "there is no replication state (%s): cannot determine whether %s is in sync",
+            "ovnha does not track replication here (%s): cannot determine whether %s is "
+            "in sync",
             strcmp(cluster->db->top_kind, "bundle") == 0 ? "the resource is a bundle"
                                                          : "guard=no",
             node->name);

@@ -69,8 +69,8 @@ static void check(struct reinit *reinit, const struct ovnha_cli_node *node,
     }
     if (findings->worst != OVNHA_CRITICAL) {
         ovnha_say(findings, OVNHA_FINE,
-                  "%s will be stopped, its database files preserved, and its databases "
-                  "loaded from %s",
+                  "%s will be stopped, its database files preserved in ovnha's "
+                  "quarantine directory, and its databases loaded from %s",
                   node->name, ovnha_cli_cluster_promoted(reinit->before)->name);
     }
 }
@@ -311,7 +311,9 @@ static int stop_and_request(const struct reinit *reinit)
         code = await_stop(reinit);
     }
     if (code == EXIT_OK) {
-        ovnha_cli_tell(reinit->work, "%s is stopped and out of the in-sync set",
+        ovnha_cli_tell(reinit->work,
+                       "%s is stopped and out of the in-sync set, so it cannot be "
+                       "promoted until it has resynced",
                        reinit->node);
         code = request(reinit);
         if (code != EXIT_OK) {
@@ -343,7 +345,10 @@ static int rebuild(const struct reinit *reinit, const struct ovnha_cli_node *nod
         return code;
     }
     if (!ovnha_cli_await_sync(reinit->work, NULL, &reinit->node, 1, why)) {
-        code = give_up(reinit, "the files were replaced, and loading continues", why);
+        code = give_up(reinit,
+                       "the files were replaced, and loading continues from the active "
+                       "node",
+                       why);
         return code == EXIT_UNKNOWN ? code : EXIT_WARNING;
     }
     ovnha_cli_tell(reinit->work, "%s is in sync", reinit->node);

@@ -32,8 +32,8 @@ static bool check_active(const struct ovnha_cli_cluster *cluster,
                (strcmp(record->active, active->name) != 0 || record->attempt_node[0] ||
                 !is_in_sync(cluster, active->name))) {
         ovnha_say(f, OVNHA_CRITICAL,
-                  "%s is promoted but is not the active node in the replication state, "
-                  "so %s may have the only intact databases",
+                  "%s is promoted, but ovnha has not recorded it as the active node, so "
+                  "%s may have the only intact databases",
                   active->name, node->name);
         ovnha_advise(f, "wait for the promotion to finish: ovnha status");
     } else {

@@ -217,8 +217,9 @@ static void advise_on_promotion(const struct ovnha_overview *o,
                      n_absent > 1 ? "s" : "", absent,
                      n_absent > 1 ? "the nodes are" : "the node is");
     } else if (o->n_awaited > 0) {
-        ovnha_advise(f, "all awaited nodes are running; if the reason above persists: "
-                        "ovnha accept-loss");
+        ovnha_advise(f,
+                     "all nodes that the promotion waits for are running; if the reason "
+                     "above persists: ovnha accept-loss");
     } else if (is_split_brain(o->reason)) {
         ovnha_advise(f, "to compare the nodes and choose the data to keep: ovnha "
                         "accept-loss; " OVNHA_SEE("Split brain"));
@@ -355,7 +356,8 @@ static void judge_record(const struct ovnha_overview *o, struct ovnha_findings *
         ovnha_findings_add(f, OVNHA_WARNING, "no-generation", "",
                            "no node has been promoted since the resource was created");
     } else if (record->in_sync.n == 0) {
-        ovnha_findings_add(f, OVNHA_CRITICAL, "none-in-sync", "", "no node is in sync");
+        ovnha_findings_add(f, OVNHA_CRITICAL, "none-in-sync", "",
+                           "no node is in sync: none is known to have the latest data");
         ovnha_advise(f, "to compare the databases of all nodes: ovnha accept-loss");
     } else if (record->in_sync.n == 1) {
         ovnha_findings_add(f, OVNHA_WARNING, "one-in-sync", "",
@@ -419,8 +421,8 @@ static bool leaves_enough_members(const struct ovnha_overview *o, const char *ac
         }
     }
     snprintf(why, OVNHA_ERR_SIZE,
-             "only %zu of %zu voters would remain, but a promotion needs %zu%s%s", left,
-             o->cluster.n_members, (o->cluster.n_members + 1) / 2,
+             "only %zu of %zu database nodes would remain, but a promotion needs %zu%s%s",
+             left, o->cluster.n_members, (o->cluster.n_members + 1) / 2,
              missing[0] ? "; missing: " : "", missing);
     return 2 * left >= o->cluster.n_members;
 }
@@ -470,8 +472,9 @@ static void judge_succession(const struct ovnha_overview *o, struct ovnha_findin
     if (lacks_voters && removed) {
         ovnha_advise(f, "%s has left the cluster; " OVNHA_AWAIT_VOTER_REMOVAL, removed);
     } else if (lacks_voters) {
-        ovnha_advise(f, "start the missing voters; if one is lost permanently: pcs "
-                        "cluster node remove NODE --skip-offline");
+        ovnha_advise(f,
+                     "start the missing database nodes; if one is lost permanently: pcs "
+                     "cluster node remove NODE --skip-offline");
     } else {
         ovnha_advise(f, "make a replica eligible for promotion, then check it: ovnha "
                         "switchover --dry-run");

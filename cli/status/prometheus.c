@@ -82,7 +82,8 @@ static void put_findings(FILE *out, const struct ovnha_overview *o,
     static const enum ovnha_severity severities[] = {OVNHA_CRITICAL, OVNHA_WARNING,
                                                      OVNHA_NOT_KNOWN};
 
-    put_head(out, "ovnha_findings", "Number of findings by severity.");
+    put_head(out, "ovnha_findings",
+             "Number of problems and notes that ovnha status reports, by severity.");
     for (size_t s = 0; s < sizeof severities / sizeof severities[0]; s++) {
         const char *const labels[] = {"resource", o->resource, "severity",
                                       ovnha_severities[severities[s]].status, NULL};

@@ -170,7 +170,8 @@ bool ovnha_find_absence(struct ovnha_findings *f, enum ovnha_severity severity,
 void ovnha_find_blocked(struct ovnha_findings *f, const char *node, const char *resource)
 {
     ovnha_findings_add(f, OVNHA_CRITICAL, "blocked", node,
-                       "%s is blocked%s%s: a stop failed, and the node was not fenced",
+                       "%s is blocked%s%s: a stop failed, and the node was not fenced, "
+                       "so Pacemaker cannot recover the resource",
                        resource, node[0] ? " on " : "", node);
     ovnha_by_remedy(f, "terminate the resource's remaining processes, then",
                     OVNHA_CLEAN_UP, resource);

@@ -15,8 +15,9 @@
 
 /* Advice on a voter that is no longer a cluster node, while a node is active. */
 #define OVNHA_AWAIT_VOTER_REMOVAL                                                        \
-    "wait a few seconds for the active node to remove that voter; if this warning "      \
-    "persists, check the node list on the active node: corosync-cmapctl nodelist"
+    "wait a few seconds for the active node to stop counting that node; if this "        \
+    "warning persists, check the node list on the active node: corosync-cmapctl "        \
+    "nodelist"
 
 void ovnha_find_no_quorum(struct ovnha_findings *findings,
                           const struct ovnha_cli_cluster *cluster);

@@ -158,7 +158,7 @@ static void judge_role(const struct subject *s, const struct ovnha_cli_listener 
         REPORT(s, listener, OVNHA_WARNING, "connection-role",
                "has the role %s, but sb_rbac_role is not set: %s", role,
                listener->row.protocol == OVNHA_SSL
-                   ? "RBAC ends if this row is removed or replaced"
+                   ? "RBAC is no longer enforced if this row is removed or replaced"
                    : "without TLS, RBAC denies every write");
         by_role_parameter(s, listener->row.role);
     } else if (listener->row.role[0]) {
@@ -235,9 +235,9 @@ static void judge_privileged_port(const struct subject *s,
 {
     if (listener->row.role[0] || listener->row.read_only) {
         REPORT(s, listener, OVNHA_WARNING, "connection-privileged-port",
-               "%s, but is on sb_privileged_port: ovn-northd and Neutron cannot write "
-               "there",
-               listener->row.read_only ? "is read-only" : "has a role");
+               "%s, but is on sb_privileged_port, which must be unrestricted: this row "
+               "blocks writes by ovn-northd and Neutron",
+               listener->row.read_only ? "is read-only" : "has an RBAC role");
         by_removal(s, listener);
     }
 }
@@ -318,7 +318,8 @@ static void judge_replication_listeners(struct ovnha_findings *findings,
             ovnha_findings_add(findings, OVNHA_WARNING, "replication-writable",
                                node->name,
                                "the %s replication listener on %s accepts writes: an "
-                               "older version opened it",
+                               "older version of ovnha opened it, and it should be "
+                               "read-only",
                                node->db[i].name, node->name);
             findings->finding[findings->n - 1].db = node->db[i].name;
             ovnha_advise(findings,

@@ -214,7 +214,9 @@ static enum ovnha_result take_file_row(void *aux, const char *name, const char *
 
     row = row ? row : salvage_add_row(r->s, table, uuid);
     if (row && row->table != table) {
-        return ovnha_fail(err, OVNHA_ERR_PROTOCOL, "UUID %s is used in both %s and %s",
+        return ovnha_fail(err, OVNHA_ERR_PROTOCOL,
+                          "invalid database file: row UUID %s is used in both table %s "
+                          "and table %s",
                           uuid, name, row->table->name);
     }
     if (!row || !add_fragment(r, row, values)) {

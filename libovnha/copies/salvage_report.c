@@ -14,7 +14,8 @@ static const struct {
     [SALVAGE_NO_CONFLICT] = {NULL, NULL},
     [SALVAGE_CHANGED] = {"changed", "changed on the active node since the failover"},
     [SALVAGE_UNCERTAIN] = {"uncertain",
-                           "may have been replicated and changed afterwards"},
+                           "may have been replicated and changed afterwards on the "
+                           "active node"},
     [SALVAGE_RECREATED] = {"recreated", "the row was created again with other values"},
     [SALVAGE_PARTIAL] = {"partial", "the current schema lacks some of its columns"},
     [SALVAGE_NO_SCHEMA] = {"schema", "not in the current schema"},

@@ -122,8 +122,9 @@ enum ovnha_result ovnha_tail_read(const char *bytes, size_t n, const char *barri
 
     if (!at) {
         return ovnha_fail(err, OVNHA_ERR_PROTOCOL,
-                          "the barrier record is not in the last %zu bytes of the file: "
-                          "the file was compacted, or too much was written since",
+                          "the switchover marker (barrier) is not in the last %zu bytes "
+                          "of the file: the file was compacted, or too much was written "
+                          "since",
                           n);
     }
     json_t *record = next_record(&at, end);
@@ -133,7 +134,8 @@ enum ovnha_result ovnha_tail_read(const char *bytes, size_t n, const char *barri
     json_decref(record);
     if (!is_barrier) {
         return ovnha_fail(err, OVNHA_ERR_PROTOCOL,
-                          "the barrier ID appears in a record that is not the barrier");
+                          "the ID of the switchover marker (barrier) appears in an "
+                          "unrelated record");
     }
     json_t *touched = json_object();
     size_t total = 0;
@@ -149,10 +151,12 @@ enum ovnha_result ovnha_tail_read(const char *bytes, size_t n, const char *barri
     json_decref(touched);
     return total > OVNHA_TAIL_ROWS_MAX
                ? ovnha_fail(err, OVNHA_ERR_PROTOCOL,
-                            "more than %d rows changed after the barrier",
+                            "more than %d rows changed after the barrier (the switchover "
+                            "marker)",
                             OVNHA_TAIL_ROWS_MAX)
                : ovnha_fail(err, OVNHA_ERR_PROTOCOL,
-                            "a record after the barrier is damaged");
+                            "a record after the barrier (the switchover marker) is "
+                            "damaged");
 }
 
 /*

@@ -37,7 +37,9 @@ enum ovnha_result ovnha_schema_replicates(json_t *replica, json_t *active,
     const char *table, *column, *difference;
 
     if (!json_is_object(replicas) || !json_is_object(actives)) {
-        return ovnha_fail(err, OVNHA_ERR_PROTOCOL, "a schema has no tables");
+        return ovnha_fail(err, OVNHA_ERR_PROTOCOL,
+                          "cannot compare the local schema with that of the active node: "
+                          "a schema has no tables");
     }
     json_object_foreach(actives, table, theirs)
     {

@@ -136,7 +136,9 @@ static enum ovnha_result take_reply(const struct ovnha_unixctl *ctl, struct run 
     const char *text = json_is_null(value) ? "" : json_string_value(value);
 
     if (!text) {
-        return jsonrpc_nonsense(&ctl->sock, "a reply whose result is not a string", err);
+        return jsonrpc_nonsense(&ctl->sock,
+                                "an invalid reply to a control command: the result is "
+                                "not a string", err);
     }
     run->replies[i] = strdup(text);
     return run->replies[i]

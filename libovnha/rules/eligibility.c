@@ -37,8 +37,8 @@ static struct ovnha_eligibility guarded_eligibility(const struct ovnha_facts *fa
     if (!lineage->known) {
         return verdict(
             OVNHA_SCORE_NEVER,
-            "has no promotion verdict from the ovnha daemon; the next monitor restarts "
-            "the daemon");
+            "cannot be promoted until the ovnha daemon has checked its data; the next "
+            "monitor restarts the daemon");
     }
     if (lineage->candidacy != OVNHA_MAY) {
         return verdict(OVNHA_SCORE_NEVER, lineage->reason);

@@ -349,5 +349,6 @@ enum ovnha_result ovnha_replace_operations(const struct ovnha_database *database
     json_decref(present_rows);
     return whole ? OVNHA_OK
                  : ovnha_fail(err, OVNHA_ERR_PROTOCOL,
-                              "%s: a table of the schema was not read", database->schema);
+                              "%s: cannot replace the contents: a table of the schema "
+                              "was not read", database->schema);
 }

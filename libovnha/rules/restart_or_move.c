@@ -98,7 +98,7 @@ static int load_ms(const struct ovnha_recovery_facts *facts)
 static const char *objection(const struct ovnha_recovery_facts *facts, ovnha_msec now)
 {
     if (!ovnha_facts_guarded(facts->copy) || !facts->is_recorded_active) {
-        return "this node is not the active node in the replication state";
+        return "ovnha has not recorded this node as the active node";
     }
     if (facts->quorate != OVNHA_YES) {
         return "there is no quorum";
@@ -153,7 +153,7 @@ void ovnha_recovery(const struct ovnha_recovery_facts *facts, ovnha_msec now,
     } else if (objection(facts, now)) {
         conclude(verdict, OVNHA_RECOVERY_MOVE, objection(facts, now));
     } else if (!facts->turn_is_free) {
-        conclude(verdict, OVNHA_RECOVERY_LATER, "an operation is in progress");
+        conclude(verdict, OVNHA_RECOVERY_LATER, "a resource operation is in progress");
     } else {
         choose(facts, verdict);
     }

@@ -137,7 +137,7 @@ is "all that was started is stopped, too" "$(processes)" ""
 touch "$(state_dir 1)/ic/record.json"
 before=$(find "$(state_dir 1)" -printf '%p %T@\n')
 expecting="others than the record is about"
-expect 1 start 2 "^databases: 'ic-nb': set 'ic-nb ic-sb' again to match the replication state; other databases need a" \
+expect 1 start 2 "^databases: 'ic-nb': set 'ic-nb ic-sb' again, its value at the first promotion; other databases need a" \
 	OCF_RESKEY_databases=ic-nb
 expect 1 start 2 "^databases: 'nb sb': set 'ic-nb ic-sb' again" OCF_RESKEY_databases=
 is "nothing is touched" "$(find "$(state_dir 1)" -printf '%p %T@\n')" "$before"

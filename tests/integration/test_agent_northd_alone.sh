@@ -105,7 +105,7 @@ is_degraded() { # DESCRIPTION REASON NAME=VALUE...
 	northd stop 0
 }
 
-is_degraded "no certificate" "nb_db ssl:$vip:6641: no certificate: set the parameters privkey, cert and cacert"
+is_degraded "no certificate" "nb_db ssl:$vip:6641: no certificate for TLS: set the parameters privkey, cert and cacert"
 is_degraded "the wrong CA" "nb_db .*: certificate verify failed" "${tls[@]}" \
 	OCF_RESKEY_cacert="$work/other.pem"
 is_degraded "a certificate that the server does not trust" \

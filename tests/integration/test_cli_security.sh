@@ -258,7 +258,7 @@ ok "doctor: the privileged port needs a firewall" finds doctor "info privileged-
 ok "advice alone leaves the exit code 0" exits_with 0 doctor --cib cib.xml
 
 sbctl 1 set-connection role=ovn-controller pssl:6642 pssl:16642
-both_find "a role on the privileged port" "WARNING connection-privileged-port: .*pssl:16642 has a role"
+both_find "a role on the privileged port" "WARNING connection-privileged-port: .*pssl:16642 has an RBAC role"
 remedied "a role on the privileged port"
 
 sbctl 1 set-connection role=ovn-controller pssl:6642 role= ptcp:7000 ptcp:7001:127.0.0.1 read-only ptcp:7002

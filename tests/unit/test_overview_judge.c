@@ -248,7 +248,7 @@ static void test_who_is_awaited_is_the_next_step(void **state)
     assert_string_equal(findings->finding[0].text,
                         "no node is promoted: node1: its record is invalid");
     assert_non_null(strstr(ovnha_finding_next(&findings->finding[0]).text,
-                           "all awaited nodes are running"));
+                           "that the promotion waits for"));
     free(findings);
     free(o);
 }
@@ -380,10 +380,10 @@ static void test_advice_fits_what_prevents_a_failover(void **state)
 {
     (void)state;
     found_first("members 3; in-sync node1 node2; node3 offline",
-                "no failover is possible if node1 fails: only 1 of 3 voters would remain, "
-                "but a promotion needs 2; missing: node3",
-                "start the missing voters; if one is lost permanently: pcs cluster node "
-                "remove NODE --skip-offline");
+                "no failover is possible if node1 fails: only 1 of 3 database nodes "
+                "would remain, but a promotion needs 2; missing: node3",
+                "start the missing database nodes; if one is lost permanently: "
+                "pcs cluster node remove NODE --skip-offline");
     found_first("in-sync node1 node2; node2 banned",
                 "no failover is possible if node1 fails: constraint ban-1 bans ovndb "
                 "from being promoted on node2",

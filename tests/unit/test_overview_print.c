@@ -314,7 +314,7 @@ static void test_situations_name_cause_and_command(void **state)
          "run on node1: ovnha doctor; see \"Expired certificate\""},
         {"members 3; in-sync node1 node2; node3 offline",
          "WARNING      node3 is offline\nimpact       no failover is possible if node1 "
-         "fails: only 1 of 3 voters would remain",
+         "fails: only 1 of 3 database nodes would remain",
          "lost permanently: pcs cluster node remove node3 --skip-offline\n"},
         {MAINTENANCE "node1 offline", "CRITICAL     the cluster is in maintenance mode",
          "only if the former active node is demoted or off, run on an in-sync replica: "
@@ -333,7 +333,7 @@ static void test_situations_name_cause_and_command(void **state)
          "crm_resource --resource vip --force-start;"},
         {"node1 offline; node2 promoting", "node1 is offline; clients are not served\n",
          "next step    wait for the transition: crm_resource --wait\nafterwards   boot"},
-        {"members 4; in-sync node1 node2; node3 offline", "only 1 of 4 voters",
+        {"members 4; in-sync node1 node2; node3 offline", "only 1 of 4 database nodes",
          "next step    node4 has left the cluster; wait a few seconds"},
         {"in-sync node1; node1 standby; awaits node1", "CRITICAL     node1 is in standby",
          "to return the node to service: ovnha unstandby node1\n\n"},

@@ -74,8 +74,10 @@ static void test_what_is_no_schema(void **state)
 {
     (void)state;
     assert_replicates("{}", SCHEMA("1.0.0", A), OVNHA_ERR_PROTOCOL,
+                      "cannot compare the local schema with that of the active node: "
                       "a schema has no tables");
     assert_replicates(SCHEMA("1.0.0", A), "{\"tables\": []}", OVNHA_ERR_PROTOCOL,
+                      "cannot compare the local schema with that of the active node: "
                       "a schema has no tables");
     assert_replicates("{\"tables\": {}}", "{\"tables\": {\"A\": {}}}", OVNHA_ERR_REFUSED,
                       "A in the active node's schema (?) is missing from the local "

@@ -123,7 +123,7 @@ static void no_barrier(void **state)
 
     (void)state;
     add(&file, "{\"Logical_Switch\":{\"u2\":{}}}");
-    expect_error(&file, "the barrier record is not in the last");
+    expect_error(&file, "the switchover marker (barrier) is not in the last");
 }
 
 static void a_compaction_took_the_barrier_up(void **state)
@@ -160,7 +160,7 @@ static void who_quotes_the_barrier_is_not_it(void **state)
     (void)state;
     add(&file, "{\"Logical_Switch\":{\"u2\":{\"name\":\"ovnha barrier " BARRIER "\"}}}");
     add(&file, "{\"Logical_Switch\":{\"u3\":{}}}");
-    expect_error(&file, "a record that is not the barrier");
+    expect_error(&file, "appears in an unrelated record");
 }
 
 static void a_damaged_end(void **state)

@@ -4,7 +4,12 @@
 noinst_LTLIBRARIES += libovnha/libcompat.la
 libovnha_libcompat_la_SOURCES = \
 	libovnha/compat/candidacy.c \
+	libovnha/compat/misc.c \
 	libovnha/compat/record.c \
 	libovnha/compat/record_convert.h \
+	libovnha/compat/rows.c \
+	libovnha/compat/salvage.c \
+	libovnha/compat/salvage_commands.c \
+	libovnha/compat/saved_copy.c \
 	libovnha/compat/upkeep.c \
 	libovnha/compat/withdrawal.c

@@ -5,6 +5,7 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/copies/aside.c \
 	libovnha/copies/aside_store.c \
 	libovnha/copies/content.h \
+	libovnha/copies/file_schema.c \
 	libovnha/copies/marks.c \
 	libovnha/copies/previous.c \
 	libovnha/copies/previous.h \
@@ -12,12 +13,10 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/copies/resync.h \
 	libovnha/copies/row_index.c \
 	libovnha/copies/row_index.h \
-	libovnha/copies/salvage.c \
 	libovnha/copies/salvage_applied.c \
 	libovnha/copies/salvage_apply.c \
 	libovnha/copies/salvage_cells.c \
 	libovnha/copies/salvage_changes.c \
-	libovnha/copies/salvage_commands.c \
 	libovnha/copies/salvage_conflicts.c \
 	libovnha/copies/salvage_history.c \
 	libovnha/copies/salvage_model.h \
@@ -29,5 +28,4 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/copies/salvage_script.c \
 	libovnha/copies/salvage_stored.c \
 	libovnha/copies/salvage_twins.c \
-	libovnha/copies/saved_copy.c \
 	libovnha/copies/tail.c

@@ -17,6 +17,11 @@
 
 #include "../base/hash.h"
 
+json_t *ovnha_salvage_select(const char *table)
+{
+    return json_pack("{s:s,s:s,s:[]}", "op", "select", "table", table, "where");
+}
+
 static const char header[] = "OVSDB JSON ";
 
 /* The longest first line: the words, a length and a SHA-1. */

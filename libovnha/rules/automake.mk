@@ -26,5 +26,6 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/rules/publication.c \
 	libovnha/rules/restart_or_move.c \
 	libovnha/rules/replace.c \
-	libovnha/rules/rows.c \
+	libovnha/rules/row_owner.c \
+	libovnha/rules/row_owner.h \
 	libovnha/rules/source.c

@@ -5,7 +5,6 @@
 #include <ovnha/log_line.h>
 #include <ovnha/plan.h>
 #include <ovnha/recovery.h>
-#include <ovnha/upkeep.h>
 
 #define N(array) (sizeof(array) / sizeof((array)[0]))
 
@@ -38,20 +37,6 @@ const char *ovnha_northd_status_to_str(enum ovnha_northd_status status)
     return name(names, N(names), status);
 }
 
-const char *ovnha_northd_standby_to_str(enum ovnha_northd_standby standby)
-{
-    static const char *const names[] = {"auto", "hot", "cold"};
-
-    return name(names, N(names), standby);
-}
-
-const char *ovnha_on_crash_to_str(enum ovnha_on_crash on_crash)
-{
-    static const char *const names[] = {"auto", "move", "restart"};
-
-    return name(names, N(names), on_crash);
-}
-
 const char *ovnha_tristate_to_str(enum ovnha_tristate value)
 {
     static const char *const names[] = {"unknown", "no", "yes"};
@@ -66,15 +51,6 @@ const char *ovnha_condition_to_str(enum ovnha_condition condition)
                                         "self-promoted", "active",  "backup"};
 
     return name(names, N(names), condition);
-}
-
-const char *ovnha_outcome_to_str(enum ovnha_outcome outcome)
-{
-    static const char *const names[] = {
-        "success",         "promoted", "stopped",           "failed",
-        "failed-promoted", "degraded", "degraded-promoted", "decide-again"};
-
-    return name(names, N(names), outcome);
 }
 
 const char *ovnha_candidacy_to_str(enum ovnha_candidacy candidacy)
@@ -92,14 +68,6 @@ const char *ovnha_recovery_to_str(enum ovnha_recovery recovery)
                                         "nothing is decided yet"};
 
     return name(names, N(names), recovery);
-}
-
-const char *ovnha_upkeep_to_str(enum ovnha_upkeep_kind kind)
-{
-    static const char *const names[] = {"nothing",     "stop-serving", "leave",
-                                        "write-token", "join",         "settle"};
-
-    return name(names, N(names), kind);
 }
 
 const char *ovnha_result_to_str(enum ovnha_result result)

@@ -37,8 +37,3 @@ void ovnha_progress_step(struct ovnha_progress *progress,
             passed < OVNHA_PROGRESS_PAUSE_MS ? passed : OVNHA_PROGRESS_PAUSE_MS;
     }
 }
-
-bool ovnha_progress_is_late(const struct ovnha_progress *progress)
-{
-    return progress->late >= OVNHA_PROGRESS_LIMIT_MS;
-}

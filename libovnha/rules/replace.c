@@ -61,21 +61,6 @@ static json_t *rows_by_table(json_t *schema, json_t *results)
     return rows;
 }
 
-json_t *ovnha_replace_count(json_t *schema, json_t *results)
-{
-    json_t *counts = json_object(), *rows = rows_by_table(schema, results), *table;
-    const char *name;
-
-    json_object_foreach(json_object_get(schema, "tables"), name, table)
-    {
-        const size_t n = json_array_size(json_object_get(rows, name));
-
-        json_object_set_new(counts, name, json_integer((json_int_t)n));
-    }
-    json_decref(rows);
-    return counts;
-}
-
 /*
  * What is our own.
  */

@@ -10,6 +10,8 @@
 #include <ovnha/source.h>
 #include <ovnha/text.h>
 
+#include "../rules/row_owner.h"
+
 static void want(struct ovnha_row_wanted *wanted, const struct ovnha_facts *facts,
                  const char *what, const char *target, int probe_ms)
 {
@@ -56,43 +58,9 @@ static json_t *only_element(json_t *value)
                : NULL;
 }
 
-static const char *map_value(json_t *map, const char *key)
-{
-    json_t *pair;
-    size_t i;
-
-    json_array_foreach(json_array_get(map, 1), i, pair)
-    {
-        const char *name = json_string_value(json_array_get(pair, 0));
-
-        if (name && strcmp(name, key) == 0) {
-            return json_string_value(json_array_get(pair, 1));
-        }
-    }
-    return NULL;
-}
-
-static const char *row_owner(json_t *row)
-{
-    return map_value(json_object_get(row, "external_ids"), OVNHA_ROWS_OWNER_KEY);
-}
-
-const char *ovnha_rows_target(json_t *row)
-{
-    return json_string_value(json_object_get(row, "target"));
-}
-
-bool ovnha_rows_is_ours(json_t *row, const char *resource)
-{
-    const char *owner = row_owner(row);
-    const size_t n = strlen(resource);
-
-    return owner && strncmp(owner, resource, n) == 0 && owner[n] == '/';
-}
-
 static bool is_owned(json_t *row, const char *owner)
 {
-    const char *its_owner = row_owner(row);
+    const char *its_owner = ovnha_rows_owner(row);
 
     return its_owner && strcmp(its_owner, owner) == 0;
 }
@@ -139,7 +107,7 @@ static bool covered_by_other(json_t *connections, const struct ovnha_row_wanted 
 
 static bool has_dscp(json_t *row, const char *dscp)
 {
-    const char *has = map_value(json_object_get(row, "other_config"), "dscp");
+    const char *has = ovnha_rows_map_value(json_object_get(row, "other_config"), "dscp");
 
     return !dscp || (has && strcmp(has, dscp) == 0);
 }

@@ -12,7 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "row_index.h"
+#include "../copies/row_index.h"
 
 struct writer {
     FILE *out;

@@ -2,8 +2,6 @@
 /* Reads a saved copy and the present one, to compare them. */
 #include <ovnha/saved_copy.h>
 
-#include <errno.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -12,29 +10,7 @@
 #include <ovnha/spawn.h>
 
 /* Of one copy, in memory; the largest databases that are known come to a tenth. */
-#define ROWS_MAX   (1024u * 1024 * 1024)
-#define SCHEMA_MAX (8u * 1024 * 1024)
-
-enum ovnha_result ovnha_saved_copy_schema(const char *path, json_t **schema,
-                                          struct ovnha_err *err)
-{
-    FILE *file = fopen(path, "re");
-    unsigned long length;
-    json_error_t error;
-
-    *schema = NULL;
-    if (!file) {
-        return ovnha_fail_errno(err, errno, "cannot read %s", path);
-    }
-    if (fscanf(file, "OVSDB JSON %lu %*40[0-9a-f]", &length) == 1 &&
-        length < SCHEMA_MAX && getc(file) == '\n') {
-        *schema = json_loadf(file, JSON_DISABLE_EOF_CHECK, &error);
-    }
-    fclose(file);
-    return *schema ? OVNHA_OK
-                   : ovnha_fail(err, OVNHA_ERR_PROTOCOL,
-                                "%s is not a standalone database file", path);
-}
+#define ROWS_MAX (1024u * 1024 * 1024)
 
 /* {TABLE: [ROW, ...]}, as read_present() does. */
 static enum ovnha_result read_saved(const char *path, const char *schema, json_t *tables,

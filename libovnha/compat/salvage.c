@@ -7,7 +7,7 @@
 #include <string.h>
 
 #include "../ovsdb/ownership.h"
-#include "row_index.h"
+#include "../copies/row_index.h"
 
 /* One comparison: the saved rows' UUIDs mapped to the present ones', and what is left. */
 struct comparison {
@@ -36,11 +36,6 @@ json_t *ovnha_salvage_tables(const struct ovnha_database *database, json_t *sche
         }
     }
     return tables;
-}
-
-json_t *ovnha_salvage_select(const char *table)
-{
-    return json_pack("{s:s,s:s,s:[]}", "op", "select", "table", table, "where");
 }
 
 /*

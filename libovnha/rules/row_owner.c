@@ -1,0 +1,40 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Reads the target and the owner of a Connection row. */
+#include "row_owner.h"
+
+#include <string.h>
+
+const char *ovnha_rows_map_value(json_t *map, const char *key)
+{
+    json_t *pair;
+    size_t i;
+
+    json_array_foreach(json_array_get(map, 1), i, pair)
+    {
+        const char *name = json_string_value(json_array_get(pair, 0));
+
+        if (name && strcmp(name, key) == 0) {
+            return json_string_value(json_array_get(pair, 1));
+        }
+    }
+    return NULL;
+}
+
+const char *ovnha_rows_owner(json_t *row)
+{
+    return ovnha_rows_map_value(json_object_get(row, "external_ids"),
+                                OVNHA_ROWS_OWNER_KEY);
+}
+
+const char *ovnha_rows_target(json_t *row)
+{
+    return json_string_value(json_object_get(row, "target"));
+}
+
+bool ovnha_rows_is_ours(json_t *row, const char *resource)
+{
+    const char *owner = ovnha_rows_owner(row);
+    const size_t n = strlen(resource);
+
+    return owner && strncmp(owner, resource, n) == 0 && owner[n] == '/';
+}

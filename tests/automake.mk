@@ -43,7 +43,6 @@ unit_tests = \
 	tests/unit/test_helper_client \
 	tests/unit/test_http \
 	tests/unit/test_json_stream \
-	tests/unit/test_judgement \
 	tests/unit/test_log_line \
 	tests/unit/test_log_qb \
 	tests/unit/test_loop_timer \
@@ -67,6 +66,7 @@ unit_tests = \
 	tests/unit/test_plan_run \
 	tests/unit/test_previous \
 	tests/unit/test_progress \
+	tests/unit/test_promotion \
 	tests/unit/test_publication \
 	tests/unit/test_record \
 	tests/unit/test_recovery \

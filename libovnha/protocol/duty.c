@@ -1,6 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Who joins, leaves or is struck out of the record: what the active has to do, one thing
- * at a time. */
+/* The next change that the active node must make to the replication state. */
 #include "duty.h"
 
 #include <stdio.h>
@@ -22,7 +21,7 @@ static struct ovnha_duty duty(enum ovnha_duty_kind kind, const char *node,
 }
 
 /*
- * Who is a member.
+ * Voters and peers.
  */
 
 static bool has_format_1(const struct ovnha_duty_facts *facts)
@@ -30,13 +29,13 @@ static bool has_format_1(const struct ovnha_duty_facts *facts)
     return facts->record.voters.n == 0;
 }
 
-static const struct ovnha_voters *members(const struct ovnha_duty_facts *facts)
+static const struct ovnha_voters *current_voters(const struct ovnha_duty_facts *facts)
 {
     return has_format_1(facts) ? &facts->configured : &facts->record.voters;
 }
 
-static bool is_member(const struct ovnha_duty_facts *facts,
-                      const struct ovnha_partner *partner)
+static bool is_voter(const struct ovnha_duty_facts *facts,
+                     const struct ovnha_partner *partner)
 {
     return ovnha_voters_have(&facts->record.voters, partner->node, partner->id);
 }
@@ -64,13 +63,12 @@ static const struct ovnha_partner *partner_of(const struct ovnha_duty_facts *fac
 }
 
 /*
- * Who keeps the record.
+ * Whether the record is committed.
  */
 
-/* This one, or a newer one of the same generation: a node that made a later promise keeps
- * what an earlier one asked of it, too. */
-static bool keeps(const struct ovnha_partner *partner,
-                  const struct ovnha_repl_state *record)
+/* A node that stores a later attempt of the same generation also honors this record. */
+static bool stores(const struct ovnha_partner *partner,
+                   const struct ovnha_repl_state *record)
 {
     return ovnha_repl_same(&partner->kept, record) ||
            (strcmp(partner->kept.generation.uuid, record->generation.uuid) == 0 &&
@@ -78,7 +76,7 @@ static bool keeps(const struct ovnha_partner *partner,
 }
 
 static struct ovnha_tally count(const struct ovnha_duty_facts *facts,
-                                const struct ovnha_voters *voters, bool for_good)
+                                const struct ovnha_voters *voters, bool final)
 {
     struct ovnha_tally tally = {.members = voters->n};
 
@@ -87,13 +85,12 @@ static struct ovnha_tally count(const struct ovnha_duty_facts *facts,
         const struct ovnha_partner *partner = partner_of(facts, voter);
 
         if (ovnha_voter_is(voter, facts->self, facts->id) ||
-            (partner && keeps(partner, &facts->record))) {
+            (partner && stores(partner, &facts->record))) {
             tally.with++;
         } else if (partner) {
-            tally.off += partner->blank || (for_good ? partner->went : partner->off);
+            tally.off += partner->blank || (final ? partner->went : partner->off);
         } else {
-            /* A disk that was replaced took its record with it; the host has another id
-             * since. */
+            /* The host has a new ID, so the voter's disk and its record are gone. */
             const struct ovnha_partner *host = find_partner(facts, voter->node);
 
             tally.off += voter->id[0] && host && host->present && host->id[0] &&
@@ -113,12 +110,12 @@ static bool is_alone(const struct ovnha_duty_facts *facts)
     return ovnha_repl_has_only(&facts->record, facts->self);
 }
 
-/* For good: a node that merely cannot be seen, where fencing is switched off, may have
- * been promoted elsewhere; it is not struck out of what it would have to wait for. */
-static bool is_kept_by_enough(const struct ovnha_duty_facts *facts, bool for_good)
+/* With `final`, an absent voter counts as off only if it was fenced or shut down cleanly.
+ * Without fencing, it may be running in another partition. */
+static bool is_stored_by_enough(const struct ovnha_duty_facts *facts, bool final)
 {
-    const struct ovnha_tally now = count(facts, members(facts), for_good);
-    const struct ovnha_tally before = count(facts, &facts->record.before, for_good);
+    const struct ovnha_tally now = count(facts, current_voters(facts), final);
+    const struct ovnha_tally before = count(facts, &facts->record.before, final);
 
     return ovnha_tally_may_write(&now) &&
            (before.members == 0 || ovnha_tally_may_write(&before));
@@ -126,13 +123,13 @@ static bool is_kept_by_enough(const struct ovnha_duty_facts *facts, bool for_goo
 
 bool ovnha_repl_is_committed(const struct ovnha_duty_facts *facts)
 {
-    return is_alone(facts) || is_kept_by_enough(facts, false);
+    return is_alone(facts) || is_stored_by_enough(facts, false);
 }
 
 bool ovnha_repl_is_abandoned(const struct ovnha_duty_facts *facts,
                              char why[OVNHA_ERR_SIZE])
 {
-    const struct ovnha_tally now = count(facts, members(facts), false);
+    const struct ovnha_tally now = count(facts, current_voters(facts), false);
     const struct ovnha_tally before = count(facts, &facts->record.before, false);
     const struct ovnha_tally *tally = ovnha_tally_is_hopeless(&now) ? &now : &before;
 
@@ -144,7 +141,7 @@ bool ovnha_repl_is_abandoned(const struct ovnha_duty_facts *facts,
 }
 
 /*
- * Who is in sync.
+ * The in-sync set.
  */
 
 static bool is_current(const struct ovnha_duty_facts *facts,
@@ -192,17 +189,18 @@ static bool is_superseded(const struct ovnha_duty_facts *facts,
     return may_lag(facts, partner) && has_current_replica(facts);
 }
 
-/* A member that is gone, or that lacks more than max_lag or an unknown amount. */
+/* An in-sync node that is gone, or that lacks more than max_lag or an unknown amount. */
 static const struct ovnha_member *find_lost(const struct ovnha_duty_facts *facts)
 {
     for (size_t i = 0; i < facts->record.in_sync.n; i++) {
         const struct ovnha_member *member = &facts->record.in_sync.member[i];
         const struct ovnha_partner *partner = find_partner(facts, member->node);
-        /* Of two members, one that is absent may be serving, too, until it is known to be
-         * off: either would strike out the other. */
-        const bool is_lost = partner && partner->present
-                                 ? !is_current(facts, partner) && !may_lag(facts, partner)
-                                 : members(facts)->n > 2 || (partner && partner->off);
+        /* With two voters, an absent one may be serving too, and each would remove the
+         * other, so it must be known to be off. */
+        const bool is_lost =
+            partner && partner->present
+                ? !is_current(facts, partner) && !may_lag(facts, partner)
+                : current_voters(facts)->n > 2 || (partner && partner->off);
 
         if (is_lost && strcmp(member->node, facts->self) != 0) {
             return member;
@@ -211,9 +209,9 @@ static const struct ovnha_member *find_lost(const struct ovnha_duty_facts *facts
     return NULL;
 }
 
-/* One that does not keep the record could not remember that it joined. */
-static bool keeps_generation(const struct ovnha_duty_facts *facts,
-                             const struct ovnha_partner *partner)
+/* A node that does not store this generation could not remember that it joined. */
+static bool stores_generation(const struct ovnha_duty_facts *facts,
+                              const struct ovnha_partner *partner)
 {
     return strcmp(partner->kept.generation.uuid, facts->record.generation.uuid) == 0;
 }
@@ -227,8 +225,8 @@ static bool is_confirmed(const struct ovnha_duty_facts *facts,
     /* After a restart in place, the replica may not know yet that its session is gone. */
     return partner->present && !partner->late && partner->attachment[0] &&
            strcmp(partner->attachment, partner->confirmed) == 0 &&
-           keeps_generation(facts, partner) &&
-           (has_format_1(facts) || is_member(facts, partner)) &&
+           stores_generation(facts, partner) &&
+           (has_format_1(facts) || is_voter(facts, partner)) &&
            !(member && ovnha_lag_same_id(member->attachment, partner->attachment));
 }
 
@@ -241,18 +239,18 @@ static bool lacks_token(const struct ovnha_duty_facts *facts,
 }
 
 /*
- * Changing the members.
+ * Changing the voters.
  */
 
-static bool is_to_be_admitted(const struct ovnha_duty_facts *facts,
-                              const struct ovnha_partner *partner)
+static bool should_admit(const struct ovnha_duty_facts *facts,
+                         const struct ovnha_partner *partner)
 {
     return partner->present && partner->id[0] && partner->attachment[0] &&
-           !partner->leaves && keeps_generation(facts, partner) &&
-           !is_member(facts, partner);
+           !partner->leaves && stores_generation(facts, partner) &&
+           !is_voter(facts, partner);
 }
 
-/* Whether the other members could complete the removal of 'partner'.  One that they
+/* Whether the other voters could complete the removal of 'partner'.  One that they
  * cannot complete blocks every later change, including its own return after a restart. */
 static bool others_can_settle(const struct ovnha_duty_facts *facts,
                               const struct ovnha_partner *partner)
@@ -267,10 +265,10 @@ static bool others_can_settle(const struct ovnha_duty_facts *facts,
     return ovnha_tally_may_write(&tally);
 }
 
-static bool is_to_be_dismissed(const struct ovnha_duty_facts *facts,
-                               const struct ovnha_partner *partner)
+static bool should_dismiss(const struct ovnha_duty_facts *facts,
+                           const struct ovnha_partner *partner)
 {
-    return is_member(facts, partner) &&
+    return is_voter(facts, partner) &&
            (partner->removed || (partner->leaves && others_can_settle(facts, partner)));
 }
 
@@ -281,7 +279,7 @@ static bool knows_format_1_only(const struct ovnha_duty_facts *facts,
     return partner->present && !partner->id[0];
 }
 
-/* Who is away may come back with a helper of an earlier version. */
+/* An absent node may return with an earlier version. */
 static bool all_know_format_2(const struct ovnha_duty_facts *facts)
 {
     for (size_t i = 0; i < facts->candidates.n; i++) {
@@ -310,18 +308,18 @@ static const struct ovnha_partner *find(const struct ovnha_duty_facts *facts,
     return NULL;
 }
 
-/* One step at a time, and only from a record that counts. */
-static bool may_change_members(const struct ovnha_duty_facts *facts)
+/* Voters change one at a time, and only from a committed record. */
+static bool may_change_voters(const struct ovnha_duty_facts *facts)
 {
-    return facts->record.before.n == 0 && is_kept_by_enough(facts, true);
+    return facts->record.before.n == 0 && is_stored_by_enough(facts, true);
 }
 
-/* Who is to be dismissed was before all else. */
-static struct ovnha_duty change_members(const struct ovnha_duty_facts *facts)
+/* Dismissals are more urgent, so ovnha_next_duty() handles them first. */
+static struct ovnha_duty change_voters(const struct ovnha_duty_facts *facts)
 {
     const struct ovnha_partner *partner;
 
-    if (!may_change_members(facts)) {
+    if (!may_change_voters(facts)) {
         return duty(OVNHA_DUTY_NOTHING, "", "");
     }
     if (has_format_1(facts)) {
@@ -333,13 +331,13 @@ static struct ovnha_duty change_members(const struct ovnha_duty_facts *facts)
     if (partner) {
         return duty(OVNHA_DUTY_FORGET_MEMBERS, partner->node, "");
     }
-    partner = find(facts, is_to_be_admitted);
+    partner = find(facts, should_admit);
     return partner ? duty(OVNHA_DUTY_ADMIT, partner->node, "")
                    : duty(OVNHA_DUTY_NOTHING, "", "");
 }
 
 /*
- * One thing at a time.
+ * Choosing the next duty.
  */
 
 static struct ovnha_duty lag_duty(const struct ovnha_duty_facts *facts)
@@ -365,8 +363,8 @@ struct ovnha_duty ovnha_next_duty(const struct ovnha_duty_facts *facts)
     if (!(facts->serving || facts->silent) || facts->quorate != OVNHA_YES) {
         return duty(OVNHA_DUTY_NOTHING, "", "");
     }
-    partner = find(facts, is_to_be_dismissed);
-    if (partner && may_change_members(facts)) {
+    partner = find(facts, should_dismiss);
+    if (partner && may_change_voters(facts)) {
         return duty(OVNHA_DUTY_DISMISS, partner->node, "");
     }
     lost = find_lost(facts);
@@ -389,13 +387,13 @@ struct ovnha_duty ovnha_next_duty(const struct ovnha_duty_facts *facts)
         return duty(OVNHA_DUTY_WRITE_TOKEN, partner->node, partner->attachment);
     }
     return (facts->record.leaving.n > 0 || facts->record.before.n > 0) &&
-                   is_kept_by_enough(facts, true)
+                   is_stored_by_enough(facts, true)
                ? duty(OVNHA_DUTY_SETTLE, "", "")
-               : change_members(facts);
+               : change_voters(facts);
 }
 
 /*
- * What a duty leads to.
+ * Applying a duty.
  */
 
 static const char *id_of(const struct ovnha_duty_facts *facts, const char *node)
@@ -444,11 +442,11 @@ bool ovnha_duty_fulfil(const struct ovnha_duty_facts *facts,
         ovnha_voters_put(&fresh->voters, duty->node, id);
         break;
     case OVNHA_DUTY_DISMISS:
-        /* Its host may have another name now. */
+        /* The host may have been renamed. */
         ovnha_repl_dismiss(fresh, voter ? voter->node : duty->node);
         return true;
     case OVNHA_DUTY_NAME_MEMBERS:
-        /* Whoever never has a copy was a member by format 1, and is none any more. */
+        /* Nodes that never run the resource vote in format 1, but not in format 2. */
         name_all(facts, &facts->candidates, &fresh->voters);
         name_all(facts, &facts->configured, &fresh->before);
         if (ovnha_voters_same(&fresh->voters, &fresh->before)) {

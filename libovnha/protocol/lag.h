@@ -8,8 +8,7 @@
 #include "repl_state.h"
 
 /* The lag rule: a replica stays promotable until it lacks more than max_lag of
- * acknowledged writes, provided that each of its databases is whole.  All functions are
- * pure; tests/model/test_lag.c explores them.
+ * acknowledged writes, provided that each of its databases is whole.
  *
  * A replica whose attachment has ended stays in the record's in-sync set as a "lagging"
  * entry.  The entry is a prefix character and the first 35 characters of a UUID:

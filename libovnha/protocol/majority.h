@@ -5,22 +5,19 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-/* Who counts.  Corosync's quorum is needed for everything, and is never enough: it may
- * come from a witness, from a quorum device, or from an administrator's word.  These are
- * the rules for the record; tests/model explores them as they are here.
+/* Majorities of voters.  Corosync's quorum is always required but never sufficient,
+ * because it may come from a witness, a quorum device or an administrator.
  *
- * To write: more than half of the members keep the record; or just half do, and each
- * other one is known to be off, or has no record that could say otherwise.  Fewer than
- * half never go on by themselves, since the others may come back without them and be
- * more.
+ * A record is committed if more than half of the voters store it.  Exactly half is enough
+ * if each other voter is known to be off or has no record.  Fewer than half is never
+ * enough, because the others could return and form a majority.
  *
- * To read: more than half of the members have been heard; ovnha_candidacy() sees to that.
- * That a member is off lets others write without it, never read: it may hold the newest
- * record. */
+ * To find the newest record, more than half must report (promotion.h).  A voter that is
+ * off does not count for this, because it may hold the newest record. */
 
 struct ovnha_tally {
     size_t members;
-    size_t with; /* keep the record, or have been heard */
+    size_t with; /* store the record, or have reported */
     size_t off;  /* of the others: known to be off, or without a record */
 };
 
@@ -31,7 +28,7 @@ static inline bool ovnha_tally_may_write(const struct ovnha_tally *tally)
             tally->with + tally->off == tally->members);
 }
 
-/* However the others turn out: fewer than half. */
+/* Whether no state of the other voters can make up a majority. */
 static inline bool ovnha_tally_is_hopeless(const struct ovnha_tally *tally)
 {
     return 2 * tally->with < tally->members;

@@ -15,6 +15,7 @@
  *  4. Each of its databases has the record's marker and the node's token.
  *  5. No better candidate exists: one that has not lost power comes first.
  *  6. At least half of the voters are reachable, so that the attempt can be committed.
+ *     This does not apply if the record names no voters, or only this node is in sync.
  *
  * Every revision is stored by its author, which was in sync in the previous revision.
  * Condition 2 therefore holds if all nodes named in the newest known record have

@@ -217,5 +217,5 @@ int main(void)
         TEST(a_rule_may_bar_a_copy_from_the_role),
     };
 
-    return cmocka_run_group_tests_name("judgement", tests, NULL, NULL);
+    return cmocka_run_group_tests_name("promotion", tests, NULL, NULL);
 }

@@ -57,12 +57,11 @@ ovn-northd and for OVSDB relays, an alert agent, and their manual pages.
 Installing the package starts no service.
 
 %package -n libovnha
-Summary:        Library for managing highly available OVSDB servers
+Summary:        Client library for highly available OVN databases
 
 %description -n libovnha
-libovnha contains the core of the resource agent ocf:ovnha:ovndb-servers and
-of the ovnha command: clients for OVSDB servers and their control sockets,
-process control, and the promotion rules.
+libovnha reports which node of an ovnha cluster is active and which addresses
+OVN's clients use, and notifies a program when they change.
 
 %package -n libovnha-devel
 Summary:        Development files for libovnha

@@ -72,6 +72,7 @@ event_fn on_duty, on_receive, on_rewrite;
 struct duty next_duty(const struct config *config, const struct world *world,
                       struct step step);
 bool is_committed(const struct config *config, const struct world *world, unsigned a);
+record_id without_old_voters(record_id id);
 /* Writes the file of `step.a`, and the CIB if `share`.  The CIB must have `expected` or
  * an older record. */
 bool publish(const struct config *config, struct world *world, struct step step,

@@ -45,17 +45,26 @@ static struct judgement judge_with(const struct config *config, const struct wor
         return (struct judgement){0};
     }
     query.candidates = candidates & query.unbroken; /* the others outrank no host */
-    const struct judgement judgement = protocol_judge(&query);
+    struct judgement judgement = protocol_judge(&query);
     const struct small_record *newest = protocol_record(judgement.newest);
 
     if (config->mutation == NO_TOKEN_CHECK || config->mutation == JOIN_BY_STATUS) {
         query.token = newest->in_sync_entry[a];
     } else if (config->mutation == NO_MARKER_CHECK) {
         query.marker = newest->generation;
+    } else if (config->mutation == OLD_VOTERS_UNHEARD) {
+        query.shared = without_old_voters(query.shared);
+        for (unsigned h = 0; h < config->n; h++) {
+            query.file[h] = without_old_voters(query.file[h]);
+        }
     } else {
         return judgement;
     }
-    return protocol_judge(&query);
+    const struct judgement mutated = protocol_judge(&query);
+
+    judgement.may = mutated.may;
+    judgement.preferred = mutated.preferred;
+    return judgement;
 }
 
 /* The daemon of an active host that briefly lost quorum promotes that host again. */

@@ -29,19 +29,21 @@ static bool accepts(const struct config *config, const struct host *host,
  * Writing a record.
  */
 
-static record_id mutate(const struct config *config, record_id id)
+record_id without_old_voters(record_id id)
 {
     struct small_record record = *protocol_record(id);
 
-    if (config->mutation == NO_LEAVING) {
-        record.leaving = 0;
-        memset(record.leaving_entry, 0, sizeof record.leaving_entry);
-    } else if (config->mutation == NO_OLD_VOTERS) {
-        record.before = 0;
-        memset(record.before_id, 0, sizeof record.before_id);
-    } else {
-        return id;
-    }
+    record.before = 0;
+    memset(record.before_id, 0, sizeof record.before_id);
+    return protocol_intern(&record);
+}
+
+static record_id without_leaving(record_id id)
+{
+    struct small_record record = *protocol_record(id);
+
+    record.leaving = 0;
+    memset(record.leaving_entry, 0, sizeof record.leaving_entry);
     return protocol_intern(&record);
 }
 
@@ -53,7 +55,11 @@ bool publish(const struct config *config, struct world *world, struct step step,
     record_id *cib = &world->cib[side(world, step.a)];
     const bool cib_first = config->mutation == CIB_FIRST;
 
-    record = mutate(config, record);
+    if (config->mutation == NO_LEAVING) {
+        record = without_leaving(record);
+    } else if (config->mutation == NO_OLD_VOTERS) {
+        record = without_old_voters(record);
+    }
     if (!quorate(config, world, step.a) || !accepts(config, host, record, true) ||
         !can_read(host, *cib) ||
         (*cib != expected && !is_newer(expected, *cib) &&
@@ -185,6 +191,9 @@ struct duty next_duty(const struct config *config, const struct world *world,
     for (unsigned h = 0; h < config->n; h++) {
         if (h == step.a || !has(query.present, h)) {
             continue;
+        }
+        if (config->mutation == SETTLE_EARLY && protocol_record(host->file)->leaving) {
+            query.file[h] = host->file;
         }
         query.attachment[h] = host->session[h];
         query.token[h] = host->memory.token[h];

@@ -218,6 +218,17 @@ static const struct row mutations[] = {
      SERVING_NEW_HOST,
      "attach C A, receive C, token A C, admit A C 2, crash B, notice A B, leave A B 2, "
      "receive C, write A, sync A, power-off A, power-off C"},
+    {"a promotion waits only for the new voters",
+     {3, WITNESS | FENCING | LOST_CIB, 1, OLD_VOTERS_UNHEARD},
+     SERVING_NEW_HOST,
+     "attach C A, receive C, token A C, admit A C 2, receive C, power-off A, power-off C, "
+     "begin B, attempt B, mark B, open B, listen B, write B, sync B, power-off B, "
+     "boot A 1, boot C"},
+    {"a removal is settled before it is committed",
+     {2, FENCING | LOST_CIB, 2, SETTLE_EARLY},
+     SERVING,
+     "crash B, notice A B, leave A B 2, settle A 1, begin B, attempt B, mark B, open B, "
+     "listen B, write B, sync B"},
     {"an uncommitted revision takes effect",
      {3, WITNESS | FENCING | LOST_CIB, 3, ACKNOWLEDGE_UNCOMMITTED},
      SERVING,

@@ -111,6 +111,7 @@ static void read_spare_nodes(const xmlNode *root, struct ovnha_placement *placem
         if (is_named(placement->allowed, placement->n_allowed, name) &&
             !is_named(placement->placed, placement->n_placed, name) &&
             ovnha_xml_attribute_is(one, "online", "true") &&
+            !ovnha_xml_attribute_is(one, "unclean", "true") &&
             !ovnha_xml_attribute_is(one, "standby", "true") &&
             !ovnha_xml_attribute_is(one, "maintenance", "true") &&
             !ovnha_xml_attribute_is(one, "shutdown", "true")) {

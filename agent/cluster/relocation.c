@@ -4,19 +4,24 @@
 
 #include <string.h>
 
-enum usefulness { UNRELATED, VOTER, HAS_DATA };
+enum usefulness {
+    UNRELATED,
+    AWAITED, /* a promotion may need its report */
+    IN_SYNC,
+};
 
 static enum usefulness usefulness(const struct ovnha_repl_state *record, const char *node)
 {
-    if (ovnha_members_find(&record->in_sync, node) ||
+    if (ovnha_members_find(&record->in_sync, node)) {
+        return IN_SYNC;
+    }
+    if (ovnha_voters_find(&record->voters, node) ||
+        ovnha_voters_find(&record->before, node) ||
         ovnha_members_find(&record->leaving, node) ||
         strcmp(record->attempt_node, node) == 0) {
-        return HAS_DATA;
+        return AWAITED;
     }
-    return ovnha_voters_find(&record->voters, node) ||
-                   ovnha_voters_find(&record->before, node)
-               ? VOTER
-               : UNRELATED;
+    return UNRELATED;
 }
 
 const char *ovnha_relocation_target(const struct ovnha_placement *live,
@@ -27,6 +32,11 @@ const char *ovnha_relocation_target(const struct ovnha_placement *live,
     size_t ahead = 0; /* instances that give way before this one */
     bool is_placed = false;
 
+    /* If an instance is unplaced, something other than clone-max keeps it off the spare
+     * nodes, such as a colocation. */
+    if (live->n_placed < live->copies) {
+        return NULL;
+    }
     for (size_t i = 0; i < live->n_placed; i++) {
         const enum usefulness other = usefulness(record, live->placed[i]);
         const int order = strcmp(live->placed[i], self);
@@ -35,7 +45,7 @@ const char *ovnha_relocation_target(const struct ovnha_placement *live,
         ahead += other < own || (other == own && order < 0);
     }
     /* Those instances go to the most useful spare nodes. */
-    for (enum usefulness level = HAS_DATA; is_placed && level > own; level--) {
+    for (enum usefulness level = IN_SYNC; is_placed && level > own; level--) {
         for (size_t i = 0; i < live->n_spare; i++) {
             if (usefulness(record, live->spare[i]) != level) {
                 continue;

@@ -52,6 +52,7 @@ static void test_least_useful_instances_give_way(void **state)
             ovnha_voters_put(&record.voters, names[i], names[i]);
         }
         live.n_placed = split(cases[c].placed, live.placed);
+        live.copies = live.n_placed;
         live.n_spare = split(cases[c].spare, live.spare);
         for (size_t i = 0; i < live.n_placed; i++) {
             const char *target = ovnha_relocation_target(&live, &record, live.placed[i]);
@@ -62,6 +63,35 @@ static void test_least_useful_instances_give_way(void **state)
         /* Pacemaker is already stopping an instance that is not placed. */
         assert_null(ovnha_relocation_target(&live, &record, "z"));
     }
+}
+
+static void test_pending_removal_gives_way_to_the_data(void **state)
+{
+    const struct ovnha_placement live = {
+        .copies = 2, .n_placed = 2, .placed = {"b", "c"}, .n_spare = 1, .spare = {"a"}};
+    struct ovnha_repl_state record = {0};
+
+    (void)state;
+    ovnha_repl_join(&record, "a", "");
+    for (size_t i = 0; i < live.n_placed; i++) {
+        ovnha_repl_join(&record, live.placed[i], "token");
+        ovnha_repl_leave(&record, live.placed[i]);
+    }
+    assert_int_equal(record.leaving.n, 2);
+    assert_non_null(ovnha_relocation_target(&live, &record, "b"));
+    assert_null(ovnha_relocation_target(&live, &record, "c"));
+}
+
+/* Pacemaker has an instance left over, and still puts none on node a. */
+static void test_no_instance_moves_in_vain(void **state)
+{
+    const struct ovnha_placement live = {
+        .copies = 3, .n_placed = 2, .placed = {"b", "c"}, .n_spare = 1, .spare = {"a"}};
+    struct ovnha_repl_state record = {0};
+
+    (void)state;
+    ovnha_repl_join(&record, "a", "");
+    assert_null(ovnha_relocation_target(&live, &record, "b"));
 }
 
 /* node3 is in standby, node4 is offline, and the resource has failed on node5. */
@@ -91,6 +121,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_least_useful_instances_give_way),
+        cmocka_unit_test(test_pending_removal_gives_way_to_the_data),
+        cmocka_unit_test(test_no_instance_moves_in_vain),
         cmocka_unit_test(test_spare_nodes_can_run_an_instance),
     };
 

@@ -17,8 +17,8 @@ void ovnha_check_members(const struct ovnha_doctor_facts *facts,
 {
     const struct ovnha_cli_cluster *cluster = facts->cluster;
 
-    for (size_t i = 0; i < cluster->n_members && cluster->n_nodes > 0; i++) {
-        const char *node = cluster->member[i];
+    for (size_t i = 0; i < cluster->record.voters.n && cluster->n_nodes > 0; i++) {
+        const char *node = cluster->record.voters.voter[i].node;
 
         if (ovnha_cli_cluster_node(cluster, node)) {
             continue;

@@ -86,10 +86,11 @@ static bool may_have_vanished(const struct ovnha_overview *o,
                               const struct ovnha_overview_node *node)
 {
     const struct ovnha_cli_node *seen = node->seen;
-    bool is_voter = o->cluster.n_members == 0;
+    bool is_voter = o->cluster.record.voters.n == 0;
 
-    for (size_t i = 0; i < o->cluster.n_members; i++) {
-        is_voter = is_voter || strcmp(o->cluster.member[i], node->name) == 0;
+    for (size_t i = 0; i < o->cluster.record.voters.n; i++) {
+        is_voter =
+            is_voter || strcmp(o->cluster.record.voters.voter[i].node, node->name) == 0;
     }
     return is_voter && node->in_cluster && !seen->online && !seen->unclean &&
            !seen->pending && !seen->shutdown && !seen->standby && !node->excluded;
@@ -406,33 +407,34 @@ static bool leaves_enough_members(const struct ovnha_overview *o, const char *ac
     char missing[OVNHA_ERR_SIZE] = "";
     size_t left = 0;
 
-    for (size_t i = 0; i < o->cluster.n_members; i++) {
+    for (size_t i = 0; i < o->cluster.record.voters.n; i++) {
         const struct ovnha_overview_node *node =
-            ovnha_overview_node(o, o->cluster.member[i]);
+            ovnha_overview_node(o, o->cluster.record.voters.voter[i].node);
 
-        if (strcmp(o->cluster.member[i], active) == 0) {
+        if (strcmp(o->cluster.record.voters.voter[i].node, active) == 0) {
             continue;
         }
         if (node && node->heard != OVNHA_HEARD_ABSENT &&
             (!node->in_cluster || node->seen->online)) {
             left++;
         } else {
-            append(missing, o->cluster.member[i]);
+            append(missing, o->cluster.record.voters.voter[i].node);
         }
     }
     snprintf(why, OVNHA_ERR_SIZE,
              "only %zu of %zu database nodes would remain, but a promotion needs %zu%s%s",
-             left, o->cluster.n_members, (o->cluster.n_members + 1) / 2,
+             left, o->cluster.record.voters.n, (o->cluster.record.voters.n + 1) / 2,
              missing[0] ? "; missing: " : "", missing);
-    return 2 * left >= o->cluster.n_members;
+    return 2 * left >= o->cluster.record.voters.n;
 }
 
 /* A voter that is no longer a cluster node, or NULL. */
 static const char *find_removed_voter(const struct ovnha_overview *o)
 {
-    for (size_t i = 0; i < o->cluster.n_members; i++) {
-        if (!ovnha_cli_cluster_node(&o->cluster, o->cluster.member[i])) {
-            return o->cluster.member[i];
+    for (size_t i = 0; i < o->cluster.record.voters.n; i++) {
+        if (!ovnha_cli_cluster_node(&o->cluster,
+                                    o->cluster.record.voters.voter[i].node)) {
+            return o->cluster.record.voters.voter[i].node;
         }
     }
     return NULL;

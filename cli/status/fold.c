@@ -171,9 +171,9 @@ static bool cause_prevents_failover(const struct pair *p)
             return false;
         }
     }
-    for (size_t i = 0; i < o->cluster.n_members; i++) {
+    for (size_t i = 0; i < o->cluster.record.voters.n; i++) {
         const struct ovnha_overview_node *voter =
-            ovnha_overview_node(o, o->cluster.member[i]);
+            ovnha_overview_node(o, o->cluster.record.voters.voter[i].node);
 
         if (!voter || !voter->in_cluster) {
             return false;

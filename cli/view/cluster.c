@@ -198,18 +198,13 @@ const char *ovnha_cli_cluster_property(const struct ovnha_cli_cluster *cluster,
     return value ? value : otherwise;
 }
 
-/* A record of format 1 names no voters. */
 bool ovnha_cli_take_record(struct ovnha_cli_cluster *cluster, const char *text)
 {
     struct ovnha_repl_state record;
-    const char *node;
-    json_t *id;
 
-    if (ovnha_repl_parse_brief(text, &record, NULL) != OVNHA_OK) {
+    if (ovnha_repl_parse(text, &record, NULL) != OVNHA_OK) {
         return false;
     }
-    json_t *json = json_loads(text, 0, NULL);
-
     cluster->record_known = true;
     cluster->record = record;
     /* A lagging replica is promotable, but no command may take it for one in sync. */
@@ -220,14 +215,6 @@ bool ovnha_cli_take_record(struct ovnha_cli_cluster *cluster, const char *text)
                 record.in_sync.member[i];
         }
     }
-    cluster->n_members = 0;
-    json_object_foreach(json_object_get(json, "members"), node, id)
-    {
-        if (cluster->n_members < OVNHA_NODES_MAX) {
-            ovnha_text_copy(cluster->member[cluster->n_members++], OVNHA_NODE_SIZE, node);
-        }
-    }
-    json_decref(json);
     return true;
 }
 

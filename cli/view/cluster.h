@@ -150,8 +150,6 @@ struct ovnha_cli_cluster {
     /* The record of generations: of the CIB, or what a helper knows better. */
     bool record_known;
     struct ovnha_repl_state record; /* not existing where the copy is not guarded */
-    size_t n_members;           /* 0: it names none, or is not known */
-    char member[OVNHA_NODES_MAX][OVNHA_NODE_SIZE];
 };
 
 /* How long Pacemaker's tools are waited for: until then, or until stop_fd can be read (0:

@@ -330,7 +330,7 @@ static enum ovnha_result take_judgement(struct ovnha_overview *overview, json_t 
     json_t *one;
     size_t i;
 
-    if (!record || ovnha_repl_parse_brief(record, &own, NULL) != OVNHA_OK) {
+    if (!record || ovnha_repl_parse(record, &own, NULL) != OVNHA_OK) {
         return ovnha_fail(
             err, OVNHA_ERR_PROTOCOL,
             "invalid reply from the ovnha daemon: check that it has the same version as "

@@ -270,9 +270,10 @@ static bool change_all(struct ovnha_overview *o, const char *word, const char *r
     } else if (strcmp(word, "removed") == 0) { /* of the record, and not of the cluster */
         ovnha_repl_join(&o->cluster.record, rest, "t4");
     } else if (strcmp(word, "members") == 0) {
-        o->cluster.n_members = (size_t)strtol(rest, NULL, 10);
-        for (size_t i = 0; i < o->cluster.n_members; i++) {
-            snprintf(o->cluster.member[i], sizeof o->cluster.member[i], "node%zu", i + 1);
+        o->cluster.record.voters.n = (size_t)strtol(rest, NULL, 10);
+        for (size_t i = 0; i < o->cluster.record.voters.n; i++) {
+            snprintf(o->cluster.record.voters.voter[i].node,
+                     sizeof o->cluster.record.voters.voter[i].node, "node%zu", i + 1);
         }
     } else if (strcmp(word, "awaits") == 0) {
         COPY(o->awaited[0], rest);

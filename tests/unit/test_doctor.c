@@ -338,6 +338,7 @@ static void test_members(void **state)
         "&quot;counter&quot;:2,&quot;format&quot;:2,&quot;generation&quot;:"
         "&quot;50adbac3-77a5-4434-87dd-96c0b40d0369&quot;,&quot;in-sync&quot;:{"
         "&quot;node1&quot;:&quot;&quot;},&quot;leaving&quot;:{},&quot;revision&quot;:8,"
+        "&quot;members-before&quot;:{},"
         "&quot;members&quot;:{&quot;node1&quot;:&quot;a&quot;,&quot;node9&quot;:&quot;b&quot;}}";
     static const char mon[] = "<pacemaker-result><nodes><node name=\"node1\" id=\"1\" "
                               "online=\"true\"/></nodes></pacemaker-result>";

@@ -105,8 +105,8 @@ PKG_CHECK_MODULES([UUID], [uuid])
 PKG_CHECK_MODULES([LIBXML], [libxml-2.0 >= 2.9])
 
 PKG_CHECK_MODULES([CMOCKA], [cmocka >= 1.1.5], [have_cmocka=yes], [have_cmocka=no])
-# Unit tests put functions of their own in the place of neighbours, one by one: the first one counts.
-AS_VAR_APPEND([CMOCKA_LIBS], [" -Wl,-z,muldefs"])
+dnl For tests/mocks.mk: Automake accepts such a flag in LDADD only as a substitution.
+AC_SUBST([NO_LTO_FLAGS], [-fno-lto])
 AM_CONDITIONAL([HAVE_CMOCKA], [test $have_cmocka = yes])
 
 # The agent's manual page is made by running a program that was built.

@@ -68,6 +68,7 @@ unit_tests = \
 	tests/unit/test_progress \
 	tests/unit/test_promotion \
 	tests/unit/test_publication \
+	tests/unit/test_quorum \
 	tests/unit/test_record \
 	tests/unit/test_recovery \
 	tests/unit/test_reinit \
@@ -125,9 +126,8 @@ tests_unit_test_bans_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS)
 tests_unit_test_bans_LDADD = agent/libhelper.la libovnha/libcore.la $(LIBXML_LIBS) \
 	$(JANSSON_LIBS) $(CMOCKA_LIBS)
 tests_unit_test_cib_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS) $(CIB_CFLAGS)
-tests_unit_test_cib_LDADD = $(LDADD) $(CIB_LIBS)
 tests_unit_test_group_LDADD = $(LDADD) $(GROUP_LIBS)
-tests_unit_test_resident_clients_LDADD = $(LDADD) $(GROUP_LIBS)
+tests_unit_test_quorum_LDADD = $(LDADD) $(GROUP_LIBS)
 tests_unit_test_hands_off_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS)
 tests_unit_test_hands_off_LDADD = $(tests_unit_test_bans_LDADD)
 tests_unit_test_crm_mon_LDADD = agent/libhelper.la libovnha/libcore.la \
@@ -208,7 +208,6 @@ tests_simulation_test_simulation_SOURCES = \
 	tests/simulation/answer_stories.c \
 	tests/simulation/attempt_stories.c \
 	tests/simulation/attribute_stories.c \
-	tests/simulation/corosync.c \
 	tests/simulation/disk_stories.c \
 	tests/simulation/history_stories.c \
 	tests/simulation/hosts.c \
@@ -223,6 +222,7 @@ tests_simulation_test_simulation_SOURCES = \
 	tests/simulation/person_stories.c \
 	tests/simulation/person_stories.h \
 	tests/simulation/promises.c \
+	tests/simulation/provider.c \
 	tests/simulation/record_stories.c \
 	tests/simulation/server_stories.c \
 	tests/simulation/servers.c \
@@ -325,6 +325,8 @@ LDADD = agent/libhelper.la agent/libcluster.la agent/libagent.la libovnha/libcom
 	libovnha/libcore.la $(JANSSON_LIBS) $(LIBQB_LIBS) $(COROSYNC_LIBS) $(UUID_LIBS) \
 	$(LIBXML_LIBS) $(CMOCKA_LIBS)
 
+include tests/mocks.mk
+
 AM_TESTS_ENVIRONMENT = \
 	CMOCKA_MESSAGE_OUTPUT=TAP; export CMOCKA_MESSAGE_OUTPUT; \
 	OVNHA_SRCDIR='$(abs_top_srcdir)'; export OVNHA_SRCDIR; \
@@ -382,6 +384,7 @@ EXTRA_DIST += $(script_tests) \
 	tests/lib/db_text.h \
 	tests/lib/document.sh \
 	tests/lib/idl_client \
+	tests/lib/mock.h \
 	tests/lib/neutron.sh \
 	tests/lib/neutron_client \
 	tests/lib/parameters \

@@ -22,6 +22,11 @@ agent_libhelper_la_SOURCES += \
 	agent/cluster/crm_mon.h \
 	agent/cluster/group.c \
 	agent/cluster/group.h \
+	agent/cluster/local_provider.c \
+	agent/cluster/local_provider.h \
+	agent/cluster/provider.h \
+	agent/cluster/quorum.c \
+	agent/cluster/quorum.h \
 	agent/cluster/node_lookup.c \
 	agent/cluster/node_lookup.h \
 	agent/cluster/relocation.c \

@@ -12,16 +12,16 @@
 
 #include "corosync.h"
 
-struct ovnha_group {
+struct cpg_group {
+    struct ovnha_group base; /* first, so that a cast converts between the two */
     cpg_handle_t cpg;
-    uint32_t self;
     struct cpg_name name;
     struct ovnha_group_callbacks callbacks;
     void *aux;
     char *untold; /* what corosync has not taken yet; NULL: nothing */
 };
 
-static struct ovnha_group *group_of(cpg_handle_t cpg)
+static struct cpg_group *group_of(cpg_handle_t cpg)
 {
     void *context = NULL;
 
@@ -31,7 +31,7 @@ static struct ovnha_group *group_of(cpg_handle_t cpg)
 static void deliver(cpg_handle_t cpg, const struct cpg_name *name, uint32_t nodeid,
                     uint32_t pid, void *bytes, size_t size)
 {
-    struct ovnha_group *group = group_of(cpg);
+    struct cpg_group *group = group_of(cpg);
     json_t *message = json_loadb(bytes, size, 0, NULL);
 
     (void)name;
@@ -59,7 +59,7 @@ static void change(cpg_handle_t cpg, const struct cpg_name *name,
                    const struct cpg_address *left, size_t n_left,
                    const struct cpg_address *joined, size_t n_joined)
 {
-    struct ovnha_group *group = group_of(cpg);
+    struct cpg_group *group = group_of(cpg);
 
     (void)name;
     (void)joined;
@@ -79,7 +79,7 @@ enum ovnha_result ovnha_group_join(const char *resource,
                                    struct ovnha_err *err)
 {
     static cpg_callbacks_t calls = {.cpg_deliver_fn = deliver, .cpg_confchg_fn = change};
-    struct ovnha_group *fresh = calloc(1, sizeof *fresh);
+    struct cpg_group *fresh = calloc(1, sizeof *fresh);
     cs_error_t error;
     int tries = 0;
 
@@ -100,7 +100,7 @@ enum ovnha_result ovnha_group_join(const char *resource,
     }
     cpg_context_set(fresh->cpg, fresh);
     do {
-        error = cpg_local_get(fresh->cpg, &fresh->self);
+        error = cpg_local_get(fresh->cpg, &fresh->base.self);
         error = error == CS_OK ? cpg_join(fresh->cpg, &fresh->name) : error;
     } while (ovnha_corosync_again(error, &tries));
     if (error != CS_OK) {
@@ -109,23 +109,14 @@ enum ovnha_result ovnha_group_join(const char *resource,
         return ovnha_corosync_fail(
             err, error, "join the corosync process group of the ovnha daemons");
     }
-    *group = fresh;
+    if (cpg_fd_get(fresh->cpg, &fresh->base.fd) != CS_OK) {
+        fresh->base.fd = -1;
+    }
+    *group = &fresh->base;
     return OVNHA_OK;
 }
 
-uint32_t ovnha_group_self(const struct ovnha_group *group)
-{
-    return group->self;
-}
-
-int ovnha_group_fd(const struct ovnha_group *group)
-{
-    int fd = -1;
-
-    return cpg_fd_get(group->cpg, &fd) == CS_OK ? fd : -1;
-}
-
-static cs_error_t send_text(struct ovnha_group *group, char *text)
+static cs_error_t send_text(struct cpg_group *group, char *text)
 {
     const struct iovec iov = {.iov_base = text, .iov_len = strlen(text)};
 
@@ -133,7 +124,7 @@ static cs_error_t send_text(struct ovnha_group *group, char *text)
 }
 
 /* What it is too busy for stays for the next time. */
-static cs_error_t tell_untold(struct ovnha_group *group)
+static cs_error_t tell_untold(struct cpg_group *group)
 {
     const cs_error_t error = group->untold ? send_text(group, group->untold) : CS_OK;
 
@@ -144,8 +135,9 @@ static cs_error_t tell_untold(struct ovnha_group *group)
     return error;
 }
 
-enum ovnha_result ovnha_group_dispatch(struct ovnha_group *group)
+enum ovnha_result ovnha_group_dispatch(struct ovnha_group *base)
 {
+    struct cpg_group *group = (struct cpg_group *)base;
     const cs_error_t error = cpg_dispatch(group->cpg, CS_DISPATCH_ALL);
 
     (void)tell_untold(group);
@@ -153,8 +145,9 @@ enum ovnha_result ovnha_group_dispatch(struct ovnha_group *group)
 }
 
 /* In order: only then has corosync taken what was told last. */
-void ovnha_group_leave(struct ovnha_group *group)
+void ovnha_group_leave(struct ovnha_group *base)
 {
+    struct cpg_group *group = (struct cpg_group *)base;
     int tries = 0;
 
     if (!group) {
@@ -168,8 +161,9 @@ void ovnha_group_leave(struct ovnha_group *group)
     free(group);
 }
 
-void ovnha_group_try_tell(struct ovnha_group *group, json_t *message)
+void ovnha_group_try_tell(struct ovnha_group *base, json_t *message)
 {
+    struct cpg_group *group = (struct cpg_group *)base;
     char *text = json_dumps(message, JSON_COMPACT);
 
     if (text && tell_untold(group) == CS_OK) {
@@ -179,9 +173,10 @@ void ovnha_group_try_tell(struct ovnha_group *group, json_t *message)
     json_decref(message);
 }
 
-enum ovnha_result ovnha_group_tell(struct ovnha_group *group, json_t *message,
+enum ovnha_result ovnha_group_tell(struct ovnha_group *base, json_t *message,
                                    struct ovnha_err *err)
 {
+    struct cpg_group *group = (struct cpg_group *)base;
     char *text = json_dumps(message, JSON_COMPACT);
 
     json_decref(message);

@@ -38,13 +38,7 @@ enum ovnha_result ovnha_publisher_start(struct ovnha_publisher *publisher,
 {
     struct order order = {context, score};
 
-    publisher->score = score;
     return ovnha_child_start(&publisher->child, "ovnha-publish", publish, &order, err);
-}
-
-bool ovnha_publisher_runs(const struct ovnha_publisher *publisher)
-{
-    return publisher->child.pid > 0;
 }
 
 enum ovnha_result ovnha_publisher_take(struct ovnha_publisher *publisher,

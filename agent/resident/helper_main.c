@@ -39,6 +39,7 @@
 #include "agent/cluster/cib.h"
 #include "agent/cluster/crm_mon.h"
 #include "agent/cluster/guarded_peer.h"
+#include "agent/cluster/local_provider.h"
 #include "agent/cluster/node_lookup.h"
 #include "agent/host/daemons.h"
 #include "agent/host/set_aside.h"
@@ -187,7 +188,7 @@ static int run_resident(int argc, char *argv[])
     ovnha_invocation_read(argc, argv, ovnha_env_variable, NULL, &invocation);
     open_log(&invocation);
     adopt_servers(&invocation);
-    code = ovnha_resident_run(&invocation, ready);
+    code = ovnha_resident_run(&invocation, &ovnha_local_provider, ready);
     ovnha_log_qb_fini();
     ovnha_invocation_clear(&invocation);
     return code;

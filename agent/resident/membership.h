@@ -2,8 +2,6 @@
 #ifndef OVNHA_AGENT_RESIDENT_MEMBERSHIP_H
 #define OVNHA_AGENT_RESIDENT_MEMBERSHIP_H
 
-#include "agent/cluster/nodes.h"
-#include "agent/cluster/placement.h"
 #include "agent/resident/resident.h"
 
 /* The cluster as Corosync and the CIB describe it: nodes, quorum and configuration,
@@ -45,7 +43,6 @@ enum ovnha_result ovnha_resident_watch_quorum(struct resident *r,
                                               struct ovnha_err *err) OVNHA_MUST_USE;
 /* Call on every turn.  Detects a loss of quorum before Corosync reports it. */
 void ovnha_resident_check_ring(struct resident *r);
-void ovnha_resident_leave_quorum(struct resident *r);
 /* Whether the node is a Corosync member, with or without a daemon. */
 bool ovnha_resident_is_cluster_member(const struct resident *r, uint32_t nodeid);
 

@@ -4,7 +4,6 @@
 
 #include <ovnha/candidacy.h>
 
-#include "agent/cluster/publisher.h"
 #include "agent/host/operation.h"
 #include "agent/resident/resident.h"
 
@@ -40,7 +39,8 @@ bool ovnha_pacemaker_is_stopping(const struct resident *r);
 /* The score that was published last, if it is known to be still in place. */
 bool ovnha_pacemaker_score_known(const struct resident *r);
 int ovnha_pacemaker_score(const struct resident *r);
-const struct ovnha_publisher *ovnha_pacemaker_publisher(const struct resident *r);
+/* Whether a score is being published. */
+bool ovnha_pacemaker_is_publishing(const struct resident *r);
 /* The generation for which the score was last computed, and when it was first seen. */
 const char *ovnha_pacemaker_generation(const struct resident *r);
 ovnha_msec ovnha_pacemaker_generation_seen_at(const struct resident *r);

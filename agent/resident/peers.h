@@ -4,7 +4,6 @@
 
 #include <ovnha/progress.h>
 
-#include "agent/cluster/group.h"
 #include "agent/host/stream.h"
 #include "agent/resident/resident.h"
 #include "agent/resident/roles.h"

@@ -9,7 +9,7 @@
 
 #include "agent/base/context.h"
 #include "agent/base/control_server.h"
-#include "agent/cluster/cib.h"
+#include "agent/cluster/provider.h"
 
 /* The daemon, which runs on each node between the resource's start and stop.
  *
@@ -22,7 +22,7 @@
 struct resident {
     const struct ovnha_context *const context;
     qb_loop_t *const loop;
-    struct ovnha_cib *const cib;
+    const struct ovnha_provider *const cluster;
 
     struct resident_core *const core;
     struct resident_membership *const membership;

@@ -17,6 +17,7 @@
 char story[1024];
 unsigned told;
 enum ovnha_result reading, recording;
+void (*on_look)(struct resident *r);
 
 void note(const char *format, ...)
 {
@@ -33,9 +34,11 @@ void note(const char *format, ...)
 
 struct resident *new_resident(const char *self)
 {
-    struct resident *r = ovnha_resident_allocate(NULL, NULL);
+    struct resident *r = ovnha_resident_allocate(NULL);
 
     assert_non_null(r);
+    r->core->cluster =
+        (struct ovnha_provider){.ops = &fake_provider, .context = r->context};
     ovnha_text_copy(r->instance->facts.self, sizeof r->instance->facts.self, self);
     r->membership->quorate = OVNHA_YES;
     r->instance->facts.settings.n_dbs = 1;
@@ -77,19 +80,19 @@ static void answer(struct ovnha_request *request, bool refused, const char *text
     }
 }
 
-void ovnha_request_reply(struct ovnha_request *request, const char *text)
+MOCK(void, ovnha_request_reply, struct ovnha_request *request, const char *text)
 {
     answer(request, false, text);
     note(text[0] ? "answered %s" : "answered", text);
 }
 
-void ovnha_request_refuse(struct ovnha_request *request, const char *text)
+MOCK(void, ovnha_request_refuse, struct ovnha_request *request, const char *text)
 {
     answer(request, true, text);
     note("refused: %s", text);
 }
 
-bool ovnha_request_is_awaited(const struct ovnha_request *request)
+MOCK(bool, ovnha_request_is_awaited, const struct ovnha_request *request)
 {
     return !request->hung_up;
 }
@@ -98,13 +101,16 @@ bool ovnha_request_is_awaited(const struct ovnha_request *request)
  * Other parts of the helper.
  */
 
-void ovnha_resident_look(struct resident *resident)
+MOCK(void, ovnha_resident_look, struct resident *resident)
 {
-    (void)resident;
-    note("look");
+    if (on_look) {
+        on_look(resident);
+    } else {
+        note("look");
+    }
 }
 
-void ovnha_resident_wake(struct resident *resident)
+MOCK(void, ovnha_resident_wake, struct resident *resident)
 {
     (void)resident;
     note("wake");
@@ -116,8 +122,8 @@ void ovnha_resident_tell(struct resident *resident)
     told++;
 }
 
-enum ovnha_result ovnha_resident_read_shared(struct resident *resident,
-                                             struct ovnha_err *err)
+MOCK(enum ovnha_result, ovnha_resident_read_shared, struct resident *resident,
+     struct ovnha_err *err)
 {
     (void)resident;
     note("read the CIB");
@@ -125,9 +131,8 @@ enum ovnha_result ovnha_resident_read_shared(struct resident *resident,
 }
 
 /* It counts at once. */
-enum ovnha_result ovnha_resident_change_record(struct resident *resident,
-                                               const struct ovnha_repl_state *fresh,
-                                               struct ovnha_err *err)
+MOCK(enum ovnha_result, ovnha_resident_change_record, struct resident *resident,
+     const struct ovnha_repl_state *fresh, struct ovnha_err *err)
 {
     if (recording != OVNHA_OK) {
         return ovnha_fail(err, recording, "not recorded");
@@ -137,23 +142,20 @@ enum ovnha_result ovnha_resident_change_record(struct resident *resident,
     return OVNHA_OK;
 }
 
-enum ovnha_result ovnha_resident_replace_record(struct resident *resident,
-                                                const struct ovnha_repl_state *fresh,
-                                                struct ovnha_err *err)
+MOCK(enum ovnha_result, ovnha_resident_replace_record, struct resident *resident,
+     const struct ovnha_repl_state *fresh, struct ovnha_err *err)
 {
     return ovnha_resident_change_record(resident, fresh, err);
 }
 
-enum ovnha_result ovnha_resident_open_record(struct resident *resident,
-                                             const struct ovnha_repl_state *fresh,
-                                             struct ovnha_err *err)
+MOCK(enum ovnha_result, ovnha_resident_open_record, struct resident *resident,
+     const struct ovnha_repl_state *fresh, struct ovnha_err *err)
 {
     return ovnha_resident_change_record(resident, fresh, err);
 }
 
-enum ovnha_result ovnha_resident_add_to_record(struct resident *resident,
-                                               const struct ovnha_repl_state *fresh,
-                                               struct ovnha_err *err)
+MOCK(enum ovnha_result, ovnha_resident_add_to_record, struct resident *resident,
+     const struct ovnha_repl_state *fresh, struct ovnha_err *err)
 {
     return ovnha_resident_change_record(resident, fresh, err);
 }
@@ -167,65 +169,75 @@ static enum ovnha_result no_cib(struct ovnha_err *err)
     return ovnha_fail(err, OVNHA_ERR_UNAVAILABLE, "no CIB");
 }
 
-struct ovnha_cib *ovnha_cib_new(const char *resource)
+static json_t *get_bans(const struct ovnha_provider *p)
 {
-    (void)resource;
-    return NULL;
-}
-
-void ovnha_cib_free(struct ovnha_cib *cib)
-{
-    (void)cib;
-}
-
-json_t *ovnha_cib_bans(struct ovnha_cib *cib)
-{
-    (void)cib;
+    (void)p;
     return json_object();
 }
 
-json_t *ovnha_cib_names(struct ovnha_cib *cib, struct ovnha_err *err)
-{
-    (void)cib;
-    (void)no_cib(err);
-    return NULL;
-}
-
 /* It stays as it was (policy.c). */
-enum ovnha_result ovnha_cib_is_managed(struct ovnha_cib *cib, const char *node,
-                                       bool *managed, struct ovnha_err *err)
+static enum ovnha_result is_managed(const struct ovnha_provider *p, const char *node,
+                                    bool *managed, struct ovnha_err *err)
 {
-    (void)cib;
+    (void)p;
     (void)node;
     (void)managed;
     (void)err;
     return OVNHA_OK;
 }
 
-enum ovnha_result ovnha_cib_property(struct ovnha_cib *cib, const char *name, char *value,
-                                     size_t size, struct ovnha_err *err)
+static enum ovnha_result get_property(const struct ovnha_provider *p, const char *name,
+                                      char *value, size_t size, struct ovnha_err *err)
 {
-    (void)cib;
+    (void)p;
     (void)value;
     (void)size;
     note("read %s", name);
     return no_cib(err);
 }
 
-enum ovnha_result ovnha_cib_save_configuration(struct ovnha_cib *cib, const char *file,
-                                               struct ovnha_err *err)
+static enum ovnha_result save_configuration(const struct ovnha_provider *p,
+                                            const char *file, struct ovnha_err *err)
 {
-    (void)cib;
+    (void)p;
     (void)file;
     return no_cib(err);
 }
 
-enum ovnha_result ovnha_cib_node_is_off(struct ovnha_cib *cib, const char *node,
-                                        bool *off, bool *went, struct ovnha_err *err)
+static enum ovnha_result node_is_off(const struct ovnha_provider *p, const char *node,
+                                     bool *off, bool *went, struct ovnha_err *err)
 {
-    (void)cib;
+    (void)p;
     (void)node;
     (void)off;
     (void)went;
     return no_cib(err);
 }
+
+static bool open_provider(struct ovnha_provider *p)
+{
+    (void)p;
+    return true;
+}
+
+static void close_provider(struct ovnha_provider *p)
+{
+    (void)p;
+}
+
+static uint64_t saved_version(const struct ovnha_provider *p)
+{
+    (void)p;
+    return 0;
+}
+
+struct ovnha_provider_class fake_provider = {
+    .open = open_provider,
+    .close = close_provider,
+    .get_property = get_property,
+    .is_managed = is_managed,
+    .get_bans = get_bans,
+    .node_is_off = node_is_off,
+    .saved_version = saved_version,
+    .save_configuration = save_configuration,
+};

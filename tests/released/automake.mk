@@ -59,5 +59,4 @@ EXTRA_DIST += $(released_scripts) \
 if HAVE_CMOCKA
 check_PROGRAMS += tests/released/test_released_files
 TESTS += tests/released/test_released_files
-tests_released_test_released_files_LDADD = $(LDADD) $(GROUP_LIBS) $(UUID_LIBS) $(CIB_LIBS)
 endif

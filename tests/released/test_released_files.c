@@ -184,7 +184,7 @@ static void copy_text(const char *file, char path[OVNHA_PATH_SIZE])
 
 static void test_identity_and_withdrawal(void **state)
 {
-    struct resident *r = ovnha_resident_allocate(NULL, NULL);
+    struct resident *r = ovnha_resident_allocate(NULL);
     struct ovnha_paths *paths = &r->core->context.paths;
 
     (void)state;

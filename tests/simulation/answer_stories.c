@@ -13,8 +13,8 @@
  * What daemons say of themselves.
  */
 
-enum ovnha_result ovnha_unixctl_open(const char *path, ovnha_msec deadline,
-                                     struct ovnha_unixctl **ctl, struct ovnha_err *err)
+MOCK(enum ovnha_result, ovnha_unixctl_open, const char *path, ovnha_msec deadline,
+     struct ovnha_unixctl **ctl, struct ovnha_err *err)
 {
     (void)path;
     (void)deadline;
@@ -23,15 +23,14 @@ enum ovnha_result ovnha_unixctl_open(const char *path, ovnha_msec deadline,
     return OVNHA_OK;
 }
 
-void ovnha_unixctl_close(struct ovnha_unixctl *ctl)
+MOCK(void, ovnha_unixctl_close, struct ovnha_unixctl *ctl)
 {
     (void)ctl;
 }
 
-enum ovnha_result ovnha_unixctl_run(struct ovnha_unixctl *ctl,
-                                    const struct ovnha_unixctl_command *commands,
-                                    size_t n, char **replies, ovnha_msec deadline,
-                                    struct ovnha_err *err)
+MOCK(enum ovnha_result, ovnha_unixctl_run, struct ovnha_unixctl *ctl,
+     const struct ovnha_unixctl_command *commands, size_t n, char **replies,
+     ovnha_msec deadline, struct ovnha_err *err)
 {
     (void)ctl;
     (void)deadline;

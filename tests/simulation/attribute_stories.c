@@ -8,7 +8,6 @@
 
 #include <ovnha/text.h>
 
-#include "agent/cluster/publish.h"
 #include "agent/host/tls_check.h"
 
 #define DAY (int64_t)86400
@@ -31,21 +30,15 @@ static char *find_attribute(const struct host *host, const char *what)
     return NULL;
 }
 
-enum ovnha_result ovnha_publish_attribute(const struct ovnha_context *context,
-                                          const char *what, const char *value,
-                                          ovnha_msec deadline, struct ovnha_err *err)
+void store_attribute(const struct host *host, const char *name, const char *value)
 {
-    (void)context;
-    (void)deadline;
-    (void)err;
-    ovnha_text_copy(find_attribute(here, what), sizeof attributes[0][0], value);
-    return OVNHA_OK;
+    ovnha_text_copy(find_attribute(host, name), sizeof attributes[0][0], value);
 }
 
 static int64_t certificate_from, certificate_until;
 
-struct ovnha_tls_end ovnha_tls_first_end(const struct ovnha_params *params,
-                                         ovnha_msec deadline)
+MOCK(struct ovnha_tls_end, ovnha_tls_first_end, const struct ovnha_params *params,
+     ovnha_msec deadline)
 {
     (void)params;
     (void)deadline;

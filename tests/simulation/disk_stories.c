@@ -17,7 +17,7 @@
 
 static int machine[HOSTS_MAX] = {1, 2, 3}; /* 0: its firmware does not say which it is */
 
-void ovnha_machine(char text[OVNHA_MACHINE_SIZE])
+MOCK(void, ovnha_machine, char text[OVNHA_MACHINE_SIZE])
 {
     const int number = machine[here - hosts];
 

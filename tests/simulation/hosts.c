@@ -53,7 +53,7 @@ struct ovnha_loop_timer {
 
 static struct ovnha_loop_timer *timers;
 
-ovnha_msec ovnha_now(void)
+MOCK(ovnha_msec, ovnha_now, void)
 {
     return now;
 }
@@ -294,7 +294,8 @@ void begin_helper(struct host *host)
     struct ovnha_err err;
 
     here = host;
-    if (ovnha_resident_new(&host->invocation, &host->helper, &err) != OVNHA_OK) {
+    if (ovnha_resident_new(&host->invocation, &simulated_provider, &host->helper, &err) !=
+        OVNHA_OK) {
         fprintf(stderr, "%s: %s\n", host->name, err.text);
         abort();
     }

@@ -5,8 +5,9 @@
 #include <qb/qbloop.h>
 
 #include "agent/base/control_server.h"
-#include "agent/cluster/group.h"
+#include "agent/cluster/provider.h"
 #include "libovnha/protocol/repl_state.h"
+#include "tests/lib/mock.h"
 #include "tests/lib/resident_state.h"
 #include "tests/fault/model.h"
 
@@ -14,11 +15,11 @@
  * clock of the test's own: minutes of a cluster take milliseconds, and each run of a seed
  * is the same.
  *
- * What surrounds a helper is here in the place of the real thing, and the first function
- * of a name counts (configure.ac): hosts.c has the clock, the event loop, power and
- * network; servers.c OVN's databases, and replication; northd.c ovn-northd; corosync.c
- * the group, quorum and the CIB; pacemaker.c what calls for operations.  Files are real
- * ones, in a directory of each host. */
+ * provider.c implements the cluster interface.  The other files replace the rest of the
+ * daemon's environment at link time (tests/README.md): hosts.c has the clock, the event
+ * loop, power and network; servers.c OVN's databases and replication; northd.c
+ * ovn-northd; pacemaker.c the caller of operations.  Files are real, in one directory for
+ * each host. */
 
 #define HOSTS_MAX  3
 #define DATABASES  2
@@ -105,8 +106,9 @@ struct host {
     struct copy copy[DATABASES];
     struct modelled_northd northd;
 
-    struct ovnha_group *group;
-    const void *quorum_aux;
+    struct simulated_group *group;
+    ovnha_quorum_callback *quorum_changed;
+    void *quorum_aux;
     struct ovnha_repl_state shared; /* in its CIB, ... */
     struct ovnha_repl_state before; /* ... there before the last change, and ... */
     uint64_t epoch;                 /* ... how often it was changed */
@@ -168,7 +170,12 @@ void silence_northd(struct host *host, bool is_busy, int ms);
 void begin_northd(struct host *host, enum ovnha_northd_status before);
 void keep_northd_lock(struct host *host);
 
-/* corosync.c: who sees whom has changed. */
+/* attribute_stories.c */
+void store_attribute(const struct host *host, const char *name, const char *value);
+
+/* provider.c */
+extern const struct ovnha_provider_class simulated_provider;
+/* The network or a host's power has changed. */
 void regroup(void);
 /* Somebody puts back the whole configuration, as it was before the last change. */
 void set_back_cib(struct host *host);

@@ -94,8 +94,8 @@ void keep_northd_lock(struct host *host)
  * What the helper sees of it.
  */
 
-enum ovnha_northd_status ovnha_run_northd_look(const struct ovnha_context *context,
-                                               ovnha_msec deadline, pid_t *pid)
+MOCK(enum ovnha_northd_status, ovnha_run_northd_look, const struct ovnha_context *context,
+     ovnha_msec deadline, pid_t *pid)
 {
     (void)context;
     (void)deadline;
@@ -103,7 +103,7 @@ enum ovnha_northd_status ovnha_run_northd_look(const struct ovnha_context *conte
     return here->world.northd;
 }
 
-bool ovnha_cpu_clock_used(pid_t pid, uint64_t *used_ms)
+MOCK(bool, ovnha_cpu_clock_used, pid_t pid, uint64_t *used_ms)
 {
     const struct modelled_northd *northd = &here->northd;
     const bool is_paused = here->world.northd == OVNHA_NORTHD_PAUSED;
@@ -117,8 +117,8 @@ bool ovnha_cpu_clock_used(pid_t pid, uint64_t *used_ms)
     return pid > 0 && pid == northd->pid;
 }
 
-enum ovnha_result ovnha_run_northd_note_costly(const struct ovnha_context *context,
-                                               pid_t pid, struct ovnha_err *err)
+MOCK(enum ovnha_result, ovnha_run_northd_note_costly, const struct ovnha_context *context,
+     pid_t pid, struct ovnha_err *err)
 {
     (void)context;
     (void)pid;
@@ -127,7 +127,7 @@ enum ovnha_result ovnha_run_northd_note_costly(const struct ovnha_context *conte
     return OVNHA_OK;
 }
 
-bool ovnha_run_northd_is_costly(const struct ovnha_context *context)
+MOCK(bool, ovnha_run_northd_is_costly, const struct ovnha_context *context)
 {
     (void)context;
     return here->is_northd_given_up;
@@ -195,15 +195,6 @@ ssize_t recv(int fd, void *bytes, size_t n, int flags)
     }
     memcpy(bytes, unread, strlen(unread));
     return (ssize_t)strlen(unread);
-}
-
-/* How many sessions a server has, and which version it is: only people ask. */
-enum ovnha_result ovnha_unixctl_open(const char *path, ovnha_msec deadline,
-                                     struct ovnha_unixctl **ctl, struct ovnha_err *err)
-{
-    (void)deadline;
-    *ctl = NULL;
-    return ovnha_fail(err, OVNHA_ERR_UNAVAILABLE, "nobody listens at %s", path);
 }
 
 /*

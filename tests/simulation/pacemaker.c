@@ -363,9 +363,8 @@ void begin_pacemaker(void)
 }
 
 /* The helper asks for it as `ovnha-helper cluster-facts`. */
-enum ovnha_result ovnha_spawn_capture(const struct ovnha_spawn *spawn, char **output,
-                                      size_t limit, ovnha_msec deadline,
-                                      struct ovnha_err *err)
+MOCK(enum ovnha_result, ovnha_spawn_capture, const struct ovnha_spawn *spawn,
+     char **output, size_t limit, ovnha_msec deadline, struct ovnha_err *err)
 {
     const struct host *promoted = promoted_host();
 

@@ -69,7 +69,7 @@ void qb_log_real_(struct qb_log_callsite *site, ...)
     va_end(values);
 }
 
-bool ovnha_client_address_is_here(const char *address)
+MOCK(bool, ovnha_client_address_is_here, const char *address)
 {
     (void)address;
     return is_address_here;

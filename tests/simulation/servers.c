@@ -21,7 +21,6 @@
 #include "agent/host/client_sessions.h"
 #include "agent/host/database_file.h"
 #include "agent/host/execute_steps.h"
-#include "agent/cluster/saved_cib.h"
 #include "agent/host/file_notes.h"
 #include "agent/host/file_stamp.h"
 #include "agent/host/ovs_monitor.h"
@@ -88,8 +87,8 @@ static struct host *find_address(const struct host *from, const char *method)
     return NULL;
 }
 
-const struct ovnha_cluster_node *ovnha_nodes_find(const struct ovnha_cluster_nodes *nodes,
-                                                  const char *name)
+MOCK(const struct ovnha_cluster_node *, ovnha_nodes_find,
+     const struct ovnha_cluster_nodes *nodes, const char *name)
 {
     static struct ovnha_cluster_node node;
 
@@ -233,8 +232,8 @@ void write_row(struct host *host, int n)
 }
 
 /* One of `here`'s copies stands for the connection. */
-enum ovnha_result ovnha_ovsdb_open(const char *method, ovnha_msec deadline,
-                                   struct ovnha_ovsdb **db, struct ovnha_err *err)
+MOCK(enum ovnha_result, ovnha_ovsdb_open, const char *method, ovnha_msec deadline,
+     struct ovnha_ovsdb **db, struct ovnha_err *err)
 {
     const size_t i = strstr(method, "ovnsb") != NULL;
 
@@ -253,7 +252,7 @@ enum ovnha_result ovnha_ovsdb_open(const char *method, ovnha_msec deadline,
     return OVNHA_OK;
 }
 
-void ovnha_ovsdb_close(struct ovnha_ovsdb *db)
+MOCK(void, ovnha_ovsdb_close, struct ovnha_ovsdb *db)
 {
     (void)db;
 }
@@ -304,9 +303,8 @@ static json_t *mutate(struct copy *copy, json_t *mutations)
     return json_object();
 }
 
-enum ovnha_result ovnha_ovsdb_transact(struct ovnha_ovsdb *db, const char *schema,
-                                       json_t *operations, json_t **results,
-                                       ovnha_msec deadline, struct ovnha_err *err)
+MOCK(enum ovnha_result, ovnha_ovsdb_transact, struct ovnha_ovsdb *db, const char *schema,
+     json_t *operations, json_t **results, ovnha_msec deadline, struct ovnha_err *err)
 {
     struct copy *copy = (struct copy *)db;
     const struct model_server *server = &here->world.server[copy - here->copy];
@@ -337,10 +335,9 @@ enum ovnha_result ovnha_ovsdb_transact(struct ovnha_ovsdb *db, const char *schem
 }
 
 /* They are, as soon as they were written. */
-enum ovnha_result ovnha_client_listeners_check(const struct ovnha_context *context,
-                                               const struct ovnha_facts *facts, size_t i,
-                                               bool *up_to_date, ovnha_msec deadline,
-                                               struct ovnha_err *err)
+MOCK(enum ovnha_result, ovnha_client_listeners_check, const struct ovnha_context *context,
+     const struct ovnha_facts *facts, size_t i, bool *up_to_date, ovnha_msec deadline,
+     struct ovnha_err *err)
 {
     struct ovnha_ovsdb *db;
 
@@ -349,20 +346,17 @@ enum ovnha_result ovnha_client_listeners_check(const struct ovnha_context *conte
     return ovnha_ovsdb_open(context->paths.socket[i], deadline, &db, err);
 }
 
-enum ovnha_result ovnha_replica_listeners_check(const struct ovnha_context *context,
-                                                const struct ovnha_facts *facts, size_t i,
-                                                const char *first, bool *up_to_date,
-                                                ovnha_msec deadline,
-                                                struct ovnha_err *err)
+MOCK(enum ovnha_result, ovnha_replica_listeners_check,
+     const struct ovnha_context *context, const struct ovnha_facts *facts, size_t i,
+     const char *first, bool *up_to_date, ovnha_msec deadline, struct ovnha_err *err)
 {
     (void)first;
     return ovnha_client_listeners_check(context, facts, i, up_to_date, deadline, err);
 }
 
 /* There are no files that a tail could be read from, so all rows are compared. */
-enum ovnha_result ovnha_resident_digest_all(struct resident *r, size_t i,
-                                            char digest[OVNHA_TAIL_DIGEST_SIZE],
-                                            struct ovnha_err *err)
+MOCK(enum ovnha_result, ovnha_resident_digest_all, struct resident *r, size_t i,
+     char digest[OVNHA_TAIL_DIGEST_SIZE], struct ovnha_err *err)
 {
     unsigned long sum = 0;
 
@@ -398,8 +392,8 @@ void ovnha_gather_server(const struct ovnha_context *context, size_t i,
     }
 }
 
-enum ovnha_result ovnha_daemon_look(const struct ovnha_daemon_paths *paths,
-                                    struct ovnha_daemon *daemon, struct ovnha_err *err)
+MOCK(enum ovnha_result, ovnha_daemon_look, const struct ovnha_daemon_paths *paths,
+     struct ovnha_daemon *daemon, struct ovnha_err *err)
 {
     const size_t i = paths->database && strstr(paths->database, "ovnsb") != NULL;
 
@@ -429,13 +423,13 @@ static bool is_alive(pid_t pid)
 }
 
 /* The pid is the descriptor, too. */
-int ovnha_process_pin(pid_t pid)
+MOCK(int, ovnha_process_pin, pid_t pid)
 {
     errno = ESRCH;
     return is_alive(pid) ? pid : -1;
 }
 
-int ovnha_process_wait(int pidfd, ovnha_msec deadline)
+MOCK(int, ovnha_process_wait, int pidfd, ovnha_msec deadline)
 {
     (void)deadline;
     return !is_alive(pidfd);
@@ -503,15 +497,15 @@ void restore_files(struct host *host)
     host->has_other_files = true;
 }
 
-bool ovnha_database_file_was_replaced(const char *path,
-                                      const struct ovnha_file_note *note)
+MOCK(bool, ovnha_database_file_was_replaced, const char *path,
+     const struct ovnha_file_note *note)
 {
     (void)path;
     (void)note;
     return here->has_other_files;
 }
 
-enum ovnha_result ovnha_file_notes_forget(const char *path, struct ovnha_err *err)
+MOCK(enum ovnha_result, ovnha_file_notes_forget, const char *path, struct ovnha_err *err)
 {
     (void)path;
     (void)err;
@@ -640,11 +634,9 @@ static void let_work(struct host *host)
     later(host, 1 + any_of(WORKER_MS), work, (void *)(uintptr_t)host->worker);
 }
 
-enum ovnha_result ovnha_worker_start(struct ovnha_worker *worker,
-                                     const struct ovnha_context *context,
-                                     ovnha_msec deadline,
-                                     void (*of_process)(int fd, void *aux), void *aux,
-                                     struct ovnha_err *err)
+MOCK(enum ovnha_result, ovnha_worker_start, struct ovnha_worker *worker,
+     const struct ovnha_context *context, ovnha_msec deadline,
+     void (*of_process)(int fd, void *aux), void *aux, struct ovnha_err *err)
 {
     (void)context;
     (void)deadline;
@@ -661,13 +653,14 @@ enum ovnha_result ovnha_worker_start(struct ovnha_worker *worker,
     return OVNHA_OK;
 }
 
-bool ovnha_worker_waits(const struct ovnha_worker *worker)
+MOCK(bool, ovnha_worker_waits, const struct ovnha_worker *worker)
 {
     return worker->pid > 0;
 }
 
 /* One that was ended has done nothing. */
-enum ovnha_result ovnha_worker_take(struct ovnha_worker *worker, struct ovnha_err *err)
+MOCK(enum ovnha_result, ovnha_worker_take, struct ovnha_worker *worker,
+     struct ovnha_err *err)
 {
     *worker = (struct ovnha_worker){.pid = 0};
     return here->has_lost_worker
@@ -680,7 +673,7 @@ static void tell_end(void *aux)
     make_readable(here, (int)(intptr_t)aux);
 }
 
-void ovnha_worker_go_on(const struct ovnha_worker *worker, bool more)
+MOCK(void, ovnha_worker_go_on, const struct ovnha_worker *worker, bool more)
 {
     if (more) {
         let_work(here);
@@ -689,7 +682,7 @@ void ovnha_worker_go_on(const struct ovnha_worker *worker, bool more)
     }
 }
 
-bool ovnha_worker_end(const struct ovnha_worker *worker, int ms)
+MOCK(bool, ovnha_worker_end, const struct ovnha_worker *worker, int ms)
 {
     (void)ms;
     here->worker++;
@@ -703,7 +696,7 @@ uint64_t ovnha_file_stamp(const char *path)
     return here->copy[strstr(path, "ovnsb") != NULL].version;
 }
 
-uint64_t ovnha_database_file_size(const char *path)
+MOCK(uint64_t, ovnha_database_file_size, const char *path)
 {
     (void)path;
     return database_bytes;
@@ -746,9 +739,8 @@ void ovnha_file_sync_stop(struct ovnha_file_sync *files)
     (void)files;
 }
 
-enum ovnha_result ovnha_scrubber_start(struct ovnha_child *child,
-                                       const struct ovnha_context *context, size_t i,
-                                       bool reported, struct ovnha_err *err)
+MOCK(enum ovnha_result, ovnha_scrubber_start, struct ovnha_child *child,
+     const struct ovnha_context *context, size_t i, bool reported, struct ovnha_err *err)
 {
     (void)context;
     (void)i;
@@ -758,11 +750,6 @@ enum ovnha_result ovnha_scrubber_start(struct ovnha_child *child,
     return OVNHA_OK;
 }
 
-uint64_t ovnha_saved_cib_version(void)
-{
-    return 0;
-}
-
 /* Simulated pids must not be looked up on the real machine. */
 bool ovnha_ovs_monitor_end(pid_t server)
 {
@@ -770,7 +757,8 @@ bool ovnha_ovs_monitor_end(pid_t server)
     return true;
 }
 
-struct ovnha_client_queue ovnha_client_queue_find(const char *address, uint16_t port)
+MOCK(struct ovnha_client_queue, ovnha_client_queue_find, const char *address,
+     uint16_t port)
 {
     (void)address;
     (void)port;
@@ -789,24 +777,24 @@ enum ovnha_result ovnha_schema_check(const struct ovnha_context *context, size_t
     return OVNHA_OK;
 }
 
-enum ovnha_result ovnha_database_directory_check(const struct ovnha_context *context,
-                                                 struct ovnha_err *err)
+MOCK(enum ovnha_result, ovnha_database_directory_check,
+     const struct ovnha_context *context, struct ovnha_err *err)
 {
     (void)context;
     (void)err;
     return OVNHA_OK;
 }
 
-enum ovnha_result ovnha_port_check(const struct ovnha_context *context,
-                                   struct ovnha_err *err)
+MOCK(enum ovnha_result, ovnha_port_check, const struct ovnha_context *context,
+     struct ovnha_err *err)
 {
     (void)context;
     (void)err;
     return OVNHA_OK;
 }
 
-enum ovnha_ocf ovnha_units_check(const struct ovnha_settings *settings,
-                                 ovnha_msec deadline, struct ovnha_err *err)
+MOCK(enum ovnha_ocf, ovnha_units_check, const struct ovnha_settings *settings,
+     ovnha_msec deadline, struct ovnha_err *err)
 {
     (void)settings;
     (void)deadline;
@@ -822,7 +810,7 @@ enum ovnha_ocf ovnha_params_check_host(const struct ovnha_params *params,
     return OVNHA_OCF_SUCCESS;
 }
 
-enum ovnha_tristate ovnha_set_aside_populated(const struct ovnha_context *context)
+MOCK(enum ovnha_tristate, ovnha_set_aside_populated, const struct ovnha_context *context)
 {
     (void)context;
     return OVNHA_NO;
@@ -832,10 +820,9 @@ enum ovnha_tristate ovnha_set_aside_populated(const struct ovnha_context *contex
  * The helper's control socket.
  */
 
-enum ovnha_result ovnha_control_server_open(const char *path, qb_loop_t *loop,
-                                            ovnha_control_command *command, void *aux,
-                                            struct ovnha_control_server **server,
-                                            struct ovnha_err *err)
+MOCK(enum ovnha_result, ovnha_control_server_open, const char *path, qb_loop_t *loop,
+     ovnha_control_command *command, void *aux, struct ovnha_control_server **server,
+     struct ovnha_err *err)
 {
     (void)path;
     (void)loop;
@@ -846,7 +833,7 @@ enum ovnha_result ovnha_control_server_open(const char *path, qb_loop_t *loop,
     return OVNHA_OK;
 }
 
-bool ovnha_control_server_is_found(const struct ovnha_control_server *server)
+MOCK(bool, ovnha_control_server_is_found, const struct ovnha_control_server *server)
 {
     (void)server;
     return !here->has_lost_socket;

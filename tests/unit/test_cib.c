@@ -17,6 +17,7 @@
 #include <ovnha/spawn.h>
 
 #include "agent/cluster/cib.h"
+#include "tests/lib/mock.h"
 
 /* A CIB without a cluster: libcib's part of it is here.  Of its nodes, a runs and b was
  * never seen; %s stands for the cluster's properties. */
@@ -108,9 +109,8 @@ void cib_delete(cib_t *deleted)
     assert_ptr_equal(deleted, &connection);
 }
 
-enum ovnha_result ovnha_spawn_run(const struct ovnha_spawn *spawn,
-                                  struct ovnha_spawn_result *result, ovnha_msec deadline,
-                                  struct ovnha_err *err)
+MOCK(enum ovnha_result, ovnha_spawn_run, const struct ovnha_spawn *spawn,
+     struct ovnha_spawn_result *result, ovnha_msec deadline, struct ovnha_err *err)
 {
     (void)result;
     (void)deadline;

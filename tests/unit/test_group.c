@@ -36,6 +36,13 @@ cs_error_t cpg_local_get(cpg_handle_t cpg, unsigned *nodeid)
     return CS_OK;
 }
 
+cs_error_t cpg_fd_get(cpg_handle_t cpg, int *fd)
+{
+    (void)cpg;
+    *fd = 3;
+    return CS_OK;
+}
+
 cs_error_t cpg_join(cpg_handle_t cpg, const struct cpg_name *name)
 {
     (void)cpg;
@@ -64,6 +71,8 @@ static void join_and_leave(const char *resource)
 
     assert_int_equal(ovnha_group_join(resource, &callbacks, NULL, &group, &err),
                      OVNHA_OK);
+    assert_int_equal(group->self, 1);
+    assert_int_equal(group->fd, 3);
     ovnha_group_leave(group);
 }
 

@@ -27,6 +27,13 @@ is "libovnha/ includes nothing of the others" \
 is "agent/ includes nothing of cli/" "$(grep -rlE '#include "(\.\./)?cli/' agent || true)" ""
 is "only a daemon module's own files include its private.h" \
 	"$(grep -rlE '#include ".*/private\.h"' agent cli || true)" ""
+# helper_main.c selects the provider, and has commands that are not part of the daemon.
+daemon=(-r --include='*.[ch]' --exclude=helper_main.c agent/resident)
+is "the daemon includes no cluster header but provider.h and the pure rule in relocation.h" \
+	"$(grep -E '#include.*[<"/](cluster/|corosync/|crm[/_]|libxml/|xml\.h)' "${daemon[@]}" |
+		grep -vE '"agent/cluster/(provider|relocation)\.h"' || true)" ""
+is "the daemon calls none of the requests that provider.h includes with its data types" \
+	"$(grep -E 'ovnha_(nodes_(read|write|run_lookup)|placement_ask)\b' "${daemon[@]}" || true)" ""
 
 printf 'void ovnha_a(void)\n{\n    ovnha_b();\n}\n' >"$work/a.c"
 printf 'void ovnha_b(void)\n{\n    ovnha_c();\n}\n' >"$work/b.c"

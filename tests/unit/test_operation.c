@@ -10,6 +10,7 @@
 
 #include "agent/base/memory.h"
 #include "agent/host/operation.h"
+#include "tests/lib/mock.h"
 
 #include "say.h"
 
@@ -23,8 +24,8 @@ static enum ovnha_result result;
  * The neighbours.
  */
 
-void ovnha_gather(const struct ovnha_context *context, enum ovnha_action action,
-                  const struct ovnha_helper_facts *helper, struct ovnha_facts *facts)
+MOCK(void, ovnha_gather, const struct ovnha_context *context, enum ovnha_action action,
+     const struct ovnha_helper_facts *helper, struct ovnha_facts *facts)
 {
     (void)context;
     *facts = found;
@@ -33,11 +34,9 @@ void ovnha_gather(const struct ovnha_context *context, enum ovnha_action action,
     facts->recovery_awaited = true;
 }
 
-enum ovnha_result ovnha_execute_part(const struct ovnha_context *context,
-                                     struct ovnha_facts *facts,
-                                     const struct ovnha_plan *part,
-                                     const struct ovnha_attempted *attempted,
-                                     struct ovnha_err *err)
+MOCK(enum ovnha_result, ovnha_execute_part, const struct ovnha_context *context,
+     struct ovnha_facts *facts, const struct ovnha_plan *part,
+     const struct ovnha_attempted *attempted, struct ovnha_err *err)
 {
     (void)context;
     (void)facts;
@@ -47,9 +46,8 @@ enum ovnha_result ovnha_execute_part(const struct ovnha_context *context,
     return result == OVNHA_OK ? OVNHA_OK : ovnha_fail(err, result, "it hangs");
 }
 
-enum ovnha_result ovnha_context_init(struct ovnha_context *context,
-                                     const struct ovnha_invocation *from,
-                                     struct ovnha_err *err)
+MOCK(enum ovnha_result, ovnha_context_init, struct ovnha_context *context,
+     const struct ovnha_invocation *from, struct ovnha_err *err)
 {
     (void)err;
     memset(context, 0, sizeof *context);
@@ -57,8 +55,8 @@ enum ovnha_result ovnha_context_init(struct ovnha_context *context,
     return OVNHA_OK;
 }
 
-void ovnha_context_init_leniently(struct ovnha_context *context,
-                                  const struct ovnha_invocation *from)
+MOCK(void, ovnha_context_init_leniently, struct ovnha_context *context,
+     const struct ovnha_invocation *from)
 {
     struct ovnha_err err;
 
@@ -73,7 +71,8 @@ enum ovnha_ocf ovnha_params_check_host(const struct ovnha_params *params,
     return OVNHA_OCF_SUCCESS;
 }
 
-void ovnha_memory_load(const struct ovnha_context *context, struct ovnha_memory *memory)
+MOCK(void, ovnha_memory_load, const struct ovnha_context *context,
+     struct ovnha_memory *memory)
 {
     (void)context;
     (void)memory;

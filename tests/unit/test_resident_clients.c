@@ -17,6 +17,7 @@
 #include "tests/lib/neighbours.h"
 
 static struct resident *r;
+static struct ovnha_group clients_group;
 static size_t n_sessions; /* that the kernel lists */
 static int n_looks, n_lists_told, n_sent;
 static bool is_full; /* the socket */
@@ -25,7 +26,8 @@ static bool is_full; /* the socket */
  * The neighbours.
  */
 
-struct ovnha_client_queue ovnha_client_queue_find(const char *address, uint16_t port)
+MOCK(struct ovnha_client_queue, ovnha_client_queue_find, const char *address,
+     uint16_t port)
 {
     (void)address;
     return (struct ovnha_client_queue){.inode = port + 1u, .length = 4096};
@@ -33,9 +35,8 @@ struct ovnha_client_queue ovnha_client_queue_find(const char *address, uint16_t 
 
 static uint32_t last_lengthened; /* its inode */
 
-enum ovnha_result ovnha_client_queue_lengthen(const struct ovnha_client_queue *queue,
-                                              pid_t pid, int length,
-                                              struct ovnha_err *err)
+MOCK(enum ovnha_result, ovnha_client_queue_lengthen,
+     const struct ovnha_client_queue *queue, pid_t pid, int length, struct ovnha_err *err)
 {
     (void)pid;
     (void)length;
@@ -44,20 +45,20 @@ enum ovnha_result ovnha_client_queue_lengthen(const struct ovnha_client_queue *q
     return OVNHA_OK;
 }
 
-bool ovnha_client_address_is_here(const char *address)
+MOCK(bool, ovnha_client_address_is_here, const char *address)
 {
     (void)address;
     return true;
 }
 
 /* No connection is new. */
-uint64_t ovnha_client_accepted(void)
+MOCK(uint64_t, ovnha_client_accepted, void)
 {
     return 7;
 }
 
-size_t ovnha_client_sessions(const struct ovnha_params *params,
-                             struct ovnha_client *client, size_t max)
+MOCK(size_t, ovnha_client_sessions, const struct ovnha_params *params,
+     struct ovnha_client *client, size_t max)
 {
     (void)params;
     assert_true(n_sessions <= max);
@@ -66,14 +67,14 @@ size_t ovnha_client_sessions(const struct ovnha_params *params,
     return n_sessions;
 }
 
-enum ovnha_result ovnha_group_dispatch(struct ovnha_group *group)
+static enum ovnha_result group_dispatch(struct ovnha_group *group)
 {
     (void)group;
     return OVNHA_OK;
 }
 
-enum ovnha_result ovnha_group_tell(struct ovnha_group *group, json_t *message,
-                                   struct ovnha_err *err)
+static enum ovnha_result group_send(struct ovnha_group *group, json_t *message,
+                                    struct ovnha_err *err)
 {
     (void)group;
     (void)err;
@@ -117,7 +118,7 @@ static int set_up(void **state)
     *state = r = new_resident("node1");
     begin_serving(r);
     r->core->context.params.settings = r->instance->facts.settings;
-    r->reporting->clients.group = (struct ovnha_group *)r;
+    r->reporting->clients.group = &clients_group;
     n_looks = n_lists_told = 0;
     return 0;
 }
@@ -194,5 +195,7 @@ int main(void)
         TEST(who_finds_no_room_is_told_a_moment_later),
     };
 
+    fake_provider.group_dispatch = group_dispatch;
+    fake_provider.group_send = group_send;
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

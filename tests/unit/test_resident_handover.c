@@ -24,13 +24,13 @@ static enum ovnha_result writing;
 static struct ovnha_request at_barrier, at_handover;
 static char file[] = "/tmp/ovnha-handover-XXXXXX";
 
-void ovnha_resident_look(struct resident *resident)
+static void look_at_server(struct resident *resident)
 {
     resident->instance->facts.server[0].answered = answers;
 }
 
-enum ovnha_result ovnha_resident_write_barrier(struct resident *resident,
-                                               struct ovnha_err *err)
+MOCK(enum ovnha_result, ovnha_resident_write_barrier, struct resident *resident,
+     struct ovnha_err *err)
 {
     FILE *stream = fopen(file, n_written++ ? "w" : "a");
     char json[256], comment[OVNHA_TAIL_COMMENT_SIZE];
@@ -45,10 +45,8 @@ enum ovnha_result ovnha_resident_write_barrier(struct resident *resident,
     return writing == OVNHA_OK ? OVNHA_OK : ovnha_fail(err, writing, "no answer");
 }
 
-enum ovnha_result ovnha_resident_digest_tail(struct resident *resident, size_t i,
-                                             json_t *rows,
-                                             char digest[OVNHA_TAIL_DIGEST_SIZE],
-                                             struct ovnha_err *err)
+MOCK(enum ovnha_result, ovnha_resident_digest_tail, struct resident *resident, size_t i,
+     json_t *rows, char digest[OVNHA_TAIL_DIGEST_SIZE], struct ovnha_err *err)
 {
     (void)resident;
     (void)i;
@@ -58,9 +56,8 @@ enum ovnha_result ovnha_resident_digest_tail(struct resident *resident, size_t i
     return OVNHA_OK;
 }
 
-enum ovnha_result ovnha_resident_digest_all(struct resident *resident, size_t i,
-                                            char digest[OVNHA_TAIL_DIGEST_SIZE],
-                                            struct ovnha_err *err)
+MOCK(enum ovnha_result, ovnha_resident_digest_all, struct resident *resident, size_t i,
+     char digest[OVNHA_TAIL_DIGEST_SIZE], struct ovnha_err *err)
 {
     (void)resident;
     (void)i;
@@ -342,5 +339,6 @@ int main(void)
         TEST(but_not_for_ever),
     };
 
+    on_look = look_at_server;
     return cmocka_run_group_tests_name("resident_handover", tests, NULL, NULL);
 }

@@ -37,6 +37,14 @@ static void write_crm_simulate(void)
     assert_int_equal(chmod(program, 0755), 0);
 }
 
+static enum ovnha_result get_placement(const struct ovnha_provider *p, const char *file,
+                                       struct ovnha_placement *placement,
+                                       struct ovnha_err *err)
+{
+    (void)p;
+    return ovnha_placement_ask("ovndb", file, placement, err);
+}
+
 static int set_up(void **state)
 {
     char path[4096];
@@ -136,5 +144,6 @@ int main(void)
         cmocka_unit_test(what_is_not_known_stays_as_it_was),
     };
 
+    fake_provider.get_placement = get_placement;
     return cmocka_run_group_tests_name("resident_placement", tests, set_up, tear_down);
 }

@@ -20,8 +20,8 @@ static struct ovnha_repl_state *c_record;   /* which c keeps */
 static const struct ovnha_repl_state *made; /* what was made last; else g1 */
 static bool says_complete;              /* that it has all of the generation before */
 
-enum ovnha_result ovnha_resident_write_complete(struct resident *resident,
-                                                struct ovnha_err *err)
+MOCK(enum ovnha_result, ovnha_resident_write_complete, struct resident *resident,
+     struct ovnha_err *err)
 {
     (void)resident;
     (void)err;
@@ -44,7 +44,7 @@ static struct ovnha_repl_state g1(void)
     return record;
 }
 
-void ovnha_resident_tell_beat(struct resident *resident)
+MOCK(void, ovnha_resident_tell_beat, struct resident *resident)
 {
     (void)resident;
 }

@@ -23,21 +23,21 @@ static struct resident *r;
  * The neighbours.
  */
 
-bool ovnha_resident_is_managed(struct resident *resident)
+MOCK(bool, ovnha_resident_is_managed, struct resident *resident)
 {
     (void)resident;
     return true;
 }
 
-void ovnha_resident_abort_job(struct resident *resident)
+MOCK(void, ovnha_resident_abort_job, struct resident *resident)
 {
     note("abort job");
     resident->pacemaker->job.kind = RESIDENT_IDLE;
 }
 
-enum ovnha_result ovnha_execute(const struct ovnha_context *context,
-                                const struct ovnha_facts *facts,
-                                const struct ovnha_plan *plan, struct ovnha_err *err)
+MOCK(enum ovnha_result, ovnha_execute, const struct ovnha_context *context,
+     const struct ovnha_facts *facts, const struct ovnha_plan *plan,
+     struct ovnha_err *err)
 {
     assert_ptr_equal(context, &r->core->context);
     assert_ptr_equal(facts, &r->instance->facts);

@@ -32,10 +32,11 @@ static unsigned told;
  * The neighbours.
  */
 
-enum ovnha_result ovnha_cib_read(struct ovnha_cib *c, struct ovnha_repl_state *record,
-                                 struct ovnha_err *err)
+static enum ovnha_result read_record(const struct ovnha_provider *p,
+                                     struct ovnha_repl_state *record,
+                                     struct ovnha_err *err)
 {
-    (void)c;
+    (void)p;
     memset(record, 0, sizeof *record);
     if (reading != OVNHA_OK) {
         return ovnha_fail(err, reading, "cannot read");
@@ -53,11 +54,12 @@ static struct ovnha_repl_state in_file(void)
     return record;
 }
 
-enum ovnha_result ovnha_cib_swap(struct ovnha_cib *c, const struct ovnha_repl_state *old,
-                                 const struct ovnha_repl_state *fresh,
-                                 struct ovnha_err *err)
+static enum ovnha_result swap_record(const struct ovnha_provider *p,
+                                     const struct ovnha_repl_state *old,
+                                     const struct ovnha_repl_state *fresh,
+                                     struct ovnha_err *err)
 {
-    (void)c;
+    (void)p;
     file_at_swap = in_file();
     if (cib_says == OVNHA_OK && !ovnha_repl_same(&cib, old)) {
         return ovnha_fail(err, OVNHA_ERR_CONFLICT, "something else is there");
@@ -67,6 +69,9 @@ enum ovnha_result ovnha_cib_swap(struct ovnha_cib *c, const struct ovnha_repl_st
     }
     return cib_says == OVNHA_OK ? OVNHA_OK : ovnha_fail(err, cib_says, "the CIB says so");
 }
+
+static const struct ovnha_provider_class provider = {.read_record = read_record,
+                                                     .swap_record = swap_record};
 
 void ovnha_resident_tell(struct resident *resident)
 {
@@ -82,10 +87,11 @@ static int set_up(void **state)
 {
     (void)state;
     snprintf(base, sizeof base, "/tmp/ovnha-record-XXXXXX");
-    r = ovnha_resident_allocate(NULL, NULL);
+    r = ovnha_resident_allocate(NULL);
     if (!r || !mkdtemp(base)) {
         return -1;
     }
+    r->core->cluster.ops = &provider;
     snprintf(r->core->context.paths.record, OVNHA_PATH_SIZE, "%s/ovndb/record.json",
              base);
     ovnha_text_copy(r->instance->facts.self, sizeof r->instance->facts.self, "a");

@@ -15,6 +15,7 @@
 
 #include "agent/host/database_file.h"
 #include "agent/host/file_notes.h"
+#include "tests/lib/mock.h"
 #include "tests/lib/resident_state.h"
 #include "tests/lib/db_text.h"
 
@@ -25,10 +26,8 @@ static const char *const names[] = {"nb", "sb"};
 static unsigned n_noted_anew;
 
 /* The child that notes is a neighbour. */
-enum ovnha_result ovnha_file_sync_start(const struct ovnha_files *files,
-                                        int (*sync)(int fd),
-                                        struct ovnha_file_sync **started,
-                                        struct ovnha_err *err)
+MOCK(enum ovnha_result, ovnha_file_sync_start, const struct ovnha_files *files,
+     int (*sync)(int fd), struct ovnha_file_sync **started, struct ovnha_err *err)
 {
     (void)files;
     (void)sync;
@@ -77,7 +76,7 @@ static int set_up(void **state)
 {
     (void)state;
     snprintf(directory, sizeof directory, "/tmp/ovnha-rest-XXXXXX");
-    r = ovnha_resident_allocate(NULL, NULL);
+    r = ovnha_resident_allocate(NULL);
     if (!r || !mkdtemp(directory)) {
         return -1;
     }

@@ -11,10 +11,10 @@
 static bool node_is_managed, all_is_managed;
 
 /* node "": whatever is said of the whole resource. */
-enum ovnha_result ovnha_cib_is_managed(struct ovnha_cib *cib, const char *node,
-                                       bool *managed, struct ovnha_err *err)
+static enum ovnha_result is_managed(const struct ovnha_provider *p, const char *node,
+                                    bool *managed, struct ovnha_err *err)
 {
-    (void)cib;
+    (void)p;
     (void)err;
     *managed = node[0] ? node_is_managed : all_is_managed;
     return OVNHA_OK;
@@ -58,5 +58,6 @@ int main(void)
                                         free_resident),
     };
 
+    fake_provider.is_managed = is_managed;
     return cmocka_run_group_tests_name("resident_unbroken", tests, NULL, NULL);
 }

@@ -27,7 +27,7 @@ static void destroy_modules(const struct resident *r)
     ovnha_core_destroy(r->core);
 }
 
-struct resident *ovnha_resident_allocate(qb_loop_t *loop, struct ovnha_cib *cib)
+struct resident *ovnha_resident_allocate(qb_loop_t *loop)
 {
     struct resident_core *core = ovnha_core_create();
 
@@ -37,7 +37,7 @@ struct resident *ovnha_resident_allocate(qb_loop_t *loop, struct ovnha_cib *cib)
     const struct resident parts = {
         .context = &core->context,
         .loop = loop,
-        .cib = cib,
+        .cluster = &core->cluster,
         .core = core,
         .membership = ovnha_membership_create(),
         .peers = ovnha_peers_create(),

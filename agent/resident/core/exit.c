@@ -90,8 +90,7 @@ void ovnha_resident_check_exit(struct resident *r)
 {
     end_if_lost(r);
     /* A score that arrives after the stop's own would outlive it. */
-    if (r->core->exit.request && !ovnha_publisher_runs(ovnha_pacemaker_publisher(r)) &&
-        !is_restarting(r) &&
+    if (r->core->exit.request && !ovnha_pacemaker_is_publishing(r) && !is_restarting(r) &&
         (!is_being_struck_out(r) ||
          ovnha_deadline_passed(r->core->exit.at, ovnha_now()))) {
         withdraw_if_unrecorded(r);

@@ -17,6 +17,7 @@ struct resident_exit {
 
 struct resident_core {
     struct ovnha_context context;
+    struct ovnha_provider cluster;
     int lock; /* helper_lock.h; -1: not held */
     struct ovnha_control_server *server;
     struct ovnha_loop_timer *timer; /* for the next turn */
@@ -27,8 +28,8 @@ struct resident_core {
 };
 
 /* Allocates the state of all modules and starts nothing.  Returns NULL if out of memory.
- * The caller keeps ownership of `loop` and `cib`. */
-struct resident *ovnha_resident_allocate(qb_loop_t *loop, struct ovnha_cib *cib);
+ * The caller keeps ownership of `loop`. */
+struct resident *ovnha_resident_allocate(qb_loop_t *loop);
 void ovnha_resident_deallocate(struct resident *r);
 
 const char *ovnha_resident_phase_to_str(enum resident_phase phase);

@@ -86,11 +86,10 @@ static void tear_down(struct resident *r)
     ovnha_resident_forget_inquiry(r);
     ovnha_resident_leave_clients(r);
     ovnha_peers_leave(r);
-    ovnha_resident_leave_quorum(r);
     ovnha_resident_watch_end(r);
     ovnha_resident_forget_nodes(r);
     ovnha_membership_stop_placement(r);
-    ovnha_cib_free(r->cib);
+    r->cluster->ops->close(&r->core->cluster);
     ovnha_storage_stop(r);
     ovnha_loop_timer_close(r->core->timer);
     if (r->core->lock >= 0) {
@@ -99,18 +98,22 @@ static void tear_down(struct resident *r)
 }
 
 enum ovnha_result ovnha_resident_new(const struct ovnha_invocation *invocation,
+                                     const struct ovnha_provider_class *provider,
                                      struct resident **opened, struct ovnha_err *err)
 {
     qb_loop_t *loop = qb_loop_create();
-    struct ovnha_cib *cib = ovnha_cib_new(invocation->resource);
-    struct resident *r = loop && cib ? ovnha_resident_allocate(loop, cib) : NULL;
+    struct resident *r = loop ? ovnha_resident_allocate(loop) : NULL;
 
     *opened = NULL;
-    if (!r) {
+    if (r) {
+        ovnha_context_init_leniently(&r->core->context, invocation);
+        r->core->cluster =
+            (struct ovnha_provider){.ops = provider, .context = r->context};
+    }
+    if (!r || !provider->open(&r->core->cluster)) {
         /* The process exits, so nothing needs to be released. */
         return ovnha_fail(err, OVNHA_ERR_SYSTEM, "out of memory");
     }
-    ovnha_context_init_leniently(&r->core->context, invocation);
     const enum ovnha_result result = set_up(r, err);
 
     if (result != OVNHA_OK) {
@@ -131,11 +134,12 @@ void ovnha_resident_free(struct resident *r)
 }
 
 int ovnha_resident_run(const struct ovnha_invocation *invocation,
+                       const struct ovnha_provider_class *provider,
                        ovnha_resident_ready *ready)
 {
     struct ovnha_err err = {""};
     struct resident *r;
-    const enum ovnha_result result = ovnha_resident_new(invocation, &r, &err);
+    const enum ovnha_result result = ovnha_resident_new(invocation, provider, &r, &err);
 
     ready(result, &err);
     if (result != OVNHA_OK) {

@@ -5,7 +5,6 @@
 #include <fcntl.h>
 #include <poll.h>
 #include <stdio.h>
-#include <unistd.h>
 
 #include <qb/qblog.h>
 
@@ -22,9 +21,6 @@
 #define LOOK_UP_EVERY_MS  300000
 #define LOOK_UP_AGAIN_MS  30000
 #define LOOK_UP_MOMENT_MS 100
-
-/* A resolver that asks several silent servers, several times, gives up by then. */
-#define PATIENCE "120000"
 
 static bool has_all_addresses(const struct ovnha_cluster_node *node)
 {
@@ -65,7 +61,7 @@ static void read_again(struct resident *r)
 {
     struct ovnha_cluster_nodes nodes;
     struct ovnha_err err;
-    const bool known = ovnha_nodes_read(r->context, &nodes, &err) == OVNHA_OK;
+    const bool known = r->cluster->ops->read_nodes(r->cluster, &nodes, &err) == OVNHA_OK;
 
     if (known) {
         take_nodes(r, &nodes);
@@ -92,10 +88,10 @@ static int32_t looked_up(int32_t fd, int32_t events, void *aux)
 /* Our end of the pair can be read when the program has ended. */
 static void become_look_up(int fd, void *aux)
 {
-    const char *program = aux;
+    const struct resident *r = aux;
 
     fcntl(fd, F_SETFD, 0);
-    execl(program, program, "look-up-nodes-again", PATIENCE, (char *)NULL);
+    r->cluster->ops->refresh_nodes(r->cluster);
 }
 
 static void look_up(void *aux)
@@ -106,8 +102,8 @@ static void look_up(void *aux)
     if (r->membership->nodes.child.fd >= 0) {
         return;
     }
-    if (ovnha_child_start(&r->membership->nodes.child, "ovnha-nodes", become_look_up,
-                          (void *)r->context->invocation->helper, &err) != OVNHA_OK ||
+    if (ovnha_child_start(&r->membership->nodes.child, "ovnha-nodes", become_look_up, r,
+                          &err) != OVNHA_OK ||
         qb_loop_poll_add(r->loop, QB_LOOP_LOW, r->membership->nodes.child.fd, POLLIN, r,
                          looked_up) != 0) {
         qb_log(LOG_WARNING, "cannot look up the cluster's nodes, retrying in %d s: %s",
@@ -120,11 +116,12 @@ static void look_up(void *aux)
 enum ovnha_result ovnha_resident_know_nodes(struct resident *r, struct ovnha_err *err)
 {
     struct ovnha_cluster_nodes nodes;
-    enum ovnha_result result = ovnha_nodes_read(r->context, &nodes, err);
+    enum ovnha_result result = r->cluster->ops->read_nodes(r->cluster, &nodes, err);
 
     if (result != OVNHA_OK) {
-        result = ovnha_nodes_run_lookup(r->context, FIRST_LOOK_UP_MS, err);
-        result = result == OVNHA_OK ? ovnha_nodes_read(r->context, &nodes, err) : result;
+        result = r->cluster->ops->look_up_nodes(r->cluster, FIRST_LOOK_UP_MS, err);
+        result = result == OVNHA_OK ? r->cluster->ops->read_nodes(r->cluster, &nodes, err)
+                                    : result;
     }
     if (result != OVNHA_OK) {
         return result;

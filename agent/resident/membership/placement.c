@@ -38,19 +38,22 @@ struct answer {
 /* It has a connection of its own to the CIB: the helper's is in use. */
 static void ask_what_is_possible(const struct resident *r, struct answer *answer)
 {
-    const char *resource = ovnha_instance_settings(r)->resource;
-    struct ovnha_cib *cib = ovnha_cib_new(resource);
+    struct ovnha_provider own = {.ops = r->cluster->ops, .context = r->context};
+    const bool is_open = own.ops->open(&own);
     char file[OVNHA_PATH_SIZE + 16];
 
     snprintf(file, sizeof file, "%s/configuration", r->context->paths.state_dir);
-    answer->result = cib ? ovnha_cib_save_configuration(cib, file, &answer->err)
+    answer->result = is_open
+                         ? own.ops->save_configuration(&own, file, &answer->err)
                          : ovnha_fail(&answer->err, OVNHA_ERR_SYSTEM, "out of memory");
     if (answer->result == OVNHA_OK) {
         answer->result =
-            ovnha_placement_ask(resource, file, &answer->placement, &answer->err);
+            own.ops->get_placement(&own, file, &answer->placement, &answer->err);
     }
     unlink(file);
-    ovnha_cib_free(cib);
+    if (is_open) {
+        own.ops->close(&own);
+    }
 }
 
 static void ask(int fd, void *aux)
@@ -60,8 +63,8 @@ static void ask(int fd, void *aux)
 
     alarm(LIMIT_S);
     if (r->membership->placement.asks_whether_barred) {
-        answer.result = ovnha_placement_ask(ovnha_instance_settings(r)->resource, NULL,
-                                            &answer.placement, &answer.err);
+        answer.result = r->cluster->ops->get_placement(r->cluster, NULL,
+                                                       &answer.placement, &answer.err);
     } else {
         ask_what_is_possible(r, &answer);
     }

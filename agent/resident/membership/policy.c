@@ -6,7 +6,6 @@
 
 #include <ovnha/text.h>
 
-#include "agent/cluster/saved_cib.h"
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/sync.h"
@@ -18,15 +17,14 @@
  * transient attributes, so it cannot show that maintenance has ended. */
 void ovnha_resident_read_saved_policy(struct resident *r)
 {
-    const uint64_t version = ovnha_saved_cib_version();
+    const uint64_t version = r->cluster->ops->saved_version(r->cluster);
 
     if (version != r->membership->policy.saved_version &&
         r->membership->policy.saved_version) {
         r->membership->policy.saved_version = version;
         r->membership->policy.unmanaged =
             r->membership->policy.unmanaged ||
-            ovnha_saved_cib_is_unmanaged(ovnha_instance_settings(r)->resource,
-                                         ovnha_instance_node(r));
+            r->cluster->ops->saved_is_unmanaged(r->cluster, ovnha_instance_node(r));
     }
 }
 
@@ -35,7 +33,7 @@ bool ovnha_resident_is_managed(struct resident *r)
     bool managed = !r->membership->policy.unmanaged;
     struct ovnha_err err;
 
-    if (ovnha_cib_is_managed(r->cib, ovnha_instance_node(r), &managed, &err) !=
+    if (r->cluster->ops->is_managed(r->cluster, ovnha_instance_node(r), &managed, &err) !=
         OVNHA_OK) {
         qb_log(LOG_WARNING, "%s", err.text);
         ovnha_resident_read_saved_policy(r);
@@ -49,11 +47,12 @@ void ovnha_resident_read_policy(struct resident *r)
 {
     struct ovnha_err err;
     char policy[sizeof r->membership->policy.no_quorum];
-    const uint64_t version = ovnha_saved_cib_version(); /* before the queries */
+    const uint64_t version =
+        r->cluster->ops->saved_version(r->cluster); /* before the queries */
 
     r->membership->policy.unmanaged = !ovnha_resident_is_managed(r);
-    if (ovnha_cib_property(r->cib, "no-quorum-policy", policy, sizeof policy, &err) ==
-        OVNHA_OK) {
+    if (r->cluster->ops->get_property(r->cluster, "no-quorum-policy", policy,
+                                      sizeof policy, &err) == OVNHA_OK) {
         ovnha_text_copy(r->membership->policy.no_quorum,
                         sizeof r->membership->policy.no_quorum, policy);
         r->membership->policy.saved_version = version;
@@ -84,9 +83,9 @@ void ovnha_resident_read_former_active(struct resident *r)
           ovnha_settings_have(ovnha_instance_settings(r), "sb"))) {
         return;
     }
-    if (ovnha_cib_property(r->cib, "OVN_REPL_INFO", r->membership->policy.former_active,
-                           sizeof r->membership->policy.former_active,
-                           &err) != OVNHA_OK) {
+    if (r->cluster->ops->get_property(
+            r->cluster, "OVN_REPL_INFO", r->membership->policy.former_active,
+            sizeof r->membership->policy.former_active, &err) != OVNHA_OK) {
         r->membership->policy.former_active[0] = '\0';
         qb_log(LOG_WARNING, "%s", err.text);
     }

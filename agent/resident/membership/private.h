@@ -2,8 +2,6 @@
 #ifndef OVNHA_AGENT_RESIDENT_MEMBERSHIP_PRIVATE_H
 #define OVNHA_AGENT_RESIDENT_MEMBERSHIP_PRIVATE_H
 
-#include <corosync/quorum.h>
-
 #include "agent/base/child.h"
 #include "agent/base/loop_timer.h"
 #include "agent/resident/membership.h"
@@ -12,7 +10,7 @@
 
 struct resident_nodes {
     struct ovnha_loop_timer *timer;
-    struct ovnha_child child; /* runs the lookup (node_lookup.h) */
+    struct ovnha_child child; /* runs the lookup */
 };
 
 struct resident_placement {
@@ -34,8 +32,6 @@ struct resident_policy {
 };
 
 struct resident_membership {
-    quorum_handle_t quorum;
-    struct ovnha_ring *ring;
     enum ovnha_tristate quorate;
     bool without_corosync;
     size_t n_members; /* of the Corosync membership */

@@ -18,7 +18,6 @@
 
 #include <ovnha/text.h>
 
-#include "agent/cluster/publish.h"
 #include "agent/host/set_aside.h"
 #include "agent/host/tls_check.h"
 #include "agent/resident/core.h"
@@ -104,7 +103,7 @@ static const struct {
  */
 
 struct order {
-    const struct ovnha_context *context;
+    const struct ovnha_provider *cluster;
     const char *name;
     const char *value;
 };
@@ -113,16 +112,16 @@ static void write_attribute(int fd, void *aux)
 {
     const struct order *order = aux;
     struct ovnha_err err;
-    const enum ovnha_result result =
-        ovnha_publish_attribute(order->context, order->name, order->value,
-                                ovnha_deadline_after(ovnha_now(), WRITE_MS), &err);
+    const enum ovnha_result result = order->cluster->ops->set_attribute(
+        order->cluster, order->name, order->value,
+        ovnha_deadline_after(ovnha_now(), WRITE_MS), &err);
 
     (void)!write(fd, &result, sizeof result);
 }
 
 static void start_writing(struct resident *r, enum resident_attribute which)
 {
-    struct order order = {r->context, attributes[which].name,
+    struct order order = {r->cluster, attributes[which].name,
                           r->pacemaker->attributes.value[which].wanted};
     struct ovnha_err err;
 
@@ -166,7 +165,7 @@ static bool is_calm(const struct resident *r)
            ovnha_deadline_passed(r->pacemaker->score.moved_at +
                                      OVNHA_ANNOUNCEMENT_STEADY_MS,
                                  ovnha_now()) &&
-           !ovnha_publisher_runs(&r->pacemaker->score.publisher);
+           !r->pacemaker->score.is_publishing;
 }
 
 void ovnha_resident_write_attributes(struct resident *r)

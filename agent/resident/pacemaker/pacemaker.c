@@ -11,7 +11,6 @@ struct resident_pacemaker *ovnha_pacemaker_create(void)
     if (!pacemaker) {
         return NULL;
     }
-    pacemaker->score.publisher.child = OVNHA_CHILD_NONE;
     pacemaker->score.published = OVNHA_SCORE_NEVER;
     pacemaker->attributes.child = OVNHA_CHILD_NONE;
     pacemaker->certificate.child = OVNHA_CHILD_NONE;
@@ -53,9 +52,9 @@ int ovnha_pacemaker_score(const struct resident *r)
     return r->pacemaker->score.published;
 }
 
-const struct ovnha_publisher *ovnha_pacemaker_publisher(const struct resident *r)
+bool ovnha_pacemaker_is_publishing(const struct resident *r)
 {
-    return &r->pacemaker->score.publisher;
+    return r->pacemaker->score.is_publishing;
 }
 
 const char *ovnha_pacemaker_generation(const struct resident *r)

@@ -5,6 +5,7 @@
 #include <ovnha/announcement.h>
 #include <ovnha/eligibility.h>
 
+#include "agent/base/child.h"
 #include "agent/host/worker.h"
 #include "agent/resident/pacemaker.h"
 
@@ -39,7 +40,8 @@ struct resident_calls {
 };
 
 struct resident_score {
-    struct ovnha_publisher publisher;
+    bool is_publishing;
+    int pending; /* the score that is being published */
     bool known;
     int published;
     char generation[OVNHA_UUID_SIZE];

@@ -39,6 +39,12 @@ static bool active_is_busy(const struct resident *r)
            ovnha_condition_may_be_busy(ovnha_instance_facts(r));
 }
 
+static enum ovnha_result finish_publishing(struct resident *r, struct ovnha_err *err)
+{
+    r->pacemaker->score.is_publishing = false;
+    return r->cluster->ops->finish_score(r->cluster, err);
+}
+
 /* What was done since may deserve another score: look again. */
 static int32_t was_published(int32_t fd, int32_t events, void *aux)
 {
@@ -47,10 +53,9 @@ static int32_t was_published(int32_t fd, int32_t events, void *aux)
 
     (void)events;
     qb_loop_poll_del(r->loop, fd);
-    r->pacemaker->score.known =
-        ovnha_publisher_take(&r->pacemaker->score.publisher, &err) == OVNHA_OK;
+    r->pacemaker->score.known = finish_publishing(r, &err) == OVNHA_OK;
     if (r->pacemaker->score.known) {
-        r->pacemaker->score.published = r->pacemaker->score.publisher.score;
+        r->pacemaker->score.published = r->pacemaker->score.pending;
         ovnha_resident_tell(r);
     } else {
         qb_log(LOG_WARNING, "%s", err.text);
@@ -61,21 +66,19 @@ static int32_t was_published(int32_t fd, int32_t events, void *aux)
 
 static enum ovnha_result publish(struct resident *r, int score, struct ovnha_err *err)
 {
-    enum ovnha_result result =
-        ovnha_publisher_start(&r->pacemaker->score.publisher, r->context, score, err);
+    int fd;
+    const enum ovnha_result result =
+        r->cluster->ops->start_score(r->cluster, score, &fd, err);
 
     if (result != OVNHA_OK) {
         return result;
     }
-    const int rc =
-        qb_loop_poll_add(r->loop, QB_LOOP_MED, r->pacemaker->score.publisher.child.fd,
-                         POLLIN, r, was_published);
-
-    if (rc != 0) {
-        result =
-            ovnha_publisher_take(&r->pacemaker->score.publisher, err); /* waits for it */
+    r->pacemaker->score.is_publishing = true;
+    r->pacemaker->score.pending = score;
+    if (qb_loop_poll_add(r->loop, QB_LOOP_MED, fd, POLLIN, r, was_published) != 0) {
+        return finish_publishing(r, err); /* waits for it */
     }
-    return result;
+    return OVNHA_OK;
 }
 
 /* A job is at it: from a promotion's attempt on its servers turn writable one by one,
@@ -171,7 +174,7 @@ static bool can_be_recorded(const struct resident *r)
 static bool somebody_can_take_over(struct resident *r)
 {
     if (ovnha_deadline_passed(r->pacemaker->score.relief_due, ovnha_now())) {
-        json_t *bans = ovnha_cib_bans(r->cib);
+        json_t *bans = r->cluster->ops->get_bans(r->cluster);
 
         r->pacemaker->score.relief = false;
         for (size_t i = 0; i < ovnha_peers_count(r); i++) {
@@ -230,7 +233,7 @@ void ovnha_resident_publish_if_changed(struct resident *r)
     if (active_is_busy(r) || ovnha_resident_is_dying(r) ||
         ovnha_roles_recovery_postponed(r) ||
         !ovnha_resident_may(r, RESIDENT_PUBLISH_SCORE) ||
-        ovnha_publisher_runs(&r->pacemaker->score.publisher)) {
+        r->pacemaker->score.is_publishing) {
         return;
     }
     ovnha_resident_judge(r);

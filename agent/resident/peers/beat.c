@@ -380,7 +380,7 @@ void ovnha_resident_tell_beat(struct resident *r)
 {
     r->peers->beat.told_lag = has_lag_to_tell(r);
     r->peers->beat.told_serving = ovnha_resident_may_acknowledge(r);
-    ovnha_group_try_tell(r->peers->group, beat_to_json(r));
+    r->cluster->ops->group_try_send(r->peers->group, beat_to_json(r));
 }
 
 void ovnha_resident_beat_with(struct resident *r, const char *key, json_t *value)
@@ -388,7 +388,7 @@ void ovnha_resident_beat_with(struct resident *r, const char *key, json_t *value
     json_t *message = beat_to_json(r);
 
     json_object_set_new(message, key, value);
-    ovnha_group_try_tell(r->peers->group, message);
+    r->cluster->ops->group_try_send(r->peers->group, message);
 }
 
 void ovnha_resident_beat(struct resident *r)
@@ -453,7 +453,7 @@ bool ovnha_resident_hear_beat(struct resident *r, uint32_t nodeid, json_t *messa
         qb_log(LOG_WARNING, "ignoring an invalid heartbeat from node %u", nodeid);
         return true;
     }
-    if (nodeid == ovnha_group_self(r->peers->group)) {
+    if (nodeid == r->peers->group->self) {
         /* One that lay about says nothing of the membership as it is now. */
         if (!ovnha_deadline_passed(at + BEAT_MS, ovnha_now())) {
             count_own_beat(r);

@@ -24,8 +24,7 @@ static void heard(uint32_t nodeid, json_t *message, void *aux)
     struct resident *r = aux;
 
     if (ovnha_resident_hear_inquiry(r, nodeid, message) ||
-        ovnha_resident_hear_beat(r, nodeid, message) ||
-        nodeid == ovnha_group_self(r->peers->group)) {
+        ovnha_resident_hear_beat(r, nodeid, message) || nodeid == r->peers->group->self) {
         return;
     }
     ovnha_resident_hear(r, nodeid, message);
@@ -60,7 +59,7 @@ static int32_t group_readable(int32_t fd, int32_t events, void *aux)
     struct resident *r = aux;
 
     (void)events;
-    if (ovnha_group_dispatch(r->peers->group) != OVNHA_OK) {
+    if (r->cluster->ops->group_dispatch(r->peers->group) != OVNHA_OK) {
         qb_log(LOG_ERR, OVNHA_LINE_COROSYNC_GONE, "its group cannot be read");
         qb_loop_poll_del(r->loop, fd);
         ovnha_resident_lose_corosync(r);
@@ -72,20 +71,20 @@ enum ovnha_result ovnha_resident_join(struct resident *r, struct ovnha_err *err)
 {
     static const struct ovnha_group_callbacks callbacks = {
         .message = heard, .left = lost, .joined = joined};
-    const enum ovnha_result result = ovnha_group_join(
-        ovnha_instance_settings(r)->resource, &callbacks, r, &r->peers->group, err);
+    const enum ovnha_result result =
+        r->cluster->ops->group_join(r->cluster, ovnha_instance_settings(r)->resource,
+                                    &callbacks, r, &r->peers->group, err);
 
     if (result != OVNHA_OK) {
         return result;
     }
-    const int rc =
-        qb_loop_poll_add(r->loop, QB_LOOP_HIGH, ovnha_group_fd(r->peers->group), POLLIN,
-                         r, group_readable);
+    const int rc = qb_loop_poll_add(r->loop, QB_LOOP_HIGH, r->peers->group->fd, POLLIN, r,
+                                    group_readable);
 
     return rc == 0 ? OVNHA_OK : ovnha_fail_errno(err, -rc, "cannot watch the group");
 }
 
 void ovnha_peers_leave(struct resident *r)
 {
-    ovnha_group_leave(r->peers->group);
+    r->cluster->ops->group_leave(r->peers->group);
 }

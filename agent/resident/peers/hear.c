@@ -102,7 +102,7 @@ void ovnha_resident_hear(struct resident *r, uint32_t nodeid, json_t *message)
     struct ovnha_err err;
     struct told told;
 
-    if (nodeid == ovnha_group_self(r->peers->group)) {
+    if (nodeid == r->peers->group->self) {
         return;
     }
     if (!read_told(message, &told)) {

@@ -180,8 +180,8 @@ static void look_for(struct resident *r, struct ovnha_partner *partner)
 
     if (partner->leaves) {
         partner->off = partner->went = true;
-    } else if (ovnha_cib_node_is_off(r->cib, partner->node, &partner->off, &partner->went,
-                                     &err) != OVNHA_OK) {
+    } else if (r->cluster->ops->node_is_off(r->cluster, partner->node, &partner->off,
+                                            &partner->went, &err) != OVNHA_OK) {
         qb_log(LOG_WARNING, "%s", err.text);
     }
 }

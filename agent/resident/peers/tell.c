@@ -40,7 +40,7 @@ void ovnha_resident_tell(struct resident *r)
 
     free(record);
     r->peers->told_serving = serving;
-    if (ovnha_group_tell(r->peers->group, message, &err) != OVNHA_OK) {
+    if (r->cluster->ops->group_send(r->peers->group, message, &err) != OVNHA_OK) {
         qb_log(LOG_WARNING, "%s", err.text);
     }
 }

@@ -98,15 +98,16 @@ static void tell_clients(struct resident *r)
     if (is_same) {
         json_decref(list);
         /* Corosync may have been too busy for the last one. */
-        if (ovnha_group_dispatch(r->reporting->clients.group) != OVNHA_OK) {
+        if (r->cluster->ops->group_dispatch(r->reporting->clients.group) != OVNHA_OK) {
             forget_told(&r->reporting->clients);
         }
         return;
     }
     json_decref(r->reporting->clients.told);
     r->reporting->clients.told = list;
-    if (ovnha_group_tell(r->reporting->clients.group, json_pack("{s:O}", "clients", list),
-                         &err) != OVNHA_OK) {
+    if (r->cluster->ops->group_send(r->reporting->clients.group,
+                                    json_pack("{s:O}", "clients", list),
+                                    &err) != OVNHA_OK) {
         qb_log(LOG_WARNING, "cannot send the client list to the other nodes: %s",
                err.text);
     }
@@ -138,7 +139,7 @@ static void heard(uint32_t nodeid, json_t *message, void *aux)
     const json_t *list = json_object_get(message, "clients");
     const size_t n = json_array_size(list);
 
-    if (nodeid == ovnha_group_self(clients->group) || !json_is_array(list)) {
+    if (nodeid == clients->group->self || !json_is_array(list)) {
         return;
     }
     forget_heard(clients);
@@ -355,7 +356,8 @@ static int32_t group_readable(int32_t fd, int32_t events, void *aux)
 
     (void)fd;
     (void)events;
-    return ovnha_group_dispatch(r->reporting->clients.group) == OVNHA_OK ? 0 : -1;
+    return r->cluster->ops->group_dispatch(r->reporting->clients.group) == OVNHA_OK ? 0
+                                                                                    : -1;
 }
 
 /* Without it all else works. */
@@ -373,10 +375,9 @@ void ovnha_resident_join_clients(struct resident *r)
     snprintf(name, sizeof name, "clients/%s", ovnha_instance_settings(r)->resource);
     if (ovnha_loop_timer_open(r->loop, wake, r, &r->reporting->clients.timer, &err) !=
             OVNHA_OK ||
-        ovnha_group_join(name, &callbacks, r, &r->reporting->clients.group, &err) !=
-            OVNHA_OK ||
-        qb_loop_poll_add(r->loop, QB_LOOP_LOW,
-                         ovnha_group_fd(r->reporting->clients.group), POLLIN, r,
+        r->cluster->ops->group_join(r->cluster, name, &callbacks, r,
+                                    &r->reporting->clients.group, &err) != OVNHA_OK ||
+        qb_loop_poll_add(r->loop, QB_LOOP_LOW, r->reporting->clients.group->fd, POLLIN, r,
                          group_readable) != 0) {
         qb_log(LOG_WARNING, "clients will not be notified of a failover: %s", err.text);
         ovnha_resident_leave_clients(r);
@@ -387,7 +388,7 @@ void ovnha_resident_leave_clients(struct resident *r)
 {
     forget_heard(&r->reporting->clients);
     forget_told(&r->reporting->clients);
-    ovnha_group_leave(r->reporting->clients.group);
+    r->cluster->ops->group_leave(r->reporting->clients.group);
     r->reporting->clients.group = NULL;
     ovnha_loop_timer_close(r->reporting->clients.timer);
     r->reporting->clients.timer = NULL;

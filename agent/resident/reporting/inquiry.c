@@ -164,8 +164,8 @@ static void take_answer(struct resident *r, uint32_t nodeid, json_t *answer)
         qb_log(LOG_DEBUG, "ignoring an invalid status reply from node %u", nodeid);
         return;
     }
-    if (to != ovnha_group_self(ovnha_peers_group(r)) ||
-        number != r->reporting->inquiry.number || !r->reporting->inquiry.answers) {
+    if (to != ovnha_peers_group(r)->self || number != r->reporting->inquiry.number ||
+        !r->reporting->inquiry.answers) {
         return; /* not to us, or too late */
     }
     for (size_t i = 0; i < ovnha_peers_count(r); i++) {
@@ -197,7 +197,7 @@ bool ovnha_resident_hear_inquiry(struct resident *r, uint32_t nodeid, json_t *me
 {
     json_t *ask = json_object_get(message, "ask");
     json_t *answer = json_object_get(message, "answer");
-    const bool is_own = nodeid == ovnha_group_self(ovnha_peers_group(r));
+    const bool is_own = nodeid == ovnha_peers_group(r)->self;
 
     if (ask && !is_own) {
         give_answer(r, nodeid, ask);

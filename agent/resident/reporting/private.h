@@ -4,7 +4,6 @@
 
 #include "agent/base/child.h"
 #include "agent/base/loop_timer.h"
-#include "agent/cluster/group.h"
 #include "agent/host/client_sessions.h"
 #include "agent/resident/reporting.h"
 

@@ -28,7 +28,9 @@ static bool is_off(struct resident *r, const char *node)
 {
     bool off = false, went = false;
 
-    return ovnha_cib_node_is_off(r->cib, node, &off, &went, NULL) == OVNHA_OK && off;
+    return r->cluster->ops->node_is_off(r->cluster, node, &off, &went, NULL) ==
+               OVNHA_OK &&
+           off;
 }
 
 enum ovnha_active_state ovnha_resident_active_state(struct resident *r, bool is_manual)
@@ -70,8 +72,8 @@ static bool is_unmanaged_on_both(struct resident *r)
 
     ovnha_resident_read_policy(r);
     return ovnha_membership_is_unmanaged(r) &&
-           ovnha_cib_is_managed(r->cib, ovnha_sync_record(r)->active, &managed, NULL) ==
-               OVNHA_OK &&
+           r->cluster->ops->is_managed(r->cluster, ovnha_sync_record(r)->active, &managed,
+                                       NULL) == OVNHA_OK &&
            !managed;
 }
 

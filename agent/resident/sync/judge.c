@@ -267,8 +267,8 @@ json_t *ovnha_resident_judgement_to_json(struct resident *r)
         "reason", lineage->reason, "record", record, "attachment",
         ovnha_instance_attachment(r), "confirmed", ovnha_instance_is_confirmed(r),
         "serving", ovnha_resident_is_serving(r), "nodes", nodes_to_json(r), "files",
-        ovnha_resident_files_to_json(r), "banned", ovnha_cib_bans(r->cib), "node",
-        ovnha_instance_node(r), "databases", databases_to_json(r), "record-file",
+        ovnha_resident_files_to_json(r), "banned", r->cluster->ops->get_bans(r->cluster),
+        "node", ovnha_instance_node(r), "databases", databases_to_json(r), "record-file",
         r->context->paths.record, "awaited", awaited_to_json(r), "first", lineage->first);
 
     free(record);

@@ -65,7 +65,8 @@ static enum ovnha_result keep(struct resident *r, const struct ovnha_repl_state 
 static enum ovnha_result look_at_shared(struct resident *r, struct ovnha_err *err)
 {
     struct ovnha_repl_state shared;
-    const enum ovnha_result result = ovnha_cib_read(r->cib, &shared, err);
+    const enum ovnha_result result =
+        r->cluster->ops->read_record(r->cluster, &shared, err);
 
     if (result == OVNHA_OK) {
         r->sync->shared = shared;
@@ -158,12 +159,13 @@ static enum ovnha_result swap_shared(struct resident *r,
                                      const struct ovnha_repl_state *fresh,
                                      struct ovnha_err *err)
 {
-    enum ovnha_result result = ovnha_cib_swap(r->cib, &r->sync->shared, fresh, err);
+    enum ovnha_result result =
+        r->cluster->ops->swap_record(r->cluster, &r->sync->shared, fresh, err);
     struct ovnha_repl_state shared;
 
     if (result != OVNHA_OK && result != OVNHA_ERR_CONFLICT &&
         result != OVNHA_ERR_UNAVAILABLE &&
-        ovnha_cib_read(r->cib, &shared, NULL) == OVNHA_OK &&
+        r->cluster->ops->read_record(r->cluster, &shared, NULL) == OVNHA_OK &&
         ovnha_repl_same(&shared, fresh)) {
         result = OVNHA_OK;
     }

@@ -66,10 +66,10 @@ static bool is_in_maintenance(struct resident *r)
     bool here = true, elsewhere = true;
     struct ovnha_err err;
 
-    return ovnha_cib_is_managed(r->cib, ovnha_instance_node(r), &here, &err) ==
+    return r->cluster->ops->is_managed(r->cluster, ovnha_instance_node(r), &here, &err) ==
                OVNHA_OK &&
-           ovnha_cib_is_managed(r->cib, "", &elsewhere, &err) == OVNHA_OK && !here &&
-           elsewhere;
+           r->cluster->ops->is_managed(r->cluster, "", &elsewhere, &err) == OVNHA_OK &&
+           !here && elsewhere;
 }
 
 /* One in standby is no case: it runs nothing.  Read only while it matters, and then often
@@ -79,7 +79,7 @@ static bool is_barred(struct resident *r)
     json_t *bans;
 
     if (ovnha_deadline_passed(r->sync->barred_due, ovnha_now())) {
-        bans = ovnha_cib_bans(r->cib);
+        bans = r->cluster->ops->get_bans(r->cluster);
         r->sync->barred = json_object_get(bans, ovnha_instance_node(r)) ||
                           ovnha_membership_is_banned_by_rule(r) || is_in_maintenance(r);
         json_decref(bans);

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Who sees whom, what helpers tell each other, and the CIB. */
+/* The simulated cluster, as a provider of the cluster interface. */
 #include "hosts.h"
 
 #include <setjmp.h>
@@ -11,15 +11,10 @@
 #include <unistd.h>
 
 #include <cmocka.h>
-#include <corosync/quorum.h>
 
 #include <ovnha/text.h>
 
 #include "agent/base/child.h"
-#include "agent/cluster/cib.h"
-#include "agent/cluster/nodes.h"
-#include "agent/cluster/publisher.h"
-#include "agent/cluster/ring.h"
 #include "agent/record/record_file.h"
 #include "tests/lib/resident_state.h"
 
@@ -41,8 +36,10 @@ static void assert_is_on_disk(const struct ovnha_repl_state *full)
 #define MESSAGE_MS 1
 
 #define QUORUM_FD 3
+#define RING_FD   (-1) /* never readable */
 
-struct ovnha_group {
+struct simulated_group {
+    struct ovnha_group base;
     const struct ovnha_group_callbacks *callbacks;
     void *aux;
     bool member[HOSTS_MAX];
@@ -59,7 +56,7 @@ struct message {
 
 static void tell_group(void *aux)
 {
-    struct ovnha_group *group = here->group;
+    struct simulated_group *group = here->group;
     bool has_joined = false;
 
     (void)aux;
@@ -87,20 +84,23 @@ static void regroup_helpers(void)
     }
 }
 
-enum ovnha_result ovnha_group_join(const char *resource,
-                                   const struct ovnha_group_callbacks *callbacks,
-                                   void *aux, struct ovnha_group **group,
-                                   struct ovnha_err *err)
+static enum ovnha_result group_join(const struct ovnha_provider *p, const char *name,
+                                    const struct ovnha_group_callbacks *callbacks,
+                                    void *aux, struct ovnha_group **group,
+                                    struct ovnha_err *err)
 {
-    (void)resource;
+    (void)p;
     (void)err;
-    *group = here->group = calloc(1, sizeof **group);
-    **group = (struct ovnha_group){.callbacks = callbacks, .aux = aux};
+    (void)name;
+    here->group = malloc(sizeof *here->group);
+    *here->group = (struct simulated_group){
+        .base = {.self = here->id, .fd = GROUP_FD}, .callbacks = callbacks, .aux = aux};
+    *group = &here->group->base;
     regroup_helpers();
     return OVNHA_OK;
 }
 
-void ovnha_group_leave(struct ovnha_group *group)
+static void group_leave(struct ovnha_group *group)
 {
     if (group) {
         here->group = NULL;
@@ -109,20 +109,8 @@ void ovnha_group_leave(struct ovnha_group *group)
     }
 }
 
-uint32_t ovnha_group_self(const struct ovnha_group *group)
-{
-    (void)group;
-    return here->id;
-}
-
-int ovnha_group_fd(const struct ovnha_group *group)
-{
-    (void)group;
-    return GROUP_FD;
-}
-
 /* It is called only when there is no corosync any more. */
-enum ovnha_result ovnha_group_dispatch(struct ovnha_group *group)
+static enum ovnha_result group_dispatch(struct ovnha_group *group)
 {
     (void)group;
     return OVNHA_ERR_LOST;
@@ -131,7 +119,7 @@ enum ovnha_result ovnha_group_dispatch(struct ovnha_group *group)
 static void deliver(void *aux)
 {
     struct message *message = aux;
-    const struct ovnha_group *group = message->to->group;
+    const struct simulated_group *group = message->to->group;
 
     if (group && is_reached(message->from, message->to)) {
         here = message->to;
@@ -152,8 +140,8 @@ static void leave_out_news(json_t *json)
     }
 }
 
-enum ovnha_result ovnha_group_tell(struct ovnha_group *group, json_t *json,
-                                   struct ovnha_err *err)
+static enum ovnha_result group_send(struct ovnha_group *group, json_t *json,
+                                    struct ovnha_err *err)
 {
     const char *record = json_string_value(json_object_get(json, "record"));
     struct ovnha_repl_state full;
@@ -180,9 +168,9 @@ enum ovnha_result ovnha_group_tell(struct ovnha_group *group, json_t *json,
     return OVNHA_OK;
 }
 
-void ovnha_group_try_tell(struct ovnha_group *group, json_t *json)
+static void group_try_send(struct ovnha_group *group, json_t *json)
 {
-    (void)!ovnha_group_tell(group, json, NULL);
+    (void)!group_send(group, json, NULL);
 }
 
 /*
@@ -190,7 +178,6 @@ void ovnha_group_try_tell(struct ovnha_group *group, json_t *json)
  * booted (two_node, and with that wait_for_all).
  */
 
-static quorum_callbacks_t quorum_callbacks;
 static ovnha_msec regrouped_at;
 
 static uint32_t list_members(const struct host *host, uint32_t members[HOSTS_MAX])
@@ -219,99 +206,56 @@ static void tell_quorum(void *aux)
     const uint32_t n = list_members(here, members);
 
     (void)aux;
-    quorum_callbacks.quorum_notify_fn(here->id, is_quorate(here), 0, n, members);
+    here->quorum_changed(is_quorate(here), members, n, here->quorum_aux);
 }
 
-cs_error_t quorum_initialize(quorum_handle_t *handle, quorum_callbacks_t *callbacks,
-                             uint32_t *type)
+static enum ovnha_result quorum_track(const struct ovnha_provider *p,
+                                      ovnha_quorum_callback *changed, void *aux,
+                                      bool *quorate, int *fd, struct ovnha_err *err)
 {
-    quorum_callbacks = *callbacks;
-    *handle = here->id;
-    *type = QUORUM_SET;
-    return CS_OK;
-}
-
-cs_error_t quorum_finalize(quorum_handle_t handle)
-{
-    (void)handle;
-    return CS_OK;
-}
-
-cs_error_t quorum_fd_get(quorum_handle_t handle, int *fd)
-{
-    (void)handle;
-    *fd = QUORUM_FD;
-    return CS_OK;
-}
-
-cs_error_t quorum_dispatch(quorum_handle_t handle, cs_dispatch_flags_t types)
-{
-    (void)handle;
-    (void)types;
-    return CS_OK;
-}
-
-cs_error_t quorum_getquorate(quorum_handle_t handle, int *quorate)
-{
-    *quorate = is_quorate(&hosts[handle - 1]);
-    return CS_OK;
-}
-
-cs_error_t quorum_trackstart(quorum_handle_t handle, unsigned flags)
-{
-    (void)flags;
-    later(&hosts[handle - 1], MESSAGE_MS, tell_quorum, NULL);
-    return CS_OK;
-}
-
-/* The simulated Corosync reports quorum together with each new ring. */
-enum ovnha_result ovnha_ring_open(struct ovnha_ring **ring, struct ovnha_err *err)
-{
+    (void)p;
     (void)err;
-    *ring = NULL;
+    here->quorum_changed = changed;
+    here->quorum_aux = aux;
+    later(here, MESSAGE_MS, tell_quorum, NULL);
+    *quorate = is_quorate(here);
+    *fd = QUORUM_FD;
     return OVNHA_OK;
 }
 
-void ovnha_ring_close(struct ovnha_ring *ring)
+static enum ovnha_result quorum_dispatch(const struct ovnha_provider *p,
+                                         struct ovnha_err *err)
 {
-    assert_null(ring);
+    (void)p;
+    (void)err;
+    return OVNHA_OK;
 }
 
-bool ovnha_ring_dispatch(struct ovnha_ring *ring)
+/* The simulated Corosync reports quorum together with each new ring. */
+static enum ovnha_result ring_track(const struct ovnha_provider *p, int *fd,
+                                    struct ovnha_err *err)
 {
-    (void)ring;
+    (void)p;
+    (void)err;
+    *fd = RING_FD;
+    return OVNHA_OK;
+}
+
+static void ring_untrack(const struct ovnha_provider *p)
+{
+    (void)p;
+}
+
+static bool ring_dispatch(const struct ovnha_provider *p)
+{
+    (void)p;
     return true;
 }
 
-void ovnha_ring_set_reported(struct ovnha_ring *ring, const uint32_t *members, size_t n)
+static bool ring_lacks_quorum(const struct ovnha_provider *p)
 {
-    (void)ring;
-    (void)members;
-    (void)n;
-}
-
-bool ovnha_ring_lacks_quorum(struct ovnha_ring *ring)
-{
-    (void)ring;
+    (void)p;
     return false;
-}
-
-int ovnha_ring_fd(const struct ovnha_ring *ring)
-{
-    (void)ring;
-    return -1;
-}
-
-cs_error_t quorum_context_set(quorum_handle_t handle, const void *context)
-{
-    hosts[handle - 1].quorum_aux = context;
-    return CS_OK;
-}
-
-cs_error_t quorum_context_get(quorum_handle_t handle, const void **context)
-{
-    *context = hosts[handle - 1].quorum_aux;
-    return CS_OK;
 }
 
 /*
@@ -330,17 +274,6 @@ static void share(const struct host *from)
     }
 }
 
-struct ovnha_cib *ovnha_cib_new(const char *resource)
-{
-    (void)resource;
-    return (struct ovnha_cib *)here;
-}
-
-void ovnha_cib_free(struct ovnha_cib *cib)
-{
-    (void)cib;
-}
-
 #define SPELL_MS     20000
 #define LOST_ANSWERS 5 /* one in so many, to what was done all the same */
 
@@ -351,10 +284,10 @@ static bool is_unanswered(void)
     return here->has_silent_cib && (ovnha_now() / SPELL_MS % 2 || any_of(2));
 }
 
-enum ovnha_result ovnha_cib_read(struct ovnha_cib *cib, struct ovnha_repl_state *full,
-                                 struct ovnha_err *err)
+static enum ovnha_result read_record(const struct ovnha_provider *p,
+                                     struct ovnha_repl_state *full, struct ovnha_err *err)
 {
-    (void)cib;
+    (void)p;
     if (is_unanswered()) {
         return ovnha_fail(err, OVNHA_ERR_TIMEOUT, "the CIB does not answer");
     }
@@ -404,15 +337,15 @@ void set_back_cib(struct host *host)
     put_in_cib(host, &before, true);
 }
 
-enum ovnha_result ovnha_cib_swap(struct ovnha_cib *cib,
-                                 const struct ovnha_repl_state *old,
-                                 const struct ovnha_repl_state *fresh,
-                                 struct ovnha_err *err)
+static enum ovnha_result swap_record(const struct ovnha_provider *p,
+                                     const struct ovnha_repl_state *old,
+                                     const struct ovnha_repl_state *fresh,
+                                     struct ovnha_err *err)
 {
     const bool is_as_known = ovnha_repl_exists(old) ? ovnha_repl_same(old, &here->shared)
                                                     : !ovnha_repl_exists(&here->shared);
 
-    (void)cib;
+    (void)p;
     if (here->is_mute || !is_as_known) {
         return ovnha_fail(err, OVNHA_ERR_CONFLICT, "the CIB has another record");
     }
@@ -433,10 +366,10 @@ enum ovnha_result ovnha_cib_swap(struct ovnha_cib *cib,
                : OVNHA_OK;
 }
 
-enum ovnha_result ovnha_cib_property(struct ovnha_cib *cib, const char *name, char *value,
-                                     size_t size, struct ovnha_err *err)
+static enum ovnha_result get_property(const struct ovnha_provider *p, const char *name,
+                                      char *value, size_t size, struct ovnha_err *err)
 {
-    (void)cib;
+    (void)p;
     (void)name;
     (void)size;
     (void)err;
@@ -444,21 +377,21 @@ enum ovnha_result ovnha_cib_property(struct ovnha_cib *cib, const char *name, ch
     return OVNHA_OK;
 }
 
-enum ovnha_result ovnha_cib_is_managed(struct ovnha_cib *cib, const char *node,
-                                       bool *managed, struct ovnha_err *err)
+static enum ovnha_result is_managed(const struct ovnha_provider *p, const char *node,
+                                    bool *managed, struct ovnha_err *err)
 {
-    (void)cib;
+    (void)p;
     (void)node;
     (void)err;
     *managed = !is_in_maintenance;
     return OVNHA_OK;
 }
 
-json_t *ovnha_cib_bans(struct ovnha_cib *cib)
+static json_t *get_bans(const struct ovnha_provider *p)
 {
     json_t *bans = json_object();
 
-    (void)cib;
+    (void)p;
     for (size_t i = 0; i < n_hosts; i++) {
         if (hosts[i].managed.is_banned) {
             json_object_set_new(bans, hosts[i].name, json_true());
@@ -478,12 +411,12 @@ static const struct host *find_host(const char *node)
 }
 
 /* Of a name that no node has any more the CIB says nothing. */
-enum ovnha_result ovnha_cib_node_is_off(struct ovnha_cib *cib, const char *node,
-                                        bool *off, bool *went, struct ovnha_err *err)
+static enum ovnha_result node_is_off(const struct ovnha_provider *p, const char *node,
+                                     bool *off, bool *went, struct ovnha_err *err)
 {
     const struct host *host = find_host(node);
 
-    (void)cib;
+    (void)p;
     (void)err;
     *went = host && !host->is_on && has_fencing;
     *off = *went || (!has_fencing && !(host && is_reached(here, host)));
@@ -491,11 +424,35 @@ enum ovnha_result ovnha_cib_node_is_off(struct ovnha_cib *cib, const char *node,
 }
 
 /* Only a child does, and none is started here. */
-enum ovnha_result ovnha_cib_save_configuration(struct ovnha_cib *cib, const char *file,
-                                               struct ovnha_err *err)
+static enum ovnha_result save_configuration(const struct ovnha_provider *p,
+                                            const char *file, struct ovnha_err *err)
 {
-    (void)cib;
+    (void)p;
     return ovnha_fail(err, OVNHA_ERR_SYSTEM, "%s is not written here", file);
+}
+
+static enum ovnha_result get_placement(const struct ovnha_provider *p, const char *file,
+                                       struct ovnha_placement *placement,
+                                       struct ovnha_err *err)
+{
+    (void)p;
+    (void)file;
+    (void)placement;
+    return ovnha_fail(err, OVNHA_ERR_SYSTEM, "the scheduler is not simulated");
+}
+
+/* There is no copy of the CIB on disk. */
+static uint64_t saved_version(const struct ovnha_provider *p)
+{
+    (void)p;
+    return 0;
+}
+
+static bool saved_is_unmanaged(const struct ovnha_provider *p, const char *node)
+{
+    (void)p;
+    (void)node;
+    return false;
 }
 
 void regroup(void)
@@ -519,9 +476,9 @@ void regroup(void)
  * The nodes, and scores.
  */
 
-enum ovnha_result ovnha_nodes_read(const struct ovnha_context *context,
-                                   struct ovnha_cluster_nodes *nodes,
-                                   struct ovnha_err *err)
+/* Operations read the nodes without the daemon, too (agent/host). */
+MOCK(enum ovnha_result, ovnha_nodes_read, const struct ovnha_context *context,
+     struct ovnha_cluster_nodes *nodes, struct ovnha_err *err)
 {
     (void)context;
     (void)err;
@@ -537,13 +494,31 @@ enum ovnha_result ovnha_nodes_read(const struct ovnha_context *context,
     return OVNHA_OK;
 }
 
-enum ovnha_result ovnha_nodes_run_lookup(const struct ovnha_context *context, int ms,
-                                         struct ovnha_err *err)
+MOCK(enum ovnha_result, ovnha_nodes_run_lookup, const struct ovnha_context *context,
+     int ms, struct ovnha_err *err)
 {
     (void)context;
     (void)ms;
     (void)err;
     return OVNHA_OK;
+}
+
+static enum ovnha_result read_nodes(const struct ovnha_provider *p,
+                                    struct ovnha_cluster_nodes *nodes,
+                                    struct ovnha_err *err)
+{
+    return ovnha_nodes_read(p->context, nodes, err);
+}
+
+static enum ovnha_result look_up_nodes(const struct ovnha_provider *p, int ms,
+                                       struct ovnha_err *err)
+{
+    return ovnha_nodes_run_lookup(p->context, ms, err);
+}
+
+static void refresh_nodes(const struct ovnha_provider *p)
+{
+    (void)p;
 }
 
 /* Each attribute has Pacemaker begin its transition anew, and clients wait for that. */
@@ -556,9 +531,8 @@ static bool is_moving(const struct host *host)
 
 /* Children that write attributes, and ask for certificates: they have ended before
  * anybody looks. */
-enum ovnha_result ovnha_child_start(struct ovnha_child *child, const char *name,
-                                    void (*work)(int fd, void *aux), void *aux,
-                                    struct ovnha_err *err)
+MOCK(enum ovnha_result, ovnha_child_start, struct ovnha_child *child, const char *name,
+     void (*work)(int fd, void *aux), void *aux, struct ovnha_err *err)
 {
     const bool is_attribute = strcmp(name, "ovnha-attribute") == 0;
     int fds[2];
@@ -589,22 +563,79 @@ static void publish(void *aux)
     make_readable(here, PUBLISHER_FD);
 }
 
-enum ovnha_result ovnha_publisher_start(struct ovnha_publisher *publisher,
-                                        const struct ovnha_context *context, int score,
-                                        struct ovnha_err *err)
+static enum ovnha_result start_score(const struct ovnha_provider *p, int score, int *fd,
+                                     struct ovnha_err *err)
 {
-    (void)context;
+    (void)p;
     (void)err;
-    publisher->score = score;
-    publisher->child = (struct ovnha_child){.pid = 1, .fd = PUBLISHER_FD};
+    *fd = PUBLISHER_FD;
     later(here, PUBLISH_MS, publish, (void *)(intptr_t)score);
     return OVNHA_OK;
 }
 
-enum ovnha_result ovnha_publisher_take(struct ovnha_publisher *publisher,
-                                       struct ovnha_err *err)
+static enum ovnha_result finish_score(const struct ovnha_provider *p,
+                                      struct ovnha_err *err)
 {
+    (void)p;
     (void)err;
-    publisher->child = OVNHA_CHILD_NONE;
     return OVNHA_OK;
 }
+
+static enum ovnha_result set_attribute(const struct ovnha_provider *p, const char *name,
+                                       const char *value, ovnha_msec deadline,
+                                       struct ovnha_err *err)
+{
+    (void)p;
+    (void)deadline;
+    (void)err;
+    store_attribute(here, name, value);
+    return OVNHA_OK;
+}
+
+/* All state is in `here`. */
+static bool open_provider(struct ovnha_provider *p)
+{
+    (void)p;
+    return true;
+}
+
+static void close_provider(struct ovnha_provider *p)
+{
+    (void)p;
+}
+
+const struct ovnha_provider_class simulated_provider = {
+    .open = open_provider,
+    .close = close_provider,
+
+    .group_join = group_join,
+    .group_leave = group_leave,
+    .group_dispatch = group_dispatch,
+    .group_send = group_send,
+    .group_try_send = group_try_send,
+
+    .quorum_track = quorum_track,
+    .quorum_dispatch = quorum_dispatch,
+    .ring_track = ring_track,
+    .ring_untrack = ring_untrack,
+    .ring_dispatch = ring_dispatch,
+    .ring_lacks_quorum = ring_lacks_quorum,
+    .read_nodes = read_nodes,
+    .look_up_nodes = look_up_nodes,
+    .refresh_nodes = refresh_nodes,
+
+    .read_record = read_record,
+    .swap_record = swap_record,
+    .get_property = get_property,
+    .is_managed = is_managed,
+    .get_bans = get_bans,
+    .node_is_off = node_is_off,
+    .saved_version = saved_version,
+    .saved_is_unmanaged = saved_is_unmanaged,
+    .save_configuration = save_configuration,
+    .get_placement = get_placement,
+
+    .set_attribute = set_attribute,
+    .start_score = start_score,
+    .finish_score = finish_score,
+};

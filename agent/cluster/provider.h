@@ -1,0 +1,172 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_AGENT_CLUSTER_PROVIDER_H
+#define OVNHA_AGENT_CLUSTER_PROVIDER_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <jansson.h>
+
+#include <ovnha/deadline.h>
+#include <ovnha/err.h>
+
+#include "agent/base/context.h"
+#include "agent/cluster/nodes.h"
+#include "agent/cluster/placement.h"
+#include "libovnha/protocol/repl_state.h"
+
+/* The daemon's only interface to the cluster.  local_provider.c implements it with this
+ * host's Corosync and Pacemaker, and tests/simulation/provider.c in memory.
+ *
+ * Arguments and results are plain data or JSON, so that a provider can forward them to
+ * another process.  Events arrive on file descriptors, which belong to the provider: when
+ * one is readable, the daemon calls the matching dispatch function, which runs the
+ * callbacks. */
+
+/* A connection to the cluster, for the resource that `context` describes. */
+struct ovnha_provider {
+    const struct ovnha_provider_class *ops;
+    const struct ovnha_context *context;
+    void *state; /* private to the class */
+};
+
+/* This daemon's membership in a process group.  All members receive the same messages
+ * (JSON objects) and departures in the same order.  A provider embeds this struct. */
+struct ovnha_group {
+    uint32_t self; /* this node's ID */
+    int fd;
+};
+
+/* A callback may send messages, but must not leave the group. */
+struct ovnha_group_callbacks {
+    void (*message)(uint32_t nodeid, json_t *message, void *aux);
+    void (*left)(uint32_t nodeid, void *aux); /* the node's last member has left */
+    void (*joined)(void *aux);                /* any member, including this one */
+};
+
+/* Reports the node IDs of the current membership, and whether it has quorum. */
+typedef void ovnha_quorum_callback(bool quorate, const uint32_t *members, size_t n,
+                                   void *aux);
+
+struct ovnha_provider_class {
+    /* Sets `state` without contacting the cluster.  Returns false if out of memory.  A
+     * child process that uses the CIB opens a provider of its own. */
+    bool (*open)(struct ovnha_provider *p);
+    /* Also ends the tracking of quorum.  Leave all groups first. */
+    void (*close)(struct ovnha_provider *p);
+
+    /* Group messages. */
+
+    /* OVNHA_ERR_UNAVAILABLE if there is no cluster on this host. */
+    enum ovnha_result (*group_join)(const struct ovnha_provider *p, const char *name,
+                                    const struct ovnha_group_callbacks *callbacks,
+                                    void *aux, struct ovnha_group **group,
+                                    struct ovnha_err *err) OVNHA_MUST_USE;
+    /* `group` may be NULL. */
+    void (*group_leave)(struct ovnha_group *group);
+    /* Fails only if the connection is lost. */
+    enum ovnha_result (*group_dispatch)(struct ovnha_group *group) OVNHA_MUST_USE;
+    /* Sends to all members, including this one, and takes the reference to `message`.
+     * Never blocks: while the cluster is busy, only the latest message is kept for a
+     * later attempt, so each message must be complete in itself. */
+    enum ovnha_result (*group_send)(struct ovnha_group *group, json_t *message,
+                                    struct ovnha_err *err) OVNHA_MUST_USE;
+    /* Likewise, but drops the message while the cluster is busy. */
+    void (*group_try_send)(struct ovnha_group *group, json_t *message);
+
+    /* Membership and quorum. */
+
+    /* Reports the current membership and each change to `changed`.  *quorate is read
+     * after tracking has started, so no change is missed. */
+    enum ovnha_result (*quorum_track)(const struct ovnha_provider *p,
+                                      ovnha_quorum_callback *changed, void *aux,
+                                      bool *quorate, int *fd,
+                                      struct ovnha_err *err) OVNHA_MUST_USE;
+    /* Fails only if the connection is lost. */
+    enum ovnha_result (*quorum_dispatch)(const struct ovnha_provider *p,
+                                         struct ovnha_err *err) OVNHA_MUST_USE;
+
+    /* The ring is a membership that is still forming and has not been reported yet.  It
+     * shows a loss of quorum early (ring.h). */
+    enum ovnha_result (*ring_track)(const struct ovnha_provider *p, int *fd,
+                                    struct ovnha_err *err) OVNHA_MUST_USE;
+    void (*ring_untrack)(const struct ovnha_provider *p);
+    /* Returns false if the connection is lost. */
+    bool (*ring_dispatch)(const struct ovnha_provider *p);
+    /* True only if that is certain, so false while the ring is not tracked.  Does not
+     * block: a later call may know more. */
+    bool (*ring_lacks_quorum)(const struct ovnha_provider *p);
+
+    /* The result of the last lookup of the configured nodes, or OVNHA_ERR_MISSING. */
+    enum ovnha_result (*read_nodes)(const struct ovnha_provider *p,
+                                    struct ovnha_cluster_nodes *nodes,
+                                    struct ovnha_err *err) OVNHA_MUST_USE;
+    /* Blocks for up to `ms`.  OVNHA_ERR_UNAVAILABLE if there is no cluster here. */
+    enum ovnha_result (*look_up_nodes)(const struct ovnha_provider *p, int ms,
+                                       struct ovnha_err *err) OVNHA_MUST_USE;
+    /* Repeats the lookup, including host names that are already resolved.  Call it in a
+     * child process, which it may replace with another program. */
+    void (*refresh_nodes)(const struct ovnha_provider *p);
+
+    /* The CIB.  Each call may block for some seconds.  OVNHA_ERR_UNAVAILABLE means that
+     * the request had no effect, OVNHA_ERR_LOST and OVNHA_ERR_TIMEOUT that its outcome is
+     * unknown. */
+
+    /* Without a record, *record is empty.  OVNHA_ERR_PROTOCOL if it is invalid. */
+    enum ovnha_result (*read_record)(const struct ovnha_provider *p,
+                                     struct ovnha_repl_state *record,
+                                     struct ovnha_err *err) OVNHA_MUST_USE;
+    /* Compare and swap: OVNHA_ERR_CONFLICT unless the CIB holds exactly `old`, or holds
+     * no record and `old` is empty. */
+    enum ovnha_result (*swap_record)(const struct ovnha_provider *p,
+                                     const struct ovnha_repl_state *old,
+                                     const struct ovnha_repl_state *fresh,
+                                     struct ovnha_err *err) OVNHA_MUST_USE;
+    /* A cluster property, or "" if it is not set. */
+    enum ovnha_result (*get_property)(const struct ovnha_provider *p, const char *name,
+                                      char *value, size_t size,
+                                      struct ovnha_err *err) OVNHA_MUST_USE;
+    /* Whether Pacemaker manages the resource on `node`, or in general if that is "".
+     * Leaves *managed unchanged on failure. */
+    enum ovnha_result (*is_managed)(const struct ovnha_provider *p, const char *node,
+                                    bool *managed, struct ovnha_err *err) OVNHA_MUST_USE;
+    /* The nodes that must not be promoted, as a new object {NODE: CONSTRAINT-ID}, which
+     * is empty on failure. */
+    json_t *(*get_bans)(const struct ovnha_provider *p);
+    /* *went: the node was fenced or has shut down cleanly.  *off: that, or it is absent
+     * and fencing is disabled. */
+    enum ovnha_result (*node_is_off)(const struct ovnha_provider *p, const char *node,
+                                     bool *off, bool *went,
+                                     struct ovnha_err *err) OVNHA_MUST_USE;
+
+    /* Pacemaker's copy of the CIB on disk, which is readable after Pacemaker has stopped.
+     * The version changes with each write, and is 0 if there is no copy. */
+    uint64_t (*saved_version)(const struct ovnha_provider *p);
+    bool (*saved_is_unmanaged)(const struct ovnha_provider *p, const char *node);
+
+    /* Writes the configuration to `file`, without node states and temporary bans. */
+    enum ovnha_result (*save_configuration)(const struct ovnha_provider *p,
+                                            const char *file,
+                                            struct ovnha_err *err) OVNHA_MUST_USE;
+    /* Runs the scheduler on such a file, or on the live cluster if `file` is NULL.  Call
+     * it in a child process. */
+    enum ovnha_result (*get_placement)(const struct ovnha_provider *p, const char *file,
+                                       struct ovnha_placement *placement,
+                                       struct ovnha_err *err) OVNHA_MUST_USE;
+
+    /* This node's attributes. */
+
+    /* Sets ovnha-RESOURCE-`name`.  Blocks, so call it in a child process. */
+    enum ovnha_result (*set_attribute)(const struct ovnha_provider *p, const char *name,
+                                       const char *value, ovnha_msec deadline,
+                                       struct ovnha_err *err) OVNHA_MUST_USE;
+    /* Starts to set the promotion score, one request at a time.  *fd becomes readable
+     * when finish_score() has the result. */
+    enum ovnha_result (*start_score)(const struct ovnha_provider *p, int score, int *fd,
+                                     struct ovnha_err *err) OVNHA_MUST_USE;
+    enum ovnha_result (*finish_score)(const struct ovnha_provider *p,
+                                      struct ovnha_err *err) OVNHA_MUST_USE;
+};
+
+#endif

@@ -52,6 +52,8 @@ static struct judgement judge_with(const struct config *config, const struct wor
         query.token = newest->in_sync_entry[a];
     } else if (config->mutation == NO_MARKER_CHECK) {
         query.marker = newest->generation;
+    } else if (config->mutation == NO_ID_CHECK && newest->voters) {
+        memcpy(query.id, newest->voter_id, sizeof query.id);
     } else if (config->mutation == OLD_VOTERS_UNHEARD) {
         query.shared = without_old_voters(query.shared);
         for (unsigned h = 0; h < config->n; h++) {

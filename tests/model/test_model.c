@@ -205,6 +205,15 @@ static const struct row mutations[] = {
      SERVING_OLD_HOST,
      "crash B, notice A B, leave A B, receive C, write A, replicate C, sync A, sync C, "
      "blackout, new-disk A, boot A, boot B 1"},
+    /* Only B and C store B's generation.  C's new disk then gets the old record from A,
+     * which is still active without quorum.  The commit rule does not count C's new ID
+     * either, so it takes four voters: A and D are half, and can commit without C. */
+    {"a host with a new ID reports as the old voter",
+     {4, PARTITIONS | DISKS | STOPS, 1, NO_ID_CHECK},
+     SERVING,
+     "cut A, stop D, exit D, begin B, attempt B, receive C, mark B, open B, receive C, "
+     "listen B, write B, sync B, power-off B, power-off C, power-off D, new-disk C, "
+     "heal 1, boot C, receive C, boot D"},
     {"a host that kept power has no precedence",
      {3, 0, 3, POWER_IS_NO_RANK},
      SERVING,

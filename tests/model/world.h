@@ -83,6 +83,7 @@ enum mutation {
     NO_PARENT,
     OPEN_UNPROMISED,
     TRUST_BLANK,
+    NO_ID_CHECK,
     BREAK_PROMISE,
     POWER_IS_NO_RANK,
     NO_OLD_VOTERS,

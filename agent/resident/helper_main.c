@@ -224,7 +224,9 @@ static int do_once(int argc, char *argv[])
         fprintf(stderr, "%s\n", err.text);
     }
     if (result != OVNHA_OK && settles) {
-        qb_log(LOG_ERR, "cannot process the preserved databases: %s", err.text);
+        qb_log(LOG_ERR,
+               "cannot check the old database files kept before a resync for lost "
+               "writes: %s", err.text);
     }
     ovnha_log_qb_fini();
     ovnha_invocation_clear(&invocation);

@@ -106,7 +106,9 @@ void ovnha_resident_begin_exit(struct resident *r, struct ovnha_request *request
     if (!r->core->exit.request) {
         r->core->exit.at = ovnha_deadline_after(ovnha_now(), GOODBYE_MS);
     }
-    ovnha_resident_refuse(&r->core->exit.request, "superseded by another exit request");
+    ovnha_resident_refuse(&r->core->exit.request,
+                          "the ovnha daemon was asked to exit a second time, and answers "
+                          "only the later request");
     r->core->exit.request = request;
     ovnha_resident_look(r);
     r->core->exit.leaving = ovnha_instance_condition(r) == OVNHA_COPY_STOPPED;

@@ -65,7 +65,10 @@ static void save(const struct resident *r)
 
     name_file(r, path);
     if (!text || ovnha_durable_write(path, text, &err) != OVNHA_OK) {
-        qb_log(LOG_ERR, "cannot record the divergence: %s", err.text);
+        qb_log(LOG_ERR,
+               "cannot save the fact that this replica's data differs from the active "
+               "server's: %s",
+               err.text);
     }
     free(text);
     json_decref(json);
@@ -99,7 +102,10 @@ void ovnha_divergence_load(struct resident *r)
     if (json_is_object(databases)) {
         replace(r, json_incref(databases));
     } else {
-        qb_log(LOG_ERR, "%s is invalid: assuming that all databases have diverged", path);
+        qb_log(LOG_ERR,
+               "%s is invalid: assuming that all databases have diverged from the active "
+               "server",
+               path);
         replace(r, unknown_findings(r));
         save(r);
     }

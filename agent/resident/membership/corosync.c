@@ -110,7 +110,7 @@ enum ovnha_result ovnha_resident_watch_quorum(struct resident *r, struct ovnha_e
         qb_loop_poll_add(r->loop, QB_LOOP_HIGH, fd, POLLIN, r, quorum_readable);
 
     if (rc != 0) {
-        return ovnha_fail_errno(err, -rc, "cannot watch quorum");
+        return ovnha_fail_errno(err, -rc, "cannot watch Corosync for quorum changes");
     }
     watch_ring(r);
     return OVNHA_OK;

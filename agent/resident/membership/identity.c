@@ -75,7 +75,8 @@ void ovnha_resident_load_id(struct resident *r, const char *machine)
         kept = make_id(r);
     } else if (machine[0] && is_copy(r, known, machine)) {
         qb_log(LOG_WARNING,
-               "this disk was cloned from %s: this node joins with a new voter ID",
+               "this disk was cloned from %s: this node joins with a new voter ID "
+               "(ovnha's ID for a node's disk)",
                strchr(known, ' ') + 1);
         kept = make_id(r);
     }
@@ -114,8 +115,8 @@ void ovnha_resident_hear_id(struct resident *r, const char *node, const char *id
 {
     if (id[0] && strcmp(id, r->membership->id) == 0 && is_to_yield(r, node, serves)) {
         qb_log(LOG_WARNING,
-               "%s has the same voter ID as this node, so one disk is a clone of the "
-               "other: this node joins with a new voter ID",
+               "%s has the same voter ID as this node (ovnha's ID for a node's disk), so "
+               "one disk is a clone of the other: this node joins with a new voter ID",
                node);
         (void)make_id(r);
     }

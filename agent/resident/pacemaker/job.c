@@ -33,7 +33,8 @@
  * does not catch up by then is left out, not waited for. */
 #define RECORD_PERCENT 50
 
-static const char for_something_else[] = "cancelled in favor of another operation";
+static const char for_something_else[] = "cancelled in favor of another operation on "
+                                         "this resource";
 
 static void go_on(struct resident *r);
 

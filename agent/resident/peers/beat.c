@@ -211,7 +211,7 @@ static void notice_exclusion(struct resident *r)
         end_attachment(r, "the active node removed this replica from the in-sync set");
     } else if (member && ovnha_entry_lags(member) &&
                ovnha_lag_same_id(member->attachment, ovnha_instance_attachment(r))) {
-        end_attachment(r, "the replication state lists this replica as disconnected");
+        end_attachment(r, "the active node has recorded this replica as disconnected");
     }
     r->peers->beat.was_member = is_member;
 }

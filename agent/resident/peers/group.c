@@ -60,7 +60,8 @@ static int32_t group_readable(int32_t fd, int32_t events, void *aux)
 
     (void)events;
     if (r->cluster->ops->group_dispatch(r->peers->group) != OVNHA_OK) {
-        qb_log(LOG_ERR, OVNHA_LINE_COROSYNC_GONE, "its group cannot be read");
+        qb_log(LOG_ERR, OVNHA_LINE_COROSYNC_GONE,
+               "the process group of the ovnha daemons cannot be read");
         qb_loop_poll_del(r->loop, fd);
         ovnha_resident_lose_corosync(r);
     }
@@ -81,7 +82,10 @@ enum ovnha_result ovnha_resident_join(struct resident *r, struct ovnha_err *err)
     const int rc = qb_loop_poll_add(r->loop, QB_LOOP_HIGH, r->peers->group->fd, POLLIN, r,
                                     group_readable);
 
-    return rc == 0 ? OVNHA_OK : ovnha_fail_errno(err, -rc, "cannot watch the group");
+    return rc == 0 ? OVNHA_OK
+                   : ovnha_fail_errno(err, -rc,
+                                      "cannot watch the Corosync process "
+                                      "group of the ovnha daemons");
 }
 
 void ovnha_peers_leave(struct resident *r)

@@ -66,7 +66,8 @@ static void take_in(struct resident_peer *peer, const struct told *told,
     ovnha_text_copy(peer->completed, OVNHA_UUID_SIZE, told->completed);
     if (!ovnha_resident_tails_read(told->tails, &peer->tails)) {
         qb_log(LOG_WARNING,
-               "%s sent an invalid list of the rows written after its barrier",
+               "%s sent an invalid list of the rows written during its switchover: this "
+               "replica cannot prove that it has all writes",
                told->node);
     }
     peer->state.kept = *record;

@@ -365,8 +365,8 @@ void ovnha_verify_request(struct resident *r, struct ovnha_request *request,
     const size_t length = strlen(text_of(step, "session"));
 
     if (!v || length == 0 || length >= OVNHA_UUID_SIZE) {
-        ovnha_request_refuse(request, v ? "invalid step: it needs a session ID; use "
-                                          "'ovnha verify'"
+        ovnha_request_refuse(request, v ? "invalid verification request: it needs a "
+                                          "session ID; use 'ovnha verify'"
                                         : "out of memory");
     } else if (is_op(step, "end")) {
         send_end(r, step);
@@ -477,7 +477,7 @@ void ovnha_verify_free(struct resident *r)
     struct ovnha_verify *v = r->reporting->verify;
 
     if (v) {
-        ovnha_resident_refuse(&v->asked.request, "the daemon is stopping");
+        ovnha_resident_refuse(&v->asked.request, "the ovnha daemon is stopping");
         json_decref(v->asked.step);
         json_decref(v->asked.answers);
         end_session(r);

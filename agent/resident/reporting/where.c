@@ -139,7 +139,7 @@ void ovnha_resident_end_where(struct resident *r)
 {
     for (size_t i = 0; i < r->reporting->where.n_waiters; i++) {
         ovnha_request_refuse(r->reporting->where.waiter[i].request,
-                             "the daemon is stopping");
+                             "the ovnha daemon is stopping");
     }
     r->reporting->where.n_waiters = 0;
 }

@@ -183,7 +183,8 @@ static bool is_barrier_outdated(const struct resident *r)
 void ovnha_resident_raise_barrier(struct resident *r, struct ovnha_request *request)
 {
     ovnha_resident_refuse(&r->roles->handover.at_barrier,
-                          "superseded by another barrier");
+                          "a later request to prepare a switchover has replaced this "
+                          "one");
     ovnha_resident_look(r);
     if (!is_to_hand_over(r)) {
         ovnha_request_refuse(request, "this node is not active");
@@ -303,8 +304,9 @@ static void read_tails_once(struct resident *r)
         ovnha_resident_read_tails(r);
         r->roles->handover.hand_over_at = ovnha_deadline_after(ovnha_now(), HAND_OVER_MS);
     } else {
-        qb_log(LOG_WARNING, "no barrier was written: only this node is known to have all "
-                            "writes");
+        qb_log(LOG_WARNING,
+               "no switchover marker (barrier) was written: only this node is known to "
+               "have all writes");
     }
     ovnha_resident_tell(r);
 }
@@ -344,7 +346,9 @@ static void answer_handover(struct resident *r)
         end_handover(r, result, err.text);
         return;
     }
-    qb_log(LOG_WARNING, "cannot store the switchover in the replication state yet: %s",
+    qb_log(LOG_WARNING,
+           "cannot record yet which replicas have all writes after the switchover, will "
+           "retry: %s",
            err.text);
     r->roles->handover.record_again_at =
         ovnha_deadline_after(ovnha_now(), RECORD_AGAIN_MS);
@@ -373,13 +377,17 @@ void ovnha_resident_hand_over(struct resident *r, struct ovnha_request *request)
     enum ovnha_condition condition;
 
     ovnha_resident_refuse(&r->roles->handover.at_barrier,
-                          "the switchover continued without waiting for the barrier");
+                          "the switchover continued without waiting for the replicas to "
+                          "catch up");
     ovnha_resident_refuse(&r->roles->handover.handing_over,
-                          "superseded by another switchover");
+                          "this switchover was superseded by another switchover on this "
+                          "node");
     ovnha_resident_look(r);
     condition = ovnha_instance_condition(r);
     if (condition != OVNHA_COPY_BACKUP && condition != OVNHA_COPY_SILENT) {
-        ovnha_request_refuse(request, "the servers on this node are not read-only");
+        ovnha_request_refuse(request,
+                             "cannot hand over the active role: the servers on this node "
+                             "must be read-only first");
         return;
     }
     ovnha_resident_tails_clear(&r->roles->handover.tails);

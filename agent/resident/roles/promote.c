@@ -59,7 +59,7 @@ static void record(struct resident *r, make_record *make,
 {
     struct ovnha_err err;
 
-    give_up(r, "superseded by another promotion");
+    give_up(r, "this promotion was superseded by another promotion request on this node");
     if (make(r, fresh, &err) != OVNHA_OK) {
         ovnha_request_refuse(request, err.text);
         return;

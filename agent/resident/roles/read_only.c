@@ -43,7 +43,9 @@ void ovnha_resident_turn_read_only(struct resident *r, const char *why)
     struct ovnha_err err;
 
     if (ovnha_resident_stop_serving(r, why, &err) != OVNHA_OK) {
-        qb_log(LOG_ERR, "cannot turn read-only: %s", err.text);
+        qb_log(LOG_ERR,
+               "cannot make the servers read-only, so they may still accept writes: %s",
+               err.text);
     }
 }
 
@@ -65,7 +67,9 @@ void ovnha_resident_yield_to_successor(struct resident *r)
         strcmp(ovnha_sync_record(r)->active, ovnha_instance_node(r)) != 0 &&
         (ovnha_condition_active_may_write(ovnha_instance_facts(r)) ||
          was_started_by_others(r))) {
-        ovnha_resident_turn_read_only(r, "another node has been promoted since");
+        ovnha_resident_turn_read_only(r,
+                                      "another node has been promoted since this one "
+                                      "was");
     }
 }
 

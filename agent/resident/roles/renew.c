@@ -59,7 +59,9 @@ void ovnha_resident_renew_open(struct resident *r, struct ovnha_request *request
     ovnha_resident_look(r);
     if (objection(r) || !r->roles->promotion.attempt_node[0]) {
         ovnha_request_refuse(request, objection(r) ? objection(r)
-                                                   : "no new generation is pending");
+                                                   : "no new generation is pending: this "
+                                                     "node has no restore or promotion "
+                                                     "to complete");
         return;
     }
     if (ovnha_resident_write_marker(r, r->roles->promotion.attempt.uuid,

@@ -68,7 +68,8 @@ bool ovnha_roles_is_resuming(const struct resident *r)
 
 void ovnha_roles_stop(struct resident *r)
 {
-    ovnha_resident_refuse(&r->roles->promoting, "the daemon is stopping");
-    ovnha_resident_refuse(&r->roles->handover.at_barrier, "the daemon is stopping");
-    ovnha_resident_refuse(&r->roles->handover.handing_over, "the daemon is stopping");
+    ovnha_resident_refuse(&r->roles->promoting, "the ovnha daemon is stopping");
+    ovnha_resident_refuse(&r->roles->handover.at_barrier, "the ovnha daemon is stopping");
+    ovnha_resident_refuse(&r->roles->handover.handing_over,
+                          "the ovnha daemon is stopping");
 }

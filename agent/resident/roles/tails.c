@@ -136,9 +136,10 @@ static enum ovnha_result read_tail_or_all(struct resident *r, size_t i,
     if (r->roles->handover.barrier_is_out && read_tail(r, i, err) == OVNHA_OK) {
         return OVNHA_OK;
     }
-    qb_log(LOG_NOTICE, "%s: comparing all rows: %s",
+    qb_log(LOG_NOTICE, "%s: comparing all rows with the replicas for the switchover: %s",
            ovnha_instance_settings(r)->db[i].database->name,
-           r->roles->handover.barrier_is_out ? err->text : "no barrier was written");
+           r->roles->handover.barrier_is_out ? err->text : "no switchover marker "
+                                                           "(barrier) was written");
     return read_all(r, i, err);
 }
 

@@ -72,7 +72,9 @@ pid_t ovnha_resident_start_settling(const struct resident *r)
 
     if (ovnha_subprocess_call(&options, settle, (void *)program, &child) !=
         OVNHA_SUBPROCESS_STARTED) {
-        qb_log(LOG_ERR, "cannot start %s set-aside: %s", program, strerror(errno));
+        qb_log(LOG_ERR,
+               "cannot start %s set-aside, which checks old database files for lost "
+               "writes: %s", program, strerror(errno));
     }
     return child.pid;
 }

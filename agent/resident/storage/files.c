@@ -60,8 +60,8 @@ static const char *trouble_of(const struct ovnha_file_synced *synced)
     if (synced->detached) {
         return "the file was deleted or replaced while its server was running";
     }
-    return synced->unnoted ? "the file's last OVSDB record cannot be saved in the state "
-                             "directory"
+    return synced->unnoted ? "ovnha cannot save the checksum of the file's last record "
+                             "in its state directory"
                            : "";
 }
 

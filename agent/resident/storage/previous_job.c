@@ -115,7 +115,9 @@ static void start(const struct ovnha_context *context, ovnha_msec now)
     }
     if (ovnha_child_start(&job.child, "ovnha-previous", update, (void *)context, &err) !=
         OVNHA_OK) {
-        ovnha_log(LOG_DEBUG, "cannot update the previous files: %s", err.text);
+        ovnha_log(LOG_DEBUG,
+                  "cannot update the database copies kept from before resyncs: %s",
+                  err.text);
     }
 }
 

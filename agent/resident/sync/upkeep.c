@@ -138,6 +138,8 @@ void ovnha_resident_restore_marker(struct resident *r)
     if (missing && ovnha_resident_is_serving(r) &&
         ovnha_resident_write_marker(r, r->sync->record.generation.uuid, "", &err) !=
             OVNHA_OK) {
-        qb_log(LOG_WARNING, "cannot restore the generation marker: %s", err.text);
+        qb_log(LOG_WARNING,
+               "cannot restore the generation marker, by which ovnha recognizes current "
+               "data, in the databases: %s", err.text);
     }
 }

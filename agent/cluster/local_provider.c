@@ -2,6 +2,7 @@
 /* Implements the cluster interface with this host's Corosync and Pacemaker. */
 #include "local_provider.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <unistd.h>
 
@@ -211,18 +212,23 @@ static bool local_saved_is_unmanaged(const struct ovnha_provider *p, const char 
     return ovnha_saved_cib_is_unmanaged(resource_of(p), node);
 }
 
-static enum ovnha_result local_save_configuration(const struct ovnha_provider *p,
-                                                  const char *file, struct ovnha_err *err)
-{
-    return ovnha_cib_save_configuration(local_of(p)->cib, file, err);
-}
-
-static enum ovnha_result local_get_placement(const struct ovnha_provider *p,
-                                             const char *file,
+static enum ovnha_result local_get_placement(const struct ovnha_provider *p, bool live,
                                              struct ovnha_placement *placement,
                                              struct ovnha_err *err)
 {
-    return ovnha_placement_ask(resource_of(p), file, placement, err);
+    char file[OVNHA_PATH_SIZE + 16];
+
+    if (live) {
+        return ovnha_placement_ask(resource_of(p), NULL, placement, err);
+    }
+    snprintf(file, sizeof file, "%s/configuration", p->context->paths.state_dir);
+    enum ovnha_result result = ovnha_cib_save_configuration(local_of(p)->cib, file, err);
+
+    if (result == OVNHA_OK) {
+        result = ovnha_placement_ask(resource_of(p), file, placement, err);
+    }
+    unlink(file);
+    return result;
 }
 
 /*
@@ -281,7 +287,6 @@ const struct ovnha_provider_class ovnha_local_provider = {
     .node_is_off = local_node_is_off,
     .saved_version = local_saved_version,
     .saved_is_unmanaged = local_saved_is_unmanaged,
-    .save_configuration = local_save_configuration,
     .get_placement = local_get_placement,
 
     .set_attribute = local_set_attribute,

@@ -145,13 +145,9 @@ struct ovnha_provider_class {
     uint64_t (*saved_version)(const struct ovnha_provider *p);
     bool (*saved_is_unmanaged)(const struct ovnha_provider *p, const char *node);
 
-    /* Writes the configuration to `file`, without node states and temporary bans. */
-    enum ovnha_result (*save_configuration)(const struct ovnha_provider *p,
-                                            const char *file,
-                                            struct ovnha_err *err) OVNHA_MUST_USE;
-    /* Runs the scheduler on such a file, or on the live cluster if `file` is NULL.  Call
-     * it in a child process. */
-    enum ovnha_result (*get_placement)(const struct ovnha_provider *p, const char *file,
+    /* Runs the scheduler on the live cluster, or else on the configuration without node
+     * states and temporary bans.  Call it in a child process. */
+    enum ovnha_result (*get_placement)(const struct ovnha_provider *p, bool live,
                                        struct ovnha_placement *placement,
                                        struct ovnha_err *err) OVNHA_MUST_USE;
 

@@ -196,14 +196,6 @@ static enum ovnha_result get_property(const struct ovnha_provider *p, const char
     return no_cib(err);
 }
 
-static enum ovnha_result save_configuration(const struct ovnha_provider *p,
-                                            const char *file, struct ovnha_err *err)
-{
-    (void)p;
-    (void)file;
-    return no_cib(err);
-}
-
 static enum ovnha_result node_is_off(const struct ovnha_provider *p, const char *node,
                                      bool *off, bool *went, struct ovnha_err *err)
 {
@@ -239,5 +231,4 @@ struct ovnha_provider_class fake_provider = {
     .get_bans = get_bans,
     .node_is_off = node_is_off,
     .saved_version = saved_version,
-    .save_configuration = save_configuration,
 };

@@ -424,19 +424,12 @@ static enum ovnha_result node_is_off(const struct ovnha_provider *p, const char 
 }
 
 /* Only a child does, and none is started here. */
-static enum ovnha_result save_configuration(const struct ovnha_provider *p,
-                                            const char *file, struct ovnha_err *err)
-{
-    (void)p;
-    return ovnha_fail(err, OVNHA_ERR_SYSTEM, "%s is not written here", file);
-}
-
-static enum ovnha_result get_placement(const struct ovnha_provider *p, const char *file,
+static enum ovnha_result get_placement(const struct ovnha_provider *p, bool live,
                                        struct ovnha_placement *placement,
                                        struct ovnha_err *err)
 {
     (void)p;
-    (void)file;
+    (void)live;
     (void)placement;
     return ovnha_fail(err, OVNHA_ERR_SYSTEM, "the scheduler is not simulated");
 }
@@ -632,7 +625,6 @@ const struct ovnha_provider_class simulated_provider = {
     .node_is_off = node_is_off,
     .saved_version = saved_version,
     .saved_is_unmanaged = saved_is_unmanaged,
-    .save_configuration = save_configuration,
     .get_placement = get_placement,
 
     .set_attribute = set_attribute,

@@ -37,12 +37,13 @@ static void write_crm_simulate(void)
     assert_int_equal(chmod(program, 0755), 0);
 }
 
-static enum ovnha_result get_placement(const struct ovnha_provider *p, const char *file,
+static enum ovnha_result get_placement(const struct ovnha_provider *p, bool live,
                                        struct ovnha_placement *placement,
                                        struct ovnha_err *err)
 {
     (void)p;
-    return ovnha_placement_ask("ovndb", file, placement, err);
+    return live ? ovnha_placement_ask("ovndb", NULL, placement, err)
+                : ovnha_fail(err, OVNHA_ERR_UNAVAILABLE, "there is no CIB");
 }
 
 static int set_up(void **state)

@@ -2,7 +2,6 @@
 /* Asks where copies may run, when the configuration has changed. */
 #include "private.h"
 
-#include <stdio.h>
 #include <sys/socket.h>
 #include <unistd.h>
 
@@ -35,38 +34,21 @@ struct answer {
     struct ovnha_err err;
 };
 
-/* It has a connection of its own to the CIB: the helper's is in use. */
-static void ask_what_is_possible(const struct resident *r, struct answer *answer)
-{
-    struct ovnha_provider own = {.ops = r->cluster->ops, .context = r->context};
-    const bool is_open = own.ops->open(&own);
-    char file[OVNHA_PATH_SIZE + 16];
-
-    snprintf(file, sizeof file, "%s/configuration", r->context->paths.state_dir);
-    answer->result = is_open
-                         ? own.ops->save_configuration(&own, file, &answer->err)
-                         : ovnha_fail(&answer->err, OVNHA_ERR_SYSTEM, "out of memory");
-    if (answer->result == OVNHA_OK) {
-        answer->result =
-            own.ops->get_placement(&own, file, &answer->placement, &answer->err);
-    }
-    unlink(file);
-    if (is_open) {
-        own.ops->close(&own);
-    }
-}
-
+/* Opens a provider of its own, because the daemon's connections are in use. */
 static void ask(int fd, void *aux)
 {
     const struct resident *r = aux;
+    struct ovnha_provider own = {.ops = r->cluster->ops, .context = r->context};
     struct answer answer = {.result = OVNHA_OK};
 
     alarm(LIMIT_S);
-    if (r->membership->placement.asks_whether_barred) {
-        answer.result = r->cluster->ops->get_placement(r->cluster, NULL,
-                                                       &answer.placement, &answer.err);
+    if (own.ops->open(&own)) {
+        answer.result =
+            own.ops->get_placement(&own, r->membership->placement.asks_whether_barred,
+                                   &answer.placement, &answer.err);
+        own.ops->close(&own);
     } else {
-        ask_what_is_possible(r, &answer);
+        answer.result = ovnha_fail(&answer.err, OVNHA_ERR_SYSTEM, "out of memory");
     }
     (void)!write(fd, &answer, sizeof answer);
 }

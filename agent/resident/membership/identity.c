@@ -2,6 +2,7 @@
 /* Which member of the record this node is. */
 #include "private.h"
 
+#include <assert.h>
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -80,6 +81,7 @@ void ovnha_resident_load_id(struct resident *r, const char *machine)
                strchr(known, ' ') + 1);
         kept = make_id(r);
     }
+    assert(r->membership->id[0]);
     snprintf(place, sizeof place, "%s %s", machine, ovnha_instance_node(r));
     if (kept && machine[0] && strcmp(place, known) != 0) {
         (void)write_file(r->context->paths.machine, place);

@@ -9,6 +9,7 @@
 
 #include "private.h"
 
+#include <assert.h>
 #include <string.h>
 
 #include <qb/qblog.h>
@@ -122,6 +123,7 @@ void ovnha_resident_attempt(struct resident *r, struct ovnha_request *request)
         ovnha_request_refuse(request, err.text);
         return;
     }
+    assert(strcmp(fresh.attempt_node, ovnha_instance_node(r)) == 0);
     qb_log(LOG_NOTICE, OVNHA_LINE_MAY, err.text);
     record(r, ovnha_resident_replace_record, &fresh, request);
 }
@@ -166,6 +168,8 @@ void ovnha_resident_open(struct resident *r, struct ovnha_request *request)
     }
     ovnha_resident_note_change(r);
     ovnha_repl_open(&fresh);
+    /* A new generation starts with only its active node in sync. */
+    assert(fresh.in_sync.n == 1 && ovnha_members_find(&fresh.in_sync, fresh.active));
     ovnha_resident_carry_replicas(r, &fresh);
     if (fresh.in_sync.n > 1) {
         /* They must be able to withdraw if this daemon stops right after the record. */

@@ -107,6 +107,9 @@ PKG_CHECK_MODULES([LIBXML], [libxml-2.0 >= 2.9])
 PKG_CHECK_MODULES([CMOCKA], [cmocka >= 1.1.5], [have_cmocka=yes], [have_cmocka=no])
 dnl For tests/mocks.mk: Automake accepts such a flag in LDADD only as a substitution.
 AC_SUBST([NO_LTO_FLAGS], [-fno-lto])
+dnl Such a link needs objects that also contain machine code.
+AS_CASE([" $CFLAGS"], [*" -flto"*],
+  [OVNHA_ACCEPTS([-ffat-lto-objects], [OVNHA_CFLAGS="$OVNHA_CFLAGS -ffat-lto-objects"])])
 AM_CONDITIONAL([HAVE_CMOCKA], [test $have_cmocka = yes])
 
 # The agent's manual page is made by running a program that was built.

@@ -95,7 +95,9 @@ static enum ovnha_result accept_torn(const struct ovnha_context *context, size_t
 {
     struct ovnha_err why;
 
-    ovnha_log(LOG_NOTICE, "%s may lack its last writes, at offset %jd: %s",
+    ovnha_log(LOG_NOTICE,
+              "%s is usable up to byte %jd, but may lack its last writes, so other "
+              "in-sync nodes are preferred for promotion: %s",
               context->paths.file[i], (intmax_t)verdict->offset, verdict->problem);
     if (unlink(context->paths.unbroken) != 0 && errno != ENOENT) {
         return ovnha_fail_errno(err, errno, "cannot remove %s", context->paths.unbroken);

@@ -36,7 +36,7 @@ const char *ovnha_reinit_objection(const char *node, const char *promoted,
     }
     if (strcmp(record->active, promoted) != 0 || record->attempt_node[0] ||
         !ovnha_members_find(&record->in_sync, promoted)) {
-        return "ovnha has not recorded the promoted node as the active node";
+        return "the promotion of the active node is not complete yet";
     }
     return ovnha_members_find(&record->in_sync, node)
                ? "ovnha still lists the node as in sync"

@@ -31,9 +31,8 @@ void ovnha_check_members(const struct ovnha_doctor_facts *facts,
             ovnha_advise(findings, OVNHA_AWAIT_VOTER_REMOVAL);
         } else {
             ovnha_say(findings, OVNHA_WARNING,
-                      "%s is no longer a cluster node, but until a node is promoted, "
-                      "ovnha counts it as missing from the majority that a promotion "
-                      "needs",
+                      "%s was removed from the cluster, but ovnha's own quorum for "
+                      "promotions still includes it, which can block the next promotion",
                       node);
             ovnha_advise(findings,
                          "run ovnha status to see which nodes are required; if no node "

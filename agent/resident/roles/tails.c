@@ -152,7 +152,9 @@ void ovnha_resident_read_tails(struct resident *r)
     for (size_t i = 0;
          i < ovnha_instance_settings(r)->n_dbs && r->roles->handover.tails.known; i++) {
         if (read_tail_or_all(r, i, &err) != OVNHA_OK) {
-            qb_log(LOG_WARNING, "%s: only this node is known to have all writes: %s",
+            qb_log(LOG_WARNING,
+                   "%s: cannot read the last writes to compare them with the replicas, "
+                   "so no replica counts as in sync for this switchover: %s",
                    ovnha_instance_settings(r)->db[i].database->name, err.text);
             ovnha_resident_tails_clear(&r->roles->handover.tails);
         }

@@ -157,8 +157,8 @@ static bool servers_are_up(const struct ovnha_cli_cluster *before,
             continue;
         }
         if (!ovnha_cli_role_runs(node->role) || node->pending_op[0]) {
-            snprintf(why, 300, "waiting for the databases on %s, which are %s", node->name,
-                     node->pending_op[0] ? node->pending_op : "stopped");
+            snprintf(why, 300, "waiting for the databases on %s, which are %s",
+                     node->name, node->pending_op[0] ? node->pending_op : "stopped");
             return false;
         }
     }

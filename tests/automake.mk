@@ -265,6 +265,7 @@ script_tests = \
 	tests/integration/test_agent_ocf_tester.sh \
 	tests/integration/test_agent_previous.sh \
 	tests/integration/test_agent_relay.sh \
+	tests/integration/test_agent_start_failure.sh \
 	tests/integration/test_agent_replication.sh \
 	tests/integration/test_agent_listeners.sh \
 	tests/integration/test_agent_northd.sh \

@@ -3,6 +3,8 @@
 #
 # A daemon that exits during its start fails the operation with its own error, not with a timeout.
 
+# shellcheck disable=SC2317 # the agents are called by fails_without
+
 set -eu
 # shellcheck source=tests/lib/tap.sh
 . "$OVNHA_SRCDIR/tests/lib/tap.sh"

@@ -7,6 +7,7 @@
 
 #include <ovnha/text.h>
 
+#include "agent/record/record_file.h"
 #include "agent/host/listener_probe.h"
 
 #define ACTION_MS 5000
@@ -157,6 +158,42 @@ void one_of_two_forced_promotes_wins(void **state)
         pass(ACTION_MS);
         assert_int_equal(outcome[0].code + outcome[1].code, OVNHA_OCF_ERR_GENERIC);
         assert_replicas_follow_without_pacemaker(others[outcome[1].code == 0]);
+        tear_down(state);
+        set_up(state);
+    }
+}
+
+/* The loser outbid the winner's attempt just after the winner had committed its
+ * generation with the third node, and so it refuses that generation. */
+void a_loser_with_a_higher_attempt_rejoins(void **state)
+{
+    for (int is_managed = 0; is_managed < 2; is_managed++) {
+        struct host *others[2], *active = start(others);
+        struct resident *winner = others[0]->helper, *loser = others[1]->helper;
+
+        is_in_maintenance = true;
+        assert_succeeds(active, "demote");
+        struct ovnha_repl_state *outbid = &loser->sync->record;
+
+        here = others[1];
+        here->is_mute = true;
+        ovnha_repl_attempt(outbid, here->name, "outbid");
+        ovnha_repl_attempt_above(outbid, outbid->generation.counter + 1);
+        assert_int_equal(
+            ovnha_record_file_write(loser->context->paths.record, outbid, NULL),
+            OVNHA_OK);
+        assert_succeeds(others[0], "promote");
+        assert_true(winner->sync->record.generation.counter < outbid->attempt.counter);
+        here = others[1];
+        here->is_mute = false;
+        ovnha_resident_tell(loser);
+        if (is_managed) {
+            restart_pacemaker();
+            is_in_maintenance = false;
+        }
+        pass(SETTLE_MS);
+        assert_true(ovnha_repl_same(&loser->sync->record, &winner->sync->record));
+        assert_replicas_follow_without_pacemaker(others[0]);
         tear_down(state);
         set_up(state);
     }

@@ -185,6 +185,7 @@ static const struct CMUnitTest stories[] = {
     STORY(a_forced_promote_beside_the_active_is_refused),
     STORY(a_manual_move_loses_nothing),
     STORY(one_of_two_forced_promotes_wins),
+    STORY(a_loser_with_a_higher_attempt_rejoins),
     STORY(a_lost_active_can_be_replaced_manually),
     STORY(a_failover_waits_for_no_probe),
     STORY(an_outdated_message_refuses_no_promotion),

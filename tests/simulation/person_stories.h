@@ -44,6 +44,7 @@ void if_that_fails_it_is_done_later(void **state);
 void a_forced_promote_beside_the_active_is_refused(void **state);
 void a_manual_move_loses_nothing(void **state);
 void one_of_two_forced_promotes_wins(void **state);
+void a_loser_with_a_higher_attempt_rejoins(void **state);
 void a_lost_active_can_be_replaced_manually(void **state);
 void a_failover_waits_for_no_probe(void **state);
 void an_outdated_message_refuses_no_promotion(void **state);

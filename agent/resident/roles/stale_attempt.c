@@ -11,6 +11,7 @@
 #include "agent/resident/core.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
+#include "agent/resident/peers.h"
 #include "agent/resident/reporting.h"
 #include "agent/resident/sync.h"
 
@@ -43,12 +44,34 @@ static void attempted(bool refused, const char *text, void *aux)
     }
 }
 
+/* Returns the node whose attempt is in the way, or NULL.
+ *
+ * Of two concurrent promotions, the one that loses can have the higher number.  The nodes
+ * that keep it refuse the active node's generation and cannot get in sync, so such an
+ * attempt is outbid even while the resource is unmanaged. */
+static const char *find_attempt(const struct resident *r)
+{
+    const struct ovnha_repl_state *own = ovnha_sync_record(r);
+
+    for (size_t i = 0; i < ovnha_peers_count(r); i++) {
+        const struct ovnha_partner *peer = &ovnha_peers_at(r, i)->state;
+
+        if (peer->present && peer->kept.attempt_node[0] &&
+            peer->kept.generation.counter < own->generation.counter &&
+            peer->kept.attempt.counter > ovnha_repl_counter(own)) {
+            return peer->kept.attempt_node;
+        }
+    }
+    return own->attempt_node[0] && !ovnha_membership_is_unmanaged(r) ? own->attempt_node
+                                                                     : NULL;
+}
+
 void ovnha_resident_replace_stale_attempt(struct resident *r)
 {
-    const bool is_stale =
-        ovnha_sync_record(r)->attempt_node[0] && ovnha_resident_is_serving(r) &&
-        ovnha_resident_phase(r) == RESIDENT_SERVING &&
-        ovnha_resident_quorum(r) == OVNHA_YES && !ovnha_membership_is_unmanaged(r);
+    const char *node = find_attempt(r);
+    const bool is_stale = node && ovnha_resident_is_serving(r) &&
+                          ovnha_resident_phase(r) == RESIDENT_SERVING &&
+                          ovnha_resident_quorum(r) == OVNHA_YES;
 
     if (!ovnha_resident_lasts(&r->roles->attempt_since, is_stale, STALE_MS) ||
         !ovnha_resident_may_begin(r)) {
@@ -61,7 +84,7 @@ void ovnha_resident_replace_stale_attempt(struct resident *r)
         qb_log(LOG_NOTICE,
                "clearing the unfinished promotion of %s from the replication "
                "state; this node stays active",
-               ovnha_sync_record(r)->attempt_node);
+               node);
         ovnha_resident_renew(r, request);
     }
 }

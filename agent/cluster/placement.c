@@ -13,6 +13,7 @@
 
 #include "agent/base/xml.h"
 #include "guard_config.h"
+#include "managed.h"
 
 #define ASK_MS     2000
 #define OUTPUT_MAX ((size_t)16 * 1024 * 1024)
@@ -100,10 +101,9 @@ static void read_scores(const xmlNode *allocations, const char *resource,
     }
 }
 
-static void read_spare_nodes(const xmlNode *root, struct ovnha_placement *placement)
+static void read_spare_nodes(const xmlNode *status, struct ovnha_placement *placement)
 {
-    const xmlNode *nodes =
-        ovnha_xml_child(ovnha_xml_child(root, "cluster_status"), "nodes");
+    const xmlNode *nodes = ovnha_xml_child(status, "nodes");
 
     for (const xmlNode *one = nodes ? nodes->children : NULL; one; one = one->next) {
         const char *name = ovnha_xml_is(one, "node") ? ovnha_xml_get(one, "name") : "";
@@ -120,6 +120,20 @@ static void read_spare_nodes(const xmlNode *root, struct ovnha_placement *placem
     }
 }
 
+static size_t count_instances(const xmlNode *parent, const char *resource)
+{
+    size_t n = 0;
+
+    for (const xmlNode *one = parent ? parent->children : NULL; one; one = one->next) {
+        if (ovnha_status_is_instance(one, resource)) {
+            n += !ovnha_xml_attribute_is(one, "orphaned", "true");
+        } else if (one->type == XML_ELEMENT_NODE) {
+            n += count_instances(one, resource);
+        }
+    }
+    return n;
+}
+
 bool ovnha_placement_read(const char *xml, const char *resource,
                           struct ovnha_placement *placement)
 {
@@ -129,8 +143,13 @@ bool ovnha_placement_read(const char *xml, const char *resource,
 
     memset(placement, 0, sizeof *placement);
     if (allocations) {
+        const xmlNode *status =
+            ovnha_xml_child(xmlDocGetRootElement(doc), "cluster_status");
+
         read_scores(allocations, resource, placement);
-        read_spare_nodes(xmlDocGetRootElement(doc), placement);
+        read_spare_nodes(status, placement);
+        placement->clone_max =
+            count_instances(ovnha_xml_child(status, "resources"), resource);
     }
     xmlFreeDoc(doc);
     return placement->known;

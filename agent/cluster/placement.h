@@ -20,6 +20,7 @@ struct ovnha_placement {
     char allowed[OVNHA_NODES_MAX][OVNHA_NODE_SIZE];
     size_t n_barred;
     char barred[OVNHA_NODES_MAX][OVNHA_NODE_SIZE]; /* one runs, and is not promoted */
+    size_t clone_max; /* unlike `copies`, without orphans from the operation history */
     size_t n_placed;
     char placed[OVNHA_NODES_MAX][OVNHA_NODE_SIZE]; /* has an instance, or will get one */
     size_t n_spare;

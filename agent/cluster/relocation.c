@@ -34,7 +34,7 @@ const char *ovnha_relocation_target(const struct ovnha_placement *live,
 
     /* If an instance is unplaced, something other than clone-max keeps it off the spare
      * nodes, such as a colocation. */
-    if (live->n_placed < live->copies) {
+    if (live->n_placed < live->clone_max) {
         return NULL;
     }
     for (size_t i = 0; i < live->n_placed; i++) {

@@ -52,7 +52,7 @@ static void test_least_useful_instances_give_way(void **state)
             ovnha_voters_put(&record.voters, names[i], names[i]);
         }
         live.n_placed = split(cases[c].placed, live.placed);
-        live.copies = live.n_placed;
+        live.clone_max = live.n_placed;
         live.n_spare = split(cases[c].spare, live.spare);
         for (size_t i = 0; i < live.n_placed; i++) {
             const char *target = ovnha_relocation_target(&live, &record, live.placed[i]);
@@ -67,8 +67,11 @@ static void test_least_useful_instances_give_way(void **state)
 
 static void test_pending_removal_gives_way_to_the_data(void **state)
 {
-    const struct ovnha_placement live = {
-        .copies = 2, .n_placed = 2, .placed = {"b", "c"}, .n_spare = 1, .spare = {"a"}};
+    const struct ovnha_placement live = {.clone_max = 2,
+                                         .n_placed = 2,
+                                         .placed = {"b", "c"},
+                                         .n_spare = 1,
+                                         .spare = {"a"}};
     struct ovnha_repl_state record = {0};
 
     (void)state;
@@ -85,8 +88,11 @@ static void test_pending_removal_gives_way_to_the_data(void **state)
 /* Pacemaker has an instance left over, and still puts none on node a. */
 static void test_no_instance_moves_in_vain(void **state)
 {
-    const struct ovnha_placement live = {
-        .copies = 3, .n_placed = 2, .placed = {"b", "c"}, .n_spare = 1, .spare = {"a"}};
+    const struct ovnha_placement live = {.clone_max = 3,
+                                         .n_placed = 2,
+                                         .placed = {"b", "c"},
+                                         .n_spare = 1,
+                                         .spare = {"a"}};
     struct ovnha_repl_state record = {0};
 
     (void)state;
@@ -94,7 +100,8 @@ static void test_no_instance_moves_in_vain(void **state)
     assert_null(ovnha_relocation_target(&live, &record, "b"));
 }
 
-/* node3 is in standby, node4 is offline, and the resource has failed on node5. */
+/* node3 is in standby, node4 is offline, and the resource has failed on node5.  The
+ * operation history has more instances than clone-max allows. */
 static void test_spare_nodes_can_run_an_instance(void **state)
 {
     const char *source = getenv("OVNHA_SRCDIR");
@@ -111,6 +118,7 @@ static void test_spare_nodes_can_run_an_instance(void **state)
     assert_true(fread(text, 1, sizeof text - 1, file) > 0);
     fclose(file);
     assert_true(ovnha_placement_read(text, "ovndb", &live));
+    assert_int_equal(live.clone_max, 1);
     assert_int_equal(live.n_placed, 1);
     assert_string_equal(live.placed[0], "node1");
     assert_int_equal(live.n_spare, 1);

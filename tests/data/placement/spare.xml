@@ -1,3 +1,4 @@
+<!-- SPDX-License-Identifier: Apache-2.0 -->
 <pacemaker-result api-version="2.25" request="crm_simulate --show-scores --output-as=xml --xml-file cib.xml">
   <cluster_status>
     <nodes>

@@ -324,6 +324,7 @@ event_resync() {
 	begin_load
 	"$HERE/sandbox" client "$BENCH/client" ask "$VIP:6642" "$asked" </dev/null >&2 &
 	asking=$!
+	await test -s "$asked"
 	for db in nb sb; do read_again "$replica" "$db"; done
 	kill -TERM "$asking" 2>/dev/null || true
 	wait "$asking" || true

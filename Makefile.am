@@ -74,6 +74,7 @@ dist_pkglibexec_SCRIPTS = alert/ovnha-alert
 
 include libovnha/automake.mk
 include agent/automake.mk
+include gate/automake.mk
 include cli/automake.mk
 include man/automake.mk
 include debian/automake.mk
@@ -81,6 +82,15 @@ include tests/automake.mk
 include tests/packaging/automake.mk
 include tests/released/automake.mk
 include bench/automake.mk
+include tests/parts/proxy.mk
+include tests/parts/cli.mk
+include tests/parts/bundles.mk
+include tests/parts/gate.mk
+include tests/parts/awaited.mk
+include tests/parts/listeners.mk
+include tests/parts/synctests.mk
+include tests/parts/bench.mk
+
 
 # The time of everything in a release: the last commit's, or what the release that this is made
 # from has.

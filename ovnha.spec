@@ -24,6 +24,7 @@ BuildRequires:  pkgconfig(libqb) >= 2.0
 BuildRequires:  pkgconfig(libquorum) >= 3.0
 BuildRequires:  pkgconfig(libvotequorum) >= 3.0
 BuildRequires:  pkgconfig(libxml-2.0) >= 2.9
+BuildRequires:  pkgconfig(libssl) >= 1.1.1
 BuildRequires:  pkgconfig(nettle) >= 3.4
 BuildRequires:  pkgconfig(pacemaker-cib) >= 2.1.5
 BuildRequires:  pkgconfig(uuid)

@@ -27,3 +27,4 @@ include agent/host/automake.mk
 include agent/cluster/automake.mk
 include agent/record/automake.mk
 include agent/base/automake.mk
+include agent/proxy/automake.mk

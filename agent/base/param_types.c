@@ -41,6 +41,8 @@ static const struct {
     [OVNHA_PARAM_THREADS] = {.expects = "an integer from 1 to 256"},
     [OVNHA_PARAM_DATABASES] =
         {.expects = "one or more of nb, sb, ic-nb and ic-sb, separated by spaces"},
+    [OVNHA_PARAM_SUBSET] =
+        {.expects = "any of nb, sb, ic-nb and ic-sb, separated by spaces, or no value"},
     [OVNHA_PARAM_DURATION] =
         {.expects = "an integer with the unit ms, s (the default), min or h, from 0 to "
                     "1h, such as 5s"},
@@ -309,6 +311,9 @@ const char *ovnha_param_parse_value(enum ovnha_param_type type, const char *text
         return NULL;
     case OVNHA_PARAM_DATABASES:
         return parse_databases(text, value);
+    case OVNHA_PARAM_SUBSET:
+        *(unsigned *)value = 0;
+        return *text ? parse_databases(text, value) : NULL;
     case OVNHA_PARAM_DURATION:
         return parse_duration(text, value);
     case OVNHA_PARAM_USER:

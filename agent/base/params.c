@@ -63,7 +63,8 @@ enum ovnha_result ovnha_params_read(const struct ovnha_param *table, size_t n,
         if (result != OVNHA_OK && !leniently && !is_unused(params, param)) {
             return result;
         }
-        if (result != OVNHA_OK && param->type != OVNHA_PARAM_DATABASES) {
+        if (result != OVNHA_OK && param->type != OVNHA_PARAM_DATABASES &&
+            param->type != OVNHA_PARAM_SUBSET) {
             (void)ovnha_param_parse_value(param->type, param->fallback,
                                           (char *)params + param->offset);
         }
@@ -141,6 +142,34 @@ static enum ovnha_result check_rbac(const struct ovnha_params *params,
     return OVNHA_OK;
 }
 
+static enum ovnha_result check_synchronous(const struct ovnha_params *params,
+                                           struct ovnha_err *err)
+{
+    for (size_t i = 0; i < ovnha_n_databases; i++) {
+        const char *name = ovnha_databases[i].name;
+
+        if (params->synchronous & ~params->databases & 1U << i) {
+            return ovnha_fail(err, OVNHA_ERR_INVALID,
+                              "synchronous: '%s' is not in databases: list only "
+                              "databases that this resource runs",
+                              name);
+        }
+        if (params->synchronous & 1U << i && !params->settings.guard) {
+            return ovnha_fail(err, OVNHA_ERR_INVALID,
+                              "synchronous: '%s' requires the replication state: set "
+                              "guard=yes, or remove synchronous",
+                              name);
+        }
+    }
+    if (params->synchronous_strict && !params->synchronous) {
+        return ovnha_fail(err, OVNHA_ERR_INVALID,
+                          "synchronous_strict: 'yes' requires a synchronous database: "
+                          "set synchronous, for example to nb, or set "
+                          "synchronous_strict=no");
+    }
+    return OVNHA_OK;
+}
+
 static enum ovnha_result check_together(const struct ovnha_params *params,
                                         struct ovnha_err *err)
 {
@@ -153,7 +182,8 @@ static enum ovnha_result check_together(const struct ovnha_params *params,
                           "listen_on_master_ip_only=no",
                           ovnha_param_type_expects(OVNHA_PARAM_ADDRESS));
     }
-    if (check_ports(params, err) != OVNHA_OK || check_rbac(params, err) != OVNHA_OK) {
+    if (check_ports(params, err) != OVNHA_OK || check_rbac(params, err) != OVNHA_OK ||
+        check_synchronous(params, err) != OVNHA_OK) {
         return OVNHA_ERR_INVALID;
     }
     return params->wants_northd && missing
@@ -173,6 +203,11 @@ const struct ovnha_db_params *ovnha_params_of_db(const struct ovnha_params *para
                                                  size_t i)
 {
     return &params->given[params->settings.db[i].database - ovnha_databases];
+}
+
+bool ovnha_params_is_synchronous(const struct ovnha_params *params, size_t i)
+{
+    return params->synchronous & 1U << (params->settings.db[i].database - ovnha_databases);
 }
 
 void ovnha_params_serve(struct ovnha_params *params, unsigned databases)

@@ -32,6 +32,7 @@ enum ovnha_param_type {
     OVNHA_PARAM_ON_CRASH,  /* auto, move or restart */
     OVNHA_PARAM_THREADS,   /* 1 to 256, as ovn-northd has it */
     OVNHA_PARAM_DATABASES, /* names of ovnha_databases, separated by blanks */
+    OVNHA_PARAM_SUBSET,    /* the same, but it may be empty */
     OVNHA_PARAM_DURATION,  /* up to an hour, in Pacemaker's units; stored in ms */
 
     /* server_options.h */
@@ -86,6 +87,8 @@ struct ovnha_params {
     struct ovnha_db_params given[OVNHA_DB_MAX]; /* ... and what each has, served or not */
     bool wants_northd; /* settings.manage_northd: and it has its databases here */
     struct ovnha_node_list node_addresses;    /* n == 0: ask corosync */
+    unsigned synchronous; /* databases in synchronous mode, with the bits of `databases` */
+    bool synchronous_strict;
     int northd_threads;
     int max_lag_ms;
     bool wake_clients;
@@ -117,6 +120,9 @@ bool ovnha_settings_have(const struct ovnha_settings *settings, const char *data
 /* The parameters of params->settings.db[i]. */
 const struct ovnha_db_params *ovnha_params_of_db(const struct ovnha_params *params,
                                                  size_t i);
+
+/* Whether params->settings.db[i] is in synchronous mode. */
+bool ovnha_params_is_synchronous(const struct ovnha_params *params, size_t i);
 
 /* Serve these databases, a bit each, whatever the parameter says. */
 void ovnha_params_serve(struct ovnha_params *params, unsigned databases);

@@ -234,6 +234,33 @@ const struct ovnha_param ovnha_params_table[] = {
             "loses nothing with any value. Requires guard=yes.",
     },
     {
+        .name = "synchronous",
+        .type = OVNHA_PARAM_SUBSET,
+        .fallback = "",
+        .offset = AT(synchronous),
+        .shortdesc = "Databases in synchronous mode",
+        .longdesc =
+            "Databases that replicate synchronously, separated by spaces, for example "
+            "nb. A network client receives its reply only after every promotable replica "
+            "has the write, so a failover loses no acknowledged write, whatever max_lag "
+            "is. Writes take longer, and clients wait while a failed replica is "
+            "excluded. Clients of the local Unix socket are not covered. By default, all "
+            "databases replicate asynchronously. Requires guard=yes.",
+    },
+    {
+        .name = "synchronous_strict",
+        .type = OVNHA_PARAM_BOOLEAN,
+        .fallback = "no",
+        .reloadable = true,
+        .offset = AT(synchronous_strict),
+        .shortdesc = "Hold replies while no replica is in sync",
+        .longdesc =
+            "Behavior of the synchronous databases while no replica is in sync. If no, "
+            "writes continue, and only the active node can be promoted until a replica "
+            "has caught up. If yes, clients wait until a replica is in sync, so that "
+            "every acknowledged write is on at least two nodes. Requires synchronous.",
+    },
+    {
         .name = "inactive_probe_interval",
         .type = OVNHA_PARAM_PROBE,
         .fallback = "5000",

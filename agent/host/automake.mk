@@ -36,6 +36,7 @@ agent_libagent_la_SOURCES += \
 	agent/host/file_recovery.h \
 	agent/host/forced_promote.c \
 	agent/host/forced_promote.h \
+	agent/host/gate_process.h \
 	agent/host/gather.c \
 	agent/host/gather.h \
 	agent/host/gather_server.c \

@@ -126,6 +126,57 @@ static void test_names(void **state)
     assert_string_equal(name, "ovn_ic_nb_db_cert");
 }
 
+static void test_synchronous(void **state)
+{
+    struct fake_variable set[] = {{"master_ip", "192.0.2.10"},
+                                  {"databases", "sb ic-nb ic-sb"},
+                                  {"synchronous", NULL},
+                                  {NULL, NULL}};
+    struct ovnha_params params;
+
+    (void)state;
+    assert_int_equal(ovnha_params_parse(fake_get, set, &params, NULL), OVNHA_OK);
+    assert_int_equal(params.synchronous, 0);
+    assert_false(params.synchronous_strict);
+    set[2].value = "ic-sb, sb";
+    assert_int_equal(ovnha_params_parse(fake_get, set, &params, NULL), OVNHA_OK);
+    assert_true(ovnha_params_is_synchronous(&params, 0));
+    assert_false(ovnha_params_is_synchronous(&params, 1));
+    assert_true(ovnha_params_is_synchronous(&params, 2));
+
+    /* A demotion with a misspelled name must still treat the others as synchronous. */
+    set[2].value = "sb north";
+    ovnha_params_parse_leniently(fake_get, set, &params);
+    assert_true(ovnha_params_is_synchronous(&params, 0));
+}
+
+static void assert_refused(const char *synchronous, const char *name, const char *value,
+                           const char *message)
+{
+    struct fake_variable set[] = {{"master_ip", "192.0.2.10"},
+                                  {"synchronous", synchronous},
+                                  {name, value},
+                                  {NULL, NULL}};
+    struct ovnha_params params;
+    struct ovnha_err err = {""};
+
+    assert_int_equal(ovnha_params_parse(fake_get, set, &params, &err), OVNHA_ERR_INVALID);
+    err.text[strlen(message)] = '\0';
+    assert_string_equal(err.text, message);
+}
+
+static void test_synchronous_refused(void **state)
+{
+    (void)state;
+    assert_refused("yes", NULL, NULL, "synchronous: 'yes' has an unknown database");
+    assert_refused(",", NULL, NULL, "synchronous: ',' names no database");
+    assert_refused("nb ic-nb", NULL, NULL, "synchronous: 'ic-nb' is not in databases");
+    assert_refused("sb", "guard", "no",
+                   "synchronous: 'sb' requires the replication state: set guard=yes");
+    assert_refused(NULL, "synchronous_strict", "yes",
+                   "synchronous_strict: 'yes' requires a synchronous database");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -134,6 +185,8 @@ int main(void)
         cmocka_unit_test(test_ports_of_others_are_free),
         cmocka_unit_test(test_leniently),
         cmocka_unit_test(test_names),
+        cmocka_unit_test(test_synchronous),
+        cmocka_unit_test(test_synchronous_refused),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,0 +1,49 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_AGENT_HOST_GATE_PROCESS_H
+#define OVNHA_AGENT_HOST_GATE_PROCESS_H
+
+#include <jansson.h>
+
+#include "agent/base/context.h"
+
+/* The ovnha-gate process of synchronous database `i`.
+ *
+ * The plan steps that open and close listeners start and stop the gate, and so does the
+ * step that stops a server.  They store the gate's arguments in the state directory for
+ * as long as it should run, so that a gate that has died can be started again without
+ * facts about the cluster.  A new gate holds all output until it gets gate/await. */
+
+void ovnha_gate_control_path(const struct ovnha_context *context, size_t i,
+                             char path[OVNHA_PATH_SIZE]);
+
+/* Whether the listeners are open, so that the gate should be running. */
+bool ovnha_gate_is_wanted(const struct ovnha_context *context, size_t i);
+
+/* Finds the process, without blocking.  See ovnha_daemon_look(). */
+enum ovnha_result ovnha_gate_look(const struct ovnha_context *context, size_t i,
+                                  struct ovnha_daemon *gate,
+                                  struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* Ends the gate if it is running, and starts it with the stored arguments.  Returns once
+ * it listens, or OVNHA_ERR_MISSING if it is not wanted.  Do not call this while a plan is
+ * being executed. */
+enum ovnha_result ovnha_gate_restart(const struct ovnha_context *context, size_t i,
+                                     ovnha_msec deadline,
+                                     struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* Ends the gate, whose held output is lost, and marks it as not wanted.  Succeeds if
+ * there is none, whatever the parameters say. */
+enum ovnha_result ovnha_gate_stop(const struct ovnha_context *context, size_t i,
+                                  ovnha_msec deadline,
+                                  struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* Queries the active server for listeners that the gate does not cover.  On success,
+ * *report is a new reference to an object with two arrays of strings:
+ *
+ *   "bypassing"  Remotes through which a network client reaches the server directly.
+ *   "unserved"   Targets of the user's Connection rows that are not being served. */
+enum ovnha_result ovnha_gate_audit(const struct ovnha_context *context, size_t i,
+                                   json_t **report, ovnha_msec deadline,
+                                   struct ovnha_err *err) OVNHA_MUST_USE;
+
+#endif

@@ -144,6 +144,18 @@ bool ovnha_repl_is_abandoned(const struct ovnha_duty_facts *facts,
  * The in-sync set.
  */
 
+/* With synchronous mode off, no replica is held back or removed because of a gate. */
+static enum ovnha_gate_standing standing(const struct ovnha_duty_facts *facts,
+                                         const struct ovnha_partner *partner)
+{
+    for (size_t i = 0; i < facts->n_partners && facts->synchronous; i++) {
+        if (facts->partner[i] == partner) {
+            return facts->standing[i];
+        }
+    }
+    return OVNHA_GATE_COVERED;
+}
+
 static bool is_current(const struct ovnha_duty_facts *facts,
                        const struct ovnha_partner *partner)
 {
@@ -151,6 +163,7 @@ static bool is_current(const struct ovnha_duty_facts *facts,
         ovnha_members_find(&facts->record.in_sync, partner->node);
 
     return member && partner->present && !partner->late &&
+           standing(facts, partner) != OVNHA_GATE_STALLED &&
            strcmp(partner->attachment, member->attachment) == 0;
 }
 
@@ -164,15 +177,16 @@ static bool has_current_replica(const struct ovnha_duty_facts *facts)
     return false;
 }
 
-/* Its attachment has ended, but it lacks less than max_lag. */
+/* Its attachment has ended, but it lacks less than max_lag.  In synchronous mode, clients
+ * would have to wait for such a replica. */
 static bool may_lag(const struct ovnha_duty_facts *facts,
                     const struct ovnha_partner *partner)
 {
     const struct ovnha_member *member =
         ovnha_members_find(&facts->record.in_sync, partner->node);
 
-    return member && partner->present && partner->within_lag && !partner->leaves &&
-           strcmp(partner->attachment, member->attachment) != 0;
+    return member && !facts->synchronous && partner->present && partner->within_lag &&
+           !partner->leaves && strcmp(partner->attachment, member->attachment) != 0;
 }
 
 static bool begins_to_lag(const struct ovnha_duty_facts *facts,
@@ -225,6 +239,7 @@ static bool is_confirmed(const struct ovnha_duty_facts *facts,
     /* After a restart in place, the replica may not know yet that its session is gone. */
     return partner->present && !partner->late && partner->attachment[0] &&
            strcmp(partner->attachment, partner->confirmed) == 0 &&
+           standing(facts, partner) == OVNHA_GATE_COVERED &&
            stores_generation(facts, partner) &&
            (has_format_1(facts) || is_voter(facts, partner)) &&
            !(member && ovnha_lag_same_id(member->attachment, partner->attachment));

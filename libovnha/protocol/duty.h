@@ -26,6 +26,13 @@ struct ovnha_partner {
     struct ovnha_repl_state kept;     /* its record, as last reported */
 };
 
+/* What the gates report about a replica in synchronous mode (awaited.h). */
+enum ovnha_gate_standing {
+    OVNHA_GATE_UNCOVERED, /* it may lack an acknowledged write, or is not awaited */
+    OVNHA_GATE_COVERED,   /* every gate awaits it, and it has caught up */
+    OVNHA_GATE_STALLED,   /* clients are waiting for it in vain */
+};
+
 struct ovnha_duty_facts {
     char self[OVNHA_NODE_SIZE];
     char id[OVNHA_UUID_SIZE];
@@ -33,7 +40,9 @@ struct ovnha_duty_facts {
     bool silent;    /* it was serving, but one server does not respond */
     bool may_write; /* it is promoted, and a server may be writable */
     enum ovnha_tristate quorate;
-    bool serve_without_quorum;      /* no-quorum-policy=freeze, or unmanaged */
+    bool serve_without_quorum; /* no-quorum-policy=freeze, or unmanaged */
+    bool synchronous;          /* a database is synchronous */
+    enum ovnha_gate_standing standing[OVNHA_NODES_MAX]; /* of each partner, if so */
     struct ovnha_voters configured; /* all nodes: the voters in format 1 */
     struct ovnha_voters candidates; /* those that can run the resource */
     struct ovnha_repl_state record;

@@ -72,11 +72,18 @@ event_fn on_duty, on_receive, on_rewrite;
 struct duty next_duty(const struct config *config, const struct world *world,
                       struct step step);
 bool is_committed(const struct config *config, const struct world *world, unsigned a);
+uint8_t find_released(const struct config *config, const struct world *world, unsigned a);
 record_id without_old_voters(record_id id);
 /* Writes the file of `step.a`, and the CIB if `share`.  The CIB must have `expected` or
  * an older record. */
 bool publish(const struct config *config, struct world *world, struct step step,
              record_id expected, record_id record, bool share);
+
+/* gate.c: synchronous mode. */
+event_fn on_await, on_acknowledge, on_stall, on_gate_restart, on_daemon_restart;
+void update_gates(const struct config *config, struct world *world);
+/* The replicas of `a` that its gate awaits, and that have caught up. */
+uint8_t find_covered(const struct config *config, const struct world *world, unsigned a);
 
 /* promotion.c */
 event_fn on_begin, on_attempt, on_mark, on_open, on_listen;

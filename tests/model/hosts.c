@@ -57,6 +57,7 @@ void make_backup(struct host *host)
     host->base = host->seen = 0;
     host->counter = host->in_force = host->stale = 0;
     memset(host->session, 0, sizeof host->session);
+    host->gate = (struct gate){0};
 }
 
 static void end_daemon(struct host *host)
@@ -75,6 +76,7 @@ void power_off(const struct config *config, struct world *world, unsigned h)
     host->daemon = RUNNING;
     host->on = host->met_all = host->unbroken = host->unclean = 0;
     host->memory = host->disk;
+    host->excused = config->options & SYNCHRONOUS && world->written;
     if (config->mutation == NO_FILE) {
         host->file = 0;
     }

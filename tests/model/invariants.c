@@ -2,6 +2,29 @@
 /* What must hold in every state. */
 #include "events.h"
 
+static bool all_receive(const struct config *config, struct world *world)
+{
+    for (unsigned h = 0; h < config->n; h++) {
+        if (world->host[h].on) {
+            (void)on_receive(config, world, (struct step){.a = (uint8_t)h});
+        }
+    }
+    return true;
+}
+
+/* `delayed`: the hosts whose reports `a` lacks when it begins. */
+static bool can_promote(const struct config *config, struct world world, unsigned a,
+                        unsigned delayed)
+{
+    const struct step begin = {.a = (uint8_t)a, .c = (uint8_t)delayed};
+    const struct step step = {.a = (uint8_t)a};
+
+    return on_begin(config, &world, begin) && on_attempt(config, &world, step) &&
+           all_receive(config, &world) && on_mark(config, &world, step) &&
+           on_open(config, &world, step) && all_receive(config, &world) &&
+           on_listen(config, &world, step);
+}
+
 /*
  * Safety.
  */
@@ -53,11 +76,73 @@ static bool has_better_candidate(const struct config *config, const struct world
     return false;
 }
 
+static unsigned generation_counter(const struct host *host)
+{
+    return protocol_record(host->file)->counter;
+}
+
+/* Looks ahead to the loss of host `a` and a whole promotion, which the bounded search
+ * would rarely reach step by step. */
+static bool failover_loses_write(const struct config *config, struct world world,
+                                 unsigned a)
+{
+    power_off(config, &world, a);
+    update_hosts(config, &world);
+    for (unsigned h = 0; h < config->n; h++) {
+        const struct host *host = &world.host[h];
+        const bool lacks_write =
+            host->on && host->role == BACKUP && !host->memory.write && !host->excused;
+
+        for (unsigned delayed = 0; lacks_write && delayed < bit(config->n); delayed++) {
+            if (can_promote(config, world, h, delayed)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/* A former active host may still serve an earlier generation in its partition. */
+static const char *check_acknowledged(const struct config *config,
+                                      const struct world *world, struct step step)
+{
+    const bool acknowledges = step.event == ACKNOWLEDGE;
+    unsigned copies = 0;
+
+    if (world->acknowledged && (acknowledges || step.event == DUTY) &&
+        failover_loses_write(config, *world, step.a)) {
+        return "a failover can promote a host that lacks the acknowledged write";
+    }
+    if (!world->acknowledged || (!acknowledges && step.event != LISTEN)) {
+        return NULL;
+    }
+    for (unsigned h = 0; h < config->n; h++) {
+        const struct host *host = &world->host[h];
+        const bool is_successor =
+            acknowledges
+                ? host->role == ACTIVE &&
+                      generation_counter(host) > generation_counter(&world->host[step.a])
+                : h == step.a;
+
+        if (is_successor && !host->memory.write && !host->excused) {
+            return "a host that kept its power serves without the acknowledged write";
+        }
+        copies += h == step.a || has(world->host[step.a].gate.confirmed, h);
+    }
+    return acknowledges && config->options & STRICT && copies < 2
+               ? "strict mode acknowledges a write that only one host has"
+               : NULL;
+}
+
 const char *world_violation(const struct config *config, const struct world *before,
                             struct step step, const struct world *after)
 {
     const bool lacks_write = !after->host[step.a].memory.write;
+    const char *lost = check_acknowledged(config, after, step);
 
+    if (lost) {
+        return lost;
+    }
     if (step.event == LISTEN && before->protected_ && lacks_write) {
         return "a host serves without the protected write";
     }
@@ -100,26 +185,6 @@ static void bring_all_up(const struct config *config, struct world *world, recor
     update_hosts(config, world);
 }
 
-static bool all_receive(const struct config *config, struct world *world)
-{
-    for (unsigned h = 0; h < config->n; h++) {
-        if (world->host[h].on) {
-            (void)on_receive(config, world, (struct step){.a = (uint8_t)h});
-        }
-    }
-    return true;
-}
-
-static bool can_promote(const struct config *config, struct world world, unsigned a)
-{
-    const struct step step = {.a = (uint8_t)a};
-
-    return on_begin(config, &world, step) && on_attempt(config, &world, step) &&
-           all_receive(config, &world) && on_mark(config, &world, step) &&
-           on_open(config, &world, step) && all_receive(config, &world) &&
-           on_listen(config, &world, step);
-}
-
 /* A mutation that only causes a detected split brain does not count as caught. */
 static const char *stuck_with(const struct config *config, struct world world,
                               record_id cib, size_t *refused)
@@ -128,7 +193,7 @@ static const char *stuck_with(const struct config *config, struct world world,
 
     bring_all_up(config, &world, cib);
     for (unsigned h = 0; h < config->n; h++) {
-        if (can_promote(config, world, h)) {
+        if (can_promote(config, world, h, 0)) {
             return NULL;
         }
         needs_administrator |= config->mutation && judge(config, &world, h).split;

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "libovnha/protocol/awaited.h"
 #include "libovnha/protocol/duty.h"
 #include "libovnha/protocol/promotion.h"
 
@@ -395,6 +396,7 @@ static struct duty_slot {
     struct duty_query query;
     struct duty duty;
     bool committed;
+    uint8_t released;
 } duties[CACHE_SLOTS];
 
 static void expand_partner(const struct duty_query *query, unsigned h,
@@ -423,6 +425,7 @@ static void expand_duty(const struct duty_query *query, struct ovnha_duty_facts 
     name_id(facts->id, query->self, query->id[query->self]);
     facts->serving = facts->may_write = true;
     facts->quorate = OVNHA_YES;
+    facts->synchronous = query->synchronous;
     expand_voters(query->configured, query->id, &facts->configured);
     expand_voters(query->configured, query->id, &facts->candidates);
     expand(query->file[query->self], &facts->record);
@@ -430,6 +433,10 @@ static void expand_duty(const struct duty_query *query, struct ovnha_duty_facts 
     for (unsigned h = 0; h < HOSTS_MAX; h++) {
         if (h != query->self && has(query->configured | query->removed, h)) {
             expand_partner(query, h, &partners[h]);
+            facts->standing[facts->n_partners] =
+                has(query->stalled, h)   ? OVNHA_GATE_STALLED
+                : has(query->covered, h) ? OVNHA_GATE_COVERED
+                                         : OVNHA_GATE_UNCOVERED;
             facts->partner[facts->n_partners++] = &partners[h];
         }
     }
@@ -463,6 +470,25 @@ static enum duty_kind shrink_kind(enum ovnha_duty_kind kind)
     return DUTY_NONE;
 }
 
+static struct ovnha_awaited *expand_awaited(unsigned released)
+{
+    static const uint8_t no_entries[HOSTS_MAX];
+    static struct ovnha_awaited awaited;
+
+    expand_members(released, no_entries, &awaited.released);
+    return &awaited;
+}
+
+static uint8_t find_released(const struct duty_query *query,
+                             const struct ovnha_duty_facts *facts)
+{
+    struct ovnha_awaited *awaited = expand_awaited(query->released);
+    uint8_t entries[HOSTS_MAX];
+
+    ovnha_awaited_update(awaited, facts);
+    return shrink_members(&awaited->released, entries);
+}
+
 static const struct duty_slot *find_duty(const struct duty_query *query)
 {
     static struct ovnha_duty_facts facts;
@@ -474,6 +500,7 @@ static const struct duty_slot *find_duty(const struct duty_query *query)
 
         slot->query = *query;
         slot->committed = ovnha_repl_is_committed(&facts);
+        slot->released = query->synchronous ? find_released(query, &facts) : 0;
         slot->duty = (struct duty){
             .revision = ovnha_duty_fulfil(&facts, &duty, &one) ? shrink(&one) : 0,
             .kind = (uint8_t)shrink_kind(duty.kind),
@@ -492,6 +519,35 @@ struct duty protocol_next_duty(const struct duty_query *query)
 bool protocol_is_committed(const struct duty_query *query)
 {
     return find_duty(query)->committed;
+}
+
+uint8_t protocol_released(const struct duty_query *query)
+{
+    return find_duty(query)->released;
+}
+
+struct await protocol_await(const struct await_query *query)
+{
+    char self[OVNHA_NODE_SIZE], node[HOSTS_MAX][OVNHA_NODE_SIZE];
+    struct ovnha_gate_replica replicas[HOSTS_MAX];
+    struct await result = {0};
+    size_t n = 0;
+
+    for (unsigned h = 0; h < HOSTS_MAX; h++) {
+        if (has(query->sessions, h)) {
+            name_host(node[h], h);
+            replicas[n++] = (struct ovnha_gate_replica){.node = node[h],
+                                                        .joins = has(query->joins, h)};
+        }
+    }
+    name_host(self, query->self);
+    expand(query->record, &one);
+    result.hold = ovnha_awaited_select(expand_awaited(query->released), &one, self,
+                                       query->strict, replicas, n);
+    for (size_t i = 0; i < n; i++) {
+        result.hosts |= replicas[i].awaited ? 1U << host_named(replicas[i].node) : 0;
+    }
+    return result;
 }
 
 void protocol_reset(void)

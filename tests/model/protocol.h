@@ -71,6 +71,8 @@ struct duty_query {
     uint8_t configured, self;
     uint8_t present, off, went, leaves, removed, within_lag;
     uint8_t attachment[HOSTS_MAX], token[HOSTS_MAX], confirmed[HOSTS_MAX];
+    uint8_t synchronous, covered, stalled;
+    uint8_t released; /* the input of protocol_released() */
 };
 
 enum duty_kind {
@@ -96,5 +98,22 @@ struct duty protocol_next_duty(const struct duty_query *query);
 
 /* Whether the record in the file of `self` is committed. */
 bool protocol_is_committed(const struct duty_query *query);
+
+/* The hosts pending removal that the gate of `self` need not await any more. */
+uint8_t protocol_released(const struct duty_query *query);
+
+/* The facts from which the active host chooses the sessions that its gate awaits. */
+struct await_query {
+    record_id record;
+    uint8_t self, released, sessions, joins;
+    bool strict;
+};
+
+struct await {
+    uint8_t hosts;
+    bool hold;
+};
+
+struct await protocol_await(const struct await_query *query);
 
 #endif

@@ -182,6 +182,15 @@ bool is_committed(const struct config *config, const struct world *world, unsign
     return protocol_is_committed(&query);
 }
 
+uint8_t find_released(const struct config *config, const struct world *world, unsigned a)
+{
+    struct duty_query query = describe_peers(config, world, a);
+
+    query.synchronous = 1;
+    query.released = world->host[a].gate.released;
+    return protocol_released(&query);
+}
+
 struct duty next_duty(const struct config *config, const struct world *world,
                       struct step step)
 {
@@ -205,6 +214,11 @@ struct duty next_duty(const struct config *config, const struct world *world,
             !has(protocol_record(host->file)->in_sync, h)) {
             query.attachment[h] = query.confirmed[h];
         }
+    }
+    if (config->options & SYNCHRONOUS) {
+        query.synchronous = 1;
+        query.covered = find_covered(config, world, step.a);
+        query.stalled = host->gate.stalled;
     }
     return protocol_next_duty(&query);
 }

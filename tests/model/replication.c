@@ -167,6 +167,7 @@ bool on_load(const struct config *config, struct world *world, struct step step)
     }
     host->loaded = 1;
     host->memory = world->host[host->source - 1].memory;
+    host->excused = world->host[host->source - 1].excused && !host->memory.write;
     return true;
 }
 

@@ -1,9 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Checks the replication protocol that the daemon runs; see doc/protocol.md.
  *
- * Every row of `explorations` must satisfy invariants.c.  Every row of `mutations`
- * removes one rule and must violate them, which shows that the model can detect the
- * fault.
+ * Every row of `explorations` and `synchronous` must satisfy invariants.c.  Every row of
+ * `mutations` removes one rule and must violate them, which shows that the model can
+ * detect the fault.
  *
  *   test_model                        the bounds of ./bootstrap check
  *   test_model sample N EVENTS SEED   print N walks for tests/field/test-model-traces
@@ -145,6 +145,31 @@ static const struct row explorations[] = {
      ""},
 };
 
+#define GATED (SYNCHRONOUS | STOPS)
+#define B_IS_BACK                                                                        \
+    B_IS_OUT ", receive C, await A, attach B A, token A B, load B, confirm B"
+
+static const struct row synchronous[] = {
+    {"synchronous, 2 hosts", {2, GATED | TWO_NODE, 0, 0}, SERVING, "write A"},
+    {"synchronous, 2 hosts, a replica joins",
+     {2, GATED | TWO_NODE, 0, 0},
+     SERVING,
+     B_IS_JOINING ", await A 1, write A"},
+    {"synchronous, 2 hosts, strict, lagging replicas",
+     {2, GATED | STRICT | TWO_NODE | LAG, 0, 0},
+     SERVING,
+     A_IS_RESTARTED},
+    {"synchronous, 3 hosts", {3, GATED | NETWORK, 0, 0}, SERVING, "write A, replicate C"},
+    {"synchronous, 3 hosts, a replica is excluded",
+     {3, GATED | NETWORK | WITNESS | FENCING, 0, 0},
+     SERVING,
+     "write A, replicate C, stall A B, leave A B 2"},
+    {"synchronous, 3 hosts, a replica joins",
+     {3, GATED | NETWORK | DISKS, 0, 0},
+     SERVING,
+     B_IS_BACK ", write A, replicate C"},
+};
+
 static const struct row mutations[] = {
     {"the token is not checked",
      {3, 0, 2, NO_TOKEN_CHECK},
@@ -242,6 +267,51 @@ static const struct row mutations[] = {
      {3, WITNESS | FENCING | LOST_CIB, 3, ACKNOWLEDGE_UNCOMMITTED},
      SERVING,
      "crash B, notice A B, leave A B 2, write A, replicate C, sync A, sync C, power-off A"},
+    {"synchronous mode is off", {2, GATED | FENCING, 1, NO_GATE}, SERVING, ""},
+    {"synchronous, a replica joins before it is awaited",
+     {2, GATED | FENCING, 1, JOIN_UNAWAITED},
+     SERVING,
+     B_IS_JOINING ", await A 1, join A B, write A"},
+    {"synchronous, a replica joins before it has caught up",
+     {2, GATED | FENCING, 1, JOIN_BEHIND},
+     SERVING,
+     B_IS_JOINING ", await A 1, write A, acknowledge A"},
+    {"synchronous, an uncommitted removal releases clients",
+     {2, GATED | FENCING, 2, RELEASE_UNCOMMITTED},
+     SERVING,
+     "write A, stall A B"},
+    {"synchronous, an earlier removal releases clients",
+     {2, GATED | FENCING, 2, RELEASE_FOR_EVER},
+     SERVING,
+     B_IS_JOINING ", await A, join A B, receive B, write A, stall A B"},
+    {"synchronous, a closed session releases clients",
+     {2, GATED | FENCING, 2, RELEASE_CLOSED},
+     SERVING,
+     "write A"},
+    {"synchronous, a timeout releases clients",
+     {2, GATED | FENCING, 2, RELEASE_STALLED},
+     SERVING,
+     "write A"},
+    {"synchronous, a lagging replica is not awaited",
+     {2, GATED | FENCING | LAG, 1, RELEASE_LAGGING},
+     SERVING,
+     A_IS_RESTARTED ", open A ~, receive B, listen A, write A"},
+    {"synchronous, a new daemon ignores pending removals",
+     {2, GATED | FENCING, 2, RESTART_RELEASES},
+     SERVING,
+     "write A, stall A B, leave A B 2"},
+    {"synchronous, a new gate holds nothing",
+     {2, GATED | FENCING, 2, NEW_GATE_IS_OPEN},
+     SERVING,
+     "write A"},
+    {"synchronous, an unfenced peer counts as off",
+     {2, GATED | PARTITIONS | FENCING, 1, ABSENT_IS_OFF},
+     SERVING,
+     "write A, cut B, leave A B"},
+    {"synchronous, strict mode continues without a replica",
+     {2, GATED | STRICT | FENCING, 1, STRICT_IGNORED},
+     SERVING,
+     "write A"},
 };
 
 /* When this is fixed, remove it together with is_exempt() in invariants.c. */
@@ -400,6 +470,8 @@ int main(int argc, char *argv[])
     run(test_known_limit, known_limits, N(known_limits));
     run(test_walks, explorations, N(explorations));
     run(test_search, explorations, N(explorations));
+    run(test_walks, synchronous, N(synchronous));
+    run(test_search, synchronous, N(synchronous));
     printf("1..%u\n", n_tests);
     return n_failed || !n_tests ? EXIT_FAILURE : EXIT_SUCCESS;
 }

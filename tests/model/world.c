@@ -22,7 +22,7 @@ enum condition {
 };
 
 /* The values of `b` and `c` in a step. */
-enum arguments { PLAIN, PEER, RECORD, LAG_RECORD, BOOT_CIB, HEAL_CIB, DELAYED };
+enum arguments { PLAIN, PEER, RECORD, LAG_RECORD, BOOT_CIB, HEAL_CIB, DELAYED, JOINERS };
 
 static const struct {
     const char *name;
@@ -33,7 +33,7 @@ static const struct {
     bool fault;
     const char *text;
 } events[N_EVENTS] = {
-    [WRITE] = {"write", on_write, IS_ACTIVE, PLAIN, 0, false, "acknowledges the write"},
+    [WRITE] = {"write", on_write, IS_ACTIVE, PLAIN, 0, false, "commits the write"},
     [REPLICATE] = {"replicate", on_replicate, IS_BACKUP, PLAIN, 0, false,
                    "applies one transaction"},
     [ATTACH] = {"attach", on_attach, IS_BACKUP, PEER, 0, false,
@@ -77,6 +77,16 @@ static const struct {
                  "is upgraded"},
     [DOWNGRADE] = {"downgrade", on_downgrade, IS_STOPPED, PLAIN, VERSIONS, true,
                    "is downgraded to 0.1.0 and loses its record"},
+    [AWAIT] = {"await", on_await, IS_ACTIVE, JOINERS, SYNCHRONOUS, false,
+               "sets the awaited set of its gate"},
+    [ACKNOWLEDGE] = {"acknowledge", on_acknowledge, IS_ACTIVE, PLAIN, SYNCHRONOUS, false,
+                     "lets a client see the write"},
+    [STALL] = {"stall", on_stall, IS_ACTIVE, PEER, SYNCHRONOUS, true,
+               "finds that the replica holds clients up"},
+    [GATE_RESTART] = {"new-gate", on_gate_restart, IS_ACTIVE, PLAIN, SYNCHRONOUS, true,
+                      "restarts its gate"},
+    [DAEMON_RESTART] = {"new-daemon", on_daemon_restart, IS_ACTIVE, PLAIN, SYNCHRONOUS,
+                        true, "restarts its daemon, which adopts the gate"},
 };
 
 /* Scenes and traces name a duty by its kind. */
@@ -109,10 +119,10 @@ static unsigned count_b(const struct config *config, enum arguments arguments)
 
 static unsigned count_c(const struct config *config, enum arguments arguments)
 {
-    return arguments == PLAIN || arguments == PEER ? 1
-           : arguments == HEAL_CIB                 ? 2
-           : arguments == DELAYED                  ? 1U << config->n
-                                                   : 3;
+    return arguments == PLAIN || arguments == PEER         ? 1
+           : arguments == HEAL_CIB || arguments == JOINERS ? 2
+           : arguments == DELAYED                          ? 1U << config->n
+                                                           : 3;
 }
 
 static size_t list_steps(const struct config *config, struct step *steps)
@@ -150,7 +160,7 @@ size_t world_steps(const struct config *config, const struct step **steps)
 bool world_step_is_fault(struct step step)
 {
     return events[step.event].fault ||
-           (step.c && step.event != BEGIN && step.event != HEAL);
+           (step.c && step.event != BEGIN && step.event != HEAL && step.event != AWAIT);
 }
 
 static unsigned condition_of(const struct host *host)
@@ -177,6 +187,7 @@ bool world_step(const struct config *config, const struct world *world, struct s
     }
     update_hosts(config, next);
     update_protection(config, next);
+    update_gates(config, next);
     return true;
 }
 
@@ -225,6 +236,9 @@ void world_start(const struct config *config, enum start start, struct world *wo
     }
     update_hosts(config, world);
     update_protection(config, world);
+    if (config->options & SYNCHRONOUS && world->host[0].role == ACTIVE) {
+        (void)on_await(config, world, (struct step){.event = AWAIT});
+    }
 }
 
 /*
@@ -309,6 +323,9 @@ static const char *describe_disturbance(struct step step)
     if (step.event == HEAL) {
         return ", and the isolated side's CIB wins";
     }
+    if (step.event == AWAIT) {
+        return " without the replicas that are joining";
+    }
     if (step.event == BEGIN) {
         return " while reports are delayed";
     }
@@ -388,6 +405,7 @@ static void print_host(const struct host *host, unsigned h)
     if (host->source) {
         printf(" replicates from %c as t%u", 'A' + host->source - 1, host->attachment);
     }
+    print_hosts(" awaits", host->gate.awaited, "", (uint8_t[HOSTS_MAX]){0});
     printf(" file: ");
     print_record(host->file);
     putchar('\n');
@@ -402,7 +420,7 @@ void world_print(const struct config *config, const struct world *world)
         print_record(world->cib[1]);
     }
     printf("%s\n", world->protected_ ? "; the write is protected"
-                   : world->written  ? "; the write is acknowledged"
+                   : world->written  ? "; the write is committed"
                                      : "");
     for (unsigned h = 0; h < config->n; h++) {
         print_host(&world->host[h], h);

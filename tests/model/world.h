@@ -12,7 +12,10 @@
  * Further writes would add nothing, because no decision depends on them.  The write is
  * *protected* as soon as it is on the disk of every host "in force": those that the
  * active host's record lists as in sync, and those of earlier revisions until a later one
- * is committed.  An unprotected write is within the loss bounds of doc/guarantees.md. */
+ * is committed.  An unprotected write is within the loss bounds of doc/guarantees.md.
+ *
+ * In synchronous mode, the write is acknowledged only when a gate releases it (gate.c).
+ */
 
 enum role { BACKUP, JUDGED, ATTEMPTED, MARKED, OPENED, ACTIVE };
 
@@ -28,6 +31,18 @@ struct database {
 };
 
 /* States are compared bytewise, so these structs have no padding. */
+
+/* The gate of an active host, and what the daemon remembers about it.  All zero is a new
+ * gate, which holds everything.  The members are sets of hosts, except `open`. */
+struct gate {
+    uint8_t open;      /* the gate was told whom to await, and not to hold */
+    uint8_t awaited;   /* it awaits a session of these hosts, which ... */
+    uint8_t closed;    /* ... has ended */
+    uint8_t confirmed; /* ... has confirmed the write */
+    uint8_t stalled;   /* the daemon has decided to exclude them */
+    uint8_t released;  /* struct ovnha_awaited */
+};
+
 struct host {
     record_id file;
     record_id base, seen; /* in a promotion: its record, and the CIB's at the judgement */
@@ -50,6 +65,9 @@ struct host {
     uint8_t session[HOSTS_MAX]; /* of an active host: the attachments that it knows */
     struct database memory, disk;
     uint8_t queue[QUEUE_MAX]; /* transactions in transit from the source */
+    uint8_t excused; /* it, or the host that it loaded from, lost power after the write */
+    uint8_t unused;
+    struct gate gate;
 };
 
 struct world {
@@ -61,6 +79,8 @@ struct world {
     uint8_t tail[HOSTS_MAX]; /* the tokens that preceded the write */
     uint8_t destroyed;       /* a record file or a voter ID is permanently lost */
     uint8_t faults;
+    uint8_t acknowledged; /* by a gate, in synchronous mode */
+    uint8_t unused;
     struct host host[HOSTS_MAX];
 };
 
@@ -90,6 +110,17 @@ enum mutation {
     OLD_VOTERS_UNHEARD,
     SETTLE_EARLY,
     ACKNOWLEDGE_UNCOMMITTED,
+    NO_GATE,
+    JOIN_UNAWAITED,
+    JOIN_BEHIND,
+    RELEASE_UNCOMMITTED,
+    RELEASE_FOR_EVER,
+    RELEASE_CLOSED,
+    RELEASE_STALLED,
+    RELEASE_LAGGING,
+    RESTART_RELEASES,
+    NEW_GATE_IS_OPEN,
+    STRICT_IGNORED,
 };
 
 /* Options of an exploration.  Power loss, crashes and interrupted steps are always on. */
@@ -106,6 +137,8 @@ enum option {
     VERSIONS = 1U << 9U,      /* upgrades, and one downgrade to 0.1.0 */
     LAG = 1U << 10U,          /* replicas can stay promotable as lagging */
     NO_EXEMPTION = 1U << 11U, /* report the known limit of invariants.c as a violation */
+    SYNCHRONOUS = 1U << 12U,
+    STRICT = 1U << 13U, /* synchronous_strict */
 };
 
 struct config {
@@ -146,6 +179,11 @@ enum event {
     REMOVE,
     UPGRADE,
     DOWNGRADE,
+    AWAIT,
+    ACKNOWLEDGE,
+    STALL,
+    GATE_RESTART,
+    DAEMON_RESTART,
     N_EVENTS
 };
 

@@ -2,7 +2,7 @@
 /* writer - a client that never stops writing, for tests of failovers.
  *
  *   writer [-n NAME] [-r RATE] [-b ROWS] [-d SECONDS] [-c COUNT] [-s SCHEMA] [-t TABLE]
- *          ADDRESSES PORT FILE
+ *          [-w MS] [-p MS] ADDRESSES PORT FILE
  *
  * It inserts rows NAME-1, NAME-2, ... into the Northbound table Address_Set, or into that
  * TABLE of that SCHEMA, ROWS of them (1, the default) in each transaction, RATE of them a
@@ -10,6 +10,7 @@
  * line "MONOTONIC-NS NAME" in FILE, there before the next row is sent.  A row without an
  * acknowledgement may be there or not: its name is never used again.  After a failure it
  * connects again at once; no attempt to connect or to write gets more than 0.3 s.
+ * -w sets another limit for an attempt, and -p a longer pause after a failure.
  *
  * ADDRESSES may be several, with commas between them, as of a clustered database: after
  * each failure it goes on with the next one, and stays with it until that fails.
@@ -34,20 +35,21 @@
 
 #define ATTEMPT_MS 300
 /* After a failure that cost no time, such as "connection refused". */
-#define PAUSE_NS 5000000
+#define PAUSE_MS 5
 
 /* What the server or this machine held up for so long is made up for, and no more: after
  * an outage it goes on at its rate. */
 #define MADE_UP_NS 200000000
 
-#define NS_PER_S 1000000000LL
+#define NS_PER_S  1000000000LL
+#define NS_PER_MS 1000000LL
 
 #define ROWS_MAX    1000
 #define MAX_REMOTES 8
 
 struct writer {
     const char *name, *schema, *table;
-    long rate, rows, count;
+    long rate, rows, count, attempt_ms, pause_ms;
     ovnha_msec end;
     /* Of these remotes it uses one, until that fails. */
     char methods[MAX_REMOTES][128];
@@ -127,7 +129,7 @@ static void next_remote(struct writer *writer)
 
 static bool write_rows(struct writer *writer)
 {
-    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), ATTEMPT_MS);
+    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), writer->attempt_ms);
     struct ovnha_err err;
     bool done;
 
@@ -157,7 +159,7 @@ static void write_on(struct writer *writer)
         const int64_t now = read_clock(CLOCK_MONOTONIC);
 
         if (!done) {
-            next = now + PAUSE_NS;
+            next = now + writer->pause_ms * NS_PER_MS;
         } else if (writer->rate) {
             next += NS_PER_S * writer->rows / writer->rate;
             next = next < now - MADE_UP_NS ? now : next;
@@ -171,7 +173,7 @@ static void write_on(struct writer *writer)
 static int usage(void)
 {
     fputs("usage: writer [-n NAME] [-r RATE] [-b ROWS] [-d SECONDS] [-c COUNT] "
-          "[-s SCHEMA] [-t TABLE] ADDRESS[,ADDRESS...] PORT FILE\n",
+          "[-s SCHEMA] [-t TABLE] [-w MS] [-p MS] ADDRESS[,ADDRESS...] PORT FILE\n",
           stderr);
     return 2;
 }
@@ -189,7 +191,7 @@ static bool read_options(int argc, char *argv[], struct writer *writer)
     long seconds = 0;
     int option;
 
-    while ((option = getopt(argc, argv, "n:r:b:d:c:s:t:")) != -1) {
+    while ((option = getopt(argc, argv, "n:r:b:d:c:s:t:w:p:")) != -1) {
         bool right = true;
 
         switch (option) {
@@ -214,6 +216,12 @@ static bool read_options(int argc, char *argv[], struct writer *writer)
             break;
         case 'c':
             right = read_number(optarg, &writer->count);
+            break;
+        case 'w':
+            right = read_number(optarg, &writer->attempt_ms) && writer->attempt_ms > 0;
+            break;
+        case 'p':
+            right = read_number(optarg, &writer->pause_ms);
             break;
         default:
             right = false;
@@ -243,8 +251,12 @@ static bool read_remotes(char *addresses, const char *port, struct writer *write
 
 int main(int argc, char *argv[])
 {
-    struct writer writer = {
-        .name = "row", .schema = "OVN_Northbound", .table = "Address_Set", .rows = 1};
+    struct writer writer = {.name = "row",
+                            .schema = "OVN_Northbound",
+                            .table = "Address_Set",
+                            .rows = 1,
+                            .attempt_ms = ATTEMPT_MS,
+                            .pause_ms = PAUSE_MS};
     const struct sigaction action = {.sa_handler = stop};
 
     if (!read_options(argc, argv, &writer) ||

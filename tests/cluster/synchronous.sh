@@ -1,0 +1,191 @@
+# shellcheck shell=bash
+# SPDX-License-Identifier: Apache-2.0
+#
+# synchronous.sh - writers, faults and the history check for the tests of synchronous mode.
+# Source it after lib.sh.  Nothing here depends on the mode, so the same faults and the same check
+# also run against an asynchronous cluster, where the check must fail.
+
+# shellcheck disable=SC2154 # cluster_up sets scratch
+
+# Where the writers connect, if not to the virtual IP.
+WRITE_ADDRESS='' WRITE_PORT=6641
+writers=()
+
+# --- writers ----------------------------------------------------------------------------------
+
+# As start_writers, with two kinds of writer.  The patient ones wait for a held reply, so they notice
+# if it is released wrongly.  The others give up and send new rows over new connections.
+start_mixed_writers() { # NAME N RATE-OF-EACH
+	local i holder patience
+	find_holder "$SANDBOX_STATE/client/init" || bail_out "the sandbox has no client namespace"
+	all_acks=() writers=()
+	for ((i = 1; i <= $2; i++)); do
+		patience=$((i % 2 ? 500 : 15000))
+		all_acks+=("$scratch/acks.$1.$i")
+		: >"${all_acks[-1]}"
+		OVNHA_SANDBOX_MEMBER=$SANDBOX_STATE nsenter --net="/proc/$holder/ns/net" -- \
+			"$WRITER" -r "$3" -w "$patience" -p 100 -n "$1.$i" \
+			"${WRITE_ADDRESS:-$VIP}" "$WRITE_PORT" "${all_acks[-1]}" </dev/null >/dev/null &
+		writers+=($!)
+	done
+	ok_within "$LIMIT" "[outage] $1: $2 clients write" have_acknowledged $(($2 * 3))
+}
+
+# Does not wait for outstanding replies.  A writer logs each acknowledgement at once.
+kill_writers() {
+	((${#writers[@]})) || return 0
+	{ kill -KILL "${writers[@]}" && wait "${writers[@]}"; } 2>/dev/null || true
+	writers=()
+}
+
+acknowledged_rows() {
+	"$HISTORY" count "${all_acks[@]}"
+}
+
+# Requires more rows than the replies that may be on their way.
+writes_resume() {
+	writers_go_on $((2 * ${#writers[@]}))
+}
+
+# --- the history check ------------------------------------------------------------------------
+
+# Prints the number of acknowledged rows that one of the hosts lacks.  Stop the writers first.
+count_lost_rows() { # HOST...
+	local host report code=0
+	local -a copies=()
+	for host; do
+		write_names "$host" "$scratch/rows.$host" || return
+		copies+=("$scratch/rows.$host")
+	done
+	report=$("$HISTORY" check "${all_acks[@]}" -- "${copies[@]}") || code=$?
+	printf '%s\n' "$report" >"$scratch/history"
+	((code <= 1)) && [[ $report =~ rows\ [1-9] ]] || return 1
+	grep -c '^lost ' <<<"$report" || true
+}
+
+no_row_is_lost() { # HOST...
+	local lost
+	lost=$(count_lost_rows "$@") || return
+	((lost == 0)) || { echo "$lost rows are lost:"; head -n 20 "$scratch/history"; return 1; }
+}
+
+rows_are_lost() { # HOST...
+	local lost
+	lost=$(count_lost_rows "$@") || return
+	((lost > 0))
+}
+
+delete_rows() {
+	local_transact "$(the_promoted)" '{"op":"delete","table":"Address_Set","where":[]}'
+}
+
+local_transact() { # HOST OPERATIONS: on the unix socket, which the gate does not hold
+	on "$1" ovsdb-client --timeout=20 transact unix:/run/ovn/ovnnb_db.sock "[\"OVN_Northbound\",$2]" >/dev/null
+}
+
+# --- the cluster ------------------------------------------------------------------------------
+
+all_nodes() { # whether on or off
+	local home
+	for home in "$SANDBOX_STATE"/hosts/node*; do printf '%s\n' "${home##*/}"; done
+}
+
+other_hosts() { # HOST
+	hosts | grep -vxF -- "$1"
+}
+
+is_powered() { # HOST
+	local holder
+	find_holder "$SANDBOX_STATE/hosts/$1/init"
+}
+
+set_parameter() { # NAME VALUE
+	on "$(observer)" crm_resource --resource "$RESOURCE" --set-parameter "$1" --parameter-value "$2"
+}
+
+# A fenced host stays off until the test boots it.  A quick return would hide a wrong promotion.
+keep_fenced_hosts_off() {
+	on "$(observer)" crm_attribute --type crm_config --name stonith-action --update off
+}
+
+# Decides the fencing race of two nodes.
+protect_from_fencing() { # HOST
+	on "$(observer)" crm_resource --resource fencing --set-parameter pcmk_delay_base \
+		--parameter-value "$(peer_of "$1"):0s;$1:20s"
+}
+
+# Pacemaker promotes HOST after a failure if ovnha allows it.  The score is too low to move the role.
+prefer_for_promotion() { # HOST
+	on "$(observer)" cibadmin --modify --allow-create --scope constraints --xml-text \
+		"<rsc_location id='preferred' rsc='$RESOURCE-clone' role='Promoted' node='$1' score='10'/>"
+}
+
+is_down() { # HOST: for the other nodes, and fenced if fencing is enabled
+	xml_says "boolean(//nodes/node[@name='$1' and @online='false' and @unclean='false'])"
+}
+
+no_node_is_promotable() {
+	local seen host
+	# shellcheck disable=SC2034 # the questions below share it
+	seen=$(crm_xml) || return
+	nobody_is_promoted || return
+	for host in $(hosts); do score_is "$host" -INFINITY || return; done
+	is_idle
+}
+
+boot_lost_hosts() {
+	local host
+	for host in $(all_nodes); do
+		if is_powered "$host"; then continue; fi
+		wait_for "$LIMIT" is_down "$host" && sandbox boot "$host" || return
+	done
+}
+
+# --- faults -----------------------------------------------------------------------------------
+
+# Drops what ACTIVE sends to the replicas of Northbound.  The connections stay open.
+stall_replication() { # ACTIVE REPLICA...
+	replication_rules add "$@"
+}
+
+resume_replication() { # ACTIVE REPLICA...
+	replication_rules del "$@"
+}
+
+replication_rules() { # add|del ACTIVE REPLICA...
+	local replica rule="ipproto tcp sport $REPLICATION_PORT blackhole" script=
+	for replica in "${@:3}"; do
+		script+="ip -4 rule $1 to 10.77.0.${replica#node} $rule; ip -6 rule $1 to fd77::${replica#node} $rule;"
+	done
+	on "$2" sh -ec "$script"
+}
+
+# More rows than one for each writer: without a gate, the writers have seen replies for some of them.
+is_far_ahead() { # ACTIVE REPLICA
+	local ahead behind
+	ahead=$(names_on "$1") || return
+	behind=$(names_on "$2") || return
+	(($(wc -l <<<"$ahead") - $(wc -l <<<"$behind") > 2 * ${#writers[@]}))
+}
+
+# The rule takes effect within milliseconds, whereas `sandbox poweroff` is slow to start.
+lose_host() { # HOST
+	on "$1" ip rule add priority 1 blackhole || true
+	sandbox poweroff "$1"
+}
+
+gate_pids() { # HOST
+	on "$1" pgrep -x ovnha-gate
+}
+
+kill_gates() { # HOST
+	local pids
+	pids=$(gate_pids "$1") || return
+	# shellcheck disable=SC2086 # one word each
+	on "$1" kill -KILL $pids
+}
+
+signal_server() { # HOST SIGNAL: of Northbound
+	local pid
+	pid=$(server_pid "$1" nb) && on "$1" kill "-$2" "$pid"
+}

@@ -1,2 +1,66 @@
 # SPDX-License-Identifier: Apache-2.0
+#
+# ovnha-gate.  It shares three files with the daemon, but none of the cluster libraries.
+
+noinst_LTLIBRARIES += gate/libgate.la
+gate_libgate_la_SOURCES = \
+	agent/base/control_server.c \
+	agent/base/detach.c \
+	agent/base/loop_timer.c \
+	gate/address.c \
+	gate/address.h \
+	gate/backend.c \
+	gate/backend.h \
+	gate/barrier.c \
+	gate/barrier.h \
+	gate/buffer.c \
+	gate/buffer.h \
+	gate/channel.c \
+	gate/channel.h \
+	gate/client.c \
+	gate/client.h \
+	gate/commands.c \
+	gate/commands.h \
+	gate/drain.c \
+	gate/drain.h \
+	gate/epoch.c \
+	gate/epoch.h \
+	gate/framer.c \
+	gate/framer.h \
+	gate/hold.c \
+	gate/hold.h \
+	gate/ids.c \
+	gate/ids.h \
+	gate/listener.c \
+	gate/listener.h \
+	gate/log.c \
+	gate/log.h \
+	gate/loop.c \
+	gate/loop.h \
+	gate/options.c \
+	gate/options.h \
+	gate/process.c \
+	gate/process.h \
+	gate/replica.c \
+	gate/replica.h \
+	gate/round.c \
+	gate/round.h \
+	gate/session.c \
+	gate/session.h \
+	gate/status.c \
+	gate/status.h \
+	gate/tcp.c \
+	gate/tcp.h \
+	gate/tls.c \
+	gate/tls.h \
+	gate/tls_context.c \
+	gate/tls_context.h
+gate_libgate_la_CFLAGS = $(AM_CFLAGS) $(OPENSSL_CFLAGS)
+gate_libs = gate/libgate.la libovnha/libcore.la $(JANSSON_LIBS) $(LIBQB_LIBS) $(OPENSSL_LIBS)
+
+pkglibexec_PROGRAMS += gate/ovnha-gate
+gate_ovnha_gate_SOURCES = gate/main.c
+gate_ovnha_gate_CFLAGS = $(gate_libgate_la_CFLAGS)
+gate_ovnha_gate_LDADD = $(gate_libs)
+
 EXTRA_DIST += gate/README.md

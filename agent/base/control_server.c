@@ -33,6 +33,7 @@ struct ovnha_request {
     ovnha_request_answered *answered;
     void *aux;
     json_t *id;
+    const json_t *params;
 };
 
 struct ovnha_control_server {
@@ -116,6 +117,11 @@ void ovnha_request_refuse(struct ovnha_request *request, const char *text)
     answer(request, true, text);
 }
 
+const json_t *ovnha_request_params(const struct ovnha_request *request)
+{
+    return request->params;
+}
+
 bool ovnha_request_is_awaited(const struct ovnha_request *request)
 {
     return request->connection ? request->connection->fd >= 0 : request->answered != NULL;
@@ -150,6 +156,7 @@ static void run_request(struct connection *connection, json_t *json)
         return;
     }
     request->connection = connection;
+    request->params = json_object_get(json, "params");
     request->id = json_incref(json_object_get(json, "id"));
     if (!request->id) {
         request->id = json_null();

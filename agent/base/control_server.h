@@ -39,6 +39,9 @@ void ovnha_control_server_close(struct ovnha_control_server *server);
 void ovnha_request_reply(struct ovnha_request *request, const char *text);
 void ovnha_request_refuse(struct ovnha_request *request, const char *text);
 
+/* The request's "params" as sent, or NULL.  Valid until the command returns. */
+const json_t *ovnha_request_params(const struct ovnha_request *request);
+
 /* Whether someone still waits for the answer. */
 bool ovnha_request_is_awaited(const struct ovnha_request *request);
 

@@ -1,0 +1,100 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "backend.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "log.h"
+#include "tcp.h"
+
+void gate_backend_prepare(struct gate_backend *backend, uid_t user)
+{
+    struct sockaddr_un *handle = &backend->handle.un;
+    const int fd =
+        backend->address.any.sa_family != AF_UNIX
+            ? -1
+            : open(backend->address.un.sun_path, O_PATH | O_NOFOLLOW | O_CLOEXEC);
+    struct stat st;
+
+    if (fd < 0) {
+        return;
+    }
+    /* Whoever can write to the directory must not get us to give away another file. */
+    if (fstat(fd, &st) != 0 || !S_ISSOCK(st.st_mode) || st.st_nlink != 1) {
+        gate_fatal("backend %s must be a socket, not a link or another file",
+                   backend->name);
+    }
+    if (geteuid() == 0 && fchownat(fd, "", user, (gid_t)-1, AT_EMPTY_PATH) != 0) {
+        gate_fatal("cannot change the owner of %s: %s", backend->name, strerror(errno));
+    }
+    backend->handle.length = sizeof *handle;
+    handle->sun_family = AF_UNIX;
+    snprintf(handle->sun_path, sizeof handle->sun_path, "/proc/self/fd/%d", fd);
+}
+
+static int try_address(int fd, const struct gate_address *address)
+{
+    return connect(fd, &address->any, address->length) == 0 || errno == EISCONN ? 0
+                                                                                : errno;
+}
+
+static int connect_unix(const struct gate_backend *backend, int fd)
+{
+    int error = backend->handle.length ? try_address(fd, &backend->handle) : ENOENT;
+
+    if (error != 0 && error != EAGAIN) {
+        error = try_address(fd, &backend->address);
+    }
+    if (error == EACCES) {
+        gate_fatal("cannot connect to %s: %s; start the gate again after the server",
+                   backend->name, strerror(error));
+    }
+    return error;
+}
+
+/* On loopback, the handshake is normally complete when the first connect() returns. */
+static int connect_tcp(const struct gate_backend *backend, int fd)
+{
+    gate_tcp_no_delay(fd);
+    const int error = try_address(fd, &backend->address);
+
+    return error == EINPROGRESS ? try_address(fd, &backend->address) : error;
+}
+
+static int start(const struct gate_backend *backend, int *fd)
+{
+    const int family = backend->address.any.sa_family;
+
+    *fd = socket(family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
+    if (*fd < 0) {
+        return errno;
+    }
+    return family == AF_UNIX ? connect_unix(backend, *fd) : connect_tcp(backend, *fd);
+}
+
+static void abandon(int *fd)
+{
+    if (*fd >= 0) {
+        close(*fd);
+        *fd = -1;
+    }
+}
+
+int gate_backend_connect(const struct gate_backend *backend, int *fd)
+{
+    if (*fd >= 0 && try_address(*fd, &backend->address) == 0) {
+        return 0;
+    }
+    /* The server's short backlog was full, and TCP would retry only after a second. */
+    abandon(fd);
+    const int error = start(backend, fd);
+
+    if (error != 0 && error != EALREADY) {
+        abandon(fd);
+    }
+    return error == EALREADY ? EAGAIN : error;
+}

@@ -1,0 +1,23 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_GATE_BACKEND_H
+#define OVNHA_GATE_BACKEND_H
+
+#include <sys/types.h>
+
+#include "address.h"
+
+/* A listener of ovsdb-server. */
+struct gate_backend {
+    const char *name;
+    struct gate_address address;
+    struct gate_address handle; /* another path to a unix socket, or of length 0 */
+};
+
+/* Before privileges are dropped: makes an existing unix socket usable for `user`. */
+void gate_backend_prepare(struct gate_backend *backend, uid_t user);
+
+/* Connects without blocking; *fd must be -1 at first.  Returns 0 and the connection in
+ * *fd, EAGAIN to be called again later with the same *fd, or another errno value. */
+int gate_backend_connect(const struct gate_backend *backend, int *fd);
+
+#endif

@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_GATE_BARRIER_H
+#define OVNHA_GATE_BARRIER_H
+
+#include <stdbool.h>
+
+#include "ids.h"
+
+/* Decides which output may be released.  Until the first gate_barrier_await(), none. */
+
+/* Stamps new output, starts the rounds that are due, and releases what is confirmed. */
+void gate_barrier_run(void);
+
+void gate_barrier_await(const struct gate_ids *ids, bool hold);
+
+const struct gate_ids *gate_barrier_awaited(void);
+bool gate_barrier_holds_all(void);
+
+#endif

@@ -1,0 +1,55 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "buffer.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "log.h"
+
+static size_t total;
+
+static void make_room(struct gate_buffer *buffer, size_t needed)
+{
+    if (buffer->start > 0) {
+        memmove(buffer->memory, gate_buffer_data(buffer), buffer->length);
+        buffer->start = 0;
+    }
+    if (needed > buffer->capacity) {
+        const size_t capacity = needed + buffer->length / 2;
+
+        buffer->memory = realloc(buffer->memory, capacity);
+        if (!buffer->memory) {
+            gate_fatal("out of memory");
+        }
+        total += capacity - buffer->capacity;
+        buffer->capacity = capacity;
+    }
+}
+
+void gate_buffer_append(struct gate_buffer *buffer, const char *bytes, size_t size)
+{
+    if (size == 0) {
+        return;
+    }
+    if (buffer->start + buffer->length + size > buffer->capacity) {
+        make_room(buffer, buffer->length + size);
+    }
+    memcpy(buffer->memory + buffer->start + buffer->length, bytes, size);
+    buffer->length += size;
+}
+
+void gate_buffer_consume(struct gate_buffer *buffer, size_t size)
+{
+    buffer->start += size;
+    buffer->length -= size;
+    if (buffer->length == 0) {
+        total -= buffer->capacity;
+        free(buffer->memory);
+        *buffer = (struct gate_buffer){0};
+    }
+}
+
+size_t gate_buffer_total(void)
+{
+    return total;
+}

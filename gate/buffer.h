@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_GATE_BUFFER_H
+#define OVNHA_GATE_BUFFER_H
+
+#include <stddef.h>
+
+/* A queue of bytes.  All zeros is an empty queue, and an empty queue owns no memory. */
+struct gate_buffer {
+    char *memory;
+    size_t start, length, capacity;
+};
+
+static inline const char *gate_buffer_data(const struct gate_buffer *buffer)
+{
+    return buffer->memory + buffer->start;
+}
+
+void gate_buffer_append(struct gate_buffer *buffer, const char *bytes, size_t size);
+
+/* Removes the first `size` bytes. */
+void gate_buffer_consume(struct gate_buffer *buffer, size_t size);
+
+/* The memory that all buffers own together. */
+size_t gate_buffer_total(void);
+
+#endif

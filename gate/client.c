@@ -1,0 +1,223 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "client.h"
+
+#include <linux/sockios.h>
+#include <stdlib.h>
+#include <sys/ioctl.h>
+
+#include "epoch.h"
+#include "hold.h"
+#include "log.h"
+#include "session.h"
+
+/* A drain gives up on a client that accepts nothing for this long. */
+#define STUCK_MS 200
+
+struct client {
+    struct gate_session session;
+    struct qb_list_head node;    /* in `clients` */
+    struct qb_list_head holding; /* in `holding_clients` while output is held */
+    struct gate_hold hold;
+    size_t unstamped; /* held bytes that have no epoch yet */
+
+    /* Positions in the server's output. */
+    uint64_t drain_target, drained;
+    ovnha_msec drained_at;
+};
+
+static QB_LIST_DECLARE(clients);
+static QB_LIST_DECLARE(holding_clients);
+static size_t n_clients, max_clients;
+static bool has_unstamped;
+static uint64_t released;
+
+static struct client *client_of(struct gate_session *session)
+{
+    return qb_list_entry(session, struct client, session);
+}
+
+static bool from_client(struct gate_session *session, const char *bytes, size_t size)
+{
+    gate_buffer_append(&session->server.output, bytes, size);
+    return true;
+}
+
+static bool from_server(struct gate_session *session, const char *bytes, size_t size)
+{
+    struct client *client = client_of(session);
+
+    if (session->peer.held == 0) {
+        qb_list_add_tail(&client->holding, &holding_clients);
+    }
+    gate_buffer_append(&session->peer.output, bytes, size);
+    session->peer.held += size;
+    client->unstamped += size;
+    has_unstamped = true;
+    return true;
+}
+
+static void destroy(struct gate_session *session)
+{
+    struct client *client = client_of(session);
+
+    if (session->peer.held > 0) {
+        qb_list_del(&client->holding);
+    }
+    qb_list_del(&client->node);
+    n_clients--;
+    free(client);
+}
+
+static bool make_room(void)
+{
+    if (n_clients >= max_clients) {
+        gate_warn("refused a client: the limit of %zu clients is reached; %s",
+                  max_clients,
+                  max_clients < GATE_MAX_CLIENTS ? "raise the limit on open files"
+                                                 : "use relays");
+    }
+    return n_clients < max_clients;
+}
+
+static void open_client(int peer, int server)
+{
+    static const struct gate_session_class class = {from_client, from_server, destroy};
+    struct client *client = gate_alloc(sizeof *client);
+
+    qb_list_add_tail(&client->node, &clients);
+    n_clients++;
+    gate_session_open(&client->session, &class, peer, server, NULL);
+}
+
+const struct gate_service gate_client_service = {make_room, open_client};
+
+void gate_clients_set_limit(size_t limit)
+{
+    max_clients = limit;
+}
+
+void gate_clients_stamp(void)
+{
+    struct client *client;
+
+    if (!has_unstamped) {
+        return;
+    }
+    const uint64_t epoch = gate_epoch_refresh();
+    const ovnha_msec now = ovnha_now();
+
+    qb_list_for_each_entry(client, &holding_clients, holding)
+    {
+        if (client->unstamped > 0) {
+            gate_hold_add(&client->hold, epoch, client->unstamped, now);
+            client->unstamped = 0;
+        }
+    }
+    has_unstamped = false;
+}
+
+static void release(struct client *client, uint64_t safe)
+{
+    const size_t size = gate_hold_release(&client->hold, safe, &released);
+
+    if (size > 0) {
+        client->session.peer.held -= size;
+        if (client->session.peer.held == 0) {
+            qb_list_del(&client->holding);
+        }
+        gate_session_run(&client->session);
+    }
+}
+
+void gate_clients_release(uint64_t safe)
+{
+    struct client *client, *next;
+
+    qb_list_for_each_entry_safe(client, next, &holding_clients, holding)
+    {
+        release(client, safe);
+    }
+}
+
+void gate_clients_reset_orphans(void)
+{
+    struct client *client, *next;
+
+    qb_list_for_each_entry_safe(client, next, &holding_clients, holding)
+    {
+        if (client->session.server.eof) {
+            gate_session_reset(&client->session);
+        }
+    }
+}
+
+struct gate_client_totals gate_clients_totals(void)
+{
+    struct gate_client_totals totals = {
+        .n = n_clients, .limit = max_clients, .released = released};
+    const ovnha_msec now = ovnha_now();
+    struct client *client;
+
+    qb_list_for_each_entry(client, &holding_clients, holding)
+    {
+        totals.held_bytes += client->session.peer.held;
+        if (client->hold.n_marks > 0 &&
+            now - client->hold.marks[0].since > totals.held_ms) {
+            totals.held_ms = now - client->hold.marks[0].since;
+        }
+    }
+    return totals;
+}
+
+static uint64_t queued_in_kernel(const struct gate_channel *channel, unsigned long queue)
+{
+    int size = 0;
+
+    return ioctl(channel->socket.fd, queue, &size) == 0 && size > 0 ? (uint64_t)size : 0;
+}
+
+static uint64_t produced(const struct client *client)
+{
+    const struct gate_session *session = &client->session;
+
+    return session->peer.sent + session->peer.output.length +
+           queued_in_kernel(&session->server, SIOCINQ);
+}
+
+void gate_clients_start_drain(void)
+{
+    const ovnha_msec now = ovnha_now();
+    struct client *client;
+
+    qb_list_for_each_entry(client, &clients, node)
+    {
+        client->drain_target = produced(client);
+        client->drained_at = now;
+    }
+}
+
+static bool is_draining(struct client *client, ovnha_msec now)
+{
+    const struct gate_channel *peer = &client->session.peer;
+    const uint64_t unsent = queued_in_kernel(peer, SIOCOUTQNSD);
+    const uint64_t drained = peer->sent > unsent ? peer->sent - unsent : 0;
+
+    if (drained != client->drained || (unsent == 0 && !peer->blocked)) {
+        client->drained = drained;
+        client->drained_at = now;
+    }
+    return drained < client->drain_target && now - client->drained_at < STUCK_MS;
+}
+
+size_t gate_clients_draining(void)
+{
+    const ovnha_msec now = ovnha_now();
+    struct client *client;
+    size_t n = 0;
+
+    qb_list_for_each_entry(client, &clients, node)
+    {
+        n += client->drained < client->drain_target && is_draining(client, now);
+    }
+    return n;
+}

@@ -1,0 +1,45 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_GATE_CLIENT_H
+#define OVNHA_GATE_CLIENT_H
+
+#include <stdbool.h>
+#include <stddef.h>
+#include <stdint.h>
+
+#include <ovnha/deadline.h>
+
+#include "listener.h"
+
+/* Client sessions.  Their bytes are opaque, and all output of the server is held. */
+
+#define GATE_MAX_CLIENTS 16384
+
+extern const struct gate_service gate_client_service;
+
+struct gate_client_totals {
+    size_t n, limit;
+    size_t held_bytes;
+    ovnha_msec held_ms;
+    uint64_t released; /* the highest epoch of any output that was released */
+};
+
+void gate_clients_set_limit(size_t limit);
+
+/* Assigns an epoch to the output that was read since the last call. */
+void gate_clients_stamp(void);
+
+/* Releases the output up to epoch `safe`. */
+void gate_clients_release(uint64_t safe);
+
+/* Resets the sessions that the server has closed while output was held. */
+void gate_clients_reset_orphans(void);
+
+struct gate_client_totals gate_clients_totals(void);
+
+/* Notes how much output the server has produced, including what is still unread. */
+void gate_clients_start_drain(void);
+
+/* The number of clients that still wait for some of that output and can accept it. */
+size_t gate_clients_draining(void);
+
+#endif

@@ -1,0 +1,130 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "listener.h"
+
+#include <errno.h>
+#include <string.h>
+#include <unistd.h>
+
+#include <qb/qblist.h>
+
+#include "log.h"
+#include "loop.h"
+#include "tcp.h"
+
+#define ACCEPTS_PER_EVENT 16
+#define FIRST_RETRY_MS    1
+#define LAST_RETRY_MS     128
+
+struct listener {
+    struct gate_socket socket;
+    const struct gate_listener_config *config;
+    struct ovnha_loop_timer *timer;
+    int retry_ms;
+    int peer, server; /* the pair that is being connected, or -1 */
+};
+
+static uint64_t refused;
+
+static void retry_later(struct listener *listener, int ms)
+{
+    gate_socket_watch(&listener->socket, 0);
+    ovnha_loop_timer_set(listener->timer, ms);
+}
+
+static void refuse(int fd)
+{
+    gate_tcp_reset_on_close(fd);
+    close(fd);
+    refused++;
+}
+
+static void finish_pair(struct listener *listener, int error)
+{
+    const struct gate_listener_config *config = listener->config;
+
+    if (error == 0) {
+        config->service->open(listener->peer, listener->server);
+    } else {
+        gate_warn("cannot connect to the server at %s: %s", config->backend->name,
+                  strerror(error));
+        refuse(listener->peer);
+    }
+    listener->peer = listener->server = -1;
+    listener->retry_ms = FIRST_RETRY_MS;
+}
+
+/* Returns false if the pair is still pending. */
+static bool connect_pair(struct listener *listener)
+{
+    const int error = gate_backend_connect(listener->config->backend, &listener->server);
+
+    if (error == EAGAIN) {
+        retry_later(listener, listener->retry_ms);
+        listener->retry_ms *= listener->retry_ms < LAST_RETRY_MS ? 2 : 1;
+        return false;
+    }
+    finish_pair(listener, error);
+    return true;
+}
+
+/* Returns whether to accept another connection now. */
+static bool accept_one(struct listener *listener)
+{
+    const int fd = accept4(listener->socket.fd, NULL, NULL, SOCK_NONBLOCK | SOCK_CLOEXEC);
+
+    if (fd < 0) {
+        if (errno != EAGAIN && errno != ECONNABORTED && errno != EINTR) {
+            gate_warn("cannot accept a connection on %s: %s", listener->config->name,
+                      strerror(errno));
+            retry_later(listener, LAST_RETRY_MS);
+        }
+        return false;
+    }
+    if (!listener->config->service->make_room()) {
+        refuse(fd);
+        return true;
+    }
+    listener->peer = fd;
+    return connect_pair(listener);
+}
+
+static void on_ready(struct gate_socket *socket, uint32_t events)
+{
+    struct listener *listener = qb_list_entry(socket, struct listener, socket);
+
+    (void)events;
+    for (int i = 0; i < ACCEPTS_PER_EVENT && accept_one(listener); i++) {
+    }
+}
+
+static void on_timer(void *aux)
+{
+    struct listener *listener = aux;
+
+    if (listener->peer < 0 || connect_pair(listener)) {
+        gate_socket_watch(&listener->socket, EPOLLIN);
+    }
+}
+
+void gate_listener_open(const struct gate_listener_config *config)
+{
+    const int fd = gate_tcp_listen(&config->address, config->dscp);
+
+    if (fd < 0) {
+        gate_fatal("cannot listen on %s: %s", config->name, strerror(errno));
+    }
+    struct listener *listener = gate_alloc(sizeof *listener);
+
+    *listener = (struct listener){.socket = {.fd = fd, .ready = on_ready},
+                                  .config = config,
+                                  .timer = gate_timer_new(on_timer, listener),
+                                  .retry_ms = FIRST_RETRY_MS,
+                                  .peer = -1,
+                                  .server = -1};
+    gate_socket_watch(&listener->socket, EPOLLIN);
+}
+
+uint64_t gate_listeners_refused(void)
+{
+    return refused;
+}

@@ -1,0 +1,31 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_GATE_LISTENER_H
+#define OVNHA_GATE_LISTENER_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "backend.h"
+
+/* Accepts connections and pairs each with a new connection to the server.  While the
+ * server accepts none, new connections wait in the listener's backlog. */
+
+struct gate_service {
+    bool (*make_room)(void); /* false: at the limit, which it has logged */
+    void (*open)(int peer, int server);
+};
+
+struct gate_listener_config {
+    const char *name;
+    struct gate_address address;
+    int dscp;
+    struct gate_backend *backend;
+    const struct gate_service *service;
+};
+
+/* Exits on failure.  `config` must remain valid. */
+void gate_listener_open(const struct gate_listener_config *config);
+
+uint64_t gate_listeners_refused(void);
+
+#endif

@@ -1,0 +1,74 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "log.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <syslog.h>
+
+#include <ovnha/deadline.h>
+#include <ovnha/text.h>
+
+#define WARNINGS_PER_MINUTE 20
+
+static char last_warning[OVNHA_ERR_SIZE];
+
+static void emit(int priority, const char *text)
+{
+    syslog(LOG_DAEMON | priority, "%s", text);
+    fprintf(stderr, "ovnha-gate: %s\n", text);
+}
+
+static bool is_within_rate(void)
+{
+    static ovnha_msec period_end;
+    static unsigned count;
+    const ovnha_msec now = ovnha_now();
+
+    if (now >= period_end) {
+        period_end = now + 60000;
+        count = 0;
+    }
+    return ++count <= WARNINGS_PER_MINUTE;
+}
+
+void gate_warn(const char *format, ...)
+{
+    char text[OVNHA_ERR_SIZE];
+    va_list args;
+
+    va_start(args, format);
+    vsnprintf(text, sizeof text, format, args);
+    va_end(args);
+    ovnha_text_copy_utf8(last_warning, sizeof last_warning, text);
+    if (is_within_rate()) {
+        emit(LOG_WARNING, last_warning);
+    }
+}
+
+const char *gate_last_warning(void)
+{
+    return last_warning;
+}
+
+void gate_fatal(const char *format, ...)
+{
+    char text[OVNHA_ERR_SIZE];
+    va_list args;
+
+    va_start(args, format);
+    vsnprintf(text, sizeof text, format, args);
+    va_end(args);
+    emit(LOG_ERR, text);
+    exit(EXIT_FAILURE);
+}
+
+void *gate_alloc(size_t size)
+{
+    void *memory = calloc(1, size);
+
+    if (!memory) {
+        gate_fatal("out of memory");
+    }
+    return memory;
+}

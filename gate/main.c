@@ -1,0 +1,106 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* ovnha-gate: holds the output of ovsdb-server until its replicas have confirmed it. */
+#include <stdlib.h>
+#include <string.h>
+#include <syslog.h>
+
+#include <ovnha/saved_copy.h>
+#include <ovnha/text.h>
+
+#include "agent/base/detach.h"
+#include "barrier.h"
+#include "client.h"
+#include "commands.h"
+#include "epoch.h"
+#include "log.h"
+#include "options.h"
+#include "process.h"
+#include "replica.h"
+#include "round.h"
+#include "session.h"
+#include "tls.h"
+
+/* Descriptors that clients cannot take: those of the replicas, the listeners, the control
+ * connections and the process itself. */
+#define RESERVED_FILES(n_listeners)                                                      \
+    (2 * (size_t)GATE_MAX_REPLICAS + 5 * (n_listeners) + 96)
+
+static struct gate_options options;
+static char database[GATE_MAX_DATABASE_NAME + 1];
+
+static void read_database_name(void)
+{
+    struct ovnha_err err;
+    json_t *schema;
+
+    if (ovnha_saved_copy_schema(options.database, &schema, &err) != OVNHA_OK) {
+        gate_fatal("%s", err.text);
+    }
+    const char *name = json_string_value(json_object_get(schema, "name"));
+
+    if (!name || !ovnha_text_copy(database, sizeof database, name)) {
+        gate_fatal("the schema in %s must have a name of at most %d bytes",
+                   options.database, GATE_MAX_DATABASE_NAME);
+    }
+    json_decref(schema);
+}
+
+static void set_client_limit(void)
+{
+    const size_t files = gate_raise_file_limit();
+    const size_t reserved = RESERVED_FILES(options.n_listeners);
+
+    if (files < reserved + 2) {
+        gate_fatal("the limit of %zu open files is too low; raise it to %zu plus two for "
+                   "each client",
+                   files, reserved);
+    }
+    const size_t limit = (files - reserved) / 2;
+
+    gate_clients_set_limit(limit < GATE_MAX_CLIENTS ? limit : GATE_MAX_CLIENTS);
+}
+
+static void open_listeners(uid_t user)
+{
+    for (size_t i = 0; i < options.n_listeners; i++) {
+        gate_backend_prepare(options.listeners[i].backend, user);
+        gate_listener_open(&options.listeners[i]);
+    }
+}
+
+/* Nothing is read from the network until this has dropped the privileges. */
+static void start(void)
+{
+    const struct gate_user user = gate_user_find(options.user);
+
+    gate_lock_pidfile(options.pidfile);
+    set_client_limit();
+    read_database_name();
+    if (options.tls_files.key) {
+        gate_tls_open(&options.tls_files, &options.tls_policy);
+    }
+    gate_loop_open(gate_barrier_run);
+    gate_epoch_open(options.database);
+    gate_sessions_init();
+    gate_replicas_init(database);
+    open_listeners(user.uid);
+    gate_commands_open(options.control, database);
+    gate_drop_privileges(&user);
+}
+
+int main(int argc, char **argv)
+{
+    int code;
+
+    gate_options_parse(argc, argv, &options);
+    if (options.detach && !ovnha_detach(-1, &code)) {
+        return code;
+    }
+    openlog("ovnha-gate", LOG_PID, LOG_DAEMON);
+    start();
+    if (options.detach && !ovnha_detach_ready(EXIT_SUCCESS)) {
+        gate_fatal("the process that started the gate has stopped waiting for it");
+    }
+    qb_loop_run(gate_loop());
+    return EXIT_SUCCESS;
+}

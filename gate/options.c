@@ -1,0 +1,214 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "options.h"
+
+#include <getopt.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "client.h"
+#include "log.h"
+#include "replica.h"
+
+#define DEFAULT_DSCP 48
+
+static const char usage[] =
+    "Usage: ovnha-gate --database FILE --control SOCKET --pidfile FILE\n"
+    "         [--user USER[:GROUP]] [--detach]\n"
+    "         [--dscp N] --client ADDR:PORT=BACKEND ...\n"
+    "         [--dscp N] --replica ADDR:PORT ... --replica-backend BACKEND\n"
+    "         [--private-key FILE --certificate FILE --ca-cert FILE]\n"
+    "         [--ssl-protocols LIST] [--ssl-ciphers LIST] [--ssl-ciphersuites LIST]\n"
+    "\n"
+    "Holds the output of ovsdb-server until its replicas have confirmed it.\n"
+    "BACKEND is unix:PATH or a loopback ADDR:PORT.  ovnha starts this program for\n"
+    "each database in the parameter 'synchronous'.\n";
+
+static const struct option long_options[] = {
+    {"database", required_argument, NULL, 'd'},
+    {"control", required_argument, NULL, 'c'},
+    {"pidfile", required_argument, NULL, 'p'},
+    {"user", required_argument, NULL, 'u'},
+    {"detach", no_argument, NULL, 'D'},
+    {"dscp", required_argument, NULL, 'q'},
+    {"client", required_argument, NULL, 'l'},
+    {"replica", required_argument, NULL, 'r'},
+    {"replica-backend", required_argument, NULL, 'b'},
+    {"private-key", required_argument, NULL, 'K'},
+    {"certificate", required_argument, NULL, 'C'},
+    {"ca-cert", required_argument, NULL, 'A'},
+    {"ssl-protocols", required_argument, NULL, 'P'},
+    {"ssl-ciphers", required_argument, NULL, 'I'},
+    {"ssl-ciphersuites", required_argument, NULL, 'S'},
+    {"help", no_argument, NULL, 'h'},
+    {"version", no_argument, NULL, 'V'},
+    {NULL, 0, NULL, 0},
+};
+
+static void parse_backend(const char *text, struct gate_backend *backend)
+{
+    backend->name = text;
+    if (!gate_address_parse_backend(text, &backend->address)) {
+        gate_fatal("invalid backend '%s': expected unix:PATH of at most 107 bytes, or a "
+                   "loopback address and port",
+                   text);
+    }
+}
+
+static struct gate_listener_config *add_listener(struct gate_options *options,
+                                                 const char *text,
+                                                 const struct gate_service *service)
+{
+    if (options->n_listeners == GATE_MAX_LISTENERS) {
+        gate_fatal("too many listeners at '%s': use at most %d", text,
+                   GATE_MAX_LISTENERS);
+    }
+    struct gate_listener_config *listener = &options->listeners[options->n_listeners++];
+
+    *listener = (struct gate_listener_config){
+        .name = text, .dscp = options->dscp, .service = service};
+    if (!gate_address_parse(text, &listener->address)) {
+        gate_fatal("invalid address '%s': expected IPV4:PORT or [IPV6]:PORT", text);
+    }
+    return listener;
+}
+
+static void add_client_listener(struct gate_options *options, const char *text)
+{
+    const size_t length = strcspn(text, "=");
+
+    if (!text[length]) {
+        gate_fatal("invalid --client '%s': expected ADDR:PORT=BACKEND", text);
+    }
+    struct gate_listener_config *listener = add_listener(
+        options, memcpy(gate_alloc(length + 1), text, length), &gate_client_service);
+
+    listener->backend = &options->client_backends[options->n_listeners - 1];
+    parse_backend(text + length + 1, listener->backend);
+}
+
+static int parse_dscp(const char *text)
+{
+    char *end;
+    const long value = strtol(text, &end, 10);
+
+    if (end == text || *end || value < 0 || value > 63) {
+        gate_fatal("invalid --dscp '%s': expected a number from 0 to 63", text);
+    }
+    return (int)value;
+}
+
+static void store_text(struct gate_options *options, int option, const char *value)
+{
+    const char **const fields[] = {
+        ['d'] = &options->database,
+        ['c'] = &options->control,
+        ['p'] = &options->pidfile,
+        ['u'] = &options->user,
+        ['K'] = &options->tls_files.key,
+        ['C'] = &options->tls_files.certificate,
+        ['A'] = &options->tls_files.ca,
+        ['P'] = &options->tls_policy.protocols,
+        ['I'] = &options->tls_policy.ciphers,
+        ['S'] = &options->tls_policy.ciphersuites,
+    };
+
+    *fields[option] = value;
+}
+
+static void apply(struct gate_options *options, int option, const char *value)
+{
+    switch (option) {
+    case 'D':
+        options->detach = true;
+        break;
+    case 'q':
+        options->dscp = parse_dscp(value);
+        break;
+    case 'l':
+        add_client_listener(options, value);
+        break;
+    case 'r':
+        add_listener(options, value, &gate_replica_service)->backend =
+            &options->replica_backend;
+        break;
+    case 'b':
+        parse_backend(value, &options->replica_backend);
+        break;
+    case 'h':
+        fputs(usage, stdout);
+        exit(EXIT_SUCCESS);
+    case 'V':
+        puts("ovnha-gate " PACKAGE_VERSION);
+        exit(EXIT_SUCCESS);
+    default:
+        store_text(options, option, value);
+    }
+}
+
+static void require(bool given, const char *what)
+{
+    if (!given) {
+        gate_fatal("missing %s; see --help", what);
+    }
+}
+
+/* A detached gate runs in the root directory. */
+static void require_absolute(const char *path)
+{
+    if (path && path[0] != '/') {
+        gate_fatal("invalid path '%s': --detach requires absolute paths", path);
+    }
+}
+
+static void check_paths(const struct gate_options *options)
+{
+    require_absolute(options->database);
+    require_absolute(options->control);
+    require_absolute(options->pidfile);
+    require_absolute(options->tls_files.key);
+    require_absolute(options->tls_files.certificate);
+    require_absolute(options->tls_files.ca);
+    for (size_t i = 0; i < options->n_listeners; i++) {
+        const struct gate_address *address = &options->listeners[i].backend->address;
+
+        require_absolute(address->any.sa_family == AF_UNIX ? address->un.sun_path : NULL);
+    }
+}
+
+static void check(const struct gate_options *options)
+{
+    const struct gate_credentials *tls = &options->tls_files;
+
+    require(options->database, "--database");
+    require(options->control, "--control");
+    require(options->pidfile, "--pidfile");
+    require(options->n_listeners > 0, "--client or --replica");
+    for (size_t i = 0; i < options->n_listeners; i++) {
+        require(options->listeners[i].backend->name, "--replica-backend");
+    }
+    if (tls->key || tls->certificate || tls->ca) {
+        require(tls->key, "--private-key");
+        require(tls->certificate, "--certificate");
+        require(tls->ca, "--ca-cert");
+    }
+}
+
+void gate_options_parse(int argc, char **argv, struct gate_options *options)
+{
+    *options = (struct gate_options){.dscp = DEFAULT_DSCP};
+    opterr = 0;
+    while (optind < argc) {
+        const char *word = argv[optind];
+        const int option = getopt_long(argc, argv, "+", long_options, NULL);
+
+        if (option == -1 || option == '?') {
+            gate_fatal("unknown or incomplete option '%s'; see --help", word);
+        }
+        apply(options, option, optarg);
+    }
+    check(options);
+    if (options->detach) {
+        check_paths(options);
+    }
+}

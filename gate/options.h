@@ -1,0 +1,25 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_GATE_OPTIONS_H
+#define OVNHA_GATE_OPTIONS_H
+
+#include "listener.h"
+#include "tls_context.h"
+
+#define GATE_MAX_LISTENERS 32
+
+/* Refers to itself and to argv, so it must not be copied. */
+struct gate_options {
+    const char *database, *control, *pidfile, *user;
+    bool detach;
+    struct gate_credentials tls_files;
+    struct gate_tls_policy tls_policy;
+    size_t n_listeners;
+    struct gate_listener_config listeners[GATE_MAX_LISTENERS];
+    struct gate_backend client_backends[GATE_MAX_LISTENERS], replica_backend;
+    int dscp; /* for the next listener */
+};
+
+/* Exits on an error, and after --help or --version. */
+void gate_options_parse(int argc, char **argv, struct gate_options *options);
+
+#endif

@@ -1,0 +1,113 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "process.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <grp.h>
+#include <linux/capability.h>
+#include <pwd.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/prctl.h>
+#include <sys/resource.h>
+#include <sys/stat.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include <ovnha/text.h>
+
+#include "log.h"
+
+static gid_t find_group(const char *name)
+{
+    const struct group *group = getgrnam(name);
+
+    if (!group) {
+        gate_fatal("unknown group '%s': create it or change --user", name);
+    }
+    return group->gr_gid;
+}
+
+struct gate_user gate_user_find(const char *text)
+{
+    struct gate_user user = {.uid = geteuid(), .gid = getegid()};
+
+    if (!text && user.uid != 0) {
+        return user;
+    }
+    ovnha_text_copy(user.name, sizeof user.name, text ? text : "nobody");
+    user.name[strcspn(user.name, ":")] = '\0';
+    const struct passwd *entry = getpwnam(user.name);
+    const char *colon = text ? strchr(text, ':') : NULL;
+
+    if (!entry) {
+        gate_fatal("unknown user '%s': create it or change --user", user.name);
+    }
+    user.uid = entry->pw_uid;
+    user.gid = colon && colon[1] ? find_group(colon + 1) : entry->pw_gid;
+    return user;
+}
+
+static bool change_user(const struct gate_user *user)
+{
+    return (user->uid == geteuid() && user->gid == getegid()) ||
+           (initgroups(user->name, user->gid) == 0 &&
+            setresgid(user->gid, user->gid, user->gid) == 0 &&
+            setresuid(user->uid, user->uid, user->uid) == 0);
+}
+
+static bool drop_capabilities(void)
+{
+    struct __user_cap_header_struct header = {.version = _LINUX_CAPABILITY_VERSION_3};
+    struct __user_cap_data_struct none[_LINUX_CAPABILITY_U32S_3] = {0};
+
+    return syscall(SYS_capset, &header, none) == 0 &&
+           prctl(PR_SET_NO_NEW_PRIVS, 1L, 0L, 0L, 0L) == 0;
+}
+
+void gate_drop_privileges(const struct gate_user *user)
+{
+    if (!change_user(user)) {
+        gate_fatal(
+            "cannot change to user %s: %s; the gate needs CAP_SETUID and CAP_SETGID",
+            user->name, strerror(errno));
+    }
+    if (!drop_capabilities()) {
+        gate_fatal("cannot drop capabilities: %s", strerror(errno));
+    }
+}
+
+void gate_lock_pidfile(const char *path)
+{
+    const int fd = open(path, O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0644);
+    const struct flock lock = {.l_type = F_WRLCK, .l_whence = SEEK_SET};
+    struct stat st;
+
+    if (fd < 0) {
+        gate_fatal("cannot create %s: %s", path, strerror(errno));
+    }
+    if (fstat(fd, &st) != 0 || !S_ISREG(st.st_mode) || st.st_nlink > 1) {
+        gate_fatal("%s is a link or a special file; remove it", path);
+    }
+    if (fcntl(fd, F_SETLK, &lock) != 0) {
+        gate_fatal("cannot lock %s: %s", path,
+                   errno == EAGAIN || errno == EACCES
+                       ? "another gate is running; stop it first"
+                       : strerror(errno));
+    }
+    if (ftruncate(fd, 0) != 0 || dprintf(fd, "%ld\n", (long)getpid()) < 0) {
+        gate_fatal("cannot write %s: %s", path, strerror(errno));
+    }
+}
+
+size_t gate_raise_file_limit(void)
+{
+    struct rlimit limit;
+
+    if (getrlimit(RLIMIT_NOFILE, &limit) != 0) {
+        gate_fatal("cannot read the limit on open files: %s", strerror(errno));
+    }
+    const struct rlimit raised = {limit.rlim_max, limit.rlim_max};
+
+    return setrlimit(RLIMIT_NOFILE, &raised) == 0 ? limit.rlim_max : limit.rlim_cur;
+}

@@ -1,0 +1,250 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "replica.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/random.h>
+
+#include "log.h"
+#include "round.h"
+#include "session.h"
+#include "tcp.h"
+#include "tls.h"
+
+struct replica {
+    struct gate_session session;
+    struct qb_list_head node; /* in `replicas`, the oldest first */
+    uint64_t id;
+    struct gate_host_port peer, local;
+    struct gate_round round;
+    bool awaited, tracked;
+
+    /* The time that the current round has waited for the replica. */
+    bool is_late;
+    ovnha_msec late_ms, late_updated_at;
+};
+
+static QB_LIST_DECLARE(replicas);
+static const char *database_name;
+static uint64_t next_id;
+
+static uint64_t random_number(void)
+{
+    static uint64_t pool[32];
+    static size_t left;
+
+    if (left == 0) {
+        if (getrandom(pool, sizeof pool, 0) != (ssize_t)sizeof pool) {
+            gate_fatal("cannot get random numbers: %s", strerror(errno));
+        }
+        left = sizeof pool / sizeof pool[0];
+    }
+    return pool[--left];
+}
+
+void gate_replicas_init(const char *database)
+{
+    database_name = database;
+    next_id = 1 + random_number() % (GATE_MAX_ID / 2);
+}
+
+static struct replica *replica_of(struct gate_session *session)
+{
+    return qb_list_entry(session, struct replica, session);
+}
+
+static bool check_input(const struct replica *replica, bool valid, const char *sender)
+{
+    if (!valid) {
+        gate_warn("closed the replication session of %s port %u: the %s did not send "
+                  "JSON-RPC; check that both sides use the same protocol",
+                  replica->peer.host, replica->peer.port, sender);
+    }
+    return valid;
+}
+
+static bool from_replica(struct gate_session *session, const char *bytes, size_t size)
+{
+    struct replica *replica = replica_of(session);
+    const uint64_t before = replica->round.confirmed;
+    const bool valid = gate_round_from_replica(&replica->round, bytes, size);
+
+    if (replica->round.confirmed != before) {
+        replica->is_late = false;
+        replica->late_ms = 0;
+    }
+    return check_input(replica, valid, "peer");
+}
+
+static bool from_server(struct gate_session *session, const char *bytes, size_t size)
+{
+    struct replica *replica = replica_of(session);
+
+    return check_input(replica, gate_round_from_server(&replica->round, bytes, size),
+                       "server");
+}
+
+static void destroy(struct gate_session *session)
+{
+    struct replica *replica = replica_of(session);
+
+    if (replica->awaited) {
+        gate_warn("the session of the awaited replica %s has closed; output is held "
+                  "until the awaited set changes",
+                  replica->peer.host);
+    }
+    qb_list_del(&replica->node);
+    free(replica);
+}
+
+/* Connections that have never sent a request must not lock the replicas out. */
+static bool make_room(void)
+{
+    struct replica *replica;
+
+    if (qb_list_length(&replicas) < GATE_MAX_REPLICAS) {
+        return true;
+    }
+    qb_list_for_each_entry(replica, &replicas, node)
+    {
+        if (replica->session.server.sent == 0) {
+            gate_session_reset(&replica->session);
+            return true;
+        }
+    }
+    gate_warn("refused a connection: the replication port has %d sessions; connect "
+              "clients to the client port",
+              GATE_MAX_REPLICAS);
+    return false;
+}
+
+static void open_replica(int peer, int server)
+{
+    static const struct gate_session_class class = {from_replica, from_server, destroy};
+    struct replica *replica = gate_alloc(sizeof *replica);
+    struct gate_session *session = &replica->session;
+
+    replica->id = next_id++;
+    replica->peer = gate_address_peer(peer);
+    replica->local = gate_address_local(peer);
+    qb_list_add_tail(&replica->node, &replicas);
+    gate_round_init(&replica->round, database_name, &session->peer.output,
+                    &session->server.output);
+    gate_tcp_keep_alive(peer);
+    gate_session_open(session, &class, peer, server, gate_tls_accept(peer));
+}
+
+const struct gate_service gate_replica_service = {make_room, open_replica};
+
+void gate_replicas_await(const struct gate_ids *ids)
+{
+    struct replica *replica;
+
+    qb_list_for_each_entry(replica, &replicas, node)
+    {
+        replica->awaited = gate_ids_contain(ids, replica->id);
+    }
+}
+
+void gate_replicas_track(const struct gate_ids *ids)
+{
+    struct replica *replica;
+
+    qb_list_for_each_entry(replica, &replicas, node)
+    {
+        replica->tracked = gate_ids_contain(ids, replica->id);
+    }
+}
+
+static bool is_open(const struct replica *replica)
+{
+    return !replica->session.peer.eof && !replica->session.server.eof;
+}
+
+/* A replica that does not read also delays the server's answer, which is queued behind
+ * the updates. */
+static void update_lateness(struct replica *replica, uint64_t epoch, ovnha_msec now)
+{
+    if (replica->is_late) {
+        replica->late_ms += now - replica->late_updated_at;
+    }
+    replica->late_updated_at = now;
+    replica->is_late =
+        gate_round_waits_for_replica(&replica->round, epoch) ||
+        (replica->round.stage != GATE_IDLE && replica->session.peer.blocked);
+}
+
+static void run(struct replica *replica, uint64_t epoch, ovnha_msec now)
+{
+    if ((replica->awaited || replica->tracked) && is_open(replica) &&
+        gate_round_can_start(&replica->round, epoch)) {
+        gate_round_start(&replica->round, epoch, random_number(), random_number());
+        if (!gate_session_run(&replica->session)) {
+            return;
+        }
+    }
+    update_lateness(replica, replica->awaited || replica->tracked ? epoch : 0, now);
+}
+
+void gate_replicas_run(uint64_t epoch)
+{
+    const ovnha_msec now = ovnha_now();
+    struct replica *replica, *next;
+
+    qb_list_for_each_entry_safe(replica, next, &replicas, node)
+    {
+        run(replica, epoch, now);
+    }
+}
+
+size_t gate_replicas_confirmed(uint64_t *epoch)
+{
+    struct replica *replica;
+    size_t n = 0;
+
+    qb_list_for_each_entry(replica, &replicas, node)
+    {
+        if (replica->awaited && is_open(replica)) {
+            n++;
+            if (replica->round.confirmed < *epoch) {
+                *epoch = replica->round.confirmed;
+            }
+        }
+    }
+    return n;
+}
+
+static json_t *to_json(const struct replica *replica, uint64_t released)
+{
+    const uint64_t confirmed = replica->round.confirmed;
+
+    /* clang-format off */
+    return json_pack("{s:I, s:s, s:i, s:s, s:i, s:b, s:b, s:b, s:I, s:b, s:I}",
+                     "id", (json_int_t)replica->id,
+                     "peer_address", replica->peer.host,
+                     "peer_port", (int)replica->peer.port,
+                     "local_address", replica->local.host,
+                     "local_port", (int)replica->local.port,
+                     "monitoring", replica->round.monitoring,
+                     "tracked", replica->tracked,
+                     "awaited", replica->awaited,
+                     "confirmed", (json_int_t)confirmed,
+                     "caught_up", confirmed > 0 && confirmed >= released,
+                     "late_ms", (json_int_t)replica->late_ms);
+    /* clang-format on */
+}
+
+json_t *gate_replicas_to_json(uint64_t released)
+{
+    json_t *array = json_array();
+    struct replica *replica;
+
+    qb_list_for_each_entry(replica, &replicas, node)
+    {
+        if (is_open(replica) && !gate_channel_in_handshake(&replica->session.peer)) {
+            json_array_append_new(array, to_json(replica, released));
+        }
+    }
+    return array;
+}

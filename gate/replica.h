@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_GATE_REPLICA_H
+#define OVNHA_GATE_REPLICA_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include <jansson.h>
+
+#include "ids.h"
+#include "listener.h"
+
+/* Sessions on the replication port. */
+
+#define GATE_MAX_REPLICAS 64
+
+extern const struct gate_service gate_replica_service;
+
+/* `database` is the name that replicas monitor, and must remain valid. */
+void gate_replicas_init(const char *database);
+
+/* These mark exactly the listed sessions.  One that opens later is not marked. */
+void gate_replicas_await(const struct gate_ids *ids);
+void gate_replicas_track(const struct gate_ids *ids);
+
+/* Starts a round in each awaited or tracked session that is behind `epoch`. */
+void gate_replicas_run(uint64_t epoch);
+
+/* Returns the number of awaited sessions that are still open, and lowers *epoch to the
+ * highest one that all of them have confirmed. */
+size_t gate_replicas_confirmed(uint64_t *epoch);
+
+json_t *gate_replicas_to_json(uint64_t released);
+
+#endif

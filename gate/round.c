@@ -1,0 +1,206 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "round.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+/* Handles a complete message.  Returns true to remove it from the stream, which is only
+ * possible if `is_short`. */
+typedef bool message_handler(struct gate_round *round, const struct gate_token *members,
+                             bool is_short);
+
+void gate_round_init(struct gate_round *round, const char *database,
+                     struct gate_buffer *to_replica, struct gate_buffer *to_server)
+{
+    *round = (struct gate_round){.from_replica.output = to_server,
+                                 .from_server.output = to_replica};
+    snprintf(round->monitor_params, sizeof round->monitor_params, "[\"%s\",", database);
+}
+
+static void append_text(struct gate_buffer *buffer, const char *text)
+{
+    gate_buffer_append(buffer, text, strlen(text));
+}
+
+static void append_echo(struct gate_buffer *buffer, const char *id)
+{
+    append_text(buffer, "{\"method\":\"echo\",\"params\":[],\"id\":");
+    append_text(buffer, id);
+    append_text(buffer, "}");
+}
+
+bool gate_round_can_start(const struct gate_round *round, uint64_t epoch)
+{
+    return round->monitoring && round->stage == GATE_IDLE && round->confirmed < epoch &&
+           !round->from_replica.streaming;
+}
+
+void gate_round_start(struct gate_round *round, uint64_t epoch, uint64_t server_nonce,
+                      uint64_t replica_nonce)
+{
+    snprintf(round->server_id, sizeof round->server_id, "\"s%016" PRIx64 "\"",
+             server_nonce);
+    snprintf(round->replica_id, sizeof round->replica_id, "\"r%016" PRIx64 "\"",
+             replica_nonce);
+    round->asked = epoch;
+    round->stage = GATE_ASKED_SERVER;
+    append_echo(round->from_replica.output, round->server_id);
+}
+
+bool gate_round_waits_for_replica(const struct gate_round *round, uint64_t epoch)
+{
+    return round->stage == GATE_ASKED_REPLICA ||
+           (round->stage == GATE_IDLE && round->confirmed < epoch &&
+            round->from_replica.streaming);
+}
+
+/* The padding consists of replies to an inactivity probe, which the replica discards.  It
+ * moves the echo out of the batch that contains the last update. */
+static void ask_replica(struct gate_round *round)
+{
+    for (int i = 0; i < GATE_REPLICA_BATCH; i++) {
+        append_text(round->from_server.output, "{\"id\":\"echo\",\"result\":0}");
+    }
+    append_echo(round->from_server.output, round->replica_id);
+    round->stage = GATE_ASKED_REPLICA;
+}
+
+static bool is_null(const struct gate_token *token)
+{
+    return token->length == 0 || gate_token_is(token, "null");
+}
+
+static bool is_success(const struct gate_token *members)
+{
+    return is_null(&members[GATE_METHOD]) && is_null(&members[GATE_ERROR]) &&
+           !is_null(&members[GATE_RESULT]);
+}
+
+static bool answers(const struct gate_token *members, const char *id)
+{
+    return gate_token_is(&members[GATE_ID], id) && is_success(members);
+}
+
+static bool requests_monitor(const struct gate_round *round,
+                             const struct gate_token *members)
+{
+    return gate_token_is(&members[GATE_METHOD], "\"monitor\"") &&
+           gate_token_starts_with(&members[GATE_PARAMS], round->monitor_params) &&
+           !is_null(&members[GATE_ID]) && members[GATE_ID].length < GATE_TOKEN_SIZE;
+}
+
+static bool answers_monitor(const struct gate_round *round,
+                            const struct gate_token *members)
+{
+    const struct gate_token *id = &round->monitor_id;
+
+    return id->length > 0 && members[GATE_ID].length == id->length &&
+           memcmp(members[GATE_ID].text, id->text, id->length) == 0 &&
+           is_null(&members[GATE_METHOD]);
+}
+
+/* An open round still ends, but confirms nothing. */
+static void stop_monitoring(struct gate_round *round)
+{
+    round->monitoring = false;
+    round->monitor_id.length = 0;
+    round->asked = round->confirmed;
+}
+
+static bool handle_replica_message(struct gate_round *round,
+                                   const struct gate_token *members, bool is_short)
+{
+    if (is_short && round->stage == GATE_ASKED_REPLICA &&
+        answers(members, round->replica_id)) {
+        round->confirmed = round->asked;
+        round->stage = GATE_IDLE;
+        return true;
+    }
+    if (requests_monitor(round, members)) {
+        stop_monitoring(round);
+        round->monitor_id = members[GATE_ID];
+    } else if (gate_token_is(&members[GATE_METHOD], "\"monitor_cancel\"")) {
+        stop_monitoring(round);
+    }
+    return false;
+}
+
+static bool handle_server_message(struct gate_round *round,
+                                  const struct gate_token *members, bool is_short)
+{
+    if (is_short && round->stage == GATE_ASKED_SERVER &&
+        answers(members, round->server_id)) {
+        ask_replica(round);
+        return true;
+    }
+    if (answers_monitor(round, members)) {
+        round->monitoring = is_success(members);
+        round->monitor_id.length = 0;
+    } else if (gate_token_is(&members[GATE_METHOD], "\"monitor_canceled\"")) {
+        stop_monitoring(round);
+    }
+    return false;
+}
+
+static void forward_head(struct gate_direction *direction)
+{
+    gate_buffer_append(direction->output, direction->head, direction->head_length);
+    direction->head_length = 0;
+}
+
+/* Keeps the bytes of a message back for as long as it may turn out to be short. */
+static void take(struct gate_direction *direction, const char *bytes, size_t size)
+{
+    if (!direction->streaming && size <= GATE_SHORT_MESSAGE - direction->head_length) {
+        memcpy(direction->head + direction->head_length, bytes, size);
+        direction->head_length += size;
+    } else {
+        direction->streaming = true;
+        forward_head(direction);
+        gate_buffer_append(direction->output, bytes, size);
+    }
+}
+
+static void end_message(struct gate_round *round, struct gate_direction *direction,
+                        message_handler *handle)
+{
+    if (handle(round, direction->framer.members, !direction->streaming)) {
+        direction->head_length = 0;
+    }
+    forward_head(direction);
+    direction->streaming = false;
+}
+
+static bool filter(struct gate_round *round, struct gate_direction *direction,
+                   message_handler *handle, const char *bytes, size_t size)
+{
+    for (size_t used; size > 0; bytes += used, size -= used) {
+        if (direction->framer.depth == 0 && gate_is_json_space(bytes[0])) {
+            used = 1;
+            gate_buffer_append(direction->output, bytes, used);
+            continue;
+        }
+        const enum gate_frame frame =
+            gate_framer_scan(&direction->framer, bytes, size, &used);
+
+        if (frame == GATE_FRAME_INVALID) {
+            return false;
+        }
+        take(direction, bytes, used);
+        if (frame == GATE_FRAME_COMPLETE) {
+            end_message(round, direction, handle);
+        }
+    }
+    return true;
+}
+
+bool gate_round_from_replica(struct gate_round *round, const char *bytes, size_t size)
+{
+    return filter(round, &round->from_replica, handle_replica_message, bytes, size);
+}
+
+bool gate_round_from_server(struct gate_round *round, const char *bytes, size_t size)
+{
+    return filter(round, &round->from_server, handle_server_message, bytes, size);
+}

@@ -1,0 +1,62 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_GATE_ROUND_H
+#define OVNHA_GATE_ROUND_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include "buffer.h"
+#include "framer.h"
+
+/* The confirmation protocol in one replica's session, without I/O.  README.md explains
+ * why a round proves that the replica has written an epoch. */
+
+/* A longer message is never the answer to a round, and is forwarded as it arrives. */
+#define GATE_SHORT_MESSAGE 256
+
+/* The longest database name whose monitor request can be recognized. */
+#define GATE_MAX_DATABASE_NAME (GATE_TOKEN_SIZE - 5)
+
+/* ovsdb-server's replication_run() takes up to this many messages before it acts on an
+ * update that it failed to apply. */
+#define GATE_REPLICA_BATCH 50
+
+enum gate_stage { GATE_IDLE, GATE_ASKED_SERVER, GATE_ASKED_REPLICA };
+
+struct gate_direction {
+    struct gate_framer framer;
+    struct gate_buffer *output;
+    bool streaming; /* a part of the current message is in the output already */
+    size_t head_length;
+    char head[GATE_SHORT_MESSAGE];
+};
+
+struct gate_round {
+    struct gate_direction from_replica, from_server;
+    char monitor_params[GATE_TOKEN_SIZE]; /* how the monitor request's params start */
+    struct gate_token monitor_id;         /* of the unanswered monitor request */
+    bool monitoring;
+    enum gate_stage stage;
+    uint64_t asked, confirmed;          /* epochs */
+    char server_id[24], replica_id[24]; /* of the echo requests, as JSON */
+};
+
+void gate_round_init(struct gate_round *round, const char *database,
+                     struct gate_buffer *to_replica, struct gate_buffer *to_server);
+
+/* These forward their input, except for the answers to a round.  They return false if the
+ * input is not JSON-RPC, and the session must then be closed. */
+bool gate_round_from_replica(struct gate_round *round, const char *bytes, size_t size);
+bool gate_round_from_server(struct gate_round *round, const char *bytes, size_t size);
+
+bool gate_round_can_start(const struct gate_round *round, uint64_t epoch);
+
+/* The nonces must be unpredictable.  The replica never sees the first, and sees the
+ * second only after all updates of `epoch`, so it cannot confirm early. */
+void gate_round_start(struct gate_round *round, uint64_t epoch, uint64_t server_nonce,
+                      uint64_t replica_nonce);
+
+/* Whether the round for `epoch` cannot start or end until the replica sends something. */
+bool gate_round_waits_for_replica(const struct gate_round *round, uint64_t epoch);
+
+#endif

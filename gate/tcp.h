@@ -1,0 +1,21 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_GATE_TCP_H
+#define OVNHA_GATE_TCP_H
+
+#include "address.h"
+
+/* Socket options. */
+
+/* Returns a nonblocking listening socket, or -1 with errno.  Accepted sockets inherit
+ * TCP_NODELAY and the DSCP. */
+int gate_tcp_listen(const struct gate_address *address, int dscp);
+
+void gate_tcp_no_delay(int fd);
+
+/* Makes the kernel notice within a minute that an idle peer has vanished. */
+void gate_tcp_keep_alive(int fd);
+
+/* Makes close() reset the connection. */
+void gate_tcp_reset_on_close(int fd);
+
+#endif

@@ -1,0 +1,180 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "tls.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <openssl/err.h>
+#include <openssl/sha.h>
+
+#include "address.h"
+#include "log.h"
+
+#define MAX_FILE_SIZE (4L * 1024 * 1024)
+
+struct fingerprint {
+    unsigned char key[SHA256_DIGEST_LENGTH];
+    unsigned char certificate[SHA256_DIGEST_LENGTH];
+    unsigned char ca[SHA256_DIGEST_LENGTH];
+};
+
+static const struct gate_credentials *paths; /* NULL: TLS is off */
+static const struct gate_tls_policy *tls_policy;
+static SSL_CTX *context;
+static struct fingerprint loaded;
+
+static struct fingerprint fingerprint_of(const struct gate_credentials *pem)
+{
+    struct fingerprint result = {0};
+
+    SHA256((const unsigned char *)pem->key, strlen(pem->key), result.key);
+    SHA256((const unsigned char *)pem->certificate, strlen(pem->certificate),
+           result.certificate);
+    SHA256((const unsigned char *)pem->ca, strlen(pem->ca), result.ca);
+    return result;
+}
+
+enum ovnha_result gate_tls_load(const struct gate_credentials *pem, struct ovnha_err *err)
+{
+    if (!paths) {
+        return ovnha_fail(err, OVNHA_ERR_INVALID,
+                          "TLS is off; start the gate with --private-key");
+    }
+    const struct fingerprint fingerprint = fingerprint_of(pem);
+
+    if (context && memcmp(&fingerprint, &loaded, sizeof loaded) == 0) {
+        return OVNHA_OK;
+    }
+    SSL_CTX *fresh = gate_tls_context_new(pem, tls_policy, err);
+
+    if (!fresh) {
+        return OVNHA_ERR_INVALID;
+    }
+    SSL_CTX_free(context); /* sessions keep their own reference */
+    context = fresh;
+    loaded = fingerprint;
+    return OVNHA_OK;
+}
+
+static char *read_text(int fd, const char *path, struct ovnha_err *err)
+{
+    struct stat st;
+
+    if (fstat(fd, &st) != 0 || !S_ISREG(st.st_mode) || st.st_size > MAX_FILE_SIZE) {
+        ovnha_fail(err, OVNHA_ERR_INVALID, "%s must be a PEM file of at most 4 MB", path);
+        return NULL;
+    }
+    char *text = gate_alloc((size_t)st.st_size + 1);
+
+    if (read(fd, text, (size_t)st.st_size) < 0) {
+        ovnha_fail_errno(err, errno, "cannot read %s", path);
+        free(text);
+        return NULL;
+    }
+    return text;
+}
+
+static char *read_file(const char *path, struct ovnha_err *err)
+{
+    const int fd = open(path, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
+
+    if (fd < 0) {
+        ovnha_fail_errno(err, errno, "cannot read %s", path);
+        return NULL;
+    }
+    char *text = read_text(fd, path, err);
+
+    close(fd);
+    return text;
+}
+
+static bool load_files(struct ovnha_err *err)
+{
+    char *key = read_file(paths->key, err);
+    char *certificate = key ? read_file(paths->certificate, err) : NULL;
+    char *ca = certificate ? read_file(paths->ca, err) : NULL;
+    const struct gate_credentials pem = {key, certificate, ca};
+    const bool ok = ca && gate_tls_load(&pem, err) == OVNHA_OK;
+
+    if (ca && !ok) {
+        ovnha_err_wrap(err, "TLS with %s, %s and %s", paths->key, paths->certificate,
+                       paths->ca);
+    }
+    free(key);
+    free(certificate);
+    free(ca);
+    return ok;
+}
+
+void gate_tls_open(const struct gate_credentials *files,
+                   const struct gate_tls_policy *policy)
+{
+    struct ovnha_err err;
+
+    paths = files;
+    tls_policy = policy;
+    if (!load_files(&err)) {
+        gate_fatal("%s", err.text);
+    }
+}
+
+static bool files_are_readable(void)
+{
+    return access(paths->key, R_OK) == 0 && access(paths->certificate, R_OK) == 0 &&
+           access(paths->ca, R_OK) == 0;
+}
+
+SSL *gate_tls_accept(int fd)
+{
+    struct ovnha_err err;
+
+    if (!paths) {
+        return NULL;
+    }
+    if (files_are_readable() && !load_files(&err)) {
+        gate_warn("%s; the previous credentials stay in use", err.text);
+    }
+    SSL *tls = SSL_new(context);
+
+    if (!tls || !SSL_set_fd(tls, fd)) {
+        gate_fatal("cannot create a TLS session: %s", gate_tls_reason());
+    }
+    SSL_set_accept_state(tls);
+    return tls;
+}
+
+static bool peer_disconnected(void)
+{
+#ifdef SSL_R_UNEXPECTED_EOF_WHILE_READING
+    if (ERR_GET_REASON(ERR_peek_error()) == SSL_R_UNEXPECTED_EOF_WHILE_READING) {
+        return true;
+    }
+#endif
+    return ERR_peek_error() == 0;
+}
+
+void gate_tls_log_failure(const SSL *tls)
+{
+    const long verified = SSL_get_verify_result(tls);
+
+    if (!peer_disconnected()) {
+        gate_warn(
+            "TLS with %s on the replication port failed: %s; check the certificates "
+            "and TLS settings of both sides",
+            gate_address_peer(SSL_get_fd(tls)).host,
+            verified == X509_V_OK ? gate_tls_reason()
+                                  : X509_verify_cert_error_string(verified));
+    }
+}
+
+const char *gate_tls_source(void)
+{
+    if (!paths) {
+        return "off";
+    }
+    return files_are_readable() ? "files" : "control";
+}

@@ -1,0 +1,27 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_GATE_TLS_H
+#define OVNHA_GATE_TLS_H
+
+#include "tls_context.h"
+
+/* The current TLS credentials of the replication port, and their renewal. */
+
+/* Turns TLS on, or exits.  `files` holds file names.  Both arguments must remain valid.
+ */
+void gate_tls_open(const struct gate_credentials *files,
+                   const struct gate_tls_policy *policy);
+
+/* Replaces the credentials with PEM text.  On failure, the previous ones stay in use. */
+enum ovnha_result gate_tls_load(const struct gate_credentials *pem,
+                                struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* Returns the server side of a new TLS session, or NULL if TLS is off. */
+SSL *gate_tls_accept(int fd);
+
+/* Logs why an operation on `tls` failed, unless the peer just disconnected. */
+void gate_tls_log_failure(const SSL *tls);
+
+/* Where renewed credentials come from: "off", "files" or "control". */
+const char *gate_tls_source(void);
+
+#endif

@@ -1,0 +1,191 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "tls_context.h"
+
+#include <string.h>
+#include <strings.h>
+
+#include <openssl/err.h>
+#include <openssl/pem.h>
+
+#define DEFAULT_PROTOCOLS "TLSv1.2+"
+#define DEFAULT_CIPHERS   "HIGH:!aNULL:!MD5"
+#define SEPARATORS        ", \t"
+#define N_PROTOCOLS       4
+
+static const struct {
+    const char *name;
+    uint64_t option;
+} protocols[N_PROTOCOLS] = {
+    {"TLSv1", SSL_OP_NO_TLSv1},
+    {"TLSv1.1", SSL_OP_NO_TLSv1_1},
+    {"TLSv1.2", SSL_OP_NO_TLSv1_2},
+    {"TLSv1.3", SSL_OP_NO_TLSv1_3},
+};
+
+static int find_protocol(const char *name, size_t length)
+{
+    for (int i = 0; i < N_PROTOCOLS; i++) {
+        if (strlen(protocols[i].name) == length &&
+            strncasecmp(protocols[i].name, name, length) == 0) {
+            return i;
+        }
+    }
+    return -1;
+}
+
+/* NAME, NAME+ or NAME-NAME. */
+static bool enable_range(const char *word, size_t length, uint64_t *disabled)
+{
+    const size_t n = strcspn(word, "+-" SEPARATORS);
+    const int first = find_protocol(word, n);
+    int last = first;
+
+    if (word[n] == '-') {
+        last = find_protocol(word + n + 1, length - n - 1);
+    } else if (word[n] == '+') {
+        last = n + 1 == length ? N_PROTOCOLS - 1 : -1;
+    }
+    for (int i = first; first >= 0 && i <= last; i++) {
+        *disabled &= ~protocols[i].option;
+    }
+    return first >= 0 && last >= first;
+}
+
+bool gate_tls_parse_protocols(const char *text, uint64_t *disabled)
+{
+    *disabled = SSL_OP_NO_SSL_MASK;
+    for (text += strspn(text, SEPARATORS); *text; text += strspn(text, SEPARATORS)) {
+        const size_t length = strcspn(text, SEPARATORS);
+
+        if (!enable_range(text, length, disabled)) {
+            return false;
+        }
+        text += length;
+    }
+    return *disabled != SSL_OP_NO_SSL_MASK;
+}
+
+const char *gate_tls_reason(void)
+{
+    const char *reason = ERR_reason_error_string(ERR_peek_error());
+
+    return reason ? reason : "no usable data";
+}
+
+static bool check(bool ok, const char *what, struct ovnha_err *err)
+{
+    if (!ok) {
+        ovnha_fail(err, OVNHA_ERR_INVALID, "cannot use the %s: %s", what,
+                   gate_tls_reason());
+    }
+    return ok;
+}
+
+static bool check_option(bool ok, const char *option, const char *value,
+                         struct ovnha_err *err)
+{
+    if (!ok) {
+        ovnha_fail(err, OVNHA_ERR_INVALID, "invalid --%s '%s': see ovsdb-server(1)",
+                   option, value);
+    }
+    return ok;
+}
+
+static bool apply_policy(SSL_CTX *context, const struct gate_tls_policy *policy,
+                         struct ovnha_err *err)
+{
+    const char *versions = policy->protocols ? policy->protocols : DEFAULT_PROTOCOLS;
+    const char *ciphers = policy->ciphers ? policy->ciphers : DEFAULT_CIPHERS;
+    const char *suites = policy->ciphersuites;
+    uint64_t disabled;
+
+    if (!check_option(gate_tls_parse_protocols(versions, &disabled), "ssl-protocols",
+                      versions, err)) {
+        return false;
+    }
+    SSL_CTX_set_options(context, disabled);
+    return check_option(SSL_CTX_set_cipher_list(context, ciphers), "ssl-ciphers", ciphers,
+                        err) &&
+           check_option(!suites || SSL_CTX_set_ciphersuites(context, suites),
+                        "ssl-ciphersuites", suites, err);
+}
+
+/* An empty passphrase keeps OpenSSL from prompting for one. */
+static char no_passphrase[] = "";
+
+static bool use_key(SSL_CTX *context, const char *pem)
+{
+    BIO *bio = BIO_new_mem_buf(pem, -1);
+    EVP_PKEY *key = bio ? PEM_read_bio_PrivateKey(bio, NULL, NULL, no_passphrase) : NULL;
+    const bool ok =
+        key && SSL_CTX_use_PrivateKey(context, key) && SSL_CTX_check_private_key(context);
+
+    EVP_PKEY_free(key);
+    BIO_free(bio);
+    return ok;
+}
+
+typedef bool certificate_user(SSL_CTX *context, X509 *certificate, bool is_first);
+
+static bool use_own(SSL_CTX *context, X509 *certificate, bool is_first)
+{
+    return is_first ? SSL_CTX_use_certificate(context, certificate)
+                    : SSL_CTX_add1_chain_cert(context, certificate);
+}
+
+static bool use_ca(SSL_CTX *context, X509 *certificate, bool is_first)
+{
+    (void)is_first;
+    return X509_STORE_add_cert(SSL_CTX_get_cert_store(context), certificate) &&
+           SSL_CTX_add_client_CA(context, certificate);
+}
+
+static bool use_certificates(SSL_CTX *context, const char *pem, certificate_user *use)
+{
+    BIO *bio = BIO_new_mem_buf(pem, -1);
+    X509 *certificate;
+    bool ok = bio != NULL;
+    size_t n = 0;
+
+    while (ok && (certificate = PEM_read_bio_X509_AUX(bio, NULL, NULL, no_passphrase))) {
+        ok = use(context, certificate, n++ == 0);
+        X509_free(certificate);
+    }
+    BIO_free(bio);
+    /* Any other error means a damaged or partly written file. */
+    if (!ok || n == 0 || ERR_GET_REASON(ERR_peek_last_error()) != PEM_R_NO_START_LINE) {
+        return false;
+    }
+    ERR_clear_error();
+    return true;
+}
+
+/* Without resumption, every session is verified against the current CA. */
+static void set_defaults(SSL_CTX *context)
+{
+    SSL_CTX_set_verify(context, SSL_VERIFY_PEER | SSL_VERIFY_FAIL_IF_NO_PEER_CERT, NULL);
+    SSL_CTX_set_options(context, SSL_OP_NO_TICKET | SSL_OP_NO_RENEGOTIATION);
+    SSL_CTX_set_session_cache_mode(context, SSL_SESS_CACHE_OFF);
+    SSL_CTX_set_num_tickets(context, 0);
+    SSL_CTX_set_mode(context,
+                     SSL_MODE_ENABLE_PARTIAL_WRITE | SSL_MODE_ACCEPT_MOVING_WRITE_BUFFER);
+    SSL_CTX_set_read_ahead(context, 1);
+    SSL_CTX_set_dh_auto(context, 1);
+}
+
+SSL_CTX *gate_tls_context_new(const struct gate_credentials *pem,
+                              const struct gate_tls_policy *policy, struct ovnha_err *err)
+{
+    ERR_clear_error();
+    SSL_CTX *context = SSL_CTX_new(TLS_server_method());
+
+    if (check(context, "TLS library", err) && apply_policy(context, policy, err) &&
+        check(use_certificates(context, pem->certificate, use_own), "certificate", err) &&
+        check(use_key(context, pem->key), "private key", err) &&
+        check(use_certificates(context, pem->ca, use_ca), "CA certificate", err)) {
+        set_defaults(context);
+        return context;
+    }
+    SSL_CTX_free(context);
+    return NULL;
+}

@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_GATE_TLS_CONTEXT_H
+#define OVNHA_GATE_TLS_CONTEXT_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#include <openssl/ssl.h>
+
+#include <ovnha/err.h>
+
+/* Builds a server context that requires a client certificate, as ovsdb-server does. */
+
+struct gate_credentials {
+    const char *key, *certificate, *ca;
+};
+
+/* NULL selects the default. */
+struct gate_tls_policy {
+    const char *protocols, *ciphers, *ciphersuites;
+};
+
+/* Turns a value of ovsdb-server's --ssl-protocols into the SSL_OP_NO_* options of the
+ * protocols that it leaves out. */
+bool gate_tls_parse_protocols(const char *text, uint64_t *disabled);
+
+/* `pem` holds PEM text.  Returns NULL on failure. */
+SSL_CTX *gate_tls_context_new(const struct gate_credentials *pem,
+                              const struct gate_tls_policy *policy,
+                              struct ovnha_err *err);
+
+/* The reason for OpenSSL's oldest queued error. */
+const char *gate_tls_reason(void);
+
+#endif

@@ -12,7 +12,7 @@
 # The agent is taken from $OVNHA_PREFIX, the writer from $OVNHA_BUILDDIR.  The words of
 # $OVNHA_SANDBOX_UP_OPTIONS, as --root DIR, are options of every `sandbox up`.  When a test fails,
 # the state of the cluster is shown on standard error, and the logs are kept in
-# $OVNHA_BUILDDIR/cluster-logs/TEST.
+# $OVNHA_BUILDDIR/cluster-logs/TEST.  With $OVNHA_BUNDLE, the resource runs in a bundle (bundle.sh).
 #
 # A test stops at its first failed wait.  `finish` and `cluster_down` check the process table of
 # every host.
@@ -61,6 +61,9 @@ TAP_PATIENCE=$LIMIT
 export OVNHA_SANDBOX=${TEST#test-}-$$
 # Where it keeps what it knows of its hosts.
 SANDBOX_STATE=$(readlink -m -- "${OVNHA_SANDBOX_DIR:-/var/tmp}")/ovnha-sandbox-$OVNHA_SANDBOX
+
+# shellcheck source=tests/cluster/bundle.sh
+. "$HERE/bundle.sh"
 
 # --- the end of a test ------------------------------------------------------------------------
 
@@ -139,7 +142,7 @@ need_cluster_software() {
 
 cluster_up() { # N [OPTIONS OF sandbox up...]
 	local size=$1
-	local -a everywhere
+	local -a everywhere bundle_up=()
 	shift
 	read -ra everywhere <<<"${OVNHA_SANDBOX_UP_OPTIONS-}"
 	need_cluster_software
@@ -151,13 +154,14 @@ cluster_up() { # N [OPTIONS OF sandbox up...]
 	fi
 	if [[ $REPLICATION_DELAY ]]; then
 		delay_replication "$size"
-		set -- "$@" --at-boot /opt/at-boot --bind "$scratch/at-boot:/opt/at-boot" \
+		set -- "$@" --at-boot /opt/delay-at-boot --bind "$scratch/at-boot:/opt/delay-at-boot" \
 			--bind "$BUILDDIR/tests/lib/delay_proxy:/opt/delay_proxy"
 	fi
+	[[ ! $BUNDLE ]] || prepare_bundle_hosts
 	sandbox up "$size" --bind "$PREFIX:$PREFIX" \
 		--bind "$PREFIX/lib/ocf/resource.d/ovnha:/usr/lib/ocf/resource.d/ovnha" \
 		--bind "$PREFIX/libexec/ovnha:/usr/libexec/ovnha" \
-		"${everywhere[@]}" "$@" >&2 ||
+		"${everywhere[@]}" "${bundle_up[@]}" "$@" >&2 ||
 		bail_out "the sandbox does not come up"
 }
 
@@ -238,16 +242,18 @@ show_state() {
 
 # --- the resource -----------------------------------------------------------------------------
 
-# create_resource [NAME=VALUE...] -- PARAMETER...: the clone ovndb-clone, and vip.
+# create_resource [NAME=VALUE...] -- PARAMETER...: the clone or bundle $CLONE, and vip.
 #   order=promote-vip|vip-promote|demote-vip|none  notify=true|false  vip=ADDRESS|none
 #   monitor=SECONDS  of the promoted role; the other role's is a second longer, since Pacemaker
 #                    tells the two apart by their intervals
 #   agent=STANDARD:PROVIDER:TYPE  for the benchmark, which compares agents
 #   pushed=FILE      of the host: the uptime at which Pacemaker gets it, without the time of pcs
+#   replicas=N       of a bundle; by default, one for each host that is on
 create_resource() {
 	local order=promote-vip notify=true monitor=2 vip=$VIP prefix=24 agent=ocf:ovnha:ovndb-servers
-	local pushed=
+	local pushed='' replicas
 	local -a script
+	replicas=$(hosts | wc -l)
 	while (($#)) && [[ $1 != -- ]]; do
 		case $1 in
 		order=*) order=${1#*=} ;;
@@ -256,19 +262,24 @@ create_resource() {
 		vip=*) vip=${1#*=} ;;
 		agent=*) agent=${1#*=} ;;
 		pushed=*) pushed=${1#*=} ;;
+		replicas=*) replicas=${1#*=} ;;
 		*) bail_out "create_resource: $1?" ;;
 		esac
 		shift
 	done
 	shift
 	[[ $vip != *:* ]] || prefix=64
-	script=("cibadmin --query >/tmp/cib"
-		"pcs -f /tmp/cib resource create ovndb $agent $* \
+	script=("cibadmin --query >/tmp/cib")
+	if [[ $BUNDLE ]]; then
+		script+=("$(bundle_commands "$@")")
+	else
+		script+=("pcs -f /tmp/cib resource create ovndb $agent $* \
 			op monitor interval=${monitor}s timeout=60s role=Promoted \
 			monitor interval=$((monitor + 1))s timeout=60s role=Unpromoted \
-			promotable notify=$notify"
-		"CIB_file=/tmp/cib cibadmin --modify --allow-create --scope configuration \
-			--xml-text '<configuration>$(vip_xml)</configuration>'")
+			promotable notify=$notify")
+	fi
+	script+=("CIB_file=/tmp/cib cibadmin --modify --allow-create --scope configuration \
+		--xml-text '<configuration>$(vip_xml)</configuration>'")
 	[[ ! $pushed ]] || script+=("cut -d' ' -f1 /proc/uptime >$pushed")
 	script+=("cibadmin --replace --scope configuration --xml-file /tmp/cib")
 	configure "${script[@]}"
@@ -280,10 +291,10 @@ vip_xml() {
 	local sequence
 	[[ $vip != none ]] || return 0
 	case $order in
-	promote-vip) sequence='first="ovndb-clone" first-action="promote" then="vip" then-action="start"' ;;
-	vip-promote) sequence='first="vip" first-action="start" then="ovndb-clone" then-action="promote"' ;;
+	promote-vip) sequence='first="'$CLONE'" first-action="promote" then="vip" then-action="start"' ;;
+	vip-promote) sequence='first="vip" first-action="start" then="'$CLONE'" then-action="promote"' ;;
 	demote-vip)
-		sequence='first="ovndb-clone" first-action="demote" then="vip" then-action="stop"'
+		sequence='first="'$CLONE'" first-action="demote" then="vip" then-action="stop"'
 		sequence+=' kind="Optional" symmetrical="false"'
 		;;
 	none) sequence= ;;
@@ -298,7 +309,7 @@ vip_xml() {
 		 <operations><op id="vip-monitor" name="monitor" interval="10s"/></operations>
 		</primitive></resources>
 		<constraints>
-		 <rsc_colocation id="vip-with-ovndb" rsc="vip" with-rsc="ovndb-clone" with-rsc-role="Promoted"
+		 <rsc_colocation id="vip-with-ovndb" rsc="vip" with-rsc="$CLONE" with-rsc-role="Promoted"
 		  score="INFINITY"/>
 		 $sequence
 		</constraints>
@@ -360,7 +371,9 @@ crm_xml() {
 
 # For `seen=$(view_of "$host") || return`, where the hosts may disagree.
 view_of() { # HOST
-	on "$1" crm_mon -1 --output-as=xml || return "$UNANSWERED"
+	local xml
+	xml=$(on "$1" crm_mon -1 --output-as=xml) || return "$UNANSWERED"
+	if [[ $BUNDLE ]]; then guests_to_hosts "$xml"; else printf '%s\n' "$xml"; fi
 }
 
 ask_xml() { # XPATH: prints its string value
@@ -500,10 +513,10 @@ control() { # HOST nb|sb COMMAND...
 # answer, and so is what it refuses, for which ovs-appctl has a code of its own.
 ask_server() { # HOST PIDFILE COMMAND...
 	local code=0
-	on "$1" "${@:3}" || code=$?
+	in_instance "$1" "${@:3}" || code=$?
 	((code == 1)) || return "$code"
 	# shellcheck disable=SC2016 # the host's
-	if on "$1" sh -c 'kill -0 "$(cat "$1")"' sh "$2" 2>/dev/null; then return "$UNANSWERED"; fi
+	if in_instance "$1" sh -c 'kill -0 "$(cat "$1")"' sh "$2" 2>/dev/null; then return "$UNANSWERED"; fi
 	return 1
 }
 
@@ -512,10 +525,9 @@ sync_status() { # HOST nb|sb
 }
 
 server_pid() { # HOST nb|sb|northd
-	case $2 in
-	northd) on "$1" cat /run/ovn/ovn-northd.pid ;;
-	*) on "$1" cat "/run/ovn/ovn$2_db.pid" ;;
-	esac
+	local pid file=ovn$2_db.pid
+	[[ $2 != northd ]] || file=ovn-northd.pid
+	pid=$(on "$1" cat "/run/ovn/$file") && host_pid "$1" "$pid"
 }
 
 all_pids() { # of the servers on all hosts that are on, as one text
@@ -559,14 +571,17 @@ is_active() { # HOST
 	done
 }
 
-# By the promoted node's own address, not by the virtual one.
+# By the promoted node's own address.  Only an unguarded bundle, which cannot look that up, uses the
+# virtual IP and the client ports.
 follows() { # HOST NODE
-	local db port=$REPLICATION_PORT status protocol
+	local db port=$REPLICATION_PORT status protocol source
+	source=$(address "$2")
+	[[ $BUNDLE != unguarded ]] || source=$VIP port=6641
 	for db in "${SERVERS[@]}"; do
 		protocol=$PROTOCOL
 		[[ $db != sb ]] || protocol=${SB_PROTOCOL:-$PROTOCOL}
 		status=$(sync_status "$1" "$db") || return
-		[[ $status == *"state: backup"* && $status == *"replicating: $protocol:$(address "$2"):$port"* ]] ||
+		[[ $status == *"state: backup"* && $status == *"replicating: $protocol:$source:$port"* ]] ||
 			{ echo "$1 $db: $status"; return 1; }
 		port=$((port + 1))
 	done
@@ -877,7 +892,7 @@ move_role() {
 # Its failures are a no, also when nobody answers: who asks again would move the role twice.
 push_role() { # WAY FROM TO
 	local clone barred=$3 arrived=("$3") code=0
-	clone=$(ask_xml "//clone[resource/@id='$RESOURCE']/@id") || return 1
+	clone=$(ask_xml "(//clone[resource/@id='$RESOURCE'] | //bundle[replica/resource/@id='$RESOURCE'])/@id") || return 1
 	case $1 in
 	move) on "$2" crm_resource --move --promoted --resource "$clone" --node "$3" || code=1 ;;
 	ban)

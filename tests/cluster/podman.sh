@@ -13,7 +13,8 @@ IMAGE=localhost/ovn-dbs:latest
 work=$(mktemp -d)
 on_exit rm -rf "$work"
 # shellcheck disable=SC2034 # for tests
-WITH_PODMAN=(--at-boot /opt/at-boot --bind "$work/at-boot:/opt/at-boot" --bind "$work/image.tar:/opt/image.tar")
+WITH_PODMAN=(--at-boot /opt/podman-at-boot --bind "$work/at-boot:/opt/podman-at-boot"
+	--bind "$work/image.tar:/opt/image.tar")
 
 make_image() { # [FILE...]
 	local root=$work/image file
@@ -36,7 +37,11 @@ write_at_boot() { # [COMMAND...]
 		journal = socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM)
 		journal.bind("/run/systemd/journal/socket")
 		while True: journal.recv(1 << 20)' </dev/null >/dev/null 2>&1 &
-		printf '%s\n' '[containers]' 'cgroups = "disabled"' 'volumes = ["/usr:/usr:ro", "$PREFIX:$PREFIX:ro"]' \
+		volumes='"/usr:/usr:ro", "$PREFIX:$PREFIX:ro"'
+		for file in /etc/ld.so.preload /run/ovnha-sandbox/sync_marks.so; do # see sandbox up --lose-unsynced
+		 if [[ -e \$file ]]; then volumes+=", \"\$file:\$file:ro\""; fi
+		done
+		printf '%s\n' '[containers]' 'cgroups = "disabled"' "volumes = [\$volumes]" \
 			'[engine]' 'cgroup_manager = "cgroupfs"' 'events_logger = "file"' >/etc/containers/containers.conf
 		printf '%s\n' '[storage]' 'driver = "vfs"' 'runroot = "/run/containers/storage"' \
 			'graphroot = "/var/lib/containers/storage"' >/etc/containers/storage.conf

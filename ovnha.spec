@@ -101,9 +101,11 @@ rm %{buildroot}%{_libexecdir}/ovnha/ovnha_cluster.la
 %{_prefix}/lib/ocf/resource.d/ovnha
 %dir %{_libexecdir}/ovnha
 %{_libexecdir}/ovnha/ovnha-alert
+%{_libexecdir}/ovnha/ovnha-gate
 %{_libexecdir}/ovnha/ovnha-helper
 %{_libexecdir}/ovnha/ovnha_cluster.so
 %{_mandir}/man7/ovnha-alert.7*
+%{_mandir}/man7/ovnha_cluster-proxy.7*
 %{_mandir}/man7/ovnha_ovn-northd.7*
 %{_mandir}/man7/ovnha_ovn-relay.7*
 %{_mandir}/man7/ovnha_ovndb-servers.7*

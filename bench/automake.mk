@@ -1,8 +1,9 @@
 # SPDX-License-Identifier: Apache-2.0
 # The stopwatch of the benchmark, and what it compares every monitor with.
-noinst_PROGRAMS += bench/crowd bench/empty bench/measure
+noinst_PROGRAMS += bench/crowd bench/empty bench/load bench/measure
 bench_crowd_LDADD = libovnha/libcore.la $(JANSSON_LIBS) $(COROSYNC_LIBS)
 bench_empty_LDADD =
+bench_load_LDADD = $(bench_crowd_LDADD)
 bench_measure_LDADD =
 
 EXTRA_DIST += \
@@ -15,18 +16,14 @@ EXTRA_DIST += \
 	bench/ocf/null \
 	bench/make_database \
 	bench/memory \
+	bench/mode_tables.py \
+	bench/modes.sh \
 	bench/operations \
 	bench/performance \
 	bench/performance.md.in \
 	bench/report \
 	bench/responder \
-	bench/results/failover/facts.tsv \
-	bench/results/failover/samples.tsv \
-	bench/results/failover/timelines/poweroff.json \
-	bench/results/failover/timelines/standby.json \
-	bench/results/idle/facts.tsv \
-	bench/results/idle/samples.tsv \
-	bench/results/recorded.ini \
+	bench/results \
 	bench/samples.py \
 	bench/scale \
 	bench/scale.sh \

@@ -12,6 +12,8 @@ from samples import Samples, Timeline, show, spread_of
 # Display name and colour, in the order of tables and charts.
 SYSTEMS = {
     "ours": ("ovnha", "#1f6feb"),
+    "synchronous": ("Synchronous", "#0a3069"),
+    "bundle": ("Bundle", "#1b7c83"),
     "ours-unguarded": ("ovnha with guard=no", "#79b8ff"),
     "earlier": ("Earlier ovnha", "#2da44e"),
     "stock": ("Stock agent", "#d73a49"),
@@ -29,6 +31,7 @@ EVENTS = {
     "role": "Switchover by ban",
     "poweroff": "Host loss",
     "poweroff-fast": "Host loss, fast profile",
+    "stall": "Host loss after a replication stall",
 }
 
 SPAN_COLOURS = {"demote": "#e36209", "promote": "#1f6feb", "start": "#22863a", "stop": "#d73a49",

@@ -61,9 +61,9 @@ def read_timelines(directory: Path) -> list[Timeline]:
 class Samples:
     """Values by system, event and metric.  A round counts once, with the median of its values."""
 
-    def __init__(self, path: Path) -> None:
+    def __init__(self, path: Path | None = None) -> None:
         self.rounds: dict[tuple[str, str, str], dict[int, list[float]]] = {}
-        for number, system, event, metric, value in read_rows(path, 5):
+        for number, system, event, metric, value in read_rows(path, 5) if path else []:
             rounds = self.rounds.setdefault((system, event, metric), {})
             rounds.setdefault(int(number), []).append(float(value))
 
@@ -127,7 +127,9 @@ def show(value: float | None, metric: str) -> str:
         return f"{value / 1024:.1f} MiB"
     if metric.endswith("_ppm"):
         return f"{value / 10000:.2f}%"
-    return f"{value:g}"
+    if metric.endswith("_tps"):
+        return f"{value:,.0f}"
+    return f"{value:,g}"
 
 
 def spread_of(values: Sequence[float], metric: str) -> str:

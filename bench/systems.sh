@@ -14,7 +14,7 @@
 #   kill_active HOST what ends the active server there
 #   repair HOST      brings back what does not come back by itself
 #   rows HOST        prints the names of the writer's rows there; fails where there are none
-# and, if its clients need Pacemaker: the resource is ovndb-clone, its address vip.
+# and, if its clients need Pacemaker: the resource is $CLONE, its address vip.
 
 OVN_CTL=/usr/share/ovn/scripts/ovn-ctl
 STOCK_AGENT=/usr/share/ovn/scripts/ovndb-servers.ocf
@@ -23,9 +23,10 @@ BENCH=$SOURCE/bench
 # As an operator would have it, and as baselines were measured.
 MONITOR=10
 
-choose_system() { # NAME: ours[-unguarded|-ordered], earlier, stock, raft[-fast] or floor[-bare]
+# NAME is ours[-unguarded|-ordered], synchronous, bundle, earlier, stock, raft[-fast] or floor[-bare].
+choose_system() { # NAME
 	case $1 in
-	ours | ours-unguarded | ours-ordered) family=ours ;;
+	ours | ours-unguarded | ours-ordered | synchronous | bundle) family=ours ;;
 	earlier)
 		family=ours
 		# shellcheck disable=SC2034 # cluster_up takes the agent from there
@@ -74,24 +75,37 @@ rows() { "${family}_rows" "$@"; }
 # --- ours -------------------------------------------------------------------------------------
 
 ours_create() {
-	local guard=yes order=${BENCH_ORDER:-none}
+	local guard=yes order=${BENCH_ORDER:-none} mode=
+	[[ $system != synchronous ]] || mode=synchronous=nb
 	[[ $system != ours-ordered ]] || order=demote-vip
 	[[ $system != ours-unguarded ]] || guard=no
 	# shellcheck disable=SC2086 # NAME=VALUE...
 	create_resource pushed=$PUSHED monitor=$MONITOR order="$order" -- \
-		master_ip="$VIP" manage_northd=yes guard="$guard" ${BENCH_PARAMETERS-}
+		master_ip="$VIP" manage_northd=yes guard="$guard" $mode ${BENCH_PARAMETERS-}
 }
 
 ours_remotes() { printf '%s\n' "$VIP"; }
 ours_active() { promoted_node; }
-ours_settled() { in_order && [[ $(vip_node) == "$(promoted_node)" ]]; }
 ours_recovered() { all_follow && northd_is_right && is_idle; }
 ours_rows() { names_on "$1"; }
-ours_repair() { on "$(observer)" pcs resource cleanup ovndb-clone >&2; }
+ours_repair() { on "$(observer)" crm_resource --cleanup -r "$CLONE" >&2; }
+
+ours_settled() {
+	in_order && [[ $(vip_node) == "$(promoted_node)" ]] || return
+	[[ $system != synchronous ]] || gate_awaits_all
+}
 
 ours_kill_active() { # HOST
-	# shellcheck disable=SC2016 # expanded by the shell in the host
-	on "$1" sh -c 'kill -KILL "$(cat /run/ovn/ovnnb_db.pid)"'
+	local pid
+	pid=$(server_pid "$1" nb) && on "$1" kill -KILL "$pid"
+}
+
+# Both replicas have caught up, and the gate holds replies for them.
+gate_awaits_all() {
+	local status
+	status=$(on "$(promoted_node)" ovs-appctl -T 5 -t "/run/ovnha/$RESOURCE/nb-gate.ctl" gate/status) || return
+	python3 -c 'import json, sys
+sys.exit(sum(one["awaited"] and one["caught_up"] for one in json.load(sys.stdin)["replicas"]) != 2)' <<<"$status"
 }
 
 # --- the agent that comes with OVN ------------------------------------------------------------
@@ -265,5 +279,5 @@ has_responder() { # HOST
 
 floor_repair() { # HOST
 	has_responder "$1" || on "$1" /opt/bench/at_boot
-	floor_scores "$(promoted_node)" && on "$(observer)" pcs resource cleanup ovndb-clone >&2
+	floor_scores "$(promoted_node)" && ours_repair
 }

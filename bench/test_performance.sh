@@ -23,7 +23,7 @@ results=$work/tree/bench/results
 reset_tree() {
 	rm -rf "$work/tree"
 	mkdir -p "$work"/tree/{bench,doc}
-	cp -R "$SOURCE"/bench/{performance,performance.md.in,charts.py,samples.py,results} "$work/tree/bench"
+	cp -R "$SOURCE"/bench/{performance,performance.md.in,charts.py,mode_tables.py,samples.py,results} "$work/tree/bench"
 	cp "$SOURCE"/doc/{performance.md,benchmark-outage.svg,benchmark-timeline.svg} "$work/tree/doc"
 	chmod -R u+w "$work/tree"
 }
@@ -57,6 +57,40 @@ ok "with its lost writes" grep -qF 'ovsdb-server crash: 7' "$page"
 ok "with its problems" grep -qx '[*] .ours., event .kill.: a node did not recover (round 2)' "$page"
 ok "its stored results generate the same page" "$generate" --check
 is "and contain no local path" "$(grep -rl /local/path "$results")" ""
+
+# The modes run is optional, and may lack systems.
+reset_tree
+rm -rf "$results/modes"
+ok "the page is generated without a modes run" "$generate"
+is "and none of its five tables has a figure" "$(grep -cx 'Not measured[.]' "$page")" 5
+mkdir "$work/modes"
+sed '/^#/d; s/^ovnha\t.*/ovnha\tabc1234/' "$results/failover/facts.tsv" >"$work/modes/facts.tsv"
+tr ' ' '\t' >"$work/modes/samples.tsv" <<'SAMPLES'
+1 ours kill outage_ms 100
+1 synchronous kill outage_ms 120
+1 synchronous standby outage_ms 600
+1 bundle kill outage_ms 150
+1 synchronous throughput-16 rate_tps 6000
+1 ours throughput-16 rate_tps 8000
+1 raft throughput-16 rate_tps 1500
+1 synchronous gate gate_pss_kib 2048
+1 ours stall lost 900
+1 synchronous stall lost 0
+2 synchronous stall lost 0
+3 synchronous stall lost 2
+1 bundle stall failed 1
+SAMPLES
+ok "a modes run is published" "$generate" --modes "$work/modes"
+ok "with its own commit" grep -q '^| ovnha commit | .* | abc1234 |$' "$page"
+ok "with the baseline of the same run" grep -qxF '| ovsdb-server crash | 120 ms | 100 ms | 1.20 x |' "$page"
+ok "also for a bundle" grep -qxF '| ovsdb-server crash | 150 ms | 100 ms | 1.50 x |' "$page"
+ok "and never that of another run" grep -qxF '| Switchover by standby | 600 ms | not measured | not measured |' "$page"
+ok "with its rates" grep -qF '16 clients | 6,000 | 8,000 | 1,500 | not measured |' "$page"
+ok "and their ratios" grep -qF '| - | 0.75 x | 4.00 x | not measured |' "$page"
+ok "with the gate's memory" grep -qxF '| Gate: memory (PSS) | 2.0 MiB |' "$page"
+ok "with a loss in any round" grep -qF '| Acknowledged writes lost | 900 | not measured | 0 (0 to 2) |' "$page"
+ok "with its failed events" grep -qx '[*] .bundle., event .stall.: did not complete (round 1)' "$page"
+ok "the stored modes run generates the same page" "$generate" --check
 
 reset_tree
 sed -i '/\traft-fast\tpoweroff\t/d' "$work/run/samples.tsv"

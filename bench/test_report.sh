@@ -107,6 +107,31 @@ ok "a report with a soak" report
 is "of which the last token counts" "$(target 'false failovers')" "0 True"
 ok "and all are shown" grep -qx '| 200 | 30 | 4 | 2 | 1 | 900 |' "$directory/benchmark.md"
 
+samples <<'SAMPLES'
+1 ours kill outage_ms 200
+1 bundle kill outage_ms 280
+1 synchronous kill outage_ms 280
+1 synchronous throughput-16 rate_tps 5000
+1 ours throughput-16 rate_tps 10000
+1 raft throughput-16 rate_tps 1000
+1 synchronous throughput-1 median_us 400
+1 raft-fast throughput-1 median_us 1000
+1 synchronous gate gate_pss_kib 32000
+1 synchronous stall lost 0
+2 synchronous stall lost 0
+3 synchronous stall lost 1
+3 synchronous stall acknowledged 400
+SAMPLES
+ok "a report of the modes" report
+is "a bundle is compared with hosts" "$(target 'bundle: ovsdb-server crash')" "1.4 True"
+is "synchronous mode has a lower limit" "$(target 'synchronous: ovsdb-server crash')" "1.4 False"
+is "a rate must be at least its limit" "$(target 'synchronous: transactions' | xargs)" "0.5 False 5.0 True - None"
+ok "and the page says so" grep -qF 'against raft | at least 3.00 x | 5.00 x | 5,000 / 1,000 | reached |' \
+	"$directory/benchmark.md"
+is "a latency must be at most its limit" "$(target 'synchronous: median latency' | xargs)" "- None 0.4 True"
+is "the gate's memory is in MB" "$(target 'gate with idle clients, memory')" "32.768 False"
+is "one lost row misses the target" "$(target 'synchronous: acknowledged')" "1.0 False"
+
 samples </dev/null
 rm -r "$directory/timelines"
 ok "a report of nothing" report

@@ -1,1 +1,2 @@
 # SPDX-License-Identifier: Apache-2.0
+script_tests += bench/test_load.sh

@@ -1,0 +1,99 @@
+# shellcheck shell=bash
+# SPDX-License-Identifier: Apache-2.0
+#
+# modes.sh - the events of a session that compare the replication modes.  Sourced by session.
+#
+#   gate         memory and CPU use of the gate while 1,000 clients are connected and idle
+#   throughput   transactions per second and their latency, with one client and with 16
+#   stall        acknowledged writes lost if replication stalls and the active host is then lost;
+#                the host stays off, so this event must be the last of its session
+#
+# Variables:
+#   BENCH_GATE_CLIENTS    1000
+#   BENCH_GATE_SECONDS    20   how long the gate is observed; four intervals of the inactivity probe
+#   BENCH_WRITE_SECONDS   3    how long each number of clients writes
+
+# shellcheck disable=SC2034,SC2153,SC2154,SC2317,SC2329 # shared with session; questions are called by await
+
+LOAD=$BUILDDIR/bench/load
+GATE_CLIENTS=${BENCH_GATE_CLIENTS:-1000}
+GATE_SECONDS=${BENCH_GATE_SECONDS:-20}
+WRITE_SECONDS=${BENCH_WRITE_SECONDS:-3}
+STALL_RATE=300 STALL_SECONDS=3
+
+# --- idle clients -----------------------------------------------------------------------------
+
+event_gate() {
+	local host clients IDLE_SECONDS=$GATE_SECONDS
+	local -A pids=() before=()
+	host=$(active)
+	"$HERE/sandbox" client "$LOAD" idle "$GATE_CLIENTS" "$VIP" 6641 </dev/null >"$scratch/idle" &
+	clients=$!
+	await test -s "$scratch/idle"
+	begin_idle gate "$host" '^[^ ]*ovnha-gate'
+	begin_idle server "$host" '^ovsdb-server.*ovnnb_db\.db'
+	[[ ${pids[gate]-} ]] || give_up "no gate runs on $host"
+	sleep "$IDLE_SECONDS"
+	end_idle gate
+	end_idle server
+	kill -TERM "$clients" || true
+	wait "$clients" || give_up "an idle client lost its connection"
+	sample clients "$GATE_CLIENTS"
+	sample seconds "$IDLE_SECONDS"
+}
+
+# --- throughput and latency -------------------------------------------------------------------
+
+# Only Raft waits for the disk, so its figures depend on this time.
+sample_fsync() {
+	local us
+	us=$(on "$(active)" /opt/bench/client fsync /var/lib/ovn) || give_up "cannot measure fsync"
+	sample fsync_us "$us"
+	say "fsync takes $us us"
+}
+
+write_with() { # CLIENTS
+	local metric value server
+	server=$(remotes)
+	from_client "$LOAD" write "$1" "${server%%,*}" 6641 "$WRITE_SECONDS" >"$scratch/load" ||
+		give_up "$1 clients cannot write"
+	# A gate that awaits fewer replicas would be faster.
+	[[ $name != synchronous ]] || gate_awaits_all || give_up "a replica left the in-sync set under load"
+	while read -r metric value; do sample "$metric" "$value" "$event-$1"; done <"$scratch/load"
+	say "$1 at a time: $(xargs <"$scratch/load")"
+	settle
+}
+
+event_throughput() {
+	sample seconds "$WRITE_SECONDS"
+	sample_fsync
+	write_with 1
+	write_with 16
+}
+
+# --- lost writes ------------------------------------------------------------------------------
+
+# Drops what the host sends to the other hosts' databases.  Corosync and clients are not affected.
+stall_replication() { # HOST
+	on "$1" nft -f - <<-'RULES'
+		table ip stall {
+		 chain output {
+		  type filter hook output priority 0
+		  oifname "lo" accept
+		  ip daddr 10.77.0.1-10.77.0.3 tcp sport 6641-6644 drop
+		  ip daddr 10.77.0.1-10.77.0.3 tcp dport 6641-6644 drop
+		 }
+		}
+	RULES
+}
+
+event_stall() {
+	local former RATE=$STALL_RATE
+	former=$(active)
+	begin_load
+	stall_replication "$former" || give_up "cannot stall the replication: is nftables installed?"
+	sleep $STALL_SECONDS
+	sandbox poweroff "$former"
+	await is_served_by_another "$former"
+	end_load
+}

@@ -1,0 +1,170 @@
+# SPDX-License-Identifier: Apache-2.0
+"""TLS through the gate (clients) and to the gate (replicas)."""
+
+import os
+import shutil
+import ssl
+import subprocess
+
+from gate_lab import (BACKEND_PORT, HOST, REPLICA_PORT, Refused, Server, Session, case, insert,
+                      main, run, same, wait_for)
+
+SB, SB_SCHEMA = "OVN_Southbound", "/usr/share/ovn/ovn-sb.ovsschema"
+SOURCE = "ssl:%s:%d" % (HOST, REPLICA_PORT)
+
+
+def start(lab, *options):
+    lab.certificates("ca", "active", "replica")
+    lab.start_active()
+    return lab.start_gate(*lab.tls_options("active"), *options)
+
+
+def is_served(tls):
+    try:
+        return Session((HOST, REPLICA_PORT), tls).call("echo") == []
+    except (OSError, EOFError):
+        return False
+
+
+def presented_name(tls):
+    session = Session((HOST, REPLICA_PORT), tls)
+    return session.socket.getpeercert()["subject"][0][0][1]
+
+
+def cipher(tls):
+    session = Session((HOST, REPLICA_PORT), tls)
+    return session.socket.cipher()[:2]
+
+
+def read(lab, *names):
+    texts = []
+    for name in names:
+        with open(lab.path(name)) as file:
+            texts.append(file.read())
+    return texts
+
+
+@case
+def a_replica_confirms_over_tls(lab):
+    gate = start(lab)
+    lab.active.transact(*(insert("initial", 100000) for _ in range(10)))
+    replica = lab.add_replica(*lab.tls_options("replica"), source=SOURCE)
+    replica.pause()
+    client = lab.write("large", 2 << 20)
+    gate.holds(client)
+    replica.resume()
+    client.reply()
+    assert replica.has_written("initial") and replica.has_written("large")
+
+
+@case
+def only_certificates_of_the_ca_are_accepted(lab):
+    gate = start(lab)
+    lab.certificates("other", "stranger")
+    shutil.copy(lab.path("replica.key"), lab.path("expired.key"))
+    with open(lab.path("ca.cnf"), "w") as file:
+        file.write("[ca]\ndefault_ca=c\n[c]\ndatabase=index\nnew_certs_dir=.\nrand_serial=yes\n"
+                   "default_md=sha256\npolicy=p\n[p]\ncommonName=supplied\n")
+    open(lab.path("index"), "w").close()
+    run("openssl", "ca", "-batch", "-config", "ca.cnf", "-cert", "ca.pem", "-keyfile", "ca.key",
+        "-startdate", "20200101000000Z", "-enddate", "20200102000000Z", "-in", "replica.csr",
+        "-out", "expired.pem", cwd=lab.directory)
+    for tls, reason in [(lab.tls("stranger"), "issuer"), (lab.tls("expired"), "expired"),
+                        (lab.tls(None), "did not return a certificate"), (None, "TLS with")]:
+        before = gate.status()["last_error"]
+        assert not is_served(tls)
+        wait_for(lambda: gate.status()["last_error"] != before)
+        assert reason in gate.status()["last_error"], gate.status()
+    assert is_served(lab.tls("replica"))
+
+
+@case
+def protocols_and_ciphers_are_restricted(lab):
+    start(lab, "--ssl-protocols=TLSv1.2", "--ssl-ciphers=ECDHE-ECDSA-AES128-GCM-SHA256")
+    tls = lab.tls("replica")
+    same(cipher(tls), ("ECDHE-ECDSA-AES128-GCM-SHA256", "TLSv1.2"))
+    tls.minimum_version = ssl.TLSVersion.TLSv1_3
+    assert not is_served(tls)
+    lab.gate.kill()
+    lab.start_gate(*lab.tls_options("active"), "--ssl-ciphersuites=TLS_AES_128_GCM_SHA256")
+    same(cipher(tls)[0], "TLS_AES_128_GCM_SHA256")
+    lab.gate.kill()
+    for option in "--ssl-protocols=SSLv3", "--ssl-ciphers=none", "--ssl-ciphersuites=none":
+        done = subprocess.run(lab.gate_argv(*lab.tls_options("active"), option),
+                              capture_output=True, text=True, timeout=60)
+        assert done.returncode == 1 and "invalid " + option.split("=")[0] in done.stderr, done
+
+
+@case
+def readable_files_are_renewed_by_the_gate(lab):
+    gate = start(lab)
+    lab.certificates("next", "renewed", "newcomer")
+    os.chmod(lab.directory, 0o755)
+    for name in "active.key", "active.pem", "ca.pem":
+        os.chmod(lab.path(name), 0o644)
+    same(gate.status()["tls"], "files")
+    old, new = lab.tls("replica"), lab.tls("newcomer", "next")
+    established = Session((HOST, REPLICA_PORT), old)
+    established.call("echo")
+    shutil.copyfile(lab.path("renewed.pem"), lab.path("active.pem"))
+    same(presented_name(old), "active")
+    assert "previous credentials stay in use" in lab.gate_log()
+    shutil.copyfile(lab.path("renewed.key"), lab.path("active.key"))
+    shutil.copyfile(lab.path("next.pem"), lab.path("ca.pem"))
+    same(presented_name(new), "renewed")
+    assert is_served(new) and not is_served(lab.tls("replica", "next"))
+    established.call("echo")
+
+
+@case
+def unreadable_files_are_renewed_through_the_control_socket(lab):
+    gate = start(lab)
+    lab.certificates("next", "renewed", "newcomer")
+    os.chmod(lab.path("active.key"), 0)
+    same(gate.status()["tls"], "control")
+    key, certificate, ca, wrong_key = read(lab, "renewed.key", "renewed.pem", "next.pem",
+                                           "replica.key")
+    for arguments in [(wrong_key, certificate, ca), (key, certificate, ""),
+                      (key, certificate, ca + ca[:200]), (key, key, ca)]:
+        try:
+            gate.ctl("gate/load-tls", *arguments)
+            raise AssertionError("accepted: %r" % (arguments,))
+        except Refused as error:
+            assert "cannot use the" in str(error)
+    assert is_served(lab.tls("replica"))
+    gate.ctl("gate/load-tls", key, certificate, ca)
+    same(presented_name(lab.tls("newcomer", "next")), "renewed")
+    assert is_served(lab.tls("newcomer", "next"))
+
+
+@case
+def rbac_sees_the_certificate_of_the_client(lab):
+    lab.certificates("ca", "active", "own")
+    lab.active = Server(lab, "active", "--remote=db:%s,SB_Global,connections" % SB,
+                        *lab.tls_options("active"), schema=SB_SCHEMA)
+
+    def row(table, name, /, **columns):
+        return {"op": "insert", "table": table, "uuid-name": name, "row": columns}
+    lab.active.transact(
+        row("RBAC_Permission", "p", table="Chassis_Private", authorization="name",
+            insert_delete=True),
+        {"op": "insert", "table": "RBAC_Role", "row": {
+            "name": "chassis", "permissions": ["map", [["Chassis_Private", ["named-uuid", "p"]]]]}},
+        row("Connection", "c", target="pssl:%d:%s" % (BACKEND_PORT, HOST), role="chassis"),
+        row("SB_Global", "g", connections=["named-uuid", "c"]), db=SB)
+    wait_for(lambda: lab.active.transact(db=SB) == [])
+    gate = lab.start_gate()
+    replica = lab.add_replica(schema=SB_SCHEMA)
+    client = lab.client(lab.tls("own"))
+
+    def register(name):
+        return {"op": "insert", "table": "Chassis_Private", "row": {"name": name}}
+    same(client.transact(register("another"), db=SB)[0]["error"], "permission error")
+    replica.pause()
+    client.request("transact", SB, register("own"))
+    gate.holds(client)
+    replica.resume()
+    assert "uuid" in client.reply()[0] and replica.has_written("own")
+
+
+main()

@@ -9,12 +9,13 @@
 # sources lib.sh.  The functions of lib.sh take and print host names, and process IDs as the host sees
 # them.  The image is nearly empty: a container runs the programs of its host.
 
+# shellcheck disable=SC2034,SC2154 # shares variables with lib.sh and the tests
+
 BUNDLE=${OVNHA_BUNDLE-}
 # The resource that constraints refer to.
-# shellcheck disable=SC2034 # for tests
 CLONE=ovndb-clone
 BUNDLE_MOUNTS=(/var/lib/ovn /var/lib/ovnha /var/log/ovn /run/ovn)
-BUNDLE_OPTIONS="--cap-add=NET_RAW --cap-add=NET_ADMIN --cap-add=SYS_PTRACE"
+BUNDLE_OPTIONS="--stop-signal=SIGKILL --cap-add=NET_RAW --cap-add=NET_ADMIN --cap-add=SYS_PTRACE"
 
 case $BUNDLE in
 '') ;;
@@ -50,7 +51,6 @@ prepare_bundle_hosts() {
 	[[ -e $work/image.tar ]] || make_image etc/libqb/force-filesystem-sockets || bail_out "cannot make the image"
 	head -c 256 /dev/urandom >"$work/authkey"
 	write_at_boot "install -m 640 -g haclient /opt/authkey /etc/pacemaker/authkey"
-	# shellcheck disable=SC2034 # for cluster_up
 	bundle_up=("${WITH_PODMAN[@]}" --bind "$work/authkey:/opt/authkey"
 		--bind "$remoted:/usr/sbin/pacemaker-remoted" --bind "$remoted:/usr/sbin/pacemaker_remoted")
 }
@@ -140,4 +140,11 @@ replica_on() { # HOST: prints the name of its container resource
 	local replica
 	replica=$(ask_xml "//replica/resource[contains(@id, '-podman-') and node/@name='$1']/@id") || return
 	[[ $replica ]] && printf '%s\n' "$replica"
+}
+
+# Prints the node that a constraint on the promoted role must name: in a bundle, the guest node.
+role_node() { # HOST
+	local replica
+	[[ $BUNDLE ]] || { printf '%s\n' "$1"; return; }
+	replica=$(replica_on "$1") && printf '%s\n' "${replica/-podman-/-}"
 }

@@ -38,6 +38,7 @@ ENTER=$BUILDDIR/tests/lib/enter_host
 HISTORY=$SOURCE/tests/lib/history
 TEST=${0##*/}
 followed= # steps of documents
+DOCUMENT_EDITS= # a sed script that is applied to their commands, and to the host that runs them
 
 # What a test may change: where clients find the databases and how; the resource's name,
 # and whether it is to run northd.
@@ -538,7 +539,7 @@ all_pids() { # of the servers on all hosts that are on, as one text
 }
 
 local_nbctl() { # HOST ARGUMENTS...: without the network
-	on "$1" ovn-nbctl --timeout=10 --db=unix:/run/ovn/ovnnb_db.sock "${@:2}"
+	in_instance "$1" ovn-nbctl --timeout=10 --db=unix:/run/ovn/ovnnb_db.sock "${@:2}"
 }
 
 has_switch() { # HOST NAME
@@ -681,7 +682,7 @@ writes_work() { # northd's answer included, if there is one
 }
 
 names_on() { # HOST: the rows of the writer
-	on "$1" ovsdb-client -f csv --no-headings -d bare dump unix:/run/ovn/ovnnb_db.sock \
+	in_instance "$1" ovsdb-client -f csv --no-headings -d bare dump unix:/run/ovn/ovnnb_db.sock \
 		OVN_Northbound Address_Set name || return "$UNANSWERED"
 }
 
@@ -702,7 +703,7 @@ write_names() { # HOST FILE
 data_of() { # HOST nb|sb: the same text for the same data
 	local schema=OVN_Northbound text
 	[[ $2 == nb ]] || schema=OVN_Southbound
-	text=$(on "$1" ovsdb-client -f csv dump "unix:/run/ovn/ovn$2_db.sock" "$schema") || return "$UNANSWERED"
+	text=$(in_instance "$1" ovsdb-client -f csv dump "unix:/run/ovn/ovn$2_db.sock" "$schema") || return "$UNANSWERED"
 	sort <<<"$text" | md5sum
 }
 
@@ -891,13 +892,17 @@ move_role() {
 
 # Its failures are a no, also when nobody answers: who asks again would move the role twice.
 push_role() { # WAY FROM TO
-	local clone barred=$3 arrived=("$3") code=0
+	local clone barred arrived=("$3") code=0
 	clone=$(ask_xml "(//clone[resource/@id='$RESOURCE'] | //bundle[replica/resource/@id='$RESOURCE'])/@id") || return 1
 	case $1 in
-	move) on "$2" crm_resource --move --promoted --resource "$clone" --node "$3" || code=1 ;;
+	move)
+		barred=$(role_node "$3") || return 1
+		on "$2" crm_resource --move --promoted --resource "$clone" --node "$barred" || code=1
+		;;
 	ban)
-		barred=$2 arrived=(not "$2")
-		on "$2" crm_resource --ban --promoted --resource "$clone" --node "$2" || code=1
+		barred=$(role_node "$2") || return 1
+		arrived=(not "$2")
+		on "$2" crm_resource --ban --promoted --resource "$clone" --node "$barred" || code=1
 		;;
 	switchover)
 		on "$2" "$PREFIX/sbin/ovnha" switchover --yes "$3" </dev/null || return 1
@@ -979,9 +984,9 @@ run_text() { # WHERE DOCUMENT COMMAND [AS]
 
 run_step() { # DOCUMENT STEP [CODES]
 	local file=$SOURCE/doc/$1.md where commands
-	where=$(document_where "$file" "$2")
+	where=$(document_where "$file" "$2" | sed "$DOCUMENT_EDITS")
 	commands=$(document_commands "$file" "$2" | sed -E "s/192\.0\.2\.[12]0\b/$VIP/g; s/192\.0\.2\.1([1-9])\b/10.77.0.\1/g
-		s/192\.0\.2\.254\b/10.77.0.254/g")
+		s/192\.0\.2\.254\b/10.77.0.254/g" | sed "$DOCUMENT_EDITS")
 	(($# < 3)) || commands=$(document_expect_exit "$3" "$commands")
 	run_commands "$where" "$commands"
 }

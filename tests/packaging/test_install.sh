@@ -48,7 +48,7 @@ unlisted() {
 build install
 files | as_packaged >"$work/files"
 ok "something is installed" grep -qx usr/sbin/ovnha "$work/files"
-for agent in ovndb-servers ovn-northd ovn-relay; do
+for agent in ovndb-servers ovn-northd ovn-relay cluster-proxy; do
 	ok "$agent has a manual page" grep -qx "usr/share/man/man7/ovnha_$agent.7" "$work/files"
 done
 is "every file is in a list of debian/" "$(unlisted <"$work/files")" ""
@@ -57,7 +57,7 @@ while read -r path; do
 	name=${path##*/}
 	case $name in
 	libovnha.so.*) name=libovnha.so.1 ;;
-	ovndb-servers | ovn-northd | ovn-relay) name=resource.d/ovnha ;;
+	ovndb-servers | ovn-northd | ovn-relay | cluster-proxy) name=resource.d/ovnha ;;
 	ovnha-metrics.* | ovnha-backup.* | ovnha-verify.*) name=ovnha/examples ;;
 	esac
 	ok "ovnha.spec lists $name" grep -F "$name" "$OVNHA_SRCDIR/ovnha.spec"

@@ -4,14 +4,20 @@
 # this build, so a cross build omits them.
 #
 
-agent_pages = ocf/ovnha_ovn-northd.7 ocf/ovnha_ovn-relay.7 ocf/ovnha_ovndb-servers.7
+agent_pages = ocf/ovnha_ovn-northd.7 ocf/ovnha_ovn-relay.7 ocf/ovnha_ovndb-servers.7 \
+	ocf/ovnha_cluster-proxy.7
 
 dist_man_MANS = man/libovnha.3 man/ovnha-alert.7 man/ovnha.8
 if !CROSS_COMPILING
 nodist_man_MANS = $(agent_pages)
 endif
 CLEANFILES += $(agent_pages)
-EXTRA_DIST += ocf/ovnha_ovn-northd.7.in ocf/ovnha_ovn-relay.7.in ocf/ovnha_ovndb-servers.7.in
+EXTRA_DIST += ocf/ovnha_ovn-northd.7.in ocf/ovnha_ovn-relay.7.in ocf/ovnha_ovndb-servers.7.in \
+	ocf/ovnha_cluster-proxy.7.in
+
+ocf/ovnha_cluster-proxy.7: ocf/ovnha_cluster-proxy.7.in agent/manual$(EXEEXT)
+	$(AM_V_GEN)$(MKDIR_P) ocf && agent/manual cluster-proxy <$(srcdir)/$@.in >$@.new
+	$(AM_V_at)mv $@.new $@
 
 ocf/ovnha_ovn-northd.7: ocf/ovnha_ovn-northd.7.in agent/manual$(EXEEXT)
 	$(AM_V_GEN)$(MKDIR_P) ocf && agent/manual ovn-northd <$(srcdir)/$@.in >$@.new

@@ -2,6 +2,10 @@
 # What every floor uses: parameters, paths, the log, loops, sockets, children.
 
 agent_libagent_la_SOURCES += \
+	agent/base/bundle_host.c \
+	agent/base/bundle_host.h \
+	agent/base/container.c \
+	agent/base/container.h \
 	agent/base/context.c \
 	agent/base/context.h \
 	agent/base/database_directory.c \

@@ -9,15 +9,13 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <sys/vfs.h>
 #include <unistd.h>
-
-#include <linux/magic.h>
 
 #include <ovnha/marks.h>
 #include <ovnha/spawn.h>
 #include <ovnha/text.h>
 
+#include "container.h"
 #include "log.h"
 #include "libovnha/copies/content.h"
 
@@ -25,74 +23,6 @@
 #define OUTPUT_MAX    ((size_t)64 * 1024 * 1024)
 
 static const char *const usual[] = {"/var/lib/ovn", "/etc/ovn"};
-
-/*
- * What a container takes with it.
- */
-
-/* Podman and CRI-O make the first, the kubelet the second.  Docker's is left in machines
- * that were made of its images, whose root is a disk. */
-static bool is_container(void)
-{
-    struct statfs root;
-
-    return access("/run/.containerenv", F_OK) == 0 ||
-           access("/dev/termination-log", F_OK) == 0 ||
-           (access("/.dockerenv", F_OK) == 0 && statfs("/", &root) == 0 &&
-            root.f_type == OVERLAYFS_SUPER_MAGIC);
-}
-
-/* The number of the mount that has what is open; -1: not known. */
-static long read_mount(int fd)
-{
-    static const char key[] = "mnt_id:";
-    char name[64], line[128];
-    long mount = -1;
-
-    snprintf(name, sizeof name, "/proc/self/fdinfo/%d", fd);
-    FILE *info = fopen(name, "re");
-
-    while (info && mount < 0 && fgets(line, sizeof line, info)) {
-        if (strncmp(line, key, strlen(key)) == 0) {
-            mount = strtol(line + strlen(key), NULL, 10);
-        }
-    }
-    if (info) {
-        fclose(info);
-    }
-    return mount;
-}
-
-/* Of what is not there, its directory's. */
-static long mount_of(const char *path)
-{
-    char nearest[PATH_MAX];
-    int fd;
-
-    ovnha_text_copy(nearest, sizeof nearest, path);
-    while ((fd = open(nearest, O_PATH | O_CLOEXEC)) < 0) {
-        char *slash = strrchr(nearest, '/');
-
-        if (!slash) {
-            return -1;
-        }
-        *slash = '\0';
-    }
-    const long mount = read_mount(fd);
-
-    close(fd);
-    return mount;
-}
-
-/* Whether a file, or a directory, goes when the container does in which this runs: it
- * lies in the container's own root, and nothing of the host is mounted there.  One that
- * is not there yet will be where its directory is.  False, too, where nobody can tell. */
-static bool goes_with_container(const char *path)
-{
-    const long mount = is_container() ? mount_of(path) : -1;
-
-    return mount >= 0 && mount == mount_of("/");
-}
 
 /*
  * The note: a symbolic link, which a person can follow.
@@ -232,7 +162,7 @@ enum choice { FIRST, SECOND, UNDECIDED };
 /* As in TripleO's containers, which have the second of the host, and not the first. */
 static bool only_second_lasts(void)
 {
-    return goes_with_container(usual[0]) && !goes_with_container(usual[1]);
+    return ovnha_container_holds(usual[0]) && !ovnha_container_holds(usual[1]);
 }
 
 static enum choice choose(const struct ovnha_context *context)
@@ -297,13 +227,13 @@ static enum ovnha_result check_container(const struct ovnha_context *context,
     for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
         const char *file = context->paths.file[i];
 
-        if (goes_with_container(file) && begins) {
+        if (ovnha_container_holds(file) && begins) {
             return ovnha_fail(
                 err, OVNHA_ERR_REFUSED,
                 "%s would be lost with the container: mount a host directory at %s", file,
                 context->database_dir);
         }
-        if (goes_with_container(file)) {
+        if (ovnha_container_holds(file)) {
             ovnha_log(LOG_WARNING, "%s is inside the container and will be lost with it",
                       file);
         }

@@ -9,9 +9,11 @@
 #include <string.h>
 #include <strings.h>
 #include <sys/utsname.h>
+#include <unistd.h>
 
 #include <ovnha/role.h>
 
+#include "bundle_host.h"
 #include "param_types.h"
 
 #define META "OCF_RESKEY_CRM_meta_"
@@ -166,6 +168,95 @@ bool ovnha_names_contain(const struct ovnha_names *names, const char *name)
 }
 
 /*
+ * Bundles.
+ */
+
+/* Pacemaker lists all guests and their hosts in the same order.  For a guest that was not
+ * running when the transition began, it repeats the guest's name.  NULL if unknown. */
+static const char *host_of(const struct ovnha_invocation *in, const char *guest,
+                           const struct ovnha_names *guests,
+                           const struct ovnha_names *hosts)
+{
+    if (!strcmp(guest, in->guest)) {
+        return in->node;
+    }
+    for (size_t i = 0; guests->n == hosts->n && i < guests->n; i++) {
+        const char *host = hosts->name[i];
+
+        /* Another guest that is listed on this host has moved since. */
+        if (!strcmp(guests->name[i], guest) && strcmp(host, guest) != 0 &&
+            strcmp(host, in->node) != 0) {
+            return host;
+        }
+    }
+    return NULL;
+}
+
+/* Omits the guests whose host is unknown. */
+static void translate_names(const struct reader *from, const struct ovnha_invocation *in,
+                            struct ovnha_names *names)
+{
+    struct ovnha_names guests = {0}, hosts = {0}, translated = {0};
+
+    names_parse(read_or(from, META "notify_all_uname", ""), &guests);
+    names_parse(read_or(from, META "notify_all_hosts", ""), &hosts);
+    for (size_t i = 0; i < names->n; i++) {
+        const char *host = host_of(in, names->name[i], &guests, &hosts);
+
+        names_parse(host ? host : "", &translated);
+    }
+    names_clear(&guests);
+    names_clear(&hosts);
+    names_clear(names);
+    *names = translated;
+}
+
+static bool has_record(const struct ovnha_invocation *in)
+{
+    char path[PATH_MAX];
+
+    snprintf(path, sizeof path, "%s/%s/record.json", in->durable_dir, in->resource);
+    return access(path, F_OK) == 0;
+}
+
+/* A container that has been guarded stays guarded, even if the proxy has not run since the
+ * host booted.  Returns the host's name, or NULL outside a guarded bundle. */
+static const char *find_host(const struct reader *from, struct ovnha_invocation *in)
+{
+    static struct ovnha_bundle_host host;
+    const char *physical_host = read_or(from, META "physical_host", NULL);
+    bool guard = true;
+
+    (void)ovnha_param_parse_value(OVNHA_PARAM_BOOLEAN,
+                                  read_or(from, "OCF_RESKEY_guard", "yes"), &guard);
+    if (guard && ovnha_bundle_host_read(in->state_dir, in->resource, &host) &&
+        (physical_host || !host.is_here)) {
+        in->machine = host.machine;
+        return host.node;
+    }
+    return guard && physical_host && has_record(in) ? physical_host : NULL;
+}
+
+static void read_bundle(const struct reader *from, struct ovnha_invocation *in)
+{
+    in->guest = in->machine = "";
+
+    const char *host = find_host(from, in);
+
+    if (!host) {
+        return;
+    }
+    const char *guest = read_or(from, META "on_node", host);
+
+    in->proxied = true;
+    in->guest = strcmp(guest, host) != 0 ? guest : "";
+    in->node = in->attribute_node = host;
+    translate_names(from, in, &in->notify.promoted);
+    translate_names(from, in, &in->notify.promote);
+    translate_names(from, in, &in->notify.demote);
+}
+
+/*
  * The invocation.
  */
 
@@ -230,6 +321,7 @@ void ovnha_invocation_read(int argc, char *argv[], ovnha_env_get *get, void *aux
                 &in.notify.promoted);
     names_parse(read_or(&from, META "notify_promote_uname", ""), &in.notify.promote);
     names_parse(read_or(&from, META "notify_demote_uname", ""), &in.notify.demote);
+    read_bundle(&from, &in);
     *invocation = in;
 }
 

@@ -43,7 +43,13 @@ struct ovnha_invocation {
     bool unnotified;  /* the clone's notify is off: nobody tells us of promotions */
     bool is_probe;    /* monitor that only looks what is there: without an interval */
     int check_level;  /* 0, 10 or 20 */
-    const char *node; /* this node; the host's name when not said */
+    /* This node, or else the host name.  If `proxied`, the host of the container. */
+    const char *node;
+    /* The instance runs in a guarded bundle, and reaches the cluster through the proxy on
+     * the host.  All node names are then those of hosts, also in `notify`. */
+    bool proxied;
+    const char *guest;   /* if `proxied`: the container's node name, if known */
+    const char *machine; /* if `proxied`: the host's ovnha_machine(), if known */
     const char *attribute_node; /* whose attributes and score to set: the host of
                                  * a bundle when the resource asks for it */
     const char *exit_reason_prefix;

@@ -43,6 +43,8 @@ agent_libcluster_la_SOURCES += \
 	agent/cluster/corosync.h
 
 agent_libxml_la_SOURCES += \
+	agent/cluster/bundle.c \
+	agent/cluster/bundle.h \
 	agent/cluster/guard_config.c \
 	agent/cluster/guard_config.h \
 	agent/cluster/managed.c \

@@ -6,6 +6,7 @@
 #include <ovnha/text.h>
 
 #include "agent/base/xml.h"
+#include "bundle.h"
 #include "managed.h"
 
 static void read_instance(const xmlNode *instance, struct ovnha_cluster_facts *cluster)
@@ -54,6 +55,12 @@ enum ovnha_result ovnha_crm_mon_parse(const char *xml, const char *resource,
     const xmlNode *status = xmlDocGetRootElement(doc);
     const bool found = walk(status, resource, cluster);
 
+    /* An instance in a guarded bundle goes by the name of its host. */
+    if (ovnha_bundle_is_guest(status, cluster->promoted) &&
+        !ovnha_bundle_is_guest(status, node)) {
+        ovnha_text_copy(cluster->promoted, sizeof cluster->promoted,
+                        ovnha_bundle_host_of(status, cluster->promoted));
+    }
     cluster->managed =
         ovnha_managed_in_status(status, resource, node) ? OVNHA_YES : OVNHA_NO;
     xmlFreeDoc(doc);

@@ -10,6 +10,7 @@
 
 #include "agent/base/param_types.h"
 #include "agent/base/xml.h"
+#include "bundle.h"
 
 /* References between rules can form a loop. */
 #define RULE_DEPTH_MAX 16
@@ -245,7 +246,9 @@ void ovnha_guard_config_read(const xmlNode *cib, const char *resource,
         .has_record = find(ovnha_xml_child(configuration, "crm_config"), "nvpair", "name",
                            record) != NULL,
         .setting_id = ""};
-    if (!primitive || ovnha_xml_is(primitive->parent, "bundle")) {
+    const bool in_bundle = primitive && ovnha_xml_is(primitive->parent, "bundle");
+
+    if (!primitive || (in_bundle && !ovnha_bundle_is_guarded(primitive))) {
         return;
     }
     for (const xmlNode *one = nodes ? nodes->children : NULL; one; one = one->next) {
@@ -258,5 +261,7 @@ void ovnha_guard_config_read(const xmlNode *cib, const char *resource,
                                  .guarded = read_guard(&subject, primitive, config)});
         }
     }
-    add_remote_nodes(resources, config);
+    if (!in_bundle) {
+        add_remote_nodes(resources, config);
+    }
 }

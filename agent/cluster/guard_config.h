@@ -7,8 +7,9 @@
 #include <ovnha/facts.h>
 
 /* Which nodes run a guarded instance of a resource according to the CIB, whether they are
- * online or not.  An instance is guarded on a corosync node, outside a bundle, where the
- * parameter `guard` is not false.
+ * online or not.  An instance is guarded on a corosync node where the parameter `guard`
+ * is not false.  In a bundle, it also needs the cluster proxy (bundle.h), and the nodes
+ * are the hosts.
  *
  * Rules on the parameter are evaluated if they test node attributes with eq, ne, defined
  * and not_defined.  Any other rule makes the result OVNHA_UNKNOWN. */
@@ -24,7 +25,7 @@ struct ovnha_guard_node {
 struct ovnha_guard_config {
     bool has_record;        /* a guarded instance has been promoted in this cluster */
     const char *setting_id; /* of an nvpair that sets guard to false, or "" */
-    size_t n;               /* 0 for a bundle and for an unknown resource */
+    size_t n;               /* 0 for an unguarded bundle or an unknown resource */
     struct ovnha_guard_node node[OVNHA_GUARD_NODES_MAX]; /* corosync nodes first */
 };
 

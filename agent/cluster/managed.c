@@ -9,6 +9,7 @@
 #include <libxml/xpath.h>
 
 #include "agent/base/xml.h"
+#include "bundle.h"
 
 /*
  * From the CIB.
@@ -113,6 +114,14 @@ static const xmlNode *find_node(const xmlNode *parent, const char *name)
     return NULL;
 }
 
+/* `node` may be the host of the container in which `instance` runs. */
+static bool runs_on(const xmlNode *instance, const char *node)
+{
+    return find_node(instance, node) ||
+           (node[0] && ovnha_xml_is(instance->parent, "replica") &&
+            strcmp(ovnha_bundle_replica_host(instance->parent), node) == 0);
+}
+
 static bool instances_are_managed(const xmlNode *parent, const char *resource,
                                   const char *node)
 {
@@ -122,7 +131,7 @@ static bool instances_are_managed(const xmlNode *parent, const char *resource,
         if (ovnha_status_is_instance(child, resource)) {
             /* Of an instance on another node, only the containers matter. */
             managed =
-                ovnha_status_element_is_managed(find_node(child, node) ? child : parent);
+                ovnha_status_element_is_managed(runs_on(child, node) ? child : parent);
         } else if (child->type == XML_ELEMENT_NODE) {
             managed = instances_are_managed(child, resource, node);
         }

@@ -251,14 +251,25 @@ enum ovnha_result ovnha_nodes_write(const struct ovnha_context *context,
     return result;
 }
 
-enum ovnha_result ovnha_nodes_run_lookup(const struct ovnha_context *context, int ms,
-                                         struct ovnha_err *err)
+static enum ovnha_result run_helper(const struct ovnha_context *context,
+                                    const char *command, int ms, struct ovnha_err *err)
 {
     char milliseconds[16];
-    const char *const argv[] = {context->invocation->helper, "look-up-nodes",
-                                milliseconds, NULL};
+    const char *const argv[] = {context->invocation->helper, command, milliseconds, NULL};
     const struct ovnha_spawn spawn = {.argv = argv};
 
     snprintf(milliseconds, sizeof milliseconds, "%d", ms);
     return ovnha_helper_run(&spawn, ovnha_deadline_after(ovnha_now(), ms), err);
+}
+
+enum ovnha_result ovnha_nodes_run_lookup(const struct ovnha_context *context, int ms,
+                                         struct ovnha_err *err)
+{
+    return run_helper(context, "look-up-nodes", ms, err);
+}
+
+enum ovnha_result ovnha_nodes_run_refresh(const struct ovnha_context *context, int ms,
+                                          struct ovnha_err *err)
+{
+    return run_helper(context, "look-up-nodes-again", ms, err);
 }

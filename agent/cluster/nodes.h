@@ -76,6 +76,10 @@ enum ovnha_result ovnha_nodes_read(const struct ovnha_context *context,
 enum ovnha_result ovnha_nodes_run_lookup(const struct ovnha_context *context, int ms,
                                          struct ovnha_err *err) OVNHA_MUST_USE;
 
+/* Likewise, but also resolves the host names that already have an address. */
+enum ovnha_result ovnha_nodes_run_refresh(const struct ovnha_context *context, int ms,
+                                          struct ovnha_err *err) OVNHA_MUST_USE;
+
 enum ovnha_result ovnha_nodes_write(const struct ovnha_context *context,
                                     const struct ovnha_cluster_nodes *nodes,
                                     struct ovnha_err *err) OVNHA_MUST_USE;

@@ -12,6 +12,7 @@
 #include <ovnha/text.h>
 
 #include "agent/base/xml.h"
+#include "bundle.h"
 #include "guard_config.h"
 #include "managed.h"
 
@@ -134,18 +135,58 @@ static size_t count_instances(const xmlNode *parent, const char *resource)
     return n;
 }
 
+/* The bundle's own scores are what the constraints say about the hosts. */
+static void read_bundle_score(const xmlNode *score, const xmlNode *bundle,
+                              const char *resource, struct ovnha_placement *placement)
+{
+    const char *node = ovnha_xml_get(score, "node");
+
+    if (ovnha_xml_is(score, "node_weight") &&
+        ovnha_xml_attribute_is(score, "id", ovnha_xml_get(bundle, "id")) &&
+        !ovnha_bundle_is_guest(bundle->parent, node)) {
+        placement->known = true;
+        if (is_minus_infinity(score)) {
+            add_name(placement->never, &placement->n_never, node);
+        } else {
+            add_name(placement->allowed, &placement->n_allowed, node);
+        }
+    } else if (ovnha_xml_is(score, "promotion_score") && is_instance(score, resource) &&
+               is_minus_infinity(score)) {
+        add_name(placement->barred, &placement->n_barred,
+                 ovnha_bundle_host_of(bundle, node));
+    }
+}
+
+/* Reports hosts.  None is spare: a failure of the instance would not move its container. */
+static void read_bundle(const xmlNode *allocations, const xmlNode *bundle,
+                        const char *resource, struct ovnha_placement *placement)
+{
+    for (const xmlNode *one = allocations->children; one; one = one->next) {
+        read_bundle_score(one, bundle, resource, placement);
+    }
+    for (const xmlNode *one = bundle->children; one; one = one->next) {
+        if (ovnha_xml_is(one, "replica")) {
+            placement->clone_max = ++placement->copies;
+            add_name(placement->placed, &placement->n_placed,
+                     ovnha_bundle_replica_host(one));
+        }
+    }
+}
+
 bool ovnha_placement_read(const char *xml, const char *resource,
                           struct ovnha_placement *placement)
 {
     xmlDoc *doc = ovnha_xml_parse(xml);
     const xmlNode *allocations =
         doc ? ovnha_xml_find(xmlDocGetRootElement(doc), "allocations") : NULL;
+    const xmlNode *status =
+        doc ? ovnha_xml_child(xmlDocGetRootElement(doc), "cluster_status") : NULL;
+    const xmlNode *bundle = ovnha_bundle_find(status, resource);
 
     memset(placement, 0, sizeof *placement);
-    if (allocations) {
-        const xmlNode *status =
-            ovnha_xml_child(xmlDocGetRootElement(doc), "cluster_status");
-
+    if (allocations && bundle) {
+        read_bundle(allocations, bundle, resource, placement);
+    } else if (allocations) {
         read_scores(allocations, resource, placement);
         read_spare_nodes(status, placement);
         placement->clone_max =

@@ -17,7 +17,8 @@
 #include "libovnha/protocol/repl_state.h"
 
 /* The daemon's only interface to the cluster.  local_provider.c implements it with this
- * host's Corosync and Pacemaker, and tests/simulation/provider.c in memory.
+ * host's Corosync and Pacemaker, agent/proxy/proxy_provider.c for a bundle's container,
+ * and tests/simulation/provider.c in memory.
  *
  * Arguments and results are plain data or JSON, so that a provider can forward them to
  * another process.  Events arrive on file descriptors, which belong to the provider: when
@@ -48,6 +49,13 @@ struct ovnha_group_callbacks {
 /* Reports the node IDs of the current membership, and whether it has quorum. */
 typedef void ovnha_quorum_callback(bool quorate, const uint32_t *members, size_t n,
                                    void *aux);
+
+/* What follows from a lost connection. */
+enum ovnha_outage {
+    OVNHA_OUTAGE_FINAL,   /* treat it as the loss of Corosync */
+    OVNHA_OUTAGE_PENDING, /* only a proxy has failed, and may be back soon */
+    OVNHA_OUTAGE_OVER,    /* events were missed, but a new daemon can connect */
+};
 
 struct ovnha_provider_class {
     /* Sets `state` without contacting the cluster.  Returns false if out of memory.  A
@@ -86,6 +94,9 @@ struct ovnha_provider_class {
     /* Fails only if the connection is lost. */
     enum ovnha_result (*quorum_dispatch)(const struct ovnha_provider *p,
                                          struct ovnha_err *err) OVNHA_MUST_USE;
+    /* Call it repeatedly after a dispatch function has failed.  May block for a second.
+     * NULL if every loss is final. */
+    enum ovnha_outage (*check_outage)(const struct ovnha_provider *p);
 
     /* The ring is a membership that is still forming and has not been reported yet.  It
      * shows a loss of quorum early (ring.h). */

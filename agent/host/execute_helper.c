@@ -10,6 +10,7 @@
 #include <ovnha/spawn.h>
 #include <ovnha/text.h>
 
+#include "agent/base/container.h"
 #include "agent/base/helper_client.h"
 #include "agent/base/log.h"
 #include "agent/cluster/publish.h"
@@ -22,11 +23,11 @@
  * monitor. */
 #define COPIES_PERCENT 50
 
-/* On a remote node, in a bundle, by hand: nothing can be guarded there.  Where there is a
- * record, or at any time but the start, corosync is down, and comes back. */
+/* Nothing can be guarded on a remote node, in a bundle without the proxy, or without a
+ * cluster.  If there is a record, or after the start, Corosync is only down for now. */
 static bool is_beyond_guard(const struct execution *x)
 {
-    return x->facts->action == OVNHA_START &&
+    return x->facts->action == OVNHA_START && !x->context->invocation->proxied &&
            access(x->context->paths.record, F_OK) != 0 && errno == ENOENT;
 }
 
@@ -44,6 +45,7 @@ enum ovnha_result ovnha_step_start_helper(struct execution *x, struct ovnha_err 
                   "this instance runs without protection against promoting outdated "
                   "data: %s",
                   err->text);
+        ovnha_container_warn_unguarded(x->context);
         x->memory.guarded = OVNHA_NO;
         return OVNHA_OK;
     }

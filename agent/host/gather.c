@@ -374,7 +374,7 @@ void ovnha_gather_local(const struct ovnha_context *context, enum ovnha_action a
                            ovnha_run_northd_is_costly(context);
 }
 
-static void take_helper_facts(const struct ovnha_helper_facts *helper,
+static void take_helper_facts(const struct ovnha_helper_facts *helper, bool is_proxied,
                               struct ovnha_facts *facts)
 {
     facts->helper_runs = helper->runs ? OVNHA_YES : OVNHA_NO;
@@ -386,7 +386,9 @@ static void take_helper_facts(const struct ovnha_helper_facts *helper,
                                ovnha_condition(facts) == OVNHA_COPY_BACKUP;
     ovnha_text_copy(facts->recorded_active, sizeof facts->recorded_active,
                     helper->active);
-    if (helper->announces_active) {
+    /* A notification does not name the host of a container that has just started. */
+    if (helper->announces_active ||
+        (facts->action == OVNHA_POST_PROMOTE && !facts->promoting[0] && is_proxied)) {
         ovnha_text_copy(facts->promoting, sizeof facts->promoting, helper->active);
     }
 }
@@ -442,7 +444,7 @@ void ovnha_gather(const struct ovnha_context *context, enum ovnha_action action,
     } else {
         ovnha_gather_northd(context, deadline, facts);
     }
-    take_helper_facts(helper, facts);
+    take_helper_facts(helper, context->invocation->proxied, facts);
     if (action == OVNHA_MONITOR) {
         ovnha_gather_rows(context, deadline, facts);
         gather_wanted(context, deadline, helper, facts);

@@ -13,6 +13,7 @@
 #include <ovnha/spawn.h>
 #include <ovnha/text.h>
 
+#include "agent/base/container.h"
 #include "agent/base/log.h"
 #include "agent/base/memory.h"
 
@@ -132,6 +133,14 @@ static enum ovnha_result refresh(const struct ovnha_context *context, ovnha_msec
     return result;
 }
 
+static const char *explain_unguarded(const struct ovnha_facts *facts)
+{
+    if (!facts->settings.guard) {
+        return "guard=no";
+    }
+    return ovnha_container_is_guest() ? "no cluster-proxy" : "no corosync";
+}
+
 void ovnha_mixed_guard_gather(const struct ovnha_context *context, ovnha_msec deadline,
                               struct ovnha_facts *facts)
 {
@@ -156,7 +165,7 @@ void ovnha_mixed_guard_gather(const struct ovnha_context *context, ovnha_msec de
                  "has no protection against promoting outdated data (%s) and cannot be "
                  "promoted while other instances, such as %.64s, have guard=yes: see "
                  "'ovnha doctor'",
-                 facts->settings.guard ? "no corosync" : "guard=no", verdict.guarded);
+                 explain_unguarded(facts), verdict.guarded);
     } else if (result == OVNHA_ERR_TIMEOUT && facts->action == OVNHA_PROMOTE) {
         *lineage = (struct ovnha_lineage_facts){
             .known = true,

@@ -7,7 +7,7 @@ agent_libagent_la_SOURCES += \
 	agent/ocf/metadata.h
 
 agentdir = $(ocfdir)/resource.d/ovnha
-agent_PROGRAMS = agent/ovndb-servers agent/ovn-northd agent/ovn-relay
+agent_PROGRAMS = agent/ovndb-servers agent/ovn-northd agent/ovn-relay agent/cluster-proxy
 agent_program = \
 	agent/base/log_module.c \
 	agent/ocf/program.c \
@@ -19,6 +19,8 @@ agent_ovn_northd_SOURCES = $(agent_program) agent/ocf/northd_main.c
 agent_ovn_northd_LDADD = $(agent_ovndb_servers_LDADD)
 agent_ovn_relay_SOURCES = $(agent_program) agent/ocf/relay_main.c
 agent_ovn_relay_LDADD = $(agent_ovndb_servers_LDADD)
+agent_cluster_proxy_SOURCES = $(agent_program) agent/ocf/proxy_main.c
+agent_cluster_proxy_LDADD = $(agent_ovndb_servers_LDADD)
 
 # It writes the parameters into the manual pages.
 noinst_PROGRAMS = agent/manual

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Describes the agents ovn-northd and ovn-relay. */
+/* Describes the agents ovn-northd, ovn-relay and cluster-proxy. */
 #include "metadata.h"
 
 #include "agent/base/relay_params.h"
@@ -84,3 +84,28 @@ struct ovnha_metadata ovnha_relay_metadata(void)
         .n_params = ovnha_n_relay_params,
     };
 }
+
+static const struct ovnha_param proxy_params[] = {
+    {.name = "resource",
+     .type = OVNHA_PARAM_PATH,
+     .fallback = "",
+     .unique_group = "resource",
+     .shortdesc = "Resource in the bundle",
+     .longdesc = "ID of the ocf:ovnha:ovndb-servers primitive in the bundle, for example "
+                 "ovndb. This parameter is required."},
+};
+
+const struct ovnha_metadata ovnha_proxy_metadata = {
+    .name = "cluster-proxy",
+    .shortdesc = "Cluster access for OVN databases in a bundle",
+    .longdesc =
+        "Gives ocf:ovnha:ovndb-servers in a bundle access to the host's Corosync and "
+        "Pacemaker, so that promotions are guarded as they are on hosts. Run this "
+        "resource as a clone on the cluster nodes, order the bundle after it with "
+        "kind=Optional, and map /run/ovnha and /var/lib/ovnha into the bundle. A restart "
+        "of the proxy does not affect the databases. A failed stop never causes fencing, "
+        "because the proxy stores no data.",
+    .param = proxy_params,
+    .n_params = sizeof proxy_params / sizeof proxy_params[0],
+    .n_required = 1,
+};

@@ -13,6 +13,7 @@
 #include "agent/host/option_check.h"
 #include "agent/host/start_settings.h"
 #include "agent/host/units.h"
+#include "agent/proxy/guest.h"
 #include "program.h"
 
 /* Of the timeout of a manual stop, for the demote before it. */
@@ -112,10 +113,17 @@ static enum ovnha_ocf call(const struct ovnha_invocation *invocation)
     static struct ovnha_operation operation;
     const char *reason = operation.answer.reason;
     struct ovnha_context context;
+    struct ovnha_err err;
 
     ovnha_context_init_for_helper(&context, invocation);
     if (!ovnha_operation_init(&operation, invocation, context.deadline)) {
         return OVNHA_OCF_SUCCESS;
+    }
+    const enum ovnha_ocf prepared =
+        invocation->proxied ? ovnha_guest_prepare(invocation, &err) : OVNHA_OCF_SUCCESS;
+
+    if (prepared != OVNHA_OCF_SUCCESS) {
+        return ovnha_program_report(invocation, prepared, err.text);
     }
     operation.is_manual = !ovnha_env_variable(OVNHA_NODE_VARIABLE, NULL);
     if (operation.action == OVNHA_STOP && operation.is_manual) {

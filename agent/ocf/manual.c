@@ -100,6 +100,7 @@ int main(int argc, char *argv[])
          .n_actions = ovnha_n_ocf_actions},
         ovnha_northd_metadata,
         ovnha_relay_metadata(),
+        ovnha_proxy_metadata,
     };
     char line[LINE_SIZE];
 
@@ -111,6 +112,6 @@ int main(int argc, char *argv[])
             return ferror(stdin) || fflush(stdout) != 0;
         }
     }
-    fputs("usage: manual ovndb-servers|ovn-northd|ovn-relay <TEMPLATE >PAGE\n", stderr);
+    fputs("usage: manual AGENT <TEMPLATE >PAGE\n", stderr);
     return 2;
 }

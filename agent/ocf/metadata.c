@@ -65,14 +65,14 @@ static const char *type_to_ocf(enum ovnha_param_type type)
                                          : "string";
 }
 
-static void print_param(FILE *out, const struct ovnha_param *param)
+static void print_param(FILE *out, const struct ovnha_param *param, bool required)
 {
     fputs("<parameter", out);
     print_attribute(out, "name", param->name);
     if (param->unique_group) {
         print_attribute(out, "unique-group", param->unique_group);
     }
-    print_attribute(out, "required", "0");
+    print_attribute(out, "required", required ? "1" : "0");
     print_attribute(out, "reloadable", param->reloadable ? "1" : "0");
     fputs(">\n", out);
     print_descriptions(out, param->longdesc, param->shortdesc);
@@ -144,7 +144,7 @@ void ovnha_metadata_print(FILE *out, const struct ovnha_metadata *metadata)
     print_descriptions(out, metadata->longdesc, metadata->shortdesc);
     fputs("<parameters>\n", out);
     for (size_t i = 0; (param = ovnha_metadata_param(metadata, i)); i++) {
-        print_param(out, param);
+        print_param(out, param, i < metadata->n_required);
     }
     fputs("</parameters>\n<actions>\n", out);
     for (size_t i = 0; (action = ovnha_metadata_action(metadata, i)); i++) {

@@ -7,6 +7,7 @@
 /* The agents' metadata, which is also the source of their manual pages. */
 
 extern const struct ovnha_metadata ovnha_northd_metadata;
+extern const struct ovnha_metadata ovnha_proxy_metadata;
 
 /* A function, because the size of its table is not a constant expression. */
 struct ovnha_metadata ovnha_relay_metadata(void);

@@ -25,6 +25,7 @@ struct ovnha_metadata {
     const char *name, *shortdesc, *longdesc;
     const struct ovnha_param *param;
     size_t n_params;
+    size_t n_required; /* the first parameters, which have no default */
     const char *const
         *shared; /* names of parameters of ovnha_params_table; NULL ends it */
     const struct ovnha_ocf_action *action; /* NULL: those of all agents alike */

@@ -1,1 +1,29 @@
 # SPDX-License-Identifier: Apache-2.0
+# The cluster proxy on a bundle's host, and its clients in the container.
+
+agent_libagent_la_SOURCES += \
+	agent/proxy/control.c \
+	agent/proxy/control.h \
+	agent/proxy/guest.c \
+	agent/proxy/guest.h \
+	agent/proxy/wire.c \
+	agent/proxy/wire.h
+
+agent_libhelper_la_SOURCES += \
+	agent/proxy/placement_json.c \
+	agent/proxy/placement_json.h \
+	agent/proxy/proxy_provider.c \
+	agent/proxy/proxy_provider.h \
+	agent/proxy/remote_events.c \
+	agent/proxy/remote_events.h \
+	agent/proxy/requests.c \
+	agent/proxy/requests.h \
+	agent/proxy/server.c \
+	agent/proxy/server.h \
+	agent/proxy/session.c \
+	agent/proxy/session.h \
+	agent/proxy/subscription.c \
+	agent/proxy/subscription.h \
+	agent/proxy/watchdog.c \
+	agent/proxy/watchdog.h \
+	agent/resident/membership/outage.h

@@ -18,7 +18,10 @@
  *       resource that the environment describes; after MS milliseconds at most
  *   ovnha-helper run
  *       becomes the resident helper (resident.h) of the resource that the
- *       environment describes; returns when that answers commands */
+ *       environment describes; returns when that answers commands
+ *   ovnha-helper proxy
+ *       becomes the cluster proxy (agent/proxy/server.h) of that resource; returns when
+ *       the proxy listens */
 
 #include <limits.h>
 #include <errno.h>
@@ -27,6 +30,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/time.h>
+#include <unistd.h>
 
 #include <jansson.h>
 #include <qb/qblog.h>
@@ -36,6 +40,7 @@
 #include "agent/base/detach.h"
 #include "agent/base/helper_client.h"
 #include "agent/base/log_qb.h"
+#include "agent/base/scope.h"
 #include "agent/cluster/cib.h"
 #include "agent/cluster/crm_mon.h"
 #include "agent/cluster/guarded_peer.h"
@@ -43,6 +48,8 @@
 #include "agent/cluster/node_lookup.h"
 #include "agent/host/daemons.h"
 #include "agent/host/set_aside.h"
+#include "agent/proxy/proxy_provider.h"
+#include "agent/proxy/server.h"
 #include "agent/resident/core.h"
 
 #define CRM_MON_OUTPUT_MAX (32u * 1024 * 1024)
@@ -53,6 +60,9 @@
 /* corosync answers nobody while a quorum device votes.  A start does not wait for that:
  * the copy is held until the helper knows who the others are. */
 #define READY_MS 5000
+
+/* For the lookup with which the cluster proxy starts. */
+#define LOOK_UP_MS 2000
 
 static void open_log(const struct ovnha_invocation *invocation)
 {
@@ -188,15 +198,73 @@ static int run_resident(int argc, char *argv[])
     ovnha_invocation_read(argc, argv, ovnha_env_variable, NULL, &invocation);
     open_log(&invocation);
     adopt_servers(&invocation);
-    code = ovnha_resident_run(&invocation, &ovnha_local_provider, ready);
+    code = ovnha_resident_run(
+        &invocation, invocation.proxied ? &ovnha_proxy_provider : &ovnha_local_provider,
+        ready);
+    if (ovnha_proxy_provider_needs_restart()) {
+        qb_log(LOG_NOTICE, "restarting the daemon: the cluster proxy is available again");
+        execv(invocation.helper, argv);
+        qb_perror(LOG_ERR, "cannot run %s", invocation.helper);
+    }
     ovnha_log_qb_fini();
     ovnha_invocation_clear(&invocation);
     return code;
 }
 
 /*
+ * The cluster proxy.
+ */
+
+/* A slow Corosync does not prevent the start, but a missing one does. */
+static enum ovnha_result start_proxy(const struct ovnha_context *context, int *fd,
+                                     struct ovnha_err *err)
+{
+    const pid_t self = getpid();
+
+    if (ovnha_nodes_run_lookup(context, LOOK_UP_MS, err) == OVNHA_ERR_UNAVAILABLE) {
+        return OVNHA_ERR_UNAVAILABLE;
+    }
+    ovnha_scope_create(context->invocation->resource, &self, 1, context->deadline);
+    return ovnha_proxy_listen(context, fd, err);
+}
+
+static int run_proxy(int argc, char *argv[])
+{
+    struct ovnha_invocation invocation;
+    struct ovnha_context context;
+    struct ovnha_err err = {""};
+    int code, fd = -1;
+
+    if (!ovnha_detach(READY_MS, &code)) {
+        return code;
+    }
+    ovnha_invocation_read(argc, argv, ovnha_env_variable, NULL, &invocation);
+    invocation.agent = "cluster-proxy";
+    open_log(&invocation);
+    ovnha_context_init_for_helper(&context, &invocation);
+    const enum ovnha_result result = start_proxy(&context, &fd, &err);
+
+    ready(result, &err);
+    if (result == OVNHA_OK) {
+        ovnha_proxy_run(&context, &ovnha_local_provider, fd);
+    }
+    ovnha_log_qb_fini();
+    ovnha_invocation_clear(&invocation);
+    return exit_code(result);
+}
+
+/*
  * What is done once, for the resource that the environment describes.
  */
+
+static enum ovnha_result look_up_nodes(const struct ovnha_context *context, bool again,
+                                       struct ovnha_err *err)
+{
+    const int ms = ovnha_deadline_left(context->deadline, ovnha_now());
+
+    return context->invocation->proxied ? ovnha_proxy_look_up_nodes(context, again, ms, err)
+                                        : ovnha_node_lookup(context, again, err);
+}
 
 static int do_once(int argc, char *argv[])
 {
@@ -218,7 +286,7 @@ static int do_once(int argc, char *argv[])
     ovnha_context_init_leniently(&context, &invocation);
     context.deadline = deadline;
     const enum ovnha_result result = settles ? ovnha_set_aside_settle(&context, &err)
-                                             : ovnha_node_lookup(&context, again, &err);
+                                             : look_up_nodes(&context, again, &err);
 
     if (result != OVNHA_OK) {
         fprintf(stderr, "%s\n", err.text);
@@ -256,10 +324,13 @@ int main(int argc, char *argv[])
     if (argc == 2 && strcmp(argv[1], "run") == 0) {
         return run_resident(argc, argv);
     }
+    if (argc == 2 && strcmp(argv[1], "proxy") == 0) {
+        return run_proxy(argc, argv);
+    }
     fprintf(stderr,
             "usage: %s cluster-facts RESOURCE NODE MS | probe-cib | look-up-nodes MS | "
             "look-up-nodes-again MS | guarded-peer RESOURCE NODE MS | set-aside MS | "
-            "run\n",
+            "run | proxy\n",
             argv[0]);
     return EXIT_FAILURE;
 }

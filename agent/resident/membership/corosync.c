@@ -10,9 +10,11 @@
 #include <ovnha/log_line.h>
 
 #include "agent/resident/core.h"
+#include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/sync.h"
+#include "outage.h"
 
 static void set_quorate(struct resident *r, bool quorate)
 {
@@ -114,4 +116,19 @@ enum ovnha_result ovnha_resident_watch_quorum(struct resident *r, struct ovnha_e
     }
     watch_ring(r);
     return OVNHA_OK;
+}
+
+bool ovnha_membership_awaits_provider(struct resident *r)
+{
+    /* A new daemon would not know of a stop, and might restart the servers. */
+    if (!r->cluster->ops->check_outage || ovnha_pacemaker_is_stopping(r) ||
+        ovnha_resident_phase(r) == RESIDENT_LEAVING) {
+        return false;
+    }
+    const enum ovnha_outage outage = r->cluster->ops->check_outage(r->cluster);
+
+    if (outage == OVNHA_OUTAGE_OVER) {
+        qb_loop_stop(r->loop);
+    }
+    return outage != OVNHA_OUTAGE_FINAL;
 }

@@ -43,15 +43,6 @@ static bool make_id(struct resident *r)
     return write_file(r->context->paths.member, r->membership->id);
 }
 
-void ovnha_machine(char machine[OVNHA_MACHINE_SIZE])
-{
-    if (ovnha_text_file_read("/sys/class/dmi/id/product_uuid", machine,
-                             OVNHA_MACHINE_SIZE, NULL) != OVNHA_OK) {
-        machine[0] = '\0';
-    }
-    machine[strcspn(machine, " \n")] = '\0';
-}
-
 /* In another machine, under another name, while the node of the old name still belongs to
  * the cluster. */
 static bool is_copy(const struct resident *r, const char *place, const char *machine)
@@ -66,11 +57,13 @@ static bool is_copy(const struct resident *r, const char *place, const char *mac
 
 void ovnha_resident_load_id(struct resident *r, const char *machine)
 {
+    const struct ovnha_invocation *invocation = r->context->invocation;
     char known[PLACE_SIZE] = "", place[PLACE_SIZE];
     bool kept = ovnha_text_file_read(r->context->paths.member, r->membership->id,
                                      sizeof r->membership->id, NULL) == OVNHA_OK &&
                 r->membership->id[0];
 
+    machine = invocation->proxied ? invocation->machine : machine;
     (void)!ovnha_text_file_read(r->context->paths.machine, known, sizeof known, NULL);
     if (!kept) {
         kept = make_id(r);

@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_AGENT_CLUSTER_BUNDLE_H
+#define OVNHA_AGENT_CLUSTER_BUNDLE_H
+
+#include <stdbool.h>
+
+#include <libxml/tree.h>
+
+/* Bundles in Pacemaker's XML.  All strings belong to the document. */
+
+/*
+ * In the CIB.  `primitive` is the element of an ovndb-servers resource.
+ */
+
+/* Whether an ocf:ovnha:cluster-proxy is configured for the primitive. */
+bool ovnha_bundle_has_proxy(const xmlNode *primitive);
+/* Whether the primitive's bundle maps /run/ovnha into its containers. */
+bool ovnha_bundle_maps_state(const xmlNode *primitive);
+/* Both.  The parameter `guard` is not considered: see guard_config.h. */
+bool ovnha_bundle_is_guarded(const xmlNode *primitive);
+
+/*
+ * In the status XML of crm_mon and crm_simulate.
+ */
+
+/* The <bundle> below `status` that contains `resource`, or NULL. */
+const xmlNode *ovnha_bundle_find(const xmlNode *status, const char *resource);
+/* The node name of a <replica>'s container, or "". */
+const char *ovnha_bundle_replica_guest(const xmlNode *replica);
+/* The node that runs a <replica>'s container, or "". */
+const char *ovnha_bundle_replica_host(const xmlNode *replica);
+/* The node that runs the container of `guest`, which is in a <replica> below `status`.
+ * "" if it is stopped or is not a guest. */
+const char *ovnha_bundle_host_of(const xmlNode *status, const char *guest);
+/* Whether `node` is the guest of a <replica> below `status`. */
+bool ovnha_bundle_is_guest(const xmlNode *status, const char *node);
+
+#endif

@@ -1,0 +1,144 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Prepares the agent's operations in the container of a guarded bundle. */
+#include "guest.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include <ovnha/process_stat.h>
+#include <ovnha/text.h>
+
+#include "agent/base/container.h"
+#include "agent/base/helper_lock.h"
+#include "agent/base/log.h"
+#include "agent/base/memory.h"
+#include "control.h"
+
+#define FORMAT 1
+
+/* Of a start's timeout. */
+#define AWAIT_PERCENT 50
+
+/* The start time of PID 1 identifies a container until the host reboots, which also
+ * removes the file. */
+static json_t *identify_container(void)
+{
+    struct ovnha_process_stat init;
+
+    return ovnha_process_stat_read(1, &init, NULL) == OVNHA_OK
+               ? json_pack("{s:i,s:I}", "format", FORMAT, "started",
+                           (json_int_t)init.started)
+               : NULL;
+}
+
+static bool is_absent(struct ovnha_daemon_paths paths)
+{
+    struct ovnha_daemon daemon;
+
+    return ovnha_daemon_look(&paths, &daemon, NULL) == OVNHA_OK &&
+           daemon.presence == OVNHA_PRESENCE_ABSENT;
+}
+
+static bool nothing_runs(const struct ovnha_context *context)
+{
+    for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
+        if (!is_absent(ovnha_context_server(context, i))) {
+            return false;
+        }
+    }
+    return is_absent(ovnha_context_northd(context)) &&
+           !ovnha_helper_lock_is_held(context);
+}
+
+/* The file `unbroken` stays: the host has kept its power, and so its page cache. */
+static void forget_processes(const struct ovnha_context *context)
+{
+    if (unlink(context->paths.memory) == 0) {
+        ovnha_log(LOG_INFO, "removed the runtime state of the previous container");
+    }
+    (void)unlink(context->paths.northd_pidfile);
+    for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
+        (void)unlink(context->paths.pidfile[i]);
+    }
+}
+
+/* The proxy has appeared beside a running, unguarded instance.  The next monitor starts
+ * the daemon, and looks up the active node again by the name of its host. */
+static void become_guarded(const struct ovnha_context *context)
+{
+    struct ovnha_memory memory;
+    struct ovnha_err err;
+
+    ovnha_memory_load(context, &memory);
+    if (memory.guarded != OVNHA_NO) {
+        return;
+    }
+    ovnha_log(LOG_NOTICE, "found the cluster proxy: this instance becomes guarded");
+    memory.guarded = OVNHA_UNKNOWN;
+    ovnha_text_copy(memory.promoted, sizeof memory.promoted,
+                    memory.role == OVNHA_ROLE_ACTIVE ? context->invocation->node : "");
+    if (ovnha_memory_save(context, &memory, &err) != OVNHA_OK) {
+        ovnha_log(LOG_WARNING, "%s", err.text);
+    }
+}
+
+static void enter_container(const struct ovnha_invocation *invocation, const char *path,
+                            const json_t *container)
+{
+    struct ovnha_context context;
+    struct ovnha_err err;
+
+    ovnha_context_init_leniently(&context, invocation);
+    if (nothing_runs(&context)) {
+        forget_processes(&context);
+    } else {
+        become_guarded(&context);
+    }
+    if (ovnha_state_save(&context, path, container, &err) != OVNHA_OK) {
+        ovnha_log(LOG_WARNING, "%s", err.text);
+    }
+}
+
+static void check_container(const struct ovnha_invocation *invocation)
+{
+    char path[2 * OVNHA_PATH_SIZE + 32];
+
+    snprintf(path, sizeof path, "%s/%s/container.json", invocation->state_dir,
+             invocation->resource);
+    json_t *known = json_load_file(path, 0, NULL), *container = identify_container();
+
+    if (container && !json_equal(known, container)) {
+        enter_container(invocation, path, container);
+    }
+    json_decref(known);
+    json_decref(container);
+}
+
+static enum ovnha_ocf check_start(const struct ovnha_invocation *invocation,
+                                  struct ovnha_err *err)
+{
+    struct ovnha_context context;
+
+    ovnha_context_init_leniently(&context, invocation);
+    const enum ovnha_ocf code = ovnha_container_check(&context, err);
+    const ovnha_msec deadline =
+        ovnha_deadline_part(context.deadline, ovnha_now(), AWAIT_PERCENT);
+
+    if (code != OVNHA_OCF_SUCCESS ||
+        ovnha_proxy_await(&context, deadline, err) == OVNHA_OK) {
+        return code;
+    }
+    ovnha_err_wrap(
+        err, "this guarded bundle needs ocf:ovnha:cluster-proxy with resource=%s on %s",
+        invocation->resource, invocation->node);
+    return OVNHA_OCF_ERR_GENERIC;
+}
+
+enum ovnha_ocf ovnha_guest_prepare(const struct ovnha_invocation *invocation,
+                                   struct ovnha_err *err)
+{
+    check_container(invocation);
+    return strcmp(invocation->action, "start") == 0 ? check_start(invocation, err)
+                                                    : OVNHA_OCF_SUCCESS;
+}

@@ -1,0 +1,443 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Implements the cluster interface with requests to the cluster proxy. */
+#include "proxy_provider.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/eventfd.h>
+
+#include <ovnha/text.h>
+
+#include "agent/cluster/publish.h"
+#include "agent/cluster/publisher.h"
+#include "placement_json.h"
+#include "remote_events.h"
+#include "requests.h"
+
+/* The daemon's loop stands still during a call, so it pauses after a timeout. */
+#define CALL_MS   5000
+#define SILENT_MS 5000
+
+struct remote {
+    struct ovnha_remote_events events;
+    struct ovnha_wire calls; /* connected when needed */
+    ovnha_msec silent_until;
+    struct ovnha_publisher publisher;
+};
+
+static bool needs_restart;
+
+static struct remote *remote_of(const struct ovnha_provider *p)
+{
+    return p->state;
+}
+
+static bool remote_open(struct ovnha_provider *p)
+{
+    struct remote *remote = calloc(1, sizeof *remote);
+
+    if (remote) {
+        ovnha_remote_events_init(&remote->events, p->context);
+        remote->calls = OVNHA_WIRE_CLOSED;
+        remote->publisher.child = OVNHA_CHILD_NONE;
+    }
+    p->state = remote;
+    return remote != NULL;
+}
+
+static void remote_close(struct ovnha_provider *p)
+{
+    ovnha_remote_events_destroy(&remote_of(p)->events);
+    ovnha_wire_close(&remote_of(p)->calls);
+    free(p->state);
+    p->state = NULL;
+}
+
+/*
+ * Groups, membership and quorum.
+ */
+
+static enum ovnha_result remote_group_join(const struct ovnha_provider *p,
+                                           const char *name,
+                                           const struct ovnha_group_callbacks *callbacks,
+                                           void *aux, struct ovnha_group **group,
+                                           struct ovnha_err *err)
+{
+    return ovnha_remote_group_join(&remote_of(p)->events, name, callbacks, aux, group,
+                                   err);
+}
+
+static enum ovnha_result remote_quorum_track(const struct ovnha_provider *p,
+                                             ovnha_quorum_callback *changed, void *aux,
+                                             bool *quorate, int *fd,
+                                             struct ovnha_err *err)
+{
+    struct ovnha_remote_events *events = &remote_of(p)->events;
+    const enum ovnha_result result = ovnha_remote_quorum_track(events, changed, aux, err);
+
+    *quorate = events->quorate;
+    *fd = events->quorum.fd;
+    return result;
+}
+
+static enum ovnha_result remote_quorum_dispatch(const struct ovnha_provider *p,
+                                                struct ovnha_err *err)
+{
+    return ovnha_remote_quorum_dispatch(&remote_of(p)->events, err);
+}
+
+static enum ovnha_outage remote_check_outage(const struct ovnha_provider *p)
+{
+    const enum ovnha_outage outage = ovnha_remote_check_outage(&remote_of(p)->events);
+
+    needs_restart = outage == OVNHA_OUTAGE_OVER;
+    return outage;
+}
+
+bool ovnha_proxy_provider_needs_restart(void)
+{
+    return needs_restart;
+}
+
+/* The proxy tracks the ring with quorum, which keeps their events in order. */
+static enum ovnha_result remote_ring_track(const struct ovnha_provider *p, int *fd,
+                                           struct ovnha_err *err)
+{
+    *fd = remote_of(p)->events.ring_fd = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
+    return *fd >= 0 ? OVNHA_OK : ovnha_fail_errno(err, errno, "cannot create an eventfd");
+}
+
+static void remote_ring_untrack(const struct ovnha_provider *p)
+{
+    (void)p;
+}
+
+static bool remote_ring_dispatch(const struct ovnha_provider *p)
+{
+    eventfd_t count;
+
+    (void)eventfd_read(remote_of(p)->events.ring_fd, &count);
+    return true;
+}
+
+static bool remote_ring_lacks_quorum(const struct ovnha_provider *p)
+{
+    return remote_of(p)->events.ring_lacks_quorum;
+}
+
+static enum ovnha_result remote_read_nodes(const struct ovnha_provider *p,
+                                           struct ovnha_cluster_nodes *nodes,
+                                           struct ovnha_err *err)
+{
+    return ovnha_nodes_read(p->context, nodes, err);
+}
+
+enum ovnha_result ovnha_proxy_look_up_nodes(const struct ovnha_context *context,
+                                            bool again, int ms, struct ovnha_err *err)
+{
+    const enum ovnha_result result = ovnha_wire_ask(
+        context, "look-up-nodes", json_pack("{s:b,s:i}", "again", again, "ms", ms),
+        ovnha_deadline_after(ovnha_now(), ms), err);
+
+    /* A guarded bundle has a cluster, even while it is out of reach. */
+    return result == OVNHA_ERR_UNAVAILABLE ? OVNHA_ERR_LOST : result;
+}
+
+static enum ovnha_result remote_look_up_nodes(const struct ovnha_provider *p, int ms,
+                                              struct ovnha_err *err)
+{
+    return ovnha_proxy_look_up_nodes(p->context, false, ms, err);
+}
+
+static void remote_refresh_nodes(const struct ovnha_provider *p)
+{
+    (void)!ovnha_proxy_look_up_nodes(p->context, true, OVNHA_PROXY_LOOKUP_MAX_MS, NULL);
+}
+
+/*
+ * The CIB.
+ */
+
+static enum ovnha_result connect_calls(const struct ovnha_provider *p,
+                                       struct ovnha_err *err)
+{
+    struct remote *remote = remote_of(p);
+
+    if (!ovnha_wire_is_hung_up(&remote->calls)) {
+        return OVNHA_OK;
+    }
+    ovnha_wire_close(&remote->calls);
+    return ovnha_deadline_passed(remote->silent_until, ovnha_now())
+               ? ovnha_wire_connect(&remote->calls, p->context, err)
+               : ovnha_fail(err, OVNHA_ERR_UNAVAILABLE,
+                            "the cluster proxy did not respond; retrying shortly");
+}
+
+/* Takes the reference to `arguments`.  *reply is NULL on failure. */
+static enum ovnha_result call(const struct ovnha_provider *p, const char *method,
+                              json_t *arguments, json_t **reply, struct ovnha_err *err)
+{
+    struct remote *remote = remote_of(p);
+    enum ovnha_result result = connect_calls(p, err);
+
+    *reply = NULL;
+    if (result != OVNHA_OK) {
+        json_decref(arguments);
+        return result;
+    }
+    result = ovnha_wire_call(&remote->calls, method, arguments, reply,
+                             ovnha_deadline_after(ovnha_now(), CALL_MS), err);
+    if (result == OVNHA_ERR_TIMEOUT) {
+        remote->silent_until = ovnha_deadline_after(ovnha_now(), SILENT_MS);
+    }
+    if (result != OVNHA_OK) {
+        ovnha_wire_close(&remote->calls); /* a late reply must not answer the next call */
+        return result == OVNHA_ERR_TIMEOUT ? result : OVNHA_ERR_LOST;
+    }
+    result = ovnha_wire_result(*reply, err);
+    if (result != OVNHA_OK) {
+        json_decref(*reply);
+        *reply = NULL;
+    }
+    return result;
+}
+
+/* Frees `reply`.  Fails if the call has succeeded, but its values were not `valid`. */
+static enum ovnha_result conclude(enum ovnha_result result, json_t *reply, bool valid,
+                                  struct ovnha_err *err)
+{
+    json_decref(reply);
+    return result != OVNHA_OK || valid
+               ? result
+               : ovnha_fail(err, OVNHA_ERR_LOST, "invalid reply from the cluster proxy");
+}
+
+static enum ovnha_result remote_read_record(const struct ovnha_provider *p,
+                                            struct ovnha_repl_state *record,
+                                            struct ovnha_err *err)
+{
+    json_t *reply;
+    enum ovnha_result result = call(p, "read-record", NULL, &reply, err);
+    const char *text = json_string_value(json_object_get(reply, "record"));
+
+    memset(record, 0, sizeof *record);
+    if (text && text[0]) {
+        result = ovnha_repl_parse(text, record, err);
+    }
+    return conclude(result, reply, text != NULL, err);
+}
+
+static json_t *record_to_json(const struct ovnha_repl_state *record)
+{
+    char *text = ovnha_repl_exists(record) ? ovnha_repl_format(record) : strdup("");
+    json_t *json = json_string(text);
+
+    free(text);
+    return json;
+}
+
+static enum ovnha_result remote_swap_record(const struct ovnha_provider *p,
+                                            const struct ovnha_repl_state *old,
+                                            const struct ovnha_repl_state *fresh,
+                                            struct ovnha_err *err)
+{
+    json_t *arguments =
+        json_pack("{s:o,s:o}", "old", record_to_json(old), "new", record_to_json(fresh));
+    json_t *reply;
+    const enum ovnha_result result = call(p, "swap-record", arguments, &reply, err);
+
+    return conclude(result, reply, true, err);
+}
+
+static enum ovnha_result remote_get_property(const struct ovnha_provider *p,
+                                             const char *name, char *value, size_t size,
+                                             struct ovnha_err *err)
+{
+    json_t *reply;
+    const enum ovnha_result result =
+        call(p, "get-property", json_pack("{s:s}", "name", name), &reply, err);
+    const char *text = json_string_value(json_object_get(reply, "value"));
+
+    ovnha_text_copy(value, size, text ? text : "");
+    return conclude(result, reply, text != NULL, err);
+}
+
+/* Asks a yes-or-no question about `node`.  Leaves *value unchanged on failure. */
+static enum ovnha_result ask_about(const struct ovnha_provider *p, const char *method,
+                                   const char *node, const char *key, bool *value,
+                                   struct ovnha_err *err)
+{
+    json_t *reply;
+    const enum ovnha_result result =
+        call(p, method, json_pack("{s:s}", "node", node), &reply, err);
+    const json_t *answer = json_object_get(reply, key);
+
+    if (json_is_boolean(answer)) {
+        *value = json_is_true(answer);
+    }
+    return conclude(result, reply, json_is_boolean(answer), err);
+}
+
+/* Maintenance and bans can name the guest node instead of its host.  Returns the guest if
+ * `node` is this host, otherwise NULL. */
+static const char *guest_on(const struct ovnha_provider *p, const char *node)
+{
+    const struct ovnha_invocation *invocation = p->context->invocation;
+
+    return invocation->guest[0] && strcmp(node, invocation->node) == 0 ? invocation->guest
+                                                                       : NULL;
+}
+
+static enum ovnha_result remote_is_managed(const struct ovnha_provider *p,
+                                           const char *node, bool *managed,
+                                           struct ovnha_err *err)
+{
+    const char *guest = guest_on(p, node);
+    bool value = true;
+    enum ovnha_result result = ask_about(p, "is-managed", node, "managed", &value, err);
+
+    if (result == OVNHA_OK && value && guest) {
+        result = ask_about(p, "is-managed", guest, "managed", &value, err);
+    }
+    if (result == OVNHA_OK) {
+        *managed = value;
+    }
+    return result;
+}
+
+static json_t *remote_get_bans(const struct ovnha_provider *p)
+{
+    const struct ovnha_invocation *invocation = p->context->invocation;
+    json_t *reply, *bans = json_object();
+
+    if (call(p, "get-bans", NULL, &reply, NULL) == OVNHA_OK) {
+        json_object_update(bans, json_object_get(reply, "bans"));
+    }
+    json_decref(reply);
+
+    json_t *own = json_object_get(bans, invocation->guest);
+
+    if (own) {
+        json_object_set(bans, invocation->node, own);
+        json_object_del(bans, invocation->guest);
+    }
+    return bans;
+}
+
+/* `node` is a host, so the fencing of its guest does not count. */
+static enum ovnha_result remote_node_is_off(const struct ovnha_provider *p,
+                                            const char *node, bool *off, bool *went,
+                                            struct ovnha_err *err)
+{
+    json_t *reply;
+    int is_off = 0, has_gone = 0;
+    const enum ovnha_result result =
+        call(p, "node-is-off", json_pack("{s:s}", "node", node), &reply, err);
+    const bool valid =
+        json_unpack(reply, "{s:b,s:b}", "off", &is_off, "went", &has_gone) == 0;
+
+    *off = valid && is_off;
+    *went = valid && has_gone;
+    return conclude(result, reply, valid, err);
+}
+
+static uint64_t remote_saved_version(const struct ovnha_provider *p)
+{
+    json_t *reply;
+
+    (void)call(p, "saved-version", NULL, &reply, NULL);
+
+    const char *text = json_string_value(json_object_get(reply, "saved-version"));
+    const uint64_t version = text ? strtoull(text, NULL, 10) : 0;
+
+    json_decref(reply);
+    return version;
+}
+
+static bool remote_saved_is_unmanaged(const struct ovnha_provider *p, const char *node)
+{
+    const char *guest = guest_on(p, node);
+    bool unmanaged = false;
+
+    (void)ask_about(p, "saved-is-unmanaged", node, "unmanaged", &unmanaged, NULL);
+    if (!unmanaged && guest) {
+        (void)ask_about(p, "saved-is-unmanaged", guest, "unmanaged", &unmanaged, NULL);
+    }
+    return unmanaged;
+}
+
+static enum ovnha_result remote_get_placement(const struct ovnha_provider *p, bool live,
+                                              struct ovnha_placement *placement,
+                                              struct ovnha_err *err)
+{
+    json_t *reply;
+    const enum ovnha_result result =
+        call(p, "get-placement", json_pack("{s:b}", "live", live), &reply, err);
+
+    return conclude(result, reply, ovnha_placement_from_json(reply, placement), err);
+}
+
+/*
+ * Attributes.
+ */
+
+static enum ovnha_result remote_set_attribute(const struct ovnha_provider *p,
+                                              const char *name, const char *value,
+                                              ovnha_msec deadline, struct ovnha_err *err)
+{
+    return ovnha_publish_attribute(p->context, name, value, deadline, err);
+}
+
+static enum ovnha_result remote_start_score(const struct ovnha_provider *p, int score,
+                                            int *fd, struct ovnha_err *err)
+{
+    struct ovnha_publisher *publisher = &remote_of(p)->publisher;
+    const enum ovnha_result result =
+        ovnha_publisher_start(publisher, p->context, score, err);
+
+    *fd = publisher->child.fd;
+    return result;
+}
+
+static enum ovnha_result remote_finish_score(const struct ovnha_provider *p,
+                                             struct ovnha_err *err)
+{
+    return ovnha_publisher_take(&remote_of(p)->publisher, err);
+}
+
+const struct ovnha_provider_class ovnha_proxy_provider = {
+    .open = remote_open,
+    .close = remote_close,
+
+    .group_join = remote_group_join,
+    .group_leave = ovnha_remote_group_leave,
+    .group_dispatch = ovnha_remote_group_dispatch,
+    .group_send = ovnha_remote_group_send,
+    .group_try_send = ovnha_remote_group_try_send,
+
+    .quorum_track = remote_quorum_track,
+    .quorum_dispatch = remote_quorum_dispatch,
+    .check_outage = remote_check_outage,
+    .ring_track = remote_ring_track,
+    .ring_untrack = remote_ring_untrack,
+    .ring_dispatch = remote_ring_dispatch,
+    .ring_lacks_quorum = remote_ring_lacks_quorum,
+    .read_nodes = remote_read_nodes,
+    .look_up_nodes = remote_look_up_nodes,
+    .refresh_nodes = remote_refresh_nodes,
+
+    .read_record = remote_read_record,
+    .swap_record = remote_swap_record,
+    .get_property = remote_get_property,
+    .is_managed = remote_is_managed,
+    .get_bans = remote_get_bans,
+    .node_is_off = remote_node_is_off,
+    .saved_version = remote_saved_version,
+    .saved_is_unmanaged = remote_saved_is_unmanaged,
+    .get_placement = remote_get_placement,
+
+    .set_attribute = remote_set_attribute,
+    .start_score = remote_start_score,
+    .finish_score = remote_finish_score,
+};

@@ -1,0 +1,54 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_AGENT_PROXY_REMOTE_EVENTS_H
+#define OVNHA_AGENT_PROXY_REMOTE_EVENTS_H
+
+#include "agent/cluster/provider.h"
+#include "wire.h"
+
+/* The container's side of the proxy's event streams (subscription.h).  The functions
+ * implement the operations of provider.h with the same names.
+ *
+ * If one stream breaks, all are shut down: the daemon has missed events, and must leave
+ * its groups. */
+
+struct remote_group;
+
+struct ovnha_remote_events {
+    const struct ovnha_context *context;
+    struct remote_group *groups;
+
+    struct ovnha_wire quorum;
+    ovnha_quorum_callback *quorum_changed;
+    void *quorum_aux;
+    bool quorate;
+
+    int ring_fd; /* an eventfd, or -1 */
+    bool ring_lacks_quorum;
+
+    ovnha_msec broken_at;  /* 0 while all streams work */
+    bool corosync_is_lost; /* according to the proxy */
+};
+
+void ovnha_remote_events_init(struct ovnha_remote_events *events,
+                              const struct ovnha_context *context);
+void ovnha_remote_events_destroy(struct ovnha_remote_events *events);
+
+enum ovnha_result ovnha_remote_group_join(struct ovnha_remote_events *events,
+                                          const char *name,
+                                          const struct ovnha_group_callbacks *callbacks,
+                                          void *aux, struct ovnha_group **group,
+                                          struct ovnha_err *err) OVNHA_MUST_USE;
+void ovnha_remote_group_leave(struct ovnha_group *base);
+enum ovnha_result ovnha_remote_group_dispatch(struct ovnha_group *base) OVNHA_MUST_USE;
+enum ovnha_result ovnha_remote_group_send(struct ovnha_group *base, json_t *message,
+                                          struct ovnha_err *err) OVNHA_MUST_USE;
+void ovnha_remote_group_try_send(struct ovnha_group *base, json_t *message);
+
+enum ovnha_result ovnha_remote_quorum_track(struct ovnha_remote_events *events,
+                                            ovnha_quorum_callback *changed, void *aux,
+                                            struct ovnha_err *err) OVNHA_MUST_USE;
+enum ovnha_result ovnha_remote_quorum_dispatch(struct ovnha_remote_events *events,
+                                               struct ovnha_err *err) OVNHA_MUST_USE;
+enum ovnha_outage ovnha_remote_check_outage(struct ovnha_remote_events *events);
+
+#endif

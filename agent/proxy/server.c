@@ -1,0 +1,170 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Listens on the cluster proxy's socket, and starts a session for each connection. */
+#include "server.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <poll.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <sys/stat.h>
+#include <sys/un.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <ovnha/text.h>
+
+#include "agent/base/bundle_host.h"
+#include "agent/base/log.h"
+#include "agent/base/memory.h"
+#include "control.h"
+#include "libovnha/base/subprocess.h"
+#include "session.h"
+#include "watchdog.h"
+#include "wire.h"
+
+/* A daemon needs four, and a few more for a moment. */
+#define SESSIONS_MAX 64
+
+#define REAP_MS  1000
+#define RETRY_MS 100
+
+static enum ovnha_result describe_host(const struct ovnha_context *context,
+                                       struct ovnha_err *err)
+{
+    json_t *host = ovnha_bundle_host_describe(context->invocation->node);
+    char path[OVNHA_WIRE_PATH_SIZE];
+
+    snprintf(path, sizeof path, "%s/" OVNHA_BUNDLE_HOST_FILE, context->paths.state_dir);
+    const enum ovnha_result result = ovnha_state_save(context, path, host, err);
+
+    json_decref(host);
+    return result;
+}
+
+/* The descriptor stays open.  Sessions do not inherit the lock. */
+static enum ovnha_result lock_pidfile(const struct ovnha_context *context,
+                                      struct ovnha_err *err)
+{
+    struct flock lock = {.l_type = F_WRLCK, .l_whence = SEEK_SET};
+    char path[OVNHA_WIRE_PATH_SIZE];
+
+    ovnha_proxy_pidfile(context, path);
+    const int fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0644);
+
+    if (fd < 0 || fcntl(fd, F_SETLK, &lock) != 0 || ftruncate(fd, 0) != 0 ||
+        dprintf(fd, "%d\n", (int)getpid()) < 0) {
+        return ovnha_fail_errno(err, errno, "cannot lock and write %s", path);
+    }
+    return OVNHA_OK;
+}
+
+static enum ovnha_result open_socket(const struct ovnha_context *context, int *fd,
+                                     struct ovnha_err *err)
+{
+    struct sockaddr_un address = {.sun_family = AF_UNIX};
+    char path[OVNHA_WIRE_PATH_SIZE];
+
+    ovnha_wire_path(context, path);
+    if (!ovnha_text_copy(address.sun_path, sizeof address.sun_path, path)) {
+        return ovnha_fail(err, OVNHA_ERR_INVALID,
+                          "the socket path %s is too long: use a shorter resource ID",
+                          path);
+    }
+    (void)unlink(path);
+    *fd = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
+
+    const mode_t mask = umask(0177);
+    const bool bound =
+        *fd >= 0 && bind(*fd, (const struct sockaddr *)&address, sizeof address) == 0;
+
+    umask(mask);
+    return bound && listen(*fd, SESSIONS_MAX) == 0
+               ? OVNHA_OK
+               : ovnha_fail_errno(err, errno, "cannot listen on %s", path);
+}
+
+enum ovnha_result ovnha_proxy_listen(const struct ovnha_context *context, int *fd,
+                                     struct ovnha_err *err)
+{
+    enum ovnha_result result = describe_host(context, err);
+
+    if (result == OVNHA_OK) {
+        result = lock_pidfile(context, err);
+    }
+    return result == OVNHA_OK ? open_socket(context, fd, err) : result;
+}
+
+struct connection {
+    const struct ovnha_context *context;
+    const struct ovnha_provider_class *ops;
+    int listener, fd;
+};
+
+static int run_session(int channel, void *aux)
+{
+    const struct connection *connection = aux;
+
+    (void)channel;
+    close(connection->listener);
+    if (!ovnha_watchdog_init()) {
+        ovnha_log(LOG_ERR, "cannot create a session's watchdog: %s", strerror(errno));
+        return EXIT_FAILURE;
+    }
+    ovnha_proxy_session(connection->context, connection->ops, connection->fd);
+    return EXIT_SUCCESS;
+}
+
+static bool start_session(struct connection *connection, size_t n_sessions)
+{
+    const struct ovnha_subprocess_options options = {.name = "ovnha-session"};
+    struct ovnha_subprocess child;
+
+    if (n_sessions >= SESSIONS_MAX) {
+        ovnha_log(LOG_ERR, "refusing a connection: %d sessions are open", SESSIONS_MAX);
+        return false;
+    }
+    if (ovnha_subprocess_call(&options, run_session, connection, &child) !=
+        OVNHA_SUBPROCESS_STARTED) {
+        ovnha_log(LOG_ERR, "cannot start a session: %s", strerror(errno));
+        return false;
+    }
+    return true;
+}
+
+/* Returns the number of sessions that have ended. */
+static size_t reap_sessions(void)
+{
+    size_t n = 0;
+    int status;
+
+    for (pid_t pid; (pid = waitpid(-1, &status, WNOHANG)) > 0; n++) {
+        if (WIFSIGNALED(status)) {
+            ovnha_log(LOG_WARNING,
+                      "session %d of the cluster proxy hung or was killed (%s)", (int)pid,
+                      strsignal(WTERMSIG(status)));
+        }
+    }
+    return n;
+}
+
+void ovnha_proxy_run(const struct ovnha_context *context,
+                     const struct ovnha_provider_class *ops, int fd)
+{
+    struct connection connection = {.context = context, .ops = ops, .listener = fd};
+    size_t n_sessions = 0;
+
+    for (;;) {
+        poll(&(struct pollfd){.fd = fd, .events = POLLIN}, 1, REAP_MS);
+        n_sessions -= reap_sessions();
+        connection.fd = accept4(fd, NULL, NULL, SOCK_CLOEXEC);
+        if (connection.fd >= 0) {
+            n_sessions += start_session(&connection, n_sessions);
+            close(connection.fd);
+        } else if (errno != EAGAIN) {
+            poll(NULL, 0, RETRY_MS);
+        }
+    }
+}

@@ -23,7 +23,9 @@ agent_libagent_la_SOURCES += \
 	agent/host/execute.c \
 	agent/host/execute.h \
 	agent/host/execute_at_once.c \
+	agent/host/execute_attach.c \
 	agent/host/execute_daemons.c \
+	agent/host/execute_gate.c \
 	agent/host/execute_helper.c \
 	agent/host/execute_listeners.c \
 	agent/host/execute_roles.c \
@@ -36,6 +38,11 @@ agent_libagent_la_SOURCES += \
 	agent/host/file_recovery.h \
 	agent/host/forced_promote.c \
 	agent/host/forced_promote.h \
+	agent/host/gate_audit.c \
+	agent/host/gate_audit.h \
+	agent/host/gate_config.c \
+	agent/host/gate_config.h \
+	agent/host/gate_process.c \
 	agent/host/gate_process.h \
 	agent/host/gather.c \
 	agent/host/gather.h \

@@ -8,6 +8,8 @@
 
 #include "agent/base/log.h"
 #include "ask.h"
+#include "gate_config.h"
+#include "gate_process.h"
 #include "libovnha/rules/connections.h"
 
 /* The round after a write finds nothing to do, unless another client interferes. */
@@ -79,6 +81,13 @@ enum ovnha_result ovnha_client_listeners_check(const struct ovnha_context *conte
 
     *up_to_date = result == OVNHA_OK && !changes.operations;
     json_decref(changes.operations);
+    if (!*up_to_date || !facts->server[i].clients_open) {
+        return result;
+    }
+    if (ovnha_params_is_synchronous(&context->params, i)) {
+        return ovnha_gate_config_check(context, facts, i, up_to_date, deadline, err);
+    }
+    *up_to_date = !ovnha_gate_is_wanted(context, i);
     return result;
 }
 

@@ -10,7 +10,7 @@
 void ovnha_client_listeners_remote(const struct ovnha_database *database,
                                    char remote[OVNHA_METHOD_SIZE]);
 
-/* Compares the rows with the parameters. */
+/* Compares the rows with the parameters, and an open gate with the rows. */
 enum ovnha_result ovnha_client_listeners_check(const struct ovnha_context *context,
                                                const struct ovnha_facts *facts, size_t i,
                                                bool *up_to_date, ovnha_msec deadline,

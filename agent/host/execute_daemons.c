@@ -8,12 +8,14 @@
 #include "conversion.h"
 #include "daemons.h"
 #include "file_recovery.h"
+#include "gate_process.h"
 #include "ovn_ctl.h"
 #include "database_check.h"
 #include "server_files.h"
 #include "start_settings.h"
 
 /* Of the time that is left for a stop. */
+#define GATE_PERCENT   30
 #define REPAIR_PERCENT 30
 
 /* An empty database must never take the place of this node's data. */
@@ -48,6 +50,9 @@ enum ovnha_result ovnha_step_start_server(struct execution *x, struct ovnha_err 
     enum ovnha_result result =
         ovnha_daemons_look_past_pidfile(x->context, &paths, &daemon, err);
 
+    if (result == OVNHA_OK) { /* that of the previous server */
+        result = ovnha_gate_stop(x->context, db, x->context->deadline, err);
+    }
     if (result == OVNHA_OK && ovnha_conversion_failed(x->context, db)) {
         result = undo_conversion(x, err);
     }
@@ -99,11 +104,17 @@ enum ovnha_result ovnha_step_stop_server(struct execution *x, struct ovnha_err *
 {
     const struct ovnha_daemon_paths paths = ovnha_context_server(x->context, x->step->db);
     const struct ovnha_database *database = ovnha_execute_database(x);
+    const enum ovnha_result gate = ovnha_gate_stop(
+        x->context, x->step->db, ovnha_execute_deadline(x, GATE_PERCENT), err);
 
     if (x->facts->action == OVNHA_STOP) {
         ovnha_file_recovery_before_stop(x->context, x->step->db, x->facts,
                                         ovnha_execute_deadline(x, REPAIR_PERCENT));
     }
     ovnha_daemons_ask_to_exit(paths.control, database->name, x->context->deadline);
-    return ovnha_ovn_ctl_stop(x->context, &paths, database, x->context->deadline, err);
+    const enum ovnha_result server =
+        ovnha_ovn_ctl_stop(x->context, &paths, database, x->context->deadline,
+                           gate == OVNHA_OK ? err : NULL);
+
+    return gate == OVNHA_OK ? server : gate;
 }

@@ -9,10 +9,10 @@
 
 #include "ask.h"
 #include "client_listeners.h"
+#include "gate_process.h"
 #include "gather.h"
 #include "replica_listeners.h"
 
-#define SYNC_STATUS   "ovsdb-server/sync-status"
 #define ADD_REMOTE    "ovsdb-server/add-remote"
 #define REMOVE_REMOTE "ovsdb-server/remove-remote"
 
@@ -27,6 +27,17 @@ static enum ovnha_result send_commands(const struct execution *x,
                          x->deadline, err);
 
     return result == OVNHA_ERR_REFUSED ? OVNHA_OK : result;
+}
+
+static bool is_synchronous(const struct execution *x)
+{
+    return ovnha_params_is_synchronous(&x->context->params, x->step->db);
+}
+
+/* The parameters may have changed since the listeners were opened. */
+static bool has_gate(const struct execution *x)
+{
+    return ovnha_gate_is_wanted(x->context, x->step->db);
 }
 
 /*
@@ -65,70 +76,12 @@ enum ovnha_result ovnha_step_close_replicas(struct execution *x, struct ovnha_er
                : result;
 }
 
-static bool was_active(const char *sync_status)
-{
-    struct ovnha_sync_status status;
-
-    return ovnha_sync_status_parse(sync_status, &status, NULL) == OVNHA_OK &&
-           status.state == OVNHA_SYNC_ACTIVE;
-}
-
-static enum ovnha_result fail_not_active(const struct execution *x, struct ovnha_err *err)
-{
-    return ovnha_fail(err, OVNHA_ERR_CONFLICT,
-                      "%s: not opening the replication port: the server is not active",
-                      ovnha_execute_database(x)->name);
-}
-
-/* Open vSwitch 3.3 and later keep a replication state for each database. */
-static enum ovnha_result check_active(const struct execution *x, bool *per_database,
-                                      struct ovnha_err *err)
-{
-    static const struct ovnha_unixctl_command command = {SYNC_STATUS, {NULL}};
-    char *reply;
-    enum ovnha_result result = send_commands(x, &command, 1, &reply, err);
-
-    if (result == OVNHA_OK && !(reply && was_active(reply))) {
-        result = fail_not_active(x, err);
-    }
-    *per_database = reply && strstr(reply, "database: ");
-    free(reply);
-    return result;
-}
-
-/* From Open vSwitch 3.3 on, a database that is added to a former replica starts as a
- * replica, and only a command for the whole server makes it active. */
-static enum ovnha_result attach_listeners(struct execution *x, const char *path,
-                                          bool per_database, struct ovnha_err *err)
-{
-    const struct ovnha_unixctl_command commands[] = {
-        {SYNC_STATUS, {NULL}},
-        {"ovsdb-server/add-db", {path}},
-        {per_database ? "ovsdb-server/disconnect-active-ovsdb-server" : "version",
-         {NULL}},
-        {ADD_REMOTE, {OVNHA_REPLICA_LISTENERS_REMOTE}},
-    };
-    char *sync_status;
-    enum ovnha_result result =
-        ovnha_ask_daemon(x->context->paths.control[x->step->db], commands, 4,
-                         &sync_status, x->deadline, err);
-
-    if (sync_status && !was_active(sync_status)) {
-        /* The daemon made the server read-only after the caller's check: restore that. */
-        result = ovnha_execute_hold(x, err);
-        result = result == OVNHA_OK ? close_replicas(x, err) : result;
-        result = result == OVNHA_OK ? fail_not_active(x, err) : result;
-    }
-    free(sync_status);
-    return result;
-}
-
+/* A gate starts when the clients' listeners open, and has to start again for new ones. */
 enum ovnha_result ovnha_step_open_replicas(struct execution *x, struct ovnha_err *err)
 {
     const size_t db = x->step->db;
     const char *first = x->step->text;
     char path[OVNHA_PATH_SIZE];
-    bool per_database = false;
     enum ovnha_result result = close_replicas(x, err);
 
     if (result == OVNHA_OK) {
@@ -136,10 +89,7 @@ enum ovnha_result ovnha_step_open_replicas(struct execution *x, struct ovnha_err
             ovnha_replica_listeners_create(x->context, x->facts, db, first, path, err);
     }
     if (result == OVNHA_OK) {
-        result = check_active(x, &per_database, err);
-    }
-    if (result == OVNHA_OK) {
-        result = attach_listeners(x, path, per_database, err);
+        result = ovnha_execute_attach(x, path, OVNHA_REPLICA_LISTENERS_REMOTE, err);
     }
     if (result == OVNHA_OK) {
         result = ovnha_execute_verify(x, &(struct awaited){.replicas = first}, err);
@@ -147,7 +97,9 @@ enum ovnha_result ovnha_step_open_replicas(struct execution *x, struct ovnha_err
     if (result == OVNHA_OK) {
         ovnha_text_copy(x->memory.remote[db], OVNHA_METHOD_SIZE, first);
     }
-    return result;
+    return result == OVNHA_OK && is_synchronous(x) && has_gate(x)
+               ? ovnha_execute_open_gate(x, true, err)
+               : result;
 }
 
 /*
@@ -169,6 +121,17 @@ static enum ovnha_result set_clients(const struct execution *x, enum ovnha_trist
                : result;
 }
 
+static enum ovnha_result open_clients(struct execution *x, struct ovnha_err *err)
+{
+    if (is_synchronous(x)) {
+        return ovnha_execute_open_gate(x, false, err);
+    }
+    const enum ovnha_result result =
+        has_gate(x) ? ovnha_execute_close_gate(x, err) : OVNHA_OK;
+
+    return result == OVNHA_OK ? set_clients(x, OVNHA_YES, err) : result;
+}
+
 /* The rows are checked here too, because a plan may skip or tolerate the step that writes
  * them, and the first connection must already be restricted. */
 enum ovnha_result ovnha_step_open_clients(struct execution *x, struct ovnha_err *err)
@@ -177,12 +140,30 @@ enum ovnha_result ovnha_step_open_clients(struct execution *x, struct ovnha_err 
     const enum ovnha_result result = ovnha_client_listeners_update(
         x->context, x->facts, x->step->db, &role_changed, x->deadline, err);
 
-    return result == OVNHA_OK ? set_clients(x, OVNHA_YES, err) : result;
+    return result == OVNHA_OK ? open_clients(x, err) : result;
+}
+
+/* After a failure or a loss of quorum, no replica would confirm what the gate holds. */
+static enum ovnha_result close_gate(const struct execution *x, struct ovnha_err *err)
+{
+    if (x->facts->action == OVNHA_DEMOTE) {
+        ovnha_gate_drain(x->context, x->step->db, x->deadline);
+    }
+    return ovnha_execute_close_gate(x, err);
 }
 
 enum ovnha_result ovnha_step_close_clients(struct execution *x, struct ovnha_err *err)
 {
-    return set_clients(x, OVNHA_NO, err);
+    const struct ovnha_server_facts *server = &x->facts->server[x->step->db];
+
+    if (server->clients_open && (server->presence == OVNHA_PRESENCE_ABSENT ||
+                                 server->presence == OVNHA_PRESENCE_FOREIGN)) {
+        return ovnha_gate_stop(x->context, x->step->db, x->deadline, err);
+    }
+    const enum ovnha_result result =
+        is_synchronous(x) || has_gate(x) ? close_gate(x, err) : OVNHA_OK;
+
+    return result == OVNHA_OK ? set_clients(x, OVNHA_NO, err) : result;
 }
 
 static enum ovnha_result reopen_clients(const struct execution *x, struct ovnha_err *err)
@@ -198,18 +179,40 @@ static enum ovnha_result reopen_clients(const struct execution *x, struct ovnha_
                                                      : result;
 }
 
-enum ovnha_result ovnha_step_write_rows(struct execution *x, struct ovnha_err *err)
+/* Now: earlier steps of a promotion close what the facts show as open. */
+static bool are_clients_open(const struct execution *x)
 {
-    const ovnha_msec deadline = x->context->deadline;
-    bool role_changed;
-    enum ovnha_result result = ovnha_client_listeners_update(
-        x->context, x->facts, x->step->db, &role_changed, deadline, err);
+    struct ovnha_server_facts server;
 
-    if (result == OVNHA_OK && role_changed) {
+    ovnha_gather_server(x->context, x->step->db, x->deadline, &server);
+    return server.answered && server.clients_open;
+}
+
+/* Also switches between the modes, for servers that were not restarted for that. */
+static enum ovnha_result update_listeners(struct execution *x, bool role_changed,
+                                          struct ovnha_err *err)
+{
+    const bool gate_is_obsolete = !is_synchronous(x) && has_gate(x);
+    const bool reopens = (is_synchronous(x) || gate_is_obsolete) && are_clients_open(x);
+    enum ovnha_result result = OVNHA_OK;
+
+    if (gate_is_obsolete) {
+        result = ovnha_execute_close_gate(x, err);
+    } else if (role_changed && !is_synchronous(x)) {
         result = reopen_clients(x, err);
     }
-    return result == OVNHA_OK
-               ? ovnha_replica_listeners_update(x->context, x->facts, x->step->db,
-                                                x->step->text, deadline, err)
-               : result;
+    if (result == OVNHA_OK) {
+        result = ovnha_replica_listeners_update(x->context, x->facts, x->step->db,
+                                                x->step->text, x->context->deadline, err);
+    }
+    return result == OVNHA_OK && reopens ? open_clients(x, err) : result;
+}
+
+enum ovnha_result ovnha_step_write_rows(struct execution *x, struct ovnha_err *err)
+{
+    bool role_changed;
+    const enum ovnha_result result = ovnha_client_listeners_update(
+        x->context, x->facts, x->step->db, &role_changed, x->context->deadline, err);
+
+    return result == OVNHA_OK ? update_listeners(x, role_changed, err) : result;
 }

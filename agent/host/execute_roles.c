@@ -14,6 +14,8 @@
 #include "agent/base/log.h"
 #include "ask.h"
 #include "database_file.h"
+#include "gate_config.h"
+#include "gate_process.h"
 #include "gather.h"
 #include "previous_files.h"
 #include "replica_listeners.h"
@@ -140,18 +142,34 @@ enum ovnha_result ovnha_execute_hold(struct execution *x, struct ovnha_err *err)
     return connect_to(x, x->facts->settings.hold, err);
 }
 
-/* A server must never replicate with the listener database attached.  It is still there
- * if closing the listeners failed, or if an administrator removed only their remote. */
-static enum ovnha_result detach_listeners(const struct execution *x, struct ovnha_err *err)
+enum ovnha_result ovnha_execute_detach(const struct execution *x, const char *remote,
+                                       const char *database, struct ovnha_err *err)
 {
-    static const struct ovnha_unixctl_command commands[] = {
-        {"ovsdb-server/remove-remote", {OVNHA_REPLICA_LISTENERS_REMOTE}},
-        {"ovsdb-server/remove-db", {OVNHA_REPLICA_LISTENERS_DB}},
+    const struct ovnha_unixctl_command commands[] = {
+        {"ovsdb-server/remove-remote", {remote}},
+        {"ovsdb-server/remove-db", {database}},
     };
-    const enum ovnha_result result = ovnha_ask_daemon(
-        x->context->paths.control[x->step->db], commands, 2, NULL, x->deadline, err);
+    const enum ovnha_result result =
+        ovnha_ask_daemon(x->context->paths.control[x->step->db], commands,
+                         database ? 2 : 1, NULL, x->deadline, err);
 
     return result == OVNHA_ERR_REFUSED ? OVNHA_OK : result;
+}
+
+/* A server must never replicate with a listener database attached.  One is still there if
+ * closing the listeners failed, or if an administrator removed only their remote. */
+enum ovnha_result ovnha_execute_detach_all(const struct execution *x,
+                                           struct ovnha_err *err)
+{
+    enum ovnha_result result = ovnha_execute_detach(x, OVNHA_REPLICA_LISTENERS_REMOTE,
+                                                    OVNHA_REPLICA_LISTENERS_DB, err);
+
+    if (result == OVNHA_OK) {
+        result = ovnha_execute_detach(x, OVNHA_GATE_REMOTE, OVNHA_GATE_DB, err);
+    }
+    return result == OVNHA_OK && ovnha_gate_is_wanted(x->context, x->step->db)
+               ? ovnha_gate_stop(x->context, x->step->db, x->deadline, err)
+               : result;
 }
 
 /* Whatever this copy holds must be found again after the source has overwritten it.  What
@@ -203,7 +221,7 @@ enum ovnha_result ovnha_step_follow(struct execution *x, struct ovnha_err *err)
         result = set_aside(x, err);
     }
     if (result == OVNHA_OK) {
-        result = detach_listeners(x, err);
+        result = ovnha_execute_detach_all(x, err);
     }
     if (result == OVNHA_OK) {
         result = connect_to(x, source, err);

@@ -58,6 +58,27 @@ const struct ovnha_database *ovnha_execute_database(const struct execution *x);
 enum ovnha_result ovnha_execute_hold(struct execution *x,
                                      struct ovnha_err *err) OVNHA_MUST_USE;
 
+/* Attaches the listener database in `path` to the step's server, if that is active, and
+ * adds its remote (execute_attach.c). */
+enum ovnha_result ovnha_execute_attach(struct execution *x, const char *path,
+                                       const char *remote,
+                                       struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* Removes a remote and, unless NULL, a database.  Neither needs to be there. */
+enum ovnha_result ovnha_execute_detach(const struct execution *x, const char *remote,
+                                       const char *database,
+                                       struct ovnha_err *err) OVNHA_MUST_USE;
+enum ovnha_result ovnha_execute_detach_all(const struct execution *x,
+                                           struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* Brings the gate and its backends up to date, and removes all remotes that bypass it
+ * (execute_gate.c).  Sessions end only if the gate's arguments change, or with `restart`.
+ */
+enum ovnha_result ovnha_execute_open_gate(struct execution *x, bool restart,
+                                          struct ovnha_err *err) OVNHA_MUST_USE;
+enum ovnha_result ovnha_execute_close_gate(const struct execution *x,
+                                           struct ovnha_err *err) OVNHA_MUST_USE;
+
 /* What a server is to be like; what is left out may be as it is. */
 struct awaited {
     enum ovnha_sync_state state;

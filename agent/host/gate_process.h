@@ -5,6 +5,7 @@
 #include <jansson.h>
 
 #include "agent/base/context.h"
+#include "agent/base/server_user.h"
 
 /* The ovnha-gate process of synchronous database `i`.
  *
@@ -13,8 +14,34 @@
  * as long as it should run, so that a gate that has died can be started again without
  * facts about the cluster.  A new gate holds all output until it gets gate/await. */
 
+/* Where the server listens for the gate's TLS clients. */
+#define OVNHA_GATE_LOOPBACK "127.0.0.1"
+
+/* The path of a file of the gate.  With the suffix "", it is the directory in which the
+ * server listens for the gate. */
+#define OVNHA_GATE_REPLICA_SOCKET "/replicas"
+
+void ovnha_gate_path(const struct ovnha_context *context, size_t i, const char *suffix,
+                     char path[OVNHA_PATH_SIZE]);
 void ovnha_gate_control_path(const struct ovnha_context *context, size_t i,
                              char path[OVNHA_PATH_SIZE]);
+
+/* Creates that directory, which only the server's user can enter. */
+enum ovnha_result ovnha_gate_make_directory(const struct ovnha_context *context, size_t i,
+                                            const struct ovnha_server_user *user,
+                                            struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* OVNHA_ERR_MISSING if a database is synchronous and the program is not installed. */
+enum ovnha_result ovnha_gate_check_installed(const struct ovnha_context *context,
+                                             struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* Stores `config` (gate_config.h), and replaces a running gate. */
+enum ovnha_result ovnha_gate_start(const struct ovnha_context *context, size_t i,
+                                   json_t *config, ovnha_msec deadline,
+                                   struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* The stored configuration as a new reference, or NULL. */
+json_t *ovnha_gate_load(const struct ovnha_context *context, size_t i);
 
 /* Whether the listeners are open, so that the gate should be running. */
 bool ovnha_gate_is_wanted(const struct ovnha_context *context, size_t i);
@@ -30,6 +57,9 @@ enum ovnha_result ovnha_gate_look(const struct ovnha_context *context, size_t i,
 enum ovnha_result ovnha_gate_restart(const struct ovnha_context *context, size_t i,
                                      ovnha_msec deadline,
                                      struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* Gives clients a moment to receive the replies that the server has already sent. */
+void ovnha_gate_drain(const struct ovnha_context *context, size_t i, ovnha_msec deadline);
 
 /* Ends the gate, whose held output is lost, and marks it as not wanted.  Succeeds if
  * there is none, whatever the parameters say. */

@@ -11,20 +11,25 @@
 
 #include "agent/base/log.h"
 #include "client_listeners.h"
+#include "gate_config.h"
+#include "gate_process.h"
 #include "replica_listeners.h"
 
 /* A bare TCP remote accepts writes.  It is reported under a name that no plan asks for,
- * so that a monitor replaces it. */
+ * so that a monitor replaces it.  Beside a gate, it is removed on its own (gate_audit.h),
+ * which ends no session. */
 static void read_remotes(const struct ovnha_context *context, size_t i, char *list,
                          struct ovnha_server_facts *server)
 {
     char clients[OVNHA_METHOD_SIZE], *rest = list;
+    const bool has_gate = strstr(list, OVNHA_GATE_REMOTE) != NULL;
 
     ovnha_client_listeners_remote(context->params.settings.db[i].database, clients);
     for (char *remote = strsep(&rest, "\n"); remote; remote = strsep(&rest, "\n")) {
-        if (strcmp(remote, clients) == 0) {
+        if (strcmp(remote, clients) == 0 || strcmp(remote, OVNHA_GATE_REMOTE) == 0) {
             server->clients_open = true;
-        } else if (strncmp(remote, "ptcp:", 5) == 0 || strncmp(remote, "pssl:", 5) == 0) {
+        } else if (!has_gate && (strncmp(remote, "ptcp:", 5) == 0 ||
+                                 strncmp(remote, "pssl:", 5) == 0)) {
             ovnha_text_copy(server->replicas_open, sizeof server->replicas_open,
                             "writable");
         } else if (strcmp(remote, OVNHA_REPLICA_LISTENERS_REMOTE) == 0 &&
@@ -32,6 +37,14 @@ static void read_remotes(const struct ovnha_context *context, size_t i, char *li
             ovnha_replica_listeners_first(context, i, server->replicas_open);
         }
     }
+}
+
+/* A gate outlives its server.  A stop does not rely on the state directory. */
+static bool may_have_gate(const struct ovnha_context *context, size_t i)
+{
+    return ovnha_gate_is_wanted(context, i) ||
+           (ovnha_params_is_synchronous(&context->params, i) &&
+            strcmp(context->invocation->action, "stop") == 0);
 }
 
 /* What a server is asked, in one go. */
@@ -126,6 +139,10 @@ void ovnha_gather_server(const struct ovnha_context *context, size_t i,
     } else if (!server->answered) {
         server->hung_up = result == OVNHA_ERR_LOST || result == OVNHA_ERR_UNAVAILABLE;
         look_at_silent(server, cpu, asked_at);
+    }
+    if (server->presence == OVNHA_PRESENCE_ABSENT ||
+        server->presence == OVNHA_PRESENCE_FOREIGN) {
+        server->clients_open = may_have_gate(context, i);
     }
     for (size_t n = 0; n < QUESTIONS_N; n++) {
         free(replies[n]);

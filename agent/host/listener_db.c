@@ -12,6 +12,52 @@
 
 #include <nettle/sha1.h>
 
+#include "ask.h"
+
+static bool contains(const json_t *rows, const json_t *row)
+{
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        if (json_equal(json_array_get(rows, i), row)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static size_t count_rows(const struct ovnha_listener_db *db)
+{
+    return json_array_size(db->rows ? db->rows : db->targets);
+}
+
+static json_t *make_row(const struct ovnha_listener_db *db, size_t i)
+{
+    if (db->rows) {
+        return json_incref(json_array_get(db->rows, i));
+    }
+    return json_pack("{s:O,s:i,s:s,s:b}", "target", json_array_get(db->targets, i),
+                     "inactivity_probe", db->probe_ms, "role", db->role, "read_only",
+                     db->read_only);
+}
+
+/* Adds a column that admits only the values that it has in the rows of `db`. */
+static void add_fixed_column(json_t *columns, const struct ovnha_listener_db *db,
+                             const char *name, const char *type)
+{
+    json_t *values = json_array();
+
+    for (size_t i = 0; i < count_rows(db); i++) {
+        json_t *row = make_row(db, i), *value = json_object_get(row, name);
+
+        if (!contains(values, value)) {
+            json_array_append(values, value);
+        }
+        json_decref(row);
+    }
+    json_object_set_new(columns, name,
+                        json_pack("{s:{s:{s:s,s:[s,o]}}}", "type", "key", "type", type,
+                                  "enum", "set", values));
+}
+
 /* The schema admits no other role or read-only flag, not even from a privileged client.
  */
 static json_t *make_schema(const struct ovnha_listener_db *db)
@@ -23,12 +69,11 @@ static json_t *make_schema(const struct ovnha_listener_db *db)
     json_t *columns = json_pack("{s:{s:s},s:{s:s}}", "target", "type", "string",
                                 "inactivity_probe", "type", "integer");
 
-    json_object_set_new(columns, "role",
-                        json_pack("{s:{s:{s:s,s:s}}}", "type", "key", "type", "string",
-                                  "enum", db->role));
-    json_object_set_new(columns, "read_only",
-                        json_pack("{s:{s:{s:s,s:b}}}", "type", "key", "type", "boolean",
-                                  "enum", db->read_only));
+    add_fixed_column(columns, db, "role", "string");
+    add_fixed_column(columns, db, "read_only", "boolean");
+    if (db->rows) {
+        add_fixed_column(columns, db, "target", "string");
+    }
     json_object_set_new(columns, "status",
                         json_pack("{s:b,s:{s:s,s:s,s:i,s:s}}", "ephemeral", true, "type",
                                   "key", "string", "value", "string", "min", 0, "max",
@@ -39,20 +84,13 @@ static json_t *make_schema(const struct ovnha_listener_db *db)
                      "string");
 }
 
-static json_t *make_row(const struct ovnha_listener_db *db, size_t i)
-{
-    return json_pack("{s:O,s:i,s:s,s:b}", "target", json_array_get(db->targets, i),
-                     "inactivity_probe", db->probe_ms, "role", db->role, "read_only",
-                     db->read_only);
-}
-
 /* UUIDs need to be unique only within this file. */
 static json_t *make_contents(const struct ovnha_listener_db *db)
 {
     json_t *rows = json_object(), *references = json_array();
     char uuid[48];
 
-    for (size_t i = 0; i < json_array_size(db->targets); i++) {
+    for (size_t i = 0; i < count_rows(db); i++) {
         snprintf(uuid, sizeof uuid, "00000000-0000-4000-8000-%012zx", i + 1);
         json_object_set_new(rows, uuid, make_row(db, i));
         json_array_append_new(references, json_pack("[s,s]", "uuid", uuid));
@@ -140,29 +178,19 @@ enum ovnha_result ovnha_listener_db_create(const struct ovnha_listener_db *db,
                    : ovnha_fail_errno(err, errnum, "cannot write %s", path);
 }
 
-json_t *ovnha_listener_db_query(void)
+static json_t *select_listeners(void)
 {
     return json_pack("[{s:s,s:s,s:[],s:[s,s,s,s]}]", "op", "select", "table",
                      "Connection", "where", "columns", "target", "inactivity_probe",
                      "role", "read_only");
 }
 
-static bool contains(const json_t *rows, const json_t *row)
-{
-    for (size_t i = 0; i < json_array_size(rows); i++) {
-        if (json_equal(json_array_get(rows, i), row)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-bool ovnha_listener_db_matches(const struct ovnha_listener_db *db, json_t *results)
+static bool has_listeners(const struct ovnha_listener_db *db, json_t *results)
 {
     const json_t *rows = json_object_get(json_array_get(results, 0), "rows");
-    bool matches = json_array_size(rows) == json_array_size(db->targets);
+    bool matches = json_array_size(rows) == count_rows(db);
 
-    for (size_t i = 0; matches && i < json_array_size(db->targets); i++) {
+    for (size_t i = 0; matches && i < count_rows(db); i++) {
         json_t *row = make_row(db, i);
 
         matches = contains(rows, row);
@@ -171,14 +199,14 @@ bool ovnha_listener_db_matches(const struct ovnha_listener_db *db, json_t *resul
     return matches;
 }
 
-json_t *ovnha_listener_db_replace(const struct ovnha_listener_db *db)
+static json_t *replace_listeners(const struct ovnha_listener_db *db)
 {
     json_t *operations =
         json_pack("[{s:s,s:s,s:[]}]", "op", "delete", "table", "Config", "where");
     json_t *references = json_array();
     char name[32];
 
-    for (size_t i = 0; i < json_array_size(db->targets); i++) {
+    for (size_t i = 0; i < count_rows(db); i++) {
         snprintf(name, sizeof name, "listener%zu", i);
         json_array_append_new(operations, json_pack("{s:s,s:s,s:s,s:o}", "op", "insert",
                                                     "table", "Connection", "uuid-name",
@@ -189,4 +217,47 @@ json_t *ovnha_listener_db_replace(const struct ovnha_listener_db *db)
                           json_pack("{s:s,s:s,s:{s:[s,o]}}", "op", "insert", "table",
                                     "Config", "row", "connections", "set", references));
     return operations;
+}
+
+enum ovnha_result ovnha_listener_db_check(const struct ovnha_listener_db *db,
+                                          const char *server, bool *up_to_date,
+                                          ovnha_msec deadline, struct ovnha_err *err)
+{
+    json_t *results;
+    const enum ovnha_result result =
+        ovnha_ask_database(server, db->name, select_listeners(), &results, deadline, err);
+
+    *up_to_date = result == OVNHA_OK && has_listeners(db, results);
+    json_decref(results);
+    return result;
+}
+
+enum ovnha_result ovnha_listener_db_update(const struct ovnha_listener_db *db,
+                                           const char *server, ovnha_msec deadline,
+                                           struct ovnha_err *err)
+{
+    bool up_to_date;
+    json_t *results = NULL;
+    enum ovnha_result result =
+        ovnha_listener_db_check(db, server, &up_to_date, deadline, err);
+
+    if (result == OVNHA_OK && !up_to_date) {
+        result = ovnha_ask_database(server, db->name, replace_listeners(db), &results,
+                                    deadline, err);
+    }
+    json_decref(results);
+    return result;
+}
+
+enum ovnha_result ovnha_listener_db_user(const struct ovnha_context *context, size_t i,
+                                         struct ovnha_server_user *user,
+                                         struct ovnha_err *err)
+{
+    const struct ovnha_daemon_paths paths = ovnha_context_server(context, i);
+    struct ovnha_daemon daemon;
+    const enum ovnha_result result = ovnha_daemon_look(&paths, &daemon, err);
+
+    return result == OVNHA_OK ? ovnha_server_user_of_process(
+                                    daemon.pid > 0 ? daemon.pid : getpid(), user, err)
+                              : result;
 }

@@ -7,7 +7,8 @@
 
 #include <jansson.h>
 
-#include <ovnha/err.h>
+#include "agent/base/context.h"
+#include "agent/base/server_user.h"
 
 /* A small database that configures listeners of an ovsdb-server, in the manner of
  * ovsdb.local-config(5).  A remote on the command line cannot have a probe interval, a
@@ -24,21 +25,33 @@ struct ovnha_listener_db {
     bool read_only;
     int probe_ms;
     json_t *targets; /* an array of passive connection methods */
+
+    /* If not NULL, complete rows in place of the four members above.  The schema then
+     * admits no other target. */
+    json_t *rows;
 };
+
+/* The account of the running server of database `i`. */
+enum ovnha_result ovnha_listener_db_user(const struct ovnha_context *context, size_t i,
+                                         struct ovnha_server_user *user,
+                                         struct ovnha_err *err) OVNHA_MUST_USE;
 
 /* Replaces the file at the absolute `path`, for a server that runs as `uid` and `gid`. */
 enum ovnha_result ovnha_listener_db_create(const struct ovnha_listener_db *db,
                                            const char *path, uid_t uid, gid_t gid,
                                            struct ovnha_err *err) OVNHA_MUST_USE;
 
-/* Operations that select the listeners.  A new reference. */
-json_t *ovnha_listener_db_query(void);
+/* Whether the attached database has exactly these listeners.  `server` is a connection
+ * method.  OVNHA_ERR_REFUSED if the database is not attached. */
+enum ovnha_result ovnha_listener_db_check(const struct ovnha_listener_db *db,
+                                          const char *server, bool *up_to_date,
+                                          ovnha_msec deadline,
+                                          struct ovnha_err *err) OVNHA_MUST_USE;
 
-/* Whether the results of that query show exactly the listeners of `db`. */
-bool ovnha_listener_db_matches(const struct ovnha_listener_db *db, json_t *results);
-
-/* Operations that replace all listeners.  The server keeps the sessions of a target that
- * stays.  A new reference. */
-json_t *ovnha_listener_db_replace(const struct ovnha_listener_db *db);
+/* Replaces the listeners if they differ.  The server keeps the sessions of a target that
+ * stays. */
+enum ovnha_result ovnha_listener_db_update(const struct ovnha_listener_db *db,
+                                           const char *server, ovnha_msec deadline,
+                                           struct ovnha_err *err) OVNHA_MUST_USE;
 
 #endif

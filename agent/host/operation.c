@@ -13,6 +13,7 @@
 #include "agent/base/log.h"
 #include "agent/base/memory.h"
 #include "forced_promote.h"
+#include "gate_process.h"
 #include "option_check.h"
 #include "port_check.h"
 #include "reinit.h"
@@ -91,6 +92,10 @@ static enum ovnha_ocf check_start(const struct ovnha_context *context,
     }
     if (code == OVNHA_OCF_SUCCESS) {
         code = ovnha_ocf_from_result(ovnha_port_check(context, err));
+    }
+    if (code == OVNHA_OCF_SUCCESS &&
+        ovnha_gate_check_installed(context, err) != OVNHA_OK) {
+        code = OVNHA_OCF_ERR_INSTALLED;
     }
     if (code == OVNHA_OCF_SUCCESS) {
         code = ovnha_option_check_databases(context, err);

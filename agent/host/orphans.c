@@ -53,7 +53,8 @@ static bool is_ovn_daemon(const char *program)
     const char *slash = strrchr(program, '/');
     const char *name = slash ? slash + 1 : program;
 
-    return strcmp(name, "ovsdb-server") == 0 || strcmp(name, "ovn-northd") == 0;
+    return strcmp(name, "ovsdb-server") == 0 || strcmp(name, "ovn-northd") == 0 ||
+           strcmp(name, "ovnha-gate") == 0;
 }
 
 bool ovnha_orphan_matches(pid_t pid, const struct ovnha_orphan_signature *signature)

@@ -12,6 +12,7 @@
 #include <unistd.h>
 
 #include "agent/base/env.h"
+#include "gate_process.h"
 
 /* What is left of a server that has just ended lets go of its port within that. */
 #define LET_GO_MS     1000
@@ -79,13 +80,16 @@ enum ovnha_result ovnha_port_check(const struct ovnha_context *context,
         const struct ovnha_db_settings *db = &settings->db[i];
         const uint16_t privileged =
             ovnha_params_of_db(&context->params, i)->privileged_port;
+        const bool is_ours = ovnha_daemon_has_database(context->paths.file[i]) ||
+                             ovnha_gate_is_wanted(context, i);
 
-        if (privileged && !ovnha_daemon_has_database(context->paths.file[i])) {
+        if (privileged && !is_ours) {
             result = check(settings, db, privileged, "_privileged_port", err);
         }
         /* Who has run the usual ones beside another listener goes on doing so. */
-        if (db->database == &ovnha_databases[0] || db->database == &ovnha_databases[1] ||
-            ovnha_daemon_has_database(context->paths.file[i])) {
+        if ((db->database <= &ovnha_databases[1] &&
+             !ovnha_params_is_synchronous(&context->params, i)) ||
+            is_ours) {
             continue;
         }
         result = check(settings, db, db->port, "_master_port", err);

@@ -12,7 +12,7 @@
 int ovnha_port_try(const char *address, uint16_t port, bool moving);
 
 /* Whether somebody listens everywhere on a port of a database whose server is still to be
- * started; of those of interconnection only. */
+ * started; of interconnection and synchronous databases only. */
 enum ovnha_result ovnha_port_check(const struct ovnha_context *context,
                                    struct ovnha_err *err) OVNHA_MUST_USE;
 

@@ -12,7 +12,7 @@
 
 #include "agent/base/server_user.h"
 #include "agent/cluster/links.h"
-#include "ask.h"
+#include "gate_process.h"
 
 /* Open vSwitch 3.1 lets a read-only session convert a database unless it has a role. */
 #define ROLE "ovnha-replica"
@@ -27,26 +27,62 @@ static void add_target(json_t *targets, const char *method)
                           json_sprintf("%.*s0%s", (int)(port - method), method, port));
 }
 
+json_t *ovnha_replica_listeners_methods(const struct ovnha_context *context,
+                                        const struct ovnha_facts *facts, size_t i,
+                                        const char *first)
+{
+    char further[OVNHA_LINKS_MAX][OVNHA_METHOD_SIZE];
+    const size_t n = ovnha_links_further_listeners(context, facts, i, further);
+    json_t *methods = json_pack("[s]", first);
+
+    for (size_t k = 0; k < n; k++) {
+        if (strcmp(further[k], first) != 0) {
+            json_array_append_new(methods, json_string(further[k]));
+        }
+    }
+    return methods;
+}
+
+static json_t *list_targets(const struct ovnha_context *context,
+                            const struct ovnha_facts *facts, size_t i, const char *first)
+{
+    char socket[OVNHA_PATH_SIZE];
+
+    if (ovnha_params_is_synchronous(&context->params, i)) {
+        ovnha_gate_path(context, i, OVNHA_GATE_REPLICA_SOCKET, socket);
+        return json_pack("[s+]", "punix:", socket);
+    }
+    json_t *methods = ovnha_replica_listeners_methods(context, facts, i, first);
+    json_t *targets = json_array();
+
+    for (size_t k = 0; k < json_array_size(methods); k++) {
+        add_target(targets, json_string_value(json_array_get(methods, k)));
+    }
+    json_decref(methods);
+    return targets;
+}
+
+/* Finds the server's user, and creates the directory of the socket if there is one. */
+static enum ovnha_result prepare(const struct ovnha_context *context, size_t i,
+                                 struct ovnha_server_user *user, struct ovnha_err *err)
+{
+    const enum ovnha_result result = ovnha_listener_db_user(context, i, user, err);
+
+    return result == OVNHA_OK && ovnha_params_is_synchronous(&context->params, i)
+               ? ovnha_gate_make_directory(context, i, user, err)
+               : result;
+}
+
 /* The caller releases `targets`. */
 static struct ovnha_listener_db describe(const struct ovnha_context *context,
                                          const struct ovnha_facts *facts, size_t i,
                                          const char *first)
 {
-    char methods[OVNHA_LINKS_MAX][OVNHA_METHOD_SIZE];
-    const size_t n = ovnha_links_further_listeners(context, facts, i, methods);
-    json_t *targets = json_array();
-
-    add_target(targets, first);
-    for (size_t k = 0; k < n; k++) {
-        if (strcmp(methods[k], first) != 0) {
-            add_target(targets, methods[k]);
-        }
-    }
     return (struct ovnha_listener_db){.name = OVNHA_REPLICA_LISTENERS_DB,
                                       .role = ROLE,
                                       .read_only = true,
                                       .probe_ms = facts->settings.replica_probe_ms,
-                                      .targets = targets};
+                                      .targets = list_targets(context, facts, i, first)};
 }
 
 /* A symbolic link holds the first method, so that one system call reads it. */
@@ -64,15 +100,9 @@ enum ovnha_result ovnha_replica_listeners_create(const struct ovnha_context *con
                                                  struct ovnha_err *err)
 {
     char note[OVNHA_PATH_SIZE + 32];
-    const struct ovnha_daemon_paths paths = ovnha_context_server(context, i);
-    struct ovnha_daemon daemon;
     struct ovnha_server_user user;
-    enum ovnha_result result = ovnha_daemon_look(&paths, &daemon, err);
+    enum ovnha_result result = prepare(context, i, &user, err);
 
-    if (result == OVNHA_OK) {
-        result = ovnha_server_user_of_process(daemon.pid > 0 ? daemon.pid : getpid(),
-                                              &user, err);
-    }
     if (result != OVNHA_OK) {
         return result;
     }
@@ -113,23 +143,16 @@ enum ovnha_result ovnha_replica_listeners_check(const struct ovnha_context *cont
                                                 ovnha_msec deadline,
                                                 struct ovnha_err *err)
 {
-    json_t *results;
-
     *up_to_date = true;
     if (!first[0] || !facts->server[i].replicas_open[0]) {
         return OVNHA_OK;
     }
+    const struct ovnha_listener_db db = describe(context, facts, i, first);
     const enum ovnha_result result =
-        ovnha_ask_database(context->paths.socket[i], OVNHA_REPLICA_LISTENERS_DB,
-                           ovnha_listener_db_query(), &results, deadline, err);
+        ovnha_listener_db_check(&db, context->paths.socket[i], up_to_date, deadline, err);
 
-    if (result == OVNHA_OK) {
-        const struct ovnha_listener_db db = describe(context, facts, i, first);
-
-        *up_to_date = ovnha_listener_db_matches(&db, results);
-        json_decref(db.targets);
-    }
-    json_decref(results);
+    json_decref(db.targets);
+    *up_to_date = *up_to_date || result != OVNHA_OK;
     return result == OVNHA_ERR_REFUSED ? OVNHA_OK : result; /* "unknown database" */
 }
 
@@ -139,18 +162,18 @@ enum ovnha_result ovnha_replica_listeners_update(const struct ovnha_context *con
                                                  ovnha_msec deadline,
                                                  struct ovnha_err *err)
 {
+    struct ovnha_server_user user;
     bool up_to_date;
     enum ovnha_result result = ovnha_replica_listeners_check(context, facts, i, first,
                                                              &up_to_date, deadline, err);
 
     if (result == OVNHA_OK && !up_to_date) {
+        result = prepare(context, i, &user, err);
+    }
+    if (result == OVNHA_OK && !up_to_date) {
         const struct ovnha_listener_db db = describe(context, facts, i, first);
-        json_t *results;
 
-        result =
-            ovnha_ask_database(context->paths.socket[i], db.name,
-                               ovnha_listener_db_replace(&db), &results, deadline, err);
-        json_decref(results);
+        result = ovnha_listener_db_update(&db, context->paths.socket[i], deadline, err);
         json_decref(db.targets);
     }
     return result;

@@ -9,11 +9,19 @@
  * are in a listener database that is attached only while they are open: from Open vSwitch
  * 3.3 on, a replica makes itself active if its source lacks one of its databases.
  *
+ * The server of a synchronous database has one Unix socket instead, and its gate listens
+ * on the links.
+ *
  * `first` is the passive method on the first link. */
 
 #define OVNHA_REPLICA_LISTENERS_DB "OVNHA_Listeners"
 #define OVNHA_REPLICA_LISTENERS_REMOTE                                                   \
     OVNHA_LISTENER_DB_REMOTE(OVNHA_REPLICA_LISTENERS_DB)
+
+/* The passive methods on all links, as a new array. */
+json_t *ovnha_replica_listeners_methods(const struct ovnha_context *context,
+                                        const struct ovnha_facts *facts, size_t i,
+                                        const char *first);
 
 /* Writes the database file for the running server to attach, and returns its path. */
 enum ovnha_result ovnha_replica_listeners_create(const struct ovnha_context *context,

@@ -17,6 +17,8 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/rules/eligibility.c \
 	libovnha/rules/facts.c \
 	libovnha/rules/facts_wanted.c \
+	libovnha/rules/gated_rows.c \
+	libovnha/rules/gated_rows.h \
 	libovnha/rules/names.c \
 	libovnha/rules/northd.c \
 	libovnha/rules/northd_watch.c \

@@ -20,9 +20,9 @@ static const char *or_empty(const char *text)
     return text ? text : "";
 }
 
-static const char *external_id(json_t *row, const char *key)
+const char *ovnha_connection_key(json_t *row, const char *column, const char *key)
 {
-    json_t *pairs = json_array_get(json_object_get(row, "external_ids"), 1);
+    json_t *pairs = json_array_get(json_object_get(row, column), 1);
 
     for (size_t i = 0; i < json_array_size(pairs); i++) {
         json_t *pair = json_array_get(pairs, i);
@@ -34,7 +34,13 @@ static const char *external_id(json_t *row, const char *key)
     return "";
 }
 
-static void parse_target(const char *target, struct ovnha_connection *connection)
+static const char *external_id(json_t *row, const char *key)
+{
+    return ovnha_connection_key(row, "external_ids", key);
+}
+
+void ovnha_connection_parse_target(const char *target,
+                                   struct ovnha_connection *connection)
 {
     const bool tls = strncmp(target, "pssl:", 5) == 0;
     enum ovnha_family family;
@@ -60,7 +66,7 @@ static void parse_target(const char *target, struct ovnha_connection *connection
 
 void ovnha_connection_parse(json_t *row, struct ovnha_connection *connection)
 {
-    parse_target(or_empty(ovnha_rows_target(row)), connection);
+    ovnha_connection_parse_target(or_empty(ovnha_rows_target(row)), connection);
     connection->owner = external_id(row, OVNHA_ROWS_OWNER_KEY);
     connection->role = or_empty(json_string_value(json_object_get(row, "role")));
     connection->read_only = json_is_true(json_object_get(row, "read_only"));
@@ -277,7 +283,7 @@ static void plan_listener(struct plan *plan, const struct ovnha_listener_spec *s
     bool is_displaced = false;
 
     snprintf(owner, sizeof owner, "%s/%s", plan->resource, spec->name);
-    parse_target(spec->target, &wanted);
+    ovnha_connection_parse_target(spec->target, &wanted);
     wanted.owner = owner;
     wanted.role = spec->role;
     for (size_t i = 0; i < json_array_size(plan->rows); i++) {

@@ -29,6 +29,11 @@ struct ovnha_connection {
 };
 
 void ovnha_connection_parse(json_t *row, struct ovnha_connection *connection);
+void ovnha_connection_parse_target(const char *target,
+                                   struct ovnha_connection *connection);
+
+/* The value of `key` in a map column, or "". */
+const char *ovnha_connection_key(json_t *row, const char *column, const char *key);
 
 /* Whether two listeners compete for a port on some address. */
 bool ovnha_connections_overlap(const struct ovnha_connection *a,

@@ -190,13 +190,14 @@ static void follow_nobody(const struct ovnha_facts *facts, struct ovnha_plan *pl
     }
 }
 
-/* What a server that does not answer has open is not known. */
+/* What a server that does not answer has open is not known.  The gate of a synchronous
+ * database is open to clients even if its server is dead. */
 static void close_remotes(const struct ovnha_facts *facts, struct ovnha_plan *plan)
 {
     for (size_t i = 0; i < facts->settings.n_dbs; i++) {
         const struct ovnha_server_facts *server = &facts->server[i];
 
-        if (runs(server) && (server->clients_open || !server->answered)) {
+        if (server->clients_open || (runs(server) && !server->answered)) {
             ovnha_plan_add(plan, OVNHA_STEP_CLOSE_CLIENTS, i);
         }
         if (runs(server) && (server->replicas_open[0] || !server->answered)) {

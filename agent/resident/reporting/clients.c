@@ -12,6 +12,7 @@
 #include <ovnha/text.h>
 
 #include "agent/host/client_wake.h"
+#include "agent/host/gate_process.h"
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 
@@ -230,7 +231,7 @@ static void begin_waking(struct resident *r)
  * The queue of new connections.
  */
 
-static void lengthen(struct resident *r, size_t i, uint16_t port,
+static void lengthen(struct resident *r, size_t i, const char *address, uint16_t port,
                      struct ovnha_client_queue *queue)
 {
     const struct ovnha_db_settings *db = &ovnha_instance_settings(r)->db[i];
@@ -240,7 +241,32 @@ static void lengthen(struct resident *r, size_t i, uint16_t port,
                                     QUEUE_LENGTH, &err) != OVNHA_OK) {
         qb_log(LOG_NOTICE, "%s: %s", db->database->name, err.text);
     }
-    *queue = ovnha_client_queue_find(address_of(r), port); /* the kernel has a limit */
+    *queue = ovnha_client_queue_find(address, port); /* the kernel has a limit */
+}
+
+/* A gate has a long queue, and waits for room in that of a Unix socket.  Its TLS clients
+ * queue again on the server's loopback ports, so `queue` becomes the shortest of all. */
+static void see_to_backends(struct resident *r, size_t i,
+                            struct ovnha_client_queue *queue)
+{
+    json_t *gate = ovnha_gate_load(r->context, i);
+    const json_t *ports = json_object_get(gate, "ports");
+
+    for (size_t k = 0; k < json_array_size(ports); k++) {
+        const uint16_t port = (uint16_t)json_integer_value(json_array_get(ports, k));
+        struct ovnha_client_queue backend = {.inode = 0};
+
+        if (port) {
+            backend = ovnha_client_queue_find(OVNHA_GATE_LOOPBACK, port);
+        }
+        if (backend.inode && r->context->params.long_client_queue) {
+            lengthen(r, i, OVNHA_GATE_LOOPBACK, port, &backend);
+        }
+        if (backend.inode && backend.length < queue->length) {
+            queue->length = backend.length;
+        }
+    }
+    json_decref(gate);
 }
 
 /* Once for each socket: a server opens another one when its remotes change. */
@@ -250,8 +276,10 @@ static void see_to_queue(struct resident *r, size_t i, struct ovnha_client_queue
         return;
     }
     r->reporting->clients.queue[i] = queue.inode;
-    if (r->context->params.long_client_queue) {
-        lengthen(r, i, ovnha_instance_settings(r)->db[i].port, &queue);
+    if (ovnha_params_is_synchronous(&r->context->params, i)) {
+        see_to_backends(r, i, &queue);
+    } else if (r->context->params.long_client_queue) {
+        lengthen(r, i, address_of(r), ovnha_instance_settings(r)->db[i].port, &queue);
     }
     if (queue.length < WOKEN_AT_ONCE && !r->reporting->clients.crowded) {
         r->reporting->clients.crowded = true;
@@ -266,12 +294,13 @@ static void see_to_privileged_queue(struct resident *r, size_t i)
 {
     const uint16_t port = ovnha_params_of_db(&r->context->params, i)->privileged_port;
 
-    if (port && r->context->params.long_client_queue) {
+    if (port && r->context->params.long_client_queue &&
+        !ovnha_params_is_synchronous(&r->context->params, i)) {
         struct ovnha_client_queue queue = ovnha_client_queue_find(address_of(r), port);
 
         if (queue.inode && queue.inode != r->reporting->clients.privileged_queue[i]) {
             r->reporting->clients.privileged_queue[i] = queue.inode;
-            lengthen(r, i, port, &queue);
+            lengthen(r, i, address_of(r), port, &queue);
         }
     }
 }

@@ -1,0 +1,56 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_AGENT_HOST_GATE_CONFIG_H
+#define OVNHA_AGENT_HOST_GATE_CONFIG_H
+
+#include "agent/base/context.h"
+#include "listener_db.h"
+
+/* The configuration of the gate of database `i`, and of the server's listeners behind it
+ * (backends).  It follows from the parameters and from the Connection and SSL tables.
+ *
+ * The backends for clients are in a listener database, which is attached for as long as
+ * the gate should run.  A backend is a Unix socket, except for TLS, which ovsdb-server
+ * offers only over TCP. */
+
+#define OVNHA_GATE_DB     "OVNHA_Gate"
+#define OVNHA_GATE_REMOTE OVNHA_LISTENER_DB_REMOTE(OVNHA_GATE_DB)
+
+struct ovnha_gate_config {
+    /* What the gate listens on, ordered by address.  The backends must be replaced if
+     * this changes. */
+    json_t *clients;
+    json_t *probes;   /* of each client listener, in milliseconds */
+    json_t *replicas; /* the gate's arguments for replicas */
+    json_t *ports;    /* of each client listener: its loopback port, or 0 */
+};
+
+/* Queries the server.  `first` is the replicas' listener on the first link, or "".  Sets
+ * `ports` to those of the stored configuration if that has the same clients, otherwise to
+ * NULL.  Call ovnha_gate_config_clear() whatever the result. */
+enum ovnha_result ovnha_gate_config_read(const struct ovnha_context *context,
+                                         const struct ovnha_facts *facts, size_t i,
+                                         const char *first,
+                                         struct ovnha_gate_config *config,
+                                         ovnha_msec deadline,
+                                         struct ovnha_err *err) OVNHA_MUST_USE;
+void ovnha_gate_config_clear(struct ovnha_gate_config *config);
+
+/* These need `ports`.  The first returns a new reference for ovnha_gate_start(); the
+ * caller of the second releases `rows`. */
+json_t *ovnha_gate_config_to_json(const struct ovnha_context *context, size_t i,
+                                  const struct ovnha_gate_config *config);
+struct ovnha_listener_db
+ovnha_gate_config_backends(const struct ovnha_context *context, size_t i,
+                           const struct ovnha_gate_config *config);
+
+/* Whether a gate is running with this configuration. */
+bool ovnha_gate_config_is_running(const struct ovnha_context *context, size_t i,
+                                  const struct ovnha_gate_config *config);
+
+/* Whether the gate and its backends are as they should be, with no remote beside them. */
+enum ovnha_result ovnha_gate_config_check(const struct ovnha_context *context,
+                                          const struct ovnha_facts *facts, size_t i,
+                                          bool *up_to_date, ovnha_msec deadline,
+                                          struct ovnha_err *err) OVNHA_MUST_USE;
+
+#endif

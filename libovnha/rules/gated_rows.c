@@ -1,0 +1,74 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Selects the Connection rows that the gate serves. */
+#include "gated_rows.h"
+
+#include <limits.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define DEFAULT_PROBE_MS 5000
+#define DEFAULT_DSCP     48
+#define MAX_DSCP         63
+
+/* Restrictions count first, then the range of addresses, then the user's intent. */
+static int rank(const struct ovnha_connection *row)
+{
+    const bool criteria[] = {
+        row->protocol == OVNHA_SSL,
+        row->role[0] != '\0',
+        row->read_only,
+        strcmp(row->addr, "::") == 0,
+        strcmp(row->addr, "0.0.0.0") == 0,
+        row->owner[0] == '\0',
+    };
+    int sum = 0;
+
+    for (size_t i = 0; i < sizeof criteria / sizeof criteria[0]; i++) {
+        sum = 2 * sum + criteria[i];
+    }
+    return sum;
+}
+
+/* The result must not depend on the order of the rows, which the server does not keep. */
+static bool outranks(const struct ovnha_connection *a, const struct ovnha_connection *b)
+{
+    return rank(a) != rank(b) ? rank(a) > rank(b) : strcmp(a->target, b->target) < 0;
+}
+
+bool ovnha_gated_row_is_served(json_t *rows, size_t i, uint16_t port,
+                               uint16_t privileged_port)
+{
+    struct ovnha_connection row, other;
+
+    ovnha_connection_parse(json_array_get(rows, i), &row);
+    if (!row.is_listener || row.port == 0 ||
+        (row.port != port && row.port != privileged_port)) {
+        return false;
+    }
+    for (size_t k = 0; k < json_array_size(rows); k++) {
+        ovnha_connection_parse(json_array_get(rows, k), &other);
+        if (ovnha_connections_overlap(&other, &row) && outranks(&other, &row)) {
+            return false;
+        }
+    }
+    return true;
+}
+
+int ovnha_gated_row_probe_ms(json_t *row)
+{
+    const json_t *probe = json_object_get(row, "inactivity_probe");
+    const json_int_t ms = json_integer_value(probe);
+
+    return !json_is_integer(probe) ? DEFAULT_PROBE_MS
+           : ms < 0                ? 0
+           : ms > INT_MAX          ? INT_MAX
+                                   : (int)ms;
+}
+
+int ovnha_gated_row_dscp(json_t *row)
+{
+    const char *text = ovnha_connection_key(row, "other_config", "dscp");
+    const long dscp = strtol(text, NULL, 10);
+
+    return text[0] && dscp >= 0 && dscp <= MAX_DSCP ? (int)dscp : DEFAULT_DSCP;
+}

@@ -8,6 +8,7 @@
 
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
+#include "agent/resident/membership/outage.h"
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/reporting.h"
@@ -140,7 +141,9 @@ void ovnha_resident_turn(struct resident *r)
 {
     r->core->woken = false;
     if (ovnha_membership_lacks_corosync(r)) {
-        ovnha_resident_stop_without_corosync(r);
+        if (!ovnha_membership_awaits_provider(r)) {
+            ovnha_resident_stop_without_corosync(r);
+        }
         ovnha_resident_check_exit(r);
         ovnha_loop_timer_set(r->core->timer, CALM_MS);
         return;

@@ -17,6 +17,7 @@
 #include <ovnha/source.h>
 #include <ovnha/unixctl.h>
 
+#include "agent/base/container.h"
 #include "agent/base/file_limit.h"
 #include "agent/host/run_northd.h"
 #include "agent/host/set_aside.h"
@@ -228,6 +229,9 @@ json_t *ovnha_resident_answer_to_json(const struct resident *r)
     }
     if (ovnha_divergence_explain(r, trouble)) {
         json_object_set_new(answer, "reason", json_string(trouble));
+    }
+    if (r->context->invocation->proxied) {
+        json_object_set_new(answer, "container", ovnha_container_to_json(r->context));
     }
     if (r->reporting->change) {
         json_object_set(answer, "change", r->reporting->change);

@@ -551,9 +551,8 @@ peer_of() { # HOST
 }
 
 sees_promoted() { # HOST NODE: by its own cluster's word
-	local text
-	text=$(on "$1" crm_mon -1) || return "$UNANSWERED"
-	[[ $text == *"Promoted: [ $2 ]"* ]]
+	local seen
+	seen=$(view_of "$1") && is_promoted "$2"
 }
 
 clock_ms() {

@@ -40,6 +40,12 @@ enum ovnha_result ovnha_step_start_helper(struct execution *x, struct ovnha_err 
             ? OVNHA_OK
             : ovnha_helper_start(x->context, x->context->deadline, err);
 
+    if (result == OVNHA_ERR_UNAVAILABLE && x->context->params.synchronous) {
+        ovnha_err_wrap(err, "synchronous requires a guarded instance: run it on a cluster "
+                            "node or in a bundle with the cluster proxy, or remove "
+                            "synchronous");
+        return result;
+    }
     if (result == OVNHA_ERR_UNAVAILABLE && is_beyond_guard(x)) {
         ovnha_log(LOG_WARNING,
                   "this instance runs without protection against promoting outdated "

@@ -5,9 +5,11 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/prctl.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/un.h>
@@ -108,6 +110,7 @@ static int run_session(int channel, void *aux)
     const struct connection *connection = aux;
 
     (void)channel;
+    (void)signal(SIGCHLD, SIG_DFL);
     close(connection->listener);
     if (!ovnha_watchdog_init()) {
         ovnha_log(LOG_ERR, "cannot create a session's watchdog: %s", strerror(errno));
@@ -150,12 +153,19 @@ static size_t reap_sessions(void)
     return n;
 }
 
+static void interrupt_poll(int signum)
+{
+    (void)signum;
+}
+
 void ovnha_proxy_run(const struct ovnha_context *context,
                      const struct ovnha_provider_class *ops, int fd)
 {
     struct connection connection = {.context = context, .ops = ops, .listener = fd};
     size_t n_sessions = 0;
 
+    (void)prctl(PR_SET_NAME, "ovnha-proxy");
+    (void)signal(SIGCHLD, interrupt_poll);
     for (;;) {
         poll(&(struct pollfd){.fd = fd, .events = POLLIN}, 1, REAP_MS);
         n_sessions -= reap_sessions();

@@ -12,6 +12,8 @@
 #include "tcp.h"
 #include "tls.h"
 
+#define MAX_DEFERRED (16 * (size_t)1024)
+
 struct replica {
     struct gate_session session;
     struct qb_list_head node; /* in `replicas`, the oldest first */
@@ -77,12 +79,25 @@ static bool from_replica(struct gate_session *session, const char *bytes, size_t
     return check_input(replica, valid, "peer");
 }
 
+static bool has_rounds(const struct replica *replica)
+{
+    return replica->awaited || replica->tracked;
+}
+
+/* Small updates wait for the echo that follows them, so that the replica wakes up once in
+ * a round.  run() sends them if no echo is about to follow. */
 static bool from_server(struct gate_session *session, const char *bytes, size_t size)
 {
     struct replica *replica = replica_of(session);
+    struct gate_channel *peer = &session->peer;
+    const size_t sendable = peer->output.length - peer->held;
+    const enum gate_stage stage = replica->round.stage;
+    const bool valid = gate_round_from_server(&replica->round, bytes, size);
+    const bool defer = has_rounds(replica) && replica->round.stage == stage &&
+                       peer->output.length < MAX_DEFERRED;
 
-    return check_input(replica, gate_round_from_server(&replica->round, bytes, size),
-                       "server");
+    peer->held = defer ? peer->output.length - sendable : 0;
+    return check_input(replica, valid, "server");
 }
 
 static void destroy(struct gate_session *session)
@@ -177,14 +192,21 @@ static void update_lateness(struct replica *replica, uint64_t epoch, ovnha_msec 
 
 static void run(struct replica *replica, uint64_t epoch, ovnha_msec now)
 {
-    if ((replica->awaited || replica->tracked) && is_open(replica) &&
-        gate_round_can_start(&replica->round, epoch)) {
-        gate_round_start(&replica->round, epoch, random_number(), random_number());
-        if (!gate_session_run(&replica->session)) {
-            return;
-        }
+    struct gate_session *session = &replica->session;
+    const uint64_t due = has_rounds(replica) && is_open(replica) ? epoch : 0;
+    bool has_output = true;
+
+    if (gate_round_can_start(&replica->round, due)) {
+        gate_round_start(&replica->round, due, random_number(), random_number());
+    } else if (session->peer.held > 0 &&
+               (replica->round.stage != GATE_ASKED_SERVER || due == 0)) {
+        session->peer.held = 0;
+    } else {
+        has_output = false;
     }
-    update_lateness(replica, replica->awaited || replica->tracked ? epoch : 0, now);
+    if (!has_output || gate_session_run(session)) {
+        update_lateness(replica, due, now);
+    }
 }
 
 void gate_replicas_run(uint64_t epoch)

@@ -253,8 +253,7 @@ def a_half_closed_client_gets_its_reply_after_the_confirmation(lab):
     client = lab.write("row")
     gate.holds(client)
     client.socket.shutdown(socket.SHUT_WR)
-    wait_for(lambda: "sessions:2" in lab.active.ctl("memory/show") or
-             "sessions:1" in lab.active.ctl("memory/show"))
+    wait_for(lambda: "sessions:1" in lab.active.ctl("memory/show"))
     gate.holds(client)
     replica.resume()
     client.reply()

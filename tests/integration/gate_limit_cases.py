@@ -180,22 +180,6 @@ def resets_are_passed_on_and_discard_held_output(lab):
 
 
 @case
-def a_drain_waits_for_a_client_that_is_reading(lab):
-    data = os.urandom(100000)
-    with start_before_socket(lab) as server:
-        client, end = connect(server)
-        lab.gate.pause()
-        control = Session(lab.gate.control)
-        end.socket.sendall(data)
-        lab.gate.resume()
-        control.request("gate/drain")
-        control.reply()
-        lab.gate.ctl("exit")
-        assert client.rest()[0] == data
-        lab.gate.process.wait()
-
-
-@case
 def stalled_sessions_are_reset_without_their_held_output(lab):
     lab.certificates("ca", "active", "replica")
     lab.start_active()

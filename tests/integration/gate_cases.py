@@ -7,8 +7,8 @@ import socket
 import subprocess
 import threading
 
-from gate_lab import (DB, HOST, REPLICA_PORT, SELECT, Refused, Server, Session, case, insert,
-                      main, run, same, wait_for)
+from gate_lab import (CLIENT_PORT, DB, HOST, REPLICA_PORT, SELECT, Refused, Server, Session, case,
+                      insert, is_reset, main, run, same, wait_for)
 
 
 def refusal(function, *arguments):
@@ -271,7 +271,7 @@ def a_server_crash_discards_held_output(lab):
     lab.active.kill()
     same(client.rest(), (b"", True))
     same(idle.rest()[0], b"")
-    same(lab.client().rest(), (b"", True))
+    assert is_reset(CLIENT_PORT)
     assert "cannot connect to the server" in gate.status()["last_error"]
 
 

@@ -124,6 +124,14 @@ class Session:
         return data, False
 
 
+def is_reset(port):
+    """Whether a new connection is reset, which may happen before connect() returns."""
+    try:
+        return Session((HOST, port)).rest() == (b"", True)
+    except ConnectionResetError:
+        return True
+
+
 class Process:
     def start(self, argv, **options):
         # SIGXFSZ stays ignored, so that a file size limit acts like a full disk.

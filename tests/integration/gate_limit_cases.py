@@ -9,7 +9,7 @@ import struct
 import threading
 
 from gate_lab import (BACKEND_PORT, CLIENT_PORT, DB, HOST, LIMIT, REPLICA_PORT, Session, case,
-                      insert, main, run, same, wait_for)
+                      insert, is_reset, main, run, same, wait_for)
 
 MB = 1 << 20
 QUEUE_LIMIT, READ_SIZE, MAX_REPLICAS = 256 << 10, 64 << 10, 64
@@ -200,7 +200,7 @@ def clients_beyond_the_file_limit_are_refused_but_replicas_are_not(lab):
     gate = lab.start_gate(preexec_fn=lambda: resource.setrlimit(resource.RLIMIT_NOFILE, (64, 300)))
     limit = json.loads(gate.ctl("gate/await"))["max_clients"]
     clients = [lab.client() for _ in range(limit)]
-    same(lab.client().rest(), (b"", True))
+    assert is_reset(CLIENT_PORT)
     assert "raise the limit on open files" in gate.status()["last_error"]
     controls = [Session(gate.control) for _ in range(100)]
     idle = [Session((HOST, REPLICA_PORT)) for _ in range(2 * MAX_REPLICAS)]
@@ -221,7 +221,7 @@ def replication_sessions_beyond_the_limit_are_refused(lab):
     sessions = [Session((HOST, REPLICA_PORT)) for _ in range(MAX_REPLICAS - 1)]
     for session in sessions:
         session.call("echo")
-    same(Session((HOST, REPLICA_PORT)).rest(), (b"", True))
+    assert is_reset(REPLICA_PORT)
     sessions[0].socket.sendall(b"GET / HTTP/1.0\r\n")
     same(sessions[0].rest(), (b"", True))
     assert "did not send JSON-RPC" in gate.status()["last_error"]

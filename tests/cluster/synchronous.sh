@@ -103,6 +103,23 @@ set_parameter() { # NAME VALUE
 	on "$(observer)" crm_resource --resource "$RESOURCE" --set-parameter "$1" --parameter-value "$2"
 }
 
+# A reload replaces the daemons.  A replica can take over only once its new token is recorded.
+reload_parameter() { # NAME VALUE
+	local before
+	if answers "$2" on "$(observer)" crm_resource --resource "$RESOURCE" --get-parameter "$1"; then return 0; fi
+	before=$(replica_tokens) && set_parameter "$1" "$2" || return
+	wait_for 10 has_only_new_tokens "$before" || true
+}
+
+replica_tokens() {
+	on "$(observer)" grep -oE '"in-sync": *\{[^}]*' "/var/lib/ovnha/$RESOURCE/record.json" | grep -oE '[0-9a-f-]{36}'
+}
+
+has_only_new_tokens() { # FORMER-TOKENS
+	local tokens
+	tokens=$(replica_tokens) && ! grep -qF -- "$1" <<<"$tokens"
+}
+
 # A fenced host stays off until the test boots it.  A quick return would hide a wrong promotion.
 keep_fenced_hosts_off() {
 	on "$(observer)" crm_attribute --type crm_config --name stonith-action --update off
@@ -117,7 +134,7 @@ protect_from_fencing() { # HOST
 # Pacemaker promotes HOST after a failure if ovnha allows it.  The score is too low to move the role.
 prefer_for_promotion() { # HOST
 	on "$(observer)" cibadmin --modify --allow-create --scope constraints --xml-text \
-		"<rsc_location id='preferred' rsc='$RESOURCE-clone' role='Promoted' node='$1' score='10'/>"
+		"<rsc_location id='preferred' rsc='$CLONE' role='Promoted' node='$1' score='10'/>"
 }
 
 is_down() { # HOST: for the other nodes, and fenced if fencing is enabled

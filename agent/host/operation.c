@@ -171,6 +171,28 @@ static bool is_for_the_helper(const struct ovnha_operation *operation)
             lacks_northd(facts));
 }
 
+/* Only the daemon releases what a gate holds.  Pacemaker does not always restart an
+ * instance for a new parameter, so the check at its start is not enough. */
+static void refuse_unguarded_gate(const struct ovnha_context *context,
+                                  struct ovnha_operation *operation)
+{
+    const struct ovnha_facts *facts = &operation->facts;
+    const bool is_active = ovnha_condition(facts) == OVNHA_COPY_ACTIVE;
+    const bool monitors = facts->action == OVNHA_MONITOR && !facts->probe;
+
+    if (context->params.synchronous && !context->misconfigured &&
+        !ovnha_facts_guarded(facts) &&
+        (facts->action == OVNHA_PROMOTE || facts->action == OVNHA_RELOAD ||
+         (monitors && is_active))) {
+        ovnha_plan_init(&operation->plan);
+        ovnha_plan_end(
+            &operation->plan,
+            monitors ? OVNHA_OUTCOME_FAILED_PROMOTED : OVNHA_OUTCOME_FAILED,
+            "synchronous requires a guarded instance: run it on a cluster node "
+            "or in a bundle with the cluster proxy, or remove synchronous");
+    }
+}
+
 static void plan(struct ovnha_operation *operation, const struct ovnha_context *context)
 {
     struct ovnha_facts *facts = &operation->facts;
@@ -187,6 +209,7 @@ static void plan(struct ovnha_operation *operation, const struct ovnha_context *
     if (operation->action == OVNHA_PROMOTE) {
         ovnha_forced_promote_check(context, operation);
     }
+    refuse_unguarded_gate(context, operation);
 }
 
 static bool begin(struct ovnha_operation *operation,

@@ -1,0 +1,246 @@
+#!/bin/bash
+# SPDX-License-Identifier: Apache-2.0
+#
+# The listeners of synchronous databases, with real servers and gates.  The test takes the
+# daemon's place: it tells each new gate to hold nothing.
+
+# shellcheck disable=SC2317 # questions are called by ok and ok_within
+
+set -eu
+# shellcheck source=tests/lib/tap.sh
+. "$OVNHA_SRCDIR/tests/lib/tap.sh"
+# shellcheck source=tests/lib/hosts.sh
+. "$OVNHA_SRCDIR/tests/lib/hosts.sh"
+# shellcheck source=tests/lib/certificates.sh
+. "$OVNHA_SRCDIR/tests/lib/certificates.sh"
+
+touch "$work/probe"
+chown nobody "$work/probe" 2>/dev/null || skip_all "a user namespace has no second user"
+make_ca chassis1
+tls=(--private-key="$work/chassis1.key" --certificate="$work/chassis1.pem" --ca-cert="$work/chassis1.pem")
+config+=(OVNHA_GATE="$OVNHA_BUILDDIR/gate/ovnha-gate" OCF_RESKEY_sb_master_protocol=ssl
+	OCF_RESKEY_ovn_sb_db_privkey="$work/chassis1.key" OCF_RESKEY_ovn_sb_db_cert="$work/chassis1.pem"
+	OCF_RESKEY_ovn_sb_db_cacert="$work/chassis1.pem")
+both="OCF_RESKEY_synchronous=nb sb"
+state=$(state_dir 1)/ovndb
+declare -A schema=([nb]=OVN_Northbound [sb]=OVN_Southbound [ic-nb]=OVN_IC_Northbound)
+
+gate() { ovs-appctl --timeout=30 --target="$state/$1-gate.ctl" "${@:2}"; } # DB COMMAND...
+gate_pid() { cat "$state/$1-gate.pid"; }                                   # DB
+
+release() {
+	local file
+	for file in "$state"/*-gate.json; do
+		[[ ! -e $file ]] || gate "$(basename "$file" -gate.json)" gate/await >/dev/null
+	done
+}
+
+plan() { # ACTION CODE [REASON] [NAME=VALUE...]: like expect, in synchronous mode
+	local agent=$OVNHA_BUILDDIR/tests/lib/run_plan config=("${config[@]}" "$both")
+	expect 1 "$@"
+}
+
+promote() { plan promote 0 "$@" && release; }
+monitor() { plan monitor 8 "${as_promoted[@]}" "$@" && release; }
+
+audit() {
+	local agent=$OVNHA_BUILDDIR/tests/lib/run_plan
+	run 1 audit OCF_RESKEY_synchronous="$1"
+	cat "$work/out"
+}
+
+listeners_of() { # PROGRAM: its TCP listeners, with * for an ephemeral port
+	ss -Hltnp | awk -v name="\"$1\"" 'index($0, name) { print $4 }' |
+		sed -E 's/:[3-6][0-9]{4}$/:*/' | sort | paste -sd' '
+}
+
+add_row() { # nb|sb TARGET [COLUMN=VALUE...]
+	"$1ctl" 1 -- --id=@c create Connection "target=\"$2\"" "${@:3}" \
+		-- add "${1^^}_Global" . connections @c >/dev/null
+}
+
+write() { # DB METHOD: prints written, read-only, denied (by RBAC) or unreachable
+	local reply table=Address_Set
+	[[ $1 != ic-nb ]] || table=Transit_Switch
+	reply=$(ovsdb-client --timeout=20 "${tls[@]}" transact "$2" "[\"${schema[$1]}\",
+		{\"op\":\"insert\",\"table\":\"$table\",\"row\":{\"name\":\"set$RANDOM$RANDOM\"}}]" 2>&1) || true
+	case $reply in
+	'[{"uuid"'*) echo written ;;
+	*'read only mode'*) echo read-only ;;
+	*'RBAC rules'*) echo denied ;;
+	*) echo unreachable ;;
+	esac
+}
+
+is_holding() { gate "$1" gate/status | grep -qE '"holding": ?true'; } # DB
+
+cluster_says_promoted 2 1
+
+expecting="no cluster"
+expect 1 start 5 "^synchronous: '/nowhere' cannot be executed" "$both" OVNHA_GATE=/nowhere
+expect 1 start 0
+expect 1 promote 1 "^synchronous requires a guarded instance" "$both"
+is "nothing listens" "$(listening)" ""
+
+expecting="a promotion after asynchronous mode"
+config+=(OCF_RESKEY_sb_rbac_role=ovn-controller OCF_RESKEY_sb_privileged_port=16642)
+expect 1 promote 0
+expect 1 demote 0
+plan promote 0
+is "the gates have all ports" "$(listeners_of ovnha-gate)" \
+	"127.0.0.100:16642 127.0.0.100:6641 127.0.0.100:6642 127.0.0.1:6643 127.0.0.1:6644"
+is "[data-loss] the servers listen only for the gate's TLS clients" "$(listeners_of ovsdb-server)" \
+	"127.0.0.1:* 127.0.0.1:*"
+write nb "tcp:$vip:6641" >reply &
+ok_within 30 "[data-loss] a new gate holds the reply" is_holding nb
+release
+wait $!
+is "until it is released" "$(<reply)" written
+is "the client port has RBAC" "$(write sb "ssl:$vip:6642")" denied
+is "the privileged port does not" "$(write sb "ssl:$vip:16642")" written
+is "[split-brain] the replication ports take no write" \
+	"$(write nb tcp:127.0.0.1:6643) $(write sb ssl:127.0.0.1:6644)" "read-only denied"
+is "nor plain TCP instead of TLS" "$(write sb tcp:127.0.0.1:6644)" unreachable
+refused "other users cannot reach a backend" \
+	setpriv --reuid=nobody ovsdb-client list-dbs "unix:$state/nb-gate/clients0"
+monitor
+is "a monitor finds the listeners in order" "$(grep -v publish-score "$work/out")" ""
+is "nothing bypasses the gate" "$(audit nb)" '{"bypassing":[],"unserved":[]}'
+
+expecting="a replica"
+expect 2 start 0
+post_promote 2 1
+ok_within 30 "it replicates over TLS through the gate" follows 2 sb ssl:127.0.0.1:6644
+nbctl 1 ls-add sw0
+ok_within 30 "and over TCP" has_switches 2 sw0
+expect 2 stop 0
+
+expecting="listeners beside the gate"
+pid=$(gate_pid nb)
+add_row nb ptcp:7641
+add_row nb tcp:127.0.0.1:7642
+ctl 1 nb ovsdb-server/add-remote ptcp:7643:127.0.0.1
+is "a remote is reported, and so are rows" "$(audit nb | sed 's/"tcp:127.0.0.1:7642"\|"ptcp:7641"/ROW/g')" \
+	'{"bypassing":["ptcp:7643:127.0.0.1"],"unserved":[ROW,ROW]}'
+is "[data-loss] a row on another port is not served" "$(write nb tcp:127.0.0.1:7641)" unreachable
+nbctl 1 del-connection
+ctl 1 nb ovsdb-server/add-remote tcp:127.0.0.1:7642
+ctl 1 nb ovsdb-server/add-remote db:OVN_Northbound,NB_Global,connections
+ovsdb-client transact "$(socket 1 nb)" '["OVNHA_Listeners",
+	{"op":"insert","table":"Connection","uuid-name":"c",
+	 "row":{"target":"ptcp:7644","role":"ovnha-replica","read_only":true}},
+	{"op":"mutate","table":"Config","where":[],"mutations":[["connections","insert",["named-uuid","c"]]]}]' >reply
+is "every kind is reported" "$(audit nb | grep -o ':764[234]\|NB_Global' | sort | paste -sd' ')" \
+	":7642 :7643 :7644 NB_Global"
+monitor
+is "[data-loss] a monitor removes them" "$(audit nb) $(listeners_of ovsdb-server)" \
+	'{"bypassing":[],"unserved":[]} 127.0.0.1:* 127.0.0.1:*'
+ovsdb-client transact "$(socket 1 nb)" \
+	'["OVNHA_Gate",{"op":"update","table":"Connection","where":[],"row":{"target":"ptcp:7645"}}]' >reply
+ok "[data-loss] no client can move a backend" grep -q 'constraint violation' reply
+plan reload-agent 0 OCF_RESKEY_inactive_probe_interval=7000
+ok "a probe interval reaches the backend" \
+	grep -qx 7000 <(ovsdb-client --data=bare dump "$(socket 1 nb)" OVNHA_Gate Connection inactivity_probe | tr -d ' ')
+is "none of this has restarted the gate" "$(gate_pid nb)" "$pid"
+is "the replication port still works" "$(write nb tcp:127.0.0.1:6643)" read-only
+
+expecting="a user's restrictions"
+sbctl 1 set-connection read-only pssl:16642
+nbctl 1 set-ssl "$work/chassis1.key" "$work/chassis1.pem" "$work/chassis1.pem"
+nbctl 1 set-connection pssl:6641 "ptcp:6641:$vip"
+monitor
+is "read_only applies, on the row's address" "$(write sb ssl:127.0.0.7:16642)" read-only
+is "TLS applies, with the SSL table's files" \
+	"$(write nb "ssl:$vip:6641") $(write nb "tcp:$vip:6641")" "written unreachable"
+is "the weaker row is reported" "$(audit nb)" '{"bypassing":[],"unserved":["ptcp:6641:'$vip'"]}'
+nbctl 1 del-connection
+sbctl 1 del-connection
+sbctl 1 -- --id=@s create SSL ssl_ciphers=ECDHE-ECDSA-AES128-GCM-SHA256 -- set SB_Global . ssl=@s >/dev/null
+monitor
+ok "the SSL table's ciphers apply to replicas" \
+	grep -qw ECDHE-ECDSA-AES128-GCM-SHA256 <(openssl s_client -connect 127.0.0.1:6644 -tls1_2 \
+		-key chassis1.key -cert chassis1.pem </dev/null 2>&1)
+
+expecting="node_addresses is reloaded"
+plan reload-agent 0 "OCF_RESKEY_node_addresses=node1:[::1]"
+release
+is "the replication port has moved" "$(write nb 'tcp:[::1]:6643') $(write nb tcp:127.0.0.1:6643)" \
+	"read-only unreachable"
+plan reload-agent 0
+release
+
+expecting="a dead gate"
+pid=$(gate_pid nb)
+kill -9 "$pid"
+wait_for 30 gone "$pid"
+plan restart-gate 0
+release
+is "the daemon can start it again" "$(write nb "tcp:$vip:6641") $(write nb tcp:127.0.0.1:6643)" "written read-only"
+pid=$(gate_pid sb)
+kill -9 "$pid"
+wait_for 30 gone "$pid"
+monitor
+is "and so can a monitor" "$(write sb "ssl:$vip:16642")" written
+
+expecting="the mode changes without a restart"
+expect 1 monitor 8 "${as_promoted[@]}"
+is "off: the servers listen" "$(listeners_of ovnha-gate)/$(write nb "tcp:$vip:6641") $(write sb "ssl:$vip:6642")" \
+	"/written denied"
+is "off: also for replicas" "$(write nb tcp:127.0.0.1:6643)" read-only
+expect 1 monitor 9 "^synchronous requires a guarded instance" "${as_promoted[@]}" "$both"
+monitor
+is "[data-loss] on: the gates listen" "$(listeners_of ovsdb-server)/$(write nb "tcp:$vip:6641")" \
+	"127.0.0.1:* 127.0.0.1:*/written"
+
+expecting="a demotion is told that the mode is off"
+expect 1 demote 0
+is "nothing listens" "$(listening)" ""
+is "no listener database is left" "$(ctl 1 nb ovsdb-server/list-dbs | sort | paste -sd' ')" "OVN_Northbound _Server"
+plan restart-gate 1 "the listeners are closed"
+
+expecting="a load balancer, with IPv6"
+promote OCF_RESKEY_listen_on_master_ip_only=no OCF_RESKEY_master_ip=2001:db8::10
+is "every address is served" "$(write nb 'tcp:[::1]:6641') $(write nb tcp:127.0.0.7:6641)" "written written"
+kill_hard 1 nb
+expect 1 demote 0 "$both"
+is "a demotion ends the gate of a dead server" "$(listening)" ""
+expect 1 stop 0 "$both"
+
+expecting="a port is in use"
+python3 -c 'import signal, socket; s = socket.create_server(("", 6641)); signal.pause()' &
+wait_for 30 listens 0.0.0.0:6641 || bail_out "cannot occupy port 6641"
+expect 1 start 1 "^nb_master_port: '6641' is already in use" "$both"
+config+=(OCF_RESKEY_ovn_user=daemon OCF_RESKEY_sb_master_protocol=tcp OCF_RESKEY_sb_rbac_role=)
+expect 1 start 0
+plan promote 1 "^nb: cannot start the gate: .*6641.*in use"
+is "the failed promotion leaves no listener" "$(listening)" "0.0.0.0:6641"
+kill $!
+wait $! || true
+
+expecting="unprivileged servers"
+expect 1 demote 0
+promote
+is "clients and replicas are served" "$(write nb "tcp:$vip:6641") $(write nb tcp:127.0.0.1:6643)" "written read-only"
+
+expecting="a second resource, with an interconnection database"
+first=("${config[@]}") first_state=$state
+config+=(OCF_RESOURCE_INSTANCE=ovnic OCF_RESKEY_databases=ic-nb)
+state=$(state_dir 1)/ovnic
+expect 1 start 0
+promote OCF_RESKEY_synchronous=ic-nb
+is "it is served" "$(write ic-nb "tcp:$vip:6645") $(write ic-nb tcp:127.0.0.1:6647)" "written read-only"
+kill -STOP "$(gate_pid ic-nb)"
+expect 1 stop 0
+is "a stop ends its hung gate, and no other" "$(listeners_of ovnha-gate)" \
+	"127.0.0.100:16642 127.0.0.100:6641 127.0.0.100:6642 127.0.0.1:6643 127.0.0.1:6644"
+config=("${first[@]}") state=$first_state
+
+expecting="the state directory is lost, and one server has exited"
+pid=$(pid_of 1 sb)
+kill "$pid"
+wait_for 30 gone "$pid"
+rm -r "$state"/*-gate*
+expect 1 stop 0 "$both"
+is "a stop ends the gates" "$(listening)" ""
+
+finish

@@ -1,0 +1,81 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* run_plan ACTION: gathers, decides and executes like the agent, without its checks.
+ *
+ * The agent refuses synchronous mode without a cluster.  This program lets a test open
+ * the listeners of a synchronous database on one host, and take the daemon's place.  The
+ * actions "audit" and "restart-gate" call what the daemon calls, for all databases. */
+
+#include <stdio.h>
+#include <string.h>
+
+#include <ovnha/decide.h>
+
+#include "agent/host/execute.h"
+#include "agent/host/gate_process.h"
+#include "agent/host/operation.h"
+
+static enum ovnha_result call_gate(const struct ovnha_context *context, size_t i,
+                                   struct ovnha_err *err)
+{
+    json_t *report;
+
+    if (strcmp(context->invocation->action, "audit") != 0) {
+        return ovnha_gate_restart(context, i, context->deadline, err);
+    }
+    const enum ovnha_result result =
+        ovnha_gate_audit(context, i, &report, context->deadline, err);
+
+    json_dumpf(report, stdout, JSON_COMPACT);
+    json_decref(report);
+    return result;
+}
+
+static void print_plan(const struct ovnha_plan *plan,
+                       const struct ovnha_settings *settings)
+{
+    char text[OVNHA_STEP_TEXT_SIZE];
+
+    for (size_t i = 0; i < plan->n_steps; i++) {
+        ovnha_step_format(&plan->step[i], settings, text);
+        puts(text);
+    }
+    fflush(stdout);
+}
+
+static enum ovnha_result run(const struct ovnha_context *context, enum ovnha_ocf *code,
+                             struct ovnha_err *err)
+{
+    static struct ovnha_operation op;
+    enum ovnha_result result = OVNHA_OK;
+
+    if (ovnha_operation_init(&op, context->invocation, context->deadline)) {
+        ovnha_gather(context, op.action, &op.helper, &op.facts);
+        ovnha_decide(&op.facts, &op.plan);
+        print_plan(&op.plan, &op.facts.settings);
+        *code = ovnha_ocf_from_outcome(op.plan.outcome);
+        return ovnha_execute(context, &op.facts, &op.plan, err);
+    }
+    for (size_t i = 0; i < context->params.settings.n_dbs && result == OVNHA_OK; i++) {
+        if (ovnha_params_is_synchronous(&context->params, i)) {
+            result = call_gate(context, i, err);
+        }
+    }
+    return result;
+}
+
+int main(int argc, char *argv[])
+{
+    static struct ovnha_invocation invocation;
+    static struct ovnha_context context;
+    enum ovnha_ocf code = OVNHA_OCF_SUCCESS;
+    struct ovnha_err err;
+
+    ovnha_invocation_read(argc, argv, ovnha_env_variable, NULL, &invocation);
+    if (ovnha_context_init(&context, &invocation, &err) != OVNHA_OK ||
+        run(&context, &code, &err) != OVNHA_OK) {
+        fprintf(stderr, "ocf-exit-reason:%s\n", err.text);
+        code = OVNHA_OCF_ERR_GENERIC;
+    }
+    ovnha_invocation_clear(&invocation);
+    return (int)code;
+}

@@ -62,6 +62,7 @@ nobase_dist_doc_DATA = README CHANGELOG \
 	doc/protocol.md \
 	doc/security.md \
 	doc/status-json.md \
+	doc/synchronous.md \
 	doc/topologies.md \
 	doc/troubleshooting.md \
 	doc/tutorial.md \

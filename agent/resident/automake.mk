@@ -92,7 +92,22 @@ agent_libhelper_la_SOURCES += \
 	agent/resident/sync/record.c \
 	agent/resident/sync/sync.c \
 	agent/resident/sync/unbroken.c \
-	agent/resident/sync/upkeep.c
+	agent/resident/sync/upkeep.c \
+	agent/resident/synchronous.h \
+	agent/resident/synchronous/audit.c \
+	agent/resident/synchronous/control.c \
+	agent/resident/synchronous/credentials.c \
+	agent/resident/synchronous/gate_link.c \
+	agent/resident/synchronous/gate_link.h \
+	agent/resident/synchronous/gate_status.c \
+	agent/resident/synchronous/gate_status.h \
+	agent/resident/synchronous/gate_task.c \
+	agent/resident/synchronous/gate_task.h \
+	agent/resident/synchronous/private.h \
+	agent/resident/synchronous/replicas.c \
+	agent/resident/synchronous/report.c \
+	agent/resident/synchronous/supervise.c \
+	agent/resident/synchronous/synchronous.c
 
 pkglibexec_PROGRAMS = agent/ovnha-helper
 agent_ovnha_helper_SOURCES = agent/resident/helper_main.c

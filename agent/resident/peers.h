@@ -85,6 +85,9 @@ const struct resident_stream *ovnha_peers_own_stream(const struct resident *r, s
 struct resident_stream ovnha_peers_find_own_stream(const struct resident *r, size_t i);
 /* Whether a local server had no replication connection in the last sample. */
 bool ovnha_peers_lacks_stream(const struct resident *r);
+/* In synchronous mode: whether this replica has just attached, and has not reported its
+ * connections yet.  The active node cannot await it before that. */
+bool ovnha_peers_owes_streams(const struct resident *r);
 /* The last attachment that this replica withdrew, or "". */
 const char *ovnha_peers_withdrawn(const struct resident *r);
 /* Whether this lagging replica waits for a node that has more writes. */

@@ -30,6 +30,7 @@ struct resident {
     struct resident_instance *const instance;
     struct resident_storage *const storage;
     struct resident_sync *const sync;
+    struct resident_synchronous *const synchronous;
     struct resident_roles *const roles;
     struct resident_pacemaker *const pacemaker;
     struct resident_reporting *const reporting;

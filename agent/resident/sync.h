@@ -89,6 +89,8 @@ void ovnha_resident_update_candidate(struct resident *r);
 
 /* Performs at most one.  Returns true if the next turn should come soon. */
 bool ovnha_resident_keep_up(struct resident *r);
+/* In synchronous mode, passes the record and its voters' reports on to the gates. */
+void ovnha_resident_update_gates(struct resident *r);
 /* Rewrites a generation marker that was removed manually. */
 void ovnha_resident_restore_marker(struct resident *r);
 

@@ -12,5 +12,6 @@
 #include "agent/resident/roles/private.h"
 #include "agent/resident/storage/private.h"
 #include "agent/resident/sync/private.h"
+#include "agent/resident/synchronous/private.h"
 
 #endif

@@ -19,7 +19,8 @@ static char *find_attribute(const struct host *host, const char *what)
     static const char *const names[] = {[RESIDENT_IN_SYNC] = "in-sync",
                                         [RESIDENT_AWAITS] = "awaits",
                                         [RESIDENT_SET_ASIDE] = "set-aside",
-                                        [RESIDENT_CERTIFICATE] = "certificate-ends"};
+                                        [RESIDENT_CERTIFICATE] = "certificate-ends",
+                                        [RESIDENT_SYNCHRONOUS] = "synchronous"};
 
     for (size_t i = 0; i < RESIDENT_N_ATTRIBUTES; i++) {
         if (strcmp(names[i], what) == 0) {
@@ -62,6 +63,7 @@ void people_see_who_is_in_sync(void **state)
     memset(attributes, 0, sizeof attributes);
     active = start(others);
     assert_shows(active, "certificate-ends", ""); /* nobody uses one */
+    assert_shows(active, "synchronous", "");
     assert_shows(active, "in-sync", "node1 node2 node3");
     assert_shows(active, "awaits", "none");
     assert_shows(active, "set-aside", "0");

@@ -350,6 +350,8 @@ static void clear_memory(struct host *host)
 {
     memset(&host->world, 0, sizeof host->world);
     end_northd(host);
+    kill_gate(host);
+    host->gate.is_wanted = false;
     host->is_northd_given_up = false;
 }
 
@@ -539,6 +541,8 @@ void begin_hosts(size_t n, unsigned seed, void (*watch)(void))
         snprintf(name, sizeof name, "OCF_RESKEY_%s", parameters[i][0]);
         setenv(name, parameters[i][1], 1);
     }
+    set_synchronous_mode(ASYNCHRONOUS);
+    memset(is_acknowledged, 0, sizeof is_acknowledged);
     begin_log();
     snprintf(directory, sizeof directory, "/tmp/ovnha-helpers-XXXXXX");
     if (!mkdtemp(directory)) {

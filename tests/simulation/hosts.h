@@ -17,9 +17,9 @@
  *
  * provider.c implements the cluster interface.  The other files replace the rest of the
  * daemon's environment at link time (tests/README.md): hosts.c has the clock, the event
- * loop, power and network; servers.c OVN's databases and replication; northd.c
- * ovn-northd; pacemaker.c the caller of operations.  Files are real, in one directory for
- * each host. */
+ * loop, power and network; servers.c OVN's databases and replication; gates.c the gates
+ * of synchronous mode; northd.c ovn-northd; pacemaker.c the caller of operations.  Files
+ * are real, in one directory for each host. */
 
 #define HOSTS_MAX  3
 #define DATABASES  2
@@ -65,6 +65,26 @@ struct modelled_northd {
     int n_waiting;                   /* for its answer, since then */
 };
 
+/* A replica's session at a gate.  Epochs are versions of the database. */
+struct modelled_session {
+    json_int_t id;   /* 0: none */
+    unsigned number; /* the replica's count of its sessions */
+    unsigned confirmed;
+    ovnha_msec owed_since; /* 0: it owes no confirmation */
+};
+
+struct modelled_gate {
+    bool is_wanted, is_hung;
+    pid_t pid;    /* 0: it does not run */
+    bool is_open; /* it was told whom to await, and not to hold */
+    json_int_t awaited[HOSTS_MAX], tracked[HOSTS_MAX];
+    struct modelled_session session[HOSTS_MAX];
+    unsigned released;
+    unsigned held[WRITES_MAX]; /* the epoch of each write whose reply is held, or 0 */
+    int n_held;
+    struct gate_link *link;
+};
+
 // NOLINTNEXTLINE(clang-analyzer-optin.performance.Padding): grouped by subject
 struct host {
     char name[OVNHA_NODE_SIZE], addr[OVNHA_ADDR_SIZE], directory[64];
@@ -105,6 +125,9 @@ struct host {
     bool is_refused[DATABASES];  /* it gets no session with any source */
     struct copy copy[DATABASES];
     struct modelled_northd northd;
+    struct modelled_gate gate; /* of the first database */
+    bool cannot_start_gate;
+    const char *bypass; /* a remote that goes around the gate */
 
     struct simulated_group *group;
     ovnha_quorum_callback *quorum_changed;
@@ -169,6 +192,20 @@ void end_northd(struct host *host);
 void silence_northd(struct host *host, bool is_busy, int ms);
 void begin_northd(struct host *host, enum ovnha_northd_status before);
 void keep_northd_lock(struct host *host);
+
+/* gates.c.  Only the first database is ever synchronous. */
+enum synchronous_mode { ASYNCHRONOUS, SYNCHRONOUS, STRICTLY_SYNCHRONOUS };
+extern enum synchronous_mode synchronous_mode;
+extern bool is_acknowledged[WRITES_MAX]; /* a gate has released the reply */
+/* For daemons and operations that start from now on. */
+void set_synchronous_mode(enum synchronous_mode mode);
+void kill_gate(struct host *host);
+/* Whether connections to database `i` can be made, and whether data flows. */
+bool gate_listens(const struct host *host, size_t i);
+bool gate_forwards(const struct host *host, size_t i);
+void hold_reply(struct host *host, int n);
+void run_gate(struct host *host);
+void execute_gate_step(const struct ovnha_step *step);
 
 /* attribute_stories.c */
 void store_attribute(const struct host *host, const char *name, const char *value);

@@ -86,7 +86,8 @@ static bool is_recorded(const struct host *active)
 static void write_all(void *aux)
 {
     for (size_t i = 0; i < n_hosts && !clients_rest; i++) {
-        if (accepts_writes(&hosts[i]) && n_written < WRITES_MAX) {
+        if (accepts_writes(&hosts[i]) && gate_forwards(&hosts[i], 0) &&
+            n_written < WRITES_MAX) {
             is_to_be_kept[n_written] = !is_split() && is_recorded(&hosts[i]);
             acknowledged_at[n_written] = ovnha_now();
             write_row(&hosts[i], n_written++);
@@ -111,6 +112,16 @@ ovnha_msec age_of_loss(const struct host *host, ovnha_msec then)
     return 0;
 }
 
+int count_acknowledged(void)
+{
+    int n = 0;
+
+    for (int i = 0; i < n_written; i++) {
+        n += is_acknowledged[i];
+    }
+    return n;
+}
+
 void accept_all_losses(void)
 {
     memset(is_to_be_kept, 0, sizeof is_to_be_kept);
@@ -126,6 +137,9 @@ void assert_keeps_all(const struct host *host)
     for (int i = 0; i < n_written; i++) {
         if (is_to_be_kept[i] && !(host->copy[0].write[i] && host->copy[1].write[i])) {
             fail_msg("%s lacks write %d", host->name, i);
+        }
+        if (is_acknowledged[i] && !host->copy[0].write[i]) {
+            fail_msg("%s lacks write %d, which a gate acknowledged", host->name, i);
         }
     }
 }
@@ -338,6 +352,7 @@ void assert_all_is_well(void)
     pass(SETTLE_MS);
     active = the_active();
     assert_ptr_equal(active, promoted_host());
+    assert_gates_are_right(active);
     for (size_t i = 0; i < n_hosts; i++) {
         assert_int_equal(hosts[i].managed.role != ROLE_STOPPED,
                          hosts[i].is_on && !hosts[i].managed.is_standby);

@@ -108,7 +108,7 @@ static struct host *find_source(const struct host *replica, size_t i)
     struct host *source = find_address(replica, replica->world.server[i].source);
 
     return source && source->world.server[i].process != GONE &&
-                   source->world.server[i].replicas[0]
+                   source->world.server[i].replicas[0] && gate_listens(source, i)
                ? source
                : NULL;
 }
@@ -143,7 +143,7 @@ static void replicate_one(struct host *replica, size_t i)
         replica->session[i]++;
     }
     server->linked = source != NULL;
-    if (source && is_up(source, i)) {
+    if (source && is_up(source, i) && gate_forwards(source, i)) {
         load(&replica->copy[i], &source->copy[i]);
     }
 }
@@ -155,6 +155,7 @@ void replicate(void)
     }
     for (size_t i = 0; i < n_hosts; i++) {
         keep_northd_lock(&hosts[i]);
+        run_gate(&hosts[i]);
     }
 }
 
@@ -163,8 +164,8 @@ static void name_stream(const struct host *replica, size_t i,
 {
     stream[0] = '\0';
     if (replica->world.server[i].linked) {
-        snprintf(stream, OVNHA_STREAM_SIZE, "host %u database %zu session %u",
-                 replica->id, i, replica->session[i]);
+        snprintf(stream, OVNHA_STREAM_SIZE, "%s %u active %zu", replica->addr,
+                 replica->session[i], i);
     }
 }
 
@@ -229,6 +230,7 @@ void write_row(struct host *host, int n)
         host->copy[i].write[n] = true;
         host->copy[i].version = ++last_version;
     }
+    hold_reply(host, n);
 }
 
 /* One of `here`'s copies stands for the connection. */
@@ -545,6 +547,7 @@ static void prepare(struct execution *x, const struct ovnha_step *step)
     if (step->kind == OVNHA_STEP_START_SERVER && !is_up(here, step->db)) {
         here->pid[step->db] = ++last_pid;
     }
+    execute_gate_step(step);
     if (step->kind == OVNHA_STEP_FORGET_COST) {
         here->is_northd_given_up = false;
     }

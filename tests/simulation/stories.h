@@ -30,7 +30,7 @@ struct stories {
     size_t n;
 };
 extern const struct stories host_stories, server_stories, record_stories, person_stories,
-    northd_stories, attempt_stories, lag_stories, history_stories;
+    northd_stories, attempt_stories, lag_stories, history_stories, synchronous_stories;
 
 void power_on_all(void);
 /* All hosts: the active, and the other two. */
@@ -53,6 +53,10 @@ extern bool clients_rest; /* they write nothing for now */
 void write_before_the_start(struct host *host);
 /* The age, at `then`, of the oldest write that the host lacks; 0: none. */
 ovnha_msec age_of_loss(const struct host *host, ovnha_msec then);
+/* The number of writes that gates have acknowledged. */
+int count_acknowledged(void);
+/* synchronous_stories.c: only the active host has a gate, and no client waits for it. */
+void assert_gates_are_right(const struct host *active);
 /* What was acknowledged until now may be lost. */
 void accept_all_losses(void);
 /* history_stories.c: the last entry in the host's file; `from` may be NULL.  Returns its

@@ -22,11 +22,18 @@ static void lose_all_power(void)
     }
 }
 
+static void stall_all_replicas(void)
+{
+    for (size_t i = 0; i < n_hosts; i++) {
+        hosts[i].is_stuck = &hosts[i] != promoted_host();
+    }
+}
+
 static void do_anything(void)
 {
     struct host *host = &hosts[any_of((int)n_hosts)];
 
-    switch (any_of(20)) {
+    switch (any_of(synchronous_mode ? 23 : 20)) {
     case 0:
         move();
         break;
@@ -75,6 +82,15 @@ static void do_anything(void)
     case 15:
         host->managed.is_left_alone = !host->managed.is_left_alone;
         break;
+    case 20:
+        kill_gate(promoted_host() ? promoted_host() : host);
+        break;
+    case 21:
+        host->gate.is_hung = host->gate.pid != 0;
+        break;
+    case 22:
+        stall_all_replicas();
+        break;
     default:
         if (!host->is_on) {
             power_on(host);
@@ -82,11 +98,12 @@ static void do_anything(void)
     }
 }
 
-static void run_any_order(unsigned seed)
+static void run_any_order(unsigned seed, enum synchronous_mode mode)
 {
     static const int pauses[] = {10, 100, 1000, 5000, 30000};
 
     begin(2 + seed % 2, seed);
+    set_synchronous_mode(mode);
     has_fencing = n_hosts == 2 || any_of(3) > 0;
     power_on_all();
     pass(SETTLE_MS);
@@ -106,18 +123,31 @@ static void run_any_order(unsigned seed)
 }
 
 /* OVNHA_TEST_SEED repeats one. */
-static void test_any_order(void **state)
+static void run_orders(bool synchronous, unsigned usual)
 {
     const char *given = getenv("OVNHA_TEST_SEED");
     const char *orders = getenv("OVNHA_TEST_ORDERS");
     const unsigned first = given ? (unsigned)strtoul(given, NULL, 10) : 1;
-    const unsigned n = orders ? (unsigned)strtoul(orders, NULL, 10) : given ? 1 : 30;
+    const unsigned n = orders ? (unsigned)strtoul(orders, NULL, 10) : given ? 1 : usual;
 
-    (void)state;
     for (unsigned seed = first; seed < first + n; seed++) {
         printf("# seed %u\n", seed);
-        run_any_order(seed);
+        run_any_order(seed, !synchronous    ? ASYNCHRONOUS
+                            : seed % 3 == 0 ? STRICTLY_SYNCHRONOUS
+                                            : SYNCHRONOUS);
     }
+}
+
+static void test_any_order(void **state)
+{
+    (void)state;
+    run_orders(false, 30);
+}
+
+static void test_any_synchronous_order(void **state)
+{
+    (void)state;
+    run_orders(true, 12);
 }
 
 #define STORIES_MAX 250
@@ -125,10 +155,12 @@ static void test_any_order(void **state)
 int main(void)
 {
     static const struct stories *const all[] = {
-        &host_stories,   &server_stories,  &record_stories, &person_stories,
-        &northd_stories, &attempt_stories, &lag_stories,    &history_stories};
-    struct CMUnitTest tests[STORIES_MAX] = {cmocka_unit_test(test_any_order)};
-    size_t n = 1;
+        &host_stories,   &server_stories,  &record_stories,
+        &person_stories, &northd_stories,  &attempt_stories,
+        &lag_stories,    &history_stories, &synchronous_stories};
+    struct CMUnitTest tests[STORIES_MAX] = {cmocka_unit_test(test_any_order),
+                                            cmocka_unit_test(test_any_synchronous_order)};
+    size_t n = 2;
 
     for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
         for (size_t j = 0; j < all[i]->n; j++) {

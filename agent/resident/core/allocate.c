@@ -13,12 +13,14 @@
 #include "agent/resident/roles.h"
 #include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
+#include "agent/resident/synchronous.h"
 
 static void destroy_modules(const struct resident *r)
 {
     ovnha_reporting_destroy(r->reporting);
     ovnha_pacemaker_destroy(r->pacemaker);
     ovnha_roles_destroy(r->roles);
+    ovnha_synchronous_destroy(r->synchronous);
     ovnha_sync_destroy(r->sync);
     ovnha_storage_destroy(r->storage);
     ovnha_instance_destroy(r->instance);
@@ -44,6 +46,7 @@ struct resident *ovnha_resident_allocate(qb_loop_t *loop)
         .instance = ovnha_instance_create(),
         .storage = ovnha_storage_create(&core->context),
         .sync = ovnha_sync_create(),
+        .synchronous = ovnha_synchronous_create(),
         .roles = ovnha_roles_create(),
         .pacemaker = ovnha_pacemaker_create(),
         .reporting = ovnha_reporting_create(),
@@ -51,7 +54,8 @@ struct resident *ovnha_resident_allocate(qb_loop_t *loop)
     struct resident *r = malloc(sizeof *r);
 
     if (!r || !parts.membership || !parts.peers || !parts.instance || !parts.storage ||
-        !parts.sync || !parts.roles || !parts.pacemaker || !parts.reporting) {
+        !parts.sync || !parts.synchronous || !parts.roles || !parts.pacemaker ||
+        !parts.reporting) {
         destroy_modules(&parts);
         free(r);
         return NULL;

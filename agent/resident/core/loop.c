@@ -15,6 +15,7 @@
 #include "agent/resident/roles.h"
 #include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
+#include "agent/resident/synchronous.h"
 
 /* Between looks: while all is as it should be; when something has happened lately, and
  * its consequences are to be seen; and while something is awaited: a token to be read
@@ -36,7 +37,8 @@ static bool is_awaiting(const struct resident *r)
 
     return ovnha_roles_promotion_pending(r) || r->core->exit.request ||
            awaits_confirmation || ovnha_resident_awaits_handover(r) ||
-           ovnha_resident_awaits_clients(r);
+           ovnha_resident_awaits_clients(r) || ovnha_synchronous_is_recovering(r) ||
+           ovnha_peers_owes_streams(r);
 }
 
 static int until_next_look(struct resident *r, bool busy)
@@ -83,6 +85,7 @@ static void keep_servers(struct resident *r)
     ovnha_resident_keep_clients(r);
     ovnha_resident_recover(r);
     ovnha_resident_resume(r);
+    ovnha_synchronous_supervise(r);
     ovnha_resident_keep_northd(r);
     ovnha_resident_keep_calls(r);
     ovnha_resident_keep_load_order(r);
@@ -124,6 +127,7 @@ static void answer(struct resident *r)
 {
     ovnha_resident_check_promotion(r);
     ovnha_resident_check_handover(r);
+    ovnha_resident_update_gates(r);
     ovnha_resident_check_exit(r);
 }
 
@@ -133,6 +137,7 @@ static void tidy_up(struct resident *r)
     ovnha_verify_run(r);
     ovnha_resident_settle_aside(r);
     ovnha_resident_watch_certificate(r);
+    ovnha_synchronous_audit(r);
     ovnha_resident_write_attributes(r);
     ovnha_role_history_run(r);
 }

@@ -16,6 +16,7 @@
 #include "agent/resident/roles.h"
 #include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
+#include "agent/resident/synchronous.h"
 
 static void turn(void *aux)
 {
@@ -56,6 +57,9 @@ static enum ovnha_result set_up(struct resident *r, struct ovnha_err *err)
         result = ovnha_resident_share_job_memory(r, err);
     }
     if (result == OVNHA_OK) {
+        result = ovnha_synchronous_start(r, err);
+    }
+    if (result == OVNHA_OK) {
         ovnha_resident_join_clients(r);
         ovnha_resident_load_record(r);
         ovnha_resident_load_unbroken(r);
@@ -78,6 +82,7 @@ static void tear_down(struct resident *r)
     ovnha_pacemaker_stop_attributes(r);
     ovnha_resident_release_job(r);
     ovnha_roles_stop(r);
+    ovnha_synchronous_stop(r);
     ovnha_resident_release_northd(r);
     ovnha_resident_end_where(r);
     ovnha_verify_free(r);

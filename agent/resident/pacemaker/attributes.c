@@ -24,6 +24,7 @@
 #include "agent/resident/instance.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/sync.h"
+#include "agent/resident/synchronous.h"
 
 #define WRITE_MS 5000
 /* How often the directory of what is set aside is read. */
@@ -88,6 +89,11 @@ static void say_when_certificate_ends(struct resident *r,
     ovnha_text_copy(text, OVNHA_ANNOUNCEMENT_SIZE, r->pacemaker->certificate.ends);
 }
 
+static void describe_synchronous(struct resident *r, char text[OVNHA_ANNOUNCEMENT_SIZE])
+{
+    ovnha_text_copy(text, OVNHA_ANNOUNCEMENT_SIZE, ovnha_synchronous_attribute(r));
+}
+
 static const struct {
     const char *name;
     void (*form)(struct resident *r, char text[OVNHA_ANNOUNCEMENT_SIZE]);
@@ -96,6 +102,7 @@ static const struct {
     [RESIDENT_AWAITS] = {"awaits", list_awaited},
     [RESIDENT_SET_ASIDE] = {"set-aside", count_set_aside},
     [RESIDENT_CERTIFICATE] = {"certificate-ends", say_when_certificate_ends},
+    [RESIDENT_SYNCHRONOUS] = {"synchronous", describe_synchronous},
 };
 
 /*
@@ -176,6 +183,9 @@ void ovnha_resident_write_attributes(struct resident *r)
     for (int i = 0; i < RESIDENT_N_ATTRIBUTES; i++) {
         if (i == RESIDENT_CERTIFICATE && !r->pacemaker->certificate.known) {
             continue; /* no database here uses one */
+        }
+        if (i == RESIDENT_SYNCHRONOUS && !ovnha_synchronous_attribute(r)) {
+            continue;
         }
         value[0] = '\0';
         attributes[i].form(r, value);

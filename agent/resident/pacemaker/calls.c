@@ -17,6 +17,7 @@
 #include "agent/resident/peers.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/sync.h"
+#include "agent/resident/synchronous.h"
 
 /* Of its time, for which an operation waits for what is under way.  A monitor only looks:
  * it needs but a moment for that. */
@@ -377,6 +378,7 @@ void ovnha_resident_keep_calls(struct resident *r)
 void ovnha_resident_let_go(struct resident *r, struct ovnha_request *request)
 {
     r->pacemaker->calls.is_stopping = true;
+    ovnha_synchronous_yield(r);
     ovnha_resident_abort_job(r);
     while (r->pacemaker->calls.n > 0) {
         reply(take_request(r, 0), OVNHA_OCF_ERR_GENERIC, "the resource is being stopped");

@@ -18,6 +18,7 @@
 #include "agent/resident/core.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/sync.h"
+#include "agent/resident/synchronous.h"
 
 /* For what its plan has for the case of a failure, after it was ended. */
 #define UNDO_MS 3000
@@ -295,7 +296,8 @@ bool ovnha_resident_is_idle(struct resident *r)
         waitpid(r->pacemaker->job.aborted, NULL, WNOHANG) != 0) {
         r->pacemaker->job.aborted = 0;
     }
-    return r->pacemaker->job.kind == RESIDENT_IDLE && r->pacemaker->job.aborted == 0;
+    return r->pacemaker->job.kind == RESIDENT_IDLE && r->pacemaker->job.aborted == 0 &&
+           !ovnha_synchronous_is_busy(r);
 }
 
 bool ovnha_resident_begin_job(struct resident *r, enum resident_job_kind kind,

@@ -26,6 +26,7 @@
 #include "agent/resident/membership.h"
 #include "agent/resident/reporting.h"
 #include "agent/resident/sync.h"
+#include "agent/resident/synchronous.h"
 
 #define BEAT_MS 1000
 
@@ -58,6 +59,20 @@ static enum ovnha_result sample_stream(const struct resident *r, size_t i,
     return result;
 }
 
+bool ovnha_peers_owes_streams(const struct resident *r)
+{
+    if (!ovnha_synchronous_is_on(r) || !ovnha_instance_attachment(r)[0] ||
+        ovnha_deadline_passed(ovnha_instance_attached_at(r) + BEAT_MS, ovnha_now())) {
+        return false;
+    }
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        if (!r->peers->beat.stream[i].name[0]) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static bool is_due(const struct resident *r)
 {
     return ovnha_deadline_passed(r->peers->beat.due, ovnha_now());
@@ -68,7 +83,7 @@ void ovnha_resident_sample_streams(struct resident *r)
     const bool is_backup = ovnha_instance_condition(r) == OVNHA_COPY_BACKUP;
     struct ovnha_err err;
 
-    if (!is_due(r) && !r->peers->beat.sessionless) {
+    if (!is_due(r) && !r->peers->beat.sessionless && !ovnha_peers_owes_streams(r)) {
         return;
     }
     r->peers->beat.sessionless = false;
@@ -402,14 +417,22 @@ void ovnha_resident_beat(struct resident *r)
         take_sample(r);
         watch_peers(r);
         ovnha_resident_tell_beat(r);
+    } else if (ovnha_peers_owes_streams(r) && r->peers->beat.sampled) {
+        take_sample(r);
+        ovnha_resident_tell_beat(r);
     } else if (r->peers->beat.told_serving != ovnha_resident_may_acknowledge(r) ||
                r->peers->beat.told_lag != has_lag_to_tell(r)) {
         ovnha_resident_tell_beat(r);
     }
 }
 
-static void take_streams(struct resident_peer *peer, json_t *streams)
+/* Returns true if a connection has changed. */
+static bool take_streams(struct resident_peer *peer, json_t *streams)
 {
+    struct resident_stream before[OVNHA_DB_MAX];
+    bool changed = false;
+
+    memcpy(before, peer->beat.stream, sizeof before);
     memset(peer->beat.stream, 0, sizeof peer->beat.stream);
     for (size_t i = 0; i < json_array_size(streams) && i < OVNHA_DB_MAX; i++) {
         const char *name;
@@ -418,8 +441,10 @@ static void take_streams(struct resident_peer *peer, json_t *streams)
         if (json_unpack(json_array_get(streams, i), "[s,I]", &name, &read) == 0) {
             ovnha_text_copy(peer->beat.stream[i].name, OVNHA_STREAM_SIZE, name);
             peer->beat.stream[i].read = (uint64_t)read;
+            changed = changed || strcmp(before[i].name, name) != 0;
         }
     }
+    return changed;
 }
 
 /* An attachment that was not confirmed yet needs no other one to be. */
@@ -472,7 +497,9 @@ bool ovnha_resident_hear_beat(struct resident *r, uint32_t nodeid, json_t *messa
             peer->beat.measures = lag != NULL;
             peer->beat.lag_ms = json_integer_value(lag);
             peer->beat.ineligible = json_is_true(json_object_get(beat, "ineligible"));
-            take_streams(peer, streams);
+            if (take_streams(peer, streams) && ovnha_synchronous_is_on(r)) {
+                ovnha_resident_wake(r);
+            }
             if (strcmp(peer->state.node, ovnha_sync_record(r)->active) == 0) {
                 take_lateness(r, late);
                 r->peers->beat.withdrawal.beats =

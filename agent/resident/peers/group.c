@@ -14,6 +14,7 @@
 #include "agent/resident/reporting.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/sync.h"
+#include "agent/resident/synchronous.h"
 
 /* Peers report within milliseconds of a join.  Until this time has passed, a missing
  * report means nothing. */
@@ -50,6 +51,10 @@ static void joined(void *aux)
 
     ovnha_peers_expect_reports(r, GROUP_SETTLES_MS);
     ovnha_resident_tell(r);
+    if (ovnha_synchronous_is_on(r)) {
+        ovnha_resident_tell_beat(
+            r); /* a new daemon needs the streams to adopt its gates */
+    }
     ovnha_resident_assert_record(r);
     ovnha_resident_repeat_score(r);
 }

@@ -23,6 +23,7 @@
 #include "agent/resident/membership.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/sync.h"
+#include "agent/resident/synchronous.h"
 
 /* Positions are exchanged once a second, so a replica that keeps up can appear to be two
  * seconds behind. */
@@ -244,6 +245,9 @@ void ovnha_resident_carry_replicas(struct resident *r, struct ovnha_repl_state *
     const struct ovnha_repl_state *parent = ovnha_roles_promotion(r);
     const bool restarts = ovnha_resident_is_restarting(r);
 
+    if (ovnha_synchronous_is_on(r)) {
+        return; /* clients would wait for a lagging replica */
+    }
     for (size_t i = 0; i < r->peers->n_peers && r->context->params.max_lag_ms > 0; i++) {
         struct resident_peer *peer = &r->peers->peer[i];
         const struct ovnha_member *entry =

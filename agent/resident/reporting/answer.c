@@ -28,6 +28,7 @@
 #include "agent/resident/peers.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/storage.h"
+#include "agent/resident/synchronous.h"
 
 /* The loop stands still for it. */
 #define ASK_MS 100
@@ -232,6 +233,12 @@ json_t *ovnha_resident_answer_to_json(const struct resident *r)
     }
     if (r->context->invocation->proxied) {
         json_object_set_new(answer, "container", ovnha_container_to_json(r->context));
+    }
+    if (ovnha_synchronous_is_on(r)) {
+        const json_t *version = json_object_get(json_array_get(databases, 0), "version");
+
+        json_object_set_new(answer, "synchronous",
+                            ovnha_synchronous_to_json(r, json_string_value(version)));
     }
     if (r->reporting->change) {
         json_object_set(answer, "change", r->reporting->change);

@@ -23,6 +23,7 @@
 #include "agent/resident/peers.h"
 #include "agent/resident/reporting.h"
 #include "agent/resident/sync.h"
+#include "agent/resident/synchronous.h"
 
 /* What was not seen to count is nothing to go on from. */
 static void give_up(struct resident *r, const char *why)
@@ -44,6 +45,7 @@ void ovnha_resident_check_promotion(struct resident *r)
     } else if (!ovnha_repl_same(ovnha_sync_record(r), &r->roles->promotion)) {
         give_up(r, "the replication state changed during the promotion");
     } else if (ovnha_repl_is_committed(&facts)) {
+        ovnha_synchronous_record_changed(r, &facts);
         ovnha_resident_reply(&r->roles->promoting, "");
     } else if (facts.quorate == OVNHA_NO) {
         give_up(r, "quorum was lost during the promotion");

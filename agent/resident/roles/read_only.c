@@ -16,6 +16,7 @@
 #include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/sync.h"
+#include "agent/resident/synchronous.h"
 
 #define STOP_SERVING_MS 10000
 
@@ -26,6 +27,7 @@ enum ovnha_result ovnha_resident_stop_serving(struct resident *r, const char *wh
 
     qb_log(LOG_ERR, OVNHA_LINE_READ_ONLY, why);
     ovnha_instance_service_ended(r);
+    ovnha_synchronous_yield(r);
     if (ovnha_resident_is_restarting(r) || ovnha_resident_is_promoting(r)) {
         ovnha_resident_abort_job(r);
         ovnha_resident_look(r);

@@ -17,6 +17,7 @@
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/storage.h"
+#include "agent/resident/synchronous.h"
 
 void ovnha_resident_duty_facts(const struct resident *r, struct ovnha_duty_facts *facts)
 {
@@ -30,12 +31,14 @@ void ovnha_resident_duty_facts(const struct resident *r, struct ovnha_duty_facts
     facts->serve_without_quorum =
         strcmp(ovnha_membership_no_quorum_policy(r), "freeze") == 0 ||
         ovnha_membership_is_unmanaged(r);
+    facts->synchronous = ovnha_synchronous_is_on(r);
     ovnha_resident_all_nodes(r, &facts->configured);
     ovnha_resident_candidates(r, &facts->candidates);
     facts->record = r->sync->record;
     facts->n_partners = ovnha_peers_count(r);
     for (size_t i = 0; i < ovnha_peers_count(r); i++) {
         facts->partner[i] = &ovnha_peers_at(r, i)->state;
+        facts->standing[i] = ovnha_synchronous_standing(r, i);
     }
 }
 

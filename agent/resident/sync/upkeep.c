@@ -14,6 +14,7 @@
 #include "agent/resident/membership.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/roles.h"
+#include "agent/resident/synchronous.h"
 
 /* How long what a replica misses may be acknowledged while the record still names it.
  * Longer than the CIB takes to find a new coordinator when the host that was lost ran
@@ -88,12 +89,24 @@ static void watch_members(struct resident *r, const struct ovnha_duty_facts *fac
 }
 
 /* Before all members had time to speak up, silence means nothing; and a restart records,
- * too, in the place of just what it knows. */
+ * too, in the place of just what it knows.  Replicas that lost their sessions with a gate
+ * stay promotable until it runs again, in case it cannot be started. */
 static bool may_not_record(const struct resident *r)
 {
     return !ovnha_peers_settled_at(r) ||
            !ovnha_deadline_passed(ovnha_peers_settled_at(r), ovnha_now()) ||
-           !ovnha_resident_may(r, RESIDENT_CHANGE_RECORD);
+           !ovnha_resident_may(r, RESIDENT_CHANGE_RECORD) ||
+           ovnha_synchronous_is_recovering(r);
+}
+
+void ovnha_resident_update_gates(struct resident *r)
+{
+    struct ovnha_duty_facts facts;
+
+    if (ovnha_synchronous_is_on(r)) {
+        ovnha_resident_duty_facts(r, &facts);
+        ovnha_synchronous_record_changed(r, &facts);
+    }
 }
 
 bool ovnha_resident_keep_up(struct resident *r)
@@ -114,6 +127,7 @@ bool ovnha_resident_keep_up(struct resident *r)
         return false;
     }
     result = do_task(r, &facts, &task, &err);
+    ovnha_resident_update_gates(r);
     qb_log(result == OVNHA_OK ? LOG_INFO : LOG_WARNING, OVNHA_LINE_UPKEEP,
            ovnha_duty_to_str(task.kind), task.node,
            result == OVNHA_OK ? "done" : err.text);

@@ -1,0 +1,51 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_AGENT_RESIDENT_SYNCHRONOUS_H
+#define OVNHA_AGENT_RESIDENT_SYNCHRONOUS_H
+
+#include "agent/resident/resident.h"
+#include "libovnha/protocol/duty.h"
+
+/* Synchronous mode: supervises the gates of the active node, and tells them which
+ * replicas to await (libovnha/protocol/awaited.h).  Plans start and stop the gates
+ * (agent/host/gate_process.h).  With the mode off, these functions do nothing. */
+
+/* Returns NULL if out of memory. */
+struct resident_synchronous *ovnha_synchronous_create(void);
+void ovnha_synchronous_destroy(struct resident_synchronous *synchronous);
+enum ovnha_result ovnha_synchronous_start(struct resident *r,
+                                          struct ovnha_err *err) OVNHA_MUST_USE;
+/* The gates keep running with their awaited sets, and the next daemon adopts them. */
+void ovnha_synchronous_stop(struct resident *r);
+
+/* State. */
+
+bool ovnha_synchronous_is_on(const struct resident *r);
+/* What the gates report about the peer with index `p`. */
+enum ovnha_gate_standing ovnha_synchronous_standing(const struct resident *r, size_t p);
+/* Whether a gate is being started or stopped outside a plan, so that no job may begin. */
+bool ovnha_synchronous_is_busy(const struct resident *r);
+/* Whether a gate has just failed and is not running again yet. */
+bool ovnha_synchronous_is_recovering(const struct resident *r);
+/* The "synchronous" member of the status answer, or NULL with the mode off.  `version`
+ * is that of ovsdb-server, or NULL. */
+json_t *ovnha_synchronous_to_json(const struct resident *r, const char *version);
+/* The value of the node attribute; "" if the node does not serve; NULL if the attribute
+ * must not be written. */
+const char *ovnha_synchronous_attribute(const struct resident *r);
+
+/* Events. */
+
+/* Call after each change of the record, and when voters may have stored it. */
+void ovnha_synchronous_record_changed(struct resident *r,
+                                      const struct ovnha_duty_facts *facts);
+/* Call before a plan runs outside a job.  Waits until the module is not busy. */
+void ovnha_synchronous_yield(struct resident *r);
+
+/* Parts of a turn. */
+
+/* Restarts gates that have exited or hang.  Call after a check of the servers. */
+void ovnha_synchronous_supervise(struct resident *r);
+/* Looks for listeners that bypass the gates. */
+void ovnha_synchronous_audit(struct resident *r);
+
+#endif

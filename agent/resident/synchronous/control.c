@@ -1,0 +1,257 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Polls the gates, and sends them their orders. */
+#include "private.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include <qb/qblog.h>
+
+#include "agent/host/gate_process.h"
+#include "agent/record/record_file.h"
+#include "agent/resident/core.h"
+
+/* Between polls: normally, and for EAGER_FOR_MS after a change. */
+#define POLL_MS      200
+#define EAGER_MS     5
+#define EAGER_FOR_MS 200
+
+/* An ID has at most 16 digits. */
+#define LIST_SIZE (OVNHA_NODES_MAX * 18)
+
+static void be_eager(struct resident *r)
+{
+    r->synchronous->eager_until = ovnha_deadline_after(ovnha_now(), EAGER_FOR_MS);
+    ovnha_loop_timer_set(r->synchronous->timer, EAGER_MS);
+}
+
+static void lose_link(struct resident_gate *gate)
+{
+    ovnha_gate_disconnect(gate);
+    (void)ovnha_synchronous_assess(gate->r);
+    ovnha_resident_wake(gate->r);
+}
+
+/* Does nothing unless the gate is connected and has replied to the last command. */
+static void send_command(struct resident_gate *gate,
+                         const struct ovnha_unixctl_command *command)
+{
+    if (!gate->connection.link || gate->connection.pending) {
+        return;
+    }
+    gate->connection.pending = command->method;
+    if (!ovnha_gate_link_send(gate->connection.link, command)) {
+        lose_link(gate);
+    }
+}
+
+static void send_credentials(struct resident_gate *gate)
+{
+    struct gate_credentials *pem =
+        gate->connection.pending ? NULL : ovnha_gate_credentials_read(gate);
+
+    if (pem) {
+        send_command(gate, &(struct ovnha_unixctl_command){
+                               "gate/load-tls", {pem->key, pem->certificate, pem->ca}});
+        ovnha_gate_credentials_free(pem);
+    }
+}
+
+static void send_sessions(struct resident_gate *gate, const char *method, bool hold,
+                          const struct gate_sessions *sessions)
+{
+    struct ovnha_unixctl_command command = {.method = method, .args = {"--hold"}};
+    char list[LIST_SIZE] = "";
+    size_t used = 0;
+
+    for (size_t p = 0; p < OVNHA_NODES_MAX && used < sizeof list; p++) {
+        if (sessions->id[p]) {
+            used += (size_t)snprintf(list + used, sizeof list - used, "%s%lld",
+                                     used ? "," : "", (long long)sessions->id[p]);
+        }
+    }
+    command.args[hold] = used ? list : NULL;
+    send_command(gate, &command);
+    be_eager(gate->r);
+}
+
+static bool same_sessions(const struct gate_sessions *a, const struct gate_sessions *b)
+{
+    return memcmp(a, b, sizeof *a) == 0;
+}
+
+static void send_orders(struct resident_gate *gate)
+{
+    struct gate_connection *connection = &gate->connection;
+    struct gate_orders orders, *sent = &connection->sent;
+
+    if (!connection->status || connection->pending) {
+        return;
+    }
+    if (ovnha_gate_choose_orders(gate, &orders) &&
+        (!connection->has_awaited || orders.hold != sent->hold ||
+         !same_sessions(&orders.awaited, &sent->awaited))) {
+        connection->has_awaited = true;
+        sent->hold = orders.hold;
+        sent->awaited = orders.awaited;
+        send_sessions(gate, "gate/await", orders.hold, &orders.awaited);
+    } else if (!same_sessions(&orders.tracked, &sent->tracked)) {
+        sent->tracked = orders.tracked;
+        send_sessions(gate, "gate/track", false, &orders.tracked);
+    }
+}
+
+/* A standing must be withdrawn before the loop can act on it again, so the orders are
+ * followed by another assessment. */
+static void update(struct resident *r)
+{
+    bool changed = ovnha_synchronous_assess(r);
+
+    for (size_t g = 0; g < r->synchronous->n_gates; g++) {
+        send_orders(&r->synchronous->gate[g]);
+    }
+    changed = ovnha_synchronous_assess(r) || changed;
+    if (changed) {
+        ovnha_resident_wake(r);
+    }
+}
+
+/* A gate that refuses an order or sends no status is treated like one that hangs: its
+ * command stays pending. */
+static void replied(enum ovnha_result result, const char *text, void *aux)
+{
+    struct resident_gate *gate = aux;
+    struct gate_connection *connection = &gate->connection;
+
+    if ((result != OVNHA_OK && result != OVNHA_ERR_REFUSED) || !connection->pending) {
+        lose_link(gate);
+        return;
+    }
+    json_t *status = result == OVNHA_OK ? json_loads(text, 0, NULL) : NULL;
+
+    if (json_is_array(json_object_get(status, "replicas"))) {
+        json_decref(connection->status);
+        connection->status = json_incref(status);
+    } else if (strcmp(connection->pending, "gate/load-tls") != 0) {
+        qb_log(LOG_ERR, "invalid reply from the gate of %s to %s: %.200s",
+               ovnha_gate_name(gate), connection->pending, text);
+        json_decref(status);
+        return;
+    } else if (result != OVNHA_OK) {
+        qb_log(LOG_WARNING, "the gate of %s keeps its previous TLS credentials: %s",
+               ovnha_gate_name(gate), text);
+    }
+    json_decref(status);
+    connection->pending = NULL;
+    connection->silent_ms = 0;
+    gate->failed_at = 0;
+    update(gate->r);
+    send_credentials(gate);
+}
+
+/* Time in which this daemon did not run does not count against the gate. */
+static void poll_gate(struct resident_gate *gate, ovnha_msec passed)
+{
+    struct gate_connection *connection = &gate->connection;
+
+    if (!connection->link && !gate->task &&
+        ovnha_gate_is_wanted(gate->r->context, gate->i)) {
+        connection->link = ovnha_gate_link_open(gate->r, gate->i, replied, gate);
+    }
+    if (connection->pending && !ovnha_gate_hangs(gate)) {
+        connection->silent_ms += passed < POLL_MS ? passed : POLL_MS;
+        if (ovnha_gate_hangs(gate)) {
+            ovnha_resident_wake(gate->r);
+        }
+    }
+    send_command(gate, &(struct ovnha_unixctl_command){.method = "gate/status"});
+}
+
+/* Clients of a new gate wait for its first orders. */
+static bool expects_gate(const struct resident *r)
+{
+    return ovnha_synchronous_leads(r) &&
+           (ovnha_resident_is_promoting(r) || ovnha_resident_is_restarting(r));
+}
+
+void ovnha_synchronous_poll(struct resident *r)
+{
+    struct resident_synchronous *synchronous = r->synchronous;
+    const ovnha_msec now = ovnha_now();
+    bool is_connected = false;
+
+    update(r);
+    for (size_t g = 0; g < synchronous->n_gates; g++) {
+        poll_gate(&synchronous->gate[g], now - synchronous->polled_at);
+        is_connected = is_connected || synchronous->gate[g].connection.link;
+    }
+    synchronous->polled_at = now;
+    if (expects_gate(r) || !ovnha_deadline_passed(synchronous->eager_until, now)) {
+        ovnha_loop_timer_set(synchronous->timer, EAGER_MS);
+    } else if (is_connected) {
+        ovnha_loop_timer_set(synchronous->timer, POLL_MS);
+    }
+}
+
+void ovnha_synchronous_record_changed(struct resident *r,
+                                      const struct ovnha_duty_facts *facts)
+{
+    if (!ovnha_synchronous_is_on(r)) {
+        return;
+    }
+    if (ovnha_synchronous_leads(r)) {
+        ovnha_awaited_update(&r->synchronous->awaited, facts);
+    } else {
+        r->synchronous->awaited.released.n = 0;
+    }
+    ovnha_synchronous_poll(r);
+}
+
+static void timer_expired(void *aux)
+{
+    ovnha_synchronous_poll(aux);
+}
+
+/* A node attribute outlives the resource, so it must be reset when the mode is turned
+ * off.  Like the attribute, the file is gone after a reboot. */
+static void note_attribute(struct resident *r)
+{
+    char path[2 * OVNHA_PATH_SIZE];
+
+    snprintf(path, sizeof path, "%s/synchronous", r->context->paths.state_dir);
+    if (ovnha_synchronous_is_on(r)) {
+        (void)!ovnha_durable_write(path, "", NULL);
+    }
+    r->synchronous->has_attribute = ovnha_synchronous_is_on(r) || access(path, F_OK) == 0;
+}
+
+enum ovnha_result ovnha_synchronous_start(struct resident *r, struct ovnha_err *err)
+{
+    struct resident_synchronous *synchronous = r->synchronous;
+
+    for (size_t i = 0; i < r->context->params.settings.n_dbs; i++) {
+        if (ovnha_params_is_synchronous(&r->context->params, i)) {
+            synchronous->gate[synchronous->n_gates++] =
+                (struct resident_gate){.r = r, .i = i};
+        }
+    }
+    note_attribute(r);
+    return ovnha_synchronous_is_on(r) ? ovnha_loop_timer_open(r->loop, timer_expired, r,
+                                                              &synchronous->timer, err)
+                                      : OVNHA_OK;
+}
+
+void ovnha_synchronous_stop(struct resident *r)
+{
+    ovnha_synchronous_yield(r);
+    for (size_t g = 0; g < r->synchronous->n_gates; g++) {
+        struct resident_gate *gate = &r->synchronous->gate[g];
+
+        ovnha_gate_disconnect(gate);
+        ovnha_gate_task_abandon(gate->audit);
+        json_decref(gate->findings);
+    }
+    r->synchronous->n_gates = 0;
+    ovnha_loop_timer_close(r->synchronous->timer);
+}

@@ -1,0 +1,127 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Restarts, stops or audits a gate in a child process. */
+#include "gate_task.h"
+
+#include <poll.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/socket.h>
+
+#include "agent/base/child.h"
+#include "agent/host/ask.h"
+#include "agent/host/gate_process.h"
+
+#define TASK_MS 3000
+
+/* Less than a socket buffer, so that a report is sent and received in one piece. */
+#define REPORT_SIZE 32768
+
+struct gate_task {
+    const struct resident *r;
+    enum gate_task_kind kind;
+    size_t i;
+    struct ovnha_child child;
+    gate_task_callback *callback;
+    void *aux;
+};
+
+static void add_version(const struct gate_task *task, json_t *report, ovnha_msec deadline)
+{
+    static const struct ovnha_unixctl_command command = {.method = "version"};
+    char *reply = NULL;
+
+    if (ovnha_ask_daemon(task->r->context->paths.control[task->i], &command, 1, &reply,
+                         deadline, NULL) == OVNHA_OK) {
+        reply[strcspn(reply, "\n")] = '\0';
+        const char *space = strrchr(reply, ' ');
+
+        json_object_set_new(report, "version", json_string(space ? space + 1 : reply));
+    }
+    free(reply);
+}
+
+static void work(int fd, void *aux)
+{
+    const struct gate_task *task = aux;
+    const struct ovnha_context *context = task->r->context;
+    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), TASK_MS);
+    struct ovnha_err err = {""};
+    json_t *report = NULL;
+    const enum ovnha_result result =
+        task->kind == GATE_TASK_RESTART
+            ? ovnha_gate_restart(context, task->i, deadline, &err)
+        : task->kind == GATE_TASK_STOP
+            ? ovnha_gate_stop(context, task->i, deadline, &err)
+            : ovnha_gate_audit(context, task->i, &report, deadline, &err);
+
+    if (result != OVNHA_OK) {
+        report = json_pack("{s:s}", "error", err.text);
+    } else if (report) {
+        add_version(task, report, deadline);
+    } else {
+        report = json_object();
+    }
+    char *text = json_dumps(report, JSON_COMPACT);
+
+    if (text) {
+        (void)send(fd, text, strlen(text), MSG_DONTWAIT | MSG_NOSIGNAL);
+    }
+    free(text);
+    json_decref(report);
+}
+
+static int32_t ended(int32_t fd, int32_t events, void *aux)
+{
+    struct gate_task task = *(struct gate_task *)aux;
+    char text[REPORT_SIZE];
+    const ssize_t n = recv(fd, text, sizeof text, MSG_DONTWAIT);
+    json_t *report = n > 0 ? json_loadb(text, (size_t)n, 0, NULL) : NULL;
+
+    (void)events;
+    free(aux);
+    qb_loop_poll_del(task.r->loop, fd);
+    ovnha_child_release(&task.child);
+    if (!report) {
+        report = json_pack("{s:s}", "error", "the child process ended without a result");
+    }
+    task.callback(report, task.aux);
+    json_decref(report);
+    return 0;
+}
+
+struct gate_task *ovnha_gate_task_start(const struct resident *r,
+                                        enum gate_task_kind kind, size_t i,
+                                        gate_task_callback *callback, void *aux)
+{
+    struct gate_task *task = malloc(sizeof *task);
+
+    if (!task) {
+        return NULL;
+    }
+    *task = (struct gate_task){
+        .r = r, .kind = kind, .i = i, .callback = callback, .aux = aux};
+    if (ovnha_child_start(&task->child, "ovnha-gate-task", work, task, NULL) !=
+            OVNHA_OK ||
+        qb_loop_poll_add(r->loop, QB_LOOP_HIGH, task->child.fd, POLLIN, task, ended) !=
+            0) {
+        ovnha_child_end(&task->child);
+        free(task);
+        return NULL;
+    }
+    return task;
+}
+
+void ovnha_gate_task_abandon(struct gate_task *task)
+{
+    if (!task) {
+        return;
+    }
+    struct pollfd result = {.fd = task->child.fd, .events = POLLIN};
+
+    qb_loop_poll_del(task->r->loop, task->child.fd);
+    if (task->kind != GATE_TASK_AUDIT) {
+        (void)poll(&result, 1, TASK_MS);
+    }
+    ovnha_child_release(&task->child);
+    free(task);
+}

@@ -1,0 +1,26 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_AGENT_RESIDENT_SYNCHRONOUS_GATE_TASK_H
+#define OVNHA_AGENT_RESIDENT_SYNCHRONOUS_GATE_TASK_H
+
+#include "agent/resident/resident.h"
+
+/* Runs a blocking function of agent/host/gate_process.h in a child process. */
+struct gate_task;
+
+enum gate_task_kind { GATE_TASK_RESTART, GATE_TASK_STOP, GATE_TASK_AUDIT };
+
+/* Called once, when the task has ended and was freed.  `report` has "error" after a
+ * failure.  That of an audit has the members of ovnha_gate_audit(), and the server's
+ * "version". */
+typedef void gate_task_callback(json_t *report, void *aux);
+
+/* Returns NULL if no process can be started. */
+struct gate_task *ovnha_gate_task_start(const struct resident *r,
+                                        enum gate_task_kind kind, size_t i,
+                                        gate_task_callback *callback, void *aux);
+
+/* Frees the task without a callback.  Waits for a restart or a stop to end, which is
+ * bounded.  `task` may be NULL. */
+void ovnha_gate_task_abandon(struct gate_task *task);
+
+#endif

@@ -1,0 +1,115 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_AGENT_RESIDENT_SYNCHRONOUS_PRIVATE_H
+#define OVNHA_AGENT_RESIDENT_SYNCHRONOUS_PRIVATE_H
+
+#include "agent/base/loop_timer.h"
+#include "agent/resident/synchronous.h"
+#include "gate_link.h"
+#include "gate_status.h"
+#include "gate_task.h"
+#include "libovnha/protocol/awaited.h"
+
+/* Only the files in this directory, and tests, include this header. */
+
+/* A gate that fails more often than this within a minute is not restarted again. */
+#define GATE_RESTARTS_MAX 5
+
+/* The newest release of Open vSwitch whose behavior the gate was tested against. */
+#define GATE_TESTED_MAJOR 3
+#define GATE_TESTED_MINOR 5
+
+/* Session IDs by the index of the peer; 0 means none. */
+struct gate_sessions {
+    json_int_t id[OVNHA_NODES_MAX];
+};
+
+/* The arguments of gate/await and gate/track. */
+struct gate_orders {
+    struct gate_sessions awaited, tracked;
+    bool hold;
+};
+
+/* What is known through one link.  control.c resets it when the link ends. */
+struct gate_connection {
+    struct gate_link *link; /* NULL: not connected */
+    json_t *status;         /* the last one, or NULL */
+    const char *pending;    /* the command that has no reply yet, or NULL */
+    ovnha_msec silent_ms;   /* for how long */
+    struct gate_orders sent;
+    bool has_awaited;           /* gate/await was sent */
+    struct gate_sessions bound; /* the open session of each peer */
+    uint64_t tls_stamp;         /* of the TLS files that were sent, or 0 */
+};
+
+struct resident_gate {
+    struct resident *r;
+    size_t i; /* the index of the database */
+    struct gate_connection connection;
+
+    /* supervise.c */
+    struct gate_task *task; /* a restart or a stop */
+    ovnha_msec failed_at;   /* when it was found dead or hung; 0: it is not */
+    ovnha_msec retry_at;
+    ovnha_msec restarted_at[GATE_RESTARTS_MAX]; /* a ring */
+    unsigned n_restarts;
+    struct ovnha_err error; /* of the last restart */
+
+    /* audit.c */
+    struct gate_task *audit;
+    ovnha_msec audit_at;
+    json_t *findings; /* the last report, or NULL */
+};
+
+/* A peer as a replica of this node, across all gates.  Written in replicas.c. */
+struct resident_replica {
+    enum ovnha_gate_standing standing;
+    bool is_late;       /* it keeps clients waiting */
+    ovnha_msec late_at; /* when it last began to */
+    int pause_ms;       /* for how long it is not awaited after that */
+};
+
+struct resident_synchronous {
+    size_t n_gates; /* 0: the mode is off */
+    struct resident_gate gate[OVNHA_DB_MAX];
+    struct resident_replica replica[OVNHA_NODES_MAX];
+    struct ovnha_awaited awaited;
+    unsigned n_exclusions;
+    bool has_attribute; /* the mode is on, or has been since this host booted */
+
+    struct ovnha_loop_timer *timer; /* polls the gates */
+    ovnha_msec polled_at;
+    ovnha_msec eager_until; /* something is changing, so they are polled more often */
+};
+
+/* synchronous.c */
+const char *ovnha_gate_name(const struct resident_gate *gate);
+/* Whether the record names this node as active. */
+bool ovnha_synchronous_leads(const struct resident *r);
+bool ovnha_gate_hangs(const struct resident_gate *gate);
+void ovnha_gate_disconnect(struct resident_gate *gate);
+
+/* replicas.c */
+/* Updates the standings from the gates' status.  Returns true if one has changed. */
+bool ovnha_synchronous_assess(struct resident *r);
+/* Returns false if the gate must keep the orders of an earlier daemon for now. */
+bool ovnha_gate_choose_orders(const struct resident_gate *gate,
+                              struct gate_orders *orders);
+
+/* credentials.c */
+#define GATE_PEM_SIZE 65536
+struct gate_credentials {
+    char key[GATE_PEM_SIZE], certificate[GATE_PEM_SIZE], ca[GATE_PEM_SIZE];
+};
+/* Returns NULL unless the gate needs the TLS files and they have changed since the last
+ * call. */
+struct gate_credentials *ovnha_gate_credentials_read(struct resident_gate *gate);
+void ovnha_gate_credentials_free(struct gate_credentials *credentials);
+
+/* control.c */
+/* Connects to the gates, and sends each one its orders or asks for its status. */
+void ovnha_synchronous_poll(struct resident *r);
+
+/* report.c */
+bool ovnha_synchronous_is_untested(const char *version);
+
+#endif

@@ -1,0 +1,114 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Describes synchronous mode for `ovnha status` and the node attribute. */
+#include "private.h"
+
+#include <stdlib.h>
+
+#include "agent/resident/core.h"
+#include "agent/resident/peers.h"
+#include "agent/resident/sync.h"
+
+/* Longer than clients wait for a replica that can be excluded, by default. */
+#define BLOCKED_MS 6000
+
+bool ovnha_synchronous_is_untested(const char *version)
+{
+    char *end;
+    const long major = strtol(version, &end, 10);
+    const long minor = *end == '.' ? strtol(end + 1, NULL, 10) : 0;
+
+    return major > GATE_TESTED_MAJOR ||
+           (major == GATE_TESTED_MAJOR && minor > GATE_TESTED_MINOR);
+}
+
+static const char *find_state(const struct resident *r)
+{
+    if (!ovnha_resident_may_acknowledge(r)) {
+        return "inactive";
+    }
+    for (size_t g = 0; g < r->synchronous->n_gates; g++) {
+        const json_t *status = r->synchronous->gate[g].connection.status;
+
+        if (!status || ovnha_gate_status_flag(status, "hold") ||
+            ovnha_gate_status_number(status, "held_ms") >= BLOCKED_MS) {
+            return "blocked";
+        }
+    }
+    return ovnha_sync_record(r)->in_sync.n > 1 ? "synchronous" : "degraded";
+}
+
+/* A new reference to an array. */
+static json_t *find_finding(const struct resident_gate *gate, const char *key)
+{
+    json_t *list = json_object_get(gate->findings, key);
+
+    return list && ovnha_resident_may_acknowledge(gate->r) ? json_incref(list)
+                                                           : json_array();
+}
+
+const char *ovnha_synchronous_attribute(const struct resident *r)
+{
+    if (!ovnha_synchronous_is_on(r) || !ovnha_resident_may_acknowledge(r)) {
+        return r->synchronous->has_attribute ? "" : NULL;
+    }
+    for (size_t g = 0; g < r->synchronous->n_gates; g++) {
+        const json_t *findings = r->synchronous->gate[g].findings;
+
+        if (json_array_size(json_object_get(findings, "bypassing")) > 0) {
+            return "bypassed";
+        }
+    }
+    return find_state(r);
+}
+
+static json_t *awaited_to_json(const struct resident *r)
+{
+    json_t *nodes = json_array();
+
+    for (size_t p = 0; p < ovnha_peers_count(r) && ovnha_resident_may_acknowledge(r);
+         p++) {
+        const char *node = ovnha_peers_at(r, p)->state.node;
+        bool awaited =
+            ovnha_awaited_requires(&r->synchronous->awaited, ovnha_sync_record(r), node);
+
+        for (size_t g = 0; g < r->synchronous->n_gates; g++) {
+            awaited = awaited || r->synchronous->gate[g].connection.sent.awaited.id[p];
+        }
+        if (awaited) {
+            json_array_append_new(nodes, json_string(node));
+        }
+    }
+    return nodes;
+}
+
+static json_t *gate_to_json(const struct resident_gate *gate)
+{
+    const json_t *status = gate->connection.status;
+
+    return json_pack(
+        "{s:s,s:b,s:I,s:I,s:b,s:I,s:I,s:o,s:o}", "name", ovnha_gate_name(gate), "running",
+        status != NULL, "pid", ovnha_gate_status_number(status, "pid"), "restarts",
+        (json_int_t)gate->n_restarts, "holding",
+        ovnha_gate_status_flag(status, "holding"), "held-ms",
+        ovnha_gate_status_number(status, "held_ms"), "clients",
+        ovnha_gate_status_number(status, "clients"), "bypass",
+        find_finding(gate, "bypassing"), "not-served", find_finding(gate, "unserved"));
+}
+
+json_t *ovnha_synchronous_to_json(const struct resident *r, const char *version)
+{
+    if (!ovnha_synchronous_is_on(r)) {
+        return NULL;
+    }
+    json_t *databases = json_array();
+
+    for (size_t g = 0; g < r->synchronous->n_gates; g++) {
+        json_array_append_new(databases, gate_to_json(&r->synchronous->gate[g]));
+    }
+    return json_pack("{s:b,s:s,s:o,s:I,s:o,s:s*}", "strict",
+                     r->context->params.synchronous_strict, "state", find_state(r),
+                     "awaited", awaited_to_json(r), "exclusions",
+                     (json_int_t)r->synchronous->n_exclusions, "databases", databases,
+                     "untested-version",
+                     version && ovnha_synchronous_is_untested(version) ? version : NULL);
+}

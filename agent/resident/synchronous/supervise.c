@@ -1,0 +1,132 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Restarts a gate that has exited or hangs, and stops one whose server is gone. */
+#include "private.h"
+
+#include <stdio.h>
+
+#include <qb/qblog.h>
+
+#include <ovnha/text.h>
+
+#include "agent/host/gate_process.h"
+#include "agent/resident/core.h"
+#include "agent/resident/instance.h"
+#include "agent/resident/membership.h"
+#include "agent/resident/pacemaker.h"
+#include "agent/resident/roles.h"
+
+#define RESTARTS_WITHIN_MS 60000
+
+/* After a failed start, and between restarts of an unmanaged resource beyond the limit.
+ */
+#define RETRY_MS 200
+
+static void task_ended(json_t *report, void *aux)
+{
+    struct resident_gate *gate = aux;
+    const char *error = json_string_value(json_object_get(report, "error"));
+
+    gate->task = NULL;
+    ovnha_text_copy(gate->error.text, sizeof gate->error.text, error ? error : "");
+    if (error) {
+        qb_log(LOG_ERR, "%s", error);
+        gate->retry_at = ovnha_deadline_after(ovnha_now(), RETRY_MS);
+    }
+    ovnha_synchronous_poll(gate->r);
+    ovnha_resident_wake(gate->r);
+}
+
+static void start_task(struct resident_gate *gate, enum gate_task_kind kind)
+{
+    ovnha_gate_disconnect(gate);
+    gate->task = ovnha_gate_task_start(gate->r, kind, gate->i, task_ended, gate);
+    if (!gate->task) {
+        qb_log(LOG_ERR, "cannot start a process to manage the gate of %s",
+               ovnha_gate_name(gate));
+    }
+}
+
+static bool is_over_limit(const struct resident_gate *gate)
+{
+    const ovnha_msec oldest = gate->restarted_at[gate->n_restarts % GATE_RESTARTS_MAX];
+
+    return oldest && !ovnha_deadline_passed(oldest + RESTARTS_WITHIN_MS, ovnha_now());
+}
+
+/* The next monitor operation then fails, and Pacemaker recovers the resource. */
+static void give_up(struct resident_gate *gate)
+{
+    char why[OVNHA_ERR_SIZE];
+
+    snprintf(why, sizeof why,
+             "the gate of %s failed after %d restarts in a minute%s%.300s",
+             ovnha_gate_name(gate), GATE_RESTARTS_MAX, gate->error.text[0] ? ": " : "",
+             gate->error.text);
+    ovnha_resident_turn_read_only(gate->r, why);
+    ovnha_resident_wake(gate->r);
+}
+
+/* An unmanaged resource has no other node to fall back on. */
+static void restart(struct resident_gate *gate)
+{
+    const bool is_frequent = is_over_limit(gate);
+
+    gate->failed_at = gate->failed_at ? gate->failed_at : ovnha_now();
+    if (is_frequent && ovnha_resident_is_managed(gate->r)) {
+        give_up(gate);
+        return;
+    }
+    qb_log(LOG_WARNING, "the gate of %s %s: restarting it", ovnha_gate_name(gate),
+           gate->connection.link ? "does not respond" : "is not running");
+    gate->restarted_at[gate->n_restarts++ % GATE_RESTARTS_MAX] = ovnha_now();
+    gate->retry_at = is_frequent ? ovnha_deadline_after(ovnha_now(), RETRY_MS) : 0;
+    start_task(gate, GATE_TASK_RESTART);
+}
+
+/* Plans start and stop gates too, except for that which recovers ovn-northd. */
+static bool may_intervene(struct resident *r)
+{
+    return (ovnha_resident_may_begin(r) || (ovnha_pacemaker_job(r) == RESIDENT_NORTHD &&
+                                            !ovnha_synchronous_is_busy(r))) &&
+           !ovnha_core_is_exiting(r) && !ovnha_resident_is_dying(r) &&
+           !ovnha_roles_recovery_postponed(r);
+}
+
+/* A load balancer takes an open port for an active node. */
+static bool has_no_server(const struct resident_gate *gate)
+{
+    const struct ovnha_server_facts *server =
+        &ovnha_instance_facts(gate->r)->server[gate->i];
+
+    return server->presence == OVNHA_PRESENCE_ABSENT ||
+           (server->answered && server->sync.state == OVNHA_SYNC_BACKUP);
+}
+
+static void supervise(struct resident_gate *gate)
+{
+    if (!ovnha_gate_is_wanted(gate->r->context, gate->i)) {
+        gate->failed_at = 0;
+        return;
+    }
+    if (!ovnha_deadline_passed(gate->retry_at, ovnha_now()) || !may_intervene(gate->r)) {
+        return;
+    }
+    if (has_no_server(gate)) {
+        qb_log(LOG_NOTICE, "stopping the gate of %s: its server is not active",
+               ovnha_gate_name(gate));
+        start_task(gate, GATE_TASK_STOP);
+    } else if (!gate->connection.link || ovnha_gate_hangs(gate)) {
+        restart(gate);
+    }
+}
+
+void ovnha_synchronous_supervise(struct resident *r)
+{
+    if (!ovnha_synchronous_is_on(r)) {
+        return;
+    }
+    ovnha_synchronous_poll(r);
+    for (size_t g = 0; g < r->synchronous->n_gates; g++) {
+        supervise(&r->synchronous->gate[g]);
+    }
+}

@@ -1,0 +1,87 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The state of the synchronous module, and access to it. */
+#include "private.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "agent/resident/instance.h"
+#include "agent/resident/sync.h"
+
+/* A gate answers within milliseconds, also under load. */
+#define HUNG_MS 3000
+
+/* Longer than all restarts that are tried before the node gives up its role. */
+#define RECOVERY_MS 5000
+
+struct resident_synchronous *ovnha_synchronous_create(void)
+{
+    return calloc(1, sizeof(struct resident_synchronous));
+}
+
+void ovnha_synchronous_destroy(struct resident_synchronous *synchronous)
+{
+    free(synchronous);
+}
+
+bool ovnha_synchronous_is_on(const struct resident *r)
+{
+    return r->synchronous->n_gates > 0;
+}
+
+enum ovnha_gate_standing ovnha_synchronous_standing(const struct resident *r, size_t p)
+{
+    return r->synchronous->replica[p].standing;
+}
+
+bool ovnha_synchronous_is_busy(const struct resident *r)
+{
+    for (size_t g = 0; g < r->synchronous->n_gates; g++) {
+        if (r->synchronous->gate[g].task) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool ovnha_synchronous_is_recovering(const struct resident *r)
+{
+    for (size_t g = 0; g < r->synchronous->n_gates; g++) {
+        const ovnha_msec failed_at = r->synchronous->gate[g].failed_at;
+
+        if (failed_at && !ovnha_deadline_passed(failed_at + RECOVERY_MS, ovnha_now())) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void ovnha_synchronous_yield(struct resident *r)
+{
+    for (size_t g = 0; g < r->synchronous->n_gates; g++) {
+        ovnha_gate_task_abandon(r->synchronous->gate[g].task);
+        r->synchronous->gate[g].task = NULL;
+    }
+}
+
+bool ovnha_synchronous_leads(const struct resident *r)
+{
+    return strcmp(ovnha_sync_record(r)->active, ovnha_instance_node(r)) == 0;
+}
+
+const char *ovnha_gate_name(const struct resident_gate *gate)
+{
+    return gate->r->context->params.settings.db[gate->i].database->name;
+}
+
+bool ovnha_gate_hangs(const struct resident_gate *gate)
+{
+    return gate->connection.silent_ms >= HUNG_MS;
+}
+
+void ovnha_gate_disconnect(struct resident_gate *gate)
+{
+    ovnha_gate_link_close(gate->connection.link);
+    json_decref(gate->connection.status);
+    gate->connection = (struct gate_connection){.link = NULL};
+}

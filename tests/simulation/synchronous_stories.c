@@ -1,0 +1,330 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Scenarios of synchronous mode.  After every event, promises.c checks that a host that
+ * serves has every write that a gate has acknowledged. */
+#include "stories.h"
+
+#include <stdlib.h>
+
+#include "person_stories.h"
+
+#define STEP_MS 50
+
+static struct host *active, *others[2];
+
+void assert_gates_are_right(const struct host *host)
+{
+    for (size_t i = 0; i < n_hosts; i++) {
+        assert_int_equal(hosts[i].gate.pid != 0, synchronous_mode && &hosts[i] == host);
+    }
+    assert_in_range(host->gate.n_held, 0, 1);
+}
+
+static void start_in(enum synchronous_mode mode, size_t n)
+{
+    end_hosts();
+    begin(n, 1);
+    set_synchronous_mode(mode);
+    active = start(others);
+}
+
+static bool acknowledges_within(int ms)
+{
+    const int before = count_acknowledged();
+
+    pass(ms);
+    return count_acknowledged() > before;
+}
+
+/* The longest time without an acknowledgement.  Clients write every 100 ms. */
+static int longest_pause(int ms)
+{
+    int longest = 0, pause = 0;
+
+    for (int passed = 0; passed < ms; passed += STEP_MS) {
+        pause = acknowledges_within(STEP_MS) ? 0 : pause + STEP_MS;
+        longest = pause > longest ? pause : longest;
+    }
+    return longest;
+}
+
+static void assert_reports(const struct host *host, const char *key, const char *expected)
+{
+    json_t *status = ovnha_synchronous_to_json(host->helper, "3.5.1");
+    char *text = json_dumps(json_object_get(status, key), JSON_ENCODE_ANY | JSON_COMPACT);
+
+    assert_string_equal(text ? text : "absent", expected);
+    free(text);
+    json_decref(status);
+}
+
+static void stall_replicas(bool stalled)
+{
+    for (size_t i = 0; i + 1 < n_hosts; i++) {
+        others[i]->is_stuck = stalled;
+    }
+}
+
+/*
+ * Replicas.
+ */
+
+static void lose_host_during_stall(enum synchronous_mode mode, size_t n)
+{
+    start_in(mode, n);
+    stall_replicas(true);
+    pass(3000);
+    power_off(active);
+    stall_replicas(false);
+    assert_all_is_well();
+    assert_true(age_of_loss(the_active(), ovnha_now()) > 0);
+}
+
+/* The lost writes were committed, but no client was told so. */
+static void a_stall_before_a_host_loss_loses_nothing_acknowledged(void **state)
+{
+    (void)state;
+    for (size_t n = 2; n <= 3; n++) {
+        lose_host_during_stall(SYNCHRONOUS, n);
+        assert_true(acknowledges_within(200));
+    }
+}
+
+static void a_stalled_replica_is_excluded_and_returns(void **state)
+{
+    (void)state;
+    start_in(SYNCHRONOUS, 3);
+    others[0]->is_stuck = true;
+    assert_in_range(longest_pause(10000), 900, 1400);
+    assert_false(is_in_sync(active, others[0]));
+    assert_true(is_in_sync(active, others[1]));
+    assert_reports(active, "exclusions", "1");
+    assert_reports(active, "state", "\"synchronous\"");
+    others[0]->is_stuck = false;
+    assert_in_range(longest_pause(3000), 0, 100);
+    assert_true(is_in_sync(active, others[0]));
+    assert_all_is_well();
+}
+
+static void clients_wait_max_lag_for_the_last_replica(void **state)
+{
+    (void)state;
+    start_in(SYNCHRONOUS, 2);
+    stall_replicas(true);
+    assert_in_range(longest_pause(10000), 4800, 5400);
+    assert_reports(active, "state", "\"degraded\"");
+    assert_reports(active, "awaited", "[]");
+    pass(WRITTEN_MS);
+    assert_shows(active, "synchronous", "degraded");
+    assert_shows(others[0], "synchronous", "none");
+    power_off(active);
+    stall_replicas(false);
+    pass(SETTLE_MS);
+    assert_false(somebody_serves());
+    power_on(active);
+    assert_all_is_well();
+}
+
+static void a_crashed_replica_does_not_stall_clients(void **state)
+{
+    (void)state;
+    start_in(SYNCHRONOUS, 2);
+    others[0]->is_loading = true;
+    kill_server(others[0], 0);
+    assert_in_range(longest_pause(30000), 0, 200);
+    others[0]->is_loading = false;
+    assert_in_range(longest_pause(30000), 0, 100);
+    assert_all_is_well();
+}
+
+static void a_busy_active_server_excludes_no_replica(void **state)
+{
+    (void)state;
+    start_in(SYNCHRONOUS, 3);
+    const uint64_t revision = active->helper->sync->record.revision;
+
+    silence_server(active, 0, true, 8000);
+    assert_all_is_well();
+    assert_int_equal(active->helper->sync->record.revision, revision);
+}
+
+/* The replica's daemon cannot store its own removal, and its host is not fenced. */
+static void an_uncommitted_removal_holds_clients(void **state)
+{
+    (void)state;
+    start_in(SYNCHRONOUS, 2);
+    others[0]->managed.is_left_alone = true;
+    kill_helper(others[0]);
+    assert_in_range(longest_pause(5000), 0, 100);
+    kill_server(others[0], 0);
+    assert_false(acknowledges_within(20000));
+    assert_reports(active, "state", "\"blocked\"");
+    others[0]->managed.is_left_alone = false;
+    assert_all_is_well();
+}
+
+static void an_isolated_active_acknowledges_nothing(void **state)
+{
+    (void)state;
+    start_in(SYNCHRONOUS, 3);
+    is_in_maintenance = true;
+    has_fencing = false;
+    pass(SETTLE_MS);
+    cut_off(active);
+    assert_false(acknowledges_within(30000));
+    assert_true(accepts_writes(active));
+    heal();
+    is_in_maintenance = false;
+    assert_all_is_well();
+}
+
+static void strict_mode_holds_clients_until_it_is_turned_off(void **state)
+{
+    (void)state;
+    start_in(STRICTLY_SYNCHRONOUS, 2);
+    others[0]->managed.is_standby = true;
+    pass(5000);
+    assert_false(acknowledges_within(20000));
+    assert_reports(active, "state", "\"blocked\"");
+    set_synchronous_mode(SYNCHRONOUS);
+    kill_helper(active);
+    begin_helper(active);
+    assert_true(acknowledges_within(200));
+    others[0]->managed.is_standby = false;
+    assert_all_is_well();
+}
+
+/*
+ * The gate and the daemon.
+ */
+
+static void a_new_daemon_adopts_the_gate_without_a_pause(void **state)
+{
+    (void)state;
+    start_in(SYNCHRONOUS, 3);
+    const pid_t pid = active->gate.pid;
+
+    kill_helper(active);
+    assert_in_range(longest_pause(1000), 0, 100);
+    if (!active->helper) {
+        begin_helper(active);
+    }
+    for (int ms = 0; ms < 3000; ms++) {
+        pass(1);
+        assert_true(active->gate.is_open);
+        assert_true(active->gate.awaited[0] && active->gate.awaited[1]);
+    }
+    assert_int_equal(active->gate.pid, pid);
+    assert_all_is_well();
+}
+
+static void a_dead_or_hung_gate_is_restarted(void **state)
+{
+    (void)state;
+    start_in(SYNCHRONOUS, 3);
+    kill_gate(active);
+    assert_in_range(longest_pause(5000), 0, 300);
+    assert_serves_again(active);
+    active->gate.is_hung = true;
+    assert_in_range(longest_pause(10000), 2800, 3600);
+    assert_serves_again(active);
+}
+
+static void a_gate_that_cannot_start_moves_the_role(void **state)
+{
+    (void)state;
+    start_in(SYNCHRONOUS, 3);
+    active->cannot_start_gate = true;
+    kill_gate(active);
+    pass(3000);
+    assert_false(accepts_writes(active));
+    assert_true(is_in_sync(active, others[0]) && is_in_sync(active, others[1]));
+    active->managed.is_banned = true; /* its promotion would fail */
+    assert_all_is_well();
+}
+
+static void role_changes_leave_no_lagging_entry(void **state)
+{
+    (void)state;
+    start_in(SYNCHRONOUS, 3);
+    for (size_t i = 0; i < DATABASES; i++) {
+        kill_server(active, i);
+        assert_in_range(longest_pause(5000), 0, 400);
+        assert_serves_again(active);
+    }
+    active->managed.is_banned = true;
+    for (int ms = 0; ms < 5000; ms++) {
+        const struct ovnha_members *in_sync = &others[0]->helper->sync->record.in_sync;
+
+        for (size_t i = 0; i < in_sync->n; i++) {
+            assert_false(ovnha_entry_lags(&in_sync->member[i]));
+        }
+        pass(1);
+    }
+    assert_all_is_well();
+    assert_ptr_not_equal(the_active(), active);
+}
+
+static void a_restore_keeps_the_gate(void **state)
+{
+    (void)state;
+    start_in(SYNCHRONOUS, 3);
+    const pid_t pid = active->gate.pid;
+    const uint64_t counter = active->helper->sync->record.generation.counter;
+
+    json_decref(ask_helper(active, "ovnha/renew", ""));
+    json_decref(ask_helper(active, "ovnha/renew-open", ""));
+    assert_int_equal(active->helper->sync->record.generation.counter, counter + 1);
+    assert_in_range(longest_pause(5000), 0, 100);
+    assert_all_is_well();
+    assert_int_equal(active->gate.pid, pid);
+}
+
+static void a_gate_without_a_server_is_stopped(void **state)
+{
+    (void)state;
+    start_in(SYNCHRONOUS, 3);
+    is_in_maintenance = true;
+    pass(SETTLE_MS);
+    kill_server(active, 0);
+    pass(2000);
+    assert_int_equal(active->gate.pid, 0);
+    assert_true(is_in_sync(active, others[0]) && is_in_sync(active, others[1]));
+    is_in_maintenance = false;
+    assert_all_is_well();
+}
+
+static void a_bypass_and_an_untested_version_are_reported(void **state)
+{
+    (void)state;
+    start_in(SYNCHRONOUS, 2);
+    pass(WRITTEN_MS);
+    assert_shows(active, "synchronous", "synchronous");
+    active->bypass = "ptcp:6999";
+    pass(WRITTEN_MS);
+    assert_shows(active, "synchronous", "bypassed");
+    assert_reports(active, "untested-version", "absent");
+    assert_false(ovnha_synchronous_is_untested("2.17.9"));
+    assert_true(ovnha_synchronous_is_untested("3.6.0"));
+    assert_true(ovnha_synchronous_is_untested("3.10.0"));
+    assert_true(ovnha_synchronous_is_untested("4.0.0"));
+}
+
+static const struct CMUnitTest stories[] = {
+    STORY(a_stall_before_a_host_loss_loses_nothing_acknowledged),
+    STORY(a_stalled_replica_is_excluded_and_returns),
+    STORY(clients_wait_max_lag_for_the_last_replica),
+    STORY(a_crashed_replica_does_not_stall_clients),
+    STORY(a_busy_active_server_excludes_no_replica),
+    STORY(an_uncommitted_removal_holds_clients),
+    STORY(an_isolated_active_acknowledges_nothing),
+    STORY(strict_mode_holds_clients_until_it_is_turned_off),
+    STORY(a_new_daemon_adopts_the_gate_without_a_pause),
+    STORY(a_dead_or_hung_gate_is_restarted),
+    STORY(a_gate_that_cannot_start_moves_the_role),
+    STORY(role_changes_leave_no_lagging_entry),
+    STORY(a_restore_keeps_the_gate),
+    STORY(a_gate_without_a_server_is_stopped),
+    STORY(a_bypass_and_an_untested_version_are_reported),
+};
+
+const struct stories synchronous_stories = {stories, sizeof stories / sizeof stories[0]};

@@ -7,6 +7,8 @@
 #include <openssl/err.h>
 #include <openssl/pem.h>
 
+#include "log.h"
+
 #define DEFAULT_PROTOCOLS "TLSv1.2+"
 #define DEFAULT_CIPHERS   "HIGH:!aNULL:!MD5"
 #define SEPARATORS        ", \t"
@@ -81,33 +83,39 @@ static bool check(bool ok, const char *what, struct ovnha_err *err)
     return ok;
 }
 
-static bool check_option(bool ok, const char *option, const char *value,
-                         struct ovnha_err *err)
+static int set_protocols(SSL_CTX *context, const char *text)
 {
-    if (!ok) {
-        ovnha_fail(err, OVNHA_ERR_INVALID, "invalid --%s '%s': see ovsdb-server(1)",
-                   option, value);
+    uint64_t disabled;
+    const bool valid = gate_tls_parse_protocols(text, &disabled);
+
+    if (valid) {
+        SSL_CTX_set_options(context, disabled);
+    }
+    return valid;
+}
+
+/* Like ovsdb-server, this ignores an invalid value: it may come from the SSL table, where
+ * one mistake would otherwise keep the gate from starting on every node. */
+static bool apply(SSL_CTX *context, int (*set)(SSL_CTX *, const char *),
+                  const char *option, const char *value)
+{
+    const bool ok = value && set(context, value);
+
+    if (value && !ok) {
+        gate_warn("invalid --%s '%s': using the default; see ovsdb-server(1)", option,
+                  value);
+        ERR_clear_error();
     }
     return ok;
 }
 
-static bool apply_policy(SSL_CTX *context, const struct gate_tls_policy *policy,
-                         struct ovnha_err *err)
+static bool apply_policy(SSL_CTX *context, const struct gate_tls_policy *policy)
 {
-    const char *versions = policy->protocols ? policy->protocols : DEFAULT_PROTOCOLS;
-    const char *ciphers = policy->ciphers ? policy->ciphers : DEFAULT_CIPHERS;
-    const char *suites = policy->ciphersuites;
-    uint64_t disabled;
-
-    if (!check_option(gate_tls_parse_protocols(versions, &disabled), "ssl-protocols",
-                      versions, err)) {
-        return false;
-    }
-    SSL_CTX_set_options(context, disabled);
-    return check_option(SSL_CTX_set_cipher_list(context, ciphers), "ssl-ciphers", ciphers,
-                        err) &&
-           check_option(!suites || SSL_CTX_set_ciphersuites(context, suites),
-                        "ssl-ciphersuites", suites, err);
+    apply(context, SSL_CTX_set_ciphersuites, "ssl-ciphersuites", policy->ciphersuites);
+    return (apply(context, set_protocols, "ssl-protocols", policy->protocols) ||
+            set_protocols(context, DEFAULT_PROTOCOLS)) &&
+           (apply(context, SSL_CTX_set_cipher_list, "ssl-ciphers", policy->ciphers) ||
+            SSL_CTX_set_cipher_list(context, DEFAULT_CIPHERS));
 }
 
 /* An empty passphrase keeps OpenSSL from prompting for one. */
@@ -179,7 +187,7 @@ SSL_CTX *gate_tls_context_new(const struct gate_credentials *pem,
     ERR_clear_error();
     SSL_CTX *context = SSL_CTX_new(TLS_server_method());
 
-    if (check(context, "TLS library", err) && apply_policy(context, policy, err) &&
+    if (check(context && apply_policy(context, policy), "TLS library", err) &&
         check(use_certificates(context, pem->certificate, use_own), "certificate", err) &&
         check(use_key(context, pem->key), "private key", err) &&
         check(use_certificates(context, pem->ca, use_ca), "CA certificate", err)) {

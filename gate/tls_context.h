@@ -15,7 +15,7 @@ struct gate_credentials {
     const char *key, *certificate, *ca;
 };
 
-/* NULL selects the default. */
+/* NULL or an invalid value selects the default. */
 struct gate_tls_policy {
     const char *protocols, *ciphers, *ciphersuites;
 };

@@ -4,7 +4,6 @@
 import os
 import shutil
 import ssl
-import subprocess
 
 from gate_lab import (BACKEND_PORT, HOST, REPLICA_PORT, Refused, Server, Session, case, insert,
                       main, run, same, wait_for)
@@ -88,11 +87,17 @@ def protocols_and_ciphers_are_restricted(lab):
     lab.gate.kill()
     lab.start_gate(*lab.tls_options("active"), "--ssl-ciphersuites=TLS_AES_128_GCM_SHA256")
     same(cipher(tls)[0], "TLS_AES_128_GCM_SHA256")
-    lab.gate.kill()
-    for option in "--ssl-protocols=SSLv3", "--ssl-ciphers=none", "--ssl-ciphersuites=none":
-        done = subprocess.run(lab.gate_argv(*lab.tls_options("active"), option),
-                              capture_output=True, text=True, timeout=60)
-        assert done.returncode == 1 and "invalid " + option.split("=")[0] in done.stderr, done
+
+
+@case
+def invalid_settings_are_logged_and_ignored(lab):
+    start(lab, "--ssl-protocols=SSLv3", "--ssl-ciphers=none", "--ssl-ciphersuites=none")
+    for option in "protocols", "ciphers", "ciphersuites":
+        assert "invalid --ssl-%s '" % option in lab.gate_log()
+    tls = lab.tls("replica")
+    same(cipher(tls)[1], "TLSv1.3")
+    tls.maximum_version = ssl.TLSVersion.TLSv1_2
+    assert is_served(tls) and not is_served(lab.tls(None))
 
 
 @case

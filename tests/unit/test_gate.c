@@ -118,7 +118,7 @@ static void test_only_the_answer_to_the_echo_confirms(void **state)
         "{'id':'r0000000000000002','result':[],'error':'failed'}",
         "{'id':'r0000000000000002','result':[],'method':'echo'}",
         "{'id':'r0000000000000002','result':[],'id':1}",
-        "{'result':" CONFIRMATION ",'id':1}",
+        "{'result':{'id':'r0000000000000002','result':[]},'id':1}",
         "{'result':'\\',\\'id\\':\\'r0000000000000002'}",
     };
 

@@ -76,6 +76,25 @@ words operation monitor 7 7
 silent "a probe that finds nothing" "${event[@]}"
 words operation monitor 7 8
 says "a monitor that finds nothing" err "ovndb: the databases have stopped unexpectedly on node2" "${event[@]}"
+words attribute synchronous synchronous
+says "synchronous replication" notice "ovndb: synchronous replication is in effect on node2" "${event[@]}"
+words attribute synchronous degraded
+says "... without a replica" warning \
+	"ovndb: no replica is in sync: writes continue, and only node2 can be promoted; run 'ovnha status' for details" "${event[@]}"
+words attribute synchronous blocked
+says "... in strict mode" err "ovndb: synchronous mode is holding writes on node2; run 'ovnha status' for details" "${event[@]}"
+words attribute synchronous bypassed
+says "... with a bypass" err \
+	"ovndb: a listener on node2 bypasses synchronous mode, so acknowledged writes can be lost; run 'ovnha status' for details" "${event[@]}"
+words attribute synchronous none
+silent "... on a replica" "${event[@]}"
+printf '%s\n' '#!/bin/sh' '[ "$4" = ovndb-bundle-docker-1 ] && echo host7' >"$work/crm_resource"
+chmod +x "$work/crm_resource"
+words operation promote 0 0
+says "a guest node is reported as its host" notice "ovndb: host7 is now the active node" "${event[@]}" \
+	CRM_alert_node=ovndb-bundle-1
+says "a host whose name ends in a number keeps it" notice "ovndb: controller-1 is now the active node" "${event[@]}" \
+	CRM_alert_node=controller-1
 words operation monitor 190 0
 says "a degraded replica" warning \
 	"ovndb: the replica on node2 is degraded; run 'crm_mon -1rf' for details" "${event[@]}"

@@ -49,6 +49,8 @@ static const struct {
      "--yes", true},
     {"clear", ovnha_cli_clear, "[NODE]", "Clear promotion bans and recorded failures", "node2",
      true},
+    {"manual", ovnha_cli_manual, "promote|demote",
+     "Change this node's role while the resource is unmanaged", "demote", true},
     {"maintenance", ovnha_cli_maintenance, "on|off NODE", "Former name of standby and unstandby",
      "on node2", true},
     {"promote", ovnha_cli_promote, "[NODE]", "Former name of clear", "node2", true},
@@ -78,11 +80,12 @@ static const struct {
      "Print JSON", &cli.json},
     {"yes", 'y', NULL, "accept-loss, salvage, restore, " MOVES,
      "Proceed without a preview or confirmation", &cli.yes},
-    {"timeout", 'T', "S", "accept-loss, verify, " MOVES, "Wait at most S seconds, by default 180",
+    {"timeout", 'T', "S", "accept-loss, verify, manual, " MOVES,
+     "Wait at most S seconds, by default 180",
      &timeout},
     {"dry-run", 'n', NULL, "reinit, switchover, " STANDBY, "Run only the preliminary checks",
      &cli.dry_run},
-    {"force", 'f', NULL, "salvage, standby, ban, maintenance, demote",
+    {"force", 'f', NULL, "salvage, standby, ban, manual, maintenance, demote",
      "Proceed even if no node can serve clients afterwards", &cli.force},
     {"to", 't', "DIR", "backup", "Write the backup to DIR, which must not exist", &cli.to},
     {"all", 'a', NULL, "status, salvage, timeline", "Show more details", &cli.all},
@@ -128,6 +131,7 @@ static const struct {
     const char *command, *option, *help;
 } special_help[] = {
     {"salvage", "force", "Also apply changes that conflict with later ones"},
+    {"manual", "force", "Proceed even if Pacemaker manages the resource"},
     {"salvage", "all", "Include rows that OVN's daemons write, and rows deleted later"},
 };
 
@@ -151,7 +155,7 @@ static int usage(FILE *out)
 {
     fprintf(out, "usage: ovnha [OPTIONS] COMMAND [OPERAND]\n\nCommands:\n");
     for (size_t i = 0; i < N_COMMANDS; i++) {
-        fprintf(out, "  %-11s %-11s  %s\n", commands[i].name, commands[i].operands,
+        fprintf(out, "  %-11s %-14s  %s\n", commands[i].name, commands[i].operands,
                 commands[i].help);
     }
     fprintf(out, "\nGlobal options:\n");

@@ -4,6 +4,8 @@
 cli_libcli_la_SOURCES += \
 	cli/base/common.c \
 	cli/base/common.h \
+	cli/base/container.c \
+	cli/base/container.h \
 	cli/base/program.c \
 	cli/base/program.h \
 	cli/base/progress.c \

@@ -65,6 +65,7 @@ int ovnha_cli_switchover(const struct ovnha_cli *cli);
 int ovnha_cli_maintenance(const struct ovnha_cli *cli);
 int ovnha_cli_promote(const struct ovnha_cli *cli);
 int ovnha_cli_demote(const struct ovnha_cli *cli);
+int ovnha_cli_manual(const struct ovnha_cli *cli);
 int ovnha_cli_standby(const struct ovnha_cli *cli);
 int ovnha_cli_unstandby(const struct ovnha_cli *cli);
 int ovnha_cli_ban(const struct ovnha_cli *cli);

@@ -17,6 +17,7 @@
 #include <ovnha/spawn.h>
 
 #include "libovnha/base/subprocess.h"
+#include "container.h"
 #include "progress.h"
 
 #define LOOK_MS      100
@@ -73,12 +74,14 @@ static void print_errors(int errors)
     }
 }
 
-enum ovnha_result ovnha_cli_run(const char *const *argv, int fd, const char *what,
-                                struct ovnha_err *err)
+enum ovnha_result ovnha_cli_run(pid_t container, const char *const *argv, int fd,
+                                const char *what, struct ovnha_err *err)
 {
+    struct ovnha_cli_command command;
     pid_t pid;
     const int errors = memfd_create("errors", MFD_CLOEXEC);
-    const enum ovnha_result result = start(argv, fd, errors, &pid, err);
+    const enum ovnha_result result = start(
+        ovnha_cli_container_command(container, argv, &command), fd, errors, &pid, err);
     const int status = result == OVNHA_OK ? await_end(pid, what, fd) : NOT_KNOWN;
 
     if (errors >= 0) {
@@ -101,10 +104,12 @@ enum ovnha_result ovnha_cli_run(const char *const *argv, int fd, const char *wha
  * Into memory.
  */
 
-enum ovnha_result ovnha_cli_capture(const char *const *argv, char **text,
+enum ovnha_result ovnha_cli_capture(pid_t container, const char *const *argv, char **text,
                                     struct ovnha_err *err)
 {
-    const struct ovnha_spawn spawn = {.argv = argv};
+    struct ovnha_cli_command command;
+    const struct ovnha_spawn spawn = {
+        .argv = ovnha_cli_container_command(container, argv, &command)};
     const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), OVNHA_CLI_PROGRAM_MS);
     const enum ovnha_result result =
         ovnha_spawn_capture(&spawn, text, OUTPUT_LIMIT, deadline, err);
@@ -113,22 +118,4 @@ enum ovnha_result ovnha_cli_capture(const char *const *argv, char **text,
         (*text)[strlen(*text) - 1] = '\0';
     }
     return result;
-}
-
-enum ovnha_result ovnha_cli_capture_json(const char *const *argv, json_t **json,
-                                         struct ovnha_err *err)
-{
-    char *text;
-    json_error_t error;
-    const enum ovnha_result result = ovnha_cli_capture(argv, &text, err);
-
-    *json = NULL;
-    if (result != OVNHA_OK) {
-        return result;
-    }
-    *json = json_loads(text, 0, &error);
-    free(text);
-    return *json ? OVNHA_OK
-                 : ovnha_fail(err, OVNHA_ERR_PROTOCOL, "%s %s printed invalid JSON: %s",
-                              argv[0], argv[1], error.text);
 }

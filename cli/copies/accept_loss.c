@@ -15,6 +15,7 @@
 
 #include "agent/base/env.h"
 #include "agent/resident/accept.h"
+#include "cli/base/container.h"
 #include "cli/base/progress.h"
 #include "cli/base/stamp.h"
 #include "cli/view/cluster.h"
@@ -65,11 +66,16 @@ static bool lacks_daemon(const char *resource)
     char name[OVNHA_NODE_SIZE], path[PATH_MAX];
 
     if (!resource) {
-        return ovnha_cli_find_resources(state, "helper.ctl", name) == 0 &&
-               !ovnha_cli_takes_root(state);
+        const size_t n = ovnha_cli_find_resources(state, "helper.ctl", name);
+
+        if (n != 1) {
+            return n == 0 && !ovnha_cli_takes_root(state);
+        }
+        resource = name;
     }
+    /* A container that was killed leaves the socket behind on its host. */
     snprintf(path, sizeof path, "%s/%s/helper.ctl", state, resource);
-    return access(path, F_OK) != 0 && errno == ENOENT;
+    return !ovnha_cli_takes_root(path) && ovnha_cli_listener_pid(path) == 0;
 }
 
 /* Whether Pacemaker is in a transition, or is still electing its DC. */

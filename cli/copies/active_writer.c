@@ -13,14 +13,13 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/prctl.h>
-#include <sys/socket.h>
 #include <unistd.h>
 
 #include <ovnha/database.h>
 #include <ovnha/ovsdb.h>
 #include <ovnha/text.h>
-#include <ovnha/unix_connect.h>
 
+#include "cli/base/container.h"
 #include "libovnha/rules/connections.h"
 
 #define ARGUMENTS_MAX 16
@@ -28,6 +27,7 @@
 #define RETRY_MS      50
 
 struct command {
+    pid_t container;
     size_t n;
     char *argv[ARGUMENTS_MAX + 1];
 };
@@ -52,24 +52,6 @@ static bool is_tls_option(const char *argument)
     return false;
 }
 
-/* The process that listens on the socket, or 0. */
-static pid_t listener_of(const char *path)
-{
-    const int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
-    struct ucred peer = {.pid = 0};
-    socklen_t size = sizeof peer;
-
-    if (fd < 0) {
-        return 0;
-    }
-    if (ovnha_unix_connect(fd, path) != 0 ||
-        getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &peer, &size) != 0) {
-        peer.pid = 0;
-    }
-    close(fd);
-    return peer.pid;
-}
-
 /* The local server's command line names the files that the active accepts. */
 static enum ovnha_result add_tls_options(struct command *command, const char *control,
                                          struct ovnha_err *err)
@@ -78,7 +60,7 @@ static enum ovnha_result add_tls_options(struct command *command, const char *co
     char path[64], *argument = NULL;
     size_t size = 0;
 
-    snprintf(path, sizeof path, "/proc/%d/cmdline", (int)listener_of(control));
+    snprintf(path, sizeof path, "/proc/%d/cmdline", (int)ovnha_cli_listener_pid(control));
     FILE *file = fopen(path, "re");
 
     while (file && getdelim(&argument, &size, '\0', file) > 0) {
@@ -104,7 +86,9 @@ static void run_relay(int fd, void *aux)
 
     (void)fd;
     prctl(PR_SET_PDEATHSIG, SIGKILL);
-    execvp(command->argv[0], command->argv);
+    if (!command->container || ovnha_cli_container_enter(command->container)) {
+        execvp(command->argv[0], command->argv);
+    }
 }
 
 /* A relay has a schema only once it has connected. */
@@ -134,23 +118,40 @@ static enum ovnha_result await_relay(struct ovnha_active_writer *writer, const c
                               source);
 }
 
+/* Creates the directory of the relay's socket.  'remote' is the relay's name for it. */
+static enum ovnha_result place_socket(struct ovnha_active_writer *writer,
+                                      char remote[OVNHA_METHOD_SIZE],
+                                      struct ovnha_err *err)
+{
+    char directory[PATH_MAX], method[OVNHA_METHOD_SIZE - 16];
+
+    ovnha_cli_container_path(writer->container, "/var/tmp/ovnha-salvage-XXXXXX",
+                             directory);
+    if (!mkdtemp(directory)) {
+        return ovnha_fail_errno(err, errno, "cannot create %s", directory);
+    }
+    ovnha_text_copy(writer->directory, sizeof writer->directory, directory);
+    snprintf(method, sizeof method, "unix:/var/tmp%.32s/db.sock",
+             strrchr(directory, '/'));
+    snprintf(remote, OVNHA_METHOD_SIZE, "--remote=p%s", method);
+    ovnha_cli_container_method(writer->container, method, writer->method);
+    return OVNHA_OK;
+}
+
 static enum ovnha_result start_relay(struct ovnha_active_writer *writer,
                                      const struct ovnha_aside_place *place,
                                      const char *source, ovnha_msec deadline,
                                      struct ovnha_err *err)
 {
     const char *name = ovnha_database_find(place->db)->schema;
-    char directory[] = "/var/tmp/ovnha-salvage-XXXXXX", argument[512];
-    struct command command = {.n = 0};
+    struct command command = {.container = writer->container};
+    char argument[512];
 
-    if (!mkdtemp(directory)) {
-        return ovnha_fail_errno(err, errno, "cannot create %s", directory);
+    if (place_socket(writer, argument, err) != OVNHA_OK) {
+        return OVNHA_ERR_SYSTEM;
     }
-    ovnha_text_copy(writer->directory, sizeof writer->directory, directory);
-    snprintf(writer->method, sizeof writer->method, "unix:%s/db.sock", directory);
     add_argument(&command, "ovsdb-server");
     add_argument(&command, "--unixctl=none");
-    snprintf(argument, sizeof argument, "--remote=p%s", writer->method);
     add_argument(&command, argument);
     snprintf(argument, sizeof argument, "relay:%s:%s", name, source);
     add_argument(&command, argument);
@@ -239,7 +240,8 @@ enum ovnha_result ovnha_active_writer_open(struct ovnha_active_writer *writer,
     char listener[OVNHA_METHOD_SIZE];
     const char *method = place->socket;
 
-    *writer = (struct ovnha_active_writer){.relay = OVNHA_CHILD_NONE};
+    *writer = (struct ovnha_active_writer){
+        .relay = OVNHA_CHILD_NONE, .container = ovnha_cli_container_at(place->control)};
     if (status->state != OVNHA_SYNC_ACTIVE) {
         const enum ovnha_result result =
             find_listener(place, status->source, listener, deadline, err);

@@ -2,6 +2,8 @@
 #ifndef OVNHA_CLI_COPIES_ACTIVE_WRITER_H
 #define OVNHA_CLI_COPIES_ACTIVE_WRITER_H
 
+#include <limits.h>
+
 #include <ovnha/aside_store.h>
 #include <ovnha/deadline.h>
 #include <ovnha/sync_status.h>
@@ -10,9 +12,10 @@
 
 /* A way to send transactions to the active server from any database node. */
 struct ovnha_active_writer {
-    char method[OVNHA_ASIDE_DIR_SIZE]; /* "unix:" or "tcp:" */
+    char method[PATH_MAX]; /* "unix:" or "tcp:" */
+    pid_t container;       /* in which the local server and the relay run, or 0 */
     struct ovnha_child relay;
-    char directory[64]; /* of the relay's socket */
+    char directory[PATH_MAX]; /* of the relay's socket */
 };
 
 /* `status` is that of the local server at `place`.  Close the writer whatever the result.

@@ -10,10 +10,14 @@ cli_ovnha_SOURCES += \
 	cli/copies/restore_file.c \
 	cli/copies/restore_file.h \
 	cli/copies/salvage.c \
+	cli/copies/salvage_places.c \
+	cli/copies/salvage_places.h \
 	cli/copies/salvage_show.c \
 	cli/copies/salvage_show.h \
 	cli/copies/saved.c \
 	cli/copies/saved.h \
+	cli/copies/scratch.c \
+	cli/copies/scratch.h \
 	cli/copies/site.c \
 	cli/copies/site.h \
 	cli/copies/verification.c \

@@ -21,12 +21,14 @@
 #include <ovnha/text.h>
 
 #include "agent/host/database_check.h"
+#include "cli/base/container.h"
 #include "cli/base/program.h"
 #include "cli/base/progress.h"
 #include "cli/base/stamp.h"
 #include "libovnha/rules/replace_stream.h"
 #include "restore_file.h"
 #include "saved.h"
+#include "scratch.h"
 
 /* Others write meanwhile: what they changed between the look and the transaction is met
  * by another look. */
@@ -38,6 +40,8 @@ struct part {
     const struct ovnha_cli_server *server;
     char file[OVNHA_CLI_PATH_SIZE];       /* as it was given */
     char standalone[OVNHA_CLI_PATH_SIZE]; /* it, or what was made of a RAFT member's */
+    bool converted;
+    struct ovnha_cli_scratch scratch;
     struct ovnha_row_store *saved;
 };
 
@@ -54,36 +58,45 @@ struct job {
  * What is restored, and whether it can be.
  */
 
-static enum ovnha_result ask_tool(const char *program, const char *question,
-                                  const char *operand, const char *schema, char **answer,
+static enum ovnha_result ask_tool(const struct job *job, const char *question,
+                                  const char *first, const char *second, char **answer,
                                   struct ovnha_err *err)
 {
-    const char *const argv[] = {program, question, operand, schema, NULL};
+    const char *const argv[] = {"ovsdb-tool", question, first, second, NULL};
 
-    return ovnha_cli_capture(argv, answer, err);
+    return ovnha_cli_capture(job->site.container, argv, answer, err);
 }
 
-static bool is_converted(const struct part *part)
+/* In a bundle, ovsdb-tool sees only the container's files. */
+static enum ovnha_result make_visible(const struct job *job, struct part *part,
+                                      struct ovnha_err *err)
 {
-    return strcmp(part->file, part->standalone) != 0;
+    memcpy(part->standalone, part->file, sizeof part->file);
+    if (ovnha_cli_container_shares(job->site.container, part->file)) {
+        return OVNHA_OK;
+    }
+    const enum ovnha_result result =
+        ovnha_cli_scratch_open(&part->scratch, &job->site, err);
+
+    return result == OVNHA_OK
+               ? ovnha_cli_scratch_copy(&part->scratch, part->file, part->standalone, err)
+               : result;
 }
 
 /* Until unload(), beside what else is temporary.  A leader that is lost may have writes
  * that nobody else has, and that the others drop.  They stay in its file when it is back,
  * and ovsdb-tool would take them for data. */
-static enum ovnha_result make_standalone(struct part *part, struct ovnha_err *err)
+static enum ovnha_result make_standalone(const struct job *job, struct part *part,
+                                         struct ovnha_err *err)
 {
-    char directory[] = "/var/tmp/ovnha-restore-XXXXXX";
+    char clustered[OVNHA_CLI_PATH_SIZE];
     struct ovnha_err not_said; /* it refuses a cluster without writes, too */
     char *output = NULL;
 
-    if (!ovnha_stored_database_is_clustered(part->file)) {
-        memcpy(part->standalone, part->file, sizeof part->file);
-        return OVNHA_OK;
-    }
-    const bool dropped = ask_tool("ovsdb-tool", "check-cluster", part->file, NULL,
-                                  &output, &not_said) == OVNHA_OK &&
-                         strstr(output, " truncates log ");
+    memcpy(clustered, part->standalone, sizeof clustered);
+    const bool dropped =
+        ask_tool(job, "check-cluster", clustered, NULL, &output, &not_said) == OVNHA_OK &&
+        strstr(output, " truncates log ");
 
     free(output);
     if (dropped) {
@@ -94,30 +107,34 @@ static enum ovnha_result make_standalone(struct part *part, struct ovnha_err *er
             "(ovs-appctl -t /run/ovn/ovnnb_db.ctl ovsdb-server/compact)",
             part->file);
     }
-    if (!mkdtemp(directory)) {
-        return ovnha_fail_errno(err, errno, "cannot create the temporary directory %s",
-                                directory);
-    }
-    snprintf(part->standalone, sizeof part->standalone, "%s/standalone.db", directory);
-    const enum ovnha_result result = ask_tool("ovsdb-tool", "cluster-to-standalone",
-                                              part->standalone, part->file, &output, err);
+    enum ovnha_result result = ovnha_cli_scratch_open(&part->scratch, &job->site, err);
 
-    free(output);
+    if (result == OVNHA_OK) {
+        part->converted = true;
+        ovnha_cli_scratch_path(&part->scratch, "standalone.db", part->standalone);
+        result = ask_tool(job, "cluster-to-standalone", part->standalone, clustered,
+                          &output, err);
+        free(output);
+    }
     return result;
 }
 
-/* With the lock that ovsdb-tool leaves beside it. */
-static void remove_converted(struct part *part)
+/* Makes part->standalone an intact standalone file that ovsdb-tool can read. */
+static enum ovnha_result prepare_file(const struct job *job, struct part *part,
+                                      struct ovnha_err *err)
 {
-    char lock[OVNHA_CLI_PATH_SIZE + 32];
+    const bool is_clustered = ovnha_stored_database_is_clustered(part->file);
+    enum ovnha_result result =
+        is_clustered ? OVNHA_OK : ovnha_cli_restore_file_check(part->file, err);
 
-    if (part->standalone[0] && is_converted(part)) {
-        (void)unlink(part->standalone);
-        *strrchr(part->standalone, '/') = '\0';
-        snprintf(lock, sizeof lock, "%s/.standalone.db.~lock~", part->standalone);
-        (void)unlink(lock);
-        (void)rmdir(part->standalone);
+    if (result == OVNHA_OK) {
+        result = make_visible(job, part, err);
     }
+    if (result == OVNHA_OK && is_clustered) {
+        result = make_standalone(job, part, err);
+        result = result ? result : ovnha_cli_restore_file_check(part->standalone, err);
+    }
+    return result;
 }
 
 /* The database that the file is of, among those of the resource. */
@@ -126,7 +143,7 @@ static enum ovnha_result find_server(struct job *job, struct part *part,
 {
     char *name = NULL;
     enum ovnha_result result =
-        ask_tool("ovsdb-tool", "db-name", part->standalone, NULL, &name, err);
+        ask_tool(job, "db-name", part->standalone, NULL, &name, err);
 
     for (size_t i = 0; result == OVNHA_OK && i < job->site.n_servers; i++) {
         if (strcmp(job->site.server[i].database->schema, name) == 0) {
@@ -145,30 +162,28 @@ static enum ovnha_result find_server(struct job *job, struct part *part,
 
 /* A column that one schema lacks would be lost, or made up: whoever wants that converts
  * a copy of the file, and sees what it does. */
-static enum ovnha_result check_schema(const struct part *part, struct ovnha_err *err)
+static enum ovnha_result check_schema(const struct job *job, const struct part *part,
+                                      json_t *of_server, struct ovnha_err *err)
 {
     const char *schema = part->server->database->schema, *socket = part->server->socket;
-    char *saved = NULL, *present = NULL;
+    const char *present = ovnha_cli_schema_text(of_server, "cksum");
+    char *saved = NULL;
     enum ovnha_result result =
-        ask_tool("ovsdb-tool", "db-cksum", part->standalone, NULL, &saved, err);
+        ask_tool(job, "db-cksum", part->standalone, NULL, &saved, err);
 
-    if (result == OVNHA_OK) {
-        result =
-            ask_tool("ovsdb-client", "get-schema-cksum", socket, schema, &present, err);
-    }
     if (result == OVNHA_OK && strcmp(saved, present) != 0) {
         result = ovnha_fail(
             err, OVNHA_ERR_REFUSED,
             "%s needs conversion: its schema cksum is '%s' and the server's is '%s'; "
-            "restore a converted copy instead: %s%s%sovsdb-client get-schema %s %s "
+            "restore a converted copy instead%s: %s%s%sovsdb-client get-schema %s %s "
             ">now.ovsschema && ovsdb-tool convert %s now.ovsschema converted.db",
             part->file, saved, present,
-            is_converted(part) ? "ovsdb-tool cluster-to-standalone standalone.db " : "",
-            is_converted(part) ? part->file : "", is_converted(part) ? " && " : "",
-            socket, schema, is_converted(part) ? "standalone.db" : part->file);
+            job->site.container ? " (convert it in the container)" : "",
+            part->converted ? "ovsdb-tool cluster-to-standalone standalone.db " : "",
+            part->converted ? part->file : "", part->converted ? " && " : "",
+            socket, schema, part->converted ? "standalone.db" : part->file);
     }
     free(saved);
-    free(present);
     return result;
 }
 
@@ -183,25 +198,22 @@ static enum ovnha_result add_part(struct job *job, const char *directory,
     snprintf(part->file, sizeof part->file, "%s%s%s", directory, directory[0] ? "/" : "",
              file);
     ovnha_activity_step("Checking %s", file);
-    enum ovnha_result result = make_standalone(part, err);
+    enum ovnha_result result = prepare_file(job, part, err);
     json_t *schema = NULL;
 
     if (result == OVNHA_OK) {
-        result = ovnha_cli_restore_file_check(part->standalone, err);
-    }
-    if (result == OVNHA_OK) {
         result = find_server(job, part, err);
-    }
-    if (result == OVNHA_OK) {
-        result = check_schema(part, err);
     }
     if (result == OVNHA_OK) {
         result = ovnha_cli_read_schema(part->server, &schema, err);
     }
     if (result == OVNHA_OK) {
+        result = check_schema(job, part, schema, err);
+    }
+    if (result == OVNHA_OK) {
         ovnha_activity_step("Loading %s", file);
         result = ovnha_cli_restore_file_load(
-            part->standalone, schema, &part->saved,
+            job->site.container, part->standalone, schema, &part->saved,
             ovnha_deadline_after(ovnha_now(), OVNHA_CLI_PROGRAM_MS), err);
     }
     json_decref(schema);
@@ -236,7 +248,7 @@ static void unload(struct job *job)
 {
     for (size_t i = 0; i < job->n_parts; i++) {
         ovnha_row_store_free(job->part[i].saved);
-        remove_converted(&job->part[i]);
+        ovnha_cli_scratch_close(&job->part[i].scratch);
     }
     json_decref(job->manifest);
 }
@@ -324,7 +336,7 @@ static enum ovnha_result replace_once(const struct job *job, const struct part *
 {
     const struct ovnha_replacement replacement = {.database = part->server->database,
                                                   .resource = job->site.view.resource,
-                                                  .method = part->server->socket,
+                                                  .method = part->server->local_socket,
                                                   .saved = part->saved};
     const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), OVNHA_CLI_PROGRAM_MS);
     struct ovnha_replacement_outcome outcome;

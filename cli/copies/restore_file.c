@@ -4,6 +4,8 @@
 
 #include <ovnha/replace.h>
 
+#include "cli/base/container.h"
+
 /* A server would start with the records before an incomplete one.  A restore must not:
  * the file may be a truncated copy, or a replica's whose last complete record is the
  * reset before a resynchronization. */
@@ -85,15 +87,19 @@ static enum ovnha_result confirm_table(void *aux, size_t index, json_t *result,
     return missing ? inconsistent(table, err) : OVNHA_OK;
 }
 
-static enum ovnha_result confirm(const char *path, const struct ovnha_row_store *rows,
-                                 ovnha_msec deadline, struct ovnha_err *err)
+static enum ovnha_result confirm(pid_t container, const char *path,
+                                 const struct ovnha_row_store *rows, ovnha_msec deadline,
+                                 struct ovnha_err *err)
 {
     json_t *schema = ovnha_row_store_schema(rows);
     struct confirmation c = {.rows = rows, .query = ovnha_replace_query(schema)};
     const struct ovnha_row_visitor visitor = {
         .row = confirm_row, .result = confirm_table, .aux = &c};
+    static const char *const tool[] = {"ovsdb-tool", NULL};
+    struct ovnha_cli_command command;
     const enum ovnha_result result =
-        ovnha_row_stream_query(path, json_string_value(json_object_get(schema, "name")),
+        ovnha_row_stream_query(ovnha_cli_container_command(container, tool, &command),
+                               path, json_string_value(json_object_get(schema, "name")),
                                c.query, &visitor, deadline, err);
 
     if (result != OVNHA_OK) {
@@ -103,7 +109,8 @@ static enum ovnha_result confirm(const char *path, const struct ovnha_row_store 
     return result;
 }
 
-enum ovnha_result ovnha_cli_restore_file_load(const char *path, json_t *schema,
+enum ovnha_result ovnha_cli_restore_file_load(pid_t container, const char *path,
+                                              json_t *schema,
                                               struct ovnha_row_store **rows,
                                               ovnha_msec deadline, struct ovnha_err *err)
 {
@@ -114,5 +121,5 @@ enum ovnha_result ovnha_cli_restore_file_load(const char *path, json_t *schema,
     if (result == OVNHA_OK) {
         result = check_complete(path, &report, err);
     }
-    return result == OVNHA_OK ? confirm(path, *rows, deadline, err) : result;
+    return result == OVNHA_OK ? confirm(container, path, *rows, deadline, err) : result;
 }

@@ -2,6 +2,8 @@
 #ifndef OVNHA_CLI_COPIES_RESTORE_FILE_H
 #define OVNHA_CLI_COPIES_RESTORE_FILE_H
 
+#include <sys/types.h>
+
 #include "libovnha/ovsdb/row_store.h"
 
 /* A standalone database file that is to be restored.  Nothing less than the whole file is
@@ -12,8 +14,10 @@ enum ovnha_result ovnha_cli_restore_file_check(const char *path,
                                                struct ovnha_err *err) OVNHA_MUST_USE;
 
 /* Replays the file with the server's `schema`, and confirms the result with ovsdb-tool.
- * The caller frees *rows even after a failure. */
-enum ovnha_result ovnha_cli_restore_file_load(const char *path, json_t *schema,
+ * `path` must also be valid in `container` (cli/base/container.h).  The caller frees
+ * *rows even after a failure. */
+enum ovnha_result ovnha_cli_restore_file_load(pid_t container, const char *path,
+                                              json_t *schema,
                                               struct ovnha_row_store **rows,
                                               ovnha_msec deadline,
                                               struct ovnha_err *err) OVNHA_MUST_USE;

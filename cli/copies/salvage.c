@@ -23,6 +23,7 @@
 
 #include "cli/base/progress.h"
 #include "libovnha/copies/previous.h"
+#include "salvage_places.h"
 #include "salvage_show.h"
 
 static enum ovnha_result load(const char *resource, struct ovnha_aside_store *store,
@@ -40,7 +41,11 @@ static enum ovnha_result load(const char *resource, struct ovnha_aside_store *st
                           needed);
     }
     result = ovnha_aside_store_load(path, store, err);
-    return result == OVNHA_OK ? ovnha_aside_list(store, list, err) : result;
+    if (result != OVNHA_OK) {
+        return result;
+    }
+    ovnha_cli_localize_places(resource, store);
+    return ovnha_aside_list(store, list, err);
 }
 
 /*

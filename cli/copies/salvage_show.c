@@ -9,6 +9,7 @@
 #include <ovnha/unixctl.h>
 
 #include "active_writer.h"
+#include "cli/base/container.h"
 #include "cli/base/progress.h"
 #include "libovnha/copies/salvage_plan.h"
 
@@ -214,6 +215,10 @@ static void print_script(const struct job *job)
 {
     print_summary(job, "# ");
     printf("# Review the commands, then run them with 'sh -e'.\n");
+    if (ovnha_cli_container_at(job->place->control)) {
+        printf("# They need the programs and sockets of the active node's container:\n"
+               "#     podman exec -i CONTAINER sh -e <FILE\n");
+    }
     ovnha_salvage_print_script(job->plan, stdout);
 }
 

@@ -11,6 +11,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include <ovnha/ovsdb.h>
 #include <ovnha/text.h>
 
 #include "cli/base/program.h"
@@ -40,12 +41,23 @@ static enum ovnha_result sync_path(const char *path, struct ovnha_err *err)
 enum ovnha_result ovnha_cli_read_schema(const struct ovnha_cli_server *server,
                                         json_t **schema, struct ovnha_err *err)
 {
-    const char *const argv[] = {
-        "ovsdb-client",           CLIENT_SEC, "get-schema", server->socket,
-        server->database->schema, NULL};
+    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), OVNHA_CLI_PROGRAM_MS);
+    struct ovnha_ovsdb *db = NULL;
+    enum ovnha_result result = ovnha_ovsdb_open(server->local_socket, deadline, &db, err);
 
-    return ovnha_cli_capture_json(argv, schema, err);
+    if (result == OVNHA_OK) {
+        result =
+            ovnha_ovsdb_get_schema(db, server->database->schema, schema, deadline, err);
+    }
+    ovnha_ovsdb_close(db);
+    return result;
 }
+
+/* What a backup file contains. */
+struct contents {
+    json_t *schema;
+    json_t *counts; /* {TABLE: N} */
+};
 
 static enum ovnha_result count_row(void *counts, const char *table, const char *uuid,
                                    json_t *row, struct ovnha_err *err)
@@ -60,33 +72,37 @@ static enum ovnha_result count_row(void *counts, const char *table, const char *
     return OVNHA_OK;
 }
 
-static enum ovnha_result count_record(void *counts, size_t index,
-                                      const struct ovnha_record_body *body,
-                                      struct ovnha_err *err)
+static enum ovnha_result read_record(void *aux, size_t index,
+                                     const struct ovnha_record_body *body,
+                                     struct ovnha_err *err)
 {
+    struct contents *contents = aux;
     const struct ovnha_row_visitor visitor = {
-        .row = count_row, .aux = counts, .skip_columns = true};
+        .row = count_row, .aux = contents->counts, .skip_columns = true};
     const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), OVNHA_CLI_PROGRAM_MS);
-
-    return index == 0 ? OVNHA_OK
-                      : ovnha_row_stream_record(body, NULL, &visitor, deadline, err);
-}
-
-/* Verifies what ovsdb-client wrote, which is the schema and one transaction, and puts
- * {TABLE: N} into `counts`. */
-static enum ovnha_result verify(const char *path, json_t *schema, json_t *counts,
-                                struct ovnha_err *err)
-{
-    struct ovnha_db_log_report report;
     const char *table;
     json_t *definition;
 
-    json_object_foreach(json_object_get(schema, "tables"), table, definition)
-    {
-        json_object_set_new(counts, table, json_integer(0));
+    if (index > 0) {
+        return ovnha_row_stream_record(body, NULL, &visitor, deadline, err);
     }
+    const enum ovnha_result result =
+        ovnha_row_stream_record_json(body, &contents->schema, deadline, err);
+
+    json_object_foreach(json_object_get(contents->schema, "tables"), table, definition)
+    {
+        json_object_set_new(contents->counts, table, json_integer(0));
+    }
+    return result;
+}
+
+/* Verifies what ovsdb-client wrote, which is the schema and one transaction. */
+static enum ovnha_result verify(const char *path, struct contents *contents,
+                                struct ovnha_err *err)
+{
+    struct ovnha_db_log_report report;
     enum ovnha_result result =
-        ovnha_row_stream_file(path, count_record, counts, &report, err);
+        ovnha_row_stream_file(path, read_record, contents, &report, err);
 
     if (result == OVNHA_OK &&
         (report.status != OVNHA_DB_LOG_END || report.n_records != 2)) {
@@ -99,13 +115,14 @@ static enum ovnha_result verify(const char *path, json_t *schema, json_t *counts
                : result;
 }
 
-static json_t *first_line(const char *program, const char *option, const char *operand)
+static json_t *first_line(pid_t container, const char *program, const char *option,
+                          const char *operand)
 {
     const char *const argv[] = {program, option, operand, NULL};
     char *text = NULL;
     json_t *json = NULL;
 
-    if (ovnha_cli_capture(argv, &text, NULL) == OVNHA_OK) {
+    if (ovnha_cli_capture(container, argv, &text, NULL) == OVNHA_OK) {
         text[strcspn(text, "\n")] = '\0';
         json = json_string(text);
     }
@@ -114,9 +131,9 @@ static json_t *first_line(const char *program, const char *option, const char *o
 }
 
 /* "ovsdb-client (Open vSwitch) 3.1.0" */
-static json_t *version_of(const char *program)
+static json_t *version_of(pid_t container, const char *program)
 {
-    json_t *line = first_line(program, "--version", NULL);
+    json_t *line = first_line(container, program, "--version", NULL);
     const char *last = strrchr(json_string_value(line), ' ');
     json_t *version = json_string(last ? last + 1 : "");
 
@@ -126,7 +143,7 @@ static json_t *version_of(const char *program)
 
 static json_t *sha256_of(const char *path)
 {
-    json_t *line = first_line("sha256sum", "--binary", path);
+    json_t *line = first_line(0, "sha256sum", "--binary", path);
     json_t *sum =
         json_stringn(json_string_value(line), strcspn(json_string_value(line), " "));
 
@@ -134,17 +151,22 @@ static json_t *sha256_of(const char *path)
     return sum;
 }
 
+const char *ovnha_cli_schema_text(json_t *schema, const char *key)
+{
+    const char *text = json_string_value(json_object_get(schema, key));
+
+    return text ? text : "";
+}
+
 /* What a file of the server's database is, for the manifest. */
 static enum ovnha_result describe(const struct ovnha_cli_server *server, const char *path,
                                   json_t *entries, struct ovnha_err *err)
 {
-    json_t *schema = NULL, *rows = json_object(), *sha256 = sha256_of(path);
+    struct contents contents = {.counts = json_object()};
+    json_t *sha256 = sha256_of(path);
     struct stat st;
-    enum ovnha_result result = ovnha_cli_read_schema(server, &schema, err);
+    enum ovnha_result result = verify(path, &contents, err);
 
-    if (result == OVNHA_OK) {
-        result = verify(path, schema, rows, err);
-    }
     if (result == OVNHA_OK && json_string_length(sha256) == 0) {
         result = ovnha_fail(err, OVNHA_ERR_SYSTEM, "sha256sum failed on %s", path);
     }
@@ -154,20 +176,20 @@ static enum ovnha_result describe(const struct ovnha_cli_server *server, const c
     if (result == OVNHA_OK) {
         json_array_append_new(
             entries,
-            json_pack("{s:s,s:s,s:s,s:o,s:o,s:I,s:O,s:O}", "name", server->database->name,
+            json_pack("{s:s,s:s,s:s,s:s,s:s,s:I,s:O,s:O}", "name", server->database->name,
                       "schema", server->database->schema, "file", strrchr(path, '/') + 1,
-                      "version", first_line("ovsdb-tool", "db-version", path), "cksum",
-                      first_line("ovsdb-tool", "db-cksum", path), "size",
-                      (json_int_t)st.st_size, "sha256", sha256, "rows", rows));
+                      "version", ovnha_cli_schema_text(contents.schema, "version"),
+                      "cksum", ovnha_cli_schema_text(contents.schema, "cksum"), "size",
+                      (json_int_t)st.st_size, "sha256", sha256, "rows", contents.counts));
     }
     json_decref(sha256);
-    json_decref(rows);
-    json_decref(schema);
+    json_decref(contents.counts);
+    json_decref(contents.schema);
     return result;
 }
 
-static enum ovnha_result copy(const struct ovnha_cli_server *server, const char *path,
-                              struct ovnha_err *err)
+static enum ovnha_result copy(pid_t container, const struct ovnha_cli_server *server,
+                              const char *path, struct ovnha_err *err)
 {
     const char *const argv[] = {
         "ovsdb-client",           CLIENT_SEC, "backup", server->socket,
@@ -177,7 +199,8 @@ static enum ovnha_result copy(const struct ovnha_cli_server *server, const char 
     if (fd < 0) {
         return ovnha_fail_errno(err, errno, "cannot write %s", path);
     }
-    const enum ovnha_result result = ovnha_cli_run(argv, fd, server->database->name, err);
+    const enum ovnha_result result =
+        ovnha_cli_run(container, argv, fd, server->database->name, err);
 
     close(fd);
     return result == OVNHA_OK ? sync_path(path, err) : result;
@@ -192,8 +215,9 @@ static enum ovnha_result write_manifest(const struct ovnha_cli_site *site,
                   site->view.resource, "node", site->view.self, "generation",
                   site->view.cluster.record.generation.uuid, "counter",
                   (json_int_t)site->view.cluster.record.generation.counter, "taken",
-                  (json_int_t)time(NULL), "ovs", version_of("ovsdb-client"), "ovn",
-                  version_of("ovn-nbctl"), "databases", entries);
+                  (json_int_t)time(NULL), "ovs",
+                  version_of(site->container, "ovsdb-client"), "ovn",
+                  version_of(site->container, "ovn-nbctl"), "databases", entries);
     const int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
     const bool written =
         fd >= 0 && json_dumpfd(manifest, fd, JSON_INDENT(2)) == 0 && fsync(fd) == 0;
@@ -217,7 +241,7 @@ static enum ovnha_result fill(const struct ovnha_cli_site *site, const char *dir
     for (size_t i = 0; i < site->n_servers && result == OVNHA_OK; i++) {
         snprintf(path, sizeof path, "%s/%s.db", directory,
                  site->server[i].database->basename);
-        result = copy(&site->server[i], path, err);
+        result = copy(site->container, &site->server[i], path, err);
         if (result == OVNHA_OK) {
             ovnha_activity_step("Verifying the backup of %s (%zu of %zu)",
                                 site->server[i].database->name, i + 1, site->n_servers);

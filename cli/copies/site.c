@@ -8,6 +8,7 @@
 #include <ovnha/candidacy.h>
 #include <ovnha/text.h>
 
+#include "cli/base/container.h"
 #include "cli/base/progress.h"
 
 static bool read_servers(json_t *list, struct ovnha_cli_site *site)
@@ -30,6 +31,7 @@ static bool read_servers(json_t *list, struct ovnha_cli_site *site)
             !ovnha_text_copy(server->socket, sizeof server->socket, socket)) {
             return false;
         }
+        ovnha_cli_container_method(site->container, socket, server->local_socket);
     }
     return site->n_servers > 0;
 }
@@ -63,6 +65,7 @@ bool ovnha_cli_look(const struct ovnha_cli *cli, struct ovnha_cli_site *site)
         fprintf(stderr, "ovnha: %s\n", err.text);
         return false;
     }
+    site->container = ovnha_cli_container_of(site->view.resource);
     json_t *status = json_loads(reply, 0, NULL);
     const bool ok = ovnha_overview_take_report(&site->view, reply, &err) == OVNHA_OK &&
                     read_site(status, site);

@@ -2,6 +2,8 @@
 #ifndef OVNHA_CLI_COPIES_SITE_H
 #define OVNHA_CLI_COPIES_SITE_H
 
+#include <sys/types.h>
+
 #include <ovnha/database.h>
 
 #include "cli/base/common.h"
@@ -11,13 +13,15 @@
 
 struct ovnha_cli_server {
     const struct ovnha_database *database;
-    char socket[OVNHA_CLI_PATH_SIZE]; /* "unix:PATH" */
+    char socket[OVNHA_CLI_PATH_SIZE]; /* "unix:PATH", for programs in the container */
+    char local_socket[OVNHA_CLI_PATH_SIZE]; /* the same for this process */
 };
 
 /* This node, where copies are taken and replaced. */
 struct ovnha_cli_site {
     struct ovnha_overview view;        /* by its helper alone */
     char backups[OVNHA_CLI_PATH_SIZE]; /* the directory in which backups are kept */
+    pid_t container;                   /* in which the servers run, or 0 */
     size_t n_servers;
     struct ovnha_cli_server server[OVNHA_DB_MAX];
 };

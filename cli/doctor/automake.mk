@@ -3,6 +3,7 @@
 
 cli_libcli_la_SOURCES += \
 	cli/doctor/check_address.c \
+	cli/doctor/check_bundle.c \
 	cli/doctor/check_clone.c \
 	cli/doctor/check_cluster.c \
 	cli/doctor/check_guard.c \
@@ -12,6 +13,7 @@ cli_libcli_la_SOURCES += \
 	cli/doctor/check_parameters.c \
 	cli/doctor/check_placement.c \
 	cli/doctor/check_security.c \
+	cli/doctor/check_synchronous.c \
 	cli/doctor/checks.c \
 	cli/doctor/doctor.h \
 	cli/doctor/doctor_security.c

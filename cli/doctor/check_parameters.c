@@ -6,6 +6,7 @@
 #include <strings.h>
 
 #include "agent/base/params.h"
+#include "cli/view/bundle.h"
 #include "cli/view/vip.h"
 
 const char *ovnha_doctor_parameter(const struct ovnha_cli_resource *resource,
@@ -29,7 +30,12 @@ void ovnha_by_meta(struct ovnha_findings *findings,
 {
     const char *clone = ovnha_cli_top_of(facts->cluster->db);
 
-    ovnha_by_pcs(findings, "pcs resource meta %s %s=%s", clone, name, value);
+    if (ovnha_cli_in_bundle(facts->cluster)) {
+        ovnha_by_pcs(findings, "pcs resource bundle update %s meta %s=%s", clone, name,
+                     value);
+    } else {
+        ovnha_by_pcs(findings, "pcs resource meta %s %s=%s", clone, name, value);
+    }
     ovnha_by_crm(findings, "crm resource meta %s set %s %s", clone, name, value);
 }
 

@@ -60,6 +60,10 @@ static void print(const struct ovnha_doctor_facts *facts,
                    ? ""
                    : "Checks that require root were skipped: keys, running versions, "
                      "Corosync settings and preserved databases.\n");
+        if (facts->all->may_ask && facts->host.lacks_container) {
+            printf("Checks of the container's files were skipped, because no running "
+                   "instance was found on this node.\n");
+        }
     } else {
         printf("%zu node checks were skipped, because --cib checks only the "
                "configuration.\n",

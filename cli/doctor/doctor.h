@@ -54,6 +54,7 @@ struct ovnha_doctor_security {
  * OVNHA_UNKNOWN, empty texts. */
 struct ovnha_doctor_host {
     bool looked;            /* false: a file was given, not a node */
+    bool lacks_container;   /* of a bundle: its files could not be checked */
     char host_trouble[512]; /* ovn-ctl or a key that is missing: one sentence */
     char user_trouble[512]; /* the account is missing, or cannot read a TLS file */
     char unit_trouble[512]; /* the distribution's units: one sentence */
@@ -150,7 +151,11 @@ ovnha_check_run ovnha_check_fencing, ovnha_check_quorum_policy, ovnha_check_main
     ovnha_check_mixed_guard, ovnha_check_connections, ovnha_check_rbac,
     ovnha_check_rbac_role, ovnha_check_rbac_northbound, ovnha_check_privileged_port,
     ovnha_check_northd_port, ovnha_check_relay_rbac, ovnha_check_permissions,
-    ovnha_check_user;
+    ovnha_check_user, ovnha_check_bundle_guard, ovnha_check_bundle_proxy,
+    ovnha_check_bundle_order, ovnha_check_bundle_mounts, ovnha_check_bundle_capabilities,
+    ovnha_check_bundle_network, ovnha_check_bundle_attributes,
+    ovnha_check_bundle_replicas, ovnha_check_synchronous, ovnha_check_synchronous_guard,
+    ovnha_check_synchronous_fencing, ovnha_check_synchronous_probes;
 
 #define MB 1000000LL
 

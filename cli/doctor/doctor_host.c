@@ -10,11 +10,13 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
 #include <sys/time.h>
 #include <sys/timex.h>
+#include <sys/wait.h>
 #include <dirent.h>
 #include <netdb.h>
 #include <unistd.h>
@@ -27,7 +29,10 @@
 #include "agent/host/option_check.h"
 #include "agent/host/tls_check.h"
 #include "agent/host/units.h"
+#include "cli/base/container.h"
+#include "cli/view/bundle.h"
 #include "cli/view/vip.h"
+#include "libovnha/base/subprocess.h"
 
 #define PROGRAM_MS 3000
 #define CONNECT_S  1
@@ -77,14 +82,14 @@ static void look_at_old_settings(struct ovnha_doctor_host *host)
     }
 }
 
-static void look_at_files(const struct ovnha_params *params, bool as_root,
+static void look_at_files(const struct ovnha_params *params,
                           struct ovnha_doctor_host *host)
 {
     struct ovnha_err err;
 
-    if (as_root && ovnha_params_check_host(params, &err) != OVNHA_OCF_SUCCESS) {
+    if (ovnha_params_check_host(params, &err) != OVNHA_OCF_SUCCESS) {
         ovnha_text_copy(host->host_trouble, sizeof host->host_trouble, err.text);
-    } else if (as_root) {
+    } else {
         const struct ovnha_tls_end end = ovnha_tls_first_end(params, within(PROGRAM_MS));
 
         if (ovnha_tls_check(params, within(PROGRAM_MS), &err) != OVNHA_OCF_SUCCESS) {
@@ -95,6 +100,13 @@ static void look_at_files(const struct ovnha_params *params, bool as_root,
         host->certificate_from = end.from;
         host->certificate_until = end.until;
     }
+}
+
+static void look_at_units(const struct ovnha_params *params,
+                          struct ovnha_doctor_host *host)
+{
+    struct ovnha_err err;
+
     look_at_old_settings(host);
     if (ovnha_units_check(&params->settings, within(PROGRAM_MS), &err) !=
         OVNHA_OCF_SUCCESS) {
@@ -112,6 +124,50 @@ static void look_at_user(const struct ovnha_params *params, const char *dbdir,
         ovnha_option_check_account(params, dbdir, &err) != OVNHA_OCF_SUCCESS) {
         ovnha_text_copy(host->user_trouble, sizeof host->user_trouble, err.text);
     }
+}
+
+/* The files and the account that the servers need; in a bundle, the container's. */
+struct inspection {
+    pid_t container;
+    const struct ovnha_params *params;
+    const char *dbdir;
+    struct ovnha_doctor_host *host;
+};
+
+static int inspect(int fd, void *aux)
+{
+    const struct inspection *inspection = aux;
+
+    (void)fd;
+    if (inspection->container && !ovnha_cli_container_enter(inspection->container)) {
+        return EXIT_FAILURE;
+    }
+    look_at_files(inspection->params, inspection->host);
+    look_at_user(inspection->params, inspection->dbdir, inspection->host);
+    return EXIT_SUCCESS;
+}
+
+/* Returns false if the container could not be entered. */
+static bool inspect_in_child(struct inspection inspection)
+{
+    const struct ovnha_subprocess_options options = {.die_with_parent = true};
+    struct ovnha_doctor_host *host = inspection.host;
+    struct ovnha_subprocess child;
+    int status = -1;
+
+    inspection.host = mmap(NULL, sizeof *host, PROT_READ | PROT_WRITE,
+                           MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+    if (inspection.host == MAP_FAILED) {
+        return false;
+    }
+    *inspection.host = *host;
+    if (ovnha_subprocess_call(&options, inspect, &inspection, &child) ==
+            OVNHA_SUBPROCESS_STARTED &&
+        waitpid(child.pid, &status, 0) == child.pid && status == 0) {
+        *host = *inspection.host;
+    }
+    munmap(inspection.host, sizeof *host);
+    return status == 0;
 }
 
 static long long free_on(const char *path)
@@ -142,22 +198,27 @@ static long long bytes_in(const char *path)
 }
 
 /* The directory that the agent has noted, otherwise the parameter. */
-static const char *find_dbdir(const char *resource, const struct ovnha_params *params,
-                              char noted[512])
+static const char *find_dbdir(const struct ovnha_cli_cluster *cluster,
+                              const struct ovnha_params *params, char noted[512])
 {
     char path[600];
 
-    snprintf(path, sizeof path, "%s/%s/databases", ovnha_cli_durable_dir(), resource);
+    snprintf(path, sizeof path, "%s/%s/databases", ovnha_cli_durable_dir(),
+             cluster->db->id);
     const ssize_t n = readlink(path, noted, 511);
 
     noted[n > 0 ? n : 0] = '\0';
-    return *noted ? noted : params->ovn_dbdir;
+    if (*noted) {
+        return noted;
+    }
+    return ovnha_cli_in_bundle(cluster) ? ovnha_cli_database_directory(cluster)
+                                        : params->ovn_dbdir;
 }
 
 static void look_at_disks(const char *resource, const struct ovnha_params *params,
                           const char *dbdir, struct ovnha_doctor_host *host)
 {
-    char path[600];
+    char path[PATH_MAX + 64];
 
     host->free_bytes = free_on(dbdir);
     host->aside_free_bytes = free_on(ovnha_cli_durable_dir());
@@ -184,14 +245,16 @@ static void read_version(const char *text, char version[OVNHA_OVERVIEW_WORD])
 }
 
 /* Without a helper (guard=no) only the server itself says which one runs. */
-static void ask_server(const struct ovnha_params *params, struct ovnha_overview_db *db)
+static void ask_server(const struct ovnha_cli_cluster *cluster,
+                       const struct ovnha_params *params, struct ovnha_overview_db *db)
 {
     const struct ovnha_unixctl_command command = {.method = "version"};
     const struct ovnha_settings *settings = &params->settings;
     struct ovnha_unixctl *ctl;
-    char path[600], *reply = NULL;
+    char rundir[PATH_MAX], path[PATH_MAX + 64], *reply = NULL;
 
-    snprintf(path, sizeof path, "%s/%s.ctl", params->ovn_rundir,
+    ovnha_cli_local_path(cluster, params->ovn_rundir, rundir);
+    snprintf(path, sizeof path, "%s/%s.ctl", rundir,
              settings->n_dbs > 0 ? settings->db[0].database->basename : "");
     if (ovnha_unixctl_open(path, within(PROGRAM_MS), &ctl, NULL) == OVNHA_OK) {
         if (ovnha_unixctl_run(ctl, &command, 1, &reply, within(PROGRAM_MS), NULL) ==
@@ -350,28 +413,45 @@ static void look_at_ports(const struct ovnha_cli_cluster *cluster, const char *s
     try_ports(&params->settings, ovnha_cli_vip_address(cluster), false, host);
 }
 
+static void look_at_installation(const struct ovnha_overview *all,
+                                 const struct ovnha_params *params, const char *dbdir,
+                                 struct ovnha_doctor_host *host)
+{
+    static const char *const server[] = {"ovsdb-server", "--version", NULL};
+    const pid_t container = ovnha_cli_local_container(&all->cluster);
+    struct inspection inspection = {container, params, dbdir, host};
+    struct ovnha_cli_command command;
+    char text[1024];
+
+    if (all->in_bundle && (!container || !inspect_in_child(inspection))) {
+        host->lacks_container = true;
+        return;
+    }
+    if (!all->in_bundle && all->may_ask) {
+        (void)inspect(-1, &inspection);
+    }
+    ask(ovnha_cli_container_command(container, server, &command), text, sizeof text);
+    read_version(text, host->installed);
+}
+
 void ovnha_doctor_look(const struct ovnha_overview *all, struct ovnha_overview_node *self,
                        struct ovnha_doctor_host *host)
 {
-    static const char *const server[] = {"ovsdb-server", "--version", NULL};
     struct ovnha_cli_resource db = *all->cluster.db;
     struct ovnha_params params;
-    char text[1024], noted[512];
+    char noted[512], local_dbdir[PATH_MAX];
 
     ovnha_params_parse_leniently(ovnha_doctor_get_parameter, &db, &params);
     *host = (struct ovnha_doctor_host){.looked = true};
-    look_at_files(&params, all->may_ask, host);
-    const char *dbdir = find_dbdir(db.id, &params, noted);
+    const char *dbdir = find_dbdir(&all->cluster, &params, noted);
 
-    if (all->may_ask) {
-        look_at_user(&params, dbdir, host);
-    }
-    look_at_disks(db.id, &params, dbdir, host);
+    look_at_installation(all, &params, dbdir, host);
+    look_at_units(&params, host);
+    ovnha_cli_local_path(&all->cluster, dbdir, local_dbdir);
+    look_at_disks(db.id, &params, local_dbdir, host);
     ovnha_doctor_look_at_security(all, dbdir, &host->security);
-    ask(server, text, sizeof text);
-    read_version(text, host->installed);
     if (!self->db[0].version[0]) {
-        ask_server(&params, &self->db[0]);
+        ask_server(&all->cluster, &params, &self->db[0]);
     }
     look_at_corosync(host);
     look_at_clock(host);

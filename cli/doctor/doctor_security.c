@@ -13,6 +13,7 @@
 
 #include "agent/base/env.h"
 #include "cli/base/common.h"
+#include "cli/view/bundle.h"
 
 /* Whether other users may enter every directory above `path`, which is canonical. */
 static bool others_reach(const char *path)
@@ -58,6 +59,18 @@ static void look_at_mode(struct ovnha_doctor_security *security, const char *pat
     file->mode = status.st_mode & 07777;
 }
 
+/* The host's users cannot reach a file that exists only in a container. */
+static void look_at_instance_file(const struct ovnha_overview *all,
+                                  struct ovnha_doctor_security *security,
+                                  const char *path, enum ovnha_doctor_file_kind kind)
+{
+    char host[PATH_MAX];
+
+    if (path && ovnha_cli_host_path(&all->cluster, all->self, path, host)) {
+        look_at_mode(security, host, kind);
+    }
+}
+
 /* The state directories may be listed, but not the databases that are saved in them. */
 static void look_at_state(struct ovnha_doctor_security *security, const char *resource)
 {
@@ -86,13 +99,17 @@ static void look_at_state(struct ovnha_doctor_security *security, const char *re
 }
 
 /* The file without white space, or NULL.  Only a regular file is sure not to block. */
-static char *read_pem(const char *path)
+static char *read_pem(const struct ovnha_cli_cluster *cluster, const char *path)
 {
+    char local[PATH_MAX] = "";
     struct stat status;
-    char *text =
-        path && path[0] == '/' && stat(path, &status) == 0 && S_ISREG(status.st_mode)
-            ? ovnha_cli_read_text(path)
-            : NULL;
+
+    if (path && path[0] == '/') {
+        ovnha_cli_local_path(cluster, path, local);
+    }
+    char *text = stat(local, &status) == 0 && S_ISREG(status.st_mode)
+                     ? ovnha_cli_read_text(local)
+                     : NULL;
     size_t n = 0;
 
     if (!text) {
@@ -109,10 +126,11 @@ static char *read_pem(const char *path)
 
 /* Whether `bundle` has every certificate of `other`.  That Southbound also trusts the CA
  * of Northbound's clients gives chassis nothing, so sharing one is not enough. */
-static bool includes_certificates(const char *bundle, const char *other)
+static bool includes_certificates(const struct ovnha_cli_cluster *cluster,
+                                  const char *bundle, const char *other)
 {
     static const char begin[] = "-----BEGINCERTIFICATE-----";
-    char *have = read_pem(bundle), *wanted = read_pem(other);
+    char *have = read_pem(cluster, bundle), *wanted = read_pem(cluster, other);
     char *next = have && wanted ? strstr(wanted, begin) : NULL;
     bool includes = next != NULL;
 
@@ -142,19 +160,19 @@ void ovnha_doctor_look_at_security(const struct ovnha_overview *all, const char 
         const struct ovnha_tls_files tls =
             ovnha_cli_client_access(&all->listeners[i], &params, i).tls;
 
-        look_at_mode(security, tls.privkey, OVNHA_FILE_KEY);
-        look_at_mode(security, tls.cert, OVNHA_FILE_CERTIFICATE);
-        look_at_mode(security, tls.cacert, OVNHA_FILE_CERTIFICATE);
+        look_at_instance_file(all, security, tls.privkey, OVNHA_FILE_KEY);
+        look_at_instance_file(all, security, tls.cert, OVNHA_FILE_CERTIFICATE);
+        look_at_instance_file(all, security, tls.cacert, OVNHA_FILE_CERTIFICATE);
         snprintf(path, sizeof path, "%s/%s.db", dbdir, database->basename);
-        look_at_mode(security, path, OVNHA_FILE_DATABASE);
+        look_at_instance_file(all, security, path, OVNHA_FILE_DATABASE);
         snprintf(path, sizeof path, "%s/%s.sock", params.ovn_rundir, database->basename);
-        look_at_mode(security, path, OVNHA_FILE_SOCKET);
+        look_at_instance_file(all, security, path, OVNHA_FILE_SOCKET);
         snprintf(path, sizeof path, "%s/%s.ctl", params.ovn_rundir, database->basename);
-        look_at_mode(security, path, OVNHA_FILE_SOCKET);
+        look_at_instance_file(all, security, path, OVNHA_FILE_SOCKET);
         nb_ca = strcmp(database->name, "nb") == 0 ? tls.cacert : nb_ca;
         sb_ca = strcmp(database->name, "sb") == 0 ? tls.cacert : sb_ca;
     }
-    look_at_mode(security, dbdir, OVNHA_FILE_DIRECTORY);
+    look_at_instance_file(all, security, dbdir, OVNHA_FILE_DIRECTORY);
     look_at_state(security, params.settings.resource);
-    security->nb_trusts_sb_cas = includes_certificates(nb_ca, sb_ca);
+    security->nb_trusts_sb_cas = includes_certificates(&all->cluster, nb_ca, sb_ca);
 }

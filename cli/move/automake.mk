@@ -15,6 +15,7 @@ cli_libcli_la_SOURCES += \
 cli_ovnha_SOURCES += \
 	cli/move/by_hand.c \
 	cli/move/maintenance.c \
+	cli/move/manual.c \
 	cli/move/mover.c \
 	cli/move/mover.h \
 	cli/move/reinit.c \

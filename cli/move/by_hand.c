@@ -11,7 +11,9 @@
 #include <string.h>
 
 #include "cli/base/progress.h"
+#include "cli/view/bundle.h"
 #include "cli/view/judge.h"
+#include "move.h"
 #include "mover.h"
 
 #define LOOK_MS 300
@@ -42,6 +44,26 @@ static bool await_role(struct ovnha_cli_work *work, const char *not_this,
  * demote
  */
 
+/* Returns an exit code. */
+static int ban(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *cluster,
+               const char *node)
+{
+    char xml[OVNHA_CLI_MOVE_XML_SIZE];
+    const char *top = ovnha_cli_top_of(cluster->db);
+    const char *const of_clone[] = {"crm_resource", "--ban",  "--promoted", "--resource",
+                                    top,            "--node", node,         NULL};
+    const char *const of_bundle[] = {"cibadmin", "--modify",    "--allow-create",
+                                     "--scope",  "constraints", "--xml-text",
+                                     xml,        NULL};
+
+    if (!ovnha_cli_in_bundle(cluster)) {
+        return ovnha_cli_tell_pacemaker(work, of_clone);
+    }
+    return ovnha_cli_guest_ban_xml(cluster, node, xml)
+               ? ovnha_cli_tell_pacemaker(work, of_bundle)
+               : ovnha_cli_complain(work, "not done: invalid node name '%s'", node);
+}
+
 static int demote(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *cluster,
                   const char *wanted)
 {
@@ -56,10 +78,6 @@ static int demote(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *c
         return ovnha_cli_complain(work, "not done: the active node is %s, not %s",
                                   node->name, wanted);
     }
-    const char *top = ovnha_cli_top_of(cluster->db);
-    const char *const argv[] = {"crm_resource", "--ban",  "--promoted", "--resource",
-                                top,            "--node", node->name,   NULL};
-
     ovnha_cli_preflight_leave(cluster, node->name, &findings);
     const bool served = ovnha_cli_tell_findings(work, &findings);
 
@@ -77,7 +95,7 @@ static int demote(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *c
     if (!ovnha_cli_confirm(work, question)) {
         return EXIT_CRITICAL;
     }
-    const int told = ovnha_cli_tell_pacemaker(work, argv);
+    const int told = ban(work, cluster, node->name);
 
     if (told != EXIT_OK) {
         return told;
@@ -102,20 +120,31 @@ static int demote(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *c
  * promote
  */
 
-/* Bans and failures; an exit code. */
-static int lift(struct ovnha_cli_work *work, const struct ovnha_cli_resource *db,
-                const char *node)
+/* Clears the bans on `node`, and the failures of `failed` there; an exit code. */
+static int lift_on(struct ovnha_cli_work *work, const struct ovnha_cli_resource *db,
+                   const char *failed, const char *node)
 {
     const char *const bans[] = {
         "crm_resource",         "--clear", "--resource", ovnha_cli_top_of(db),
         node ? "--node" : NULL, node,      NULL};
     const char *const failures[] = {
-        "crm_resource",         "--cleanup", "--resource", db->id,
+        "crm_resource",         "--cleanup", "--resource", failed,
         node ? "--node" : NULL, node,        NULL};
-    int told = ovnha_cli_tell_pacemaker(work, bans);
+    const int told = ovnha_cli_tell_pacemaker(work, bans);
 
-    if (told == EXIT_OK) {
-        told = ovnha_cli_tell_pacemaker(work, failures);
+    return told == EXIT_OK ? ovnha_cli_tell_pacemaker(work, failures) : told;
+}
+
+/* In a bundle, the container fails on the host, and the instance on the guest node. */
+static int lift(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *cluster,
+                const char *node)
+{
+    const struct ovnha_cli_resource *db = cluster->db;
+    const char *guest = node ? ovnha_cli_name_in_rules(cluster, node) : NULL;
+    int told = lift_on(work, db, ovnha_cli_in_bundle(cluster) ? db->top : db->id, node);
+
+    if (told == EXIT_OK && node && strcmp(guest, node) != 0) {
+        told = lift_on(work, db, db->id, guest);
     }
     if (told == EXIT_OK) {
         ovnha_cli_tell(work, "cleared the bans and recorded failures on %s",
@@ -201,7 +230,7 @@ static int promote(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *
         lifted = lift_target_role(work, db->top, &db->top_meta);
     }
     if (lifted == EXIT_OK) {
-        lifted = lift(work, db, wanted);
+        lifted = lift(work, cluster, wanted);
     }
     if (lifted != EXIT_OK || wanted) {
         return lifted == EXIT_OK ? promote_node(work, wanted) : lifted;

@@ -9,6 +9,7 @@
 #include <string.h>
 
 #include "cli/base/progress.h"
+#include "cli/view/judge_synchronous.h"
 #include "mover.h"
 
 #define LOOK_MS 300
@@ -102,6 +103,7 @@ static int turn_on(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *
         return EXIT_OK;
     }
     ovnha_cli_preflight_leave(cluster, node->name, &findings);
+    ovnha_find_strict_hold(&findings, OVNHA_CRITICAL, cluster, node->name);
     const bool fine = ovnha_cli_tell_findings(work, &findings);
 
     if (work->cli->dry_run) {

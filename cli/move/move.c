@@ -115,6 +115,20 @@ bool ovnha_cli_move_xml(const struct ovnha_cli_cluster *cluster,
                     until) < OVNHA_CLI_MOVE_XML_SIZE;
 }
 
+bool ovnha_cli_guest_ban_xml(const struct ovnha_cli_cluster *cluster, const char *node,
+                             char xml[OVNHA_CLI_MOVE_XML_SIZE])
+{
+    const char *bundle = cluster->db->top;
+    const char *guest = ovnha_cli_name_in_rules(cluster, node);
+
+    return is_plain(node) && is_plain(guest) &&
+           snprintf(xml, OVNHA_CLI_MOVE_XML_SIZE,
+                    "<constraints><rsc_location id=\"cli-ban-%s-on-%s\" rsc=\"%s\" "
+                    "role=\"%s\" node=\"%s\" score=\"-INFINITY\"/></constraints>",
+                    bundle, node, bundle, promoted_role(cluster),
+                    guest) < OVNHA_CLI_MOVE_XML_SIZE;
+}
+
 void ovnha_cli_move_xpath(const char *constraint, const char *rule,
                           char xpath[OVNHA_CLI_MOVE_XPATH_SIZE])
 {

@@ -65,4 +65,10 @@ void ovnha_cli_move_events(const struct ovnha_cli_cluster *earlier,
                            const struct ovnha_cli_cluster *now, ovnha_cli_say *say,
                            struct ovnha_cli_work *to);
 
+/* The constraint that bans the container on `node` from promotion; false if a name is
+ * not usable.  Pacemaker applies such a constraint to a bundle only if it names the
+ * guest node.  Its ID names the host, so that `crm_resource --clear` finds it. */
+bool ovnha_cli_guest_ban_xml(const struct ovnha_cli_cluster *cluster, const char *node,
+                             char xml[OVNHA_CLI_MOVE_XML_SIZE]);
+
 #endif

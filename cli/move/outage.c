@@ -20,6 +20,8 @@
 #include <ovnha/spawn.h>
 
 #include "agent/base/params.h"
+#include "cli/base/container.h"
+#include "cli/view/bundle.h"
 #include "cli/view/listeners.h"
 #include "cli/view/vip.h"
 #include "libovnha/base/subprocess.h"
@@ -76,6 +78,7 @@ bool ovnha_cli_client_method(const struct ovnha_cli_cluster *cluster,
 struct client {
     const struct ovnha_cli_outage *outage;
     struct ovnha_ovsdb *db;
+    pid_t container;       /* provides ovsdb-client and the TLS files, or 0 */
     char tls[3][4096];     /* options of ovsdb-client */
     char transaction[128]; /* as text, for it */
     json_t *operations;
@@ -110,7 +113,9 @@ static enum ovnha_result attempt_tls(struct client *c, struct ovnha_err *err)
     const char *const argv[] = {"ovsdb-client",    "--timeout=3",  c->tls[0],
                                 c->tls[1],         c->tls[2],      "transact",
                                 c->outage->method, c->transaction, NULL};
-    const struct ovnha_spawn spawn = {.argv = argv};
+    struct ovnha_cli_command command;
+    const struct ovnha_spawn spawn = {
+        .argv = ovnha_cli_container_command(c->container, argv, &command)};
     char *text = NULL;
     enum ovnha_result result = ovnha_spawn_capture(
         &spawn, &text, 65536, ovnha_deadline_after(ovnha_now(), TLS_MS), err);
@@ -156,7 +161,10 @@ static enum ovnha_result use_files(struct client *c, const struct ovnha_tls_file
                           c->outage->method);
     }
     for (size_t i = 0; i < 3; i++) {
-        if (access(files[i], R_OK) != 0) {
+        char local[PATH_MAX];
+
+        ovnha_cli_container_path(c->container, files[i], local);
+        if (access(local, R_OK) != 0) {
             return ovnha_fail_errno(err, errno, "%s requires %s, which cannot be read",
                                     c->outage->method, files[i]);
         }
@@ -180,13 +188,14 @@ static enum ovnha_result find_access(struct client *c,
     }
     ovnha_cli_params(cluster, &params);
     ovnha_params_serve(&params, 1U << (outage->database - ovnha_databases));
-    ovnha_cli_listeners_read(&listeners, &params, 0,
+    ovnha_cli_listeners_read(&listeners, cluster, &params, 0,
                              ovnha_deadline_after(ovnha_now(), ROWS_MS));
     const struct ovnha_cli_client_access access =
         ovnha_cli_client_access(&listeners, &params, 0);
 
     memcpy(outage->method, ovnha_protocol_to_str(access.protocol), strlen("tcp"));
     if (access.protocol == OVNHA_SSL) {
+        c->container = ovnha_cli_local_container(cluster);
         result = use_files(c, &access.tls, err);
     }
     ovnha_cli_listeners_free(&listeners);

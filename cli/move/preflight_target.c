@@ -24,7 +24,7 @@ static void check_copy(const struct ovnha_cli_cluster *cluster,
             f, OVNHA_WARNING,
             "ovnha does not track replication here (%s): cannot determine whether %s is "
             "in sync",
-            strcmp(cluster->db->top_kind, "bundle") == 0 ? "the resource is a bundle"
+            strcmp(cluster->db->top_kind, "bundle") == 0 ? "the bundle is unguarded"
                                                          : "guard=no",
             node->name);
         ovnha_advise(f, "check replication: run 'ovnha status' on %s", node->name);

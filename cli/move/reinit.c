@@ -17,6 +17,7 @@
 #include "cli/base/progress.h"
 #include "cli/base/stamp.h"
 #include "cli/base/verify_session.h"
+#include "cli/view/bundle.h"
 #include "mover.h"
 #include "reinit_check.h"
 
@@ -131,9 +132,11 @@ static int request(const struct reinit *reinit)
     const char *const set[] = {"crm_attribute", "--type", "nodes",         "--node",
                                reinit->node,    "--name", reinit->request, "--update",
                                reinit->id,      NULL};
+    /* A bundle's failures are on guest nodes, and the host may get another one. */
+    const char *on_node = ovnha_cli_in_bundle(reinit->before) ? NULL : "--node";
     const char *const cleanup[] = {
         "crm_resource", "--cleanup",  "--resource", reinit->before->db->id,
-        "--node",       reinit->node, NULL};
+        on_node,        reinit->node, NULL};
     const int told = ovnha_cli_tell_pacemaker(reinit->work, set);
 
     return told == EXIT_OK ? ovnha_cli_tell_pacemaker(reinit->work, cleanup) : told;

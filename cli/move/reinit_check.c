@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "cli/view/judge.h"
+#include "cli/view/judge_synchronous.h"
 #include "move.h"
 
 static bool is_in_sync(const struct ovnha_cli_cluster *cluster, const char *node)
@@ -72,6 +73,7 @@ void ovnha_reinit_check(const struct ovnha_cli_cluster *cluster,
                   "been rebuilt",
                   node->name);
     }
+    ovnha_find_strict_hold(f, OVNHA_WARNING, cluster, node->name);
 }
 
 void ovnha_reinit_check_files(const struct ovnha_cli_cluster *cluster,

@@ -6,7 +6,9 @@
 #include "cli/view/overview.h"
 
 #include "cli/view/judge.h"
+#include "cli/view/judge_bundle.h"
 #include "cli/view/judge_listeners.h"
+#include "cli/view/judge_synchronous.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -529,9 +531,14 @@ void ovnha_overview_judge(const struct ovnha_overview *o, struct ovnha_findings 
     if (o->cluster_known) {
         judge_roles(o, f);
         judge_vip(o, f);
+        ovnha_find_unguarded_bundle(f, &o->cluster);
+        ovnha_find_stopped_proxies(f, &o->cluster);
     }
     judge_record(o, f);
     judge_succession(o, f);
+    ovnha_find_synchronous_state(f, o);
+    ovnha_find_synchronous_mistakes(f, o);
+    ovnha_find_container_defects(f, o);
     for (size_t i = 0; i < o->n_nodes; i++) {
         ovnha_overview_judge_node(o, &o->node[i], f);
     }

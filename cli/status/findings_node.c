@@ -3,6 +3,7 @@
  * copy of the data. */
 #include "cli/view/overview.h"
 
+#include "cli/view/bundle.h"
 #include "cli/view/judge.h"
 #include "damage.h"
 
@@ -10,6 +11,7 @@
 #include <string.h>
 
 #include <ovnha/progress.h>
+#include <ovnha/text.h>
 
 /* Whether it does not run where it should.  By a constraint, or since others do already,
  * it is not to run there; where a container should be, nobody can say. */
@@ -44,7 +46,42 @@ static const struct ovnha_overview_node *find_writable(const struct ovnha_overvi
 
 #define PROMOTE_MANUALLY                                                                 \
     "only if the former active node is demoted or off, run on an in-sync replica: "      \
-    "crm_resource --resource %s --force-promote --force; " MANUAL_PROMOTION
+    "%s; " MANUAL_PROMOTION
+
+struct words {
+    char text[OVNHA_OVERVIEW_TEXT + 64];
+};
+
+/* crm_resource cannot run the actions of a bundled resource. */
+static struct words promote_command(const struct ovnha_overview *o)
+{
+    struct words command = {"ovnha manual promote"};
+
+    if (!o->in_bundle) {
+        snprintf(command.text, sizeof command.text,
+                 "crm_resource --resource %s --force-promote --force", o->resource);
+    }
+    return command;
+}
+
+/* An instance's path as it is called on the host, if it is mounted from there. */
+static struct words on_host(const struct ovnha_overview *o, const char *node,
+                            const char *path)
+{
+    char host[PATH_MAX];
+    struct words words;
+
+    ovnha_text_copy(words.text, sizeof words.text,
+                    ovnha_cli_host_path(&o->cluster, node, path, host) ? host : path);
+    return words;
+}
+
+static struct words database_directory(const struct ovnha_overview *o, const char *node)
+{
+    return on_host(o, node,
+                   o->cluster_known ? ovnha_cli_database_directory(&o->cluster)
+                                    : "/var/lib/ovn");
+}
 
 static void by_refresh(const struct ovnha_overview *o, struct ovnha_findings *f)
 {
@@ -72,7 +109,7 @@ static void judge_management(const struct ovnha_overview *o,
 
     if (strcmp(code, "maintenance-mode") == 0 || strcmp(code, "unmanaged") == 0) {
         ovnha_advise(f, PROMOTE_MANUALLY "; or let Pacemaker promote a node",
-                     o->resource);
+                     promote_command(o).text);
     }
 }
 
@@ -133,10 +170,11 @@ static void judge_helper(const struct ovnha_overview *o,
 /* What a server is to do. */
 enum duty { TO_SERVE, TO_FOLLOW, TO_WAIT };
 
-static void by_server_log(const char *node, struct ovnha_findings *f)
+static void by_server_log(const struct ovnha_overview *o, const char *node,
+                          struct ovnha_findings *f)
 {
-    ovnha_advise(f, "if this persists, run on %s: tail /var/log/ovn/ovsdb-server-*.log",
-                 node);
+    ovnha_advise(f, "if this persists, run on %s: tail %s/ovsdb-server-*.log", node,
+                 on_host(o, node, "/var/log/ovn").text);
 }
 
 /* A server whose mode is not the one of its node's role. */
@@ -155,7 +193,7 @@ static void find_wrong_mode(const struct ovnha_overview *o,
     } else if (find_writable(o)) {
         by_refresh(o, f);
     } else {
-        ovnha_advise(f, PROMOTE_MANUALLY, o->resource);
+        ovnha_advise(f, PROMOTE_MANUALLY, promote_command(o).text);
     }
 }
 
@@ -197,7 +235,7 @@ static void judge_service(const struct ovnha_overview *o,
     } else {
         return;
     }
-    by_server_log(node, f);
+    by_server_log(o, node, f);
 }
 
 static void judge_server(const struct ovnha_overview *o,
@@ -218,22 +256,23 @@ static void judge_server(const struct ovnha_overview *o,
         ovnha_findings_add(f, duty == TO_SERVE ? OVNHA_CRITICAL : OVNHA_WARNING, "disk",
                            node, "the %s server on %s cannot write: %s", db->name, node,
                            db->file_trouble);
-        ovnha_advise(f, "free space on the database disk of %s: df -h /var/lib/ovn",
-                     node);
+        ovnha_advise(f, "free space on the database disk of %s: df -h %s", node,
+                     database_directory(o, node).text);
     } else if (db->file_trouble[0] && (!db->damage.file[0] || db->damage.repaired)) {
         ovnha_findings_add(f, OVNHA_WARNING, "file", node,
                            "the %s database file on %s has a problem: %s", db->name, node,
                            db->file_trouble);
-        ovnha_advise(f, "check the system log and the disk of %s: df -h /var/lib/ovn",
-                     node);
+        ovnha_advise(f, "check the system log and the disk of %s: df -h %s", node,
+                     database_directory(o, node).text);
     }
 }
 
 /* Each client takes one file descriptor. */
 #define OPEN_FILES_WARNING_PERCENT 80
 
-static void judge_open_files(const char *node, const struct ovnha_overview_db *db,
-                             bool active, struct ovnha_findings *f)
+static void judge_open_files(const struct ovnha_overview *o, const char *node,
+                             const struct ovnha_overview_db *db, bool active,
+                             struct ovnha_findings *f)
 {
     const long long used = db->open_files, limit = db->open_files_limit;
     const bool exhausted = used >= limit;
@@ -245,6 +284,11 @@ static void judge_open_files(const char *node, const struct ovnha_overview_db *d
         f, exhausted && active ? OVNHA_CRITICAL : OVNHA_WARNING, "open-files", node,
         "the %s server on %s uses %lld of %lld file descriptors%s", db->name, node, used,
         limit, exhausted ? " and accepts no more clients" : "");
+    if (o->in_bundle) { /* the PID is the container's */
+        ovnha_advise(f, "add --ulimit nofile=%lld:%lld to the options of bundle %s",
+                     2 * limit, 2 * limit, o->top);
+        return;
+    }
     ovnha_advise(f,
                  "on %s: prlimit --pid %lld --nofile=%lld; to keep the limit, set "
                  "LimitNOFILE for pacemaker.service",
@@ -267,8 +311,8 @@ static void find_repair(const struct ovnha_overview *o,
 
     ovnha_findings_add(f, OVNHA_WARNING, "file-repaired", node->name,
                        "%s on %s was damaged at offset %lld (%s) and has been repaired%s",
-                       damage->file, node->name, (long long)damage->offset,
-                       damage->problem,
+                       on_host(o, node->name, damage->file).text, node->name,
+                       (long long)damage->offset, damage->problem,
                        resynced ? " by a resync from the active node" : "");
     if (crashed) {
         snprintf(cleanup, sizeof cleanup, "; crm_resource --cleanup --resource %.64s",
@@ -303,8 +347,9 @@ static void judge_damage(const struct ovnha_overview *o,
         return;
     }
     ovnha_findings_add(f, OVNHA_WARNING, "file-damaged", node->name,
-                       "%s on %s is damaged at offset %lld (%s)", damage->file,
-                       node->name, (long long)damage->offset, damage->problem);
+                       "%s on %s is damaged at offset %lld (%s)",
+                       on_host(o, node->name, damage->file).text, node->name,
+                       (long long)damage->offset, damage->problem);
     if (o->cluster_known && !ovnha_cli_cluster_promoted(&o->cluster)) {
         ovnha_advise(f, "start a node that has an intact file; if there is none: ovnha "
                         "accept-loss; " OVNHA_SEE("Damaged database file"));
@@ -360,7 +405,7 @@ static void judge_copy(const struct ovnha_overview *o,
     for (size_t i = 0; i < node->n_dbs; i++) {
         const size_t first = f->n;
 
-        judge_open_files(node->name, &node->db[i], active, f);
+        judge_open_files(o, node->name, &node->db[i], active, f);
         judge_damage(o, node, &node->db[i], f);
         set_db(f, first, &node->db[i]);
     }
@@ -374,8 +419,8 @@ static void judge_copy(const struct ovnha_overview *o,
         if (node->seen->managed) {
             ovnha_advise(f,
                          "ovn-northd is restarted within seconds; otherwise, on %s: tail "
-                         "/var/log/ovn/ovn-northd.log",
-                         node->name);
+                         "%s/ovn-northd.log",
+                         node->name, on_host(o, node->name, "/var/log/ovn").text);
         } else {
             ovnha_advise(f, "ovn-northd is not restarted until %s is managed again on %s",
                          o->resource, node->name);

@@ -338,6 +338,11 @@ static const struct rule {
     {"unclean no-helper silent-helper not-active " SERVER_DOWN, "not-replicating",
      source_is_down},
 
+    {"gate-down", "not-listening", same_server},
+    {"gate-down", "not-replicating", source_is_down},
+    {"server-absent", "gate-down", same_server},
+    {"no-proxy", "no-helper silent-helper not-in-sync", same_node},
+
     /* Why a replica does not replicate, or is out of sync. */
     {"certificate", "not-replicating", certificate_blocks_replication},
     {"file-damaged", "server-absent", same_server},
@@ -350,7 +355,9 @@ static const struct rule {
     {"nobody-promoted role-moves target-role", "not-in-sync", can_resync},
 
     /* Why no failover is possible. */
-    {NODE_DOWN "not-in-sync", "one-in-sync", cause_is_missing_replica},
+    {NODE_DOWN "not-in-sync", "one-in-sync synchronous-degraded",
+     cause_is_missing_replica},
+    {"synchronous-degraded synchronous-blocked", "one-in-sync", always},
     {NODE_DOWN "maintenance unmanaged", "no-successor", cause_prevents_failover},
 
     /* Failed actions. */
@@ -364,7 +371,7 @@ static const struct rule {
      SERVER_DOWN "not-active not-listening not-backup not-replicating lag disk "
                  "replication-writable",
      same_presence},
-    {NULL, "unmanaged silent-helper", always},
+    {NULL, "unmanaged silent-helper synchronous-untested", always},
     {NULL, "certificate", same_expiry},
     {NULL, "failed-action", same_failure},
 };
@@ -386,7 +393,8 @@ static const char *impact_of(const struct ovnha_overview *o,
         return "replication is interrupted";
     }
     return is_in(finding->code, "role-moves vip-down vip-elsewhere not-backup northd "
-                                "server-absent failcount failed-action")
+                                "server-absent failcount failed-action "
+                                "synchronous-degraded")
                ? finding->text
                : NULL;
 }

@@ -132,7 +132,8 @@ static void print_db(struct page *page, const struct ovnha_overview_db *db)
     }
     put_line(page, db->sessions == 1 ? "[, {file_bytes#}][, {sessions} session]"
                                      : "[, {file_bytes#}][, {sessions} sessions]");
-    put_line(page, "[, clients {clients}][, replicas {replicas}]\n");
+    put_line(page, "[, clients {clients}][, replicas {replicas}]");
+    fputs(db->gate.configured ? ", synchronous\n" : "\n", page->out);
 }
 
 static void print_dbs(struct page *page, const struct ovnha_overview *o)
@@ -256,6 +257,11 @@ static void print_summary(struct page *page, const struct ovnha_overview *o,
         "{record.active}\n",
         "in sync      {record.in_sync}\n",
         "out of sync  {record.leaving} (pending removal from the in-sync set)\n",
+        o->synchronous_strict
+            ? "synchronous  {synchronous.databases} (strict)"
+              "[, writes await {synchronous.awaited}]\n"
+            : "synchronous  {synchronous.databases}"
+              "[, writes await {synchronous.awaited}]\n",
         "promotion    in progress on {record.attempt}\n",
         o->vip_node[0] ? "vip          {vip.address} on {vip.node} ({vip.resource})\n"
                        : "vip          {vip.address} is stopped ({vip.resource})\n",

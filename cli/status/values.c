@@ -58,6 +58,11 @@ static struct ovnha_datum members(bool known, const struct ovnha_members *of)
     return list(known, of->member[0].node, sizeof of->member[0], of->n);
 }
 
+static struct ovnha_datum items(bool known, const struct ovnha_overview_list *of)
+{
+    return list(known, of->item[0], sizeof of->item[0], of->n);
+}
+
 /* What was released: before the first promotion nobody is in sync for metrics, and
  * nothing is known for JSON. */
 static struct ovnha_datum sampled(bool known, struct ovnha_datum datum)
@@ -84,6 +89,9 @@ size_t ovnha_values_of_all(const struct ovnha_overview *o,
     const struct ovnha_repl_state *record = &cluster->record;
     const bool asked = o->cluster_known, recorded = cluster->record_known;
     const bool opened = recorded && ovnha_repl_exists(record);
+    const struct ovnha_overview_node *gated = ovnha_overview_synchronous_node(o);
+    const char *state = gated ? gated->synchronous.state : "";
+    const bool synchronous = o->n_synchronous > 0;
     const struct ovnha_value rows[] = {
         {"status", text(ovnha_severities[findings->worst].status), NO_METRIC},
         {"code", number(ovnha_severities[findings->worst].code), "ovnha_status",
@@ -121,6 +129,22 @@ size_t ovnha_values_of_all(const struct ovnha_overview *o,
          list(opened && cluster->record.voters.n, cluster->record.voters.voter[0].node,
               sizeof(struct ovnha_voter), cluster->record.voters.n),
          NO_METRIC},
+        {"synchronous.databases",
+         sampled(asked || o->helper_known, list(synchronous, o->synchronous[0],
+                                                OVNHA_OVERVIEW_WORD, o->n_synchronous)),
+         "ovnha_synchronous_databases", "Number of databases in synchronous mode."},
+        {"synchronous.strict", truth(synchronous, o->synchronous_strict),
+         "ovnha_synchronous_strict",
+         "Whether writes are held while no replica is in sync."},
+        {"synchronous.state", word(state, gated, is(state, "degraded")),
+         "ovnha_synchronous_degraded",
+         "Whether writes are acknowledged although no replica is in sync."},
+        {NULL, truth(gated, is(state, "blocked")), "ovnha_synchronous_blocked",
+         "Whether strict mode or a missing gate blocks the clients."},
+        {"synchronous.awaited",
+         list(gated, o->confirming[0], OVNHA_NODE_SIZE, o->n_confirming),
+         "ovnha_synchronous_awaited_replicas",
+         "Number of replicas that must confirm a write before it is acknowledged."},
         {"judgement.serving", truth(o->helper_known, o->serving), NO_METRIC},
         {"judgement.candidacy", text(o->candidacy), NO_METRIC},
         {"judgement.reason", text(o->reason), NO_METRIC},
@@ -138,6 +162,7 @@ size_t ovnha_values_of_all(const struct ovnha_overview *o,
         {"findings", list(true, NULL, 0, findings->n), NO_METRIC},
     };
 
+    _Static_assert(LENGTH(rows) <= OVNHA_VALUES_MAX, "too many values");
     memcpy(values, rows, sizeof rows);
     return LENGTH(rows);
 }
@@ -196,9 +221,15 @@ size_t ovnha_values_of_node(const struct ovnha_overview *o,
               is(node->northd, "active")),
          "ovnha_northd_active", "Whether ovn-northd is active on the node."},
         {"northd_costly", truth(answered, node->northd_costly), NO_METRIC},
+        {"container", text(seen->container), NO_METRIC},
+        {"synchronous_exclusions",
+         number(node->synchronous.state[0] ? node->synchronous.exclusions : -1),
+         "ovnha_node_synchronous_exclusions_total",
+         "Number of times that the node excluded a replica for delaying clients."},
         {"databases", list(true, NULL, 0, node->n_dbs), NO_METRIC},
     };
 
+    _Static_assert(LENGTH(rows) <= OVNHA_VALUES_MAX, "too many values");
     memcpy(values, rows, sizeof rows);
     return LENGTH(rows);
 }
@@ -207,6 +238,8 @@ size_t ovnha_values_of_db(const struct ovnha_overview_db *db,
                           struct ovnha_value values[OVNHA_VALUES_MAX])
 {
     const bool follows = db->answered && is(db->state, "backup");
+    const struct ovnha_overview_gate *gate = &db->gate;
+    const bool gated = gate->configured && is(db->state, "active");
     const struct ovnha_value rows[] = {
         {"name", text(db->name), NO_METRIC},
         {"presence", text(db->presence), NO_METRIC},
@@ -251,8 +284,23 @@ size_t ovnha_values_of_db(const struct ovnha_overview_db *db,
          "Bytes sent by the active server that the replica has not read."},
         {"lag_seconds", seconds(db->lag_ms), "ovnha_database_lag_seconds",
          "Age of the oldest replication data that the replica has not read."},
+        {"synchronous", truth(true, gate->configured), NO_METRIC},
+        {"gate_running", truth(gated, gate->running), "ovnha_database_gate_up",
+         "Whether the gate of the active synchronous database is running."},
+        {"gate_restarts", number(gate->configured ? gate->restarts : -1),
+         "ovnha_database_gate_restarts_total", "Number of restarts of the gate."},
+        {"gate_clients", number(gate->running ? gate->clients : -1),
+         "ovnha_database_gate_clients", "Number of client sessions through the gate."},
+        {"held_seconds", seconds(gate->running ? gate->held_ms : -1),
+         "ovnha_database_held_seconds",
+         "Age of the oldest output that awaits the replicas' confirmation."},
+        {"bypassing", items(gate->configured, &gate->bypassing),
+         "ovnha_database_bypassing_listeners",
+         "Number of network remotes that bypass the gate; should be 0."},
+        {"not_served", items(gate->configured, &gate->unserved), NO_METRIC},
     };
 
+    _Static_assert(LENGTH(rows) <= OVNHA_VALUES_MAX, "too many values");
     memcpy(values, rows, sizeof rows);
     return LENGTH(rows);
 }

@@ -20,7 +20,7 @@ static bool has_unavailable_db(const struct ovnha_overview_node *node)
             return true;
         }
     }
-    return false;
+    return strcmp(node->synchronous.state, "blocked") == 0;
 }
 
 static void print_replicas(FILE *out, const struct ovnha_overview *o,

@@ -2,8 +2,11 @@
 # One view of the cluster, from Pacemaker and from the helpers.
 
 cli_libcli_la_SOURCES += \
+	cli/view/bundle.c \
+	cli/view/bundle.h \
 	cli/view/cluster.c \
 	cli/view/cluster.h \
+	cli/view/cluster_bundle.c \
 	cli/view/cluster_cib.c \
 	cli/view/cluster_mon.c \
 	cli/view/cluster_parts.h \
@@ -12,8 +15,12 @@ cli_libcli_la_SOURCES += \
 	cli/view/finding.h \
 	cli/view/judge.c \
 	cli/view/judge.h \
+	cli/view/judge_bundle.c \
+	cli/view/judge_bundle.h \
 	cli/view/judge_listeners.c \
 	cli/view/judge_listeners.h \
+	cli/view/judge_synchronous.c \
+	cli/view/judge_synchronous.h \
 	cli/view/listeners.c \
 	cli/view/listeners.h \
 	cli/view/overview.h \

@@ -123,6 +123,24 @@ struct ovnha_cli_ban {
     bool never; /* -INFINITY */
 };
 
+/* A storage mapping of a bundle, or a volume in its run options. */
+struct ovnha_cli_mount {
+    const char *id; /* "" for a volume */
+    const char *source, *target;
+    bool per_replica; /* source-dir-root: each replica has a directory in `source` */
+    bool read_only;
+};
+
+/* The bundle that contains the databases (bundle.h). */
+struct ovnha_cli_bundle {
+    const char *id; /* NULL: there is none, and the other members are zero */
+    const char *network, *options, *promoted_max, *replicas_per_host;
+    size_t n_mounts, n_capabilities;
+    struct ovnha_cli_mount *mount;
+    const char **capability; /* added by `options` */
+    char *words;             /* private: a copy of `options` */
+};
+
 #define OVNHA_CLI_STATE_SIZE 40
 
 struct ovnha_cli_cluster {
@@ -143,6 +161,7 @@ struct ovnha_cli_cluster {
     struct ovnha_cli_ban *ban;
 
     const struct ovnha_cli_resource *db; /* the databases' primitive */
+    struct ovnha_cli_bundle bundle;
 
     int64_t now; /* when it was so, in ms since 1970 */
     char state[OVNHA_CLI_STATE_SIZE]; /* of the DC's controller; "": not known */
@@ -167,6 +186,12 @@ enum ovnha_result ovnha_cli_cluster_read(const char *resource,
                                          struct ovnha_cli_limit limit,
                                          struct ovnha_cli_cluster *cluster,
                                          struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* The same without the status: only the CIB is queried. */
+enum ovnha_result
+ovnha_cli_cluster_read_configuration(const char *resource, struct ovnha_cli_limit limit,
+                                     struct ovnha_cli_cluster *cluster,
+                                     struct ovnha_err *err) OVNHA_MUST_USE;
 
 /* The same of texts. */
 enum ovnha_result ovnha_cli_cluster_parse(const char *mon, const char *cib,

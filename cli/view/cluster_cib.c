@@ -80,15 +80,10 @@ static void read_words(struct ovnha_cli_resource *resource, const xmlNode *node)
  */
 static const char *count_replicas(const xmlNode *bundle)
 {
-    static const char *const kinds[] = {"podman", "docker", "rkt"};
-    const char *replicas = "";
+    const xmlNode *runtime = ovnha_cli_bundle_runtime(bundle);
+    const char *replicas = ovnha_xml_get(runtime, "replicas");
 
-    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0] && !replicas[0]; i++) {
-        const xmlNode *kind = ovnha_xml_child(bundle, kinds[i]);
-
-        replicas = ovnha_xml_get(kind, "replicas");
-        replicas = replicas[0] ? replicas : ovnha_xml_get(kind, "promoted-max");
-    }
+    replicas = replicas[0] ? replicas : ovnha_xml_get(runtime, "promoted-max");
     return replicas[0] ? replicas : "1";
 }
 

@@ -281,6 +281,15 @@ static const char *read_reason(const xmlNode *failure)
     return ovnha_xml_get(failure, "exitreason");
 }
 
+/* Pacemaker names the container and the connection of a replica after the bundle. */
+static bool is_of_replica(const struct ovnha_cli_cluster *cluster, const char *key)
+{
+    const char *bundle = cluster->bundle.id;
+
+    return bundle && strncmp(key, bundle, strlen(bundle)) == 0 &&
+           key[strlen(bundle)] == '-';
+}
+
 static void read_failures(struct ovnha_cli_cluster *cluster, const xmlNode *section)
 {
     for (const xmlNode *node = ovnha_xml_child(section, "failure"); node;
@@ -303,6 +312,9 @@ static void read_failures(struct ovnha_cli_cluster *cluster, const xmlNode *sect
                 length > strlen(failure->resource)) {
                 failure->resource = id;
             }
+        }
+        if (!failure->resource[0] && is_of_replica(cluster, key)) {
+            failure->resource = cluster->bundle.id;
         }
     }
 }

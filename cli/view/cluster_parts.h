@@ -19,6 +19,12 @@ const xmlNode *ovnha_cli_next(const xmlNode *node);
 /* All that the configuration says. */
 void ovnha_cli_read_cib(const xmlNode *cib, struct ovnha_cli_cluster *cluster);
 
+/* The <podman>, <docker> or <rkt> element of a bundle, or NULL. */
+const xmlNode *ovnha_cli_bundle_runtime(const xmlNode *bundle);
+
+/* Fills in cluster->bundle if cluster->db is in one. */
+void ovnha_cli_read_bundle(const xmlNode *cib, struct ovnha_cli_cluster *cluster);
+
 /* All that `crm_mon` says, of the resources that the configuration has; db is known. */
 void ovnha_cli_read_mon(const xmlNode *mon, struct ovnha_cli_cluster *cluster);
 

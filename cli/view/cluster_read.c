@@ -118,6 +118,7 @@ enum ovnha_result ovnha_cli_cluster_parse(const char *mon, const char *cib,
     const enum ovnha_result result = choose(cluster, resource, err);
 
     if (result == OVNHA_OK) {
+        ovnha_cli_read_bundle(xmlDocGetRootElement(documents->cib), cluster);
         ovnha_cli_read_mon(xmlDocGetRootElement(documents->mon), cluster);
         mark_followers(cluster);
         mark_unmanaged(cluster);
@@ -145,28 +146,48 @@ static enum ovnha_result ask(const char *const *argv, struct ovnha_cli_limit lim
     return result;
 }
 
+static enum ovnha_result read_with_status(const char *mon, const char *resource,
+                                          struct ovnha_cli_limit limit,
+                                          struct ovnha_cli_cluster *cluster,
+                                          struct ovnha_err *err)
+{
+    static const char *const argv[] = {"cibadmin", "--query", NULL};
+    char *cib = NULL;
+    enum ovnha_result result = ask(argv, limit, &cib, err);
+
+    if (result == OVNHA_OK) {
+        result = ovnha_cli_cluster_parse(mon, cib, resource, cluster, err);
+    }
+    free(cib);
+    return result;
+}
+
 enum ovnha_result ovnha_cli_cluster_read(const char *resource,
                                          struct ovnha_cli_limit limit,
                                          struct ovnha_cli_cluster *cluster,
                                          struct ovnha_err *err)
 {
-    static const char *const mon_argv[] = {"crm_mon", "--one-shot", "--inactive",
-                                           "--output-as=xml", NULL};
-    static const char *const cib_argv[] = {"cibadmin", "--query", NULL};
-    char *mon = NULL, *cib = NULL;
+    static const char *const argv[] = {"crm_mon", "--one-shot", "--inactive",
+                                       "--output-as=xml", NULL};
+    char *mon = NULL;
 
     *cluster = (struct ovnha_cli_cluster){0};
-    enum ovnha_result result = ask(mon_argv, limit, &mon, err);
+    enum ovnha_result result = ask(argv, limit, &mon, err);
 
     if (result == OVNHA_OK) {
-        result = ask(cib_argv, limit, &cib, err);
-    }
-    if (result == OVNHA_OK) {
-        result = ovnha_cli_cluster_parse(mon, cib, resource, cluster, err);
+        result = read_with_status(mon, resource, limit, cluster, err);
     }
     free(mon);
-    free(cib);
     return result;
+}
+
+enum ovnha_result ovnha_cli_cluster_read_configuration(const char *resource,
+                                                       struct ovnha_cli_limit limit,
+                                                       struct ovnha_cli_cluster *cluster,
+                                                       struct ovnha_err *err)
+{
+    *cluster = (struct ovnha_cli_cluster){0};
+    return read_with_status("<pacemaker-result/>", resource, limit, cluster, err);
 }
 
 const char *ovnha_cli_cluster_state(const char *dc, struct ovnha_cli_limit limit,
@@ -214,6 +235,9 @@ void ovnha_cli_cluster_free(struct ovnha_cli_cluster *cluster)
     free(cluster->colocation);
     free(cluster->order);
     free(cluster->ban);
+    free(cluster->bundle.mount);
+    free(cluster->bundle.capability);
+    free(cluster->bundle.words);
     if (cluster->documents) {
         xmlFreeDoc(cluster->documents->mon);
         xmlFreeDoc(cluster->documents->cib);

@@ -10,6 +10,8 @@
 #include <ovnha/ovsdb.h>
 #include <ovnha/text.h>
 
+#include "bundle.h"
+
 static const char *get_parameter(const char *name, void *pairs)
 {
     return ovnha_cli_pairs_get(pairs, name);
@@ -68,13 +70,14 @@ static void select_all(json_t *query, const char *table)
 }
 
 void ovnha_cli_listeners_read(struct ovnha_cli_listeners *listeners,
+                              const struct ovnha_cli_cluster *cluster,
                               const struct ovnha_params *params, size_t i,
                               ovnha_msec deadline)
 {
     const struct ovnha_database *database = params->settings.db[i].database;
     json_t *query = ovnha_connections_query(database), *results = NULL;
     const size_t ssl_at = json_array_size(query);
-    char method[OVNHA_PARAM_PATH_MAX + 64];
+    char rundir[PATH_MAX], method[PATH_MAX + 64];
     struct ovnha_ovsdb *db = NULL;
 
     *listeners = (struct ovnha_cli_listeners){0};
@@ -82,9 +85,9 @@ void ovnha_cli_listeners_read(struct ovnha_cli_listeners *listeners,
     if (ovnha_cli_supports_rbac(database)) {
         select_all(query, "RBAC_Role");
     }
-    snprintf(method, sizeof method, "unix:%s/%s.sock", params->ovn_rundir,
-             database->basename);
-    if (ovnha_ovsdb_open(method, deadline, &db, NULL) == OVNHA_OK &&
+    ovnha_cli_local_path(cluster, params->ovn_rundir, rundir);
+    snprintf(method, sizeof method, "unix:%s/%s.sock", rundir, database->basename);
+    if (rundir[0] && ovnha_ovsdb_open(method, deadline, &db, NULL) == OVNHA_OK &&
         ovnha_ovsdb_transact(db, database->schema, query, &results, deadline, NULL) ==
             OVNHA_OK) {
         json_t *ssl = json_array_get(rows_of(results, ssl_at), 0);

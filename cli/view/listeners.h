@@ -37,6 +37,7 @@ void ovnha_cli_params(const struct ovnha_cli_cluster *cluster,
 /* Asks the local server of database params->settings.db[i].  Any failure leaves the table
  * unknown.  Call ovnha_cli_listeners_free() afterwards. */
 void ovnha_cli_listeners_read(struct ovnha_cli_listeners *listeners,
+                              const struct ovnha_cli_cluster *cluster,
                               const struct ovnha_params *params, size_t i,
                               ovnha_msec deadline);
 void ovnha_cli_listeners_free(struct ovnha_cli_listeners *listeners);

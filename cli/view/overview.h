@@ -35,6 +35,23 @@ struct ovnha_overview_damage {
     bool repaired;
 };
 
+#define OVNHA_OVERVIEW_ITEMS 4 /* more are not shown */
+
+struct ovnha_overview_list {
+    size_t n;
+    char item[OVNHA_OVERVIEW_ITEMS][OVNHA_OVERVIEW_TEXT];
+};
+
+/* The gate of a synchronous database.  It runs only on the active node. */
+struct ovnha_overview_gate {
+    bool configured; /* the database is synchronous; otherwise the rest is zero */
+    bool running;
+    int64_t restarts, clients;
+    int64_t held_ms;                         /* the age of the oldest held output */
+    struct ovnha_overview_list bypassing; /* remotes of the server itself */
+    struct ovnha_overview_list unserved;  /* users' Connection rows */
+};
+
 /* One database on one node. */
 struct ovnha_overview_db {
     char name[OVNHA_OVERVIEW_WORD];     /* "nb" */
@@ -59,6 +76,16 @@ struct ovnha_overview_db {
     int64_t read;
     int64_t lag_bytes; /* sent by the active, and not read */
     int64_t lag_ms;    /* for how long it has not read what it was sent */
+    struct ovnha_overview_gate gate;
+};
+
+/* Synchronous mode on one node. */
+struct ovnha_overview_synchronous {
+    /* "synchronous", "degraded", "blocked" or "inactive"; "" if the mode is off there */
+    char state[OVNHA_OVERVIEW_WORD];
+    bool strict;
+    int64_t exclusions;
+    char untested_version[OVNHA_OVERVIEW_WORD];
 };
 
 /* What is known from a node's helper. */
@@ -96,6 +123,9 @@ struct ovnha_overview_node {
     int64_t time_ms; /* its clock's, when all were asked */
     size_t n_dbs;
     struct ovnha_overview_db db[OVNHA_DB_MAX];
+    struct ovnha_overview_synchronous synchronous;
+    bool in_container;
+    struct ovnha_overview_list missing_capabilities, missing_mounts;
 };
 
 struct ovnha_overview {
@@ -106,11 +136,12 @@ struct ovnha_overview {
     bool cluster_known;
     char cluster_trouble[OVNHA_ERR_SIZE]; /* why not */
     struct ovnha_cli_cluster cluster;     /* of its failures only those of ours */
-    /* Those of separate ovn-northd and ovn-relay resources. */
+    /* Those of separate ovn-northd and ovn-relay resources, and of a bundle's proxy and
+     * containers. */
     size_t n_service_failures;
     struct ovnha_cli_failure service_failure[OVNHA_OVERVIEW_SERVICE_FAILURES];
     bool guarded;
-    bool in_bundle;            /* in containers, which have no corosync: never guarded */
+    bool in_bundle;            /* the instances run in containers */
     int64_t wanted;            /* on so many nodes at most; -1: on all */
     char vip[OVNHA_NODE_SIZE]; /* the resource's name; "": there is none to be seen */
     char vip_address[OVNHA_ADDR_SIZE];
@@ -127,6 +158,13 @@ struct ovnha_overview {
     char candidacy[OVNHA_OVERVIEW_WORD], reason[OVNHA_OVERVIEW_TEXT];
     size_t n_awaited;
     char awaited[OVNHA_NODES_MAX][OVNHA_NODE_SIZE];
+
+    /* The synchronous databases, by the parameters or else by the daemons. */
+    size_t n_synchronous;
+    char synchronous[OVNHA_DB_MAX][OVNHA_OVERVIEW_WORD];
+    bool synchronous_strict;
+    size_t n_confirming; /* the replicas that must confirm a write */
+    char confirming[OVNHA_NODES_MAX][OVNHA_NODE_SIZE];
 
     size_t n_nodes;
     struct ovnha_overview_node node[OVNHA_NODES_MAX];
@@ -168,6 +206,10 @@ bool ovnha_overview_is_active(const struct ovnha_overview *overview,
                               const struct ovnha_overview_node *node);
 bool ovnha_overview_runs(const struct ovnha_overview *overview,
                          const struct ovnha_overview_node *node);
+
+/* The node that serves clients in synchronous mode, or NULL. */
+const struct ovnha_overview_node *
+ovnha_overview_synchronous_node(const struct ovnha_overview *overview);
 
 /* Whether this node's daemon waits for that node before a promotion. */
 bool ovnha_overview_awaits(const struct ovnha_overview *overview, const char *name);

@@ -60,8 +60,8 @@ void ovnha_overview_read_listeners(struct ovnha_overview *overview, int timeout_
     for (size_t i = 0; i < params.settings.n_dbs; i++) {
         if (!overview->listeners[i].results &&
             is_worth_asking(overview, params.settings.db[i].database)) {
-            ovnha_cli_listeners_read(&overview->listeners[i], &params, i,
-                                     ovnha_deadline_after(ovnha_now(), timeout_ms));
+            ovnha_cli_listeners_read(&overview->listeners[i], &overview->cluster, &params,
+                                     i, ovnha_deadline_after(ovnha_now(), timeout_ms));
             show_actual_listener(overview, &params, i);
         }
     }

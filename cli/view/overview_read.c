@@ -9,6 +9,7 @@
 #include <ovnha/candidacy.h>
 #include <ovnha/text.h>
 
+#include "bundle.h"
 #include "vip.h"
 
 struct ovnha_overview_node *ovnha_overview_node(const struct ovnha_overview *overview,
@@ -43,6 +44,22 @@ bool ovnha_overview_awaits(const struct ovnha_overview *o, const char *name)
         }
     }
     return false;
+}
+
+static bool serves_synchronously(const struct ovnha_overview_node *node)
+{
+    return node->synchronous.state[0] && strcmp(node->synchronous.state, "inactive") != 0;
+}
+
+const struct ovnha_overview_node *
+ovnha_overview_synchronous_node(const struct ovnha_overview *o)
+{
+    for (size_t i = 0; i < o->n_nodes; i++) {
+        if (serves_synchronously(&o->node[i])) {
+            return &o->node[i];
+        }
+    }
+    return NULL;
 }
 
 static const struct ovnha_cli_node not_seen = {.name = "",
@@ -100,14 +117,18 @@ static void take_nodes(struct ovnha_overview *o, const struct ovnha_cli_cluster 
     }
 }
 
-static bool is_northd_or_relay(const struct ovnha_cli_cluster *cluster, const char *id)
+static bool is_service(const struct ovnha_cli_cluster *cluster, const char *id)
 {
+    if (ovnha_cli_in_bundle(cluster) && strcmp(id, cluster->bundle.id) == 0) {
+        return true;
+    }
     for (size_t i = 0; i < cluster->n_resources; i++) {
         const struct ovnha_cli_resource *one = &cluster->resource[i];
 
         if (strcmp(one->id, id) == 0) {
             return strcmp(one->provider, "ovnha") == 0 &&
-                   (strcmp(one->type, "ovn-northd") == 0 ||
+                   (one == ovnha_cli_proxy(cluster) ||
+                    strcmp(one->type, "ovn-northd") == 0 ||
                     strcmp(one->type, "ovn-relay") == 0);
         }
     }
@@ -120,7 +141,7 @@ static void take_service_failures(struct ovnha_overview *o)
 
     for (size_t i = 0; i < o->cluster.n_failures && n < OVNHA_OVERVIEW_SERVICE_FAILURES;
          i++) {
-        if (is_northd_or_relay(&o->cluster, o->cluster.failure[i].resource)) {
+        if (is_service(&o->cluster, o->cluster.failure[i].resource)) {
             o->service_failure[n++] = o->cluster.failure[i];
         }
     }
@@ -144,18 +165,30 @@ static void keep_own_failures(struct ovnha_overview *overview)
     overview->cluster.n_failures = n;
 }
 
+static void take_mode(struct ovnha_overview *o, const struct ovnha_cli_resource *db)
+{
+    const unsigned synchronous = ovnha_cli_synchronous_databases(db);
+
+    for (size_t i = 0; i < ovnha_n_databases; i++) {
+        if (synchronous & 1U << i) {
+            COPY(o->synchronous[o->n_synchronous], ovnha_databases[i].name);
+            o->n_synchronous++;
+        }
+    }
+    o->synchronous_strict = ovnha_cli_is_strict(db);
+}
+
 void ovnha_overview_take_cluster(struct ovnha_overview *o,
                                  const struct ovnha_cli_cluster *cluster)
 {
     const struct ovnha_cli_resource *db = cluster->db, *vip = ovnha_cli_vip(cluster);
-    const char *guard = ovnha_cli_pairs_get(&db->params, "guard");
     const char *clone_max = ovnha_cli_pairs_get(&db->top_meta, "clone-max");
 
     o->cluster_known = true;
     o->cluster = *cluster;
     o->wanted = clone_max && *clone_max ? strtoll(clone_max, NULL, 10) : -1;
-    o->in_bundle = strcmp(db->top_kind, "bundle") == 0;
-    o->guarded = !o->in_bundle && (!guard || !*guard || ovnha_cli_is_true(guard));
+    o->in_bundle = ovnha_cli_in_bundle(cluster);
+    o->guarded = ovnha_cli_is_guarded(cluster);
     COPY(o->resource, db->id);
     COPY(o->top, ovnha_cli_top_of(db));
     if (vip) {
@@ -163,6 +196,7 @@ void ovnha_overview_take_cluster(struct ovnha_overview *o,
         COPY(o->vip_address, ovnha_cli_pairs_get(&vip->params, "ip"));
         COPY(o->vip_node, vip->n_on > 0 ? vip->on[0] : "");
     }
+    take_mode(o, db);
     take_nodes(o, cluster);
     take_service_failures(o);
     keep_own_failures(o);
@@ -237,6 +271,58 @@ static void take_db(struct ovnha_overview_db *db, json_t *from)
     db->lag_bytes = db->lag_ms = -1;
 }
 
+static void take_list(struct ovnha_overview_list *list, json_t *from)
+{
+    for (size_t i = 0; i < json_array_size(from) && i < OVNHA_OVERVIEW_ITEMS; i++) {
+        const char *item = json_string_value(json_array_get(from, i));
+
+        COPY(list->item[i], item ? item : "");
+        list->n = i + 1;
+    }
+}
+
+static void take_gate(struct ovnha_overview_node *node, json_t *from)
+{
+    char name[OVNHA_OVERVIEW_WORD];
+
+    WORD(from, "name", name);
+    for (size_t i = 0; i < node->n_dbs; i++) {
+        struct ovnha_overview_gate *gate = &node->db[i].gate;
+
+        if (strcmp(node->db[i].name, name) == 0) {
+            *gate = (struct ovnha_overview_gate){.configured = true,
+                                                 .running = flag(from, "running"),
+                                                 .restarts = number(from, "restarts"),
+                                                 .clients = number(from, "clients"),
+                                                 .held_ms = number(from, "held-ms")};
+            take_list(&gate->bypassing, json_object_get(from, "bypass"));
+            take_list(&gate->unserved, json_object_get(from, "not-served"));
+        }
+    }
+}
+
+static void take_synchronous(struct ovnha_overview_node *node, json_t *from)
+{
+    json_t *one;
+    size_t i;
+
+    WORD(from, "state", node->synchronous.state);
+    WORD(from, "untested-version", node->synchronous.untested_version);
+    node->synchronous.strict = flag(from, "strict");
+    node->synchronous.exclusions = number(from, "exclusions");
+    json_array_foreach(json_object_get(from, "databases"), i, one)
+    {
+        take_gate(node, one);
+    }
+}
+
+static void take_container(struct ovnha_overview_node *node, json_t *from)
+{
+    node->in_container = json_is_object(from);
+    take_list(&node->missing_capabilities, json_object_get(from, "missing-capabilities"));
+    take_list(&node->missing_mounts, json_object_get(from, "missing-mounts"));
+}
+
 static void take_answer(struct ovnha_overview_node *node, json_t *from)
 {
     json_t *northd = json_object_get(from, "northd");
@@ -263,6 +349,37 @@ static void take_answer(struct ovnha_overview_node *node, json_t *from)
             take_db(&node->db[node->n_dbs++], one);
         }
     }
+    take_synchronous(node, json_object_get(from, "synchronous"));
+    take_container(node, json_object_get(from, "container"));
+}
+
+static void take_confirming(struct ovnha_overview *o, json_t *answer)
+{
+    json_t *awaited = json_object_get(json_object_get(answer, "synchronous"), "awaited");
+
+    o->n_confirming = 0;
+    for (size_t i = 0; i < json_array_size(awaited) && i < OVNHA_NODES_MAX; i++) {
+        const char *name = json_string_value(json_array_get(awaited, i));
+
+        COPY(o->confirming[i], name ? name : "");
+        o->n_confirming++;
+    }
+}
+
+/* Without Pacemaker, the parameters are known only from a daemon. */
+static void take_reported_mode(struct ovnha_overview *o,
+                               const struct ovnha_overview_node *node)
+{
+    if (o->cluster_known || o->n_synchronous > 0) {
+        return;
+    }
+    for (size_t i = 0; i < node->n_dbs; i++) {
+        if (node->db[i].gate.configured) {
+            COPY(o->synchronous[o->n_synchronous], node->db[i].name);
+            o->n_synchronous++;
+        }
+    }
+    o->synchronous_strict = node->synchronous.strict;
 }
 
 /* What a replica lacks of what the active has sent to it, where both speak of the same
@@ -302,6 +419,10 @@ static void take_answers(struct ovnha_overview *overview, json_t *nodes)
 
         if (node && json_is_object(answer)) {
             take_answer(node, answer);
+            take_reported_mode(overview, node);
+            if (node == ovnha_overview_synchronous_node(overview)) {
+                take_confirming(overview, answer);
+            }
         } else if (node) {
             node->heard = OVNHA_HEARD_SILENT;
         }

@@ -86,3 +86,18 @@ unsigned ovnha_cli_databases(const struct ovnha_cli_resource *resource)
     (void)ovnha_param_parse_value(OVNHA_PARAM_DATABASES, value, &databases);
     return databases;
 }
+
+unsigned ovnha_cli_synchronous_databases(const struct ovnha_cli_resource *resource)
+{
+    unsigned databases = 0;
+
+    (void)ovnha_param_parse_value(OVNHA_PARAM_SUBSET,
+                                  value_of(resource, "synchronous"), &databases);
+    return databases & ovnha_cli_databases(resource);
+}
+
+bool ovnha_cli_is_strict(const struct ovnha_cli_resource *resource)
+{
+    return ovnha_cli_synchronous_databases(resource) != 0 &&
+           ovnha_cli_is_true(value_of(resource, "synchronous_strict"));
+}

@@ -32,4 +32,10 @@ const char *ovnha_cli_vip_address(const struct ovnha_cli_cluster *cluster);
  * those that are known, if it has others, too. */
 unsigned ovnha_cli_databases(const struct ovnha_cli_resource *resource);
 
+/* Those of them that the parameter `synchronous` names. */
+unsigned ovnha_cli_synchronous_databases(const struct ovnha_cli_resource *resource);
+
+/* Whether they hold writes while no replica is in sync. */
+bool ovnha_cli_is_strict(const struct ovnha_cli_resource *resource);
+
 #endif

@@ -90,9 +90,10 @@ enum ovnha_result ovnha_row_stream_transact_spool(const char *method,
                                                   struct ovnha_err *err) OVNHA_MUST_USE;
 
 /* Runs `operations` on a file with `ovsdb-tool query`.  The tool fails on a damaged
- * record or a torn tail, but silently stops at a record that violates a constraint. */
-enum ovnha_result ovnha_row_stream_query(const char *path, const char *database,
-                                         json_t *operations,
+ * record or a torn tail, but silently stops at a record that violates a constraint.
+ * `tool` is the command line that runs ovsdb-tool, or NULL for the one in PATH. */
+enum ovnha_result ovnha_row_stream_query(const char *const *tool, const char *path,
+                                         const char *database, json_t *operations,
                                          const struct ovnha_row_visitor *visitor,
                                          ovnha_msec deadline,
                                          struct ovnha_err *err) OVNHA_MUST_USE;

@@ -233,8 +233,27 @@ enum ovnha_result ovnha_row_stream_transact_spool(
     return result ? result : transact(&x, method, database, operations, err);
 }
 
-enum ovnha_result ovnha_row_stream_query(const char *path, const char *database,
-                                         json_t *operations,
+#define QUERY_WORDS_MAX 16
+
+static void make_query_command(const char *const *tool, const char *path,
+                               const char *transaction, const char *argv[QUERY_WORDS_MAX])
+{
+    const char *const arguments[] = {"query", "--", path, transaction, NULL};
+    size_t n = 0;
+
+    while (tool && tool[n] &&
+           n < QUERY_WORDS_MAX - sizeof arguments / sizeof *arguments) {
+        argv[n] = tool[n];
+        n++;
+    }
+    if (n == 0) {
+        argv[n++] = "ovsdb-tool";
+    }
+    memcpy(argv + n, arguments, sizeof arguments);
+}
+
+enum ovnha_result ovnha_row_stream_query(const char *const *tool, const char *path,
+                                         const char *database, json_t *operations,
                                          const struct ovnha_row_visitor *visitor,
                                          ovnha_msec deadline, struct ovnha_err *err)
 {
@@ -246,9 +265,10 @@ enum ovnha_result ovnha_row_stream_query(const char *path, const char *database,
     char *text = NULL;
     enum ovnha_result result =
         jsonrpc_append(&text, make_params(database, operations), err);
-    const char *const argv[] = {"ovsdb-tool", "query", "--", path, text, NULL};
+    const char *argv[QUERY_WORDS_MAX];
     const struct ovnha_spawn spawn = {.argv = argv};
 
+    make_query_command(tool, path, text, argv);
     result = result ? result : ovnha_spool_open(&x.output, err);
     result = result ? result : ovnha_spawn_to_file(&spawn, x.output, deadline, err);
     result = result ? result : ovnha_spool_rewind(x.output, err);

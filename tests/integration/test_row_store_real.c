@@ -85,9 +85,9 @@ static void expect_contents(const struct server *server, struct ovnha_row_store 
         ovnha_row_stream_transact(server->method, NB, query, &all, generous(), NULL),
         OVNHA_OK);
     assert_int_equal(json_array_size(all.aux), json_array_size(stored));
-    assert_int_equal(
-        ovnha_row_stream_query(server->database, NB, query, &compare, generous(), NULL),
-        OVNHA_OK);
+    assert_int_equal(ovnha_row_stream_query(NULL, server->database, NB, query, &compare,
+                                            generous(), NULL),
+                     OVNHA_OK);
     json_decref(all.aux);
     json_decref(stored);
     json_decref(query);

@@ -321,6 +321,16 @@ static bool change_all(struct ovnha_overview *o, const char *word, const char *r
         o->in_bundle = true;
         o->guarded = o->helper_known = o->cluster.record_known = false;
         o->wanted = strtoll(rest, NULL, 10);
+    } else if (strcmp(word, "synchronous") == 0) {
+        o->n_synchronous = 1;
+        COPY(o->synchronous[0], "nb");
+        for (size_t i = 0; i < o->n_nodes; i++) {
+            struct ovnha_overview_node *node = &o->node[i];
+
+            COPY(node->synchronous.state, node->serving ? "synchronous" : "inactive");
+            node->db[0].gate = (struct ovnha_overview_gate){.configured = true,
+                                                            .running = node->serving};
+        }
     } else if (strcmp(word, "wanted") == 0) {
         o->wanted = strtoll(rest, NULL, 10);
     } else if (strcmp(word, "failure") == 0 || strcmp(word, "failed-start") == 0) {

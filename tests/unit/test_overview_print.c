@@ -546,7 +546,7 @@ static void test_the_document_describes_the_output(void **state)
     json_t *json;
 
     (void)state;
-    look("failure node2; node1 banned");
+    look("failure node2; node1 banned; synchronous");
     json = ovnha_overview_to_json(overview, findings);
     assert_non_null(json);
     collect(&said, "", json);
@@ -719,7 +719,7 @@ static void test_what_is_written_about_metrics(void **state)
     json_t *json = json_loads(board, 0, NULL);
 
     (void)state;
-    look("");
+    look("synchronous");
     collect_samples(&there, print_metrics());
     assert_true(there.n > 25);
     collect_names(&described, document);

@@ -1,0 +1,215 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Reaches the files and programs of a bundle's container from its host. */
+#include "container.h"
+
+#include <fcntl.h>
+#include <sched.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <ovnha/text.h>
+#include <ovnha/unix_connect.h>
+
+#include "agent/base/env.h"
+
+#define ROOT_SIZE 32
+#define LINKS_MAX 40 /* as in path_resolution(7) */
+#define UNIX      "unix:"
+
+static void name_root(pid_t pid, char root[ROOT_SIZE])
+{
+    snprintf(root, ROOT_SIZE, "/proc/%d/root", (int)pid);
+}
+
+static bool is_same_file(const struct stat *a, const struct stat *b)
+{
+    return a->st_dev == b->st_dev && a->st_ino == b->st_ino;
+}
+
+/*
+ * Finding the container.
+ */
+
+pid_t ovnha_cli_listener_pid(const char *path)
+{
+    const int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
+    struct ucred peer = {.pid = 0};
+    socklen_t size = sizeof peer;
+
+    if (fd < 0) {
+        return 0;
+    }
+    if (ovnha_unix_connect(fd, path) != 0 ||
+        getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &peer, &size) != 0) {
+        peer.pid = 0;
+    }
+    close(fd);
+    return peer.pid;
+}
+
+/* Comparing mount namespaces would take a sandboxed systemd unit for a container. */
+pid_t ovnha_cli_container_at(const char *path)
+{
+    const pid_t pid = ovnha_cli_listener_pid(path);
+    struct stat own, other;
+    char root[ROOT_SIZE];
+
+    name_root(pid, root);
+    return pid > 0 && stat(root, &other) == 0 && stat("/", &own) == 0 &&
+                   !is_same_file(&own, &other)
+               ? pid
+               : 0;
+}
+
+pid_t ovnha_cli_container_of(const char *resource)
+{
+    char path[PATH_MAX];
+
+    snprintf(path, sizeof path, "%s/%s/helper.ctl",
+             ovnha_env_state_dir(ovnha_env_variable, NULL), resource);
+    return ovnha_cli_container_at(path);
+}
+
+/*
+ * Files.
+ */
+
+/* A path that is being resolved, one component at a time. */
+struct walk {
+    char *done; /* the container's root and the components so far */
+    size_t root_length;
+    char rest[PATH_MAX];
+    int n_links;
+};
+
+static void go_up(struct walk *walk)
+{
+    char *slash = strrchr(walk->done + walk->root_length, '/');
+
+    if (slash) {
+        *slash = '\0';
+    }
+}
+
+/* If the last component is a symbolic link, replaces it with its target. */
+static void follow_link(struct walk *walk)
+{
+    char target[PATH_MAX];
+    const ssize_t n = readlink(walk->done, target, sizeof target - 1);
+
+    if (n <= 0 || ++walk->n_links > LINKS_MAX) {
+        return;
+    }
+    go_up(walk);
+    if (target[0] == '/') {
+        walk->done[walk->root_length] = '\0';
+    }
+    ovnha_text_copy(target + n, sizeof target - (size_t)n, walk->rest);
+    ovnha_text_copy(walk->rest, sizeof walk->rest, target);
+}
+
+/* Returns false if no component is left. */
+static bool take_component(struct walk *walk)
+{
+    const char *start = walk->rest + strspn(walk->rest, "/");
+    const size_t length = strcspn(start, "/"), used = strlen(walk->done);
+    char name[NAME_MAX + 1];
+
+    snprintf(name, sizeof name, "%.*s", (int)length, start);
+    memmove(walk->rest, start + length, strlen(start + length) + 1);
+    if (strcmp(name, "..") == 0) {
+        go_up(walk);
+    } else if (name[0] && strcmp(name, ".") != 0) {
+        snprintf(walk->done + used, PATH_MAX - used, "/%s", name);
+        follow_link(walk);
+    }
+    return length > 0;
+}
+
+/* The kernel would resolve an absolute link, such as /var/run, against the host's root.
+ * openat2(2) can prevent that, but yields no path, and fails for a missing file. */
+void ovnha_cli_container_path(pid_t container, const char *path, char local[PATH_MAX])
+{
+    struct walk walk = {.done = local};
+
+    if (!container) {
+        ovnha_text_copy(local, PATH_MAX, path);
+        return;
+    }
+    ovnha_text_copy(walk.rest, sizeof walk.rest, path);
+    name_root(container, local);
+    walk.root_length = strlen(local);
+    while (take_component(&walk)) {
+    }
+}
+
+void ovnha_cli_container_method(pid_t container, const char *method, char local[PATH_MAX])
+{
+    char path[PATH_MAX];
+
+    if (strncmp(method, UNIX, strlen(UNIX)) != 0) {
+        ovnha_text_copy(local, PATH_MAX, method);
+        return;
+    }
+    ovnha_cli_container_path(container, method + strlen(UNIX), path);
+    snprintf(local, PATH_MAX, UNIX "%.*s", (int)(PATH_MAX - sizeof UNIX), path);
+}
+
+bool ovnha_cli_container_shares(pid_t container, const char *path)
+{
+    struct stat outside, inside;
+    char local[PATH_MAX];
+
+    if (!container) {
+        return true;
+    }
+    ovnha_cli_container_path(container, path, local);
+    return path[0] == '/' && stat(path, &outside) == 0 && stat(local, &inside) == 0 &&
+           is_same_file(&outside, &inside);
+}
+
+/*
+ * Programs.
+ */
+
+/* Unlike with "podman exec", the program stays our child, so a deadline can end it. */
+const char *const *ovnha_cli_container_command(pid_t container, const char *const *argv,
+                                               struct ovnha_cli_command *command)
+{
+    const char *const prefix[] = {"nsenter", command->target, "--mount", "--root", "--"};
+    size_t n = 0;
+
+    snprintf(command->target, sizeof command->target, "--target=%d", (int)container);
+    for (; container && n < sizeof prefix / sizeof prefix[0]; n++) {
+        command->argv[n] = prefix[n];
+    }
+    while (*argv && n < OVNHA_CLI_COMMAND_MAX - 1) {
+        command->argv[n++] = *argv++;
+    }
+    command->argv[n] = NULL;
+    return command->argv;
+}
+
+bool ovnha_cli_container_enter(pid_t container)
+{
+    char root[ROOT_SIZE], mounts[ROOT_SIZE];
+
+    name_root(container, root);
+    snprintf(mounts, sizeof mounts, "/proc/%d/ns/mnt", (int)container);
+    const int root_fd = open(root, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    const int mounts_fd = open(mounts, O_RDONLY | O_CLOEXEC);
+    const bool entered = root_fd >= 0 && mounts_fd >= 0 &&
+                         setns(mounts_fd, CLONE_NEWNS) == 0 && fchdir(root_fd) == 0 &&
+                         chroot(".") == 0 && chdir("/") == 0;
+
+    if (root_fd >= 0) {
+        close(root_fd);
+    }
+    if (mounts_fd >= 0) {
+        close(mounts_fd);
+    }
+    return entered;
+}

@@ -1,0 +1,134 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Checks that the cluster suits synchronous mode. */
+#include "doctor.h"
+
+#include <stdlib.h>
+
+#include <ovnha/progress.h>
+
+#include "agent/cluster/guard_config.h"
+#include "cli/view/bundle.h"
+#include "cli/view/judge_listeners.h"
+#include "cli/view/judge_synchronous.h"
+#include "cli/view/vip.h"
+
+#define DEFAULT_TOKEN_MS   3000
+#define DEFAULT_FENCING_MS 60000
+
+static bool is_synchronous(const struct ovnha_doctor_facts *facts)
+{
+    return ovnha_cli_synchronous_databases(facts->cluster->db) != 0;
+}
+
+/* A CIB file has no status, but it lists the nodes. */
+static size_t count_corosync_nodes(const struct ovnha_doctor_facts *facts)
+{
+    struct ovnha_guard_config config;
+    size_t n = 0;
+
+    if (facts->host.n_nodes > 0) {
+        return (size_t)facts->host.n_nodes;
+    }
+    ovnha_cli_cluster_guard(facts->cluster, &config);
+    for (size_t i = 0; i < config.n; i++) {
+        n += !config.node[i].is_remote;
+    }
+    return n;
+}
+
+/* Each of two nodes has quorum alone, so only fencing shows that the other one is off. */
+static bool depends_on_fencing(const struct ovnha_doctor_facts *facts)
+{
+    return count_corosync_nodes(facts) == 2 && facts->host.qdevice != OVNHA_YES;
+}
+
+void ovnha_check_synchronous_fencing(const struct ovnha_doctor_facts *facts,
+                                     struct ovnha_findings *findings)
+{
+    if (is_synchronous(facts) && depends_on_fencing(facts) &&
+        ovnha_cli_cluster_fencing(facts->cluster) != OVNHA_CLI_FENCED) {
+        ovnha_say(findings, OVNHA_CRITICAL,
+                  "synchronous mode on two nodes requires fencing: without it, the "
+                  "active node cannot distinguish a lost replica from one that is being "
+                  "promoted in another partition");
+        ovnha_advise(findings, "configure a fencing device (doc/pacemaker.md)");
+    }
+}
+
+static long long fencing_timeout_ms(const struct ovnha_cli_cluster *cluster)
+{
+    const char *name =
+        ovnha_cli_name_in_force(cluster, "fencing-timeout", "stonith-timeout");
+    const long long ms = ovnha_cli_msec(ovnha_cli_cluster_property(cluster, name, ""));
+
+    return ms > 0 ? ms : DEFAULT_FENCING_MS;
+}
+
+/* Corosync forms a new membership after the token timeout and the consensus timeout,
+ * which is 1.2 times as long. */
+static long long longest_pause_ms(const struct ovnha_doctor_facts *facts)
+{
+    const long long token =
+        facts->host.token_ms > 0 ? facts->host.token_ms : DEFAULT_TOKEN_MS;
+    const long long membership = token * 22 / 10;
+    const long long detection =
+        membership > OVNHA_PROGRESS_LIMIT_MS ? membership : OVNHA_PROGRESS_LIMIT_MS;
+
+    return detection +
+           (depends_on_fencing(facts) ? fencing_timeout_ms(facts->cluster) : 0);
+}
+
+/* The gate holds probes like all other output, and an unanswered one ends the session. */
+void ovnha_check_synchronous_probes(const struct ovnha_doctor_facts *facts,
+                                    struct ovnha_findings *findings)
+{
+    const char *name = "inactive_probe_interval";
+    const long probe = strtol(ovnha_doctor_parameter(facts->cluster->db, name), NULL, 10);
+
+    if (!is_synchronous(facts)) {
+        return;
+    }
+    const long long pause = longest_pause_ms(facts), seconds = (pause + 999) / 1000;
+    char proposed[32];
+
+    if (probe > 0 && probe < pause) {
+        ovnha_say(findings, OVNHA_WARNING,
+                  "%s is %ld ms, but a lost replica can pause the clients of a "
+                  "synchronous database for %lld s: they would be disconnected, and "
+                  "reload the database",
+                  name, probe, seconds);
+        snprintf(proposed, sizeof proposed, "%lld", (pause / 60000 + 1) * 60000);
+        ovnha_by_parameter(findings, facts->cluster->db->id, name, proposed);
+    }
+    ovnha_say(findings, OVNHA_FINE,
+              "a lost replica can pause the clients of a synchronous database for %lld "
+              "s, including their own inactivity probes",
+              seconds);
+    ovnha_advise(findings,
+                 "set the clients' probe intervals above %lld ms: ovsdb_probe_interval "
+                 "for Neutron, ovn-remote-probe-interval for ovn-controller",
+                 seconds * 1000);
+}
+
+void ovnha_check_synchronous(const struct ovnha_doctor_facts *facts,
+                             struct ovnha_findings *findings)
+{
+    ovnha_find_synchronous_mistakes(findings, facts->all);
+}
+
+/* The check of the parameters reports guard=no. */
+void ovnha_check_synchronous_guard(const struct ovnha_doctor_facts *facts,
+                                   struct ovnha_findings *findings)
+{
+    const struct ovnha_cli_cluster *cluster = facts->cluster;
+
+    if (is_synchronous(facts) && ovnha_cli_wants_guard(cluster) &&
+        !ovnha_cli_is_guarded(cluster)) {
+        ovnha_say(findings, OVNHA_CRITICAL,
+                  "synchronous is set, but bundle %s is unguarded: the resource cannot "
+                  "be started",
+                  cluster->bundle.id);
+        ovnha_advise(findings, "convert the bundle (doc/migration.md), or remove the "
+                               "parameter synchronous");
+    }
+}

@@ -1,0 +1,113 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* ovnha manual: promotes or demotes the local instance without Pacemaker.
+ *
+ * This is "crm_resource --force-promote" and "--force-demote", which Pacemaker does not
+ * support for bundles.  The daemon applies the same rules as for those commands. */
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "agent/base/ocf.h"
+#include "cli/base/common.h"
+#include "cli/base/progress.h"
+#include "cli/view/cluster.h"
+
+#define DEFAULT_WAIT_MS 180000
+#define CLUSTER_MS      15000
+#define ANSWER_MS       5000 /* for the reply, after the operation's deadline */
+
+/* Pacemaker would take the new role of a managed instance for a failure. */
+static bool check_unmanaged(const char *resource)
+{
+    const struct ovnha_cli_limit limit = {
+        .deadline = ovnha_deadline_after(ovnha_now(), CLUSTER_MS)};
+    struct ovnha_cli_cluster cluster;
+    struct ovnha_err err;
+    const bool known =
+        ovnha_cli_cluster_read(resource, limit, &cluster, &err) == OVNHA_OK;
+    const bool unmanaged = known && (cluster.maintenance_mode || cluster.db->left_alone);
+
+    ovnha_activity_hide();
+    if (!known) {
+        fprintf(stderr, "ovnha: not done: %s; to continue anyway, use --force\n",
+                err.text);
+    } else if (!unmanaged) {
+        fprintf(stderr,
+                "ovnha: not done: Pacemaker manages %s; use 'ovnha switchover', or first "
+                "run 'pcs resource unmanage %s'\n",
+                resource, ovnha_cli_top_of(cluster.db));
+    }
+    ovnha_cli_cluster_free(&cluster);
+    return unmanaged;
+}
+
+/* The daemon takes an operation that names no node for a manual one. */
+static enum ovnha_result operate(const char *resource, const char *action, long wait_ms,
+                                 char **reply, struct ovnha_err *err)
+{
+    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), wait_ms);
+    json_t *json =
+        json_pack("{s:s,s:I,s:{s:s,s:o}}", "action", action, "deadline",
+                  (json_int_t)deadline, "environment", "OCF_RESOURCE_INSTANCE", resource,
+                  "OCF_RESKEY_CRM_meta_timeout", json_sprintf("%ld", wait_ms));
+    char *request = json_dumps(json, JSON_COMPACT);
+    const enum ovnha_result result =
+        ovnha_cli_ask_with(resource, "ovnha/operate", request, reply,
+                           ovnha_deadline_after(deadline, ANSWER_MS), err);
+
+    free(request);
+    json_decref(json);
+    return result;
+}
+
+static int report(const char *resource, const char *action, const char *reply)
+{
+    json_t *json = json_loads(reply, 0, NULL);
+    const char *reason = "the ovnha daemon sent an invalid reply";
+    int code = OVNHA_OCF_ERR_GENERIC;
+
+    (void)json_unpack(json, "{s:i,s:s}", "code", &code, "reason", &reason);
+    if (code == OVNHA_OCF_SUCCESS) {
+        printf("%s is %sd on this node. Before Pacemaker manages it again, run:\n"
+               "    crm_resource --refresh --resource %s\n",
+               resource, action, resource);
+    } else {
+        fprintf(stderr, "ovnha: cannot %s %s: %s\n", action, resource, reason);
+    }
+    json_decref(json);
+    return code == OVNHA_OCF_SUCCESS ? EXIT_OK : EXIT_CRITICAL;
+}
+
+int ovnha_cli_manual(const struct ovnha_cli *cli)
+{
+    const char *action = cli->n_operands == 1 ? cli->operand[0] : "";
+    char resource[OVNHA_NODE_SIZE], *reply = NULL;
+    struct ovnha_err err;
+
+    if (strcmp(action, "promote") != 0 && strcmp(action, "demote") != 0) {
+        fprintf(stderr, "usage: ovnha manual promote|demote\n");
+        return EXIT_UNKNOWN;
+    }
+    if (!ovnha_cli_choose_resource(cli, resource)) {
+        return EXIT_UNKNOWN;
+    }
+    ovnha_activity_begin(cli);
+    if (!cli->force && !check_unmanaged(resource)) {
+        return EXIT_CRITICAL;
+    }
+    ovnha_activity_step("Waiting for the ovnha daemon to %s %s", action, resource);
+    const enum ovnha_result result =
+        operate(resource, action, cli->timeout_ms ? cli->timeout_ms : DEFAULT_WAIT_MS,
+                &reply, &err);
+
+    ovnha_activity_hide();
+    if (result != OVNHA_OK) {
+        fprintf(stderr, "ovnha: %s; 'ovnha status' shows the current role\n", err.text);
+        return EXIT_UNKNOWN;
+    }
+    const int code = report(resource, action, reply);
+
+    free(reply);
+    return code;
+}

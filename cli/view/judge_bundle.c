@@ -1,0 +1,196 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Finds problems of a bundle: no guard, no proxy, missing capabilities and mounts. */
+#include "judge_bundle.h"
+
+#include <ctype.h>
+#include <string.h>
+
+#include "bundle.h"
+#include "listeners.h"
+
+#define UPDATE "pcs resource bundle update "
+
+/*
+ * Remedies.  crmsh cannot change one setting of a bundle.
+ */
+
+void ovnha_by_container_option(struct ovnha_findings *findings,
+                               const struct ovnha_cli_cluster *cluster,
+                               const char *option)
+{
+    ovnha_by_pcs(findings, UPDATE "%s container %s", cluster->bundle.id, option);
+    ovnha_by_crm(findings, "crm configure edit %s (set %s)", cluster->bundle.id, option);
+}
+
+/* "/run/ovn" becomes "BUNDLE-run-ovn". */
+static void name_mapping(const char *bundle, const char *target, char id[OVNHA_NODE_SIZE])
+{
+    snprintf(id, OVNHA_NODE_SIZE, "%s%s", bundle, target);
+    for (char *c = id; *c; c++) {
+        *c = isalnum((unsigned char)*c) || *c == '_' ? *c : '-';
+    }
+}
+
+void ovnha_by_mount(struct ovnha_findings *findings,
+                    const struct ovnha_cli_cluster *cluster, const char *source,
+                    const char *target)
+{
+    const struct ovnha_cli_mount *old = ovnha_cli_mount_at(cluster, target);
+    const char *bundle = cluster->bundle.id;
+    char id[OVNHA_NODE_SIZE], removal[OVNHA_NODE_SIZE] = "";
+
+    name_mapping(bundle, target, id);
+    if (old && old->id[0]) {
+        snprintf(removal, sizeof removal, UPDATE "%s storage-map remove %s && ", bundle,
+                 old->id);
+    }
+    ovnha_by_pcs(findings,
+                 "%s" UPDATE "%s storage-map add id=%s source-dir=%s target-dir=%s "
+                 "options=rw",
+                 removal, bundle, id, source, target);
+    ovnha_by_crm(findings,
+                 "crm configure edit %s (set storage id=%s source-dir=%s target-dir=%s "
+                 "options=rw)",
+                 bundle, id, source, target);
+}
+
+/*
+ * The guard.
+ */
+
+void ovnha_find_unguarded_bundle(struct ovnha_findings *findings,
+                                 const struct ovnha_cli_cluster *cluster)
+{
+    if (!ovnha_cli_in_bundle(cluster) || !ovnha_cli_wants_guard(cluster) ||
+        ovnha_cli_is_guarded(cluster)) {
+        return;
+    }
+    ovnha_findings_add(findings, OVNHA_WARNING, "unguarded-bundle", "",
+                       "bundle %s is unguarded, because it %s: after a cluster restart, "
+                       "a node with outdated data can be promoted",
+                       cluster->bundle.id,
+                       ovnha_cli_proxy(cluster)
+                           ? "does not mount " OVNHA_CLI_STATE_MOUNT
+                           : "has no ocf:ovnha:cluster-proxy resource");
+    ovnha_advise(findings,
+                 "add the proxy clone and the mounts as described in doc/migration.md; "
+                 "to keep the bundle unguarded without this warning, set guard=no on %s",
+                 cluster->db->id);
+}
+
+static bool runs_on(const struct ovnha_cli_resource *resource, const char *node)
+{
+    for (size_t i = 0; i < resource->n_on; i++) {
+        if (strcmp(resource->on[i], node) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void ovnha_find_stopped_proxies(struct ovnha_findings *findings,
+                                const struct ovnha_cli_cluster *cluster)
+{
+    const struct ovnha_cli_resource *proxy = ovnha_cli_proxy(cluster);
+
+    for (size_t i = 0; proxy && ovnha_cli_is_guarded(cluster) && i < cluster->n_nodes;
+         i++) {
+        const struct ovnha_cli_node *node = &cluster->node[i];
+
+        if (!node->online || !node->container[0] || runs_on(proxy, node->name)) {
+            continue;
+        }
+        ovnha_findings_add(
+            findings, node->role == OVNHA_CLI_PROMOTED ? OVNHA_CRITICAL : OVNHA_WARNING,
+            "no-proxy", node->name,
+            "%s is not running on %s: the ovnha daemon in the container cannot reach the "
+            "cluster",
+            proxy->id, node->name);
+        ovnha_advise(findings, "find the cause with crm_mon -1 -rf; after a failure");
+        ovnha_by_pcs(findings, "pcs resource cleanup %s", proxy->id);
+        ovnha_by_crm(findings, "crm resource cleanup %s", proxy->id);
+    }
+}
+
+/*
+ * Capabilities and mounts.
+ */
+
+const struct ovnha_capability ovnha_capabilities[] = {
+    {"NET_RAW", "clients are not woken up after a failover"},
+    {"NET_ADMIN", "clients on the same host are not disconnected after a failover"},
+    {"SYS_PTRACE", "long_client_queue has no effect"},
+    {NULL, NULL},
+};
+
+static const char *effect_of(const char *capability)
+{
+    const struct ovnha_capability *known = ovnha_capabilities;
+
+    while (known->name && strcmp(known->name, capability) != 0) {
+        known++;
+    }
+    return known->name ? known->effect : "the ovnha daemon needs it";
+}
+
+#define APPEND(text, ...)                                                                \
+    (void)snprintf((text) + strlen(text), sizeof(text) - strlen(text), __VA_ARGS__)
+
+/* pcs replaces the options, so the command repeats those that are set. */
+void ovnha_find_missing_capabilities(struct ovnha_findings *findings,
+                                     const struct ovnha_cli_cluster *cluster,
+                                     const char *node,
+                                     const struct ovnha_overview_list *missing)
+{
+    const char *set = cluster->bundle.options;
+    const bool is_quotable = !strchr(set, '\'') && strlen(set) < OVNHA_FINDING_TEXT / 2;
+    char effects[OVNHA_FINDING_TEXT] = "", option[OVNHA_FINDING_TEXT] = "";
+
+    APPEND(option, "options='%s", is_quotable ? set : "CURRENT-OPTIONS");
+    for (size_t i = 0; i < missing->n; i++) {
+        const char *name = ovnha_cli_word_or(missing->item[i], "CAPABILITY");
+
+        APPEND(effects, "%s%s (%s)", i ? ", " : "", name, effect_of(name));
+        APPEND(option, "%s--cap-add=%s", i || set[0] ? " " : "", name);
+    }
+    APPEND(option, "'");
+    ovnha_findings_add(findings, OVNHA_WARNING, "missing-capability", node,
+                       "%s %s lacks the %s %s", node[0] ? "the container on" : "bundle",
+                       node[0] ? node : cluster->bundle.id,
+                       missing->n == 1 ? "capability" : "capabilities", effects);
+    ovnha_by_container_option(findings, cluster, option);
+}
+
+static void find_missing_mounts(struct ovnha_findings *findings,
+                                const struct ovnha_cli_cluster *cluster,
+                                const struct ovnha_overview_node *node)
+{
+    for (size_t i = 0; i < node->missing_mounts.n; i++) {
+        const char *path = ovnha_cli_word_or(node->missing_mounts.item[i], "DIRECTORY");
+
+        ovnha_findings_add(findings, OVNHA_WARNING, "missing-mount", node->name,
+                           "%s is not mounted from the host into the container on %s: "
+                           "its contents are lost with the container",
+                           path, node->name);
+        ovnha_by_mount(findings, cluster, path, path);
+    }
+}
+
+/* The containers of a bundle have one configuration, so one node's report is enough. */
+void ovnha_find_container_defects(struct ovnha_findings *findings,
+                                  const struct ovnha_overview *overview)
+{
+    for (size_t i = 0; i < overview->n_nodes && ovnha_cli_in_bundle(&overview->cluster);
+         i++) {
+        const struct ovnha_overview_node *node = &overview->node[i];
+
+        if (node->missing_capabilities.n > 0) {
+            ovnha_find_missing_capabilities(findings, &overview->cluster, node->name,
+                                            &node->missing_capabilities);
+        }
+        find_missing_mounts(findings, &overview->cluster, node);
+        if (node->missing_capabilities.n + node->missing_mounts.n > 0) {
+            return;
+        }
+    }
+}

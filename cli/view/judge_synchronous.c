@@ -1,0 +1,206 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Finds problems of synchronous mode in the daemons' reports. */
+#include "judge_synchronous.h"
+
+#include <string.h>
+
+#include "judge.h"
+#include "listeners.h"
+#include "vip.h"
+
+/* A confirmation normally takes a millisecond. */
+#define SLOW_MS 2000
+
+static void set_db(struct ovnha_findings *f, const struct ovnha_overview_db *db)
+{
+    f->finding[f->n - 1].db = db->name;
+}
+
+/*
+ * The current state.
+ */
+
+/* Returns false if a gate is missing. */
+static bool judge_gates(struct ovnha_findings *f, const struct ovnha_overview_node *node)
+{
+    bool all_run = true;
+
+    for (size_t i = 0; i < node->n_dbs; i++) {
+        const struct ovnha_overview_db *db = &node->db[i];
+
+        if (db->gate.configured && !db->gate.running) {
+            ovnha_findings_add(f, OVNHA_CRITICAL, "gate-down", node->name,
+                               "ovnha-gate for %s is not running on the active node %s: "
+                               "clients and replicas cannot connect",
+                               db->name, node->name);
+            set_db(f, db);
+            ovnha_advise(f,
+                         "the ovnha daemon restarts the gate within seconds; if this "
+                         "persists, check the log on %s; %s",
+                         node->name, OVNHA_SEE("Synchronous mode"));
+            all_run = false;
+        }
+    }
+    return all_run;
+}
+
+static void judge_waiting(struct ovnha_findings *f,
+                          const struct ovnha_overview_node *node)
+{
+    for (size_t i = 0; i < node->n_dbs; i++) {
+        const struct ovnha_overview_db *db = &node->db[i];
+
+        if (db->gate.configured && db->gate.held_ms >= SLOW_MS) {
+            ovnha_findings_add(f, OVNHA_WARNING, "synchronous-waiting", node->name,
+                               "clients of %s have been waiting %lld s for a replica to "
+                               "confirm a write",
+                               db->name, (long long)db->gate.held_ms / 1000);
+            set_db(f, db);
+            ovnha_advise(f,
+                         "clients continue once the replica responds or is excluded; if "
+                         "this persists, " OVNHA_SEE("Synchronous mode"));
+        }
+    }
+}
+
+static void by_ending_strict_mode(struct ovnha_findings *f, const char *resource)
+{
+    ovnha_by_pcs(f, "pcs resource update %s synchronous_strict=no", resource);
+    ovnha_by_crm(f, "crm resource param %s set synchronous_strict no", resource);
+}
+
+void ovnha_find_strict_hold(struct ovnha_findings *f, enum ovnha_severity severity,
+                            const struct ovnha_cli_cluster *cluster, const char *node)
+{
+    const struct ovnha_members *in_sync = &cluster->record.in_sync;
+
+    if (ovnha_cli_is_strict(cluster->db) && in_sync->n == 2 &&
+        ovnha_members_find(in_sync, node)) {
+        ovnha_say(f, severity,
+                  "synchronous_strict is set, and no replica is in sync without %s: "
+                  "writes would be held while that node is stopped",
+                  node);
+        ovnha_advise(f, "to accept writes that only one node stores");
+        by_ending_strict_mode(f, cluster->db->id);
+    }
+}
+
+static void find_blocked(struct ovnha_findings *f, const struct ovnha_overview *o,
+                         const struct ovnha_overview_node *node)
+{
+    if (!node->synchronous.strict) {
+        ovnha_findings_add(f, OVNHA_CRITICAL, "synchronous-blocked", node->name,
+                           "synchronous mode is holding the clients of %s", node->name);
+        ovnha_advise(f, "if this persists, " OVNHA_SEE("Synchronous mode"));
+        return;
+    }
+    ovnha_findings_add(f, OVNHA_CRITICAL, "synchronous-blocked", node->name,
+                       "no replica is in sync, and synchronous_strict is set: %s is "
+                       "holding writes",
+                       node->name);
+    ovnha_advise(f, "restore a replica; or, to accept writes that only %s stores",
+                 node->name);
+    by_ending_strict_mode(f, o->resource);
+}
+
+static void find_degraded(struct ovnha_findings *f,
+                          const struct ovnha_overview_node *node)
+{
+    ovnha_findings_add(f, OVNHA_WARNING, "synchronous-degraded", node->name,
+                       "no replica is in sync: writes continue, and only %s can be "
+                       "promoted",
+                       node->name);
+    ovnha_advise(f, "restore a replica; synchronous replication then resumes by itself");
+}
+
+void ovnha_find_synchronous_state(struct ovnha_findings *f,
+                                  const struct ovnha_overview *o)
+{
+    const struct ovnha_overview_node *node = ovnha_overview_synchronous_node(o);
+
+    /* The gates stop and start during a role change and a restart in place. */
+    if (!node || node->restarting || node->seen->pending_op[0] || !judge_gates(f, node)) {
+        return;
+    }
+    if (strcmp(node->synchronous.state, "blocked") == 0) {
+        find_blocked(f, o, node);
+        return;
+    }
+    if (strcmp(node->synchronous.state, "degraded") == 0) {
+        find_degraded(f, node);
+    }
+    judge_waiting(f, node);
+}
+
+/*
+ * The setup.
+ */
+
+static void judge_listeners(struct ovnha_findings *f,
+                            const struct ovnha_overview_node *node,
+                            const struct ovnha_overview_db *db)
+{
+    const struct ovnha_database *database = ovnha_database_find(db->name);
+
+    for (size_t i = 0; database && i < db->gate.bypassing.n; i++) {
+        const char *remote = ovnha_cli_word_or(db->gate.bypassing.item[i], "REMOTE");
+
+        ovnha_findings_add(f, OVNHA_CRITICAL, "synchronous-bypass", node->name,
+                           "the %s remote %s on %s bypasses ovnha-gate: writes that it "
+                           "acknowledges can be lost with the host",
+                           db->name, remote, node->name);
+        set_db(f, db);
+        ovnha_advise(f,
+                     "on %s: ovn-appctl -t %s.ctl ovsdb-server/remove-remote '%s', with "
+                     "the socket's path in ovn_rundir",
+                     node->name, database->basename, remote);
+    }
+    for (size_t i = 0; database && i < db->gate.unserved.n; i++) {
+        ovnha_findings_add(f, OVNHA_WARNING, "connection-not-served", node->name,
+                           "the %s Connection row %s is not served: in synchronous mode, "
+                           "clients can connect only through ovnha-gate",
+                           db->name, ovnha_cli_word_or(db->gate.unserved.item[i], "?"));
+        set_db(f, db);
+        ovnha_advise(f,
+                     "move its clients to the client port, then remove the row: %s "
+                     "remove %s . %s UUID",
+                     database->client_tool, database->root_table, database->connections);
+    }
+}
+
+static void judge_versions(struct ovnha_findings *f, const struct ovnha_overview *o,
+                           const struct ovnha_overview_node *node)
+{
+    if (node->synchronous.untested_version[0]) {
+        ovnha_findings_add(f, OVNHA_WARNING, "synchronous-untested", node->name,
+                           "synchronous mode has not been tested with ovsdb-server %s, "
+                           "which runs on %s",
+                           node->synchronous.untested_version, node->name);
+        ovnha_advise(f, "upgrade ovnha to a version that was tested with it");
+    }
+    if (o->n_synchronous > 0 && node->heard == OVNHA_HEARD_ALL &&
+        !node->synchronous.state[0] && !node->seen->pending_op[0]) {
+        ovnha_findings_add(f, node->serving ? OVNHA_CRITICAL : OVNHA_WARNING,
+                           "synchronous-ignored", node->name,
+                           "the parameter synchronous is not in effect on %s (ovnha %s): "
+                           "acknowledged writes can be lost while that node is active",
+                           node->name, node->version);
+        ovnha_advise(f,
+                     "upgrade ovnha on %s if its version lacks the parameter, and "
+                     "restart the instance: ovnha standby %s; ovnha unstandby %s",
+                     node->name, node->name, node->name);
+    }
+}
+
+void ovnha_find_synchronous_mistakes(struct ovnha_findings *f,
+                                     const struct ovnha_overview *o)
+{
+    for (size_t i = 0; i < o->n_nodes; i++) {
+        const struct ovnha_overview_node *node = &o->node[i];
+
+        for (size_t d = 0; d < node->n_dbs; d++) {
+            judge_listeners(f, node, &node->db[d]);
+        }
+        judge_versions(f, o, node);
+    }
+}

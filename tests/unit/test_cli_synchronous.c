@@ -1,0 +1,278 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What `ovnha` reports about synchronous mode, from the CIB and the daemons' answers. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#include "cli/doctor/doctor.h"
+#include "cli/view/judge_synchronous.h"
+#include "tests/unit/pacemaker_data.h"
+
+#define PARAMETER(NAME, VALUE) "<nvpair name=\"" NAME "\" value=\"" VALUE "\"/>"
+#define SYNCHRONOUS            PARAMETER("synchronous", "nb")
+#define STRICT                 SYNCHRONOUS PARAMETER("synchronous_strict", "yes")
+
+/* The "synchronous" object of a daemon's answer.  node3 is the active node. */
+#define MODE(MEMBERS, GATE) "{" MEMBERS ",\"databases\":[{\"name\":\"nb\"" GATE "}]}"
+#define STATE(NAME)         "\"state\":\"" NAME "\""
+#define RUNNING             ",\"running\":true,\"restarts\":1,\"clients\":16"
+#define AWAITING            STATE("synchronous") ",\"awaited\":[\"node1\",\"node2\"]"
+#define HEALTHY             MODE(AWAITING, RUNNING ",\"held-ms\":250")
+#define REPLICA             MODE(STATE("inactive"), "")
+
+static struct ovnha_overview *all;
+static struct ovnha_findings findings;
+static char *printed;
+
+static int tear_down(void **state)
+{
+    (void)state;
+    ovnha_overview_free(all);
+    free(printed);
+    all = NULL;
+    printed = NULL;
+    return 0;
+}
+
+static void configure(const char *parameters)
+{
+    static const char set[] = "<instance_attributes id=\"ovndb-instance_attributes\">";
+    static char cib[65536];
+    char *plain = pacemaker_text("plain", "cib"),
+         *mon = pacemaker_text("plain", "crm_mon");
+    const char *rest = strstr(plain, set) + strlen(set);
+    struct ovnha_cli_cluster cluster;
+
+    (void)tear_down(NULL);
+    all = calloc(1, sizeof *all);
+    assert_non_null(all);
+    snprintf(cib, sizeof cib, "%.*s%s%s", (int)(rest - plain), plain, parameters, rest);
+    assert_int_equal(ovnha_cli_cluster_parse(mon, cib, NULL, &cluster, NULL), OVNHA_OK);
+    ovnha_overview_take_cluster(all, &cluster);
+    free(plain);
+    free(mon);
+}
+
+static json_t *answer(bool active, const char *mode)
+{
+    return json_pack("{s:b,s:s,s:[{s:s,s:s,s:b,s:s,s:s,s:s}],s:o*}", "serving", active,
+                     "version", "1.2.3", "databases", "name", "nb", "presence", "running",
+                     "answered", true, "state", active ? "active" : "backup", "link",
+                     "replicating", "clients", "ptcp:6641", "synchronous",
+                     mode ? json_loads(mode, 0, NULL) : NULL);
+}
+
+/* The first 'n_replicas' replicas are in sync. */
+static void report(const char *active, const char *replica, int n_replicas)
+{
+    struct ovnha_repl_state state = {0};
+
+    ovnha_repl_attempt(&state, "node3", "6a0d2ab2-7a3e-4c1f-9a5f-0d4b2d1f7c11");
+    ovnha_repl_open(&state);
+    for (int i = 0; i < n_replicas; i++) {
+        ovnha_repl_join(&state, i ? "node2" : "node1", "token");
+    }
+    char *record = ovnha_repl_format(&state);
+    json_t *json = json_pack("{s:{s:s},s:{s:o,s:o,s:o}}", "judged", "record", record,
+                             "nodes", "node1", answer(false, replica), "node2",
+                             answer(false, REPLICA), "node3", answer(true, active));
+    char *text = json_dumps(json, 0);
+
+    assert_int_equal(ovnha_overview_take_report(all, text, NULL), OVNHA_OK);
+    ovnha_overview_complete(all);
+    ovnha_overview_judge(all, &findings);
+    free(text);
+    free(record);
+    json_decref(json);
+}
+
+/* The findings whose code has to do with synchronous mode. */
+static const char *found(void)
+{
+    static char text[1024];
+
+    text[0] = '\0';
+    for (size_t i = 0; i < findings.n; i++) {
+        const struct ovnha_finding *one = &findings.finding[i];
+
+        if (strstr(one->code, "synchronous") || strstr(one->code, "gate-") ||
+            strstr(one->code, "-served")) {
+            snprintf(text + strlen(text), sizeof text - strlen(text), "%s %s%s%s; ",
+                     ovnha_severities[one->severity].doctor, one->code,
+                     one->node[0] ? " " : "", one->node);
+        }
+    }
+    return text;
+}
+
+static void print_all(void)
+{
+    json_t *json = ovnha_overview_to_json(all, &findings);
+    size_t size;
+
+    free(printed);
+    FILE *out = open_memstream(&printed, &size);
+
+    ovnha_overview_print(out, all, &findings, false);
+    ovnha_overview_print_metrics(out, all, &findings);
+    json_dumpf(json, out, JSON_COMPACT);
+    json_decref(json);
+    fclose(out);
+}
+
+static void assert_printed(const char *part)
+{
+    if (!strstr(printed, part)) {
+        fail_msg("no '%s' in:\n%s", part, printed);
+    }
+}
+
+static void test_findings(void **state)
+{
+    static const struct {
+        const char *active, *replica, *expected;
+    } cases[] = {
+        {HEALTHY, REPLICA, ""},
+        {MODE(AWAITING, RUNNING ",\"held-ms\":3000"), REPLICA,
+         "warning synchronous-waiting node3; "},
+        {MODE(STATE("degraded"), RUNNING), REPLICA,
+         "warning synchronous-degraded node3; "},
+        {MODE(STATE("blocked") ",\"strict\":true", RUNNING ",\"held-ms\":9000"), REPLICA,
+         "critical synchronous-blocked node3; "},
+        {MODE(STATE("blocked"), ""), REPLICA, "critical gate-down node3; "},
+        {MODE(AWAITING, RUNNING ",\"bypass\":[\"ptcp:6999\"]"), REPLICA,
+         "critical synchronous-bypass node3; "},
+        {MODE(AWAITING, RUNNING ",\"not-served\":[\"ptcp:7000\"]"), REPLICA,
+         "warning connection-not-served node3; "},
+        {HEALTHY, MODE(STATE("inactive") ",\"untested-version\":\"9.0.0\"", ""),
+         "warning synchronous-untested node1; "},
+        {HEALTHY, NULL, "warning synchronous-ignored node1; "},
+        {NULL, REPLICA, "critical synchronous-ignored node3; "},
+    };
+
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        configure(SYNCHRONOUS);
+        report(cases[i].active, cases[i].replica, 2);
+        assert_string_equal(found(), cases[i].expected);
+    }
+}
+
+static void test_healthy_output(void **state)
+{
+    (void)state;
+    configure(STRICT);
+    report(HEALTHY, REPLICA, 2);
+    print_all();
+    assert_printed("OK: ovndb is active on node3");
+    assert_printed("\nsynchronous  nb (strict), writes await node1 node2\n");
+    assert_printed("\"synchronous\":{\"databases\":[\"nb\"],\"strict\":true,\"state\":"
+                   "\"synchronous\",\"awaited\":[\"node1\",\"node2\"]}");
+    assert_printed("\novnha_synchronous_awaited_replicas{resource=\"ovndb\"} 2\n");
+    assert_printed("\novnha_synchronous_degraded{resource=\"ovndb\"} 0\n");
+    assert_printed("\novnha_database_held_seconds{resource=\"ovndb\",node=\"node3\","
+                   "database=\"nb\"} 0.25\n");
+    assert_null(strstr(printed, "gate_up{resource=\"ovndb\",node=\"node1\""));
+}
+
+static void test_output_without_a_replica(void **state)
+{
+    (void)state;
+    configure(SYNCHRONOUS);
+    report(MODE(STATE("degraded"), RUNNING), REPLICA, 0);
+    print_all();
+    assert_printed("no replica is in sync: writes continue, and only node3 can be "
+                   "promoted\n");
+    assert_printed("\novnha_synchronous_degraded{resource=\"ovndb\"} 1\n");
+
+    configure(STRICT);
+    report(MODE(STATE("blocked") ",\"strict\":true", RUNNING), REPLICA, 0);
+    print_all();
+    assert_printed("CRITICAL: ovndb is promoted on node3, but not all of its databases");
+    assert_printed("pcs resource update ovndb synchronous_strict=no\n");
+    assert_printed("\novnha_synchronous_blocked{resource=\"ovndb\"} 1\n");
+}
+
+static void test_output_with_the_mode_off(void **state)
+{
+    (void)state;
+    configure("");
+    report(NULL, NULL, 2);
+    print_all();
+    assert_string_equal(found(), "");
+    assert_printed("\"synchronous\":null");
+    assert_printed("\novnha_synchronous_databases{resource=\"ovndb\"} 0\n");
+    assert_null(strstr(printed, "\nsynchronous "));
+    assert_null(strstr(printed, "\novnha_synchronous_degraded{"));
+}
+
+static void test_last_replica_in_strict_mode(void **state)
+{
+    static const struct {
+        const char *parameters, *node;
+        int n_replicas;
+        size_t n_findings;
+    } cases[] = {{STRICT, "node1", 1, 1},
+                 {STRICT, "node3", 1, 1},
+                 {STRICT, "node2", 1, 0},
+                 {STRICT, "node1", 2, 0},
+                 {SYNCHRONOUS, "node1", 1, 0}};
+
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        configure(cases[i].parameters);
+        report(HEALTHY, REPLICA, cases[i].n_replicas);
+        memset(&findings, 0, sizeof findings);
+        ovnha_find_strict_hold(&findings, OVNHA_CRITICAL, &all->cluster, cases[i].node);
+        assert_int_equal(findings.n, cases[i].n_findings);
+    }
+}
+
+static const char *examine(const char *parameters, int n_nodes, long long token_ms)
+{
+    static const struct ovnha_overview_node self;
+
+    configure(parameters);
+    const struct ovnha_doctor_facts facts = {
+        all, &all->cluster, &self, {.n_nodes = n_nodes, .token_ms = token_ms}};
+
+    ovnha_doctor_examine(&facts, &findings);
+    return found();
+}
+
+static void test_doctor(void **state)
+{
+    static const char *const patient =
+        SYNCHRONOUS PARAMETER("inactive_probe_interval", "20000");
+
+    (void)state;
+    assert_string_equal(examine("", 2, 3000), "");
+    assert_string_equal(examine(SYNCHRONOUS, 3, 3000),
+                        "warning synchronous-probes; info synchronous-probes; ");
+    assert_string_equal(examine(patient, 3, 3000), "info synchronous-probes; ");
+    assert_string_equal(examine(patient, 3, 10000),
+                        "warning synchronous-probes; info synchronous-probes; ");
+    assert_string_equal(examine(patient, 2, 3000),
+                        "critical synchronous-fencing; warning synchronous-probes; info "
+                        "synchronous-probes; ");
+    assert_string_equal(findings.finding[findings.n - 2].pcs,
+                        "pcs resource update ovndb inactive_probe_interval=120000");
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test_teardown(test_findings, tear_down),
+        cmocka_unit_test_teardown(test_healthy_output, tear_down),
+        cmocka_unit_test_teardown(test_output_without_a_replica, tear_down),
+        cmocka_unit_test_teardown(test_output_with_the_mode_off, tear_down),
+        cmocka_unit_test_teardown(test_last_replica_in_strict_mode, tear_down),
+        cmocka_unit_test_teardown(test_doctor, tear_down),
+    };
+
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

@@ -50,7 +50,9 @@ prepare_bundle_hosts() {
 	remoted=$(unpack_pacemaker_remote) || bail_out "cannot download the package pacemaker-remote"
 	[[ -e $work/image.tar ]] || make_image etc/libqb/force-filesystem-sockets || bail_out "cannot make the image"
 	head -c 256 /dev/urandom >"$work/authkey"
-	write_at_boot "install -m 640 -g haclient /opt/authkey /etc/pacemaker/authkey"
+	# A real host has no /run/ovn after a boot; the proxy must create it.
+	write_at_boot "install -m 640 -g haclient /opt/authkey /etc/pacemaker/authkey" \
+		"[[ $BUNDLE != guarded ]] || rmdir /run/ovn"
 	bundle_up=("${WITH_PODMAN[@]}" --bind "$work/authkey:/opt/authkey"
 		--bind "$remoted:/usr/sbin/pacemaker-remoted" --bind "$remoted:/usr/sbin/pacemaker_remoted")
 }

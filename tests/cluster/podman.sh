@@ -8,6 +8,8 @@
 #                                  # has those of its host
 #   write_at_boot [COMMAND...]     # what a host needs for podman, and then these lines of shell
 #   cluster_up 3 "${WITH_PODMAN[@]}"
+#
+# $OVNHA_IMAGE names a tar file with the root file system of a complete image, which is used instead.
 
 IMAGE=localhost/ovn-dbs:latest
 work=$(mktemp -d)
@@ -18,6 +20,7 @@ WITH_PODMAN=(--at-boot /opt/podman-at-boot --bind "$work/at-boot:/opt/podman-at-
 
 make_image() { # [FILE...]
 	local root=$work/image file
+	[[ ! ${OVNHA_IMAGE-} ]] || { ln -s "$OVNHA_IMAGE" "$work/image.tar"; return; }
 	mkdir -p "$root"/{etc/corosync,run,tmp,var/{lib/{corosync,pacemaker/cores},log,tmp}} || return
 	ln -s usr/bin usr/sbin usr/lib usr/lib64 "$root" && ln -s /run "$root/var/run" || return
 	cp -a /etc/{passwd,group,ld.so.cache,alternatives} "$root/etc" || return
@@ -28,6 +31,9 @@ make_image() { # [FILE...]
 # What podman finds on a machine with systemd.  No control groups are made: they would be the machine's.
 # shellcheck disable=SC2120 # not all have more
 write_at_boot() { # [COMMAND...]
+	local programs="\"/usr:/usr:ro\", \"$PREFIX:$PREFIX:ro\"," driver=vfs graph=/var/lib/containers/storage
+	# vfs would copy a complete image for each container, and an overlay cannot be stored in the host's.
+	[[ ! ${OVNHA_IMAGE-} ]] || programs='' driver=overlay graph=/var/lib/openvswitch/containers
 	cat >"$work/at-boot" <<-SCRIPT
 		#!/bin/bash
 		set -e
@@ -37,14 +43,14 @@ write_at_boot() { # [COMMAND...]
 		journal = socket.socket(socket.AF_UNIX, socket.SOCK_DGRAM)
 		journal.bind("/run/systemd/journal/socket")
 		while True: journal.recv(1 << 20)' </dev/null >/dev/null 2>&1 &
-		volumes='"/usr:/usr:ro", "$PREFIX:$PREFIX:ro"'
+		volumes='$programs'
 		for file in /etc/ld.so.preload /run/ovnha-sandbox/sync_marks.so; do # see sandbox up --lose-unsynced
-		 if [[ -e \$file ]]; then volumes+=", \"\$file:\$file:ro\""; fi
+		 if [[ -e \$file ]]; then volumes+=" \"\$file:\$file:ro\","; fi
 		done
 		printf '%s\n' '[containers]' 'cgroups = "disabled"' "volumes = [\$volumes]" \
 			'[engine]' 'cgroup_manager = "cgroupfs"' 'events_logger = "file"' >/etc/containers/containers.conf
-		printf '%s\n' '[storage]' 'driver = "vfs"' 'runroot = "/run/containers/storage"' \
-			'graphroot = "/var/lib/containers/storage"' >/etc/containers/storage.conf
+		printf '%s\n' '[storage]' 'driver = "$driver"' 'runroot = "/run/containers/storage"' \
+			'graphroot = "$graph"' >/etc/containers/storage.conf
 		podman image exists $IMAGE || podman import /opt/image.tar $IMAGE
 	SCRIPT
 	printf '%s\n' "$@" >>"$work/at-boot"

@@ -8,6 +8,7 @@
 #   . tests/packaging/build.sh     # also runs what the trees are asked to run
 #   make_build_tree PACKAGE...     # $base.build, with debian/control's packages and these
 #   release_into DIRECTORY         # of that tree; sets VERSION
+#   build_debs                     # the Debian packages of a release, in $DEBS of that tree
 #   run .build COMMAND...          # there; quietly, unless it fails
 #
 # $base is as debootstrap makes it.  Both trees are kept, and made for one test at a time.
@@ -15,6 +16,7 @@
 umask 022
 PATH=$PATH:/usr/sbin:/sbin
 readonly SOURCE=${SELF%/tests/packaging/*}
+readonly DEBS=/usr/src/packages
 
 # shellcheck disable=SC2034 # debian_tree.sh reads it
 release=bookworm
@@ -76,4 +78,14 @@ release_into() { # DIRECTORY: an empty one afterwards, but for the release
 	mv "$OVNHA_BUILDDIR"/ovnha-*.tar.xz "$directory"
 	VERSION=$(basename "$directory"/ovnha-*.tar.xz .tar.xz)
 	VERSION=${VERSION#ovnha-}
+}
+
+build_debs() {
+	local work=$base.build$DEBS
+	release_into "$DEBS"
+	mv "$work/ovnha-$VERSION.tar.xz" "$work/ovnha_$VERSION.orig.tar.xz"
+	tar -C "$work" --no-same-owner -xf "$work/ovnha_$VERSION.orig.tar.xz"
+	# shellcheck disable=SC2016 # expanded by the shell in the tree
+	run .build sh -c 'cd "$1" && DEB_BUILD_OPTIONS="parallel=$(nproc) $2" dpkg-buildpackage -us -uc' \
+		build "$DEBS/ovnha-$VERSION" "${OVNHA_PACKAGES_OPTIONS-}"
 }

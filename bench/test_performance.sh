@@ -93,6 +93,11 @@ ok "with its failed events" grep -qx '[*] .bundle., event .stall.: did not compl
 ok "the stored modes run generates the same page" "$generate" --check
 
 reset_tree
+printf 'idle seconds\t45\n' >>"$work/run/facts.tsv"
+ok "one run replaces all results" "$generate" --failover "$work/run" --idle "$work/run" --modes "$work/run"
+ok "with its own method" grep -q 'is measured over 45 s' "$page"
+
+reset_tree
 sed -i '/\traft-fast\tpoweroff\t/d' "$work/run/samples.tsv"
 ok "an incomplete run is rejected" fails_with "no sample 'raft-fast poweroff outage_ms'" --failover "$work/run"
 ok "and does not replace the stored one" diff -r "$SOURCE/bench/results" "$results"

@@ -169,20 +169,24 @@ resume_replication() { # ACTIVE REPLICA...
 	replication_rules del "$@"
 }
 
+# In one process: a replica that stalls a second before the others is excluded.
 replication_rules() { # add|del ACTIVE REPLICA...
-	local replica rule="ipproto tcp sport $REPLICATION_PORT blackhole" script=
+	local replica to
 	for replica in "${@:3}"; do
-		script+="ip -4 rule $1 to 10.77.0.${replica#node} $rule; ip -6 rule $1 to fd77::${replica#node} $rule;"
-	done
-	on "$2" sh -ec "$script"
+		for to in "10.77.0.${replica#node}" "fd77::${replica#node}"; do
+			echo "rule $1 to $to ipproto tcp sport $REPLICATION_PORT blackhole"
+		done
+	done | on "$2" ip -batch -
 }
 
-# More rows than one for each writer: without a gate, the writers have seen replies for some of them.
+# By more than one row for each writer: without a gate, the writers have seen replies for some of them.
+# With TLS one row must do, because the gate also holds the handshakes of new connections.
 is_far_ahead() { # ACTIVE REPLICA
-	local ahead behind
+	local ahead behind margin=$((2 * ${#writers[@]}))
+	[[ $PROTOCOL == tcp ]] || margin=0
 	ahead=$(names_on "$1") || return
 	behind=$(names_on "$2") || return
-	(($(wc -l <<<"$ahead") - $(wc -l <<<"$behind") > 2 * ${#writers[@]}))
+	(($(wc -l <<<"$ahead") - $(wc -l <<<"$behind") > margin))
 }
 
 # The rule takes effect within milliseconds, whereas `sandbox poweroff` is slow to start.

@@ -82,6 +82,7 @@ void ovnha_context_init_for_helper(struct ovnha_context *context,
     context->deadline = deadline_of(invocation);
     path(context->paths.state_dir, "%s/%s", invocation->state_dir, invocation->resource);
     path(context->paths.helper, "%s/helper.ctl", context->paths.state_dir);
+    path(context->paths.nodes, "%s/nodes.json", context->paths.state_dir);
 }
 
 static void complete(struct ovnha_context *context)

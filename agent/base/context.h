@@ -57,7 +57,7 @@ enum ovnha_result ovnha_context_init(struct ovnha_context *context,
 void ovnha_context_init_leniently(struct ovnha_context *context,
                                   const struct ovnha_invocation *invocation);
 
-/* Only what it takes to find the resident helper, and the deadline. */
+/* Only what it takes to find the daemon and the node list, and the deadline. */
 void ovnha_context_init_for_helper(struct ovnha_context *context,
                                    const struct ovnha_invocation *invocation);
 

@@ -283,7 +283,12 @@ static int do_once(int argc, char *argv[])
     }
     ovnha_invocation_read(argc, argv, ovnha_env_variable, NULL, &invocation);
     open_log(&invocation);
-    ovnha_context_init_leniently(&context, &invocation);
+    /* The cluster proxy looks up the nodes without the resource's parameters. */
+    if (settles) {
+        ovnha_context_init_leniently(&context, &invocation);
+    } else {
+        ovnha_context_init_for_helper(&context, &invocation);
+    }
     context.deadline = deadline;
     const enum ovnha_result result = settles ? ovnha_set_aside_settle(&context, &err)
                                              : look_up_nodes(&context, again, &err);

@@ -82,6 +82,10 @@ struct ovnha_provider_class {
                                     struct ovnha_err *err) OVNHA_MUST_USE;
     /* Likewise, but drops the message while the cluster is busy. */
     void (*group_try_send)(struct ovnha_group *group, json_t *message);
+    /* Has `message` sent in this node's name if the daemon and its servers are known to
+     * have died together, before group_leave().  Takes the reference.  NULL if the
+     * provider cannot know that. */
+    void (*group_set_will)(struct ovnha_group *group, json_t *message);
 
     /* Membership and quorum. */
 

@@ -26,4 +26,6 @@ agent_libhelper_la_SOURCES += \
 	agent/proxy/subscription.h \
 	agent/proxy/watchdog.c \
 	agent/proxy/watchdog.h \
+	agent/proxy/will.c \
+	agent/proxy/will.h \
 	agent/resident/membership/outage.h

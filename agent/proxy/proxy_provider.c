@@ -415,6 +415,7 @@ const struct ovnha_provider_class ovnha_proxy_provider = {
     .group_dispatch = ovnha_remote_group_dispatch,
     .group_send = ovnha_remote_group_send,
     .group_try_send = ovnha_remote_group_try_send,
+    .group_set_will = ovnha_remote_group_set_will,
 
     .quorum_track = remote_quorum_track,
     .quorum_dispatch = remote_quorum_dispatch,

@@ -166,30 +166,6 @@ enum ovnha_result ovnha_remote_group_join(struct ovnha_remote_events *events,
     return OVNHA_OK;
 }
 
-/* The session closes the connection once Corosync has taken the last message. */
-void ovnha_remote_group_leave(struct ovnha_group *base)
-{
-    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), LEAVE_MS);
-    struct remote_group *group = (struct remote_group *)base;
-    json_t *event;
-
-    if (!group) {
-        return;
-    }
-    shutdown(group->wire.fd, SHUT_WR);
-    while (ovnha_wire_receive(&group->wire, &event, deadline, NULL) == OVNHA_OK) {
-        json_decref(event);
-    }
-    struct remote_group **link = &group->events->groups;
-
-    while (*link != group) {
-        link = &(*link)->next;
-    }
-    *link = group->next;
-    ovnha_wire_close(&group->wire);
-    free(group);
-}
-
 static bool handle_group_event(const char *name, json_t *event, void *aux)
 {
     const struct remote_group *group = aux;
@@ -245,6 +221,38 @@ enum ovnha_result ovnha_remote_group_send(struct ovnha_group *base, json_t *mess
 void ovnha_remote_group_try_send(struct ovnha_group *base, json_t *message)
 {
     (void)send_as(base, "try-send", message, NULL);
+}
+
+void ovnha_remote_group_set_will(struct ovnha_group *base, json_t *message)
+{
+    (void)send_as(base, "will", message, NULL);
+}
+
+/* The session closes the connection once Corosync has taken the last message. */
+void ovnha_remote_group_leave(struct ovnha_group *base)
+{
+    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), LEAVE_MS);
+    struct remote_group *group = (struct remote_group *)base;
+    json_t *event;
+
+    if (!group) {
+        return;
+    }
+    if (!group->events->broken_at) {
+        ovnha_remote_group_set_will(base, json_null());
+    }
+    shutdown(group->wire.fd, SHUT_WR);
+    while (ovnha_wire_receive(&group->wire, &event, deadline, NULL) == OVNHA_OK) {
+        json_decref(event);
+    }
+    struct remote_group **link = &group->events->groups;
+
+    while (*link != group) {
+        link = &(*link)->next;
+    }
+    *link = group->next;
+    ovnha_wire_close(&group->wire);
+    free(group);
 }
 
 /*

@@ -43,6 +43,7 @@ enum ovnha_result ovnha_remote_group_dispatch(struct ovnha_group *base) OVNHA_MU
 enum ovnha_result ovnha_remote_group_send(struct ovnha_group *base, json_t *message,
                                           struct ovnha_err *err) OVNHA_MUST_USE;
 void ovnha_remote_group_try_send(struct ovnha_group *base, json_t *message);
+void ovnha_remote_group_set_will(struct ovnha_group *base, json_t *message);
 
 enum ovnha_result ovnha_remote_quorum_track(struct ovnha_remote_events *events,
                                             ovnha_quorum_callback *changed, void *aux,

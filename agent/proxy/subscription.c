@@ -7,6 +7,7 @@
 
 #include "agent/base/log.h"
 #include "watchdog.h"
+#include "will.h"
 
 /* Corosync answers no request while a quorum device votes. */
 #define COROSYNC_LIMIT_MS 120000
@@ -26,6 +27,7 @@ struct stream {
     bool ended;
     bool ring_lacks_quorum; /* as the client was last told */
     ovnha_msec ring_busy_until;
+    struct ovnha_will will;
 };
 
 static struct stream stream_of(const struct ovnha_provider *cluster,
@@ -35,6 +37,7 @@ static struct stream stream_of(const struct ovnha_provider *cluster,
     return (struct stream){
         .cluster = cluster,
         .wire = wire,
+        .will = OVNHA_WILL_NONE,
         .fds = {{.fd = wire->fd},
                 {.fd = -1, .events = POLLIN},
                 {.fd = -1, .events = POLLIN}},
@@ -63,6 +66,7 @@ static void end_with(struct stream *stream, json_t *message)
 
 static void end_without_corosync(struct stream *stream, const char *error)
 {
+    ovnha_will_clear(&stream->will);
     end_with(stream, json_pack("{s:s,s:s}", "event", "lost", "error", error));
 }
 
@@ -205,8 +209,14 @@ static void forward(struct stream *stream, struct ovnha_group *group, json_t *co
 {
     json_t *reliable = json_object_get(command, "send");
     json_t *optional = json_object_get(command, "try-send");
+    json_t *will = json_object_get(command, "will");
     struct ovnha_err err;
 
+    if (json_is_object(will)) {
+        ovnha_will_set(&stream->will, stream->wire->fd, will);
+    } else if (will) {
+        ovnha_will_clear(&stream->will);
+    }
     if (json_is_object(optional)) {
         stream->cluster->ops->group_try_send(group, json_incref(optional));
     }
@@ -268,4 +278,7 @@ void ovnha_proxy_serve_group(const struct ovnha_provider *cluster,
         run_group(&stream, group);
     }
     cluster->ops->group_leave(group);
+    ovnha_wire_close(wire);
+    ovnha_will_execute(&stream.will, cluster, name);
+    ovnha_will_clear(&stream.will);
 }

@@ -12,8 +12,9 @@
  * "ring" {lacks-quorum}.
  *
  * "join-group" {name} replies {self}.  Its events are "message" {node, message}, "left"
- * {node} and "joined".  The client sends {"send": MESSAGE} or {"try-send": MESSAGE}, and
- * leaves the group by closing its side of the connection.
+ * {node} and "joined".  The client sends {"send": MESSAGE}, {"try-send": MESSAGE}
+ * or {"will": MESSAGE or null} (will.h), and leaves the group by closing its side of the
+ * connection.
  *
  * Each function replies to `request`, and returns when the stream has ended. */
 

@@ -26,6 +26,8 @@ enum ovnha_gate_standing ovnha_synchronous_standing(const struct resident *r, si
 bool ovnha_synchronous_is_busy(const struct resident *r);
 /* Whether a gate has just failed and is not running again yet. */
 bool ovnha_synchronous_is_recovering(const struct resident *r);
+/* Whether this node gave up its role because of a gate, and no node has served since. */
+bool ovnha_synchronous_has_failed(const struct resident *r);
 /* The "synchronous" member of the status answer, or NULL with the mode off.  `version`
  * is that of ovsdb-server, or NULL. */
 json_t *ovnha_synchronous_to_json(const struct resident *r, const char *version);

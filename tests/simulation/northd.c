@@ -201,15 +201,14 @@ ssize_t recv(int fd, void *bytes, size_t n, int flags)
  * What is promised of it.
  */
 
-/* A switchover pauses it, and may then wait for a replica to get in sync. */
+/* A switchover pauses it, and may then wait for the replicas. */
 void watch_northd(const struct host *host)
 {
     ovnha_msec *at = &works_at[host - hosts];
 
     if (host->world.northd == OVNHA_NORTHD_ACTIVE || !accepts_writes(host) ||
         !host->helper || is_in_maintenance || !is_quorate(host) || host->northd.is_busy ||
-        (host->helper->roles->handover.at_barrier &&
-         host->helper->sync->record.in_sync.n == 1)) {
+        host->helper->roles->handover.at_barrier) {
         *at = ovnha_now();
     } else if (ovnha_now() > *at + WITHOUT_NORTHD_MS) {
         fail_msg("%s serves, and ovn-northd does not work", host->name);

@@ -238,8 +238,8 @@ static void a_gate_that_cannot_start_moves_the_role(void **state)
     pass(3000);
     assert_false(accepts_writes(active));
     assert_true(is_in_sync(active, others[0]) && is_in_sync(active, others[1]));
-    active->managed.is_banned = true; /* its promotion would fail */
     assert_all_is_well();
+    assert_ptr_not_equal(the_active(), active);
 }
 
 static void role_changes_leave_no_lagging_entry(void **state)

@@ -19,6 +19,7 @@
 #include "agent/resident/peers.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/sync.h"
+#include "agent/resident/synchronous.h"
 
 /* By then attrd's instances have come to agree.  A value that is there already costs
  * nothing when it is written again. */
@@ -145,7 +146,7 @@ static void forget_if_repeated(struct resident *r)
 }
 
 /*
- * A full disk.
+ * A full disk, or a gate that keeps failing.
  */
 
 static bool can_take_over(const struct resident *r, const struct resident_peer *peer,
@@ -218,6 +219,17 @@ static void give_way_on_full_disk(struct resident *r,
     }
 }
 
+static void give_way_on_failed_gate(struct resident *r,
+                                    struct ovnha_eligibility *eligibility)
+{
+    if (ovnha_synchronous_has_failed(r) && eligibility->score > OVNHA_SCORE_NEVER &&
+        !is_in_vain(r) && somebody_can_take_over(r)) {
+        eligibility->score = OVNHA_SCORE_NEVER;
+        snprintf(eligibility->reason, sizeof eligibility->reason,
+                 "its gate has failed repeatedly; another node can take over");
+    }
+}
+
 void ovnha_resident_publish_if_changed(struct resident *r)
 {
     forget_if_repeated(r);
@@ -240,6 +252,7 @@ void ovnha_resident_publish_if_changed(struct resident *r)
     ovnha_resident_update_candidate(r);
     eligibility = ovnha_eligibility(ovnha_instance_facts(r));
     give_way_on_full_disk(r, &eligibility);
+    give_way_on_failed_gate(r, &eligibility);
     facts.score = eligibility.score;
     facts.converting = is_being_converted(r);
     facts.moved_at = r->pacemaker->score.moved_at;

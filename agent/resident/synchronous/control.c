@@ -4,12 +4,10 @@
 
 #include <stdio.h>
 #include <string.h>
-#include <unistd.h>
 
 #include <qb/qblog.h>
 
 #include "agent/host/gate_process.h"
-#include "agent/record/record_file.h"
 #include "agent/resident/core.h"
 
 /* Between polls: normally, and for EAGER_FOR_MS after a change. */
@@ -213,19 +211,6 @@ static void timer_expired(void *aux)
     ovnha_synchronous_poll(aux);
 }
 
-/* A node attribute outlives the resource, so it must be reset when the mode is turned
- * off.  Like the attribute, the file is gone after a reboot. */
-static void note_attribute(struct resident *r)
-{
-    char path[2 * OVNHA_PATH_SIZE];
-
-    snprintf(path, sizeof path, "%s/synchronous", r->context->paths.state_dir);
-    if (ovnha_synchronous_is_on(r)) {
-        (void)!ovnha_durable_write(path, "", NULL);
-    }
-    r->synchronous->has_attribute = ovnha_synchronous_is_on(r) || access(path, F_OK) == 0;
-}
-
 enum ovnha_result ovnha_synchronous_start(struct resident *r, struct ovnha_err *err)
 {
     struct resident_synchronous *synchronous = r->synchronous;
@@ -236,7 +221,12 @@ enum ovnha_result ovnha_synchronous_start(struct resident *r, struct ovnha_err *
                 (struct resident_gate){.r = r, .i = i};
         }
     }
-    note_attribute(r);
+    /* The node attribute outlives the resource, and is reset once the mode is off. */
+    synchronous->has_attribute =
+        ovnha_synchronous_is_on(r) || ovnha_synchronous_get_flag(r, GATE_FLAG_ON);
+    ovnha_synchronous_set_flag(r, GATE_FLAG_ON, synchronous->has_attribute);
+    synchronous->has_failed =
+        ovnha_synchronous_is_on(r) && ovnha_synchronous_get_flag(r, GATE_FLAG_FAILED);
     return ovnha_synchronous_is_on(r) ? ovnha_loop_timer_open(r->loop, timer_expired, r,
                                                               &synchronous->timer, err)
                                       : OVNHA_OK;

@@ -74,6 +74,7 @@ struct resident_synchronous {
     struct resident_replica replica[OVNHA_NODES_MAX];
     struct ovnha_awaited awaited;
     unsigned n_exclusions;
+    bool has_failed;
     bool has_attribute; /* the mode is on, or has been since this host booted */
 
     struct ovnha_loop_timer *timer; /* polls the gates */
@@ -85,6 +86,11 @@ struct resident_synchronous {
 const char *ovnha_gate_name(const struct resident_gate *gate);
 /* Whether the record names this node as active. */
 bool ovnha_synchronous_leads(const struct resident *r);
+/* Flags that outlive the daemon, but not a reboot. */
+#define GATE_FLAG_ON     "synchronous"
+#define GATE_FLAG_FAILED "gate-failed"
+bool ovnha_synchronous_get_flag(const struct resident *r, const char *name);
+void ovnha_synchronous_set_flag(const struct resident *r, const char *name, bool value);
 bool ovnha_gate_hangs(const struct resident_gate *gate);
 void ovnha_gate_disconnect(struct resident_gate *gate);
 

@@ -13,6 +13,7 @@
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
+#include "agent/resident/peers.h"
 #include "agent/resident/roles.h"
 
 #define RESTARTS_WITHIN_MS 60000
@@ -53,7 +54,14 @@ static bool is_over_limit(const struct resident_gate *gate)
     return oldest && !ovnha_deadline_passed(oldest + RESTARTS_WITHIN_MS, ovnha_now());
 }
 
-/* The next monitor operation then fails, and Pacemaker recovers the resource. */
+static void set_failed(struct resident *r, bool failed)
+{
+    r->synchronous->has_failed = failed;
+    ovnha_synchronous_set_flag(r, GATE_FLAG_FAILED, failed);
+}
+
+/* The next monitor operation then fails, and Pacemaker recovers the resource.  It must
+ * prefer another node: a promotion that fails at the gate leaves no replica in sync. */
 static void give_up(struct resident_gate *gate)
 {
     char why[OVNHA_ERR_SIZE];
@@ -62,6 +70,8 @@ static void give_up(struct resident_gate *gate)
              "the gate of %s failed after %d restarts in a minute%s%.300s",
              ovnha_gate_name(gate), GATE_RESTARTS_MAX, gate->error.text[0] ? ": " : "",
              gate->error.text);
+    ovnha_gate_disconnect(gate);
+    set_failed(gate->r, true);
     ovnha_resident_turn_read_only(gate->r, why);
     ovnha_resident_wake(gate->r);
 }
@@ -124,6 +134,10 @@ void ovnha_synchronous_supervise(struct resident *r)
 {
     if (!ovnha_synchronous_is_on(r)) {
         return;
+    }
+    if (r->synchronous->has_failed &&
+        (ovnha_resident_serving_peer(r) || ovnha_resident_is_promoting(r))) {
+        set_failed(r, false);
     }
     ovnha_synchronous_poll(r);
     for (size_t g = 0; g < r->synchronous->n_gates; g++) {

@@ -2,8 +2,11 @@
 /* The state of the synchronous module, and access to it. */
 #include "private.h"
 
+#include <fcntl.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include "agent/resident/instance.h"
 #include "agent/resident/sync.h"
@@ -56,6 +59,11 @@ bool ovnha_synchronous_is_recovering(const struct resident *r)
     return false;
 }
 
+bool ovnha_synchronous_has_failed(const struct resident *r)
+{
+    return r->synchronous->has_failed;
+}
+
 void ovnha_synchronous_yield(struct resident *r)
 {
     for (size_t g = 0; g < r->synchronous->n_gates; g++) {
@@ -67,6 +75,29 @@ void ovnha_synchronous_yield(struct resident *r)
 bool ovnha_synchronous_leads(const struct resident *r)
 {
     return strcmp(ovnha_sync_record(r)->active, ovnha_instance_node(r)) == 0;
+}
+
+bool ovnha_synchronous_get_flag(const struct resident *r, const char *name)
+{
+    char path[2 * OVNHA_PATH_SIZE];
+
+    snprintf(path, sizeof path, "%s/%s", r->context->paths.state_dir, name);
+    return access(path, F_OK) == 0;
+}
+
+/* Safety depends on no flag, so a failure is ignored. */
+void ovnha_synchronous_set_flag(const struct resident *r, const char *name, bool value)
+{
+    char path[2 * OVNHA_PATH_SIZE];
+
+    snprintf(path, sizeof path, "%s/%s", r->context->paths.state_dir, name);
+    const int fd = value ? open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0644) : -1;
+
+    if (fd >= 0) {
+        close(fd);
+    } else if (!value) {
+        (void)unlink(path);
+    }
 }
 
 const char *ovnha_gate_name(const struct resident_gate *gate)

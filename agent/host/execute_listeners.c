@@ -9,6 +9,7 @@
 
 #include "ask.h"
 #include "client_listeners.h"
+#include "gate_config.h"
 #include "gate_process.h"
 #include "gather.h"
 #include "replica_listeners.h"
@@ -106,15 +107,20 @@ enum ovnha_result ovnha_step_open_replicas(struct execution *x, struct ovnha_err
  * Clients.
  */
 
+/* Backends may remain from a gate that the daemon has stopped. */
 static enum ovnha_result set_clients(const struct execution *x, enum ovnha_tristate open,
                                      struct ovnha_err *err)
 {
     char remote[OVNHA_METHOD_SIZE];
-    const struct ovnha_unixctl_command command = {
-        open == OVNHA_YES ? ADD_REMOTE : REMOVE_REMOTE, {remote}};
+    const struct ovnha_unixctl_command commands[] = {
+        {open == OVNHA_YES ? ADD_REMOTE : REMOVE_REMOTE, {remote}},
+        {REMOVE_REMOTE, {OVNHA_GATE_REMOTE}},
+        {"ovsdb-server/remove-db", {OVNHA_GATE_DB}},
+    };
 
     ovnha_client_listeners_remote(ovnha_execute_database(x), remote);
-    const enum ovnha_result result = send_commands(x, &command, 1, NULL, err);
+    const enum ovnha_result result =
+        send_commands(x, commands, open == OVNHA_YES ? 1 : 3, NULL, err);
 
     return result == OVNHA_OK
                ? ovnha_execute_verify(x, &(struct awaited){.clients = open}, err)
@@ -149,7 +155,7 @@ static enum ovnha_result close_gate(const struct execution *x, struct ovnha_err 
     if (x->facts->action == OVNHA_DEMOTE) {
         ovnha_gate_drain(x->context, x->step->db, x->deadline);
     }
-    return ovnha_execute_close_gate(x, err);
+    return ovnha_gate_stop(x->context, x->step->db, x->deadline, err);
 }
 
 enum ovnha_result ovnha_step_close_clients(struct execution *x, struct ovnha_err *err)

@@ -41,7 +41,7 @@ plan() { # ACTION CODE [REASON] [NAME=VALUE...]: like expect, in synchronous mod
 }
 
 promote() { plan promote 0 "$@" && release; }
-monitor() { plan monitor 8 "${as_promoted[@]}" "$@" && release; }
+monitor() { plan monitor 8 "${as_promoted[@]}" && release; }
 
 audit() {
 	local agent=$OVNHA_BUILDDIR/tests/lib/run_plan
@@ -115,6 +115,16 @@ nbctl 1 ls-add sw0
 ok_within 30 "and over TCP" has_switches 2 sw0
 expect 2 stop 0
 
+expecting="the other agents"
+for type in ovn-northd ovn-relay; do
+	for action in start monitor stop; do
+		agent=${agent%ovndb-servers}$type expect 1 "$action" 0 OCF_RESOURCE_TYPE="$type" \
+			OCF_RESOURCE_INSTANCE="$type" OCF_RESKEY_nb_db="tcp:$vip:6641" OCF_RESKEY_sb_db="ssl:$vip:16642" \
+			OCF_RESKEY_privkey="$work/chassis1.key" OCF_RESKEY_cert="$work/chassis1.pem" \
+			OCF_RESKEY_cacert="$work/chassis1.pem" OCF_RESKEY_port=7642
+	done
+done
+
 expecting="listeners beside the gate"
 pid=$(gate_pid nb)
 add_row nb ptcp:7641
@@ -169,6 +179,14 @@ is "the replication port has moved" "$(write nb 'tcp:[::1]:6643') $(write nb tcp
 plan reload-agent 0
 release
 
+expecting="two Corosync links"
+echo '{"format":1,"nodes":[{"id":1,"name":"node1","host":"","address":"127.0.0.1",
+	"links":[{"host":"","address":"127.0.1.1"}]}]}' >"$state/nodes.json"
+plan monitor 8 "${as_promoted[@]}" OCF_RESKEY_node_addresses=
+is "replicas can use both" "$(write nb tcp:127.0.0.1:6643) $(write nb tcp:127.0.1.1:6643)" "read-only read-only"
+rm "$state/nodes.json"
+monitor
+
 expecting="a dead gate"
 pid=$(gate_pid nb)
 kill -9 "$pid"
@@ -192,7 +210,9 @@ monitor
 is "[data-loss] on: the gates listen" "$(listeners_of ovsdb-server)/$(write nb "tcp:$vip:6641")" \
 	"127.0.0.1:* 127.0.0.1:*/written"
 
-expecting="a demotion is told that the mode is off"
+expecting="a demotion is told that the mode is off, and the daemon has stopped one gate"
+kill "$(gate_pid nb)"
+rm "$state/nb-gate.json"
 expect 1 demote 0
 is "nothing listens" "$(listening)" ""
 is "no listener database is left" "$(ctl 1 nb ovsdb-server/list-dbs | sort | paste -sd' ')" "OVN_Northbound _Server"

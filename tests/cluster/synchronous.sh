@@ -171,12 +171,12 @@ resume_replication() { # ACTIVE REPLICA...
 
 # In one process: a replica that stalls a second before the others is excluded.
 replication_rules() { # add|del ACTIVE REPLICA...
-	local replica to
+	local replica to family=-4
+	[[ $(address "$2") != *:* ]] || family=-6
 	for replica in "${@:3}"; do
-		for to in "10.77.0.${replica#node}" "fd77::${replica#node}"; do
-			echo "rule $1 to $to ipproto tcp sport $REPLICATION_PORT blackhole"
-		done
-	done | on "$2" ip -batch -
+		to=$(address "$replica")
+		echo "rule $1 to ${to//[][]/} ipproto tcp sport $REPLICATION_PORT blackhole"
+	done | on "$2" ip "$family" -batch -
 }
 
 # By more than one row for each writer: without a gate, the writers have seen replies for some of them.

@@ -32,11 +32,13 @@ void ovnha_cli_container_method(pid_t container, const char *method,
 /* Whether 'path' names the same file on the host and in the container. */
 bool ovnha_cli_container_shares(pid_t container, const char *path);
 
-#define OVNHA_CLI_COMMAND_MAX 32
+#define OVNHA_CLI_COMMAND_MAX      32
+#define OVNHA_CLI_SEARCH_PATH_SIZE 1024
 
 struct ovnha_cli_command {
     const char *argv[OVNHA_CLI_COMMAND_MAX];
     char target[32];
+    char search_path[OVNHA_CLI_SEARCH_PATH_SIZE];
 };
 
 /* Returns a command line that runs 'argv' with the container's programs and files.  It is
@@ -44,7 +46,8 @@ struct ovnha_cli_command {
 const char *const *ovnha_cli_container_command(pid_t container, const char *const *argv,
                                                struct ovnha_cli_command *command);
 
-/* Makes the container's files those of the calling process, which should be a child. */
+/* Makes the container's files and programs those of the calling process, which should be
+ * a child. */
 bool ovnha_cli_container_enter(pid_t container);
 
 #endif

@@ -180,22 +180,26 @@ static bool source_address(const char *source, char addr[OVNHA_ADDR_SIZE])
     return ovnha_addr_parse(text, addr, &family, NULL) == OVNHA_OK;
 }
 
-/* Picks an unrestricted listener, preferably our own.  One on all addresses is reached
- * at the address of the replication source. */
-static bool pick_listener(json_t *rows, const char *source,
+/* Picks an unrestricted listener, preferably our own, or else one on the usual port: a
+ * synchronous database does not serve every row.  One on all addresses is reached at the
+ * address of the replication source. */
+static bool pick_listener(json_t *rows, uint16_t usual_port, const char *source,
                           char method[OVNHA_METHOD_SIZE])
 {
+    int best = 0;
+
     method[0] = '\0';
     for (size_t i = 0; i < json_array_size(rows); i++) {
         struct ovnha_connection row;
 
         ovnha_connection_parse(json_array_get(rows, i), &row);
         const bool is_wildcard = !strcmp(row.addr, "0.0.0.0") || !strcmp(row.addr, "::");
+        const int rank = row.owner[0] ? 3 : row.port == usual_port ? 2 : 1;
 
-        if (row.addr[0] && !row.role[0] && !row.read_only &&
-            (row.owner[0] || !method[0]) &&
+        if (row.addr[0] && !row.role[0] && !row.read_only && rank >= best &&
             (!is_wildcard || source_address(source, row.addr))) {
             ovnha_method_active(method, row.protocol, row.addr, row.port);
+            best = rank;
         }
     }
     return method[0] != '\0';
@@ -219,7 +223,8 @@ static enum ovnha_result find_listener(const struct ovnha_aside_place *place,
 
     if (result == OVNHA_OK && json_array_size(rows) == 0) {
         ovnha_text_copy(method, OVNHA_METHOD_SIZE, source); /* not a server of ours */
-    } else if (result == OVNHA_OK && !pick_listener(rows, source, method)) {
+    } else if (result == OVNHA_OK &&
+               !pick_listener(rows, database->client_port, source, method)) {
         result =
             ovnha_fail(err, OVNHA_ERR_MISSING,
                        "%s has no listener that accepts unrestricted writes: print a "

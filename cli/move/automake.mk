@@ -14,6 +14,8 @@ cli_libcli_la_SOURCES += \
 
 cli_ovnha_SOURCES += \
 	cli/move/by_hand.c \
+	cli/move/cleanup.c \
+	cli/move/cleanup.h \
 	cli/move/maintenance.c \
 	cli/move/manual.c \
 	cli/move/mover.c \

@@ -13,6 +13,7 @@
 #include "cli/base/progress.h"
 #include "cli/view/bundle.h"
 #include "cli/view/judge.h"
+#include "cleanup.h"
 #include "move.h"
 #include "mover.h"
 
@@ -120,31 +121,28 @@ static int demote(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *c
  * promote
  */
 
-/* Clears the bans on `node`, and the failures of `failed` there; an exit code. */
-static int lift_on(struct ovnha_cli_work *work, const struct ovnha_cli_resource *db,
-                   const char *failed, const char *node)
+static int clear_bans(struct ovnha_cli_work *work, const struct ovnha_cli_resource *db,
+                      const char *node)
 {
-    const char *const bans[] = {
+    const char *const argv[] = {
         "crm_resource",         "--clear", "--resource", ovnha_cli_top_of(db),
         node ? "--node" : NULL, node,      NULL};
-    const char *const failures[] = {
-        "crm_resource",         "--cleanup", "--resource", failed,
-        node ? "--node" : NULL, node,        NULL};
-    const int told = ovnha_cli_tell_pacemaker(work, bans);
 
-    return told == EXIT_OK ? ovnha_cli_tell_pacemaker(work, failures) : told;
+    return ovnha_cli_tell_pacemaker(work, argv);
 }
 
-/* In a bundle, the container fails on the host, and the instance on the guest node. */
+/* Bans and failures; an exit code. */
 static int lift(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *cluster,
                 const char *node)
 {
-    const struct ovnha_cli_resource *db = cluster->db;
     const char *guest = node ? ovnha_cli_name_in_rules(cluster, node) : NULL;
-    int told = lift_on(work, db, ovnha_cli_in_bundle(cluster) ? db->top : db->id, node);
+    int told = clear_bans(work, cluster->db, node);
 
     if (told == EXIT_OK && node && strcmp(guest, node) != 0) {
-        told = lift_on(work, db, db->id, guest);
+        told = clear_bans(work, cluster->db, guest);
+    }
+    if (told == EXIT_OK) {
+        told = ovnha_cli_clean_up(work, cluster, node);
     }
     if (told == EXIT_OK) {
         ovnha_cli_tell(work, "cleared the bans and recorded failures on %s",

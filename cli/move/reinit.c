@@ -18,6 +18,7 @@
 #include "cli/base/stamp.h"
 #include "cli/base/verify_session.h"
 #include "cli/view/bundle.h"
+#include "cleanup.h"
 #include "mover.h"
 #include "reinit_check.h"
 
@@ -132,14 +133,11 @@ static int request(const struct reinit *reinit)
     const char *const set[] = {"crm_attribute", "--type", "nodes",         "--node",
                                reinit->node,    "--name", reinit->request, "--update",
                                reinit->id,      NULL};
-    /* A bundle's failures are on guest nodes, and the host may get another one. */
-    const char *on_node = ovnha_cli_in_bundle(reinit->before) ? NULL : "--node";
-    const char *const cleanup[] = {
-        "crm_resource", "--cleanup",  "--resource", reinit->before->db->id,
-        on_node,        reinit->node, NULL};
     const int told = ovnha_cli_tell_pacemaker(reinit->work, set);
 
-    return told == EXIT_OK ? ovnha_cli_tell_pacemaker(reinit->work, cleanup) : told;
+    return told == EXIT_OK
+               ? ovnha_cli_clean_up(reinit->work, reinit->before, reinit->node)
+               : told;
 }
 
 static void cancel_request(const struct reinit *reinit)
@@ -243,6 +241,7 @@ static bool has_started(const struct reinit *reinit, char why[OVNHA_ERR_SIZE])
             const struct ovnha_cli_failure *failure = &now.failure[i];
 
             if (strcmp(failure->node, reinit->node) == 0 &&
+                !ovnha_cli_is_connection_failure(failure) &&
                 ovnha_cli_is_named(now.db, failure->resource)) {
                 started = true;
                 snprintf(why, OVNHA_ERR_SIZE, "%s failed: %s", failure->task,

@@ -5,6 +5,7 @@
  * somebody should look before the next failure.  Not known: nobody could be asked. */
 #include "cli/view/overview.h"
 
+#include "cli/view/bundle.h"
 #include "cli/view/judge.h"
 #include "cli/view/judge_bundle.h"
 #include "cli/view/judge_listeners.h"
@@ -229,7 +230,7 @@ static void advise_on_promotion(const struct ovnha_overview *o,
     } else if (strstr(o->reason, "ovnha accept-loss")) {
         ovnha_advise(f, "to compare the databases of all nodes: ovnha accept-loss");
     } else if (failure) {
-        ovnha_by_remedy(f, "fix the cause, then", OVNHA_CLEAN_UP, o->resource);
+        ovnha_by_cleanup(f, "fix the cause, then", o->resource, o->in_bundle);
     } else {
         ovnha_advise(f, "check the promotion scores and failures: crm_mon -1 -Arf");
     }
@@ -490,12 +491,17 @@ static void judge_services(const struct ovnha_overview *o, struct ovnha_findings
 {
     for (size_t i = 0; i < o->n_service_failures; i++) {
         const struct ovnha_cli_failure *one = &o->service_failure[i];
+        const char *id = one->replica ? one->replica : one->resource;
 
         ovnha_findings_add(f, OVNHA_WARNING, "recorded-failure", one->node,
                            "Pacemaker recorded a failed %s of %s on %s (%s): %s",
-                           one->task, one->resource, one->node, one->when, one->reason);
-        ovnha_by_remedy(f, "fix the cause if it persists, then clear the entry",
-                        OVNHA_CLEAN_UP, one->resource);
+                           one->task, id, one->node, one->when, one->reason);
+        ovnha_by_cleanup(f,
+                         ovnha_cli_is_connection_failure(one)
+                             ? "clearing this entry can restart the container, so do it "
+                               "while that node is a replica"
+                             : "fix the cause if it persists, then clear the entry",
+                         id, one->in_bundle);
     }
 }
 

@@ -315,8 +315,8 @@ static void find_repair(const struct ovnha_overview *o,
                        (long long)damage->offset, damage->problem,
                        resynced ? " by a resync from the active node" : "");
     if (crashed) {
-        snprintf(cleanup, sizeof cleanup, "; crm_resource --cleanup --resource %.64s",
-                 o->resource);
+        snprintf(cleanup, sizeof cleanup, "; crm_resource --cleanup%s --resource %.64s",
+                 o->in_bundle ? " --force" : "", o->resource);
     }
     if (damage->preserved[0]) {
         ovnha_advise(f,

@@ -255,6 +255,20 @@ static void add_history(struct ovnha_events *events, const char *host,
     describe(events, event);
 }
 
+/* A bundle's operations are recorded for the guest node BUNDLE-N, together with the host
+ * that was connected to it. */
+static const char *host_of(const struct ovnha_events *events, const char *node,
+                           const xmlNode *operation)
+{
+    const char *host = ovnha_xml_get(operation, "on_node");
+    const size_t length = strlen(events->bundle);
+
+    return length > 0 && host[0] && strncmp(node, events->bundle, length) == 0 &&
+                   node[length] == '-'
+               ? host
+               : node;
+}
+
 static void walk(struct ovnha_events *events, const xmlNode *from, const char *host,
                  const char *resource)
 {
@@ -267,7 +281,7 @@ static void walk(struct ovnha_events *events, const xmlNode *from, const char *h
         } else if (ovnha_xml_is(node, "lrm_resource")) {
             walk(events, node->children, host, ovnha_xml_get(node, "id"));
         } else if (ovnha_xml_is(node, "lrm_rsc_op")) {
-            add_history(events, host, resource, node);
+            add_history(events, host_of(events, host, node), resource, node);
         } else {
             walk(events, node->children, host, resource);
         }

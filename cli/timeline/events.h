@@ -64,6 +64,7 @@ struct ovnha_event {
 /* Begins as {0}, with the resource's name; free(event). */
 struct ovnha_events {
     char resource[OVNHA_LOG_WORD]; /* whose story it is */
+    char bundle[OVNHA_LOG_WORD];   /* that contains the resource, or "" */
     size_t n_addresses;            /* resources that bring up virtual addresses */
     char address[8][OVNHA_LOG_WORD];
     size_t n_nodes; /* of the cluster, as the CIB or a log names them */

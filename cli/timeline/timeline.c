@@ -4,6 +4,7 @@
 #include "cli/base/common.h"
 
 #include <errno.h>
+#include <glob.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -96,6 +97,25 @@ static void add_own_logs(struct ovnha_log_set *logs)
     }
 }
 
+/* Pacemaker mounts a directory for each replica at the container's /var/log.  A host
+ * keeps those of all replicas that have run on it. */
+static void add_container_logs(struct ovnha_log_set *logs, const char *bundle)
+{
+    char pattern[512];
+    glob_t found = {0};
+
+    snprintf(pattern, sizeof pattern,
+             "/var/log/pacemaker/bundles/%s-[0-9]*/"
+             "{pcmk-init.log,pacemaker/pacemaker.log}",
+             bundle);
+    if (bundle[0] && glob(pattern, GLOB_BRACE, NULL, &found) == 0) {
+        for (size_t i = 0; i < found.gl_pathc; i++) {
+            (void)ovnha_log_set_add_rotated(logs, found.gl_pathv[i]);
+        }
+    }
+    globfree(&found);
+}
+
 /* NULL, and said why; free(). */
 static char *read_cib(const struct ovnha_cli *cli)
 {
@@ -134,6 +154,9 @@ static bool begin(const struct ovnha_cli *cli, const char *cib,
                         known ? cluster.db->id : cli->resource);
     } else {
         fprintf(stderr, "ovnha: %s\n", err.text);
+    }
+    if (known && cluster.bundle.id) {
+        ovnha_text_copy(events->bundle, sizeof events->bundle, cluster.bundle.id);
     }
     for (size_t i = 0; known && i < cluster.n_resources; i++) {
         if (ovnha_cli_is_vip(&cluster, &cluster.resource[i])) {
@@ -231,6 +254,7 @@ int ovnha_cli_timeline(const struct ovnha_cli *cli)
     if (begin(cli, cib, &events) && add_given_logs(cli, &logs)) {
         if (!cli->cib) {
             add_own_logs(&logs);
+            add_container_logs(&logs, events.bundle);
         }
         ovnha_log_set_read(&logs, &events);
         ovnha_events_settle(&events);

@@ -47,6 +47,13 @@ const struct ovnha_cli_resource *ovnha_cli_proxy(const struct ovnha_cli_cluster 
     return NULL;
 }
 
+/* The connection is "BUNDLE-N", and the container "BUNDLE-RUNTIME-N". */
+bool ovnha_cli_is_connection_failure(const struct ovnha_cli_failure *failure)
+{
+    return failure->replica &&
+           strrchr(failure->replica, '-') == failure->replica + strlen(failure->resource);
+}
+
 /*
  * Paths.
  */

@@ -23,6 +23,11 @@ bool ovnha_cli_is_guarded(const struct ovnha_cli_cluster *cluster);
 /* The ocf:ovnha:cluster-proxy resource that serves the databases, or NULL. */
 const struct ovnha_cli_resource *ovnha_cli_proxy(const struct ovnha_cli_cluster *cluster);
 
+/* Whether it is a failure of Pacemaker's connection to a container.  Pacemaker 2.1.5
+ * restarts the container when such a failure is cleaned up, and by default a cleanup
+ * extends to the whole bundle. */
+bool ovnha_cli_is_connection_failure(const struct ovnha_cli_failure *failure);
+
 /* The mount that contains the container's 'path', or NULL. */
 const struct ovnha_cli_mount *ovnha_cli_mount_of(const struct ovnha_cli_cluster *cluster,
                                                  const char *path);

@@ -92,6 +92,8 @@ struct ovnha_cli_failure {
     const char *resource, *node, *task;
     const char *reason; /* or how it exited */
     const char *when;
+    bool in_bundle; /* of the bundled instance, a container or a connection */
+    const char *replica; /* the ID of that container or connection, or NULL */
 };
 
 /* One node of a location constraint, or one rule. */

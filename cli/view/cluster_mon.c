@@ -290,6 +290,18 @@ static bool is_of_replica(const struct ovnha_cli_cluster *cluster, const char *k
            key[strlen(bundle)] == '-';
 }
 
+/* The key is "RESOURCE_TASK_INTERVAL".  Owned by the document. */
+static const char *read_replica(const xmlNode *failure, const char *bundle)
+{
+    const char *key = ovnha_xml_get(failure, "op_key");
+    const size_t length = strlen(bundle) + strcspn(key + strlen(bundle), "_");
+    char id[OVNHA_NODE_SIZE];
+
+    snprintf(id, sizeof id, "%.*s", (int)length, key);
+    xmlSetProp((xmlNode *)failure, BAD_CAST "replica", BAD_CAST id);
+    return ovnha_xml_get(failure, "replica");
+}
+
 static void read_failures(struct ovnha_cli_cluster *cluster, const xmlNode *section)
 {
     for (const xmlNode *node = ovnha_xml_child(section, "failure"); node;
@@ -315,7 +327,10 @@ static void read_failures(struct ovnha_cli_cluster *cluster, const xmlNode *sect
         }
         if (!failure->resource[0] && is_of_replica(cluster, key)) {
             failure->resource = cluster->bundle.id;
+            failure->replica = read_replica(node, cluster->bundle.id);
         }
+        failure->in_bundle =
+            cluster->bundle.id && ovnha_cli_is_named(cluster->db, failure->resource);
     }
 }
 

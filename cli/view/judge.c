@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "bundle.h"
 #include "cli/base/stamp.h"
 
 /* Why `node` stays writable without quorum, or NULL if it does not. */
@@ -167,6 +168,16 @@ bool ovnha_find_absence(struct ovnha_findings *f, enum ovnha_severity severity,
     return true;
 }
 
+void ovnha_by_cleanup(struct ovnha_findings *f, const char *when, const char *resource,
+                      bool in_bundle)
+{
+    ovnha_by_remedy(f, when, OVNHA_CLEAN_UP, resource);
+    if (in_bundle) {
+        ovnha_by_pcs(f, "crm_resource --cleanup --force --resource %s", resource);
+        ovnha_by_crm(f, "crm_resource --cleanup --force --resource %s", resource);
+    }
+}
+
 void ovnha_find_blocked(struct ovnha_findings *f, const char *node, const char *resource)
 {
     ovnha_findings_add(f, OVNHA_CRITICAL, "blocked", node,
@@ -285,7 +296,7 @@ bool ovnha_find_failures(struct ovnha_findings *f, enum ovnha_severity severity,
     } else {
         return false;
     }
-    ovnha_by_remedy(f, "fix the cause, then", OVNHA_CLEAN_UP, db);
+    ovnha_by_cleanup(f, "fix the cause, then", db, ovnha_cli_in_bundle(cluster));
     return true;
 }
 
@@ -296,7 +307,7 @@ void ovnha_find_failed_action(struct ovnha_findings *f,
                        "%s of %s failed on %s (%s): %s", failure->task, failure->resource,
                        failure->node, failure->when, failure->reason);
     f->finding[f->n - 1].failure = failure;
-    ovnha_by_remedy(f, "fix the cause, then", OVNHA_CLEAN_UP, failure->resource);
+    ovnha_by_cleanup(f, "fix the cause, then", failure->resource, failure->in_bundle);
 }
 
 /* Daemons of released versions send reasons too, so their verbs stay in the list. */

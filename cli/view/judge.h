@@ -39,6 +39,11 @@ bool ovnha_find_unmanaged(struct ovnha_findings *findings, enum ovnha_severity s
                           const struct ovnha_cli_cluster *cluster,
                           const struct ovnha_cli_node *node);
 
+/* The command that clears the failures of `resource`.  In a bundle, it must not extend to
+ * the other parts (ovnha_cli_is_connection_failure()). */
+void ovnha_by_cleanup(struct ovnha_findings *findings, const char *when,
+                      const char *resource, bool in_bundle);
+
 /* After a failed stop Pacemaker does not manage it, whatever is configured.  `node`: "",
  * of a resource that runs on one only. */
 void ovnha_find_blocked(struct ovnha_findings *findings, const char *node,

@@ -44,6 +44,7 @@ void ovnha_by_mount(struct ovnha_findings *findings,
         snprintf(removal, sizeof removal, UPDATE "%s storage-map remove %s && ", bundle,
                  old->id);
     }
+    ovnha_advise(findings, "make sure that %s exists on every host, then", source);
     ovnha_by_pcs(findings,
                  "%s" UPDATE "%s storage-map add id=%s source-dir=%s target-dir=%s "
                  "options=rw",

@@ -142,7 +142,7 @@ static void judge_listeners(struct ovnha_findings *f,
 {
     const struct ovnha_database *database = ovnha_database_find(db->name);
 
-    for (size_t i = 0; database && i < db->gate.bypassing.n; i++) {
+    for (size_t i = 0; i < db->gate.bypassing.n; i++) {
         const char *remote = ovnha_cli_word_or(db->gate.bypassing.item[i], "REMOTE");
 
         ovnha_findings_add(f, OVNHA_CRITICAL, "synchronous-bypass", node->name,
@@ -150,10 +150,8 @@ static void judge_listeners(struct ovnha_findings *f,
                            "acknowledges can be lost with the host",
                            db->name, remote, node->name);
         set_db(f, db);
-        ovnha_advise(f,
-                     "on %s: ovn-appctl -t %s.ctl ovsdb-server/remove-remote '%s', with "
-                     "the socket's path in ovn_rundir",
-                     node->name, database->basename, remote);
+        ovnha_advise(f, "the next monitor removes the remote; move its clients to the "
+                        "client port, and do not use ovsdb-server/add-remote");
     }
     for (size_t i = 0; database && i < db->gate.unserved.n; i++) {
         ovnha_findings_add(f, OVNHA_WARNING, "connection-not-served", node->name,

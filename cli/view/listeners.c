@@ -44,7 +44,18 @@ static const char *text_of(json_t *row, const char *column)
     return text ? text : "";
 }
 
-static void take_listeners(struct ovnha_cli_listeners *listeners, json_t *rows)
+/* The gate of a synchronous database opens only the ports that the parameters name. */
+static bool is_served(const struct ovnha_connection *row,
+                      const struct ovnha_params *params, size_t i)
+{
+    return row->is_listener &&
+           (!ovnha_params_is_synchronous(params, i) ||
+            row->port == params->settings.db[i].port ||
+            row->port == ovnha_params_of_db(params, i)->privileged_port);
+}
+
+static void take_listeners(struct ovnha_cli_listeners *listeners, json_t *rows,
+                           const struct ovnha_params *params, size_t db)
 {
     listeners->listener = calloc(json_array_size(rows) + 1, sizeof *listeners->listener);
     if (!listeners->listener) {
@@ -59,7 +70,7 @@ static void take_listeners(struct ovnha_cli_listeners *listeners, json_t *rows)
         ovnha_connection_parse(row, &listener->row);
         listener->uuid = uuid ? uuid : "UUID";
         listener->is_ours = listener->row.owner[0] != '\0';
-        listeners->n += listener->row.is_listener;
+        listeners->n += is_served(&listener->row, params, db);
     }
 }
 
@@ -94,7 +105,7 @@ void ovnha_cli_listeners_read(struct ovnha_cli_listeners *listeners,
 
         listeners->results = results;
         listeners->roles = rows_of(results, ssl_at + 1);
-        take_listeners(listeners, rows_of(results, 0));
+        take_listeners(listeners, rows_of(results, 0), params, i);
         if (ssl) {
             listeners->ssl_row = (struct ovnha_tls_files){text_of(ssl, "private_key"),
                                                           text_of(ssl, "certificate"),

@@ -14,7 +14,8 @@
 #include "libovnha/rules/connections.h"
 
 /* The listeners that a database's Connection table configures.  The table is replicated,
- * so the local server of any node that is in sync has the rows of the active server. */
+ * so the local server of any node that is in sync has the rows of the active server.
+ * Rows that a synchronous database does not serve are left out. */
 
 struct ovnha_cli_listener {
     struct ovnha_connection row;

@@ -246,7 +246,17 @@ static void test_container_failure_is_reported(void **state)
             "node=\"node1\" task=\"start\" exitreason=\"no image\"/></failures>");
     parse(mon);
     ovnha_overview_judge(all, &findings);
-    assert_contains(find("recorded-failure")->text, "start of ovndb-bundle on node1");
+    assert_contains(find("recorded-failure")->text,
+                    "start of ovndb-bundle-podman-0 on node1");
+    assert_string_equal(
+        find("recorded-failure")->pcs,
+        "crm_resource --cleanup --force --resource ovndb-bundle-podman-0");
+    assert_false(ovnha_cli_is_connection_failure(&all->service_failure[0]));
+
+    replace(mon, "podman-0_start", "0_start");
+    parse(mon);
+    ovnha_overview_judge(all, &findings);
+    assert_contains(find("recorded-failure")->advice, "can restart the container");
 }
 
 static void test_daemon_reports_what_is_missing(void **state)

@@ -1,0 +1,63 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Clears the recorded failures of the databases, in a clone or in a bundle. */
+#include "cleanup.h"
+
+#include <string.h>
+
+#include "cli/view/bundle.h"
+
+/* Without --force, crm_resource cleans up the whole bundle. */
+static int clean_up_part(struct ovnha_cli_work *work, const char *id, const char *node)
+{
+    const char *const argv[] = {"crm_resource", "--cleanup", "--force",
+                                "--resource",   id,          node ? "--node" : NULL,
+                                node,           NULL};
+
+    return ovnha_cli_tell_pacemaker(work, argv);
+}
+
+static int clean_up_replicas(struct ovnha_cli_work *work,
+                             const struct ovnha_cli_cluster *cluster, const char *node)
+{
+    int code = EXIT_OK;
+
+    for (size_t i = 0; i < cluster->n_failures && code == EXIT_OK; i++) {
+        const struct ovnha_cli_failure *failure = &cluster->failure[i];
+
+        if (!failure->replica || (node && strcmp(failure->node, node) != 0)) {
+            continue;
+        }
+        if (ovnha_cli_is_connection_failure(failure)) {
+            ovnha_cli_tell(work,
+                           "the failure of connection %s is kept, because clearing it "
+                           "can restart the container: see 'ovnha status'",
+                           failure->replica);
+        } else {
+            code = clean_up_part(work, failure->replica, failure->node);
+        }
+    }
+    return code;
+}
+
+/* An instance fails on its guest node, which is unknown while the host runs none. */
+static int clean_up_bundle(struct ovnha_cli_work *work,
+                           const struct ovnha_cli_cluster *cluster, const char *node)
+{
+    const struct ovnha_cli_node *host =
+        node ? ovnha_cli_cluster_node(cluster, node) : NULL;
+    const int code = clean_up_part(work, cluster->db->id,
+                                   host && host->container[0] ? host->container : NULL);
+
+    return code == EXIT_OK ? clean_up_replicas(work, cluster, node) : code;
+}
+
+int ovnha_cli_clean_up(struct ovnha_cli_work *work,
+                       const struct ovnha_cli_cluster *cluster, const char *node)
+{
+    const char *const argv[] = {
+        "crm_resource",         "--cleanup", "--resource", cluster->db->id,
+        node ? "--node" : NULL, node,        NULL};
+
+    return ovnha_cli_in_bundle(cluster) ? clean_up_bundle(work, cluster, node)
+                                        : ovnha_cli_tell_pacemaker(work, argv);
+}

@@ -381,6 +381,17 @@ static json_t *beat_to_json(const struct resident *r)
                      ovnha_sync_is_ineligible(r));
 }
 
+/* Without it, replicas would assume that a dead container's servers still acknowledge
+ * writes, and withdraw. */
+void ovnha_peers_set_last_beat(const struct resident *r)
+{
+    if (r->cluster->ops->group_set_will) {
+        r->cluster->ops->group_set_will(
+            r->peers->group, json_pack("{s:{s:i,s:b,s:[],s:{}}}", "beat", "at", 0,
+                                       "serves", false, "streams", "late"));
+    }
+}
+
 static bool has_lag_to_tell(const struct resident *r)
 {
     for (size_t i = 0; i < r->peers->n_peers; i++) {

@@ -84,6 +84,8 @@ enum ovnha_result ovnha_resident_join(struct resident *r, struct ovnha_err *err)
     if (result != OVNHA_OK) {
         return result;
     }
+    ovnha_peers_set_last_beat(r);
+
     const int rc = qb_loop_poll_add(r->loop, QB_LOOP_HIGH, r->peers->group->fd, POLLIN, r,
                                     group_readable);
 

@@ -57,4 +57,7 @@ enum ovnha_result ovnha_peers_search_stream(const struct resident *r, size_t i,
                                             struct resident_stream *stream,
                                             struct ovnha_err *err);
 
+/* Leaves a heartbeat with the cluster provider that says that nothing serves here. */
+void ovnha_peers_set_last_beat(const struct resident *r);
+
 #endif

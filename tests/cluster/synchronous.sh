@@ -99,8 +99,10 @@ is_powered() { # HOST
 	find_holder "$SANDBOX_STATE/hosts/$1/init"
 }
 
-set_parameter() { # NAME VALUE
-	on "$(observer)" crm_resource --resource "$RESOURCE" --set-parameter "$1" --parameter-value "$2"
+set_parameter() { # NAME VALUE: an empty value deletes it
+	local -a change=(--set-parameter "$1" --parameter-value "$2")
+	[[ $2 ]] || change=(--delete-parameter "$1")
+	on "$(observer)" crm_resource --resource "$RESOURCE" "${change[@]}"
 }
 
 # A reload replaces the daemons.  A replica can take over only once its new token is recorded.

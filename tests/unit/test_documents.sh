@@ -98,7 +98,7 @@ is "doc/install.md installs what is needed on a node" \
 	"$(grep -oE '[a-z0-9-]+_\*\.deb' doc/install.md | sort)" "$(packages_of_a_node)"
 if [[ -x $OVNHA_BUILDDIR/agent/ovn-relay ]] && command -v python3 >/dev/null; then
 	is "doc/parameters.md is as the agents have it" \
-		"$(tests/lib/parameters "$OVNHA_BUILDDIR"/agent/{ovndb-servers,ovn-northd,ovn-relay})" "$(<doc/parameters.md)"
+		"$(tests/lib/parameters "$OVNHA_BUILDDIR"/agent/{ovndb-servers,ovn-northd,ovn-relay,cluster-proxy})" "$(<doc/parameters.md)"
 fi
 ok "a step may exit with an expected code" exits_as_expected '[12]' $'true\n(exit 2)'
 refused "but not with another code" exits_as_expected '[12]' '(exit 3)'

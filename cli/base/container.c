@@ -54,10 +54,18 @@ pid_t ovnha_cli_listener_pid(const char *path)
     return peer.pid;
 }
 
-/* Comparing mount namespaces would take a sandboxed systemd unit for a container. */
-pid_t ovnha_cli_container_at(const char *path)
+pid_t ovnha_cli_daemon_pid(const char *resource)
 {
-    const pid_t pid = ovnha_cli_listener_pid(path);
+    char path[PATH_MAX];
+
+    snprintf(path, sizeof path, "%s/%s/helper.ctl",
+             ovnha_env_state_dir(ovnha_env_variable, NULL), resource);
+    return ovnha_cli_listener_pid(path);
+}
+
+/* Comparing mount namespaces would take a sandboxed systemd unit for a container. */
+static pid_t if_in_container(pid_t pid)
+{
     struct stat own, other;
     char root[ROOT_SIZE];
 
@@ -68,13 +76,14 @@ pid_t ovnha_cli_container_at(const char *path)
                : 0;
 }
 
+pid_t ovnha_cli_container_at(const char *path)
+{
+    return if_in_container(ovnha_cli_listener_pid(path));
+}
+
 pid_t ovnha_cli_container_of(const char *resource)
 {
-    char path[PATH_MAX];
-
-    snprintf(path, sizeof path, "%s/%s/helper.ctl",
-             ovnha_env_state_dir(ovnha_env_variable, NULL), resource);
-    return ovnha_cli_container_at(path);
+    return if_in_container(ovnha_cli_daemon_pid(resource));
 }
 
 /*

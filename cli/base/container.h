@@ -15,7 +15,10 @@
 /* The process that listens on the unix socket 'path', or 0. */
 pid_t ovnha_cli_listener_pid(const char *path);
 
-/* That process if it has another root directory than the caller, otherwise 0. */
+/* This node's daemon for 'resource', or 0. */
+pid_t ovnha_cli_daemon_pid(const char *resource);
+
+/* The listening process if it has another root directory than the caller, or 0. */
 pid_t ovnha_cli_container_at(const char *path);
 
 /* The container in which this node's daemon for 'resource' runs, or 0. */

@@ -10,12 +10,15 @@
 
 #include "agent/base/ocf.h"
 #include "cli/base/common.h"
+#include "cli/base/container.h"
 #include "cli/base/progress.h"
 #include "cli/view/cluster.h"
 
 #define DEFAULT_WAIT_MS 180000
 #define CLUSTER_MS      15000
 #define ANSWER_MS       5000 /* for the reply, after the operation's deadline */
+
+#define META "OCF_RESKEY_CRM_meta_"
 
 /* Pacemaker would take the new role of a managed instance for a failure. */
 static bool check_unmanaged(const char *resource)
@@ -42,20 +45,69 @@ static bool check_unmanaged(const char *resource)
     return unmanaged;
 }
 
-/* The daemon takes an operation that names no node for a manual one. */
+/* The variables that describe one operation of Pacemaker.  The daemon takes an operation
+ * that names no node for a manual one. */
+static bool is_of_operation(const char *variable)
+{
+    static const char *const prefixes[] = {META "on_node", META "notify_",
+                                           META "name",    META "interval",
+                                           META "role",    "OCF_CHECK_LEVEL"};
+
+    for (size_t i = 0; i < sizeof prefixes / sizeof prefixes[0]; i++) {
+        if (strncmp(variable, prefixes[i], strlen(prefixes[i])) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* An operation carries the resource's parameters.  The daemon's environment has those
+ * that are in effect, with the rules in the CIB evaluated. */
+static enum ovnha_result read_environment(const char *resource, json_t *environment,
+                                          struct ovnha_err *err)
+{
+    const pid_t pid = ovnha_cli_daemon_pid(resource);
+    char path[64], *variable = NULL;
+    size_t size = 0;
+
+    snprintf(path, sizeof path, "/proc/%d/environ", (int)pid);
+    FILE *file = pid > 0 ? fopen(path, "re") : NULL;
+
+    if (!file) {
+        return ovnha_fail(err, OVNHA_ERR_UNAVAILABLE,
+                          "cannot reach the ovnha daemon of %s: run this command as root "
+                          "on a node with a guarded instance",
+                          resource);
+    }
+    while (getdelim(&variable, &size, '\0', file) > 0) {
+        char *value = variable;
+        const char *name = strsep(&value, "=");
+
+        if (value && !is_of_operation(name)) {
+            json_object_set_new(environment, name, json_string(value));
+        }
+    }
+    free(variable);
+    fclose(file);
+    return OVNHA_OK;
+}
+
 static enum ovnha_result operate(const char *resource, const char *action, long wait_ms,
                                  char **reply, struct ovnha_err *err)
 {
     const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), wait_ms);
-    json_t *json =
-        json_pack("{s:s,s:I,s:{s:s,s:o}}", "action", action, "deadline",
-                  (json_int_t)deadline, "environment", "OCF_RESOURCE_INSTANCE", resource,
-                  "OCF_RESKEY_CRM_meta_timeout", json_sprintf("%ld", wait_ms));
-    char *request = json_dumps(json, JSON_COMPACT);
-    const enum ovnha_result result =
-        ovnha_cli_ask_with(resource, "ovnha/operate", request, reply,
-                           ovnha_deadline_after(deadline, ANSWER_MS), err);
+    json_t *environment = json_object();
+    json_t *json = json_pack("{s:s,s:I,s:o}", "action", action, "deadline",
+                             (json_int_t)deadline, "environment", environment);
+    enum ovnha_result result = read_environment(resource, environment, err);
 
+    json_object_set_new(environment, META "timeout", json_sprintf("%ld", wait_ms));
+    char *request = json_dumps(json, JSON_COMPACT);
+
+    if (result == OVNHA_OK) {
+        result = ovnha_cli_ask_with(resource, "ovnha/operate", request, reply,
+                                    ovnha_deadline_after(deadline, ANSWER_MS), err);
+    }
     free(request);
     json_decref(json);
     return result;
@@ -70,7 +122,7 @@ static int report(const char *resource, const char *action, const char *reply)
     (void)json_unpack(json, "{s:i,s:s}", "code", &code, "reason", &reason);
     if (code == OVNHA_OCF_SUCCESS) {
         printf("%s is %sd on this node. Before Pacemaker manages it again, run:\n"
-               "    crm_resource --refresh --resource %s\n",
+               "    crm_resource --refresh --force --resource %s\n",
                resource, action, resource);
     } else {
         fprintf(stderr, "ovnha: cannot %s %s: %s\n", action, resource, reason);

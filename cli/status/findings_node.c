@@ -87,8 +87,8 @@ static void by_refresh(const struct ovnha_overview *o, struct ovnha_findings *f)
 {
     ovnha_advise(f,
                  "after a manual promotion, have Pacemaker detect the new roles: "
-                 "crm_resource --refresh --resource %s; %s" MANUAL_PROMOTION,
-                 o->top,
+                 "crm_resource --refresh%s --resource %s; %s" MANUAL_PROMOTION,
+                 o->in_bundle ? " --force" : "", o->in_bundle ? o->resource : o->top,
                  o->cluster.maintenance_mode && o->vip[0]
                      ? "clients are not served until you also move the virtual IP; "
                      : "");

@@ -30,4 +30,13 @@ expect "guarded nodes that never ran it" "" plain "$first_start$opt_in"
 expect "guard=no everywhere, with old replication state" "" plain \
 	's|name="manage_northd" value="yes"|name="guard" value="no"|'
 expect "a bundle" "" bundle
+
+proxy='s|</bundle>|&<primitive id="p" class="ocf" provider="ovnha" type="cluster-proxy"><instance_attributes \
+id="i"><nvpair id="r" name="resource" value="ovndb"/></instance_attributes></primitive>|;'
+mapping='s|<storage>|&<storage-mapping id="m" source-dir="/run/ovnha" target-dir="/run/ovnha"/>|;'
+ban='s|<constraints>|&<rsc_location id="l" rsc="ovndb-bundle" node="node1" score="-INFINITY"/>|'
+
+expect "a bundle that cannot see its proxy yet" "" bundle "$proxy"
+expect "a guarded bundle" node1 bundle "$proxy$mapping"
+expect "a guarded bundle that is banned from a host" node2 bundle "$proxy$mapping$ban"
 finish

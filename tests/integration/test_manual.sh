@@ -26,7 +26,7 @@ work=$(mktemp -d)
 on_exit rm -rf "$work"
 env -u OVNHA_STATE_DIR "$ovnha" --help >"$work/help"
 
-for page in "$OVNHA_SRCDIR"/man/*.[1-8] "$OVNHA_BUILDDIR"/ocf/ovnha_{ovndb-servers,ovn-northd,ovn-relay}.7; do
+for page in "$OVNHA_SRCDIR"/man/*.[1-8] "$OVNHA_BUILDDIR"/ocf/ovnha_{ovndb-servers,ovn-northd,ovn-relay,cluster-proxy}.7; do
 	if command -v groff >/dev/null; then
 		is "${page##*/}: roff has nothing to complain about" "$(lint "$page")" ""
 	else
@@ -72,7 +72,7 @@ ok "ovnha(8) names the commands of an option" grep -qx -e '--all status salvage 
 is "the help of those commands agrees" \
 	"$(while read -r option _; do commands_by_help "$option"; done <"$work/for")" "$(<"$work/for")"
 
-for agent in ovndb-servers ovn-northd ovn-relay; do
+for agent in ovndb-servers ovn-northd ovn-relay cluster-proxy; do
 	agent_page=$OVNHA_BUILDDIR/ocf/ovnha_$agent.7
 	"$OVNHA_BUILDDIR/agent/$agent" meta-data >"$work/metadata"
 	is "ovnha_$agent(7) has every parameter of the metadata" \

@@ -157,7 +157,8 @@ static void read_bundle_score(const xmlNode *score, const xmlNode *bundle,
     }
 }
 
-/* Reports hosts.  None is spare: a failure of the instance would not move its container. */
+/* Reports hosts.  None is spare: a failure of the instance would not move its container.
+ */
 static void read_bundle(const xmlNode *allocations, const xmlNode *bundle,
                         const char *resource, struct ovnha_placement *placement)
 {

@@ -268,7 +268,7 @@ void ovnha_proxy_serve_group(const struct ovnha_provider *cluster,
                          "this cluster proxy serves only the groups of resource %s",
                          cluster->context->invocation->resource);
 
-    if (result != OVNHA_OK) {
+    if (!group) {
         reply(&stream, result, &err, NULL);
         return;
     }

@@ -4,6 +4,7 @@
 
 #include <qb/qblog.h>
 
+#include <ovnha/condition.h>
 #include <ovnha/text.h>
 
 #include "agent/resident/core.h"
@@ -72,13 +73,27 @@ void ovnha_resident_keep_policy(struct resident *r)
     }
 }
 
+/* The instance was promoted unguarded, and has kept serving since the proxy appeared. */
+static bool was_guarded_while_active(const struct resident *r)
+{
+    return r->context->invocation->proxied &&
+           ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_ACTIVE &&
+           ovnha_instance_condition(r) == OVNHA_COPY_ACTIVE;
+}
+
 /* The agent that comes with OVN notes whom it promoted last, with Northbound and
  * Southbound; only a first start asks. */
 void ovnha_resident_read_former_active(struct resident *r)
 {
     struct ovnha_err err;
 
-    if (ovnha_repl_exists(ovnha_sync_record(r)) ||
+    if (ovnha_repl_exists(ovnha_sync_record(r))) {
+        return;
+    }
+    ovnha_text_copy(r->membership->policy.former_active,
+                    sizeof r->membership->policy.former_active,
+                    was_guarded_while_active(r) ? ovnha_instance_node(r) : "");
+    if (r->membership->policy.former_active[0] ||
         !(ovnha_settings_have(ovnha_instance_settings(r), "nb") ||
           ovnha_settings_have(ovnha_instance_settings(r), "sb"))) {
         return;

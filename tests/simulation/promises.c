@@ -213,6 +213,12 @@ static void watch_knowledge(const struct host *active)
     }
 }
 
+/* The gate waits until the removal of a replica can be recorded. */
+static bool is_holding(const struct host *host)
+{
+    return host->gate.pid && !host->gate.is_open;
+}
+
 static void watch_writes(const struct host *host, size_t *n_writable)
 {
     const ovnha_msec now = ovnha_now();
@@ -228,7 +234,7 @@ static void watch_writes(const struct host *host, size_t *n_writable)
     }
     if (accepts_writes(host) && is_quorate(host)) {
         assert_keeps_all(host);
-        recorded_at = is_recorded(host) ? now : recorded_at;
+        recorded_at = is_recorded(host) || is_holding(host) ? now : recorded_at;
         watch_knowledge(host);
         (*n_writable)++;
     }

@@ -162,10 +162,21 @@ static bool take_written(struct resident *r)
     return true;
 }
 
+/* A demote can wait for a busy server before the phase shows it. */
+static bool awaits_demote(const struct resident *r)
+{
+    for (size_t i = 0; i < r->pacemaker->calls.n; i++) {
+        if (r->pacemaker->calls.call[i]->operation.action == OVNHA_DEMOTE) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* No role, record or score is being changed, here or anywhere. */
 static bool is_calm(const struct resident *r)
 {
-    return ovnha_resident_may(r, RESIDENT_WRITE_ATTRIBUTES) &&
+    return ovnha_resident_may(r, RESIDENT_WRITE_ATTRIBUTES) && !awaits_demote(r) &&
            !ovnha_sync_record(r)->attempt_node[0] &&
            strcmp(r->pacemaker->score.generation,
                   ovnha_sync_record(r)->generation.uuid) == 0 &&

@@ -8,8 +8,9 @@
 #include "agent/host/gate_process.h"
 #include "libovnha/ovsdb/unixctl_reply.h"
 
-/* Connecting and sending do not depend on the gate unless its socket buffers are full. */
-#define CALL_MS 10
+/* Connecting and sending wait only if the gate's socket buffers are full.  The limit is
+ * generous because a failure counts as that of the gate. */
+#define CALL_MS 500
 
 struct gate_link {
     qb_loop_t *loop;

@@ -161,12 +161,6 @@ static enum ovnha_result check_synchronous(const struct ovnha_params *params,
                               name);
         }
     }
-    if (params->synchronous_strict && !params->synchronous) {
-        return ovnha_fail(err, OVNHA_ERR_INVALID,
-                          "synchronous_strict: 'yes' requires a synchronous database: "
-                          "set synchronous, for example to nb, or set "
-                          "synchronous_strict=no");
-    }
     return OVNHA_OK;
 }
 

@@ -258,7 +258,8 @@ const struct ovnha_param ovnha_params_table[] = {
             "Behavior of the synchronous databases while no replica is in sync. If no, "
             "writes continue, and only the active node can be promoted until a replica "
             "has caught up. If yes, clients wait until a replica is in sync, so that "
-            "every acknowledged write is on at least two nodes. Requires synchronous.",
+            "every acknowledged write is on at least two nodes. Has no effect while "
+            "synchronous is empty.",
     },
     {
         .name = "inactive_probe_interval",

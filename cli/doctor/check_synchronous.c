@@ -122,6 +122,13 @@ void ovnha_check_synchronous_guard(const struct ovnha_doctor_facts *facts,
 {
     const struct ovnha_cli_cluster *cluster = facts->cluster;
 
+    if (!is_synchronous(facts) &&
+        ovnha_cli_is_true(ovnha_doctor_parameter(cluster->db, "synchronous_strict"))) {
+        ovnha_say(findings, OVNHA_WARNING,
+                  "synchronous_strict has no effect, because synchronous is empty: "
+                  "replication is asynchronous");
+        ovnha_advise(findings, "set synchronous, or remove synchronous_strict");
+    }
     if (is_synchronous(facts) && ovnha_cli_wants_guard(cluster) &&
         !ovnha_cli_is_guarded(cluster)) {
         ovnha_say(findings, OVNHA_CRITICAL,

@@ -72,7 +72,7 @@ const struct ovnha_check ovnha_checks[] = {
      ovnha_check_bundle_attributes},
     {"bundle-replicas", "A bundle has one replica per host, and one is promoted", CLUSTER,
      ovnha_check_bundle_replicas},
-    {"synchronous-guard", "A synchronous bundle is guarded", CLUSTER,
+    {"synchronous-guard", "The synchronous parameters can take effect", CLUSTER,
      ovnha_check_synchronous_guard},
     {"synchronous-fencing", "Synchronous mode on two nodes has fencing", CLUSTER,
      ovnha_check_synchronous_fencing},

@@ -251,6 +251,8 @@ static void test_doctor(void **state)
 
     (void)state;
     assert_string_equal(examine("", 2, 3000), "");
+    assert_string_equal(examine(PARAMETER("synchronous_strict", "yes"), 3, 3000),
+                        "warning synchronous-guard; ");
     assert_string_equal(examine(SYNCHRONOUS, 3, 3000),
                         "warning synchronous-probes; info synchronous-probes; ");
     assert_string_equal(examine(patient, 3, 3000), "info synchronous-probes; ");

@@ -173,8 +173,18 @@ static void test_synchronous_refused(void **state)
     assert_refused("nb ic-nb", NULL, NULL, "synchronous: 'ic-nb' is not in databases");
     assert_refused("sb", "guard", "no",
                    "synchronous: 'sb' requires the replication state: set guard=yes");
-    assert_refused(NULL, "synchronous_strict", "yes",
-                   "synchronous_strict: 'yes' requires a synchronous database");
+}
+
+/* Turning the mode off must not stop the resource. */
+static void test_strict_alone(void **state)
+{
+    struct fake_variable set[] = {
+        {"master_ip", "192.0.2.10"}, {"synchronous_strict", "yes"}, {NULL, NULL}};
+    struct ovnha_params params;
+
+    (void)state;
+    assert_int_equal(ovnha_params_parse(fake_get, set, &params, NULL), OVNHA_OK);
+    assert_int_equal(params.synchronous, 0);
 }
 
 int main(void)
@@ -187,6 +197,7 @@ int main(void)
         cmocka_unit_test(test_names),
         cmocka_unit_test(test_synchronous),
         cmocka_unit_test(test_synchronous_refused),
+        cmocka_unit_test(test_strict_alone),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -222,6 +222,23 @@ enum ovnha_result ovnha_cib_property(struct ovnha_cib *cib, const char *name, ch
     return result;
 }
 
+enum ovnha_result ovnha_cib_attribute(struct ovnha_cib *cib, const char *node,
+                                      const char *name, char *value, size_t size,
+                                      struct ovnha_err *err)
+{
+    char path[3 * NAME_SIZE];
+    xmlNode *found = NULL;
+
+    snprintf(path, sizeof path,
+             "//node_state[@uname='%s']/transient_attributes//nvpair[@name='ovnha-%s-%s']",
+             node, cib->resource, name);
+    const enum ovnha_result result = query(cib, "a node attribute", path, &found, err);
+
+    snprintf(value, size, "%s", found ? ovnha_xml_get(found, "value") : "");
+    free_result(found);
+    return result;
+}
+
 enum ovnha_result ovnha_cib_is_managed(struct ovnha_cib *cib, const char *node,
                                        bool *managed, struct ovnha_err *err)
 {

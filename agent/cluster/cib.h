@@ -32,6 +32,11 @@ enum ovnha_result ovnha_cib_read(struct ovnha_cib *cib, struct ovnha_repl_state 
 enum ovnha_result ovnha_cib_property(struct ovnha_cib *cib, const char *name, char *value,
                                      size_t size, struct ovnha_err *err) OVNHA_MUST_USE;
 
+/* The transient attribute ovnha-RESOURCE-`name` of `node`, or "". */
+enum ovnha_result ovnha_cib_attribute(struct ovnha_cib *cib, const char *node,
+                                      const char *name, char *value, size_t size,
+                                      struct ovnha_err *err) OVNHA_MUST_USE;
+
 /* Whether Pacemaker manages the resource on `node`: not in maintenance, nor unmanaged.
  * *managed stays as it is after a failure. */
 enum ovnha_result ovnha_cib_is_managed(struct ovnha_cib *cib, const char *node,

@@ -201,6 +201,14 @@ static enum ovnha_result local_node_is_off(const struct ovnha_provider *p,
     return ovnha_cib_node_is_off(local_of(p)->cib, node, off, went, err);
 }
 
+static enum ovnha_result local_get_ended(const struct ovnha_provider *p, const char *node,
+                                         char generation[OVNHA_UUID_SIZE],
+                                         struct ovnha_err *err)
+{
+    return ovnha_cib_attribute(local_of(p)->cib, node, OVNHA_ATTRIBUTE_ENDED, generation,
+                               OVNHA_UUID_SIZE, err);
+}
+
 static uint64_t local_saved_version(const struct ovnha_provider *p)
 {
     (void)p;
@@ -285,6 +293,7 @@ const struct ovnha_provider_class ovnha_local_provider = {
     .is_managed = local_is_managed,
     .get_bans = local_get_bans,
     .node_is_off = local_node_is_off,
+    .get_ended = local_get_ended,
     .saved_version = local_saved_version,
     .saved_is_unmanaged = local_saved_is_unmanaged,
     .get_placement = local_get_placement,

@@ -50,6 +50,10 @@ struct ovnha_group_callbacks {
 typedef void ovnha_quorum_callback(bool quorate, const uint32_t *members, size_t n,
                                    void *aux);
 
+/* A node attribute: the UUID of a generation in which the node was active, and no longer
+ * accepts writes.  It is set only if the daemon cannot say so itself. */
+#define OVNHA_ATTRIBUTE_ENDED "ended"
+
 /* What follows from a lost connection. */
 enum ovnha_outage {
     OVNHA_OUTAGE_FINAL,   /* treat it as the loss of Corosync */
@@ -154,6 +158,10 @@ struct ovnha_provider_class {
     enum ovnha_result (*node_is_off)(const struct ovnha_provider *p, const char *node,
                                      bool *off, bool *went,
                                      struct ovnha_err *err) OVNHA_MUST_USE;
+    /* OVNHA_ATTRIBUTE_ENDED of `node`, or "".  Only a proxied daemon asks. */
+    enum ovnha_result (*get_ended)(const struct ovnha_provider *p, const char *node,
+                                   char generation[OVNHA_UUID_SIZE],
+                                   struct ovnha_err *err) OVNHA_MUST_USE;
 
     /* Pacemaker's copy of the CIB on disk, which is readable after Pacemaker has stopped.
      * The version changes with each write, and is 0 if there is no copy. */

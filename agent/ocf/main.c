@@ -14,6 +14,7 @@
 #include "agent/host/start_settings.h"
 #include "agent/host/units.h"
 #include "agent/proxy/guest.h"
+#include "agent/proxy/outage.h"
 #include "program.h"
 
 /* Of the timeout of a manual stop, for the demote before it. */
@@ -88,6 +89,23 @@ static bool is_done(const struct ovnha_context *context,
     return operation->action != OVNHA_MONITOR;
 }
 
+static bool is_done_by_daemon(const struct ovnha_context *context,
+                              struct ovnha_operation *operation)
+{
+    const bool is_proxied = context->invocation->proxied;
+
+    while (!is_done(context, operation)) {
+        if (!is_proxied || operation->action != OVNHA_DEMOTE ||
+            !lacks_helper(context->invocation) || !ovnha_guest_awaits_daemon(context)) {
+            return false;
+        }
+    }
+    if (is_proxied) {
+        ovnha_outage_end(context);
+    }
+    return true;
+}
+
 /* Pacemaker demotes before it stops; an administrator need not.  Without the handover the
  * replicas could lack the last writes.  The stop follows whatever the result is. */
 static void demote_before_stop(const struct ovnha_invocation *stop)
@@ -132,8 +150,11 @@ static enum ovnha_ocf call(const struct ovnha_invocation *invocation)
     if (operation.action == OVNHA_STOP) {
         ovnha_helper_let_go(&context);
     }
-    if (operation.action == OVNHA_STOP || !is_done(&context, &operation)) {
+    if (operation.action == OVNHA_STOP || !is_done_by_daemon(&context, &operation)) {
         ovnha_operation_run(&operation, invocation);
+        if (invocation->proxied) {
+            ovnha_guest_conclude(invocation, &operation.answer);
+        }
     }
     if (reason[0]) {
         ovnha_ocf_print_reason(stderr, invocation->exit_reason_prefix, reason);

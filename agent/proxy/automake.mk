@@ -6,6 +6,8 @@ agent_libagent_la_SOURCES += \
 	agent/proxy/control.h \
 	agent/proxy/guest.c \
 	agent/proxy/guest.h \
+	agent/proxy/outage.c \
+	agent/proxy/outage.h \
 	agent/proxy/wire.c \
 	agent/proxy/wire.h
 

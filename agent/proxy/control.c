@@ -19,10 +19,20 @@
 #define TERM_MS  200
 #define RETRY_MS 100
 
+void ovnha_proxy_directory(const struct ovnha_context *context,
+                           char path[OVNHA_PATH_SIZE])
+{
+    snprintf(path, OVNHA_PATH_SIZE, "%.100s-proxy.%.140s", context->invocation->state_dir,
+             context->invocation->resource);
+}
+
 void ovnha_proxy_pidfile(const struct ovnha_context *context,
                          char path[OVNHA_WIRE_PATH_SIZE])
 {
-    snprintf(path, OVNHA_WIRE_PATH_SIZE, "%s/proxy.pid", context->paths.state_dir);
+    char directory[OVNHA_PATH_SIZE];
+
+    ovnha_proxy_directory(context, directory);
+    snprintf(path, OVNHA_WIRE_PATH_SIZE, "%s/proxy.pid", directory);
 }
 
 static enum ovnha_result ping(const struct ovnha_context *context, struct ovnha_err *err)

@@ -6,6 +6,9 @@
 
 /* Starts, checks and stops the cluster proxy (server.h) of the resource in `context`. */
 
+/* /run/ovnha-proxy.RESOURCE, for the files that the container must not replace. */
+void ovnha_proxy_directory(const struct ovnha_context *context,
+                           char path[OVNHA_PATH_SIZE]);
 void ovnha_proxy_pidfile(const struct ovnha_context *context,
                          char path[OVNHA_WIRE_PATH_SIZE]);
 

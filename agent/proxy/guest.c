@@ -2,6 +2,7 @@
 /* Prepares the agent's operations in the container of a guarded bundle. */
 #include "guest.h"
 
+#include <poll.h>
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
@@ -14,11 +15,13 @@
 #include "agent/base/log.h"
 #include "agent/base/memory.h"
 #include "control.h"
+#include "outage.h"
 
 #define FORMAT 1
 
-/* Of a start's timeout. */
-#define AWAIT_PERCENT 50
+/* Of an operation's timeout. */
+#define AWAIT_PERCENT 40
+#define RETRY_MS      250
 
 /* The start time of PID 1 identifies a container until the host reboots, which also
  * removes the file. */
@@ -57,6 +60,7 @@ static void forget_processes(const struct ovnha_context *context)
     if (unlink(context->paths.memory) == 0) {
         ovnha_log(LOG_INFO, "removed the runtime state of the previous container");
     }
+    ovnha_outage_end(context);
     (void)unlink(context->paths.northd_pidfile);
     for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
         (void)unlink(context->paths.pidfile[i]);
@@ -115,6 +119,15 @@ static void check_container(const struct ovnha_invocation *invocation)
     json_decref(container);
 }
 
+static ovnha_msec end_of_patience(const struct ovnha_context *context)
+{
+    const ovnha_msec grace_ends = ovnha_outage_begin(context);
+    const ovnha_msec timeout = context->invocation->timeout_ms;
+    const ovnha_msec limit = context->deadline - timeout * (100 - AWAIT_PERCENT) / 100;
+
+    return grace_ends < limit ? grace_ends : limit;
+}
+
 static enum ovnha_ocf check_start(const struct ovnha_invocation *invocation,
                                   struct ovnha_err *err)
 {
@@ -122,11 +135,12 @@ static enum ovnha_ocf check_start(const struct ovnha_invocation *invocation,
 
     ovnha_context_init_leniently(&context, invocation);
     const enum ovnha_ocf code = ovnha_container_check(&context, err);
-    const ovnha_msec deadline =
-        ovnha_deadline_part(context.deadline, ovnha_now(), AWAIT_PERCENT);
 
-    if (code != OVNHA_OCF_SUCCESS ||
-        ovnha_proxy_await(&context, deadline, err) == OVNHA_OK) {
+    if (code != OVNHA_OCF_SUCCESS) {
+        return code;
+    }
+    if (ovnha_proxy_await(&context, end_of_patience(&context), err) == OVNHA_OK) {
+        ovnha_outage_end(&context);
         return code;
     }
     ovnha_err_wrap(
@@ -141,4 +155,45 @@ enum ovnha_ocf ovnha_guest_prepare(const struct ovnha_invocation *invocation,
     check_container(invocation);
     return strcmp(invocation->action, "start") == 0 ? check_start(invocation, err)
                                                     : OVNHA_OCF_SUCCESS;
+}
+
+bool ovnha_guest_awaits_daemon(const struct ovnha_context *context)
+{
+    if (ovnha_deadline_passed(end_of_patience(context), ovnha_now())) {
+        return false;
+    }
+    poll(NULL, 0, RETRY_MS);
+    return true;
+}
+
+/* Begins an outage unless the proxy responds. */
+static bool is_past_grace(const struct ovnha_context *context, struct ovnha_err *err)
+{
+    if (ovnha_proxy_await(context, ovnha_now(), err) == OVNHA_OK) {
+        return false;
+    }
+    return ovnha_deadline_passed(ovnha_outage_begin(context), ovnha_now());
+}
+
+void ovnha_guest_conclude(const struct ovnha_invocation *invocation,
+                          struct ovnha_answer *answer)
+{
+    const bool is_monitor = strcmp(invocation->action, "monitor") == 0;
+    const bool is_promoted = answer->code == OVNHA_OCF_RUNNING_PROMOTED ||
+                             answer->code == OVNHA_OCF_DEGRADED_PROMOTED;
+    struct ovnha_context context;
+    struct ovnha_err err;
+
+    if (invocation->is_probe) {
+        return;
+    }
+    ovnha_context_init_leniently(&context, invocation);
+    if (is_monitor && is_past_grace(&context, &err) && is_promoted) {
+        answer->code = OVNHA_OCF_FAILED_PROMOTED;
+        ovnha_err_wrap(&err,
+                       "cannot track the replicas: start ocf:ovnha:cluster-proxy on %s",
+                       invocation->node);
+        ovnha_text_copy(answer->reason, sizeof answer->reason, err.text);
+    }
+    ovnha_outage_publish(&context);
 }

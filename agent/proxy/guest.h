@@ -2,7 +2,7 @@
 #ifndef OVNHA_AGENT_PROXY_GUEST_H
 #define OVNHA_AGENT_PROXY_GUEST_H
 
-#include "agent/base/env.h"
+#include "agent/base/context.h"
 #include "agent/base/ocf.h"
 
 /* Prepares an operation of ovndb-servers in a guarded bundle.
@@ -13,5 +13,15 @@
  * waits for the proxy, and only a start can fail. */
 enum ovnha_ocf ovnha_guest_prepare(const struct ovnha_invocation *invocation,
                                    struct ovnha_err *err);
+
+/* For a demote that the daemon did not perform: pauses and returns true while it is worth
+ * asking again (outage.h).  Only the daemon can hand over the last writes. */
+bool ovnha_guest_awaits_daemon(const struct ovnha_context *context);
+
+/* After an operation that ran without the daemon.  Fails the monitor of an active
+ * instance once the grace for the proxy has passed, and publishes what the daemon cannot.
+ */
+void ovnha_guest_conclude(const struct ovnha_invocation *invocation,
+                          struct ovnha_answer *answer);
 
 #endif

@@ -342,6 +342,20 @@ static enum ovnha_result remote_node_is_off(const struct ovnha_provider *p,
     return conclude(result, reply, valid, err);
 }
 
+static enum ovnha_result remote_get_ended(const struct ovnha_provider *p,
+                                          const char *node,
+                                          char generation[OVNHA_UUID_SIZE],
+                                          struct ovnha_err *err)
+{
+    json_t *reply;
+    const enum ovnha_result result =
+        call(p, "get-ended", json_pack("{s:s}", "node", node), &reply, err);
+    const char *text = json_string_value(json_object_get(reply, "generation"));
+
+    ovnha_text_copy(generation, OVNHA_UUID_SIZE, text ? text : "");
+    return conclude(result, reply, text != NULL, err);
+}
+
 static uint64_t remote_saved_version(const struct ovnha_provider *p)
 {
     json_t *reply;
@@ -434,6 +448,7 @@ const struct ovnha_provider_class ovnha_proxy_provider = {
     .is_managed = remote_is_managed,
     .get_bans = remote_get_bans,
     .node_is_off = remote_node_is_off,
+    .get_ended = remote_get_ended,
     .saved_version = remote_saved_version,
     .saved_is_unmanaged = remote_saved_is_unmanaged,
     .get_placement = remote_get_placement,

@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "agent/base/log.h"
+#include "outage.h"
 #include "watchdog.h"
 
 /* Longer than a quorum device may take to vote. */
@@ -18,10 +19,6 @@
 #define SEND_MS  (OVNHA_WATCHDOG_MS + 1000)
 #define LEAVE_MS 2000
 
-/* How long an active node stays writable without the proxy.  Pacemaker restarts a failed
- * proxy within one monitor interval, just as it restarts a daemon that was killed, and
- * still demotes or fences the node if it loses quorum meanwhile. */
-#define GRACE_MS 15000
 #define PROBE_MS 1000
 
 struct remote_group {
@@ -55,8 +52,9 @@ void ovnha_remote_events_destroy(struct ovnha_remote_events *events)
 /* Makes every descriptor readable, so that the daemon learns of it at once. */
 static void break_streams(struct ovnha_remote_events *events)
 {
-    if (!events->broken_at) {
-        events->broken_at = ovnha_now();
+    if (!events->is_broken) {
+        events->is_broken = true;
+        events->grace_ends = ovnha_outage_begin(events->context);
     }
     shutdown(events->quorum.fd, SHUT_RDWR);
     for (const struct remote_group *group = events->groups; group; group = group->next) {
@@ -238,7 +236,7 @@ void ovnha_remote_group_leave(struct ovnha_group *base)
     if (!group) {
         return;
     }
-    if (!group->events->broken_at) {
+    if (!group->events->is_broken) {
         ovnha_remote_group_set_will(base, json_null());
     }
     shutdown(group->wire.fd, SHUT_WR);
@@ -267,6 +265,9 @@ enum ovnha_result ovnha_remote_quorum_track(struct ovnha_remote_events *events,
     const enum ovnha_result result =
         subscribe(events, &events->quorum, "track-quorum", NULL, &reply, err);
 
+    if (result == OVNHA_OK) {
+        ovnha_outage_end(events->context);
+    }
     events->quorum_changed = changed;
     events->quorum_aux = aux;
     events->quorate = json_is_true(json_object_get(reply, "quorate"));
@@ -343,12 +344,16 @@ enum ovnha_outage ovnha_remote_check_outage(struct ovnha_remote_events *events)
     const enum ovnha_outage outage = probe(events);
 
     if (outage == OVNHA_OUTAGE_PENDING &&
-        ovnha_deadline_passed(events->broken_at + GRACE_MS, ovnha_now())) {
+        ovnha_deadline_passed(events->grace_ends, ovnha_now())) {
         ovnha_log(LOG_ERR,
                   "the cluster proxy has been unavailable for %d s: check the resource "
                   "ocf:ovnha:cluster-proxy on %s",
-                  GRACE_MS / 1000, events->context->invocation->node);
+                  OVNHA_OUTAGE_GRACE_MS / 1000, events->context->invocation->node);
         return OVNHA_OUTAGE_FINAL;
+    }
+    if (outage == OVNHA_OUTAGE_PENDING && !events->has_published) {
+        events->has_published = true;
+        ovnha_outage_publish(events->context);
     }
     return outage;
 }

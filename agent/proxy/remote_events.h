@@ -25,7 +25,9 @@ struct ovnha_remote_events {
     int ring_fd; /* an eventfd, or -1 */
     bool ring_lacks_quorum;
 
-    ovnha_msec broken_at;  /* 0 while all streams work */
+    bool is_broken;
+    ovnha_msec grace_ends; /* see outage.h */
+    bool has_published;
     bool corosync_is_lost; /* according to the proxy */
 };
 

@@ -146,6 +146,21 @@ static enum ovnha_result node_is_off(struct call *call)
     return result;
 }
 
+static enum ovnha_result get_ended(struct call *call)
+{
+    const char *node = get_node(call);
+    char generation[OVNHA_UUID_SIZE] = "";
+
+    if (!node) {
+        return invalid(call, "node");
+    }
+    const enum ovnha_result result =
+        call->cluster->ops->get_ended(call->cluster, node, generation, &call->err);
+
+    call->values = json_pack("{s:s}", "generation", generation);
+    return result;
+}
+
 /* A string, because JSON's integers are signed. */
 static enum ovnha_result saved_version(struct call *call)
 {
@@ -196,6 +211,7 @@ static const struct {
     {"is-managed", is_managed},
     {"get-bans", get_bans},
     {"node-is-off", node_is_off},
+    {"get-ended", get_ended},
     {"saved-version", saved_version},
     {"saved-is-unmanaged", saved_is_unmanaged},
     {"get-placement", get_placement},

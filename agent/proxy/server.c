@@ -53,6 +53,8 @@ static enum ovnha_result lock_pidfile(const struct ovnha_context *context,
     struct flock lock = {.l_type = F_WRLCK, .l_whence = SEEK_SET};
     char path[OVNHA_WIRE_PATH_SIZE];
 
+    ovnha_proxy_directory(context, path);
+    (void)mkdir(path, 0700);
     ovnha_proxy_pidfile(context, path);
     const int fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC | O_NOFOLLOW, 0644);
 
@@ -161,9 +163,12 @@ static void interrupt_poll(int signum)
 void ovnha_proxy_run(const struct ovnha_context *context,
                      const struct ovnha_provider_class *ops, int fd)
 {
-    struct connection connection = {.context = context, .ops = ops, .listener = fd};
+    struct ovnha_context private = *context;
+    struct connection connection = {.context = &private, .ops = ops, .listener = fd};
     size_t n_sessions = 0;
 
+    /* Sessions keep temporary files there. */
+    ovnha_proxy_directory(context, private.paths.state_dir);
     (void)prctl(PR_SET_NAME, "ovnha-proxy");
     (void)signal(SIGCHLD, interrupt_poll);
     for (;;) {

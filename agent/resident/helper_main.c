@@ -48,6 +48,7 @@
 #include "agent/cluster/node_lookup.h"
 #include "agent/host/daemons.h"
 #include "agent/host/set_aside.h"
+#include "agent/proxy/outage.h"
 #include "agent/proxy/proxy_provider.h"
 #include "agent/proxy/server.h"
 #include "agent/resident/core.h"
@@ -187,6 +188,14 @@ static void adopt_servers(const struct ovnha_invocation *invocation)
     ovnha_daemons_adopt(&context);
 }
 
+static void publish_outage(const struct ovnha_invocation *invocation)
+{
+    struct ovnha_context context;
+
+    ovnha_context_init_leniently(&context, invocation);
+    ovnha_outage_publish(&context);
+}
+
 static int run_resident(int argc, char *argv[])
 {
     struct ovnha_invocation invocation;
@@ -205,6 +214,9 @@ static int run_resident(int argc, char *argv[])
         qb_log(LOG_NOTICE, "restarting the daemon: the cluster proxy is available again");
         execv(invocation.helper, argv);
         qb_perror(LOG_ERR, "cannot run %s", invocation.helper);
+    }
+    if (invocation.proxied && code == EXIT_SUCCESS) {
+        publish_outage(&invocation);
     }
     ovnha_log_qb_fini();
     ovnha_invocation_clear(&invocation);

@@ -14,6 +14,7 @@ on_exit rm -rf "$work"
 mkdir "$work/run" "$work/bin"
 export OVNHA_STATE_DIR=$work/run/ovnha OVNHA_DURABLE_DIR=$work/lib
 state=$OVNHA_STATE_DIR/ovndb
+pidfile=$OVNHA_STATE_DIR-proxy.ovndb/proxy.pid # outside the directory that the container shares
 
 # There is no cluster here.  The helper's node lookup exits with $LOOKUP, where 3 means "no Corosync".
 cat >"$work/helper" <<SCRIPT
@@ -57,9 +58,9 @@ refused "that does not make a bundle guarded" test -e "$state/host.json"
 
 prints "it starts" 0 proxy start
 ok "it has created the directories that the bundle maps" test -d "$work/run/ovn" -a -d "$work/lib"
-pid=$(<"$state/proxy.pid")
+pid=$(<"$pidfile")
 prints "a second start succeeds" 0 proxy start
-is "with the same process" "$(<"$state/proxy.pid")" "$pid"
+is "with the same process" "$(<"$pidfile")" "$pid"
 prints "it runs" 0 proxy monitor
 kill -STOP "$pid"
 ok "a monitor notices that it hangs" answers '1 *did not respond*' proxy monitor

@@ -15,6 +15,7 @@
 #include <cmocka.h>
 
 #include "agent/proxy/control.h"
+#include "agent/proxy/outage.h"
 #include "agent/proxy/proxy_provider.h"
 #include "agent/proxy/server.h"
 #include "fake_cluster.h"
@@ -216,6 +217,7 @@ static int set_up(void **state)
                                            .node = "node1",
                                            .guest = "guest-1",
                                            .state_dir = directory,
+                                           .attribute_node = "node1",
                                            .timeout_ms = 10L * LIMIT_MS};
     ovnha_context_init_for_helper(&context, &invocation);
     start_listener();
@@ -226,18 +228,19 @@ static int set_up(void **state)
 
 static int tear_down(void **state)
 {
-    static const char *const files[] = {"db/cluster.sock", "db/host.json", "db/proxy.pid",
-                                        "db", ""};
+    static const char *const files[] = {"/db/cluster.sock",    "/db/host.json", "/db", "",
+                                        "-proxy.db/proxy.pid", "-proxy.db"};
     char path[128];
 
     (void)state;
     ops->close(&client);
+    ovnha_outage_end(&context);
     (void)kill(-process_group, SIGKILL);
     if (listener) {
         kill_listener();
     }
     for (size_t i = 0; i < sizeof files / sizeof files[0]; i++) {
-        snprintf(path, sizeof path, "%s/%s", directory, files[i]);
+        snprintf(path, sizeof path, "%s%s", directory, files[i]);
         assert_int_equal(remove(path), 0);
     }
     return close(quorum_pipe[0]) | close(quorum_pipe[1]) | close(ring_pipe[0]) |
@@ -530,6 +533,22 @@ static void test_hung_proxy_is_noticed_and_recovers(void **state)
     assert_int_equal(ops->read_record(&client, &record, &err), OVNHA_OK);
 }
 
+static void test_grace_is_shared_and_ends(void **state)
+{
+    const int fd = track_quorum();
+    json_t *long_ago = json_pack("{s:I}", "since", (json_int_t)-OVNHA_OUTAGE_GRACE_MS);
+    char path[128];
+
+    (void)state;
+    snprintf(path, sizeof path, "%s/db/proxy-outage.json", directory);
+    assert_int_equal(json_dump_file(long_ago, path, 0), 0);
+    assert_int_equal(kill(-process_group, SIGKILL), 0);
+    kill_listener();
+    assert_int_equal(dispatch_quorum(fd), OVNHA_ERR_LOST);
+    assert_int_equal(ops->check_outage(&client), OVNHA_OUTAGE_FINAL);
+    json_decref(long_ago);
+}
+
 #define TEST(NAME) cmocka_unit_test_setup_teardown(NAME, set_up, tear_down)
 
 int main(void)
@@ -544,8 +563,10 @@ int main(void)
         TEST(test_group_outlives_the_listener),
         TEST(test_ring_and_quorum),
         TEST(test_loss_of_corosync_is_final),
+        TEST(test_grace_is_shared_and_ends),
         TEST(test_hung_proxy_is_noticed_and_recovers),
     };
 
+    setenv("PATH", "/nonexistent", 1); /* no attrd_updater */
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -107,7 +107,11 @@ void ovnha_resident_command(struct ovnha_request *request, const char *method,
     }
     if (ovnha_membership_lacks_corosync(r) &&
         (i == n || !commands[i].needs_no_corosync)) {
-        ovnha_request_refuse(request, "Corosync has stopped, so the daemon is exiting");
+        ovnha_request_refuse(request,
+                             r->context->invocation->proxied
+                                 ? "the daemon has lost the cluster proxy or Corosync: "
+                                   "check ocf:ovnha:cluster-proxy on this host"
+                                 : "Corosync has stopped, so the daemon is exiting");
     } else if (i == n) {
         ovnha_request_refuse(request, "unknown command");
     } else if (commands[i].run) {

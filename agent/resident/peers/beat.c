@@ -192,6 +192,29 @@ void ovnha_resident_withdraw(struct resident *r, const char *why)
     withdraw(r, member ? member->attachment : "", why);
 }
 
+/* A daemon that has lost its cluster proxy cannot report that its servers have stopped
+ * accepting writes, so its node uses an attribute. */
+static void check_whether_ended(struct resident *r, struct resident_peer *peer)
+{
+    const struct ovnha_repl_state *record = ovnha_sync_record(r);
+    char ended[OVNHA_UUID_SIZE];
+
+    if (!peer->state.present && strcmp(peer->state.node, record->active) == 0 &&
+        r->cluster->ops->get_ended(r->cluster, record->active, ended, NULL) == OVNHA_OK &&
+        ended[0] && strcmp(ended, record->generation.uuid) == 0) {
+        peer->beat.serves = peer->beat.measures = false;
+    }
+}
+
+static void check_absent_active(struct resident *r)
+{
+    const bool matters = r->peers->beat.withdrawal.beats > 0 && r->context->invocation->proxied;
+
+    for (size_t i = 0; matters && i < r->peers->n_peers; i++) {
+        check_whether_ended(r, &r->peers->peer[i]);
+    }
+}
+
 /* The replica counts on from the lag that the active reported last. */
 static void count_own_beat(struct resident *r)
 {
@@ -492,6 +515,7 @@ bool ovnha_resident_hear_beat(struct resident *r, uint32_t nodeid, json_t *messa
     if (nodeid == r->peers->group->self) {
         /* One that lay about says nothing of the membership as it is now. */
         if (!ovnha_deadline_passed(at + BEAT_MS, ovnha_now())) {
+            check_absent_active(r);
             count_own_beat(r);
         }
         return true;

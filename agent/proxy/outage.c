@@ -1,0 +1,94 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Limits how long an instance serves without the proxy, and reports when it stops. */
+#include "outage.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include <ovnha/condition.h>
+#include <ovnha/eligibility.h>
+
+#include "agent/base/log.h"
+#include "agent/base/memory.h"
+#include "agent/cluster/provider.h"
+#include "agent/cluster/publish.h"
+#include "agent/host/gather.h"
+#include "agent/record/record_file.h"
+
+#define FORMAT     1
+#define PATH_SIZE  (OVNHA_PATH_SIZE + 32)
+#define PUBLISH_MS 3000
+
+static const char *path_of(const struct ovnha_context *context, char path[PATH_SIZE])
+{
+    snprintf(path, PATH_SIZE, "%s/proxy-outage.json", context->paths.state_dir);
+    return path;
+}
+
+ovnha_msec ovnha_outage_begin(const struct ovnha_context *context)
+{
+    char path[PATH_SIZE];
+    json_t *json = json_load_file(path_of(context, path), 0, NULL);
+    json_int_t since = ovnha_now();
+    struct ovnha_err err;
+
+    if (json_unpack(json, "{s:I}", "since", &since) != 0) {
+        json_decref(json);
+        json = json_pack("{s:i,s:I}", "format", FORMAT, "since", since);
+        if (ovnha_state_save(context, path, json, &err) != OVNHA_OK) {
+            ovnha_log(LOG_WARNING, "%s", err.text);
+            since = 0; /* a grace that cannot be noted would never end */
+        }
+    }
+    json_decref(json);
+    return ovnha_deadline_after(since, OVNHA_OUTAGE_GRACE_MS);
+}
+
+void ovnha_outage_end(const struct ovnha_context *context)
+{
+    char path[PATH_SIZE];
+
+    (void)unlink(path_of(context, path));
+}
+
+static bool accepts_no_writes(const struct ovnha_context *context)
+{
+    static struct ovnha_facts facts;
+
+    ovnha_gather_local(context, OVNHA_MONITOR, &facts);
+    return ovnha_condition(&facts) == OVNHA_COPY_BACKUP ||
+           ovnha_condition(&facts) == OVNHA_COPY_STOPPED;
+}
+
+/* Servers become writable again only in a new generation, so the value stays true. */
+static void publish_end(const struct ovnha_context *context)
+{
+    static struct ovnha_repl_state record;
+    struct ovnha_err err;
+
+    if (ovnha_record_file_read(context->paths.record, &record, NULL) == OVNHA_OK &&
+        strcmp(record.active, context->invocation->node) == 0 &&
+        ovnha_publish_attribute(context, OVNHA_ATTRIBUTE_ENDED, record.generation.uuid,
+                                context->deadline, &err) != OVNHA_OK) {
+        ovnha_log(LOG_WARNING, "cannot tell the replicas that this node has stopped: %s",
+                  err.text);
+    }
+}
+
+void ovnha_outage_publish(const struct ovnha_context *context)
+{
+    struct ovnha_context own = *context;
+    char path[PATH_SIZE];
+    struct ovnha_err err;
+
+    own.deadline = ovnha_deadline_after(ovnha_now(), PUBLISH_MS);
+    if (access(path_of(context, path), F_OK) != 0 || !accepts_no_writes(&own)) {
+        return;
+    }
+    publish_end(&own);
+    if (ovnha_publish_score(&own, OVNHA_SCORE_NEVER, own.deadline, &err) != OVNHA_OK) {
+        ovnha_log(LOG_WARNING, "cannot withdraw the promotion score: %s", err.text);
+    }
+}

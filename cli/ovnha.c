@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include "cli/base/common.h"
+#include "cli/base/container_exec.h"
 #include "cli/view/cluster.h"
 
 static const struct {
@@ -303,6 +304,10 @@ static int run(size_t command, const bool given[N_OPTIONS])
 int main(int argc, char *argv[])
 {
     bool given[N_OPTIONS] = {false};
+
+    if (argc > 3 && strcmp(argv[1], OVNHA_CLI_LAUNCHER_OPTION) == 0) {
+        return ovnha_cli_container_launch(argv + 2);
+    }
     const int code = read_options(argc, argv, given);
 
     if (code != GO_ON) {

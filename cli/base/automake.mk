@@ -6,6 +6,8 @@ cli_libcli_la_SOURCES += \
 	cli/base/common.h \
 	cli/base/container.c \
 	cli/base/container.h \
+	cli/base/container_exec.c \
+	cli/base/container_exec.h \
 	cli/base/program.c \
 	cli/base/program.h \
 	cli/base/progress.c \

@@ -1,11 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Reaches the files and programs of a bundle's container from its host. */
+/* Reaches the files and sockets of a bundle's container from its host. */
 #include "container.h"
 
-#include <fcntl.h>
-#include <sched.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
@@ -19,9 +16,6 @@
 #define ROOT_SIZE 32
 #define LINKS_MAX 40 /* as in path_resolution(7) */
 #define UNIX      "unix:"
-
-#define SEARCH              "PATH="
-#define DEFAULT_SEARCH_PATH "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin"
 
 static void name_root(pid_t pid, char root[ROOT_SIZE])
 {
@@ -182,76 +176,4 @@ bool ovnha_cli_container_shares(pid_t container, const char *path)
     ovnha_cli_container_path(container, path, local);
     return path[0] == '/' && stat(path, &outside) == 0 && stat(local, &inside) == 0 &&
            is_same_file(&outside, &inside);
-}
-
-/*
- * Programs.
- */
-
-/* Stores "PATH=..." from the environment of the container's process. */
-static void read_search_path(pid_t container, char variable[OVNHA_CLI_SEARCH_PATH_SIZE])
-{
-    char path[ROOT_SIZE], *entry = NULL;
-    size_t size = 0;
-
-    snprintf(path, sizeof path, "/proc/%d/environ", (int)container);
-    FILE *file = fopen(path, "re");
-
-    ovnha_text_copy(variable, OVNHA_CLI_SEARCH_PATH_SIZE, SEARCH DEFAULT_SEARCH_PATH);
-    while (file && getdelim(&entry, &size, '\0', file) > 0) {
-        if (strncmp(entry, SEARCH, strlen(SEARCH)) == 0) {
-            snprintf(variable, OVNHA_CLI_SEARCH_PATH_SIZE, "%s:" DEFAULT_SEARCH_PATH,
-                     entry);
-        }
-    }
-    free(entry);
-    if (file) {
-        fclose(file);
-    }
-}
-
-/* Unlike with "podman exec", the program stays our child, so a deadline can end it. */
-const char *const *ovnha_cli_container_command(pid_t container, const char *const *argv,
-                                               struct ovnha_cli_command *command)
-{
-    const char *const prefix[] = {
-        "nsenter", command->target, "--mount", "--root",
-        "--",      "/usr/bin/env",  "-i",      command->search_path};
-    size_t n = 0;
-
-    if (container) {
-        snprintf(command->target, sizeof command->target, "--target=%d", (int)container);
-        read_search_path(container, command->search_path);
-    }
-    for (; container && n < sizeof prefix / sizeof prefix[0]; n++) {
-        command->argv[n] = prefix[n];
-    }
-    while (*argv && n < OVNHA_CLI_COMMAND_MAX - 1) {
-        command->argv[n++] = *argv++;
-    }
-    command->argv[n] = NULL;
-    return command->argv;
-}
-
-bool ovnha_cli_container_enter(pid_t container)
-{
-    char root[ROOT_SIZE], mounts[ROOT_SIZE], search_path[OVNHA_CLI_SEARCH_PATH_SIZE];
-
-    read_search_path(container, search_path);
-    name_root(container, root);
-    snprintf(mounts, sizeof mounts, "/proc/%d/ns/mnt", (int)container);
-    const int root_fd = open(root, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-    const int mounts_fd = open(mounts, O_RDONLY | O_CLOEXEC);
-    const bool entered = root_fd >= 0 && mounts_fd >= 0 &&
-                         setns(mounts_fd, CLONE_NEWNS) == 0 && fchdir(root_fd) == 0 &&
-                         chroot(".") == 0 && chdir("/") == 0 &&
-                         setenv("PATH", search_path + strlen(SEARCH), 1) == 0;
-
-    if (root_fd >= 0) {
-        close(root_fd);
-    }
-    if (mounts_fd >= 0) {
-        close(mounts_fd);
-    }
-    return entered;
 }

@@ -35,22 +35,4 @@ void ovnha_cli_container_method(pid_t container, const char *method,
 /* Whether 'path' names the same file on the host and in the container. */
 bool ovnha_cli_container_shares(pid_t container, const char *path);
 
-#define OVNHA_CLI_COMMAND_MAX      32
-#define OVNHA_CLI_SEARCH_PATH_SIZE 1024
-
-struct ovnha_cli_command {
-    const char *argv[OVNHA_CLI_COMMAND_MAX];
-    char target[32];
-    char search_path[OVNHA_CLI_SEARCH_PATH_SIZE];
-};
-
-/* Returns a command line that runs 'argv' with the container's programs and files.  It is
- * stored in 'command', and refers to the strings of 'argv'. */
-const char *const *ovnha_cli_container_command(pid_t container, const char *const *argv,
-                                               struct ovnha_cli_command *command);
-
-/* Makes the container's files and programs those of the calling process, which should be
- * a child. */
-bool ovnha_cli_container_enter(pid_t container);
-
 #endif

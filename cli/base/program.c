@@ -17,7 +17,7 @@
 #include <ovnha/spawn.h>
 
 #include "libovnha/base/subprocess.h"
-#include "container.h"
+#include "container_exec.h"
 #include "progress.h"
 
 #define LOOK_MS      100

@@ -20,6 +20,7 @@
 #include <ovnha/text.h>
 
 #include "cli/base/container.h"
+#include "cli/base/container_exec.h"
 #include "libovnha/rules/connections.h"
 
 #define ARGUMENTS_MAX 16
@@ -86,9 +87,10 @@ static void run_relay(int fd, void *aux)
 
     (void)fd;
     prctl(PR_SET_PDEATHSIG, SIGKILL);
-    if (!command->container || ovnha_cli_container_enter(command->container)) {
-        execvp(command->argv[0], command->argv);
+    if (command->container) {
+        _exit(ovnha_cli_container_exec(command->container, command->argv));
     }
+    execvp(command->argv[0], command->argv);
 }
 
 /* A relay has a schema only once it has connected. */
@@ -118,26 +120,6 @@ static enum ovnha_result await_relay(struct ovnha_active_writer *writer, const c
                               source);
 }
 
-/* Creates the directory of the relay's socket.  'remote' is the relay's name for it. */
-static enum ovnha_result place_socket(struct ovnha_active_writer *writer,
-                                      char remote[OVNHA_METHOD_SIZE],
-                                      struct ovnha_err *err)
-{
-    char directory[PATH_MAX], method[OVNHA_METHOD_SIZE - 16];
-
-    ovnha_cli_container_path(writer->container, "/var/tmp/ovnha-salvage-XXXXXX",
-                             directory);
-    if (!mkdtemp(directory)) {
-        return ovnha_fail_errno(err, errno, "cannot create %s", directory);
-    }
-    ovnha_text_copy(writer->directory, sizeof writer->directory, directory);
-    snprintf(method, sizeof method, "unix:/var/tmp%.32s/db.sock",
-             strrchr(directory, '/'));
-    snprintf(remote, OVNHA_METHOD_SIZE, "--remote=p%s", method);
-    ovnha_cli_container_method(writer->container, method, writer->method);
-    return OVNHA_OK;
-}
-
 static enum ovnha_result start_relay(struct ovnha_active_writer *writer,
                                      const struct ovnha_aside_place *place,
                                      const char *source, ovnha_msec deadline,
@@ -145,11 +127,16 @@ static enum ovnha_result start_relay(struct ovnha_active_writer *writer,
 {
     const char *name = ovnha_database_find(place->db)->schema;
     struct command command = {.container = writer->container};
-    char argument[512];
+    char argument[PATH_MAX + 32], path[PATH_MAX];
 
-    if (place_socket(writer, argument, err) != OVNHA_OK) {
+    if (ovnha_cli_scratch_open(&writer->scratch, writer->container, writer->resource,
+                               "salvage", err) != OVNHA_OK) {
         return OVNHA_ERR_SYSTEM;
     }
+    ovnha_cli_scratch_path(&writer->scratch, "db.sock", path);
+    snprintf(writer->method, sizeof writer->method, "unix:/proc/self/fd/%d/db.sock",
+             writer->scratch.fd);
+    snprintf(argument, sizeof argument, "--remote=punix:%s", path);
     add_argument(&command, "ovsdb-server");
     add_argument(&command, "--unixctl=none");
     add_argument(&command, argument);
@@ -238,6 +225,7 @@ static enum ovnha_result find_listener(const struct ovnha_aside_place *place,
 }
 
 enum ovnha_result ovnha_active_writer_open(struct ovnha_active_writer *writer,
+                                           const char *resource,
                                            const struct ovnha_aside_place *place,
                                            const struct ovnha_sync_status *status,
                                            ovnha_msec deadline, struct ovnha_err *err)
@@ -245,8 +233,10 @@ enum ovnha_result ovnha_active_writer_open(struct ovnha_active_writer *writer,
     char listener[OVNHA_METHOD_SIZE];
     const char *method = place->socket;
 
-    *writer = (struct ovnha_active_writer){
-        .relay = OVNHA_CHILD_NONE, .container = ovnha_cli_container_at(place->control)};
+    *writer =
+        (struct ovnha_active_writer){.resource = resource,
+                                     .relay = OVNHA_CHILD_NONE,
+                                     .container = ovnha_cli_container_at(place->control)};
     if (status->state != OVNHA_SYNC_ACTIVE) {
         const enum ovnha_result result =
             find_listener(place, status->source, listener, deadline, err);
@@ -270,8 +260,5 @@ void ovnha_active_writer_close(struct ovnha_active_writer *writer)
         ovnha_child_end(&writer->relay);
     }
     ovnha_child_release(&writer->relay);
-    if (writer->directory[0]) {
-        (void)unlink(writer->method + strlen("unix:"));
-        (void)rmdir(writer->directory);
-    }
+    ovnha_cli_scratch_close(&writer->scratch);
 }

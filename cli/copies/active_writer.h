@@ -9,18 +9,21 @@
 #include <ovnha/sync_status.h>
 
 #include "agent/base/child.h"
+#include "scratch.h"
 
 /* A way to send transactions to the active server from any database node. */
 struct ovnha_active_writer {
     char method[PATH_MAX]; /* "unix:" or "tcp:" */
-    pid_t container;       /* in which the local server and the relay run, or 0 */
+    const char *resource;
+    pid_t container; /* in which the local server and the relay run, or 0 */
     struct ovnha_child relay;
-    char directory[PATH_MAX]; /* of the relay's socket */
+    struct ovnha_cli_scratch scratch; /* for the relay's socket */
 };
 
 /* `status` is that of the local server at `place`.  Close the writer whatever the result.
  */
 enum ovnha_result ovnha_active_writer_open(struct ovnha_active_writer *writer,
+                                           const char *resource,
                                            const struct ovnha_aside_place *place,
                                            const struct ovnha_sync_status *status,
                                            ovnha_msec deadline,

@@ -1,6 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copies of the data: backups, what was set aside, which one is to serve.
 
+cli_libcli_la_SOURCES += \
+	cli/copies/scratch.c \
+	cli/copies/scratch.h
+
 cli_ovnha_SOURCES += \
 	cli/copies/accept_loss.c \
 	cli/copies/active_writer.c \
@@ -16,8 +20,6 @@ cli_ovnha_SOURCES += \
 	cli/copies/salvage_show.h \
 	cli/copies/saved.c \
 	cli/copies/saved.h \
-	cli/copies/scratch.c \
-	cli/copies/scratch.h \
 	cli/copies/site.c \
 	cli/copies/site.h \
 	cli/copies/verification.c \

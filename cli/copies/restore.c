@@ -40,6 +40,7 @@ struct part {
     const struct ovnha_cli_server *server;
     char file[OVNHA_CLI_PATH_SIZE];       /* as it was given */
     char standalone[OVNHA_CLI_PATH_SIZE]; /* it, or what was made of a RAFT member's */
+    char for_tool[OVNHA_CLI_PATH_SIZE];   /* the same content, for ovsdb-tool */
     bool converted;
     struct ovnha_cli_scratch scratch;
     struct ovnha_row_store *saved;
@@ -67,20 +68,29 @@ static enum ovnha_result ask_tool(const struct job *job, const char *question,
     return ovnha_cli_capture(job->site.container, argv, answer, err);
 }
 
+static enum ovnha_result open_scratch(const struct job *job, struct part *part,
+                                      struct ovnha_err *err)
+{
+    return ovnha_cli_scratch_open(&part->scratch, job->site.container,
+                                  job->site.view.resource, "restore", err);
+}
+
 /* In a bundle, ovsdb-tool sees only the container's files. */
 static enum ovnha_result make_visible(const struct job *job, struct part *part,
                                       struct ovnha_err *err)
 {
     memcpy(part->standalone, part->file, sizeof part->file);
+    memcpy(part->for_tool, part->file, sizeof part->file);
     if (ovnha_cli_container_shares(job->site.container, part->file)) {
         return OVNHA_OK;
     }
-    const enum ovnha_result result =
-        ovnha_cli_scratch_open(&part->scratch, &job->site, err);
+    const enum ovnha_result result = open_scratch(job, part, err);
 
-    return result == OVNHA_OK
-               ? ovnha_cli_scratch_copy(&part->scratch, part->file, part->standalone, err)
-               : result;
+    if (result != OVNHA_OK) {
+        return result;
+    }
+    ovnha_cli_scratch_path(&part->scratch, "copy.db", part->for_tool);
+    return ovnha_cli_scratch_copy(&part->scratch, part->file, "copy.db", err);
 }
 
 /* Until unload(), beside what else is temporary.  A leader that is lost may have writes
@@ -93,7 +103,7 @@ static enum ovnha_result make_standalone(const struct job *job, struct part *par
     struct ovnha_err not_said; /* it refuses a cluster without writes, too */
     char *output = NULL;
 
-    memcpy(clustered, part->standalone, sizeof clustered);
+    memcpy(clustered, part->for_tool, sizeof clustered);
     const bool dropped =
         ask_tool(job, "check-cluster", clustered, NULL, &output, &not_said) == OVNHA_OK &&
         strstr(output, " truncates log ");
@@ -107,19 +117,21 @@ static enum ovnha_result make_standalone(const struct job *job, struct part *par
             "(ovs-appctl -t /run/ovn/ovnnb_db.ctl ovsdb-server/compact)",
             part->file);
     }
-    enum ovnha_result result = ovnha_cli_scratch_open(&part->scratch, &job->site, err);
+    enum ovnha_result result = open_scratch(job, part, err);
 
     if (result == OVNHA_OK) {
         part->converted = true;
-        ovnha_cli_scratch_path(&part->scratch, "standalone.db", part->standalone);
-        result = ask_tool(job, "cluster-to-standalone", part->standalone, clustered,
+        ovnha_cli_scratch_path(&part->scratch, "standalone.db", part->for_tool);
+        result = ask_tool(job, "cluster-to-standalone", part->for_tool, clustered,
                           &output, err);
         free(output);
     }
-    return result;
+    return result == OVNHA_OK ? ovnha_cli_scratch_hold(&part->scratch, "standalone.db",
+                                                       part->standalone, err)
+                              : result;
 }
 
-/* Makes part->standalone an intact standalone file that ovsdb-tool can read. */
+/* Makes part->standalone an intact standalone file, and sets part->for_tool. */
 static enum ovnha_result prepare_file(const struct job *job, struct part *part,
                                       struct ovnha_err *err)
 {
@@ -143,7 +155,7 @@ static enum ovnha_result find_server(struct job *job, struct part *part,
 {
     char *name = NULL;
     enum ovnha_result result =
-        ask_tool(job, "db-name", part->standalone, NULL, &name, err);
+        ask_tool(job, "db-name", part->for_tool, NULL, &name, err);
 
     for (size_t i = 0; result == OVNHA_OK && i < job->site.n_servers; i++) {
         if (strcmp(job->site.server[i].database->schema, name) == 0) {
@@ -169,7 +181,7 @@ static enum ovnha_result check_schema(const struct job *job, const struct part *
     const char *present = ovnha_cli_schema_text(of_server, "cksum");
     char *saved = NULL;
     enum ovnha_result result =
-        ask_tool(job, "db-cksum", part->standalone, NULL, &saved, err);
+        ask_tool(job, "db-cksum", part->for_tool, NULL, &saved, err);
 
     if (result == OVNHA_OK && strcmp(saved, present) != 0) {
         result = ovnha_fail(
@@ -213,7 +225,7 @@ static enum ovnha_result add_part(struct job *job, const char *directory,
     if (result == OVNHA_OK) {
         ovnha_activity_step("Loading %s", file);
         result = ovnha_cli_restore_file_load(
-            job->site.container, part->standalone, schema, &part->saved,
+            part->standalone, job->site.container, part->for_tool, schema, &part->saved,
             ovnha_deadline_after(ovnha_now(), OVNHA_CLI_PROGRAM_MS), err);
     }
     json_decref(schema);

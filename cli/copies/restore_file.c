@@ -4,7 +4,7 @@
 
 #include <ovnha/replace.h>
 
-#include "cli/base/container.h"
+#include "cli/base/container_exec.h"
 
 /* A server would start with the records before an incomplete one.  A restore must not:
  * the file may be a truncated copy, or a replica's whose last complete record is the
@@ -109,8 +109,8 @@ static enum ovnha_result confirm(pid_t container, const char *path,
     return result;
 }
 
-enum ovnha_result ovnha_cli_restore_file_load(pid_t container, const char *path,
-                                              json_t *schema,
+enum ovnha_result ovnha_cli_restore_file_load(const char *path, pid_t container,
+                                              const char *for_tool, json_t *schema,
                                               struct ovnha_row_store **rows,
                                               ovnha_msec deadline, struct ovnha_err *err)
 {
@@ -121,5 +121,6 @@ enum ovnha_result ovnha_cli_restore_file_load(pid_t container, const char *path,
     if (result == OVNHA_OK) {
         result = check_complete(path, &report, err);
     }
-    return result == OVNHA_OK ? confirm(container, path, *rows, deadline, err) : result;
+    return result == OVNHA_OK ? confirm(container, for_tool, *rows, deadline, err)
+                              : result;
 }

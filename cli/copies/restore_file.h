@@ -14,10 +14,10 @@ enum ovnha_result ovnha_cli_restore_file_check(const char *path,
                                                struct ovnha_err *err) OVNHA_MUST_USE;
 
 /* Replays the file with the server's `schema`, and confirms the result with ovsdb-tool.
- * `path` must also be valid in `container` (cli/base/container.h).  The caller frees
- * *rows even after a failure. */
-enum ovnha_result ovnha_cli_restore_file_load(pid_t container, const char *path,
-                                              json_t *schema,
+ * The tool runs in `container`, where the file is `for_tool`.  The caller frees *rows
+ * even after a failure. */
+enum ovnha_result ovnha_cli_restore_file_load(const char *path, pid_t container,
+                                              const char *for_tool, json_t *schema,
                                               struct ovnha_row_store **rows,
                                               ovnha_msec deadline,
                                               struct ovnha_err *err) OVNHA_MUST_USE;

@@ -104,8 +104,8 @@ static enum ovnha_result send_changes(struct job *job, struct ovnha_err *err)
 
     ovnha_activity_step("Sending changes to the active server: %zu",
                         ovnha_salvage_summary(job->plan)->to_apply);
-    enum ovnha_result result =
-        ovnha_active_writer_open(&writer, job->place, &job->status, deadline, err);
+    enum ovnha_result result = ovnha_active_writer_open(
+        &writer, job->resource, job->place, &job->status, deadline, err);
 
     if (result == OVNHA_OK) {
         result = ovnha_salvage_apply(job->plan, writer.method, deadline, err);

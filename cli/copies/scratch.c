@@ -1,76 +1,156 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Provides a temporary directory for the files that a restore passes to ovsdb-tool. */
+/* Provides a temporary directory that is shared with Open vSwitch programs. */
 #include "scratch.h"
 
 #include <dirent.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
+#include <sys/sendfile.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
-#include <ovnha/text.h>
-
+#include "cli/base/common.h"
 #include "cli/base/container.h"
-#include "cli/base/program.h"
+
+#define DIRECTORY  (O_RDONLY | O_DIRECTORY | O_CLOEXEC)
+#define COPY_CHUNK ((size_t)1 << 24)
+
+static void close_if_open(int fd)
+{
+    if (fd >= 0) {
+        close(fd);
+    }
+}
+
+/* Takes over 'parent_fd', the descriptor of the directory 'parent' or -1. */
+static enum ovnha_result create(struct ovnha_cli_scratch *scratch, int parent_fd,
+                                const char *parent, const char *prefix,
+                                struct ovnha_err *err)
+{
+    char template[NAME_MAX];
+
+    snprintf(template, sizeof template, "/proc/self/fd/%d/%.64s-XXXXXX", parent_fd,
+             prefix);
+    const char *name = strrchr(template, '/') + 1;
+    const int fd = parent_fd >= 0 && mkdtemp(template)
+                       ? openat(parent_fd, name, DIRECTORY | O_NOFOLLOW)
+                       : -1;
+
+    if (fd < 0) {
+        const int errnum = errno;
+
+        close_if_open(parent_fd);
+        return ovnha_fail_errno(err, errnum, "cannot create a temporary directory in %s",
+                                parent);
+    }
+    *scratch =
+        (struct ovnha_cli_scratch){.parent_fd = parent_fd, .fd = fd, .held_fd = -1};
+    snprintf(scratch->path, sizeof scratch->path, "%.*s/%s", PATH_MAX / 2, parent, name);
+    return OVNHA_OK;
+}
+
+static enum ovnha_result create_shared(struct ovnha_cli_scratch *scratch, pid_t container,
+                                       const char *resource, const char *purpose,
+                                       struct ovnha_err *err)
+{
+    char parent[PATH_MAX];
+
+    snprintf(parent, sizeof parent, "%s/%s", ovnha_cli_durable_dir(), resource);
+    if (!ovnha_cli_container_shares(container, parent)) {
+        return ovnha_fail(err, OVNHA_ERR_MISSING,
+                          "the container does not have the host's %s: run 'ovnha doctor' "
+                          "for the command that mounts it",
+                          ovnha_cli_durable_dir());
+    }
+    return create(scratch, open(parent, DIRECTORY | O_NOFOLLOW), parent, purpose, err);
+}
 
 enum ovnha_result ovnha_cli_scratch_open(struct ovnha_cli_scratch *scratch,
-                                         const struct ovnha_cli_site *site,
-                                         struct ovnha_err *err)
+                                         pid_t container, const char *resource,
+                                         const char *purpose, struct ovnha_err *err)
 {
-    char directory[OVNHA_CLI_PATH_SIZE] = "/var/tmp/ovnha-restore-XXXXXX";
+    char prefix[64];
 
-    if (scratch->directory[0]) {
+    if (scratch->path[0]) {
         return OVNHA_OK;
     }
-    if (site->container) {
-        snprintf(directory, sizeof directory, "%s/%s/restore-XXXXXX",
-                 ovnha_cli_durable_dir(), site->view.resource);
-    }
-    if (!mkdtemp(directory)) {
-        return ovnha_fail_errno(err, errno, "cannot create the temporary directory %s",
-                                directory);
-    }
-    ovnha_text_copy(scratch->directory, sizeof scratch->directory, directory);
-    return ovnha_cli_container_shares(site->container, directory)
-               ? OVNHA_OK
-               : ovnha_fail(err, OVNHA_ERR_MISSING,
-                            "the container does not have the host's %s: run 'ovnha "
-                            "doctor' for the command that mounts it",
-                            ovnha_cli_durable_dir());
+    snprintf(prefix, sizeof prefix, "ovnha-%s", purpose);
+    return container
+               ? create_shared(scratch, container, resource, purpose, err)
+               : create(scratch, open("/var/tmp", DIRECTORY), "/var/tmp", prefix, err);
 }
 
 void ovnha_cli_scratch_path(const struct ovnha_cli_scratch *scratch, const char *name,
-                            char path[OVNHA_CLI_PATH_SIZE])
+                            char path[PATH_MAX])
 {
-    snprintf(path, OVNHA_CLI_PATH_SIZE, "%.*s/%s", OVNHA_CLI_PATH_SIZE / 2,
-             scratch->directory, name);
+    snprintf(path, PATH_MAX, "%.*s/%s", PATH_MAX - NAME_MAX - 2, scratch->path, name);
 }
 
 enum ovnha_result ovnha_cli_scratch_copy(const struct ovnha_cli_scratch *scratch,
-                                         const char *file, char path[OVNHA_CLI_PATH_SIZE],
+                                         const char *file, const char *name,
                                          struct ovnha_err *err)
 {
-    const char *const argv[] = {"cp", "--", file, path, NULL};
-    char *output = NULL;
+    const int from = open(file, O_RDONLY | O_CLOEXEC);
+    const int to = from >= 0 ? openat(scratch->fd, name,
+                                      O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600)
+                             : -1;
+    ssize_t n = to >= 0 ? 1 : -1;
 
-    ovnha_cli_scratch_path(scratch, "copy.db", path);
-    const enum ovnha_result result = ovnha_cli_capture(0, argv, &output, err);
+    while (n > 0) {
+        n = sendfile(to, from, NULL, COPY_CHUNK);
+    }
+    const int errnum = errno;
 
-    free(output);
-    return result;
+    close_if_open(from);
+    close_if_open(to);
+    return n == 0 ? OVNHA_OK
+                  : ovnha_fail_errno(err, errnum, "cannot copy %s to %s", file,
+                                     scratch->path);
+}
+
+enum ovnha_result ovnha_cli_scratch_hold(struct ovnha_cli_scratch *scratch,
+                                         const char *name, char path[PATH_MAX],
+                                         struct ovnha_err *err)
+{
+    struct stat status;
+
+    close_if_open(scratch->held_fd);
+    scratch->held_fd = openat(scratch->fd, name, O_PATH | O_NOFOLLOW | O_CLOEXEC);
+    if (scratch->held_fd < 0 || fstat(scratch->held_fd, &status) != 0 ||
+        !S_ISREG(status.st_mode)) {
+        return ovnha_fail(err, OVNHA_ERR_SYSTEM, "%s/%s is missing or not a regular file",
+                          scratch->path, name);
+    }
+    snprintf(path, PATH_MAX, "/proc/self/fd/%d", scratch->held_fd);
+    return OVNHA_OK;
+}
+
+/* Closes 'fd'. */
+static void remove_files(int fd)
+{
+    DIR *dir = fdopendir(fd);
+
+    if (!dir) {
+        close(fd);
+        return;
+    }
+    for (const struct dirent *entry = readdir(dir); entry; entry = readdir(dir)) {
+        (void)unlinkat(fd, entry->d_name, 0);
+    }
+    closedir(dir);
 }
 
 void ovnha_cli_scratch_close(struct ovnha_cli_scratch *scratch)
 {
-    DIR *dir = scratch->directory[0] ? opendir(scratch->directory) : NULL;
-
-    if (!dir) {
+    if (!scratch->path[0]) {
         return;
     }
-    for (const struct dirent *entry = readdir(dir); entry; entry = readdir(dir)) {
-        (void)unlinkat(dirfd(dir), entry->d_name, 0);
-    }
-    closedir(dir);
-    (void)rmdir(scratch->directory);
-    scratch->directory[0] = '\0';
+    close_if_open(scratch->held_fd);
+    remove_files(scratch->fd);
+    (void)unlinkat(scratch->parent_fd, strrchr(scratch->path, '/') + 1, AT_REMOVEDIR);
+    close(scratch->parent_fd);
+    scratch->path[0] = '\0';
 }

@@ -2,25 +2,40 @@
 #ifndef OVNHA_CLI_COPIES_SCRATCH_H
 #define OVNHA_CLI_COPIES_SCRATCH_H
 
-#include "site.h"
+#include <limits.h>
+#include <sys/types.h>
 
-/* A temporary directory that has the same path for this process and for the Open vSwitch
- * programs of a site.  It starts out zeroed. */
+#include <ovnha/err.h>
+
+/* A temporary directory for files that this process shares with Open vSwitch programs.
+ *
+ * In a bundle, the container can rename the directory and put links into it.  This
+ * process therefore uses only descriptors, and follows no link. */
 struct ovnha_cli_scratch {
-    char directory[OVNHA_CLI_PATH_SIZE]; /* "": not created */
+    char path[PATH_MAX]; /* for the programs; "" until the directory is created */
+    int parent_fd, fd, held_fd;
 };
 
-/* Creates the directory unless it exists. */
+/* Creates the directory, unless 'scratch' has one.  'scratch' starts out zeroed.
+ * 'container' is where the programs run (cli/base/container.h). */
 enum ovnha_result ovnha_cli_scratch_open(struct ovnha_cli_scratch *scratch,
-                                         const struct ovnha_cli_site *site,
+                                         pid_t container, const char *resource,
+                                         const char *purpose,
                                          struct ovnha_err *err) OVNHA_MUST_USE;
 
+/* The path of the file 'name' for the programs. */
 void ovnha_cli_scratch_path(const struct ovnha_cli_scratch *scratch, const char *name,
-                            char path[OVNHA_CLI_PATH_SIZE]);
+                            char path[PATH_MAX]);
 
-/* Copies 'file' into the directory, and stores the path of the copy. */
+/* Copies 'file' to the new file 'name'. */
 enum ovnha_result ovnha_cli_scratch_copy(const struct ovnha_cli_scratch *scratch,
-                                         const char *file, char path[OVNHA_CLI_PATH_SIZE],
+                                         const char *file, const char *name,
+                                         struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* Opens the regular file 'name' that a program has written, and stores a path under which
+ * this process can read it.  Only one file can be held. */
+enum ovnha_result ovnha_cli_scratch_hold(struct ovnha_cli_scratch *scratch,
+                                         const char *name, char path[PATH_MAX],
                                          struct ovnha_err *err) OVNHA_MUST_USE;
 
 /* Removes the directory and its files. */

@@ -11,6 +11,8 @@
 #include "cli/view/bundle.h"
 #include "cli/view/judge_bundle.h"
 
+#define PROXY_MONITOR_MS 10000
+
 /* Also true in the middle of a conversion, when the remaining steps are of interest. */
 static bool is_to_be_guarded(const struct ovnha_cli_cluster *cluster)
 {
@@ -93,12 +95,14 @@ static void check_proxy_monitor(const struct ovnha_cli_resource *proxy,
         const struct ovnha_cli_op *op = &proxy->op[i];
 
         if (strcmp(op->name, "monitor") == 0 && op->interval_ms > 0 &&
+            op->interval_ms <= PROXY_MONITOR_MS &&
             (!op->enabled[0] || ovnha_cli_is_true(op->enabled))) {
             return;
         }
     }
     ovnha_say(findings, OVNHA_WARNING,
-              "%s has no monitor operation: Pacemaker does not recover a failed proxy",
+              "%s has no monitor operation with an interval of at most 10 s: Pacemaker "
+              "may not recover a failed proxy before the instance fails",
               proxy->id);
     ovnha_by_pcs(findings, "pcs resource op add %s monitor interval=10s timeout=20s",
                  proxy->id);
@@ -234,6 +238,22 @@ static void check_mount(const struct ovnha_cli_cluster *cluster,
     }
 }
 
+/* Podman does not create a missing source.  The proxy creates two of them. */
+static void check_run_directory(const struct ovnha_cli_cluster *cluster,
+                                struct ovnha_findings *findings)
+{
+    const struct ovnha_cli_mount *mount =
+        ovnha_cli_mount_at(cluster, ovnha_doctor_parameter(cluster->db, "ovn_rundir"));
+
+    if (mount && !mount->per_replica && ovnha_cli_is_missing_after_boot(mount->source)) {
+        ovnha_say(findings, OVNHA_WARNING,
+                  "the container's %s is mounted from %s, which a reboot removes: unless "
+                  "tmpfiles.d creates that directory, no container starts afterwards",
+                  mount->target, mount->source);
+        ovnha_by_mount(findings, cluster, OVNHA_CLI_RUN_SOURCE, mount->target);
+    }
+}
+
 void ovnha_check_bundle_mounts(const struct ovnha_doctor_facts *facts,
                                struct ovnha_findings *findings)
 {
@@ -247,10 +267,13 @@ void ovnha_check_bundle_mounts(const struct ovnha_doctor_facts *facts,
          "the databases in that directory must belong to the host"},
     };
 
-    for (size_t i = 0; is_to_be_guarded(cluster) && i < sizeof mounts / sizeof *mounts;
-         i++) {
+    if (!is_to_be_guarded(cluster)) {
+        return;
+    }
+    for (size_t i = 0; i < sizeof mounts / sizeof mounts[0]; i++) {
         check_mount(cluster, &mounts[i], findings);
     }
+    check_run_directory(cluster, findings);
 }
 
 /*
@@ -284,6 +307,30 @@ void ovnha_check_bundle_capabilities(const struct ovnha_doctor_facts *facts,
     }
     if (missing.n > 0 && is_to_be_guarded(facts->cluster)) {
         ovnha_find_missing_capabilities(findings, facts->cluster, "", &missing);
+    }
+}
+
+void ovnha_check_bundle_options(const struct ovnha_doctor_facts *facts,
+                                struct ovnha_findings *findings)
+{
+    const struct ovnha_cli_cluster *cluster = facts->cluster;
+
+    if (!is_to_be_guarded(cluster)) {
+        return;
+    }
+    if (strcmp(cluster->bundle.pid_namespace, "host") == 0) {
+        ovnha_say(findings, OVNHA_CRITICAL,
+                  "%s has the option --pid=host, but a guarded container needs its own "
+                  "PID namespace",
+                  cluster->bundle.id);
+        ovnha_advise(findings, "remove that option from the bundle's options");
+    }
+    if (!cluster->bundle.stop_signal[0]) {
+        ovnha_say(findings, OVNHA_FINE,
+                  "%s has no option --stop-signal=SIGKILL: unless the image sets that "
+                  "signal, each stop of a container delays a failover by 10 s",
+                  cluster->bundle.id);
+        ovnha_by_run_options(findings, cluster, "--stop-signal=SIGKILL");
     }
 }
 

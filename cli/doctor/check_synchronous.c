@@ -55,6 +55,22 @@ void ovnha_check_synchronous_fencing(const struct ovnha_doctor_facts *facts,
     }
 }
 
+void ovnha_check_synchronous_maintenance(const struct ovnha_doctor_facts *facts,
+                                         struct ovnha_findings *findings)
+{
+    const struct ovnha_cli_cluster *cluster = facts->cluster;
+
+    if (is_synchronous(facts) && (cluster->maintenance_mode || !cluster->db->managed)) {
+        ovnha_say(findings, OVNHA_WARNING,
+                  "%s is synchronous and unmanaged: stopping the cluster on the active "
+                  "node leaves the gate without the ovnha daemon, and a replica that "
+                  "fails then blocks all clients",
+                  cluster->db->id);
+        ovnha_advise(findings, "switch over before you stop the cluster on the active "
+                               "node (doc/synchronous.md)");
+    }
+}
+
 static long long fencing_timeout_ms(const struct ovnha_cli_cluster *cluster)
 {
     const char *name =

@@ -18,7 +18,7 @@ static int list_checks(void)
                                         [OVNHA_ABOUT_NODES] = " (all nodes)"};
 
     for (size_t i = 0; i < ovnha_n_checks; i++) {
-        printf("%-22s %s%s\n", ovnha_checks[i].name, ovnha_checks[i].what,
+        printf("%-23s %s%s\n", ovnha_checks[i].name, ovnha_checks[i].what,
                about[ovnha_checks[i].about]);
     }
     return EXIT_OK;

@@ -153,9 +153,10 @@ ovnha_check_run ovnha_check_fencing, ovnha_check_quorum_policy, ovnha_check_main
     ovnha_check_northd_port, ovnha_check_relay_rbac, ovnha_check_permissions,
     ovnha_check_user, ovnha_check_bundle_guard, ovnha_check_bundle_proxy,
     ovnha_check_bundle_order, ovnha_check_bundle_mounts, ovnha_check_bundle_capabilities,
-    ovnha_check_bundle_network, ovnha_check_bundle_attributes,
+    ovnha_check_bundle_options, ovnha_check_bundle_network, ovnha_check_bundle_attributes,
     ovnha_check_bundle_replicas, ovnha_check_synchronous, ovnha_check_synchronous_guard,
-    ovnha_check_synchronous_fencing, ovnha_check_synchronous_probes;
+    ovnha_check_synchronous_fencing, ovnha_check_synchronous_probes,
+    ovnha_check_synchronous_maintenance;
 
 #define MB 1000000LL
 

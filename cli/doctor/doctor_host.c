@@ -29,7 +29,7 @@
 #include "agent/host/option_check.h"
 #include "agent/host/tls_check.h"
 #include "agent/host/units.h"
-#include "cli/base/container.h"
+#include "cli/base/container_exec.h"
 #include "cli/view/bundle.h"
 #include "cli/view/vip.h"
 #include "libovnha/base/subprocess.h"
@@ -139,12 +139,30 @@ static int inspect(int fd, void *aux)
     const struct inspection *inspection = aux;
 
     (void)fd;
-    if (inspection->container && !ovnha_cli_container_enter(inspection->container)) {
-        return EXIT_FAILURE;
-    }
     look_at_files(inspection->params, inspection->host);
     look_at_user(inspection->params, inspection->dbdir, inspection->host);
     return EXIT_SUCCESS;
+}
+
+static int inspect_container(int fd, void *aux)
+{
+    const struct inspection *inspection = aux;
+
+    (void)fd;
+    return ovnha_cli_container_call(inspection->container, inspect, aux);
+}
+
+#define TAKE_TEXT(to, from) snprintf(to, sizeof(to), "%.*s", (int)sizeof(to) - 1, from)
+
+/* The child may have loaded the container's libraries, so its texts need not end. */
+static void take_results(struct ovnha_doctor_host *host,
+                         const struct ovnha_doctor_host *found)
+{
+    TAKE_TEXT(host->host_trouble, found->host_trouble);
+    TAKE_TEXT(host->user_trouble, found->user_trouble);
+    TAKE_TEXT(host->certificate, found->certificate);
+    host->certificate_from = found->certificate_from;
+    host->certificate_until = found->certificate_until;
 }
 
 /* Returns false if the container could not be entered. */
@@ -160,11 +178,10 @@ static bool inspect_in_child(struct inspection inspection)
     if (inspection.host == MAP_FAILED) {
         return false;
     }
-    *inspection.host = *host;
-    if (ovnha_subprocess_call(&options, inspect, &inspection, &child) ==
+    if (ovnha_subprocess_call(&options, inspect_container, &inspection, &child) ==
             OVNHA_SUBPROCESS_STARTED &&
         waitpid(child.pid, &status, 0) == child.pid && status == 0) {
-        *host = *inspection.host;
+        take_results(host, inspection.host);
     }
     munmap(inspection.host, sizeof *host);
     return status == 0;

@@ -21,6 +21,7 @@
 
 #include "agent/base/params.h"
 #include "cli/base/container.h"
+#include "cli/base/container_exec.h"
 #include "cli/view/bundle.h"
 #include "cli/view/listeners.h"
 #include "cli/view/vip.h"

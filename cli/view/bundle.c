@@ -84,6 +84,20 @@ static const char *without_link(const char *path)
     return strip_directory(path, "/var/run") ? path + strlen("/var") : path;
 }
 
+static bool is_directory(const char *path, const char *directory)
+{
+    const char *rest = strip_directory(without_link(path), directory);
+
+    return rest && length_without_slashes(rest) == 0;
+}
+
+bool ovnha_cli_is_missing_after_boot(const char *path)
+{
+    return strip_directory(without_link(path), "/run") && !is_directory(path, "/run") &&
+           !is_directory(path, OVNHA_CLI_RUN_SOURCE) &&
+           !is_directory(path, OVNHA_CLI_STATE_MOUNT);
+}
+
 static const char *path_in_mount(const struct ovnha_cli_mount *mount, const char *path)
 {
     return mount->target[0] == '/'

@@ -12,6 +12,12 @@
 #define OVNHA_CLI_STATE_MOUNT   "/run/ovnha"
 #define OVNHA_CLI_DURABLE_MOUNT "/var/lib/ovnha"
 
+/* The host directory that the proxy creates for OVN's sockets. */
+#define OVNHA_CLI_RUN_SOURCE "/run/ovn"
+
+/* Whether 'path' is in the host's /run, and is not created by the proxy. */
+bool ovnha_cli_is_missing_after_boot(const char *path);
+
 bool ovnha_cli_in_bundle(const struct ovnha_cli_cluster *cluster);
 
 /* Whether the parameter `guard` is unset or true. */

@@ -137,6 +137,7 @@ struct ovnha_cli_mount {
 struct ovnha_cli_bundle {
     const char *id; /* NULL: there is none, and the other members are zero */
     const char *network, *options, *promoted_max, *replicas_per_host;
+    const char *stop_signal, *pid_namespace; /* from `options` */
     size_t n_mounts, n_capabilities;
     struct ovnha_cli_mount *mount;
     const char **capability; /* added by `options` */

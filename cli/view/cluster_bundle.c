@@ -67,6 +67,11 @@ static char *take_argument(char *word, char **rest)
     return word && *word ? word : strtok_r(NULL, SEPARATORS, rest);
 }
 
+static void set_value(const char **setting, const char *value)
+{
+    *setting = value ? value : *setting;
+}
+
 static void read_run_options(struct ovnha_cli_bundle *bundle)
 {
     char *rest = NULL;
@@ -87,9 +92,11 @@ static void read_run_options(struct ovnha_cli_bundle *bundle)
                    (!word || ovnha_cli_is_true(word))) {
             *OVNHA_CLI_ADD(bundle->capability, bundle->n_capabilities) = "ALL";
         } else if (strcmp(name, "--net") == 0 || strcmp(name, "--network") == 0) {
-            const char *network = take_argument(word, &rest);
-
-            bundle->network = network ? network : bundle->network;
+            set_value(&bundle->network, take_argument(word, &rest));
+        } else if (strcmp(name, "--stop-signal") == 0) {
+            set_value(&bundle->stop_signal, take_argument(word, &rest));
+        } else if (strcmp(name, "--pid") == 0) {
+            set_value(&bundle->pid_namespace, take_argument(word, &rest));
         }
     }
 }
@@ -126,6 +133,8 @@ void ovnha_cli_read_bundle(const xmlNode *cib, struct ovnha_cli_cluster *cluster
         .options = ovnha_xml_get(runtime, "options"),
         .promoted_max = *promoted_max ? promoted_max : ovnha_xml_get(runtime, "masters"),
         .replicas_per_host = ovnha_xml_get(runtime, "replicas-per-host"),
+        .stop_signal = "",
+        .pid_namespace = "",
     };
     read_storage(&cluster->bundle, ovnha_xml_child(node, "storage"));
     read_run_options(&cluster->bundle);

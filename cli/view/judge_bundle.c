@@ -22,6 +22,19 @@ void ovnha_by_container_option(struct ovnha_findings *findings,
     ovnha_by_crm(findings, "crm configure edit %s (set %s)", cluster->bundle.id, option);
 }
 
+/* pcs replaces the options, so the command repeats those that are set. */
+void ovnha_by_run_options(struct ovnha_findings *findings,
+                          const struct ovnha_cli_cluster *cluster, const char *added)
+{
+    const char *set = cluster->bundle.options;
+    const bool is_quotable = !strchr(set, '\'') && strlen(set) < OVNHA_FINDING_TEXT / 2;
+    char option[OVNHA_FINDING_TEXT];
+
+    snprintf(option, sizeof option, "options='%s%s%s'",
+             is_quotable ? set : "CURRENT-OPTIONS", set[0] ? " " : "", added);
+    ovnha_by_container_option(findings, cluster, option);
+}
+
 /* "/run/ovn" becomes "BUNDLE-run-ovn". */
 static void name_mapping(const char *bundle, const char *target, char id[OVNHA_NODE_SIZE])
 {
@@ -74,7 +87,7 @@ void ovnha_find_unguarded_bundle(struct ovnha_findings *findings,
                            ? "does not mount " OVNHA_CLI_STATE_MOUNT
                            : "has no ocf:ovnha:cluster-proxy resource");
     ovnha_advise(findings,
-                 "add the proxy clone and the mounts as described in doc/migration.md; "
+                 "add the proxy clone and the mounts (\"Bundles\" in doc/migration.md); "
                  "to keep the bundle unguarded without this warning, set guard=no on %s",
                  cluster->db->id);
 }
@@ -118,9 +131,9 @@ void ovnha_find_stopped_proxies(struct ovnha_findings *findings,
  */
 
 const struct ovnha_capability ovnha_capabilities[] = {
-    {"NET_RAW", "clients are not woken up after a failover"},
-    {"NET_ADMIN", "clients on the same host are not disconnected after a failover"},
-    {"SYS_PTRACE", "long_client_queue has no effect"},
+    {"NET_RAW", "clients are not notified of a failover"},
+    {"NET_ADMIN", "clients on the same host are not notified of a failover"},
+    {"SYS_PTRACE", "many clients reconnect more slowly"},
     {NULL, NULL},
 };
 
@@ -137,29 +150,24 @@ static const char *effect_of(const char *capability)
 #define APPEND(text, ...)                                                                \
     (void)snprintf((text) + strlen(text), sizeof(text) - strlen(text), __VA_ARGS__)
 
-/* pcs replaces the options, so the command repeats those that are set. */
 void ovnha_find_missing_capabilities(struct ovnha_findings *findings,
                                      const struct ovnha_cli_cluster *cluster,
                                      const char *node,
                                      const struct ovnha_overview_list *missing)
 {
-    const char *set = cluster->bundle.options;
-    const bool is_quotable = !strchr(set, '\'') && strlen(set) < OVNHA_FINDING_TEXT / 2;
-    char effects[OVNHA_FINDING_TEXT] = "", option[OVNHA_FINDING_TEXT] = "";
+    char effects[OVNHA_FINDING_TEXT] = "", options[OVNHA_FINDING_TEXT / 4] = "";
 
-    APPEND(option, "options='%s", is_quotable ? set : "CURRENT-OPTIONS");
     for (size_t i = 0; i < missing->n; i++) {
         const char *name = ovnha_cli_word_or(missing->item[i], "CAPABILITY");
 
         APPEND(effects, "%s%s (%s)", i ? ", " : "", name, effect_of(name));
-        APPEND(option, "%s--cap-add=%s", i || set[0] ? " " : "", name);
+        APPEND(options, "%s--cap-add=%s", i ? " " : "", name);
     }
-    APPEND(option, "'");
     ovnha_findings_add(findings, OVNHA_WARNING, "missing-capability", node,
                        "%s %s lacks the %s %s", node[0] ? "the container on" : "bundle",
                        node[0] ? node : cluster->bundle.id,
                        missing->n == 1 ? "capability" : "capabilities", effects);
-    ovnha_by_container_option(findings, cluster, option);
+    ovnha_by_run_options(findings, cluster, options);
 }
 
 static void find_missing_mounts(struct ovnha_findings *findings,
@@ -173,7 +181,9 @@ static void find_missing_mounts(struct ovnha_findings *findings,
                            "%s is not mounted from the host into the container on %s: "
                            "its contents are lost with the container",
                            path, node->name);
-        ovnha_by_mount(findings, cluster, path, path);
+        ovnha_by_mount(
+            findings, cluster,
+            ovnha_cli_is_missing_after_boot(path) ? OVNHA_CLI_RUN_SOURCE : path, path);
     }
 }
 

@@ -39,6 +39,10 @@ void ovnha_by_container_option(struct ovnha_findings *findings,
                                const struct ovnha_cli_cluster *cluster,
                                const char *option);
 
+/* 'added' is one or more options of the container runtime. */
+void ovnha_by_run_options(struct ovnha_findings *findings,
+                          const struct ovnha_cli_cluster *cluster, const char *added);
+
 /* Mounts the host's 'source' at 'target', instead of any other mapping of 'target'. */
 void ovnha_by_mount(struct ovnha_findings *findings,
                     const struct ovnha_cli_cluster *cluster, const char *source,

@@ -85,13 +85,39 @@ void ovnha_find_strict_hold(struct ovnha_findings *f, enum ovnha_severity severi
     }
 }
 
+static void find_blocked_by_replica(struct ovnha_findings *f,
+                                    const struct ovnha_overview_node *node)
+{
+    const struct ovnha_overview_list *nodes = &node->synchronous.blocked_by;
+    const bool is_removal = strcmp(node->synchronous.reason, "removal") == 0;
+    char names[OVNHA_OVERVIEW_TEXT] = "a replica";
+
+    for (size_t i = 0, used = 0; i < nodes->n; i++, used = strlen(names)) {
+        snprintf(names + used, sizeof names - used, "%s%.60s", i ? ", " : "",
+                 nodes->item[i]);
+    }
+    ovnha_findings_add(f, OVNHA_CRITICAL, "synchronous-blocked", node->name,
+                       "the clients of %s are waiting for %s to %s", node->name, names,
+                       is_removal ? "be removed from the in-sync set"
+                                  : "confirm a write");
+    if (is_removal) {
+        ovnha_advise(
+            f,
+            "start the resource on %s, or stop or fence that node; check that it "
+            "can write to /var/lib/ovnha",
+            names);
+    } else {
+        ovnha_advise(f, "restore replication to %s, or put it in standby", names);
+    }
+}
+
 static void find_blocked(struct ovnha_findings *f, const struct ovnha_overview *o,
                          const struct ovnha_overview_node *node)
 {
-    if (!node->synchronous.strict) {
-        ovnha_findings_add(f, OVNHA_CRITICAL, "synchronous-blocked", node->name,
-                           "synchronous mode is holding the clients of %s", node->name);
-        ovnha_advise(f, "if this persists, " OVNHA_SEE("Synchronous mode"));
+    const char *reason = node->synchronous.reason;
+
+    if (reason[0] ? strcmp(reason, "strict") != 0 : !node->synchronous.strict) {
+        find_blocked_by_replica(f, node);
         return;
     }
     ovnha_findings_add(f, OVNHA_CRITICAL, "synchronous-blocked", node->name,

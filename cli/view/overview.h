@@ -83,6 +83,8 @@ struct ovnha_overview_db {
 struct ovnha_overview_synchronous {
     /* "synchronous", "degraded", "blocked" or "inactive"; "" if the mode is off there */
     char state[OVNHA_OVERVIEW_WORD];
+    char reason[OVNHA_OVERVIEW_WORD]; /* for "blocked" */
+    struct ovnha_overview_list blocked_by;
     bool strict;
     int64_t exclusions;
     char untested_version[OVNHA_OVERVIEW_WORD];

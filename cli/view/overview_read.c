@@ -307,6 +307,8 @@ static void take_synchronous(struct ovnha_overview_node *node, json_t *from)
     size_t i;
 
     WORD(from, "state", node->synchronous.state);
+    WORD(from, "reason", node->synchronous.reason);
+    take_list(&node->synchronous.blocked_by, json_object_get(from, "blocked-by"));
     WORD(from, "untested-version", node->synchronous.untested_version);
     node->synchronous.strict = flag(from, "strict");
     node->synchronous.exclusions = number(from, "exclusions");

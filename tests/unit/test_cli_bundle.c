@@ -11,6 +11,7 @@
 #include <cmocka.h>
 
 #include "cli/base/container.h"
+#include "cli/copies/scratch.h"
 #include "cli/doctor/doctor.h"
 #include "cli/move/move.h"
 #include "cli/view/bundle.h"
@@ -65,7 +66,7 @@ static void load_unguarded(void)
 static void load_guarded(void)
 {
     load_unguarded();
-    replace(cib, "journald", "journald" CAPABILITIES);
+    replace(cib, "journald", "journald --stop-signal=9" CAPABILITIES);
     replace(cib, "<storage>", "<storage><storage-mapping id=\"run\" " RUN_MAPPING "/>");
     replace(cib, "</resources>", PROXY_CLONE "</resources>");
     replace(cib, "<constraints>", "<constraints>" ORDER);
@@ -94,14 +95,17 @@ static const struct ovnha_cli_cluster *parse(const char *status)
     return &all->cluster;
 }
 
+/* Returns an empty finding if there is none. */
 static const struct ovnha_finding *find(const char *code)
 {
+    static struct ovnha_finding none;
+
     for (size_t i = 0; i < findings.n; i++) {
         if (strcmp(findings.finding[i].code, code) == 0) {
             return &findings.finding[i];
         }
     }
-    return NULL;
+    return &none;
 }
 
 /* Runs the doctor, and returns its findings about the bundle. */
@@ -162,15 +166,29 @@ static const struct mistake {
      "critical bundle-mounts; ",
      "source-dir=/var/lib/openvswitch/ovn target-dir=/etc/ovn options=rw"},
     {DATA_MAPPING, TRIPLEO, "", ""},
+    {"<storage>",
+     "<storage><storage-mapping id=\"s\" source-dir=\"/run/ovn-bundle\" "
+     "target-dir=\"/run/ovn\"/>",
+     "warning bundle-mounts; ", "source-dir=/run/ovn target-dir=/run/ovn "},
+    {"<storage>",
+     "<storage><storage-mapping id=\"s\" source-dir=\"/var/run/ovn/\" "
+     "target-dir=\"/run/ovn\"/>",
+     "", ""},
     {"source-dir=\"/var/lib/ovn\"", "source-dir-root=\"/var/lib/ovn\"",
      "critical bundle-mounts; ", "source-dir=/var/lib/ovn target-dir=/var/lib/ovn"},
     {CAPABILITIES, " --cap-add=NET_ADMIN", "warning bundle-capabilities; ",
-     "container options='--log-driver=journald --cap-add=NET_ADMIN --cap-add=NET_RAW "
+     "container options='--log-driver=journald --stop-signal=9 "
+     "--cap-add=NET_ADMIN --cap-add=NET_RAW "
      "--cap-add=SYS_PTRACE'"},
     {CAPABILITIES, " --cap-add cap_net_raw,NET_ADMIN --cap-add=SYS_PTRACE", "", ""},
     {CAPABILITIES, " --privileged", "", ""},
     {CAPABILITIES, " --privileged=false -v --cap-add", "warning bundle-capabilities; ",
      ""},
+    {" --stop-signal=9", "", "info bundle-options; ",
+     "SYS_PTRACE --stop-signal=SIGKILL'"},
+    {"journald", "journald --pid host", "critical bundle-options; ", ""},
+    {PROXY_OP, "<op id=\"m\" name=\"monitor\" interval=\"60s\"/>",
+     "warning bundle-proxy; ", "interval=10s"},
     {" network=\"host\"", "", "critical bundle-network; ",
      "pcs resource bundle update ovndb-bundle container network=host"},
     {"value=\"host\"", "value=\"\"", "critical bundle-attributes; ",
@@ -275,9 +293,10 @@ static void test_daemon_reports_what_is_missing(void **state)
     free(record);
     json_decref(report);
     ovnha_overview_judge(all, &findings);
-    assert_string_equal(find("missing-capability")->pcs,
-                        "pcs resource bundle update ovndb-bundle container "
-                        "options='--log-driver=journald --cap-add=NET_RAW'");
+    assert_string_equal(
+        find("missing-capability")->pcs,
+        "pcs resource bundle update ovndb-bundle container "
+        "options='--log-driver=journald --stop-signal=9 --cap-add=NET_RAW'");
     assert_contains(find("missing-mount")->pcs, "target-dir=/var/run/ovn ");
     assert_string_equal(examine(),
                         "warning bundle-capabilities; warning bundle-capabilities; ");
@@ -351,6 +370,37 @@ static void test_links_stay_in_the_container(void **state)
         unlink(absolute) | unlink(relative) | unlink(loop) | rmdir(directory), 0);
 }
 
+/* The container can change the scratch directory at any time. */
+static void test_scratch_follows_no_link(void **state)
+{
+    char top[] = "/tmp/ovnha-scratch-XXXXXX", path[PATH_MAX];
+    struct ovnha_cli_scratch scratch = {0};
+    struct stat status;
+
+    (void)state;
+    assert_non_null(mkdtemp(top));
+    assert_int_equal(chdir(top) | mkdir("db", 0700) | mkdir("host", 0700), 0);
+    assert_int_equal(symlink("host", "linked") | mknod("host/file", 0600, 0), 0);
+    assert_int_equal(setenv("OVNHA_DURABLE_DIR", top, 1), 0);
+    assert_int_not_equal(ovnha_cli_scratch_open(&scratch, getpid(), "linked", "a", NULL),
+                         OVNHA_OK);
+    assert_int_equal(ovnha_cli_scratch_open(&scratch, getpid(), "db", "a", NULL),
+                     OVNHA_OK);
+
+    assert_int_equal(symlinkat("../../host/file", scratch.fd, "copy"), 0);
+    assert_int_not_equal(ovnha_cli_scratch_copy(&scratch, "/etc/passwd", "copy", NULL),
+                         OVNHA_OK);
+    assert_int_not_equal(ovnha_cli_scratch_hold(&scratch, "copy", path, NULL), OVNHA_OK);
+
+    memcpy(path, scratch.path, sizeof path);
+    assert_int_equal(rename(path, "moved") | symlink("../host", path), 0);
+    ovnha_cli_scratch_close(&scratch);
+    assert_int_equal(stat("host/file", &status), 0);
+    assert_int_equal(status.st_size, 0);
+    assert_int_equal(unlink(path) | unlink("linked") | unlink("host/file"), 0);
+    assert_int_equal(rmdir("moved") | rmdir("host") | rmdir("db") | rmdir(top), 0);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -363,6 +413,7 @@ int main(void)
         cmocka_unit_test_teardown(test_paths_follow_the_mappings, tear_down),
         cmocka_unit_test_teardown(test_ban_names_the_guest, tear_down),
         cmocka_unit_test(test_links_stay_in_the_container),
+        cmocka_unit_test(test_scratch_follows_no_link),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

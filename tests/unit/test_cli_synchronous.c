@@ -197,6 +197,19 @@ static void test_output_without_a_replica(void **state)
     assert_printed("\novnha_synchronous_blocked{resource=\"ovndb\"} 1\n");
 }
 
+static void test_blocked_by_a_replica(void **state)
+{
+    (void)state;
+    configure(STRICT);
+    report(MODE(STATE("blocked") ",\"strict\":true,\"reason\":\"removal\","
+                                 "\"blocked-by\":[\"node1\",\"node2\"]",
+                RUNNING),
+           REPLICA, 2);
+    print_all();
+    assert_printed("the clients of node3 are waiting for node1, node2 to be removed");
+    assert_null(strstr(printed, "synchronous_strict=no"));
+}
+
 static void test_output_with_the_mode_off(void **state)
 {
     (void)state;
@@ -263,6 +276,16 @@ static void test_doctor(void **state)
                         "synchronous-probes; ");
     assert_string_equal(findings.finding[findings.n - 2].pcs,
                         "pcs resource update ovndb inactive_probe_interval=120000");
+
+    static const struct ovnha_overview_node self;
+
+    configure(patient);
+    all->cluster.maintenance_mode = true;
+    ovnha_doctor_examine(
+        &(struct ovnha_doctor_facts){.all = all, .cluster = &all->cluster, .self = &self},
+        &findings);
+    assert_string_equal(found(),
+                        "warning synchronous-maintenance; info synchronous-probes; ");
 }
 
 int main(void)
@@ -271,6 +294,7 @@ int main(void)
         cmocka_unit_test_teardown(test_findings, tear_down),
         cmocka_unit_test_teardown(test_healthy_output, tear_down),
         cmocka_unit_test_teardown(test_output_without_a_replica, tear_down),
+        cmocka_unit_test_teardown(test_blocked_by_a_replica, tear_down),
         cmocka_unit_test_teardown(test_output_with_the_mode_off, tear_down),
         cmocka_unit_test_teardown(test_last_replica_in_strict_mode, tear_down),
         cmocka_unit_test_teardown(test_doctor, tear_down),

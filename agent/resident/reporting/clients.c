@@ -383,10 +383,12 @@ static int32_t group_readable(int32_t fd, int32_t events, void *aux)
 {
     const struct resident *r = aux;
 
-    (void)fd;
     (void)events;
-    return r->cluster->ops->group_dispatch(r->reporting->clients.group) == OVNHA_OK ? 0
-                                                                                    : -1;
+    /* To return -1 is not enough: libqb would sleep whenever epoll names it. */
+    if (r->cluster->ops->group_dispatch(r->reporting->clients.group) != OVNHA_OK) {
+        qb_loop_poll_del(r->loop, fd);
+    }
+    return 0;
 }
 
 /* Without it all else works. */

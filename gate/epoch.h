@@ -7,7 +7,7 @@
 
 /* The epoch counts the changes of the database file that the gate has noticed. */
 
-/* Starts to watch the file, or exits. */
+/* Starts to watch the file, or exits.  Without this call, the gate is not watching. */
 void gate_epoch_open(const char *path);
 
 /* Brings the epoch up to date.  The result covers every write to the file that returned

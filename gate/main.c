@@ -80,7 +80,9 @@ static void start(void)
         gate_tls_open(&options.tls_files, &options.tls_policy);
     }
     gate_loop_open(gate_barrier_run);
-    gate_epoch_open(options.database);
+    if (!options.no_watch) {
+        gate_epoch_open(options.database);
+    }
     gate_sessions_init();
     gate_replicas_init(database);
     open_listeners(user.uid);

@@ -14,7 +14,7 @@
 
 static const char usage[] =
     "Usage: ovnha-gate --database FILE --control SOCKET --pidfile FILE\n"
-    "         [--user USER[:GROUP]] [--detach]\n"
+    "         [--user USER[:GROUP]] [--detach] [--no-watch]\n"
     "         [--dscp N] --client ADDR:PORT=BACKEND ...\n"
     "         [--dscp N] --replica ADDR:PORT ... --replica-backend BACKEND\n"
     "         [--private-key FILE --certificate FILE --ca-cert FILE]\n"
@@ -30,6 +30,7 @@ static const struct option long_options[] = {
     {"pidfile", required_argument, NULL, 'p'},
     {"user", required_argument, NULL, 'u'},
     {"detach", no_argument, NULL, 'D'},
+    {"no-watch", no_argument, NULL, 'W'},
     {"dscp", required_argument, NULL, 'q'},
     {"client", required_argument, NULL, 'l'},
     {"replica", required_argument, NULL, 'r'},
@@ -119,6 +120,9 @@ static void store_text(struct gate_options *options, int option, const char *val
 static void apply(struct gate_options *options, int option, const char *value)
 {
     switch (option) {
+    case 'W':
+        options->no_watch = true;
+        break;
     case 'D':
         options->detach = true;
         break;

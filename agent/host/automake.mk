@@ -57,6 +57,8 @@ agent_libagent_la_SOURCES += \
 	agent/host/northd_connection.h \
 	agent/host/option_check.c \
 	agent/host/option_check.h \
+	agent/host/open_file.c \
+	agent/host/open_file.h \
 	agent/host/orphans.c \
 	agent/host/orphans.h \
 	agent/host/ovn_ctl.c \
@@ -113,8 +115,6 @@ agent_libhelper_la_SOURCES += \
 	agent/host/file_sync.h \
 	agent/host/ovs_monitor.c \
 	agent/host/ovs_monitor.h \
-	agent/host/open_file.c \
-	agent/host/open_file.h \
 	agent/host/scrubber.c \
 	agent/host/scrubber.h \
 	agent/host/socket_diag.c \

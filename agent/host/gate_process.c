@@ -15,6 +15,7 @@
 #include "ask.h"
 #include "daemons.h"
 #include "libovnha/base/atomic_file.h"
+#include "open_file.h"
 #include "orphans.h"
 
 #define FORMAT 1
@@ -166,6 +167,15 @@ static enum ovnha_result end_process(const struct ovnha_context *context, size_t
                              deadline, err);
 }
 
+/* A gate that watched a copy would notice no write, and so would hold no reply. */
+static bool is_file_detached(const struct ovnha_context *context, size_t i)
+{
+    struct stat file;
+
+    return stat(context->paths.file[i], &file) == 0 &&
+           ovnha_server_has_open(context->paths.pidfile[i], &file) == OVNHA_NO;
+}
+
 /* A new reference. */
 static json_t *command_line(const struct ovnha_context *context, size_t i, json_t *config)
 {
@@ -178,6 +188,9 @@ static json_t *command_line(const struct ovnha_context *context, size_t i, json_
                               json_sprintf("--control=%s", control),
                               json_sprintf("--pidfile=%s", pidfile), "--detach");
 
+    if (is_file_detached(context, i)) {
+        json_array_append_new(words, json_string("--no-watch"));
+    }
     json_array_extend(words, json_object_get(config, "arguments"));
     return words;
 }

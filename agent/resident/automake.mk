@@ -97,6 +97,7 @@ agent_libhelper_la_SOURCES += \
 	agent/resident/synchronous/audit.c \
 	agent/resident/synchronous/control.c \
 	agent/resident/synchronous/credentials.c \
+	agent/resident/synchronous/flush.c \
 	agent/resident/synchronous/gate_link.c \
 	agent/resident/synchronous/gate_link.h \
 	agent/resident/synchronous/gate_status.c \

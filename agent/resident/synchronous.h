@@ -40,6 +40,9 @@ const char *ovnha_synchronous_attribute(const struct resident *r);
 /* Call after each change of the record, and when voters may have stored it. */
 void ovnha_synchronous_record_changed(struct resident *r,
                                       const struct ovnha_duty_facts *facts);
+/* Call on every turn; `is_due` if the last replica is to leave the in-sync set.  Returns
+ * true until this node's files are on disk, so that the removal may be recorded. */
+bool ovnha_synchronous_delays_removal(struct resident *r, bool is_due);
 /* Call before a plan runs outside a job.  Waits until the module is not busy. */
 void ovnha_synchronous_yield(struct resident *r);
 

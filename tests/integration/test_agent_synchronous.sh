@@ -200,6 +200,16 @@ wait_for 30 gone "$pid"
 monitor
 is "and so can a monitor" "$(write sb "ssl:$vip:16642")" written
 
+expecting="the server's file is replaced by a copy"
+ok "a gate normally watches it" grep -q '"watching": *true' <(gate nb gate/status)
+file=$(tr '\0' '\n' <"/proc/$(gate_pid nb)/cmdline" | sed -n 's/^--database=//p')
+mv "$file" "$file.original"
+cp -p "$file.original" "$file"
+plan restart-gate 0
+ok "[data-loss] a new gate does not rely on the copy" grep -q '"watching": *false' <(gate nb gate/status)
+mv "$file.original" "$file"
+release
+
 expecting="the mode changes without a restart"
 expect 1 monitor 8 "${as_promoted[@]}"
 is "off: the servers listen" "$(listeners_of ovnha-gate)/$(write nb "tcp:$vip:6641") $(write sb "ssl:$vip:6642")" \

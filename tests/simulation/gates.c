@@ -69,7 +69,10 @@ static void run_session(struct host *host, size_t h)
           is_listed(host->gate.tracked, session->id))) {
         return;
     }
-    if (replica->copy[0].version == epoch && is_responsive) {
+    if (replica->copy[0].version == epoch && is_responsive &&
+        (!replica->confirm_ms ||
+         (session->owed_since &&
+          ovnha_now() >= session->owed_since + replica->confirm_ms))) {
         session->confirmed = epoch;
     }
     if (session->confirmed == epoch) {
@@ -351,6 +354,10 @@ static json_t *run_task(enum gate_task_kind kind)
 {
     if (kind == GATE_TASK_AUDIT) {
         return json_pack("{s:[s*],s:[]}", "bypassing", here->bypass, "unserved");
+    }
+    if (kind == GATE_TASK_FLUSH) {
+        here->flushed_at = ovnha_now();
+        return json_object();
     }
     if (kind == GATE_TASK_STOP) {
         stop_gate(here);

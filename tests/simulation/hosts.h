@@ -127,7 +127,9 @@ struct host {
     struct modelled_northd northd;
     struct modelled_gate gate; /* of the first database */
     bool cannot_start_gate;
-    const char *bypass; /* a remote that goes around the gate */
+    int confirm_ms;        /* how long it takes to confirm, as a replica */
+    ovnha_msec flushed_at; /* earlier writes survive a power loss */
+    const char *bypass;    /* a remote that goes around the gate */
 
     struct simulated_group *group;
     ovnha_quorum_callback *quorum_changed;

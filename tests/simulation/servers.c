@@ -477,7 +477,8 @@ static void lose_writes(struct host *host, int ms)
 {
     for (int n = 0; n < WRITES_MAX; n++) {
         for (size_t i = 0; i < DATABASES; i++) {
-            host->copy[i].write[n] &= ovnha_now() > written_at[n] + ms;
+            host->copy[i].write[n] &=
+                ovnha_now() > written_at[n] + ms || written_at[n] <= host->flushed_at;
         }
     }
     for (size_t i = 0; i < DATABASES; i++) {

@@ -3,7 +3,10 @@
  * serves has every write that a gate has acknowledged. */
 #include "stories.h"
 
+#include <stdio.h>
 #include <stdlib.h>
+#include <sys/stat.h>
+#include <unistd.h>
 
 #include "person_stories.h"
 
@@ -158,7 +161,53 @@ static void an_uncommitted_removal_holds_clients(void **state)
     kill_server(others[0], 0);
     assert_false(acknowledges_within(20000));
     assert_reports(active, "state", "\"blocked\"");
+    assert_reports(active, "reason", "\"removal\"");
+    assert_reports(active, "blocked-by", "[\"node2\"]");
     others[0]->managed.is_left_alone = false;
+    assert_all_is_well();
+}
+
+static void a_power_loss_right_after_the_last_removal_loses_nothing(void **state)
+{
+    (void)state;
+    start_in(STRICTLY_SYNCHRONOUS, 2);
+    others[0]->is_loading = true;
+    kill_server(others[0], 0);
+    pass(300);
+    assert_false(is_in_sync(active, others[0]));
+    accept_all_losses(); /* those of the asynchronous database */
+    lose_power(active);
+    others[0]->is_loading = false;
+    pass(SETTLE_MS);
+    power_on(active);
+    assert_all_is_well();
+}
+
+static void a_replica_that_is_always_slow_is_excluded(void **state)
+{
+    (void)state;
+    start_in(SYNCHRONOUS, 3);
+    others[0]->confirm_ms = 800;
+    pass(10000);
+    assert_false(is_in_sync(active, others[0]));
+    assert_in_range(longest_pause(60000), 0, 100);
+    others[0]->confirm_ms = 0;
+    assert_all_is_well();
+}
+
+static void a_replica_that_cannot_store_its_removal_is_stopped(void **state)
+{
+    char path[128];
+
+    (void)state;
+    start_in(SYNCHRONOUS, 2);
+    snprintf(path, sizeof path, "%s/lib/ovndb/record.json.new", others[0]->directory);
+    assert_int_equal(mkdir(path, 0700), 0);
+    others[0]->is_stuck = true;
+    pass(30000);
+    assert_in_range(longest_pause(30000), 0, 100);
+    assert_int_equal(rmdir(path), 0);
+    others[0]->is_stuck = false;
     assert_all_is_well();
 }
 
@@ -185,6 +234,7 @@ static void strict_mode_holds_clients_until_it_is_turned_off(void **state)
     pass(5000);
     assert_false(acknowledges_within(20000));
     assert_reports(active, "state", "\"blocked\"");
+    assert_reports(active, "reason", "\"strict\"");
     set_synchronous_mode(SYNCHRONOUS);
     kill_helper(active);
     begin_helper(active);
@@ -316,6 +366,9 @@ static const struct CMUnitTest stories[] = {
     STORY(a_crashed_replica_does_not_stall_clients),
     STORY(a_busy_active_server_excludes_no_replica),
     STORY(an_uncommitted_removal_holds_clients),
+    STORY(a_power_loss_right_after_the_last_removal_loses_nothing),
+    STORY(a_replica_that_is_always_slow_is_excluded),
+    STORY(a_replica_that_cannot_store_its_removal_is_stopped),
     STORY(an_isolated_active_acknowledges_nothing),
     STORY(strict_mode_holds_clients_until_it_is_turned_off),
     STORY(a_new_daemon_adopts_the_gate_without_a_pause),

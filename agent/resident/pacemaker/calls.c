@@ -168,6 +168,28 @@ static bool answer_with_relocation(const struct resident *r,
     return target != NULL;
 }
 
+/* In synchronous mode, clients wait until the removal of this replica is committed.  If
+ * it cannot store that revision, a stop has the same effect. */
+static bool answer_with_unsaved_removal(const struct resident *r,
+                                        struct ovnha_request *request)
+{
+    const struct resident_peer *active = ovnha_resident_serving_peer(r);
+    const bool blocks =
+        ovnha_synchronous_is_on(r) && ovnha_sync_is_unsaved(r) && active &&
+        ovnha_members_find(&active->state.kept.leaving, ovnha_instance_node(r));
+    char reason[OVNHA_ERR_SIZE];
+
+    if (blocks) {
+        snprintf(reason, sizeof reason,
+                 "cannot write %.200s, which blocks the clients of %.64s: repair the "
+                 "file system",
+                 r->context->paths.record, active->state.node);
+        qb_log(LOG_ERR, "%s", reason);
+        reply(request, OVNHA_OCF_ERR_GENERIC, reason);
+    }
+    return blocks;
+}
+
 /*
  * Calls.
  */
@@ -221,7 +243,8 @@ static void take(struct resident *r, const struct ovnha_invocation *invocation,
         return;
     }
     r->pacemaker->calls.is_stopping = false;
-    if (is_monitor && !invocation->is_probe && answer_with_relocation(r, request)) {
+    if (is_monitor && !invocation->is_probe &&
+        (answer_with_relocation(r, request) || answer_with_unsaved_removal(r, request))) {
         return;
     }
     if (!is_monitor || !answer_by_last_look(r, invocation, request)) {

@@ -94,6 +94,11 @@ void ovnha_resident_stop_without_corosync(struct resident *r)
     } else if (ovnha_membership_is_unmanaged(r)) {
         qb_log(LOG_WARNING, "corosync is gone: this copy stays writable, since it is not "
                             "managed");
+        if (ovnha_synchronous_is_on(r)) {
+            qb_log(LOG_WARNING, "the gates run without a daemon: if a replica or a gate "
+                                "fails, clients are blocked until the cluster is started "
+                                "on this node");
+        }
         qb_loop_stop(r->loop);
     } else {
         ovnha_resident_turn_read_only(r, "corosync is gone");

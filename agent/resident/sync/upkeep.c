@@ -109,6 +109,15 @@ void ovnha_resident_update_gates(struct resident *r)
     }
 }
 
+static bool removes_last_replica(const struct ovnha_duty_facts *facts,
+                                 const struct ovnha_duty *task)
+{
+    struct ovnha_repl_state fresh;
+
+    return facts->synchronous && facts->record.in_sync.n > 1 &&
+           ovnha_duty_fulfil(facts, task, &fresh) && fresh.in_sync.n == 1;
+}
+
 bool ovnha_resident_keep_up(struct resident *r)
 {
     struct ovnha_duty_facts facts;
@@ -122,11 +131,17 @@ bool ovnha_resident_keep_up(struct resident *r)
     if (may_not_record(r) && task.kind != OVNHA_DUTY_STOP_SERVING) {
         task.kind = OVNHA_DUTY_NOTHING;
     }
+    if (ovnha_synchronous_delays_removal(r, removes_last_replica(&facts, &task))) {
+        return true;
+    }
     if (task.kind == OVNHA_DUTY_NOTHING) {
         watch_leaving(r, &task, OVNHA_OK);
         return false;
     }
     result = do_task(r, &facts, &task, &err);
+    if (result == OVNHA_OK) {
+        (void)ovnha_synchronous_delays_removal(r, false);
+    }
     ovnha_resident_update_gates(r);
     qb_log(result == OVNHA_OK ? LOG_INFO : LOG_WARNING, OVNHA_LINE_UPKEEP,
            ovnha_duty_to_str(task.kind), task.node,

@@ -242,6 +242,7 @@ void ovnha_synchronous_stop(struct resident *r)
         ovnha_gate_task_abandon(gate->audit);
         json_decref(gate->findings);
     }
+    ovnha_gate_task_abandon(r->synchronous->flush.task);
     r->synchronous->n_gates = 0;
     ovnha_loop_timer_close(r->synchronous->timer);
 }

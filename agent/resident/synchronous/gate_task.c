@@ -1,11 +1,14 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Restarts, stops or audits a gate in a child process. */
+/* Restarts, stops or audits a gate, or flushes the databases, in a child process. */
 #include "gate_task.h"
 
+#include <errno.h>
+#include <fcntl.h>
 #include <poll.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/socket.h>
+#include <unistd.h>
 
 #include "agent/base/child.h"
 #include "agent/host/ask.h"
@@ -40,6 +43,27 @@ static void add_version(const struct gate_task *task, json_t *report, ovnha_msec
     free(reply);
 }
 
+static enum ovnha_result flush(const struct ovnha_context *context, struct ovnha_err *err)
+{
+    enum ovnha_result result = OVNHA_OK;
+
+    for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
+        if (!ovnha_params_is_synchronous(&context->params, i)) {
+            continue;
+        }
+        const int fd = open(context->paths.file[i], O_RDONLY | O_CLOEXEC);
+
+        if (fd < 0 || fdatasync(fd) != 0) {
+            result = ovnha_fail_errno(err, errno, "cannot sync %s to disk",
+                                      context->paths.file[i]);
+        }
+        if (fd >= 0) {
+            close(fd);
+        }
+    }
+    return result;
+}
+
 static void work(int fd, void *aux)
 {
     const struct gate_task *task = aux;
@@ -50,6 +74,7 @@ static void work(int fd, void *aux)
     const enum ovnha_result result =
         task->kind == GATE_TASK_RESTART
             ? ovnha_gate_restart(context, task->i, deadline, &err)
+        : task->kind == GATE_TASK_FLUSH ? flush(context, &err)
         : task->kind == GATE_TASK_STOP
             ? ovnha_gate_stop(context, task->i, deadline, &err)
             : ovnha_gate_audit(context, task->i, &report, deadline, &err);
@@ -119,7 +144,7 @@ void ovnha_gate_task_abandon(struct gate_task *task)
     struct pollfd result = {.fd = task->child.fd, .events = POLLIN};
 
     qb_loop_poll_del(task->r->loop, task->child.fd);
-    if (task->kind != GATE_TASK_AUDIT) {
+    if (task->kind == GATE_TASK_RESTART || task->kind == GATE_TASK_STOP) {
         (void)poll(&result, 1, TASK_MS);
     }
     ovnha_child_release(&task->child);

@@ -4,10 +4,15 @@
 
 #include "agent/resident/resident.h"
 
-/* Runs a blocking function of agent/host/gate_process.h in a child process. */
+/* Runs a blocking function, such as those of agent/host/gate_process.h, in a child. */
 struct gate_task;
 
-enum gate_task_kind { GATE_TASK_RESTART, GATE_TASK_STOP, GATE_TASK_AUDIT };
+enum gate_task_kind {
+    GATE_TASK_RESTART,
+    GATE_TASK_STOP,
+    GATE_TASK_AUDIT,
+    GATE_TASK_FLUSH, /* syncs the files of all synchronous databases to disk */
+};
 
 /* Called once, when the task has ended and was freed.  `report` has "error" after a
  * failure.  That of an audit has the members of ovnha_gate_audit(), and the server's

@@ -14,6 +14,9 @@
 /* A gate that fails more often than this within a minute is not restarted again. */
 #define GATE_RESTARTS_MAX 5
 
+/* How long clients wait for a replica while another one keeps up. */
+#define GATE_LATE_MS 1000
+
 /* The newest release of Open vSwitch whose behavior the gate was tested against. */
 #define GATE_TESTED_MAJOR 3
 #define GATE_TESTED_MINOR 5
@@ -66,6 +69,15 @@ struct resident_replica {
     bool is_late;       /* it keeps clients waiting */
     ovnha_msec late_at; /* when it last began to */
     int pause_ms;       /* for how long it is not awaited after that */
+    ovnha_msec debt_ms; /* how long clients have recently waited for it alone */
+    bool is_slow;       /* from when that reaches its limit until it is 0 again */
+};
+
+/* The flush before the last replica leaves.  Written in flush.c. */
+struct resident_flush {
+    ovnha_msec since; /* 0: none is due; otherwise the gates hold all output */
+    struct gate_task *task;
+    bool is_done;
 };
 
 struct resident_synchronous {
@@ -73,6 +85,8 @@ struct resident_synchronous {
     struct resident_gate gate[OVNHA_DB_MAX];
     struct resident_replica replica[OVNHA_NODES_MAX];
     struct ovnha_awaited awaited;
+    struct resident_flush flush;
+    ovnha_msec assessed_at;
     unsigned n_exclusions;
     bool has_failed;
     bool has_attribute; /* the mode is on, or has been since this host booted */

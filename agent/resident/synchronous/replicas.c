@@ -11,11 +11,12 @@
 #include "agent/resident/peers.h"
 #include "agent/resident/sync.h"
 
-/* How long clients wait for a replica while another one keeps up. */
-#define LATE_MS 1000
-
 /* A replica that answers within this time keeps up. */
 #define PROMPT_MS 250
+
+/* One that is never late can still slow every write down.  The time beyond PROMPT_MS adds
+ * up to this limit, and is forgotten at half that rate. */
+#define DEBT_MAX_MS 3000
 
 /* A replica that is late again and again is awaited less and less often. */
 #define PAUSE_MIN_MS 500
@@ -71,12 +72,44 @@ static bool is_late(const struct resident_gate *gate, size_t p)
     const struct gate_session session = session_of(gate, p);
     const struct ovnha_params *params = &gate->r->context->params;
 
-    if (!session.awaited || session.late_ms < LATE_MS ||
+    if (!session.awaited || session.late_ms < GATE_LATE_MS ||
         !ovnha_gate_status_flag(gate->connection.status, "holding")) {
         return false;
     }
     return !is_in_sync(gate->r, p) || a_replica_keeps_up(gate) ||
            (session.late_ms >= params->max_lag_ms && !params->synchronous_strict);
+}
+
+static bool delays_clients(const struct resident_gate *gate, size_t p)
+{
+    const struct gate_session session = session_of(gate, p);
+
+    return session.late_ms >= PROMPT_MS &&
+           (gate->r->synchronous->replica[p].is_slow ||
+            (session.awaited && a_replica_keeps_up(gate) &&
+             ovnha_gate_status_flag(gate->connection.status, "holding")));
+}
+
+static void note_slowness(struct resident *r, size_t p, ovnha_msec passed)
+{
+    struct resident_replica *replica = &r->synchronous->replica[p];
+    bool delays = false;
+
+    for (size_t g = 0; g < r->synchronous->n_gates; g++) {
+        delays = delays || delays_clients(&r->synchronous->gate[g], p);
+    }
+    replica->debt_ms += delays ? passed : -(passed + 1) / 2;
+    if (replica->debt_ms >= DEBT_MAX_MS && !replica->is_slow) {
+        r->synchronous->n_exclusions += is_in_sync(r, p);
+        qb_log(LOG_WARNING,
+               "%s keeps confirming writes later than the other replicas: excluding it "
+               "until it is faster",
+               ovnha_peers_at(r, p)->state.node);
+    }
+    if (replica->debt_ms >= DEBT_MAX_MS || replica->debt_ms <= 0) {
+        replica->is_slow = replica->debt_ms > 0;
+        replica->debt_ms = replica->is_slow ? DEBT_MAX_MS : 0;
+    }
 }
 
 static void note_lateness(struct resident *r, size_t p)
@@ -128,7 +161,8 @@ static bool has_lost_session(const struct resident_gate *gate, size_t p)
 
 static enum ovnha_gate_standing find_standing(const struct resident *r, size_t p)
 {
-    bool stalled = r->synchronous->replica[p].is_late, covered = true;
+    const struct resident_replica *replica = &r->synchronous->replica[p];
+    bool stalled = replica->is_late || replica->is_slow, covered = true;
 
     for (size_t g = 0; g < r->synchronous->n_gates; g++) {
         stalled = stalled || has_lost_session(&r->synchronous->gate[g], p);
@@ -141,8 +175,10 @@ static enum ovnha_gate_standing find_standing(const struct resident *r, size_t p
 
 bool ovnha_synchronous_assess(struct resident *r)
 {
+    const ovnha_msec now = ovnha_now(), passed = now - r->synchronous->assessed_at;
     bool changed = false;
 
+    r->synchronous->assessed_at = now;
     for (size_t g = 0; g < r->synchronous->n_gates; g++) {
         bind_sessions(&r->synchronous->gate[g]);
     }
@@ -150,6 +186,7 @@ bool ovnha_synchronous_assess(struct resident *r)
         struct resident_replica *replica = &r->synchronous->replica[p];
         const enum ovnha_gate_standing before = replica->standing;
 
+        note_slowness(r, p, passed < PROMPT_MS ? passed : PROMPT_MS);
         note_lateness(r, p);
         replica->standing = find_standing(r, p);
         changed = changed || replica->standing != before;
@@ -170,6 +207,7 @@ static bool joins(const struct resident_gate *gate, size_t p)
 
     return peer->present && !peer->late && !peer->leaves && peer->attachment[0] &&
            strcmp(peer->attachment, peer->confirmed) == 0 && !replica->is_late &&
+           !replica->is_slow &&
            ovnha_deadline_passed(replica->late_at + replica->pause_ms, ovnha_now()) &&
            (session.awaited || (session.confirmed > 0 && session.late_ms < PROMPT_MS));
 }
@@ -201,6 +239,7 @@ bool ovnha_gate_choose_orders(const struct resident_gate *gate,
     orders->hold =
         ovnha_awaited_select(awaited, ovnha_sync_record(r), ovnha_instance_node(r),
                              r->context->params.synchronous_strict, replicas, n);
+    orders->hold = orders->hold || r->synchronous->flush.since;
     orders->tracked = *bound;
     for (size_t k = 0; k < n; k++) {
         orders->awaited.id[peer[k]] = replicas[k].awaited ? bound->id[peer[k]] : 0;

@@ -3,6 +3,7 @@
 #include "private.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "agent/resident/core.h"
 #include "agent/resident/peers.h"
@@ -21,20 +22,72 @@ bool ovnha_synchronous_is_untested(const char *version)
            (major == GATE_TESTED_MAJOR && minor > GATE_TESTED_MINOR);
 }
 
+static bool holds_too_long(const struct resident_gate *gate)
+{
+    return ovnha_gate_status_flag(gate->connection.status, "hold") ||
+           ovnha_gate_status_number(gate->connection.status, "held_ms") >= BLOCKED_MS;
+}
+
 static const char *find_state(const struct resident *r)
 {
     if (!ovnha_resident_may_acknowledge(r)) {
         return "inactive";
     }
     for (size_t g = 0; g < r->synchronous->n_gates; g++) {
-        const json_t *status = r->synchronous->gate[g].connection.status;
+        const struct resident_gate *gate = &r->synchronous->gate[g];
 
-        if (!status || ovnha_gate_status_flag(status, "hold") ||
-            ovnha_gate_status_number(status, "held_ms") >= BLOCKED_MS) {
+        if (!gate->connection.status || holds_too_long(gate)) {
             return "blocked";
         }
     }
     return ovnha_sync_record(r)->in_sync.n > 1 ? "synchronous" : "degraded";
+}
+
+/* Returns why clients wait for the peer with index `p`, or NULL. */
+static const char *find_obstacle(const struct resident *r, size_t p)
+{
+    const struct ovnha_repl_state *record = ovnha_sync_record(r);
+    const char *node = ovnha_peers_at(r, p)->state.node;
+
+    if (!ovnha_awaited_requires(&r->synchronous->awaited, record, node)) {
+        return NULL;
+    }
+    for (size_t g = 0; g < r->synchronous->n_gates; g++) {
+        const struct gate_connection *gate = &r->synchronous->gate[g].connection;
+        const struct gate_session session =
+            ovnha_gate_status_session(gate->status, gate->bound.id[p]);
+
+        if (!session.id || !ovnha_members_find(&record->in_sync, node)) {
+            return "removal";
+        }
+        if (session.late_ms >= GATE_LATE_MS) {
+            return "replica";
+        }
+    }
+    return NULL;
+}
+
+/* Adds "reason" and "blocked-by". */
+static void explain_block(const struct resident *r, json_t *report)
+{
+    const bool is_alone = ovnha_sync_record(r)->in_sync.n < 2;
+    const char *reason =
+        is_alone && r->context->params.synchronous_strict ? "strict" : "replica";
+    json_t *nodes = json_array();
+
+    for (size_t p = 0; p < ovnha_peers_count(r); p++) {
+        const char *obstacle = find_obstacle(r, p);
+
+        if (obstacle) {
+            reason = obstacle;
+            json_array_append_new(nodes, json_string(ovnha_peers_at(r, p)->state.node));
+        }
+    }
+    for (size_t g = 0; g < r->synchronous->n_gates; g++) {
+        reason = r->synchronous->gate[g].connection.status ? reason : "gate";
+    }
+    json_object_set_new(report, "reason", json_string(reason));
+    json_object_set_new(report, "blocked-by", nodes);
 }
 
 /* A new reference to an array. */
@@ -105,10 +158,15 @@ json_t *ovnha_synchronous_to_json(const struct resident *r, const char *version)
     for (size_t g = 0; g < r->synchronous->n_gates; g++) {
         json_array_append_new(databases, gate_to_json(&r->synchronous->gate[g]));
     }
-    return json_pack("{s:b,s:s,s:o,s:I,s:o,s:s*}", "strict",
-                     r->context->params.synchronous_strict, "state", find_state(r),
-                     "awaited", awaited_to_json(r), "exclusions",
-                     (json_int_t)r->synchronous->n_exclusions, "databases", databases,
-                     "untested-version",
-                     version && ovnha_synchronous_is_untested(version) ? version : NULL);
+    json_t *report = json_pack(
+        "{s:b,s:s,s:o,s:I,s:o,s:s*}", "strict", r->context->params.synchronous_strict,
+        "state", find_state(r), "awaited", awaited_to_json(r), "exclusions",
+        (json_int_t)r->synchronous->n_exclusions, "databases", databases,
+        "untested-version",
+        version && ovnha_synchronous_is_untested(version) ? version : NULL);
+
+    if (strcmp(find_state(r), "blocked") == 0) {
+        explain_block(r, report);
+    }
+    return report;
 }

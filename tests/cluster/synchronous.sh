@@ -9,6 +9,9 @@
 
 # Where the writers connect, if not to the virtual IP.
 WRITE_ADDRESS='' WRITE_PORT=6641
+# The database that they write, and whose replication stalls: nb or sb.
+WRITE_DB=nb
+declare -rA SCHEMAS=([nb]=OVN_Northbound [sb]=OVN_Southbound)
 writers=()
 
 # --- writers ----------------------------------------------------------------------------------
@@ -24,7 +27,7 @@ start_mixed_writers() { # NAME N RATE-OF-EACH
 		all_acks+=("$scratch/acks.$1.$i")
 		: >"${all_acks[-1]}"
 		OVNHA_SANDBOX_MEMBER=$SANDBOX_STATE nsenter --net="/proc/$holder/ns/net" -- \
-			"$WRITER" -r "$3" -w "$patience" -p 100 -n "$1.$i" \
+			"$WRITER" -r "$3" -w "$patience" -p 100 -s "${SCHEMAS[$WRITE_DB]}" -n "$1.$i" \
 			"${WRITE_ADDRESS:-$VIP}" "$WRITE_PORT" "${all_acks[-1]}" </dev/null >/dev/null &
 		writers+=($!)
 	done
@@ -49,12 +52,17 @@ writes_resume() {
 
 # --- the history check ------------------------------------------------------------------------
 
+rows_on() { # HOST
+	on "$1" ovsdb-client -f csv --no-headings -d bare dump "unix:/run/ovn/ovn${WRITE_DB}_db.sock" \
+		"${SCHEMAS[$WRITE_DB]}" Address_Set name || return "$UNANSWERED"
+}
+
 # Prints the number of acknowledged rows that one of the hosts lacks.  Stop the writers first.
 count_lost_rows() { # HOST...
 	local host report code=0
 	local -a copies=()
 	for host; do
-		write_names "$host" "$scratch/rows.$host" || return
+		rows_on "$host" >"$scratch/rows.$host" || return
 		copies+=("$scratch/rows.$host")
 	done
 	report=$("$HISTORY" check "${all_acks[@]}" -- "${copies[@]}") || code=$?
@@ -162,7 +170,7 @@ boot_lost_hosts() {
 
 # --- faults -----------------------------------------------------------------------------------
 
-# Drops what ACTIVE sends to the replicas of Northbound.  The connections stay open.
+# Drops what ACTIVE sends to the replicas of $WRITE_DB.  The connections stay open.
 stall_replication() { # ACTIVE REPLICA...
 	replication_rules add "$@"
 }
@@ -173,11 +181,12 @@ resume_replication() { # ACTIVE REPLICA...
 
 # In one process: a replica that stalls a second before the others is excluded.
 replication_rules() { # add|del ACTIVE REPLICA...
-	local replica to family=-4
+	local replica to family=-4 port=$REPLICATION_PORT
+	[[ $WRITE_DB == nb ]] || port=$((port + 1))
 	[[ $(address "$2") != *:* ]] || family=-6
 	for replica in "${@:3}"; do
 		to=$(address "$replica")
-		echo "rule $1 to ${to//[][]/} ipproto tcp sport $REPLICATION_PORT blackhole"
+		echo "rule $1 to ${to//[][]/} ipproto tcp sport $port blackhole"
 	done | on "$2" ip "$family" -batch -
 }
 
@@ -186,8 +195,8 @@ replication_rules() { # add|del ACTIVE REPLICA...
 is_far_ahead() { # ACTIVE REPLICA
 	local ahead behind margin=$((2 * ${#writers[@]}))
 	[[ $PROTOCOL == tcp ]] || margin=0
-	ahead=$(names_on "$1") || return
-	behind=$(names_on "$2") || return
+	ahead=$(rows_on "$1") || return
+	behind=$(rows_on "$2") || return
 	(($(wc -l <<<"$ahead") - $(wc -l <<<"$behind") > margin))
 }
 

@@ -10,7 +10,8 @@ AM_CPPFLAGS = -I$(srcdir) -I$(srcdir)/libovnha $(JANSSON_CFLAGS) $(LIBQB_CFLAGS)
 	-DOVNHA_HELPER_PATH='"$(pkglibexecdir)/ovnha-helper"' \
 	-DOVNHA_MODULE_PATH='"$(pkglibexecdir)/ovnha_cluster.so"'
 
-EXTRA_DIST = .ci/run .clang-format .clang-tidy .gitignore LICENSE README.md bootstrap
+EXTRA_DIST = .ci/run .clang-format .clang-tidy .gitignore Containerfile LICENSE README.md \
+	bootstrap
 # What README refers to is where README is.
 nobase_dist_doc_DATA = README CHANGELOG \
 	crm-examples/alerts.crm \
@@ -46,6 +47,7 @@ nobase_dist_doc_DATA = README CHANGELOG \
 	doc/backup.md \
 	doc/benchmark-outage.svg \
 	doc/benchmark-timeline.svg \
+	doc/bundles.md \
 	doc/clients.md \
 	doc/concepts.md \
 	doc/constraints.svg \
@@ -83,14 +85,6 @@ include tests/automake.mk
 include tests/packaging/automake.mk
 include tests/released/automake.mk
 include bench/automake.mk
-include tests/parts/proxy.mk
-include tests/parts/cli.mk
-include tests/parts/bundles.mk
-include tests/parts/gate.mk
-include tests/parts/awaited.mk
-include tests/parts/listeners.mk
-include tests/parts/synctests.mk
-include tests/parts/bench.mk
 
 
 # The time of everything in a release: the last commit's, or what the release that this is made

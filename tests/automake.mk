@@ -12,8 +12,11 @@ unit_tests = \
 	tests/unit/test_aside_store \
 	tests/unit/test_atomic_file \
 	tests/unit/test_bans \
+	tests/unit/test_bundle \
 	tests/unit/test_candidacy \
 	tests/unit/test_cib \
+	tests/unit/test_cli_bundle \
+	tests/unit/test_cli_synchronous \
 	tests/unit/test_cluster \
 	tests/unit/test_compaction \
 	tests/unit/test_condition \
@@ -78,6 +81,9 @@ unit_tests = \
 	tests/unit/test_resident_clients \
 	tests/unit/test_resident_handover \
 	tests/unit/test_clients \
+	tests/unit/test_gate \
+	tests/unit/test_gated_rows \
+	tests/unit/test_proxy \
 	tests/unit/test_resident_placement \
 	tests/unit/test_resident_promote \
 	tests/unit/test_resident_read_only \
@@ -163,6 +169,14 @@ tests_integration_test_verify_real_SOURCES = \
 tests_integration_test_verify_real_CFLAGS = $(AM_CFLAGS) $(UUID_CFLAGS)
 tests_unit_test_xml_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS)
 tests_unit_test_xml_LDADD = agent/libxml.la $(LIBXML_LIBS) $(CMOCKA_LIBS)
+tests_unit_test_cli_bundle_LDADD = cli/libcli.la $(LDADD)
+tests_unit_test_cli_synchronous_LDADD = cli/libcli.la $(LDADD)
+tests_unit_test_gate_CFLAGS = $(gate_libgate_la_CFLAGS)
+tests_unit_test_gate_LDADD = $(gate_libs) $(CMOCKA_LIBS)
+tests_fuzz_test_fuzz_gate_CFLAGS = $(gate_libgate_la_CFLAGS)
+tests_fuzz_test_fuzz_gate_LDADD = $(gate_libs) $(CMOCKA_LIBS)
+tests_unit_test_bundle_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS)
+tests_unit_test_proxy_SOURCES = tests/unit/test_proxy.c tests/unit/fake_cluster.h
 # One part of the resident helper each, among neighbours that only note what they are asked.
 neighbours = tests/lib/neighbours.c tests/lib/neighbours.h tests/lib/resident_state.h
 tests_unit_test_resident_clients_SOURCES = tests/unit/test_resident_clients.c $(neighbours)
@@ -179,6 +193,7 @@ tests_model_test_model_SOURCES = \
 	tests/model/events.h \
 	tests/model/explore.c \
 	tests/model/explore.h \
+	tests/model/gate.c \
 	tests/model/hosts.c \
 	tests/model/invariants.c \
 	tests/model/promotion.c \
@@ -209,6 +224,7 @@ tests_simulation_test_simulation_SOURCES = \
 	tests/simulation/attempt_stories.c \
 	tests/simulation/attribute_stories.c \
 	tests/simulation/disk_stories.c \
+	tests/simulation/gates.c \
 	tests/simulation/history_stories.c \
 	tests/simulation/hosts.c \
 	tests/simulation/host_stories.c \
@@ -227,10 +243,13 @@ tests_simulation_test_simulation_SOURCES = \
 	tests/simulation/server_stories.c \
 	tests/simulation/servers.c \
 	tests/simulation/stories.h \
+	tests/simulation/synchronous_stories.c \
 	tests/simulation/test_simulation.c
 # Every parser, with damaged texts.
 fuzz_tests = \
 	tests/fuzz/test_fuzz \
+	tests/fuzz/test_fuzz_gate \
+	tests/fuzz/test_fuzz_proxy \
 	tests/fuzz/test_fuzz_rows
 tests_fuzz_test_fuzz_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS)
 tests_fuzz_test_fuzz_LDADD = cli/libcli.la $(LDADD)
@@ -271,15 +290,21 @@ script_tests = \
 	tests/integration/test_agent_northd.sh \
 	tests/integration/test_agent_northd_alone.sh \
 	tests/integration/test_agent_options.sh \
+	tests/integration/test_agent_proxy.sh \
 	tests/integration/test_agent_roles.sh \
 	tests/integration/test_agent_unprivileged.sh \
 	tests/integration/test_agent_salvage.sh \
+	tests/integration/test_agent_synchronous.sh \
 	tests/integration/test_agent_versions.sh \
 	tests/integration/test_agent_wrong_input.sh \
 	tests/integration/test_certificate_rotation.sh \
 	tests/integration/test_cli.sh \
 	tests/integration/test_cli_security.sh \
 	tests/integration/test_cut_off.sh \
+	tests/integration/test_gate.sh \
+	tests/integration/test_gate_limits.sh \
+	tests/integration/test_gate_ovs.sh \
+	tests/integration/test_gate_tls.sh \
 	tests/integration/test_guarded_peer.sh \
 	tests/integration/test_manual.sh \
 	tests/integration/test_metrics.sh \
@@ -288,6 +313,7 @@ script_tests = \
 	tests/integration/test_progress.sh \
 	tests/integration/test_salvage_cases.sh \
 	tests/integration/test_salvage_round_trip.sh \
+	bench/test_load.sh \
 	bench/test_performance.sh \
 	bench/test_report.sh \
 	bench/test_responder.sh \
@@ -307,7 +333,8 @@ script_tests = \
 	tests/unit/test_tap.sh \
 	tests/unit/test_timeline.sh
 # What they use.
-script_tools = tests/lib/fake_helper tests/lib/ovsdb_session
+script_tools = tests/lib/fake_helper tests/lib/ovsdb_session \
+	tests/lib/run_plan
 
 # What needs a compiler and cmocka, and nothing else.
 pure_tests = $(unit_tests) $(model_tests) $(policy_tests) $(fault_tests) $(simulation_tests) \
@@ -373,6 +400,11 @@ EXTRA_DIST += $(script_tests) \
 	tests/cluster \
 	tests/field \
 	tests/data \
+	tests/integration/gate_cases.py \
+	tests/integration/gate_lab.py \
+	tests/integration/gate_limit_cases.py \
+	tests/integration/gate_ovs_cases.py \
+	tests/integration/gate_tls_cases.py \
 	tests/integration/real_server.h \
 	tests/integration/on_terminal.py \
 	tests/integration/salvage_cases.py \
@@ -391,6 +423,7 @@ EXTRA_DIST += $(script_tests) \
 	tests/lib/parameters \
 	tests/lib/systemctl \
 	tests/packaging/booted_hosts.sh \
+	tests/packaging/test-container \
 	tests/packaging/test-debian \
 	tests/packaging/test-systemd \
 	tests/run/field \

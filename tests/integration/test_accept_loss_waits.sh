@@ -27,7 +27,10 @@ listener.listen()
 os.rename(path + ".new", path)
 while True:
     with listener.accept()[0] as client:
-        request = json.loads(client.recv(65536))
+        data = client.recv(65536)
+        if not data:  # only a check for a listener
+            continue
+        request = json.loads(data)
         lines = answers.read_text().splitlines()
         answers.write_text("\n".join(lines[1:] or lines))
         kind, text = lines[0].split(" ", 1)
@@ -62,6 +65,11 @@ mv "$work/state/ovndb/helper.ctl" "$work/socket"
 DC=S_IDLE ok "no daemon, and Pacemaker is idle: it does not wait" \
 	answers $'*not done: *\nexit code 2' accept_loss --yes "result chosen"
 DC=S_TRANSITION_ENGINE ok "it waits for the start that brings the daemon" \
+	answers $'*chosen\nexit code 0' accept_loss --yes "result chosen"
+rm "$work/asked"
+mv "$work/state/ovndb/helper.ctl" "$work/socket"
+python3 -c 'import socket, sys; socket.socket(socket.AF_UNIX).bind(sys.argv[1])' "$work/state/ovndb/helper.ctl"
+DC=S_TRANSITION_ENGINE ok "... also if a killed container has left its socket behind" \
 	answers $'*chosen\nexit code 0' accept_loss --yes "result chosen"
 
 ok "it is done when the operation has ended" answers $'*chosen\nexit code 0' \

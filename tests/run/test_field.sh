@@ -14,6 +14,7 @@ on_exit rm -rf "$work"
 has_part() { # TEST PART
 	case $2 in
 	--*) grep -qF -- "== $2 ]]" "$1" ;;
+	[0-9]*) ;; # the value of an option
 	*.crm | *.pcs) [[ -f $OVNHA_SRCDIR/crm-examples/$2 ]] ;;
 	*) grep -q "^$2() {" "$1" ;;
 	esac
@@ -26,11 +27,12 @@ problems() { # TESTS-DIRECTORY
 	while read -r name test parts; do
 		[[ ! ${seen[$name]-} && ! -e $1/field/$name ]] || echo "$name: duplicate name"
 		seen[$name]=yes
+		[[ $parts ]] || echo "$name: no parts"
+		if [[ $test == field/in-bundle ]]; then read -r test parts <<<"$parts"; fi
 		if [[ ! -f $1/$test || ! -x $1/$test ]]; then
 			echo "$name: unknown test $test"
 			continue
 		fi
-		[[ $parts ]] || echo "$name: no parts"
 		for part in $parts; do
 			has_part "$1/$test" "$part" || echo "$name: unknown part $part"
 		done

@@ -38,7 +38,9 @@ static enum ovnha_result set_up(struct resident *r, struct ovnha_err *err)
     if (result == OVNHA_OK) {
         ovnha_instance_start(r);
         ovnha_machine(machine);
-        ovnha_resident_load_id(r, machine);
+        const struct ovnha_invocation *invocation = r->context->invocation;
+
+        ovnha_resident_load_id(r, invocation->proxied ? invocation->machine : machine);
         result = ovnha_resident_watch_quorum(r, err);
     }
     /* First of what may stand still: the next one to start finds us by the socket. */

@@ -57,13 +57,11 @@ static bool is_copy(const struct resident *r, const char *place, const char *mac
 
 void ovnha_resident_load_id(struct resident *r, const char *machine)
 {
-    const struct ovnha_invocation *invocation = r->context->invocation;
     char known[PLACE_SIZE] = "", place[PLACE_SIZE];
     bool kept = ovnha_text_file_read(r->context->paths.member, r->membership->id,
                                      sizeof r->membership->id, NULL) == OVNHA_OK &&
                 r->membership->id[0];
 
-    machine = invocation->proxied ? invocation->machine : machine;
     (void)!ovnha_text_file_read(r->context->paths.machine, known, sizeof known, NULL);
     if (!kept) {
         kept = make_id(r);

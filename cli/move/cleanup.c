@@ -39,15 +39,28 @@ static int clean_up_replicas(struct ovnha_cli_work *work,
     return code;
 }
 
-/* An instance fails on its guest node, which is unknown while the host runs none. */
+/* An instance fails on its guest node, which is unknown while the host runs none.
+ * Without a node, crm_resource would clean up only the first replica. */
 static int clean_up_bundle(struct ovnha_cli_work *work,
                            const struct ovnha_cli_cluster *cluster, const char *node)
 {
-    const struct ovnha_cli_node *host =
-        node ? ovnha_cli_cluster_node(cluster, node) : NULL;
-    const int code = clean_up_part(work, cluster->db->id,
-                                   host && host->container[0] ? host->container : NULL);
+    int code = EXIT_OK;
 
+    for (size_t i = 0; i < cluster->n_nodes && code == EXIT_OK; i++) {
+        const struct ovnha_cli_node *host = &cluster->node[i];
+
+        if (host->container[0] && (!node || strcmp(host->name, node) == 0)) {
+            code = clean_up_part(work, cluster->db->id, host->container);
+        }
+    }
+    for (size_t i = 0; i < cluster->n_failures && code == EXIT_OK; i++) {
+        const struct ovnha_cli_failure *failure = &cluster->failure[i];
+
+        /* No host runs this guest node, so it may belong to any of them. */
+        if (failure->guest && strcmp(failure->guest, failure->node) == 0) {
+            code = clean_up_part(work, cluster->db->id, failure->guest);
+        }
+    }
     return code == EXIT_OK ? clean_up_replicas(work, cluster, node) : code;
 }
 

@@ -230,7 +230,7 @@ static void advise_on_promotion(const struct ovnha_overview *o,
     } else if (strstr(o->reason, "ovnha accept-loss")) {
         ovnha_advise(f, "to compare the databases of all nodes: ovnha accept-loss");
     } else if (failure) {
-        ovnha_by_cleanup(f, "fix the cause, then", o->resource, o->in_bundle);
+        ovnha_by_recovery(f, failure);
     } else {
         ovnha_advise(f, "check the promotion scores and failures: crm_mon -1 -Arf");
     }
@@ -501,7 +501,7 @@ static void judge_services(const struct ovnha_overview *o, struct ovnha_findings
                              ? "clearing this entry can restart the container, so do it "
                                "while that node is a replica"
                              : "fix the cause if it persists, then clear the entry",
-                         id, one->in_bundle);
+                         id, one->in_bundle, one->guest);
     }
 }
 

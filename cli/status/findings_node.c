@@ -314,9 +314,13 @@ static void find_repair(const struct ovnha_overview *o,
                        on_host(o, node->name, damage->file).text, node->name,
                        (long long)damage->offset, damage->problem,
                        resynced ? " by a resync from the active node" : "");
-    if (crashed) {
-        snprintf(cleanup, sizeof cleanup, "; crm_resource --cleanup%s --resource %.64s",
-                 o->in_bundle ? " --force" : "", o->resource);
+    if (crashed && o->in_bundle && node->seen->container[0]) {
+        snprintf(cleanup, sizeof cleanup,
+                 "; crm_resource --cleanup --force --resource %.64s --node %.64s",
+                 o->resource, node->seen->container);
+    } else if (crashed) {
+        snprintf(cleanup, sizeof cleanup, "; crm_resource --cleanup --resource %.64s",
+                 o->resource);
     }
     if (damage->preserved[0]) {
         ovnha_advise(f,

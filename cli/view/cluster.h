@@ -94,6 +94,7 @@ struct ovnha_cli_failure {
     const char *when;
     bool in_bundle; /* of the bundled instance, a container or a connection */
     const char *replica; /* the ID of that container or connection, or NULL */
+    const char *guest;   /* the guest node on which the instance failed, or NULL */
 };
 
 /* One node of a location constraint, or one rule. */

@@ -331,6 +331,9 @@ static void read_failures(struct ovnha_cli_cluster *cluster, const xmlNode *sect
         }
         failure->in_bundle =
             cluster->bundle.id && ovnha_cli_is_named(cluster->db, failure->resource);
+        if (failure->in_bundle && !failure->replica) {
+            failure->guest = ovnha_xml_get(node, "node");
+        }
     }
 }
 

@@ -169,13 +169,25 @@ bool ovnha_find_absence(struct ovnha_findings *f, enum ovnha_severity severity,
 }
 
 void ovnha_by_cleanup(struct ovnha_findings *f, const char *when, const char *resource,
-                      bool in_bundle)
+                      bool in_bundle, const char *guest)
 {
+    const bool has_guest = guest && guest[0];
+    char command[OVNHA_FINDING_TEXT];
+
     ovnha_by_remedy(f, when, OVNHA_CLEAN_UP, resource);
     if (in_bundle) {
-        ovnha_by_pcs(f, "crm_resource --cleanup --force --resource %s", resource);
-        ovnha_by_crm(f, "crm_resource --cleanup --force --resource %s", resource);
+        snprintf(command, sizeof command,
+                 "crm_resource --cleanup --force --resource %s%s%s", resource,
+                 has_guest ? " --node " : "", has_guest ? guest : "");
+        ovnha_by_pcs(f, "%s", command);
+        ovnha_by_crm(f, "%s", command);
     }
+}
+
+void ovnha_by_recovery(struct ovnha_findings *f, const struct ovnha_cli_failure *failure)
+{
+    ovnha_by_cleanup(f, "fix the cause, then", failure->resource, failure->in_bundle,
+                     failure->guest);
 }
 
 void ovnha_find_blocked(struct ovnha_findings *f, const char *node, const char *resource)
@@ -296,7 +308,8 @@ bool ovnha_find_failures(struct ovnha_findings *f, enum ovnha_severity severity,
     } else {
         return false;
     }
-    ovnha_by_cleanup(f, "fix the cause, then", db, ovnha_cli_in_bundle(cluster));
+    ovnha_by_cleanup(f, "fix the cause, then", db, ovnha_cli_in_bundle(cluster),
+                     node->container);
     return true;
 }
 
@@ -307,7 +320,7 @@ void ovnha_find_failed_action(struct ovnha_findings *f,
                        "%s of %s failed on %s (%s): %s", failure->task, failure->resource,
                        failure->node, failure->when, failure->reason);
     f->finding[f->n - 1].failure = failure;
-    ovnha_by_cleanup(f, "fix the cause, then", failure->resource, failure->in_bundle);
+    ovnha_by_recovery(f, failure);
 }
 
 /* Daemons of released versions send reasons too, so their verbs stay in the list. */

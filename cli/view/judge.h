@@ -40,9 +40,14 @@ bool ovnha_find_unmanaged(struct ovnha_findings *findings, enum ovnha_severity s
                           const struct ovnha_cli_node *node);
 
 /* The command that clears the failures of `resource`.  In a bundle, it must not extend to
- * the other parts (ovnha_cli_is_connection_failure()). */
+ * the other parts (ovnha_cli_is_connection_failure()), and for the bundled instance it
+ * needs the `guest` node: without one, crm_resource cleans up only the first replica. */
 void ovnha_by_cleanup(struct ovnha_findings *findings, const char *when,
-                      const char *resource, bool in_bundle);
+                      const char *resource, bool in_bundle, const char *guest);
+
+/* The next step after a failed action. */
+void ovnha_by_recovery(struct ovnha_findings *findings,
+                       const struct ovnha_cli_failure *failure);
 
 /* After a failed stop Pacemaker does not manage it, whatever is configured.  `node`: "",
  * of a resource that runs on one only. */

@@ -15,6 +15,7 @@
 #include "cli/doctor/doctor.h"
 #include "cli/move/move.h"
 #include "cli/view/bundle.h"
+#include "cli/view/judge.h"
 #include "tests/unit/pacemaker_data.h"
 
 #define CAPABILITIES " --cap-add=NET_RAW --cap-add=NET_ADMIN --cap-add=SYS_PTRACE"
@@ -277,6 +278,37 @@ static void test_container_failure_is_reported(void **state)
     assert_contains(find("recorded-failure")->advice, "can restart the container");
 }
 
+static void fail_start(const char *reason)
+{
+    char failure[512];
+
+    snprintf(failure, sizeof failure,
+             "</resources><failures><failure op_key=\"ovndb_start_0\" task=\"start\" "
+             "node=\"ovndb-bundle-2\" exitreason=\"%s\"/></failures>",
+             reason);
+    replace(mon, "</resources>", failure);
+    parse(mon);
+    ovnha_overview_judge(all, &findings);
+}
+
+static void test_cleanup_names_the_guest(void **state)
+{
+    static const char command[] =
+        "crm_resource --cleanup --force --resource ovndb --node ovndb-bundle-2";
+
+    (void)state;
+    load_guarded();
+    fail_start("no proxy");
+    assert_string_equal(find("failed-action")->pcs, command);
+
+    struct ovnha_cli_node host =
+        *ovnha_cli_cluster_node(&all->cluster, find("failed-action")->node);
+
+    host.failcount = 1;
+    assert_true(ovnha_find_failures(&findings, OVNHA_WARNING, &all->cluster, &host));
+    assert_string_equal(find("failcount")->pcs, command);
+}
+
 static void test_daemon_reports_what_is_missing(void **state)
 {
     (void)state;
@@ -409,6 +441,7 @@ int main(void)
         cmocka_unit_test_teardown(test_synchronous_mode_needs_the_guard, tear_down),
         cmocka_unit_test_teardown(test_stopped_proxy, tear_down),
         cmocka_unit_test_teardown(test_container_failure_is_reported, tear_down),
+        cmocka_unit_test_teardown(test_cleanup_names_the_guest, tear_down),
         cmocka_unit_test_teardown(test_daemon_reports_what_is_missing, tear_down),
         cmocka_unit_test_teardown(test_paths_follow_the_mappings, tear_down),
         cmocka_unit_test_teardown(test_ban_names_the_guest, tear_down),

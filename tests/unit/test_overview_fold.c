@@ -195,11 +195,11 @@ static void test_cases(void **state)
 static void test_failed_actions(void **state)
 {
     struct ovnha_cli_failure failures[] = {
-        {"ovndb", "node2", "start", "no such user", "then", false, NULL},
-        {"ovndb", "node3", "start", "no such user", "later", false, NULL},
-        {"ovndb", "node1", "start", "disk full", "then", false, NULL},
-        {"ovndb", "node1", "stop", "timed out", "then", false, NULL},
-        {"vip", "node1", "start", "no such interface", "then", false, NULL},
+        {"ovndb", "node2", "start", "no such user", "then", false, NULL, NULL},
+        {"ovndb", "node3", "start", "no such user", "later", false, NULL, NULL},
+        {"ovndb", "node1", "start", "disk full", "then", false, NULL, NULL},
+        {"ovndb", "node1", "stop", "timed out", "then", false, NULL, NULL},
+        {"vip", "node1", "start", "no such interface", "then", false, NULL, NULL},
     };
 
     (void)state;

@@ -213,9 +213,13 @@ enum ovnha_ocf ovnha_container_check(const struct ovnha_context *context,
     }
     for (size_t i = 0; i < sizeof required / sizeof required[0]; i++) {
         if (ovnha_container_holds(required[i][0])) {
+            /* Pacemaker truncates an exit reason to 128 characters. */
+            ovnha_log(LOG_ERR, "%s is not mounted from the host: run '%s'",
+                      required[i][1], mount_command(required[i][1], command));
             ovnha_fail(err, OVNHA_ERR_MISSING,
-                       "a guarded bundle needs the host's %s: run '%s'", required[i][1],
-                       mount_command(required[i][1], command));
+                       "a guarded bundle needs the host's %s: 'ovnha doctor' prints the "
+                       "command that mounts it",
+                       required[i][1]);
             return OVNHA_OCF_ERR_INSTALLED;
         }
     }

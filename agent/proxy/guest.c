@@ -143,9 +143,11 @@ static enum ovnha_ocf check_start(const struct ovnha_invocation *invocation,
         ovnha_outage_end(&context);
         return code;
     }
-    ovnha_err_wrap(
-        err, "this guarded bundle needs ocf:ovnha:cluster-proxy with resource=%s on %s",
-        invocation->resource, invocation->node);
+    /* Pacemaker truncates an exit reason to 128 characters. */
+    ovnha_log(LOG_ERR, "%s", err->text);
+    ovnha_fail(err, OVNHA_ERR_UNAVAILABLE,
+               "this guarded bundle needs ocf:ovnha:cluster-proxy on its host: run "
+               "'ovnha doctor', or see the agent's log");
     return OVNHA_OCF_ERR_GENERIC;
 }
 

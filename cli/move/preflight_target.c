@@ -77,7 +77,7 @@ static void check_follower(const struct ovnha_cli_cluster *cluster,
     for (size_t i = 0; i < cluster->n_failures; i++) {
         if (strcmp(cluster->failure[i].resource, follower->id) == 0 &&
             strcmp(cluster->failure[i].node, node->name) == 0) {
-            ovnha_find_failed_action(f, &cluster->failure[i]);
+            ovnha_find_failed_action(f, cluster, &cluster->failure[i]);
         }
     }
 }

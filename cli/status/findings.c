@@ -230,7 +230,7 @@ static void advise_on_promotion(const struct ovnha_overview *o,
     } else if (strstr(o->reason, "ovnha accept-loss")) {
         ovnha_advise(f, "to compare the databases of all nodes: ovnha accept-loss");
     } else if (failure) {
-        ovnha_by_recovery(f, failure);
+        ovnha_by_recovery(f, &o->cluster, failure);
     } else {
         ovnha_advise(f, "check the promotion scores and failures: crm_mon -1 -Arf");
     }
@@ -550,7 +550,7 @@ void ovnha_overview_judge(const struct ovnha_overview *o, struct ovnha_findings 
     }
     ovnha_find_listener_mismatches(f, o);
     for (size_t i = 0; i < o->cluster.n_failures; i++) {
-        ovnha_find_failed_action(f, &o->cluster.failure[i]);
+        ovnha_find_failed_action(f, &o->cluster, &o->cluster.failure[i]);
     }
     judge_services(o, f);
     put_worst_first(f);

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "bundle.h"
+#include "judge_bundle.h"
 #include "cli/base/stamp.h"
 
 /* Why `node` stays writable without quorum, or NULL if it does not. */
@@ -184,8 +185,20 @@ void ovnha_by_cleanup(struct ovnha_findings *f, const char *when, const char *re
     }
 }
 
-void ovnha_by_recovery(struct ovnha_findings *f, const struct ovnha_cli_failure *failure)
+void ovnha_by_recovery(struct ovnha_findings *f, const struct ovnha_cli_cluster *cluster,
+                       const struct ovnha_cli_failure *failure)
 {
+    static const char *const required[] = {OVNHA_CLI_STATE_MOUNT,
+                                           OVNHA_CLI_DURABLE_MOUNT};
+
+    /* An exit reason is too short for the command that adds a mount. */
+    for (size_t i = 0; failure->guest && i < sizeof required / sizeof required[0]; i++) {
+        if (strstr(failure->reason, required[i]) &&
+            !ovnha_cli_mount_of(cluster, required[i])) {
+            ovnha_by_mount(f, cluster, required[i], required[i]);
+            return;
+        }
+    }
     ovnha_by_cleanup(f, "fix the cause, then", failure->resource, failure->in_bundle,
                      failure->guest);
 }
@@ -314,13 +327,14 @@ bool ovnha_find_failures(struct ovnha_findings *f, enum ovnha_severity severity,
 }
 
 void ovnha_find_failed_action(struct ovnha_findings *f,
+                              const struct ovnha_cli_cluster *cluster,
                               const struct ovnha_cli_failure *failure)
 {
     ovnha_findings_add(f, OVNHA_WARNING, "failed-action", failure->node,
                        "%s of %s failed on %s (%s): %s", failure->task, failure->resource,
                        failure->node, failure->when, failure->reason);
     f->finding[f->n - 1].failure = failure;
-    ovnha_by_recovery(f, failure);
+    ovnha_by_recovery(f, cluster, failure);
 }
 
 /* Daemons of released versions send reasons too, so their verbs stay in the list. */

@@ -47,6 +47,7 @@ void ovnha_by_cleanup(struct ovnha_findings *findings, const char *when,
 
 /* The next step after a failed action. */
 void ovnha_by_recovery(struct ovnha_findings *findings,
+                       const struct ovnha_cli_cluster *cluster,
                        const struct ovnha_cli_failure *failure);
 
 /* After a failed stop Pacemaker does not manage it, whatever is configured.  `node`: "",
@@ -63,6 +64,7 @@ bool ovnha_find_failures(struct ovnha_findings *findings, enum ovnha_severity se
                          const struct ovnha_cli_cluster *cluster,
                          const struct ovnha_cli_node *node);
 void ovnha_find_failed_action(struct ovnha_findings *findings,
+                              const struct ovnha_cli_cluster *cluster,
                               const struct ovnha_cli_failure *failure);
 
 /* Most reasons continue a sentence about the node; some have a subject of their own. */

@@ -309,6 +309,21 @@ static void test_cleanup_names_the_guest(void **state)
     assert_string_equal(find("failcount")->pcs, command);
 }
 
+static void test_failed_start_gets_the_mount_command(void **state)
+{
+    (void)state;
+    load_guarded();
+    replace(cib, "target-dir=\"/var/lib/ovnha\"", "target-dir=\"/srv\"");
+    fail_start("a guarded bundle needs the host's /var/lib/ovnha");
+    assert_contains(find("failed-action")->pcs,
+                    "source-dir=/var/lib/ovnha target-dir=/var/lib/ovnha options=rw");
+
+    replace(cib, "target-dir=\"/srv\"", "target-dir=\"/var/lib/ovnha\"");
+    parse(mon);
+    ovnha_overview_judge(all, &findings);
+    assert_contains(find("failed-action")->pcs, "--cleanup");
+}
+
 static void test_daemon_reports_what_is_missing(void **state)
 {
     (void)state;
@@ -442,6 +457,7 @@ int main(void)
         cmocka_unit_test_teardown(test_stopped_proxy, tear_down),
         cmocka_unit_test_teardown(test_container_failure_is_reported, tear_down),
         cmocka_unit_test_teardown(test_cleanup_names_the_guest, tear_down),
+        cmocka_unit_test_teardown(test_failed_start_gets_the_mount_command, tear_down),
         cmocka_unit_test_teardown(test_daemon_reports_what_is_missing, tear_down),
         cmocka_unit_test_teardown(test_paths_follow_the_mappings, tear_down),
         cmocka_unit_test_teardown(test_ban_names_the_guest, tear_down),

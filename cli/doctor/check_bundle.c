@@ -66,7 +66,9 @@ static void check_proxy_clone(const struct ovnha_cli_resource *proxy,
         ovnha_by_crm(findings, "crm configure clone %s-clone %s", top, top);
     } else if (ovnha_is(ovnha_cli_meta(proxy, "target-role"), "Stopped")) {
         ovnha_say(findings, OVNHA_CRITICAL,
-                  "%s is disabled: the containers cannot reach the cluster", top);
+                  "%s is disabled: the instances in the containers cannot start, or "
+                  "reconnect to the cluster",
+                  top);
         ovnha_by_remedy(findings, "", OVNHA_ENABLE, top);
     }
 }

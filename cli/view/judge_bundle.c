@@ -4,6 +4,7 @@
 
 #include <ctype.h>
 #include <string.h>
+#include <strings.h>
 
 #include "bundle.h"
 #include "listeners.h"
@@ -102,6 +103,30 @@ static bool runs_on(const struct ovnha_cli_resource *resource, const char *node)
     return false;
 }
 
+/* A disabled proxy has the same text for each node, which makes it one finding. */
+static void say_no_proxy(struct ovnha_findings *findings,
+                         const struct ovnha_cli_resource *proxy,
+                         const struct ovnha_cli_node *node)
+{
+    static const char effect[] = "cannot start, or reconnect to the cluster";
+    const char *role = ovnha_cli_meta(proxy, "target-role");
+    const enum ovnha_severity severity =
+        node->role == OVNHA_CLI_PROMOTED ? OVNHA_CRITICAL : OVNHA_WARNING;
+
+    if (role && strcasecmp(role, "Stopped") == 0) {
+        ovnha_findings_add(findings, severity, "no-proxy", "",
+                           "%s is disabled: the instances in the containers %s",
+                           ovnha_cli_top_of(proxy), effect);
+        ovnha_by_remedy(findings, "", OVNHA_ENABLE, ovnha_cli_top_of(proxy));
+    } else {
+        ovnha_findings_add(findings, severity, "no-proxy", node->name,
+                           "%s is not running on %s: the instance in the container %s",
+                           proxy->id, node->name, effect);
+        ovnha_by_remedy(findings, "find the cause with crm_mon -1 -rf; after a failure",
+                        OVNHA_CLEAN_UP, proxy->id);
+    }
+}
+
 void ovnha_find_stopped_proxies(struct ovnha_findings *findings,
                                 const struct ovnha_cli_cluster *cluster)
 {
@@ -111,18 +136,9 @@ void ovnha_find_stopped_proxies(struct ovnha_findings *findings,
          i++) {
         const struct ovnha_cli_node *node = &cluster->node[i];
 
-        if (!node->online || !node->container[0] || runs_on(proxy, node->name)) {
-            continue;
+        if (node->online && node->container[0] && !runs_on(proxy, node->name)) {
+            say_no_proxy(findings, proxy, node);
         }
-        ovnha_findings_add(
-            findings, node->role == OVNHA_CLI_PROMOTED ? OVNHA_CRITICAL : OVNHA_WARNING,
-            "no-proxy", node->name,
-            "%s is not running on %s: the ovnha daemon in the container cannot reach the "
-            "cluster",
-            proxy->id, node->name);
-        ovnha_advise(findings, "find the cause with crm_mon -1 -rf; after a failure");
-        ovnha_by_pcs(findings, "pcs resource cleanup %s", proxy->id);
-        ovnha_by_crm(findings, "crm resource cleanup %s", proxy->id);
     }
 }
 

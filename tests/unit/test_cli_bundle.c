@@ -324,6 +324,22 @@ static void test_failed_start_gets_the_mount_command(void **state)
     assert_contains(find("failed-action")->pcs, "--cleanup");
 }
 
+static void test_disabled_proxy_is_one_finding(void **state)
+{
+    (void)state;
+    load_guarded();
+    replace(cib, "</clone>", CLONE_META("target-role", "Stopped"));
+    replace(mon, PROXY_ON("node1") PROXY_ON("node2") PROXY_ON("node3"), "");
+    parse(mon);
+    ovnha_overview_judge(all, &findings);
+    assert_string_equal(find("no-proxy")->pcs, "pcs resource enable proxy-clone");
+    assert_int_equal(find("no-proxy")->severity, OVNHA_CRITICAL);
+    for (size_t i = 0; i < findings.n; i++) {
+        assert_true(strcmp(findings.finding[i].code, "no-proxy") != 0 ||
+                    &findings.finding[i] == find("no-proxy"));
+    }
+}
+
 static void test_daemon_reports_what_is_missing(void **state)
 {
     (void)state;
@@ -458,6 +474,7 @@ int main(void)
         cmocka_unit_test_teardown(test_container_failure_is_reported, tear_down),
         cmocka_unit_test_teardown(test_cleanup_names_the_guest, tear_down),
         cmocka_unit_test_teardown(test_failed_start_gets_the_mount_command, tear_down),
+        cmocka_unit_test_teardown(test_disabled_proxy_is_one_finding, tear_down),
         cmocka_unit_test_teardown(test_daemon_reports_what_is_missing, tear_down),
         cmocka_unit_test_teardown(test_paths_follow_the_mappings, tear_down),
         cmocka_unit_test_teardown(test_ban_names_the_guest, tear_down),

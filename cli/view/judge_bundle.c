@@ -9,7 +9,8 @@
 #include "bundle.h"
 #include "listeners.h"
 
-#define UPDATE "pcs resource bundle update "
+#define UPDATE  "pcs resource bundle update "
+#define RESTART "expect an outage, because this command can restart all containers"
 
 /*
  * Remedies.  crmsh cannot change one setting of a bundle.
@@ -19,6 +20,7 @@ void ovnha_by_container_option(struct ovnha_findings *findings,
                                const struct ovnha_cli_cluster *cluster,
                                const char *option)
 {
+    ovnha_advise(findings, RESTART);
     ovnha_by_pcs(findings, UPDATE "%s container %s", cluster->bundle.id, option);
     ovnha_by_crm(findings, "crm configure edit %s (set %s)", cluster->bundle.id, option);
 }
@@ -58,7 +60,7 @@ void ovnha_by_mount(struct ovnha_findings *findings,
         snprintf(removal, sizeof removal, UPDATE "%s storage-map remove %s && ", bundle,
                  old->id);
     }
-    ovnha_advise(findings, "make sure that %s exists on every host, then", source);
+    ovnha_advise(findings, "make sure that %s exists on every host; " RESTART, source);
     ovnha_by_pcs(findings,
                  "%s" UPDATE "%s storage-map add id=%s source-dir=%s target-dir=%s "
                  "options=rw",

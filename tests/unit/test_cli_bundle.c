@@ -360,6 +360,8 @@ static void test_daemon_reports_what_is_missing(void **state)
         find("missing-capability")->pcs,
         "pcs resource bundle update ovndb-bundle container "
         "options='--log-driver=journald --stop-signal=9 --cap-add=NET_RAW'");
+    assert_contains(find("missing-capability")->advice, "restart all containers");
+    assert_contains(find("missing-mount")->advice, "restart all containers");
     assert_contains(find("missing-mount")->pcs, "target-dir=/var/run/ovn ");
     assert_string_equal(examine(),
                         "warning bundle-capabilities; warning bundle-capabilities; ");

@@ -210,8 +210,10 @@ static void judge_versions(struct ovnha_findings *f, const struct ovnha_overview
                            "acknowledged writes can be lost while that node is active",
                            node->name, node->version);
         ovnha_advise(f,
-                     "upgrade ovnha on %s if its version lacks the parameter, and "
-                     "restart the instance: ovnha standby %s; ovnha unstandby %s",
+                     "if the parameter was just set, wait for Pacemaker to restart the "
+                     "resource; if this persists, upgrade ovnha on %.128s if its "
+                     "version lacks the parameter, and restart the instance: ovnha "
+                     "standby %.128s; ovnha unstandby %.128s",
                      node->name, node->name, node->name);
     }
 }

@@ -159,6 +159,15 @@ static void test_findings(void **state)
         configure(SYNCHRONOUS);
         report(cases[i].active, cases[i].replica, 2);
         assert_string_equal(found(), cases[i].expected);
+        for (size_t n = 0; n < findings.n; n++) {
+            const struct ovnha_finding *one = &findings.finding[n];
+
+            if (strcmp(one->code, "synchronous-ignored") == 0) {
+                assert_ptr_equal(
+                    strstr(one->advice, "if the parameter was just set, wait"),
+                    one->advice);
+            }
+        }
     }
 }
 

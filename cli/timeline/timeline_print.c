@@ -38,6 +38,8 @@ static void print_head(FILE *out, const struct ovnha_failover *failover)
                 failover->now);
     } else if (!failover->former[0]) {
         fprintf(out, "%s became the first active node\n", failover->now);
+    } else if (strcmp(failover->former, failover->now) == 0) {
+        fprintf(out, "%s was promoted again\n", failover->now);
     } else {
         fprintf(out, "the active role moved from %s to %s\n", failover->former,
                 failover->now);

@@ -191,6 +191,9 @@ void ovnha_overview_read_listeners(struct ovnha_overview *overview, int timeout_
 /* The cluster is the overview's from then on. */
 void ovnha_overview_take_cluster(struct ovnha_overview *overview,
                                  const struct ovnha_cli_cluster *cluster);
+/* Replaces the name of the internal command in the daemon's refusal of a report. */
+void ovnha_overview_explain_refusal(struct ovnha_err *err);
+
 /* The helper's answer to ovnha/status, or an older one's to ovnha/judge. */
 enum ovnha_result ovnha_overview_take_report(struct ovnha_overview *overview,
                                              const char *text,

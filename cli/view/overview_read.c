@@ -542,3 +542,14 @@ void ovnha_overview_free(struct ovnha_overview *overview)
         free(overview);
     }
 }
+
+void ovnha_overview_explain_refusal(struct ovnha_err *err)
+{
+    static const char prefix[] = "ovnha/judge was refused: ";
+    const struct ovnha_err refusal = *err;
+
+    if (strncmp(refusal.text, prefix, strlen(prefix)) == 0) {
+        ovnha_fail(err, OVNHA_ERR_REFUSED, "the ovnha daemon cannot report its state: %s",
+                   refusal.text + strlen(prefix));
+    }
+}

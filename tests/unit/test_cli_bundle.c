@@ -340,6 +340,15 @@ static void test_disabled_proxy_is_one_finding(void **state)
     }
 }
 
+static void test_refusal_names_no_internal_command(void **state)
+{
+    struct ovnha_err err = {"ovnha/judge was refused: no proxy"};
+
+    (void)state;
+    ovnha_overview_explain_refusal(&err);
+    assert_string_equal(err.text, "the ovnha daemon cannot report its state: no proxy");
+}
+
 static void test_daemon_reports_what_is_missing(void **state)
 {
     (void)state;
@@ -477,6 +486,7 @@ int main(void)
         cmocka_unit_test_teardown(test_cleanup_names_the_guest, tear_down),
         cmocka_unit_test_teardown(test_failed_start_gets_the_mount_command, tear_down),
         cmocka_unit_test_teardown(test_disabled_proxy_is_one_finding, tear_down),
+        cmocka_unit_test(test_refusal_names_no_internal_command),
         cmocka_unit_test_teardown(test_daemon_reports_what_is_missing, tear_down),
         cmocka_unit_test_teardown(test_paths_follow_the_mappings, tear_down),
         cmocka_unit_test_teardown(test_ban_names_the_guest, tear_down),

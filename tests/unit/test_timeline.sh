@@ -186,6 +186,9 @@ told=$(timeline --cib "$work/history.xml" "$work/no-signs.txt" <(operation_of no
 says "bystander: by the demotion seconds before" "from node2 to node1"
 told=$(timeline --cib "$work/history.xml" "$work/no-signs.txt" <(operation_of node3 demote 16:53:40))
 says "bystander: by the last of two demotions" "from node2 to node1"
+history node1 promote 16:53:54 node1 demote 16:53:53
+told=$(timeline --cib "$work/history.xml")
+says "the same node is promoted again" "node1 was promoted again"
 history node1 promote 16:53:54 node2 demote 16:52:53
 told=$(timeline --cib "$work/history.xml" "$work/no-signs.txt" <(operation_of node3 promote 16:52:40))
 says "bystander: a demotion of long before is no sign" \

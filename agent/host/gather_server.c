@@ -121,9 +121,9 @@ void ovnha_gather_server(const struct ovnha_context *context, size_t i,
         if (result == OVNHA_OK && !replies[CLUSTER]) {
             result = ovnha_sync_status_parse(replies[SYNC_STATUS], &server->sync, &err);
             server->answered = result == OVNHA_OK;
-        }
-        if (server->answered) {
-            read_remotes(context, i, replies[REMOTES], server);
+            if (server->answered) {
+                read_remotes(context, i, replies[REMOTES], server);
+            }
         }
     }
     if (result != OVNHA_OK) {

@@ -15,7 +15,7 @@
 #include "remote_events.h"
 #include "requests.h"
 
-/* The daemon's loop stands still during a call, so it pauses after a timeout. */
+/* A call blocks the daemon's loop, so calls are suspended after a timeout. */
 #define CALL_MS   5000
 #define SILENT_MS 5000
 

@@ -168,12 +168,12 @@ static enum ovnha_result end_process(const struct ovnha_context *context, size_t
 }
 
 /* A gate that watched a copy would notice no write, and so would hold no reply. */
-static bool is_file_detached(const struct ovnha_context *context, size_t i)
+static bool may_be_detached(const struct ovnha_context *context, size_t i)
 {
     struct stat file;
 
-    return stat(context->paths.file[i], &file) == 0 &&
-           ovnha_server_has_open(context->paths.pidfile[i], &file) == OVNHA_NO;
+    return stat(context->paths.file[i], &file) != 0 ||
+           ovnha_server_has_open(context->paths.pidfile[i], &file) != OVNHA_YES;
 }
 
 /* A new reference. */
@@ -188,7 +188,7 @@ static json_t *command_line(const struct ovnha_context *context, size_t i, json_
                               json_sprintf("--control=%s", control),
                               json_sprintf("--pidfile=%s", pidfile), "--detach");
 
-    if (is_file_detached(context, i)) {
+    if (may_be_detached(context, i)) {
         json_array_append_new(words, json_string("--no-watch"));
     }
     json_array_extend(words, json_object_get(config, "arguments"));

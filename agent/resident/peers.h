@@ -74,6 +74,8 @@ void ovnha_peers_leave(struct resident *r);
 /* The table of peers.  Entries are never removed or moved. */
 size_t ovnha_peers_count(const struct resident *r);
 const struct resident_peer *ovnha_peers_at(const struct resident *r, size_t i);
+/* Whether a majority of `voters` can store a revision without this node. */
+bool ovnha_peers_can_commit(const struct resident *r, const struct ovnha_voters *voters);
 const struct ovnha_group *ovnha_peers_group(const struct resident *r);
 /* When all peers have had time to report; 0 before the group is joined. */
 ovnha_msec ovnha_peers_settled_at(const struct resident *r);

@@ -116,6 +116,15 @@ static void find_blocked(struct ovnha_findings *f, const struct ovnha_overview *
 {
     const char *reason = node->synchronous.reason;
 
+    if (strcmp(reason, "disk") == 0) {
+        ovnha_findings_add(f, OVNHA_CRITICAL, "synchronous-blocked", node->name,
+                           "the clients of %s are waiting for it to sync its databases "
+                           "to disk before it excludes the last replica",
+                           node->name);
+        ovnha_advise(f, "this takes at most 5 s; if it recurs, check the disk of %s",
+                     node->name);
+        return;
+    }
     if (reason[0] ? strcmp(reason, "strict") != 0 : !node->synchronous.strict) {
         find_blocked_by_replica(f, node);
         return;

@@ -355,6 +355,9 @@ static json_t *run_task(enum gate_task_kind kind)
     if (kind == GATE_TASK_AUDIT) {
         return json_pack("{s:[s*],s:[]}", "bypassing", here->bypass, "unserved");
     }
+    if (kind == GATE_TASK_FLUSH && here->cannot_flush) {
+        return json_pack("{s:s}", "error", "Input/output error");
+    }
     if (kind == GATE_TASK_FLUSH) {
         here->flushed_at = ovnha_now();
         return json_object();
@@ -378,6 +381,6 @@ struct gate_task *ovnha_gate_task_start(const struct resident *r,
     *task =
         (struct gate_task){.report = run_task(kind), .callback = callback, .aux = aux};
     (void)!ovnha_loop_timer_open(r->loop, end_task, task, &task->timer, NULL);
-    ovnha_loop_timer_set(task->timer, TASK_MS);
+    ovnha_loop_timer_set(task->timer, TASK_MS + here->task_ms);
     return task;
 }

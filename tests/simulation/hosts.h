@@ -126,7 +126,8 @@ struct host {
     struct copy copy[DATABASES];
     struct modelled_northd northd;
     struct modelled_gate gate; /* of the first database */
-    bool cannot_start_gate;
+    bool cannot_start_gate, cannot_flush;
+    int task_ms;           /* added to the duration of each task, such as a flush */
     int confirm_ms;        /* how long it takes to confirm, as a replica */
     ovnha_msec flushed_at; /* earlier writes survive a power loss */
     const char *bypass;    /* a remote that goes around the gate */

@@ -183,6 +183,76 @@ static void a_power_loss_right_after_the_last_removal_loses_nothing(void **state
     assert_all_is_well();
 }
 
+static void strict_mode_keeps_the_last_replica_if_the_flush_fails(void **state)
+{
+    (void)state;
+    for (int hangs = 0; hangs < 2; hangs++) {
+        start_in(STRICTLY_SYNCHRONOUS, 2);
+        active->managed.is_left_alone = true;
+        active->cannot_flush = true;
+        active->task_ms = hangs ? 10000 : 0;
+        stall_replicas(true);
+        pass(13000);
+        assert_true(is_in_sync(active, others[0]));
+        assert_false(accepts_writes(active));
+        active->managed.is_left_alone = active->cannot_flush = false;
+        active->task_ms = 0;
+        stall_replicas(false);
+        assert_all_is_well();
+    }
+}
+
+static void the_default_mode_continues_after_a_flush_that_hangs(void **state)
+{
+    (void)state;
+    start_in(SYNCHRONOUS, 2);
+    active->task_ms = 10000;
+    stall_replicas(true);
+    pass(6000);
+    assert_reports(active, "reason", "\"disk\"");
+    assert_in_range(longest_pause(10000), 3900, 4400);
+    active->task_ms = 0;
+    stall_replicas(false);
+    assert_all_is_well();
+}
+
+/* The new daemon cannot identify the last replica's session, which still confirms. */
+static void an_adopted_gate_holds_clients_during_the_flush(void **state)
+{
+    (void)state;
+    start_in(SYNCHRONOUS, 3);
+    others[1]->is_stuck = true;
+    pass(3000);
+    others[0]->managed.is_left_alone = true;
+    active->task_ms = 1000;
+    kill_helper(active);
+    kill_helper(others[0]);
+    begin_helper(active);
+    for (int ms = 0; ms < 20000 && !active->flushed_at; ms++) {
+        pass(1);
+    }
+    assert_true(active->flushed_at);
+    assert_false(acknowledges_within(900));
+    active->task_ms = 0;
+    others[0]->managed.is_left_alone = others[1]->is_stuck = false;
+    assert_all_is_well();
+}
+
+static void a_slow_replica_returns_when_it_is_the_last_one(void **state)
+{
+    (void)state;
+    start_in(SYNCHRONOUS, 3);
+    others[0]->confirm_ms = 800;
+    pass(10000);
+    assert_false(is_in_sync(active, others[0]));
+    others[1]->managed.is_standby = true;
+    pass(10000);
+    assert_true(is_in_sync(active, others[0]));
+    others[0]->confirm_ms = 0;
+    others[1]->managed.is_standby = false;
+    assert_all_is_well();
+}
+
 static void a_replica_that_is_always_slow_is_excluded(void **state)
 {
     (void)state;
@@ -206,8 +276,10 @@ static void a_replica_that_cannot_store_its_removal_is_stopped(void **state)
     others[0]->is_stuck = true;
     pass(30000);
     assert_in_range(longest_pause(30000), 0, 100);
-    assert_int_equal(rmdir(path), 0);
     others[0]->is_stuck = false;
+    pass(30000);
+    assert_false(is_in_sync(active, others[0]));
+    assert_int_equal(rmdir(path), 0);
     assert_all_is_well();
 }
 
@@ -367,6 +439,10 @@ static const struct CMUnitTest stories[] = {
     STORY(a_busy_active_server_excludes_no_replica),
     STORY(an_uncommitted_removal_holds_clients),
     STORY(a_power_loss_right_after_the_last_removal_loses_nothing),
+    STORY(strict_mode_keeps_the_last_replica_if_the_flush_fails),
+    STORY(the_default_mode_continues_after_a_flush_that_hangs),
+    STORY(an_adopted_gate_holds_clients_during_the_flush),
+    STORY(a_slow_replica_returns_when_it_is_the_last_one),
     STORY(a_replica_that_is_always_slow_is_excluded),
     STORY(a_replica_that_cannot_store_its_removal_is_stopped),
     STORY(an_isolated_active_acknowledges_nothing),

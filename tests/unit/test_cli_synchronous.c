@@ -217,6 +217,9 @@ static void test_blocked_by_a_replica(void **state)
     print_all();
     assert_printed("the clients of node3 are waiting for node1, node2 to be removed");
     assert_null(strstr(printed, "synchronous_strict=no"));
+    report(MODE(STATE("blocked") ",\"reason\":\"disk\"", RUNNING), REPLICA, 1);
+    print_all();
+    assert_printed("check the disk of node3");
 }
 
 static void test_output_with_the_mode_off(void **state)

@@ -176,7 +176,8 @@ static bool answer_with_unsaved_removal(const struct resident *r,
     const struct resident_peer *active = ovnha_resident_serving_peer(r);
     const bool blocks =
         ovnha_synchronous_is_on(r) && ovnha_sync_is_unsaved(r) && active &&
-        ovnha_members_find(&active->state.kept.leaving, ovnha_instance_node(r));
+        ovnha_members_find(&active->state.kept.leaving, ovnha_instance_node(r)) &&
+        !ovnha_peers_can_commit(r, &active->state.kept.voters);
     char reason[OVNHA_ERR_SIZE];
 
     if (blocks) {

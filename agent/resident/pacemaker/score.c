@@ -162,14 +162,9 @@ static bool can_take_over(const struct resident *r, const struct resident_peer *
 static bool can_be_recorded(const struct resident *r)
 {
     const struct ovnha_voters *members = &ovnha_sync_record(r)->voters;
-    size_t n = 0;
 
-    for (size_t i = 0; i < ovnha_peers_count(r); i++) {
-        n += ovnha_peers_at(r, i)->state.present && !ovnha_peers_at(r, i)->unwritable &&
-             ovnha_voters_find(members, ovnha_peers_at(r, i)->state.node);
-    }
     return !ovnha_sync_is_unsaved(r) || !ovnha_resident_may_acknowledge(r) ||
-           members->n == 0 || 2 * n > members->n;
+           members->n == 0 || ovnha_peers_can_commit(r, members);
 }
 
 static bool somebody_can_take_over(struct resident *r)

@@ -29,6 +29,19 @@ const struct resident_peer *ovnha_peers_at(const struct resident *r, size_t i)
     return &r->peers->peer[i];
 }
 
+bool ovnha_peers_can_commit(const struct resident *r, const struct ovnha_voters *voters)
+{
+    size_t n = 0;
+
+    for (size_t i = 0; i < ovnha_peers_count(r); i++) {
+        const struct resident_peer *peer = ovnha_peers_at(r, i);
+
+        n += peer->state.present && !peer->unwritable &&
+             ovnha_voters_find(voters, peer->state.node);
+    }
+    return 2 * n > voters->n;
+}
+
 const struct ovnha_group *ovnha_peers_group(const struct resident *r)
 {
     return r->peers->group;

@@ -9,6 +9,8 @@
 #include <qb/qblog.h>
 
 #include "agent/resident/core.h"
+#include "agent/resident/membership.h"
+#include "agent/resident/roles.h"
 
 /* Clients do not wait longer for a disk that hangs. */
 #define FLUSH_MS 5000
@@ -22,23 +24,38 @@ static void flushed(json_t *report, void *aux)
         qb_log(LOG_ERR, "%s", error);
     }
     r->synchronous->flush.task = NULL;
-    r->synchronous->flush.is_done = true;
+    r->synchronous->flush.is_done = !error;
+    r->synchronous->flush.has_failed = error != NULL;
     ovnha_resident_wake(r);
 }
 
-/* A gate that has had no orders is new, or lacks the session of a required replica.  The
- * status may be older than the orders, so both must agree. */
+/* The status may be older than the orders, so both must agree. */
 static bool all_gates_hold(const struct resident *r)
 {
     for (size_t g = 0; g < r->synchronous->n_gates; g++) {
         const struct gate_connection *gate = &r->synchronous->gate[g].connection;
 
-        if (gate->has_awaited &&
+        if (gate->link &&
             !(gate->sent.hold && ovnha_gate_status_flag(gate->status, "hold"))) {
             return false;
         }
     }
     return true;
+}
+
+/* In strict mode, the removal would release no client, and would discard the only copy
+ * that is known to be complete.  An unmanaged resource cannot fail over to that copy. */
+static void give_up(struct resident *r)
+{
+    if (r->context->params.synchronous_strict && ovnha_resident_is_managed(r)) {
+        ovnha_resident_turn_read_only(
+            r,
+            "the databases could not be synced to disk, and synchronous_strict is set");
+    } else {
+        qb_log(LOG_ERR, "removing the last replica although the databases could not be "
+                        "synced to disk");
+        r->synchronous->flush.is_done = true;
+    }
 }
 
 bool ovnha_synchronous_delays_removal(struct resident *r, bool is_due)
@@ -50,12 +67,14 @@ bool ovnha_synchronous_delays_removal(struct resident *r, bool is_due)
         *flush = (struct resident_flush){.since = 0};
         return false;
     }
-    if (ovnha_resident_lasts(&flush->since, true, FLUSH_MS) && !flush->is_done) {
-        qb_log(LOG_ERR, "removing the last replica although the databases could not be "
-                        "synced to disk in time");
-        flush->is_done = true;
+    const bool is_overdue = ovnha_resident_lasts(&flush->since, true, FLUSH_MS);
+
+    if (flush->is_done) {
+        return false;
     }
-    if (!flush->is_done && !flush->task && all_gates_hold(r)) {
+    if (is_overdue || flush->has_failed) {
+        give_up(r);
+    } else if (!flush->task && all_gates_hold(r)) {
         flush->task = ovnha_gate_task_start(r, GATE_TASK_FLUSH, 0, flushed, r);
     }
     return !flush->is_done;

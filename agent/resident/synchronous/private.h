@@ -77,7 +77,7 @@ struct resident_replica {
 struct resident_flush {
     ovnha_msec since; /* 0: none is due; otherwise the gates hold all output */
     struct gate_task *task;
-    bool is_done;
+    bool is_done, has_failed;
 };
 
 struct resident_synchronous {

@@ -15,7 +15,7 @@
 #define PROMPT_MS 250
 
 /* One that is never late can still slow every write down.  The time beyond PROMPT_MS adds
- * up to this limit, and is forgotten at half that rate. */
+ * up to this limit, and half of all other time is subtracted. */
 #define DEBT_MAX_MS 3000
 
 /* A replica that is late again and again is awaited less and less often. */
@@ -99,6 +99,10 @@ static void note_slowness(struct resident *r, size_t p, ovnha_msec passed)
         delays = delays || delays_clients(&r->synchronous->gate[g], p);
     }
     replica->debt_ms += delays ? passed : -(passed + 1) / 2;
+    if (ovnha_sync_record(r)->in_sync.n < 2) {
+        /* A slow replica is better than none. */
+        replica->debt_ms = 0;
+    }
     if (replica->debt_ms >= DEBT_MAX_MS && !replica->is_slow) {
         r->synchronous->n_exclusions += is_in_sync(r, p);
         qb_log(LOG_WARNING,
@@ -198,7 +202,8 @@ bool ovnha_synchronous_assess(struct resident *r)
  * Orders.
  */
 
-/* A replica has read back its token only when it has loaded every database. */
+/* A replica has read back its token only when it has loaded every database.  One that
+ * cannot write could not store its next removal, for which clients would wait. */
 static bool joins(const struct resident_gate *gate, size_t p)
 {
     const struct ovnha_partner *peer = &ovnha_peers_at(gate->r, p)->state;
@@ -207,7 +212,7 @@ static bool joins(const struct resident_gate *gate, size_t p)
 
     return peer->present && !peer->late && !peer->leaves && peer->attachment[0] &&
            strcmp(peer->attachment, peer->confirmed) == 0 && !replica->is_late &&
-           !replica->is_slow &&
+           !replica->is_slow && !ovnha_peers_at(gate->r, p)->unwritable &&
            ovnha_deadline_passed(replica->late_at + replica->pause_ms, ovnha_now()) &&
            (session.awaited || (session.confirmed > 0 && session.late_ms < PROMPT_MS));
 }
@@ -245,5 +250,5 @@ bool ovnha_gate_choose_orders(const struct resident_gate *gate,
         orders->awaited.id[peer[k]] = replicas[k].awaited ? bound->id[peer[k]] : 0;
     }
     /* An adopted gate already awaits every required replica, and a new one holds. */
-    return gate->connection.has_awaited || !lacks_session;
+    return gate->connection.has_awaited || !lacks_session || r->synchronous->flush.since;
 }

@@ -83,6 +83,9 @@ static void explain_block(const struct resident *r, json_t *report)
             json_array_append_new(nodes, json_string(ovnha_peers_at(r, p)->state.node));
         }
     }
+    if (r->synchronous->flush.task) {
+        reason = "disk";
+    }
     for (size_t g = 0; g < r->synchronous->n_gates; g++) {
         reason = r->synchronous->gate[g].connection.status ? reason : "gate";
     }

@@ -14,7 +14,8 @@
 /* A gate answers within milliseconds, also under load. */
 #define HUNG_MS 3000
 
-/* Longer than all restarts that are tried before the node gives up its role. */
+/* Enough for all restarts if each fails at once.  Waiting longer would not help: replicas
+ * that have lost their sessions stop offering themselves for promotion. */
 #define RECOVERY_MS 5000
 
 struct resident_synchronous *ovnha_synchronous_create(void)

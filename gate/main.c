@@ -95,6 +95,10 @@ int main(int argc, char **argv)
     int code;
 
     gate_options_parse(argc, argv, &options);
+    if (options.check_tls) {
+        gate_tls_open(&options.tls_files, &options.tls_policy);
+        return EXIT_SUCCESS;
+    }
     if (options.detach && !ovnha_detach(-1, &code)) {
         return code;
     }

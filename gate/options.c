@@ -19,6 +19,7 @@ static const char usage[] =
     "         [--dscp N] --replica ADDR:PORT ... --replica-backend BACKEND\n"
     "         [--private-key FILE --certificate FILE --ca-cert FILE]\n"
     "         [--ssl-protocols LIST] [--ssl-ciphers LIST] [--ssl-ciphersuites LIST]\n"
+    "       ovnha-gate --check-tls --private-key FILE --certificate FILE --ca-cert FILE\n"
     "\n"
     "Holds the output of ovsdb-server until its replicas have confirmed it.\n"
     "BACKEND is unix:PATH or a loopback ADDR:PORT.  ovnha starts this program for\n"
@@ -31,6 +32,7 @@ static const struct option long_options[] = {
     {"user", required_argument, NULL, 'u'},
     {"detach", no_argument, NULL, 'D'},
     {"no-watch", no_argument, NULL, 'W'},
+    {"check-tls", no_argument, NULL, 'T'},
     {"dscp", required_argument, NULL, 'q'},
     {"client", required_argument, NULL, 'l'},
     {"replica", required_argument, NULL, 'r'},
@@ -123,6 +125,9 @@ static void apply(struct gate_options *options, int option, const char *value)
     case 'W':
         options->no_watch = true;
         break;
+    case 'T':
+        options->check_tls = true;
+        break;
     case 'D':
         options->detach = true;
         break;
@@ -184,14 +189,16 @@ static void check(const struct gate_options *options)
 {
     const struct gate_credentials *tls = &options->tls_files;
 
-    require(options->database, "--database");
-    require(options->control, "--control");
-    require(options->pidfile, "--pidfile");
-    require(options->n_listeners > 0, "--client or --replica");
+    if (!options->check_tls) {
+        require(options->database, "--database");
+        require(options->control, "--control");
+        require(options->pidfile, "--pidfile");
+        require(options->n_listeners > 0, "--client or --replica");
+    }
     for (size_t i = 0; i < options->n_listeners; i++) {
         require(options->listeners[i].backend->name, "--replica-backend");
     }
-    if (tls->key || tls->certificate || tls->ca) {
+    if (options->check_tls || tls->key || tls->certificate || tls->ca) {
         require(tls->key, "--private-key");
         require(tls->certificate, "--certificate");
         require(tls->ca, "--ca-cert");

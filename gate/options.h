@@ -12,6 +12,7 @@ struct gate_options {
     const char *database, *control, *pidfile, *user;
     bool detach;
     bool no_watch;
+    bool check_tls;
     struct gate_credentials tls_files;
     struct gate_tls_policy tls_policy;
     size_t n_listeners;

@@ -101,8 +101,10 @@ static bool load_files(struct ovnha_err *err)
     const bool ok = ca && gate_tls_load(&pem, err) == OVNHA_OK;
 
     if (ca && !ok) {
-        ovnha_err_wrap(err, "TLS with %s, %s and %s", paths->key, paths->certificate,
-                       paths->ca);
+        const struct ovnha_err cause = *err;
+
+        ovnha_fail(err, OVNHA_ERR_INVALID, "%s; check %s, %s and %s", cause.text,
+                   paths->key, paths->certificate, paths->ca);
     }
     free(key);
     free(certificate);

@@ -156,7 +156,7 @@ static enum ovnha_result check_synchronous(const struct ovnha_params *params,
         }
         if (params->synchronous & 1U << i && !params->settings.guard) {
             return ovnha_fail(err, OVNHA_ERR_INVALID,
-                              "synchronous: '%s' requires the replication state: set "
+                              "synchronous: '%s' cannot be combined with guard=no: set "
                               "guard=yes, or remove synchronous",
                               name);
         }

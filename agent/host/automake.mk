@@ -40,6 +40,8 @@ agent_libagent_la_SOURCES += \
 	agent/host/forced_promote.h \
 	agent/host/gate_audit.c \
 	agent/host/gate_audit.h \
+	agent/host/gate_check.c \
+	agent/host/gate_check.h \
 	agent/host/gate_config.c \
 	agent/host/gate_config.h \
 	agent/host/gate_process.c \

@@ -195,29 +195,48 @@ static json_t *command_line(const struct ovnha_context *context, size_t i, json_
     return words;
 }
 
-static enum ovnha_result spawn(const struct ovnha_context *context, size_t i,
-                               json_t *config, ovnha_msec deadline, struct ovnha_err *err)
+/* Takes over `words`.  An exit reason is short, so a failure is reported with the gate's
+ * own message alone. */
+static enum ovnha_result run(json_t *words, ovnha_msec deadline, struct ovnha_err *err)
 {
     static const char *const drop[] = {"OCF_", "PCMK_", "HA_", NULL};
-    json_t *words = command_line(context, i, config);
+    static const char prefix[] = "ovnha-gate: ";
     const char **argv =
         words ? (const char **)calloc(json_array_size(words) + 1, sizeof *argv) : NULL;
-    struct ovnha_spawn_result ran;
+    struct ovnha_spawn_result ran = {.output = ""};
     enum ovnha_result result;
 
     if (argv) {
         for (size_t k = 0; k < json_array_size(words); k++) {
             argv[k] = json_string_value(json_array_get(words, k));
         }
-        ovnha_daemons_prepare_start(context->invocation->resource, deadline);
         result = ovnha_spawn_run(&(struct ovnha_spawn){.argv = argv, .env_drop = drop},
                                  &ran, deadline, err);
     } else {
         result = ovnha_fail(err, OVNHA_ERR_SYSTEM, "a path is not valid UTF-8");
     }
+    const char *message = NULL;
+
+    for (const char *at = ran.output; (at = strstr(at, prefix)); at = message) {
+        message = at + strlen(prefix);
+    }
+    if (result == OVNHA_ERR_REFUSED && message) {
+        ovnha_fail(err, result, "%.*s", (int)strcspn(message, "\n"), message);
+    }
     free((void *)argv);
     json_decref(words);
     return result;
+}
+
+enum ovnha_result ovnha_gate_check_tls(const struct ovnha_context *context, size_t i,
+                                       ovnha_msec deadline, struct ovnha_err *err)
+{
+    const struct ovnha_tls_files *tls = &context->params.tls[i];
+
+    return run(json_pack("[o,s,s,s,s,s,s,s]", program_path(context), "--check-tls",
+                         "--private-key", tls->privkey, "--certificate", tls->cert,
+                         "--ca-cert", tls->cacert),
+               deadline, err);
 }
 
 static enum ovnha_result replace_process(const struct ovnha_context *context, size_t i,
@@ -227,7 +246,8 @@ static enum ovnha_result replace_process(const struct ovnha_context *context, si
     enum ovnha_result result = end_process(context, i, deadline, err);
 
     if (result == OVNHA_OK) {
-        result = spawn(context, i, config, deadline, err);
+        ovnha_daemons_prepare_start(context->invocation->resource, deadline);
+        result = run(command_line(context, i, config), deadline, err);
     }
     if (result != OVNHA_OK) {
         ovnha_err_wrap(err, "%s: cannot start the gate",

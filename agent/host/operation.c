@@ -13,6 +13,7 @@
 #include "agent/base/log.h"
 #include "agent/base/memory.h"
 #include "forced_promote.h"
+#include "gate_check.h"
 #include "gate_process.h"
 #include "option_check.h"
 #include "port_check.h"
@@ -231,6 +232,10 @@ static bool begin(struct ovnha_operation *operation,
         end(operation, invocation, OVNHA_OCF_ERR_GENERIC, err.text);
     } else if (moved) {
         plan(operation, context);
+    } else if (!operation->is_over &&
+               ovnha_gate_check_plan(context, &operation->facts, &operation->plan,
+                                     &err) != OVNHA_OK) {
+        end(operation, invocation, OVNHA_OCF_ERR_GENERIC, err.text);
     }
     return !operation->is_over;
 }

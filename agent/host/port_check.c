@@ -48,16 +48,17 @@ int ovnha_port_try(const char *address, uint16_t port, bool moving)
     return errnum;
 }
 
-static enum ovnha_result check(const struct ovnha_settings *settings,
-                               const struct ovnha_db_settings *db, uint16_t port,
-                               const char *suffix, struct ovnha_err *err)
+enum ovnha_result ovnha_port_check_one(const struct ovnha_settings *settings,
+                                       const struct ovnha_db_settings *db,
+                                       const char *address, uint16_t port,
+                                       const char *suffix, struct ovnha_err *err)
 {
     /* Nobody's (RFC 5737, RFC 3849): only who listens at all addresses has them. */
     const char *nowhere = strchr(settings->master_ip, ':') ? "2001:db8::1" : "192.0.2.1";
     const ovnha_msec patience = ovnha_deadline_after(ovnha_now(), LET_GO_MS);
     char name[OVNHA_PARAM_NAME_SIZE];
 
-    while (ovnha_port_try(nowhere, port, true) == EADDRINUSE) {
+    while (ovnha_port_try(address[0] ? address : nowhere, port, true) == EADDRINUSE) {
         if (ovnha_deadline_passed(patience, ovnha_now())) {
             ovnha_param_name("", db->database, suffix, name);
             return ovnha_fail(err, OVNHA_ERR_CONFLICT,
@@ -84,7 +85,8 @@ enum ovnha_result ovnha_port_check(const struct ovnha_context *context,
                              ovnha_gate_is_wanted(context, i);
 
         if (privileged && !is_ours) {
-            result = check(settings, db, privileged, "_privileged_port", err);
+            result = ovnha_port_check_one(settings, db, "", privileged,
+                                          "_privileged_port", err);
         }
         /* Who has run the usual ones beside another listener goes on doing so. */
         if ((db->database <= &ovnha_databases[1] &&
@@ -92,9 +94,10 @@ enum ovnha_result ovnha_port_check(const struct ovnha_context *context,
             is_ours) {
             continue;
         }
-        result = check(settings, db, db->port, "_master_port", err);
+        result = ovnha_port_check_one(settings, db, "", db->port, "_master_port", err);
         if (result == OVNHA_OK) {
-            result = check(settings, db, db->replication_port, "_replication_port", err);
+            result = ovnha_port_check_one(settings, db, "", db->replication_port,
+                                          "_replication_port", err);
         }
     }
     return result;

@@ -11,6 +11,14 @@
  * not be there yet. */
 int ovnha_port_try(const char *address, uint16_t port, bool moving);
 
+/* Fails if the port of the parameter with this suffix is in use at `address`; with "", at
+ * all addresses. */
+enum ovnha_result ovnha_port_check_one(const struct ovnha_settings *settings,
+                                       const struct ovnha_db_settings *db,
+                                       const char *address, uint16_t port,
+                                       const char *suffix,
+                                       struct ovnha_err *err) OVNHA_MUST_USE;
+
 /* Whether somebody listens everywhere on a port of a database whose server is still to be
  * started; of interconnection and synchronous databases only. */
 enum ovnha_result ovnha_port_check(const struct ovnha_context *context,

@@ -105,6 +105,7 @@ agent_libhelper_la_SOURCES += \
 	agent/resident/synchronous/gate_task.c \
 	agent/resident/synchronous/gate_task.h \
 	agent/resident/synchronous/private.h \
+	agent/resident/synchronous/readiness.c \
 	agent/resident/synchronous/replicas.c \
 	agent/resident/synchronous/report.c \
 	agent/resident/synchronous/supervise.c \

@@ -121,9 +121,13 @@ static void find_unclean(struct ovnha_findings *f, enum ovnha_severity severity,
     ovnha_findings_add(f, severity, "unclean", name, "%s is %s and %s", name,
                        node->online ? "unclean" : "unreachable",
                        !cluster->quorate ? "cannot be fenced without quorum"
-                       : fenced          ? "is being fenced"
+                       : fenced && cluster->maintenance_mode
+                           ? "is not fenced in maintenance mode"
+                       : fenced ? "is being fenced"
                                 : "cannot be fenced: no fencing device is configured");
-    if (cluster->quorate && fenced) {
+    if (cluster->quorate && fenced && cluster->maintenance_mode) {
+        ovnha_advise(f, "end maintenance mode, so that Pacemaker fences %s", name);
+    } else if (cluster->quorate && fenced) {
         ovnha_advise(f,
                      "wait for fencing (pcs stonith history); only if fencing has failed "
                      "and you have verified that %s is off: pcs stonith confirm %s",

@@ -86,6 +86,7 @@ void ovnha_find_strict_hold(struct ovnha_findings *f, enum ovnha_severity severi
 }
 
 static void find_blocked_by_replica(struct ovnha_findings *f,
+                                    const struct ovnha_overview *o,
                                     const struct ovnha_overview_node *node)
 {
     const struct ovnha_overview_list *nodes = &node->synchronous.blocked_by;
@@ -100,7 +101,12 @@ static void find_blocked_by_replica(struct ovnha_findings *f,
                        "the clients of %s are waiting for %s to %s", node->name, names,
                        is_removal ? "be removed from the in-sync set"
                                   : "confirm a write");
-    if (is_removal) {
+    if (is_removal && o->cluster.maintenance_mode) {
+        ovnha_advise(f, "end maintenance mode, so that Pacemaker can fence or start %s",
+                     names);
+        ovnha_by_pcs(f, "pcs property set maintenance-mode=false");
+        ovnha_by_crm(f, "crm configure property maintenance-mode=false");
+    } else if (is_removal) {
         ovnha_advise(
             f,
             "start the resource on %s, or stop or fence that node; check that it "
@@ -126,12 +132,12 @@ static void find_blocked(struct ovnha_findings *f, const struct ovnha_overview *
         return;
     }
     if (reason[0] ? strcmp(reason, "strict") != 0 : !node->synchronous.strict) {
-        find_blocked_by_replica(f, node);
+        find_blocked_by_replica(f, o, node);
         return;
     }
     ovnha_findings_add(f, OVNHA_CRITICAL, "synchronous-blocked", node->name,
                        "no replica is in sync, and synchronous_strict is set: %s is "
-                       "holding writes",
+                       "holding writes and reads",
                        node->name);
     ovnha_advise(f, "restore a replica; or, to accept writes that only %s stores",
                  node->name);
@@ -148,11 +154,36 @@ static void find_degraded(struct ovnha_findings *f,
     ovnha_advise(f, "restore a replica; synchronous replication then resumes by itself");
 }
 
+static bool lacks_daemon(const struct ovnha_overview *o,
+                         const struct ovnha_overview_node *node)
+{
+    return node->heard == OVNHA_HEARD_ABSENT ||
+           (strcmp(node->name, o->self) == 0 && o->may_ask && !o->helper_known);
+}
+
+/* In maintenance mode, no monitor operation restarts the daemon. */
+static void find_unsupervised(struct ovnha_findings *f, const struct ovnha_overview *o)
+{
+    for (size_t i = 0; o->cluster_known && o->n_synchronous > 0 && i < o->n_nodes; i++) {
+        const struct ovnha_overview_node *node = &o->node[i];
+
+        if (node->seen->role == OVNHA_CLI_PROMOTED && lacks_daemon(o, node) &&
+            (o->cluster.maintenance_mode || node->seen->maintenance)) {
+            ovnha_findings_add(f, OVNHA_CRITICAL, "gate-unsupervised", node->name,
+                               "ovnha-gate on %s has no ovnha daemon: clients are "
+                               "blocked once any replica stops or reconnects",
+                               node->name);
+            ovnha_advise(f, "end maintenance mode, so that a monitor starts the daemon");
+        }
+    }
+}
+
 void ovnha_find_synchronous_state(struct ovnha_findings *f,
                                   const struct ovnha_overview *o)
 {
     const struct ovnha_overview_node *node = ovnha_overview_synchronous_node(o);
 
+    find_unsupervised(f, o);
     /* The gates stop and start during a role change and a restart in place. */
     if (!node || node->restarting || node->seen->pending_op[0] || !judge_gates(f, node)) {
         return;
@@ -188,6 +219,17 @@ static void judge_listeners(struct ovnha_findings *f,
         ovnha_advise(f, "the next monitor removes the remote; move its clients to the "
                         "client port, and do not use ovsdb-server/add-remote");
     }
+    if (db->gate.tls_rejected) {
+        ovnha_findings_add(f, OVNHA_WARNING, "gate-tls", node->name,
+                           "ovnha-gate for %s on %s has rejected the changed TLS files, "
+                           "and uses the previous ones for replicas",
+                           db->name, node->name);
+        set_db(f, db);
+        ovnha_advise(f,
+                     "install a matching key, certificate and CA certificate on %s; "
+                     "its log has the cause",
+                     node->name);
+    }
     for (size_t i = 0; database && i < db->gate.unserved.n; i++) {
         ovnha_findings_add(f, OVNHA_WARNING, "connection-not-served", node->name,
                            "the %s Connection row %s is not served: in synchronous mode, "
@@ -210,6 +252,15 @@ static void judge_versions(struct ovnha_findings *f, const struct ovnha_overview
                            "which runs on %s",
                            node->synchronous.untested_version, node->name);
         ovnha_advise(f, "upgrade ovnha to a version that was tested with it");
+    }
+    if (o->cluster_known && o->n_synchronous == 0 && node->synchronous.state[0] &&
+        !node->seen->pending_op[0]) {
+        ovnha_findings_add(f, OVNHA_WARNING, "synchronous-still-on", node->name,
+                           "the parameter synchronous is empty, but %s still runs in "
+                           "synchronous mode",
+                           node->name);
+        ovnha_advise(f, "the change takes effect when Pacemaker restarts the resource, "
+                        "which requires that it is managed");
     }
     if (o->n_synchronous > 0 && node->heard == OVNHA_HEARD_ALL &&
         !node->synchronous.state[0] && !node->seen->pending_op[0]) {
@@ -235,6 +286,14 @@ void ovnha_find_synchronous_mistakes(struct ovnha_findings *f,
 
         for (size_t d = 0; d < node->n_dbs; d++) {
             judge_listeners(f, node, &node->db[d]);
+        }
+        if (node->synchronous.obstacle[0]) {
+            ovnha_findings_add(
+                f, OVNHA_WARNING, "gate-not-ready", node->name,
+                "%s cannot be promoted, because ovnha-gate could not start: %s",
+                node->name, node->synchronous.obstacle);
+            ovnha_advise(f, "fix the cause on %s; it is checked again every 5 s",
+                         node->name);
         }
         judge_versions(f, o, node);
     }

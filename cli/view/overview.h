@@ -46,6 +46,7 @@ struct ovnha_overview_list {
 struct ovnha_overview_gate {
     bool configured; /* the database is synchronous; otherwise the rest is zero */
     bool running;
+    bool tls_rejected; /* it uses older TLS files than those on disk */
     int64_t restarts, clients;
     int64_t held_ms;                         /* the age of the oldest held output */
     struct ovnha_overview_list bypassing; /* remotes of the server itself */
@@ -88,6 +89,7 @@ struct ovnha_overview_synchronous {
     bool strict;
     int64_t exclusions;
     char untested_version[OVNHA_OVERVIEW_WORD];
+    char obstacle[OVNHA_ERR_SIZE]; /* why the gates of this replica could not start */
 };
 
 /* What is known from a node's helper. */

@@ -295,6 +295,7 @@ static void take_gate(struct ovnha_overview_node *node, json_t *from)
                                                  .restarts = number(from, "restarts"),
                                                  .clients = number(from, "clients"),
                                                  .held_ms = number(from, "held-ms")};
+            gate->tls_rejected = flag(from, "tls-rejected");
             take_list(&gate->bypassing, json_object_get(from, "bypass"));
             take_list(&gate->unserved, json_object_get(from, "not-served"));
         }
@@ -308,6 +309,7 @@ static void take_synchronous(struct ovnha_overview_node *node, json_t *from)
 
     WORD(from, "state", node->synchronous.state);
     WORD(from, "reason", node->synchronous.reason);
+    WORD(from, "obstacle", node->synchronous.obstacle);
     take_list(&node->synchronous.blocked_by, json_object_get(from, "blocked-by"));
     WORD(from, "untested-version", node->synchronous.untested_version);
     node->synchronous.strict = flag(from, "strict");

@@ -242,7 +242,7 @@ wait_for 30 listens 0.0.0.0:6641 || bail_out "cannot occupy port 6641"
 expect 1 start 1 "^nb_master_port: '6641' is already in use" "$both"
 config+=(OCF_RESKEY_ovn_user=daemon OCF_RESKEY_sb_master_protocol=tcp OCF_RESKEY_sb_rbac_role=)
 expect 1 start 0
-plan promote 1 "^nb: cannot start the gate: .*6641.*in use"
+plan promote 1 "^nb: cannot start the gate: cannot listen on .*6641.*in use"
 is "the failed promotion leaves no listener" "$(listening)" "0.0.0.0:6641"
 kill $!
 wait $! || true

@@ -6,6 +6,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "agent/host/gate_check.h"
 #include "agent/host/gate_process.h"
 
 #define REPLY_MS 1
@@ -317,6 +318,20 @@ MOCK(enum ovnha_result, ovnha_gate_check_installed, const struct ovnha_context *
     return OVNHA_OK;
 }
 
+MOCK(enum ovnha_result, ovnha_gate_check_plan, const struct ovnha_context *context,
+     const struct ovnha_facts *facts, const struct ovnha_plan *plan,
+     struct ovnha_err *err)
+{
+    (void)context;
+    (void)facts;
+    for (size_t k = 0; k < plan->n_steps && here->obstacle; k++) {
+        if (plan->step[k].kind == OVNHA_STEP_RECORD_OPEN) {
+            return ovnha_fail(err, OVNHA_ERR_CONFLICT, "%s", here->obstacle);
+        }
+    }
+    return OVNHA_OK;
+}
+
 MOCK(bool, ovnha_gate_is_wanted, const struct ovnha_context *context, size_t i)
 {
     (void)context;
@@ -354,6 +369,9 @@ static json_t *run_task(enum gate_task_kind kind)
 {
     if (kind == GATE_TASK_AUDIT) {
         return json_pack("{s:[s*],s:[]}", "bypassing", here->bypass, "unserved");
+    }
+    if (kind == GATE_TASK_CHECK) {
+        return json_pack("{s:s*}", "obstacle", here->obstacle);
     }
     if (kind == GATE_TASK_FLUSH && here->cannot_flush) {
         return json_pack("{s:s}", "error", "Input/output error");

@@ -127,6 +127,7 @@ struct host {
     struct modelled_northd northd;
     struct modelled_gate gate; /* of the first database */
     bool cannot_start_gate, cannot_flush;
+    const char *obstacle;  /* what a check before the start of its gate finds */
     int task_ms;           /* added to the duration of each task, such as a flush */
     int confirm_ms;        /* how long it takes to confirm, as a replica */
     ovnha_msec flushed_at; /* earlier writes survive a power loss */

@@ -364,6 +364,39 @@ static void a_gate_that_cannot_start_moves_the_role(void **state)
     assert_ptr_not_equal(the_active(), active);
 }
 
+/* The host is lost before or after the periodic check has found the obstacle. */
+static void a_replica_whose_gate_cannot_start_is_passed_over(void **state)
+{
+    (void)state;
+    for (int k = 0; k < 4; k++) {
+        start_in(SYNCHRONOUS, 3);
+        others[k % 2]->obstacle = "the port is in use";
+        others[k % 2]->cannot_start_gate = true;
+        pass(k < 2 ? 0 : 7000);
+        power_off(active);
+        pass(SETTLE_MS);
+        assert_ptr_equal(the_active(), others[1 - k % 2]);
+        assert_true(acknowledges_within(200));
+        assert_reports(others[k % 2], "obstacle", "\"the port is in use\"");
+        others[k % 2]->obstacle = NULL;
+        power_on(active);
+        assert_all_is_well();
+    }
+}
+
+static void a_server_is_not_restarted_if_its_gate_cannot_start(void **state)
+{
+    (void)state;
+    start_in(SYNCHRONOUS, 3);
+    active->obstacle = "the key does not match";
+    active->cannot_start_gate = true;
+    kill_server(active, 0);
+    pass(SETTLE_MS);
+    assert_ptr_not_equal(the_active(), active);
+    active->obstacle = NULL;
+    assert_all_is_well();
+}
+
 static void role_changes_leave_no_lagging_entry(void **state)
 {
     (void)state;
@@ -450,6 +483,8 @@ static const struct CMUnitTest stories[] = {
     STORY(a_new_daemon_adopts_the_gate_without_a_pause),
     STORY(a_dead_or_hung_gate_is_restarted),
     STORY(a_gate_that_cannot_start_moves_the_role),
+    STORY(a_replica_whose_gate_cannot_start_is_passed_over),
+    STORY(a_server_is_not_restarted_if_its_gate_cannot_start),
     STORY(role_changes_leave_no_lagging_entry),
     STORY(a_restore_keeps_the_gate),
     STORY(a_gate_without_a_server_is_stopped),

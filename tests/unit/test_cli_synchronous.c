@@ -79,7 +79,8 @@ static void report(const char *active, const char *replica, int n_replicas)
     char *record = ovnha_repl_format(&state);
     json_t *json = json_pack("{s:{s:s},s:{s:o,s:o,s:o}}", "judged", "record", record,
                              "nodes", "node1", answer(false, replica), "node2",
-                             answer(false, REPLICA), "node3", answer(true, active));
+                             answer(false, all->n_synchronous ? REPLICA : NULL), "node3",
+                             answer(true, active));
     char *text = json_dumps(json, 0);
 
     assert_int_equal(ovnha_overview_take_report(all, text, NULL), OVNHA_OK);
@@ -150,6 +151,10 @@ static void test_findings(void **state)
          "warning connection-not-served node3; "},
         {HEALTHY, MODE(STATE("inactive") ",\"untested-version\":\"9.0.0\"", ""),
          "warning synchronous-untested node1; "},
+        {MODE(AWAITING, RUNNING ",\"tls-rejected\":true"), REPLICA,
+         "warning gate-tls node3; "},
+        {HEALTHY, MODE(STATE("inactive") ",\"obstacle\":\"in use\"", ""),
+         "warning gate-not-ready node1; "},
         {HEALTHY, NULL, "warning synchronous-ignored node1; "},
         {NULL, REPLICA, "critical synchronous-ignored node3; "},
     };
@@ -220,6 +225,34 @@ static void test_blocked_by_a_replica(void **state)
     report(MODE(STATE("blocked") ",\"reason\":\"disk\"", RUNNING), REPLICA, 1);
     print_all();
     assert_printed("check the disk of node3");
+}
+
+static void test_maintenance_mode(void **state)
+{
+    (void)state;
+    configure(SYNCHRONOUS);
+    all->cluster.maintenance_mode = true;
+    report(MODE(STATE("blocked") ",\"reason\":\"removal\",\"blocked-by\":[\"node1\"]",
+                RUNNING),
+           REPLICA, 2);
+    print_all();
+    assert_printed("end maintenance mode, so that Pacemaker can fence or start node1");
+
+    all->node[2].heard = OVNHA_HEARD_ABSENT;
+    all->node[2].synchronous.state[0] = '\0';
+    ovnha_overview_judge(all, &findings);
+    assert_string_equal(found(), "critical gate-unsupervised node3; ");
+    all->cluster.maintenance_mode = false;
+    ovnha_overview_judge(all, &findings);
+    assert_string_equal(found(), "");
+}
+
+static void test_a_mode_that_is_still_on(void **state)
+{
+    (void)state;
+    configure("");
+    report(HEALTHY, REPLICA, 2);
+    assert_non_null(strstr(found(), "warning synchronous-still-on node3; "));
 }
 
 static void test_output_with_the_mode_off(void **state)
@@ -307,6 +340,8 @@ int main(void)
         cmocka_unit_test_teardown(test_healthy_output, tear_down),
         cmocka_unit_test_teardown(test_output_without_a_replica, tear_down),
         cmocka_unit_test_teardown(test_blocked_by_a_replica, tear_down),
+        cmocka_unit_test_teardown(test_maintenance_mode, tear_down),
+        cmocka_unit_test_teardown(test_a_mode_that_is_still_on, tear_down),
         cmocka_unit_test_teardown(test_output_with_the_mode_off, tear_down),
         cmocka_unit_test_teardown(test_last_replica_in_strict_mode, tear_down),
         cmocka_unit_test_teardown(test_doctor, tear_down),

@@ -172,7 +172,7 @@ static void test_synchronous_refused(void **state)
     assert_refused(",", NULL, NULL, "synchronous: ',' names no database");
     assert_refused("nb ic-nb", NULL, NULL, "synchronous: 'ic-nb' is not in databases");
     assert_refused("sb", "guard", "no",
-                   "synchronous: 'sb' requires the replication state: set guard=yes");
+                   "synchronous: 'sb' cannot be combined with guard=no: set guard=yes");
 }
 
 /* Turning the mode off must not stop the resource. */

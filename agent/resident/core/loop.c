@@ -138,6 +138,7 @@ static void tidy_up(struct resident *r)
     ovnha_resident_settle_aside(r);
     ovnha_resident_watch_certificate(r);
     ovnha_synchronous_audit(r);
+    ovnha_synchronous_check_readiness(r);
     ovnha_resident_write_attributes(r);
     ovnha_role_history_run(r);
 }

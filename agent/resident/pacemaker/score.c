@@ -217,6 +217,13 @@ static void give_way_on_full_disk(struct resident *r,
 static void give_way_on_failed_gate(struct resident *r,
                                     struct ovnha_eligibility *eligibility)
 {
+    const char *obstacle = ovnha_synchronous_obstacle(r);
+
+    if (*obstacle && eligibility->score > OVNHA_SCORE_NEVER) {
+        eligibility->score = OVNHA_SCORE_NEVER;
+        snprintf(eligibility->reason, sizeof eligibility->reason,
+                 "cannot start its gate: %.160s", obstacle);
+    }
     if (ovnha_synchronous_has_failed(r) && eligibility->score > OVNHA_SCORE_NEVER &&
         !is_in_vain(r) && somebody_can_take_over(r)) {
         eligibility->score = OVNHA_SCORE_NEVER;

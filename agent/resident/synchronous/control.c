@@ -136,9 +136,12 @@ static void replied(enum ovnha_result result, const char *text, void *aux)
                ovnha_gate_name(gate), connection->pending, text);
         json_decref(status);
         return;
-    } else if (result != OVNHA_OK) {
-        qb_log(LOG_WARNING, "the gate of %s keeps its previous TLS credentials: %s",
-               ovnha_gate_name(gate), text);
+    } else {
+        connection->tls_rejected = result != OVNHA_OK;
+        if (connection->tls_rejected) {
+            qb_log(LOG_WARNING, "the gate of %s keeps its previous TLS credentials: %s",
+                   ovnha_gate_name(gate), text);
+        }
     }
     json_decref(status);
     connection->pending = NULL;
@@ -243,6 +246,7 @@ void ovnha_synchronous_stop(struct resident *r)
         json_decref(gate->findings);
     }
     ovnha_gate_task_abandon(r->synchronous->flush.task);
+    ovnha_gate_task_abandon(r->synchronous->readiness.task);
     r->synchronous->n_gates = 0;
     ovnha_loop_timer_close(r->synchronous->timer);
 }

@@ -11,6 +11,7 @@
 /* The gate rejects the empty text of an unreadable file, and the reply is logged. */
 static void read_pem(const char *path, char text[GATE_PEM_SIZE])
 {
+    text[0] = '\0';
     (void)!ovnha_text_file_read(path, text, GATE_PEM_SIZE, NULL);
 }
 
@@ -40,6 +41,6 @@ struct gate_credentials *ovnha_gate_credentials_read(struct resident_gate *gate)
 
 void ovnha_gate_credentials_free(struct gate_credentials *credentials)
 {
-    explicit_bzero(credentials->key, sizeof credentials->key);
+    explicit_bzero(credentials->key, strlen(credentials->key));
     free(credentials);
 }

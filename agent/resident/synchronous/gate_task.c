@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Restarts, stops or audits a gate, or flushes the databases, in a child process. */
+/* Restarts, stops, audits or checks a gate, or flushes the databases, in a child process.
+ */
 #include "gate_task.h"
 
 #include <errno.h>
@@ -12,7 +13,9 @@
 
 #include "agent/base/child.h"
 #include "agent/host/ask.h"
+#include "agent/host/gate_check.h"
 #include "agent/host/gate_process.h"
+#include "agent/resident/instance.h"
 
 #define TASK_MS 3000
 
@@ -64,28 +67,53 @@ static enum ovnha_result flush(const struct ovnha_context *context, struct ovnha
     return result;
 }
 
-static void work(int fd, void *aux)
+static json_t *check(const struct resident *r, ovnha_msec deadline)
 {
-    const struct gate_task *task = aux;
+    for (size_t i = 0; i < r->context->params.settings.n_dbs; i++) {
+        struct ovnha_err err;
+        const enum ovnha_result result =
+            ovnha_gate_check(r->context, ovnha_instance_facts(r), i, deadline, &err);
+
+        if (result == OVNHA_ERR_CONFLICT || result == OVNHA_ERR_REFUSED) {
+            return json_pack("{s:s}", "obstacle", err.text);
+        }
+    }
+    return json_object();
+}
+
+static json_t *run(const struct gate_task *task, ovnha_msec deadline)
+{
     const struct ovnha_context *context = task->r->context;
-    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), TASK_MS);
+    enum ovnha_result result = OVNHA_OK;
     struct ovnha_err err = {""};
     json_t *report = NULL;
-    const enum ovnha_result result =
-        task->kind == GATE_TASK_RESTART
-            ? ovnha_gate_restart(context, task->i, deadline, &err)
-        : task->kind == GATE_TASK_FLUSH ? flush(context, &err)
-        : task->kind == GATE_TASK_STOP
-            ? ovnha_gate_stop(context, task->i, deadline, &err)
-            : ovnha_gate_audit(context, task->i, &report, deadline, &err);
 
-    if (result != OVNHA_OK) {
-        report = json_pack("{s:s}", "error", err.text);
-    } else if (report) {
-        add_version(task, report, deadline);
-    } else {
-        report = json_object();
+    switch (task->kind) {
+    case GATE_TASK_RESTART:
+        result = ovnha_gate_restart(context, task->i, deadline, &err);
+        break;
+    case GATE_TASK_STOP:
+        result = ovnha_gate_stop(context, task->i, deadline, &err);
+        break;
+    case GATE_TASK_AUDIT:
+        result = ovnha_gate_audit(context, task->i, &report, deadline, &err);
+        if (result == OVNHA_OK) {
+            add_version(task, report, deadline);
+            return report;
+        }
+        break;
+    case GATE_TASK_FLUSH:
+        result = flush(context, &err);
+        break;
+    case GATE_TASK_CHECK:
+        return check(task->r, deadline);
     }
+    return result == OVNHA_OK ? json_object() : json_pack("{s:s}", "error", err.text);
+}
+
+static void work(int fd, void *aux)
+{
+    json_t *report = run(aux, ovnha_deadline_after(ovnha_now(), TASK_MS));
     char *text = json_dumps(report, JSON_COMPACT);
 
     if (text) {

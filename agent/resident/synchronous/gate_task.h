@@ -12,6 +12,7 @@ enum gate_task_kind {
     GATE_TASK_STOP,
     GATE_TASK_AUDIT,
     GATE_TASK_FLUSH, /* syncs the files of all synchronous databases to disk */
+    GATE_TASK_CHECK, /* whether all gates could start; otherwise reports "obstacle" */
 };
 
 /* Called once, when the task has ended and was freed.  `report` has "error" after a

@@ -42,6 +42,7 @@ struct gate_connection {
     bool has_awaited;           /* gate/await was sent */
     struct gate_sessions bound; /* the open session of each peer */
     uint64_t tls_stamp;         /* of the TLS files that were sent, or 0 */
+    bool tls_rejected;
 };
 
 struct resident_gate {
@@ -80,12 +81,21 @@ struct resident_flush {
     bool is_done, has_failed;
 };
 
+/* Whether this node's gates could start.  Written in readiness.c. */
+struct resident_readiness {
+    struct gate_task *task;
+    ovnha_msec due_at;
+    bool is_known;
+    struct ovnha_err obstacle; /* "": none */
+};
+
 struct resident_synchronous {
     size_t n_gates; /* 0: the mode is off */
     struct resident_gate gate[OVNHA_DB_MAX];
     struct resident_replica replica[OVNHA_NODES_MAX];
     struct ovnha_awaited awaited;
     struct resident_flush flush;
+    struct resident_readiness readiness;
     ovnha_msec assessed_at;
     unsigned n_exclusions;
     bool has_failed;
@@ -116,7 +126,7 @@ bool ovnha_gate_choose_orders(const struct resident_gate *gate,
                               struct gate_orders *orders);
 
 /* credentials.c */
-#define GATE_PEM_SIZE 65536
+#define GATE_PEM_SIZE (4 * 1024 * 1024 + 1) /* the gate's limit for a file */
 struct gate_credentials {
     char key[GATE_PEM_SIZE], certificate[GATE_PEM_SIZE], ca[GATE_PEM_SIZE];
 };

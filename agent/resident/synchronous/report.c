@@ -142,13 +142,14 @@ static json_t *gate_to_json(const struct resident_gate *gate)
     const json_t *status = gate->connection.status;
 
     return json_pack(
-        "{s:s,s:b,s:I,s:I,s:b,s:I,s:I,s:o,s:o}", "name", ovnha_gate_name(gate), "running",
-        status != NULL, "pid", ovnha_gate_status_number(status, "pid"), "restarts",
-        (json_int_t)gate->n_restarts, "holding",
+        "{s:s,s:b,s:I,s:I,s:b,s:I,s:I,s:b,s:o,s:o}", "name", ovnha_gate_name(gate),
+        "running", status != NULL, "pid", ovnha_gate_status_number(status, "pid"),
+        "restarts", (json_int_t)gate->n_restarts, "holding",
         ovnha_gate_status_flag(status, "holding"), "held-ms",
         ovnha_gate_status_number(status, "held_ms"), "clients",
-        ovnha_gate_status_number(status, "clients"), "bypass",
-        find_finding(gate, "bypassing"), "not-served", find_finding(gate, "unserved"));
+        ovnha_gate_status_number(status, "clients"), "tls-rejected",
+        gate->connection.tls_rejected, "bypass", find_finding(gate, "bypassing"),
+        "not-served", find_finding(gate, "unserved"));
 }
 
 json_t *ovnha_synchronous_to_json(const struct resident *r, const char *version)
@@ -168,6 +169,10 @@ json_t *ovnha_synchronous_to_json(const struct resident *r, const char *version)
         "untested-version",
         version && ovnha_synchronous_is_untested(version) ? version : NULL);
 
+    if (r->synchronous->readiness.is_known && *ovnha_synchronous_obstacle(r)) {
+        json_object_set_new(report, "obstacle",
+                            json_string(ovnha_synchronous_obstacle(r)));
+    }
     if (strcmp(find_state(r), "blocked") == 0) {
         explain_block(r, report);
     }

@@ -65,6 +65,7 @@ def pause_table(samples: Samples, system: str) -> str:
 def gate_table(samples: Samples) -> str:
     rows = {"Idle clients": "clients", "Gate: memory (PSS)": "gate_pss_kib",
             "Gate: share of one CPU": "gate_core_ppm", "Northbound server: share of one CPU": "server_core_ppm",
+            "Gate: share of one CPU without probes": "quiet_gate_core_ppm",
             "Duration of each measurement, in seconds": "seconds"}
     return measured_table(["Measurement", "Active node"], [
         [label, cell(samples, "synchronous", "gate", metric)] for label, metric in rows.items()])

@@ -3,7 +3,8 @@
 #
 # modes.sh - the events of a session that compare the replication modes.  Sourced by session.
 #
-#   gate         memory and CPU use of the gate while 1,000 clients are connected and idle
+#   gate         memory and CPU use of the gate while 1,000 clients are connected and idle, with
+#                and without inactivity probes
 #   throughput   transactions per second and their latency, with one client and with 16
 #   stall        acknowledged writes lost if replication stalls and the active host is then lost;
 #                the host stays off, so this event must be the last of its session
@@ -23,6 +24,21 @@ STALL_RATE=300 STALL_SECONDS=3
 
 # --- idle clients -----------------------------------------------------------------------------
 
+set_probe_interval() { # HOST MILLISECONDS
+	on "$1" crm_resource --resource "$RESOURCE" --set-parameter inactive_probe_interval --parameter-value "$2" >/dev/null ||
+		give_up "cannot set inactive_probe_interval"
+	on "$1" crm_resource --wait
+}
+
+observe_without_probes() { # HOST
+	set_probe_interval "$1" 0
+	sleep 1 # for the replies to the last probes
+	begin_idle quiet_gate "$1" '^[^ ]*ovnha-gate'
+	sleep "$IDLE_SECONDS"
+	end_idle quiet_gate
+	set_probe_interval "$1" 5000
+}
+
 event_gate() {
 	local host clients IDLE_SECONDS=$GATE_SECONDS
 	local -A pids=() before=()
@@ -36,6 +52,7 @@ event_gate() {
 	sleep "$IDLE_SECONDS"
 	end_idle gate
 	end_idle server
+	observe_without_probes "$host"
 	kill -TERM "$clients" || true
 	wait "$clients" || give_up "an idle client lost its connection"
 	sample clients "$GATE_CLIENTS"

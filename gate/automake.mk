@@ -13,6 +13,8 @@ gate_libgate_la_SOURCES = \
 	gate/backend.h \
 	gate/barrier.c \
 	gate/barrier.h \
+	gate/batch.c \
+	gate/batch.h \
 	gate/buffer.c \
 	gate/buffer.h \
 	gate/channel.c \

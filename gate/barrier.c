@@ -3,17 +3,47 @@
 
 #include "client.h"
 #include "epoch.h"
+#include "loop.h"
 #include "replica.h"
 
 static struct gate_ids awaited;
 static bool hold_all = true;
+static struct ovnha_loop_timer *timer;
+static ovnha_msec postponed_until; /* 0: no round is waiting for its batch */
+
+static void on_timer(void *aux)
+{
+    (void)aux;
+    postponed_until = postponed_until ? ovnha_now() : 0;
+    gate_barrier_run();
+}
+
+void gate_barrier_init(void)
+{
+    timer = gate_timer_new(on_timer, NULL);
+}
+
+/* A round waits for one batch only, however quickly the next one opens. */
+static void run_rounds(uint64_t epoch)
+{
+    const ovnha_msec now = ovnha_now();
+    const int delay = gate_clients_batch_delay();
+    const bool postpone = delay > 0 && (!postponed_until || now < postponed_until);
+
+    if (!gate_replicas_run(epoch, postpone)) {
+        postponed_until = 0;
+    } else if (!postponed_until) {
+        postponed_until = now + delay;
+        ovnha_loop_timer_set(timer, delay);
+    }
+}
 
 void gate_barrier_run(void)
 {
     gate_clients_stamp();
     uint64_t safe = gate_epoch();
 
-    gate_replicas_run(safe);
+    run_rounds(safe);
     if (!hold_all && gate_replicas_confirmed(&safe) == awaited.n) {
         gate_clients_release(safe);
     } else {

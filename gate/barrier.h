@@ -8,6 +8,8 @@
 
 /* Decides which output may be released.  Until the first gate_barrier_await(), none. */
 
+void gate_barrier_init(void);
+
 /* Stamps new output, starts the rounds that are due, and releases what is confirmed. */
 void gate_barrier_run(void);
 

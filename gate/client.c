@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <sys/ioctl.h>
 
+#include "batch.h"
 #include "epoch.h"
 #include "hold.h"
 #include "log.h"
@@ -17,6 +18,7 @@ struct client {
     struct gate_session session;
     struct qb_list_head node;    /* in `clients` */
     struct qb_list_head holding; /* in `holding_clients` while output is held */
+    struct gate_batch_member member;
     struct gate_hold hold;
     size_t unstamped; /* held bytes that have no epoch yet */
 
@@ -30,6 +32,7 @@ static QB_LIST_DECLARE(holding_clients);
 static size_t n_clients, max_clients;
 static bool has_unstamped;
 static uint64_t released;
+static struct gate_batch batch;
 
 static struct client *client_of(struct gate_session *session)
 {
@@ -39,6 +42,7 @@ static struct client *client_of(struct gate_session *session)
 static bool from_client(struct gate_session *session, const char *bytes, size_t size)
 {
     gate_buffer_append(&session->server.output, bytes, size);
+    gate_batch_note_request(&batch, &client_of(session)->member, ovnha_now());
     return true;
 }
 
@@ -53,6 +57,7 @@ static bool from_server(struct gate_session *session, const char *bytes, size_t 
     session->peer.held += size;
     client->unstamped += size;
     has_unstamped = true;
+    gate_batch_note_reply(&batch, &client->member);
     return true;
 }
 
@@ -63,6 +68,7 @@ static void destroy(struct gate_session *session)
     if (session->peer.held > 0) {
         qb_list_del(&client->holding);
     }
+    gate_batch_note_reply(&batch, &client->member);
     qb_list_del(&client->node);
     n_clients--;
     free(client);
@@ -114,6 +120,11 @@ void gate_clients_stamp(void)
         }
     }
     has_unstamped = false;
+}
+
+int gate_clients_batch_delay(void)
+{
+    return gate_batch_delay(&batch, ovnha_now());
 }
 
 static void release(struct client *client, uint64_t safe)

@@ -28,6 +28,9 @@ void gate_clients_set_limit(size_t limit);
 /* Assigns an epoch to the output that was read since the last call. */
 void gate_clients_stamp(void);
 
+/* For how many milliseconds a round should wait for more output; see batch.h. */
+int gate_clients_batch_delay(void);
+
 /* Releases the output up to epoch `safe`. */
 void gate_clients_release(uint64_t safe);
 

@@ -83,6 +83,7 @@ static void start(void)
     if (!options.no_watch) {
         gate_epoch_open(options.database);
     }
+    gate_barrier_init();
     gate_sessions_init();
     gate_replicas_init(database);
     open_listeners(user.uid);

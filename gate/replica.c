@@ -190,34 +190,41 @@ static void update_lateness(struct replica *replica, uint64_t epoch, ovnha_msec 
         (replica->round.stage != GATE_IDLE && replica->session.peer.blocked);
 }
 
-static void run(struct replica *replica, uint64_t epoch, ovnha_msec now)
+/* Returns true if something was postponed. */
+static bool run(struct replica *replica, uint64_t epoch, bool postpone, ovnha_msec now)
 {
     struct gate_session *session = &replica->session;
     const uint64_t due = has_rounds(replica) && is_open(replica) ? epoch : 0;
-    bool has_output = true;
+    const bool can_start = gate_round_can_start(&replica->round, due);
+    const bool has_output =
+        can_start || (session->peer.held > 0 &&
+                      (replica->round.stage != GATE_ASKED_SERVER || due == 0));
 
-    if (gate_round_can_start(&replica->round, due)) {
-        gate_round_start(&replica->round, due, random_number(), random_number());
-    } else if (session->peer.held > 0 &&
-               (replica->round.stage != GATE_ASKED_SERVER || due == 0)) {
-        session->peer.held = 0;
-    } else {
-        has_output = false;
+    if (has_output && !postpone) {
+        if (can_start) {
+            gate_round_start(&replica->round, due, random_number(), random_number());
+        } else {
+            session->peer.held = 0;
+        }
+        if (!gate_session_run(session)) {
+            return false;
+        }
     }
-    if (!has_output || gate_session_run(session)) {
-        update_lateness(replica, due, now);
-    }
+    update_lateness(replica, due, now);
+    return has_output && postpone;
 }
 
-void gate_replicas_run(uint64_t epoch)
+bool gate_replicas_run(uint64_t epoch, bool postpone)
 {
     const ovnha_msec now = ovnha_now();
     struct replica *replica, *next;
+    bool postponed = false;
 
     qb_list_for_each_entry_safe(replica, next, &replicas, node)
     {
-        run(replica, epoch, now);
+        postponed |= run(replica, epoch, postpone, now);
     }
+    return postponed;
 }
 
 size_t gate_replicas_confirmed(uint64_t *epoch)

@@ -23,8 +23,9 @@ void gate_replicas_init(const char *database);
 void gate_replicas_await(const struct gate_ids *ids);
 void gate_replicas_track(const struct gate_ids *ids);
 
-/* Starts a round in each awaited or tracked session that is behind `epoch`. */
-void gate_replicas_run(uint64_t epoch);
+/* Starts a round in each awaited or tracked session that is behind `epoch`.  With
+ * `postpone`, starts none, and returns true if it must be called again without. */
+bool gate_replicas_run(uint64_t epoch, bool postpone);
 
 /* Returns the number of awaited sessions that are still open, and lowers *epoch to the
  * highest one that all of them have confirmed. */

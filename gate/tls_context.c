@@ -121,13 +121,18 @@ static bool apply_policy(SSL_CTX *context, const struct gate_tls_policy *policy)
 /* An empty passphrase keeps OpenSSL from prompting for one. */
 static char no_passphrase[] = "";
 
-static bool use_key(SSL_CTX *context, const char *pem)
+static bool use_key(SSL_CTX *context, const char *pem, struct ovnha_err *err)
 {
     BIO *bio = BIO_new_mem_buf(pem, -1);
     EVP_PKEY *key = bio ? PEM_read_bio_PrivateKey(bio, NULL, NULL, no_passphrase) : NULL;
-    const bool ok =
-        key && SSL_CTX_use_PrivateKey(context, key) && SSL_CTX_check_private_key(context);
+    bool ok = check(key != NULL, "private key", err);
 
+    if (ok && !X509_check_private_key(SSL_CTX_get0_certificate(context), key)) {
+        ovnha_fail(err, OVNHA_ERR_INVALID,
+                   "the private key does not match the certificate");
+        ok = false;
+    }
+    ok = ok && check(SSL_CTX_use_PrivateKey(context, key), "private key", err);
     EVP_PKEY_free(key);
     BIO_free(bio);
     return ok;
@@ -189,7 +194,7 @@ SSL_CTX *gate_tls_context_new(const struct gate_credentials *pem,
 
     if (check(context && apply_policy(context, policy), "TLS library", err) &&
         check(use_certificates(context, pem->certificate, use_own), "certificate", err) &&
-        check(use_key(context, pem->key), "private key", err) &&
+        use_key(context, pem->key, err) &&
         check(use_certificates(context, pem->ca, use_ca), "CA certificate", err)) {
         set_defaults(context);
         return context;

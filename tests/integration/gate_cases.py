@@ -38,6 +38,26 @@ def a_new_gate_holds_everything(lab):
 
 
 @case
+def a_client_that_never_finishes_its_request_delays_no_other(lab):
+    _, replica = lab.start()
+    slow, done = lab.client(), threading.Event()
+    slow.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)
+
+    def keep_sending():
+        while not done.is_set():
+            slow.socket.sendall(b" ")
+    thread = threading.Thread(target=keep_sending)
+    thread.start()
+    try:
+        for number in range(20):
+            lab.client().transact(insert("row%d" % number))
+            assert_written(replica, "row%d" % number)
+    finally:
+        done.set()
+        thread.join()
+
+
+@case
 def replies_and_updates_wait_for_every_awaited_replica(lab):
     gate, first, second = lab.start(2)
     watcher = lab.client()

@@ -135,7 +135,7 @@ def unreadable_files_are_renewed_through_the_control_socket(lab):
             gate.ctl("gate/load-tls", *arguments)
             raise AssertionError("accepted: %r" % (arguments,))
         except Refused as error:
-            assert "cannot use the" in str(error)
+            assert ("does not match" if arguments[0] == wrong_key else "cannot use the") in str(error)
     assert is_served(lab.tls("replica"))
     gate.ctl("gate/load-tls", key, certificate, ca)
     same(presented_name(lab.tls("newcomer", "next")), "renewed")

@@ -11,6 +11,7 @@
 #include <cmocka.h>
 
 #include "gate/address.h"
+#include "gate/batch.h"
 #include "gate/hold.h"
 #include "gate/ids.h"
 #include "gate/round.h"
@@ -313,6 +314,45 @@ static void test_protocols(void **state)
     }
 }
 
+static void test_a_round_waits_for_busy_clients(void **state)
+{
+    struct gate_batch batch = {0};
+    struct gate_batch_member first = {0}, second = {0};
+
+    (void)state;
+    gate_batch_note_request(&batch, &first, 1000);
+    gate_batch_note_request(&batch, &second, 1000);
+    assert_int_equal(gate_batch_delay(&batch, 1000), 0);
+
+    gate_batch_note_request(&batch, &first, 1010);
+    gate_batch_note_request(&batch, &first, 1010);
+    gate_batch_note_request(&batch, &second, 1011);
+    gate_batch_note_reply(&batch, &first);
+    gate_batch_note_reply(&batch, &first);
+    assert_int_equal(gate_batch_delay(&batch, 1011), GATE_BATCH_MAX_MS - 1);
+    gate_batch_note_reply(&batch, &second);
+    assert_int_equal(gate_batch_delay(&batch, 1011), 0);
+}
+
+static void test_an_unanswered_request_delays_one_batch(void **state)
+{
+    struct gate_batch batch = {0};
+    struct gate_batch_member silent = {.busy_until = 2000}, writer = {.busy_until = 2000};
+
+    (void)state;
+    gate_batch_note_request(&batch, &silent, 1000);
+    assert_int_equal(gate_batch_delay(&batch, 1000 + GATE_BATCH_MAX_MS), 0);
+    gate_batch_note_request(&batch, &writer, 1010);
+    gate_batch_note_reply(&batch, &silent);
+    assert_int_equal(gate_batch_delay(&batch, 1010), GATE_BATCH_MAX_MS);
+    gate_batch_note_reply(&batch, &writer);
+    assert_int_equal(gate_batch_delay(&batch, 1010), 0);
+
+    /* The reply to an inactivity probe. */
+    gate_batch_note_request(&batch, &silent, 6000);
+    assert_int_equal(gate_batch_delay(&batch, 6000), 0);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -323,6 +363,8 @@ int main(void)
         cmocka_unit_test(test_no_echo_is_inserted_into_a_long_message),
         cmocka_unit_test(test_invalid_streams_stay_invalid),
         cmocka_unit_test(test_output_is_never_released_before_its_epoch),
+        cmocka_unit_test(test_a_round_waits_for_busy_clients),
+        cmocka_unit_test(test_an_unanswered_request_delays_one_batch),
         cmocka_unit_test(test_buffers_keep_order_and_return_memory),
         cmocka_unit_test(test_addresses),
         cmocka_unit_test(test_ids),

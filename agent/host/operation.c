@@ -227,15 +227,15 @@ static bool begin(struct ovnha_operation *operation,
         return false;
     }
     plan(operation, context);
-    if (operation->action == OVNHA_START &&
-        ovnha_reinit_before_start(context, &operation->facts, &moved, &err) != OVNHA_OK) {
+    const enum ovnha_result result =
+        operation->action == OVNHA_START
+            ? ovnha_reinit_before_start(context, &operation->facts, &moved, &err)
+            : ovnha_gate_check_plan(context, &operation->facts, &operation->plan, &err);
+
+    if (result != OVNHA_OK) {
         end(operation, invocation, OVNHA_OCF_ERR_GENERIC, err.text);
     } else if (moved) {
         plan(operation, context);
-    } else if (!operation->is_over &&
-               ovnha_gate_check_plan(context, &operation->facts, &operation->plan,
-                                     &err) != OVNHA_OK) {
-        end(operation, invocation, OVNHA_OCF_ERR_GENERIC, err.text);
     }
     return !operation->is_over;
 }

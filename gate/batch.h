@@ -10,8 +10,8 @@
 /* Delays a round while the server is about to answer more clients, so that one round
  * covers them all.  This affects only the timing, never what is released.
  *
- * The gate does not parse the sessions of clients, so it takes any input for a request,
- * and any output for its reply.  The reply to an inactivity probe gets no answer, which
+ * The gate does not parse the sessions of clients, so it treats any input as a request,
+ * and any output as its reply.  The reply to an inactivity probe gets no answer, which
  * is why only clients that sent something shortly before are waited for. */
 
 #define GATE_BATCH_MAX_MS  3

@@ -24,7 +24,8 @@ void gate_replicas_await(const struct gate_ids *ids);
 void gate_replicas_track(const struct gate_ids *ids);
 
 /* Starts a round in each awaited or tracked session that is behind `epoch`.  With
- * `postpone`, starts none, and returns true if it must be called again without. */
+ * `postpone`, starts none, and returns true if it must be called again with `postpone`
+ * false. */
 bool gate_replicas_run(uint64_t epoch, bool postpone);
 
 /* Returns the number of awaited sessions that are still open, and lowers *epoch to the

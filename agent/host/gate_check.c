@@ -2,36 +2,78 @@
 /* Checks that a gate can start, without starting it. */
 #include "gate_check.h"
 
-#include <ovnha/rows.h>
 #include <ovnha/source.h>
 
+#include "gate_config.h"
 #include "gate_process.h"
+#include "libovnha/rules/connections.h"
 #include "port_check.h"
+#include "replica_listeners.h"
 
-/* A Connection row can narrow a wildcard address, so the gate may not need all of it. */
+/* ovnha's own row may be missing or outdated until the promotion, so its address comes
+ * from the parameters.  A row of the user can replace it. */
+static enum ovnha_result check_client_port(const struct ovnha_settings *settings,
+                                           size_t i, const json_t *rows, uint16_t port,
+                                           const char *suffix, struct ovnha_err *err)
+{
+    enum ovnha_result result = OVNHA_OK;
+    bool has_own = false, has_other = false;
+
+    for (size_t k = 0; k < json_array_size(rows) && result == OVNHA_OK; k++) {
+        struct ovnha_connection row;
+
+        ovnha_connection_parse(json_array_get(rows, k), &row);
+        if (row.port == port && row.owner[0]) {
+            has_own = true;
+        } else if (row.port == port) {
+            has_other = true;
+            result = ovnha_port_check_one(settings, &settings->db[i],
+                                          ovnha_gate_address(row.addr, settings), port,
+                                          suffix, err);
+        }
+    }
+    if (result == OVNHA_OK && (has_own || !has_other)) {
+        result =
+            ovnha_port_check_one(settings, &settings->db[i],
+                                 ovnha_gate_address("", settings), port, suffix, err);
+    }
+    return result;
+}
+
+static enum ovnha_result check_replication_port(const struct ovnha_context *context,
+                                                const struct ovnha_facts *facts, size_t i,
+                                                const char *first, struct ovnha_err *err)
+{
+    json_t *methods = ovnha_replica_listeners_methods(context, facts, i, first);
+    enum ovnha_result result = OVNHA_OK;
+
+    for (size_t k = 0; k < json_array_size(methods) && result == OVNHA_OK; k++) {
+        struct ovnha_connection row;
+
+        ovnha_connection_parse_target(json_string_value(json_array_get(methods, k)),
+                                      &row);
+        result = ovnha_port_check_one(&facts->settings, &facts->settings.db[i], row.addr,
+                                      row.port, "_replication_port", err);
+    }
+    json_decref(methods);
+    return result;
+}
+
 static enum ovnha_result check_ports(const struct ovnha_context *context,
                                      const struct ovnha_facts *facts, size_t i,
+                                     const json_t *rows, const char *first,
                                      struct ovnha_err *err)
 {
-    const struct ovnha_settings *settings = &facts->settings;
-    const struct ovnha_db_settings *db = &settings->db[i];
-    const uint16_t privileged = ovnha_params_of_db(&context->params, i)->privileged_port;
-    const char *clients = settings->listen_on_master_ip_only ? settings->master_ip : "";
-    char method[OVNHA_METHOD_SIZE];
-    struct ovnha_connection replicas;
-
-    ovnha_source_replicas_listener(facts, i, method);
-    ovnha_connection_parse_target(method, &replicas);
+    const struct ovnha_db_params *db = ovnha_params_of_db(&context->params, i);
     enum ovnha_result result =
-        ovnha_port_check_one(settings, db, clients, db->port, "_master_port", err);
+        check_client_port(&facts->settings, i, rows, db->port, "_master_port", err);
 
-    if (result == OVNHA_OK && privileged) {
-        result =
-            ovnha_port_check_one(settings, db, "", privileged, "_privileged_port", err);
+    if (result == OVNHA_OK && db->privileged_port) {
+        result = check_client_port(&facts->settings, i, rows, db->privileged_port,
+                                   "_privileged_port", err);
     }
-    if (result == OVNHA_OK && method[0]) {
-        result = ovnha_port_check_one(settings, db, replicas.addr, db->replication_port,
-                                      "_replication_port", err);
+    if (result == OVNHA_OK && first[0]) {
+        result = check_replication_port(context, facts, i, first, err);
     }
     return result;
 }
@@ -46,12 +88,23 @@ enum ovnha_result ovnha_gate_check(const struct ovnha_context *context,
     const struct ovnha_server_facts *server = &facts->server[i];
     const bool holds_ports = server->clients_open || server->replicas_open[0] ||
                              ovnha_gate_is_wanted(context, i);
-    const enum ovnha_result result =
-        holds_ports ? OVNHA_OK : check_ports(context, facts, i, err);
+    char first[OVNHA_METHOD_SIZE];
+    struct ovnha_gate_config config;
+    enum ovnha_result result = OVNHA_OK;
 
-    return result == OVNHA_OK && facts->settings.db[i].protocol == OVNHA_SSL
-               ? ovnha_gate_check_tls(context, i, deadline, err)
-               : result;
+    ovnha_source_replicas_listener(facts, i, first);
+    /* Without the rows, as before a restart in place, the addresses are not known. */
+    const bool has_rows = ovnha_gate_config_read(context, facts, i, first, &config,
+                                                 deadline, NULL) == OVNHA_OK;
+
+    if (has_rows && !holds_ports) {
+        result = check_ports(context, facts, i, config.rows, first, err);
+    }
+    if (result == OVNHA_OK && first[0] && facts->settings.db[i].protocol == OVNHA_SSL) {
+        result = ovnha_gate_check_tls(context, config.replicas, deadline, err);
+    }
+    ovnha_gate_config_clear(&config);
+    return result;
 }
 
 enum ovnha_result ovnha_gate_check_plan(const struct ovnha_context *context,
@@ -62,6 +115,9 @@ enum ovnha_result ovnha_gate_check_plan(const struct ovnha_context *context,
     enum ovnha_result result = OVNHA_OK;
     bool opens_generation = false;
 
+    if (!context->params.synchronous) {
+        return OVNHA_OK;
+    }
     for (size_t k = 0; k < plan->n_steps && result == OVNHA_OK; k++) {
         const struct ovnha_step *step = &plan->step[k];
 

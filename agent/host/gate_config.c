@@ -34,11 +34,10 @@ static json_t *endpoint(const char *addr, uint16_t port)
  */
 
 /* Resolving a host name could block a failover, so that row gets the usual address. */
-static const char *address_of(const struct ovnha_connection *row,
-                              const struct ovnha_settings *settings)
+const char *ovnha_gate_address(const char *addr, const struct ovnha_settings *settings)
 {
-    if (row->addr[0] || settings->listen_on_master_ip_only) {
-        return row->addr[0] ? row->addr : settings->master_ip;
+    if (addr[0] || settings->listen_on_master_ip_only) {
+        return addr[0] ? addr : settings->master_ip;
     }
     return strchr(settings->master_ip, ':') ? "::" : "0.0.0.0";
 }
@@ -50,10 +49,11 @@ static void add_client(struct ovnha_gate_config *config, json_t *json,
     size_t at = 0;
 
     ovnha_connection_parse(json, &row);
-    json_t *client = json_pack("{s:o,s:b,s:s,s:b,s:i}", "listen",
-                               endpoint(address_of(&row, settings), row.port), "tls",
-                               row.protocol == OVNHA_SSL, "role", row.role, "read_only",
-                               row.read_only, "dscp", ovnha_gated_row_dscp(json));
+    json_t *client =
+        json_pack("{s:o,s:b,s:s,s:b,s:i}", "listen",
+                  endpoint(ovnha_gate_address(row.addr, settings), row.port), "tls",
+                  row.protocol == OVNHA_SSL, "role", row.role, "read_only", row.read_only,
+                  "dscp", ovnha_gated_row_dscp(json));
 
     while (at < json_array_size(config->clients) &&
            strcmp(text_of(json_array_get(config->clients, at), "listen"),
@@ -166,10 +166,13 @@ enum ovnha_result ovnha_gate_config_read(const struct ovnha_context *context,
     const json_t *ssl =
         json_array_get(json_object_get(json_array_get(results, 1), "rows"), 0);
 
-    *config = (struct ovnha_gate_config){
-        .clients = json_array(), .probes = json_array(), .replicas = json_array()};
+    *config = (struct ovnha_gate_config){.rows = json_array(),
+                                         .clients = json_array(),
+                                         .probes = json_array(),
+                                         .replicas = json_array()};
     for (size_t k = 0; k < json_array_size(rows); k++) {
         if (ovnha_gated_row_is_served(rows, k, db->port, db->privileged_port)) {
+            json_array_append(config->rows, json_array_get(rows, k));
             add_client(config, json_array_get(rows, k), &facts->settings);
         }
     }
@@ -186,6 +189,7 @@ enum ovnha_result ovnha_gate_config_read(const struct ovnha_context *context,
 
 void ovnha_gate_config_clear(struct ovnha_gate_config *config)
 {
+    json_decref(config->rows);
     json_decref(config->clients);
     json_decref(config->probes);
     json_decref(config->replicas);

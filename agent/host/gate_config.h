@@ -16,6 +16,7 @@
 #define OVNHA_GATE_REMOTE OVNHA_LISTENER_DB_REMOTE(OVNHA_GATE_DB)
 
 struct ovnha_gate_config {
+    json_t *rows; /* the Connection rows that are served */
     /* What the gate listens on, ordered by address.  The backends must be replaced if
      * this changes. */
     json_t *clients;
@@ -23,6 +24,9 @@ struct ovnha_gate_config {
     json_t *replicas; /* the gate's arguments for replicas */
     json_t *ports;    /* of each client listener: its loopback port, or 0 */
 };
+
+/* Where the gate listens for a row with the address `addr`; "" is ovnha's own choice. */
+const char *ovnha_gate_address(const char *addr, const struct ovnha_settings *settings);
 
 /* Queries the server.  `first` is the replicas' listener on the first link, or "".  Sets
  * `ports` to those of the stored configuration if that has the same clients, otherwise to

@@ -195,8 +195,8 @@ static json_t *command_line(const struct ovnha_context *context, size_t i, json_
     return words;
 }
 
-/* Takes over `words`.  An exit reason is short, so a failure is reported with the gate's
- * own message alone. */
+/* Takes ownership of `words`.  An exit reason is short, so a failure is reported with the
+ * gate's own message alone. */
 static enum ovnha_result run(json_t *words, ovnha_msec deadline, struct ovnha_err *err)
 {
     static const char *const drop[] = {"OCF_", "PCMK_", "HA_", NULL};
@@ -228,15 +228,14 @@ static enum ovnha_result run(json_t *words, ovnha_msec deadline, struct ovnha_er
     return result;
 }
 
-enum ovnha_result ovnha_gate_check_tls(const struct ovnha_context *context, size_t i,
-                                       ovnha_msec deadline, struct ovnha_err *err)
+enum ovnha_result ovnha_gate_check_tls(const struct ovnha_context *context,
+                                       json_t *arguments, ovnha_msec deadline,
+                                       struct ovnha_err *err)
 {
-    const struct ovnha_tls_files *tls = &context->params.tls[i];
+    json_t *words = json_pack("[o,s]", program_path(context), "--check-tls");
 
-    return run(json_pack("[o,s,s,s,s,s,s,s]", program_path(context), "--check-tls",
-                         "--private-key", tls->privkey, "--certificate", tls->cert,
-                         "--ca-cert", tls->cacert),
-               deadline, err);
+    json_array_extend(words, arguments);
+    return run(words, deadline, err);
 }
 
 static enum ovnha_result replace_process(const struct ovnha_context *context, size_t i,

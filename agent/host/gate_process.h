@@ -35,9 +35,9 @@ enum ovnha_result ovnha_gate_make_directory(const struct ovnha_context *context,
 enum ovnha_result ovnha_gate_check_installed(const struct ovnha_context *context,
                                              struct ovnha_err *err) OVNHA_MUST_USE;
 
-/* Whether the gate accepts the TLS files of database `i`. */
-enum ovnha_result ovnha_gate_check_tls(const struct ovnha_context *context, size_t i,
-                                       ovnha_msec deadline,
+/* Whether the gate accepts the TLS files and settings among its `arguments`. */
+enum ovnha_result ovnha_gate_check_tls(const struct ovnha_context *context,
+                                       json_t *arguments, ovnha_msec deadline,
                                        struct ovnha_err *err) OVNHA_MUST_USE;
 
 /* Stores `config` (gate_config.h), and replaces a running gate. */

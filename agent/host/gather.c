@@ -176,9 +176,7 @@ static void ask_for_nodes(const struct ovnha_context *context, struct ovnha_fact
     ovnha_log(result == OVNHA_ERR_UNAVAILABLE ? LOG_DEBUG : LOG_WARNING, "%s", err.text);
 }
 
-/* Those that node_addresses names have that address; it need not name all. */
-static void gather_nodes(const struct ovnha_context *context, struct ovnha_facts *facts,
-                         struct ovnha_cluster_nodes *nodes)
+static void add_given_nodes(const struct ovnha_context *context, struct ovnha_facts *facts)
 {
     const struct ovnha_node_list *list = &context->params.node_addresses;
 
@@ -186,7 +184,14 @@ static void gather_nodes(const struct ovnha_context *context, struct ovnha_facts
     for (size_t i = 0; i < list->n; i++) {
         add_node(facts, list->node[i].name, list->node[i].addr);
     }
-    facts->nodes_known = list->n > 0;
+}
+
+/* Those that node_addresses names have that address; it need not name all. */
+static void gather_nodes(const struct ovnha_context *context, struct ovnha_facts *facts,
+                         struct ovnha_cluster_nodes *nodes)
+{
+    add_given_nodes(context, facts);
+    facts->nodes_known = context->params.node_addresses.n > 0;
     if (!ovnha_source_addr(facts, facts->self)) {
         ask_for_nodes(context, facts, nodes);
     }
@@ -409,14 +414,10 @@ void ovnha_gather_northd(const struct ovnha_context *context, ovnha_msec deadlin
     }
 }
 
-void ovnha_gather_rows(const struct ovnha_context *context, ovnha_msec deadline,
-                       struct ovnha_facts *facts)
+static void add_own_link(const struct ovnha_context *context, struct ovnha_facts *facts)
 {
     struct ovnha_cluster_nodes nodes;
 
-    /* Where replicas find this node may change while it serves.  The list that the helper
-     * keeps costs a monitor next to nothing, and tells it when there is reason to ask for
-     * more. */
     if (!ovnha_links_are_given(context, facts->self) &&
         ovnha_nodes_read(context, &nodes, NULL) == OVNHA_OK) {
         const struct ovnha_cluster_node *self = ovnha_nodes_find(&nodes, facts->self);
@@ -425,6 +426,22 @@ void ovnha_gather_rows(const struct ovnha_context *context, ovnha_msec deadline,
             add_node(facts, self->name, self->link[0].addr);
         }
     }
+}
+
+void ovnha_gather_own_address(const struct ovnha_context *context,
+                              struct ovnha_facts *facts)
+{
+    add_given_nodes(context, facts);
+    add_own_link(context, facts);
+}
+
+void ovnha_gather_rows(const struct ovnha_context *context, ovnha_msec deadline,
+                       struct ovnha_facts *facts)
+{
+    /* Where replicas find this node may change while it serves.  The list that the helper
+     * keeps costs a monitor next to nothing, and tells it when there is reason to ask for
+     * more. */
+    add_own_link(context, facts);
     gather_rows(context, deadline, facts);
 }
 

@@ -47,6 +47,10 @@ void ovnha_gather_cluster(const struct ovnha_context *context, ovnha_msec deadli
 void ovnha_gather_northd(const struct ovnha_context *context, ovnha_msec deadline,
                          struct ovnha_facts *facts);
 
+/* Adds this node's address to the facts of ovnha_gather_local(), without a lookup. */
+void ovnha_gather_own_address(const struct ovnha_context *context,
+                              struct ovnha_facts *facts);
+
 /* Whether our rows in an active copy are as they should be, as far as a monitor looks. */
 void ovnha_gather_rows(const struct ovnha_context *context, ovnha_msec deadline,
                        struct ovnha_facts *facts);

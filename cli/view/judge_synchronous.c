@@ -158,7 +158,7 @@ static bool lacks_daemon(const struct ovnha_overview *o,
                          const struct ovnha_overview_node *node)
 {
     return node->heard == OVNHA_HEARD_ABSENT ||
-           (strcmp(node->name, o->self) == 0 && o->may_ask && !o->helper_known);
+           (strcmp(node->name, o->self) == 0 && o->helper_absent);
 }
 
 /* In maintenance mode, no monitor operation restarts the daemon. */
@@ -278,6 +278,23 @@ static void judge_versions(struct ovnha_findings *f, const struct ovnha_overview
     }
 }
 
+/* Without an active node, this one may be the only one that has every write. */
+static void judge_readiness(struct ovnha_findings *f, const struct ovnha_overview *o,
+                            const struct ovnha_overview_node *node)
+{
+    const bool has_active = ovnha_overview_synchronous_node(o) != NULL;
+
+    if (node->synchronous.obstacle[0]) {
+        ovnha_findings_add(
+            f, has_active ? OVNHA_WARNING : OVNHA_CRITICAL, "gate-not-ready", node->name,
+            "%s cannot be promoted, because ovnha-gate would fail to start: %s",
+            node->name, node->synchronous.obstacle);
+        ovnha_advise(
+            f, "fix the cause on %s%s; it is checked again every 5 s", node->name,
+            has_active ? "" : " before you consider accept-loss on another node");
+    }
+}
+
 void ovnha_find_synchronous_mistakes(struct ovnha_findings *f,
                                      const struct ovnha_overview *o)
 {
@@ -287,14 +304,7 @@ void ovnha_find_synchronous_mistakes(struct ovnha_findings *f,
         for (size_t d = 0; d < node->n_dbs; d++) {
             judge_listeners(f, node, &node->db[d]);
         }
-        if (node->synchronous.obstacle[0]) {
-            ovnha_findings_add(
-                f, OVNHA_WARNING, "gate-not-ready", node->name,
-                "%s cannot be promoted, because ovnha-gate could not start: %s",
-                node->name, node->synchronous.obstacle);
-            ovnha_advise(f, "fix the cause on %s; it is checked again every 5 s",
-                         node->name);
-        }
+        judge_readiness(f, o, node);
         judge_versions(f, o, node);
     }
 }

@@ -156,6 +156,7 @@ struct ovnha_overview {
 
     bool helper_known;                   /* the helper of this node has answered */
     char helper_trouble[OVNHA_ERR_SIZE]; /* why not */
+    bool helper_absent;                  /* nothing listens on its socket */
     bool helper_older;                   /* it knows of this node only */
     bool may_ask;                        /* who runs this may ask it: is root */
     bool serving;

@@ -81,6 +81,7 @@ static void ask_helper(struct ovnha_overview *overview, const char *resource)
         result = ovnha_overview_take_report(overview, reply, &err);
     }
     free(reply);
+    overview->helper_absent = result == OVNHA_ERR_UNAVAILABLE;
     if (result != OVNHA_OK) {
         ovnha_text_copy(overview->helper_trouble, sizeof overview->helper_trouble,
                         overview->may_ask || !overview->cluster_known

@@ -242,6 +242,13 @@ static void test_maintenance_mode(void **state)
     all->node[2].synchronous.state[0] = '\0';
     ovnha_overview_judge(all, &findings);
     assert_string_equal(found(), "critical gate-unsupervised node3; ");
+    all->node[2].heard = OVNHA_HEARD_NOTHING;
+    snprintf(all->self, sizeof all->self, "node3");
+    ovnha_overview_judge(all, &findings);
+    assert_string_equal(found(), "");
+    all->helper_absent = true;
+    ovnha_overview_judge(all, &findings);
+    assert_string_equal(found(), "critical gate-unsupervised node3; ");
     all->cluster.maintenance_mode = false;
     ovnha_overview_judge(all, &findings);
     assert_string_equal(found(), "");

@@ -222,7 +222,7 @@ static void give_way_on_failed_gate(struct resident *r,
     if (*obstacle && eligibility->score > OVNHA_SCORE_NEVER) {
         eligibility->score = OVNHA_SCORE_NEVER;
         snprintf(eligibility->reason, sizeof eligibility->reason,
-                 "cannot start its gate: %.160s", obstacle);
+                 "is not ready to start its gate: %.160s", obstacle);
     }
     if (ovnha_synchronous_has_failed(r) && eligibility->score > OVNHA_SCORE_NEVER &&
         !is_in_vain(r) && somebody_can_take_over(r)) {

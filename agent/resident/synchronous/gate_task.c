@@ -15,6 +15,7 @@
 #include "agent/host/ask.h"
 #include "agent/host/gate_check.h"
 #include "agent/host/gate_process.h"
+#include "agent/host/gather.h"
 #include "agent/resident/instance.h"
 
 #define TASK_MS 3000
@@ -69,10 +70,13 @@ static enum ovnha_result flush(const struct ovnha_context *context, struct ovnha
 
 static json_t *check(const struct resident *r, ovnha_msec deadline)
 {
+    struct ovnha_facts facts = *ovnha_instance_facts(r);
+
+    ovnha_gather_own_address(r->context, &facts);
     for (size_t i = 0; i < r->context->params.settings.n_dbs; i++) {
         struct ovnha_err err;
         const enum ovnha_result result =
-            ovnha_gate_check(r->context, ovnha_instance_facts(r), i, deadline, &err);
+            ovnha_gate_check(r->context, &facts, i, deadline, &err);
 
         if (result == OVNHA_ERR_CONFLICT || result == OVNHA_ERR_REFUSED) {
             return json_pack("{s:s}", "obstacle", err.text);

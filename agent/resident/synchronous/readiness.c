@@ -57,5 +57,5 @@ const char *ovnha_synchronous_obstacle(const struct resident *r)
     if (!ovnha_synchronous_is_on(r) || ovnha_instance_condition(r) != OVNHA_COPY_BACKUP) {
         return "";
     }
-    return readiness->is_known ? readiness->obstacle.text : "it has not been checked yet";
+    return readiness->is_known ? readiness->obstacle.text : "the check is pending";
 }

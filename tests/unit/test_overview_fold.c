@@ -194,7 +194,7 @@ static void test_cases(void **state)
 
 static void test_failed_actions(void **state)
 {
-    struct ovnha_cli_failure failures[] = {
+    static struct ovnha_cli_failure failures[] = {
         {"ovndb", "node2", "start", "no such user", "then", false, NULL, NULL},
         {"ovndb", "node3", "start", "no such user", "later", false, NULL, NULL},
         {"ovndb", "node1", "start", "disk full", "then", false, NULL, NULL},

@@ -117,8 +117,9 @@ def readable_files_are_renewed_by_the_gate(lab):
     shutil.copyfile(lab.path("renewed.key"), lab.path("active.key"))
     shutil.copyfile(lab.path("next.pem"), lab.path("ca.pem"))
     same(presented_name(new), "renewed")
-    assert is_served(new) and not is_served(lab.tls("replica", "next"))
     established.call("echo")
+    # Last, because Python 3.13 can report the reset of this session again on another one.
+    assert is_served(new) and not is_served(lab.tls("replica", "next"))
 
 
 @case

@@ -68,7 +68,8 @@ void ovnha_check_synchronous_maintenance(const struct ovnha_doctor_facts *facts,
                   cluster->db->id);
         ovnha_advise(
             findings,
-            "keep the cluster running on all nodes; or manage the resource again, and turn synchronous mode off before the maintenance (doc/synchronous.md)");
+            "keep the cluster running on all nodes; or manage the resource again, and "
+            "turn synchronous mode off before the maintenance (doc/synchronous.md)");
     }
 }
 
@@ -121,11 +122,11 @@ void ovnha_check_synchronous_probes(const struct ovnha_doctor_facts *facts,
               "a lost replica can pause the clients of a synchronous database for %lld "
               "s, including their own inactivity probes",
               seconds);
-    ovnha_advise(
-        findings,
-        "set the clients' probe intervals above %lld ms: ovsdb_probe_interval "
-        "for Neutron, ovn-remote-probe-interval for ovn-controller, and inactivity_probe in any Connection row of your own",
-        seconds * 1000);
+    ovnha_advise(findings,
+                 "set the clients' probe intervals above %lld ms: ovsdb_probe_interval "
+                 "for Neutron, ovn-remote-probe-interval for ovn-controller, and "
+                 "inactivity_probe in any Connection row of your own",
+                 seconds * 1000);
 }
 
 void ovnha_check_synchronous(const struct ovnha_doctor_facts *facts,

@@ -38,7 +38,7 @@ def a_new_gate_holds_everything(lab):
 
 
 @case
-def a_client_that_never_finishes_its_request_delays_no_other(lab):
+def a_client_that_never_finishes_its_request_blocks_no_other(lab):
     _, replica = lab.start()
     slow, done = lab.client(), threading.Event()
     slow.socket.setsockopt(socket.IPPROTO_TCP, socket.TCP_NODELAY, 1)

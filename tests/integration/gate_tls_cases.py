@@ -120,6 +120,7 @@ def readable_files_are_renewed_by_the_gate(lab):
     established.call("echo")
     # Last, because Python 3.13 can report the reset of this session again on another one.
     assert is_served(new) and not is_served(lab.tls("replica", "next"))
+    assert established.socket.getsockname()[1] in [one["peer_port"] for one in gate.status()["replicas"]]
 
 
 @case

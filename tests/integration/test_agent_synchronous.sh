@@ -74,6 +74,26 @@ write() { # DB METHOD: prints written, read-only, denied (by RBAC) or unreachabl
 
 is_holding() { gate "$1" gate/status | grep -qE '"holding": ?true'; } # DB
 
+occupy() { # ADDRESS PORT: until vacate
+	python3 -c 'import signal, socket, sys
+s = socket.create_server((sys.argv[1], int(sys.argv[2])))
+signal.pause()' "$@" &
+	occupant=$!
+	wait_for 30 listens "$1:$2" || bail_out "cannot occupy $1:$2"
+}
+
+vacate() {
+	kill "$occupant"
+	wait "$occupant" || true
+}
+
+check_gate_beside() { # ADDRESS PORT CODE [REASON] [NAME=VALUE...]
+	local expecting="$expecting, $1:$2 is in use"
+	occupy "$1" "$2"
+	plan check-gate "${@:3}"
+	vacate
+}
+
 cluster_says_promoted 2 1
 
 expecting="no cluster"
@@ -82,10 +102,26 @@ expect 1 start 0
 expect 1 promote 1 "^synchronous requires a guarded instance" "$both"
 is "nothing listens" "$(listening)" ""
 
-expecting="a promotion after asynchronous mode"
+expecting="asynchronous mode"
 config+=(OCF_RESKEY_sb_rbac_role=ovn-controller OCF_RESKEY_sb_privileged_port=16642)
 expect 1 promote 0
+add_row nb ptcp:6641:127.0.0.9
 expect 1 demote 0
+
+expecting="the readiness check of a replica"
+plan check-gate 0
+check_gate_beside "$vip" 6641 1 "^nb_master_port: '6641' is already in use"
+check_gate_beside 127.0.0.9 6641 1 "^nb_master_port: '6641' is already in use"
+check_gate_beside 127.0.0.8 6641 0
+check_gate_beside "$vip" 16642 1 "^sb_privileged_port: '16642' is already in use"
+check_gate_beside 127.0.0.1 6644 1 "^sb_replication_port: '6644' is already in use"
+make_ca other
+plan check-gate 1 "does not match" OCF_RESKEY_ovn_sb_db_privkey="$work/other.key"
+expect 1 promote 0
+nbctl 1 del-connection
+expect 1 demote 0
+
+expecting="a promotion after asynchronous mode"
 plan promote 0
 is "the gates have all ports" "$(listeners_of ovnha-gate)" \
 	"127.0.0.100:16642 127.0.0.100:6641 127.0.0.100:6642 127.0.0.1:6643 127.0.0.1:6644"
@@ -210,6 +246,14 @@ ok "[data-loss] a new gate does not rely on the copy" grep -q '"watching": *fals
 mv "$file.original" "$file"
 release
 
+expecting="the server's open file is unknown"
+pidfile=$(tr '\0' '\n' <"/proc/$(pid_of 1 nb)/cmdline" | sed -n 's/^--pidfile=//p')
+mv "$pidfile" "$pidfile.hidden"
+plan restart-gate 0
+mv "$pidfile.hidden" "$pidfile"
+ok "[data-loss] a new gate does not rely on the file" grep -q '"watching": *false' <(gate nb gate/status)
+release
+
 expecting="the mode changes without a restart"
 expect 1 monitor 8 "${as_promoted[@]}"
 is "off: the servers listen" "$(listeners_of ovnha-gate)/$(write nb "tcp:$vip:6641") $(write sb "ssl:$vip:6642")" \
@@ -237,15 +281,13 @@ is "a demotion ends the gate of a dead server" "$(listening)" ""
 expect 1 stop 0 "$both"
 
 expecting="a port is in use"
-python3 -c 'import signal, socket; s = socket.create_server(("", 6641)); signal.pause()' &
-wait_for 30 listens 0.0.0.0:6641 || bail_out "cannot occupy port 6641"
+occupy 0.0.0.0 6641
 expect 1 start 1 "^nb_master_port: '6641' is already in use" "$both"
 config+=(OCF_RESKEY_ovn_user=daemon OCF_RESKEY_sb_master_protocol=tcp OCF_RESKEY_sb_rbac_role=)
 expect 1 start 0
 plan promote 1 "^nb: cannot start the gate: cannot listen on .*6641.*in use"
 is "the failed promotion leaves no listener" "$(listening)" "0.0.0.0:6641"
-kill $!
-wait $! || true
+vacate
 
 expecting="unprivileged servers"
 expect 1 demote 0

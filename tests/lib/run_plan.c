@@ -3,7 +3,8 @@
  *
  * The agent refuses synchronous mode without a cluster.  This program lets a test open
  * the listeners of a synchronous database on one host, and take the daemon's place.  The
- * actions "audit" and "restart-gate" call what the daemon calls, for all databases. */
+ * actions "audit", "check-gate" and "restart-gate" call what the daemon calls, for all
+ * databases. */
 
 #include <stdio.h>
 #include <string.h>
@@ -11,14 +12,29 @@
 #include <ovnha/decide.h>
 
 #include "agent/host/execute.h"
+#include "agent/host/gate_check.h"
 #include "agent/host/gate_process.h"
+#include "agent/host/gather.h"
 #include "agent/host/operation.h"
+
+static enum ovnha_result check_gate(const struct ovnha_context *context, size_t i,
+                                    struct ovnha_err *err)
+{
+    static struct ovnha_facts facts;
+
+    ovnha_gather_local(context, OVNHA_MONITOR, &facts);
+    ovnha_gather_own_address(context, &facts);
+    return ovnha_gate_check(context, &facts, i, context->deadline, err);
+}
 
 static enum ovnha_result call_gate(const struct ovnha_context *context, size_t i,
                                    struct ovnha_err *err)
 {
     json_t *report;
 
+    if (strcmp(context->invocation->action, "check-gate") == 0) {
+        return check_gate(context, i, err);
+    }
     if (strcmp(context->invocation->action, "audit") != 0) {
         return ovnha_gate_restart(context, i, context->deadline, err);
     }

@@ -265,12 +265,14 @@ static void a_replica_that_is_always_slow_is_excluded(void **state)
     assert_all_is_well();
 }
 
-static void a_replica_that_cannot_store_its_removal_is_stopped(void **state)
+/* Returns whether Pacemaker has stopped the replica. */
+static bool stall_an_unwritable_replica(size_t n)
 {
     char path[128];
 
-    (void)state;
-    start_in(SYNCHRONOUS, 2);
+    start_in(SYNCHRONOUS, n);
+    const pid_t pid = others[0]->pid[0];
+
     snprintf(path, sizeof path, "%s/lib/ovndb/record.json.new", others[0]->directory);
     assert_int_equal(mkdir(path, 0700), 0);
     others[0]->is_stuck = true;
@@ -279,8 +281,23 @@ static void a_replica_that_cannot_store_its_removal_is_stopped(void **state)
     others[0]->is_stuck = false;
     pass(30000);
     assert_false(is_in_sync(active, others[0]));
+    const bool was_stopped = others[0]->pid[0] != pid;
+
     assert_int_equal(rmdir(path), 0);
     assert_all_is_well();
+    return was_stopped;
+}
+
+static void a_replica_that_cannot_store_its_removal_is_stopped(void **state)
+{
+    (void)state;
+    assert_true(stall_an_unwritable_replica(2));
+}
+
+static void an_unwritable_replica_keeps_running_if_the_others_can_remove_it(void **state)
+{
+    (void)state;
+    assert_false(stall_an_unwritable_replica(3));
 }
 
 static void an_isolated_active_acknowledges_nothing(void **state)
@@ -478,6 +495,7 @@ static const struct CMUnitTest stories[] = {
     STORY(a_slow_replica_returns_when_it_is_the_last_one),
     STORY(a_replica_that_is_always_slow_is_excluded),
     STORY(a_replica_that_cannot_store_its_removal_is_stopped),
+    STORY(an_unwritable_replica_keeps_running_if_the_others_can_remove_it),
     STORY(an_isolated_active_acknowledges_nothing),
     STORY(strict_mode_holds_clients_until_it_is_turned_off),
     STORY(a_new_daemon_adopts_the_gate_without_a_pause),

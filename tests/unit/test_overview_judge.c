@@ -374,6 +374,9 @@ static void test_who_is_fenced_is_waited_for(void **state)
     assert_string_equal(ovnha_finding_next(&findings->finding[1]).text, "");
     free(findings);
     free(o);
+    found_first("maintenance-mode; in-sync node1 node2; node3 lost",
+                "node3 is unreachable and is not fenced in maintenance mode",
+                "end maintenance mode, so that Pacemaker fences node3");
 }
 
 static void test_advice_fits_what_prevents_a_failover(void **state)

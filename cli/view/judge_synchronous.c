@@ -282,8 +282,12 @@ static void judge_versions(struct ovnha_findings *f, const struct ovnha_overview
 static void judge_readiness(struct ovnha_findings *f, const struct ovnha_overview *o,
                             const struct ovnha_overview_node *node)
 {
-    const bool has_active = ovnha_overview_synchronous_node(o) != NULL;
+    bool has_active = ovnha_overview_synchronous_node(o) != NULL;
 
+    /* A promoted node whose daemon is down reports nothing, but its gate still serves. */
+    for (size_t i = 0; i < o->n_nodes; i++) {
+        has_active = has_active || ovnha_overview_is_active(o, &o->node[i]);
+    }
     if (node->synchronous.obstacle[0]) {
         ovnha_findings_add(
             f, has_active ? OVNHA_WARNING : OVNHA_CRITICAL, "gate-not-ready", node->name,

@@ -227,6 +227,20 @@ static void test_blocked_by_a_replica(void **state)
     assert_printed("check the disk of node3");
 }
 
+static void test_an_obstacle_is_critical_only_without_an_active_node(void **state)
+{
+    (void)state;
+    configure(SYNCHRONOUS);
+    report(HEALTHY, MODE(STATE("inactive") ",\"obstacle\":\"in use\"", ""), 2);
+    all->node[2].heard = OVNHA_HEARD_ABSENT;
+    all->node[2].synchronous.state[0] = '\0';
+    ovnha_overview_judge(all, &findings);
+    assert_string_equal(found(), "warning gate-not-ready node1; ");
+    all->cluster.node[2].role = OVNHA_CLI_STOPPED;
+    ovnha_overview_judge(all, &findings);
+    assert_string_equal(found(), "critical gate-not-ready node1; ");
+}
+
 static void test_maintenance_mode(void **state)
 {
     (void)state;
@@ -347,6 +361,8 @@ int main(void)
         cmocka_unit_test_teardown(test_healthy_output, tear_down),
         cmocka_unit_test_teardown(test_output_without_a_replica, tear_down),
         cmocka_unit_test_teardown(test_blocked_by_a_replica, tear_down),
+        cmocka_unit_test_teardown(
+            test_an_obstacle_is_critical_only_without_an_active_node, tear_down),
         cmocka_unit_test_teardown(test_maintenance_mode, tear_down),
         cmocka_unit_test_teardown(test_a_mode_that_is_still_on, tear_down),
         cmocka_unit_test_teardown(test_output_with_the_mode_off, tear_down),

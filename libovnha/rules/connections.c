@@ -267,9 +267,8 @@ bool ovnha_connection_is_stricter(const struct ovnha_connection *other,
            (!wanted->role[0] && (other->role[0] || (other->read_only && overlaps)));
 }
 
-/* Whether the user's row `other` leaves no room for `wanted`. */
-static bool displaces(const struct ovnha_connection *other,
-                      const struct ovnha_connection *wanted)
+bool ovnha_connection_displaces(const struct ovnha_connection *other,
+                                const struct ovnha_connection *wanted)
 {
     return ovnha_method_covers(other->target, wanted->target) ||
            ovnha_connection_is_stricter(other, wanted);
@@ -291,7 +290,7 @@ static void plan_listener(struct plan *plan, const struct ovnha_listener_spec *s
 
         ovnha_connection_parse(row, &current);
         if (!current.owner[0]) {
-            is_displaced = is_displaced || displaces(&current, &wanted);
+            is_displaced = is_displaced || ovnha_connection_displaces(&current, &wanted);
             if (spec->role[0] && !current.role[0] &&
                 ovnha_connections_overlap(&current, &wanted)) {
                 update_row(plan, row, json_pack("{s:s}", "role", spec->role));

@@ -45,6 +45,10 @@ bool ovnha_connections_overlap(const struct ovnha_connection *a,
 bool ovnha_connection_is_stricter(const struct ovnha_connection *other,
                                   const struct ovnha_connection *wanted);
 
+/* Whether the user's row `other` leaves no room for ovnha's listener `wanted`. */
+bool ovnha_connection_displaces(const struct ovnha_connection *other,
+                                const struct ovnha_connection *wanted);
+
 /* Operations that select the Connection rows, then the root row.  A new reference. */
 json_t *ovnha_connections_query(const struct ovnha_database *database);
 

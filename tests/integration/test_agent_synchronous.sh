@@ -110,6 +110,7 @@ expect 1 demote 0
 
 expecting="the readiness check of a replica"
 plan check-gate 0
+is "it is complete" "$(paste -sd' ' "$work/out")" "complete complete"
 check_gate_beside "$vip" 6641 1 "^nb_master_port: '6641' is already in use"
 check_gate_beside 127.0.0.9 6641 1 "^nb_master_port: '6641' is already in use"
 check_gate_beside 127.0.0.8 6641 0
@@ -117,6 +118,22 @@ check_gate_beside "$vip" 16642 1 "^sb_privileged_port: '16642' is already in use
 check_gate_beside 127.0.0.1 6644 1 "^sb_replication_port: '6644' is already in use"
 make_ca other
 plan check-gate 1 "does not match" OCF_RESKEY_ovn_sb_db_privkey="$work/other.key"
+kill -STOP "$(pid_of 1 sb)"
+plan check-gate 1 "does not match" OCF_RESKEY_ovn_sb_db_privkey="$work/other.key" OCF_RESKEY_CRM_meta_timeout=10000
+kill -CONT "$(pid_of 1 sb)"
+is "a stalled server leaves it incomplete" "$(paste -sd' ' "$work/out")" "complete incomplete"
+
+expecting="only a user's row is left"
+expect 1 promote 0
+nbctl 1 set-connection ptcp:6641:127.0.0.9
+expect 1 demote 0
+check_gate_beside "$vip" 6641 1 "^nb_master_port: '6641' is already in use"
+
+expecting="a user's row replaces ovnha's"
+expect 1 promote 0
+nbctl 1 set-connection pssl:6641:127.0.0.9
+expect 1 demote 0
+check_gate_beside "$vip" 6641 0
 expect 1 promote 0
 nbctl 1 del-connection
 expect 1 demote 0

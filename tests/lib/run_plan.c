@@ -21,10 +21,15 @@ static enum ovnha_result check_gate(const struct ovnha_context *context, size_t 
                                     struct ovnha_err *err)
 {
     static struct ovnha_facts facts;
+    bool is_complete;
 
     ovnha_gather_local(context, OVNHA_MONITOR, &facts);
     ovnha_gather_own_address(context, &facts);
-    return ovnha_gate_check(context, &facts, i, context->deadline, err);
+    const enum ovnha_result result =
+        ovnha_gate_check(context, &facts, i, &is_complete, context->deadline, err);
+
+    puts(is_complete ? "complete" : "incomplete");
+    return result;
 }
 
 static enum ovnha_result call_gate(const struct ovnha_context *context, size_t i,

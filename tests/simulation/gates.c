@@ -370,6 +370,9 @@ static json_t *run_task(enum gate_task_kind kind)
     if (kind == GATE_TASK_AUDIT) {
         return json_pack("{s:[s*],s:[]}", "bypassing", here->bypass, "unserved");
     }
+    if (kind == GATE_TASK_CHECK && here->cannot_check_gate) {
+        return json_pack("{s:s}", "error", "the check is incomplete");
+    }
     if (kind == GATE_TASK_CHECK) {
         return json_pack("{s:s*}", "obstacle", here->obstacle);
     }

@@ -126,7 +126,7 @@ struct host {
     struct copy copy[DATABASES];
     struct modelled_northd northd;
     struct modelled_gate gate; /* of the first database */
-    bool cannot_start_gate, cannot_flush;
+    bool cannot_check_gate, cannot_start_gate, cannot_flush;
     const char *obstacle;  /* what a check before the start of its gate finds */
     int task_ms;           /* added to the duration of each task, such as a flush */
     int confirm_ms;        /* how long it takes to confirm, as a replica */

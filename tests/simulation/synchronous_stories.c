@@ -401,6 +401,22 @@ static void a_replica_whose_gate_cannot_start_is_passed_over(void **state)
     }
 }
 
+static void an_incomplete_check_keeps_the_previous_result(void **state)
+{
+    (void)state;
+    for (int k = 0; k < 2; k++) {
+        start_in(SYNCHRONOUS, 3);
+        others[k]->obstacle = "the port is in use";
+        pass(7000);
+        others[0]->cannot_check_gate = others[1]->cannot_check_gate = true;
+        pass(7000);
+        assert_reports(others[k], "obstacle", "\"the port is in use\"");
+        power_off(active);
+        pass(SETTLE_MS);
+        assert_ptr_equal(the_active(), others[1 - k]);
+    }
+}
+
 static void a_server_is_not_restarted_if_its_gate_cannot_start(void **state)
 {
     (void)state;
@@ -502,6 +518,7 @@ static const struct CMUnitTest stories[] = {
     STORY(a_dead_or_hung_gate_is_restarted),
     STORY(a_gate_that_cannot_start_moves_the_role),
     STORY(a_replica_whose_gate_cannot_start_is_passed_over),
+    STORY(an_incomplete_check_keeps_the_previous_result),
     STORY(a_server_is_not_restarted_if_its_gate_cannot_start),
     STORY(role_changes_leave_no_lagging_entry),
     STORY(a_restore_keeps_the_gate),

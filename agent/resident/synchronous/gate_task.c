@@ -71,18 +71,22 @@ static enum ovnha_result flush(const struct ovnha_context *context, struct ovnha
 static json_t *check(const struct resident *r, ovnha_msec deadline)
 {
     struct ovnha_facts facts = *ovnha_instance_facts(r);
+    bool has_checked_all = true;
 
     ovnha_gather_own_address(r->context, &facts);
     for (size_t i = 0; i < r->context->params.settings.n_dbs; i++) {
         struct ovnha_err err;
+        bool is_complete;
         const enum ovnha_result result =
-            ovnha_gate_check(r->context, &facts, i, deadline, &err);
+            ovnha_gate_check(r->context, &facts, i, &is_complete, deadline, &err);
 
         if (result == OVNHA_ERR_CONFLICT || result == OVNHA_ERR_REFUSED) {
             return json_pack("{s:s}", "obstacle", err.text);
         }
+        has_checked_all = has_checked_all && result == OVNHA_OK && is_complete;
     }
-    return json_object();
+    return has_checked_all ? json_object()
+                           : json_pack("{s:s}", "error", "the check is incomplete");
 }
 
 static json_t *run(const struct gate_task *task, ovnha_msec deadline)

@@ -15,7 +15,7 @@
 
 #define CHECK_MS 5000
 
-/* A check that could not be completed is no reason to prevent a promotion. */
+/* An incomplete check neither prevents a promotion nor clears a known obstacle. */
 static void checked(json_t *report, void *aux)
 {
     struct resident *r = aux;
@@ -25,8 +25,10 @@ static void checked(json_t *report, void *aux)
     if (obstacle && !readiness->obstacle.text[0]) {
         qb_log(LOG_WARNING, "this node cannot be promoted: %s", obstacle);
     }
-    ovnha_text_copy(readiness->obstacle.text, sizeof readiness->obstacle.text,
-                    obstacle ? obstacle : "");
+    if (!json_object_get(report, "error")) {
+        ovnha_text_copy(readiness->obstacle.text, sizeof readiness->obstacle.text,
+                        obstacle ? obstacle : "");
+    }
     readiness->task = NULL;
     readiness->is_known = true;
     ovnha_resident_wake(r);

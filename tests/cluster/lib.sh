@@ -943,6 +943,8 @@ record_has_all() {
 		return "$UNANSWERED"
 	[[ $record != none ]] || return 0
 	[[ $record =~ \"active\":\ *\"$promoted\" ]] || { echo "the record has another active: $record"; return 1; }
+	# After a restart in place, the CIB briefly keeps the in-sync set of the previous generation.
+	[[ $record != *'"attempt-node":"'"$promoted"'"'* ]] || { echo "$promoted is opening a generation"; return 1; }
 	record=${record#*\"in-sync\":}
 	for host in $(hosts); do
 		[[ ${record%%\}*} =~ \"$host\":\"[^~^] ]] || { echo "$host is not in sync, by the record"; return 1; }

@@ -273,6 +273,7 @@ integration_tests = \
 # Written in bash; they need no root.
 script_tests = \
 	tests/integration/test_accept_loss_waits.sh \
+	tests/integration/test_switchover_waits.sh \
 	tests/integration/test_agent_aside.sh \
 	tests/integration/test_agent_broken_copies.sh \
 	tests/integration/test_agent_commands.sh \

@@ -266,10 +266,25 @@ static bool look(struct ovnha_cli_work *work, struct ovnha_cli_cluster *cluster)
     return false;
 }
 
+/* The active node stores its generation in the CIB up to 3 s after opening it.  Until
+ * then, the CIB has the in-sync set of the previous generation. */
+static bool has_outdated_record(const struct ovnha_cli_cluster *cluster)
+{
+    const struct ovnha_cli_node *active = ovnha_cli_cluster_promoted(cluster);
+
+    return active && strcmp(cluster->record.attempt_node, active->name) == 0;
+}
+
+static bool may_wait(const struct ovnha_cli_work *work, ovnha_msec until)
+{
+    return !ovnha_deadline_passed(until, ovnha_now()) && ovnha_cli_pause(work, LOOK_MS);
+}
+
 bool ovnha_cli_look_when_idle(struct ovnha_cli_work *work,
                               struct ovnha_cli_cluster *cluster)
 {
     char state[OVNHA_CLI_STATE_SIZE];
+    bool known;
 
     if (!look(work, cluster)) {
         return false;
@@ -281,13 +296,12 @@ bool ovnha_cli_look_when_idle(struct ovnha_cli_work *work,
     const ovnha_msec until = ovnha_deadline_after(ovnha_now(), waits ? IDLE_MS : 0);
 
     do {
-        (void)ovnha_cli_cluster_state(cluster->dc, ovnha_cli_work_limit(work), state);
-    } while (state[0] && strcmp(state, "S_IDLE") != 0 &&
-             !ovnha_deadline_passed(until, ovnha_now()) &&
-             ovnha_cli_pause(work, LOOK_MS));
-    ovnha_cli_cluster_free(cluster);
-    const bool known = look(work, cluster);
-
+        do {
+            (void)ovnha_cli_cluster_state(cluster->dc, ovnha_cli_work_limit(work), state);
+        } while (state[0] && strcmp(state, "S_IDLE") != 0 && may_wait(work, until));
+        ovnha_cli_cluster_free(cluster);
+        known = look(work, cluster);
+    } while (known && has_outdated_record(cluster) && may_wait(work, until));
     ovnha_text_copy(cluster->state, sizeof cluster->state, state);
     return known;
 }

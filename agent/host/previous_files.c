@@ -111,8 +111,8 @@ static struct ovnha_db_record skip_kept(const struct ovnha_context *context, siz
     struct ovnha_resync resync;
 
     while (next_resync(database, log, &last, &resync)) {
-        if (ovnha_previous_store_has(context, database->name, resync.time,
-                                     (uint64_t)resync.offset)) {
+        if (ovnha_previous_store_has(context, database->name, resync.time, resync.rows,
+                                     0)) {
             kept = last;
         }
     }
@@ -122,14 +122,17 @@ static struct ovnha_db_record skip_kept(const struct ovnha_context *context, siz
 static void keep(const struct ovnha_context *context, size_t i, struct ovnha_db_log *log,
                  const struct ovnha_resync *resync)
 {
-    struct ovnha_previous_file file = {
-        .size = (uint64_t)resync->offset, .rows = resync->rows, .time = resync->time};
+    struct ovnha_previous_file file = {.rows = resync->rows, .time = resync->time};
+    struct ovnha_kept_source source = {.fd = log->fd, .size = resync->offset};
 
+    ovnha_resync_find_obsolete(log, database_of(context, i)->root_table, resync,
+                               &source.gap_begin, &source.gap_end);
+    file.size = (uint64_t)(source.size - (source.gap_end - source.gap_begin));
     ovnha_text_copy(file.db, sizeof file.db, database_of(context, i)->name);
-    if (!ovnha_previous_store_has(context, file.db, file.time, file.size)) {
+    if (!ovnha_previous_store_has(context, file.db, file.time, file.rows, file.size)) {
         ovnha_resync_generation(log, resync, context->invocation->resource,
                                 file.generation);
-        ovnha_previous_store_add(context, log->fd, &file);
+        ovnha_previous_store_add(context, &source, &file);
     }
 }
 

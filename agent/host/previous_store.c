@@ -7,7 +7,6 @@
 #include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/sendfile.h>
 #include <sys/stat.h>
 #include <sys/statvfs.h>
 #include <unistd.h>
@@ -16,7 +15,6 @@
 
 #include "agent/base/log.h"
 #include "database_file.h"
-#include "libovnha/base/atomic_file.h"
 #include "libovnha/ovsdb/db_log.h"
 
 #define RESERVE_BYTES (UINT64_C(64) * 1024 * 1024)
@@ -141,7 +139,7 @@ void ovnha_previous_store_trim(const struct ovnha_context *context)
  */
 
 bool ovnha_previous_store_has(const struct ovnha_context *context, const char *db,
-                              time_t time, uint64_t size)
+                              time_t time, uint64_t rows, uint64_t size)
 {
     struct store store;
 
@@ -151,7 +149,8 @@ bool ovnha_previous_store_has(const struct ovnha_context *context, const char *d
     for (size_t i = 0; i < store.list.n; i++) {
         const struct ovnha_previous_file *file = &store.list.file[i];
 
-        if (strcmp(file->db, db) == 0 && file->time == time && file->size == size) {
+        if (strcmp(file->db, db) == 0 && file->time == time && file->rows == rows &&
+            (size == 0 || file->size == size)) {
             return true;
         }
     }
@@ -169,40 +168,10 @@ static int make_directory(const struct ovnha_context *context, const struct stor
     return errno == EEXIST ? 0 : errno;
 }
 
-struct source {
-    int fd;
-    off_t size;
-};
-
-static bool copy_bytes(int to, const void *aux)
-{
-    const struct source *from = aux;
-
-    for (off_t at = 0; at < from->size;) {
-        const ssize_t n = sendfile(to, from->fd, &at, (size_t)(from->size - at));
-
-        if (n <= 0) {
-            errno = n < 0 ? errno : EIO;
-            return false;
-        }
-    }
-    return true;
-}
-
-/* Returns 0 or an errno value. */
-static int write_file(const struct store *store, int from,
-                      const struct ovnha_previous_file *file)
-{
-    const struct ovnha_atomic_file target = {
-        .path = file->path, .temporary = store->temporary, .durability = OVNHA_SYNC_ALL};
-    const struct source source = {.fd = from, .size = (off_t)file->size};
-
-    return ovnha_atomic_file_replace(&target, copy_bytes, &source);
-}
-
 /* The displaced files are deleted last, so that a failure costs none of them.  The space
  * is there: the budget is only half of what is free. */
-static enum ovnha_result add(const struct ovnha_context *context, int fd,
+static enum ovnha_result add(const struct ovnha_context *context,
+                             const struct ovnha_kept_source *source,
                              struct ovnha_previous_file *file, struct ovnha_err *err)
 {
     bool keep[OVNHA_PREVIOUS_ENTRIES_MAX];
@@ -231,7 +200,10 @@ static enum ovnha_result add(const struct ovnha_context *context, int fd,
                               file->size, store.directory);
         }
     }
-    errnum = write_file(&store, fd, file);
+    const struct ovnha_atomic_file target = {
+        .path = file->path, .temporary = store.temporary, .durability = OVNHA_SYNC_ALL};
+
+    errnum = ovnha_kept_copy(source, &target);
     if (errnum != 0) {
         return ovnha_fail_errno(err, errnum, "cannot write %s", file->path);
     }
@@ -239,13 +211,14 @@ static enum ovnha_result add(const struct ovnha_context *context, int fd,
     return OVNHA_OK;
 }
 
-void ovnha_previous_store_add(const struct ovnha_context *context, int fd,
+void ovnha_previous_store_add(const struct ovnha_context *context,
+                              const struct ovnha_kept_source *source,
                               struct ovnha_previous_file *file)
 {
     struct ovnha_db_log_report report;
     struct ovnha_err err;
 
-    if (add(context, fd, file, &err) != OVNHA_OK) {
+    if (add(context, source, file, &err) != OVNHA_OK) {
         ovnha_log(LOG_WARNING, "%s: the contents before a resync were not kept: %s",
                   file->db, err.text);
         return;

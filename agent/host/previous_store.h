@@ -3,6 +3,7 @@
 #define OVNHA_AGENT_HOST_PREVIOUS_STORE_H
 
 #include "agent/base/context.h"
+#include "libovnha/copies/kept_copy.h"
 #include "libovnha/copies/previous.h"
 
 /* This node's directory of previous files (libovnha/copies/previous.h).
@@ -14,14 +15,16 @@
 /* Whether the file system of 'path' has less than the reserve available. */
 bool ovnha_previous_store_is_low(const struct ovnha_context *context, const char *path);
 
-/* Stores the first 'file->size' bytes of 'fd' and deletes the files that it displaces.
- * Logs the outcome, including a failure. */
-void ovnha_previous_store_add(const struct ovnha_context *context, int fd,
+/* Stores 'source' as 'file' and deletes the files that it displaces.  Logs the outcome,
+ * including a failure. */
+void ovnha_previous_store_add(const struct ovnha_context *context,
+                              const struct ovnha_kept_source *source,
                               struct ovnha_previous_file *file);
 
-/* Whether there is a file of database 'db' with this time and size. */
+/* Whether there is a file of database 'db' with this time, number of rows and size.  A
+ * size of 0 matches any. */
 bool ovnha_previous_store_has(const struct ovnha_context *context, const char *db,
-                              time_t time, uint64_t size);
+                              time_t time, uint64_t rows, uint64_t size);
 
 /* Whether the files exceed their limits, and deletes those that do. */
 bool ovnha_previous_store_needs_trim(const struct ovnha_context *context);

@@ -10,7 +10,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/sendfile.h>
 #include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
@@ -19,6 +18,7 @@
 
 #include <ovnha/text.h>
 
+#include "kept_copy.h"
 #include "salvage_plan.h"
 #include "libovnha/base/atomic_file.h"
 #include "libovnha/base/owned_file.h"
@@ -541,29 +541,20 @@ uint64_t ovnha_aside_whole_records(int fd, uint64_t size)
     }
 }
 
-static bool copy_records(int target, const void *aux)
+/* Returns 0 or an errno value. */
+static int copy_records(const struct ovnha_aside_entry *entry,
+                        const struct ovnha_atomic_file *target)
 {
-    const struct ovnha_aside_entry *entry = aux;
-    const int source = open(entry->path, O_RDONLY | O_CLOEXEC);
-    const off_t end =
-        source >= 0 ? (off_t)ovnha_aside_whole_records(source, entry->mark.size) : 0;
-    bool ok = source >= 0;
+    struct ovnha_kept_source source = {.fd = open(entry->path, O_RDONLY | O_CLOEXEC)};
 
-    for (off_t at = 0; ok && at < end;) {
-        const ssize_t n = sendfile(target, source, &at, (size_t)(end - at));
-
-        if (n == 0) {
-            errno = EIO; /* shorter than it was */
-        }
-        ok = n > 0;
+    if (source.fd < 0) {
+        return errno;
     }
-    const int errnum = errno;
+    source.size = (off_t)ovnha_aside_whole_records(source.fd, entry->mark.size);
+    const int errnum = ovnha_kept_copy(&source, target);
 
-    if (source >= 0) {
-        close(source);
-    }
-    errno = errnum;
-    return ok;
+    close(source.fd);
+    return errnum;
 }
 
 enum ovnha_result ovnha_aside_copy(const struct ovnha_aside_store *store,
@@ -579,7 +570,7 @@ enum ovnha_result ovnha_aside_copy(const struct ovnha_aside_store *store,
     snprintf(fresh, sizeof fresh, "%s/%s.new", store->directory, entry->name);
     const struct ovnha_atomic_file file = {
         .path = path, .temporary = fresh, .durability = OVNHA_SYNC_ALL};
-    const int errnum = ovnha_atomic_file_replace(&file, copy_records, entry);
+    const int errnum = copy_records(entry, &file);
 
     if (errnum != 0) {
         return ovnha_fail_errno(err, errnum, "cannot copy %s to %s", entry->path, path);

@@ -6,6 +6,10 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/copies/aside_store.c \
 	libovnha/copies/content.h \
 	libovnha/copies/file_schema.c \
+	libovnha/copies/kept_copy.c \
+	libovnha/copies/kept_copy.h \
+	libovnha/copies/kept_files.c \
+	libovnha/copies/kept_files.h \
 	libovnha/copies/marks.c \
 	libovnha/copies/previous.c \
 	libovnha/copies/previous.h \

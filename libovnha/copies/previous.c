@@ -188,6 +188,24 @@ static int by_priority(const void *left, const void *right)
                : by_database_and_age(a->file, b->file);
 }
 
+/* Whether 'file' fits beside the files of its database that are in 'keep'. */
+static bool is_within_limits(const struct ovnha_previous_list *list, const bool *keep,
+                             const struct ovnha_previous_file *file)
+{
+    uint64_t bytes = file->size, largest = file->size;
+    size_t n = 1;
+
+    for (size_t i = 0; i < list->n; i++) {
+        if (keep[i] && strcmp(list->file[i].db, file->db) == 0) {
+            bytes += list->file[i].size;
+            largest = list->file[i].size > largest ? list->file[i].size : largest;
+            n++;
+        }
+    }
+    return n <= OVNHA_PREVIOUS_MAX &&
+           (bytes <= OVNHA_PREVIOUS_BYTES || bytes <= 2 * largest);
+}
+
 void ovnha_previous_select(const struct ovnha_previous_list *list, uint64_t budget,
                            time_t now, bool keep[OVNHA_PREVIOUS_ENTRIES_MAX])
 {
@@ -203,12 +221,7 @@ void ovnha_previous_select(const struct ovnha_previous_list *list, uint64_t budg
     }
     qsort(c, list->n, sizeof c[0], by_priority);
     for (size_t i = 0; i < list->n; i++) {
-        size_t n_kept = 0;
-
-        for (size_t j = 0; j < list->n; j++) {
-            n_kept += keep[j] && strcmp(list->file[j].db, c[i].file->db) == 0;
-        }
-        if (n_kept < OVNHA_PREVIOUS_MAX && c[i].file->size <= budget) {
+        if (c[i].file->size <= budget && is_within_limits(list, keep, c[i].file)) {
             budget -= c[i].file->size;
             keep[c[i].file - list->file] = true;
         }

@@ -22,7 +22,8 @@
  * and number order the files even if the clock is set back. */
 
 #define OVNHA_PREVIOUS_DIRECTORY   "previous"
-#define OVNHA_PREVIOUS_MAX         5 /* files per database */
+#define OVNHA_PREVIOUS_MAX         5                            /* files per database */
+#define OVNHA_PREVIOUS_BYTES       (UINT64_C(64) * 1024 * 1024) /* per database */
 #define OVNHA_PREVIOUS_SERIES_GAP  300
 #define OVNHA_PREVIOUS_PROTECTED   604800 /* seconds: one week */
 #define OVNHA_PREVIOUS_PATH_SIZE   512
@@ -54,8 +55,9 @@ enum ovnha_result ovnha_previous_list(const char *directory,
 bool ovnha_previous_append(struct ovnha_previous_list *list, const char *directory,
                            struct ovnha_previous_file *file);
 
-/* Sets 'keep[i]' for the files that are retained within 'budget' bytes and
- * OVNHA_PREVIOUS_MAX files per database.  In order of priority:
+/* Sets 'keep[i]' for the files that are retained within 'budget' bytes.  A database
+ * has at most OVNHA_PREVIOUS_MAX files, which take at most OVNHA_PREVIOUS_BYTES or twice
+ * the size of its largest one.  In order of priority:
  *
  *   1. the file with the most rows, if the newest file has over 10% fewer;
  *   2. the newest file;

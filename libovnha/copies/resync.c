@@ -7,6 +7,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "libovnha/base/hash.h"
+
 /* A reset is {"_date": MS, TABLE: {UUID: null, ...}, ...}.  It can hold millions of rows,
  * so it is examined as a stream.  Any other record is rejected at its first row that has
  * columns. */
@@ -106,6 +108,104 @@ bool ovnha_resync_next(struct ovnha_db_log *log, const char *root_table,
         }
     }
     return false;
+}
+
+/* Row IDs, as sorted hashes. */
+struct row_set {
+    uint64_t *id;
+    bool *is_seen;
+    size_t n, n_seen;
+};
+
+static int compare_ids(const void *left, const void *right)
+{
+    const uint64_t a = *(const uint64_t *)left, b = *(const uint64_t *)right;
+
+    return (a > b) - (a < b);
+}
+
+static void add_row(struct row_set *set, uint64_t id)
+{
+    if (set->n_seen < set->n) {
+        set->id[set->n_seen++] = id;
+    }
+}
+
+static void see_row(struct row_set *set, uint64_t id)
+{
+    const uint64_t *found = bsearch(&id, set->id, set->n, sizeof id, compare_ids);
+
+    if (found && !set->is_seen[found - set->id]) {
+        set->is_seen[found - set->id] = true;
+        set->n_seen++;
+    }
+}
+
+/* Visits the ID of each row that the records from 'at' up to 'end' insert, change or
+ * delete.  Record headers contain no quotes or braces. */
+static void visit_rows(int fd, off_t at, off_t end, struct row_set *set,
+                       void (*visit)(struct row_set *set, uint64_t id))
+{
+    struct deletions d = {.root_table = ""};
+    uint64_t id = HASH_EMPTY;
+    char buffer[16384];
+
+    for (ssize_t n; at < end && (n = pread(fd, buffer, sizeof buffer, at)) > 0;) {
+        for (ssize_t i = 0; i < n && at < end; i++, at++) {
+            const uint64_t rows = d.rows;
+
+            if (d.in_string && d.depth == 2) {
+                id = hash_text(id, (const char[]){buffer[i], '\0'});
+            }
+            (void)feed(&d, buffer[i]);
+            if (d.rows != rows) {
+                visit(set, id);
+                id = HASH_EMPTY;
+            }
+        }
+    }
+}
+
+/* Whether each row that 'resync' deleted was written after 'from'.  A client's deletion
+ * of the root row looks like a reset, but leaves other rows in place. */
+static bool has_all_rows(struct ovnha_db_log *log, off_t from,
+                         const struct ovnha_resync *resync)
+{
+    struct row_set set = {.id = calloc(resync->rows, sizeof *set.id),
+                          .is_seen = calloc(resync->rows, sizeof *set.is_seen),
+                          .n = resync->rows};
+    struct ovnha_db_record reset;
+
+    if (set.id && set.is_seen &&
+        ovnha_db_log_read_header(log, resync->offset, &reset) == OVNHA_DB_LOG_OK) {
+        visit_rows(log->fd, reset.body, reset.end, &set, add_row);
+        qsort(set.id, set.n, sizeof *set.id, compare_ids);
+        set.n_seen = 0;
+        visit_rows(log->fd, from, resync->offset, &set, see_row);
+    }
+    free(set.id);
+    free(set.is_seen);
+    return set.n_seen == set.n;
+}
+
+void ovnha_resync_find_obsolete(struct ovnha_db_log *log, const char *root_table,
+                                const struct ovnha_resync *resync, off_t *begin,
+                                off_t *end)
+{
+    struct ovnha_db_record last = {0}, schema;
+    struct ovnha_resync earlier;
+    off_t from = 0;
+
+    while (ovnha_resync_next(log, root_table, &last, &earlier) &&
+           earlier.offset < resync->offset) {
+        from = last.end;
+    }
+    *begin = *end = 0;
+    if (from > 0 && ovnha_db_log_read_header(log, 0, &schema) == OVNHA_DB_LOG_OK &&
+        has_all_rows(log, from, resync)) {
+        *begin = schema.end;
+        *end = from;
+    }
 }
 
 /* A record holds the key whenever its value is set or changed. */

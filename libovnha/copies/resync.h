@@ -29,6 +29,13 @@ struct ovnha_resync {
 bool ovnha_resync_next(struct ovnha_db_log *log, const char *root_table,
                        struct ovnha_db_record *last, struct ovnha_resync *resync);
 
+/* Finds the bytes before 'resync' that its previous database does not need: those from
+ * the end of the schema to the end of the preceding reset.  Stores zeros if there are
+ * none. */
+void ovnha_resync_find_obsolete(struct ovnha_db_log *log, const char *root_table,
+                                const struct ovnha_resync *resync, off_t *begin,
+                                off_t *end);
+
 /* The last generation marker of 'resource' before 'resync', or "". */
 void ovnha_resync_generation(struct ovnha_db_log *log, const struct ovnha_resync *resync,
                              const char *resource, char generation[OVNHA_UUID_SIZE]);

@@ -91,6 +91,7 @@ monitor
 is "five files are kept" "$(count)" 5
 is "[data-loss] every row is still in the good file" "$(switches_in "$good")" "a b c d"
 is "the newest is from before the last resync" "$(switches_in "$(files | tail -n 1)")" "a e"
+is "it has no records from before earlier resyncs" "$(grep -c '"name":"a"' "$(files | tail -n 1)")" 1
 before=$(files)
 rm "$(state_dir 2)"/ovndb/previous.*.position
 monitor

@@ -114,6 +114,42 @@ static void test_transactions_are_not_resets(void **state)
     assert_int_equal(last.end, db_log.size);
 }
 
+/* Returns the end of the bytes that the last resync's previous file leaves out. */
+static off_t obsolete_end(void)
+{
+    struct ovnha_db_record last = {0};
+    struct ovnha_resync resync = {0}, next;
+    off_t begin, end;
+
+    while (ovnha_resync_next(&db_log, "NB_Global", &last, &next)) {
+        resync = next;
+    }
+    ovnha_resync_find_obsolete(&db_log, "NB_Global", &resync, &begin, &end);
+    return end;
+}
+
+static void test_records_before_an_earlier_reset_are_left_out(void **state)
+{
+    static const char all[] = "{\"ACL\":{\"a\":{},\"b\":{}},\"NB_Global\":{\"g\":{}}}";
+
+    (void)state;
+    append(all);
+    append(RESET);
+    assert_int_equal(obsolete_end(), 0);
+
+    const off_t reload = append(all);
+
+    append(RESET);
+    assert_int_equal(obsolete_end(), reload);
+
+    /* A client deletes the root row, and row "b" survives that. */
+    append(all);
+    append("{\"NB_Global\":{\"g\":null}}");
+    append("{\"NB_Global\":{\"g\":{}},\"ACL\":{\"a\":{\"name\":\"b\"}}}");
+    append(RESET);
+    assert_int_equal(obsolete_end(), 0);
+}
+
 static void test_incomplete_reset_is_found_later(void **state)
 {
     struct ovnha_db_record last = {0};
@@ -278,6 +314,14 @@ static void test_the_budget_goes_to_the_most_valuable_files(void **state)
     assert_int_equal(list.n, 0);
 }
 
+static void test_a_large_database_keeps_two_files(void **state)
+{
+    (void)state;
+    add_many(5, HOUR, 82000000);
+    assert_int_equal(list.n, 2);
+    assert_true(has(now));
+}
+
 static void create(const char *path)
 {
     FILE *file = fopen(path, "w");
@@ -320,6 +364,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         FILE_TEST(test_each_reset_is_found_once),
         FILE_TEST(test_transactions_are_not_resets),
+        FILE_TEST(test_records_before_an_earlier_reset_are_left_out),
         FILE_TEST(test_incomplete_reset_is_found_later),
         FILE_TEST(test_damage_does_not_hide_a_reset),
         LIST_TEST(test_the_last_files_are_kept),
@@ -328,6 +373,7 @@ int main(void)
         LIST_TEST(test_a_larger_file_has_priority_until_it_has_aged),
         LIST_TEST(test_the_newest_is_kept_when_the_clock_goes_back),
         LIST_TEST(test_the_budget_goes_to_the_most_valuable_files),
+        LIST_TEST(test_a_large_database_keeps_two_files),
         LIST_TEST(test_the_name_holds_the_metadata),
     };
 

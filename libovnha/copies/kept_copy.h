@@ -1,0 +1,31 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_COPIES_KEPT_COPY_H
+#define OVNHA_COPIES_KEPT_COPY_H
+
+#include <stdbool.h>
+#include <sys/types.h>
+
+#include "libovnha/base/atomic_file.h"
+
+/* The copy operation of all stores of kept database files. */
+
+struct ovnha_kept_source {
+    int fd;
+    off_t size;
+    off_t gap_begin, gap_end; /* bytes to leave out; both 0 for none */
+    bool skip_unreadable;     /* blocks with I/O errors become zeros */
+};
+
+/* Copies the first 'source->size' bytes of a file, without the gap.  Blocks on the disk.
+ *
+ * Returns 0 or an errno value.  The servers may share the disk, and a resync or a
+ * compaction must still fit, so the result is ENOSPC unless twice the size of the copy
+ * remains free. */
+int ovnha_kept_copy(const struct ovnha_kept_source *source,
+                    const struct ovnha_atomic_file *target);
+
+/* The same for all of the file at 'path'. */
+int ovnha_kept_copy_path(const char *path, bool skip_unreadable,
+                         const struct ovnha_atomic_file *target);
+
+#endif

@@ -58,6 +58,7 @@ unit_tests = \
 	tests/unit/test_ocf \
 	tests/unit/test_operation \
 	tests/unit/test_ovsdb \
+	tests/unit/test_overwrite_rule \
 	tests/unit/test_owned_file \
 	tests/unit/test_overview_fold \
 	tests/unit/test_overview_judge \
@@ -244,7 +245,8 @@ tests_simulation_test_simulation_SOURCES = \
 	tests/simulation/servers.c \
 	tests/simulation/stories.h \
 	tests/simulation/synchronous_stories.c \
-	tests/simulation/test_simulation.c
+	tests/simulation/test_simulation.c \
+	tests/simulation/volume_stories.c
 # Every parser, with damaged texts.
 fuzz_tests = \
 	tests/fuzz/test_fuzz \
@@ -281,6 +283,7 @@ script_tests = \
 	tests/integration/test_agent_database_files.sh \
 	tests/integration/test_agent_failures.sh \
 	tests/integration/test_agent_file_limit.sh \
+	tests/integration/test_agent_foreign_files.sh \
 	tests/integration/test_agent_interconnect.sh \
 	tests/integration/test_agent_ocf_tester.sh \
 	tests/integration/test_agent_previous.sh \
@@ -331,6 +334,7 @@ script_tests = \
 	tests/unit/test_history_command.sh \
 	tests/unit/test_layout.sh \
 	tests/unit/test_logging.sh \
+	tests/unit/test_overwrites.sh \
 	tests/unit/test_tap.sh \
 	tests/unit/test_timeline.sh
 # What they use.
@@ -421,6 +425,7 @@ EXTRA_DIST += $(script_tests) \
 	tests/lib/mock.h \
 	tests/lib/neutron.sh \
 	tests/lib/neutron_client \
+	tests/lib/overwrites \
 	tests/lib/parameters \
 	tests/lib/systemctl \
 	tests/packaging/booted_hosts.sh \
@@ -443,6 +448,7 @@ EXTRA_DIST += $(script_tests) \
 	tests/unit/fake_env.h \
 	tests/unit/cluster_words.h \
 	tests/unit/fake_peer.h \
+	tests/unit/overwrites.allowed \
 	tests/unit/pacemaker_data.h \
 	tests/unit/row_text.h \
 	tests/unit/switchover.cases

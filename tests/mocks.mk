@@ -74,6 +74,7 @@ tests_simulation_test_simulation_LDFLAGS = $(AM_LDFLAGS) \
 	-Wl,--wrap=ovnha_nodes_read \
 	-Wl,--wrap=ovnha_nodes_run_lookup \
 	-Wl,--wrap=ovnha_now \
+	-Wl,--wrap=ovnha_open_file_check \
 	-Wl,--wrap=ovnha_ovsdb_close \
 	-Wl,--wrap=ovnha_ovsdb_open \
 	-Wl,--wrap=ovnha_ovsdb_transact \

@@ -67,6 +67,12 @@ agent_libagent_la_SOURCES += \
 	agent/host/ovn_ctl.h \
 	agent/host/port_check.c \
 	agent/host/port_check.h \
+	agent/host/preserve/foreign_file.c \
+	agent/host/preserve/foreign_file.h \
+	agent/host/preserve/overwrite.c \
+	agent/host/preserve/overwrite.h \
+	agent/host/preserve/overwrite_rule.c \
+	agent/host/preserve/overwrite_rule.h \
 	agent/host/previous_files.c \
 	agent/host/previous_files.h \
 	agent/host/previous_store.c \

@@ -6,12 +6,15 @@
 #include <unistd.h>
 
 #include "ask.h"
+#include "preserve/overwrite.h"
 
 /* A server that takes longer than this is not waited for; it goes on. */
 #define COMPACT_MS 300000
 
 struct order {
-    const char *control, *schema;
+    const struct ovnha_context *context;
+    size_t db;
+    bool is_repair;
 };
 
 struct outcome {
@@ -22,21 +25,27 @@ struct outcome {
 static void compact(int fd, void *aux)
 {
     const struct order *order = aux;
-    const struct ovnha_unixctl_command command = {"ovsdb-server/compact",
-                                                  {order->schema}};
-    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), COMPACT_MS);
+    const struct ovnha_context *context = order->context;
+    const struct ovnha_unixctl_command command = {
+        "ovsdb-server/compact", {context->params.settings.db[order->db].database->schema}};
+    struct ovnha_overwrite overwrite = {
+        .action = order->is_repair ? OVNHA_OVERWRITE_REPAIR : OVNHA_OVERWRITE_COMPACT};
     struct outcome outcome = {.err = {""}};
 
-    outcome.result =
-        ovnha_ask_daemon(order->control, &command, 1, NULL, deadline, &outcome.err);
+    outcome.result = ovnha_overwrite_prepare(context, order->db, &overwrite, &outcome.err);
+    if (outcome.result == OVNHA_OK) {
+        outcome.result =
+            ovnha_ask_daemon(context->paths.control[order->db], &command, 1, NULL,
+                             ovnha_deadline_after(ovnha_now(), COMPACT_MS), &outcome.err);
+    }
     (void)!write(fd, &outcome, sizeof outcome);
 }
 
-enum ovnha_result ovnha_compactor_start(struct ovnha_compactor *compactor, size_t db,
-                                        const char *control, const char *schema,
-                                        struct ovnha_err *err)
+enum ovnha_result ovnha_compactor_start(struct ovnha_compactor *compactor,
+                                        const struct ovnha_context *context, size_t db,
+                                        bool is_repair, struct ovnha_err *err)
 {
-    struct order order = {control, schema};
+    struct order order = {context, db, is_repair};
 
     compactor->db = db;
     return ovnha_child_start(&compactor->child, "ovnha-compact", compact, &order, err);

@@ -8,6 +8,7 @@
 #include <ovnha/err.h>
 
 #include "agent/base/child.h"
+#include "agent/base/context.h"
 
 /* Asks a server to compact its database, and lets nobody wait for it: a child sends the
  * command and reads the answer, which comes when it is done. */
@@ -17,9 +18,10 @@ struct ovnha_compactor {
     size_t db; /* which one it is at; of the caller's */
 };
 
-/* Only while none is running. */
-enum ovnha_result ovnha_compactor_start(struct ovnha_compactor *compactor, size_t db,
-                                        const char *control, const char *schema,
+/* Only while none is running.  A repair keeps the present file first. */
+enum ovnha_result ovnha_compactor_start(struct ovnha_compactor *compactor,
+                                        const struct ovnha_context *context, size_t db,
+                                        bool is_repair,
                                         struct ovnha_err *err) OVNHA_MUST_USE;
 
 bool ovnha_compactor_runs(const struct ovnha_compactor *compactor);

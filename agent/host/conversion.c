@@ -8,7 +8,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/sendfile.h>
 #include <sys/stat.h>
 #include <time.h>
 #include <unistd.h>
@@ -22,14 +21,17 @@
 #include "database_file.h"
 #include "file_notes.h"
 #include "libovnha/base/owned_file.h"
+#include "libovnha/copies/kept_copy.h"
+#include "libovnha/copies/kept_files.h"
 #include "previous_files.h"
 
-#define CHUNK (1 << 30)
+/* Files from before a conversion, for each database. */
+#define CONVERSIONS_KEPT 5
 
 static void name_second(const struct ovnha_context *context, size_t i,
                         char path[PATH_MAX])
 {
-    snprintf(path, PATH_MAX, "%s.ovnha-before", context->paths.file[i]);
+    snprintf(path, PATH_MAX, "%s" OVNHA_KEPT_BEFORE_START, context->paths.file[i]);
 }
 
 static bool have_same_schema(const char *a, const char *b)
@@ -48,34 +50,12 @@ static bool have_same_schema(const char *a, const char *b)
  * Copies.
  */
 
-/* errno of what failed, or 0.  A copy that is not whole does not stay. */
+/* Returns 0 or an errno value. */
 static int copy(const char *from, const char *to)
 {
-    const int in = ovnha_owned_file_open(from, O_RDONLY);
-    const int out =
-        in >= 0 ? open(to, O_WRONLY | O_CREAT | O_TRUNC | O_NOFOLLOW | O_CLOEXEC, 0600)
-                : -1;
-    ssize_t n = in >= 0 && out >= 0 ? 1 : -1;
-    int errnum = errno;
+    const struct ovnha_atomic_file target = {.path = to, .durability = OVNHA_SYNC_CONTENTS};
 
-    while (n > 0) {
-        n = sendfile(out, in, NULL, CHUNK);
-        errnum = errno;
-    }
-    if (n == 0 && fsync(out) != 0) {
-        n = -1;
-        errnum = errno;
-    }
-    if (in >= 0) {
-        close(in);
-    }
-    if (out >= 0) {
-        close(out);
-    }
-    if (n != 0) {
-        unlink(to);
-    }
-    return n == 0 ? 0 : errnum;
+    return ovnha_kept_copy_path(from, false, &target);
 }
 
 static int sync_path(const char *path, int flags)
@@ -106,13 +86,25 @@ static int move(const char *from, const char *to)
     return errnum;
 }
 
+/* Leaves room for one more file. */
+static void delete_oldest(const struct ovnha_kept_list *list)
+{
+    for (size_t i = 0; i + CONVERSIONS_KEPT <= list->n; i++) {
+        if (unlink(list->file[i].path) == 0) {
+            ovnha_log(LOG_NOTICE,
+                      "deleted %s, a file from before a conversion (retention limit)",
+                      list->file[i].path);
+        }
+    }
+}
+
 static void set_aside(const struct ovnha_context *context, size_t i, const char *second)
 {
     const char *directory = context->paths.aside;
-    const char *name = context->params.settings.db[i].database->name;
-    const time_t now = time(NULL);
-    struct tm utc;
-    char path[PATH_MAX + 128], when[32];
+    const struct ovnha_database *database = context->params.settings.db[i].database;
+    const char *name = database->name;
+    struct ovnha_kept_list older = {0};
+    char path[PATH_MAX + 128], when[OVNHA_ASIDE_TIME_SIZE];
     const int parent = ovnha_durable_directory(directory);
     int errnum =
         parent >= 0 && (mkdir(directory, 0700) == 0 || errno == EEXIST) ? 0 : errno;
@@ -124,7 +116,8 @@ static void set_aside(const struct ovnha_context *context, size_t i, const char 
     (void)!ovnha_saved_copy_schema(second, &schema, NULL);
     const char *version = ovnha_schema_version(schema);
 
-    strftime(when, sizeof when, "%Y%m%dT%H%M%SZ", gmtime_r(&now, &utc));
+    (void)!ovnha_kept_list_store(OVNHA_KEPT_CONVERSION, directory, database, &older, NULL);
+    ovnha_kept_stamp(&older, time(NULL), when);
     snprintf(path, sizeof path, "%s/%s-before-conversion-%s-%s.db", directory, name,
              version[strspn(version, "0123456789.")] ? "unknown" : version, when);
     json_decref(schema);
@@ -133,12 +126,14 @@ static void set_aside(const struct ovnha_context *context, size_t i, const char 
     if (errnum == 0) {
         ovnha_log(LOG_NOTICE, "%s: converted the schema; the original file is kept as %s",
                   name, path);
+        delete_oldest(&older);
     } else {
         ovnha_log(LOG_ERR,
                   "%s: converted the schema; the original file is kept as %s, but "
                   "cannot be saved as %s: %s",
                   name, second, path, strerror(errnum));
     }
+    free(older.file);
 }
 
 /* A conversion writes a file anew, as whoever puts another one in its place does.  If
@@ -174,29 +169,14 @@ static enum ovnha_result pass_on_note(const struct ovnha_context *context, size_
  * Before and after.
  */
 
-static enum ovnha_tristate has_transaction(const char *path)
-{
-    struct ovnha_db_log log = {.size = (off_t)ovnha_database_file_size(path)};
-    struct ovnha_db_record schema;
-
-    log.fd = open(path, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
-    if (log.fd < 0) {
-        return errno == ENOENT ? OVNHA_NO : OVNHA_UNKNOWN;
-    }
-    const bool has_schema = ovnha_db_log_read_header(&log, 0, &schema) == OVNHA_DB_LOG_OK;
-
-    close(log.fd);
-    return !has_schema ? OVNHA_UNKNOWN : schema.end < log.size ? OVNHA_YES : OVNHA_NO;
-}
-
 /* A converted file always has a transaction after its schema, even if it has no rows. */
 bool ovnha_conversion_failed(const struct ovnha_context *context, size_t i)
 {
     char second[PATH_MAX];
 
     name_second(context, i, second);
-    return has_transaction(second) == OVNHA_YES &&
-           has_transaction(context->paths.file[i]) == OVNHA_NO;
+    return ovnha_database_file_has_data(second) == OVNHA_YES &&
+           ovnha_database_file_has_data(context->paths.file[i]) == OVNHA_NO;
 }
 
 enum ovnha_result ovnha_conversion_undo(const struct ovnha_context *context, size_t i,

@@ -2,6 +2,7 @@
 /* Stores reports of damaged database files. */
 #include "damage_report.h"
 
+#include <errno.h>
 #include <glob.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -12,7 +13,6 @@
 #include "agent/record/record_file.h"
 
 #define FORMAT           1
-#define NEWEST_KEPT      4
 #define REPORT_PATH_SIZE (OVNHA_QUARANTINE_PATH_SIZE + 16)
 
 void ovnha_damage_describe(const char *path,
@@ -46,32 +46,20 @@ static const char *preserved_file(const json_t *report)
     return path ? path : "";
 }
 
-/* The preserved file is found by the report's name, so that a damaged report cannot
- * cause another file to be deleted. */
-static void delete_report(char *path)
-{
-    unlink(path);
-    *strrchr(path, '.') = '\0';
-    unlink(path);
-}
-
-/* The names sort by time.  The oldest file is the one most likely to have unique data. */
-static void prune(const struct ovnha_context *context, size_t i, const char *keep)
+/* Deletes the reports whose file no longer exists. */
+static void prune(const struct ovnha_context *context, size_t i)
 {
     glob_t found = {0};
-    size_t n_kept = 0;
 
     find_reports(context, i, &found);
-    for (size_t n = found.gl_pathc; n-- > 0;) {
-        char *path = found.gl_pathv[n];
-        json_t *report = json_load_file(path, 0, NULL);
-        const bool is_redundant = json_is_true(json_object_get(report, "running")) ||
-                                  (++n_kept > NEWEST_KEPT && n > 0);
+    for (size_t n = 0; n < found.gl_pathc; n++) {
+        char file[REPORT_PATH_SIZE];
 
-        if (is_redundant && strcmp(path, keep) != 0) {
-            delete_report(path);
+        snprintf(file, sizeof file, "%.*s",
+                 (int)(strlen(found.gl_pathv[n]) - strlen(".json")), found.gl_pathv[n]);
+        if (access(file, F_OK) != 0 && errno == ENOENT) {
+            unlink(found.gl_pathv[n]);
         }
-        json_decref(report);
     }
     globfree(&found);
 }
@@ -100,11 +88,25 @@ enum ovnha_result ovnha_damage_report_write(const struct ovnha_context *context,
              : ovnha_fail(err, OVNHA_ERR_SYSTEM, "cannot format %s", path);
 
     if (result == OVNHA_OK && preserved[0]) {
-        prune(context, i, path);
+        prune(context, i);
     }
     free(text);
     json_decref(report);
     return result;
+}
+
+enum ovnha_result ovnha_damage_report_replaced(const struct ovnha_context *context,
+                                               size_t i, const char *preserved,
+                                               struct ovnha_err *err)
+{
+    const struct ovnha_integrity_verdict verdict = {
+        .problem = "it was replaced while its server was running"};
+    char path[REPORT_PATH_SIZE];
+
+    snprintf(path, sizeof path, "%s.json", preserved);
+    return access(path, F_OK) == 0
+               ? OVNHA_OK
+               : ovnha_damage_report_write(context, i, &verdict, preserved, true, err);
 }
 
 static json_int_t time_of(const json_t *report)

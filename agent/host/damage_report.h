@@ -14,15 +14,19 @@
  *   {"format": 1, "database": "nb", "file": PATH, "offset": N, "problem": TEXT,
  *    "time": SECONDS, "preserved": PATH or "", "running": BOOLEAN}
  *
- * "running" means that the server still had all the data in memory.  Such a file contains
- * nothing unique, so the next report for the same database deletes it.  Of the others,
- * the oldest and the newest four are kept. */
+ * "running" means that the server still had all the data in memory. */
 
 /* Blocks on the disk and does not log. */
 enum ovnha_result ovnha_damage_report_write(const struct ovnha_context *context, size_t i,
                                             const struct ovnha_integrity_verdict *verdict,
                                             const char *preserved, bool running,
                                             struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* Reports that 'preserved' was put in place under a running server, unless that file has
+ * a report already. */
+enum ovnha_result ovnha_damage_report_replaced(const struct ovnha_context *context,
+                                               size_t i, const char *preserved,
+                                               struct ovnha_err *err) OVNHA_MUST_USE;
 
 /* The latest report for database 'i' with its own path added as "report" (new
  * reference), or NULL. */

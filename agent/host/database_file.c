@@ -213,6 +213,21 @@ bool ovnha_database_file_is_by_tool(const char *path)
     return by_tool;
 }
 
+enum ovnha_tristate ovnha_database_file_has_data(const char *path)
+{
+    struct ovnha_db_log log = {.size = (off_t)ovnha_database_file_size(path)};
+    struct ovnha_db_record schema;
+
+    log.fd = open(path, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
+    if (log.fd < 0) {
+        return errno == ENOENT ? OVNHA_NO : OVNHA_UNKNOWN;
+    }
+    const bool has_schema = ovnha_db_log_read_header(&log, 0, &schema) == OVNHA_DB_LOG_OK;
+
+    close(log.fd);
+    return !has_schema ? OVNHA_UNKNOWN : schema.end < log.size ? OVNHA_YES : OVNHA_NO;
+}
+
 uint64_t ovnha_database_file_size(const char *path)
 {
     struct stat status;

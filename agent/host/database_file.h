@@ -8,6 +8,7 @@
 
 #include <ovnha/continuity.h>
 #include <ovnha/err.h>
+#include <ovnha/facts.h>
 
 #include "libovnha/ovsdb/db_log.h"
 
@@ -52,6 +53,9 @@ bool ovnha_database_file_was_replaced(const char *path,
 
 /* Whether "ovsdb-tool compact" or "ovsdb-tool convert" wrote it. */
 bool ovnha_database_file_is_by_tool(const char *path);
+
+/* Whether anything follows the schema.  A file that does not exist has no data. */
+enum ovnha_tristate ovnha_database_file_has_data(const char *path);
 
 /* In bytes; 0 when it cannot be seen. */
 uint64_t ovnha_database_file_size(const char *path);

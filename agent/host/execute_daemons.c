@@ -5,12 +5,14 @@
 #include <ovnha/text.h>
 
 #include "agent/base/database_directory.h"
+#include "agent/base/log.h"
 #include "conversion.h"
 #include "daemons.h"
 #include "file_recovery.h"
 #include "gate_process.h"
 #include "ovn_ctl.h"
 #include "database_check.h"
+#include "preserve/overwrite.h"
 #include "server_files.h"
 #include "start_settings.h"
 
@@ -44,6 +46,7 @@ enum ovnha_result ovnha_step_start_server(struct execution *x, struct ovnha_err 
     const size_t db = x->step->db;
     const struct ovnha_daemon_paths paths = ovnha_context_server(x->context, db);
     const bool in_place = x->facts->action == OVNHA_RESTART;
+    struct ovnha_overwrite start = {.action = OVNHA_OVERWRITE_START, .facts = x->facts};
     struct ovnha_file_check check;
     struct ovnha_server_user user;
     struct ovnha_daemon daemon;
@@ -72,7 +75,7 @@ enum ovnha_result ovnha_step_start_server(struct execution *x, struct ovnha_err 
             ovnha_stored_database_prepare(paths.database, ovnha_execute_database(x), err);
     }
     if (result == OVNHA_OK) {
-        result = ovnha_conversion_begin(x->context, db, err);
+        result = ovnha_overwrite_prepare(x->context, db, &start, err);
     }
     if (result == OVNHA_OK) {
         result =
@@ -106,10 +109,16 @@ enum ovnha_result ovnha_step_stop_server(struct execution *x, struct ovnha_err *
     const struct ovnha_database *database = ovnha_execute_database(x);
     const enum ovnha_result gate = ovnha_gate_stop(
         x->context, x->step->db, ovnha_execute_deadline(x, GATE_PERCENT), err);
+    struct ovnha_overwrite stop = {.action = OVNHA_OVERWRITE_STOP, .facts = x->facts};
+    struct ovnha_err why;
 
     if (x->facts->action == OVNHA_STOP) {
         ovnha_file_recovery_before_stop(x->context, x->step->db, x->facts,
                                         ovnha_execute_deadline(x, REPAIR_PERCENT));
+    }
+    if (ovnha_overwrite_prepare(x->context, x->step->db, &stop, &why) != OVNHA_OK) {
+        ovnha_log(LOG_ERR, "%s: the file that the server has open is not kept: %s",
+                  database->name, why.text);
     }
     ovnha_daemons_ask_to_exit(paths.control, database->name, x->context->deadline);
     const enum ovnha_result server =

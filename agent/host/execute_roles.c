@@ -17,6 +17,7 @@
 #include "gate_config.h"
 #include "gate_process.h"
 #include "gather.h"
+#include "preserve/overwrite.h"
 #include "previous_files.h"
 #include "replica_listeners.h"
 #include "schema_check.h"
@@ -103,9 +104,14 @@ enum ovnha_result ovnha_step_make_writable(struct execution *x, struct ovnha_err
 {
     static const struct ovnha_unixctl_command disconnect = {
         .method = "ovsdb-server/disconnect-active-ovsdb-server"};
-    const enum ovnha_result result =
-        control(x, &disconnect, 1, &(struct awaited){.state = OVNHA_SYNC_ACTIVE}, err);
+    struct ovnha_overwrite write = {.action = OVNHA_OVERWRITE_WRITE};
+    enum ovnha_result result =
+        ovnha_overwrite_prepare(x->context, x->step->db, &write, err);
 
+    if (result == OVNHA_OK) {
+        result =
+            control(x, &disconnect, 1, &(struct awaited){.state = OVNHA_SYNC_ACTIVE}, err);
+    }
     if (result == OVNHA_OK) {
         /* A source left there would be taken for a listener of the active. */
         x->memory.remote[x->step->db][0] = '\0';
@@ -175,18 +181,27 @@ enum ovnha_result ovnha_execute_detach_all(const struct execution *x,
 /* Whatever this copy holds must be found again after the source has overwritten it.  What
  * that is can be told only here, once it is held: until then it may grow, or a server
  * that this plan has started did not run yet. */
-static enum ovnha_result set_aside(struct execution *x, struct ovnha_err *err)
+static enum ovnha_result resync(struct execution *x, struct ovnha_err *err)
 {
+    struct ovnha_overwrite overwrite = {.action = OVNHA_OVERWRITE_RESYNC,
+                                        .facts = x->facts,
+                                        .populated = x->populated,
+                                        .source = x->step->text};
     const size_t db = x->step->db;
-    enum ovnha_result result = connect_to(x, x->facts->settings.hold, err);
+    enum ovnha_result result = ovnha_execute_hold(x, err);
 
     if (result == OVNHA_OK) {
-        result = ovnha_set_aside_mark(x->context, x->facts, x->populated, db,
-                                      x->step->text, err);
+        result = ovnha_overwrite_prepare(x->context, db, &overwrite, err);
     }
     x->memory.aside_full &= ~(1u << db);
     x->memory.aside_full |= (unsigned)(result == OVNHA_ERR_REFUSED) << db;
-    return result;
+    if (result == OVNHA_OK) {
+        result = ovnha_execute_detach_all(x, err);
+    }
+    /* After a refusal the server stays held, and the next monitor tries again. */
+    return result == OVNHA_OK             ? connect_to(x, overwrite.source, err)
+           : result == OVNHA_ERR_CONFLICT ? OVNHA_ERR_REFUSED
+                                          : result;
 }
 
 /* To follow is to load everything anew.  A server whose disk is full then has nothing
@@ -214,17 +229,11 @@ enum ovnha_result ovnha_step_follow(struct execution *x, struct ovnha_err *err)
     enum ovnha_result result;
 
     if (strcmp(source, x->facts->settings.hold) == 0) {
-        return connect_to(x, source, err);
+        return ovnha_execute_hold(x, err);
     }
     result = check_disk(x, err);
     if (result == OVNHA_OK) {
-        result = set_aside(x, err);
-    }
-    if (result == OVNHA_OK) {
-        result = ovnha_execute_detach_all(x, err);
-    }
-    if (result == OVNHA_OK) {
-        result = connect_to(x, source, err);
+        result = resync(x, err);
     }
     if (result == OVNHA_OK) {
         ovnha_set_aside_trust(x->context, x->step->db);
@@ -249,7 +258,7 @@ enum ovnha_result ovnha_step_follow_or_hold(struct execution *x, struct ovnha_er
     }
     ovnha_log(LOG_WARNING, "%s cannot replicate from %s: %s",
               ovnha_execute_database(x)->name, source, err->text);
-    return connect_to(x, x->facts->settings.hold, err);
+    return ovnha_execute_hold(x, err);
 }
 
 enum ovnha_result ovnha_step_note_doubt(struct execution *x, struct ovnha_err *err)

@@ -18,6 +18,7 @@
 #include "libovnha/base/owned_file.h"
 #include "orphans.h"
 #include "ovn_ctl.h"
+#include "preserve/overwrite.h"
 
 /* Before the first generation, promotion goes by contents, not by history. */
 static bool is_guarded_by_history(const struct ovnha_context *context)
@@ -50,11 +51,34 @@ static enum ovnha_result write_ban(const struct ovnha_context *context,
     return ok ? OVNHA_OK : ovnha_fail_errno(err, errnum, "cannot write %s", path);
 }
 
-static enum ovnha_result truncate_database(const char *path, off_t size,
+static enum ovnha_result report(const struct ovnha_context *context, size_t i,
+                                const struct ovnha_integrity_verdict *verdict,
+                                const char *preserved, struct ovnha_err *err)
+{
+    ovnha_log(LOG_WARNING, "%s is preserved as %s", context->paths.file[i], preserved);
+    return ovnha_damage_report_write(context, i, verdict, preserved, false, err);
+}
+
+/* Cuts the file where the server would stop reading, so that the next start does not
+ * preserve it again.  The report of a kept file is written first. */
+static enum ovnha_result truncate_database(const struct ovnha_context *context, size_t i,
+                                           enum ovnha_overwrite_action action,
+                                           const struct ovnha_integrity_verdict *verdict,
                                            struct ovnha_err *err)
 {
+    struct ovnha_overwrite overwrite = {.action = action,
+                                        .reason = OVNHA_QUARANTINE_DAMAGED};
+    const char *path = context->paths.file[i];
+    enum ovnha_result result = ovnha_overwrite_prepare(context, i, &overwrite, err);
+
+    if (result == OVNHA_OK && overwrite.quarantined[0]) {
+        result = report(context, i, verdict, overwrite.quarantined, err);
+    }
+    if (result != OVNHA_OK) {
+        return result;
+    }
     const int fd = ovnha_owned_file_open(path, O_WRONLY);
-    const int errnum = fd >= 0 && ftruncate(fd, size) == 0 ? 0 : errno;
+    const int errnum = fd >= 0 && ftruncate(fd, verdict->offset) == 0 ? 0 : errno;
 
     if (fd >= 0) {
         close(fd);
@@ -62,39 +86,28 @@ static enum ovnha_result truncate_database(const char *path, off_t size,
     return errnum ? ovnha_fail_errno(err, errnum, "cannot truncate %s", path) : OVNHA_OK;
 }
 
-/* Preserves the file, then cuts it where the server would, so that the next start does
- * not preserve it again.  The readable part stays for "ovnha accept-loss", unless there
- * is no room for a copy and the file 'may_move' instead. */
-static enum ovnha_result cut_off_tail(const struct ovnha_context *context, size_t i,
-                                      const struct ovnha_integrity_verdict *verdict,
-                                      bool may_move, struct ovnha_err *err)
+/* The readable part stays for "ovnha accept-loss".  If there is none, or no room for a
+ * copy, the whole file is moved. */
+static enum ovnha_result cut_off_damage(const struct ovnha_context *context, size_t i,
+                                        const struct ovnha_integrity_verdict *verdict,
+                                        struct ovnha_err *err)
 {
-    const char *path = context->paths.file[i];
-    char preserved[OVNHA_QUARANTINE_PATH_SIZE];
-    enum ovnha_result result = verdict->offset > 0
-                                   ? ovnha_quarantine_copy(context, i, preserved, err)
-                                   : OVNHA_ERR_REFUSED;
-    const bool copied = result == OVNHA_OK;
+    struct ovnha_overwrite removal = {.reason = OVNHA_QUARANTINE_DAMAGED};
 
-    if (!copied && may_move) {
-        result = ovnha_quarantine_move(context, i, preserved, err);
+    if (verdict->offset > 0 && truncate_database(context, i, OVNHA_OVERWRITE_TRUNCATE,
+                                                 verdict, err) == OVNHA_OK) {
+        return OVNHA_OK;
     }
-    if (result == OVNHA_OK) {
-        ovnha_log(LOG_WARNING, "%s is preserved as %s", path, preserved);
-        result = ovnha_damage_report_write(context, i, verdict, preserved, false, err);
-    }
-    if (result == OVNHA_OK && copied) {
-        result = truncate_database(path, verdict->offset, err);
-    }
-    return result;
+    const enum ovnha_result result = ovnha_overwrite_remove(context, i, &removal, err);
+
+    return result == OVNHA_OK ? report(context, i, verdict, removal.quarantined, err)
+                              : result;
 }
 
 static enum ovnha_result accept_torn(const struct ovnha_context *context, size_t i,
                                      const struct ovnha_integrity_verdict *verdict,
                                      struct ovnha_err *err)
 {
-    struct ovnha_err why;
-
     ovnha_log(LOG_NOTICE,
               "%s is usable up to byte %jd, but may lack its last writes, so other "
               "in-sync nodes are preferred for promotion: %s",
@@ -102,17 +115,16 @@ static enum ovnha_result accept_torn(const struct ovnha_context *context, size_t
     if (unlink(context->paths.unbroken) != 0 && errno != ENOENT) {
         return ovnha_fail_errno(err, errno, "cannot remove %s", context->paths.unbroken);
     }
-    if (verdict->tail_has_data &&
-        cut_off_tail(context, i, verdict, false, &why) != OVNHA_OK) {
-        ovnha_log(LOG_WARNING, "%s", why.text);
+    if (verdict->offset == 0 ||
+        (uint64_t)verdict->offset >= ovnha_database_file_size(context->paths.file[i])) {
+        return OVNHA_OK;
     }
     /* ovsdb-server ignores an incomplete record, but ovsdb-tool cannot convert such a
      * file, and ovn-ctl would then replace it with an empty database. */
-    if (!verdict->tail_has_data && verdict->offset > 0 &&
-        (uint64_t)verdict->offset < ovnha_database_file_size(context->paths.file[i])) {
-        return truncate_database(context->paths.file[i], verdict->offset, err);
-    }
-    return OVNHA_OK;
+    return truncate_database(context, i,
+                             verdict->tail_has_data ? OVNHA_OVERWRITE_TRUNCATE
+                                                    : OVNHA_OVERWRITE_TRIM,
+                             verdict, err);
 }
 
 /* The ban is on disk before the evidence for it is removed. */
@@ -124,7 +136,7 @@ static enum ovnha_result accept_damaged(const struct ovnha_context *context, siz
 
     ovnha_log(LOG_ERR, "%s", damage);
     if (result == OVNHA_OK) {
-        result = cut_off_tail(context, i, verdict, true, err);
+        result = cut_off_damage(context, i, verdict, err);
     }
     if (result != OVNHA_OK) {
         ovnha_err_wrap(err, "%s", damage);
@@ -221,9 +233,16 @@ enum ovnha_result ovnha_file_recovery_confirm(const struct ovnha_context *contex
         return ovnha_fail(err, OVNHA_ERR_REFUSED, "%s", damage);
     }
     ovnha_log(LOG_ERR, "%s", damage);
-    if (ovnha_quarantine_copy(context, i, preserved, &why) != OVNHA_OK ||
-        ovnha_damage_report_write(context, i, &verdict, preserved, false, &why) !=
-            OVNHA_OK) {
+    /* The server's first write truncates the file. */
+    const enum ovnha_result result =
+        ovnha_quarantine_add(context, i, context->paths.file[i], OVNHA_QUARANTINE_DAMAGED,
+                             false, preserved, err);
+
+    if (result != OVNHA_OK) {
+        ovnha_err_wrap(err, "%s", damage);
+        return result;
+    }
+    if (report(context, i, &verdict, preserved, &why) != OVNHA_OK) {
         ovnha_log(LOG_WARNING, "%s", why.text);
     }
     /* Every node may have the same record, and only a guarded cluster can accept a loss.
@@ -248,7 +267,7 @@ void ovnha_file_recovery_before_stop(const struct ovnha_context *context, size_t
                                                 .source = facts->settings.hold};
     const struct ovnha_unixctl_command compact = {.method = "ovsdb-server/compact"};
     const char *path = context->paths.file[i];
-    char preserved[OVNHA_QUARANTINE_PATH_SIZE];
+    struct ovnha_overwrite repair = {.action = OVNHA_OVERWRITE_REPAIR};
     struct ovnha_db_log log = {.fd = -1};
     struct ovnha_err err;
 
@@ -263,12 +282,19 @@ void ovnha_file_recovery_before_stop(const struct ovnha_context *context, size_t
     if (exists && verdict.integrity == OVNHA_INTEGRITY_INTACT && !verdict.is_outdated) {
         return;
     }
-    ovnha_log(LOG_WARNING, "repairing %s from the server's memory before it stops", path);
-    if (exists && ovnha_quarantine_copy(context, i, preserved, NULL) == OVNHA_OK) {
-        (void)!ovnha_damage_report_write(context, i, &verdict, preserved, true, NULL);
+    enum ovnha_result result = ovnha_overwrite_prepare(context, i, &repair, &err);
+
+    if (result == OVNHA_OK && repair.quarantined[0]) {
+        (void)!ovnha_damage_report_write(context, i, &verdict, repair.quarantined, true,
+                                         NULL);
     }
-    if (ovnha_ask_daemon(context->paths.control[i], &compact, 1, NULL, deadline, &err) !=
-        OVNHA_OK) {
+    if (result == OVNHA_OK) {
+        ovnha_log(LOG_WARNING, "repairing %s from the server's memory before it stops",
+                  path);
+        result = ovnha_ask_daemon(context->paths.control[i], &compact, 1, NULL, deadline,
+                                  &err);
+    }
+    if (result != OVNHA_OK) {
         ovnha_log(LOG_ERR, "cannot repair %s: %s", path, err.text);
     }
 }

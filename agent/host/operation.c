@@ -17,6 +17,7 @@
 #include "gate_process.h"
 #include "option_check.h"
 #include "port_check.h"
+#include "preserve/foreign_file.h"
 #include "reinit.h"
 #include "served.h"
 #include "tls_check.h"
@@ -213,6 +214,16 @@ static void plan(struct ovnha_operation *operation, const struct ovnha_context *
     refuse_unguarded_gate(context, operation);
 }
 
+/* A failure makes Pacemaker restart the instance on the files that are mounted now. */
+static bool needs_restart(const struct ovnha_operation *operation,
+                          const struct ovnha_invocation *invocation,
+                          const struct ovnha_context *context, struct ovnha_err *err)
+{
+    return (operation->action == OVNHA_PROMOTE ||
+            (operation->action == OVNHA_MONITOR && !invocation->is_probe)) &&
+           ovnha_foreign_file_check_mounts(context, err) != OVNHA_OK;
+}
+
 static bool begin(struct ovnha_operation *operation,
                   const struct ovnha_invocation *invocation,
                   struct ovnha_context *context)
@@ -224,6 +235,15 @@ static bool begin(struct ovnha_operation *operation,
     context->deadline = operation->deadline;
     if (code != OVNHA_OCF_SUCCESS) {
         end(operation, invocation, code, err.text);
+        return false;
+    }
+    if (needs_restart(operation, invocation, context, &err)) {
+        end(operation, invocation,
+            operation->action == OVNHA_MONITOR &&
+                    invocation->expected == OVNHA_ROLE_ACTIVE
+                ? OVNHA_OCF_FAILED_PROMOTED
+                : OVNHA_OCF_ERR_GENERIC,
+            err.text);
         return false;
     }
     plan(operation, context);

@@ -1,78 +1,76 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Preserves database files that are about to be repaired or replaced. */
+/* Keeps database files that are about to be repaired or replaced. */
 #include "quarantine.h"
 
 #include <errno.h>
 #include <fcntl.h>
 #include <glob.h>
-#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
 #include <sys/stat.h>
-#include <time.h>
 #include <unistd.h>
 
+#include <ovnha/text.h>
+
 #include "agent/record/record_file.h"
-#include "database_file.h"
-#include "libovnha/base/atomic_file.h"
 #include "libovnha/base/owned_file.h"
+#include "libovnha/copies/kept_copy.h"
+#include "libovnha/copies/kept_files.h"
 
-#define BLOCK_SIZE 4096
-#define CHUNK_SIZE 65536
+#define CHUNK_SIZE 32768
 
-/* Chooses an unused name, creates the directory and returns its descriptor, or -1 with
- * errno. */
-static int prepare(const struct ovnha_context *context, size_t i,
-                   char path[OVNHA_QUARANTINE_PATH_SIZE])
+static const char *const reasons[] = {
+    [OVNHA_QUARANTINE_DAMAGED] = "damaged",   [OVNHA_QUARANTINE_REPAIRED] = "repaired",
+    [OVNHA_QUARANTINE_REPLACED] = "replaced", [OVNHA_QUARANTINE_DIVERGED] = "diverged",
+    [OVNHA_QUARANTINE_REINIT] = "reinit",
+};
+
+static bool is_repaired(const struct ovnha_kept_file *file)
 {
-    time_t now = time(NULL);
-
-    do {
-        char stamp[32];
-        struct tm utc;
-
-        strftime(stamp, sizeof stamp, "%Y%m%dT%H%M%SZ", gmtime_r(&now, &utc));
-        snprintf(path, OVNHA_QUARANTINE_PATH_SIZE, "%s/%s.%s.db",
-                 context->paths.quarantine,
-                 context->params.settings.db[i].database->basename, stamp);
-        now++;
-    } while (access(path, F_OK) == 0);
-    const int directory = ovnha_durable_directory(path);
-
-    if (directory >= 0) {
-        (void)fchmod(directory, 0700);
-    }
-    return directory;
+    return strcmp(file->reason, reasons[OVNHA_QUARANTINE_REPAIRED]) == 0;
 }
 
-/* Returns false with errno. */
-static bool copy_contents(int from, int to, off_t size)
+/* Whether 'source' has the contents of 'kept', followed by more only if it 'may_grow'. */
+static bool has_contents(const char *source, const struct ovnha_kept_file *kept,
+                         bool may_grow)
 {
-    char buffer[CHUNK_SIZE];
+    const int a = ovnha_owned_file_open(source, O_RDONLY);
+    const int b = open(kept->path, O_RDONLY | O_CLOEXEC);
+    char found[CHUNK_SIZE], wanted[CHUNK_SIZE];
+    bool same = a >= 0 && b >= 0;
+    ssize_t n = 0;
 
-    for (off_t at = 0; at < size;) {
-        const ssize_t n = pread(from, buffer, sizeof buffer, at);
-
-        if (n == 0) {
-            return true;
-        }
-        if (n < 0 && errno == EIO) {
-            at += BLOCK_SIZE - at % BLOCK_SIZE;
-            continue;
-        }
-        const ssize_t written = n > 0 ? pwrite(to, buffer, (size_t)n, at) : -1;
-
-        if (written < 0) {
-            return false;
-        }
-        at += written;
+    while (same && (n = read(b, wanted, sizeof wanted)) > 0) {
+        same = read(a, found, (size_t)n) == n && memcmp(found, wanted, (size_t)n) == 0;
     }
-    return true;
+    same = same && n == 0 && (may_grow || read(a, found, 1) == 0);
+    if (a >= 0) {
+        close(a);
+    }
+    if (b >= 0) {
+        close(b);
+    }
+    return same;
 }
 
-/* Deletes what interrupted copies have left.  A copy in progress locks its file. */
+/* Finds a file that makes another copy unnecessary.  What a server has appended to its
+ * own file since then is in its memory. */
+static const struct ovnha_kept_file *find_duplicate(const struct ovnha_kept_list *list,
+                                                    const char *source,
+                                                    enum ovnha_quarantine_reason reason)
+{
+    const struct ovnha_kept_file *newest = list->n ? &list->file[list->n - 1] : NULL;
+    const bool is_own = reason == OVNHA_QUARANTINE_REPAIRED;
+
+    return newest && newest->size > 0 && (is_own || !is_repaired(newest)) &&
+                   has_contents(source, newest, is_own)
+               ? newest
+               : NULL;
+}
+
+/* Deletes the remains of interrupted copies.  A copy in progress locks its file. */
 static void sweep(const char *directory)
 {
     char pattern[OVNHA_QUARANTINE_PATH_SIZE];
@@ -95,101 +93,90 @@ static void sweep(const char *directory)
     globfree(&found);
 }
 
-struct source {
-    int fd;
-    off_t size;
-};
-
-static bool write_copy(int fd, const void *aux)
-{
-    const struct source *source = aux;
-
-    return copy_contents(source->fd, fd, source->size);
-}
-
-/* Returns 0 or an errno value.  The servers may share the disk, and a repair or a resync
- * must still fit afterwards. */
-static int copy_file(const char *source, const char *path)
+/* Returns 0 or an errno value. */
+static int store(const struct ovnha_context *context, const char *source, bool may_link,
+                 const char *path)
 {
     char temporary[OVNHA_QUARANTINE_PATH_SIZE + 8];
-    const uint64_t size = ovnha_database_file_size(source);
-    int errnum = ovnha_disk_room_lacks(path, 3 * size);
+    const struct ovnha_atomic_file target = {.path = path,
+                                             .temporary = temporary,
+                                             .durability = OVNHA_SYNC_CONTENTS,
+                                             .lock = true};
+    const int directory = ovnha_durable_directory(path);
+    int errnum = 0;
 
-    if (errnum != 0) {
-        return errnum;
-    }
-    snprintf(temporary, sizeof temporary, "%s.tmp", path);
-    /* The caller syncs the directory. */
-    const struct ovnha_atomic_file file = {.path = path,
-                                           .temporary = temporary,
-                                           .durability = OVNHA_SYNC_CONTENTS,
-                                           .lock = true};
-    const struct source from = {.fd = ovnha_owned_file_open(source, O_RDONLY),
-                                .size = (off_t)size};
-
-    if (from.fd < 0) {
+    if (directory < 0) {
         return errno;
     }
-    errnum = ovnha_atomic_file_replace(&file, write_copy, &from);
-    close(from.fd);
+    (void)fchmod(directory, 0700);
+    sweep(context->paths.quarantine);
+    snprintf(temporary, sizeof temporary, "%s.tmp", path);
+    if (!may_link || ovnha_owned_file_link(source, path) != 0) {
+        errnum = ovnha_kept_copy_path(source, true, &target);
+    }
+    if (errnum == 0 && fsync(directory) != 0) {
+        errnum = errno;
+    }
+    close(directory);
     return errnum;
 }
 
-static enum ovnha_result preserve(const struct ovnha_context *context, size_t i,
-                                  const char *source, bool may_link,
-                                  char preserved[OVNHA_QUARANTINE_PATH_SIZE],
-                                  struct ovnha_err *err)
+static enum ovnha_result add(const struct ovnha_context *context, size_t i,
+                             const struct ovnha_kept_list *list, const char *source,
+                             enum ovnha_quarantine_reason reason, bool may_link,
+                             char kept[OVNHA_QUARANTINE_PATH_SIZE], struct ovnha_err *err)
 {
-    const int directory = prepare(context, i, preserved);
-    int errnum = directory >= 0 ? 0 : errno;
+    const struct ovnha_database *database = context->params.settings.db[i].database;
+    const bool displaces = reason == OVNHA_QUARANTINE_REPAIRED;
+    char stamp[OVNHA_ASIDE_TIME_SIZE];
+    size_t n = 0;
 
-    if (directory >= 0) {
-        sweep(context->paths.quarantine);
-        if (!may_link || link(source, preserved) != 0) {
-            errnum = copy_file(source, preserved);
-        }
-        if (errnum == 0 && fsync(directory) != 0) {
-            errnum = errno;
-        }
-        close(directory);
+    for (size_t k = 0; k < list->n; k++) {
+        n += !is_repaired(&list->file[k]);
     }
+    if (!displaces && n >= OVNHA_QUARANTINE_MAX) {
+        return ovnha_fail(err, OVNHA_ERR_REFUSED,
+                          "the quarantine has %zu files of %s: delete some (see 'ovnha "
+                          "kept'); %s is unchanged",
+                          n, database->name, source);
+    }
+    ovnha_kept_stamp(list, time(NULL), stamp);
+    snprintf(kept, OVNHA_QUARANTINE_PATH_SIZE, "%s/%s.%s.%s.db",
+             context->paths.quarantine, database->basename, stamp, reasons[reason]);
+    const int errnum = store(context, source, may_link, kept);
+
     if (errnum != 0) {
-        preserved[0] = '\0';
         return ovnha_fail_errno(err, errnum, "cannot preserve %s in %s", source,
                                 context->paths.quarantine);
+    }
+    for (size_t k = 0; displaces && k < list->n; k++) {
+        if (is_repaired(&list->file[k])) {
+            unlink(list->file[k].path);
+        }
     }
     return OVNHA_OK;
 }
 
-enum ovnha_result ovnha_quarantine_copy(const struct ovnha_context *context, size_t i,
-                                        char preserved[OVNHA_QUARANTINE_PATH_SIZE],
-                                        struct ovnha_err *err)
+enum ovnha_result ovnha_quarantine_add(const struct ovnha_context *context, size_t i,
+                                       const char *source,
+                                       enum ovnha_quarantine_reason reason, bool may_link,
+                                       char kept[OVNHA_QUARANTINE_PATH_SIZE],
+                                       struct ovnha_err *err)
 {
-    return preserve(context, i, context->paths.file[i], false, preserved, err);
-}
+    struct ovnha_kept_list list = {0};
+    enum ovnha_result result =
+        ovnha_kept_list_store(OVNHA_KEPT_QUARANTINE, context->paths.quarantine,
+                              context->params.settings.db[i].database, &list, err);
+    const struct ovnha_kept_file *duplicate = find_duplicate(&list, source, reason);
 
-enum ovnha_result ovnha_quarantine_move(const struct ovnha_context *context, size_t i,
-                                        char preserved[OVNHA_QUARANTINE_PATH_SIZE],
-                                        struct ovnha_err *err)
-{
-    const char *path = context->paths.file[i];
-    char target[PATH_MAX];
-
-    preserved[0] = '\0';
-    const int checked = ovnha_owned_file_open(path, O_PATH);
-
-    if (checked >= 0) {
-        close(checked);
+    if (result == OVNHA_OK && duplicate) {
+        ovnha_text_copy(kept, OVNHA_QUARANTINE_PATH_SIZE, duplicate->path);
+    } else if (result == OVNHA_OK) {
+        result = add(context, i, &list, source, reason, may_link, kept, err);
     }
-    if (checked < 0 || !realpath(path, target)) {
-        return errno == ENOENT
-                   ? ovnha_fail(err, OVNHA_ERR_MISSING, "%s does not exist", path)
-                   : ovnha_fail_errno(err, errno, "cannot find %s", path);
+    if (result != OVNHA_OK) {
+        kept[0] = '\0';
     }
-    const enum ovnha_result result = preserve(context, i, target, true, preserved, err);
-
-    if (result == OVNHA_OK && unlink(target) != 0) {
-        return ovnha_fail_errno(err, errno, "cannot remove %s", target);
-    }
+    free(list.file);
     return result;
 }

@@ -4,24 +4,36 @@
 
 #include "agent/base/context.h"
 
-/* Preserves a database file byte for byte, whatever it contains, before it is repaired
- * or replaced.  The files are named like "ovnnb_db.20260131T235959Z.db", in the
- * directory 'paths.quarantine', and only root can read them.
+/* Keeps database files byte for byte, whatever they contain, in 'paths.quarantine'.  Only
+ * root can read them.
  *
- * These functions block on the disk and do not log.  On success the preserved file is on
- * disk and 'preserved' contains its path. */
+ * A quarantined file may be the only one with its data, so only an administrator deletes
+ * it, and a database with OVNHA_QUARANTINE_MAX files gets no more.  The exception is a
+ * file that its own server rewrote from memory: only the latest of those is kept. */
 
+#define OVNHA_QUARANTINE_MAX       12
 #define OVNHA_QUARANTINE_PATH_SIZE (OVNHA_PATH_SIZE + 64)
 
-/* Copies the file of database 'i'.  Blocks that cannot be read become zeros. */
-enum ovnha_result ovnha_quarantine_copy(const struct ovnha_context *context, size_t i,
-                                        char preserved[OVNHA_QUARANTINE_PATH_SIZE],
-                                        struct ovnha_err *err) OVNHA_MUST_USE;
+/* Part of the file's name. */
+enum ovnha_quarantine_reason {
+    OVNHA_QUARANTINE_DAMAGED,  /* found at a start */
+    OVNHA_QUARANTINE_REPAIRED, /* damaged while its own server had all of its data */
+    OVNHA_QUARANTINE_REPLACED, /* not written by the running server */
+    OVNHA_QUARANTINE_DIVERGED,
+    OVNHA_QUARANTINE_REINIT,
+};
 
-/* Moves it away.  Its server must be stopped.  If the path is a symbolic link, the link
- * stays and its target is moved.  Returns OVNHA_ERR_MISSING if there is no file. */
-enum ovnha_result ovnha_quarantine_move(const struct ovnha_context *context, size_t i,
-                                        char preserved[OVNHA_QUARANTINE_PATH_SIZE],
-                                        struct ovnha_err *err) OVNHA_MUST_USE;
+/* Keeps the file 'source' of database 'i', and stores the path of the result in 'kept',
+ * or
+ * "" after a failure.  Blocks that cannot be read become zeros.  With 'may_link', the
+ * caller guarantees that the contents are not overwritten in place.
+ *
+ * Returns OVNHA_ERR_REFUSED if the quarantine is full.  Blocks on the disk, does not log.
+ */
+enum ovnha_result ovnha_quarantine_add(const struct ovnha_context *context, size_t i,
+                                       const char *source,
+                                       enum ovnha_quarantine_reason reason, bool may_link,
+                                       char kept[OVNHA_QUARANTINE_PATH_SIZE],
+                                       struct ovnha_err *err) OVNHA_MUST_USE;
 
 #endif

@@ -16,7 +16,7 @@
 #include "agent/cluster/publish.h"
 #include "agent/record/record_file.h"
 #include "file_notes.h"
-#include "quarantine.h"
+#include "preserve/overwrite.h"
 
 /* Of the start's remaining time, for each call of one of Pacemaker's tools. */
 #define TOOL_PERCENT 20
@@ -133,11 +133,11 @@ static enum ovnha_result move_files(const struct ovnha_context *context, const c
 {
     append(result, " ", OVNHA_REINIT_DONE);
     for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
-        char preserved[OVNHA_QUARANTINE_PATH_SIZE];
-        const enum ovnha_result moved = ovnha_quarantine_move(context, i, preserved, err);
+        struct ovnha_overwrite removal = {.reason = OVNHA_QUARANTINE_REINIT};
+        const enum ovnha_result moved = ovnha_overwrite_remove(context, i, &removal, err);
 
         if (moved == OVNHA_OK) {
-            append(result, " ", preserved);
+            append(result, " ", removal.quarantined);
         } else if (moved != OVNHA_ERR_MISSING) {
             return moved;
         }

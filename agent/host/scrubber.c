@@ -11,6 +11,7 @@
 #include <ovnha/text.h>
 
 #include "damage_report.h"
+#include "preserve/overwrite.h"
 
 /* Read without a pause.  Few large bursts cost less CPU time than many small ones. */
 #define BURST    (1 << 20)
@@ -67,15 +68,25 @@ static bool before_read(off_t offset, size_t n, void *aux)
     return !pass->aborted;
 }
 
+/* The file is copied at once, because the server may compact it before the repair. */
 static void report(const struct pass *pass, const struct ovnha_integrity_verdict *verdict,
                    struct ovnha_scrub_outcome *outcome)
 {
+    const char *path = pass->context->paths.file[pass->db];
     char preserved[OVNHA_QUARANTINE_PATH_SIZE];
+    struct ovnha_open_file file = {0};
     struct ovnha_err err = {""};
 
-    ovnha_damage_describe(pass->context->paths.file[pass->db], verdict, outcome->damage);
+    ovnha_open_file_check(pass->context, pass->db, &file);
+    if (file.relation == OVNHA_FILE_MOVED) {
+        outcome->complete = false; /* the notes are those of another file */
+        return;
+    }
+    ovnha_damage_describe(path, verdict, outcome->damage);
     if (!pass->reported) {
-        (void)!ovnha_quarantine_copy(pass->context, pass->db, preserved, &err);
+        (void)!ovnha_quarantine_add(pass->context, pass->db, path,
+                                    ovnha_overwrite_reason(file.relation), false,
+                                    preserved, &err);
         (void)!ovnha_damage_report_write(pass->context, pass->db, verdict, preserved,
                                          true, &err);
         ovnha_text_copy(outcome->warning, sizeof outcome->warning, err.text);

@@ -2,6 +2,7 @@
 /* Saves a copy that has rows of its own before it is overwritten. */
 #include "set_aside.h"
 
+#include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -18,8 +19,10 @@
 #include "agent/record/record_file.h"
 #include "aside_compare.h"
 #include "ask.h"
+#include "database_file.h"
 #include "gather.h"
 #include "libovnha/copies/content.h"
+#include "libovnha/copies/kept_copy.h"
 #include "previous_files.h"
 
 /* Of what is left of an operation: what is not learnt by then is doubted. */
@@ -117,32 +120,72 @@ static bool is_opened_here(const struct ovnha_context *context,
             strcmp(record.generation.uuid, generation) == 0);
 }
 
+/* Returns false if the server of database 'i' has nothing to keep. */
+static bool make_mark(const struct ovnha_context *context, const struct ovnha_facts *facts,
+                      const struct ovnha_aside_store *store, size_t i,
+                      struct ovnha_aside_facts *aside, struct ovnha_aside_mark *mark)
+{
+    char complete[OVNHA_COMPLETE_SIZE];
+
+    memset(mark, 0, sizeof *mark);
+    read_marks(context, i, aside->generation, complete);
+    aside->guarded = ovnha_facts_guarded(facts);
+    aside->doubted = ovnha_aside_is_doubted(store, store->place[i].db);
+    aside->opened_here = is_opened_here(context, facts, aside->generation);
+    ovnha_text_copy(mark->db, sizeof mark->db, store->place[i].db);
+    ovnha_text_copy(mark->generation, sizeof mark->generation, aside->generation);
+    return ovnha_aside_is_needed(aside, &mark->kind);
+}
+
 enum ovnha_result ovnha_set_aside_mark(const struct ovnha_context *context,
                                        const struct ovnha_facts *facts,
                                        enum ovnha_tristate populated, size_t i,
                                        const char *source, struct ovnha_err *err)
 {
+    struct ovnha_aside_facts aside = {
+        .populated = populated,
+        .same_source = facts->memory.role == OVNHA_ROLE_BACKUP &&
+                       strcmp(facts->memory.remote[i], source) == 0};
     struct ovnha_aside_store store;
-    struct ovnha_aside_facts aside;
     struct ovnha_aside_mark mark;
-    char complete[OVNHA_COMPLETE_SIZE];
 
     ovnha_previous_files_pin(context, i);
-    memset(&mark, 0, sizeof mark);
-    memset(&aside, 0, sizeof aside);
     name_places(context, &store);
-    read_marks(context, i, aside.generation, complete);
-    aside.guarded = ovnha_facts_guarded(facts);
-    aside.populated = populated;
-    aside.doubted = ovnha_aside_is_doubted(&store, store.place[i].db);
-    aside.opened_here = is_opened_here(context, facts, aside.generation);
-    aside.same_source = facts->memory.role == OVNHA_ROLE_BACKUP &&
-                        strcmp(facts->memory.remote[i], source) == 0;
-    ovnha_text_copy(mark.db, sizeof mark.db, store.place[i].db);
-    ovnha_text_copy(mark.generation, sizeof mark.generation, aside.generation);
-    return ovnha_aside_is_needed(&aside, &mark.kind)
+    return make_mark(context, facts, &store, i, &aside, &mark)
                ? ovnha_aside_take(&store, &store.place[i], &mark, err)
                : OVNHA_OK;
+}
+
+/* A mark is a hard link, which the detached file cannot have here, so it is copied. */
+enum ovnha_result ovnha_set_aside_detached(const struct ovnha_context *context,
+                                           const struct ovnha_facts *facts, size_t i,
+                                           const char *file, struct ovnha_err *err)
+{
+    struct ovnha_aside_facts aside = {.populated = ovnha_database_file_has_data(file)};
+    struct ovnha_aside_store store;
+    struct ovnha_aside_mark mark;
+
+    name_places(context, &store);
+    if (!make_mark(context, facts, &store, i, &aside, &mark)) {
+        return OVNHA_OK;
+    }
+    struct ovnha_aside_place copy = store.place[i];
+    const struct ovnha_atomic_file target = {
+        .path = copy.file, .durability = OVNHA_SYNC_NONE};
+    const struct ovnha_kept_source source = {.fd = open(file, O_RDONLY | O_CLOEXEC),
+                                             .size = (off_t)ovnha_database_file_size(file)};
+
+    snprintf(copy.file, sizeof copy.file, "%s.ovnha-detached", context->paths.file[i]);
+    const int errnum = source.fd >= 0 ? ovnha_kept_copy(&source, &target) : errno;
+    const enum ovnha_result result =
+        errnum == 0 ? ovnha_aside_take(&store, &copy, &mark, err)
+                    : ovnha_fail_errno(err, errnum, "cannot write %s", copy.file);
+
+    if (source.fd >= 0) {
+        close(source.fd);
+    }
+    unlink(copy.file);
+    return result;
 }
 
 /*

@@ -22,6 +22,13 @@ enum ovnha_result ovnha_set_aside_mark(const struct ovnha_context *context,
                                        const char *source,
                                        struct ovnha_err *err) OVNHA_MUST_USE;
 
+/* Marks a copy of `file`, which the server of database `i` has open and which is not the
+ * file at the database's path.  A database that was never written to is left out. */
+enum ovnha_result ovnha_set_aside_detached(const struct ovnha_context *context,
+                                           const struct ovnha_facts *facts, size_t i,
+                                           const char *file,
+                                           struct ovnha_err *err) OVNHA_MUST_USE;
+
 /* Remember that anybody may have written to database `i`; forget it. */
 enum ovnha_result ovnha_set_aside_doubt(const struct ovnha_context *context, size_t i,
                                         struct ovnha_err *err) OVNHA_MUST_USE;

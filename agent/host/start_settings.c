@@ -4,6 +4,7 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #include <jansson.h>
 
@@ -53,6 +54,34 @@ static pid_t server_pid(const struct ovnha_context *context, size_t i)
                : 0;
 }
 
+/* A new reference; NULL if the directory does not exist. */
+static json_t *identify_state_directory(const struct ovnha_context *context)
+{
+    struct stat status;
+
+    return stat(context->invocation->durable_dir, &status) == 0
+               ? json_pack("[I,I]", (json_int_t)status.st_dev, (json_int_t)status.st_ino)
+               : NULL;
+}
+
+bool ovnha_start_settings_state_has_moved(const struct ovnha_context *context, size_t i,
+                                          pid_t pid)
+{
+    char path[RECORD_PATH_SIZE];
+
+    record_path(context, context->params.settings.db[i].database, path);
+    json_t *record = json_load_file(path, 0, NULL);
+    const json_t *started = json_object_get(record, "state-directory");
+    json_t *current = identify_state_directory(context);
+    const bool has_moved =
+        started && !json_equal(started, current) &&
+        (pid == 0 || json_integer_value(json_object_get(record, "pid")) == pid);
+
+    json_decref(current);
+    json_decref(record);
+    return has_moved;
+}
+
 void ovnha_start_settings_save(const struct ovnha_context *context, size_t i)
 {
     const struct ovnha_database *database = context->params.settings.db[i].database;
@@ -66,8 +95,9 @@ void ovnha_start_settings_save(const struct ovnha_context *context, size_t i)
             json_object_set_new(values, param->name, current_value(param));
         }
     }
-    json_t *record = json_pack("{s:i,s:i,s:o}", "format", FORMAT, "pid",
-                               (int)server_pid(context, i), "parameters", values);
+    json_t *record = json_pack("{s:i,s:i,s:o,s:o*}", "format", FORMAT, "pid",
+                               (int)server_pid(context, i), "parameters", values,
+                               "state-directory", identify_state_directory(context));
 
     record_path(context, database, path);
     if (json_dump_file(record, path, JSON_COMPACT) != 0) {

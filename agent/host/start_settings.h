@@ -18,4 +18,9 @@ void ovnha_start_settings_save(const struct ovnha_context *context, size_t i);
 enum ovnha_result ovnha_start_settings_check(const struct ovnha_invocation *invocation,
                                              struct ovnha_err *err) OVNHA_MUST_USE;
 
+/* Whether ovnha's state directory is another one than at the start of server `i`, as
+ * after a mount.  `pid` is that of the server, or 0 for the one that was started last. */
+bool ovnha_start_settings_state_has_moved(const struct ovnha_context *context, size_t i,
+                                          pid_t pid);
+
 #endif

@@ -168,7 +168,9 @@ static enum ovnha_result preserve(struct verifier *v, json_t *step, json_t *answ
         if (!json_object_get(diverged, database_of(v, i)->name)) {
             continue;
         }
-        const enum ovnha_result copied = ovnha_quarantine_copy(v->context, i, path, err);
+        const enum ovnha_result copied =
+            ovnha_quarantine_add(v->context, i, v->context->paths.file[i],
+                                 OVNHA_QUARANTINE_DIVERGED, false, path, err);
 
         if (copied == OVNHA_OK) {
             set_text(preserved, database_of(v, i)->name, path);

@@ -80,6 +80,7 @@ agent_libhelper_la_SOURCES += \
 	agent/resident/storage/files.c \
 	agent/resident/storage/final_state.c \
 	agent/resident/storage/final_state.h \
+	agent/resident/storage/open_files.c \
 	agent/resident/storage/previous_job.c \
 	agent/resident/storage/previous_job.h \
 	agent/resident/storage/private.h \

@@ -26,8 +26,20 @@ const char *ovnha_storage_damage_ban(const struct resident *r);
 const struct ovnha_file_synced *ovnha_storage_synced(const struct resident *r, size_t i);
 /* The same, as the flushing child reports it now. */
 struct ovnha_file_synced ovnha_storage_synced_now(const struct resident *r, size_t i);
+/* The path from which the file that server `i` writes to can be read. */
+const char *ovnha_storage_file(const struct resident *r, size_t i);
+/* Whether a mount or a directory has changed since the servers were started. */
+bool ovnha_storage_has_moved(const struct resident *r);
+/* If server `i` does not serve the file at its path: why, as a continuation of "the
+ * server".  Otherwise "". */
+const char *ovnha_storage_file_problem(const struct resident *r, size_t i);
+/* The same, but only if it takes a restart of the instance to resolve that. */
+const char *ovnha_storage_mismatch(const struct resident *r, size_t i);
 
 /* Events. */
+
+/* Compares the servers' open files with the files at their paths. */
+void ovnha_storage_check_open_files(struct resident *r);
 
 /* Has the file of database `i` verified soon. */
 void ovnha_storage_damage_suspected(struct resident *r, size_t i);

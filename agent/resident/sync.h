@@ -37,6 +37,8 @@ bool ovnha_sync_is_ineligible(const struct resident *r);
 /* Quorum or the place in the in-sync set was lost, however briefly.  A promotion then
  * needs the peers' reports. */
 void ovnha_sync_continuity_lost(struct resident *r);
+/* The state directory was hidden or unmounted, and is back: stores the state again. */
+void ovnha_sync_storage_returned(struct resident *r);
 /* Updates ovnha_sync_judgement() without making a verdict. */
 void ovnha_sync_update_judgement(struct resident *r);
 

@@ -7,6 +7,7 @@
 
 #include <ovnha/marks.h>
 #include <ovnha/tail.h>
+#include <ovnha/text.h>
 
 #include "agent/host/compactor.h"
 #include "agent/host/database_file.h"
@@ -709,13 +710,19 @@ static void resync(const struct server *replica, const struct server *source)
     UNTIL(replicates(replica, source->method));
 }
 
-static enum ovnha_result compact(const char *path, struct ovnha_err *err)
+static enum ovnha_result compact(const struct server *server, const char *control_path,
+                                 struct ovnha_err *err)
 {
+    static const struct ovnha_invocation invocation = {.durable_dir = "/"};
+    static struct ovnha_context context = {.invocation = &invocation};
     struct ovnha_compactor compactor;
     enum ovnha_result result;
 
-    assert_int_equal(ovnha_compactor_start(&compactor, 1, path, "OVN_Northbound", NULL),
-                     OVNHA_OK);
+    context.params.settings.db[1].database = &ovnha_databases[0];
+    ovnha_text_copy(context.paths.control[1], OVNHA_PATH_SIZE, control_path);
+    ovnha_text_copy(context.paths.pidfile[1], OVNHA_PATH_SIZE, server->pidfile);
+    ovnha_text_copy(context.paths.file[1], OVNHA_PATH_SIZE, server->database);
+    assert_int_equal(ovnha_compactor_start(&compactor, &context, 1, false, NULL), OVNHA_OK);
     assert_true(ovnha_compactor_runs(&compactor));
     assert_int_equal(compactor.db, 1);
     UNTIL(ovnha_compactor_take(&compactor, &result, err));
@@ -740,7 +747,7 @@ static void test_resyncs_do_not_fill_the_disk(void **state)
     assert_true(size_of(replica) > 15 * MEGABYTE); /* or there is nothing to show */
     for (int i = 0; i < 3; i++) {
         resync(replica, source);
-        assert_int_equal(compact(replica->control, &err), OVNHA_OK);
+        assert_int_equal(compact(replica, replica->control, &err), OVNHA_OK);
         assert_true(size_of(replica) < 6 * MEGABYTE);
     }
 }
@@ -748,10 +755,20 @@ static void test_resyncs_do_not_fill_the_disk(void **state)
 static void test_a_compaction_that_fails(void **state)
 {
     struct place *place = *state;
+    struct server *server = &place->servers[0];
     struct ovnha_err err;
 
-    assert_int_equal(compact(place->servers[0].control, &err), OVNHA_ERR_UNAVAILABLE);
-    assert_non_null(strstr(err.text, place->servers[0].control));
+    SKIP_WITHOUT_SERVERS();
+    start_server(server);
+    assert_int_equal(compact(server, place->servers[1].control, &err),
+                     OVNHA_ERR_UNAVAILABLE);
+    assert_non_null(strstr(err.text, place->servers[1].control));
+
+    /* The server has not loaded a file that takes the place of its own. */
+    assert_int_equal(rename(server->database, place->servers[1].database), 0);
+    run_program((const char *const[]){"cp", NB_SCHEMA, server->database, NULL});
+    assert_int_equal(compact(server, server->control, &err), OVNHA_ERR_CONFLICT);
+    run_program((const char *const[]){"cmp", NB_SCHEMA, server->database, NULL});
 }
 
 #define AT_PLACE(test) cmocka_unit_test_setup_teardown(test, setup_files, teardown_files)

@@ -173,13 +173,16 @@ static struct compaction {
 
 static bool is_refused;
 
-enum ovnha_result ovnha_compactor_start(struct ovnha_compactor *compactor, size_t db,
-                                        const char *control, const char *schema,
-                                        struct ovnha_err *err)
+enum ovnha_result ovnha_compactor_start(struct ovnha_compactor *compactor,
+                                        const struct ovnha_context *context, size_t db,
+                                        bool is_repair, struct ovnha_err *err)
 {
-    (void)control;
-    (void)schema;
+    (void)context;
+    (void)is_repair;
     (void)err;
+    if (has_unloaded_files(here)) {
+        fail_msg("%s overwrites files that its servers have not loaded", here->name);
+    }
     for (size_t i = 0; i < n_hosts; i++) {
         if (hosts[i].helper && hosts[i].helper->roles->handover.barrier[0]) {
             fail_msg("%s moves, and would wait for %s", hosts[i].name, here->name);

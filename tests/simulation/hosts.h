@@ -211,6 +211,10 @@ void hold_reply(struct host *host, int n);
 void run_gate(struct host *host);
 void execute_gate_step(const struct ovnha_step *step);
 
+/* volume_stories.c: a volume was mounted after the servers started; a server starts. */
+bool has_unloaded_files(const struct host *host);
+void load_file(struct host *host, size_t i);
+
 /* attribute_stories.c */
 void store_attribute(const struct host *host, const char *name, const char *value);
 

@@ -40,6 +40,11 @@ void a_file_that_was_loaded_is_compacted_when_all_is_calm(void **state);
 void a_move_does_not_wait_for_that(void **state);
 void if_that_fails_it_is_done_later(void **state);
 
+/* volume_stories.c */
+void instances_restart_on_a_late_mount(void **state);
+void no_loss_is_accepted_for_files_that_are_not_loaded(void **state);
+void a_late_mount_under_the_active_node_loses_nothing(void **state);
+
 /* manual_stories.c */
 void a_forced_promote_beside_the_active_is_refused(void **state);
 void a_manual_move_loses_nothing(void **state);

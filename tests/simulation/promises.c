@@ -187,6 +187,9 @@ static void watch_opening(const struct host *host)
         record->generation.counter == before->generation) {
         return; /* it has opened nothing just now */
     }
+    if (before->generation == 0 && attempt->generation > 0) {
+        return; /* it has found its record again, on a volume that was mounted late */
+    }
     if (before->generation != attempt->generation ||
         before->revision != attempt->revision) {
         fail_msg("%s opens a record that has changed since", host->name);

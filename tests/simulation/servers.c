@@ -547,6 +547,7 @@ static void prepare(struct execution *x, const struct ovnha_step *step)
     }
     if (step->kind == OVNHA_STEP_START_SERVER && !is_up(here, step->db)) {
         here->pid[step->db] = ++last_pid;
+        load_file(here, step->db);
     }
     execute_gate_step(step);
     if (step->kind == OVNHA_STEP_FORGET_COST) {

@@ -14,6 +14,7 @@
 
 #include "agent/host/ask.h"
 #include "agent/host/database_file.h"
+#include "agent/host/preserve/overwrite.h"
 #include "agent/resident/core.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
@@ -131,6 +132,7 @@ static void reconnect(const struct resident *r, size_t i)
         {.method = "ovsdb-server/connect-active-ovsdb-server"},
     };
     const struct ovnha_db_settings *db = &r->instance->facts.settings.db[i];
+    struct ovnha_overwrite overwrite = {.action = OVNHA_OVERWRITE_RECONNECT};
     char stream[OVNHA_STREAM_SIZE] = "";
     struct ovnha_err err;
 
@@ -141,7 +143,8 @@ static void reconnect(const struct resident *r, size_t i)
         return;
     }
     qb_log(LOG_INFO, "%s: reconnecting to the restarted server", db->database->name);
-    if (ovnha_ask_daemon(r->context->paths.control[i], commands, 3, NULL,
+    if (ovnha_overwrite_prepare(r->context, i, &overwrite, &err) != OVNHA_OK ||
+        ovnha_ask_daemon(r->context->paths.control[i], commands, 3, NULL,
                          ovnha_deadline_after(ovnha_now(), RECONNECT_MS),
                          &err) != OVNHA_OK) {
         qb_log(LOG_WARNING, "%s: cannot reconnect: %s", db->database->name, err.text);

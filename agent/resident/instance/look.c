@@ -101,7 +101,7 @@ static bool read_marks(struct resident *r, size_t i)
  * long as the file is the one that it has open. */
 static bool update_marks(struct resident *r, size_t i, bool may_keep)
 {
-    const uint64_t stamp = ovnha_file_stamp(r->context->paths.file[i]);
+    const uint64_t stamp = ovnha_file_stamp(ovnha_storage_file(r, i));
 
     if (may_keep && stamp == r->instance->marks_stamp[i]) {
         const struct ovnha_file_synced synced = ovnha_storage_synced_now(r, i);
@@ -212,7 +212,7 @@ static bool read_content(struct resident *r, size_t i, bool *populated,
                          char content[OVNHA_CONTENT_SIZE])
 {
     json_t *query = ovnha_content_query_all(r->instance->facts.settings.db[i].database,
-                                            r->context->paths.file[i]);
+                                            ovnha_storage_file(r, i));
     json_t *results;
     bool ok;
 
@@ -275,6 +275,7 @@ static void look(struct resident *r, bool may_keep_marks)
     ovnha_core_blocking_call_begins(
         r, ovnha_deadline_after(r->instance->looked_at, LOOK_MS));
     ovnha_gather_local(r->context, OVNHA_MONITOR, &r->instance->facts);
+    ovnha_storage_check_open_files(r);
     look_at_stalls(r);
     r->instance->marks_known = true;
     for (size_t i = 0; i < r->instance->facts.settings.n_dbs; i++) {

@@ -7,6 +7,7 @@
 #include <ovnha/saved_copy.h>
 
 #include "agent/resident/roles.h"
+#include "agent/resident/storage.h"
 
 /* The loop must not stand still for a server that does not answer. */
 #define ANSWER_MS 500
@@ -134,7 +135,7 @@ enum ovnha_result ovnha_resident_digest_all(struct resident *r, size_t i,
                                             char digest[OVNHA_TAIL_DIGEST_SIZE],
                                             struct ovnha_err *err)
 {
-    const char *file = r->context->paths.file[i];
+    const char *file = ovnha_storage_file(r, i);
     json_t *schema, *results = NULL;
 
     if (ovnha_saved_copy_schema(file, &schema, NULL) != OVNHA_OK) {

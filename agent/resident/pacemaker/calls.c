@@ -16,6 +16,7 @@
 #include "agent/resident/membership.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/roles.h"
+#include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
 
@@ -118,7 +119,7 @@ static bool answer_by_last_look(struct resident *r,
     struct ovnha_plan plan;
     bool is_in_order = false;
 
-    if (facts && !invocation->is_probe && is_fresh(r)) {
+    if (facts && !invocation->is_probe && is_fresh(r) && !ovnha_storage_has_moved(r)) {
         take_what_is_known(r, invocation, facts);
         ovnha_gather_rows(r->context, ovnha_deadline_after(ovnha_now(), ROWS_MS), facts);
         ovnha_decide(facts, &plan);

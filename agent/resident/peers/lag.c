@@ -22,6 +22,7 @@
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/roles.h"
+#include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
 
@@ -49,7 +50,7 @@ ovnha_msec ovnha_resident_stall_limit(const struct resident *r)
 
 static uint64_t stamp(const struct resident *r, size_t i)
 {
-    return ovnha_file_stamp(r->context->paths.file[i]);
+    return ovnha_file_stamp(ovnha_storage_file(r, i));
 }
 
 /* From the opening of a generation until the role is given up, restarts included. */
@@ -80,7 +81,7 @@ static ovnha_msec time_for_size(const struct resident *r, unsigned ms_per_mb)
     uint64_t bytes = 0;
 
     for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
-        bytes += ovnha_database_file_size(r->context->paths.file[i]);
+        bytes += ovnha_database_file_size(ovnha_storage_file(r, i));
     }
     return (ovnha_msec)(bytes * ms_per_mb / 1000000);
 }

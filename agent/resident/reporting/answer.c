@@ -132,7 +132,7 @@ static json_t *database_to_json(const struct resident *r, size_t i, json_t *file
         ovnha_sync_state_to_str(server->sync.state), "link",
         ovnha_sync_link_to_str(server->sync.link), "source", server->sync.source,
         "clients", clients, "replicas", server->replicas_open, "trouble", server->trouble,
-        "sessions", (json_int_t)-1, "bytes", size_of(r->context->paths.file[i]), "file",
+        "sessions", (json_int_t)-1, "bytes", size_of(ovnha_storage_file(r, i)), "file",
         json_object_get(files, name));
     if (server->answered) {
         ask(r->context->paths.control[i], true, database);

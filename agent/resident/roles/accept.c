@@ -56,6 +56,21 @@ static const char *successor(const struct resident *r)
     return NULL;
 }
 
+/* The preview describes the files, but a promotion serves the servers' memory. */
+static enum ovnha_result check_files(const struct resident *r, struct ovnha_err *err)
+{
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        if (*ovnha_storage_file_problem(r, i)) {
+            return ovnha_fail(err, OVNHA_ERR_REFUSED,
+                              "the %s server %s, so it would not serve %s: restart the "
+                              "instance as 'ovnha status' describes",
+                              ovnha_instance_settings(r)->db[i].database->name,
+                              ovnha_storage_file_problem(r, i), r->context->paths.file[i]);
+        }
+    }
+    return OVNHA_OK;
+}
+
 /* Whether it may be, or why not. */
 static enum ovnha_result check(const struct resident *r, struct ovnha_err *err)
 {
@@ -75,6 +90,9 @@ static enum ovnha_result check(const struct resident *r, struct ovnha_err *err)
         return ovnha_fail(err, OVNHA_ERR_REFUSED,
                           "the servers on this node are not running as replicas: see "
                           "'ovnha status'");
+    }
+    if (check_files(r, err) != OVNHA_OK) {
+        return OVNHA_ERR_REFUSED;
     }
     if (serving) {
         return ovnha_fail(err, OVNHA_ERR_REFUSED,

@@ -162,7 +162,7 @@ static void begin_barrier(struct resident *r)
     r->roles->handover.n_barriers++;
     for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
         r->roles->handover.barrier_from[i] =
-            (off_t)ovnha_database_file_size(r->context->paths.file[i]);
+            (off_t)ovnha_database_file_size(ovnha_storage_file(r, i));
     }
 }
 
@@ -170,7 +170,7 @@ static void begin_barrier(struct resident *r)
 static bool is_barrier_outdated(const struct resident *r)
 {
     for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
-        const off_t size = (off_t)ovnha_database_file_size(r->context->paths.file[i]);
+        const off_t size = (off_t)ovnha_database_file_size(ovnha_storage_file(r, i));
         const off_t from = r->roles->handover.barrier_from[i];
 
         if (size < from || size - from > TAIL_BYTES_MAX) {

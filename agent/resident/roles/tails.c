@@ -13,6 +13,7 @@
 #include <ovnha/text.h>
 
 #include "agent/resident/instance.h"
+#include "agent/resident/storage.h"
 
 /* Of a file's end, where the barrier is looked for: what OVNHA_TAIL_ROWS_MAX rows come
  * to, and some more. */
@@ -88,7 +89,7 @@ static enum ovnha_result read_tail(struct resident *r, size_t i, struct ovnha_er
     char *bytes = NULL;
     size_t n;
     enum ovnha_result result = read_end(
-        r->context->paths.file[i], r->roles->handover.barrier_from[i], &bytes, &n, err);
+        ovnha_storage_file(r, i), r->roles->handover.barrier_from[i], &bytes, &n, err);
 
     if (result == OVNHA_OK) {
         result =

@@ -140,18 +140,17 @@ static bool is_due(struct resident *r, size_t i)
     return ovnha_compaction_is_due(&facts, ovnha_now()) && !is_postponed(r, i);
 }
 
-/* The child starts again from the notes. */
-static enum ovnha_result restart_syncing(struct resident *r, struct ovnha_err *err)
+void ovnha_storage_restart_syncing(struct resident *r)
 {
     struct ovnha_file_sync *before = r->storage->files.sync;
-    const enum ovnha_result result = ovnha_resident_keep_files(r, err);
+    struct ovnha_err err;
 
-    if (result == OVNHA_OK) {
+    if (ovnha_resident_keep_files(r, &err) == OVNHA_OK) {
         ovnha_file_sync_stop(before);
     } else {
         r->storage->files.sync = before;
+        qb_log(LOG_WARNING, "%s", err.text);
     }
-    return result;
 }
 
 /*
@@ -182,9 +181,9 @@ static bool is_repair_due(const struct resident *r, size_t i)
 {
     const struct resident_repair *repair = &r->storage->files.repair[i];
     const bool is_needed = (*ovnha_scrub_damage(r->storage->files.scrub, i) ||
-                            r->storage->files.synced[i].detached) &&
-                           repair->is_trusted && !r->storage->replaced &&
-                           !r->storage->files.ban[0];
+                            r->storage->files.synced[i].detached ||
+                            r->storage->files.open[i].detached[0]) &&
+                           ovnha_storage_may_repair(r, i);
 
     return (is_needed || repair->is_requested) &&
            ovnha_instance_facts(r)->server[i].answered &&
@@ -195,7 +194,6 @@ static bool is_repair_due(const struct resident *r, size_t i)
 
 static void end_repair(struct resident *r, size_t i)
 {
-    struct ovnha_err err;
     bool is_last = true;
 
     r->storage->files.repair[i].is_requested = false;
@@ -204,9 +202,8 @@ static void end_repair(struct resident *r, size_t i)
     }
     if (r->storage->files.accept_when_repaired && is_last) {
         ovnha_resident_accept_files(r);
-    } else if (r->storage->files.synced[i].replaced &&
-               restart_syncing(r, &err) != OVNHA_OK) {
-        qb_log(LOG_WARNING, "%s", err.text);
+    } else if (r->storage->files.synced[i].replaced) {
+        ovnha_storage_restart_syncing(r);
     }
 }
 
@@ -256,9 +253,8 @@ static void compact(struct resident *r, size_t i)
 
     ovnha_text_copy(r->storage->files.compacting, sizeof r->storage->files.compacting,
                     ovnha_instance_attachment(r));
-    if (ovnha_compactor_start(&r->storage->files.compactor, i,
-                              r->context->paths.control[i], database->schema,
-                              &err) != OVNHA_OK) {
+    if (ovnha_compactor_start(&r->storage->files.compactor, r->context, i,
+                              r->storage->files.repair[i].is_running, &err) != OVNHA_OK) {
         r->storage->files.compact_again_at =
             ovnha_deadline_after(ovnha_now(), OVNHA_COMPACTION_RETRY_MS);
         qb_log(LOG_WARNING, "%s: compaction failed: %s", database->name, err.text);
@@ -269,6 +265,9 @@ void ovnha_resident_watch_files(struct resident *r)
 {
     watch_syncing(r);
     take_outcome(r);
+    if (ovnha_storage_has_moved(r)) {
+        return;
+    }
     for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
         ovnha_scrub_run(r->storage->files.scrub, i,
                         ovnha_instance_facts(r)->server[i].answered, ovnha_now());
@@ -322,7 +321,9 @@ json_t *ovnha_resident_files_to_json(const struct resident *r)
                       *damage && !synced.unwritable ? damage : trouble_of(&synced),
                       "writable", synced.unwritable == 0);
 
-        if (synced.written) {
+        if (*ovnha_storage_mismatch(r, i)) {
+            json_object_set_new(file, "mismatch", json_string(ovnha_storage_mismatch(r, i)));
+        } else if (synced.written) {
             json_object_set_new(file, "written",
                                 json_integer((json_int_t)synced.written / 1000));
         }
@@ -401,7 +402,7 @@ void ovnha_resident_accept_files(struct resident *r)
 {
     struct ovnha_err err;
 
-    if (!r->storage->replaced && !r->storage->files.ban[0]) {
+    if ((!r->storage->replaced && !r->storage->files.ban[0]) || ovnha_storage_has_moved(r)) {
         return;
     }
     /* A record that the server cannot apply is still in the file. */
@@ -415,8 +416,9 @@ void ovnha_resident_accept_files(struct resident *r)
     if (ovnha_file_recovery_lift_ban(r->context, &err) != OVNHA_OK) {
         qb_log(LOG_WARNING, "%s", err.text);
     }
-    if (ovnha_file_notes_forget(r->context->paths.files, &err) != OVNHA_OK ||
-        restart_syncing(r, &err) != OVNHA_OK) {
+    if (ovnha_file_notes_forget(r->context->paths.files, &err) != OVNHA_OK) {
         qb_log(LOG_WARNING, "%s", err.text);
+    } else {
+        ovnha_storage_restart_syncing(r);
     }
 }

@@ -165,10 +165,26 @@ void ovnha_resident_live_through(struct resident *r)
     }
 }
 
+static bool has_mismatch(const struct resident *r)
+{
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        if (*ovnha_storage_mismatch(r, i)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* The rules know only that a file is not the noted one. */
 static void explain_files(const struct resident *r, struct ovnha_candidacy_verdict *verdict)
 {
-    if (ovnha_storage_damage_ban(r)[0] && verdict->candidacy != OVNHA_MUST_WAIT) {
+    if (has_mismatch(r)) {
+        verdict->candidacy = OVNHA_MAY_NOT;
+        verdict->preferred = false;
+        ovnha_text_copy(verdict->reason, sizeof verdict->reason,
+                        "its servers have not loaded the present database files, and must "
+                        "be restarted");
+    } else if (ovnha_storage_damage_ban(r)[0] && verdict->candidacy != OVNHA_MUST_WAIT) {
         verdict->candidacy = OVNHA_MAY_NOT;
         verdict->preferred = false;
         snprintf(verdict->reason, sizeof verdict->reason,

@@ -57,6 +57,11 @@ bool ovnha_sync_is_ineligible(const struct resident *r)
     return r->sync->ineligible;
 }
 
+void ovnha_sync_storage_returned(struct resident *r)
+{
+    r->sync->unkept = r->sync->unkept || ovnha_repl_exists(&r->sync->record);
+}
+
 void ovnha_sync_continuity_lost(struct resident *r)
 {
     r->sync->lived_through = false;

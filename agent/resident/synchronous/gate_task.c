@@ -17,6 +17,7 @@
 #include "agent/host/gate_process.h"
 #include "agent/host/gather.h"
 #include "agent/resident/instance.h"
+#include "agent/resident/storage.h"
 
 #define TASK_MS 3000
 
@@ -47,15 +48,16 @@ static void add_version(const struct gate_task *task, json_t *report, ovnha_msec
     free(reply);
 }
 
-static enum ovnha_result flush(const struct ovnha_context *context, struct ovnha_err *err)
+static enum ovnha_result flush(const struct resident *r, struct ovnha_err *err)
 {
+    const struct ovnha_context *context = r->context;
     enum ovnha_result result = OVNHA_OK;
 
     for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
         if (!ovnha_params_is_synchronous(&context->params, i)) {
             continue;
         }
-        const int fd = open(context->paths.file[i], O_RDONLY | O_CLOEXEC);
+        const int fd = open(ovnha_storage_file(r, i), O_RDONLY | O_CLOEXEC);
 
         if (fd < 0 || fdatasync(fd) != 0) {
             result = ovnha_fail_errno(err, errno, "cannot sync %s to disk",
@@ -111,7 +113,7 @@ static json_t *run(const struct gate_task *task, ovnha_msec deadline)
         }
         break;
     case GATE_TASK_FLUSH:
-        result = flush(context, &err);
+        result = flush(task->r, &err);
         break;
     case GATE_TASK_CHECK:
         return check(task->r, deadline);

@@ -1,0 +1,78 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Protects a file from a running server that has not loaded it. */
+#include "foreign_file.h"
+
+#include <stdio.h>
+#include <unistd.h>
+
+#include "agent/base/log.h"
+#include "agent/host/damage_report.h"
+#include "agent/host/open_file.h"
+#include "libovnha/base/owned_file.h"
+#include "libovnha/copies/kept_files.h"
+
+static void name_link(const struct ovnha_context *context, size_t i, char link[PATH_MAX])
+{
+    snprintf(link, PATH_MAX, "%s" OVNHA_KEPT_FOREIGN, context->paths.file[i]);
+}
+
+void ovnha_foreign_file_protect(const struct ovnha_context *context, size_t i)
+{
+    char link[PATH_MAX];
+
+    name_link(context, i, link);
+    (void)!ovnha_owned_file_link(context->paths.file[i], link);
+}
+
+static enum ovnha_result quarantine(const struct ovnha_context *context, size_t i,
+                                    const char *link, struct ovnha_err *err)
+{
+    char kept[OVNHA_QUARANTINE_PATH_SIZE];
+    const enum ovnha_result result = ovnha_quarantine_add(
+        context, i, link, OVNHA_QUARANTINE_REPLACED, true, kept, err);
+
+    return result == OVNHA_OK ? ovnha_damage_report_replaced(context, i, kept, err)
+                              : result;
+}
+
+void ovnha_foreign_file_release(const struct ovnha_context *context, size_t i)
+{
+    struct stat live, linked;
+    struct ovnha_err err;
+    char link[PATH_MAX];
+
+    name_link(context, i, link);
+    if (lstat(link, &linked) != 0) {
+        return;
+    }
+    if ((stat(context->paths.file[i], &live) == 0 && live.st_dev == linked.st_dev &&
+         live.st_ino == linked.st_ino) ||
+        quarantine(context, i, link, &err) == OVNHA_OK) {
+        unlink(link);
+    } else {
+        ovnha_log(LOG_WARNING, "%s", err.text);
+    }
+}
+
+enum ovnha_result ovnha_foreign_file_check_mounts(const struct ovnha_context *context,
+                                                  struct ovnha_err *err)
+{
+    enum ovnha_result result = OVNHA_OK;
+
+    for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
+        struct ovnha_open_file file = {0};
+
+        ovnha_open_file_check(context, i, &file);
+        if (file.relation != OVNHA_FILE_MOVED) {
+            continue;
+        }
+        if (file.detached[0]) {
+            ovnha_foreign_file_protect(context, i);
+        }
+        result = ovnha_fail(err, OVNHA_ERR_CONFLICT,
+                            "a mount or a directory has changed under the servers, so "
+                            "they must be restarted on the files in %s",
+                            context->database_dir);
+    }
+    return result;
+}

@@ -1,0 +1,97 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Tracks whether each server still writes to the file at its database's path. */
+#include "private.h"
+
+#include <qb/qblog.h>
+
+#include "agent/host/preserve/foreign_file.h"
+#include "agent/resident/core.h"
+#include "agent/resident/instance.h"
+#include "agent/resident/peers.h"
+#include "agent/resident/sync.h"
+
+static enum ovnha_file_relation relation(const struct resident *r, size_t i)
+{
+    return r->storage->files.open[i].relation;
+}
+
+static bool is_foreign(const struct resident *r, size_t i)
+{
+    return relation(r, i) == OVNHA_FILE_OTHER || relation(r, i) == OVNHA_FILE_CHANGED;
+}
+
+bool ovnha_storage_has_moved(const struct resident *r)
+{
+    for (size_t i = 0; i < OVNHA_DB_MAX; i++) {
+        if (relation(r, i) == OVNHA_FILE_MOVED) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A file that another program has put in place may have the only data.  Memory replaces
+ * it only if the node is in sync, or is about to resync anyway. */
+bool ovnha_storage_may_repair(const struct resident *r, size_t i)
+{
+    const bool is_sound = !r->storage->replaced && !r->storage->files.ban[0];
+
+    if (ovnha_storage_has_moved(r) || !r->storage->files.repair[i].is_trusted) {
+        return false;
+    }
+    if (r->storage->files.open[i].detached[0] && ovnha_resident_serving_peer(r)) {
+        return true;
+    }
+    return is_sound &&
+           (!is_foreign(r, i) || ovnha_resident_serving_peer(r) ||
+            ovnha_members_find(&ovnha_sync_record(r)->in_sync, ovnha_instance_node(r)));
+}
+
+/* A server stops reading at a record that it cannot apply, which looks like a change. */
+const char *ovnha_storage_file_problem(const struct resident *r, size_t i)
+{
+    return relation(r, i) == OVNHA_FILE_CHANGED && r->storage->files.ban[0]
+               ? ""
+               : ovnha_file_relation_problem(relation(r, i));
+}
+
+/* While a node is active, a write in progress can look like a change as well. */
+const char *ovnha_storage_mismatch(const struct resident *r, size_t i)
+{
+    const bool is_written =
+        ovnha_resident_is_serving(r) || ovnha_resident_serving_peer(r);
+
+    return ovnha_storage_may_repair(r, i) ||
+                   (relation(r, i) == OVNHA_FILE_CHANGED && is_written)
+               ? ""
+               : ovnha_storage_file_problem(r, i);
+}
+
+const char *ovnha_storage_file(const struct resident *r, size_t i)
+{
+    return ovnha_open_file_path(r->context, i, &r->storage->files.open[i]);
+}
+
+void ovnha_storage_check_open_files(struct resident *r)
+{
+    const bool had_moved = ovnha_storage_has_moved(r);
+
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        ovnha_open_file_check(r->context, i, &r->storage->files.open[i]);
+    }
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        if (r->storage->files.open[i].detached[0] && !ovnha_storage_may_repair(r, i)) {
+            ovnha_foreign_file_protect(r->context, i);
+        }
+    }
+    if (!had_moved && ovnha_storage_has_moved(r)) {
+        qb_log(LOG_ERR,
+               "a mount or a directory has changed under the servers: the files in %s "
+               "are left unchanged until the instance is restarted",
+               r->context->database_dir);
+    } else if (had_moved && !ovnha_storage_has_moved(r)) {
+        /* If the volume has returned, it lacks the state that was stored meanwhile. */
+        ovnha_sync_storage_returned(r);
+        ovnha_storage_restart_syncing(r);
+    }
+}

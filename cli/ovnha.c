@@ -27,6 +27,8 @@ static const struct {
      "Use this node's databases when no node can be promoted", "--yes", true},
     {"salvage", ovnha_cli_salvage, "[NAME...]",
      "List and recover writes that were lost in a failover", "--apply NAME", true},
+    {"kept", ovnha_cli_kept, "", "List the old database files that this node keeps",
+     "--json", false},
     {"backup", ovnha_cli_backup, "", "Back up the databases to a new directory",
      "--to /srv/backup/ovn", true},
     {"restore", ovnha_cli_restore, "DIR|FILE", "Replace the databases' contents with a backup",
@@ -77,7 +79,7 @@ static const struct {
 } options[] = {
     {"resource", 'r', "RESOURCE", NULL,
      "Select the resource, if several run on this node", &cli.resource},
-    {"json", 'j', NULL, "status, salvage, verify, doctor, history, timeline, " MOVES,
+    {"json", 'j', NULL, "status, salvage, kept, verify, doctor, history, timeline, " MOVES,
      "Print JSON", &cli.json},
     {"yes", 'y', NULL, "accept-loss, salvage, restore, " MOVES,
      "Proceed without a preview or confirmation", &cli.yes},

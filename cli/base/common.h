@@ -54,6 +54,7 @@ int ovnha_cli_show(FILE *out, const struct ovnha_cli *cli,
 int ovnha_cli_metrics(const struct ovnha_cli *cli);
 int ovnha_cli_accept_loss(const struct ovnha_cli *cli);
 int ovnha_cli_salvage(const struct ovnha_cli *cli);
+int ovnha_cli_kept(const struct ovnha_cli *cli);
 int ovnha_cli_backup(const struct ovnha_cli *cli);
 int ovnha_cli_restore(const struct ovnha_cli *cli);
 int ovnha_cli_verify(const struct ovnha_cli *cli);
@@ -121,6 +122,7 @@ enum ovnha_cli_schema {
     OVNHA_SCHEMA_TIMELINE = 2,
     OVNHA_SCHEMA_HISTORY = 1,
     OVNHA_SCHEMA_SALVAGE = 1,
+    OVNHA_SCHEMA_KEPT = 1,
     OVNHA_SCHEMA_VERIFY = 1,
     OVNHA_SCHEMA_WORK = 2, /* switchover, maintenance, promote, demote, reinit */
 };

@@ -10,6 +10,7 @@ cli_ovnha_SOURCES += \
 	cli/copies/active_writer.c \
 	cli/copies/active_writer.h \
 	cli/copies/backup.c \
+	cli/copies/kept.c \
 	cli/copies/restore.c \
 	cli/copies/restore_file.c \
 	cli/copies/restore_file.h \

@@ -169,14 +169,15 @@ void ovnha_check_disk(const struct ovnha_doctor_facts *facts,
     }
     if (host->aside_free_bytes >= 0 &&
         host->aside_free_bytes < host->database_bytes + 100 * MB) {
-        ovnha_say(findings, OVNHA_WARNING,
-                  "the file system for preserved databases has only %lld MB free (they "
-                  "use %lld MB): there may be no space to keep lost writes before the "
-                  "next resync",
-                  host->aside_free_bytes / MB, host->aside_bytes / MB);
+        ovnha_say(
+            findings, OVNHA_WARNING,
+            "the file system for preserved databases has only %lld MB free (kept "
+            "files use %lld MB): there may be no space to keep lost writes before the "
+            "next resync",
+            host->aside_free_bytes / MB, host->aside_bytes / MB);
         ovnha_advise(findings,
-                     "free up space, or review the preserved databases with ovnha "
-                     "salvage and mark them with ovnha salvage --done NAME");
+                     "free up space, or review the files that ovnha kept lists; mark "
+                     "preserved databases with ovnha salvage --done NAME");
     }
 }
 

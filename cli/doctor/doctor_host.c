@@ -17,7 +17,6 @@
 #include <sys/time.h>
 #include <sys/timex.h>
 #include <sys/wait.h>
-#include <dirent.h>
 #include <netdb.h>
 #include <unistd.h>
 
@@ -33,6 +32,7 @@
 #include "cli/view/bundle.h"
 #include "cli/view/vip.h"
 #include "libovnha/base/subprocess.h"
+#include "libovnha/copies/kept_files.h"
 
 #define PROGRAM_MS 3000
 #define CONNECT_S  1
@@ -195,22 +195,20 @@ static long long free_on(const char *path)
                                      : -1;
 }
 
-static long long bytes_in(const char *path)
+static long long bytes_kept(const char *resource)
 {
-    DIR *dir = opendir(path);
+    char directory[OVNHA_ASIDE_DIR_SIZE];
+    struct ovnha_kept_list list = {0};
+    struct ovnha_aside_store store;
     long long bytes = 0;
 
-    for (struct dirent *entry = dir ? readdir(dir) : NULL; entry; entry = readdir(dir)) {
-        struct stat file;
-
-        if (fstatat(dirfd(dir), entry->d_name, &file, AT_SYMLINK_NOFOLLOW) == 0 &&
-            S_ISREG(file.st_mode)) {
-            bytes += file.st_size;
-        }
+    ovnha_cli_aside_dir(resource, directory);
+    (void)!ovnha_aside_store_load(directory, &store, NULL);
+    (void)!ovnha_kept_list_all(&store, &list, NULL);
+    for (size_t i = 0; i < list.n; i++) {
+        bytes += (long long)list.file[i].size;
     }
-    if (dir) {
-        closedir(dir);
-    }
+    free(list.file);
     return bytes;
 }
 
@@ -239,8 +237,7 @@ static void look_at_disks(const char *resource, const struct ovnha_params *param
 
     host->free_bytes = free_on(dbdir);
     host->aside_free_bytes = free_on(ovnha_cli_durable_dir());
-    ovnha_cli_aside_dir(resource, path);
-    host->aside_bytes = bytes_in(path);
+    host->aside_bytes = bytes_kept(resource);
     for (size_t i = 0; i < params->settings.n_dbs; i++) {
         struct stat file;
 

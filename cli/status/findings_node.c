@@ -238,6 +238,24 @@ static void judge_service(const struct ovnha_overview *o,
     by_server_log(o, node, f);
 }
 
+/* While no node is promoted, a restart of all instances interrupts nothing. */
+static void find_mismatch(const struct ovnha_overview *o, const char *node,
+                          const struct ovnha_overview_db *db, enum duty duty,
+                          struct ovnha_findings *f)
+{
+    const bool is_all = o->cluster_known && !ovnha_cli_cluster_promoted(&o->cluster);
+
+    ovnha_findings_add(f, duty == TO_SERVE ? OVNHA_CRITICAL : OVNHA_WARNING,
+                       "file-mismatch", node, "the %s server on %s %s", db->name, node,
+                       db->mismatch);
+    ovnha_advise(f, "check the mounts, then restart on the files in %s",
+                 database_directory(o, node).text);
+    ovnha_by_pcs(f, "pcs resource restart %.128s%s%.128s", o->top, is_all ? "" : " ",
+                 is_all ? "" : node);
+    ovnha_by_crm(f, "crm_resource --restart --resource %.128s%s%.128s", o->top,
+                 is_all ? "" : " --node ", is_all ? "" : node);
+}
+
 static void judge_server(const struct ovnha_overview *o,
                          const struct ovnha_overview_node *host,
                          const struct ovnha_overview_db *db, enum duty duty,
@@ -252,7 +270,9 @@ static void judge_server(const struct ovnha_overview *o,
                            (long long)db->lag_ms / 1000);
         ovnha_advise(f, "check the network, and the load and disk of %s: vmstat 1", node);
     }
-    if (db->unwritable) {
+    if (db->mismatch[0]) {
+        find_mismatch(o, node, db, duty, f);
+    } else if (db->unwritable) {
         ovnha_findings_add(f, duty == TO_SERVE ? OVNHA_CRITICAL : OVNHA_WARNING, "disk",
                            node, "the %s server on %s cannot write: %s", db->name, node,
                            db->file_trouble);

@@ -321,6 +321,7 @@ static const struct rule {
     {"not-backup", "nobody-promoted", cause_was_promoted_manually},
 
     /* Why no node is promoted. */
+    {"file-mismatch", "nobody-promoted", always},
     {"file-damaged", "nobody-promoted", all_in_sync_are_damaged},
     {"unclean standby joining stopped failcount", "nobody-promoted",
      only_cause_is_awaited},
@@ -347,6 +348,7 @@ static const struct rule {
     {"certificate", "not-replicating", certificate_blocks_replication},
     {"file-damaged", "server-absent", same_server},
     {"disk not-replicating " SERVER_DOWN, "lag", same_server},
+    {"file-mismatch", "not-in-sync not-replicating file-damaged", same_node},
     {"file-damaged", "not-in-sync", resync_repairs_damage},
     {"disk not-replicating not-backup lag no-helper silent-helper " SERVER_DOWN,
      "not-in-sync", same_node_can_resync},
@@ -369,7 +371,7 @@ static const struct rule {
     /* The same finding for another database or node. */
     {NULL,
      SERVER_DOWN "not-active not-listening not-backup not-replicating lag disk "
-                 "replication-writable",
+                 "replication-writable file-mismatch",
      same_presence},
     {NULL, "unmanaged silent-helper synchronous-untested", always},
     {NULL, "certificate", same_expiry},

@@ -67,6 +67,7 @@ struct ovnha_overview_db {
     char replicas[OVNHA_METHOD_SIZE];   /* ... and to replicas */
     char trouble[OVNHA_ERR_SIZE];
     char file_trouble[OVNHA_OVERVIEW_TEXT];
+    char mismatch[OVNHA_OVERVIEW_TEXT]; /* why the server needs a restart on its file */
     bool unwritable; /* its server cannot write: that is what the trouble is */
     int64_t pid, sessions, bytes, synced_bytes, compactions;
     int64_t open_files, open_files_limit;

@@ -1,0 +1,219 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* ovnha kept: lists the database files that this node keeps. */
+#include "cli/base/common.h"
+
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include <ovnha/text.h>
+
+#include "libovnha/copies/kept_files.h"
+#include "salvage_places.h"
+
+#define COMMAND_SIZE (PATH_MAX + 128)
+#define WORD_SIZE    24
+
+#define MINUTE 60LL
+#define HOUR   (60 * MINUTE)
+#define DAY    (24 * HOUR)
+
+static const struct {
+    const char *reason, *text;
+    bool may_be_damaged;
+} reasons[] = {
+    {"lost", "has changes that a resync overwrote", false},
+    {"uncompared", "not compared with the active database", false},
+    {"reviewed", "marked as reviewed", false},
+    {"resync", "contents before a resync", false},
+    {"converted", "contents before a schema conversion", false},
+    {"diverged", "differed from the active database", false},
+    {"replaced", "was put in place under a running server", false},
+    {"reinit", "was replaced by 'ovnha reinit'", false},
+    {"damaged", "was damaged when its server started", true},
+    {"repaired", "was rewritten from its server's memory", true},
+    {"unknown", "was damaged, had diverged or was replaced by 'ovnha reinit'", true},
+};
+
+static size_t find_reason(const struct ovnha_kept_file *file)
+{
+    size_t i = 0;
+
+    while (i + 1 < sizeof reasons / sizeof reasons[0] &&
+           strcmp(reasons[i].reason, file->reason) != 0) {
+        i++;
+    }
+    return i;
+}
+
+/* None of these commands changes anything.  A restore refuses a damaged file. */
+static void format_command(const struct ovnha_cli *cli,
+                           const struct ovnha_kept_file *file, char command[COMMAND_SIZE])
+{
+    if (reasons[find_reason(file)].may_be_damaged) {
+        snprintf(command, COMMAND_SIZE, "ovsdb-tool show-log -m %s", file->path);
+        return;
+    }
+    snprintf(command, COMMAND_SIZE, "ovnha %s%s%s %s",
+             file->name[0] ? "salvage" : "restore", cli->resource ? " --resource " : "",
+             cli->resource ? cli->resource : "", file->name[0] ? file->name : file->path);
+}
+
+static void format_age(time_t time, time_t now, char text[WORD_SIZE])
+{
+    const long long age = now > time ? now - time : 0;
+
+    if (age < 2 * MINUTE) {
+        snprintf(text, WORD_SIZE, "%lld s", age);
+    } else if (age < 2 * HOUR) {
+        snprintf(text, WORD_SIZE, "%lld min", age / MINUTE);
+    } else if (age < 2 * DAY) {
+        snprintf(text, WORD_SIZE, "%lld h", age / HOUR);
+    } else {
+        snprintf(text, WORD_SIZE, "%lld d", age / DAY);
+    }
+}
+
+static void format_size(uint64_t bytes, char text[WORD_SIZE])
+{
+    if (bytes < 1000000) {
+        snprintf(text, WORD_SIZE, "%.0f kB", (double)bytes / 1e3);
+    } else {
+        snprintf(text, WORD_SIZE, "%.1f MB", (double)bytes / 1e6);
+    }
+}
+
+static void print_text(const struct ovnha_cli *cli, const struct ovnha_kept_list *list)
+{
+    char command[COMMAND_SIZE], age[WORD_SIZE], size[WORD_SIZE];
+    uint64_t total = 0;
+
+    if (list->n == 0) {
+        printf("This node keeps no database files.\n");
+        return;
+    }
+    printf("%-10s  %-5s  %7s  %9s  %s\n", "STORE", "DB", "AGE", "SIZE", "REASON");
+    for (size_t i = 0; i < list->n; i++) {
+        const struct ovnha_kept_file *file = &list->file[i];
+
+        format_age(file->time, time(NULL), age);
+        format_size(file->size, size);
+        format_command(cli, file, command);
+        printf("%-10s  %-5s  %7s  %9s  %s\n    %s\n",
+               ovnha_kept_store_to_str(file->store), file->database->name, age, size,
+               reasons[find_reason(file)].text, command);
+        total += file->size;
+    }
+    format_size(total, size);
+    printf("\n%zu %s, %s. The commands above only read the files.\n", list->n,
+           list->n == 1 ? "file" : "files", size);
+}
+
+static void print_json(const struct ovnha_cli *cli, const char *resource,
+                       const struct ovnha_kept_list *list)
+{
+    json_t *json = ovnha_cli_json_begin(OVNHA_SCHEMA_KEPT), *files = json_array();
+    char command[COMMAND_SIZE];
+
+    for (size_t i = 0; i < list->n; i++) {
+        const struct ovnha_kept_file *file = &list->file[i];
+
+        format_command(cli, file, command);
+        json_array_append_new(
+            files, json_pack("{s:s,s:s,s:s,s:s,s:I,s:I,s:s}", "path", file->path, "store",
+                             ovnha_kept_store_to_str(file->store), "database",
+                             file->database->name, "reason", file->reason, "time",
+                             (json_int_t)file->time, "size", (json_int_t)file->size,
+                             "command", command));
+    }
+    json_object_set_new(json, "resource", json_string(resource));
+    json_object_set_new(json, "files", files);
+    ovnha_cli_json_print(stdout, json);
+}
+
+/* The store of preserved databases lists its places only once it has been used. */
+static void add_missing_places(const char *directory, struct ovnha_aside_store *store)
+{
+    char link[PATH_MAX], databases[OVNHA_ASIDE_DIR_SIZE - 32] = "";
+
+    snprintf(link, sizeof link, "%s/databases", directory);
+    if (store->n_places > 0 || readlink(link, databases, sizeof databases - 1) <= 0) {
+        return;
+    }
+    for (size_t i = 0; i < ovnha_n_databases && i < OVNHA_DB_MAX; i++) {
+        struct ovnha_aside_place *place = &store->place[store->n_places++];
+
+        ovnha_text_copy(place->db, sizeof place->db, ovnha_databases[i].name);
+        snprintf(place->file, sizeof place->file, "%s/%.24s.db", databases,
+                 ovnha_databases[i].basename);
+    }
+}
+
+static enum ovnha_result choose_resource(const struct ovnha_cli *cli,
+                                         char resource[OVNHA_NODE_SIZE],
+                                         struct ovnha_err *err)
+{
+    if (cli->resource) {
+        ovnha_text_copy(resource, OVNHA_NODE_SIZE, cli->resource);
+    } else if (ovnha_cli_find_resources(ovnha_cli_durable_dir(), ".", resource) > 1) {
+        return ovnha_fail(err, OVNHA_ERR_INVALID,
+                          "this node has data of several resources: select one with "
+                          "--resource");
+    }
+    return OVNHA_OK;
+}
+
+static enum ovnha_result load(const char *resource, struct ovnha_kept_list *list,
+                              struct ovnha_err *err)
+{
+    char directory[OVNHA_ASIDE_DIR_SIZE], aside[OVNHA_ASIDE_DIR_SIZE];
+    struct ovnha_aside_store store;
+    struct ovnha_err unreadable;
+
+    snprintf(directory, sizeof directory, "%s/%s", ovnha_cli_durable_dir(), resource);
+    if (ovnha_cli_takes_root(directory)) {
+        return ovnha_fail(err, OVNHA_ERR_REFUSED,
+                          "permission denied for %s: run this command as root",
+                          directory);
+    }
+    if (!resource[0]) {
+        return OVNHA_OK;
+    }
+    if (access(directory, F_OK) != 0) {
+        return ovnha_fail(
+            err, OVNHA_ERR_MISSING,
+            "this node has no data of a resource '%s' in %s: check the name", resource,
+            ovnha_cli_durable_dir());
+    }
+    ovnha_cli_aside_dir(resource, aside);
+    if (ovnha_aside_store_load(aside, &store, &unreadable) != OVNHA_OK) {
+        fprintf(stderr, "ovnha: warning: %s\n", unreadable.text);
+    }
+    add_missing_places(directory, &store);
+    ovnha_cli_localize_places(resource, &store);
+    return ovnha_kept_list_all(&store, list, err);
+}
+
+int ovnha_cli_kept(const struct ovnha_cli *cli)
+{
+    char resource[OVNHA_NODE_SIZE] = "";
+    struct ovnha_kept_list list = {0};
+    struct ovnha_err err;
+    enum ovnha_result result = choose_resource(cli, resource, &err);
+
+    if (result == OVNHA_OK) {
+        result = load(resource, &list, &err);
+    }
+    if (result == OVNHA_OK || list.n > 0) {
+        if (cli->json) {
+            print_json(cli, resource, &list);
+        } else {
+            print_text(cli, &list);
+        }
+    }
+    free(list.file);
+    if (result != OVNHA_OK) {
+        fprintf(stderr, "ovnha: %s\n", err.text);
+    }
+    return result == OVNHA_OK ? EXIT_OK : EXIT_UNKNOWN;
+}

@@ -192,6 +192,12 @@ static bool was_served_by_0_1(const struct ovnha_context *context)
     return access(path, F_OK) == 0 && !is_served(context, usual[1]);
 }
 
+/* The second directory may only lack its volume.  The first one is the default anyway. */
+static bool may_be_unmounted(const struct ovnha_context *context, const char *directory)
+{
+    return strcmp(directory, usual[1]) == 0 && !has_databases(context, usual[0]);
+}
+
 /* What needs no choice: a person's word, or this node's own. */
 static bool is_told(const struct ovnha_context *context, char directory[OVNHA_PATH_SIZE])
 {
@@ -205,7 +211,8 @@ static bool is_told(const struct ovnha_context *context, char directory[OVNHA_PA
     if (!*directory && was_served_by_0_1(context)) {
         ovnha_text_copy(directory, OVNHA_PATH_SIZE, usual[0]);
     }
-    return *directory && has_databases(context, directory);
+    return *directory &&
+           (has_databases(context, directory) || may_be_unmounted(context, directory));
 }
 
 void ovnha_database_directory_find(struct ovnha_context *context)

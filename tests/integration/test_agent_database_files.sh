@@ -45,6 +45,10 @@ serves() { # DESCRIPTION SWITCHES [NAME=VALUE...]
 make_databases /etc/ovn customer
 serves "all is in /etc/ovn" customer
 is "nothing was made elsewhere" "$(ls /var/lib/ovn)" ""
+mount -t tmpfs tmpfs /etc/ovn
+serves "its volume is missing" ""
+umount /etc/ovn
+is "the servers stay in that directory" "$(ls /var/lib/ovn)" ""
 make_databases /var/lib/ovn other
 serves "others have come into /var/lib/ovn since then" customer
 rm /etc/ovn/*.db

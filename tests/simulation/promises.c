@@ -187,7 +187,7 @@ static void watch_opening(const struct host *host)
         record->generation.counter == before->generation) {
         return; /* it has opened nothing just now */
     }
-    if (before->generation == 0 && attempt->generation > 0) {
+    if (before->attempt == 0) {
         return; /* it has found its record again, on a volume that was mounted late */
     }
     if (before->generation != attempt->generation ||

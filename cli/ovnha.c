@@ -17,7 +17,7 @@ static const struct {
     const char *operands;
     const char *help;
     const char *example; /* what follows the name */
-    bool changes;        /* something: then --dry-run is not passed over */
+    bool changes;        /* always; see also MAKES_CHANGE */
 } commands[] = {
     {"status", ovnha_cli_status, "", "Show cluster status, problems and suggested actions",
      "--watch", false},
@@ -26,7 +26,7 @@ static const struct {
     {"accept-loss", ovnha_cli_accept_loss, "",
      "Use this node's databases when no node can be promoted", "--yes", true},
     {"salvage", ovnha_cli_salvage, "[NAME...]",
-     "List and recover writes that were lost in a failover", "--apply NAME", true},
+     "List and recover writes that were lost in a failover", "--apply NAME", false},
     {"kept", ovnha_cli_kept, "", "List the old database files that this node keeps",
      "--json", false},
     {"backup", ovnha_cli_backup, "", "Back up the databases to a new directory",
@@ -69,6 +69,13 @@ static bool version;
 #define STANDBY "standby, unstandby, maintenance"
 #define MOVES   "reinit, switchover, ban, clear, promote, demote, " STANDBY
 
+/* A command that changes something never ignores an option, unless it is HARMLESS. */
+enum effect {
+    DECISIVE,     /* selects what is done, or to what */
+    MAKES_CHANGE, /* the same, and a command that uses it changes something */
+    HARMLESS,     /* affects only the output or the waiting time, or grants a permission */
+};
+
 static const struct {
     const char *name;
     char letter;
@@ -76,37 +83,47 @@ static const struct {
     const char *commands; /* "A, B": that use it; NULL: all do */
     const char *help;
     void *sets; /* a bool; with an argument, a const char * */
+    enum effect effect;
 } options[] = {
     {"resource", 'r', "RESOURCE", NULL,
-     "Select the resource, if several run on this node", &cli.resource},
+     "Select the resource, if several run on this node", &cli.resource, DECISIVE},
     {"json", 'j', NULL, "status, salvage, kept, verify, doctor, history, timeline, " MOVES,
-     "Print JSON", &cli.json},
+     "Print JSON", &cli.json, HARMLESS},
     {"yes", 'y', NULL, "accept-loss, salvage, restore, " MOVES,
-     "Proceed without a preview or confirmation", &cli.yes},
+     "Proceed without a preview or confirmation", &cli.yes, HARMLESS},
     {"timeout", 'T', "S", "accept-loss, verify, manual, " MOVES,
      "Wait at most S seconds, by default 180",
-     &timeout},
+     &timeout, HARMLESS},
     {"dry-run", 'n', NULL, "reinit, switchover, " STANDBY, "Run only the preliminary checks",
-     &cli.dry_run},
+     &cli.dry_run, DECISIVE},
     {"force", 'f', NULL, "salvage, standby, ban, manual, maintenance, demote",
-     "Proceed even if no node can serve clients afterwards", &cli.force},
-    {"to", 't', "DIR", "backup", "Write the backup to DIR, which must not exist", &cli.to},
-    {"all", 'a', NULL, "status, salvage, timeline", "Show more details", &cli.all},
-    {"done", 'd', NULL, "salvage", "Mark the lost writes in NAME as reviewed", &cli.done},
-    {"apply", 'A', NULL, "salvage", "Send the lost changes to the active server", &cli.apply},
-    {"list", 'l', NULL, "doctor", "List the checks", &cli.list},
+     "Proceed even if no node can serve clients afterwards", &cli.force, HARMLESS},
+    {"to", 't', "DIR", "backup", "Write the backup to DIR, which must not exist",
+     &cli.to, DECISIVE},
+    {"all", 'a', NULL, "status, salvage, timeline", "Show more details",
+     &cli.all, HARMLESS},
+    {"done", 'd', NULL, "salvage", "Mark the lost writes in NAME as reviewed",
+     &cli.done, MAKES_CHANGE},
+    {"apply", 'A', NULL, "salvage", "Send the lost changes to the active server",
+     &cli.apply, MAKES_CHANGE},
+    {"list", 'l', NULL, "doctor", "List the checks", &cli.list, DECISIVE},
     {"since", 's', "TIME", "timeline",
-     "Show all failovers since TIME: '2026-01-31 09:30', 2h", &cli.since},
-    {"log", 'L', "FILE", "timeline", "Also read another node's log; can be repeated", cli.log},
-    {"svg", 'g', "FILE", "timeline", "Draw the last failover as an SVG file", &cli.svg},
+     "Show all failovers since TIME: '2026-01-31 09:30', 2h", &cli.since, DECISIVE},
+    {"log", 'L', "FILE", "timeline", "Also read another node's log; can be repeated",
+     cli.log, DECISIVE},
+    {"svg", 'g', "FILE", "timeline", "Draw the last failover as an SVG file",
+     &cli.svg, DECISIVE},
     {"cib", 'c', "FILE", "doctor, timeline", "Read this CIB file instead of the cluster's",
-     &cli.cib},
-    {"watch", 'w', NULL, "status", "Refresh continuously; press q to quit", &cli.watch},
-    {"listen", 'N', "WHERE", "metrics", "Serve GET /metrics at [ADDRESS:]PORT", &cli.listen},
+     &cli.cib, DECISIVE},
+    {"watch", 'w', NULL, "status", "Refresh continuously; press q to quit",
+     &cli.watch, HARMLESS},
+    {"listen", 'N', "WHERE", "metrics", "Serve GET /metrics at [ADDRESS:]PORT",
+     &cli.listen, DECISIVE},
     {"public", 'p', NULL, "metrics", "Allow listening on a non-loopback address",
-     &cli.is_public},
-    {"help", 'h', NULL, NULL, "Show general or command-specific help", &cli.help},
-    {"version", 'V', NULL, NULL, "Print the version", &version},
+     &cli.is_public, HARMLESS},
+    {"help", 'h', NULL, NULL, "Show general or command-specific help",
+     &cli.help, HARMLESS},
+    {"version", 'V', NULL, NULL, "Print the version", &version, HARMLESS},
 };
 
 #define N_OPTIONS (sizeof options / sizeof options[0])
@@ -210,8 +227,20 @@ static bool read_timeout(void)
     return false;
 }
 
-static bool take_option(size_t i)
+/* One option on the command line. */
+struct given {
+    bool is_given;
+    const char *value; /* the first one */
+    const char *other; /* a later value that differs, or NULL */
+};
+
+static bool take_option(size_t i, struct given *given)
 {
+    if (!given->is_given) {
+        *given = (struct given){true, options[i].argument ? optarg : NULL, NULL};
+    } else if (given->value && strcmp(given->value, optarg) != 0) {
+        given->other = optarg;
+    }
     if (options[i].sets == cli.log && cli.n_logs == OVNHA_CLI_LOGS_MAX) {
         fprintf(stderr, "ovnha: too many logs: at most %d are supported\n", OVNHA_CLI_LOGS_MAX);
         return false;
@@ -229,7 +258,38 @@ static bool take_option(size_t i)
 /* Not an exit code. */
 enum { GO_ON = -1 };
 
-static int read_options(int argc, char *argv[], bool given[N_OPTIONS])
+static void print_synopsis(size_t command)
+{
+    const char *name = commands[command].name, *operands = commands[command].operands;
+
+    fprintf(stderr, "usage: ovnha %s", name);
+    for (size_t i = 0; i < N_OPTIONS; i++) {
+        const char *argument = options[i].argument;
+
+        if (is_used_by(i, name) && options[i].sets != &version) {
+            fprintf(stderr, " [--%s%s%s]", options[i].name, argument ? " " : "",
+                    argument ? argument : "");
+        }
+    }
+    fprintf(stderr, "%s%s\n", operands[0] ? " " : "", operands);
+}
+
+/* getopt_long() has named the option.  It is unknown whether that takes a value, so any
+ * word may be the command. */
+static int refuse_invalid_option(int argc, char *argv[])
+{
+    for (int word = 1; word < argc; word++) {
+        for (size_t i = 0; i < N_COMMANDS; i++) {
+            if (strcmp(argv[word], commands[i].name) == 0) {
+                print_synopsis(i);
+                return EXIT_UNKNOWN;
+            }
+        }
+    }
+    return usage(stderr);
+}
+
+static int read_options(int argc, char *argv[], struct given given[N_OPTIONS])
 {
     struct option longs[N_OPTIONS + 1] = {{NULL, 0, NULL, 0}};
     char letters[2 * N_OPTIONS + 1] = "", *end = letters;
@@ -251,12 +311,11 @@ static int read_options(int argc, char *argv[], bool given[N_OPTIONS])
             i++;
         }
         if (i == N_OPTIONS) {
-            return letter == -1 ? GO_ON : usage(stderr);
+            return letter == -1 ? GO_ON : refuse_invalid_option(argc, argv);
         }
-        if (!take_option(i)) {
+        if (!take_option(i, &given[i])) {
             return EXIT_UNKNOWN;
         }
-        given[i] = true;
     }
     printf("ovnha %s\n", PACKAGE_VERSION);
     return EXIT_OK;
@@ -273,39 +332,109 @@ static size_t count_operands(const char *operands)
     return strstr(operands, "...") ? SIZE_MAX : n;
 }
 
-static int run(size_t command, const bool given[N_OPTIONS])
+static bool makes_change(size_t command, const struct given given[N_OPTIONS])
+{
+    for (size_t i = 0; i < N_OPTIONS; i++) {
+        if (given[i].is_given && options[i].effect == MAKES_CHANGE &&
+            is_used_by(i, commands[command].name)) {
+            return true;
+        }
+    }
+    return commands[command].changes;
+}
+
+static void report_unsupported(size_t command, size_t i, const char *value)
+{
+    const char *name = commands[command].name;
+
+    fprintf(stderr, "ovnha: %s does not support --%s%s%s, so nothing was changed; ", name,
+            options[i].name, value ? " " : "", value ? value : "");
+    if (value && strstr(commands[command].operands, "NODE")) {
+        fprintf(stderr, "to select a node, run 'ovnha %s %s'\n", name,
+                commands[command].operands);
+    } else {
+        fprintf(stderr, "'ovnha %s --help' describes what it can do\n", name);
+    }
+}
+
+/* Whether the command will act on the option as it was typed.  If not, reports why. */
+static bool honors(size_t command, size_t i, const struct given *given)
+{
+    const char *name = commands[command].name, *option = options[i].name;
+
+    if (!is_used_by(i, name)) {
+        report_unsupported(command, i, given->value);
+    } else if (given->other) {
+        fprintf(stderr,
+                "ovnha: %s got both --%s '%s' and --%s '%s', so nothing was changed; "
+                "give only one of them\n",
+                name, option, given->value, option, given->other);
+    } else if (given->value && (!given->value[0] || given->value[0] == '-')) {
+        /* An empty shell variable leaves no value, or takes the next option as one. */
+        fprintf(stderr,
+                "ovnha: %s got --%s '%s', so nothing was changed; give a %s that is not "
+                "empty and does not start with '-'\n",
+                name, option, given->value, options[i].argument);
+    } else {
+        return true;
+    }
+    return false;
+}
+
+static bool accepts_options(size_t command, const struct given given[N_OPTIONS])
+{
+    const bool is_strict = makes_change(command, given);
+
+    for (size_t i = 0; is_strict && i < N_OPTIONS; i++) {
+        if (given[i].is_given && options[i].effect != HARMLESS &&
+            !honors(command, i, &given[i])) {
+            return false;
+        }
+    }
+    return true;
+}
+
+static bool accepts_operands(size_t command)
 {
     const char *name = commands[command].name;
     const size_t n_operands = count_operands(commands[command].operands);
 
-    if (cli.help) {
-        return usage_of(command);
-    }
     if (cli.n_operands > n_operands) {
         fprintf(stderr, "ovnha: %s: unexpected operand '%s'; see 'ovnha %s --help'\n",
                 name, cli.operand[n_operands], name);
-        return EXIT_UNKNOWN;
     }
+    return cli.n_operands <= n_operands;
+}
+
+static void ignore_unused_options(const char *name, const struct given given[N_OPTIONS])
+{
     for (size_t i = 0; i < N_OPTIONS; i++) {
-        if (!given[i] || is_used_by(i, name)) {
+        if (!given[i].is_given || is_used_by(i, name)) {
             continue;
-        }
-        /* Whoever only wants to look must not have it done. */
-        if (options[i].sets == &cli.dry_run && commands[command].changes) {
-            fprintf(stderr, "ovnha: %s does not support --dry-run\n", name);
-            return EXIT_UNKNOWN;
         }
         fprintf(stderr, "ovnha: %s does not use --%s\n", name, options[i].name);
         if (!options[i].argument) {
             *(bool *)options[i].sets = false;
         }
     }
+}
+
+static int run(size_t command, const struct given given[N_OPTIONS])
+{
+    if (cli.help) {
+        return usage_of(command);
+    }
+    if (!accepts_options(command, given) || !accepts_operands(command)) {
+        print_synopsis(command);
+        return EXIT_UNKNOWN;
+    }
+    ignore_unused_options(commands[command].name, given);
     return commands[command].run(&cli);
 }
 
 int main(int argc, char *argv[])
 {
-    bool given[N_OPTIONS] = {false};
+    struct given given[N_OPTIONS] = {{false, NULL, NULL}};
 
     if (argc > 3 && strcmp(argv[1], OVNHA_CLI_LAUNCHER_OPTION) == 0) {
         return ovnha_cli_container_launch(argv + 2);

@@ -327,6 +327,7 @@ script_tests = \
 	tests/run/test_field.sh \
 	tests/run/test_run.sh \
 	tests/unit/test_alert.sh \
+	tests/unit/test_command_line.sh \
 	tests/unit/test_completion.sh \
 	tests/unit/test_doctor_command.sh \
 	tests/unit/test_documents.sh \

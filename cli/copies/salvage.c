@@ -216,11 +216,11 @@ static const char *misuse(const struct ovnha_cli *cli)
         return "--apply and --done cannot be combined: apply, check the result, then use "
                "--done";
     }
-    if (cli->yes && !cli->apply) {
+    if (cli->yes && !cli->apply && !cli->done && cli->n_operands > 0) {
         return "--yes requires --apply";
     }
-    if ((cli->apply || cli->force) && cli->n_operands == 0) {
-        return "--apply and --force require a name that 'ovnha salvage' lists";
+    if (cli->apply && cli->n_operands == 0) {
+        return "--apply requires a name that 'ovnha salvage' lists";
     }
     return NULL;
 }

@@ -193,6 +193,7 @@ says 0 '"to": "node2".*"result": "done"' --json --dry-run switchover node2
 says 0 "node3 is already the active node" switchover node3
 says 2 "no node 'node4'" switchover node4
 says 3 "switchover: unexpected operand 'node2'" switchover node1 node2
+says 3 "^ovnha: switchover does not support --to node2" switchover --to node2
 says 3 "usage: ovnha maintenance" maintenance node1
 says 3 "invalid --timeout 'soon'" --timeout soon switchover
 says 3 "invalid --timeout '25h'" --timeout 25h switchover

@@ -131,6 +131,9 @@ helper_says "may be promoted" "is in sync with generation 6a0d2ab2" false
 ok "a replica says where to restore" says "run the restore on node1" ovnha restore --yes "$work/A"
 helper_says "may be promoted" "is in sync with generation 6a0d2ab2" true
 ok "restore asks first" says "ovnha restore --yes $work/A" ovnha restore "$work/A"
+ok "a restore to a point in time is refused" says "restore does not support --to 14:02" \
+	ovnha restore --yes --to 14:02 "$work/A"
+is "[data-loss] ... and restores nothing" "$(rows)" "$(<"$work/rows.B")"
 cp -r "$work/A" "$work/bad"
 echo >>"$work/bad/ovnnb_db.db"
 ok "a file that is not what was saved" says "sha256" ovnha restore --yes "$work/bad"

@@ -46,6 +46,11 @@ EXTRA_DIST += $(released_scripts) \
 	tests/released/0.2.0/policy/raft-member.case \
 	tests/released/0.2.0/policy/two-databases-astray-separately.case \
 	tests/released/0.2.0/symbols \
+	tests/released/0.3.0/host \
+	tests/released/0.3.0/interface \
+	tests/released/0.3.0/policy/gate-outlives-its-server.case \
+	tests/released/0.3.0/policy/unguarded-beside-guarded.case \
+	tests/released/0.3.0/wire \
 	tests/released/README.md \
 	tests/released/host \
 	tests/released/include \

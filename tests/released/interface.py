@@ -42,7 +42,7 @@ def describe_agent(program):
 
 def print_agents():
     print(*describe_agent(agent), sep="\n")
-    for name in "ovn-northd", "ovn-relay":
+    for name in "ovn-northd", "ovn-relay", "cluster-proxy":
         for line in describe_agent(os.path.join(os.path.dirname(agent), name)):
             print(f"{line.rstrip()} ({name})")
 
@@ -60,7 +60,11 @@ def print_words():
     text = run(ovnha, "--help").stdout
     for name in re.findall(r"^  ([a-z][a-z-]*) ", text, re.M):
         print("command", name)
-        text += run(ovnha, name, "--help").stdout.split("\nExample:")[0]
+        own = run(ovnha, name, "--help").stdout.split("\nExample:")[0]
+        for option, letter in re.findall(r"^  (--[a-z-]+) .*\((-.)\)$", own, re.M):
+            if option not in ("--help", "--version", "--resource"):
+                print("option", option, letter, "of", name)
+        text += own
     for option in re.findall(r"--[a-z-]+", text):
         print("option", option)
     for line in run(ovnha, "doctor", "--list").stdout.splitlines():
@@ -88,6 +92,9 @@ def print_json():
                          f"--log {data}/timeline/kill-node1.txt --log {data}/timeline/kill-node2.txt"),
             ("salvage", "--resource ovndb salvage")):
         print_keys(name, json.loads(run(ovnha, "--json", *words.split()).stdout))
+    durable = f"{sources}/tests/released/0.3.0/host/var/lib/ovnha"
+    for name in "history", "salvage":
+        print_keys(name, json.loads(run(ovnha, "--json", name, OVNHA_DURABLE_DIR=durable).stdout))
 
 
 def print_overview():
@@ -102,7 +109,8 @@ def print_overview():
 def print_strings():
     """What they say only in a cluster is in the programs as it is."""
     inside = open(helper, "rb").read()
-    for name in "ovnha-%s-record", "ovnha-%s-%s", "in-sync", "awaits", "set-aside", "certificate-ends":
+    for name in ("ovnha-%s-record", "ovnha-%s-%s", "in-sync", "awaits", "set-aside", "certificate-ends",
+                 "synchronous", "ended"):
         if name.encode() + b"\0" in inside:
             print("attribute", name)
     # A compiler keeps a text that ends another one there.

@@ -18,12 +18,20 @@
 
 #include <ovnha/text.h>
 
+#include "agent/base/bundle_host.h"
+#include "agent/host/damage_report.h"
 #include "agent/host/database_file.h"
 #include "agent/host/file_notes.h"
 #include "agent/base/memory.h"
 #include "agent/cluster/nodes.h"
+#include "agent/host/gate_process.h"
+#include "agent/host/mixed_guard.h"
+#include "agent/host/replica_listeners.h"
 #include "agent/host/served.h"
+#include "agent/proxy/outage.h"
 #include "agent/record/record_file.h"
+#include "agent/record/role_change.h"
+#include "libovnha/copies/previous.h"
 #include "tests/lib/resident_state.h"
 
 #define DURABLE "var/lib/ovnha/ovndb"
@@ -173,7 +181,7 @@ static void test_nodes(void **state)
 /* The daemon may write to these files, so it gets a copy. */
 static void copy_text(const char *file, char path[OVNHA_PATH_SIZE])
 {
-    char text[256];
+    char text[1024];
 
     snprintf(path, OVNHA_PATH_SIZE, "%s/%s", directory, strrchr(file, '/') + 1);
     assert_int_equal(ovnha_text_file_read(path_of(file), text, sizeof text, NULL),
@@ -229,6 +237,211 @@ static void test_served_databases(void **state)
     assert_int_equal(ovnha_served_note(&context, &err), OVNHA_ERR_INVALID);
 }
 
+/*
+ * Files that 0.3.0 added.
+ */
+
+#define RUNTIME "run/ovnha/ovndb"
+
+static void serve_both(struct ovnha_settings *settings)
+{
+    settings->n_dbs = 2;
+    for (size_t i = 0; i < 2; i++) {
+        settings->db[i].database = ovnha_database_find(names[i]);
+    }
+}
+
+/* Its state directory is the test's own, with a copy of `file`. */
+static struct ovnha_context *context_with(const char *file)
+{
+    static const struct ovnha_invocation invocation = {.state_dir = directory};
+    static struct ovnha_context context;
+    char copy[OVNHA_PATH_SIZE];
+
+    context = (struct ovnha_context){.invocation = &invocation};
+    serve_both(&context.params.settings);
+    snprintf(context.paths.state_dir, OVNHA_PATH_SIZE, "%s", directory);
+    copy_text(file, copy);
+    return &context;
+}
+
+static void assert_has_file(const char *file, const char *key, json_t *read)
+{
+    json_t *released = json_load_file(path_of(file), 0, NULL);
+    json_t *part = key ? json_object_get(released, key) : released;
+
+    assert_true(json_object_size(part) > 0);
+    assert_has_all(part, read, file);
+    json_decref(released);
+}
+
+static void test_identities_of_the_databases(void **state)
+{
+    struct ovnha_file_identity identities[2];
+    struct ovnha_database_file file;
+    struct ovnha_file_note notes[2];
+    struct ovnha_err err;
+
+    (void)state;
+    assert_int_equal(ovnha_file_notes_read_identities(path_of(DURABLE "/files.json"),
+                                                      names, notes, identities, 2, &err),
+                     OVNHA_OK);
+    assert_int_equal(
+        ovnha_file_notes_write_identities(new_path(), names, notes, identities, 2, &err),
+        OVNHA_OK);
+    assert_written_whole(DURABLE "/files.json");
+    assert_int_equal(ovnha_database_file_read_named(path_of("var/lib/ovn/ovnnb_db.db"),
+                                                    notes[0].last, &file, &err),
+                     OVNHA_OK);
+    assert_true(file.chain == identities[0].chain);
+}
+
+static void test_history(void **state)
+{
+    static struct ovnha_role_changes list;
+    char released[2048], written[2048];
+    struct ovnha_err err;
+    size_t n_damaged;
+
+    (void)state;
+    const char *path = path_of(DURABLE "/history.jsonl");
+
+    assert_int_equal(ovnha_role_changes_read(path, &list, &n_damaged, &err), OVNHA_OK);
+    assert_int_equal(list.n, 4);
+    assert_int_equal(ovnha_role_changes_merge(new_path(), &list, &n_damaged, &err),
+                     OVNHA_OK);
+    assert_int_equal(ovnha_text_file_read(path, released, sizeof released, &err),
+                     OVNHA_OK);
+    assert_int_equal(ovnha_text_file_read(new_path(), written, sizeof written, &err),
+                     OVNHA_OK);
+    assert_string_equal(written, released);
+}
+
+static void test_previous_files(void **state)
+{
+    static struct ovnha_previous_list list;
+    struct ovnha_err err;
+
+    (void)state;
+    assert_int_equal(ovnha_previous_list(path_of(DURABLE "/previous"), &list, &err),
+                     OVNHA_OK);
+    assert_int_equal(list.n, 2);
+    assert_string_equal(list.file[0].db, "nb");
+    assert_int_equal(list.file[0].series, 1);
+    assert_int_equal(list.file[0].number, 2);
+    assert_int_equal(list.file[0].rows, 6);
+    assert_int_equal(list.file[0].time, 1798318914);
+    assert_string_equal(list.file[0].generation, "9570c343-7a49-462c-a220-07006746dab8");
+    assert_string_equal(list.file[1].db, "sb");
+}
+
+/* A report counts only while its file exists, and names that by an absolute path. */
+static void test_damage_report(void **state)
+{
+    const char *name = DURABLE "/quarantine/ovnnb_db.20261226T210152Z.db.json";
+    struct ovnha_context *context = context_with(name);
+    json_t *released = json_load_file(path_of(name), 0, NULL);
+    char path[OVNHA_PATH_SIZE];
+
+    (void)state;
+    snprintf(path, sizeof path, "%s%s", directory, strrchr(name, '/'));
+    json_object_set_new(released, "preserved",
+                        json_stringn(path, strlen(path) - strlen(".json")));
+    assert_int_equal(json_dump_file(released, path, 0), 0);
+    *strrchr(path, '.') = '\0';
+    assert_int_equal(ovnha_durable_write(path, "damaged", NULL), OVNHA_OK);
+    snprintf(context->paths.quarantine, OVNHA_PATH_SIZE, "%s", directory);
+    json_t *report = ovnha_damage_report_latest(context, 0);
+
+    assert_has_all(released, report, name);
+    json_decref(report);
+    json_decref(released);
+}
+
+static void test_divergence(void **state)
+{
+    struct resident *r = ovnha_resident_allocate(NULL);
+
+    (void)state;
+    serve_both(&r->instance->facts.settings);
+    copy_text(DURABLE "/diverged", r->core->context.paths.record);
+    ovnha_divergence_load(r);
+    assert_true(ovnha_divergence_excludes(r));
+    assert_has_file(DURABLE "/diverged", "databases", ovnha_divergence_to_json(r));
+    ovnha_resident_deallocate(r);
+}
+
+/* Whether final.json proves that a replica with this barrier is complete. */
+static bool is_final(const char *barrier)
+{
+    struct resident *r = ovnha_resident_allocate(NULL);
+
+    serve_both(&r->instance->facts.settings);
+    copy_text(DURABLE "/final.json", r->core->context.paths.final_state);
+    assert_int_equal(
+        ovnha_record_file_read(path_of(DURABLE "/record.json"), &r->sync->record, NULL),
+        OVNHA_OK);
+    r->instance->marks_known = true;
+    for (size_t i = 0; i < 2; i++) {
+        r->instance->facts.server[i].presence = OVNHA_PRESENCE_RUNNING;
+        r->instance->facts.server[i].answered = true;
+        r->instance->facts.server[i].sync.state = OVNHA_SYNC_BACKUP;
+        ovnha_text_copy(r->instance->marks[i].barrier, OVNHA_UUID_SIZE, barrier);
+    }
+    const bool matches = ovnha_final_state_matches(r);
+
+    ovnha_resident_deallocate(r);
+    return matches;
+}
+
+static void test_final_state(void **state)
+{
+    (void)state;
+    assert_true(is_final("5e1d1d40-6968-4405-b445-11a544906822"));
+    assert_false(is_final("00000000-6968-4405-b445-11a544906822"));
+}
+
+static void test_gate_and_listener(void **state)
+{
+    const struct ovnha_context *context = context_with(RUNTIME "/sb-gate.json");
+    json_t *gate = ovnha_gate_load(context, 1);
+    char text[OVNHA_METHOD_SIZE], link[OVNHA_PATH_SIZE];
+
+    (void)state;
+    assert_has_file(RUNTIME "/sb-gate.json", "gate", gate);
+    json_decref(gate);
+
+    assert_int_equal(ovnha_text_file_read(path_of(RUNTIME "/nb.listener.symlink"), text,
+                                          sizeof text, NULL),
+                     OVNHA_OK);
+    snprintf(link, sizeof link, "%s/nb.listener", directory);
+    assert_int_equal(symlink(text, link), 0);
+    ovnha_replica_listeners_first(context, 0, text);
+    assert_string_equal(text, "ptcp:6643:10.77.0.3");
+}
+
+static void test_bundle(void **state)
+{
+    struct ovnha_bundle_host described;
+
+    (void)state;
+    assert_true(ovnha_bundle_host_read(path_of("run/ovnha"), "ovndb", &described));
+    assert_string_equal(described.node, "node3");
+    assert_int_equal(ovnha_outage_begin(context_with(RUNTIME "/proxy-outage.json")),
+                     1053218 + OVNHA_OUTAGE_GRACE_MS);
+}
+
+static void test_guarded_peer(void **state)
+{
+    static struct ovnha_facts facts = {.action = OVNHA_DEMOTE};
+
+    (void)state;
+    ovnha_mixed_guard_gather(context_with(RUNTIME "/guarded-peer.json"), 0, &facts);
+    assert_true(facts.lineage.known);
+    assert_int_equal(facts.lineage.candidacy, OVNHA_MAY_NOT);
+    assert_non_null(strstr(facts.lineage.reason, "node2"));
+}
+
 #define TEST(version, path, name)                                                        \
     {                                                                                    \
         version ": " #name, name, set_up, tear_down, (void *)(path)                      \
@@ -245,6 +458,17 @@ int main(void)
         TEST("0.2.0", "0.2.0/host", test_nodes),
         TEST("0.2.0", "0.2.0/host", test_identity_and_withdrawal),
         TEST("0.2.0", "0.2.0/host", test_served_databases),
+        TEST("0.3.0", "0.3.0/host", test_record),
+        TEST("0.3.0", "0.3.0/host", test_memory),
+        TEST("0.3.0", "0.3.0/host", test_identities_of_the_databases),
+        TEST("0.3.0", "0.3.0/host", test_history),
+        TEST("0.3.0", "0.3.0/host", test_previous_files),
+        TEST("0.3.0", "0.3.0/host", test_damage_report),
+        TEST("0.3.0", "0.3.0/host", test_divergence),
+        TEST("0.3.0", "0.3.0/host", test_final_state),
+        TEST("0.3.0", "0.3.0/host", test_gate_and_listener),
+        TEST("0.3.0", "0.3.0/host", test_bundle),
+        TEST("0.3.0", "0.3.0/host", test_guarded_peer),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

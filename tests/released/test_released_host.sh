@@ -119,4 +119,73 @@ ok "$version: the agent serves the directory that was recorded" \
 	grep -qa /var/lib/ovn/ovnnb_db.db "/proc/$(pid_of 1 nb)/cmdline"
 expect 1 stop 0
 
+version=0.3.0
+name=nb-91344610-20261226T210145Z
+install_host "$released/0.3.0/host"
+start_server
+check_databases
+
+# The lost changes, each with whether it is skipped.
+lost_changes() {
+	ovnha --resource ovndb --json salvage "$name" | python3 -c 'import json, sys
+found = json.load(sys.stdin)
+print(*sorted("%s:%s" % (change.get("column") or change["row"]["name"], change["skipped"])
+              for key in ("rows", "changed") for change in found[key]))'
+}
+
+# An administrator has applied the lost changes, undone them, and deleted the switch "deleted-later".
+is "$version: changes that were applied once are skipped" "$(lost_changes)" \
+	"only-on-node3:True other_config:True port-only-on-node3:True"
+rm "$durable/aside/$name.applied"
+is "$version: without that list, they are offered" "$(lost_changes)" \
+	"only-on-node3:False other_config:False port-only-on-node3:False"
+check_preserved "$name" 17893 4
+ok "$version: the stored report is used, not replaced" \
+	cmp {"$durable","$released/0.3.0/host/var/lib/ovnha/ovndb"}/aside/$name.lost.json
+ok "$version: the history is listed" answers "*node1  node3 * 0.516 s  switchover*" ovnha history
+check_backup
+
+check_kept_file() { # DESCRIPTION FILE
+	ok "$version: $1 can be restored" ovnha restore --yes "$2"
+	is "$version: ... with its rows" "$(switches) $(nbctl 1 --bare --columns=name list Load_Balancer)" \
+		"only-on-the-others sw1 sw2 sw3 diverged"
+	nbctl 1 lb-del diverged
+}
+
+previous=("$durable"/previous/nb.*.db)
+ok "$version: a previous file is listed" answers "*${previous[0]}*" ovnha --resource ovndb salvage
+check_kept_file "a previous file" "${previous[0]}"
+check_kept_file "a diverged file" "$durable/quarantine/ovnnb_db.20261226T210201Z.db"
+ovnha restore --yes "$durable/quarantine/ovnnb_db.20261226T210152Z.db" >"$work/said" 2>&1 || true
+ok "$version: a damaged file is recognized" grep -q "not done: .* is damaged at offset 0" "$work/said"
+stop_server
+
+# These files name a process, which must be replaced by one that runs here.
+install_runtime_file() { # NAME KEY VALUE
+	sed -E "s/(\"$2\": ?)[0-9]+/\1$3/" "$released/0.3.0/host/run/ovnha/ovndb/$1" >"$durable/$1"
+}
+
+rm "$durable"/{record,files}.json /etc/ovn/ovn?b_db.db
+expect 1 start 0
+rm "$durable/sb.started"
+install_runtime_file nb.started pid "$(pid_of 1 nb)"
+expecting="$version: the parameters of a running server are known"
+expect 1 monitor 0 "${as_unpromoted[@]}"
+expect 1 monitor 1 "server_log_levels has changed" "${as_unpromoted[@]}" OCF_RESKEY_server_log_levels=dbg
+expecting=
+expect 1 stop 0
+
+# The first operation in a new container removes the pidfiles.
+keeps_pidfile() { # START-TIME: of the container
+	install_runtime_file container.json started "$1"
+	echo 999999 >"$(pidfile 1 nb)"
+	run 1 monitor "${probe[@]}" OCF_RESKEY_CRM_meta_physical_host=node3 \
+		OCF_RESKEY_CRM_meta_container_attribute_target=host
+	test -e "$(pidfile 1 nb)"
+}
+
+cp "$released/0.3.0/host/run/ovnha/ovndb/host.json" "$durable"
+ok "$version: a bundle's container is recognized" keeps_pidfile "$(awk '{ print $22 }' /proc/1/stat)"
+refused "$version: ... and another one is new" keeps_pidfile 0
+
 finish

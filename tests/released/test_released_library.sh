@@ -55,6 +55,7 @@ macros() { # INCLUDE-DIRECTORY
 # The headers of a release are its own files on top of those of the releases before it.
 mkdir -p "$work/include/ovnha"
 for directory in "$released" "$released"/[0-9]*; do
+	[[ -d $directory/include ]] || continue
 	version=${directory##*/}
 	version=${version/released/0.1.0}
 	cp -f "$directory"/include/ovnha/*.h "$work/include/ovnha"

@@ -86,6 +86,7 @@ detects() { # DESCRIPTION SED-SCRIPT: a released case that was changed in this w
 
 check 0.1.0 plans "$released"/policy/*.case
 check 0.2.0 plans-0.2.0 "$released"/{.,0.2.0}/policy/*.case
+check 0.3.0 plans-0.2.0 "$released"/0.3.0/policy/*.case # its headers and runner did not change
 
 detects "a different step" 's/^  close-clients nb/  close-clients sb/'
 detects "a different outcome" 's/^outcome: failed-promoted/outcome: failed/'

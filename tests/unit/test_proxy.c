@@ -4,6 +4,7 @@
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
+#include <fcntl.h>
 #include <poll.h>
 #include <signal.h>
 #include <stdio.h>
@@ -549,6 +550,143 @@ static void test_grace_is_shared_and_ends(void **state)
     json_decref(long_ago);
 }
 
+/*
+ * An image or a host of a released version: tests/released/0.3.0/wire.
+ */
+
+static FILE *open_recording(void)
+{
+    const char *srcdir = getenv("OVNHA_SRCDIR");
+    char path[4096];
+
+    snprintf(path, sizeof path, "%s/tests/released/0.3.0/wire", srcdir ? srcdir : ".");
+    FILE *file = fopen(path, "re");
+
+    assert_non_null(file);
+    return file;
+}
+
+/* A later version may add members, reword an error and report its own version. */
+static bool has_members(json_t *message, json_t *recorded)
+{
+    const char *key;
+    json_t *value;
+
+    json_object_foreach(recorded, key, value)
+    {
+        const json_t *own = json_object_get(message, key);
+        const bool is_free = strcmp(key, "error") == 0 || strcmp(key, "ovnha") == 0;
+
+        if (is_free ? !json_is_string(own) : !json_equal(own, value)) {
+            return false;
+        }
+    }
+    return json_is_object(recorded);
+}
+
+static void expect_recorded(struct ovnha_wire *wire, const char *text)
+{
+    json_t *recorded = json_loads(text, 0, NULL), *message;
+
+    assert_int_equal(ovnha_wire_receive(wire, &message, ovnha_now() + LIMIT_MS, &err),
+                     OVNHA_OK);
+    if (!has_members(message, recorded)) {
+        fail_msg("got %s, expected %s", json_dumps(message, JSON_COMPACT), text);
+    }
+    json_decref(message);
+    json_decref(recorded);
+}
+
+static void test_released_container(void **state)
+{
+    struct ovnha_wire wire = OVNHA_WIRE_CLOSED;
+    FILE *file = open_recording();
+    size_t n_replies = 0;
+    char line[1024];
+
+    (void)state;
+    while (fgets(line, sizeof line, file)) {
+        if (strcmp(line, "connect\n") == 0) {
+            ovnha_wire_close(&wire);
+            assert_int_equal(ovnha_wire_connect(&wire, &context, &err), OVNHA_OK);
+        } else if (line[0] == '>') {
+            assert_true(ovnha_wire_queue(&wire, json_loads(line + 1, 0, NULL)));
+            assert_int_equal(ovnha_wire_flush(&wire, context.deadline, &err), OVNHA_OK);
+        } else if (line[0] == '<') {
+            expect_recorded(&wire, line + 1);
+            n_replies++;
+        } else if (line[0] == '!') {
+            const int fd = line[2] == 'r' ? ring_pipe[1] : quorum_pipe[1];
+
+            assert_int_equal(write(fd, line + 2, 1), 1);
+        }
+    }
+    assert_true(n_replies > 0);
+    ovnha_wire_close(&wire);
+    (void)fclose(file);
+}
+
+/* The reply to the next such request in the recording, or NULL. */
+static json_t *next_reply(FILE *file, json_t *request)
+{
+    bool found = false;
+    char line[1024];
+
+    while (fgets(line, sizeof line, file)) {
+        json_t *recorded = json_loads(line + 1, 0, NULL);
+
+        if (found) {
+            return recorded;
+        }
+        found = line[0] == '>' && has_members(request, recorded);
+        json_decref(recorded);
+    }
+    return NULL;
+}
+
+static int answer_as_recorded(int channel, void *fd)
+{
+    FILE *file = open_recording();
+    struct ovnha_wire wire;
+    json_t *request;
+    bool ok = ovnha_wire_init(&wire, accept(*(int *)fd, NULL, NULL));
+
+    (void)channel;
+    while (ok &&
+           ovnha_wire_receive(&wire, &request, context.deadline, NULL) == OVNHA_OK) {
+        ok = ovnha_wire_queue(&wire, next_reply(file, request)) &&
+             ovnha_wire_flush(&wire, context.deadline, NULL) == OVNHA_OK;
+        json_decref(request);
+    }
+    ovnha_wire_close(&wire);
+    return fclose(file);
+}
+
+/* The recording has the requests of these tests, on two connections. */
+static void test_released_host(void **state)
+{
+    const struct ovnha_subprocess_options options = {.die_with_parent = true};
+    struct ovnha_subprocess session[2];
+    int fd;
+
+    kill_listener();
+    assert_int_equal(ovnha_proxy_listen(&context, &fd, &err), OVNHA_OK);
+    assert_int_equal(fcntl(fd, F_SETFL, 0), 0); /* accept() must block */
+    for (size_t i = 0; i < 2; i++) {
+        assert_int_equal(
+            ovnha_subprocess_call(&options, answer_as_recorded, &fd, &session[i]),
+            OVNHA_SUBPROCESS_STARTED);
+    }
+    test_record(state);
+    test_queries(state);
+    test_own_guest_counts_as_its_host(state);
+    for (size_t i = 0; i < 2; i++) {
+        (void)kill(session[i].pid, SIGKILL);
+        assert_int_equal(waitpid(session[i].pid, NULL, 0), session[i].pid);
+    }
+    close(fd);
+}
+
 #define TEST(NAME) cmocka_unit_test_setup_teardown(NAME, set_up, tear_down)
 
 int main(void)
@@ -565,6 +703,8 @@ int main(void)
         TEST(test_loss_of_corosync_is_final),
         TEST(test_grace_is_shared_and_ends),
         TEST(test_hung_proxy_is_noticed_and_recovers),
+        TEST(test_released_container),
+        TEST(test_released_host),
     };
 
     setenv("PATH", "/nonexistent", 1); /* no attrd_updater */

@@ -11,6 +11,8 @@
 
 # shellcheck source=tests/cluster/lib.sh
 . "${BASH_SOURCE[0]%/*}/../cluster/lib.sh"
+# shellcheck source=tests/cluster/synchronous.sh
+. "$HERE/synchronous.sh"
 
 : "${FROM:?}"
 readonly RELEASED=$SOURCE/_build/released/$FROM
@@ -132,6 +134,25 @@ everyone_has_the_last_change() {
 	done
 }
 
+# Strict synchronous mode, whichever versions the daemon, the gate and the replicas have.
+holds_unreplicated_write() { # ACTIVE
+	local code=0 name=held-$changes-$RANDOM
+	local -a others
+	mapfile -t others < <(other_hosts "$1")
+	stall_replication "$1" "${others[@]}" || return
+	from_client ovsdb-client --timeout=2 transact "tcp:$VIP:6641" \
+		'["OVN_Northbound",{"op":"insert","table":"Logical_Switch","row":{"name":"'"$name"'"}}]' || code=$?
+	resume_replication "$1" "${others[@]}" || return
+	((code == 142)) || { echo "the client did not time out: exit code $code"; return 1; }
+}
+
+# A lost host can have a write whose reply was held.  Status warns until that is reviewed.
+all_agree_after_review() { # HOST
+	local name
+	for name in $(salvage "$1" | awk '/^[ns]b-/ {print $1}'); do salvage "$1" --done "$name" || return; done
+	all_tell_the_same
+}
+
 # --- steps ------------------------------------------------------------------------------------
 
 begin() { # DESCRIPTION
@@ -140,6 +161,12 @@ begin() { # DESCRIPTION
 }
 
 is_well() { # DESCRIPTION
+	if [[ ${SYNCHRONOUS-} ]]; then
+		ok_within "$LIMIT" "$1: all nodes are in sync" is_settled
+		ok_within "$LIMIT" "[outage] $1: the default Unix socket accepts a write" \
+			local_nbctl "$(the_promoted)" set NB_Global . "external_ids:local=$changes"
+		ok "[data-loss] $1: an unreplicated write gets no reply" holds_unreplicated_write "$(the_promoted)"
+	fi
 	ok "[outage] $1: writes are acknowledged" writer_goes_on
 	ok_within "$LIMIT" "$1: all is in order, no failed action" in_order
 	ok_within "$LIMIT" "$1: all hosts name the same active and in-sync set" all_tell_the_same
@@ -187,6 +214,20 @@ loses_power() { # DESCRIPTION HOST
 	is_well "$1"
 }
 
+# Only synchronous mode keeps every row.  The active node is the only one of its version.
+fails_over_and_returns() { # DESCRIPTION HOST
+	[[ ${SYNCHRONOUS-} ]] || return 0
+	ok "$1" lose_host "$2"
+	ok_within "$LIMIT" "[outage] $1: a node of the other version is promoted" is_promoted not "$2"
+	begin "$1"
+	ok "$1: it boots" sandbox boot "$2"
+	ok "$1: all are online" sandbox wait-online node1 node2 node3
+	ok_within "$LIMIT" "$1: all nodes are in sync" is_settled
+	ok_within "$LIMIT" "$1: all hosts agree" all_agree_after_review "$2"
+	ok "$1: the role returns" ovnha "$2" --yes switchover "$2"
+	is_well "$1"
+}
+
 replicas() {
 	hosts | grep -vx "$(the_promoted)"
 }
@@ -199,10 +240,11 @@ upgrade() {
 	loses_power "up: $first loses power" "$first"
 	under_way "up: $second, a replica that runs" "$second" present
 	is "up: the active is the same" "$(the_promoted)" "$active"
+	fails_over_and_returns "up: $active, the active, loses power" "$active"
 	in_maintenance "up: $active, the active" "$active" present
 }
 
-# The released version does not know these files, and must work beside them.
+# Versions before 0.3.0 do not know these files, and must work beside them.
 has_previous_files() { # HOST
 	on "$1" sh -c "ls /var/lib/ovnha/$RESOURCE/previous/nb.*.db /var/lib/ovn/ovnha-previous.nb.*"
 }
@@ -228,6 +270,7 @@ downgrade() {
 	under_way "and up: $first, the active that runs" "$first" present
 	ok_within "$LIMIT" "[split-brain] and up: its replication port takes no write" replication_is_read_only "$first"
 	under_way "back: $second, a replica that runs" "$second" released
+	fails_over_and_returns "back: $first, the active, loses power" "$first"
 	in_maintenance "back: $first, the active" "$first" released
 }
 
@@ -240,21 +283,23 @@ write_at_boot "$own/at-boot"
 cluster_up 3 --at-boot /opt/at-boot --bind "$own/at-boot:/opt/at-boot" \
 	--bind "$RELEASED/root$PREFIX:$VERSIONS/released" --bind "$PREFIX:$VERSIONS/present"
 is "the hosts start with the released version" "$(ovnha node1 --version)" "ovnha $FROM"
-declare -a tls_parameters=()
+declare -a parameters=()
 if [[ ${WITH_TLS-} ]]; then # for Southbound only, because the writer has no TLS
 	set_up_tls
 	PROTOCOL=tcp SB_PROTOCOL=ssl
-	tls_parameters=(sb_master_protocol=ssl ovn_sb_db_privkey=/etc/ovn/ovn.key
+	parameters=(sb_master_protocol=ssl ovn_sb_db_privkey=/etc/ovn/ovn.key
 		ovn_sb_db_cert=/etc/ovn/ovn.pem ovn_sb_db_cacert=/etc/ovn/sb-ca.pem)
 fi
-ok "the resource is created" create_resource -- master_ip=$VIP manage_northd=yes "${tls_parameters[@]}"
+# A stalled replica stays in sync for as long as a slow machine needs to check the gate.
+if [[ ${SYNCHRONOUS-} ]]; then parameters+=(synchronous=nb synchronous_strict=yes max_lag=2min); fi
+ok "the resource is created" create_resource -- master_ip=$VIP manage_northd=yes "${parameters[@]}"
 all_is_well "at first"
 start_writer upgrade
 begin "at first"
 is_well "at first"
 upgrade
 check_processes
-CHECK_PROCESSES=no # the released versions leave zombies
+if [[ $FROM == 0.[12].0 ]]; then CHECK_PROCESSES=no; fi # they leave zombies
 downgrade
 stop_writer
 ok_within "$LIMIT" "[data-loss] the same data everywhere" data_is_equal

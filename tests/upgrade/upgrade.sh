@@ -135,15 +135,15 @@ everyone_has_the_last_change() {
 }
 
 # Strict synchronous mode, whichever versions the daemon, the gate and the replicas have.
-holds_unreplicated_write() { # ACTIVE
+holds_unreplicated_write() { # ACTIVE ADDRESS
 	local code=0 name=held-$changes-$RANDOM
 	local -a others
 	mapfile -t others < <(other_hosts "$1")
 	stall_replication "$1" "${others[@]}" || return
-	from_client ovsdb-client --timeout=2 transact "tcp:$VIP:6641" \
+	on "$1" sh -c 'ovsdb-client --timeout=2 transact "$@"; [ $? = 142 ]' sh "$2" \
 		'["OVN_Northbound",{"op":"insert","table":"Logical_Switch","row":{"name":"'"$name"'"}}]' || code=$?
 	resume_replication "$1" "${others[@]}" || return
-	((code == 142)) || { echo "the client did not time out: exit code $code"; return 1; }
+	((code == 0)) || { echo "the client did not time out"; return 1; }
 }
 
 # A lost host can have a write whose reply was held.  Status warns until that is reviewed.
@@ -160,19 +160,28 @@ begin() { # DESCRIPTION
 	ok_within "$LIMIT" "$1: a row is changed" change_row
 }
 
-is_well() { # DESCRIPTION
-	if [[ ${SYNCHRONOUS-} ]]; then
-		ok_within "$LIMIT" "$1: all nodes are in sync" is_settled
-		ok_within "$LIMIT" "[outage] $1: the default Unix socket accepts a write" \
-			local_nbctl "$(the_promoted)" set NB_Global . "external_ids:local=$changes"
-		ok "[data-loss] $1: an unreplicated write gets no reply" holds_unreplicated_write "$(the_promoted)"
+# 0.3.0 does not hold local clients.  After an upgrade, the next monitor gives their socket to the gate.
+is_synchronous() { # DESCRIPTION
+	local active
+	active=$(the_promoted)
+	if [[ $(ovnha "$active" --version) != "ovnha 0.3.0" ]]; then
+		ok_within "$LIMIT" "[data-loss] $1: an unreplicated local write gets no reply" \
+			holds_unreplicated_write "$active" unix:/run/ovn/ovnnb_db.sock
 	fi
+	ok_within "$LIMIT" "[outage] $1: the default Unix socket accepts a write" \
+		local_nbctl "$active" set NB_Global . "external_ids:local=$changes"
+	ok "[data-loss] $1: an unreplicated write gets no reply" holds_unreplicated_write "$active" "tcp:$VIP:6641"
+	ok_within "$LIMIT" "$1: all nodes are in sync" is_settled
+}
+
+is_well() { # DESCRIPTION
 	ok "[outage] $1: writes are acknowledged" writer_goes_on
 	ok_within "$LIMIT" "$1: all is in order, no failed action" in_order
 	ok_within "$LIMIT" "$1: all hosts name the same active and in-sync set" all_tell_the_same
 	ok_within "$LIMIT" "[data-loss] $1: every acknowledged row is on all copies" every_row_is_everywhere "$1"
 	ok_within "$LIMIT" "[data-loss] $1: everyone has the last change of an old row" everyone_has_the_last_change
 	ok_within "$LIMIT" "$1: records have the format that all understand" records_have_their_format
+	if [[ ${SYNCHRONOUS-} ]]; then is_synchronous "$1"; fi
 }
 
 # As doc/upgrade.md has it: nothing runs there meanwhile, and an active hands over before.

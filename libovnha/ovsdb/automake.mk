@@ -24,6 +24,8 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/ovsdb/row_stream_record.c \
 	libovnha/ovsdb/row_stream_results.c \
 	libovnha/ovsdb/schema.c \
+	libovnha/ovsdb/schema_change.c \
+	libovnha/ovsdb/schema_change.h \
 	libovnha/ovsdb/stall.c \
 	libovnha/ovsdb/sync_status.c \
 	libovnha/ovsdb/unix_connect.c \

@@ -4,6 +4,8 @@
 
 #include <stddef.h>
 
+#include "schema_change.h"
+
 const char *ovnha_schema_version(json_t *schema)
 {
     const char *version = json_string_value(json_object_get(schema, "version"));
@@ -48,6 +50,12 @@ enum ovnha_result ovnha_schema_replicates(json_t *replica, json_t *active,
         difference = ours ? compare_columns(json_object_get(ours, "columns"),
                                             json_object_get(theirs, "columns"), &column)
                           : "is missing from";
+        /* ovsdb-server accepts this, and then drops the unreferenced rows as garbage. */
+        if (!difference && ovnha_schema_is_root(active, table) &&
+            !ovnha_schema_is_root(replica, table)) {
+            column = NULL;
+            difference = "is a root table, unlike in";
+        }
         if (difference) {
             return ovnha_fail(
                 err, OVNHA_ERR_REFUSED,

@@ -12,6 +12,8 @@ agent_libagent_la_SOURCES += \
 	agent/host/content_digest.h \
 	agent/host/conversion.c \
 	agent/host/conversion.h \
+	agent/host/conversion_check.c \
+	agent/host/conversion_check.h \
 	agent/host/daemon_options.c \
 	agent/host/daemon_options.h \
 	agent/host/daemons.c \
@@ -49,6 +51,8 @@ agent_libagent_la_SOURCES += \
 	agent/host/gather.c \
 	agent/host/gather.h \
 	agent/host/gather_server.c \
+	agent/host/installed_schema.c \
+	agent/host/installed_schema.h \
 	agent/host/listener_db.c \
 	agent/host/listener_db.h \
 	agent/host/listener_probe.c \

@@ -7,9 +7,11 @@
 #include "agent/base/database_directory.h"
 #include "agent/base/log.h"
 #include "conversion.h"
+#include "conversion_check.h"
 #include "daemons.h"
 #include "file_recovery.h"
 #include "gate_process.h"
+#include "installed_schema.h"
 #include "ovn_ctl.h"
 #include "database_check.h"
 #include "preserve/overwrite.h"
@@ -20,7 +22,10 @@
 #define GATE_PERCENT   30
 #define REPAIR_PERCENT 30
 
-/* An empty database must never take the place of this node's data. */
+/* Of the time that is left for a start.  The rest is for undoing the conversion. */
+#define CONVERSION_CHECK_PERCENT 80
+
+/* Neither an empty nor an incomplete database may take the place of this node's data. */
 static enum ovnha_result undo_conversion(struct execution *x, struct ovnha_err *err)
 {
     const enum ovnha_result result = ovnha_step_stop_server(x, err);
@@ -28,17 +33,59 @@ static enum ovnha_result undo_conversion(struct execution *x, struct ovnha_err *
     return result == OVNHA_OK ? ovnha_conversion_undo(x->context, x->step->db, err) : result;
 }
 
-static enum ovnha_result refuse_failed_conversion(struct execution *x, struct ovnha_err *err)
+static enum ovnha_result undo_interrupted_conversion(struct execution *x,
+                                                     struct ovnha_err *err)
 {
-    const enum ovnha_result result = undo_conversion(x, err);
+    const size_t db = x->step->db;
 
-    return result != OVNHA_OK
-               ? result
-               : ovnha_fail(err, OVNHA_ERR_REFUSED,
-                            "%s cannot be converted to the installed schema and is unchanged: "
-                            "install the previous OVN version, or rebuild this node with "
-                            "'ovnha reinit'",
-                            x->context->paths.file[x->step->db]);
+    return ovnha_conversion_failed(x->context, db) ||
+                   ovnha_conversion_check_rejects_leftover(
+                       x->context, db, ovnha_execute_deadline(x, CONVERSION_CHECK_PERCENT))
+               ? undo_conversion(x, err)
+               : OVNHA_OK;
+}
+
+static enum ovnha_result check_conversion(struct execution *x, bool in_place,
+                                          struct ovnha_err *err)
+{
+    const size_t db = x->step->db;
+
+    if (ovnha_conversion_failed(x->context, db)) {
+        return ovnha_fail(err, OVNHA_ERR_REFUSED,
+                          OVNHA_PACKAGE_MISMATCH
+                          ": %s cannot be converted to the installed schema and is "
+                          "unchanged: install the previous OVN version, or rebuild this "
+                          "node with 'ovnha reinit'",
+                          x->context->paths.file[db]);
+    }
+    return ovnha_conversion_check(x->context, db, in_place,
+                                  ovnha_execute_deadline(x, CONVERSION_CHECK_PERCENT), err);
+}
+
+/* ovn-ctl converts the file to the installed schema, and then starts the server.  If a
+ * rejected conversion cannot be undone now, the next start undoes it. */
+static enum ovnha_result convert_and_start(struct execution *x,
+                                           const struct ovnha_server_user *user,
+                                           bool in_place, struct ovnha_err *err)
+{
+    const size_t db = x->step->db;
+    struct ovnha_overwrite start = {.action = OVNHA_OVERWRITE_START, .facts = x->facts};
+    enum ovnha_result result = ovnha_overwrite_prepare(x->context, db, &start, err);
+    struct ovnha_err rejection;
+
+    if (result != OVNHA_OK) {
+        return result;
+    }
+    result = ovnha_ovn_ctl_start_server(x->context, db, user, x->context->deadline, err);
+    if (check_conversion(x, in_place, &rejection) != OVNHA_OK) {
+        result = undo_conversion(x, err);
+        if (result != OVNHA_OK) {
+            return result;
+        }
+        result = ovnha_fail(err, OVNHA_ERR_REFUSED, "%s", rejection.text);
+    }
+    ovnha_conversion_end(x->context, db);
+    return result;
 }
 
 enum ovnha_result ovnha_step_start_server(struct execution *x, struct ovnha_err *err)
@@ -46,7 +93,6 @@ enum ovnha_result ovnha_step_start_server(struct execution *x, struct ovnha_err 
     const size_t db = x->step->db;
     const struct ovnha_daemon_paths paths = ovnha_context_server(x->context, db);
     const bool in_place = x->facts->action == OVNHA_RESTART;
-    struct ovnha_overwrite start = {.action = OVNHA_OVERWRITE_START, .facts = x->facts};
     struct ovnha_file_check check;
     struct ovnha_server_user user;
     struct ovnha_daemon daemon;
@@ -56,8 +102,11 @@ enum ovnha_result ovnha_step_start_server(struct execution *x, struct ovnha_err 
     if (result == OVNHA_OK) { /* that of the previous server */
         result = ovnha_gate_stop(x->context, db, x->context->deadline, err);
     }
-    if (result == OVNHA_OK && ovnha_conversion_failed(x->context, db)) {
-        result = undo_conversion(x, err);
+    if (result == OVNHA_OK) {
+        result = undo_interrupted_conversion(x, err);
+    }
+    if (result == OVNHA_OK && in_place) {
+        result = ovnha_conversion_check_restart(x->context, db, err);
     }
     if (result == OVNHA_OK) {
         result = ovnha_server_user_find(x->context->params.options.user,
@@ -75,15 +124,7 @@ enum ovnha_result ovnha_step_start_server(struct execution *x, struct ovnha_err 
             ovnha_stored_database_prepare(paths.database, ovnha_execute_database(x), err);
     }
     if (result == OVNHA_OK) {
-        result = ovnha_overwrite_prepare(x->context, db, &start, err);
-    }
-    if (result == OVNHA_OK) {
-        result =
-            ovnha_ovn_ctl_start_server(x->context, db, &user, x->context->deadline, err);
-        if (ovnha_conversion_failed(x->context, db)) {
-            result = refuse_failed_conversion(x, err);
-        }
-        ovnha_conversion_end(x->context, db);
+        result = convert_and_start(x, &user, in_place, err);
     }
     if (result == OVNHA_OK) {
         result = ovnha_file_recovery_confirm(x->context, db, in_place, &check, err);
@@ -94,6 +135,7 @@ enum ovnha_result ovnha_step_start_server(struct execution *x, struct ovnha_err 
     ovnha_database_directory_note(x->context);
     if (daemon.presence == OVNHA_PRESENCE_ABSENT) {
         ovnha_start_settings_save(x->context, db);
+        ovnha_installed_schema_calibrate(x->context, db);
     }
     ovnha_text_copy(x->memory.remote[db], OVNHA_METHOD_SIZE, x->facts->settings.hold);
     return ovnha_execute_verify(x,

@@ -3,7 +3,7 @@
 #
 # Nodes of two versions: a replica whose schema does not fit the active's is held, says so, and
 # follows when it fits; a database that is converted is kept as it was before; and an upgrade of
-# all nodes in the right order (doc/upgrade.md).
+# all nodes in the right order (doc/upgrade.md).  Only an upgrade may drop data.
 #
 # The other version is made from the installed schemas, as OVN's own versions differ: tables and
 # columns are added, a column's type changes.  With OVNHA_OTHER_SCHEMAS=DIRECTORY it is that
@@ -239,5 +239,114 @@ mkdir "$(dbdir 1)/ovnnb_db.db.ovnha-before"
 expect 1 start 1 "^cannot back up $(dbdir 1)/ovnnb_db.db before a possible schema conversion" \
 	OCF_RESKEY_ovn_ctl="$work/changed/ovn-ctl"
 refused "[outage] it is not served" test -e "$(pidfile 1 nb)"
+expect 1 stop 0
+rmdir "$file.ovnha-before"
+
+# --- conversions that would drop data -------------------------------------------------------
+
+# Writes $work/NAME.ovsschema and its ovn-ctl, $work/NAME-ctl.  The schema is the installed one with
+# additional tables and columns, changed by a Python statement.
+variant() { # NAME VERSION [STATEMENT]
+	python3 - "$schemas/ovn-nb.ovsschema" "$2" "${3-}" >"$work/$1.ovsschema" <<'END'
+import json, sys
+with open(sys.argv[1]) as f:
+    schema = json.load(f)
+del schema["cksum"]
+schema["version"] = sys.argv[2]
+tables = schema["tables"]
+switch = tables["Logical_Switch"]["columns"]
+switch["used"] = {"type": {"key": "string", "min": 0, "max": "unlimited"}}
+switch["unused"] = {"type": "string"}
+for name in "Used", "Unused":
+    tables[name] = {"columns": {"name": {"type": "string"}}, "isRoot": True}
+exec(sys.argv[3])
+print(json.dumps(schema))
+END
+	printf '#!/bin/sh\nexec %s --db-nb-schema=%s "$@"\n' "$ovn_ctl" "$work/$1.ovsschema" >"$work/$1-ctl"
+	chmod 755 "$work/$1-ctl"
+}
+
+variant full 50.0.0
+ovsdb-tool create "$work/full.db" "$work/full.ovsschema"
+ovsdb-tool transact "$work/full.db" '["OVN_Northbound",
+	{"op": "insert", "table": "NB_Global", "row": {}},
+	{"op": "insert", "table": "Used", "row": {"name": "row"}},
+	{"op": "insert", "table": "Logical_Switch", "row": {"name": "a", "used": ["set", ["x", "y"]]}},
+	{"op": "insert", "table": "Logical_Switch", "row": {"name": "b", "used": "z"}}]' >/dev/null
+
+has_full_database() {
+	rm -rf "$file"* "$(dbdir 1)/ovnsb_db.db" "$(state_dir 1)/ovndb/aside" "$(state_dir 1)/ovndb/files.json"
+	cp "$work/full.db" "$file"
+}
+
+start_is_refused() { # DESCRIPTION REASON VERSION STATEMENT
+	expecting=$1
+	variant other "$3" "$4"
+	has_full_database
+	expect 1 start 1 "OVN package mismatch: .*$2" OCF_RESKEY_ovn_ctl="$work/other-ctl"
+	ok "[data-loss] $1: the file is unchanged" cmp "$file" "$work/full.db"
+	refused "$1: no server runs" test -e "$(pidfile 1 nb)"
+	expect 1 stop 0
+}
+
+start_converts() { # DESCRIPTION VERSION STATEMENT
+	expecting=$1
+	variant other "$2" "$3"
+	has_full_database
+	expect 1 start 0 OCF_RESKEY_ovn_ctl="$work/other-ctl"
+	is "$1: it is converted" "$(version_of 1)" "$2"
+	ok "[data-loss] $1: the original is kept" cmp "$(state_dir 1)"/ovndb/aside/nb-* "$work/full.db"
+	expect 1 stop 0
+}
+
+start_is_refused "a downgrade without a column" \
+	'nb from schema 50.0.0 to 9.0.0 would drop 2 values \(Logical_Switch.used\)' 9.0.0 'del switch["used"]'
+start_is_refused "a downgrade without a table" 'drop 1 row \(Used\)' 9.0.0 'del tables["Used"]'
+start_is_refused "rows become garbage" 'drop 1 row \(Used\)' 9.0.0 'tables["Used"]["isRoot"] = False'
+start_is_refused "a column becomes ephemeral" 'drop 2 values' 9.0.0 'switch["used"]["ephemeral"] = True'
+start_is_refused "a narrower type" 'cannot be converted' 9.0.0 'switch["used"]["type"]["max"] = 1'
+start_is_refused "the same version with another checksum" 'drop 2 values' 50.0.0 \
+	'schema["cksum"] = "1 2"; del switch["used"]'
+start_converts "a downgrade that drops nothing" 9.0.0 'del switch["unused"], tables["Unused"]'
+start_converts "an upgrade that removes a column and a table" 100.0.0 'del switch["used"], tables["Used"]'
+
+# A wrong prediction would be a permanent warning, and would prevent restarts in place.
+refused "the schema that a wrapper names is found" test -e "$(state_dir 1)/ovndb/nb-schema-unknown"
+expecting="a wrapper around the wrapper"
+printf '#!/bin/sh\nexec %s "$@"\n' "$work/other-ctl" >"$work/outer-ctl"
+chmod 755 "$work/outer-ctl"
+expect 1 start 0 OCF_RESKEY_ovn_ctl="$work/outer-ctl"
+ok "its schema counts as unknown" test -e "$(state_dir 1)/ovndb/nb-schema-unknown"
+expect 1 stop 0
+
+convert_and_interrupt() {
+	has_full_database
+	ln "$file" "$file.ovnha-before"
+	ovsdb-tool convert "$file" "$work/other.ovsschema"
+}
+
+expecting="a start that was interrupted after a lossy conversion"
+variant other 9.0.0 'del switch["used"]'
+convert_and_interrupt
+expect 1 start 0 OCF_RESKEY_ovn_ctl="$work/full-ctl"
+ok "[data-loss] the conversion is undone" cmp "$file" "$work/full.db"
+expect 1 stop 0
+expecting="an original that is older than later writes"
+convert_and_interrupt
+ovsdb-tool transact "$file" "[\"OVN_Northbound\",$(insert_switch later | cut -c2-)" >/dev/null
+ovsdb-tool compact "$file"
+expect 1 start 0 OCF_RESKEY_ovn_ctl="$work/other-ctl"
+ok "[data-loss] the later writes stay" has_switches 1 "a b later"
+expect 1 stop 0
+
+expecting="a replica that would drop replicated rows as garbage"
+has_full_database
+expect 1 start 0 OCF_RESKEY_ovn_ctl="$work/full-ctl"
+expect 1 promote 0
+variant other 9.0.0 'tables["Used"]["isRoot"] = False'
+rm -rf "$(dbdir 2)"
+expect 2 start 0 OCF_RESKEY_ovn_ctl="$work/other-ctl" OCF_RESKEY_CRM_meta_notify_promoted_uname=node1
+ok "[data-loss] it does not replicate" is_held 2
+expect 2 monitor 190 "^nb cannot replicate: Used .* is a root table" "${as_unpromoted[@]}"
 
 finish

@@ -1,0 +1,129 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Finds the schema of the installed OVN package, and compares a database file's with it.
+ */
+#include "installed_schema.h"
+
+#include <fcntl.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <ovnha/saved_copy.h>
+#include <ovnha/schema.h>
+#include <ovnha/text.h>
+
+#include "agent/base/log.h"
+
+#define DEFAULT_DATA_DIR "/usr/share/ovn"
+#define WRAPPER_SIZE     8192
+
+static void read_beginning(const char *path, char text[WRAPPER_SIZE])
+{
+    const int fd = open(path, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
+    const ssize_t n = fd >= 0 ? read(fd, text, WRAPPER_SIZE - 1) : 0;
+
+    text[n > 0 ? n : 0] = '\0';
+    if (fd >= 0) {
+        close(fd);
+    }
+}
+
+/* Copies the literal absolute path that follows `prefix` in `script`, if there is one. */
+static bool find_path(const char *script, const char *prefix, char path[PATH_MAX])
+{
+    const char *at = strstr(script, prefix);
+
+    if (!at) {
+        return false;
+    }
+    at += strlen(prefix);
+    at += strspn(at, "\"'");
+    snprintf(path, PATH_MAX, "%.*s", (int)strcspn(at, "\"'; \t\n"), at);
+    return path[0] == '/';
+}
+
+/* OVN installs ovn-ctl and ovn-lib in the subdirectory "scripts" of its data directory.
+ */
+static void find_data_dir(const char *ovn_ctl, char directory[PATH_MAX])
+{
+    char *name =
+        realpath(ovn_ctl, directory) ? strstr(directory, "/scripts/ovn-ctl") : NULL;
+
+    if (name) {
+        *name = '\0';
+    } else {
+        ovnha_text_copy(directory, PATH_MAX, DEFAULT_DATA_DIR);
+    }
+}
+
+static json_t *load_installed(const struct ovnha_context *context, size_t i)
+{
+    const char *name = context->params.settings.db[i].database->option;
+    char script[WRAPPER_SIZE], option[32], directory[PATH_MAX], path[PATH_MAX + 32];
+
+    read_beginning(context->params.ovn_ctl, script);
+    snprintf(option, sizeof option, "--db-%s-schema=", name);
+    if (!find_path(script, option, path)) {
+        if (!find_path(script, "OVN_PKGDATADIR=", directory)) {
+            find_data_dir(context->params.ovn_ctl, directory);
+        }
+        snprintf(path, sizeof path, "%s/ovn-%s.ovsschema", directory, name);
+    }
+    return json_load_file(path, 0, NULL);
+}
+
+static bool compare(const struct ovnha_context *context, size_t i,
+                    struct ovnha_schema_mismatch *mismatch)
+{
+    json_t *installed = load_installed(context, i), *in_use = NULL;
+    const bool is_known = installed && ovnha_saved_copy_schema(context->paths.file[i],
+                                                               &in_use, NULL) == OVNHA_OK;
+
+    mismatch->change =
+        is_known ? ovnha_schema_change(in_use, installed) : OVNHA_SCHEMA_UNCHANGED;
+    ovnha_text_copy_utf8(mismatch->installed, sizeof mismatch->installed,
+                         ovnha_schema_version(installed));
+    ovnha_text_copy_utf8(mismatch->in_use, sizeof mismatch->in_use,
+                         ovnha_schema_version(in_use));
+    json_decref(installed);
+    json_decref(in_use);
+    return mismatch->change != OVNHA_SCHEMA_UNCHANGED;
+}
+
+/* This file exists while the prediction is disabled. */
+static void name_flag(const struct ovnha_context *context, size_t i, char path[PATH_MAX])
+{
+    snprintf(path, PATH_MAX, "%s/%s-schema-unknown", context->paths.state_dir,
+             context->params.settings.db[i].database->name);
+}
+
+bool ovnha_installed_schema_differs(const struct ovnha_context *context, size_t i,
+                                    struct ovnha_schema_mismatch *mismatch)
+{
+    char flag[PATH_MAX];
+
+    name_flag(context, i, flag);
+    return access(flag, F_OK) != 0 && compare(context, i, mismatch);
+}
+
+void ovnha_installed_schema_calibrate(const struct ovnha_context *context, size_t i)
+{
+    struct ovnha_schema_mismatch mismatch;
+    char flag[PATH_MAX];
+
+    name_flag(context, i, flag);
+    if (!compare(context, i, &mismatch)) {
+        unlink(flag);
+        return;
+    }
+    ovnha_log(LOG_NOTICE,
+              "%s: cannot find the schema file that %s uses, so 'ovnha status' will not "
+              "report a change of the OVN package",
+              context->params.settings.db[i].database->name, context->params.ovn_ctl);
+    (void)mkdir(context->invocation->state_dir, 0755);
+    (void)mkdir(context->paths.state_dir, 0755);
+    (void)mknod(flag, S_IFREG | 0644, 0);
+}

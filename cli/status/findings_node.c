@@ -3,6 +3,7 @@
  * copy of the data. */
 #include "cli/view/overview.h"
 
+#include "agent/host/conversion_check.h"
 #include "cli/view/bundle.h"
 #include "cli/view/judge.h"
 #include "damage.h"
@@ -385,6 +386,34 @@ static void judge_damage(const struct ovnha_overview *o,
     }
 }
 
+static void judge_package(const char *node, const struct ovnha_overview_db *db,
+                          struct ovnha_findings *f)
+{
+    const struct ovnha_overview_package *package = &db->package;
+    const bool same_version = strcmp(package->installed, package->in_use) == 0;
+
+    if (!package->installed[0]) {
+        return;
+    }
+    ovnha_findings_add(f, OVNHA_WARNING, "package-mismatch", node,
+                       OVNHA_PACKAGE_MISMATCH " on %s: the %s database has schema %s, "
+                                              "but the installed package has %s%s",
+                       node, db->name, package->in_use,
+                       same_version ? "a different " : "", package->installed);
+    if (package->is_upgrade) {
+        ovnha_advise(
+            f,
+            "to complete the upgrade, replicas first (see doc/upgrade.md): ovnha "
+            "standby %s && ovnha unstandby %s",
+            node, node);
+    } else {
+        ovnha_advise(f,
+                     "reinstall the previous OVN version on %s, because a start that "
+                     "would drop data fails; " OVNHA_SEE_DOWNGRADE,
+                     node);
+    }
+}
+
 static void set_db(struct ovnha_findings *f, size_t first,
                    const struct ovnha_overview_db *db)
 {
@@ -431,6 +460,7 @@ static void judge_copy(const struct ovnha_overview *o,
 
         judge_open_files(o, node->name, &node->db[i], active, f);
         judge_damage(o, node, &node->db[i], f);
+        judge_package(node->name, &node->db[i], f);
         set_db(f, first, &node->db[i]);
     }
     /* A northd that computes does not say what it is, and is not in trouble. */

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "agent/host/conversion_check.h"
 #include "bundle.h"
 #include "judge_bundle.h"
 #include "cli/base/stamp.h"
@@ -203,8 +204,12 @@ void ovnha_by_recovery(struct ovnha_findings *f, const struct ovnha_cli_cluster 
             return;
         }
     }
-    ovnha_by_cleanup(f, "fix the cause, then", failure->resource, failure->in_bundle,
-                     failure->guest);
+    ovnha_by_cleanup(f,
+                     strstr(failure->reason, OVNHA_PACKAGE_MISMATCH)
+                         ? "reinstall the previous OVN version (" OVNHA_SEE_DOWNGRADE
+                           "), then"
+                         : "fix the cause, then",
+                     failure->resource, failure->in_bundle, failure->guest);
 }
 
 void ovnha_find_blocked(struct ovnha_findings *f, const char *node, const char *resource)

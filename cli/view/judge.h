@@ -11,7 +11,8 @@
  * refuse a move.  True when it is so. */
 
 /* For advice: the section of the manual that has the whole procedure. */
-#define OVNHA_SEE(section) "see \"" section "\" in doc/troubleshooting.md"
+#define OVNHA_SEE(section)  "see \"" section "\" in doc/troubleshooting.md"
+#define OVNHA_SEE_DOWNGRADE "to downgrade deliberately, see doc/upgrade.md"
 
 /* Advice on a voter that is no longer a cluster node, while a node is active. */
 #define OVNHA_AWAIT_VOTER_REMOVAL                                                        \

@@ -53,6 +53,12 @@ struct ovnha_overview_gate {
     struct ovnha_overview_list unserved;  /* users' Connection rows */
 };
 
+/* The schema versions, if the installed OVN package has another schema; otherwise "". */
+struct ovnha_overview_package {
+    char installed[OVNHA_OVERVIEW_WORD], in_use[OVNHA_OVERVIEW_WORD];
+    bool is_upgrade;
+};
+
 /* One database on one node. */
 struct ovnha_overview_db {
     char name[OVNHA_OVERVIEW_WORD];     /* "nb" */
@@ -72,6 +78,7 @@ struct ovnha_overview_db {
     int64_t pid, sessions, bytes, synced_bytes, compactions;
     int64_t open_files, open_files_limit;
     struct ovnha_overview_damage damage;
+    struct ovnha_overview_package package;
     int64_t verified_at; /* last complete check of its file, in s since 1970 */
     int64_t written_at; /* its last record, in s since 1970 */
     char stream[OVNHA_OVERVIEW_TEXT]; /* of which connection `read` is the position */

@@ -228,6 +228,13 @@ static bool flag(json_t *object, const char *key)
 
 #define WORD(object, key, field) word(object, key, field, sizeof(field))
 
+static void take_package(struct ovnha_overview_package *package, json_t *from)
+{
+    WORD(from, "installed", package->installed);
+    WORD(from, "in-use", package->in_use);
+    package->is_upgrade = json_is_true(json_object_get(from, "upgrade"));
+}
+
 static void take_damage(struct ovnha_overview_damage *damage, json_t *from)
 {
     WORD(from, "file", damage->file);
@@ -269,6 +276,7 @@ static void take_db(struct ovnha_overview_db *db, json_t *from)
     db->written_at = number(file, "written");
     db->verified_at = number(file, "verified");
     take_damage(&db->damage, json_object_get(file, "damage"));
+    take_package(&db->package, json_object_get(from, "schema-mismatch"));
     db->lag_bytes = db->lag_ms = -1;
 }
 

@@ -19,6 +19,7 @@
 
 #include "agent/base/container.h"
 #include "agent/base/file_limit.h"
+#include "agent/host/installed_schema.h"
 #include "agent/host/run_northd.h"
 #include "agent/host/set_aside.h"
 #include "agent/resident/core.h"
@@ -114,6 +115,18 @@ static void add_open_files(pid_t pid, json_t *database)
     }
 }
 
+static void add_schema_mismatch(const struct resident *r, size_t i, json_t *database)
+{
+    struct ovnha_schema_mismatch mismatch;
+
+    if (ovnha_installed_schema_differs(r->context, i, &mismatch)) {
+        json_object_set_new(database, "schema-mismatch",
+                            json_pack("{s:s,s:s,s:b}", "installed", mismatch.installed,
+                                      "in-use", mismatch.in_use, "upgrade",
+                                      mismatch.change == OVNHA_SCHEMA_UPGRADED));
+    }
+}
+
 static json_t *database_to_json(const struct resident *r, size_t i, json_t *files)
 {
     const char *name = ovnha_instance_settings(r)->db[i].database->name;
@@ -139,6 +152,7 @@ static json_t *database_to_json(const struct resident *r, size_t i, json_t *file
     }
     add_position(r, i, database);
     add_open_files(server->pid, database);
+    add_schema_mismatch(r, i, database);
     return database;
 }
 

@@ -53,7 +53,8 @@ static bool have_same_schema(const char *a, const char *b)
 /* Returns 0 or an errno value. */
 static int copy(const char *from, const char *to)
 {
-    const struct ovnha_atomic_file target = {.path = to, .durability = OVNHA_SYNC_CONTENTS};
+    const struct ovnha_atomic_file target = {.path = to,
+                                             .durability = OVNHA_SYNC_CONTENTS};
 
     return ovnha_kept_copy_path(from, false, &target);
 }

@@ -140,7 +140,8 @@ static bool is_due(struct resident *r, size_t i)
     return ovnha_compaction_is_due(&facts, ovnha_now()) && !is_postponed(r, i);
 }
 
-void ovnha_storage_restart_syncing(struct resident *r)
+/* The child starts again from the notes. */
+static void restart_syncing(struct resident *r)
 {
     struct ovnha_file_sync *before = r->storage->files.sync;
     struct ovnha_err err;
@@ -203,7 +204,7 @@ static void end_repair(struct resident *r, size_t i)
     if (r->storage->files.accept_when_repaired && is_last) {
         ovnha_resident_accept_files(r);
     } else if (r->storage->files.synced[i].replaced) {
-        ovnha_storage_restart_syncing(r);
+        restart_syncing(r);
     }
 }
 
@@ -268,6 +269,10 @@ void ovnha_resident_watch_files(struct resident *r)
     if (ovnha_storage_has_moved(r)) {
         return;
     }
+    if (r->storage->files.has_returned) {
+        r->storage->files.has_returned = false;
+        restart_syncing(r);
+    }
     for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
         ovnha_scrub_run(r->storage->files.scrub, i,
                         ovnha_instance_facts(r)->server[i].answered, ovnha_now());
@@ -322,7 +327,8 @@ json_t *ovnha_resident_files_to_json(const struct resident *r)
                       "writable", synced.unwritable == 0);
 
         if (*ovnha_storage_mismatch(r, i)) {
-            json_object_set_new(file, "mismatch", json_string(ovnha_storage_mismatch(r, i)));
+            json_object_set_new(file, "mismatch",
+                                json_string(ovnha_storage_mismatch(r, i)));
         } else if (synced.written) {
             json_object_set_new(file, "written",
                                 json_integer((json_int_t)synced.written / 1000));
@@ -402,7 +408,8 @@ void ovnha_resident_accept_files(struct resident *r)
 {
     struct ovnha_err err;
 
-    if ((!r->storage->replaced && !r->storage->files.ban[0]) || ovnha_storage_has_moved(r)) {
+    if ((!r->storage->replaced && !r->storage->files.ban[0]) ||
+        ovnha_storage_has_moved(r)) {
         return;
     }
     /* A record that the server cannot apply is still in the file. */
@@ -419,6 +426,6 @@ void ovnha_resident_accept_files(struct resident *r)
     if (ovnha_file_notes_forget(r->context->paths.files, &err) != OVNHA_OK) {
         qb_log(LOG_WARNING, "%s", err.text);
     } else {
-        ovnha_storage_restart_syncing(r);
+        restart_syncing(r);
     }
 }

@@ -20,35 +20,13 @@
 #define COMPARISONS_MAX  6
 #define COMPARE_AGAIN_MS 2000 /* doubles each time */
 
-struct ovnha_final_state {
-    json_t *proof; /* NULL: no handover has completed since the daemon started */
-    int n_comparisons;
-    ovnha_msec compare_at;
-};
-
-struct ovnha_final_state *ovnha_final_state_create(void)
-{
-    return calloc(1, sizeof(struct ovnha_final_state));
-}
-
-void ovnha_final_state_destroy(struct ovnha_final_state *state)
-{
-    if (state) {
-        json_decref(state->proof);
-        free(state);
-    }
-}
-
 void ovnha_final_state_remember(struct resident *r, const char *barrier,
                                 const struct ovnha_tails *tails)
 {
-    if (r->storage->final_state) {
-        json_decref(r->storage->final_state->proof);
-        r->storage->final_state->proof =
-            json_pack("{s:i,s:s,s:s,s:o}", "format", FORMAT, "generation",
-                      ovnha_roles_completed_in(r), "barrier", barrier, "tails",
-                      ovnha_resident_tails_to_json(tails));
-    }
+    json_decref(r->storage->final_state.proof);
+    r->storage->final_state.proof = json_pack(
+        "{s:i,s:s,s:s,s:o}", "format", FORMAT, "generation", ovnha_roles_completed_in(r),
+        "barrier", barrier, "tails", ovnha_resident_tails_to_json(tails));
 }
 
 static bool is_of_current_generation(const struct resident *r, const json_t *proof)
@@ -63,11 +41,10 @@ void ovnha_final_state_save(struct resident *r)
 {
     struct ovnha_err err;
 
-    if (!r->storage->final_state ||
-        !is_of_current_generation(r, r->storage->final_state->proof)) {
+    if (!is_of_current_generation(r, r->storage->final_state.proof)) {
         return;
     }
-    char *text = json_dumps(r->storage->final_state->proof, JSON_COMPACT);
+    char *text = json_dumps(r->storage->final_state.proof, JSON_COMPACT);
 
     if (text &&
         ovnha_durable_write(r->context->paths.final_state, text, &err) != OVNHA_OK) {
@@ -91,15 +68,14 @@ bool ovnha_final_state_matches(struct resident *r)
 {
     struct ovnha_tails tails = {.known = false};
 
-    if (!r->storage->final_state ||
-        r->storage->final_state->n_comparisons == COMPARISONS_MAX ||
-        !ovnha_deadline_passed(r->storage->final_state->compare_at, ovnha_now()) ||
+    if (r->storage->final_state.n_comparisons == COMPARISONS_MAX ||
+        !ovnha_deadline_passed(r->storage->final_state.compare_at, ovnha_now()) ||
         !ovnha_instance_marks_known(r) ||
         ovnha_instance_condition(r) != OVNHA_COPY_BACKUP) {
         return false;
     }
-    r->storage->final_state->compare_at = ovnha_deadline_after(
-        ovnha_now(), COMPARE_AGAIN_MS << r->storage->final_state->n_comparisons++);
+    r->storage->final_state.compare_at = ovnha_deadline_after(
+        ovnha_now(), COMPARE_AGAIN_MS << r->storage->final_state.n_comparisons++);
     json_t *proof = json_load_file(r->context->paths.final_state, 0, NULL);
     const bool matches =
         json_integer_value(json_object_get(proof, "format")) == FORMAT &&

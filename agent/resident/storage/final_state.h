@@ -14,12 +14,13 @@
  *
  *   {"format": 1, "generation": UUID, "barrier": UUID, "tails": [...]} */
 
-struct ovnha_final_state;
 struct ovnha_tails;
 
-/* Returns NULL if out of memory. */
-struct ovnha_final_state *ovnha_final_state_create(void);
-void ovnha_final_state_destroy(struct ovnha_final_state *state);
+struct ovnha_final_state {
+    json_t *proof; /* NULL: no handover has completed since the daemon started */
+    int n_comparisons;
+    ovnha_msec compare_at;
+};
 
 /* This node holds all writes of the current generation, which ended with 'barrier' and
  * 'tails'.  Does not touch the disk. */

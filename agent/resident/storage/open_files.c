@@ -20,16 +20,6 @@ static bool is_foreign(const struct resident *r, size_t i)
     return relation(r, i) == OVNHA_FILE_OTHER || relation(r, i) == OVNHA_FILE_CHANGED;
 }
 
-bool ovnha_storage_has_moved(const struct resident *r)
-{
-    for (size_t i = 0; i < OVNHA_DB_MAX; i++) {
-        if (relation(r, i) == OVNHA_FILE_MOVED) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* A file that another program has put in place may have the only data.  Memory replaces
  * it only if the node is in sync, or is about to resync anyway. */
 bool ovnha_storage_may_repair(const struct resident *r, size_t i)
@@ -67,11 +57,6 @@ const char *ovnha_storage_mismatch(const struct resident *r, size_t i)
                : ovnha_storage_file_problem(r, i);
 }
 
-const char *ovnha_storage_file(const struct resident *r, size_t i)
-{
-    return ovnha_open_file_path(r->context, i, &r->storage->files.open[i]);
-}
-
 void ovnha_storage_check_open_files(struct resident *r)
 {
     const bool had_moved = ovnha_storage_has_moved(r);
@@ -92,6 +77,6 @@ void ovnha_storage_check_open_files(struct resident *r)
     } else if (had_moved && !ovnha_storage_has_moved(r)) {
         /* If the volume has returned, it lacks the state that was stored meanwhile. */
         ovnha_sync_storage_returned(r);
-        ovnha_storage_restart_syncing(r);
+        r->storage->files.has_returned = true;
     }
 }

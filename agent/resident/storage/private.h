@@ -22,6 +22,7 @@ struct resident_files {
     struct ovnha_file_sync *sync;
     struct ovnha_file_synced synced[OVNHA_DB_MAX]; /* as last logged */
     struct ovnha_open_file open[OVNHA_DB_MAX];
+    bool has_returned; /* a change of mounts was undone; the child must start again */
     struct ovnha_compactor compactor;
     char compacting[OVNHA_UUID_SIZE]; /* the attachment of the running compaction */
     char compacted[OVNHA_DB_MAX][OVNHA_UUID_SIZE]; /* and of the last completed one */
@@ -45,14 +46,11 @@ struct resident_storage {
     bool replaced;
     struct resident_files files;
     struct resident_aside aside;
-    struct ovnha_final_state *final_state; /* private to final_state.c; may be NULL */
+    struct ovnha_final_state final_state;
 };
 
 /* Whether a server may rewrite a bad file of database `i` from its memory. */
 bool ovnha_storage_may_repair(const struct resident *r, size_t i);
-
-/* Starts the flushing child again, from the notes on disk.  A failure is logged. */
-void ovnha_storage_restart_syncing(struct resident *r);
 
 /* Returns a PID that the caller must wait for, or 0 after a logged failure. */
 pid_t ovnha_resident_start_settling(const struct resident *r);

@@ -17,7 +17,6 @@ struct resident_storage *ovnha_storage_create(const struct ovnha_context *contex
         free(storage);
         return NULL;
     }
-    storage->final_state = ovnha_final_state_create();
     return storage;
 }
 
@@ -25,7 +24,7 @@ void ovnha_storage_destroy(struct resident_storage *storage)
 {
     if (storage) {
         ovnha_scrub_destroy(storage->files.scrub);
-        ovnha_final_state_destroy(storage->final_state);
+        json_decref(storage->final_state.proof);
     }
     free(storage);
 }
@@ -53,6 +52,21 @@ const struct ovnha_file_synced *ovnha_storage_synced(const struct resident *r, s
 struct ovnha_file_synced ovnha_storage_synced_now(const struct resident *r, size_t i)
 {
     return ovnha_file_sync_look(r->storage->files.sync, i);
+}
+
+const char *ovnha_storage_file(const struct resident *r, size_t i)
+{
+    return ovnha_open_file_path(r->context, i, &r->storage->files.open[i]);
+}
+
+bool ovnha_storage_has_moved(const struct resident *r)
+{
+    for (size_t i = 0; i < OVNHA_DB_MAX; i++) {
+        if (r->storage->files.open[i].relation == OVNHA_FILE_MOVED) {
+            return true;
+        }
+    }
+    return false;
 }
 
 void ovnha_storage_damage_suspected(struct resident *r, size_t i)

@@ -49,6 +49,8 @@ gate_libgate_la_SOURCES = \
 	gate/round.h \
 	gate/session.c \
 	gate/session.h \
+	gate/socket_file.c \
+	gate/socket_file.h \
 	gate/status.c \
 	gate/status.h \
 	gate/tcp.c \

@@ -2,34 +2,24 @@
 #include "backend.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include "log.h"
+#include "socket_file.h"
 #include "tcp.h"
 
 void gate_backend_prepare(struct gate_backend *backend, uid_t user)
 {
     struct sockaddr_un *handle = &backend->handle.un;
     const int fd =
-        backend->address.any.sa_family != AF_UNIX
-            ? -1
-            : open(backend->address.un.sun_path, O_PATH | O_NOFOLLOW | O_CLOEXEC);
-    struct stat st;
+        backend->address.any.sa_family == AF_UNIX
+            ? gate_socket_file_give(backend->address.un.sun_path, user, (gid_t)-1)
+            : -1;
 
     if (fd < 0) {
         return;
-    }
-    /* Whoever can write to the directory must not get us to give away another file. */
-    if (fstat(fd, &st) != 0 || !S_ISSOCK(st.st_mode) || st.st_nlink != 1) {
-        gate_fatal("backend %s must be a socket, not a link or another file",
-                   backend->name);
-    }
-    if (geteuid() == 0 && fchownat(fd, "", user, (gid_t)-1, AT_EMPTY_PATH) != 0) {
-        gate_fatal("cannot change the owner of %s: %s", backend->name, strerror(errno));
     }
     backend->handle.length = sizeof *handle;
     handle->sun_family = AF_UNIX;

@@ -9,6 +9,7 @@
 
 #include "log.h"
 #include "loop.h"
+#include "socket_file.h"
 #include "tcp.h"
 
 #define ACCEPTS_PER_EVENT 16
@@ -108,7 +109,8 @@ static void on_timer(void *aux)
 
 void gate_listener_open(const struct gate_listener_config *config)
 {
-    const int fd = gate_tcp_listen(&config->address, config->dscp);
+    const int fd = config->path ? gate_socket_file_listen(config->path, config->model)
+                                : gate_tcp_listen(&config->address, config->dscp);
 
     if (fd < 0) {
         gate_fatal("cannot listen on %s: %s", config->name, strerror(errno));

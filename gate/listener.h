@@ -17,6 +17,8 @@ struct gate_service {
 
 struct gate_listener_config {
     const char *name;
+    const char *path;  /* of a Unix socket, or NULL for `address` */
+    const char *model; /* the socket whose owner and mode `path` gets, or NULL */
     struct gate_address address;
     int dscp;
     struct gate_backend *backend;

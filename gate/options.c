@@ -11,11 +11,13 @@
 #include "replica.h"
 
 #define DEFAULT_DSCP 48
+#define UNIX_PREFIX  "unix:"
 
 static const char usage[] =
     "Usage: ovnha-gate --database FILE --control SOCKET --pidfile FILE\n"
     "         [--user USER[:GROUP]] [--detach] [--no-watch]\n"
     "         [--dscp N] --client ADDR:PORT=BACKEND ...\n"
+    "         [--access-like SOCKET] --client unix:PATH=unix:PATH ...\n"
     "         [--dscp N] --replica ADDR:PORT ... --replica-backend BACKEND\n"
     "         [--private-key FILE --certificate FILE --ca-cert FILE]\n"
     "         [--ssl-protocols LIST] [--ssl-ciphers LIST] [--ssl-ciphersuites LIST]\n"
@@ -34,6 +36,7 @@ static const struct option long_options[] = {
     {"no-watch", no_argument, NULL, 'W'},
     {"check-tls", no_argument, NULL, 'T'},
     {"dscp", required_argument, NULL, 'q'},
+    {"access-like", required_argument, NULL, 'm'},
     {"client", required_argument, NULL, 'l'},
     {"replica", required_argument, NULL, 'r'},
     {"replica-backend", required_argument, NULL, 'b'},
@@ -58,6 +61,11 @@ static void parse_backend(const char *text, struct gate_backend *backend)
     }
 }
 
+static bool is_unix(const char *text)
+{
+    return strncmp(text, UNIX_PREFIX "/", strlen(UNIX_PREFIX "/")) == 0;
+}
+
 static struct gate_listener_config *add_listener(struct gate_options *options,
                                                  const char *text,
                                                  const struct gate_service *service)
@@ -70,19 +78,27 @@ static struct gate_listener_config *add_listener(struct gate_options *options,
 
     *listener = (struct gate_listener_config){
         .name = text, .dscp = options->dscp, .service = service};
-    if (!gate_address_parse(text, &listener->address)) {
-        gate_fatal("invalid address '%s': expected IPV4:PORT or [IPV6]:PORT", text);
+    if (service == &gate_client_service && is_unix(text)) {
+        listener->path = text + strlen(UNIX_PREFIX);
+        listener->model = options->model;
+    } else if (!gate_address_parse(text, &listener->address)) {
+        gate_fatal("invalid address '%s': expected IPV4:PORT or [IPV6]:PORT, or "
+                   "unix:/PATH for clients",
+                   text);
     }
     return listener;
 }
 
 static void add_client_listener(struct gate_options *options, const char *text)
 {
-    const size_t length = strcspn(text, "=");
+    const char *separator = strstr(text, is_unix(text) ? "=" UNIX_PREFIX : "=");
 
-    if (!text[length]) {
-        gate_fatal("invalid --client '%s': expected ADDR:PORT=BACKEND", text);
+    if (!separator) {
+        gate_fatal("invalid --client '%s': expected ADDR:PORT=BACKEND or "
+                   "unix:PATH=unix:PATH",
+                   text);
     }
+    const size_t length = (size_t)(separator - text);
     struct gate_listener_config *listener = add_listener(
         options, memcpy(gate_alloc(length + 1), text, length), &gate_client_service);
 
@@ -108,6 +124,7 @@ static void store_text(struct gate_options *options, int option, const char *val
         ['c'] = &options->control,
         ['p'] = &options->pidfile,
         ['u'] = &options->user,
+        ['m'] = &options->model,
         ['K'] = &options->tls_files.key,
         ['C'] = &options->tls_files.certificate,
         ['A'] = &options->tls_files.ca,

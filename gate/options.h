@@ -18,7 +18,8 @@ struct gate_options {
     size_t n_listeners;
     struct gate_listener_config listeners[GATE_MAX_LISTENERS];
     struct gate_backend client_backends[GATE_MAX_LISTENERS], replica_backend;
-    int dscp; /* for the next listener */
+    int dscp;          /* for the next listener */
+    const char *model; /* likewise */
 };
 
 /* Exits on an error, and after --help or --version. */

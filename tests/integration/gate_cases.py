@@ -38,6 +38,31 @@ def a_new_gate_holds_everything(lab):
 
 
 @case
+def clients_of_a_unix_socket_are_held(lab):
+    lab.start_active()
+    directory = lab.path("a=b" + "x" * 110)
+    os.mkdir(directory)
+    os.symlink(directory, lab.path("short"))
+    socket.socket(socket.AF_UNIX).bind(lab.path("short/stale"))
+    os.chmod(lab.active.unix, 0o660)
+    backend = "=unix:" + lab.active.replication
+    gate = lab.start_gate("--client=unix:" + lab.path("own") + backend,
+                          "--access-like=" + lab.active.unix,
+                          "--client=unix:" + directory + "/stale" + backend)
+    same([os.stat(lab.path(name)).st_mode & 0o777 for name in ("own", "short/stale")],
+         [0o600, 0o660])
+    gate.ctl("gate/await")
+    replica = lab.add_replica()
+    replica.pause()
+    client = Session(lab.path("short/stale"))
+    client.request("transact", DB, insert("row"))
+    gate.holds(client)
+    replica.resume()
+    client.reply()
+    assert_written(replica, "row")
+
+
+@case
 def a_client_that_never_finishes_its_request_blocks_no_other(lab):
     _, replica = lab.start()
     slow, done = lab.client(), threading.Event()
@@ -392,6 +417,9 @@ def bad_options_get_one_line(lab):
     for options, text in [
         (["--client=localhost:1=127.0.0.1:2"], "invalid address 'localhost:1'"),
         (["--client=127.0.0.1:1"], "expected ADDR:PORT=BACKEND"),
+        (["--client=unix:relative=unix:/backend"], "invalid address 'unix:relative'"),
+        (["--client=unix:%s=unix:/backend" % lab.active.file], "Address already in use"),
+        (["--replica=unix:/socket"], "invalid address 'unix:/socket'"),
         (["--replica-backend=192.0.2.1:1"], "invalid backend '192.0.2.1:1'"),
         (["--replica-backend=unix:" + lab.active.file], "must be a socket"),
         (["--replica=%s:%d" % (HOST, REPLICA_PORT)], "Address already in use"),

@@ -1,0 +1,108 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include "socket_file.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <sys/stat.h>
+#include <sys/un.h>
+#include <unistd.h>
+
+#include <ovnha/text.h>
+
+#include "log.h"
+
+int gate_socket_file_give(const char *path, uid_t user, gid_t group)
+{
+    const int fd = open(path, O_PATH | O_NOFOLLOW | O_CLOEXEC);
+    struct stat st;
+
+    if (fd < 0) {
+        return -1;
+    }
+    /* Whoever can write to the directory must not get us to give away another file. */
+    if (fstat(fd, &st) != 0 || !S_ISSOCK(st.st_mode) || st.st_nlink != 1) {
+        gate_fatal("%s must be a socket, not a link or another file", path);
+    }
+    if (geteuid() == 0 && fchownat(fd, "", user, group, AT_EMPTY_PATH) != 0) {
+        gate_fatal("cannot change the owner of %s: %s", path, strerror(errno));
+    }
+    return fd;
+}
+
+static void close_keeping_errno(int fd)
+{
+    const int error = errno;
+
+    close(fd);
+    errno = error;
+}
+
+/* As in ovsdb-server, a path that is too long is reached through its open directory. */
+static bool bind_path(int fd, const char *path)
+{
+    struct sockaddr_un address = {.sun_family = AF_UNIX};
+    const char *name = strrchr(path, '/');
+    char directory[PATH_MAX];
+
+    if (ovnha_text_copy(address.sun_path, sizeof address.sun_path, path)) {
+        return bind(fd, (struct sockaddr *)&address, sizeof address) == 0;
+    }
+    snprintf(directory, sizeof directory, "%.*s/", (int)(name - path), path);
+    const int handle = open(directory, O_PATH | O_DIRECTORY | O_CLOEXEC);
+
+    if (handle < 0) {
+        return false;
+    }
+    const size_t length = (size_t)snprintf(address.sun_path, sizeof address.sun_path,
+                                           "/proc/self/fd/%d%s", handle, name);
+
+    errno = ENAMETOOLONG;
+    const bool is_bound = length < sizeof address.sun_path &&
+                          bind(fd, (struct sockaddr *)&address, sizeof address) == 0;
+
+    close_keeping_errno(handle);
+    return is_bound;
+}
+
+static bool bind_with_mode(int fd, const char *path, mode_t mode)
+{
+    struct stat st;
+
+    if (lstat(path, &st) == 0 && S_ISSOCK(st.st_mode)) {
+        (void)unlink(path);
+    }
+    const mode_t mask = umask(~mode & ACCESSPERMS);
+    const bool is_bound = bind_path(fd, path);
+
+    umask(mask);
+    return is_bound;
+}
+
+int gate_socket_file_listen(const char *path, const char *model)
+{
+    const int fd = socket(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
+    struct stat access;
+
+    if (fd < 0) {
+        return -1;
+    }
+    if (!model || lstat(model, &access) != 0 || !S_ISSOCK(access.st_mode)) {
+        access = (struct stat){.st_uid = geteuid(), .st_gid = getegid(), .st_mode = 0600};
+    }
+    const int file = bind_with_mode(fd, path, access.st_mode)
+                         ? gate_socket_file_give(path, access.st_uid, access.st_gid)
+                         : -1;
+
+    if (file >= 0) {
+        close(file);
+    }
+    if (file < 0 || listen(fd, INT_MAX) != 0) {
+        close_keeping_errno(fd);
+        return -1;
+    }
+    return fd;
+}

@@ -9,6 +9,7 @@
 #include <ovnha/text.h>
 
 #include "database_directory.h"
+#include "libovnha/ovsdb/private_socket.h"
 #include "log.h"
 #include "memory.h"
 
@@ -63,6 +64,7 @@ static void find_files(struct ovnha_context *context)
         path(paths->pidfile[i], "%s/%s.pid", params->ovn_rundir, base);
         path(paths->control[i], "%s/%s.ctl", params->ovn_rundir, base);
         path(paths->socket[i], "unix:%s/%s.sock", params->ovn_rundir, base);
+        ovnha_private_socket(paths->socket[i], paths->private_socket[i], OVNHA_PATH_SIZE);
         path(paths->file[i], "%s/%s.db", context->database_dir, base);
     }
 }
@@ -150,6 +152,14 @@ void ovnha_context_init_leniently(struct ovnha_context *context,
         complete(context);
     }
     serve_running(context);
+}
+
+const char *ovnha_context_socket(const struct ovnha_context *context, size_t i)
+{
+    const struct ovnha_paths *paths = &context->paths;
+
+    return ovnha_socket_is_bound(paths->private_socket[i]) ? paths->private_socket[i]
+                                                           : paths->socket[i];
 }
 
 struct ovnha_daemon_paths ovnha_context_server(const struct ovnha_context *context,

@@ -30,7 +30,9 @@ struct ovnha_paths {
     char unbroken[OVNHA_PATH_SIZE];   /* exists if no unsynced write can have been lost */
     char pidfile[OVNHA_DB_MAX][OVNHA_PATH_SIZE];
     char control[OVNHA_DB_MAX][OVNHA_PATH_SIZE];
-    char socket[OVNHA_DB_MAX][OVNHA_PATH_SIZE]; /* as a method: "unix:PATH" */
+    /* As methods, "unix:PATH".  The first is for users; see ovnha_context_socket(). */
+    char socket[OVNHA_DB_MAX][OVNHA_PATH_SIZE];
+    char private_socket[OVNHA_DB_MAX][OVNHA_PATH_SIZE];
     char file[OVNHA_DB_MAX][OVNHA_PATH_SIZE];
     char northd_pidfile[OVNHA_PATH_SIZE];
 };
@@ -60,6 +62,10 @@ void ovnha_context_init_leniently(struct ovnha_context *context,
 /* Only what it takes to find the daemon and the node list, and the deadline. */
 void ovnha_context_init_for_helper(struct ovnha_context *context,
                                    const struct ovnha_invocation *invocation);
+
+/* The socket for ovnha's own requests to server `i`, which no gate holds: the private one
+ * if the server has it now, otherwise the default one. */
+const char *ovnha_context_socket(const struct ovnha_context *context, size_t i);
 
 /* The witnesses of one server, or of northd. */
 struct ovnha_daemon_paths ovnha_context_server(const struct ovnha_context *context,

@@ -241,10 +241,10 @@ const struct ovnha_param ovnha_params_table[] = {
         .shortdesc = "Databases in synchronous mode",
         .longdesc =
             "Databases that replicate synchronously, separated by spaces, for example "
-            "nb. A network client receives its reply only after every promotable replica "
+            "nb. A client receives its reply only after every promotable replica "
             "has the write, so a failover loses no acknowledged write, whatever max_lag "
             "is. Writes take longer, and clients wait while a failed replica is "
-            "excluded. Clients of the local Unix socket are not covered. By default, all "
+            "excluded. This includes clients of the local Unix socket. By default, all "
             "databases replicate asynchronously. Requires guard=yes.",
     },
     {

@@ -57,6 +57,8 @@ agent_libagent_la_SOURCES += \
 	agent/host/listener_db.h \
 	agent/host/listener_probe.c \
 	agent/host/listener_probe.h \
+	agent/host/local_sockets.c \
+	agent/host/local_sockets.h \
 	agent/host/mixed_guard.c \
 	agent/host/mixed_guard.h \
 	agent/host/northd_connection.c \

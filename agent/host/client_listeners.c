@@ -58,7 +58,7 @@ static enum ovnha_result find_changes(const struct ovnha_context *context,
     const size_t n = list_listeners(context, facts, i, specs);
     json_t *results;
     enum ovnha_result result =
-        ovnha_ask_database(context->paths.socket[i], database->schema,
+        ovnha_ask_database(ovnha_context_socket(context, i), database->schema,
                            ovnha_connections_query(database), &results, deadline, err);
 
     *changes = (struct ovnha_connection_changes){.operations = NULL};
@@ -113,7 +113,7 @@ enum ovnha_result ovnha_client_listeners_update(const struct ovnha_context *cont
                       database->name, ovnha_params_of_db(&context->params, i)->rbac_role);
             *role_changed = true;
         }
-        result = ovnha_ask_database(context->paths.socket[i], database->schema,
+        result = ovnha_ask_database(ovnha_context_socket(context, i), database->schema,
                                     changes.operations, &results, deadline, err);
         json_decref(results);
         if (result != OVNHA_OK) {

@@ -9,10 +9,10 @@
 
 #include <arpa/inet.h>
 
-#include "agent/base/log.h"
 #include "gate_audit.h"
 #include "gate_config.h"
 #include "gate_process.h"
+#include "local_sockets.h"
 #include "replica_listeners.h"
 
 /*
@@ -124,26 +124,10 @@ static enum ovnha_result update_backends(const struct execution *x,
 {
     const size_t i = x->step->db;
     const struct ovnha_listener_db db = ovnha_gate_config_backends(x->context, i, config);
-    const enum ovnha_result result =
-        ovnha_listener_db_update(&db, x->context->paths.socket[i], x->deadline, err);
+    const enum ovnha_result result = ovnha_listener_db_update(
+        &db, ovnha_context_socket(x->context, i), x->deadline, err);
 
     json_decref(db.rows);
-    return result;
-}
-
-static enum ovnha_result remove_remotes(const struct execution *x, const json_t *remotes,
-                                        struct ovnha_err *err)
-{
-    enum ovnha_result result = OVNHA_OK;
-
-    for (size_t k = 0; k < json_array_size(remotes) && result == OVNHA_OK; k++) {
-        const char *remote = json_string_value(json_array_get(remotes, k));
-
-        ovnha_log(LOG_WARNING,
-                  "%s: removing the remote %s, which bypasses synchronous replication",
-                  ovnha_execute_database(x)->name, remote);
-        result = ovnha_execute_detach(x, remote, NULL, err);
-    }
     return result;
 }
 
@@ -197,7 +181,8 @@ enum ovnha_result ovnha_execute_open_gate(struct execution *x, bool restart,
         ovnha_gate_remotes_read(x->context, x->step->db, &remotes, x->deadline, err);
 
     if (result == OVNHA_OK) {
-        result = remove_remotes(x, remotes.bypassing, err);
+        result =
+            ovnha_local_sockets_make_private(x->context, x->step->db, x->deadline, err);
     }
     if (result == OVNHA_OK) {
         result = apply(x, &remotes, restart, err);

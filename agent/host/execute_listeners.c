@@ -12,6 +12,7 @@
 #include "gate_config.h"
 #include "gate_process.h"
 #include "gather.h"
+#include "local_sockets.h"
 #include "replica_listeners.h"
 
 #define ADD_REMOTE    "ovsdb-server/add-remote"
@@ -119,12 +120,16 @@ static enum ovnha_result set_clients(const struct execution *x, enum ovnha_trist
     };
 
     ovnha_client_listeners_remote(ovnha_execute_database(x), remote);
-    const enum ovnha_result result =
+    enum ovnha_result result =
         send_commands(x, commands, open == OVNHA_YES ? 1 : 3, NULL, err);
 
-    return result == OVNHA_OK
-               ? ovnha_execute_verify(x, &(struct awaited){.clients = open}, err)
-               : result;
+    if (result == OVNHA_OK) {
+        result = ovnha_execute_verify(x, &(struct awaited){.clients = open}, err);
+    }
+    if (result == OVNHA_OK && x->facts->action != OVNHA_STOP) {
+        ovnha_local_sockets_restore_default(x->context, x->step->db, x->deadline);
+    }
+    return result;
 }
 
 static enum ovnha_result open_clients(struct execution *x, struct ovnha_err *err)

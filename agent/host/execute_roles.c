@@ -17,6 +17,7 @@
 #include "gate_config.h"
 #include "gate_process.h"
 #include "gather.h"
+#include "local_sockets.h"
 #include "preserve/overwrite.h"
 #include "previous_files.h"
 #include "replica_listeners.h"
@@ -108,6 +109,12 @@ enum ovnha_result ovnha_step_make_writable(struct execution *x, struct ovnha_err
     enum ovnha_result result =
         ovnha_overwrite_prepare(x->context, x->step->db, &write, err);
 
+    /* A session that is open now would become writable with the server. */
+    if (result == OVNHA_OK &&
+        ovnha_params_is_synchronous(&x->context->params, x->step->db)) {
+        result =
+            ovnha_local_sockets_make_private(x->context, x->step->db, x->deadline, err);
+    }
     if (result == OVNHA_OK) {
         result =
             control(x, &disconnect, 1, &(struct awaited){.state = OVNHA_SYNC_ACTIVE}, err);
@@ -139,6 +146,7 @@ static enum ovnha_result connect_to(struct execution *x, const char *source,
     if (result == OVNHA_OK) {
         ovnha_text_copy(x->memory.remote[x->step->db], OVNHA_METHOD_SIZE, source);
         x->memory.probe_ms = x->facts->settings.replica_probe_ms;
+        ovnha_local_sockets_restore_default(x->context, x->step->db, x->deadline);
     }
     return result;
 }
@@ -289,7 +297,7 @@ enum ovnha_result ovnha_step_write_marker(struct execution *x, struct ovnha_err 
     const struct ovnha_database *database = ovnha_execute_database(x);
     json_t *results;
     const enum ovnha_result result = ovnha_ask_database(
-        x->context->paths.socket[x->step->db], database->schema,
+        ovnha_context_socket(x->context, x->step->db), database->schema,
         ovnha_marks_set_generation(database, x->facts->settings.resource,
                                    x->attempted.generation, x->attempted.parent),
         &results, x->context->deadline, err);

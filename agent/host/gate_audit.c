@@ -13,9 +13,11 @@
 #include "libovnha/rules/gated_rows.h"
 #include "replica_listeners.h"
 
-static bool is_local(const char *remote)
+/* Whether `remote` is `prefix` followed by `rest`. */
+static bool is_remote(const char *remote, const char *prefix, const char *rest)
 {
-    return strncmp(remote, "punix:", 6) == 0 || strncmp(remote, "unix:", 5) == 0;
+    return strncmp(remote, prefix, strlen(prefix)) == 0 &&
+           strcmp(remote + strlen(prefix), rest) == 0;
 }
 
 enum ovnha_result ovnha_gate_remotes_read(const struct ovnha_context *context, size_t i,
@@ -35,7 +37,7 @@ enum ovnha_result ovnha_gate_remotes_read(const struct ovnha_context *context, s
             remotes->has_clients = true;
         } else if (strcmp(line, OVNHA_REPLICA_LISTENERS_REMOTE) == 0) {
             remotes->has_replicas = true;
-        } else if (line[0] && !is_local(line)) {
+        } else if (line[0] && !is_remote(line, "p", context->paths.private_socket[i])) {
             json_array_append_new(remotes->bypassing, json_string(line));
         }
     }
@@ -51,8 +53,8 @@ static enum ovnha_result read_rows(const struct ovnha_context *context, size_t i
     json_t *query =
         json_pack("[{s:s,s:s,s:[]}]", "op", "select", "table", "Connection", "where");
     json_t *results;
-    const enum ovnha_result result = ovnha_ask_database(context->paths.socket[i], schema,
-                                                        query, &results, deadline, err);
+    const enum ovnha_result result = ovnha_ask_database(
+        ovnha_context_socket(context, i), schema, query, &results, deadline, err);
 
     *rows = json_incref(json_object_get(json_array_get(results, 0), "rows"));
     json_decref(results);
@@ -65,14 +67,16 @@ static enum ovnha_result add_direct_replica_listeners(const struct ovnha_context
                                                       ovnha_msec deadline,
                                                       struct ovnha_err *err)
 {
+    char backend[OVNHA_PATH_SIZE];
     json_t *rows;
     const enum ovnha_result result =
         read_rows(context, i, OVNHA_REPLICA_LISTENERS_DB, &rows, deadline, err);
 
+    ovnha_gate_path(context, i, OVNHA_GATE_REPLICA_SOCKET, backend);
     for (size_t k = 0; k < json_array_size(rows); k++) {
         const char *target = ovnha_rows_target(json_array_get(rows, k));
 
-        if (target && !is_local(target)) {
+        if (target && !is_remote(target, "punix:", backend)) {
             json_array_append_new(bypassing, json_string(target));
         }
     }

@@ -11,7 +11,7 @@
 struct ovnha_gate_remotes {
     bool has_clients;  /* the gate's backends for clients are attached */
     bool has_replicas; /* so is the listener database for replicas */
-    json_t *bypassing; /* all other remotes, except Unix sockets */
+    json_t *bypassing; /* all other remotes, except the private socket */
 };
 
 /* The caller releases `bypassing`, whatever the result. */

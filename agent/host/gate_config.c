@@ -8,6 +8,7 @@
 #include "ask.h"
 #include "gate_audit.h"
 #include "gate_process.h"
+#include "libovnha/ovsdb/private_socket.h"
 #include "libovnha/rules/gated_rows.h"
 #include "replica_listeners.h"
 
@@ -63,6 +64,15 @@ static void add_client(struct ovnha_gate_config *config, json_t *json,
     json_array_insert_new(config->clients, at, client);
     json_array_insert_new(config->probes, at,
                           json_integer(ovnha_gated_row_probe_ms(json)));
+}
+
+/* Like the server's own, it has no restrictions and no inactivity probe. */
+static void add_default_socket(struct ovnha_gate_config *config, const char *socket)
+{
+    json_array_append_new(config->clients,
+                          json_pack("{s:s,s:b,s:s,s:b,s:i}", "listen", socket, "tls",
+                                    false, "role", "", "read_only", false, "dscp", 0));
+    json_array_append_new(config->probes, json_integer(0));
 }
 
 /* The passive method of the backend of client listener `k`, or the gate's name for it.  A
@@ -160,8 +170,8 @@ enum ovnha_result ovnha_gate_config_read(const struct ovnha_context *context,
                   "Connection", "where", "op", "select", "table", "SSL", "where");
     json_t *results;
     const enum ovnha_result result = ovnha_ask_database(
-        context->paths.socket[i], facts->settings.db[i].database->schema, query, &results,
-        deadline, err);
+        ovnha_context_socket(context, i), facts->settings.db[i].database->schema, query,
+        &results, deadline, err);
     json_t *rows = json_object_get(json_array_get(results, 0), "rows");
     const json_t *ssl =
         json_array_get(json_object_get(json_array_get(results, 1), "rows"), 0);
@@ -176,6 +186,7 @@ enum ovnha_result ovnha_gate_config_read(const struct ovnha_context *context,
             add_client(config, json_array_get(rows, k), &facts->settings);
         }
     }
+    add_default_socket(config, context->paths.socket[i]);
     if (strchr(first, ':')) { /* not "", "unknown" or "writable" */
         add_replicas(config->replicas, context, facts, i, first);
         if (db->protocol == OVNHA_SSL) {
@@ -201,6 +212,7 @@ json_t *ovnha_gate_config_to_json(const struct ovnha_context *context, size_t i,
 {
     json_t *arguments = json_copy(config->replicas); /* with the default DSCP */
 
+    add_option(arguments, "access-like", strchr(context->paths.private_socket[i], '/'));
     for (size_t k = 0; k < json_array_size(config->clients); k++) {
         const json_t *client = json_array_get(config->clients, k);
         const int dscp = (int)json_integer_value(json_object_get(client, "dscp"));
@@ -242,7 +254,8 @@ bool ovnha_gate_config_is_running(const struct ovnha_context *context, size_t i,
     struct ovnha_daemon gate;
     const bool is_running = json_equal(stored, wanted) &&
                             ovnha_gate_look(context, i, &gate, NULL) == OVNHA_OK &&
-                            gate.presence == OVNHA_PRESENCE_RUNNING;
+                            gate.presence == OVNHA_PRESENCE_RUNNING &&
+                            ovnha_socket_is_bound(context->paths.socket[i]);
 
     json_decref(stored);
     json_decref(wanted);
@@ -263,8 +276,8 @@ static enum ovnha_result check_gate(const struct ovnha_context *context,
         const struct ovnha_listener_db db =
             ovnha_gate_config_backends(context, i, &config);
 
-        result = ovnha_listener_db_check(&db, context->paths.socket[i], up_to_date,
-                                         deadline, err);
+        result = ovnha_listener_db_check(&db, ovnha_context_socket(context, i),
+                                         up_to_date, deadline, err);
         json_decref(db.rows);
     }
     ovnha_gate_config_clear(&config);
@@ -282,6 +295,7 @@ enum ovnha_result ovnha_gate_config_check(const struct ovnha_context *context,
 
     *up_to_date = false;
     if (result == OVNHA_OK && remotes.has_clients &&
+        ovnha_socket_is_bound(context->paths.private_socket[i]) &&
         !json_array_size(remotes.bypassing)) {
         result = check_gate(context, facts, i, up_to_date, deadline, err);
     }

@@ -17,8 +17,8 @@
 
 struct ovnha_gate_config {
     json_t *rows; /* the Connection rows that are served */
-    /* What the gate listens on, ordered by address.  The backends must be replaced if
-     * this changes. */
+    /* What the gate listens on: the rows, ordered by address, and then the default
+     * socket. The backends must be replaced if this changes. */
     json_t *clients;
     json_t *probes;   /* of each client listener, in milliseconds */
     json_t *replicas; /* the gate's arguments for replicas */
@@ -47,7 +47,7 @@ struct ovnha_listener_db
 ovnha_gate_config_backends(const struct ovnha_context *context, size_t i,
                            const struct ovnha_gate_config *config);
 
-/* Whether a gate is running with this configuration. */
+/* Whether a gate is running with this configuration, and still has the default socket. */
 bool ovnha_gate_config_is_running(const struct ovnha_context *context, size_t i,
                                   const struct ovnha_gate_config *config);
 

@@ -15,6 +15,7 @@
 #include "ask.h"
 #include "daemons.h"
 #include "libovnha/base/atomic_file.h"
+#include "libovnha/ovsdb/private_socket.h"
 #include "open_file.h"
 #include "orphans.h"
 
@@ -302,6 +303,12 @@ enum ovnha_result ovnha_gate_stop(const struct ovnha_context *context, size_t i,
     char path[OVNHA_PATH_SIZE];
 
     ovnha_gate_path(context, i, ".json", path);
-    (void)unlink(path);
-    return end_process(context, i, deadline, err);
+    const bool was_wanted = unlink(path) == 0;
+    const enum ovnha_result result = end_process(context, i, deadline, err);
+
+    /* The gate lacks the permission to remove its socket. */
+    if (was_wanted && !ovnha_socket_is_bound(context->paths.socket[i])) {
+        (void)unlink(strchr(context->paths.socket[i], '/'));
+    }
+    return result;
 }

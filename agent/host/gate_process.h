@@ -75,7 +75,7 @@ enum ovnha_result ovnha_gate_stop(const struct ovnha_context *context, size_t i,
 /* Queries the active server for listeners that the gate does not cover.  On success,
  * *report is a new reference to an object with two arrays of strings:
  *
- *   "bypassing"  Remotes through which a network client reaches the server directly.
+ *   "bypassing"  Remotes through which a client reaches the server directly.
  *   "unserved"   Targets of the user's Connection rows that are not being served. */
 enum ovnha_result ovnha_gate_audit(const struct ovnha_context *context, size_t i,
                                    json_t **report, ovnha_msec deadline,

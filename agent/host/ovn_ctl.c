@@ -149,13 +149,25 @@ static enum ovnha_result add_server_environment(const struct ovnha_context *cont
     return make_conf_dir(context, err);
 }
 
+/* If the mode was turned off without a restart, ovn-northd still expects the socket that
+ * a crashed server has left. */
+static bool needs_private_socket(const struct ovnha_context *context, size_t i)
+{
+    return ovnha_params_is_synchronous(&context->params, i) ||
+           (strcmp(context->invocation->action, "start") != 0 &&
+            access(strchr(context->paths.private_socket[i], '/'), F_OK) == 0);
+}
+
 /* ovn-ctl passes the words after "--" to the server, after its own options. */
-static void add_server_options(const struct ovnha_context *context,
+static void add_server_options(const struct ovnha_context *context, size_t i,
                                struct ovnha_words *args)
 {
     const size_t n = args->n;
 
     ovnha_words_add(args, "--");
+    if (needs_private_socket(context, i)) {
+        ovnha_words_add(args, "--remote=p%s", context->paths.private_socket[i]);
+    }
     ovnha_daemon_options_add_server(args, &context->params.options);
     if (args->n == n + 1) {
         args->argv[--args->n] = NULL;
@@ -195,7 +207,7 @@ enum ovnha_result ovnha_ovn_ctl_start_server(const struct ovnha_context *context
                         params->tls[i].cacert);
     }
     ovnha_words_add(&args, "%s", database->start_verb);
-    add_server_options(context, &args);
+    add_server_options(context, i, &args);
     ovnha_daemons_prepare_start(context->invocation->resource, deadline);
     const struct ovnha_daemon_paths paths = ovnha_context_server(context, i);
     struct ovnha_spawn_result ran;
@@ -205,12 +217,31 @@ enum ovnha_result ovnha_ovn_ctl_start_server(const struct ovnha_context *context
                               : result;
 }
 
+/* Where ovn-northd finds database `db` of ovnha_databases, or NULL for ovn-ctl's default.
+ * The one that this resource manages bypasses the gate: it acknowledges nothing, and
+ * recomputes its results after a failover. */
+static const char *find_northd_remote(const struct ovnha_context *context, size_t db)
+{
+    const struct ovnha_params *params = &context->params;
+
+    if (context->northd_db[db] && context->northd_db[db][0]) {
+        return context->northd_db[db];
+    }
+    for (size_t i = 0; params->settings.manage_northd && i < params->settings.n_dbs; i++) {
+        if (params->settings.db[i].database == &ovnha_databases[db] &&
+            ovnha_params_is_synchronous(params, i)) {
+            return ovnha_context_socket(context, i);
+        }
+    }
+    return NULL;
+}
+
 void ovnha_ovn_ctl_northd_remote(const struct ovnha_context *context, size_t db,
                                  char remote[OVNHA_NORTHD_REMOTE_SIZE])
 {
-    const char *given = context->northd_db[db];
+    const char *given = find_northd_remote(context, db);
 
-    if (given && given[0]) {
+    if (given) {
         snprintf(remote, OVNHA_NORTHD_REMOTE_SIZE, "%s", given);
     } else {
         snprintf(remote, OVNHA_NORTHD_REMOTE_SIZE, "unix:%s/%s.sock",
@@ -231,9 +262,10 @@ static void begin_northd(const struct ovnha_context *context, struct ovnha_words
     ovnha_words_add(args, "%s", context->params.ovn_ctl);
     ovnha_words_add(args, "--ovn-manage-ovsdb=no");
     for (size_t i = 0; i < 2; i++) {
-        if (context->northd_db[i] && context->northd_db[i][0]) {
-            ovnha_words_add(args, "--ovn-northd-%s-db=%s", i == 0 ? "nb" : "sb",
-                            context->northd_db[i]);
+        const char *remote = find_northd_remote(context, i);
+
+        if (remote) {
+            ovnha_words_add(args, "--ovn-northd-%s-db=%s", i == 0 ? "nb" : "sb", remote);
         }
     }
 }

@@ -148,8 +148,8 @@ enum ovnha_result ovnha_replica_listeners_check(const struct ovnha_context *cont
         return OVNHA_OK;
     }
     const struct ovnha_listener_db db = describe(context, facts, i, first);
-    const enum ovnha_result result =
-        ovnha_listener_db_check(&db, context->paths.socket[i], up_to_date, deadline, err);
+    const enum ovnha_result result = ovnha_listener_db_check(
+        &db, ovnha_context_socket(context, i), up_to_date, deadline, err);
 
     json_decref(db.targets);
     *up_to_date = *up_to_date || result != OVNHA_OK;
@@ -173,7 +173,8 @@ enum ovnha_result ovnha_replica_listeners_update(const struct ovnha_context *con
     if (result == OVNHA_OK && !up_to_date) {
         const struct ovnha_listener_db db = describe(context, facts, i, first);
 
-        result = ovnha_listener_db_update(&db, context->paths.socket[i], deadline, err);
+        result = ovnha_listener_db_update(&db, ovnha_context_socket(context, i), deadline,
+                                          err);
         json_decref(db.targets);
     }
     return result;

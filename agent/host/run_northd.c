@@ -143,7 +143,7 @@ static enum ovnha_result ask_for_lock(const struct ovnha_context *context, bool 
         i++;
     }
     enum ovnha_result result =
-        ovnha_ovsdb_open(context->paths.socket[i], deadline, &db, err);
+        ovnha_ovsdb_open(ovnha_context_socket(context, i), deadline, &db, err);
 
     if (result == OVNHA_OK) {
         result = ovnha_ovsdb_lock_is_free(db, LOCK, is_free, deadline, err);

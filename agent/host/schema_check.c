@@ -68,7 +68,7 @@ enum ovnha_result ovnha_schema_check(const struct ovnha_context *context, size_t
             ? get_schema_over_tls(&params->tls[i], source, name, &theirs, deadline, err)
             : get_schema(source, name, &theirs, deadline, err);
     if (result == OVNHA_OK) {
-        result = get_schema(context->paths.socket[i], name, &ours, deadline, err);
+        result = get_schema(ovnha_context_socket(context, i), name, &ours, deadline, err);
         result = result == OVNHA_ERR_REFUSED ? OVNHA_ERR_PROTOCOL : result;
     }
     if (result == OVNHA_OK) {

@@ -58,7 +58,7 @@ static json_t *ask(const struct ovnha_context *context, size_t i, json_t *operat
     json_t *results;
 
     return ovnha_ask_database(
-               context->paths.socket[i], context->params.settings.db[i].database->schema,
+               ovnha_context_socket(context, i), context->params.settings.db[i].database->schema,
                operations, &results,
                ovnha_deadline_part(context->deadline, ovnha_now(), LOOK_PERCENT),
                NULL) == OVNHA_OK

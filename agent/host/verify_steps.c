@@ -80,8 +80,9 @@ static json_t *check_database(const struct verifier *v, size_t i)
     const ovnha_msec soon = ovnha_deadline_part(v->deadline, ovnha_now(), SCHEMA_PERCENT);
     json_t *checked = json_object(), *schema;
 
-    if (ovnha_content_schema(v->context->paths.socket[i], database_of(v, i)->schema,
-                             &schema, soon, NULL) == OVNHA_OK) {
+    if (ovnha_content_schema(ovnha_context_socket(v->context, i),
+                             database_of(v, i)->schema, &schema, soon,
+                             NULL) == OVNHA_OK) {
         json_object_set_new(checked, "schema", schema);
     }
     check_file(v, i, checked);
@@ -120,7 +121,7 @@ static enum ovnha_result load(struct verifier *v, json_t *step, json_t *answer,
     unload(v, err);
     for (size_t i = 0; i < settings->n_dbs; i++) {
         const struct ovnha_content_source source = {
-            .method = v->context->paths.socket[i],
+            .method = ovnha_context_socket(v->context, i),
             .database = database_of(v, i),
             .resource = settings->resource,
             .session = text_of(step, "session"),

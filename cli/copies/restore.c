@@ -177,7 +177,8 @@ static enum ovnha_result find_server(struct job *job, struct part *part,
 static enum ovnha_result check_schema(const struct job *job, const struct part *part,
                                       json_t *of_server, struct ovnha_err *err)
 {
-    const char *schema = part->server->database->schema, *socket = part->server->socket;
+    const char *schema = part->server->database->schema;
+    const char *socket = part->server->default_socket;
     const char *present = ovnha_cli_schema_text(of_server, "cksum");
     char *saved = NULL;
     enum ovnha_result result =
@@ -346,10 +347,11 @@ static enum ovnha_result save_present(struct job *job, struct ovnha_err *err)
 static enum ovnha_result replace_once(const struct job *job, const struct part *part,
                                       bool *done, struct ovnha_err *err)
 {
-    const struct ovnha_replacement replacement = {.database = part->server->database,
-                                                  .resource = job->site.view.resource,
-                                                  .method = part->server->local_socket,
-                                                  .saved = part->saved};
+    const struct ovnha_replacement replacement = {
+        .database = part->server->database,
+        .resource = job->site.view.resource,
+        .method = part->server->local_default_socket,
+        .saved = part->saved};
     const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), OVNHA_CLI_PROGRAM_MS);
     struct ovnha_replacement_outcome outcome;
 

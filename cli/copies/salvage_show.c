@@ -312,7 +312,8 @@ int ovnha_cli_salvage_show(const struct ovnha_cli *cli, const char *resource,
                                   .entry = entry,
                                   .all = cli->all,
                                   .apply = cli->apply,
-                                  .force = cli->force},
+                                  .force = cli->force,
+                                  .confirmed = cli->yes},
                       .place = ovnha_aside_store_place(store, entry->mark.db)};
     const int code = run(&job);
 

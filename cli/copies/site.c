@@ -10,6 +10,21 @@
 
 #include "cli/base/container.h"
 #include "cli/base/progress.h"
+#include "libovnha/ovsdb/private_socket.h"
+
+static void find_sockets(pid_t container, struct ovnha_cli_server *server)
+{
+    ovnha_cli_container_method(container, server->default_socket,
+                               server->local_default_socket);
+    ovnha_direct_socket(server->local_default_socket, server->local_socket,
+                        sizeof server->local_socket);
+    if (strcmp(server->local_socket, server->local_default_socket) == 0) {
+        memcpy(server->socket, server->default_socket, sizeof server->socket);
+    } else {
+        ovnha_private_socket(server->default_socket, server->socket,
+                             sizeof server->socket);
+    }
+}
 
 static bool read_servers(json_t *list, struct ovnha_cli_site *site)
 {
@@ -28,10 +43,11 @@ static bool read_servers(json_t *list, struct ovnha_cli_site *site)
 
         server->database = ovnha_database_find(name);
         if (!server->database ||
-            !ovnha_text_copy(server->socket, sizeof server->socket, socket)) {
+            !ovnha_text_copy(server->default_socket, sizeof server->default_socket,
+                             socket)) {
             return false;
         }
-        ovnha_cli_container_method(site->container, socket, server->local_socket);
+        find_sockets(site->container, server);
     }
     return site->n_servers > 0;
 }

@@ -13,8 +13,12 @@
 
 struct ovnha_cli_server {
     const struct ovnha_database *database;
+    /* For reading: no gate holds the replies. */
     char socket[OVNHA_CLI_PATH_SIZE]; /* "unix:PATH", for programs in the container */
     char local_socket[OVNHA_CLI_PATH_SIZE]; /* the same for this process */
+    /* For writing and for users: the gate of a synchronous database holds the replies. */
+    char default_socket[OVNHA_CLI_PATH_SIZE];
+    char local_default_socket[OVNHA_CLI_PATH_SIZE];
 };
 
 /* This node, where copies are taken and replaced. */

@@ -14,6 +14,7 @@
 #include "agent/base/env.h"
 #include "cli/base/common.h"
 #include "cli/view/bundle.h"
+#include "libovnha/ovsdb/private_socket.h"
 
 /* Whether other users may enter every directory above `path`, which is canonical. */
 static bool others_reach(const char *path)
@@ -151,7 +152,7 @@ void ovnha_doctor_look_at_security(const struct ovnha_overview *all, const char 
 {
     const char *nb_ca = NULL, *sb_ca = NULL;
     struct ovnha_params params;
-    char path[PATH_MAX];
+    char path[PATH_MAX], private_socket[PATH_MAX];
 
     *security = (struct ovnha_doctor_security){0};
     ovnha_cli_params(&all->cluster, &params);
@@ -167,6 +168,8 @@ void ovnha_doctor_look_at_security(const struct ovnha_overview *all, const char 
         look_at_instance_file(all, security, path, OVNHA_FILE_DATABASE);
         snprintf(path, sizeof path, "%s/%s.sock", params.ovn_rundir, database->basename);
         look_at_instance_file(all, security, path, OVNHA_FILE_SOCKET);
+        ovnha_private_socket(path, private_socket, sizeof private_socket);
+        look_at_instance_file(all, security, private_socket, OVNHA_FILE_SOCKET);
         snprintf(path, sizeof path, "%s/%s.ctl", params.ovn_rundir, database->basename);
         look_at_instance_file(all, security, path, OVNHA_FILE_SOCKET);
         nb_ca = strcmp(database->name, "nb") == 0 ? tls.cacert : nb_ca;

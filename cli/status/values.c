@@ -296,7 +296,7 @@ size_t ovnha_values_of_db(const struct ovnha_overview_db *db,
          "Age of the oldest output that awaits the replicas' confirmation."},
         {"bypassing", items(gate->configured, &gate->bypassing),
          "ovnha_database_bypassing_listeners",
-         "Number of network remotes that bypass the gate; should be 0."},
+         "Number of remotes that bypass the gate; should be 0."},
         {"not_served", items(gate->configured, &gate->unserved), NO_METRIC},
     };
 

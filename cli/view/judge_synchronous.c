@@ -217,7 +217,8 @@ static void judge_listeners(struct ovnha_findings *f,
                            db->name, remote, node->name);
         set_db(f, db);
         ovnha_advise(f, "the next monitor removes the remote; move its clients to the "
-                        "client port, and do not use ovsdb-server/add-remote");
+                        "client port or the default socket, and do not use "
+                        "ovsdb-server/add-remote");
     }
     if (db->gate.tls_rejected) {
         ovnha_findings_add(f, OVNHA_WARNING, "gate-tls", node->name,

@@ -11,6 +11,7 @@
 #include <ovnha/text.h>
 
 #include "bundle.h"
+#include "libovnha/ovsdb/private_socket.h"
 
 static const char *get_parameter(const char *name, void *pairs)
 {
@@ -88,7 +89,7 @@ void ovnha_cli_listeners_read(struct ovnha_cli_listeners *listeners,
     const struct ovnha_database *database = params->settings.db[i].database;
     json_t *query = ovnha_connections_query(database), *results = NULL;
     const size_t ssl_at = json_array_size(query);
-    char rundir[PATH_MAX], method[PATH_MAX + 64];
+    char rundir[PATH_MAX], socket[PATH_MAX + 64], method[PATH_MAX + 64];
     struct ovnha_ovsdb *db = NULL;
 
     *listeners = (struct ovnha_cli_listeners){0};
@@ -97,7 +98,8 @@ void ovnha_cli_listeners_read(struct ovnha_cli_listeners *listeners,
         select_all(query, "RBAC_Role");
     }
     ovnha_cli_local_path(cluster, params->ovn_rundir, rundir);
-    snprintf(method, sizeof method, "unix:%s/%s.sock", rundir, database->basename);
+    snprintf(socket, sizeof socket, "unix:%s/%s.sock", rundir, database->basename);
+    ovnha_direct_socket(socket, method, sizeof method);
     if (rundir[0] && ovnha_ovsdb_open(method, deadline, &db, NULL) == OVNHA_OK &&
         ovnha_ovsdb_transact(db, database->schema, query, &results, deadline, NULL) ==
             OVNHA_OK) {

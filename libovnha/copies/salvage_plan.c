@@ -7,6 +7,8 @@
 
 #include <ovnha/saved_copy.h>
 
+#include "libovnha/ovsdb/private_socket.h"
+
 static void summarize(struct salvage *s)
 {
     struct ovnha_salvage_summary *summary = &s->summary;
@@ -79,12 +81,17 @@ enum ovnha_result ovnha_salvage_plan(const struct ovnha_salvage_request *request
     if (!s) {
         return ovnha_salvage_status(s, err);
     }
+    char direct[sizeof place->socket];
+
+    ovnha_direct_socket(place->socket, direct, sizeof direct);
+    const char *socket = request->confirmed ? place->socket : direct;
+
     s->request = request;
     s->database = database;
     enum ovnha_result result =
         ovnha_saved_copy_schema(request->entry->path, &s->file_schema, err);
 
-    result = result ? result : salvage_read_server(s, place->socket, err);
+    result = result ? result : salvage_read_server(s, socket, err);
     result = result ? result : salvage_read_log(s, err);
     if (result == OVNHA_OK) {
         compare(s);

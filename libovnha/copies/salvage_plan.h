@@ -23,6 +23,9 @@ struct ovnha_salvage_request {
     bool all;   /* also daemons' tables, and what was changed after the failover */
     bool apply; /* for --apply, which unlike a script needs `force` for unverified rows */
     bool force; /* apply conflicting changes where that is possible */
+    /* Compare only with rows that a gate has released.  Otherwise, the changes of an
+     * earlier run that no replica has confirmed would count as applied. */
+    bool confirmed;
     ovnha_msec deadline;
 };
 

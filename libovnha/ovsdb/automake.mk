@@ -18,6 +18,8 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/ovsdb/ovsdb.c \
 	libovnha/ovsdb/ownership.c \
 	libovnha/ovsdb/ownership.h \
+	libovnha/ovsdb/private_socket.c \
+	libovnha/ovsdb/private_socket.h \
 	libovnha/ovsdb/row_store.c \
 	libovnha/ovsdb/row_store.h \
 	libovnha/ovsdb/row_stream.h \

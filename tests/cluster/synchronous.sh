@@ -52,8 +52,15 @@ writes_resume() {
 
 # --- the history check ------------------------------------------------------------------------
 
+# The socket that no gate holds: the private one if the server has it.
+direct_socket() { # HOST nb|sb
+	local kind=sock
+	if on "$1" test -S "/run/ovn/ovn$2_db.priv"; then kind=priv; fi
+	echo "unix:/run/ovn/ovn$2_db.$kind"
+}
+
 rows_on() { # HOST
-	on "$1" ovsdb-client -f csv --no-headings -d bare dump "unix:/run/ovn/ovn${WRITE_DB}_db.sock" \
+	on "$1" ovsdb-client -f csv --no-headings -d bare dump "$(direct_socket "$1" "$WRITE_DB")" \
 		"${SCHEMAS[$WRITE_DB]}" Address_Set name || return "$UNANSWERED"
 }
 
@@ -87,8 +94,8 @@ delete_rows() {
 	local_transact "$(the_promoted)" '{"op":"delete","table":"Address_Set","where":[]}'
 }
 
-local_transact() { # HOST OPERATIONS: on the unix socket, which the gate does not hold
-	on "$1" ovsdb-client --timeout=20 transact unix:/run/ovn/ovnnb_db.sock "[\"OVN_Northbound\",$2]" >/dev/null
+local_transact() { # HOST OPERATIONS: without the gate
+	on "$1" ovsdb-client --timeout=20 transact "$(direct_socket "$1" nb)" "[\"OVN_Northbound\",$2]" >/dev/null
 }
 
 # --- the cluster ------------------------------------------------------------------------------

@@ -74,6 +74,33 @@ write() { # DB METHOD: prints written, read-only, denied (by RBAC) or unreachabl
 
 is_holding() { gate "$1" gate/status | grep -qE '"holding": ?true'; } # DB
 
+owner_of() { # PATH: the program that listens there
+	python3 -c 'import socket, struct, sys
+s = socket.socket(socket.AF_UNIX)
+s.connect(sys.argv[1])
+pid = struct.unpack("3i", s.getsockopt(socket.SOL_SOCKET, socket.SO_PEERCRED, 12))[0]
+print(open("/proc/%d/comm" % pid).read().strip())' "$1" 2>/dev/null || echo none
+}
+
+owners() { # of the default sockets of Northbound and Southbound
+	echo "$(owner_of /run/ovn/ovnnb_db.sock) $(owner_of /run/ovn/ovnsb_db.sock)"
+}
+
+# COMMAND gets no reply until the gate releases it, and then succeeds.
+is_held() { # COMMAND...
+	local pid held=0
+	gate nb gate/await --hold >/dev/null
+	"$@" >/dev/null &
+	pid=$!
+	wait_for 30 is_held_or_done "$pid" && alive "$pid" || held=1
+	release
+	wait "$pid" && return "$held"
+}
+
+is_held_or_done() { is_holding nb || gone "$1"; } # PID
+
+add_switch() { ovn-nbctl --timeout=60 ls-add "$1"; } # NAME: as an operator types it
+
 occupy() { # ADDRESS PORT: until vacate
 	python3 -c 'import signal, socket, sys
 s = socket.create_server((sys.argv[1], int(sys.argv[2])))
@@ -138,8 +165,24 @@ expect 1 promote 0
 nbctl 1 del-connection
 expect 1 demote 0
 
+# Unlike a simple client, the daemon keeps its session when the server adds a database.
+ovn-nbctl --detach --pidfile="$work/nbctl.pid" --unixctl="$work/nbctl.ctl" >/dev/null 2>&1
+ok "the daemon of ovn-nbctl reads the replica" ovn-nbctl --timeout=30 --unixctl="$work/nbctl.ctl" show
+refused "an asynchronous server has no private socket" test -e /run/ovn/ovnnb_db.priv
+
+expecting="a promotion that fails before the gates start"
+ctl 1 nb ovsdb-server/add-remote "punix:$work/extra.sock"
+rm -f "$state/nb.listener"
+mkdir "$state/nb.listener"
+plan promote 1 nb.listener
+rmdir "$state/nb.listener"
+is "[data-loss] the writable server has no local listener" \
+	"$(state 1 nb) $(owners) $(owner_of "$work/extra.sock")" "active none none none"
+plan demote 0
+
 expecting="a promotion after asynchronous mode"
 plan promote 0
+is "[data-loss] the gates have the default sockets" "$(owners)" "ovnha-gate ovnha-gate"
 is "the gates have all ports" "$(listeners_of ovnha-gate)" \
 	"127.0.0.100:16642 127.0.0.100:6641 127.0.0.100:6642 127.0.0.1:6643 127.0.0.1:6644"
 is "[data-loss] the servers listen only for the gate's TLS clients" "$(listeners_of ovsdb-server)" \
@@ -159,6 +202,29 @@ refused "other users cannot reach a backend" \
 monitor
 is "a monitor finds the listeners in order" "$(grep -v publish-score "$work/out")" ""
 is "nothing bypasses the gate" "$(audit nb)" '{"bypassing":[],"unserved":[]}'
+
+expecting="the default socket"
+ok "[data-loss] the gate holds plain ovn-nbctl" is_held add_switch plain
+nbctl 1 ls-del plain
+ok "[data-loss] and its daemon from before the promotion" \
+	is_held ovn-nbctl --timeout=60 --unixctl="$work/nbctl.ctl" ls-add daemon
+nbctl 1 ls-del daemon
+kill "$(<"$work/nbctl.pid")"
+is "it has the owner and mode of the server's sockets" \
+	"$(stat -c '%U %G %a' /run/ovn/ovnnb_db.sock)" "$(stat -c '%U %G %a' /run/ovn/ovnnb_db.ctl)"
+gate nb gate/await --hold >/dev/null
+plan monitor 8 "${as_promoted[@]}"
+is "a monitor is not held" "$(grep -v publish-score "$work/out")/$(is_holding nb || echo idle)" /idle
+release
+ctl 1 nb ovsdb-server/add-remote punix:/run/ovn/ovnnb_db.sock
+is "it is reported if the server takes it" "$(audit nb)" \
+	'{"bypassing":["punix:/run/ovn/ovnnb_db.sock"],"unserved":[]}'
+monitor
+is "[data-loss] a monitor returns it to the gate" "$(owners)" "ovnha-gate ovnha-gate"
+rm /run/ovn/ovnnb_db.sock /run/ovn/ovnsb_db.priv
+monitor
+is "a monitor replaces deleted sockets" "$(owners) $(owner_of /run/ovn/ovnsb_db.priv)" \
+	"ovnha-gate ovnha-gate ovsdb-server"
 
 expecting="a replica"
 expect 2 start 0
@@ -186,15 +252,18 @@ ctl 1 nb ovsdb-server/add-remote ptcp:7643:127.0.0.1
 is "a remote is reported, and so are rows" "$(audit nb | sed 's/"tcp:127.0.0.1:7642"\|"ptcp:7641"/ROW/g')" \
 	'{"bypassing":["ptcp:7643:127.0.0.1"],"unserved":[ROW,ROW]}'
 is "[data-loss] a row on another port is not served" "$(write nb tcp:127.0.0.1:7641)" unreachable
+add_row nb "punix:$work/row.sock"
+is "[data-loss] nor is a row for a Unix socket" "$(write nb "unix:$work/row.sock")" unreachable
 nbctl 1 del-connection
 ctl 1 nb ovsdb-server/add-remote tcp:127.0.0.1:7642
+ctl 1 nb ovsdb-server/add-remote "punix:$work/socket:7645"
 ctl 1 nb ovsdb-server/add-remote db:OVN_Northbound,NB_Global,connections
 ovsdb-client transact "$(socket 1 nb)" '["OVNHA_Listeners",
 	{"op":"insert","table":"Connection","uuid-name":"c",
 	 "row":{"target":"ptcp:7644","role":"ovnha-replica","read_only":true}},
 	{"op":"mutate","table":"Config","where":[],"mutations":[["connections","insert",["named-uuid","c"]]]}]' >reply
-is "every kind is reported" "$(audit nb | grep -o ':764[234]\|NB_Global' | sort | paste -sd' ')" \
-	":7642 :7643 :7644 NB_Global"
+is "every kind is reported" "$(audit nb | grep -o ':764[2345]\|NB_Global' | sort | paste -sd' ')" \
+	":7642 :7643 :7644 :7645 NB_Global"
 monitor
 is "[data-loss] a monitor removes them" "$(audit nb) $(listeners_of ovsdb-server)" \
 	'{"bypassing":[],"unserved":[]} 127.0.0.1:* 127.0.0.1:*'
@@ -244,8 +313,10 @@ expecting="a dead gate"
 pid=$(gate_pid nb)
 kill -9 "$pid"
 wait_for 30 gone "$pid"
+is "[data-loss] the default socket does not fall back to the server" "$(write nb "$(socket 1 nb)")" unreachable
 plan restart-gate 0
 release
+ok "[data-loss] a new gate holds the default socket" is_held add_switch restarted
 is "the daemon can start it again" "$(write nb "tcp:$vip:6641") $(write nb tcp:127.0.0.1:6643)" "written read-only"
 pid=$(gate_pid sb)
 kill -9 "$pid"
@@ -275,17 +346,26 @@ expecting="the mode changes without a restart"
 expect 1 monitor 8 "${as_promoted[@]}"
 is "off: the servers listen" "$(listeners_of ovnha-gate)/$(write nb "tcp:$vip:6641") $(write sb "ssl:$vip:6642")" \
 	"/written denied"
+is "off: also on the default sockets" "$(owners)" "ovsdb-server ovsdb-server"
 is "off: also for replicas" "$(write nb tcp:127.0.0.1:6643)" read-only
 expect 1 monitor 9 "^synchronous requires a guarded instance" "${as_promoted[@]}" "$both"
 monitor
 is "[data-loss] on: the gates listen" "$(listeners_of ovsdb-server)/$(write nb "tcp:$vip:6641")" \
 	"127.0.0.1:* 127.0.0.1:*/written"
+is "[data-loss] on: also on the default sockets" "$(owners)" "ovnha-gate ovnha-gate"
+
+expecting="a demotion"
+plan demote 0
+ok "plain ovn-nbctl reads the replica" grep -qw restarted <(ovn-nbctl --timeout=30 show)
+is "and cannot write to it" "$(write nb "$(socket 1 nb)")" read-only
+promote
 
 expecting="a demotion is told that the mode is off, and the daemon has stopped one gate"
 kill "$(gate_pid nb)"
 rm "$state/nb-gate.json"
 expect 1 demote 0
 is "nothing listens" "$(listening)" ""
+is "the servers have the default sockets" "$(owners)" "ovsdb-server ovsdb-server"
 is "no listener database is left" "$(ctl 1 nb ovsdb-server/list-dbs | sort | paste -sd' ')" "OVN_Northbound _Server"
 plan restart-gate 1 "the listeners are closed"
 
@@ -296,6 +376,14 @@ kill_hard 1 nb
 expect 1 demote 0 "$both"
 is "a demotion ends the gate of a dead server" "$(listening)" ""
 expect 1 stop 0 "$both"
+refused "a stop leaves no default socket" compgen -G '/run/ovn/ovn?b_db.sock'
+
+expecting="ovn-northd"
+expect 1 start 0
+plan promote 0 OCF_RESKEY_manage_northd=yes
+ok "it works while the gates hold everything" \
+	ovn-nbctl --timeout=30 --db=unix:/run/ovn/ovnnb_db.priv --wait=sb ls-add northd
+expect 1 stop 0 "$both" OCF_RESKEY_manage_northd=yes
 
 expecting="a port is in use"
 occupy 0.0.0.0 6641
@@ -307,8 +395,16 @@ is "the failed promotion leaves no listener" "$(listening)" "0.0.0.0:6641"
 vacate
 
 expecting="unprivileged servers"
-expect 1 demote 0
+chown root /run/ovn # as ovn-ctl does when it starts another daemon
+plan demote 0
+is "they get the default sockets back" "$(owners)" "ovsdb-server ovsdb-server"
 promote
+as_user() { setpriv --reuid="$1" --regid="$(id -g "$1")" --clear-groups "${@:2}"; } # USER COMMAND...
+ok "[data-loss] the gate holds their user's ovn-nbctl" is_held as_user daemon ovn-nbctl --timeout=60 ls-add user
+for name in sock priv; do
+	refused "another user cannot connect to ovnnb_db.$name" \
+		as_user nobody ovsdb-client list-dbs "unix:/run/ovn/ovnnb_db.$name"
+done
 is "clients and replicas are served" "$(write nb "tcp:$vip:6641") $(write nb tcp:127.0.0.1:6643)" "written read-only"
 
 expecting="a second resource, with an interconnection database"

@@ -18,7 +18,7 @@ static enum ovnha_result transact(struct resident *r, size_t i, json_t *operatio
     const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), ms);
     struct ovnha_ovsdb *db = NULL;
     enum ovnha_result result =
-        ovnha_ovsdb_open(r->context->paths.socket[i], deadline, &db, err);
+        ovnha_ovsdb_open(ovnha_context_socket(r->context, i), deadline, &db, err);
 
     *results = NULL;
     if (result == OVNHA_OK) {

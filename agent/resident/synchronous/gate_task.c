@@ -16,6 +16,7 @@
 #include "agent/host/gate_check.h"
 #include "agent/host/gate_process.h"
 #include "agent/host/gather.h"
+#include "agent/host/local_sockets.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/storage.h"
 
@@ -104,6 +105,7 @@ static json_t *run(const struct gate_task *task, ovnha_msec deadline)
         break;
     case GATE_TASK_STOP:
         result = ovnha_gate_stop(context, task->i, deadline, &err);
+        ovnha_local_sockets_restore_default(context, task->i, deadline);
         break;
     case GATE_TASK_AUDIT:
         result = ovnha_gate_audit(context, task->i, &report, deadline, &err);

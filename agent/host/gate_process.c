@@ -18,6 +18,7 @@
 #include "libovnha/ovsdb/private_socket.h"
 #include "open_file.h"
 #include "orphans.h"
+#include "start_settings.h"
 
 #define FORMAT 1
 
@@ -260,6 +261,7 @@ enum ovnha_result ovnha_gate_start(const struct ovnha_context *context, size_t i
                                    json_t *config, ovnha_msec deadline,
                                    struct ovnha_err *err)
 {
+    ovnha_start_settings_note_gate(context, i, true);
     const enum ovnha_result result = store(context, i, config, err);
 
     return result == OVNHA_OK ? replace_process(context, i, config, deadline, err)
@@ -306,6 +308,9 @@ enum ovnha_result ovnha_gate_stop(const struct ovnha_context *context, size_t i,
     const bool was_wanted = unlink(path) == 0;
     const enum ovnha_result result = end_process(context, i, deadline, err);
 
+    if (was_wanted) {
+        ovnha_start_settings_note_gate(context, i, false);
+    }
     /* The gate lacks the permission to remove its socket. */
     if (was_wanted && !ovnha_socket_is_bound(context->paths.socket[i])) {
         (void)unlink(strchr(context->paths.socket[i], '/'));

@@ -106,13 +106,16 @@ void ovnha_start_settings_save(const struct ovnha_context *context, size_t i)
     json_decref(record);
 }
 
-static const char *find_change(const json_t *record)
+static const char *find_change(const json_t *record,
+                               const struct ovnha_database *database)
 {
     const json_t *values = json_object_get(record, "parameters");
 
     for (size_t k = 0; k < ovnha_n_params; k++) {
         const struct ovnha_param *param = &ovnha_params_table[k];
-        const json_t *started = json_object_get(values, param->name);
+        const json_t *started = applies_at_start(param, database)
+                                    ? json_object_get(values, param->name)
+                                    : NULL;
         json_t *current = started ? current_value(param) : NULL;
         const bool changed = started && !json_equal(started, current);
 
@@ -153,7 +156,7 @@ enum ovnha_result ovnha_start_settings_check(const struct ovnha_invocation *invo
         json_t *record = json_load_file(path, 0, NULL);
         const bool is_known =
             json_integer_value(json_object_get(record, "format")) == FORMAT;
-        const char *changed = is_known ? find_change(record) : NULL;
+        const char *changed = is_known ? find_change(record, &ovnha_databases[i]) : NULL;
         const pid_t pid = (pid_t)json_integer_value(json_object_get(record, "pid"));
 
         json_decref(record);
@@ -166,4 +169,24 @@ enum ovnha_result ovnha_start_settings_check(const struct ovnha_invocation *invo
         }
     }
     return OVNHA_OK;
+}
+
+/* Version 0.3.0 compares every parameter in the record, so it finds this one changed. */
+void ovnha_start_settings_note_gate(const struct ovnha_context *context, size_t i,
+                                    bool has_gate)
+{
+    char path[RECORD_PATH_SIZE];
+
+    record_path(context, context->params.settings.db[i].database, path);
+    json_t *record = json_load_file(path, 0, NULL);
+    json_t *values = json_object_get(record, "parameters");
+    const int failed = has_gate
+                           ? json_object_set_new(values, "synchronous",
+                                                 json_string("on the default socket"))
+                           : json_object_del(values, "synchronous");
+
+    if (!failed && json_dump_file(record, path, JSON_COMPACT) != 0) {
+        ovnha_log(LOG_WARNING, "cannot write %s", path);
+    }
+    json_decref(record);
 }

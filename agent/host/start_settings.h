@@ -23,4 +23,9 @@ enum ovnha_result ovnha_start_settings_check(const struct ovnha_invocation *invo
 bool ovnha_start_settings_state_has_moved(const struct ovnha_context *context, size_t i,
                                           pid_t pid);
 
+/* Records whether a gate has the default socket of server `i`.  Version 0.3.0 cannot take
+ * it back, so after a downgrade its monitor must fail, which restarts the server. */
+void ovnha_start_settings_note_gate(const struct ovnha_context *context, size_t i,
+                                    bool has_gate);
+
 #endif

@@ -23,6 +23,7 @@ agent_libhelper_la_SOURCES += \
 	agent/resident/instance/marks.c \
 	agent/resident/instance/northd.c \
 	agent/resident/instance/private.h \
+	agent/resident/instance/replica_restart.c \
 	agent/resident/instance/watch.c \
 	agent/resident/membership.h \
 	agent/resident/membership/corosync.c \

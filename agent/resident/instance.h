@@ -113,5 +113,7 @@ bool ovnha_resident_waits_to_load(const struct resident *r);
 void ovnha_resident_keep_load_order(struct resident *r);
 /* Tries other Corosync links if replication from a present active node has stopped. */
 void ovnha_resident_keep_link(struct resident *r);
+/* Restarts a replica's dead servers, and connects them to the active node again. */
+void ovnha_resident_restart_replica(struct resident *r);
 
 #endif

@@ -12,10 +12,11 @@
 
 enum resident_job_kind {
     RESIDENT_IDLE,
-    RESIDENT_OPERATION, /* requested by the resource agent */
-    RESIDENT_RESTART,   /* restart in place */
-    RESIDENT_NORTHD,    /* recovery of ovn-northd */
-    RESIDENT_FOLLOW,    /* connecting to the active node, or over another link */
+    RESIDENT_OPERATION,       /* requested by the resource agent */
+    RESIDENT_RESTART,         /* restart in place */
+    RESIDENT_NORTHD,          /* recovery of ovn-northd */
+    RESIDENT_FOLLOW,          /* connecting to the active node, or over another link */
+    RESIDENT_RESTART_REPLICA, /* restart of a replica's dead servers */
 };
 
 /* Called when a job has ended and the next one may start. */

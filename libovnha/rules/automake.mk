@@ -26,6 +26,7 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/rules/plan_run.c \
 	libovnha/rules/progress.c \
 	libovnha/rules/publication.c \
+	libovnha/rules/restart_limits.h \
 	libovnha/rules/restart_or_move.c \
 	libovnha/rules/replace.c \
 	libovnha/rules/row_owner.c \

@@ -194,17 +194,38 @@ static void decide_reload(const struct ovnha_facts *facts, struct ovnha_plan *pl
 
 /* Whoever serves goes on, whoever died comes back; anything else is for Pacemaker to put
  * right. */
-static bool others_serve(const struct ovnha_facts *facts)
+static bool others_are(const struct ovnha_facts *facts, enum ovnha_sync_state state)
 {
     for (size_t i = 0; i < facts->settings.n_dbs; i++) {
         const struct ovnha_server_facts *server = &facts->server[i];
 
-        if (server->presence != OVNHA_PRESENCE_ABSENT &&
-            server->sync.state != OVNHA_SYNC_ACTIVE) {
+        if (server->presence != OVNHA_PRESENCE_ABSENT && server->sync.state != state) {
             return false;
         }
     }
     return true;
+}
+
+/* Only the daemon restarts a replica, and it names the recorded active node. */
+static bool is_dead_replica(const struct ovnha_facts *facts)
+{
+    const enum ovnha_condition condition = ovnha_condition(facts);
+
+    return (condition == OVNHA_COPY_STOPPED || condition == OVNHA_COPY_PARTIAL) &&
+           facts->memory.role == OVNHA_ROLE_BACKUP && facts->recorded_active[0] &&
+           others_are(facts, OVNHA_SYNC_BACKUP);
+}
+
+/* The servers get no source here, so they keep their databases. */
+static void restart_replica(const struct ovnha_facts *facts, struct ovnha_plan *plan)
+{
+    for (size_t i = 0; i < facts->settings.n_dbs; i++) {
+        if (facts->server[i].presence == OVNHA_PRESENCE_ABSENT) {
+            ovnha_plan_add(plan, OVNHA_STEP_START_SERVER, i);
+            ovnha_plan_add_failure(plan, OVNHA_STEP_STOP_SERVER, i);
+        }
+    }
+    plan_remember(plan, OVNHA_ROLE_BACKUP, facts->memory.promoted);
 }
 
 static void decide_restart(const struct ovnha_facts *facts, struct ovnha_plan *plan)
@@ -221,7 +242,11 @@ static void decide_restart(const struct ovnha_facts *facts, struct ovnha_plan *p
         promoted(facts, plan);
         return;
     }
-    if (!guarded || !ovnha_recovery_is_due(facts) || !others_serve(facts)) {
+    const bool is_replica = is_dead_replica(facts);
+    const bool is_active =
+        ovnha_recovery_is_due(facts) && others_are(facts, OVNHA_SYNC_ACTIVE);
+
+    if (!guarded || !(is_active || is_replica)) {
         ovnha_plan_end(plan, OVNHA_OUTCOME_FAILED,
                        "cannot restart in place: not an active instance with a dead "
                        "server (state: %s)",
@@ -238,7 +263,11 @@ static void decide_restart(const struct ovnha_facts *facts, struct ovnha_plan *p
             return;
         }
     }
-    ovnha_convert_to_restarted(facts, plan);
+    if (is_replica) {
+        restart_replica(facts, plan);
+    } else {
+        ovnha_convert_to_restarted(facts, plan);
+    }
 }
 
 /* What has died is dealt with before anything else is decided. */

@@ -8,6 +8,8 @@
 #include <ovnha/condition.h>
 #include <ovnha/text.h>
 
+#include "restart_limits.h"
+
 #define MINUTE_MS 60000
 #define HOUR_MS   3600000
 
@@ -25,7 +27,7 @@ void ovnha_restarts_note(struct ovnha_restarts *restarts, ovnha_msec now)
     restarts->begun[restarts->n++] = now;
 }
 
-static bool may_restart_again(const struct ovnha_restarts *restarts, ovnha_msec now)
+bool ovnha_restarts_allow(const struct ovnha_restarts *restarts, ovnha_msec now)
 {
     size_t in_minute = 0, in_hour = 0;
 
@@ -79,8 +81,20 @@ bool ovnha_recovery_is_near(const struct ovnha_facts *copy)
            !ovnha_recovery_is_due(copy);
 }
 
+static int load_ms(uint64_t bytes)
+{
+    const uint64_t ms = bytes * OVNHA_LOAD_MS_PER_MB / 1000000;
+
+    return ms > HOUR_MS ? HOUR_MS : (int)ms;
+}
+
+int ovnha_restart_timeout_ms(uint64_t bytes)
+{
+    return WITHIN_MS + WITHIN_FACTOR * load_ms(bytes);
+}
+
 /* One that is started with the others still to come waits for none of them. */
-static int load_ms(const struct ovnha_recovery_facts *facts)
+static uint64_t bytes_to_load(const struct ovnha_recovery_facts *facts)
 {
     uint64_t bytes = 0;
 
@@ -89,9 +103,7 @@ static int load_ms(const struct ovnha_recovery_facts *facts)
             bytes += facts->bytes[i];
         }
     }
-    const uint64_t ms = bytes * OVNHA_LOAD_MS_PER_MB / 1000000;
-
-    return ms > HOUR_MS ? HOUR_MS : (int)ms;
+    return bytes;
 }
 
 /* Why not, or NULL: what no setting overrides. */
@@ -106,7 +118,7 @@ static const char *objection(const struct ovnha_recovery_facts *facts, ovnha_mse
     if (!facts->served) {
         return "the server had not served clients before it crashed";
     }
-    return may_restart_again(&facts->restarts, now)
+    return ovnha_restarts_allow(&facts->restarts, now)
                ? NULL
                : "the server has crashed too often recently";
 }
@@ -122,10 +134,11 @@ static void choose(const struct ovnha_recovery_facts *facts,
                    struct ovnha_recovery_verdict *verdict)
 {
     const enum ovnha_on_crash on_crash = facts->copy->settings.on_crash;
-    const int load = load_ms(facts), here = OVNHA_RESTART_MS + load;
+    const uint64_t bytes = bytes_to_load(facts);
+    const int here = OVNHA_RESTART_MS + load_ms(bytes);
     char times[64];
 
-    verdict->within_ms = WITHIN_MS + WITHIN_FACTOR * load;
+    verdict->within_ms = ovnha_restart_timeout_ms(bytes);
     snprintf(times, sizeof times, "a restart takes about %d ms, a failover %d ms", here,
              OVNHA_MOVE_MS);
     if (on_crash == OVNHA_ON_CRASH_MOVE) {

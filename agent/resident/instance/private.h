@@ -3,6 +3,7 @@
 #define OVNHA_AGENT_RESIDENT_INSTANCE_PRIVATE_H
 
 #include <ovnha/northd_watch.h>
+#include <ovnha/recovery.h>
 
 #include "agent/resident/instance.h"
 
@@ -37,6 +38,12 @@ struct resident_northd {
     struct ovnha_northd_cost cost;
 };
 
+struct resident_replica_restart {
+    bool was_running; /* all servers ran as replicas, and no crash was handled since */
+    bool must_follow; /* a restarted server has no source yet */
+    struct ovnha_restarts past;
+};
+
 struct resident_instance {
     /* The last check. */
     ovnha_msec looked_at;
@@ -61,6 +68,7 @@ struct resident_instance {
     ovnha_msec reconnected_for; /* when the last handled generation was first seen */
     ovnha_msec lacking_since;   /* nothing arrives from a present active node; or 0 */
 
+    struct resident_replica_restart replica_restart;
     struct resident_watch watch;
     struct resident_northd northd;
 };

@@ -238,6 +238,7 @@ tests_simulation_test_simulation_SOURCES = \
 	tests/simulation/pacemaker.c \
 	tests/simulation/person_stories.c \
 	tests/simulation/person_stories.h \
+	tests/simulation/power_stories.c \
 	tests/simulation/promises.c \
 	tests/simulation/provider.c \
 	tests/simulation/record_stories.c \

@@ -90,6 +90,7 @@ agent_libhelper_la_SOURCES += \
 	agent/resident/storage/storage.c \
 	agent/resident/sync.h \
 	agent/resident/sync/judge.c \
+	agent/resident/sync/power_wait.c \
 	agent/resident/sync/private.h \
 	agent/resident/sync/record.c \
 	agent/resident/sync/sync.c \

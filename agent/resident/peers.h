@@ -94,6 +94,10 @@ bool ovnha_peers_owes_streams(const struct resident *r);
 const char *ovnha_peers_withdrawn(const struct resident *r);
 /* Whether this lagging replica waits for a node that has more writes. */
 bool ovnha_peers_awaits_better_node(const struct resident *r);
+/* Whether the peer's version sets `beat.ineligible`. */
+bool ovnha_peer_reports_eligibility(const struct resident_peer *peer);
+/* The time that Pacemaker may need to stop and start a peer's instance. */
+int ovnha_peers_recovery_ms(const struct resident *r);
 
 /* Events. */
 

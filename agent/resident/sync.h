@@ -26,10 +26,12 @@ bool ovnha_sync_is_unsaved(const struct resident *r);
 /* The facts on which the last verdict was based. */
 const struct ovnha_promotion_facts *ovnha_sync_judgement(const struct resident *r);
 /* Whether the host has kept its power since the instance was last in sync. */
+bool ovnha_sync_has_kept_power(const struct resident *r);
+/* The same, and no database file was found torn since then. */
 bool ovnha_sync_is_unbroken(const struct resident *r);
 /* Whether nodes that lag or have lost power must give way to this one. */
 bool ovnha_sync_is_candidate(const struct resident *r);
-/* Whether lagging nodes need not wait for this one. */
+/* Whether nodes that lag or have lost power need not wait for this one. */
 bool ovnha_sync_is_ineligible(const struct resident *r);
 
 /* Events. */

@@ -290,6 +290,46 @@ static int rank(const struct ovnha_node_report *report,
     return (report->unbroken ? 2 : 0) + (strcmp(newest->active, report->node) == 0);
 }
 
+/* A torn file normally lacks one unconfirmed write, and a power loss takes more. */
+static int integrity(const struct ovnha_node_report *report)
+{
+    return !report ? 0 : report->unbroken ? 2 : report->kept_power;
+}
+
+/* Whether `node` may have writes that a power loss took from this node, and may become
+ * promotable.  Without a report, both are unknown.  A lagging node lacks more. */
+static bool may_have_more(const struct evaluation *e, const char *node)
+{
+    const struct ovnha_node_report *report = find_report(e->facts, node);
+
+    if (strcmp(node, e->facts->self) == 0 || !ovnha_repl_is_current(e->newest, node) ||
+        !ovnha_voters_find(&e->facts->online, node)) {
+        return false;
+    }
+    if (!report) {
+        return !e->facts->reports_overdue;
+    }
+    return !report->ineligible &&
+           integrity(report) > integrity(find_report(e->facts, e->facts->self));
+}
+
+/* For a node that lost power.  Lists the nodes that it waits for in the verdict. */
+static bool awaits_better_node(const struct evaluation *e,
+                               struct ovnha_candidacy_verdict *verdict)
+{
+    const struct ovnha_members *in_sync = &e->newest->in_sync;
+    bool waits = false;
+
+    for (size_t i = 0; i < in_sync->n && !e->facts->complete; i++) {
+        if (may_have_more(e, in_sync->member[i].node)) {
+            verdict->n_awaited = waits ? verdict->n_awaited : 0;
+            await(verdict, in_sync->member[i].node);
+            waits = true;
+        }
+    }
+    return waits;
+}
+
 /* Condition 5.  A node that has not lost power never defers to another, so one candidate
  * always remains.  The former active node is only preferred. */
 static void check_rank(const struct evaluation *e,
@@ -313,6 +353,12 @@ static void check_rank(const struct evaluation *e,
             return;
         }
         preferred = preferred && rank(other, e->newest) <= own_rank;
+    }
+    if (!(own && own->unbroken) && awaits_better_node(e, verdict)) {
+        conclude_waiting(e->facts, verdict,
+                         "which may have writes that this node lost in a host crash or "
+                         "power loss");
+        return;
     }
     verdict->preferred = preferred;
     conclude(verdict, OVNHA_MAY, "is in sync with generation %.8s",

@@ -13,7 +13,8 @@
  *  2. The node has received the newest record that can exist.
  *  3. The node is in that record's in-sync set.
  *  4. Each of its databases has the record's marker and the node's token.
- *  5. No better candidate exists: one that has not lost power comes first.
+ *  5. The node has kept its power, or no other in-sync node that is online may have kept
+ *     its own.  Nodes that have reported that they are ineligible do not count.
  *  6. At least half of the voters are reachable, so that the attempt can be committed.
  *     This does not apply if the record names no voters, or only this node is in sync.
  *
@@ -32,8 +33,10 @@ struct ovnha_node_report {
     char unreadable[OVNHA_UNREADABLE_SIZE]; /* that file's path if it is invalid, or "" */
     bool populated;                         /* before the first record: it has data */
     char content[OVNHA_CONTENT_SIZE];       /* a digest of that data */
-    bool unbroken;  /* its host has not lost power since it was last in sync */
-    bool candidate; /* it can be promoted, and is not banned */
+    bool unbroken;   /* its host has not lost power since it was last in sync */
+    bool kept_power; /* likewise, but a file may be torn, as by a crash during a write */
+    bool candidate;  /* it can be promoted, and is not banned */
+    bool ineligible; /* it cannot be promoted, and no restart will change that */
 };
 
 struct ovnha_promotion_facts {
@@ -48,11 +51,14 @@ struct ovnha_promotion_facts {
     struct ovnha_node_report report[OVNHA_NODES_MAX];
     struct ovnha_repl_state shared;      /* from the CIB */
     struct ovnha_voters off;             /* nodes that are known to be off */
+    struct ovnha_voters online;          /* Corosync members, with or without a report */
     char former_active[OVNHA_NODE_SIZE]; /* from OVN_REPL_INFO, or "" */
     bool lagging_is_offered; /* Pacemaker may promote another node that is lagging */
+    bool reports_overdue;    /* online nodes without a report are no longer awaited */
 
     /* This node. */
     bool lived_through;              /* in sync and quorate without interruption */
+    bool complete;                   /* it provably has every write of its generation */
     bool lag_unsupported;            /* it decides like versions up to 0.2.0 (lag.h) */
     char withdrawn[OVNHA_UUID_SIZE]; /* an attachment that it has withdrawn, or "" */
     struct ovnha_attachments attachments;

@@ -42,22 +42,33 @@ static bool has_two_active_hosts(const struct config *config, const struct world
     return false;
 }
 
-/* A known limit (doc/protocol.md, "Model").  A host defers only to hosts whose reports it
- * has.  The higher score of the preferred host normally covers that gap, but no
- * promotable host is preferred while a host of higher rank is stopping. */
-static bool is_exempt(const struct config *config, const struct world *world,
-                      struct step begin, unsigned better)
+/* Whether `h` is in sync and can be promoted as soon as its instance runs.  A lagging
+ * replica does not count: by the rules in doc/protocol.md, it outranks no in-sync host.
+ */
+static bool can_take_over(const struct config *config, struct world world, unsigned h)
+{
+    world.host[h].daemon = RUNNING;
+    const struct judgement own = judge(config, &world, h);
+
+    return own.may && protocol_record(own.newest)->in_sync_entry[h] <= ID_MAX;
+}
+
+/* A host that kept power does not wait for `h`, and neither does version 0.1.0.  Only the
+ * higher score of a running host covers a delayed report then, and no promotable host is
+ * preferred while a host of higher rank is stopping. */
+static bool may_overlook(const struct config *config, const struct world *world,
+                         struct step begin, unsigned h)
 {
     bool stopping = false;
 
-    for (unsigned h = 0; h < config->n; h++) {
-        stopping |= connected(world, begin.a, h) && world->host[h].daemon == STOPPING;
+    for (unsigned i = 0; i < config->n; i++) {
+        stopping |= connected(world, begin.a, i) && world->host[i].daemon == STOPPING;
     }
-    return stopping && has(begin.c, better) && !(config->options & NO_EXEMPTION);
+    return (world->host[begin.a].unbroken || world->host[begin.a].old) &&
+           (world->host[h].daemon != RUNNING || (stopping && has(begin.c, h)));
 }
 
-/* Another promotable host kept its power, and with it the write.  A lagging replica does
- * not count: by the rules in doc/protocol.md, it outranks no in-sync host. */
+/* Another online host kept its power, and with it the write. */
 static bool has_better_candidate(const struct config *config, const struct world *world,
                                  struct step begin)
 {
@@ -65,12 +76,8 @@ static bool has_better_candidate(const struct config *config, const struct world
         const struct host *host = &world->host[h];
 
         if (connected(world, begin.a, h) && host->memory.write && host->unbroken &&
-            !is_exempt(config, world, begin, h)) {
-            const struct judgement other = judge(config, world, h);
-
-            if (other.may && protocol_record(other.newest)->in_sync_entry[h] <= ID_MAX) {
-                return true;
-            }
+            !may_overlook(config, world, begin, h) && can_take_over(config, *world, h)) {
+            return true;
         }
     }
     return false;
@@ -146,8 +153,8 @@ const char *world_violation(const struct config *config, const struct world *bef
     if (step.event == LISTEN && before->protected_ && lacks_write) {
         return "a host serves without the protected write";
     }
-    if (step.event == BEGIN && before->in_memory && lacks_write &&
-        has_better_candidate(config, before, step)) {
+    if (step.event == BEGIN && (before->in_memory || before->acknowledged) &&
+        lacks_write && has_better_candidate(config, before, step)) {
         return "a host that lost the write is chosen over one that has it";
     }
     return has_two_active_hosts(config, after)

@@ -4,6 +4,28 @@
 
 #include <string.h>
 
+/* What the hosts that kept power report about themselves. */
+struct eligibility {
+    uint8_t candidates, ineligible;
+};
+
+/* The hosts that `a` waits for after a power loss.  Version 0.1.0 waits for none. */
+static uint8_t find_online(const struct config *config, const struct world *world,
+                           unsigned a, unsigned reported)
+{
+    uint8_t set = 0;
+
+    if (world->host[a].old || world->host[a].unbroken ||
+        config->mutation == POWER_IS_NO_RANK ||
+        config->mutation == AWAIT_ONLY_CANDIDATES) {
+        return 0;
+    }
+    for (unsigned h = 0; h < config->n; h++) {
+        set |= connected(world, a, h) ? bit(h) : 0;
+    }
+    return config->mutation == AWAIT_ONLY_REPORTED ? set & reported : set;
+}
+
 static struct judgement_query describe(const struct config *config,
                                        const struct world *world, unsigned a,
                                        unsigned reported)
@@ -13,6 +35,7 @@ static struct judgement_query describe(const struct config *config,
         .configured = configured(config, world),
         .self = (uint8_t)a,
         .quorate = quorate(config, world, a),
+        .online = find_online(config, world, a, reported),
         .shared = world->cib[side(world, a)],
         .lived_through = host->lived_through || config->mutation == NO_WAITING,
         .marker = host->memory.marker,
@@ -36,7 +59,8 @@ static struct judgement_query describe(const struct config *config,
 }
 
 static struct judgement judge_with(const struct config *config, const struct world *world,
-                                   unsigned a, unsigned reported, uint8_t candidates)
+                                   unsigned a, unsigned reported,
+                                   struct eligibility peers)
 {
     const struct host *host = &world->host[a];
     struct judgement_query query = describe(config, world, a, reported);
@@ -44,7 +68,8 @@ static struct judgement judge_with(const struct config *config, const struct wor
     if (!host->on || host->daemon != RUNNING || !can_read(host, query.shared)) {
         return (struct judgement){0};
     }
-    query.candidates = candidates & query.unbroken; /* the others outrank no host */
+    query.candidates = peers.candidates & query.unbroken; /* the others outrank no host */
+    query.ineligible = peers.ineligible & query.unbroken;
     struct judgement judgement = protocol_judge(&query);
     const struct small_record *newest = protocol_record(judgement.newest);
 
@@ -65,6 +90,7 @@ static struct judgement judge_with(const struct config *config, const struct wor
     const struct judgement mutated = protocol_judge(&query);
 
     judgement.may = mutated.may;
+    judgement.may_not = mutated.may_not;
     judgement.preferred = mutated.preferred;
     return judgement;
 }
@@ -77,32 +103,35 @@ static bool resumes(const struct world *world, unsigned h)
     return host->unbroken && protocol_record(host->file)->active == h + 1;
 }
 
-/* The hosts that report themselves as promotable. */
-static uint8_t find_candidates(const struct config *config, const struct world *world,
-                               unsigned reported)
+static struct eligibility find_eligibility(const struct config *config,
+                                           const struct world *world, unsigned reported)
 {
-    uint8_t set = 0;
+    static const struct eligibility unknown;
+    struct eligibility found = {0};
 
     for (unsigned h = 0; h < config->n && config->mutation != POWER_IS_NO_RANK; h++) {
         const struct host *host = &world->host[h];
 
         if (has(reported, h) && host->unbroken &&
-            (host->role == BACKUP || (resumes(world, h) && host->role < ACTIVE)) &&
-            judge_with(config, world, h, present(config, world, h), 0).may) {
-            set |= bit(h);
+            (host->role == BACKUP || (resumes(world, h) && host->role < ACTIVE))) {
+            const struct judgement own =
+                judge_with(config, world, h, present(config, world, h), unknown);
+
+            found.candidates |= own.may ? bit(h) : 0;
+            found.ineligible |= own.may_not ? bit(h) : 0;
         }
     }
-    return set;
+    return found;
 }
 
 static struct judgement judge_among(const struct config *config,
                                     const struct world *world, unsigned a,
                                     unsigned reported)
 {
-    const uint8_t candidates =
-        world->host[a].unbroken ? 0 : find_candidates(config, world, reported);
+    const unsigned relevant = world->host[a].unbroken ? 0 : reported;
 
-    return judge_with(config, world, a, reported, candidates);
+    return judge_with(config, world, a, reported,
+                      find_eligibility(config, world, relevant));
 }
 
 struct judgement judge(const struct config *config, const struct world *world, unsigned a)

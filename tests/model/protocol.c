@@ -322,6 +322,7 @@ static void add_report(const struct judgement_query *query, unsigned h,
     report->populated = has(query->populated, h);
     report->unbroken = has(query->unbroken, h);
     report->candidate = has(query->candidates, h);
+    report->ineligible = has(query->ineligible, h);
     expand(query->file[h], &kept[h]);
     name_id(id[h], h, query->id[h]);
     report->record = &kept[h];
@@ -342,6 +343,7 @@ static void expand_judgement(const struct judgement_query *query,
             add_report(query, h, facts);
         }
     }
+    expand_voters(query->online, query->id, &facts->online);
     expand(query->shared, &facts->shared);
     facts->attachments.n = 0;
     for (unsigned i = 0; i < RECENT_MAX; i++) {
@@ -367,6 +369,7 @@ static struct judgement judge(const struct judgement_query *query)
     expand_judgement(query, &facts);
     ovnha_promotion_decide(&facts, &verdict);
     result.may = verdict.candidacy == OVNHA_MAY;
+    result.may_not = verdict.candidacy == OVNHA_MAY_NOT;
     result.preferred = verdict.preferred;
     result.counter = (uint8_t)ovnha_promotion_counter(&facts);
     result.split = !ovnha_promotion_newest(&facts, &one);

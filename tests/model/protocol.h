@@ -51,14 +51,14 @@ struct judgement_query {
     record_id file[HOSTS_MAX], shared;
     uint8_t id[HOSTS_MAX];
     uint8_t configured, self, quorate;
-    uint8_t reported, populated, unbroken, candidates;
+    uint8_t online, reported, populated, unbroken, candidates, ineligible;
     uint8_t lived_through, marker, parent, token;
     uint8_t recent[RECENT_MAX], unused;
 };
 
 struct judgement {
     record_id newest; /* the base of an attempt */
-    bool may, preferred, split;
+    bool may, may_not, preferred, split;
     uint8_t counter;
 };
 

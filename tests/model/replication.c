@@ -197,6 +197,7 @@ bool on_confirm(const struct config *config, struct world *world, struct step st
         return false;
     }
     host->confirmed = host->attachment;
+    host->unbroken = 1;
     return true;
 }
 

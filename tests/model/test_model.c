@@ -48,6 +48,8 @@ struct row {
 #define ALL_WERE_OFF   "write A, replicate B, sync A, sync B, blackout"
 #define TWO_REVISIONS                                                                    \
     "write A, sync A, crash B, notice A B, leave A B 1, begin B, attempt B, boot A"
+#define A_HAS_REBOOTED "write A, replicate B, acknowledge A, power-off A, boot A"
+#define B_HAS_REBOOTED "write A, replicate B, replicate C, power-off B, boot B"
 #define C_IS_DISMISSED "stop C, dismiss A C"
 #define C_IS_GONE      C_IS_DISMISSED ", receive B, settle A, receive B, exit C"
 #define C_IS_ADMITTED  "attach C A, receive C, token A C, admit A C"
@@ -89,6 +91,10 @@ static const struct row explorations[] = {
      {3, NETWORK | FENCING | STOPS, 0, 0},
      SERVING,
      ALL_WERE_OFF},
+    {"3 hosts, a replica has rebooted",
+     {3, NETWORK | STOPS, 0, 0},
+     SERVING,
+     B_HAS_REBOOTED ", crash A"},
     {"3 hosts, a disk is replaced", {3, NETWORK | DISKS, 0, 0}, SERVING, ""},
     {"3 hosts, a new disk is admitted",
      {3, NETWORK | DISKS | STOPS, 0, 0},
@@ -159,6 +165,10 @@ static const struct row synchronous[] = {
      {2, GATED | STRICT | TWO_NODE | LAG, 0, 0},
      SERVING,
      A_IS_RESTARTED},
+    {"synchronous, 2 hosts, the active host has rebooted",
+     {2, GATED | TWO_NODE, 0, 0},
+     SERVING,
+     A_HAS_REBOOTED},
     {"synchronous, 3 hosts", {3, GATED | NETWORK, 0, 0}, SERVING, "write A, replicate C"},
     {"synchronous, 3 hosts, a replica is excluded",
      {3, GATED | NETWORK | WITNESS | FENCING, 0, 0},
@@ -243,6 +253,18 @@ static const struct row mutations[] = {
      {3, 0, 3, POWER_IS_NO_RANK},
      SERVING,
      ""},
+    {"a host that rebooted does not wait for a replica whose server is down",
+     {2, GATED | FENCING, 1, AWAIT_ONLY_CANDIDATES},
+     SERVING,
+     A_HAS_REBOOTED},
+    {"a host that rebooted does not wait for a replica whose daemon is down",
+     {3, STOPS, 1, AWAIT_ONLY_REPORTED},
+     SERVING,
+     B_HAS_REBOOTED ", power-off A, boot A, stop C, exit C"},
+    {"a host that rebooted does not wait for a delayed report",
+     {3, STOPS, 1, AWAIT_ONLY_REPORTED},
+     SERVING,
+     B_HAS_REBOOTED ", power-off A, boot A"},
     {"a promise is broken",
      {3, PARTITIONS | UNORDERED_CIB, 1, BREAK_PROMISE},
      SERVING,
@@ -312,14 +334,6 @@ static const struct row mutations[] = {
      {2, GATED | STRICT | FENCING, 1, STRICT_IGNORED},
      SERVING,
      "write A"},
-};
-
-/* When this is fixed, remove it together with is_exempt() in invariants.c. */
-static const struct row known_limits[] = {
-    {"a delayed report while the former active host stops",
-     {3, STOPS | NO_EXEMPTION, 1, 0},
-     SERVING,
-     "write A, replicate B, replicate C, power-off B, boot B, crash A"},
 };
 
 static unsigned n_tests, n_failed;
@@ -425,15 +439,6 @@ static void test_mutation(const struct row *row)
            row, &outcome);
 }
 
-static void test_known_limit(const struct row *row)
-{
-    const struct world world = set_scene(row);
-    const struct outcome outcome =
-        explore_all(&row->config, &world, UINT32_MAX, MUTATION_STATES);
-
-    report(outcome.violation, "known limit", row, &outcome);
-}
-
 static void run(void (*test)(const struct row *), const struct row *rows, size_t n)
 {
     const char *only = getenv("OVNHA_TEST_ONLY");
@@ -467,7 +472,6 @@ int main(int argc, char *argv[])
                       parse_number("SEED", argv[4]));
     }
     run(test_mutation, mutations, N(mutations));
-    run(test_known_limit, known_limits, N(known_limits));
     run(test_walks, explorations, N(explorations));
     run(test_search, explorations, N(explorations));
     run(test_walks, synchronous, N(synchronous));

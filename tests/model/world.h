@@ -20,7 +20,8 @@
 enum role { BACKUP, JUDGED, ATTEMPTED, MARKED, OPENED, ACTIVE };
 
 /* During a clean stop, the daemon still exchanges records after its servers have stopped.
- */
+ * STOPPING therefore also stands for a host whose server is dead or hung, and STOPPED for
+ * one whose daemon is. */
 enum daemon { RUNNING, STOPPING, STOPPED };
 
 #define QUEUE_MAX 3
@@ -106,6 +107,8 @@ enum mutation {
     NO_ID_CHECK,
     BREAK_PROMISE,
     POWER_IS_NO_RANK,
+    AWAIT_ONLY_CANDIDATES,
+    AWAIT_ONLY_REPORTED,
     NO_OLD_VOTERS,
     OLD_VOTERS_UNHEARD,
     SETTLE_EARLY,
@@ -136,9 +139,8 @@ enum option {
     REMOVALS = 1U << 8U,      /* one host can be removed from the cluster */
     VERSIONS = 1U << 9U,      /* upgrades, and one downgrade to 0.1.0 */
     LAG = 1U << 10U,          /* replicas can stay promotable as lagging */
-    NO_EXEMPTION = 1U << 11U, /* report the known limit of invariants.c as a violation */
-    SYNCHRONOUS = 1U << 12U,
-    STRICT = 1U << 13U, /* synchronous_strict */
+    SYNCHRONOUS = 1U << 11U,
+    STRICT = 1U << 12U, /* synchronous_strict */
 };
 
 struct config {

@@ -30,7 +30,8 @@ struct stories {
     size_t n;
 };
 extern const struct stories host_stories, server_stories, record_stories, person_stories,
-    northd_stories, attempt_stories, lag_stories, history_stories, synchronous_stories;
+    northd_stories, attempt_stories, lag_stories, history_stories, synchronous_stories,
+    power_stories;
 
 void power_on_all(void);
 /* All hosts: the active, and the other two. */

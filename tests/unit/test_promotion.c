@@ -67,6 +67,73 @@ static void more_than_half_are_enough(void **state)
     expect(OVNHA_MAY, "is in sync");
 }
 
+/* Node b has rebooted, and so has a.  Node c is online. */
+static void reboot_beside_c(void)
+{
+    report("b", "id-b");
+    report("a", "id-a");
+    facts.online = record.voters;
+}
+
+static void a_node_that_lost_power_waits_for_one_that_did_not(void **state)
+{
+    (void)state;
+    reboot_beside_c();
+    report("c", "id-c");
+    expect(OVNHA_MAY, "is in sync");
+    facts.report[2].unbroken = facts.reports_overdue = true;
+    expect(OVNHA_MUST_WAIT,
+           "is waiting for c, which may have writes that this node lost");
+    assert_int_equal(verdict.n_awaited, 1);
+    facts.report[2].ineligible = true;
+    expect(OVNHA_MAY, "is in sync");
+}
+
+static void a_node_that_lost_power_waits_for_a_missing_report(void **state)
+{
+    (void)state;
+    reboot_beside_c();
+    expect(OVNHA_MUST_WAIT,
+           "is waiting for c, which may have writes that this node lost");
+    facts.reports_overdue = true;
+    expect(OVNHA_MAY, "is in sync");
+    facts.reports_overdue = false;
+    ovnha_voters_remove(&facts.online, "c");
+    expect(OVNHA_MAY, "is in sync");
+}
+
+static void a_torn_file_ranks_between_an_intact_one_and_a_power_loss(void **state)
+{
+    (void)state;
+    reboot_beside_c();
+    report("c", "id-c");
+    facts.report[2].kept_power = true;
+    expect(OVNHA_MUST_WAIT, "is waiting for c");
+    facts.report[0].kept_power = true;
+    expect(OVNHA_MAY, "is in sync");
+    facts.report[2].unbroken = true;
+    expect(OVNHA_MUST_WAIT, "is waiting for c");
+}
+
+static void a_node_that_lost_no_write_does_not_wait(void **state)
+{
+    (void)state;
+    reboot_beside_c();
+    facts.complete = true;
+    expect(OVNHA_MAY, "is in sync");
+    facts.complete = false;
+    facts.report[0].unbroken = true;
+    expect(OVNHA_MAY, "is in sync");
+}
+
+static void a_lagging_node_is_not_awaited_after_a_power_loss(void **state)
+{
+    (void)state;
+    ovnha_repl_lag(&record, "c");
+    reboot_beside_c();
+    expect(OVNHA_MAY, "is in sync");
+}
+
 /* However many nodes corosync.conf has, and whatever it says of quorum. */
 static void fewer_than_half_are_not(void **state)
 {
@@ -205,6 +272,11 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(more_than_half_are_enough),
+        TEST(a_node_that_lost_power_waits_for_one_that_did_not),
+        TEST(a_node_that_lost_power_waits_for_a_missing_report),
+        TEST(a_torn_file_ranks_between_an_intact_one_and_a_power_loss),
+        TEST(a_node_that_lost_no_write_does_not_wait),
+        TEST(a_lagging_node_is_not_awaited_after_a_power_loss),
         TEST(fewer_than_half_are_not),
         TEST(who_was_alone_needs_nobody),
         TEST(a_change_is_heard_by_both),

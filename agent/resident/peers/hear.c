@@ -16,7 +16,7 @@
 
 struct told {
     int protocol, serving, stopped, unbroken, candidate, looked, populated, leaving;
-    int unwritable, offered;
+    int unwritable, offered, kept_power;
     const char *node, *record, *content, *attachment, *confirmed, *barrier, *barrier_seen;
     const char *completed, *version, *unreadable, *member;
     json_t *tails;
@@ -34,10 +34,11 @@ static bool read_told(json_t *message, struct told *told)
     told->leaving = false;
     told->unwritable = false;
     told->offered = false;
+    told->kept_power = false;
     return json_unpack(
                message,
                "{s:i,s:s,s:s,s:b,s:b,s:b,s?b,s:b,s:b,s:s,s:s,s:s,s:s,s:s,s:o,s:s,s?s,s?s,s?s,"
-               "s?b,s?b,s?b}",
+               "s?b,s?b,s?b,s?b}",
                "protocol", &told->protocol, "node", &told->node, "record", &told->record,
                "serving", &told->serving, "stopped", &told->stopped, "unbroken",
                &told->unbroken, "candidate", &told->candidate, "looked", &told->looked,
@@ -46,7 +47,8 @@ static bool read_told(json_t *message, struct told *told)
                &told->barrier, "barrier-seen", &told->barrier_seen, "tails", &told->tails,
                "completed", &told->completed, "version", &told->version, "unreadable",
                &told->unreadable, "member", &told->member, "leaving", &told->leaving,
-               "unwritable", &told->unwritable, "offered", &told->offered) == 0 &&
+               "unwritable", &told->unwritable, "offered", &told->offered, "kept-power",
+               &told->kept_power) == 0 &&
            told->protocol == RESIDENT_PROTOCOL;
 }
 
@@ -80,6 +82,7 @@ static void take_in(struct resident_peer *peer, const struct told *told,
     peer->looked = told->looked;
     peer->report.populated = told->populated;
     peer->report.unbroken = told->unbroken;
+    peer->report.kept_power = told->kept_power;
     peer->report.candidate = told->candidate;
     ovnha_text_copy(peer->report.content, sizeof peer->report.content, told->content);
 }
@@ -140,6 +143,7 @@ void ovnha_resident_lose(struct resident *r, uint32_t nodeid)
             r->peers->peer[i].state.attachment[0] = '\0';
             r->peers->peer[i].state.confirmed[0] = '\0';
             r->peers->peer[i].barrier[0] = '\0';
+            r->peers->peer[i].beat.ineligible = false;
             memset(r->peers->peer[i].beat.stream, 0,
                    sizeof r->peers->peer[i].beat.stream);
             ovnha_resident_tails_clear(&r->peers->peer[i].tails);

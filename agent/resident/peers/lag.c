@@ -91,6 +91,16 @@ static bool supports_lag(const struct resident_peer *peer)
     return strverscmp(peer->version, FIRST_VERSION) >= 0;
 }
 
+bool ovnha_peer_reports_eligibility(const struct resident_peer *peer)
+{
+    return supports_lag(peer);
+}
+
+int ovnha_peers_recovery_ms(const struct resident *r)
+{
+    return RECOVERY_MS + (int)time_for_size(r, RECOVERY_MS_PER_MB);
+}
+
 static bool is_within_limit(const struct resident *r, const struct resident_peer *peer)
 {
     const int max_lag = r->context->params.max_lag_ms;
@@ -318,8 +328,7 @@ void ovnha_resident_defer_if_lagging(struct resident *r,
         strcmp(ovnha_roles_completed_in(r), ovnha_sync_record(r)->generation.uuid) != 0;
     bool is_candidate = false;
     const char *better = applies ? find_better_node(r, &is_candidate) : NULL;
-    const int patience =
-        better ? RECOVERY_MS + (int)time_for_size(r, RECOVERY_MS_PER_MB) : 0;
+    const int patience = better ? ovnha_peers_recovery_ms(r) : 0;
     const bool has_expired = ovnha_resident_lasts(
         &r->peers->deferral.since, better && !ovnha_membership_is_unmanaged(r), patience);
 

@@ -67,7 +67,8 @@ static bool has_reported(const struct resident_peer *peer)
 static void add_own_report(const struct resident *r, struct ovnha_promotion_facts *facts)
 {
     struct ovnha_node_report own = {.populated = ovnha_instance_is_populated(r),
-                                    .unbroken = r->sync->unbroken};
+                                    .unbroken = r->sync->unbroken,
+                                    .kept_power = r->sync->kept_power};
 
     ovnha_text_copy(own.node, sizeof own.node, ovnha_instance_node(r));
     ovnha_text_copy(own.content, sizeof own.content, ovnha_instance_content(r));
@@ -122,6 +123,7 @@ void ovnha_resident_judgement_facts(const struct resident *r,
     facts->quorate = ovnha_resident_quorum(r);
     name_nodes(r, facts);
     add_reports(r, facts);
+    ovnha_sync_add_power_facts(r, facts);
     facts->shared = r->sync->shared;
     facts->attachments = *ovnha_instance_attachments(r);
     ovnha_text_copy(facts->former_active, sizeof facts->former_active,
@@ -143,6 +145,10 @@ void ovnha_resident_live_through(struct resident *r)
     const struct ovnha_member *member =
         ovnha_members_find(&r->sync->record.in_sync, ovnha_instance_node(r));
 
+    /* The active node may list this replica as in sync before this daemon learns that. */
+    if (ovnha_instance_is_confirmed(r)) {
+        ovnha_resident_set_unbroken(r, true);
+    }
     if (ovnha_resident_quorum(r) != OVNHA_YES || !member) {
         ovnha_sync_continuity_lost(r);
     } else if (ovnha_resident_is_serving(r) ||
@@ -212,8 +218,12 @@ void ovnha_resident_judge(struct resident *r)
     struct ovnha_candidacy_verdict verdict;
 
     ovnha_resident_load_damage_ban(r);
+    ovnha_sync_time_power_wait(r);
     ovnha_sync_update_judgement(r);
     ovnha_promotion_decide(&r->sync->judgement, &verdict);
+    if (verdict.candidacy == OVNHA_MUST_WAIT) {
+        ovnha_sync_check_completeness(r);
+    }
     explain_files(r, &verdict);
     ovnha_resident_defer_if_lagging(r, &verdict);
     ovnha_resident_note_awaited(r, &verdict);

@@ -28,10 +28,16 @@ struct resident_sync {
 
     /* unbroken.c */
     bool unbroken;
+    bool kept_power;
     bool candidate;
     bool ineligible;
     bool barred;           /* by a ban, a rule or maintenance mode */
     ovnha_msec barred_due; /* when that is read again */
+
+    /* power_wait.c */
+    ovnha_msec silent_since; /* an awaited node has not reported; or 0 */
+    bool reports_overdue;
+    char complete_in[OVNHA_UUID_SIZE]; /* the generation whose writes are all here */
 };
 
 /* The instance is in the in-sync set, with quorum, and serves or is confirmed. */
@@ -41,6 +47,14 @@ void ovnha_sync_continuity_established(struct resident *r);
 enum ovnha_result ovnha_resident_add_to_record(struct resident *r,
                                                const struct ovnha_repl_state *fresh,
                                                struct ovnha_err *err) OVNHA_MUST_USE;
+/* Sets the facts for the wait of a node that lost power.  Add the reports first. */
+void ovnha_sync_add_power_facts(const struct resident *r,
+                                struct ovnha_promotion_facts *facts);
+/* Call before each verdict.  Updates `reports_overdue`. */
+void ovnha_sync_time_power_wait(struct resident *r);
+/* Checks whether the host rebooted after a clean stop, and so lost no write.  The check
+ * can be slow, so call it only after a verdict to wait. */
+void ovnha_sync_check_completeness(struct resident *r);
 /* The facts point into the modules' state. */
 void ovnha_resident_judgement_facts(const struct resident *r,
                                     struct ovnha_promotion_facts *facts);

@@ -42,6 +42,11 @@ const struct ovnha_promotion_facts *ovnha_sync_judgement(const struct resident *
     return &r->sync->judgement;
 }
 
+bool ovnha_sync_has_kept_power(const struct resident *r)
+{
+    return r->sync->kept_power;
+}
+
 bool ovnha_sync_is_unbroken(const struct resident *r)
 {
     return r->sync->unbroken;

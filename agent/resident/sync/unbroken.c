@@ -13,6 +13,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <limits.h>
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
@@ -28,10 +29,20 @@
 /* How late this node learns that it cannot be promoted. */
 #define BARRED_MS 5000
 
+/* A start that finds a torn file removes the file `unbroken`, and leaves this one. */
+static void kept_power_path(const struct resident *r, char path[PATH_MAX])
+{
+    snprintf(path, PATH_MAX, "%s/kept-power", r->context->paths.state_dir);
+}
+
 /* A helper that starts anew finds what the one before it knew. */
 void ovnha_resident_load_unbroken(struct resident *r)
 {
+    char path[PATH_MAX];
+
+    kept_power_path(r, path);
     r->sync->unbroken = access(r->context->paths.unbroken, F_OK) == 0;
+    r->sync->kept_power = access(path, F_OK) == 0;
 }
 
 static bool note(const char *path)
@@ -41,17 +52,24 @@ static bool note(const char *path)
     return fd >= 0 && close(fd) == 0;
 }
 
-void ovnha_resident_set_unbroken(struct resident *r, bool unbroken)
+static void set_file(const char *path, bool exists)
 {
-    const char *path = r->context->paths.unbroken;
-
-    if (unbroken == r->sync->unbroken) {
-        return;
-    }
-    if (unbroken ? !note(path) : unlink(path) != 0 && errno != ENOENT) {
+    if (exists ? !note(path) : unlink(path) != 0 && errno != ENOENT) {
         qb_log(LOG_WARNING, "%s: %s", path, strerror(errno));
     }
-    r->sync->unbroken = unbroken;
+}
+
+void ovnha_resident_set_unbroken(struct resident *r, bool unbroken)
+{
+    char path[PATH_MAX];
+
+    if (unbroken == r->sync->unbroken && unbroken == r->sync->kept_power) {
+        return;
+    }
+    kept_power_path(r, path);
+    set_file(path, unbroken);
+    set_file(r->context->paths.unbroken, unbroken);
+    r->sync->unbroken = r->sync->kept_power = unbroken;
     ovnha_resident_tell(r);
 }
 
@@ -105,13 +123,17 @@ void ovnha_resident_update_candidate(struct resident *r)
     const enum ovnha_candidacy candidacy = ovnha_instance_facts(r)->lineage.candidacy;
     const bool applies =
         ovnha_instance_condition(r) == OVNHA_COPY_BACKUP &&
-        (r->sync->unbroken || has_lagging_entry(&r->sync->record)) &&
+        (r->sync->unbroken || r->sync->kept_power ||
+         has_lagging_entry(&r->sync->record)) &&
         !ovnha_repl_is_lagging(&r->sync->record, ovnha_instance_node(r)) &&
         !ovnha_resident_serving_peer(r);
     const bool candidate = applies && candidacy == OVNHA_MAY && !is_barred(r);
+    /* In synchronous mode, a ban is no reason to give up acknowledged writes. */
+    const bool is_dispensable =
+        candidacy == OVNHA_MAY_NOT ||
+        (candidacy == OVNHA_MAY && !candidate && !r->context->params.synchronous);
 
-    r->sync->ineligible = applies && !candidate && candidacy != OVNHA_MUST_WAIT &&
-                          ovnha_instance_marks_known(r);
+    r->sync->ineligible = applies && is_dispensable && ovnha_instance_marks_known(r);
     if (candidate != r->sync->candidate) {
         r->sync->candidate = candidate;
         ovnha_resident_tell(r);

@@ -183,14 +183,63 @@ static void judge_bans(const struct ovnha_overview *o, struct ovnha_findings *f)
     ovnha_by_remedy(f, "remove at least one ban", OVNHA_DELETE_CONSTRAINT, constraint);
 }
 
-static bool has_answered(const struct ovnha_overview *o, const char *name)
+/* Whether the node's daemon has answered, or Pacemaker runs there. */
+static bool is_up(const struct ovnha_overview *o, const char *name)
 {
     for (size_t i = 0; i < o->n_nodes; i++) {
         if (strcmp(o->node[i].name, name) == 0) {
-            return o->node[i].heard == OVNHA_HEARD_ALL;
+            return o->node[i].heard == OVNHA_HEARD_ALL || o->node[i].seen->online;
         }
     }
     return false;
+}
+
+static bool has_failed_instance(const struct ovnha_overview_node *node)
+{
+    for (size_t i = 0; i < node->n_dbs; i++) {
+        if (!node->db[i].answered) {
+            return true;
+        }
+    }
+    return node->heard != OVNHA_HEARD_ALL;
+}
+
+/* Returns false if nothing is known that keeps this running node from being promoted. */
+static bool advise_on_awaited(const struct ovnha_overview *o,
+                              const struct ovnha_overview_node *node,
+                              struct ovnha_findings *f)
+{
+    static const char otherwise[] = "to continue without its writes: ovnha accept-loss";
+
+    if (node->banned[0]) {
+        ovnha_by_remedy(f, "", OVNHA_DELETE_CONSTRAINT, node->banned);
+        ovnha_advise(f,
+                     "either run 'ovnha accept-loss' to continue without the writes of "
+                     "%s, or remove its ban",
+                     node->name);
+    } else if (node->seen->standby) {
+        ovnha_advise(f, "end the standby: ovnha unstandby %s; %s", node->name, otherwise);
+    } else if (has_failed_instance(node)) {
+        ovnha_advise(f,
+                     "wait until Pacemaker has recovered %s on %s; if that fails: "
+                     "crm_mon -1 -rf; %s",
+                     o->resource, node->name, otherwise);
+    } else {
+        return false;
+    }
+    return true;
+}
+
+static void advise_on_running(const struct ovnha_overview *o, struct ovnha_findings *f)
+{
+    for (size_t i = 0; i < o->n_nodes; i++) {
+        if (ovnha_overview_awaits(o, o->node[i].name) &&
+            advise_on_awaited(o, &o->node[i], f)) {
+            return;
+        }
+    }
+    ovnha_advise(f, "all nodes that the promotion waits for are running; if the reason "
+                    "above persists: ovnha accept-loss");
 }
 
 /* A daemon of a released version calls it a "history split". */
@@ -209,7 +258,7 @@ static void advise_on_promotion(const struct ovnha_overview *o,
     for (size_t i = 0; i < o->n_awaited; i++) {
         const size_t length = strlen(absent);
 
-        if (!has_answered(o, o->awaited[i])) {
+        if (!is_up(o, o->awaited[i])) {
             snprintf(absent + length, sizeof absent - length, " %s", o->awaited[i]);
             n_absent++;
         }
@@ -221,9 +270,7 @@ static void advise_on_promotion(const struct ovnha_overview *o,
                      n_absent > 1 ? "s" : "", absent,
                      n_absent > 1 ? "the nodes are" : "the node is");
     } else if (o->n_awaited > 0) {
-        ovnha_advise(f,
-                     "all nodes that the promotion waits for are running; if the reason "
-                     "above persists: ovnha accept-loss");
+        advise_on_running(o, f);
     } else if (is_split_brain(o->reason)) {
         ovnha_advise(f, "to compare the nodes and choose the data to keep: ovnha "
                         "accept-loss; " OVNHA_SEE("Split brain"));

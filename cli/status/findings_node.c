@@ -489,11 +489,7 @@ static void judge_copy(const struct ovnha_overview *o,
                            "in a failover or split brain",
                            node->name, (long long)node->set_aside,
                            node->set_aside == 1 ? "" : "s");
-        ovnha_advise(f, "%sto review the changes, run on %s: ovnha salvage",
-                     o->n_synchronous > 0 ? "in a synchronous database, these are "
-                                            "normally writes that got no reply; "
-                                          : "",
-                     node->name);
+        ovnha_advise(f, "to review the changes, run on %s: ovnha salvage", node->name);
     }
 }
 

@@ -309,6 +309,23 @@ static void test_the_cause_comes_first(void **state)
         "ovndb");
 }
 
+static void test_an_awaited_node_that_is_online_needs_no_boot(void **state)
+{
+    static const char waits[] = "no node is promoted: node1 is waiting for node3";
+
+    (void)state;
+    found_first("node1 unpromoted; node3 without-helper; awaits node3", waits,
+                "wait until Pacemaker has recovered ovndb on node3; if that fails: "
+                "crm_mon -1 -rf; to continue without its writes: ovnha accept-loss");
+    found_first("node1 unpromoted; node3 standby; awaits node3", waits,
+                "end the standby: ovnha unstandby node3; to continue without its writes: "
+                "ovnha accept-loss");
+    found_first("node1 unpromoted; node3 banned; awaits node3", waits,
+                "either run 'ovnha accept-loss' to continue without the writes of node3, "
+                "or remove its ban: pcs constraint delete ban-1, or: crm configure "
+                "delete ban-1");
+}
+
 /* As one that keeps the role from a host far away. */
 static void test_what_is_barred_on_purpose_stays_so(void **state)
 {
@@ -443,6 +460,7 @@ int main(void)
         cmocka_unit_test(test_every_finding_reads_well),
         cmocka_unit_test(test_who_is_awaited_is_the_next_step),
         cmocka_unit_test(test_the_cause_comes_first),
+        cmocka_unit_test(test_an_awaited_node_that_is_online_needs_no_boot),
         cmocka_unit_test(test_what_is_barred_on_purpose_stays_so),
         cmocka_unit_test(test_northd_is_started_where_it_is_managed),
         cmocka_unit_test(test_where_more_is_known),

@@ -51,11 +51,26 @@ static void nobody_waits_for_a_node_in_maintenance(void **state)
     assert_true(is_candidate(*state, false, false));
 }
 
+static void a_node_that_a_restart_recovers_is_not_ineligible(void **state)
+{
+    struct resident *r = *state;
+
+    r->instance->marks_known = true;
+    r->instance->facts.lineage.candidacy = OVNHA_MAY_NOT;
+    ovnha_resident_update_candidate(r);
+    assert_true(r->sync->ineligible);
+    r->sync->needs_restart = true;
+    ovnha_resident_update_candidate(r);
+    assert_false(r->sync->ineligible);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(nobody_waits_for_a_node_in_maintenance, set_up,
                                         free_resident),
+        cmocka_unit_test_setup_teardown(a_node_that_a_restart_recovers_is_not_ineligible,
+                                        set_up, free_resident),
     };
 
     fake_provider.is_managed = is_managed;

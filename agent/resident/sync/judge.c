@@ -184,7 +184,7 @@ static bool has_mismatch(const struct resident *r)
 /* The rules know only that a file is not the noted one. */
 static void explain_files(const struct resident *r, struct ovnha_candidacy_verdict *verdict)
 {
-    if (has_mismatch(r)) {
+    if (r->sync->needs_restart) {
         verdict->candidacy = OVNHA_MAY_NOT;
         verdict->preferred = false;
         ovnha_text_copy(verdict->reason, sizeof verdict->reason,
@@ -224,6 +224,7 @@ void ovnha_resident_judge(struct resident *r)
     if (verdict.candidacy == OVNHA_MUST_WAIT) {
         ovnha_sync_check_completeness(r);
     }
+    r->sync->needs_restart = has_mismatch(r);
     explain_files(r, &verdict);
     ovnha_resident_defer_if_lagging(r, &verdict);
     ovnha_resident_note_awaited(r, &verdict);

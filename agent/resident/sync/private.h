@@ -25,6 +25,7 @@ struct resident_sync {
     bool lived_through;
 
     struct ovnha_promotion_facts judgement;
+    bool needs_restart; /* the last verdict holds only until the instance is restarted */
 
     /* unbroken.c */
     bool unbroken;

@@ -130,7 +130,7 @@ void ovnha_resident_update_candidate(struct resident *r)
     const bool candidate = applies && candidacy == OVNHA_MAY && !is_barred(r);
     /* In synchronous mode, a ban is no reason to give up acknowledged writes. */
     const bool is_dispensable =
-        candidacy == OVNHA_MAY_NOT ||
+        (candidacy == OVNHA_MAY_NOT && !r->sync->needs_restart) ||
         (candidacy == OVNHA_MAY && !candidate && !r->context->params.synchronous);
 
     r->sync->ineligible = applies && is_dispensable && ovnha_instance_marks_known(r);

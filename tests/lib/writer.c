@@ -2,7 +2,7 @@
 /* writer - a client that never stops writing, for tests of failovers.
  *
  *   writer [-n NAME] [-r RATE] [-b ROWS] [-d SECONDS] [-c COUNT] [-s SCHEMA] [-t TABLE]
- *          [-w MS] [-p MS] ADDRESSES PORT FILE
+ *          [-v COLUMN] [-w MS] [-p MS] ADDRESSES PORT FILE
  *
  * It inserts rows NAME-1, NAME-2, ... into the Northbound table Address_Set, or into that
  * TABLE of that SCHEMA, ROWS of them (1, the default) in each transaction, RATE of them a
@@ -11,6 +11,7 @@
  * acknowledgement may be there or not: its name is never used again.  After a failure it
  * connects again at once; no attempt to connect or to write gets more than 0.3 s.
  * -w sets another limit for an attempt, and -p a longer pause after a failure.
+ * -v also stores the name of each row in that string column.
  *
  * ADDRESSES may be several, with commas between them, as of a clustered database: after
  * each failure it goes on with the next one, and stays with it until that fails.
@@ -48,7 +49,7 @@
 #define MAX_REMOTES 8
 
 struct writer {
-    const char *name, *schema, *table;
+    const char *name, *schema, *table, *column;
     long rate, rows, count, attempt_ms, pause_ms;
     ovnha_msec end;
     /* Of these remotes it uses one, until that fails. */
@@ -99,10 +100,14 @@ static enum ovnha_result insert(struct writer *writer, ovnha_msec deadline,
     enum ovnha_result result;
 
     for (long i = 1; i <= writer->rows; i++) {
-        json_array_append_new(
-            operations,
-            json_pack("{ss, ss, s{so}}", "op", "insert", "table", writer->table, "row",
-                      "name", json_sprintf("%s-%ld", writer->name, writer->tried + i)));
+        json_t *name = json_sprintf("%s-%ld", writer->name, writer->tried + i);
+        json_t *row = json_pack("{so}", "name", name);
+
+        if (writer->column) {
+            json_object_set(row, writer->column, name);
+        }
+        json_array_append_new(operations, json_pack("{ss, ss, so}", "op", "insert", "table",
+                                                    writer->table, "row", row));
     }
     result = ovnha_ovsdb_transact(writer->db, writer->schema, operations, &results,
                                   deadline, err);
@@ -173,7 +178,8 @@ static void write_on(struct writer *writer)
 static int usage(void)
 {
     fputs("usage: writer [-n NAME] [-r RATE] [-b ROWS] [-d SECONDS] [-c COUNT] "
-          "[-s SCHEMA] [-t TABLE] [-w MS] [-p MS] ADDRESS[,ADDRESS...] PORT FILE\n",
+          "[-s SCHEMA] [-t TABLE] [-v COLUMN] [-w MS] [-p MS] "
+          "ADDRESS[,ADDRESS...] PORT FILE\n",
           stderr);
     return 2;
 }
@@ -191,7 +197,7 @@ static bool read_options(int argc, char *argv[], struct writer *writer)
     long seconds = 0;
     int option;
 
-    while ((option = getopt(argc, argv, "n:r:b:d:c:s:t:w:p:")) != -1) {
+    while ((option = getopt(argc, argv, "n:r:b:d:c:s:t:v:w:p:")) != -1) {
         bool right = true;
 
         switch (option) {
@@ -203,6 +209,9 @@ static bool read_options(int argc, char *argv[], struct writer *writer)
             break;
         case 't':
             writer->table = optarg;
+            break;
+        case 'v':
+            writer->column = optarg;
             break;
         case 'r':
             right = read_number(optarg, &writer->rate);

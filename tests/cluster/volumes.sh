@@ -23,6 +23,8 @@ lose_volume() { # DIRECTORIES HOST...
 	local host
 	for host in "${@:2}"; do
 		on "$host" test -e /etc/ovnha-mount-points-cleared || clear_mount_points "$host" || return
+		# With this file of the machine, the agent takes the host for a container and avoids its root file system.
+		on "$host" rm -f /.dockerenv || return
 		on "$host" sh -ec 'for directory in $1; do
 			mountpoint -q "$directory" || continue
 			mkdir -p "/run/volume$directory"

@@ -57,7 +57,7 @@ await_instances() {
 	local host
 	[[ ! $in_maintenance ]] && (($(hosts | wc -l) >= 2)) || return 0
 	for host; do
-		wait_for "$FAULT_LIMIT" helper_pid "$host" || return 0
+		wait_for "$FAULT_LIMIT" on "$host" test -S "/run/ovnha/$RESOURCE/helper.ctl" || return 0
 	done
 }
 

@@ -83,16 +83,18 @@ best_node() {
 
 follow_advice() {
 	local advice host
+	local -a words
 	advice=$(for host in $(hosts); do status_of "$host"; done)
 	echo "$advice" >>"$work/advice"
-	if [[ $advice == *'ovnha accept-loss'* ]] && nobody_is_promoted; then
+	if [[ $advice =~ crm_resource\ --restart\ --resource\ [a-z-]+(\ --node\ node[0-9])? ]]; then
+		read -ra words <<<"${BASH_REMATCH[0]}"
+		act "${words[*]}" on "$(observer)" timeout "$LIMIT" "${words[@]}"
+	elif [[ $advice == *'ovnha accept-loss'* ]] && nobody_is_promoted; then
 		host=$(best_node)
 		act "accept-loss on $host" ovnha "$host" accept-loss --yes --timeout "$FAULT_LIMIT"
 	elif [[ $advice =~ ovnha\ reinit\ (node[0-9]) ]]; then
 		host=${BASH_REMATCH[1]}
 		act "reinit $host" ovnha "$host" reinit --yes --timeout "$FAULT_LIMIT" "$host"
-	elif [[ $advice == *'resource restart'* ]]; then
-		act restart restart
 	elif [[ $advice == *'resource refresh'* || $advice == *'--refresh'* ]]; then
 		act refresh refresh
 	else

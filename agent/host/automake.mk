@@ -2,18 +2,12 @@
 # This host's servers and files: look at them, and carry out the steps of a plan.
 
 agent_libagent_la_SOURCES += \
-	agent/host/aside_compare.c \
-	agent/host/aside_compare.h \
 	agent/host/ask.c \
 	agent/host/ask.h \
 	agent/host/client_listeners.c \
 	agent/host/client_listeners.h \
 	agent/host/content_digest.c \
 	agent/host/content_digest.h \
-	agent/host/conversion.c \
-	agent/host/conversion.h \
-	agent/host/conversion_check.c \
-	agent/host/conversion_check.h \
 	agent/host/daemon_options.c \
 	agent/host/daemon_options.h \
 	agent/host/daemons.c \
@@ -73,18 +67,26 @@ agent_libagent_la_SOURCES += \
 	agent/host/ovn_ctl.h \
 	agent/host/port_check.c \
 	agent/host/port_check.h \
+	agent/host/preserve/aside_compare.c \
+	agent/host/preserve/aside_compare.h \
+	agent/host/preserve/conversion.c \
+	agent/host/preserve/conversion.h \
+	agent/host/preserve/conversion_check.c \
+	agent/host/preserve/conversion_check.h \
 	agent/host/preserve/foreign_file.c \
 	agent/host/preserve/foreign_file.h \
 	agent/host/preserve/overwrite.c \
 	agent/host/preserve/overwrite.h \
 	agent/host/preserve/overwrite_rule.c \
 	agent/host/preserve/overwrite_rule.h \
-	agent/host/previous_files.c \
-	agent/host/previous_files.h \
-	agent/host/previous_store.c \
-	agent/host/previous_store.h \
-	agent/host/quarantine.c \
-	agent/host/quarantine.h \
+	agent/host/preserve/previous_files.c \
+	agent/host/preserve/previous_files.h \
+	agent/host/preserve/previous_store.c \
+	agent/host/preserve/previous_store.h \
+	agent/host/preserve/quarantine.c \
+	agent/host/preserve/quarantine.h \
+	agent/host/preserve/set_aside.c \
+	agent/host/preserve/set_aside.h \
 	agent/host/operation.c \
 	agent/host/operation.h \
 	agent/host/reinit.c \
@@ -101,8 +103,6 @@ agent_libagent_la_SOURCES += \
 	agent/host/served.h \
 	agent/host/server_files.c \
 	agent/host/server_files.h \
-	agent/host/set_aside.c \
-	agent/host/set_aside.h \
 	agent/host/start_failure.c \
 	agent/host/start_failure.h \
 	agent/host/start_settings.c \

@@ -14,7 +14,7 @@
 #include "agent/base/log.h"
 #include "agent/base/memory.h"
 #include "execute_steps.h"
-#include "set_aside.h"
+#include "preserve/set_aside.h"
 
 /* Of what is left, for a step that others follow whatever becomes of it: a server that
  * hangs takes no more time from them. */

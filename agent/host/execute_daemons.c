@@ -6,8 +6,8 @@
 
 #include "agent/base/database_directory.h"
 #include "agent/base/log.h"
-#include "conversion.h"
-#include "conversion_check.h"
+#include "preserve/conversion.h"
+#include "preserve/conversion_check.h"
 #include "daemons.h"
 #include "file_recovery.h"
 #include "gate_process.h"

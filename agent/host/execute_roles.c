@@ -19,10 +19,10 @@
 #include "gather.h"
 #include "local_sockets.h"
 #include "preserve/overwrite.h"
-#include "previous_files.h"
+#include "preserve/previous_files.h"
 #include "replica_listeners.h"
 #include "schema_check.h"
-#include "set_aside.h"
+#include "preserve/set_aside.h"
 
 /* Between two looks at a server that is about to change. */
 #define LOOK_AGAIN_MS 10

@@ -24,7 +24,7 @@
 #include "replica_listeners.h"
 #include "run_northd.h"
 #include "schema_check.h"
-#include "set_aside.h"
+#include "preserve/set_aside.h"
 
 /* Looking may take this much of an operation's time, so that something is left to
  * act in; a server that does not answer by then is silent. */

@@ -13,7 +13,7 @@
 #include "content_monitor.h"
 #include "damage_report.h"
 #include "libovnha/ovsdb/jsonrpc_socket.h"
-#include "quarantine.h"
+#include "preserve/quarantine.h"
 
 /* For a disk that does not answer, beyond a step's own time limit. */
 #define GRACE_S 5

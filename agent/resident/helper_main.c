@@ -47,7 +47,7 @@
 #include "agent/cluster/local_provider.h"
 #include "agent/cluster/node_lookup.h"
 #include "agent/host/daemons.h"
-#include "agent/host/set_aside.h"
+#include "agent/host/preserve/set_aside.h"
 #include "agent/proxy/outage.h"
 #include "agent/proxy/proxy_provider.h"
 #include "agent/proxy/server.h"

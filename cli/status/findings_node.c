@@ -3,7 +3,7 @@
  * copy of the data. */
 #include "cli/view/overview.h"
 
-#include "agent/host/conversion_check.h"
+#include "agent/host/preserve/conversion_check.h"
 #include "cli/view/bundle.h"
 #include "cli/view/judge.h"
 #include "damage.h"

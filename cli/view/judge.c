@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#include "agent/host/conversion_check.h"
+#include "agent/host/preserve/conversion_check.h"
 #include "bundle.h"
 #include "judge_bundle.h"
 #include "cli/base/stamp.h"

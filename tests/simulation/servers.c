@@ -30,7 +30,7 @@
 #include "agent/host/port_check.h"
 #include "agent/host/replica_listeners.h"
 #include "agent/host/schema_check.h"
-#include "agent/host/set_aside.h"
+#include "agent/host/preserve/set_aside.h"
 #include "agent/host/stream.h"
 #include "agent/host/units.h"
 #include "agent/host/worker.h"

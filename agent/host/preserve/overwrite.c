@@ -9,10 +9,10 @@
 
 #include <ovnha/recovery.h>
 
-#include "agent/host/conversion.h"
+#include "conversion.h"
 #include "agent/host/damage_report.h"
 #include "agent/host/file_notes.h"
-#include "agent/host/set_aside.h"
+#include "set_aside.h"
 #include "agent/host/start_settings.h"
 #include "foreign_file.h"
 

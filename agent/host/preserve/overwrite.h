@@ -2,7 +2,7 @@
 #ifndef OVNHA_AGENT_HOST_PRESERVE_OVERWRITE_H
 #define OVNHA_AGENT_HOST_PRESERVE_OVERWRITE_H
 
-#include "agent/host/quarantine.h"
+#include "quarantine.h"
 #include "overwrite_rule.h"
 
 /* Code that replaces, truncates, converts, repairs or deletes a database file, or tells a

@@ -18,7 +18,7 @@
 
 #include <ovnha/text.h>
 
-#include "agent/host/set_aside.h"
+#include "agent/host/preserve/set_aside.h"
 #include "agent/host/tls_check.h"
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"

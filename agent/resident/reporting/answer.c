@@ -21,7 +21,7 @@
 #include "agent/base/file_limit.h"
 #include "agent/host/installed_schema.h"
 #include "agent/host/run_northd.h"
-#include "agent/host/set_aside.h"
+#include "agent/host/preserve/set_aside.h"
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"

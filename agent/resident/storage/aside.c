@@ -13,7 +13,7 @@
 
 #include <qb/qblog.h>
 
-#include "agent/host/set_aside.h"
+#include "agent/host/preserve/set_aside.h"
 #include "libovnha/base/subprocess.h"
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"

@@ -11,8 +11,8 @@
 #include "agent/base/child.h"
 #include "agent/base/log.h"
 #include "agent/host/file_stamp.h"
-#include "agent/host/previous_files.h"
-#include "agent/host/previous_store.h"
+#include "agent/host/preserve/previous_files.h"
+#include "agent/host/preserve/previous_store.h"
 
 #define CHANGED_MS 3000  /* between updates while the database files change */
 #define IDLE_MS    10000 /* otherwise, if a disk is filling up */

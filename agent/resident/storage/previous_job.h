@@ -4,8 +4,9 @@
 
 #include "agent/base/context.h"
 
-/* Updates the previous files (agent/host/previous_files.h) periodically in a child, so
- * that the daemon's loop never waits for the disk.  There is one job per process. */
+/* Updates the previous files (agent/host/preserve/previous_files.h) periodically in a
+ * child, so that the daemon's loop never waits for the disk.  There is one job per
+ * process. */
 
 /* Call on every turn of the loop.  'busy' postpones an update, for a limited time. */
 void ovnha_previous_job_run(const struct ovnha_context *context, bool busy);

@@ -18,8 +18,8 @@
 
 #include "agent/base/log.h"
 #include "agent/record/record_file.h"
-#include "database_file.h"
-#include "file_notes.h"
+#include "agent/host/database_file.h"
+#include "agent/host/file_notes.h"
 #include "libovnha/base/owned_file.h"
 #include "libovnha/copies/kept_copy.h"
 #include "libovnha/copies/kept_files.h"

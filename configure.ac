@@ -101,6 +101,7 @@ ovnha_saved_CPPFLAGS=$CPPFLAGS
 CPPFLAGS="$CPPFLAGS $CIB_CFLAGS"
 AC_CHECK_DECLS([free_xml], [], [], [[#include <crm/common/xml.h>]])
 CPPFLAGS=$ovnha_saved_CPPFLAGS
+PKG_CHECK_MODULES([RULES], [pacemaker-pe_rules >= 2.1.5])
 PKG_CHECK_MODULES([UUID], [uuid])
 PKG_CHECK_MODULES([OPENSSL], [libssl >= 1.1.1 libcrypto >= 1.1.1])
 PKG_CHECK_MODULES([LIBXML], [libxml-2.0 >= 2.9])

@@ -27,6 +27,7 @@ BuildRequires:  pkgconfig(libxml-2.0) >= 2.9
 BuildRequires:  pkgconfig(libssl) >= 1.1.1
 BuildRequires:  pkgconfig(nettle) >= 3.4
 BuildRequires:  pkgconfig(pacemaker-cib) >= 2.1.5
+BuildRequires:  pkgconfig(pacemaker-pe_rules) >= 2.1.5
 BuildRequires:  pkgconfig(uuid)
 Recommends:     openvswitch
 Recommends:     pacemaker

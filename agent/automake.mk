@@ -11,9 +11,6 @@ agent_libagent_la_SOURCES =
 noinst_LTLIBRARIES += agent/libcluster.la
 agent_libcluster_la_SOURCES =
 
-# What reads XML, for the command too; agent/base defines the library.
-agent_libxml_la_SOURCES =
-
 # What needs libxml2 or Pacemaker's libraries, too.
 noinst_LTLIBRARIES += agent/libhelper.la
 agent_libhelper_la_SOURCES =
@@ -25,6 +22,7 @@ include agent/ocf/automake.mk
 include agent/resident/automake.mk
 include agent/host/automake.mk
 include agent/cluster/automake.mk
+include agent/cib/automake.mk
 include agent/record/automake.mk
 include agent/base/automake.mk
 include agent/proxy/automake.mk

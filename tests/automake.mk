@@ -15,6 +15,7 @@ unit_tests = \
 	tests/unit/test_bundle \
 	tests/unit/test_candidacy \
 	tests/unit/test_cib \
+	tests/unit/test_cib_config \
 	tests/unit/test_cli_bundle \
 	tests/unit/test_cli_synchronous \
 	tests/unit/test_cluster \
@@ -86,6 +87,7 @@ unit_tests = \
 	tests/unit/test_gated_rows \
 	tests/unit/test_proxy \
 	tests/unit/test_resident_placement \
+	tests/unit/test_resident_policy \
 	tests/unit/test_resident_promote \
 	tests/unit/test_resident_read_only \
 	tests/unit/test_resident_record \
@@ -130,14 +132,14 @@ tests_unit_test_recovery_SOURCES = tests/unit/test_recovery.c tests/unit/say.h $
 tests_unit_test_rows_SOURCES = tests/unit/test_rows.c tests/unit/say.h $(facts_text)
 tests_unit_test_source_SOURCES = tests/unit/test_source.c tests/unit/say.h $(facts_text)
 tests_unit_test_bans_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS)
-tests_unit_test_bans_LDADD = agent/libhelper.la libovnha/libcore.la $(LIBXML_LIBS) \
-	$(JANSSON_LIBS) $(CMOCKA_LIBS)
+tests_lib_read_cib_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS) $(CIB_CFLAGS)
+tests_lib_read_cib_LDADD = cli/libcli.la $(LDADD) $(CIB_LIBS)
+tests_unit_test_cib_config_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS)
 tests_unit_test_cib_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS) $(CIB_CFLAGS)
 tests_unit_test_group_LDADD = $(LDADD) $(GROUP_LIBS)
 tests_unit_test_quorum_LDADD = $(LDADD) $(GROUP_LIBS)
 tests_unit_test_hands_off_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS)
-tests_unit_test_hands_off_LDADD = $(tests_unit_test_bans_LDADD)
-tests_unit_test_crm_mon_LDADD = agent/libhelper.la libovnha/libcore.la \
+tests_unit_test_crm_mon_LDADD = agent/libhelper.la agent/libagent.la libovnha/libcore.la \
 	$(LIBXML_LIBS) $(JANSSON_LIBS) $(COROSYNC_LIBS) $(CMOCKA_LIBS)
 tests_unit_test_http_LDADD = cli/libcli.la $(LDADD)
 tests_unit_test_overview_fold_SOURCES = tests/unit/test_overview_fold.c tests/unit/overview_text.h
@@ -183,6 +185,7 @@ neighbours = tests/lib/neighbours.c tests/lib/neighbours.h tests/lib/resident_st
 tests_unit_test_resident_clients_SOURCES = tests/unit/test_resident_clients.c $(neighbours)
 tests_unit_test_resident_handover_SOURCES = tests/unit/test_resident_handover.c $(neighbours)
 tests_unit_test_resident_placement_SOURCES = tests/unit/test_resident_placement.c $(neighbours)
+tests_unit_test_resident_policy_SOURCES = tests/unit/test_resident_policy.c $(neighbours)
 tests_unit_test_resident_promote_SOURCES = tests/unit/test_resident_promote.c $(neighbours)
 tests_unit_test_resident_read_only_SOURCES = tests/unit/test_resident_read_only.c $(facts_text) $(neighbours)
 tests_unit_test_resident_unbroken_SOURCES = tests/unit/test_resident_unbroken.c $(neighbours)
@@ -303,6 +306,7 @@ script_tests = \
 	tests/integration/test_agent_versions.sh \
 	tests/integration/test_agent_wrong_input.sh \
 	tests/integration/test_certificate_rotation.sh \
+	tests/integration/test_cib_reader.sh \
 	tests/integration/test_cli.sh \
 	tests/integration/test_cli_security.sh \
 	tests/integration/test_cut_off.sh \
@@ -340,7 +344,7 @@ script_tests = \
 	tests/unit/test_tap.sh \
 	tests/unit/test_timeline.sh
 # What they use.
-script_tools = tests/lib/fake_helper tests/lib/ovsdb_session \
+script_tools = tests/lib/fake_helper tests/lib/ovsdb_session tests/lib/read_cib \
 	tests/lib/run_plan
 
 # What needs a compiler and cmocka, and nothing else.
@@ -404,6 +408,7 @@ tests_lib_wall_clock_la_LDFLAGS = $(AM_LDFLAGS) -module -avoid-version -rpath /n
 
 EXTRA_DIST += $(script_tests) \
 	tests/README.md \
+	tests/lib/compare-cib \
 	tests/cluster \
 	tests/field \
 	tests/data \

@@ -34,6 +34,8 @@ agent_libagent_la_SOURCES += \
 	agent/base/params_table.c \
 	agent/base/relay_params.c \
 	agent/base/relay_params.h \
+	agent/base/scalar.c \
+	agent/base/scalar.h \
 	agent/base/scope.c \
 	agent/base/scope.h \
 	agent/base/server_options.c \
@@ -64,8 +66,3 @@ agent_ovnha_cluster_la_LDFLAGS = $(AM_LDFLAGS) -module -avoid-version -shared \
 # A child for what may block, for the helper and for the command.
 noinst_LTLIBRARIES += agent/libchild.la
 agent_libchild_la_SOURCES = agent/base/child.c agent/base/child.h
-
-# Pacemaker's XML, for the helper and for the command.
-noinst_LTLIBRARIES += agent/libxml.la
-agent_libxml_la_SOURCES += agent/base/xml.c agent/base/xml.h
-agent_libxml_la_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS)

@@ -7,7 +7,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <strings.h>
+
+#include "scalar.h"
 
 /* What each expects, and the words of a parameter of choice, by the enum that it has. */
 static const struct {
@@ -142,24 +143,6 @@ static bool parse_choice(enum ovnha_param_type type, const char *text, unsigned 
     return false;
 }
 
-/* The words of Pacemaker's own booleans (crm_str_to_boolean()). */
-static bool parse_boolean(const char *text, bool *value)
-{
-    static const char *const words[][2] = {
-        {"no", "yes"}, {"false", "true"}, {"off", "on"}, {"n", "y"}, {"0", "1"},
-    };
-
-    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
-        for (int j = 0; j < 2; j++) {
-            if (!strcasecmp(text, words[i][j])) {
-                *value = j;
-                return true;
-            }
-        }
-    }
-    return false;
-}
-
 /* One NODE:ADDRESS of `length` bytes.  Node names hold no colon, IPv6 addresses
  * do: the first one separates. */
 static const char *parse_node(const char *text, size_t length,
@@ -241,29 +224,23 @@ static const char *parse_databases(const char *text, unsigned *databases)
 
 #define DURATION_MAX_MS 3600000
 
-/* The units of Pacemaker's own durations. */
+/* A parameter has only the plain form: digits, followed directly by a unit. */
 static const char *parse_duration(const char *text, int *ms)
 {
-    static const struct {
-        const char *name;
-        int ms;
-    } units[] = {{"", 1000},     {"ms", 1},      {"msec", 1},
-                 {"s", 1000},    {"sec", 1000},  {"m", 60000},
-                 {"min", 60000}, {"h", 3600000}, {"hr", 3600000}};
     const size_t digits = strspn(text, "0123456789");
+    char one[16];
 
-    for (size_t i = 0; digits > 0 && i < sizeof units / sizeof units[0]; i++) {
-        if (strcasecmp(text + digits, units[i].name) == 0) {
-            const long number = strtol(text, NULL, 10);
-
-            if (number > DURATION_MAX_MS / units[i].ms) {
-                return "is longer than an hour";
-            }
-            *ms = (int)number * units[i].ms;
-            return NULL;
-        }
+    snprintf(one, sizeof one, "1%s", text + digits);
+    if (digits == 0 || strpbrk(text, " \t\r\n") || ovnha_parse_duration(one) <= 0) {
+        return "is not a valid duration";
     }
-    return "is not a valid duration";
+    const long long duration = ovnha_parse_duration(text);
+
+    if (duration < 0 || duration > DURATION_MAX_MS) {
+        return "is longer than an hour";
+    }
+    *ms = (int)duration;
+    return NULL;
 }
 
 const char *ovnha_param_parse_value(enum ovnha_param_type type, const char *text,
@@ -289,7 +266,7 @@ const char *ovnha_param_parse_value(enum ovnha_param_type type, const char *text
     case OVNHA_PARAM_PROTOCOL:
         return parse_choice(type, text, value) ? NULL : "is not a valid protocol";
     case OVNHA_PARAM_BOOLEAN:
-        return parse_boolean(text, value) ? NULL : "is not a valid boolean";
+        return ovnha_parse_boolean(text, value) ? NULL : "is not a valid boolean";
     case OVNHA_PARAM_PROBE:
         /* OVSDB raises 1..999 to 1000 without a word (MIN_PROBE in reconnect.c); who
          * writes so small a number most likely thought of seconds. */

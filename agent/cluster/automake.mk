@@ -10,8 +10,6 @@ agent_libagent_la_SOURCES += \
 	agent/cluster/publish.h
 
 agent_libhelper_la_SOURCES += \
-	agent/cluster/bans.c \
-	agent/cluster/bans.h \
 	agent/cluster/guarded_peer.c \
 	agent/cluster/guarded_peer.h \
 	agent/cluster/saved_cib.c \
@@ -41,11 +39,3 @@ agent_libhelper_la_SOURCES += \
 agent_libcluster_la_SOURCES += \
 	agent/cluster/corosync.c \
 	agent/cluster/corosync.h
-
-agent_libxml_la_SOURCES += \
-	agent/cluster/bundle.c \
-	agent/cluster/bundle.h \
-	agent/cluster/guard_config.c \
-	agent/cluster/guard_config.h \
-	agent/cluster/managed.c \
-	agent/cluster/managed.h

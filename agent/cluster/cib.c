@@ -16,10 +16,10 @@
 #include <ovnha/deadline.h>
 #include <ovnha/spawn.h>
 
-#include "agent/base/param_types.h"
-#include "agent/base/xml.h"
-#include "bans.h"
-#include "managed.h"
+#include "agent/base/scalar.h"
+#include "agent/cib/bans.h"
+#include "agent/cib/managed.h"
+#include "agent/cib/xml.h"
 
 /* libcib would wait two minutes for an answer; the helper's loop stands still meanwhile,
  * and a write that takes so long has met a cluster without a controller. */
@@ -31,6 +31,16 @@
 #define SILENT_MS 5000
 
 #define NAME_SIZE (OVNHA_NODE_SIZE + 32)
+
+/* The parts of the CIB that the reader needs.  They leave out the operation history, which
+ * is most of a large CIB, unless a rule needs an attribute of the root element. */
+#define TESTS_DC "configuration//expression[@attribute='#is_dc']"
+#define CONFIGURATION                                                                    \
+    "/cib[" TESTS_DC "] | /cib[not(" TESTS_DC ")]/configuration"                         \
+    " | /cib[not(" TESTS_DC ")]/status/node_state/transient_attributes"
+#define PROPERTIES                                                                       \
+    "/cib/configuration[crm_config//@id-ref]"                                            \
+    " | /cib/configuration/crm_config[not(.//@id-ref)]"
 
 struct ovnha_cib {
     char resource[OVNHA_NODE_SIZE];
@@ -208,17 +218,40 @@ enum ovnha_result ovnha_cib_read(struct ovnha_cib *cib, struct ovnha_repl_state 
     return result;
 }
 
+/* Queries `path`, and evaluates it at the current time.  Whatever the result, the caller
+ * calls close_config().  After a failure, `config` is empty. */
+static enum ovnha_result open_config(struct ovnha_cib *cib, const char *what,
+                                     const char *path, struct ovnha_config *config,
+                                     struct ovnha_err *err)
+{
+    xmlNode *found = NULL;
+    const enum ovnha_result result = query(cib, what, path, &found, err);
+
+    if (result != OVNHA_OK) {
+        free_result(found);
+        found = NULL;
+    }
+    ovnha_config_open(config, found, time(NULL));
+    return result;
+}
+
+static void close_config(struct ovnha_config *config)
+{
+    xmlNode *found = (xmlNode *)config->root;
+
+    ovnha_config_close(config);
+    free_result(found);
+}
+
 enum ovnha_result ovnha_cib_property(struct ovnha_cib *cib, const char *name, char *value,
                                      size_t size, struct ovnha_err *err)
 {
-    char path[NAME_SIZE];
-    xmlNode *found = NULL;
+    struct ovnha_config config;
+    const enum ovnha_result result = open_config(cib, name, PROPERTIES, &config, err);
+    const char *text = ovnha_config_property(&config, name);
 
-    snprintf(path, sizeof path, "//crm_config//nvpair[@name='%s']", name);
-    const enum ovnha_result result = query(cib, name, path, &found, err);
-
-    snprintf(value, size, "%s", found ? ovnha_xml_get(found, "value") : "");
-    free_result(found);
+    snprintf(value, size, "%s", text ? text : "");
+    close_config(&config);
     return result;
 }
 
@@ -242,35 +275,26 @@ enum ovnha_result ovnha_cib_attribute(struct ovnha_cib *cib, const char *node,
 enum ovnha_result ovnha_cib_is_managed(struct ovnha_cib *cib, const char *node,
                                        bool *managed, struct ovnha_err *err)
 {
-    enum ovnha_result result;
-    xmlNode *found = NULL;
-    char *path = ovnha_unmanaged_xpath(cib->resource, node);
+    struct ovnha_config config;
+    const enum ovnha_result result =
+        open_config(cib, "whether the resource is managed", CONFIGURATION, &config, err);
 
-    if (!path) {
-        return ovnha_fail(err, OVNHA_ERR_SYSTEM, "out of memory");
-    }
-    result = query(cib, "whether the resource is managed", path, &found, err);
     if (result == OVNHA_OK) {
-        *managed = !found;
+        *managed = ovnha_managed_in_cib(&config, cib->resource, node);
     }
-    free_result(found);
-    free(path);
+    close_config(&config);
     return result;
 }
 
 json_t *ovnha_cib_bans(struct ovnha_cib *cib)
 {
-    char *path = ovnha_bans_path(cib->resource);
+    struct ovnha_config config;
     struct ovnha_err err;
-    xmlNode *found = NULL;
-    json_t *bans;
 
-    if (!path || query(cib, "the constraints", path, &found, &err) != OVNHA_OK) {
-        found = NULL;
-    }
-    bans = ovnha_bans_read(found);
-    free_result(found);
-    free(path);
+    (void)open_config(cib, "the constraints", CONFIGURATION, &config, &err);
+    json_t *bans = ovnha_bans_read(&config, cib->resource);
+
+    close_config(&config);
     return bans;
 }
 
@@ -360,7 +384,6 @@ enum ovnha_result ovnha_cib_node_is_off(struct ovnha_cib *cib, const char *node,
                                         bool *off, bool *went, struct ovnha_err *err)
 {
     char path[NAME_SIZE], fencing[8];
-    bool is_fenced = true; /* also when nothing is said */
     xmlNode *state = NULL;
     enum ovnha_result result =
         ovnha_cib_property(cib, "fencing-enabled", fencing, sizeof fencing, err);
@@ -380,8 +403,7 @@ enum ovnha_result ovnha_cib_node_is_off(struct ovnha_cib *cib, const char *node,
 
     /* "down" is written when a node has been fenced, or said that it goes. */
     *went = unseen && state && ovnha_xml_attribute_is(state, "expected", "down");
-    (void)ovnha_param_parse_value(OVNHA_PARAM_BOOLEAN, fencing, &is_fenced);
-    *off = *went || (unseen && !is_fenced);
+    *off = *went || (unseen && !ovnha_boolean_or(fencing, true));
     free_result(state);
     return OVNHA_OK;
 }

@@ -28,7 +28,7 @@ enum ovnha_result ovnha_cib_probe(struct ovnha_err *err) OVNHA_MUST_USE;
 enum ovnha_result ovnha_cib_read(struct ovnha_cib *cib, struct ovnha_repl_state *record,
                                  struct ovnha_err *err) OVNHA_MUST_USE;
 
-/* A cluster property's text; "" when it is not set. */
+/* A cluster property's text at the current time; "" when it is not set. */
 enum ovnha_result ovnha_cib_property(struct ovnha_cib *cib, const char *name, char *value,
                                      size_t size, struct ovnha_err *err) OVNHA_MUST_USE;
 

@@ -5,9 +5,9 @@
 #include <ovnha/role.h>
 #include <ovnha/text.h>
 
-#include "agent/base/xml.h"
-#include "bundle.h"
-#include "managed.h"
+#include "agent/cib/xml.h"
+#include "agent/cib/bundle.h"
+#include "agent/cib/managed.h"
 
 static void read_instance(const xmlNode *instance, struct ovnha_cluster_facts *cluster)
 {

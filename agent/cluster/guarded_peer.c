@@ -10,8 +10,8 @@
 
 #include <ovnha/spawn.h>
 
-#include "agent/base/xml.h"
-#include "guard_config.h"
+#include "agent/cib/xml.h"
+#include "agent/cib/guard_config.h"
 #include "placement.h"
 
 #define CIB_MAX ((size_t)64 * 1024 * 1024)
@@ -36,6 +36,7 @@ int ovnha_guarded_peer_print(const char *resource, const char *self, ovnha_msec 
     static const char *const argv[] = {"cibadmin", "--query", NULL};
     struct ovnha_placement placement = {.known = false};
     struct ovnha_guard_config config;
+    struct ovnha_config cib;
     struct ovnha_err err = {"the CIB is not valid XML"};
     char *text = NULL;
     xmlDoc *doc = ovnha_spawn_capture(&(struct ovnha_spawn){.argv = argv}, &text, CIB_MAX,
@@ -48,7 +49,8 @@ int ovnha_guarded_peer_print(const char *resource, const char *self, ovnha_msec 
         fprintf(stderr, "%s\n", err.text);
         return EXIT_FAILURE;
     }
-    ovnha_guard_config_read(xmlDocGetRootElement(doc), resource, &config);
+    ovnha_config_open(&cib, xmlDocGetRootElement(doc), time(NULL));
+    ovnha_guard_config_read(&cib, resource, &config);
     /* If the scheduler does not answer, every node counts. */
     if (!config.has_record && first_guarded(&config, self, &placement)[0] &&
         ovnha_placement_ask(resource, NULL, &placement, &err) != OVNHA_OK) {
@@ -60,6 +62,7 @@ int ovnha_guarded_peer_print(const char *resource, const char *self, ovnha_msec 
     json_dumpf(json, stdout, 0);
     putchar('\n');
     json_decref(json);
+    ovnha_config_close(&cib);
     xmlFreeDoc(doc);
     return EXIT_SUCCESS;
 }

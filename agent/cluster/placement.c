@@ -11,10 +11,11 @@
 #include <ovnha/spawn.h>
 #include <ovnha/text.h>
 
-#include "agent/base/xml.h"
-#include "bundle.h"
-#include "guard_config.h"
-#include "managed.h"
+#include "agent/base/scalar.h"
+#include "agent/cib/xml.h"
+#include "agent/cib/bundle.h"
+#include "agent/cib/guard_config.h"
+#include "agent/cib/managed.h"
 
 #define ASK_MS     2000
 #define OUTPUT_MAX ((size_t)16 * 1024 * 1024)
@@ -67,7 +68,7 @@ static bool is_instance(const xmlNode *element, const char *resource)
 
 static bool is_minus_infinity(const xmlNode *element)
 {
-    return strcmp(ovnha_xml_get(element, "score"), "-INFINITY") == 0;
+    return ovnha_parse_score(ovnha_xml_get(element, "score")) == -OVNHA_SCORE_INFINITY;
 }
 
 /* The clone's own scores are what constraints say.  An instance's come later, and tell
@@ -202,16 +203,17 @@ static void exclude_unguarded(const char *resource, const char *file,
                               struct ovnha_placement *placement)
 {
     xmlDoc *doc = xmlReadFile(file, NULL, XML_PARSE_NONET);
-    struct ovnha_guard_config config = {.n = 0};
+    struct ovnha_guard_config config;
+    struct ovnha_config cib;
 
-    if (doc) {
-        ovnha_guard_config_read(xmlDocGetRootElement(doc), resource, &config);
-    }
+    ovnha_config_open(&cib, xmlDocGetRootElement(doc), time(NULL));
+    ovnha_guard_config_read(&cib, resource, &config);
     for (size_t i = 0; i < config.n; i++) {
         if (config.node[i].guarded == OVNHA_NO && !config.node[i].is_remote) {
             add_name(placement->never, &placement->n_never, config.node[i].name);
         }
     }
+    ovnha_config_close(&cib);
     xmlFreeDoc(doc);
 }
 

@@ -7,7 +7,7 @@
 #include <crm_config.h>
 #include <libxml/parser.h>
 
-#include "managed.h"
+#include "agent/cib/managed.h"
 
 #define SAVED_CIB CRM_CONFIG_DIR "/cib.xml"
 
@@ -26,8 +26,12 @@ bool ovnha_saved_cib_is_unmanaged(const char *resource, const char *node)
 {
     xmlDoc *doc = xmlReadFile(SAVED_CIB, NULL,
                               XML_PARSE_NONET | XML_PARSE_NOERROR | XML_PARSE_NOWARNING);
-    const bool unmanaged = !ovnha_managed_in_cib(doc, resource, node);
+    struct ovnha_config config;
 
+    ovnha_config_open(&config, xmlDocGetRootElement(doc), time(NULL));
+    const bool unmanaged = !ovnha_managed_in_cib(&config, resource, node);
+
+    ovnha_config_close(&config);
     xmlFreeDoc(doc);
     return unmanaged;
 }

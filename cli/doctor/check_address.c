@@ -2,6 +2,7 @@
 /* Checks of the virtual address, and of how it follows the active. */
 #include "doctor.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #include <ovnha/endpoint.h>
@@ -71,7 +72,7 @@ void ovnha_check_vip_colocation_score(const struct ovnha_doctor_facts *facts,
         if (ovnha_cli_is_named(address, c->resource) &&
             ovnha_cli_is_named(cluster->db, c->with) &&
             ovnha_is(c->with_role, OVNHA_WORD_PROMOTED) && c->score[0] &&
-            !strstr(c->score, "INFINITY")) {
+            labs(ovnha_cli_score(c->score)) < OVNHA_CLI_INFINITE) {
             ovnha_say(findings, OVNHA_WARNING,
                       "colocation constraint %s of %s with the promoted role has the "
                       "score %s instead of INFINITY: the virtual IP can stay on the old "

@@ -356,7 +356,6 @@ void ovnha_check_bundle_attributes(const struct ovnha_doctor_facts *facts,
     const struct ovnha_cli_resource *db = facts->cluster->db;
     const char *name = "container-attribute-target", *target = ovnha_cli_meta(db, name);
 
-    target = target ? target : ovnha_cli_pairs_get(&facts->cluster->rsc_defaults, name);
     if (is_to_be_guarded(facts->cluster) && !ovnha_is(target, "host")) {
         ovnha_say(findings, OVNHA_CRITICAL,
                   "%s is not host: Pacemaker does not find the promotion scores, which "

@@ -10,7 +10,7 @@ static const char *get_option(const struct ovnha_doctor_facts *facts, const char
     const struct ovnha_cli_resource *db = facts->cluster->db;
     const char *of_clone = ovnha_cli_pairs_get(&db->top_meta, name);
 
-    return of_clone ? of_clone : ovnha_cli_pairs_get(&db->meta, name);
+    return of_clone ? of_clone : ovnha_cli_meta(db, name);
 }
 
 void ovnha_check_promotable(const struct ovnha_doctor_facts *facts,
@@ -59,7 +59,7 @@ static void expect_number(const struct ovnha_doctor_facts *facts, const char *na
     const char *set = get_option(facts, name) ? name : older;
     const char *value = set ? get_option(facts, set) : NULL;
 
-    if (value && strcmp(value, "1") != 0) {
+    if (value && ovnha_cli_score(value) != 1) {
         ovnha_say(findings, OVNHA_CRITICAL, "%s is %s: %s", set, value, why);
         ovnha_by_meta(findings, facts, set, "1");
     }

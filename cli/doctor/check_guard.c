@@ -6,9 +6,9 @@
 
 #include <ovnha/role.h>
 
-#include "agent/cluster/guard_config.h"
+#include "agent/cib/guard_config.h"
 
-/* A configuration file has no evaluated bans, so there any rule may name the node. */
+/* A configuration file has no status, and so no bans but its constraints. */
 static bool is_banned(const struct ovnha_cli_cluster *cluster, const char *node)
 {
     for (size_t i = 0; i < cluster->n_bans; i++) {
@@ -23,8 +23,8 @@ static bool is_banned(const struct ovnha_cli_cluster *cluster, const char *node)
         const struct ovnha_cli_location *location = &cluster->location[i];
 
         if (ovnha_cli_score(location->score) <= -OVNHA_CLI_INFINITE &&
-            strcmp(location->role, OVNHA_WORD_PROMOTED) != 0 &&
-            (!location->node[0] || strcmp(location->node, node) == 0) &&
+            strcmp(location->role, OVNHA_WORD_PROMOTED) != 0 && !location->inactive &&
+            strcmp(location->node, node) == 0 &&
             ovnha_cli_is_named(cluster->db, location->resource)) {
             return true;
         }

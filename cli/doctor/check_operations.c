@@ -131,10 +131,9 @@ static void judge_timeout(const struct ovnha_doctor_facts *facts, const char *na
                           const struct ovnha_cli_op *op, struct ovnha_findings *findings)
 {
     const char *id = facts->cluster->db->id;
-    const char *general = ovnha_cli_pairs_get(&facts->cluster->op_defaults, "timeout");
-    const long long has = op && op->timeout[0] ? op->timeout_ms
-                          : general            ? ovnha_cli_msec(general)
-                                               : LEAST_TIMEOUT_MS;
+    const char *timeout =
+        op ? op->timeout : ovnha_cli_default_timeout(facts->cluster, name);
+    const long long has = timeout[0] ? ovnha_cli_msec(timeout) : LEAST_TIMEOUT_MS;
     /* These may have to wait for a server that loads its database. */
     const bool loads = ovnha_is(name, "start") || ovnha_is(name, "promote");
     const long long load =

@@ -55,11 +55,11 @@ void ovnha_check_constraints(const struct ovnha_doctor_facts *facts,
             .promoted_only = strcmp(location->role, OVNHA_WORD_PROMOTED) == 0,
             .never = true};
 
-        if (!ovnha_is_left_behind(location->id) ||
-            !ovnha_cli_is_named(cluster->db, location->resource)) {
+        if (!ovnha_is_left_behind(location->id) || location->inactive ||
+            !location->node[0] || !ovnha_cli_is_named(cluster->db, location->resource)) {
             continue;
         }
-        if (location->score[0] == '-') {
+        if (ovnha_cli_score(location->score) < 0) {
             ovnha_find_ban(findings, OVNHA_WARNING, &ban, cluster->db->id);
         } else {
             ovnha_find_preference(findings, OVNHA_WARNING, location, cluster->db->id);
@@ -80,15 +80,11 @@ void ovnha_check_cut_off_move(const struct ovnha_doctor_facts *facts,
 void ovnha_check_migration_threshold(const struct ovnha_doctor_facts *facts,
                                      struct ovnha_findings *findings)
 {
-    const struct ovnha_cli_pairs *defaults = &facts->cluster->rsc_defaults;
     const char *threshold = ovnha_cli_meta(facts->cluster->db, "migration-threshold");
     const char *forgotten = ovnha_cli_meta(facts->cluster->db, "failure-timeout");
+    const long limit = ovnha_cli_score(threshold);
 
-    threshold =
-        threshold ? threshold : ovnha_cli_pairs_get(defaults, "migration-threshold");
-    forgotten = forgotten ? forgotten : ovnha_cli_pairs_get(defaults, "failure-timeout");
-    if (!threshold || ovnha_is(threshold, "0") || ovnha_is(threshold, "INFINITY") ||
-        (forgotten && ovnha_cli_msec(forgotten) > 0)) {
+    if (limit == 0 || limit == OVNHA_CLI_INFINITE || ovnha_cli_msec(forgotten) > 0) {
         return;
     }
     ovnha_say(findings, OVNHA_WARNING,
@@ -102,12 +98,12 @@ void ovnha_check_migration_threshold(const struct ovnha_doctor_facts *facts,
 void ovnha_check_stickiness(const struct ovnha_doctor_facts *facts,
                             struct ovnha_findings *findings)
 {
-    const char *set = ovnha_cli_meta(facts->cluster->db, "resource-stickiness");
-    const char *general =
-        ovnha_cli_pairs_get(&facts->cluster->rsc_defaults, "resource-stickiness");
+    const struct ovnha_cli_resource *db = facts->cluster->db;
+    const char *name = "resource-stickiness";
+    const bool set =
+        ovnha_cli_pairs_get(&db->meta, name) || ovnha_cli_pairs_get(&db->top_meta, name);
 
-    if (!ovnha_is(set ? set : general, "INFINITY") &&
-        !ovnha_is(set ? set : general, "1000000")) {
+    if (ovnha_cli_score(ovnha_cli_meta(db, name)) < OVNHA_CLI_INFINITE) {
         return;
     }
     ovnha_say(findings, OVNHA_WARNING,

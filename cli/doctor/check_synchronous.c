@@ -6,7 +6,7 @@
 
 #include <ovnha/progress.h>
 
-#include "agent/cluster/guard_config.h"
+#include "agent/cib/guard_config.h"
 #include "cli/view/bundle.h"
 #include "cli/view/judge_listeners.h"
 #include "cli/view/judge_synchronous.h"

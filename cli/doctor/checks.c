@@ -2,6 +2,7 @@
 /* The table of all checks of `ovnha doctor`. */
 #include "doctor.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #define CLUSTER OVNHA_ABOUT_CLUSTER
@@ -119,16 +120,89 @@ const struct ovnha_check ovnha_checks[] = {
 
 const size_t ovnha_n_checks = sizeof ovnha_checks / sizeof ovnha_checks[0];
 
+/* The cluster with the parameters of one node, and what the current check finds in it. */
+struct node_view {
+    const char *name;
+    struct ovnha_cli_cluster cluster;
+    struct ovnha_findings findings;
+};
+
+static bool is_found_on_all(const struct node_view *views, size_t n, const char *text)
+{
+    size_t count = 0;
+
+    for (size_t i = 0; i < n; i++) {
+        for (size_t k = 0; k < views[i].findings.n; k++) {
+            count += strcmp(views[i].findings.finding[k].text, text) == 0;
+        }
+    }
+    return count == n;
+}
+
+static void add_finding(struct ovnha_findings *findings,
+                        const struct ovnha_finding *found, const char *only_on)
+{
+    if (only_on) {
+        ovnha_findings_add(findings, found->severity, found->code, only_on, "on %s, %s",
+                           only_on, found->text);
+    } else {
+        ovnha_findings_add(findings, found->severity, found->code, found->node, "%s",
+                           found->text);
+    }
+    ovnha_advise(findings, "%s", found->advice);
+    ovnha_by_pcs(findings, "%s", found->pcs);
+    ovnha_by_crm(findings, "%s", found->crm);
+}
+
+/* Rules can give each node other parameters.  A finding names its node unless all have
+ * it.
+ */
+static void run_on_each_node(const struct ovnha_check *check,
+                             const struct ovnha_doctor_facts *facts,
+                             struct node_view *views, size_t n,
+                             struct ovnha_findings *findings)
+{
+    struct ovnha_doctor_facts on_node = *facts;
+
+    for (size_t i = 0; i < n; i++) {
+        on_node.cluster = &views[i].cluster;
+        views[i].findings.n = 0;
+        check->run(&on_node, &views[i].findings);
+    }
+    for (size_t i = 0; i < n; i++) {
+        for (size_t k = 0; k < views[i].findings.n; k++) {
+            const struct ovnha_finding *found = &views[i].findings.finding[k];
+
+            add_finding(findings, found,
+                        is_found_on_all(views, n, found->text) ? NULL : views[i].name);
+        }
+    }
+}
+
 void ovnha_doctor_examine(const struct ovnha_doctor_facts *facts,
                           struct ovnha_findings *findings)
 {
+    const char *names[OVNHA_NODES_MAX];
+    const size_t n = ovnha_cli_cluster_placeable(facts->cluster, names, OVNHA_NODES_MAX);
+    struct node_view *views = n > 0 ? calloc(n, sizeof *views) : NULL;
+
     memset(findings, 0, sizeof *findings);
+    for (size_t i = 0; views && i < n; i++) {
+        views[i].name = names[i];
+        ovnha_cli_cluster_view_on(facts->cluster, names[i], &views[i].cluster);
+    }
     for (size_t i = 0; i < ovnha_n_checks; i++) {
         const struct ovnha_check *one = &ovnha_checks[i];
 
-        if (facts->host.looked || one->about == OVNHA_ABOUT_CLUSTER) {
-            findings->check = one->name;
+        findings->check = one->name;
+        if (one->about == OVNHA_ABOUT_CLUSTER && views) {
+            run_on_each_node(one, facts, views, n, findings);
+        } else if (one->about == OVNHA_ABOUT_CLUSTER || facts->host.looked) {
             one->run(facts, findings);
         }
     }
+    for (size_t i = 0; views && i < n; i++) {
+        ovnha_cli_cluster_free_view(&views[i].cluster);
+    }
+    free(views);
 }

@@ -69,7 +69,7 @@ bool ovnha_cli_move_bars_others(const struct ovnha_cli_cluster *cluster, const c
         if ((strcmp(one->resource, cluster->db->id) == 0 ||
              strcmp(one->resource, cluster->db->top) == 0) &&
             ovnha_cli_score(one->score) >= OVNHA_CLI_INFINITE &&
-            strcmp(one->node, to) != 0 && !ovnha_cli_has_expired(one, cluster->now)) {
+            one->node[0] && strcmp(one->node, to) != 0 && !one->inactive) {
             return true;
         }
     }

@@ -538,7 +538,7 @@ static bool make_way(struct ovnha_cli_work *work, const struct ovnha_cli_cluster
     if (!other) {
         return true;
     }
-    if (!ovnha_cli_has_expired(other, cluster->now)) {
+    if (!other->inactive) {
         refuse_for(work, other);
         return false;
     }

@@ -18,7 +18,7 @@ static void check_cluster(const struct ovnha_cli_cluster *cluster,
     const struct ovnha_cli_location *other = ovnha_cli_move_of(cluster);
 
     /* Two at once would each take the other's constraint for a reason to give up. */
-    if (other && !ovnha_cli_has_expired(other, cluster->now)) {
+    if (other && !other->inactive) {
         ovnha_find_move(f, OVNHA_CRITICAL, other);
     }
     if (cluster->quorate) {

@@ -86,8 +86,7 @@ static bool concerns_the_role(const struct ovnha_cli_cluster *cluster,
                               const struct ovnha_cli_location *location)
 {
     return ovnha_cli_is_named(cluster->db, location->resource) &&
-           strcmp(location->role, OVNHA_WORD_UNPROMOTED) != 0 &&
-           !ovnha_cli_has_expired(location, cluster->now);
+           strcmp(location->role, OVNHA_WORD_UNPROMOTED) != 0 && !location->inactive;
 }
 
 static long preference(const struct ovnha_cli_cluster *cluster, const char *node)
@@ -97,8 +96,7 @@ static long preference(const struct ovnha_cli_cluster *cluster, const char *node
     for (size_t i = 0; i < cluster->n_locations; i++) {
         const struct ovnha_cli_location *location = &cluster->location[i];
 
-        if (strcmp(location->node, node) == 0 && !location->conditional &&
-            concerns_the_role(cluster, location)) {
+        if (strcmp(location->node, node) == 0 && concerns_the_role(cluster, location)) {
             sum += ovnha_cli_score(location->score);
         }
     }

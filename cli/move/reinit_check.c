@@ -64,7 +64,7 @@ void ovnha_reinit_check(const struct ovnha_cli_cluster *cluster,
         (void)ovnha_find_absence(f, OVNHA_CRITICAL, cluster, node);
     }
     (void)ovnha_find_unmanaged(f, OVNHA_CRITICAL, cluster, node);
-    if (move && !ovnha_cli_has_expired(move, cluster->now)) {
+    if (move && !move->inactive) {
         ovnha_find_move(f, OVNHA_CRITICAL, move);
     }
     if (is_in_sync(cluster, node->name) && !has_other_replica(cluster, node->name)) {

@@ -292,7 +292,7 @@ bool ovnha_cli_look_when_idle(struct ovnha_cli_work *work,
     /* The end of another move is nothing to wait for: whoever comes second is told so at
      * once. */
     const struct ovnha_cli_location *other = ovnha_cli_move_of(cluster);
-    const bool waits = !other || ovnha_cli_has_expired(other, cluster->now);
+    const bool waits = !other || other->inactive;
     const ovnha_msec until = ovnha_deadline_after(ovnha_now(), waits ? IDLE_MS : 0);
 
     do {

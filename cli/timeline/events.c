@@ -10,7 +10,7 @@
 #include <ovnha/role.h>
 #include <ovnha/text.h>
 
-#include "agent/base/xml.h"
+#include "agent/cib/xml.h"
 
 /* Two reports are of the same operation when they begin within so long of each other. */
 #define SAME_MS 1500

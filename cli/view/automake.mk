@@ -9,6 +9,7 @@ cli_libcli_la_SOURCES += \
 	cli/view/cluster_bundle.c \
 	cli/view/cluster_cib.c \
 	cli/view/cluster_mon.c \
+	cli/view/cluster_parameters.c \
 	cli/view/cluster_parts.h \
 	cli/view/cluster_read.c \
 	cli/view/finding.c \

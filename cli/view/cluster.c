@@ -2,8 +2,6 @@
 /* Questions about the cluster as Pacemaker sees it. */
 #include "cluster.h"
 
-#include <ctype.h>
-#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -14,7 +12,6 @@
 #include <ovnha/role.h>
 #include <ovnha/text.h>
 
-#include "cli/base/stamp.h"
 #include "libovnha/protocol/lag.h"
 #include "cluster_parts.h"
 
@@ -27,16 +24,6 @@ void *ovnha_cli_grow(void *list, size_t n, size_t size)
     }
     memset(longer + n * size, 0, size);
     return longer;
-}
-
-const xmlNode *ovnha_cli_next(const xmlNode *node)
-{
-    const char *name = (const char *)node->name;
-
-    do {
-        node = node->next;
-    } while (node && !ovnha_xml_is(node, name));
-    return node;
 }
 
 /*
@@ -59,95 +46,6 @@ const char *ovnha_cli_role_to_str(enum ovnha_cli_role role)
 bool ovnha_cli_role_runs(enum ovnha_cli_role role)
 {
     return role == OVNHA_CLI_PROMOTED || role == OVNHA_CLI_UNPROMOTED;
-}
-
-bool ovnha_cli_is_true(const char *text)
-{
-    static const char *const words[] = {"true", "on", "yes", "y", "1"};
-
-    for (size_t i = 0; text && i < sizeof words / sizeof words[0]; i++) {
-        if (strcasecmp(text, words[i]) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* A number that is not negative, and where it ends; -1 for none, and for one that is too
- * large. */
-static long long read_number(const char *text, char **end)
-{
-    errno = 0;
-    const long long n = strtoll(text, end, 10);
-
-    return *end == text || n < 0 || errno == ERANGE ? -1 : n;
-}
-
-/* n * factor; -1 when that is too large, or n is no number. */
-static long long times(long long n, long long factor)
-{
-    long long product;
-
-    return n < 0 || __builtin_mul_overflow(n, factor, &product) ? -1 : product;
-}
-
-/* "PT1H2M3S"; days, too.  Months have no length. */
-static long long iso_msec(const char *text)
-{
-    bool time = false;
-    long long sum = 0;
-
-    for (const char *c = text + 1; *c;) {
-        char *end;
-
-        if (*c == 'T' && !time) {
-            time = true;
-            c++;
-            continue;
-        }
-        const long long n = read_number(c, &end);
-        const long long unit = *end == 'D' && !time  ? 86400
-                               : *end == 'H' && time ? 3600
-                               : *end == 'M' && time ? 60
-                               : *end == 'S' && time ? 1
-                                                     : 0;
-        const long long part = times(n, unit * 1000);
-
-        if (unit == 0 || part < 0 || __builtin_add_overflow(sum, part, &sum)) {
-            return -1;
-        }
-        c = end + 1;
-    }
-    return text[1] ? sum : -1;
-}
-
-long long ovnha_cli_msec(const char *text)
-{
-    static const struct {
-        const char *name;
-        long long ms; /* 0: a thousandth of one */
-    } units[] = {{"", 1000},     {"s", 1000},    {"sec", 1000},  {"ms", 1},
-                 {"msec", 1},    {"us", 0},      {"usec", 0},    {"m", 60000},
-                 {"min", 60000}, {"h", 3600000}, {"hr", 3600000}};
-    char *end;
-
-    if (*text == 'P') {
-        return iso_msec(text);
-    }
-    const long long n = read_number(text, &end);
-
-    if (n < 0) {
-        return -1;
-    }
-    while (isspace((unsigned char)*end)) {
-        end++;
-    }
-    for (size_t i = 0; i < sizeof units / sizeof units[0]; i++) {
-        if (strcasecmp(end, units[i].name) == 0) {
-            return units[i].ms > 0 ? times(n, units[i].ms) : n / 1000;
-        }
-    }
-    return -1;
 }
 
 /*
@@ -187,7 +85,7 @@ const char *ovnha_cli_meta(const struct ovnha_cli_resource *resource, const char
 {
     const char *own = ovnha_cli_pairs_get(&resource->meta, name);
 
-    return own && *own ? own : ovnha_cli_pairs_get(&resource->top_meta, name);
+    return own && *own ? own : ovnha_cli_pairs_get(&resource->all_meta, name);
 }
 
 const char *ovnha_cli_cluster_property(const struct ovnha_cli_cluster *cluster,
@@ -237,7 +135,7 @@ static bool has_fencing_device(const struct ovnha_cli_cluster *cluster)
             return true;
         }
     }
-    return watchdog_timeout && strcmp(watchdog_timeout, "0") != 0;
+    return watchdog_timeout && ovnha_parse_duration(watchdog_timeout) != 0;
 }
 
 enum ovnha_cli_fencing ovnha_cli_cluster_fencing(const struct ovnha_cli_cluster *cluster)
@@ -245,7 +143,7 @@ enum ovnha_cli_fencing ovnha_cli_cluster_fencing(const struct ovnha_cli_cluster 
     const char *name =
         ovnha_cli_name_in_force(cluster, "fencing-enabled", "stonith-enabled");
 
-    if (!ovnha_cli_is_true(ovnha_cli_cluster_property(cluster, name, "true"))) {
+    if (!ovnha_boolean_or(ovnha_cli_cluster_property(cluster, name, NULL), true)) {
         return OVNHA_CLI_FENCING_OFF;
     }
     return has_fencing_device(cluster) ? OVNHA_CLI_FENCED : OVNHA_CLI_WITHOUT_DEVICE;
@@ -263,14 +161,6 @@ bool ovnha_cli_is_named(const struct ovnha_cli_resource *resource, const char *n
             strcmp(resource->group, name) == 0);
 }
 
-bool ovnha_cli_has_expired(const struct ovnha_cli_location *location, int64_t now)
-{
-    struct ovnha_stamp end;
-    const char *rest = ovnha_stamp_read(location->expires, (time_t)(now / 1000), &end);
-
-    return rest && !*rest && end.at <= now;
-}
-
 bool ovnha_cli_bars_promotion(const char *target_role)
 {
     static const char *const roles[] = {"Stopped", "Unpromoted", "Slave"};
@@ -281,14 +171,6 @@ bool ovnha_cli_bars_promotion(const char *target_role)
         }
     }
     return false;
-}
-
-long ovnha_cli_score(const char *text)
-{
-    if (strcmp(text, "INFINITY") == 0 || strcmp(text, "+INFINITY") == 0) {
-        return OVNHA_CLI_INFINITE;
-    }
-    return strcmp(text, "-INFINITY") == 0 ? -OVNHA_CLI_INFINITE : strtol(text, NULL, 10);
 }
 
 size_t ovnha_cli_cluster_count_promoted(const struct ovnha_cli_cluster *cluster)

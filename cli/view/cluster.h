@@ -9,6 +9,7 @@
 #include <ovnha/deadline.h>
 #include <ovnha/err.h>
 
+#include "agent/base/scalar.h"
 #include "libovnha/protocol/repl_state.h"
 
 /* Pacemaker's view of the cluster, as of one moment: what `crm_mon` says of its state and
@@ -16,7 +17,8 @@
  *
  * Texts belong to the struct, are never NULL, and are "" where nothing is said.  Of two
  * vocabularies (Master/Promoted, Slave/Unpromoted) the struct has the newer one.  Scores
- * are texts as Pacemaker writes them: "50", "-INFINITY". */
+ * are texts as Pacemaker writes them: "50", "-INFINITY".  The configuration comes from
+ * agent/cib/config.h, with its rules evaluated at the time of the query. */
 
 struct ovnha_cli_pair {
     const char *name, *value;
@@ -32,7 +34,7 @@ struct ovnha_cli_pairs {
 struct ovnha_cli_op {
     const char *id, *name;
     const char *role;               /* "Promoted", "Unpromoted", "Started" or "" */
-    const char *interval, *timeout; /* as written */
+    const char *interval, *timeout; /* as written; the timeout also in op_defaults */
     long long interval_ms;          /* 0: none */
     long long timeout_ms;           /* -1: not set, or not understood */
     const char *on_fail, *enabled;
@@ -45,7 +47,11 @@ struct ovnha_cli_resource {
     const char *top_kind; /* "clone", "master", "group", "bundle"; "" for none */
     const char *group;    /* the group that it is in, "" for none */
     const char *class, *provider, *type;
-    struct ovnha_cli_pairs params, meta;
+    /* On this node; on another one if the resource does not run here.  master_ip is that of
+     * the promoted node. */
+    struct ovnha_cli_pairs params;
+    struct ovnha_cli_pairs meta;     /* its own, and its template's */
+    struct ovnha_cli_pairs all_meta; /* also the inherited ones, and rsc_defaults */
     struct ovnha_cli_pairs top_meta; /* of the clone, group or bundle; a bundle's number
                                       * of replicas is clone-max */
     size_t n_ops;
@@ -97,14 +103,15 @@ struct ovnha_cli_failure {
     const char *guest;   /* the guest node on which the instance failed, or NULL */
 };
 
-/* One node of a location constraint, or one rule. */
+/* A location constraint of the databases or one of its rules, for one node.  The first
+ * entry of a rule has the node that it names with "#uname eq NODE", or "".  Further entries
+ * follow for the other nodes to which the rule applies now. */
 struct ovnha_cli_location {
     const char *id, *rule; /* the constraint's, and that of its rule or "" */
-    const char *resource;  /* or "", for a pattern */
-    const char *node;      /* "" when a rule says it otherwise than by #uname eq NODE */
-    const char *role, *score;
-    const char *expires; /* the end of its lifetime, as written */
-    bool conditional;    /* by more than the node's name and a lifetime */
+    const char *resource, *node;
+    const char *role, *score; /* the role is "" for all roles */
+    const char *expires;      /* the end of its lifetime, as written */
+    bool inactive;            /* it does not apply now, as when it has expired */
 };
 
 /* A pair of resources; of a resource set every such pair. */
@@ -153,7 +160,8 @@ struct ovnha_cli_cluster {
     const char *dc, *version;
     const char *schema; /* of the CIB: "pacemaker-3.8" */
     bool quorate, mixed_version, maintenance_mode;
-    struct ovnha_cli_pairs properties, rsc_defaults, op_defaults;
+    struct ovnha_cli_pairs properties;
+    struct ovnha_cli_pairs rsc_defaults; /* those that apply to the databases */
 
     size_t n_nodes, n_resources, n_failures, n_locations, n_colocations, n_orders, n_bans;
     struct ovnha_cli_node *node;
@@ -205,7 +213,23 @@ enum ovnha_result ovnha_cli_cluster_parse(const char *mon, const char *cib,
 
 void ovnha_cli_cluster_free(struct ovnha_cli_cluster *cluster);
 
-/* Where the databases' instances are guarded (agent/cluster/guard_config.h). */
+/* Sets *view to `cluster` with the parameters that apply on `node`.  It shares everything
+ * else with `cluster`, and is freed with ovnha_cli_cluster_free_view(). */
+void ovnha_cli_cluster_view_on(const struct ovnha_cli_cluster *cluster, const char *node,
+                               struct ovnha_cli_cluster *view);
+void ovnha_cli_cluster_free_view(struct ovnha_cli_cluster *view);
+
+/* The names of up to `max` nodes on which the constraints let the databases run, whether
+ * they are online or not.  In a bundle, these are the guests.  Returns their number. */
+size_t ovnha_cli_cluster_placeable(const struct ovnha_cli_cluster *cluster,
+                                   const char **names, size_t max);
+
+/* The timeout in op_defaults for an operation of the databases that is not configured, as
+ * it is written, or "". */
+const char *ovnha_cli_default_timeout(const struct ovnha_cli_cluster *cluster,
+                                      const char *operation);
+
+/* Where the databases' instances are guarded (agent/cib/guard_config.h). */
 struct ovnha_guard_config;
 void ovnha_cli_cluster_guard(const struct ovnha_cli_cluster *cluster,
                              struct ovnha_guard_config *config);
@@ -220,7 +244,7 @@ const struct ovnha_cli_node *
 ovnha_cli_cluster_node(const struct ovnha_cli_cluster *cluster, const char *name);
 const char *ovnha_cli_pairs_get(const struct ovnha_cli_pairs *pairs, const char *name);
 
-/* A meta attribute that instances inherit: its own, or that of what it is in; NULL. */
+/* A meta attribute of the instances: their own, an inherited one or a default; NULL. */
 const char *ovnha_cli_meta(const struct ovnha_cli_resource *resource, const char *name);
 
 /* What rules about the databases' role call a node. */
@@ -259,20 +283,14 @@ enum ovnha_cli_fencing ovnha_cli_cluster_fencing(const struct ovnha_cli_cluster 
 const char *ovnha_cli_name_in_force(const struct ovnha_cli_cluster *cluster,
                                     const char *name, const char *older);
 
-/* A lifetime that has ended at `now`, in milliseconds since the epoch; what is written
- * otherwise has not. */
-bool ovnha_cli_has_expired(const struct ovnha_cli_location *location, int64_t now);
+/* The command's names for the parsers of agent/base/scalar.h. */
+#define OVNHA_CLI_INFINITE      OVNHA_SCORE_INFINITY
+#define ovnha_cli_score(text)   ovnha_parse_score(text)
+#define ovnha_cli_msec(text)    ovnha_parse_duration(text)
+#define ovnha_cli_is_true(text) ovnha_boolean_or(text, false)
 
-/* Pacemaker's ways of writing a score; none is 0. */
-#define OVNHA_CLI_INFINITE 1000000
-long ovnha_cli_score(const char *text);
-
-/* Pacemaker's ways of writing true, which NULL is not; and time: "10", "10s", "500ms",
- * "2min", "PT1M30S".  -1: none of them, or longer than the result can say. */
-bool ovnha_cli_is_true(const char *text);
 /* Whether a target-role, or NULL, keeps everybody from being promoted; "Started" leaves
  * that to Pacemaker. */
 bool ovnha_cli_bars_promotion(const char *target_role);
-long long ovnha_cli_msec(const char *text);
 
 #endif

@@ -27,7 +27,7 @@ static bool has_option(const char *options, const char *option)
 static void read_storage(struct ovnha_cli_bundle *bundle, const xmlNode *storage)
 {
     for (const xmlNode *node = ovnha_xml_child(storage, "storage-mapping"); node;
-         node = ovnha_cli_next(node)) {
+         node = ovnha_xml_next(node)) {
         const char *root = ovnha_xml_get(node, "source-dir-root");
 
         *OVNHA_CLI_ADD(bundle->mount, bundle->n_mounts) = (struct ovnha_cli_mount){
@@ -101,17 +101,6 @@ static void read_run_options(struct ovnha_cli_bundle *bundle)
     }
 }
 
-const xmlNode *ovnha_cli_bundle_runtime(const xmlNode *bundle)
-{
-    static const char *const kinds[] = {"podman", "docker", "rkt"};
-    const xmlNode *runtime = NULL;
-
-    for (size_t i = 0; i < sizeof kinds / sizeof kinds[0] && !runtime; i++) {
-        runtime = ovnha_xml_child(bundle, kinds[i]);
-    }
-    return runtime;
-}
-
 void ovnha_cli_read_bundle(const xmlNode *cib, struct ovnha_cli_cluster *cluster)
 {
     const xmlNode *resources =
@@ -119,12 +108,12 @@ void ovnha_cli_read_bundle(const xmlNode *cib, struct ovnha_cli_cluster *cluster
     const xmlNode *node = ovnha_xml_child(resources, "bundle");
 
     while (node && !ovnha_xml_attribute_is(node, "id", cluster->db->top)) {
-        node = ovnha_cli_next(node);
+        node = ovnha_xml_next(node);
     }
     if (!node) {
         return;
     }
-    const xmlNode *runtime = ovnha_cli_bundle_runtime(node);
+    const xmlNode *runtime = ovnha_bundle_runtime(node);
     const char *promoted_max = ovnha_xml_get(runtime, "promoted-max");
 
     cluster->bundle = (struct ovnha_cli_bundle){

@@ -2,27 +2,39 @@
 /* The configuration: `cibadmin --query`. */
 
 #include <string.h>
+#include <strings.h>
 
 #include <ovnha/role.h>
 
+#include "agent/cib/constraints.h"
 #include "cluster_parts.h"
 
-/* Of all sets of that kind; what is said first counts. */
-static void read_pairs(struct ovnha_cli_pairs *pairs, const xmlNode *from,
-                       const char *kind)
+static const struct ovnha_config *config_of(const struct ovnha_cli_cluster *cluster)
 {
-    for (const xmlNode *set = ovnha_xml_child(from, kind); set;
-         set = ovnha_cli_next(set)) {
-        for (const xmlNode *one = ovnha_xml_child(set, "nvpair"); one;
-             one = ovnha_cli_next(one)) {
-            const char *name = ovnha_xml_get(one, "name");
+    return &cluster->documents->config;
+}
 
-            if (!ovnha_cli_pairs_get(pairs, name)) {
-                *OVNHA_CLI_ADD(pairs->pair, pairs->n) =
-                    (struct ovnha_cli_pair){name, ovnha_xml_get(one, "value")};
-            }
+static struct ovnha_cli_pairs copy_pairs(const struct ovnha_nvpairs *values)
+{
+    struct ovnha_cli_pairs pairs = {0};
+
+    for (size_t i = 0; i < values->n; i++) {
+        if (!values->value[i].is_unknown) {
+            *OVNHA_CLI_ADD(pairs.pair, pairs.n) =
+                (struct ovnha_cli_pair){values->value[i].name, values->value[i].text};
         }
     }
+    return pairs;
+}
+
+struct ovnha_cli_pairs ovnha_cli_query(const struct ovnha_cli_cluster *cluster,
+                                       const struct ovnha_query *query)
+{
+    struct ovnha_nvpairs values = ovnha_config_values(config_of(cluster), query);
+    const struct ovnha_cli_pairs pairs = copy_pairs(&values);
+
+    ovnha_nvpairs_free(&values);
+    return pairs;
 }
 
 /*
@@ -52,92 +64,104 @@ static bool is_overridden(const struct ovnha_cli_resource *resource, size_t n_ow
     return false;
 }
 
-/* A primitive's own words; then its template's, where it has none of its own. */
-static void read_words(struct ovnha_cli_resource *resource, const xmlNode *node)
+static const char *read_op_value(const struct ovnha_cli_cluster *cluster,
+                                 const struct ovnha_query *query, const char *name)
 {
+    const char *text = ovnha_config_value(config_of(cluster), query, name).text;
+
+    return text ? text : "";
+}
+
+/* `owner` is the primitive, and then its template. */
+static void read_ops(const struct ovnha_cli_cluster *cluster,
+                     struct ovnha_cli_resource *resource, const xmlNode *primitive,
+                     const xmlNode *owner)
+{
+    const xmlNode *ops = ovnha_xml_resolve(ovnha_xml_child(owner, "operations"));
     const size_t n_own = resource->n_ops;
 
-    read_pairs(&resource->params, node, "instance_attributes");
-    read_pairs(&resource->meta, node, "meta_attributes");
-    for (const xmlNode *one = ovnha_xml_child(ovnha_xml_child(node, "operations"), "op");
-         one; one = ovnha_cli_next(one)) {
-        struct ovnha_cli_op *op = OVNHA_CLI_ADD(resource->op, resource->n_ops);
+    for (const xmlNode *one = ovnha_xml_child(ops, "op"); one;
+         one = ovnha_xml_next(one)) {
+        const char *interval = ovnha_xml_get(one, "interval");
+        const struct ovnha_query query = {.scope = OVNHA_SCOPE_OPERATION,
+                                          .resource = primitive,
+                                          .operation = ovnha_xml_get(one, "name"),
+                                          .interval_ms =
+                                              interval[0] ? ovnha_cli_msec(interval) : 0,
+                                          .op = one};
+        const char *timeout = read_op_value(cluster, &query, "timeout");
 
-        *op = (struct ovnha_cli_op){.id = ovnha_xml_get(one, "id"),
-                                    .name = ovnha_xml_get(one, "name"),
-                                    .role = ovnha_role_word(ovnha_xml_get(one, "role")),
-                                    .interval = ovnha_xml_get(one, "interval"),
-                                    .timeout = ovnha_xml_get(one, "timeout"),
-                                    .on_fail = ovnha_xml_get(one, "on-fail"),
-                                    .enabled = ovnha_xml_get(one, "enabled")};
-        op->interval_ms = op->interval[0] ? ovnha_cli_msec(op->interval) : 0;
-        op->timeout_ms = ovnha_cli_msec(op->timeout);
+        *OVNHA_CLI_ADD(resource->op, resource->n_ops) =
+            (struct ovnha_cli_op){.id = ovnha_xml_get(one, "id"),
+                                  .name = query.operation,
+                                  .role = ovnha_role_word(ovnha_xml_get(one, "role")),
+                                  .interval = interval,
+                                  .interval_ms = query.interval_ms,
+                                  .timeout = timeout,
+                                  .timeout_ms = ovnha_cli_msec(timeout),
+                                  .on_fail = read_op_value(cluster, &query, "on-fail"),
+                                  .enabled = ovnha_xml_get(one, "enabled")};
         resource->n_ops -= is_overridden(resource, n_own);
     }
 }
 
-/* A bundle says at its kind of containers how many there are: one, unless it says more.
- */
-static const char *count_replicas(const xmlNode *bundle)
+const char *ovnha_cli_default_timeout(const struct ovnha_cli_cluster *cluster,
+                                      const char *operation)
 {
-    const xmlNode *runtime = ovnha_cli_bundle_runtime(bundle);
-    const char *replicas = ovnha_xml_get(runtime, "replicas");
+    const struct ovnha_query query = {
+        .scope = OVNHA_SCOPE_OPERATION,
+        .resource = ovnha_resource_find(config_of(cluster)->resources, cluster->db->id),
+        .operation = operation};
 
-    replicas = replicas[0] ? replicas : ovnha_xml_get(runtime, "promoted-max");
-    return replicas[0] ? replicas : "1";
+    return read_op_value(cluster, &query, "timeout");
 }
 
-struct place {
-    const xmlNode *top, *group;
-    const xmlNode *all; /* the section, with templates */
-};
-
-static void read_primitive(struct ovnha_cli_cluster *cluster, const xmlNode *node,
-                           const struct place *place)
+static struct ovnha_cli_pairs read_meta(const struct ovnha_cli_cluster *cluster,
+                                        enum ovnha_scope scope, const xmlNode *resource)
 {
-    const char *name = ovnha_xml_get(node, "template");
-    const xmlNode *template = name[0] ? ovnha_xml_child(place->all, "template") : NULL;
+    return ovnha_cli_query(cluster,
+                           &(struct ovnha_query){.scope = scope, .resource = resource});
+}
+
+/* The number of instances counts as the parent's own, wherever it is set. */
+static void read_top_meta(const struct ovnha_cli_cluster *cluster,
+                          struct ovnha_cli_pairs *meta, const xmlNode *top)
+{
+    const char *count = ovnha_xml_is(top, "bundle")
+                            ? ovnha_bundle_replicas(top)
+                            : ovnha_config_meta(config_of(cluster), top, "clone-max");
+
+    *meta = read_meta(cluster, OVNHA_SCOPE_OWN_META, top);
+    if (count && !ovnha_cli_pairs_get(meta, "clone-max")) {
+        *OVNHA_CLI_ADD(meta->pair, meta->n) = (struct ovnha_cli_pair){"clone-max", count};
+    }
+}
+
+static void read_primitive(struct ovnha_cli_cluster *cluster, const xmlNode *primitive)
+{
+    const xmlNode *parent = ovnha_resource_parent(primitive);
+    const xmlNode *top = ovnha_resource_top(parent);
+    const xmlNode *agent = ovnha_resource_agent(primitive);
     struct ovnha_cli_resource *resource =
         OVNHA_CLI_ADD(cluster->resource, cluster->n_resources);
 
-    while (template && strcmp(ovnha_xml_get(template, "id"), name) != 0) {
-        template = ovnha_cli_next(template);
-    }
-    const xmlNode *kind = template ? template : node;
-
-    resource->id = ovnha_xml_get(node, "id");
-    resource->top = ovnha_xml_get(place->top, "id");
-    resource->top_kind = place->top ? (const char *)place->top->name : "";
-    resource->group = ovnha_xml_get(place->group, "id");
-    resource->class = ovnha_xml_get(kind, "class");
-    resource->provider = ovnha_xml_get(kind, "provider");
-    resource->type = ovnha_xml_get(kind, "type");
-    read_words(resource, node);
-    if (template) {
-        read_words(resource, template);
-    }
-    read_pairs(&resource->top_meta, place->top, "meta_attributes");
-    if (strcmp(resource->top_kind, "bundle") == 0) {
-        *OVNHA_CLI_ADD(resource->top_meta.pair, resource->top_meta.n) =
-            (struct ovnha_cli_pair){"clone-max", count_replicas(place->top)};
-    }
-    resource->managed = true;
-}
-
-static void read_resources(struct ovnha_cli_cluster *cluster, const xmlNode *from,
-                           const struct place *place)
-{
-    for (const xmlNode *node = from ? from->children : NULL; node; node = node->next) {
-        struct place in = *place;
-
-        if (ovnha_xml_is(node, "primitive")) {
-            read_primitive(cluster, node, place);
-        } else if (ovnha_xml_is(node, "clone") || ovnha_xml_is(node, "master") ||
-                   ovnha_xml_is(node, "group") || ovnha_xml_is(node, "bundle")) {
-            in.top = in.top ? in.top : node;
-            in.group = ovnha_xml_is(node, "group") ? node : in.group;
-            read_resources(cluster, node, &in);
-        }
+    *resource = (struct ovnha_cli_resource){
+        .id = ovnha_xml_get(primitive, "id"),
+        .top = ovnha_xml_get(top, "id"),
+        .top_kind = top ? (const char *)top->name : "",
+        .group =
+            parent && ovnha_xml_is(parent, "group") ? ovnha_xml_get(parent, "id") : "",
+        .class = ovnha_xml_get(agent, "class"),
+        .provider = ovnha_xml_get(agent, "provider"),
+        .type = ovnha_xml_get(agent, "type"),
+        .meta = read_meta(cluster, OVNHA_SCOPE_OWN_META, primitive),
+        .all_meta = read_meta(cluster, OVNHA_SCOPE_META, primitive),
+        .managed = true,
+    };
+    read_ops(cluster, resource, primitive, primitive);
+    read_ops(cluster, resource, primitive, ovnha_resource_template(primitive));
+    if (top) {
+        read_top_meta(cluster, &resource->top_meta, top);
     }
 }
 
@@ -145,50 +169,55 @@ static void read_resources(struct ovnha_cli_cluster *cluster, const xmlNode *fro
  * Location constraints.
  */
 
-static void read_rule(struct ovnha_cli_location *location, const xmlNode *rule)
+static const char *node_named_by(const struct ovnha_location *location)
 {
-    const char *role = ovnha_xml_get(rule, "role");
+    for (const xmlNode *one = ovnha_xml_child(location->rule, "expression"); one;
+         one = ovnha_xml_next(one)) {
+        if (ovnha_xml_attribute_is(one, "attribute", "#uname") &&
+            ovnha_xml_attribute_is(one, "operation", "eq")) {
+            return ovnha_xml_get(one, "value");
+        }
+    }
+    return ovnha_xml_get(location->constraint, "node");
+}
 
-    location->rule = ovnha_xml_get(rule, "id");
-    location->score = ovnha_xml_get(rule, "score");
-    location->role = role[0] ? ovnha_role_word(role) : location->role;
-    for (const xmlNode *node = rule->children; node; node = node->next) {
-        if (ovnha_xml_is(node, "date_expression")) {
-            location->expires = ovnha_xml_get(node, "end");
-            location->conditional = location->conditional || !location->expires[0];
-        } else if (ovnha_xml_is(node, "expression") && !location->node[0] &&
-                   strcmp(ovnha_xml_get(node, "attribute"), "#uname") == 0 &&
-                   strcmp(ovnha_xml_get(node, "operation"), "eq") == 0) {
-            location->node = ovnha_xml_get(node, "value");
-        } else if (node->type == XML_ELEMENT_NODE) {
-            location->conditional = true;
+static void add_location(const struct ovnha_location *location, void *aux)
+{
+    struct ovnha_cli_cluster *cluster = aux;
+    const char *named = node_named_by(location);
+    const size_t first = cluster->n_locations;
+    struct ovnha_cli_location entry = {
+        .id = ovnha_xml_get(location->constraint, "id"),
+        .rule = ovnha_xml_get(location->rule, "id"),
+        .resource = ovnha_xml_get(location->resource, "id"),
+        .node = named,
+        .role = location->role,
+        .score = ovnha_xml_get(location->rule ? location->rule : location->constraint,
+                               "score"),
+        .expires =
+            ovnha_xml_get(ovnha_xml_child(location->rule, "date_expression"), "end"),
+        .inactive = named[0] || location->n_scores == 0,
+    };
+
+    *OVNHA_CLI_ADD(cluster->location, cluster->n_locations) = entry;
+    entry.inactive = false;
+    for (size_t i = 0; i < location->n_scores; i++) {
+        entry.node = location->score[i].node;
+        entry.score = location->score[i].score;
+        if (strcasecmp(entry.node, named) == 0) {
+            cluster->location[first] = entry;
+        } else {
+            *OVNHA_CLI_ADD(cluster->location, cluster->n_locations) = entry;
         }
     }
 }
 
-static void read_location(struct ovnha_cli_cluster *cluster, const xmlNode *node,
-                          const char *resource)
+void ovnha_cli_read_locations(struct ovnha_cli_cluster *cluster)
 {
-    const xmlNode *rule = ovnha_xml_child(node, "rule");
+    const struct ovnha_config *config = config_of(cluster);
 
-    do {
-        struct ovnha_cli_location *location =
-            OVNHA_CLI_ADD(cluster->location, cluster->n_locations);
-
-        *location = (struct ovnha_cli_location){
-            .id = ovnha_xml_get(node, "id"),
-            .rule = "",
-            .resource = resource,
-            .node = ovnha_xml_get(node, "node"),
-            .role = ovnha_role_word(ovnha_xml_get(node, "role")),
-            .score = ovnha_xml_get(node, "score"),
-            .expires = "",
-        };
-        if (rule) {
-            read_rule(location, rule);
-            rule = ovnha_cli_next(rule);
-        }
-    } while (rule);
+    ovnha_locations_visit(config, ovnha_resource_find(config->resources, cluster->db->id),
+                          add_location, cluster);
 }
 
 /*
@@ -219,7 +248,8 @@ static void add_order(struct ovnha_cli_cluster *cluster, const xmlNode *node,
                       const struct end *first, const struct end *then)
 {
     const char *kind = ovnha_xml_get(node, "kind");
-    const bool is_optional = strcmp(ovnha_xml_get(node, "score"), "0") == 0;
+    const bool is_optional = xmlHasProp(node, BAD_CAST "score") &&
+                             ovnha_cli_score(ovnha_xml_get(node, "score")) == 0;
 
     *OVNHA_CLI_ADD(cluster->order, cluster->n_orders) =
         (struct ovnha_cli_order){.id = ovnha_xml_get(node, "id"),
@@ -231,20 +261,68 @@ static void add_order(struct ovnha_cli_cluster *cluster, const xmlNode *node,
                                                        : "Mandatory"};
 }
 
-/* Every resource of a set with every one of a later set; those of one set are not told
- * apart from each other here. */
-static void read_two_sets(struct ovnha_cli_cluster *cluster, const xmlNode *node,
-                          const xmlNode *set, const xmlNode *later, add_pair *add)
+/* The resource after `resource`, or the first one, that an end names: by its ID, or by a
+ * template or a tag. */
+static const xmlNode *next_named(const struct ovnha_config *config, const struct end *end,
+                                 const xmlNode *resource)
 {
-    for (const xmlNode *a = ovnha_xml_child(set, "resource_ref"); a;
-         a = ovnha_cli_next(a)) {
-        for (const xmlNode *b = ovnha_xml_child(later, "resource_ref"); b;
-             b = ovnha_cli_next(b)) {
+    do {
+        resource = ovnha_resource_next(config->resources, resource);
+    } while (resource && !ovnha_constraint_names(config, end->resource, resource));
+    return resource;
+}
+
+static void add_named(struct ovnha_cli_cluster *cluster, const xmlNode *node,
+                      const struct end *one, const struct end *other, add_pair *add)
+{
+    const struct ovnha_config *config = config_of(cluster);
+
+    for (const xmlNode *a = NULL; (a = next_named(config, one, a));) {
+        for (const xmlNode *b = NULL; (b = next_named(config, other, b));) {
             add(cluster, node,
-                &(struct end){ovnha_xml_get(a, "id"), ovnha_xml_get(set, "role"),
-                              ovnha_xml_get(set, "action")},
-                &(struct end){ovnha_xml_get(b, "id"), ovnha_xml_get(later, "role"),
-                              ovnha_xml_get(later, "action")});
+                &(struct end){ovnha_xml_get(a, "id"), one->role, one->action},
+                &(struct end){ovnha_xml_get(b, "id"), other->role, other->action});
+        }
+    }
+}
+
+static struct end end_of(const xmlNode *reference)
+{
+    return (struct end){ovnha_xml_get(reference, "id"),
+                        ovnha_xml_get(reference->parent, "role"),
+                        ovnha_xml_get(reference->parent, "action")};
+}
+
+/* Pairs `reference` with `other` and the references that follow that one. */
+static void add_with_each(struct ovnha_cli_cluster *cluster, const xmlNode *node,
+                          const xmlNode *reference, const xmlNode *other, add_pair *add)
+{
+    const struct end one = end_of(reference);
+
+    for (; other; other = ovnha_xml_next(other)) {
+        const struct end later = end_of(other);
+
+        add_named(cluster, node, &one, &later, add);
+    }
+}
+
+/* Every resource of a set with every one of a later set.  A sequential set also orders
+ * its own resources.  It cannot colocate one with another role of the next. */
+static void read_set(struct ovnha_cli_cluster *cluster, const xmlNode *node,
+                     const xmlNode *place, add_pair *add)
+{
+    const xmlNode *set = ovnha_xml_resolve(place);
+
+    for (const xmlNode *one = ovnha_xml_child(set, "resource_ref"); one;
+         one = ovnha_xml_next(one)) {
+        if (add == add_order &&
+            ovnha_boolean_or(ovnha_xml_get(set, "sequential"), true)) {
+            add_with_each(cluster, node, one, ovnha_xml_next(one), add);
+        }
+        for (const xmlNode *later = ovnha_xml_next(place); later;
+             later = ovnha_xml_next(later)) {
+            add_with_each(cluster, node, one,
+                          ovnha_xml_child(ovnha_xml_resolve(later), "resource_ref"), add);
         }
     }
 }
@@ -253,16 +331,15 @@ static void read_two_sets(struct ovnha_cli_cluster *cluster, const xmlNode *node
 static void read_pair(struct ovnha_cli_cluster *cluster, const xmlNode *node,
                       const struct end *one, const struct end *other, add_pair *add)
 {
-    if (one->resource[0]) {
-        add(cluster, node, one, other);
+    if (!ovnha_constraint_is_alive(config_of(cluster), node)) {
         return;
     }
+    if (one->resource[0]) {
+        add_named(cluster, node, one, other, add);
+    }
     for (const xmlNode *set = ovnha_xml_child(node, "resource_set"); set;
-         set = ovnha_cli_next(set)) {
-        for (const xmlNode *later = ovnha_cli_next(set); later;
-             later = ovnha_cli_next(later)) {
-            read_two_sets(cluster, node, set, later, add);
-        }
+         set = ovnha_xml_next(set)) {
+        read_set(cluster, node, set, add);
     }
 }
 
@@ -270,17 +347,7 @@ static void read_constraints(struct ovnha_cli_cluster *cluster, const xmlNode *s
 {
     for (const xmlNode *node = section ? section->children : NULL; node;
          node = node->next) {
-        if (ovnha_xml_is(node, "rsc_location")) {
-            const xmlNode *set = ovnha_xml_child(node, "resource_set");
-
-            if (!set) {
-                read_location(cluster, node, ovnha_xml_get(node, "rsc"));
-            }
-            for (const xmlNode *one = ovnha_xml_child(set, "resource_ref"); one;
-                 one = ovnha_cli_next(one)) {
-                read_location(cluster, node, ovnha_xml_get(one, "id"));
-            }
-        } else if (ovnha_xml_is(node, "rsc_colocation")) {
+        if (ovnha_xml_is(node, "rsc_colocation")) {
             read_pair(cluster, node,
                       &(struct end){ovnha_xml_get(node, "rsc"),
                                     ovnha_xml_get(node, "rsc-role"), ""},
@@ -296,18 +363,17 @@ static void read_constraints(struct ovnha_cli_cluster *cluster, const xmlNode *s
     }
 }
 
-void ovnha_cli_read_cib(const xmlNode *cib, struct ovnha_cli_cluster *cluster)
+void ovnha_cli_read_cib(struct ovnha_cli_cluster *cluster)
 {
-    const xmlNode *configuration = ovnha_xml_find(cib, "configuration");
-    const xmlNode *resources = ovnha_xml_child(configuration, "resources");
+    const struct ovnha_config *config = config_of(cluster);
 
-    cluster->schema = ovnha_xml_get(cib, "validate-with");
-    read_pairs(&cluster->properties, ovnha_xml_child(configuration, "crm_config"),
-               "cluster_property_set");
-    read_pairs(&cluster->rsc_defaults, ovnha_xml_child(configuration, "rsc_defaults"),
-               "meta_attributes");
-    read_pairs(&cluster->op_defaults, ovnha_xml_child(configuration, "op_defaults"),
-               "meta_attributes");
-    read_resources(cluster, resources, &(struct place){.all = resources});
-    read_constraints(cluster, ovnha_xml_child(configuration, "constraints"));
+    cluster->schema = ovnha_xml_get(config->root, "validate-with");
+    cluster->properties = copy_pairs(&config->properties);
+    for (const xmlNode *one = NULL;
+         (one = ovnha_resource_next(config->resources, one));) {
+        if (ovnha_xml_is(one, "primitive")) {
+            read_primitive(cluster, one);
+        }
+    }
+    read_constraints(cluster, config->constraints);
 }

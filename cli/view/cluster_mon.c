@@ -8,7 +8,8 @@
 
 #include <ovnha/role.h>
 
-#include "agent/cluster/managed.h"
+#include "agent/cib/constraints.h"
+#include "agent/cib/managed.h"
 #include "cluster_parts.h"
 
 static bool is_true(const xmlNode *node, const char *attribute)
@@ -39,7 +40,7 @@ static struct ovnha_cli_resource *find_resource(struct ovnha_cli_cluster *cluste
 static void read_nodes(struct ovnha_cli_cluster *cluster, const xmlNode *section)
 {
     for (const xmlNode *node = ovnha_xml_child(section, "node"); node;
-         node = ovnha_cli_next(node)) {
+         node = ovnha_xml_next(node)) {
         const char *container = ovnha_xml_get(node, "id_as_resource");
 
         /* The container of a bundle runs nothing but the bundle's own: its resource is
@@ -100,11 +101,11 @@ static void read_attributes(struct ovnha_cli_cluster *cluster, const xmlNode *se
     snprintf(certificate, sizeof certificate, "ovnha-%s-certificate-ends",
              cluster->db->id);
     for (const xmlNode *of_node = ovnha_xml_child(section, "node"); of_node;
-         of_node = ovnha_cli_next(of_node)) {
+         of_node = ovnha_xml_next(of_node)) {
         struct ovnha_cli_node *node = find_node(cluster, of_node, "name");
 
         for (const xmlNode *one = ovnha_xml_child(of_node, "attribute"); one && node;
-             one = ovnha_cli_next(one)) {
+             one = ovnha_xml_next(one)) {
             const char *name = ovnha_xml_get(one, "name");
             const char *value = ovnha_xml_get(one, "value");
 
@@ -120,11 +121,11 @@ static void read_attributes(struct ovnha_cli_cluster *cluster, const xmlNode *se
 static void read_history(struct ovnha_cli_cluster *cluster, const xmlNode *section)
 {
     for (const xmlNode *of_node = ovnha_xml_child(section, "node"); of_node;
-         of_node = ovnha_cli_next(of_node)) {
+         of_node = ovnha_xml_next(of_node)) {
         struct ovnha_cli_node *node = find_node(cluster, of_node, "name");
 
         for (const xmlNode *one = ovnha_xml_child(of_node, "resource_history");
-             one && node; one = ovnha_cli_next(one)) {
+             one && node; one = ovnha_xml_next(one)) {
             if (strcmp(ovnha_xml_get(one, "id"), cluster->db->id) == 0) {
                 node->failcount = ovnha_cli_score(ovnha_xml_get(one, "fail-count"));
             }
@@ -167,7 +168,7 @@ static void read_instance(struct ovnha_cli_cluster *cluster, const xmlNode *inst
         resource->left_alone ||
         (!managed && !is_true(instance, "blocked") && !(host && host->maintenance));
     for (const xmlNode *place = ovnha_xml_child(instance, "node"); place;
-         place = ovnha_cli_next(place)) {
+         place = ovnha_xml_next(place)) {
         struct ovnha_cli_node *node = find_node(cluster, place, "name");
 
         if (node && is_true(instance, "active")) {
@@ -219,7 +220,7 @@ static void read_containers(struct ovnha_cli_cluster *cluster, const xmlNode *no
                                 : NULL;
 
     for (const xmlNode *node = ovnha_xml_child(nodes, "node"); node && bundle;
-         node = ovnha_cli_next(node)) {
+         node = ovnha_xml_next(node)) {
         const char *id = ovnha_xml_get(node, "id_as_resource");
         const xmlNode *container = id[0] ? find_by_id(bundle, id) : NULL;
         struct ovnha_cli_node *host =
@@ -305,7 +306,7 @@ static const char *read_replica(const xmlNode *failure, const char *bundle)
 static void read_failures(struct ovnha_cli_cluster *cluster, const xmlNode *section)
 {
     for (const xmlNode *node = ovnha_xml_child(section, "failure"); node;
-         node = ovnha_cli_next(node)) {
+         node = ovnha_xml_next(node)) {
         const char *key = ovnha_xml_get(node, "op_key");
         struct ovnha_cli_failure *failure =
             OVNHA_CLI_ADD(cluster->failure, cluster->n_failures);
@@ -340,23 +341,19 @@ static void read_failures(struct ovnha_cli_cluster *cluster, const xmlNode *sect
 static void read_bans(struct ovnha_cli_cluster *cluster, const xmlNode *section)
 {
     for (const xmlNode *node = ovnha_xml_child(section, "ban"); node;
-         node = ovnha_cli_next(node)) {
+         node = ovnha_xml_next(node)) {
         struct ovnha_cli_ban *ban = OVNHA_CLI_ADD(cluster->ban, cluster->n_bans);
         const char *id = ovnha_xml_get(node, "id");
 
         *ban = (struct ovnha_cli_ban){
-            .constraint = id,
+            /* crm_mon names the rule, if there is one. */
+            .constraint = ovnha_location_id(&cluster->documents->config, id),
             .resource = ovnha_xml_get(node, "resource"),
             .node = host_of(cluster, node),
             .promoted_only = is_true(node, "promoted-only"),
             .never =
-                strtoll(ovnha_xml_get(node, "weight"), NULL, 10) <= -OVNHA_CLI_INFINITE,
+                ovnha_cli_score(ovnha_xml_get(node, "weight")) <= -OVNHA_CLI_INFINITE,
         };
-        for (size_t i = 0; i < cluster->n_locations; i++) {
-            if (strcmp(cluster->location[i].rule, id) == 0) { /* as crm_mon names it */
-                ban->constraint = cluster->location[i].id;
-            }
-        }
     }
 }
 

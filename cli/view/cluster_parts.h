@@ -2,7 +2,9 @@
 #ifndef OVNHA_CLI_VIEW_CLUSTER_PARTS_H
 #define OVNHA_CLI_VIEW_CLUSTER_PARTS_H
 
-#include "agent/base/xml.h"
+#include "agent/cib/config.h"
+#include "agent/cib/resources.h"
+#include "agent/cib/xml.h"
 #include "cluster.h"
 
 /* How the struct of cluster.h is filled; for its own files. */
@@ -13,14 +15,24 @@
     ((list) = ovnha_cli_grow((list), (n), sizeof *(list)), &(list)[(n)++])
 void *ovnha_cli_grow(void *list, size_t n, size_t size);
 
-/* The next one of the same name beside it; NULL. */
-const xmlNode *ovnha_cli_next(const xmlNode *node);
+struct ovnha_cli_documents {
+    xmlDoc *mon, *cib;
+    struct ovnha_config config;
+};
 
-/* All that the configuration says. */
-void ovnha_cli_read_cib(const xmlNode *cib, struct ovnha_cli_cluster *cluster);
+/* The properties, the resources without their parameters, colocations and orders. */
+void ovnha_cli_read_cib(struct ovnha_cli_cluster *cluster);
 
-/* The <podman>, <docker> or <rkt> element of a bundle, or NULL. */
-const xmlNode *ovnha_cli_bundle_runtime(const xmlNode *bundle);
+/* The location constraints of cluster->db. */
+void ovnha_cli_read_locations(struct ovnha_cli_cluster *cluster);
+
+/* The values that `query` finds, in a list that the caller frees. */
+struct ovnha_cli_pairs ovnha_cli_query(const struct ovnha_cli_cluster *cluster,
+                                       const struct ovnha_query *query);
+
+/* The parameters of all resources, and the defaults for the databases.  The status has
+ * been read. */
+void ovnha_cli_read_parameters(struct ovnha_cli_cluster *cluster);
 
 /* Fills in cluster->bundle if cluster->db is in one. */
 void ovnha_cli_read_bundle(const xmlNode *cib, struct ovnha_cli_cluster *cluster);

@@ -10,15 +10,11 @@
 #include <ovnha/spawn.h>
 #include <ovnha/text.h>
 
-#include "agent/cluster/guard_config.h"
-#include "agent/cluster/managed.h"
+#include "agent/cib/guard_config.h"
+#include "agent/cib/managed.h"
 #include "cluster_parts.h"
 
 #define OUTPUT_LIMIT ((size_t)64 * 1024 * 1024)
-
-struct ovnha_cli_documents {
-    xmlDoc *mon, *cib;
-};
 
 /* Of our agent, by its own name or by that of what it is in. */
 static enum ovnha_result choose(struct ovnha_cli_cluster *cluster, const char *name,
@@ -74,7 +70,8 @@ static void mark_followers(struct ovnha_cli_cluster *cluster)
 
             if (resource != cluster->db && ovnha_cli_is_named(resource, c->resource) &&
                 ovnha_cli_is_named(cluster->db, c->with) &&
-                strcmp(c->with_role, OVNHA_WORD_PROMOTED) == 0 && c->score[0] != '-') {
+                strcmp(c->with_role, OVNHA_WORD_PROMOTED) == 0 &&
+                ovnha_cli_score(c->score) >= 0) {
                 resource->with_promoted = true;
             }
         }
@@ -93,7 +90,8 @@ static void mark_unmanaged(struct ovnha_cli_cluster *cluster)
         struct ovnha_cli_resource *resource = &cluster->resource[i];
 
         if (resource == cluster->db || resource->with_promoted) {
-            resource->managed = ovnha_managed_in_cib(documents->cib, resource->id, "");
+            resource->managed =
+                ovnha_managed_in_cib(&documents->config, resource->id, "");
         }
     }
 }
@@ -114,12 +112,16 @@ enum ovnha_result ovnha_cli_cluster_parse(const char *mon, const char *cib,
         return ovnha_fail(err, OVNHA_ERR_PROTOCOL, "%s is not valid XML",
                           documents->mon ? "the CIB" : "the output of crm_mon");
     }
-    ovnha_cli_read_cib(xmlDocGetRootElement(documents->cib), cluster);
+    ovnha_config_open(&documents->config, xmlDocGetRootElement(documents->cib),
+                      (time_t)(cluster->now / 1000));
+    ovnha_cli_read_cib(cluster);
     const enum ovnha_result result = choose(cluster, resource, err);
 
     if (result == OVNHA_OK) {
+        ovnha_cli_read_locations(cluster);
         ovnha_cli_read_bundle(xmlDocGetRootElement(documents->cib), cluster);
         ovnha_cli_read_mon(xmlDocGetRootElement(documents->mon), cluster);
+        ovnha_cli_read_parameters(cluster);
         mark_followers(cluster);
         mark_unmanaged(cluster);
         snprintf(name, sizeof name, "ovnha-%s-record", cluster->db->id);
@@ -212,8 +214,7 @@ const char *ovnha_cli_cluster_state(const char *dc, struct ovnha_cli_limit limit
 void ovnha_cli_cluster_guard(const struct ovnha_cli_cluster *cluster,
                              struct ovnha_guard_config *config)
 {
-    ovnha_guard_config_read(xmlDocGetRootElement(cluster->documents->cib),
-                            cluster->db->id, config);
+    ovnha_guard_config_read(&cluster->documents->config, cluster->db->id, config);
 }
 
 void ovnha_cli_cluster_free(struct ovnha_cli_cluster *cluster)
@@ -221,13 +222,13 @@ void ovnha_cli_cluster_free(struct ovnha_cli_cluster *cluster)
     for (size_t i = 0; i < cluster->n_resources; i++) {
         free(cluster->resource[i].params.pair);
         free(cluster->resource[i].meta.pair);
+        free(cluster->resource[i].all_meta.pair);
         free(cluster->resource[i].top_meta.pair);
         free(cluster->resource[i].op);
         free(cluster->resource[i].on);
     }
     free(cluster->properties.pair);
     free(cluster->rsc_defaults.pair);
-    free(cluster->op_defaults.pair);
     free(cluster->node);
     free(cluster->resource);
     free(cluster->failure);
@@ -239,6 +240,7 @@ void ovnha_cli_cluster_free(struct ovnha_cli_cluster *cluster)
     free(cluster->bundle.capability);
     free(cluster->bundle.words);
     if (cluster->documents) {
+        ovnha_config_close(&cluster->documents->config);
         xmlFreeDoc(cluster->documents->mon);
         xmlFreeDoc(cluster->documents->cib);
         free(cluster->documents);

@@ -246,7 +246,8 @@ static void by_management(struct ovnha_findings *f,
     const bool own = ovnha_cli_pairs_get(&db->meta, "maintenance");
     const char *name = own ? db->id : ovnha_cli_top_of(db);
 
-    if (ovnha_cli_is_true(ovnha_cli_meta(db, "maintenance"))) {
+    if ((own || ovnha_cli_pairs_get(&db->top_meta, "maintenance")) &&
+        ovnha_cli_is_true(ovnha_cli_meta(db, "maintenance"))) {
         ovnha_advise(f, "when maintenance is complete");
         ovnha_by_pcs(f, "pcs resource meta %s maintenance=false", name);
         ovnha_by_crm(f, "crm resource meta %s set maintenance false", name);

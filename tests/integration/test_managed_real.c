@@ -14,9 +14,9 @@
 
 #include <ovnha/spawn.h>
 
-#include "agent/base/xml.h"
+#include "agent/cib/xml.h"
 #include "agent/cluster/crm_mon.h"
-#include "agent/cluster/managed.h"
+#include "agent/cib/managed.h"
 #include "cli/view/cluster.h"
 
 #define ONLINE " in_ccm='true' crmd='online' join='member' expected='member'"
@@ -85,16 +85,16 @@ static const struct test_case {
      "mmm",
      "mmm",
      "mmm"},
-    {{{CLONE, "is-managed", "false"}, {PRIMITIVE, "is-managed", "true"}},
-     "uuu",
-     "uuu",
-     "uuu"},
 
     /* The agent ignores a setting on the primitive where no instance runs. */
     {{{PRIMITIVE, "is-managed", "false"}}, "uuu", "uum", "uuu"},
     {{{PRIMITIVE, "maintenance", "true"}}, "uuu", "uum", "uuu"},
 
     /* The status shows the clone as unmanaged, although its instances are managed. */
+    {{{CLONE, "is-managed", "false"}, {PRIMITIVE, "is-managed", "true"}},
+     "mmm",
+     "uuu",
+     "uuu"},
     {{{DEFAULTS, "is-managed", "false"}, {PRIMITIVE, "is-managed", "true"}},
      "mmm",
      "uuu",
@@ -153,7 +153,9 @@ static bool check(const struct test_case *test, const char *cib, const char *sta
     char of_command[N_NODES + 1] = "";
     xmlDoc *doc = ovnha_xml_parse(cib);
     struct ovnha_cli_cluster view;
+    struct ovnha_config config;
 
+    ovnha_config_open(&config, xmlDocGetRootElement(doc), time(NULL));
     assert_int_equal(ovnha_cli_cluster_parse(status, cib, "ovndb", &view, NULL),
                      OVNHA_OK);
     assert_int_equal(view.db->n_on, 2);
@@ -162,7 +164,7 @@ static bool check(const struct test_case *test, const char *cib, const char *sta
 
         assert_int_equal(ovnha_crm_mon_parse(status, "ovndb", nodes[i], &facts, NULL),
                          OVNHA_OK);
-        of_daemon[i] = letter(ovnha_managed_in_cib(doc, "ovndb", nodes[i]));
+        of_daemon[i] = letter(ovnha_managed_in_cib(&config, "ovndb", nodes[i]));
         of_agent[i] = letter(facts.managed == OVNHA_YES);
         of_command[i] = letter(ovnha_cli_cluster_node(&view, nodes[i])->managed);
     }
@@ -174,6 +176,7 @@ static bool check(const struct test_case *test, const char *cib, const char *sta
         OVNHA_OK);
     assert_int_equal(letter(view.db->managed), test->daemon[1]);
     ovnha_cli_cluster_free(&view);
+    ovnha_config_close(&config);
     xmlFreeDoc(doc);
     const bool ok = strcmp(of_daemon, test->daemon) == 0 &&
                     strcmp(of_agent, test->agent) == 0 &&

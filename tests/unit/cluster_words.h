@@ -9,7 +9,7 @@
  *                                  blocked, mixed, score=S, failures=N, doing=PROMOTING
  *   vip NAME [NODE] [unmanaged|blocked]  follows the promoted role
  *   ban ID RESOURCE NODE [rather] [promoted]
- *   location ID NODE SCORE [ROLE] [until=TIME]
+ *   location ID NODE SCORE [ROLE] [until=TIME] [expired]
  *   failed RESOURCE NODE TASK WHEN [REASON]
  *   state S_IDLE, no-device, no-quorum, maintenance-mode, mixed-versions, no-record,
  *   meta NAME VALUE, schema pacemaker-3.2
@@ -180,6 +180,8 @@ static void world_location(struct world *w, char *const word[], size_t n)
     for (size_t i = 4; i < n; i++) {
         if (strncmp(word[i], "until=", 6) == 0) {
             location->expires = world_time(word[i] + 6);
+        } else if (strcmp(word[i], "expired") == 0) {
+            location->inactive = true;
         } else {
             location->role = word[i];
         }

@@ -9,49 +9,55 @@
 
 #include <cmocka.h>
 
-#include <libxml/parser.h>
-#include <libxml/xpath.h>
+#include "agent/cib/bans.h"
+#include "agent/cib/xml.h"
 
-#include "agent/cluster/bans.h"
+#define NOON 1798200000 /* 2026-12-25 12:00:00 UTC */
 
-#define CIB(CONSTRAINTS)                                                                 \
-    "<cib><configuration><resources>"                                                    \
-    "<clone id='ovndb-clone'><primitive id='ovndb'/></clone><primitive id='vip'/>"       \
+#define CIB_OF(RESOURCES, CONSTRAINTS)                                                   \
+    "<cib><configuration><nodes><node id='1' uname='n1'/><node id='2' uname='n2'>"       \
+    "<instance_attributes><nvpair name='site' value='b'/></instance_attributes></node>"  \
+    "<node id='3' uname='n3'/></nodes><resources>" RESOURCES "<primitive id='vip'/>"     \
     "</resources><constraints>" CONSTRAINTS "</constraints></configuration></cib>"
+#define CIB(CONSTRAINTS)                                                                 \
+    CIB_OF("<clone id='ovndb-clone'><primitive id='ovndb'/></clone>", CONSTRAINTS)
+#define BUNDLE(CONSTRAINTS)                                                              \
+    CIB_OF("<bundle id='b'><podman replicas='2'/><primitive id='ovndb'/></bundle>",      \
+           CONSTRAINTS)
+#define RULE(RESOURCE, ROLE, TESTS)                                                      \
+    "<rsc_location id='l' rsc='" RESOURCE "'><rule id='r' score='-INFINITY' " ROLE       \
+    ">" TESTS "</rule></rsc_location>"
+#define TEST(NAME, OPERATION, VALUE)                                                     \
+    "<expression id='e' attribute='" NAME "' operation='" OPERATION "' value='" VALUE    \
+    "'/>"
+#define UNTIL_NOON "<date_expression id='d' operation='lt' end='2026-12-25 12:00:00Z'/>"
 
-/* As libcib answers: what was found, under one element. */
-static void expect(const char *cib, const char *expected)
+static void expect_at(time_t now, const char *cib, const char *expected)
 {
-    xmlDoc *doc = xmlReadMemory(cib, (int)strlen(cib), "cib", NULL, 0);
-    xmlXPathContext *context = xmlXPathNewContext(doc);
-    char *path = ovnha_bans_path("ovndb");
-    xmlXPathObject *found = xmlXPathEvalExpression((const xmlChar *)path, context);
-    xmlNode *answer = xmlNewNode(NULL, BAD_CAST "xpath-query");
+    xmlDoc *doc = ovnha_xml_parse(cib);
+    struct ovnha_config config;
 
-    assert_non_null(found);
-    for (int i = 0; found->nodesetval && i < found->nodesetval->nodeNr; i++) {
-        xmlAddChild(answer, xmlCopyNode(found->nodesetval->nodeTab[i], 1));
-    }
-    json_t *bans = ovnha_bans_read(answer);
+    assert_non_null(doc);
+    ovnha_config_open(&config, xmlDocGetRootElement(doc), now);
+    json_t *bans = ovnha_bans_read(&config, "ovndb");
     char *text = json_dumps(bans, JSON_COMPACT | JSON_SORT_KEYS);
 
     assert_string_equal(text, expected);
     free(text);
     json_decref(bans);
-    xmlFreeNode(answer);
-    xmlXPathFreeObject(found);
-    free(path);
-    xmlXPathFreeContext(context);
+    ovnha_config_close(&config);
     xmlFreeDoc(doc);
+}
+
+static void expect(const char *cib, const char *expected)
+{
+    expect_at(NOON, cib, expected);
 }
 
 static void test_none(void **state)
 {
-    json_t *bans = ovnha_bans_read(NULL);
-
     (void)state;
-    assert_int_equal(json_object_size(bans), 0);
-    json_decref(bans);
+    expect("<cib/>", "{}");
     expect(CIB(""), "{}");
 }
 
@@ -72,29 +78,37 @@ static void test_as_commands_leave_them(void **state)
 static void test_rules(void **state)
 {
     (void)state;
-    expect(CIB("<rsc_location id='r' rsc='ovndb-clone'>"
-               "<rule id='r1' role='Promoted' score='-INFINITY'>"
-               "<expression id='e' attribute='#uname' operation='eq' value='n1'/>"
-               "</rule></rsc_location>"
-               "<rsc_location id='s' rsc='ovndb-clone'>"
-               "<rule id='s1' role='Promoted' score='-INFINITY'>"
-               "<expression id='f' attribute='site' operation='eq' value='b'/>"
-               "</rule></rsc_location>"
-               "<rsc_location id='t' rsc='ovndb-clone'>"
-               "<rule id='t1' score='-INFINITY'>"
-               "<expression id='g' attribute='#uname' operation='eq' value='n2'/>"
-               "</rule></rsc_location>"),
-           "{\"n1\":\"r\",\"n2\":\"t\"}");
-    /* As somebody indents it; with a preference beside the ban. */
-    expect(CIB("<rsc_location id='r' rsc='ovndb-clone'>\n"
-               "<rule id='r1' role='Promoted' score='-INFINITY'>\n"
-               "<expression id='e' attribute='#uname' operation='eq' value='n1'/>"
-               "</rule><rule id='r2' role='Promoted' score='50'>"
-               "<expression id='f' attribute='#uname' operation='eq' value='n2'/>"
-               "</rule><rule id='r3' role='Unpromoted' score='-INFINITY'>"
-               "<expression id='g' attribute='#uname' operation='eq' value='n3'/>"
-               "</rule></rsc_location>"),
-           "{\"n1\":\"r\"}");
+    expect(CIB(RULE("ovndb-clone", "role='Promoted'", TEST("#uname", "eq", "N1"))),
+           "{\"n1\":\"l\"}");
+    expect(CIB(RULE("ovndb-clone", "", TEST("site", "eq", "b"))), "{\"n2\":\"l\"}");
+    expect(CIB(RULE("ovndb-clone", "role='Unpromoted'", TEST("#uname", "ne", "n1"))),
+           "{\"n2\":\"l\",\"n3\":\"l\"}");
+}
+
+static void test_a_ban_expires(void **state)
+{
+    static const char *const cibs[] = {
+        CIB(RULE("ovndb-clone", "", TEST("#uname", "eq", "n1") UNTIL_NOON)),
+        CIB("<rsc_location id='l' rsc='ovndb-clone' node='n1' score='-2000000'>"
+            "<lifetime><rule id='r'>" UNTIL_NOON "</rule></lifetime></rsc_location>"),
+    };
+
+    (void)state;
+    for (size_t i = 0; i < sizeof cibs / sizeof cibs[0]; i++) {
+        expect_at(NOON - 1, cibs[i], "{\"n1\":\"l\"}");
+        expect_at(NOON, cibs[i], "{}");
+    }
+}
+
+/* A rule for the hosts also matches the guests, and the reverse, but has no effect there.
+ */
+static void test_bundles(void **state)
+{
+    (void)state;
+    expect(BUNDLE(RULE("b", "", TEST("site", "ne", "b"))),
+           "{\"n1\":\"l\",\"n3\":\"l\"}");
+    expect(BUNDLE(RULE("b", "role='Promoted'", TEST("#uname", "ne", "b-0"))),
+           "{\"b-1\":\"l\"}");
 }
 
 static void test_what_bars_nobody(void **state)
@@ -102,38 +116,21 @@ static void test_what_bars_nobody(void **state)
     (void)state;
     expect(CIB("<rsc_location id='a' rsc='vip' node='n1' score='-INFINITY'/>"
                "<rsc_location id='b' rsc='ovndb-clone' node='n1' score='-100'/>"
-               "<rsc_location id='c' rsc='ovndb-clone' role='Unpromoted' node='n1' "
-               "score='-INFINITY'/>"
-               "<rsc_location id='d' rsc='ovndb-clone'>"
-               "<rule id='d1' role='Unpromoted' score='-INFINITY'>"
-               "<expression id='e' attribute='#uname' operation='eq' value='n1'/>"
-               "</rule></rsc_location>"
-               "<rsc_location id='f' rsc='ovndb-clone'>"
-               "<rule id='f1' role='Promoted' score='-INFINITY'>"
-               "<expression id='g' attribute='#uname' operation='ne' value='n1'/>"
-               "</rule></rsc_location>"),
+               "<rsc_location id='c' rsc-pattern='(' node='n1' score='-INFINITY'/>"
+               "<rsc_location id='d' rsc='ovndb'><rule id-ref='gone'/></rsc_location>"),
            "{}");
-}
-
-/* A single one comes by itself. */
-static void test_one_alone(void **state)
-{
-    static const char text[] = "<rsc_location id='a' node='n1' score='-INFINITY'/>";
-    xmlDoc *doc = xmlReadMemory(text, sizeof text - 1, "one", NULL, 0);
-    json_t *bans = ovnha_bans_read(xmlDocGetRootElement(doc));
-
-    (void)state;
-    assert_string_equal(json_string_value(json_object_get(bans, "n1")), "a");
-    json_decref(bans);
-    xmlFreeDoc(doc);
+    expect(CIB(RULE("ovndb", "", "<rule id-ref='r'/><rule id-ref='r'/>")), "{}");
 }
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(test_none),      cmocka_unit_test(test_as_commands_leave_them),
-        cmocka_unit_test(test_rules),     cmocka_unit_test(test_what_bars_nobody),
-        cmocka_unit_test(test_one_alone),
+        cmocka_unit_test(test_none),
+        cmocka_unit_test(test_as_commands_leave_them),
+        cmocka_unit_test(test_rules),
+        cmocka_unit_test(test_a_ban_expires),
+        cmocka_unit_test(test_bundles),
+        cmocka_unit_test(test_what_bars_nobody),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -13,9 +13,9 @@
 
 #include "agent/base/bundle_host.h"
 #include "agent/base/env.h"
-#include "agent/base/xml.h"
+#include "agent/cib/xml.h"
 #include "agent/cluster/crm_mon.h"
-#include "agent/cluster/guard_config.h"
+#include "agent/cib/guard_config.h"
 #include "agent/cluster/placement.h"
 #include "fake_env.h"
 
@@ -58,12 +58,15 @@ static void test_guarded_bundles(void **state)
                  "<resources>%s</resources></configuration></cib>",
                  cases[i].resources);
         xmlDoc *doc = ovnha_xml_parse(text);
+        struct ovnha_config cib;
 
-        ovnha_guard_config_read(xmlDocGetRootElement(doc), "db", &config);
+        ovnha_config_open(&cib, xmlDocGetRootElement(doc), 0);
+        ovnha_guard_config_read(&cib, "db", &config);
         if (config.n != cases[i].n ||
             (config.n && config.node[1].guarded != cases[i].guarded)) {
             fail_msg("%zu nodes for %s", config.n, cases[i].resources);
         }
+        ovnha_config_close(&cib);
         xmlFreeDoc(doc);
     }
 }

@@ -207,10 +207,10 @@ static void test_constraints(void **state)
     assert_string_equal(cluster.location[0].expires, "");
     assert_string_equal(move->id, "cli-prefer-ovndb-clone");
     assert_string_equal(move->node, "node1");
-    assert_string_equal(move->role, "Promoted");
+    assert_string_equal(move->role, ""); /* the rule has no role */
     assert_string_equal(move->score, "INFINITY");
     assert_string_equal(move->expires, "2026-11-21 16:58:40Z");
-    assert_false(move->conditional);
+    assert_true(move->inactive);
     assert_string_equal(cluster.location[2].score, "50");
     assert_string_equal(cluster.location[2].role, "");
     assert_string_equal(cluster.location[3].rule, "location-ovndb-clone-rule");
@@ -311,7 +311,7 @@ static void test_older_words(void **state)
     assert_false(node("gamma")->managed);
     assert_string_equal(cluster.failure[0].resource, "db2");
     assert_string_equal(ovnha_cli_cluster_property(&cluster, "no-quorum-policy", ""),
-                        "freeze");
+                        "ignore"); /* of the last set */
 }
 
 static void test_reasons_that_are_escaped_twice(void **state)
@@ -389,13 +389,13 @@ static void test_sets(void **state)
     assert_string_equal(cluster.order[0].first, "ms");
     assert_string_equal(cluster.order[0].then, "addresses");
     assert_string_equal(cluster.order[0].kind, "Optional");
-    assert_int_equal(cluster.n_locations, 4);
-    assert_true(cluster.location[0].conditional);
+    assert_int_equal(cluster.n_locations, 3);
+    assert_true(cluster.location[0].inactive);
     assert_string_equal(cluster.location[0].node, "alpha");
-    assert_true(cluster.location[1].conditional);
+    assert_true(cluster.location[1].inactive);
     assert_string_equal(cluster.location[1].node, "");
-    assert_string_equal(cluster.location[3].resource, "web");
-    assert_string_equal(cluster.location[3].node, "beta");
+    assert_string_equal(cluster.location[2].resource, "ms");
+    assert_string_equal(cluster.location[2].node, "beta");
 }
 
 static void test_which_resource(void **state)

@@ -43,6 +43,19 @@
     "<instance_attributes id=\"o\">" PARAMS                                              \
     "</instance_attributes></primitive>" RESOURCES_END
 
+/* Sets after the primitive's own.  Among equal scores, the last set wins. */
+#define SETS(SETS) PARAM_END "</instance_attributes>" SETS "<instance_attributes id='end'>"
+#define SET(SCORE, RULE, NAME, VALUE)                                                    \
+    "<instance_attributes id='s' score='" SCORE "'>" RULE "<nvpair id='p' name='" NAME   \
+    "' value='" VALUE "'/></instance_attributes>"
+#define ON(NODE)                                                                         \
+    "<rule id='r'><expression id='e' attribute='#uname' operation='eq' value='" NODE     \
+    "'/></rule>"
+#define EXPIRED "<date_expression id='d' operation='lt' end='2020-01-01'/>"
+#define DEFAULTS(SECTION, RULE, NAME, VALUE)                                             \
+    "</constraints><" SECTION "><meta_attributes id='m'>" RULE "<nvpair id='n' name='"   \
+    NAME "' value='" VALUE "'/></meta_attributes></" SECTION ">"
+
 static const struct configuration {
     const char *name, *from, *to;
     const char *expected; /* "SEVERITY CHECK; ..." */
@@ -50,6 +63,40 @@ static const struct configuration {
     const char *crm;
 } configurations[] = {
     {"a good one", "", "", "", NULL, NULL},
+    {"a reference to a meta attribute", META_END,
+     "<nvpair id-ref='ovndb-instance_attributes-manage_northd' name='promotable'/>", "",
+     NULL, NULL},
+    {"a set with a lower score is overridden", PARAM_END,
+     SETS(SET("-1", "", "nb_master_port", "x") SET("+INFINITY", "", "nb_master_port", "6641")),
+     "", NULL, NULL},
+    {"a set with a higher score overrides", PARAM_END,
+     SETS(SET("1", "", "master_ip", "192.0.2.77")), "warning vip; ", "ip=192.0.2.77", NULL},
+    {"a set for a node that is gone", PARAM_END,
+     SETS(SET("1", ON("gone"), "nb_master_port", "x")), "", NULL, NULL},
+    {"a bad set for one node", PARAM_END, SETS(SET("1", ON("node3"), "nb_master_port", "x")),
+     "critical parameters; ", NULL, NULL},
+    {"a maintenance window that has ended", "</crm_config>",
+     "<cluster_property_set id='w'><rule id='r'>" EXPIRED "</rule>"
+     "<nvpair id='x' name='maintenance-mode' value='true'/></cluster_property_set>"
+     "</crm_config>",
+     "", NULL, NULL},
+    {"a ban that has expired", COLOCATION,
+     COLOCATION "<rsc_location id='cli-ban-x' rsc='ovndb-clone'>"
+                "<rule id='r' score='-INFINITY'><expression id='e' attribute='#uname' "
+                "operation='eq' value='node1'/>" EXPIRED "</rule></rsc_location>",
+     "", NULL, NULL},
+    {"a threshold of +INFINITY", META_END, META("migration-threshold", "+INFINITY"), "",
+     NULL, NULL},
+    {"a stickiness of +INFINITY", META_END, META("resource-stickiness", "+INFINITY"),
+     "warning stickiness; ", NULL, NULL},
+    {"a default for another agent", "</constraints>",
+     DEFAULTS("rsc_defaults",
+              "<rule id='r'><rsc_expression id='e' class='ocf' provider='heartbeat' "
+              "type='Dummy'/></rule>",
+              "resource-stickiness", "INFINITY"),
+     "", NULL, NULL},
+    {"a policy in capitals", CRM_CONFIG, PROPERTY("no-quorum-policy", "Ignore"),
+     "critical quorum-policy; ", NULL, NULL},
     {"fencing is off", "name=\"stonith-enabled\" value=\"true\"",
      "name=\"stonith-enabled\" value=\"false\"", "critical fencing; ",
      "stonith-enabled=true", "stonith-enabled=true"},

@@ -9,17 +9,20 @@
 
 #include <cmocka.h>
 
-#include "agent/base/xml.h"
-#include "agent/cluster/guard_config.h"
+#include "agent/cib/xml.h"
+#include "agent/cib/guard_config.h"
+
+#define NOW 1800000000 /* January 2027 */
 
 #define SET(ATTRIBUTES, RULE, VALUE)                                                     \
     "<instance_attributes " ATTRIBUTES ">" RULE "<nvpair name='guard' value='" VALUE     \
     "'/></instance_attributes>"
 #define TEST(NAME, OPERATION, VALUE)                                                     \
-    "<expression attribute='" NAME "' operation='" OPERATION "' value='" VALUE "'/>"
-#define RULE(TESTS) "<rule>" TESTS "</rule>"
+    "<expression id='e' attribute='" NAME "' operation='" OPERATION "' value='" VALUE    \
+    "'/>"
+#define RULE(TESTS) "<rule id='r'>" TESTS "</rule>"
 #define ON(NODE)    TEST("#uname", "eq", NODE)
-#define DATE        "<date_expression operation='gt' start='2030-01-01'/>"
+#define DATE        "<date_expression id='d' operation='gt' start='2030-01-01'/>"
 #define CLONE(SETS) "<clone><primitive id='db'>" SETS "</primitive></clone>"
 
 /* Node a has no attribute, b a permanent one and c a transient one. */
@@ -27,7 +30,7 @@ static const char cib[] =
     "<cib><configuration><nodes><node id='1' uname='a'/><node id='2' uname='b'>"
     "<instance_attributes><nvpair name='site' value='dr'/></instance_attributes></node>"
     "<node id='3' uname='c'/><node id='r' uname='r' type='remote'/></nodes>"
-    "<resources>%s</resources></configuration><status><node_state>"
+    "<resources>%s</resources></configuration><status><node_state id='3'>"
     "<transient_attributes id='3'><instance_attributes><nvpair name='site' value='x'/>"
     "</instance_attributes></transient_attributes></node_state></status></cib>";
 
@@ -40,14 +43,18 @@ static const struct {
     {CLONE(SET("", "", "")), "yyy"},
     {CLONE(SET("", RULE(ON("B")), "no")), "yny"},
     {CLONE(SET("", RULE(TEST("site", "ne", "dr")), "no")), "nyn"},
-    {CLONE(SET("", RULE(TEST("site", "defined", "")), "no")), "ynn"},
+    {CLONE(SET("", RULE("<expression id='e' attribute='site' operation='defined'/>"),
+               "no")),
+     "ynn"},
     {CLONE(SET("", RULE(TEST("#kind", "eq", "remote")), "no")), "yyy"},
-    {CLONE(SET("", "<rule boolean-op='or'>" ON("a") RULE(ON("c")) "</rule>", "no")),
+    {CLONE(
+         SET("", "<rule id='o' boolean-op='or'>" ON("a") RULE(ON("c")) "</rule>", "no")),
      "nyn"},
-    {CLONE(SET("", RULE(ON("a") DATE), "no")), "uyy"},
-    {CLONE(SET("", RULE(TEST("site", "lt", "5")), "no")), "uuu"},
+    {CLONE(SET("", RULE(ON("a") DATE), "no")), "yyy"},
+    {CLONE(SET("", RULE(TEST("site", "lt", "e")), "no")), "yny"},
     {CLONE(SET("", "<rule id='l'><rule id-ref='l'/></rule>", "no")), "uuu"},
-    {CLONE(SET("", "", "no") SET("", RULE(ON("a")), "yes")), "nnn"},
+    {CLONE(SET("", "", "no") SET("", RULE(ON("a")), "yes")), "ynn"},
+    {CLONE(SET("", RULE(ON("a")), "yes") SET("", "", "no")), "nnn"},
     {CLONE(SET("", "", "no") SET("score='INFINITY'", RULE(ON("a")), "yes")), "ynn"},
     {"<clone>" SET("", "", "no") "<primitive id='db'>" SET("", RULE(ON("c")),
                                                            "yes") "</primitive></clone>",
@@ -61,7 +68,7 @@ static const struct {
                "<meta_attributes><nvpair name='remote-node' value='guest'/>"
                "</meta_attributes></primitive>",
      "yyyrr"},
-    {"<bundle><primitive id='db'/></bundle>", ""},
+    {"<bundle id='b'><primitive id='db'/></bundle>", ""},
     {"<primitive id='other'/>", ""},
 };
 
@@ -71,15 +78,18 @@ static void test_cases(void **state)
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
         char text[4096], found[OVNHA_GUARD_NODES_MAX + 1] = "";
         struct ovnha_guard_config config;
+        struct ovnha_config reader;
 
         snprintf(text, sizeof text, cib, cases[i].resources);
         xmlDoc *doc = ovnha_xml_parse(text);
 
         assert_non_null(doc);
-        ovnha_guard_config_read(xmlDocGetRootElement(doc), "db", &config);
+        ovnha_config_open(&reader, xmlDocGetRootElement(doc), NOW);
+        ovnha_guard_config_read(&reader, "db", &config);
         for (size_t k = 0; k < config.n; k++) {
             found[k] = "unyr"[config.node[k].is_remote ? 3 : config.node[k].guarded];
         }
+        ovnha_config_close(&reader);
         xmlFreeDoc(doc);
         if (strcmp(found, cases[i].expected) != 0) {
             fail_msg("%s: '%s', not '%s'", cases[i].resources, found, cases[i].expected);

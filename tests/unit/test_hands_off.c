@@ -12,7 +12,7 @@
 
 #include <libxml/parser.h>
 
-#include "agent/cluster/managed.h"
+#include "agent/cib/managed.h"
 
 /* A CIB with one pair each where %s stands: of the cluster, of the nodes n1 and n2, of
  * two templates, of a clone, of its primitive, of another one, of all resources, and of
@@ -77,6 +77,7 @@ static void put(enum place place, const char *name, const char *value)
 /* ovndb on n1. */
 static bool is_managed(void)
 {
+    struct ovnha_config config;
     char *text;
 
     assert_true(asprintf(&text, cib, pair[CLUSTER], pair[NODE], pair[OTHER_NODE],
@@ -86,8 +87,10 @@ static bool is_managed(void)
     xmlDoc *doc = xmlReadMemory(text, (int)strlen(text), "cib", NULL, 0);
 
     assert_non_null(doc);
-    const bool managed = ovnha_managed_in_cib(doc, "ovndb", "n1");
+    ovnha_config_open(&config, xmlDocGetRootElement(doc), 0);
+    const bool managed = ovnha_managed_in_cib(&config, "ovndb", "n1");
 
+    ovnha_config_close(&config);
     xmlFreeDoc(doc);
     free(text);
     return managed;

@@ -19,7 +19,7 @@ done
 is "the second line of each file says what it is for" \
 	"$(find agent cli libovnha -name '*.c' -exec awk 'FNR == 2 && !/^\/\* [[:upper:][:alpha:]`]/ { print FILENAME }' {} +)" ""
 # The highest floor first.
-is "agent/: calls run downwards" "$(tests/lib/calls upwards agent ocf resident proxy host cluster record base)" ""
+is "agent/: calls run downwards" "$(tests/lib/calls upwards agent ocf resident proxy host cluster cib record base)" ""
 is "cli/: calls run downwards" "$(tests/lib/calls upwards cli copies doctor move timeline status view base)" ""
 is "libovnha/: calls run downwards" "$(tests/lib/calls upwards libovnha compat protocol rules copies ovsdb base ovnha)" ""
 is "libovnha/ includes nothing of the others" \
@@ -30,7 +30,7 @@ is "only a daemon module's own files include its private.h" \
 # helper_main.c selects the provider, and has commands that are not part of the daemon.
 daemon=(-r --include='*.[ch]' --exclude=helper_main.c agent/resident)
 is "the daemon includes no cluster header but provider.h and the pure rule in relocation.h" \
-	"$(grep -E '#include.*[<"/](cluster/|corosync/|crm[/_]|libxml/|xml\.h)' "${daemon[@]}" |
+	"$(grep -E '#include.*[<"/](cluster/|cib/|corosync/|crm[/_]|libxml/|xml\.h)' "${daemon[@]}" |
 		grep -vE '"agent/cluster/(provider|relocation)\.h"' || true)" ""
 is "the daemon calls none of the requests that provider.h includes with its data types" \
 	"$(grep -E 'ovnha_(nodes_(read|write|run_lookup)|placement_ask)\b' "${daemon[@]}" || true)" ""

@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include "agent/base/xml.h"
+#include "agent/cib/xml.h"
 
 /* What is read, and what is refused, of XML that Pacemaker has not written, too. */
 

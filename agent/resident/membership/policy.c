@@ -15,17 +15,21 @@
 #define POLICY_MS 5000
 
 /* Maintenance mode is typically set just before the cluster is stopped.  The file lacks
- * transient attributes, so it cannot show that maintenance has ended. */
+ * transient attributes, so it shows the end only of maintenance that it has shown before.
+ * A date rule ends maintenance without a change of the file. */
 void ovnha_resident_read_saved_policy(struct resident *r)
 {
+    struct resident_policy *policy = &r->membership->policy;
     const uint64_t version = r->cluster->ops->saved_version(r->cluster);
 
-    if (version != r->membership->policy.saved_version &&
-        r->membership->policy.saved_version) {
-        r->membership->policy.saved_version = version;
-        r->membership->policy.unmanaged =
-            r->membership->policy.unmanaged ||
+    if (version && policy->saved_version &&
+        (version != policy->saved_version || policy->unmanaged_in_file)) {
+        const bool in_file =
             r->cluster->ops->saved_is_unmanaged(r->cluster, ovnha_instance_node(r));
+
+        policy->unmanaged = in_file || (policy->unmanaged && !policy->unmanaged_in_file);
+        policy->unmanaged_in_file = in_file;
+        policy->saved_version = version;
     }
 }
 
@@ -57,6 +61,9 @@ void ovnha_resident_read_policy(struct resident *r)
         ovnha_text_copy(r->membership->policy.no_quorum,
                         sizeof r->membership->policy.no_quorum, policy);
         r->membership->policy.saved_version = version;
+        r->membership->policy.unmanaged_in_file =
+            r->membership->policy.unmanaged && version &&
+            r->cluster->ops->saved_is_unmanaged(r->cluster, ovnha_instance_node(r));
     } else {
         qb_log(LOG_WARNING, "%s", err.text);
     }

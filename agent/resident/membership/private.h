@@ -25,6 +25,7 @@ struct resident_placement {
 
 struct resident_policy {
     bool unmanaged;
+    bool unmanaged_in_file; /* according to the CIB file too, at the last read */
     ovnha_msec due;         /* of the next read */
     uint64_t saved_version; /* of the CIB file at the last read; 0: unknown */
     char no_quorum[32];     /* no-quorum-policy; "" means the default, stop */

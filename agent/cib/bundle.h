@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#ifndef OVNHA_AGENT_CLUSTER_BUNDLE_H
-#define OVNHA_AGENT_CLUSTER_BUNDLE_H
+#ifndef OVNHA_AGENT_CIB_BUNDLE_H
+#define OVNHA_AGENT_CIB_BUNDLE_H
 
 #include <stdbool.h>
 
-#include <libxml/tree.h>
+#include "config.h"
 
 /* Bundles in Pacemaker's XML.  All strings belong to the document. */
 
@@ -12,12 +12,10 @@
  * In the CIB.  `primitive` is the element of an ovndb-servers resource.
  */
 
-/* Whether an ocf:ovnha:cluster-proxy is configured for the primitive. */
-bool ovnha_bundle_has_proxy(const xmlNode *primitive);
-/* Whether the primitive's bundle maps /run/ovnha into its containers. */
-bool ovnha_bundle_maps_state(const xmlNode *primitive);
-/* Both.  The parameter `guard` is not considered: see guard_config.h. */
-bool ovnha_bundle_is_guarded(const xmlNode *primitive);
+/* Whether the primitive's bundle maps /run/ovnha into its containers, and an
+ * ocf:ovnha:cluster-proxy is configured for the primitive.  The parameter `guard` is not
+ * considered: see guard_config.h. */
+bool ovnha_bundle_is_guarded(const struct ovnha_config *config, const xmlNode *primitive);
 
 /*
  * In the status XML of crm_mon and crm_simulate.

@@ -2,69 +2,36 @@
 /* Determines whether Pacemaker manages a resource, from the CIB or the status XML. */
 #include "managed.h"
 
-#include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
-#include <libxml/xpath.h>
-
-#include "agent/base/xml.h"
+#include "agent/base/scalar.h"
 #include "bundle.h"
+#include "resources.h"
+#include "xml.h"
 
 /*
  * From the CIB.
  */
 
-/* Pacemaker's Boolean values. */
-#define LOWERED          "translate(@value, 'AEFLNORSTUY', 'aeflnorstuy')"
-#define IS_ONE_OF(WORDS) "contains(' " WORDS " ', concat(' ', " LOWERED ", ' '))"
-#define IS_ON            IS_ONE_OF("true on yes y 1")
-#define IS_OFF           IS_ONE_OF("false off no n 0")
-
-/* The primitive; the primitive and its containers; the primitive's template. */
-#define PRIMITIVE "//resources//primitive[@id='%1$s']"
-#define RESOURCE  "//resources//*[descendant-or-self::primitive[@id='%1$s']]"
-#define TEMPLATE  "//resources/template[@id=" PRIMITIVE "/@template]"
-
-#define META "/meta_attributes/nvpair"
-#define UNMANAGED                                                                        \
-    "((@name='is-managed' and " IS_OFF ") or (@name='maintenance' and " IS_ON "))"
-
-/* A transient node attribute overrides a permanent one. */
-#define TRANSIENT                                                                        \
-    "//node_state[@uname='%2$s']/transient_attributes//nvpair[@name='maintenance']"
-
-/* The settings of the cluster, the node and the resource always apply.  The primitive
- * overrides its template, and all of these override the resource defaults. */
-static const char unmanaged_xpath[] =
-    "//crm_config//nvpair[@name='maintenance-mode' and " IS_ON "]"
-    " | " TRANSIENT "[" IS_ON "]"
-    " | //nodes/node[@uname='%2$s']//nvpair[@name='maintenance' and " IS_ON
-    " and not(" TRANSIENT ")]"
-    " | " RESOURCE META "[" UNMANAGED "]"
-    " | " TEMPLATE META "[" UNMANAGED " and not(@name=" PRIMITIVE META "/@name)]"
-    " | //rsc_defaults//nvpair[" UNMANAGED " and not(@name=" RESOURCE META "/@name)"
-    " and not(@name=" TEMPLATE META "/@name)]";
-
-char *ovnha_unmanaged_xpath(const char *resource, const char *node)
+/* Pacemaker takes any word for false that is neither true nor "default". */
+static bool is_resource_managed(const struct ovnha_config *config,
+                                const xmlNode *resource)
 {
-    char *path;
+    const char *managed = ovnha_config_meta(config, resource, "is-managed");
 
-    return asprintf(&path, unmanaged_xpath, resource, node) < 0 ? NULL : path;
+    return (!managed || strcasecmp(managed, "default") == 0 ||
+            ovnha_boolean_or(managed, false)) &&
+           !ovnha_boolean_or(ovnha_config_meta(config, resource, "maintenance"), false);
 }
 
-bool ovnha_managed_in_cib(xmlDoc *cib, const char *resource, const char *node)
+bool ovnha_managed_in_cib(const struct ovnha_config *config, const char *resource,
+                          const char *node)
 {
-    char *path = ovnha_unmanaged_xpath(resource, node);
-    xmlXPathContext *context = cib && path ? xmlXPathNewContext(cib) : NULL;
-    xmlXPathObject *found =
-        context ? xmlXPathEvalExpression(BAD_CAST path, context) : NULL;
-    const bool unmanaged = found && xmlXPathCastToBoolean(found);
-
-    xmlXPathFreeObject(found);
-    xmlXPathFreeContext(context);
-    free(path);
-    return !unmanaged;
+    return !ovnha_boolean_or(ovnha_config_property(config, "maintenance-mode"), false) &&
+           !ovnha_boolean_or(ovnha_config_attribute(config, node, "maintenance"),
+                             false) &&
+           is_resource_managed(config, ovnha_resource_find(config->resources, resource));
 }
 
 /*

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#ifndef OVNHA_AGENT_BASE_XML_H
-#define OVNHA_AGENT_BASE_XML_H
+#ifndef OVNHA_AGENT_CIB_XML_H
+#define OVNHA_AGENT_CIB_XML_H
 
 #include <stdbool.h>
 
@@ -23,6 +23,17 @@ bool ovnha_xml_attribute_is(const xmlNode *node, const char *name, const char *v
 
 /* The first child element of that name; NULL. */
 const xmlNode *ovnha_xml_child(const xmlNode *node, const char *name);
+
+/* The next sibling element with the same name, or NULL. */
+const xmlNode *ovnha_xml_next(const xmlNode *node);
+
+/* The first child element with that name and ID, or NULL. */
+const xmlNode *ovnha_xml_child_by_id(const xmlNode *node, const char *name,
+                                     const char *id);
+
+/* The element to which the id-ref of `node` refers, or `node` if it has none.  NULL if the
+ * reference is dangling. */
+const xmlNode *ovnha_xml_resolve(const xmlNode *node);
 
 /* The first element of that name in the subtree of `node`, itself included; NULL. */
 const xmlNode *ovnha_xml_find(const xmlNode *node, const char *name);

@@ -4,7 +4,8 @@
 
 #include <string.h>
 
-#include "agent/base/xml.h"
+#include "resources.h"
+#include "xml.h"
 
 typedef bool predicate(const xmlNode *element, const char *value);
 
@@ -28,25 +29,25 @@ static const xmlNode *search(const xmlNode *parent, const char *name, predicate 
  * The CIB.
  */
 
-static bool names_resource(const xmlNode *nvpair, const char *resource)
+static bool is_proxy_of(const struct ovnha_config *config, const xmlNode *proxy,
+                        const xmlNode *primitive)
 {
-    return ovnha_xml_is(nvpair->parent, "instance_attributes") &&
-           ovnha_xml_attribute_is(nvpair, "name", "resource") &&
-           ovnha_xml_attribute_is(nvpair, "value", resource);
+    const struct ovnha_query query = {.scope = OVNHA_SCOPE_PARAMETERS, .resource = proxy};
+    const char *served = ovnha_resource_has_agent(proxy, "ovnha", "cluster-proxy")
+                             ? ovnha_config_value(config, &query, "resource").text
+                             : NULL;
+
+    return served && ovnha_xml_attribute_is(primitive, "id", served);
 }
 
-static bool is_proxy_of(const xmlNode *primitive, const char *resource)
+static bool has_proxy(const struct ovnha_config *config, const xmlNode *primitive)
 {
-    return ovnha_xml_attribute_is(primitive, "provider", "ovnha") &&
-           ovnha_xml_attribute_is(primitive, "type", "cluster-proxy") &&
-           search(primitive, "nvpair", names_resource, resource);
-}
+    const xmlNode *proxy = ovnha_resource_next(config->resources, NULL);
 
-bool ovnha_bundle_has_proxy(const xmlNode *primitive)
-{
-    return ovnha_xml_is(primitive->parent, "bundle") &&
-           search(primitive->parent->parent, "primitive", is_proxy_of,
-                  ovnha_xml_get(primitive, "id"));
+    while (proxy && !is_proxy_of(config, proxy, primitive)) {
+        proxy = ovnha_resource_next(config->resources, proxy);
+    }
+    return proxy != NULL;
 }
 
 /* Whether the mapping's target is `path` or a directory above it. */
@@ -63,16 +64,13 @@ static bool covers(const xmlNode *mapping, const char *path)
            strncmp(target, "/var", length) != 0;
 }
 
-bool ovnha_bundle_maps_state(const xmlNode *primitive)
+bool ovnha_bundle_is_guarded(const struct ovnha_config *config, const xmlNode *primitive)
 {
-    return ovnha_xml_is(primitive->parent, "bundle") &&
-           (search(primitive->parent, "storage-mapping", covers, "/run/ovnha") ||
-            search(primitive->parent, "storage-mapping", covers, "/var/run/ovnha"));
-}
+    const xmlNode *bundle = ovnha_resource_bundle(primitive);
 
-bool ovnha_bundle_is_guarded(const xmlNode *primitive)
-{
-    return ovnha_bundle_has_proxy(primitive) && ovnha_bundle_maps_state(primitive);
+    return (search(bundle, "storage-mapping", covers, "/run/ovnha") ||
+            search(bundle, "storage-mapping", covers, "/var/run/ovnha")) &&
+           has_proxy(config, primitive);
 }
 
 /*

@@ -65,3 +65,42 @@ const xmlNode *ovnha_xml_find(const xmlNode *node, const char *name)
     }
     return found;
 }
+
+const xmlNode *ovnha_xml_next(const xmlNode *node)
+{
+    const char *name = (const char *)node->name;
+
+    do {
+        node = node->next;
+    } while (node && !ovnha_xml_is(node, name));
+    return node;
+}
+
+const xmlNode *ovnha_xml_child_by_id(const xmlNode *node, const char *name,
+                                     const char *id)
+{
+    const xmlNode *child = ovnha_xml_child(node, name);
+
+    while (child && !ovnha_xml_attribute_is(child, "id", id)) {
+        child = ovnha_xml_next(child);
+    }
+    return child;
+}
+
+static const xmlNode *find_by_id(const xmlNode *node, const char *name, const char *id)
+{
+    const xmlNode *found = ovnha_xml_child_by_id(node, name, id);
+
+    for (const xmlNode *child = node->children; child && !found; child = child->next) {
+        found = find_by_id(child, name, id);
+    }
+    return found;
+}
+
+const xmlNode *ovnha_xml_resolve(const xmlNode *node)
+{
+    const char *id = ovnha_xml_get(node, "id-ref");
+
+    return id[0] ? find_by_id(xmlDocGetRootElement(node->doc), (const char *)node->name, id)
+                 : node;
+}

@@ -1,23 +1,21 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#ifndef OVNHA_AGENT_CLUSTER_GUARD_CONFIG_H
-#define OVNHA_AGENT_CLUSTER_GUARD_CONFIG_H
-
-#include <libxml/tree.h>
+#ifndef OVNHA_AGENT_CIB_GUARD_CONFIG_H
+#define OVNHA_AGENT_CIB_GUARD_CONFIG_H
 
 #include <ovnha/facts.h>
+
+#include "config.h"
 
 /* Which nodes run a guarded instance of a resource according to the CIB, whether they are
  * online or not.  An instance is guarded on a corosync node where the parameter `guard`
  * is not false.  In a bundle, it also needs the cluster proxy (bundle.h), and the nodes
- * are the hosts.
- *
- * Rules on the parameter are evaluated if they test node attributes with eq, ne, defined
- * and not_defined.  Any other rule makes the result OVNHA_UNKNOWN. */
+ * are the hosts.  The result is OVNHA_UNKNOWN where the parameter is unknown (config.h).
+ */
 
 #define OVNHA_GUARD_NODES_MAX ((size_t)2 * OVNHA_NODES_MAX)
 
 struct ovnha_guard_node {
-    const char *name; /* owned by the document */
+    const char *name; /* owned by the CIB */
     bool is_remote;   /* Pacemaker Remote or guest node */
     enum ovnha_tristate guarded;
 };
@@ -29,8 +27,7 @@ struct ovnha_guard_config {
     struct ovnha_guard_node node[OVNHA_GUARD_NODES_MAX]; /* corosync nodes first */
 };
 
-/* `cib` is the root of the CIB, with or without its status section. */
-void ovnha_guard_config_read(const xmlNode *cib, const char *resource,
+void ovnha_guard_config_read(const struct ovnha_config *cib, const char *resource,
                              struct ovnha_guard_config *config);
 
 #endif

@@ -1,10 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#ifndef OVNHA_AGENT_CLUSTER_MANAGED_H
-#define OVNHA_AGENT_CLUSTER_MANAGED_H
+#ifndef OVNHA_AGENT_CIB_MANAGED_H
+#define OVNHA_AGENT_CIB_MANAGED_H
 
 #include <stdbool.h>
 
-#include <libxml/tree.h>
+#include "config.h"
 
 /* Whether Pacemaker manages a resource on a node.  It does not if the cluster, the node
  * or the resource is in maintenance, or if the resource has is-managed=false.
@@ -14,15 +14,13 @@
  * tests/integration/test_managed_real.c compares the answers. */
 
 /*
- * From the CIB.  Rules are not evaluated: a setting under a rule always applies.
+ * From the CIB.
  */
 
-/* Returns an XPath that finds the settings that make 'resource' unmanaged on 'node', and
- * nothing if it is managed.  The caller frees it.  Returns NULL if out of memory. */
-char *ovnha_unmanaged_xpath(const char *resource, const char *node);
-
-/* Evaluates that XPath on 'cib'.  Returns true if it cannot be evaluated. */
-bool ovnha_managed_in_cib(xmlDoc *cib, const char *resource, const char *node);
+/* `node` may be "".  An unknown setting does not make the resource unmanaged, because an
+ * unmanaged instance stays writable without quorum. */
+bool ovnha_managed_in_cib(const struct ovnha_config *config, const char *resource,
+                          const char *node);
 
 /*
  * From the output of "crm_mon --output-as=xml".  'status' is its root element.

@@ -1,0 +1,29 @@
+# SPDX-License-Identifier: Apache-2.0
+# The meaning of Pacemaker's XML, for the helper and for the command.
+
+noinst_LTLIBRARIES += agent/libxml.la
+agent_libxml_la_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS) $(CIB_CFLAGS)
+agent_libxml_la_LIBADD = $(RULES_LIBS)
+agent_libxml_la_SOURCES = \
+	agent/cib/bans.c \
+	agent/cib/bans.h \
+	agent/cib/bundle.c \
+	agent/cib/bundle.h \
+	agent/cib/config.c \
+	agent/cib/config.h \
+	agent/cib/constraints.c \
+	agent/cib/constraints.h \
+	agent/cib/guard_config.c \
+	agent/cib/guard_config.h \
+	agent/cib/managed.c \
+	agent/cib/managed.h \
+	agent/cib/nvpairs.c \
+	agent/cib/nvpairs.h \
+	agent/cib/resources.c \
+	agent/cib/resources.h \
+	agent/cib/rule.c \
+	agent/cib/rule.h \
+	agent/cib/sets.c \
+	agent/cib/sets.h \
+	agent/cib/xml.c \
+	agent/cib/xml.h

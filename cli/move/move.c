@@ -76,14 +76,13 @@ bool ovnha_cli_move_bars_others(const struct ovnha_cli_cluster *cluster, const c
     return false;
 }
 
-/* Pacemaker 2 takes a rule's own role, and not the constraint's: to bar others without it would
+/* Pacemaker takes a rule's own role, and not the constraint's: to bar others without it would
  * stop their copies, and to prefer a container of a bundle would come to nothing. */
 static void form_score(const struct ovnha_cli_cluster *cluster, bool bar_others, char text[64])
 {
     const char *score = bar_others ? "-INFINITY" : "INFINITY";
 
-    if (strncmp(cluster->schema, "pacemaker-4", strlen("pacemaker-4")) == 0 ||
-        (!bar_others && strcmp(cluster->db->top_kind, "bundle") != 0)) {
+    if (!bar_others && strcmp(cluster->db->top_kind, "bundle") != 0) {
         snprintf(text, 64, "score=\"%s\"", score);
     } else {
         snprintf(text, 64, "role=\"%s\" score=\"%s\"", promoted_role(cluster), score);

@@ -193,6 +193,9 @@ static void test_the_constraint(void **state)
     w.cluster.schema = "pacemaker-4.0";
     assert_true(ovnha_cli_move_xml(&w.cluster, &ids, "node1", "x", xml));
     assert_non_null(strstr(xml, "role=\"Promoted\""));
+    w.resource[0].top_kind = "bundle";
+    assert_true(ovnha_cli_move_xml(&w.cluster, &ids, "node1", "x", xml));
+    assert_non_null(strstr(xml, "role=\"Promoted\" score="));
     assert_false(ovnha_cli_move_xml(&w.cluster, &ids, "node'1", "x", xml));
     assert_false(ovnha_cli_move_ids(&w.cluster, "node'1", &ids));
     w.resource[0].top = "";

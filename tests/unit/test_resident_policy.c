@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Tests whether the daemon takes the resource for managed after Pacemaker has stopped. */
+/* Tests whether the daemon takes the resource for managed when time passes. */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -104,6 +104,17 @@ static void test_an_outdated_file_is_ignored(void **state)
     assert_false(is_unmanaged(stop_pacemaker(state, false, true)));
 }
 
+static void test_a_replica_sees_the_end_of_a_window(void **state)
+{
+    struct resident *r = stop_pacemaker(state, true, true);
+
+    pacemaker_runs = true;
+    unmanaged_in_cib = false;
+    r->membership->policy.due = ovnha_now() - 60000;
+    ovnha_resident_keep_policy(r);
+    assert_false(ovnha_membership_is_unmanaged(r));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -114,6 +125,7 @@ int main(void)
         cmocka_unit_test_teardown(test_the_file_does_not_end_transient_maintenance,
                                   free_resident),
         cmocka_unit_test_teardown(test_an_outdated_file_is_ignored, free_resident),
+        cmocka_unit_test_teardown(test_a_replica_sees_the_end_of_a_window, free_resident),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

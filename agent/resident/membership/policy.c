@@ -70,12 +70,16 @@ void ovnha_resident_read_policy(struct resident *r)
     r->membership->policy.due = ovnha_deadline_after(ovnha_now(), POLICY_MS);
 }
 
-/* Only the active turns read-only by it. */
+/* Only the active node becomes read-only because of the policy.  Other nodes need to see
+ * the end of maintenance; they read later, so that roles/manual.c has its turn first. */
 void ovnha_resident_keep_policy(struct resident *r)
 {
+    const struct resident_policy *policy = &r->membership->policy;
+    const ovnha_msec now = ovnha_now();
+
     if (r->membership->quorate != OVNHA_YES ||
-        (ovnha_resident_is_serving(r) &&
-         ovnha_deadline_passed(r->membership->policy.due, ovnha_now()))) {
+        (ovnha_resident_is_serving(r) && ovnha_deadline_passed(policy->due, now)) ||
+        (policy->unmanaged && ovnha_deadline_passed(policy->due + POLICY_MS, now))) {
         ovnha_resident_read_policy(r);
     }
 }

@@ -137,6 +137,19 @@ static void visit_rule(const struct walk *walk, const xmlNode *rule)
     g_free(scores);
 }
 
+/* The scheduler copies a constraint to expand a tag or a template in it. */
+static bool is_copied(const struct ovnha_config *config, const xmlNode *element)
+{
+    const char *id =
+        ovnha_xml_get(element, ovnha_xml_is(element, "resource_ref") ? "id" : "rsc");
+    bool copied = id[0] && !ovnha_resource_find(config->resources, id);
+
+    for (const xmlNode *one = element->children; one && !copied; one = one->next) {
+        copied = is_copied(config, one);
+    }
+    return copied;
+}
+
 static void visit_rules(const struct walk *walk)
 {
     const struct ovnha_query query = {.scope = OVNHA_SCOPE_META,
@@ -149,6 +162,9 @@ static void visit_rules(const struct walk *walk)
          one = ovnha_xml_next(one)) {
         const xmlNode *rule = ovnha_xml_resolve(one);
 
+        with_meta.input.copied[0] =
+            rule == one && is_copied(walk->config, walk->constraint) ? walk->constraint
+                                                                     : NULL;
         if (rule) {
             visit_rule(&with_meta, rule);
         }

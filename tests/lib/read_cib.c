@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include <crm/crm.h>
 #include <jansson.h>
@@ -86,18 +87,16 @@ static json_t *read_as_command(const char *resource, const char *node)
 
 int main(int argc, char **argv)
 {
-    struct ovnha_err err;
-
     if (!getenv("CIB_file") || argc < 2) {
         fprintf(stderr, "usage: CIB_file=FILE read_cib RESOURCE NODE...\n");
         return EXIT_FAILURE;
     }
-    crm_log_preinit(NULL, argc, argv); /* loads the schemas, which a file needs */
-    /* The daemon runs its own program in this way before it connects. */
+    /* The daemon runs its own program in this way, with a deadline, before it connects.
+     */
     if (strcmp(argv[1], "probe-cib") == 0) {
-        require(ovnha_cib_probe(&err), &err);
-        return EXIT_SUCCESS;
+        _exit(EXIT_SUCCESS);
     }
+    crm_log_preinit(NULL, argc, argv); /* loads the schemas, which a file needs */
     json_t *json = json_pack("{s:o,s:o}", "daemon", read_as_daemon(argv[1], argv + 2),
                              "command", read_as_command(argv[1], argv[2]));
 

@@ -368,6 +368,7 @@ static void test_divergence(void **state)
     ovnha_divergence_load(r);
     assert_true(ovnha_divergence_excludes(r));
     assert_has_file(DURABLE "/diverged", "databases", ovnha_divergence_to_json(r));
+    ovnha_divergence_free(r);
     ovnha_resident_deallocate(r);
 }
 

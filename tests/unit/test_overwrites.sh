@@ -4,6 +4,8 @@
 # Code that can destroy a file calls ovnha_overwrite_prepare() first, or overwrites.allowed says why no
 # database is at risk.
 
+# shellcheck disable=SC2317 # finds is called by ok and refused
+
 set -eu
 # shellcheck source=tests/lib/tap.sh
 . "$OVNHA_SRCDIR/tests/lib/tap.sh"

@@ -105,7 +105,7 @@ static void print_text(const struct ovnha_cli *cli, const struct ovnha_kept_list
         total += file->size;
     }
     format_size(total, size);
-    printf("\n%zu %s, %s. The commands above only read the files.\n", list->n,
+    printf("\n%zu %s, %s. The commands above do not change the databases.\n", list->n,
            list->n == 1 ? "file" : "files", size);
 }
 

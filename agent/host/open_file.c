@@ -104,7 +104,8 @@ enum ovnha_tristate ovnha_server_has_open(const char *pidfile, const struct stat
 }
 
 /* A server only appends, so its offset is between an earlier and a later size. */
-static bool is_at_end(pid_t pid, int fd, const char *file, off_t earlier_size)
+static bool is_at_end(pid_t pid, int fd, const char *file, off_t earlier_size,
+                      bool *is_short)
 {
     char path[PROC_PATH_SIZE], text[64];
 
@@ -115,7 +116,8 @@ static bool is_at_end(pid_t pid, int fd, const char *file, off_t earlier_size)
     }
     const uint64_t offset = strtoull(text + 4, NULL, 10);
 
-    return (uint64_t)earlier_size <= offset && offset <= ovnha_database_file_size(file);
+    *is_short = offset > ovnha_database_file_size(file);
+    return (uint64_t)earlier_size <= offset && !*is_short;
 }
 
 /* A server locks a file beside its database before it opens the database.  If that lock
@@ -129,10 +131,12 @@ static enum ovnha_file_relation compare(const struct ovnha_context *context, siz
     const int errnum = stat(path, &found) == 0 ? 0 : errno;
 
     file->detached[0] = '\0';
+    file->is_short = false;
     file->fd = errnum ? NOT_FOUND : find_descriptor(pid, hint, is_inode, &found);
     if (file->fd >= 0) {
-        return is_at_end(pid, file->fd, path, found.st_size) ? OVNHA_FILE_OWN
-                                                             : OVNHA_FILE_CHANGED;
+        return is_at_end(pid, file->fd, path, found.st_size, &file->is_short)
+                   ? OVNHA_FILE_OWN
+                   : OVNHA_FILE_CHANGED;
     }
     file->fd = find_descriptor(pid, hint, has_schema,
                                context->params.settings.db[i].database->schema);

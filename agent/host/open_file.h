@@ -26,6 +26,10 @@ struct ovnha_open_file {
     enum ovnha_file_relation relation;
     int fd;            /* the server's descriptor; speeds up the next check */
     char detached[48]; /* the server's file in /proc if it is not the path's; or "" */
+
+    /* With CHANGED: the file ends before the server's offset.  That also happens when the
+     * server takes back a write that has failed, so the file's records must decide. */
+    bool is_short;
 };
 
 /* Checks the server of database 'i'.  'file' is all zeros or an earlier result. */

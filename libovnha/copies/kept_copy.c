@@ -53,7 +53,7 @@ static bool write_copy(int target, const void *aux)
     const struct ovnha_kept_source *source = aux;
     const off_t gap = source->gap_end - source->gap_begin;
 
-    if (!has_space(target, (uint64_t)(source->size - gap))) {
+    if (!source->may_fill_disk && !has_space(target, (uint64_t)(source->size - gap))) {
         errno = ENOSPC;
         return false;
     }

@@ -14,6 +14,8 @@ struct ovnha_kept_source {
     off_t size;
     off_t gap_begin, gap_end; /* bytes to leave out; both 0 for none */
     bool skip_unreadable;     /* blocks with I/O errors become zeros */
+    bool
+        may_fill_disk; /* the source is about to vanish, so no space is left in reserve */
 };
 
 /* Copies the first 'source->size' bytes of a file, without the gap.  Blocks on the disk.

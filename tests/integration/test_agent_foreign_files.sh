@@ -138,6 +138,14 @@ rm "$nb"
 expect 1 stop 0
 is "[data-loss] the stop keeps the rows" "$(switches_in "$(kept preserved path)")" only
 
+expecting="the directory is deleted"
+expect 3 start 0
+expect 3 promote 0 OCF_RESKEY_nb_master_port=7641 OCF_RESKEY_sb_master_port=7642
+nbctl 3 ls-add last
+rm -r "$(dbdir 3)"
+expect 3 stop 0
+is "[data-loss] the stop still keeps the rows" "$(switches_in "$(dbdir 3)"/ovnha-aside.nb.*)" last
+
 expecting="many conversions"
 start_empty
 expect 1 stop 0

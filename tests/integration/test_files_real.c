@@ -711,7 +711,7 @@ static void resync(const struct server *replica, const struct server *source)
 }
 
 static enum ovnha_result compact(const struct server *server, const char *control_path,
-                                 struct ovnha_err *err)
+                                 bool is_repair, struct ovnha_err *err)
 {
     static const struct ovnha_invocation invocation = {.durable_dir = "/"};
     static struct ovnha_context context = {.invocation = &invocation};
@@ -722,7 +722,9 @@ static enum ovnha_result compact(const struct server *server, const char *contro
     ovnha_text_copy(context.paths.control[1], OVNHA_PATH_SIZE, control_path);
     ovnha_text_copy(context.paths.pidfile[1], OVNHA_PATH_SIZE, server->pidfile);
     ovnha_text_copy(context.paths.file[1], OVNHA_PATH_SIZE, server->database);
-    assert_int_equal(ovnha_compactor_start(&compactor, &context, 1, false, NULL), OVNHA_OK);
+    ovnha_text_copy(context.paths.quarantine, OVNHA_PATH_SIZE, "/dev/null/quarantine");
+    assert_int_equal(ovnha_compactor_start(&compactor, &context, 1, is_repair, NULL),
+                     OVNHA_OK);
     assert_true(ovnha_compactor_runs(&compactor));
     assert_int_equal(compactor.db, 1);
     UNTIL(ovnha_compactor_take(&compactor, &result, err));
@@ -747,7 +749,7 @@ static void test_resyncs_do_not_fill_the_disk(void **state)
     assert_true(size_of(replica) > 15 * MEGABYTE); /* or there is nothing to show */
     for (int i = 0; i < 3; i++) {
         resync(replica, source);
-        assert_int_equal(compact(replica, replica->control, &err), OVNHA_OK);
+        assert_int_equal(compact(replica, replica->control, false, &err), OVNHA_OK);
         assert_true(size_of(replica) < 6 * MEGABYTE);
     }
 }
@@ -760,15 +762,23 @@ static void test_a_compaction_that_fails(void **state)
 
     SKIP_WITHOUT_SERVERS();
     start_server(server);
-    assert_int_equal(compact(server, place->servers[1].control, &err),
+    assert_int_equal(compact(server, place->servers[1].control, false, &err),
                      OVNHA_ERR_UNAVAILABLE);
     assert_non_null(strstr(err.text, place->servers[1].control));
 
     /* The server has not loaded a file that takes the place of its own. */
     assert_int_equal(rename(server->database, place->servers[1].database), 0);
     run_program((const char *const[]){"cp", NB_SCHEMA, server->database, NULL});
-    assert_int_equal(compact(server, server->control, &err), OVNHA_ERR_CONFLICT);
+    assert_int_equal(compact(server, server->control, false, &err), OVNHA_ERR_CONFLICT);
     run_program((const char *const[]){"cmp", NB_SCHEMA, server->database, NULL});
+
+    /* A repair keeps the file beside the database if the quarantine cannot take it. */
+    char link[sizeof server->database + 16];
+
+    snprintf(link, sizeof link, "%s.ovnha-foreign", server->database);
+    assert_int_equal(compact(server, server->control, true, &err), OVNHA_OK);
+    run_program((const char *const[]){"cmp", NB_SCHEMA, link, NULL});
+    run_program((const char *const[]){"ovsdb-tool", "db-name", server->database, NULL});
 }
 
 #define AT_PLACE(test) cmocka_unit_test_setup_teardown(test, setup_files, teardown_files)

@@ -16,12 +16,21 @@ static void name_link(const struct ovnha_context *context, size_t i, char link[P
     snprintf(link, PATH_MAX, "%s" OVNHA_KEPT_FOREIGN, context->paths.file[i]);
 }
 
-void ovnha_foreign_file_protect(const struct ovnha_context *context, size_t i)
+static bool is_live(const struct ovnha_context *context, size_t i, const char *link)
+{
+    struct stat live, linked;
+
+    return stat(context->paths.file[i], &live) == 0 && lstat(link, &linked) == 0 &&
+           live.st_dev == linked.st_dev && live.st_ino == linked.st_ino;
+}
+
+bool ovnha_foreign_file_protect(const struct ovnha_context *context, size_t i)
 {
     char link[PATH_MAX];
 
     name_link(context, i, link);
-    (void)!ovnha_owned_file_link(context->paths.file[i], link);
+    return ovnha_owned_file_link(context->paths.file[i], link) == 0 ||
+           is_live(context, i, link);
 }
 
 static enum ovnha_result quarantine(const struct ovnha_context *context, size_t i,
@@ -37,17 +46,14 @@ static enum ovnha_result quarantine(const struct ovnha_context *context, size_t 
 
 void ovnha_foreign_file_release(const struct ovnha_context *context, size_t i)
 {
-    struct stat live, linked;
     struct ovnha_err err;
     char link[PATH_MAX];
 
     name_link(context, i, link);
-    if (lstat(link, &linked) != 0) {
+    if (access(link, F_OK) != 0) {
         return;
     }
-    if ((stat(context->paths.file[i], &live) == 0 && live.st_dev == linked.st_dev &&
-         live.st_ino == linked.st_ino) ||
-        quarantine(context, i, link, &err) == OVNHA_OK) {
+    if (is_live(context, i, link) || quarantine(context, i, link, &err) == OVNHA_OK) {
         unlink(link);
     } else {
         ovnha_log(LOG_WARNING, "%s", err.text);

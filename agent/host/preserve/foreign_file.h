@@ -8,8 +8,9 @@
  * compacts by itself from time to time, which would replace that file.  A hard link keeps
  * it until the next start, which may be long in coming in maintenance mode. */
 
-/* Links the file of database 'i', unless there is a link already. */
-void ovnha_foreign_file_protect(const struct ovnha_context *context, size_t i);
+/* Links the file of database 'i', unless there is a link already.  Returns whether the
+ * link is to the present file. */
+bool ovnha_foreign_file_protect(const struct ovnha_context *context, size_t i);
 
 /* Removes the link.  If the server has replaced the file, it is quarantined first and
  * reported as damaged.  A failure is logged and leaves the link. */

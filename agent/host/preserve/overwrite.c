@@ -29,11 +29,26 @@ static bool is_noted(const struct ovnha_context *context, size_t i)
            stat(context->paths.file[i], &file) == 0 && noted.inode == file.st_ino;
 }
 
+/* Reads the whole file. */
+static bool has_noted_records(const struct ovnha_context *context, size_t i)
+{
+    struct ovnha_db_log log = {.fd = -1};
+    const struct ovnha_integrity_verdict verdict =
+        ovnha_integrity_check(context, i, &log);
+
+    return verdict.integrity == OVNHA_INTEGRITY_INTACT && !verdict.is_replaced;
+}
+
 static void gather(const struct ovnha_context *context, size_t i,
                    const struct ovnha_overwrite *overwrite, struct ovnha_open_file *file)
 {
     ovnha_open_file_check(context, i, file);
     if (file->relation == OVNHA_FILE_UNINSPECTED && is_noted(context, i)) {
+        file->relation = OVNHA_FILE_OWN;
+    }
+    if (file->relation == OVNHA_FILE_CHANGED && file->is_short &&
+        overwrite->action != OVNHA_OVERWRITE_RECONNECT && is_noted(context, i) &&
+        has_noted_records(context, i)) {
         file->relation = OVNHA_FILE_OWN;
     }
     /* A restart in place relies on the notes, and another volume brings its own. */
@@ -74,13 +89,18 @@ static enum ovnha_result quarantine(const struct ovnha_context *context, size_t 
                                     struct ovnha_err *err)
 {
     const bool runs = relation != OVNHA_FILE_NO_SERVER;
-    const bool may_link =
-        overwrite->action == OVNHA_OVERWRITE_REMOVE || relation == OVNHA_FILE_OTHER;
+    const bool is_repair = overwrite->action == OVNHA_OVERWRITE_REPAIR;
+    const bool may_link = is_repair || overwrite->action == OVNHA_OVERWRITE_REMOVE;
     const enum ovnha_result result =
         ovnha_quarantine_add(context, i, context->paths.file[i],
                              runs ? ovnha_overwrite_reason(relation) : overwrite->reason,
                              may_link, overwrite->quarantined, err);
 
+    /* The server's memory may be the only intact data, so a repair must not depend on the
+     * quarantine. */
+    if (result != OVNHA_OK && is_repair && ovnha_foreign_file_protect(context, i)) {
+        return OVNHA_OK;
+    }
     return result == OVNHA_OK &&
                    (relation == OVNHA_FILE_OTHER || relation == OVNHA_FILE_CHANGED)
                ? ovnha_damage_report_replaced(context, i, overwrite->quarantined, err)

@@ -55,19 +55,25 @@ static bool has_contents(const char *source, const struct ovnha_kept_file *kept,
     return same;
 }
 
-/* Finds a file that makes another copy unnecessary.  What a server has appended to its
- * own file since then is in its memory. */
-static const struct ovnha_kept_file *find_duplicate(const struct ovnha_kept_list *list,
-                                                    const char *source,
-                                                    enum ovnha_quarantine_reason reason)
+static bool is_same_file(const char *a, const char *b)
 {
-    const struct ovnha_kept_file *newest = list->n ? &list->file[list->n - 1] : NULL;
+    struct stat first, second;
+
+    return stat(a, &first) == 0 && stat(b, &second) == 0 &&
+           first.st_dev == second.st_dev && first.st_ino == second.st_ino;
+}
+
+/* Whether 'kept' makes another copy unnecessary.  What a server has appended to its own
+ * file since then is in its memory.  A link would be overwritten together with its file.
+ */
+static bool is_duplicate(const struct ovnha_kept_file *kept, const char *source,
+                         enum ovnha_quarantine_reason reason, bool may_link)
+{
     const bool is_own = reason == OVNHA_QUARANTINE_REPAIRED;
 
-    return newest && newest->size > 0 && (is_own || !is_repaired(newest)) &&
-                   has_contents(source, newest, is_own)
-               ? newest
-               : NULL;
+    return kept->size > 0 && (is_own || !is_repaired(kept)) &&
+           (may_link || !is_same_file(source, kept->path)) &&
+           has_contents(source, kept, is_own);
 }
 
 /* Deletes the remains of interrupted copies.  A copy in progress locks its file. */
@@ -167,10 +173,10 @@ enum ovnha_result ovnha_quarantine_add(const struct ovnha_context *context, size
     enum ovnha_result result =
         ovnha_kept_list_store(OVNHA_KEPT_QUARANTINE, context->paths.quarantine,
                               context->params.settings.db[i].database, &list, err);
-    const struct ovnha_kept_file *duplicate = find_duplicate(&list, source, reason);
 
-    if (result == OVNHA_OK && duplicate) {
-        ovnha_text_copy(kept, OVNHA_QUARANTINE_PATH_SIZE, duplicate->path);
+    if (result == OVNHA_OK && list.n > 0 &&
+        is_duplicate(&list.file[list.n - 1], source, reason, may_link)) {
+        ovnha_text_copy(kept, OVNHA_QUARANTINE_PATH_SIZE, list.file[list.n - 1].path);
     } else if (result == OVNHA_OK) {
         result = add(context, i, &list, source, reason, may_link, kept, err);
     }

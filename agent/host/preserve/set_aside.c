@@ -24,6 +24,7 @@
 #include "libovnha/copies/content.h"
 #include "libovnha/copies/kept_copy.h"
 #include "previous_files.h"
+#include "quarantine.h"
 
 /* Of what is left of an operation: what is not learnt by then is doubted. */
 #define LOOK_PERCENT 20
@@ -173,14 +174,21 @@ enum ovnha_result ovnha_set_aside_detached(const struct ovnha_context *context,
     const struct ovnha_atomic_file target = {
         .path = copy.file, .durability = OVNHA_SYNC_NONE};
     const struct ovnha_kept_source source = {.fd = open(file, O_RDONLY | O_CLOEXEC),
-                                             .size = (off_t)ovnha_database_file_size(file)};
+                                             .size = (off_t)ovnha_database_file_size(file),
+                                             .may_fill_disk = true};
+    char kept[OVNHA_QUARANTINE_PATH_SIZE];
 
     snprintf(copy.file, sizeof copy.file, "%s.ovnha-detached", context->paths.file[i]);
+    (void)mkdir(context->database_dir, 0755);
     const int errnum = source.fd >= 0 ? ovnha_kept_copy(&source, &target) : errno;
-    const enum ovnha_result result =
+    enum ovnha_result result =
         errnum == 0 ? ovnha_aside_take(&store, &copy, &mark, err)
                     : ovnha_fail_errno(err, errnum, "cannot write %s", copy.file);
 
+    if (result != OVNHA_OK) {
+        result = ovnha_quarantine_add(context, i, errnum == 0 ? copy.file : file,
+                                      OVNHA_QUARANTINE_REPLACED, true, kept, err);
+    }
     if (source.fd >= 0) {
         close(source.fd);
     }

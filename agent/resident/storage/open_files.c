@@ -62,7 +62,14 @@ void ovnha_storage_check_open_files(struct resident *r)
     const bool had_moved = ovnha_storage_has_moved(r);
 
     for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
-        ovnha_open_file_check(r->context, i, &r->storage->files.open[i]);
+        struct ovnha_open_file *file = &r->storage->files.open[i];
+
+        ovnha_open_file_check(r->context, i, file);
+        if (file->relation == OVNHA_FILE_CHANGED && file->is_short &&
+            !r->storage->files.synced[i].replaced &&
+            !*ovnha_scrub_damage(r->storage->files.scrub, i)) {
+            file->relation = OVNHA_FILE_OWN;
+        }
     }
     for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
         if (r->storage->files.open[i].detached[0] && !ovnha_storage_may_repair(r, i)) {

@@ -14,6 +14,10 @@
 #include <stdio.h>
 #include <string.h>
 
+/* Nodes that started without their volumes look like nodes that have lost their data. */
+#define CHECK_MOUNTS                                                                     \
+    "first check that the volumes with the databases and /var/lib/ovnha are mounted"
+
 /* Less is seen without one of them, which is wrong only where more should be. */
 static void judge_sources(const struct ovnha_overview *o, struct ovnha_findings *f)
 {
@@ -238,8 +242,8 @@ static void advise_on_running(const struct ovnha_overview *o, struct ovnha_findi
             return;
         }
     }
-    ovnha_advise(f, "all nodes that the promotion waits for are running; if the reason "
-                    "above persists: ovnha accept-loss");
+    ovnha_advise(f, "all nodes that the promotion waits for are running; " CHECK_MOUNTS
+                    "; if the reason above persists: ovnha accept-loss");
 }
 
 /* A daemon of a released version calls it a "history split". */
@@ -275,7 +279,8 @@ static void advise_on_promotion(const struct ovnha_overview *o,
         ovnha_advise(f, "to compare the nodes and choose the data to keep: ovnha "
                         "accept-loss; " OVNHA_SEE("Split brain"));
     } else if (strstr(o->reason, "ovnha accept-loss")) {
-        ovnha_advise(f, "to compare the databases of all nodes: ovnha accept-loss");
+        ovnha_advise(f, CHECK_MOUNTS
+                     "; to compare the databases of all nodes: ovnha accept-loss");
     } else if (failure) {
         ovnha_by_recovery(f, &o->cluster, failure);
     } else {

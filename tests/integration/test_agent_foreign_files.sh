@@ -129,6 +129,10 @@ cp "$work/original" "$nb"
 expect 1 promote 1 "the quarantine has 12 files of nb: delete some \(see 'ovnha kept'\)"
 ok "[data-loss] the file is untouched" cmp "$nb" "$work/original"
 is "no file of the quarantine is deleted" "$(kept quarantine reason | grep -c unknown)" 12
+expect 1 stop 0
+cp "$work/original" "$nb.ovnha-foreign"
+expect 1 start 0
+ok "a file that was put in place is taken all the same" cmp "$quarantine"/*.replaced.db "$work/original"
 
 expecting="the file is deleted"
 start_empty

@@ -9,7 +9,10 @@
  *
  * A quarantined file may be the only one with its data, so only an administrator deletes
  * it, and a database with OVNHA_QUARANTINE_MAX files gets no more.  The exception is a
- * file that its own server rewrote from memory: only the latest of those is kept. */
+ * file that its own server rewrote from memory: only the latest of those is kept.
+ *
+ * The limit does not apply to a replaced file that may be linked.  Until that file is
+ * out of the way, its server writes to a file without a name, which a crash destroys. */
 
 #define OVNHA_QUARANTINE_MAX       12
 #define OVNHA_QUARANTINE_PATH_SIZE (OVNHA_PATH_SIZE + 64)

@@ -331,14 +331,23 @@ void ovnha_previous_files_update(const struct ovnha_context *context)
     close(fd);
 }
 
+/* The databases connect in parallel.  Without the lock, one could find a file deleted
+ * before the other has freed its space.  It is held only for these deletions. */
 void ovnha_previous_files_make_room(const struct ovnha_context *context)
 {
+    const int fd = open(context->paths.state_dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
     char path[PIN_PATH_SIZE];
 
+    if (fd >= 0) {
+        (void)flock(fd, LOCK_EX);
+    }
     ovnha_previous_store_trim(context);
     for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
         while (ovnha_previous_store_is_low(context, context->paths.file[i]) &&
                find_released_pin(context, i, path) && unlink(path) == 0) {
         }
+    }
+    if (fd >= 0) {
+        close(fd);
     }
 }

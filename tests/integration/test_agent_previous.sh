@@ -83,7 +83,11 @@ is "no preserved database needs review" \
 # --- many resyncs -----------------------------------------------------------------------------
 
 expecting="many resyncs"
-for _ in {1..8}; do resync; done
+# Equal contents from the same second are kept only once.
+for i in {1..8}; do
+	resync
+	((i > 4)) || sleep 1
+done
 nbctl 1 ls-add e
 ok_within 30 "node2 has a new row" has_switches 2 "a e"
 resync

@@ -5,6 +5,7 @@
 #include <dirent.h>
 #include <fcntl.h>
 #include <limits.h>
+#include <poll.h>
 #include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -21,6 +22,9 @@
 
 /* A monitor leaves more unscanned data than this to an update. */
 #define MONITOR_SCAN_MAX ((off_t)256 * 1024)
+
+#define ROOM_LOCK_MS  1000
+#define ROOM_RETRY_MS 5
 
 #define PIN_PATH_SIZE (PATH_MAX + NAME_MAX + 2)
 
@@ -332,14 +336,17 @@ void ovnha_previous_files_update(const struct ovnha_context *context)
 }
 
 /* The databases connect in parallel.  Without the lock, one could find a file deleted
- * before the other has freed its space.  It is held only for these deletions. */
+ * before the other has freed its space.  If the wait for it times out, the work goes on
+ * without it. */
 void ovnha_previous_files_make_room(const struct ovnha_context *context)
 {
     const int fd = open(context->paths.state_dir, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
+    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), ROOM_LOCK_MS);
     char path[PIN_PATH_SIZE];
 
-    if (fd >= 0) {
-        (void)flock(fd, LOCK_EX);
+    while (fd >= 0 && flock(fd, LOCK_EX | LOCK_NB) != 0 &&
+           !ovnha_deadline_passed(deadline, ovnha_now())) {
+        (void)poll(NULL, 0, ROOM_RETRY_MS);
     }
     ovnha_previous_store_trim(context);
     for (size_t i = 0; i < context->params.settings.n_dbs; i++) {

@@ -4,9 +4,9 @@
 
 noinst_LTLIBRARIES += gate/libgate.la
 gate_libgate_la_SOURCES = \
-	agent/base/control_server.c \
-	agent/base/detach.c \
-	agent/base/loop_timer.c \
+	agent/loop/control_server.c \
+	agent/loop/detach.c \
+	agent/loop/loop_timer.c \
 	gate/address.c \
 	gate/address.h \
 	gate/backend.c \

@@ -6,7 +6,7 @@
 
 #include <ovnha/text.h>
 
-#include "agent/base/control_server.h"
+#include "agent/loop/control_server.h"
 #include "barrier.h"
 #include "drain.h"
 #include "log.h"

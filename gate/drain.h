@@ -2,7 +2,7 @@
 #ifndef OVNHA_GATE_DRAIN_H
 #define OVNHA_GATE_DRAIN_H
 
-#include "agent/base/control_server.h"
+#include "agent/loop/control_server.h"
 
 void gate_drain_init(void);
 

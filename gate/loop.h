@@ -8,7 +8,7 @@
 
 #include <qb/qbloop.h>
 
-#include "agent/base/loop_timer.h"
+#include "agent/loop/loop_timer.h"
 
 /* The event loop.  Data sockets share one epoll descriptor in libqb's loop, because libqb
  * visits all of its descriptors in every iteration, and because one confirmation should

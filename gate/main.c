@@ -7,7 +7,7 @@
 #include <ovnha/saved_copy.h>
 #include <ovnha/text.h>
 
-#include "agent/base/detach.h"
+#include "agent/loop/detach.h"
 #include "barrier.h"
 #include "client.h"
 #include "commands.h"

@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# What every floor uses: parameters, paths, the log, loops, sockets, children.
+# What every floor uses: parameters, paths, the log.
 
 agent_libagent_la_SOURCES += \
 	agent/base/bundle_host.c \
@@ -18,12 +18,8 @@ agent_libagent_la_SOURCES += \
 	agent/base/helper_client.h \
 	agent/base/helper_lock.c \
 	agent/base/helper_lock.h \
-	agent/base/json_file.c \
-	agent/base/json_file.h \
 	agent/base/log.c \
 	agent/base/log.h \
-	agent/base/memory.c \
-	agent/base/memory.h \
 	agent/base/ocf.c \
 	agent/base/ocf.h \
 	agent/base/param_types.c \
@@ -43,14 +39,6 @@ agent_libagent_la_SOURCES += \
 	agent/base/server_user.c \
 	agent/base/server_user.h
 
-agent_libhelper_la_SOURCES += \
-	agent/base/control_server.c \
-	agent/base/control_server.h \
-	agent/base/detach.c \
-	agent/base/detach.h \
-	agent/base/loop_timer.c \
-	agent/base/loop_timer.h
-
 agent_libcluster_la_SOURCES += \
 	agent/base/log_qb.c \
 	agent/base/log_qb.h
@@ -62,7 +50,3 @@ agent_ovnha_cluster_la_SOURCES = libovnha/ovsdb/endpoint.c libovnha/base/err.c l
 agent_ovnha_cluster_la_LIBADD = agent/libcluster.la $(LIBQB_LIBS) $(COROSYNC_LIBS)
 agent_ovnha_cluster_la_LDFLAGS = $(AM_LDFLAGS) -module -avoid-version -shared \
 	-export-symbols-regex '^ovnha_cluster_module$$'
-
-# A child for what may block, for the helper and for the command.
-noinst_LTLIBRARIES += agent/libchild.la
-agent_libchild_la_SOURCES = agent/base/child.c agent/base/child.h

@@ -11,7 +11,7 @@
 #include "database_directory.h"
 #include "libovnha/ovsdb/private_socket.h"
 #include "log.h"
-#include "memory.h"
+#include "agent/state/memory.h"
 
 /* Kept for printing the reason and exiting, so that Pacemaker hears from us and
  * not from its own timer. */

@@ -9,8 +9,8 @@
 #include <ovnha/text.h>
 
 #include "agent/base/helper_client.h"
-#include "agent/base/json_file.h"
-#include "agent/base/memory.h"
+#include "agent/state/json_file.h"
+#include "agent/state/memory.h"
 
 /* Raised when the meaning of a field changes; another version's file is none. */
 #define NODES_FORMAT 1

@@ -2,7 +2,7 @@
 #ifndef OVNHA_AGENT_CLUSTER_PUBLISHER_H
 #define OVNHA_AGENT_CLUSTER_PUBLISHER_H
 
-#include "agent/base/child.h"
+#include "agent/loop/child.h"
 #include "agent/base/context.h"
 
 /* Publishes a score, and lets nobody wait for it: attrd_updater takes as long as all of a

@@ -10,7 +10,7 @@
 #include <corosync/cmap.h>
 #include <corosync/votequorum.h>
 
-#include "agent/base/child.h"
+#include "agent/loop/child.h"
 #include "corosync.h"
 
 /* The keys are runtime.members.NODEID.status, with the value "joined" or "left". */

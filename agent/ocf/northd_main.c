@@ -12,12 +12,12 @@
 #include "agent/base/context.h"
 #include "agent/base/env.h"
 #include "agent/base/log.h"
-#include "agent/host/northd_connection.h"
-#include "agent/host/option_check.h"
-#include "agent/host/ovn_ctl.h"
-#include "agent/host/run_northd.h"
-#include "agent/host/tls_check.h"
-#include "agent/host/units.h"
+#include "agent/host/service/northd_connection.h"
+#include "agent/host/checks/option_check.h"
+#include "agent/host/service/ovn_ctl.h"
+#include "agent/host/service/run_northd.h"
+#include "agent/host/checks/tls_check.h"
+#include "agent/host/checks/units.h"
 #include "metadata.h"
 
 /* A monitor waits for an answer for so much of its time. */

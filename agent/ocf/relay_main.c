@@ -11,9 +11,9 @@
 #include <ovnha/cpu_clock.h>
 
 #include "agent/base/log.h"
-#include "agent/host/option_check.h"
-#include "agent/host/run_relay.h"
-#include "agent/host/tls_check.h"
+#include "agent/host/checks/option_check.h"
+#include "agent/host/listeners/run_relay.h"
+#include "agent/host/checks/tls_check.h"
 #include "metadata.h"
 
 /* A monitor waits for an answer for so much of its time. */

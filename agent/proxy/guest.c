@@ -13,7 +13,7 @@
 #include "agent/base/container.h"
 #include "agent/base/helper_lock.h"
 #include "agent/base/log.h"
-#include "agent/base/memory.h"
+#include "agent/state/memory.h"
 #include "control.h"
 #include "outage.h"
 

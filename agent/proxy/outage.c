@@ -11,11 +11,11 @@
 #include <ovnha/eligibility.h>
 
 #include "agent/base/log.h"
-#include "agent/base/memory.h"
+#include "agent/state/memory.h"
 #include "agent/cluster/provider.h"
 #include "agent/cluster/publish.h"
-#include "agent/host/gather.h"
-#include "agent/record/record_file.h"
+#include "agent/host/operation/gather.h"
+#include "agent/state/record_file.h"
 
 #define FORMAT     1
 #define PATH_SIZE  (OVNHA_PATH_SIZE + 32)

@@ -37,7 +37,7 @@
 
 #include <ovnha/spawn.h>
 
-#include "agent/base/detach.h"
+#include "agent/loop/detach.h"
 #include "agent/base/helper_client.h"
 #include "agent/base/log_qb.h"
 #include "agent/base/scope.h"
@@ -46,7 +46,7 @@
 #include "agent/cluster/guarded_peer.h"
 #include "agent/cluster/local_provider.h"
 #include "agent/cluster/node_lookup.h"
-#include "agent/host/daemons.h"
+#include "agent/host/service/daemons.h"
 #include "agent/host/preserve/set_aside.h"
 #include "agent/proxy/outage.h"
 #include "agent/proxy/proxy_provider.h"

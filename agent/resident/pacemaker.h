@@ -4,7 +4,7 @@
 
 #include <ovnha/candidacy.h>
 
-#include "agent/host/operation.h"
+#include "agent/host/operation/operation.h"
 #include "agent/resident/resident.h"
 
 /* The interface to Pacemaker: its operations, the jobs that execute them, the

@@ -4,7 +4,7 @@
 
 #include <ovnha/progress.h>
 
-#include "agent/host/stream.h"
+#include "agent/host/listeners/stream.h"
 #include "agent/resident/resident.h"
 #include "agent/resident/roles.h"
 #include "libovnha/protocol/duty.h"

@@ -8,7 +8,7 @@
 #include <ovnha/condition.h>
 
 #include "agent/base/context.h"
-#include "agent/base/control_server.h"
+#include "agent/loop/control_server.h"
 #include "agent/cluster/provider.h"
 
 /* The daemon, which runs on each node between the resource's start and stop.

@@ -2,7 +2,7 @@
 #ifndef OVNHA_AGENT_RESIDENT_STORAGE_H
 #define OVNHA_AGENT_RESIDENT_STORAGE_H
 
-#include "agent/host/file_sync.h"
+#include "agent/host/database/file_sync.h"
 #include "agent/resident/resident.h"
 #include "agent/resident/storage/final_state.h"
 

@@ -7,7 +7,7 @@
 
 /* Synchronous mode: supervises the gates of the active node, and tells them which
  * replicas to await (libovnha/protocol/awaited.h).  Plans start and stop the gates
- * (agent/host/gate_process.h).  With the mode off, these functions do nothing. */
+ * (agent/host/service/gate_process.h).  With the mode off, these functions do nothing. */
 
 /* Returns NULL if out of memory. */
 struct resident_synchronous *ovnha_synchronous_create(void);

@@ -8,8 +8,8 @@
 #include <ovnha/err.h>
 #include <ovnha/record.h>
 
-/* A sequence of verification steps (agent/host/verify_steps.h), which the local daemon
- * relays to the other nodes (agent/resident/reporting/verify.h). */
+/* A sequence of verification steps (agent/host/verify/verify_steps.h), which the local
+ * daemon relays to the other nodes (agent/resident/reporting/verify.h). */
 
 struct ovnha_verify_session {
     const char *resource;

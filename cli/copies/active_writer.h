@@ -8,7 +8,7 @@
 #include <ovnha/deadline.h>
 #include <ovnha/sync_status.h>
 
-#include "agent/base/child.h"
+#include "agent/loop/child.h"
 #include "scratch.h"
 
 /* A way to send transactions to the active server from any database node. */

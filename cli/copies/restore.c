@@ -20,7 +20,7 @@
 #include <ovnha/deadline.h>
 #include <ovnha/text.h>
 
-#include "agent/host/database_check.h"
+#include "agent/host/checks/database_check.h"
 #include "cli/base/container.h"
 #include "cli/base/program.h"
 #include "cli/base/progress.h"

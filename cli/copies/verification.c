@@ -7,7 +7,7 @@
 
 #include <ovnha/database.h>
 
-#include "agent/host/content_digest.h"
+#include "agent/host/verify/content_digest.h"
 #include "cli/base/common.h"
 #include "cli/base/progress.h"
 

@@ -7,7 +7,7 @@
 
 #include <ovnha/aside.h>
 
-#include "agent/host/tls_check.h"
+#include "agent/host/checks/tls_check.h"
 
 void ovnha_check_files(const struct ovnha_doctor_facts *facts,
                        struct ovnha_findings *findings)

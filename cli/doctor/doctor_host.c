@@ -25,9 +25,9 @@
 #include <ovnha/unixctl.h>
 
 #include "agent/base/params.h"
-#include "agent/host/option_check.h"
-#include "agent/host/tls_check.h"
-#include "agent/host/units.h"
+#include "agent/host/checks/option_check.h"
+#include "agent/host/checks/tls_check.h"
+#include "agent/host/checks/units.h"
 #include "cli/base/container_exec.h"
 #include "cli/view/bundle.h"
 #include "cli/view/vip.h"

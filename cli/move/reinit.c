@@ -3,8 +3,8 @@
  *
  * A ban makes Pacemaker stop the instance, which leaves the in-sync set as in any clean
  * stop.  Then a node attribute asks the next start to begin with fresh files
- * (agent/host/reinit.h), and the ban is lifted.  The ban expires by itself, and the start
- * repeats the safety checks, so this command can be killed at any point. */
+ * (agent/host/operation/reinit.h), and the ban is lifted.  The ban expires by itself, and
+ * the start repeats the safety checks, so this command can be killed at any point. */
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -13,7 +13,7 @@
 
 #include <ovnha/spawn.h>
 
-#include "agent/host/reinit.h"
+#include "agent/host/operation/reinit.h"
 #include "cli/base/progress.h"
 #include "cli/base/stamp.h"
 #include "cli/base/verify_session.h"

@@ -14,8 +14,8 @@ void ovnha_reinit_check(const struct ovnha_cli_cluster *cluster,
                         const struct ovnha_cli_node *node,
                         struct ovnha_findings *findings);
 
-/* By the active node's `answer` to the step "files" (agent/host/verify_steps.h), which is
- * NULL if it could not be asked. */
+/* By the active node's `answer` to the step "files" (agent/host/verify/verify_steps.h),
+ * which is NULL if it could not be asked. */
 void ovnha_reinit_check_files(const struct ovnha_cli_cluster *cluster,
                               const struct ovnha_cli_node *node, const json_t *answer,
                               struct ovnha_findings *findings);

@@ -9,7 +9,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#include "agent/record/role_change.h"
+#include "agent/state/role_change.h"
 #include "cli/base/stamp.h"
 
 /* By the state directory, so that the cluster need not be running. */

@@ -5,7 +5,7 @@
 #include <ovnha/plan_run.h>
 
 /* The servers of one node in memory: as much of them as plans change, and no
- * more.  A step does here what agent/host/execute.c does to the real ones. */
+ * more.  A step does here what agent/host/operation/execute.c does to the real ones. */
 
 enum process { GONE, UP, HUNG, FOREIGN };
 

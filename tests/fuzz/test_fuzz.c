@@ -22,7 +22,7 @@
 #include <ovnha/json_stream.h>
 #include <ovnha/sync_status.h>
 
-#include "agent/host/database_file.h"
+#include "agent/host/database/database_file.h"
 #include "agent/base/params.h"
 #include "agent/base/relay_params.h"
 #include "cli/view/cluster.h"

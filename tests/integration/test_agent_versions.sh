@@ -88,7 +88,7 @@ host_path=$work/bin:$host_path
 printf '#!/bin/sh\necho "$*" >>%s/scores\n' "$work" >"$work/bin/attrd_updater"
 chmod 755 "$work/bin/attrd_updater"
 
-# What the helper notes of database files (agent/host/file_notes.h).
+# What the helper notes of database files (agent/host/database/file_notes.h).
 last_record() { # NODE nb|sb
 	grep -a '^OVSDB JSON ' "$(dbdir "$1")/ovn$2_db.db" | tail -n 1 | cut -d ' ' -f 4
 }

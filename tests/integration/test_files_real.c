@@ -9,11 +9,11 @@
 #include <ovnha/tail.h>
 #include <ovnha/text.h>
 
-#include "agent/host/compactor.h"
-#include "agent/host/database_file.h"
-#include "agent/host/file_notes.h"
-#include "agent/host/file_recovery.h"
-#include "agent/host/file_sync.h"
+#include "agent/host/repair/compactor.h"
+#include "agent/host/database/database_file.h"
+#include "agent/host/database/file_notes.h"
+#include "agent/host/repair/file_recovery.h"
+#include "agent/host/database/file_sync.h"
 
 /* The files of real servers: what is read of them, and the children that keep them. */
 

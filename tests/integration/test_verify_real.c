@@ -6,8 +6,8 @@
 
 #include <ovnha/unix_connect.h>
 
-#include "agent/base/child.h"
-#include "agent/host/verify_steps.h"
+#include "agent/loop/child.h"
+#include "agent/host/verify/verify_steps.h"
 #include "cli/base/common.h"
 #include "cli/copies/verification.h"
 #include "libovnha/ovsdb/jsonrpc_socket.h"

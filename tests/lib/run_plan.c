@@ -11,11 +11,11 @@
 
 #include <ovnha/decide.h>
 
-#include "agent/host/execute.h"
-#include "agent/host/gate_check.h"
-#include "agent/host/gate_process.h"
-#include "agent/host/gather.h"
-#include "agent/host/operation.h"
+#include "agent/host/operation/execute.h"
+#include "agent/host/listeners/gate_check.h"
+#include "agent/host/service/gate_process.h"
+#include "agent/host/operation/gather.h"
+#include "agent/host/operation/operation.h"
 
 static enum ovnha_result check_gate(const struct ovnha_context *context, size_t i,
                                     struct ovnha_err *err)

@@ -5,7 +5,7 @@
 #include <stdio.h>
 #include <unistd.h>
 
-#include "agent/record/record_file.h"
+#include "agent/state/record_file.h"
 
 /* The node has turned read-only without a demote, so it is still remembered and recorded
  * as the active one. */

@@ -8,7 +8,7 @@
 
 #include <ovnha/text.h>
 
-#include "agent/host/tls_check.h"
+#include "agent/host/checks/tls_check.h"
 
 #define DAY (int64_t)86400
 

@@ -9,7 +9,7 @@
 #include <ovnha/spawn.h>
 #include <ovnha/text.h>
 
-#include "agent/host/compactor.h"
+#include "agent/host/repair/compactor.h"
 
 /*
  * Machines.

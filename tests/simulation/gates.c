@@ -6,8 +6,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "agent/host/gate_check.h"
-#include "agent/host/gate_process.h"
+#include "agent/host/listeners/gate_check.h"
+#include "agent/host/service/gate_process.h"
 
 #define REPLY_MS 1
 #define TASK_MS  15

@@ -21,7 +21,7 @@
 
 #include "agent/base/log.h"
 #include "agent/base/log_qb.h"
-#include "agent/base/loop_timer.h"
+#include "agent/loop/loop_timer.h"
 
 #define NEVER INT64_MAX
 

@@ -4,7 +4,7 @@
 
 #include <qb/qbloop.h>
 
-#include "agent/base/control_server.h"
+#include "agent/loop/control_server.h"
 #include "agent/cluster/provider.h"
 #include "libovnha/protocol/repl_state.h"
 #include "tests/lib/mock.h"

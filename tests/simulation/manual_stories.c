@@ -7,8 +7,8 @@
 
 #include <ovnha/text.h>
 
-#include "agent/record/record_file.h"
-#include "agent/host/listener_probe.h"
+#include "agent/state/record_file.h"
+#include "agent/host/listeners/listener_probe.h"
 
 #define ACTION_MS 5000
 

@@ -12,7 +12,7 @@
 #include <ovnha/unix_connect.h>
 #include <ovnha/unixctl.h>
 
-#include "agent/host/run_northd.h"
+#include "agent/host/service/run_northd.h"
 
 /* No descriptor of ours has such a number. */
 #define QUESTION_FD 99999999

@@ -14,7 +14,7 @@
 #include <ovnha/spawn.h>
 #include <ovnha/text.h>
 
-#include "agent/host/operation.h"
+#include "agent/host/operation/operation.h"
 
 #define LOOK_MS    50
 #define PROGRAM_MS 10 /* for the OCF program to begin */

@@ -14,8 +14,8 @@
 
 #include <ovnha/text.h>
 
-#include "agent/base/child.h"
-#include "agent/record/record_file.h"
+#include "agent/loop/child.h"
+#include "agent/state/record_file.h"
 #include "tests/lib/resident_state.h"
 
 /* A node has to know from its own file what it has told others: it waits for them. */

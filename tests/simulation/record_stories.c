@@ -10,8 +10,8 @@
 
 #include <ovnha/text.h>
 
-#include "agent/host/client_wake.h"
-#include "agent/record/record_file.h"
+#include "agent/host/listeners/client_wake.h"
+#include "agent/state/record_file.h"
 
 static const struct host *broken; /* whose disk takes no file any more; NULL: nobody's */
 static bool is_address_here = true;

@@ -10,7 +10,7 @@
 
 #include <cmocka.h>
 
-#include "agent/record/role_change.h"
+#include "agent/state/role_change.h"
 #include "tests/lib/resident_state.h"
 #include "hosts.h"
 

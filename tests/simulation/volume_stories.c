@@ -6,7 +6,7 @@
 
 #include <ovnha/spawn.h>
 
-#include "agent/host/open_file.h"
+#include "agent/host/database/open_file.h"
 
 static struct volume {
     struct copy copy[DATABASES]; /* until a server loads it */

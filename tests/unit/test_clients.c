@@ -21,8 +21,8 @@
 
 #include <ovnha/text.h>
 
-#include "agent/host/client_sessions.h"
-#include "agent/host/client_wake.h"
+#include "agent/host/listeners/client_sessions.h"
+#include "agent/host/listeners/client_wake.h"
 
 #define PORT    6641
 #define ADDRESS "192.0.2.9"

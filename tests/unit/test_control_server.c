@@ -14,7 +14,7 @@
 
 #include <cmocka.h>
 
-#include "agent/base/control_server.h"
+#include "agent/loop/control_server.h"
 
 #define N(ARRAY) (sizeof(ARRAY) / sizeof(ARRAY)[0])
 

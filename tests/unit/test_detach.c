@@ -13,7 +13,7 @@
 
 #include <cmocka.h>
 
-#include "agent/base/detach.h"
+#include "agent/loop/detach.h"
 
 /* Between the test and the new process, which writes to the one and reads the other. */
 static int said[2], told[2];

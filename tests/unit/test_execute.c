@@ -17,8 +17,8 @@
 
 #include <cmocka.h>
 
-#include "agent/host/execute.h"
-#include "agent/host/execute_steps.h"
+#include "agent/host/operation/execute.h"
+#include "agent/host/operation/execute_steps.h"
 #include "agent/base/helper_client.h"
 
 /* How time is shared among steps, and what becomes of the guard; what they do to servers

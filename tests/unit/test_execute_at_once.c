@@ -13,7 +13,7 @@
 
 #include <cmocka.h>
 
-#include "agent/host/execute_steps.h"
+#include "agent/host/operation/execute_steps.h"
 
 /* Generous: what is waited for comes at once. */
 #define SOON 20000

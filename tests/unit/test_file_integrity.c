@@ -10,7 +10,7 @@
 
 #include <cmocka.h>
 
-#include "agent/host/file_integrity.h"
+#include "agent/host/database/file_integrity.h"
 #include "tests/lib/db_text.h"
 
 #define N_RECORDS 7

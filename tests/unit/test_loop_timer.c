@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "agent/base/loop_timer.h"
+#include "agent/loop/loop_timer.h"
 
 #define TIMES   20
 #define LONG_MS 100000

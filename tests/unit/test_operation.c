@@ -8,8 +8,8 @@
 
 #include <cmocka.h>
 
-#include "agent/base/memory.h"
-#include "agent/host/operation.h"
+#include "agent/state/memory.h"
+#include "agent/host/operation/operation.h"
 #include "tests/lib/mock.h"
 
 #include "say.h"

@@ -7,7 +7,7 @@
 
 #include <cmocka.h>
 
-#include "agent/host/reinit.h"
+#include "agent/host/operation/reinit.h"
 #include "cli/move/reinit_check.h"
 
 static struct ovnha_cli_node nodes[3];

@@ -13,7 +13,7 @@
 
 #include <ovnha/text.h>
 
-#include "agent/host/client_wake.h"
+#include "agent/host/listeners/client_wake.h"
 #include "tests/lib/neighbours.h"
 
 static struct resident *r;

@@ -10,7 +10,7 @@
 
 #include <ovnha/text.h>
 
-#include "agent/host/execute.h"
+#include "agent/host/operation/execute.h"
 #include "tests/lib/neighbours.h"
 
 #include "say.h"

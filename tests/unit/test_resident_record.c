@@ -17,7 +17,7 @@
 
 #include <ovnha/text.h>
 
-#include "agent/record/record_file.h"
+#include "agent/state/record_file.h"
 #include "tests/lib/resident_state.h"
 
 /* The record of node a, in a real file and in a CIB that is made of these. */

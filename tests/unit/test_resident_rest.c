@@ -13,8 +13,8 @@
 
 #include <cmocka.h>
 
-#include "agent/host/database_file.h"
-#include "agent/host/file_notes.h"
+#include "agent/host/database/database_file.h"
+#include "agent/host/database/file_notes.h"
 #include "tests/lib/mock.h"
 #include "tests/lib/resident_state.h"
 #include "tests/lib/db_text.h"

@@ -12,8 +12,8 @@
 
 #include <cmocka.h>
 
-#include "agent/record/record_file.h"
-#include "agent/record/role_change.h"
+#include "agent/state/record_file.h"
+#include "agent/state/role_change.h"
 
 #define HEADER "{\"format\":1}\n"
 #define FIRST                                                                            \

@@ -16,7 +16,7 @@
 
 #include <ovnha/cpu_clock.h>
 
-#include "agent/host/run_northd.h"
+#include "agent/host/service/run_northd.h"
 
 static struct ovnha_context context;
 static char note[OVNHA_PATH_SIZE + 16];

@@ -12,7 +12,7 @@
 
 #include <cmocka.h>
 
-#include "agent/host/stream.h"
+#include "agent/host/listeners/stream.h"
 
 /* Two connections of this process to a port of its own. */
 struct connection {

@@ -9,7 +9,7 @@
 
 #include <cmocka.h>
 
-#include "agent/host/units.h"
+#include "agent/host/checks/units.h"
 
 /* What `systemctl show` prints: systemd 252. */
 #define UNIT(name, active, file)                                                         \

@@ -18,7 +18,7 @@
 #include <ovnha/process_handle.h>
 
 #include "agent/base/helper_lock.h"
-#include "agent/host/worker.h"
+#include "agent/host/operation/worker.h"
 
 /* Generous: what is waited for comes at once. */
 #define SOON 20000

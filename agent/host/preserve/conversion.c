@@ -17,9 +17,9 @@
 #include <ovnha/schema.h>
 
 #include "agent/base/log.h"
-#include "agent/record/record_file.h"
-#include "agent/host/database_file.h"
-#include "agent/host/file_notes.h"
+#include "agent/state/record_file.h"
+#include "agent/host/database/database_file.h"
+#include "agent/host/database/file_notes.h"
 #include "libovnha/base/owned_file.h"
 #include "libovnha/copies/kept_copy.h"
 #include "libovnha/copies/kept_files.h"

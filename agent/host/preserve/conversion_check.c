@@ -11,7 +11,7 @@
 #include <ovnha/schema.h>
 
 #include "agent/base/log.h"
-#include "agent/host/installed_schema.h"
+#include "agent/host/database/installed_schema.h"
 #include "libovnha/copies/conversion_loss.h"
 #include "libovnha/copies/kept_files.h"
 

@@ -6,8 +6,8 @@
 #include <unistd.h>
 
 #include "agent/base/log.h"
-#include "agent/host/damage_report.h"
-#include "agent/host/open_file.h"
+#include "agent/host/database/damage_report.h"
+#include "agent/host/database/open_file.h"
 #include "libovnha/base/owned_file.h"
 #include "libovnha/copies/kept_files.h"
 

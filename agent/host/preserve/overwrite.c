@@ -10,10 +10,10 @@
 #include <ovnha/recovery.h>
 
 #include "conversion.h"
-#include "agent/host/damage_report.h"
-#include "agent/host/file_notes.h"
+#include "agent/host/database/damage_report.h"
+#include "agent/host/database/file_notes.h"
 #include "set_aside.h"
-#include "agent/host/start_settings.h"
+#include "agent/host/service/start_settings.h"
 #include "foreign_file.h"
 
 /* The daemon notes a file's inode only while the file continues the server's records. */

@@ -2,7 +2,7 @@
 #ifndef OVNHA_AGENT_HOST_PRESERVE_OVERWRITE_RULE_H
 #define OVNHA_AGENT_HOST_PRESERVE_OVERWRITE_RULE_H
 
-#include "agent/host/open_file.h"
+#include "agent/host/database/open_file.h"
 
 /* What must be kept before an action that can destroy a database file.  Pure. */
 

@@ -14,7 +14,7 @@
 #include <ovnha/text.h>
 
 #include "agent/base/log.h"
-#include "agent/host/database_file.h"
+#include "agent/host/database/database_file.h"
 #include "libovnha/ovsdb/db_log.h"
 
 #define RESERVE_BYTES (UINT64_C(64) * 1024 * 1024)

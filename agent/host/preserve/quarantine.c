@@ -14,7 +14,7 @@
 
 #include <ovnha/text.h>
 
-#include "agent/record/record_file.h"
+#include "agent/state/record_file.h"
 #include "libovnha/base/owned_file.h"
 #include "libovnha/copies/kept_copy.h"
 #include "libovnha/copies/kept_files.h"

@@ -16,11 +16,11 @@
 #include <ovnha/text.h>
 
 #include "agent/base/log.h"
-#include "agent/record/record_file.h"
+#include "agent/state/record_file.h"
 #include "aside_compare.h"
-#include "agent/host/ask.h"
-#include "agent/host/database_file.h"
-#include "agent/host/gather.h"
+#include "agent/host/database/ask.h"
+#include "agent/host/database/database_file.h"
+#include "agent/host/operation/gather.h"
 #include "libovnha/copies/content.h"
 #include "libovnha/copies/kept_copy.h"
 #include "previous_files.h"

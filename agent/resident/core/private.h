@@ -2,7 +2,7 @@
 #ifndef OVNHA_AGENT_RESIDENT_CORE_PRIVATE_H
 #define OVNHA_AGENT_RESIDENT_CORE_PRIVATE_H
 
-#include "agent/base/loop_timer.h"
+#include "agent/loop/loop_timer.h"
 #include "agent/resident/core.h"
 
 /* Only the files in this directory, and tests, include this header. */

@@ -12,7 +12,7 @@
 
 #include <ovnha/text.h>
 
-#include "agent/record/record_file.h"
+#include "agent/state/record_file.h"
 #include "agent/resident/core.h"
 #include "agent/resident/peers.h"
 

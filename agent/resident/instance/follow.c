@@ -12,8 +12,8 @@
 #include <ovnha/condition.h>
 #include <ovnha/recovery.h>
 
-#include "agent/host/ask.h"
-#include "agent/host/database_file.h"
+#include "agent/host/database/ask.h"
+#include "agent/host/database/database_file.h"
 #include "agent/host/preserve/overwrite.h"
 #include "agent/resident/core.h"
 #include "agent/resident/membership.h"

@@ -13,8 +13,8 @@
 #include <ovnha/source.h>
 #include <ovnha/text.h>
 
-#include "agent/host/file_stamp.h"
-#include "agent/host/gather.h"
+#include "agent/host/database/file_stamp.h"
+#include "agent/host/operation/gather.h"
 #include "agent/resident/core.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/peers.h"

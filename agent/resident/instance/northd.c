@@ -23,7 +23,7 @@
 #include <ovnha/log_line.h>
 #include <ovnha/unix_connect.h>
 
-#include "agent/host/run_northd.h"
+#include "agent/host/service/run_northd.h"
 #include "agent/resident/core.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"

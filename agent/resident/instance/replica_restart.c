@@ -12,7 +12,7 @@
 
 #include <ovnha/condition.h>
 
-#include "agent/host/database_file.h"
+#include "agent/host/database/database_file.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"

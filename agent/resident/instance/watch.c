@@ -19,7 +19,7 @@
 #include <ovnha/log_line.h>
 #include <ovnha/process_handle.h>
 
-#include "agent/host/ovs_monitor.h"
+#include "agent/host/service/ovs_monitor.h"
 #include "agent/resident/core.h"
 
 /* From a process's letting go of its locks, which a look sees, to its end. */

@@ -12,7 +12,7 @@
 #include <qb/qblog.h>
 #include <uuid/uuid.h>
 
-#include "agent/record/record_file.h"
+#include "agent/state/record_file.h"
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/sync.h"

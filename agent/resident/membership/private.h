@@ -2,8 +2,8 @@
 #ifndef OVNHA_AGENT_RESIDENT_MEMBERSHIP_PRIVATE_H
 #define OVNHA_AGENT_RESIDENT_MEMBERSHIP_PRIVATE_H
 
-#include "agent/base/child.h"
-#include "agent/base/loop_timer.h"
+#include "agent/loop/child.h"
+#include "agent/loop/loop_timer.h"
 #include "agent/resident/membership.h"
 
 /* Only the files in this directory, and tests, include this header. */

@@ -19,7 +19,7 @@
 #include <ovnha/text.h>
 
 #include "agent/host/preserve/set_aside.h"
-#include "agent/host/tls_check.h"
+#include "agent/host/checks/tls_check.h"
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/peers.h"

@@ -5,8 +5,8 @@
 #include <ovnha/announcement.h>
 #include <ovnha/eligibility.h>
 
-#include "agent/base/child.h"
-#include "agent/host/worker.h"
+#include "agent/loop/child.h"
+#include "agent/host/operation/worker.h"
 #include "agent/resident/pacemaker.h"
 
 /* Only the files in this directory, and tests, include this header. */

@@ -20,7 +20,7 @@
 #include <ovnha/log_line.h>
 #include <ovnha/text.h>
 
-#include "agent/record/record_file.h"
+#include "agent/state/record_file.h"
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"

@@ -16,8 +16,8 @@
 #include <ovnha/recovery.h>
 #include <ovnha/text.h>
 
-#include "agent/host/database_file.h"
-#include "agent/host/file_stamp.h"
+#include "agent/host/database/database_file.h"
+#include "agent/host/database/file_stamp.h"
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"

@@ -19,8 +19,8 @@
 
 #include "agent/base/container.h"
 #include "agent/base/file_limit.h"
-#include "agent/host/installed_schema.h"
-#include "agent/host/run_northd.h"
+#include "agent/host/database/installed_schema.h"
+#include "agent/host/service/run_northd.h"
 #include "agent/host/preserve/set_aside.h"
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"

@@ -11,8 +11,8 @@
 
 #include <ovnha/text.h>
 
-#include "agent/host/client_wake.h"
-#include "agent/host/gate_process.h"
+#include "agent/host/listeners/client_wake.h"
+#include "agent/host/service/gate_process.h"
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 

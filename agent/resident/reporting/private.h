@@ -2,9 +2,9 @@
 #ifndef OVNHA_AGENT_RESIDENT_REPORTING_PRIVATE_H
 #define OVNHA_AGENT_RESIDENT_REPORTING_PRIVATE_H
 
-#include "agent/base/child.h"
-#include "agent/base/loop_timer.h"
-#include "agent/host/client_sessions.h"
+#include "agent/loop/child.h"
+#include "agent/loop/loop_timer.h"
+#include "agent/host/listeners/client_sessions.h"
 #include "agent/resident/reporting.h"
 
 /* Only the files in this directory, and tests, include this header. */

@@ -2,7 +2,7 @@
 #ifndef OVNHA_AGENT_RESIDENT_REPORTING_ROLE_HISTORY_H
 #define OVNHA_AGENT_RESIDENT_REPORTING_ROLE_HISTORY_H
 
-#include "agent/record/role_change.h"
+#include "agent/state/role_change.h"
 #include "agent/resident/resident.h"
 
 /* Makes an entry for `ovnha history` of each generation that this node learns of.

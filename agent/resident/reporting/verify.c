@@ -11,7 +11,7 @@
 
 #include <ovnha/text.h>
 
-#include "agent/host/verify_steps.h"
+#include "agent/host/verify/verify_steps.h"
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/peers.h"

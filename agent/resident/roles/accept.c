@@ -15,7 +15,7 @@
 #include <ovnha/log_line.h>
 #include <ovnha/text.h>
 
-#include "agent/host/execute.h"
+#include "agent/host/operation/execute.h"
 #include "agent/resident/accept.h"
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"

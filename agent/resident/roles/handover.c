@@ -18,7 +18,7 @@
 #include <ovnha/log_line.h>
 #include <ovnha/text.h>
 
-#include "agent/host/database_file.h"
+#include "agent/host/database/database_file.h"
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"

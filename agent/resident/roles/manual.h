@@ -2,7 +2,7 @@
 #ifndef OVNHA_AGENT_RESIDENT_ROLES_MANUAL_H
 #define OVNHA_AGENT_RESIDENT_ROLES_MANUAL_H
 
-#include "agent/host/operation.h"
+#include "agent/host/operation/operation.h"
 #include "agent/resident/resident.h"
 
 /* Role changes that an administrator makes without Pacemaker. */

@@ -10,7 +10,7 @@
 #include <ovnha/convert.h>
 #include <ovnha/log_line.h>
 
-#include "agent/host/execute.h"
+#include "agent/host/operation/execute.h"
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"

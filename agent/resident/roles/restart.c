@@ -17,7 +17,7 @@
 #include <ovnha/condition.h>
 #include <ovnha/log_line.h>
 
-#include "agent/host/database_file.h"
+#include "agent/host/database/database_file.h"
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"

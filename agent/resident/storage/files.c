@@ -11,10 +11,10 @@
 #include <ovnha/compaction.h>
 #include <ovnha/text.h>
 
-#include "agent/host/damage_report.h"
-#include "agent/host/database_file.h"
-#include "agent/host/file_notes.h"
-#include "agent/host/file_recovery.h"
+#include "agent/host/database/damage_report.h"
+#include "agent/host/database/database_file.h"
+#include "agent/host/database/file_notes.h"
+#include "agent/host/repair/file_recovery.h"
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/pacemaker.h"

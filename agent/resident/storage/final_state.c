@@ -9,7 +9,7 @@
 
 #include <ovnha/condition.h>
 
-#include "agent/record/record_file.h"
+#include "agent/state/record_file.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/sync.h"

@@ -8,9 +8,9 @@
 
 #include <ovnha/text.h>
 
-#include "agent/base/child.h"
+#include "agent/loop/child.h"
 #include "agent/base/log.h"
-#include "agent/host/file_stamp.h"
+#include "agent/host/database/file_stamp.h"
 #include "agent/host/preserve/previous_files.h"
 #include "agent/host/preserve/previous_store.h"
 

@@ -2,8 +2,8 @@
 #ifndef OVNHA_AGENT_RESIDENT_STORAGE_PRIVATE_H
 #define OVNHA_AGENT_RESIDENT_STORAGE_PRIVATE_H
 
-#include "agent/host/compactor.h"
-#include "agent/host/open_file.h"
+#include "agent/host/repair/compactor.h"
+#include "agent/host/database/open_file.h"
 #include "agent/resident/storage.h"
 #include "agent/resident/storage/scrub.h"
 

@@ -9,7 +9,7 @@
 
 #include <ovnha/text.h>
 
-#include "agent/host/scrubber.h"
+#include "agent/host/repair/scrubber.h"
 
 #define INTERVAL_MS 60000 /* from the end of a pass to the start of the next */
 

@@ -14,8 +14,8 @@
 #include <ovnha/log_line.h>
 #include <ovnha/text.h>
 
-#include "agent/host/client_wake.h"
-#include "agent/record/record_file.h"
+#include "agent/host/listeners/client_wake.h"
+#include "agent/state/record_file.h"
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/peers.h"

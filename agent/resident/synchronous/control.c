@@ -7,7 +7,7 @@
 
 #include <qb/qblog.h>
 
-#include "agent/host/gate_process.h"
+#include "agent/host/service/gate_process.h"
 #include "agent/resident/core.h"
 
 /* Between polls: normally, and for EAGER_FOR_MS after a change. */

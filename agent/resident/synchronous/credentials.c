@@ -5,8 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "agent/host/file_stamp.h"
-#include "agent/record/record_file.h"
+#include "agent/host/database/file_stamp.h"
+#include "agent/state/record_file.h"
 
 /* The gate rejects the empty text of an unreadable file, and the reply is logged. */
 static void read_pem(const char *path, char text[GATE_PEM_SIZE])

@@ -5,7 +5,7 @@
 #include <poll.h>
 #include <stdlib.h>
 
-#include "agent/host/gate_process.h"
+#include "agent/host/service/gate_process.h"
 #include "libovnha/ovsdb/unixctl_reply.h"
 
 /* Connecting and sending wait only if the gate's socket buffers are full.  The limit is

@@ -15,8 +15,8 @@ struct gate_session {
 
 struct gate_session ovnha_gate_status_session(const json_t *status, json_int_t id);
 
-/* The ID of the session whose other end is a replica's `stream` (agent/host/stream.h), or
- * 0. */
+/* The ID of the session whose other end is a replica's `stream`
+ * (agent/host/listeners/stream.h), or 0. */
 json_int_t ovnha_gate_status_find(const json_t *status, const char *stream);
 
 static inline json_int_t ovnha_gate_status_number(const json_t *status, const char *key)

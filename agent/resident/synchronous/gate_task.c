@@ -11,12 +11,12 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "agent/base/child.h"
-#include "agent/host/ask.h"
-#include "agent/host/gate_check.h"
-#include "agent/host/gate_process.h"
-#include "agent/host/gather.h"
-#include "agent/host/local_sockets.h"
+#include "agent/loop/child.h"
+#include "agent/host/database/ask.h"
+#include "agent/host/listeners/gate_check.h"
+#include "agent/host/service/gate_process.h"
+#include "agent/host/operation/gather.h"
+#include "agent/host/listeners/local_sockets.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/storage.h"
 

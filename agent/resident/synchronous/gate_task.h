@@ -4,7 +4,8 @@
 
 #include "agent/resident/resident.h"
 
-/* Runs a blocking function, such as those of agent/host/gate_process.h, in a child. */
+/* Runs a blocking function, such as those of agent/host/service/gate_process.h, in a
+ * child. */
 struct gate_task;
 
 enum gate_task_kind {

@@ -2,7 +2,7 @@
 #ifndef OVNHA_AGENT_RESIDENT_SYNCHRONOUS_PRIVATE_H
 #define OVNHA_AGENT_RESIDENT_SYNCHRONOUS_PRIVATE_H
 
-#include "agent/base/loop_timer.h"
+#include "agent/loop/loop_timer.h"
 #include "agent/resident/synchronous.h"
 #include "gate_link.h"
 #include "gate_status.h"

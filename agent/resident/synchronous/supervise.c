@@ -8,7 +8,7 @@
 
 #include <ovnha/text.h>
 
-#include "agent/host/gate_process.h"
+#include "agent/host/service/gate_process.h"
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"

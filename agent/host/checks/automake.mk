@@ -1,0 +1,14 @@
+# SPDX-License-Identifier: Apache-2.0
+# Checks that a start and `ovnha doctor` share.
+
+agent_libagent_la_SOURCES += \
+	agent/host/checks/database_check.c \
+	agent/host/checks/database_check.h \
+	agent/host/checks/option_check.c \
+	agent/host/checks/option_check.h \
+	agent/host/checks/schema_check.c \
+	agent/host/checks/schema_check.h \
+	agent/host/checks/tls_check.c \
+	agent/host/checks/tls_check.h \
+	agent/host/checks/units.c \
+	agent/host/checks/units.h

@@ -1,0 +1,26 @@
+# SPDX-License-Identifier: Apache-2.0
+# One server and its file.
+
+agent_libagent_la_SOURCES += \
+	agent/host/database/ask.c \
+	agent/host/database/ask.h \
+	agent/host/database/damage_report.c \
+	agent/host/database/damage_report.h \
+	agent/host/database/database_file.c \
+	agent/host/database/database_file.h \
+	agent/host/database/file_integrity.c \
+	agent/host/database/file_integrity.h \
+	agent/host/database/file_notes.c \
+	agent/host/database/file_notes.h \
+	agent/host/database/installed_schema.c \
+	agent/host/database/installed_schema.h \
+	agent/host/database/open_file.c \
+	agent/host/database/open_file.h \
+	agent/host/database/served.c \
+	agent/host/database/served.h
+
+agent_libhelper_la_SOURCES += \
+	agent/host/database/file_stamp.c \
+	agent/host/database/file_stamp.h \
+	agent/host/database/file_sync.c \
+	agent/host/database/file_sync.h

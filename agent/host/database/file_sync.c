@@ -1,0 +1,302 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Gets the database files onto the disk every second, in a child. */
+#include "file_sync.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <poll.h>
+#include <stdatomic.h>
+#include <stdbool.h>
+#include <string.h>
+#include <sys/mman.h>
+#include <sys/stat.h>
+#include <time.h>
+#include <unistd.h>
+
+#include "agent/loop/child.h"
+#include "database_file.h"
+#include "file_integrity.h"
+#include "file_notes.h"
+#include "open_file.h"
+
+#define INTERVAL_MS 1000
+
+/* What the child tells us: a reader never waits for it. */
+struct told {
+    _Atomic uint64_t length;
+    _Atomic unsigned times;
+    _Atomic int errnum;
+    _Atomic bool unnoted;
+    _Atomic bool replaced;
+    _Atomic int unwritable;
+    _Atomic int64_t written;
+    _Atomic unsigned suspicions;
+    _Atomic bool detached;
+};
+
+/* What the child knows of a file. */
+struct kept {
+    struct stat synced; /* the file as it was synced */
+    bool followed;      /* `file` goes on from what was noted */
+    bool replaced;
+    struct ovnha_database_file file;
+};
+
+/* All of it is in memory that both see. */
+struct ovnha_file_sync {
+    struct ovnha_child child;
+    struct ovnha_files files;
+    int (*sync)(int fd);
+    struct told told[OVNHA_DB_MAX];
+
+    /* The child's, which begins with zeros. */
+    struct kept kept[OVNHA_DB_MAX];
+    struct ovnha_file_note note[OVNHA_DB_MAX];
+    struct ovnha_file_identity identity[OVNHA_DB_MAX];
+    bool to_note;
+    struct stat valid_notes; /* the notes file when it was last found valid */
+};
+
+static bool is_new(const struct stat *now, const struct stat *synced)
+{
+    return now->st_dev != synced->st_dev || now->st_ino != synced->st_ino ||
+           now->st_size != synced->st_size ||
+           now->st_mtim.tv_sec != synced->st_mtim.tv_sec ||
+           now->st_mtim.tv_nsec != synced->st_mtim.tv_nsec;
+}
+
+/*
+ * What is noted.
+ */
+
+/* Reads a file that is new, or that has changed other than by growing.  Returns whether
+ * it goes on from what was noted.  The notes of a damaged one stay as they are: they are
+ * the evidence, and a compaction continues from them. */
+static bool read_again(struct ovnha_file_sync *sync, size_t i, int fd, off_t size,
+                       bool is_servers, struct ovnha_database_file *file)
+{
+    struct ovnha_db_log log = {.fd = fd, .size = size};
+    struct kept *kept = &sync->kept[i];
+
+    ovnha_database_file_scan(&log, sync->note[i].last, sync->identity[i].chain, file);
+    /* What the server puts in the place of a file that was followed until now is new. */
+    file->look.watched_at = kept->followed && is_servers ? (int64_t)time(NULL) * 1000 : 0;
+    if (ovnha_integrity_judge(file, 0, &sync->note[i], &sync->identity[i]).integrity ==
+        OVNHA_INTEGRITY_DAMAGED) {
+        return false;
+    }
+    if (file->end == 0) {
+        return false; /* it is just being created */
+    }
+    kept->replaced = ovnha_continuity(&sync->note[i], &file->look) == OVNHA_FILE_REPLACED;
+    atomic_store(&sync->told[i].replaced, kept->replaced);
+    return !kept->replaced;
+}
+
+/* One that was replaced stays so: what is appended to it now says nothing about it.
+ * Returns false if the change is not one that ovsdb-server makes. */
+static bool follow(struct ovnha_file_sync *sync, size_t i, int fd, const struct stat *now)
+{
+    struct kept *kept = &sync->kept[i];
+    struct ovnha_database_file file = kept->file;
+
+    if (kept->replaced) {
+        atomic_store(&sync->told[i].detached, false);
+        return true;
+    }
+    const char *pidfile = sync->files.pidfile[i];
+    const bool is_other_inode =
+        sync->identity[i].inode && sync->identity[i].inode != now->st_ino;
+    const enum ovnha_tristate is_servers =
+        is_other_inode && pidfile ? ovnha_server_has_open(pidfile, now) : OVNHA_YES;
+    const bool continues =
+        kept->followed && ovnha_database_file_read_on(fd, now->st_size, &file);
+
+    if (!continues && !read_again(sync, i, fd, now->st_size, is_servers == OVNHA_YES, &file)) {
+        return false;
+    }
+    /* The server may still write to the original.  The notes stay as they are, so that a
+     * start can see this too. */
+    const bool is_duplicate = (continues || file.look.has_last) && sync->note[i].first[0];
+    const bool detached = is_other_inode && (is_duplicate || is_servers == OVNHA_NO);
+
+    atomic_store(&sync->told[i].detached, detached);
+    if (detached) {
+        return true;
+    }
+    const bool is_append = !continues || now->st_size > kept->synced.st_size;
+
+    kept->file = file;
+    kept->followed = true;
+    sync->note[i] = ovnha_database_file_note(&file);
+    sync->identity[i] = (struct ovnha_file_identity){file.chain, now->st_ino};
+    sync->to_note = true;
+    return is_append && (file.report.status == OVNHA_DB_LOG_END ||
+                         file.report.status == OVNHA_DB_LOG_INCOMPLETE);
+}
+
+/* The notes in memory include those of replaced files, so no evidence is lost. */
+static void repair_notes(struct ovnha_file_sync *sync)
+{
+    const struct ovnha_files *files = &sync->files;
+    struct stat now;
+
+    if (stat(files->notes, &now) != 0 || !is_new(&now, &sync->valid_notes)) {
+        return;
+    }
+    if (ovnha_file_notes_repair(files->notes, files->name, sync->note, sync->identity,
+                                files->n, NULL) == OVNHA_OK) {
+        sync->valid_notes = now;
+    } else {
+        sync->to_note = true; /* write_notes() reports the failure */
+    }
+}
+
+static void write_notes(struct ovnha_file_sync *sync)
+{
+    const struct ovnha_files *files = &sync->files;
+    struct ovnha_file_note fresh[OVNHA_DB_MAX] = {{.date = 0}};
+
+    if (!sync->to_note) {
+        return;
+    }
+    for (size_t i = 0; i < files->n; i++) {
+        if (sync->kept[i].followed && !sync->kept[i].replaced) {
+            fresh[i] = sync->note[i];
+        }
+    }
+    sync->to_note = ovnha_file_notes_write_identities(files->notes, files->name, fresh,
+                                                  sync->identity, files->n, NULL) != OVNHA_OK;
+    for (size_t i = 0; i < files->n; i++) {
+        atomic_store(&sync->told[i].unnoted, sync->to_note);
+    }
+}
+
+/*
+ * What is synced.
+ */
+
+/* What is on disk afterwards is at least what was there before the call. */
+static void sync_if_new(struct ovnha_file_sync *sync, size_t i)
+{
+    const int fd = open(sync->files.path[i], O_RDONLY | O_CLOEXEC);
+    struct kept *kept = &sync->kept[i];
+    struct stat now;
+
+    if (fd < 0) {
+        if (errno == ENOENT && kept->followed && !kept->replaced) {
+            atomic_store(&sync->told[i].detached, true);
+        }
+        return;
+    }
+    if (fstat(fd, &now) == 0 && is_new(&now, &kept->synced)) {
+        const int errnum = sync->sync(fd) == 0 ? 0 : errno;
+
+        atomic_store(&sync->told[i].errnum, errnum);
+        if (errnum == 0) {
+            atomic_fetch_add(&sync->told[i].times, 1);
+            if (!follow(sync, i, fd, &now)) {
+                atomic_fetch_add(&sync->told[i].suspicions, 1);
+            }
+            kept->synced = now;
+        }
+    }
+    close(fd);
+}
+
+/* Until nobody holds the other end any more, and then once more. */
+static void sync_for_ever(int fd, void *aux)
+{
+    struct pollfd parent = {.fd = fd, .events = POLLIN};
+    struct ovnha_file_sync *sync = aux;
+    const struct ovnha_files *files = &sync->files;
+    bool last = false;
+
+    memset(sync->kept, 0, sizeof sync->kept);
+    memset(&sync->valid_notes, 0, sizeof sync->valid_notes);
+    sync->to_note = false;
+    /* A note that cannot be read is not written over, and none of these is theirs. */
+    const bool unreadable =
+        ovnha_file_notes_read_identities(files->notes, files->name, sync->note, sync->identity,
+                                     files->n, NULL) != OVNHA_OK;
+
+    for (size_t i = 0; i < files->n; i++) {
+        sync->kept[i].replaced = unreadable;
+        atomic_store(&sync->told[i].replaced, unreadable);
+    }
+    while (!last) {
+        last = poll(&parent, 1, INTERVAL_MS) > 0;
+        for (size_t i = 0; i < files->n; i++) {
+            atomic_store(&sync->told[i].unwritable,
+                         ovnha_disk_room_lacks(files->path[i], 0));
+            sync_if_new(sync, i);
+        }
+        if (!unreadable) {
+            repair_notes(sync);
+        }
+        write_notes(sync);
+        for (size_t i = 0; i < files->n; i++) {
+            atomic_store(&sync->told[i].length, (uint64_t)sync->kept[i].synced.st_size);
+            atomic_store(&sync->told[i].written, sync->kept[i].file.date);
+        }
+    }
+}
+
+enum ovnha_result ovnha_file_sync_revive(struct ovnha_file_sync *sync,
+                                         struct ovnha_err *err)
+{
+    if (ovnha_child_runs(&sync->child)) {
+        return OVNHA_OK;
+    }
+    ovnha_child_release(&sync->child);
+    return ovnha_child_start(&sync->child, "ovnha-sync", sync_for_ever, sync, err);
+}
+
+enum ovnha_result ovnha_file_sync_start(const struct ovnha_files *files,
+                                        int (*sync)(int fd),
+                                        struct ovnha_file_sync **started,
+                                        struct ovnha_err *err)
+{
+    struct ovnha_file_sync *fresh = mmap(NULL, sizeof *fresh, PROT_READ | PROT_WRITE,
+                                         MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+
+    *started = NULL;
+    if (fresh == MAP_FAILED) {
+        return ovnha_fail(err, OVNHA_ERR_SYSTEM, "out of memory");
+    }
+    fresh->child = OVNHA_CHILD_NONE;
+    fresh->files = *files;
+    fresh->sync = sync;
+    const enum ovnha_result result = ovnha_file_sync_revive(fresh, err);
+
+    if (result == OVNHA_OK) {
+        *started = fresh;
+    } else {
+        ovnha_file_sync_stop(fresh);
+    }
+    return result;
+}
+
+struct ovnha_file_synced ovnha_file_sync_look(const struct ovnha_file_sync *files,
+                                              size_t i)
+{
+    const struct told *told = &files->told[i];
+
+    return (struct ovnha_file_synced){.length = atomic_load(&told->length),
+                                      .times = atomic_load(&told->times),
+                                      .errnum = atomic_load(&told->errnum),
+                                      .unnoted = atomic_load(&told->unnoted),
+                                      .replaced = atomic_load(&told->replaced),
+                                      .unwritable = atomic_load(&told->unwritable),
+                                      .suspicions = atomic_load(&told->suspicions),
+                                      .detached = atomic_load(&told->detached),
+                                      .written = atomic_load(&told->written)};
+}
+
+void ovnha_file_sync_stop(struct ovnha_file_sync *files)
+{
+    if (files) {
+        ovnha_child_release(&files->child);
+        munmap(files, sizeof *files);
+    }
+}

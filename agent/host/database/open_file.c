@@ -1,0 +1,199 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Finds out whether a file is the one that a server writes to. */
+#include "open_file.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <ovnha/daemon.h>
+#include <ovnha/saved_copy.h>
+
+#include "agent/state/record_file.h"
+#include "database_file.h"
+#include "agent/host/service/start_settings.h"
+
+#define PROC_PATH_SIZE 48
+
+/* The server may write or compact during a check. */
+#define CHECKS_MAX 3
+
+#define NOT_FOUND   (-1)
+#define UNAVAILABLE (-2)
+
+typedef bool file_test(const char *path, const struct stat *found, const void *aux);
+
+/* Returns 0 if no server runs. */
+static pid_t server_pid(const char *pidfile)
+{
+    const struct ovnha_daemon_paths paths = {.pidfile = pidfile};
+    struct ovnha_daemon daemon;
+
+    return ovnha_daemon_look(&paths, &daemon, NULL) == OVNHA_OK && !daemon.restarting
+               ? daemon.pid
+               : 0;
+}
+
+static enum ovnha_tristate test_descriptor(pid_t pid, int fd, file_test *test,
+                                           const void *aux)
+{
+    char path[PROC_PATH_SIZE];
+    struct stat found;
+
+    snprintf(path, sizeof path, "/proc/%d/fd/%d", (int)pid, fd);
+    return stat(path, &found) != 0   ? OVNHA_UNKNOWN
+           : test(path, &found, aux) ? OVNHA_YES
+                                     : OVNHA_NO;
+}
+
+/* Returns a descriptor of 'pid' that passes 'test', NOT_FOUND or UNAVAILABLE. */
+static int find_descriptor(pid_t pid, int hint, file_test *test, const void *aux)
+{
+    char directory[PROC_PATH_SIZE];
+    int fd = UNAVAILABLE;
+
+    if (hint > 0 && test_descriptor(pid, hint, test, aux) == OVNHA_YES) {
+        return hint;
+    }
+    snprintf(directory, sizeof directory, "/proc/%d/fd", (int)pid);
+    DIR *fds = opendir(directory);
+
+    if (!fds) {
+        return UNAVAILABLE;
+    }
+    for (const struct dirent *entry; fd < 0 && (entry = readdir(fds));) {
+        const int candidate = (int)strtol(entry->d_name, NULL, 10);
+        const enum ovnha_tristate passes = test_descriptor(pid, candidate, test, aux);
+
+        fd = passes == OVNHA_YES ? candidate : passes == OVNHA_NO ? NOT_FOUND : fd;
+    }
+    closedir(fds);
+    return fd;
+}
+
+static bool is_inode(const char *path, const struct stat *found, const void *aux)
+{
+    const struct stat *wanted = aux;
+
+    (void)path;
+    return found->st_dev == wanted->st_dev && found->st_ino == wanted->st_ino;
+}
+
+static bool has_schema(const char *path, const struct stat *found, const void *name)
+{
+    json_t *schema = NULL;
+
+    if (S_ISREG(found->st_mode)) {
+        (void)!ovnha_saved_copy_schema(path, &schema, NULL);
+    }
+    const char *own = json_string_value(json_object_get(schema, "name"));
+    const bool matches = own && strcmp(own, name) == 0;
+
+    json_decref(schema);
+    return matches;
+}
+
+enum ovnha_tristate ovnha_server_has_open(const char *pidfile, const struct stat *file)
+{
+    const pid_t pid = server_pid(pidfile);
+    const int fd = pid > 0 ? find_descriptor(pid, 0, is_inode, file) : UNAVAILABLE;
+
+    return fd >= 0 ? OVNHA_YES : fd == NOT_FOUND ? OVNHA_NO : OVNHA_UNKNOWN;
+}
+
+/* A server only appends, so its offset is between an earlier and a later size. */
+static bool is_at_end(pid_t pid, int fd, const char *file, off_t earlier_size,
+                      bool *is_short)
+{
+    char path[PROC_PATH_SIZE], text[64];
+
+    snprintf(path, sizeof path, "/proc/%d/fdinfo/%d", (int)pid, fd);
+    if (ovnha_text_file_read(path, text, sizeof text, NULL) != OVNHA_OK ||
+        strncmp(text, "pos:", 4) != 0) {
+        return false;
+    }
+    const uint64_t offset = strtoull(text + 4, NULL, 10);
+
+    *is_short = offset > ovnha_database_file_size(file);
+    return (uint64_t)earlier_size <= offset && !*is_short;
+}
+
+/* A server locks a file beside its database before it opens the database.  If that lock
+ * is not found, the path leads to another directory. */
+static enum ovnha_file_relation compare(const struct ovnha_context *context, size_t i,
+                                        pid_t pid, struct ovnha_open_file *file)
+{
+    const char *path = context->paths.file[i];
+    const int hint = file->fd;
+    struct stat found;
+    const int errnum = stat(path, &found) == 0 ? 0 : errno;
+
+    file->detached[0] = '\0';
+    file->is_short = false;
+    file->fd = errnum ? NOT_FOUND : find_descriptor(pid, hint, is_inode, &found);
+    if (file->fd >= 0) {
+        return is_at_end(pid, file->fd, path, found.st_size, &file->is_short)
+                   ? OVNHA_FILE_OWN
+                   : OVNHA_FILE_CHANGED;
+    }
+    file->fd = find_descriptor(pid, hint, has_schema,
+                               context->params.settings.db[i].database->schema);
+    if (file->fd >= 0) {
+        snprintf(file->detached, sizeof file->detached, "/proc/%d/fd/%d", (int)pid,
+                 file->fd);
+    }
+    if (errnum != 0 && errnum != ENOENT) {
+        return OVNHA_FILE_UNINSPECTED;
+    }
+    if (file->fd != NOT_FOUND && !ovnha_daemon_has_database(path)) {
+        return OVNHA_FILE_MOVED;
+    }
+    return errnum          ? OVNHA_FILE_MISSING
+           : file->fd >= 0 ? OVNHA_FILE_OTHER
+                           : OVNHA_FILE_UNINSPECTED;
+}
+
+void ovnha_open_file_check(const struct ovnha_context *context, size_t i,
+                           struct ovnha_open_file *file)
+{
+    const pid_t pid = server_pid(context->paths.pidfile[i]);
+
+    file->relation = OVNHA_FILE_NO_SERVER;
+    for (int n = 0; pid > 0 && file->relation != OVNHA_FILE_OWN && n < CHECKS_MAX; n++) {
+        file->relation = compare(context, i, pid, file);
+    }
+    /* A process that exits has neither descriptors nor locks. */
+    if (file->relation != OVNHA_FILE_OWN &&
+        (pid <= 0 || server_pid(context->paths.pidfile[i]) != pid)) {
+        *file = (struct ovnha_open_file){.relation = OVNHA_FILE_NO_SERVER};
+    } else if (ovnha_start_settings_state_has_moved(context, i, pid)) {
+        file->relation = OVNHA_FILE_MOVED;
+    }
+}
+
+const char *ovnha_open_file_path(const struct ovnha_context *context, size_t i,
+                                 const struct ovnha_open_file *file)
+{
+    return file->detached[0] ? file->detached : context->paths.file[i];
+}
+
+const char *ovnha_file_relation_problem(enum ovnha_file_relation relation)
+{
+    switch (relation) {
+    case OVNHA_FILE_NO_SERVER:
+    case OVNHA_FILE_UNINSPECTED:
+    case OVNHA_FILE_OWN:
+        break;
+    case OVNHA_FILE_CHANGED:
+        return "has not loaded its file, which another program has changed";
+    case OVNHA_FILE_OTHER:
+        return "has not loaded its file, which was replaced";
+    case OVNHA_FILE_MISSING:
+        return "writes to a file that was deleted";
+    case OVNHA_FILE_MOVED:
+        return "was started before a mount or a directory changed";
+    }
+    return "";
+}

@@ -1,0 +1,34 @@
+# SPDX-License-Identifier: Apache-2.0
+# Ports, Connection rows and sockets; the relay.
+
+agent_libagent_la_SOURCES += \
+	agent/host/listeners/client_listeners.c \
+	agent/host/listeners/client_listeners.h \
+	agent/host/listeners/gate_audit.c \
+	agent/host/listeners/gate_audit.h \
+	agent/host/listeners/gate_check.c \
+	agent/host/listeners/gate_check.h \
+	agent/host/listeners/gate_config.c \
+	agent/host/listeners/gate_config.h \
+	agent/host/listeners/listener_db.c \
+	agent/host/listeners/listener_db.h \
+	agent/host/listeners/listener_probe.c \
+	agent/host/listeners/listener_probe.h \
+	agent/host/listeners/local_sockets.c \
+	agent/host/listeners/local_sockets.h \
+	agent/host/listeners/port_check.c \
+	agent/host/listeners/port_check.h \
+	agent/host/listeners/replica_listeners.c \
+	agent/host/listeners/replica_listeners.h \
+	agent/host/listeners/run_relay.c \
+	agent/host/listeners/run_relay.h
+
+agent_libhelper_la_SOURCES += \
+	agent/host/listeners/client_sessions.c \
+	agent/host/listeners/client_sessions.h \
+	agent/host/listeners/client_wake.c \
+	agent/host/listeners/client_wake.h \
+	agent/host/listeners/socket_diag.c \
+	agent/host/listeners/socket_diag.h \
+	agent/host/listeners/stream.c \
+	agent/host/listeners/stream.h

@@ -1,0 +1,304 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Derives the arguments of a gate and the listeners behind it. */
+#include "gate_config.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "agent/host/database/ask.h"
+#include "gate_audit.h"
+#include "agent/host/service/gate_process.h"
+#include "libovnha/ovsdb/private_socket.h"
+#include "libovnha/rules/gated_rows.h"
+#include "replica_listeners.h"
+
+static const char *text_of(const json_t *object, const char *key)
+{
+    const char *text = json_string_value(json_object_get(object, key));
+
+    return text ? text : "";
+}
+
+static int number_at(const json_t *array, size_t k)
+{
+    return (int)json_integer_value(json_array_get(array, k));
+}
+
+/* "ADDR:PORT", as a new reference. */
+static json_t *endpoint(const char *addr, uint16_t port)
+{
+    return json_sprintf(strchr(addr, ':') ? "[%s]:%u" : "%s:%u", addr, port);
+}
+
+/*
+ * Clients.
+ */
+
+/* Resolving a host name could block a failover, so that row gets the usual address. */
+const char *ovnha_gate_address(const char *addr, const struct ovnha_settings *settings)
+{
+    if (addr[0] || settings->listen_on_master_ip_only) {
+        return addr[0] ? addr : settings->master_ip;
+    }
+    return strchr(settings->master_ip, ':') ? "::" : "0.0.0.0";
+}
+
+static void add_client(struct ovnha_gate_config *config, json_t *json,
+                       const struct ovnha_settings *settings)
+{
+    struct ovnha_connection row;
+    size_t at = 0;
+
+    ovnha_connection_parse(json, &row);
+    json_t *client =
+        json_pack("{s:o,s:b,s:s,s:b,s:i}", "listen",
+                  endpoint(ovnha_gate_address(row.addr, settings), row.port), "tls",
+                  row.protocol == OVNHA_SSL, "role", row.role, "read_only", row.read_only,
+                  "dscp", ovnha_gated_row_dscp(json));
+
+    while (at < json_array_size(config->clients) &&
+           strcmp(text_of(json_array_get(config->clients, at), "listen"),
+                  text_of(client, "listen")) < 0) {
+        at++;
+    }
+    json_array_insert_new(config->clients, at, client);
+    json_array_insert_new(config->probes, at,
+                          json_integer(ovnha_gated_row_probe_ms(json)));
+}
+
+/* Like the server's own, it has no restrictions and no inactivity probe. */
+static void add_default_socket(struct ovnha_gate_config *config, const char *socket)
+{
+    json_array_append_new(config->clients,
+                          json_pack("{s:s,s:b,s:s,s:b,s:i}", "listen", socket, "tls",
+                                    false, "role", "", "read_only", false, "dscp", 0));
+    json_array_append_new(config->probes, json_integer(0));
+}
+
+/* The passive method of the backend of client listener `k`, or the gate's name for it.  A
+ * new reference. */
+static json_t *backend(const struct ovnha_context *context, size_t i,
+                       const struct ovnha_gate_config *config, size_t k, bool passive)
+{
+    const int port = number_at(config->ports, k);
+    char directory[OVNHA_PATH_SIZE];
+
+    if (port) {
+        return json_sprintf(
+            passive ? "pssl:%d:" OVNHA_GATE_LOOPBACK : OVNHA_GATE_LOOPBACK ":%d", port);
+    }
+    ovnha_gate_path(context, i, "", directory);
+    return json_sprintf("%s:%s/clients%zu", passive ? "punix" : "unix", directory, k);
+}
+
+/*
+ * Replicas.
+ */
+
+static void add_option(json_t *arguments, const char *name, const char *value)
+{
+    if (value[0]) {
+        json_array_append_new(arguments, json_sprintf("--%s=%s", name, value));
+    }
+}
+
+/* As for the server, a parameter overrides the SSL table. */
+static void add_tls(json_t *arguments, const struct ovnha_params *params, size_t i,
+                    const json_t *ssl)
+{
+    const struct ovnha_server_options *options = &params->options;
+    const char *const settings[][3] = {
+        {"ssl-protocols", options->ssl_protocols, text_of(ssl, "ssl_protocols")},
+        {"ssl-ciphers", options->ssl_ciphers, text_of(ssl, "ssl_ciphers")},
+        {"ssl-ciphersuites", options->ssl_ciphersuites, text_of(ssl, "ssl_ciphersuites")},
+    };
+
+    add_option(arguments, "private-key", params->tls[i].privkey);
+    add_option(arguments, "certificate", params->tls[i].cert);
+    add_option(arguments, "ca-cert", params->tls[i].cacert);
+    for (size_t k = 0; k < sizeof settings / sizeof settings[0]; k++) {
+        add_option(arguments, settings[k][0], settings[k][settings[k][1][0] ? 1 : 2]);
+    }
+}
+
+static void add_replicas(json_t *arguments, const struct ovnha_context *context,
+                         const struct ovnha_facts *facts, size_t i, const char *first)
+{
+    json_t *methods = ovnha_replica_listeners_methods(context, facts, i, first);
+    char socket[OVNHA_PATH_SIZE];
+
+    for (size_t k = 0; k < json_array_size(methods); k++) {
+        struct ovnha_connection row;
+
+        ovnha_connection_parse_target(json_string_value(json_array_get(methods, k)),
+                                      &row);
+        json_t *address = endpoint(row.addr, row.port);
+
+        add_option(arguments, "replica", json_string_value(address));
+        json_decref(address);
+    }
+    ovnha_gate_path(context, i, OVNHA_GATE_REPLICA_SOCKET, socket);
+    json_array_append_new(arguments, json_sprintf("--replica-backend=unix:%s", socket));
+    json_decref(methods);
+}
+
+/*
+ * All of it.
+ */
+
+static json_t *stored_ports(const struct ovnha_context *context, size_t i,
+                            const json_t *clients)
+{
+    json_t *stored = ovnha_gate_load(context, i);
+    json_t *ports = json_equal(json_object_get(stored, "clients"), clients)
+                        ? json_incref(json_object_get(stored, "ports"))
+                        : NULL;
+
+    json_decref(stored);
+    return ports;
+}
+
+enum ovnha_result ovnha_gate_config_read(const struct ovnha_context *context,
+                                         const struct ovnha_facts *facts, size_t i,
+                                         const char *first,
+                                         struct ovnha_gate_config *config,
+                                         ovnha_msec deadline, struct ovnha_err *err)
+{
+    const struct ovnha_db_params *db = ovnha_params_of_db(&context->params, i);
+    json_t *query =
+        json_pack("[{s:s,s:s,s:[]},{s:s,s:s,s:[]}]", "op", "select", "table",
+                  "Connection", "where", "op", "select", "table", "SSL", "where");
+    json_t *results;
+    const enum ovnha_result result = ovnha_ask_database(
+        ovnha_context_socket(context, i), facts->settings.db[i].database->schema, query,
+        &results, deadline, err);
+    json_t *rows = json_object_get(json_array_get(results, 0), "rows");
+    const json_t *ssl =
+        json_array_get(json_object_get(json_array_get(results, 1), "rows"), 0);
+
+    *config = (struct ovnha_gate_config){.rows = json_array(),
+                                         .clients = json_array(),
+                                         .probes = json_array(),
+                                         .replicas = json_array()};
+    for (size_t k = 0; k < json_array_size(rows); k++) {
+        if (ovnha_gated_row_is_served(rows, k, db->port, db->privileged_port)) {
+            json_array_append(config->rows, json_array_get(rows, k));
+            add_client(config, json_array_get(rows, k), &facts->settings);
+        }
+    }
+    add_default_socket(config, context->paths.socket[i]);
+    if (strchr(first, ':')) { /* not "", "unknown" or "writable" */
+        add_replicas(config->replicas, context, facts, i, first);
+        if (db->protocol == OVNHA_SSL) {
+            add_tls(config->replicas, &context->params, i, ssl);
+        }
+    }
+    config->ports = stored_ports(context, i, config->clients);
+    json_decref(results);
+    return result;
+}
+
+void ovnha_gate_config_clear(struct ovnha_gate_config *config)
+{
+    json_decref(config->rows);
+    json_decref(config->clients);
+    json_decref(config->probes);
+    json_decref(config->replicas);
+    json_decref(config->ports);
+}
+
+json_t *ovnha_gate_config_to_json(const struct ovnha_context *context, size_t i,
+                                  const struct ovnha_gate_config *config)
+{
+    json_t *arguments = json_copy(config->replicas); /* with the default DSCP */
+
+    add_option(arguments, "access-like", strchr(context->paths.private_socket[i], '/'));
+    for (size_t k = 0; k < json_array_size(config->clients); k++) {
+        const json_t *client = json_array_get(config->clients, k);
+        const int dscp = (int)json_integer_value(json_object_get(client, "dscp"));
+        json_t *to = backend(context, i, config, k, false);
+
+        json_array_append_new(arguments, json_sprintf("--dscp=%d", dscp));
+        json_array_append_new(arguments,
+                              json_sprintf("--client=%s=%s", text_of(client, "listen"),
+                                           to ? json_string_value(to) : ""));
+        json_decref(to);
+    }
+    return json_pack("{s:O,s:O,s:o}", "clients", config->clients, "ports", config->ports,
+                     "arguments", arguments);
+}
+
+struct ovnha_listener_db
+ovnha_gate_config_backends(const struct ovnha_context *context, size_t i,
+                           const struct ovnha_gate_config *config)
+{
+    json_t *rows = json_array();
+
+    for (size_t k = 0; k < json_array_size(config->clients); k++) {
+        const json_t *client = json_array_get(config->clients, k);
+
+        json_array_append_new(
+            rows, json_pack("{s:o,s:i,s:s,s:O}", "target",
+                            backend(context, i, config, k, true), "inactivity_probe",
+                            number_at(config->probes, k), "role", text_of(client, "role"),
+                            "read_only", json_object_get(client, "read_only")));
+    }
+    return (struct ovnha_listener_db){.name = OVNHA_GATE_DB, .rows = rows};
+}
+
+bool ovnha_gate_config_is_running(const struct ovnha_context *context, size_t i,
+                                  const struct ovnha_gate_config *config)
+{
+    json_t *stored = ovnha_gate_load(context, i);
+    json_t *wanted = ovnha_gate_config_to_json(context, i, config);
+    struct ovnha_daemon gate;
+    const bool is_running = json_equal(stored, wanted) &&
+                            ovnha_gate_look(context, i, &gate, NULL) == OVNHA_OK &&
+                            gate.presence == OVNHA_PRESENCE_RUNNING &&
+                            ovnha_socket_is_bound(context->paths.socket[i]);
+
+    json_decref(stored);
+    json_decref(wanted);
+    return is_running;
+}
+
+static enum ovnha_result check_gate(const struct ovnha_context *context,
+                                    const struct ovnha_facts *facts, size_t i,
+                                    bool *up_to_date, ovnha_msec deadline,
+                                    struct ovnha_err *err)
+{
+    struct ovnha_gate_config config;
+    enum ovnha_result result = ovnha_gate_config_read(
+        context, facts, i, facts->server[i].replicas_open, &config, deadline, err);
+
+    if (result == OVNHA_OK && config.ports &&
+        ovnha_gate_config_is_running(context, i, &config)) {
+        const struct ovnha_listener_db db =
+            ovnha_gate_config_backends(context, i, &config);
+
+        result = ovnha_listener_db_check(&db, ovnha_context_socket(context, i),
+                                         up_to_date, deadline, err);
+        json_decref(db.rows);
+    }
+    ovnha_gate_config_clear(&config);
+    return result;
+}
+
+enum ovnha_result ovnha_gate_config_check(const struct ovnha_context *context,
+                                          const struct ovnha_facts *facts, size_t i,
+                                          bool *up_to_date, ovnha_msec deadline,
+                                          struct ovnha_err *err)
+{
+    struct ovnha_gate_remotes remotes;
+    enum ovnha_result result =
+        ovnha_gate_remotes_read(context, i, &remotes, deadline, err);
+
+    *up_to_date = false;
+    if (result == OVNHA_OK && remotes.has_clients &&
+        ovnha_socket_is_bound(context->paths.private_socket[i]) &&
+        !json_array_size(remotes.bypassing)) {
+        result = check_gate(context, facts, i, up_to_date, deadline, err);
+    }
+    json_decref(remotes.bypassing);
+    return result;
+}

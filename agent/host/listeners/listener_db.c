@@ -1,0 +1,263 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Creates and updates a database of listeners. */
+#include "listener_db.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include <nettle/sha1.h>
+
+#include "agent/host/database/ask.h"
+
+static bool contains(const json_t *rows, const json_t *row)
+{
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        if (json_equal(json_array_get(rows, i), row)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static size_t count_rows(const struct ovnha_listener_db *db)
+{
+    return json_array_size(db->rows ? db->rows : db->targets);
+}
+
+static json_t *make_row(const struct ovnha_listener_db *db, size_t i)
+{
+    if (db->rows) {
+        return json_incref(json_array_get(db->rows, i));
+    }
+    return json_pack("{s:O,s:i,s:s,s:b}", "target", json_array_get(db->targets, i),
+                     "inactivity_probe", db->probe_ms, "role", db->role, "read_only",
+                     db->read_only);
+}
+
+/* Adds a column that admits only the values that it has in the rows of `db`. */
+static void add_fixed_column(json_t *columns, const struct ovnha_listener_db *db,
+                             const char *name, const char *type)
+{
+    json_t *values = json_array();
+
+    for (size_t i = 0; i < count_rows(db); i++) {
+        json_t *row = make_row(db, i), *value = json_object_get(row, name);
+
+        if (!contains(values, value)) {
+            json_array_append(values, value);
+        }
+        json_decref(row);
+    }
+    json_object_set_new(columns, name,
+                        json_pack("{s:{s:{s:s,s:[s,o]}}}", "type", "key", "type", type,
+                                  "enum", "set", values));
+}
+
+/* The schema admits no other role or read-only flag, not even from a privileged client.
+ */
+static json_t *make_schema(const struct ovnha_listener_db *db)
+{
+    json_t *config =
+        json_pack("{s:b,s:i,s:{s:{s:{s:{s:s,s:s},s:i,s:s}}}}", "isRoot", true, "maxRows",
+                  1, "columns", "connections", "type", "key", "type", "uuid", "refTable",
+                  "Connection", "min", 0, "max", "unlimited");
+    json_t *columns = json_pack("{s:{s:s},s:{s:s}}", "target", "type", "string",
+                                "inactivity_probe", "type", "integer");
+
+    add_fixed_column(columns, db, "role", "string");
+    add_fixed_column(columns, db, "read_only", "boolean");
+    if (db->rows) {
+        add_fixed_column(columns, db, "target", "string");
+    }
+    json_object_set_new(columns, "status",
+                        json_pack("{s:b,s:{s:s,s:s,s:i,s:s}}", "ephemeral", true, "type",
+                                  "key", "string", "value", "string", "min", 0, "max",
+                                  "unlimited"));
+    return json_pack("{s:s,s:s,s:{s:o,s:{s:o},s:{s:{s:{s:s}}}}}", "name", db->name,
+                     "version", "1.0.0", "tables", "Config", config, "Connection",
+                     "columns", columns, "RBAC_Role", "columns", "name", "type",
+                     "string");
+}
+
+/* UUIDs need to be unique only within this file. */
+static json_t *make_contents(const struct ovnha_listener_db *db)
+{
+    json_t *rows = json_object(), *references = json_array();
+    char uuid[48];
+
+    for (size_t i = 0; i < count_rows(db); i++) {
+        snprintf(uuid, sizeof uuid, "00000000-0000-4000-8000-%012zx", i + 1);
+        json_object_set_new(rows, uuid, make_row(db, i));
+        json_array_append_new(references, json_pack("[s,s]", "uuid", uuid));
+    }
+    return json_pack("{s:o,s:{s:{s:[s,o]}}}", "Connection", rows, "Config",
+                     "00000000-0000-4000-8000-000000000000", "connections", "set",
+                     references);
+}
+
+/* Appends a record in the format of ovsdb(5), and takes `json`.  Running ovsdb-tool
+ * instead would add two processes and their disk syncs to every failover. */
+static bool write_record(int fd, json_t *json)
+{
+    char *text = json_dumps(json, JSON_COMPACT), hex[2 * SHA1_DIGEST_SIZE + 1];
+    uint8_t digest[SHA1_DIGEST_SIZE];
+    struct sha1_ctx sha1;
+
+    json_decref(json);
+    if (!text) {
+        errno = ENOMEM;
+        return false;
+    }
+    sha1_init(&sha1);
+    sha1_update(&sha1, strlen(text), (const uint8_t *)text);
+    sha1_update(&sha1, 1, (const uint8_t *)"\n");
+    sha1_digest(&sha1, sizeof digest, digest);
+    for (size_t i = 0; i < sizeof digest; i++) {
+        snprintf(hex + 2 * i, 3, "%02x", digest[i]);
+    }
+    const bool written =
+        dprintf(fd, "OVSDB JSON %zu %s\n%s\n", strlen(text) + 1, hex, text) > 0;
+
+    free(text);
+    return written;
+}
+
+/* The directory may belong to the server's user, so no existing name is opened.  Returns
+ * a descriptor, or -1 with errno set. */
+static int replace_file(const char *path, uid_t uid, gid_t gid)
+{
+    (void)unlink(path);
+    const int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0640);
+
+    if (fd >= 0 && uid != geteuid() && fchown(fd, uid, gid) != 0) {
+        const int errnum = errno;
+
+        close(fd);
+        errno = errnum;
+        return -1;
+    }
+    return fd;
+}
+
+/* The server may be unable to create its lock file: ovn-ctl gives the run directory to
+ * root whenever it starts another daemon as root. */
+static enum ovnha_result create_lock_file(const char *path, uid_t uid, gid_t gid,
+                                          struct ovnha_err *err)
+{
+    const char *name = strrchr(path, '/') + 1;
+    char lock[PATH_MAX];
+
+    snprintf(lock, sizeof lock, "%.*s.%s.~lock~", (int)(name - path), path, name);
+    const int fd = replace_file(lock, uid, gid);
+
+    if (fd < 0) {
+        return ovnha_fail_errno(err, errno, "cannot create %s", lock);
+    }
+    close(fd);
+    return OVNHA_OK;
+}
+
+enum ovnha_result ovnha_listener_db_create(const struct ovnha_listener_db *db,
+                                           const char *path, uid_t uid, gid_t gid,
+                                           struct ovnha_err *err)
+{
+    const int fd = replace_file(path, uid, gid);
+    const bool written = fd >= 0 && write_record(fd, make_schema(db)) &&
+                         write_record(fd, make_contents(db));
+    const int errnum = errno;
+
+    if (fd >= 0) {
+        close(fd);
+    }
+    return written ? create_lock_file(path, uid, gid, err)
+                   : ovnha_fail_errno(err, errnum, "cannot write %s", path);
+}
+
+static json_t *select_listeners(void)
+{
+    return json_pack("[{s:s,s:s,s:[],s:[s,s,s,s]}]", "op", "select", "table",
+                     "Connection", "where", "columns", "target", "inactivity_probe",
+                     "role", "read_only");
+}
+
+static bool has_listeners(const struct ovnha_listener_db *db, json_t *results)
+{
+    const json_t *rows = json_object_get(json_array_get(results, 0), "rows");
+    bool matches = json_array_size(rows) == count_rows(db);
+
+    for (size_t i = 0; matches && i < count_rows(db); i++) {
+        json_t *row = make_row(db, i);
+
+        matches = contains(rows, row);
+        json_decref(row);
+    }
+    return matches;
+}
+
+static json_t *replace_listeners(const struct ovnha_listener_db *db)
+{
+    json_t *operations =
+        json_pack("[{s:s,s:s,s:[]}]", "op", "delete", "table", "Config", "where");
+    json_t *references = json_array();
+    char name[32];
+
+    for (size_t i = 0; i < count_rows(db); i++) {
+        snprintf(name, sizeof name, "listener%zu", i);
+        json_array_append_new(operations, json_pack("{s:s,s:s,s:s,s:o}", "op", "insert",
+                                                    "table", "Connection", "uuid-name",
+                                                    name, "row", make_row(db, i)));
+        json_array_append_new(references, json_pack("[s,s]", "named-uuid", name));
+    }
+    json_array_append_new(operations,
+                          json_pack("{s:s,s:s,s:{s:[s,o]}}", "op", "insert", "table",
+                                    "Config", "row", "connections", "set", references));
+    return operations;
+}
+
+enum ovnha_result ovnha_listener_db_check(const struct ovnha_listener_db *db,
+                                          const char *server, bool *up_to_date,
+                                          ovnha_msec deadline, struct ovnha_err *err)
+{
+    json_t *results;
+    const enum ovnha_result result =
+        ovnha_ask_database(server, db->name, select_listeners(), &results, deadline, err);
+
+    *up_to_date = result == OVNHA_OK && has_listeners(db, results);
+    json_decref(results);
+    return result;
+}
+
+enum ovnha_result ovnha_listener_db_update(const struct ovnha_listener_db *db,
+                                           const char *server, ovnha_msec deadline,
+                                           struct ovnha_err *err)
+{
+    bool up_to_date;
+    json_t *results = NULL;
+    enum ovnha_result result =
+        ovnha_listener_db_check(db, server, &up_to_date, deadline, err);
+
+    if (result == OVNHA_OK && !up_to_date) {
+        result = ovnha_ask_database(server, db->name, replace_listeners(db), &results,
+                                    deadline, err);
+    }
+    json_decref(results);
+    return result;
+}
+
+enum ovnha_result ovnha_listener_db_user(const struct ovnha_context *context, size_t i,
+                                         struct ovnha_server_user *user,
+                                         struct ovnha_err *err)
+{
+    const struct ovnha_daemon_paths paths = ovnha_context_server(context, i);
+    struct ovnha_daemon daemon;
+    const enum ovnha_result result = ovnha_daemon_look(&paths, &daemon, err);
+
+    return result == OVNHA_OK ? ovnha_server_user_of_process(
+                                    daemon.pid > 0 ? daemon.pid : getpid(), user, err)
+                              : result;
+}

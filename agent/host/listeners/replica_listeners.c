@@ -1,0 +1,181 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Maintains the read-only replication listeners of the active server. */
+#include "replica_listeners.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <ovnha/text.h>
+
+#include "agent/base/server_user.h"
+#include "agent/cluster/links.h"
+#include "agent/host/service/gate_process.h"
+
+/* Open vSwitch 3.1 lets a read-only session convert a database unless it has a role. */
+#define ROLE "ovnha-replica"
+
+/* The server merges remotes that have the same target string, in no defined order.  A
+ * leading zero in the port keeps a row in the Connection table from overriding ours. */
+static void add_target(json_t *targets, const char *method)
+{
+    const char *port = strchr(method, ':') + 1;
+
+    json_array_append_new(targets,
+                          json_sprintf("%.*s0%s", (int)(port - method), method, port));
+}
+
+json_t *ovnha_replica_listeners_methods(const struct ovnha_context *context,
+                                        const struct ovnha_facts *facts, size_t i,
+                                        const char *first)
+{
+    char further[OVNHA_LINKS_MAX][OVNHA_METHOD_SIZE];
+    const size_t n = ovnha_links_further_listeners(context, facts, i, further);
+    json_t *methods = json_pack("[s]", first);
+
+    for (size_t k = 0; k < n; k++) {
+        if (strcmp(further[k], first) != 0) {
+            json_array_append_new(methods, json_string(further[k]));
+        }
+    }
+    return methods;
+}
+
+static json_t *list_targets(const struct ovnha_context *context,
+                            const struct ovnha_facts *facts, size_t i, const char *first)
+{
+    char socket[OVNHA_PATH_SIZE];
+
+    if (ovnha_params_is_synchronous(&context->params, i)) {
+        ovnha_gate_path(context, i, OVNHA_GATE_REPLICA_SOCKET, socket);
+        return json_pack("[s+]", "punix:", socket);
+    }
+    json_t *methods = ovnha_replica_listeners_methods(context, facts, i, first);
+    json_t *targets = json_array();
+
+    for (size_t k = 0; k < json_array_size(methods); k++) {
+        add_target(targets, json_string_value(json_array_get(methods, k)));
+    }
+    json_decref(methods);
+    return targets;
+}
+
+/* Finds the server's user, and creates the directory of the socket if there is one. */
+static enum ovnha_result prepare(const struct ovnha_context *context, size_t i,
+                                 struct ovnha_server_user *user, struct ovnha_err *err)
+{
+    const enum ovnha_result result = ovnha_listener_db_user(context, i, user, err);
+
+    return result == OVNHA_OK && ovnha_params_is_synchronous(&context->params, i)
+               ? ovnha_gate_make_directory(context, i, user, err)
+               : result;
+}
+
+/* The caller releases `targets`. */
+static struct ovnha_listener_db describe(const struct ovnha_context *context,
+                                         const struct ovnha_facts *facts, size_t i,
+                                         const char *first)
+{
+    return (struct ovnha_listener_db){.name = OVNHA_REPLICA_LISTENERS_DB,
+                                      .role = ROLE,
+                                      .read_only = true,
+                                      .probe_ms = facts->settings.replica_probe_ms,
+                                      .targets = list_targets(context, facts, i, first)};
+}
+
+/* A symbolic link holds the first method, so that one system call reads it. */
+static void note_path(const struct ovnha_context *context, size_t i,
+                      char path[OVNHA_PATH_SIZE + 32])
+{
+    snprintf(path, OVNHA_PATH_SIZE + 32, "%s/%s.listener", context->paths.state_dir,
+             context->params.settings.db[i].database->name);
+}
+
+enum ovnha_result ovnha_replica_listeners_create(const struct ovnha_context *context,
+                                                 const struct ovnha_facts *facts,
+                                                 size_t i, const char *first,
+                                                 char path[OVNHA_PATH_SIZE],
+                                                 struct ovnha_err *err)
+{
+    char note[OVNHA_PATH_SIZE + 32];
+    struct ovnha_server_user user;
+    enum ovnha_result result = prepare(context, i, &user, err);
+
+    if (result != OVNHA_OK) {
+        return result;
+    }
+    note_path(context, i, note);
+    (void)unlink(note);
+    (void)mkdir(context->invocation->state_dir, 0755);
+    (void)mkdir(context->paths.state_dir, 0755);
+    if (symlink(first, note) != 0) {
+        return ovnha_fail_errno(err, errno, "cannot create %s", note);
+    }
+    const struct ovnha_listener_db db = describe(context, facts, i, first);
+
+    snprintf(path, OVNHA_PATH_SIZE, "%s/%s.listeners", context->params.ovn_rundir,
+             facts->settings.db[i].database->basename);
+    result = ovnha_listener_db_create(&db, path, user.uid, user.gid, err);
+    json_decref(db.targets);
+    return result;
+}
+
+void ovnha_replica_listeners_first(const struct ovnha_context *context, size_t i,
+                                   char first[OVNHA_METHOD_SIZE])
+{
+    char note[OVNHA_PATH_SIZE + 32];
+
+    note_path(context, i, note);
+    const ssize_t n = readlink(note, first, OVNHA_METHOD_SIZE - 1);
+
+    if (n > 0) {
+        first[n] = '\0';
+    } else {
+        ovnha_text_copy(first, OVNHA_METHOD_SIZE, "unknown");
+    }
+}
+
+enum ovnha_result ovnha_replica_listeners_check(const struct ovnha_context *context,
+                                                const struct ovnha_facts *facts, size_t i,
+                                                const char *first, bool *up_to_date,
+                                                ovnha_msec deadline,
+                                                struct ovnha_err *err)
+{
+    *up_to_date = true;
+    if (!first[0] || !facts->server[i].replicas_open[0]) {
+        return OVNHA_OK;
+    }
+    const struct ovnha_listener_db db = describe(context, facts, i, first);
+    const enum ovnha_result result = ovnha_listener_db_check(
+        &db, ovnha_context_socket(context, i), up_to_date, deadline, err);
+
+    json_decref(db.targets);
+    *up_to_date = *up_to_date || result != OVNHA_OK;
+    return result == OVNHA_ERR_REFUSED ? OVNHA_OK : result; /* "unknown database" */
+}
+
+enum ovnha_result ovnha_replica_listeners_update(const struct ovnha_context *context,
+                                                 const struct ovnha_facts *facts,
+                                                 size_t i, const char *first,
+                                                 ovnha_msec deadline,
+                                                 struct ovnha_err *err)
+{
+    struct ovnha_server_user user;
+    bool up_to_date;
+    enum ovnha_result result = ovnha_replica_listeners_check(context, facts, i, first,
+                                                             &up_to_date, deadline, err);
+
+    if (result == OVNHA_OK && !up_to_date) {
+        result = prepare(context, i, &user, err);
+    }
+    if (result == OVNHA_OK && !up_to_date) {
+        const struct ovnha_listener_db db = describe(context, facts, i, first);
+
+        result = ovnha_listener_db_update(&db, ovnha_context_socket(context, i), deadline,
+                                          err);
+        json_decref(db.targets);
+    }
+    return result;
+}

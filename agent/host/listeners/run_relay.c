@@ -1,0 +1,365 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Starts, asks and ends a relay. */
+#include "run_relay.h"
+
+#include <errno.h>
+#include <poll.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <time.h>
+#include <unistd.h>
+
+#include <jansson.h>
+
+#include <ovnha/spawn.h>
+
+#include "agent/host/database/ask.h"
+#include "agent/host/service/daemon_options.h"
+#include "agent/host/service/daemons.h"
+#include "listener_db.h"
+#include "agent/host/service/orphans.h"
+#include "agent/host/service/server_files.h"
+#include "agent/host/service/start_failure.h"
+#include "port_check.h"
+
+/* Kept for printing the reason and exiting. */
+#define EXIT_MARGIN_PERCENT 95
+
+#define LISTENER_SCHEMA "Local_Config"
+
+#define LOOK_AGAIN_MS 50
+
+/* It has bound its port when it goes into the background; with TLS, a moment later. */
+#define LISTEN_MS 5000
+
+#define TERM_MS 500
+
+/* Logs are rotated where they are named *.log, and servers told of it by all *.ctl. */
+static void name(char to[OVNHA_RELAY_PATH_SIZE], const char *directory,
+                 const char *resource, const char *suffix)
+{
+    snprintf(to, OVNHA_RELAY_PATH_SIZE, "%s/relay-%s.%s", directory, resource, suffix);
+}
+
+_Static_assert(OVNHA_PARAM_PATH_MAX + OVNHA_NODE_SIZE + sizeof "/relay-.listener" <=
+                   OVNHA_RELAY_PATH_SIZE,
+               "a cut path would be another one");
+
+void ovnha_run_relay_init(struct ovnha_relay *relay,
+                          const struct ovnha_invocation *invocation)
+{
+    const ovnha_msec now = ovnha_now();
+    const char *rundir, *resource = invocation->resource;
+
+    ovnha_relay_params_parse_leniently(ovnha_env_parameter, NULL, &relay->params);
+    relay->deadline = ovnha_deadline_part(
+        ovnha_deadline_after(now, invocation->timeout_ms), now, EXIT_MARGIN_PERCENT);
+    relay->resource = resource;
+    rundir = relay->params.ovn_rundir;
+    name(relay->pidfile, rundir, resource, "pid");
+    name(relay->control, rundir, resource, "ctl");
+    name(relay->socket, rundir, resource, "sock");
+    name(relay->listener, rundir, resource, "listener");
+    name(relay->log, relay->params.ovn_logdir, resource, "log");
+}
+
+static struct ovnha_daemon_paths witnesses(const struct ovnha_relay *relay)
+{
+    return (struct ovnha_daemon_paths){.pidfile = relay->pidfile,
+                                       .control = relay->control,
+                                       .database = relay->listener};
+}
+
+/*
+ * What it says.
+ */
+
+/* The value of `column` in the only row of a `select`, borrowed. */
+static json_t *answer(const json_t *results, const char *column)
+{
+    return json_object_get(
+        json_array_get(json_object_get(json_array_get(results, 0), "rows"), 0), column);
+}
+
+/* The port is in a map, where the server has bound it. */
+static bool has_port(const json_t *status)
+{
+    size_t i;
+    json_t *pair;
+
+    json_array_foreach(json_array_get(status, 1), i, pair)
+    {
+        const char *key = json_string_value(json_array_get(pair, 0));
+
+        if (key && strcmp(key, "bound_port") == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+enum ovnha_relay_state ovnha_run_relay_look(const struct ovnha_relay *relay,
+                                            ovnha_msec deadline, pid_t *pid)
+{
+    const struct ovnha_daemon_paths paths = witnesses(relay);
+    enum ovnha_relay_state state = OVNHA_RELAY_SILENT;
+    struct ovnha_daemon daemon;
+    char method[OVNHA_RELAY_PATH_SIZE + 8];
+    json_t *listener = NULL, *source = NULL;
+
+    *pid = 0;
+    if (ovnha_daemon_look(&paths, &daemon, NULL) != OVNHA_OK) {
+        return OVNHA_RELAY_UNKNOWN;
+    }
+    if (daemon.presence == OVNHA_PRESENCE_ABSENT) {
+        return OVNHA_RELAY_ABSENT;
+    }
+    *pid = daemon.pid;
+    snprintf(method, sizeof method, "unix:%s", relay->socket);
+    if (ovnha_ask_database(method, LISTENER_SCHEMA,
+                           json_pack("[{s:s,s:s,s:[],s:[s]}]", "op", "select", "table",
+                                     "Connection", "where", "columns", "status"),
+                           &listener, deadline, NULL) == OVNHA_OK &&
+        ovnha_ask_database(method, "_Server",
+                           json_pack("[{s:s,s:s,s:[[s,s,s]],s:[s]}]", "op", "select",
+                                     "table", "Database", "where", "name",
+                                     "==", relay->params.database->schema, "columns",
+                                     "connected"),
+                           &source, deadline, NULL) == OVNHA_OK) {
+        state = !has_port(answer(listener, "status"))        ? OVNHA_RELAY_DEAF
+                : !json_is_true(answer(source, "connected")) ? OVNHA_RELAY_CUT_OFF
+                                                             : OVNHA_RELAY_SERVES;
+    }
+    json_decref(listener);
+    json_decref(source);
+    return state;
+}
+
+long ovnha_run_relay_age(const struct ovnha_relay *relay)
+{
+    struct stat st;
+
+    return stat(relay->pidfile, &st) == 0 ? (long)(time(NULL) - st.st_mtime) : 0;
+}
+
+/*
+ * Where it listens to its clients, and how often it probes them: a small database of its
+ * own, for remotes of the command line have no probe interval, and the usual one is
+ * shorter than ovn-controller may be silent (ovsdb.local-config(5)).
+ */
+
+/* All addresses of the family that the database is reached with. */
+static const char *address_of(const struct ovnha_relay_params *params)
+{
+    if (params->address[0]) {
+        return params->address;
+    }
+    return strchr(params->source, '[') ? "::" : "0.0.0.0";
+}
+
+/* Whether the port is free on this node.  The server would say only in its log that it
+ * cannot listen, and run on. */
+static enum ovnha_result check_port(const struct ovnha_relay_params *params,
+                                    struct ovnha_err *err)
+{
+    const int errnum = ovnha_port_try(address_of(params), params->port, false);
+
+    if (errnum == EADDRINUSE) {
+        return ovnha_fail(
+            err, OVNHA_ERR_CONFLICT,
+            "port: '%d' is already in use on this node: find the process with 'ss "
+            "-ltnp sport = :%d'",
+            params->port, params->port);
+    }
+    return errnum == 0
+               ? OVNHA_OK
+               : ovnha_fail_errno(err, errnum,
+                                  "address: '%s', port %d: this node cannot listen there",
+                                  address_of(params), params->port);
+}
+
+/* A role keeps clients from changing the listener database.  Northbound has no RBAC
+ * tables, so there it restricts nothing else. */
+static const char *role_of(const struct ovnha_relay_params *params)
+{
+    return params->database == ovnha_database_find("nb") ? "ovnha-client"
+                                                         : params->rbac_role;
+}
+
+static enum ovnha_result write_listener(const struct ovnha_relay *relay,
+                                        const struct ovnha_server_user *user,
+                                        struct ovnha_err *err)
+{
+    const struct ovnha_relay_params *params = &relay->params;
+    char method[OVNHA_METHOD_SIZE];
+
+    ovnha_method_passive(method, params->protocol, address_of(params), params->port);
+    const struct ovnha_listener_db db = {.name = LISTENER_SCHEMA,
+                                         .role = role_of(params),
+                                         .probe_ms = params->client_probe_ms,
+                                         .targets = json_pack("[s]", method)};
+    const enum ovnha_result result =
+        ovnha_listener_db_create(&db, relay->listener, user->uid, user->gid, err);
+
+    json_decref(db.targets);
+    return result;
+}
+
+/*
+ * What is done to it.
+ */
+
+/* With --monitor one that crashes is started again at once; it writes its log as ovn-ctl
+ * has the others do. */
+static enum ovnha_result run_server(const struct ovnha_relay *relay,
+                                    const struct ovnha_server_user *user,
+                                    struct ovnha_err *err)
+{
+    static const char *const always[] = {"ovsdb-server", "--detach",       "--monitor",
+                                         "--no-chdir",   "-vconsole:emer", "-vsyslog:err",
+                                         "-vfile:info"};
+    const struct ovnha_relay_params *params = &relay->params;
+    struct ovnha_words args = {0};
+
+    for (size_t i = 0; i < sizeof always / sizeof always[0]; i++) {
+        ovnha_words_add(&args, "%s", always[i]);
+    }
+    ovnha_words_add(&args, "--remote=%s", OVNHA_LISTENER_DB_REMOTE(LISTENER_SCHEMA));
+    ovnha_words_add(&args, "--remote=punix:%s", relay->socket);
+    ovnha_words_add(&args, "--log-file=%s", relay->log);
+    ovnha_words_add(&args, "--pidfile=%s", relay->pidfile);
+    ovnha_words_add(&args, "--unixctl=%s", relay->control);
+    if (ovnha_relay_params_use_tls(params)) {
+        ovnha_words_add(&args, "--private-key=%s", params->tls.privkey);
+        ovnha_words_add(&args, "--certificate=%s", params->tls.cert);
+        ovnha_words_add(&args, "--ca-cert=%s", params->tls.cacert);
+    }
+    if (ovnha_server_user_is_unprivileged(user)) {
+        ovnha_words_add(&args, "--user=%s", user->name);
+    }
+    ovnha_daemon_options_add_server(&args, &params->options);
+    ovnha_words_add(&args, "%s", relay->listener);
+    ovnha_words_add(&args, "relay:%s:%s", params->database->schema, params->source);
+    ovnha_daemons_prepare_start(relay->resource, relay->deadline);
+    struct ovnha_spawn_result ran;
+    const enum ovnha_result result =
+        ovnha_daemons_run(&args, NULL, &ran, relay->deadline, err);
+
+    return result == OVNHA_ERR_REFUSED
+               ? ovnha_start_failure("ovsdb-server", ran.output, relay->log, err)
+               : result;
+}
+
+static enum ovnha_result await_listener(const struct ovnha_relay *relay,
+                                        struct ovnha_err *err)
+{
+    const ovnha_msec limit = ovnha_deadline_after(ovnha_now(), LISTEN_MS);
+    const ovnha_msec deadline = limit < relay->deadline ? limit : relay->deadline;
+    enum ovnha_relay_state state;
+    pid_t pid;
+
+    for (;;) {
+        state = ovnha_run_relay_look(relay, deadline, &pid);
+        if (state == OVNHA_RELAY_CUT_OFF || state == OVNHA_RELAY_SERVES) {
+            return OVNHA_OK;
+        }
+        if (state == OVNHA_RELAY_ABSENT || ovnha_deadline_passed(deadline, ovnha_now())) {
+            break;
+        }
+        poll(NULL, 0, LOOK_AGAIN_MS);
+    }
+    return ovnha_fail(err, OVNHA_ERR_TIMEOUT, "the relay %s: see %s",
+                      state == OVNHA_RELAY_ABSENT ? "has exited"
+                      : state == OVNHA_RELAY_DEAF ? "is not listening for clients"
+                                                  : "is not responding",
+                      relay->log);
+}
+
+/* A relay without a pidfile would keep its port. */
+static enum ovnha_result look_past_orphans(const struct ovnha_relay *relay,
+                                           struct ovnha_daemon *daemon,
+                                           struct ovnha_err *err)
+{
+    const struct ovnha_daemon_paths paths = witnesses(relay);
+    const struct ovnha_orphan_signature ours = {.pidfile = relay->pidfile};
+    enum ovnha_result result = ovnha_daemon_look(&paths, daemon, err);
+
+    if (result == OVNHA_OK && daemon->presence != OVNHA_PRESENCE_RUNNING) {
+        result = ovnha_orphans_end(&ours, relay->deadline, err);
+        result = result == OVNHA_OK ? ovnha_daemon_look(&paths, daemon, err) : result;
+    }
+    return result;
+}
+
+static enum ovnha_result prepare_files(const struct ovnha_relay *relay,
+                                       const struct ovnha_server_user *user,
+                                       struct ovnha_err *err)
+{
+    const struct ovnha_relay_params *params = &relay->params;
+
+    (void)mkdir(params->ovn_rundir, 0755);
+    (void)mkdir(params->ovn_logdir, 0755);
+    /* A relay that ran as another user may have left it. */
+    (void)unlink(relay->pidfile);
+    enum ovnha_result result = ovnha_server_files_check_log(user, relay->log, err);
+
+    if (result == OVNHA_OK) {
+        result = ovnha_server_files_give_directory(user, params->ovn_logdir, err);
+    }
+    if (result == OVNHA_OK) {
+        result = ovnha_server_files_give_directory(user, params->ovn_rundir, err);
+    }
+    return result == OVNHA_OK ? write_listener(relay, user, err) : result;
+}
+
+enum ovnha_result ovnha_run_relay_start(const struct ovnha_relay *relay,
+                                        struct ovnha_err *err)
+{
+    struct ovnha_daemon daemon;
+    enum ovnha_result result = look_past_orphans(relay, &daemon, err);
+
+    if (result == OVNHA_OK && daemon.presence == OVNHA_PRESENCE_ABSENT) {
+        struct ovnha_server_user user;
+
+        result = ovnha_server_user_find(relay->params.options.user, NULL, &user, err);
+        if (result == OVNHA_OK) {
+            result = check_port(&relay->params, err);
+        }
+        if (result == OVNHA_OK) {
+            result = prepare_files(relay, &user, err);
+        }
+        if (result == OVNHA_OK) {
+            result = run_server(relay, &user, err);
+        }
+    }
+    return result == OVNHA_OK ? await_listener(relay, err) : result;
+}
+
+/* Whoever would start it again counts as it, and may come to light after its end. */
+enum ovnha_result ovnha_run_relay_stop(const struct ovnha_relay *relay,
+                                       struct ovnha_err *err)
+{
+    const struct ovnha_daemon_paths paths = witnesses(relay);
+    struct ovnha_daemon daemon;
+    enum ovnha_result result = look_past_orphans(relay, &daemon, err);
+
+    if (result == OVNHA_OK && daemon.presence != OVNHA_PRESENCE_ABSENT) {
+        ovnha_daemons_ask_to_exit(relay->control, "the relay", relay->deadline);
+        result = ovnha_daemon_look(&paths, &daemon, err);
+    }
+    while (result == OVNHA_OK && daemon.presence != OVNHA_PRESENCE_ABSENT) {
+        if (ovnha_deadline_passed(relay->deadline, ovnha_now())) {
+            return ovnha_fail(err, OVNHA_ERR_TIMEOUT, "process %d is still running",
+                              (int)daemon.pid);
+        }
+        result = ovnha_daemon_end(&paths, daemon.pid,
+                                  ovnha_deadline_after(ovnha_now(), TERM_MS),
+                                  relay->deadline, err);
+        if (result == OVNHA_OK) {
+            result = ovnha_daemon_look(&paths, &daemon, err);
+        }
+    }
+    return result;
+}

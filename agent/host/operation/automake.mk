@@ -1,0 +1,29 @@
+# SPDX-License-Identifier: Apache-2.0
+# Gathering facts and executing plans.
+
+agent_libagent_la_SOURCES += \
+	agent/host/operation/execute.c \
+	agent/host/operation/execute.h \
+	agent/host/operation/execute_at_once.c \
+	agent/host/operation/execute_attach.c \
+	agent/host/operation/execute_daemons.c \
+	agent/host/operation/execute_gate.c \
+	agent/host/operation/execute_helper.c \
+	agent/host/operation/execute_listeners.c \
+	agent/host/operation/execute_roles.c \
+	agent/host/operation/execute_steps.h \
+	agent/host/operation/forced_promote.c \
+	agent/host/operation/forced_promote.h \
+	agent/host/operation/gather.c \
+	agent/host/operation/gather.h \
+	agent/host/operation/gather_server.c \
+	agent/host/operation/mixed_guard.c \
+	agent/host/operation/mixed_guard.h \
+	agent/host/operation/operation.c \
+	agent/host/operation/operation.h \
+	agent/host/operation/reinit.c \
+	agent/host/operation/reinit.h
+
+agent_libhelper_la_SOURCES += \
+	agent/host/operation/worker.c \
+	agent/host/operation/worker.h

@@ -1,0 +1,307 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The steps that give a running server its role: whom it follows, and its marker.
+ * What it is told counts for nothing until a look shows that it has worked. */
+#include "execute_steps.h"
+
+#include <poll.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <ovnha/marks.h>
+#include <ovnha/text.h>
+
+#include "agent/base/log.h"
+#include "agent/host/database/ask.h"
+#include "agent/host/database/database_file.h"
+#include "agent/host/listeners/gate_config.h"
+#include "agent/host/service/gate_process.h"
+#include "gather.h"
+#include "agent/host/listeners/local_sockets.h"
+#include "agent/host/preserve/overwrite.h"
+#include "agent/host/preserve/previous_files.h"
+#include "agent/host/listeners/replica_listeners.h"
+#include "agent/host/checks/schema_check.h"
+#include "agent/host/preserve/set_aside.h"
+
+/* Between two looks at a server that is about to change. */
+#define LOOK_AGAIN_MS 10
+
+ovnha_msec ovnha_execute_deadline(const struct execution *x, int percent)
+{
+    return ovnha_deadline_part(x->context->deadline, ovnha_now(), percent);
+}
+
+const struct ovnha_database *ovnha_execute_database(const struct execution *x)
+{
+    return x->facts->settings.db[x->step->db].database;
+}
+
+static bool is_as_awaited(const struct ovnha_server_facts *server,
+                          const struct awaited *awaited)
+{
+    return server->answered &&
+           (awaited->state == OVNHA_SYNC_UNKNOWN ||
+            server->sync.state == awaited->state) &&
+           (!awaited->source || strcmp(server->sync.source, awaited->source) == 0) &&
+           (!awaited->replicas ||
+            strcmp(server->replicas_open, awaited->replicas) == 0) &&
+           (awaited->clients == OVNHA_UNKNOWN ||
+            server->clients_open == (awaited->clients == OVNHA_YES));
+}
+
+enum ovnha_result ovnha_execute_verify(const struct execution *x,
+                                       const struct awaited *awaited,
+                                       struct ovnha_err *err)
+{
+    struct ovnha_server_facts server;
+
+    for (;;) {
+        ovnha_gather_server(x->context, x->step->db, x->deadline, &server);
+        if (is_as_awaited(&server, awaited)) {
+            return OVNHA_OK;
+        }
+        if (server.presence == OVNHA_PRESENCE_ABSENT) {
+            return ovnha_fail(err, OVNHA_ERR_UNAVAILABLE,
+                              "%s: ovsdb-server has exited; see its log",
+                              ovnha_execute_database(x)->name);
+        }
+        if (ovnha_deadline_passed(x->deadline, ovnha_now())) {
+            break;
+        }
+        poll(NULL, 0, LOOK_AGAIN_MS);
+    }
+    return ovnha_fail(
+        err, OVNHA_ERR_TIMEOUT,
+        "%s: timed out: the server is %s, mode %s, source '%s', replica listener '%s', "
+        "client listener %s%s%s",
+        ovnha_execute_database(x)->name, ovnha_presence_to_str(server.presence),
+        ovnha_sync_state_to_str(server.sync.state), server.sync.source,
+        server.replicas_open, server.clients_open ? "open" : "closed",
+        server.trouble[0] ? ": " : "", server.trouble);
+}
+
+/* The same after commands, which may be refused because it is so already: only the look
+ * counts. */
+static enum ovnha_result control(const struct execution *x,
+                                 const struct ovnha_unixctl_command *commands, size_t n,
+                                 const struct awaited *awaited, struct ovnha_err *err)
+{
+    const enum ovnha_result result = ovnha_ask_daemon(
+        x->context->paths.control[x->step->db], commands, n, NULL, x->deadline, err);
+
+    return result == OVNHA_OK || result == OVNHA_ERR_REFUSED
+               ? ovnha_execute_verify(x, awaited, err)
+               : result;
+}
+
+/*
+ * Active, or a replica.
+ */
+
+#define SET_PROBE "ovsdb-server/set-active-ovsdb-server-probe-interval"
+
+enum ovnha_result ovnha_step_make_writable(struct execution *x, struct ovnha_err *err)
+{
+    static const struct ovnha_unixctl_command disconnect = {
+        .method = "ovsdb-server/disconnect-active-ovsdb-server"};
+    struct ovnha_overwrite write = {.action = OVNHA_OVERWRITE_WRITE};
+    enum ovnha_result result =
+        ovnha_overwrite_prepare(x->context, x->step->db, &write, err);
+
+    /* A session that is open now would become writable with the server. */
+    if (result == OVNHA_OK &&
+        ovnha_params_is_synchronous(&x->context->params, x->step->db)) {
+        result =
+            ovnha_local_sockets_make_private(x->context, x->step->db, x->deadline, err);
+    }
+    if (result == OVNHA_OK) {
+        result =
+            control(x, &disconnect, 1, &(struct awaited){.state = OVNHA_SYNC_ACTIVE}, err);
+    }
+    if (result == OVNHA_OK) {
+        /* A source left there would be taken for a listener of the active. */
+        x->memory.remote[x->step->db][0] = '\0';
+    }
+    return result;
+}
+
+/* One buffer: the server takes no write between the three last commands.  From OVS
+ * 3.3 on a backup ignores connect-active, so it is disconnected first. */
+static enum ovnha_result connect_to(struct execution *x, const char *source,
+                                    struct ovnha_err *err)
+{
+    char probe[16];
+    const struct ovnha_unixctl_command commands[] = {
+        {SET_PROBE, {probe}},
+        {"ovsdb-server/disconnect-active-ovsdb-server", {NULL}},
+        {"ovsdb-server/set-active-ovsdb-server", {source}},
+        {"ovsdb-server/connect-active-ovsdb-server", {NULL}},
+    };
+    const struct awaited following = {.state = OVNHA_SYNC_BACKUP, .source = source};
+
+    snprintf(probe, sizeof probe, "%d", x->facts->settings.replica_probe_ms);
+    const enum ovnha_result result = control(x, commands, 4, &following, err);
+
+    if (result == OVNHA_OK) {
+        ovnha_text_copy(x->memory.remote[x->step->db], OVNHA_METHOD_SIZE, source);
+        x->memory.probe_ms = x->facts->settings.replica_probe_ms;
+        ovnha_local_sockets_restore_default(x->context, x->step->db, x->deadline);
+    }
+    return result;
+}
+
+enum ovnha_result ovnha_execute_hold(struct execution *x, struct ovnha_err *err)
+{
+    return connect_to(x, x->facts->settings.hold, err);
+}
+
+enum ovnha_result ovnha_execute_detach(const struct execution *x, const char *remote,
+                                       const char *database, struct ovnha_err *err)
+{
+    const struct ovnha_unixctl_command commands[] = {
+        {"ovsdb-server/remove-remote", {remote}},
+        {"ovsdb-server/remove-db", {database}},
+    };
+    const enum ovnha_result result =
+        ovnha_ask_daemon(x->context->paths.control[x->step->db], commands,
+                         database ? 2 : 1, NULL, x->deadline, err);
+
+    return result == OVNHA_ERR_REFUSED ? OVNHA_OK : result;
+}
+
+/* A server must never replicate with a listener database attached.  One is still there if
+ * closing the listeners failed, or if an administrator removed only their remote. */
+enum ovnha_result ovnha_execute_detach_all(const struct execution *x,
+                                           struct ovnha_err *err)
+{
+    enum ovnha_result result = ovnha_execute_detach(x, OVNHA_REPLICA_LISTENERS_REMOTE,
+                                                    OVNHA_REPLICA_LISTENERS_DB, err);
+
+    if (result == OVNHA_OK) {
+        result = ovnha_execute_detach(x, OVNHA_GATE_REMOTE, OVNHA_GATE_DB, err);
+    }
+    return result == OVNHA_OK && ovnha_gate_is_wanted(x->context, x->step->db)
+               ? ovnha_gate_stop(x->context, x->step->db, x->deadline, err)
+               : result;
+}
+
+/* Whatever this copy holds must be found again after the source has overwritten it.  What
+ * that is can be told only here, once it is held: until then it may grow, or a server
+ * that this plan has started did not run yet. */
+static enum ovnha_result resync(struct execution *x, struct ovnha_err *err)
+{
+    struct ovnha_overwrite overwrite = {.action = OVNHA_OVERWRITE_RESYNC,
+                                        .facts = x->facts,
+                                        .populated = x->populated,
+                                        .source = x->step->text};
+    const size_t db = x->step->db;
+    enum ovnha_result result = ovnha_execute_hold(x, err);
+
+    if (result == OVNHA_OK) {
+        result = ovnha_overwrite_prepare(x->context, db, &overwrite, err);
+    }
+    x->memory.aside_full &= ~(1u << db);
+    x->memory.aside_full |= (unsigned)(result == OVNHA_ERR_REFUSED) << db;
+    if (result == OVNHA_OK) {
+        result = ovnha_execute_detach_all(x, err);
+    }
+    /* After a refusal the server stays held, and the next monitor tries again. */
+    return result == OVNHA_OK             ? connect_to(x, overwrite.source, err)
+           : result == OVNHA_ERR_CONFLICT ? OVNHA_ERR_REFUSED
+                                          : result;
+}
+
+/* To follow is to load everything anew.  A server whose disk is full then has nothing
+ * left, and makes itself active. */
+static enum ovnha_result check_disk(const struct execution *x, struct ovnha_err *err)
+{
+    const char *file = x->context->paths.file[x->step->db];
+    int errnum = ovnha_disk_room_lacks(file, ovnha_database_file_size(file));
+
+    if (errnum != 0) {
+        ovnha_previous_files_make_room(x->context);
+        errnum = ovnha_disk_room_lacks(file, ovnha_database_file_size(file));
+    }
+    return errnum == 0
+               ? OVNHA_OK
+               : ovnha_fail(err, OVNHA_ERR_REFUSED,
+                            "not enough disk space to resync %s (%s): free some space; "
+                            "the file is unchanged",
+                            file, strerror(errnum));
+}
+
+enum ovnha_result ovnha_step_follow(struct execution *x, struct ovnha_err *err)
+{
+    const char *source = x->step->text;
+    enum ovnha_result result;
+
+    if (strcmp(source, x->facts->settings.hold) == 0) {
+        return ovnha_execute_hold(x, err);
+    }
+    result = check_disk(x, err);
+    if (result == OVNHA_OK) {
+        result = resync(x, err);
+    }
+    if (result == OVNHA_OK) {
+        ovnha_set_aside_trust(x->context, x->step->db);
+    }
+    return result;
+}
+
+/* A server whose schema does not fit its source's would make itself active, and say
+ * nothing.  Held, it is a backup all the same, and the next monitor says why.  A source
+ * that cannot be asked now is tried; such a server is found out then. */
+enum ovnha_result ovnha_step_follow_or_hold(struct execution *x, struct ovnha_err *err)
+{
+    const char *source = x->step->text;
+    enum ovnha_result result =
+        ovnha_schema_check(x->context, x->step->db, source, x->context->deadline, err);
+
+    if (result != OVNHA_ERR_REFUSED) {
+        result = ovnha_step_follow(x, err);
+    }
+    if (result != OVNHA_ERR_REFUSED) {
+        return result;
+    }
+    ovnha_log(LOG_WARNING, "%s cannot replicate from %s: %s",
+              ovnha_execute_database(x)->name, source, err->text);
+    return ovnha_execute_hold(x, err);
+}
+
+enum ovnha_result ovnha_step_note_doubt(struct execution *x, struct ovnha_err *err)
+{
+    return ovnha_set_aside_doubt(x->context, x->step->db, err);
+}
+
+enum ovnha_result ovnha_step_set_probe(struct execution *x, struct ovnha_err *err)
+{
+    char probe[16];
+    const struct ovnha_unixctl_command command = {SET_PROBE, {probe}};
+
+    snprintf(probe, sizeof probe, "%d", x->step->number);
+    const enum ovnha_result result = ovnha_ask_daemon(
+        x->context->paths.control[x->step->db], &command, 1, NULL, x->deadline, err);
+
+    if (result == OVNHA_OK) {
+        /* One that has forgotten whom it follows would never be in sync again. */
+        ovnha_text_copy(x->memory.remote[x->step->db], OVNHA_METHOD_SIZE,
+                        x->facts->server[x->step->db].sync.source);
+        x->memory.probe_ms = x->step->number;
+    }
+    return result;
+}
+
+enum ovnha_result ovnha_step_write_marker(struct execution *x, struct ovnha_err *err)
+{
+    const struct ovnha_database *database = ovnha_execute_database(x);
+    json_t *results;
+    const enum ovnha_result result = ovnha_ask_database(
+        ovnha_context_socket(x->context, x->step->db), database->schema,
+        ovnha_marks_set_generation(database, x->facts->settings.resource,
+                                   x->attempted.generation, x->attempted.parent),
+        &results, x->context->deadline, err);
+
+    json_decref(results);
+    return result;
+}

@@ -1,0 +1,432 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What every operation does: gather, decide, execute. */
+#include "operation.h"
+
+#include <string.h>
+
+#include <ovnha/condition.h>
+#include <ovnha/decide.h>
+#include <ovnha/recovery.h>
+#include <ovnha/text.h>
+
+#include "agent/base/database_directory.h"
+#include "agent/base/log.h"
+#include "agent/state/memory.h"
+#include "forced_promote.h"
+#include "agent/host/listeners/gate_check.h"
+#include "agent/host/service/gate_process.h"
+#include "agent/host/checks/option_check.h"
+#include "agent/host/listeners/port_check.h"
+#include "agent/host/preserve/foreign_file.h"
+#include "reinit.h"
+#include "agent/host/database/served.h"
+#include "agent/host/checks/tls_check.h"
+#include "agent/host/checks/units.h"
+
+/* That this node was promoted is no news here, and the clients' address may wait for the
+ * end of all notifications. */
+static bool is_to_be_done(const struct ovnha_invocation *invocation,
+                          enum ovnha_action action)
+{
+    const struct ovnha_notification *notify = &invocation->notify;
+
+    return action != OVNHA_POST_PROMOTE ||
+           (notify->type == OVNHA_NOTIFY_POST &&
+            strcmp(notify->operation, "promote") == 0 &&
+            !ovnha_names_contain(&notify->promote, invocation->node));
+}
+
+bool ovnha_operation_init(struct ovnha_operation *operation,
+                          const struct ovnha_invocation *invocation, ovnha_msec deadline)
+{
+    static const struct {
+        const char *name;
+        enum ovnha_action action;
+    } actions[] = {
+        {"start", OVNHA_START},         {"stop", OVNHA_STOP},
+        {"monitor", OVNHA_MONITOR},     {"status", OVNHA_MONITOR},
+        {"promote", OVNHA_PROMOTE},     {"demote", OVNHA_DEMOTE},
+        {"reload-agent", OVNHA_RELOAD}, {"notify", OVNHA_POST_PROMOTE},
+    };
+
+    memset(operation, 0, sizeof *operation);
+    operation->deadline = deadline;
+    ovnha_text_copy(operation->name, sizeof operation->name, invocation->action);
+    for (size_t i = 0; i < sizeof actions / sizeof actions[0]; i++) {
+        if (strcmp(invocation->action, actions[i].name) == 0) {
+            operation->action = actions[i].action;
+            return is_to_be_done(invocation, actions[i].action);
+        }
+    }
+    return false;
+}
+
+/*
+ * Before it begins.
+ */
+
+/* Servers that serve for somebody else. */
+static bool others_serve(const struct ovnha_context *context)
+{
+    struct ovnha_facts facts;
+
+    ovnha_gather_local(context, OVNHA_START, &facts);
+    return ovnha_condition_is_of_others(&facts);
+}
+
+/* The plan refuses to start beside others.  Nobody is advised to mask their units before:
+ * that would end them. */
+static enum ovnha_ocf check_start(const struct ovnha_context *context,
+                                  struct ovnha_err *err)
+{
+    enum ovnha_ocf code = OVNHA_OCF_SUCCESS;
+
+    if (others_serve(context)) {
+        return code;
+    }
+    code = ovnha_units_check(&context->params.settings, context->deadline, err);
+    if (code == OVNHA_OCF_SUCCESS) {
+        code = ovnha_ocf_from_result(ovnha_database_directory_check(context, err));
+    }
+    if (code == OVNHA_OCF_SUCCESS) {
+        code = ovnha_served_note(context, err) == OVNHA_OK ? OVNHA_OCF_SUCCESS
+                                                           : OVNHA_OCF_ERR_ARGS;
+    }
+    if (code == OVNHA_OCF_SUCCESS) {
+        code = ovnha_ocf_from_result(ovnha_port_check(context, err));
+    }
+    if (code == OVNHA_OCF_SUCCESS &&
+        ovnha_gate_check_installed(context, err) != OVNHA_OK) {
+        code = OVNHA_OCF_ERR_INSTALLED;
+    }
+    if (code == OVNHA_OCF_SUCCESS) {
+        code = ovnha_option_check_databases(context, err);
+    }
+    return code == OVNHA_OCF_SUCCESS
+               ? ovnha_tls_check(&context->params, context->deadline, err)
+               : code;
+}
+
+/* What brings something up is strict about parameters; what looks or takes down does its
+ * work whatever was configured. */
+static enum ovnha_ocf check(struct ovnha_context *context,
+                            const struct ovnha_invocation *invocation,
+                            enum ovnha_action action, struct ovnha_err *err)
+{
+    if (action != OVNHA_START && action != OVNHA_PROMOTE && action != OVNHA_RELOAD) {
+        ovnha_context_init_leniently(context, invocation);
+        return OVNHA_OCF_SUCCESS;
+    }
+    const enum ovnha_result result = ovnha_context_init(context, invocation, err);
+
+    if (result != OVNHA_OK) {
+        return ovnha_ocf_from_result(result);
+    }
+    const enum ovnha_ocf code = ovnha_params_check_host(&context->params, err);
+
+    return code == OVNHA_OCF_SUCCESS && action == OVNHA_START ? check_start(context, err)
+                                                              : code;
+}
+
+/*
+ * The answer.
+ */
+
+static void end(struct ovnha_operation *operation,
+                const struct ovnha_invocation *invocation, enum ovnha_ocf code,
+                const char *reason)
+{
+    struct ovnha_answer *answer = &operation->answer;
+
+    operation->is_over = true;
+    answer->code = code;
+    ovnha_text_copy(answer->reason, sizeof answer->reason, reason);
+    if (reason[0]) {
+        ovnha_log(LOG_WARNING, OVNHA_LINE_RESULT, invocation->action,
+                  ovnha_ocf_to_str(code), reason);
+    }
+}
+
+/*
+ * The plan.
+ */
+
+/* ovn-northd should run here, and does not. */
+static bool lacks_northd(const struct ovnha_facts *facts)
+{
+    return facts->action == OVNHA_MONITOR && !facts->probe && facts->memory.northd &&
+           !facts->memory.northd_paused && facts->northd == OVNHA_NORTHD_ABSENT &&
+           ovnha_condition(facts) == OVNHA_COPY_ACTIVE;
+}
+
+/* What has died since the helper looked last is for the helper, once in an operation.
+ * What was acknowledged is in a dead server's file, and can be handed over when it runs
+ * again.  And what a monitor reports stays with Pacemaker as a failed action, long after
+ * all is well. */
+static bool is_for_the_helper(const struct ovnha_operation *operation)
+{
+    const struct ovnha_facts *facts = &operation->facts;
+    const bool asks = facts->action == OVNHA_MONITOR || facts->action == OVNHA_DEMOTE;
+
+    return operation->helper.runs && !operation->helper.has_recovered &&
+           ((asks && ovnha_facts_guarded(facts) && ovnha_recovery_is_due(facts)) ||
+            lacks_northd(facts));
+}
+
+/* Only the daemon releases what a gate holds.  Pacemaker does not always restart an
+ * instance for a new parameter, so the check at its start is not enough. */
+static void refuse_unguarded_gate(const struct ovnha_context *context,
+                                  struct ovnha_operation *operation)
+{
+    const struct ovnha_facts *facts = &operation->facts;
+    const bool is_active = ovnha_condition(facts) == OVNHA_COPY_ACTIVE;
+    const bool monitors = facts->action == OVNHA_MONITOR && !facts->probe;
+
+    if (context->params.synchronous && !context->misconfigured &&
+        !ovnha_facts_guarded(facts) &&
+        (facts->action == OVNHA_PROMOTE || facts->action == OVNHA_RELOAD ||
+         (monitors && is_active))) {
+        ovnha_plan_init(&operation->plan);
+        ovnha_plan_end(
+            &operation->plan,
+            monitors ? OVNHA_OUTCOME_FAILED_PROMOTED : OVNHA_OUTCOME_FAILED,
+            "synchronous requires a guarded instance: run it on a cluster node "
+            "or in a bundle with the cluster proxy, or remove synchronous");
+    }
+}
+
+static void plan(struct ovnha_operation *operation, const struct ovnha_context *context)
+{
+    struct ovnha_facts *facts = &operation->facts;
+
+    if (operation->action == OVNHA_KEEP_NORTHD) {
+        ovnha_gather_local(context, operation->action, facts);
+        ovnha_gather_northd(context, context->deadline, facts);
+    } else {
+        ovnha_gather(context, operation->action, &operation->helper, facts);
+    }
+    operation->begins_again = operation->is_over = is_for_the_helper(operation);
+    operation->is_planned = true;
+    ovnha_decide(facts, &operation->plan);
+    if (operation->action == OVNHA_PROMOTE) {
+        ovnha_forced_promote_check(context, operation);
+    }
+    refuse_unguarded_gate(context, operation);
+}
+
+/* A failure makes Pacemaker restart the instance on the files that are mounted now. */
+static bool needs_restart(const struct ovnha_operation *operation,
+                          const struct ovnha_invocation *invocation,
+                          const struct ovnha_context *context, struct ovnha_err *err)
+{
+    return (operation->action == OVNHA_PROMOTE ||
+            (operation->action == OVNHA_MONITOR && !invocation->is_probe)) &&
+           ovnha_foreign_file_check_mounts(context, err) != OVNHA_OK;
+}
+
+static bool begin(struct ovnha_operation *operation,
+                  const struct ovnha_invocation *invocation,
+                  struct ovnha_context *context)
+{
+    struct ovnha_err err = {""};
+    const enum ovnha_ocf code = check(context, invocation, operation->action, &err);
+    bool moved = false;
+
+    context->deadline = operation->deadline;
+    if (code != OVNHA_OCF_SUCCESS) {
+        end(operation, invocation, code, err.text);
+        return false;
+    }
+    if (needs_restart(operation, invocation, context, &err)) {
+        end(operation, invocation,
+            operation->action == OVNHA_MONITOR &&
+                    invocation->expected == OVNHA_ROLE_ACTIVE
+                ? OVNHA_OCF_FAILED_PROMOTED
+                : OVNHA_OCF_ERR_GENERIC,
+            err.text);
+        return false;
+    }
+    plan(operation, context);
+    const enum ovnha_result result =
+        operation->action == OVNHA_START
+            ? ovnha_reinit_before_start(context, &operation->facts, &moved, &err)
+            : ovnha_gate_check_plan(context, &operation->facts, &operation->plan, &err);
+
+    if (result != OVNHA_OK) {
+        end(operation, invocation, OVNHA_OCF_ERR_GENERIC, err.text);
+    } else if (moved) {
+        plan(operation, context);
+    }
+    return !operation->is_over;
+}
+
+/*
+ * From part to part.
+ */
+
+bool ovnha_step_records(enum ovnha_step_kind kind)
+{
+    return kind == OVNHA_STEP_RECORD_ATTEMPT || kind == OVNHA_STEP_AWAIT_BARRIER ||
+           kind == OVNHA_STEP_RECORD_HANDOVER || kind == OVNHA_STEP_RECORD_OPEN ||
+           kind == OVNHA_STEP_ADOPT;
+}
+
+/* Of the plan's steps: up to the next one that is about the record, or that one alone;
+ * none after a failure, unless all are to be tried. */
+static size_t count_next(const struct ovnha_operation *operation)
+{
+    const struct ovnha_plan *plan = &operation->plan;
+    const size_t begin = operation->parts.n_done;
+    size_t end = begin;
+
+    if (operation->parts.result != OVNHA_OK && !plan->run_all) {
+        return 0;
+    }
+    while (end < plan->n_steps && !ovnha_step_records(plan->step[end].kind)) {
+        end++;
+    }
+    return end == begin && end < plan->n_steps ? 1 : end - begin;
+}
+
+static void take(struct ovnha_plan *part, const struct ovnha_step *steps, size_t n,
+                 bool run_all)
+{
+    ovnha_plan_init(part);
+    memcpy(part->step, steps, n * sizeof *steps);
+    part->n_steps = n;
+    part->run_all = run_all;
+}
+
+bool ovnha_operation_next(const struct ovnha_operation *operation,
+                          struct ovnha_plan *part)
+{
+    const struct ovnha_parts *parts = &operation->parts;
+    const struct ovnha_plan *plan = &operation->plan;
+    const size_t n = count_next(operation);
+
+    if (n > 0) {
+        take(part, plan->step + parts->n_done, n, plan->run_all);
+        return true;
+    }
+    if (parts->result != OVNHA_OK && !parts->has_undone && plan->n_failure_steps > 0) {
+        take(part, plan->failure_step, plan->n_failure_steps, true);
+        return true;
+    }
+    return false;
+}
+
+static void end_part(struct ovnha_operation *operation, enum ovnha_result result,
+                     const struct ovnha_err *err)
+{
+    struct ovnha_parts *parts = &operation->parts;
+    const size_t n = count_next(operation);
+
+    if (n == 0) {
+        parts->has_undone = true;
+        return; /* the first failure is the one to tell */
+    }
+    if (result != OVNHA_OK && parts->result == OVNHA_OK) {
+        parts->result = result;
+        parts->err = *err;
+    }
+    parts->n_done += n;
+}
+
+/* What a worker has remembered that was ended is in its file only. */
+static void resume(struct ovnha_operation *operation,
+                   const struct ovnha_invocation *invocation,
+                   struct ovnha_context *context)
+{
+    ovnha_context_init_leniently(context, invocation);
+    context->deadline = operation->deadline;
+    if (operation->parts.result != OVNHA_OK) {
+        ovnha_memory_load(context, &operation->facts.memory);
+    }
+}
+
+/* Of what has failed for want of time, the helper has the rest done with more of it. */
+static bool lacks_time(const struct ovnha_operation *operation)
+{
+    return operation->parts.result != OVNHA_OK && operation->helper.runs &&
+           ovnha_deadline_passed(operation->deadline, ovnha_now());
+}
+
+void ovnha_operation_go_on(struct ovnha_operation *operation,
+                           const struct ovnha_invocation *invocation)
+{
+    struct ovnha_context context;
+    struct ovnha_plan part;
+    struct ovnha_err err = {""};
+
+    if (operation->is_planned) {
+        resume(operation, invocation, &context);
+    } else if (!begin(operation, invocation, &context)) {
+        return;
+    }
+    while (ovnha_operation_next(operation, &part)) {
+        if (ovnha_step_records(part.step[0].kind) || lacks_time(operation)) {
+            return;
+        }
+        const enum ovnha_result result = ovnha_execute_part(
+            &context, &operation->facts, &part, &operation->attempted, &err);
+
+        end_part(operation, result, &err);
+    }
+    if (operation->parts.result == OVNHA_OK) {
+        end(operation, invocation, ovnha_ocf_from_outcome(operation->plan.outcome),
+            operation->plan.reason);
+    } else {
+        end(operation, invocation, ovnha_ocf_from_result(operation->parts.result),
+            operation->parts.err.text);
+    }
+}
+
+void ovnha_operation_break_off(struct ovnha_operation *operation, const char *reason)
+{
+    operation->is_over = true;
+    operation->begins_again = false;
+    operation->answer.code = OVNHA_OCF_ERR_GENERIC;
+    ovnha_text_copy(operation->answer.reason, sizeof operation->answer.reason, reason);
+}
+
+void ovnha_operation_fail(struct ovnha_operation *operation, enum ovnha_result result,
+                          const struct ovnha_err *err)
+{
+    struct ovnha_plan part;
+
+    if (operation->is_planned && ovnha_operation_next(operation, &part)) {
+        end_part(operation, result, err);
+    } else if (!operation->is_over) {
+        ovnha_operation_break_off(operation, err->text);
+    }
+}
+
+void ovnha_operation_end_record(struct ovnha_operation *operation,
+                                enum ovnha_result result, const struct ovnha_err *err)
+{
+    struct ovnha_plan part;
+
+    if (ovnha_operation_next(operation, &part)) {
+        ovnha_execute_log(operation->action, &operation->facts.settings, &part.step[0],
+                          result, err);
+        end_part(operation, part.step[0].tolerated ? OVNHA_OK : result, err);
+    }
+}
+
+/*
+ * Without a helper.
+ */
+
+void ovnha_operation_run(struct ovnha_operation *operation,
+                         const struct ovnha_invocation *invocation)
+{
+    struct ovnha_err err;
+    const enum ovnha_result result =
+        ovnha_fail(&err, OVNHA_ERR_UNAVAILABLE, "the ovnha daemon is not running");
+
+    ovnha_operation_go_on(operation, invocation);
+    while (!operation->is_over) {
+        ovnha_operation_end_record(operation, result, &err);
+        ovnha_operation_go_on(operation, invocation);
+    }
+}

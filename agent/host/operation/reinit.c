@@ -1,0 +1,199 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Moves a replica's files away before a start, when `ovnha reinit` has asked for it. */
+#include "reinit.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include <ovnha/condition.h>
+#include <ovnha/source.h>
+#include <ovnha/spawn.h>
+
+#include "agent/base/log.h"
+#include "agent/cluster/publish.h"
+#include "agent/state/record_file.h"
+#include "agent/host/database/file_notes.h"
+#include "agent/host/preserve/overwrite.h"
+
+/* Of the start's remaining time, for each call of one of Pacemaker's tools. */
+#define TOOL_PERCENT 20
+
+#define NAME_SIZE   (OVNHA_NODE_SIZE + 32)
+#define VALUE_LIMIT (1024 * (size_t)1024)
+#define RESULT_SIZE (((size_t)OVNHA_DB_MAX + 2) * OVNHA_QUARANTINE_PATH_SIZE)
+
+const char *ovnha_reinit_objection(const char *node, const char *promoted,
+                                   const struct ovnha_repl_state *record)
+{
+    if (!promoted[0] || strcmp(promoted, node) == 0) {
+        return "no other node is promoted";
+    }
+    if (!record) {
+        return NULL;
+    }
+    if (strcmp(record->active, promoted) != 0 || record->attempt_node[0] ||
+        !ovnha_members_find(&record->in_sync, promoted)) {
+        return "the promotion of the active node is not complete yet";
+    }
+    return ovnha_members_find(&record->in_sync, node)
+               ? "ovnha still lists the node as in sync"
+               : NULL;
+}
+
+static ovnha_msec tool_deadline(const struct ovnha_context *context)
+{
+    return ovnha_deadline_part(context->deadline, ovnha_now(), TOOL_PERCENT);
+}
+
+/* Runs crm_attribute on ovnha-RESOURCE-`what`: this node's attribute if `of_node`,
+ * otherwise a cluster property.  Returns its output, or NULL; free(). */
+static char *crm_attribute(const struct ovnha_context *context, const char *action,
+                           const char *what, bool of_node, struct ovnha_err *err)
+{
+    char name[NAME_SIZE], *output;
+    const char *const argv[] = {"crm_attribute",
+                                action,
+                                "--quiet",
+                                "--name",
+                                name,
+                                "--type",
+                                of_node ? "nodes" : "crm_config",
+                                of_node ? "--node" : NULL,
+                                context->invocation->attribute_node,
+                                NULL};
+    /* With these it would take the attribute for the calling resource's. */
+    const char *const drop[] = {"OCF_RESOURCE_INSTANCE", NULL};
+
+    snprintf(name, sizeof name, "ovnha-%s-%s", context->invocation->resource, what);
+    return ovnha_spawn_capture(&(struct ovnha_spawn){.argv = argv, .env_drop = drop},
+                               &output, VALUE_LIMIT, tool_deadline(context),
+                               err) == OVNHA_OK
+               ? output
+               : NULL;
+}
+
+static bool read_request(const struct ovnha_context *context, char id[OVNHA_UUID_SIZE])
+{
+    char *value = crm_attribute(context, "--query", OVNHA_REINIT_REQUEST, true, NULL);
+    const bool is_request = value && sscanf(value, "%36[0-9a-f-]", id) == 1 &&
+                            strlen(id) == OVNHA_UUID_SIZE - 1;
+
+    free(value);
+    return is_request;
+}
+
+/* The request may be old, so the command's checks are not enough. */
+static const char *find_objection(const struct ovnha_context *context,
+                                  const struct ovnha_facts *facts)
+{
+    char *text = crm_attribute(context, "--query", "record", false, NULL);
+    struct ovnha_repl_state record;
+    const bool is_known = text && ovnha_repl_parse(text, &record, NULL) == OVNHA_OK;
+
+    free(text);
+    if (!is_known && facts->settings.guard && access(context->paths.record, F_OK) == 0) {
+        return "ovnha's list of in-sync nodes cannot be read from the CIB";
+    }
+    return ovnha_reinit_objection(facts->self, ovnha_source_node(facts),
+                                  is_known && facts->settings.guard ? &record : NULL);
+}
+
+static void append(char result[RESULT_SIZE], const char *separator, const char *text)
+{
+    const size_t used = strlen(result);
+
+    snprintf(result + used, RESULT_SIZE - used, "%s%s", separator, text);
+}
+
+/* A valid record stays: it holds this node's vote. */
+static enum ovnha_result move_invalid_record(const struct ovnha_context *context,
+                                             const char *id, char result[RESULT_SIZE],
+                                             struct ovnha_err *err)
+{
+    const char *path = context->paths.record;
+    char preserved[OVNHA_QUARANTINE_PATH_SIZE];
+    struct ovnha_repl_state record;
+
+    if (ovnha_record_file_read(path, &record, NULL) == OVNHA_OK) {
+        return OVNHA_OK;
+    }
+    snprintf(preserved, sizeof preserved, "%s.invalid.%.8s", path, id);
+    if (rename(path, preserved) != 0) {
+        return ovnha_fail_errno(err, errno, "cannot rename %s", path);
+    }
+    append(result, " ", preserved);
+    return OVNHA_OK;
+}
+
+static enum ovnha_result move_files(const struct ovnha_context *context, const char *id,
+                                    char result[RESULT_SIZE], struct ovnha_err *err)
+{
+    append(result, " ", OVNHA_REINIT_DONE);
+    for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
+        struct ovnha_overwrite removal = {.reason = OVNHA_QUARANTINE_REINIT};
+        const enum ovnha_result moved = ovnha_overwrite_remove(context, i, &removal, err);
+
+        if (moved == OVNHA_OK) {
+            append(result, " ", removal.quarantined);
+        } else if (moved != OVNHA_ERR_MISSING) {
+            return moved;
+        }
+    }
+    const enum ovnha_result forgotten =
+        ovnha_file_notes_forget(context->paths.files, err);
+
+    return forgotten == OVNHA_OK ? move_invalid_record(context, id, result, err)
+                                 : forgotten;
+}
+
+/* The result comes first: when the command sees the request gone, it reads the result. */
+static enum ovnha_result finish(const struct ovnha_context *context, const char *result,
+                                struct ovnha_err *err)
+{
+    ovnha_log(LOG_NOTICE, "reinit %s", result);
+    if (ovnha_publish_attribute(context, OVNHA_REINIT_RESULT, result,
+                                tool_deadline(context), err) != OVNHA_OK) {
+        ovnha_log(LOG_WARNING,
+                  "cannot report the result to the 'ovnha reinit' command: %s",
+                  err->text);
+    }
+    char *output = crm_attribute(context, "--delete", OVNHA_REINIT_REQUEST, true, err);
+    const bool is_deleted = output != NULL;
+
+    free(output);
+    return is_deleted ? OVNHA_OK : OVNHA_ERR_LOST;
+}
+
+enum ovnha_result ovnha_reinit_before_start(const struct ovnha_context *context,
+                                            const struct ovnha_facts *facts, bool *moved,
+                                            struct ovnha_err *err)
+{
+    char id[OVNHA_UUID_SIZE], outcome[RESULT_SIZE] = "";
+    enum ovnha_result result = OVNHA_OK;
+
+    *moved = false;
+    /* Without Pacemaker, as in a start by hand, there is no request. */
+    if ((facts->cluster.promoted_known != OVNHA_YES && !facts->promoting[0]) ||
+        ovnha_condition(facts) != OVNHA_COPY_STOPPED || !read_request(context, id)) {
+        return OVNHA_OK;
+    }
+    const char *objection = find_objection(context, facts);
+
+    append(outcome, "", id);
+    if (objection) {
+        append(outcome, " " OVNHA_REINIT_REFUSED, objection);
+    } else {
+        *moved = true;
+        result = move_files(context, id, outcome, err);
+    }
+    if (result == OVNHA_OK) {
+        result = finish(context, outcome, err);
+    }
+    if (result != OVNHA_OK) {
+        ovnha_err_wrap(err, "reinit");
+    }
+    return objection ? OVNHA_OK : result;
+}

@@ -1,0 +1,24 @@
+# SPDX-License-Identifier: Apache-2.0
+# Database files that are kept.
+
+agent_libagent_la_SOURCES += \
+	agent/host/preserve/aside_compare.c \
+	agent/host/preserve/aside_compare.h \
+	agent/host/preserve/conversion.c \
+	agent/host/preserve/conversion.h \
+	agent/host/preserve/conversion_check.c \
+	agent/host/preserve/conversion_check.h \
+	agent/host/preserve/foreign_file.c \
+	agent/host/preserve/foreign_file.h \
+	agent/host/preserve/overwrite.c \
+	agent/host/preserve/overwrite.h \
+	agent/host/preserve/overwrite_rule.c \
+	agent/host/preserve/overwrite_rule.h \
+	agent/host/preserve/previous_files.c \
+	agent/host/preserve/previous_files.h \
+	agent/host/preserve/previous_store.c \
+	agent/host/preserve/previous_store.h \
+	agent/host/preserve/quarantine.c \
+	agent/host/preserve/quarantine.h \
+	agent/host/preserve/set_aside.c \
+	agent/host/preserve/set_aside.h

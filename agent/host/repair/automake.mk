@@ -1,0 +1,12 @@
+# SPDX-License-Identifier: Apache-2.0
+# Checking, compacting and repairing database files.
+
+agent_libagent_la_SOURCES += \
+	agent/host/repair/file_recovery.c \
+	agent/host/repair/file_recovery.h
+
+agent_libhelper_la_SOURCES += \
+	agent/host/repair/compactor.c \
+	agent/host/repair/compactor.h \
+	agent/host/repair/scrubber.c \
+	agent/host/repair/scrubber.h

@@ -1,0 +1,32 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_AGENT_HOST_SCRUBBER_H
+#define OVNHA_AGENT_HOST_SCRUBBER_H
+
+#include "agent/loop/child.h"
+#include "agent/base/context.h"
+
+/* Verifies the file of a running server once, in a child process.  It reads from the
+ * disk, not from the page cache, at OVNHA_SCRUB_RATE.  If the file is damaged, the child
+ * preserves it and writes a report (damage_report.h). */
+
+#define OVNHA_SCRUB_RATE 65536 /* bytes per second */
+
+struct ovnha_scrub_outcome {
+    bool complete;                /* false if the file was replaced meanwhile */
+    char damage[OVNHA_ERR_SIZE];  /* "" if there is none */
+    char warning[OVNHA_ERR_SIZE]; /* why the damaged file was not preserved, or "" */
+};
+
+/* With 'reported', damage is known and is not preserved again. */
+enum ovnha_result ovnha_scrubber_start(struct ovnha_child *child,
+                                       const struct ovnha_context *context, size_t i,
+                                       bool reported,
+                                       struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* Lifts the rate limit for the rest of this pass. */
+void ovnha_scrubber_hurry(struct ovnha_child *child);
+
+/* Returns true, once, when the pass has ended.  Does not block. */
+bool ovnha_scrubber_take(struct ovnha_child *child, struct ovnha_scrub_outcome *outcome);
+
+#endif

@@ -1,0 +1,28 @@
+# SPDX-License-Identifier: Apache-2.0
+# Starting, finding and stopping processes.
+
+agent_libagent_la_SOURCES += \
+	agent/host/service/daemon_options.c \
+	agent/host/service/daemon_options.h \
+	agent/host/service/daemons.c \
+	agent/host/service/daemons.h \
+	agent/host/service/gate_process.c \
+	agent/host/service/gate_process.h \
+	agent/host/service/northd_connection.c \
+	agent/host/service/northd_connection.h \
+	agent/host/service/orphans.c \
+	agent/host/service/orphans.h \
+	agent/host/service/ovn_ctl.c \
+	agent/host/service/ovn_ctl.h \
+	agent/host/service/run_northd.c \
+	agent/host/service/run_northd.h \
+	agent/host/service/server_files.c \
+	agent/host/service/server_files.h \
+	agent/host/service/start_failure.c \
+	agent/host/service/start_failure.h \
+	agent/host/service/start_settings.c \
+	agent/host/service/start_settings.h
+
+agent_libhelper_la_SOURCES += \
+	agent/host/service/ovs_monitor.c \
+	agent/host/service/ovs_monitor.h

@@ -1,0 +1,319 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Starts, finds and stops the gate of a synchronous database. */
+#include "gate_process.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <ovnha/spawn.h>
+
+#include "agent/base/log.h"
+#include "agent/host/database/ask.h"
+#include "daemons.h"
+#include "libovnha/base/atomic_file.h"
+#include "libovnha/ovsdb/private_socket.h"
+#include "agent/host/database/open_file.h"
+#include "orphans.h"
+#include "start_settings.h"
+
+#define FORMAT 1
+
+/* A gate that is not hung exits at once on SIGTERM. */
+#define TERM_MS 200
+
+/* Replicas that respond confirm within milliseconds; others are not worth an outage. */
+#define DRAIN_MS      "1000"
+#define DRAIN_WAIT_MS 1500
+
+void ovnha_gate_path(const struct ovnha_context *context, size_t i, const char *suffix,
+                     char path[OVNHA_PATH_SIZE])
+{
+    if (snprintf(path, OVNHA_PATH_SIZE, "%s/%s-gate%s", context->paths.state_dir,
+                 context->params.settings.db[i].database->name,
+                 suffix) >= OVNHA_PATH_SIZE) {
+        path[0] = '\0'; /* a truncated path could be that of another file */
+    }
+}
+
+void ovnha_gate_control_path(const struct ovnha_context *context, size_t i,
+                             char path[OVNHA_PATH_SIZE])
+{
+    ovnha_gate_path(context, i, ".ctl", path);
+}
+
+enum ovnha_result ovnha_gate_make_directory(const struct ovnha_context *context, size_t i,
+                                            const struct ovnha_server_user *user,
+                                            struct ovnha_err *err)
+{
+    char path[OVNHA_PATH_SIZE];
+
+    ovnha_gate_path(context, i, "", path);
+    (void)mkdir(context->invocation->state_dir, 0755);
+    (void)mkdir(context->paths.state_dir, 0755);
+    if ((mkdir(path, 0700) != 0 && errno != EEXIST) ||
+        lchown(path, user->uid, user->gid) != 0) {
+        return ovnha_fail_errno(err, errno, "cannot create %s", path);
+    }
+    return OVNHA_OK;
+}
+
+/* A new reference. */
+static json_t *program_path(const struct ovnha_context *context)
+{
+    const char *given = ovnha_env_variable("OVNHA_GATE", NULL);
+    const char *helper = context->invocation->helper, *slash = strrchr(helper, '/');
+
+    return given && given[0]
+               ? json_string(given)
+               : json_sprintf("%.*sovnha-gate", slash ? (int)(slash - helper) + 1 : 0,
+                              helper);
+}
+
+enum ovnha_result ovnha_gate_check_installed(const struct ovnha_context *context,
+                                             struct ovnha_err *err)
+{
+    json_t *program = program_path(context);
+    const char *path = program ? json_string_value(program) : "";
+    const enum ovnha_result result =
+        !context->params.synchronous || access(path, X_OK) == 0
+            ? OVNHA_OK
+            : ovnha_fail(err, OVNHA_ERR_MISSING,
+                         "synchronous: '%s' cannot be executed (%s): reinstall ovnha",
+                         path, strerror(errno));
+
+    json_decref(program);
+    return result;
+}
+
+/*
+ * The stored configuration.
+ */
+
+bool ovnha_gate_is_wanted(const struct ovnha_context *context, size_t i)
+{
+    char path[OVNHA_PATH_SIZE];
+
+    ovnha_gate_path(context, i, ".json", path);
+    return access(path, F_OK) == 0;
+}
+
+json_t *ovnha_gate_load(const struct ovnha_context *context, size_t i)
+{
+    char path[OVNHA_PATH_SIZE];
+
+    ovnha_gate_path(context, i, ".json", path);
+    json_t *stored = json_load_file(path, 0, NULL);
+    json_t *config = json_integer_value(json_object_get(stored, "format")) == FORMAT
+                         ? json_incref(json_object_get(stored, "gate"))
+                         : NULL;
+
+    json_decref(stored);
+    return config;
+}
+
+static bool write_json(int fd, const void *json)
+{
+    return json_dumpfd(json, fd, JSON_COMPACT) == 0;
+}
+
+static enum ovnha_result store(const struct ovnha_context *context, size_t i,
+                               json_t *config, struct ovnha_err *err)
+{
+    char path[OVNHA_PATH_SIZE];
+    const struct ovnha_atomic_file file = {.path = path, .durability = OVNHA_SYNC_NONE};
+    json_t *stored = json_pack("{s:i,s:O}", "format", FORMAT, "gate", config);
+
+    ovnha_gate_path(context, i, ".json", path);
+    const int errnum = ovnha_atomic_file_replace(&file, write_json, stored);
+
+    json_decref(stored);
+    return errnum ? ovnha_fail_errno(err, errnum, "cannot write %s", path) : OVNHA_OK;
+}
+
+/*
+ * The process.
+ */
+
+enum ovnha_result ovnha_gate_look(const struct ovnha_context *context, size_t i,
+                                  struct ovnha_daemon *gate, struct ovnha_err *err)
+{
+    char pidfile[OVNHA_PATH_SIZE];
+
+    ovnha_gate_path(context, i, ".pid", pidfile);
+    return ovnha_daemon_look(&(struct ovnha_daemon_paths){.pidfile = pidfile}, gate, err);
+}
+
+/* If the pidfile is missing, the state directory may have been cleared under a gate. */
+static enum ovnha_result end_process(const struct ovnha_context *context, size_t i,
+                                     ovnha_msec deadline, struct ovnha_err *err)
+{
+    char pidfile[OVNHA_PATH_SIZE];
+    struct ovnha_daemon gate;
+    const enum ovnha_result result = ovnha_gate_look(context, i, &gate, err);
+
+    ovnha_gate_path(context, i, ".pid", pidfile);
+    if (result == OVNHA_OK && gate.presence == OVNHA_PRESENCE_RUNNING) {
+        return ovnha_daemon_end(&(struct ovnha_daemon_paths){.pidfile = pidfile},
+                                gate.pid, ovnha_deadline_after(ovnha_now(), TERM_MS),
+                                deadline, err);
+    }
+    if (result != OVNHA_OK || gate.stale_pidfile ||
+        !ovnha_params_is_synchronous(&context->params, i)) {
+        return result;
+    }
+    return ovnha_orphans_end(&(struct ovnha_orphan_signature){.pidfile = pidfile},
+                             deadline, err);
+}
+
+/* A gate that watched a copy would notice no write, and so would hold no reply. */
+static bool may_be_detached(const struct ovnha_context *context, size_t i)
+{
+    struct stat file;
+
+    return stat(context->paths.file[i], &file) != 0 ||
+           ovnha_server_has_open(context->paths.pidfile[i], &file) != OVNHA_YES;
+}
+
+/* A new reference. */
+static json_t *command_line(const struct ovnha_context *context, size_t i, json_t *config)
+{
+    char control[OVNHA_PATH_SIZE], pidfile[OVNHA_PATH_SIZE];
+
+    ovnha_gate_control_path(context, i, control);
+    ovnha_gate_path(context, i, ".pid", pidfile);
+    json_t *words = json_pack("[o,o,o,o,s]", program_path(context),
+                              json_sprintf("--database=%s", context->paths.file[i]),
+                              json_sprintf("--control=%s", control),
+                              json_sprintf("--pidfile=%s", pidfile), "--detach");
+
+    if (may_be_detached(context, i)) {
+        json_array_append_new(words, json_string("--no-watch"));
+    }
+    json_array_extend(words, json_object_get(config, "arguments"));
+    return words;
+}
+
+/* Takes ownership of `words`.  An exit reason is short, so a failure is reported with the
+ * gate's own message alone. */
+static enum ovnha_result run(json_t *words, ovnha_msec deadline, struct ovnha_err *err)
+{
+    static const char *const drop[] = {"OCF_", "PCMK_", "HA_", NULL};
+    static const char prefix[] = "ovnha-gate: ";
+    const char **argv =
+        words ? (const char **)calloc(json_array_size(words) + 1, sizeof *argv) : NULL;
+    struct ovnha_spawn_result ran = {.output = ""};
+    enum ovnha_result result;
+
+    if (argv) {
+        for (size_t k = 0; k < json_array_size(words); k++) {
+            argv[k] = json_string_value(json_array_get(words, k));
+        }
+        result = ovnha_spawn_run(&(struct ovnha_spawn){.argv = argv, .env_drop = drop},
+                                 &ran, deadline, err);
+    } else {
+        result = ovnha_fail(err, OVNHA_ERR_SYSTEM, "a path is not valid UTF-8");
+    }
+    const char *message = NULL;
+
+    for (const char *at = ran.output; (at = strstr(at, prefix)); at = message) {
+        message = at + strlen(prefix);
+    }
+    if (result == OVNHA_ERR_REFUSED && message) {
+        ovnha_fail(err, result, "%.*s", (int)strcspn(message, "\n"), message);
+    }
+    free((void *)argv);
+    json_decref(words);
+    return result;
+}
+
+enum ovnha_result ovnha_gate_check_tls(const struct ovnha_context *context,
+                                       json_t *arguments, ovnha_msec deadline,
+                                       struct ovnha_err *err)
+{
+    json_t *words = json_pack("[o,s]", program_path(context), "--check-tls");
+
+    json_array_extend(words, arguments);
+    return run(words, deadline, err);
+}
+
+static enum ovnha_result replace_process(const struct ovnha_context *context, size_t i,
+                                         json_t *config, ovnha_msec deadline,
+                                         struct ovnha_err *err)
+{
+    enum ovnha_result result = end_process(context, i, deadline, err);
+
+    if (result == OVNHA_OK) {
+        ovnha_daemons_prepare_start(context->invocation->resource, deadline);
+        result = run(command_line(context, i, config), deadline, err);
+    }
+    if (result != OVNHA_OK) {
+        ovnha_err_wrap(err, "%s: cannot start the gate",
+                       context->params.settings.db[i].database->name);
+    }
+    return result;
+}
+
+enum ovnha_result ovnha_gate_start(const struct ovnha_context *context, size_t i,
+                                   json_t *config, ovnha_msec deadline,
+                                   struct ovnha_err *err)
+{
+    ovnha_start_settings_note_gate(context, i, true);
+    const enum ovnha_result result = store(context, i, config, err);
+
+    return result == OVNHA_OK ? replace_process(context, i, config, deadline, err)
+                              : result;
+}
+
+enum ovnha_result ovnha_gate_restart(const struct ovnha_context *context, size_t i,
+                                     ovnha_msec deadline, struct ovnha_err *err)
+{
+    json_t *config = ovnha_gate_load(context, i);
+    const enum ovnha_result result =
+        config ? replace_process(context, i, config, deadline, err)
+               : ovnha_fail(err, OVNHA_ERR_MISSING,
+                            "%s: not starting the gate: the listeners are closed",
+                            context->params.settings.db[i].database->name);
+
+    json_decref(config);
+    return result;
+}
+
+void ovnha_gate_drain(const struct ovnha_context *context, size_t i, ovnha_msec deadline)
+{
+    static const struct ovnha_unixctl_command drain = {"gate/drain", {DRAIN_MS}};
+    const ovnha_msec limit = ovnha_deadline_after(ovnha_now(), DRAIN_WAIT_MS);
+    char control[OVNHA_PATH_SIZE];
+    struct ovnha_err err;
+
+    ovnha_gate_control_path(context, i, control);
+    const enum ovnha_result result = ovnha_ask_daemon(
+        control, &drain, 1, NULL, limit < deadline ? limit : deadline, &err);
+
+    if (result != OVNHA_OK && result != OVNHA_ERR_UNAVAILABLE) {
+        ovnha_log(LOG_NOTICE, "%s: some clients will get no reply: %s",
+                  context->params.settings.db[i].database->name, err.text);
+    }
+}
+
+enum ovnha_result ovnha_gate_stop(const struct ovnha_context *context, size_t i,
+                                  ovnha_msec deadline, struct ovnha_err *err)
+{
+    char path[OVNHA_PATH_SIZE];
+
+    ovnha_gate_path(context, i, ".json", path);
+    const bool was_wanted = unlink(path) == 0;
+    const enum ovnha_result result = end_process(context, i, deadline, err);
+
+    if (was_wanted) {
+        ovnha_start_settings_note_gate(context, i, false);
+    }
+    /* The gate lacks the permission to remove its socket. */
+    if (was_wanted && !ovnha_socket_is_bound(context->paths.socket[i])) {
+        (void)unlink(strchr(context->paths.socket[i], '/'));
+    }
+    return result;
+}

@@ -1,0 +1,49 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Ends the --monitor process of an ovsdb-server. */
+#include "ovs_monitor.h"
+
+#include <signal.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#include <ovnha/process_handle.h>
+#include <ovnha/process_stat.h>
+
+#include "agent/state/record_file.h"
+
+static bool proc_file_contains(pid_t pid, const char *name, const char *wanted)
+{
+    char path[64], text[128];
+
+    snprintf(path, sizeof path, "/proc/%d/%s", (int)pid, name);
+    return ovnha_text_file_read(path, text, sizeof text, NULL) == OVNHA_OK &&
+           strstr(text, wanted);
+}
+
+/* The monitor sets its title only after it has reported the start to ovn-ctl.  SIGKILL
+ * is the only signal that it does not handle by cleaning up. */
+bool ovnha_ovs_monitor_end(pid_t server)
+{
+    struct ovnha_process_stat stat;
+    char title[64];
+
+    if (ovnha_process_stat_read(server, &stat, NULL) != OVNHA_OK || stat.parent <= 1) {
+        return true;
+    }
+    const int pidfd = ovnha_process_pin(stat.parent);
+    bool done = false;
+
+    if (pidfd < 0) {
+        return false;
+    }
+    snprintf(title, sizeof title, ": monitoring pid %d (", (int)server);
+    if (proc_file_contains(stat.parent, "cmdline", title)) {
+        done = ovnha_process_signal(pidfd, SIGKILL) == 0;
+    } else {
+        done = !proc_file_contains(stat.parent, "comm", "monitor") &&
+               !proc_file_contains(stat.parent, "comm", "ovsdb-server");
+    }
+    close(pidfd);
+    return done;
+}

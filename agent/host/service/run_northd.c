@@ -1,0 +1,473 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Starts, pauses, resumes and ends ovn-northd. */
+#include "run_northd.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <poll.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/file.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <ovnha/cpu_clock.h>
+#include <ovnha/ovsdb.h>
+
+#include "agent/base/log.h"
+#include "agent/host/database/ask.h"
+#include "daemons.h"
+#include "agent/host/operation/execute_steps.h"
+#include "ovn_ctl.h"
+
+/* Between two looks, each of which wakes it up, too: 23.03 may sleep on over a resume. */
+#define LOOK_AGAIN_MS 10
+
+/* Of one that is about to do what it was told. */
+#define GLANCE_MS 30
+
+/* One answer; longer than one that has nothing to compute ever takes. */
+#define ANSWER_MS 1000
+
+/* Of one that is in the way: clients wait for the databases, and those for it.  With
+ * 10,000 logical switches it computes for a second at a time, and hears nothing. */
+#define PAUSE_MS 200
+#define TERM_MS  100
+
+/* For the monitor of one that was killed to leave, too. */
+#define MONITOR_MS 200
+
+/* How long one that is told to become active, or is loading, may say that it is not. */
+#define RESUME_MS 1000
+#define LOAD_MS   10000
+
+/* Of what is left: waiting for it must not cost the databases their promotion. */
+#define AWAIT_PERCENT 60
+
+#define LOCK          "ovn_northd"
+#define LOCKED_SCHEMA "OVN_Southbound"
+
+static ovnha_msec earlier(ovnha_msec a, ovnha_msec b)
+{
+    return a < b ? a : b;
+}
+
+static ovnha_msec in_ms(int ms, ovnha_msec deadline)
+{
+    return earlier(ovnha_deadline_after(ovnha_now(), ms), deadline);
+}
+
+/*
+ * What it says.
+ */
+
+enum ovnha_northd_status ovnha_run_northd_status_of(const char *reply)
+{
+    static const enum ovnha_northd_status statuses[] = {
+        OVNHA_NORTHD_ACTIVE, OVNHA_NORTHD_STANDBY, OVNHA_NORTHD_PAUSED};
+
+    for (size_t i = 0; i < sizeof statuses / sizeof statuses[0]; i++) {
+        char line[64];
+
+        snprintf(line, sizeof line, "Status: %s",
+                 ovnha_northd_status_to_str(statuses[i]));
+        if (strncmp(reply, line, strlen(line)) == 0) {
+            return statuses[i];
+        }
+    }
+    return OVNHA_NORTHD_SILENT;
+}
+
+/* Its control socket is named after its pid (ovn-northd(8)). */
+void ovnha_run_northd_control(const struct ovnha_context *context, pid_t pid,
+                              char path[OVNHA_PATH_SIZE])
+{
+    snprintf(path, OVNHA_PATH_SIZE, "%s/ovn-northd.%d.ctl", context->params.ovn_rundir,
+             (int)pid);
+}
+
+enum ovnha_northd_status ovnha_run_northd_look(const struct ovnha_context *context,
+                                               ovnha_msec deadline, pid_t *pid)
+{
+    const struct ovnha_daemon_paths paths = ovnha_context_northd(context);
+    struct ovnha_daemon daemon;
+    char control[OVNHA_PATH_SIZE], *reply;
+    const enum ovnha_result result = ovnha_daemon_look(&paths, &daemon, NULL);
+    enum ovnha_northd_status status = OVNHA_NORTHD_SILENT;
+
+    if (pid) {
+        *pid = result == OVNHA_OK ? daemon.pid : 0;
+    }
+    if (result != OVNHA_OK) {
+        return OVNHA_NORTHD_UNKNOWN;
+    }
+    if (daemon.presence == OVNHA_PRESENCE_ABSENT) {
+        return OVNHA_NORTHD_ABSENT;
+    }
+    ovnha_run_northd_control(context, daemon.pid, control);
+    if (ovnha_ask_daemon(control, &(struct ovnha_unixctl_command){.method = "status"}, 1,
+                         &reply, deadline, NULL) == OVNHA_OK) {
+        status = ovnha_run_northd_status_of(reply);
+    }
+    free(reply);
+    return status;
+}
+
+/* One command, whose reply says nothing. */
+static enum ovnha_result tell(const struct ovnha_context *context, pid_t pid,
+                              const char *method, ovnha_msec deadline,
+                              struct ovnha_err *err)
+{
+    char control[OVNHA_PATH_SIZE];
+
+    ovnha_run_northd_control(context, pid, control);
+    return ovnha_ask_daemon(control, &(struct ovnha_unixctl_command){.method = method}, 1,
+                            NULL, deadline, err);
+}
+
+/*
+ * Its lock, which keeps two of them from writing.
+ */
+
+static enum ovnha_result ask_for_lock(const struct ovnha_context *context, bool *is_free,
+                                      ovnha_msec deadline, struct ovnha_err *err)
+{
+    const struct ovnha_settings *settings = &context->params.settings;
+    struct ovnha_ovsdb *db = NULL;
+    size_t i = 0;
+
+    while (i + 1 < settings->n_dbs &&
+           strcmp(settings->db[i].database->schema, LOCKED_SCHEMA) != 0) {
+        i++;
+    }
+    enum ovnha_result result =
+        ovnha_ovsdb_open(ovnha_context_socket(context, i), deadline, &db, err);
+
+    if (result == OVNHA_OK) {
+        result = ovnha_ovsdb_lock_is_free(db, LOCK, is_free, deadline, err);
+    }
+    ovnha_ovsdb_close(db);
+    return result;
+}
+
+static enum ovnha_result await(const struct ovnha_context *context,
+                               enum ovnha_northd_status wanted, int patience_ms,
+                               ovnha_msec deadline, struct ovnha_err *err)
+{
+    ovnha_msec stuck_at = ovnha_deadline_after(ovnha_now(), patience_ms);
+    enum ovnha_northd_status status;
+    struct ovnha_cpu_clock clock;
+    uint64_t used_ms = 0;
+    bool is_free;
+    pid_t pid;
+
+    do {
+        status = ovnha_run_northd_look(context, in_ms(GLANCE_MS, deadline), &pid);
+        /* An active one that has begun to compute says so only when it is done, seconds
+         * later in a large network; but it has its lock. */
+        if (status == wanted ||
+            (status == OVNHA_NORTHD_SILENT && wanted == OVNHA_NORTHD_ACTIVE &&
+             ask_for_lock(context, &is_free, in_ms(ANSWER_MS, deadline), NULL) ==
+                 OVNHA_OK &&
+             !is_free)) {
+            return OVNHA_OK;
+        }
+        /* One that computes says nothing, and is not to be disturbed: only what it says,
+         * or its clock standing still, is counted against it. */
+        if (ovnha_cpu_clock_read(pid, &clock)) {
+            if (clock.used_ms > used_ms && status == OVNHA_NORTHD_SILENT) {
+                stuck_at = ovnha_deadline_after(ovnha_now(), patience_ms);
+            }
+            used_ms = clock.used_ms;
+        }
+        poll(NULL, 0, LOOK_AGAIN_MS);
+    } while (status != OVNHA_NORTHD_ABSENT &&
+             !ovnha_deadline_passed(earlier(stuck_at, deadline), ovnha_now()));
+    return ovnha_fail(err, OVNHA_ERR_TIMEOUT, "ovn-northd is %s, not %s",
+                      ovnha_northd_status_to_str(status),
+                      ovnha_northd_status_to_str(wanted));
+}
+
+/*
+ * What is done to it.
+ */
+
+enum ovnha_result ovnha_run_northd_start(const struct ovnha_context *context,
+                                         ovnha_msec deadline, struct ovnha_err *err)
+{
+    const struct ovnha_daemon_paths paths = ovnha_context_northd(context);
+    struct ovnha_daemon daemon;
+    const enum ovnha_result result =
+        ovnha_daemons_look_past_pidfile(context, &paths, &daemon, err);
+
+    return result == OVNHA_OK ? ovnha_ovn_ctl_start_northd(context, false, deadline, err)
+                              : result;
+}
+
+static enum ovnha_result start_paused(const struct ovnha_context *context,
+                                      ovnha_msec deadline, struct ovnha_err *err)
+{
+    const struct ovnha_daemon_paths paths = ovnha_context_northd(context);
+    struct ovnha_daemon daemon;
+    enum ovnha_result result =
+        ovnha_daemons_look_past_pidfile(context, &paths, &daemon, err);
+
+    if (result != OVNHA_OK || daemon.presence != OVNHA_PRESENCE_ABSENT) {
+        return result;
+    }
+    result = ovnha_ovn_ctl_start_northd(context, true, deadline, err);
+    if (result != OVNHA_OK ||
+        await(context, OVNHA_NORTHD_PAUSED, RESUME_MS, deadline, err) == OVNHA_OK) {
+        return result;
+    }
+    /* A wrapper around ovn-ctl may set OVN_SYSCONFDIR, and so lose our options. */
+    const struct ovnha_err first = *err;
+
+    result = ovnha_run_northd_stop(context, deadline, err);
+    return result == OVNHA_OK
+               ? ovnha_fail(err, OVNHA_ERR_REFUSED, "cannot start ovn-northd paused: %s",
+                            first.text)
+               : result;
+}
+
+/* It says that it is paused before it lets its lock go, when it wakes up the next time.
+ * The server has to hear that while it is writable: OVS 3.1 refuses it afterwards, and
+ * northd waits for the answer for ever. */
+static enum ovnha_result await_unlock(const struct ovnha_context *context,
+                                      ovnha_msec deadline, struct ovnha_err *err)
+{
+    for (;;) {
+        bool is_free = false;
+        const enum ovnha_result result = ask_for_lock(context, &is_free, deadline, err);
+
+        if (result != OVNHA_OK || is_free) {
+            return result;
+        }
+        if (ovnha_deadline_passed(deadline, ovnha_now())) {
+            return ovnha_fail(err, OVNHA_ERR_TIMEOUT,
+                              "ovn-northd is paused but still holds its lock");
+        }
+        poll(NULL, 0, LOOK_AGAIN_MS);
+        (void)ovnha_run_northd_look(context, deadline, NULL);
+    }
+}
+
+/* One that computes or hangs is not waited for.  It has nothing to lose: what it has not
+ * written is computed anew. */
+static void end_by_itself(const struct ovnha_context *context, ovnha_msec deadline)
+{
+    const struct ovnha_daemon_paths paths = ovnha_context_northd(context);
+    struct ovnha_daemon daemon;
+    char control[OVNHA_PATH_SIZE];
+    struct ovnha_err err;
+
+    if (ovnha_daemon_look(&paths, &daemon, NULL) != OVNHA_OK || daemon.restarting ||
+        daemon.pid <= 0) {
+        return;
+    }
+    if (ovnha_daemon_end(&paths, daemon.pid, in_ms(TERM_MS, deadline), deadline, &err) !=
+        OVNHA_OK) {
+        ovnha_log(LOG_WARNING, "ovn-northd: %s", err.text);
+        return;
+    }
+    ovnha_run_northd_control(context, daemon.pid, control);
+    if (unlink(control) == 0) {
+        ovnha_log(LOG_NOTICE, "killed ovn-northd (pid %d), which was too busy to exit",
+                  (int)daemon.pid);
+        /* Otherwise its monitor would be taken for about to start another one. */
+        const ovnha_msec limit = in_ms(MONITOR_MS, deadline);
+
+        while (ovnha_daemon_look(&paths, &daemon, NULL) == OVNHA_OK &&
+               daemon.restarting && !ovnha_deadline_passed(limit, ovnha_now())) {
+            poll(NULL, 0, LOOK_AGAIN_MS);
+        }
+    }
+}
+
+enum ovnha_result ovnha_run_northd_stop(const struct ovnha_context *context,
+                                        ovnha_msec deadline, struct ovnha_err *err)
+{
+    const struct ovnha_daemon_paths paths = ovnha_context_northd(context);
+
+    end_by_itself(context, deadline);
+    return ovnha_ovn_ctl_stop(context, &paths, NULL, deadline, err);
+}
+
+/*
+ * What it costs.
+ */
+
+/* What tells a program from the one of another package: "INODE SIZE MTIME". */
+static bool identify(const char *path, char text[96])
+{
+    struct stat st;
+
+    if (stat(path, &st) != 0) {
+        return false;
+    }
+    snprintf(text, 96, "%llu %lld %lld", (unsigned long long)st.st_ino,
+             (long long)st.st_size, (long long)st.st_mtime);
+    return true;
+}
+
+static void costly_path(const struct ovnha_context *context, char path[OVNHA_PATH_SIZE])
+{
+    snprintf(path, OVNHA_PATH_SIZE, "%.*s/northd-costly", OVNHA_PATH_SIZE - 16,
+             context->paths.state_dir);
+}
+
+/* One that cannot be looked at any more has not been seen to change. */
+bool ovnha_run_northd_is_costly(const struct ovnha_context *context)
+{
+    char path[OVNHA_PATH_SIZE], program[PATH_MAX] = "", noted[96] = "", now[96];
+
+    costly_path(context, path);
+    FILE *file = fopen(path, "re");
+
+    if (!file) {
+        return false;
+    }
+    const bool read = fgets(program, sizeof program, file) && fgets(noted, 96, file);
+
+    fclose(file);
+    program[strcspn(program, "\n")] = '\0';
+    noted[strcspn(noted, "\n")] = '\0';
+    return read && (!identify(program, now) || strcmp(noted, now) == 0);
+}
+
+enum ovnha_result ovnha_run_northd_note_costly(const struct ovnha_context *context,
+                                               pid_t pid, struct ovnha_err *err)
+{
+    char path[OVNHA_PATH_SIZE], exe[64], program[PATH_MAX], identity[96];
+
+    snprintf(exe, sizeof exe, "/proc/%d/exe", (int)pid);
+    const ssize_t length = readlink(exe, program, sizeof program - 1);
+
+    if (length < 0 || !identify(exe, identity)) {
+        return ovnha_fail_errno(err, errno, "cannot find the executable of process %d",
+                                (int)pid);
+    }
+    program[length] = '\0';
+    costly_path(context, path);
+    FILE *file = fopen(path, "we");
+    const bool written = file && fprintf(file, "%s\n%s\n", program, identity) >= 0;
+
+    return file && fclose(file) == 0 && written
+               ? OVNHA_OK
+               : ovnha_fail_errno(err, errno, "cannot write %s", path);
+}
+
+enum ovnha_result ovnha_run_northd_forget_costly(const struct ovnha_context *context,
+                                                 struct ovnha_err *err)
+{
+    char path[OVNHA_PATH_SIZE];
+
+    costly_path(context, path);
+    return unlink(path) == 0 || errno == ENOENT
+               ? OVNHA_OK
+               : ovnha_fail_errno(err, errno, "cannot remove %s", path);
+}
+
+/*
+ * The steps of a plan.
+ */
+
+static void remember(struct execution *x, bool runs, bool paused)
+{
+    x->memory.northd = runs;
+    x->memory.northd_paused = paused;
+}
+
+enum ovnha_result ovnha_step_start_northd(struct execution *x, struct ovnha_err *err)
+{
+    remember(x, true, false); /* also when nobody can tell whether it started */
+    return ovnha_run_northd_start(x->context, x->deadline, err);
+}
+
+/* OVNHA_ERR_REFUSED when it does not start paused; it was ended then. */
+enum ovnha_result ovnha_step_start_northd_paused(struct execution *x,
+                                                 struct ovnha_err *err)
+{
+    const enum ovnha_result result = start_paused(x->context, x->deadline, err);
+
+    remember(x, result != OVNHA_ERR_REFUSED, result != OVNHA_ERR_REFUSED);
+    return result;
+}
+
+/* It is told first: one that was asked how it is may compute again by then.  When this
+ * fails, it has been ended. */
+enum ovnha_result ovnha_step_pause_northd(struct execution *x, struct ovnha_err *err)
+{
+    const struct ovnha_context *context = x->context;
+    const struct ovnha_daemon_paths paths = ovnha_context_northd(context);
+    const ovnha_msec soon = in_ms(ANSWER_MS, x->deadline);
+    struct ovnha_daemon daemon;
+    struct ovnha_err ignored;
+    enum ovnha_result result = ovnha_daemon_look(&paths, &daemon, err);
+
+    if (result == OVNHA_OK) {
+        result = tell(context, daemon.pid, "pause", in_ms(PAUSE_MS, x->deadline), err);
+    }
+    if (result == OVNHA_OK) {
+        result = await(context, OVNHA_NORTHD_PAUSED, RESUME_MS, soon, err);
+    }
+    if (result == OVNHA_OK) {
+        result = await_unlock(context, soon, err);
+    }
+    if (result != OVNHA_OK &&
+        ovnha_run_northd_stop(context, x->deadline, &ignored) != OVNHA_OK) {
+        ovnha_log(LOG_WARNING, "ovn-northd: %s", ignored.text);
+    }
+    remember(x, result == OVNHA_OK, result == OVNHA_OK);
+    return result;
+}
+
+/* One that does not become active, or is not there, is started anew. */
+enum ovnha_result ovnha_step_resume_northd(struct execution *x, struct ovnha_err *err)
+{
+    const struct ovnha_context *context = x->context;
+    const ovnha_msec deadline = x->deadline;
+    struct ovnha_err told;
+    pid_t pid;
+    const enum ovnha_northd_status status =
+        ovnha_run_northd_look(context, in_ms(ANSWER_MS, deadline), &pid);
+
+    remember(x, true, false);
+    if ((status == OVNHA_NORTHD_PAUSED || status == OVNHA_NORTHD_SILENT) &&
+        tell(context, pid, "resume", in_ms(ANSWER_MS, deadline), &told) != OVNHA_OK) {
+        ovnha_log(LOG_WARNING, "ovn-northd: resume: %s", told.text);
+    }
+    if (await(context, OVNHA_NORTHD_ACTIVE, RESUME_MS, deadline, err) == OVNHA_OK) {
+        return OVNHA_OK;
+    }
+    ovnha_log(LOG_WARNING, "%s: restarting it", err->text);
+    const enum ovnha_result result = ovnha_run_northd_stop(context, deadline, err);
+
+    return result == OVNHA_OK ? ovnha_run_northd_start(context, deadline, err) : result;
+}
+
+enum ovnha_result ovnha_step_stop_northd(struct execution *x, struct ovnha_err *err)
+{
+    const enum ovnha_result result =
+        ovnha_run_northd_stop(x->context, x->context->deadline, err);
+
+    if (result == OVNHA_OK) {
+        remember(x, false, false);
+    }
+    return result;
+}
+
+/* Until it is active, does not get on, or has ended. */
+enum ovnha_result ovnha_step_await_northd(struct execution *x, struct ovnha_err *err)
+{
+    return await(x->context, OVNHA_NORTHD_ACTIVE, LOAD_MS,
+                 ovnha_deadline_part(x->context->deadline, ovnha_now(), AWAIT_PERCENT),
+                 err);
+}
+
+enum ovnha_result ovnha_step_forget_cost(struct execution *x, struct ovnha_err *err)
+{
+    return ovnha_run_northd_forget_costly(x->context, err);
+}

@@ -1,0 +1,14 @@
+# SPDX-License-Identifier: Apache-2.0
+# Parts of an event loop.
+
+agent_libhelper_la_SOURCES += \
+	agent/loop/control_server.c \
+	agent/loop/control_server.h \
+	agent/loop/detach.c \
+	agent/loop/detach.h \
+	agent/loop/loop_timer.c \
+	agent/loop/loop_timer.h
+
+# A child for what may block, for the helper and for the command.
+noinst_LTLIBRARIES += agent/libchild.la
+agent_libchild_la_SOURCES = agent/loop/child.c agent/loop/child.h

@@ -1,0 +1,12 @@
+# SPDX-License-Identifier: Apache-2.0
+# The files in the runtime and state directories.
+
+agent_libagent_la_SOURCES += \
+	agent/state/json_file.c \
+	agent/state/json_file.h \
+	agent/state/memory.c \
+	agent/state/memory.h \
+	agent/state/record_file.c \
+	agent/state/record_file.h \
+	agent/state/role_change.c \
+	agent/state/role_change.h

@@ -112,6 +112,7 @@ unit_tests = \
 	tests/unit/test_switchover \
 	tests/unit/test_sync_status \
 	tests/unit/test_tail \
+	tests/unit/test_task \
 	tests/unit/test_text \
 	tests/unit/test_units \
 	tests/unit/test_unixctl \

@@ -23,7 +23,7 @@ struct local {
     ovnha_quorum_callback *quorum_changed;
     void *quorum_aux;
     struct ovnha_ring *ring; /* NULL: not tracked */
-    struct ovnha_publisher publisher;
+    struct ovnha_task publisher;
 };
 
 static struct local *local_of(const struct ovnha_provider *p)
@@ -48,7 +48,6 @@ static bool local_open(struct ovnha_provider *p)
         free(local);
         return false;
     }
-    local->publisher.child = OVNHA_CHILD_NONE;
     p->state = local;
     return true;
 }
@@ -253,18 +252,13 @@ static enum ovnha_result local_set_attribute(const struct ovnha_provider *p,
 static enum ovnha_result local_start_score(const struct ovnha_provider *p, int score,
                                            int *fd, struct ovnha_err *err)
 {
-    struct ovnha_publisher *publisher = &local_of(p)->publisher;
-    const enum ovnha_result result =
-        ovnha_publisher_start(publisher, p->context, score, err);
-
-    *fd = publisher->child.fd;
-    return result;
+    return ovnha_publisher_start(&local_of(p)->publisher, p->context, score, fd, err);
 }
 
 static enum ovnha_result local_finish_score(const struct ovnha_provider *p,
                                             struct ovnha_err *err)
 {
-    return ovnha_publisher_take(&local_of(p)->publisher, err);
+    return ovnha_publisher_finish(&local_of(p)->publisher, err);
 }
 
 const struct ovnha_provider_class ovnha_local_provider = {

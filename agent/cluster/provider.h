@@ -181,7 +181,7 @@ struct ovnha_provider_class {
                                        const char *value, ovnha_msec deadline,
                                        struct ovnha_err *err) OVNHA_MUST_USE;
     /* Starts to set the promotion score, one request at a time.  *fd becomes readable
-     * when finish_score() has the result. */
+     * when finish_score() has the result; until then, that function blocks. */
     enum ovnha_result (*start_score)(const struct ovnha_provider *p, int score, int *fd,
                                      struct ovnha_err *err) OVNHA_MUST_USE;
     enum ovnha_result (*finish_score)(const struct ovnha_provider *p,

@@ -2,10 +2,6 @@
 /* Publishes the promotion score from a child, since that waits for the cluster. */
 #include "publisher.h"
 
-#include <signal.h>
-#include <sys/socket.h>
-#include <unistd.h>
-
 #include "publish.h"
 
 /* attrd is asked again after that. */
@@ -16,45 +12,38 @@ struct order {
     int score;
 };
 
-struct outcome {
-    enum ovnha_result result;
-    struct ovnha_err err;
-};
-
-static void publish(int fd, void *aux)
+static enum ovnha_result publish(const struct ovnha_task_call *call)
 {
-    const struct order *order = aux;
-    struct outcome outcome = {.err = {""}};
+    const struct order *order = call->aux;
 
-    outcome.result =
-        ovnha_publish_score(order->context, order->score,
-                            ovnha_deadline_after(ovnha_now(), PUBLISH_MS), &outcome.err);
-    (void)!write(fd, &outcome, sizeof outcome);
+    return ovnha_publish_score(order->context, order->score,
+                               ovnha_deadline_after(ovnha_now(), PUBLISH_MS), call->err);
 }
 
-enum ovnha_result ovnha_publisher_start(struct ovnha_publisher *publisher,
+static const struct ovnha_task_class publish_task = {
+    .name = "ovnha-publish",
+    .run = publish,
+    .lost = "the process that publishes the promotion score was killed"};
+
+enum ovnha_result ovnha_publisher_start(struct ovnha_task *task,
                                         const struct ovnha_context *context, int score,
-                                        struct ovnha_err *err)
+                                        int *fd, struct ovnha_err *err)
 {
     struct order order = {context, score};
+    const enum ovnha_result result = ovnha_task_start(task, &publish_task, &order, err);
 
-    return ovnha_child_start(&publisher->child, "ovnha-publish", publish, &order, err);
+    *fd = result == OVNHA_OK ? task->child.fd : -1;
+    return result;
 }
 
-enum ovnha_result ovnha_publisher_take(struct ovnha_publisher *publisher,
-                                       struct ovnha_err *err)
+enum ovnha_result ovnha_publisher_finish(struct ovnha_task *task, struct ovnha_err *err)
 {
-    struct outcome outcome;
-    enum ovnha_result result;
+    struct ovnha_task_outcome outcome;
 
-    if (recv(publisher->child.fd, &outcome, sizeof outcome, MSG_DONTWAIT) ==
-        (ssize_t)sizeof outcome) {
-        *err = outcome.err;
-        result = outcome.result;
-    } else {
-        result = ovnha_fail(err, OVNHA_ERR_LOST,
-                            "the process that publishes the promotion score was killed");
+    if (!ovnha_task_wait(task, PUBLISH_MS + 1000) || !ovnha_task_take(task, &outcome, NULL)) {
+        ovnha_task_kill(task);
+        return ovnha_fail(err, OVNHA_ERR_LOST, "%s", publish_task.lost);
     }
-    ovnha_child_end(&publisher->child);
-    return result;
+    *err = outcome.err;
+    return outcome.result;
 }

@@ -2,23 +2,16 @@
 #ifndef OVNHA_AGENT_CLUSTER_PUBLISHER_H
 #define OVNHA_AGENT_CLUSTER_PUBLISHER_H
 
-#include "agent/loop/child.h"
 #include "agent/base/context.h"
+#include "agent/loop/task.h"
 
-/* Publishes a score, and lets nobody wait for it: attrd_updater takes as long as all of a
- * promotion's records, and the loop has better things to do meanwhile. */
-
-struct ovnha_publisher {
-    struct ovnha_child child;
-};
-
-/* Only while none is running.  `child.fd` is readable when it is done. */
-enum ovnha_result ovnha_publisher_start(struct ovnha_publisher *publisher,
+/* Starts to publish the promotion score.  *fd becomes readable when that has ended. */
+enum ovnha_result ovnha_publisher_start(struct ovnha_task *task,
                                         const struct ovnha_context *context, int score,
-                                        struct ovnha_err *err) OVNHA_MUST_USE;
+                                        int *fd, struct ovnha_err *err) OVNHA_MUST_USE;
 
-/* Once it is done: what came of it. */
-enum ovnha_result ovnha_publisher_take(struct ovnha_publisher *publisher,
-                                       struct ovnha_err *err) OVNHA_MUST_USE;
+/* Returns the result, and waits for it if necessary. */
+enum ovnha_result ovnha_publisher_finish(struct ovnha_task *task,
+                                         struct ovnha_err *err) OVNHA_MUST_USE;
 
 #endif

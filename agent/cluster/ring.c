@@ -4,13 +4,11 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <sys/socket.h>
-#include <unistd.h>
 
 #include <corosync/cmap.h>
 #include <corosync/votequorum.h>
 
-#include "agent/loop/child.h"
+#include "agent/loop/task.h"
 #include "corosync.h"
 
 /* The keys are runtime.members.NODEID.status, with the value "joined" or "left". */
@@ -31,8 +29,8 @@ struct ovnha_ring {
     bool incomplete; /* a member did not fit into `members` */
     uint32_t reported[OVNHA_NODES_MAX];
     size_t n_reported;
-    struct ovnha_child counter; /* counts the votes of `members` */
-    bool counted;               /* `members` may have quorum: no need to ask again */
+    struct ovnha_task counter; /* counts the votes of `members` */
+    bool counted;              /* `members` may have quorum: no need to ask again */
 };
 
 static void set_member(struct ovnha_ring *ring, uint32_t nodeid, bool joined)
@@ -54,7 +52,7 @@ static void set_member(struct ovnha_ring *ring, uint32_t nodeid, bool joined)
 
 static void discard_count(struct ovnha_ring *ring)
 {
-    ovnha_child_release(&ring->counter);
+    ovnha_task_abandon(&ring->counter);
     ring->counted = false;
 }
 
@@ -146,7 +144,6 @@ enum ovnha_result ovnha_ring_open(struct ovnha_ring **ring, struct ovnha_err *er
     if (!*ring) {
         return ovnha_fail(err, OVNHA_ERR_SYSTEM, "out of memory");
     }
-    (*ring)->counter = OVNHA_CHILD_NONE;
 
     const cs_error_t error = connect_ring(*ring);
 
@@ -203,48 +200,49 @@ static bool has_unreported_loss(const struct ovnha_ring *ring)
     return !ring->incomplete && remaining < ring->n_reported;
 }
 
-/* Runs in the child, and writes nothing if it fails.  Unlike Corosync's other services,
- * votequorum normally answers during a synchronization. */
-static void count_votes(int fd, void *aux)
+/* Unlike Corosync's other services, votequorum normally answers during a
+ * synchronization. */
+static enum ovnha_result count_votes(const struct ovnha_task_call *call)
 {
-    const struct ovnha_ring *ring = aux;
+    const struct ovnha_ring *ring = call->aux;
+    bool *lacks_quorum = call->data;
     struct votequorum_info info = {0};
     votequorum_handle_t votequorum;
     unsigned votes = 0;
 
-    alarm(COUNT_LIMIT_S);
     if (votequorum_initialize(&votequorum, NULL) != CS_OK) {
-        return;
+        return OVNHA_ERR_UNAVAILABLE;
     }
     for (size_t i = 0; i < ring->n_members; i++) {
         if (votequorum_getinfo(votequorum, ring->members[i], &info) != CS_OK) {
-            return;
+            return OVNHA_ERR_UNAVAILABLE;
         }
         votes += info.node_votes;
     }
-
-    const bool lacks_quorum =
+    *lacks_quorum =
         !(info.flags & VARIABLE_QUORUM) && votes + info.qdevice_votes < info.quorum;
-
-    (void)!write(fd, &lacks_quorum, sizeof lacks_quorum);
     votequorum_finalize(votequorum);
+    return OVNHA_OK;
 }
+
+static const struct ovnha_task_class count_task = {.name = "ovnha-votes",
+                                                   .run = count_votes,
+                                                   .data_size = sizeof(bool),
+                                                   .limit_s = COUNT_LIMIT_S};
 
 bool ovnha_ring_lacks_quorum(struct ovnha_ring *ring)
 {
+    struct ovnha_task_outcome outcome;
     bool lacks_quorum = false;
 
-    if (ring->counted || !has_unreported_loss(ring) || ovnha_child_runs(&ring->counter)) {
+    if (ring->counted || !has_unreported_loss(ring)) {
         return false;
     }
     /* After a failure, the next call tries again. */
-    if (ring->counter.fd < 0) {
-        (void)!ovnha_child_start(&ring->counter, "ovnha-votes", count_votes, ring, NULL);
-        return false;
+    if (ovnha_task_take(&ring->counter, &outcome, &lacks_quorum)) {
+        ring->counted = outcome.result == OVNHA_OK && !lacks_quorum;
+    } else if (!ovnha_task_is_pending(&ring->counter)) {
+        (void)!ovnha_task_start(&ring->counter, &count_task, ring, NULL);
     }
-    ring->counted = recv(ring->counter.fd, &lacks_quorum, sizeof lacks_quorum,
-                         MSG_DONTWAIT) == (ssize_t)sizeof lacks_quorum &&
-                    !lacks_quorum;
-    ovnha_child_release(&ring->counter);
     return lacks_quorum;
 }

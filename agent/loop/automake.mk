@@ -7,7 +7,9 @@ agent_libhelper_la_SOURCES += \
 	agent/loop/detach.c \
 	agent/loop/detach.h \
 	agent/loop/loop_timer.c \
-	agent/loop/loop_timer.h
+	agent/loop/loop_timer.h \
+	agent/loop/task.c \
+	agent/loop/task.h
 
 # A child for what may block, for the helper and for the command.
 noinst_LTLIBRARIES += agent/libchild.la

@@ -3,6 +3,7 @@
 #include "child.h"
 
 #include <errno.h>
+#include <signal.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -65,6 +66,13 @@ bool ovnha_child_runs(struct ovnha_child *child)
         child->pid = 0;
     }
     return child->pid > 0;
+}
+
+void ovnha_child_kill(const struct ovnha_child *child)
+{
+    if (child->pid > 0) {
+        kill(child->pid, SIGKILL);
+    }
 }
 
 void ovnha_child_end(struct ovnha_child *child)

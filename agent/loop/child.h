@@ -29,6 +29,9 @@ enum ovnha_result ovnha_child_start(struct ovnha_child *child, const char *name,
 /* Whether it has not ended yet.  The descriptor stays, for what it left to be read. */
 bool ovnha_child_runs(struct ovnha_child *child);
 
+/* Sends SIGKILL to a child that has not been reaped. */
+void ovnha_child_kill(const struct ovnha_child *child);
+
 /* Wait for its end: of one that is known to be at it. */
 void ovnha_child_end(struct ovnha_child *child);
 

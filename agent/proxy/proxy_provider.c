@@ -23,7 +23,7 @@ struct remote {
     struct ovnha_remote_events events;
     struct ovnha_wire calls; /* connected when needed */
     ovnha_msec silent_until;
-    struct ovnha_publisher publisher;
+    struct ovnha_task publisher;
 };
 
 static bool needs_restart;
@@ -40,7 +40,6 @@ static bool remote_open(struct ovnha_provider *p)
     if (remote) {
         ovnha_remote_events_init(&remote->events, p->context);
         remote->calls = OVNHA_WIRE_CLOSED;
-        remote->publisher.child = OVNHA_CHILD_NONE;
     }
     p->state = remote;
     return remote != NULL;
@@ -406,18 +405,13 @@ static enum ovnha_result remote_set_attribute(const struct ovnha_provider *p,
 static enum ovnha_result remote_start_score(const struct ovnha_provider *p, int score,
                                             int *fd, struct ovnha_err *err)
 {
-    struct ovnha_publisher *publisher = &remote_of(p)->publisher;
-    const enum ovnha_result result =
-        ovnha_publisher_start(publisher, p->context, score, err);
-
-    *fd = publisher->child.fd;
-    return result;
+    return ovnha_publisher_start(&remote_of(p)->publisher, p->context, score, fd, err);
 }
 
 static enum ovnha_result remote_finish_score(const struct ovnha_provider *p,
                                              struct ovnha_err *err)
 {
-    return ovnha_publisher_take(&remote_of(p)->publisher, err);
+    return ovnha_publisher_finish(&remote_of(p)->publisher, err);
 }
 
 const struct ovnha_provider_class ovnha_proxy_provider = {

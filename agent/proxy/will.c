@@ -2,7 +2,6 @@
 /* Reports the death of a container on behalf of the daemon that ran in it. */
 #include "will.h"
 
-#include <poll.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/socket.h>
@@ -18,7 +17,6 @@
 
 /* If only the daemon has died, a monitor has started another one by then. */
 #define WATCH_MS 60000
-#define SCORE_MS 6000
 #define LIMIT_MS (2 * WATCH_MS)
 
 static ino_t pid_namespace(pid_t pid)
@@ -93,15 +91,11 @@ void ovnha_will_clear(struct ovnha_will *will)
 static enum ovnha_result withdraw_score(const struct ovnha_provider *cluster,
                                         struct ovnha_err *err)
 {
-    struct pollfd done = {.events = POLLIN};
+    int fd;
     const enum ovnha_result result =
-        cluster->ops->start_score(cluster, OVNHA_SCORE_NEVER, &done.fd, err);
+        cluster->ops->start_score(cluster, OVNHA_SCORE_NEVER, &fd, err);
 
-    if (result != OVNHA_OK) {
-        return result;
-    }
-    poll(&done, 1, SCORE_MS);
-    return cluster->ops->finish_score(cluster, err);
+    return result == OVNHA_OK ? cluster->ops->finish_score(cluster, err) : result;
 }
 
 /* The group is never dispatched, so it needs no callbacks. */

@@ -716,7 +716,7 @@ static enum ovnha_result compact(const struct server *server, const char *contro
     static const struct ovnha_invocation invocation = {.durable_dir = "/"};
     static struct ovnha_context context = {.invocation = &invocation};
     struct ovnha_compactor compactor;
-    enum ovnha_result result;
+    struct ovnha_task_outcome outcome;
 
     context.params.settings.db[1].database = &ovnha_databases[0];
     ovnha_text_copy(context.paths.control[1], OVNHA_PATH_SIZE, control_path);
@@ -727,10 +727,11 @@ static enum ovnha_result compact(const struct server *server, const char *contro
                      OVNHA_OK);
     assert_true(ovnha_compactor_runs(&compactor));
     assert_int_equal(compactor.db, 1);
-    UNTIL(ovnha_compactor_take(&compactor, &result, err));
+    UNTIL(ovnha_compactor_take(&compactor, &outcome));
     assert_false(ovnha_compactor_runs(&compactor));
-    assert_false(ovnha_compactor_take(&compactor, &result, err));
-    return result;
+    assert_false(ovnha_compactor_take(&compactor, &outcome));
+    *err = outcome.err;
+    return outcome.result;
 }
 
 static void test_resyncs_do_not_fill_the_disk(void **state)

@@ -207,14 +207,15 @@ bool ovnha_compactor_runs(const struct ovnha_compactor *compactor)
     return find_compaction() && ovnha_now() < find_compaction()->until;
 }
 
-bool ovnha_compactor_take(struct ovnha_compactor *compactor, enum ovnha_result *result,
-                          struct ovnha_err *err)
+bool ovnha_compactor_take(struct ovnha_compactor *compactor,
+                          struct ovnha_task_outcome *outcome)
 {
     if (!find_compaction() || ovnha_compactor_runs(compactor)) {
         return false;
     }
     find_compaction()->until = 0;
-    *result = is_refused ? ovnha_fail(err, OVNHA_ERR_REFUSED, "no room") : OVNHA_OK;
+    outcome->result =
+        is_refused ? ovnha_fail(&outcome->err, OVNHA_ERR_REFUSED, "no room") : OVNHA_OK;
     return true;
 }
 

@@ -744,14 +744,14 @@ void ovnha_file_sync_stop(struct ovnha_file_sync *files)
     (void)files;
 }
 
-MOCK(enum ovnha_result, ovnha_scrubber_start, struct ovnha_child *child,
+MOCK(enum ovnha_result, ovnha_scrubber_start, struct ovnha_task *task,
      const struct ovnha_context *context, size_t i, bool reported, struct ovnha_err *err)
 {
     (void)context;
     (void)i;
     (void)reported;
     (void)err;
-    *child = OVNHA_CHILD_NONE;
+    (void)task;
     return OVNHA_OK;
 }
 

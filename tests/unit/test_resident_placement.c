@@ -82,13 +82,13 @@ static void wait_for_answer(void)
 {
     const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), 60000);
 
-    while (r->membership->placement.child.fd >= 0 &&
+    while (ovnha_task_is_pending(&r->membership->placement.task) &&
            !ovnha_deadline_passed(deadline, ovnha_now())) {
         r->membership->placement.due = deadline;
         ovnha_resident_keep_placement(r);
         usleep(10000);
     }
-    assert_int_equal(r->membership->placement.child.fd, -1);
+    assert_false(ovnha_task_is_pending(&r->membership->placement.task));
 }
 
 /* Nobody serves for a moment then, and clients wait. */
@@ -101,7 +101,7 @@ static void the_scheduler_is_not_asked_in_a_move(void **state)
     ovnha_resident_keep_placement(r);
     r->peers->peer[0].beat.serves = false;
     ovnha_resident_keep_placement(r);
-    assert_int_equal(r->membership->placement.child.fd, -1);
+    assert_false(ovnha_task_is_pending(&r->membership->placement.task));
     r->peers->n_peers = 0;
 }
 
@@ -111,7 +111,7 @@ static void the_helper_goes_on_meanwhile(void **state)
     (void)state;
     r->membership->placement.due = 1;
     ovnha_resident_keep_placement(r);
-    assert_true(r->membership->placement.child.fd >= 0);
+    assert_true(ovnha_task_is_pending(&r->membership->placement.task));
     assert_false(r->membership->placement.barred);
     FILE *file = fopen(go_on, "w");
 
@@ -131,7 +131,7 @@ static void what_is_not_known_stays_as_it_was(void **state)
     ovnha_text_copy(r->membership->configured.node[0].name, OVNHA_NODE_SIZE, "w");
     r->membership->placement.due = 1;
     ovnha_resident_keep_placement(r);
-    assert_true(r->membership->placement.child.fd >= 0);
+    assert_true(ovnha_task_is_pending(&r->membership->placement.task));
     wait_for_answer();
     assert_true(r->membership->placement.possible.known);
     assert_int_equal(r->membership->placement.possible.copies, 2);

@@ -2,9 +2,6 @@
 /* Has a server compact its database, in a child. */
 #include "compactor.h"
 
-#include <sys/socket.h>
-#include <unistd.h>
-
 #include "agent/host/database/ask.h"
 #include "agent/host/preserve/overwrite.h"
 
@@ -17,29 +14,29 @@ struct order {
     bool is_repair;
 };
 
-struct outcome {
-    enum ovnha_result result;
-    struct ovnha_err err;
-};
-
-static void compact(int fd, void *aux)
+static enum ovnha_result compact(const struct ovnha_task_call *call)
 {
-    const struct order *order = aux;
+    const struct order *order = call->aux;
     const struct ovnha_context *context = order->context;
     const struct ovnha_unixctl_command command = {
         "ovsdb-server/compact", {context->params.settings.db[order->db].database->schema}};
     struct ovnha_overwrite overwrite = {
         .action = order->is_repair ? OVNHA_OVERWRITE_REPAIR : OVNHA_OVERWRITE_COMPACT};
-    struct outcome outcome = {.err = {""}};
+    const enum ovnha_result result =
+        ovnha_overwrite_prepare(context, order->db, &overwrite, call->err);
 
-    outcome.result = ovnha_overwrite_prepare(context, order->db, &overwrite, &outcome.err);
-    if (outcome.result == OVNHA_OK) {
-        outcome.result =
-            ovnha_ask_daemon(context->paths.control[order->db], &command, 1, NULL,
-                             ovnha_deadline_after(ovnha_now(), COMPACT_MS), &outcome.err);
-    }
-    (void)!write(fd, &outcome, sizeof outcome);
+    return result != OVNHA_OK
+               ? result
+               : ovnha_ask_daemon(context->paths.control[order->db], &command, 1, NULL,
+                                  ovnha_deadline_after(ovnha_now(), COMPACT_MS),
+                                  call->err);
 }
+
+static const struct ovnha_task_class compact_task = {
+    .name = "ovnha-compact",
+    .run = compact,
+    .lost = "the process that requested the compaction was killed, so the outcome is "
+            "unknown"};
 
 enum ovnha_result ovnha_compactor_start(struct ovnha_compactor *compactor,
                                         const struct ovnha_context *context, size_t db,
@@ -48,31 +45,16 @@ enum ovnha_result ovnha_compactor_start(struct ovnha_compactor *compactor,
     struct order order = {context, db, is_repair};
 
     compactor->db = db;
-    return ovnha_child_start(&compactor->child, "ovnha-compact", compact, &order, err);
+    return ovnha_task_start(&compactor->task, &compact_task, &order, err);
 }
 
 bool ovnha_compactor_runs(const struct ovnha_compactor *compactor)
 {
-    return compactor->child.pid > 0;
+    return ovnha_task_is_pending(&compactor->task);
 }
 
-bool ovnha_compactor_take(struct ovnha_compactor *compactor, enum ovnha_result *result,
-                          struct ovnha_err *err)
+bool ovnha_compactor_take(struct ovnha_compactor *compactor,
+                          struct ovnha_task_outcome *outcome)
 {
-    struct outcome outcome;
-
-    if (!ovnha_compactor_runs(compactor) || ovnha_child_runs(&compactor->child)) {
-        return false;
-    }
-    if (recv(compactor->child.fd, &outcome, sizeof outcome, MSG_DONTWAIT) ==
-        (ssize_t)sizeof outcome) {
-        *result = outcome.result;
-        *err = outcome.err;
-    } else {
-        *result = ovnha_fail(err, OVNHA_ERR_LOST,
-                             "the process that requested the compaction was killed, so "
-                             "the outcome is unknown");
-    }
-    ovnha_child_release(&compactor->child);
-    return true;
+    return ovnha_task_take(&compactor->task, outcome, NULL);
 }

@@ -7,14 +7,14 @@
 
 #include <ovnha/err.h>
 
-#include "agent/loop/child.h"
+#include "agent/loop/task.h"
 #include "agent/base/context.h"
 
 /* Asks a server to compact its database, and lets nobody wait for it: a child sends the
  * command and reads the answer, which comes when it is done. */
 
 struct ovnha_compactor {
-    struct ovnha_child child;
+    struct ovnha_task task;
     size_t db; /* which one it is at; of the caller's */
 };
 
@@ -26,8 +26,8 @@ enum ovnha_result ovnha_compactor_start(struct ovnha_compactor *compactor,
 
 bool ovnha_compactor_runs(const struct ovnha_compactor *compactor);
 
-/* Whether one has ended since the last call: then *result is what came of it. */
-bool ovnha_compactor_take(struct ovnha_compactor *compactor, enum ovnha_result *result,
-                          struct ovnha_err *err);
+/* As ovnha_task_take(). */
+bool ovnha_compactor_take(struct ovnha_compactor *compactor,
+                          struct ovnha_task_outcome *outcome);
 
 #endif

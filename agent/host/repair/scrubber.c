@@ -93,49 +93,41 @@ static void report(const struct pass *pass, const struct ovnha_integrity_verdict
     }
 }
 
-static void scrub(int fd, void *aux)
+static enum ovnha_result scrub(const struct ovnha_task_call *call)
 {
-    struct pass *pass = aux;
-    struct ovnha_scrub_outcome outcome = {.complete = false};
+    struct pass *pass = call->aux;
+    struct ovnha_scrub_outcome *outcome = call->data;
     struct ovnha_integrity_verdict verdict;
 
-    pass->parent = fd;
+    pass->parent = call->fd;
     pass->inode = current_inode(pass);
     pass->log.before_read = before_read;
     pass->log.aux = pass;
     const bool damaged =
         ovnha_integrity_check_running(pass->context, pass->db, &pass->log, &verdict);
 
-    outcome.complete = !pass->aborted && current_inode(pass) == pass->inode;
-    if (damaged && outcome.complete) {
-        report(pass, &verdict, &outcome);
+    outcome->complete = !pass->aborted && current_inode(pass) == pass->inode;
+    if (damaged && outcome->complete) {
+        report(pass, &verdict, outcome);
     }
-    (void)!send(fd, &outcome, sizeof outcome, MSG_NOSIGNAL);
+    return OVNHA_OK;
 }
 
-enum ovnha_result ovnha_scrubber_start(struct ovnha_child *child,
+static const struct ovnha_task_class scrub_task = {
+    .name = "ovnha-scrub", .run = scrub, .data_size = sizeof(struct ovnha_scrub_outcome)};
+
+enum ovnha_result ovnha_scrubber_start(struct ovnha_task *task,
                                        const struct ovnha_context *context, size_t i,
                                        bool reported, struct ovnha_err *err)
 {
     struct pass pass = {.context = context, .db = i, .reported = reported};
 
-    return ovnha_child_start(child, "ovnha-scrub", scrub, &pass, err);
+    return ovnha_task_start(task, &scrub_task, &pass, err);
 }
 
-void ovnha_scrubber_hurry(struct ovnha_child *child)
+void ovnha_scrubber_hurry(const struct ovnha_task *task)
 {
-    (void)!send(child->fd, "", 1, MSG_DONTWAIT | MSG_NOSIGNAL);
-}
-
-bool ovnha_scrubber_take(struct ovnha_child *child, struct ovnha_scrub_outcome *outcome)
-{
-    if (child->pid == 0 || ovnha_child_runs(child)) {
-        return false;
+    if (ovnha_task_is_pending(task)) {
+        (void)!send(task->child.fd, "", 1, MSG_DONTWAIT | MSG_NOSIGNAL);
     }
-    if (recv(child->fd, outcome, sizeof *outcome, MSG_DONTWAIT) !=
-        (ssize_t)sizeof *outcome) {
-        *outcome = (struct ovnha_scrub_outcome){.complete = false};
-    }
-    ovnha_child_release(child);
-    return true;
 }

@@ -2,7 +2,7 @@
 #ifndef OVNHA_AGENT_HOST_SCRUBBER_H
 #define OVNHA_AGENT_HOST_SCRUBBER_H
 
-#include "agent/loop/child.h"
+#include "agent/loop/task.h"
 #include "agent/base/context.h"
 
 /* Verifies the file of a running server once, in a child process.  It reads from the
@@ -17,16 +17,14 @@ struct ovnha_scrub_outcome {
     char warning[OVNHA_ERR_SIZE]; /* why the damaged file was not preserved, or "" */
 };
 
-/* With 'reported', damage is known and is not preserved again. */
-enum ovnha_result ovnha_scrubber_start(struct ovnha_child *child,
+/* With 'reported', damage is known and is not preserved again.  The task's data is a
+ * struct ovnha_scrub_outcome. */
+enum ovnha_result ovnha_scrubber_start(struct ovnha_task *task,
                                        const struct ovnha_context *context, size_t i,
                                        bool reported,
                                        struct ovnha_err *err) OVNHA_MUST_USE;
 
 /* Lifts the rate limit for the rest of this pass. */
-void ovnha_scrubber_hurry(struct ovnha_child *child);
-
-/* Returns true, once, when the pass has ended.  Does not block. */
-bool ovnha_scrubber_take(struct ovnha_child *child, struct ovnha_scrub_outcome *outcome);
+void ovnha_scrubber_hurry(const struct ovnha_task *task);
 
 #endif

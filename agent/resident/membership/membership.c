@@ -11,8 +11,6 @@ struct resident_membership *ovnha_membership_create(void)
     if (!membership) {
         return NULL;
     }
-    membership->nodes.child = OVNHA_CHILD_NONE;
-    membership->placement.child = OVNHA_CHILD_NONE;
     return membership;
 }
 
@@ -89,5 +87,5 @@ void ovnha_membership_corosync_lost(struct resident *r)
 
 void ovnha_membership_stop_placement(struct resident *r)
 {
-    ovnha_child_release(&r->membership->placement.child);
+    ovnha_task_abandon(&r->membership->placement.task);
 }

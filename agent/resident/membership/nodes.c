@@ -3,7 +3,6 @@
 #include "private.h"
 
 #include <fcntl.h>
-#include <poll.h>
 #include <stdio.h>
 
 #include <qb/qblog.h>
@@ -73,42 +72,39 @@ static void read_again(struct resident *r)
                                                          : LOOK_UP_AGAIN_MS);
 }
 
-static int32_t looked_up(int32_t fd, int32_t events, void *aux)
+static void looked_up(void *aux)
 {
     struct resident *r = aux;
 
-    (void)events;
-    qb_loop_poll_del(r->loop, fd);
-    ovnha_child_end(&r->membership->nodes.child);
+    ovnha_task_abandon(&r->membership->nodes.lookup); /* the result is in a file */
     read_again(r);
     ovnha_resident_wake(r);
-    return 0;
 }
 
-/* Our end of the pair can be read when the program has ended. */
-static void become_look_up(int fd, void *aux)
+/* If another program replaces the child, the task ends when that program does. */
+static enum ovnha_result refresh(const struct ovnha_task_call *call)
 {
-    const struct resident *r = aux;
+    const struct resident *r = call->aux;
 
-    fcntl(fd, F_SETFD, 0);
+    fcntl(call->fd, F_SETFD, 0);
     r->cluster->ops->refresh_nodes(r->cluster);
+    return OVNHA_OK;
 }
+
+static const struct ovnha_task_class lookup_task = {.name = "ovnha-nodes",
+                                                    .run = refresh};
 
 static void look_up(void *aux)
 {
     struct resident *r = aux;
-    struct ovnha_err err = {"cannot add the child process to the event loop"};
+    struct ovnha_task *task = &r->membership->nodes.lookup;
+    struct ovnha_err err;
 
-    if (r->membership->nodes.child.fd >= 0) {
-        return;
-    }
-    if (ovnha_child_start(&r->membership->nodes.child, "ovnha-nodes", become_look_up, r,
-                          &err) != OVNHA_OK ||
-        qb_loop_poll_add(r->loop, QB_LOOP_LOW, r->membership->nodes.child.fd, POLLIN, r,
-                         looked_up) != 0) {
+    if (!ovnha_task_is_pending(task) &&
+        (ovnha_task_start(task, &lookup_task, r, &err) != OVNHA_OK ||
+         ovnha_task_watch(task, r->loop, QB_LOOP_LOW, looked_up, r, &err) != OVNHA_OK)) {
         qb_log(LOG_WARNING, "cannot look up the cluster's nodes, retrying in %d s: %s",
                LOOK_UP_AGAIN_MS / 1000, err.text);
-        ovnha_child_release(&r->membership->nodes.child);
         ovnha_loop_timer_set(r->membership->nodes.timer, LOOK_UP_AGAIN_MS);
     }
 }
@@ -153,6 +149,6 @@ void ovnha_resident_look_up_nodes(struct resident *r)
 
 void ovnha_resident_forget_nodes(struct resident *r)
 {
-    ovnha_child_release(&r->membership->nodes.child);
+    ovnha_task_abandon(&r->membership->nodes.lookup);
     ovnha_loop_timer_close(r->membership->nodes.timer);
 }

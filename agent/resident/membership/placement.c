@@ -2,9 +2,6 @@
 /* Asks where copies may run, when the configuration has changed. */
 #include "private.h"
 
-#include <sys/socket.h>
-#include <unistd.h>
-
 #include <qb/qblog.h>
 
 #include <ovnha/eligibility.h>
@@ -28,30 +25,28 @@
  * The child.
  */
 
-struct answer {
-    enum ovnha_result result;
-    struct ovnha_placement placement;
-    struct ovnha_err err;
-};
-
 /* Opens a provider of its own, because the daemon's connections are in use. */
-static void ask(int fd, void *aux)
+static enum ovnha_result ask(const struct ovnha_task_call *call)
 {
-    const struct resident *r = aux;
+    const struct resident *r = call->aux;
     struct ovnha_provider own = {.ops = r->cluster->ops, .context = r->context};
-    struct answer answer = {.result = OVNHA_OK};
 
-    alarm(LIMIT_S);
-    if (own.ops->open(&own)) {
-        answer.result =
-            own.ops->get_placement(&own, r->membership->placement.asks_whether_barred,
-                                   &answer.placement, &answer.err);
-        own.ops->close(&own);
-    } else {
-        answer.result = ovnha_fail(&answer.err, OVNHA_ERR_SYSTEM, "out of memory");
+    if (!own.ops->open(&own)) {
+        return ovnha_fail(call->err, OVNHA_ERR_SYSTEM, "out of memory");
     }
-    (void)!write(fd, &answer, sizeof answer);
+    const enum ovnha_result result = own.ops->get_placement(
+        &own, r->membership->placement.asks_whether_barred, call->data, call->err);
+
+    own.ops->close(&own);
+    return result;
 }
+
+static const struct ovnha_task_class placement_task = {
+    .name = "ovnha-placement",
+    .run = ask,
+    .data_size = sizeof(struct ovnha_placement),
+    .limit_s = LIMIT_S,
+    .lost = "Pacemaker did not respond"};
 
 /*
  * The helper.
@@ -62,50 +57,36 @@ static void start_asking(struct resident *r, bool whether_barred)
     struct ovnha_err err;
 
     r->membership->placement.asks_whether_barred = whether_barred;
-    if (ovnha_child_start(&r->membership->placement.child, "ovnha-placement", ask, r,
-                          &err) != OVNHA_OK) {
+    if (ovnha_task_start(&r->membership->placement.task, &placement_task, r, &err) !=
+        OVNHA_OK) {
         qb_log(LOG_WARNING, "%s", err.text);
     }
 }
 
 /* Pacemaker calls a copy barred, too, whose own score says so. */
-static void take(struct resident *r, const struct answer *answer)
+static void take_answer(struct resident *r)
 {
-    if (answer->result != OVNHA_OK) {
+    struct resident_placement *placement = &r->membership->placement;
+    struct ovnha_task_outcome outcome;
+    struct ovnha_placement answer;
+
+    if (!ovnha_task_take(&placement->task, &outcome, &answer)) {
+        return;
+    }
+    if (outcome.result != OVNHA_OK) {
         qb_log(LOG_WARNING, "cannot determine on which nodes the resource can run: %s",
-               answer->err.text);
-    } else if (!r->membership->placement.asks_whether_barred) {
-        r->membership->placement.possible = answer->placement;
+               outcome.err.text);
+    } else if (!placement->asks_whether_barred) {
+        placement->possible = answer;
     }
-    if (r->membership->placement.asks_whether_barred) {
-        r->membership->placement.live = answer->placement;
-        r->membership->placement.live.known = answer->result == OVNHA_OK;
-        r->membership->placement.barred =
-            answer->result == OVNHA_OK && ovnha_pacemaker_score_known(r) &&
-            ovnha_pacemaker_score(r) > OVNHA_SCORE_NEVER &&
-            ovnha_placement_barred(&answer->placement, ovnha_instance_node(r));
+    if (placement->asks_whether_barred) {
+        placement->live = answer;
+        placement->live.known = outcome.result == OVNHA_OK;
+        placement->barred = outcome.result == OVNHA_OK &&
+                            ovnha_pacemaker_score_known(r) &&
+                            ovnha_pacemaker_score(r) > OVNHA_SCORE_NEVER &&
+                            ovnha_placement_barred(&answer, ovnha_instance_node(r));
     }
-}
-
-/* False while the child is at it. */
-static bool take_answer(struct resident *r)
-{
-    struct answer answer;
-
-    if (r->membership->placement.child.fd < 0) {
-        return true;
-    }
-    if (ovnha_child_runs(&r->membership->placement.child)) {
-        return false;
-    }
-    if (recv(r->membership->placement.child.fd, &answer, sizeof answer, MSG_DONTWAIT) !=
-        (ssize_t)sizeof answer) {
-        answer.result =
-            ovnha_fail(&answer.err, OVNHA_ERR_TIMEOUT, "Pacemaker did not respond");
-    }
-    ovnha_child_release(&r->membership->placement.child);
-    take(r, &answer);
-    return true;
 }
 
 /* Before there is a record, and while it does not name its members. */
@@ -174,7 +155,9 @@ void ovnha_resident_keep_placement(struct resident *r)
     if (!r->membership->placement.due || !is_needed) {
         ovnha_resident_placement_changed(r);
     }
-    if (take_answer(r) && ovnha_deadline_passed(r->membership->placement.due, now)) {
+    take_answer(r);
+    if (!ovnha_task_is_pending(&r->membership->placement.task) &&
+        ovnha_deadline_passed(r->membership->placement.due, now)) {
         r->membership->placement.due = ovnha_deadline_after(now, EVERY_MS);
         /* A stalled node that awaits others needs both answers, in turn. */
         start_asking(r, !awaits ||

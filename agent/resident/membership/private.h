@@ -2,7 +2,7 @@
 #ifndef OVNHA_AGENT_RESIDENT_MEMBERSHIP_PRIVATE_H
 #define OVNHA_AGENT_RESIDENT_MEMBERSHIP_PRIVATE_H
 
-#include "agent/loop/child.h"
+#include "agent/loop/task.h"
 #include "agent/loop/loop_timer.h"
 #include "agent/resident/membership.h"
 
@@ -10,13 +10,13 @@
 
 struct resident_nodes {
     struct ovnha_loop_timer *timer;
-    struct ovnha_child child; /* runs the lookup */
+    struct ovnha_task lookup;
 };
 
 struct resident_placement {
     struct ovnha_placement possible; /* by the configuration alone */
     bool barred;                     /* a rule prevents this node's promotion */
-    struct ovnha_child child;
+    struct ovnha_task task;
     bool asks_whether_barred; /* the child determines `barred`, not `possible` */
     ovnha_msec due;
     ovnha_msec stalled_at;       /* since when no node can be promoted, or 0 */

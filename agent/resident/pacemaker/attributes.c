@@ -9,10 +9,8 @@
 
 #include <stdio.h>
 #include <string.h>
-#include <sys/socket.h>
 #include <sys/stat.h>
 #include <time.h>
-#include <unistd.h>
 
 #include <qb/qblog.h>
 
@@ -115,16 +113,17 @@ struct order {
     const char *value;
 };
 
-static void write_attribute(int fd, void *aux)
+static enum ovnha_result write_attribute(const struct ovnha_task_call *call)
 {
-    const struct order *order = aux;
-    struct ovnha_err err;
-    const enum ovnha_result result = order->cluster->ops->set_attribute(
-        order->cluster, order->name, order->value,
-        ovnha_deadline_after(ovnha_now(), WRITE_MS), &err);
+    const struct order *order = call->aux;
 
-    (void)!write(fd, &result, sizeof result);
+    return order->cluster->ops->set_attribute(order->cluster, order->name, order->value,
+                                              ovnha_deadline_after(ovnha_now(), WRITE_MS),
+                                              call->err);
 }
+
+static const struct ovnha_task_class attribute_task = {.name = "ovnha-attribute",
+                                                       .run = write_attribute};
 
 static void start_writing(struct resident *r, enum resident_attribute which)
 {
@@ -133,8 +132,8 @@ static void start_writing(struct resident *r, enum resident_attribute which)
     struct ovnha_err err;
 
     ovnha_announcement_begin(&r->pacemaker->attributes.value[which]);
-    if (ovnha_child_start(&r->pacemaker->attributes.child, "ovnha-attribute",
-                          write_attribute, &order, &err) != OVNHA_OK) {
+    if (ovnha_task_start(&r->pacemaker->attributes.task, &attribute_task, &order, &err) !=
+        OVNHA_OK) {
         ovnha_announcement_end(&r->pacemaker->attributes.value[which], false,
                                ovnha_now());
         qb_log(LOG_WARNING, "%s", err.text);
@@ -146,20 +145,14 @@ static void start_writing(struct resident *r, enum resident_attribute which)
 /* False while one is being written. */
 static bool take_written(struct resident *r)
 {
-    enum ovnha_result result = OVNHA_ERR_LOST;
+    struct ovnha_task_outcome outcome;
 
-    if (r->pacemaker->attributes.child.fd < 0) {
-        return true;
+    if (ovnha_task_take(&r->pacemaker->attributes.task, &outcome, NULL)) {
+        ovnha_announcement_end(
+            &r->pacemaker->attributes.value[r->pacemaker->attributes.writing],
+            outcome.result == OVNHA_OK, ovnha_now());
     }
-    if (ovnha_child_runs(&r->pacemaker->attributes.child)) {
-        return false;
-    }
-    (void)!recv(r->pacemaker->attributes.child.fd, &result, sizeof result, MSG_DONTWAIT);
-    ovnha_child_release(&r->pacemaker->attributes.child);
-    ovnha_announcement_end(
-        &r->pacemaker->attributes.value[r->pacemaker->attributes.writing],
-        result == OVNHA_OK, ovnha_now());
-    return true;
+    return !ovnha_task_is_pending(&r->pacemaker->attributes.task);
 }
 
 /* A demote can wait for a busy server before the phase shows it. */
@@ -258,24 +251,29 @@ static uint64_t certificates_stamp(const struct resident *r)
     return stamp;
 }
 
-static void ask(int fd, void *aux)
+static enum ovnha_result ask(const struct ovnha_task_call *call)
 {
-    const struct resident *r = aux;
-    const struct ovnha_tls_end end = ovnha_tls_first_end(
-        &r->context->params, ovnha_deadline_after(ovnha_now(), ASK_MS));
+    const struct resident *r = call->aux;
+    struct ovnha_tls_end *end = call->data;
 
-    if (end.file) {
-        (void)!write(fd, &end, sizeof end);
-    }
+    *end = ovnha_tls_first_end(&r->context->params,
+                               ovnha_deadline_after(ovnha_now(), ASK_MS));
+    return end->file ? OVNHA_OK : OVNHA_ERR_MISSING;
 }
+
+static const struct ovnha_task_class certificate_task = {
+    .name = "ovnha-certificate", .run = ask, .data_size = sizeof(struct ovnha_tls_end)};
 
 static void take_answer(struct resident *r)
 {
     struct ovnha_tls_end end; /* its `file` was the child's */
+    struct ovnha_task_outcome outcome;
     const time_t now = time(NULL);
 
-    r->pacemaker->certificate.known = recv(r->pacemaker->certificate.child.fd, &end,
-                                           sizeof end, MSG_DONTWAIT) == sizeof end;
+    if (!ovnha_task_take(&r->pacemaker->certificate.task, &outcome, &end)) {
+        return;
+    }
+    r->pacemaker->certificate.known = outcome.result == OVNHA_OK;
     r->pacemaker->certificate.ends[0] = '\0';
     if (r->pacemaker->certificate.known &&
         ovnha_tls_ends_soon(end.from, end.until, now)) {
@@ -298,11 +296,8 @@ void ovnha_resident_watch_certificate(struct resident *r)
     struct resident_certificate *certificate = &r->pacemaker->certificate;
     struct ovnha_err err;
 
-    if (certificate->child.fd >= 0 && !ovnha_child_runs(&certificate->child)) {
-        take_answer(r);
-        ovnha_child_release(&certificate->child);
-    }
-    if (certificate->child.fd >= 0 || !uses_tls(r)) {
+    take_answer(r);
+    if (ovnha_task_is_pending(&certificate->task) || !uses_tls(r)) {
         return;
     }
     const uint64_t stamp = certificates_stamp(r);
@@ -313,8 +308,7 @@ void ovnha_resident_watch_certificate(struct resident *r)
     }
     certificate->stamp = stamp;
     certificate->due = ovnha_deadline_after(ovnha_now(), ASK_EVERY_MS);
-    if (ovnha_child_start(&certificate->child, "ovnha-certificate", ask, r, &err) !=
-        OVNHA_OK) {
+    if (ovnha_task_start(&certificate->task, &certificate_task, r, &err) != OVNHA_OK) {
         qb_log(LOG_WARNING, "%s", err.text);
     }
 }

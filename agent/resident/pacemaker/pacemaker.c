@@ -12,8 +12,6 @@ struct resident_pacemaker *ovnha_pacemaker_create(void)
         return NULL;
     }
     pacemaker->score.published = OVNHA_SCORE_NEVER;
-    pacemaker->attributes.child = OVNHA_CHILD_NONE;
-    pacemaker->certificate.child = OVNHA_CHILD_NONE;
     return pacemaker;
 }
 
@@ -79,6 +77,6 @@ const char *ovnha_pacemaker_awaited(const struct resident *r, size_t i)
 
 void ovnha_pacemaker_stop_attributes(struct resident *r)
 {
-    ovnha_child_release(&r->pacemaker->attributes.child);
-    ovnha_child_release(&r->pacemaker->certificate.child);
+    ovnha_task_abandon(&r->pacemaker->attributes.task);
+    ovnha_task_abandon(&r->pacemaker->certificate.task);
 }

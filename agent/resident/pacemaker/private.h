@@ -5,7 +5,7 @@
 #include <ovnha/announcement.h>
 #include <ovnha/eligibility.h>
 
-#include "agent/loop/child.h"
+#include "agent/loop/task.h"
 #include "agent/host/operation/worker.h"
 #include "agent/resident/pacemaker.h"
 
@@ -67,7 +67,7 @@ enum resident_attribute {
 
 struct resident_attributes {
     struct ovnha_announcement value[RESIDENT_N_ATTRIBUTES];
-    struct ovnha_child child;
+    struct ovnha_task task;
     enum resident_attribute writing; /* by the child */
     size_t n_awaited;
     char awaited[OVNHA_NODES_MAX][OVNHA_NODE_SIZE];
@@ -80,8 +80,8 @@ struct resident_certificate {
     bool known;
     char ends[32]; /* "2026-12-31 23:59:59Z"; "": not soon */
     ovnha_msec due;
-    uint64_t stamp;           /* of the files when they were last read */
-    struct ovnha_child child; /* runs openssl */
+    uint64_t stamp;         /* of the files when they were last read */
+    struct ovnha_task task; /* runs openssl */
 };
 
 struct resident_pacemaker {

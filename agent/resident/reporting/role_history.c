@@ -5,7 +5,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/socket.h>
 #include <sys/statvfs.h>
 #include <time.h>
 
@@ -13,6 +12,7 @@
 
 #include <ovnha/text.h>
 
+#include "agent/loop/task.h"
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
@@ -49,7 +49,7 @@ struct ovnha_role_history {
 
     struct ovnha_role_changes unwritten;
     bool added; /* since the child started */
-    struct ovnha_child child;
+    struct ovnha_task task;
     ovnha_msec write_at;
     int retry_ms; /* 0: the last write succeeded */
 };
@@ -211,31 +211,28 @@ void ovnha_role_history_expect(struct resident *r, const char *uuid,
  * Writing.
  */
 
-struct outcome {
-    enum ovnha_result result;
-    size_t n_damaged;
-    struct ovnha_err err;
-};
-
-static void write_entries(int fd, void *aux)
+/* The data is the number of damaged lines that were removed. */
+static enum ovnha_result write_entries(const struct ovnha_task_call *call)
 {
-    const struct resident *r = aux;
+    const struct resident *r = call->aux;
     const char *record = r->context->paths.record, *slash = strrchr(record, '/');
     char path[OVNHA_PATH_SIZE + sizeof OVNHA_ROLE_CHANGES_FILE];
-    struct outcome outcome = {.result = OVNHA_OK};
     struct statvfs disk;
 
     snprintf(path, sizeof path, "%.*s" OVNHA_ROLE_CHANGES_FILE,
              slash ? (int)(slash + 1 - record) : 0, record);
     if (statvfs(record, &disk) == 0 && disk.f_bfree * disk.f_frsize < MIN_FREE_BYTES) {
-        outcome.result = ovnha_fail(&outcome.err, OVNHA_ERR_SYSTEM, "the disk is full");
-    } else {
-        outcome.result =
-            ovnha_role_changes_merge(path, &r->reporting->role_history->unwritten,
-                                     &outcome.n_damaged, &outcome.err);
+        return ovnha_fail(call->err, OVNHA_ERR_SYSTEM, "the disk is full");
     }
-    (void)send(fd, &outcome, sizeof outcome, MSG_NOSIGNAL);
+    return ovnha_role_changes_merge(path, &r->reporting->role_history->unwritten,
+                                    call->data, call->err);
 }
+
+static const struct ovnha_task_class write_task = {.name = "ovnha-history",
+                                                   .run = write_entries,
+                                                   .data_size = sizeof(size_t),
+                                                   .lost =
+                                                       "the writing process was killed"};
 
 static void retry_later(struct ovnha_role_history *h, const char *why)
 {
@@ -250,22 +247,22 @@ static void retry_later(struct ovnha_role_history *h, const char *why)
 
 static void take_outcome(struct ovnha_role_history *h)
 {
-    struct outcome outcome;
+    struct ovnha_task_outcome outcome;
+    size_t n_damaged;
 
-    if (recv(h->child.fd, &outcome, sizeof outcome, MSG_DONTWAIT) !=
-        (ssize_t)sizeof outcome) {
-        retry_later(h, "the writing process was killed");
-    } else if (outcome.result != OVNHA_OK) {
-        retry_later(h, outcome.err.text);
-    } else {
-        if (outcome.n_damaged) {
-            qb_log(LOG_WARNING, "removed %zu damaged line%s from the role history",
-                   outcome.n_damaged, outcome.n_damaged == 1 ? "" : "s");
-        }
-        h->retry_ms = 0;
-        h->unwritten.n = h->added ? h->unwritten.n : 0;
+    if (!ovnha_task_take(&h->task, &outcome, &n_damaged)) {
+        return;
     }
-    ovnha_child_release(&h->child);
+    if (outcome.result != OVNHA_OK) {
+        retry_later(h, outcome.err.text);
+        return;
+    }
+    if (n_damaged) {
+        qb_log(LOG_WARNING, "removed %zu damaged line%s from the role history", n_damaged,
+               n_damaged == 1 ? "" : "s");
+    }
+    h->retry_ms = 0;
+    h->unwritten.n = h->added ? h->unwritten.n : 0;
 }
 
 /* On a full disk, any free space is left to the databases and the replication state. */
@@ -274,12 +271,12 @@ static void start_writing(struct resident *r)
     struct ovnha_role_history *h = r->reporting->role_history;
     struct ovnha_err err;
 
-    if (h->child.fd >= 0 || h->unwritten.n == 0 || *ovnha_resident_write_trouble(r)) {
+    if (ovnha_task_is_pending(&h->task) || h->unwritten.n == 0 ||
+        *ovnha_resident_write_trouble(r)) {
         return;
     }
     h->added = false;
-    if (ovnha_child_start(&h->child, "ovnha-history", write_entries, r, &err) !=
-        OVNHA_OK) {
+    if (ovnha_task_start(&h->task, &write_task, r, &err) != OVNHA_OK) {
         retry_later(h, err.text);
     }
 }
@@ -292,9 +289,7 @@ void ovnha_role_history_run(struct resident *r)
         return;
     }
     ovnha_role_history_observe(r);
-    if (h->child.fd >= 0 && !ovnha_child_runs(&h->child)) {
-        take_outcome(h);
-    }
+    take_outcome(h);
     if (ovnha_deadline_passed(h->write_at, ovnha_now()) &&
         !ovnha_sync_record(r)->attempt_node[0] &&
         ovnha_resident_may(r, RESIDENT_WRITE_ATTRIBUTES)) {
@@ -309,7 +304,6 @@ struct ovnha_role_history *ovnha_role_history_create(void)
     if (h) {
         h->started_at = h->observed_at = ovnha_now();
         h->state = OVNHA_FORMER_NOT_SERVING;
-        h->child = OVNHA_CHILD_NONE;
     }
     return h;
 }
@@ -321,11 +315,9 @@ void ovnha_role_history_destroy(struct resident *r)
     if (!h) {
         return;
     }
-    if (h->child.fd >= 0 && !ovnha_child_runs(&h->child)) {
-        take_outcome(h);
-    }
+    take_outcome(h);
     start_writing(r);
-    ovnha_child_release(&h->child);
+    ovnha_task_abandon(&h->task);
     free(h);
     r->reporting->role_history = NULL;
 }

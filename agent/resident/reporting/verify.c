@@ -4,7 +4,6 @@
 
 #include <fcntl.h>
 #include <poll.h>
-#include <signal.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -12,6 +11,7 @@
 #include <ovnha/text.h>
 
 #include "agent/host/verify/verify_steps.h"
+#include "agent/loop/child.h"
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/peers.h"
@@ -41,7 +41,6 @@ struct ovnha_verify {
     json_t *answer; /* NULL while the child works on it */
     struct ovnha_child child;
     struct jsonrpc_socket to_child; /* on child.fd */
-    struct ovnha_child killed;      /* not reaped yet */
 };
 
 static const char *text_of(const json_t *object, const char *key)
@@ -80,7 +79,7 @@ static struct ovnha_verify *state_of(struct resident *r)
     if (!r->reporting->verify) {
         r->reporting->verify = calloc(1, sizeof *r->reporting->verify);
         if (r->reporting->verify) {
-            r->reporting->verify->child = r->reporting->verify->killed = OVNHA_CHILD_NONE;
+            r->reporting->verify->child = OVNHA_CHILD_NONE;
         }
     }
     return r->reporting->verify;
@@ -99,10 +98,9 @@ static void stop_child(struct resident *r)
     }
     qb_loop_poll_del(r->loop, v->child.fd);
     jsonrpc_close(&v->to_child);
-    kill(v->child.pid, SIGKILL);
-    ovnha_child_release(&v->killed);
-    v->killed.pid = v->child.pid;
-    v->child = OVNHA_CHILD_NONE;
+    v->child.fd = -1; /* closed with `to_child` */
+    ovnha_child_kill(&v->child);
+    ovnha_child_release(&v->child);
 }
 
 static void end_session(struct resident *r)
@@ -456,7 +454,6 @@ void ovnha_verify_run(struct resident *r)
     if (!v) {
         return;
     }
-    (void)ovnha_child_runs(&v->killed);
     if (v->asked.request && !ovnha_request_is_awaited(v->asked.request)) {
         send_end(r, v->asked.step);
         reply(r, NULL);
@@ -481,7 +478,6 @@ void ovnha_verify_free(struct resident *r)
         json_decref(v->asked.step);
         json_decref(v->asked.answers);
         end_session(r);
-        ovnha_child_release(&v->killed);
     }
     free(v);
     r->reporting->verify = NULL;

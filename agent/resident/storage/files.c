@@ -222,13 +222,12 @@ static void take_outcome(struct resident *r)
 {
     const size_t i = r->storage->files.compactor.db;
     const char *name = ovnha_instance_settings(r)->db[i].database->name;
-    enum ovnha_result result;
-    struct ovnha_err err;
+    struct ovnha_task_outcome outcome;
 
-    if (!ovnha_compactor_take(&r->storage->files.compactor, &result, &err)) {
+    if (!ovnha_compactor_take(&r->storage->files.compactor, &outcome)) {
         return;
     }
-    if (result == OVNHA_OK) {
+    if (outcome.result == OVNHA_OK) {
         r->storage->files.n_compacted[i]++;
         r->storage->files.wanted_at[i] = 0;
         r->storage->files.compacted_size[i] =
@@ -243,7 +242,7 @@ static void take_outcome(struct resident *r)
     } else {
         r->storage->files.compact_again_at =
             ovnha_deadline_after(ovnha_now(), OVNHA_COMPACTION_RETRY_MS);
-        qb_log(LOG_WARNING, "%s: compaction failed: %s", name, err.text);
+        qb_log(LOG_WARNING, "%s: compaction failed: %s", name, outcome.err.text);
     }
 }
 

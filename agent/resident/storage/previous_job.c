@@ -2,13 +2,12 @@
 /* Schedules the child process that keeps each database's contents before a resync. */
 #include "previous_job.h"
 
-#include <signal.h>
 #include <sys/resource.h>
 #include <sys/socket.h>
 
 #include <ovnha/text.h>
 
-#include "agent/loop/child.h"
+#include "agent/loop/task.h"
 #include "agent/base/log.h"
 #include "agent/host/database/file_stamp.h"
 #include "agent/host/preserve/previous_files.h"
@@ -27,10 +26,10 @@ struct message {
 };
 
 static struct {
-    struct ovnha_child child;
+    struct ovnha_task task;
     ovnha_msec started_at, space_checked_at, busy_since;
     uint64_t stamp[OVNHA_DB_MAX]; /* of the database files at the last start */
-} job = {.child = {.fd = -1}};
+} job;
 
 /*
  * The child has no log, so it sends its messages to the daemon.
@@ -50,15 +49,19 @@ static void send_message(int priority, const char *function, const char *file,
     (void)send(message_fd, &message, sizeof message, MSG_NOSIGNAL);
 }
 
-static void update(int fd, void *aux)
+static enum ovnha_result update(const struct ovnha_task_call *call)
 {
-    const struct ovnha_context *context = aux;
+    const struct ovnha_context *context = call->aux;
 
-    message_fd = fd;
+    message_fd = call->fd;
     ovnha_log_begin(context->invocation, send_message);
     (void)setpriority(PRIO_PROCESS, 0, NICENESS);
     ovnha_previous_files_update(context);
+    return OVNHA_OK;
 }
+
+static const struct ovnha_task_class update_task = {.name = "ovnha-previous",
+                                                    .run = update};
 
 /*
  * The daemon.
@@ -68,8 +71,9 @@ static void log_messages(void)
 {
     struct message message;
 
-    while (recv(job.child.fd, &message, sizeof message, MSG_DONTWAIT) ==
-           (ssize_t)sizeof message) {
+    while (ovnha_task_is_pending(&job.task) &&
+           recv(job.task.child.fd, &message, sizeof message, MSG_DONTWAIT) ==
+               (ssize_t)sizeof message) {
         ovnha_log(message.priority, "%s", message.text);
     }
 }
@@ -113,8 +117,7 @@ static void start(const struct ovnha_context *context, ovnha_msec now)
     for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
         job.stamp[i] = ovnha_file_stamp(context->paths.file[i]);
     }
-    if (ovnha_child_start(&job.child, "ovnha-previous", update, (void *)context, &err) !=
-        OVNHA_OK) {
+    if (ovnha_task_start(&job.task, &update_task, (void *)context, &err) != OVNHA_OK) {
         ovnha_log(LOG_DEBUG,
                   "cannot update the database copies kept from before resyncs: %s",
                   err.text);
@@ -130,27 +133,20 @@ void ovnha_previous_job_run(const struct ovnha_context *context, bool busy)
     } else if (!job.busy_since) {
         job.busy_since = now;
     }
-    if (job.child.fd >= 0) {
-        const bool running = ovnha_child_runs(&job.child);
+    const bool has_ended = ovnha_task_wait(&job.task, 0);
 
-        log_messages();
-        if (running) {
-            return;
-        }
-        ovnha_child_release(&job.child);
+    log_messages();
+    if (has_ended) {
+        ovnha_task_abandon(&job.task);
     }
-    if ((!busy || now - job.busy_since >= BUSY_MS) && is_due(context, now)) {
+    if (!ovnha_task_is_pending(&job.task) && (!busy || now - job.busy_since >= BUSY_MS) &&
+        is_due(context, now)) {
         start(context, now);
     }
 }
 
 void ovnha_previous_job_stop(void)
 {
-    if (job.child.pid > 0) {
-        kill(job.child.pid, SIGKILL);
-    }
-    if (job.child.fd >= 0) {
-        log_messages();
-        ovnha_child_release(&job.child);
-    }
+    log_messages();
+    ovnha_task_kill(&job.task);
 }

@@ -17,7 +17,7 @@
 #define REQUEST_INTERVAL_MS 2000
 
 struct scrubbed_file {
-    struct ovnha_child child;
+    struct ovnha_task task;
     ovnha_msec ended_at;
     bool requested;
     bool outdated; /* the running pass started before the file was rewritten */
@@ -35,9 +35,8 @@ struct ovnha_scrub *ovnha_scrub_create(const struct ovnha_context *context)
 {
     struct ovnha_scrub *scrub = calloc(1, sizeof *scrub);
 
-    for (size_t i = 0; scrub && i < OVNHA_DB_MAX; i++) {
+    if (scrub) {
         scrub->context = context;
-        scrub->file[i].child = OVNHA_CHILD_NONE;
     }
     return scrub;
 }
@@ -45,7 +44,7 @@ struct ovnha_scrub *ovnha_scrub_create(const struct ovnha_context *context)
 void ovnha_scrub_destroy(struct ovnha_scrub *scrub)
 {
     for (size_t i = 0; scrub && i < OVNHA_DB_MAX; i++) {
-        ovnha_child_release(&scrub->file[i].child);
+        ovnha_task_abandon(&scrub->file[i].task);
     }
     free(scrub);
 }
@@ -71,12 +70,12 @@ static void start_pass(struct ovnha_scrub *scrub, size_t i, ovnha_msec now)
     struct scrubbed_file *file = &scrub->file[i];
     struct ovnha_err err;
 
-    if (ovnha_scrubber_start(&file->child, scrub->context, i, file->damage[0] != '\0',
+    if (ovnha_scrubber_start(&file->task, scrub->context, i, file->damage[0] != '\0',
                              &err) != OVNHA_OK) {
         qb_log(LOG_WARNING, "cannot verify %s: %s", scrub->context->paths.file[i],
                err.text);
     } else if (file->requested) {
-        ovnha_scrubber_hurry(&file->child);
+        ovnha_scrubber_hurry(&file->task);
     }
     file->requested = false;
     file->outdated = false;
@@ -87,8 +86,9 @@ void ovnha_scrub_run(struct ovnha_scrub *scrub, size_t i, bool may_start, ovnha_
 {
     struct scrubbed_file *file = &scrub->file[i];
     struct ovnha_scrub_outcome outcome;
+    struct ovnha_task_outcome ended;
 
-    if (ovnha_scrubber_take(&file->child, &outcome)) {
+    if (ovnha_task_take(&file->task, &ended, &outcome)) {
         file->ended_at = now;
         if (outcome.complete && !file->outdated) {
             take_outcome(file, scrub->context->paths.file[i], &outcome);
@@ -97,7 +97,7 @@ void ovnha_scrub_run(struct ovnha_scrub *scrub, size_t i, bool may_start, ovnha_
     if (!file->ended_at) {
         file->ended_at = now; /* the start of the server has verified it */
     }
-    if (may_start && file->child.pid == 0 &&
+    if (may_start && !ovnha_task_is_pending(&file->task) &&
         ovnha_deadline_passed(file->ended_at +
                                   (file->requested ? REQUEST_INTERVAL_MS : INTERVAL_MS),
                               now)) {
@@ -109,8 +109,8 @@ void ovnha_scrub_request(struct ovnha_scrub *scrub, size_t i)
 {
     struct scrubbed_file *file = &scrub->file[i];
 
-    if (!file->requested && file->child.pid > 0) {
-        ovnha_scrubber_hurry(&file->child);
+    if (!file->requested) {
+        ovnha_scrubber_hurry(&file->task);
     }
     file->requested = true;
 }

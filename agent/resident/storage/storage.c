@@ -11,7 +11,6 @@ struct resident_storage *ovnha_storage_create(const struct ovnha_context *contex
     if (!storage) {
         return NULL;
     }
-    storage->files.compactor.child = OVNHA_CHILD_NONE;
     storage->files.scrub = ovnha_scrub_create(context);
     if (!storage->files.scrub) {
         free(storage);
@@ -81,5 +80,5 @@ void ovnha_storage_stop(struct resident *r)
     ovnha_file_sync_stop(storage->files.sync);
     ovnha_scrub_destroy(storage->files.scrub);
     storage->files.scrub = NULL;
-    ovnha_child_release(&storage->files.compactor.child);
+    ovnha_task_abandon(&storage->files.compactor.task);
 }

@@ -5,13 +5,11 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <poll.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/socket.h>
 #include <unistd.h>
 
-#include "agent/loop/child.h"
+#include "agent/loop/task.h"
 #include "agent/host/database/ask.h"
 #include "agent/host/listeners/gate_check.h"
 #include "agent/host/service/gate_process.h"
@@ -22,14 +20,13 @@
 
 #define TASK_MS 3000
 
-/* Less than a socket buffer, so that a report is sent and received in one piece. */
 #define REPORT_SIZE 32768
 
 struct gate_task {
     const struct resident *r;
     enum gate_task_kind kind;
     size_t i;
-    struct ovnha_child child;
+    struct ovnha_task task;
     gate_task_callback *callback;
     void *aux;
 };
@@ -123,35 +120,36 @@ static json_t *run(const struct gate_task *task, ovnha_msec deadline)
     return result == OVNHA_OK ? json_object() : json_pack("{s:s}", "error", err.text);
 }
 
-static void work(int fd, void *aux)
+/* The data is the report as text, which is invalid if it was too long. */
+static enum ovnha_result work(const struct ovnha_task_call *call)
 {
-    json_t *report = run(aux, ovnha_deadline_after(ovnha_now(), TASK_MS));
-    char *text = json_dumps(report, JSON_COMPACT);
+    json_t *report = run(call->aux, ovnha_deadline_after(ovnha_now(), TASK_MS));
 
-    if (text) {
-        (void)send(fd, text, strlen(text), MSG_DONTWAIT | MSG_NOSIGNAL);
-    }
-    free(text);
+    (void)json_dumpb(report, call->data, REPORT_SIZE - 1, JSON_COMPACT);
     json_decref(report);
+    return OVNHA_OK;
 }
 
-static int32_t ended(int32_t fd, int32_t events, void *aux)
-{
-    struct gate_task task = *(struct gate_task *)aux;
-    char text[REPORT_SIZE];
-    const ssize_t n = recv(fd, text, sizeof text, MSG_DONTWAIT);
-    json_t *report = n > 0 ? json_loadb(text, (size_t)n, 0, NULL) : NULL;
+static const struct ovnha_task_class gate_task_class = {
+    .name = "ovnha-gate-task", .run = work, .data_size = REPORT_SIZE};
 
-    (void)events;
-    free(aux);
-    qb_loop_poll_del(task.r->loop, fd);
-    ovnha_child_release(&task.child);
+static void ended(void *aux)
+{
+    struct gate_task *task = aux;
+    struct ovnha_task_outcome outcome;
+    char text[REPORT_SIZE];
+
+    if (!ovnha_task_take(&task->task, &outcome, text)) {
+        return;
+    }
+    json_t *report = json_loads(text, 0, NULL);
+
     if (!report) {
         report = json_pack("{s:s}", "error", "the child process ended without a result");
     }
-    task.callback(report, task.aux);
+    task->callback(report, task->aux);
     json_decref(report);
-    return 0;
+    free(task);
 }
 
 struct gate_task *ovnha_gate_task_start(const struct resident *r,
@@ -165,11 +163,9 @@ struct gate_task *ovnha_gate_task_start(const struct resident *r,
     }
     *task = (struct gate_task){
         .r = r, .kind = kind, .i = i, .callback = callback, .aux = aux};
-    if (ovnha_child_start(&task->child, "ovnha-gate-task", work, task, NULL) !=
-            OVNHA_OK ||
-        qb_loop_poll_add(r->loop, QB_LOOP_HIGH, task->child.fd, POLLIN, task, ended) !=
-            0) {
-        ovnha_child_end(&task->child);
+    if (ovnha_task_start(&task->task, &gate_task_class, task, NULL) != OVNHA_OK ||
+        ovnha_task_watch(&task->task, r->loop, QB_LOOP_HIGH, ended, task, NULL) !=
+            OVNHA_OK) {
         free(task);
         return NULL;
     }
@@ -181,12 +177,9 @@ void ovnha_gate_task_abandon(struct gate_task *task)
     if (!task) {
         return;
     }
-    struct pollfd result = {.fd = task->child.fd, .events = POLLIN};
-
-    qb_loop_poll_del(task->r->loop, task->child.fd);
     if (task->kind == GATE_TASK_RESTART || task->kind == GATE_TASK_STOP) {
-        (void)poll(&result, 1, TASK_MS);
+        (void)ovnha_task_wait(&task->task, TASK_MS);
     }
-    ovnha_child_release(&task->child);
+    ovnha_task_abandon(&task->task);
     free(task);
 }

@@ -16,9 +16,9 @@ enum gate_task_kind {
     GATE_TASK_CHECK, /* whether all gates could start; otherwise reports "obstacle" */
 };
 
-/* Called once, when the task has ended and was freed.  `report` has "error" after a
- * failure.  That of an audit has the members of ovnha_gate_audit(), and the server's
- * "version". */
+/* Called once, when the task has ended; do not abandon it then.  `report` has "error"
+ * after a failure.  That of an audit has the members of ovnha_gate_audit(), and the
+ * server's "version". */
 typedef void gate_task_callback(json_t *report, void *aux);
 
 /* Returns NULL if no process can be started. */

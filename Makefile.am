@@ -52,6 +52,7 @@ nobase_dist_doc_DATA = README CHANGELOG \
 	doc/concepts.md \
 	doc/constraints.svg \
 	doc/contributing.md \
+	doc/files.md \
 	doc/guarantees.md \
 	doc/install.md \
 	doc/logging.md \

@@ -23,7 +23,7 @@ include agent/resident/automake.mk
 include agent/host/automake.mk
 include agent/cluster/automake.mk
 include agent/cib/automake.mk
-include agent/state/automake.mk
 include agent/base/automake.mk
+include agent/state/automake.mk
 include agent/loop/automake.mk
 include agent/proxy/automake.mk

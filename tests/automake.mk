@@ -106,6 +106,7 @@ unit_tests = \
 	tests/unit/test_source \
 	tests/unit/test_stall \
 	tests/unit/test_stamp \
+	tests/unit/test_state_files \
 	tests/unit/test_stream \
 	tests/unit/test_spawn \
 	tests/unit/test_subprocess \

@@ -20,6 +20,8 @@ agent_libagent_la_SOURCES += \
 	agent/base/helper_lock.h \
 	agent/base/log.c \
 	agent/base/log.h \
+	agent/base/memory.c \
+	agent/base/memory.h \
 	agent/base/ocf.c \
 	agent/base/ocf.h \
 	agent/base/param_types.c \

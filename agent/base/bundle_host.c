@@ -9,7 +9,9 @@
 
 #include <ovnha/text.h>
 
-#define FORMAT 1
+#include "agent/state/files.h"
+
+#define FORMAT OVNHA_STATE_FORMAT(OVNHA_STATE_BUNDLE_HOST)
 
 void ovnha_machine(char machine[OVNHA_MACHINE_SIZE])
 {
@@ -43,12 +45,12 @@ json_t *ovnha_bundle_host_describe(const char *node)
 bool ovnha_bundle_host_read(const char *state_dir, const char *resource,
                             struct ovnha_bundle_host *host)
 {
-    char path[PATH_MAX];
+    char path[OVNHA_PATH_SIZE];
     const char *node, *machine;
     json_int_t namespace;
     int format;
 
-    snprintf(path, sizeof path, "%s/%s/" OVNHA_BUNDLE_HOST_FILE, state_dir, resource);
+    ovnha_state_locate(state_dir, resource, OVNHA_STATE_BUNDLE_HOST, path);
     json_t *json = json_load_file(path, 0, NULL);
     const bool valid =
         json_unpack(json, "{s:i,s:s,s:s,s:I}", "format", &format, "node", &node,

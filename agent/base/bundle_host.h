@@ -12,8 +12,7 @@
  * the bundle's container.  The file outlives the proxy, so that an instance never becomes
  * unguarded because the proxy has stopped. */
 
-#define OVNHA_BUNDLE_HOST_FILE "host.json"
-#define OVNHA_MACHINE_SIZE     64
+#define OVNHA_MACHINE_SIZE 64
 
 struct ovnha_bundle_host {
     char node[OVNHA_NODE_SIZE];       /* Pacemaker's name for the host */

@@ -11,7 +11,7 @@
 #include "database_directory.h"
 #include "libovnha/ovsdb/private_socket.h"
 #include "log.h"
-#include "agent/state/memory.h"
+#include "memory.h"
 
 /* Kept for printing the reason and exiting, so that Pacemaker hears from us and
  * not from its own timer. */
@@ -34,29 +34,53 @@ _Static_assert(OVNHA_PARAM_PATH_MAX + sizeof "/ovn-northd.2147483647.ctl" <=
                        OVNHA_PATH_SIZE,
                "a cut path would be another one");
 
+static const char *directory_of(const struct ovnha_context *context,
+                                enum ovnha_state_file file)
+{
+    return ovnha_state_kinds[file].is_persistent ? context->paths.durable_dir
+                                                 : context->paths.state_dir;
+}
+
+const char *ovnha_context_path(const struct ovnha_context *context,
+                               enum ovnha_state_file file, char path[OVNHA_PATH_SIZE])
+{
+    return ovnha_state_path(directory_of(context, file), file, NULL, path);
+}
+
+const char *ovnha_context_db_path(const struct ovnha_context *context,
+                                  enum ovnha_state_file file, size_t i,
+                                  char path[OVNHA_PATH_SIZE])
+{
+    return ovnha_state_path(directory_of(context, file), file,
+                            context->params.settings.db[i].database->name, path);
+}
+
+static void find_runtime_files(struct ovnha_context *context)
+{
+    const struct ovnha_invocation *invocation = context->invocation;
+    struct ovnha_paths *paths = &context->paths;
+
+    ovnha_state_directory(invocation->state_dir, invocation->resource, paths->state_dir);
+    ovnha_context_path(context, OVNHA_STATE_CONTROL, paths->helper);
+    ovnha_context_path(context, OVNHA_STATE_MEMORY, paths->memory);
+    ovnha_context_path(context, OVNHA_STATE_NODES, paths->nodes);
+    ovnha_context_path(context, OVNHA_STATE_UNBROKEN, paths->unbroken);
+}
+
 static void find_files(struct ovnha_context *context)
 {
     const struct ovnha_params *params = &context->params;
     const struct ovnha_invocation *invocation = context->invocation;
     struct ovnha_paths *paths = &context->paths;
-    char durable[OVNHA_PATH_SIZE];
 
+    find_runtime_files(context);
+    ovnha_state_directory(invocation->durable_dir, invocation->resource,
+                          paths->durable_dir);
+    ovnha_context_path(context, OVNHA_STATE_RECORD, paths->record);
+    ovnha_context_path(context, OVNHA_STATE_FILE_NOTES, paths->files);
+    ovnha_context_path(context, OVNHA_STATE_PRESERVED, paths->aside);
+    ovnha_context_path(context, OVNHA_STATE_QUARANTINE, paths->quarantine);
     ovnha_database_directory_find(context);
-    path(paths->state_dir, "%s/%s", invocation->state_dir, invocation->resource);
-    path(paths->helper, "%s/helper.ctl", paths->state_dir);
-    path(paths->memory, "%s/memory.json", paths->state_dir);
-    path(paths->nodes, "%s/nodes.json", paths->state_dir);
-    path(durable, "%s/%s", invocation->durable_dir, invocation->resource);
-    path(paths->member, "%s/member", durable);
-    path(paths->machine, "%s/machine", durable);
-    path(paths->record, "%s/record.json", durable);
-    path(paths->files, "%s/files.json", durable);
-    path(paths->withdrawn, "%s/withdrawn", durable);
-    path(paths->aside, "%s/aside", durable);
-    path(paths->quarantine, "%s/quarantine", durable);
-    path(paths->damaged, "%s/damaged", durable);
-    path(paths->final_state, "%s/final.json", durable);
-    path(paths->unbroken, "%s/unbroken", paths->state_dir);
     path(paths->northd_pidfile, "%s/ovn-northd.pid", params->ovn_rundir);
     for (size_t i = 0; i < params->settings.n_dbs; i++) {
         const char *base = params->settings.db[i].database->basename;
@@ -82,9 +106,7 @@ void ovnha_context_init_for_helper(struct ovnha_context *context,
 {
     context->invocation = invocation;
     context->deadline = deadline_of(invocation);
-    path(context->paths.state_dir, "%s/%s", invocation->state_dir, invocation->resource);
-    path(context->paths.helper, "%s/helper.ctl", context->paths.state_dir);
-    path(context->paths.nodes, "%s/nodes.json", context->paths.state_dir);
+    find_runtime_files(context);
 }
 
 static void complete(struct ovnha_context *context)

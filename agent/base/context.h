@@ -5,29 +5,27 @@
 #include <ovnha/daemon.h>
 #include <ovnha/deadline.h>
 
+#include "agent/state/files.h"
 #include "env.h"
 #include "params.h"
 
 /* What every part of one operation shares: who called, with what, until when, and
  * where this host keeps things. */
 
-#define OVNHA_PATH_SIZE 256
-
 struct ovnha_paths {
-    char state_dir[OVNHA_PATH_SIZE]; /* ours: OVNHA_STATE_DIR/RESOURCE */
-    char helper[OVNHA_PATH_SIZE];    /* the resident helper's control socket */
+    /* The resource's runtime and state directories, and the files in them that several
+     * modules use.  ovnha_context_path() finds the others. */
+    char state_dir[OVNHA_PATH_SIZE];
+    char durable_dir[OVNHA_PATH_SIZE];
+    char helper[OVNHA_PATH_SIZE];
     char memory[OVNHA_PATH_SIZE];
     char nodes[OVNHA_PATH_SIZE];
-    char record[OVNHA_PATH_SIZE]; /* survives a reboot, as do the next five */
-    char member[OVNHA_PATH_SIZE]; /* this node's id among those that keep it */
-    char machine[OVNHA_PATH_SIZE]; /* ... and where this disk was then */
-    char files[OVNHA_PATH_SIZE];  /* what is noted of the database files */
-    char withdrawn[OVNHA_PATH_SIZE];
-    char aside[OVNHA_PATH_SIZE]; /* a directory */
-    char quarantine[OVNHA_PATH_SIZE]; /* directory for damaged and replaced files */
-    char damaged[OVNHA_PATH_SIZE];    /* exists while damage bans this node */
-    char final_state[OVNHA_PATH_SIZE]; /* how the last complete handover ended */
-    char unbroken[OVNHA_PATH_SIZE];   /* exists if no unsynced write can have been lost */
+    char record[OVNHA_PATH_SIZE];
+    char files[OVNHA_PATH_SIZE];
+    char aside[OVNHA_PATH_SIZE];
+    char quarantine[OVNHA_PATH_SIZE];
+    char unbroken[OVNHA_PATH_SIZE];
+
     char pidfile[OVNHA_DB_MAX][OVNHA_PATH_SIZE];
     char control[OVNHA_DB_MAX][OVNHA_PATH_SIZE];
     /* As methods, "unix:PATH".  The first is for users; see ovnha_context_socket(). */
@@ -62,6 +60,15 @@ void ovnha_context_init_leniently(struct ovnha_context *context,
 /* Only what it takes to find the daemon and the node list, and the deadline. */
 void ovnha_context_init_for_helper(struct ovnha_context *context,
                                    const struct ovnha_invocation *invocation);
+
+/* Returns `path`, the location of one of the resource's files. */
+const char *ovnha_context_path(const struct ovnha_context *context,
+                               enum ovnha_state_file file, char path[OVNHA_PATH_SIZE]);
+
+/* The same for a file that belongs to database `i`. */
+const char *ovnha_context_db_path(const struct ovnha_context *context,
+                                  enum ovnha_state_file file, size_t i,
+                                  char path[OVNHA_PATH_SIZE]);
 
 /* The socket for ovnha's own requests to server `i`, which no gate holds: the private one
  * if the server has it now, otherwise the default one. */

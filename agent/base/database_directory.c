@@ -15,6 +15,7 @@
 #include <ovnha/spawn.h>
 #include <ovnha/text.h>
 
+#include "agent/state/writer.h"
 #include "container.h"
 #include "log.h"
 #include "libovnha/copies/content.h"
@@ -28,21 +29,12 @@ static const char *const usual[] = {"/var/lib/ovn", "/etc/ovn"};
  * The note: a symbolic link, which a person can follow.
  */
 
-static void name_durable(const struct ovnha_context *context, const char *name,
-                         char path[PATH_MAX])
-{
-    snprintf(path, PATH_MAX, "%s/%s/%s", context->invocation->durable_dir,
-             context->invocation->resource, name);
-}
-
-#define NOTE "databases"
-
 static void read_note(const struct ovnha_context *context,
                       char directory[OVNHA_PATH_SIZE])
 {
-    char path[PATH_MAX];
+    char path[OVNHA_PATH_SIZE];
 
-    name_durable(context, NOTE, path);
+    ovnha_state_path(context->paths.durable_dir, OVNHA_STATE_DATABASES, NULL, path);
     const ssize_t n = readlink(path, directory, OVNHA_PATH_SIZE - 1);
 
     directory[n > 0 ? n : 0] = '\0';
@@ -50,20 +42,15 @@ static void read_note(const struct ovnha_context *context,
 
 void ovnha_database_directory_note(const struct ovnha_context *context)
 {
-    char noted[OVNHA_PATH_SIZE], path[PATH_MAX], fresh[PATH_MAX];
+    char noted[OVNHA_PATH_SIZE], path[OVNHA_PATH_SIZE];
 
     read_note(context, noted);
     if (strcmp(noted, context->database_dir) == 0) {
         return;
     }
-    /* At a first start the helper, which has its files there, may not have run yet. */
-    name_durable(context, "", path);
-    (void)mkdir(context->invocation->durable_dir, 0755);
-    (void)mkdir(path, 0755);
-    name_durable(context, NOTE, path);
-    name_durable(context, NOTE ".new", fresh);
-    unlink(fresh);
-    if (symlink(context->database_dir, fresh) != 0 || rename(fresh, path) != 0) {
+    ovnha_state_path(context->paths.durable_dir, OVNHA_STATE_DATABASES, NULL, path);
+    if (ovnha_state_write(OVNHA_STATE_DATABASES, path, context->database_dir, NULL) !=
+        OVNHA_OK) {
         ovnha_log(LOG_WARNING, "cannot store the location of the databases in %s: %s",
                   path, strerror(errno));
     }
@@ -186,10 +173,7 @@ static enum choice choose(const struct ovnha_context *context)
 /* 0.1.0 noted no directory, and the files of the first one only. */
 static bool was_served_by_0_1(const struct ovnha_context *context)
 {
-    char path[PATH_MAX];
-
-    name_durable(context, "files.json", path);
-    return access(path, F_OK) == 0 && !is_served(context, usual[1]);
+    return access(context->paths.files, F_OK) == 0 && !is_served(context, usual[1]);
 }
 
 /* The second directory may only lack its volume.  The first one is the default anyway. */

@@ -15,6 +15,7 @@
 
 #include "bundle_host.h"
 #include "param_types.h"
+#include "agent/state/files.h"
 
 #define META "OCF_RESKEY_CRM_meta_"
 
@@ -213,9 +214,9 @@ static void translate_names(const struct reader *from, const struct ovnha_invoca
 
 static bool has_record(const struct ovnha_invocation *in)
 {
-    char path[PATH_MAX];
+    char path[OVNHA_PATH_SIZE];
 
-    snprintf(path, sizeof path, "%s/%s/record.json", in->durable_dir, in->resource);
+    ovnha_state_locate(in->durable_dir, in->resource, OVNHA_STATE_RECORD, path);
     return access(path, F_OK) == 0;
 }
 

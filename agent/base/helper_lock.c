@@ -13,7 +13,8 @@
 
 #include <ovnha/process_handle.h>
 
-#define NAME "helper.lock"
+#include "agent/state/writer.h"
+
 #define LIFE 0 /* the bytes */
 #define WORK 1
 
@@ -24,14 +25,10 @@
 /* `make` is O_CREAT, or 0: who only looks makes nothing. */
 static int open_locks(const struct ovnha_context *context, int make)
 {
-    char path[OVNHA_PATH_SIZE + sizeof NAME];
+    char path[OVNHA_PATH_SIZE];
 
-    snprintf(path, sizeof path, "%s/" NAME, context->paths.state_dir);
-    if (make) {
-        (void)mkdir(context->invocation->state_dir, 0755);
-        (void)mkdir(context->paths.state_dir, 0755);
-    }
-    return open(path, O_RDWR | O_CLOEXEC | O_NOFOLLOW | make, 0600);
+    ovnha_context_path(context, OVNHA_STATE_DAEMON_LOCK, path);
+    return ovnha_state_open(OVNHA_STATE_DAEMON_LOCK, path, O_RDWR | make);
 }
 
 static struct flock lock_of(int byte)
@@ -80,10 +77,12 @@ static int pin(const struct ovnha_context *context, int byte, pid_t *pid)
 enum ovnha_result ovnha_helper_lock_take(const struct ovnha_context *context, int *fd,
                                          struct ovnha_err *err)
 {
+    char path[OVNHA_PATH_SIZE];
+
+    ovnha_context_path(context, OVNHA_STATE_DAEMON_LOCK, path);
     *fd = open_locks(context, O_CREAT);
     if (*fd < 0) {
-        return ovnha_fail_errno(err, errno, "cannot open %s/" NAME,
-                                context->paths.state_dir);
+        return ovnha_fail_errno(err, errno, "cannot open %s", path);
     }
     if (!take(*fd, LIFE)) {
         close(*fd);

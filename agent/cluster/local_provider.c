@@ -223,12 +223,12 @@ static enum ovnha_result local_get_placement(const struct ovnha_provider *p, boo
                                              struct ovnha_placement *placement,
                                              struct ovnha_err *err)
 {
-    char file[OVNHA_PATH_SIZE + 16];
+    char file[OVNHA_PATH_SIZE];
 
     if (live) {
         return ovnha_placement_ask(resource_of(p), NULL, placement, err);
     }
-    snprintf(file, sizeof file, "%s/configuration", p->context->paths.state_dir);
+    ovnha_context_path(p->context, OVNHA_STATE_CONFIGURATION, file);
     enum ovnha_result result = ovnha_cib_save_configuration(local_of(p)->cib, file, err);
 
     if (result == OVNHA_OK) {

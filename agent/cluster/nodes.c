@@ -10,10 +10,11 @@
 
 #include "agent/base/helper_client.h"
 #include "agent/state/json_file.h"
-#include "agent/state/memory.h"
+#include "agent/base/memory.h"
+#include "agent/state/writer.h"
 
 /* Raised when the meaning of a field changes; another version's file is none. */
-#define NODES_FORMAT 1
+#define NODES_FORMAT OVNHA_STATE_FORMAT(OVNHA_STATE_NODES)
 
 /*
  * Names.
@@ -246,7 +247,8 @@ enum ovnha_result ovnha_nodes_write(const struct ovnha_context *context,
     }
     json_t *json = json_pack("{s:i,s:o}", "format", NODES_FORMAT, "nodes", list);
 
-    result = ovnha_state_save(context, context->paths.nodes, json, err);
+    result = ovnha_state_write_json(OVNHA_STATE_NODES, context->paths.nodes, json,
+                                    JSON_INDENT(1), err);
     json_decref(json);
     return result;
 }

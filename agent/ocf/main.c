@@ -8,7 +8,7 @@
 #include "agent/base/context.h"
 #include "agent/base/helper_client.h"
 #include "agent/base/log.h"
-#include "agent/state/memory.h"
+#include "agent/base/memory.h"
 #include "agent/host/operation/operation.h"
 #include "agent/host/checks/option_check.h"
 #include "agent/host/service/start_settings.h"

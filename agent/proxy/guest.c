@@ -13,11 +13,12 @@
 #include "agent/base/container.h"
 #include "agent/base/helper_lock.h"
 #include "agent/base/log.h"
-#include "agent/state/memory.h"
+#include "agent/base/memory.h"
+#include "agent/state/writer.h"
 #include "control.h"
 #include "outage.h"
 
-#define FORMAT 1
+#define FORMAT OVNHA_STATE_FORMAT(OVNHA_STATE_CONTAINER)
 
 /* Of an operation's timeout. */
 #define AWAIT_PERCENT 40
@@ -99,17 +100,18 @@ static void enter_container(const struct ovnha_invocation *invocation, const cha
     } else {
         become_guarded(&context);
     }
-    if (ovnha_state_save(&context, path, container, &err) != OVNHA_OK) {
+    if (ovnha_state_write_json(OVNHA_STATE_CONTAINER, path, container, JSON_INDENT(1),
+                               &err) != OVNHA_OK) {
         ovnha_log(LOG_WARNING, "%s", err.text);
     }
 }
 
 static void check_container(const struct ovnha_invocation *invocation)
 {
-    char path[2 * OVNHA_PATH_SIZE + 32];
+    char path[OVNHA_PATH_SIZE];
 
-    snprintf(path, sizeof path, "%s/%s/container.json", invocation->state_dir,
-             invocation->resource);
+    ovnha_state_locate(invocation->state_dir, invocation->resource, OVNHA_STATE_CONTAINER,
+                       path);
     json_t *known = json_load_file(path, 0, NULL), *container = identify_container();
 
     if (container && !json_equal(known, container)) {

@@ -11,33 +11,29 @@
 #include <ovnha/eligibility.h>
 
 #include "agent/base/log.h"
-#include "agent/state/memory.h"
+#include "agent/base/memory.h"
 #include "agent/cluster/provider.h"
 #include "agent/cluster/publish.h"
 #include "agent/host/operation/gather.h"
 #include "agent/state/record_file.h"
+#include "agent/state/writer.h"
 
-#define FORMAT     1
-#define PATH_SIZE  (OVNHA_PATH_SIZE + 32)
+#define FORMAT     OVNHA_STATE_FORMAT(OVNHA_STATE_PROXY_OUTAGE)
 #define PUBLISH_MS 3000
-
-static const char *path_of(const struct ovnha_context *context, char path[PATH_SIZE])
-{
-    snprintf(path, PATH_SIZE, "%s/proxy-outage.json", context->paths.state_dir);
-    return path;
-}
 
 ovnha_msec ovnha_outage_begin(const struct ovnha_context *context)
 {
-    char path[PATH_SIZE];
-    json_t *json = json_load_file(path_of(context, path), 0, NULL);
+    char path[OVNHA_PATH_SIZE];
+    json_t *json = json_load_file(
+        ovnha_context_path(context, OVNHA_STATE_PROXY_OUTAGE, path), 0, NULL);
     json_int_t since = ovnha_now();
     struct ovnha_err err;
 
     if (json_unpack(json, "{s:I}", "since", &since) != 0) {
         json_decref(json);
         json = json_pack("{s:i,s:I}", "format", FORMAT, "since", since);
-        if (ovnha_state_save(context, path, json, &err) != OVNHA_OK) {
+        if (ovnha_state_write_json(OVNHA_STATE_PROXY_OUTAGE, path, json, JSON_INDENT(1),
+                                   &err) != OVNHA_OK) {
             ovnha_log(LOG_WARNING, "%s", err.text);
             since = 0; /* a grace that cannot be noted would never end */
         }
@@ -48,9 +44,9 @@ ovnha_msec ovnha_outage_begin(const struct ovnha_context *context)
 
 void ovnha_outage_end(const struct ovnha_context *context)
 {
-    char path[PATH_SIZE];
+    char path[OVNHA_PATH_SIZE];
 
-    (void)unlink(path_of(context, path));
+    (void)unlink(ovnha_context_path(context, OVNHA_STATE_PROXY_OUTAGE, path));
 }
 
 static bool accepts_no_writes(const struct ovnha_context *context)
@@ -80,11 +76,12 @@ static void publish_end(const struct ovnha_context *context)
 void ovnha_outage_publish(const struct ovnha_context *context)
 {
     struct ovnha_context own = *context;
-    char path[PATH_SIZE];
+    char path[OVNHA_PATH_SIZE];
     struct ovnha_err err;
 
     own.deadline = ovnha_deadline_after(ovnha_now(), PUBLISH_MS);
-    if (access(path_of(context, path), F_OK) != 0 || !accepts_no_writes(&own)) {
+    if (access(ovnha_context_path(context, OVNHA_STATE_PROXY_OUTAGE, path), F_OK) != 0 ||
+        !accepts_no_writes(&own)) {
         return;
     }
     publish_end(&own);

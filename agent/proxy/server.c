@@ -20,7 +20,8 @@
 
 #include "agent/base/bundle_host.h"
 #include "agent/base/log.h"
-#include "agent/state/memory.h"
+#include "agent/base/memory.h"
+#include "agent/state/writer.h"
 #include "control.h"
 #include "libovnha/base/subprocess.h"
 #include "session.h"
@@ -39,8 +40,9 @@ static enum ovnha_result describe_host(const struct ovnha_context *context,
     json_t *host = ovnha_bundle_host_describe(context->invocation->node);
     char path[OVNHA_WIRE_PATH_SIZE];
 
-    snprintf(path, sizeof path, "%s/" OVNHA_BUNDLE_HOST_FILE, context->paths.state_dir);
-    const enum ovnha_result result = ovnha_state_save(context, path, host, err);
+    ovnha_context_path(context, OVNHA_STATE_BUNDLE_HOST, path);
+    const enum ovnha_result result =
+        ovnha_state_write_json(OVNHA_STATE_BUNDLE_HOST, path, host, JSON_INDENT(1), err);
 
     json_decref(host);
     return result;

@@ -31,7 +31,7 @@ static const char *const result_names[] = {
 
 void ovnha_wire_path(const struct ovnha_context *context, char path[OVNHA_WIRE_PATH_SIZE])
 {
-    snprintf(path, OVNHA_WIRE_PATH_SIZE, "%s/cluster.sock", context->paths.state_dir);
+    ovnha_context_path(context, OVNHA_STATE_PROXY_SOCKET, path);
 }
 
 bool ovnha_wire_init(struct ovnha_wire *wire, int fd)

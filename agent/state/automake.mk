@@ -2,11 +2,13 @@
 # The files in the runtime and state directories.
 
 agent_libagent_la_SOURCES += \
+	agent/state/files.c \
+	agent/state/files.h \
 	agent/state/json_file.c \
 	agent/state/json_file.h \
-	agent/state/memory.c \
-	agent/state/memory.h \
 	agent/state/record_file.c \
 	agent/state/record_file.h \
 	agent/state/role_change.c \
-	agent/state/role_change.h
+	agent/state/role_change.h \
+	agent/state/writer.c \
+	agent/state/writer.h

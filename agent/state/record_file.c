@@ -4,16 +4,13 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <limits.h>
-#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include <ovnha/text.h>
 
-#include "libovnha/base/atomic_file.h"
+#include "writer.h"
 
 #define RECORD_TEXT_MAX 65536
 
@@ -59,51 +56,6 @@ enum ovnha_result ovnha_text_file_read(const char *path, char *text, size_t size
                : ovnha_fail_errno(err, errno, "cannot read %s", path);
 }
 
-int ovnha_durable_directory(const char *path)
-{
-    char directory[PATH_MAX];
-
-    ovnha_text_copy(directory, sizeof directory, path);
-    for (char *p = strchr(directory + 1, '/'); p; p = strchr(p + 1, '/')) {
-        *p = '\0';
-        if (mkdir(directory, 0755) != 0 && errno != EEXIST) {
-            return -1;
-        }
-        *p = '/';
-    }
-    *strrchr(directory, '/') = '\0';
-    return open(directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC);
-}
-
-static bool write_text(int fd, const void *text)
-{
-    return dprintf(fd, "%s", (const char *)text) >= 0;
-}
-
-/* errno, or 0. */
-static int write_durably(const char *path, const char *text)
-{
-    char fresh[PATH_MAX];
-    const struct ovnha_atomic_file file = {
-        .path = path, .temporary = fresh, .durability = OVNHA_SYNC_ALL};
-    const int directory = ovnha_durable_directory(path);
-
-    if (directory < 0) {
-        return errno;
-    }
-    close(directory);
-    snprintf(fresh, sizeof fresh, "%s.new", path);
-    return ovnha_atomic_file_replace(&file, write_text, text);
-}
-
-enum ovnha_result ovnha_durable_write(const char *path, const char *text,
-                                      struct ovnha_err *err)
-{
-    const int errnum = write_durably(path, text);
-
-    return errnum == 0 ? OVNHA_OK : ovnha_fail_errno(err, errnum, "cannot write %s", path);
-}
-
 #define ROOM 16384
 
 /* The record has to be written on a full disk, too: of two nodes, the other one cannot be
@@ -113,18 +65,24 @@ enum ovnha_result ovnha_record_file_write(const char *path,
                                           const struct ovnha_repl_state *record,
                                           struct ovnha_err *err)
 {
-    char *text = ovnha_repl_format(record), room[PATH_MAX];
-    int errnum = text ? write_durably(path, text) : ENOMEM;
+    char *text = ovnha_repl_format(record), room[OVNHA_PATH_SIZE];
 
-    snprintf(room, sizeof room, "%s.room", path);
-    if ((errnum == ENOSPC || errnum == EDQUOT) && unlink(room) == 0) {
-        errnum = write_durably(path, text);
+    if (!text) {
+        return ovnha_fail_errno(err, ENOMEM, "cannot write %s", path);
+    }
+    enum ovnha_result result = ovnha_state_write(OVNHA_STATE_RECORD, path, text, err);
+    const bool is_full = result != OVNHA_OK && (errno == ENOSPC || errno == EDQUOT);
+
+    ovnha_state_sibling(path, OVNHA_STATE_RECORD_ROOM, room);
+    if (is_full && unlink(room) == 0) {
+        result = ovnha_state_write(OVNHA_STATE_RECORD, path, text, err);
     }
     free(text);
-    if (errnum != 0) {
-        return ovnha_fail_errno(err, errnum, "cannot write %s", path);
+    if (result != OVNHA_OK) {
+        return result;
     }
-    const int fd = open(room, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
+    const int fd =
+        ovnha_state_open(OVNHA_STATE_RECORD_ROOM, room, O_WRONLY | O_CREAT | O_EXCL);
 
     if (fd >= 0) {
         if (posix_fallocate(fd, 0, ROOM) != 0) {

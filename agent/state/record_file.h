@@ -19,14 +19,8 @@ enum ovnha_result ovnha_record_file_write(const char *path,
                                           const struct ovnha_repl_state *record,
                                           struct ovnha_err *err) OVNHA_MUST_USE;
 
-/* The same for a short text of another kind; one that is absent is "". */
+/* Reads a short text file; one that is absent is "". */
 enum ovnha_result ovnha_text_file_read(const char *path, char *text, size_t size,
                                        struct ovnha_err *err) OVNHA_MUST_USE;
-enum ovnha_result ovnha_durable_write(const char *path, const char *text,
-                                      struct ovnha_err *err) OVNHA_MUST_USE;
-
-/* The directory of an absolute path, made with those above it if it is missing: a
- * descriptor, or -1 with errno. */
-int ovnha_durable_directory(const char *path);
 
 #endif

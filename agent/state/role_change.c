@@ -13,11 +13,11 @@
 
 #include <ovnha/text.h>
 
-#include "record_file.h"
+#include "writer.h"
 
 /* The file has one JSON object per line, so that damage costs only the lines that it
  * hits: first {"format":1}, then the entries. */
-#define FORMAT 1
+#define FORMAT OVNHA_STATE_FORMAT(OVNHA_STATE_HISTORY)
 
 /* Several times the size of a full file with the longest node names. */
 #define FILE_MAX ((size_t)256 * 1024)
@@ -217,7 +217,7 @@ write_all(const char *path, const struct ovnha_role_changes *list, struct ovnha_
     }
     ok = out && fclose(out) == 0 && ok;
     const enum ovnha_result result =
-        ok ? ovnha_durable_write(path, text, err)
+        ok ? ovnha_state_write(OVNHA_STATE_HISTORY, path, text, err)
            : ovnha_fail(err, OVNHA_ERR_SYSTEM, "out of memory");
 
     free(text);
@@ -245,11 +245,11 @@ enum ovnha_result ovnha_role_changes_merge(const char *path,
                                            const struct ovnha_role_changes *fresh,
                                            size_t *n_damaged, struct ovnha_err *err)
 {
-    char lock[PATH_MAX];
+    char lock[OVNHA_PATH_SIZE];
 
     *n_damaged = 0;
-    snprintf(lock, sizeof lock, "%s.lock", path);
-    const int fd = open(lock, O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
+    ovnha_state_sibling(path, OVNHA_STATE_HISTORY_LOCK, lock);
+    const int fd = ovnha_state_open(OVNHA_STATE_HISTORY_LOCK, lock, O_WRONLY | O_CREAT);
     const enum ovnha_result result =
         fd >= 0 && flock(fd, LOCK_EX | LOCK_NB) == 0
             ? merge(path, fresh, n_damaged, err)

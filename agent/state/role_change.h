@@ -57,8 +57,7 @@ struct ovnha_role_change {
 /* As in the file, and in the output of `ovnha history --json`. */
 json_t *ovnha_role_change_to_json(const struct ovnha_role_change *change);
 
-#define OVNHA_ROLE_CHANGES_FILE "history.jsonl"
-#define OVNHA_ROLE_CHANGES_MAX  100
+#define OVNHA_ROLE_CHANGES_MAX 100
 
 /* Oldest first. */
 struct ovnha_role_changes {

@@ -34,30 +34,34 @@ const char *ovnha_cli_durable_dir(void)
     return ovnha_env_durable_dir(ovnha_env_variable, NULL);
 }
 
-void ovnha_cli_aside_dir(const char *resource, char path[OVNHA_ASIDE_DIR_SIZE])
+static const char *root_of(enum ovnha_state_file file)
 {
-    snprintf(path, OVNHA_ASIDE_DIR_SIZE, "%s/%s/aside", ovnha_cli_durable_dir(),
-             resource);
+    return ovnha_state_kinds[file].is_persistent ? ovnha_cli_durable_dir() : state_dir();
+}
+
+const char *ovnha_cli_state_path(const char *resource, enum ovnha_state_file file,
+                                 char path[OVNHA_PATH_SIZE])
+{
+    return ovnha_state_locate(root_of(file), resource, file, path);
 }
 
 size_t ovnha_cli_set_aside(const char *resource)
 {
     char path[OVNHA_ASIDE_DIR_SIZE];
 
-    ovnha_cli_aside_dir(resource, path);
+    ovnha_cli_state_path(resource, OVNHA_STATE_PRESERVED, path);
     return ovnha_aside_unsalvaged(path);
 }
 
-size_t ovnha_cli_find_resources(const char *directory, const char *file,
-                                char name[OVNHA_NODE_SIZE])
+size_t ovnha_cli_find_resources(enum ovnha_state_file file, char name[OVNHA_NODE_SIZE])
 {
-    DIR *dir = opendir(directory);
+    DIR *dir = opendir(root_of(file));
     size_t n = 0;
 
     for (struct dirent *entry = dir ? readdir(dir) : NULL; entry; entry = readdir(dir)) {
-        char path[PATH_MAX];
+        char path[OVNHA_PATH_SIZE];
 
-        snprintf(path, sizeof path, "%s/%s/%s", directory, entry->d_name, file);
+        ovnha_cli_state_path(entry->d_name, file, path);
         if (entry->d_name[0] != '.' && access(path, F_OK) == 0) {
             ovnha_text_copy(name, OVNHA_NODE_SIZE, entry->d_name);
             n++;
@@ -86,7 +90,7 @@ char *ovnha_cli_read_text(const char *path)
 enum ovnha_result ovnha_cli_find_resource(char name[OVNHA_NODE_SIZE],
                                           struct ovnha_err *err)
 {
-    const size_t n = ovnha_cli_find_resources(state_dir(), "helper.ctl", name);
+    const size_t n = ovnha_cli_find_resources(OVNHA_STATE_CONTROL, name);
 
     if (n == 0 && ovnha_cli_takes_root(state_dir())) {
         return ovnha_fail(err, OVNHA_ERR_MISSING,
@@ -141,7 +145,7 @@ enum ovnha_result ovnha_cli_ask_with(const char *resource, const char *method,
     char path[600];
     struct ovnha_unixctl *ctl;
 
-    snprintf(path, sizeof path, "%s/%s/helper.ctl", state_dir(), resource);
+    ovnha_cli_state_path(resource, OVNHA_STATE_CONTROL, path);
     enum ovnha_result result = ovnha_unixctl_open(path, deadline, &ctl, err);
 
     if (result == OVNHA_OK) {

@@ -12,6 +12,8 @@
 #include <ovnha/deadline.h>
 #include <ovnha/err.h>
 
+#include "agent/state/files.h"
+
 /* What the commands of `ovnha` share.  Each has a file of its own, and a line in the
  * table of ovnha.c; each returns an exit code and has said on stderr what is wrong. */
 
@@ -75,14 +77,15 @@ int ovnha_cli_clear(const struct ovnha_cli *cli);
 /* The agent's directory that a reboot does not empty, as it honours it. */
 const char *ovnha_cli_durable_dir(void);
 
-/* Where copies of a resource are set aside, and how many of them nobody has salvaged. */
-void ovnha_cli_aside_dir(const char *resource, char path[OVNHA_ASIDE_DIR_SIZE]);
+/* Returns `path`, the location of a file of `resource` on this node. */
+const char *ovnha_cli_state_path(const char *resource, enum ovnha_state_file file,
+                                 char path[OVNHA_PATH_SIZE]);
+
+/* The number of preserved databases that nobody has salvaged. */
 size_t ovnha_cli_set_aside(const char *resource);
 
-/* How many resources have `file` in their own part of `directory`; `name`: one of them.
- */
-size_t ovnha_cli_find_resources(const char *directory, const char *file,
-                                char name[OVNHA_NODE_SIZE]);
+/* How many resources have `file` on this node; `name`: one of them. */
+size_t ovnha_cli_find_resources(enum ovnha_state_file file, char name[OVNHA_NODE_SIZE]);
 
 /* A file as text, "-" for standard input; NULL, with errno, when it cannot be read;
  * free().

@@ -12,6 +12,7 @@
 #include <ovnha/unix_connect.h>
 
 #include "agent/base/env.h"
+#include "common.h"
 
 #define ROOT_SIZE 32
 #define LINKS_MAX 40 /* as in path_resolution(7) */
@@ -52,8 +53,7 @@ pid_t ovnha_cli_daemon_pid(const char *resource)
 {
     char path[PATH_MAX];
 
-    snprintf(path, sizeof path, "%s/%s/helper.ctl",
-             ovnha_env_state_dir(ovnha_env_variable, NULL), resource);
+    ovnha_cli_state_path(resource, OVNHA_STATE_CONTROL, path);
     return ovnha_cli_listener_pid(path);
 }
 

@@ -66,7 +66,7 @@ static bool lacks_daemon(const char *resource)
     char name[OVNHA_NODE_SIZE], path[PATH_MAX];
 
     if (!resource) {
-        const size_t n = ovnha_cli_find_resources(state, "helper.ctl", name);
+        const size_t n = ovnha_cli_find_resources(OVNHA_STATE_CONTROL, name);
 
         if (n != 1) {
             return n == 0 && !ovnha_cli_takes_root(state);
@@ -74,7 +74,7 @@ static bool lacks_daemon(const char *resource)
         resource = name;
     }
     /* A container that was killed leaves the socket behind on its host. */
-    snprintf(path, sizeof path, "%s/%s/helper.ctl", state, resource);
+    ovnha_cli_state_path(resource, OVNHA_STATE_CONTROL, path);
     return !ovnha_cli_takes_root(path) && ovnha_cli_listener_pid(path) == 0;
 }
 

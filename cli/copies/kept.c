@@ -155,7 +155,7 @@ static enum ovnha_result choose_resource(const struct ovnha_cli *cli,
 {
     if (cli->resource) {
         ovnha_text_copy(resource, OVNHA_NODE_SIZE, cli->resource);
-    } else if (ovnha_cli_find_resources(ovnha_cli_durable_dir(), ".", resource) > 1) {
+    } else if (ovnha_cli_find_resources(OVNHA_STATE_DIRECTORY, resource) > 1) {
         return ovnha_fail(err, OVNHA_ERR_INVALID,
                           "this node has data of several resources: select one with "
                           "--resource");
@@ -170,7 +170,7 @@ static enum ovnha_result load(const char *resource, struct ovnha_kept_list *list
     struct ovnha_aside_store store;
     struct ovnha_err unreadable;
 
-    snprintf(directory, sizeof directory, "%s/%s", ovnha_cli_durable_dir(), resource);
+    ovnha_state_directory(ovnha_cli_durable_dir(), resource, directory);
     if (ovnha_cli_takes_root(directory)) {
         return ovnha_fail(err, OVNHA_ERR_REFUSED,
                           "permission denied for %s: run this command as root",
@@ -185,13 +185,17 @@ static enum ovnha_result load(const char *resource, struct ovnha_kept_list *list
             "this node has no data of a resource '%s' in %s: check the name", resource,
             ovnha_cli_durable_dir());
     }
-    ovnha_cli_aside_dir(resource, aside);
+    ovnha_cli_state_path(resource, OVNHA_STATE_PRESERVED, aside);
     if (ovnha_aside_store_load(aside, &store, &unreadable) != OVNHA_OK) {
         fprintf(stderr, "ovnha: warning: %s\n", unreadable.text);
     }
     add_missing_places(directory, &store);
     ovnha_cli_localize_places(resource, &store);
-    return ovnha_kept_list_all(&store, list, err);
+    char previous[OVNHA_PATH_SIZE], quarantine[OVNHA_PATH_SIZE];
+
+    ovnha_cli_state_path(resource, OVNHA_STATE_PREVIOUS, previous);
+    ovnha_cli_state_path(resource, OVNHA_STATE_QUARANTINE, quarantine);
+    return ovnha_kept_list_all(&store, previous, quarantine, list, err);
 }
 
 int ovnha_cli_kept(const struct ovnha_cli *cli)

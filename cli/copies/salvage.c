@@ -32,7 +32,7 @@ static enum ovnha_result load(const char *resource, struct ovnha_aside_store *st
     char path[OVNHA_ASIDE_DIR_SIZE];
     enum ovnha_result result;
 
-    ovnha_cli_aside_dir(resource, path);
+    ovnha_cli_state_path(resource, OVNHA_STATE_PRESERVED, path);
     const char *needed = resource[0] ? path : ovnha_cli_durable_dir();
 
     if (ovnha_cli_takes_root(needed)) {
@@ -61,8 +61,7 @@ static json_t *previous_files(const char *resource)
     struct ovnha_err err;
     struct tm utc;
 
-    snprintf(directory, sizeof directory, "%s/%s/" OVNHA_PREVIOUS_DIRECTORY,
-             ovnha_cli_durable_dir(), resource);
+    ovnha_cli_state_path(resource, OVNHA_STATE_PREVIOUS, directory);
     if (resource[0] && ovnha_previous_list(directory, &list, &err) != OVNHA_OK) {
         fprintf(stderr, "ovnha: warning: %s\n", err.text);
     }
@@ -202,11 +201,9 @@ static int for_names(const struct ovnha_cli *cli, const char *resource,
 
 static size_t find_resources(char resource[OVNHA_NODE_SIZE])
 {
-    const char *directory = ovnha_cli_durable_dir();
-    const size_t n = ovnha_cli_find_resources(directory, "aside", resource);
+    const size_t n = ovnha_cli_find_resources(OVNHA_STATE_PRESERVED, resource);
 
-    return n > 0 ? n
-                 : ovnha_cli_find_resources(directory, OVNHA_PREVIOUS_DIRECTORY, resource);
+    return n > 0 ? n : ovnha_cli_find_resources(OVNHA_STATE_PREVIOUS, resource);
 }
 
 /* What is wrong with the options, or NULL. */

@@ -58,7 +58,7 @@ static enum ovnha_result create_shared(struct ovnha_cli_scratch *scratch, pid_t 
 {
     char parent[PATH_MAX];
 
-    snprintf(parent, sizeof parent, "%s/%s", ovnha_cli_durable_dir(), resource);
+    ovnha_state_directory(ovnha_cli_durable_dir(), resource, parent);
     if (!ovnha_cli_container_shares(container, parent)) {
         return ovnha_fail(err, OVNHA_ERR_MISSING,
                           "the container does not have the host's %s: run 'ovnha doctor' "

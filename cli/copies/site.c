@@ -56,11 +56,8 @@ static bool read_servers(json_t *list, struct ovnha_cli_site *site)
 static bool read_site(json_t *status, struct ovnha_cli_site *site)
 {
     const char *file = json_string_value(json_object_get(status, "record-file"));
-    const char *slash = file ? strrchr(file, '/') : NULL;
 
-    return slash &&
-           snprintf(site->backups, sizeof site->backups, "%.*s/backups",
-                    (int)(slash - file), file) < (int)sizeof site->backups &&
+    return file && *ovnha_state_sibling(file, OVNHA_STATE_BACKUPS, site->backups) &&
            read_servers(json_object_get(status, "databases"), site);
 }
 

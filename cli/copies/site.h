@@ -23,9 +23,9 @@ struct ovnha_cli_server {
 
 /* This node, where copies are taken and replaced. */
 struct ovnha_cli_site {
-    struct ovnha_overview view;        /* by its helper alone */
-    char backups[OVNHA_CLI_PATH_SIZE]; /* the directory in which backups are kept */
-    pid_t container;                   /* in which the servers run, or 0 */
+    struct ovnha_overview view;    /* by its helper alone */
+    char backups[OVNHA_PATH_SIZE]; /* the directory in which backups are kept */
+    pid_t container;               /* in which the servers run, or 0 */
     size_t n_servers;
     struct ovnha_cli_server server[OVNHA_DB_MAX];
 };

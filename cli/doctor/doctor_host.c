@@ -202,9 +202,13 @@ static long long bytes_kept(const char *resource)
     struct ovnha_aside_store store;
     long long bytes = 0;
 
-    ovnha_cli_aside_dir(resource, directory);
+    ovnha_cli_state_path(resource, OVNHA_STATE_PRESERVED, directory);
     (void)!ovnha_aside_store_load(directory, &store, NULL);
-    (void)!ovnha_kept_list_all(&store, &list, NULL);
+    char previous[OVNHA_PATH_SIZE], quarantine[OVNHA_PATH_SIZE];
+
+    ovnha_cli_state_path(resource, OVNHA_STATE_PREVIOUS, previous);
+    ovnha_cli_state_path(resource, OVNHA_STATE_QUARANTINE, quarantine);
+    (void)!ovnha_kept_list_all(&store, previous, quarantine, &list, NULL);
     for (size_t i = 0; i < list.n; i++) {
         bytes += (long long)list.file[i].size;
     }
@@ -218,8 +222,7 @@ static const char *find_dbdir(const struct ovnha_cli_cluster *cluster,
 {
     char path[600];
 
-    snprintf(path, sizeof path, "%s/%s/databases", ovnha_cli_durable_dir(),
-             cluster->db->id);
+    ovnha_cli_state_path(cluster->db->id, OVNHA_STATE_DATABASES, path);
     const ssize_t n = readlink(path, noted, 511);
 
     noted[n > 0 ? n : 0] = '\0';

@@ -23,8 +23,8 @@ static bool choose_resource(const struct ovnha_cli *cli, char name[OVNHA_NODE_SI
         return false;
     }
     if (!cli->resource) {
-        n = ovnha_cli_find_resources(directory, OVNHA_ROLE_CHANGES_FILE, name);
-        n = n ? n : ovnha_cli_find_resources(directory, ".", name);
+        n = ovnha_cli_find_resources(OVNHA_STATE_HISTORY, name);
+        n = n ? n : ovnha_cli_find_resources(OVNHA_STATE_DIRECTORY, name);
     }
     snprintf(path, sizeof path, "%s/%s", directory, n == 1 ? name : "");
     if (access(path, R_OK | X_OK) != 0 && errno == EACCES) {
@@ -118,8 +118,7 @@ int ovnha_cli_history(const struct ovnha_cli *cli)
     if (!choose_resource(cli, resource)) {
         return EXIT_UNKNOWN;
     }
-    snprintf(path, sizeof path, "%s/%s/" OVNHA_ROLE_CHANGES_FILE, ovnha_cli_durable_dir(),
-             resource);
+    ovnha_cli_state_path(resource, OVNHA_STATE_HISTORY, path);
     if (ovnha_role_changes_read(path, &list, &n_damaged, &err) != OVNHA_OK) {
         const bool is_denied = access(path, R_OK) != 0 && errno == EACCES;
 

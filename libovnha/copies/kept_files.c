@@ -203,16 +203,11 @@ static enum ovnha_result worse(enum ovnha_result a, enum ovnha_result b)
 }
 
 enum ovnha_result ovnha_kept_list_all(const struct ovnha_aside_store *aside,
+                                      const char *previous, const char *quarantine,
                                       struct ovnha_kept_list *list, struct ovnha_err *err)
 {
-    const char *slash = strrchr(aside->directory, '/');
-    const int length = slash ? (int)(slash - aside->directory) : 0;
-    char quarantine[PATH_MAX], previous[PATH_MAX];
     enum ovnha_result result = list_preserved(aside, list, err);
 
-    snprintf(quarantine, sizeof quarantine, "%.*s/quarantine", length, aside->directory);
-    snprintf(previous, sizeof previous, "%.*s/" OVNHA_PREVIOUS_DIRECTORY, length,
-             aside->directory);
     result = worse(result, list_previous(previous, list, err));
     for (size_t i = 0; i < ovnha_n_databases; i++) {
         result = worse(result, ovnha_kept_list_store(OVNHA_KEPT_QUARANTINE, quarantine,

@@ -50,9 +50,11 @@ struct ovnha_kept_list {
 const char *ovnha_kept_store_to_str(enum ovnha_kept_store store);
 
 /* Adds the files of all stores to 'list', which starts as all zeros.  'aside' names the
- * resource's directory "aside" and its database files.  After a failure, 'list' has the
- * files of the stores that could be read. */
+ * resource's directory "aside" and its database files; 'previous' and 'quarantine' are
+ * directories.  After a failure, 'list' has the files of the stores that could be read.
+ */
 enum ovnha_result ovnha_kept_list_all(const struct ovnha_aside_store *aside,
+                                      const char *previous, const char *quarantine,
                                       struct ovnha_kept_list *list,
                                       struct ovnha_err *err) OVNHA_MUST_USE;
 

@@ -21,7 +21,6 @@
  * A series is a run of resyncs less than OVNHA_PREVIOUS_SERIES_GAP seconds apart.  Series
  * and number order the files even if the clock is set back. */
 
-#define OVNHA_PREVIOUS_DIRECTORY   "previous"
 #define OVNHA_PREVIOUS_MAX         5                            /* files per database */
 #define OVNHA_PREVIOUS_BYTES       (UINT64_C(64) * 1024 * 1024) /* per database */
 #define OVNHA_PREVIOUS_SERIES_GAP  300

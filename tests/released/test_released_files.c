@@ -22,7 +22,7 @@
 #include "agent/host/database/damage_report.h"
 #include "agent/host/database/database_file.h"
 #include "agent/host/database/file_notes.h"
-#include "agent/state/memory.h"
+#include "agent/base/memory.h"
 #include "agent/cluster/nodes.h"
 #include "agent/host/service/gate_process.h"
 #include "agent/host/operation/mixed_guard.h"
@@ -31,6 +31,7 @@
 #include "agent/proxy/outage.h"
 #include "agent/state/record_file.h"
 #include "agent/state/role_change.h"
+#include "agent/state/writer.h"
 #include "libovnha/copies/previous.h"
 #include "tests/lib/resident_state.h"
 
@@ -187,18 +188,28 @@ static void copy_text(const char *file, char path[OVNHA_PATH_SIZE])
     assert_int_equal(ovnha_text_file_read(path_of(file), text, sizeof text, NULL),
                      OVNHA_OK);
     assert_true(text[0]);
-    assert_int_equal(ovnha_durable_write(path, text, NULL), OVNHA_OK);
+    assert_int_equal(ovnha_state_write(OVNHA_STATE_RECORD, path, text, NULL), OVNHA_OK);
+}
+
+/* Gives the daemon a released file. */
+static void install(struct resident *r, const char *released, enum ovnha_state_file file)
+{
+    char path[OVNHA_PATH_SIZE];
+
+    copy_text(released, path);
+    ovnha_text_copy(r->core->context.paths.durable_dir, OVNHA_PATH_SIZE, directory);
+    assert_string_equal(
+        ovnha_context_path(&r->core->context, file, (char[OVNHA_PATH_SIZE]){0}), path);
 }
 
 static void test_identity_and_withdrawal(void **state)
 {
     struct resident *r = ovnha_resident_allocate(NULL);
-    struct ovnha_paths *paths = &r->core->context.paths;
 
     (void)state;
-    copy_text(DURABLE "/member", paths->member);
-    copy_text(DURABLE "/machine", paths->machine);
-    copy_text(DURABLE "/withdrawn", paths->withdrawn);
+    install(r, DURABLE "/member", OVNHA_STATE_VOTER_ID);
+    install(r, DURABLE "/machine", OVNHA_STATE_MACHINE);
+    install(r, DURABLE "/withdrawn", OVNHA_STATE_WITHDRAWN);
     ovnha_resident_load_withdrawal(r);
     assert_string_equal(r->peers->beat.withdrawn, "ff4c955f-39df-4cb8-a30a-626d762484c7");
 
@@ -209,7 +220,7 @@ static void test_identity_and_withdrawal(void **state)
     assert_string_equal(r->membership->id, "3a7ab225bca145c7");
 
     /* The same disk in another machine, under another name, is a clone. */
-    copy_text(DURABLE "/machine", paths->machine);
+    install(r, DURABLE "/machine", OVNHA_STATE_MACHINE);
     strcpy(r->instance->facts.self, "node4");
     ovnha_resident_load_id(r, "00000000-0000-0000-0000-000000000004");
     assert_string_not_equal(r->membership->id, "3a7ab225bca145c7");
@@ -349,7 +360,8 @@ static void test_damage_report(void **state)
                         json_stringn(path, strlen(path) - strlen(".json")));
     assert_int_equal(json_dump_file(released, path, 0), 0);
     *strrchr(path, '.') = '\0';
-    assert_int_equal(ovnha_durable_write(path, "damaged", NULL), OVNHA_OK);
+    assert_int_equal(ovnha_state_write(OVNHA_STATE_RECORD, path, "damaged", NULL),
+                     OVNHA_OK);
     snprintf(context->paths.quarantine, OVNHA_PATH_SIZE, "%s", directory);
     json_t *report = ovnha_damage_report_latest(context, 0);
 
@@ -364,7 +376,7 @@ static void test_divergence(void **state)
 
     (void)state;
     serve_both(&r->instance->facts.settings);
-    copy_text(DURABLE "/diverged", r->core->context.paths.record);
+    install(r, DURABLE "/diverged", OVNHA_STATE_DIVERGED);
     ovnha_divergence_load(r);
     assert_true(ovnha_divergence_excludes(r));
     assert_has_file(DURABLE "/diverged", "databases", ovnha_divergence_to_json(r));
@@ -378,7 +390,7 @@ static bool is_final(const char *barrier)
     struct resident *r = ovnha_resident_allocate(NULL);
 
     serve_both(&r->instance->facts.settings);
-    copy_text(DURABLE "/final.json", r->core->context.paths.final_state);
+    install(r, DURABLE "/final.json", OVNHA_STATE_FINAL_STATE);
     assert_int_equal(
         ovnha_record_file_read(path_of(DURABLE "/record.json"), &r->sync->record, NULL),
         OVNHA_OK);

@@ -13,7 +13,7 @@ static const char *file_of(const struct host *host)
 {
     static char path[128];
 
-    snprintf(path, sizeof path, "%s/lib/ovndb/" OVNHA_ROLE_CHANGES_FILE, host->directory);
+    snprintf(path, sizeof path, "%s/lib/ovndb/history.jsonl", host->directory);
     return path;
 }
 

@@ -19,7 +19,7 @@ done
 is "the second line of each file says what it is for" \
 	"$(find agent cli libovnha -name '*.c' -exec awk 'FNR == 2 && !/^\/\* [[:upper:][:alpha:]`]/ { print FILENAME }' {} +)" ""
 # The highest floor first.
-is "agent/: calls run downwards" "$(tests/lib/calls upwards agent ocf resident proxy host cluster cib state base loop)" ""
+is "agent/: calls run downwards" "$(tests/lib/calls upwards agent ocf resident proxy host cluster cib base state loop)" ""
 is "cli/: calls run downwards" "$(tests/lib/calls upwards cli copies doctor move timeline status view base)" ""
 is "libovnha/: calls run downwards" "$(tests/lib/calls upwards libovnha compat protocol rules copies ovsdb base ovnha)" ""
 is "libovnha/ includes nothing of the others" \

@@ -12,7 +12,7 @@
 
 #include <cmocka.h>
 
-#include "agent/state/memory.h"
+#include "agent/base/memory.h"
 
 /* One resource's memory in a directory that is made for the test. */
 static struct ovnha_invocation invocation;

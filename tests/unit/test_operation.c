@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "agent/state/memory.h"
+#include "agent/base/memory.h"
 #include "agent/host/operation/operation.h"
 #include "tests/lib/mock.h"
 

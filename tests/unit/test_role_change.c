@@ -14,6 +14,7 @@
 
 #include "agent/state/record_file.h"
 #include "agent/state/role_change.h"
+#include "agent/state/writer.h"
 
 #define HEADER "{\"format\":1}\n"
 #define FIRST                                                                            \
@@ -38,7 +39,7 @@ static int set_up(void **state)
     (void)state;
     snprintf(directory, sizeof directory, "/tmp/ovnha-history-XXXXXX");
     assert_non_null(mkdtemp(directory));
-    snprintf(path, sizeof path, "%s/history", directory);
+    snprintf(path, sizeof path, "%s/history.jsonl", directory);
     snprintf(lock, sizeof lock, "%s.lock", path);
     return 0;
 }
@@ -53,7 +54,7 @@ static int tear_down(void **state)
 
 static void write_file(const char *text)
 {
-    assert_int_equal(ovnha_durable_write(path, text, NULL), OVNHA_OK);
+    assert_int_equal(ovnha_state_write(OVNHA_STATE_HISTORY, path, text, NULL), OVNHA_OK);
 }
 
 static void assert_file(const char *expected)

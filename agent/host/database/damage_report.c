@@ -11,6 +11,7 @@
 #include <unistd.h>
 
 #include "agent/state/record_file.h"
+#include "agent/state/writer.h"
 
 #define FORMAT           1
 #define REPORT_PATH_SIZE (OVNHA_QUARANTINE_PATH_SIZE + 16)
@@ -84,7 +85,7 @@ enum ovnha_result ovnha_damage_report_write(const struct ovnha_context *context,
                  base_name(context, i));
     }
     const enum ovnha_result result =
-        text ? ovnha_durable_write(path, text, err)
+        text ? ovnha_state_write(OVNHA_STATE_DAMAGE_REPORT, path, text, err)
              : ovnha_fail(err, OVNHA_ERR_SYSTEM, "cannot format %s", path);
 
     if (result == OVNHA_OK && preserved[0]) {

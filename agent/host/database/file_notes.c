@@ -15,7 +15,7 @@
 #include <ovnha/facts.h>
 #include <ovnha/text.h>
 
-#include "agent/state/record_file.h"
+#include "agent/state/writer.h"
 
 #define LOCK_TRIES    100
 #define LOCK_AGAIN_MS 10
@@ -77,7 +77,7 @@ enum ovnha_result ovnha_file_notes_read_identities(const char *path, const char 
  * holds it, or it cannot be made. */
 static int lock_directory(const char *path)
 {
-    const int fd = ovnha_durable_directory(path);
+    const int fd = ovnha_state_open_parent(path);
 
     for (int i = 0; fd >= 0 && i < LOCK_TRIES; i++) {
         if (flock(fd, LOCK_EX | LOCK_NB) == 0) {
@@ -121,7 +121,7 @@ static enum ovnha_result store(const char *path, json_t *json, const char *const
     }
     char *text = json ? json_dumps(json, JSON_INDENT(1) | JSON_SORT_KEYS) : NULL;
     const enum ovnha_result result =
-        text    ? ovnha_durable_write(path, text, err)
+        text    ? ovnha_state_write(OVNHA_STATE_FILE_NOTES, path, text, err)
         : !json ? ovnha_fail(err, OVNHA_ERR_PROTOCOL, "cannot parse %s", path)
                 : ovnha_fail(err, OVNHA_ERR_SYSTEM, "out of memory");
 

@@ -16,6 +16,7 @@
 #include <ovnha/text.h>
 
 #include "agent/base/log.h"
+#include "agent/state/writer.h"
 
 #define DEFAULT_DATA_DIR "/usr/share/ovn"
 #define WRAPPER_SIZE     8192
@@ -93,37 +94,29 @@ static bool compare(const struct ovnha_context *context, size_t i,
     return mismatch->change != OVNHA_SCHEMA_UNCHANGED;
 }
 
-/* This file exists while the prediction is disabled. */
-static void name_flag(const struct ovnha_context *context, size_t i, char path[PATH_MAX])
-{
-    snprintf(path, PATH_MAX, "%s/%s-schema-unknown", context->paths.state_dir,
-             context->params.settings.db[i].database->name);
-}
-
 bool ovnha_installed_schema_differs(const struct ovnha_context *context, size_t i,
                                     struct ovnha_schema_mismatch *mismatch)
 {
-    char flag[PATH_MAX];
+    char flag[OVNHA_PATH_SIZE];
 
-    name_flag(context, i, flag);
+    ovnha_context_db_path(context, OVNHA_STATE_SCHEMA_UNKNOWN, i, flag);
     return access(flag, F_OK) != 0 && compare(context, i, mismatch);
 }
 
 void ovnha_installed_schema_calibrate(const struct ovnha_context *context, size_t i)
 {
     struct ovnha_schema_mismatch mismatch;
-    char flag[PATH_MAX];
+    char flag[OVNHA_PATH_SIZE];
 
-    name_flag(context, i, flag);
-    if (!compare(context, i, &mismatch)) {
-        unlink(flag);
+    ovnha_context_db_path(context, OVNHA_STATE_SCHEMA_UNKNOWN, i, flag);
+    const bool is_unknown = compare(context, i, &mismatch);
+
+    (void)!ovnha_state_set_flag(OVNHA_STATE_SCHEMA_UNKNOWN, flag, is_unknown, NULL);
+    if (!is_unknown) {
         return;
     }
     ovnha_log(LOG_NOTICE,
               "%s: cannot find the schema file that %s uses, so 'ovnha status' will not "
               "report a change of the OVN package",
               context->params.settings.db[i].database->name, context->params.ovn_ctl);
-    (void)mkdir(context->invocation->state_dir, 0755);
-    (void)mkdir(context->paths.state_dir, 0755);
-    (void)mknod(flag, S_IFREG | 0644, 0);
 }

@@ -10,23 +10,23 @@
 #include <ovnha/text.h>
 
 #include "agent/state/record_file.h"
+#include "agent/state/writer.h"
 
 #define NAMES_SIZE 64
 
 enum ovnha_result ovnha_served_note(const struct ovnha_context *context,
                                     struct ovnha_err *err)
 {
-    const struct ovnha_invocation *invocation = context->invocation;
     const struct ovnha_settings *settings = &context->params.settings;
-    char path[PATH_MAX], noted[NAMES_SIZE], served[NAMES_SIZE] = "", line[NAMES_SIZE + 1];
+    char path[OVNHA_PATH_SIZE], noted[NAMES_SIZE], served[NAMES_SIZE] = "",
+                                                   line[NAMES_SIZE + 1];
     size_t length = 0;
 
     for (size_t i = 0; i < settings->n_dbs && length < NAMES_SIZE; i++) {
         length += (size_t)snprintf(served + length, NAMES_SIZE - length, "%s%s",
                                    i ? " " : "", settings->db[i].database->name);
     }
-    snprintf(path, sizeof path, "%s/%s/served", invocation->durable_dir,
-             invocation->resource);
+    ovnha_context_path(context, OVNHA_STATE_SERVED, path);
     const enum ovnha_result result = ovnha_text_file_read(path, noted, sizeof noted, err);
 
     noted[strcspn(noted, "\n")] = '\0';
@@ -44,5 +44,5 @@ enum ovnha_result ovnha_served_note(const struct ovnha_context *context,
                           served, noted);
     }
     snprintf(line, sizeof line, "%s\n", served);
-    return ovnha_durable_write(path, line, err);
+    return ovnha_state_write(OVNHA_STATE_SERVED, path, line, err);
 }

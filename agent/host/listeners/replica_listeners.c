@@ -13,6 +13,7 @@
 #include "agent/base/server_user.h"
 #include "agent/cluster/links.h"
 #include "agent/host/service/gate_process.h"
+#include "agent/state/writer.h"
 
 /* Open vSwitch 3.1 lets a read-only session convert a database unless it has a role. */
 #define ROLE "ovnha-replica"
@@ -86,32 +87,23 @@ static struct ovnha_listener_db describe(const struct ovnha_context *context,
 }
 
 /* A symbolic link holds the first method, so that one system call reads it. */
-static void note_path(const struct ovnha_context *context, size_t i,
-                      char path[OVNHA_PATH_SIZE + 32])
-{
-    snprintf(path, OVNHA_PATH_SIZE + 32, "%s/%s.listener", context->paths.state_dir,
-             context->params.settings.db[i].database->name);
-}
-
 enum ovnha_result ovnha_replica_listeners_create(const struct ovnha_context *context,
                                                  const struct ovnha_facts *facts,
                                                  size_t i, const char *first,
                                                  char path[OVNHA_PATH_SIZE],
                                                  struct ovnha_err *err)
 {
-    char note[OVNHA_PATH_SIZE + 32];
+    char note[OVNHA_PATH_SIZE];
     struct ovnha_server_user user;
     enum ovnha_result result = prepare(context, i, &user, err);
 
     if (result != OVNHA_OK) {
         return result;
     }
-    note_path(context, i, note);
-    (void)unlink(note);
-    (void)mkdir(context->invocation->state_dir, 0755);
-    (void)mkdir(context->paths.state_dir, 0755);
-    if (symlink(first, note) != 0) {
-        return ovnha_fail_errno(err, errno, "cannot create %s", note);
+    ovnha_context_db_path(context, OVNHA_STATE_LISTENER, i, note);
+    result = ovnha_state_write(OVNHA_STATE_LISTENER, note, first, err);
+    if (result != OVNHA_OK) {
+        return result;
     }
     const struct ovnha_listener_db db = describe(context, facts, i, first);
 
@@ -125,9 +117,9 @@ enum ovnha_result ovnha_replica_listeners_create(const struct ovnha_context *con
 void ovnha_replica_listeners_first(const struct ovnha_context *context, size_t i,
                                    char first[OVNHA_METHOD_SIZE])
 {
-    char note[OVNHA_PATH_SIZE + 32];
+    char note[OVNHA_PATH_SIZE];
 
-    note_path(context, i, note);
+    ovnha_context_db_path(context, OVNHA_STATE_LISTENER, i, note);
     const ssize_t n = readlink(note, first, OVNHA_METHOD_SIZE - 1);
 
     if (n > 0) {

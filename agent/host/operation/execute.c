@@ -12,7 +12,7 @@
 #include <ovnha/log_line.h>
 
 #include "agent/base/log.h"
-#include "agent/state/memory.h"
+#include "agent/base/memory.h"
 #include "execute_steps.h"
 #include "agent/host/preserve/set_aside.h"
 

@@ -14,7 +14,7 @@
 #include <ovnha/text.h>
 
 #include "agent/base/log.h"
-#include "agent/state/memory.h"
+#include "agent/base/memory.h"
 #include "agent/cluster/nodes.h"
 #include "agent/host/listeners/client_listeners.h"
 #include "agent/host/database/database_file.h"

@@ -15,7 +15,8 @@
 
 #include "agent/base/container.h"
 #include "agent/base/log.h"
-#include "agent/state/memory.h"
+#include "agent/base/memory.h"
+#include "agent/state/writer.h"
 
 /* How long a monitor trusts the last result.  Only the score depends on it. */
 #define BARRED_MS  30000
@@ -46,14 +47,14 @@ static void load(const char *path, struct verdict *verdict)
     json_decref(json);
 }
 
-static void save(const struct ovnha_context *context, const char *path,
-                 const struct verdict *verdict)
+static void save(const char *path, const struct verdict *verdict)
 {
     json_t *json = json_pack("{s:s,s:s,s:I}", "guarded", verdict->guarded, "promoted",
                              verdict->promoted, "expires", (json_int_t)verdict->expires);
     struct ovnha_err err;
 
-    if (ovnha_state_save(context, path, json, &err) != OVNHA_OK) {
+    if (ovnha_state_write_json(OVNHA_STATE_GUARDED_PEER, path, json, JSON_INDENT(1),
+                               &err) != OVNHA_OK) {
         ovnha_log(LOG_WARNING, "%s", err.text);
     }
     json_decref(json);
@@ -152,11 +153,11 @@ void ovnha_mixed_guard_gather(const struct ovnha_context *context, ovnha_msec de
     if (ovnha_facts_guarded(facts) || facts->action == OVNHA_STOP) {
         return;
     }
-    snprintf(path, sizeof path, "%s/guarded-peer.json", context->paths.state_dir);
+    ovnha_context_path(context, OVNHA_STATE_GUARDED_PEER, path);
     load(path, &verdict);
     if (is_due(facts, &verdict)) {
         result = refresh(context, deadline, facts, &verdict);
-        save(context, path, &verdict);
+        save(path, &verdict);
     }
     if (verdict.guarded[0]) {
         *lineage =

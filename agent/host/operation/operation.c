@@ -11,7 +11,7 @@
 
 #include "agent/base/database_directory.h"
 #include "agent/base/log.h"
-#include "agent/state/memory.h"
+#include "agent/base/memory.h"
 #include "forced_promote.h"
 #include "agent/host/listeners/gate_check.h"
 #include "agent/host/service/gate_process.h"

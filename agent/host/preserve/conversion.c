@@ -17,9 +17,9 @@
 #include <ovnha/schema.h>
 
 #include "agent/base/log.h"
-#include "agent/state/record_file.h"
 #include "agent/host/database/database_file.h"
 #include "agent/host/database/file_notes.h"
+#include "agent/state/writer.h"
 #include "libovnha/base/owned_file.h"
 #include "libovnha/copies/kept_copy.h"
 #include "libovnha/copies/kept_files.h"
@@ -106,7 +106,7 @@ static void set_aside(const struct ovnha_context *context, size_t i, const char 
     const char *name = database->name;
     struct ovnha_kept_list older = {0};
     char path[PATH_MAX + 128], when[OVNHA_ASIDE_TIME_SIZE];
-    const int parent = ovnha_durable_directory(directory);
+    const int parent = ovnha_state_open_parent(directory);
     int errnum =
         parent >= 0 && (mkdir(directory, 0700) == 0 || errno == EEXIST) ? 0 : errno;
     json_t *schema;

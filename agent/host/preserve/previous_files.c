@@ -19,6 +19,7 @@
 #include "libovnha/copies/resync.h"
 #include "libovnha/base/owned_file.h"
 #include "previous_store.h"
+#include "agent/state/writer.h"
 
 /* A monitor leaves more unscanned data than this to an update. */
 #define MONITOR_SCAN_MAX ((off_t)256 * 1024)
@@ -40,11 +41,10 @@ static const struct ovnha_database *database_of(const struct ovnha_context *cont
 
 static int open_position(const struct ovnha_context *context, size_t i, int flags)
 {
-    char path[OVNHA_PATH_SIZE + 32];
+    char path[OVNHA_PATH_SIZE];
 
-    snprintf(path, sizeof path, "%s/previous.%s.position", context->paths.state_dir,
-             database_of(context, i)->name);
-    return open(path, flags | O_CLOEXEC, 0600);
+    ovnha_context_db_path(context, OVNHA_STATE_PREVIOUS_POSITION, i, path);
+    return ovnha_state_open(OVNHA_STATE_PREVIOUS_POSITION, path, flags);
 }
 
 /* The start of the file, unless 'log' has the saved record at the same offset. */
@@ -294,10 +294,10 @@ bool ovnha_previous_files_are_pending(const struct ovnha_context *context)
 /* Returns a descriptor that holds the lock, or -1. */
 static int lock(const struct ovnha_context *context)
 {
-    char path[OVNHA_PATH_SIZE + 32];
+    char path[OVNHA_PATH_SIZE];
 
-    snprintf(path, sizeof path, "%s/previous.lock", context->paths.state_dir);
-    const int fd = open(path, O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+    ovnha_context_path(context, OVNHA_STATE_PREVIOUS_LOCK, path);
+    const int fd = ovnha_state_open(OVNHA_STATE_PREVIOUS_LOCK, path, O_RDWR | O_CREAT);
 
     if (fd >= 0 && flock(fd, LOCK_EX | LOCK_NB) != 0) {
         close(fd);

@@ -15,13 +15,13 @@
 
 #include "agent/base/log.h"
 #include "agent/host/database/database_file.h"
+#include "agent/state/writer.h"
 #include "libovnha/ovsdb/db_log.h"
 
 #define RESERVE_BYTES (UINT64_C(64) * 1024 * 1024)
 
 struct store {
-    char parent[OVNHA_PATH_SIZE];
-    char directory[OVNHA_PATH_SIZE + 16];
+    char directory[OVNHA_PATH_SIZE];
     char temporary[OVNHA_PATH_SIZE + 32];
     struct ovnha_previous_list list;
 };
@@ -29,14 +29,7 @@ struct store {
 static enum ovnha_result load(const struct ovnha_context *context, struct store *store,
                               struct ovnha_err *err)
 {
-    ovnha_text_copy(store->parent, sizeof store->parent, context->paths.record);
-    char *slash = strrchr(store->parent, '/');
-
-    if (slash) {
-        *slash = '\0';
-    }
-    snprintf(store->directory, sizeof store->directory, "%s/" OVNHA_PREVIOUS_DIRECTORY,
-             store->parent);
+    ovnha_context_path(context, OVNHA_STATE_PREVIOUS, store->directory);
     snprintf(store->temporary, sizeof store->temporary, "%s/incomplete",
              store->directory);
     return ovnha_previous_list(store->directory, &store->list, err);
@@ -157,17 +150,6 @@ bool ovnha_previous_store_has(const struct ovnha_context *context, const char *d
     return false;
 }
 
-/* Returns 0 or an errno value. */
-static int make_directory(const struct ovnha_context *context, const struct store *store)
-{
-    (void)mkdir(context->invocation->durable_dir, 0755);
-    (void)mkdir(store->parent, 0755);
-    if (mkdir(store->directory, 0700) == 0) {
-        return ovnha_sync_directory(store->parent);
-    }
-    return errno == EEXIST ? 0 : errno;
-}
-
 /* The displaced files are deleted last, so that a failure costs none of them.  The space
  * is there: the budget is only half of what is free. */
 static enum ovnha_result add(const struct ovnha_context *context,
@@ -181,7 +163,7 @@ static enum ovnha_result add(const struct ovnha_context *context,
     if (result != OVNHA_OK) {
         return result;
     }
-    int errnum = make_directory(context, &store);
+    int errnum = ovnha_state_make_directory(OVNHA_STATE_PREVIOUS, store.directory);
 
     if (errnum != 0) {
         return ovnha_fail_errno(err, errnum, "cannot create %s", store.directory);

@@ -14,7 +14,7 @@
 
 #include <ovnha/text.h>
 
-#include "agent/state/record_file.h"
+#include "agent/state/writer.h"
 #include "libovnha/base/owned_file.h"
 #include "libovnha/copies/kept_copy.h"
 #include "libovnha/copies/kept_files.h"
@@ -108,7 +108,7 @@ static int store(const struct ovnha_context *context, const char *source, bool m
                                              .temporary = temporary,
                                              .durability = OVNHA_SYNC_CONTENTS,
                                              .lock = true};
-    const int directory = ovnha_durable_directory(path);
+    const int directory = ovnha_state_open_parent(path);
     int errnum = 0;
 
     if (directory < 0) {

@@ -19,6 +19,7 @@
 #include "agent/host/service/orphans.h"
 #include "agent/host/service/ovn_ctl.h"
 #include "agent/host/preserve/overwrite.h"
+#include "agent/state/writer.h"
 
 /* Before the first generation, promotion goes by contents, not by history. */
 static bool is_guarded_by_history(const struct ovnha_context *context)
@@ -34,10 +35,13 @@ static bool is_guarded_by_history(const struct ovnha_context *context)
 static enum ovnha_result write_ban(const struct ovnha_context *context,
                                    const char *damage, struct ovnha_err *err)
 {
-    const char *path = context->paths.damaged;
-    const int directory = ovnha_durable_directory(path);
-    const int fd =
-        directory >= 0 ? open(path, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600) : -1;
+    char path[OVNHA_PATH_SIZE];
+
+    ovnha_context_path(context, OVNHA_STATE_DAMAGED, path);
+    const int directory = ovnha_state_open_parent(path);
+    const int fd = directory >= 0 ? ovnha_state_open(OVNHA_STATE_DAMAGED, path,
+                                                     O_WRONLY | O_CREAT | O_APPEND)
+                                  : -1;
     const bool ok = fd >= 0 && dprintf(fd, "%s\n", damage) > 0 && fsync(fd) == 0 &&
                     fsync(directory) == 0;
     const int errnum = errno;
@@ -302,11 +306,11 @@ void ovnha_file_recovery_before_stop(const struct ovnha_context *context, size_t
 void ovnha_file_recovery_read_ban(const struct ovnha_context *context, char *reason,
                                   size_t size)
 {
-    char text[OVNHA_ERR_SIZE + 2] = "";
+    char text[OVNHA_ERR_SIZE + 2] = "", path[OVNHA_PATH_SIZE];
 
     reason[0] = '\0';
-    if (access(context->paths.damaged, F_OK) == 0) {
-        (void)!ovnha_text_file_read(context->paths.damaged, text, sizeof text, NULL);
+    if (access(ovnha_context_path(context, OVNHA_STATE_DAMAGED, path), F_OK) == 0) {
+        (void)!ovnha_text_file_read(path, text, sizeof text, NULL);
         text[strcspn(text, "\n")] = '\0';
         ovnha_text_copy(reason, size, text[0] ? text : "a database file was damaged");
     }
@@ -315,7 +319,8 @@ void ovnha_file_recovery_read_ban(const struct ovnha_context *context, char *rea
 enum ovnha_result ovnha_file_recovery_lift_ban(const struct ovnha_context *context,
                                                struct ovnha_err *err)
 {
-    return unlink(context->paths.damaged) == 0 || errno == ENOENT
-               ? OVNHA_OK
-               : ovnha_fail_errno(err, errno, "cannot remove %s", context->paths.damaged);
+    char path[OVNHA_PATH_SIZE];
+
+    ovnha_context_path(context, OVNHA_STATE_DAMAGED, path);
+    return ovnha_state_set_flag(OVNHA_STATE_DAMAGED, path, false, err);
 }

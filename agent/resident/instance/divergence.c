@@ -12,12 +12,11 @@
 
 #include <ovnha/text.h>
 
-#include "agent/state/record_file.h"
+#include "agent/state/writer.h"
 #include "agent/resident/core.h"
 #include "agent/resident/peers.h"
 
-#define FORMAT    1
-#define PATH_SIZE (OVNHA_PATH_SIZE + 16)
+#define FORMAT OVNHA_STATE_FORMAT(OVNHA_STATE_DIVERGED)
 
 struct ovnha_divergence {
     /* By database: "tables", "preserved", and the server's "pid" and replication "stream"
@@ -25,14 +24,6 @@ struct ovnha_divergence {
     json_t *databases;
     bool reloaded[OVNHA_DB_MAX];
 };
-
-static void name_file(const struct resident *r, char path[PATH_SIZE])
-{
-    const char *record = r->context->paths.record, *slash = strrchr(record, '/');
-
-    snprintf(path, PATH_SIZE, "%.*sdiverged", slash ? (int)(slash + 1 - record) : 0,
-             record);
-}
 
 static const char *name_of(const struct resident *r, size_t i)
 {
@@ -60,17 +51,17 @@ static void save(const struct resident *r)
 {
     json_t *json = json_pack("{s:i,s:O?}", "format", FORMAT, "databases",
                              ovnha_divergence_to_json(r));
-    char *text = json_dumps(json, JSON_COMPACT), path[PATH_SIZE];
-    struct ovnha_err err = {"out of memory"};
+    char path[OVNHA_PATH_SIZE];
+    struct ovnha_err err;
 
-    name_file(r, path);
-    if (!text || ovnha_durable_write(path, text, &err) != OVNHA_OK) {
+    ovnha_context_path(r->context, OVNHA_STATE_DIVERGED, path);
+    if (ovnha_state_write_json(OVNHA_STATE_DIVERGED, path, json, JSON_COMPACT, &err) !=
+        OVNHA_OK) {
         qb_log(LOG_ERR,
                "cannot save the fact that this replica's data differs from the active "
                "server's: %s",
                err.text);
     }
-    free(text);
     json_decref(json);
 }
 
@@ -90,9 +81,9 @@ static json_t *unknown_findings(const struct resident *r)
 
 void ovnha_divergence_load(struct resident *r)
 {
-    char path[PATH_SIZE];
+    char path[OVNHA_PATH_SIZE];
 
-    name_file(r, path);
+    ovnha_context_path(r->context, OVNHA_STATE_DIVERGED, path);
     if (access(path, F_OK) != 0) {
         return;
     }
@@ -182,7 +173,7 @@ static bool has_new_session(const struct resident *r, size_t i)
 
 void ovnha_divergence_update(struct resident *r)
 {
-    char path[PATH_SIZE];
+    char path[OVNHA_PATH_SIZE];
 
     if (!r->instance->divergence) {
         return;
@@ -195,7 +186,7 @@ void ovnha_divergence_update(struct resident *r)
         (ovnha_divergence_excludes(r) || !ovnha_instance_is_confirmed(r))) {
         return;
     }
-    name_file(r, path);
+    ovnha_context_path(r->context, OVNHA_STATE_DIVERGED, path);
     if (unlink(path) != 0 && errno != ENOENT) {
         qb_log(LOG_WARNING, "cannot remove %s: %s", path, strerror(errno));
     }

@@ -16,14 +16,18 @@
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/sync.h"
+#include "agent/state/writer.h"
 
 /* Where this disk was when it had its id: "MACHINE NAME". */
 #define PLACE_SIZE (OVNHA_MACHINE_SIZE + OVNHA_NODE_SIZE)
 
-static bool write_file(const char *path, const char *text)
+static bool write_file(const struct resident *r, enum ovnha_state_file file,
+                       const char *text)
 {
+    char path[OVNHA_PATH_SIZE];
     struct ovnha_err err;
-    const bool done = ovnha_durable_write(path, text, &err) == OVNHA_OK;
+    const bool done = ovnha_state_write(file, ovnha_context_path(r->context, file, path),
+                                        text, &err) == OVNHA_OK;
 
     if (!done) {
         qb_log(LOG_ERR, "%s", err.text);
@@ -40,7 +44,7 @@ static bool make_id(struct resident *r)
         abort(); /* it does not fail for so little */
     }
     snprintf(r->membership->id, sizeof r->membership->id, "%016" PRIx64, number);
-    return write_file(r->context->paths.member, r->membership->id);
+    return write_file(r, OVNHA_STATE_VOTER_ID, r->membership->id);
 }
 
 /* In another machine, under another name, while the node of the old name still belongs to
@@ -57,12 +61,15 @@ static bool is_copy(const struct resident *r, const char *place, const char *mac
 
 void ovnha_resident_load_id(struct resident *r, const char *machine)
 {
-    char known[PLACE_SIZE] = "", place[PLACE_SIZE];
-    bool kept = ovnha_text_file_read(r->context->paths.member, r->membership->id,
-                                     sizeof r->membership->id, NULL) == OVNHA_OK &&
+    char known[PLACE_SIZE] = "", place[PLACE_SIZE], path[OVNHA_PATH_SIZE];
+
+    ovnha_context_path(r->context, OVNHA_STATE_VOTER_ID, path);
+    bool kept = ovnha_text_file_read(path, r->membership->id, sizeof r->membership->id,
+                                     NULL) == OVNHA_OK &&
                 r->membership->id[0];
 
-    (void)!ovnha_text_file_read(r->context->paths.machine, known, sizeof known, NULL);
+    ovnha_context_path(r->context, OVNHA_STATE_MACHINE, path);
+    (void)!ovnha_text_file_read(path, known, sizeof known, NULL);
     if (!kept) {
         kept = make_id(r);
     } else if (machine[0] && is_copy(r, known, machine)) {
@@ -75,7 +82,7 @@ void ovnha_resident_load_id(struct resident *r, const char *machine)
     assert(r->membership->id[0]);
     snprintf(place, sizeof place, "%s %s", machine, ovnha_instance_node(r));
     if (kept && machine[0] && strcmp(place, known) != 0) {
-        (void)write_file(r->context->paths.machine, place);
+        (void)write_file(r, OVNHA_STATE_MACHINE, place);
     }
 }
 

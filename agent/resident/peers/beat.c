@@ -27,6 +27,7 @@
 #include "agent/resident/reporting.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
+#include "agent/state/writer.h"
 
 #define BEAT_MS 1000
 
@@ -160,9 +161,11 @@ static void take_sample(struct resident *r)
 
 void ovnha_resident_load_withdrawal(struct resident *r)
 {
+    char path[OVNHA_PATH_SIZE];
     struct ovnha_err err;
 
-    if (ovnha_text_file_read(r->context->paths.withdrawn, r->peers->beat.withdrawn,
+    ovnha_context_path(r->context, OVNHA_STATE_WITHDRAWN, path);
+    if (ovnha_text_file_read(path, r->peers->beat.withdrawn,
                              sizeof r->peers->beat.withdrawn, &err) != OVNHA_OK) {
         qb_log(LOG_ERR, "%s", err.text);
     }
@@ -179,7 +182,10 @@ static void withdraw(struct resident *r, const char *attachment, const char *why
     qb_log(LOG_WARNING, OVNHA_LINE_WITHDRAWS, why);
     ovnha_text_copy(r->peers->beat.withdrawn, sizeof r->peers->beat.withdrawn,
                     attachment);
-    if (ovnha_durable_write(r->context->paths.withdrawn, attachment, &err) != OVNHA_OK) {
+    char path[OVNHA_PATH_SIZE];
+
+    ovnha_context_path(r->context, OVNHA_STATE_WITHDRAWN, path);
+    if (ovnha_state_write(OVNHA_STATE_WITHDRAWN, path, attachment, &err) != OVNHA_OK) {
         qb_log(LOG_ERR, "%s", err.text);
     }
 }

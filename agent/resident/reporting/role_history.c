@@ -215,13 +215,12 @@ void ovnha_role_history_expect(struct resident *r, const char *uuid,
 static enum ovnha_result write_entries(const struct ovnha_task_call *call)
 {
     const struct resident *r = call->aux;
-    const char *record = r->context->paths.record, *slash = strrchr(record, '/');
-    char path[OVNHA_PATH_SIZE + sizeof OVNHA_ROLE_CHANGES_FILE];
+    char path[OVNHA_PATH_SIZE];
     struct statvfs disk;
 
-    snprintf(path, sizeof path, "%.*s" OVNHA_ROLE_CHANGES_FILE,
-             slash ? (int)(slash + 1 - record) : 0, record);
-    if (statvfs(record, &disk) == 0 && disk.f_bfree * disk.f_frsize < MIN_FREE_BYTES) {
+    ovnha_context_path(r->context, OVNHA_STATE_HISTORY, path);
+    if (statvfs(r->context->paths.record, &disk) == 0 &&
+        disk.f_bfree * disk.f_frsize < MIN_FREE_BYTES) {
         return ovnha_fail(call->err, OVNHA_ERR_SYSTEM, "the disk is full");
     }
     return ovnha_role_changes_merge(path, &r->reporting->role_history->unwritten,

@@ -9,12 +9,12 @@
 
 #include <ovnha/condition.h>
 
-#include "agent/state/record_file.h"
+#include "agent/state/writer.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/sync.h"
 
-#define FORMAT 1
+#define FORMAT OVNHA_STATE_FORMAT(OVNHA_STATE_FINAL_STATE)
 
 /* A server that is too busy to answer looks like a mismatch. */
 #define COMPARISONS_MAX  6
@@ -44,13 +44,14 @@ void ovnha_final_state_save(struct resident *r)
     if (!is_of_current_generation(r, r->storage->final_state.proof)) {
         return;
     }
-    char *text = json_dumps(r->storage->final_state.proof, JSON_COMPACT);
+    char path[OVNHA_PATH_SIZE];
 
-    if (text &&
-        ovnha_durable_write(r->context->paths.final_state, text, &err) != OVNHA_OK) {
+    ovnha_context_path(r->context, OVNHA_STATE_FINAL_STATE, path);
+    if (ovnha_state_write_json(OVNHA_STATE_FINAL_STATE, path,
+                               r->storage->final_state.proof, JSON_COMPACT,
+                               &err) != OVNHA_OK) {
         qb_log(LOG_WARNING, "%s", err.text);
     }
-    free(text);
 }
 
 static bool has_barrier(const struct resident *r, const char *barrier)
@@ -76,7 +77,9 @@ bool ovnha_final_state_matches(struct resident *r)
     }
     r->storage->final_state.compare_at = ovnha_deadline_after(
         ovnha_now(), COMPARE_AGAIN_MS << r->storage->final_state.n_comparisons++);
-    json_t *proof = json_load_file(r->context->paths.final_state, 0, NULL);
+    char path[OVNHA_PATH_SIZE];
+    json_t *proof = json_load_file(
+        ovnha_context_path(r->context, OVNHA_STATE_FINAL_STATE, path), 0, NULL);
     const bool matches =
         json_integer_value(json_object_get(proof, "format")) == FORMAT &&
         is_of_current_generation(r, proof) &&

@@ -11,9 +11,6 @@
 
 #include "private.h"
 
-#include <errno.h>
-#include <fcntl.h>
-#include <limits.h>
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
@@ -25,50 +22,40 @@
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/peers.h"
+#include "agent/state/writer.h"
 
 /* How late this node learns that it cannot be promoted. */
 #define BARRED_MS 5000
 
-/* A start that finds a torn file removes the file `unbroken`, and leaves this one. */
-static void kept_power_path(const struct resident *r, char path[PATH_MAX])
-{
-    snprintf(path, PATH_MAX, "%s/kept-power", r->context->paths.state_dir);
-}
-
-/* A helper that starts anew finds what the one before it knew. */
+/* A helper that starts anew finds what the one before it knew.  A start that finds a torn
+ * file removes the file `unbroken`, and leaves `kept-power`. */
 void ovnha_resident_load_unbroken(struct resident *r)
 {
-    char path[PATH_MAX];
+    char path[OVNHA_PATH_SIZE];
 
-    kept_power_path(r, path);
+    ovnha_context_path(r->context, OVNHA_STATE_KEPT_POWER, path);
     r->sync->unbroken = access(r->context->paths.unbroken, F_OK) == 0;
     r->sync->kept_power = access(path, F_OK) == 0;
 }
 
-static bool note(const char *path)
+static void set_flag(const struct resident *r, enum ovnha_state_file file, bool exists)
 {
-    const int fd = open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0644);
+    char path[OVNHA_PATH_SIZE];
+    struct ovnha_err err;
 
-    return fd >= 0 && close(fd) == 0;
-}
-
-static void set_file(const char *path, bool exists)
-{
-    if (exists ? !note(path) : unlink(path) != 0 && errno != ENOENT) {
-        qb_log(LOG_WARNING, "%s: %s", path, strerror(errno));
+    ovnha_context_path(r->context, file, path);
+    if (ovnha_state_set_flag(file, path, exists, &err) != OVNHA_OK) {
+        qb_log(LOG_WARNING, "%s", err.text);
     }
 }
 
 void ovnha_resident_set_unbroken(struct resident *r, bool unbroken)
 {
-    char path[PATH_MAX];
-
     if (unbroken == r->sync->unbroken && unbroken == r->sync->kept_power) {
         return;
     }
-    kept_power_path(r, path);
-    set_file(path, unbroken);
-    set_file(r->context->paths.unbroken, unbroken);
+    set_flag(r, OVNHA_STATE_KEPT_POWER, unbroken);
+    set_flag(r, OVNHA_STATE_UNBROKEN, unbroken);
     r->sync->unbroken = r->sync->kept_power = unbroken;
     ovnha_resident_tell(r);
 }

@@ -225,11 +225,11 @@ enum ovnha_result ovnha_synchronous_start(struct resident *r, struct ovnha_err *
         }
     }
     /* The node attribute outlives the resource, and is reset once the mode is off. */
-    synchronous->has_attribute =
-        ovnha_synchronous_is_on(r) || ovnha_synchronous_get_flag(r, GATE_FLAG_ON);
-    ovnha_synchronous_set_flag(r, GATE_FLAG_ON, synchronous->has_attribute);
-    synchronous->has_failed =
-        ovnha_synchronous_is_on(r) && ovnha_synchronous_get_flag(r, GATE_FLAG_FAILED);
+    synchronous->has_attribute = ovnha_synchronous_is_on(r) ||
+                                 ovnha_synchronous_get_flag(r, OVNHA_STATE_SYNCHRONOUS);
+    ovnha_synchronous_set_flag(r, OVNHA_STATE_SYNCHRONOUS, synchronous->has_attribute);
+    synchronous->has_failed = ovnha_synchronous_is_on(r) &&
+                              ovnha_synchronous_get_flag(r, OVNHA_STATE_GATE_FAILED);
     return ovnha_synchronous_is_on(r) ? ovnha_loop_timer_open(r->loop, timer_expired, r,
                                                               &synchronous->timer, err)
                                       : OVNHA_OK;

@@ -111,10 +111,9 @@ const char *ovnha_gate_name(const struct resident_gate *gate);
 /* Whether the record names this node as active. */
 bool ovnha_synchronous_leads(const struct resident *r);
 /* Flags that outlive the daemon, but not a reboot. */
-#define GATE_FLAG_ON     "synchronous"
-#define GATE_FLAG_FAILED "gate-failed"
-bool ovnha_synchronous_get_flag(const struct resident *r, const char *name);
-void ovnha_synchronous_set_flag(const struct resident *r, const char *name, bool value);
+bool ovnha_synchronous_get_flag(const struct resident *r, enum ovnha_state_file flag);
+void ovnha_synchronous_set_flag(const struct resident *r, enum ovnha_state_file flag,
+                                bool value);
 bool ovnha_gate_hangs(const struct resident_gate *gate);
 void ovnha_gate_disconnect(struct resident_gate *gate);
 

@@ -57,7 +57,7 @@ static bool is_over_limit(const struct resident_gate *gate)
 static void set_failed(struct resident *r, bool failed)
 {
     r->synchronous->has_failed = failed;
-    ovnha_synchronous_set_flag(r, GATE_FLAG_FAILED, failed);
+    ovnha_synchronous_set_flag(r, OVNHA_STATE_GATE_FAILED, failed);
 }
 
 /* The next monitor operation then fails, and Pacemaker recovers the resource.  It must

@@ -10,6 +10,7 @@
 
 #include "agent/resident/instance.h"
 #include "agent/resident/sync.h"
+#include "agent/state/writer.h"
 
 /* A gate answers within milliseconds, also under load. */
 #define HUNG_MS 3000
@@ -78,27 +79,21 @@ bool ovnha_synchronous_leads(const struct resident *r)
     return strcmp(ovnha_sync_record(r)->active, ovnha_instance_node(r)) == 0;
 }
 
-bool ovnha_synchronous_get_flag(const struct resident *r, const char *name)
+bool ovnha_synchronous_get_flag(const struct resident *r, enum ovnha_state_file flag)
 {
-    char path[2 * OVNHA_PATH_SIZE];
+    char path[OVNHA_PATH_SIZE];
 
-    snprintf(path, sizeof path, "%s/%s", r->context->paths.state_dir, name);
-    return access(path, F_OK) == 0;
+    return access(ovnha_context_path(r->context, flag, path), F_OK) == 0;
 }
 
 /* Safety depends on no flag, so a failure is ignored. */
-void ovnha_synchronous_set_flag(const struct resident *r, const char *name, bool value)
+void ovnha_synchronous_set_flag(const struct resident *r, enum ovnha_state_file flag,
+                                bool value)
 {
-    char path[2 * OVNHA_PATH_SIZE];
+    char path[OVNHA_PATH_SIZE];
 
-    snprintf(path, sizeof path, "%s/%s", r->context->paths.state_dir, name);
-    const int fd = value ? open(path, O_WRONLY | O_CREAT | O_CLOEXEC, 0644) : -1;
-
-    if (fd >= 0) {
-        close(fd);
-    } else if (!value) {
-        (void)unlink(path);
-    }
+    ovnha_context_path(r->context, flag, path);
+    (void)!ovnha_state_set_flag(flag, path, value, NULL);
 }
 
 const char *ovnha_gate_name(const struct resident_gate *gate)

@@ -4,7 +4,7 @@
 
 #include <jansson.h>
 
-#include "agent/base/context.h"
+#include "context.h"
 
 /* struct ovnha_memory as a small JSON file under /run: what this node did last on
  * purpose.  It is replaced as a whole, so a reader sees the old one or the new
@@ -19,10 +19,5 @@ void ovnha_memory_load(const struct ovnha_context *context, struct ovnha_memory 
 enum ovnha_result ovnha_memory_save(const struct ovnha_context *context,
                                     const struct ovnha_memory *memory,
                                     struct ovnha_err *err) OVNHA_MUST_USE;
-
-/* The same way for another file of that directory. */
-enum ovnha_result ovnha_state_save(const struct ovnha_context *context, const char *path,
-                                   const json_t *json,
-                                   struct ovnha_err *err) OVNHA_MUST_USE;
 
 #endif

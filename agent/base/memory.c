@@ -2,23 +2,18 @@
 /* What this node did last: its role, whom it follows, its score. */
 #include "memory.h"
 
-#include <errno.h>
-#include <fcntl.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
 #include <jansson.h>
 
 #include <ovnha/text.h>
 
-#include "json_file.h"
-#include "libovnha/base/atomic_file.h"
+#include "agent/state/json_file.h"
+#include "agent/state/writer.h"
 
 /* Raised when the meaning of a field changes; another version's file is no memory. */
-#define MEMORY_FORMAT 1
+#define MEMORY_FORMAT OVNHA_STATE_FORMAT(OVNHA_STATE_MEMORY)
 
 static void forget(struct ovnha_memory *memory)
 {
@@ -175,45 +170,14 @@ static json_t *memory_to_json(const struct ovnha_settings *settings,
     return json;
 }
 
-static bool write_state(int fd, const void *json)
-{
-    /* json_dumpfd() would call write() for each token. */
-    char *text = json_dumps(json, JSON_INDENT(1));
-    const bool ok = text && write(fd, text, strlen(text)) == (ssize_t)strlen(text) &&
-                    fchmod(fd, 0644) == 0;
-
-    free(text);
-    return ok;
-}
-
-/* Under a name of its own: the agent and the resident helper may write at the same
- * time. */
-enum ovnha_result ovnha_state_save(const struct ovnha_context *context, const char *path,
-                                   const json_t *json, struct ovnha_err *err)
-{
-    const char *const directories[] = {context->invocation->state_dir,
-                                       context->paths.state_dir};
-    const struct ovnha_atomic_file file = {.path = path, .durability = OVNHA_SYNC_NONE};
-
-    for (size_t i = 0; i < 2; i++) {
-        if (mkdir(directories[i], 0755) != 0 && errno != EEXIST) {
-            return ovnha_fail_errno(err, errno, "cannot create directory %s",
-                                    directories[i]);
-        }
-    }
-    const int errnum = ovnha_atomic_file_replace(&file, write_state, json);
-
-    return errnum == 0 ? OVNHA_OK
-                       : ovnha_fail_errno(err, errnum, "cannot write %s", path);
-}
-
 enum ovnha_result ovnha_memory_save(const struct ovnha_context *context,
                                     const struct ovnha_memory *memory,
                                     struct ovnha_err *err)
 {
     json_t *json = memory_to_json(&context->params.settings, memory);
     const enum ovnha_result result =
-        ovnha_state_save(context, context->paths.memory, json, err);
+        ovnha_state_write_json(OVNHA_STATE_MEMORY, context->paths.memory, json,
+                               JSON_INDENT(1), err);
 
     json_decref(json);
     return result;

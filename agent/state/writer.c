@@ -1,0 +1,154 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Creates and replaces the files in the runtime and state directories. */
+#include "writer.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <ovnha/text.h>
+
+#include "libovnha/base/atomic_file.h"
+
+static mode_t permissions(enum ovnha_state_file file)
+{
+    return ovnha_state_kinds[file].mode & 0777;
+}
+
+/* Leaves the directory that contains `path` in `directory`.  Returns 0 or an errno value.
+ */
+static int make_parents(const char *path, char directory[PATH_MAX])
+{
+    ovnha_text_copy(directory, PATH_MAX, path);
+    char *last = strrchr(directory, '/');
+
+    if (!last || last == directory) {
+        return errno = ENOENT;
+    }
+    for (char *p = strchr(directory + 1, '/'); p; p = strchr(p + 1, '/')) {
+        *p = '\0';
+        if (mkdir(directory, 0755) != 0 && errno != EEXIST) {
+            return errno;
+        }
+        *p = '/';
+    }
+    *last = '\0';
+    return 0;
+}
+
+int ovnha_state_open_parent(const char *path)
+{
+    char directory[PATH_MAX];
+
+    return make_parents(path, directory) == 0
+               ? open(directory, O_RDONLY | O_DIRECTORY | O_CLOEXEC)
+               : -1;
+}
+
+int ovnha_state_make_directory(enum ovnha_state_file file, const char *path)
+{
+    char parent[PATH_MAX];
+    const int errnum = make_parents(path, parent);
+
+    if (errnum != 0) {
+        return errnum;
+    }
+    if (mkdir(path, permissions(file)) != 0) {
+        return errno == EEXIST ? 0 : errno;
+    }
+    return ovnha_state_kinds[file].is_persistent ? ovnha_sync_directory(parent) : 0;
+}
+
+int ovnha_state_open(enum ovnha_state_file file, const char *path, int flags)
+{
+    char parent[PATH_MAX];
+
+    if ((flags & O_CREAT) && make_parents(path, parent) != 0) {
+        return -1;
+    }
+    return open(path, flags | O_CLOEXEC | O_NOFOLLOW, permissions(file));
+}
+
+static enum ovnha_result conclude(int errnum, const char *path, struct ovnha_err *err)
+{
+    if (errnum == 0) {
+        return OVNHA_OK;
+    }
+    const enum ovnha_result result =
+        ovnha_fail_errno(err, errnum, "cannot write %s", path);
+
+    errno = errnum;
+    return result;
+}
+
+struct contents {
+    const char *text;
+    mode_t mode;
+};
+
+static bool write_contents(int fd, const void *aux)
+{
+    const struct contents *contents = aux;
+
+    return dprintf(fd, "%s", contents->text) >= 0 && fchmod(fd, contents->mode) == 0;
+}
+
+/* A runtime file gets a unique temporary name, because the agent and the daemon may write
+ * it at the same time.  A persistent one gets a fixed name, so that none accumulate. */
+static int replace(enum ovnha_state_file file, const char *path, const char *text)
+{
+    const struct ovnha_state_kind *kind = &ovnha_state_kinds[file];
+    const struct contents contents = {text, permissions(file)};
+    char parent[PATH_MAX], temporary[PATH_MAX];
+    const int errnum = make_parents(path, parent);
+
+    if (errnum != 0) {
+        return errnum;
+    }
+    snprintf(temporary, sizeof temporary, "%s.new", path);
+    if (S_ISLNK(kind->mode)) {
+        (void)unlink(temporary);
+        return symlink(text, temporary) == 0 && rename(temporary, path) == 0 ? 0 : errno;
+    }
+    const struct ovnha_atomic_file target = {
+        .path = path,
+        .temporary = kind->is_persistent ? temporary : NULL,
+        .durability = kind->is_persistent ? OVNHA_SYNC_ALL : OVNHA_SYNC_NONE};
+
+    return ovnha_atomic_file_replace(&target, write_contents, &contents);
+}
+
+enum ovnha_result ovnha_state_write(enum ovnha_state_file file, const char *path,
+                                    const char *text, struct ovnha_err *err)
+{
+    return conclude(replace(file, path, text), path, err);
+}
+
+enum ovnha_result ovnha_state_write_json(enum ovnha_state_file file, const char *path,
+                                         const json_t *json, size_t flags,
+                                         struct ovnha_err *err)
+{
+    char *text = json_dumps(json, flags);
+    const int errnum = text ? replace(file, path, text) : ENOMEM;
+
+    free(text);
+    return conclude(errnum, path, err);
+}
+
+enum ovnha_result ovnha_state_set_flag(enum ovnha_state_file file, const char *path,
+                                       bool exists, struct ovnha_err *err)
+{
+    if (!exists) {
+        return unlink(path) == 0 || errno == ENOENT
+                   ? OVNHA_OK
+                   : ovnha_fail_errno(err, errno, "cannot remove %s", path);
+    }
+    const int fd = ovnha_state_open(file, path, O_WRONLY | O_CREAT);
+
+    return conclude(fd >= 0 && close(fd) == 0 ? 0 : errno, path, err);
+}

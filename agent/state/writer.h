@@ -1,0 +1,39 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_AGENT_STATE_WRITER_H
+#define OVNHA_AGENT_STATE_WRITER_H
+
+#include <jansson.h>
+
+#include <ovnha/err.h>
+
+#include "files.h"
+
+/* Writes the files of files.h as their kind requires.  `path` is where `file` is.  Each
+ * function that creates a file also creates the missing directories above it, and leaves
+ * errno set after a failure. */
+
+/* Replaces the file atomically.  A persistent regular file is on disk on return.  For a
+ * symbolic link, `text` is the target. */
+enum ovnha_result ovnha_state_write(enum ovnha_state_file file, const char *path,
+                                    const char *text,
+                                    struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* `flags` are those of json_dumps(). */
+enum ovnha_result ovnha_state_write_json(enum ovnha_state_file file, const char *path,
+                                         const json_t *json, size_t flags,
+                                         struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* Creates or removes a file that has no contents. */
+enum ovnha_result ovnha_state_set_flag(enum ovnha_state_file file, const char *path,
+                                       bool exists, struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* As open(2), for a file that is locked or changed in place. */
+int ovnha_state_open(enum ovnha_state_file file, const char *path, int flags);
+
+/* Creates a directory unless it exists.  Returns 0 or an errno value. */
+int ovnha_state_make_directory(enum ovnha_state_file file, const char *path);
+
+/* Opens the directory that contains `path`.  Returns a descriptor, or -1. */
+int ovnha_state_open_parent(const char *path);
+
+#endif

@@ -17,7 +17,9 @@ agent_libagent_la_SOURCES += \
 	agent/host/database/open_file.c \
 	agent/host/database/open_file.h \
 	agent/host/database/served.c \
-	agent/host/database/served.h
+	agent/host/database/served.h \
+	agent/host/database/start_record.c \
+	agent/host/database/start_record.h
 
 agent_libhelper_la_SOURCES += \
 	agent/host/database/file_stamp.c \

@@ -13,7 +13,7 @@
 
 #include "agent/state/record_file.h"
 #include "database_file.h"
-#include "agent/host/service/start_settings.h"
+#include "start_record.h"
 
 #define PROC_PATH_SIZE 48
 
@@ -168,7 +168,7 @@ void ovnha_open_file_check(const struct ovnha_context *context, size_t i,
     if (file->relation != OVNHA_FILE_OWN &&
         (pid <= 0 || server_pid(context->paths.pidfile[i]) != pid)) {
         *file = (struct ovnha_open_file){.relation = OVNHA_FILE_NO_SERVER};
-    } else if (ovnha_start_settings_state_has_moved(context, i, pid)) {
+    } else if (ovnha_start_record_state_has_moved(context, i, pid)) {
         file->relation = OVNHA_FILE_MOVED;
     }
 }

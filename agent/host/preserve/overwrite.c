@@ -13,7 +13,7 @@
 #include "agent/host/database/damage_report.h"
 #include "agent/host/database/file_notes.h"
 #include "set_aside.h"
-#include "agent/host/service/start_settings.h"
+#include "agent/host/database/start_record.h"
 #include "foreign_file.h"
 
 /* The daemon notes a file's inode only while the file continues the server's records. */
@@ -54,7 +54,7 @@ static void gather(const struct ovnha_context *context, size_t i,
     /* A restart in place relies on the notes, and another volume brings its own. */
     if (overwrite->action == OVNHA_OVERWRITE_START &&
         overwrite->facts->action == OVNHA_RESTART &&
-        ovnha_start_settings_state_has_moved(context, i, 0)) {
+        ovnha_start_record_state_has_moved(context, i, 0)) {
         file->relation = OVNHA_FILE_MOVED;
     }
 }

@@ -4,22 +4,13 @@
 
 #include <stdio.h>
 #include <string.h>
-#include <sys/stat.h>
 
 #include <jansson.h>
 
 #include "agent/base/log.h"
+#include "agent/host/database/start_record.h"
 
-#define FORMAT           1
-#define RECORD_PATH_SIZE (OVNHA_PATH_SIZE + 32)
-
-static void record_path(const struct ovnha_context *context,
-                        const struct ovnha_database *database,
-                        char path[RECORD_PATH_SIZE])
-{
-    snprintf(path, RECORD_PATH_SIZE, "%s/%s.started", context->paths.state_dir,
-             database->name);
-}
+#define FORMAT 1
 
 static bool applies_at_start(const struct ovnha_param *param,
                              const struct ovnha_database *database)
@@ -54,39 +45,11 @@ static pid_t server_pid(const struct ovnha_context *context, size_t i)
                : 0;
 }
 
-/* A new reference; NULL if the directory does not exist. */
-static json_t *identify_state_directory(const struct ovnha_context *context)
-{
-    struct stat status;
-
-    return stat(context->invocation->durable_dir, &status) == 0
-               ? json_pack("[I,I]", (json_int_t)status.st_dev, (json_int_t)status.st_ino)
-               : NULL;
-}
-
-bool ovnha_start_settings_state_has_moved(const struct ovnha_context *context, size_t i,
-                                          pid_t pid)
-{
-    char path[RECORD_PATH_SIZE];
-
-    record_path(context, context->params.settings.db[i].database, path);
-    json_t *record = json_load_file(path, 0, NULL);
-    const json_t *started = json_object_get(record, "state-directory");
-    json_t *current = identify_state_directory(context);
-    const bool has_moved =
-        started && !json_equal(started, current) &&
-        (pid == 0 || json_integer_value(json_object_get(record, "pid")) == pid);
-
-    json_decref(current);
-    json_decref(record);
-    return has_moved;
-}
-
 void ovnha_start_settings_save(const struct ovnha_context *context, size_t i)
 {
     const struct ovnha_database *database = context->params.settings.db[i].database;
     json_t *values = json_object();
-    char path[RECORD_PATH_SIZE];
+    char path[OVNHA_START_RECORD_PATH_SIZE];
 
     for (size_t k = 0; k < ovnha_n_params; k++) {
         const struct ovnha_param *param = &ovnha_params_table[k];
@@ -95,11 +58,12 @@ void ovnha_start_settings_save(const struct ovnha_context *context, size_t i)
             json_object_set_new(values, param->name, current_value(param));
         }
     }
-    json_t *record = json_pack("{s:i,s:i,s:o,s:o*}", "format", FORMAT, "pid",
-                               (int)server_pid(context, i), "parameters", values,
-                               "state-directory", identify_state_directory(context));
+    json_t *record =
+        json_pack("{s:i,s:i,s:o,s:o*}", "format", FORMAT, "pid",
+                  (int)server_pid(context, i), "parameters", values, "state-directory",
+                  ovnha_start_record_state_directory(context));
 
-    record_path(context, database, path);
+    ovnha_start_record_path(context, database, path);
     if (json_dump_file(record, path, JSON_COMPACT) != 0) {
         ovnha_log(LOG_WARNING, "cannot write %s", path);
     }
@@ -148,11 +112,11 @@ enum ovnha_result ovnha_start_settings_check(const struct ovnha_invocation *invo
                                              struct ovnha_err *err)
 {
     struct ovnha_context context;
-    char path[RECORD_PATH_SIZE];
+    char path[OVNHA_START_RECORD_PATH_SIZE];
 
     ovnha_context_init_for_helper(&context, invocation);
     for (size_t i = 0; i < ovnha_n_databases; i++) {
-        record_path(&context, &ovnha_databases[i], path);
+        ovnha_start_record_path(&context, &ovnha_databases[i], path);
         json_t *record = json_load_file(path, 0, NULL);
         const bool is_known =
             json_integer_value(json_object_get(record, "format")) == FORMAT;
@@ -175,9 +139,9 @@ enum ovnha_result ovnha_start_settings_check(const struct ovnha_invocation *invo
 void ovnha_start_settings_note_gate(const struct ovnha_context *context, size_t i,
                                     bool has_gate)
 {
-    char path[RECORD_PATH_SIZE];
+    char path[OVNHA_START_RECORD_PATH_SIZE];
 
-    record_path(context, context->params.settings.db[i].database, path);
+    ovnha_start_record_path(context, context->params.settings.db[i].database, path);
     json_t *record = json_load_file(path, 0, NULL);
     json_t *values = json_object_get(record, "parameters");
     const int failed = has_gate

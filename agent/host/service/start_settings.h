@@ -18,11 +18,6 @@ void ovnha_start_settings_save(const struct ovnha_context *context, size_t i);
 enum ovnha_result ovnha_start_settings_check(const struct ovnha_invocation *invocation,
                                              struct ovnha_err *err) OVNHA_MUST_USE;
 
-/* Whether ovnha's state directory is another one than at the start of server `i`, as
- * after a mount.  `pid` is that of the server, or 0 for the one that was started last. */
-bool ovnha_start_settings_state_has_moved(const struct ovnha_context *context, size_t i,
-                                          pid_t pid);
-
 /* Records whether a gate has the default socket of server `i`.  Version 0.3.0 cannot take
  * it back, so after a downgrade its monitor must fail, which restarts the server. */
 void ovnha_start_settings_note_gate(const struct ovnha_context *context, size_t i,

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* When ovn-northd hangs or costs too much, and may be started again. */
+/* When ovn-northd hangs or costs too much. */
 #include <ovnha/northd_watch.h>
 
 bool ovnha_northd_hangs(struct ovnha_northd_pulse *pulse, bool answered, uint64_t used_ms,
@@ -29,16 +29,4 @@ bool ovnha_northd_costs(struct ovnha_northd_cost *cost, uint64_t used_ms, ovnha_
     cost->began = now;
     cost->used_ms = used_ms;
     return cost->costly >= OVNHA_NORTHD_WINDOWS;
-}
-
-bool ovnha_northd_try(struct ovnha_northd_tries *tries, ovnha_msec now)
-{
-    ovnha_msec *oldest = &tries->at[tries->next];
-
-    if (*oldest != 0 && now - *oldest < OVNHA_NORTHD_TRIES_MS) {
-        return false;
-    }
-    *oldest = now;
-    tries->next = (tries->next + 1) % OVNHA_NORTHD_TRIES;
-    return true;
 }

@@ -3,16 +3,14 @@
 #include "stories.h"
 
 #include <errno.h>
+#include <poll.h>
 #include <stdio.h>
-#include <sys/socket.h>
-#include <sys/syscall.h>
-#include <unistd.h>
 
 #include <ovnha/cpu_clock.h>
 #include <ovnha/unix_connect.h>
-#include <ovnha/unixctl.h>
 
 #include "agent/host/service/run_northd.h"
+#include "agent/loop/control_link.h"
 
 /* No descriptor of ours has such a number. */
 #define QUESTION_FD 99999999
@@ -137,64 +135,73 @@ MOCK(bool, ovnha_run_northd_is_costly, const struct ovnha_context *context)
  * Its control socket.
  */
 
-static char unread[64]; /* of an answer */
+static int32_t deliver(int32_t fd, int32_t events, void *aux)
+{
+    const struct ovnha_control_link *link = aux;
+    char reply[32];
 
-/* In two pieces. */
+    (void)fd;
+    (void)events;
+    snprintf(reply, sizeof reply, "Status: %s\n",
+             ovnha_northd_status_to_str(here->world.northd));
+    link->callback(OVNHA_OK, reply, link->aux);
+    return 0;
+}
+
 static void answer(void *aux)
 {
-    static const char *const words[] = {[OVNHA_NORTHD_ACTIVE] = "active",
-                                        [OVNHA_NORTHD_STANDBY] = "standby",
-                                        [OVNHA_NORTHD_PAUSED] = "paused"};
-
     (void)aux;
     if (here->world.northd >= OVNHA_NORTHD_ACTIVE) {
-        snprintf(unread, sizeof unread, "{\"id\":0,\"error\":null,\"result\":");
-        make_readable(here, QUESTION_FD);
-        snprintf(unread, sizeof unread, "\"Status: %s\\n\"}", words[here->world.northd]);
         make_readable(here, QUESTION_FD);
     }
 }
 
-int socket(int domain, int type, int protocol)
-{
-    return domain == AF_UNIX ? QUESTION_FD
-                             : (int)syscall(SYS_socket, domain, type, protocol);
-}
-
-int ovnha_unix_connect(int fd, const char *path)
+enum ovnha_result ovnha_control_link_open(struct ovnha_control_link *link,
+                                          const char *path)
 {
     struct modelled_northd *northd = &here->northd;
     char name[32];
 
-    (void)fd;
     snprintf(name, sizeof name, "/ovn-northd.%d.ctl", (int)northd->pid);
     if (!northd->pid || !strstr(path, name)) {
-        errno = ENOENT;
-        return -1;
+        return OVNHA_ERR_UNAVAILABLE;
     }
     if (here->world.northd != OVNHA_NORTHD_SILENT) {
         northd->n_waiting = 0;
-        later(here, ANSWER_MS, answer, NULL);
     } else if (northd->n_waiting++ >= BACKLOG) {
-        errno = EAGAIN;
-        return -1;
+        return OVNHA_ERR_TIMEOUT;
     }
-    return 0;
+    link->ctl = (struct ovnha_unixctl *)link; /* only compared with NULL */
+    qb_loop_poll_add(link->loop, link->priority, QUESTION_FD, POLLIN, link, deliver);
+    return OVNHA_OK;
 }
 
-ssize_t send(int fd, const void *bytes, size_t n, int flags)
+void ovnha_control_link_close(struct ovnha_control_link *link)
 {
-    return fd == QUESTION_FD ? (ssize_t)n
-                             : syscall(SYS_sendto, fd, bytes, n, flags, NULL, 0);
+    if (link->ctl) {
+        qb_loop_poll_del(link->loop, QUESTION_FD);
+        link->ctl = NULL;
+    }
 }
 
-ssize_t recv(int fd, void *bytes, size_t n, int flags)
+bool ovnha_control_link_send(struct ovnha_control_link *link,
+                             const struct ovnha_unixctl_command *command)
 {
-    if (fd != QUESTION_FD) {
-        return syscall(SYS_recvfrom, fd, bytes, n, flags, NULL, NULL);
+    (void)link;
+    assert_string_equal(command->method, "status");
+    if (here->world.northd != OVNHA_NORTHD_SILENT) {
+        later(here, ANSWER_MS, answer, NULL);
     }
-    memcpy(bytes, unread, strlen(unread));
-    return (ssize_t)strlen(unread);
+    return true;
+}
+
+/* A simulated host has no real sockets. */
+int ovnha_unix_connect(int fd, const char *path)
+{
+    (void)fd;
+    (void)path;
+    errno = ENOENT;
+    return -1;
 }
 
 /*

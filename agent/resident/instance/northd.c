@@ -9,24 +9,19 @@
 
 #include "private.h"
 
-#include <errno.h>
-#include <poll.h>
 #include <string.h>
-#include <sys/socket.h>
-#include <unistd.h>
 
 #include <qb/qblog.h>
 
 #include <ovnha/condition.h>
 #include <ovnha/cpu_clock.h>
-#include <ovnha/json_stream.h>
 #include <ovnha/log_line.h>
-#include <ovnha/unix_connect.h>
 
 #include "agent/host/service/run_northd.h"
 #include "agent/resident/core.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
+#include "libovnha/rules/restart_rate.h"
 
 #define ASK_EVERY_MS 1000
 
@@ -47,7 +42,8 @@
 /* As late is it noticed that it is managed again. */
 #define HANDS_OFF_MS 5000
 
-static const char request[] = "{\"id\":0,\"method\":\"status\",\"params\":[]}";
+static const struct ovnha_restart_rate restart_rate = {.max = NORTHD_RESTARTS_MAX,
+                                                       .within_ms = 60000};
 
 /*
  * Questions.
@@ -55,70 +51,42 @@ static const char request[] = "{\"id\":0,\"method\":\"status\",\"params\":[]}";
 
 static void hang_up(struct resident *r)
 {
-    if (r->instance->northd.asking) {
-        qb_loop_poll_del(r->loop, r->instance->northd.fd);
-        close(r->instance->northd.fd);
-        ovnha_json_stream_free(r->instance->northd.answer);
-        r->instance->northd.asking = false;
-    }
+    ovnha_control_link_close(&r->instance->northd.link);
 }
 
-/* {"id": 0, "result": "Status: paused\n", "error": null} */
-static void take_answer(struct resident *r, json_t *answer)
-{
-    const char *text = json_string_value(json_object_get(answer, "result"));
-    const char *status = text ? strstr(text, "Status: ") : NULL;
-
-    r->instance->northd.status = ovnha_run_northd_status_of(status ? status : "");
-    r->instance->northd.said_at = ovnha_now();
-    r->instance->northd.unanswered = false;
-}
-
-/* The answer may arrive in pieces. */
-static int32_t answered(int32_t fd, int32_t events, void *aux)
+/* An error reply is a response, but has no status. */
+static void replied(enum ovnha_result result, const char *text, void *aux)
 {
     struct resident *r = aux;
-    char bytes[512];
-    const ssize_t n = recv(fd, bytes, sizeof bytes, MSG_DONTWAIT);
-    json_t *answer = NULL;
 
-    (void)events;
-    if (n < 0 && (errno == EAGAIN || errno == EINTR)) {
-        return 0;
-    }
-    const bool is_understood =
-        n > 0 &&
-        ovnha_json_stream_feed(r->instance->northd.answer, bytes, (size_t)n, NULL) ==
-            OVNHA_OK &&
-        ovnha_json_stream_get(r->instance->northd.answer, &answer, NULL) == OVNHA_OK;
+    if (result == OVNHA_OK || result == OVNHA_ERR_REFUSED) {
+        const char *status = result == OVNHA_OK ? strstr(text, "Status: ") : NULL;
 
-    if (answer) {
-        take_answer(r, answer);
+        r->instance->northd.status = ovnha_run_northd_status_of(status ? status : "");
+        r->instance->northd.said_at = ovnha_now();
+        r->instance->northd.unanswered = false;
     }
-    if (answer || !is_understood) {
-        hang_up(r);
-    }
-    json_decref(answer);
-    return 0;
+    hang_up(r);
 }
 
-/* Whether it is northd's turn to say something: it has the question, or does not take it,
- * since it has stopped to listen or its backlog is full.  What fails on our side says
- * nothing of it. */
-static bool put_question(struct resident *r)
+/* Returns whether ovn-northd now owes a response: it has the request, has stopped
+ * listening, or has a full backlog.  A local failure does not count against it. */
+static bool request_status(struct resident *r)
 {
+    static const struct ovnha_unixctl_command status = {.method = "status"};
+    struct ovnha_control_link *link = &r->instance->northd.link;
     char path[OVNHA_PATH_SIZE];
 
+    *link = (struct ovnha_control_link){
+        .loop = r->loop, .priority = QB_LOOP_MED, .callback = replied, .aux = r};
     ovnha_run_northd_control(r->context, r->instance->northd.pid, path);
-    if (ovnha_unix_connect(r->instance->northd.fd, path) != 0) {
-        return errno == ECONNREFUSED || errno == EAGAIN;
+    const enum ovnha_result result = ovnha_control_link_open(link, path);
+
+    if (result == OVNHA_OK && ovnha_control_link_send(link, &status)) {
+        return true;
     }
-    r->instance->northd.asking =
-        send(r->instance->northd.fd, request, sizeof request - 1,
-             MSG_DONTWAIT | MSG_NOSIGNAL) == (ssize_t)sizeof request - 1 &&
-        qb_loop_poll_add(r->loop, QB_LOOP_MED, r->instance->northd.fd, POLLIN, r,
-                         answered) == 0;
-    return r->instance->northd.asking;
+    hang_up(r);
+    return result == OVNHA_ERR_REFUSED || result == OVNHA_ERR_TIMEOUT;
 }
 
 static enum ovnha_northd_status wanted(const struct resident *r)
@@ -141,19 +109,8 @@ static void ask(struct resident *r)
         return;
     }
     r->instance->northd.ask_at = ovnha_deadline_after(now, ASK_EVERY_MS);
-    if (r->instance->northd.asking) {
-        return;
-    }
-    r->instance->northd.fd =
-        socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC | SOCK_NONBLOCK, 0);
-    r->instance->northd.answer = ovnha_json_stream_new();
-    r->instance->northd.unanswered =
-        r->instance->northd.fd >= 0 && r->instance->northd.answer && put_question(r);
-    if (!r->instance->northd.asking) {
-        ovnha_json_stream_free(r->instance->northd.answer);
-        if (r->instance->northd.fd >= 0) {
-            close(r->instance->northd.fd);
-        }
+    if (!r->instance->northd.link.ctl) {
+        r->instance->northd.unanswered = request_status(r);
     }
 }
 
@@ -299,7 +256,8 @@ static bool may_be_put_right(struct resident *r)
             ovnha_deadline_after(ovnha_now(), HANDS_OFF_MS);
         return false;
     }
-    return ovnha_northd_try(&r->instance->northd.tries, ovnha_now());
+    return ovnha_restart_rate_try(&restart_rate, r->instance->northd.restarted_at,
+                                  ovnha_now());
 }
 
 static void look_afresh(struct resident *r, const struct ovnha_operation *operation)

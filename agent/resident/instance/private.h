@@ -5,6 +5,7 @@
 #include <ovnha/northd_watch.h>
 #include <ovnha/recovery.h>
 
+#include "agent/loop/control_link.h"
 #include "agent/resident/instance.h"
 
 /* Only the files in this directory, and tests, include this header. */
@@ -22,12 +23,12 @@ struct resident_watch {
     int netlink;                     /* -1: not open */
 };
 
+#define NORTHD_RESTARTS_MAX 5
+
 struct resident_northd {
-    struct ovnha_northd_tries tries;
-    pid_t pid;   /* 0: not running */
-    bool asking; /* a request is open on `fd` */
-    int fd;
-    struct ovnha_json_stream *answer; /* the partial reply, while `asking` */
+    ovnha_msec restarted_at[NORTHD_RESTARTS_MAX];
+    pid_t pid;                      /* 0: not running */
+    struct ovnha_control_link link; /* open while a request is outstanding */
     bool unanswered;
     ovnha_msec ask_at;
     enum ovnha_northd_status status; /* from the last reply */

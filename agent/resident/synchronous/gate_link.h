@@ -2,16 +2,13 @@
 #ifndef OVNHA_AGENT_RESIDENT_SYNCHRONOUS_GATE_LINK_H
 #define OVNHA_AGENT_RESIDENT_SYNCHRONOUS_GATE_LINK_H
 
-#include <ovnha/unixctl.h>
-
+#include "agent/loop/control_link.h"
 #include "agent/resident/resident.h"
 
-/* A connection to the control socket of a gate, on which no call blocks. */
+/* The control link of a gate.  The simulator replaces these functions. */
 struct gate_link;
 
-/* Gets the reply to a command, or an error text.  After any error but OVNHA_ERR_REFUSED,
- * which may also occur between commands, the callback must close the link. */
-typedef void gate_link_callback(enum ovnha_result result, const char *text, void *aux);
+typedef ovnha_control_link_callback gate_link_callback;
 
 /* Returns NULL if the gate of database `i` does not accept the connection. */
 struct gate_link *ovnha_gate_link_open(const struct resident *r, size_t i,

@@ -15,8 +15,10 @@
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/roles.h"
+#include "libovnha/rules/restart_rate.h"
 
-#define RESTARTS_WITHIN_MS 60000
+static const struct ovnha_restart_rate restart_rate = {.max = GATE_RESTARTS_MAX,
+                                                       .within_ms = 60000};
 
 /* After a failed start, and between restarts of an unmanaged resource beyond the limit.
  */
@@ -47,13 +49,6 @@ static void start_task(struct resident_gate *gate, enum gate_task_kind kind)
     }
 }
 
-static bool is_over_limit(const struct resident_gate *gate)
-{
-    const ovnha_msec oldest = gate->restarted_at[gate->n_restarts % GATE_RESTARTS_MAX];
-
-    return oldest && !ovnha_deadline_passed(oldest + RESTARTS_WITHIN_MS, ovnha_now());
-}
-
 static void set_failed(struct resident *r, bool failed)
 {
     r->synchronous->has_failed = failed;
@@ -79,7 +74,8 @@ static void give_up(struct resident_gate *gate)
 /* An unmanaged resource has no other node to fall back on. */
 static void restart(struct resident_gate *gate)
 {
-    const bool is_frequent = is_over_limit(gate);
+    const bool is_frequent =
+        !ovnha_restart_rate_allows(&restart_rate, gate->restarted_at, ovnha_now());
 
     gate->failed_at = gate->failed_at ? gate->failed_at : ovnha_now();
     if (is_frequent && ovnha_resident_is_managed(gate->r)) {
@@ -88,7 +84,8 @@ static void restart(struct resident_gate *gate)
     }
     qb_log(LOG_WARNING, "the gate of %s %s: restarting it", ovnha_gate_name(gate),
            gate->connection.link ? "does not respond" : "is not running");
-    gate->restarted_at[gate->n_restarts++ % GATE_RESTARTS_MAX] = ovnha_now();
+    ovnha_restart_rate_note(&restart_rate, gate->restarted_at, ovnha_now());
+    gate->n_restarts++;
     gate->retry_at = is_frequent ? ovnha_deadline_after(ovnha_now(), RETRY_MS) : 0;
     start_task(gate, GATE_TASK_RESTART);
 }

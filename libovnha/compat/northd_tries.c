@@ -1,0 +1,15 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The released limit on restarts of ovn-northd. */
+#include <ovnha/northd_watch.h>
+
+#include "../rules/restart_rate.h"
+
+bool ovnha_northd_try(struct ovnha_northd_tries *tries, ovnha_msec now)
+{
+    static const struct ovnha_restart_rate rate = {.max = OVNHA_NORTHD_TRIES,
+                                                   .within_ms = OVNHA_NORTHD_TRIES_MS};
+    const bool is_allowed = ovnha_restart_rate_try(&rate, tries->at, now);
+
+    tries->next = (tries->next + is_allowed) % OVNHA_NORTHD_TRIES;
+    return is_allowed;
+}

@@ -83,6 +83,7 @@ unit_tests = \
 	tests/unit/test_resident_clients \
 	tests/unit/test_resident_handover \
 	tests/unit/test_clients \
+	tests/unit/test_control_link \
 	tests/unit/test_gate \
 	tests/unit/test_gated_rows \
 	tests/unit/test_proxy \
@@ -103,6 +104,8 @@ unit_tests = \
 	tests/unit/test_server_options \
 	tests/unit/test_salvage \
 	tests/unit/test_scope \
+	tests/unit/test_service \
+	tests/unit/test_service_params \
 	tests/unit/test_source \
 	tests/unit/test_stall \
 	tests/unit/test_stamp \

@@ -22,6 +22,8 @@ agent_libagent_la_SOURCES += \
 	agent/base/log.h \
 	agent/base/memory.c \
 	agent/base/memory.h \
+	agent/base/northd_params.c \
+	agent/base/northd_params.h \
 	agent/base/ocf.c \
 	agent/base/ocf.h \
 	agent/base/param_types.c \

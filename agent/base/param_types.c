@@ -10,10 +10,11 @@
 
 #include "scalar.h"
 
-/* What each expects, and the words of a parameter of choice, by the enum that it has. */
+static const struct ovnha_choices protocols = {
+    .word = {[OVNHA_TCP] = "tcp", [OVNHA_SSL] = "ssl"}};
+
 static const struct {
     const char *expects;
-    const char *options[4];
 } types[] = {
     [OVNHA_PARAM_PATH] = {.expects = "an absolute path"},
     [OVNHA_PARAM_ROLE] = {.expects =
@@ -22,23 +23,15 @@ static const struct {
     [OVNHA_PARAM_ADDRESS] = {.expects = "the numeric IPv4 or IPv6 address of a single "
                                         "host"},
     [OVNHA_PARAM_PORT] = {.expects = "an integer from 1 to 65535"},
-    [OVNHA_PARAM_PROTOCOL] = {.expects = "tcp or ssl",
-                              .options = {[OVNHA_TCP] = "tcp", [OVNHA_SSL] = "ssl"}},
+    [OVNHA_PARAM_PROTOCOL] = {.expects = "tcp or ssl"},
     [OVNHA_PARAM_BOOLEAN] = {.expects = "yes or no"},
     [OVNHA_PARAM_PROBE] =
         {.expects =
              "an integer from 1000 to 2147483647 (milliseconds), or 0 to disable probes"},
-    [OVNHA_PARAM_STANDBY] = {.expects = "auto, hot or cold",
-                             .options = {[OVNHA_STANDBY_AUTO] = "auto",
-                                         [OVNHA_STANDBY_HOT] = "hot",
-                                         [OVNHA_STANDBY_COLD] = "cold"}},
+    [OVNHA_PARAM_CHOICE] = {.expects = "one of its choices"},
     [OVNHA_PARAM_NODES] =
         {.expects = "NODE:ADDRESS pairs with numeric addresses, separated by ';' or "
                     "spaces"},
-    [OVNHA_PARAM_ON_CRASH] = {.expects = "auto, move or restart",
-                              .options = {[OVNHA_ON_CRASH_AUTO] = "auto",
-                                          [OVNHA_ON_CRASH_MOVE] = "move",
-                                          [OVNHA_ON_CRASH_RESTART] = "restart"}},
     [OVNHA_PARAM_THREADS] = {.expects = "an integer from 1 to 256"},
     [OVNHA_PARAM_DATABASES] =
         {.expects = "one or more of nb, sb, ic-nb and ic-sb, separated by spaces"},
@@ -47,6 +40,11 @@ static const struct {
     [OVNHA_PARAM_DURATION] =
         {.expects = "an integer with the unit ms, s (the default), min or h, from 0 to "
                     "1h, such as 5s"},
+    [OVNHA_PARAM_REMOTES] =
+        {.expects = "tcp:ADDRESS:PORT or ssl:ADDRESS:PORT, separated by commas"},
+    [OVNHA_PARAM_ANY_REMOTES] =
+        {.expects =
+             "tcp:ADDRESS:PORT, ssl:ADDRESS:PORT or unix:PATH, separated by commas"},
     [OVNHA_PARAM_USER] = {.expects = "USER or USER:GROUP, as names"},
     [OVNHA_PARAM_LOG_LEVELS] =
         {.expects = "[MODULE:][DESTINATION:]LEVEL, separated by spaces, with the level "
@@ -59,9 +57,12 @@ static const struct {
         {.expects = "other options, as --NAME or --NAME=VALUE, separated by spaces"},
 };
 
-const char *ovnha_param_option(enum ovnha_param_type type, int i)
+const char *ovnha_param_option(const struct ovnha_param *param, int i)
 {
-    return types[type].options[i];
+    const struct ovnha_choices *choices =
+        param->type == OVNHA_PARAM_PROTOCOL ? &protocols : param->choices;
+
+    return choices && !choices->is_string ? choices->word[i] : NULL;
 }
 
 const char *ovnha_param_type_expects(enum ovnha_param_type type)
@@ -132,10 +133,11 @@ static const char *parse_address(const char *text, char addr[OVNHA_ADDR_SIZE])
 }
 
 /* To the compiler an enum without negative values is an `unsigned`. */
-static bool parse_choice(enum ovnha_param_type type, const char *text, unsigned *choice)
+static bool find_choice(const struct ovnha_choices *choices, const char *text,
+                        unsigned *choice)
 {
-    for (unsigned i = 0; types[type].options[i]; i++) {
-        if (strcmp(text, types[type].options[i]) == 0) {
+    for (unsigned i = 0; choices->word[i]; i++) {
+        if (strcmp(text, choices->word[i]) == 0) {
             *choice = i;
             return true;
         }
@@ -264,7 +266,7 @@ const char *ovnha_param_parse_value(enum ovnha_param_type type, const char *text
         *(uint16_t *)value = (uint16_t)number;
         return NULL;
     case OVNHA_PARAM_PROTOCOL:
-        return parse_choice(type, text, value) ? NULL : "is not a valid protocol";
+        return find_choice(&protocols, text, value) ? NULL : "is not a valid protocol";
     case OVNHA_PARAM_BOOLEAN:
         return ovnha_parse_boolean(text, value) ? NULL : "is not a valid boolean";
     case OVNHA_PARAM_PROBE:
@@ -275,9 +277,6 @@ const char *ovnha_param_parse_value(enum ovnha_param_type type, const char *text
         }
         *(int *)value = (int)number;
         return NULL;
-    case OVNHA_PARAM_STANDBY:
-    case OVNHA_PARAM_ON_CRASH:
-        return parse_choice(type, text, value) ? NULL : "is not a valid choice";
     case OVNHA_PARAM_NODES:
         return parse_nodes(text, value);
     case OVNHA_PARAM_THREADS:
@@ -303,6 +302,146 @@ const char *ovnha_param_parse_value(enum ovnha_param_type type, const char *text
         return ovnha_option_parse_ciphers(text, value);
     case OVNHA_PARAM_ARGUMENTS:
         return ovnha_option_parse_args(text, value);
+    case OVNHA_PARAM_CHOICE:
+    case OVNHA_PARAM_REMOTES:
+    case OVNHA_PARAM_ANY_REMOTES:
+        break;
     }
     return "has an unknown type";
+}
+
+/*
+ * The types whose errors depend on the row, or quote only a part of the text.
+ */
+
+#define NOT_A_REMOTE "is not a database address"
+
+static enum ovnha_result reject(const struct ovnha_param *param, const char *text,
+                                const char *wrong, const char *expected,
+                                struct ovnha_err *err)
+{
+    return ovnha_fail(err, OVNHA_ERR_INVALID, "%s: '%s' %s: expected %s", param->name,
+                      text, wrong, expected);
+}
+
+/* Copies the next word of `text`, and advances past it.  Returns false at the end. */
+static bool next_word(const char **text, char word[OVNHA_REMOTES_SIZE])
+{
+    static const char delimiters[] = ", \t\r\n";
+
+    *text += strspn(*text, delimiters);
+    const size_t length = strcspn(*text, delimiters);
+
+    snprintf(word, OVNHA_REMOTES_SIZE, "%.*s", (int)length, *text);
+    *text += length;
+    return length > 0;
+}
+
+static enum ovnha_result parse_choice(const struct ovnha_param *param, const char *text,
+                                      unsigned *choice, struct ovnha_err *err)
+{
+    const struct ovnha_choices *choices = param->choices;
+    char first[OVNHA_REMOTES_SIZE], expected[OVNHA_ERR_SIZE] = "";
+    const char *word = text, *rest = text;
+
+    if (choices->is_string) {
+        word = next_word(&rest, first) ? first : param->fallback;
+    }
+    if (find_choice(choices, word, choice)) {
+        return OVNHA_OK;
+    }
+    for (size_t i = 0; choices->word[i]; i++) {
+        const char *separator = choices->word[i + 1] ? ", " : " or ";
+        const size_t length = strlen(expected);
+
+        snprintf(expected + length, sizeof expected - length, "%s%s", i ? separator : "",
+                 choices->word[i]);
+    }
+    return reject(param, text, choices->wrong ? choices->wrong : "is not a valid choice",
+                  expected, err);
+}
+
+/* An IPv6 address needs its brackets; text with letters may be a host name. */
+static bool is_host(const char *text)
+{
+    char addr[OVNHA_ADDR_SIZE];
+    enum ovnha_family family;
+
+    if (ovnha_addr_parse(text, addr, &family, NULL) == OVNHA_OK) {
+        return (family == OVNHA_IPV6) == (text[0] == '[');
+    }
+    return !strpbrk(text, "[]:") && text[strspn(text, "0123456789.")];
+}
+
+static bool is_remote(const char *word)
+{
+    char host[OVNHA_REMOTES_SIZE];
+    const char *port = strrchr(word, ':');
+    long number;
+
+    if ((strncmp(word, "tcp:", 4) != 0 && strncmp(word, "ssl:", 4) != 0) ||
+        port < word + 4) {
+        return false;
+    }
+    snprintf(host, sizeof host, "%.*s", (int)(port - word) - 4, word + 4);
+    return is_host(host) && (!port[1] || parse_number(port + 1, 1, UINT16_MAX, &number));
+}
+
+static enum ovnha_result parse_remotes(const struct ovnha_param *param, const char *text,
+                                       char list[OVNHA_REMOTES_SIZE],
+                                       struct ovnha_err *err)
+{
+    char word[OVNHA_REMOTES_SIZE];
+    size_t length = 0;
+
+    list[0] = '\0';
+    if (strlen(text) >= OVNHA_REMOTES_SIZE) {
+        return ovnha_fail(err, OVNHA_ERR_INVALID, "%s is longer than %d bytes",
+                          param->name, OVNHA_REMOTES_SIZE - 1);
+    }
+    while (next_word(&text, word)) {
+        if (!is_remote(word)) {
+            return reject(param, word, NOT_A_REMOTE, types[param->type].expects, err);
+        }
+        length += (size_t)snprintf(list + length, OVNHA_REMOTES_SIZE - length, "%s%s",
+                                   length ? "," : "", word);
+    }
+    return OVNHA_OK;
+}
+
+/* ovn-ctl splits the value into words, which must not become options. */
+static enum ovnha_result parse_any_remotes(const struct ovnha_param *param,
+                                           const char *text, const char **list,
+                                           struct ovnha_err *err)
+{
+    char quoted[OVNHA_PARAM_PATH_MAX + 1];
+    bool valid =
+        strlen(text) < OVNHA_REMOTES_SIZE && text[0] != '-' && !strpbrk(text, "*?");
+
+    for (const char *at = text; valid && *at; at++) {
+        valid = !strchr(" \t\n", at[0]) || at[1] != '-';
+    }
+    if (valid) {
+        *list = text;
+        return OVNHA_OK;
+    }
+    snprintf(quoted, sizeof quoted, "%.*s", OVNHA_PARAM_PATH_MAX, text);
+    return reject(param, quoted, NOT_A_REMOTE, types[param->type].expects, err);
+}
+
+enum ovnha_result ovnha_param_parse(const struct ovnha_param *param, const char *text,
+                                    void *value, struct ovnha_err *err)
+{
+    if (param->type == OVNHA_PARAM_CHOICE) {
+        return parse_choice(param, text, value, err);
+    }
+    if (param->type == OVNHA_PARAM_REMOTES) {
+        return parse_remotes(param, text, value, err);
+    }
+    if (param->type == OVNHA_PARAM_ANY_REMOTES) {
+        return parse_any_remotes(param, text, value, err);
+    }
+    const char *wrong = ovnha_param_parse_value(param->type, text, value);
+
+    return wrong ? reject(param, text, wrong, types[param->type].expects, err) : OVNHA_OK;
 }

@@ -4,10 +4,18 @@
 
 #include "params.h"
 
+#define OVNHA_REMOTES_SIZE 1024
+
+/* Parses `text` as the value of `param`, into `value`.  OVNHA_ERR_INVALID names the
+ * parameter, the invalid text and what is expected. */
+enum ovnha_result ovnha_param_parse(const struct ovnha_param *param, const char *text,
+                                    void *value, struct ovnha_err *err) OVNHA_MUST_USE;
+
 /* The value that `text` stands for, written to `value`, which points to the member of
  * struct ovnha_params that a parameter of this type has.  Returns what is wrong with the
  * text ("is not a port"), or NULL.  A path is not copied, and a
- * boolean that makes no sense stays as it was. */
+ * boolean that makes no sense stays as it was.  Choices and remotes need
+ * ovnha_param_parse(). */
 const char *ovnha_param_parse_value(enum ovnha_param_type type, const char *text,
                                     void *value);
 

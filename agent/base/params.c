@@ -30,20 +30,16 @@ static enum ovnha_result parse(const struct ovnha_param *param, const char *give
                                void *params, struct ovnha_err *err)
 {
     char plain[OVNHA_PARAMS_TEXT_SIZE];
-    const char *wrong, *text = given ? given : "";
+    const char *text = given ? given : "";
 
-    if (param->type != OVNHA_PARAM_PATH) { /* of which the text itself is kept */
+    /* Of these, the text itself is kept. */
+    if (param->type != OVNHA_PARAM_PATH && param->type != OVNHA_PARAM_ANY_REMOTES) {
         text = strip(text, plain);
     }
     if (!*text) {
         text = param->fallback;
     }
-    wrong = ovnha_param_parse_value(param->type, text, (char *)params + param->offset);
-    if (wrong) {
-        return ovnha_fail(err, OVNHA_ERR_INVALID, "%s: '%s' %s: expected %s", param->name,
-                          text, wrong, ovnha_param_type_expects(param->type));
-    }
-    return OVNHA_OK;
+    return ovnha_param_parse(param, text, (char *)params + param->offset, err);
 }
 
 /* Of a database that this resource does not serve: what is said of that may be wrong. */
@@ -65,8 +61,7 @@ enum ovnha_result ovnha_params_read(const struct ovnha_param *table, size_t n,
         }
         if (result != OVNHA_OK && param->type != OVNHA_PARAM_DATABASES &&
             param->type != OVNHA_PARAM_SUBSET) {
-            (void)ovnha_param_parse_value(param->type, param->fallback,
-                                          (char *)params + param->offset);
+            (void)parse(param, NULL, params, NULL);
         }
     }
     return OVNHA_OK;

@@ -27,13 +27,16 @@ enum ovnha_param_type {
     OVNHA_PARAM_PROTOCOL,  /* tcp or ssl */
     OVNHA_PARAM_BOOLEAN,   /* yes or no, and Pacemaker's other words for them */
     OVNHA_PARAM_PROBE,     /* milliseconds: 0, or at least 1000 */
-    OVNHA_PARAM_STANDBY,   /* auto, hot or cold */
+    OVNHA_PARAM_CHOICE,    /* one of the row's `choices`; stored as an enum */
     OVNHA_PARAM_NODES,     /* NODE:ADDRESS, separated by ';' or blanks */
-    OVNHA_PARAM_ON_CRASH,  /* auto, move or restart */
     OVNHA_PARAM_THREADS,   /* 1 to 256, as ovn-northd has it */
     OVNHA_PARAM_DATABASES, /* names of ovnha_databases, separated by blanks */
     OVNHA_PARAM_SUBSET,    /* the same, but it may be empty */
     OVNHA_PARAM_DURATION,  /* up to an hour, in Pacemaker's units; stored in ms */
+
+    /* Lists of database addresses, shorter than OVNHA_REMOTES_SIZE. */
+    OVNHA_PARAM_REMOTES,     /* tcp: and ssl: only; stored with commas between them */
+    OVNHA_PARAM_ANY_REMOTES, /* whatever ovn-ctl can pass on safely; not copied */
 
     /* server_options.h */
     OVNHA_PARAM_USER,
@@ -43,9 +46,21 @@ enum ovnha_param_type {
     OVNHA_PARAM_ARGUMENTS,
 };
 
+#define OVNHA_CHOICES_MAX 7
+
+struct ovnha_choices {
+    const char *word[OVNHA_CHOICES_MAX + 1]; /* indexed by the enum; NULL ends them */
+    const char *wrong; /* describes any other value; NULL: "is not a valid choice" */
+
+    /* For a parameter that was released as a string: the metadata does not list the
+     * choices, and only the value's first word counts. */
+    bool is_string;
+};
+
 struct ovnha_param {
     const char *name;
     enum ovnha_param_type type;
+    const struct ovnha_choices *choices; /* for OVNHA_PARAM_CHOICE */
     const char *fallback;     /* the default; "" for none */
     const char *unique_group; /* NULL for none */
     bool reloadable;          /* takes effect without a restart */
@@ -157,7 +172,7 @@ enum ovnha_ocf ovnha_params_check_host(const struct ovnha_params *params,
 
 /* The words of a parameter of choice, from 0 on; NULL after the last, and for the other
  * types. */
-const char *ovnha_param_option(enum ovnha_param_type type, int i);
+const char *ovnha_param_option(const struct ovnha_param *param, int i);
 
 /* What the type expects, as texts for people say it ("a port from 1 to ..."). */
 const char *ovnha_param_type_expects(enum ovnha_param_type type);

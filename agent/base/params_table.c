@@ -159,7 +159,10 @@ const struct ovnha_param ovnha_params_table[] = {
     },
     {
         .name = "northd_standby",
-        .type = OVNHA_PARAM_STANDBY,
+        .type = OVNHA_PARAM_CHOICE,
+        .choices = &(const struct ovnha_choices){.word = {[OVNHA_STANDBY_AUTO] = "auto",
+                                                          [OVNHA_STANDBY_HOT] = "hot",
+                                                          [OVNHA_STANDBY_COLD] = "cold"}},
         .fallback = "auto",
         .reloadable = true,
         .offset = AT(settings.northd_standby),
@@ -202,7 +205,11 @@ const struct ovnha_param ovnha_params_table[] = {
     },
     {
         .name = "on_crash",
-        .type = OVNHA_PARAM_ON_CRASH,
+        .type = OVNHA_PARAM_CHOICE,
+        .choices =
+            &(const struct ovnha_choices){.word = {[OVNHA_ON_CRASH_AUTO] = "auto",
+                                                   [OVNHA_ON_CRASH_MOVE] = "move",
+                                                   [OVNHA_ON_CRASH_RESTART] = "restart"}},
         .fallback = "auto",
         .reloadable = true,
         .offset = AT(settings.on_crash),

@@ -3,11 +3,8 @@
 #include "relay_params.h"
 
 #include <errno.h>
-#include <stdio.h>
 #include <string.h>
 #include <unistd.h>
-
-#include "param_types.h"
 
 /*
  * The table.
@@ -18,15 +15,19 @@
 /* Two relays of one node must differ in this. */
 #define GROUP_LISTENER "listener"
 
-/* Those that have no type of their own come first. */
-#define N_WORDS 3
-
-#define REMOTES "tcp:ADDRESS:PORT or ssl:ADDRESS:PORT, separated by commas"
+static const struct ovnha_choices schemas = {
+    .word =
+        {[OVNHA_RELAYED_SB] = "OVN_Southbound", [OVNHA_RELAYED_NB] = "OVN_Northbound"},
+    .wrong = "cannot be relayed",
+    .is_string = true,
+};
 
 const struct ovnha_param ovnha_relay_params_table[] = {
     {
         .name = "sb_db",
+        .type = OVNHA_PARAM_REMOTES,
         .fallback = "",
+        .offset = AT(remotes[OVNHA_RELAYED_SB]),
         .shortdesc = "Address of the Southbound database",
         .longdesc =
             "Address of the Southbound database, normally its virtual IP, for example "
@@ -35,7 +36,9 @@ const struct ovnha_param ovnha_relay_params_table[] = {
     },
     {
         .name = "nb_db",
+        .type = OVNHA_PARAM_REMOTES,
         .fallback = "",
+        .offset = AT(remotes[OVNHA_RELAYED_NB]),
         .shortdesc = "Address of the Northbound database",
         .longdesc =
             "Address of the Northbound database, in the same format as sb_db, for "
@@ -43,7 +46,10 @@ const struct ovnha_param ovnha_relay_params_table[] = {
     },
     {
         .name = "database",
+        .type = OVNHA_PARAM_CHOICE,
+        .choices = &schemas,
         .fallback = "OVN_Southbound",
+        .offset = AT(relayed),
         .shortdesc = "Database to relay",
         .longdesc = "Database that the relay serves: OVN_Southbound or OVN_Northbound.",
     },
@@ -157,122 +163,20 @@ const size_t ovnha_n_relay_params =
     sizeof ovnha_relay_params_table / sizeof ovnha_relay_params_table[0];
 
 /*
- * Which database, and where it is.
+ * The values.
  */
 
-/* The next one of `text`, which goes on behind it; false when there is none. */
-static bool next_word(const char **text, char word[OVNHA_RELAY_SOURCE_SIZE])
+struct getter {
+    ovnha_params_get *get;
+    void *aux;
+    const char *hidden;
+};
+
+static const char *get_unless_hidden(const char *name, void *aux)
 {
-    static const char separators[] = ", \t\r\n";
+    const struct getter *getter = aux;
 
-    *text += strspn(*text, separators);
-    const size_t length = strcspn(*text, separators);
-
-    snprintf(word, OVNHA_RELAY_SOURCE_SIZE, "%.*s", (int)length, *text);
-    *text += length;
-    return length > 0;
-}
-
-/* An IPv6 address needs its brackets; what has letters may be a host's name. */
-static bool is_host(const char *text)
-{
-    char addr[OVNHA_ADDR_SIZE];
-    enum ovnha_family family;
-
-    if (ovnha_addr_parse(text, addr, &family, NULL) == OVNHA_OK) {
-        return (family == OVNHA_IPV6) == (text[0] == '[');
-    }
-    return !strpbrk(text, "[]:") && text[strspn(text, "0123456789.")];
-}
-
-static bool is_remote(const char *word)
-{
-    char host[OVNHA_RELAY_SOURCE_SIZE];
-    const char *port = strrchr(word, ':');
-    uint16_t number;
-
-    if ((strncmp(word, "tcp:", 4) != 0 && strncmp(word, "ssl:", 4) != 0) ||
-        port < word + 4) {
-        return false;
-    }
-    snprintf(host, sizeof host, "%.*s", (int)(port - word) - 4, word + 4);
-    return is_host(host) && !ovnha_param_parse_value(OVNHA_PARAM_PORT, port + 1, &number);
-}
-
-static enum ovnha_result parse_database(const char *given,
-                                        struct ovnha_relay_params *params,
-                                        struct ovnha_err *err)
-{
-    static const char *const served[] = {"sb", "nb"}; /* the first by default */
-    char word[OVNHA_RELAY_SOURCE_SIZE];
-    const char *text = given ? given : "";
-    const bool said = next_word(&text, word);
-
-    for (size_t i = 0; i < sizeof served / sizeof served[0]; i++) {
-        params->database = ovnha_database_find(served[i]);
-        if (!said || strcmp(word, params->database->schema) == 0) {
-            return OVNHA_OK;
-        }
-    }
-    return ovnha_fail(err, OVNHA_ERR_INVALID,
-                      "database: '%s' cannot be relayed: expected OVN_Southbound or "
-                      "OVN_Northbound",
-                      given);
-}
-
-static enum ovnha_result parse_source(const char *name, const char *given,
-                                      struct ovnha_relay_params *params,
-                                      struct ovnha_err *err)
-{
-    char word[OVNHA_RELAY_SOURCE_SIZE];
-    const char *text = given ? given : "";
-    size_t length = 0;
-
-    params->source[0] = '\0';
-    if (strlen(text) >= sizeof params->source) {
-        return ovnha_fail(err, OVNHA_ERR_INVALID, "%s is longer than %zu bytes", name,
-                          sizeof params->source - 1);
-    }
-    while (next_word(&text, word)) {
-        if (!is_remote(word)) {
-            return ovnha_fail(err, OVNHA_ERR_INVALID,
-                              "%s: '%s' is not a database address: expected " REMOTES,
-                              name, word);
-        }
-        length +=
-            (size_t)snprintf(params->source + length, sizeof params->source - length,
-                             "%s%s", length ? "," : "", word);
-    }
-    return length ? OVNHA_OK
-                  : ovnha_fail(err, OVNHA_ERR_INVALID,
-                               "%s is required: expected " REMOTES, name);
-}
-
-/*
- * All of them.
- */
-
-static enum ovnha_result parse_where(ovnha_params_get *get, void *aux,
-                                     struct ovnha_relay_params *params,
-                                     struct ovnha_err *err)
-{
-    const enum ovnha_result result = parse_database(get("database", aux), params, err);
-    char name[16];
-
-    if (result != OVNHA_OK) {
-        return result;
-    }
-    snprintf(name, sizeof name, "%s_db", params->database->name);
-    return parse_source(name, get(name, aux), params, err);
-}
-
-static enum ovnha_result read_typed(bool leniently, ovnha_params_get *get, void *aux,
-                                    struct ovnha_relay_params *params,
-                                    struct ovnha_err *err)
-{
-    return ovnha_params_read(ovnha_relay_params_table + N_WORDS,
-                             ovnha_n_relay_params - N_WORDS, leniently, get, aux, params,
-                             err);
+    return strcmp(name, getter->hidden) == 0 ? NULL : getter->get(name, getter->aux);
 }
 
 static enum ovnha_result check_rbac(const struct ovnha_relay_params *params,
@@ -294,15 +198,22 @@ static enum ovnha_result check_rbac(const struct ovnha_relay_params *params,
     return OVNHA_OK;
 }
 
+/* The address of the database that is not relayed may be invalid. */
 enum ovnha_result ovnha_relay_params_parse(ovnha_params_get *get, void *aux,
                                            struct ovnha_relay_params *params,
                                            struct ovnha_err *err)
 {
-    memset(params, 0, sizeof *params);
-    enum ovnha_result result = parse_where(get, aux, params, err);
+    ovnha_relay_params_parse_leniently(get, aux, params);
+    struct getter getter = {get, aux,
+                            params->relayed == OVNHA_RELAYED_SB ? "nb_db" : "sb_db"};
+    const enum ovnha_result result =
+        ovnha_params_read(ovnha_relay_params_table, ovnha_n_relay_params, false,
+                          get_unless_hidden, &getter, params, err);
 
-    if (result == OVNHA_OK) {
-        result = read_typed(false, get, aux, params, err);
+    if (result == OVNHA_OK && !params->source[0]) {
+        return ovnha_fail(err, OVNHA_ERR_INVALID, "%s_db is required: expected %s",
+                          params->database->name,
+                          ovnha_param_type_expects(OVNHA_PARAM_REMOTES));
     }
     return result == OVNHA_OK ? check_rbac(params, err) : result;
 }
@@ -311,10 +222,11 @@ void ovnha_relay_params_parse_leniently(ovnha_params_get *get, void *aux,
                                         struct ovnha_relay_params *params)
 {
     memset(params, 0, sizeof *params);
-    if (parse_where(get, aux, params, NULL) != OVNHA_OK) {
-        params->source[0] = '\0';
-    }
-    (void)!read_typed(true, get, aux, params, NULL);
+    (void)!ovnha_params_read(ovnha_relay_params_table, ovnha_n_relay_params, true, get,
+                             aux, params, NULL);
+    params->database =
+        ovnha_database_find(params->relayed == OVNHA_RELAYED_SB ? "sb" : "nb");
+    memcpy(params->source, params->remotes[params->relayed], sizeof params->source);
 }
 
 bool ovnha_relay_params_use_tls(const struct ovnha_relay_params *params)

@@ -4,22 +4,26 @@
 
 #include <ovnha/database.h>
 
-#include "params.h"
+#include "param_types.h"
 
 /* The parameters of a relay: a table of its own, with the types and words of the
  * databases' (params.h). */
 
-#define OVNHA_RELAY_SOURCE_SIZE 1024
+enum ovnha_relayed {
+    OVNHA_RELAYED_SB,
+    OVNHA_RELAYED_NB,
+};
 
 extern const struct ovnha_param ovnha_relay_params_table[];
 extern const size_t ovnha_n_relay_params;
 
 /* Paths point into the texts that the getter returned, or into the table. */
 struct ovnha_relay_params {
-    const struct ovnha_database *database;
-    char source[OVNHA_RELAY_SOURCE_SIZE]; /* "tcp:192.0.2.10:6642", or several with commas
-                                           */
-    char address[OVNHA_ADDR_SIZE];        /* "": all */
+    enum ovnha_relayed relayed;
+    char remotes[OVNHA_RELAYED_NB + 1][OVNHA_REMOTES_SIZE];
+    const struct ovnha_database *database; /* the one that is relayed */
+    char source[OVNHA_REMOTES_SIZE];       /* its remotes */
+    char address[OVNHA_ADDR_SIZE];         /* "": all */
     uint16_t port;
     enum ovnha_protocol protocol;
     char rbac_role[OVNHA_ROLE_NAME_SIZE]; /* "": none */

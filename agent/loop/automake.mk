@@ -2,6 +2,8 @@
 # Parts of an event loop.
 
 agent_libhelper_la_SOURCES += \
+	agent/loop/control_link.c \
+	agent/loop/control_link.h \
 	agent/loop/control_server.c \
 	agent/loop/control_server.h \
 	agent/loop/detach.c \

@@ -2,53 +2,8 @@
 /* Describes the agents ovn-northd, ovn-relay and cluster-proxy. */
 #include "metadata.h"
 
+#include "agent/base/northd_params.h"
 #include "agent/base/relay_params.h"
-
-static const char *const northd_shared[] = {
-    "ovn_ctl",           "northd_threads",   "ovn_rundir", "ovn_logdir",
-    "northd_log_levels", "northd_args",      "ovn_user",   "ssl_protocols",
-    "ssl_ciphers",       "ssl_ciphersuites", NULL};
-
-static const struct ovnha_param northd_params[] = {
-    {.name = "nb_db",
-     .type = OVNHA_PARAM_PATH,
-     .fallback = "",
-     .shortdesc = "Address of the Northbound database",
-     .longdesc =
-         "Address of the Northbound database, as tcp:ADDRESS:PORT, ssl:ADDRESS:PORT or "
-         "unix:PATH, for example tcp:192.0.2.10:6641. Separate several addresses with "
-         "commas. By default, ovn-northd uses the local socket of the database."},
-    {.name = "sb_db",
-     .type = OVNHA_PARAM_PATH,
-     .fallback = "",
-     .shortdesc = "Address of the Southbound database",
-     .longdesc =
-         "Address of the Southbound database, in the same format as nb_db, for example "
-         "tcp:192.0.2.10:6642. If the database uses RBAC, use its sb_privileged_port. By "
-         "default, ovn-northd uses the local socket of the database."},
-    {.name = "privkey",
-     .type = OVNHA_PARAM_PATH,
-     .fallback = "",
-     .offset = offsetof(struct ovnha_tls_files, privkey),
-     .shortdesc = "Private key file",
-     .longdesc =
-         "Absolute path of ovn-northd's private key, in PEM format. A database address "
-         "that begins with ssl: requires the parameters privkey, cert and cacert."},
-    {.name = "cert",
-     .type = OVNHA_PARAM_PATH,
-     .fallback = "",
-     .offset = offsetof(struct ovnha_tls_files, cert),
-     .shortdesc = "Certificate file",
-     .longdesc = "Absolute path of ovn-northd's certificate, in PEM format."},
-    {.name = "cacert",
-     .type = OVNHA_PARAM_PATH,
-     .fallback = "",
-     .offset = offsetof(struct ovnha_tls_files, cacert),
-     .shortdesc = "CA certificate file",
-     .longdesc =
-         "Absolute path of the CA certificate that verifies the database servers, in PEM "
-         "format."},
-};
 
 const struct ovnha_metadata ovnha_northd_metadata = {
     .name = "ovn-northd",
@@ -61,9 +16,9 @@ const struct ovnha_metadata ovnha_northd_metadata = {
         "monitor reports the resource as degraded, with the reason. A failed stop never "
         "causes fencing, because a lock in the Southbound database allows only one "
         "ovn-northd to be active.",
-    .param = northd_params,
-    .n_params = sizeof northd_params / sizeof northd_params[0],
-    .shared = northd_shared,
+    .param = ovnha_northd_params_table,
+    .n_params = OVNHA_N_NORTHD_PARAMS,
+    .shared = ovnha_northd_shared_params,
 };
 
 struct ovnha_metadata ovnha_relay_metadata(void)

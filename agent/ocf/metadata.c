@@ -54,15 +54,17 @@ static void print_descriptions(FILE *out, const char *longdesc, const char *shor
 }
 
 /* OCF 1.1 knows boolean, integer, string and select. */
-static const char *type_to_ocf(enum ovnha_param_type type)
+static const char *type_to_ocf(const struct ovnha_param *param)
 {
+    const enum ovnha_param_type type = param->type;
+
     if (type == OVNHA_PARAM_PORT || type == OVNHA_PARAM_PROBE ||
         type == OVNHA_PARAM_THREADS) {
         return "integer";
     }
-    return type == OVNHA_PARAM_BOOLEAN   ? "boolean"
-           : ovnha_param_option(type, 0) ? "select"
-                                         : "string";
+    return type == OVNHA_PARAM_BOOLEAN    ? "boolean"
+           : ovnha_param_option(param, 0) ? "select"
+                                          : "string";
 }
 
 static void print_param(FILE *out, const struct ovnha_param *param, bool required)
@@ -77,12 +79,12 @@ static void print_param(FILE *out, const struct ovnha_param *param, bool require
     fputs(">\n", out);
     print_descriptions(out, param->longdesc, param->shortdesc);
     fputs("<content", out);
-    print_attribute(out, "type", type_to_ocf(param->type));
+    print_attribute(out, "type", type_to_ocf(param));
     print_attribute(out, "default", param->fallback);
-    if (ovnha_param_option(param->type, 0)) {
+    if (ovnha_param_option(param, 0)) {
         fputc('>', out);
-        for (int i = 0; ovnha_param_option(param->type, i); i++) {
-            fprintf(out, "<option value=\"%s\"/>", ovnha_param_option(param->type, i));
+        for (int i = 0; ovnha_param_option(param, i); i++) {
+            fprintf(out, "<option value=\"%s\"/>", ovnha_param_option(param, i));
         }
         fputs("</content>\n</parameter>\n", out);
     } else {

@@ -12,10 +12,6 @@ extern const struct ovnha_metadata ovnha_proxy_metadata;
 /* A function, because the size of its table is not a constant expression. */
 struct ovnha_metadata ovnha_relay_metadata(void);
 
-/* The rows of ovnha_northd_metadata.param: first the databases, then the TLS files. */
-#define OVNHA_NORTHD_DATABASES 2
-#define OVNHA_NORTHD_TLS_FILES 3
-
 /* Return the agent's parameter or action number 'i', or NULL after the last one. */
 const struct ovnha_param *ovnha_metadata_param(const struct ovnha_metadata *metadata,
                                                size_t i);

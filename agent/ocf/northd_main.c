@@ -7,21 +7,18 @@
 #include <stdio.h>
 #include <string.h>
 
-#include <ovnha/cpu_clock.h>
-
 #include "agent/base/context.h"
 #include "agent/base/env.h"
 #include "agent/base/log.h"
+#include "agent/base/northd_params.h"
 #include "agent/host/service/northd_connection.h"
 #include "agent/host/checks/option_check.h"
-#include "agent/host/service/ovn_ctl.h"
+#include "agent/host/service/ovn_services.h"
 #include "agent/host/service/run_northd.h"
 #include "agent/host/checks/tls_check.h"
 #include "agent/host/checks/units.h"
+#include "hang_check.h"
 #include "metadata.h"
-
-/* A monitor waits for an answer for so much of its time. */
-#define ANSWER_PERCENT 50
 
 #define LOOK_AGAIN_MS 50
 
@@ -32,92 +29,16 @@
  * Actions.
  */
 
-/* Those of the databases' agent that this one has, too: without the others, nothing else
- * can be wrong. */
-static const char *get_parameter(const char *name, void *aux)
-{
-    const char *const *shared = ovnha_northd_metadata.shared;
-
-    (void)aux;
-    for (size_t i = 0; shared[i]; i++) {
-        if (strcmp(name, shared[i]) == 0) {
-            return ovnha_env_parameter(name, NULL);
-        }
-    }
-    return strcmp(name, "listen_on_master_ip_only") == 0 ? "no" : NULL;
-}
-
-/* ovn-ctl splits the value into words, which must not become options. */
-static enum ovnha_result check_remote(const char *name, struct ovnha_err *err)
-{
-    const char *value = ovnha_env_parameter(name, NULL);
-    bool valid = !value || (strlen(value) < OVNHA_NORTHD_REMOTE_SIZE && value[0] != '-' &&
-                            !strpbrk(value, "*?"));
-
-    for (const char *at = value; valid && at && *at; at++) {
-        valid = !strchr(" \t\n", at[0]) || at[1] != '-';
-    }
-    return valid
-               ? OVNHA_OK
-               : ovnha_fail(err, OVNHA_ERR_INVALID,
-                            "%s: '%.200s' is not a database address: expected "
-                            "tcp:ADDRESS:PORT, ssl:ADDRESS:PORT or unix:PATH, separated "
-                            "by commas",
-                            name, value);
-}
-
-/* All three files or none; '*tls' is all NULL unless all are valid. */
-static enum ovnha_result parse_tls(struct ovnha_tls_files *tls, struct ovnha_err *err)
-{
-    const struct ovnha_param *rows = ovnha_northd_metadata.param + OVNHA_NORTHD_DATABASES;
-    struct ovnha_tls_files given;
-    const enum ovnha_result result = ovnha_params_read(
-        rows, OVNHA_NORTHD_TLS_FILES, false, ovnha_env_parameter, NULL, &given, err);
-
-    *tls = (struct ovnha_tls_files){0};
-    if (result != OVNHA_OK || (!given.privkey[0] && !given.cert[0] && !given.cacert[0])) {
-        return result;
-    }
-    const char *const paths[OVNHA_NORTHD_TLS_FILES] = {given.privkey, given.cert,
-                                                       given.cacert};
-
-    for (size_t i = 0; i < OVNHA_NORTHD_TLS_FILES; i++) {
-        if (!paths[i][0]) {
-            return ovnha_fail(err, OVNHA_ERR_INVALID,
-                              "%s is not set: TLS requires the parameters privkey, cert "
-                              "and cacert",
-                              rows[i].name);
-        }
-        if (ovnha_option_is_unsafe_path(paths[i])) {
-            return ovnha_fail(err, OVNHA_ERR_INVALID,
-                              "%s: '%s' has a space or a wildcard, which ovn-ctl would "
-                              "interpret: expected a path without them",
-                              rows[i].name, paths[i]);
-        }
-    }
-    *tls = given;
-    return OVNHA_OK;
-}
-
-static enum ovnha_ocf check_parameters(struct ovnha_err *err)
-{
-    struct ovnha_params params;
-    struct ovnha_tls_files tls;
-    enum ovnha_result result = ovnha_params_parse(get_parameter, NULL, &params, err);
-
-    for (size_t i = 0; i < OVNHA_NORTHD_DATABASES && result == OVNHA_OK; i++) {
-        result = check_remote(ovnha_northd_metadata.param[i].name, err);
-    }
-    return ovnha_ocf_from_result(result == OVNHA_OK ? parse_tls(&tls, err) : result);
-}
-
 static void begin(const struct ovnha_invocation *invocation,
                   struct ovnha_context *context)
 {
+    struct ovnha_northd_params params;
+
     ovnha_context_init_leniently(context, invocation);
-    context->northd_db[0] = ovnha_env_parameter("nb_db", NULL);
-    context->northd_db[1] = ovnha_env_parameter("sb_db", NULL);
-    (void)parse_tls(&context->northd_tls, NULL);
+    ovnha_northd_params_parse_leniently(ovnha_env_parameter, NULL, &params);
+    context->northd_db[0] = params.nb_db;
+    context->northd_db[1] = params.sb_db;
+    context->northd_tls = params.tls;
 }
 
 static enum ovnha_ocf check_host(const struct ovnha_context *context,
@@ -146,8 +67,10 @@ static enum ovnha_ocf check_host(const struct ovnha_context *context,
 static enum ovnha_ocf validate(const struct ovnha_invocation *invocation)
 {
     struct ovnha_context context;
+    struct ovnha_northd_params params;
     struct ovnha_err err;
-    enum ovnha_ocf code = check_parameters(&err);
+    enum ovnha_ocf code = ovnha_ocf_from_result(
+        ovnha_northd_params_parse(ovnha_env_parameter, NULL, &params, &err));
 
     if (code == OVNHA_OCF_SUCCESS &&
         (invocation->check_level >= 10 || strcmp(invocation->action, "start") == 0)) {
@@ -166,7 +89,7 @@ static enum ovnha_ocf check_connections(const struct ovnha_context *context, pid
     const ovnha_msec now = ovnha_now();
     const ovnha_msec limit = ovnha_deadline_after(now, patience_ms);
     const ovnha_msec deadline =
-        ovnha_deadline_part(context->deadline, now, ANSWER_PERCENT);
+        ovnha_deadline_part(context->deadline, now, OVNHA_RESPONSE_PERCENT);
     struct ovnha_err err;
     int db;
 
@@ -188,14 +111,15 @@ static enum ovnha_ocf check_connections(const struct ovnha_context *context, pid
 static enum ovnha_ocf monitor(const struct ovnha_invocation *invocation)
 {
     struct ovnha_context context;
-    uint64_t before = 0, now;
     pid_t pid;
 
     begin(invocation, &context);
-    (void)ovnha_run_northd_look(&context, ovnha_now(), &pid);
-    (void)(pid > 0 && ovnha_cpu_clock_used(pid, &before));
+    const struct ovnha_service service = ovnha_northd_service(&context);
+    const struct ovnha_hang_check hang = ovnha_hang_check_begin(&service);
+
     switch (ovnha_run_northd_look(
-        &context, ovnha_deadline_part(context.deadline, ovnha_now(), ANSWER_PERCENT),
+        &context,
+        ovnha_deadline_part(context.deadline, ovnha_now(), OVNHA_RESPONSE_PERCENT),
         &pid)) {
     case OVNHA_NORTHD_ACTIVE:
     case OVNHA_NORTHD_STANDBY:
@@ -207,12 +131,7 @@ static enum ovnha_ocf monitor(const struct ovnha_invocation *invocation)
                                     "ovn-northd is paused: run ovn-appctl -t ovn-northd "
                                     "resume");
     case OVNHA_NORTHD_SILENT:
-        /* One that computes says nothing, and is well: its clock goes on. */
-        return ovnha_cpu_clock_used(pid, &now) && now > before
-                   ? OVNHA_OCF_SUCCESS
-                   : ovnha_program_report(invocation, OVNHA_OCF_ERR_GENERIC,
-                                          "ovn-northd is hung: it does not respond and "
-                                          "uses no CPU");
+        return ovnha_hang_check_conclude(&hang, pid, invocation);
     case OVNHA_NORTHD_UNKNOWN:
         break;
     }

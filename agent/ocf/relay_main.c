@@ -8,16 +8,12 @@
 #include <stdio.h>
 #include <string.h>
 
-#include <ovnha/cpu_clock.h>
-
 #include "agent/base/log.h"
 #include "agent/host/checks/option_check.h"
 #include "agent/host/listeners/run_relay.h"
 #include "agent/host/checks/tls_check.h"
+#include "hang_check.h"
 #include "metadata.h"
-
-/* A monitor waits for an answer for so much of its time. */
-#define ANSWER_PERCENT 50
 
 #define LOOK_AGAIN_MS 50
 
@@ -106,32 +102,29 @@ static enum ovnha_ocf warn_of_database(const struct ovnha_invocation *invocation
     return ovnha_program_report(invocation, code, err.text);
 }
 
-/* One that computes says nothing, and is well: its clock goes on. */
-static enum ovnha_relay_state await_answer(const struct ovnha_relay *relay, bool *gets_on)
+static enum ovnha_relay_state await_answer(const struct ovnha_relay *relay, pid_t *pid)
 {
     const ovnha_msec deadline =
-        ovnha_deadline_part(relay->deadline, ovnha_now(), ANSWER_PERCENT);
+        ovnha_deadline_part(relay->deadline, ovnha_now(), OVNHA_RESPONSE_PERCENT);
     enum ovnha_relay_state state;
-    uint64_t before = 0, now = 0;
-    pid_t first, pid;
 
-    (void)ovnha_run_relay_look(relay, ovnha_now(), &first);
-    (void)(first > 0 && ovnha_cpu_clock_used(first, &before));
-    while ((state = ovnha_run_relay_look(relay, deadline, &pid)) == OVNHA_RELAY_SILENT &&
+    while ((state = ovnha_run_relay_look(relay, deadline, pid)) == OVNHA_RELAY_SILENT &&
            !ovnha_deadline_passed(deadline, ovnha_now())) {
         poll(NULL, 0, LOOK_AGAIN_MS);
     }
-    *gets_on = pid != first || (ovnha_cpu_clock_used(pid, &now) && now > before);
     return state;
 }
 
 static enum ovnha_ocf monitor(const struct ovnha_invocation *invocation)
 {
     struct ovnha_relay relay;
-    bool gets_on;
+    pid_t pid;
 
     ovnha_run_relay_init(&relay, invocation);
-    switch (await_answer(&relay, &gets_on)) {
+    const struct ovnha_service service = ovnha_relay_service(&relay);
+    const struct ovnha_hang_check hang = ovnha_hang_check_begin(&service);
+
+    switch (await_answer(&relay, &pid)) {
     case OVNHA_RELAY_SERVES:
         return OVNHA_OCF_SUCCESS;
     case OVNHA_RELAY_CUT_OFF:
@@ -144,11 +137,7 @@ static enum ovnha_ocf monitor(const struct ovnha_invocation *invocation)
         return ovnha_program_report(invocation, OVNHA_OCF_ERR_GENERIC,
                                     "the relay is no longer listening for clients");
     case OVNHA_RELAY_SILENT:
-        return gets_on
-                   ? OVNHA_OCF_SUCCESS
-                   : ovnha_program_report(invocation, OVNHA_OCF_ERR_GENERIC,
-                                          "the relay is hung: it does not respond and "
-                                          "uses no CPU");
+        return ovnha_hang_check_conclude(&hang, pid, invocation);
     case OVNHA_RELAY_UNKNOWN:
         break;
     }
@@ -196,7 +185,9 @@ static enum ovnha_ocf stop(const struct ovnha_invocation *invocation)
     struct ovnha_err err;
 
     ovnha_run_relay_init(&relay, invocation);
-    if (ovnha_run_relay_stop(&relay, &err) != OVNHA_OK) {
+    const struct ovnha_service service = ovnha_relay_service(&relay);
+
+    if (ovnha_service_stop(&service, relay.deadline, &err) != OVNHA_OK) {
         ovnha_log(LOG_ERR, "cannot stop the relay: %s", err.text);
     }
     return OVNHA_OCF_SUCCESS;

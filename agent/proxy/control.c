@@ -8,10 +8,9 @@
 #include <string.h>
 #include <sys/stat.h>
 
-#include <ovnha/daemon.h>
-
 #include "agent/base/helper_client.h"
 #include "agent/base/log.h"
+#include "agent/host/service/service.h"
 
 /* A restart of the proxy costs nothing, and has to be complete before a daemon that has
  * lost its sessions gives up (proxy_provider.c). */
@@ -35,6 +34,21 @@ void ovnha_proxy_pidfile(const struct ovnha_context *context,
     snprintf(path, OVNHA_WIRE_PATH_SIZE, "%s/proxy.pid", directory);
 }
 
+/* Fills `pidfile`, which the description borrows. */
+static struct ovnha_service describe(const struct ovnha_context *context,
+                                     char pidfile[OVNHA_WIRE_PATH_SIZE])
+{
+    ovnha_proxy_pidfile(context, pidfile);
+    return (struct ovnha_service){
+        .name = "the cluster proxy",
+        .program = "ovnha-helper",
+        .paths.pidfile = pidfile,
+        .launcher = OVNHA_LAUNCH_DIRECT,
+        .orphans = OVNHA_ORPHANS_NEVER,
+        .term_ms = TERM_MS,
+    };
+}
+
 static enum ovnha_result ping(const struct ovnha_context *context, struct ovnha_err *err)
 {
     const ovnha_msec limit = ovnha_deadline_after(ovnha_now(), PING_MS);
@@ -47,15 +61,14 @@ enum ovnha_result ovnha_proxy_check(const struct ovnha_context *context,
                                     struct ovnha_err *err)
 {
     char pidfile[OVNHA_WIRE_PATH_SIZE];
-    const struct ovnha_daemon_paths paths = {.pidfile = pidfile};
-    struct ovnha_daemon daemon;
+    const struct ovnha_service proxy = describe(context, pidfile);
+    struct ovnha_daemon process;
 
-    ovnha_proxy_pidfile(context, pidfile);
-    if (ovnha_daemon_look(&paths, &daemon, err) != OVNHA_OK) {
+    if (ovnha_daemon_look(&proxy.paths, &process, err) != OVNHA_OK) {
         return OVNHA_ERR_SYSTEM;
     }
-    if (daemon.presence == OVNHA_PRESENCE_ABSENT) {
-        return ovnha_fail(err, OVNHA_ERR_UNAVAILABLE, "the cluster proxy is not running");
+    if (process.presence == OVNHA_PRESENCE_ABSENT) {
+        return ovnha_fail(err, OVNHA_ERR_UNAVAILABLE, "%s is not running", proxy.name);
     }
     return ping(context, err) == OVNHA_OK ? OVNHA_OK : OVNHA_ERR_SYSTEM;
 }
@@ -64,18 +77,9 @@ enum ovnha_result ovnha_proxy_stop(const struct ovnha_context *context,
                                    struct ovnha_err *err)
 {
     char pidfile[OVNHA_WIRE_PATH_SIZE];
-    const struct ovnha_daemon_paths paths = {.pidfile = pidfile};
-    struct ovnha_daemon daemon;
+    const struct ovnha_service proxy = describe(context, pidfile);
 
-    ovnha_proxy_pidfile(context, pidfile);
-    const enum ovnha_result result = ovnha_daemon_look(&paths, &daemon, err);
-
-    if (result != OVNHA_OK || daemon.presence == OVNHA_PRESENCE_ABSENT) {
-        return result;
-    }
-    return ovnha_daemon_end(&paths, daemon.pid,
-                            ovnha_deadline_after(ovnha_now(), TERM_MS), context->deadline,
-                            err);
+    return ovnha_service_stop(&proxy, context->deadline, err);
 }
 
 /* Podman refuses to map a directory that does not exist, and a reboot empties /run. */

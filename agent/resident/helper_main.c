@@ -46,7 +46,7 @@
 #include "agent/cluster/guarded_peer.h"
 #include "agent/cluster/local_provider.h"
 #include "agent/cluster/node_lookup.h"
-#include "agent/host/service/daemons.h"
+#include "agent/host/service/ovn_services.h"
 #include "agent/host/preserve/set_aside.h"
 #include "agent/proxy/outage.h"
 #include "agent/proxy/proxy_provider.h"
@@ -185,7 +185,7 @@ static void adopt_servers(const struct ovnha_invocation *invocation)
     struct ovnha_context context;
 
     ovnha_context_init_leniently(&context, invocation);
-    ovnha_daemons_adopt(&context);
+    ovnha_ovn_services_adopt(&context);
 }
 
 static void publish_outage(const struct ovnha_invocation *invocation)

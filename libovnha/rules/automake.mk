@@ -29,6 +29,8 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/rules/restart_limits.h \
 	libovnha/rules/restart_or_move.c \
 	libovnha/rules/replace.c \
+	libovnha/rules/restart_rate.c \
+	libovnha/rules/restart_rate.h \
 	libovnha/rules/row_owner.c \
 	libovnha/rules/row_owner.h \
 	libovnha/rules/source.c

@@ -9,9 +9,10 @@
 #include <string.h>
 #include <unistd.h>
 
+#include <ovnha/spawn.h>
 #include <ovnha/text.h>
 
-#include "agent/host/service/daemon_options.h"
+#include "agent/host/service/words.h"
 
 /*
  * The user.
@@ -161,9 +162,9 @@ static bool run_trial(const struct trial *trial, const char *value, ovnha_msec d
     if (trial->option) {
         ovnha_words_add(&args, "%s=%s", trial->option, value);
     } else {
-        ovnha_daemon_options_add_words(&args, value);
+        ovnha_words_add_list(&args, value);
     }
-    ovnha_daemon_options_add_words(&args, "--version --help");
+    ovnha_words_add_list(&args, "--version --help");
     const enum ovnha_result result =
         ovnha_spawn_run(&(struct ovnha_spawn){.argv = args.argv}, ran, deadline, NULL);
 

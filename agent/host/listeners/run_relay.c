@@ -13,13 +13,9 @@
 
 #include <jansson.h>
 
-#include <ovnha/spawn.h>
-
 #include "agent/host/database/ask.h"
-#include "agent/host/service/daemon_options.h"
-#include "agent/host/service/daemons.h"
+#include "agent/host/service/words.h"
 #include "listener_db.h"
-#include "agent/host/service/orphans.h"
 #include "agent/host/service/server_files.h"
 #include "agent/host/service/start_failure.h"
 #include "port_check.h"
@@ -65,11 +61,19 @@ void ovnha_run_relay_init(struct ovnha_relay *relay,
     name(relay->log, relay->params.ovn_logdir, resource, "log");
 }
 
-static struct ovnha_daemon_paths witnesses(const struct ovnha_relay *relay)
+/* An orphan would keep the port. */
+struct ovnha_service ovnha_relay_service(const struct ovnha_relay *relay)
 {
-    return (struct ovnha_daemon_paths){.pidfile = relay->pidfile,
-                                       .control = relay->control,
-                                       .database = relay->listener};
+    return (struct ovnha_service){
+        .name = "the relay",
+        .program = "ovsdb-server",
+        .paths = {.pidfile = relay->pidfile,
+                  .control = relay->control,
+                  .database = relay->listener},
+        .launcher = OVNHA_LAUNCH_MONITOR,
+        .orphans = OVNHA_ORPHANS_IF_NOT_RUNNING,
+        .term_ms = TERM_MS,
+    };
 }
 
 /*
@@ -103,7 +107,7 @@ static bool has_port(const json_t *status)
 enum ovnha_relay_state ovnha_run_relay_look(const struct ovnha_relay *relay,
                                             ovnha_msec deadline, pid_t *pid)
 {
-    const struct ovnha_daemon_paths paths = witnesses(relay);
+    const struct ovnha_daemon_paths paths = ovnha_relay_service(relay).paths;
     enum ovnha_relay_state state = OVNHA_RELAY_SILENT;
     struct ovnha_daemon daemon;
     char method[OVNHA_RELAY_PATH_SIZE + 8];
@@ -217,35 +221,29 @@ static enum ovnha_result run_server(const struct ovnha_relay *relay,
                                     const struct ovnha_server_user *user,
                                     struct ovnha_err *err)
 {
-    static const char *const always[] = {"ovsdb-server", "--detach",       "--monitor",
-                                         "--no-chdir",   "-vconsole:emer", "-vsyslog:err",
-                                         "-vfile:info"};
     const struct ovnha_relay_params *params = &relay->params;
     struct ovnha_words args = {0};
 
-    for (size_t i = 0; i < sizeof always / sizeof always[0]; i++) {
-        ovnha_words_add(&args, "%s", always[i]);
-    }
+    ovnha_words_add_list(&args, "ovsdb-server --detach --monitor --no-chdir "
+                                "-vconsole:emer -vsyslog:err -vfile:info");
     ovnha_words_add(&args, "--remote=%s", OVNHA_LISTENER_DB_REMOTE(LISTENER_SCHEMA));
     ovnha_words_add(&args, "--remote=punix:%s", relay->socket);
     ovnha_words_add(&args, "--log-file=%s", relay->log);
     ovnha_words_add(&args, "--pidfile=%s", relay->pidfile);
     ovnha_words_add(&args, "--unixctl=%s", relay->control);
     if (ovnha_relay_params_use_tls(params)) {
-        ovnha_words_add(&args, "--private-key=%s", params->tls.privkey);
-        ovnha_words_add(&args, "--certificate=%s", params->tls.cert);
-        ovnha_words_add(&args, "--ca-cert=%s", params->tls.cacert);
+        ovnha_words_add_tls_files(&args, &params->tls);
     }
     if (ovnha_server_user_is_unprivileged(user)) {
         ovnha_words_add(&args, "--user=%s", user->name);
     }
-    ovnha_daemon_options_add_server(&args, &params->options);
+    ovnha_words_add_server_options(&args, &params->options);
     ovnha_words_add(&args, "%s", relay->listener);
     ovnha_words_add(&args, "relay:%s:%s", params->database->schema, params->source);
-    ovnha_daemons_prepare_start(relay->resource, relay->deadline);
+    ovnha_service_prepare_start(relay->resource, relay->deadline);
     struct ovnha_spawn_result ran;
     const enum ovnha_result result =
-        ovnha_daemons_run(&args, NULL, &ran, relay->deadline, err);
+        ovnha_service_run_command(args.argv, NULL, &ran, relay->deadline, err);
 
     return result == OVNHA_ERR_REFUSED
                ? ovnha_start_failure("ovsdb-server", ran.output, relay->log, err)
@@ -277,22 +275,6 @@ static enum ovnha_result await_listener(const struct ovnha_relay *relay,
                       relay->log);
 }
 
-/* A relay without a pidfile would keep its port. */
-static enum ovnha_result look_past_orphans(const struct ovnha_relay *relay,
-                                           struct ovnha_daemon *daemon,
-                                           struct ovnha_err *err)
-{
-    const struct ovnha_daemon_paths paths = witnesses(relay);
-    const struct ovnha_orphan_signature ours = {.pidfile = relay->pidfile};
-    enum ovnha_result result = ovnha_daemon_look(&paths, daemon, err);
-
-    if (result == OVNHA_OK && daemon->presence != OVNHA_PRESENCE_RUNNING) {
-        result = ovnha_orphans_end(&ours, relay->deadline, err);
-        result = result == OVNHA_OK ? ovnha_daemon_look(&paths, daemon, err) : result;
-    }
-    return result;
-}
-
 static enum ovnha_result prepare_files(const struct ovnha_relay *relay,
                                        const struct ovnha_server_user *user,
                                        struct ovnha_err *err)
@@ -317,10 +299,12 @@ static enum ovnha_result prepare_files(const struct ovnha_relay *relay,
 enum ovnha_result ovnha_run_relay_start(const struct ovnha_relay *relay,
                                         struct ovnha_err *err)
 {
-    struct ovnha_daemon daemon;
-    enum ovnha_result result = look_past_orphans(relay, &daemon, err);
+    const struct ovnha_service service = ovnha_relay_service(relay);
+    struct ovnha_daemon process;
+    enum ovnha_result result =
+        ovnha_service_find(&service, &process, relay->deadline, err);
 
-    if (result == OVNHA_OK && daemon.presence == OVNHA_PRESENCE_ABSENT) {
+    if (result == OVNHA_OK && process.presence == OVNHA_PRESENCE_ABSENT) {
         struct ovnha_server_user user;
 
         result = ovnha_server_user_find(relay->params.options.user, NULL, &user, err);
@@ -335,31 +319,4 @@ enum ovnha_result ovnha_run_relay_start(const struct ovnha_relay *relay,
         }
     }
     return result == OVNHA_OK ? await_listener(relay, err) : result;
-}
-
-/* Whoever would start it again counts as it, and may come to light after its end. */
-enum ovnha_result ovnha_run_relay_stop(const struct ovnha_relay *relay,
-                                       struct ovnha_err *err)
-{
-    const struct ovnha_daemon_paths paths = witnesses(relay);
-    struct ovnha_daemon daemon;
-    enum ovnha_result result = look_past_orphans(relay, &daemon, err);
-
-    if (result == OVNHA_OK && daemon.presence != OVNHA_PRESENCE_ABSENT) {
-        ovnha_daemons_ask_to_exit(relay->control, "the relay", relay->deadline);
-        result = ovnha_daemon_look(&paths, &daemon, err);
-    }
-    while (result == OVNHA_OK && daemon.presence != OVNHA_PRESENCE_ABSENT) {
-        if (ovnha_deadline_passed(relay->deadline, ovnha_now())) {
-            return ovnha_fail(err, OVNHA_ERR_TIMEOUT, "process %d is still running",
-                              (int)daemon.pid);
-        }
-        result = ovnha_daemon_end(&paths, daemon.pid,
-                                  ovnha_deadline_after(ovnha_now(), TERM_MS),
-                                  relay->deadline, err);
-        if (result == OVNHA_OK) {
-            result = ovnha_daemon_look(&paths, &daemon, err);
-        }
-    }
-    return result;
 }

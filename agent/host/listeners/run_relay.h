@@ -4,10 +4,9 @@
 
 #include <sys/types.h>
 
-#include <ovnha/daemon.h>
-
 #include "agent/base/env.h"
 #include "agent/base/relay_params.h"
+#include "agent/host/service/service.h"
 
 /* An ovsdb-server as a relay (ovsdb(7)): it has the database in memory, serves clients by
  * itself, and passes on what they write.  It keeps nothing that could be lost.
@@ -41,6 +40,9 @@ struct ovnha_relay {
 void ovnha_run_relay_init(struct ovnha_relay *relay,
                           const struct ovnha_invocation *invocation);
 
+/* The description borrows from `relay`. */
+struct ovnha_service ovnha_relay_service(const struct ovnha_relay *relay);
+
 /* `pid`: 0 when it is not known. */
 enum ovnha_relay_state ovnha_run_relay_look(const struct ovnha_relay *relay,
                                             ovnha_msec deadline, pid_t *pid);
@@ -51,8 +53,5 @@ long ovnha_run_relay_age(const struct ovnha_relay *relay);
 /* Returns when it listens to clients, whether it has the database by then or not. */
 enum ovnha_result ovnha_run_relay_start(const struct ovnha_relay *relay,
                                         struct ovnha_err *err) OVNHA_MUST_USE;
-
-enum ovnha_result ovnha_run_relay_stop(const struct ovnha_relay *relay,
-                                       struct ovnha_err *err) OVNHA_MUST_USE;
 
 #endif

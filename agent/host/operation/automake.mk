@@ -10,6 +10,7 @@ agent_libagent_la_SOURCES += \
 	agent/host/operation/execute_gate.c \
 	agent/host/operation/execute_helper.c \
 	agent/host/operation/execute_listeners.c \
+	agent/host/operation/execute_northd.c \
 	agent/host/operation/execute_roles.c \
 	agent/host/operation/execute_steps.h \
 	agent/host/operation/forced_promote.c \

@@ -2,8 +2,6 @@
 # Starting, finding and stopping processes.
 
 agent_libagent_la_SOURCES += \
-	agent/host/service/daemon_options.c \
-	agent/host/service/daemon_options.h \
 	agent/host/service/daemons.c \
 	agent/host/service/daemons.h \
 	agent/host/service/gate_process.c \
@@ -14,14 +12,20 @@ agent_libagent_la_SOURCES += \
 	agent/host/service/orphans.h \
 	agent/host/service/ovn_ctl.c \
 	agent/host/service/ovn_ctl.h \
+	agent/host/service/ovn_services.c \
+	agent/host/service/ovn_services.h \
 	agent/host/service/run_northd.c \
 	agent/host/service/run_northd.h \
 	agent/host/service/server_files.c \
 	agent/host/service/server_files.h \
+	agent/host/service/service.c \
+	agent/host/service/service.h \
 	agent/host/service/start_failure.c \
 	agent/host/service/start_failure.h \
 	agent/host/service/start_settings.c \
-	agent/host/service/start_settings.h
+	agent/host/service/start_settings.h \
+	agent/host/service/words.c \
+	agent/host/service/words.h
 
 agent_libhelper_la_SOURCES += \
 	agent/host/service/ovs_monitor.c \

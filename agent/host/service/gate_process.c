@@ -9,15 +9,12 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#include <ovnha/spawn.h>
-
 #include "agent/base/log.h"
 #include "agent/host/database/ask.h"
-#include "daemons.h"
 #include "libovnha/base/atomic_file.h"
 #include "libovnha/ovsdb/private_socket.h"
 #include "agent/host/database/open_file.h"
-#include "orphans.h"
+#include "service.h"
 #include "start_settings.h"
 
 #define FORMAT 1
@@ -152,21 +149,19 @@ static enum ovnha_result end_process(const struct ovnha_context *context, size_t
                                      ovnha_msec deadline, struct ovnha_err *err)
 {
     char pidfile[OVNHA_PATH_SIZE];
-    struct ovnha_daemon gate;
-    const enum ovnha_result result = ovnha_gate_look(context, i, &gate, err);
+    const struct ovnha_service gate = {
+        .name = "the gate",
+        .program = "ovnha-gate",
+        .paths.pidfile = pidfile,
+        .launcher = OVNHA_LAUNCH_DIRECT,
+        .orphans = ovnha_params_is_synchronous(&context->params, i)
+                       ? OVNHA_ORPHANS_IF_NO_PIDFILE
+                       : OVNHA_ORPHANS_NEVER,
+        .term_ms = TERM_MS,
+    };
 
     ovnha_gate_path(context, i, ".pid", pidfile);
-    if (result == OVNHA_OK && gate.presence == OVNHA_PRESENCE_RUNNING) {
-        return ovnha_daemon_end(&(struct ovnha_daemon_paths){.pidfile = pidfile},
-                                gate.pid, ovnha_deadline_after(ovnha_now(), TERM_MS),
-                                deadline, err);
-    }
-    if (result != OVNHA_OK || gate.stale_pidfile ||
-        !ovnha_params_is_synchronous(&context->params, i)) {
-        return result;
-    }
-    return ovnha_orphans_end(&(struct ovnha_orphan_signature){.pidfile = pidfile},
-                             deadline, err);
+    return ovnha_service_stop(&gate, deadline, err);
 }
 
 /* A gate that watched a copy would notice no write, and so would hold no reply. */
@@ -201,7 +196,6 @@ static json_t *command_line(const struct ovnha_context *context, size_t i, json_
  * gate's own message alone. */
 static enum ovnha_result run(json_t *words, ovnha_msec deadline, struct ovnha_err *err)
 {
-    static const char *const drop[] = {"OCF_", "PCMK_", "HA_", NULL};
     static const char prefix[] = "ovnha-gate: ";
     const char **argv =
         words ? (const char **)calloc(json_array_size(words) + 1, sizeof *argv) : NULL;
@@ -212,8 +206,7 @@ static enum ovnha_result run(json_t *words, ovnha_msec deadline, struct ovnha_er
         for (size_t k = 0; k < json_array_size(words); k++) {
             argv[k] = json_string_value(json_array_get(words, k));
         }
-        result = ovnha_spawn_run(&(struct ovnha_spawn){.argv = argv, .env_drop = drop},
-                                 &ran, deadline, err);
+        result = ovnha_service_run_command(argv, NULL, &ran, deadline, err);
     } else {
         result = ovnha_fail(err, OVNHA_ERR_SYSTEM, "a path is not valid UTF-8");
     }
@@ -247,7 +240,7 @@ static enum ovnha_result replace_process(const struct ovnha_context *context, si
     enum ovnha_result result = end_process(context, i, deadline, err);
 
     if (result == OVNHA_OK) {
-        ovnha_daemons_prepare_start(context->invocation->resource, deadline);
+        ovnha_service_prepare_start(context->invocation->resource, deadline);
         result = run(command_line(context, i, config), deadline, err);
     }
     if (result != OVNHA_OK) {

@@ -10,9 +10,10 @@
 
 #include "agent/base/server_user.h"
 #include "agent/host/database/ask.h"
-#include "daemon_options.h"
 #include "ovn_ctl.h"
 #include "run_northd.h"
+#include "service.h"
+#include "words.h"
 
 #define PROBE_MS   3000
 #define LOG_PREFIX "log: "
@@ -117,19 +118,17 @@ static enum ovnha_result probe(const struct ovnha_context *context, const char *
     struct ovnha_words args = {0};
     struct ovnha_spawn_result ran;
 
-    ovnha_daemon_options_add_words(
-        &args, "ovsdb-client -vsyslog:off -vconsole:warn --no-leader-only");
+    ovnha_words_add_list(&args,
+                         "ovsdb-client -vsyslog:off -vconsole:warn --no-leader-only");
     ovnha_words_add(&args, "-vPATTERN:console:" LOG_PREFIX "%%m");
     if (tls->privkey) {
-        ovnha_words_add(&args, "--private-key=%s", tls->privkey);
-        ovnha_words_add(&args, "--certificate=%s", tls->cert);
-        ovnha_words_add(&args, "--ca-cert=%s", tls->cacert);
-        ovnha_daemon_options_add_tls(&args, &context->params.options);
+        ovnha_words_add_tls_files(&args, tls);
+        ovnha_words_add_tls_settings(&args, &context->params.options);
     }
     ovnha_words_add(&args, "list-dbs");
     ovnha_words_add(&args, "%s", remote);
-    const enum ovnha_result result =
-        ovnha_daemons_run(&args, NULL, &ran, limit < deadline ? limit : deadline, err);
+    const enum ovnha_result result = ovnha_service_run_command(
+        args.argv, NULL, &ran, limit < deadline ? limit : deadline, err);
 
     if (result == OVNHA_OK) {
         ovnha_fail(err, OVNHA_ERR_UNAVAILABLE,

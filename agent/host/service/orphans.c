@@ -48,13 +48,11 @@ static bool shares_mount_namespace(pid_t pid)
            ours.st_ino == its.st_ino;
 }
 
-static bool is_ovn_daemon(const char *program)
+static bool is_program(const char *path, const char *program)
 {
-    const char *slash = strrchr(program, '/');
-    const char *name = slash ? slash + 1 : program;
+    const char *slash = strrchr(path, '/');
 
-    return strcmp(name, "ovsdb-server") == 0 || strcmp(name, "ovn-northd") == 0 ||
-           strcmp(name, "ovnha-gate") == 0;
+    return strcmp(slash ? slash + 1 : path, program ? program : "ovsdb-server") == 0;
 }
 
 bool ovnha_orphan_matches(pid_t pid, const struct ovnha_orphan_signature *signature)
@@ -72,7 +70,7 @@ bool ovnha_orphan_matches(pid_t pid, const struct ovnha_orphan_signature *signat
         return false;
     }
     arguments[n] = '\0';
-    return is_ovn_daemon(arguments) &&
+    return is_program(arguments, signature->program) &&
            has_option(arguments, (size_t)n, "--pidfile=", signature->pidfile) &&
            (!signature->source ||
             has_option(arguments, (size_t)n, "--sync-from=", signature->source)) &&

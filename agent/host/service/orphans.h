@@ -13,6 +13,7 @@
  * line, in our mount namespace only. */
 
 struct ovnha_orphan_signature {
+    const char *program; /* its file name; NULL: ovsdb-server */
     const char *pidfile; /* it was started with --pidfile=PIDFILE */
     const char *source;  /* and with --sync-from=SOURCE, unless this is NULL */
 };

@@ -9,17 +9,15 @@
 #include <unistd.h>
 
 #include "agent/base/log.h"
-#include "daemon_options.h"
-#include "daemons.h"
+#include "ovn_services.h"
 #include "server_files.h"
 #include "start_failure.h"
+#include "words.h"
 
 #define DEFAULT_LOGDIR "/var/log/ovn"
 
-/* A hung ovn-ctl must leave time for TERM and KILL ... */
+/* A hung ovn-ctl must leave time for TERM and KILL. */
 #define OVN_CTL_STOP_PERCENT 40
-/* ... and TERM, of what is left then, for KILL. */
-#define TERM_PERCENT 50
 
 /* Where the databases are is said; of all else only what the user set, so that it stays
  * as the distribution or a wrapper around ovn-ctl has it. */
@@ -37,7 +35,7 @@ static enum ovnha_result run_in(const struct ovnha_context *context,
         ovnha_words_add(env, "OVN_LOGDIR=%s", logdir);
     }
     ovnha_words_add(env, "OVN_DBDIR=%s", context->database_dir);
-    return ovnha_daemons_run(args, env, output, deadline, err);
+    return ovnha_service_run_command(args->argv, env->argv, output, deadline, err);
 }
 
 void ovnha_ovn_ctl_log_path(const struct ovnha_context *context,
@@ -54,19 +52,18 @@ void ovnha_ovn_ctl_log_path(const struct ovnha_context *context,
  * report success, or only that the start failed. */
 static enum ovnha_result check_started(const struct ovnha_context *context,
                                        const struct ovnha_database *database,
-                                       const struct ovnha_daemon_paths *paths,
+                                       const struct ovnha_service *service,
                                        const char *output, struct ovnha_err *err)
 {
-    const char *program = database ? "ovsdb-server" : "ovn-northd";
     char log[OVNHA_PATH_SIZE];
     struct ovnha_daemon daemon;
 
-    if (ovnha_daemon_look(paths, &daemon, NULL) != OVNHA_OK ||
+    if (ovnha_daemon_look(&service->paths, &daemon, NULL) != OVNHA_OK ||
         daemon.presence != OVNHA_PRESENCE_ABSENT) {
         return OVNHA_OK;
     }
     ovnha_ovn_ctl_log_path(context, database, log);
-    return ovnha_start_failure(program, output, log, err);
+    return ovnha_start_failure(service->program, output, log, err);
 }
 
 #define CONF_PATH_SIZE (OVNHA_PATH_SIZE + 64)
@@ -168,7 +165,7 @@ static void add_server_options(const struct ovnha_context *context, size_t i,
     if (needs_private_socket(context, i)) {
         ovnha_words_add(args, "--remote=p%s", context->paths.private_socket[i]);
     }
-    ovnha_daemon_options_add_server(args, &context->params.options);
+    ovnha_words_add_server_options(args, &context->params.options);
     if (args->n == n + 1) {
         args->argv[--args->n] = NULL;
     }
@@ -208,12 +205,12 @@ enum ovnha_result ovnha_ovn_ctl_start_server(const struct ovnha_context *context
     }
     ovnha_words_add(&args, "%s", database->start_verb);
     add_server_options(context, i, &args);
-    ovnha_daemons_prepare_start(context->invocation->resource, deadline);
-    const struct ovnha_daemon_paths paths = ovnha_context_server(context, i);
+    ovnha_service_prepare_start(context->invocation->resource, deadline);
+    const struct ovnha_service server = ovnha_server_service(context, i);
     struct ovnha_spawn_result ran;
 
     result = run_in(context, &env, &args, &ran, deadline, err);
-    return result == OVNHA_OK ? check_started(context, database, &paths, ran.output, err)
+    return result == OVNHA_OK ? check_started(context, database, &server, ran.output, err)
                               : result;
 }
 
@@ -306,10 +303,10 @@ static enum ovnha_result write_northd_options(const struct ovnha_context *contex
         ovnha_words_add(&words, "--dry-run");
     }
     if (uses_tls) {
-        ovnha_daemon_options_add_tls(&words, options);
+        ovnha_words_add_tls_settings(&words, options);
     }
-    ovnha_daemon_options_add_words(&words, options->northd.log_levels);
-    ovnha_daemon_options_add_words(&words, options->northd.args);
+    ovnha_words_add_list(&words, options->northd.log_levels);
+    ovnha_words_add_list(&words, options->northd.args);
     name_conf(context, "/ovn-northd-db-params.conf", path);
     if (words.n == n_remotes) {
         return unlink(path) == 0 || access(path, F_OK) != 0
@@ -353,59 +350,73 @@ enum ovnha_result ovnha_ovn_ctl_start_northd(const struct ovnha_context *context
                         context->params.northd_threads);
     }
     ovnha_words_add(&args, "start_northd");
-    ovnha_daemons_prepare_start(context->invocation->resource, deadline);
-    const struct ovnha_daemon_paths paths = ovnha_context_northd(context);
+    ovnha_service_prepare_start(context->invocation->resource, deadline);
+    const struct ovnha_service northd = ovnha_northd_service(context);
     struct ovnha_spawn_result ran;
 
     result = run_in(context, &env, &args, &ran, deadline, err);
     if (result == OVNHA_ERR_REFUSED && strstr(ran.output, "Starting ovn-northd")) {
-        (void)check_started(context, NULL, &paths, ran.output, err);
+        (void)check_started(context, NULL, &northd, ran.output, err);
     }
     return result;
 }
 
-enum ovnha_result ovnha_ovn_ctl_stop(const struct ovnha_context *context,
-                                     const struct ovnha_daemon_paths *paths,
-                                     const struct ovnha_database *database,
-                                     ovnha_msec deadline, struct ovnha_err *err)
+/* Runs the script's stop command, and terminates a process that survives it. */
+static enum ovnha_result stop(const struct ovnha_context *context,
+                              const struct ovnha_service *service,
+                              struct ovnha_words *env, const struct ovnha_words *args,
+                              ovnha_msec deadline, struct ovnha_err *err)
 {
-    const char *what = database ? database->name : "ovn-northd";
-    struct ovnha_words args = {0}, env = {0};
-    struct ovnha_daemon daemon;
+    struct ovnha_daemon process;
     struct ovnha_spawn_result ran;
     struct ovnha_err first;
     enum ovnha_result result =
-        ovnha_daemons_look_past_pidfile(context, paths, &daemon, err);
+        ovnha_service_find(service, &process, context->deadline, err);
 
-    if (result != OVNHA_OK || daemon.presence == OVNHA_PRESENCE_ABSENT) {
+    if (result != OVNHA_OK || process.presence == OVNHA_PRESENCE_ABSENT) {
         return result;
     }
-    if (database) {
-        ovnha_words_add(&args, "%s", context->params.ovn_ctl);
-    } else {
-        begin_northd(context, &env, &args);
-    }
-    ovnha_words_add(&args, "%s", database ? database->stop_verb : "stop_northd");
-    if (run_in(context, &env, &args, &ran,
+    if (run_in(context, env, args, &ran,
                ovnha_deadline_part(deadline, ovnha_now(), OVN_CTL_STOP_PERCENT),
                &first) != OVNHA_OK) {
-        ovnha_log(LOG_WARNING, "%s: %s", what, first.text);
+        ovnha_log(LOG_WARNING, "%s: %s", service->name, first.text);
     }
-    result = ovnha_daemon_look(paths, &daemon, err);
-    if (result != OVNHA_OK || daemon.presence == OVNHA_PRESENCE_ABSENT) {
+    result = ovnha_daemon_look(&service->paths, &process, err);
+    if (result != OVNHA_OK || process.presence == OVNHA_PRESENCE_ABSENT) {
         return result;
     }
-    if (daemon.presence == OVNHA_PRESENCE_FOREIGN) {
+    if (process.presence == OVNHA_PRESENCE_FOREIGN) {
         ovnha_log(LOG_WARNING,
-                  "%s: not stopping pid %d, which this resource did not start", what,
-                  (int)daemon.pid);
+                  "%s: not stopping pid %d, which this resource did not start",
+                  service->name, (int)process.pid);
         return OVNHA_OK;
     }
     ovnha_log(LOG_WARNING,
               "%s: pid %d is still running after ovn-ctl stopped it: terminating it",
-              what, (int)daemon.pid);
-    return ovnha_daemon_end(
-        paths, daemon.pid,
-        ovnha_deadline_part(context->deadline, ovnha_now(), TERM_PERCENT),
-        context->deadline, err);
+              service->name, (int)process.pid);
+    return ovnha_service_terminate(service, process.pid, context->deadline, err);
+}
+
+/* ovn-ctl also asks the server to exit, but then sleeps for 100 ms or more. */
+enum ovnha_result ovnha_ovn_ctl_stop_server(const struct ovnha_context *context, size_t i,
+                                            struct ovnha_err *err)
+{
+    const struct ovnha_service server = ovnha_server_service(context, i);
+    struct ovnha_words args = {0}, env = {0};
+
+    ovnha_service_ask_to_exit(&server, context->deadline);
+    ovnha_words_add(&args, "%s", context->params.ovn_ctl);
+    ovnha_words_add(&args, "%s", context->params.settings.db[i].database->stop_verb);
+    return stop(context, &server, &env, &args, context->deadline, err);
+}
+
+enum ovnha_result ovnha_ovn_ctl_stop_northd(const struct ovnha_context *context,
+                                            ovnha_msec deadline, struct ovnha_err *err)
+{
+    const struct ovnha_service northd = ovnha_northd_service(context);
+    struct ovnha_words args = {0}, env = {0};
+
+    begin_northd(context, &env, &args);
+    ovnha_words_add(&args, "stop_northd");
+    return stop(context, &northd, &env, &args, deadline, err);
 }

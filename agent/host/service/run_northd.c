@@ -18,9 +18,8 @@
 
 #include "agent/base/log.h"
 #include "agent/host/database/ask.h"
-#include "daemons.h"
-#include "agent/host/operation/execute_steps.h"
 #include "ovn_ctl.h"
+#include "ovn_services.h"
 
 /* Between two looks, each of which wakes it up, too: 23.03 may sleep on over a resume. */
 #define LOOK_AGAIN_MS 10
@@ -197,22 +196,23 @@ static enum ovnha_result await(const struct ovnha_context *context,
 enum ovnha_result ovnha_run_northd_start(const struct ovnha_context *context,
                                          ovnha_msec deadline, struct ovnha_err *err)
 {
-    const struct ovnha_daemon_paths paths = ovnha_context_northd(context);
+    const struct ovnha_service northd = ovnha_northd_service(context);
     struct ovnha_daemon daemon;
     const enum ovnha_result result =
-        ovnha_daemons_look_past_pidfile(context, &paths, &daemon, err);
+        ovnha_service_find(&northd, &daemon, context->deadline, err);
 
     return result == OVNHA_OK ? ovnha_ovn_ctl_start_northd(context, false, deadline, err)
                               : result;
 }
 
-static enum ovnha_result start_paused(const struct ovnha_context *context,
-                                      ovnha_msec deadline, struct ovnha_err *err)
+enum ovnha_result ovnha_run_northd_start_paused(const struct ovnha_context *context,
+                                                ovnha_msec deadline,
+                                                struct ovnha_err *err)
 {
-    const struct ovnha_daemon_paths paths = ovnha_context_northd(context);
+    const struct ovnha_service northd = ovnha_northd_service(context);
     struct ovnha_daemon daemon;
     enum ovnha_result result =
-        ovnha_daemons_look_past_pidfile(context, &paths, &daemon, err);
+        ovnha_service_find(&northd, &daemon, context->deadline, err);
 
     if (result != OVNHA_OK || daemon.presence != OVNHA_PRESENCE_ABSENT) {
         return result;
@@ -289,10 +289,62 @@ static void end_by_itself(const struct ovnha_context *context, ovnha_msec deadli
 enum ovnha_result ovnha_run_northd_stop(const struct ovnha_context *context,
                                         ovnha_msec deadline, struct ovnha_err *err)
 {
-    const struct ovnha_daemon_paths paths = ovnha_context_northd(context);
-
     end_by_itself(context, deadline);
-    return ovnha_ovn_ctl_stop(context, &paths, NULL, deadline, err);
+    return ovnha_ovn_ctl_stop_northd(context, deadline, err);
+}
+
+/* The command comes first, because ovn-northd may be busy again after a status query. */
+enum ovnha_result ovnha_run_northd_pause(const struct ovnha_context *context,
+                                         ovnha_msec deadline, struct ovnha_err *err)
+{
+    const struct ovnha_daemon_paths paths = ovnha_context_northd(context);
+    const ovnha_msec soon = in_ms(ANSWER_MS, deadline);
+    struct ovnha_daemon daemon;
+    struct ovnha_err ignored;
+    enum ovnha_result result = ovnha_daemon_look(&paths, &daemon, err);
+
+    if (result == OVNHA_OK) {
+        result = tell(context, daemon.pid, "pause", in_ms(PAUSE_MS, deadline), err);
+    }
+    if (result == OVNHA_OK) {
+        result = await(context, OVNHA_NORTHD_PAUSED, RESUME_MS, soon, err);
+    }
+    if (result == OVNHA_OK) {
+        result = await_unlock(context, soon, err);
+    }
+    if (result != OVNHA_OK &&
+        ovnha_run_northd_stop(context, deadline, &ignored) != OVNHA_OK) {
+        ovnha_log(LOG_WARNING, "ovn-northd: %s", ignored.text);
+    }
+    return result;
+}
+
+enum ovnha_result ovnha_run_northd_resume(const struct ovnha_context *context,
+                                          ovnha_msec deadline, struct ovnha_err *err)
+{
+    struct ovnha_err told;
+    pid_t pid;
+    const enum ovnha_northd_status status =
+        ovnha_run_northd_look(context, in_ms(ANSWER_MS, deadline), &pid);
+
+    if ((status == OVNHA_NORTHD_PAUSED || status == OVNHA_NORTHD_SILENT) &&
+        tell(context, pid, "resume", in_ms(ANSWER_MS, deadline), &told) != OVNHA_OK) {
+        ovnha_log(LOG_WARNING, "ovn-northd: resume: %s", told.text);
+    }
+    if (await(context, OVNHA_NORTHD_ACTIVE, RESUME_MS, deadline, err) == OVNHA_OK) {
+        return OVNHA_OK;
+    }
+    ovnha_log(LOG_WARNING, "%s: restarting it", err->text);
+    const enum ovnha_result result = ovnha_run_northd_stop(context, deadline, err);
+
+    return result == OVNHA_OK ? ovnha_run_northd_start(context, deadline, err) : result;
+}
+
+enum ovnha_result ovnha_run_northd_await_active(const struct ovnha_context *context,
+                                                struct ovnha_err *err)
+{
+    return await(context, OVNHA_NORTHD_ACTIVE, LOAD_MS,
+                 ovnha_deadline_part(context->deadline, ovnha_now(), AWAIT_PERCENT), err);
 }
 
 /*
@@ -368,106 +420,4 @@ enum ovnha_result ovnha_run_northd_forget_costly(const struct ovnha_context *con
     return unlink(path) == 0 || errno == ENOENT
                ? OVNHA_OK
                : ovnha_fail_errno(err, errno, "cannot remove %s", path);
-}
-
-/*
- * The steps of a plan.
- */
-
-static void remember(struct execution *x, bool runs, bool paused)
-{
-    x->memory.northd = runs;
-    x->memory.northd_paused = paused;
-}
-
-enum ovnha_result ovnha_step_start_northd(struct execution *x, struct ovnha_err *err)
-{
-    remember(x, true, false); /* also when nobody can tell whether it started */
-    return ovnha_run_northd_start(x->context, x->deadline, err);
-}
-
-/* OVNHA_ERR_REFUSED when it does not start paused; it was ended then. */
-enum ovnha_result ovnha_step_start_northd_paused(struct execution *x,
-                                                 struct ovnha_err *err)
-{
-    const enum ovnha_result result = start_paused(x->context, x->deadline, err);
-
-    remember(x, result != OVNHA_ERR_REFUSED, result != OVNHA_ERR_REFUSED);
-    return result;
-}
-
-/* It is told first: one that was asked how it is may compute again by then.  When this
- * fails, it has been ended. */
-enum ovnha_result ovnha_step_pause_northd(struct execution *x, struct ovnha_err *err)
-{
-    const struct ovnha_context *context = x->context;
-    const struct ovnha_daemon_paths paths = ovnha_context_northd(context);
-    const ovnha_msec soon = in_ms(ANSWER_MS, x->deadline);
-    struct ovnha_daemon daemon;
-    struct ovnha_err ignored;
-    enum ovnha_result result = ovnha_daemon_look(&paths, &daemon, err);
-
-    if (result == OVNHA_OK) {
-        result = tell(context, daemon.pid, "pause", in_ms(PAUSE_MS, x->deadline), err);
-    }
-    if (result == OVNHA_OK) {
-        result = await(context, OVNHA_NORTHD_PAUSED, RESUME_MS, soon, err);
-    }
-    if (result == OVNHA_OK) {
-        result = await_unlock(context, soon, err);
-    }
-    if (result != OVNHA_OK &&
-        ovnha_run_northd_stop(context, x->deadline, &ignored) != OVNHA_OK) {
-        ovnha_log(LOG_WARNING, "ovn-northd: %s", ignored.text);
-    }
-    remember(x, result == OVNHA_OK, result == OVNHA_OK);
-    return result;
-}
-
-/* One that does not become active, or is not there, is started anew. */
-enum ovnha_result ovnha_step_resume_northd(struct execution *x, struct ovnha_err *err)
-{
-    const struct ovnha_context *context = x->context;
-    const ovnha_msec deadline = x->deadline;
-    struct ovnha_err told;
-    pid_t pid;
-    const enum ovnha_northd_status status =
-        ovnha_run_northd_look(context, in_ms(ANSWER_MS, deadline), &pid);
-
-    remember(x, true, false);
-    if ((status == OVNHA_NORTHD_PAUSED || status == OVNHA_NORTHD_SILENT) &&
-        tell(context, pid, "resume", in_ms(ANSWER_MS, deadline), &told) != OVNHA_OK) {
-        ovnha_log(LOG_WARNING, "ovn-northd: resume: %s", told.text);
-    }
-    if (await(context, OVNHA_NORTHD_ACTIVE, RESUME_MS, deadline, err) == OVNHA_OK) {
-        return OVNHA_OK;
-    }
-    ovnha_log(LOG_WARNING, "%s: restarting it", err->text);
-    const enum ovnha_result result = ovnha_run_northd_stop(context, deadline, err);
-
-    return result == OVNHA_OK ? ovnha_run_northd_start(context, deadline, err) : result;
-}
-
-enum ovnha_result ovnha_step_stop_northd(struct execution *x, struct ovnha_err *err)
-{
-    const enum ovnha_result result =
-        ovnha_run_northd_stop(x->context, x->context->deadline, err);
-
-    if (result == OVNHA_OK) {
-        remember(x, false, false);
-    }
-    return result;
-}
-
-/* Until it is active, does not get on, or has ended. */
-enum ovnha_result ovnha_step_await_northd(struct execution *x, struct ovnha_err *err)
-{
-    return await(x->context, OVNHA_NORTHD_ACTIVE, LOAD_MS,
-                 ovnha_deadline_part(x->context->deadline, ovnha_now(), AWAIT_PERCENT),
-                 err);
-}
-
-enum ovnha_result ovnha_step_forget_cost(struct execution *x, struct ovnha_err *err)
-{
-    return ovnha_run_northd_forget_costly(x->context, err);
 }

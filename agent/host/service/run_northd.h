@@ -25,6 +25,25 @@ enum ovnha_result ovnha_run_northd_stop(const struct ovnha_context *context,
                                         ovnha_msec deadline,
                                         struct ovnha_err *err) OVNHA_MUST_USE;
 
+/* OVNHA_ERR_REFUSED if ovn-northd does not start paused; it has been stopped then. */
+enum ovnha_result ovnha_run_northd_start_paused(const struct ovnha_context *context,
+                                                ovnha_msec deadline,
+                                                struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* Waits until ovn-northd has released its lock.  A failure stops the process. */
+enum ovnha_result ovnha_run_northd_pause(const struct ovnha_context *context,
+                                         ovnha_msec deadline,
+                                         struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* Restarts an ovn-northd that does not become active, or is not running. */
+enum ovnha_result ovnha_run_northd_resume(const struct ovnha_context *context,
+                                          ovnha_msec deadline,
+                                          struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* OVNHA_ERR_TIMEOUT if ovn-northd exits or stalls before it is active. */
+enum ovnha_result ovnha_run_northd_await_active(const struct ovnha_context *context,
+                                                struct ovnha_err *err) OVNHA_MUST_USE;
+
 /* Whether the program that northd is run from was found to cost too much while it is
  * paused; note that of the one that runs as `pid`, and forget it. */
 bool ovnha_run_northd_is_costly(const struct ovnha_context *context);

@@ -1,0 +1,64 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Builds the command line of a service from parameters. */
+#include "words.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+void ovnha_words_add(struct ovnha_words *words, const char *format, ...)
+{
+    va_list list;
+
+    if (words->n < OVNHA_WORDS_MAX) {
+        va_start(list, format);
+        vsnprintf(words->text[words->n], sizeof words->text[0], format, list);
+        va_end(list);
+        words->argv[words->n] = words->text[words->n];
+        words->n++;
+    }
+}
+
+void ovnha_words_add_list(struct ovnha_words *words, const char *list)
+{
+    while (*list) {
+        const size_t length = strcspn(list, " ");
+
+        ovnha_words_add(words, "%.*s", (int)length, list);
+        list += length + (list[length] == ' ');
+    }
+}
+
+void ovnha_words_add_tls_files(struct ovnha_words *words,
+                               const struct ovnha_tls_files *tls)
+{
+    ovnha_words_add(words, "--private-key=%s", tls->privkey);
+    ovnha_words_add(words, "--certificate=%s", tls->cert);
+    ovnha_words_add(words, "--ca-cert=%s", tls->cacert);
+}
+
+void ovnha_words_add_tls_settings(struct ovnha_words *words,
+                                  const struct ovnha_server_options *options)
+{
+    if (options->ssl_protocols[0]) {
+        ovnha_words_add(words, "--ssl-protocols=%s", options->ssl_protocols);
+    }
+    if (options->ssl_ciphers[0]) {
+        ovnha_words_add(words, "--ssl-ciphers=%s", options->ssl_ciphers);
+    }
+    if (options->ssl_ciphersuites[0]) {
+        ovnha_words_add(words, "--ssl-ciphersuites=%s", options->ssl_ciphersuites);
+    }
+}
+
+void ovnha_words_add_server_options(struct ovnha_words *words,
+                                    const struct ovnha_server_options *options)
+{
+    ovnha_words_add_list(words, options->server.log_levels);
+    /* file_recovery.c finds the records that the server has skipped by these errors. */
+    if (ovnha_option_levels_hide_errors(options->server.log_levels, "ovsdb_server")) {
+        ovnha_words_add(words, "-vovsdb_server:file:err");
+    }
+    ovnha_words_add_tls_settings(words, options);
+    ovnha_words_add_list(words, options->server.args);
+}

@@ -237,6 +237,7 @@ static void test_served_databases(void **state)
 
     (void)state;
     copy_text("var/lib/ovnha/ovnic/served", served);
+    ovnha_text_copy(context.paths.durable_dir, OVNHA_PATH_SIZE, directory);
     assert_true(ovnha_text_copy(context.paths.record, OVNHA_PATH_SIZE,
                                 path_of(DURABLE "/record.json")));
     settings->guard = true;

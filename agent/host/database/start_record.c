@@ -2,15 +2,13 @@
 /* Locates a server's start record, and compares the state directory with it. */
 #include "start_record.h"
 
-#include <stdio.h>
 #include <sys/stat.h>
 
 void ovnha_start_record_path(const struct ovnha_context *context,
                              const struct ovnha_database *database,
-                             char path[OVNHA_START_RECORD_PATH_SIZE])
+                             char path[OVNHA_PATH_SIZE])
 {
-    snprintf(path, OVNHA_START_RECORD_PATH_SIZE, "%s/%s.started",
-             context->paths.state_dir, database->name);
+    ovnha_state_path(context->paths.state_dir, OVNHA_STATE_STARTED, database->name, path);
 }
 
 json_t *ovnha_start_record_state_directory(const struct ovnha_context *context)
@@ -25,7 +23,7 @@ json_t *ovnha_start_record_state_directory(const struct ovnha_context *context)
 bool ovnha_start_record_state_has_moved(const struct ovnha_context *context, size_t i,
                                         pid_t pid)
 {
-    char path[OVNHA_START_RECORD_PATH_SIZE];
+    char path[OVNHA_PATH_SIZE];
 
     ovnha_start_record_path(context, context->params.settings.db[i].database, path);
     json_t *record = json_load_file(path, 0, NULL);

@@ -8,11 +8,9 @@
 
 /* The file that describes the last start of a server.  start_settings.h writes it. */
 
-#define OVNHA_START_RECORD_PATH_SIZE (OVNHA_PATH_SIZE + 32)
-
 void ovnha_start_record_path(const struct ovnha_context *context,
                              const struct ovnha_database *database,
-                             char path[OVNHA_START_RECORD_PATH_SIZE]);
+                             char path[OVNHA_PATH_SIZE]);
 
 /* The identity of ovnha's state directory as a new reference, or NULL if it is missing.
  */

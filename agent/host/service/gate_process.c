@@ -11,13 +11,13 @@
 
 #include "agent/base/log.h"
 #include "agent/host/database/ask.h"
-#include "libovnha/base/atomic_file.h"
 #include "libovnha/ovsdb/private_socket.h"
 #include "agent/host/database/open_file.h"
+#include "agent/state/writer.h"
 #include "service.h"
 #include "start_settings.h"
 
-#define FORMAT 1
+#define FORMAT OVNHA_STATE_FORMAT(OVNHA_STATE_GATE_ARGUMENTS)
 
 /* A gate that is not hung exits at once on SIGTERM. */
 #define TERM_MS 200
@@ -29,9 +29,10 @@
 void ovnha_gate_path(const struct ovnha_context *context, size_t i, const char *suffix,
                      char path[OVNHA_PATH_SIZE])
 {
-    if (snprintf(path, OVNHA_PATH_SIZE, "%s/%s-gate%s", context->paths.state_dir,
-                 context->params.settings.db[i].database->name,
-                 suffix) >= OVNHA_PATH_SIZE) {
+    char directory[OVNHA_PATH_SIZE];
+
+    if (!*ovnha_context_db_path(context, OVNHA_STATE_GATE_DIRECTORY, i, directory) ||
+        snprintf(path, OVNHA_PATH_SIZE, "%s%s", directory, suffix) >= OVNHA_PATH_SIZE) {
         path[0] = '\0'; /* a truncated path could be that of another file */
     }
 }
@@ -39,7 +40,7 @@ void ovnha_gate_path(const struct ovnha_context *context, size_t i, const char *
 void ovnha_gate_control_path(const struct ovnha_context *context, size_t i,
                              char path[OVNHA_PATH_SIZE])
 {
-    ovnha_gate_path(context, i, ".ctl", path);
+    ovnha_context_db_path(context, OVNHA_STATE_GATE_CONTROL, i, path);
 }
 
 enum ovnha_result ovnha_gate_make_directory(const struct ovnha_context *context, size_t i,
@@ -48,10 +49,8 @@ enum ovnha_result ovnha_gate_make_directory(const struct ovnha_context *context,
 {
     char path[OVNHA_PATH_SIZE];
 
-    ovnha_gate_path(context, i, "", path);
-    (void)mkdir(context->invocation->state_dir, 0755);
-    (void)mkdir(context->paths.state_dir, 0755);
-    if ((mkdir(path, 0700) != 0 && errno != EEXIST) ||
+    ovnha_context_db_path(context, OVNHA_STATE_GATE_DIRECTORY, i, path);
+    if (ovnha_state_make_directory(OVNHA_STATE_GATE_DIRECTORY, path) != 0 ||
         lchown(path, user->uid, user->gid) != 0) {
         return ovnha_fail_errno(err, errno, "cannot create %s", path);
     }
@@ -94,7 +93,7 @@ bool ovnha_gate_is_wanted(const struct ovnha_context *context, size_t i)
 {
     char path[OVNHA_PATH_SIZE];
 
-    ovnha_gate_path(context, i, ".json", path);
+    ovnha_context_db_path(context, OVNHA_STATE_GATE_ARGUMENTS, i, path);
     return access(path, F_OK) == 0;
 }
 
@@ -102,7 +101,7 @@ json_t *ovnha_gate_load(const struct ovnha_context *context, size_t i)
 {
     char path[OVNHA_PATH_SIZE];
 
-    ovnha_gate_path(context, i, ".json", path);
+    ovnha_context_db_path(context, OVNHA_STATE_GATE_ARGUMENTS, i, path);
     json_t *stored = json_load_file(path, 0, NULL);
     json_t *config = json_integer_value(json_object_get(stored, "format")) == FORMAT
                          ? json_incref(json_object_get(stored, "gate"))
@@ -112,23 +111,18 @@ json_t *ovnha_gate_load(const struct ovnha_context *context, size_t i)
     return config;
 }
 
-static bool write_json(int fd, const void *json)
-{
-    return json_dumpfd(json, fd, JSON_COMPACT) == 0;
-}
-
 static enum ovnha_result store(const struct ovnha_context *context, size_t i,
                                json_t *config, struct ovnha_err *err)
 {
     char path[OVNHA_PATH_SIZE];
-    const struct ovnha_atomic_file file = {.path = path, .durability = OVNHA_SYNC_NONE};
     json_t *stored = json_pack("{s:i,s:O}", "format", FORMAT, "gate", config);
 
-    ovnha_gate_path(context, i, ".json", path);
-    const int errnum = ovnha_atomic_file_replace(&file, write_json, stored);
+    ovnha_context_db_path(context, OVNHA_STATE_GATE_ARGUMENTS, i, path);
+    const enum ovnha_result result = ovnha_state_write_json(
+        OVNHA_STATE_GATE_ARGUMENTS, path, stored, JSON_COMPACT, err);
 
     json_decref(stored);
-    return errnum ? ovnha_fail_errno(err, errnum, "cannot write %s", path) : OVNHA_OK;
+    return result;
 }
 
 /*
@@ -140,7 +134,7 @@ enum ovnha_result ovnha_gate_look(const struct ovnha_context *context, size_t i,
 {
     char pidfile[OVNHA_PATH_SIZE];
 
-    ovnha_gate_path(context, i, ".pid", pidfile);
+    ovnha_context_db_path(context, OVNHA_STATE_GATE_PID, i, pidfile);
     return ovnha_daemon_look(&(struct ovnha_daemon_paths){.pidfile = pidfile}, gate, err);
 }
 
@@ -160,7 +154,7 @@ static enum ovnha_result end_process(const struct ovnha_context *context, size_t
         .term_ms = TERM_MS,
     };
 
-    ovnha_gate_path(context, i, ".pid", pidfile);
+    ovnha_context_db_path(context, OVNHA_STATE_GATE_PID, i, pidfile);
     return ovnha_service_stop(&gate, deadline, err);
 }
 
@@ -179,7 +173,7 @@ static json_t *command_line(const struct ovnha_context *context, size_t i, json_
     char control[OVNHA_PATH_SIZE], pidfile[OVNHA_PATH_SIZE];
 
     ovnha_gate_control_path(context, i, control);
-    ovnha_gate_path(context, i, ".pid", pidfile);
+    ovnha_context_db_path(context, OVNHA_STATE_GATE_PID, i, pidfile);
     json_t *words = json_pack("[o,o,o,o,s]", program_path(context),
                               json_sprintf("--database=%s", context->paths.file[i]),
                               json_sprintf("--control=%s", control),
@@ -297,7 +291,7 @@ enum ovnha_result ovnha_gate_stop(const struct ovnha_context *context, size_t i,
 {
     char path[OVNHA_PATH_SIZE];
 
-    ovnha_gate_path(context, i, ".json", path);
+    ovnha_context_db_path(context, OVNHA_STATE_GATE_ARGUMENTS, i, path);
     const bool was_wanted = unlink(path) == 0;
     const enum ovnha_result result = end_process(context, i, deadline, err);
 

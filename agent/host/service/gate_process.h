@@ -17,10 +17,10 @@
 /* Where the server listens for the gate's TLS clients. */
 #define OVNHA_GATE_LOOPBACK "127.0.0.1"
 
-/* The path of a file of the gate.  With the suffix "", it is the directory in which the
- * server listens for the gate. */
+/* The socket in the gate's directory on which the server listens for replicas. */
 #define OVNHA_GATE_REPLICA_SOCKET "/replicas"
 
+/* `suffix` is "" for the gate's directory, or "/NAME" for a file in it. */
 void ovnha_gate_path(const struct ovnha_context *context, size_t i, const char *suffix,
                      char path[OVNHA_PATH_SIZE]);
 void ovnha_gate_control_path(const struct ovnha_context *context, size_t i,

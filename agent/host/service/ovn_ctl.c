@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "agent/base/log.h"
+#include "agent/state/writer.h"
 #include "ovn_services.h"
 #include "server_files.h"
 #include "start_failure.h"
@@ -72,7 +73,10 @@ static enum ovnha_result check_started(const struct ovnha_context *context,
 static void name_conf(const struct ovnha_context *context, const char *file,
                       char path[CONF_PATH_SIZE])
 {
-    snprintf(path, CONF_PATH_SIZE, "%s/ovn-ctl%s", context->paths.state_dir, file);
+    char directory[OVNHA_PATH_SIZE];
+
+    snprintf(path, CONF_PATH_SIZE, "%s%s",
+             ovnha_context_path(context, OVNHA_STATE_OVN_CTL, directory), file);
 }
 
 /* ovn-ctl runs "chown -R" on the subdirectory "ovn", and as root writes files there and
@@ -84,9 +88,7 @@ static enum ovnha_result make_conf_dir(const struct ovnha_context *context,
 
     name_conf(context, "", directory);
     name_conf(context, "/ovn", link);
-    (void)mkdir(context->invocation->state_dir, 0755);
-    (void)mkdir(context->paths.state_dir, 0755);
-    (void)mkdir(directory, 0755);
+    (void)ovnha_state_make_directory(OVNHA_STATE_OVN_CTL, directory);
     return symlink(".", link) == 0 || errno == EEXIST
                ? OVNHA_OK
                : ovnha_fail_errno(err, errno, "cannot create %s", link);

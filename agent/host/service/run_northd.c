@@ -18,6 +18,7 @@
 
 #include "agent/base/log.h"
 #include "agent/host/database/ask.h"
+#include "agent/state/writer.h"
 #include "ovn_ctl.h"
 #include "ovn_services.h"
 
@@ -364,18 +365,12 @@ static bool identify(const char *path, char text[96])
     return true;
 }
 
-static void costly_path(const struct ovnha_context *context, char path[OVNHA_PATH_SIZE])
-{
-    snprintf(path, OVNHA_PATH_SIZE, "%.*s/northd-costly", OVNHA_PATH_SIZE - 16,
-             context->paths.state_dir);
-}
-
 /* One that cannot be looked at any more has not been seen to change. */
 bool ovnha_run_northd_is_costly(const struct ovnha_context *context)
 {
     char path[OVNHA_PATH_SIZE], program[PATH_MAX] = "", noted[96] = "", now[96];
 
-    costly_path(context, path);
+    ovnha_context_path(context, OVNHA_STATE_NORTHD_COSTLY, path);
     FILE *file = fopen(path, "re");
 
     if (!file) {
@@ -393,6 +388,7 @@ enum ovnha_result ovnha_run_northd_note_costly(const struct ovnha_context *conte
                                                pid_t pid, struct ovnha_err *err)
 {
     char path[OVNHA_PATH_SIZE], exe[64], program[PATH_MAX], identity[96];
+    char text[sizeof program + sizeof identity + 1];
 
     snprintf(exe, sizeof exe, "/proc/%d/exe", (int)pid);
     const ssize_t length = readlink(exe, program, sizeof program - 1);
@@ -402,13 +398,9 @@ enum ovnha_result ovnha_run_northd_note_costly(const struct ovnha_context *conte
                                 (int)pid);
     }
     program[length] = '\0';
-    costly_path(context, path);
-    FILE *file = fopen(path, "we");
-    const bool written = file && fprintf(file, "%s\n%s\n", program, identity) >= 0;
-
-    return file && fclose(file) == 0 && written
-               ? OVNHA_OK
-               : ovnha_fail_errno(err, errno, "cannot write %s", path);
+    ovnha_context_path(context, OVNHA_STATE_NORTHD_COSTLY, path);
+    snprintf(text, sizeof text, "%s\n%s\n", program, identity);
+    return ovnha_state_write(OVNHA_STATE_NORTHD_COSTLY, path, text, err);
 }
 
 enum ovnha_result ovnha_run_northd_forget_costly(const struct ovnha_context *context,
@@ -416,7 +408,7 @@ enum ovnha_result ovnha_run_northd_forget_costly(const struct ovnha_context *con
 {
     char path[OVNHA_PATH_SIZE];
 
-    costly_path(context, path);
+    ovnha_context_path(context, OVNHA_STATE_NORTHD_COSTLY, path);
     return unlink(path) == 0 || errno == ENOENT
                ? OVNHA_OK
                : ovnha_fail_errno(err, errno, "cannot remove %s", path);

@@ -9,8 +9,9 @@
 
 #include "agent/base/log.h"
 #include "agent/host/database/start_record.h"
+#include "agent/state/writer.h"
 
-#define FORMAT 1
+#define FORMAT OVNHA_STATE_FORMAT(OVNHA_STATE_STARTED)
 
 static bool applies_at_start(const struct ovnha_param *param,
                              const struct ovnha_database *database)
@@ -49,7 +50,7 @@ void ovnha_start_settings_save(const struct ovnha_context *context, size_t i)
 {
     const struct ovnha_database *database = context->params.settings.db[i].database;
     json_t *values = json_object();
-    char path[OVNHA_START_RECORD_PATH_SIZE];
+    char path[OVNHA_PATH_SIZE];
 
     for (size_t k = 0; k < ovnha_n_params; k++) {
         const struct ovnha_param *param = &ovnha_params_table[k];
@@ -64,7 +65,8 @@ void ovnha_start_settings_save(const struct ovnha_context *context, size_t i)
                   ovnha_start_record_state_directory(context));
 
     ovnha_start_record_path(context, database, path);
-    if (json_dump_file(record, path, JSON_COMPACT) != 0) {
+    if (ovnha_state_write_json(OVNHA_STATE_STARTED, path, record, JSON_COMPACT, NULL) !=
+        OVNHA_OK) {
         ovnha_log(LOG_WARNING, "cannot write %s", path);
     }
     json_decref(record);
@@ -112,7 +114,7 @@ enum ovnha_result ovnha_start_settings_check(const struct ovnha_invocation *invo
                                              struct ovnha_err *err)
 {
     struct ovnha_context context;
-    char path[OVNHA_START_RECORD_PATH_SIZE];
+    char path[OVNHA_PATH_SIZE];
 
     ovnha_context_init_for_helper(&context, invocation);
     for (size_t i = 0; i < ovnha_n_databases; i++) {
@@ -139,7 +141,7 @@ enum ovnha_result ovnha_start_settings_check(const struct ovnha_invocation *invo
 void ovnha_start_settings_note_gate(const struct ovnha_context *context, size_t i,
                                     bool has_gate)
 {
-    char path[OVNHA_START_RECORD_PATH_SIZE];
+    char path[OVNHA_PATH_SIZE];
 
     ovnha_start_record_path(context, context->params.settings.db[i].database, path);
     json_t *record = json_load_file(path, 0, NULL);
@@ -149,7 +151,8 @@ void ovnha_start_settings_note_gate(const struct ovnha_context *context, size_t 
                                                  json_string("on the default socket"))
                            : json_object_del(values, "synchronous");
 
-    if (!failed && json_dump_file(record, path, JSON_COMPACT) != 0) {
+    if (!failed && ovnha_state_write_json(OVNHA_STATE_STARTED, path, record, JSON_COMPACT,
+                                          NULL) != OVNHA_OK) {
         ovnha_log(LOG_WARNING, "cannot write %s", path);
     }
     json_decref(record);

@@ -5,8 +5,8 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
-#include <inttypes.h>
 #include <limits.h>
+#include <stdint.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -22,6 +22,7 @@
 #include "salvage_plan.h"
 #include "libovnha/base/atomic_file.h"
 #include "libovnha/base/owned_file.h"
+#include "libovnha/ovsdb/db_log.h"
 
 #define PLACES_FILE "places.json"
 
@@ -520,25 +521,17 @@ enum ovnha_result ovnha_aside_take(const struct ovnha_aside_store *store,
  * Copying what is marked, up to its last whole record.
  */
 
-/* ovsdb(5): a record is a line "OVSDB JSON LENGTH SHA1" and LENGTH bytes. */
 uint64_t ovnha_aside_whole_records(int fd, uint64_t size)
 {
-    uint64_t at = 0;
+    struct ovnha_db_log log = {.fd = fd,
+                               .size = size < INT64_MAX ? (off_t)size : INT64_MAX};
+    struct ovnha_db_record record;
+    off_t end = 0;
 
-    for (;;) {
-        char line[128];
-        const ssize_t n = pread(fd, line, sizeof line - 1, (off_t)at);
-        uint64_t length;
-        int end = 0;
-
-        line[n > 0 ? n : 0] = '\0';
-        if (sscanf(line, "OVSDB JSON %" SCNu64 " %*[0-9a-f]%n", &length, &end) != 1 ||
-            line[end] != '\n' || length > size ||
-            at + (uint64_t)end + 1 > size - length) {
-            return at;
-        }
-        at += (uint64_t)end + 1 + length;
+    while (ovnha_db_log_read_header(&log, end, &record) == OVNHA_DB_LOG_OK) {
+        end = record.end;
     }
+    return (uint64_t)end;
 }
 
 /* Returns 0 or an errno value. */

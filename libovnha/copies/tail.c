@@ -1,8 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What was written after a barrier, from the end of a database file.
- *
- * The file's format is in ovsdb(5): records of a line "OVSDB JSON LENGTH SHA1" and
- * LENGTH bytes of JSON, which name tables and rows by UUID. */
+/* What was written after a barrier, from the end of a database file. */
 
 #include <ovnha/tail.h>
 
@@ -16,16 +13,12 @@
 #include <ovnha/salvage.h>
 
 #include "../base/hash.h"
+#include "../ovsdb/db_log.h"
 
 json_t *ovnha_salvage_select(const char *table)
 {
     return json_pack("{s:s,s:s,s:[]}", "op", "select", "table", table, "where");
 }
-
-static const char header[] = "OVSDB JSON ";
-
-/* The longest first line: the words, a length and a SHA-1. */
-#define HEADER_MAX 80
 
 /*
  * Records.
@@ -34,11 +27,15 @@ static const char header[] = "OVSDB JSON ";
 /* JSON as OVSDB writes it has no line break but its last. */
 static const char *begin_of_record(const char *bytes, const char *inside)
 {
+    const char *const end = inside;
+
     while (inside > bytes) {
         const char *line = memrchr(bytes, '\n', (size_t)(inside - bytes));
         const char *begin = line ? line + 1 : bytes;
+        struct ovnha_db_header header;
 
-        if (strncmp(begin, header, sizeof header - 1) == 0) {
+        if (ovnha_db_log_parse_header(begin, (size_t)(end - begin), &header) ==
+            OVNHA_DB_LOG_OK) {
             return begin;
         }
         inside = line ? line : bytes;
@@ -50,24 +47,19 @@ static const char *begin_of_record(const char *bytes, const char *inside)
 static json_t *next_record(const char **at, const char *end)
 {
     const size_t left = (size_t)(end - *at);
-    const char *line = memchr(*at, '\n', left < HEADER_MAX ? left : HEADER_MAX);
-    char *after;
+    struct ovnha_db_header header;
 
-    if (!line || strncmp(*at, header, sizeof header - 1) != 0) {
+    if (ovnha_db_log_parse_header(*at, left, &header) != OVNHA_DB_LOG_OK ||
+        header.length > left - header.size) {
         return NULL;
     }
-    const unsigned long length = strtoul(*at + sizeof header - 1, &after, 10);
-
-    if (*after != ' ' || length > (size_t)(end - line - 1)) {
-        return NULL;
-    }
-    json_t *record = json_loadb(line + 1, length, 0, NULL);
+    json_t *record = json_loadb(*at + header.size, header.length, 0, NULL);
 
     if (!json_is_object(record)) {
         json_decref(record);
         return NULL;
     }
-    *at = line + 1 + length;
+    *at += header.size + header.length;
     return record;
 }
 

@@ -7,6 +7,7 @@
 #include <fcntl.h>
 #include <limits.h>
 #include <stdint.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -18,7 +19,6 @@
 #define MAGIC        "OVSDB JSON "
 #define MAGIC_LENGTH (sizeof MAGIC - 1)
 #define SHA1_LENGTH  (OVNHA_DB_LOG_SHA1_SIZE - 1)
-#define HEADER_MAX   127 /* ovsdb-server reads no longer line */
 
 const char *ovnha_db_log_status_to_str(enum ovnha_db_log_status status)
 {
@@ -82,56 +82,76 @@ static const char *peek(struct ovnha_db_log *log, off_t offset, size_t wanted, s
 
 /* strtoul() is what ovsdb-server uses, so the length may have a sign or leading spaces
  * and zeros. */
-static bool parse_header(const char *line, unsigned long *length,
-                         char sha1[OVNHA_DB_LOG_SHA1_SIZE])
+static bool parse_line(const char *line, struct ovnha_db_header *header)
 {
     char *rest;
 
     if (strncmp(line, MAGIC, MAGIC_LENGTH) != 0) {
         return false;
     }
-    *length = strtoul(line + MAGIC_LENGTH, &rest, 10);
-    if (*length == 0 || *length == ULONG_MAX || *rest++ != ' ' ||
+    const unsigned long length = strtoul(line + MAGIC_LENGTH, &rest, 10);
+
+    if (length == 0 || length == ULONG_MAX || *rest++ != ' ' ||
         strspn(rest, "0123456789abcdefABCDEF") != SHA1_LENGTH ||
         rest[SHA1_LENGTH] != '\n') {
         return false;
     }
+    *header = (struct ovnha_db_header){.size = strlen(line), .length = length};
     for (size_t i = 0; i < SHA1_LENGTH; i++) {
-        sha1[i] = (char)tolower((unsigned char)rest[i]);
+        header->sha1[i] = (char)tolower((unsigned char)rest[i]);
     }
-    sha1[SHA1_LENGTH] = '\0';
     return true;
+}
+
+enum ovnha_db_log_status ovnha_db_log_parse_header(const char *bytes, size_t n,
+                                                   struct ovnha_db_header *header)
+{
+    char line[OVNHA_DB_LOG_HEADER_MAX + 1] = "";
+
+    if (n == 0) {
+        return OVNHA_DB_LOG_END;
+    }
+    const char *newline = memchr(bytes, '\n', limit((off_t)n, OVNHA_DB_LOG_HEADER_MAX));
+
+    if (!newline) {
+        return n < OVNHA_DB_LOG_HEADER_MAX ? OVNHA_DB_LOG_INCOMPLETE : OVNHA_DB_LOG_BAD_HEADER;
+    }
+    memcpy(line, bytes, (size_t)(newline + 1 - bytes));
+    return parse_line(line, header) ? OVNHA_DB_LOG_OK : OVNHA_DB_LOG_BAD_HEADER;
+}
+
+bool ovnha_db_log_is_clustered(const char *path)
+{
+    static const char magic[] = "OVSDB CLUSTER ";
+    char start[sizeof magic] = "";
+    FILE *file = fopen(path, "re");
+
+    if (file) {
+        (void)!fread(start, 1, sizeof magic - 1, file);
+        fclose(file);
+    }
+    return strcmp(start, magic) == 0;
 }
 
 enum ovnha_db_log_status ovnha_db_log_read_header(struct ovnha_db_log *log, off_t offset,
                                                   struct ovnha_db_record *record)
 {
-    char line[HEADER_MAX + 1] = "";
-    unsigned long length;
+    struct ovnha_db_header header;
     size_t n;
-    const char *bytes = peek(log, offset, HEADER_MAX, &n);
+    const char *bytes = peek(log, offset, OVNHA_DB_LOG_HEADER_MAX, &n);
+    const enum ovnha_db_log_status status =
+        bytes ? ovnha_db_log_parse_header(bytes, n, &header) : OVNHA_DB_LOG_IO_ERROR;
 
     *record = (struct ovnha_db_record){.offset = offset};
-    if (!bytes) {
-        return OVNHA_DB_LOG_IO_ERROR;
+    if (status != OVNHA_DB_LOG_OK) {
+        return status;
     }
-    if (n == 0) {
-        return OVNHA_DB_LOG_END;
-    }
-    const char *newline = memchr(bytes, '\n', limit((off_t)n, HEADER_MAX));
-
-    if (!newline) {
-        return n < HEADER_MAX ? OVNHA_DB_LOG_INCOMPLETE : OVNHA_DB_LOG_BAD_HEADER;
-    }
-    memcpy(line, bytes, (size_t)(newline + 1 - bytes));
-    if (!parse_header(line, &length, record->sha1)) {
-        return OVNHA_DB_LOG_BAD_HEADER;
-    }
-    record->body = offset + (newline + 1 - bytes);
-    if (length > (uintmax_t)(log->size - record->body)) {
+    memcpy(record->sha1, header.sha1, sizeof record->sha1);
+    record->body = offset + (off_t)header.size;
+    if (header.length > (uintmax_t)(log->size - record->body)) {
         return OVNHA_DB_LOG_INCOMPLETE;
     }
-    record->end = record->body + (off_t)length;
+    record->end = record->body + (off_t)header.length;
     return OVNHA_DB_LOG_OK;
 }
 

@@ -16,6 +16,7 @@
  * interpret the JSON, and they do not move the file offset. */
 
 #define OVNHA_DB_LOG_SHA1_SIZE 41
+#define OVNHA_DB_LOG_HEADER_MAX 127 /* ovsdb-server reads no longer line */
 
 enum ovnha_db_log_status {
     OVNHA_DB_LOG_OK,
@@ -29,6 +30,20 @@ enum ovnha_db_log_status {
 
 /* For example "checksum mismatch". */
 const char *ovnha_db_log_status_to_str(enum ovnha_db_log_status status);
+
+struct ovnha_db_header {
+    size_t size;                       /* of the line, including its line break */
+    unsigned long length;              /* of the JSON, in bytes */
+    char sha1[OVNHA_DB_LOG_SHA1_SIZE]; /* in lowercase hexadecimal */
+};
+
+/* Parses the header at the start of the 'n' bytes at 'bytes', which need not include the
+ * body or a null byte.  Sets '*header' only if it returns OVNHA_DB_LOG_OK. */
+enum ovnha_db_log_status ovnha_db_log_parse_header(const char *bytes, size_t n,
+                                                   struct ovnha_db_header *header);
+
+/* Whether the file at 'path' can be read and starts like a Raft database. */
+bool ovnha_db_log_is_clustered(const char *path);
 
 struct ovnha_db_record {
     off_t offset;                      /* of the header */

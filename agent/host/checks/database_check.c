@@ -13,20 +13,11 @@
 #include <ovnha/saved_copy.h>
 
 #include "agent/base/log.h"
-
-#define HEADER_MAX 128
+#include "libovnha/ovsdb/db_log.h"
 
 bool ovnha_stored_database_is_clustered(const char *path)
 {
-    static const char magic[] = "OVSDB CLUSTER ";
-    char header[HEADER_MAX] = "";
-    FILE *file = fopen(path, "re");
-
-    if (file) {
-        (void)!fgets(header, sizeof header, file);
-        fclose(file);
-    }
-    return strncmp(header, magic, sizeof magic - 1) == 0;
+    return ovnha_db_log_is_clustered(path);
 }
 
 /* The last that a server writes when it leaves the cluster, which goes on without it. */

@@ -22,6 +22,7 @@ unit_tests = \
 	tests/unit/test_compaction \
 	tests/unit/test_condition \
 	tests/unit/test_content_digest \
+	tests/unit/test_content_monitor \
 	tests/unit/test_continuity \
 	tests/unit/test_control_server \
 	tests/unit/test_connections \

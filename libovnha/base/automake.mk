@@ -6,8 +6,10 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/base/atomic_file.h \
 	libovnha/base/cpu_clock.c \
 	libovnha/base/deadline.c \
+	libovnha/base/earlier.h \
 	libovnha/base/err.c \
 	libovnha/base/hash.h \
+	libovnha/base/json_member.h \
 	libovnha/base/log_line.c \
 	libovnha/base/process_handle.c \
 	libovnha/base/process_stat.c \

@@ -13,6 +13,8 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/ovsdb/json_pull.c \
 	libovnha/ovsdb/json_pull.h \
 	libovnha/ovsdb/json_stream.c \
+	libovnha/ovsdb/jsonrpc_reply.c \
+	libovnha/ovsdb/jsonrpc_reply.h \
 	libovnha/ovsdb/jsonrpc_socket.c \
 	libovnha/ovsdb/jsonrpc_socket.h \
 	libovnha/ovsdb/ovsdb.c \

@@ -267,16 +267,6 @@ enum ovnha_result jsonrpc_send_value(struct jsonrpc_socket *sock, json_t *value,
     return result;
 }
 
-enum ovnha_result jsonrpc_answer_echo(struct jsonrpc_socket *sock, json_t *request,
-                                      ovnha_msec deadline, struct ovnha_err *err)
-{
-    json_t *reply = json_pack("{sO, sO, sn}", "id", json_object_get(request, "id"),
-                              "result", json_object_get(request, "params"), "error");
-
-    return reply ? jsonrpc_send_value(sock, reply, deadline, err)
-                 : jsonrpc_nonsense(sock, "an echo request without id or params", err);
-}
-
 static enum ovnha_result refused(const struct jsonrpc_socket *sock, const json_t *error,
                                  const json_t *details, struct ovnha_err *err)
 {

@@ -56,11 +56,6 @@ enum ovnha_result jsonrpc_send_value(struct jsonrpc_socket *sock, json_t *value,
                                      ovnha_msec deadline,
                                      struct ovnha_err *err) OVNHA_MUST_USE;
 
-/* A server closes the connection when its echo requests are not answered. */
-enum ovnha_result jsonrpc_answer_echo(struct jsonrpc_socket *sock, json_t *request,
-                                      ovnha_msec deadline,
-                                      struct ovnha_err *err) OVNHA_MUST_USE;
-
 /* OVNHA_ERR_REFUSED if a reply, or the result of an operation, has an "error". */
 enum ovnha_result jsonrpc_check_error(const struct jsonrpc_socket *sock,
                                       const json_t *reply,

@@ -4,9 +4,8 @@
 
 #include <stdbool.h>
 #include <stdlib.h>
-#include <string.h>
 
-#include "jsonrpc_socket.h"
+#include "jsonrpc_reply.h"
 
 /* RFC 7047, as far as transactions go (4.1.3, 4.1.11).
  *
@@ -45,38 +44,6 @@ void ovnha_ovsdb_close(struct ovnha_ovsdb *db)
     if (db) {
         jsonrpc_close(&db->sock);
         free(db);
-    }
-}
-
-/* Read on to the reply with `id`, serving the server meanwhile. */
-static enum ovnha_result read_reply(struct ovnha_ovsdb *db, json_int_t id, json_t **reply,
-                                    ovnha_msec deadline, struct ovnha_err *err)
-{
-    for (;;) {
-        enum ovnha_result result = jsonrpc_receive(&db->sock, reply, deadline, err);
-        const char *method = json_string_value(json_object_get(*reply, "method"));
-        const json_t *number = json_object_get(*reply, "id");
-
-        if (result) {
-            return result;
-        }
-        if (method && strcmp(method, "echo") == 0) {
-            result = jsonrpc_answer_echo(&db->sock, *reply, deadline, err);
-        } else if (!method && json_is_integer(number) &&
-                   json_integer_value(number) == id) {
-            return OVNHA_OK;
-        } else if (!method && json_integer_value(number) > id) {
-            result = jsonrpc_nonsense(&db->sock, "an unexpected reply", err);
-        }
-        json_decref(*reply);
-        *reply = NULL;
-        if (result) {
-            return result;
-        }
-        if (ovnha_deadline_passed(deadline, ovnha_now())) {
-            return ovnha_fail(err, OVNHA_ERR_TIMEOUT, "%s did not respond in time",
-                              db->sock.peer);
-        }
     }
 }
 
@@ -125,14 +92,7 @@ static enum ovnha_result call(struct ovnha_ovsdb *db, const char *method,
         json_decref(params);
         params = NULL; /* as when `name` is not UTF-8: then nothing is sent */
     }
-    *reply = NULL;
-    result = jsonrpc_send_value(
-        &db->sock,
-        json_pack("{sI, ss, so}", "id", id, "method", method, "params", params), deadline,
-        err);
-    if (!result) {
-        result = read_reply(db, id, reply, deadline, err);
-    }
+    result = jsonrpc_call(&db->sock, id, method, params, NULL, reply, deadline, err);
     return result ? result : jsonrpc_check_error(&db->sock, *reply, err);
 }
 

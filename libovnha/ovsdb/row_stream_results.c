@@ -8,7 +8,7 @@
 
 #include "../base/spool.h"
 #include "json_pull.h"
-#include "jsonrpc_socket.h"
+#include "jsonrpc_reply.h"
 
 struct exchange {
     struct jsonrpc_socket sock; /* for ovsdb-tool, only `peer` is set */
@@ -127,14 +127,13 @@ static bool read_message(struct exchange *x)
             json_object_set_new(message, key, json_pull_value(pull));
         }
     }
-    const char *method = json_string_value(json_object_get(message, "method"));
+    const bool is_reply = jsonrpc_is_reply(message);
 
-    if (!pull->result && !method) {
-        pull->result = jsonrpc_check_error(&x->sock, message, pull->err);
-    } else if (!pull->result && strcmp(method, "echo") == 0) {
-        pull->result = jsonrpc_answer_echo(&x->sock, message, x->deadline, pull->err);
+    if (!pull->result) {
+        pull->result = is_reply ? jsonrpc_check_error(&x->sock, message, pull->err)
+                                : jsonrpc_dispatch(&x->sock, message, NULL, x->deadline, pull->err);
     }
-    if (!method && !has_results) {
+    if (is_reply && !has_results) {
         json_pull_invalid(pull, "a reply without results");
     }
     json_decref(message);

@@ -19,7 +19,7 @@
 
 #include "content_digest.h"
 #include "libovnha/base/wait.h"
-#include "libovnha/ovsdb/jsonrpc_socket.h"
+#include "libovnha/ovsdb/jsonrpc_reply.h"
 #include "libovnha/ovsdb/row_stream.h"
 
 /* A batch has as many rows as the previous one suggests will fill BATCH_BYTES. */
@@ -185,35 +185,19 @@ static void apply(struct ovnha_content_monitor *monitor, const json_t *tables)
     }
 }
 
-/* Receives one message.  *reply is NULL unless it is the reply to a request. */
-static enum ovnha_result receive(struct ovnha_content_monitor *monitor, json_t **reply,
-                                 ovnha_msec deadline, struct ovnha_err *err)
+static void handle_notification(void *monitor, const char *method, const json_t *params)
 {
-    const enum ovnha_result result =
-        jsonrpc_receive(&monitor->sock, reply, deadline, err);
-    const char *method =
-        result == OVNHA_OK ? json_string_value(json_object_get(*reply, "method")) : NULL;
-
-    if (method && strcmp(method, "update") == 0) {
-        apply(monitor, json_array_get(json_object_get(*reply, "params"), 1));
+    if (strcmp(method, "update") == 0) {
+        apply(monitor, json_array_get(params, 1));
     }
-    if (method) {
-        json_decref(*reply);
-    }
-    if (method || result != OVNHA_OK) {
-        *reply = NULL;
-    }
-    return result;
 }
 
 static enum ovnha_result receive_update(struct ovnha_content_monitor *monitor,
                                         ovnha_msec deadline, struct ovnha_err *err)
 {
-    json_t *reply;
-    const enum ovnha_result result = receive(monitor, &reply, deadline, err);
+    const struct jsonrpc_handler handler = {handle_notification, monitor};
 
-    json_decref(reply);
-    return result;
+    return jsonrpc_dispatch_next(&monitor->sock, &handler, deadline, err);
 }
 
 static enum ovnha_result check_reply(const struct ovnha_content_monitor *monitor,
@@ -242,19 +226,10 @@ static enum ovnha_result call(struct ovnha_content_monitor *monitor, const char 
                               json_t *params, json_t **reply, ovnha_msec deadline,
                               struct ovnha_err *err)
 {
-    char *text = NULL;
-    enum ovnha_result result = jsonrpc_append(
-        &text, json_pack("{s:i,s:s,s:o}", "id", 0, "method", method, "params", params),
-        err);
+    const struct jsonrpc_handler handler = {handle_notification, monitor};
+    const enum ovnha_result result =
+        jsonrpc_call(&monitor->sock, 0, method, params, &handler, reply, deadline, err);
 
-    *reply = NULL;
-    if (result == OVNHA_OK) {
-        result = jsonrpc_send(&monitor->sock, text, deadline, err);
-    }
-    free(text);
-    while (result == OVNHA_OK && !*reply) {
-        result = receive(monitor, reply, deadline, err);
-    }
     return result == OVNHA_OK ? check_reply(monitor, *reply, err) : result;
 }
 

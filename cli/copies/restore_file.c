@@ -5,6 +5,7 @@
 #include <ovnha/replace.h>
 
 #include "cli/base/container_exec.h"
+#include "libovnha/base/json_member.h"
 
 /* A server would start with the records before an incomplete one.  A restore must not:
  * the file may be a truncated copy, or a replica's whose last complete record is the
@@ -75,8 +76,7 @@ static enum ovnha_result confirm_table(void *aux, size_t index, json_t *result,
                                        struct ovnha_err *err)
 {
     struct confirmation *c = aux;
-    const char *table =
-        json_string_value(json_object_get(json_array_get(c->query, index), "table"));
+    const char *table = ovnha_json_string(json_array_get(c->query, index), "table");
     json_t *tables = json_object_get(ovnha_row_store_schema(c->rows), "tables");
     const bool is_root =
         json_is_true(json_object_get(json_object_get(tables, table), "isRoot"));
@@ -97,10 +97,9 @@ static enum ovnha_result confirm(pid_t container, const char *path,
         .row = confirm_row, .result = confirm_table, .aux = &c};
     static const char *const tool[] = {"ovsdb-tool", NULL};
     struct ovnha_cli_command command;
-    const enum ovnha_result result =
-        ovnha_row_stream_query(ovnha_cli_container_command(container, tool, &command),
-                               path, json_string_value(json_object_get(schema, "name")),
-                               c.query, &visitor, deadline, err);
+    const enum ovnha_result result = ovnha_row_stream_query(
+        ovnha_cli_container_command(container, tool, &command), path,
+        ovnha_json_string(schema, "name"), c.query, &visitor, deadline, err);
 
     if (result != OVNHA_OK) {
         ovnha_err_wrap(err, "%s cannot be loaded", path);

@@ -11,6 +11,7 @@
 #include "cli/base/container.h"
 #include "cli/base/progress.h"
 #include "libovnha/ovsdb/private_socket.h"
+#include "libovnha/base/json_member.h"
 
 static void find_sockets(pid_t container, struct ovnha_cli_server *server)
 {
@@ -55,7 +56,7 @@ static bool read_servers(json_t *list, struct ovnha_cli_site *site)
 /* Backups are beside the record, whose directory is there and is root's. */
 static bool read_site(json_t *status, struct ovnha_cli_site *site)
 {
-    const char *file = json_string_value(json_object_get(status, "record-file"));
+    const char *file = ovnha_json_string(status, "record-file");
 
     return file && *ovnha_state_sibling(file, OVNHA_STATE_BACKUPS, site->backups) &&
            read_servers(json_object_get(status, "databases"), site);

@@ -10,6 +10,8 @@
 #include "agent/host/verify/content_digest.h"
 #include "cli/base/common.h"
 #include "cli/base/progress.h"
+#include "libovnha/base/earlier.h"
+#include "libovnha/base/json_member.h"
 
 /* A replica that lags this much has left the in-sync set anyway. */
 #define BARRIER_MS 15000
@@ -41,25 +43,20 @@ struct comparison {
     struct replica replica[OVNHA_NODES_MAX];
 };
 
-static const char *text_of(const json_t *object, const char *key)
-{
-    return json_string_value(json_object_get(object, key));
-}
-
 static bool says(const json_t *object, const char *key, const char *value)
 {
-    const char *text = text_of(object, key);
+    const char *text = ovnha_json_string(object, key);
 
     return text && strcmp(text, value) == 0;
 }
 
 static const char *failure_in(const json_t *answer)
 {
-    const char *skipped = text_of(answer, "skipped");
+    const char *skipped = ovnha_json_string(answer, "skipped");
 
     return !answer   ? "the node did not respond"
            : skipped ? skipped
-                     : text_of(answer, "error");
+                     : ovnha_json_string(answer, "error");
 }
 
 static void set_content(json_t *result, const char *content, const char *reason)
@@ -96,10 +93,11 @@ static const json_t *database_in(const json_t *answer, const char *db)
 static json_t *new_result(const char *node, const char *db, const json_t *answer)
 {
     const json_t *database = database_in(answer, db);
-    const char *file = text_of(database, "file"), *problem = text_of(database, "problem");
+    const char *file = ovnha_json_string(database, "file"),
+               *problem = ovnha_json_string(database, "problem");
 
     if (!file) {
-        file = text_of(answer, "error") ? "unknown" : "not checked";
+        file = ovnha_json_string(answer, "error") ? "unknown" : "not checked";
     }
     return json_pack("{s:s,s:s,s:s,s:s,s:s,s:s,s:n,s:[],s:n}", "node", node, "database",
                      db, "file", file, "file_problem", problem ? problem : "", "content",
@@ -111,13 +109,14 @@ static void add_node(struct comparison *c, const char *node, const json_t *answe
 {
     const json_t *schema = json_object_get(database_in(answer, c->db), "schema");
     json_t *earlier = json_object_get(json_object_get(answer, "diverged"), c->db);
-    const char *attachment = text_of(answer, "attachment");
+    const char *attachment = ovnha_json_string(answer, "attachment");
 
     if (earlier) {
         set_content(result, "diverged", "found by an earlier verification");
         json_object_update_existing(result, earlier);
     } else if (failure_in(answer)) {
-        set_content(result, text_of(answer, "skipped") ? "not checked" : "inconclusive",
+        set_content(result,
+                    ovnha_json_string(answer, "skipped") ? "not checked" : "inconclusive",
                     failure_in(answer));
     } else if (!schema) {
         set_content(result, "inconclusive", "the node's ovsdb-server is not responding");
@@ -301,9 +300,10 @@ static void compare_tables(const struct comparison *c, struct replica *replica,
          i = json_object_iter_next(c->columns, i), t++) {
         const char *table = json_object_iter_key(i);
 
-        ovnha_digest_compare(
-            &replica->tables[t], text_of(json_object_get(active, "tables"), table),
-            text_of(json_object_get(own, "tables"), table), whole_window);
+        ovnha_digest_compare(&replica->tables[t],
+                             ovnha_json_string(json_object_get(active, "tables"), table),
+                             ovnha_json_string(json_object_get(own, "tables"), table),
+                             whole_window);
         decided = decided && replica->tables[t].verdict != OVNHA_DIGEST_UNDECIDED;
     }
     json_object_set(c->active_result, "rows", json_object_get(active, "rows"));
@@ -328,7 +328,7 @@ static void compare_at_barriers(struct comparison *c)
         answers = take_step(c,
                             json_pack("{s:s,s:s,s:o}", "op", "barrier", "writer",
                                       c->active, "detailed", choose_detailed(c, n)),
-                            soon < c->deadline ? soon : c->deadline);
+                            ovnha_deadline_earlier(soon, c->deadline));
         for (size_t i = 0; answers && i < c->n_replicas; i++) {
             if (c->replica[i].is_open) {
                 compare_tables(c, &c->replica[i], answers, n > 0);
@@ -370,7 +370,7 @@ static void compare(struct comparison *c)
 static bool is_new_divergence(const json_t *result, const json_t *checked)
 {
     return says(result, "content", "diverged") &&
-           !json_object_get(json_object_get(checked, text_of(result, "node")),
+           !json_object_get(json_object_get(checked, ovnha_json_string(result, "node")),
                             "diverged");
 }
 
@@ -380,7 +380,7 @@ static json_t *exclusion_step(const json_t *results, const json_t *checked)
 
     for (size_t i = 0; i < json_array_size(results); i++) {
         const json_t *result = json_array_get(results, i);
-        const char *node = text_of(result, "node");
+        const char *node = ovnha_json_string(result, "node");
 
         if (!is_new_divergence(result, checked)) {
             continue;
@@ -392,7 +392,8 @@ static json_t *exclusion_step(const json_t *results, const json_t *checked)
                 attachments, node,
                 json_object_get(json_object_get(checked, node), "attachment"));
         }
-        json_object_set(json_object_get(tables, node), text_of(result, "database"),
+        json_object_set(json_object_get(tables, node),
+                        ovnha_json_string(result, "database"),
                         json_object_get(result, "tables"));
     }
     return json_pack("{s:s,s:o,s:o,s:o}", "op", "exclude", "nodes", nodes, "tables",
@@ -402,7 +403,7 @@ static json_t *exclusion_step(const json_t *results, const json_t *checked)
 static void note_exclusion(json_t *result, const json_t *answer, const char *failure)
 {
     json_t *path = json_object_get(json_object_get(answer, "preserved"),
-                                   text_of(result, "database"));
+                                   ovnha_json_string(result, "database"));
     struct ovnha_err reason = {"removed from the in-sync set"};
 
     if (!json_is_true(json_object_get(answer, "excluded"))) {
@@ -434,7 +435,8 @@ static void exclude_diverged(struct ovnha_verify_session *session, json_t *resul
 
     for (size_t i = 0; i < json_array_size(results); i++) {
         json_t *result = json_array_get(results, i);
-        const json_t *answer = json_object_get(answers, text_of(result, "node"));
+        const json_t *answer =
+            json_object_get(answers, ovnha_json_string(result, "node"));
 
         if (is_new_divergence(result, checked)) {
             note_exclusion(result, answer,

@@ -7,22 +7,17 @@
 #include "cli/base/common.h"
 #include "cli/base/progress.h"
 #include "verification.h"
+#include "libovnha/base/json_member.h"
 
 #define TIMEOUT_MS (180L * 1000)
-
-static const char *text_of(const json_t *result, const char *key)
-{
-    const char *text = json_string_value(json_object_get(result, key));
-
-    return text ? text : "";
-}
 
 static void print_table(const json_t *results)
 {
     int width = (int)strlen("NODE");
 
     for (size_t i = 0; i < json_array_size(results); i++) {
-        const int length = (int)strlen(text_of(json_array_get(results, i), "node"));
+        const int length =
+            (int)strlen(ovnha_json_string_or_empty(json_array_get(results, i), "node"));
 
         width = length > width ? length : width;
     }
@@ -37,23 +32,27 @@ static void print_table(const json_t *results)
             snprintf(count, sizeof count, "%" JSON_INTEGER_FORMAT,
                      json_integer_value(rows));
         }
-        printf("%-*s  %-8s  %-11s  %9s  %s\n", width, text_of(result, "node"),
-               text_of(result, "database"), text_of(result, "file"), count,
-               text_of(result, "content"));
+        printf("%-*s  %-8s  %-11s  %9s  %s\n", width,
+               ovnha_json_string_or_empty(result, "node"),
+               ovnha_json_string_or_empty(result, "database"),
+               ovnha_json_string_or_empty(result, "file"), count,
+               ovnha_json_string_or_empty(result, "content"));
     }
 }
 
 static void print_details(const json_t *result)
 {
-    const char *node = text_of(result, "node"), *db = text_of(result, "database");
-    const char *content = text_of(result, "content"), *reason = text_of(result, "reason");
+    const char *node = ovnha_json_string_or_empty(result, "node"),
+               *db = ovnha_json_string_or_empty(result, "database");
+    const char *content = ovnha_json_string_or_empty(result, "content"),
+               *reason = ovnha_json_string_or_empty(result, "reason");
     const json_t *tables = json_object_get(result, "tables");
 
-    if (*text_of(result, "file_problem")) {
+    if (*ovnha_json_string_or_empty(result, "file_problem")) {
         printf(
             "\n%s, %s: %s\n  next: check the disk; if 'ovnha status' does not show the "
             "file as repaired within a minute: %sovnha reinit %s\n",
-            node, db, text_of(result, "file_problem"),
+            node, db, ovnha_json_string_or_empty(result, "file_problem"),
             strcmp(content, "reference") == 0 ? "ovnha switchover, then " : "", node);
     }
     if (!*reason) {
@@ -65,8 +64,9 @@ static void print_details(const json_t *result)
                json_string_value(json_array_get(tables, i)),
                i + 1 == json_array_size(tables) ? "\n" : "");
     }
-    if (*text_of(result, "preserved")) {
-        printf("  preserved on %s: %s\n", node, text_of(result, "preserved"));
+    if (*ovnha_json_string_or_empty(result, "preserved")) {
+        printf("  preserved on %s: %s\n", node,
+               ovnha_json_string_or_empty(result, "preserved"));
     }
     if (strcmp(content, "diverged") == 0) {
         printf("  next: if the active server has the correct data: ovnha reinit %s\n",

@@ -12,7 +12,8 @@ static inline const char *ovnha_json_string(const json_t *object, const char *ke
 }
 
 /* Like ovnha_json_string(), but returns "" instead of NULL. */
-static inline const char *ovnha_json_string_or_empty(const json_t *object, const char *key)
+static inline const char *ovnha_json_string_or_empty(const json_t *object,
+                                                     const char *key)
 {
     const char *text = ovnha_json_string(object, key);
 

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "../ovsdb/ownership.h"
+#include "../base/json_member.h"
 
 /* A column type (RFC 7047, 3.2), with its abbreviations expanded. */
 struct type {
@@ -24,8 +25,8 @@ void *salvage_alloc(struct salvage *s, size_t size)
 
 static const char *read_base_type(json_t *base, struct type *type)
 {
-    const char *table = json_string_value(json_object_get(base, "refTable"));
-    const char *strength = json_string_value(json_object_get(base, "refType"));
+    const char *table = ovnha_json_string(base, "refTable");
+    const char *strength = ovnha_json_string(base, "refType");
 
     if (table) {
         type->ref_table = table;

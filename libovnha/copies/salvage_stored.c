@@ -15,6 +15,7 @@
 
 #include "../ovsdb/json_pull.h"
 #include "libovnha/base/atomic_file.h"
+#include "../base/json_member.h"
 
 #define PATH_SIZE (OVNHA_ASIDE_PATH_SIZE + 32)
 
@@ -37,9 +38,8 @@ static void read_list(struct salvage *s, struct json_pull *pull)
 {
     for (size_t n = 0; json_pull_element(pull, &n);) {
         json_t *entry = json_pull_value(pull);
-        struct salvage_row *row =
-            salvage_row(s, json_string_value(json_object_get(entry, "uuid")));
-        const char *name = json_string_value(json_object_get(entry, "column"));
+        struct salvage_row *row = salvage_row(s, ovnha_json_string(entry, "uuid"));
+        const char *name = ovnha_json_string(entry, "column");
         const struct salvage_column *column =
             row ? salvage_column(row->table, name) : NULL;
 

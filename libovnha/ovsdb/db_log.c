@@ -114,7 +114,8 @@ enum ovnha_db_log_status ovnha_db_log_parse_header(const char *bytes, size_t n,
     const char *newline = memchr(bytes, '\n', limit((off_t)n, OVNHA_DB_LOG_HEADER_MAX));
 
     if (!newline) {
-        return n < OVNHA_DB_LOG_HEADER_MAX ? OVNHA_DB_LOG_INCOMPLETE : OVNHA_DB_LOG_BAD_HEADER;
+        return n < OVNHA_DB_LOG_HEADER_MAX ? OVNHA_DB_LOG_INCOMPLETE
+                                           : OVNHA_DB_LOG_BAD_HEADER;
     }
     memcpy(line, bytes, (size_t)(newline + 1 - bytes));
     return parse_line(line, header) ? OVNHA_DB_LOG_OK : OVNHA_DB_LOG_BAD_HEADER;

@@ -15,7 +15,7 @@
  * functions accept the same headers and verify the same checksums.  They do not
  * interpret the JSON, and they do not move the file offset. */
 
-#define OVNHA_DB_LOG_SHA1_SIZE 41
+#define OVNHA_DB_LOG_SHA1_SIZE  41
 #define OVNHA_DB_LOG_HEADER_MAX 127 /* ovsdb-server reads no longer line */
 
 enum ovnha_db_log_status {

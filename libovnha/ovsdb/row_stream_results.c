@@ -9,6 +9,7 @@
 #include "../base/spool.h"
 #include "json_pull.h"
 #include "jsonrpc_reply.h"
+#include "../base/json_member.h"
 
 struct exchange {
     struct jsonrpc_socket sock; /* for ovsdb-tool, only `peer` is set */
@@ -61,11 +62,9 @@ static void read_rows(struct exchange *x, const char *table)
 static const char *selected_table(const struct exchange *x, size_t index)
 {
     json_t *operation = json_array_get(x->operations, index);
-    const char *op = json_string_value(json_object_get(operation, "op"));
+    const char *op = ovnha_json_string(operation, "op");
 
-    return op && strcmp(op, "select") == 0
-               ? json_string_value(json_object_get(operation, "table"))
-               : NULL;
+    return op && strcmp(op, "select") == 0 ? ovnha_json_string(operation, "table") : NULL;
 }
 
 static void read_result(struct exchange *x, size_t index)
@@ -130,8 +129,9 @@ static bool read_message(struct exchange *x)
     const bool is_reply = jsonrpc_is_reply(message);
 
     if (!pull->result) {
-        pull->result = is_reply ? jsonrpc_check_error(&x->sock, message, pull->err)
-                                : jsonrpc_dispatch(&x->sock, message, NULL, x->deadline, pull->err);
+        pull->result =
+            is_reply ? jsonrpc_check_error(&x->sock, message, pull->err)
+                     : jsonrpc_dispatch(&x->sock, message, NULL, x->deadline, pull->err);
     }
     if (is_reply && !has_results) {
         json_pull_invalid(pull, "a reply without results");

@@ -6,18 +6,13 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "../base/json_member.h"
+
 #define VERSION_PARTS 3
-
-static const char *text_of(json_t *schema, const char *member)
-{
-    const char *text = json_string_value(json_object_get(schema, member));
-
-    return text ? text : "";
-}
 
 static bool parse_version(json_t *schema, unsigned long parts[VERSION_PARTS])
 {
-    const char *text = text_of(schema, "version");
+    const char *text = ovnha_json_string_or_empty(schema, "version");
 
     for (size_t i = 0; i < VERSION_PARTS; i++) {
         char *end;
@@ -94,8 +89,10 @@ enum ovnha_schema_change ovnha_schema_change(json_t *from, json_t *to)
     if (is_later(from, to)) {
         return OVNHA_SCHEMA_DOWNGRADED;
     }
-    return strcmp(text_of(from, "version"), text_of(to, "version")) != 0 ||
-                   strcmp(text_of(from, "cksum"), text_of(to, "cksum")) != 0 ||
+    return strcmp(ovnha_json_string_or_empty(from, "version"),
+                  ovnha_json_string_or_empty(to, "version")) != 0 ||
+                   strcmp(ovnha_json_string_or_empty(from, "cksum"),
+                          ovnha_json_string_or_empty(to, "cksum")) != 0 ||
                    ovnha_schema_removed(from, to, names, sizeof names) ||
                    ovnha_schema_removed(to, from, names, sizeof names)
                ? OVNHA_SCHEMA_MODIFIED

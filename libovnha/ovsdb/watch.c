@@ -13,6 +13,7 @@
 #include <jansson.h>
 
 #include "unixctl_reply.h"
+#include "../base/json_member.h"
 
 /* Each resource with a helper on this node has a folder of its own in it. */
 #define STATE_DIR "/run/ovnha"
@@ -175,13 +176,12 @@ int ovnha_watch_fd(const struct ovnha_watch *watch)
 
 const char *ovnha_watch_active(const struct ovnha_watch *watch)
 {
-    return json_string_value(json_object_get(watch->where, "active"));
+    return ovnha_json_string(watch->where, "active");
 }
 
 const char *ovnha_watch_address(const struct ovnha_watch *watch, const char *database)
 {
-    return json_string_value(
-        json_object_get(json_object_get(watch->where, "addresses"), database));
+    return ovnha_json_string(json_object_get(watch->where, "addresses"), database);
 }
 
 const char *ovnha_watch_json(const struct ovnha_watch *watch)

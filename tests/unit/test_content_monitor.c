@@ -5,10 +5,11 @@
 #include "agent/host/verify/content_monitor.h"
 #include "libovnha/ovsdb/jsonrpc_socket.h"
 
-#define ECHO "{\"id\":\"echo\",\"method\":\"echo\",\"params\":[]}"
+#define ECHO  "{\"id\":\"echo\",\"method\":\"echo\",\"params\":[]}"
 #define REPLY "{\"id\":0,\"result\":{},\"error\":null}"
 
-/* Sends `text`, and exits with 1 unless the client's next message has the member `key`. */
+/* Sends `text`, and exits with 1 unless the client's next message has the member `key`.
+ */
 static void exchange(struct jsonrpc_socket *client, const char *text, const char *key)
 {
     json_t *message;
@@ -66,8 +67,9 @@ static void test_echo_is_answered_during_a_call_and_while_idle(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(test_echo_is_answered_during_a_call_and_while_idle,
-                                        peer_setup, peer_teardown),
+        cmocka_unit_test_setup_teardown(
+            test_echo_is_answered_during_a_call_and_while_idle, peer_setup,
+            peer_teardown),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -14,6 +14,7 @@
 
 #include "agent/base/log.h"
 #include "libovnha/ovsdb/db_log.h"
+#include "libovnha/base/json_member.h"
 
 bool ovnha_stored_database_is_clustered(const char *path)
 {
@@ -66,7 +67,7 @@ enum ovnha_result ovnha_stored_database_prepare(const char *path,
                                 path, path, path, path, path, path, path);
     }
     (void)!ovnha_saved_copy_schema(path, &schema, NULL);
-    const char *name = json_string_value(json_object_get(schema, "name"));
+    const char *name = ovnha_json_string(schema, "name");
 
     if (!name) {
         result = ovnha_fail(err, OVNHA_ERR_REFUSED,

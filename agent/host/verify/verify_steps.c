@@ -14,6 +14,7 @@
 #include "agent/host/database/damage_report.h"
 #include "libovnha/ovsdb/jsonrpc_socket.h"
 #include "agent/host/preserve/quarantine.h"
+#include "libovnha/base/json_member.h"
 
 /* For a disk that does not answer, beyond a step's own time limit. */
 #define GRACE_S 5
@@ -31,13 +32,6 @@ struct verifier {
     struct ovnha_err lost;                 /* ... and why not */
     ovnha_msec deadline;                   /* of the current step */
 };
-
-static const char *text_of(const json_t *step, const char *key)
-{
-    const char *text = json_string_value(json_object_get(step, key));
-
-    return text ? text : "";
-}
 
 /* Error texts quote file names, which need not be UTF-8. */
 static void set_text(json_t *object, const char *key, const char *text)
@@ -117,18 +111,18 @@ static enum ovnha_result load(struct verifier *v, json_t *step, json_t *answer,
 
     (void)answer;
     ovnha_fail(err, OVNHA_ERR_INVALID, "database '%s' is not loaded on this node",
-               text_of(step, "db"));
+               ovnha_json_string_or_empty(step, "db"));
     unload(v, err);
     for (size_t i = 0; i < settings->n_dbs; i++) {
         const struct ovnha_content_source source = {
             .method = ovnha_context_socket(v->context, i),
             .database = database_of(v, i),
             .resource = settings->resource,
-            .session = text_of(step, "session"),
+            .session = ovnha_json_string_or_empty(step, "session"),
             .columns = json_object_get(step, "columns"),
         };
 
-        if (strcmp(source.database->name, text_of(step, "db")) == 0) {
+        if (strcmp(source.database->name, ovnha_json_string_or_empty(step, "db")) == 0) {
             return ovnha_content_monitor_open(&source, &v->monitor, v->deadline, err);
         }
     }
@@ -144,7 +138,8 @@ static enum ovnha_result reach_barrier(struct verifier *v, json_t *step, json_t 
     }
     const enum ovnha_result result = ovnha_content_monitor_reach(
         v->monitor, json_integer_value(json_object_get(step, "step")),
-        strcmp(text_of(step, "writer"), v->node) == 0, v->deadline, err);
+        strcmp(ovnha_json_string_or_empty(step, "writer"), v->node) == 0, v->deadline,
+        err);
 
     if (result != OVNHA_OK) {
         unload(v, err);
@@ -196,13 +191,13 @@ static json_t *carry_out(struct verifier *v, json_t *step)
     const json_int_t ms = json_integer_value(json_object_get(step, "ms"));
     json_t *answer = json_pack("{s:O?}", "step", json_object_get(step, "step"));
     struct ovnha_err err;
-    enum ovnha_result result =
-        ovnha_fail(&err, OVNHA_ERR_INVALID, "unknown step '%s'", text_of(step, "op"));
+    enum ovnha_result result = ovnha_fail(&err, OVNHA_ERR_INVALID, "unknown step '%s'",
+                                          ovnha_json_string_or_empty(step, "op"));
 
     v->deadline = ovnha_deadline_after(ovnha_now(), ms);
     alarm((unsigned)(ms / 1000) + GRACE_S);
     for (size_t i = 0; i < sizeof ops / sizeof ops[0]; i++) {
-        if (strcmp(ops[i].op, text_of(step, "op")) == 0) {
+        if (strcmp(ops[i].op, ovnha_json_string_or_empty(step, "op")) == 0) {
             result = ops[i].run(v, step, answer, &err);
         }
     }

@@ -33,6 +33,20 @@ plant_faults() {
 	printf '%s\n' 'def untyped(n):' '    return n' | plant new/untyped.py
 	# shellcheck disable=SC2016 # the fault
 	printf '%s\n' '#!/bin/bash' 'rm $1' | plant new/unquoted
+	plant new/library.sh <<-'SH'
+		# shellcheck shell=bash
+		compute() {
+		    answer=$question
+		}
+	SH
+	plant new/sourcing <<-'SH'
+		#!/bin/bash
+		# shellcheck source=new/library.sh
+		. "$1"
+		question=1 unread=2
+		compute
+		echo "$answer" "$unset"
+	SH
 }
 
 check_linters() { # DIRECTORY: where the small tree is made
@@ -46,6 +60,8 @@ check_linters() { # DIRECTORY: where the small tree is made
 	ok "pyflakes does" grep "new/unused:2:.*'os'" <<<"$found"
 	ok "mypy does" grep 'new/untyped\.py:1:.*no-untyped-def' <<<"$found"
 	ok "shellcheck does" grep 'new/unquoted:2:.*SC2086' <<<"$found"
+	is "... in variables that a sourced script neither sets nor reads" \
+		"$(sed -En 's/.*new\/sourcing:[0-9:]+ [a-z]+: ([a-z]+) .*/\1/p' <<<"$found")" $'unread\nunset'
 	refused "none looks at a released file" grep 'old/untidy\.c' <<<"$found"
 	ok "a released file that was moved is missed" grep 'old/moved\.c' <<<"$found"
 }

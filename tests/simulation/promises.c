@@ -4,6 +4,7 @@
 
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 
 #include <ovnha/eligibility.h>
 
@@ -131,15 +132,29 @@ void accept_all_losses(void)
  * At every moment.
  */
 
+/* Returns the first write from `first` on that a database lacks, or n_written.  This runs
+ * after every event, and memchr() is much faster than a loop that sanitizers check. */
+static int next_missing_write(const bool *has_write, int first)
+{
+    const bool *missing = memchr(has_write + first, false, (size_t)(n_written - first));
+
+    return missing ? (int)(missing - has_write) : n_written;
+}
+
 /* What was acknowledged, by whomever and whenever. */
 void assert_keeps_all(const struct host *host)
 {
-    for (int i = 0; i < n_written; i++) {
-        if (is_to_be_kept[i] && !(host->copy[0].write[i] && host->copy[1].write[i])) {
-            fail_msg("%s lacks write %d", host->name, i);
-        }
-        if (is_acknowledged[i] && !host->copy[0].write[i]) {
-            fail_msg("%s lacks write %d, which a gate acknowledged", host->name, i);
+    for (size_t db = 0; db < DATABASES; db++) {
+        const bool *has_write = host->copy[db].write;
+
+        for (int i = next_missing_write(has_write, 0); i < n_written;
+             i = next_missing_write(has_write, i + 1)) {
+            if (is_to_be_kept[i]) {
+                fail_msg("%s lacks write %d", host->name, i);
+            }
+            if (db == 0 && is_acknowledged[i]) {
+                fail_msg("%s lacks write %d, which a gate acknowledged", host->name, i);
+            }
         }
     }
 }

@@ -1,8 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# Calls run downwards only: cli/ over agent/ over libovnha/, in each of them from floor to floor, and no
-# files call each other in a circle.
+# Calls and includes follow the layers in layers.rules, and no files call each other in a cycle.
 
 set -eu
 # shellcheck source=tests/lib/tap.sh
@@ -13,18 +12,10 @@ command -v python3 >/dev/null || skip_all "there is no python3"
 work=$(mktemp -d)
 on_exit rm -rf "$work"
 
-for folder in agent cli libovnha; do
-	is "$folder: no files call each other in a circle" "$(tests/lib/calls circles "$folder")" ""
-done
+is "the object files and includes follow tests/unit/layers.rules, without cycles" \
+	"$(tests/lib/layers . "$OVNHA_BUILDDIR" <tests/unit/layers.rules 2>&1 || echo failed)" ""
 is "the second line of each file says what it is for" \
 	"$(find agent cli libovnha -name '*.c' -exec awk 'FNR == 2 && !/^\/\* [[:upper:][:alpha:]`]/ { print FILENAME }' {} +)" ""
-# The highest floor first.
-is "agent/: calls run downwards" "$(tests/lib/calls upwards agent ocf resident proxy host cluster cib base state loop)" ""
-is "cli/: calls run downwards" "$(tests/lib/calls upwards cli copies doctor move timeline status view base)" ""
-is "libovnha/: calls run downwards" "$(tests/lib/calls upwards libovnha compat protocol rules copies ovsdb base ovnha)" ""
-is "libovnha/ includes nothing of the others" \
-	"$(grep -rlE '#include "(\.\./)?(agent|cli)/' libovnha || true)" ""
-is "agent/ includes nothing of cli/" "$(grep -rlE '#include "(\.\./)?cli/' agent || true)" ""
 is "only a daemon module's own files include its private.h" \
 	"$(grep -rlE '#include ".*/private\.h"' agent cli || true)" ""
 # helper_main.c selects the provider, and has commands that are not part of the daemon.
@@ -35,16 +26,52 @@ is "the daemon includes no cluster header but provider.h and the pure rule in re
 is "the daemon calls none of the requests that provider.h includes with its data types" \
 	"$(grep -E 'ovnha_(nodes_(read|write|run_lookup)|placement_ask)\b' "${daemon[@]}" || true)" ""
 
-printf 'void ovnha_a(void)\n{\n    ovnha_b();\n}\n' >"$work/a.c"
-printf 'void ovnha_b(void)\n{\n    ovnha_c();\n}\n' >"$work/b.c"
-printf 'void ovnha_c(void)\n{\n    ovnha_a();\n}\n' >"$work/c.c"
-printf 'void ovnha_d(void)\n{\n    ovnha_a();\n}\n' >"$work/d.c"
-is "a circle is found" "$(tests/lib/calls circles "$work")" "a.c b.c c.c"
-mkdir -p "$work/house/roof" "$work/house/cellar" "$work/house/shed"
-mv "$work/a.c" "$work/house/cellar/a.c"
-mv "$work/b.c" "$work/house/roof/b.c"
-mv "$work/c.c" "$work/house/shed/c.c"
-is "a call upwards is found, and what is on no floor" \
-	"$(tests/lib/calls upwards "$work/house" roof cellar | sed "s,$work/house/,,g")" \
-	$'shed/c.c is on no floor\ncellar/a.c -> roof/b.c'
+# Planted faults, in a small tree that is compiled like the build under test.
+# shellcheck disable=SC2016 # expanded by make
+read -ra compile < <(env -u MAKEFLAGS make -s --no-print-directory -C "$OVNHA_BUILDDIR" -o Makefile \
+	--eval='print-compiler:; @echo $(CC) $(filter -fsanitize=%,$(OVNHA_CFLAGS))' print-compiler)
+
+plant() { # PATH OBJECT-PREFIX LINE...: writes a file, and compiles it unless it is a header
+	local name=${1##*/} object=$work/build/${1%/*}/$2
+	mkdir -p "$work/source/${1%/*}" "${object%/*}"
+	printf '%s\n' "${@:3}" >"$work/source/$1"
+	[[ $1 == *.h ]] || "${compile[@]}" -I"$work/source" -c -o "$object${name%.c}.o" "$work/source/$1"
+}
+
+calling() { # FUNCTION CALLED: prints a definition
+	printf 'void %s(void); void %s(void) { %s(); }\n' "$2" "$1" "$2"
+}
+
+found() { # KIND: prints the violations of that kind
+	sed -n "s/^$1: //p" <<<"$violations"
+}
+
+plant lib/high/a.c "" "$(calling a b)"
+plant lib/high/b.c .libs/ "$(calling b c)"
+plant lib/high/c.c .libs/libx_la- "$(calling c a)"
+plant lib/high/high.h "" 'int high(void);'
+plant lib/high/message.h "" 'void a(void);'
+plant lib/high/value.c "" 'int value = 1;'
+plant lib/low/call.c "" "$(calling call a)"
+plant lib/low/data.c "" 'extern int value; int data(void) { return value; }'
+plant lib/low/include.c "" '#include "../high/high.h"'
+plant lib/other/stray.c "" 'int stray;'
+plant lib/low/removed.c "" "$(calling removed a)"
+plant tool/good.c program- '#include "lib/high/message.h"' "$(calling good call)"
+plant tool/bad.c program- '#include "lib/high/message.h"' "$(calling bad a)"
+mv "$work/source/lib/low/removed.c" "$work/source/lib/low/unbuilt.c"
+violations=$(tests/lib/layers "$work/source" "$work/build" <<-'RULES'
+	order .: tool lib
+	order lib: high low
+	only tool: lib/low lib/high/message.h
+RULES
+)
+is "a cycle is found" "$(found cycle)" "lib/high/a.c lib/high/b.c lib/high/c.c"
+is "an upward call, variable and include are found, and a call outside the allowed folders" \
+	"$(found "not allowed")" "lib/low/call.c -> lib/high/a.c (a)
+lib/low/data.c -> lib/high/value.c (value)
+lib/low/include.c -> lib/high/high.h (#include)
+tool/bad.c -> lib/high/a.c (a)"
+is "a folder without a layer is found" "$(found "in no layer")" lib/other/stray.c
+is "a file that was not compiled is found" "$(found "no object file")" lib/low/unbuilt.c
 finish

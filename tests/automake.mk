@@ -429,12 +429,12 @@ EXTRA_DIST += $(script_tests) \
 	tests/integration/salvage_lab.py \
 	tests/integration/salvage_round_trip.py \
 	tests/lib/access_client \
-	tests/lib/calls \
 	tests/lib/certificates.sh \
 	tests/lib/damage.sh \
 	tests/lib/db_text.h \
 	tests/lib/document.sh \
 	tests/lib/idl_client \
+	tests/lib/layers \
 	tests/lib/mock.h \
 	tests/lib/neutron.sh \
 	tests/lib/neutron_client \
@@ -461,6 +461,7 @@ EXTRA_DIST += $(script_tests) \
 	tests/unit/fake_env.h \
 	tests/unit/cluster_words.h \
 	tests/unit/fake_peer.h \
+	tests/unit/layers.rules \
 	tests/unit/overwrites.allowed \
 	tests/unit/pacemaker_data.h \
 	tests/unit/row_text.h \
@@ -476,6 +477,28 @@ dist-hook:
 .PHONY: check-pure
 check-pure: all
 	$(MAKE) $(AM_MAKEFLAGS) check check_PROGRAMS='$(pure_tests)' TESTS='$(pure_tests)'
+
+# Builds and runs the tests that match the shell patterns in ONLY.  Of the other check_PROGRAMS,
+# it builds only the tools, and those only for a script.
+ONLY = tests/unit/* tests/policy/*
+.PHONY: check-quick
+check-quick: all
+	@set -f; tests=; tools=; \
+	for pattern in $(ONLY); do \
+		found=; \
+		for test in $(TESTS); do \
+			case $$test in $$pattern) found="$$found $$test" ;; esac; \
+		done; \
+		test -n "$$found" || { \
+			echo "no test matches '$$pattern': 'make print-tests' lists the tests" >&2; exit 2; }; \
+		tests="$$tests$$found"; \
+	done; \
+	case $$tests in *.sh*) \
+		for program in $(check_PROGRAMS); do \
+			case " $(TESTS) " in *" $$program "*) ;; *) tools="$$tools $$program" ;; esac; \
+		done ;; \
+	esac; \
+	$(MAKE) $(AM_MAKEFLAGS) check check_PROGRAMS="$$tools" TESTS="$$(echo $$tests)" VERBOSE=1
 
 # For ./bootstrap, which runs each by itself.
 .PHONY: print-tests print-test-environment

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # test_bootstrap - a clone is ready to be built, or ./bootstrap says what to install; and what a
-# build makes in the clone is nothing that git asks about.
+# build makes in the clone is nothing that git asks about.  check-quick builds only what it runs.
 
 # shellcheck disable=SC2317 # questions are called by ok
 set -eu
@@ -48,6 +48,26 @@ rm "$work/bin/autoreconf"
 ok "it names all at once" names \
 	"  Debian, Ubuntu:  sudo apt install autoconf automake libtool pkgconf" \
 	"  Fedora, RHEL:    sudo dnf install autoconf automake libtool pkgconf-pkg-config"
+
+ok "the usage has check-quick" answers "*check-quick ?TEST...?*" "$OVNHA_SRCDIR/bootstrap" help
+
+# Prints the value of VARIABLE in the inner make of check-quick, one word per line.  Builds nothing.
+selected() { # VARIABLE [ONLY=PATTERNS]
+	env -u MAKEFLAGS make -s --no-print-directory -C "$OVNHA_BUILDDIR" -o Makefile -o all check-quick \
+		MAKE="printf '%s\\n'" "${@:2}" | sed -n "s/^$1=//p" | xargs -r printf '%s\n'
+}
+
+if grep -q '^CMOCKA_LIBS = .' "$OVNHA_BUILDDIR/Makefile"; then
+	is "check-quick runs the unit and policy tests" \
+		"$(selected TESTS | cut -d/ -f1,2 | sort -u | xargs)" "tests/policy tests/unit"
+	is "it runs one C test alone" "$(selected TESTS ONLY=tests/unit/test_rows)" tests/unit/test_rows
+	is "... and builds no other program" "$(selected check_PROGRAMS ONLY=tests/unit/test_rows)" ""
+fi
+programs=$(selected check_PROGRAMS ONLY=tests/integration/test_cli.sh)
+ok "for a script it builds the tools" grep -x tests/lib/fake_helper <<<"$programs"
+refused "... and no test program" grep /test_ <<<"$programs"
+ok "it reports a pattern that matches no test" grep "no test matches 'tests/unit/none'" \
+	<<<"$(selected TESTS ONLY='tests/unit/test_tap.sh tests/unit/none' 2>&1)"
 
 # In the source tree a build makes the same files as beside it.
 made() {

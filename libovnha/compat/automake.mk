@@ -4,6 +4,7 @@
 noinst_LTLIBRARIES += libovnha/libcompat.la
 libovnha_libcompat_la_SOURCES = \
 	libovnha/compat/candidacy.c \
+	libovnha/compat/decide.c \
 	libovnha/compat/misc.c \
 	libovnha/compat/northd_tries.c \
 	libovnha/compat/record.c \

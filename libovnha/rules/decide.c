@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* What an action has to do: facts in, a plan out. */
-#include <ovnha/decide.h>
+#include "decide_steps.h"
 
 #include <string.h>
 
@@ -308,7 +308,7 @@ static decision *const decisions[] = {
     [OVNHA_FOLLOW] = decide_follow,
 };
 
-void ovnha_decide(const struct ovnha_facts *facts, struct ovnha_plan *plan)
+void ovnha_decide_steps(const struct ovnha_facts *facts, struct ovnha_plan *plan)
 {
     ovnha_plan_init(plan);
     if (leave_it_to_recovery(facts, plan)) {

@@ -33,12 +33,6 @@ void plan_tell_helper(const struct ovnha_facts *facts, struct ovnha_plan *plan)
     }
 }
 
-bool is_barred_unguarded(const struct ovnha_facts *facts)
-{
-    return !ovnha_facts_guarded(facts) && facts->lineage.known &&
-           facts->lineage.candidacy == OVNHA_MAY_NOT;
-}
-
 bool lacks_listener(const struct ovnha_facts *facts)
 {
     for (size_t i = 0; i < facts->settings.n_dbs; i++) {

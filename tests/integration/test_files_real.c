@@ -12,7 +12,8 @@
 #include "agent/host/repair/compactor.h"
 #include "agent/host/database/database_file.h"
 #include "agent/host/database/file_notes.h"
-#include "agent/host/repair/file_recovery.h"
+#include "agent/host/repair/file_repair.h"
+#include "libovnha/rules/step_plan.h"
 #include "agent/host/database/file_sync.h"
 
 /* The files of real servers: what is read of them, and the children that keep them. */
@@ -607,19 +608,29 @@ static void write_and_crash(struct server *server, char old[128])
         OVNHA_OK);
 }
 
+static enum ovnha_result run_repair(enum ovnha_substep substep, void *repair,
+                                    struct ovnha_err *err)
+{
+    return ovnha_file_repair_run(substep, repair, err);
+}
+
 /* 'refusal' is a part of the error message, or NULL if the server may start. */
 static void expect_start(const struct server *server, bool in_place, const char *refusal)
 {
     static struct ovnha_context context;
-    struct ovnha_file_check check;
+    static struct ovnha_facts facts;
+    const struct ovnha_step step = {.kind = OVNHA_STEP_START_SERVER};
+    struct ovnha_step_facts found = {.path = server->database};
+    struct ovnha_file_repair repair = {.context = &context, .facts = &facts, .found = &found};
     struct ovnha_err err = {""};
 
+    facts.action = in_place ? OVNHA_RESTART : OVNHA_START;
     context.params.ovn_logdir = "/nonexistent";
     context.params.settings.guard = true;
     context.params.settings.db[0].database = &ovnha_databases[0];
     snprintf(context.paths.file[0], OVNHA_PATH_SIZE, "%s", server->database);
     snprintf(context.paths.files, OVNHA_PATH_SIZE, "%s", notes);
-    assert_int_equal(ovnha_file_recovery_prepare(&context, 0, in_place, &check, &err),
+    assert_int_equal(ovnha_step_run(&facts, &step, &found, run_repair, &repair, &err),
                      refusal ? OVNHA_ERR_REFUSED : OVNHA_OK);
     assert_non_null(strstr(err.text, refusal ? refusal : ""));
 }

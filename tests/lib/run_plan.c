@@ -9,8 +9,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#include <ovnha/decide.h>
-
 #include "agent/host/operation/execute.h"
 #include "agent/host/listeners/gate_check.h"
 #include "agent/host/service/gate_process.h"
@@ -70,11 +68,11 @@ static enum ovnha_result run(const struct ovnha_context *context, enum ovnha_ocf
     enum ovnha_result result = OVNHA_OK;
 
     if (ovnha_operation_init(&op, context->invocation, context->deadline)) {
-        ovnha_gather(context, op.action, &op.helper, &op.facts);
-        ovnha_decide(&op.facts, &op.plan);
-        print_plan(&op.plan, &op.facts.settings);
-        *code = ovnha_ocf_from_outcome(op.plan.outcome);
-        return ovnha_execute(context, &op.facts, &op.plan, err);
+        ovnha_gather(context, op.action, &op.helper, &op.facts.base);
+        ovnha_job_decide(&op.facts, &op.plan);
+        print_plan(&op.plan.base, &op.facts.base.settings);
+        *code = ovnha_ocf_from_outcome(op.plan.base.outcome);
+        return ovnha_execute(context, &op.facts.base, &op.plan.base, err);
     }
     for (size_t i = 0; i < context->params.settings.n_dbs && result == OVNHA_OK; i++) {
         if (ovnha_params_is_synchronous(&context->params, i)) {

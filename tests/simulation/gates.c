@@ -318,18 +318,17 @@ MOCK(enum ovnha_result, ovnha_gate_check_installed, const struct ovnha_context *
     return OVNHA_OK;
 }
 
-MOCK(enum ovnha_result, ovnha_gate_check_plan, const struct ovnha_context *context,
-     const struct ovnha_facts *facts, const struct ovnha_plan *plan,
+MOCK(enum ovnha_result, ovnha_gate_check, const struct ovnha_context *context,
+     const struct ovnha_facts *facts, size_t i, bool *is_complete, ovnha_msec deadline,
      struct ovnha_err *err)
 {
     (void)context;
     (void)facts;
-    for (size_t k = 0; k < plan->n_steps && here->obstacle; k++) {
-        if (plan->step[k].kind == OVNHA_STEP_RECORD_OPEN) {
-            return ovnha_fail(err, OVNHA_ERR_CONFLICT, "%s", here->obstacle);
-        }
-    }
-    return OVNHA_OK;
+    (void)i;
+    (void)deadline;
+    *is_complete = true;
+    return here->obstacle ? ovnha_fail(err, OVNHA_ERR_CONFLICT, "%s", here->obstacle)
+                          : OVNHA_OK;
 }
 
 MOCK(bool, ovnha_gate_is_wanted, const struct ovnha_context *context, size_t i)

@@ -8,6 +8,8 @@ agent_libagent_la_SOURCES += \
 	agent/host/checks/option_check.h \
 	agent/host/checks/schema_check.c \
 	agent/host/checks/schema_check.h \
+	agent/host/checks/server_check.c \
+	agent/host/checks/server_check.h \
 	agent/host/checks/tls_check.c \
 	agent/host/checks/tls_check.h \
 	agent/host/checks/units.c \

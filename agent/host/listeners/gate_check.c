@@ -117,26 +117,3 @@ enum ovnha_result ovnha_gate_check(const struct ovnha_context *context,
     ovnha_gate_config_clear(&config);
     return result;
 }
-
-enum ovnha_result ovnha_gate_check_plan(const struct ovnha_context *context,
-                                        const struct ovnha_facts *facts,
-                                        const struct ovnha_plan *plan,
-                                        struct ovnha_err *err)
-{
-    enum ovnha_result result = OVNHA_OK;
-    bool opens_generation = false, is_complete;
-
-    if (!context->params.synchronous) {
-        return OVNHA_OK;
-    }
-    for (size_t k = 0; k < plan->n_steps && result == OVNHA_OK; k++) {
-        const struct ovnha_step *step = &plan->step[k];
-
-        opens_generation = opens_generation || step->kind == OVNHA_STEP_RECORD_OPEN;
-        if (opens_generation && step->kind == OVNHA_STEP_OPEN_CLIENTS) {
-            result = ovnha_gate_check(context, facts, step->db, &is_complete,
-                                      context->deadline, err);
-        }
-    }
-    return result;
-}

@@ -2,8 +2,6 @@
 #ifndef OVNHA_AGENT_HOST_GATE_CHECK_H
 #define OVNHA_AGENT_HOST_GATE_CHECK_H
 
-#include <ovnha/plan.h>
-
 #include "agent/base/context.h"
 
 /* Checks that the gate of database `i`, if it is synchronous, could use its ports and TLS
@@ -13,13 +11,5 @@ enum ovnha_result ovnha_gate_check(const struct ovnha_context *context,
                                    const struct ovnha_facts *facts, size_t i,
                                    bool *is_complete, ovnha_msec deadline,
                                    struct ovnha_err *err) OVNHA_MUST_USE;
-
-/* If `plan` opens a new generation, checks the gates that it starts.  They start after
- * the generation has opened, when the other nodes are already out of sync and could not
- * take over. */
-enum ovnha_result ovnha_gate_check_plan(const struct ovnha_context *context,
-                                        const struct ovnha_facts *facts,
-                                        const struct ovnha_plan *plan,
-                                        struct ovnha_err *err) OVNHA_MUST_USE;
 
 #endif

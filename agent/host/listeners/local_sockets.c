@@ -9,7 +9,7 @@
 #include "agent/host/database/ask.h"
 #include "gate_audit.h"
 #include "agent/host/service/gate_process.h"
-#include "agent/host/operation/gather.h"
+#include "agent/host/checks/server_check.h"
 #include "libovnha/ovsdb/private_socket.h"
 #include "listener_db.h"
 #include "agent/host/service/server_files.h"
@@ -128,7 +128,7 @@ static bool needs_no_gate(const struct ovnha_context *context, size_t i,
     if (!ovnha_params_is_synchronous(&context->params, i)) {
         return true;
     }
-    ovnha_gather_server(context, i, deadline, &server);
+    ovnha_server_check(context, i, deadline, &server, NULL);
     return server.answered && server.sync.state == OVNHA_SYNC_BACKUP;
 }
 

@@ -6,22 +6,28 @@ agent_libagent_la_SOURCES += \
 	agent/host/operation/execute.h \
 	agent/host/operation/execute_at_once.c \
 	agent/host/operation/execute_attach.c \
-	agent/host/operation/execute_daemons.c \
 	agent/host/operation/execute_gate.c \
 	agent/host/operation/execute_helper.c \
 	agent/host/operation/execute_listeners.c \
 	agent/host/operation/execute_northd.c \
 	agent/host/operation/execute_roles.c \
+	agent/host/operation/execute_server.c \
 	agent/host/operation/execute_steps.h \
+	agent/host/operation/execute_substeps.c \
+	agent/host/operation/execute_substeps.h \
 	agent/host/operation/forced_promote.c \
 	agent/host/operation/forced_promote.h \
 	agent/host/operation/gather.c \
 	agent/host/operation/gather.h \
+	agent/host/operation/gather_job.c \
+	agent/host/operation/gather_job.h \
 	agent/host/operation/gather_server.c \
 	agent/host/operation/mixed_guard.c \
 	agent/host/operation/mixed_guard.h \
 	agent/host/operation/operation.c \
 	agent/host/operation/operation.h \
+	agent/host/operation/prepare.c \
+	agent/host/operation/prepare.h \
 	agent/host/operation/reinit.c \
 	agent/host/operation/reinit.h
 

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Opens and closes the client listeners of a synchronous database. */
-#include "execute_steps.h"
+#include "execute_substeps.h"
 
 #include <errno.h>
 #include <stdlib.h>
@@ -14,6 +14,9 @@
 #include "agent/host/service/gate_process.h"
 #include "agent/host/listeners/local_sockets.h"
 #include "agent/host/listeners/replica_listeners.h"
+
+/* Of the time that is left for a stop. */
+#define STOP_PERCENT 30
 
 /*
  * Loopback ports.
@@ -103,8 +106,11 @@ static enum ovnha_result replace_backends(struct execution *x,
                                           struct ovnha_err *err)
 {
     json_t *sockets = json_array();
-    enum ovnha_result result = ovnha_execute_close_gate(x, err);
+    enum ovnha_result result = ovnha_gate_stop(x->context, x->step->db, x->deadline, err);
 
+    if (result == OVNHA_OK) {
+        result = ovnha_execute_detach(x, OVNHA_GATE_REMOTE, OVNHA_GATE_DB, err);
+    }
     if (result == OVNHA_OK) {
         result = ovnha_execute_verify(x, &(struct awaited){.clients = OVNHA_NO}, err);
     }
@@ -131,73 +137,75 @@ static enum ovnha_result update_backends(const struct execution *x,
     return result;
 }
 
+/* Also removes all remotes that bypass the gate.  Sessions end only if the backends have
+ * to be replaced. */
+enum ovnha_result ovnha_substep_open_backends(struct step_run *s, struct ovnha_err *err)
+{
+    const ovnha_msec deadline = s->x->deadline;
+    char first[OVNHA_METHOD_SIZE] = "";
+    struct ovnha_gate_remotes remotes;
+    enum ovnha_result result =
+        ovnha_gate_remotes_read(s->context, s->db, &remotes, deadline, err);
+
+    json_decref(remotes.bypassing);
+    if (result == OVNHA_OK) {
+        result = ovnha_local_sockets_make_private(s->context, s->db, deadline, err);
+    }
+    if (result != OVNHA_OK) {
+        return result;
+    }
+    if (remotes.has_replicas) {
+        ovnha_replica_listeners_first(s->context, s->db, first);
+    }
+    result = ovnha_gate_config_read(s->context, s->x->facts, s->db, first, &s->gate,
+                                    deadline, err);
+    if (result != OVNHA_OK) {
+        return result;
+    }
+    return remotes.has_clients && s->gate.ports ? update_backends(s->x, &s->gate, err)
+                                                : replace_backends(s->x, &s->gate, err);
+}
+
+enum ovnha_result ovnha_substep_close_backends(struct step_run *s, struct ovnha_err *err)
+{
+    return ovnha_execute_detach(s->x, OVNHA_GATE_REMOTE, OVNHA_GATE_DB, err);
+}
+
 /*
  * The gate.
  */
 
-static enum ovnha_result start_gate(const struct execution *x,
-                                    const struct ovnha_gate_config *config,
-                                    struct ovnha_err *err)
+enum ovnha_result ovnha_substep_restart_gate(struct step_run *s, struct ovnha_err *err)
 {
-    json_t *json = ovnha_gate_config_to_json(x->context, x->step->db, config);
+    json_t *json = ovnha_gate_config_to_json(s->context, s->db, &s->gate);
     const enum ovnha_result result =
-        ovnha_gate_start(x->context, x->step->db, json, x->deadline, err);
+        ovnha_gate_start(s->context, s->db, json, s->x->deadline, err);
 
     json_decref(json);
     return result;
 }
 
-static enum ovnha_result apply(struct execution *x,
-                               const struct ovnha_gate_remotes *remotes, bool restart,
-                               struct ovnha_err *err)
+enum ovnha_result ovnha_substep_start_gate(struct step_run *s, struct ovnha_err *err)
 {
-    const size_t i = x->step->db;
-    char first[OVNHA_METHOD_SIZE] = "";
-    struct ovnha_gate_config config;
-
-    if (remotes->has_replicas) {
-        ovnha_replica_listeners_first(x->context, i, first);
-    }
-    enum ovnha_result result =
-        ovnha_gate_config_read(x->context, x->facts, i, first, &config, x->deadline, err);
-
-    if (result == OVNHA_OK) {
-        result = remotes->has_clients && config.ports ? update_backends(x, &config, err)
-                                                      : replace_backends(x, &config, err);
-    }
-    if (result == OVNHA_OK &&
-        (restart || !ovnha_gate_config_is_running(x->context, i, &config))) {
-        result = start_gate(x, &config, err);
-    }
-    ovnha_gate_config_clear(&config);
-    return result;
+    return ovnha_gate_config_is_running(s->context, s->db, &s->gate)
+               ? OVNHA_OK
+               : ovnha_substep_restart_gate(s, err);
 }
 
-enum ovnha_result ovnha_execute_open_gate(struct execution *x, bool restart,
-                                          struct ovnha_err *err)
+enum ovnha_result ovnha_substep_drain_gate(struct step_run *s, struct ovnha_err *err)
 {
-    struct ovnha_gate_remotes remotes;
-    enum ovnha_result result =
-        ovnha_gate_remotes_read(x->context, x->step->db, &remotes, x->deadline, err);
-
-    if (result == OVNHA_OK) {
-        result =
-            ovnha_local_sockets_make_private(x->context, x->step->db, x->deadline, err);
-    }
-    if (result == OVNHA_OK) {
-        result = apply(x, &remotes, restart, err);
-    }
-    json_decref(remotes.bypassing);
-    return result;
+    (void)err;
+    ovnha_gate_drain(s->context, s->db, s->x->deadline);
+    return OVNHA_OK;
 }
 
-enum ovnha_result ovnha_execute_close_gate(const struct execution *x,
-                                           struct ovnha_err *err)
+enum ovnha_result ovnha_substep_stop_gate(struct step_run *s, struct ovnha_err *err)
 {
-    const enum ovnha_result result =
-        ovnha_gate_stop(x->context, x->step->db, x->deadline, err);
+    return ovnha_gate_stop(s->context, s->db, s->x->deadline, err);
+}
 
-    return result == OVNHA_OK
-               ? ovnha_execute_detach(x, OVNHA_GATE_REMOTE, OVNHA_GATE_DB, err)
-               : result;
+enum ovnha_result ovnha_substep_stop_gate_first(struct step_run *s, struct ovnha_err *err)
+{
+    return ovnha_gate_stop(s->context, s->db, ovnha_execute_deadline(s->x, STOP_PERCENT),
+                           err);
 }

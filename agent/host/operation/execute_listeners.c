@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The plan steps that open, close and configure a server's listeners. */
-#include "execute_steps.h"
+/* The steps and substeps that open, close and configure a server's listeners. */
+#include "execute_substeps.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -10,7 +10,6 @@
 #include "agent/host/database/ask.h"
 #include "agent/host/listeners/client_listeners.h"
 #include "agent/host/listeners/gate_config.h"
-#include "agent/host/service/gate_process.h"
 #include "gather.h"
 #include "agent/host/listeners/local_sockets.h"
 #include "agent/host/listeners/replica_listeners.h"
@@ -29,17 +28,6 @@ static enum ovnha_result send_commands(const struct execution *x,
                          x->deadline, err);
 
     return result == OVNHA_ERR_REFUSED ? OVNHA_OK : result;
-}
-
-static bool is_synchronous(const struct execution *x)
-{
-    return ovnha_params_is_synchronous(&x->context->params, x->step->db);
-}
-
-/* The parameters may have changed since the listeners were opened. */
-static bool has_gate(const struct execution *x)
-{
-    return ovnha_gate_is_wanted(x->context, x->step->db);
 }
 
 /*
@@ -78,9 +66,9 @@ enum ovnha_result ovnha_step_close_replicas(struct execution *x, struct ovnha_er
                : result;
 }
 
-/* A gate starts when the clients' listeners open, and has to start again for new ones. */
-enum ovnha_result ovnha_step_open_replicas(struct execution *x, struct ovnha_err *err)
+enum ovnha_result ovnha_substep_attach_replicas(struct step_run *s, struct ovnha_err *err)
 {
+    struct execution *x = s->x;
     const size_t db = x->step->db;
     const char *first = x->step->text;
     char path[OVNHA_PATH_SIZE];
@@ -99,9 +87,13 @@ enum ovnha_result ovnha_step_open_replicas(struct execution *x, struct ovnha_err
     if (result == OVNHA_OK) {
         ovnha_text_copy(x->memory.remote[db], OVNHA_METHOD_SIZE, first);
     }
-    return result == OVNHA_OK && is_synchronous(x) && has_gate(x)
-               ? ovnha_execute_open_gate(x, true, err)
-               : result;
+    return result;
+}
+
+enum ovnha_result ovnha_substep_update_replicas(struct step_run *s, struct ovnha_err *err)
+{
+    return ovnha_replica_listeners_update(s->context, s->x->facts, s->db, s->x->step->text,
+                                          s->context->deadline, err);
 }
 
 /*
@@ -132,98 +124,42 @@ static enum ovnha_result set_clients(const struct execution *x, enum ovnha_trist
     return result;
 }
 
-static enum ovnha_result open_clients(struct execution *x, struct ovnha_err *err)
+enum ovnha_result ovnha_substep_open_port(struct step_run *s, struct ovnha_err *err)
 {
-    if (is_synchronous(x)) {
-        return ovnha_execute_open_gate(x, false, err);
-    }
-    const enum ovnha_result result =
-        has_gate(x) ? ovnha_execute_close_gate(x, err) : OVNHA_OK;
-
-    return result == OVNHA_OK ? set_clients(x, OVNHA_YES, err) : result;
+    return set_clients(s->x, OVNHA_YES, err);
 }
 
-/* The rows are checked here too, because a plan may skip or tolerate the step that writes
- * them, and the first connection must already be restricted. */
-enum ovnha_result ovnha_step_open_clients(struct execution *x, struct ovnha_err *err)
+enum ovnha_result ovnha_substep_close_port(struct step_run *s, struct ovnha_err *err)
 {
-    bool role_changed;
-    const enum ovnha_result result = ovnha_client_listeners_update(
-        x->context, x->facts, x->step->db, &role_changed, x->deadline, err);
-
-    return result == OVNHA_OK ? open_clients(x, err) : result;
+    return set_clients(s->x, OVNHA_NO, err);
 }
 
-/* After a failure or a loss of quorum, no replica would confirm what the gate holds. */
-static enum ovnha_result close_gate(const struct execution *x, struct ovnha_err *err)
+enum ovnha_result ovnha_substep_close_bypasses(struct step_run *s, struct ovnha_err *err)
 {
-    if (x->facts->action == OVNHA_DEMOTE) {
-        ovnha_gate_drain(x->context, x->step->db, x->deadline);
-    }
-    return ovnha_gate_stop(x->context, x->step->db, x->deadline, err);
+    return ovnha_local_sockets_make_private(s->context, s->db, s->x->deadline, err);
 }
 
-enum ovnha_result ovnha_step_close_clients(struct execution *x, struct ovnha_err *err)
-{
-    const struct ovnha_server_facts *server = &x->facts->server[x->step->db];
-
-    if (server->clients_open && (server->presence == OVNHA_PRESENCE_ABSENT ||
-                                 server->presence == OVNHA_PRESENCE_FOREIGN)) {
-        return ovnha_gate_stop(x->context, x->step->db, x->deadline, err);
-    }
-    const enum ovnha_result result =
-        is_synchronous(x) || has_gate(x) ? close_gate(x, err) : OVNHA_OK;
-
-    return result == OVNHA_OK ? set_clients(x, OVNHA_NO, err) : result;
-}
-
-static enum ovnha_result reopen_clients(const struct execution *x, struct ovnha_err *err)
-{
-    struct ovnha_server_facts server;
-    enum ovnha_result result = OVNHA_OK;
-
-    ovnha_gather_server(x->context, x->step->db, x->deadline, &server);
-    if (server.clients_open || !server.answered) {
-        result = set_clients(x, OVNHA_NO, err);
-    }
-    return result == OVNHA_OK && server.clients_open ? set_clients(x, OVNHA_YES, err)
-                                                     : result;
-}
-
-/* Now: earlier steps of a promotion close what the facts show as open. */
-static bool are_clients_open(const struct execution *x)
+/* Earlier steps of a promotion close what the job's facts show as open. */
+enum ovnha_result ovnha_substep_check_clients(struct step_run *s, struct ovnha_err *err)
 {
     struct ovnha_server_facts server;
 
-    ovnha_gather_server(x->context, x->step->db, x->deadline, &server);
-    return server.answered && server.clients_open;
+    (void)err;
+    ovnha_gather_server(s->context, s->db, s->x->deadline, &server);
+    if (server.answered) {
+        s->found.clients_open = server.clients_open ? OVNHA_YES : OVNHA_NO;
+    }
+    return OVNHA_OK;
 }
 
-/* Also switches between the modes, for servers that were not restarted for that. */
-static enum ovnha_result update_listeners(struct execution *x, bool role_changed,
-                                          struct ovnha_err *err)
+enum ovnha_result ovnha_substep_write_rows(struct step_run *s, struct ovnha_err *err)
 {
-    const bool gate_is_obsolete = !is_synchronous(x) && has_gate(x);
-    const bool reopens = (is_synchronous(x) || gate_is_obsolete) && are_clients_open(x);
-    enum ovnha_result result = OVNHA_OK;
-
-    if (gate_is_obsolete) {
-        result = ovnha_execute_close_gate(x, err);
-    } else if (role_changed && !is_synchronous(x)) {
-        result = reopen_clients(x, err);
-    }
-    if (result == OVNHA_OK) {
-        result = ovnha_replica_listeners_update(x->context, x->facts, x->step->db,
-                                                x->step->text, x->context->deadline, err);
-    }
-    return result == OVNHA_OK && reopens ? open_clients(x, err) : result;
+    return ovnha_client_listeners_update(s->context, s->x->facts, s->db,
+                                         &s->found.role_changed, s->context->deadline, err);
 }
 
-enum ovnha_result ovnha_step_write_rows(struct execution *x, struct ovnha_err *err)
+enum ovnha_result ovnha_substep_repair_rows(struct step_run *s, struct ovnha_err *err)
 {
-    bool role_changed;
-    const enum ovnha_result result = ovnha_client_listeners_update(
-        x->context, x->facts, x->step->db, &role_changed, x->context->deadline, err);
-
-    return result == OVNHA_OK ? update_listeners(x, role_changed, err) : result;
+    return ovnha_client_listeners_update(s->context, s->x->facts, s->db,
+                                         &s->found.role_changed, s->x->deadline, err);
 }

@@ -101,24 +101,13 @@ static enum ovnha_result control(const struct execution *x,
 
 #define SET_PROBE "ovsdb-server/set-active-ovsdb-server-probe-interval"
 
-enum ovnha_result ovnha_step_make_writable(struct execution *x, struct ovnha_err *err)
+enum ovnha_result ovnha_execute_allow_writes(struct execution *x, struct ovnha_err *err)
 {
     static const struct ovnha_unixctl_command disconnect = {
         .method = "ovsdb-server/disconnect-active-ovsdb-server"};
-    struct ovnha_overwrite write = {.action = OVNHA_OVERWRITE_WRITE};
-    enum ovnha_result result =
-        ovnha_overwrite_prepare(x->context, x->step->db, &write, err);
+    const enum ovnha_result result =
+        control(x, &disconnect, 1, &(struct awaited){.state = OVNHA_SYNC_ACTIVE}, err);
 
-    /* A session that is open now would become writable with the server. */
-    if (result == OVNHA_OK &&
-        ovnha_params_is_synchronous(&x->context->params, x->step->db)) {
-        result =
-            ovnha_local_sockets_make_private(x->context, x->step->db, x->deadline, err);
-    }
-    if (result == OVNHA_OK) {
-        result =
-            control(x, &disconnect, 1, &(struct awaited){.state = OVNHA_SYNC_ACTIVE}, err);
-    }
     if (result == OVNHA_OK) {
         /* A source left there would be taken for a listener of the active. */
         x->memory.remote[x->step->db][0] = '\0';
@@ -181,9 +170,8 @@ enum ovnha_result ovnha_execute_detach_all(const struct execution *x,
     if (result == OVNHA_OK) {
         result = ovnha_execute_detach(x, OVNHA_GATE_REMOTE, OVNHA_GATE_DB, err);
     }
-    return result == OVNHA_OK && ovnha_gate_is_wanted(x->context, x->step->db)
-               ? ovnha_gate_stop(x->context, x->step->db, x->deadline, err)
-               : result;
+    return result == OVNHA_OK ? ovnha_gate_stop(x->context, x->step->db, x->deadline, err)
+                              : result;
 }
 
 /* Whatever this copy holds must be found again after the source has overwritten it.  What

@@ -25,14 +25,13 @@ struct execution {
 
 typedef enum ovnha_result step_function(struct execution *x, struct ovnha_err *err);
 
+/* execute_substeps.c: all steps that the rules divide. */
+step_function ovnha_step_by_substeps;
 /* execute_roles.c */
-step_function ovnha_step_make_writable, ovnha_step_follow, ovnha_step_follow_or_hold,
-    ovnha_step_note_doubt, ovnha_step_set_probe, ovnha_step_write_marker;
+step_function ovnha_step_follow, ovnha_step_follow_or_hold, ovnha_step_note_doubt,
+    ovnha_step_set_probe, ovnha_step_write_marker;
 /* execute_listeners.c */
-step_function ovnha_step_open_replicas, ovnha_step_close_replicas,
-    ovnha_step_open_clients, ovnha_step_close_clients, ovnha_step_write_rows;
-/* execute_daemons.c */
-step_function ovnha_step_start_server, ovnha_step_stop_server;
+step_function ovnha_step_close_replicas;
 /* run_northd.c */
 step_function ovnha_step_start_northd, ovnha_step_start_northd_paused,
     ovnha_step_pause_northd, ovnha_step_resume_northd, ovnha_step_stop_northd,
@@ -54,6 +53,10 @@ ovnha_msec ovnha_execute_deadline(const struct execution *x, int percent);
 /* That of the step. */
 const struct ovnha_database *ovnha_execute_database(const struct execution *x);
 
+/* Makes the step's server active. */
+enum ovnha_result ovnha_execute_allow_writes(struct execution *x,
+                                             struct ovnha_err *err) OVNHA_MUST_USE;
+
 /* Makes the step's server a read-only replica without a source. */
 enum ovnha_result ovnha_execute_hold(struct execution *x,
                                      struct ovnha_err *err) OVNHA_MUST_USE;
@@ -69,14 +72,6 @@ enum ovnha_result ovnha_execute_detach(const struct execution *x, const char *re
                                        const char *database,
                                        struct ovnha_err *err) OVNHA_MUST_USE;
 enum ovnha_result ovnha_execute_detach_all(const struct execution *x,
-                                           struct ovnha_err *err) OVNHA_MUST_USE;
-
-/* Brings the gate and its backends up to date, and removes all remotes that bypass it
- * (execute_gate.c).  Sessions end only if the gate's arguments change, or with `restart`.
- */
-enum ovnha_result ovnha_execute_open_gate(struct execution *x, bool restart,
-                                          struct ovnha_err *err) OVNHA_MUST_USE;
-enum ovnha_result ovnha_execute_close_gate(const struct execution *x,
                                            struct ovnha_err *err) OVNHA_MUST_USE;
 
 /* What a server is to be like; what is left out may be as it is. */

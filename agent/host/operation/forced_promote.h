@@ -2,16 +2,12 @@
 #ifndef OVNHA_AGENT_HOST_FORCED_PROMOTE_H
 #define OVNHA_AGENT_HOST_FORCED_PROMOTE_H
 
-#include "operation.h"
+#include "agent/base/context.h"
+#include "libovnha/rules/job_facts.h"
 
-/* Pacemaker demotes or fences the active before it promotes a replica.  An administrator
- * who runs the promote action does neither, and whatever the active acknowledges after
- * the replica has disconnected is lost. */
-
-/* Amends the plan of a promote.  If Pacemaker did not order it and another node may
- * accept writes, the plan becomes a refusal without steps, so the replica keeps its
- * sessions and its score.  May block for about a second per node. */
-void ovnha_forced_promote_check(const struct ovnha_context *context,
-                                struct ovnha_operation *operation);
+/* Completes facts->promotion, as far as libovnha/rules/forced_promotion.h wants it.  A
+ * promotion that Pacemaker did not order may block for about a second per node. */
+void ovnha_forced_promote_gather(const struct ovnha_context *context,
+                                 struct ovnha_job_facts *facts);
 
 #endif

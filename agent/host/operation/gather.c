@@ -19,16 +19,11 @@
 #include "agent/host/listeners/client_listeners.h"
 #include "agent/host/database/database_file.h"
 #include "agent/host/database/file_notes.h"
-#include "mixed_guard.h"
 #include "agent/host/service/orphans.h"
 #include "agent/host/listeners/replica_listeners.h"
 #include "agent/host/service/run_northd.h"
 #include "agent/host/checks/schema_check.h"
 #include "agent/host/preserve/set_aside.h"
-
-/* Looking may take this much of an operation's time, so that something is left to
- * act in; a server that does not answer by then is silent. */
-#define GATHER_PERCENT 50
 
 /* Where more would be an outage. */
 #define NORTHD_ANSWERS_MS 200
@@ -220,14 +215,14 @@ static void find_source(const struct ovnha_context *context, ovnha_msec deadline
 }
 
 void ovnha_gather_cluster(const struct ovnha_context *context, ovnha_msec deadline,
-                          struct ovnha_facts *facts)
+                          struct ovnha_cluster_facts *cluster)
 {
     const ovnha_msec now = ovnha_now();
     char ms[16];
     const char *const argv[] = {context->invocation->helper,
                                 "cluster-facts",
                                 context->invocation->resource,
-                                facts->self,
+                                context->invocation->node,
                                 ms,
                                 NULL};
     const struct ovnha_spawn spawn = {.argv = argv};
@@ -248,11 +243,11 @@ void ovnha_gather_cluster(const struct ovnha_context *context, ovnha_msec deadli
             ovnha_fail(&err, OVNHA_ERR_PROTOCOL,
                        "invalid output from 'ovnha-helper cluster-facts': %s", output);
     }
-    facts->cluster.asked = true;
+    cluster->asked = true;
     if (result == OVNHA_OK) {
-        facts->cluster.managed = managed ? OVNHA_YES : OVNHA_NO;
-        facts->cluster.promoted_known = OVNHA_YES;
-        ovnha_text_copy(facts->cluster.promoted, sizeof facts->cluster.promoted,
+        cluster->managed = managed ? OVNHA_YES : OVNHA_NO;
+        cluster->promoted_known = OVNHA_YES;
+        ovnha_text_copy(cluster->promoted, sizeof cluster->promoted,
                         promoted);
     } else {
         ovnha_log(LOG_WARNING, "cannot query the cluster: %s", err.text);
@@ -274,7 +269,7 @@ static void gather_wanted(const struct ovnha_context *context, ovnha_msec deadli
         wanted |= ovnha_facts_wanted(facts);
     }
     if (wanted & OVNHA_WANT_CLUSTER) {
-        ovnha_gather_cluster(context, deadline, facts);
+        ovnha_gather_cluster(context, deadline, &facts->cluster);
     }
     if (wanted & OVNHA_WANT_NODES) {
         find_source(context, deadline, &nodes, facts);
@@ -301,7 +296,7 @@ static void gather_schemas(const struct ovnha_context *context, ovnha_msec deadl
 }
 
 /* Rules out a restart in place without reading the files.  Their contents are verified
- * once, just before the server starts (file_recovery.h). */
+ * once, just before the server starts (server_rules.c). */
 static void gather_files(const struct ovnha_context *context, struct ovnha_facts *facts)
 {
     struct ovnha_file_note notes[OVNHA_DB_MAX] = {{.date = 0}};
@@ -356,7 +351,7 @@ void ovnha_gather_local(const struct ovnha_context *context, enum ovnha_action a
 {
     const struct ovnha_invocation *invocation = context->invocation;
     const ovnha_msec deadline =
-        ovnha_deadline_part(context->deadline, ovnha_now(), GATHER_PERCENT);
+        ovnha_deadline_part(context->deadline, ovnha_now(), OVNHA_GATHER_PERCENT);
 
     memset(facts, 0, sizeof *facts);
     facts->action = action;
@@ -383,7 +378,7 @@ static void take_helper_facts(const struct ovnha_helper_facts *helper, bool is_p
                               struct ovnha_facts *facts)
 {
     facts->helper_runs = helper->runs ? OVNHA_YES : OVNHA_NO;
-    facts->recovery_awaited = true; /* operation.c sees to that */
+    facts->recovery_awaited = true; /* job_plan.c sees to that */
     /* An active that is read-only, and was not told to be. */
     facts->restart_under_way = helper->awaits_quorum && facts->action == OVNHA_MONITOR &&
                                !facts->probe && facts->expected == OVNHA_ROLE_ACTIVE &&
@@ -449,7 +444,7 @@ void ovnha_gather(const struct ovnha_context *context, enum ovnha_action action,
                   const struct ovnha_helper_facts *helper, struct ovnha_facts *facts)
 {
     const ovnha_msec deadline =
-        ovnha_deadline_part(context->deadline, ovnha_now(), GATHER_PERCENT);
+        ovnha_deadline_part(context->deadline, ovnha_now(), OVNHA_GATHER_PERCENT);
 
     ovnha_gather_local(context, action, facts);
     await_deaths(context, deadline, facts);
@@ -472,7 +467,6 @@ void ovnha_gather(const struct ovnha_context *context, enum ovnha_action action,
         gather_wanted(context, deadline, helper, facts);
         gather_rows(context, deadline, facts);
     }
-    ovnha_mixed_guard_gather(context, deadline, facts);
     gather_schemas(context, deadline, facts);
     if (action == OVNHA_RESTART) {
         gather_files(context, facts);

@@ -6,13 +6,11 @@
 
 #include "agent/base/context.h"
 #include "agent/cluster/links.h"
+#include "libovnha/rules/job_facts.h"
 
-/* What the daemon knows of the recorded active, if that is another node. */
-enum ovnha_active_state {
-    OVNHA_ACTIVE_RETIRED, /* demoted, stopped or lost; or there is none */
-    OVNHA_ACTIVE_UNHEARD, /* its host may be up, but its daemon does not report */
-    OVNHA_ACTIVE_SERVING, /* by its daemon's last message, which may be outdated */
-};
+/* Looking may take this much of an operation's time, so that something is left to
+ * act in; a server that does not answer by then is silent. */
+#define OVNHA_GATHER_PERCENT 50
 
 /* What the resident helper knows, for an operation that it has in hand; all zeros where
  * there is none. */
@@ -39,9 +37,9 @@ void ovnha_gather_server(const struct ovnha_context *context, size_t i,
 void ovnha_gather_local(const struct ovnha_context *context, enum ovnha_action action,
                         struct ovnha_facts *facts);
 
-/* Pacemaker's view, into facts->cluster.  Runs crm_mon. */
+/* Pacemaker's view, into `cluster`.  Runs crm_mon. */
 void ovnha_gather_cluster(const struct ovnha_context *context, ovnha_msec deadline,
-                          struct ovnha_facts *facts);
+                          struct ovnha_cluster_facts *cluster);
 
 /* What northd says; for an action that must not wait, a second at most. */
 void ovnha_gather_northd(const struct ovnha_context *context, ovnha_msec deadline,

@@ -3,14 +3,15 @@
 #define OVNHA_AGENT_HOST_MIXED_GUARD_H
 
 #include "agent/base/context.h"
+#include "libovnha/rules/job_facts.h"
 
-/* An unguarded instance records nothing when it is promoted.  Guarded instances would
- * keep their old replication state, and a stale one could later overwrite all that it has
- * acknowledged.  So it may replicate beside them, but is never promoted. */
-
-/* Sets facts->lineage to OVNHA_MAY_NOT for an unguarded instance beside guarded ones.  A
- * start and a promote read the CIB; most monitors use the last result. */
+/* Sets facts->guard for an unguarded instance (libovnha/rules/mixed_guard_rule.h).  A
+ * start and a promote read the CIB; most monitors use the stored result. */
 void ovnha_mixed_guard_gather(const struct ovnha_context *context, ovnha_msec deadline,
-                              struct ovnha_facts *facts);
+                              struct ovnha_job_facts *facts);
+
+/* Stores the result for later monitors.  A failure is logged. */
+void ovnha_mixed_guard_save(const struct ovnha_context *context,
+                            const struct ovnha_guard_facts *guard);
 
 #endif

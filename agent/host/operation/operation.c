@@ -5,20 +5,16 @@
 #include <string.h>
 
 #include <ovnha/condition.h>
-#include <ovnha/decide.h>
-#include <ovnha/recovery.h>
 #include <ovnha/text.h>
 
 #include "agent/base/database_directory.h"
 #include "agent/base/log.h"
 #include "agent/base/memory.h"
-#include "forced_promote.h"
-#include "agent/host/listeners/gate_check.h"
+#include "gather_job.h"
 #include "agent/host/service/gate_process.h"
 #include "agent/host/checks/option_check.h"
 #include "agent/host/listeners/port_check.h"
-#include "agent/host/preserve/foreign_file.h"
-#include "reinit.h"
+#include "prepare.h"
 #include "agent/host/database/served.h"
 #include "agent/host/checks/tls_check.h"
 #include "agent/host/checks/units.h"
@@ -151,111 +147,25 @@ static void end(struct ovnha_operation *operation,
  * The plan.
  */
 
-/* ovn-northd should run here, and does not. */
-static bool lacks_northd(const struct ovnha_facts *facts)
-{
-    return facts->action == OVNHA_MONITOR && !facts->probe && facts->memory.northd &&
-           !facts->memory.northd_paused && facts->northd == OVNHA_NORTHD_ABSENT &&
-           ovnha_condition(facts) == OVNHA_COPY_ACTIVE;
-}
-
-/* What has died since the helper looked last is for the helper, once in an operation.
- * What was acknowledged is in a dead server's file, and can be handed over when it runs
- * again.  And what a monitor reports stays with Pacemaker as a failed action, long after
- * all is well. */
-static bool is_for_the_helper(const struct ovnha_operation *operation)
-{
-    const struct ovnha_facts *facts = &operation->facts;
-    const bool asks = facts->action == OVNHA_MONITOR || facts->action == OVNHA_DEMOTE;
-
-    return operation->helper.runs && !operation->helper.has_recovered &&
-           ((asks && ovnha_facts_guarded(facts) && ovnha_recovery_is_due(facts)) ||
-            lacks_northd(facts));
-}
-
-/* Only the daemon releases what a gate holds.  Pacemaker does not always restart an
- * instance for a new parameter, so the check at its start is not enough. */
-static void refuse_unguarded_gate(const struct ovnha_context *context,
-                                  struct ovnha_operation *operation)
-{
-    const struct ovnha_facts *facts = &operation->facts;
-    const bool is_active = ovnha_condition(facts) == OVNHA_COPY_ACTIVE;
-    const bool monitors = facts->action == OVNHA_MONITOR && !facts->probe;
-
-    if (context->params.synchronous && !context->misconfigured &&
-        !ovnha_facts_guarded(facts) &&
-        (facts->action == OVNHA_PROMOTE || facts->action == OVNHA_RELOAD ||
-         (monitors && is_active))) {
-        ovnha_plan_init(&operation->plan);
-        ovnha_plan_end(
-            &operation->plan,
-            monitors ? OVNHA_OUTCOME_FAILED_PROMOTED : OVNHA_OUTCOME_FAILED,
-            "synchronous requires a guarded instance: run it on a cluster node "
-            "or in a bundle with the cluster proxy, or remove synchronous");
-    }
-}
-
-static void plan(struct ovnha_operation *operation, const struct ovnha_context *context)
-{
-    struct ovnha_facts *facts = &operation->facts;
-
-    if (operation->action == OVNHA_KEEP_NORTHD) {
-        ovnha_gather_local(context, operation->action, facts);
-        ovnha_gather_northd(context, context->deadline, facts);
-    } else {
-        ovnha_gather(context, operation->action, &operation->helper, facts);
-    }
-    operation->begins_again = operation->is_over = is_for_the_helper(operation);
-    operation->is_planned = true;
-    ovnha_decide(facts, &operation->plan);
-    if (operation->action == OVNHA_PROMOTE) {
-        ovnha_forced_promote_check(context, operation);
-    }
-    refuse_unguarded_gate(context, operation);
-}
-
-/* A failure makes Pacemaker restart the instance on the files that are mounted now. */
-static bool needs_restart(const struct ovnha_operation *operation,
-                          const struct ovnha_invocation *invocation,
-                          const struct ovnha_context *context, struct ovnha_err *err)
-{
-    return (operation->action == OVNHA_PROMOTE ||
-            (operation->action == OVNHA_MONITOR && !invocation->is_probe)) &&
-           ovnha_foreign_file_check_mounts(context, err) != OVNHA_OK;
-}
-
 static bool begin(struct ovnha_operation *operation,
                   const struct ovnha_invocation *invocation,
                   struct ovnha_context *context)
 {
     struct ovnha_err err = {""};
     const enum ovnha_ocf code = check(context, invocation, operation->action, &err);
-    bool moved = false;
 
     context->deadline = operation->deadline;
     if (code != OVNHA_OCF_SUCCESS) {
         end(operation, invocation, code, err.text);
         return false;
     }
-    if (needs_restart(operation, invocation, context, &err)) {
-        end(operation, invocation,
-            operation->action == OVNHA_MONITOR &&
-                    invocation->expected == OVNHA_ROLE_ACTIVE
-                ? OVNHA_OCF_FAILED_PROMOTED
-                : OVNHA_OCF_ERR_GENERIC,
-            err.text);
-        return false;
-    }
-    plan(operation, context);
-    const enum ovnha_result result =
-        operation->action == OVNHA_START
-            ? ovnha_reinit_before_start(context, &operation->facts, &moved, &err)
-            : ovnha_gate_check_plan(context, &operation->facts, &operation->plan, &err);
-
-    if (result != OVNHA_OK) {
+    ovnha_gather_job(context, operation->action, &operation->helper, operation->is_manual,
+                     &operation->facts);
+    ovnha_job_decide(&operation->facts, &operation->plan);
+    operation->is_planned = true;
+    operation->begins_again = operation->is_over = operation->plan.awaits_daemon;
+    if (ovnha_prepare(context, &operation->facts, &operation->plan, &err) != OVNHA_OK) {
         end(operation, invocation, OVNHA_OCF_ERR_GENERIC, err.text);
-    } else if (moved) {
-        plan(operation, context);
     }
     return !operation->is_over;
 }
@@ -275,7 +185,7 @@ bool ovnha_step_records(enum ovnha_step_kind kind)
  * none after a failure, unless all are to be tried. */
 static size_t count_next(const struct ovnha_operation *operation)
 {
-    const struct ovnha_plan *plan = &operation->plan;
+    const struct ovnha_plan *plan = &operation->plan.base;
     const size_t begin = operation->parts.n_done;
     size_t end = begin;
 
@@ -301,7 +211,7 @@ bool ovnha_operation_next(const struct ovnha_operation *operation,
                           struct ovnha_plan *part)
 {
     const struct ovnha_parts *parts = &operation->parts;
-    const struct ovnha_plan *plan = &operation->plan;
+    const struct ovnha_plan *plan = &operation->plan.base;
     const size_t n = count_next(operation);
 
     if (n > 0) {
@@ -340,7 +250,7 @@ static void resume(struct ovnha_operation *operation,
     ovnha_context_init_leniently(context, invocation);
     context->deadline = operation->deadline;
     if (operation->parts.result != OVNHA_OK) {
-        ovnha_memory_load(context, &operation->facts.memory);
+        ovnha_memory_load(context, &operation->facts.base.memory);
     }
 }
 
@@ -368,13 +278,13 @@ void ovnha_operation_go_on(struct ovnha_operation *operation,
             return;
         }
         const enum ovnha_result result = ovnha_execute_part(
-            &context, &operation->facts, &part, &operation->attempted, &err);
+            &context, &operation->facts.base, &part, &operation->attempted, &err);
 
         end_part(operation, result, &err);
     }
     if (operation->parts.result == OVNHA_OK) {
-        end(operation, invocation, ovnha_ocf_from_outcome(operation->plan.outcome),
-            operation->plan.reason);
+        end(operation, invocation, ovnha_ocf_from_outcome(operation->plan.base.outcome),
+            operation->plan.base.reason);
     } else {
         end(operation, invocation, ovnha_ocf_from_result(operation->parts.result),
             operation->parts.err.text);
@@ -407,7 +317,7 @@ void ovnha_operation_end_record(struct ovnha_operation *operation,
     struct ovnha_plan part;
 
     if (ovnha_operation_next(operation, &part)) {
-        ovnha_execute_log(operation->action, &operation->facts.settings, &part.step[0],
+        ovnha_execute_log(operation->action, &operation->facts.base.settings, &part.step[0],
                           result, err);
         end_part(operation, part.step[0].tolerated ? OVNHA_OK : result, err);
     }

@@ -5,6 +5,7 @@
 #include "agent/base/ocf.h"
 #include "execute.h"
 #include "gather.h"
+#include "libovnha/rules/job_plan.h"
 
 /* What every operation does: gather, decide, execute.
  *
@@ -33,8 +34,8 @@ struct ovnha_operation {
     bool is_manual;                   /* run by an administrator, not by Pacemaker */
     struct ovnha_helper_facts helper; /* what it knew when this began */
     bool is_planned;                  /* from then on the next three count */
-    struct ovnha_facts facts;
-    struct ovnha_plan plan;
+    struct ovnha_job_facts facts;
+    struct ovnha_job_plan plan;
     struct ovnha_parts parts;
     struct ovnha_attempted attempted; /* by the part that records it */
     bool is_over;

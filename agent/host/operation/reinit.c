@@ -8,39 +8,43 @@
 #include <string.h>
 #include <unistd.h>
 
-#include <ovnha/condition.h>
 #include <ovnha/source.h>
 #include <ovnha/spawn.h>
+#include <ovnha/text.h>
 
 #include "agent/base/log.h"
 #include "agent/cluster/publish.h"
 #include "agent/state/record_file.h"
 #include "agent/host/database/file_notes.h"
 #include "agent/host/preserve/overwrite.h"
+#include "libovnha/rules/reinit_rule.h"
 
 /* Of the start's remaining time, for each call of one of Pacemaker's tools. */
 #define TOOL_PERCENT 20
 
 #define NAME_SIZE   (OVNHA_NODE_SIZE + 32)
 #define VALUE_LIMIT (1024 * (size_t)1024)
-#define RESULT_SIZE (((size_t)OVNHA_DB_MAX + 2) * OVNHA_QUARANTINE_PATH_SIZE)
+
+static struct ovnha_reinit_state summarize(const char *node, const char *promoted,
+                                           const struct ovnha_repl_state *record)
+{
+    if (!record) {
+        return (struct ovnha_reinit_state){.is_known = false};
+    }
+    return (struct ovnha_reinit_state){
+        .is_known = true,
+        .promotion_is_complete = strcmp(record->active, promoted) == 0 &&
+                                 !record->attempt_node[0] &&
+                                 ovnha_members_find(&record->in_sync, promoted),
+        .self_is_in_sync = ovnha_members_find(&record->in_sync, node) != NULL};
+}
 
 const char *ovnha_reinit_objection(const char *node, const char *promoted,
                                    const struct ovnha_repl_state *record)
 {
-    if (!promoted[0] || strcmp(promoted, node) == 0) {
-        return "no other node is promoted";
-    }
-    if (!record) {
-        return NULL;
-    }
-    if (strcmp(record->active, promoted) != 0 || record->attempt_node[0] ||
-        !ovnha_members_find(&record->in_sync, promoted)) {
-        return "the promotion of the active node is not complete yet";
-    }
-    return ovnha_members_find(&record->in_sync, node)
-               ? "ovnha still lists the node as in sync"
-               : NULL;
+    const struct ovnha_reinit_state state = summarize(node, promoted, record);
+
+    return ovnha_reinit_state_objection(node, promoted, &state);
 }
 
 static ovnha_msec tool_deadline(const struct ovnha_context *context)
@@ -85,32 +89,35 @@ static bool read_request(const struct ovnha_context *context, char id[OVNHA_UUID
     return is_request;
 }
 
-/* The request may be old, so the command's checks are not enough. */
-static const char *find_objection(const struct ovnha_context *context,
-                                  const struct ovnha_facts *facts)
+void ovnha_reinit_gather(const struct ovnha_context *context, struct ovnha_job_facts *facts)
 {
-    char *text = crm_attribute(context, "--query", "record", false, NULL);
+    struct ovnha_reinit_facts *reinit = &facts->reinit;
     struct ovnha_repl_state record;
+    char id[OVNHA_UUID_SIZE];
+
+    if (!ovnha_reinit_is_possible(&facts->base) || !read_request(context, id)) {
+        return;
+    }
+    char *text = crm_attribute(context, "--query", "record", false, NULL);
     const bool is_known = text && ovnha_repl_parse(text, &record, NULL) == OVNHA_OK;
 
     free(text);
-    if (!is_known && facts->settings.guard && access(context->paths.record, F_OK) == 0) {
-        return "ovnha's list of in-sync nodes cannot be read from the CIB";
-    }
-    return ovnha_reinit_objection(facts->self, ovnha_source_node(facts),
-                                  is_known && facts->settings.guard ? &record : NULL);
+    ovnha_text_copy(reinit->request, sizeof reinit->request, id);
+    reinit->has_local_state = access(context->paths.record, F_OK) == 0;
+    reinit->state = summarize(facts->base.self, ovnha_source_node(&facts->base),
+                              is_known ? &record : NULL);
 }
 
-static void append(char result[RESULT_SIZE], const char *separator, const char *text)
+static void append(char result[OVNHA_REINIT_PATHS_SIZE], const char *text)
 {
     const size_t used = strlen(result);
 
-    snprintf(result + used, RESULT_SIZE - used, "%s%s", separator, text);
+    snprintf(result + used, OVNHA_REINIT_PATHS_SIZE - used, " %s", text);
 }
 
 /* A valid record stays: it holds this node's vote. */
 static enum ovnha_result move_invalid_record(const struct ovnha_context *context,
-                                             const char *id, char result[RESULT_SIZE],
+                                             const char *id, char result[OVNHA_REINIT_PATHS_SIZE],
                                              struct ovnha_err *err)
 {
     const char *path = context->paths.record;
@@ -124,20 +131,19 @@ static enum ovnha_result move_invalid_record(const struct ovnha_context *context
     if (rename(path, preserved) != 0) {
         return ovnha_fail_errno(err, errno, "cannot rename %s", path);
     }
-    append(result, " ", preserved);
+    append(result, preserved);
     return OVNHA_OK;
 }
 
 static enum ovnha_result move_files(const struct ovnha_context *context, const char *id,
-                                    char result[RESULT_SIZE], struct ovnha_err *err)
+                                    char result[OVNHA_REINIT_PATHS_SIZE], struct ovnha_err *err)
 {
-    append(result, " ", OVNHA_REINIT_DONE);
     for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
         struct ovnha_overwrite removal = {.reason = OVNHA_QUARANTINE_REINIT};
         const enum ovnha_result moved = ovnha_overwrite_remove(context, i, &removal, err);
 
         if (moved == OVNHA_OK) {
-            append(result, " ", removal.quarantined);
+            append(result, removal.quarantined);
         } else if (moved != OVNHA_ERR_MISSING) {
             return moved;
         }
@@ -149,10 +155,26 @@ static enum ovnha_result move_files(const struct ovnha_context *context, const c
                                  : forgotten;
 }
 
-/* The result comes first: when the command sees the request gone, it reads the result. */
-static enum ovnha_result finish(const struct ovnha_context *context, const char *result,
-                                struct ovnha_err *err)
+enum ovnha_result ovnha_reinit_move_files(const struct ovnha_context *context,
+                                          const char *id, char paths[OVNHA_REINIT_PATHS_SIZE],
+                                          struct ovnha_err *err)
 {
+    const enum ovnha_result result = move_files(context, id, paths, err);
+
+    if (result != OVNHA_OK) {
+        ovnha_err_wrap(err, "reinit");
+    }
+    return result;
+}
+
+/* The result comes first: when the command sees the request gone, it reads the result. */
+enum ovnha_result ovnha_reinit_finish(const struct ovnha_context *context, const char *id,
+                                      const char *outcome, const char *details,
+                                      struct ovnha_err *err)
+{
+    char result[OVNHA_REINIT_PATHS_SIZE + 64];
+
+    snprintf(result, sizeof result, "%s %s%s", id, outcome, details);
     ovnha_log(LOG_NOTICE, "reinit %s", result);
     if (ovnha_publish_attribute(context, OVNHA_REINIT_RESULT, result,
                                 tool_deadline(context), err) != OVNHA_OK) {
@@ -161,39 +183,11 @@ static enum ovnha_result finish(const struct ovnha_context *context, const char 
                   err->text);
     }
     char *output = crm_attribute(context, "--delete", OVNHA_REINIT_REQUEST, true, err);
-    const bool is_deleted = output != NULL;
 
-    free(output);
-    return is_deleted ? OVNHA_OK : OVNHA_ERR_LOST;
-}
-
-enum ovnha_result ovnha_reinit_before_start(const struct ovnha_context *context,
-                                            const struct ovnha_facts *facts, bool *moved,
-                                            struct ovnha_err *err)
-{
-    char id[OVNHA_UUID_SIZE], outcome[RESULT_SIZE] = "";
-    enum ovnha_result result = OVNHA_OK;
-
-    *moved = false;
-    /* Without Pacemaker, as in a start by hand, there is no request. */
-    if ((facts->cluster.promoted_known != OVNHA_YES && !facts->promoting[0]) ||
-        ovnha_condition(facts) != OVNHA_COPY_STOPPED || !read_request(context, id)) {
-        return OVNHA_OK;
-    }
-    const char *objection = find_objection(context, facts);
-
-    append(outcome, "", id);
-    if (objection) {
-        append(outcome, " " OVNHA_REINIT_REFUSED, objection);
-    } else {
-        *moved = true;
-        result = move_files(context, id, outcome, err);
-    }
-    if (result == OVNHA_OK) {
-        result = finish(context, outcome, err);
-    }
-    if (result != OVNHA_OK) {
+    if (!output) {
         ovnha_err_wrap(err, "reinit");
+        return OVNHA_ERR_LOST;
     }
-    return objection ? OVNHA_OK : result;
+    free(output);
+    return OVNHA_OK;
 }

@@ -5,6 +5,7 @@
 #include "libovnha/protocol/repl_state.h"
 
 #include "agent/base/context.h"
+#include "libovnha/rules/job_facts.h"
 
 /* The agent's part of `ovnha reinit`: a start that begins with empty databases.
  *
@@ -24,10 +25,19 @@
 const char *ovnha_reinit_objection(const char *node, const char *promoted,
                                    const struct ovnha_repl_state *record);
 
-/* Carries out a request, if there is one and no server runs.  *moved: the facts are out
- * of date.  After a failure the request remains, and no server must be started. */
-enum ovnha_result ovnha_reinit_before_start(const struct ovnha_context *context,
-                                            const struct ovnha_facts *facts, bool *moved,
-                                            struct ovnha_err *err) OVNHA_MUST_USE;
+/* Sets facts->reinit, if the action could carry out a request. */
+void ovnha_reinit_gather(const struct ovnha_context *context, struct ovnha_job_facts *facts);
+
+#define OVNHA_REINIT_PATHS_SIZE (((size_t)OVNHA_DB_MAX + 2) * 2 * OVNHA_PATH_SIZE)
+
+/* Moves the files for request `id`, and appends a space and each new path to `paths`. */
+enum ovnha_result ovnha_reinit_move_files(const struct ovnha_context *context,
+                                          const char *id, char paths[OVNHA_REINIT_PATHS_SIZE],
+                                          struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* Publishes the result, and deletes the request.  After a failure the request remains. */
+enum ovnha_result ovnha_reinit_finish(const struct ovnha_context *context, const char *id,
+                                      const char *outcome, const char *details,
+                                      struct ovnha_err *err) OVNHA_MUST_USE;
 
 #endif

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Decides whether a schema conversion may stand. */
+/* Compares a converted database file with its original. */
 #include "conversion_check.h"
 
 #include <limits.h>
@@ -9,11 +9,16 @@
 
 #include <ovnha/saved_copy.h>
 #include <ovnha/schema.h>
+#include <ovnha/text.h>
 
 #include "agent/base/log.h"
 #include "agent/host/database/installed_schema.h"
+#include "conversion.h"
 #include "libovnha/copies/conversion_loss.h"
 #include "libovnha/copies/kept_files.h"
+
+/* Of the time that is left for a start.  The rest is for undoing the conversion. */
+#define MEASURE_PERCENT 80
 
 struct conversion {
     const char *database;
@@ -34,26 +39,6 @@ static bool find_files(const struct ovnha_context *context, size_t i,
     return stat(c->original, &before) == 0 &&
            (stat(c->converted, &now) != 0 || now.st_dev != before.st_dev ||
             now.st_ino != before.st_ino);
-}
-
-static enum ovnha_result refuse_restart(const char *database, const char *from,
-                                        const char *to, struct ovnha_err *err)
-{
-    return ovnha_fail(err, OVNHA_ERR_REFUSED,
-                      OVNHA_PACKAGE_MISMATCH ": a restart in place does not convert %s "
-                                             "from schema %s to %s",
-                      database, from, to);
-}
-
-enum ovnha_result ovnha_conversion_check_restart(const struct ovnha_context *context,
-                                                 size_t i, struct ovnha_err *err)
-{
-    struct ovnha_schema_mismatch mismatch;
-
-    return ovnha_installed_schema_differs(context, i, &mismatch)
-               ? refuse_restart(context->params.settings.db[i].database->name,
-                                mismatch.in_use, mismatch.installed, err)
-               : OVNHA_OK;
 }
 
 static enum ovnha_result measure_loss(const struct conversion *c,
@@ -78,83 +63,65 @@ static enum ovnha_result measure_loss(const struct conversion *c,
 }
 
 /* Pacemaker shows 128 characters, so the next step comes last. */
-static enum ovnha_result check_data(const struct conversion *c, ovnha_msec deadline,
-                                    struct ovnha_err *err)
+static void describe_loss(const struct conversion *c, ovnha_msec deadline,
+                          struct ovnha_conversion_facts *facts)
 {
-    const char *from = ovnha_schema_version(c->from), *to = ovnha_schema_version(c->to);
     struct ovnha_conversion_loss loss;
-    const enum ovnha_result result = measure_loss(c, &loss, deadline, err);
+    struct ovnha_err err = {""};
 
-    if (result != OVNHA_OK) {
-        ovnha_err_wrap(err,
+    if (measure_loss(c, &loss, deadline, &err) != OVNHA_OK) {
+        ovnha_err_wrap(&err,
                        OVNHA_PACKAGE_MISMATCH
                        ": cannot verify the conversion of %s from schema %s to %s",
-                       c->database, from, to);
-        return result;
+                       c->database, facts->from, facts->to);
+        facts->problem = err;
+        return;
     }
     const struct ovnha_dropped *dropped = loss.rows.n ? &loss.rows : &loss.values;
     const size_t n = dropped->n;
 
-    return n == 0 ? OVNHA_OK
-                  : ovnha_fail(err, OVNHA_ERR_REFUSED,
-                               OVNHA_PACKAGE_MISMATCH
-                               ": converting %s from schema %s to %s would drop %zu %s%s "
-                               "(%s); reinstall the previous OVN version",
-                               c->database, from, to, n, loss.rows.n ? "row" : "value",
-                               n == 1 ? "" : "s", dropped->first);
+    if (n > 0) {
+        (void)!ovnha_fail(&facts->problem, OVNHA_ERR_REFUSED,
+                 OVNHA_PACKAGE_MISMATCH
+                 ": converting %s from schema %s to %s would drop %zu %s%s "
+                 "(%s); reinstall the previous OVN version",
+                 c->database, facts->from, facts->to, n, loss.rows.n ? "row" : "value",
+                 n == 1 ? "" : "s", dropped->first);
+    }
 }
 
-static void log_upgrade(const struct conversion *c)
+/* The caller releases the schemas in `c`, even after a failure. */
+static bool read_schemas(struct conversion *c, struct ovnha_err *err)
+{
+    return ovnha_saved_copy_schema(c->original, &c->from, err) == OVNHA_OK &&
+           ovnha_saved_copy_schema(c->converted, &c->to, err) == OVNHA_OK;
+}
+
+static void log_upgrade(struct conversion *c)
 {
     char names[OVNHA_ERR_SIZE];
 
-    if (ovnha_schema_removed(c->from, c->to, names, sizeof names)) {
+    if (read_schemas(c, NULL) && ovnha_schema_removed(c->from, c->to, names, sizeof names)) {
         ovnha_log(LOG_WARNING, "%s: the upgrade from schema %s to %s removes %s",
                   c->database, ovnha_schema_version(c->from), ovnha_schema_version(c->to),
                   names);
     }
 }
 
-static enum ovnha_result decide(const struct conversion *c, bool in_place,
-                                ovnha_msec deadline, struct ovnha_err *err)
+static void compare_schemas(struct conversion *c, struct ovnha_conversion_facts *facts)
 {
-    if (json_equal(c->from, c->to)) {
-        return OVNHA_OK;
-    }
-    if (in_place) {
-        return refuse_restart(c->database, ovnha_schema_version(c->from),
-                              ovnha_schema_version(c->to), err);
-    }
-    if (ovnha_schema_change(c->from, c->to) != OVNHA_SCHEMA_UPGRADED) {
-        return check_data(c, deadline, err);
-    }
-    log_upgrade(c);
-    return OVNHA_OK;
-}
+    struct ovnha_err err;
 
-static enum ovnha_result check(struct conversion *c, bool in_place, ovnha_msec deadline,
-                               struct ovnha_err *err)
-{
-    enum ovnha_result result = ovnha_saved_copy_schema(c->original, &c->from, err);
-
-    if (result == OVNHA_OK) {
-        result = ovnha_saved_copy_schema(c->converted, &c->to, err);
+    if (!read_schemas(c, &err)) {
+        facts->kind = OVNHA_CONVERSION_UNREADABLE;
+        facts->problem = err;
+    } else if (!json_equal(c->from, c->to)) {
+        facts->kind = ovnha_schema_change(c->from, c->to) == OVNHA_SCHEMA_UPGRADED
+                          ? OVNHA_CONVERSION_UPGRADE
+                          : OVNHA_CONVERSION_OTHER;
+        ovnha_text_copy(facts->from, sizeof facts->from, ovnha_schema_version(c->from));
+        ovnha_text_copy(facts->to, sizeof facts->to, ovnha_schema_version(c->to));
     }
-    if (result == OVNHA_OK) {
-        result = decide(c, in_place, deadline, err);
-    }
-    json_decref(c->from);
-    json_decref(c->to);
-    return result;
-}
-
-enum ovnha_result ovnha_conversion_check(const struct ovnha_context *context, size_t i,
-                                         bool in_place, ovnha_msec deadline,
-                                         struct ovnha_err *err)
-{
-    struct conversion c;
-
-    return find_files(context, i, &c) ? check(&c, in_place, deadline, err) : OVNHA_OK;
 }
 
 /* Accepts the schema and the one transaction that a conversion writes.  Like the file's
@@ -195,17 +162,45 @@ static bool is_database(const char *path)
     return has_schema;
 }
 
-bool ovnha_conversion_check_rejects_leftover(const struct ovnha_context *context,
-                                             size_t i, ovnha_msec deadline)
+static void predict(const struct ovnha_conversion_check *check)
 {
-    struct conversion c;
-    struct ovnha_err err;
+    struct ovnha_conversion_facts *facts = &check->found->predicted;
+    struct ovnha_schema_mismatch mismatch;
 
-    if (!find_files(context, i, &c) || !is_database(c.original) ||
-        !is_unused(c.converted) || check(&c, false, deadline, &err) == OVNHA_OK) {
-        return false;
+    if (ovnha_installed_schema_differs(check->context, check->db, &mismatch)) {
+        facts->kind = OVNHA_CONVERSION_OTHER;
+        ovnha_text_copy(facts->from, sizeof facts->from, mismatch.in_use);
+        ovnha_text_copy(facts->to, sizeof facts->to, mismatch.installed);
     }
-    ovnha_log(LOG_WARNING, "undoing the conversion of an interrupted start: %s",
-              err.text);
-    return true;
+}
+
+void ovnha_conversion_check_run(enum ovnha_substep substep,
+                                struct ovnha_conversion_check *check)
+{
+    const struct ovnha_context *context = check->context;
+    const bool is_leftover = substep == OVNHA_SUB_CHECK_LEFTOVER;
+    struct conversion c;
+    const bool is_replaced = find_files(context, check->db, &c);
+
+    if (is_leftover || substep == OVNHA_SUB_CHECK_CONVERSION) {
+        check->latest = is_leftover ? &check->found->leftover : &check->found->converted;
+        if (ovnha_conversion_failed(context, check->db)) {
+            check->latest->kind = OVNHA_CONVERSION_EMPTIED;
+        } else if (is_replaced &&
+                   (!is_leftover || (is_database(c.original) && is_unused(c.converted)))) {
+            compare_schemas(&c, check->latest);
+        }
+    } else if (substep == OVNHA_SUB_CHECK_INSTALLED_SCHEMA) {
+        predict(check);
+    } else if (substep == OVNHA_SUB_MEASURE_LOSS) {
+        describe_loss(&c, ovnha_deadline_part(context->deadline, ovnha_now(), MEASURE_PERCENT),
+                      check->latest);
+    } else if (substep == OVNHA_SUB_REPORT_UPGRADE) {
+        log_upgrade(&c);
+    } else if (substep == OVNHA_SUB_REPORT_LEFTOVER) {
+        ovnha_log(LOG_WARNING, "undoing the conversion of an interrupted start: %s",
+                  check->found->leftover.problem.text);
+    }
+    json_decref(c.from);
+    json_decref(c.to);
 }

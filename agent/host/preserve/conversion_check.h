@@ -3,33 +3,23 @@
 #define OVNHA_AGENT_HOST_CONVERSION_CHECK_H
 
 #include "agent/base/context.h"
+#include "libovnha/rules/substeps.h"
 
-/* Decides whether the schema conversion that ovn-ctl performs at a start may stand.
- *
- *   - A restart in place never converts: another node takes over instead.
- *   - An upgrade (a higher schema version) may drop what the new schema has removed.
- *   - Any other conversion must keep every row and every value.
- *
- * Only ovn-ctl knows the target schema for certain, so the check compares its result with
- * the original that conversion.h has kept.  The server is still read-only and has no
- * listener at that point.  If the check fails, the caller must undo the conversion. */
+/* Gathers the facts of a schema conversion, by comparing the database file with the
+ * original that conversion.h has kept.  libovnha/rules/server_rules.c decides whether the
+ * conversion may stand. */
 
-/* Begins each refusal.  'ovnha status' recognizes it in Pacemaker's exit reasons. */
-#define OVNHA_PACKAGE_MISMATCH "OVN package mismatch"
+/* The state of one step's checks.  The caller sets the first three members. */
+struct ovnha_conversion_check {
+    const struct ovnha_context *context;
+    size_t db;
+    struct ovnha_step_facts *found;
+    struct ovnha_conversion_facts *latest; /* the member of `found` that was set last */
+};
 
-/* Before a restart in place: fails if a conversion is predictable, to save its time. */
-enum ovnha_result ovnha_conversion_check_restart(const struct ovnha_context *context,
-                                                 size_t i,
-                                                 struct ovnha_err *err) OVNHA_MUST_USE;
-
-/* Between ovnha_conversion_begin() and ovnha_conversion_end(), after ovn-ctl has run.
- * Also fails if the files cannot be compared by `deadline`. */
-enum ovnha_result ovnha_conversion_check(const struct ovnha_context *context, size_t i,
-                                         bool in_place, ovnha_msec deadline,
-                                         struct ovnha_err *err) OVNHA_MUST_USE;
-
-/* Whether an earlier start was interrupted after a conversion that must be undone. */
-bool ovnha_conversion_check_rejects_leftover(const struct ovnha_context *context,
-                                             size_t i, ovnha_msec deadline);
+/* Performs a substep that checks or reports a conversion.  It changes no file.  What
+ * cannot be read or compared in time becomes the conversion's `problem`. */
+void ovnha_conversion_check_run(enum ovnha_substep substep,
+                                struct ovnha_conversion_check *check);
 
 #endif

@@ -3,11 +3,12 @@
 #include "foreign_file.h"
 
 #include <stdio.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include "agent/base/log.h"
 #include "agent/host/database/damage_report.h"
-#include "agent/host/database/open_file.h"
+#include "quarantine.h"
 #include "libovnha/base/owned_file.h"
 #include "libovnha/copies/kept_files.h"
 
@@ -58,27 +59,4 @@ void ovnha_foreign_file_release(const struct ovnha_context *context, size_t i)
     } else {
         ovnha_log(LOG_WARNING, "%s", err.text);
     }
-}
-
-enum ovnha_result ovnha_foreign_file_check_mounts(const struct ovnha_context *context,
-                                                  struct ovnha_err *err)
-{
-    enum ovnha_result result = OVNHA_OK;
-
-    for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
-        struct ovnha_open_file file = {0};
-
-        ovnha_open_file_check(context, i, &file);
-        if (file.relation != OVNHA_FILE_MOVED) {
-            continue;
-        }
-        if (file.detached[0]) {
-            ovnha_foreign_file_protect(context, i);
-        }
-        result = ovnha_fail(err, OVNHA_ERR_CONFLICT,
-                            "a mount or a directory has changed under the servers, so "
-                            "they must be restarted on the files in %s",
-                            context->database_dir);
-    }
-    return result;
 }

@@ -16,9 +16,4 @@ bool ovnha_foreign_file_protect(const struct ovnha_context *context, size_t i);
  * reported as damaged.  A failure is logged and leaves the link. */
 void ovnha_foreign_file_release(const struct ovnha_context *context, size_t i);
 
-/* Protects the files, and returns OVNHA_ERR_CONFLICT, if a server must be restarted
- * because a mount or a directory has changed. */
-enum ovnha_result ovnha_foreign_file_check_mounts(const struct ovnha_context *context,
-                                                  struct ovnha_err *err) OVNHA_MUST_USE;
-
 #endif

@@ -20,7 +20,7 @@
 #include "aside_compare.h"
 #include "agent/host/database/ask.h"
 #include "agent/host/database/database_file.h"
-#include "agent/host/operation/gather.h"
+#include "agent/host/checks/server_check.h"
 #include "libovnha/copies/content.h"
 #include "libovnha/copies/kept_copy.h"
 #include "previous_files.h"
@@ -284,7 +284,7 @@ static bool has_new_content(const struct ovnha_context *context, size_t i)
 {
     struct ovnha_server_facts server;
 
-    ovnha_gather_server(context, i, context->deadline, &server);
+    ovnha_server_check(context, i, context->deadline, &server, NULL);
     return server.answered &&
            (server.sync.state == OVNHA_SYNC_ACTIVE ||
             (server.sync.state == OVNHA_SYNC_BACKUP &&

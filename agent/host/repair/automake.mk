@@ -3,7 +3,9 @@
 
 agent_libagent_la_SOURCES += \
 	agent/host/repair/file_recovery.c \
-	agent/host/repair/file_recovery.h
+	agent/host/repair/file_recovery.h \
+	agent/host/repair/file_repair.c \
+	agent/host/repair/file_repair.h
 
 agent_libhelper_la_SOURCES += \
 	agent/host/repair/compactor.c \

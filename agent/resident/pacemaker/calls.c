@@ -8,7 +8,6 @@
 
 #include <qb/qblog.h>
 
-#include <ovnha/decide.h>
 #include <ovnha/text.h>
 
 #include "agent/resident/core.h"
@@ -115,19 +114,19 @@ static bool answer_by_last_look(struct resident *r,
                                 const struct ovnha_invocation *invocation,
                                 struct ovnha_request *request)
 {
-    struct ovnha_facts *facts = malloc(sizeof *facts);
-    struct ovnha_plan plan;
+    struct ovnha_job_facts *facts = calloc(1, sizeof *facts);
+    struct ovnha_job_plan plan;
     bool is_in_order = false;
 
     if (facts && !invocation->is_probe && is_fresh(r) && !ovnha_storage_has_moved(r)) {
-        take_what_is_known(r, invocation, facts);
-        ovnha_gather_rows(r->context, ovnha_deadline_after(ovnha_now(), ROWS_MS), facts);
-        ovnha_decide(facts, &plan);
-        is_in_order = !ovnha_facts_wanted(facts) && plan.n_steps == 0 && !plan.reason[0];
+        take_what_is_known(r, invocation, &facts->base);
+        ovnha_gather_rows(r->context, ovnha_deadline_after(ovnha_now(), ROWS_MS), &facts->base);
+        ovnha_job_decide(facts, &plan);
+        is_in_order = !ovnha_facts_wanted(&facts->base) && plan.base.n_steps == 0 && !plan.base.reason[0];
     }
     free(facts);
     if (is_in_order) {
-        reply(request, ovnha_ocf_from_outcome(plan.outcome), "");
+        reply(request, ovnha_ocf_from_outcome(plan.base.outcome), "");
     }
     return is_in_order;
 }
@@ -138,16 +137,16 @@ static void say_how_it_is(const struct resident *r,
                           const struct ovnha_invocation *invocation,
                           struct ovnha_request *request)
 {
-    struct ovnha_facts *facts = malloc(sizeof *facts);
-    struct ovnha_plan plan;
+    struct ovnha_job_facts *facts = calloc(1, sizeof *facts);
+    struct ovnha_job_plan plan;
 
     if (!facts) {
         ovnha_request_refuse(request, "out of memory");
         return;
     }
-    take_what_is_known(r, invocation, facts);
-    ovnha_decide(facts, &plan);
-    reply(request, ovnha_ocf_from_outcome(plan.outcome), plan.reason);
+    take_what_is_known(r, invocation, &facts->base);
+    ovnha_job_decide(facts, &plan);
+    reply(request, ovnha_ocf_from_outcome(plan.base.outcome), plan.base.reason);
     free(facts);
 }
 
@@ -293,7 +292,7 @@ static void answer_first(struct resident *r, const struct ovnha_operation *opera
         return; /* the next turn sees to what has died, and then begins it again */
     }
     reply(take_request(r, 0), operation->answer.code, operation->answer.reason);
-    if (operation->action != OVNHA_MONITOR || operation->facts.probe) {
+    if (operation->action != OVNHA_MONITOR || operation->facts.base.probe) {
         ovnha_resident_publish_anew(r);
     }
 }

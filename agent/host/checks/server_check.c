@@ -1,0 +1,111 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Checks one server's process and role. */
+#include "server_check.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <ovnha/text.h>
+#include <ovnha/unixctl.h>
+
+#include "agent/base/log.h"
+
+/* What a server is asked, in one go. */
+enum { SYNC_STATUS, REMOTES, CLUSTER, QUESTIONS_N };
+
+/* By the connection by which it was found, which ends here; there is none when its
+ * backlog was full then.  The last question is refused by all but a member of a RAFT
+ * cluster. */
+static enum ovnha_result ask_server(const char *control, struct ovnha_unixctl *ctl,
+                                    const char *schema, ovnha_msec deadline,
+                                    char *replies[QUESTIONS_N], struct ovnha_err *err)
+{
+    const struct ovnha_unixctl_command commands[QUESTIONS_N] = {
+        [SYNC_STATUS] = {.method = "ovsdb-server/sync-status"},
+        [REMOTES] = {.method = "ovsdb-server/list-remotes"},
+        [CLUSTER] = {.method = "cluster/status", .args = {schema}},
+    };
+    enum ovnha_result result =
+        ctl ? OVNHA_OK : ovnha_unixctl_open(control, deadline, &ctl, err);
+
+    if (result == OVNHA_OK) {
+        result = ovnha_unixctl_run(ctl, commands, QUESTIONS_N, replies, deadline, err);
+    }
+    ovnha_unixctl_close(ctl);
+    return result == OVNHA_ERR_REFUSED && replies[SYNC_STATUS] && replies[REMOTES]
+               ? OVNHA_OK
+               : result;
+}
+
+/* Of one whose time cannot be read, it stands still. */
+static uint64_t cpu_time_of(pid_t pid)
+{
+    uint64_t ticks;
+    struct ovnha_err err;
+
+    if (ovnha_stall_cpu_time(pid, &ticks, &err) != OVNHA_OK) {
+        ovnha_log(LOG_DEBUG, "%s", err.text);
+    }
+    return ticks;
+}
+
+/* While it was asked it did not answer; did it do anything? */
+static void look_at_silent(struct ovnha_server_facts *server, uint64_t cpu,
+                           ovnha_msec asked_at)
+{
+    if (server->presence == OVNHA_PRESENCE_RUNNING && server->pid > 0) {
+        (void)ovnha_stall_step(&server->stall, server->pid, cpu, asked_at);
+        server->stalled = ovnha_stall_step(&server->stall, server->pid,
+                                           cpu_time_of(server->pid), ovnha_now());
+    }
+}
+
+void ovnha_server_check(const struct ovnha_context *context, size_t i, ovnha_msec deadline,
+                        struct ovnha_server_facts *server, char **remotes)
+{
+    const struct ovnha_db_settings *db = &context->params.settings.db[i];
+    const struct ovnha_daemon_paths paths = ovnha_context_server(context, i);
+    struct ovnha_daemon daemon;
+    struct ovnha_unixctl *ctl;
+    struct ovnha_err err = {""};
+    char *replies[QUESTIONS_N] = {NULL};
+    enum ovnha_result result = ovnha_daemon_look_and_stay(&paths, &daemon, &ctl, &err);
+    const uint64_t cpu = daemon.pid > 0 ? cpu_time_of(daemon.pid) : 0;
+    const ovnha_msec asked_at = ovnha_now();
+
+    memset(server, 0, sizeof *server);
+    server->presence = daemon.presence;
+    server->pid = daemon.pid;
+    server->stale_pidfile = daemon.stale_pidfile;
+    server->restarting = daemon.restarting;
+    if (result == OVNHA_OK && daemon.presence == OVNHA_PRESENCE_RUNNING) {
+        result =
+            ask_server(paths.control, ctl, db->database->schema, deadline, replies, &err);
+        if (result == OVNHA_OK && !replies[CLUSTER]) {
+            result = ovnha_sync_status_parse(replies[SYNC_STATUS], &server->sync, &err);
+            server->answered = result == OVNHA_OK;
+        }
+    }
+    if (result != OVNHA_OK) {
+        ovnha_text_copy(server->trouble, sizeof server->trouble, err.text);
+    }
+    if (replies[CLUSTER]) {
+        /* To have it follow another server would empty the whole cluster: the reset that
+         * a replica begins with is a transaction like any other there. */
+        server->presence = OVNHA_PRESENCE_FOREIGN;
+        ovnha_text_copy(server->trouble, sizeof server->trouble,
+                        "it is a Raft cluster member: convert it first, see ovnha's "
+                        "doc/migration.md");
+    } else if (!server->answered) {
+        server->hung_up = result == OVNHA_ERR_LOST || result == OVNHA_ERR_UNAVAILABLE;
+        look_at_silent(server, cpu, asked_at);
+    }
+    if (remotes && server->answered) {
+        *remotes = replies[REMOTES];
+        replies[REMOTES] = NULL;
+    }
+    for (size_t n = 0; n < QUESTIONS_N; n++) {
+        free(replies[n]);
+    }
+}

@@ -1,0 +1,101 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Executes a step as the substeps that the rules choose for it. */
+#include "execute_substeps.h"
+
+#include "agent/host/service/gate_process.h"
+#include "libovnha/rules/step_plan.h"
+
+static enum ovnha_result allow_writes(struct step_run *s, struct ovnha_err *err)
+{
+    return ovnha_execute_allow_writes(s->x, err);
+}
+
+static enum ovnha_result check_conversion(struct step_run *s, struct ovnha_err *err)
+{
+    (void)err;
+    ovnha_conversion_check_run(s->substep, &s->conversion);
+    return OVNHA_OK;
+}
+
+static enum ovnha_result repair(struct step_run *s, struct ovnha_err *err)
+{
+    return ovnha_file_repair_run(s->substep, &s->repair, err);
+}
+
+static substep_function *const functions[OVNHA_SUBSTEPS_N] = {
+    [OVNHA_SUB_WRITE_ROWS] = ovnha_substep_write_rows,
+    [OVNHA_SUB_REPAIR_ROWS] = ovnha_substep_repair_rows,
+    [OVNHA_SUB_CHECK_CLIENTS] = ovnha_substep_check_clients,
+    [OVNHA_SUB_OPEN_PORT] = ovnha_substep_open_port,
+    [OVNHA_SUB_CLOSE_PORT] = ovnha_substep_close_port,
+    [OVNHA_SUB_ATTACH_REPLICAS] = ovnha_substep_attach_replicas,
+    [OVNHA_SUB_UPDATE_REPLICAS] = ovnha_substep_update_replicas,
+    [OVNHA_SUB_CLOSE_BYPASSES] = ovnha_substep_close_bypasses,
+    [OVNHA_SUB_CHECK_OPEN_FILE] = ovnha_substep_check_open_file,
+    [OVNHA_SUB_ALLOW_WRITES] = allow_writes,
+    [OVNHA_SUB_OPEN_BACKENDS] = ovnha_substep_open_backends,
+    [OVNHA_SUB_CLOSE_BACKENDS] = ovnha_substep_close_backends,
+    [OVNHA_SUB_START_GATE] = ovnha_substep_start_gate,
+    [OVNHA_SUB_RESTART_GATE] = ovnha_substep_restart_gate,
+    [OVNHA_SUB_DRAIN_GATE] = ovnha_substep_drain_gate,
+    [OVNHA_SUB_STOP_GATE] = ovnha_substep_stop_gate,
+    [OVNHA_SUB_STOP_GATE_FIRST] = ovnha_substep_stop_gate_first,
+    [OVNHA_SUB_FIND_SERVER] = ovnha_substep_find_server,
+    [OVNHA_SUB_GIVE_FILE] = ovnha_substep_give_file,
+    [OVNHA_SUB_CHECK_FORMAT] = ovnha_substep_check_format,
+    [OVNHA_SUB_LAUNCH] = ovnha_substep_launch,
+    [OVNHA_SUB_CONFIRM_START] = ovnha_substep_confirm_start,
+    [OVNHA_SUB_KEEP_OPEN_FILE] = ovnha_substep_keep_open_file,
+    [OVNHA_SUB_END_SERVER] = ovnha_substep_end_server,
+    [OVNHA_SUB_CHECK_LEFTOVER] = check_conversion,
+    [OVNHA_SUB_REPORT_LEFTOVER] = check_conversion,
+    [OVNHA_SUB_CHECK_INSTALLED_SCHEMA] = check_conversion,
+    [OVNHA_SUB_KEEP_ORIGINAL] = ovnha_substep_keep_original,
+    [OVNHA_SUB_CHECK_CONVERSION] = check_conversion,
+    [OVNHA_SUB_MEASURE_LOSS] = check_conversion,
+    [OVNHA_SUB_REPORT_UPGRADE] = check_conversion,
+    [OVNHA_SUB_UNDO_CONVERSION] = ovnha_substep_undo_conversion,
+    [OVNHA_SUB_END_CONVERSION] = ovnha_substep_end_conversion,
+    [OVNHA_SUB_VERIFY_FILE] = repair,
+    [OVNHA_SUB_NOTE_TORN] = repair,
+    [OVNHA_SUB_TRIM_TAIL] = repair,
+    [OVNHA_SUB_CUT_TAIL] = repair,
+    [OVNHA_SUB_REPORT_DAMAGE] = repair,
+    [OVNHA_SUB_BAN] = repair,
+    [OVNHA_SUB_CUT_DAMAGE] = repair,
+    [OVNHA_SUB_CHECK_LOG] = repair,
+    [OVNHA_SUB_PRESERVE_FILE] = repair,
+    [OVNHA_SUB_CHECK_ONLY_COPY] = repair,
+    [OVNHA_SUB_VERIFY_OPEN_FILE] = repair,
+    [OVNHA_SUB_REWRITE_FILE] = repair,
+};
+
+static enum ovnha_result run_substep(enum ovnha_substep kind, void *aux,
+                                     struct ovnha_err *err)
+{
+    struct step_run *s = aux;
+
+    s->substep = kind;
+    return functions[kind](s, err);
+}
+
+enum ovnha_result ovnha_step_by_substeps(struct execution *x, struct ovnha_err *err)
+{
+    const struct ovnha_context *context = x->context;
+    const size_t db = x->step->db;
+    struct step_run s = {
+        .x = x,
+        .context = context,
+        .db = db,
+        .found = {.synchronous = ovnha_params_is_synchronous(&context->params, db),
+                  .has_gate = ovnha_gate_is_wanted(context, db),
+                  .path = context->paths.file[db]},
+        .conversion = {.context = context, .db = db, .found = &s.found},
+        .repair = {.context = context, .db = db, .facts = x->facts, .found = &s.found},
+    };
+    const enum ovnha_result result =
+        ovnha_step_run(x->facts, x->step, &s.found, run_substep, &s, err);
+
+    ovnha_gate_config_clear(&s.gate);
+    return result;
+}

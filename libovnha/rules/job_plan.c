@@ -1,0 +1,227 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Plans a job: whether it is refused, what is prepared, and the role change. */
+#include "job_plan.h"
+
+#include <string.h>
+
+#include <ovnha/condition.h>
+#include <ovnha/recovery.h>
+#include <ovnha/text.h>
+
+#include "decide_steps.h"
+#include "forced_promotion.h"
+#include "mixed_guard_rule.h"
+#include "reinit_rule.h"
+
+static bool is_recurring_monitor(const struct ovnha_facts *facts)
+{
+    return facts->action == OVNHA_MONITOR && !facts->probe;
+}
+
+static void prepare(struct ovnha_job_plan *plan, enum ovnha_preparation preparation)
+{
+    plan->preparation[plan->n_preparations++] = preparation;
+}
+
+/*
+ * Refusals.  They have no steps, so the instance keeps its sessions and its score.
+ */
+
+bool ovnha_job_wants_mounts(enum ovnha_action action, bool is_probe)
+{
+    return action == OVNHA_PROMOTE || (action == OVNHA_MONITOR && !is_probe);
+}
+
+/* The failure makes Pacemaker restart the instance on the files that are mounted now. */
+static bool refuse_moved_files(const struct ovnha_job_facts *facts,
+                               struct ovnha_job_plan *plan)
+{
+    const struct ovnha_facts *base = &facts->base;
+
+    if (!ovnha_job_wants_mounts(base->action, base->probe) || !facts->moved_directory[0]) {
+        return false;
+    }
+    prepare(plan, OVNHA_PREPARE_PROTECT_FILES);
+    ovnha_plan_end(&plan->base,
+                   base->action == OVNHA_MONITOR && base->expected == OVNHA_ROLE_ACTIVE
+                       ? OVNHA_OUTCOME_FAILED_PROMOTED
+                       : OVNHA_OUTCOME_FAILED,
+                   "a mount or a directory has changed under the servers, so they must "
+                   "be restarted on the files in %s",
+                   facts->moved_directory);
+    return true;
+}
+
+/* Only the daemon releases what a gate holds.  Pacemaker does not always restart an
+ * instance for a new parameter, so the check at its start is not enough. */
+static bool refuse_unguarded_gate(const struct ovnha_job_facts *facts,
+                                  struct ovnha_plan *plan)
+{
+    const struct ovnha_facts *base = &facts->base;
+    const bool monitors_active =
+        is_recurring_monitor(base) && ovnha_condition(base) == OVNHA_COPY_ACTIVE;
+
+    if (!facts->synchronous || ovnha_facts_guarded(base) ||
+        (base->action != OVNHA_PROMOTE && base->action != OVNHA_RELOAD &&
+         !monitors_active)) {
+        return false;
+    }
+    ovnha_plan_end(plan,
+                   monitors_active ? OVNHA_OUTCOME_FAILED_PROMOTED : OVNHA_OUTCOME_FAILED,
+                   "synchronous requires a guarded instance: run it on a cluster node "
+                   "or in a bundle with the cluster proxy, or remove synchronous");
+    return true;
+}
+
+/*
+ * The role change.
+ */
+
+static bool lacks_northd(const struct ovnha_facts *facts)
+{
+    return is_recurring_monitor(facts) && facts->memory.northd &&
+           !facts->memory.northd_paused && facts->northd == OVNHA_NORTHD_ABSENT &&
+           ovnha_condition(facts) == OVNHA_COPY_ACTIVE;
+}
+
+/* The daemon handles a crash first, once in an operation.  A dead server's file has the
+ * acknowledged writes, which the replicas can get when it runs again.  And Pacemaker
+ * would keep a monitor's failure long after the recovery. */
+static bool awaits_daemon(const struct ovnha_job_facts *facts)
+{
+    const struct ovnha_facts *base = &facts->base;
+    const bool asks = base->action == OVNHA_MONITOR || base->action == OVNHA_DEMOTE;
+
+    return base->helper_runs == OVNHA_YES && !facts->has_recovered &&
+           ((asks && ovnha_facts_guarded(base) && ovnha_recovery_is_due(base)) ||
+            lacks_northd(base));
+}
+
+static void plan_role_change(const struct ovnha_job_facts *facts, struct ovnha_plan *plan)
+{
+    struct ovnha_facts judged = facts->base;
+
+    ovnha_mixed_guard_judge(facts, &judged.lineage);
+    ovnha_decide_steps(&judged, plan);
+    ovnha_forced_promotion_add_failure_steps(facts, plan);
+}
+
+static void plan_unless_refused(const struct ovnha_job_facts *facts,
+                                struct ovnha_job_plan *plan)
+{
+    memset(plan, 0, sizeof *plan);
+    if (facts->guard.is_new) {
+        prepare(plan, OVNHA_PREPARE_SAVE_GUARD_CHECK);
+    }
+    if (refuse_moved_files(facts, plan)) {
+        return;
+    }
+    plan->awaits_daemon = awaits_daemon(facts);
+    if (!refuse_unguarded_gate(facts, &plan->base) &&
+        !ovnha_forced_promotion_refuse(facts, &plan->base)) {
+        plan_role_change(facts, &plan->base);
+    }
+}
+
+/*
+ * Gates.
+ */
+
+/* Once a generation is open, the other nodes are out of sync and cannot take over.  The
+ * gates that start after that must therefore be checked before the first step. */
+static unsigned find_late_gates(const struct ovnha_plan *plan)
+{
+    bool is_open = false;
+    unsigned dbs = 0;
+
+    for (size_t k = 0; k < plan->n_steps; k++) {
+        is_open = is_open || plan->step[k].kind == OVNHA_STEP_RECORD_OPEN;
+        if (is_open && plan->step[k].kind == OVNHA_STEP_OPEN_CLIENTS) {
+            dbs |= 1U << plan->step[k].db;
+        }
+    }
+    return dbs;
+}
+
+unsigned ovnha_job_wants_gate_checks(const struct ovnha_job_facts *facts)
+{
+    struct ovnha_job_plan plan;
+
+    if (!facts->synchronous) {
+        return 0;
+    }
+    plan_unless_refused(facts, &plan);
+    return find_late_gates(&plan.base);
+}
+
+static void refuse_obstructed_gate(const struct ovnha_job_facts *facts,
+                                   struct ovnha_plan *plan)
+{
+    const unsigned dbs = find_late_gates(plan);
+
+    for (size_t i = 0; i < facts->base.settings.n_dbs; i++) {
+        if (dbs & 1U << i && facts->db[i].gate_obstacle.text[0]) {
+            ovnha_plan_init(plan);
+            ovnha_plan_end(plan, OVNHA_OUTCOME_FAILED, "%s",
+                           facts->db[i].gate_obstacle.text);
+            return;
+        }
+    }
+}
+
+/*
+ * The whole plan.
+ */
+
+static void plan_reinit(const struct ovnha_job_facts *facts, struct ovnha_job_plan *plan)
+{
+    if (!ovnha_reinit_is_possible(&facts->base) || !facts->reinit.request[0]) {
+        return;
+    }
+    const char *objection = ovnha_reinit_start_objection(facts);
+
+    if (objection) {
+        ovnha_text_copy(plan->objection, sizeof plan->objection, objection);
+        prepare(plan, OVNHA_PREPARE_REFUSE_REINIT);
+    } else {
+        prepare(plan, OVNHA_PREPARE_MOVE_FILES);
+        prepare(plan, OVNHA_PREPARE_FINISH_REINIT);
+    }
+}
+
+void ovnha_job_decide(const struct ovnha_job_facts *facts, struct ovnha_job_plan *plan)
+{
+    plan_unless_refused(facts, plan);
+    refuse_obstructed_gate(facts, &plan->base);
+    plan_reinit(facts, plan);
+}
+
+static const struct {
+    const char *name;
+    bool tolerated;
+} preparations[OVNHA_PREPARATIONS_N] = {
+    [OVNHA_PREPARE_SAVE_GUARD_CHECK] = {"save-guard-check", true},
+    [OVNHA_PREPARE_PROTECT_FILES] = {"protect-files", true},
+    [OVNHA_PREPARE_MOVE_FILES] = {"move-files", false},
+    [OVNHA_PREPARE_FINISH_REINIT] = {"finish-reinit", false},
+    [OVNHA_PREPARE_REFUSE_REINIT] = {"refuse-reinit", true},
+};
+
+const char *ovnha_preparation_to_str(enum ovnha_preparation preparation)
+{
+    return preparations[preparation].name;
+}
+
+enum ovnha_result ovnha_job_prepare(const struct ovnha_job_plan *plan,
+                                    ovnha_preparation_run *run, void *aux,
+                                    struct ovnha_err *err)
+{
+    for (size_t k = 0; k < plan->n_preparations; k++) {
+        const enum ovnha_result result = run(plan->preparation[k], aux, err);
+
+        if (result != OVNHA_OK && !preparations[plan->preparation[k]].tolerated) {
+            return result;
+        }
+    }
+    return OVNHA_OK;
+}

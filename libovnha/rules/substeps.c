@@ -1,0 +1,81 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Lists of substeps, and their names. */
+#include "substeps.h"
+
+#include <assert.h>
+#include <stdarg.h>
+#include <stdio.h>
+
+void ovnha_substeps_add(struct ovnha_substeps *list, enum ovnha_substep kind)
+{
+    assert(list->n < OVNHA_SUBSTEPS_MAX);
+    list->item[list->n++] = (struct ovnha_substep_item){.kind = kind};
+}
+
+void ovnha_substeps_add_continuing(struct ovnha_substeps *list, enum ovnha_substep kind)
+{
+    ovnha_substeps_add(list, kind);
+    list->item[list->n - 1].continues = true;
+}
+
+void ovnha_substeps_refuse(struct ovnha_substeps *list, const char *format, ...)
+{
+    va_list args;
+
+    va_start(args, format);
+    vsnprintf(list->refusal.text, sizeof list->refusal.text, format, args);
+    va_end(args);
+}
+
+const char *ovnha_substep_to_str(enum ovnha_substep kind)
+{
+    static const char *const names[OVNHA_SUBSTEPS_N] = {
+        [OVNHA_SUB_WRITE_ROWS] = "write-rows",
+        [OVNHA_SUB_REPAIR_ROWS] = "repair-rows",
+        [OVNHA_SUB_CHECK_CLIENTS] = "check-clients",
+        [OVNHA_SUB_OPEN_PORT] = "open-port",
+        [OVNHA_SUB_CLOSE_PORT] = "close-port",
+        [OVNHA_SUB_ATTACH_REPLICAS] = "attach-replicas",
+        [OVNHA_SUB_UPDATE_REPLICAS] = "update-replicas",
+        [OVNHA_SUB_CLOSE_BYPASSES] = "close-bypasses",
+        [OVNHA_SUB_CHECK_OPEN_FILE] = "check-open-file",
+        [OVNHA_SUB_ALLOW_WRITES] = "allow-writes",
+        [OVNHA_SUB_OPEN_BACKENDS] = "open-backends",
+        [OVNHA_SUB_CLOSE_BACKENDS] = "close-backends",
+        [OVNHA_SUB_START_GATE] = "start-gate",
+        [OVNHA_SUB_RESTART_GATE] = "restart-gate",
+        [OVNHA_SUB_DRAIN_GATE] = "drain-gate",
+        [OVNHA_SUB_STOP_GATE] = "stop-gate",
+        [OVNHA_SUB_STOP_GATE_FIRST] = "stop-gate-first",
+        [OVNHA_SUB_FIND_SERVER] = "find-server",
+        [OVNHA_SUB_GIVE_FILE] = "give-file",
+        [OVNHA_SUB_CHECK_FORMAT] = "check-format",
+        [OVNHA_SUB_LAUNCH] = "launch",
+        [OVNHA_SUB_CONFIRM_START] = "confirm-start",
+        [OVNHA_SUB_KEEP_OPEN_FILE] = "keep-open-file",
+        [OVNHA_SUB_END_SERVER] = "end-server",
+        [OVNHA_SUB_CHECK_LEFTOVER] = "check-leftover",
+        [OVNHA_SUB_REPORT_LEFTOVER] = "report-leftover",
+        [OVNHA_SUB_CHECK_INSTALLED_SCHEMA] = "check-installed-schema",
+        [OVNHA_SUB_KEEP_ORIGINAL] = "keep-original",
+        [OVNHA_SUB_CHECK_CONVERSION] = "check-conversion",
+        [OVNHA_SUB_MEASURE_LOSS] = "measure-loss",
+        [OVNHA_SUB_REPORT_UPGRADE] = "report-upgrade",
+        [OVNHA_SUB_UNDO_CONVERSION] = "undo-conversion",
+        [OVNHA_SUB_END_CONVERSION] = "end-conversion",
+        [OVNHA_SUB_VERIFY_FILE] = "verify-file",
+        [OVNHA_SUB_NOTE_TORN] = "note-torn",
+        [OVNHA_SUB_TRIM_TAIL] = "trim-tail",
+        [OVNHA_SUB_CUT_TAIL] = "cut-tail",
+        [OVNHA_SUB_REPORT_DAMAGE] = "report-damage",
+        [OVNHA_SUB_BAN] = "ban",
+        [OVNHA_SUB_CUT_DAMAGE] = "cut-damage",
+        [OVNHA_SUB_CHECK_LOG] = "check-log",
+        [OVNHA_SUB_PRESERVE_FILE] = "preserve-file",
+        [OVNHA_SUB_CHECK_ONLY_COPY] = "check-only-copy",
+        [OVNHA_SUB_VERIFY_OPEN_FILE] = "verify-open-file",
+        [OVNHA_SUB_REWRITE_FILE] = "rewrite-file",
+    };
+
+    return names[kind];
+}

@@ -17,6 +17,8 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/rules/facts_wanted.c \
 	libovnha/rules/forced_promotion.c \
 	libovnha/rules/forced_promotion.h \
+	libovnha/rules/gate_tasks.c \
+	libovnha/rules/gate_tasks.h \
 	libovnha/rules/gated_rows.c \
 	libovnha/rules/gated_rows.h \
 	libovnha/rules/job_facts.h \

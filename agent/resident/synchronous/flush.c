@@ -11,9 +11,7 @@
 #include "agent/resident/core.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/roles.h"
-
-/* Clients do not wait longer for a disk that hangs. */
-#define FLUSH_MS 5000
+#include "libovnha/rules/gate_tasks.h"
 
 static void flushed(json_t *report, void *aux)
 {
@@ -43,21 +41,6 @@ static bool all_gates_hold(const struct resident *r)
     return true;
 }
 
-/* In strict mode, the removal would release no client, and would discard the only copy
- * that is known to be complete.  An unmanaged resource cannot fail over to that copy. */
-static void give_up(struct resident *r)
-{
-    if (r->context->params.synchronous_strict && ovnha_resident_is_managed(r)) {
-        ovnha_resident_turn_read_only(
-            r,
-            "the databases could not be synced to disk, and synchronous_strict is set");
-    } else {
-        qb_log(LOG_ERR, "removing the last replica although the databases could not be "
-                        "synced to disk");
-        r->synchronous->flush.is_done = true;
-    }
-}
-
 bool ovnha_synchronous_delays_removal(struct resident *r, bool is_due)
 {
     struct resident_flush *flush = &r->synchronous->flush;
@@ -67,15 +50,35 @@ bool ovnha_synchronous_delays_removal(struct resident *r, bool is_due)
         *flush = (struct resident_flush){.since = 0};
         return false;
     }
-    const bool is_overdue = ovnha_resident_lasts(&flush->since, true, FLUSH_MS);
+    const ovnha_msec now = ovnha_now();
 
-    if (flush->is_done) {
-        return false;
-    }
-    if (is_overdue || flush->has_failed) {
-        give_up(r);
-    } else if (!flush->task && all_gates_hold(r)) {
+    flush->since = flush->since ? flush->since : now;
+    const struct ovnha_flush_facts facts = {.now = now,
+                                            .since = flush->since,
+                                            .is_running = flush->task != NULL,
+                                            .is_done = flush->is_done,
+                                            .has_failed = flush->has_failed,
+                                            .all_gates_hold = all_gates_hold(r),
+                                            .strict = r->context->params.synchronous_strict,
+                                            .is_managed = ovnha_resident_is_managed(r)};
+
+    switch (ovnha_flush_decide(&facts)) {
+    case OVNHA_FLUSH_START:
         flush->task = ovnha_gate_task_start(r, GATE_TASK_FLUSH, 0, flushed, r);
+        break;
+    case OVNHA_FLUSH_REMOVE_UNFLUSHED:
+        qb_log(LOG_ERR, "removing the last replica although the databases could not be "
+                        "synced to disk");
+        flush->is_done = true;
+        break;
+    case OVNHA_FLUSH_TURN_READ_ONLY:
+        ovnha_resident_turn_read_only(
+            r,
+            "the databases could not be synced to disk, and synchronous_strict is set");
+        break;
+    case OVNHA_FLUSH_WAIT:
+    case OVNHA_FLUSH_REMOVE:
+        break;
     }
     return !flush->is_done;
 }

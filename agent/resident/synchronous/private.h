@@ -8,14 +8,14 @@
 #include "gate_status.h"
 #include "gate_task.h"
 #include "libovnha/protocol/awaited.h"
+#include "libovnha/protocol/standing.h"
 
 /* Only the files in this directory, and tests, include this header. */
 
 /* A gate that fails more often than this within a minute is not restarted again. */
 #define GATE_RESTARTS_MAX 5
 
-/* How long clients wait for a replica while another one keeps up. */
-#define GATE_LATE_MS 1000
+#define GATE_LATE_MS OVNHA_STANDING_LATE_MS
 
 /* The newest release of Open vSwitch whose behavior the gate was tested against. */
 #define GATE_TESTED_MAJOR 3
@@ -64,16 +64,6 @@ struct resident_gate {
     json_t *findings; /* the last report, or NULL */
 };
 
-/* A peer as a replica of this node, across all gates.  Written in replicas.c. */
-struct resident_replica {
-    enum ovnha_gate_standing standing;
-    bool is_late;       /* it keeps clients waiting */
-    ovnha_msec late_at; /* when it last began to */
-    int pause_ms;       /* for how long it is not awaited after that */
-    ovnha_msec debt_ms; /* how long clients have recently waited for it alone */
-    bool is_slow;       /* from when that reaches its limit until it is 0 again */
-};
-
 /* The flush before the last replica leaves.  Written in flush.c. */
 struct resident_flush {
     ovnha_msec since; /* 0: none is due; otherwise the gates hold all output */
@@ -92,7 +82,7 @@ struct resident_readiness {
 struct resident_synchronous {
     size_t n_gates; /* 0: the mode is off */
     struct resident_gate gate[OVNHA_DB_MAX];
-    struct resident_replica replica[OVNHA_NODES_MAX];
+    struct ovnha_replica_standing replica[OVNHA_NODES_MAX]; /* written in replicas.c */
     struct ovnha_awaited awaited;
     struct resident_flush flush;
     struct resident_readiness readiness;

@@ -12,6 +12,7 @@
 
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
+#include "libovnha/rules/gate_tasks.h"
 
 #define CHECK_MS 5000
 
@@ -41,14 +42,24 @@ void ovnha_synchronous_check_readiness(struct resident *r)
     if (!ovnha_synchronous_is_on(r)) {
         return;
     }
-    if (ovnha_resident_is_promoting(r) || ovnha_resident_may_acknowledge(r)) {
-        /* The check would find this node's own gate. */
+    const struct ovnha_readiness_facts facts = {
+        .now = ovnha_now(),
+        .due_at = readiness->due_at,
+        .is_running = readiness->task != NULL,
+        .is_replica = ovnha_instance_condition(r) == OVNHA_COPY_BACKUP,
+        .may_have_gate = ovnha_resident_is_promoting(r) || ovnha_resident_may_acknowledge(r)};
+
+    switch (ovnha_readiness_decide(&facts)) {
+    case OVNHA_READINESS_RESET:
         ovnha_gate_task_abandon(readiness->task);
         *readiness = (struct resident_readiness){.is_known = true};
-    } else if (!readiness->task && ovnha_instance_condition(r) == OVNHA_COPY_BACKUP &&
-               ovnha_deadline_passed(readiness->due_at, ovnha_now())) {
-        readiness->due_at = ovnha_deadline_after(ovnha_now(), CHECK_MS);
+        break;
+    case OVNHA_READINESS_CHECK:
+        readiness->due_at = ovnha_deadline_after(facts.now, CHECK_MS);
         readiness->task = ovnha_gate_task_start(r, GATE_TASK_CHECK, 0, checked, r);
+        break;
+    case OVNHA_READINESS_WAIT:
+        break;
     }
 }
 

@@ -1,0 +1,32 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Decides when the databases are flushed and the gates are checked. */
+#include "gate_tasks.h"
+
+/* Clients do not wait longer for a disk that hangs. */
+#define FLUSH_MS 5000
+
+enum ovnha_flush_action ovnha_flush_decide(const struct ovnha_flush_facts *facts)
+{
+    if (facts->is_done) {
+        return OVNHA_FLUSH_REMOVE;
+    }
+    /* In strict mode, the removal would release no client, and would discard the only
+     * copy that is known to be complete.  An unmanaged resource cannot fail over to it. */
+    if (facts->has_failed || ovnha_deadline_passed(facts->since + FLUSH_MS, facts->now)) {
+        return facts->strict && facts->is_managed ? OVNHA_FLUSH_TURN_READ_ONLY
+                                                  : OVNHA_FLUSH_REMOVE_UNFLUSHED;
+    }
+    return !facts->is_running && facts->all_gates_hold ? OVNHA_FLUSH_START
+                                                       : OVNHA_FLUSH_WAIT;
+}
+
+enum ovnha_readiness_action ovnha_readiness_decide(const struct ovnha_readiness_facts *facts)
+{
+    if (facts->may_have_gate) {
+        return OVNHA_READINESS_RESET; /* the check would find this node's own gate */
+    }
+    return facts->is_replica && !facts->is_running &&
+                   ovnha_deadline_passed(facts->due_at, facts->now)
+               ? OVNHA_READINESS_CHECK
+               : OVNHA_READINESS_WAIT;
+}

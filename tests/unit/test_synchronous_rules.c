@@ -1,0 +1,186 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#include "libovnha/protocol/standing.h"
+#include "libovnha/rules/gate_tasks.h"
+
+static struct ovnha_standing_facts facts;
+static struct ovnha_replica_standing replicas[2];
+static struct ovnha_session_facts *const first = &facts.gate[0].session[0];
+static struct ovnha_session_facts *const second = &facts.gate[0].session[1];
+
+/* Two replicas are in sync and keep up. */
+static int set_up(void **state)
+{
+    (void)state;
+    facts = (struct ovnha_standing_facts){.now = 100000,
+                                          .max_lag_ms = 5000,
+                                          .is_serving = true,
+                                          .n_in_sync = 3,
+                                          .n_replicas = 2,
+                                          .in_sync = {true, true},
+                                          .n_gates = 1,
+                                          .gate = {{.has_status = true, .is_holding = true}}};
+    *first = *second = (struct ovnha_session_facts){.is_bound = true,
+                                                    .is_open = true,
+                                                    .awaited = true,
+                                                    .caught_up = true,
+                                                    .has_confirmed = true,
+                                                    .is_ordered = true};
+    memset(replicas, 0, sizeof replicas);
+    return 0;
+}
+
+/* Returns the standing of the first replica. */
+static enum ovnha_gate_standing after(int ms)
+{
+    facts.assessed_at = facts.now;
+    facts.now += ms;
+    ovnha_standing_update(&facts, replicas, 0);
+    ovnha_standing_update(&facts, replicas, 1);
+    return replicas[0].standing;
+}
+
+static bool joins(bool is_unwritable)
+{
+    static const struct ovnha_partner peer = {
+        .present = true, .attachment = "token", .confirmed = "token"};
+
+    return ovnha_standing_joins(&replicas[0], first, &peer, is_unwritable, facts.now);
+}
+
+static void covered_needs_the_status_and_the_orders(void **state)
+{
+    (void)state;
+    assert_int_equal(after(10), OVNHA_GATE_COVERED);
+    first->is_ordered = false;
+    assert_int_equal(after(10), OVNHA_GATE_UNCOVERED);
+}
+
+static void a_late_replica_is_excluded_if_another_keeps_up(void **state)
+{
+    (void)state;
+    first->late_ms = 999;
+    assert_int_equal(after(10), OVNHA_GATE_COVERED);
+    first->late_ms = 1000;
+    assert_int_equal(after(10), OVNHA_GATE_STALLED);
+}
+
+static void the_last_replica_has_max_lag_and_stays_in_strict_mode(void **state)
+{
+    (void)state;
+    facts.in_sync[1] = false;
+    first->late_ms = 4999;
+    assert_int_equal(after(10), OVNHA_GATE_COVERED);
+    first->late_ms = 5000;
+    assert_int_equal(after(10), OVNHA_GATE_STALLED);
+    facts.strict = true;
+    assert_int_equal(after(10), OVNHA_GATE_COVERED);
+}
+
+static void a_lost_session_counts_only_while_this_node_serves(void **state)
+{
+    (void)state;
+    *first = (struct ovnha_session_facts){.is_bound = false};
+    assert_int_equal(after(10), OVNHA_GATE_STALLED);
+    facts.is_serving = false;
+    assert_int_equal(after(10), OVNHA_GATE_UNCOVERED);
+}
+
+static void a_slow_replica_is_excluded_unless_none_would_remain(void **state)
+{
+    (void)state;
+    first->late_ms = 300;
+    for (int i = 0; i < 11; i++) {
+        assert_int_equal(after(60000), OVNHA_GATE_COVERED); /* each counts as 250 ms */
+    }
+    assert_int_equal(after(250), OVNHA_GATE_STALLED);
+    assert_false(joins(false));
+    facts.n_in_sync = 1;
+    assert_int_equal(after(10), OVNHA_GATE_COVERED);
+}
+
+static void the_pause_doubles_until_it_is_forgiven(void **state)
+{
+    static const int pauses[] = {500, 1000, 2000, 4000, 8000, 16000, 16000, 500};
+
+    (void)state;
+    for (size_t i = 0; i < 8; i++) {
+        first->late_ms = 1000;
+        after(i == 7 ? 60000 : 10);
+        first->late_ms = 0;
+        after(pauses[i] - 1);
+        assert_false(joins(false));
+        after(1);
+        assert_true(joins(false));
+    }
+    assert_false(joins(true));
+}
+
+static void the_flush_starts_once_the_gates_hold(void **state)
+{
+    struct ovnha_flush_facts flush = {.now = 5999, .since = 1000};
+
+    (void)state;
+    assert_int_equal(ovnha_flush_decide(&flush), OVNHA_FLUSH_WAIT);
+    flush.all_gates_hold = true;
+    assert_int_equal(ovnha_flush_decide(&flush), OVNHA_FLUSH_START);
+    flush.is_running = true;
+    assert_int_equal(ovnha_flush_decide(&flush), OVNHA_FLUSH_WAIT);
+    flush.now++;
+    assert_int_equal(ovnha_flush_decide(&flush), OVNHA_FLUSH_REMOVE_UNFLUSHED);
+    flush.is_done = true;
+    assert_int_equal(ovnha_flush_decide(&flush), OVNHA_FLUSH_REMOVE);
+}
+
+static void a_failed_flush_ends_the_service_only_if_strict_and_managed(void **state)
+{
+    struct ovnha_flush_facts flush = {.has_failed = true, .strict = true};
+
+    (void)state;
+    assert_int_equal(ovnha_flush_decide(&flush), OVNHA_FLUSH_REMOVE_UNFLUSHED);
+    flush.is_managed = true;
+    assert_int_equal(ovnha_flush_decide(&flush), OVNHA_FLUSH_TURN_READ_ONLY);
+    flush.strict = false;
+    assert_int_equal(ovnha_flush_decide(&flush), OVNHA_FLUSH_REMOVE_UNFLUSHED);
+}
+
+static void only_a_replica_checks_its_gates(void **state)
+{
+    struct ovnha_readiness_facts readiness = {.now = 10, .due_at = 10};
+
+    (void)state;
+    assert_int_equal(ovnha_readiness_decide(&readiness), OVNHA_READINESS_WAIT);
+    readiness.is_replica = true;
+    assert_int_equal(ovnha_readiness_decide(&readiness), OVNHA_READINESS_CHECK);
+    readiness.now = 9;
+    assert_int_equal(ovnha_readiness_decide(&readiness), OVNHA_READINESS_WAIT);
+    readiness.now = 10;
+    readiness.is_running = true;
+    assert_int_equal(ovnha_readiness_decide(&readiness), OVNHA_READINESS_WAIT);
+    readiness.may_have_gate = true;
+    assert_int_equal(ovnha_readiness_decide(&readiness), OVNHA_READINESS_RESET);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test_setup(covered_needs_the_status_and_the_orders, set_up),
+        cmocka_unit_test_setup(a_late_replica_is_excluded_if_another_keeps_up, set_up),
+        cmocka_unit_test_setup(the_last_replica_has_max_lag_and_stays_in_strict_mode, set_up),
+        cmocka_unit_test_setup(a_lost_session_counts_only_while_this_node_serves, set_up),
+        cmocka_unit_test_setup(a_slow_replica_is_excluded_unless_none_would_remain, set_up),
+        cmocka_unit_test_setup(the_pause_doubles_until_it_is_forgiven, set_up),
+        cmocka_unit_test(the_flush_starts_once_the_gates_hold),
+        cmocka_unit_test(a_failed_flush_ends_the_service_only_if_strict_and_managed),
+        cmocka_unit_test(only_a_replica_checks_its_gates),
+    };
+
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}

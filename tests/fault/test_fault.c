@@ -9,11 +9,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <ovnha/decide.h>
 #include <ovnha/eligibility.h>
 #include <ovnha/source.h>
 #include <ovnha/text.h>
 
+#include "libovnha/rules/job_plan.h"
 #include "model.h"
 
 #define N(array)       (sizeof(array) / sizeof((array)[0]))
@@ -71,58 +71,61 @@ static const struct kind {
     bool guard;
     enum ovnha_northd_standby standby;
     bool blind; /* the node list cannot be read */
+    bool is_manual;
 } kinds[] = {
-    {"start", OVNHA_START, false, OVNHA_YES, "", false, OVNHA_STANDBY_COLD, false},
+    {"start", OVNHA_START, false, OVNHA_YES, "", false, OVNHA_STANDBY_COLD, false, false},
     {"start, told of a promoted node", OVNHA_START, false, OVNHA_YES, "node2", false,
-     OVNHA_STANDBY_COLD, false},
-    {"stop", OVNHA_STOP, false, OVNHA_YES, "", false, OVNHA_STANDBY_COLD, false},
-    {"promote", OVNHA_PROMOTE, false, OVNHA_YES, "", false, OVNHA_STANDBY_COLD, false},
-    {"demote", OVNHA_DEMOTE, false, OVNHA_YES, "", false, OVNHA_STANDBY_COLD, false},
+     OVNHA_STANDBY_COLD, false, false},
+    {"stop", OVNHA_STOP, false, OVNHA_YES, "", false, OVNHA_STANDBY_COLD, false, false},
+    {"promote", OVNHA_PROMOTE, false, OVNHA_YES, "", false, OVNHA_STANDBY_COLD, false, false},
+    {"demote", OVNHA_DEMOTE, false, OVNHA_YES, "", false, OVNHA_STANDBY_COLD, false, false},
     {"demote, guarded", OVNHA_DEMOTE, false, OVNHA_YES, "", true, OVNHA_STANDBY_COLD,
-     false},
+     false, false},
     {"post-promote", OVNHA_POST_PROMOTE, false, OVNHA_YES, "node2", false,
-     OVNHA_STANDBY_COLD, false},
+     OVNHA_STANDBY_COLD, false, false},
     {"load-later", OVNHA_LOAD_LATER, false, OVNHA_YES, "node2", true, OVNHA_STANDBY_COLD,
-     false},
+     false, false},
     {"reload-agent", OVNHA_RELOAD, false, OVNHA_YES, "", false, OVNHA_STANDBY_COLD,
-     false},
-    {"monitor", OVNHA_MONITOR, false, OVNHA_YES, "", false, OVNHA_STANDBY_COLD, false},
+     false, false},
+    {"monitor", OVNHA_MONITOR, false, OVNHA_YES, "", false, OVNHA_STANDBY_COLD, false, false},
     {"monitor, unmanaged", OVNHA_MONITOR, false, OVNHA_NO, "", false, OVNHA_STANDBY_COLD,
-     false},
+     false, false},
     {"monitor, cluster silent", OVNHA_MONITOR, false, OVNHA_UNKNOWN, "", false,
-     OVNHA_STANDBY_COLD, false},
+     OVNHA_STANDBY_COLD, false, false},
     {"monitor, guarded", OVNHA_MONITOR, false, OVNHA_YES, "", true, OVNHA_STANDBY_COLD,
-     false},
-    {"probe", OVNHA_MONITOR, true, OVNHA_YES, "", false, OVNHA_STANDBY_COLD, false},
+     false, false},
+    {"probe", OVNHA_MONITOR, true, OVNHA_YES, "", false, OVNHA_STANDBY_COLD, false, false},
     {"keep-northd", OVNHA_KEEP_NORTHD, false, OVNHA_YES, "", false, OVNHA_STANDBY_COLD,
-     false},
+     false, false},
     {"hot: start, told of a promoted node", OVNHA_START, false, OVNHA_YES, "node2", false,
-     OVNHA_STANDBY_HOT, false},
-    {"hot: stop", OVNHA_STOP, false, OVNHA_YES, "", false, OVNHA_STANDBY_HOT, false},
+     OVNHA_STANDBY_HOT, false, false},
+    {"hot: stop", OVNHA_STOP, false, OVNHA_YES, "", false, OVNHA_STANDBY_HOT, false, false},
     {"hot: promote", OVNHA_PROMOTE, false, OVNHA_YES, "", false, OVNHA_STANDBY_HOT,
-     false},
-    {"hot: demote", OVNHA_DEMOTE, false, OVNHA_YES, "", false, OVNHA_STANDBY_HOT, false},
+     false, false},
+    {"hot: demote", OVNHA_DEMOTE, false, OVNHA_YES, "", false, OVNHA_STANDBY_HOT, false, false},
     {"hot: demote, guarded", OVNHA_DEMOTE, false, OVNHA_YES, "", true, OVNHA_STANDBY_HOT,
-     false},
+     false, false},
     {"hot: post-promote", OVNHA_POST_PROMOTE, false, OVNHA_YES, "node2", false,
-     OVNHA_STANDBY_HOT, false},
+     OVNHA_STANDBY_HOT, false, false},
     {"hot: monitor", OVNHA_MONITOR, false, OVNHA_YES, "", false, OVNHA_STANDBY_HOT,
-     false},
+     false, false},
     {"hot: monitor, unmanaged", OVNHA_MONITOR, false, OVNHA_NO, "", false,
-     OVNHA_STANDBY_HOT, false},
+     OVNHA_STANDBY_HOT, false, false},
     {"hot: keep-northd", OVNHA_KEEP_NORTHD, false, OVNHA_YES, "", false,
-     OVNHA_STANDBY_HOT, false},
-    {"restart", OVNHA_RESTART, false, OVNHA_YES, "", true, OVNHA_STANDBY_COLD, false},
-    {"hot: restart", OVNHA_RESTART, false, OVNHA_YES, "", true, OVNHA_STANDBY_HOT, false},
+     OVNHA_STANDBY_HOT, false, false},
+    {"restart", OVNHA_RESTART, false, OVNHA_YES, "", true, OVNHA_STANDBY_COLD, false, false},
+    {"hot: restart", OVNHA_RESTART, false, OVNHA_YES, "", true, OVNHA_STANDBY_HOT, false, false},
     {"blind: start, told of a promoted node", OVNHA_START, false, OVNHA_YES, "node2",
-     true, OVNHA_STANDBY_COLD, true},
+     true, OVNHA_STANDBY_COLD, true, false},
     {"blind: promote", OVNHA_PROMOTE, false, OVNHA_YES, "", true, OVNHA_STANDBY_COLD,
-     true},
+     true, false},
     {"blind: post-promote", OVNHA_POST_PROMOTE, false, OVNHA_YES, "node2", true,
-     OVNHA_STANDBY_COLD, true},
+     OVNHA_STANDBY_COLD, true, false},
     {"blind: reload-agent", OVNHA_RELOAD, false, OVNHA_YES, "", true, OVNHA_STANDBY_COLD,
-     true},
+     true, false},
     {"blind: monitor", OVNHA_MONITOR, false, OVNHA_YES, "", true, OVNHA_STANDBY_COLD,
+     true, false},
+    {"forced promote", OVNHA_PROMOTE, false, OVNHA_YES, "", true, OVNHA_STANDBY_COLD, false,
      true},
 };
 
@@ -209,10 +212,17 @@ static bool succeeded(const struct attempt *a)
 
 static void decide(struct attempt *a)
 {
+    static struct ovnha_job_facts job = {
+        .promotion = {.n_probes = 1, .probe = {{"node2", OVNHA_PEER_CLOSED}}}};
+    static struct ovnha_job_plan plan;
+
     init_facts(&a->facts, a->kind);
     a->facts.recovery_awaited = a->awaited;
     model_gather(&a->before, a->kind->managed, a->kind->blind, &a->facts);
-    ovnha_decide(&a->facts, &a->plan);
+    job.base = a->facts;
+    job.promotion.is_manual = a->kind->is_manual;
+    ovnha_job_decide(&job, &plan);
+    a->plan = plan.base;
 }
 
 static void perform(struct attempt *a, int fail_at, enum fault fault, int fail_also)
@@ -363,6 +373,17 @@ static bool failed_promote_has_no_score(const struct attempt *a)
 {
     return !promotes(a) || succeeded(a) || a->after.score == OVNHA_SCORE_NEVER ||
            step_failed(&a->run, OVNHA_STEP_PUBLISH_SCORE, 0);
+}
+
+static bool failed_forced_promote_is_read_only(const struct attempt *a)
+{
+    for (size_t i = 0; i < 2; i++) {
+        if (a->kind->is_manual && !succeeded(a) && was_read_only(a, i) &&
+            a->after.server[i].active && !step_failed(&a->run, OVNHA_STEP_FOLLOW, i)) {
+            return false;
+        }
+    }
+    return true;
 }
 
 static bool promoted_is_whole(const struct attempt *a)
@@ -707,6 +728,8 @@ static const struct {
     {"after a failed promote nobody can connect to a copy that is not whole",
      failed_promote_is_closed},
     {"after a failed promote the score is -INFINITY", failed_promote_has_no_score},
+    {"a failed forced promote leaves the servers read-only",
+     failed_forced_promote_is_read_only},
     {"a promote that succeeds leaves all writable, complete and open", promoted_is_whole},
     {"a demote that succeeds leaves nothing writable and nothing open",
      demoted_is_read_only_and_closed},

@@ -18,16 +18,20 @@
 #include <string.h>
 
 #include <ovnha/condition.h>
-#include <ovnha/decide.h>
 #include <ovnha/eligibility.h>
 #include <ovnha/text.h>
 
 #include "facts_text.h"
+#include "job_text.h"
+#include "libovnha/rules/job_plan.h"
+#include "libovnha/rules/step_plan.h"
 
 #define LINE_SIZE  768
 #define LINES_MAX  96
 #define ACTION     "action:"
 #define STEP_SPACE "  "
+
+#define SUBSTEPS_WIDTH 64
 
 struct lines {
     size_t n;
@@ -39,6 +43,7 @@ struct reading {
     const char *name;
     int line;
     struct ovnha_facts facts;
+    struct job_text private;
     bool asking;   /* an action was read, its answer may follow */
     int asked_at;  /* its line */
     int questions; /* how many were there */
@@ -156,15 +161,68 @@ static void say_plan(struct lines *lines, const struct ovnha_plan *plan,
     }
 }
 
+static void say_substeps(struct lines *lines, const struct ovnha_step_input *in)
+{
+    struct ovnha_substeps list;
+    char text[LINE_SIZE];
+
+    ovnha_step_decide(in, &list);
+    if (list.n == 0) {
+        return;
+    }
+    ovnha_step_format(in->step, &in->facts->settings, text);
+    add_line(lines, STEP_SPACE "%s", text);
+    text[0] = '\0';
+    for (size_t k = 0; k < list.n; k++) {
+        snprintf(text + strlen(text), sizeof text - strlen(text), " %s",
+                 ovnha_substep_to_str(list.item[k].kind));
+        if (strlen(text) > SUBSTEPS_WIDTH || k + 1 == list.n) {
+            add_line(lines, STEP_SPACE " %s", text);
+            text[0] = '\0';
+        }
+    }
+    if (list.refusal.text[0]) {
+        add_line(lines, STEP_SPACE "  refused: %s", list.refusal.text);
+    }
+}
+
+/* Only for the databases that the case has described. */
+static void say_all_substeps(struct lines *lines, const struct job_text *private,
+                             const struct ovnha_facts *facts, const struct ovnha_plan *plan)
+{
+    add_line(lines, "substeps:");
+    for (const struct ovnha_step *step = plan->step; step < plan->step + plan->n_steps;
+         step++) {
+        if (private->step[step->db].path) {
+            say_substeps(lines,
+                         &(struct ovnha_step_input){facts, step, &private->step[step->db]});
+        }
+    }
+}
+
+static void say_preparations(struct lines *lines, const struct ovnha_job_plan *plan)
+{
+    for (size_t k = 0; k < plan->n_preparations; k++) {
+        add_line(lines, "prepare: %s", ovnha_preparation_to_str(plan->preparation[k]));
+    }
+    if (plan->objection[0]) {
+        add_line(lines, "objection: %s", plan->objection);
+    }
+}
+
 static void answer(const struct reading *reading, struct lines *lines)
 {
     const struct lines *expected = &reading->expected;
     struct ovnha_facts facts = reading->facts;
     const unsigned wanted = keep_wanted(&facts);
-    struct ovnha_plan plan;
+    struct job_text private = reading->private;
+    struct ovnha_job_facts job;
+    struct ovnha_job_plan plan;
 
     lines->n = 0;
-    ovnha_decide(&facts, &plan);
+    private.job.promotion.cluster = reading->facts.cluster;
+    job_text_gather(&private, &facts, &job);
+    ovnha_job_decide(&job, &plan);
     if (mentions(expected, "condition:")) {
         add_line(lines, "condition: %s", ovnha_condition_to_str(ovnha_condition(&facts)));
     }
@@ -174,7 +232,14 @@ static void answer(const struct reading *reading, struct lines *lines)
     if (mentions(expected, "score:")) {
         say_score(lines, &facts);
     }
-    say_plan(lines, &plan, &facts.settings);
+    if (mentions(expected, "awaits-daemon:")) {
+        add_line(lines, "awaits-daemon: %s", plan.awaits_daemon ? "yes" : "no");
+    }
+    say_preparations(lines, &plan);
+    say_plan(lines, &plan.base, &facts.settings);
+    if (mentions(expected, "substeps:")) {
+        say_all_substeps(lines, &private, &facts, &plan.base);
+    }
 }
 
 /*
@@ -283,7 +348,8 @@ static bool is_answer(const char *line)
 {
     static const char *const keys[] = {
         "condition:", "wants:",   "score:",  "expect:", "expect all:",
-        "failure:",   "outcome:", "reason:", STEP_SPACE};
+        "failure:",   "outcome:", "reason:", STEP_SPACE,
+        "awaits-daemon:", "prepare:", "objection:", "substeps:"};
 
     for (size_t i = 0; i < sizeof keys / sizeof keys[0]; i++) {
         if (strncmp(line, keys[i], strlen(keys[i])) == 0) {
@@ -298,7 +364,8 @@ static void take_fact(struct reading *reading, char *line)
     char complaint[OVNHA_ERR_SIZE];
 
     finish_question(reading);
-    if (!facts_text_take(&reading->facts, line, complaint)) {
+    if (!(job_text_is(line) ? job_text_take(&reading->private, line, complaint)
+                            : facts_text_take(&reading->facts, line, complaint))) {
         complain(reading, reading->line, complaint);
     }
 }

@@ -41,12 +41,13 @@ static enum ovnha_peer_port find_port(const struct ovnha_forced_facts *promotion
 }
 
 /* Returns OVNHA_PEER_CLOSED if `node` accepts no writes.  An unreachable node counts only
- * if the daemon cannot rule it out.  Otherwise a replica could not replace a lost host. */
+ * if the daemon cannot rule it out.  Otherwise a replica could not replace a lost host.
+ */
 static enum ovnha_peer_port assess(const struct ovnha_job_facts *facts, const char *node)
 {
-    const enum ovnha_active_state reported = strcmp(node, facts->base.recorded_active) == 0
-                                                 ? facts->promotion.active_state
-                                                 : OVNHA_ACTIVE_RETIRED;
+    const enum ovnha_active_state reported =
+        strcmp(node, facts->base.recorded_active) == 0 ? facts->promotion.active_state
+                                                       : OVNHA_ACTIVE_RETIRED;
 
     if (!node[0] || strcmp(node, facts->base.self) == 0) {
         return OVNHA_PEER_CLOSED;

@@ -11,7 +11,8 @@ enum ovnha_flush_action ovnha_flush_decide(const struct ovnha_flush_facts *facts
         return OVNHA_FLUSH_REMOVE;
     }
     /* In strict mode, the removal would release no client, and would discard the only
-     * copy that is known to be complete.  An unmanaged resource cannot fail over to it. */
+     * copy that is known to be complete.  An unmanaged resource cannot fail over to it.
+     */
     if (facts->has_failed || ovnha_deadline_passed(facts->since + FLUSH_MS, facts->now)) {
         return facts->strict && facts->is_managed ? OVNHA_FLUSH_TURN_READ_ONLY
                                                   : OVNHA_FLUSH_REMOVE_UNFLUSHED;
@@ -20,7 +21,8 @@ enum ovnha_flush_action ovnha_flush_decide(const struct ovnha_flush_facts *facts
                                                        : OVNHA_FLUSH_WAIT;
 }
 
-enum ovnha_readiness_action ovnha_readiness_decide(const struct ovnha_readiness_facts *facts)
+enum ovnha_readiness_action
+ovnha_readiness_decide(const struct ovnha_readiness_facts *facts)
 {
     if (facts->may_have_gate) {
         return OVNHA_READINESS_RESET; /* the check would find this node's own gate */

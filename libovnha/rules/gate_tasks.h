@@ -40,6 +40,7 @@ enum ovnha_readiness_action {
     OVNHA_READINESS_RESET, /* cancel the check, and forget its result */
 };
 
-enum ovnha_readiness_action ovnha_readiness_decide(const struct ovnha_readiness_facts *facts);
+enum ovnha_readiness_action
+ovnha_readiness_decide(const struct ovnha_readiness_facts *facts);
 
 #endif

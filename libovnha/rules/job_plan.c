@@ -38,7 +38,8 @@ static bool refuse_moved_files(const struct ovnha_job_facts *facts,
 {
     const struct ovnha_facts *base = &facts->base;
 
-    if (!ovnha_job_wants_mounts(base->action, base->probe) || !facts->moved_directory[0]) {
+    if (!ovnha_job_wants_mounts(base->action, base->probe) ||
+        !facts->moved_directory[0]) {
         return false;
     }
     prepare(plan, OVNHA_PREPARE_PROTECT_FILES);

@@ -38,7 +38,8 @@ static void remove_obsolete_gate(const struct ovnha_step_facts *found,
     }
 }
 
-static void admit_clients(const struct ovnha_step_facts *found, struct ovnha_substeps *list)
+static void admit_clients(const struct ovnha_step_facts *found,
+                          struct ovnha_substeps *list)
 {
     if (found->synchronous) {
         ovnha_substeps_add(list, OVNHA_SUB_OPEN_BACKENDS);
@@ -50,7 +51,8 @@ static void admit_clients(const struct ovnha_step_facts *found, struct ovnha_sub
 
 /* The rows are checked here too, because a plan may skip or tolerate the step that writes
  * them, and the first connection must already be restricted. */
-void ovnha_rule_open_clients(const struct ovnha_step_input *in, struct ovnha_substeps *list)
+void ovnha_rule_open_clients(const struct ovnha_step_input *in,
+                             struct ovnha_substeps *list)
 {
     ovnha_substeps_add(list, OVNHA_SUB_REPAIR_ROWS);
     remove_obsolete_gate(in->found, list);

@@ -71,7 +71,8 @@ static bool check_before_conversion(const struct ovnha_step_input *in,
     return !list->refusal.text[0];
 }
 
-static void judge_conversion(const struct ovnha_step_input *in, struct ovnha_substeps *list)
+static void judge_conversion(const struct ovnha_step_input *in,
+                             struct ovnha_substeps *list)
 {
     const struct ovnha_conversion_facts *conversion = &in->found->converted;
 
@@ -92,7 +93,8 @@ static void judge_conversion(const struct ovnha_step_input *in, struct ovnha_sub
 
 /* ovn-ctl may have converted the file even if the server did not start.  If a rejected
  * conversion cannot be undone now, the next start undoes it. */
-static bool convert_and_launch(const struct ovnha_step_input *in, struct ovnha_substeps *list)
+static bool convert_and_launch(const struct ovnha_step_input *in,
+                               struct ovnha_substeps *list)
 {
     ovnha_substeps_add(list, OVNHA_SUB_CHECK_FORMAT);
     ovnha_substeps_add(list, OVNHA_SUB_KEEP_ORIGINAL);
@@ -121,14 +123,16 @@ static void accept_torn(const struct ovnha_step_facts *found, struct ovnha_subst
 {
     ovnha_substeps_add(list, OVNHA_SUB_NOTE_TORN);
     if (found->tail != OVNHA_STORED_TAIL_NONE) {
-        ovnha_substeps_add(list, found->tail == OVNHA_STORED_TAIL_DATA ? OVNHA_SUB_CUT_TAIL
-                                                                : OVNHA_SUB_TRIM_TAIL);
+        ovnha_substeps_add(list, found->tail == OVNHA_STORED_TAIL_DATA
+                                     ? OVNHA_SUB_CUT_TAIL
+                                     : OVNHA_SUB_TRIM_TAIL);
     }
 }
 
 /* Without a history, nothing would keep the node from being promoted.  Storage that
  * reports errors may recover, and a copy would lack the blocks that failed. */
-static void handle_damage(const struct ovnha_step_facts *found, struct ovnha_substeps *list)
+static void handle_damage(const struct ovnha_step_facts *found,
+                          struct ovnha_substeps *list)
 {
     if (found->has_history && found->file != OVNHA_STORED_UNREADABLE) {
         /* The ban is on disk before the evidence for it is removed. */
@@ -168,7 +172,8 @@ static bool repair_before_launch(const struct ovnha_step_input *in,
 }
 
 /* The server's first write truncates a file with a record that it could not apply. */
-static bool repair_after_launch(const struct ovnha_step_input *in, struct ovnha_substeps *list)
+static bool repair_after_launch(const struct ovnha_step_input *in,
+                                struct ovnha_substeps *list)
 {
     const struct ovnha_step_facts *found = in->found;
 
@@ -181,7 +186,8 @@ static bool repair_after_launch(const struct ovnha_step_input *in, struct ovnha_
     } else if (found->skipped_record) {
         ovnha_substeps_add(list, OVNHA_SUB_REPORT_DAMAGE);
         ovnha_substeps_add(list, OVNHA_SUB_PRESERVE_FILE);
-        /* Every node may have that record, and only a guarded cluster can accept a loss. */
+        /* Every node may have that record, and only a guarded cluster can accept a loss.
+         */
         if (found->has_history) {
             ovnha_substeps_add(list, OVNHA_SUB_BAN);
         }
@@ -206,7 +212,8 @@ static void repair_before_stop(const struct ovnha_step_facts *found,
  * The steps.
  */
 
-void ovnha_rule_start_server(const struct ovnha_step_input *in, struct ovnha_substeps *list)
+void ovnha_rule_start_server(const struct ovnha_step_input *in,
+                             struct ovnha_substeps *list)
 {
     ovnha_substeps_add(list, OVNHA_SUB_FIND_SERVER);
     ovnha_substeps_add(list, OVNHA_SUB_STOP_GATE); /* that of the previous server */
@@ -217,7 +224,8 @@ void ovnha_rule_start_server(const struct ovnha_step_input *in, struct ovnha_sub
 }
 
 /* No failure keeps the server running. */
-void ovnha_rule_stop_server(const struct ovnha_step_input *in, struct ovnha_substeps *list)
+void ovnha_rule_stop_server(const struct ovnha_step_input *in,
+                            struct ovnha_substeps *list)
 {
     ovnha_substeps_add(list, OVNHA_SUB_STOP_GATE_FIRST);
     if (in->facts->action == OVNHA_STOP && in->facts->server[in->step->db].answered) {

@@ -39,7 +39,11 @@ enum ovnha_file_state {
 };
 
 /* What follows the last complete record of a torn file. */
-enum ovnha_file_tail { OVNHA_STORED_TAIL_NONE, OVNHA_STORED_TAIL_EMPTY, OVNHA_STORED_TAIL_DATA };
+enum ovnha_file_tail {
+    OVNHA_STORED_TAIL_NONE,
+    OVNHA_STORED_TAIL_EMPTY,
+    OVNHA_STORED_TAIL_DATA
+};
 
 struct ovnha_step_facts {
     bool synchronous;
@@ -55,8 +59,8 @@ struct ovnha_step_facts {
 
     enum ovnha_file_state file; /* verify-file */
     enum ovnha_file_tail tail;
-    bool has_history;       /* a generation exists, so the daemon enforces a ban */
-    bool skipped_record;    /* check-log: the server could not apply a record */
+    bool has_history;        /* a generation exists, so the daemon enforces a ban */
+    bool skipped_record;     /* check-log: the server could not apply a record */
     struct ovnha_err damage; /* the description of either finding */
 
     bool is_only_copy; /* check-only-copy: no other node is in sync */

@@ -506,7 +506,9 @@ static bool only_promotion_opens(const struct attempt *a)
         if ((after->active && !before->active && action != OVNHA_PROMOTE &&
              action != OVNHA_RESTART) ||
             (is_open(after) && !is_open(before) && !may) ||
-            (is_open(after) && !is_open(before) && !after->active)) {
+            /* A forced promote ends read-only even if a listener cannot be closed. */
+            (is_open(after) && !is_open(before) && !after->active &&
+             !(a->kind->is_manual && closed_unless_closing_failed(a, i)))) {
             return false;
         }
     }

@@ -119,7 +119,8 @@ static void change_server(struct database *db, enum ovnha_substep kind)
         db->converted = 0;
         db->has_original = true;
     } else if (kind == OVNHA_SUB_LAUNCH) {
-        assert_true(db->has_original && !db->has_gate && db->file <= OVNHA_STORED_REPLACED);
+        assert_true(db->has_original && !db->has_gate &&
+                    db->file <= OVNHA_STORED_REPLACED);
         db->converted = db->conversion;
         db->runs = true;
     } else if (kind == OVNHA_SUB_END_SERVER) {
@@ -157,11 +158,27 @@ static void change_file(struct database *db, enum ovnha_substep kind)
     }
 }
 
-static enum ovnha_result run_substep(enum ovnha_substep kind, void *aux, struct ovnha_err *err)
+static bool has_run(const struct run *run, enum ovnha_substep kind)
+{
+    for (size_t k = 0; k < run->n; k++) {
+        if (run->done[k] == kind) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static enum ovnha_result run_substep(enum ovnha_substep kind, void *aux,
+                                     struct ovnha_err *err)
 {
     struct run *run = aux;
     const bool fails = run->n == run->fail_at;
 
+    /* The checks that protect the file (agent/host/preserve/overwrite.h) come first. */
+    assert_true(kind != OVNHA_SUB_ALLOW_WRITES ||
+                has_run(run, OVNHA_SUB_CHECK_OPEN_FILE));
+    assert_true(kind != OVNHA_SUB_LAUNCH || has_run(run, OVNHA_SUB_KEEP_ORIGINAL));
+    assert_true(kind != OVNHA_SUB_END_SERVER || has_run(run, OVNHA_SUB_KEEP_OPEN_FILE));
     run->done[run->n++] = kind;
     if (!fails || run->has_effect) {
         check(run, kind);
@@ -177,7 +194,8 @@ static enum ovnha_result run_substep(enum ovnha_substep kind, void *aux, struct 
  * Runs.
  */
 
-typedef void invariant(const struct database *before, const struct run *run, bool succeeded);
+typedef void invariant(const struct database *before, const struct run *run,
+                       bool succeeded);
 
 static bool perform(enum ovnha_step_kind kind, struct run *run)
 {
@@ -203,7 +221,8 @@ static bool perform(enum ovnha_step_kind kind, struct run *run)
     return result == OVNHA_OK;
 }
 
-static void fail_each(enum ovnha_step_kind kind, const struct database *db, invariant *holds)
+static void fail_each(enum ovnha_step_kind kind, const struct database *db,
+                      invariant *holds)
 {
     for (size_t k = 0;; k++) {
         struct run run = {.db = *db, .fail_at = k / 2, .has_effect = k % 2};
@@ -245,12 +264,14 @@ static void check_started(const struct database *before, const struct database *
         assert_true(db->preserved && db->banned == db->has_history);
     }
     if (facts.action == OVNHA_RESTART) {
-        assert_true(before->file == OVNHA_STORED_INTACT && !db->skips_record && !db->conversion);
+        assert_true(before->file == OVNHA_STORED_INTACT && !db->skips_record &&
+                    !db->conversion);
     }
 }
 
 /* What a failed start leaves behind is as safe for the next one. */
-static void start_is_safe(const struct database *before, const struct run *run, bool succeeded)
+static void start_is_safe(const struct database *before, const struct run *run,
+                          bool succeeded)
 {
     struct run next = {.db = run->db, .fail_at = SIZE_MAX};
 
@@ -267,7 +288,8 @@ static void stop_always_stops(const struct database *before, const struct run *r
     assert_int_equal(run->done[run->n - 1], OVNHA_SUB_END_SERVER);
     if (succeeded) {
         assert_false(run->db.runs || run->db.has_gate);
-        assert_int_equal(run->db.file, before->only_copy ? OVNHA_STORED_INTACT : before->file);
+        assert_int_equal(run->db.file,
+                         before->only_copy ? OVNHA_STORED_INTACT : before->file);
     }
 }
 
@@ -307,7 +329,8 @@ static bool is_open(const struct database *db)
     return db->port_open || db->has_gate;
 }
 
-static void opens_in_its_mode(const struct database *before, const struct run *run, bool succeeded)
+static void opens_in_its_mode(const struct database *before, const struct run *run,
+                              bool succeeded)
 {
     if (succeeded) {
         assert_int_equal(run->db.has_gate, before->synchronous);
@@ -326,13 +349,15 @@ static void admits_no_new_clients(const struct database *before, const struct ru
     assert_true(is_open(&run->db) == is_open(before) || (!succeeded && is_open(before)));
 }
 
-static void switches_mode(const struct database *before, const struct run *run, bool succeeded)
+static void switches_mode(const struct database *before, const struct run *run,
+                          bool succeeded)
 {
     admits_no_new_clients(before, run, succeeded);
     opens_in_its_mode(before, run, succeeded && is_open(before));
 }
 
-static void becomes_writable(const struct database *before, const struct run *run, bool succeeded)
+static void becomes_writable(const struct database *before, const struct run *run,
+                             bool succeeded)
 {
     (void)before;
     assert_true(run->db.writable || !succeeded);
@@ -382,7 +407,8 @@ struct reinit {
     bool has_files, has_request;
 };
 
-static enum ovnha_result prepare(enum ovnha_preparation kind, void *aux, struct ovnha_err *err)
+static enum ovnha_result prepare(enum ovnha_preparation kind, void *aux,
+                                 struct ovnha_err *err)
 {
     struct reinit *reinit = aux;
 
@@ -401,7 +427,8 @@ static void a_reinit_takes_effect_once(void **state)
     static struct ovnha_job_facts job = {
         .base = {.action = OVNHA_START, .self = "node1", .promoting = "node2"},
         .guard.is_new = true,
-        .reinit = {.request = "id", .state = {.is_known = true, .promotion_is_complete = true}}};
+        .reinit = {.request = "id",
+                   .state = {.is_known = true, .promotion_is_complete = true}}};
     static struct ovnha_job_plan plan;
     struct ovnha_err err;
 

@@ -35,7 +35,8 @@ static bool choose(const char *values, const char *value, unsigned *choice)
     return false;
 }
 
-static bool take_word(const struct word *words, size_t n, const char *key, const char *value)
+static bool take_word(const struct word *words, size_t n, const char *key,
+                      const char *value)
 {
     for (const struct word *word = words; word < words + n; word++) {
         if (strcmp(word->key, key) != 0) {
@@ -45,8 +46,9 @@ static bool take_word(const struct word *words, size_t n, const char *key, const
             *word->flag = true;
             return !value;
         }
-        return value && (word->text ? ovnha_text_copy(word->text, OVNHA_REINIT_ID_SIZE, value)
-                                    : choose(word->values, value, word->choice));
+        return value &&
+               (word->text ? ovnha_text_copy(word->text, OVNHA_REINIT_ID_SIZE, value)
+                           : choose(word->values, value, word->choice));
     }
     return false;
 }
@@ -61,7 +63,8 @@ static bool take_job_word(struct ovnha_job_facts *job, const char *key, const ch
         {"nb-gate-obstacle", .text = job->db[0].gate_obstacle.text},
         {"sb-gate-obstacle", .text = job->db[1].gate_obstacle.text},
         {"manual", .flag = &promotion->is_manual},
-        {"active", .values = "retired unheard serving", .choice = &promotion->active_state},
+        {"active", .values = "retired unheard serving",
+         .choice = &promotion->active_state},
         {"guarded-peer", .text = job->guard.guarded},
         {"guard-checked", .flag = &job->guard.is_new},
         {"cib-silent", .flag = &job->guard.timed_out},
@@ -82,7 +85,8 @@ static bool take_job_word(struct ovnha_job_facts *job, const char *key, const ch
     return take_word(words, N(words), key, value);
 }
 
-static bool take_step_word(struct ovnha_step_facts *step, const char *key, const char *value)
+static bool take_step_word(struct ovnha_step_facts *step, const char *key,
+                           const char *value)
 {
     static const char conversions[] = "none emptied unreadable upgrade other";
     const struct word words[] = {
@@ -129,15 +133,18 @@ bool job_text_is(const char *line)
 
 bool job_text_take(struct job_text *text, char *line, char complaint[OVNHA_ERR_SIZE])
 {
-    static const struct ovnha_conversion_facts versions = {.from = "1.0.0", .to = "2.0.0"};
+    static const struct ovnha_conversion_facts versions = {.from = "1.0.0",
+                                                           .to = "2.0.0"};
     const size_t k = find_key(line);
     char *rest;
 
     if (k >= JOB_KEY) {
         memset(&text->job, 0, sizeof text->job);
     } else {
-        text->step[k] = (struct ovnha_step_facts){
-            .path = "FILE", .damage = {"DAMAGE"}, .predicted = versions, .converted = versions};
+        text->step[k] = (struct ovnha_step_facts){.path = "FILE",
+                                                  .damage = {"DAMAGE"},
+                                                  .predicted = versions,
+                                                  .converted = versions};
     }
     for (char *word = strtok_r(line + strcspn(line, ":") + 1, " ", &rest); word;
          word = strtok_r(NULL, " ", &rest)) {
@@ -164,7 +171,8 @@ static enum ovnha_peer_port stated_port(const struct ovnha_forced_facts *stated,
     return OVNHA_PEER_CLOSED;
 }
 
-static void gather_promotion(const struct ovnha_job_facts *stated, struct ovnha_job_facts *facts)
+static void gather_promotion(const struct ovnha_job_facts *stated,
+                             struct ovnha_job_facts *facts)
 {
     struct ovnha_forced_facts *promotion = &facts->promotion;
 

@@ -19,14 +19,15 @@ static struct ovnha_session_facts *const second = &facts.gate[0].session[1];
 static int set_up(void **state)
 {
     (void)state;
-    facts = (struct ovnha_standing_facts){.now = 100000,
-                                          .max_lag_ms = 5000,
-                                          .is_serving = true,
-                                          .n_in_sync = 3,
-                                          .n_replicas = 2,
-                                          .in_sync = {true, true},
-                                          .n_gates = 1,
-                                          .gate = {{.has_status = true, .is_holding = true}}};
+    facts =
+        (struct ovnha_standing_facts){.now = 100000,
+                                      .max_lag_ms = 5000,
+                                      .is_serving = true,
+                                      .n_in_sync = 3,
+                                      .n_replicas = 2,
+                                      .in_sync = {true, true},
+                                      .n_gates = 1,
+                                      .gate = {{.has_status = true, .is_holding = true}}};
     *first = *second = (struct ovnha_session_facts){.is_bound = true,
                                                     .is_open = true,
                                                     .awaited = true,
@@ -173,9 +174,11 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup(covered_needs_the_status_and_the_orders, set_up),
         cmocka_unit_test_setup(a_late_replica_is_excluded_if_another_keeps_up, set_up),
-        cmocka_unit_test_setup(the_last_replica_has_max_lag_and_stays_in_strict_mode, set_up),
+        cmocka_unit_test_setup(the_last_replica_has_max_lag_and_stays_in_strict_mode,
+                               set_up),
         cmocka_unit_test_setup(a_lost_session_counts_only_while_this_node_serves, set_up),
-        cmocka_unit_test_setup(a_slow_replica_is_excluded_unless_none_would_remain, set_up),
+        cmocka_unit_test_setup(a_slow_replica_is_excluded_unless_none_would_remain,
+                               set_up),
         cmocka_unit_test_setup(the_pause_doubles_until_it_is_forgiven, set_up),
         cmocka_unit_test(the_flush_starts_once_the_gates_hold),
         cmocka_unit_test(a_failed_flush_ends_the_service_only_if_strict_and_managed),

@@ -61,8 +61,9 @@ static void look_at_silent(struct ovnha_server_facts *server, uint64_t cpu,
     }
 }
 
-void ovnha_server_check(const struct ovnha_context *context, size_t i, ovnha_msec deadline,
-                        struct ovnha_server_facts *server, char **remotes)
+void ovnha_server_check(const struct ovnha_context *context, size_t i,
+                        ovnha_msec deadline, struct ovnha_server_facts *server,
+                        char **remotes)
 {
     const struct ovnha_db_settings *db = &context->params.settings.db[i];
     const struct ovnha_daemon_paths paths = ovnha_context_server(context, i);

@@ -7,7 +7,8 @@
 /* Finds the server of database `i`, and asks for its role.  The listeners in `server` are
  * left closed.  If the server has answered and `remotes` is not NULL, it receives the
  * server's remotes, one on each line; free() them. */
-void ovnha_server_check(const struct ovnha_context *context, size_t i, ovnha_msec deadline,
-                        struct ovnha_server_facts *server, char **remotes);
+void ovnha_server_check(const struct ovnha_context *context, size_t i,
+                        ovnha_msec deadline, struct ovnha_server_facts *server,
+                        char **remotes);
 
 #endif

@@ -92,8 +92,8 @@ enum ovnha_result ovnha_substep_attach_replicas(struct step_run *s, struct ovnha
 
 enum ovnha_result ovnha_substep_update_replicas(struct step_run *s, struct ovnha_err *err)
 {
-    return ovnha_replica_listeners_update(s->context, s->x->facts, s->db, s->x->step->text,
-                                          s->context->deadline, err);
+    return ovnha_replica_listeners_update(s->context, s->x->facts, s->db,
+                                          s->x->step->text, s->context->deadline, err);
 }
 
 /*
@@ -155,7 +155,8 @@ enum ovnha_result ovnha_substep_check_clients(struct step_run *s, struct ovnha_e
 enum ovnha_result ovnha_substep_write_rows(struct step_run *s, struct ovnha_err *err)
 {
     return ovnha_client_listeners_update(s->context, s->x->facts, s->db,
-                                         &s->found.role_changed, s->context->deadline, err);
+                                         &s->found.role_changed, s->context->deadline,
+                                         err);
 }
 
 enum ovnha_result ovnha_substep_repair_rows(struct step_run *s, struct ovnha_err *err)

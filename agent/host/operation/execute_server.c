@@ -39,12 +39,14 @@ enum ovnha_result ovnha_substep_give_file(struct step_run *s, struct ovnha_err *
 
 enum ovnha_result ovnha_substep_check_format(struct step_run *s, struct ovnha_err *err)
 {
-    return ovnha_stored_database_prepare(s->found.path, ovnha_execute_database(s->x), err);
+    return ovnha_stored_database_prepare(s->found.path, ovnha_execute_database(s->x),
+                                         err);
 }
 
 enum ovnha_result ovnha_substep_keep_original(struct step_run *s, struct ovnha_err *err)
 {
-    struct ovnha_overwrite start = {.action = OVNHA_OVERWRITE_START, .facts = s->x->facts};
+    struct ovnha_overwrite start = {.action = OVNHA_OVERWRITE_START,
+                                    .facts = s->x->facts};
 
     return ovnha_overwrite_prepare(s->context, s->db, &start, err);
 }

@@ -64,10 +64,11 @@ void ovnha_forced_promote_gather(const struct ovnha_context *context,
     struct ovnha_forced_facts *promotion = &facts->promotion;
 
     if (ovnha_forced_promotion_wants_cluster(facts) &&
-        probe_node(base, base->recorded_active, QUICK_CONNECT_MS, 0) == OVNHA_LISTENER_OPEN) {
-        ovnha_gather_cluster(context,
-                             ovnha_deadline_part(context->deadline, ovnha_now(), CLUSTER_PERCENT),
-                             &promotion->cluster);
+        probe_node(base, base->recorded_active, QUICK_CONNECT_MS, 0) ==
+            OVNHA_LISTENER_OPEN) {
+        ovnha_gather_cluster(
+            context, ovnha_deadline_part(context->deadline, ovnha_now(), CLUSTER_PERCENT),
+            &promotion->cluster);
     }
     /* No node is wanted twice, so the probes fit. */
     for (const char *node = ovnha_forced_promotion_wants_probe(facts); node;

@@ -13,7 +13,8 @@
 #include "mixed_guard.h"
 #include "reinit.h"
 
-static void gather_mounts(const struct ovnha_context *context, struct ovnha_job_facts *facts)
+static void gather_mounts(const struct ovnha_context *context,
+                          struct ovnha_job_facts *facts)
 {
     for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
         struct ovnha_open_file file = {0};
@@ -28,7 +29,8 @@ static void gather_mounts(const struct ovnha_context *context, struct ovnha_job_
 }
 
 /* One obstacle is enough for a refusal. */
-static void gather_gates(const struct ovnha_context *context, struct ovnha_job_facts *facts)
+static void gather_gates(const struct ovnha_context *context,
+                         struct ovnha_job_facts *facts)
 {
     const unsigned wanted = ovnha_job_wants_gate_checks(facts);
 

@@ -43,7 +43,7 @@ static void load(const struct ovnha_context *context, struct ovnha_guard_facts *
 }
 
 void ovnha_mixed_guard_save(const struct ovnha_context *context,
-                 const struct ovnha_guard_facts *guard)
+                            const struct ovnha_guard_facts *guard)
 {
     json_t *json = json_pack("{s:s,s:s,s:I}", "guarded", guard->guarded, "promoted",
                              guard->promoted, "expires", (json_int_t)guard->expires);
@@ -95,11 +95,10 @@ static enum ovnha_result ask_cluster(const struct ovnha_context *context,
 /* Without Pacemaker, as under ocf-tester, there are no other instances: the last result
  * stays, and at first that is none. */
 static void refresh(const struct ovnha_context *context, ovnha_msec deadline,
-                                 const struct ovnha_facts *facts, struct ovnha_guard_facts *guard)
+                    const struct ovnha_facts *facts, struct ovnha_guard_facts *guard)
 {
     struct ovnha_err err;
-    const enum ovnha_result result =
-        ask_cluster(context, deadline, guard->guarded, &err);
+    const enum ovnha_result result = ask_cluster(context, deadline, guard->guarded, &err);
     const bool known = result == OVNHA_OK;
 
     if (!known) {
@@ -107,8 +106,7 @@ static void refresh(const struct ovnha_context *context, ovnha_msec deadline,
                   "cannot check whether other instances run with guard=yes: %s",
                   err.text);
     }
-    ovnha_text_copy(guard->promoted, sizeof guard->promoted,
-                    ovnha_source_node(facts));
+    ovnha_text_copy(guard->promoted, sizeof guard->promoted, ovnha_source_node(facts));
     guard->expires = ovnha_deadline_after(
         ovnha_now(), known && !guard->guarded[0] ? ALLOWED_MS : BARRED_MS);
     guard->timed_out = result == OVNHA_ERR_TIMEOUT;

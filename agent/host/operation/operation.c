@@ -317,8 +317,8 @@ void ovnha_operation_end_record(struct ovnha_operation *operation,
     struct ovnha_plan part;
 
     if (ovnha_operation_next(operation, &part)) {
-        ovnha_execute_log(operation->action, &operation->facts.base.settings, &part.step[0],
-                          result, err);
+        ovnha_execute_log(operation->action, &operation->facts.base.settings,
+                          &part.step[0], result, err);
         end_part(operation, part.step[0].tolerated ? OVNHA_OK : result, err);
     }
 }

@@ -89,7 +89,8 @@ static bool read_request(const struct ovnha_context *context, char id[OVNHA_UUID
     return is_request;
 }
 
-void ovnha_reinit_gather(const struct ovnha_context *context, struct ovnha_job_facts *facts)
+void ovnha_reinit_gather(const struct ovnha_context *context,
+                         struct ovnha_job_facts *facts)
 {
     struct ovnha_reinit_facts *reinit = &facts->reinit;
     struct ovnha_repl_state record;
@@ -117,7 +118,8 @@ static void append(char result[OVNHA_REINIT_PATHS_SIZE], const char *text)
 
 /* A valid record stays: it holds this node's vote. */
 static enum ovnha_result move_invalid_record(const struct ovnha_context *context,
-                                             const char *id, char result[OVNHA_REINIT_PATHS_SIZE],
+                                             const char *id,
+                                             char result[OVNHA_REINIT_PATHS_SIZE],
                                              struct ovnha_err *err)
 {
     const char *path = context->paths.record;
@@ -136,7 +138,8 @@ static enum ovnha_result move_invalid_record(const struct ovnha_context *context
 }
 
 static enum ovnha_result move_files(const struct ovnha_context *context, const char *id,
-                                    char result[OVNHA_REINIT_PATHS_SIZE], struct ovnha_err *err)
+                                    char result[OVNHA_REINIT_PATHS_SIZE],
+                                    struct ovnha_err *err)
 {
     for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
         struct ovnha_overwrite removal = {.reason = OVNHA_QUARANTINE_REINIT};
@@ -156,7 +159,8 @@ static enum ovnha_result move_files(const struct ovnha_context *context, const c
 }
 
 enum ovnha_result ovnha_reinit_move_files(const struct ovnha_context *context,
-                                          const char *id, char paths[OVNHA_REINIT_PATHS_SIZE],
+                                          const char *id,
+                                          char paths[OVNHA_REINIT_PATHS_SIZE],
                                           struct ovnha_err *err)
 {
     const enum ovnha_result result = move_files(context, id, paths, err);

@@ -26,13 +26,15 @@ const char *ovnha_reinit_objection(const char *node, const char *promoted,
                                    const struct ovnha_repl_state *record);
 
 /* Sets facts->reinit, if the action could carry out a request. */
-void ovnha_reinit_gather(const struct ovnha_context *context, struct ovnha_job_facts *facts);
+void ovnha_reinit_gather(const struct ovnha_context *context,
+                         struct ovnha_job_facts *facts);
 
 #define OVNHA_REINIT_PATHS_SIZE (((size_t)OVNHA_DB_MAX + 2) * 2 * OVNHA_PATH_SIZE)
 
 /* Moves the files for request `id`, and appends a space and each new path to `paths`. */
 enum ovnha_result ovnha_reinit_move_files(const struct ovnha_context *context,
-                                          const char *id, char paths[OVNHA_REINIT_PATHS_SIZE],
+                                          const char *id,
+                                          char paths[OVNHA_REINIT_PATHS_SIZE],
                                           struct ovnha_err *err) OVNHA_MUST_USE;
 
 /* Publishes the result, and deletes the request.  After a failure the request remains. */

@@ -82,11 +82,12 @@ static void describe_loss(const struct conversion *c, ovnha_msec deadline,
 
     if (n > 0) {
         (void)!ovnha_fail(&facts->problem, OVNHA_ERR_REFUSED,
-                 OVNHA_PACKAGE_MISMATCH
-                 ": converting %s from schema %s to %s would drop %zu %s%s "
-                 "(%s); reinstall the previous OVN version",
-                 c->database, facts->from, facts->to, n, loss.rows.n ? "row" : "value",
-                 n == 1 ? "" : "s", dropped->first);
+                          OVNHA_PACKAGE_MISMATCH
+                          ": converting %s from schema %s to %s would drop %zu %s%s "
+                          "(%s); reinstall the previous OVN version",
+                          c->database, facts->from, facts->to, n,
+                          loss.rows.n ? "row" : "value", n == 1 ? "" : "s",
+                          dropped->first);
     }
 }
 
@@ -101,7 +102,8 @@ static void log_upgrade(struct conversion *c)
 {
     char names[OVNHA_ERR_SIZE];
 
-    if (read_schemas(c, NULL) && ovnha_schema_removed(c->from, c->to, names, sizeof names)) {
+    if (read_schemas(c, NULL) &&
+        ovnha_schema_removed(c->from, c->to, names, sizeof names)) {
         ovnha_log(LOG_WARNING, "%s: the upgrade from schema %s to %s removes %s",
                   c->database, ovnha_schema_version(c->from), ovnha_schema_version(c->to),
                   names);
@@ -186,15 +188,16 @@ void ovnha_conversion_check_run(enum ovnha_substep substep,
         check->latest = is_leftover ? &check->found->leftover : &check->found->converted;
         if (ovnha_conversion_failed(context, check->db)) {
             check->latest->kind = OVNHA_CONVERSION_EMPTIED;
-        } else if (is_replaced &&
-                   (!is_leftover || (is_database(c.original) && is_unused(c.converted)))) {
+        } else if (is_replaced && (!is_leftover ||
+                                   (is_database(c.original) && is_unused(c.converted)))) {
             compare_schemas(&c, check->latest);
         }
     } else if (substep == OVNHA_SUB_CHECK_INSTALLED_SCHEMA) {
         predict(check);
     } else if (substep == OVNHA_SUB_MEASURE_LOSS) {
-        describe_loss(&c, ovnha_deadline_part(context->deadline, ovnha_now(), MEASURE_PERCENT),
-                      check->latest);
+        describe_loss(
+            &c, ovnha_deadline_part(context->deadline, ovnha_now(), MEASURE_PERCENT),
+            check->latest);
     } else if (substep == OVNHA_SUB_REPORT_UPGRADE) {
         log_upgrade(&c);
     } else if (substep == OVNHA_SUB_REPORT_LEFTOVER) {

@@ -21,7 +21,8 @@
 /* Of the time that is left for a stop. */
 #define REWRITE_PERCENT 30
 
-typedef enum ovnha_result repair_function(struct ovnha_file_repair *r, struct ovnha_err *err);
+typedef enum ovnha_result repair_function(struct ovnha_file_repair *r,
+                                          struct ovnha_err *err);
 
 /* Before the first generation, promotion goes by contents, not by history. */
 static bool is_guarded_by_history(const struct ovnha_context *context)
@@ -133,7 +134,8 @@ static void describe_damage(const struct ovnha_file_repair *r)
 
 static void name_log(const struct ovnha_file_repair *r, char path[OVNHA_PATH_SIZE])
 {
-    ovnha_ovn_ctl_log_path(r->context, r->context->params.settings.db[r->db].database, path);
+    ovnha_ovn_ctl_log_path(r->context, r->context->params.settings.db[r->db].database,
+                           path);
 }
 
 static enum ovnha_result verify_file(struct ovnha_file_repair *r, struct ovnha_err *err)
@@ -156,7 +158,8 @@ static enum ovnha_result verify_file(struct ovnha_file_repair *r, struct ovnha_e
     describe_damage(r);
     if (r->verdict.offset > 0 &&
         (uint64_t)r->verdict.offset < ovnha_database_file_size(found->path)) {
-        found->tail = r->verdict.tail_has_data ? OVNHA_STORED_TAIL_DATA : OVNHA_STORED_TAIL_EMPTY;
+        found->tail =
+            r->verdict.tail_has_data ? OVNHA_STORED_TAIL_DATA : OVNHA_STORED_TAIL_EMPTY;
     }
     return OVNHA_OK;
 }
@@ -181,7 +184,8 @@ static enum ovnha_result trim_tail(struct ovnha_file_repair *r, struct ovnha_err
 
 static enum ovnha_result cut_tail(struct ovnha_file_repair *r, struct ovnha_err *err)
 {
-    return truncate_database(r->context, r->db, OVNHA_OVERWRITE_TRUNCATE, &r->verdict, err);
+    return truncate_database(r->context, r->db, OVNHA_OVERWRITE_TRUNCATE, &r->verdict,
+                             err);
 }
 
 static enum ovnha_result report_damage(struct ovnha_file_repair *r, struct ovnha_err *err)
@@ -192,8 +196,8 @@ static enum ovnha_result report_damage(struct ovnha_file_repair *r, struct ovnha
 }
 
 /* Puts the description of the damage before the reason for a failure. */
-static enum ovnha_result explain(const struct ovnha_file_repair *r, enum ovnha_result result,
-                                 struct ovnha_err *err)
+static enum ovnha_result explain(const struct ovnha_file_repair *r,
+                                 enum ovnha_result result, struct ovnha_err *err)
 {
     if (result != OVNHA_OK) {
         ovnha_err_wrap(err, "%s", r->found->damage.text);
@@ -248,8 +252,9 @@ static enum ovnha_result preserve_file(struct ovnha_file_repair *r, struct ovnha
 {
     char preserved[OVNHA_QUARANTINE_PATH_SIZE];
     struct ovnha_err why;
-    const enum ovnha_result result = ovnha_quarantine_add(
-        r->context, r->db, r->found->path, OVNHA_QUARANTINE_DAMAGED, false, preserved, err);
+    const enum ovnha_result result =
+        ovnha_quarantine_add(r->context, r->db, r->found->path, OVNHA_QUARANTINE_DAMAGED,
+                             false, preserved, err);
 
     if (result == OVNHA_OK &&
         report(r->context, r->db, &r->verdict, preserved, &why) != OVNHA_OK) {
@@ -272,10 +277,11 @@ static bool has_the_only_data(const struct ovnha_context *context, const char *s
 }
 
 /* A server that another program has started may have loaded any file. */
-static enum ovnha_result check_only_copy(struct ovnha_file_repair *r, struct ovnha_err *err)
+static enum ovnha_result check_only_copy(struct ovnha_file_repair *r,
+                                         struct ovnha_err *err)
 {
-    const struct ovnha_orphan_signature ours = {.pidfile = r->context->paths.pidfile[r->db],
-                                                .source = r->facts->settings.hold};
+    const struct ovnha_orphan_signature ours = {
+        .pidfile = r->context->paths.pidfile[r->db], .source = r->facts->settings.hold};
 
     (void)err;
     r->deadline = ovnha_deadline_part(r->context->deadline, ovnha_now(), REWRITE_PERCENT);
@@ -284,7 +290,8 @@ static enum ovnha_result check_only_copy(struct ovnha_file_repair *r, struct ovn
     return OVNHA_OK;
 }
 
-static enum ovnha_result verify_open_file(struct ovnha_file_repair *r, struct ovnha_err *err)
+static enum ovnha_result verify_open_file(struct ovnha_file_repair *r,
+                                          struct ovnha_err *err)
 {
     struct ovnha_db_log log = {.fd = -1};
 
@@ -303,8 +310,8 @@ static enum ovnha_result rewrite_file(struct ovnha_file_repair *r, struct ovnha_
     enum ovnha_result result = ovnha_overwrite_prepare(r->context, r->db, &repair, err);
 
     if (result == OVNHA_OK && repair.quarantined[0]) {
-        (void)!ovnha_damage_report_write(r->context, r->db, &r->verdict, repair.quarantined,
-                                         true, NULL);
+        (void)!ovnha_damage_report_write(r->context, r->db, &r->verdict,
+                                         repair.quarantined, true, NULL);
     }
     if (result == OVNHA_OK) {
         ovnha_log(LOG_WARNING, "repairing %s from the server's memory before it stops",

@@ -120,9 +120,11 @@ static bool answer_by_last_look(struct resident *r,
 
     if (facts && !invocation->is_probe && is_fresh(r) && !ovnha_storage_has_moved(r)) {
         take_what_is_known(r, invocation, &facts->base);
-        ovnha_gather_rows(r->context, ovnha_deadline_after(ovnha_now(), ROWS_MS), &facts->base);
+        ovnha_gather_rows(r->context, ovnha_deadline_after(ovnha_now(), ROWS_MS),
+                          &facts->base);
         ovnha_job_decide(facts, &plan);
-        is_in_order = !ovnha_facts_wanted(&facts->base) && plan.base.n_steps == 0 && !plan.base.reason[0];
+        is_in_order = !ovnha_facts_wanted(&facts->base) && plan.base.n_steps == 0 &&
+                      !plan.base.reason[0];
     }
     free(facts);
     if (is_in_order) {

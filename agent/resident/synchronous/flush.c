@@ -59,7 +59,8 @@ bool ovnha_synchronous_delays_removal(struct resident *r, bool is_due)
                                             .is_done = flush->is_done,
                                             .has_failed = flush->has_failed,
                                             .all_gates_hold = all_gates_hold(r),
-                                            .strict = r->context->params.synchronous_strict,
+                                            .strict =
+                                                r->context->params.synchronous_strict,
                                             .is_managed = ovnha_resident_is_managed(r)};
 
     switch (ovnha_flush_decide(&facts)) {

@@ -47,7 +47,8 @@ void ovnha_synchronous_check_readiness(struct resident *r)
         .due_at = readiness->due_at,
         .is_running = readiness->task != NULL,
         .is_replica = ovnha_instance_condition(r) == OVNHA_COPY_BACKUP,
-        .may_have_gate = ovnha_resident_is_promoting(r) || ovnha_resident_may_acknowledge(r)};
+        .may_have_gate =
+            ovnha_resident_is_promoting(r) || ovnha_resident_may_acknowledge(r)};
 
     switch (ovnha_readiness_decide(&facts)) {
     case OVNHA_READINESS_RESET:

@@ -36,7 +36,8 @@ static void bind_sessions(struct resident_gate *gate)
     }
 }
 
-static struct ovnha_session_facts gather_session(const struct resident_gate *gate, size_t p)
+static struct ovnha_session_facts gather_session(const struct resident_gate *gate,
+                                                 size_t p)
 {
     const struct gate_session session = session_of(gate, p);
 
@@ -56,14 +57,15 @@ static struct ovnha_session_facts gather_session(const struct resident_gate *gat
 
 static void gather(const struct resident *r, struct ovnha_standing_facts *facts)
 {
-    *facts = (struct ovnha_standing_facts){.now = ovnha_now(),
-                                           .assessed_at = r->synchronous->assessed_at,
-                                           .max_lag_ms = r->context->params.max_lag_ms,
-                                           .strict = r->context->params.synchronous_strict,
-                                           .is_serving = ovnha_resident_is_serving(r),
-                                           .n_in_sync = ovnha_sync_record(r)->in_sync.n,
-                                           .n_replicas = ovnha_peers_count(r),
-                                           .n_gates = r->synchronous->n_gates};
+    *facts =
+        (struct ovnha_standing_facts){.now = ovnha_now(),
+                                      .assessed_at = r->synchronous->assessed_at,
+                                      .max_lag_ms = r->context->params.max_lag_ms,
+                                      .strict = r->context->params.synchronous_strict,
+                                      .is_serving = ovnha_resident_is_serving(r),
+                                      .n_in_sync = ovnha_sync_record(r)->in_sync.n,
+                                      .n_replicas = ovnha_peers_count(r),
+                                      .n_gates = r->synchronous->n_gates};
     for (size_t p = 0; p < facts->n_replicas; p++) {
         facts->in_sync[p] = is_in_sync(r, p);
     }
@@ -71,7 +73,8 @@ static void gather(const struct resident *r, struct ovnha_standing_facts *facts)
         const struct resident_gate *gate = &r->synchronous->gate[g];
 
         facts->gate[g].has_status = gate->connection.status != NULL;
-        facts->gate[g].is_holding = ovnha_gate_status_flag(gate->connection.status, "holding");
+        facts->gate[g].is_holding =
+            ovnha_gate_status_flag(gate->connection.status, "holding");
         for (size_t p = 0; p < facts->n_replicas; p++) {
             facts->gate[g].session[p] = gather_session(gate, p);
         }

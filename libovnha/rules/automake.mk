@@ -39,6 +39,8 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/rules/replace.c \
 	libovnha/rules/replace_stream.c \
 	libovnha/rules/replace_stream.h \
+	libovnha/rules/replica_port.c \
+	libovnha/rules/replica_port.h \
 	libovnha/rules/restart_limits.h \
 	libovnha/rules/restart_or_move.c \
 	libovnha/rules/restart_rate.c \

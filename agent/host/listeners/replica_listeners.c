@@ -122,11 +122,7 @@ void ovnha_replica_listeners_first(const struct ovnha_context *context, size_t i
     ovnha_context_db_path(context, OVNHA_STATE_LISTENER, i, note);
     const ssize_t n = readlink(note, first, OVNHA_METHOD_SIZE - 1);
 
-    if (n > 0) {
-        first[n] = '\0';
-    } else {
-        ovnha_text_copy(first, OVNHA_METHOD_SIZE, "unknown");
-    }
+    first[n > 0 ? n : 0] = '\0';
 }
 
 enum ovnha_result ovnha_replica_listeners_check(const struct ovnha_context *context,

@@ -30,8 +30,8 @@ enum ovnha_result ovnha_replica_listeners_create(const struct ovnha_context *con
                                                  char path[OVNHA_PATH_SIZE],
                                                  struct ovnha_err *err) OVNHA_MUST_USE;
 
-/* The `first` that the file was last written with, or "unknown".  It does not query the
- * server. */
+/* The `first` that the file was last written with, or "" if unknown.  It does not query
+ * the server. */
 void ovnha_replica_listeners_first(const struct ovnha_context *context, size_t i,
                                    char first[OVNHA_METHOD_SIZE]);
 

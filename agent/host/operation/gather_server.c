@@ -5,13 +5,12 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include <ovnha/text.h>
-
 #include "agent/host/checks/server_check.h"
 #include "agent/host/listeners/client_listeners.h"
 #include "agent/host/listeners/gate_config.h"
 #include "agent/host/listeners/replica_listeners.h"
 #include "agent/host/service/gate_process.h"
+#include "libovnha/rules/replica_port.h"
 
 /* A bare TCP remote accepts writes.  It is reported under a name that no plan asks for,
  * so that a monitor replaces it.  Beside a gate, it is removed on its own (gate_audit.h),
@@ -28,11 +27,15 @@ static void read_remotes(const struct ovnha_context *context, size_t i, char *li
             server->clients_open = true;
         } else if (!has_gate && (strncmp(remote, "ptcp:", 5) == 0 ||
                                  strncmp(remote, "pssl:", 5) == 0)) {
-            ovnha_text_copy(server->replicas_open, sizeof server->replicas_open,
-                            "writable");
+            ovnha_replica_port_set(server, OVNHA_REPLICA_PORT_WRITABLE, "");
         } else if (strcmp(remote, OVNHA_REPLICA_LISTENERS_REMOTE) == 0 &&
                    !server->replicas_open[0]) {
-            ovnha_replica_listeners_first(context, i, server->replicas_open);
+            char first[OVNHA_METHOD_SIZE];
+
+            ovnha_replica_listeners_first(context, i, first);
+            ovnha_replica_port_set(
+                server, first[0] ? OVNHA_REPLICA_PORT_OPEN : OVNHA_REPLICA_PORT_UNKNOWN,
+                first);
         }
     }
 }

@@ -78,6 +78,8 @@ void ovnha_resident_duty_facts(const struct resident *r, struct ovnha_duty_facts
 void ovnha_resident_live_through(struct resident *r);
 /* Puts the verdict into ovnha_instance_facts()->lineage. */
 void ovnha_resident_judge(struct resident *r);
+/* The code of the reason in the last verdict. */
+enum ovnha_reason ovnha_sync_reason(const struct resident *r);
 /* Checks the servers and reads the CIB first. */
 void ovnha_resident_judge_anew(struct resident *r);
 json_t *ovnha_resident_judgement_to_json(struct resident *r);

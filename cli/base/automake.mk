@@ -12,6 +12,8 @@ cli_libcli_la_SOURCES += \
 	cli/base/program.h \
 	cli/base/progress.c \
 	cli/base/progress.h \
+	cli/base/text_codes.c \
+	cli/base/text_codes.h \
 	cli/base/stamp.c \
 	cli/base/stamp.h
 

@@ -14,7 +14,7 @@
 #include <ovnha/deadline.h>
 
 #include "agent/base/env.h"
-#include "agent/resident/accept.h"
+#include "cli/base/text_codes.h"
 #include "cli/base/container.h"
 #include "cli/base/progress.h"
 #include "cli/base/stamp.h"
@@ -114,7 +114,8 @@ static enum ovnha_result ask_when_idle(struct waiting *waiting, const char *reso
     for (;;) {
         const enum ovnha_result result = ovnha_cli_ask(resource, method, reply, err);
 
-        if (!strstr(result == OVNHA_OK ? *reply : err->text, OVNHA_ACCEPT_BUSY) ||
+        if (ovnha_refusal_code(result == OVNHA_OK ? *reply : err->text) !=
+                OVNHA_REFUSAL_BUSY ||
             !wait_more(waiting, "the resource operation on this node", DAEMON_POLL_MS)) {
             ovnha_activity_hide();
             return result;

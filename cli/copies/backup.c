@@ -20,7 +20,7 @@ static bool may_copy(const struct ovnha_cli_site *site)
         return true;
     }
     fprintf(stderr, "ovnha: not done: %s is out of sync: %s%s\n", site->view.self,
-            ovnha_reason_lacks_subject(site->view.reason) ? "it " : "",
+            ovnha_reason_lacks_subject(site->view.reason_code) ? "it " : "",
             site->view.reason);
     for (size_t i = 0; i < site->view.cluster.record.in_sync.n; i++) {
         fprintf(stderr, "ovnha: %s is in sync: run the backup there\n",

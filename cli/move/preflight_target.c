@@ -28,7 +28,8 @@ static void check_copy(const struct ovnha_cli_cluster *cluster,
                                                          : "guard=no",
             node->name);
         ovnha_advise(f, "check replication: run 'ovnha status' on %s", node->name);
-    } else if (!ovnha_find_not_in_sync(f, OVNHA_CRITICAL, record, node->name, "")) {
+    } else if (!ovnha_find_not_in_sync(f, OVNHA_CRITICAL, record, node->name,
+                                       OVNHA_REASON_NONE, "")) {
         ovnha_say(f, OVNHA_FINE, "%s is in sync (generation %.8s, number %llu)",
                   node->name, record->generation.uuid,
                   (unsigned long long)record->generation.counter);

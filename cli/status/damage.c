@@ -6,6 +6,7 @@
 #include <time.h>
 
 #include "cli/base/stamp.h"
+#include "cli/base/text_codes.h"
 
 /* From the failed monitor to the next start: a demotion and a stop. */
 #define RECOVERY_S 60
@@ -42,9 +43,7 @@ bool ovnha_damage_explains(const struct ovnha_overview *o,
     const int64_t found = preserved_at(db->damage.preserved);
     const int64_t failed = failed_at(o, failure->when);
 
-    const bool crashed = strstr(failure->reason, " has died") ||
-                         strstr(failure->reason, " is not running") ||
-                         strstr(failure->reason, " is damaged at offset ");
+    const bool crashed = ovnha_exit_cause(failure->reason) == OVNHA_EXIT_CRASH;
 
     return crashed && strcmp(failure->node, node->name) == 0 &&
            strcmp(failure->resource, o->resource) == 0 &&

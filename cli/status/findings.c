@@ -246,12 +246,6 @@ static void advise_on_running(const struct ovnha_overview *o, struct ovnha_findi
                     "; if the reason above persists: ovnha accept-loss");
 }
 
-/* A daemon of a released version calls it a "history split". */
-static bool is_split_brain(const char *reason)
-{
-    return strstr(reason, "history split") || strstr(reason, "split brain");
-}
-
 static void advise_on_promotion(const struct ovnha_overview *o,
                                 const struct ovnha_cli_failure *failure,
                                 struct ovnha_findings *f)
@@ -275,10 +269,11 @@ static void advise_on_promotion(const struct ovnha_overview *o,
                      n_absent > 1 ? "the nodes are" : "the node is");
     } else if (o->n_awaited > 0) {
         advise_on_running(o, f);
-    } else if (is_split_brain(o->reason)) {
+    } else if (o->reason_code == OVNHA_REASON_SPLIT_BRAIN ||
+               o->reason_code == OVNHA_REASON_HISTORY_SPLIT) {
         ovnha_advise(f, "to compare the nodes and choose the data to keep: ovnha "
                         "accept-loss; " OVNHA_SEE("Split brain"));
-    } else if (strstr(o->reason, "ovnha accept-loss")) {
+    } else if (ovnha_reason_command(o->reason_code) == OVNHA_BY_ACCEPT_LOSS) {
         ovnha_advise(f, CHECK_MOUNTS
                      "; to compare the databases of all nodes: ovnha accept-loss");
     } else if (failure) {
@@ -304,7 +299,7 @@ static void say_nobody(const struct ovnha_overview *o, struct ovnha_findings *f)
     }
     if (o->reason[0]) {
         ovnha_findings_add(f, OVNHA_CRITICAL, code, "", "no node is promoted: %s%s %s",
-                           o->self, ovnha_reason_lacks_subject(o->reason) ? "" : ":",
+                           o->self, ovnha_reason_lacks_subject(o->reason_code) ? "" : ":",
                            o->reason);
     } else if (failure) {
         ovnha_findings_add(f, OVNHA_CRITICAL, code, "",

@@ -3,7 +3,6 @@
  * copy of the data. */
 #include "cli/view/overview.h"
 
-#include "agent/host/preserve/conversion_check.h"
 #include "cli/view/bundle.h"
 #include "cli/view/judge.h"
 #include "damage.h"
@@ -396,8 +395,8 @@ static void judge_package(const char *node, const struct ovnha_overview_db *db,
         return;
     }
     ovnha_findings_add(f, OVNHA_WARNING, "package-mismatch", node,
-                       OVNHA_PACKAGE_MISMATCH " on %s: the %s database has schema %s, "
-                                              "but the installed package has %s%s",
+                       "OVN package mismatch on %s: the %s database has schema %s, "
+                       "but the installed package has %s%s",
                        node, db->name, package->in_use,
                        same_version ? "a different " : "", package->installed);
     if (package->is_upgrade) {
@@ -431,9 +430,9 @@ static void judge_sync(const struct ovnha_overview *o,
     const int64_t age = o->cluster.now / 1000 - o->changed_at;
 
     if (ovnha_find_not_in_sync(f, OVNHA_WARNING, &o->cluster.record, node->name,
-                               node->reason) &&
+                               node->reason_code, node->reason) &&
         o->changed_at > 0 && llabs(age) < RECONNECT_S &&
-        !ovnha_reason_has_remedy(node->reason)) {
+        !ovnha_reason_has_remedy(node->reason_code)) {
         ovnha_advise(f, "replicas reconnect and resync after a promotion; wait, then "
                         "check again: ovnha status");
     }

@@ -130,7 +130,7 @@ static bool same_expiry(const struct pair *p)
 /* A node that has diverged, for example, stays out of sync whatever else is repaired. */
 static bool can_resync(const struct pair *p)
 {
-    return !ovnha_reason_has_remedy(p->effect_node->reason);
+    return !ovnha_reason_has_remedy(p->effect_node->reason_code);
 }
 
 static bool same_node_can_resync(const struct pair *p)
@@ -140,7 +140,7 @@ static bool same_node_can_resync(const struct pair *p)
 
 static bool resync_repairs_damage(const struct pair *p)
 {
-    return same_node(p) && !strstr(p->effect_node->reason, "ovnha reinit");
+    return same_node(p) && ovnha_reason_command(p->effect_node->reason_code) != OVNHA_BY_REINIT;
 }
 
 static bool same_reason(const struct pair *p)
@@ -196,7 +196,7 @@ static bool daemon_allows_promotion(const struct pair *p)
         qualifies =
             qualifies || is(p->o->node[i].candidacy, ovnha_candidacy_to_str(OVNHA_MAY));
     }
-    return qualifies && p->o->n_awaited == 0 && !ovnha_reason_has_remedy(p->o->reason);
+    return qualifies && p->o->n_awaited == 0 && !ovnha_reason_has_remedy(p->o->reason_code);
 }
 
 static bool effect_is_awaited(const struct pair *p)

@@ -268,7 +268,7 @@ static void print_summary(struct page *page, const struct ovnha_overview *o,
         "last change  {last_change.at@}: {last_change.node} was promoted[: "
         "{last_change.why}]\n",
         !o->serving ? "this node    {judgement.reason}\n"
-        : ovnha_reason_lacks_subject(o->reason)
+        : ovnha_reason_lacks_subject(o->reason_code)
             ? "this node    is active and {judgement.reason}\n"
             : "this node    is active; {judgement.reason}\n",
     };

@@ -4,10 +4,10 @@
 
 #include <string.h>
 
-#include "agent/host/preserve/conversion_check.h"
 #include "bundle.h"
 #include "judge_bundle.h"
 #include "cli/base/stamp.h"
+#include "cli/base/text_codes.h"
 
 /* Why `node` stays writable without quorum, or NULL if it does not. */
 static const char *why_writable(const struct ovnha_cli_cluster *cluster,
@@ -198,14 +198,14 @@ void ovnha_by_recovery(struct ovnha_findings *f, const struct ovnha_cli_cluster 
 
     /* An exit reason is too short for the command that adds a mount. */
     for (size_t i = 0; failure->guest && i < sizeof required / sizeof required[0]; i++) {
-        if (strstr(failure->reason, required[i]) &&
+        if (ovnha_exit_concerns_path(failure->reason, required[i]) &&
             !ovnha_cli_mount_of(cluster, required[i])) {
             ovnha_by_mount(f, cluster, required[i], required[i]);
             return;
         }
     }
     ovnha_by_cleanup(f,
-                     strstr(failure->reason, OVNHA_PACKAGE_MISMATCH)
+                     ovnha_exit_cause(failure->reason) == OVNHA_EXIT_PACKAGE_MISMATCH
                          ? "reinstall the previous OVN version (" OVNHA_SEE_DOWNGRADE
                            "), then"
                          : "fix the cause, then",
@@ -347,43 +347,24 @@ void ovnha_find_failed_action(struct ovnha_findings *f,
     ovnha_by_recovery(f, cluster, failure);
 }
 
-/* Daemons of released versions send reasons too, so their verbs stay in the list. */
-bool ovnha_reason_lacks_subject(const char *reason)
-{
-    static const char *const verbs[] = {"is ",      "has ",      "may ",
-                                        "cannot ",  "detected ", "holds ",
-                                        "carries ", "waits ",    "waits: "};
-
-    for (size_t i = 0; i < sizeof verbs / sizeof verbs[0]; i++) {
-        if (strncmp(reason, verbs[i], strlen(verbs[i])) == 0) {
-            return true;
-        }
-    }
-    return false;
-}
-
-bool ovnha_reason_has_remedy(const char *reason)
-{
-    return strstr(reason, "ovnha reinit") || strstr(reason, "ovnha accept-loss");
-}
-
 bool ovnha_find_not_in_sync(struct ovnha_findings *f, enum ovnha_severity severity,
                             const struct ovnha_repl_state *record, const char *node,
-                            const char *reason)
+                            enum ovnha_reason code, const char *reason)
 {
     if (!ovnha_repl_exists(record) || ovnha_members_find(&record->in_sync, node)) {
         return false;
     }
     /* "is not in sync with generation ..." would only repeat the finding. */
-    const bool explains = reason[0] && !strstr(reason, " sync with generation ");
+    const bool explains =
+        reason[0] && code != OVNHA_REASON_IN_SYNC && code != OVNHA_REASON_NOT_IN_SYNC;
 
     ovnha_findings_add(f, severity, "not-in-sync", node, "%s is out of sync%s%s%s", node,
                        explains ? ": " : "",
-                       explains && ovnha_reason_lacks_subject(reason) ? "it " : "",
+                       explains && ovnha_reason_lacks_subject(code) ? "it " : "",
                        explains ? reason : "");
     if (!reason[0]) {
         ovnha_advise(f, "for the reason, run on %s: ovnha status", node);
-    } else if (!ovnha_reason_has_remedy(reason)) {
+    } else if (!ovnha_reason_has_remedy(code)) {
         ovnha_advise(f,
                      "wait for the resync; only if the node stays out of sync for "
                      "minutes although another node is active: ovnha reinit %s",

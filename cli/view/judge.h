@@ -2,6 +2,7 @@
 #ifndef OVNHA_CLI_VIEW_JUDGE_H
 #define OVNHA_CLI_VIEW_JUDGE_H
 
+#include "libovnha/protocol/reason.h"
 #include "libovnha/protocol/repl_state.h"
 #include "cluster.h"
 #include "finding.h"
@@ -68,16 +69,10 @@ void ovnha_find_failed_action(struct ovnha_findings *findings,
                               const struct ovnha_cli_cluster *cluster,
                               const struct ovnha_cli_failure *failure);
 
-/* Most reasons continue a sentence about the node; some have a subject of their own. */
-bool ovnha_reason_lacks_subject(const char *reason);
-
-/* Whether a daemon's reason names a fault that only a command repairs. */
-bool ovnha_reason_has_remedy(const char *reason);
-
 /* By the record, if there is one.  `reason`: its helper's, or "". */
 bool ovnha_find_not_in_sync(struct ovnha_findings *findings, enum ovnha_severity severity,
                             const struct ovnha_repl_state *record, const char *node,
-                            const char *reason);
+                            enum ovnha_reason code, const char *reason);
 void ovnha_find_certificate(struct ovnha_findings *findings, enum ovnha_severity severity,
                             const char *node, const char *ends);
 void ovnha_find_expired_certificate(struct ovnha_findings *findings, const char *node,

@@ -14,6 +14,7 @@
 
 #include "cluster.h"
 #include "finding.h"
+#include "libovnha/protocol/reason.h"
 #include "listeners.h"
 
 /* All that `ovnha status` and `ovnha metrics` show, gathered once: what Pacemaker says of
@@ -128,6 +129,7 @@ struct ovnha_overview_node {
     char trouble[OVNHA_ERR_SIZE];
     bool serving, restarting;
     char candidacy[OVNHA_OVERVIEW_WORD], reason[OVNHA_OVERVIEW_TEXT];
+    enum ovnha_reason reason_code;
     int64_t set_aside; /* copies with rows that nobody has salvaged */
     bool manages_northd, northd_costly;
     char northd[OVNHA_OVERVIEW_WORD]; /* "active", "paused", "absent" ... */
@@ -169,6 +171,7 @@ struct ovnha_overview {
     bool may_ask;                        /* who runs this may ask it: is root */
     bool serving;
     char candidacy[OVNHA_OVERVIEW_WORD], reason[OVNHA_OVERVIEW_TEXT];
+    enum ovnha_reason reason_code;
     size_t n_awaited;
     char awaited[OVNHA_NODES_MAX][OVNHA_NODE_SIZE];
 

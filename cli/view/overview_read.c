@@ -10,6 +10,7 @@
 #include <ovnha/text.h>
 
 #include "bundle.h"
+#include "cli/base/text_codes.h"
 #include "vip.h"
 
 struct ovnha_overview_node *ovnha_overview_node(const struct ovnha_overview *overview,
@@ -228,6 +229,14 @@ static bool flag(json_t *object, const char *key)
 
 #define WORD(object, key, field) word(object, key, field, sizeof(field))
 
+static enum ovnha_reason reason_code(json_t *from, const char *text)
+{
+    char name[OVNHA_OVERVIEW_WORD];
+
+    WORD(from, "reason-code", name);
+    return ovnha_reason_code(name, text);
+}
+
 static void take_package(struct ovnha_overview_package *package, json_t *from)
 {
     WORD(from, "installed", package->installed);
@@ -348,6 +357,7 @@ static void take_answer(struct ovnha_overview_node *node, json_t *from)
     WORD(from, "trouble", node->trouble);
     WORD(from, "candidacy", node->candidacy);
     WORD(from, "reason", node->reason);
+    node->reason_code = reason_code(from, node->reason);
     WORD(northd, "status", node->northd);
     WORD(northd, "version", node->northd_version);
     node->time_ms = number(from, "time");
@@ -477,6 +487,7 @@ static enum ovnha_result take_judgement(struct ovnha_overview *overview, json_t 
     overview->serving = flag(judged, "serving");
     WORD(judged, "candidacy", overview->candidacy);
     WORD(judged, "reason", overview->reason);
+    overview->reason_code = reason_code(judged, overview->reason);
     WORD(judged, "node", overview->self);
     json_array_foreach(json_object_get(judged, "awaited"), i, one)
     {
@@ -556,11 +567,11 @@ void ovnha_overview_free(struct ovnha_overview *overview)
 
 void ovnha_overview_explain_refusal(struct ovnha_err *err)
 {
-    static const char prefix[] = "ovnha/judge was refused: ";
     const struct ovnha_err refusal = *err;
+    const char *detail = ovnha_refusal_detail(refusal.text);
 
-    if (strncmp(refusal.text, prefix, strlen(prefix)) == 0) {
+    if (detail) {
         ovnha_fail(err, OVNHA_ERR_REFUSED, "the ovnha daemon cannot report its state: %s",
-                   refusal.text + strlen(prefix));
+                   detail);
     }
 }

@@ -16,14 +16,15 @@ struct evaluation {
     const struct ovnha_repl_state *newest;
     const struct ovnha_voters *voters;
     bool split; /* `newest` conflicts with another record */
+    enum ovnha_reason *code; /* output: the code of the verdict's reason */
 };
 
-OVNHA_PRINTF(3, 4)
-static void conclude(struct ovnha_candidacy_verdict *verdict,
-                     enum ovnha_candidacy candidacy, const char *format, ...)
+OVNHA_PRINTF(5, 6)
+static void conclude(const struct evaluation *e, struct ovnha_candidacy_verdict *verdict, enum ovnha_candidacy candidacy, enum ovnha_reason code, const char *format, ...)
 {
     va_list args;
 
+    *e->code = code;
     verdict->candidacy = candidacy;
     va_start(args, format);
     vsnprintf(verdict->reason, sizeof verdict->reason, format, args);
@@ -210,9 +211,9 @@ static bool knows_newest(const struct evaluation *e,
     return verdict->n_awaited == 0 || votes > e->voters->n / 2 || e->facts->lived_through;
 }
 
-static void conclude_waiting(const struct ovnha_promotion_facts *facts,
-                             struct ovnha_candidacy_verdict *verdict, const char *why)
+static void conclude_waiting(const struct evaluation *e, struct ovnha_candidacy_verdict *verdict, const char *why)
 {
+    const struct ovnha_promotion_facts *facts = e->facts;
     char nodes[sizeof verdict->reason] = "";
 
     for (size_t i = 0; i < verdict->n_awaited; i++) {
@@ -223,7 +224,7 @@ static void conclude_waiting(const struct ovnha_promotion_facts *facts,
                  file ? " (its replication state file " : "", file ? file : "",
                  file ? " is invalid)" : "");
     }
-    conclude(verdict, OVNHA_MUST_WAIT, "is waiting for%s, %s", nodes, why);
+    conclude(e, verdict, OVNHA_MUST_WAIT, OVNHA_REASON_AWAITS_NODES, "is waiting for%s, %s", nodes, why);
 }
 
 /* Such a node is running, so the reason has to explain why it is still awaited. */
@@ -346,8 +347,7 @@ static void check_rank(const struct evaluation *e,
             continue;
         }
         if (other->unbroken && other->candidate && !(own && own->unbroken)) {
-            conclude(verdict, OVNHA_MAY_NOT,
-                     "may have lost writes in a host crash or power loss, so %s is "
+            conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_MAY_LACK_WRITES, "may have lost writes in a host crash or power loss, so %s is "
                      "preferred",
                      other->node);
             return;
@@ -355,13 +355,13 @@ static void check_rank(const struct evaluation *e,
         preferred = preferred && rank(other, e->newest) <= own_rank;
     }
     if (!(own && own->unbroken) && awaits_better_node(e, verdict)) {
-        conclude_waiting(e->facts, verdict,
+        conclude_waiting(e, verdict,
                          "which may have writes that this node lost in a host crash or "
                          "power loss");
         return;
     }
     verdict->preferred = preferred;
-    conclude(verdict, OVNHA_MAY, "is in sync with generation %.8s",
+    conclude(e, verdict, OVNHA_MAY, OVNHA_REASON_IN_SYNC, "is in sync with generation %.8s",
              e->newest->generation.uuid);
 }
 
@@ -372,10 +372,10 @@ static void check_outsider(const struct evaluation *e,
     verdict->n_awaited = 0;
     await_members(e, &e->newest->in_sync, verdict);
     if (verdict->n_awaited < e->newest->in_sync.n) {
-        conclude(verdict, OVNHA_MAY_NOT, "is not in sync with generation %.8s",
+        conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_NOT_IN_SYNC, "is not in sync with generation %.8s",
                  e->newest->generation.uuid);
     } else {
-        conclude_waiting(e->facts, verdict,
+        conclude_waiting(e, verdict,
                          verdict->n_awaited == 1 ? "the only node that is in sync"
                                                  : "the only nodes that are in sync");
     }
@@ -389,27 +389,22 @@ static void check_databases(const struct evaluation *e,
         ovnha_members_find(&e->newest->in_sync, e->facts->self);
 
     if (!e->facts->marks_known) {
-        conclude(verdict, OVNHA_MAY_NOT,
-                 "its databases cannot be read: see the ovsdb-server logs on that node");
+        conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_DATABASES_UNREADABLE, "its databases cannot be read: see the ovsdb-server logs on that node");
     } else if (!member) {
         check_outsider(e, verdict);
     } else if (e->facts->replaced) {
-        conclude(verdict, OVNHA_MAY_NOT,
-                 "its database file was replaced: it must resync from an active node; if "
+        conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_FILE_REPLACED, "its database file was replaced: it must resync from an active node; if "
                  "there is none, see 'ovnha accept-loss'");
     } else if (member->attachment[0] &&
                strcmp(member->attachment, e->facts->withdrawn) == 0) {
-        conclude(verdict, OVNHA_MAY_NOT,
-                 "may lack writes that %s acknowledged: replication stopped or stalled "
+        conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_MAY_LACK_WRITES, "may lack writes that %s acknowledged: replication stopped or stalled "
                  "before the replication state was updated",
                  e->newest->active);
     } else if (!has_markers(e->facts, e->newest)) {
-        conclude(verdict, OVNHA_MAY_NOT,
-                 "its databases lack the marker of generation %.8s",
+        conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_DATABASES_OUTDATED, "its databases lack the marker of generation %.8s",
                  e->newest->generation.uuid);
     } else if (!has_tokens(e->facts, member)) {
-        conclude(verdict, OVNHA_MAY_NOT,
-                 "its databases are older than when it was confirmed to be in sync");
+        conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_DATABASES_OUTDATED, "its databases are older than when it was confirmed to be in sync");
     } else {
         check_rank(e, verdict);
     }
@@ -436,9 +431,9 @@ static bool has_lost_marker(const struct ovnha_promotion_facts *facts,
 
 /* If all nodes that have data have the same data, any of them can be promoted. Otherwise,
  * only the last active node under OVN's own agent can. */
-static void check_contents(const struct ovnha_promotion_facts *facts,
-                           struct ovnha_candidacy_verdict *verdict)
+static void check_contents(const struct evaluation *e, struct ovnha_candidacy_verdict *verdict)
 {
+    const struct ovnha_promotion_facts *facts = e->facts;
     const struct ovnha_node_report *own = find_report(facts, facts->self);
     const struct ovnha_node_report *former = find_report(facts, facts->former_active);
     const struct ovnha_node_report *last = NULL; /* with data */
@@ -457,21 +452,19 @@ static void check_contents(const struct ovnha_promotion_facts *facts,
         }
     }
     if (last && !(own && own->populated)) {
-        conclude(verdict, OVNHA_MAY_NOT, "has empty databases, but %s has data",
+        conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_OTHER_HAS_DATA, "has empty databases, but %s has data",
                  last->node);
     } else if (differ && !named) {
-        conclude(verdict, OVNHA_MAY_NOT,
-                 "cannot choose among %zu nodes with different data and no replication "
+        conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_DATA_DIFFERS, "cannot choose among %zu nodes with different data and no replication "
                  "state: run 'ovnha accept-loss' on the node to keep",
                  n);
     } else if (differ && former != own) {
-        conclude(verdict, OVNHA_MAY_NOT,
-                 "is one of %zu nodes with different data, and %s was the last active "
+        conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_OTHER_HAS_DATA, "is one of %zu nodes with different data, and %s was the last active "
                  "node (OVN_REPL_INFO)",
                  n, former->node);
     } else {
         verdict->preferred = named && former == own;
-        conclude(verdict, OVNHA_MAY, "%s",
+        conclude(e, verdict, OVNHA_MAY, OVNHA_REASON_FIRST_START, "%s",
                  n == 0 ? "is starting for the first time, and all nodes are empty"
                  : verdict->preferred
                      ? "has data and was the last active node (OVN_REPL_INFO)"
@@ -492,16 +485,14 @@ static void check_first_start(const struct evaluation *e,
         }
     }
     if (!e->facts->marks_known) {
-        conclude(verdict, OVNHA_MAY_NOT,
-                 "its databases cannot be read: see the ovsdb-server logs on that node");
+        conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_DATABASES_UNREADABLE, "its databases cannot be read: see the ovsdb-server logs on that node");
     } else if (has_lost_marker(e->facts, e->newest)) {
-        conclude(verdict, OVNHA_MAY_NOT,
-                 "has a generation marker, but the replication state is lost on all "
+        conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_STATE_LOST, "has a generation marker, but the replication state is lost on all "
                  "nodes: see 'ovnha accept-loss'");
     } else if (verdict->n_awaited > 0) {
-        conclude_waiting(e->facts, verdict, "because the first start requires all nodes");
+        conclude_waiting(e, verdict, "because the first start requires all nodes");
     } else {
-        check_contents(e->facts, verdict);
+        check_contents(e, verdict);
     }
 }
 
@@ -516,36 +507,30 @@ static void evaluate(const struct evaluation *e, struct ovnha_candidacy_verdict 
 
     memset(verdict, 0, sizeof *verdict);
     if (facts->quorate != OVNHA_YES) {
-        conclude(verdict, OVNHA_MUST_WAIT,
-                 facts->quorate == OVNHA_NO
+        conclude(e, verdict, OVNHA_MUST_WAIT, OVNHA_REASON_AWAITS_QUORUM, facts->quorate == OVNHA_NO
                      ? "is waiting for quorum"
                      : "is waiting for the quorum state, which is unknown");
     } else if (find_unreadable(facts, facts->self)) {
-        conclude(
-            verdict, OVNHA_MAY_NOT,
-            "its replication state file %s is invalid: rebuild the node with 'ovnha "
+        conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_STATE_INVALID, "its replication state file %s is invalid: rebuild the node with 'ovnha "
             "reinit'; if no node is active, move the file away while the resource is "
             "stopped",
             find_unreadable(facts, facts->self));
     } else if (e->split) {
-        conclude(
-            verdict, OVNHA_MAY_NOT,
-            "detected a split brain (the nodes' databases have conflicting histories): "
+        conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_SPLIT_BRAIN, "detected a split brain (the nodes' databases have conflicting histories): "
             "run 'ovnha accept-loss' on the node whose data you want to keep");
     } else if (!e->newest->generation.uuid[0]) {
         check_first_start(e, verdict);
     } else if (!knows_newest(e, verdict)) {
-        conclude_waiting(facts, verdict, "which may have newer data");
+        conclude_waiting(e, verdict, "which may have newer data");
     } else {
         check_databases(e, verdict);
     }
 }
 
 /* Condition 6.  Exactly half is enough if the others turn out to be off (majority.h). */
-static void check_reachable(const struct ovnha_promotion_facts *facts,
-                            const struct ovnha_voters *voters,
-                            struct ovnha_candidacy_verdict *verdict)
+static void check_reachable(const struct evaluation *e, const struct ovnha_voters *voters, struct ovnha_candidacy_verdict *verdict)
 {
+    const struct ovnha_promotion_facts *facts = e->facts;
     struct ovnha_tally tally = {.members = voters->n};
     char *reason = verdict->reason;
 
@@ -556,6 +541,7 @@ static void check_reachable(const struct ovnha_promotion_facts *facts,
         tally.with == 0 || !ovnha_tally_is_hopeless(&tally)) {
         return;
     }
+    *e->code = OVNHA_REASON_AWAITS_VOTERS;
     verdict->candidacy = OVNHA_MUST_WAIT;
     verdict->preferred = false;
     verdict->n_awaited = 0;
@@ -594,8 +580,8 @@ static void decide_by_voters(struct evaluation *e,
     }
     explain_new_ids(e, verdict);
     if (!ovnha_repl_has_only(newest, e->facts->self)) {
-        check_reachable(e->facts, &newest->voters, verdict);
-        check_reachable(e->facts, &newest->before, verdict);
+        check_reachable(e, &newest->voters, verdict);
+        check_reachable(e, &newest->before, verdict);
     }
 }
 
@@ -612,9 +598,7 @@ static void explain_conflict(const struct evaluation *e,
     evaluate(&without_voters, verdict);
     if (verdict->candidacy == OVNHA_MAY) {
         verdict->preferred = false;
-        conclude(
-            verdict, OVNHA_MAY_NOT,
-            "detected a split brain (conflicting voter sets): run 'ovnha accept-loss' "
+        conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_SPLIT_BRAIN, "detected a split brain (conflicting voter sets): run 'ovnha accept-loss' "
             "on the node whose data you want to keep");
     }
 }
@@ -674,6 +658,7 @@ static void await_current_nodes(const struct evaluation *e,
     struct ovnha_repl_state current = *e->newest;
     struct evaluation without_lagging = *e;
     struct ovnha_candidacy_verdict other;
+    enum ovnha_reason other_code = OVNHA_REASON_NONE;
 
     for (size_t i = 0; i < e->newest->in_sync.n; i++) {
         if (ovnha_entry_lags(&e->newest->in_sync.member[i])) {
@@ -682,9 +667,11 @@ static void await_current_nodes(const struct evaluation *e,
     }
     if (current.revision != e->newest->revision) {
         without_lagging.newest = &current;
+        without_lagging.code = &other_code;
         evaluate(&without_lagging, &other);
         if (other.candidacy == OVNHA_MUST_WAIT) {
             *verdict = other;
+            *e->code = other_code;
         }
     }
 }
@@ -699,13 +686,14 @@ static void list_configured(const struct ovnha_promotion_facts *facts,
     }
 }
 
-void ovnha_promotion_decide(const struct ovnha_promotion_facts *facts,
+enum ovnha_reason ovnha_promotion_decide(const struct ovnha_promotion_facts *facts,
                             struct ovnha_candidacy_verdict *verdict)
 {
     struct ovnha_promotion_facts adjusted = *facts;
     struct ovnha_repl_state newest;
     struct ovnha_voters configured;
-    struct evaluation e = {.facts = &adjusted, .newest = &newest, .voters = &configured};
+    enum ovnha_reason code = OVNHA_REASON_NONE;
+    struct evaluation e = {.facts = &adjusted, .newest = &newest, .voters = &configured, .code = &code};
     bool is_behind = false;
 
     list_configured(facts, &configured);
@@ -716,7 +704,7 @@ void ovnha_promotion_decide(const struct ovnha_promotion_facts *facts,
     }
     if (e.split) {
         explain_conflict(&e, verdict);
-        return;
+        return code;
     }
     if (newest.voters.n > 0) {
         decide_by_voters(&e, verdict);
@@ -729,4 +717,5 @@ void ovnha_promotion_decide(const struct ovnha_promotion_facts *facts,
     }
     /* A replica that has reloaded every database has more data. */
     verdict->preferred = verdict->preferred && !is_behind;
+    return code;
 }

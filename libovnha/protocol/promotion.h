@@ -5,6 +5,7 @@
 #include <ovnha/candidacy.h> /* struct ovnha_copy_marks, struct ovnha_candidacy_verdict */
 
 #include "lag.h"
+#include "reason.h"
 #include "repl_state.h"
 
 /* Decides whether this node can be promoted.  It can if:
@@ -68,7 +69,8 @@ struct ovnha_promotion_facts {
     struct ovnha_copy_marks marks[OVNHA_DB_MAX];
 };
 
-void ovnha_promotion_decide(const struct ovnha_promotion_facts *facts,
+/* Returns the code of verdict->reason. */
+enum ovnha_reason ovnha_promotion_decide(const struct ovnha_promotion_facts *facts,
                             struct ovnha_candidacy_verdict *verdict);
 
 /* The record on which an attempt is based: the newest of the reports and the CIB, with

@@ -11,6 +11,7 @@
 
 #include <ovnha/text.h>
 
+#include "cli/base/text_codes.h"
 #include "cli/view/overview.h"
 
 #define COPY(field, value) ovnha_text_copy(field, sizeof(field), value)
@@ -399,6 +400,10 @@ static void change(struct ovnha_overview *o, const char *changes)
         if (!change_one(o, one)) {
             fail_msg("cannot understand '%s'", one);
         }
+    }
+    o->reason_code = ovnha_reason_code("", o->reason);
+    for (size_t i = 0; i < o->n_nodes; i++) {
+        o->node[i].reason_code = ovnha_reason_code("", o->node[i].reason);
     }
     ovnha_overview_complete(o);
 }

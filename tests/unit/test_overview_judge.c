@@ -243,6 +243,7 @@ static void test_who_is_awaited_is_the_next_step(void **state)
     all_is_well(o);
     change(o, "node1 unpromoted; awaits node3");
     strcpy(o->reason, "its record is invalid");
+    o->reason_code = OVNHA_REASON_STATE_INVALID;
     memset(findings, 0, sizeof *findings);
     ovnha_overview_judge(o, findings);
     assert_string_equal(findings->finding[0].text,

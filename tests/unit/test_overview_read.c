@@ -10,6 +10,8 @@
 #include <cmocka.h>
 #include <jansson.h>
 
+#include "agent/host/preserve/conversion_check.h"
+#include "cli/base/text_codes.h"
 #include "cli/view/overview.h"
 #include "tests/unit/pacemaker_data.h"
 
@@ -257,6 +259,37 @@ static void test_nonsense_is_refused(void **state)
 
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
+static void test_the_code_decides_whatever_the_text(void **state)
+{
+    (void)state;
+    take_report("{\"judged\":{" JUDGED ",\"reason-code\":\"split-brain\"},\"nodes\":{"
+                "\"node1\":{\"reason\":\"reworded\",\"reason-code\":\"diverged\"},"
+                "\"node2\":{\"reason\":\"history split: two generations\"},"
+                "\"node3\":{\"reason\":\"is new\",\"reason-code\":\"from-later\"}}}");
+    assert_int_equal(o->reason_code, OVNHA_REASON_SPLIT_BRAIN);
+    assert_int_equal(ovnha_overview_node(o, "node1")->reason_code, OVNHA_REASON_DIVERGED);
+    assert_int_equal(ovnha_overview_node(o, "node2")->reason_code,
+                     OVNHA_REASON_HISTORY_SPLIT);
+    assert_int_equal(ovnha_overview_node(o, "node3")->reason_code,
+                     OVNHA_REASON_OTHER_PREDICATE);
+    for (int i = 0; i < OVNHA_N_REASONS; i++) {
+        assert_int_equal(ovnha_reason_parse(ovnha_reason_name((enum ovnha_reason)i)), i);
+    }
+}
+
+static void test_exit_reasons_and_refusals_have_codes(void **state)
+{
+    (void)state;
+    assert_int_equal(ovnha_exit_cause(OVNHA_PACKAGE_MISMATCH ": nb would lose rows"),
+                     OVNHA_EXIT_PACKAGE_MISMATCH);
+    assert_int_equal(ovnha_exit_cause("nb has died (stale pidfile)"), OVNHA_EXIT_CRASH);
+    assert_int_equal(ovnha_exit_cause("nb is hung"), OVNHA_EXIT_OTHER);
+    assert_int_equal(ovnha_refusal_code("ovnha/verify was refused: unknown command"),
+                     OVNHA_REFUSAL_UNKNOWN_COMMAND);
+    assert_string_equal(ovnha_refusal_detail("ovnha/judge was refused: no"), "no");
+    assert_null(ovnha_refusal_detail("the connection was refused: no"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -269,6 +302,8 @@ int main(void)
         TEST(test_the_last_change_is_of_the_active),
         TEST(test_an_older_helper_judges),
         TEST(test_both),
+        TEST(test_the_code_decides_whatever_the_text),
+        TEST(test_exit_reasons_and_refusals_have_codes),
         TEST(test_an_invalid_record_file_does_not_hide_the_cib),
         TEST(test_nonsense_is_refused),
     };

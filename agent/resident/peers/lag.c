@@ -318,7 +318,7 @@ static const char *find_better_node(const struct resident *r, bool *is_candidate
 }
 
 /* A replica that has completed this generation's handover lacks nothing. */
-void ovnha_resident_defer_if_lagging(struct resident *r,
+bool ovnha_resident_defer_if_lagging(struct resident *r,
                                      struct ovnha_candidacy_verdict *verdict)
 {
     const bool applies =
@@ -342,4 +342,5 @@ void ovnha_resident_defer_if_lagging(struct resident *r,
                  "replica lacks",
                  better);
     }
+    return r->peers->deferral.waits;
 }

@@ -29,6 +29,7 @@
 #include "agent/resident/peers.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/storage.h"
+#include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
 
 /* The loop stands still for it. */
@@ -241,9 +242,13 @@ json_t *ovnha_resident_answer_to_json(const struct resident *r)
                                 ovnha_instance_facts(r)->lineage.candidacy)));
         json_object_set_new(answer, "reason",
                             json_string(ovnha_instance_facts(r)->lineage.reason));
+        json_object_set_new(answer, "reason-code",
+                            json_string(ovnha_reason_name(ovnha_sync_reason(r))));
     }
     if (ovnha_divergence_explain(r, trouble)) {
         json_object_set_new(answer, "reason", json_string(trouble));
+        json_object_set_new(answer, "reason-code",
+                            json_string(ovnha_reason_name(OVNHA_REASON_DIVERGED)));
     }
     if (r->context->invocation->proxied) {
         json_object_set_new(answer, "container", ovnha_container_to_json(r->context));

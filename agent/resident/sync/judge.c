@@ -182,15 +182,17 @@ static bool has_mismatch(const struct resident *r)
 }
 
 /* The rules know only that a file is not the noted one. */
-static void explain_files(const struct resident *r, struct ovnha_candidacy_verdict *verdict)
+static void explain_files(struct resident *r, struct ovnha_candidacy_verdict *verdict)
 {
     if (r->sync->needs_restart) {
+        r->sync->reason = OVNHA_REASON_NEEDS_RESTART;
         verdict->candidacy = OVNHA_MAY_NOT;
         verdict->preferred = false;
         ovnha_text_copy(verdict->reason, sizeof verdict->reason,
                         "its servers have not loaded the present database files, and must "
                         "be restarted");
     } else if (ovnha_storage_damage_ban(r)[0] && verdict->candidacy != OVNHA_MUST_WAIT) {
+        r->sync->reason = OVNHA_REASON_FILE_DAMAGED;
         verdict->candidacy = OVNHA_MAY_NOT;
         verdict->preferred = false;
         snprintf(verdict->reason, sizeof verdict->reason,
@@ -200,6 +202,7 @@ static void explain_files(const struct resident *r, struct ovnha_candidacy_verdi
     } else if (ovnha_storage_is_replaced(r) && ovnha_storage_compacted_offline(r) &&
                verdict->candidacy == OVNHA_MAY_NOT &&
                ovnha_members_find(&r->sync->record.in_sync, ovnha_instance_node(r))) {
+        r->sync->reason = OVNHA_REASON_FILE_REPLACED;
         snprintf(
             verdict->reason, sizeof verdict->reason,
             "%.80s was rewritten by ovsdb-tool and cannot be verified against a "
@@ -220,15 +223,22 @@ void ovnha_resident_judge(struct resident *r)
     ovnha_resident_load_damage_ban(r);
     ovnha_sync_time_power_wait(r);
     ovnha_sync_update_judgement(r);
-    ovnha_promotion_decide(&r->sync->judgement, &verdict);
+    r->sync->reason = ovnha_promotion_decide(&r->sync->judgement, &verdict);
     if (verdict.candidacy == OVNHA_MUST_WAIT) {
         ovnha_sync_check_completeness(r);
     }
     r->sync->needs_restart = has_mismatch(r);
     explain_files(r, &verdict);
-    ovnha_resident_defer_if_lagging(r, &verdict);
+    if (ovnha_resident_defer_if_lagging(r, &verdict)) {
+        r->sync->reason = OVNHA_REASON_AWAITS_NODES;
+    }
     ovnha_resident_note_awaited(r, &verdict);
     ovnha_instance_judged(r, &verdict);
+}
+
+enum ovnha_reason ovnha_sync_reason(const struct resident *r)
+{
+    return r->sync->reason;
 }
 
 void ovnha_resident_judge_anew(struct resident *r)
@@ -301,6 +311,8 @@ json_t *ovnha_resident_judgement_to_json(struct resident *r)
         "node", ovnha_instance_node(r), "databases", databases_to_json(r), "record-file",
         r->context->paths.record, "awaited", awaited_to_json(r), "first", lineage->first);
 
+    json_object_set_new(status, "reason-code",
+                        json_string(ovnha_reason_name(r->sync->reason)));
     free(record);
     return status;
 }

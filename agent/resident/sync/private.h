@@ -25,6 +25,7 @@ struct resident_sync {
     bool lived_through;
 
     struct ovnha_promotion_facts judgement;
+    enum ovnha_reason reason; /* of the last verdict */
     bool needs_restart; /* the last verdict holds only until the instance is restarted */
 
     /* unbroken.c */

@@ -1,0 +1,39 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_CLI_BASE_TEXT_CODES_H
+#define OVNHA_CLI_BASE_TEXT_CODES_H
+
+#include <stdbool.h>
+
+#include "libovnha/protocol/reason.h"
+
+/* Maps texts that arrive without a code to codes: those of older daemons, the refusals of
+ * the control protocol, and the exit reasons in Pacemaker's history.  No other code may
+ * search the wording of a message.  Pure. */
+
+/* The code called `name`.  If that is "" or unknown, the code that fits `text`. */
+enum ovnha_reason ovnha_reason_code(const char *name, const char *text);
+
+/* Whether the problem in a damage report without "replaced" is a replacement. */
+bool ovnha_problem_is_replacement(const char *problem);
+
+enum ovnha_exit_cause {
+    OVNHA_EXIT_OTHER,
+    OVNHA_EXIT_CRASH, /* a server is gone, possibly because its file is damaged */
+    OVNHA_EXIT_PACKAGE_MISMATCH,
+};
+
+enum ovnha_exit_cause ovnha_exit_cause(const char *exit_reason);
+bool ovnha_exit_concerns_path(const char *exit_reason, const char *path);
+
+enum ovnha_refusal {
+    OVNHA_REFUSAL_OTHER,
+    OVNHA_REFUSAL_BUSY, /* nothing was changed, and a later request can succeed */
+    OVNHA_REFUSAL_UNKNOWN_COMMAND,
+};
+
+enum ovnha_refusal ovnha_refusal_code(const char *text);
+
+/* The daemon's own words in the error `text` of a refused request, or NULL. */
+const char *ovnha_refusal_detail(const char *text);
+
+#endif

@@ -143,10 +143,10 @@ static void add_finding(struct ovnha_findings *findings,
                         const struct ovnha_finding *found, const char *only_on)
 {
     if (only_on) {
-        ovnha_findings_add(findings, found->severity, found->code, only_on, "on %s, %s",
+        ovnha_findings_add(findings, found->severity, found->kind, only_on, "on %s, %s",
                            only_on, found->text);
     } else {
-        ovnha_findings_add(findings, found->severity, found->code, found->node, "%s",
+        ovnha_findings_add(findings, found->severity, found->kind, found->node, "%s",
                            found->text);
     }
     ovnha_advise(findings, "%s", found->advice);

@@ -109,7 +109,7 @@ static void offer_manual_promotion(struct ovnha_findings *f)
     for (size_t i = 0; i < f->n; i++) {
         struct ovnha_finding *one = &f->finding[i];
 
-        if (strcmp(one->code, "maintenance-mode") == 0) {
+        if (one->kind == OVNHA_FINDING_MAINTENANCE_MODE) {
             snprintf(one->advice, sizeof one->advice,
                      "to move the role now, %s; or end maintenance mode",
                      OVNHA_SEE("Manual promotion during maintenance"));

@@ -34,7 +34,7 @@ static void judge_sources(const struct ovnha_overview *o, struct ovnha_findings 
         }
     }
     if (!o->cluster_known) {
-        ovnha_findings_add(f, OVNHA_NOT_KNOWN, "no-cluster", "",
+        ovnha_findings_add(f, OVNHA_NOT_KNOWN, OVNHA_FINDING_NO_CLUSTER, "",
                            "the cluster state is unknown: %s", o->cluster_trouble);
         ovnha_advise(f, "if Pacemaker is stopped on this node: pcs cluster start");
     }
@@ -42,22 +42,22 @@ static void judge_sources(const struct ovnha_overview *o, struct ovnha_findings 
         return;
     }
     if (!o->cluster_known) {
-        ovnha_findings_add(f, OVNHA_NOT_KNOWN, "not-asked", "", "%s", o->helper_trouble);
+        ovnha_findings_add(f, OVNHA_NOT_KNOWN, OVNHA_FINDING_NOT_ASKED, "", "%s", o->helper_trouble);
     } else if (!o->guarded) {
         ovnha_findings_add(
-            f, OVNHA_FINE, "not-guarded", "",
+            f, OVNHA_FINE, OVNHA_FINDING_NOT_GUARDED, "",
             "only Pacemaker's view is shown: the resource runs without the ovnha daemon "
             "(%s)",
             o->in_bundle ? "bundle" : "guard=no");
     } else if (o->helper_older || (self && ovnha_overview_runs(o, self) && o->may_ask)) {
-        ovnha_findings_add(f, OVNHA_WARNING, "not-asked", o->self, "%s",
+        ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_NOT_ASKED, o->self, "%s",
                            o->helper_trouble);
     } else if (!o->may_ask) {
-        ovnha_findings_add(f, OVNHA_FINE, "not-asked", "",
+        ovnha_findings_add(f, OVNHA_FINE, OVNHA_FINDING_NOT_ASKED, "",
                            "only Pacemaker's view is shown: %s", o->helper_trouble);
     } else {
         ovnha_findings_add(
-            f, OVNHA_FINE, "not-asked", "",
+            f, OVNHA_FINE, OVNHA_FINDING_NOT_ASKED, "",
             "only Pacemaker's view is shown: %s is not running on this node",
             o->resource);
         if (other) {
@@ -72,14 +72,14 @@ static void judge_quorum(const struct ovnha_overview *o, struct ovnha_findings *
     const char *policy = ovnha_cli_cluster_property(&o->cluster, "no-quorum-policy", "");
 
     if (!o->cluster.quorate && strcmp(policy, "ignore") == 0) {
-        ovnha_findings_add(f, OVNHA_FINE, "quorum-ignored", "",
+        ovnha_findings_add(f, OVNHA_FINE, OVNHA_FINDING_QUORUM_IGNORED, "",
                            "there is no quorum, and no-quorum-policy is ignore: a "
                            "network partition can cause a split brain");
     } else if (!o->cluster.quorate) {
         ovnha_find_no_quorum(f, &o->cluster);
     }
     if (!o->cluster.dc[0]) {
-        ovnha_findings_add(f, OVNHA_WARNING, "no-dc", "",
+        ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_NO_DC, "",
                            "Pacemaker has not elected a DC");
         ovnha_advise(f, "wait for the election; if no DC is elected, check: crm_mon -1");
     }
@@ -123,7 +123,7 @@ static void judge_unfenced(const struct ovnha_overview *o, struct ovnha_findings
         if (!may_have_vanished(o, &o->node[i])) {
             continue;
         }
-        ovnha_findings_add(f, OVNHA_WARNING, "not-fenced", name,
+        ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_NOT_FENCED, name,
                            "%s was not fenced and may still be running and accepting "
                            "writes (possible split brain)",
                            name);
@@ -183,7 +183,7 @@ static void judge_bans(const struct ovnha_overview *o, struct ovnha_findings *f)
         o->cluster_known && ovnha_cli_cluster_count_promoted(&o->cluster) == 0
             ? OVNHA_CRITICAL
             : OVNHA_WARNING,
-        "all-banned", "", "constraints ban every in-sync node from promotion");
+        OVNHA_FINDING_ALL_BANNED, "", "constraints ban every in-sync node from promotion");
     ovnha_by_remedy(f, "remove at least one ban", OVNHA_DELETE_CONSTRAINT, constraint);
 }
 
@@ -286,7 +286,7 @@ static void advise_on_promotion(const struct ovnha_overview *o,
 /* What is known of the cause is in the same sentence. */
 static void say_nobody(const struct ovnha_overview *o, struct ovnha_findings *f)
 {
-    static const char code[] = "nobody-promoted";
+    const enum ovnha_finding_kind kind = OVNHA_FINDING_NOBODY_PROMOTED;
     const struct ovnha_cli_failure *failure = NULL; /* of a start or a promotion */
 
     for (size_t i = 0; i < o->cluster.n_failures && !failure; i++) {
@@ -298,15 +298,15 @@ static void say_nobody(const struct ovnha_overview *o, struct ovnha_findings *f)
         }
     }
     if (o->reason[0]) {
-        ovnha_findings_add(f, OVNHA_CRITICAL, code, "", "no node is promoted: %s%s %s",
+        ovnha_findings_add(f, OVNHA_CRITICAL, kind, "", "no node is promoted: %s%s %s",
                            o->self, ovnha_reason_lacks_subject(o->reason_code) ? "" : ":",
                            o->reason);
     } else if (failure) {
-        ovnha_findings_add(f, OVNHA_CRITICAL, code, "",
+        ovnha_findings_add(f, OVNHA_CRITICAL, kind, "",
                            "no node is promoted: %s failed on %s: %s", failure->task,
                            failure->node, failure->reason);
     } else {
-        ovnha_findings_add(f, OVNHA_CRITICAL, code, "", "no node is promoted");
+        ovnha_findings_add(f, OVNHA_CRITICAL, kind, "", "no node is promoted");
     }
     advise_on_promotion(o, failure, f);
 }
@@ -328,11 +328,11 @@ static void judge_roles(const struct ovnha_overview *o, struct ovnha_findings *f
     (void)ovnha_find_several_promoted(f, &o->cluster);
     if (n == 0 && changing) {
         ovnha_findings_add(
-            f, OVNHA_CRITICAL, "role-moves", "",
+            f, OVNHA_CRITICAL, OVNHA_FINDING_ROLE_MOVES, "",
             "no node is promoted yet: a Pacemaker transition is in progress");
         ovnha_advise(f, "wait for the transition: crm_resource --wait");
     } else if (n == 0 && ovnha_cli_bars_promotion(target_role)) {
-        ovnha_findings_add(f, OVNHA_CRITICAL, "target-role", "",
+        ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_TARGET_ROLE, "",
                            "no node is promoted: target-role=%s is set for %s",
                            target_role, o->top);
         ovnha_by_remedy(f, "to enable the resource", OVNHA_ENABLE, o->top);
@@ -341,7 +341,7 @@ static void judge_roles(const struct ovnha_overview *o, struct ovnha_findings *f
     }
     /* As many as there are hosts for: what is wrong with the others is said of them. */
     if (o->in_bundle && running < o->wanted && running < hosts) {
-        ovnha_findings_add(f, OVNHA_WARNING, "stopped", "",
+        ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_STOPPED, "",
                            "%s runs in %lld of %lld container%s", o->resource,
                            (long long)running, (long long)o->wanted,
                            o->wanted == 1 ? "" : "s");
@@ -376,13 +376,13 @@ static void judge_vip(const struct ovnha_overview *o, struct ovnha_findings *f)
         return;
     }
     if (!o->vip_node[0]) {
-        ovnha_findings_add(f, OVNHA_CRITICAL, "vip-down", "",
+        ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_VIP_DOWN, "",
                            "the virtual IP %s is not running on any node: clients are "
                            "not served",
                            o->vip_address);
         ovnha_advise(f, "to find out why resource %s is stopped: crm_mon -1 -rf", o->vip);
     } else if (strcmp(o->vip_node, promoted->name) != 0) {
-        ovnha_findings_add(f, OVNHA_CRITICAL, "vip-elsewhere", o->vip_node,
+        ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_VIP_ELSEWHERE, o->vip_node,
                            "the virtual IP %s is on %s, but %s is promoted: clients are "
                            "not served",
                            o->vip_address, o->vip_node, promoted->name);
@@ -404,14 +404,14 @@ static void judge_record(const struct ovnha_overview *o, struct ovnha_findings *
         return;
     }
     if (!record->generation.uuid[0]) {
-        ovnha_findings_add(f, OVNHA_WARNING, "no-generation", "",
+        ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_NO_GENERATION, "",
                            "no node has been promoted since the resource was created");
     } else if (record->in_sync.n == 0) {
-        ovnha_findings_add(f, OVNHA_CRITICAL, "none-in-sync", "",
+        ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_NONE_IN_SYNC, "",
                            "no node is in sync: none is known to have the latest data");
         ovnha_advise(f, "to compare the databases of all nodes: ovnha accept-loss");
     } else if (record->in_sync.n == 1) {
-        ovnha_findings_add(f, OVNHA_WARNING, "one-in-sync", "",
+        ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_ONE_IN_SYNC, "",
                            "only %s is in sync: no failover is possible",
                            record->in_sync.member[0].node);
         ovnha_advise(f, "restore a replica, or add a node to the cluster");
@@ -517,7 +517,7 @@ static void judge_succession(const struct ovnha_overview *o, struct ovnha_findin
     if (!why[0]) {
         return;
     }
-    ovnha_findings_add(f, OVNHA_WARNING, "no-successor", "",
+    ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_NO_SUCCESSOR, "",
                        "no failover is possible if %s fails: %.200s", active->name, why);
     const char *removed = find_removed_voter(o);
 
@@ -540,7 +540,7 @@ static void judge_services(const struct ovnha_overview *o, struct ovnha_findings
         const struct ovnha_cli_failure *one = &o->service_failure[i];
         const char *id = one->replica ? one->replica : one->resource;
 
-        ovnha_findings_add(f, OVNHA_WARNING, "recorded-failure", one->node,
+        ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_RECORDED_FAILURE, one->node,
                            "Pacemaker recorded a failed %s of %s on %s (%s): %s",
                            one->task, id, one->node, one->when, one->reason);
         ovnha_by_cleanup(f,

@@ -105,9 +105,9 @@ static void judge_management(const struct ovnha_overview *o,
     if (!ovnha_find_unmanaged(f, OVNHA_WARNING, &o->cluster, node->seen) || has_active) {
         return;
     }
-    const char *code = f->finding[f->n - 1].code;
+    const enum ovnha_finding_kind kind = f->finding[f->n - 1].kind;
 
-    if (strcmp(code, "maintenance-mode") == 0 || strcmp(code, "unmanaged") == 0) {
+    if (kind == OVNHA_FINDING_MAINTENANCE_MODE || kind == OVNHA_FINDING_UNMANAGED) {
         ovnha_advise(f, PROMOTE_MANUALLY "; or let Pacemaker promote a node",
                      promote_command(o).text);
     }
@@ -146,19 +146,19 @@ static void judge_helper(const struct ovnha_overview *o,
     const char *name = node->name;
 
     if (node->heard == OVNHA_HEARD_ABSENT && ovnha_overview_runs(o, node)) {
-        ovnha_findings_add(f, OVNHA_WARNING, "no-helper", name,
+        ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_NO_HELPER, name,
                            "the ovnha daemon on %s is unreachable", name);
         ovnha_advise(f,
                      "the next monitor restarts the ovnha daemon; only if you have "
                      "verified that %s is off: stonith_admin --confirm %s",
                      name, name);
     } else if (node->heard == OVNHA_HEARD_OLDER) {
-        ovnha_findings_add(f, OVNHA_FINE, "older-helper", name,
+        ovnha_findings_add(f, OVNHA_FINE, OVNHA_FINDING_OLDER_HELPER, name,
                            "the ovnha daemon on %s has another version or has not "
                            "reported yet",
                            name);
     } else if (node->heard == OVNHA_HEARD_SILENT) {
-        ovnha_findings_add(f, OVNHA_WARNING, "silent-helper", name,
+        ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_SILENT_HELPER, name,
                            "the ovnha daemon on %s is not responding", name);
         ovnha_advise(f,
                      "the ovnha daemon pauses while Corosync detects a lost node; if "
@@ -184,7 +184,7 @@ static void find_wrong_mode(const struct ovnha_overview *o,
                             struct ovnha_findings *f)
 {
     ovnha_findings_add(
-        f, active ? OVNHA_CRITICAL : OVNHA_WARNING, active ? "not-active" : "not-backup",
+        f, active ? OVNHA_CRITICAL : OVNHA_WARNING, active ? OVNHA_FINDING_NOT_ACTIVE : OVNHA_FINDING_NOT_BACKUP,
         node->name, "%s is %s in Pacemaker, but its %s server is in %s mode", node->name,
         active ? "promoted" : "not promoted", db->name, db->state);
     if (node->seen->managed) {
@@ -209,13 +209,13 @@ static void judge_service(const struct ovnha_overview *o,
 
     if (strcmp(db->presence, "running") != 0) {
         ovnha_findings_add(
-            f, severity, "server-absent", node, "the %s server on %s %s", db->name, node,
+            f, severity, OVNHA_FINDING_SERVER_ABSENT, node, "the %s server on %s %s", db->name, node,
             strcmp(db->presence, "absent") == 0    ? "is not running"
             : strcmp(db->presence, "foreign") == 0 ? "was not started by this resource"
                                                    : "is in an unknown state");
     } else if (!db->answered) {
         ovnha_findings_add(f, busy ? OVNHA_WARNING : severity,
-                           busy ? "server-busy" : "server-silent", node,
+                           busy ? OVNHA_FINDING_SERVER_BUSY : OVNHA_FINDING_SERVER_SILENT, node,
                            "the %s server on %s %s", db->name, node,
                            busy ? "is busy and has not responded yet"
                            : strcmp(db->stalled, "hung") == 0 ? "is hung"
@@ -225,11 +225,11 @@ static void judge_service(const struct ovnha_overview *o,
         return;
     } else if (active && !db->clients[0]) {
         ovnha_findings_add(
-            f, OVNHA_CRITICAL, "not-listening", node,
+            f, OVNHA_CRITICAL, OVNHA_FINDING_NOT_LISTENING, node,
             "the %s server on the active node %s is not listening for clients", db->name,
             node);
     } else if (duty == TO_FOLLOW && strcmp(db->link, "replicating") != 0) {
-        ovnha_findings_add(f, OVNHA_WARNING, "not-replicating", node,
+        ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_NOT_REPLICATING, node,
                            "the %s server on %s is not replicating from %s", db->name,
                            node, db->source[0] ? db->source : "any node");
     } else {
@@ -246,7 +246,7 @@ static void find_mismatch(const struct ovnha_overview *o, const char *node,
     const bool is_all = o->cluster_known && !ovnha_cli_cluster_promoted(&o->cluster);
 
     ovnha_findings_add(f, duty == TO_SERVE ? OVNHA_CRITICAL : OVNHA_WARNING,
-                       "file-mismatch", node, "the %s server on %s %s", db->name, node,
+                       OVNHA_FINDING_FILE_MISMATCH, node, "the %s server on %s %s", db->name, node,
                        db->mismatch);
     ovnha_advise(f, "check the mounts, then restart on the files in %s",
                  database_directory(o, node).text);
@@ -265,7 +265,7 @@ static void judge_server(const struct ovnha_overview *o,
 
     judge_service(o, host, db, duty, f);
     if (db->lag_ms >= OVNHA_PROGRESS_LIMIT_MS) {
-        ovnha_findings_add(f, OVNHA_WARNING, "lag", node,
+        ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_LAG, node,
                            "%s replication on %s is %lld s behind", db->name, node,
                            (long long)db->lag_ms / 1000);
         ovnha_advise(f, "check the network, and the load and disk of %s: vmstat 1", node);
@@ -273,13 +273,13 @@ static void judge_server(const struct ovnha_overview *o,
     if (db->mismatch[0]) {
         find_mismatch(o, node, db, duty, f);
     } else if (db->unwritable) {
-        ovnha_findings_add(f, duty == TO_SERVE ? OVNHA_CRITICAL : OVNHA_WARNING, "disk",
+        ovnha_findings_add(f, duty == TO_SERVE ? OVNHA_CRITICAL : OVNHA_WARNING, OVNHA_FINDING_DISK,
                            node, "the %s server on %s cannot write: %s", db->name, node,
                            db->file_trouble);
         ovnha_advise(f, "free space on the database disk of %s: df -h %s", node,
                      database_directory(o, node).text);
     } else if (db->file_trouble[0] && (!db->damage.file[0] || db->damage.repaired)) {
-        ovnha_findings_add(f, OVNHA_WARNING, "file", node,
+        ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_FILE, node,
                            "the %s database file on %s has a problem: %s", db->name, node,
                            db->file_trouble);
         ovnha_advise(f, "check the system log and the disk of %s: df -h %s", node,
@@ -301,7 +301,7 @@ static void judge_open_files(const struct ovnha_overview *o, const char *node,
         return;
     }
     ovnha_findings_add(
-        f, exhausted && active ? OVNHA_CRITICAL : OVNHA_WARNING, "open-files", node,
+        f, exhausted && active ? OVNHA_CRITICAL : OVNHA_WARNING, OVNHA_FINDING_OPEN_FILES, node,
         "the %s server on %s uses %lld of %lld file descriptors%s", db->name, node, used,
         limit, exhausted ? " and accepts no more clients" : "");
     if (o->in_bundle) { /* the PID is the container's */
@@ -329,7 +329,7 @@ static void find_repair(const struct ovnha_overview *o,
     /* A crashed server has no memory to rewrite the file from. */
     const bool resynced = crashed && node->in_sync && !ovnha_overview_is_active(o, node);
 
-    ovnha_findings_add(f, OVNHA_WARNING, "file-repaired", node->name,
+    ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_FILE_REPAIRED, node->name,
                        "%s on %s was damaged at offset %lld (%s) and has been repaired%s",
                        on_host(o, node->name, damage->file).text, node->name,
                        (long long)damage->offset, damage->problem,
@@ -370,7 +370,7 @@ static void judge_damage(const struct ovnha_overview *o,
         find_repair(o, node, db, f);
         return;
     }
-    ovnha_findings_add(f, OVNHA_WARNING, "file-damaged", node->name,
+    ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_FILE_DAMAGED, node->name,
                        "%s on %s is damaged at offset %lld (%s)",
                        on_host(o, node->name, damage->file).text, node->name,
                        (long long)damage->offset, damage->problem);
@@ -394,7 +394,7 @@ static void judge_package(const char *node, const struct ovnha_overview_db *db,
     if (!package->installed[0]) {
         return;
     }
-    ovnha_findings_add(f, OVNHA_WARNING, "package-mismatch", node,
+    ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_PACKAGE_MISMATCH, node,
                        "OVN package mismatch on %s: the %s database has schema %s, "
                        "but the installed package has %s%s",
                        node, db->name, package->in_use,
@@ -466,7 +466,7 @@ static void judge_copy(const struct ovnha_overview *o,
     if (node->heard == OVNHA_HEARD_ALL && !changes && active && node->manages_northd &&
         (strcmp(node->northd, "absent") == 0 || strcmp(node->northd, "paused") == 0)) {
         ovnha_findings_add(
-            f, OVNHA_CRITICAL, "northd", node->name,
+            f, OVNHA_CRITICAL, OVNHA_FINDING_NORTHD, node->name,
             "ovn-northd is %s on the active node %s: Northbound changes are not applied",
             strcmp(node->northd, "absent") == 0 ? "not running" : "paused", node->name);
         if (node->seen->managed) {
@@ -483,7 +483,7 @@ static void judge_copy(const struct ovnha_overview *o,
         judge_sync(o, node, f);
     }
     if (node->set_aside > 0) {
-        ovnha_findings_add(f, OVNHA_WARNING, "set-aside", node->name,
+        ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_SET_ASIDE, node->name,
                            "%s has %lld preserved database%s with changes that were lost "
                            "in a failover or split brain",
                            node->name, (long long)node->set_aside,

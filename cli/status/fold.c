@@ -22,22 +22,6 @@ static bool is(const char *a, const char *b)
     return strcmp(a, b) == 0;
 }
 
-/* `list`: words separated by spaces. */
-static bool is_in(const char *word, const char *list)
-{
-    const size_t length = strlen(word);
-
-    for (const char *at = list; *at; at += strspn(at, " ")) {
-        const size_t n = strcspn(at, " ");
-
-        if (n == length && strncmp(at, word, n) == 0) {
-            return true;
-        }
-        at += n;
-    }
-    return false;
-}
-
 /*
  * Conditions on the subjects.
  */
@@ -244,10 +228,10 @@ static bool role_was_moved_manually(const struct pair *p)
  */
 
 static bool has_failed(const struct ovnha_finding *finding, const char *resource,
-                       const char *tasks)
+                       const char *task)
 {
     return is(finding->failure->resource, resource) &&
-           (!tasks || is_in(finding->failure->task, tasks));
+           (!task || is(finding->failure->task, task));
 }
 
 static bool databases_failed_there(const struct pair *p)
@@ -257,7 +241,7 @@ static bool databases_failed_there(const struct pair *p)
 
 static bool promotion_failed(const struct pair *p)
 {
-    return has_failed(p->cause, p->o->resource, "start promote") &&
+    return (has_failed(p->cause, p->o->resource, "start") || has_failed(p->cause, p->o->resource, "promote")) &&
            daemon_allows_promotion(p);
 }
 
@@ -296,87 +280,97 @@ static bool same_failure(const struct pair *p)
  * The rules.
  */
 
-#define NODE_DOWN   "unclean offline joining standby stopped failcount blocked no-helper "
-#define SERVER_DOWN "server-absent server-silent server-busy "
+#define F(name) OVNHA_FINDING_##name
 
-/* The first rule that matches a finding decides.  Causes and effects are finding codes;
- * without causes, the cause is an earlier finding with the same code. */
+#define NODE_DOWN F(UNCLEAN), F(OFFLINE), F(JOINING), F(STANDBY), F(STOPPED), F(FAILCOUNT), F(BLOCKED), F(NO_HELPER)
+#define SERVER_DOWN F(SERVER_ABSENT), F(SERVER_SILENT), F(SERVER_BUSY)
+
+#define KINDS_MAX 12
+
+/* The first rule that matches a finding decides. */
 static const struct rule {
-    const char *causes, *effects;
+    enum ovnha_finding_kind causes[KINDS_MAX], effects[KINDS_MAX];
     bool (*applies)(const struct pair *p);
 } rules[] = {
     /* Without quorum, Pacemaker neither fences nor starts anything. */
-    {"no-quorum",
-     "nobody-promoted role-moves no-dc offline unclean stopped one-in-sync no-successor",
-     always},
+    {{F(NO_QUORUM)}, {F(NOBODY_PROMOTED), F(ROLE_MOVES), F(NO_DC), F(OFFLINE), F(UNCLEAN), F(STOPPED), F(ONE_IN_SYNC), F(NO_SUCCESSOR)}, always},
 
     /* Split brain. */
-    {"not-fenced", "offline", same_node},
-    {"several-promoted", "not-active northd", promoted_but_not_serving},
-    {"several-promoted", "not-replicating one-in-sync", always},
+    {{F(NOT_FENCED)}, {F(OFFLINE)}, same_node},
+    {{F(SEVERAL_PROMOTED)}, {F(NOT_ACTIVE), F(NORTHD)}, promoted_but_not_serving},
+    {{F(SEVERAL_PROMOTED)}, {F(NOT_REPLICATING), F(ONE_IN_SYNC)}, always},
 
     /* Manual promotion and maintenance. */
-    {"not-active", "not-backup", role_was_moved_manually},
-    {"not-active", "northd", same_node},
-    {"not-backup", "nobody-promoted", cause_was_promoted_manually},
+    {{F(NOT_ACTIVE)}, {F(NOT_BACKUP)}, role_was_moved_manually},
+    {{F(NOT_ACTIVE)}, {F(NORTHD)}, same_node},
+    {{F(NOT_BACKUP)}, {F(NOBODY_PROMOTED)}, cause_was_promoted_manually},
 
     /* Why no node is promoted. */
-    {"file-mismatch", "nobody-promoted", always},
-    {"file-damaged", "nobody-promoted", all_in_sync_are_damaged},
-    {"unclean standby joining stopped failcount", "nobody-promoted",
-     only_cause_is_awaited},
-    {"maintenance-mode unmanaged unclean", "nobody-promoted", daemon_allows_promotion},
-    {"failed-action", "nobody-promoted", promotion_failed},
-    {"unclean offline standby", "role-moves", cause_was_active},
-    {"nobody-promoted", "offline", effect_is_awaited},
-    {"target-role", "stopped", always},
-    {"all-banned", "banned", always},
-    {"nobody-promoted role-moves target-role", "no-generation one-in-sync", always},
+    {{F(FILE_MISMATCH)}, {F(NOBODY_PROMOTED)}, always},
+    {{F(FILE_DAMAGED)}, {F(NOBODY_PROMOTED)}, all_in_sync_are_damaged},
+    {{F(UNCLEAN), F(STANDBY), F(JOINING), F(STOPPED), F(FAILCOUNT)}, {F(NOBODY_PROMOTED)}, only_cause_is_awaited},
+    {{F(MAINTENANCE_MODE), F(UNMANAGED), F(UNCLEAN)}, {F(NOBODY_PROMOTED)}, daemon_allows_promotion},
+    {{F(FAILED_ACTION)}, {F(NOBODY_PROMOTED)}, promotion_failed},
+    {{F(UNCLEAN), F(OFFLINE), F(STANDBY)}, {F(ROLE_MOVES)}, cause_was_active},
+    {{F(NOBODY_PROMOTED)}, {F(OFFLINE)}, effect_is_awaited},
+    {{F(TARGET_ROLE)}, {F(STOPPED)}, always},
+    {{F(ALL_BANNED)}, {F(BANNED)}, always},
+    {{F(NOBODY_PROMOTED), F(ROLE_MOVES), F(TARGET_ROLE)}, {F(NO_GENERATION), F(ONE_IN_SYNC)}, always},
 
     /* A lost active node or server. */
-    {"unclean", "no-dc", always},
-    {"unclean", "vip-down vip-elsewhere one-in-sync no-successor", cause_is_promoted},
-    {"unclean no-helper silent-helper not-active " SERVER_DOWN, "not-replicating",
-     source_is_down},
+    {{F(UNCLEAN)}, {F(NO_DC)}, always},
+    {{F(UNCLEAN)}, {F(VIP_DOWN), F(VIP_ELSEWHERE), F(ONE_IN_SYNC), F(NO_SUCCESSOR)}, cause_is_promoted},
+    {{F(UNCLEAN), F(NO_HELPER), F(SILENT_HELPER), F(NOT_ACTIVE), SERVER_DOWN}, {F(NOT_REPLICATING)}, source_is_down},
 
-    {"gate-down", "not-listening", same_server},
-    {"gate-down", "not-replicating", source_is_down},
-    {"server-absent", "gate-down", same_server},
-    {"no-proxy", "no-helper silent-helper not-in-sync", same_node},
+    {{F(GATE_DOWN)}, {F(NOT_LISTENING)}, same_server},
+    {{F(GATE_DOWN)}, {F(NOT_REPLICATING)}, source_is_down},
+    {{F(SERVER_ABSENT)}, {F(GATE_DOWN)}, same_server},
+    {{F(NO_PROXY)}, {F(NO_HELPER), F(SILENT_HELPER), F(NOT_IN_SYNC)}, same_node},
 
     /* Why a replica does not replicate, or is out of sync. */
-    {"certificate", "not-replicating", certificate_blocks_replication},
-    {"file-damaged", "server-absent", same_server},
-    {"disk not-replicating " SERVER_DOWN, "lag", same_server},
-    {"file-mismatch", "not-in-sync not-replicating file-damaged", same_node},
-    {"file-damaged", "not-in-sync", resync_repairs_damage},
-    {"disk not-replicating not-backup lag no-helper silent-helper " SERVER_DOWN,
-     "not-in-sync", same_node_can_resync},
-    {"no-quorum several-promoted", "not-in-sync", can_resync},
-    {"nobody-promoted", "not-in-sync", same_reason},
-    {"nobody-promoted role-moves target-role", "not-in-sync", can_resync},
+    {{F(CERTIFICATE)}, {F(NOT_REPLICATING)}, certificate_blocks_replication},
+    {{F(FILE_DAMAGED)}, {F(SERVER_ABSENT)}, same_server},
+    {{F(DISK), F(NOT_REPLICATING), SERVER_DOWN}, {F(LAG)}, same_server},
+    {{F(FILE_MISMATCH)}, {F(NOT_IN_SYNC), F(NOT_REPLICATING), F(FILE_DAMAGED)}, same_node},
+    {{F(FILE_DAMAGED)}, {F(NOT_IN_SYNC)}, resync_repairs_damage},
+    {{F(DISK), F(NOT_REPLICATING), F(NOT_BACKUP), F(LAG), F(NO_HELPER), F(SILENT_HELPER), SERVER_DOWN}, {F(NOT_IN_SYNC)}, same_node_can_resync},
+    {{F(NO_QUORUM), F(SEVERAL_PROMOTED)}, {F(NOT_IN_SYNC)}, can_resync},
+    {{F(NOBODY_PROMOTED)}, {F(NOT_IN_SYNC)}, same_reason},
+    {{F(NOBODY_PROMOTED), F(ROLE_MOVES), F(TARGET_ROLE)}, {F(NOT_IN_SYNC)}, can_resync},
 
     /* Why no failover is possible. */
-    {NODE_DOWN "not-in-sync", "one-in-sync synchronous-degraded",
-     cause_is_missing_replica},
-    {"synchronous-degraded synchronous-blocked", "one-in-sync", always},
-    {NODE_DOWN "maintenance unmanaged", "no-successor", cause_prevents_failover},
+    {{NODE_DOWN, F(NOT_IN_SYNC)}, {F(ONE_IN_SYNC), F(SYNCHRONOUS_DEGRADED)}, cause_is_missing_replica},
+    {{F(SYNCHRONOUS_DEGRADED), F(SYNCHRONOUS_BLOCKED)}, {F(ONE_IN_SYNC)}, always},
+    {{NODE_DOWN, F(MAINTENANCE), F(UNMANAGED)}, {F(NO_SUCCESSOR)}, cause_prevents_failover},
 
     /* Failed actions. */
-    {"blocked", "failed-action", stop_failed_there},
-    {"file-repaired", "failed-action", failed_before_damage_was_found},
-    {"failed-action", "failcount stopped", databases_failed_there},
-    {"failed-action", "vip-down", vip_failed},
-
-    /* The same finding for another database or node. */
-    {NULL,
-     SERVER_DOWN "not-active not-listening not-backup not-replicating lag disk "
-                 "replication-writable file-mismatch",
-     same_presence},
-    {NULL, "unmanaged silent-helper synchronous-untested", always},
-    {NULL, "certificate", same_expiry},
-    {NULL, "failed-action", same_failure},
+    {{F(BLOCKED)}, {F(FAILED_ACTION)}, stop_failed_there},
+    {{F(FILE_REPAIRED)}, {F(FAILED_ACTION)}, failed_before_damage_was_found},
+    {{F(FAILED_ACTION)}, {F(FAILCOUNT), F(STOPPED)}, databases_failed_there},
+    {{F(FAILED_ACTION)}, {F(VIP_DOWN)}, vip_failed},
 };
+
+static bool is_in(enum ovnha_finding_kind kind, const enum ovnha_finding_kind list[KINDS_MAX])
+{
+    for (size_t i = 0; i < KINDS_MAX && list[i] != F(NONE); i++) {
+        if (list[i] == kind) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether the effect is the same finding for another database or node. */
+static bool is_repetition(const struct pair *p)
+{
+    if (p->cause->kind != p->effect->kind) {
+        return false;
+    }
+    return ovnha_finding_has(p->effect, OVNHA_ONCE_PER_CLUSTER) ||
+           (ovnha_finding_has(p->effect, OVNHA_ONCE_PER_NODE) && same_presence(p)) ||
+           (p->effect->kind == F(CERTIFICATE) && same_expiry(p)) ||
+           (p->effect->kind == F(FAILED_ACTION) && same_failure(p));
+}
 
 /* What the operator must still learn of a folded finding.  The others are in the node
  * table, or follow from the cause. */
@@ -385,20 +379,16 @@ static const char *impact_of(const struct ovnha_overview *o,
 {
     const struct ovnha_cli_node *promoted = ovnha_cli_cluster_promoted(&o->cluster);
 
-    if (is(finding->code, "nobody-promoted")) {
+    if (finding->kind == F(NOBODY_PROMOTED)) {
         return "no node is promoted";
     }
-    if (is_in(finding->code, "one-in-sync no-successor")) {
+    if (finding->kind == F(ONE_IN_SYNC) || finding->kind == F(NO_SUCCESSOR)) {
         return promoted && promoted->online ? finding->text : NULL;
     }
-    if (is(finding->code, "not-replicating")) {
+    if (finding->kind == F(NOT_REPLICATING)) {
         return "replication is interrupted";
     }
-    return is_in(finding->code, "role-moves vip-down vip-elsewhere not-backup northd "
-                                "server-absent failcount failed-action "
-                                "synchronous-degraded")
-               ? finding->text
-               : NULL;
+    return ovnha_finding_has(finding, OVNHA_SHOWS_IMPACT) ? finding->text : NULL;
 }
 
 /*
@@ -424,17 +414,20 @@ static size_t find_cause(const struct ovnha_overview *o, const struct ovnha_find
     for (size_t r = 0; r < sizeof rules / sizeof rules[0]; r++) {
         const struct rule *rule = &rules[r];
 
-        for (size_t i = 0; i < f->n && is_in(p.effect->code, rule->effects); i++) {
+        for (size_t i = 0; i < f->n && is_in(p.effect->kind, rule->effects); i++) {
             p.cause = &f->finding[i];
             p.cause_node = ovnha_overview_node(o, p.cause->node);
 
-            const bool matches = rule->causes ? is_in(p.cause->code, rule->causes)
-                                              : i < effect && folding->root[i] == i &&
-                                                    is(p.cause->code, p.effect->code);
-
-            if (matches && find_root(folding, i) != effect && rule->applies(&p)) {
+            if (is_in(p.cause->kind, rule->causes) && find_root(folding, i) != effect && rule->applies(&p)) {
                 return i;
             }
+        }
+    }
+    for (size_t i = 0; i < effect; i++) {
+        p.cause = &f->finding[i];
+        p.cause_node = ovnha_overview_node(o, p.cause->node);
+        if (folding->root[i] == i && is_repetition(&p)) {
+            return i;
         }
     }
     return effect;
@@ -447,11 +440,11 @@ static void add_impact(const struct ovnha_overview *o, const struct ovnha_findin
     const size_t root = folding->root[i];
     const char *impact = impact_of(o, &f->finding[i]);
 
-    if (!impact || is(f->finding[i].code, f->finding[root].code)) {
+    if (!impact || f->finding[i].kind == f->finding[root].kind) {
         return;
     }
     for (size_t k = 0; k < i; k++) {
-        const bool is_twin = is(f->finding[k].code, f->finding[i].code) &&
+        const bool is_twin = f->finding[k].kind == f->finding[i].kind &&
                              is(f->finding[k].node, f->finding[i].node);
 
         if (folding->root[k] == root && folding->impact[k] &&
@@ -467,8 +460,8 @@ static void add_impact(const struct ovnha_overview *o, const struct ovnha_findin
 static bool may_be_served(const struct ovnha_overview *o,
                           const struct ovnha_finding *cause)
 {
-    return is_in(cause->code, "no-quorum not-fenced") ||
-           (is(cause->code, "not-backup") &&
+    return cause->kind == F(NO_QUORUM) || cause->kind == F(NOT_FENCED) ||
+           (cause->kind == F(NOT_BACKUP) &&
             (!o->vip[0] || is(o->vip_node, cause->node)));
 }
 
@@ -480,13 +473,12 @@ static void note_outage(const struct ovnha_overview *o, const struct ovnha_findi
     const struct ovnha_finding *one = &f->finding[i], *cause = &f->finding[root];
 
     if (i == root || one->severity != OVNHA_CRITICAL || may_be_served(o, cause) ||
-        !is_in(one->code, "nobody-promoted role-moves vip-down vip-elsewhere "
-                          "server-absent")) {
+        !ovnha_finding_has(one, OVNHA_IS_OUTAGE)) {
         return;
     }
     folding->outage[root] = true;
     /* The transition waits for fencing, but not for a node's return. */
-    if (is(one->code, "role-moves") && !is(cause->code, "unclean")) {
+    if (one->kind == F(ROLE_MOVES) && cause->kind != F(UNCLEAN)) {
         folding->remedy[root] = i;
     }
 }

@@ -187,7 +187,7 @@ static void print_repetitions(const struct page *page,
         const struct ovnha_finding *one = &findings->finding[i];
 
         if (i == root || folding->root[i] != root ||
-            strcmp(one->code, findings->finding[root].code) != 0) {
+            one->kind != findings->finding[root].kind) {
             continue;
         }
         if (n++ == 0) {
@@ -206,7 +206,7 @@ static void print_impacts(const struct page *page, const struct ovnha_findings *
 {
     /* A crash reveals damage, but need not have caused it. */
     const char *failure =
-        strcmp(findings->finding[root].code, "file-repaired") == 0 ? "related" : "cause";
+        findings->finding[root].kind == OVNHA_FINDING_FILE_REPAIRED ? "related" : "cause";
 
     for (size_t i = 0; i < findings->n; i++) {
         if (folding->root[i] == root && folding->impact[i]) {

@@ -14,6 +14,7 @@ cli_libcli_la_SOURCES += \
 	cli/view/cluster_read.c \
 	cli/view/finding.c \
 	cli/view/finding.h \
+	cli/view/finding_kinds.h \
 	cli/view/judge.c \
 	cli/view/judge.h \
 	cli/view/judge_bundle.c \

@@ -15,6 +15,19 @@ const struct ovnha_severity_words ovnha_severities[] = {
     [OVNHA_NOT_KNOWN] = {3, "UNKNOWN", "fine", "warning"},
 };
 
+#define ROW(name, code, traits) [OVNHA_FINDING_##name] = {code, traits},
+
+static const struct {
+    const char *code;
+    unsigned traits;
+} kinds[] = {[OVNHA_FINDING_NONE] = {"", 0}, OVNHA_FINDING_KINDS(ROW)};
+
+bool ovnha_finding_has(const struct ovnha_finding *finding,
+                       enum ovnha_finding_trait trait)
+{
+    return (kinds[finding->kind].traits & trait) != 0;
+}
+
 /* What has been found before gives way to it, and it has the worse severity then. */
 static void add(struct ovnha_findings *findings, struct ovnha_finding finding)
 {
@@ -37,10 +50,13 @@ static void add(struct ovnha_findings *findings, struct ovnha_finding finding)
 }
 
 void ovnha_findings_add(struct ovnha_findings *findings, enum ovnha_severity severity,
-                        const char *code, const char *node, const char *format, ...)
+                        enum ovnha_finding_kind kind, const char *node,
+                        const char *format, ...)
 {
-    struct ovnha_finding finding = {.severity = severity,
-                                    .code = findings->check ? findings->check : code};
+    struct ovnha_finding finding = {
+        .severity = severity,
+        .kind = kind,
+        .code = findings->check ? findings->check : kinds[kind].code};
     va_list args;
 
     ovnha_text_copy(finding.node, sizeof finding.node, node);

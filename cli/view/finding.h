@@ -9,6 +9,8 @@
 #include <ovnha/err.h>
 #include <ovnha/facts.h>
 
+#include "finding_kinds.h"
+
 /* What is found, and what to do about it: by `ovnha status`, by the checks before a move,
  * and by `ovnha doctor`. */
 
@@ -31,7 +33,8 @@ struct ovnha_cli_failure;
 
 struct ovnha_finding {
     enum ovnha_severity severity;    /* FINE: worth a word */
-    const char *code;                /* for programs; never changes its meaning */
+    enum ovnha_finding_kind kind;
+    const char *code;                /* for output: of the kind, or of doctor's check */
     char node[OVNHA_NODE_SIZE];      /* "": the cluster */
     char text[OVNHA_FINDING_TEXT];   /* one sentence without a full stop */
     char advice[OVNHA_FINDING_TEXT]; /* what to do, or when to type the command; or "" */
@@ -54,8 +57,11 @@ struct ovnha_findings {
 
 /* When there are too many, the last one is replaced. */
 void ovnha_findings_add(struct ovnha_findings *findings, enum ovnha_severity severity,
-                        const char *code, const char *node, const char *format, ...)
-    OVNHA_PRINTF(5, 6);
+                        enum ovnha_finding_kind kind, const char *node,
+                        const char *format, ...) OVNHA_PRINTF(5, 6);
+
+bool ovnha_finding_has(const struct ovnha_finding *finding,
+                       enum ovnha_finding_trait trait);
 
 /* Those of `from` that are as severe as that. */
 void ovnha_findings_take(struct ovnha_findings *findings,
@@ -63,7 +69,7 @@ void ovnha_findings_take(struct ovnha_findings *findings,
 
 /* With no code of its own, and of no node. */
 #define ovnha_say(findings, severity, ...)                                               \
-    ovnha_findings_add(findings, severity, "", "", __VA_ARGS__)
+    ovnha_findings_add(findings, severity, OVNHA_FINDING_NONE, "", __VA_ARGS__)
 
 /*
  * What to do about the last one.

@@ -35,7 +35,7 @@ void ovnha_find_no_quorum(struct ovnha_findings *f,
         const char *why = why_writable(cluster, &cluster->node[i]);
 
         if (why) {
-            ovnha_findings_add(f, OVNHA_CRITICAL, "no-quorum", "",
+            ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_NO_QUORUM, "",
                                "there is no quorum, but %s can still accept writes (%s): "
                                "split brain if another partition promotes a node",
                                name, why);
@@ -47,7 +47,7 @@ void ovnha_find_no_quorum(struct ovnha_findings *f,
         }
     }
     ovnha_findings_add(
-        f, OVNHA_CRITICAL, "no-quorum", "",
+        f, OVNHA_CRITICAL, OVNHA_FINDING_NO_QUORUM, "",
         "there is no quorum: too few nodes are reachable, so this node serves no "
         "database");
     ovnha_advise(f,
@@ -63,7 +63,7 @@ void ovnha_find_no_fencing(struct ovnha_findings *f, enum ovnha_severity severit
         ovnha_cli_name_in_force(cluster, "fencing-enabled", "stonith-enabled");
 
     if (state == OVNHA_CLI_FENCING_OFF) {
-        ovnha_findings_add(f, severity, "no-fencing", "",
+        ovnha_findings_add(f, severity, OVNHA_FINDING_NO_FENCING, "",
                            "fencing is disabled: a network partition can cause a split "
                            "brain, in which the writes of one side are lost");
         ovnha_by_pcs(f, "pcs stonith create ...; pcs property set %s=true", name);
@@ -73,7 +73,7 @@ void ovnha_find_no_fencing(struct ovnha_findings *f, enum ovnha_severity severit
                      name);
     } else if (state == OVNHA_CLI_WITHOUT_DEVICE) {
         ovnha_findings_add(
-            f, severity, "no-fencing", "",
+            f, severity, OVNHA_FINDING_NO_FENCING, "",
             "fencing is enabled, but no fencing device is configured: a failover "
             "waits until an administrator confirms that the lost node is off");
         ovnha_by_pcs(f, "pcs stonith create ... (pcs stonith list)");
@@ -98,7 +98,7 @@ bool ovnha_find_several_promoted(struct ovnha_findings *f,
     if (n < 2) {
         return false;
     }
-    ovnha_findings_add(f, OVNHA_CRITICAL, "several-promoted", "",
+    ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_SEVERAL_PROMOTED, "",
                        "split brain: %zu nodes are promoted", n);
     ovnha_advise(f,
                  "on the node that clients must not use: pcs cluster stop; then repair "
@@ -119,7 +119,7 @@ static void find_unclean(struct ovnha_findings *f, enum ovnha_severity severity,
     const bool fenced = ovnha_cli_cluster_fencing(cluster) == OVNHA_CLI_FENCED;
     const char *name = node->name;
 
-    ovnha_findings_add(f, severity, "unclean", name, "%s is %s and %s", name,
+    ovnha_findings_add(f, severity, OVNHA_FINDING_UNCLEAN, name, "%s is %s and %s", name,
                        node->online ? "unclean" : "unreachable",
                        !cluster->quorate ? "cannot be fenced without quorum"
                        : fenced && cluster->maintenance_mode
@@ -148,17 +148,17 @@ bool ovnha_find_absence(struct ovnha_findings *f, enum ovnha_severity severity,
     if (node->unclean) {
         find_unclean(f, severity, cluster, node);
     } else if (node->pending) {
-        ovnha_findings_add(f, severity, "joining", name, "%s is joining the cluster",
+        ovnha_findings_add(f, severity, OVNHA_FINDING_JOINING, name, "%s is joining the cluster",
                            name);
         ovnha_advise(f, "wait; if the node does not join, check: crm_mon -1");
     } else if (!node->online) {
-        ovnha_findings_add(f, severity, "offline", name, "%s is offline", name);
+        ovnha_findings_add(f, severity, OVNHA_FINDING_OFFLINE, name, "%s is offline", name);
         ovnha_advise(f,
                      "boot the host, then: pcs cluster start %s; if the node is lost "
                      "permanently: pcs cluster node remove %s --skip-offline",
                      name, name);
     } else if (node->standby_onfail) {
-        ovnha_findings_add(f, severity, "standby", name,
+        ovnha_findings_add(f, severity, OVNHA_FINDING_STANDBY, name,
                            "%s is in standby because of a failed action", name);
         ovnha_advise(
             f,
@@ -166,7 +166,7 @@ bool ovnha_find_absence(struct ovnha_findings *f, enum ovnha_severity severity,
             "--node %s",
             name);
     } else if (node->standby) {
-        ovnha_findings_add(f, severity, "standby", name, "%s is in standby", name);
+        ovnha_findings_add(f, severity, OVNHA_FINDING_STANDBY, name, "%s is in standby", name);
         ovnha_by_remedy(f, "to return the node to service", OVNHA_END_STANDBY, name);
     } else {
         return false;
@@ -214,7 +214,7 @@ void ovnha_by_recovery(struct ovnha_findings *f, const struct ovnha_cli_cluster 
 
 void ovnha_find_blocked(struct ovnha_findings *f, const char *node, const char *resource)
 {
-    ovnha_findings_add(f, OVNHA_CRITICAL, "blocked", node,
+    ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_BLOCKED, node,
                        "%s is blocked%s%s: a stop failed, and the node was not fenced, "
                        "so Pacemaker cannot recover the resource",
                        resource, node[0] ? " on " : "", node);
@@ -269,20 +269,20 @@ bool ovnha_find_unmanaged(struct ovnha_findings *f, enum ovnha_severity severity
 
     if (cluster->maintenance_mode) {
         ovnha_findings_add(
-            f, severity, "maintenance-mode", "",
+            f, severity, OVNHA_FINDING_MAINTENANCE_MODE, "",
             "the cluster is in maintenance mode: automatic recovery and failover are "
             "disabled");
         ovnha_by_remedy(f, "when maintenance is complete", OVNHA_END_MAINTENANCE_MODE,
                         "");
     } else if (node && node->online && node->maintenance) {
-        ovnha_findings_add(f, severity, "maintenance", name, "%s is in maintenance mode",
+        ovnha_findings_add(f, severity, OVNHA_FINDING_MAINTENANCE, name, "%s is in maintenance mode",
                            name);
         ovnha_by_remedy(f, "when maintenance is complete", OVNHA_END_MAINTENANCE, name);
     } else if (node && node->online && node->blocked) {
         ovnha_find_blocked(f, name, cluster->db->id);
     } else if (node ? node->online && !node->managed : !cluster->db->managed) {
         ovnha_findings_add(
-            f, severity, "unmanaged", name,
+            f, severity, OVNHA_FINDING_UNMANAGED, name,
             "%s is not managed%s%s: automatic recovery and failover are disabled",
             cluster->db->id, node ? " on " : "", name);
         by_management(f, cluster);
@@ -299,7 +299,7 @@ bool ovnha_find_unmanaged(struct ovnha_findings *f, enum ovnha_severity severity
 void ovnha_find_stopped(struct ovnha_findings *f, enum ovnha_severity severity,
                         const char *node, const char *resource)
 {
-    ovnha_findings_add(f, severity, "stopped", node, "%s is stopped on %s", resource,
+    ovnha_findings_add(f, severity, OVNHA_FINDING_STOPPED, node, "%s is stopped on %s", resource,
                        node);
     ovnha_advise(f, "to find the cause: crm_mon -1 -rf");
 }
@@ -318,14 +318,14 @@ bool ovnha_find_failures(struct ovnha_findings *f, enum ovnha_severity severity,
     }
     if (node->failcount >= OVNHA_CLI_INFINITE || /* a failed start is one */
         (limit > 0 && node->failcount >= limit)) {
-        ovnha_findings_add(f, severity, "failcount", name,
+        ovnha_findings_add(f, severity, OVNHA_FINDING_FAILCOUNT, name,
                            "%s cannot run on %s until its failures are cleaned up", db,
                            name);
     } else if (node->failed) {
-        ovnha_findings_add(f, severity, "failcount", name, "%s has failed on %s", db,
+        ovnha_findings_add(f, severity, OVNHA_FINDING_FAILCOUNT, name, "%s has failed on %s", db,
                            name);
     } else if (node->failcount > 0) {
-        ovnha_findings_add(f, OVNHA_WARNING, "failcount", name,
+        ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_FAILCOUNT, name,
                            "%s has failed %lld time%s on %s", db, node->failcount,
                            node->failcount == 1 ? "" : "s", name);
     } else {
@@ -340,7 +340,7 @@ void ovnha_find_failed_action(struct ovnha_findings *f,
                               const struct ovnha_cli_cluster *cluster,
                               const struct ovnha_cli_failure *failure)
 {
-    ovnha_findings_add(f, OVNHA_WARNING, "failed-action", failure->node,
+    ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_FAILED_ACTION, failure->node,
                        "%s of %s failed on %s (%s): %s", failure->task, failure->resource,
                        failure->node, failure->when, failure->reason);
     f->finding[f->n - 1].failure = failure;
@@ -358,7 +358,7 @@ bool ovnha_find_not_in_sync(struct ovnha_findings *f, enum ovnha_severity severi
     const bool explains =
         reason[0] && code != OVNHA_REASON_IN_SYNC && code != OVNHA_REASON_NOT_IN_SYNC;
 
-    ovnha_findings_add(f, severity, "not-in-sync", node, "%s is out of sync%s%s%s", node,
+    ovnha_findings_add(f, severity, OVNHA_FINDING_NOT_IN_SYNC, node, "%s is out of sync%s%s%s", node,
                        explains ? ": " : "",
                        explains && ovnha_reason_lacks_subject(code) ? "it " : "",
                        explains ? reason : "");
@@ -384,7 +384,7 @@ static void by_new_certificate(struct ovnha_findings *f, const char *node)
 void ovnha_find_certificate(struct ovnha_findings *f, enum ovnha_severity severity,
                             const char *node, const char *ends)
 {
-    ovnha_findings_add(f, severity, "certificate", node,
+    ovnha_findings_add(f, severity, OVNHA_FINDING_CERTIFICATE, node,
                        "a TLS certificate on %s is valid only until %s: after it "
                        "expires, new connections to that node fail",
                        node, ends);
@@ -395,7 +395,7 @@ void ovnha_find_expired_certificate(struct ovnha_findings *f, const char *node,
                                     const char *ends)
 {
     ovnha_findings_add(
-        f, OVNHA_WARNING, "certificate", node,
+        f, OVNHA_WARNING, OVNHA_FINDING_CERTIFICATE, node,
         "a TLS certificate on %s expired at %s: new connections to that node fail", node,
         ends);
     by_new_certificate(f, node);
@@ -433,7 +433,7 @@ static void by_constraint(struct ovnha_findings *f, const char *constraint)
 void ovnha_find_ban(struct ovnha_findings *f, enum ovnha_severity severity,
                     const struct ovnha_cli_ban *ban, const char *resource)
 {
-    ovnha_findings_add(f, severity, "banned", ban->node,
+    ovnha_findings_add(f, severity, OVNHA_FINDING_BANNED, ban->node,
                        "constraint %s %s %s from %s on %s", ban->constraint,
                        ban->never ? "bans" : "discourages", resource,
                        ban->promoted_only ? "being promoted" : "running", ban->node);

@@ -82,7 +82,7 @@ void ovnha_find_unguarded_bundle(struct ovnha_findings *findings,
         ovnha_cli_is_guarded(cluster)) {
         return;
     }
-    ovnha_findings_add(findings, OVNHA_WARNING, "unguarded-bundle", "",
+    ovnha_findings_add(findings, OVNHA_WARNING, OVNHA_FINDING_UNGUARDED_BUNDLE, "",
                        "bundle %s is unguarded, because it %s: after a cluster restart, "
                        "a node with outdated data can be promoted",
                        cluster->bundle.id,
@@ -116,12 +116,12 @@ static void say_no_proxy(struct ovnha_findings *findings,
         node->role == OVNHA_CLI_PROMOTED ? OVNHA_CRITICAL : OVNHA_WARNING;
 
     if (role && strcasecmp(role, "Stopped") == 0) {
-        ovnha_findings_add(findings, severity, "no-proxy", "",
+        ovnha_findings_add(findings, severity, OVNHA_FINDING_NO_PROXY, "",
                            "%s is disabled: the instances in the containers %s",
                            ovnha_cli_top_of(proxy), effect);
         ovnha_by_remedy(findings, "", OVNHA_ENABLE, ovnha_cli_top_of(proxy));
     } else {
-        ovnha_findings_add(findings, severity, "no-proxy", node->name,
+        ovnha_findings_add(findings, severity, OVNHA_FINDING_NO_PROXY, node->name,
                            "%s is not running on %s: the instance in the container %s",
                            proxy->id, node->name, effect);
         ovnha_by_remedy(findings, "find the cause with crm_mon -1 -rf; after a failure",
@@ -181,7 +181,7 @@ void ovnha_find_missing_capabilities(struct ovnha_findings *findings,
         APPEND(effects, "%s%s (%s)", i ? ", " : "", name, effect_of(name));
         APPEND(options, "%s--cap-add=%s", i ? " " : "", name);
     }
-    ovnha_findings_add(findings, OVNHA_WARNING, "missing-capability", node,
+    ovnha_findings_add(findings, OVNHA_WARNING, OVNHA_FINDING_MISSING_CAPABILITY, node,
                        "%s %s lacks the %s %s", node[0] ? "the container on" : "bundle",
                        node[0] ? node : cluster->bundle.id,
                        missing->n == 1 ? "capability" : "capabilities", effects);
@@ -195,7 +195,7 @@ static void find_missing_mounts(struct ovnha_findings *findings,
     for (size_t i = 0; i < node->missing_mounts.n; i++) {
         const char *path = ovnha_cli_word_or(node->missing_mounts.item[i], "DIRECTORY");
 
-        ovnha_findings_add(findings, OVNHA_WARNING, "missing-mount", node->name,
+        ovnha_findings_add(findings, OVNHA_WARNING, OVNHA_FINDING_MISSING_MOUNT, node->name,
                            "%s is not mounted from the host into the container on %s: "
                            "its contents are lost with the container",
                            path, node->name);

@@ -46,8 +46,8 @@ static struct name name_of(const char *prefix, const struct ovnha_database *data
     return name;
 }
 
-#define REPORT(s, listener, severity, code, format, ...)                                 \
-    ovnha_findings_add((s)->findings, severity, code, "",                                \
+#define REPORT(s, listener, severity, kind, format, ...)                                 \
+    ovnha_findings_add((s)->findings, severity, kind, "",                                \
                        "the %s Connection row %s " format, (s)->db->database->name,      \
                        ovnha_cli_word_or((listener)->row.target, (listener)->uuid),      \
                        __VA_ARGS__)
@@ -135,12 +135,12 @@ static void judge_protocol(const struct subject *s,
     const struct name parameter = name_of("", s->db->database, "_master_protocol");
 
     if (listener->row.protocol == OVNHA_SSL && s->db->protocol == OVNHA_TCP) {
-        REPORT(s, listener, OVNHA_WARNING, "connection-tls",
+        REPORT(s, listener, OVNHA_WARNING, OVNHA_FINDING_CONNECTION_TLS,
                "uses TLS, but %s is tcp: replication runs in plain text", parameter.text);
         by_tls_parameters(s);
     } else if (listener->row.protocol == OVNHA_TCP && s->db->protocol == OVNHA_SSL &&
                (serves_clients(s, listener) || !is_loopback(listener))) {
-        REPORT(s, listener, OVNHA_WARNING, "connection-plain",
+        REPORT(s, listener, OVNHA_WARNING, OVNHA_FINDING_CONNECTION_PLAIN,
                "uses plain TCP, but %s is ssl: it admits clients without a certificate",
                parameter.text);
         by_removal(s, listener);
@@ -155,14 +155,14 @@ static void judge_role(const struct subject *s, const struct ovnha_cli_listener 
         return;
     }
     if (!s->role[0]) {
-        REPORT(s, listener, OVNHA_WARNING, "connection-role",
+        REPORT(s, listener, OVNHA_WARNING, OVNHA_FINDING_CONNECTION_ROLE,
                "has the role %s, but sb_rbac_role is not set: %s", role,
                listener->row.protocol == OVNHA_SSL
                    ? "RBAC is no longer enforced if this row is removed or replaced"
                    : "without TLS, RBAC denies every write");
         by_role_parameter(s, listener->row.role);
     } else if (listener->row.role[0]) {
-        REPORT(s, listener, OVNHA_WARNING, "connection-role",
+        REPORT(s, listener, OVNHA_WARNING, OVNHA_FINDING_CONNECTION_ROLE,
                "has the role %s, but sb_rbac_role is %s", role, s->role);
         by_column(s, listener, "role", s->role);
     }
@@ -172,7 +172,7 @@ static void judge_read_only(const struct subject *s,
                             const struct ovnha_cli_listener *listener)
 {
     if (listener->row.read_only && serves_clients(s, listener)) {
-        REPORT(s, listener, OVNHA_CRITICAL, "connection-read-only",
+        REPORT(s, listener, OVNHA_CRITICAL, OVNHA_FINDING_CONNECTION_READ_ONLY,
                "is read-only and uses %s: clients cannot write",
                name_of("", s->db->database, "_master_port").text);
         ovnha_advise(s->findings,
@@ -202,7 +202,7 @@ static void judge_address(const struct subject *s,
         listener != ovnha_cli_client_listener(s->listeners, s->params, s->i)) {
         return;
     }
-    REPORT(s, listener, only ? OVNHA_CRITICAL : OVNHA_WARNING, "connection-address",
+    REPORT(s, listener, only ? OVNHA_CRITICAL : OVNHA_WARNING, OVNHA_FINDING_CONNECTION_ADDRESS,
            "replaces the client listener, but does not listen on %s (%s)",
            only ? addr : "all addresses",
            only ? "master_ip" : "listen_on_master_ip_only=no");
@@ -220,7 +220,7 @@ static bool judge_replication_port(const struct subject *s,
 
     for (size_t i = 0; i < settings->n_dbs; i++) {
         if (listener->row.port == settings->db[i].replication_port) {
-            REPORT(s, listener, OVNHA_WARNING, "connection-replication-port",
+            REPORT(s, listener, OVNHA_WARNING, OVNHA_FINDING_CONNECTION_REPLICATION_PORT,
                    "is on %s and conflicts with the read-only replication listener",
                    name_of("", settings->db[i].database, "_replication_port").text);
             by_removal(s, listener);
@@ -234,7 +234,7 @@ static void judge_privileged_port(const struct subject *s,
                                   const struct ovnha_cli_listener *listener)
 {
     if (listener->row.role[0] || listener->row.read_only) {
-        REPORT(s, listener, OVNHA_WARNING, "connection-privileged-port",
+        REPORT(s, listener, OVNHA_WARNING, OVNHA_FINDING_CONNECTION_PRIVILEGED_PORT,
                "%s, but is on sb_privileged_port, which must be unrestricted: this row "
                "blocks writes by ovn-northd and Neutron",
                listener->row.read_only ? "is read-only" : "has an RBAC role");
@@ -267,7 +267,7 @@ static void judge_bypass(const struct subject *s,
         (listener->is_ours && (!is_client || s->role[0]))) {
         return;
     }
-    REPORT(s, listener, is_local ? OVNHA_FINE : OVNHA_WARNING, "rbac-bypass",
+    REPORT(s, listener, is_local ? OVNHA_FINE : OVNHA_WARNING, OVNHA_FINDING_RBAC_BYPASS,
            "accepts unrestricted writes%s although RBAC is on, and %s",
            is_local ? " from local users" : "",
            listener->is_ours                 ? "sb_rbac_role is not set"
@@ -315,7 +315,7 @@ static void judge_replication_listeners(struct ovnha_findings *findings,
 {
     for (size_t i = 0; i < node->n_dbs; i++) {
         if (strcmp(node->db[i].replicas, "writable") == 0) {
-            ovnha_findings_add(findings, OVNHA_WARNING, "replication-writable",
+            ovnha_findings_add(findings, OVNHA_WARNING, OVNHA_FINDING_REPLICATION_WRITABLE,
                                node->name,
                                "the %s replication listener on %s accepts writes: an "
                                "older version of ovnha opened it, and it should be "

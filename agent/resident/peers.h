@@ -156,7 +156,8 @@ void ovnha_resident_forget_streams(struct resident *r);
 
 /* After a restart in place or a switchover, adds the replicas to `opened` as lagging. */
 void ovnha_resident_carry_replicas(struct resident *r, struct ovnha_repl_state *opened);
-/* Makes a lagging node wait while a node with more writes may still be promoted. */
+/* Makes a lagging node wait while a node with more writes may still be promoted.
+ * Returns whether it has replaced the verdict. */
 bool ovnha_resident_defer_if_lagging(struct resident *r,
                                      struct ovnha_candidacy_verdict *verdict);
 

@@ -80,6 +80,10 @@ void ovnha_resident_live_through(struct resident *r);
 void ovnha_resident_judge(struct resident *r);
 /* The code of the reason in the last verdict. */
 enum ovnha_reason ovnha_sync_reason(const struct resident *r);
+
+/* Whether another node can take over (libovnha/protocol/takeover.h).  Bans and maintenance
+ * mode count only with `read_cib`, which waits for Pacemaker. */
+bool ovnha_sync_peer_can_take_over(const struct resident *r, bool read_cib);
 /* Checks the servers and reads the CIB first. */
 void ovnha_resident_judge_anew(struct resident *r);
 json_t *ovnha_resident_judgement_to_json(struct resident *r);

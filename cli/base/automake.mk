@@ -12,10 +12,10 @@ cli_libcli_la_SOURCES += \
 	cli/base/program.h \
 	cli/base/progress.c \
 	cli/base/progress.h \
-	cli/base/text_codes.c \
-	cli/base/text_codes.h \
 	cli/base/stamp.c \
-	cli/base/stamp.h
+	cli/base/stamp.h \
+	cli/base/text_codes.c \
+	cli/base/text_codes.h
 
 cli_ovnha_SOURCES += \
 	cli/base/verify_session.c \

@@ -8,13 +8,15 @@
 
 #include "cli/base/stamp.h"
 #include "cli/view/judge.h"
+#include "cli/view/takeover.h"
 
 /* Of a node that has just lost the role and follows: the agent's score. */
 #define FORMER_SCORE 60
 #define ACTIVE_SCORE 100
 
 static void check_copy(const struct ovnha_cli_cluster *cluster,
-                       const struct ovnha_cli_node *node, struct ovnha_findings *f)
+                       const struct ovnha_cli_node *node, unsigned obstacles,
+                       struct ovnha_findings *f)
 {
     const struct ovnha_repl_state *record = &cluster->record;
     struct ovnha_stamp ends;
@@ -28,13 +30,15 @@ static void check_copy(const struct ovnha_cli_cluster *cluster,
                                                          : "guard=no",
             node->name);
         ovnha_advise(f, "check replication: run 'ovnha status' on %s", node->name);
-    } else if (!ovnha_find_not_in_sync(f, OVNHA_CRITICAL, record, node->name,
-                                       OVNHA_REASON_NONE, "")) {
+    } else if (obstacles & OVNHA_OBSTACLE_NOT_IN_SYNC) {
+        (void)ovnha_find_not_in_sync(f, OVNHA_CRITICAL, record, node->name,
+                                     OVNHA_REASON_NONE, "");
+    } else {
         ovnha_say(f, OVNHA_FINE, "%s is in sync (generation %.8s, number %llu)",
                   node->name, record->generation.uuid,
                   (unsigned long long)record->generation.counter);
     }
-    if (ovnha_cli_score(node->score) <= 0) {
+    if (obstacles & OVNHA_OBSTACLE_NO_SCORE) {
         ovnha_say(f, OVNHA_CRITICAL, "%s cannot be promoted: its promotion score is %s",
                   node->name, node->score[0] ? node->score : "not set");
         ovnha_advise(f, "find the cause: run 'ovnha status' on %s", node->name);
@@ -127,21 +131,28 @@ void ovnha_cli_preflight_target(const struct ovnha_cli_cluster *cluster,
                                 const struct ovnha_cli_node *node,
                                 struct ovnha_findings *f)
 {
-    if (ovnha_find_absence(f, OVNHA_CRITICAL, cluster, node) ||
-        ovnha_find_unmanaged(f, OVNHA_CRITICAL, cluster, node)) {
+    const struct ovnha_takeover_facts facts = ovnha_cli_takeover_facts(cluster, node);
+    const unsigned obstacles = ovnha_takeover_obstacles(&facts);
+
+    if (obstacles & OVNHA_OBSTACLE_ABSENT) {
+        (void)ovnha_find_absence(f, OVNHA_CRITICAL, cluster, node);
+        return;
+    }
+    if (obstacles & OVNHA_OBSTACLE_UNMANAGED) {
+        (void)ovnha_find_unmanaged(f, OVNHA_CRITICAL, cluster, node);
         return;
     }
     if (node->shutdown) {
         ovnha_say(f, OVNHA_CRITICAL, "%s is shutting down", node->name);
         ovnha_advise(f, "wait until the node has rejoined the cluster: crm_mon -1");
     }
-    if (node->role == OVNHA_CLI_STOPPED || node->role == OVNHA_CLI_NOTHING) {
+    if (obstacles & OVNHA_OBSTACLE_STOPPED) {
         ovnha_find_stopped(f, OVNHA_CRITICAL, node->name, cluster->db->id);
     } else if (node->role == OVNHA_CLI_STARTED) {
         ovnha_say(f, OVNHA_CRITICAL, "the resource is not a promotable clone");
         ovnha_advise(f, "ovnha doctor");
     } else {
-        check_copy(cluster, node, f);
+        check_copy(cluster, node, obstacles, f);
     }
     (void)ovnha_find_failures(f, OVNHA_CRITICAL, cluster, node);
     for (size_t i = 0; i < cluster->n_resources; i++) {

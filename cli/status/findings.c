@@ -10,6 +10,7 @@
 #include "cli/view/judge_bundle.h"
 #include "cli/view/judge_listeners.h"
 #include "cli/view/judge_synchronous.h"
+#include "cli/view/takeover.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -434,20 +435,30 @@ static bool object(const struct ovnha_overview *o, const struct ovnha_overview_n
                    char why[OVNHA_ERR_SIZE])
 {
     const struct ovnha_cli_node *seen = node->seen;
+    struct ovnha_takeover_facts facts = ovnha_cli_takeover_facts(&o->cluster, seen);
     struct ovnha_findings found = {0};
+
+    facts.banned = node->banned[0]; /* includes the daemon's view */
+    /* A start that is in progress, and the score that follows it, deserve no warning. */
+    facts.stopped = facts.stopped && !seen->pending_op[0];
+    facts.no_score = false;
+    const unsigned obstacles = ovnha_takeover_obstacles(&facts);
 
     if (!node->in_cluster) {
         ovnha_say(&found, OVNHA_WARNING, "%s is not a cluster node", node->name);
-    } else if (!ovnha_find_absence(&found, OVNHA_WARNING, &o->cluster, seen) &&
-               !ovnha_find_unmanaged(&found, OVNHA_WARNING, &o->cluster, seen) &&
-               !find_ban(o, node, &found) && seen->role != OVNHA_CLI_UNPROMOTED &&
-               !seen->pending_op[0]) {
+    } else if (obstacles & OVNHA_OBSTACLE_ABSENT) {
+        (void)ovnha_find_absence(&found, OVNHA_WARNING, &o->cluster, seen);
+    } else if (obstacles & OVNHA_OBSTACLE_UNMANAGED) {
+        (void)ovnha_find_unmanaged(&found, OVNHA_WARNING, &o->cluster, seen);
+    } else if (obstacles & OVNHA_OBSTACLE_BANNED) {
+        (void)find_ban(o, node, &found);
+    } else if (obstacles & OVNHA_OBSTACLE_STOPPED) {
         ovnha_find_stopped(&found, OVNHA_WARNING, node->name, o->resource);
     }
     if (found.n > 0) {
         append(why, found.finding[0].text);
     }
-    return found.n > 0;
+    return obstacles != 0;
 }
 
 /* As the record's rule for who is promoted has it (libovnha/protocol/majority.h). */

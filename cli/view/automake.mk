@@ -28,6 +28,8 @@ cli_libcli_la_SOURCES += \
 	cli/view/overview.h \
 	cli/view/overview_listeners.c \
 	cli/view/overview_read.c \
+	cli/view/takeover.c \
+	cli/view/takeover.h \
 	cli/view/vip.c \
 	cli/view/vip.h
 

@@ -143,6 +143,18 @@ static void a_large_database_moves_the_role(void **state)
     assert_ptr_not_equal(the_active(), active);
 }
 
+static void a_crash_is_recovered_in_place_if_all_replicas_are_banned(void **state)
+{
+    struct host *others[2], *active = start(others);
+
+    (void)state;
+    database_bytes = LARGE;
+    others[0]->managed.is_banned = others[1]->managed.is_banned = true;
+    pass(SETTLE_MS);
+    kill_server(active, 0);
+    assert_serves_again(active);
+}
+
 static void unless_nobody_else_has_everything(void **state)
 {
     struct host *others[2], *active = start(others);
@@ -521,6 +533,7 @@ static const struct CMUnitTest stories[] = {
     STORY(one_that_hangs_is_replaced),
     STORY(a_busy_server_is_moved_whole),
     STORY(a_large_database_moves_the_role),
+    STORY(a_crash_is_recovered_in_place_if_all_replicas_are_banned),
     STORY(unless_nobody_else_has_everything),
     STORY(in_maintenance_the_dead_stay_dead),
     STORY(a_worker_that_crashes_costs_no_active),

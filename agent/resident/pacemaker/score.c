@@ -149,14 +149,6 @@ static void forget_if_repeated(struct resident *r)
  * A full disk, or a gate that keeps failing.
  */
 
-static bool can_take_over(const struct resident *r, const struct resident_peer *peer,
-                          const json_t *bans)
-{
-    return peer->state.present && !peer->state.late && !peer->unwritable &&
-           peer->offered && !json_object_get(bans, peer->state.node) &&
-           ovnha_repl_is_current(ovnha_sync_record(r), peer->state.node);
-}
-
 /* A promotion counts when most members keep its record, and an active that keeps none
  * stays where it would not.  A replica that keeps none is offered to nobody. */
 static bool can_be_recorded(const struct resident *r)
@@ -170,14 +162,7 @@ static bool can_be_recorded(const struct resident *r)
 static bool somebody_can_take_over(struct resident *r)
 {
     if (ovnha_deadline_passed(r->pacemaker->score.relief_due, ovnha_now())) {
-        json_t *bans = r->cluster->ops->get_bans(r->cluster);
-
-        r->pacemaker->score.relief = false;
-        for (size_t i = 0; i < ovnha_peers_count(r); i++) {
-            r->pacemaker->score.relief = r->pacemaker->score.relief ||
-                                         can_take_over(r, ovnha_peers_at(r, i), bans);
-        }
-        json_decref(bans);
+        r->pacemaker->score.relief = ovnha_sync_peer_can_take_over(r, true);
         r->pacemaker->score.relief_due = ovnha_deadline_after(ovnha_now(), RELIEF_MS);
     }
     return r->pacemaker->score.relief && can_be_recorded(r);

@@ -43,19 +43,6 @@
  * A server has died.
  */
 
-static bool has_candidate(const struct resident *r)
-{
-    for (size_t i = 0; i < ovnha_peers_count(r); i++) {
-        const struct ovnha_partner *peer = &ovnha_peers_at(r, i)->state;
-
-        if (peer->present && !peer->late && !peer->slow &&
-            ovnha_repl_is_current(ovnha_sync_record(r), peer->node)) {
-            return true;
-        }
-    }
-    return false;
-}
-
 static void decide(struct resident *r, struct ovnha_recovery_verdict *verdict)
 {
     struct ovnha_recovery_facts facts = {
@@ -67,7 +54,7 @@ static void decide(struct resident *r, struct ovnha_recovery_verdict *verdict)
             strcmp(ovnha_sync_record(r)->active, ovnha_instance_node(r)) == 0 &&
             !ovnha_sync_record(r)->attempt_node[0],
         .turn_is_free = ovnha_resident_may_begin(r),
-        .has_candidate = has_candidate(r),
+        .has_candidate = ovnha_sync_peer_can_take_over(r, false),
         .restarts = r->roles->restart.past,
     };
 
@@ -75,6 +62,11 @@ static void decide(struct resident *r, struct ovnha_recovery_verdict *verdict)
         facts.bytes[i] = ovnha_database_file_size(r->context->paths.file[i]);
     }
     ovnha_recovery(&facts, ovnha_now(), verdict);
+    /* Clients are waiting, so a restart in place does not wait for the CIB. */
+    if (verdict->recovery == OVNHA_RECOVERY_MOVE && facts.has_candidate) {
+        facts.has_candidate = ovnha_sync_peer_can_take_over(r, true);
+        ovnha_recovery(&facts, ovnha_now(), verdict);
+    }
 }
 
 static void log_end(struct resident *r, const struct ovnha_operation *operation)

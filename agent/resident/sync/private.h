@@ -42,6 +42,9 @@ struct resident_sync {
     char complete_in[OVNHA_UUID_SIZE]; /* the generation whose writes are all here */
 };
 
+/* Whether no ban and no maintenance mode excludes this node.  Reads the CIB. */
+bool ovnha_sync_pacemaker_can_promote_self(const struct resident *r);
+
 /* The instance is in the in-sync set, with quorum, and serves or is confirmed. */
 void ovnha_sync_continuity_established(struct resident *r);
 

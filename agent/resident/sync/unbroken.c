@@ -20,7 +20,6 @@
 #include <ovnha/condition.h>
 
 #include "agent/resident/instance.h"
-#include "agent/resident/membership.h"
 #include "agent/resident/peers.h"
 #include "agent/state/writer.h"
 
@@ -64,30 +63,12 @@ void ovnha_resident_set_unbroken(struct resident *r, bool unbroken)
  * What follows from it.
  */
 
-/* This node in particular: where the whole resource is left alone nobody is promoted, and
- * once it is not, this copy is to be the first choice. */
-static bool is_in_maintenance(struct resident *r)
-{
-    bool here = true, elsewhere = true;
-    struct ovnha_err err;
-
-    return r->cluster->ops->is_managed(r->cluster, ovnha_instance_node(r), &here, &err) ==
-               OVNHA_OK &&
-           r->cluster->ops->is_managed(r->cluster, "", &elsewhere, &err) == OVNHA_OK &&
-           !here && elsewhere;
-}
-
 /* One in standby is no case: it runs nothing.  Read only while it matters, and then often
  * enough for a person who waits. */
 static bool is_barred(struct resident *r)
 {
-    json_t *bans;
-
     if (ovnha_deadline_passed(r->sync->barred_due, ovnha_now())) {
-        bans = r->cluster->ops->get_bans(r->cluster);
-        r->sync->barred = json_object_get(bans, ovnha_instance_node(r)) ||
-                          ovnha_membership_is_banned_by_rule(r) || is_in_maintenance(r);
-        json_decref(bans);
+        r->sync->barred = !ovnha_sync_pacemaker_can_promote_self(r);
         r->sync->barred_due = ovnha_deadline_after(ovnha_now(), BARRED_MS);
     }
     return r->sync->barred;

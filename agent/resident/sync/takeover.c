@@ -1,0 +1,65 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Gathers the daemon's facts about which node can take over. */
+#include "private.h"
+
+#include "agent/resident/instance.h"
+#include "agent/resident/membership.h"
+#include "agent/resident/peers.h"
+#include "libovnha/protocol/takeover.h"
+
+/* This node in particular.  While the whole resource is unmanaged no node is promoted, and
+ * afterwards this one is as good a choice as before. */
+static bool is_in_maintenance(const struct resident *r, const char *node)
+{
+    bool here = true, elsewhere = true;
+    struct ovnha_err err;
+
+    return r->cluster->ops->is_managed(r->cluster, node, &here, &err) == OVNHA_OK &&
+           !here &&
+           r->cluster->ops->is_managed(r->cluster, "", &elsewhere, &err) == OVNHA_OK &&
+           elsewhere;
+}
+
+/* Reads the CIB only if the facts so far show no obstacle. */
+static bool cib_permits(const struct resident *r, struct ovnha_takeover_facts facts)
+{
+    if (ovnha_takeover_obstacles(&facts)) {
+        return false;
+    }
+    json_t *bans = r->cluster->ops->get_bans(r->cluster);
+
+    facts.banned = json_object_get(bans, facts.node) != NULL;
+    facts.unmanaged = is_in_maintenance(r, facts.node);
+    json_decref(bans);
+    return !ovnha_takeover_obstacles(&facts);
+}
+
+bool ovnha_sync_peer_can_take_over(const struct resident *r, bool read_cib)
+{
+    for (size_t i = 0; i < ovnha_peers_count(r); i++) {
+        const struct resident_peer *peer = ovnha_peers_at(r, i);
+        const struct ovnha_takeover_facts facts = {
+            .node = peer->state.node,
+            .record = &r->sync->record,
+            .absent = !peer->state.present,
+            .behind = peer->state.late || peer->state.slow,
+            .unwritable = peer->unwritable,
+            .no_score = !peer->offered,
+        };
+
+        if (read_cib ? cib_permits(r, facts) : !ovnha_takeover_obstacles(&facts)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool ovnha_sync_pacemaker_can_promote_self(const struct resident *r)
+{
+    const struct ovnha_takeover_facts facts = {
+        .node = ovnha_instance_node(r),
+        .banned = ovnha_membership_is_banned_by_rule(r),
+    };
+
+    return cib_permits(r, facts);
+}

@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_PROTOCOL_TAKEOVER_H
+#define OVNHA_PROTOCOL_TAKEOVER_H
+
+#include "repl_state.h"
+
+/* Predicts whether a node can take over the active role.  This permits no promotion: the
+ * node decides that itself (promotion.h).  A caller leaves a fact false if it cannot
+ * observe it. */
+
+struct ovnha_takeover_facts {
+    const char *node;
+    const struct ovnha_repl_state *record; /* NULL: the in-sync set does not apply */
+    bool absent;     /* offline, joining, in standby, or its daemon is unreachable */
+    bool unmanaged;  /* Pacemaker does not act on it */
+    bool banned;     /* from the promoted role */
+    bool stopped;    /* it runs no instance */
+    bool behind;     /* its replication has stalled, or is seconds behind */
+    bool unwritable; /* for example, its disk is full */
+    bool no_score;   /* its promotion score does not let Pacemaker choose it */
+};
+
+enum ovnha_obstacle {
+    OVNHA_OBSTACLE_ABSENT = 1 << 0,
+    OVNHA_OBSTACLE_UNMANAGED = 1 << 1,
+    OVNHA_OBSTACLE_BANNED = 1 << 2,
+    OVNHA_OBSTACLE_STOPPED = 1 << 3,
+    OVNHA_OBSTACLE_NOT_IN_SYNC = 1 << 4,
+    OVNHA_OBSTACLE_BEHIND = 1 << 5,
+    OVNHA_OBSTACLE_UNWRITABLE = 1 << 6,
+    OVNHA_OBSTACLE_NO_SCORE = 1 << 7,
+};
+
+/* The obstacles as a set of bits, or 0 if the node can take over.  An obstacle hides those
+ * that merely follow from it. */
+unsigned ovnha_takeover_obstacles(const struct ovnha_takeover_facts *facts);
+
+#endif

@@ -157,6 +157,20 @@ enum ovnha_result ovnha_cli_ask_with(const char *resource, const char *method,
     return result;
 }
 
+json_t *ovnha_cli_try_judge(const char *resource)
+{
+    enum { TRY_MS = 1000 };
+    struct ovnha_err err;
+    char *reply = NULL;
+    const enum ovnha_result result =
+        ovnha_cli_ask_with(resource, "ovnha/judge", NULL, &reply,
+                           ovnha_deadline_after(ovnha_now(), TRY_MS), &err);
+    json_t *judged = result == OVNHA_OK ? json_loads(reply, 0, NULL) : NULL;
+
+    free(reply);
+    return judged;
+}
+
 json_t *ovnha_cli_json_begin(enum ovnha_cli_schema schema)
 {
     return json_pack("{s:i}", "schema", (int)schema);

@@ -113,6 +113,10 @@ enum ovnha_result ovnha_cli_ask_with(const char *resource, const char *method,
                                      ovnha_msec deadline,
                                      struct ovnha_err *err) OVNHA_MUST_USE;
 
+/* The local daemon's reply to ovnha/judge (a new reference), for a command that also works
+ * without it.  NULL if there is no valid reply within a second. */
+json_t *ovnha_cli_try_judge(const char *resource);
+
 /* What --json prints, of whatever command: one object, with "schema" as its first key,
  * and keys of small letters and '_'.  doc/status-json.md tells of all of them.
  *

@@ -266,6 +266,15 @@ static bool look(struct ovnha_cli_work *work, struct ovnha_cli_cluster *cluster)
     return false;
 }
 
+/* Like `ovnha status`, prefers the local daemon's replication state to the CIB's. */
+static void ask_daemon(struct ovnha_cli_cluster *cluster)
+{
+    json_t *reply = ovnha_cli_try_judge(cluster->db->id);
+
+    (void)ovnha_cli_take_daemon_record(cluster, reply);
+    json_decref(reply);
+}
+
 /* The active node stores its generation in the CIB up to 3 s after opening it.  Until
  * then, the CIB has the in-sync set of the previous generation. */
 static bool has_outdated_record(const struct ovnha_cli_cluster *cluster)
@@ -301,6 +310,9 @@ bool ovnha_cli_look_when_idle(struct ovnha_cli_work *work,
         } while (state[0] && strcmp(state, "S_IDLE") != 0 && may_wait(work, until));
         ovnha_cli_cluster_free(cluster);
         known = look(work, cluster);
+        if (known) {
+            ask_daemon(cluster);
+        }
     } while (known && has_outdated_record(cluster) && may_wait(work, until));
     ovnha_text_copy(cluster->state, sizeof cluster->state, state);
     return known;

@@ -173,6 +173,21 @@ bool ovnha_cli_bars_promotion(const char *target_role)
     return false;
 }
 
+bool ovnha_cli_take_daemon_record(struct ovnha_cli_cluster *cluster, const json_t *reply)
+{
+    const char *text = json_string_value(json_object_get(reply, "record"));
+    struct ovnha_repl_state own;
+
+    if (!text || ovnha_repl_parse(text, &own, NULL) != OVNHA_OK) {
+        return false;
+    }
+    /* A node whose state file is invalid reports an empty state. */
+    if (ovnha_repl_exists(&own) || !cluster->record_known) {
+        (void)ovnha_cli_take_record(cluster, text);
+    }
+    return true;
+}
+
 size_t ovnha_cli_cluster_count_promoted(const struct ovnha_cli_cluster *cluster)
 {
     size_t n = 0;

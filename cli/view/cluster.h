@@ -6,6 +6,8 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include <jansson.h>
+
 #include <ovnha/deadline.h>
 #include <ovnha/err.h>
 
@@ -263,6 +265,10 @@ const char *ovnha_cli_cluster_property(const struct ovnha_cli_cluster *cluster,
 
 /* Take the record from its text; false, and nothing is changed, when that is none. */
 bool ovnha_cli_take_record(struct ovnha_cli_cluster *cluster, const char *text);
+
+/* Takes the replication state from a daemon's reply to ovnha/judge in place of the CIB's,
+ * which can be seconds older.  Returns false if the reply has no valid state. */
+bool ovnha_cli_take_daemon_record(struct ovnha_cli_cluster *cluster, const json_t *reply);
 
 size_t ovnha_cli_cluster_count_promoted(const struct ovnha_cli_cluster *cluster);
 /* The one that has the promoted role; NULL when nobody has it, or several have. */

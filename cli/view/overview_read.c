@@ -469,20 +469,15 @@ static void take_answers(struct ovnha_overview *overview, json_t *nodes)
 static enum ovnha_result take_judgement(struct ovnha_overview *overview, json_t *judged,
                                         struct ovnha_err *err)
 {
-    const char *record = json_string_value(json_object_get(judged, "record")), *name;
-    struct ovnha_repl_state own;
+    const char *name;
     json_t *one;
     size_t i;
 
-    if (!record || ovnha_repl_parse(record, &own, NULL) != OVNHA_OK) {
+    if (!ovnha_cli_take_daemon_record(&overview->cluster, judged)) {
         return ovnha_fail(
             err, OVNHA_ERR_PROTOCOL,
             "invalid reply from the ovnha daemon: check that it has the same version as "
             "this command");
-    }
-    /* A node whose record file is invalid reports an empty record. */
-    if (ovnha_repl_exists(&own) || !overview->cluster.record_known) {
-        (void)ovnha_cli_take_record(&overview->cluster, record);
     }
     overview->serving = flag(judged, "serving");
     WORD(judged, "candidacy", overview->candidacy);

@@ -277,6 +277,17 @@ static void test_the_code_decides_whatever_the_text(void **state)
     }
 }
 
+static void test_a_switchover_takes_the_daemons_in_sync_set(void **state)
+{
+    json_t *reply = json_loads("{" JUDGED "}", 0, NULL);
+
+    (void)state;
+    assert_true(ovnha_cli_take_daemon_record(&o->cluster, reply));
+    assert_false(ovnha_cli_take_daemon_record(&o->cluster, NULL)); /* no daemon */
+    assert_int_equal(o->cluster.record.in_sync.n, 2);
+    json_decref(reply);
+}
+
 static void test_exit_reasons_and_refusals_have_codes(void **state)
 {
     (void)state;
@@ -302,6 +313,7 @@ int main(void)
         TEST(test_the_last_change_is_of_the_active),
         TEST(test_an_older_helper_judges),
         TEST(test_both),
+        TEST(test_a_switchover_takes_the_daemons_in_sync_set),
         TEST(test_the_code_decides_whatever_the_text),
         TEST(test_exit_reasons_and_refusals_have_codes),
         TEST(test_an_invalid_record_file_does_not_hide_the_cib),

@@ -280,34 +280,6 @@ static bool place(const struct resident *r, char path[2 * OVNHA_PATH_SIZE])
                     r->context->paths.state_dir) < 2 * OVNHA_PATH_SIZE;
 }
 
-/* Of the attempt that is being opened, whose record still has the former active. */
-static json_t *explain(const struct resident *r)
-{
-    const char *former = ovnha_roles_promotion(r)->active;
-    const struct resident_peer *peer = ovnha_resident_peer(r, former);
-
-    if (!former[0]) {
-        return json_string("first start");
-    }
-    if (ovnha_roles_is_resuming(r)) {
-        return json_string("quorum was lost and regained");
-    }
-    if (ovnha_resident_is_restarting(r)) {
-        return json_string("restart in place after a server crash");
-    }
-    if (strcmp(former, ovnha_instance_node(r)) == 0) {
-        return json_string("the former active node was promoted again");
-    }
-    if (strcmp(ovnha_roles_completed_in(r), ovnha_roles_promotion(r)->generation.uuid) ==
-        0) {
-        return json_sprintf("switchover from %s", former);
-    }
-    if (peer && (peer->state.present || peer->stopped)) {
-        return json_sprintf("%s failed or was demoted without a switchover", former);
-    }
-    return json_sprintf("%s was lost", former);
-}
-
 /* What other nodes cannot observe. */
 static enum ovnha_role_cause own_cause(const struct resident *r)
 {
@@ -317,6 +289,46 @@ static enum ovnha_role_cause own_cause(const struct resident *r)
     return ovnha_resident_is_promoting(r) && ovnha_pacemaker_operation(r)->is_manual
                ? OVNHA_CAUSE_MANUAL
                : OVNHA_CAUSE_UNKNOWN;
+}
+
+static enum ovnha_former_state former_state(const struct resident *r)
+{
+    const struct ovnha_repl_state *attempt = ovnha_roles_promotion(r);
+    const struct resident_peer *peer = ovnha_resident_peer(r, attempt->active);
+
+    if (strcmp(ovnha_roles_completed_in(r), attempt->generation.uuid) == 0) {
+        return OVNHA_FORMER_HANDED_OVER;
+    }
+    return peer && (peer->state.present || peer->stopped) ? OVNHA_FORMER_STOPPED
+                                                          : OVNHA_FORMER_LOST;
+}
+
+/* Describes the attempt that is being opened, whose state still names the former active
+ * node. */
+static json_t *explain(const struct resident *r)
+{
+    const char *former = ovnha_roles_promotion(r)->active;
+    const enum ovnha_role_cause cause =
+        former[0] && ovnha_resident_is_restarting(r)
+            ? own_cause(r)
+            : ovnha_role_cause_classify(former, ovnha_instance_node(r), former_state(r));
+
+    switch ((int)cause) { /* the others have no wording of their own */
+    case OVNHA_CAUSE_QUORUM:
+        return json_string("quorum was lost and regained");
+    case OVNHA_CAUSE_RESTART:
+        return json_string("restart in place after a server crash");
+    case OVNHA_CAUSE_REPROMOTION:
+        return json_string("the former active node was promoted again");
+    case OVNHA_CAUSE_SWITCHOVER:
+        return json_sprintf("switchover from %s", former);
+    case OVNHA_CAUSE_SERVER_FAILURE:
+        return json_sprintf("%s failed or was demoted without a switchover", former);
+    case OVNHA_CAUSE_HOST_LOSS:
+        return json_sprintf("%s was lost", former);
+    default:
+        return json_string(ovnha_role_cause_describe(cause));
+    }
 }
 
 void ovnha_resident_note_change(struct resident *r)

@@ -54,7 +54,7 @@ enum ovnha_reason ovnha_reason_code(const char *name, const char *text)
 
 bool ovnha_problem_is_replacement(const char *problem)
 {
-    return strstr(problem, " was replaced ") != NULL;
+    return strstr(problem, " was replaced while ") != NULL;
 }
 
 enum ovnha_exit_cause ovnha_exit_cause(const char *exit_reason)

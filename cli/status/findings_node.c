@@ -315,12 +315,26 @@ static void judge_open_files(const struct ovnha_overview *o, const char *node,
                  node, (long long)db->pid, 2 * limit);
 }
 
+/* "PATH on NODE was damaged at offset N (PROBLEM)", or the like. */
+static void describe_damage(const struct ovnha_overview *o, const char *node,
+                            const struct ovnha_overview_damage *damage, char text[OVNHA_FINDING_TEXT])
+{
+    const struct words path = on_host(o, node, damage->file);
+
+    if (damage->replaced) {
+        snprintf(text, OVNHA_FINDING_TEXT, "%s on %.64s was replaced while its server was running", path.text, node);
+    } else {
+        snprintf(text, OVNHA_FINDING_TEXT, "%s on %.64s %s damaged at offset %lld (%s)", path.text, node,
+                 damage->repaired ? "was" : "is", (long long)damage->offset, damage->problem);
+    }
+}
+
 static void find_repair(const struct ovnha_overview *o,
                         const struct ovnha_overview_node *node,
                         const struct ovnha_overview_db *db, struct ovnha_findings *f)
 {
     const struct ovnha_overview_damage *damage = &db->damage;
-    char cleanup[OVNHA_NODE_SIZE] = "";
+    char cleanup[OVNHA_NODE_SIZE] = "", what[OVNHA_FINDING_TEXT];
     bool crashed = false;
 
     for (size_t i = 0; i < o->cluster.n_failures; i++) {
@@ -329,10 +343,9 @@ static void find_repair(const struct ovnha_overview *o,
     /* A crashed server has no memory to rewrite the file from. */
     const bool resynced = crashed && node->in_sync && !ovnha_overview_is_active(o, node);
 
+    describe_damage(o, node->name, damage, what);
     ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_FILE_REPAIRED, node->name,
-                       "%s on %s was damaged at offset %lld (%s) and has been repaired%s",
-                       on_host(o, node->name, damage->file).text, node->name,
-                       (long long)damage->offset, damage->problem,
+                       "%s and has been repaired%s", what,
                        resynced ? " by a resync from the active node" : "");
     if (crashed && o->in_bundle && node->seen->container[0]) {
         snprintf(cleanup, sizeof cleanup,
@@ -342,7 +355,10 @@ static void find_repair(const struct ovnha_overview *o,
         snprintf(cleanup, sizeof cleanup, "; crm_resource --cleanup --resource %.64s",
                  o->resource);
     }
-    if (damage->preserved[0]) {
+    if (damage->replaced) {
+        ovnha_advise(f, "the file that was put in place is kept as %.160s; to use its contents, see 'ovnha kept'; "
+                     "to clear this warning, run on %.64s: rm %.300s%.100s", damage->preserved, node->name, damage->report, cleanup);
+    } else if (damage->preserved[0]) {
         ovnha_advise(f,
                      "check the disk of %.64s; writes that reached no replica may exist "
                      "only in %.160s, so copy that file elsewhere (%s); then clear this "
@@ -362,6 +378,7 @@ static void judge_damage(const struct ovnha_overview *o,
                          const struct ovnha_overview_db *db, struct ovnha_findings *f)
 {
     const struct ovnha_overview_damage *damage = &db->damage;
+    char what[OVNHA_FINDING_TEXT];
 
     if (!damage->file[0]) {
         return;
@@ -370,11 +387,12 @@ static void judge_damage(const struct ovnha_overview *o,
         find_repair(o, node, db, f);
         return;
     }
-    ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_FILE_DAMAGED, node->name,
-                       "%s on %s is damaged at offset %lld (%s)",
-                       on_host(o, node->name, damage->file).text, node->name,
-                       (long long)damage->offset, damage->problem);
-    if (o->cluster_known && !ovnha_cli_cluster_promoted(&o->cluster)) {
+    describe_damage(o, node->name, damage, what);
+    ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_FILE_DAMAGED, node->name, "%s%s%s", what,
+                       damage->repair_error[0] ? ", and the repair has failed: " : "", damage->repair_error);
+    if (damage->repair_error[0]) {
+        ovnha_advise(f, "fix that cause on %s, and the repair is tried again; until then, do not restart the server, whose memory has the data; " OVNHA_SEE("Damaged database file"), node->name);
+    } else if (o->cluster_known && !ovnha_cli_cluster_promoted(&o->cluster)) {
         ovnha_advise(f, "start a node that has an intact file; if there is none: ovnha "
                         "accept-loss; " OVNHA_SEE("Damaged database file"));
     } else {

@@ -33,7 +33,9 @@ struct ovnha_overview_damage {
     char problem[OVNHA_OVERVIEW_TEXT];
     char preserved[OVNHA_ERR_SIZE]; /* "": the file could not be preserved */
     char report[OVNHA_ERR_SIZE];
+    bool replaced; /* by another file, rather than damaged: there is no offset */
     bool repaired;
+    char repair_error[OVNHA_OVERVIEW_TEXT]; /* of the last attempt, or "" */
 };
 
 #define OVNHA_OVERVIEW_ITEMS 4 /* more are not shown */

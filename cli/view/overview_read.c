@@ -250,7 +250,11 @@ static void take_damage(struct ovnha_overview_damage *damage, json_t *from)
     WORD(from, "problem", damage->problem);
     WORD(from, "preserved", damage->preserved);
     WORD(from, "report", damage->report);
-    damage->offset = number(from, "offset");
+    WORD(from, "repair-error", damage->repair_error);
+    damage->replaced = json_object_get(from, "replaced")
+                           ? flag(from, "replaced")
+                           : ovnha_problem_is_replacement(damage->problem);
+    damage->offset = damage->replaced ? -1 : number(from, "offset");
     damage->repaired = flag(from, "repaired");
 }
 

@@ -388,6 +388,28 @@ static void test_a_crash_that_revealed_damage(void **state)
     assert_has(printed, "has been repaired\n");
 }
 
+static void test_a_failing_repair_is_not_called_automatic(void **state)
+{
+    (void)state;
+    look("node2/nb damaged");
+    assert_has(print(false), "the repair is automatic");
+    COPY(overview->node[1].db[0].damage.repair_error, "the quarantine is full");
+    assert_has(print_again(), "the repair has failed: the quarantine is full");
+    assert_null(strstr(printed, "automatic"));
+}
+
+static void test_a_replaced_file_is_not_called_damaged(void **state)
+{
+    (void)state;
+    look("node2/nb damaged");
+    overview->node[1].db[0].damage.replaced = true;
+    assert_has(print(false), "on node2 was replaced while its server was running\n");
+    overview->node[1].db[0].damage.repaired = true;
+    assert_has(print_again(), "was running and has been repaired\n");
+    assert_null(strstr(printed, "offset"));
+    assert_null(strstr(printed, "check the disk"));
+}
+
 static void test_no_reinit_right_after_a_promotion(void **state)
 {
     (void)state;
@@ -775,6 +797,8 @@ int main(void)
         TEST(test_an_unfenced_node_may_be_active),
         TEST(test_a_crash_that_revealed_damage),
         TEST(test_no_reinit_right_after_a_promotion),
+        TEST(test_a_failing_repair_is_not_called_automatic),
+        TEST(test_a_replaced_file_is_not_called_damaged),
         TEST(test_columns_are_aligned),
         TEST(test_colour_changes_no_word),
         TEST(test_the_document_describes_the_output),

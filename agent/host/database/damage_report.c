@@ -65,17 +65,16 @@ static void prune(const struct ovnha_context *context, size_t i)
     globfree(&found);
 }
 
-enum ovnha_result ovnha_damage_report_write(const struct ovnha_context *context, size_t i,
-                                            const struct ovnha_integrity_verdict *verdict,
-                                            const char *preserved, bool running,
-                                            struct ovnha_err *err)
+enum circumstance { BEFORE_START, WHILE_RUNNING, REPLACED };
+
+static enum ovnha_result write_report(const struct ovnha_context *context, size_t i, const struct ovnha_integrity_verdict *verdict, const char *preserved, enum circumstance circumstance, struct ovnha_err *err)
 {
     char path[REPORT_PATH_SIZE];
     json_t *report = json_pack(
-        "{s:i,s:s,s:s,s:I,s:s,s:I,s:s,s:b}", "format", FORMAT, "database",
+        "{s:i,s:s,s:s,s:I,s:s,s:I,s:s,s:b,s:b}", "format", FORMAT, "database",
         context->params.settings.db[i].database->name, "file", context->paths.file[i],
         "offset", (json_int_t)verdict->offset, "problem", verdict->problem, "time",
-        (json_int_t)time(NULL), "preserved", preserved, "running", running);
+        (json_int_t)time(NULL), "preserved", preserved, "running", circumstance != BEFORE_START, "replaced", circumstance == REPLACED);
     char *text = json_dumps(report, JSON_INDENT(1));
 
     if (preserved[0]) {
@@ -96,6 +95,11 @@ enum ovnha_result ovnha_damage_report_write(const struct ovnha_context *context,
     return result;
 }
 
+enum ovnha_result ovnha_damage_report_write(const struct ovnha_context *context, size_t i, const struct ovnha_integrity_verdict *verdict, const char *preserved, bool running, struct ovnha_err *err)
+{
+    return write_report(context, i, verdict, preserved, running ? WHILE_RUNNING : BEFORE_START, err);
+}
+
 enum ovnha_result ovnha_damage_report_replaced(const struct ovnha_context *context,
                                                size_t i, const char *preserved,
                                                struct ovnha_err *err)
@@ -107,7 +111,7 @@ enum ovnha_result ovnha_damage_report_replaced(const struct ovnha_context *conte
     snprintf(path, sizeof path, "%s.json", preserved);
     return access(path, F_OK) == 0
                ? OVNHA_OK
-               : ovnha_damage_report_write(context, i, &verdict, preserved, true, err);
+               : write_report(context, i, &verdict, preserved, REPLACED, err);
 }
 
 static json_int_t time_of(const json_t *report)

@@ -12,9 +12,10 @@
  * preserved file.  It is a JSON file in the quarantine directory:
  *
  *   {"format": 1, "database": "nb", "file": PATH, "offset": N, "problem": TEXT,
- *    "time": SECONDS, "preserved": PATH or "", "running": BOOLEAN}
+ *    "time": SECONDS, "preserved": PATH or "", "running": BOOLEAN, "replaced": BOOLEAN}
  *
- * "running" means that the server still had all the data in memory. */
+ * "running" means that the server still had all the data in memory.  "replaced", which
+ * older reports lack, means that another file was put in place; "offset" is then 0. */
 
 /* Blocks on the disk and does not log. */
 enum ovnha_result ovnha_damage_report_write(const struct ovnha_context *context, size_t i,

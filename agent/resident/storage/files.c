@@ -172,18 +172,22 @@ static void assess_server(struct resident *r, size_t i)
         repair->is_trusted = !repair->pid || ovnha_resident_is_restarting(r);
         repair->pid = pid;
         repair->since = 0;
+        repair->error[0] = '\0';
     }
     if (ovnha_resident_lasts(&repair->since, pid > 0 && is_fine, TRUST_MS)) {
         repair->is_trusted = true;
     }
 }
 
+static bool is_detached(const struct resident *r, size_t i)
+{
+    return r->storage->files.synced[i].detached || r->storage->files.open[i].detached[0];
+}
+
 static bool is_repair_due(const struct resident *r, size_t i)
 {
     const struct resident_repair *repair = &r->storage->files.repair[i];
-    const bool is_needed = (*ovnha_scrub_damage(r->storage->files.scrub, i) ||
-                            r->storage->files.synced[i].detached ||
-                            r->storage->files.open[i].detached[0]) &&
+    const bool is_needed = (*ovnha_scrub_damage(r->storage->files.scrub, i) || is_detached(r, i)) &&
                            ovnha_storage_may_repair(r, i);
 
     return (is_needed || repair->is_requested) &&
@@ -218,6 +222,19 @@ void ovnha_resident_accept_served_files(struct resident *r)
     }
 }
 
+static void note_failure(struct resident *r, size_t i, const struct ovnha_err *err)
+{
+    struct resident_repair *repair = &r->storage->files.repair[i];
+
+    r->storage->files.compact_again_at =
+        ovnha_deadline_after(ovnha_now(), OVNHA_COMPACTION_RETRY_MS);
+    qb_log(LOG_WARNING, "%s: compaction failed: %s",
+           ovnha_instance_settings(r)->db[i].database->name, err->text);
+    if (repair->is_running) {
+        ovnha_text_copy(repair->error, sizeof repair->error, err->text);
+    }
+}
+
 static void take_outcome(struct resident *r)
 {
     const size_t i = r->storage->files.compactor.db;
@@ -229,6 +246,7 @@ static void take_outcome(struct resident *r)
     }
     if (outcome.result == OVNHA_OK) {
         r->storage->files.n_compacted[i]++;
+        r->storage->files.repair[i].error[0] = '\0';
         r->storage->files.wanted_at[i] = 0;
         r->storage->files.compacted_size[i] =
             ovnha_database_file_size(r->context->paths.file[i]);
@@ -240,24 +258,19 @@ static void take_outcome(struct resident *r)
             end_repair(r, i);
         }
     } else {
-        r->storage->files.compact_again_at =
-            ovnha_deadline_after(ovnha_now(), OVNHA_COMPACTION_RETRY_MS);
-        qb_log(LOG_WARNING, "%s: compaction failed: %s", name, outcome.err.text);
+        note_failure(r, i, &outcome.err);
     }
 }
 
 static void compact(struct resident *r, size_t i)
 {
-    const struct ovnha_database *database = ovnha_instance_settings(r)->db[i].database;
     struct ovnha_err err;
 
     ovnha_text_copy(r->storage->files.compacting, sizeof r->storage->files.compacting,
                     ovnha_instance_attachment(r));
     if (ovnha_compactor_start(&r->storage->files.compactor, r->context, i,
                               r->storage->files.repair[i].is_running, &err) != OVNHA_OK) {
-        r->storage->files.compact_again_at =
-            ovnha_deadline_after(ovnha_now(), OVNHA_COMPACTION_RETRY_MS);
-        qb_log(LOG_WARNING, "%s: compaction failed: %s", database->name, err.text);
+        note_failure(r, i, &err);
     }
 }
 
@@ -302,10 +315,14 @@ static void add_damage(const struct resident *r, size_t i, json_t *file)
     if (report) {
         const bool banned =
             r->storage->files.ban[0] && json_is_false(json_object_get(report, "running"));
+        const char *error = r->storage->files.repair[i].error;
+        /* The scrubber finds nothing wrong with an intact file that the server has not
+         * opened. */
+        const bool persists = *ovnha_scrub_damage(r->storage->files.scrub, i) ||
+                              (is_detached(r, i) && (error[0] || json_is_true(json_object_get(report, "replaced"))));
 
-        json_object_set_new(
-            report, "repaired",
-            json_boolean(!banned && !*ovnha_scrub_damage(r->storage->files.scrub, i)));
+        json_object_set_new(report, "repaired", json_boolean(!banned && !persists));
+        json_object_set_new(report, "repair-error", json_string(persists ? error : ""));
         json_object_set_new(file, "damage", report);
     }
 }

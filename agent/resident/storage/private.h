@@ -15,6 +15,7 @@ struct resident_repair {
     bool is_trusted;   /* it was not started on a bad file */
     bool is_requested; /* regardless of the scrubber's result */
     bool is_running;
+    char error[OVNHA_ERR_SIZE]; /* of the last repair of this server's file, or "" */
     ovnha_msec again_at;
 };
 

@@ -80,6 +80,8 @@ void ovnha_resident_live_through(struct resident *r);
 void ovnha_resident_judge(struct resident *r);
 /* The code of the reason in the last verdict. */
 enum ovnha_reason ovnha_sync_reason(const struct resident *r);
+/* ovnha_promotion_is_unverified() for a replica, as of the last verdict. */
+bool ovnha_sync_is_unverified(const struct resident *r);
 
 /* Whether another node can take over (libovnha/protocol/takeover.h).  Bans and maintenance
  * mode count only with `read_cib`, which waits for Pacemaker. */

@@ -65,6 +65,9 @@ static struct cell sync_of(const struct ovnha_overview *o,
         (node->excluded && !node->in_sync)) {
         return or_dash("");
     }
+    if (node->in_sync && node->unverified) {
+        return cell(OVNHA_YELLOW, "unverified");
+    }
     return node->in_sync ? cell(OVNHA_GREEN, "in sync")
                          : cell(OVNHA_YELLOW, "out of sync");
 }

@@ -35,7 +35,7 @@ static void print_replicas(FILE *out, const struct ovnha_overview *o,
         if (node != active && !node->excluded) {
             expected++;
             good += is_reachable(node) && ovnha_overview_runs(o, node) &&
-                    (node->in_sync || !has_set);
+                    ((node->in_sync && !node->unverified) || !has_set);
         }
     }
     if (o->wanted > 0 && expected > o->wanted - 1) {

@@ -130,6 +130,7 @@ struct ovnha_overview_node {
     char copy[OVNHA_OVERVIEW_WORD]; /* its databases together: "active", "backup" ... */
     char trouble[OVNHA_ERR_SIZE];
     bool serving, restarting;
+    bool unverified; /* it lacks the voter ID or the databases that were in sync */
     char candidacy[OVNHA_OVERVIEW_WORD], reason[OVNHA_OVERVIEW_TEXT];
     enum ovnha_reason reason_code;
     int64_t set_aside; /* copies with rows that nobody has salvaged */

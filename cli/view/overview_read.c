@@ -366,6 +366,7 @@ static void take_answer(struct ovnha_overview_node *node, json_t *from)
     WORD(northd, "version", node->northd_version);
     node->time_ms = number(from, "time");
     node->serving = flag(from, "serving");
+    node->unverified = flag(from, "unverified");
     node->restarting = flag(from, "restarting");
     node->set_aside = number(from, "set-aside");
     node->manages_northd = flag(northd, "managed");

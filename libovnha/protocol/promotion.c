@@ -211,36 +211,86 @@ static bool knows_newest(const struct evaluation *e,
     return verdict->n_awaited == 0 || votes > e->voters->n / 2 || e->facts->lived_through;
 }
 
-static void conclude_waiting(const struct evaluation *e, struct ovnha_candidacy_verdict *verdict, const char *why)
+/* A list of nodes in a reason.  Those that do not fit into `room` bytes are counted. */
+struct node_list {
+    size_t room, n, n_omitted;
+    char text[sizeof(((struct ovnha_candidacy_verdict *)NULL)->reason)];
+};
+
+#define OMITTED_SIZE sizeof " and 99 more"
+
+static void list_node(struct node_list *list, const char *node, const char *note)
 {
-    const struct ovnha_promotion_facts *facts = e->facts;
-    char nodes[sizeof verdict->reason] = "";
+    const size_t used = strlen(list->text);
+    const char *comma = used ? ", " : "";
+    const size_t needed = used + strlen(comma) + strlen(node) + OMITTED_SIZE;
 
-    for (size_t i = 0; i < verdict->n_awaited; i++) {
-        const size_t used = strlen(nodes);
-        const char *node = verdict->awaited[i], *file = find_unreadable(facts, node);
-
-        snprintf(nodes + used, sizeof nodes - used, "%s %s%s%s%s", i ? "," : "", node,
-                 file ? " (its replication state file " : "", file ? file : "",
-                 file ? " is invalid)" : "");
+    list->n++;
+    if (needed > list->room) {
+        list->n_omitted++;
+        return;
     }
-    conclude(e, verdict, OVNHA_MUST_WAIT, OVNHA_REASON_AWAITS_NODES, "is waiting for%s, %s", nodes, why);
+    snprintf(list->text + used, sizeof list->text - used, "%s%s%s", comma, node,
+             needed + strlen(note) <= list->room ? note : "");
 }
 
-/* Such a node is running, so the reason has to explain why it is still awaited. */
-static void explain_new_ids(const struct evaluation *e,
-                            struct ovnha_candidacy_verdict *verdict)
+/* Call it once, after the last node. */
+static const char *finish_list(struct node_list *list)
 {
-    for (size_t i = 0; i < e->facts->n_reports; i++) {
-        const struct ovnha_node_report *report = &e->facts->report[i];
-        const size_t used = strlen(verdict->reason);
+    const size_t used = strlen(list->text);
 
-        if (verdict->candidacy == OVNHA_MUST_WAIT && has_new_id(e->voters, report) &&
-            is_awaited(verdict, report->node)) {
-            snprintf(verdict->reason + used, sizeof verdict->reason - used,
-                     "; %s has a new voter ID (new disk, or its 'member' file was lost)",
-                     report->node);
+    if (list->n_omitted > 0 && used > 0) {
+        snprintf(list->text + used, sizeof list->text - used, " and %zu more", list->n_omitted);
+    } else if (list->n_omitted > 0) {
+        snprintf(list->text, sizeof list->text, "%zu node%s", list->n, list->n > 1 ? "s" : "");
+    }
+    return list->text;
+}
+
+#define NEW_IDS_SIZE 128
+
+/* Such nodes are running, so the reason has to explain why they are still awaited. */
+static void explain_new_ids(const struct evaluation *e, const struct ovnha_candidacy_verdict *verdict, char text[NEW_IDS_SIZE])
+{
+    struct node_list nodes = {.room = NEW_IDS_SIZE / 2};
+
+    for (size_t i = 0; i < verdict->n_awaited; i++) {
+        const struct ovnha_node_report *report = find_report(e->facts, verdict->awaited[i]);
+
+        if (report && has_new_id(e->voters, report)) {
+            list_node(&nodes, report->node, "");
         }
+    }
+    text[0] = '\0';
+    if (nodes.n > 0) {
+        snprintf(text, NEW_IDS_SIZE, "; %.63s %s (new disk, missing mount or lost file)", finish_list(&nodes),
+                 nodes.n > 1 ? "have new voter IDs" : "has a new voter ID");
+    }
+}
+
+/* This node is among the awaited ones if its own report does not count, but waiting does
+ * not change that, so the text lists only the others. */
+static void conclude_waiting(const struct evaluation *e, struct ovnha_candidacy_verdict *verdict, const char *why)
+{
+    char new_ids[NEW_IDS_SIZE], note[OVNHA_UNREADABLE_SIZE + 64];
+
+    explain_new_ids(e, verdict, new_ids);
+    struct node_list nodes = {.room = sizeof verdict->reason - strlen("is waiting for , ") - strlen(why) - strlen(new_ids)};
+
+    for (size_t i = 0; i < verdict->n_awaited; i++) {
+        const char *node = verdict->awaited[i], *file = find_unreadable(e->facts, node);
+
+        if (strcmp(node, e->facts->self) != 0) {
+            snprintf(note, sizeof note, " (its replication state file %s is invalid)", file ? file : "");
+            list_node(&nodes, node, file ? note : "");
+        }
+    }
+    if (nodes.n > 0) {
+        conclude(e, verdict, OVNHA_MUST_WAIT, OVNHA_REASON_AWAITS_NODES, "is waiting for %s, %s%s", finish_list(&nodes), why, new_ids);
+    } else if (verdict->first) {
+        conclude(e, verdict, OVNHA_MUST_WAIT, OVNHA_REASON_AWAITS_NODES, "has not read its own databases yet");
+    } else {
+        conclude(e, verdict, OVNHA_MUST_WAIT, OVNHA_REASON_AWAITS_VOTERS, "is waiting for a majority of the voters, because its own replication state is lost%s", new_ids);
     }
 }
 
@@ -283,6 +333,15 @@ static bool has_tokens(const struct ovnha_promotion_facts *facts,
         }
     }
     return true;
+}
+
+bool ovnha_promotion_is_unverified(const struct ovnha_promotion_facts *facts)
+{
+    const struct ovnha_node_report *own = find_report(facts, facts->self);
+    struct ovnha_repl_state newest;
+
+    return ovnha_promotion_newest(facts, &newest) && ovnha_repl_is_current(&newest, facts->self) &&
+           ((own && has_new_id(&newest.voters, own)) || (facts->marks_known && !has_markers(facts, &newest)));
 }
 
 static int rank(const struct ovnha_node_report *report,
@@ -532,7 +591,7 @@ static void check_reachable(const struct evaluation *e, const struct ovnha_voter
 {
     const struct ovnha_promotion_facts *facts = e->facts;
     struct ovnha_tally tally = {.members = voters->n};
-    char *reason = verdict->reason;
+    struct node_list missing = {.room = sizeof verdict->reason - 80}; /* without the other words */
 
     for (size_t i = 0; i < voters->n; i++) {
         tally.with += find_report(facts, voters->voter[i].node) != NULL;
@@ -541,30 +600,19 @@ static void check_reachable(const struct evaluation *e, const struct ovnha_voter
         tally.with == 0 || !ovnha_tally_is_hopeless(&tally)) {
         return;
     }
-    *e->code = OVNHA_REASON_AWAITS_VOTERS;
-    verdict->candidacy = OVNHA_MUST_WAIT;
     verdict->preferred = false;
     verdict->n_awaited = 0;
-    size_t used = (size_t)snprintf(
-        reason, sizeof verdict->reason,
-        "is waiting for voters: %zu of %zu %s reachable and %zu are required; missing:",
-        tally.with, tally.members, tally.with == 1 ? "is" : "are",
-        (tally.members + 1) / 2);
-
     for (size_t i = 0; i < voters->n; i++) {
         const char *node = voters->voter[i].node;
 
-        if (find_report(facts, node)) {
-            continue;
+        if (!find_report(facts, node)) {
+            list_node(&missing, node, ovnha_voters_find(&facts->off, node) ? " (offline)" : "");
+            await(verdict, node);
         }
-        if (used < sizeof verdict->reason) {
-            used += (size_t)snprintf(reason + used, sizeof verdict->reason - used,
-                                     "%s %s%s", verdict->n_awaited ? "," : "", node,
-                                     ovnha_voters_find(&facts->off, node) ? " (offline)"
-                                                                          : "");
-        }
-        ovnha_text_copy(verdict->awaited[verdict->n_awaited++], OVNHA_NODE_SIZE, node);
     }
+    conclude(e, verdict, OVNHA_MUST_WAIT, OVNHA_REASON_AWAITS_VOTERS,
+             "is waiting for voters: %zu of %zu %s reachable and %zu are required; missing: %s",
+             tally.with, tally.members, tally.with == 1 ? "is" : "are", (tally.members + 1) / 2, finish_list(&missing));
 }
 
 static void decide_by_voters(struct evaluation *e,
@@ -578,7 +626,6 @@ static void decide_by_voters(struct evaluation *e,
         e->voters = &newest->before;
         evaluate(e, verdict);
     }
-    explain_new_ids(e, verdict);
     if (!ovnha_repl_has_only(newest, e->facts->self)) {
         check_reachable(e, &newest->voters, verdict);
         check_reachable(e, &newest->before, verdict);

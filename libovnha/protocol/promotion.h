@@ -73,6 +73,10 @@ struct ovnha_promotion_facts {
 enum ovnha_reason ovnha_promotion_decide(const struct ovnha_promotion_facts *facts,
                             struct ovnha_candidacy_verdict *verdict);
 
+/* Whether the newest record lists this node as in sync, but the node does not have the
+ * voter ID or the databases to which that refers, as after a boot without its volume. */
+bool ovnha_promotion_is_unverified(const struct ovnha_promotion_facts *facts);
+
 /* The record on which an attempt is based: the newest of the reports and the CIB, with
  * conflicts merged and the voters' current names.  Returns false for a split brain. */
 bool ovnha_promotion_newest(const struct ovnha_promotion_facts *facts,

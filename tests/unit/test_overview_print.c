@@ -410,6 +410,15 @@ static void test_a_replaced_file_is_not_called_damaged(void **state)
     assert_null(strstr(printed, "check the disk"));
 }
 
+static void test_a_node_without_its_volume_is_not_in_sync(void **state)
+{
+    (void)state;
+    look("");
+    overview->node[1].unverified = true;
+    assert_has(print(false), "  unverified  ");
+    assert_has(printed, "1 of 2 replicas in sync");
+}
+
 static void test_no_reinit_right_after_a_promotion(void **state)
 {
     (void)state;
@@ -799,6 +808,7 @@ int main(void)
         TEST(test_no_reinit_right_after_a_promotion),
         TEST(test_a_failing_repair_is_not_called_automatic),
         TEST(test_a_replaced_file_is_not_called_damaged),
+        TEST(test_a_node_without_its_volume_is_not_in_sync),
         TEST(test_columns_are_aligned),
         TEST(test_colour_changes_no_word),
         TEST(test_the_document_describes_the_output),

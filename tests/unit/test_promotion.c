@@ -17,7 +17,7 @@
 /* Generation g1 of a; b and c are in sync, and all three are members.  Node b judges. */
 static struct ovnha_promotion_facts facts;
 static struct ovnha_candidacy_verdict verdict;
-static struct ovnha_repl_state record, kept[3];
+static struct ovnha_repl_state record, kept[8];
 
 static void report(const char *node, const char *id)
 {
@@ -176,6 +176,49 @@ static void another_disk_is_not_the_member(void **state)
     expect(OVNHA_MUST_WAIT, "; c has a new voter ID");
 }
 
+static void a_node_does_not_wait_for_itself(void **state)
+{
+    (void)state;
+    report("a", "new-a");
+    report("b", "new-b");
+    report("c", "new-c");
+    assert_int_equal(ovnha_promotion_decide(&facts, &verdict), OVNHA_REASON_AWAITS_NODES);
+    assert_string_equal(verdict.reason, "is waiting for a, c, which may have newer data; a, b, c have new voter IDs (new disk, missing mount or lost file)");
+}
+
+static void long_names_do_not_cut_a_reason_off(void **state)
+{
+    char name[OVNHA_NODE_SIZE];
+
+    (void)state;
+    for (int i = 0; i < 5; i++) {
+        snprintf(name, sizeof name, "controller-%d.control-plane.region-one.example.org", i);
+        ovnha_repl_join(&record, name, "t");
+        ovnha_voters_put(&record.voters, name, name);
+    }
+    report("b", "id-b");
+    expect(OVNHA_MUST_WAIT, ".example.org and 2 more");
+    for (size_t i = 0; i < record.voters.n; i++) {
+        if (strcmp(record.voters.voter[i].node, "b") != 0) {
+            report(record.voters.voter[i].node, "new");
+        }
+    }
+    expect(OVNHA_MUST_WAIT, " more, which may have newer data; ");
+    expect(OVNHA_MUST_WAIT, " more have new voter IDs (new disk, missing mount or lost file)");
+}
+
+static void a_node_without_its_volume_is_unverified(void **state)
+{
+    (void)state;
+    report("b", "id-b");
+    assert_false(ovnha_promotion_is_unverified(&facts));
+    facts.report[0].id = "new";
+    assert_true(ovnha_promotion_is_unverified(&facts));
+    facts.report[0].id = "id-b";
+    facts.marks[0] = (struct ovnha_copy_marks){0};
+    assert_true(ovnha_promotion_is_unverified(&facts));
+}
+
 /* Of one moment, by two makers: whoever would be heard for one is not enough for the
  * other. */
 static void records_that_contradict_each_other_promote_nobody(void **state)
@@ -281,6 +324,9 @@ int main(void)
         TEST(who_was_alone_needs_nobody),
         TEST(a_change_is_heard_by_both),
         TEST(another_disk_is_not_the_member),
+        TEST(a_node_does_not_wait_for_itself),
+        TEST(long_names_do_not_cut_a_reason_off),
+        TEST(a_node_without_its_volume_is_unverified),
         TEST(a_renamed_host_is),
         TEST(records_that_contradict_each_other_promote_nobody),
         TEST(a_renamed_host_is),

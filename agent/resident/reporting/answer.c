@@ -244,6 +244,8 @@ json_t *ovnha_resident_answer_to_json(const struct resident *r)
                             json_string(ovnha_instance_facts(r)->lineage.reason));
         json_object_set_new(answer, "reason-code",
                             json_string(ovnha_reason_name(ovnha_sync_reason(r))));
+        json_object_set_new(answer, "unverified",
+                            json_boolean(ovnha_sync_is_unverified(r)));
     }
     if (ovnha_divergence_explain(r, trouble)) {
         json_object_set_new(answer, "reason", json_string(trouble));

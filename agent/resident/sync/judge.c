@@ -241,6 +241,12 @@ enum ovnha_reason ovnha_sync_reason(const struct resident *r)
     return r->sync->reason;
 }
 
+bool ovnha_sync_is_unverified(const struct resident *r)
+{
+    return !ovnha_resident_is_serving(r) &&
+           ovnha_promotion_is_unverified(&r->sync->judgement);
+}
+
 void ovnha_resident_judge_anew(struct resident *r)
 {
     struct ovnha_err err;

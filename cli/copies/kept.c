@@ -46,6 +46,21 @@ static size_t find_reason(const struct ovnha_kept_file *file)
     return i;
 }
 
+static bool is_for_restore(const struct ovnha_kept_file *file)
+{
+    return !reasons[find_reason(file)].may_be_damaged && !file->name[0];
+}
+
+/* Whether the local daemon reports that it does not serve, so that a restore is refused. */
+static bool is_replica(const char *resource)
+{
+    json_t *reply = resource[0] ? ovnha_cli_try_judge(resource) : NULL;
+    const bool replica = json_is_false(json_object_get(reply, "serving"));
+
+    json_decref(reply);
+    return replica;
+}
+
 /* None of these commands changes anything.  A restore refuses a damaged file. */
 static void format_command(const struct ovnha_cli *cli,
                            const struct ovnha_kept_file *file, char command[COMMAND_SIZE])
@@ -83,7 +98,7 @@ static void format_size(uint64_t bytes, char text[WORD_SIZE])
     }
 }
 
-static void print_text(const struct ovnha_cli *cli, const struct ovnha_kept_list *list)
+static void print_text(const struct ovnha_cli *cli, const struct ovnha_kept_list *list, bool replica)
 {
     char command[COMMAND_SIZE], age[WORD_SIZE], size[WORD_SIZE];
     uint64_t total = 0;
@@ -99,9 +114,8 @@ static void print_text(const struct ovnha_cli *cli, const struct ovnha_kept_list
         format_age(file->time, time(NULL), age);
         format_size(file->size, size);
         format_command(cli, file, command);
-        printf("%-10s  %-5s  %7s  %9s  %s\n    %s\n",
-               ovnha_kept_store_to_str(file->store), file->database->name, age, size,
-               reasons[find_reason(file)].text, command);
+        printf("%-10s  %-5s  %7s  %9s  %s\n    %s%s\n", ovnha_kept_store_to_str(file->store), file->database->name, age, size, reasons[find_reason(file)].text,
+ replica && is_for_restore(file) ? "copy the file to the active node, then run there: " : "", command);
         total += file->size;
     }
     format_size(total, size);
@@ -109,8 +123,7 @@ static void print_text(const struct ovnha_cli *cli, const struct ovnha_kept_list
            list->n == 1 ? "file" : "files", size);
 }
 
-static void print_json(const struct ovnha_cli *cli, const char *resource,
-                       const struct ovnha_kept_list *list)
+static void print_json(const struct ovnha_cli *cli, const char *resource, const struct ovnha_kept_list *list, bool replica)
 {
     json_t *json = ovnha_cli_json_begin(OVNHA_SCHEMA_KEPT), *files = json_array();
     char command[COMMAND_SIZE];
@@ -120,11 +133,11 @@ static void print_json(const struct ovnha_cli *cli, const char *resource,
 
         format_command(cli, file, command);
         json_array_append_new(
-            files, json_pack("{s:s,s:s,s:s,s:s,s:I,s:I,s:s}", "path", file->path, "store",
+            files, json_pack("{s:s,s:s,s:s,s:s,s:I,s:I,s:s,s:b}", "path", file->path, "store",
                              ovnha_kept_store_to_str(file->store), "database",
                              file->database->name, "reason", file->reason, "time",
                              (json_int_t)file->time, "size", (json_int_t)file->size,
-                             "command", command));
+                             "command", command, "copy_to_active", replica && is_for_restore(file)));
     }
     json_object_set_new(json, "resource", json_string(resource));
     json_object_set_new(json, "files", files);
@@ -209,10 +222,12 @@ int ovnha_cli_kept(const struct ovnha_cli *cli)
         result = load(resource, &list, &err);
     }
     if (result == OVNHA_OK || list.n > 0) {
+        const bool replica = list.n > 0 && is_replica(resource);
+
         if (cli->json) {
-            print_json(cli, resource, &list);
+            print_json(cli, resource, &list, replica);
         } else {
-            print_text(cli, &list);
+            print_text(cli, &list, replica);
         }
     }
     free(list.file);

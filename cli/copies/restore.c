@@ -298,7 +298,7 @@ static void show_rows(const struct part *part, json_t *before)
     json_t *tables = json_object_get(ovnha_row_store_schema(part->saved), "tables");
     json_t *now = NULL, *definition, *entry;
     const char *table;
-    size_t i;
+    size_t i, n_changed = 0;
 
     json_array_foreach(json_object_get(before, "databases"), i, entry)
     {
@@ -307,16 +307,23 @@ static void show_rows(const struct part *part, json_t *before)
             now = json_object_get(entry, "rows");
         }
     }
-    printf("%s, tables whose row count changes (current -> restored):\n",
-           part->server->database->schema);
     json_object_foreach(tables, table, definition)
     {
         const long long n = json_integer_value(json_object_get(now, table));
         const long long then = (long long)ovnha_row_store_count(part->saved, table);
 
-        if (n != then) {
-            printf("    %-32s %lld -> %lld\n", table, n, then);
+        if (n == then) {
+            continue;
         }
+        if (n_changed++ == 0) {
+            printf("%s, tables whose row count changes (current -> restored):\n",
+                   part->server->database->schema);
+        }
+        printf("    %-32s %lld -> %lld\n", table, n, then);
+    }
+    if (n_changed == 0) {
+        printf("%s, no row count changes (values may still differ)\n",
+               part->server->database->schema);
     }
 }
 

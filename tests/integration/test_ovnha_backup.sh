@@ -128,9 +128,17 @@ nbctl 1 ls-del a1 -- set Logical_Switch a2 other_config:subnet=10.9.0.0/24 -- ls
 nbctl 1 set NB_Global . external_ids:ovnha-ovndb-generation=later external_ids:mine=B
 rows >"$work/rows.B"
 helper_says "may be promoted" "is in sync with generation 6a0d2ab2" false
+mkdir -p "$work/durable/ovndb/quarantine"
+kept_file=$work/durable/ovndb/quarantine/ovnnb_db.20260101T000000Z.replaced.db
+cp "$work/A/ovnnb_db.db" "$kept_file"
+is "a replica says to copy a kept file" "$(OVNHA_DURABLE_DIR=$work/durable ovnha kept | grep restore)" \
+	"    copy the file to the active node, then run there: ovnha restore $kept_file"
+rm "$kept_file"
 ok "a replica says where to restore" says "run the restore on node1" ovnha restore --yes "$work/A"
 helper_says "may be promoted" "is in sync with generation 6a0d2ab2" true
 ok "restore asks first" says "ovnha restore --yes $work/A" ovnha restore "$work/A"
+ok "... with no heading for a database whose counts stay" says "OVN_Southbound, no row count changes" \
+	ovnha restore "$work/A"
 ok "a restore to a point in time is refused" says "restore does not support --to 14:02" \
 	ovnha restore --yes --to 14:02 "$work/A"
 is "[data-loss] ... and restores nothing" "$(rows)" "$(<"$work/rows.B")"

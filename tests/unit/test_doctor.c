@@ -361,6 +361,16 @@ static void test_configurations(void **state)
     }
 }
 
+static void test_freeze_keeps_a_node_writable(void **state)
+{
+    (void)state;
+    make_good();
+    replace(changed, good, CRM_CONFIG, PROPERTY("no-quorum-policy", "freeze"));
+    examine(changed, NULL);
+    has("freeze", findings.finding[0].text, "can still accept writes");
+    ovnha_cli_cluster_free(&cluster);
+}
+
 static void test_the_clone_decides_on_notify(void **state)
 {
     static char text[sizeof changed];
@@ -671,6 +681,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_configurations),
         cmocka_unit_test(test_the_clone_decides_on_notify),
+        cmocka_unit_test(test_freeze_keeps_a_node_writable),
         cmocka_unit_test(test_members),
         cmocka_unit_test(test_a_failed_stop),
         cmocka_unit_test(test_a_watchdog_is_fencing),

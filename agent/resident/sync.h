@@ -83,8 +83,8 @@ enum ovnha_reason ovnha_sync_reason(const struct resident *r);
 /* ovnha_promotion_is_unverified() for a replica, as of the last verdict. */
 bool ovnha_sync_is_unverified(const struct resident *r);
 
-/* Whether another node can take over (libovnha/protocol/takeover.h).  Bans and maintenance
- * mode count only with `read_cib`, which waits for Pacemaker. */
+/* Whether another node can take over (libovnha/protocol/takeover.h).  Bans and
+ * maintenance mode count only with `read_cib`, which waits for Pacemaker. */
 bool ovnha_sync_peer_can_take_over(const struct resident *r, bool read_cib);
 /* Checks the servers and reads the CIB first. */
 void ovnha_resident_judge_anew(struct resident *r);

@@ -51,7 +51,8 @@ static bool is_for_restore(const struct ovnha_kept_file *file)
     return !reasons[find_reason(file)].may_be_damaged && !file->name[0];
 }
 
-/* Whether the local daemon reports that it does not serve, so that a restore is refused. */
+/* Whether the local daemon reports that it does not serve, so that a restore is refused.
+ */
 static bool is_replica(const char *resource)
 {
     json_t *reply = resource[0] ? ovnha_cli_try_judge(resource) : NULL;
@@ -98,7 +99,8 @@ static void format_size(uint64_t bytes, char text[WORD_SIZE])
     }
 }
 
-static void print_text(const struct ovnha_cli *cli, const struct ovnha_kept_list *list, bool replica)
+static void print_text(const struct ovnha_cli *cli, const struct ovnha_kept_list *list,
+                       bool replica)
 {
     char command[COMMAND_SIZE], age[WORD_SIZE], size[WORD_SIZE];
     uint64_t total = 0;
@@ -114,8 +116,13 @@ static void print_text(const struct ovnha_cli *cli, const struct ovnha_kept_list
         format_age(file->time, time(NULL), age);
         format_size(file->size, size);
         format_command(cli, file, command);
-        printf("%-10s  %-5s  %7s  %9s  %s\n    %s%s\n", ovnha_kept_store_to_str(file->store), file->database->name, age, size, reasons[find_reason(file)].text,
- replica && is_for_restore(file) ? "copy the file to the active node, then run there: " : "", command);
+        printf("%-10s  %-5s  %7s  %9s  %s\n    %s%s\n",
+               ovnha_kept_store_to_str(file->store), file->database->name, age, size,
+               reasons[find_reason(file)].text,
+               replica && is_for_restore(file)
+                   ? "copy the file to the active node, then run there: "
+                   : "",
+               command);
         total += file->size;
     }
     format_size(total, size);
@@ -123,7 +130,8 @@ static void print_text(const struct ovnha_cli *cli, const struct ovnha_kept_list
            list->n == 1 ? "file" : "files", size);
 }
 
-static void print_json(const struct ovnha_cli *cli, const char *resource, const struct ovnha_kept_list *list, bool replica)
+static void print_json(const struct ovnha_cli *cli, const char *resource,
+                       const struct ovnha_kept_list *list, bool replica)
 {
     json_t *json = ovnha_cli_json_begin(OVNHA_SCHEMA_KEPT), *files = json_array();
     char command[COMMAND_SIZE];
@@ -133,11 +141,12 @@ static void print_json(const struct ovnha_cli *cli, const char *resource, const 
 
         format_command(cli, file, command);
         json_array_append_new(
-            files, json_pack("{s:s,s:s,s:s,s:s,s:I,s:I,s:s,s:b}", "path", file->path, "store",
-                             ovnha_kept_store_to_str(file->store), "database",
-                             file->database->name, "reason", file->reason, "time",
-                             (json_int_t)file->time, "size", (json_int_t)file->size,
-                             "command", command, "copy_to_active", replica && is_for_restore(file)));
+            files,
+            json_pack("{s:s,s:s,s:s,s:s,s:I,s:I,s:s,s:b}", "path", file->path, "store",
+                      ovnha_kept_store_to_str(file->store), "database",
+                      file->database->name, "reason", file->reason, "time",
+                      (json_int_t)file->time, "size", (json_int_t)file->size, "command",
+                      command, "copy_to_active", replica && is_for_restore(file)));
     }
     json_object_set_new(json, "resource", json_string(resource));
     json_object_set_new(json, "files", files);

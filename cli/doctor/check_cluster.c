@@ -21,8 +21,9 @@ void ovnha_check_quorum_policy(const struct ovnha_doctor_facts *facts,
                   "no-quorum-policy is ignore: in a network partition, Pacemaker tries "
                   "to promote a node on each side, which risks a split brain");
     } else if (ovnha_is(policy, "freeze")) {
-        ovnha_say(findings, OVNHA_WARNING,
-                  "no-quorum-policy is freeze: an active node that loses quorum keeps the promoted role and the virtual IP and can still accept writes, so clients do not fail over, and those writes are lost if another partition promotes a node");
+        ovnha_say(
+            findings, OVNHA_WARNING,
+            "no-quorum-policy is freeze: an active node that loses quorum keeps the promoted role and the virtual IP and can still accept writes, so clients do not fail over, and those writes are lost if another partition promotes a node");
     } else {
         return;
     }

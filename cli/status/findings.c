@@ -43,7 +43,8 @@ static void judge_sources(const struct ovnha_overview *o, struct ovnha_findings 
         return;
     }
     if (!o->cluster_known) {
-        ovnha_findings_add(f, OVNHA_NOT_KNOWN, OVNHA_FINDING_NOT_ASKED, "", "%s", o->helper_trouble);
+        ovnha_findings_add(f, OVNHA_NOT_KNOWN, OVNHA_FINDING_NOT_ASKED, "", "%s",
+                           o->helper_trouble);
     } else if (!o->guarded) {
         ovnha_findings_add(
             f, OVNHA_FINE, OVNHA_FINDING_NOT_GUARDED, "",
@@ -179,12 +180,13 @@ static void judge_bans(const struct ovnha_overview *o, struct ovnha_findings *f)
     if (!o->cluster.record_known || !all_in_sync_are_banned(o)) {
         return;
     }
-    ovnha_findings_add(
-        f,
-        o->cluster_known && ovnha_cli_cluster_count_promoted(&o->cluster) == 0
-            ? OVNHA_CRITICAL
-            : OVNHA_WARNING,
-        OVNHA_FINDING_ALL_BANNED, "", "constraints ban every in-sync node from promotion");
+    ovnha_findings_add(f,
+                       o->cluster_known &&
+                               ovnha_cli_cluster_count_promoted(&o->cluster) == 0
+                           ? OVNHA_CRITICAL
+                           : OVNHA_WARNING,
+                       OVNHA_FINDING_ALL_BANNED, "",
+                       "constraints ban every in-sync node from promotion");
     ovnha_by_remedy(f, "remove at least one ban", OVNHA_DELETE_CONSTRAINT, constraint);
 }
 

@@ -184,8 +184,9 @@ static void find_wrong_mode(const struct ovnha_overview *o,
                             struct ovnha_findings *f)
 {
     ovnha_findings_add(
-        f, active ? OVNHA_CRITICAL : OVNHA_WARNING, active ? OVNHA_FINDING_NOT_ACTIVE : OVNHA_FINDING_NOT_BACKUP,
-        node->name, "%s is %s in Pacemaker, but its %s server is in %s mode", node->name,
+        f, active ? OVNHA_CRITICAL : OVNHA_WARNING,
+        active ? OVNHA_FINDING_NOT_ACTIVE : OVNHA_FINDING_NOT_BACKUP, node->name,
+        "%s is %s in Pacemaker, but its %s server is in %s mode", node->name,
         active ? "promoted" : "not promoted", db->name, db->state);
     if (node->seen->managed) {
         ovnha_advise(f, "the next monitor recovers the instance; to find the cause: "
@@ -208,15 +209,16 @@ static void judge_service(const struct ovnha_overview *o,
     const bool busy = strcmp(db->stalled, "busy") == 0;
 
     if (strcmp(db->presence, "running") != 0) {
-        ovnha_findings_add(
-            f, severity, OVNHA_FINDING_SERVER_ABSENT, node, "the %s server on %s %s", db->name, node,
-            strcmp(db->presence, "absent") == 0    ? "is not running"
-            : strcmp(db->presence, "foreign") == 0 ? "was not started by this resource"
-                                                   : "is in an unknown state");
+        ovnha_findings_add(f, severity, OVNHA_FINDING_SERVER_ABSENT, node,
+                           "the %s server on %s %s", db->name, node,
+                           strcmp(db->presence, "absent") == 0 ? "is not running"
+                           : strcmp(db->presence, "foreign") == 0
+                               ? "was not started by this resource"
+                               : "is in an unknown state");
     } else if (!db->answered) {
         ovnha_findings_add(f, busy ? OVNHA_WARNING : severity,
-                           busy ? OVNHA_FINDING_SERVER_BUSY : OVNHA_FINDING_SERVER_SILENT, node,
-                           "the %s server on %s %s", db->name, node,
+                           busy ? OVNHA_FINDING_SERVER_BUSY : OVNHA_FINDING_SERVER_SILENT,
+                           node, "the %s server on %s %s", db->name, node,
                            busy ? "is busy and has not responded yet"
                            : strcmp(db->stalled, "hung") == 0 ? "is hung"
                                                               : "is not responding");
@@ -246,8 +248,8 @@ static void find_mismatch(const struct ovnha_overview *o, const char *node,
     const bool is_all = o->cluster_known && !ovnha_cli_cluster_promoted(&o->cluster);
 
     ovnha_findings_add(f, duty == TO_SERVE ? OVNHA_CRITICAL : OVNHA_WARNING,
-                       OVNHA_FINDING_FILE_MISMATCH, node, "the %s server on %s %s", db->name, node,
-                       db->mismatch);
+                       OVNHA_FINDING_FILE_MISMATCH, node, "the %s server on %s %s",
+                       db->name, node, db->mismatch);
     ovnha_advise(f, "check the mounts, then restart on the files in %s",
                  database_directory(o, node).text);
     ovnha_by_pcs(f, "pcs resource restart %.128s%s%.128s", o->top, is_all ? "" : " ",
@@ -273,8 +275,9 @@ static void judge_server(const struct ovnha_overview *o,
     if (db->mismatch[0]) {
         find_mismatch(o, node, db, duty, f);
     } else if (db->unwritable) {
-        ovnha_findings_add(f, duty == TO_SERVE ? OVNHA_CRITICAL : OVNHA_WARNING, OVNHA_FINDING_DISK,
-                           node, "the %s server on %s cannot write: %s", db->name, node,
+        ovnha_findings_add(f, duty == TO_SERVE ? OVNHA_CRITICAL : OVNHA_WARNING,
+                           OVNHA_FINDING_DISK, node,
+                           "the %s server on %s cannot write: %s", db->name, node,
                            db->file_trouble);
         ovnha_advise(f, "free space on the database disk of %s: df -h %s", node,
                      database_directory(o, node).text);
@@ -301,9 +304,9 @@ static void judge_open_files(const struct ovnha_overview *o, const char *node,
         return;
     }
     ovnha_findings_add(
-        f, exhausted && active ? OVNHA_CRITICAL : OVNHA_WARNING, OVNHA_FINDING_OPEN_FILES, node,
-        "the %s server on %s uses %lld of %lld file descriptors%s", db->name, node, used,
-        limit, exhausted ? " and accepts no more clients" : "");
+        f, exhausted && active ? OVNHA_CRITICAL : OVNHA_WARNING, OVNHA_FINDING_OPEN_FILES,
+        node, "the %s server on %s uses %lld of %lld file descriptors%s", db->name, node,
+        used, limit, exhausted ? " and accepts no more clients" : "");
     if (o->in_bundle) { /* the PID is the container's */
         ovnha_advise(f, "add --ulimit nofile=%lld:%lld to the options of bundle %s",
                      2 * limit, 2 * limit, o->top);
@@ -317,15 +320,19 @@ static void judge_open_files(const struct ovnha_overview *o, const char *node,
 
 /* "PATH on NODE was damaged at offset N (PROBLEM)", or the like. */
 static void describe_damage(const struct ovnha_overview *o, const char *node,
-                            const struct ovnha_overview_damage *damage, char text[OVNHA_FINDING_TEXT])
+                            const struct ovnha_overview_damage *damage,
+                            char text[OVNHA_FINDING_TEXT])
 {
     const struct words path = on_host(o, node, damage->file);
 
     if (damage->replaced) {
-        snprintf(text, OVNHA_FINDING_TEXT, "%s on %.64s was replaced while its server was running", path.text, node);
+        snprintf(text, OVNHA_FINDING_TEXT,
+                 "%s on %.64s was replaced while its server was running", path.text,
+                 node);
     } else {
-        snprintf(text, OVNHA_FINDING_TEXT, "%s on %.64s %s damaged at offset %lld (%s)", path.text, node,
-                 damage->repaired ? "was" : "is", (long long)damage->offset, damage->problem);
+        snprintf(text, OVNHA_FINDING_TEXT, "%s on %.64s %s damaged at offset %lld (%s)",
+                 path.text, node, damage->repaired ? "was" : "is",
+                 (long long)damage->offset, damage->problem);
     }
 }
 
@@ -356,8 +363,11 @@ static void find_repair(const struct ovnha_overview *o,
                  o->resource);
     }
     if (damage->replaced) {
-        ovnha_advise(f, "the file that was put in place is kept as %.160s; to use its contents, see 'ovnha kept'; "
-                     "to clear this warning, run on %.64s: rm %.300s%.100s", damage->preserved, node->name, damage->report, cleanup);
+        ovnha_advise(
+            f,
+            "the file that was put in place is kept as %.160s; to use its contents, see 'ovnha kept'; "
+            "to clear this warning, run on %.64s: rm %.300s%.100s",
+            damage->preserved, node->name, damage->report, cleanup);
     } else if (damage->preserved[0]) {
         ovnha_advise(f,
                      "check the disk of %.64s; writes that reached no replica may exist "
@@ -388,10 +398,16 @@ static void judge_damage(const struct ovnha_overview *o,
         return;
     }
     describe_damage(o, node->name, damage, what);
-    ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_FILE_DAMAGED, node->name, "%s%s%s", what,
-                       damage->repair_error[0] ? ", and the repair has failed: " : "", damage->repair_error);
+    ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_FILE_DAMAGED, node->name, "%s%s%s",
+                       what,
+                       damage->repair_error[0] ? ", and the repair has failed: " : "",
+                       damage->repair_error);
     if (damage->repair_error[0]) {
-        ovnha_advise(f, "fix that cause on %s, and the repair is tried again; until then, do not restart the server, whose memory has the data; " OVNHA_SEE("Damaged database file"), node->name);
+        ovnha_advise(
+            f,
+            "fix that cause on %s, and the repair is tried again; until then, do not restart the server, whose memory has the data; " OVNHA_SEE(
+                "Damaged database file"),
+            node->name);
     } else if (o->cluster_known && !ovnha_cli_cluster_promoted(&o->cluster)) {
         ovnha_advise(f, "start a node that has an intact file; if there is none: ovnha "
                         "accept-loss; " OVNHA_SEE("Damaged database file"));

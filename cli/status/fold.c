@@ -124,7 +124,8 @@ static bool same_node_can_resync(const struct pair *p)
 
 static bool resync_repairs_damage(const struct pair *p)
 {
-    return same_node(p) && ovnha_reason_command(p->effect_node->reason_code) != OVNHA_BY_REINIT;
+    return same_node(p) &&
+           ovnha_reason_command(p->effect_node->reason_code) != OVNHA_BY_REINIT;
 }
 
 static bool same_reason(const struct pair *p)
@@ -180,7 +181,8 @@ static bool daemon_allows_promotion(const struct pair *p)
         qualifies =
             qualifies || is(p->o->node[i].candidacy, ovnha_candidacy_to_str(OVNHA_MAY));
     }
-    return qualifies && p->o->n_awaited == 0 && !ovnha_reason_has_remedy(p->o->reason_code);
+    return qualifies && p->o->n_awaited == 0 &&
+           !ovnha_reason_has_remedy(p->o->reason_code);
 }
 
 static bool effect_is_awaited(const struct pair *p)
@@ -241,7 +243,8 @@ static bool databases_failed_there(const struct pair *p)
 
 static bool promotion_failed(const struct pair *p)
 {
-    return (has_failed(p->cause, p->o->resource, "start") || has_failed(p->cause, p->o->resource, "promote")) &&
+    return (has_failed(p->cause, p->o->resource, "start") ||
+            has_failed(p->cause, p->o->resource, "promote")) &&
            daemon_allows_promotion(p);
 }
 
@@ -282,7 +285,9 @@ static bool same_failure(const struct pair *p)
 
 #define F(name) OVNHA_FINDING_##name
 
-#define NODE_DOWN F(UNCLEAN), F(OFFLINE), F(JOINING), F(STANDBY), F(STOPPED), F(FAILCOUNT), F(BLOCKED), F(NO_HELPER)
+#define NODE_DOWN                                                                        \
+    F(UNCLEAN), F(OFFLINE), F(JOINING), F(STANDBY), F(STOPPED), F(FAILCOUNT),            \
+        F(BLOCKED), F(NO_HELPER)
 #define SERVER_DOWN F(SERVER_ABSENT), F(SERVER_SILENT), F(SERVER_BUSY)
 
 #define KINDS_MAX 12
@@ -293,7 +298,10 @@ static const struct rule {
     bool (*applies)(const struct pair *p);
 } rules[] = {
     /* Without quorum, Pacemaker neither fences nor starts anything. */
-    {{F(NO_QUORUM)}, {F(NOBODY_PROMOTED), F(ROLE_MOVES), F(NO_DC), F(OFFLINE), F(UNCLEAN), F(STOPPED), F(ONE_IN_SYNC), F(NO_SUCCESSOR)}, always},
+    {{F(NO_QUORUM)},
+     {F(NOBODY_PROMOTED), F(ROLE_MOVES), F(NO_DC), F(OFFLINE), F(UNCLEAN), F(STOPPED),
+      F(ONE_IN_SYNC), F(NO_SUCCESSOR)},
+     always},
 
     /* Split brain. */
     {{F(NOT_FENCED)}, {F(OFFLINE)}, same_node},
@@ -308,19 +316,29 @@ static const struct rule {
     /* Why no node is promoted. */
     {{F(FILE_MISMATCH)}, {F(NOBODY_PROMOTED)}, always},
     {{F(FILE_DAMAGED)}, {F(NOBODY_PROMOTED)}, all_in_sync_are_damaged},
-    {{F(UNCLEAN), F(STANDBY), F(JOINING), F(STOPPED), F(FAILCOUNT)}, {F(NOBODY_PROMOTED)}, only_cause_is_awaited},
-    {{F(MAINTENANCE_MODE), F(UNMANAGED), F(UNCLEAN)}, {F(NOBODY_PROMOTED)}, daemon_allows_promotion},
+    {{F(UNCLEAN), F(STANDBY), F(JOINING), F(STOPPED), F(FAILCOUNT)},
+     {F(NOBODY_PROMOTED)},
+     only_cause_is_awaited},
+    {{F(MAINTENANCE_MODE), F(UNMANAGED), F(UNCLEAN)},
+     {F(NOBODY_PROMOTED)},
+     daemon_allows_promotion},
     {{F(FAILED_ACTION)}, {F(NOBODY_PROMOTED)}, promotion_failed},
     {{F(UNCLEAN), F(OFFLINE), F(STANDBY)}, {F(ROLE_MOVES)}, cause_was_active},
     {{F(NOBODY_PROMOTED)}, {F(OFFLINE)}, effect_is_awaited},
     {{F(TARGET_ROLE)}, {F(STOPPED)}, always},
     {{F(ALL_BANNED)}, {F(BANNED)}, always},
-    {{F(NOBODY_PROMOTED), F(ROLE_MOVES), F(TARGET_ROLE)}, {F(NO_GENERATION), F(ONE_IN_SYNC)}, always},
+    {{F(NOBODY_PROMOTED), F(ROLE_MOVES), F(TARGET_ROLE)},
+     {F(NO_GENERATION), F(ONE_IN_SYNC)},
+     always},
 
     /* A lost active node or server. */
     {{F(UNCLEAN)}, {F(NO_DC)}, always},
-    {{F(UNCLEAN)}, {F(VIP_DOWN), F(VIP_ELSEWHERE), F(ONE_IN_SYNC), F(NO_SUCCESSOR)}, cause_is_promoted},
-    {{F(UNCLEAN), F(NO_HELPER), F(SILENT_HELPER), F(NOT_ACTIVE), SERVER_DOWN}, {F(NOT_REPLICATING)}, source_is_down},
+    {{F(UNCLEAN)},
+     {F(VIP_DOWN), F(VIP_ELSEWHERE), F(ONE_IN_SYNC), F(NO_SUCCESSOR)},
+     cause_is_promoted},
+    {{F(UNCLEAN), F(NO_HELPER), F(SILENT_HELPER), F(NOT_ACTIVE), SERVER_DOWN},
+     {F(NOT_REPLICATING)},
+     source_is_down},
 
     {{F(GATE_DOWN)}, {F(NOT_LISTENING)}, same_server},
     {{F(GATE_DOWN)}, {F(NOT_REPLICATING)}, source_is_down},
@@ -331,17 +349,26 @@ static const struct rule {
     {{F(CERTIFICATE)}, {F(NOT_REPLICATING)}, certificate_blocks_replication},
     {{F(FILE_DAMAGED)}, {F(SERVER_ABSENT)}, same_server},
     {{F(DISK), F(NOT_REPLICATING), SERVER_DOWN}, {F(LAG)}, same_server},
-    {{F(FILE_MISMATCH)}, {F(NOT_IN_SYNC), F(NOT_REPLICATING), F(FILE_DAMAGED)}, same_node},
+    {{F(FILE_MISMATCH)},
+     {F(NOT_IN_SYNC), F(NOT_REPLICATING), F(FILE_DAMAGED)},
+     same_node},
     {{F(FILE_DAMAGED)}, {F(NOT_IN_SYNC)}, resync_repairs_damage},
-    {{F(DISK), F(NOT_REPLICATING), F(NOT_BACKUP), F(LAG), F(NO_HELPER), F(SILENT_HELPER), SERVER_DOWN}, {F(NOT_IN_SYNC)}, same_node_can_resync},
+    {{F(DISK), F(NOT_REPLICATING), F(NOT_BACKUP), F(LAG), F(NO_HELPER), F(SILENT_HELPER),
+      SERVER_DOWN},
+     {F(NOT_IN_SYNC)},
+     same_node_can_resync},
     {{F(NO_QUORUM), F(SEVERAL_PROMOTED)}, {F(NOT_IN_SYNC)}, can_resync},
     {{F(NOBODY_PROMOTED)}, {F(NOT_IN_SYNC)}, same_reason},
     {{F(NOBODY_PROMOTED), F(ROLE_MOVES), F(TARGET_ROLE)}, {F(NOT_IN_SYNC)}, can_resync},
 
     /* Why no failover is possible. */
-    {{NODE_DOWN, F(NOT_IN_SYNC)}, {F(ONE_IN_SYNC), F(SYNCHRONOUS_DEGRADED)}, cause_is_missing_replica},
+    {{NODE_DOWN, F(NOT_IN_SYNC)},
+     {F(ONE_IN_SYNC), F(SYNCHRONOUS_DEGRADED)},
+     cause_is_missing_replica},
     {{F(SYNCHRONOUS_DEGRADED), F(SYNCHRONOUS_BLOCKED)}, {F(ONE_IN_SYNC)}, always},
-    {{NODE_DOWN, F(MAINTENANCE), F(UNMANAGED)}, {F(NO_SUCCESSOR)}, cause_prevents_failover},
+    {{NODE_DOWN, F(MAINTENANCE), F(UNMANAGED)},
+     {F(NO_SUCCESSOR)},
+     cause_prevents_failover},
 
     /* Failed actions. */
     {{F(BLOCKED)}, {F(FAILED_ACTION)}, stop_failed_there},
@@ -350,7 +377,8 @@ static const struct rule {
     {{F(FAILED_ACTION)}, {F(VIP_DOWN)}, vip_failed},
 };
 
-static bool is_in(enum ovnha_finding_kind kind, const enum ovnha_finding_kind list[KINDS_MAX])
+static bool is_in(enum ovnha_finding_kind kind,
+                  const enum ovnha_finding_kind list[KINDS_MAX])
 {
     for (size_t i = 0; i < KINDS_MAX && list[i] != F(NONE); i++) {
         if (list[i] == kind) {
@@ -418,7 +446,8 @@ static size_t find_cause(const struct ovnha_overview *o, const struct ovnha_find
             p.cause = &f->finding[i];
             p.cause_node = ovnha_overview_node(o, p.cause->node);
 
-            if (is_in(p.cause->kind, rule->causes) && find_root(folding, i) != effect && rule->applies(&p)) {
+            if (is_in(p.cause->kind, rule->causes) && find_root(folding, i) != effect &&
+                rule->applies(&p)) {
                 return i;
             }
         }
@@ -461,8 +490,7 @@ static bool may_be_served(const struct ovnha_overview *o,
                           const struct ovnha_finding *cause)
 {
     return cause->kind == F(NO_QUORUM) || cause->kind == F(NOT_FENCED) ||
-           (cause->kind == F(NOT_BACKUP) &&
-            (!o->vip[0] || is(o->vip_node, cause->node)));
+           (cause->kind == F(NOT_BACKUP) && (!o->vip[0] || is(o->vip_node, cause->node)));
 }
 
 /* An outage must not hide behind its root cause, nor behind a next step that can wait. */

@@ -53,10 +53,10 @@ void ovnha_findings_add(struct ovnha_findings *findings, enum ovnha_severity sev
                         enum ovnha_finding_kind kind, const char *node,
                         const char *format, ...)
 {
-    struct ovnha_finding finding = {
-        .severity = severity,
-        .kind = kind,
-        .code = findings->check ? findings->check : kinds[kind].code};
+    struct ovnha_finding finding = {.severity = severity,
+                                    .kind = kind,
+                                    .code = findings->check ? findings->check
+                                                            : kinds[kind].code};
     va_list args;
 
     ovnha_text_copy(finding.node, sizeof finding.node, node);

@@ -32,7 +32,7 @@ extern const struct ovnha_severity_words ovnha_severities[];
 struct ovnha_cli_failure;
 
 struct ovnha_finding {
-    enum ovnha_severity severity;    /* FINE: worth a word */
+    enum ovnha_severity severity; /* FINE: worth a word */
     enum ovnha_finding_kind kind;
     const char *code;                /* for output: of the kind, or of doctor's check */
     char node[OVNHA_NODE_SIZE];      /* "": the cluster */

@@ -10,87 +10,88 @@ enum ovnha_finding_trait {
     OVNHA_ONCE_PER_CLUSTER = 1 << 3, /* all repetitions are folded */
 };
 
-/* Every kind of finding: its enumerator, its code and its traits.  The codes are listed in
- * doc/status-json.md, and never change their meaning. */
-#define OVNHA_FINDING_KINDS(X) \
-    X(NOBODY_PROMOTED, "nobody-promoted", OVNHA_IS_OUTAGE) \
-    X(NO_CLUSTER, "no-cluster", 0) \
-    X(NOT_ASKED, "not-asked", 0) \
-    X(NOT_GUARDED, "not-guarded", 0) \
-    X(QUORUM_IGNORED, "quorum-ignored", 0) \
-    X(NO_DC, "no-dc", 0) \
-    X(NOT_FENCED, "not-fenced", 0) \
-    X(ALL_BANNED, "all-banned", 0) \
-    X(ROLE_MOVES, "role-moves", OVNHA_SHOWS_IMPACT | OVNHA_IS_OUTAGE) \
-    X(TARGET_ROLE, "target-role", 0) \
-    X(STOPPED, "stopped", 0) \
-    X(VIP_DOWN, "vip-down", OVNHA_SHOWS_IMPACT | OVNHA_IS_OUTAGE) \
-    X(VIP_ELSEWHERE, "vip-elsewhere", OVNHA_SHOWS_IMPACT | OVNHA_IS_OUTAGE) \
-    X(NO_GENERATION, "no-generation", 0) \
-    X(NONE_IN_SYNC, "none-in-sync", 0) \
-    X(ONE_IN_SYNC, "one-in-sync", 0) \
-    X(NO_SUCCESSOR, "no-successor", 0) \
-    X(RECORDED_FAILURE, "recorded-failure", 0) \
-    X(NO_QUORUM, "no-quorum", 0) \
-    X(NO_FENCING, "no-fencing", 0) \
-    X(SEVERAL_PROMOTED, "several-promoted", 0) \
-    X(UNCLEAN, "unclean", 0) \
-    X(JOINING, "joining", 0) \
-    X(OFFLINE, "offline", 0) \
-    X(STANDBY, "standby", 0) \
-    X(BLOCKED, "blocked", 0) \
-    X(MAINTENANCE_MODE, "maintenance-mode", 0) \
-    X(MAINTENANCE, "maintenance", 0) \
-    X(UNMANAGED, "unmanaged", OVNHA_ONCE_PER_CLUSTER) \
-    X(FAILCOUNT, "failcount", OVNHA_SHOWS_IMPACT) \
-    X(FAILED_ACTION, "failed-action", OVNHA_SHOWS_IMPACT) \
-    X(NOT_IN_SYNC, "not-in-sync", 0) \
-    X(CERTIFICATE, "certificate", 0) \
-    X(BANNED, "banned", 0) \
-    X(NO_HELPER, "no-helper", 0) \
-    X(OLDER_HELPER, "older-helper", 0) \
-    X(SILENT_HELPER, "silent-helper", OVNHA_ONCE_PER_CLUSTER) \
-    X(NOT_ACTIVE, "not-active", OVNHA_ONCE_PER_NODE) \
-    X(NOT_BACKUP, "not-backup", OVNHA_SHOWS_IMPACT | OVNHA_ONCE_PER_NODE) \
-    X(SERVER_ABSENT, "server-absent", OVNHA_SHOWS_IMPACT | OVNHA_IS_OUTAGE | OVNHA_ONCE_PER_NODE) \
-    X(SERVER_BUSY, "server-busy", OVNHA_ONCE_PER_NODE) \
-    X(SERVER_SILENT, "server-silent", OVNHA_ONCE_PER_NODE) \
-    X(NOT_LISTENING, "not-listening", OVNHA_ONCE_PER_NODE) \
-    X(NOT_REPLICATING, "not-replicating", OVNHA_ONCE_PER_NODE) \
-    X(FILE_MISMATCH, "file-mismatch", OVNHA_ONCE_PER_NODE) \
-    X(LAG, "lag", OVNHA_ONCE_PER_NODE) \
-    X(DISK, "disk", OVNHA_ONCE_PER_NODE) \
-    X(FILE, "file", 0) \
-    X(OPEN_FILES, "open-files", 0) \
-    X(FILE_REPAIRED, "file-repaired", 0) \
-    X(FILE_DAMAGED, "file-damaged", 0) \
-    X(PACKAGE_MISMATCH, "package-mismatch", 0) \
-    X(NORTHD, "northd", OVNHA_SHOWS_IMPACT) \
-    X(SET_ASIDE, "set-aside", 0) \
-    X(UNGUARDED_BUNDLE, "unguarded-bundle", 0) \
-    X(NO_PROXY, "no-proxy", 0) \
-    X(MISSING_CAPABILITY, "missing-capability", 0) \
-    X(MISSING_MOUNT, "missing-mount", 0) \
-    X(CONNECTION_TLS, "connection-tls", 0) \
-    X(CONNECTION_PLAIN, "connection-plain", 0) \
-    X(CONNECTION_ROLE, "connection-role", 0) \
-    X(CONNECTION_READ_ONLY, "connection-read-only", 0) \
-    X(CONNECTION_ADDRESS, "connection-address", 0) \
-    X(CONNECTION_REPLICATION_PORT, "connection-replication-port", 0) \
-    X(CONNECTION_PRIVILEGED_PORT, "connection-privileged-port", 0) \
-    X(RBAC_BYPASS, "rbac-bypass", 0) \
-    X(REPLICATION_WRITABLE, "replication-writable", OVNHA_ONCE_PER_NODE) \
-    X(GATE_DOWN, "gate-down", 0) \
-    X(SYNCHRONOUS_WAITING, "synchronous-waiting", 0) \
-    X(SYNCHRONOUS_BLOCKED, "synchronous-blocked", 0) \
-    X(SYNCHRONOUS_DEGRADED, "synchronous-degraded", OVNHA_SHOWS_IMPACT) \
-    X(GATE_UNSUPERVISED, "gate-unsupervised", 0) \
-    X(SYNCHRONOUS_BYPASS, "synchronous-bypass", 0) \
-    X(GATE_TLS, "gate-tls", 0) \
-    X(CONNECTION_NOT_SERVED, "connection-not-served", 0) \
-    X(SYNCHRONOUS_UNTESTED, "synchronous-untested", OVNHA_ONCE_PER_CLUSTER) \
-    X(SYNCHRONOUS_STILL_ON, "synchronous-still-on", 0) \
-    X(SYNCHRONOUS_IGNORED, "synchronous-ignored", 0) \
+/* Every kind of finding: its enumerator, its code and its traits.  The codes are listed
+ * in doc/status-json.md, and never change their meaning. */
+#define OVNHA_FINDING_KINDS(X)                                                           \
+    X(NOBODY_PROMOTED, "nobody-promoted", OVNHA_IS_OUTAGE)                               \
+    X(NO_CLUSTER, "no-cluster", 0)                                                       \
+    X(NOT_ASKED, "not-asked", 0)                                                         \
+    X(NOT_GUARDED, "not-guarded", 0)                                                     \
+    X(QUORUM_IGNORED, "quorum-ignored", 0)                                               \
+    X(NO_DC, "no-dc", 0)                                                                 \
+    X(NOT_FENCED, "not-fenced", 0)                                                       \
+    X(ALL_BANNED, "all-banned", 0)                                                       \
+    X(ROLE_MOVES, "role-moves", OVNHA_SHOWS_IMPACT | OVNHA_IS_OUTAGE)                    \
+    X(TARGET_ROLE, "target-role", 0)                                                     \
+    X(STOPPED, "stopped", 0)                                                             \
+    X(VIP_DOWN, "vip-down", OVNHA_SHOWS_IMPACT | OVNHA_IS_OUTAGE)                        \
+    X(VIP_ELSEWHERE, "vip-elsewhere", OVNHA_SHOWS_IMPACT | OVNHA_IS_OUTAGE)              \
+    X(NO_GENERATION, "no-generation", 0)                                                 \
+    X(NONE_IN_SYNC, "none-in-sync", 0)                                                   \
+    X(ONE_IN_SYNC, "one-in-sync", 0)                                                     \
+    X(NO_SUCCESSOR, "no-successor", 0)                                                   \
+    X(RECORDED_FAILURE, "recorded-failure", 0)                                           \
+    X(NO_QUORUM, "no-quorum", 0)                                                         \
+    X(NO_FENCING, "no-fencing", 0)                                                       \
+    X(SEVERAL_PROMOTED, "several-promoted", 0)                                           \
+    X(UNCLEAN, "unclean", 0)                                                             \
+    X(JOINING, "joining", 0)                                                             \
+    X(OFFLINE, "offline", 0)                                                             \
+    X(STANDBY, "standby", 0)                                                             \
+    X(BLOCKED, "blocked", 0)                                                             \
+    X(MAINTENANCE_MODE, "maintenance-mode", 0)                                           \
+    X(MAINTENANCE, "maintenance", 0)                                                     \
+    X(UNMANAGED, "unmanaged", OVNHA_ONCE_PER_CLUSTER)                                    \
+    X(FAILCOUNT, "failcount", OVNHA_SHOWS_IMPACT)                                        \
+    X(FAILED_ACTION, "failed-action", OVNHA_SHOWS_IMPACT)                                \
+    X(NOT_IN_SYNC, "not-in-sync", 0)                                                     \
+    X(CERTIFICATE, "certificate", 0)                                                     \
+    X(BANNED, "banned", 0)                                                               \
+    X(NO_HELPER, "no-helper", 0)                                                         \
+    X(OLDER_HELPER, "older-helper", 0)                                                   \
+    X(SILENT_HELPER, "silent-helper", OVNHA_ONCE_PER_CLUSTER)                            \
+    X(NOT_ACTIVE, "not-active", OVNHA_ONCE_PER_NODE)                                     \
+    X(NOT_BACKUP, "not-backup", OVNHA_SHOWS_IMPACT | OVNHA_ONCE_PER_NODE)                \
+    X(SERVER_ABSENT, "server-absent",                                                    \
+      OVNHA_SHOWS_IMPACT | OVNHA_IS_OUTAGE | OVNHA_ONCE_PER_NODE)                        \
+    X(SERVER_BUSY, "server-busy", OVNHA_ONCE_PER_NODE)                                   \
+    X(SERVER_SILENT, "server-silent", OVNHA_ONCE_PER_NODE)                               \
+    X(NOT_LISTENING, "not-listening", OVNHA_ONCE_PER_NODE)                               \
+    X(NOT_REPLICATING, "not-replicating", OVNHA_ONCE_PER_NODE)                           \
+    X(FILE_MISMATCH, "file-mismatch", OVNHA_ONCE_PER_NODE)                               \
+    X(LAG, "lag", OVNHA_ONCE_PER_NODE)                                                   \
+    X(DISK, "disk", OVNHA_ONCE_PER_NODE)                                                 \
+    X(FILE, "file", 0)                                                                   \
+    X(OPEN_FILES, "open-files", 0)                                                       \
+    X(FILE_REPAIRED, "file-repaired", 0)                                                 \
+    X(FILE_DAMAGED, "file-damaged", 0)                                                   \
+    X(PACKAGE_MISMATCH, "package-mismatch", 0)                                           \
+    X(NORTHD, "northd", OVNHA_SHOWS_IMPACT)                                              \
+    X(SET_ASIDE, "set-aside", 0)                                                         \
+    X(UNGUARDED_BUNDLE, "unguarded-bundle", 0)                                           \
+    X(NO_PROXY, "no-proxy", 0)                                                           \
+    X(MISSING_CAPABILITY, "missing-capability", 0)                                       \
+    X(MISSING_MOUNT, "missing-mount", 0)                                                 \
+    X(CONNECTION_TLS, "connection-tls", 0)                                               \
+    X(CONNECTION_PLAIN, "connection-plain", 0)                                           \
+    X(CONNECTION_ROLE, "connection-role", 0)                                             \
+    X(CONNECTION_READ_ONLY, "connection-read-only", 0)                                   \
+    X(CONNECTION_ADDRESS, "connection-address", 0)                                       \
+    X(CONNECTION_REPLICATION_PORT, "connection-replication-port", 0)                     \
+    X(CONNECTION_PRIVILEGED_PORT, "connection-privileged-port", 0)                       \
+    X(RBAC_BYPASS, "rbac-bypass", 0)                                                     \
+    X(REPLICATION_WRITABLE, "replication-writable", OVNHA_ONCE_PER_NODE)                 \
+    X(GATE_DOWN, "gate-down", 0)                                                         \
+    X(SYNCHRONOUS_WAITING, "synchronous-waiting", 0)                                     \
+    X(SYNCHRONOUS_BLOCKED, "synchronous-blocked", 0)                                     \
+    X(SYNCHRONOUS_DEGRADED, "synchronous-degraded", OVNHA_SHOWS_IMPACT)                  \
+    X(GATE_UNSUPERVISED, "gate-unsupervised", 0)                                         \
+    X(SYNCHRONOUS_BYPASS, "synchronous-bypass", 0)                                       \
+    X(GATE_TLS, "gate-tls", 0)                                                           \
+    X(CONNECTION_NOT_SERVED, "connection-not-served", 0)                                 \
+    X(SYNCHRONOUS_UNTESTED, "synchronous-untested", OVNHA_ONCE_PER_CLUSTER)              \
+    X(SYNCHRONOUS_STILL_ON, "synchronous-still-on", 0)                                   \
+    X(SYNCHRONOUS_IGNORED, "synchronous-ignored", 0)                                     \
     X(GATE_NOT_READY, "gate-not-ready", 0)
 
 enum ovnha_finding_kind {

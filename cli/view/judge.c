@@ -148,11 +148,12 @@ bool ovnha_find_absence(struct ovnha_findings *f, enum ovnha_severity severity,
     if (node->unclean) {
         find_unclean(f, severity, cluster, node);
     } else if (node->pending) {
-        ovnha_findings_add(f, severity, OVNHA_FINDING_JOINING, name, "%s is joining the cluster",
-                           name);
+        ovnha_findings_add(f, severity, OVNHA_FINDING_JOINING, name,
+                           "%s is joining the cluster", name);
         ovnha_advise(f, "wait; if the node does not join, check: crm_mon -1");
     } else if (!node->online) {
-        ovnha_findings_add(f, severity, OVNHA_FINDING_OFFLINE, name, "%s is offline", name);
+        ovnha_findings_add(f, severity, OVNHA_FINDING_OFFLINE, name, "%s is offline",
+                           name);
         ovnha_advise(f,
                      "boot the host, then: pcs cluster start %s; if the node is lost "
                      "permanently: pcs cluster node remove %s --skip-offline",
@@ -166,7 +167,8 @@ bool ovnha_find_absence(struct ovnha_findings *f, enum ovnha_severity severity,
             "--node %s",
             name);
     } else if (node->standby) {
-        ovnha_findings_add(f, severity, OVNHA_FINDING_STANDBY, name, "%s is in standby", name);
+        ovnha_findings_add(f, severity, OVNHA_FINDING_STANDBY, name, "%s is in standby",
+                           name);
         ovnha_by_remedy(f, "to return the node to service", OVNHA_END_STANDBY, name);
     } else {
         return false;
@@ -275,8 +277,8 @@ bool ovnha_find_unmanaged(struct ovnha_findings *f, enum ovnha_severity severity
         ovnha_by_remedy(f, "when maintenance is complete", OVNHA_END_MAINTENANCE_MODE,
                         "");
     } else if (node && node->online && node->maintenance) {
-        ovnha_findings_add(f, severity, OVNHA_FINDING_MAINTENANCE, name, "%s is in maintenance mode",
-                           name);
+        ovnha_findings_add(f, severity, OVNHA_FINDING_MAINTENANCE, name,
+                           "%s is in maintenance mode", name);
         ovnha_by_remedy(f, "when maintenance is complete", OVNHA_END_MAINTENANCE, name);
     } else if (node && node->online && node->blocked) {
         ovnha_find_blocked(f, name, cluster->db->id);
@@ -299,8 +301,8 @@ bool ovnha_find_unmanaged(struct ovnha_findings *f, enum ovnha_severity severity
 void ovnha_find_stopped(struct ovnha_findings *f, enum ovnha_severity severity,
                         const char *node, const char *resource)
 {
-    ovnha_findings_add(f, severity, OVNHA_FINDING_STOPPED, node, "%s is stopped on %s", resource,
-                       node);
+    ovnha_findings_add(f, severity, OVNHA_FINDING_STOPPED, node, "%s is stopped on %s",
+                       resource, node);
     ovnha_advise(f, "to find the cause: crm_mon -1 -rf");
 }
 
@@ -322,8 +324,8 @@ bool ovnha_find_failures(struct ovnha_findings *f, enum ovnha_severity severity,
                            "%s cannot run on %s until its failures are cleaned up", db,
                            name);
     } else if (node->failed) {
-        ovnha_findings_add(f, severity, OVNHA_FINDING_FAILCOUNT, name, "%s has failed on %s", db,
-                           name);
+        ovnha_findings_add(f, severity, OVNHA_FINDING_FAILCOUNT, name,
+                           "%s has failed on %s", db, name);
     } else if (node->failcount > 0) {
         ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_FAILCOUNT, name,
                            "%s has failed %lld time%s on %s", db, node->failcount,
@@ -358,8 +360,8 @@ bool ovnha_find_not_in_sync(struct ovnha_findings *f, enum ovnha_severity severi
     const bool explains =
         reason[0] && code != OVNHA_REASON_IN_SYNC && code != OVNHA_REASON_NOT_IN_SYNC;
 
-    ovnha_findings_add(f, severity, OVNHA_FINDING_NOT_IN_SYNC, node, "%s is out of sync%s%s%s", node,
-                       explains ? ": " : "",
+    ovnha_findings_add(f, severity, OVNHA_FINDING_NOT_IN_SYNC, node,
+                       "%s is out of sync%s%s%s", node, explains ? ": " : "",
                        explains && ovnha_reason_lacks_subject(code) ? "it " : "",
                        explains ? reason : "");
     if (!reason[0]) {

@@ -195,7 +195,8 @@ static void find_missing_mounts(struct ovnha_findings *findings,
     for (size_t i = 0; i < node->missing_mounts.n; i++) {
         const char *path = ovnha_cli_word_or(node->missing_mounts.item[i], "DIRECTORY");
 
-        ovnha_findings_add(findings, OVNHA_WARNING, OVNHA_FINDING_MISSING_MOUNT, node->name,
+        ovnha_findings_add(findings, OVNHA_WARNING, OVNHA_FINDING_MISSING_MOUNT,
+                           node->name,
                            "%s is not mounted from the host into the container on %s: "
                            "its contents are lost with the container",
                            path, node->name);

@@ -202,7 +202,8 @@ static void judge_address(const struct subject *s,
         listener != ovnha_cli_client_listener(s->listeners, s->params, s->i)) {
         return;
     }
-    REPORT(s, listener, only ? OVNHA_CRITICAL : OVNHA_WARNING, OVNHA_FINDING_CONNECTION_ADDRESS,
+    REPORT(s, listener, only ? OVNHA_CRITICAL : OVNHA_WARNING,
+           OVNHA_FINDING_CONNECTION_ADDRESS,
            "replaces the client listener, but does not listen on %s (%s)",
            only ? addr : "all addresses",
            only ? "master_ip" : "listen_on_master_ip_only=no");
@@ -315,8 +316,8 @@ static void judge_replication_listeners(struct ovnha_findings *findings,
 {
     for (size_t i = 0; i < node->n_dbs; i++) {
         if (strcmp(node->db[i].replicas, "writable") == 0) {
-            ovnha_findings_add(findings, OVNHA_WARNING, OVNHA_FINDING_REPLICATION_WRITABLE,
-                               node->name,
+            ovnha_findings_add(findings, OVNHA_WARNING,
+                               OVNHA_FINDING_REPLICATION_WRITABLE, node->name,
                                "the %s replication listener on %s accepts writes: an "
                                "older version of ovnha opened it, and it should be "
                                "read-only",

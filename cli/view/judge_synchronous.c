@@ -51,7 +51,8 @@ static void judge_waiting(struct ovnha_findings *f,
         const struct ovnha_overview_db *db = &node->db[i];
 
         if (db->gate.configured && db->gate.held_ms >= SLOW_MS) {
-            ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_SYNCHRONOUS_WAITING, node->name,
+            ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_SYNCHRONOUS_WAITING,
+                               node->name,
                                "clients of %s have been waiting %lld s for a replica to "
                                "confirm a write",
                                db->name, (long long)db->gate.held_ms / 1000);
@@ -123,7 +124,8 @@ static void find_blocked(struct ovnha_findings *f, const struct ovnha_overview *
     const char *reason = node->synchronous.reason;
 
     if (strcmp(reason, "disk") == 0) {
-        ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_SYNCHRONOUS_BLOCKED, node->name,
+        ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_SYNCHRONOUS_BLOCKED,
+                           node->name,
                            "the clients of %s are waiting for it to sync its databases "
                            "to disk before it excludes the last replica",
                            node->name);
@@ -169,7 +171,8 @@ static void find_unsupervised(struct ovnha_findings *f, const struct ovnha_overv
 
         if (node->seen->role == OVNHA_CLI_PROMOTED && lacks_daemon(o, node) &&
             (o->cluster.maintenance_mode || node->seen->maintenance)) {
-            ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_GATE_UNSUPERVISED, node->name,
+            ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_GATE_UNSUPERVISED,
+                               node->name,
                                "ovnha-gate on %s has no ovnha daemon: clients are "
                                "blocked once any replica stops or reconnects",
                                node->name);
@@ -211,7 +214,8 @@ static void judge_listeners(struct ovnha_findings *f,
     for (size_t i = 0; i < db->gate.bypassing.n; i++) {
         const char *remote = ovnha_cli_word_or(db->gate.bypassing.item[i], "REMOTE");
 
-        ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_SYNCHRONOUS_BYPASS, node->name,
+        ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_SYNCHRONOUS_BYPASS,
+                           node->name,
                            "the %s remote %s on %s bypasses ovnha-gate: writes that it "
                            "acknowledges can be lost with the host",
                            db->name, remote, node->name);
@@ -232,7 +236,8 @@ static void judge_listeners(struct ovnha_findings *f,
                      node->name);
     }
     for (size_t i = 0; database && i < db->gate.unserved.n; i++) {
-        ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_CONNECTION_NOT_SERVED, node->name,
+        ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_CONNECTION_NOT_SERVED,
+                           node->name,
                            "the %s Connection row %s is not served: in synchronous mode, "
                            "clients can connect only through ovnha-gate",
                            db->name, ovnha_cli_word_or(db->gate.unserved.item[i], "?"));
@@ -248,7 +253,8 @@ static void judge_versions(struct ovnha_findings *f, const struct ovnha_overview
                            const struct ovnha_overview_node *node)
 {
     if (node->synchronous.untested_version[0]) {
-        ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_SYNCHRONOUS_UNTESTED, node->name,
+        ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_SYNCHRONOUS_UNTESTED,
+                           node->name,
                            "synchronous mode has not been tested with ovsdb-server %s, "
                            "which runs on %s",
                            node->synchronous.untested_version, node->name);
@@ -256,7 +262,8 @@ static void judge_versions(struct ovnha_findings *f, const struct ovnha_overview
     }
     if (o->cluster_known && o->n_synchronous == 0 && node->synchronous.state[0] &&
         !node->seen->pending_op[0]) {
-        ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_SYNCHRONOUS_STILL_ON, node->name,
+        ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_SYNCHRONOUS_STILL_ON,
+                           node->name,
                            "the parameter synchronous is empty, but %s still runs in "
                            "synchronous mode",
                            node->name);
@@ -291,7 +298,8 @@ static void judge_readiness(struct ovnha_findings *f, const struct ovnha_overvie
     }
     if (node->synchronous.obstacle[0]) {
         ovnha_findings_add(
-            f, has_active ? OVNHA_WARNING : OVNHA_CRITICAL, OVNHA_FINDING_GATE_NOT_READY, node->name,
+            f, has_active ? OVNHA_WARNING : OVNHA_CRITICAL, OVNHA_FINDING_GATE_NOT_READY,
+            node->name,
             "%s cannot be promoted, because ovnha-gate would fail to start: %s",
             node->name, node->synchronous.obstacle);
         ovnha_advise(

@@ -17,8 +17,9 @@ static bool is_banned(const struct ovnha_cli_cluster *cluster, const char *node)
     return false;
 }
 
-struct ovnha_takeover_facts ovnha_cli_takeover_facts(const struct ovnha_cli_cluster *cluster,
-                                                     const struct ovnha_cli_node *node)
+struct ovnha_takeover_facts
+ovnha_cli_takeover_facts(const struct ovnha_cli_cluster *cluster,
+                         const struct ovnha_cli_node *node)
 {
     return (struct ovnha_takeover_facts){
         .node = node->name,

@@ -7,7 +7,8 @@
 
 /* What Pacemaker's view shows of a node's ability to take over.  The result points into
  * the arguments.  Pure. */
-struct ovnha_takeover_facts ovnha_cli_takeover_facts(const struct ovnha_cli_cluster *cluster,
-                                                     const struct ovnha_cli_node *node);
+struct ovnha_takeover_facts
+ovnha_cli_takeover_facts(const struct ovnha_cli_cluster *cluster,
+                         const struct ovnha_cli_node *node);
 
 #endif

@@ -15,12 +15,14 @@ struct evaluation {
     const struct ovnha_promotion_facts *facts;
     const struct ovnha_repl_state *newest;
     const struct ovnha_voters *voters;
-    bool split; /* `newest` conflicts with another record */
+    bool split;              /* `newest` conflicts with another record */
     enum ovnha_reason *code; /* output: the code of the verdict's reason */
 };
 
 OVNHA_PRINTF(5, 6)
-static void conclude(const struct evaluation *e, struct ovnha_candidacy_verdict *verdict, enum ovnha_candidacy candidacy, enum ovnha_reason code, const char *format, ...)
+static void conclude(const struct evaluation *e, struct ovnha_candidacy_verdict *verdict,
+                     enum ovnha_candidacy candidacy, enum ovnha_reason code,
+                     const char *format, ...)
 {
     va_list args;
 
@@ -240,9 +242,11 @@ static const char *finish_list(struct node_list *list)
     const size_t used = strlen(list->text);
 
     if (list->n_omitted > 0 && used > 0) {
-        snprintf(list->text + used, sizeof list->text - used, " and %zu more", list->n_omitted);
+        snprintf(list->text + used, sizeof list->text - used, " and %zu more",
+                 list->n_omitted);
     } else if (list->n_omitted > 0) {
-        snprintf(list->text, sizeof list->text, "%zu node%s", list->n, list->n > 1 ? "s" : "");
+        snprintf(list->text, sizeof list->text, "%zu node%s", list->n,
+                 list->n > 1 ? "s" : "");
     }
     return list->text;
 }
@@ -250,12 +254,15 @@ static const char *finish_list(struct node_list *list)
 #define NEW_IDS_SIZE 128
 
 /* Such nodes are running, so the reason has to explain why they are still awaited. */
-static void explain_new_ids(const struct evaluation *e, const struct ovnha_candidacy_verdict *verdict, char text[NEW_IDS_SIZE])
+static void explain_new_ids(const struct evaluation *e,
+                            const struct ovnha_candidacy_verdict *verdict,
+                            char text[NEW_IDS_SIZE])
 {
     struct node_list nodes = {.room = NEW_IDS_SIZE / 2};
 
     for (size_t i = 0; i < verdict->n_awaited; i++) {
-        const struct ovnha_node_report *report = find_report(e->facts, verdict->awaited[i]);
+        const struct ovnha_node_report *report =
+            find_report(e->facts, verdict->awaited[i]);
 
         if (report && has_new_id(e->voters, report)) {
             list_node(&nodes, report->node, "");
@@ -263,34 +270,44 @@ static void explain_new_ids(const struct evaluation *e, const struct ovnha_candi
     }
     text[0] = '\0';
     if (nodes.n > 0) {
-        snprintf(text, NEW_IDS_SIZE, "; %.63s %s (new disk, missing mount or lost file)", finish_list(&nodes),
+        snprintf(text, NEW_IDS_SIZE, "; %.63s %s (new disk, missing mount or lost file)",
+                 finish_list(&nodes),
                  nodes.n > 1 ? "have new voter IDs" : "has a new voter ID");
     }
 }
 
 /* This node is among the awaited ones if its own report does not count, but waiting does
  * not change that, so the text lists only the others. */
-static void conclude_waiting(const struct evaluation *e, struct ovnha_candidacy_verdict *verdict, const char *why)
+static void conclude_waiting(const struct evaluation *e,
+                             struct ovnha_candidacy_verdict *verdict, const char *why)
 {
     char new_ids[NEW_IDS_SIZE], note[OVNHA_UNREADABLE_SIZE + 64];
 
     explain_new_ids(e, verdict, new_ids);
-    struct node_list nodes = {.room = sizeof verdict->reason - strlen("is waiting for , ") - strlen(why) - strlen(new_ids)};
+    struct node_list nodes = {.room = sizeof verdict->reason -
+                                      strlen("is waiting for , ") - strlen(why) -
+                                      strlen(new_ids)};
 
     for (size_t i = 0; i < verdict->n_awaited; i++) {
         const char *node = verdict->awaited[i], *file = find_unreadable(e->facts, node);
 
         if (strcmp(node, e->facts->self) != 0) {
-            snprintf(note, sizeof note, " (its replication state file %s is invalid)", file ? file : "");
+            snprintf(note, sizeof note, " (its replication state file %s is invalid)",
+                     file ? file : "");
             list_node(&nodes, node, file ? note : "");
         }
     }
     if (nodes.n > 0) {
-        conclude(e, verdict, OVNHA_MUST_WAIT, OVNHA_REASON_AWAITS_NODES, "is waiting for %s, %s%s", finish_list(&nodes), why, new_ids);
+        conclude(e, verdict, OVNHA_MUST_WAIT, OVNHA_REASON_AWAITS_NODES,
+                 "is waiting for %s, %s%s", finish_list(&nodes), why, new_ids);
     } else if (verdict->first) {
-        conclude(e, verdict, OVNHA_MUST_WAIT, OVNHA_REASON_AWAITS_NODES, "has not read its own databases yet");
+        conclude(e, verdict, OVNHA_MUST_WAIT, OVNHA_REASON_AWAITS_NODES,
+                 "has not read its own databases yet");
     } else {
-        conclude(e, verdict, OVNHA_MUST_WAIT, OVNHA_REASON_AWAITS_VOTERS, "is waiting for a majority of the voters, because its own replication state is lost%s", new_ids);
+        conclude(
+            e, verdict, OVNHA_MUST_WAIT, OVNHA_REASON_AWAITS_VOTERS,
+            "is waiting for a majority of the voters, because its own replication state is lost%s",
+            new_ids);
     }
 }
 
@@ -340,8 +357,10 @@ bool ovnha_promotion_is_unverified(const struct ovnha_promotion_facts *facts)
     const struct ovnha_node_report *own = find_report(facts, facts->self);
     struct ovnha_repl_state newest;
 
-    return ovnha_promotion_newest(facts, &newest) && ovnha_repl_is_current(&newest, facts->self) &&
-           ((own && has_new_id(&newest.voters, own)) || (facts->marks_known && !has_markers(facts, &newest)));
+    return ovnha_promotion_newest(facts, &newest) &&
+           ovnha_repl_is_current(&newest, facts->self) &&
+           ((own && has_new_id(&newest.voters, own)) ||
+            (facts->marks_known && !has_markers(facts, &newest)));
 }
 
 static int rank(const struct ovnha_node_report *report,
@@ -406,7 +425,8 @@ static void check_rank(const struct evaluation *e,
             continue;
         }
         if (other->unbroken && other->candidate && !(own && own->unbroken)) {
-            conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_MAY_LACK_WRITES, "may have lost writes in a host crash or power loss, so %s is "
+            conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_MAY_LACK_WRITES,
+                     "may have lost writes in a host crash or power loss, so %s is "
                      "preferred",
                      other->node);
             return;
@@ -420,8 +440,8 @@ static void check_rank(const struct evaluation *e,
         return;
     }
     verdict->preferred = preferred;
-    conclude(e, verdict, OVNHA_MAY, OVNHA_REASON_IN_SYNC, "is in sync with generation %.8s",
-             e->newest->generation.uuid);
+    conclude(e, verdict, OVNHA_MAY, OVNHA_REASON_IN_SYNC,
+             "is in sync with generation %.8s", e->newest->generation.uuid);
 }
 
 /* A node that is not in sync waits only while none of the in-sync nodes has reported. */
@@ -431,8 +451,8 @@ static void check_outsider(const struct evaluation *e,
     verdict->n_awaited = 0;
     await_members(e, &e->newest->in_sync, verdict);
     if (verdict->n_awaited < e->newest->in_sync.n) {
-        conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_NOT_IN_SYNC, "is not in sync with generation %.8s",
-                 e->newest->generation.uuid);
+        conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_NOT_IN_SYNC,
+                 "is not in sync with generation %.8s", e->newest->generation.uuid);
     } else {
         conclude_waiting(e, verdict,
                          verdict->n_awaited == 1 ? "the only node that is in sync"
@@ -448,22 +468,27 @@ static void check_databases(const struct evaluation *e,
         ovnha_members_find(&e->newest->in_sync, e->facts->self);
 
     if (!e->facts->marks_known) {
-        conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_DATABASES_UNREADABLE, "its databases cannot be read: see the ovsdb-server logs on that node");
+        conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_DATABASES_UNREADABLE,
+                 "its databases cannot be read: see the ovsdb-server logs on that node");
     } else if (!member) {
         check_outsider(e, verdict);
     } else if (e->facts->replaced) {
-        conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_FILE_REPLACED, "its database file was replaced: it must resync from an active node; if "
+        conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_FILE_REPLACED,
+                 "its database file was replaced: it must resync from an active node; if "
                  "there is none, see 'ovnha accept-loss'");
     } else if (member->attachment[0] &&
                strcmp(member->attachment, e->facts->withdrawn) == 0) {
-        conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_MAY_LACK_WRITES, "may lack writes that %s acknowledged: replication stopped or stalled "
+        conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_MAY_LACK_WRITES,
+                 "may lack writes that %s acknowledged: replication stopped or stalled "
                  "before the replication state was updated",
                  e->newest->active);
     } else if (!has_markers(e->facts, e->newest)) {
-        conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_DATABASES_OUTDATED, "its databases lack the marker of generation %.8s",
+        conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_DATABASES_OUTDATED,
+                 "its databases lack the marker of generation %.8s",
                  e->newest->generation.uuid);
     } else if (!has_tokens(e->facts, member)) {
-        conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_DATABASES_OUTDATED, "its databases are older than when it was confirmed to be in sync");
+        conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_DATABASES_OUTDATED,
+                 "its databases are older than when it was confirmed to be in sync");
     } else {
         check_rank(e, verdict);
     }
@@ -490,7 +515,8 @@ static bool has_lost_marker(const struct ovnha_promotion_facts *facts,
 
 /* If all nodes that have data have the same data, any of them can be promoted. Otherwise,
  * only the last active node under OVN's own agent can. */
-static void check_contents(const struct evaluation *e, struct ovnha_candidacy_verdict *verdict)
+static void check_contents(const struct evaluation *e,
+                           struct ovnha_candidacy_verdict *verdict)
 {
     const struct ovnha_promotion_facts *facts = e->facts;
     const struct ovnha_node_report *own = find_report(facts, facts->self);
@@ -511,14 +537,16 @@ static void check_contents(const struct evaluation *e, struct ovnha_candidacy_ve
         }
     }
     if (last && !(own && own->populated)) {
-        conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_OTHER_HAS_DATA, "has empty databases, but %s has data",
-                 last->node);
+        conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_OTHER_HAS_DATA,
+                 "has empty databases, but %s has data", last->node);
     } else if (differ && !named) {
-        conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_DATA_DIFFERS, "cannot choose among %zu nodes with different data and no replication "
+        conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_DATA_DIFFERS,
+                 "cannot choose among %zu nodes with different data and no replication "
                  "state: run 'ovnha accept-loss' on the node to keep",
                  n);
     } else if (differ && former != own) {
-        conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_OTHER_HAS_DATA, "is one of %zu nodes with different data, and %s was the last active "
+        conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_OTHER_HAS_DATA,
+                 "is one of %zu nodes with different data, and %s was the last active "
                  "node (OVN_REPL_INFO)",
                  n, former->node);
     } else {
@@ -544,9 +572,11 @@ static void check_first_start(const struct evaluation *e,
         }
     }
     if (!e->facts->marks_known) {
-        conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_DATABASES_UNREADABLE, "its databases cannot be read: see the ovsdb-server logs on that node");
+        conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_DATABASES_UNREADABLE,
+                 "its databases cannot be read: see the ovsdb-server logs on that node");
     } else if (has_lost_marker(e->facts, e->newest)) {
-        conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_STATE_LOST, "has a generation marker, but the replication state is lost on all "
+        conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_STATE_LOST,
+                 "has a generation marker, but the replication state is lost on all "
                  "nodes: see 'ovnha accept-loss'");
     } else if (verdict->n_awaited > 0) {
         conclude_waiting(e, verdict, "because the first start requires all nodes");
@@ -566,16 +596,21 @@ static void evaluate(const struct evaluation *e, struct ovnha_candidacy_verdict 
 
     memset(verdict, 0, sizeof *verdict);
     if (facts->quorate != OVNHA_YES) {
-        conclude(e, verdict, OVNHA_MUST_WAIT, OVNHA_REASON_AWAITS_QUORUM, facts->quorate == OVNHA_NO
+        conclude(e, verdict, OVNHA_MUST_WAIT, OVNHA_REASON_AWAITS_QUORUM,
+                 facts->quorate == OVNHA_NO
                      ? "is waiting for quorum"
                      : "is waiting for the quorum state, which is unknown");
     } else if (find_unreadable(facts, facts->self)) {
-        conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_STATE_INVALID, "its replication state file %s is invalid: rebuild the node with 'ovnha "
+        conclude(
+            e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_STATE_INVALID,
+            "its replication state file %s is invalid: rebuild the node with 'ovnha "
             "reinit'; if no node is active, move the file away while the resource is "
             "stopped",
             find_unreadable(facts, facts->self));
     } else if (e->split) {
-        conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_SPLIT_BRAIN, "detected a split brain (the nodes' databases have conflicting histories): "
+        conclude(
+            e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_SPLIT_BRAIN,
+            "detected a split brain (the nodes' databases have conflicting histories): "
             "run 'ovnha accept-loss' on the node whose data you want to keep");
     } else if (!e->newest->generation.uuid[0]) {
         check_first_start(e, verdict);
@@ -587,11 +622,13 @@ static void evaluate(const struct evaluation *e, struct ovnha_candidacy_verdict 
 }
 
 /* Condition 6.  Exactly half is enough if the others turn out to be off (majority.h). */
-static void check_reachable(const struct evaluation *e, const struct ovnha_voters *voters, struct ovnha_candidacy_verdict *verdict)
+static void check_reachable(const struct evaluation *e, const struct ovnha_voters *voters,
+                            struct ovnha_candidacy_verdict *verdict)
 {
     const struct ovnha_promotion_facts *facts = e->facts;
     struct ovnha_tally tally = {.members = voters->n};
-    struct node_list missing = {.room = sizeof verdict->reason - 80}; /* without the other words */
+    struct node_list missing = {.room = sizeof verdict->reason -
+                                        80}; /* without the other words */
 
     for (size_t i = 0; i < voters->n; i++) {
         tally.with += find_report(facts, voters->voter[i].node) != NULL;
@@ -606,13 +643,16 @@ static void check_reachable(const struct evaluation *e, const struct ovnha_voter
         const char *node = voters->voter[i].node;
 
         if (!find_report(facts, node)) {
-            list_node(&missing, node, ovnha_voters_find(&facts->off, node) ? " (offline)" : "");
+            list_node(&missing, node,
+                      ovnha_voters_find(&facts->off, node) ? " (offline)" : "");
             await(verdict, node);
         }
     }
-    conclude(e, verdict, OVNHA_MUST_WAIT, OVNHA_REASON_AWAITS_VOTERS,
-             "is waiting for voters: %zu of %zu %s reachable and %zu are required; missing: %s",
-             tally.with, tally.members, tally.with == 1 ? "is" : "are", (tally.members + 1) / 2, finish_list(&missing));
+    conclude(
+        e, verdict, OVNHA_MUST_WAIT, OVNHA_REASON_AWAITS_VOTERS,
+        "is waiting for voters: %zu of %zu %s reachable and %zu are required; missing: %s",
+        tally.with, tally.members, tally.with == 1 ? "is" : "are",
+        (tally.members + 1) / 2, finish_list(&missing));
 }
 
 static void decide_by_voters(struct evaluation *e,
@@ -645,7 +685,9 @@ static void explain_conflict(const struct evaluation *e,
     evaluate(&without_voters, verdict);
     if (verdict->candidacy == OVNHA_MAY) {
         verdict->preferred = false;
-        conclude(e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_SPLIT_BRAIN, "detected a split brain (conflicting voter sets): run 'ovnha accept-loss' "
+        conclude(
+            e, verdict, OVNHA_MAY_NOT, OVNHA_REASON_SPLIT_BRAIN,
+            "detected a split brain (conflicting voter sets): run 'ovnha accept-loss' "
             "on the node whose data you want to keep");
     }
 }
@@ -734,13 +776,14 @@ static void list_configured(const struct ovnha_promotion_facts *facts,
 }
 
 enum ovnha_reason ovnha_promotion_decide(const struct ovnha_promotion_facts *facts,
-                            struct ovnha_candidacy_verdict *verdict)
+                                         struct ovnha_candidacy_verdict *verdict)
 {
     struct ovnha_promotion_facts adjusted = *facts;
     struct ovnha_repl_state newest;
     struct ovnha_voters configured;
     enum ovnha_reason code = OVNHA_REASON_NONE;
-    struct evaluation e = {.facts = &adjusted, .newest = &newest, .voters = &configured, .code = &code};
+    struct evaluation e = {
+        .facts = &adjusted, .newest = &newest, .voters = &configured, .code = &code};
     bool is_behind = false;
 
     list_configured(facts, &configured);

@@ -71,7 +71,7 @@ struct ovnha_promotion_facts {
 
 /* Returns the code of verdict->reason. */
 enum ovnha_reason ovnha_promotion_decide(const struct ovnha_promotion_facts *facts,
-                            struct ovnha_candidacy_verdict *verdict);
+                                         struct ovnha_candidacy_verdict *verdict);
 
 /* Whether the newest record lists this node as in sync, but the node does not have the
  * voter ID or the databases to which that refers, as after a boot without its volume. */

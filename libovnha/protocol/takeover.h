@@ -31,8 +31,8 @@ enum ovnha_obstacle {
     OVNHA_OBSTACLE_NO_SCORE = 1 << 7,
 };
 
-/* The obstacles as a set of bits, or 0 if the node can take over.  An obstacle hides those
- * that merely follow from it. */
+/* The obstacles as a set of bits, or 0 if the node can take over.  An obstacle hides
+ * those that merely follow from it. */
 unsigned ovnha_takeover_obstacles(const struct ovnha_takeover_facts *facts);
 
 #endif

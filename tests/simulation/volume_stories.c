@@ -96,7 +96,8 @@ static void boot_all_without_volume(bool has_state)
     json_t *status = ask_helper(&hosts[0], "ovnha/status", "");
 
     for (size_t i = 0; i < n_hosts; i++) {
-        const json_t *node = json_object_get(json_object_get(status, "nodes"), hosts[i].name);
+        const json_t *node =
+            json_object_get(json_object_get(status, "nodes"), hosts[i].name);
 
         assert_true(json_is_true(json_object_get(node, "unverified")));
     }

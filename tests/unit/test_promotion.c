@@ -183,7 +183,9 @@ static void a_node_does_not_wait_for_itself(void **state)
     report("b", "new-b");
     report("c", "new-c");
     assert_int_equal(ovnha_promotion_decide(&facts, &verdict), OVNHA_REASON_AWAITS_NODES);
-    assert_string_equal(verdict.reason, "is waiting for a, c, which may have newer data; a, b, c have new voter IDs (new disk, missing mount or lost file)");
+    assert_string_equal(
+        verdict.reason,
+        "is waiting for a, c, which may have newer data; a, b, c have new voter IDs (new disk, missing mount or lost file)");
 }
 
 static void long_names_do_not_cut_a_reason_off(void **state)
@@ -192,7 +194,8 @@ static void long_names_do_not_cut_a_reason_off(void **state)
 
     (void)state;
     for (int i = 0; i < 5; i++) {
-        snprintf(name, sizeof name, "controller-%d.control-plane.region-one.example.org", i);
+        snprintf(name, sizeof name, "controller-%d.control-plane.region-one.example.org",
+                 i);
         ovnha_repl_join(&record, name, "t");
         ovnha_voters_put(&record.voters, name, name);
     }
@@ -204,7 +207,8 @@ static void long_names_do_not_cut_a_reason_off(void **state)
         }
     }
     expect(OVNHA_MUST_WAIT, " more, which may have newer data; ");
-    expect(OVNHA_MUST_WAIT, " more have new voter IDs (new disk, missing mount or lost file)");
+    expect(OVNHA_MUST_WAIT,
+           " more have new voter IDs (new disk, missing mount or lost file)");
 }
 
 static void a_node_without_its_volume_is_unverified(void **state)

@@ -9,7 +9,8 @@
 #include "libovnha/protocol/lag.h"
 #include "libovnha/protocol/takeover.h"
 
-#define OBSTACLES(...) ovnha_takeover_obstacles(&(struct ovnha_takeover_facts){__VA_ARGS__})
+#define OBSTACLES(...)                                                                   \
+    ovnha_takeover_obstacles(&(struct ovnha_takeover_facts){__VA_ARGS__})
 
 static void each_fact_is_an_obstacle(void **state)
 {
@@ -44,8 +45,10 @@ static void only_a_current_entry_is_in_sync(void **state)
     ovnha_repl_join(&record, "b", "t1");
     ovnha_repl_join(&record, "c", lagging);
     assert_int_equal(OBSTACLES(.node = "b", .record = &record), 0);
-    assert_int_equal(OBSTACLES(.node = "c", .record = &record), OVNHA_OBSTACLE_NOT_IN_SYNC);
-    assert_int_equal(OBSTACLES(.node = "d", .record = &record), OVNHA_OBSTACLE_NOT_IN_SYNC);
+    assert_int_equal(OBSTACLES(.node = "c", .record = &record),
+                     OVNHA_OBSTACLE_NOT_IN_SYNC);
+    assert_int_equal(OBSTACLES(.node = "d", .record = &record),
+                     OVNHA_OBSTACLE_NOT_IN_SYNC);
 }
 
 int main(void)

@@ -67,14 +67,19 @@ static void prune(const struct ovnha_context *context, size_t i)
 
 enum circumstance { BEFORE_START, WHILE_RUNNING, REPLACED };
 
-static enum ovnha_result write_report(const struct ovnha_context *context, size_t i, const struct ovnha_integrity_verdict *verdict, const char *preserved, enum circumstance circumstance, struct ovnha_err *err)
+static enum ovnha_result write_report(const struct ovnha_context *context, size_t i,
+                                      const struct ovnha_integrity_verdict *verdict,
+                                      const char *preserved,
+                                      enum circumstance circumstance,
+                                      struct ovnha_err *err)
 {
     char path[REPORT_PATH_SIZE];
     json_t *report = json_pack(
         "{s:i,s:s,s:s,s:I,s:s,s:I,s:s,s:b,s:b}", "format", FORMAT, "database",
         context->params.settings.db[i].database->name, "file", context->paths.file[i],
         "offset", (json_int_t)verdict->offset, "problem", verdict->problem, "time",
-        (json_int_t)time(NULL), "preserved", preserved, "running", circumstance != BEFORE_START, "replaced", circumstance == REPLACED);
+        (json_int_t)time(NULL), "preserved", preserved, "running",
+        circumstance != BEFORE_START, "replaced", circumstance == REPLACED);
     char *text = json_dumps(report, JSON_INDENT(1));
 
     if (preserved[0]) {
@@ -95,9 +100,13 @@ static enum ovnha_result write_report(const struct ovnha_context *context, size_
     return result;
 }
 
-enum ovnha_result ovnha_damage_report_write(const struct ovnha_context *context, size_t i, const struct ovnha_integrity_verdict *verdict, const char *preserved, bool running, struct ovnha_err *err)
+enum ovnha_result ovnha_damage_report_write(const struct ovnha_context *context, size_t i,
+                                            const struct ovnha_integrity_verdict *verdict,
+                                            const char *preserved, bool running,
+                                            struct ovnha_err *err)
 {
-    return write_report(context, i, verdict, preserved, running ? WHILE_RUNNING : BEFORE_START, err);
+    return write_report(context, i, verdict, preserved,
+                        running ? WHILE_RUNNING : BEFORE_START, err);
 }
 
 enum ovnha_result ovnha_damage_report_replaced(const struct ovnha_context *context,

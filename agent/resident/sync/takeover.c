@@ -7,8 +7,8 @@
 #include "agent/resident/peers.h"
 #include "libovnha/protocol/takeover.h"
 
-/* This node in particular.  While the whole resource is unmanaged no node is promoted, and
- * afterwards this one is as good a choice as before. */
+/* This node in particular.  While the whole resource is unmanaged no node is promoted,
+ * and afterwards this one is as good a choice as before. */
 static bool is_in_maintenance(const struct resident *r, const char *node)
 {
     bool here = true, elsewhere = true;

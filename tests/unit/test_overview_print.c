@@ -403,7 +403,7 @@ static void test_a_replaced_file_is_not_called_damaged(void **state)
     (void)state;
     look("node2/nb damaged");
     overview->node[1].db[0].damage.replaced = true;
-    assert_has(print(false), "on node2 was replaced while its server was running\n");
+    assert_has(print_again(), "on node2 was replaced while its server was running\n");
     overview->node[1].db[0].damage.repaired = true;
     assert_has(print_again(), "was running and has been repaired\n");
     assert_null(strstr(printed, "offset"));

@@ -9,7 +9,9 @@
 #include <ovnha/spawn.h>
 #include <ovnha/text.h>
 
+#include "agent/host/database/damage_report.h"
 #include "agent/host/repair/compactor.h"
+#include "agent/state/record_file.h"
 
 /*
  * Machines.
@@ -298,4 +300,38 @@ void if_that_fails_it_is_done_later(void **state)
     assert_compacted(others[0], 0);
     pass(40000);
     assert_compacted(others[0], 1);
+}
+
+static void assert_repair(struct host *host, bool repaired, const char *error)
+{
+    json_t *judged = ask_helper(host, "ovnha/judge", "");
+    const json_t *file = json_object_get(json_object_get(judged, "files"), "nb");
+    const json_t *damage = json_object_get(file, "damage");
+
+    assert_true(json_is_true(json_object_get(damage, "replaced")));
+    assert_int_equal(json_is_true(json_object_get(damage, "repaired")), repaired);
+    assert_string_equal(json_string_value(json_object_get(damage, "repair-error")),
+                        error);
+    json_decref(judged);
+}
+
+void a_repair_that_fails_is_reported(void **state)
+{
+    struct host *others[2], *active = start(others);
+    const struct ovnha_context *context = active->helper->context;
+    char *detached = active->helper->storage->files.open[0].detached;
+    char preserved[OVNHA_QUARANTINE_PATH_SIZE];
+
+    (void)state;
+    pass(SETTLE_MS);
+    snprintf(preserved, sizeof preserved, "%s/ovnnb_db.1.db", context->paths.quarantine);
+    assert_int_equal(ovnha_durable_write(preserved, "", NULL), OVNHA_OK);
+    assert_int_equal(ovnha_damage_report_replaced(context, 0, preserved, NULL), OVNHA_OK);
+    detached[0] = '/';
+    is_refused = true;
+    pass(SETTLE_MS);
+    is_refused = false;
+    assert_repair(active, false, "no room");
+    detached[0] = '\0';
+    assert_repair(active, true, "");
 }

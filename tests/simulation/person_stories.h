@@ -39,6 +39,7 @@ void a_replica_is_not_compacted_right_after_a_reload(void **state);
 void a_file_that_was_loaded_is_compacted_when_all_is_calm(void **state);
 void a_move_does_not_wait_for_that(void **state);
 void if_that_fails_it_is_done_later(void **state);
+void a_repair_that_fails_is_reported(void **state);
 
 /* volume_stories.c */
 void instances_restart_on_a_late_mount(void **state);

@@ -116,7 +116,9 @@ unit_tests = \
 	tests/unit/test_subprocess \
 	tests/unit/test_switchover \
 	tests/unit/test_sync_status \
+	tests/unit/test_synchronous_rules \
 	tests/unit/test_tail \
+	tests/unit/test_takeover \
 	tests/unit/test_task \
 	tests/unit/test_text \
 	tests/unit/test_units \
@@ -172,6 +174,7 @@ tests_unit_test_reinit_LDADD = cli/libcli.la $(LDADD)
 tests_integration_test_verify_real_SOURCES = \
 	cli/base/common.c \
 	cli/base/progress.c \
+	cli/base/text_codes.c \
 	cli/base/verify_session.c \
 	cli/copies/verification.c \
 	tests/integration/test_verify_real.c
@@ -218,9 +221,10 @@ tests_model_test_model_SOURCES = \
 tests_model_test_model_LDADD = libovnha/libcore.la $(JANSSON_LIBS) $(COROSYNC_LIBS)
 # Facts and an action in, the expected plan out, as text.
 policy_tests = tests/policy/test_policy
-tests_policy_test_policy_SOURCES = tests/policy/test_policy.c $(facts_text)
+tests_policy_test_policy_SOURCES = tests/policy/test_policy.c $(facts_text) \
+	tests/policy/job_text.c tests/policy/job_text.h
 # Every plan, with each of its steps failing in turn.
-fault_tests = tests/fault/test_fault
+fault_tests = tests/fault/test_fault tests/fault/test_substeps
 tests_fault_test_fault_SOURCES = \
 	tests/fault/model.c \
 	tests/fault/model.h \

@@ -57,6 +57,7 @@ tests_unit_test_resident_unbroken_LDFLAGS = $(wrap_neighbours)
 tests_simulation_test_simulation_LDADD = $(wrap_ldadd)
 tests_simulation_test_simulation_LDFLAGS = $(AM_LDFLAGS) \
 	-Wl,--wrap=ovnha_child_start \
+	-Wl,--wrap=ovnha_gate_check \
 	-Wl,--wrap=ovnha_client_address_is_here \
 	-Wl,--wrap=ovnha_client_listeners_check \
 	-Wl,--wrap=ovnha_client_queue_find \

@@ -94,6 +94,7 @@ agent_libhelper_la_SOURCES += \
 	agent/resident/sync/private.h \
 	agent/resident/sync/record.c \
 	agent/resident/sync/sync.c \
+	agent/resident/sync/takeover.c \
 	agent/resident/sync/unbroken.c \
 	agent/resident/sync/upkeep.c \
 	agent/resident/synchronous.h \

@@ -11,11 +11,15 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/protocol/majority.h \
 	libovnha/protocol/promotion.c \
 	libovnha/protocol/promotion.h \
+	libovnha/protocol/reason.c \
+	libovnha/protocol/reason.h \
 	libovnha/protocol/repl_state.c \
 	libovnha/protocol/repl_state.h \
 	libovnha/protocol/repl_text.c \
 	libovnha/protocol/standing.c \
 	libovnha/protocol/standing.h \
+	libovnha/protocol/takeover.c \
+	libovnha/protocol/takeover.h \
 	libovnha/protocol/voters.c \
 	libovnha/protocol/voters.h \
 	libovnha/protocol/withdrawal.c \

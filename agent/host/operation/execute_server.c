@@ -10,17 +10,17 @@
 #include "agent/host/database/installed_schema.h"
 #include "agent/host/preserve/conversion.h"
 #include "agent/host/preserve/overwrite.h"
-#include "agent/host/service/daemons.h"
 #include "agent/host/service/ovn_ctl.h"
+#include "agent/host/service/ovn_services.h"
 #include "agent/host/service/server_files.h"
 #include "agent/host/service/start_settings.h"
 
 enum ovnha_result ovnha_substep_find_server(struct step_run *s, struct ovnha_err *err)
 {
-    const struct ovnha_daemon_paths paths = ovnha_context_server(s->context, s->db);
+    const struct ovnha_service service = ovnha_server_service(s->context, s->db);
     struct ovnha_daemon server;
     const enum ovnha_result result =
-        ovnha_daemons_look_past_pidfile(s->context, &paths, &server, err);
+        ovnha_service_find(&service, &server, s->context->deadline, err);
 
     s->was_absent = result == OVNHA_OK && server.presence == OVNHA_PRESENCE_ABSENT;
     return result;
@@ -106,9 +106,5 @@ enum ovnha_result ovnha_substep_keep_open_file(struct step_run *s, struct ovnha_
 
 enum ovnha_result ovnha_substep_end_server(struct step_run *s, struct ovnha_err *err)
 {
-    const struct ovnha_daemon_paths paths = ovnha_context_server(s->context, s->db);
-    const struct ovnha_database *database = ovnha_execute_database(s->x);
-
-    ovnha_daemons_ask_to_exit(paths.control, database->name, s->context->deadline);
-    return ovnha_ovn_ctl_stop(s->context, &paths, database, s->context->deadline, err);
+    return ovnha_ovn_ctl_stop_server(s->context, s->db, err);
 }

@@ -32,7 +32,7 @@ step_function ovnha_step_follow, ovnha_step_follow_or_hold, ovnha_step_note_doub
     ovnha_step_set_probe, ovnha_step_write_marker;
 /* execute_listeners.c */
 step_function ovnha_step_close_replicas;
-/* run_northd.c */
+/* execute_northd.c */
 step_function ovnha_step_start_northd, ovnha_step_start_northd_paused,
     ovnha_step_pause_northd, ovnha_step_resume_northd, ovnha_step_stop_northd,
     ovnha_step_await_northd, ovnha_step_forget_cost;

@@ -2,8 +2,6 @@
 # Starting, finding and stopping processes.
 
 agent_libagent_la_SOURCES += \
-	agent/host/service/daemons.c \
-	agent/host/service/daemons.h \
 	agent/host/service/gate_process.c \
 	agent/host/service/gate_process.h \
 	agent/host/service/northd_connection.c \

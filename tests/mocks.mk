@@ -70,7 +70,6 @@ tests_simulation_test_simulation_LDFLAGS = $(AM_LDFLAGS) \
 	-Wl,--wrap=ovnha_database_file_was_replaced \
 	-Wl,--wrap=ovnha_file_notes_forget \
 	-Wl,--wrap=ovnha_gate_check_installed \
-	-Wl,--wrap=ovnha_gate_check_plan \
 	-Wl,--wrap=ovnha_gate_is_wanted \
 	-Wl,--wrap=ovnha_machine \
 	-Wl,--wrap=ovnha_nodes_find \

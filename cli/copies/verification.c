@@ -7,7 +7,7 @@
 
 #include <ovnha/database.h>
 
-#include "agent/host/verify/content_digest.h"
+#include "libovnha/copies/content_digest.h"
 #include "cli/base/common.h"
 #include "cli/base/progress.h"
 #include "libovnha/base/earlier.h"

@@ -13,12 +13,12 @@
 
 #include <ovnha/spawn.h>
 
-#include "agent/host/operation/reinit.h"
 #include "cli/base/progress.h"
 #include "cli/base/stamp.h"
 #include "cli/base/verify_session.h"
 #include "cli/view/bundle.h"
 #include "cleanup.h"
+#include "libovnha/protocol/reinit_request.h"
 #include "mover.h"
 #include "reinit_check.h"
 

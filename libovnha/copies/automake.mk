@@ -5,6 +5,8 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/copies/aside.c \
 	libovnha/copies/aside_store.c \
 	libovnha/copies/content.h \
+	libovnha/copies/content_digest.c \
+	libovnha/copies/content_digest.h \
 	libovnha/copies/conversion_loss.c \
 	libovnha/copies/conversion_loss.h \
 	libovnha/copies/file_schema.c \

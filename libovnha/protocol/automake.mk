@@ -13,6 +13,8 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/protocol/promotion.h \
 	libovnha/protocol/reason.c \
 	libovnha/protocol/reason.h \
+	libovnha/protocol/reinit_request.c \
+	libovnha/protocol/reinit_request.h \
 	libovnha/protocol/repl_state.c \
 	libovnha/protocol/repl_state.h \
 	libovnha/protocol/repl_text.c \

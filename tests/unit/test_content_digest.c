@@ -8,7 +8,7 @@
 
 #include <cmocka.h>
 
-#include "agent/host/verify/content_digest.h"
+#include "libovnha/copies/content_digest.h"
 
 static struct ovnha_digest active, replica;
 static struct ovnha_digest_comparison comparison;

@@ -7,8 +7,8 @@
 
 #include <cmocka.h>
 
-#include "agent/host/operation/reinit.h"
 #include "cli/move/reinit_check.h"
+#include "libovnha/protocol/reinit_request.h"
 
 static struct ovnha_cli_node nodes[3];
 static struct ovnha_cli_resource db;

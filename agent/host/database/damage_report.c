@@ -14,7 +14,7 @@
 #include "agent/state/writer.h"
 
 #define FORMAT           1
-#define REPORT_PATH_SIZE (OVNHA_QUARANTINE_PATH_SIZE + 16)
+#define REPORT_PATH_SIZE (OVNHA_PATH_SIZE + 80)
 
 void ovnha_damage_describe(const char *path,
                            const struct ovnha_integrity_verdict *verdict,

@@ -5,7 +5,6 @@
 #include <jansson.h>
 
 #include "file_integrity.h"
-#include "agent/host/preserve/quarantine.h"
 
 /* Reports of damaged database files, for "ovnha status".  A report outlives the repair,
  * because the disk needs attention, and lasts until an administrator deletes it or the

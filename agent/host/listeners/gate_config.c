@@ -10,6 +10,7 @@
 #include "agent/host/service/gate_process.h"
 #include "libovnha/ovsdb/private_socket.h"
 #include "libovnha/rules/gated_rows.h"
+#include "libovnha/rules/replica_port.h"
 #include "replica_listeners.h"
 
 static const char *text_of(const json_t *object, const char *key)
@@ -269,7 +270,8 @@ static enum ovnha_result check_gate(const struct ovnha_context *context,
 {
     struct ovnha_gate_config config;
     enum ovnha_result result = ovnha_gate_config_read(
-        context, facts, i, facts->server[i].replicas_open, &config, deadline, err);
+        context, facts, i, ovnha_replica_port_address(&facts->server[i]), &config,
+        deadline, err);
 
     if (result == OVNHA_OK && config.ports &&
         ovnha_gate_config_is_running(context, i, &config)) {

@@ -25,28 +25,6 @@
 #define NAME_SIZE   (OVNHA_NODE_SIZE + 32)
 #define VALUE_LIMIT (1024 * (size_t)1024)
 
-static struct ovnha_reinit_state summarize(const char *node, const char *promoted,
-                                           const struct ovnha_repl_state *record)
-{
-    if (!record) {
-        return (struct ovnha_reinit_state){.is_known = false};
-    }
-    return (struct ovnha_reinit_state){
-        .is_known = true,
-        .promotion_is_complete = strcmp(record->active, promoted) == 0 &&
-                                 !record->attempt_node[0] &&
-                                 ovnha_members_find(&record->in_sync, promoted),
-        .self_is_in_sync = ovnha_members_find(&record->in_sync, node) != NULL};
-}
-
-const char *ovnha_reinit_objection(const char *node, const char *promoted,
-                                   const struct ovnha_repl_state *record)
-{
-    const struct ovnha_reinit_state state = summarize(node, promoted, record);
-
-    return ovnha_reinit_state_objection(node, promoted, &state);
-}
-
 static ovnha_msec tool_deadline(const struct ovnha_context *context)
 {
     return ovnha_deadline_part(context->deadline, ovnha_now(), TOOL_PERCENT);
@@ -105,8 +83,8 @@ void ovnha_reinit_gather(const struct ovnha_context *context,
     free(text);
     ovnha_text_copy(reinit->request, sizeof reinit->request, id);
     reinit->has_local_state = access(context->paths.record, F_OK) == 0;
-    reinit->state = summarize(facts->base.self, ovnha_source_node(&facts->base),
-                              is_known ? &record : NULL);
+    reinit->state = ovnha_reinit_summarize(
+        facts->base.self, ovnha_source_node(&facts->base), is_known ? &record : NULL);
 }
 
 static void append(char result[OVNHA_REINIT_PATHS_SIZE], const char *text)

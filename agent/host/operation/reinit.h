@@ -2,28 +2,11 @@
 #ifndef OVNHA_AGENT_HOST_REINIT_H
 #define OVNHA_AGENT_HOST_REINIT_H
 
-#include "libovnha/protocol/repl_state.h"
-
 #include "agent/base/context.h"
+#include "libovnha/protocol/reinit_request.h"
 #include "libovnha/rules/job_facts.h"
 
-/* The agent's part of `ovnha reinit`: a start that begins with empty databases.
- *
- * The request is the permanent node attribute ovnha-RESOURCE-reinit, a UUID.  The start
- * moves the files into quarantine and deletes the attribute before any server runs, so a
- * request takes effect once, wherever the start is interrupted.  The outcome is the
- * transient attribute ovnha-RESOURCE-reinit-result: the UUID, a space, and either
- * OVNHA_REINIT_DONE with the preserved paths or OVNHA_REINIT_REFUSED with the reason. */
-
-#define OVNHA_REINIT_REQUEST "reinit"
-#define OVNHA_REINIT_RESULT  "reinit-result"
-#define OVNHA_REINIT_DONE    "preserved:"
-#define OVNHA_REINIT_REFUSED "refused: "
-
-/* Why the files of `node` must stay, or NULL.  `promoted` is Pacemaker's promoted node or
- * "".  `record` is NULL if the resource is not guarded.  Pure. */
-const char *ovnha_reinit_objection(const char *node, const char *promoted,
-                                   const struct ovnha_repl_state *record);
+/* The agent's part of `ovnha reinit`: a start that begins with empty databases. */
 
 /* Sets facts->reinit, if the action could carry out a request. */
 void ovnha_reinit_gather(const struct ovnha_context *context,

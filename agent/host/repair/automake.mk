@@ -2,10 +2,10 @@
 # Checking, compacting and repairing database files.
 
 agent_libagent_la_SOURCES += \
-	agent/host/repair/file_recovery.c \
-	agent/host/repair/file_recovery.h \
 	agent/host/repair/file_repair.c \
-	agent/host/repair/file_repair.h
+	agent/host/repair/file_repair.h \
+	agent/host/repair/promotion_ban.c \
+	agent/host/repair/promotion_ban.h
 
 agent_libhelper_la_SOURCES += \
 	agent/host/repair/compactor.c \

@@ -17,6 +17,7 @@
 #include "agent/host/service/orphans.h"
 #include "agent/host/service/ovn_ctl.h"
 #include "agent/host/preserve/overwrite.h"
+#include "promotion_ban.h"
 
 /* Of the time that is left for a stop. */
 #define REWRITE_PERCENT 30
@@ -32,27 +33,6 @@ static bool is_guarded_by_history(const struct ovnha_context *context)
     return context->params.settings.guard &&
            ovnha_record_file_read(context->paths.record, &record, NULL) == OVNHA_OK &&
            record.generation.uuid[0];
-}
-
-/* Appends, because the servers of all databases start at the same time. */
-static enum ovnha_result write_ban(const struct ovnha_context *context,
-                                   const char *damage, struct ovnha_err *err)
-{
-    const char *path = context->paths.damaged;
-    const int directory = ovnha_durable_directory(path);
-    const int fd =
-        directory >= 0 ? open(path, O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600) : -1;
-    const bool ok = fd >= 0 && dprintf(fd, "%s\n", damage) > 0 && fsync(fd) == 0 &&
-                    fsync(directory) == 0;
-    const int errnum = errno;
-
-    if (fd >= 0) {
-        close(fd);
-    }
-    if (directory >= 0) {
-        close(directory);
-    }
-    return ok ? OVNHA_OK : ovnha_fail_errno(err, errnum, "cannot write %s", path);
 }
 
 static enum ovnha_result report(const struct ovnha_context *context, size_t i,
@@ -207,7 +187,8 @@ static enum ovnha_result explain(const struct ovnha_file_repair *r,
 
 static enum ovnha_result ban(struct ovnha_file_repair *r, struct ovnha_err *err)
 {
-    return explain(r, write_ban(r->context, r->found->damage.text, err), err);
+    return explain(r, ovnha_promotion_ban_add(r->context, r->found->damage.text, err),
+                   err);
 }
 
 static enum ovnha_result cut_damage(struct ovnha_file_repair *r, struct ovnha_err *err)

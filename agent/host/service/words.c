@@ -55,7 +55,7 @@ void ovnha_words_add_server_options(struct ovnha_words *words,
                                     const struct ovnha_server_options *options)
 {
     ovnha_words_add_list(words, options->server.log_levels);
-    /* file_recovery.c finds the records that the server has skipped by these errors. */
+    /* file_repair.c finds the records that the server has skipped by these errors. */
     if (ovnha_option_levels_hide_errors(options->server.log_levels, "ovsdb_server")) {
         ovnha_words_add(words, "-vovsdb_server:file:err");
     }

@@ -1,10 +1,6 @@
 # SPDX-License-Identifier: Apache-2.0
 # `ovnha verify` on one node.
 
-agent_libagent_la_SOURCES += \
-	agent/host/verify/content_digest.c \
-	agent/host/verify/content_digest.h
-
 agent_libhelper_la_SOURCES += \
 	agent/host/verify/content_monitor.c \
 	agent/host/verify/content_monitor.h \

@@ -17,7 +17,7 @@
 #include <ovnha/record.h>
 #include <ovnha/text.h>
 
-#include "content_digest.h"
+#include "libovnha/copies/content_digest.h"
 #include "libovnha/base/wait.h"
 #include "libovnha/ovsdb/jsonrpc_reply.h"
 #include "libovnha/ovsdb/row_stream.h"

@@ -31,6 +31,7 @@
 #include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
+#include "agent/state/writer.h"
 
 /* The loop stands still for it. */
 #define ASK_MS 100
@@ -275,13 +276,6 @@ json_t *ovnha_resident_answer_to_json(const struct resident *r)
  * not the host.
  */
 
-static bool place(const struct resident *r, char path[2 * OVNHA_PATH_SIZE])
-{
-    return r->context->paths.state_dir[0] &&
-           snprintf(path, 2 * OVNHA_PATH_SIZE, "%s/last-change",
-                    r->context->paths.state_dir) < 2 * OVNHA_PATH_SIZE;
-}
-
 /* What other nodes cannot observe. */
 static enum ovnha_role_cause own_cause(const struct resident *r)
 {
@@ -335,21 +329,23 @@ static json_t *explain(const struct resident *r)
 
 void ovnha_resident_note_change(struct resident *r)
 {
-    char path[2 * OVNHA_PATH_SIZE];
+    char path[OVNHA_PATH_SIZE];
 
     ovnha_role_history_expect(r, ovnha_roles_promotion(r)->attempt.uuid, own_cause(r));
     json_decref(r->reporting->change);
     r->reporting->change =
         json_pack("{s:I,s:o}", "at", (json_int_t)time(NULL), "why", explain(r));
-    if (!place(r, path) ||
-        json_dump_file(r->reporting->change, path, JSON_COMPACT) != 0) {
+    ovnha_context_path(r->context, OVNHA_STATE_LAST_CHANGE, path);
+    if (ovnha_state_write_json(OVNHA_STATE_LAST_CHANGE, path, r->reporting->change,
+                               JSON_COMPACT, NULL) != OVNHA_OK) {
         qb_log(LOG_DEBUG, "cannot save the time and cause of the last role change");
     }
 }
 
 void ovnha_resident_load_change(struct resident *r)
 {
-    char path[2 * OVNHA_PATH_SIZE];
+    char path[OVNHA_PATH_SIZE];
 
-    r->reporting->change = place(r, path) ? json_load_file(path, 0, NULL) : NULL;
+    ovnha_context_path(r->context, OVNHA_STATE_LAST_CHANGE, path);
+    r->reporting->change = json_load_file(path, 0, NULL);
 }

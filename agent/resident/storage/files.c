@@ -14,7 +14,7 @@
 #include "agent/host/database/damage_report.h"
 #include "agent/host/database/database_file.h"
 #include "agent/host/database/file_notes.h"
-#include "agent/host/repair/file_recovery.h"
+#include "agent/host/repair/promotion_ban.h"
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/pacemaker.h"
@@ -416,7 +416,7 @@ void ovnha_resident_check_replaced_files(struct resident *r)
 
 void ovnha_resident_load_damage_ban(struct resident *r)
 {
-    ovnha_file_recovery_read_ban(r->context, r->storage->files.ban,
+    ovnha_promotion_ban_read(r->context, r->storage->files.ban,
                                  sizeof r->storage->files.ban);
 }
 
@@ -436,7 +436,7 @@ void ovnha_resident_accept_files(struct resident *r)
     r->storage->replaced = false;
     r->storage->files.ban[0] = '\0';
     r->storage->files.accept_when_repaired = false;
-    if (ovnha_file_recovery_lift_ban(r->context, &err) != OVNHA_OK) {
+    if (ovnha_promotion_ban_lift(r->context, &err) != OVNHA_OK) {
         qb_log(LOG_WARNING, "%s", err.text);
     }
     if (ovnha_file_notes_forget(r->context->paths.files, &err) != OVNHA_OK) {

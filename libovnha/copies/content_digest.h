@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#ifndef OVNHA_AGENT_HOST_CONTENT_DIGEST_H
-#define OVNHA_AGENT_HOST_CONTENT_DIGEST_H
+#ifndef OVNHA_COPIES_CONTENT_DIGEST_H
+#define OVNHA_COPIES_CONTENT_DIGEST_H
 
 #include <stdbool.h>
 #include <stdint.h>

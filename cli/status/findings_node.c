@@ -365,8 +365,8 @@ static void find_repair(const struct ovnha_overview *o,
     if (damage->replaced) {
         ovnha_advise(
             f,
-            "the file that was put in place is kept as %.160s; to use its contents, see 'ovnha kept'; "
-            "to clear this warning, run on %.64s: rm %.300s%.100s",
+            "the file that was put in place is kept as %.150s; to use its contents, see 'ovnha kept'; "
+            "to clear this warning, run on %.64s: rm %.260s%.100s",
             damage->preserved, node->name, damage->report, cleanup);
     } else if (damage->preserved[0]) {
         ovnha_advise(f,

@@ -32,6 +32,7 @@
 #include "agent/state/record_file.h"
 #include "agent/state/role_change.h"
 #include "agent/state/writer.h"
+#include "libovnha/rules/mixed_guard_rule.h"
 #include "libovnha/copies/previous.h"
 #include "tests/lib/resident_state.h"
 
@@ -447,13 +448,15 @@ static void test_bundle(void **state)
 
 static void test_guarded_peer(void **state)
 {
-    static struct ovnha_facts facts = {.action = OVNHA_DEMOTE};
+    static struct ovnha_job_facts facts = {.base.action = OVNHA_DEMOTE};
+    struct ovnha_lineage_facts lineage = {.known = false};
 
     (void)state;
     ovnha_mixed_guard_gather(context_with(RUNTIME "/guarded-peer.json"), 0, &facts);
-    assert_true(facts.lineage.known);
-    assert_int_equal(facts.lineage.candidacy, OVNHA_MAY_NOT);
-    assert_non_null(strstr(facts.lineage.reason, "node2"));
+    ovnha_mixed_guard_judge(&facts, &lineage);
+    assert_true(lineage.known);
+    assert_int_equal(lineage.candidacy, OVNHA_MAY_NOT);
+    assert_non_null(strstr(lineage.reason, "node2"));
 }
 
 #define TEST(version, path, name)                                                        \

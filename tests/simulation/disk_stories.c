@@ -10,6 +10,7 @@
 #include <ovnha/text.h>
 
 #include "agent/host/database/damage_report.h"
+#include "agent/state/writer.h"
 #include "agent/host/repair/compactor.h"
 #include "agent/state/record_file.h"
 
@@ -320,12 +321,13 @@ void a_repair_that_fails_is_reported(void **state)
     struct host *others[2], *active = start(others);
     const struct ovnha_context *context = active->helper->context;
     char *detached = active->helper->storage->files.open[0].detached;
-    char preserved[OVNHA_QUARANTINE_PATH_SIZE];
+    char preserved[2 * OVNHA_PATH_SIZE];
 
     (void)state;
     pass(SETTLE_MS);
     snprintf(preserved, sizeof preserved, "%s/ovnnb_db.1.db", context->paths.quarantine);
-    assert_int_equal(ovnha_durable_write(preserved, "", NULL), OVNHA_OK);
+    assert_int_equal(ovnha_state_write(OVNHA_STATE_DAMAGE_REPORT, preserved, "", NULL),
+                     OVNHA_OK);
     assert_int_equal(ovnha_damage_report_replaced(context, 0, preserved, NULL), OVNHA_OK);
     detached[0] = '/';
     is_refused = true;

@@ -62,10 +62,16 @@ static void decide(struct resident *r, struct ovnha_recovery_verdict *verdict)
         facts.bytes[i] = ovnha_database_file_size(r->context->paths.file[i]);
     }
     ovnha_recovery(&facts, ovnha_now(), verdict);
-    /* Clients are waiting, so a restart in place does not wait for the CIB. */
-    if (verdict->recovery == OVNHA_RECOVERY_MOVE && facts.has_candidate) {
-        facts.has_candidate = ovnha_sync_peer_can_take_over(r, true);
-        ovnha_recovery(&facts, ovnha_now(), verdict);
+    if (verdict->recovery != OVNHA_RECOVERY_MOVE || !facts.has_candidate) {
+        return;
+    }
+    /* Clients are waiting, so bans are read only if they can change the verdict. */
+    struct ovnha_recovery_verdict alone;
+
+    facts.has_candidate = false;
+    ovnha_recovery(&facts, ovnha_now(), &alone);
+    if (alone.recovery != OVNHA_RECOVERY_MOVE && !ovnha_sync_peer_can_take_over(r, true)) {
+        *verdict = alone;
     }
 }
 

@@ -11,6 +11,7 @@
 #include "agent/base/helper_client.h"
 #include "agent/base/log.h"
 #include "agent/host/service/service.h"
+#include "libovnha/base/earlier.h"
 
 /* A restart of the proxy costs nothing, and has to be complete before a daemon that has
  * lost its sessions gives up (proxy_provider.c). */
@@ -54,7 +55,7 @@ static enum ovnha_result ping(const struct ovnha_context *context, struct ovnha_
     const ovnha_msec limit = ovnha_deadline_after(ovnha_now(), PING_MS);
 
     return ovnha_wire_ask(context, "ping", NULL,
-                          limit < context->deadline ? limit : context->deadline, err);
+                          ovnha_deadline_earlier(limit, context->deadline), err);
 }
 
 enum ovnha_result ovnha_proxy_check(const struct ovnha_context *context,

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "agent/resident/accept.h"
+#include "libovnha/rules/step_facts.h"
 
 static bool starts_with_verb(const char *text)
 {
@@ -59,7 +60,7 @@ bool ovnha_problem_is_replacement(const char *problem)
 
 enum ovnha_exit_cause ovnha_exit_cause(const char *exit_reason)
 {
-    if (strstr(exit_reason, "OVN package mismatch")) {
+    if (strstr(exit_reason, OVNHA_PACKAGE_MISMATCH)) {
         return OVNHA_EXIT_PACKAGE_MISMATCH;
     }
     return strstr(exit_reason, " has died") || strstr(exit_reason, " is not running") ||

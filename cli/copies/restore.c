@@ -29,6 +29,7 @@
 #include "restore_file.h"
 #include "saved.h"
 #include "scratch.h"
+#include "libovnha/ovsdb/db_log.h"
 
 /* Others write meanwhile: what they changed between the look and the transaction is met
  * by another look. */
@@ -135,7 +136,7 @@ static enum ovnha_result make_standalone(const struct job *job, struct part *par
 static enum ovnha_result prepare_file(const struct job *job, struct part *part,
                                       struct ovnha_err *err)
 {
-    const bool is_clustered = ovnha_stored_database_is_clustered(part->file);
+    const bool is_clustered = ovnha_db_log_is_clustered(part->file);
     enum ovnha_result result =
         is_clustered ? OVNHA_OK : ovnha_cli_restore_file_check(part->file, err);
 

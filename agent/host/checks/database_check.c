@@ -16,11 +16,6 @@
 #include "libovnha/ovsdb/db_log.h"
 #include "libovnha/base/json_member.h"
 
-bool ovnha_stored_database_is_clustered(const char *path)
-{
-    return ovnha_db_log_is_clustered(path);
-}
-
 /* The last that a server writes when it leaves the cluster, which goes on without it. */
 static bool has_left_cluster(const char *path)
 {
@@ -53,7 +48,7 @@ enum ovnha_result ovnha_stored_database_prepare(const char *path,
         return unlink(path) == 0 ? OVNHA_OK
                                  : ovnha_fail_errno(err, errno, "cannot remove %s", path);
     }
-    if (ovnha_stored_database_is_clustered(path)) {
+    if (ovnha_db_log_is_clustered(path)) {
         /* Pacemaker shows 128 characters: the command comes first. */
         return has_left_cluster(path)
                    ? ovnha_fail(err, OVNHA_ERR_REFUSED,

@@ -7,9 +7,6 @@
 #include <ovnha/database.h>
 #include <ovnha/err.h>
 
-/* Whether the file is that of a member of a RAFT cluster. */
-bool ovnha_stored_database_is_clustered(const char *path);
-
 /* Before `path` is started as `database`.  OVNHA_ERR_REFUSED, with what to do, of what
  * ovsdb-server would serve although it is something else, or refuse without saying why.
  * An empty file, as a full disk or a power loss leaves one, is removed: what is not there

@@ -8,6 +8,7 @@
 #include <ovnha/ovsdb.h>
 #include <ovnha/schema.h>
 #include <ovnha/spawn.h>
+#include "libovnha/base/earlier.h"
 
 #define CHECK_MS   3000
 #define SCHEMA_MAX (4 * 1024 * 1024)
@@ -62,7 +63,7 @@ enum ovnha_result ovnha_schema_check(const struct ovnha_context *context, size_t
     json_t *ours = NULL, *theirs = NULL;
     enum ovnha_result result;
 
-    deadline = limit < deadline ? limit : deadline;
+    deadline = ovnha_deadline_earlier(limit, deadline);
     result =
         strncmp(source, "ssl:", 4) == 0
             ? get_schema_over_tls(&params->tls[i], source, name, &theirs, deadline, err)

@@ -13,6 +13,7 @@
 
 #include "agent/base/log.h"
 #include "agent/base/params.h"
+#include "libovnha/base/earlier.h"
 
 /* It is there when systemd runs the host (sd_booted(3)). */
 #define SYSTEMD_RUNS "/run/systemd/system"
@@ -137,7 +138,7 @@ enum ovnha_ocf ovnha_units_check(const struct ovnha_settings *settings,
         name_units(interconnection, argv);
     }
     if (ovnha_spawn_capture(&spawn, &text, ANSWER_MAX,
-                            limit < deadline ? limit : deadline, &not_said) == OVNHA_OK) {
+                            ovnha_deadline_earlier(limit, deadline), &not_said) == OVNHA_OK) {
         code = ovnha_units_judge(text, err);
     } else {
         ovnha_log(LOG_INFO, "cannot query systemd for conflicting units: %s",

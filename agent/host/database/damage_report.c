@@ -13,7 +13,7 @@
 #include "agent/state/record_file.h"
 #include "agent/state/writer.h"
 
-#define FORMAT           1
+#define FORMAT           OVNHA_STATE_FORMAT(OVNHA_STATE_DAMAGE_REPORT)
 #define REPORT_PATH_SIZE (OVNHA_PATH_SIZE + 80)
 
 void ovnha_damage_describe(const char *path,

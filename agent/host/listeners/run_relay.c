@@ -19,6 +19,7 @@
 #include "agent/host/service/server_files.h"
 #include "agent/host/service/start_failure.h"
 #include "port_check.h"
+#include "libovnha/base/earlier.h"
 
 /* Kept for printing the reason and exiting. */
 #define EXIT_MARGIN_PERCENT 95
@@ -254,7 +255,7 @@ static enum ovnha_result await_listener(const struct ovnha_relay *relay,
                                         struct ovnha_err *err)
 {
     const ovnha_msec limit = ovnha_deadline_after(ovnha_now(), LISTEN_MS);
-    const ovnha_msec deadline = limit < relay->deadline ? limit : relay->deadline;
+    const ovnha_msec deadline = ovnha_deadline_earlier(limit, relay->deadline);
     enum ovnha_relay_state state;
     pid_t pid;
 

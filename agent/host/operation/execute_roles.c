@@ -170,8 +170,9 @@ enum ovnha_result ovnha_execute_detach_all(const struct execution *x,
     if (result == OVNHA_OK) {
         result = ovnha_execute_detach(x, OVNHA_GATE_REMOTE, OVNHA_GATE_DB, err);
     }
-    return result == OVNHA_OK ? ovnha_gate_stop(x->context, x->step->db, x->deadline, err)
-                              : result;
+    return result == OVNHA_OK && ovnha_gate_is_wanted(x->context, x->step->db)
+               ? ovnha_gate_stop(x->context, x->step->db, x->deadline, err)
+               : result;
 }
 
 /* Whatever this copy holds must be found again after the source has overwritten it.  What

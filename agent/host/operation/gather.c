@@ -280,8 +280,8 @@ static void gather_wanted(const struct ovnha_context *context, ovnha_msec deadli
 }
 
 /* Of the servers that are to be told whom to replicate from. */
-static void gather_schemas(const struct ovnha_context *context, ovnha_msec deadline,
-                           struct ovnha_facts *facts)
+void ovnha_gather_schemas(const struct ovnha_context *context, ovnha_msec deadline,
+                          struct ovnha_facts *facts)
 {
     char method[OVNHA_METHOD_SIZE];
     struct ovnha_err err;
@@ -467,7 +467,6 @@ void ovnha_gather(const struct ovnha_context *context, enum ovnha_action action,
         gather_wanted(context, deadline, helper, facts);
         gather_rows(context, deadline, facts);
     }
-    gather_schemas(context, deadline, facts);
     if (action == OVNHA_RESTART) {
         gather_files(context, facts);
     }

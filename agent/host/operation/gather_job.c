@@ -76,6 +76,7 @@ void ovnha_gather_job(const struct ovnha_context *context, enum ovnha_action act
     }
     ovnha_gather(context, action, daemon, &facts->base);
     ovnha_mixed_guard_gather(context, deadline, facts);
+    ovnha_gather_schemas(context, deadline, &facts->base);
     ovnha_forced_promote_gather(context, facts);
     ovnha_reinit_gather(context, facts);
     gather_gates(context, facts);

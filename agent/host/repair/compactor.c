@@ -19,7 +19,8 @@ static enum ovnha_result compact(const struct ovnha_task_call *call)
     const struct order *order = call->aux;
     const struct ovnha_context *context = order->context;
     const struct ovnha_unixctl_command command = {
-        "ovsdb-server/compact", {context->params.settings.db[order->db].database->schema}};
+        "ovsdb-server/compact",
+        {context->params.settings.db[order->db].database->schema}};
     struct ovnha_overwrite overwrite = {
         .action = order->is_repair ? OVNHA_OVERWRITE_REPAIR : OVNHA_OVERWRITE_COMPACT};
     const enum ovnha_result result =

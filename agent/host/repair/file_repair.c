@@ -127,7 +127,7 @@ static enum ovnha_result verify_file(struct ovnha_file_repair *r, struct ovnha_e
     (void)err;
     name_log(r, log_path);
     r->log_size = (off_t)ovnha_database_file_size(log_path);
-    if (ovnha_stored_database_is_clustered(found->path)) {
+    if (ovnha_db_log_is_clustered(found->path)) {
         return OVNHA_OK; /* check-format explains what to do */
     }
     r->verdict = ovnha_integrity_check(r->context, r->db, &log);

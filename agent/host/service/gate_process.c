@@ -16,6 +16,7 @@
 #include "agent/state/writer.h"
 #include "service.h"
 #include "start_settings.h"
+#include "libovnha/base/earlier.h"
 
 #define FORMAT OVNHA_STATE_FORMAT(OVNHA_STATE_GATE_ARGUMENTS)
 
@@ -278,7 +279,7 @@ void ovnha_gate_drain(const struct ovnha_context *context, size_t i, ovnha_msec 
 
     ovnha_gate_control_path(context, i, control);
     const enum ovnha_result result = ovnha_ask_daemon(
-        control, &drain, 1, NULL, limit < deadline ? limit : deadline, &err);
+        control, &drain, 1, NULL, ovnha_deadline_earlier(limit, deadline), &err);
 
     if (result != OVNHA_OK && result != OVNHA_ERR_UNAVAILABLE) {
         ovnha_log(LOG_NOTICE, "%s: some clients will get no reply: %s",

@@ -14,6 +14,7 @@
 #include "run_northd.h"
 #include "service.h"
 #include "words.h"
+#include "libovnha/base/earlier.h"
 
 #define PROBE_MS   3000
 #define LOG_PREFIX "log: "
@@ -128,7 +129,7 @@ static enum ovnha_result probe(const struct ovnha_context *context, const char *
     ovnha_words_add(&args, "list-dbs");
     ovnha_words_add(&args, "%s", remote);
     const enum ovnha_result result = ovnha_service_run_command(
-        args.argv, NULL, &ran, limit < deadline ? limit : deadline, err);
+        args.argv, NULL, &ran, ovnha_deadline_earlier(limit, deadline), err);
 
     if (result == OVNHA_OK) {
         ovnha_fail(err, OVNHA_ERR_UNAVAILABLE,

@@ -10,6 +10,7 @@
 #include "agent/base/log.h"
 #include "agent/base/scope.h"
 #include "orphans.h"
+#include "libovnha/base/earlier.h"
 
 /* A process that its monitor has just restarted has written its pidfile by then. */
 #define RESTART_MS 200
@@ -93,8 +94,8 @@ void ovnha_service_ask_to_exit(const struct ovnha_service *service, ovnha_msec d
     const ovnha_msec part = ovnha_deadline_part(deadline, now, EXIT_PERCENT);
     struct ovnha_err err;
 
-    if (ovnha_daemon_ask_to_exit(service->paths.control, part < limit ? part : limit,
-                                 &err) != OVNHA_OK) {
+    if (ovnha_daemon_ask_to_exit(service->paths.control,
+                                 ovnha_deadline_earlier(part, limit), &err) != OVNHA_OK) {
         ovnha_log(LOG_INFO, "%s: %s", service->name, err.text);
     }
 }

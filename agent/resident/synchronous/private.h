@@ -15,8 +15,6 @@
 /* A gate that fails more often than this within a minute is not restarted again. */
 #define GATE_RESTARTS_MAX 5
 
-#define GATE_LATE_MS OVNHA_STANDING_LATE_MS
-
 /* The newest release of Open vSwitch whose behavior the gate was tested against. */
 #define GATE_TESTED_MAJOR 3
 #define GATE_TESTED_MINOR 5

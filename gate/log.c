@@ -38,7 +38,6 @@ void gate_warn(const char *format, ...)
     va_list args;
 
     va_start(args, format);
-    /* NOLINTNEXTLINE(clang-analyzer-valist.Uninitialized): a bug in clang-tidy 14. */
     vsnprintf(text, sizeof text, format, args);
     va_end(args);
     ovnha_text_copy_utf8(last_warning, sizeof last_warning, text);
@@ -58,7 +57,6 @@ void gate_fatal(const char *format, ...)
     va_list args;
 
     va_start(args, format);
-    /* NOLINTNEXTLINE(clang-analyzer-valist.Uninitialized): a bug in clang-tidy 14. */
     vsnprintf(text, sizeof text, format, args);
     va_end(args);
     emit(LOG_ERR, text);

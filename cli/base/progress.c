@@ -197,7 +197,6 @@ void ovnha_activity_step(const char *format, ...)
     }
     acquire();
     va_start(args, format);
-    // NOLINTNEXTLINE(clang-analyzer-valist.Uninitialized): va_start is above
     vsnprintf(state.step, sizeof state.step, format, args);
     va_end(args);
     release();

@@ -61,7 +61,6 @@ void ovnha_findings_add(struct ovnha_findings *findings, enum ovnha_severity sev
 
     ovnha_text_copy(finding.node, sizeof finding.node, node);
     va_start(args, format);
-    // NOLINTNEXTLINE(clang-analyzer-valist.Uninitialized): it is begun above
     vsnprintf(finding.text, sizeof finding.text, format, args);
     va_end(args);
     add(findings, finding);

@@ -26,7 +26,6 @@ void note(const char *format, ...)
     va_list args;
 
     va_start(args, format);
-    // NOLINTNEXTLINE(clang-analyzer-valist.Uninitialized): it is begun above
     vsnprintf(text, sizeof text, format, args);
     va_end(args);
     snprintf(story + used, sizeof story - used, "%s%s", used ? "; " : "", text);

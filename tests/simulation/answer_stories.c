@@ -81,7 +81,6 @@ static void assert_says(json_t *said, const char *format, ...)
     va_list args;
 
     va_start(args, format);
-    // NOLINTNEXTLINE(clang-analyzer-valist.Uninitialized): it is begun above
     vsnprintf(text, sizeof text, format, args);
     va_end(args);
     for (char *quote = strchr(text, '\''); quote; quote = strchr(quote, '\'')) {

@@ -51,7 +51,8 @@ void ovnha_mixed_guard_save(const struct ovnha_context *context,
     struct ovnha_err err;
 
     ovnha_context_path(context, OVNHA_STATE_GUARDED_PEER, path);
-    if (ovnha_state_write_json(OVNHA_STATE_GUARDED_PEER, path, json, JSON_INDENT(1), &err) != OVNHA_OK) {
+    if (ovnha_state_write_json(OVNHA_STATE_GUARDED_PEER, path, json, JSON_INDENT(1),
+                               &err) != OVNHA_OK) {
         ovnha_log(LOG_WARNING, "%s", err.text);
     }
     json_decref(json);

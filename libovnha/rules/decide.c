@@ -11,6 +11,7 @@
 #include <ovnha/northd.h>
 #include <ovnha/recovery.h>
 #include <ovnha/source.h>
+#include <ovnha/text.h>
 
 #include "decisions.h"
 
@@ -161,13 +162,30 @@ static void decide_follow(const struct ovnha_facts *facts, struct ovnha_plan *pl
     }
 }
 
+/* Pacemaker also announces a promotion when it reloads the active node's parameters. */
+static bool replicates_from_promoted(const struct ovnha_facts *facts, size_t i)
+{
+    const struct ovnha_sync_status *sync = &facts->server[i].sync;
+
+    return strcmp(facts->memory.promoted, facts->promoting) == 0 &&
+           sync->link == OVNHA_LINK_REPLICATING &&
+           strcmp(sync->source, facts->memory.remote[i]) == 0;
+}
+
 /* The next monitor has this copy follow, whatever becomes of the helper. */
 static void decide_load_later(const struct ovnha_facts *facts, struct ovnha_plan *plan)
 {
-    if (ovnha_condition(facts) == OVNHA_COPY_BACKUP) {
-        ovnha_convert_to_held(facts, plan);
-        plan_remember(plan, OVNHA_ROLE_BACKUP, facts->promoting);
+    if (ovnha_condition(facts) != OVNHA_COPY_BACKUP) {
+        return;
     }
+    for (size_t i = 0; i < facts->settings.n_dbs; i++) {
+        if (!replicates_from_promoted(facts, i)) {
+            struct ovnha_step *hold = ovnha_plan_add(plan, OVNHA_STEP_FOLLOW, i);
+
+            ovnha_text_copy(hold->text, sizeof hold->text, facts->settings.hold);
+        }
+    }
+    plan_remember(plan, OVNHA_ROLE_BACKUP, facts->promoting);
 }
 
 /* New parameters of a running copy.  What does not fit any more is repaired by

@@ -41,6 +41,7 @@ unit_tests = \
 	tests/unit/test_err \
 	tests/unit/test_execute \
 	tests/unit/test_execute_at_once \
+	tests/unit/test_fallback_rule \
 	tests/unit/test_file_integrity \
 	tests/unit/test_group \
 	tests/unit/test_guard_config \
@@ -304,6 +305,7 @@ script_tests = \
 	tests/integration/test_agent_relay.sh \
 	tests/integration/test_agent_start_failure.sh \
 	tests/integration/test_agent_replication.sh \
+	tests/integration/test_agent_last_valid.sh \
 	tests/integration/test_agent_listeners.sh \
 	tests/integration/test_agent_northd.sh \
 	tests/integration/test_agent_northd_alone.sh \

@@ -12,6 +12,8 @@ agent_libagent_la_SOURCES += \
 	agent/base/database_directory.h \
 	agent/base/env.c \
 	agent/base/env.h \
+	agent/base/fallback_rule.c \
+	agent/base/fallback_rule.h \
 	agent/base/file_limit.c \
 	agent/base/file_limit.h \
 	agent/base/helper_client.c \

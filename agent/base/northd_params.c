@@ -13,6 +13,7 @@ const char *const ovnha_northd_shared_params[] = {
 
 const struct ovnha_param ovnha_northd_params_table[] = {
     {.name = "nb_db",
+     .protects = true,
      .type = OVNHA_PARAM_ANY_REMOTES,
      .fallback = "",
      .offset = AT(nb_db),
@@ -22,6 +23,7 @@ const struct ovnha_param ovnha_northd_params_table[] = {
          "unix:PATH, for example tcp:192.0.2.10:6641. Separate several addresses with "
          "commas. By default, ovn-northd uses the local socket of the database."},
     {.name = "sb_db",
+     .protects = true,
      .type = OVNHA_PARAM_ANY_REMOTES,
      .fallback = "",
      .offset = AT(sb_db),

@@ -64,6 +64,7 @@ struct ovnha_param {
     const char *fallback;     /* the default; "" for none */
     const char *unique_group; /* NULL for none */
     bool reloadable;          /* takes effect without a restart */
+    bool protects; /* its zero value, or a remote without TLS, turns a protection off */
     size_t database; /* a row of ovnha_databases, from 1 on; 0: of none alone */
     size_t offset;   /* of its value in struct ovnha_params */
     const char *shortdesc;

@@ -44,6 +44,7 @@
     {                                                                                    \
         .name = NAME "_master_protocol",                                                 \
         .type = OVNHA_PARAM_PROTOCOL,                                                    \
+        .protects = true,                                                                \
         .fallback = "tcp",                                                               \
         .database = (ROW) + 1,                                                           \
         .offset = AT(given[ROW].protocol),                                               \
@@ -116,6 +117,7 @@ const struct ovnha_param ovnha_params_table[] = {
                     "ovn-northd and every ovn-controller"),
     {
         .name = "sb_rbac_role",
+        .protects = true,
         .type = OVNHA_PARAM_ROLE,
         .fallback = "",
         .database = 2,
@@ -190,6 +192,7 @@ const struct ovnha_param ovnha_params_table[] = {
     },
     {
         .name = "guard",
+        .protects = true,
         .type = OVNHA_PARAM_BOOLEAN,
         .fallback = "yes",
         .offset = AT(settings.guard),
@@ -242,6 +245,7 @@ const struct ovnha_param ovnha_params_table[] = {
     },
     {
         .name = "synchronous",
+        .protects = true,
         .type = OVNHA_PARAM_SUBSET,
         .fallback = "",
         .offset = AT(synchronous),
@@ -256,6 +260,7 @@ const struct ovnha_param ovnha_params_table[] = {
     },
     {
         .name = "synchronous_strict",
+        .protects = true,
         .type = OVNHA_PARAM_BOOLEAN,
         .fallback = "no",
         .reloadable = true,
@@ -327,6 +332,7 @@ const struct ovnha_param ovnha_params_table[] = {
     },
     {
         .name = "listen_on_master_ip_only",
+        .protects = true,
         .type = OVNHA_PARAM_BOOLEAN,
         .fallback = "yes",
         .offset = AT(settings.listen_on_master_ip_only),

@@ -25,6 +25,7 @@ static const struct ovnha_choices schemas = {
 const struct ovnha_param ovnha_relay_params_table[] = {
     {
         .name = "sb_db",
+        .protects = true,
         .type = OVNHA_PARAM_REMOTES,
         .fallback = "",
         .offset = AT(remotes[OVNHA_RELAYED_SB]),
@@ -36,6 +37,7 @@ const struct ovnha_param ovnha_relay_params_table[] = {
     },
     {
         .name = "nb_db",
+        .protects = true,
         .type = OVNHA_PARAM_REMOTES,
         .fallback = "",
         .offset = AT(remotes[OVNHA_RELAYED_NB]),
@@ -78,6 +80,7 @@ const struct ovnha_param ovnha_relay_params_table[] = {
     },
     {
         .name = "protocol",
+        .protects = true,
         .type = OVNHA_PARAM_PROTOCOL,
         .fallback = "tcp",
         .offset = AT(protocol),
@@ -117,6 +120,7 @@ const struct ovnha_param ovnha_relay_params_table[] = {
     },
     {
         .name = "rbac_role",
+        .protects = true,
         .type = OVNHA_PARAM_ROLE,
         .fallback = "",
         .offset = AT(rbac_role),

@@ -10,6 +10,8 @@ agentdir = $(ocfdir)/resource.d/ovnha
 agent_PROGRAMS = agent/ovndb-servers agent/ovn-northd agent/ovn-relay agent/cluster-proxy
 agent_program = \
 	agent/base/log_module.c \
+	agent/ocf/fallback.c \
+	agent/ocf/fallback.h \
 	agent/ocf/program.c \
 	agent/ocf/program.h
 agent_hang_check = agent/ocf/hang_check.c agent/ocf/hang_check.h

@@ -10,6 +10,7 @@
 #include "agent/base/log.h"
 #include "agent/base/memory.h"
 #include "agent/host/operation/operation.h"
+#include "agent/host/checks/change_check.h"
 #include "agent/host/checks/option_check.h"
 #include "agent/host/service/start_settings.h"
 #include "agent/host/checks/units.h"
@@ -227,5 +228,5 @@ int main(int argc, char *argv[])
         .n_actions = ovnha_n_ocf_actions,
     };
 
-    return ovnha_program_run(argc, argv, &metadata, actions);
+    return ovnha_program_run(argc, argv, &metadata, actions, ovnha_change_check);
 }

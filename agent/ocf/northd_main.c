@@ -64,19 +64,28 @@ static enum ovnha_ocf check_host(const struct ovnha_context *context,
                : code;
 }
 
-static enum ovnha_ocf validate(const struct ovnha_invocation *invocation)
+static enum ovnha_ocf check(const struct ovnha_invocation *invocation, bool host,
+                            struct ovnha_err *err)
 {
     struct ovnha_context context;
     struct ovnha_northd_params params;
-    struct ovnha_err err;
-    enum ovnha_ocf code = ovnha_ocf_from_result(
-        ovnha_northd_params_parse(ovnha_env_parameter, NULL, &params, &err));
+    const enum ovnha_ocf code = ovnha_ocf_from_result(
+        ovnha_northd_params_parse(ovnha_env_parameter, NULL, &params, err));
 
-    if (code == OVNHA_OCF_SUCCESS &&
-        (invocation->check_level >= 10 || strcmp(invocation->action, "start") == 0)) {
-        begin(invocation, &context);
-        code = check_host(&context, &err);
+    if (code != OVNHA_OCF_SUCCESS || !host) {
+        return code;
     }
+    begin(invocation, &context);
+    return check_host(&context, err);
+}
+
+static enum ovnha_ocf validate(const struct ovnha_invocation *invocation)
+{
+    struct ovnha_err err;
+    const enum ovnha_ocf code = check(
+        invocation,
+        invocation->check_level >= 10 || strcmp(invocation->action, "start") == 0, &err);
+
     return code == OVNHA_OCF_SUCCESS ? code
                                      : ovnha_program_report(invocation, code, err.text);
 }
@@ -202,5 +211,5 @@ int main(int argc, char *argv[])
         {NULL, NULL},
     };
 
-    return ovnha_program_run(argc, argv, &ovnha_northd_metadata, actions);
+    return ovnha_program_run(argc, argv, &ovnha_northd_metadata, actions, check);
 }

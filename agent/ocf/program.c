@@ -7,6 +7,10 @@
 
 #include "agent/base/log.h"
 #include "agent/base/log_qb.h"
+#include "fallback.h"
+
+/* Of the timeout: rejected parameters are reported until then. */
+#define REPORT_PERCENT 95
 
 static void print_usage(FILE *out, const char *agent,
                         const struct ovnha_program_action *actions)
@@ -20,9 +24,29 @@ static void print_usage(FILE *out, const char *agent,
           out);
 }
 
-static enum ovnha_ocf run(const struct ovnha_invocation *invocation,
+static enum ovnha_ocf run_action(struct ovnha_invocation *invocation,
+                                 const struct ovnha_metadata *metadata,
+                                 const struct ovnha_program_action *action,
+                                 ovnha_params_check *check)
+{
+    const ovnha_msec deadline =
+        ovnha_deadline_after(ovnha_now(), invocation->timeout_ms * REPORT_PERCENT / 100);
+    struct ovnha_fallback fallback;
+
+    if (!check || strcmp(action->name, "validate-all") == 0) {
+        return action->run(invocation);
+    }
+    ovnha_fallback_apply(&fallback, invocation, metadata, check);
+    const enum ovnha_ocf code = action->run(invocation);
+
+    ovnha_fallback_finish(&fallback, invocation, code, deadline);
+    return code;
+}
+
+static enum ovnha_ocf run(struct ovnha_invocation *invocation,
                           const struct ovnha_metadata *metadata,
-                          const struct ovnha_program_action *actions)
+                          const struct ovnha_program_action *actions,
+                          ovnha_params_check *check)
 {
     if (strcmp(invocation->action, "meta-data") == 0) {
         ovnha_metadata_print(stdout, metadata);
@@ -30,7 +54,7 @@ static enum ovnha_ocf run(const struct ovnha_invocation *invocation,
     }
     for (size_t i = 0; actions[i].name; i++) {
         if (strcmp(actions[i].name, invocation->action) == 0) {
-            return actions[i].run(invocation);
+            return run_action(invocation, metadata, &actions[i], check);
         }
     }
     if (strcmp(invocation->action, "usage") == 0 ||
@@ -43,14 +67,15 @@ static enum ovnha_ocf run(const struct ovnha_invocation *invocation,
 }
 
 int ovnha_program_run(int argc, char *argv[], const struct ovnha_metadata *metadata,
-                      const struct ovnha_program_action *actions)
+                      const struct ovnha_program_action *actions,
+                      ovnha_params_check *check)
 {
     struct ovnha_invocation invocation;
 
     ovnha_invocation_read(argc, argv, ovnha_env_variable, NULL, &invocation);
     invocation.agent = metadata->name;
     ovnha_cluster_module_use(&invocation);
-    const enum ovnha_ocf code = run(&invocation, metadata, actions);
+    const enum ovnha_ocf code = run(&invocation, metadata, actions, check);
 
     ovnha_cluster_module_end();
     ovnha_invocation_clear(&invocation);

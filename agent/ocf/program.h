@@ -44,9 +44,16 @@ struct ovnha_program_action {
         const struct ovnha_invocation *invocation); /* NULL: meta-data */
 };
 
-/* The whole of main(): the exit code. */
+/* Checks the parameters in the environment, and changes nothing.  Only with `host` does
+ * it run other programs. */
+typedef enum ovnha_ocf ovnha_params_check(const struct ovnha_invocation *invocation,
+                                          bool host, struct ovnha_err *err);
+
+/* The whole of main(): the exit code.  Unless `check` is NULL, a parameter that it
+ * rejects keeps its last valid value (fallback.h). */
 int ovnha_program_run(int argc, char *argv[], const struct ovnha_metadata *metadata,
-                      const struct ovnha_program_action *actions);
+                      const struct ovnha_program_action *actions,
+                      ovnha_params_check *check);
 
 /* Say to Pacemaker and to the log why it is this code, and hand it back. */
 enum ovnha_ocf ovnha_program_report(const struct ovnha_invocation *invocation,

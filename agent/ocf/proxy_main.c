@@ -111,5 +111,5 @@ int main(int argc, char *argv[])
         {NULL, NULL},
     };
 
-    return ovnha_program_run(argc, argv, &ovnha_proxy_metadata, actions);
+    return ovnha_program_run(argc, argv, &ovnha_proxy_metadata, actions, NULL);
 }

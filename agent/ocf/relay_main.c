@@ -202,5 +202,5 @@ int main(int argc, char *argv[])
     };
     const struct ovnha_metadata metadata = ovnha_relay_metadata();
 
-    return ovnha_program_run(argc, argv, &metadata, actions);
+    return ovnha_program_run(argc, argv, &metadata, actions, check);
 }

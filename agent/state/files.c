@@ -47,6 +47,7 @@ const struct ovnha_state_kind ovnha_state_kinds[OVNHA_STATE_N_FILES] = {
     [OVNHA_STATE_DIVERGED] = {"diverged", PERSISTENT, 0600, 1},
     [OVNHA_STATE_DAMAGED] = {"damaged", PERSISTENT, 0600, 0},
     [OVNHA_STATE_SERVED] = {"served", PERSISTENT, 0600, 0},
+    [OVNHA_STATE_PARAMETERS] = {"parameters.json", PERSISTENT, 0600, 1},
     [OVNHA_STATE_DATABASES] = {"databases", PERSISTENT, S_IFLNK | 0777, 0},
     [OVNHA_STATE_HISTORY] = {"history.jsonl", PERSISTENT, 0600, 1},
     [OVNHA_STATE_HISTORY_LOCK] = {"history.jsonl.lock", PERSISTENT, 0600, 0},

@@ -52,10 +52,11 @@ void ovnha_check_parameters(const struct ovnha_doctor_facts *facts,
     struct ovnha_err err;
 
     if (ovnha_params_parse(ovnha_doctor_get_parameter, &db, &params, &err) != OVNHA_OK) {
-        ovnha_say(findings, OVNHA_CRITICAL,
-                  "%s; the resource cannot be started or "
-                  "promoted",
-                  err.text);
+        ovnha_say(
+            findings, OVNHA_CRITICAL,
+            "%s; an instance cannot be started or promoted unless it has an earlier "
+            "value to keep",
+            err.text);
         ovnha_by_pcs(findings, "pcs resource update %s NAME=VALUE", db.id);
         ovnha_by_crm(findings, "crm resource param %s set NAME VALUE", db.id);
     }

@@ -14,6 +14,8 @@ cli_libcli_la_SOURCES += \
 	cli/status/overview_json.c \
 	cli/status/overview_text.c \
 	cli/status/prometheus.c \
+	cli/status/rejected.c \
+	cli/status/rejected.h \
 	cli/status/text.c \
 	cli/status/text.h \
 	cli/status/values.c \

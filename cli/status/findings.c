@@ -14,6 +14,7 @@
 
 #include <stdio.h>
 #include <string.h>
+#include "rejected.h"
 
 /* Nodes that started without their volumes look like nodes that have lost their data. */
 #define CHECK_MOUNTS                                                                     \
@@ -613,5 +614,6 @@ void ovnha_overview_judge(const struct ovnha_overview *o, struct ovnha_findings 
         ovnha_find_failed_action(f, &o->cluster, &o->cluster.failure[i]);
     }
     judge_services(o, f);
+    ovnha_find_rejected_parameters(f, &o->cluster);
     put_worst_first(f);
 }

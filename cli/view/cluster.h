@@ -96,6 +96,12 @@ struct ovnha_cli_node {
     long long failcount;   /* of the databases; INFINITY is 1000000 */
 };
 
+/* The attribute ovnha-RESOURCE-rejected of a node, unless it is "none". */
+struct ovnha_cli_rejection {
+    const char *node, *resource;
+    const char *values; /* "NAME='TEXT' (in use: 'TEXT')", separated by commas */
+};
+
 struct ovnha_cli_failure {
     const char *resource, *node, *task;
     const char *reason; /* or how it exited */
@@ -173,6 +179,8 @@ struct ovnha_cli_cluster {
     struct ovnha_cli_colocation *colocation;
     struct ovnha_cli_order *order;
     struct ovnha_cli_ban *ban;
+    size_t n_rejections;
+    struct ovnha_cli_rejection *rejection;
 
     const struct ovnha_cli_resource *db; /* the databases' primitive */
     struct ovnha_cli_bundle bundle;

@@ -92,6 +92,20 @@ static const char *host_of(struct ovnha_cli_cluster *cluster, const xmlNode *nam
     return node ? node->name : ovnha_xml_get(named, "node");
 }
 
+static void read_rejection(struct ovnha_cli_cluster *cluster, const char *node,
+                           const char *attribute, const char *value)
+{
+    char name[300];
+
+    for (size_t i = 0; i < cluster->n_resources; i++) {
+        snprintf(name, sizeof name, "ovnha-%s-rejected", cluster->resource[i].id);
+        if (strcmp(name, attribute) == 0 && strcmp(value, "none") != 0) {
+            *OVNHA_CLI_ADD(cluster->rejection, cluster->n_rejections) =
+                (struct ovnha_cli_rejection){node, cluster->resource[i].id, value};
+        }
+    }
+}
+
 /* The score, and what this node's helper has written for people. */
 static void read_attributes(struct ovnha_cli_cluster *cluster, const xmlNode *section)
 {
@@ -113,6 +127,8 @@ static void read_attributes(struct ovnha_cli_cluster *cluster, const xmlNode *se
                 node->score = value;
             } else if (strcmp(name, certificate) == 0 && strcmp(value, "none") != 0) {
                 node->certificate_ends = value;
+            } else {
+                read_rejection(cluster, node->name, name, value);
             }
         }
     }

@@ -236,6 +236,7 @@ void ovnha_cli_cluster_free(struct ovnha_cli_cluster *cluster)
     free(cluster->colocation);
     free(cluster->order);
     free(cluster->ban);
+    free(cluster->rejection);
     free(cluster->bundle.mount);
     free(cluster->bundle.capability);
     free(cluster->bundle.words);

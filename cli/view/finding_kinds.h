@@ -46,6 +46,7 @@ enum ovnha_finding_trait {
     X(FAILED_ACTION, "failed-action", OVNHA_SHOWS_IMPACT)                                \
     X(NOT_IN_SYNC, "not-in-sync", 0)                                                     \
     X(CERTIFICATE, "certificate", 0)                                                     \
+    X(REJECTED_PARAMETER, "rejected-parameter", 0)                                       \
     X(BANNED, "banned", 0)                                                               \
     X(NO_HELPER, "no-helper", 0)                                                         \
     X(OLDER_HELPER, "older-helper", 0)                                                   \

@@ -14,8 +14,8 @@
 
 #define NAMES_SIZE 64
 
-enum ovnha_result ovnha_served_note(const struct ovnha_context *context,
-                                    struct ovnha_err *err)
+static enum ovnha_result compare(const struct ovnha_context *context, bool notes,
+                                 struct ovnha_err *err)
 {
     const struct ovnha_settings *settings = &context->params.settings;
     char path[OVNHA_PATH_SIZE], noted[NAMES_SIZE], served[NAMES_SIZE] = "",
@@ -44,5 +44,17 @@ enum ovnha_result ovnha_served_note(const struct ovnha_context *context,
                           served, noted);
     }
     snprintf(line, sizeof line, "%s\n", served);
-    return ovnha_state_write(OVNHA_STATE_SERVED, path, line, err);
+    return notes ? ovnha_state_write(OVNHA_STATE_SERVED, path, line, err) : OVNHA_OK;
+}
+
+enum ovnha_result ovnha_served_note(const struct ovnha_context *context,
+                                    struct ovnha_err *err)
+{
+    return compare(context, true, err);
+}
+
+enum ovnha_result ovnha_served_check(const struct ovnha_context *context,
+                                     struct ovnha_err *err)
+{
+    return compare(context, false, err);
 }

@@ -11,4 +11,8 @@
 enum ovnha_result ovnha_served_note(const struct ovnha_context *context,
                                     struct ovnha_err *err) OVNHA_MUST_USE;
 
+/* The same without writing anything. */
+enum ovnha_result ovnha_served_check(const struct ovnha_context *context,
+                                     struct ovnha_err *err) OVNHA_MUST_USE;
+
 #endif

@@ -1,0 +1,113 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Decides which parameters keep their last valid value. */
+#include "fallback_rule.h"
+
+#include <string.h>
+
+#include "param_types.h"
+
+const char *ovnha_values_get(const json_t *values, const char *name)
+{
+    const char *text = json_string_value(json_object_get(values, name));
+
+    return text ? text : "";
+}
+
+void ovnha_values_set(json_t *values, const char *name, const char *text)
+{
+    if (text && text[0]) {
+        json_object_set_new(values, name, json_string_nocheck(text));
+    } else {
+        json_object_del(values, name);
+    }
+}
+
+static const char *get_value(const char *name, void *aux)
+{
+    return ovnha_values_get(aux, name);
+}
+
+/* OVNHA_UNKNOWN if the value is malformed. */
+static enum ovnha_tristate protection(const struct ovnha_param *param, json_t *values)
+{
+    struct ovnha_param row = *param;
+    union {
+        struct ovnha_params aligned;
+        char bytes[OVNHA_REMOTES_SIZE];
+    } value;
+    static const char zero[sizeof(int)];
+
+    memset(&value, 0, sizeof value);
+    row.offset = row.database = 0;
+    if (ovnha_params_read(&row, 1, false, get_value, values, &value, NULL) != OVNHA_OK) {
+        return OVNHA_UNKNOWN;
+    }
+    if (row.type == OVNHA_PARAM_REMOTES || row.type == OVNHA_PARAM_ANY_REMOTES) {
+        return strstr(ovnha_values_get(values, row.name), "ssl:") ? OVNHA_YES : OVNHA_NO;
+    }
+    return memcmp(value.bytes, zero, sizeof zero) != 0 ? OVNHA_YES : OVNHA_NO;
+}
+
+static bool would_weaken(const struct ovnha_fallback_facts *facts,
+                         const struct ovnha_param *param)
+{
+    return param->protects && protection(param, facts->configured) == OVNHA_YES &&
+           protection(param, facts->last) != OVNHA_YES;
+}
+
+/* Takes the configured value of `name`, if that is a change that leaves `values` valid.
+ */
+static bool apply(const struct ovnha_fallback_facts *facts, json_t *values,
+                  const char *name)
+{
+    const char *wanted = ovnha_values_get(facts->configured, name);
+
+    if (strcmp(wanted, ovnha_values_get(values, name)) == 0) {
+        return false;
+    }
+    ovnha_values_set(values, name, wanted);
+    if (facts->is_valid(values, facts->aux)) {
+        return true;
+    }
+    ovnha_values_set(values, name, ovnha_values_get(facts->last, name));
+    return false;
+}
+
+/* One change can depend on another, as an RBAC role does on TLS. */
+static void apply_valid_changes(const struct ovnha_fallback_facts *facts, json_t *values)
+{
+    for (bool has_applied = true; has_applied;) {
+        has_applied = false;
+        for (size_t i = 0; i < facts->n_params; i++) {
+            has_applied |= apply(facts, values, facts->param[i]->name);
+        }
+    }
+}
+
+static bool keeps_protection(const struct ovnha_fallback_facts *facts, json_t *values)
+{
+    for (size_t i = 0; i < facts->n_params; i++) {
+        if (would_weaken(facts, facts->param[i]) &&
+            protection(facts->param[i], values) != OVNHA_YES) {
+            return false;
+        }
+    }
+    return true;
+}
+
+json_t *ovnha_fallback_choose(const struct ovnha_fallback_facts *facts)
+{
+    if (json_equal(facts->configured, facts->last) ||
+        facts->is_valid(facts->configured, facts->aux) ||
+        !facts->is_valid(facts->last, facts->aux)) {
+        return json_incref(facts->configured);
+    }
+    json_t *values = json_copy(facts->last);
+
+    apply_valid_changes(facts, values);
+    if (values && keeps_protection(facts, values)) {
+        return values;
+    }
+    json_decref(values);
+    return json_incref(facts->configured);
+}

@@ -1,0 +1,34 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_AGENT_OCF_FALLBACK_H
+#define OVNHA_AGENT_OCF_FALLBACK_H
+
+#include <jansson.h>
+
+#include "program.h"
+
+/* Keeps an instance running after an invalid parameter change (base/fallback_rule.h).
+ * The values in use replace the configured ones in the environment, so the action, the
+ * daemon and the servers see only those. */
+
+struct ovnha_fallback {
+    const struct ovnha_metadata *metadata;
+    ovnha_params_check *check;
+    json_t *stored;   /* the contents of parameters.json, or NULL */
+    json_t *values;   /* in use */
+    json_t *rejected; /* the configured text of each parameter that kept its last value */
+};
+
+/* Before an action.  Deducts the time that it takes from the invocation's timeout. */
+void ovnha_fallback_apply(struct ovnha_fallback *fallback,
+                          struct ovnha_invocation *invocation,
+                          const struct ovnha_metadata *metadata,
+                          ovnha_params_check *check);
+
+/* After the action has returned `code`.  If the instance runs, stores the values and
+ * reports the rejected ones in the node attribute ovnha-RESOURCE-rejected.  Frees the
+ * members of `fallback`. */
+void ovnha_fallback_finish(struct ovnha_fallback *fallback,
+                           const struct ovnha_invocation *invocation, enum ovnha_ocf code,
+                           ovnha_msec deadline);
+
+#endif

@@ -1,0 +1,71 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Reports the parameters that have kept their last valid value. */
+#include "rejected.h"
+
+#include <string.h>
+
+static bool is_same(const char *a, const char *b)
+{
+    return strcmp(a, b) == 0;
+}
+
+/* The attribute outlives a stop. */
+static bool is_current(const struct ovnha_cli_cluster *cluster,
+                       const struct ovnha_cli_rejection *rejection)
+{
+    for (size_t i = 0; i < cluster->n_resources; i++) {
+        const struct ovnha_cli_resource *resource = &cluster->resource[i];
+
+        for (size_t k = 0; k < resource->n_on; k++) {
+            if (is_same(resource->id, rejection->resource) &&
+                is_same(resource->on[k], rejection->node)) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+/* Lists the nodes with the same rejection as entry `i`.  Returns false unless that entry
+ * is the first of them. */
+static bool list_nodes(const struct ovnha_cli_cluster *cluster, size_t i, char *nodes,
+                       size_t size)
+{
+    const struct ovnha_cli_rejection *one = &cluster->rejection[i];
+
+    nodes[0] = '\0';
+    for (size_t k = 0; k < cluster->n_rejections; k++) {
+        const struct ovnha_cli_rejection *other = &cluster->rejection[k];
+        const size_t length = strlen(nodes);
+
+        if (is_same(other->resource, one->resource) &&
+            is_same(other->values, one->values) && is_current(cluster, other)) {
+            if (length == 0 && k != i) {
+                return false;
+            }
+            snprintf(nodes + length, size - length, "%s%s", length ? ", " : "",
+                     other->node);
+        }
+    }
+    return nodes[0] != '\0';
+}
+
+void ovnha_find_rejected_parameters(struct ovnha_findings *findings,
+                                    const struct ovnha_cli_cluster *cluster)
+{
+    char nodes[200];
+
+    for (size_t i = 0; i < cluster->n_rejections; i++) {
+        const struct ovnha_cli_rejection *one = &cluster->rejection[i];
+
+        if (list_nodes(cluster, i, nodes, sizeof nodes)) {
+            ovnha_findings_add(findings, OVNHA_WARNING, OVNHA_FINDING_REJECTED_PARAMETER,
+                               "", "%s on %s has rejected %s", one->resource, nodes,
+                               one->values);
+            ovnha_advise(findings, "'ovnha doctor' or the node's log has the reason; "
+                                   "correct the value");
+            ovnha_by_pcs(findings, "pcs resource update %s NAME=VALUE", one->resource);
+            ovnha_by_crm(findings, "crm resource param %s set NAME VALUE", one->resource);
+        }
+    }
+}

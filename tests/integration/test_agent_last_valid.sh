@@ -1,0 +1,63 @@
+#!/bin/bash
+# SPDX-License-Identifier: Apache-2.0
+#
+# An instance that has run before keeps the last valid value of a parameter.
+
+set -eu
+# shellcheck source=tests/lib/tap.sh
+. "$OVNHA_SRCDIR/tests/lib/tap.sh"
+# shellcheck source=tests/lib/hosts.sh
+. "$OVNHA_SRCDIR/tests/lib/hosts.sh"
+
+mkdir -p "$work/bin"
+cat >"$work/bin/attrd_updater" <<END
+#!/bin/sh
+[ "\$2" != ovnha-ovndb-rejected ] || printf %s "\$4" >$work/reported
+END
+chmod +x "$work/bin/attrd_updater"
+host_path=$work/bin:$host_path
+
+probe_interval() {
+	nbctl 1 --bare --columns=inactivity_probe list Connection
+}
+
+good=(OCF_RESKEY_inactive_probe_interval=7000 OCF_RESKEY_nb_master_port=7641)
+expect 1 start 0 "${good[@]}"
+expect 1 promote 0 "${good[@]}"
+ok "valid values are not reported" test ! -e "$work/reported"
+ports=$(listening)
+
+expecting="a typo"
+typo=("${good[@]}" OCF_RESKEY_inactive_probe_interval=60)
+expect 1 reload-agent 0 "${typo[@]}"
+expect 1 monitor 8 "${as_promoted[@]}" "${typo[@]}"
+is "the last valid value is in use, not the default" "$(probe_interval)" 7000
+is "the attribute has both values" "$(<"$work/reported")" "inactive_probe_interval='60' (in use: '7000')"
+expect 1 validate-all 6 "^inactive_probe_interval: '60'" "${typo[@]}"
+expect 1 demote 0 "${typo[@]}"
+expect 1 stop 0 "${typo[@]}"
+
+for wrong in nb_master_port=76410 nb_master_port=6642 master_ip= ovn_ctl=/nonexistent \
+	ovn_dbdir=/var/lib/ovnn ovn_user=nobody-here server_args=--no-such-option; do
+	expecting=$wrong
+	typo=("${good[@]}" "OCF_RESKEY_$wrong" OCF_RESKEY_inactive_probe_interval=8000)
+	expect 1 start 0 "${typo[@]}"
+	expect 1 promote 0 "${typo[@]}"
+	expect 1 monitor 8 "${as_promoted[@]}" "${typo[@]}"
+	is "$wrong: the listeners are the same" "$(listening)" "$ports"
+	is "$wrong: the valid change is in force" "$(probe_interval)" 8000
+	ok "$wrong: it is reported" grep -q "^${wrong%%=*}='${wrong#*=}' (in use: '[^']*')$" "$work/reported"
+	expect 1 demote 0 "${typo[@]}"
+	expect 1 stop 0 "${typo[@]}"
+	is "$wrong: nothing runs" "$(processes)" ""
+done
+
+expecting="TLS without a certificate is not replaced by TCP"
+expect 1 start 2 "^ovn_nb_db_privkey: " "${good[@]}" OCF_RESKEY_nb_master_protocol=ssl
+
+expecting="corrected"
+expect 1 start 0 "${good[@]}"
+is "the report is withdrawn" "$(<"$work/reported")" none
+expect 1 stop 0 "${good[@]}"
+
+finish

@@ -8,6 +8,7 @@
 
 #include "cli/move/move.h"
 #include "cli/view/judge.h"
+#include "cli/view/judge_preference.h"
 
 /* The active strikes out who has left the cluster, within seconds; where nobody serves,
  * nobody does, and a record is waited for that no host has any more.  Which nodes there
@@ -65,6 +66,12 @@ void ovnha_check_constraints(const struct ovnha_doctor_facts *facts,
             ovnha_find_preference(findings, OVNHA_WARNING, location, cluster->db->id);
         }
     }
+}
+
+void ovnha_check_preferences(const struct ovnha_doctor_facts *facts,
+                             struct ovnha_findings *findings)
+{
+    ovnha_find_instance_preferences(findings, facts->cluster, NULL);
 }
 
 void ovnha_check_cut_off_move(const struct ovnha_doctor_facts *facts,

@@ -44,6 +44,8 @@ const struct ovnha_check ovnha_checks[] = {
      CLUSTER, ovnha_check_mixed_guard},
     {"constraints", "No constraints remain from earlier moves or bans", CLUSTER,
      ovnha_check_constraints},
+    {"preference", "No location preference makes Pacemaker restart instances", CLUSTER,
+     ovnha_check_preferences},
     {"cut-off-move", "No switchover was interrupted", CLUSTER, ovnha_check_cut_off_move},
     {"migration-threshold", "Failures expire if migration-threshold is set", CLUSTER,
      ovnha_check_migration_threshold},

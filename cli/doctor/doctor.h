@@ -142,6 +142,7 @@ ovnha_check_run ovnha_check_fencing, ovnha_check_quorum_policy, ovnha_check_main
     ovnha_check_vip_colocation, ovnha_check_vip_colocation_score, ovnha_check_vip_order,
     ovnha_check_order_action, ovnha_check_parameters, ovnha_check_probes,
     ovnha_check_clashes, ovnha_check_members, ovnha_check_constraints,
+    ovnha_check_preferences,
     ovnha_check_cut_off_move, ovnha_check_migration_threshold, ovnha_check_stickiness,
     ovnha_check_files, ovnha_check_certificates, ovnha_check_units,
     ovnha_check_old_settings, ovnha_check_server_version, ovnha_check_clock,

@@ -7,7 +7,9 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <unistd.h>
 
+#include "cli/view/judge_preference.h"
 #include "cli/base/progress.h"
 #include "cli/view/judge_synchronous.h"
 #include "mover.h"
@@ -127,6 +129,18 @@ static int turn_on(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *
     return code == EXIT_OK || code == EXIT_WARNING ? leave(work, node->name, code) : code;
 }
 
+/* A script, which cannot answer, gets only the warning. */
+static bool accepts_preferences(struct ovnha_cli_work *work,
+                                const struct ovnha_cli_cluster *cluster, const char *node)
+{
+    struct ovnha_findings findings = {.n = 0};
+
+    ovnha_find_instance_preferences(&findings, cluster, node);
+    (void)ovnha_cli_tell_findings(work, &findings);
+    return work->cli->dry_run || work->json || !isatty(STDIN_FILENO) ||
+           !isatty(STDOUT_FILENO) || ovnha_cli_accepts(work, &findings);
+}
+
 static int turn_off(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *cluster,
                     const char *name)
 {
@@ -135,6 +149,9 @@ static int turn_off(struct ovnha_cli_work *work, const struct ovnha_cli_cluster 
 
     if (!node) {
         return ovnha_cli_complain(work, no_node, name);
+    }
+    if (node->standby && !accepts_preferences(work, cluster, node->name)) {
+        return EXIT_CRITICAL;
     }
     if (work->cli->dry_run) {
         ovnha_cli_tell(work, "%s is %s", node->name,

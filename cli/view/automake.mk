@@ -21,6 +21,8 @@ cli_libcli_la_SOURCES += \
 	cli/view/judge_bundle.h \
 	cli/view/judge_listeners.c \
 	cli/view/judge_listeners.h \
+	cli/view/judge_preference.c \
+	cli/view/judge_preference.h \
 	cli/view/judge_synchronous.c \
 	cli/view/judge_synchronous.h \
 	cli/view/listeners.c \

@@ -14,6 +14,7 @@ unit_tests = \
 	tests/unit/test_bans \
 	tests/unit/test_bundle \
 	tests/unit/test_candidacy \
+	tests/unit/test_carrier \
 	tests/unit/test_cib \
 	tests/unit/test_cib_config \
 	tests/unit/test_cli_bundle \

@@ -36,6 +36,7 @@ agent_libhelper_la_SOURCES += \
 	agent/resident/pacemaker.h \
 	agent/resident/pacemaker/attributes.c \
 	agent/resident/pacemaker/calls.c \
+	agent/resident/pacemaker/carrier.c \
 	agent/resident/pacemaker/job.c \
 	agent/resident/pacemaker/pacemaker.c \
 	agent/resident/pacemaker/private.h \

@@ -88,4 +88,10 @@ void ovnha_resident_write_attributes(struct resident *r);
 void ovnha_resident_publish_anew(struct resident *r);
 void ovnha_resident_watch_certificate(struct resident *r);
 
+/* The carrier of the virtual IP's interface (libovnha/rules/carrier.h). */
+void ovnha_pacemaker_watch_carrier(struct resident *r);
+bool ovnha_pacemaker_doubts_carrier(const struct resident *r);
+/* The name of that interface while it has no carrier; otherwise "". */
+const char *ovnha_pacemaker_down_interface(const struct resident *r);
+
 #endif

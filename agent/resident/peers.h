@@ -59,6 +59,7 @@ struct resident_peer {
     bool looked;                         /* it has read its databases' contents */
     bool stopped;                        /* it reported that its servers have stopped */
     bool unwritable;                     /* for example, its disk is full */
+    bool no_carrier;                     /* on the interface of the virtual IP */
     bool offered;                        /* its score lets Pacemaker promote it */
     struct resident_peer_beat beat;
     struct resident_lag lag;

@@ -400,6 +400,25 @@ static void judge_vip(const struct ovnha_overview *o, struct ovnha_findings *f)
     }
 }
 
+static void judge_carriers(const struct ovnha_overview *o, struct ovnha_findings *f)
+{
+    for (size_t i = 0; i < o->n_nodes; i++) {
+        const struct ovnha_overview_node *node = &o->node[i];
+
+        if (node->down_interface[0]) {
+            ovnha_findings_add(
+                f, node->serving ? OVNHA_CRITICAL : OVNHA_WARNING,
+                OVNHA_FINDING_NO_CARRIER, node->name,
+                "%s on %s, the interface of the virtual IP, has no carrier: %s",
+                node->down_interface, node->name,
+                node->serving ? "clients are not served"
+                              : "clients could not reach this node");
+            ovnha_advise(f, "check the cable and the switch port; on %s: ip link show %s",
+                         node->name, node->down_interface);
+        }
+    }
+}
+
 static void judge_record(const struct ovnha_overview *o, struct ovnha_findings *f)
 {
     const struct ovnha_repl_state *record = &o->cluster.record;
@@ -601,6 +620,7 @@ void ovnha_overview_judge(const struct ovnha_overview *o, struct ovnha_findings 
         ovnha_find_unguarded_bundle(f, &o->cluster);
         ovnha_find_stopped_proxies(f, &o->cluster);
     }
+    judge_carriers(o, f);
     judge_record(o, f);
     judge_succession(o, f);
     ovnha_find_synchronous_state(f, o);

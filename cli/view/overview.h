@@ -129,6 +129,7 @@ struct ovnha_overview_node {
     char version[OVNHA_OVERVIEW_WORD];
     char copy[OVNHA_OVERVIEW_WORD]; /* its databases together: "active", "backup" ... */
     char trouble[OVNHA_ERR_SIZE];
+    char down_interface[OVNHA_OVERVIEW_WORD]; /* the virtual IP's, without a carrier */
     bool serving, restarting;
     bool unverified; /* it lacks the voter ID or the databases that were in sync */
     char candidacy[OVNHA_OVERVIEW_WORD], reason[OVNHA_OVERVIEW_TEXT];

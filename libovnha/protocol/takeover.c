@@ -12,6 +12,7 @@ static unsigned instance_obstacles(const struct ovnha_takeover_facts *facts)
     return (in_sync ? 0U : OVNHA_OBSTACLE_NOT_IN_SYNC) |
            (facts->behind ? OVNHA_OBSTACLE_BEHIND : 0U) |
            (facts->unwritable ? OVNHA_OBSTACLE_UNWRITABLE : 0U) |
+           (facts->no_carrier ? OVNHA_OBSTACLE_NO_CARRIER : 0U) |
            (facts->no_score ? OVNHA_OBSTACLE_NO_SCORE : 0U);
 }
 

@@ -17,6 +17,7 @@ struct ovnha_takeover_facts {
     bool stopped;    /* it runs no instance */
     bool behind;     /* its replication has stalled, or is seconds behind */
     bool unwritable; /* for example, its disk is full */
+    bool no_carrier; /* on the interface of the virtual IP */
     bool no_score;   /* its promotion score does not let Pacemaker choose it */
 };
 
@@ -29,6 +30,7 @@ enum ovnha_obstacle {
     OVNHA_OBSTACLE_BEHIND = 1 << 5,
     OVNHA_OBSTACLE_UNWRITABLE = 1 << 6,
     OVNHA_OBSTACLE_NO_SCORE = 1 << 7,
+    OVNHA_OBSTACLE_NO_CARRIER = 1 << 8,
 };
 
 /* The obstacles as a set of bits, or 0 if the node can take over.  An obstacle hides

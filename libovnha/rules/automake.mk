@@ -2,6 +2,8 @@
 # What is to be done: facts in, a plan out.
 
 libovnha_libcore_la_SOURCES += \
+	libovnha/rules/carrier.c \
+	libovnha/rules/carrier.h \
 	libovnha/rules/compaction.c \
 	libovnha/rules/condition.c \
 	libovnha/rules/connections.c \

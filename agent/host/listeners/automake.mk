@@ -10,6 +10,8 @@ agent_libagent_la_SOURCES += \
 	agent/host/listeners/gate_check.h \
 	agent/host/listeners/gate_config.c \
 	agent/host/listeners/gate_config.h \
+	agent/host/listeners/interface.c \
+	agent/host/listeners/interface.h \
 	agent/host/listeners/listener_db.c \
 	agent/host/listeners/listener_db.h \
 	agent/host/listeners/listener_probe.c \

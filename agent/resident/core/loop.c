@@ -97,6 +97,7 @@ static void keep_servers(struct resident *r)
 static void learn_of_others(struct resident *r)
 {
     ovnha_resident_check_ring(r);
+    ovnha_pacemaker_watch_carrier(r);
     ovnha_resident_keep_policy(r);
     ovnha_resident_live_through(r);
     /* A node without a record takes one only from who serves. */

@@ -45,6 +45,11 @@ bool ovnha_pacemaker_score_known(const struct resident *r)
     return r->pacemaker->score.known;
 }
 
+bool ovnha_pacemaker_doubts_carrier(const struct resident *r)
+{
+    return r->pacemaker->carrier.is_doubtful;
+}
+
 int ovnha_pacemaker_score(const struct resident *r)
 {
     return r->pacemaker->score.published;

@@ -7,7 +7,9 @@
 
 #include "agent/loop/task.h"
 #include "agent/host/operation/worker.h"
+#include "agent/host/listeners/interface.h"
 #include "agent/resident/pacemaker.h"
+#include "libovnha/rules/carrier.h"
 
 /* Only the files in this directory, and tests, include this header. */
 
@@ -84,13 +86,24 @@ struct resident_certificate {
     struct ovnha_task task; /* runs openssl */
 };
 
+struct resident_carrier {
+    struct ovnha_interface interface;
+    ovnha_msec find_at;
+    struct ovnha_carrier history;
+    bool is_doubtful; /* as the other nodes were told */
+};
+
 struct resident_pacemaker {
+    struct resident_carrier carrier;
     struct resident_job job;
     struct resident_calls calls;
     struct resident_score score;
     struct resident_attributes attributes;
     struct resident_certificate certificate;
 };
+
+/* Whether the node should leave the active role to one that has a carrier. */
+bool ovnha_pacemaker_lacks_carrier(const struct resident *r);
 
 bool ovnha_resident_is_idle(struct resident *r);
 /* Borrows `environment` until the job ends.  Returns false if another job is running. */

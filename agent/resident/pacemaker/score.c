@@ -146,7 +146,7 @@ static void forget_if_repeated(struct resident *r)
 }
 
 /*
- * A full disk, or a gate that keeps failing.
+ * A full disk, a gate that keeps failing, or a lost carrier.
  */
 
 /* A promotion counts when most members keep its record, and an active that keeps none
@@ -217,6 +217,18 @@ static void give_way_on_failed_gate(struct resident *r,
     }
 }
 
+static void give_way_on_lost_carrier(struct resident *r,
+                                     struct ovnha_eligibility *eligibility)
+{
+    if (ovnha_pacemaker_lacks_carrier(r) && eligibility->score > OVNHA_SCORE_NEVER &&
+        !is_in_vain(r) && somebody_can_take_over(r)) {
+        eligibility->score = OVNHA_SCORE_NEVER;
+        snprintf(eligibility->reason, sizeof eligibility->reason,
+                 "%s has no steady carrier; another node can serve the virtual IP",
+                 r->pacemaker->carrier.interface.name);
+    }
+}
+
 void ovnha_resident_publish_if_changed(struct resident *r)
 {
     forget_if_repeated(r);
@@ -240,6 +252,7 @@ void ovnha_resident_publish_if_changed(struct resident *r)
     eligibility = ovnha_eligibility(ovnha_instance_facts(r));
     give_way_on_full_disk(r, &eligibility);
     give_way_on_failed_gate(r, &eligibility);
+    give_way_on_lost_carrier(r, &eligibility);
     facts.score = eligibility.score;
     facts.converting = is_being_converted(r);
     facts.moved_at = r->pacemaker->score.moved_at;

@@ -17,6 +17,7 @@
 struct told {
     int protocol, serving, stopped, unbroken, candidate, looked, populated, leaving;
     int unwritable, offered, kept_power;
+    bool no_carrier;
     const char *node, *record, *content, *attachment, *confirmed, *barrier, *barrier_seen;
     const char *completed, *version, *unreadable, *member;
     json_t *tails;
@@ -33,6 +34,7 @@ static bool read_told(json_t *message, struct told *told)
     told->member = "";
     told->leaving = false;
     told->unwritable = false;
+    told->no_carrier = json_is_true(json_object_get(message, "no-carrier"));
     told->offered = false;
     told->kept_power = false;
     return json_unpack(
@@ -78,6 +80,7 @@ static void take_in(struct resident_peer *peer, const struct told *told,
     ovnha_text_copy(peer->version, sizeof peer->version, told->version);
     peer->stopped = told->stopped;
     peer->unwritable = told->unwritable;
+    peer->no_carrier = told->no_carrier;
     peer->offered = told->offered;
     peer->looked = told->looked;
     peer->report.populated = told->populated;

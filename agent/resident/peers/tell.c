@@ -39,6 +39,8 @@ void ovnha_resident_tell(struct resident *r)
         "unwritable", *ovnha_resident_write_trouble(r) != '\0', "kept-power",
         ovnha_sync_has_kept_power(r));
 
+    json_object_set_new(message, "no-carrier",
+                        json_boolean(ovnha_pacemaker_doubts_carrier(r)));
     free(record);
     r->peers->told_serving = serving;
     if (r->cluster->ops->group_send(r->peers->group, message, &err) != OVNHA_OK) {

@@ -237,6 +237,8 @@ json_t *ovnha_resident_answer_to_json(const struct resident *r)
                        (json_int_t)ovnha_set_aside_waiting(r->context), "master-ip",
                        ovnha_instance_settings(r)->master_ip, "northd", northd_to_json(r),
                        "databases", databases, "replicas", replicas_to_json(r));
+    json_object_set_new(answer, "down-interface",
+                        json_string(ovnha_pacemaker_down_interface(r)));
     if (ovnha_instance_facts(r)->lineage.known) {
         json_object_set_new(answer, "candidacy",
                             json_string(ovnha_candidacy_to_str(

@@ -44,6 +44,7 @@ bool ovnha_sync_peer_can_take_over(const struct resident *r, bool read_cib)
             .absent = !peer->state.present,
             .behind = peer->state.late || peer->state.slow,
             .unwritable = peer->unwritable,
+            .no_carrier = peer->no_carrier,
             .no_score = !peer->offered,
         };
 

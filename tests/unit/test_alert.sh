@@ -116,7 +116,10 @@ may have newer data; start node3 or, if that is impossible, see 'ovnha accept-lo
 words attribute set-aside 2
 says "rows that are set aside" warning "ovndb: preserved databases with lost changes \
 on node2: 2; run 'ovnha salvage' on that node to review them" "${event[@]}"
-for what in in-sync awaits; do
+words attribute rejected "max_lag='5x' (in use: '5s')"
+says "a rejected value" warning "ovndb: node2 has rejected max_lag='5x' (in use: '5s'); correct the parameter" \
+	"${event[@]}"
+for what in in-sync awaits rejected; do
 	words attribute "$what" none
 	silent "nobody: $what" "${event[@]}"
 	silent "nobody any more: $what" "${event[@]}" CRM_alert_attribute_value=

@@ -43,6 +43,8 @@ agent_libhelper_la_SOURCES += \
 	agent/resident/pacemaker/score.c \
 	agent/resident/peers.h \
 	agent/resident/peers/beat.c \
+	agent/resident/peers/client_stamp.c \
+	agent/resident/peers/client_stamp.h \
 	agent/resident/peers/own_stream.c \
 	agent/resident/peers/group.c \
 	agent/resident/peers/hear.c \
@@ -90,6 +92,7 @@ agent_libhelper_la_SOURCES += \
 	agent/resident/storage/scrub.h \
 	agent/resident/storage/storage.c \
 	agent/resident/sync.h \
+	agent/resident/sync/failed_promotion.c \
 	agent/resident/sync/judge.c \
 	agent/resident/sync/power_wait.c \
 	agent/resident/sync/private.h \

@@ -27,10 +27,12 @@ struct resident_stream {
 /* A peer's last heartbeat, and what was derived from it. */
 struct resident_peer_beat {
     bool serves;
-    bool measures;     /* it reported this node's lag, so it may acknowledge writes */
-    ovnha_msec lag_ms; /* that lag, or 0 */
-    uint64_t counter;  /* of this node's generation when the heartbeat arrived */
-    bool ineligible;   /* it runs as a replica and cannot be promoted */
+    bool measures;        /* it reported this node's lag, so it may acknowledge writes */
+    ovnha_msec lag_ms;    /* that lag, or 0 */
+    uint64_t counter;     /* of this node's generation when the heartbeat arrived */
+    bool ineligible;      /* it runs as a replica and cannot be promoted */
+    uint32_t failed_turn; /* its ovnha_sync_failed_turn() */
+    bool gated;           /* its clients reach every database through a gate */
     struct resident_stream stream[OVNHA_DB_MAX];
     char tracked[OVNHA_DB_MAX][OVNHA_STREAM_SIZE]; /* the streams of `progress` */
     struct ovnha_progress progress[OVNHA_DB_MAX];
@@ -44,6 +46,7 @@ struct resident_lag {
     struct ovnha_lag db[OVNHA_DB_MAX];
     ovnha_msec stepped_at;
     ovnha_msec detached_ms; /* time served since the attachment ended */
+    bool is_inherited;      /* it may lack up to max_lag from the previous generation */
 };
 
 /* Another node's daemon.  Other modules get only const pointers to it. */
@@ -61,6 +64,7 @@ struct resident_peer {
     bool unwritable;                     /* for example, its disk is full */
     bool no_carrier;                     /* on the interface of the virtual IP */
     bool offered;                        /* its score lets Pacemaker promote it */
+    bool ranks_lagging; /* its version applies the wait after a power loss when lagging */
     struct resident_peer_beat beat;
     struct resident_lag lag;
 };
@@ -97,6 +101,11 @@ const char *ovnha_peers_withdrawn(const struct resident *r);
 bool ovnha_peers_awaits_better_node(const struct resident *r);
 /* Whether the peer's version sets `beat.ineligible`. */
 bool ovnha_peer_reports_eligibility(const struct resident_peer *peer);
+/* Whether no database of this node can acknowledge a write without a gate. */
+bool ovnha_peers_all_are_gated(const struct resident *r);
+/* Whether a client has written to a database without a gate since this node opened its
+ * generation.  Known only while a replica is provisional. */
+bool ovnha_peers_has_acknowledged(const struct resident *r);
 /* The time that Pacemaker may need to stop and start a peer's instance. */
 int ovnha_peers_recovery_ms(const struct resident *r);
 
@@ -155,8 +164,10 @@ void ovnha_resident_forget_streams(struct resident *r);
 
 /* Replication lag. */
 
-/* After a restart in place or a switchover, adds the replicas to `opened` as lagging. */
-void ovnha_resident_carry_replicas(struct resident *r, struct ovnha_repl_state *opened);
+/* Adds the in-sync nodes of the previous generation to `opened` as lagging.  `continues`:
+ * this node was active in that generation, and has measured their lag. */
+void ovnha_resident_carry_replicas(struct resident *r, bool continues,
+                                   struct ovnha_repl_state *opened);
 /* Makes a lagging node wait while a node with more writes may still be promoted.
  * Returns whether it has replaced the verdict. */
 bool ovnha_resident_defer_if_lagging(struct resident *r,

@@ -34,6 +34,10 @@ bool ovnha_sync_is_candidate(const struct resident *r);
 /* Whether nodes that lag or have lost power need not wait for this one. */
 bool ovnha_sync_is_ineligible(const struct resident *r);
 
+/* Nonzero if this node's last promotion failed, and no node has served since.  Each
+ * failure gets a higher number, and a node gives way to those with lower ones. */
+uint32_t ovnha_sync_failed_turn(const struct resident *r);
+
 /* Events. */
 
 /* Quorum or the place in the in-sync set was lost, however briefly.  A promotion then

@@ -4,6 +4,8 @@
 
 #include <string.h>
 
+#include "lag.h"
+
 /* The record does not show whether an earlier revision was committed, so that is
  * remembered.  A node that has joined again is forgotten. */
 void ovnha_awaited_update(struct ovnha_awaited *awaited,
@@ -50,7 +52,9 @@ bool ovnha_awaited_select(const struct ovnha_awaited *awaited,
                           bool strict, struct ovnha_gate_replica *replicas, size_t n)
 {
     const struct ovnha_members *sets[] = {&record->in_sync, &record->leaving};
-    bool hold = strict && record->in_sync.n < 2;
+    /* A lagging replica does not count: after a power loss, this node would outrank it.
+     */
+    bool hold = strict && !ovnha_repl_has_current_replica(record, self);
 
     for (size_t i = 0; i < n; i++) {
         replicas[i].awaited = replicas[i].joins ||

@@ -177,16 +177,29 @@ static bool has_current_replica(const struct ovnha_duty_facts *facts)
     return false;
 }
 
-/* Its attachment has ended, but it lacks less than max_lag.  In synchronous mode, clients
- * would have to wait for such a replica. */
+/* Its attachment has ended, but it lacks less than max_lag.
+ *
+ * In synchronous mode, clients wait for such a replica.  In strict mode they would wait
+ * without it too, so it stays until another replica can release them.  It has every write
+ * that a gate acknowledged only if it has kept its power. */
 static bool may_lag(const struct ovnha_duty_facts *facts,
                     const struct ovnha_partner *partner)
 {
     const struct ovnha_member *member =
         ovnha_members_find(&facts->record.in_sync, partner->node);
 
-    return member && !facts->synchronous && partner->present && partner->within_lag &&
-           !partner->leaves && strcmp(partner->attachment, member->attachment) != 0;
+    if (!member || !partner->present || !partner->within_lag || partner->leaves) {
+        return false;
+    }
+    return facts->synchronous
+               ? facts->strict && partner->unbroken && !is_current(facts, partner)
+               : strcmp(partner->attachment, member->attachment) != 0;
+}
+
+static bool is_provisional(const struct ovnha_duty_facts *facts,
+                           const struct ovnha_partner *partner)
+{
+    return partner->provisional && ovnha_repl_is_lagging(&facts->record, partner->node);
 }
 
 static bool begins_to_lag(const struct ovnha_duty_facts *facts,
@@ -375,6 +388,14 @@ struct ovnha_duty ovnha_next_duty(const struct ovnha_duty_facts *facts)
     if (facts->may_write && facts->quorate == OVNHA_NO && !facts->serve_without_quorum) {
         return duty(OVNHA_DUTY_STOP_SERVING, "", "");
     }
+    partner = find(facts, is_provisional);
+    if (partner && facts->quorate == OVNHA_YES &&
+        (facts->serving || facts->silent || facts->has_acknowledged)) {
+        struct ovnha_duty leave = duty(OVNHA_DUTY_LEAVE, partner->node, "");
+
+        leave.can_wait = leave.is_urgent = true;
+        return leave;
+    }
     if (!(facts->serving || facts->silent) || facts->quorate != OVNHA_YES) {
         return duty(OVNHA_DUTY_NOTHING, "", "");
     }
@@ -429,6 +450,17 @@ static void name_all(const struct ovnha_duty_facts *facts,
     }
 }
 
+/* All at once, because each revision is synced to disk. */
+static void leave_provisional(const struct ovnha_duty_facts *facts,
+                              struct ovnha_repl_state *fresh)
+{
+    for (size_t i = 0; i < facts->n_partners; i++) {
+        if (is_provisional(facts, facts->partner[i])) {
+            ovnha_repl_leave(fresh, facts->partner[i]->node);
+        }
+    }
+}
+
 bool ovnha_duty_fulfil(const struct ovnha_duty_facts *facts,
                        const struct ovnha_duty *duty, struct ovnha_repl_state *fresh)
 {
@@ -440,6 +472,7 @@ bool ovnha_duty_fulfil(const struct ovnha_duty_facts *facts,
     switch (duty->kind) {
     case OVNHA_DUTY_LEAVE:
         ovnha_repl_leave(fresh, duty->node);
+        leave_provisional(facts, fresh);
         return true;
     case OVNHA_DUTY_LAG:
         ovnha_repl_lag(fresh, duty->node);

@@ -23,7 +23,9 @@ struct ovnha_partner {
     bool late;                        /* it has not read the replication stream in time */
     bool slow;                        /* it is seconds behind, but may not be late yet */
     bool within_lag;                  /* its lag is known, and below max_lag */
-    struct ovnha_repl_state kept;     /* its record, as last reported */
+    bool unbroken;                    /* its host has kept its power */
+    bool provisional; /* it is lagging only in case this node's promotion fails */
+    struct ovnha_repl_state kept; /* its record, as last reported */
 };
 
 /* What the gates report about a replica in synchronous mode (awaited.h). */
@@ -36,12 +38,14 @@ enum ovnha_gate_standing {
 struct ovnha_duty_facts {
     char self[OVNHA_NODE_SIZE];
     char id[OVNHA_UUID_SIZE];
-    bool serving;   /* this node serves the record's generation */
-    bool silent;    /* it was serving, but one server does not respond */
-    bool may_write; /* it is promoted, and a server may be writable */
+    bool serving;          /* this node serves the record's generation */
+    bool silent;           /* it was serving, but one server does not respond */
+    bool may_write;        /* it is promoted, and a server may be writable */
+    bool has_acknowledged; /* without a gate, although its promotion is incomplete */
     enum ovnha_tristate quorate;
     bool serve_without_quorum; /* no-quorum-policy=freeze, or unmanaged */
     bool synchronous;          /* a database is synchronous */
+    bool strict;               /* ... and its clients wait until a replica is in sync */
     enum ovnha_gate_standing standing[OVNHA_NODES_MAX]; /* of each partner, if so */
     struct ovnha_voters configured; /* all nodes: the voters in format 1 */
     struct ovnha_voters candidates; /* those that can run the resource */
@@ -68,7 +72,8 @@ struct ovnha_duty {
     enum ovnha_duty_kind kind;
     char node[OVNHA_NODE_SIZE];
     char attachment[OVNHA_UUID_SIZE];
-    bool can_wait; /* no acknowledged write depends on when the CIB gets it */
+    bool can_wait;  /* no acknowledged write depends on when the CIB gets it */
+    bool is_urgent; /* it depends on no report, and clients may be waiting for it */
 };
 
 struct ovnha_duty ovnha_next_duty(const struct ovnha_duty_facts *facts);

@@ -24,6 +24,27 @@ bool ovnha_lag_same_id(const char *a, const char *b)
     return a[0] && strncmp(without_prefix(a), without_prefix(b), ID_LENGTH) == 0;
 }
 
+bool ovnha_repl_is_rival(const struct ovnha_repl_state *record, const char *self,
+                         const char *node)
+{
+    return strcmp(node, self) != 0 &&
+           (ovnha_repl_is_current(record, node) ||
+            (ovnha_repl_is_lagging(record, node) && ovnha_repl_is_lagging(record, self)));
+}
+
+bool ovnha_repl_has_current_replica(const struct ovnha_repl_state *record,
+                                    const char *self)
+{
+    for (size_t i = 0; i < record->in_sync.n; i++) {
+        const struct ovnha_member *entry = &record->in_sync.member[i];
+
+        if (!ovnha_entry_lags(entry) && strcmp(entry->node, self) != 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void put_lagging(struct ovnha_repl_state *record, struct ovnha_member entry,
                         const char *parent)
 {

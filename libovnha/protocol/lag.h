@@ -14,7 +14,7 @@
  * entry.  The entry is a prefix character and the first 35 characters of a UUID:
  *
  *   ~TOKEN       the token of the attachment that has ended;
- *   ^GENERATION  for the former active of a switchover, which has no token.
+ *   ^GENERATION  for the former active node, which has no token.
  *
  * No token ever equals such an entry.  Versions up to 0.2.0 therefore never promote a
  * lagging replica, and remove it from the record when they are the active. */
@@ -49,6 +49,15 @@ static inline bool ovnha_repl_is_lagging(const struct ovnha_repl_state *record,
 
     return entry && ovnha_entry_lags(entry);
 }
+
+/* Whether `self` waits for `node` after a power loss.  A lagging node may lack more than
+ * a power loss takes, so only another lagging node waits for it. */
+bool ovnha_repl_is_rival(const struct ovnha_repl_state *record, const char *self,
+                         const char *node);
+
+/* Whether a node other than `self` is in the in-sync set and not lagging. */
+bool ovnha_repl_has_current_replica(const struct ovnha_repl_state *record,
+                                    const char *self);
 
 /* Whether two tokens or entries stand for the same UUID.  False for "". */
 bool ovnha_lag_same_id(const char *a, const char *b);

@@ -376,12 +376,12 @@ static int integrity(const struct ovnha_node_report *report)
 }
 
 /* Whether `node` may have writes that a power loss took from this node, and may become
- * promotable.  Without a report, both are unknown.  A lagging node lacks more. */
+ * promotable.  Without a report, both are unknown. */
 static bool may_have_more(const struct evaluation *e, const char *node)
 {
     const struct ovnha_node_report *report = find_report(e->facts, node);
 
-    if (strcmp(node, e->facts->self) == 0 || !ovnha_repl_is_current(e->newest, node) ||
+    if (!ovnha_repl_is_rival(e->newest, e->facts->self, node) ||
         !ovnha_voters_find(&e->facts->online, node)) {
         return false;
     }
@@ -808,4 +808,14 @@ enum ovnha_reason ovnha_promotion_decide(const struct ovnha_promotion_facts *fac
     /* A replica that has reloaded every database has more data. */
     verdict->preferred = verdict->preferred && !is_behind;
     return code;
+}
+
+bool ovnha_promotion_is_ruled_out(const struct ovnha_promotion_facts *facts)
+{
+    struct ovnha_promotion_facts own = *facts;
+    struct ovnha_candidacy_verdict verdict;
+
+    own.lagging_is_offered = true;
+    (void)ovnha_promotion_decide(&own, &verdict);
+    return verdict.candidacy == OVNHA_MAY_NOT;
 }

@@ -73,6 +73,10 @@ struct ovnha_promotion_facts {
 enum ovnha_reason ovnha_promotion_decide(const struct ovnha_promotion_facts *facts,
                                          struct ovnha_candidacy_verdict *verdict);
 
+/* Whether no report of another node can make this one promotable.  The verdict of such a
+ * node may still be to wait, so that it names the nodes that the cluster needs. */
+bool ovnha_promotion_is_ruled_out(const struct ovnha_promotion_facts *facts);
+
 /* Whether the newest record lists this node as in sync, but the node does not have the
  * voter ID or the databases to which that refers, as after a boot without its volume. */
 bool ovnha_promotion_is_unverified(const struct ovnha_promotion_facts *facts);

@@ -60,6 +60,24 @@ static bool delays_clients(const struct ovnha_standing_facts *facts,
     return false;
 }
 
+/* Strict mode keeps the last replica although it has failed. */
+static bool has_working_replica(const struct ovnha_standing_facts *facts)
+{
+    for (size_t p = 0; p < facts->n_replicas; p++) {
+        bool works = facts->in_sync[p];
+
+        for (size_t g = 0; g < facts->n_gates; g++) {
+            const struct ovnha_session_facts *session = &facts->gate[g].session[p];
+
+            works = works && session->is_open && session->late_ms < DEBT_MAX_MS;
+        }
+        if (works) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void update_slowness(const struct ovnha_standing_facts *facts,
                             struct ovnha_replica_standing *replicas, size_t p)
 {
@@ -68,7 +86,7 @@ static void update_slowness(const struct ovnha_standing_facts *facts,
     const ovnha_msec passed = elapsed < PROMPT_MS ? elapsed : PROMPT_MS;
 
     replica->debt_ms += delays_clients(facts, replicas, p) ? passed : -(passed + 1) / 2;
-    if (facts->n_in_sync < 2) {
+    if (facts->n_in_sync < 2 || (facts->strict && !has_working_replica(facts))) {
         /* A slow replica is better than none. */
         replica->debt_ms = 0;
     }

@@ -157,6 +157,12 @@ static void open_generation(const struct ovnha_facts *facts, bool dead_only,
 
 void ovnha_convert_to_active(const struct ovnha_facts *facts, struct ovnha_plan *plan)
 {
+    if (ovnha_facts_guarded(facts) && facts->action == OVNHA_PROMOTE &&
+        facts->memory.role == OVNHA_ROLE_ACTIVE) {
+        /* Otherwise it would count as serving, and remove its replicas, even if a later
+         * step fails. */
+        plan_remember(plan, OVNHA_ROLE_BACKUP, "");
+    }
     ovnha_convert_close(facts, plan);
     if (ovnha_facts_guarded(facts)) {
         /* What the record is asked about it is still true when it turns writable. */

@@ -30,8 +30,9 @@
 
 /* What a database holds. */
 struct copy {
-    unsigned version; /* no two contents have the same */
-    json_t *keys;     /* ovnha's own */
+    unsigned version;        /* no two contents have the same */
+    unsigned client_version; /* the last version that a client made */
+    json_t *keys;            /* ovnha's own */
     bool write[WRITES_MAX];
 };
 
@@ -117,8 +118,9 @@ struct host {
     bool lacks_processes;    /* none can be started */
     bool has_other_files;    /* than its helper has noted */
     bool has_lost_worker;
-    bool is_old;  /* its helper says what version 0.1.0 says */
-    int protocol; /* ... or speaks another one; 0: it does not */
+    const struct ovnha_step *failing_step; /* each step of this kind and database fails */
+    bool is_old;                           /* its helper says what version 0.1.0 says */
+    int protocol;                          /* ... or speaks another one; 0: it does not */
     pid_t pid[DATABASES];
     unsigned session[DATABASES]; /* counts those of a replica, and ... */
     pid_t source[DATABASES];     /* ... with whom the last one is */
@@ -189,6 +191,7 @@ void restore_files(struct host *host);
 void replicate(void);
 bool accepts_writes(const struct host *host);
 void write_row(struct host *host, int n); /* into each database */
+extern bool clients_skip_southbound;      /* the active node sees no write there */
 pid_t new_pid(void);
 
 /* northd.c: it dies, or says nothing for so long. */

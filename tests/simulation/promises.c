@@ -231,10 +231,13 @@ static void watch_knowledge(const struct host *active)
     }
 }
 
-/* The gate waits until the removal of a replica can be recorded. */
+/* The gate waits until the removal of a replica can be recorded.  In strict mode, it
+ * waits for the last replica unless clients also write to the asynchronous database. */
 static bool is_holding(const struct host *host)
 {
-    return host->gate.pid && !host->gate.is_open;
+    return host->gate.pid &&
+           (!host->gate.is_open || (synchronous_mode == STRICTLY_SYNCHRONOUS &&
+                                    clients_skip_southbound && host->gate.n_held > 0));
 }
 
 static void watch_writes(const struct host *host, size_t *n_writable)
@@ -408,7 +411,7 @@ void begin(size_t n, unsigned seed)
     n_written = 0;
     memset(kept, 0, sizeof kept);
     memset(attempted, 0, sizeof attempted);
-    clients_rest = false;
+    clients_rest = clients_skip_southbound = false;
     later(NULL, WRITE_MS, write_all, NULL);
 }
 

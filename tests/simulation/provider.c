@@ -132,9 +132,9 @@ static void deliver(void *aux)
 /* What version 0.1.0 does not know, it does not say. */
 static void leave_out_news(json_t *json)
 {
-    static const char *const news[] = {"candidate",  "version",   "unreadable",
-                                       "member",     "leaving",   "offered",
-                                       "unwritable", "kept-power"};
+    static const char *const news[] = {"candidate",  "version",    "unreadable",
+                                       "member",     "leaving",    "offered",
+                                       "unwritable", "kept-power", "ranks-lagging"};
 
     for (size_t i = 0; i < sizeof news / sizeof news[0]; i++) {
         json_object_del(json, news[i]);

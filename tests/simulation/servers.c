@@ -45,7 +45,7 @@
 #define COPIES (n_hosts * DATABASES)
 
 uint64_t database_bytes;
-bool has_lost_link;
+bool has_lost_link, clients_skip_southbound;
 
 static pid_t last_pid = FIRST_PID;
 static unsigned last_version;
@@ -226,9 +226,12 @@ bool accepts_writes(const struct host *host)
 void write_row(struct host *host, int n)
 {
     written_at[n] = ovnha_now();
-    for (size_t i = 0; i < DATABASES; i++) {
+    for (size_t i = 0; i < (clients_skip_southbound ? 1 : DATABASES); i++) {
         host->copy[i].write[n] = true;
-        host->copy[i].version = ++last_version;
+        host->copy[i].version = host->copy[i].client_version = ++last_version;
+    }
+    for (size_t h = 0; h < n_hosts && clients_skip_southbound; h++) {
+        hosts[h].copy[1].write[n] = true; /* no host can lack it */
     }
     hold_reply(host, n);
 }
@@ -569,7 +572,12 @@ void ovnha_execute_at_once(struct execution *x, step_function *function,
     (void)function;
     here->world.memory = x->memory;
     for (size_t i = 0; i < n; i++) {
-        prepare(x, &steps[i]);
+        if (here->failing_step && here->failing_step->kind == steps[i].kind &&
+            here->failing_step->db == steps[i].db) {
+            run.fail_at = (int)i;
+        } else {
+            prepare(x, &steps[i]);
+        }
     }
     model_steps(steps, n, &run, outcomes);
     begin_northd(here, northd);
@@ -699,6 +707,15 @@ MOCK(bool, ovnha_worker_end, const struct ovnha_worker *worker, int ms)
 uint64_t ovnha_file_stamp(const char *path)
 {
     return here->copy[strstr(path, "ovnsb") != NULL].version;
+}
+
+uint64_t ovnha_client_stamp(struct ovnha_client_stamp *stamp, const char *path,
+                            const struct ovnha_database *database, const char *resource)
+{
+    (void)stamp;
+    (void)database;
+    (void)resource;
+    return here->copy[strstr(path, "ovnsb") != NULL].client_version + 1;
 }
 
 MOCK(uint64_t, ovnha_database_file_size, const char *path)

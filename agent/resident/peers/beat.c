@@ -221,14 +221,16 @@ static void check_absent_active(struct resident *r)
     }
 }
 
-/* The replica counts on from the lag that the active reported last. */
+/* The replica counts on from the lag that the active reported last.  Gates acknowledge
+ * nothing without a replica that the record lists, even while no daemon runs. */
 static void count_own_beat(struct resident *r)
 {
     const struct resident_peer *active =
         ovnha_resident_peer(r, ovnha_sync_record(r)->active);
     const bool active_is_serving = active &&
                                    ovnha_resident_is_cluster_member(r, active->nodeid) &&
-                                   (active->beat.serves || active->beat.measures);
+                                   (active->beat.serves || active->beat.measures) &&
+                                   !active->beat.gated;
 
     ovnha_withdrawal_count(&r->peers->beat.withdrawal, &ovnha_sync_record(r)->in_sync,
                            ovnha_instance_node(r), ovnha_instance_attachment(r),
@@ -333,11 +335,13 @@ static bool a_replica_keeps_up(const struct resident *r)
     return false;
 }
 
-/* A large max_lag must not let Pacemaker choose a stalled replica over a better one. */
+/* A large max_lag must not let Pacemaker choose a stalled replica over a better one.  In
+ * strict mode, the unread part of a gated stream contains no acknowledged write. */
 static void note_lateness(const struct resident *r, struct resident_peer *peer)
 {
     const ovnha_msec ms = behind_ms(r, peer);
-    const bool late = ms >= ovnha_resident_stall_limit(r) ||
+    const bool is_held = ovnha_peers_is_strict(r) && peer->state.within_lag;
+    const bool late = (ms >= ovnha_resident_stall_limit(r) && !is_held) ||
                       (ms >= OVNHA_PROGRESS_LIMIT_MS && a_replica_keeps_up(r));
 
     if (late != peer->state.late) {
@@ -403,11 +407,13 @@ static json_t *late_to_json(const struct resident *r)
 
 static json_t *beat_to_json(const struct resident *r)
 {
-    return json_pack("{s:{s:I,s:b,s:o,s:o,s:o,s:b}}", "beat", "at",
+    return json_pack("{s:{s:I,s:b,s:o,s:o,s:o,s:b,s:I,s:b}}", "beat", "at",
                      (json_int_t)ovnha_now(), "serves", ovnha_resident_may_acknowledge(r),
                      "streams", streams_to_json(r), "late", late_to_json(r), "lag",
                      ovnha_resident_lag_to_json(r), "ineligible",
-                     ovnha_sync_is_ineligible(r));
+                     ovnha_sync_is_ineligible(r), "failed",
+                     (json_int_t)ovnha_sync_failed_turn(r), "gated",
+                     ovnha_peers_all_are_gated(r));
 }
 
 /* Without it, replicas would assume that a dead container's servers still acknowledge
@@ -434,6 +440,7 @@ static bool has_lag_to_tell(const struct resident *r)
 void ovnha_resident_tell_beat(struct resident *r)
 {
     r->peers->beat.told_lag = has_lag_to_tell(r);
+    r->peers->beat.told_failed = ovnha_sync_failed_turn(r);
     r->peers->beat.told_serving = ovnha_resident_may_acknowledge(r);
     r->cluster->ops->group_try_send(r->peers->group, beat_to_json(r));
 }
@@ -461,6 +468,7 @@ void ovnha_resident_beat(struct resident *r)
         take_sample(r);
         ovnha_resident_tell_beat(r);
     } else if (r->peers->beat.told_serving != ovnha_resident_may_acknowledge(r) ||
+               r->peers->beat.told_failed != ovnha_sync_failed_turn(r) ||
                r->peers->beat.told_lag != has_lag_to_tell(r)) {
         ovnha_resident_tell_beat(r);
     }
@@ -538,6 +546,8 @@ bool ovnha_resident_hear_beat(struct resident *r, uint32_t nodeid, json_t *messa
             peer->beat.measures = lag != NULL;
             peer->beat.lag_ms = json_integer_value(lag);
             peer->beat.ineligible = json_is_true(json_object_get(beat, "ineligible"));
+            peer->beat.failed_turn = (uint32_t)json_integer_value(json_object_get(beat, "failed"));
+            peer->beat.gated = json_is_true(json_object_get(beat, "gated"));
             if (take_streams(peer, streams) && ovnha_synchronous_is_on(r)) {
                 ovnha_resident_wake(r);
             }

@@ -16,8 +16,8 @@
 
 struct told {
     int protocol, serving, stopped, unbroken, candidate, looked, populated, leaving;
-    int unwritable, offered, kept_power;
     bool no_carrier;
+    int unwritable, offered, kept_power, ranks_lagging;
     const char *node, *record, *content, *attachment, *confirmed, *barrier, *barrier_seen;
     const char *completed, *version, *unreadable, *member;
     json_t *tails;
@@ -37,10 +37,11 @@ static bool read_told(json_t *message, struct told *told)
     told->no_carrier = json_is_true(json_object_get(message, "no-carrier"));
     told->offered = false;
     told->kept_power = false;
+    told->ranks_lagging = false;
     return json_unpack(
                message,
                "{s:i,s:s,s:s,s:b,s:b,s:b,s?b,s:b,s:b,s:s,s:s,s:s,s:s,s:s,s:o,s:s,s?s,s?s,s?s,"
-               "s?b,s?b,s?b,s?b}",
+               "s?b,s?b,s?b,s?b,s?b}",
                "protocol", &told->protocol, "node", &told->node, "record", &told->record,
                "serving", &told->serving, "stopped", &told->stopped, "unbroken",
                &told->unbroken, "candidate", &told->candidate, "looked", &told->looked,
@@ -50,7 +51,7 @@ static bool read_told(json_t *message, struct told *told)
                "completed", &told->completed, "version", &told->version, "unreadable",
                &told->unreadable, "member", &told->member, "leaving", &told->leaving,
                "unwritable", &told->unwritable, "offered", &told->offered, "kept-power",
-               &told->kept_power) == 0 &&
+               &told->kept_power, "ranks-lagging", &told->ranks_lagging) == 0 &&
            told->protocol == RESIDENT_PROTOCOL;
 }
 
@@ -84,7 +85,8 @@ static void take_in(struct resident_peer *peer, const struct told *told,
     peer->offered = told->offered;
     peer->looked = told->looked;
     peer->report.populated = told->populated;
-    peer->report.unbroken = told->unbroken;
+    peer->ranks_lagging = told->ranks_lagging;
+    peer->report.unbroken = peer->state.unbroken = told->unbroken;
     peer->report.kept_power = told->kept_power;
     peer->report.candidate = told->candidate;
     ovnha_text_copy(peer->report.content, sizeof peer->report.content, told->content);

@@ -17,7 +17,7 @@
 #include <ovnha/text.h>
 
 #include "agent/host/database/database_file.h"
-#include "agent/host/database/file_stamp.h"
+#include "agent/host/service/gate_process.h"
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
@@ -50,7 +50,33 @@ ovnha_msec ovnha_resident_stall_limit(const struct resident *r)
 
 static uint64_t stamp(const struct resident *r, size_t i)
 {
-    return ovnha_file_stamp(ovnha_storage_file(r, i));
+    const struct ovnha_settings *settings = ovnha_instance_settings(r);
+
+    return ovnha_client_stamp(&r->peers->stamp[i], ovnha_storage_file(r, i),
+                              settings->db[i].database, settings->resource);
+}
+
+/* A server that was not restarted for synchronous mode still has its own port. */
+static bool is_gated(const struct resident *r, size_t i)
+{
+    return ovnha_params_is_synchronous(&r->context->params, i) &&
+           (!ovnha_instance_facts(r)->server[i].clients_open ||
+            ovnha_gate_is_wanted(r->context, i));
+}
+
+bool ovnha_peers_all_are_gated(const struct resident *r)
+{
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        if (!is_gated(r, i)) {
+            return false;
+        }
+    }
+    return ovnha_synchronous_is_on(r);
+}
+
+bool ovnha_peers_is_strict(const struct resident *r)
+{
+    return ovnha_synchronous_is_on(r) && r->context->params.synchronous_strict;
 }
 
 /* From the opening of a generation until the role is given up, restarts included. */
@@ -66,14 +92,16 @@ static bool is_measuring(const struct resident *r)
             ovnha_resident_phase(r) == RESIDENT_PROMOTING);
 }
 
+/* A replica that the record lists has every acknowledged write of a gated database.  One
+ * with an inherited lag reaches the limit with the first write that it lacks. */
 static ovnha_msec largest_lag(const struct resident *r, const struct resident_peer *peer)
 {
     ovnha_msec ms = 0;
 
     for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
-        ms = peer->lag.db[i].ms > ms ? peer->lag.db[i].ms : ms;
+        ms = peer->lag.db[i].ms > ms && !is_gated(r, i) ? peer->lag.db[i].ms : ms;
     }
-    return ms;
+    return ms > 0 && peer->lag.is_inherited ? ms + ovnha_resident_stall_limit(r) : ms;
 }
 
 static ovnha_msec time_for_size(const struct resident *r, unsigned ms_per_mb)
@@ -105,6 +133,13 @@ static bool is_within_limit(const struct resident *r, const struct resident_peer
 {
     const int max_lag = r->context->params.max_lag_ms;
 
+    if (ovnha_peers_is_strict(r)) {
+        const ovnha_msec lag = largest_lag(r, peer);
+
+        return peer->ranks_lagging &&
+               (ovnha_peers_all_are_gated(r) ||
+                (peer->lag.entry[0] && (lag == 0 || lag < max_lag)));
+    }
     if (!peer->lag.entry[0] || !supports_lag(peer) || largest_lag(r, peer) >= max_lag) {
         return false;
     }
@@ -173,6 +208,9 @@ static void measure(const struct resident *r, struct resident_peer *peer, bool i
     const struct ovnha_member *entry =
         ovnha_members_find(&ovnha_sync_record(r)->in_sync, peer->state.node);
 
+    peer->state.provisional =
+        peer->state.provisional && entry && ovnha_entry_lags(entry) &&
+        strcmp(ovnha_sync_record(r)->active, ovnha_instance_node(r)) == 0;
     if (!entry || !peer->state.present || !is_measuring(r)) {
         peer->lag.entry[0] = '\0';
         return;
@@ -251,31 +289,88 @@ static bool completed_switchover(const struct resident *r,
             strcmp(peer->completed, ovnha_roles_completed(r)) == 0);
 }
 
-void ovnha_resident_carry_replicas(struct resident *r, struct ovnha_repl_state *opened)
+/* As during a restart in place of another database. */
+static bool acknowledges_without_gate(const struct resident *r)
+{
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        if (ovnha_instance_facts(r)->server[i].clients_open && !is_gated(r, i)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Until this node serves, every node that could be promoted before still can.  Those
+ * whose lag is unknown, or for which clients would wait needlessly, are provisional.
+ *
+ * Earlier versions would let a lagging node that lost power win over one that did not, so
+ * they stay only under the rules that they know. */
+static void carry(struct resident *r, struct resident_peer *peer, bool continues,
+                  struct ovnha_repl_state *opened)
 {
     const struct ovnha_repl_state *parent = ovnha_roles_promotion(r);
-    const bool restarts = ovnha_resident_is_restarting(r);
+    const struct ovnha_member *entry =
+        ovnha_members_find(&parent->in_sync, peer->state.node);
+    const bool is_running = peer->state.present && !peer->state.leaves;
+    const bool is_known =
+        entry && is_running && supports_lag(peer) &&
+        (continues ? survives_restart(r, peer, entry) : completed_switchover(r, peer));
+    const bool stays = ovnha_synchronous_is_on(r)
+                           ? ovnha_peers_is_strict(r) && peer->ranks_lagging &&
+                                 is_running && peer->state.unbroken
+                           : is_known && r->context->params.max_lag_ms > 0;
 
-    if (ovnha_synchronous_is_on(r)) {
-        return; /* clients would wait for a lagging replica */
+    peer->state.provisional = false;
+    if (!entry || !(peer->ranks_lagging || stays) ||
+        (!is_known && acknowledges_without_gate(r))) {
+        peer->lag.entry[0] = '\0';
+        return;
     }
-    for (size_t i = 0; i < r->peers->n_peers && r->context->params.max_lag_ms > 0; i++) {
-        struct resident_peer *peer = &r->peers->peer[i];
-        const struct ovnha_member *entry =
-            ovnha_members_find(&parent->in_sync, peer->state.node);
+    ovnha_repl_carry(opened, entry, parent->generation.uuid);
+    peer->state.provisional = !stays;
+    if (!is_known || !continues) {
+        begin(r, peer, ovnha_members_find(&opened->in_sync, entry->node)->attachment,
+              true);
+        peer->lag.is_inherited = !is_known;
+    }
+}
 
-        if (!entry || !peer->state.present || peer->state.leaves || !supports_lag(peer) ||
-            !(restarts ? survives_restart(r, peer, entry)
-                       : completed_switchover(r, peer))) {
-            peer->lag.entry[0] = '\0';
-            continue;
-        }
-        ovnha_repl_carry(opened, entry, parent->generation.uuid);
-        if (!restarts) {
-            begin(r, peer, ovnha_members_find(&opened->in_sync, entry->node)->attachment,
-                  true);
+void ovnha_resident_carry_replicas(struct resident *r, bool continues,
+                                   struct ovnha_repl_state *opened)
+{
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        r->peers->opened_stamp[i] = stamp(r, i);
+    }
+    for (size_t i = 0; i < r->peers->n_peers; i++) {
+        carry(r, &r->peers->peer[i], continues, opened);
+    }
+}
+
+static bool has_provisional_replica(const struct resident *r)
+{
+    for (size_t i = 0; i < r->peers->n_peers; i++) {
+        if (r->peers->peer[i].state.provisional) {
+            return true;
         }
     }
+    return false;
+}
+
+/* A revision would cancel a promotion that still waits for its voters. */
+bool ovnha_peers_has_acknowledged(const struct resident *r)
+{
+    const struct ovnha_repl_state *record = ovnha_sync_record(r);
+
+    if (!has_provisional_replica(r) || ovnha_roles_promotion_pending(r) ||
+        record->attempt_node[0] || strcmp(record->active, ovnha_instance_node(r)) != 0) {
+        return false;
+    }
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        if (!is_gated(r, i) && stamp(r, i) != r->peers->opened_stamp[i]) {
+            return true;
+        }
+    }
+    return false;
 }
 
 /*
@@ -297,7 +392,8 @@ static bool has_active(const struct resident *r)
 }
 
 /* A node that is in sync, is a cluster member and has not reported that it cannot be
- * promoted; NULL if there is none.  Its daemon need not run. */
+ * promoted or that its promotion failed; NULL if there is none.  Its daemon need not run.
+ */
 static const char *find_better_node(const struct resident *r, bool *is_candidate)
 {
     const char *better = NULL;
@@ -309,7 +405,8 @@ static const char *find_better_node(const struct resident *r, bool *is_candidate
 
         if (ovnha_repl_is_current(ovnha_sync_record(r), node->name) &&
             ovnha_resident_is_cluster_member(r, node->id) &&
-            !(present && peer->beat.ineligible)) {
+            !(present && peer->beat.ineligible) &&
+            !(peer && peer->beat.failed_turn > 0)) {
             better = node->name;
             *is_candidate = present && peer->report.candidate;
         }

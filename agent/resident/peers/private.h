@@ -5,15 +5,17 @@
 #include "libovnha/protocol/withdrawal.h"
 
 #include "agent/resident/peers.h"
+#include "client_stamp.h"
 
 /* Only the files in this directory, and tests, include this header. */
 
 struct resident_beat {
-    ovnha_msec due;    /* of the next heartbeat */
-    bool told_serving; /* in the last heartbeat */
-    bool told_lag;     /* the last heartbeat reported a replica's lag */
-    bool sampled;      /* the last sample succeeded */
-    bool sessionless;  /* and a server had no connection, despite its sync-status */
+    ovnha_msec due;       /* of the next heartbeat */
+    bool told_serving;    /* in the last heartbeat */
+    bool told_lag;        /* the last heartbeat reported a replica's lag */
+    uint32_t told_failed; /* ovnha_sync_failed_turn() in the last heartbeat */
+    bool sampled;         /* the last sample succeeded */
+    bool sessionless;     /* and a server had no connection, despite its sync-status */
     struct resident_stream sample[OVNHA_DB_MAX];
     struct resident_stream stream[OVNHA_DB_MAX]; /* the last valid sample */
     bool was_member;                             /* of the in-sync set */
@@ -36,6 +38,8 @@ struct resident_peers {
     struct resident_peer peer[OVNHA_NODES_MAX];
     struct resident_beat beat;
     struct resident_deferral deferral;
+    struct ovnha_client_stamp stamp[OVNHA_DB_MAX];
+    uint64_t opened_stamp[OVNHA_DB_MAX]; /* when this node last opened a generation */
 };
 
 /* Finds or adds an entry.  Returns NULL if the table is full. */
@@ -47,6 +51,8 @@ void ovnha_resident_lose(struct resident *r, uint32_t nodeid);
 bool ovnha_resident_hear_beat(struct resident *r, uint32_t nodeid, json_t *message);
 /* max_lag, or the smallest lag that heartbeats can measure. */
 ovnha_msec ovnha_resident_stall_limit(const struct resident *r);
+/* Whether the gates hold their clients while no replica is in sync. */
+bool ovnha_peers_is_strict(const struct resident *r);
 /* Call on every turn.  Sets each peer's `within_lag`. */
 void ovnha_resident_measure_lag(struct resident *r, bool is_beat);
 /* {NODE: MS} for the replicas that are measured. */

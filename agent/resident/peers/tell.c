@@ -22,7 +22,7 @@ void ovnha_resident_tell(struct resident *r)
     char *record = ovnha_repl_format(ovnha_sync_record(r));
     json_t *message = json_pack(
         "{s:i,s:s,s:s,s:b,s:b,s:b,s:b,s:b,s:b,s:s,s:s,s:s,s:s,s:s,s:o,s:s,s:s,s:s,s:s,s:b,"
-        "s:b,s:b,s:b}",
+        "s:b,s:b,s:b,s:b}",
         "protocol", RESIDENT_PROTOCOL, "node", ovnha_instance_node(r), "record", record,
         "serving", serving, "stopped", ovnha_core_has_stopped(r), "unbroken",
         ovnha_sync_is_unbroken(r), "candidate", ovnha_sync_is_candidate(r), "looked",
@@ -37,7 +37,7 @@ void ovnha_resident_tell(struct resident *r)
         ovnha_core_is_leaving(r), "offered",
         ovnha_pacemaker_score_known(r) && ovnha_pacemaker_score(r) > OVNHA_SCORE_NEVER,
         "unwritable", *ovnha_resident_write_trouble(r) != '\0', "kept-power",
-        ovnha_sync_has_kept_power(r));
+        ovnha_sync_has_kept_power(r), "ranks-lagging", true);
 
     json_object_set_new(message, "no-carrier",
                         json_boolean(ovnha_pacemaker_doubts_carrier(r)));

@@ -40,8 +40,9 @@ struct resident_resume {
 
 struct resident_roles {
     struct ovnha_repl_state promotion;
-    struct ovnha_request *promoting; /* answered when enough voters store `promotion` */
-    ovnha_msec attempt_since;        /* an attempt has been stale since then; or 0 */
+    struct ovnha_request *promoting;  /* answered when enough voters store `promotion` */
+    ovnha_msec attempt_since;         /* an attempt has been stale since then; or 0 */
+    char outbidding[OVNHA_UUID_SIZE]; /* this node's attempt that replaces a stale one */
     struct resident_handover handover;
     struct resident_restart restart;
     struct resident_resume resume;

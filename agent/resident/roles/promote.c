@@ -137,6 +137,17 @@ static bool something_else_is_shared(const struct resident *r)
            ovnha_repl_compare(&r->roles->promotion, ovnha_sync_shared(r)) <= 0;
 }
 
+/* After a restore, a replica is promotable only when it has all of the restored data. */
+static void carry_replicas(struct resident *r, struct ovnha_repl_state *opened)
+{
+    const bool continues = ovnha_resident_is_restarting(r) ||
+                           strcmp(r->roles->outbidding, opened->generation.uuid) == 0;
+
+    if (continues || ovnha_resident_is_promoting(r)) {
+        ovnha_resident_carry_replicas(r, continues, opened);
+    }
+}
+
 /* From the very record that the attempt was: any later one may have been made without
  * what this copy holds. */
 void ovnha_resident_open(struct resident *r, struct ovnha_request *request)
@@ -172,7 +183,7 @@ void ovnha_resident_open(struct resident *r, struct ovnha_request *request)
     ovnha_repl_open(&fresh);
     /* A new generation starts with only its active node in sync. */
     assert(fresh.in_sync.n == 1 && ovnha_members_find(&fresh.in_sync, fresh.active));
-    ovnha_resident_carry_replicas(r, &fresh);
+    carry_replicas(r, &fresh);
     if (fresh.in_sync.n > 1) {
         /* They must be able to withdraw if this daemon stops right after the record. */
         ovnha_resident_tell_beat(r);

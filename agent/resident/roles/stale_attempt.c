@@ -8,6 +8,8 @@
 
 #include <qb/qblog.h>
 
+#include <ovnha/text.h>
+
 #include "agent/resident/core.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
@@ -36,6 +38,8 @@ static void attempted(bool refused, const char *text, void *aux)
     struct ovnha_request *request = may_open ? ovnha_request_new(opened, r) : NULL;
 
     if (request) {
+        ovnha_text_copy(r->roles->outbidding, sizeof r->roles->outbidding,
+                        r->roles->promotion.attempt.uuid);
         ovnha_role_history_expect(r, r->roles->promotion.attempt.uuid,
                                   OVNHA_CAUSE_ABANDONED_ATTEMPT);
         ovnha_resident_renew_open(r, request);

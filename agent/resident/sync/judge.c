@@ -27,11 +27,13 @@ void ovnha_resident_duty_facts(const struct resident *r, struct ovnha_duty_facts
     facts->serving = ovnha_resident_is_serving(r);
     facts->silent = ovnha_resident_is_silent(r);
     facts->may_write = ovnha_resident_may_write(r);
+    facts->has_acknowledged = ovnha_peers_has_acknowledged(r);
     facts->quorate = ovnha_resident_quorum(r);
     facts->serve_without_quorum =
         strcmp(ovnha_membership_no_quorum_policy(r), "freeze") == 0 ||
         ovnha_membership_is_unmanaged(r);
     facts->synchronous = ovnha_synchronous_is_on(r);
+    facts->strict = facts->synchronous && r->context->params.synchronous_strict;
     ovnha_resident_all_nodes(r, &facts->configured);
     ovnha_resident_candidates(r, &facts->candidates);
     facts->record = r->sync->record;
@@ -145,6 +147,7 @@ void ovnha_resident_live_through(struct resident *r)
     const struct ovnha_member *member =
         ovnha_members_find(&r->sync->record.in_sync, ovnha_instance_node(r));
 
+    ovnha_sync_watch_promotion(r);
     /* The active node may list this replica as in sync before this daemon learns that. */
     if (ovnha_instance_is_confirmed(r)) {
         ovnha_resident_set_unbroken(r, true);
@@ -229,7 +232,8 @@ void ovnha_resident_judge(struct resident *r)
     }
     r->sync->needs_restart = has_mismatch(r);
     explain_files(r, &verdict);
-    if (ovnha_resident_defer_if_lagging(r, &verdict)) {
+    if (ovnha_resident_defer_if_lagging(r, &verdict) ||
+        ovnha_sync_yield_after_failure(r, &verdict)) {
         r->sync->reason = OVNHA_REASON_AWAITS_NODES;
     }
     ovnha_resident_note_awaited(r, &verdict);

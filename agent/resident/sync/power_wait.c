@@ -34,6 +34,17 @@ static void list_online(const struct resident *r, struct ovnha_voters *online)
     }
 }
 
+/* Earlier versions report this only while they are not lagging, or not at all. */
+static bool is_ineligible(const struct resident *r, const struct resident_peer *peer)
+{
+    if (!peer->ranks_lagging &&
+        ovnha_repl_is_lagging(&r->sync->record, peer->state.node)) {
+        return !peer->offered;
+    }
+    return ovnha_peer_reports_eligibility(peer) ? peer->beat.ineligible
+                                                : r->sync->reports_overdue;
+}
+
 void ovnha_sync_add_power_facts(const struct resident *r,
                                 struct ovnha_promotion_facts *facts)
 {
@@ -43,9 +54,7 @@ void ovnha_sync_add_power_facts(const struct resident *r,
     for (size_t i = 0; i < facts->n_reports; i++) {
         const struct resident_peer *peer = ovnha_resident_peer(r, facts->report[i].node);
 
-        facts->report[i].ineligible =
-            peer && (ovnha_peer_reports_eligibility(peer) ? peer->beat.ineligible
-                                                          : facts->reports_overdue);
+        facts->report[i].ineligible = peer && is_ineligible(r, peer);
     }
 }
 
@@ -58,8 +67,7 @@ static bool lacks_report(const struct resident *r)
         const char *node = nodes->node[i].name;
         const struct resident_peer *peer = ovnha_resident_peer(r, node);
 
-        if (strcmp(node, ovnha_instance_node(r)) != 0 &&
-            ovnha_repl_is_current(&r->sync->record, node) &&
+        if (ovnha_repl_is_rival(&r->sync->record, ovnha_instance_node(r), node) &&
             ovnha_resident_is_cluster_member(r, nodes->node[i].id) &&
             !(peer && peer->state.present && ovnha_peer_reports_eligibility(peer) &&
               (peer->looked || ovnha_repl_exists(&peer->state.kept)))) {

@@ -6,6 +6,17 @@
 
 /* Only the files in this directory, and tests, include this header. */
 
+/* Written in failed_promotion.c. */
+struct resident_failure {
+    bool is_noted; /* a promotion began here, and no node has served since */
+    uint32_t turn; /* see ovnha_sync_failed_turn() */
+    bool was_promoting;
+    uint64_t counter;      /* of the last attempt by any node */
+    ovnha_msec since;      /* this node has given way since that attempt; or 0 */
+    const char *successor; /* a name in the table of peers, or NULL */
+    ovnha_msec successor_due;
+};
+
 struct resident_sync {
     struct ovnha_repl_state record; /* as in the file */
     struct ovnha_repl_state shared; /* as last read from the CIB */
@@ -40,10 +51,23 @@ struct resident_sync {
     ovnha_msec silent_since; /* an awaited node has not reported; or 0 */
     bool reports_overdue;
     char complete_in[OVNHA_UUID_SIZE]; /* the generation whose writes are all here */
+
+    struct resident_failure failure;
 };
 
 /* Whether no ban and no maintenance mode excludes this node.  Reads the CIB. */
 bool ovnha_sync_pacemaker_can_promote_self(const struct resident *r);
+
+/* A peer that can take over after this node's promotion failed, or NULL.  Reads the CIB.
+ */
+const char *ovnha_sync_find_successor(const struct resident *r);
+
+void ovnha_sync_load_failure(struct resident *r);
+/* Call on every turn.  Notes the start of a promotion, and that a node serves. */
+void ovnha_sync_watch_promotion(struct resident *r);
+/* Makes this node wait for a successor.  Returns whether it has replaced the verdict. */
+bool ovnha_sync_yield_after_failure(struct resident *r,
+                                    struct ovnha_candidacy_verdict *verdict);
 
 /* The instance is in the in-sync set, with quorum, and serves or is confirmed. */
 void ovnha_sync_continuity_established(struct resident *r);

@@ -90,6 +90,7 @@ void ovnha_resident_load_record(struct resident *r)
 {
     struct ovnha_err err;
 
+    ovnha_sync_load_failure(r);
     r->sync->unreadable[0] = '\0';
     if (ovnha_record_file_read(r->context->paths.record, &r->sync->record, &err) !=
         OVNHA_OK) {

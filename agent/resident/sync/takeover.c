@@ -55,6 +55,33 @@ bool ovnha_sync_peer_can_take_over(const struct resident *r, bool read_cib)
     return false;
 }
 
+/* A lagging node of an earlier version would keep waiting for this one. */
+static bool may_succeed(const struct resident *r, const struct resident_peer *peer)
+{
+    const struct ovnha_repl_state *record = &r->sync->record;
+
+    return (ovnha_repl_is_current(record, peer->state.node) ||
+            (ovnha_repl_is_lagging(record, peer->state.node) && peer->ranks_lagging)) &&
+           !peer->beat.ineligible && (peer->report.unbroken || !r->sync->kept_power) &&
+           peer->beat.failed_turn < r->sync->failure.turn;
+}
+
+const char *ovnha_sync_find_successor(const struct resident *r)
+{
+    for (size_t i = 0; i < ovnha_peers_count(r); i++) {
+        const struct resident_peer *peer = ovnha_peers_at(r, i);
+        const struct ovnha_takeover_facts facts = {.node = peer->state.node,
+                                                   .absent = !peer->state.present,
+                                                   .stopped = peer->state.leaves,
+                                                   .unwritable = peer->unwritable};
+
+        if (may_succeed(r, peer) && cib_permits(r, facts)) {
+            return peer->state.node;
+        }
+    }
+    return NULL;
+}
+
 bool ovnha_sync_pacemaker_can_promote_self(const struct resident *r)
 {
     const struct ovnha_takeover_facts facts = {

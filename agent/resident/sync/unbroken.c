@@ -93,13 +93,18 @@ void ovnha_resident_update_candidate(struct resident *r)
         ovnha_instance_condition(r) == OVNHA_COPY_BACKUP &&
         (r->sync->unbroken || r->sync->kept_power ||
          has_lagging_entry(&r->sync->record)) &&
-        !ovnha_repl_is_lagging(&r->sync->record, ovnha_instance_node(r)) &&
         !ovnha_resident_serving_peer(r);
-    const bool candidate = applies && candidacy == OVNHA_MAY && !is_barred(r);
+    const bool is_lagging =
+        ovnha_repl_is_lagging(&r->sync->record, ovnha_instance_node(r));
+    const bool is_offered = applies && candidacy == OVNHA_MAY && !is_barred(r);
+    const bool candidate = is_offered && !is_lagging;
+    const bool is_ruled_out = candidacy == OVNHA_MAY_NOT ||
+                              (applies && is_lagging && candidacy == OVNHA_MUST_WAIT &&
+                               ovnha_promotion_is_ruled_out(&r->sync->judgement));
     /* In synchronous mode, a ban is no reason to give up acknowledged writes. */
     const bool is_dispensable =
-        (candidacy == OVNHA_MAY_NOT && !r->sync->needs_restart) ||
-        (candidacy == OVNHA_MAY && !candidate && !r->context->params.synchronous);
+        (is_ruled_out && !r->sync->needs_restart) ||
+        (candidacy == OVNHA_MAY && !is_offered && !r->context->params.synchronous);
 
     r->sync->ineligible = applies && is_dispensable && ovnha_instance_marks_known(r);
     if (candidate != r->sync->candidate) {

@@ -91,10 +91,11 @@ static void watch_members(struct resident *r, const struct ovnha_duty_facts *fac
 /* Before all members had time to speak up, silence means nothing; and a restart records,
  * too, in the place of just what it knows.  Replicas that lost their sessions with a gate
  * stay promotable until it runs again, in case it cannot be started. */
-static bool may_not_record(const struct resident *r)
+static bool may_not_record(const struct resident *r, const struct ovnha_duty *task)
 {
     return !ovnha_peers_settled_at(r) ||
-           !ovnha_deadline_passed(ovnha_peers_settled_at(r), ovnha_now()) ||
+           !(task->is_urgent ||
+             ovnha_deadline_passed(ovnha_peers_settled_at(r), ovnha_now())) ||
            !ovnha_resident_may(r, RESIDENT_CHANGE_RECORD) ||
            ovnha_synchronous_is_recovering(r);
 }
@@ -109,13 +110,16 @@ void ovnha_resident_update_gates(struct resident *r)
     }
 }
 
+/* A lagging replica does not count, because this node outranks it after a power loss. */
 static bool removes_last_replica(const struct ovnha_duty_facts *facts,
                                  const struct ovnha_duty *task)
 {
     struct ovnha_repl_state fresh;
 
-    return facts->synchronous && facts->record.in_sync.n > 1 &&
-           ovnha_duty_fulfil(facts, task, &fresh) && fresh.in_sync.n == 1;
+    return facts->synchronous &&
+           ovnha_repl_has_current_replica(&facts->record, facts->self) &&
+           ovnha_duty_fulfil(facts, task, &fresh) &&
+           !ovnha_repl_has_current_replica(&fresh, facts->self);
 }
 
 bool ovnha_resident_keep_up(struct resident *r)
@@ -128,7 +132,7 @@ bool ovnha_resident_keep_up(struct resident *r)
     ovnha_resident_duty_facts(r, &facts);
     watch_members(r, &facts);
     task = ovnha_next_duty(&facts);
-    if (may_not_record(r) && task.kind != OVNHA_DUTY_STOP_SERVING) {
+    if (may_not_record(r, &task) && task.kind != OVNHA_DUTY_STOP_SERVING) {
         task.kind = OVNHA_DUTY_NOTHING;
     }
     if (ovnha_synchronous_delays_removal(r, removes_last_replica(&facts, &task))) {

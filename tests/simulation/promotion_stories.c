@@ -1,0 +1,428 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Scenarios in which a promotion fails, and in which strict mode holds all clients.  The
+ * replicas must stay promotable.  promises.c checks that no acknowledged write is lost.
+ */
+#include "stories.h"
+
+#include <stdlib.h>
+
+#include "agent/state/record_file.h"
+
+#define NB 0
+#define SB 1
+
+/* Longer than max_lag and every wait that depends on it. */
+#define STALL_MS 12000
+
+static struct host *active, *others[2];
+
+static void start_in(enum synchronous_mode mode, size_t n)
+{
+    end_hosts();
+    begin(n, 1);
+    set_synchronous_mode(mode);
+    active = start(others);
+}
+
+static const struct ovnha_repl_state *record_of(const struct host *host)
+{
+    return &host->helper->sync->record;
+}
+
+static void assert_serves_within(int ms)
+{
+    for (int passed = 0; passed < ms && !somebody_serves(); passed += 10) {
+        pass(10);
+    }
+    assert_true(somebody_serves());
+}
+
+#define PASS_UNTIL(condition)                                                            \
+    for (int waited = 0; !(condition); waited++) {                                       \
+        assert_in_range(waited, 0, SETTLE_MS);                                           \
+        pass(1);                                                                         \
+    }
+
+/*
+ * Failed promotions.
+ */
+
+/* Returns the replica that Pacemaker has begun to promote. */
+static struct host *begin_promotion(bool is_failover)
+{
+    if (is_failover) {
+        power_off(active);
+    } else {
+        active->managed.is_banned = true;
+    }
+    PASS_UNTIL(others[0]->managed.role_changes > 0);
+    active->managed.is_banned = false;
+    return others[0];
+}
+
+static void fail_step(enum synchronous_mode mode, size_t n, bool is_failover,
+                      enum ovnha_step_kind kind, size_t db)
+{
+    start_in(mode, n);
+    others[0]->failing_step = &(const struct ovnha_step){.kind = kind, .db = db};
+    struct host *chosen = begin_promotion(is_failover);
+
+    assert_serves_within(5000);
+    assert_ptr_not_equal(the_active(), chosen);
+    chosen->failing_step = NULL;
+    power_on_all();
+    assert_all_is_well();
+}
+
+static void promotion_failure_at_any_step_lets_another_node_serve(void **state)
+{
+    static const enum ovnha_step_kind kinds[] = {
+        OVNHA_STEP_MAKE_WRITABLE, OVNHA_STEP_WRITE_MARKER, OVNHA_STEP_OPEN_REPLICAS,
+        OVNHA_STEP_OPEN_CLIENTS};
+
+    (void)state;
+    for (size_t k = 0; k < sizeof kinds / sizeof kinds[0]; k++) {
+        fail_step(ASYNCHRONOUS, 3, true, kinds[k], SB);
+        fail_step(SYNCHRONOUS, 2, false, kinds[k], NB);
+    }
+    fail_step(ASYNCHRONOUS, 2, false, OVNHA_STEP_OPEN_CLIENTS, NB);
+    fail_step(SYNCHRONOUS, 3, true, OVNHA_STEP_OPEN_CLIENTS, SB);
+    fail_step(STRICTLY_SYNCHRONOUS, 3, true, OVNHA_STEP_OPEN_CLIENTS, NB);
+}
+
+static bool has_opened(const struct host *host)
+{
+    return strcmp(record_of(host)->active, host->name) == 0;
+}
+
+/* The generation is open, and either committed or not yet. */
+static struct host *await_opening(enum synchronous_mode mode, bool is_committed)
+{
+    start_in(mode, 3);
+    struct host *chosen = begin_promotion(false);
+
+    PASS_UNTIL(has_opened(chosen) && !(is_committed && chosen->helper->roles->promoting));
+    assert_false(accepts_writes(chosen));
+    return chosen;
+}
+
+static void promotion_survives_the_loss_of_its_host_or_daemon(void **state)
+{
+    (void)state;
+    for (int k = 0; k < 2; k++) {
+        power_off(await_opening(SYNCHRONOUS, k));
+        assert_serves_within(5000);
+        assert_all_is_well();
+    }
+    struct host *chosen = await_opening(SYNCHRONOUS, true);
+
+    chosen->failing_step = &(const struct ovnha_step){.kind = OVNHA_STEP_OPEN_CLIENTS};
+    kill_helper(chosen);
+    assert_serves_within(5000);
+    assert_ptr_not_equal(the_active(), chosen);
+    chosen->failing_step = NULL;
+    assert_all_is_well();
+}
+
+static void promotion_after_a_failover_survives_the_loss_of_its_host(void **state)
+{
+    (void)state;
+    start_in(ASYNCHRONOUS, 3);
+    struct host *chosen = begin_promotion(true);
+
+    PASS_UNTIL(has_opened(chosen) && !chosen->helper->roles->promoting);
+    power_on(active);
+    power_off(chosen);
+    assert_serves_within(5000);
+    assert_ptr_equal(the_active(), others[1]);
+    assert_all_is_well();
+}
+
+/* Only the first active node knew how far the remaining replica was behind. */
+static void promotion_that_serves_leaves_no_replica_with_an_unknown_lag(void **state)
+{
+    (void)state;
+    start_in(ASYNCHRONOUS, 3);
+    others[1]->is_refused[SB] = others[0]->is_refused[SB] = true;
+    struct host *chosen = begin_promotion(true);
+
+    PASS_UNTIL(accepts_writes(chosen));
+    pass(50);
+    assert_false(is_in_sync(chosen, others[1]));
+}
+
+/* A local client needs no listener. */
+static void promotion_that_has_acknowledged_a_write_keeps_it(void **state)
+{
+    (void)state;
+    start_in(ASYNCHRONOUS, 3);
+    others[0]->failing_step =
+        &(const struct ovnha_step){.kind = OVNHA_STEP_OPEN_CLIENTS, .db = SB};
+    struct host *chosen = begin_promotion(true);
+
+    PASS_UNTIL(has_opened(chosen) && !chosen->helper->roles->promoting);
+    write_before_the_start(chosen);
+    pass(10000);
+    assert_false(somebody_serves());
+    chosen->failing_step = NULL;
+    assert_all_is_well();
+}
+
+static void promotion_is_tried_on_every_node_until_one_is_repaired(void **state)
+{
+    static const struct ovnha_step step = {.kind = OVNHA_STEP_OPEN_CLIENTS};
+
+    (void)state;
+    for (size_t repaired = 0; repaired < 3; repaired++) {
+        start_in(SYNCHRONOUS, 3);
+        for (size_t i = 0; i < n_hosts; i++) {
+            hosts[i].failing_step = &step;
+        }
+        (void)begin_promotion(false);
+        pass(10000);
+        assert_false(somebody_serves());
+        hosts[repaired].failing_step = NULL;
+        assert_serves_within(SETTLE_MS);
+    }
+}
+
+static void promotion_is_repeated_at_once_if_no_other_node_can_take_over(void **state)
+{
+    (void)state;
+    start_in(SYNCHRONOUS, 2);
+    others[0]->failing_step = &(const struct ovnha_step){.kind = OVNHA_STEP_OPEN_CLIENTS};
+    struct host *chosen = begin_promotion(false);
+
+    active->managed.is_banned = true;
+    PASS_UNTIL(chosen->managed.is_to_recover);
+    chosen->failing_step = NULL;
+    assert_serves_within(5000);
+}
+
+/* The former active node has lost acknowledged writes, and both others are lagging. */
+static void promotion_failure_does_not_let_a_rebooted_replica_win(void **state)
+{
+    (void)state;
+    start_in(SYNCHRONOUS, 3);
+    others[0]->failing_step = &(const struct ovnha_step){.kind = OVNHA_STEP_OPEN_CLIENTS};
+    others[1]->managed.is_left_alone = true;
+    lose_power(active);
+    PASS_UNTIL(others[0]->managed.is_to_recover);
+    others[0]->managed.is_left_alone = true;
+    power_on(active);
+    pass(5000);
+    power_off(others[0]);
+    pass(SETTLE_MS);
+    assert_false(somebody_serves());
+    others[1]->managed.is_left_alone = false;
+    assert_serves_within(5000);
+    assert_ptr_equal(the_active(), others[1]);
+    others[0]->failing_step = NULL;
+}
+
+static void refuse_sessions(size_t db, bool refused)
+{
+    for (size_t i = 0; i + 1 < n_hosts; i++) {
+        others[i]->is_refused[db] = refused;
+    }
+    replicate();
+}
+
+/* Only the crashed node has the last writes, so it gets a second promotion. */
+static void promotion_that_fails_once_does_not_yield_to_a_lagging_replica(void **state)
+{
+    (void)state;
+    setenv("OCF_RESKEY_on_crash", "move", 1);
+    start_in(ASYNCHRONOUS, 3);
+    unsetenv("OCF_RESKEY_on_crash");
+    refuse_sessions(SB, true);
+    pass(2500);
+    active->failing_step = &(const struct ovnha_step){.kind = OVNHA_STEP_OPEN_CLIENTS};
+    const uint64_t counter = record_of(active)->generation.counter;
+
+    kill_server(active, SB);
+    PASS_UNTIL(record_of(others[0])->generation.counter > counter &&
+               active->managed.is_to_recover);
+    active->failing_step = NULL;
+    assert_serves_within(5000);
+    assert_ptr_equal(the_active(), active);
+}
+
+static void promotion_does_not_list_an_older_version_as_lagging(void **state)
+{
+    (void)state;
+    start_in(SYNCHRONOUS, 3);
+    others[1]->is_old = true;
+    kill_helper(others[1]);
+    assert_all_is_well();
+    struct host *chosen = begin_promotion(false);
+
+    PASS_UNTIL(has_opened(chosen));
+    assert_true(is_in_sync(chosen, active));
+    assert_false(is_in_sync(chosen, others[1]));
+}
+
+/*
+ * An attempt is outbid.
+ */
+
+static void promotion_that_is_outbid_leaves_lagging_replicas_promotable(void **state)
+{
+    (void)state;
+    setenv("OCF_RESKEY_max_lag", "60s", 1);
+    start_in(ASYNCHRONOUS, 3);
+    unsetenv("OCF_RESKEY_max_lag");
+    refuse_sessions(SB, true);
+    pass(3000);
+    struct ovnha_repl_state attempt = *record_of(active);
+
+    ovnha_repl_attempt(&attempt, others[0]->name, "aaaaaaaa-0000-4000-8000-000000000000");
+    for (size_t i = 0; i < n_hosts; i++) {
+        hosts[i].shared = hosts[i].helper->sync->record = attempt;
+        assert_int_equal(ovnha_record_file_write(
+                             hosts[i].helper->core->context.paths.record, &attempt, NULL),
+                         OVNHA_OK);
+        here = &hosts[i];
+        ovnha_resident_tell(here->helper);
+    }
+    pass(STALL_MS);
+    assert_true(record_of(active)->generation.counter > attempt.attempt.counter);
+    power_off(active);
+    assert_serves_within(5000);
+}
+
+/*
+ * Strict mode.
+ */
+
+static void start_strict(size_t n)
+{
+    start_in(STRICTLY_SYNCHRONOUS, n);
+    clients_skip_southbound = true;
+    pass(3000);
+}
+
+static void stall_replicas(bool stalled)
+{
+    for (size_t i = 0; i + 1 < n_hosts; i++) {
+        others[i]->is_stuck = stalled;
+    }
+}
+
+static void assert_fails_over(void)
+{
+    power_off(active);
+    accept_all_losses(); /* of writes that no gate has acknowledged */
+    stall_replicas(false);
+    refuse_sessions(NB, false);
+    refuse_sessions(SB, false);
+    assert_serves_within(5000);
+    power_on(active);
+    assert_all_is_well();
+}
+
+static void strict_replicas_stay_promotable_during_a_stall(void **state)
+{
+    (void)state;
+    for (size_t n = 2; n <= 3; n++) {
+        start_strict(n);
+        stall_replicas(true);
+        pass(SETTLE_MS);
+        assert_fails_over();
+    }
+}
+
+static void strict_replicas_stay_promotable_after_a_crash(void **state)
+{
+    (void)state;
+    for (int k = 0; k < 3; k++) {
+        start_strict(k ? 3 : 2);
+        refuse_sessions(NB, true);
+        refuse_sessions(SB, true);
+        if (k == 2) {
+            kill_gate(active);
+        } else {
+            kill_server(active, NB);
+        }
+        pass(STALL_MS);
+        assert_true(accepts_writes(active));
+        assert_fails_over();
+    }
+}
+
+static void strict_replicas_rejoin_and_release_the_clients(void **state)
+{
+    (void)state;
+    start_strict(3);
+    refuse_sessions(NB, true);
+    pass(STALL_MS);
+    const int before = count_acknowledged();
+
+    others[1]->is_refused[NB] = false;
+    pass(3000);
+    assert_true(count_acknowledged() > before);
+    assert_false(is_in_sync(active, others[0]));
+}
+
+static void strict_replica_leaves_if_it_lacks_asynchronous_writes(void **state)
+{
+    (void)state;
+    for (int is_stall = 0; is_stall < 2; is_stall++) {
+        start_in(STRICTLY_SYNCHRONOUS, 2);
+        stall_replicas(is_stall);
+        refuse_sessions(SB, !is_stall);
+        pass(7500);
+        assert_false(is_in_sync(active, others[0]));
+    }
+}
+
+/* The rebooted node outranks the lagging replica, so its disk must have every write. */
+static void strict_active_node_syncs_before_its_last_replica_lags(void **state)
+{
+    (void)state;
+    start_strict(2);
+    refuse_sessions(NB, true);
+    PASS_UNTIL(ovnha_repl_is_lagging(record_of(active), others[0]->name));
+    accept_all_losses();
+    lose_power(active);
+    power_on(active);
+    refuse_sessions(NB, false);
+    assert_all_is_well();
+}
+
+static void strict_slow_replica_returns_when_the_last_one_stalls(void **state)
+{
+    (void)state;
+    start_strict(3);
+    others[0]->confirm_ms = 800;
+    pass(10000);
+    assert_false(is_in_sync(active, others[0]));
+    others[1]->is_stuck = true;
+    pass(STALL_MS);
+    const int before = count_acknowledged();
+
+    pass(5000);
+    assert_true(count_acknowledged() > before);
+}
+
+static const struct CMUnitTest stories[] = {
+    STORY(promotion_failure_at_any_step_lets_another_node_serve),
+    STORY(promotion_survives_the_loss_of_its_host_or_daemon),
+    STORY(promotion_after_a_failover_survives_the_loss_of_its_host),
+    STORY(promotion_that_serves_leaves_no_replica_with_an_unknown_lag),
+    STORY(promotion_that_has_acknowledged_a_write_keeps_it),
+    STORY(promotion_is_tried_on_every_node_until_one_is_repaired),
+    STORY(promotion_is_repeated_at_once_if_no_other_node_can_take_over),
+    STORY(promotion_failure_does_not_let_a_rebooted_replica_win),
+    STORY(promotion_that_fails_once_does_not_yield_to_a_lagging_replica),
+    STORY(promotion_does_not_list_an_older_version_as_lagging),
+    STORY(promotion_that_is_outbid_leaves_lagging_replicas_promotable),
+    STORY(strict_replicas_stay_promotable_during_a_stall),
+    STORY(strict_replicas_stay_promotable_after_a_crash),
+    STORY(strict_replicas_rejoin_and_release_the_clients),
+    STORY(strict_replica_leaves_if_it_lacks_asynchronous_writes),
+    STORY(strict_active_node_syncs_before_its_last_replica_lags),
+    STORY(strict_slow_replica_returns_when_the_last_one_stalls),
+};
+
+const struct stories promotion_stories = {stories, sizeof stories / sizeof stories[0]};

@@ -42,15 +42,17 @@ static bool has_two_active_hosts(const struct config *config, const struct world
     return false;
 }
 
-/* Whether `h` is in sync and can be promoted as soon as its instance runs.  A lagging
- * replica does not count: by the rules in doc/protocol.md, it outranks no in-sync host.
- */
-static bool can_take_over(const struct config *config, struct world world, unsigned h)
+/* Whether `h` can be promoted as soon as its instance runs, and outranks `rival`.  By the
+ * rules in doc/protocol.md, a lagging replica outranks only another lagging one. */
+static bool can_take_over(const struct config *config, struct world world, unsigned h,
+                          unsigned rival)
 {
     world.host[h].daemon = RUNNING;
     const struct judgement own = judge(config, &world, h);
+    const uint8_t *entry = protocol_record(own.newest)->in_sync_entry;
 
-    return own.may && protocol_record(own.newest)->in_sync_entry[h] <= ID_MAX;
+    return own.may &&
+           (entry[h] <= ID_MAX || (entry[rival] > ID_MAX && !world.host[rival].unbroken));
 }
 
 /* A host that kept power does not wait for `h`, and neither does version 0.1.0.  Only the
@@ -76,7 +78,8 @@ static bool has_better_candidate(const struct config *config, const struct world
         const struct host *host = &world->host[h];
 
         if (connected(world, begin.a, h) && host->memory.write && host->unbroken &&
-            !may_overlook(config, world, begin, h) && can_take_over(config, *world, h)) {
+            !may_overlook(config, world, begin, h) &&
+            can_take_over(config, *world, h, begin.a)) {
             return true;
         }
     }
@@ -141,14 +144,97 @@ static const char *check_acknowledged(const struct config *config,
                : NULL;
 }
 
+/*
+ * Availability.
+ */
+
+/* Whether `h` can be promoted after the loss of `a`, whose messages have arrived. */
+static bool can_succeed(const struct config *config, struct world world, unsigned a,
+                        unsigned h)
+{
+    all_receive(config, &world);
+    power_off(config, &world, a);
+    update_hosts(config, &world);
+    return world.host[h].role == BACKUP && can_promote(config, world, h, 0);
+}
+
+/* Whether the step cost a running replica that kept its power the ability to take over.
+ */
+static bool disqualifies(const struct config *config, const struct world *before,
+                         struct step step, const struct world *after)
+{
+    for (unsigned h = 0; h < config->n; h++) {
+        const struct host *host = &before->host[h];
+
+        if (h != step.a && connected(before, step.a, h) && host->daemon == RUNNING &&
+            host->unbroken && !host->old && !can_succeed(config, *after, step.a, h) &&
+            can_succeed(config, *before, step.a, h)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static bool has_current_replica(const struct small_record *record)
+{
+    for (unsigned h = 0; h < HOSTS_MAX; h++) {
+        if (has(record->in_sync, h) && record->in_sync_entry[h] <= ID_MAX &&
+            record->active != h + 1) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A concurrent promotion or a change of voters can disqualify a replica by itself, and so
+ * can an earlier revision that it never receives. */
+static bool is_undisturbed(const struct config *config, const struct world *before,
+                           struct step step, const struct world *after)
+{
+    for (unsigned h = 0; h < config->n; h++) {
+        const struct host *host = &before->host[h];
+        const bool skips_revision = step.event == DUTY && connected(before, step.a, h) &&
+                                    host->file != before->host[step.a].file;
+
+        if (h != step.a && (host->role != BACKUP || skips_revision)) {
+            return false;
+        }
+    }
+    return step.c == UNINTERRUPTED && !before->host[step.a].old &&
+           protocol_record(before->host[step.a].file)->voters ==
+               protocol_record(after->host[step.a].file)->voters;
+}
+
+/* `step.b` stands for a daemon that knows the versions of the replicas, and that they
+ * lack less than max_lag of the asynchronous databases.  A strict gate acknowledges
+ * nothing until a replica is in sync. */
+static const char *check_availability(const struct config *config,
+                                      const struct world *before, struct step step,
+                                      const struct world *after)
+{
+    const bool promotes =
+        step.event == MARK || step.event == LISTEN || (step.event == OPEN && step.b);
+    const bool holds = step.event == DUTY && step.b && config->options & STRICT &&
+                       !has_current_replica(protocol_record(after->host[step.a].file));
+
+    if (!(config->options & LAG) || !(promotes || holds) ||
+        !is_undisturbed(config, before, step, after) ||
+        !disqualifies(config, before, step, after)) {
+        return NULL;
+    }
+    return promotes ? "a promotion that has not served leaves a replica unpromotable"
+                    : "strict mode gives up a replica that has every acknowledged write";
+}
+
 const char *world_violation(const struct config *config, const struct world *before,
                             struct step step, const struct world *after)
 {
     const bool lacks_write = !after->host[step.a].memory.write;
     const char *lost = check_acknowledged(config, after, step);
+    const char *unavailable = check_availability(config, before, step, after);
 
-    if (lost) {
-        return lost;
+    if (lost || unavailable) {
+        return lost ? lost : unavailable;
     }
     if (step.event == LISTEN && before->protected_ && lacks_write) {
         return "a host serves without the protected write";

@@ -21,7 +21,11 @@ static uint8_t find_online(const struct config *config, const struct world *worl
         return 0;
     }
     for (unsigned h = 0; h < config->n; h++) {
-        set |= connected(world, a, h) ? bit(h) : 0;
+        const bool is_hidden =
+            config->mutation == LAGGING_HAS_NO_RANK &&
+            protocol_record(world->host[a].file)->in_sync_entry[h] > ID_MAX;
+
+        set |= connected(world, a, h) && !is_hidden ? bit(h) : 0;
     }
     return config->mutation == AWAIT_ONLY_REPORTED ? set & reported : set;
 }
@@ -243,16 +247,15 @@ bool on_mark(const struct config *config, struct world *world, struct step step)
     return true;
 }
 
-/* After any promotion, whereas the daemon does this only after a switchover or a restart
- * in place.  The model has no clock: test_lag.c checks the time limit. */
+/* The daemon omits hosts whose version it does not know, so a step may also carry none.
+ * The model has no clock: test_lag.c checks the time limit. */
 static unsigned find_carried(const struct config *config, const struct world *world,
                              unsigned a)
 {
-    const unsigned peers = present(config, world, a) & ~(unsigned)bit(a);
     unsigned set = 0;
 
     for (unsigned h = 0; h < config->n && !world->host[a].old; h++) {
-        if (has(peers, h) && world->host[h].daemon == RUNNING && !world->host[h].old) {
+        if (h != a && !world->host[h].old && config->mutation != OPEN_ALONE) {
             set |= bit(h);
         }
     }

@@ -414,6 +414,7 @@ static void expand_partner(const struct duty_query *query, unsigned h,
     partner->leaves = has(query->leaves, h);
     partner->removed = has(query->removed, h);
     partner->within_lag = has(query->within_lag, h);
+    partner->unbroken = has(query->unbroken, h);
     name(partner->attachment, 't', query->attachment[h]);
     name(partner->token, 't', query->token[h]);
     name(partner->confirmed, 't', query->confirmed[h]);
@@ -429,6 +430,7 @@ static void expand_duty(const struct duty_query *query, struct ovnha_duty_facts 
     facts->serving = facts->may_write = true;
     facts->quorate = OVNHA_YES;
     facts->synchronous = query->synchronous;
+    facts->strict = query->strict;
     expand_voters(query->configured, query->id, &facts->configured);
     expand_voters(query->configured, query->id, &facts->candidates);
     expand(query->file[query->self], &facts->record);

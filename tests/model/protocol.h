@@ -71,7 +71,7 @@ struct duty_query {
     uint8_t configured, self;
     uint8_t present, off, went, leaves, removed, within_lag;
     uint8_t attachment[HOSTS_MAX], token[HOSTS_MAX], confirmed[HOSTS_MAX];
-    uint8_t synchronous, covered, stalled;
+    uint8_t synchronous, strict, unbroken, covered, stalled;
     uint8_t released; /* the input of protocol_released() */
 };
 

@@ -210,6 +210,9 @@ struct duty next_duty(const struct config *config, const struct world *world,
         if (step.b && !host->old && !world->host[h].old) {
             query.within_lag |= bit(h);
         }
+        if (config->options & STRICT && world->host[h].unbroken) {
+            query.unbroken |= bit(h);
+        }
         if (config->mutation == JOIN_LATE && !host->session[h] &&
             !has(protocol_record(host->file)->in_sync, h)) {
             query.attachment[h] = query.confirmed[h];
@@ -217,6 +220,7 @@ struct duty next_duty(const struct config *config, const struct world *world,
     }
     if (config->options & SYNCHRONOUS) {
         query.synchronous = 1;
+        query.strict = config->options & STRICT && config->mutation != STRICT_REMOVES;
         query.covered = find_covered(config, world, step.a);
         query.stalled = host->gate.stalled;
     }

@@ -124,6 +124,9 @@ enum mutation {
     RESTART_RELEASES,
     NEW_GATE_IS_OPEN,
     STRICT_IGNORED,
+    STRICT_REMOVES,
+    OPEN_ALONE,
+    LAGGING_HAS_NO_RANK,
 };
 
 /* Options of an exploration.  Power loss, crashes and interrupted steps are always on. */

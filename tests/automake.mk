@@ -15,6 +15,7 @@ unit_tests = \
 	tests/unit/test_bundle \
 	tests/unit/test_candidacy \
 	tests/unit/test_carrier \
+	tests/unit/test_client_stamp \
 	tests/unit/test_cib \
 	tests/unit/test_cib_config \
 	tests/unit/test_cli_bundle \
@@ -255,6 +256,7 @@ tests_simulation_test_simulation_SOURCES = \
 	tests/simulation/person_stories.h \
 	tests/simulation/power_stories.c \
 	tests/simulation/promises.c \
+	tests/simulation/promotion_stories.c \
 	tests/simulation/provider.c \
 	tests/simulation/record_stories.c \
 	tests/simulation/server_stories.c \

@@ -62,6 +62,28 @@ static enum ovnha_result ask(const struct ovnha_context *context, const char *co
     return result;
 }
 
+/* Waits for a daemon that runs but does not listen, because it is starting or exiting. */
+static enum ovnha_result await_and_ask(const struct ovnha_context *context,
+                                       const char *command, const char *argument,
+                                       char **reply, ovnha_msec deadline,
+                                       struct ovnha_err *err)
+{
+    for (;;) {
+        const enum ovnha_result result =
+            ask(context, command, argument, reply, deadline, err);
+
+        if (result != OVNHA_ERR_UNAVAILABLE || !ovnha_helper_lock_is_held(context)) {
+            return result;
+        }
+        if (ovnha_deadline_passed(deadline, ovnha_now())) {
+            return ovnha_fail(err, OVNHA_ERR_TIMEOUT,
+                              "the ovnha daemon is running but does not listen on its "
+                              "control socket");
+        }
+        poll(NULL, 0, LOOK_AGAIN_MS);
+    }
+}
+
 static bool listens(const struct ovnha_context *context)
 {
     struct ovnha_unixctl *ctl;
@@ -78,7 +100,7 @@ static enum ovnha_result ask_to_exit(const struct ovnha_context *context,
                                      ovnha_msec deadline, struct ovnha_err *err)
 {
     const enum ovnha_result result =
-        ask(context, "ovnha/exit", NULL, NULL, deadline, err);
+        await_and_ask(context, "ovnha/exit", NULL, NULL, deadline, err);
 
     if (result != OVNHA_OK && result != OVNHA_ERR_UNAVAILABLE) {
         return result;
@@ -126,6 +148,8 @@ static enum ovnha_result end_hung(const struct ovnha_context *context,
 {
     pid_t pid;
     int pidfd;
+
+    ovnha_helper_lock_remove_supervisor(context);
     const enum ovnha_result result = pin_helper(context, &pid, &pidfd, err);
 
     if (result != OVNHA_OK) {
@@ -147,33 +171,20 @@ static enum ovnha_result end_hung(const struct ovnha_context *context,
 enum ovnha_result ovnha_helper_stop(const struct ovnha_context *context,
                                     ovnha_msec deadline, struct ovnha_err *err)
 {
+    ovnha_helper_lock_remove_supervisor(context);
     const enum ovnha_result result = ask_to_exit(context, deadline, err);
 
     return result == OVNHA_ERR_TIMEOUT ? end_hung(context, err) : result;
 }
 
-/* One that runs and does not listen yet, or not any more, is waited for.
- * OVNHA_ERR_TIMEOUT: it is hung. */
+/* OVNHA_ERR_TIMEOUT: it is hung. */
 static enum ovnha_result ask_version(const struct ovnha_context *context, char **version,
                                      ovnha_msec deadline, struct ovnha_err *err)
 {
     char parameters[OVNHA_PARAMS_TEXT_SIZE];
 
     ovnha_params_format(ovnha_env_parameter, NULL, parameters);
-    for (;;) {
-        const enum ovnha_result result =
-            ask(context, "ovnha/version", parameters, version, deadline, err);
-
-        if (result != OVNHA_ERR_UNAVAILABLE || !ovnha_helper_lock_is_held(context)) {
-            return result;
-        }
-        if (ovnha_deadline_passed(deadline, ovnha_now())) {
-            return ovnha_fail(err, OVNHA_ERR_TIMEOUT,
-                              "the ovnha daemon is running but does not listen on its "
-                              "control socket");
-        }
-        poll(NULL, 0, LOOK_AGAIN_MS);
-    }
+    return await_and_ask(context, "ovnha/version", parameters, version, deadline, err);
 }
 
 /* Whether the daemon's executable was deleted, as by a package upgrade that keeps the
@@ -247,7 +258,7 @@ enum ovnha_result ovnha_helper_run(const struct ovnha_spawn *spawn, ovnha_msec d
                : result;
 }
 
-enum ovnha_result ovnha_helper_start(const struct ovnha_context *context,
+static enum ovnha_result find_or_run(const struct ovnha_context *context,
                                      ovnha_msec deadline, struct ovnha_err *err)
 {
     const char *const argv[] = {context->invocation->helper, "run", NULL};
@@ -261,6 +272,17 @@ enum ovnha_result ovnha_helper_start(const struct ovnha_context *context,
     }
     return result == OVNHA_ERR_MISSING || result == OVNHA_ERR_UNAVAILABLE
                ? ovnha_helper_run(&spawn, deadline, err)
+               : result;
+}
+
+/* A new daemon fails if a supervisor has just restarted the previous one. */
+enum ovnha_result ovnha_helper_start(const struct ovnha_context *context,
+                                     ovnha_msec deadline, struct ovnha_err *err)
+{
+    const enum ovnha_result result = find_or_run(context, deadline, err);
+
+    return result == OVNHA_ERR_REFUSED && ovnha_helper_lock_is_held(context)
+               ? find_or_run(context, deadline, err)
                : result;
 }
 
@@ -325,7 +347,13 @@ void ovnha_helper_let_go(const struct ovnha_context *context)
     const ovnha_msec deadline =
         ovnha_deadline_part(context->deadline, ovnha_now(), LET_GO_PERCENT);
     struct ovnha_err err;
-    enum ovnha_result result = ask(context, "ovnha/let-go", NULL, NULL, deadline, &err);
+
+    /* A restarted daemon would not know of the stop, and might restart the servers. */
+    if (strcmp(context->invocation->action, "stop") == 0) {
+        ovnha_helper_lock_remove_supervisor(context);
+    }
+    enum ovnha_result result =
+        await_and_ask(context, "ovnha/let-go", NULL, NULL, deadline, &err);
 
     if (result == OVNHA_ERR_TIMEOUT) {
         result = end_hung(context, &err);

@@ -133,3 +133,46 @@ void ovnha_helper_lock_await_work(const struct ovnha_context *context,
         close(pidfd);
     }
 }
+
+/*
+ * The supervisor.
+ */
+
+static bool write_supervisor(int fd, pid_t pid)
+{
+    return fd >= 0 && pwrite(fd, &pid, sizeof pid, 0) == sizeof pid;
+}
+
+/* The file stays open, because closing it would release the daemon's lock. */
+bool ovnha_helper_lock_enter_supervisor(const struct ovnha_context *context)
+{
+    return write_supervisor(open_locks(context, 0), getppid());
+}
+
+bool ovnha_helper_lock_names_supervisor(int fd, pid_t pid)
+{
+    pid_t named;
+
+    return fd >= 0 && pread(fd, &named, sizeof named, 0) == sizeof named && named == pid;
+}
+
+bool ovnha_helper_lock_has_supervisor(const struct ovnha_context *context, pid_t pid)
+{
+    const int fd = open_locks(context, 0);
+    const bool is_named = ovnha_helper_lock_names_supervisor(fd, pid);
+
+    if (fd >= 0) {
+        close(fd);
+    }
+    return is_named;
+}
+
+void ovnha_helper_lock_remove_supervisor(const struct ovnha_context *context)
+{
+    const int fd = open_locks(context, 0);
+
+    if (fd >= 0) {
+        (void)write_supervisor(fd, 0);
+        close(fd);
+    }
+}

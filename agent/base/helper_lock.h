@@ -26,4 +26,15 @@ void ovnha_helper_lock_await_work(const struct ovnha_context *context,
 bool ovnha_helper_lock_is_held(const struct ovnha_context *context);
 int ovnha_helper_lock_pin(const struct ovnha_context *context, pid_t *pid);
 
+/* The file also contains the pid of the supervisor that may restart the daemon
+ * (helper_supervisor.h). */
+
+/* For the daemon: enters its parent.  Returns false, with errno, after a failure. */
+bool ovnha_helper_lock_enter_supervisor(const struct ovnha_context *context);
+/* For the daemon, with the `fd` of ovnha_helper_lock_take(). */
+bool ovnha_helper_lock_names_supervisor(int fd, pid_t pid);
+/* For other processes. */
+bool ovnha_helper_lock_has_supervisor(const struct ovnha_context *context, pid_t pid);
+void ovnha_helper_lock_remove_supervisor(const struct ovnha_context *context);
+
 #endif

@@ -54,11 +54,16 @@ static void release_standard_streams(void)
     close(null);
 }
 
+void ovnha_detach_release(void)
+{
+    close(ready_pipe);
+    release_standard_streams();
+}
+
 bool ovnha_detach_ready(unsigned char code)
 {
     const bool is_awaited = write(ready_pipe, &code, 1) == 1;
 
-    close(ready_pipe);
-    release_standard_streams();
+    ovnha_detach_release();
     return is_awaited;
 }

@@ -16,4 +16,7 @@ bool ovnha_detach(int ms, int *code);
  * streams.  False when nobody waits any more. */
 bool ovnha_detach_ready(unsigned char code);
 
+/* Instead of that, in a new process whose child reports readiness. */
+void ovnha_detach_release(void);
+
 #endif

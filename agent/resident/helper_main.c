@@ -17,8 +17,8 @@
  *       settles what becomes of copies that were overwritten (set_aside.h), of the
  *       resource that the environment describes; after MS milliseconds at most
  *   ovnha-helper run
- *       becomes the resident helper (resident.h) of the resource that the
- *       environment describes; returns when that answers commands
+ *       starts the daemon (resident.h) of the resource that the environment describes,
+ *       under a supervisor (helper_supervisor.h); returns when it answers commands
  *   ovnha-helper proxy
  *       becomes the cluster proxy (agent/proxy/server.h) of that resource; returns when
  *       the proxy listens */
@@ -39,6 +39,8 @@
 
 #include "agent/loop/detach.h"
 #include "agent/base/helper_client.h"
+#include "agent/base/helper_lock.h"
+#include "agent/base/helper_supervisor.h"
 #include "agent/base/log_qb.h"
 #include "agent/base/scope.h"
 #include "agent/cluster/cib.h"
@@ -196,31 +198,66 @@ static void publish_outage(const struct ovnha_invocation *invocation)
     ovnha_outage_publish(&context);
 }
 
+static struct {
+    char **argv;
+    struct ovnha_invocation invocation;
+    struct ovnha_context context; /* only the runtime files */
+    unsigned attempt;
+} resident;
+
+static void daemon_ready(enum ovnha_result result, const struct ovnha_err *err)
+{
+    if (resident.attempt == 0) {
+        if (result == OVNHA_OK && !ovnha_helper_lock_enter_supervisor(&resident.context)) {
+            qb_perror(LOG_WARNING,
+                      "only a monitor will restart this daemon: cannot write its lock "
+                      "file in %s",
+                      resident.context.paths.state_dir);
+        }
+        ready(result, err);
+    } else if (result != OVNHA_OK && resident.attempt == 1) {
+        qb_log(LOG_ERR, "cannot restart the ovnha daemon, and will keep trying: %s",
+               err->text);
+    }
+}
+
+static int run_daemon(unsigned attempt)
+{
+    const struct ovnha_invocation *invocation = &resident.invocation;
+
+    resident.attempt = attempt;
+    const int code = ovnha_resident_run(
+        invocation, invocation->proxied ? &ovnha_proxy_provider : &ovnha_local_provider,
+        daemon_ready);
+
+    if (ovnha_proxy_provider_needs_restart()) {
+        qb_log(LOG_NOTICE, "restarting the daemon: the cluster proxy is available again");
+        execv(invocation->helper, resident.argv);
+        qb_perror(LOG_ERR, "cannot run %s", invocation->helper);
+    }
+    if (invocation->proxied && code == EXIT_SUCCESS) {
+        publish_outage(invocation);
+    }
+    ovnha_log_qb_fini();
+    return code;
+}
+
 static int run_resident(int argc, char *argv[])
 {
-    struct ovnha_invocation invocation;
     int code;
 
     if (!ovnha_detach(READY_MS, &code)) {
         return code;
     }
-    ovnha_invocation_read(argc, argv, ovnha_env_variable, NULL, &invocation);
-    open_log(&invocation);
-    adopt_servers(&invocation);
-    code = ovnha_resident_run(
-        &invocation, invocation.proxied ? &ovnha_proxy_provider : &ovnha_local_provider,
-        ready);
-    if (ovnha_proxy_provider_needs_restart()) {
-        qb_log(LOG_NOTICE, "restarting the daemon: the cluster proxy is available again");
-        execv(invocation.helper, argv);
-        qb_perror(LOG_ERR, "cannot run %s", invocation.helper);
-    }
-    if (invocation.proxied && code == EXIT_SUCCESS) {
-        publish_outage(&invocation);
-    }
+    resident.argv = argv;
+    ovnha_invocation_read(argc, argv, ovnha_env_variable, NULL, &resident.invocation);
+    open_log(&resident.invocation);
+    adopt_servers(&resident.invocation);
+    ovnha_context_init_for_helper(&resident.context, &resident.invocation);
+    ovnha_helper_supervise(&resident.context, run_daemon, ovnha_detach_release);
     ovnha_log_qb_fini();
-    ovnha_invocation_clear(&invocation);
-    return code;
+    ovnha_invocation_clear(&resident.invocation);
+    return EXIT_SUCCESS;
 }
 
 /*

@@ -563,6 +563,13 @@ helper_pid() { # HOST: of the resident one; what it starts for a moment has its 
 	on "$1" pgrep -o -x ovnha-helper
 }
 
+# Only an operation of Pacemaker then starts a daemon again.
+kill_daemon_and_supervisor() { # HOST [PID...]: and these processes, at the same time
+	local supervisor daemon
+	supervisor=$(on "$1" pgrep -o -x ovnha-supervise) && daemon=$(helper_pid "$1") &&
+		on "$1" kill -KILL "$supervisor" "$daemon" "${@:2}"
+}
+
 is_active() { # HOST
 	local db status
 	for db in "${SERVERS[@]}"; do

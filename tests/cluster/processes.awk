@@ -11,6 +11,11 @@ function is_ours(pid) {
 	return pid in name && name[pid] ~ /^(ovnha|ovndb-servers)/
 }
 
+function is_daemon(pid) {
+	return name[pid] == "ovnha-helper" && state[pid] != "Z" &&
+		(!is_ours(parent[pid]) || name[parent[pid]] == "ovnha-supervise")
+}
+
 function report(text) {
 	print host ": " text
 	failed = 1
@@ -24,7 +29,7 @@ END {
 			syncs[parent[pid]]++
 	}
 	for (pid in parent) {
-		if (name[pid] == "ovnha-helper" && state[pid] != "Z" && !is_ours(parent[pid]) && syncs[pid] != 1)
+		if (is_daemon(pid) && syncs[pid] != 1)
 			report("daemon " pid " has " syncs[pid] + 0 " ovnha-sync children")
 		if (name[pid] == "ovnha-sync" && !is_ours(parent[pid]))
 			report("ovnha-sync " pid " has no daemon")

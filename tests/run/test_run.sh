@@ -115,6 +115,8 @@ processes() { # LINE...
 
 ok "processes: clean" processes "11 10 S ovnha-sync" "12 10 R ovnha-scrub" "13 10 R ovnha-helper" "14 1 Z pcs"
 refused "processes: no ovnha-sync" processes
+ok "processes: a supervised daemon" processes "11 10 S ovnha-sync" "20 1 S ovnha-supervise" "21 20 S ovnha-helper" "22 21 S ovnha-sync"
+refused "processes: one without ovnha-sync" processes "11 10 S ovnha-sync" "20 1 S ovnha-supervise" "21 20 S ovnha-helper"
 refused "processes: two" processes "11 10 S ovnha-sync" "12 10 S ovnha-sync"
 refused "processes: one without a daemon" processes "11 10 S ovnha-sync" "12 1 S ovnha-sync"
 refused "processes: a zombie of ours" processes "11 10 S ovnha-sync" "12 10 Z ovnha-sync <defunct>"

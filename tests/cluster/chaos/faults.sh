@@ -193,6 +193,12 @@ nb_server_pid() { # HOST
 	server_pid "$1" nb
 }
 
+# The supervisor comes first, so that the daemon stays dead until the next operation.
+daemon_pids() { # HOST
+	on "$1" pgrep -x ovnha-supervise || true
+	helper_pid "$1"
+}
+
 signal() { # SIGNAL FUNCTION-THAT-PRINTS-PIDS HOST...
 	local host pid
 	for host in $(powered "${@:3}"); do
@@ -209,7 +215,7 @@ kill_server() {
 }
 
 pause_server() { syncing_may_stop && signal STOP nb_server_pid "$@"; }
-kill_daemon() { syncing_may_stop && signal KILL helper_pid "$@"; }
+kill_daemon() { syncing_may_stop && signal KILL daemon_pids "$@"; }
 pause_daemon() { syncing_may_stop && signal STOP helper_pid "$@"; }
 kill_gate() { signal KILL gate_pids "$@"; }
 pause_gate() { signal STOP gate_pids "$@"; }

@@ -18,6 +18,7 @@
 
 #include "helper_lock.h"
 #include "log.h"
+#include "memory.h"
 
 #define LOOK_AGAIN_MS 10
 
@@ -38,6 +39,12 @@
  */
 #define LET_GO_PERCENT 40
 #define WORKER_PERCENT 10
+
+/* Of a stop's time, for starting a daemon that is missing. */
+#define REVIVE_PERCENT 15
+
+/* Of the time for its exit, how long the daemon may wait for other nodes. */
+#define EXIT_PERCENT 80
 
 /* `reply` may be NULL. */
 static enum ovnha_result ask(const struct ovnha_context *context, const char *command,
@@ -99,8 +106,12 @@ static bool listens(const struct ovnha_context *context)
 static enum ovnha_result ask_to_exit(const struct ovnha_context *context,
                                      ovnha_msec deadline, struct ovnha_err *err)
 {
+    char patience[16];
+
+    snprintf(patience, sizeof patience, "%d",
+             ovnha_deadline_left(deadline, ovnha_now()) / 100 * EXIT_PERCENT);
     const enum ovnha_result result =
-        await_and_ask(context, "ovnha/exit", NULL, NULL, deadline, err);
+        await_and_ask(context, "ovnha/exit", patience, NULL, deadline, err);
 
     if (result != OVNHA_OK && result != OVNHA_ERR_UNAVAILABLE) {
         return result;
@@ -341,17 +352,45 @@ enum ovnha_result ovnha_helper_operate(const struct ovnha_context *context,
     return result;
 }
 
+static bool is_synchronous_replica(const struct ovnha_invocation *invocation)
+{
+    struct ovnha_context context;
+    struct ovnha_memory memory;
+    char flag[OVNHA_PATH_SIZE];
+
+    ovnha_context_init_leniently(&context, invocation);
+    ovnha_memory_load(&context, &memory);
+    return access(ovnha_context_path(&context, OVNHA_STATE_SYNCHRONOUS, flag), F_OK) == 0 &&
+           context.params.settings.guard && memory.guarded == OVNHA_YES &&
+           memory.role == OVNHA_ROLE_BACKUP;
+}
+
+/* The clients of a synchronous database may have to wait until this replica's daemon
+ * reports the stop, so a dead one is started for that. */
+static void prepare_stop(const struct ovnha_context *context)
+{
+    const ovnha_msec deadline =
+        ovnha_deadline_part(context->deadline, ovnha_now(), REVIVE_PERCENT);
+    struct ovnha_err err;
+
+    if (!ovnha_helper_lock_is_held(context) &&
+        is_synchronous_replica(context->invocation) &&
+        ovnha_helper_start(context, deadline, &err) != OVNHA_OK) {
+        ovnha_log(LOG_WARNING, "stop continues without the ovnha daemon: %s", err.text);
+    }
+    /* A restarted daemon would not know of the stop, and might restart the servers. */
+    ovnha_helper_lock_remove_supervisor(context);
+}
+
 /* One that does not let go is ended, and with it what it has in hand. */
 void ovnha_helper_let_go(const struct ovnha_context *context)
 {
+    if (strcmp(context->invocation->action, "stop") == 0) {
+        prepare_stop(context);
+    }
     const ovnha_msec deadline =
         ovnha_deadline_part(context->deadline, ovnha_now(), LET_GO_PERCENT);
     struct ovnha_err err;
-
-    /* A restarted daemon would not know of the stop, and might restart the servers. */
-    if (strcmp(context->invocation->action, "stop") == 0) {
-        ovnha_helper_lock_remove_supervisor(context);
-    }
     enum ovnha_result result =
         await_and_ask(context, "ovnha/let-go", NULL, NULL, deadline, &err);
 

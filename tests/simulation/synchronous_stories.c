@@ -167,6 +167,23 @@ static void an_uncommitted_removal_holds_clients(void **state)
     assert_all_is_well();
 }
 
+/* The active node's daemon is away for longer than an ordinary stop waits. */
+static void a_replica_stops_while_the_active_daemon_is_dead(void **state)
+{
+    (void)state;
+    start_in(SYNCHRONOUS, 2);
+    active->managed.is_left_alone = true;
+    kill_helper(active);
+    others[0]->managed.is_standby = true;
+    pass(9000);
+    begin_helper(active);
+    pass(3000);
+    assert_true(acknowledges_within(200));
+    assert_null(others[0]->helper);
+    active->managed.is_left_alone = others[0]->managed.is_standby = false;
+    assert_all_is_well();
+}
+
 static void a_power_loss_right_after_the_last_removal_loses_nothing(void **state)
 {
     (void)state;
@@ -504,6 +521,7 @@ static const struct CMUnitTest stories[] = {
     STORY(a_crashed_replica_does_not_stall_clients),
     STORY(a_busy_active_server_excludes_no_replica),
     STORY(an_uncommitted_removal_holds_clients),
+    STORY(a_replica_stops_while_the_active_daemon_is_dead),
     STORY(a_power_loss_right_after_the_last_removal_loses_nothing),
     STORY(strict_mode_keeps_the_last_replica_if_the_flush_fails),
     STORY(the_default_mode_continues_after_a_flush_that_hangs),

@@ -64,9 +64,10 @@ static void complete_restore(struct resident *r, struct ovnha_request *request)
     ovnha_resident_renew_open(r, request);
 }
 
-static void end(struct resident *r, struct ovnha_request *request)
+/* The argument, if any, is the time in ms that the caller can spare. */
+static void end(struct resident *r, struct ovnha_request *request, const char *patience)
 {
-    ovnha_resident_begin_exit(r, request);
+    ovnha_resident_begin_exit(r, request, patience ? strtol(patience, NULL, 10) : 0);
     ovnha_resident_wake(r);
 }
 
@@ -91,7 +92,7 @@ static const struct {
      * so that the agent does not take it for hung and end it before. */
     {"ovnha/look", .run = look, .needs_no_corosync = true},
     {"ovnha/let-go", .run = ovnha_resident_let_go, .needs_no_corosync = true},
-    {"ovnha/exit", .run = end, .needs_no_corosync = true},
+    {"ovnha/exit", .run_with = end, .needs_no_corosync = true},
     {"ovnha/version", .run_with = say_version, .needs_no_corosync = true},
 };
 

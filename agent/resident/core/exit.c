@@ -12,9 +12,13 @@
 #include "agent/resident/peers.h"
 #include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
+#include "agent/resident/synchronous.h"
 
 /* A stop waits this long for the record to do without the copy that was stopped. */
 #define GOODBYE_MS 3000
+
+/* Enough for a delayed restart of the active node's daemon, or for its next monitor. */
+#define RETURN_MS 20000
 
 /* Whether the record still has to do with this node. */
 static bool is_named(const struct resident *r)
@@ -41,6 +45,21 @@ static bool is_being_struck_out(struct resident *r)
     return ovnha_resident_quorum(r) == OVNHA_YES &&
            ovnha_instance_condition(r) == OVNHA_COPY_STOPPED && active &&
            (active->state.present || active->beat.serves) && is_named(r);
+}
+
+/* A daemon that starts after this one has gone never learns of the stop.  With two voters,
+ * its gates would then hold all clients until this replica returns. */
+static void await_active_daemon(struct resident *r)
+{
+    struct resident_exit *exit = &r->core->exit;
+
+    if (exit->request && ovnha_synchronous_is_on(r) && is_being_struck_out(r) &&
+        ovnha_sync_record(r)->voters.n <= 2 &&
+        !ovnha_resident_peer(r, ovnha_sync_record(r)->active)->state.present) {
+        const ovnha_msec at = ovnha_deadline_after(ovnha_now(), GOODBYE_MS);
+
+        exit->at = at < exit->limit ? at : exit->limit;
+    }
 }
 
 /* Of two nodes, the other one cannot wait for what this one promises once it is gone: the
@@ -89,6 +108,7 @@ static void end_if_lost(struct resident *r)
 void ovnha_resident_check_exit(struct resident *r)
 {
     end_if_lost(r);
+    await_active_daemon(r);
     /* A score that arrives after the stop's own would outlive it. */
     if (r->core->exit.request && !ovnha_pacemaker_is_publishing(r) && !is_restarting(r) &&
         (!is_being_struck_out(r) ||
@@ -101,9 +121,13 @@ void ovnha_resident_check_exit(struct resident *r)
     }
 }
 
-void ovnha_resident_begin_exit(struct resident *r, struct ovnha_request *request)
+void ovnha_resident_begin_exit(struct resident *r, struct ovnha_request *request,
+                               long patience_ms)
 {
     if (!r->core->exit.request) {
+        r->core->exit.limit = ovnha_deadline_after(
+            ovnha_now(),
+            patience_ms > 0 && patience_ms < RETURN_MS ? (int)patience_ms : RETURN_MS);
         r->core->exit.at = ovnha_deadline_after(ovnha_now(), GOODBYE_MS);
     }
     ovnha_resident_refuse(&r->core->exit.request,

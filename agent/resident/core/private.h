@@ -11,6 +11,7 @@ struct resident_exit {
     struct ovnha_request
         *request;  /* answered when the record no longer needs this node */
     ovnha_msec at; /* the deadline for that */
+    ovnha_msec limit; /* up to which that deadline can be extended */
     bool leaving;  /* the servers had stopped when the request arrived */
     bool stopped;  /* they had stopped when it was answered */
 };
@@ -33,7 +34,9 @@ struct resident *ovnha_resident_allocate(qb_loop_t *loop);
 void ovnha_resident_deallocate(struct resident *r);
 
 const char *ovnha_resident_phase_to_str(enum resident_phase phase);
-void ovnha_resident_begin_exit(struct resident *r, struct ovnha_request *request);
+/* `patience_ms` is 0 if the caller has no time limit. */
+void ovnha_resident_begin_exit(struct resident *r, struct ovnha_request *request,
+                               long patience_ms);
 /* Stops the loop when the time has come. */
 void ovnha_resident_check_exit(struct resident *r);
 void ovnha_resident_turn(struct resident *r);

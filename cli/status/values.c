@@ -53,6 +53,17 @@ static struct ovnha_datum list(bool known, const char *first, size_t apart, size
                                 .sampled = known};
 }
 
+static bool has_finding(const struct ovnha_findings *findings,
+                        enum ovnha_finding_kind kind)
+{
+    for (size_t i = 0; i < findings->n; i++) {
+        if (findings->finding[i].kind == kind) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static struct ovnha_datum members(bool known, const struct ovnha_members *of)
 {
     return list(known, of->member[0].node, sizeof of->member[0], of->n);
@@ -92,6 +103,7 @@ size_t ovnha_values_of_all(const struct ovnha_overview *o,
     const struct ovnha_overview_node *gated = ovnha_overview_synchronous_node(o);
     const char *state = gated ? gated->synchronous.state : "";
     const bool synchronous = o->n_synchronous > 0;
+    const bool is_held = has_finding(findings, OVNHA_FINDING_SYNCHRONOUS_BLOCKED);
     const struct ovnha_value rows[] = {
         {"status", text(ovnha_severities[findings->worst].status), NO_METRIC},
         {"code", number(ovnha_severities[findings->worst].code), "ovnha_status",
@@ -139,8 +151,10 @@ size_t ovnha_values_of_all(const struct ovnha_overview *o,
         {"synchronous.state", word(state, gated, is(state, "degraded")),
          "ovnha_synchronous_degraded",
          "Whether writes are acknowledged although no replica is in sync."},
-        {NULL, truth(gated, is(state, "blocked")), "ovnha_synchronous_blocked",
-         "Whether synchronous mode blocks the clients."},
+        {NULL, truth(gated || is_held, is(state, "blocked") || is_held),
+         "ovnha_synchronous_blocked", "Whether synchronous mode blocks the clients."},
+        {NULL, seconds(ovnha_overview_held_ms(o)), "ovnha_synchronous_held_seconds",
+         "Age of the oldest reply that a gate holds."},
         {"synchronous.awaited",
          list(gated, o->confirming[0], OVNHA_NODE_SIZE, o->n_confirming),
          "ovnha_synchronous_awaited_replicas",

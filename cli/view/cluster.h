@@ -93,6 +93,7 @@ struct ovnha_cli_node {
     const char *score; /* for promotion */
     const char
         *certificate_ends; /* "2026-12-31 23:59:59Z", when that is soon, or past; "" */
+    const char *synchronous; /* the state that its daemon last published, or NULL */
     long long failcount;   /* of the databases; INFINITY is 1000000 */
 };
 

@@ -16,6 +16,17 @@ static void set_db(struct ovnha_findings *f, const struct ovnha_overview_db *db)
     f->finding[f->n - 1].db = db->name;
 }
 
+static void add_age(struct ovnha_findings *f, int64_t held_ms)
+{
+    char *text = f->finding[f->n - 1].text;
+    const size_t length = strlen(text);
+
+    if (held_ms > 0) {
+        snprintf(text + length, OVNHA_FINDING_TEXT - length,
+                 "; the oldest reply has been held for %.1f s", (double)held_ms / 1000);
+    }
+}
+
 /*
  * The current state.
  */
@@ -51,7 +62,7 @@ static void judge_waiting(struct ovnha_findings *f,
         const struct ovnha_overview_db *db = &node->db[i];
 
         if (db->gate.configured && db->gate.held_ms >= SLOW_MS) {
-            ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_SYNCHRONOUS_WAITING,
+            ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_SYNCHRONOUS_WAITING,
                                node->name,
                                "clients of %s have been waiting %lld s for a replica to "
                                "confirm a write",
@@ -163,20 +174,108 @@ static bool lacks_daemon(const struct ovnha_overview *o,
            (strcmp(node->name, o->self) == 0 && o->helper_absent);
 }
 
-/* In maintenance mode, no monitor operation restarts the daemon. */
+static void say_unsupervised(struct ovnha_findings *f, const char *node)
+{
+    ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_GATE_UNSUPERVISED, node,
+                       "ovnha-gate on %s has no ovnha daemon: clients are blocked once "
+                       "any replica stops or reconnects",
+                       node[0] ? node : "this node");
+    ovnha_advise(f, "start the cluster there if it is stopped, and end maintenance mode, "
+                    "so that a monitor starts the daemon");
+}
+
+static bool has_local_gate(const struct ovnha_overview *o,
+                           const struct ovnha_overview_node *node)
+{
+    return o->n_local_gates > 0 && strcmp(node->name, o->self) == 0;
+}
+
+/* The attribute shows a gate that the parameters no longer name. */
+static bool has_gate(const struct ovnha_overview *o,
+                     const struct ovnha_overview_node *node)
+{
+    return node->seen->role == OVNHA_CLI_PROMOTED &&
+           (o->n_synchronous > 0 || node->seen->synchronous || has_local_gate(o, node));
+}
+
+/* A daemon that has exited on purpose, as with the cluster, needs a monitor operation. */
 static void find_unsupervised(struct ovnha_findings *f, const struct ovnha_overview *o)
 {
-    for (size_t i = 0; o->cluster_known && o->n_synchronous > 0 && i < o->n_nodes; i++) {
+    if (!o->cluster_known && o->n_local_gates > 0 && o->helper_absent) {
+        say_unsupervised(f, o->self);
+    }
+    for (size_t i = 0; o->cluster_known && i < o->n_nodes; i++) {
         const struct ovnha_overview_node *node = &o->node[i];
 
-        if (node->seen->role == OVNHA_CLI_PROMOTED && lacks_daemon(o, node) &&
+        if (has_gate(o, node) && lacks_daemon(o, node) &&
             (o->cluster.maintenance_mode || node->seen->maintenance)) {
-            ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_GATE_UNSUPERVISED,
-                               node->name,
-                               "ovnha-gate on %s has no ovnha daemon: clients are "
-                               "blocked once any replica stops or reconnects",
-                               node->name);
-            ovnha_advise(f, "end maintenance mode, so that a monitor starts the daemon");
+            say_unsupervised(f, node->name);
+        }
+    }
+}
+
+static void judge_local_gates(struct ovnha_findings *f, const struct ovnha_overview *o)
+{
+    for (size_t i = 0; i < o->n_local_gates; i++) {
+        const struct ovnha_overview_local_gate *gate = &o->local_gate[i];
+
+        if (gate->is_shut || gate->held_ms >= SLOW_MS) {
+            ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_SYNCHRONOUS_BLOCKED,
+                               o->self,
+                               "ovnha-gate on this node is holding writes to %s, and no "
+                               "ovnha daemon answers for it",
+                               gate->db);
+            add_age(f, gate->held_ms);
+            ovnha_advise(f, "a monitor operation starts or replaces the daemon: check "
+                            "that Pacemaker runs here and manages the resource");
+        }
+    }
+}
+
+/* A node that the gates await, but on which the resource does not run; or NULL. */
+static const char *find_stopped_replica(const struct ovnha_overview *o)
+{
+    for (size_t i = 0; i < o->n_nodes; i++) {
+        if (o->node[i].in_sync && !ovnha_overview_runs(o, &o->node[i])) {
+            return o->node[i].name;
+        }
+    }
+    return NULL;
+}
+
+/* Neither the daemon nor the gates of `node` can be asked, so only the CIB is left. */
+static void judge_remote_gates(struct ovnha_findings *f, const struct ovnha_overview *o,
+                               const struct ovnha_overview_node *node)
+{
+    const char *stopped = find_stopped_replica(o);
+
+    if (stopped) {
+        ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_SYNCHRONOUS_BLOCKED,
+                           node->name,
+                           "%s is holding writes until %s, where the resource is "
+                           "stopped, is removed from the in-sync set",
+                           node->name, stopped);
+    } else if (node->seen->synchronous && strcmp(node->seen->synchronous, "blocked") == 0) {
+        ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_SYNCHRONOUS_BLOCKED,
+                           node->name, "%s has reported that it is holding writes",
+                           node->name);
+    } else {
+        return;
+    }
+    ovnha_advise(f, "for their age and the remedy, run as root on %s: ovnha status",
+                 node->name);
+}
+
+static void judge_unreported_gates(struct ovnha_findings *f,
+                                   const struct ovnha_overview *o)
+{
+    judge_local_gates(f, o);
+    for (size_t i = 0; o->cluster_known && i < o->n_nodes; i++) {
+        const struct ovnha_overview_node *node = &o->node[i];
+
+        if (has_gate(o, node) && node->seen->online && node->heard != OVNHA_HEARD_ALL &&
+            !has_local_gate(o, node)) {
+            judge_remote_gates(f, o, node);
         }
     }
 }
@@ -187,15 +286,20 @@ void ovnha_find_synchronous_state(struct ovnha_findings *f,
     const struct ovnha_overview_node *node = ovnha_overview_synchronous_node(o);
 
     find_unsupervised(f, o);
+    judge_unreported_gates(f, o);
+    if (!node) {
+        return;
+    }
     /* The gates stop and start during a role change and a restart in place. */
-    if (!node || node->restarting || node->seen->pending_op[0] || !judge_gates(f, node)) {
-        return;
-    }
-    if (strcmp(node->synchronous.state, "blocked") == 0) {
+    const bool is_steady =
+        !node->restarting && !node->seen->pending_op[0] && judge_gates(f, node);
+
+    if (is_steady && strcmp(node->synchronous.state, "blocked") == 0) {
         find_blocked(f, o, node);
+        add_age(f, ovnha_overview_held_ms(o));
         return;
     }
-    if (strcmp(node->synchronous.state, "degraded") == 0) {
+    if (is_steady && strcmp(node->synchronous.state, "degraded") == 0) {
         find_degraded(f, node);
     }
     judge_waiting(f, node);

@@ -56,6 +56,13 @@ struct ovnha_overview_gate {
     struct ovnha_overview_list unserved;  /* users' Connection rows */
 };
 
+/* A gate on this host that no daemon has reported, by its own status. */
+struct ovnha_overview_local_gate {
+    const char *db; /* "nb" */
+    int64_t held_ms;
+    bool is_shut; /* it releases nothing until a daemon gives it new orders */
+};
+
 /* The schema versions, if the installed OVN package has another schema; otherwise "". */
 struct ovnha_overview_package {
     char installed[OVNHA_OVERVIEW_WORD], in_use[OVNHA_OVERVIEW_WORD];
@@ -186,6 +193,9 @@ struct ovnha_overview {
     size_t n_confirming; /* the replicas that must confirm a write */
     char confirming[OVNHA_NODES_MAX][OVNHA_NODE_SIZE];
 
+    size_t n_local_gates;
+    struct ovnha_overview_local_gate local_gate[OVNHA_DB_MAX];
+
     size_t n_nodes;
     struct ovnha_overview_node node[OVNHA_NODES_MAX];
 
@@ -216,6 +226,9 @@ void ovnha_overview_explain_refusal(struct ovnha_err *err);
 enum ovnha_result ovnha_overview_take_report(struct ovnha_overview *overview,
                                              const char *text,
                                              struct ovnha_err *err) OVNHA_MUST_USE;
+/* The answer to gate/status of this host's gate for `db`, which must remain valid. */
+void ovnha_overview_take_local_gate(struct ovnha_overview *overview, const char *db,
+                                    const char *text);
 /* What both together give. */
 void ovnha_overview_complete(struct ovnha_overview *overview);
 void ovnha_overview_free(struct ovnha_overview *overview);
@@ -233,6 +246,9 @@ bool ovnha_overview_runs(const struct ovnha_overview *overview,
 /* The node that serves clients in synchronous mode, or NULL. */
 const struct ovnha_overview_node *
 ovnha_overview_synchronous_node(const struct ovnha_overview *overview);
+
+/* The age of the oldest reply that any gate holds; -1 if no gate is known to run. */
+int64_t ovnha_overview_held_ms(const struct ovnha_overview *overview);
 
 /* Whether this node's daemon waits for that node before a promotion. */
 bool ovnha_overview_awaits(const struct ovnha_overview *overview, const char *name);

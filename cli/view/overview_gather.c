@@ -9,11 +9,14 @@
 
 #include <ovnha/spawn.h>
 #include <ovnha/text.h>
+#include <ovnha/unixctl.h>
 
+#include "agent/base/env.h"
 #include "cli/base/common.h"
 
 #define CLUSTER_MS 15000
 #define NAME_MS    3000
+#define GATE_MS    1000
 #define ROWS_MS    100 /* an idle server answers within a millisecond */
 
 static enum ovnha_result read_cluster(const char *resource, const char *cib,
@@ -106,6 +109,37 @@ static void ask_name(struct ovnha_overview *overview)
     }
 }
 
+static bool has_reported_gate(const struct ovnha_overview_node *node, const char *db)
+{
+    for (size_t i = 0; node && i < node->n_dbs; i++) {
+        if (strcmp(node->db[i].name, db) == 0 && node->db[i].gate.configured) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A gate outlives its daemon, and the parameters that it was started for. */
+static void ask_gate(struct ovnha_overview *overview, const char *db)
+{
+    static const struct ovnha_unixctl_command command = {.method = "gate/status"};
+    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), GATE_MS);
+    char directory[OVNHA_PATH_SIZE], path[OVNHA_PATH_SIZE], *reply = NULL;
+    struct ovnha_unixctl *ctl;
+
+    ovnha_state_directory(ovnha_env_state_dir(ovnha_env_variable, NULL),
+                          overview->resource, directory);
+    ovnha_state_path(directory, OVNHA_STATE_GATE_CONTROL, db, path);
+    if (ovnha_unixctl_open(path, deadline, &ctl, NULL) != OVNHA_OK) {
+        return;
+    }
+    if (ovnha_unixctl_run(ctl, &command, 1, &reply, deadline, NULL) == OVNHA_OK) {
+        ovnha_overview_take_local_gate(overview, db, reply);
+    }
+    free(reply);
+    ovnha_unixctl_close(ctl);
+}
+
 struct ovnha_overview *ovnha_overview_gather(const char *resource, const char *cib)
 {
     struct ovnha_overview *overview = calloc(1, sizeof *overview);
@@ -131,6 +165,11 @@ struct ovnha_overview *ovnha_overview_gather(const char *resource, const char *c
     /* They lie in files, helper or not. */
     if (self && self->set_aside < 0 && overview->may_ask) {
         self->set_aside = (int64_t)ovnha_cli_set_aside(overview->resource);
+    }
+    for (size_t i = 0; i < ovnha_n_databases && overview->resource[0]; i++) {
+        if (!has_reported_gate(self, ovnha_databases[i].name)) {
+            ask_gate(overview, ovnha_databases[i].name);
+        }
     }
     ovnha_overview_complete(overview);
     ovnha_overview_read_listeners(overview, ROWS_MS);

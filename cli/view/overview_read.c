@@ -63,6 +63,22 @@ ovnha_overview_synchronous_node(const struct ovnha_overview *o)
     return NULL;
 }
 
+int64_t ovnha_overview_held_ms(const struct ovnha_overview *o)
+{
+    const struct ovnha_overview_node *node = ovnha_overview_synchronous_node(o);
+    int64_t oldest = -1;
+
+    for (size_t i = 0; node && i < node->n_dbs; i++) {
+        if (node->db[i].gate.running && node->db[i].gate.held_ms > oldest) {
+            oldest = node->db[i].gate.held_ms;
+        }
+    }
+    for (size_t i = 0; i < o->n_local_gates; i++) {
+        oldest = o->local_gate[i].held_ms > oldest ? o->local_gate[i].held_ms : oldest;
+    }
+    return oldest;
+}
+
 static const struct ovnha_cli_node not_seen = {.name = "",
                                                .id = "",
                                                .container = "",
@@ -535,6 +551,26 @@ enum ovnha_result ovnha_overview_take_report(struct ovnha_overview *overview,
     }
     json_decref(report);
     return result;
+}
+
+void ovnha_overview_take_local_gate(struct ovnha_overview *overview, const char *db,
+                                    const char *text)
+{
+    json_t *status = json_loads(text, 0, NULL), *session;
+    size_t i, n_open = 0;
+
+    json_array_foreach(json_object_get(status, "replicas"), i, session)
+    {
+        n_open += flag(session, "awaited");
+    }
+    if (status && overview->n_local_gates < OVNHA_DB_MAX) {
+        overview->local_gate[overview->n_local_gates++] = (struct ovnha_overview_local_gate){
+            .db = db,
+            .held_ms = number(status, "held_ms"),
+            .is_shut = flag(status, "hold") ||
+                       n_open < json_array_size(json_object_get(status, "awaited"))};
+    }
+    json_decref(status);
 }
 
 void ovnha_overview_complete(struct ovnha_overview *overview)

@@ -139,7 +139,7 @@ static void test_findings(void **state)
     } cases[] = {
         {HEALTHY, REPLICA, ""},
         {MODE(AWAITING, RUNNING ",\"held-ms\":3000"), REPLICA,
-         "warning synchronous-waiting node3; "},
+         "critical synchronous-waiting node3; "},
         {MODE(STATE("degraded"), RUNNING), REPLICA,
          "warning synchronous-degraded node3; "},
         {MODE(STATE("blocked") ",\"strict\":true", RUNNING ",\"held-ms\":9000"), REPLICA,
@@ -268,6 +268,61 @@ static void test_maintenance_mode(void **state)
     assert_string_equal(found(), "");
 }
 
+static void test_held_writes_have_their_age(void **state)
+{
+    (void)state;
+    configure(STRICT);
+    report(MODE(STATE("blocked") ",\"strict\":true", RUNNING ",\"held-ms\":9500"), REPLICA,
+           0);
+    print_all();
+    assert_printed("and reads; the oldest reply has been held for 9.5 s");
+    all->cluster.node[2].pending_op = "demote";
+    ovnha_overview_judge(all, &findings);
+    assert_string_equal(found(), "critical synchronous-waiting node3; ");
+}
+
+static void test_held_writes_without_a_daemon(void **state)
+{
+    static const struct {
+        const char *status, *expected;
+    } cases[] = {
+        {"{\"held_ms\":1,\"awaited\":[7],\"replicas\":[{\"awaited\":true}]}", ""},
+        {"{\"held_ms\":0,\"awaited\":[7],\"replicas\":[{\"awaited\":false}]}",
+         "critical synchronous-blocked node3; "},
+        {"{\"held_ms\":0,\"hold\":true}", "critical synchronous-blocked node3; "},
+        {"{\"held_ms\":42000}", "critical synchronous-blocked node3; "},
+    };
+
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        configure("");
+        snprintf(all->self, sizeof all->self, "node3");
+        ovnha_overview_take_local_gate(all, "nb", cases[i].status);
+        ovnha_overview_judge(all, &findings);
+        assert_string_equal(found(), cases[i].expected);
+    }
+    print_all();
+    assert_printed("the oldest reply has been held for 42.0 s");
+    assert_printed("\novnha_synchronous_blocked{resource=\"ovndb\"} 1\n");
+    assert_printed("\novnha_synchronous_held_seconds{resource=\"ovndb\"} 42\n");
+}
+
+static void test_held_writes_on_another_node(void **state)
+{
+    (void)state;
+    configure(SYNCHRONOUS);
+    all->node[0].in_sync = true;
+    ovnha_overview_judge(all, &findings);
+    assert_string_equal(found(), "");
+    all->cluster.node[2].synchronous = "blocked";
+    ovnha_overview_judge(all, &findings);
+    assert_string_equal(found(), "critical synchronous-blocked node3; ");
+    all->cluster.node[2].synchronous = "synchronous";
+    all->cluster.node[0].role = OVNHA_CLI_STOPPED;
+    ovnha_overview_judge(all, &findings);
+    assert_string_equal(found(), "critical synchronous-blocked node3; ");
+}
+
 static void test_a_mode_that_is_still_on(void **state)
 {
     (void)state;
@@ -364,6 +419,9 @@ int main(void)
         cmocka_unit_test_teardown(
             test_an_obstacle_is_critical_only_without_an_active_node, tear_down),
         cmocka_unit_test_teardown(test_maintenance_mode, tear_down),
+        cmocka_unit_test_teardown(test_held_writes_have_their_age, tear_down),
+        cmocka_unit_test_teardown(test_held_writes_without_a_daemon, tear_down),
+        cmocka_unit_test_teardown(test_held_writes_on_another_node, tear_down),
         cmocka_unit_test_teardown(test_a_mode_that_is_still_on, tear_down),
         cmocka_unit_test_teardown(test_output_with_the_mode_off, tear_down),
         cmocka_unit_test_teardown(test_last_replica_in_strict_mode, tear_down),

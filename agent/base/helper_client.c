@@ -219,6 +219,24 @@ static bool is_executable_replaced(const struct ovnha_context *context)
            access(context->invocation->helper, X_OK) == 0;
 }
 
+/* Whether a gate runs for a database that the parameters do not list any more.  A daemon
+ * with these parameters could not look after it. */
+static bool has_unlisted_gate(const struct ovnha_context *context)
+{
+    struct ovnha_params params;
+    char path[OVNHA_PATH_SIZE];
+
+    ovnha_params_parse_leniently(ovnha_env_parameter, NULL, &params);
+    for (size_t i = 0; i < ovnha_n_databases; i++) {
+        ovnha_state_path(context->paths.state_dir, OVNHA_STATE_GATE_ARGUMENTS,
+                         ovnha_databases[i].name, path);
+        if (!(params.databases & 1U << i) && access(path, F_OK) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* It keeps what it was started with.  Other parameters, or a new executable of the same
  * version, are a monitor's business: in a role change this one knows the others, and one
  * that is started then does not yet. */
@@ -227,8 +245,9 @@ static bool is_right(const struct ovnha_context *context, const char *version)
     const char *action = context->invocation->action;
     const bool same = strcmp(version, PACKAGE_VERSION) == 0;
 
-    if (strcmp(action, "monitor") != 0 && strcmp(action, "reload-agent") != 0 &&
-        strcmp(action, "start") != 0) {
+    if ((strcmp(action, "monitor") != 0 && strcmp(action, "reload-agent") != 0 &&
+         strcmp(action, "start") != 0) ||
+        (!same && context->invocation->is_probe && has_unlisted_gate(context))) {
         return same ||
                strncmp(version, PACKAGE_VERSION " ", strlen(PACKAGE_VERSION " ")) == 0;
     }

@@ -19,6 +19,8 @@ void ovnha_synchronous_stop(struct resident *r);
 
 /* State. */
 
+/* Whether the parameters name a synchronous database, or a gate runs although they do
+ * not. */
 bool ovnha_synchronous_is_on(const struct resident *r);
 /* What the gates report about the peer with index `p`. */
 enum ovnha_gate_standing ovnha_synchronous_standing(const struct resident *r, size_t p);

@@ -353,6 +353,23 @@ static void judge_listeners(struct ovnha_findings *f,
     }
 }
 
+/* A database that is synchronous on `node` but not by the parameters, or NULL. */
+static const char *find_unnamed_gate(const struct ovnha_overview *o,
+                                     const struct ovnha_overview_node *node)
+{
+    for (size_t i = 0; i < node->n_dbs; i++) {
+        bool is_named = false;
+
+        for (size_t k = 0; k < o->n_synchronous; k++) {
+            is_named = is_named || strcmp(o->synchronous[k], node->db[i].name) == 0;
+        }
+        if (node->db[i].gate.configured && !is_named) {
+            return node->db[i].name;
+        }
+    }
+    return NULL;
+}
+
 static void judge_versions(struct ovnha_findings *f, const struct ovnha_overview *o,
                            const struct ovnha_overview_node *node)
 {
@@ -364,13 +381,14 @@ static void judge_versions(struct ovnha_findings *f, const struct ovnha_overview
                            node->synchronous.untested_version, node->name);
         ovnha_advise(f, "upgrade ovnha to a version that was tested with it");
     }
-    if (o->cluster_known && o->n_synchronous == 0 && node->synchronous.state[0] &&
-        !node->seen->pending_op[0]) {
+    const char *unnamed = find_unnamed_gate(o, node);
+
+    if (o->cluster_known && unnamed && !node->seen->pending_op[0]) {
         ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_SYNCHRONOUS_STILL_ON,
                            node->name,
-                           "the parameter synchronous is empty, but %s still runs in "
-                           "synchronous mode",
-                           node->name);
+                           "the parameter synchronous does not name %s, but %s still runs "
+                           "it in synchronous mode",
+                           unnamed, node->name);
         ovnha_advise(f, "the change takes effect when Pacemaker restarts the resource, "
                         "which requires that it is managed");
     }

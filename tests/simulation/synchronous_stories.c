@@ -373,6 +373,33 @@ static void a_new_daemon_adopts_the_gate_without_a_pause(void **state)
     assert_all_is_well();
 }
 
+static void a_gate_is_adopted_although_the_mode_was_turned_off(void **state)
+{
+    (void)state;
+    start_in(SYNCHRONOUS, 3);
+    is_in_maintenance = true;
+    pass(SETTLE_MS);
+    setenv("OCF_RESKEY_synchronous", "", 1);
+    for (size_t i = 0; i < n_hosts; i++) {
+        kill_helper(&hosts[i]);
+        begin_helper(&hosts[i]);
+    }
+    pass(SETTLE_MS);
+    assert_reports(active, "state", "\"synchronous\"");
+    others[0]->is_stuck = true;
+    assert_in_range(longest_pause(10000), 900, 1400);
+    kill_gate(active);
+    assert_in_range(longest_pause(5000), 0, 300);
+
+    /* A plan removes the gate. */
+    set_synchronous_mode(ASYNCHRONOUS);
+    active->gate.is_wanted = false;
+    kill_gate(active);
+    others[0]->is_stuck = is_in_maintenance = false;
+    assert_all_is_well();
+    assert_reports(active, "state", "absent");
+}
+
 static void a_dead_or_hung_gate_is_restarted(void **state)
 {
     (void)state;
@@ -533,6 +560,7 @@ static const struct CMUnitTest stories[] = {
     STORY(an_isolated_active_acknowledges_nothing),
     STORY(strict_mode_holds_clients_until_it_is_turned_off),
     STORY(a_new_daemon_adopts_the_gate_without_a_pause),
+    STORY(a_gate_is_adopted_although_the_mode_was_turned_off),
     STORY(a_dead_or_hung_gate_is_restarted),
     STORY(a_gate_that_cannot_start_moves_the_role),
     STORY(a_replica_whose_gate_cannot_start_is_passed_over),

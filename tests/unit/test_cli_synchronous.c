@@ -329,6 +329,9 @@ static void test_a_mode_that_is_still_on(void **state)
     configure("");
     report(HEALTHY, REPLICA, 2);
     assert_non_null(strstr(found(), "warning synchronous-still-on node3; "));
+    configure(PARAMETER("synchronous", "sb"));
+    report(HEALTHY, REPLICA, 2);
+    assert_non_null(strstr(found(), "warning synchronous-still-on node3; "));
 }
 
 static void test_output_with_the_mode_off(void **state)

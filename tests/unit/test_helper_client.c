@@ -361,6 +361,22 @@ static void test_a_role_change_keeps_one_with_other_parameters(void **state)
     assert_finds("promote", OVNHA_OK);
 }
 
+static void test_a_probe_keeps_the_owner_of_an_unlisted_gate(void **state)
+{
+    char path[OVNHA_PATH_SIZE];
+
+    (void)state;
+    ovnha_state_path(context.paths.state_dir, OVNHA_STATE_GATE_ARGUMENTS, "nb", path);
+    assert_int_equal(mknod(path, S_IFREG | 0600, 0), 0);
+    setenv("OCF_RESKEY_databases", "sb", 1);
+    invocation.is_probe = true;
+    start(have_other_parameters);
+    assert_finds("monitor", OVNHA_OK);
+    invocation.is_probe = false;
+    unsetenv("OCF_RESKEY_databases");
+    assert_int_equal(unlink(path), 0);
+}
+
 /* The test's own program, from a copy that is deleted once it runs. */
 static void run_from_deleted_copy(int ready)
 {
@@ -484,6 +500,7 @@ int main(int argc, char *argv[])
         TEST(test_another_version_is_ended),
         TEST(test_a_monitor_ends_one_with_other_parameters),
         TEST(test_a_role_change_keeps_one_with_other_parameters),
+        TEST(test_a_probe_keeps_the_owner_of_an_unlisted_gate),
         TEST(test_a_monitor_ends_one_whose_executable_was_replaced),
         TEST(test_a_role_change_keeps_one_whose_executable_was_replaced),
         TEST(test_one_is_kept_while_there_is_no_new_executable),

@@ -9,6 +9,7 @@
 
 #include "agent/host/service/gate_process.h"
 #include "agent/resident/core.h"
+#include "agent/resident/pacemaker.h"
 
 /* Between polls: normally, and for EAGER_FOR_MS after a change. */
 #define POLL_MS      200
@@ -214,12 +215,49 @@ static void timer_expired(void *aux)
     ovnha_synchronous_poll(aux);
 }
 
-enum ovnha_result ovnha_synchronous_start(struct resident *r, struct ovnha_err *err)
+/* The parameters may differ from those of the operation that started a gate, as after a
+ * refresh in maintenance mode.  Such a gate needs its orders all the same. */
+static unsigned find_gated_databases(const struct resident *r)
+{
+    unsigned databases = 0;
+
+    for (size_t i = 0; i < r->context->params.settings.n_dbs; i++) {
+        if (ovnha_params_is_synchronous(&r->context->params, i) ||
+            ovnha_gate_is_wanted(r->context, i)) {
+            databases |= 1U << i;
+        }
+    }
+    return databases;
+}
+
+/* Leaves the state of a new daemon.  The gates keep their orders. */
+static void release_gates(struct resident *r)
 {
     struct resident_synchronous *synchronous = r->synchronous;
 
+    ovnha_synchronous_yield(r);
+    for (size_t g = 0; g < synchronous->n_gates; g++) {
+        struct resident_gate *gate = &synchronous->gate[g];
+
+        ovnha_gate_disconnect(gate);
+        ovnha_gate_task_abandon(gate->audit);
+        json_decref(gate->findings);
+    }
+    ovnha_gate_task_abandon(synchronous->flush.task);
+    synchronous->flush = (struct resident_flush){.since = 0};
+    memset(&synchronous->awaited, 0, sizeof synchronous->awaited);
+    memset(synchronous->replica, 0, sizeof synchronous->replica);
+    synchronous->n_gates = 0;
+}
+
+static void own_gates(struct resident *r, unsigned databases)
+{
+    struct resident_synchronous *synchronous = r->synchronous;
+
+    release_gates(r);
+    synchronous->databases = databases;
     for (size_t i = 0; i < r->context->params.settings.n_dbs; i++) {
-        if (ovnha_params_is_synchronous(&r->context->params, i)) {
+        if (databases & 1U << i) {
             synchronous->gate[synchronous->n_gates++] =
                 (struct resident_gate){.r = r, .i = i};
         }
@@ -228,25 +266,31 @@ enum ovnha_result ovnha_synchronous_start(struct resident *r, struct ovnha_err *
     synchronous->has_attribute = ovnha_synchronous_is_on(r) ||
                                  ovnha_synchronous_get_flag(r, OVNHA_STATE_SYNCHRONOUS);
     ovnha_synchronous_set_flag(r, OVNHA_STATE_SYNCHRONOUS, synchronous->has_attribute);
-    synchronous->has_failed = ovnha_synchronous_is_on(r) &&
-                              ovnha_synchronous_get_flag(r, OVNHA_STATE_GATE_FAILED);
-    return ovnha_synchronous_is_on(r) ? ovnha_loop_timer_open(r->loop, timer_expired, r,
-                                                              &synchronous->timer, err)
-                                      : OVNHA_OK;
+}
+
+/* A job may stop a gate only to start it again. */
+void ovnha_synchronous_find_gates(struct resident *r)
+{
+    const unsigned owned = r->synchronous->databases;
+    const unsigned databases =
+        find_gated_databases(r) | (ovnha_pacemaker_job(r) == RESIDENT_IDLE ? 0 : owned);
+
+    if (databases != owned && !ovnha_synchronous_is_busy(r)) {
+        own_gates(r, databases);
+    }
+}
+
+enum ovnha_result ovnha_synchronous_start(struct resident *r, struct ovnha_err *err)
+{
+    own_gates(r, find_gated_databases(r));
+    r->synchronous->has_failed = ovnha_synchronous_is_on(r) &&
+                                 ovnha_synchronous_get_flag(r, OVNHA_STATE_GATE_FAILED);
+    return ovnha_loop_timer_open(r->loop, timer_expired, r, &r->synchronous->timer, err);
 }
 
 void ovnha_synchronous_stop(struct resident *r)
 {
-    ovnha_synchronous_yield(r);
-    for (size_t g = 0; g < r->synchronous->n_gates; g++) {
-        struct resident_gate *gate = &r->synchronous->gate[g];
-
-        ovnha_gate_disconnect(gate);
-        ovnha_gate_task_abandon(gate->audit);
-        json_decref(gate->findings);
-    }
-    ovnha_gate_task_abandon(r->synchronous->flush.task);
+    release_gates(r);
     ovnha_gate_task_abandon(r->synchronous->readiness.task);
-    r->synchronous->n_gates = 0;
     ovnha_loop_timer_close(r->synchronous->timer);
 }

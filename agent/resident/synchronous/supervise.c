@@ -129,12 +129,13 @@ static void supervise(struct resident_gate *gate)
 
 void ovnha_synchronous_supervise(struct resident *r)
 {
-    if (!ovnha_synchronous_is_on(r)) {
-        return;
-    }
+    ovnha_synchronous_find_gates(r);
     if (r->synchronous->has_failed &&
         (ovnha_resident_serving_peer(r) || ovnha_resident_is_promoting(r))) {
         set_failed(r, false);
+    }
+    if (!ovnha_synchronous_is_on(r)) {
+        return;
     }
     ovnha_synchronous_poll(r);
     for (size_t g = 0; g < r->synchronous->n_gates; g++) {

@@ -25,6 +25,9 @@ struct replica {
     /* The time that the current round has waited for the replica. */
     bool is_late;
     ovnha_msec late_ms, late_updated_at;
+
+    /* The completed rounds, and the sum of that time. */
+    int64_t rounds, waited_ms;
 };
 
 static QB_LIST_DECLARE(replicas);
@@ -73,6 +76,9 @@ static bool from_replica(struct gate_session *session, const char *bytes, size_t
     const bool valid = gate_round_from_replica(&replica->round, bytes, size);
 
     if (replica->round.confirmed != before) {
+        replica->rounds++;
+        replica->waited_ms += replica->late_ms +
+                              (replica->is_late ? ovnha_now() - replica->late_updated_at : 0);
         replica->is_late = false;
         replica->late_ms = 0;
     }
@@ -249,7 +255,7 @@ static json_t *to_json(const struct replica *replica, uint64_t released)
     const uint64_t confirmed = replica->round.confirmed;
 
     /* clang-format off */
-    return json_pack("{s:I, s:s, s:i, s:s, s:i, s:b, s:b, s:b, s:I, s:b, s:I}",
+    return json_pack("{s:I, s:s, s:i, s:s, s:i, s:b, s:b, s:b, s:I, s:b, s:I, s:I, s:I, s:I}",
                      "id", (json_int_t)replica->id,
                      "peer_address", replica->peer.host,
                      "peer_port", (int)replica->peer.port,
@@ -260,7 +266,11 @@ static json_t *to_json(const struct replica *replica, uint64_t released)
                      "awaited", replica->awaited,
                      "confirmed", (json_int_t)confirmed,
                      "caught_up", confirmed > 0 && confirmed >= released,
-                     "late_ms", (json_int_t)replica->late_ms);
+                     "late_ms", (json_int_t)replica->late_ms,
+                     "rounds", (json_int_t)replica->rounds,
+                     "waited_ms", (json_int_t)replica->waited_ms,
+                     "lost_packets",
+                     (json_int_t)gate_tcp_lost_packets(replica->session.peer.socket.fd));
     /* clang-format on */
 }
 

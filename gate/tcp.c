@@ -3,7 +3,7 @@
 
 #include <errno.h>
 #include <limits.h>
-#include <netinet/tcp.h>
+#include <linux/tcp.h>
 #include <unistd.h>
 
 static bool set(int fd, int level, int option, int value)
@@ -56,4 +56,16 @@ void gate_tcp_reset_on_close(int fd)
     const struct linger linger = {.l_onoff = 1, .l_linger = 0};
 
     setsockopt(fd, SOL_SOCKET, SO_LINGER, &linger, sizeof linger);
+}
+
+/* The peer reports a retransmission that was unnecessary, as after a late ACK. */
+int64_t gate_tcp_lost_packets(int fd)
+{
+    struct tcp_info info = {0};
+    socklen_t size = sizeof info;
+
+    (void)getsockopt(fd, IPPROTO_TCP, TCP_INFO, &info, &size);
+    return info.tcpi_total_retrans > info.tcpi_dsack_dups
+               ? info.tcpi_total_retrans - info.tcpi_dsack_dups
+               : 0;
 }

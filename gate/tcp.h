@@ -2,6 +2,8 @@
 #ifndef OVNHA_GATE_TCP_H
 #define OVNHA_GATE_TCP_H
 
+#include <stdint.h>
+
 #include "address.h"
 
 /* Socket options. */
@@ -17,5 +19,8 @@ void gate_tcp_keep_alive(int fd);
 
 /* Makes close() reset the connection. */
 void gate_tcp_reset_on_close(int fd);
+
+/* The number of sent packets that did not arrive; 0 if that is unknown. */
+int64_t gate_tcp_lost_packets(int fd);
 
 #endif

@@ -118,6 +118,7 @@ unit_tests = \
 	tests/unit/test_spawn \
 	tests/unit/test_subprocess \
 	tests/unit/test_switchover \
+	tests/unit/test_slow_replica \
 	tests/unit/test_supervisor \
 	tests/unit/test_sync_status \
 	tests/unit/test_synchronous_rules \

@@ -87,6 +87,7 @@ enum ovnha_finding_trait {
     X(SYNCHRONOUS_WAITING, "synchronous-waiting", 0)                                     \
     X(SYNCHRONOUS_BLOCKED, "synchronous-blocked", 0)                                     \
     X(SYNCHRONOUS_DEGRADED, "synchronous-degraded", OVNHA_SHOWS_IMPACT)                  \
+    X(SYNCHRONOUS_SLOW, "synchronous-slow", OVNHA_SHOWS_IMPACT | OVNHA_ONCE_PER_NODE)    \
     X(GATE_UNSUPERVISED, "gate-unsupervised", 0)                                         \
     X(SYNCHRONOUS_BYPASS, "synchronous-bypass", 0)                                       \
     X(GATE_TLS, "gate-tls", 0)                                                           \

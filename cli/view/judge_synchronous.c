@@ -75,6 +75,25 @@ static void judge_waiting(struct ovnha_findings *f,
     }
 }
 
+static void judge_slow_replicas(struct ovnha_findings *f,
+                                const struct ovnha_overview_node *node,
+                                const struct ovnha_overview_db *db)
+{
+    for (size_t i = 0; i < db->gate.n_slow; i++) {
+        const struct ovnha_overview_slow *slow = &db->gate.slow[i];
+
+        ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_SYNCHRONOUS_SLOW, slow->node,
+                           "%s slows down the writes to %s: it takes %.1f ms on average "
+                           "to confirm one, %s",
+                           slow->node, db->name, (double)slow->mean_us / 1000,
+                           slow->loses_packets ? "and packets to it are being lost"
+                                               : "much longer than the fastest replica");
+        set_db(f, db);
+        ovnha_advise(f, "check the network between %s and %s%s", node->name, slow->node,
+                     slow->loses_packets ? "" : ", and the load and disk of the replica");
+    }
+}
+
 static void by_ending_strict_mode(struct ovnha_findings *f, const char *resource)
 {
     ovnha_by_pcs(f, "pcs resource update %s synchronous_strict=no", resource);
@@ -303,6 +322,9 @@ void ovnha_find_synchronous_state(struct ovnha_findings *f,
         find_degraded(f, node);
     }
     judge_waiting(f, node);
+    for (size_t i = 0; i < node->n_dbs; i++) {
+        judge_slow_replicas(f, node, &node->db[i]);
+    }
 }
 
 /*

@@ -45,6 +45,13 @@ struct ovnha_overview_list {
     char item[OVNHA_OVERVIEW_ITEMS][OVNHA_OVERVIEW_TEXT];
 };
 
+/* A replica that slows down the writes of a gate. */
+struct ovnha_overview_slow {
+    char node[OVNHA_NODE_SIZE];
+    int64_t mean_us; /* for a confirmation */
+    bool loses_packets;
+};
+
 /* The gate of a synchronous database.  It runs only on the active node. */
 struct ovnha_overview_gate {
     bool configured; /* the database is synchronous; otherwise the rest is zero */
@@ -54,6 +61,8 @@ struct ovnha_overview_gate {
     int64_t held_ms;                         /* the age of the oldest held output */
     struct ovnha_overview_list bypassing; /* remotes of the server itself */
     struct ovnha_overview_list unserved;  /* users' Connection rows */
+    size_t n_slow;
+    struct ovnha_overview_slow slow[OVNHA_OVERVIEW_ITEMS];
 };
 
 /* A gate on this host that no daemon has reported, by its own status. */

@@ -319,6 +319,18 @@ static void take_list(struct ovnha_overview_list *list, json_t *from)
     }
 }
 
+static void take_slow(struct ovnha_overview_gate *gate, json_t *from)
+{
+    for (size_t i = 0; i < json_array_size(from) && i < OVNHA_OVERVIEW_ITEMS; i++) {
+        json_t *one = json_array_get(from, i);
+
+        WORD(one, "node", gate->slow[i].node);
+        gate->slow[i].mean_us = number(one, "mean-us");
+        gate->slow[i].loses_packets = flag(one, "loses-packets");
+        gate->n_slow = i + 1;
+    }
+}
+
 static void take_gate(struct ovnha_overview_node *node, json_t *from)
 {
     char name[OVNHA_OVERVIEW_WORD];
@@ -336,6 +348,7 @@ static void take_gate(struct ovnha_overview_node *node, json_t *from)
             gate->tls_rejected = flag(from, "tls-rejected");
             take_list(&gate->bypassing, json_object_get(from, "bypass"));
             take_list(&gate->unserved, json_object_get(from, "not-served"));
+            take_slow(gate, json_object_get(from, "slow"));
         }
     }
 }

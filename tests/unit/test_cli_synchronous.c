@@ -140,6 +140,8 @@ static void test_findings(void **state)
         {HEALTHY, REPLICA, ""},
         {MODE(AWAITING, RUNNING ",\"held-ms\":3000"), REPLICA,
          "critical synchronous-waiting node3; "},
+        {MODE(AWAITING, RUNNING ",\"slow\":[{\"node\":\"node2\",\"mean-us\":25000}]"), REPLICA,
+         "warning synchronous-slow node2; "},
         {MODE(STATE("degraded"), RUNNING), REPLICA,
          "warning synchronous-degraded node3; "},
         {MODE(STATE("blocked") ",\"strict\":true", RUNNING ",\"held-ms\":9000"), REPLICA,

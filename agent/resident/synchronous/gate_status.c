@@ -21,6 +21,9 @@ struct gate_session ovnha_gate_status_session(const json_t *status, json_int_t i
                 .caught_up = ovnha_gate_status_flag(session, "caught_up"),
                 .confirmed = ovnha_gate_status_number(session, "confirmed"),
                 .late_ms = ovnha_gate_status_number(session, "late_ms"),
+                .rounds = ovnha_gate_status_number(session, "rounds"),
+                .waited_ms = ovnha_gate_status_number(session, "waited_ms"),
+                .lost_packets = ovnha_gate_status_number(session, "lost_packets"),
             };
         }
     }

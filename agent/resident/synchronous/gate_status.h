@@ -11,6 +11,7 @@ struct gate_session {
     json_int_t id; /* 0: there is no such session */
     bool awaited, caught_up;
     json_int_t confirmed, late_ms;
+    json_int_t rounds, waited_ms, lost_packets; /* 0 from the gates of older versions */
 };
 
 struct gate_session ovnha_gate_status_session(const json_t *status, json_int_t id);

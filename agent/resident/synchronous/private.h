@@ -9,6 +9,7 @@
 #include "gate_task.h"
 #include "libovnha/protocol/awaited.h"
 #include "libovnha/protocol/standing.h"
+#include "libovnha/rules/slow_replica.h"
 
 /* Only the files in this directory, and tests, include this header. */
 
@@ -47,6 +48,9 @@ struct resident_gate {
     struct resident *r;
     size_t i; /* the index of the database */
     struct gate_connection connection;
+
+    /* replicas.c */
+    struct ovnha_slow_replicas slow;
 
     /* supervise.c */
     struct gate_task *task; /* a restart or a stop */

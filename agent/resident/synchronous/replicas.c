@@ -105,6 +105,21 @@ static void report_exclusion(struct resident *r, size_t p,
     }
 }
 
+static void find_slow_replicas(struct resident_gate *gate)
+{
+    struct ovnha_confirmations totals[OVNHA_NODES_MAX] = {{0}};
+
+    for (size_t p = 0; p < ovnha_peers_count(gate->r); p++) {
+        const struct gate_session session = session_of(gate, p);
+
+        totals[p] = (struct ovnha_confirmations){.session = session.id,
+                                                 .rounds = session.rounds,
+                                                 .waited_ms = session.waited_ms,
+                                                 .lost_packets = session.lost_packets};
+    }
+    ovnha_slow_replicas_update(&gate->slow, totals, ovnha_now());
+}
+
 bool ovnha_synchronous_assess(struct resident *r)
 {
     struct ovnha_replica_standing *replicas = r->synchronous->replica;
@@ -113,6 +128,7 @@ bool ovnha_synchronous_assess(struct resident *r)
 
     for (size_t g = 0; g < r->synchronous->n_gates; g++) {
         bind_sessions(&r->synchronous->gate[g]);
+        find_slow_replicas(&r->synchronous->gate[g]);
     }
     gather(r, &facts);
     r->synchronous->assessed_at = facts.now;

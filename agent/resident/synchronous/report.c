@@ -137,19 +137,38 @@ static json_t *awaited_to_json(const struct resident *r)
     return nodes;
 }
 
+/* A replica that is not awaited delays no client. */
+static json_t *slow_to_json(const struct resident_gate *gate)
+{
+    json_t *replicas = json_array();
+
+    for (size_t p = 0; p < ovnha_peers_count(gate->r); p++) {
+        const struct ovnha_slow_replica *replica = &gate->slow.replica[p];
+
+        if (replica->is_slow && gate->connection.sent.awaited.id[p]) {
+            json_array_append_new(
+                replicas, json_pack("{s:s,s:I,s:b}", "node",
+                                    ovnha_peers_at(gate->r, p)->state.node, "mean-us",
+                                    (json_int_t)replica->mean_us, "loses-packets",
+                                    replica->loses_packets));
+        }
+    }
+    return replicas;
+}
+
 static json_t *gate_to_json(const struct resident_gate *gate)
 {
     const json_t *status = gate->connection.status;
 
     return json_pack(
-        "{s:s,s:b,s:I,s:I,s:b,s:I,s:I,s:b,s:o,s:o}", "name", ovnha_gate_name(gate),
+        "{s:s,s:b,s:I,s:I,s:b,s:I,s:I,s:b,s:o,s:o,s:o}", "name", ovnha_gate_name(gate),
         "running", status != NULL, "pid", ovnha_gate_status_number(status, "pid"),
         "restarts", (json_int_t)gate->n_restarts, "holding",
         ovnha_gate_status_flag(status, "holding"), "held-ms",
         ovnha_gate_status_number(status, "held_ms"), "clients",
         ovnha_gate_status_number(status, "clients"), "tls-rejected",
         gate->connection.tls_rejected, "bypass", find_finding(gate, "bypassing"),
-        "not-served", find_finding(gate, "unserved"));
+        "not-served", find_finding(gate, "unserved"), "slow", slow_to_json(gate));
 }
 
 json_t *ovnha_synchronous_to_json(const struct resident *r, const char *version)

@@ -77,8 +77,9 @@ static bool from_replica(struct gate_session *session, const char *bytes, size_t
 
     if (replica->round.confirmed != before) {
         replica->rounds++;
-        replica->waited_ms += replica->late_ms +
-                              (replica->is_late ? ovnha_now() - replica->late_updated_at : 0);
+        replica->waited_ms +=
+            replica->late_ms +
+            (replica->is_late ? ovnha_now() - replica->late_updated_at : 0);
         replica->is_late = false;
         replica->late_ms = 0;
     }

@@ -82,7 +82,8 @@ static bool is_in_charge(const struct supervisor *s)
 static void note_death(struct supervisor *s, pid_t pid, int status)
 {
     if (WIFSIGNALED(status)) {
-        ovnha_log(LOG_ERR, "the ovnha daemon (pid %d) was killed by signal %d: restarting it",
+        ovnha_log(LOG_ERR,
+                  "the ovnha daemon (pid %d) was killed by signal %d: restarting it",
                   (int)pid, WTERMSIG(status));
         s->attempt = 0;
     } else if (s->attempt == 0) {
@@ -107,8 +108,7 @@ static bool await_turn(struct supervisor *s)
 void ovnha_helper_supervise(const struct ovnha_context *context,
                             ovnha_supervised_function *daemon, void (*started)(void))
 {
-    struct supervisor s = {
-        .context = context, .daemon = daemon, .pid = getpid()};
+    struct supervisor s = {.context = context, .daemon = daemon, .pid = getpid()};
 
     prctl(PR_GET_NAME, s.daemon_name);
     prctl(PR_SET_NAME, OVNHA_SUPERVISOR_NAME);

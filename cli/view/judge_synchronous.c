@@ -274,7 +274,8 @@ static void judge_remote_gates(struct ovnha_findings *f, const struct ovnha_over
                            "%s is holding writes until %s, where the resource is "
                            "stopped, is removed from the in-sync set",
                            node->name, stopped);
-    } else if (node->seen->synchronous && strcmp(node->seen->synchronous, "blocked") == 0) {
+    } else if (node->seen->synchronous &&
+               strcmp(node->seen->synchronous, "blocked") == 0) {
         ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_SYNCHRONOUS_BLOCKED,
                            node->name, "%s has reported that it is holding writes",
                            node->name);
@@ -406,11 +407,11 @@ static void judge_versions(struct ovnha_findings *f, const struct ovnha_overview
     const char *unnamed = find_unnamed_gate(o, node);
 
     if (o->cluster_known && unnamed && !node->seen->pending_op[0]) {
-        ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_SYNCHRONOUS_STILL_ON,
-                           node->name,
-                           "the parameter synchronous does not name %s, but %s still runs "
-                           "it in synchronous mode",
-                           unnamed, node->name);
+        ovnha_findings_add(
+            f, OVNHA_WARNING, OVNHA_FINDING_SYNCHRONOUS_STILL_ON, node->name,
+            "the parameter synchronous does not name %s, but %s still runs "
+            "it in synchronous mode",
+            unnamed, node->name);
         ovnha_advise(f, "the change takes effect when Pacemaker restarts the resource, "
                         "which requires that it is managed");
     }

@@ -23,10 +23,10 @@
 static struct ovnha_confirmations since(const struct ovnha_confirmations *before,
                                         const struct ovnha_confirmations *totals)
 {
-    return (struct ovnha_confirmations){.rounds = totals->rounds - before->rounds,
-                                        .waited_ms = totals->waited_ms - before->waited_ms,
-                                        .lost_packets =
-                                            totals->lost_packets - before->lost_packets};
+    return (struct ovnha_confirmations){
+        .rounds = totals->rounds - before->rounds,
+        .waited_ms = totals->waited_ms - before->waited_ms,
+        .lost_packets = totals->lost_packets - before->lost_packets};
 }
 
 /* INT64_MAX if there are too few rounds. */
@@ -44,10 +44,12 @@ static void judge(struct ovnha_slow_replica *replica,
     if (us == INT64_MAX) {
         return;
     }
-    const bool loses_packets = period->lost_packets >= LOST_MIN &&
-                               100 * period->lost_packets >= LOST_PERCENT * period->rounds;
+    const bool loses_packets =
+        period->lost_packets >= LOST_MIN &&
+        100 * period->lost_packets >= LOST_PERCENT * period->rounds;
 
-    if (loses_packets || (us >= SLOWER_FACTOR * fastest_us && us >= fastest_us + SLOWER_BY_US)) {
+    if (loses_packets ||
+        (us >= SLOWER_FACTOR * fastest_us && us >= fastest_us + SLOWER_BY_US)) {
         replica->evidence += replica->evidence < EVIDENCE_MAX;
         replica->mean_us = us;
         replica->loses_packets = loses_packets;

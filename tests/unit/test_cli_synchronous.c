@@ -140,8 +140,8 @@ static void test_findings(void **state)
         {HEALTHY, REPLICA, ""},
         {MODE(AWAITING, RUNNING ",\"held-ms\":3000"), REPLICA,
          "critical synchronous-waiting node3; "},
-        {MODE(AWAITING, RUNNING ",\"slow\":[{\"node\":\"node2\",\"mean-us\":25000}]"), REPLICA,
-         "warning synchronous-slow node2; "},
+        {MODE(AWAITING, RUNNING ",\"slow\":[{\"node\":\"node2\",\"mean-us\":25000}]"),
+         REPLICA, "warning synchronous-slow node2; "},
         {MODE(STATE("degraded"), RUNNING), REPLICA,
          "warning synchronous-degraded node3; "},
         {MODE(STATE("blocked") ",\"strict\":true", RUNNING ",\"held-ms\":9000"), REPLICA,
@@ -274,8 +274,8 @@ static void test_held_writes_have_their_age(void **state)
 {
     (void)state;
     configure(STRICT);
-    report(MODE(STATE("blocked") ",\"strict\":true", RUNNING ",\"held-ms\":9500"), REPLICA,
-           0);
+    report(MODE(STATE("blocked") ",\"strict\":true", RUNNING ",\"held-ms\":9500"),
+           REPLICA, 0);
     print_all();
     assert_printed("and reads; the oldest reply has been held for 9.5 s");
     all->cluster.node[2].pending_op = "demote";

@@ -14,9 +14,10 @@ static struct ovnha_confirmations totals[OVNHA_NODES_MAX];
 static ovnha_msec now;
 
 /* One second of a replica's session. */
-#define ROUNDS(N, MS, LOST) ((struct ovnha_confirmations){0, (N), (int64_t)(N) * (MS), (LOST)})
-#define FAST                ROUNDS(50, 1, 0)
-#define NONE                ROUNDS(0, 0, 0)
+#define ROUNDS(N, MS, LOST)                                                              \
+    ((struct ovnha_confirmations){0, (N), (int64_t)(N) * (MS), (LOST)})
+#define FAST ROUNDS(50, 1, 0)
+#define NONE ROUNDS(0, 0, 0)
 
 static int set_up(void **state)
 {

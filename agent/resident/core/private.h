@@ -9,11 +9,11 @@
 
 struct resident_exit {
     struct ovnha_request
-        *request;  /* answered when the record no longer needs this node */
-    ovnha_msec at; /* the deadline for that */
+        *request;     /* answered when the record no longer needs this node */
+    ovnha_msec at;    /* the deadline for that */
     ovnha_msec limit; /* up to which that deadline can be extended */
-    bool leaving;  /* the servers had stopped when the request arrived */
-    bool stopped;  /* they had stopped when it was answered */
+    bool leaving;     /* the servers had stopped when the request arrived */
+    bool stopped;     /* they had stopped when it was answered */
 };
 
 struct resident_core {

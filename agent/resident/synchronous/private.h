@@ -83,7 +83,7 @@ struct resident_readiness {
 
 struct resident_synchronous {
     unsigned databases; /* those with a gate, as bits by their index */
-    size_t n_gates; /* 0: the mode is off */
+    size_t n_gates;     /* 0: the mode is off */
     struct resident_gate gate[OVNHA_DB_MAX];
     struct ovnha_replica_standing replica[OVNHA_NODES_MAX]; /* written in replicas.c */
     struct ovnha_awaited awaited;
@@ -128,7 +128,8 @@ struct gate_credentials *ovnha_gate_credentials_read(struct resident_gate *gate)
 void ovnha_gate_credentials_free(struct gate_credentials *credentials);
 
 /* control.c */
-/* Adopts gates that the parameters do not name, and forgets them once they are stopped. */
+/* Adopts gates that the parameters do not name, and forgets them once they are stopped.
+ */
 void ovnha_synchronous_find_gates(struct resident *r);
 /* Connects to the gates, and sends each one its orders or asks for its status. */
 void ovnha_synchronous_poll(struct resident *r);

@@ -146,11 +146,11 @@ static json_t *slow_to_json(const struct resident_gate *gate)
         const struct ovnha_slow_replica *replica = &gate->slow.replica[p];
 
         if (replica->is_slow && gate->connection.sent.awaited.id[p]) {
-            json_array_append_new(
-                replicas, json_pack("{s:s,s:I,s:b}", "node",
-                                    ovnha_peers_at(gate->r, p)->state.node, "mean-us",
-                                    (json_int_t)replica->mean_us, "loses-packets",
-                                    replica->loses_packets));
+            json_array_append_new(replicas,
+                                  json_pack("{s:s,s:I,s:b}", "node",
+                                            ovnha_peers_at(gate->r, p)->state.node,
+                                            "mean-us", (json_int_t)replica->mean_us,
+                                            "loses-packets", replica->loses_packets));
         }
     }
     return replicas;

@@ -51,6 +51,8 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/rules/row_owner.c \
 	libovnha/rules/row_owner.h \
 	libovnha/rules/server_rules.c \
+	libovnha/rules/slow_replica.c \
+	libovnha/rules/slow_replica.h \
 	libovnha/rules/source.c \
 	libovnha/rules/step_facts.h \
 	libovnha/rules/step_plan.c \

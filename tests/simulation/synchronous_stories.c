@@ -191,7 +191,7 @@ static void a_power_loss_right_after_the_last_removal_loses_nothing(void **state
     others[0]->is_loading = true;
     kill_server(others[0], 0);
     pass(300);
-    assert_false(is_in_sync(active, others[0]));
+    assert_false(ovnha_repl_is_current(&active->helper->sync->record, others[0]->name));
     accept_all_losses(); /* those of the asynchronous database */
     lose_power(active);
     others[0]->is_loading = false;
@@ -474,7 +474,7 @@ static void a_server_is_not_restarted_if_its_gate_cannot_start(void **state)
     assert_all_is_well();
 }
 
-static void role_changes_leave_no_lagging_entry(void **state)
+static void role_changes_leave_no_lagging_entry_once_clients_are_served(void **state)
 {
     (void)state;
     start_in(SYNCHRONOUS, 3);
@@ -485,10 +485,12 @@ static void role_changes_leave_no_lagging_entry(void **state)
     }
     active->managed.is_banned = true;
     for (int ms = 0; ms < 5000; ms++) {
-        const struct ovnha_members *in_sync = &others[0]->helper->sync->record.in_sync;
+        for (size_t h = 0; h < n_hosts; h++) {
+            const struct ovnha_members *in_sync = &hosts[h].helper->sync->record.in_sync;
 
-        for (size_t i = 0; i < in_sync->n; i++) {
-            assert_false(ovnha_entry_lags(&in_sync->member[i]));
+            for (size_t i = 0; i < in_sync->n && hosts[h].gate.is_open; i++) {
+                assert_false(ovnha_entry_lags(&in_sync->member[i]));
+            }
         }
         pass(1);
     }
@@ -566,7 +568,7 @@ static const struct CMUnitTest stories[] = {
     STORY(a_replica_whose_gate_cannot_start_is_passed_over),
     STORY(an_incomplete_check_keeps_the_previous_result),
     STORY(a_server_is_not_restarted_if_its_gate_cannot_start),
-    STORY(role_changes_leave_no_lagging_entry),
+    STORY(role_changes_leave_no_lagging_entry_once_clients_are_served),
     STORY(a_restore_keeps_the_gate),
     STORY(a_gate_without_a_server_is_stopped),
     STORY(a_bypass_and_an_untested_version_are_reported),

@@ -6,8 +6,10 @@
 #include <string.h>
 
 #include "agent/resident/core.h"
+#include "agent/resident/instance.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/sync.h"
+#include "libovnha/protocol/lag.h"
 
 /* Longer than clients wait for a replica that can be excluded, by default. */
 #define BLOCKED_MS 6000
@@ -28,6 +30,11 @@ static bool holds_too_long(const struct resident_gate *gate)
            ovnha_gate_status_number(gate->connection.status, "held_ms") >= BLOCKED_MS;
 }
 
+static bool has_replica(const struct resident *r)
+{
+    return ovnha_repl_has_current_replica(ovnha_sync_record(r), ovnha_instance_node(r));
+}
+
 static const char *find_state(const struct resident *r)
 {
     if (!ovnha_resident_may_acknowledge(r)) {
@@ -40,7 +47,7 @@ static const char *find_state(const struct resident *r)
             return "blocked";
         }
     }
-    return ovnha_sync_record(r)->in_sync.n > 1 ? "synchronous" : "degraded";
+    return has_replica(r) ? "synchronous" : "degraded";
 }
 
 /* Returns why clients wait for the peer with index `p`, or NULL. */
@@ -49,7 +56,8 @@ static const char *find_obstacle(const struct resident *r, size_t p)
     const struct ovnha_repl_state *record = ovnha_sync_record(r);
     const char *node = ovnha_peers_at(r, p)->state.node;
 
-    if (!ovnha_awaited_requires(&r->synchronous->awaited, record, node)) {
+    if (!ovnha_awaited_requires(&r->synchronous->awaited, record, node) ||
+        (r->context->params.synchronous_strict && ovnha_repl_is_lagging(record, node))) {
         return NULL;
     }
     for (size_t g = 0; g < r->synchronous->n_gates; g++) {
@@ -70,9 +78,8 @@ static const char *find_obstacle(const struct resident *r, size_t p)
 /* Adds "reason" and "blocked-by". */
 static void explain_block(const struct resident *r, json_t *report)
 {
-    const bool is_alone = ovnha_sync_record(r)->in_sync.n < 2;
     const char *reason =
-        is_alone && r->context->params.synchronous_strict ? "strict" : "replica";
+        !has_replica(r) && r->context->params.synchronous_strict ? "strict" : "replica";
     json_t *nodes = json_array();
 
     for (size_t p = 0; p < ovnha_peers_count(r); p++) {

@@ -56,7 +56,7 @@ static void set_failed(struct resident *r, bool failed)
 }
 
 /* The next monitor operation then fails, and Pacemaker recovers the resource.  It must
- * prefer another node: a promotion that fails at the gate leaves no replica in sync. */
+ * prefer another node. */
 static void give_up(struct resident_gate *gate)
 {
     char why[OVNHA_ERR_SIZE];

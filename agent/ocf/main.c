@@ -9,6 +9,7 @@
 #include "agent/base/helper_client.h"
 #include "agent/base/log.h"
 #include "agent/base/memory.h"
+#include "agent/host/operation/hung_disk.h"
 #include "agent/host/operation/operation.h"
 #include "agent/host/checks/change_check.h"
 #include "agent/host/checks/option_check.h"
@@ -16,6 +17,7 @@
 #include "agent/host/checks/units.h"
 #include "agent/proxy/guest.h"
 #include "agent/proxy/outage.h"
+#include "notify.h"
 #include "program.h"
 
 /* Of the timeout of a manual stop, for the demote before it. */
@@ -126,6 +128,27 @@ static void demote_before_stop(const struct ovnha_invocation *stop)
     }
 }
 
+/* A daemon that is blocked on a hung disk can be neither asked nor replaced. */
+static void perform(const struct ovnha_context *context, struct ovnha_operation *operation)
+{
+    const struct ovnha_invocation *invocation = context->invocation;
+    const bool is_blocked = ovnha_hung_disk_kill_daemon(context);
+
+    if (operation->action == OVNHA_STOP && !is_blocked) {
+        if (operation->is_manual) {
+            demote_before_stop(invocation);
+        }
+        ovnha_helper_let_go(context);
+    }
+    if (is_blocked || operation->action == OVNHA_STOP ||
+        !is_done_by_daemon(context, operation)) {
+        ovnha_operation_run(operation, invocation);
+        if (invocation->proxied) {
+            ovnha_guest_conclude(invocation, &operation->answer);
+        }
+    }
+}
+
 /* Every action that has to do with servers: ask for it, wait, and say what it came to. */
 static enum ovnha_ocf call(const struct ovnha_invocation *invocation)
 {
@@ -145,17 +168,10 @@ static enum ovnha_ocf call(const struct ovnha_invocation *invocation)
         return ovnha_program_report(invocation, prepared, err.text);
     }
     operation.is_manual = !ovnha_env_variable(OVNHA_NODE_VARIABLE, NULL);
-    if (operation.action == OVNHA_STOP && operation.is_manual) {
-        demote_before_stop(invocation);
-    }
-    if (operation.action == OVNHA_STOP) {
-        ovnha_helper_let_go(&context);
-    }
-    if (operation.action == OVNHA_STOP || !is_done_by_daemon(&context, &operation)) {
-        ovnha_operation_run(&operation, invocation);
-        if (invocation->proxied) {
-            ovnha_guest_conclude(invocation, &operation.answer);
-        }
+    if (operation.action == OVNHA_POST_PROMOTE) {
+        ovnha_notify_unless_blocked(&context, &operation, perform);
+    } else {
+        perform(&context, &operation);
     }
     if (reason[0]) {
         ovnha_ocf_print_reason(stderr, invocation->exit_reason_prefix, reason);

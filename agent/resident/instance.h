@@ -24,6 +24,10 @@ const struct ovnha_facts *ovnha_instance_facts(const struct resident *r);
 const char *ovnha_instance_node(const struct resident *r);
 const struct ovnha_settings *ovnha_instance_settings(const struct resident *r);
 ovnha_msec ovnha_instance_checked_at(const struct resident *r);
+/* A file or directory on the hung disk that a server is blocked on, or "". */
+const char *ovnha_instance_hung_disk(const struct resident *r);
+/* Whether a server has been blocked on a disk without progress for a second or more. */
+bool ovnha_instance_waits_for_disk(const struct resident *r);
 /* ovnha's keys in the root rows, with one element per database. */
 bool ovnha_instance_marks_known(const struct resident *r);
 const struct ovnha_copy_marks *ovnha_instance_marks(const struct resident *r);

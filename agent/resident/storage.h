@@ -46,7 +46,8 @@ void ovnha_storage_damage_suspected(struct resident *r, size_t i);
 
 /* Flushing, compaction and repair.  None of these waits for the disk. */
 
-/* Starts the child that flushes the files. */
+/* Starts the child that flushes the files, and limits the daemon's waits for its own
+ * writes. */
 enum ovnha_result ovnha_resident_keep_files(struct resident *r,
                                             struct ovnha_err *err) OVNHA_MUST_USE;
 void ovnha_resident_watch_files(struct resident *r);

@@ -2,6 +2,8 @@
 # The files in the runtime and state directories.
 
 agent_libagent_la_SOURCES += \
+	agent/state/bounded_io.c \
+	agent/state/bounded_io.h \
 	agent/state/files.c \
 	agent/state/files.h \
 	agent/state/json_file.c \

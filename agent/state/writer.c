@@ -13,7 +13,11 @@
 
 #include <ovnha/text.h>
 
+#include "bounded_io.h"
 #include "libovnha/base/atomic_file.h"
+
+static pid_t bounded_process;
+static int bound_ms;
 
 static mode_t permissions(enum ovnha_state_file file)
 {
@@ -80,7 +84,9 @@ static enum ovnha_result conclude(int errnum, const char *path, struct ovnha_err
         return OVNHA_OK;
     }
     const enum ovnha_result result =
-        ovnha_fail_errno(err, errnum, "cannot write %s", path);
+        errnum == ETIMEDOUT
+            ? ovnha_fail(err, OVNHA_ERR_SYSTEM, "cannot write %s: the disk does not respond", path)
+            : ovnha_fail_errno(err, errnum, "cannot write %s", path);
 
     errno = errnum;
     return result;
@@ -100,7 +106,7 @@ static bool write_contents(int fd, const void *aux)
 
 /* A runtime file gets a unique temporary name, because the agent and the daemon may write
  * it at the same time.  A persistent one gets a fixed name, so that none accumulate. */
-static int replace(enum ovnha_state_file file, const char *path, const char *text)
+static int replace_here(enum ovnha_state_file file, const char *path, const char *text)
 {
     const struct ovnha_state_kind *kind = &ovnha_state_kinds[file];
     const struct contents contents = {text, permissions(file)};
@@ -121,6 +127,33 @@ static int replace(enum ovnha_state_file file, const char *path, const char *tex
         .durability = kind->is_persistent ? OVNHA_SYNC_ALL : OVNHA_SYNC_NONE};
 
     return ovnha_atomic_file_replace(&target, write_contents, &contents);
+}
+
+struct replacement {
+    enum ovnha_state_file file;
+    const char *path, *text;
+};
+
+static int replace_in_child(const void *aux)
+{
+    const struct replacement *replacement = aux;
+
+    return replace_here(replacement->file, replacement->path, replacement->text);
+}
+
+static int replace(enum ovnha_state_file file, const char *path, const char *text)
+{
+    const struct replacement replacement = {file, path, text};
+
+    return ovnha_state_kinds[file].is_persistent && bounded_process == getpid()
+               ? ovnha_bounded_io(replace_in_child, &replacement, bound_ms)
+               : replace_here(file, path, text);
+}
+
+void ovnha_state_bound_writes(int limit_ms)
+{
+    bound_ms = limit_ms;
+    bounded_process = getpid();
 }
 
 enum ovnha_result ovnha_state_write(enum ovnha_state_file file, const char *path,

@@ -12,6 +12,10 @@
  * function that creates a file also creates the missing directories above it, and leaves
  * errno set after a failure. */
 
+/* From now on, this process stops waiting for the replacement of a persistent file if that
+ * makes no progress for `limit_ms` (bounded_io.h).  Its children still wait. */
+void ovnha_state_bound_writes(int limit_ms);
+
 /* Replaces the file atomically.  A persistent regular file is on disk on return.  For a
  * symbolic link, `text` is the target. */
 enum ovnha_result ovnha_state_write(enum ovnha_state_file file, const char *path,

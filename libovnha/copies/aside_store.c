@@ -207,7 +207,8 @@ enum ovnha_result ovnha_aside_trust(const struct ovnha_aside_store *store, const
     char path[PATH_MAX];
 
     doubt_path(store, db, path);
-    return unlink(path) == 0 || errno == ENOENT
+    /* On a frozen file system, unlink() blocks even if there is no such file. */
+    return (access(path, F_OK) == 0 && unlink(path) == 0) || errno == ENOENT
                ? OVNHA_OK
                : ovnha_fail_errno(err, errno, "cannot remove %s", path);
 }

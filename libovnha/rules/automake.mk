@@ -14,6 +14,8 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/rules/decide_steps.h \
 	libovnha/rules/decisions.c \
 	libovnha/rules/decisions.h \
+	libovnha/rules/disk_rule.c \
+	libovnha/rules/disk_rule.h \
 	libovnha/rules/eligibility.c \
 	libovnha/rules/facts.c \
 	libovnha/rules/facts_wanted.c \
@@ -23,6 +25,8 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/rules/gate_tasks.h \
 	libovnha/rules/gated_rows.c \
 	libovnha/rules/gated_rows.h \
+	libovnha/rules/hung_disk_plan.c \
+	libovnha/rules/hung_disk_plan.h \
 	libovnha/rules/job_facts.h \
 	libovnha/rules/job_plan.c \
 	libovnha/rules/job_plan.h \

@@ -5,6 +5,8 @@
 #include <ovnha/deadline.h>
 #include <ovnha/facts.h>
 
+#include "libovnha/base/disk_wait.h"
+
 /* The facts from which a job is planned.  This header is not installed, so they can grow.
  * The zero value of every addition must leave the released plans unchanged. */
 
@@ -62,6 +64,19 @@ struct ovnha_reinit_facts {
     struct ovnha_reinit_state state;
 };
 
+enum ovnha_disk_state {
+    OVNHA_DISK_WORKS,
+    OVNHA_DISK_SLOW, /* a server that does not respond is waiting for it */
+    OVNHA_DISK_HUNG, /* a server or the daemon is blocked on it without progress */
+};
+
+struct ovnha_disk_facts {
+    enum ovnha_disk_state state;
+    char path[OVNHA_DISK_PATH_SIZE]; /* a file or directory on that disk */
+    /* For a demote: the other nodes may need a vote that this one cannot store. */
+    bool blocks_promotion;
+};
+
 struct ovnha_job_facts {
     struct ovnha_facts base;
     bool synchronous;   /* a database is, and the parameters are valid */
@@ -72,6 +87,7 @@ struct ovnha_job_facts {
         bool is_detached; /* the server's file is no longer at the database's path */
         struct ovnha_err gate_obstacle; /* why the gate could not start, or "" */
     } db[OVNHA_DB_MAX];
+    struct ovnha_disk_facts disk;
     struct ovnha_forced_facts promotion;
     struct ovnha_guard_facts guard;
     struct ovnha_reinit_facts reinit;

@@ -10,6 +10,7 @@
 
 #include "decide_steps.h"
 #include "forced_promotion.h"
+#include "hung_disk_plan.h"
 #include "mixed_guard_rule.h"
 #include "reinit_rule.h"
 
@@ -117,6 +118,10 @@ static void plan_unless_refused(const struct ovnha_job_facts *facts,
     if (refuse_moved_files(facts, plan)) {
         return;
     }
+    if (ovnha_hung_disk_decides(facts)) {
+        ovnha_hung_disk_plan(facts, plan);
+        return;
+    }
     plan->awaits_daemon = awaits_daemon(facts);
     if (!refuse_unguarded_gate(facts, &plan->base) &&
         !ovnha_forced_promotion_refuse(facts, &plan->base)) {
@@ -206,6 +211,8 @@ static const struct {
     [OVNHA_PREPARE_MOVE_FILES] = {"move-files", false},
     [OVNHA_PREPARE_FINISH_REINIT] = {"finish-reinit", false},
     [OVNHA_PREPARE_REFUSE_REINIT] = {"refuse-reinit", true},
+    [OVNHA_PREPARE_KILL_SERVERS] = {"kill-servers", false},
+    [OVNHA_PREPARE_AWAIT_EXIT] = {"await-exit", false},
 };
 
 const char *ovnha_preparation_to_str(enum ovnha_preparation preparation)

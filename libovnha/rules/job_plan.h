@@ -7,8 +7,8 @@
 #include "job_facts.h"
 
 /* The plan of a job: its preparations, and then the steps of the released plan, some of
- * which consist of substeps (substeps.h).  A failed preparation ends the job before any
- * server has changed, so the failure steps do not run. */
+ * which consist of substeps (substeps.h).  A failed preparation ends the job before the
+ * first step, so the failure steps do not run. */
 
 enum ovnha_preparation {
     OVNHA_PREPARE_SAVE_GUARD_CHECK,
@@ -16,6 +16,8 @@ enum ovnha_preparation {
     OVNHA_PREPARE_MOVE_FILES,    /* into quarantine, for a reinit */
     OVNHA_PREPARE_FINISH_REINIT, /* report the result, and delete the request */
     OVNHA_PREPARE_REFUSE_REINIT, /* the same with the objection; the start continues */
+    OVNHA_PREPARE_KILL_SERVERS,  /* with SIGKILL, because a disk is hung */
+    OVNHA_PREPARE_AWAIT_EXIT,    /* of the killed processes, briefly */
     OVNHA_PREPARATIONS_N,
 };
 

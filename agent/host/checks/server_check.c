@@ -9,7 +9,7 @@
 #include <ovnha/text.h>
 #include <ovnha/unixctl.h>
 
-#include "agent/base/log.h"
+#include "libovnha/base/disk_wait.h"
 
 /* What a server is asked, in one go. */
 enum { SYNC_STATUS, REMOTES, CLUSTER, QUESTIONS_N };
@@ -38,16 +38,10 @@ static enum ovnha_result ask_server(const char *control, struct ovnha_unixctl *c
                : result;
 }
 
-/* Of one whose time cannot be read, it stands still. */
-static uint64_t cpu_time_of(pid_t pid)
+/* A server on a slow disk completes writes, but uses almost no CPU time. */
+static uint64_t progress_of(pid_t pid)
 {
-    uint64_t ticks;
-    struct ovnha_err err;
-
-    if (ovnha_stall_cpu_time(pid, &ticks, &err) != OVNHA_OK) {
-        ovnha_log(LOG_DEBUG, "%s", err.text);
-    }
-    return ticks;
+    return ovnha_disk_wait_read(pid).progress;
 }
 
 /* While it was asked it did not answer; did it do anything? */
@@ -57,7 +51,7 @@ static void look_at_silent(struct ovnha_server_facts *server, uint64_t cpu,
     if (server->presence == OVNHA_PRESENCE_RUNNING && server->pid > 0) {
         (void)ovnha_stall_step(&server->stall, server->pid, cpu, asked_at);
         server->stalled = ovnha_stall_step(&server->stall, server->pid,
-                                           cpu_time_of(server->pid), ovnha_now());
+                                           progress_of(server->pid), ovnha_now());
     }
 }
 
@@ -72,7 +66,7 @@ void ovnha_server_check(const struct ovnha_context *context, size_t i,
     struct ovnha_err err = {""};
     char *replies[QUESTIONS_N] = {NULL};
     enum ovnha_result result = ovnha_daemon_look_and_stay(&paths, &daemon, &ctl, &err);
-    const uint64_t cpu = daemon.pid > 0 ? cpu_time_of(daemon.pid) : 0;
+    const uint64_t cpu = daemon.pid > 0 ? progress_of(daemon.pid) : 0;
     const ovnha_msec asked_at = ovnha_now();
 
     memset(server, 0, sizeof *server);

@@ -22,6 +22,8 @@ agent_libagent_la_SOURCES += \
 	agent/host/operation/gather_job.c \
 	agent/host/operation/gather_job.h \
 	agent/host/operation/gather_server.c \
+	agent/host/operation/hung_disk.c \
+	agent/host/operation/hung_disk.h \
 	agent/host/operation/mixed_guard.c \
 	agent/host/operation/mixed_guard.h \
 	agent/host/operation/operation.c \

@@ -6,12 +6,20 @@
 
 #include <ovnha/text.h>
 
+#include "agent/base/memory.h"
 #include "agent/host/database/open_file.h"
 #include "agent/host/listeners/gate_check.h"
 #include "forced_promote.h"
+#include "hung_disk.h"
+#include "libovnha/rules/hung_disk_plan.h"
 #include "libovnha/rules/job_plan.h"
 #include "mixed_guard.h"
 #include "reinit.h"
+
+/* Of the operation's time.  A monitor with the default timeout must reach a verdict. */
+#define DISK_PERCENT 70
+
+#define MONITOR_DISK_MS 100
 
 static void gather_mounts(const struct ovnha_context *context,
                           struct ovnha_job_facts *facts)
@@ -46,6 +54,33 @@ static void gather_gates(const struct ovnha_context *context,
     }
 }
 
+/* The facts that need neither a server nor a disk. */
+static void gather_basics(const struct ovnha_context *context, enum ovnha_action action,
+                          const struct ovnha_helper_facts *daemon,
+                          struct ovnha_facts *facts)
+{
+    facts->action = action;
+    facts->probe = context->invocation->is_probe;
+    facts->expected = context->invocation->expected;
+    facts->settings = context->params.settings;
+    facts->helper_runs = daemon->runs ? OVNHA_YES : OVNHA_NO;
+    ovnha_memory_load(context, &facts->memory);
+}
+
+/* Pacemaker runs one operation at a time on a node, so a monitor that waits delays every
+ * role change in the cluster.  Only an active node without a daemon depends on the
+ * verdict of its monitor. */
+static ovnha_msec disk_deadline(const struct ovnha_context *context,
+                                const struct ovnha_facts *facts)
+{
+    const bool can_wait =
+        facts->action != OVNHA_MONITOR ||
+        (facts->helper_runs != OVNHA_YES && facts->memory.role == OVNHA_ROLE_ACTIVE);
+
+    return can_wait ? ovnha_deadline_part(context->deadline, ovnha_now(), DISK_PERCENT)
+                    : ovnha_deadline_after(ovnha_now(), MONITOR_DISK_MS);
+}
+
 void ovnha_gather_job(const struct ovnha_context *context, enum ovnha_action action,
                       const struct ovnha_helper_facts *daemon, bool is_manual,
                       struct ovnha_job_facts *facts)
@@ -63,18 +98,24 @@ void ovnha_gather_job(const struct ovnha_context *context, enum ovnha_action act
         ovnha_gather_northd(context, context->deadline, &facts->base);
         return;
     }
+    gather_basics(context, action, daemon, &facts->base);
+    ovnha_hung_disk_gather(context, daemon, disk_deadline(context, &facts->base), facts);
+    if (ovnha_hung_disk_decides(facts)) {
+        if (action == OVNHA_STOP) {
+            ovnha_gather_northd(context, deadline, &facts->base);
+        }
+        return;
+    }
     if (ovnha_job_wants_mounts(action, context->invocation->is_probe)) {
         gather_mounts(context, facts);
     }
     if (facts->moved_directory[0]) {
         /* Nothing else matters, and the files must be protected without delay. */
-        facts->base.action = action;
-        facts->base.probe = context->invocation->is_probe;
-        facts->base.expected = context->invocation->expected;
-        facts->base.settings = context->params.settings;
         return;
     }
     ovnha_gather(context, action, daemon, &facts->base);
+    /* A server may have blocked while it was asked. */
+    ovnha_hung_disk_gather(context, daemon, disk_deadline(context, &facts->base), facts);
     ovnha_mixed_guard_gather(context, deadline, facts);
     ovnha_gather_schemas(context, deadline, &facts->base);
     ovnha_forced_promote_gather(context, facts);

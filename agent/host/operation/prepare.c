@@ -3,6 +3,7 @@
 #include "prepare.h"
 
 #include "agent/host/preserve/foreign_file.h"
+#include "hung_disk.h"
 #include "mixed_guard.h"
 #include "reinit.h"
 
@@ -42,6 +43,10 @@ static enum ovnha_result run(enum ovnha_preparation preparation, void *aux,
     case OVNHA_PREPARE_REFUSE_REINIT:
         return ovnha_reinit_finish(p->context, request, OVNHA_REINIT_REFUSED,
                                    p->plan->objection, err);
+    case OVNHA_PREPARE_KILL_SERVERS:
+        return ovnha_hung_disk_kill_servers(p->context, err);
+    case OVNHA_PREPARE_AWAIT_EXIT:
+        return ovnha_hung_disk_await_exit(p->context, &p->facts->disk, err);
     case OVNHA_PREPARATIONS_N:
         break;
     }

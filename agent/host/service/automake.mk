@@ -2,6 +2,8 @@
 # Starting, finding and stopping processes.
 
 agent_libagent_la_SOURCES += \
+	agent/host/service/disk_watch.c \
+	agent/host/service/disk_watch.h \
 	agent/host/service/gate_process.c \
 	agent/host/service/gate_process.h \
 	agent/host/service/northd_connection.c \

@@ -10,6 +10,8 @@
 
 #include "agent/base/log.h"
 #include "agent/state/writer.h"
+#include "disk_watch.h"
+#include "libovnha/rules/disk_rule.h"
 #include "ovn_services.h"
 #include "server_files.h"
 #include "start_failure.h"
@@ -399,6 +401,30 @@ static enum ovnha_result stop(const struct ovnha_context *context,
     return ovnha_service_terminate(service, process.pid, context->deadline, err);
 }
 
+/* A server that was idle blocks on a hung disk only now, when it logs its exit. */
+static enum ovnha_result kill_if_blocked(const struct ovnha_context *context,
+                                         const struct ovnha_service *server,
+                                         struct ovnha_err *err)
+{
+    struct ovnha_daemon process;
+
+    if (ovnha_daemon_look(&server->paths, &process, NULL) != OVNHA_OK ||
+        process.presence != OVNHA_PRESENCE_RUNNING) {
+        return OVNHA_OK;
+    }
+    struct ovnha_disk_watch watch = {.pid = process.pid, .limit_ms = OVNHA_HUNG_MS};
+    const ovnha_msec deadline = ovnha_deadline_part(context->deadline, ovnha_now(), 50);
+
+    if (ovnha_disk_watch_run(&watch, deadline) != OVNHA_HUNG ||
+        ovnha_daemon_end(&server->paths, process.pid, ovnha_now(),
+                         ovnha_deadline_after(ovnha_now(), OVNHA_KILLED_HUNG_MS),
+                         NULL) != OVNHA_ERR_TIMEOUT) {
+        return OVNHA_OK;
+    }
+    return ovnha_disk_watch_fail(
+        process.pid, watch.wait.path[0] ? watch.wait.path : context->database_dir, err);
+}
+
 /* ovn-ctl also asks the server to exit, but then sleeps for 100 ms or more. */
 enum ovnha_result ovnha_ovn_ctl_stop_server(const struct ovnha_context *context, size_t i,
                                             struct ovnha_err *err)
@@ -407,6 +433,11 @@ enum ovnha_result ovnha_ovn_ctl_stop_server(const struct ovnha_context *context,
     struct ovnha_words args = {0}, env = {0};
 
     ovnha_service_ask_to_exit(&server, context->deadline);
+    const enum ovnha_result result = kill_if_blocked(context, &server, err);
+
+    if (result != OVNHA_OK) {
+        return result;
+    }
     ovnha_words_add(&args, "%s", context->params.ovn_ctl);
     ovnha_words_add(&args, "%s", context->params.settings.db[i].database->stop_verb);
     return stop(context, &server, &env, &args, context->deadline, err);

@@ -50,6 +50,16 @@ ovnha_msec ovnha_instance_checked_at(const struct resident *r)
     return r->instance->looked_at;
 }
 
+const char *ovnha_instance_hung_disk(const struct resident *r)
+{
+    return r->instance->hung_disk;
+}
+
+bool ovnha_instance_waits_for_disk(const struct resident *r)
+{
+    return r->instance->waits_for_disk;
+}
+
 bool ovnha_instance_marks_known(const struct resident *r)
 {
     return r->instance->marks_known;

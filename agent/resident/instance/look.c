@@ -21,9 +21,14 @@
 #include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
 #include "libovnha/copies/content.h"
+#include "libovnha/rules/disk_rule.h"
 
 /* The loop must not stand still for a server that does not answer. */
 #define LOOK_MS 1000
+
+/* After a server has been blocked on a disk for WAITS_MS, it is unlikely to respond. */
+#define WAITS_MS        1000
+#define BLOCKED_LOOK_MS 200
 
 /* Reading the marks also tests that the databases can be queried. */
 #define KEEP_MARKS_MS 5000
@@ -152,6 +157,15 @@ static bool token_is_read_back(const struct resident *r)
     return r->instance->marks_known && ovnha_instance_attachment(r)[0];
 }
 
+/* A switchover waits for every in-sync replica, and the virtual IP may already be down. */
+static bool gives_up_on_disk(const struct resident *r)
+{
+    const struct resident_peer *active = ovnha_resident_peer(r, ovnha_sync_record(r)->active);
+
+    return r->instance->hung_disk[0] ||
+           (r->instance->waits_for_disk && active && active->barrier[0]);
+}
+
 /* An attachment lasts from the first look at sessions with a node to the first look
  * without.  A server that is busy says neither. */
 static void follow_attachment(struct resident *r)
@@ -160,7 +174,8 @@ static void follow_attachment(struct resident *r)
         ovnha_instance_attachment(r)[0] &&
         strcmp(ovnha_instance_attached_to(r), r->instance->facts.memory.promoted) == 0;
 
-    if (some_server_is_silent(r) || (is_attached(r) && same)) {
+    if ((some_server_is_silent(r) && !gives_up_on_disk(r)) ||
+        (is_attached(r) && same)) {
         return;
     }
     if (!is_attached(r) && !ovnha_instance_attachment(r)[0]) {
@@ -248,10 +263,46 @@ static void look_at_content(struct resident *r)
     }
 }
 
+/* Stores the path in `hung` if the silent server is blocked on a hung disk. */
+static void check_disk(struct resident *r, struct ovnha_server_facts *server,
+                       char hung[OVNHA_DISK_PATH_SIZE])
+{
+    const struct ovnha_disk_wait wait = ovnha_disk_wait_read(server->stall.pid);
+    const char *path = wait.path[0] ? wait.path : r->context->database_dir;
+
+    if (!wait.is_blocked) {
+        return;
+    }
+    server->stalled = ovnha_disk_judge(&server->stall, OVNHA_HUNG_MS, ovnha_now());
+    if (ovnha_deadline_passed(server->stall.moved_at + WAITS_MS, ovnha_now())) {
+        r->instance->waits_for_disk = true;
+    }
+    snprintf(server->trouble, sizeof server->trouble, "waiting for I/O on %.*s",
+             OVNHA_DISK_PATH_SIZE, path);
+    if (server->stalled == OVNHA_HUNG) {
+        ovnha_text_copy(hung, OVNHA_DISK_PATH_SIZE, path);
+    }
+}
+
+static void check_disks(struct resident *r)
+{
+    char hung[OVNHA_DISK_PATH_SIZE] = "";
+
+    r->instance->waits_for_disk = false;
+    for (size_t i = 0; i < r->instance->facts.settings.n_dbs; i++) {
+        check_disk(r, &r->instance->facts.server[i], hung);
+    }
+    if (hung[0] && !r->instance->hung_disk[0]) {
+        qb_log(LOG_ERR, "the disk is hung: I/O on %s does not complete", hung);
+    }
+    ovnha_text_copy(r->instance->hung_disk, sizeof r->instance->hung_disk, hung);
+}
+
 /* A server that did not answer at the last look either is silent since then. */
 static void look_at_stalls(struct resident *r)
 {
     ovnha_facts_resume_stalls(&r->instance->facts, r->instance->stall, ovnha_now());
+    check_disks(r);
     for (size_t i = 0; i < r->instance->facts.settings.n_dbs; i++) {
         const struct ovnha_server_facts *server = &r->instance->facts.server[i];
 
@@ -265,6 +316,17 @@ static void look_at_stalls(struct resident *r)
     }
 }
 
+static bool is_still_blocked(const struct resident *r)
+{
+    for (size_t i = 0; i < r->instance->facts.settings.n_dbs && r->instance->waits_for_disk;
+         i++) {
+        if (ovnha_disk_wait_read(r->instance->stall[i].pid).is_blocked) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void look(struct resident *r, bool may_keep_marks)
 {
     r->instance->looked_at = ovnha_now();
@@ -273,7 +335,8 @@ static void look(struct resident *r, bool may_keep_marks)
             ovnha_deadline_after(r->instance->looked_at, KEEP_MARKS_MS);
     }
     ovnha_core_blocking_call_begins(
-        r, ovnha_deadline_after(r->instance->looked_at, LOOK_MS));
+        r, ovnha_deadline_after(r->instance->looked_at,
+                                is_still_blocked(r) ? BLOCKED_LOOK_MS : LOOK_MS));
     ovnha_gather_local(r->context, OVNHA_MONITOR, &r->instance->facts);
     ovnha_storage_check_open_files(r);
     look_at_stalls(r);

@@ -7,6 +7,7 @@
 
 #include "agent/loop/control_link.h"
 #include "agent/resident/instance.h"
+#include "libovnha/base/disk_wait.h"
 
 /* Only the files in this directory, and tests, include this header. */
 
@@ -51,6 +52,8 @@ struct resident_instance {
     struct ovnha_facts facts;
     struct ovnha_stall stall[OVNHA_DB_MAX];
     enum ovnha_stall_verdict stalled[OVNHA_DB_MAX]; /* as last logged */
+    bool waits_for_disk;
+    char hung_disk[OVNHA_DISK_PATH_SIZE];
     bool marks_known;
     struct ovnha_copy_marks marks[OVNHA_DB_MAX];
     uint64_t marks_stamp[OVNHA_DB_MAX]; /* of each file before its marks were read */

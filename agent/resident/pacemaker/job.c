@@ -16,6 +16,8 @@
 
 #include "agent/base/log_qb.h"
 #include "agent/resident/core.h"
+#include "agent/resident/instance.h"
+#include "agent/resident/peers.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
@@ -300,6 +302,19 @@ bool ovnha_resident_is_idle(struct resident *r)
            !ovnha_synchronous_is_busy(r);
 }
 
+/* What a worker needs to recognize a hung disk at once, and to plan for it. */
+static void add_disk_facts(const struct resident *r, struct ovnha_helper_facts *known)
+{
+    const struct ovnha_repl_state *record = ovnha_sync_record(r);
+
+    for (size_t i = 0; i < OVNHA_DB_MAX; i++) {
+        known->stall[i] = ovnha_instance_facts(r)->server[i].stall;
+    }
+    known->others_can_commit =
+        ovnha_peers_can_commit(r, &record->voters) &&
+        (record->before.n == 0 || ovnha_peers_can_commit(r, &record->before));
+}
+
 bool ovnha_resident_begin_job(struct resident *r, enum resident_job_kind kind,
                               const struct ovnha_operation *operation,
                               json_t *environment, resident_job_over *over)
@@ -313,6 +328,8 @@ bool ovnha_resident_begin_job(struct resident *r, enum resident_job_kind kind,
     r->pacemaker->job.environment = environment;
     r->pacemaker->job.over = over;
     *r->pacemaker->job.operation = *operation;
+    r->pacemaker->job.knows_hung_disk = *ovnha_instance_hung_disk(r) != '\0';
+    add_disk_facts(r, &r->pacemaker->job.operation->helper);
     start_worker(r);
     return true;
 }
@@ -364,10 +381,31 @@ static void give_up_recording(struct resident *r, const char *why)
     end_recording(r, OVNHA_ERR_TIMEOUT, why);
 }
 
+static void abort_job(struct resident *r, bool begins_again);
+
+/* A job that began earlier would wait for the blocked server until its deadline.  A
+ * monitor notices the hang by itself. */
+static void interrupt_for_hung_disk(struct resident *r)
+{
+    struct resident_job *job = &r->pacemaker->job;
+
+    if (job->kind == RESIDENT_IDLE || job->knows_hung_disk ||
+        !*ovnha_instance_hung_disk(r)) {
+        return;
+    }
+    job->knows_hung_disk = true;
+    if (job->operation->action == OVNHA_DEMOTE) {
+        abort_job(r, true);
+    } else if (job->operation->action != OVNHA_MONITOR) {
+        ovnha_resident_cancel_job(r);
+    }
+}
+
 void ovnha_resident_keep_job(struct resident *r)
 {
     const struct resident_job *job = &r->pacemaker->job;
 
+    interrupt_for_hung_disk(r);
     if (job->kind != RESIDENT_IDLE && job->worker.pid == 0 && !job->recording) {
         end(r); /* no worker could be started */
     } else if (job->recording && ovnha_deadline_passed(job->recorded_by, ovnha_now())) {
@@ -393,7 +431,7 @@ void ovnha_resident_cancel_job(struct resident *r)
     }
 }
 
-void ovnha_resident_abort_job(struct resident *r)
+static void abort_job(struct resident *r, bool begins_again)
 {
     struct resident_job *job = &r->pacemaker->job;
     struct ovnha_err err;
@@ -410,8 +448,14 @@ void ovnha_resident_abort_job(struct resident *r)
     }
     if (job->kind != RESIDENT_IDLE) {
         ovnha_operation_break_off(job->operation, for_something_else);
+        job->operation->begins_again = begins_again;
         end(r);
     }
+}
+
+void ovnha_resident_abort_job(struct resident *r)
+{
+    abort_job(r, false);
 }
 
 void ovnha_resident_release_job(struct resident *r)

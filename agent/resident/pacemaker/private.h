@@ -19,6 +19,7 @@ struct resident_job {
     json_t *environment;               /* of the resource agent; NULL: the daemon's own */
     resident_job_over *over;           /* may be NULL */
     bool is_cancelled;                 /* its completed steps are being undone */
+    bool knows_hung_disk;              /* it began, or was interrupted, with one */
     struct ovnha_worker worker;
     bool has_turn;                   /* the worker is waiting for the daemon */
     struct ovnha_request *recording; /* the step that changes the record */

@@ -20,6 +20,8 @@
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/roles.h"
+#include "agent/state/bounded_io.h"
+#include "agent/state/writer.h"
 
 /* A disk that keeps damaging the file must not keep the server compacting. */
 #define REPAIR_AGAIN_MS 10000
@@ -32,6 +34,12 @@
 #define AFTER_RELOAD_MS 30000
 #define POSTPONE_MAX_MS (5 * 60 * 1000)
 
+/* How long the loop waits for a write that makes no progress: less than a monitor waits for
+ * the daemon, and much less on a replica that is already waiting for a disk, because its
+ * monitors would delay a role change between other nodes. */
+#define WRITE_MS         4000
+#define STALLED_WRITE_MS 200
+
 enum ovnha_result ovnha_resident_keep_files(struct resident *r, struct ovnha_err *err)
 {
     struct ovnha_files files = {.n = ovnha_instance_settings(r)->n_dbs,
@@ -42,6 +50,7 @@ enum ovnha_result ovnha_resident_keep_files(struct resident *r, struct ovnha_err
         files.path[i] = r->context->paths.file[i];
         files.pidfile[i] = r->context->paths.pidfile[i];
     }
+    ovnha_state_bound_writes(WRITE_MS);
     return ovnha_file_sync_start(&files, fdatasync, &r->storage->files.sync, err);
 }
 
@@ -274,8 +283,18 @@ static void compact(struct resident *r, size_t i)
     }
 }
 
+static void limit_writes(const struct resident *r)
+{
+    const bool is_stalled = ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_BACKUP &&
+                            ovnha_instance_waits_for_disk(r);
+
+    ovnha_bounded_io_reap();
+    ovnha_state_bound_writes(is_stalled ? STALLED_WRITE_MS : WRITE_MS);
+}
+
 void ovnha_resident_watch_files(struct resident *r)
 {
+    limit_writes(r);
     watch_syncing(r);
     take_outcome(r);
     if (ovnha_storage_has_moved(r)) {

@@ -1,0 +1,238 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Finds the processes of an instance that are blocked on a disk, and kills them. */
+#include "hung_disk.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <poll.h>
+#include <signal.h>
+#include <unistd.h>
+
+#include <ovnha/process_handle.h>
+#include <ovnha/text.h>
+
+#include "agent/base/helper_lock.h"
+#include "agent/base/log.h"
+#include "agent/host/service/disk_watch.h"
+#include "agent/host/service/gate_process.h"
+#include "agent/state/bounded_io.h"
+
+/* Less than a monitor waits for any daemon that does not respond. */
+#define DAEMON_HUNG_MS 5000
+
+#define PROBE_MS 2000
+#define KILL_MS  100
+#define GATE_MS  1000
+#define EXIT_MS  2000
+#define CHECK_MS 20
+
+/* Without the database's lock file, which is on the disk. */
+static struct ovnha_daemon_paths runtime_paths(const struct ovnha_context *context,
+                                               size_t i)
+{
+    return (struct ovnha_daemon_paths){.pidfile = context->paths.pidfile[i],
+                                       .control = context->paths.control[i]};
+}
+
+/* Uses only the pidfile: connections would fill the backlog of a blocked server. */
+pid_t ovnha_hung_disk_server(const struct ovnha_context *context, size_t i)
+{
+    const struct ovnha_daemon_paths paths = {.pidfile = context->paths.pidfile[i]};
+    struct ovnha_daemon server;
+
+    return ovnha_daemon_look(&paths, &server, NULL) == OVNHA_OK && !server.restarting
+               ? server.pid
+               : 0;
+}
+
+pid_t ovnha_hung_disk_daemon(const struct ovnha_context *context)
+{
+    pid_t pid;
+    const int pidfd = ovnha_helper_lock_pin(context, &pid);
+
+    if (pidfd < 0) {
+        return 0;
+    }
+    close(pidfd);
+    return pid;
+}
+
+bool ovnha_hung_disk_kill_daemon(const struct ovnha_context *context)
+{
+    struct ovnha_disk_watch watch = {.limit_ms = DAEMON_HUNG_MS};
+    const int pidfd = ovnha_helper_lock_pin(context, &watch.pid);
+
+    if (pidfd < 0) {
+        return false;
+    }
+    const ovnha_msec deadline =
+        ovnha_deadline_part(context->deadline, ovnha_now(), OVNHA_GATHER_PERCENT);
+    const bool is_hung = ovnha_disk_watch_run(&watch, deadline) == OVNHA_HUNG;
+
+    if (is_hung) {
+        (void)ovnha_process_signal(pidfd, SIGKILL);
+    }
+    const bool remains =
+        is_hung &&
+        ovnha_process_wait(pidfd, ovnha_deadline_after(ovnha_now(), KILL_MS)) <= 0;
+
+    close(pidfd);
+    return remains;
+}
+
+/*
+ * Facts.
+ */
+
+static void note(const struct ovnha_disk_watch *watch, enum ovnha_stall_verdict verdict,
+                 const char *directory, struct ovnha_disk_facts *disk)
+{
+    disk->state = verdict == OVNHA_HUNG ? OVNHA_DISK_HUNG : OVNHA_DISK_SLOW;
+    ovnha_text_copy(disk->path, sizeof disk->path,
+                    watch->wait.path[0] ? watch->wait.path : directory);
+}
+
+static void check_server(const struct ovnha_context *context, size_t i,
+                         const struct ovnha_helper_facts *daemon, ovnha_msec deadline,
+                         struct ovnha_job_facts *facts)
+{
+    struct ovnha_disk_watch watch = {
+        .pid = ovnha_hung_disk_server(context, i),
+        .limit_ms = OVNHA_HUNG_MS,
+        .stall = daemon->stall[i].pid ? daemon->stall[i] : facts->base.memory.stall[i]};
+    const enum ovnha_stall_verdict verdict = ovnha_disk_watch_run(&watch, deadline);
+    const bool was_asked = facts->base.server[i].presence == OVNHA_PRESENCE_RUNNING;
+
+    /* Every server waits for its disk now and then. */
+    if (verdict == OVNHA_HUNG ||
+        (verdict == OVNHA_BUSY && (was_asked || ovnha_deadline_passed(deadline, ovnha_now())))) {
+        note(&watch, verdict, context->database_dir, &facts->disk);
+        facts->base.server[i].stall = watch.stall;
+        facts->base.server[i].stalled = verdict;
+    }
+}
+
+/* Only a daemon that ovnha_hung_disk_kill_daemon() has killed counts. */
+static void check_daemon(const struct ovnha_context *context, ovnha_msec deadline,
+                         struct ovnha_disk_facts *disk)
+{
+    struct ovnha_disk_watch watch = {.pid = ovnha_hung_disk_daemon(context)};
+
+    if (ovnha_disk_wait_read(watch.pid).is_killed &&
+        ovnha_disk_watch_run(&watch, deadline) == OVNHA_HUNG) {
+        note(&watch, OVNHA_HUNG, context->paths.durable_dir, disk);
+    }
+}
+
+/* Writes to a file without a name, so nothing remains. */
+static int probe(const void *directory)
+{
+    const int fd = open(directory, O_TMPFILE | O_WRONLY | O_CLOEXEC, 0600);
+    const int errnum = fd >= 0 && write(fd, "", 1) == 1 && fsync(fd) == 0 ? 0 : errno;
+
+    if (fd >= 0) {
+        close(fd);
+    }
+    return errnum;
+}
+
+static bool blocks_promotion(const struct ovnha_context *context,
+                             const struct ovnha_helper_facts *daemon,
+                             const struct ovnha_facts *facts)
+{
+    return facts->action == OVNHA_DEMOTE && ovnha_facts_guarded(facts) &&
+           !daemon->others_can_commit &&
+           (!daemon->runs ||
+            ovnha_bounded_io(probe, context->paths.durable_dir, PROBE_MS) == ETIMEDOUT);
+}
+
+void ovnha_hung_disk_gather(const struct ovnha_context *context,
+                            const struct ovnha_helper_facts *daemon, ovnha_msec deadline,
+                            struct ovnha_job_facts *facts)
+{
+    struct ovnha_disk_facts *disk = &facts->disk;
+
+    *disk = (struct ovnha_disk_facts){.state = OVNHA_DISK_WORKS};
+    if (!daemon->runs) {
+        check_daemon(context, deadline, disk);
+    }
+    for (size_t i = 0;
+         i < context->params.settings.n_dbs && disk->state != OVNHA_DISK_HUNG; i++) {
+        if (!facts->base.server[i].answered) {
+            check_server(context, i, daemon, deadline, facts);
+        }
+    }
+    disk->blocks_promotion =
+        disk->state == OVNHA_DISK_HUNG && blocks_promotion(context, daemon, &facts->base);
+}
+
+/*
+ * Preparations.
+ */
+
+static enum ovnha_result kill_server(const struct ovnha_context *context, size_t i,
+                                     struct ovnha_err *err)
+{
+    const struct ovnha_daemon_paths paths = runtime_paths(context, i);
+    struct ovnha_daemon server;
+    enum ovnha_result result = ovnha_daemon_look(&paths, &server, err);
+
+    if (result != OVNHA_OK || server.presence == OVNHA_PRESENCE_ABSENT) {
+        return result;
+    }
+    ovnha_log(LOG_ERR, "%s: killing the server (pid %d), because a disk is hung",
+              context->params.settings.db[i].database->name, (int)server.pid);
+    result = ovnha_daemon_end(&paths, server.pid, ovnha_now(),
+                              ovnha_deadline_after(ovnha_now(), KILL_MS), err);
+    /* After a timeout, SIGKILL is pending. */
+    return result == OVNHA_ERR_TIMEOUT ? OVNHA_OK : result;
+}
+
+enum ovnha_result ovnha_hung_disk_kill_servers(const struct ovnha_context *context,
+                                               struct ovnha_err *err)
+{
+    enum ovnha_result result = OVNHA_OK;
+    struct ovnha_err why;
+
+    for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
+        const enum ovnha_result killed = kill_server(context, i, &why);
+
+        if (killed != OVNHA_OK) {
+            result = ovnha_fail(err, killed, "%s", why.text);
+        }
+        /* A gate without its server acknowledges nothing new. */
+        if (ovnha_gate_is_wanted(context, i) &&
+            ovnha_gate_stop(context, i, ovnha_deadline_after(ovnha_now(), GATE_MS),
+                            &why) != OVNHA_OK) {
+            ovnha_log(LOG_WARNING, "%s", why.text);
+        }
+    }
+    return result;
+}
+
+/* Returns the PID of a killed process that has not exited, or 0. */
+static pid_t find_survivor(const struct ovnha_context *context)
+{
+    const pid_t daemon = ovnha_hung_disk_daemon(context);
+    pid_t pid = ovnha_disk_wait_read(daemon).is_killed ? daemon : 0;
+
+    for (size_t i = 0; i < context->params.settings.n_dbs && !pid; i++) {
+        pid = ovnha_hung_disk_server(context, i);
+    }
+    return pid;
+}
+
+enum ovnha_result ovnha_hung_disk_await_exit(const struct ovnha_context *context,
+                                             const struct ovnha_disk_facts *disk,
+                                             struct ovnha_err *err)
+{
+    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), EXIT_MS);
+
+    for (pid_t pid; (pid = find_survivor(context)) != 0;) {
+        if (ovnha_deadline_passed(deadline, ovnha_now())) {
+            return ovnha_disk_watch_fail(pid, disk->path, err);
+        }
+        poll(NULL, 0, CHECK_MS);
+    }
+    return OVNHA_OK;
+}

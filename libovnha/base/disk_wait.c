@@ -1,0 +1,107 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Finds out from /proc whether a process waits for a disk, and on which file. */
+#include "disk_wait.h"
+
+#include <fcntl.h>
+#include <signal.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include <ovnha/process_stat.h>
+
+#define TEXT_SIZE      8192
+#define PROC_PATH_SIZE 64
+
+/* Leaves "" if the file is unreadable. */
+static void read_proc(pid_t pid, const char *name, char text[TEXT_SIZE])
+{
+    char path[PROC_PATH_SIZE];
+
+    snprintf(path, sizeof path, "/proc/%d/task/%d/%s", (int)pid, (int)pid, name);
+    const int fd = open(path, O_RDONLY | O_CLOEXEC);
+    const ssize_t length = fd < 0 ? 0 : read(fd, text, TEXT_SIZE - 1);
+
+    text[length > 0 ? length : 0] = '\0';
+    if (fd >= 0) {
+        close(fd);
+    }
+}
+
+static uint64_t field(const char *text, const char *label, int base)
+{
+    const char *found = strstr(text, label);
+
+    return found ? strtoull(found + strlen(label), NULL, base) : 0;
+}
+
+static bool writes(long call)
+{
+    return call == SYS_write || call == SYS_writev || call == SYS_pwrite64;
+}
+
+static bool takes_descriptor(long call)
+{
+    return writes(call) || call == SYS_read || call == SYS_pread64 || call == SYS_fsync ||
+           call == SYS_fdatasync || call == SYS_ftruncate || call == SYS_fallocate;
+}
+
+/* Returns the number of the system call, or -1.  Reading it needs the right to trace the
+ * process.  Sockets, pipes and devices are not on a disk. */
+static long find_file(pid_t pid, char file[OVNHA_DISK_PATH_SIZE])
+{
+    char text[TEXT_SIZE], link[PROC_PATH_SIZE], *end;
+
+    read_proc(pid, "syscall", text);
+    const long call = strtol(text, &end, 10);
+
+    if (end == text || !takes_descriptor(call)) {
+        return -1;
+    }
+    snprintf(link, sizeof link, "/proc/%d/fd/%ld", (int)pid, strtol(end, NULL, 16));
+    const ssize_t length = readlink(link, file, OVNHA_DISK_PATH_SIZE - 1);
+
+    file[length > 0 ? length : 0] = '\0';
+    if (file[0] != '/' || strncmp(file, "/dev/", strlen("/dev/")) == 0) {
+        file[0] = '\0';
+    }
+    return call;
+}
+
+/* A flush wakes up whenever a part of it has completed.  A write does not count that way,
+ * because the kernel wakes a throttled writer periodically, even if the disk is dead. */
+static void add_status(pid_t pid, long call, struct ovnha_disk_wait *wait)
+{
+    char text[TEXT_SIZE];
+
+    read_proc(pid, "status", text);
+    wait->is_killed = (field(text, "\nShdPnd:", 16) >> (SIGKILL - 1) & 1U) != 0;
+    if (!writes(call)) {
+        wait->progress += field(text, "\nvoluntary_ctxt_switches:", 10);
+    }
+}
+
+struct ovnha_disk_wait ovnha_disk_wait_read(pid_t pid)
+{
+    struct ovnha_disk_wait wait = {.progress = 0};
+    struct ovnha_process_stat stat;
+    char text[TEXT_SIZE];
+
+    if (pid <= 0 || ovnha_process_stat_read_main_thread(pid, &stat, NULL) != OVNHA_OK) {
+        return wait;
+    }
+    /* FUSE waits in interruptible sleep. */
+    const long call =
+        stat.state == 'D' || stat.state == 'S' ? find_file(pid, wait.path) : -1;
+
+    read_proc(pid, "io", text);
+    wait.progress = stat.ticks + field(text, "\nsyscw:", 10);
+    wait.is_stopped = stat.state == 'T';
+    wait.is_blocked = stat.state == 'D' || wait.path[0];
+    if (wait.is_blocked) {
+        add_status(pid, call, &wait);
+    }
+    return wait;
+}

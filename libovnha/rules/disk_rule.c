@@ -1,0 +1,11 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Tells a slow disk from a hung one. */
+#include "disk_rule.h"
+
+enum ovnha_stall_verdict ovnha_disk_judge(struct ovnha_stall *stall, int limit_ms,
+                                          ovnha_msec now)
+{
+    stall->silent_since = stall->moved_at;
+    return ovnha_deadline_passed(stall->moved_at + limit_ms, now) ? OVNHA_HUNG
+                                                                  : OVNHA_BUSY;
+}

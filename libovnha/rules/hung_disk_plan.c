@@ -1,0 +1,109 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Plans the jobs of an instance whose disk is hung, without waiting for that disk.
+ *
+ * A blocked process cannot be stopped until the disk responds, and Pacemaker promotes no
+ * other node after a failed stop unless it can fence.  The role therefore moves by the
+ * score and a demote, and monitors report a degraded instance instead of a failed one. */
+#include "hung_disk_plan.h"
+
+#include <ovnha/eligibility.h>
+
+#include "decide_steps.h"
+#include "decisions.h"
+
+#define HUNG "the disk is hung: I/O on %s does not complete"
+
+static void prepare(struct ovnha_job_plan *plan, enum ovnha_preparation preparation)
+{
+    plan->preparation[plan->n_preparations++] = preparation;
+}
+
+static bool has_role(const struct ovnha_facts *facts)
+{
+    return facts->memory.role == OVNHA_ROLE_ACTIVE ||
+           (facts->memory.role == OVNHA_ROLE_BACKUP &&
+            facts->expected != OVNHA_ROLE_ACTIVE);
+}
+
+static enum ovnha_outcome report_role(const struct ovnha_facts *facts, bool is_degraded)
+{
+    if (facts->memory.role == OVNHA_ROLE_ACTIVE) {
+        return is_degraded ? OVNHA_OUTCOME_DEGRADED_PROMOTED : OVNHA_OUTCOME_PROMOTED;
+    }
+    return is_degraded ? OVNHA_OUTCOME_DEGRADED : OVNHA_OUTCOME_SUCCESS;
+}
+
+static void plan_monitor(const struct ovnha_job_facts *job, struct ovnha_plan *plan)
+{
+    const struct ovnha_facts *facts = &job->base;
+
+    plan_try(plan, OVNHA_STEP_NOTE_STALL);
+    if (facts->helper_runs != OVNHA_YES) {
+        plan_publish(plan, OVNHA_SCORE_NEVER);
+    }
+    /* Without a known role, a server may be writable. */
+    ovnha_plan_end(plan,
+                   has_role(facts) ? report_role(facts, !facts->probe)
+                                   : OVNHA_OUTCOME_FAILED_PROMOTED,
+                   HUNG, job->disk.path);
+}
+
+/* A killed server acknowledges nothing more, even if it cannot exit yet.  For the
+ * replicas, this is a crash.  If they need this node's vote, only fencing helps. */
+static void plan_demote(const struct ovnha_job_facts *job, struct ovnha_job_plan *plan)
+{
+    prepare(plan, OVNHA_PREPARE_KILL_SERVERS);
+    plan_publish(&plan->base, OVNHA_SCORE_NEVER);
+    plan_remember(&plan->base, OVNHA_ROLE_BACKUP, "");
+    if (job->disk.blocks_promotion) {
+        ovnha_plan_end(&plan->base, OVNHA_OUTCOME_FAILED,
+                       HUNG "; no other node can be promoted until this one is fenced",
+                       job->disk.path);
+    }
+}
+
+/* The steps run only if the servers have exited. */
+static void plan_stop(const struct ovnha_job_facts *job, struct ovnha_job_plan *plan)
+{
+    struct ovnha_facts killed = job->base;
+
+    for (size_t i = 0; i < killed.settings.n_dbs; i++) {
+        killed.server[i] = (struct ovnha_server_facts){.presence = OVNHA_PRESENCE_ABSENT,
+                                                       .stale_pidfile = true};
+    }
+    prepare(plan, OVNHA_PREPARE_KILL_SERVERS);
+    prepare(plan, OVNHA_PREPARE_AWAIT_EXIT);
+    ovnha_decide_steps(&killed, &plan->base);
+}
+
+static void plan_slow(const struct ovnha_job_facts *job, struct ovnha_plan *plan)
+{
+    plan_try(plan, OVNHA_STEP_NOTE_STALL);
+    ovnha_plan_end(plan, report_role(&job->base, false),
+                   "a server is waiting for I/O on %s", job->disk.path);
+}
+
+bool ovnha_hung_disk_decides(const struct ovnha_job_facts *facts)
+{
+    return facts->disk.state == OVNHA_DISK_HUNG ||
+           (facts->disk.state == OVNHA_DISK_SLOW && facts->base.action == OVNHA_MONITOR &&
+            has_role(&facts->base));
+}
+
+void ovnha_hung_disk_plan(const struct ovnha_job_facts *facts,
+                          struct ovnha_job_plan *plan)
+{
+    const enum ovnha_action action = facts->base.action;
+
+    if (facts->disk.state == OVNHA_DISK_SLOW) {
+        plan_slow(facts, &plan->base);
+    } else if (action == OVNHA_MONITOR) {
+        plan_monitor(facts, &plan->base);
+    } else if (action == OVNHA_DEMOTE) {
+        plan_demote(facts, plan);
+    } else if (action == OVNHA_STOP) {
+        plan_stop(facts, plan);
+    } else {
+        ovnha_plan_end(&plan->base, OVNHA_OUTCOME_FAILED, HUNG, facts->disk.path);
+    }
+}

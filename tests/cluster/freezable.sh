@@ -1,0 +1,62 @@
+# shellcheck shell=bash
+# SPDX-License-Identifier: Apache-2.0
+#
+# freezable.sh - file systems of a host that a test can freeze.  Source it after lib.sh.
+#
+#   add_freezable node1 /var/lib/ovn    # before anything uses the directory
+#   freeze /var/lib/ovn                 # every write to it blocks, and cannot be killed
+#   thaw /var/lib/ovn
+#
+# Each is a new ext4 file system on a loop device.  A keeper process mounts it in a namespace of its own, and
+# thaws it when the test has ended, even by SIGKILL.  The loop device and its deleted image disappear with the
+# last mount.  fsfreeze only gets a path that exists in no other file system.
+
+# shellcheck disable=SC2016 # the scripts are expanded by other shells
+
+declare -A freezable # by directory: a path on that file system
+
+readonly KEEPER='set -e
+	mount -o loop "$1/image" "$1/mount"
+	rm "$1/image"
+	mkdir "$1/mount/volume"
+	cd "$1/mount/volume"
+	trap "fsfreeze --unfreeze . || :" EXIT
+	trap exit TERM INT HUP
+	findmnt --noheadings --output MAJ:MIN --target . >"$1/device.new"
+	mv "$1/device.new" "$1/device"
+	while kill -0 "$2"; do sleep 0.2; done'
+
+end_keeper() { # PID
+	kill -TERM "$1" 2>/dev/null || true
+	wait "$1" || true
+}
+
+# Not for ok, which runs its command in a subshell.
+add_freezable() { # HOST DIRECTORY
+	local home device
+	# shellcheck disable=SC2154 # set by cluster_up
+	home=$(mktemp -d "$scratch/freezable.XXXXXX")
+	mkdir "$home/mount"
+	truncate --size 256M "$home/image"
+	mkfs.ext4 -q "$home/image"
+	setsid unshare --mount bash -c "$KEEPER" keeper "$home" $$ </dev/null >"$home/log" 2>&1 &
+	on_exit end_keeper $!
+	freezable[$2]=/proc/$!/root$home/mount/volume
+	wait_for "$LIMIT" test -e "$home/device" || bail_out "cannot mount a loop device: $(<"$home/log")"
+	read -r device <"$home/device"
+	on "$1" sh -ec 'mknod "/dev/loop-$2" b "$1" "$2"
+		mkdir -p "/run/loop-$2" "$3"
+		mount "/dev/loop-$2" "/run/loop-$2"
+		mount --bind "/run/loop-$2/volume" "$3"' sh "${device%:*}" "${device#*:}" "$2" ||
+		bail_out "cannot mount the loop device on $1"
+}
+
+freeze() { # DIRECTORY...
+	local directory
+	for directory; do fsfreeze --freeze "${freezable[$directory]}" || return; done
+}
+
+thaw() { # DIRECTORY...
+	local directory
+	for directory; do fsfreeze --unfreeze "${freezable[$directory]}" || return; done
+}

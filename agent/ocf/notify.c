@@ -18,6 +18,9 @@
 
 #define CHECK_MS 50
 
+/* Without a daemon, giving up postpones replication, so a short wait is no reason. */
+#define UNGUARDED_MS 300
+
 /* The daemon, a worker's watcher, the worker, and its child for one database. */
 #define DEPTH_MAX 4
 
@@ -99,12 +102,14 @@ static bool await_answer(const struct ovnha_invocation *invocation, pid_t daemon
     struct pollfd answer = {.fd = fd, .events = POLLIN};
     struct ovnha_context context;
     uint64_t before = 0;
+    int blocked_ms = 0;
 
     ovnha_context_init_leniently(&context, invocation);
     while (poll(&answer, 1, CHECK_MS) <= 0) {
         const uint64_t current = blockage_of_node(&context, daemon);
 
-        if (current && current == before) {
+        blocked_ms = current && current == before ? blocked_ms + CHECK_MS : 0;
+        if (blocked_ms >= (daemon ? CHECK_MS : UNGUARDED_MS)) {
             return false;
         }
         before = current;
@@ -130,7 +135,8 @@ void ovnha_notify_unless_blocked(const struct ovnha_context *context,
     }
     if (await_answer(context->invocation, daemon, child.fd)) {
         if (read(child.fd, answer, sizeof *answer) != (ssize_t)sizeof *answer) {
-            ovnha_operation_break_off(operation, "the child process ended without a result");
+            ovnha_operation_break_off(operation,
+                                      "the child process ended without a result");
         }
         (void)waitpid(child.pid, NULL, 0);
     } else if (!daemon) {

@@ -9,7 +9,7 @@
 /* The local database files: flushing, compaction, repair, detection of replaced files,
  * and preserved databases. */
 
-/* Returns NULL if out of memory. */
+/* Also limits the process's waits for its own writes.  Returns NULL if out of memory. */
 struct resident_storage *ovnha_storage_create(const struct ovnha_context *context);
 void ovnha_storage_destroy(struct resident_storage *storage);
 void ovnha_storage_stop(struct resident *r);
@@ -26,6 +26,11 @@ const char *ovnha_storage_damage_ban(const struct resident *r);
 const struct ovnha_file_synced *ovnha_storage_synced(const struct resident *r, size_t i);
 /* The same, as the flushing child reports it now. */
 struct ovnha_file_synced ovnha_storage_synced_now(const struct resident *r, size_t i);
+/* An upper bound for the age of the oldest data of database `i` that a power loss would
+ * destroy, or 0. */
+ovnha_msec ovnha_storage_unflushed_ms(const struct resident *r, size_t i);
+/* Whether that exceeded OVNHA_UNFLUSHED_MAX_MS for any database at the last turn. */
+bool ovnha_storage_is_flush_overdue(const struct resident *r);
 /* The path from which the file that server `i` writes to can be read. */
 const char *ovnha_storage_file(const struct resident *r, size_t i);
 /* Whether a mount or a directory has changed since the servers were started. */
@@ -46,8 +51,7 @@ void ovnha_storage_damage_suspected(struct resident *r, size_t i);
 
 /* Flushing, compaction and repair.  None of these waits for the disk. */
 
-/* Starts the child that flushes the files, and limits the daemon's waits for its own
- * writes. */
+/* Starts the child that flushes the files. */
 enum ovnha_result ovnha_resident_keep_files(struct resident *r,
                                             struct ovnha_err *err) OVNHA_MUST_USE;
 void ovnha_resident_watch_files(struct resident *r);

@@ -85,7 +85,8 @@ static enum ovnha_result conclude(int errnum, const char *path, struct ovnha_err
     }
     const enum ovnha_result result =
         errnum == ETIMEDOUT
-            ? ovnha_fail(err, OVNHA_ERR_SYSTEM, "cannot write %s: the disk does not respond", path)
+            ? ovnha_fail(err, OVNHA_ERR_SYSTEM,
+                         "cannot write %s: the disk does not respond", path)
             : ovnha_fail_errno(err, errnum, "cannot write %s", path);
 
     errno = errnum;
@@ -106,7 +107,7 @@ static bool write_contents(int fd, const void *aux)
 
 /* A runtime file gets a unique temporary name, because the agent and the daemon may write
  * it at the same time.  A persistent one gets a fixed name, so that none accumulate. */
-static int replace_here(enum ovnha_state_file file, const char *path, const char *text)
+static int replace(enum ovnha_state_file file, const char *path, const char *text)
 {
     const struct ovnha_state_kind *kind = &ovnha_state_kinds[file];
     const struct contents contents = {text, permissions(file)};
@@ -138,16 +139,16 @@ static int replace_in_child(const void *aux)
 {
     const struct replacement *replacement = aux;
 
-    return replace_here(replacement->file, replacement->path, replacement->text);
+    return replace(replacement->file, replacement->path, replacement->text);
 }
 
-static int replace(enum ovnha_state_file file, const char *path, const char *text)
+static int replace_in_time(enum ovnha_state_file file, const char *path, const char *text)
 {
     const struct replacement replacement = {file, path, text};
 
     return ovnha_state_kinds[file].is_persistent && bounded_process == getpid()
                ? ovnha_bounded_io(replace_in_child, &replacement, bound_ms)
-               : replace_here(file, path, text);
+               : replace(file, path, text);
 }
 
 void ovnha_state_bound_writes(int limit_ms)
@@ -159,7 +160,7 @@ void ovnha_state_bound_writes(int limit_ms)
 enum ovnha_result ovnha_state_write(enum ovnha_state_file file, const char *path,
                                     const char *text, struct ovnha_err *err)
 {
-    return conclude(replace(file, path, text), path, err);
+    return conclude(replace_in_time(file, path, text), path, err);
 }
 
 enum ovnha_result ovnha_state_write_json(enum ovnha_state_file file, const char *path,
@@ -167,7 +168,7 @@ enum ovnha_result ovnha_state_write_json(enum ovnha_state_file file, const char 
                                          struct ovnha_err *err)
 {
     char *text = json_dumps(json, flags);
-    const int errnum = text ? replace(file, path, text) : ENOMEM;
+    const int errnum = text ? replace_in_time(file, path, text) : ENOMEM;
 
     free(text);
     return conclude(errnum, path, err);

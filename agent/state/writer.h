@@ -12,8 +12,8 @@
  * function that creates a file also creates the missing directories above it, and leaves
  * errno set after a failure. */
 
-/* From now on, this process stops waiting for the replacement of a persistent file if that
- * makes no progress for `limit_ms` (bounded_io.h).  Its children still wait. */
+/* From now on, this process stops waiting for the replacement of a persistent file if
+ * that makes no progress for `limit_ms` (bounded_io.h).  Its children still wait. */
 void ovnha_state_bound_writes(int limit_ms);
 
 /* Replaces the file atomically.  A persistent regular file is on disk on return.  For a

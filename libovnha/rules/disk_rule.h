@@ -7,7 +7,9 @@
 
 #include <ovnha/stall.h>
 
-/* When a disk counts as slow, and when as hung. */
+/* When a disk counts as slow or hung, and how far it is behind. */
+
+#define OVNHA_DISK_IS_HUNG "the disk is hung: I/O on %s does not complete"
 
 /* A killed process needs only a moment to exit on a disk that works. */
 #define OVNHA_KILLED_HUNG_MS 500
@@ -18,5 +20,19 @@
  */
 enum ovnha_stall_verdict ovnha_disk_judge(struct ovnha_stall *stall, int limit_ms,
                                           ovnha_msec now);
+
+/* Files are flushed once a second.  A flush that is a few seconds late is not reported.
+ */
+#define OVNHA_UNFLUSHED_MAX_MS 5000
+
+struct ovnha_flush_facts {
+    ovnha_msec flushed_at; /* everything written before then is on disk; 0: unknown */
+    uint64_t flushed_size; /* of the file at that time */
+    uint64_t size;
+    bool is_pending; /* a flush has begun, and has not succeeded yet */
+};
+
+/* Returns an upper bound for the age of the oldest data that is not on disk, or 0. */
+ovnha_msec ovnha_unflushed_ms(const struct ovnha_flush_facts *facts, ovnha_msec now);
 
 #endif

@@ -10,8 +10,7 @@
 
 #include "decide_steps.h"
 #include "decisions.h"
-
-#define HUNG "the disk is hung: I/O on %s does not complete"
+#include "disk_rule.h"
 
 static void prepare(struct ovnha_job_plan *plan, enum ovnha_preparation preparation)
 {
@@ -45,7 +44,7 @@ static void plan_monitor(const struct ovnha_job_facts *job, struct ovnha_plan *p
     ovnha_plan_end(plan,
                    has_role(facts) ? report_role(facts, !facts->probe)
                                    : OVNHA_OUTCOME_FAILED_PROMOTED,
-                   HUNG, job->disk.path);
+                   OVNHA_DISK_IS_HUNG, job->disk.path);
 }
 
 /* A killed server acknowledges nothing more, even if it cannot exit yet.  For the
@@ -57,7 +56,8 @@ static void plan_demote(const struct ovnha_job_facts *job, struct ovnha_job_plan
     plan_remember(&plan->base, OVNHA_ROLE_BACKUP, "");
     if (job->disk.blocks_promotion) {
         ovnha_plan_end(&plan->base, OVNHA_OUTCOME_FAILED,
-                       HUNG "; no other node can be promoted until this one is fenced",
+                       OVNHA_DISK_IS_HUNG
+                       "; no other node can be promoted until this one is fenced",
                        job->disk.path);
     }
 }
@@ -104,6 +104,7 @@ void ovnha_hung_disk_plan(const struct ovnha_job_facts *facts,
     } else if (action == OVNHA_STOP) {
         plan_stop(facts, plan);
     } else {
-        ovnha_plan_end(&plan->base, OVNHA_OUTCOME_FAILED, HUNG, facts->disk.path);
+        ovnha_plan_end(&plan->base, OVNHA_OUTCOME_FAILED, OVNHA_DISK_IS_HUNG,
+                       facts->disk.path);
     }
 }

@@ -461,4 +461,14 @@ ok "it is gone" gone "$northd"
 is "the databases are backups" "$(state 1 nb) $(state 1 sb)" "backup backup"
 expect 1 stop 0
 
+# --- a notification while a server is blocked -----------------------------------------------
+
+# Waiting for the server would take longer than `run` allows.
+fresh backup
+expecting="nb is paused"
+kill -STOP "$(pid_of 1 nb)"
+expect 1 notify 0 OCF_RESKEY_CRM_meta_notify_type=post OCF_RESKEY_CRM_meta_notify_operation=promote \
+	OCF_RESKEY_CRM_meta_notify_promote_uname=node2 OCF_RESKEY_CRM_meta_timeout=1800000
+kill -CONT "$(pid_of 1 nb)"
+
 finish

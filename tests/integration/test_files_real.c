@@ -288,6 +288,29 @@ static void test_a_compacted_file_is_another_one(void **state)
 }
 
 /* A disk that takes its time keeps nobody but the child waiting. */
+static void test_a_stalled_flush_is_visible(void **state)
+{
+    struct server *server = &((struct place *)*state)->servers[0];
+
+    SKIP_WITHOUT_SERVERS();
+    start_server(server);
+    struct ovnha_file_sync *files = start_syncing(server);
+
+    UNTIL(is_synced(files, server));
+    atomic_store(&seen->slow, true);
+    insert(server, 100);
+    UNTIL(ovnha_file_sync_look(files, 0).is_pending);
+    const ovnha_msec stalled_at = ovnha_now();
+
+    assert_true(ovnha_file_sync_look(files, 0).flushed_at < stalled_at);
+    assert_true(ovnha_file_sync_look(files, 0).flushed_size < size_of(server));
+    atomic_store(&seen->slow, false);
+    UNTIL(ovnha_file_sync_look(files, 0).flushed_at > stalled_at);
+    assert_false(ovnha_file_sync_look(files, 0).is_pending);
+    assert_int_equal(ovnha_file_sync_look(files, 0).flushed_size, size_of(server));
+    ovnha_file_sync_stop(files);
+}
+
 static void test_a_slow_disk(void **state)
 {
     struct place *place = *state;
@@ -802,6 +825,7 @@ int main(void)
         AT_PLACE(test_what_is_written_is_synced),
         AT_PLACE(test_what_is_not_new_is_not_synced),
         AT_PLACE(test_a_compacted_file_is_another_one),
+        AT_PLACE(test_a_stalled_flush_is_visible),
         AT_PLACE(test_a_slow_disk),
         AT_PLACE(test_a_broken_disk),
         AT_PLACE(test_a_last_time),

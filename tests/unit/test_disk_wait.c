@@ -38,7 +38,8 @@ static void test_disk_is_hung_without_progress(void **state)
     assert_int_equal(observe(&stall, 2, 2000 + OVNHA_HUNG_MS), OVNHA_BUSY);
 }
 
-/* Also at a moment when the server is not blocked, long after the limit for a busy one. */
+/* Also at a moment when the server is not blocked, long after the limit for a busy one.
+ */
 static void test_slow_disk_is_never_hung(void **state)
 {
     struct ovnha_stall stall = {0};
@@ -49,6 +50,21 @@ static void test_slow_disk_is_never_hung(void **state)
         assert_int_equal(observe(&stall, (uint64_t)now / 9000, now), OVNHA_BUSY);
     }
     assert_int_equal(ovnha_stall_step(&stall, PID, 0, now), OVNHA_BUSY);
+}
+
+static void test_age_of_unflushed_data(void **state)
+{
+    struct ovnha_flush_facts facts = {.flushed_at = 1000, .flushed_size = 9, .size = 9};
+
+    (void)state;
+    assert_int_equal(ovnha_unflushed_ms(&facts, 31000), 0);
+    facts.is_pending = true; /* as after a compaction to the same size */
+    assert_int_equal(ovnha_unflushed_ms(&facts, 31000), 30000);
+    facts.is_pending = false;
+    facts.size = 10; /* while the flush of another file stalls */
+    assert_int_equal(ovnha_unflushed_ms(&facts, 31000), 30000);
+    facts.flushed_at = 0;
+    assert_int_equal(ovnha_unflushed_ms(&facts, 31000), 0);
 }
 
 static void test_completed_writes_are_progress(void **state)
@@ -99,6 +115,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_disk_is_hung_without_progress),
         cmocka_unit_test(test_slow_disk_is_never_hung),
+        cmocka_unit_test(test_age_of_unflushed_data),
         cmocka_unit_test(test_completed_writes_are_progress),
         cmocka_unit_test(test_blocked_io_times_out_and_keeps_order),
     };

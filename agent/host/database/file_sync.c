@@ -32,6 +32,9 @@ struct told {
     _Atomic int64_t written;
     _Atomic unsigned suspicions;
     _Atomic bool detached;
+    _Atomic ovnha_msec flushed_at;
+    _Atomic uint64_t flushed_size;
+    _Atomic bool is_pending;
 };
 
 /* What the child knows of a file. */
@@ -176,9 +179,17 @@ static void write_notes(struct ovnha_file_sync *sync)
  * What is synced.
  */
 
+static void mark_flushed(struct told *told, ovnha_msec began_at, off_t size)
+{
+    atomic_store(&told->flushed_at, began_at);
+    atomic_store(&told->flushed_size, (uint64_t)size);
+    atomic_store(&told->is_pending, false);
+}
+
 /* What is on disk afterwards is at least what was there before the call. */
 static void sync_if_new(struct ovnha_file_sync *sync, size_t i)
 {
+    const ovnha_msec began_at = ovnha_now();
     const int fd = open(sync->files.path[i], O_RDONLY | O_CLOEXEC);
     struct kept *kept = &sync->kept[i];
     struct stat now;
@@ -187,13 +198,20 @@ static void sync_if_new(struct ovnha_file_sync *sync, size_t i)
         if (errno == ENOENT && kept->followed && !kept->replaced) {
             atomic_store(&sync->told[i].detached, true);
         }
+        mark_flushed(&sync->told[i], began_at, 0);
         return;
     }
-    if (fstat(fd, &now) == 0 && is_new(&now, &kept->synced)) {
+    const bool is_known = fstat(fd, &now) == 0;
+
+    if (is_known && !is_new(&now, &kept->synced)) {
+        mark_flushed(&sync->told[i], began_at, now.st_size);
+    } else if (is_known) {
+        atomic_store(&sync->told[i].is_pending, true);
         const int errnum = sync->sync(fd) == 0 ? 0 : errno;
 
         atomic_store(&sync->told[i].errnum, errnum);
         if (errnum == 0) {
+            mark_flushed(&sync->told[i], began_at, now.st_size);
             atomic_fetch_add(&sync->told[i].times, 1);
             if (!follow(sync, i, fd, &now)) {
                 atomic_fetch_add(&sync->told[i].suspicions, 1);
@@ -267,6 +285,9 @@ enum ovnha_result ovnha_file_sync_start(const struct ovnha_files *files,
     fresh->child = OVNHA_CHILD_NONE;
     fresh->files = *files;
     fresh->sync = sync;
+    for (size_t i = 0; i < files->n; i++) {
+        mark_flushed(&fresh->told[i], ovnha_now(), 0);
+    }
     const enum ovnha_result result = ovnha_file_sync_revive(fresh, err);
 
     if (result == OVNHA_OK) {
@@ -290,6 +311,9 @@ struct ovnha_file_synced ovnha_file_sync_look(const struct ovnha_file_sync *file
                                       .unwritable = atomic_load(&told->unwritable),
                                       .suspicions = atomic_load(&told->suspicions),
                                       .detached = atomic_load(&told->detached),
+                                      .flushed_at = atomic_load(&told->flushed_at),
+                                      .flushed_size = atomic_load(&told->flushed_size),
+                                      .is_pending = atomic_load(&told->is_pending),
                                       .written = atomic_load(&told->written)};
 }
 

@@ -7,6 +7,7 @@
 #include <stdint.h>
 
 #include <ovnha/database.h>
+#include <ovnha/deadline.h>
 #include <ovnha/err.h>
 
 /* Database files on disk within about a second.
@@ -42,6 +43,9 @@ struct ovnha_file_synced {
     int unwritable;  /* errno of what keeps its server from writing, or 0 */
     unsigned suspicions; /* how often it changed in a way that suggests damage */
     bool detached;       /* it was deleted, or replaced by a duplicate of itself */
+    ovnha_msec flushed_at; /* everything written before then is on disk */
+    uint64_t flushed_size; /* of the file then; unlike `length`, it awaits no notes */
+    bool is_pending;       /* a flush has begun, and has not succeeded yet */
 };
 
 /* `sync` is fdatasync(2), but for tests; it runs in the child. */

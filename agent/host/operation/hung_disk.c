@@ -92,6 +92,16 @@ static void note(const struct ovnha_disk_watch *watch, enum ovnha_stall_verdict 
                     watch->wait.path[0] ? watch->wait.path : directory);
 }
 
+/* A monitor may have noticed the same stall before the daemon started. */
+static struct ovnha_stall known_stall(const struct ovnha_stall *daemon,
+                                      const struct ovnha_stall *monitor)
+{
+    const bool is_same = daemon->pid == monitor->pid && daemon->cpu == monitor->cpu;
+
+    return !daemon->pid || (is_same && monitor->moved_at < daemon->moved_at) ? *monitor
+                                                                             : *daemon;
+}
+
 static void check_server(const struct ovnha_context *context, size_t i,
                          const struct ovnha_helper_facts *daemon, ovnha_msec deadline,
                          struct ovnha_job_facts *facts)
@@ -99,13 +109,14 @@ static void check_server(const struct ovnha_context *context, size_t i,
     struct ovnha_disk_watch watch = {
         .pid = ovnha_hung_disk_server(context, i),
         .limit_ms = OVNHA_HUNG_MS,
-        .stall = daemon->stall[i].pid ? daemon->stall[i] : facts->base.memory.stall[i]};
+        .stall = known_stall(&daemon->stall[i], &facts->base.memory.stall[i])};
     const enum ovnha_stall_verdict verdict = ovnha_disk_watch_run(&watch, deadline);
     const bool was_asked = facts->base.server[i].presence == OVNHA_PRESENCE_RUNNING;
 
     /* Every server waits for its disk now and then. */
     if (verdict == OVNHA_HUNG ||
-        (verdict == OVNHA_BUSY && (was_asked || ovnha_deadline_passed(deadline, ovnha_now())))) {
+        (verdict == OVNHA_BUSY &&
+         (was_asked || ovnha_deadline_passed(deadline, ovnha_now())))) {
         note(&watch, verdict, context->database_dir, &facts->disk);
         facts->base.server[i].stall = watch.stall;
         facts->base.server[i].stalled = verdict;

@@ -26,6 +26,9 @@
 /* The loop must not stand still for a server that does not answer. */
 #define LOOK_MS 1000
 
+/* Nor must the start, during which the daemon answers no request. */
+#define START_LOOK_MS 4000
+
 /* After a server has been blocked on a disk for WAITS_MS, it is unlikely to respond. */
 #define WAITS_MS        1000
 #define BLOCKED_LOOK_MS 200
@@ -293,7 +296,7 @@ static void check_disks(struct resident *r)
         check_disk(r, &r->instance->facts.server[i], hung);
     }
     if (hung[0] && !r->instance->hung_disk[0]) {
-        qb_log(LOG_ERR, "the disk is hung: I/O on %s does not complete", hung);
+        qb_log(LOG_ERR, OVNHA_DISK_IS_HUNG, hung);
     }
     ovnha_text_copy(r->instance->hung_disk, sizeof r->instance->hung_disk, hung);
 }
@@ -355,7 +358,11 @@ static void look(struct resident *r, bool may_keep_marks)
 
 void ovnha_instance_start(struct resident *r)
 {
+    const ovnha_msec deadline = r->context->deadline;
+
+    ovnha_core_blocking_call_begins(r, ovnha_deadline_after(ovnha_now(), START_LOOK_MS));
     ovnha_gather_local(r->context, OVNHA_MONITOR, &r->instance->facts);
+    ovnha_core_blocking_call_begins(r, deadline);
 }
 
 void ovnha_resident_look(struct resident *r)

@@ -22,6 +22,7 @@
 #include "agent/resident/roles.h"
 #include "agent/state/bounded_io.h"
 #include "agent/state/writer.h"
+#include "libovnha/rules/disk_rule.h"
 
 /* A disk that keeps damaging the file must not keep the server compacting. */
 #define REPAIR_AGAIN_MS 10000
@@ -34,10 +35,8 @@
 #define AFTER_RELOAD_MS 30000
 #define POSTPONE_MAX_MS (5 * 60 * 1000)
 
-/* How long the loop waits for a write that makes no progress: less than a monitor waits for
- * the daemon, and much less on a replica that is already waiting for a disk, because its
+/* Replaces RESIDENT_WRITE_MS on a replica that is already waiting for a disk, because its
  * monitors would delay a role change between other nodes. */
-#define WRITE_MS         4000
 #define STALLED_WRITE_MS 200
 
 enum ovnha_result ovnha_resident_keep_files(struct resident *r, struct ovnha_err *err)
@@ -50,7 +49,6 @@ enum ovnha_result ovnha_resident_keep_files(struct resident *r, struct ovnha_err
         files.path[i] = r->context->paths.file[i];
         files.pidfile[i] = r->context->paths.pidfile[i];
     }
-    ovnha_state_bound_writes(WRITE_MS);
     return ovnha_file_sync_start(&files, fdatasync, &r->storage->files.sync, err);
 }
 
@@ -110,6 +108,24 @@ static void watch_syncing(struct resident *r)
     if (tell) {
         ovnha_resident_tell(r);
     }
+}
+
+static void watch_flush_delay(struct resident *r)
+{
+    bool is_overdue = false;
+
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        is_overdue = is_overdue || ovnha_storage_unflushed_ms(r, i) > OVNHA_UNFLUSHED_MAX_MS;
+    }
+    if (is_overdue && !r->storage->files.is_flush_overdue) {
+        qb_log(LOG_WARNING,
+               "the database files in %s have not been flushed for %d s, so a power loss "
+               "would lose more than the last second of writes",
+               r->context->database_dir, OVNHA_UNFLUSHED_MAX_MS / 1000);
+    } else if (!is_overdue && r->storage->files.is_flush_overdue) {
+        qb_log(LOG_NOTICE, "the database files are flushed on time again");
+    }
+    r->storage->files.is_flush_overdue = is_overdue;
 }
 
 static bool someone_moves(const struct resident *r)
@@ -286,16 +302,17 @@ static void compact(struct resident *r, size_t i)
 static void limit_writes(const struct resident *r)
 {
     const bool is_stalled = ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_BACKUP &&
-                            ovnha_instance_waits_for_disk(r);
+                            (ovnha_instance_waits_for_disk(r) || r->storage->files.is_flush_overdue);
 
     ovnha_bounded_io_reap();
-    ovnha_state_bound_writes(is_stalled ? STALLED_WRITE_MS : WRITE_MS);
+    ovnha_state_bound_writes(is_stalled ? STALLED_WRITE_MS : RESIDENT_WRITE_MS);
 }
 
 void ovnha_resident_watch_files(struct resident *r)
 {
     limit_writes(r);
     watch_syncing(r);
+    watch_flush_delay(r);
     take_outcome(r);
     if (ovnha_storage_has_moved(r)) {
         return;
@@ -346,6 +363,23 @@ static void add_damage(const struct resident *r, size_t i, json_t *file)
     }
 }
 
+/* Any other trouble is more specific than a delay. */
+static void add_delay(const struct resident *r, size_t i, json_t *file)
+{
+    const ovnha_msec ms = ovnha_storage_unflushed_ms(r, i);
+    const char *hung = ovnha_instance_hung_disk(r);
+
+    json_object_set_new(file, "unflushed-ms", json_integer(ms));
+    if (*hung && ovnha_instance_facts(r)->server[i].stalled == OVNHA_HUNG) {
+        json_object_set_new(file, "trouble", json_sprintf(OVNHA_DISK_IS_HUNG, hung));
+    } else if (ms > OVNHA_UNFLUSHED_MAX_MS && !json_string_length(json_object_get(file, "trouble"))) {
+        json_object_set_new(file, "trouble",
+                            json_sprintf("it has not been flushed to disk for %lld s, so a "
+                                         "power loss would lose the writes since then",
+                                         (long long)ms / 1000));
+    }
+}
+
 json_t *ovnha_resident_files_to_json(const struct resident *r)
 {
     json_t *files = json_object();
@@ -368,6 +402,7 @@ json_t *ovnha_resident_files_to_json(const struct resident *r)
             json_object_set_new(file, "written",
                                 json_integer((json_int_t)synced.written / 1000));
         }
+        add_delay(r, i, file);
         add_damage(r, i, file);
         json_object_set_new(files, ovnha_instance_settings(r)->db[i].database->name,
                             file);

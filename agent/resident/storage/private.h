@@ -9,6 +9,10 @@
 
 /* Only the files in this directory, and tests, include this header. */
 
+/* How long the loop waits for a write that makes no progress.  A monitor waits longer for
+ * the daemon before it kills it. */
+#define RESIDENT_WRITE_MS 4000
+
 struct resident_repair {
     pid_t pid;         /* of the server */
     ovnha_msec since;  /* its file has had no problem since then; or 0 */
@@ -22,6 +26,7 @@ struct resident_repair {
 struct resident_files {
     struct ovnha_file_sync *sync;
     struct ovnha_file_synced synced[OVNHA_DB_MAX]; /* as last logged */
+    bool is_flush_overdue;
     struct ovnha_open_file open[OVNHA_DB_MAX];
     bool has_returned; /* a change of mounts was undone; the child must start again */
     struct ovnha_compactor compactor;

@@ -4,6 +4,10 @@
 
 #include <stdlib.h>
 
+#include "agent/host/database/database_file.h"
+#include "agent/state/writer.h"
+#include "libovnha/rules/disk_rule.h"
+
 struct resident_storage *ovnha_storage_create(const struct ovnha_context *context)
 {
     struct resident_storage *storage = calloc(1, sizeof *storage);
@@ -16,6 +20,7 @@ struct resident_storage *ovnha_storage_create(const struct ovnha_context *contex
         free(storage);
         return NULL;
     }
+    ovnha_state_bound_writes(RESIDENT_WRITE_MS);
     return storage;
 }
 
@@ -51,6 +56,23 @@ const struct ovnha_file_synced *ovnha_storage_synced(const struct resident *r, s
 struct ovnha_file_synced ovnha_storage_synced_now(const struct resident *r, size_t i)
 {
     return ovnha_file_sync_look(r->storage->files.sync, i);
+}
+
+ovnha_msec ovnha_storage_unflushed_ms(const struct resident *r, size_t i)
+{
+    const struct ovnha_file_synced synced = ovnha_storage_synced_now(r, i);
+    const struct ovnha_flush_facts facts = {
+        .flushed_at = synced.flushed_at,
+        .flushed_size = synced.flushed_size,
+        .size = ovnha_database_file_size(r->context->paths.file[i]),
+        .is_pending = synced.is_pending};
+
+    return ovnha_unflushed_ms(&facts, ovnha_now());
+}
+
+bool ovnha_storage_is_flush_overdue(const struct resident *r)
+{
+    return r->storage->files.is_flush_overdue;
 }
 
 const char *ovnha_storage_file(const struct resident *r, size_t i)

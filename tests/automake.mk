@@ -37,6 +37,7 @@ unit_tests = \
 	tests/unit/test_database \
 	tests/unit/test_deadline \
 	tests/unit/test_detach \
+	tests/unit/test_disk_wait \
 	tests/unit/test_eligibility \
 	tests/unit/test_endpoint \
 	tests/unit/test_env \
@@ -242,6 +243,7 @@ tests_simulation_test_simulation_SOURCES = \
 	tests/simulation/answer_stories.c \
 	tests/simulation/attempt_stories.c \
 	tests/simulation/attribute_stories.c \
+	tests/simulation/disk_io.c \
 	tests/simulation/disk_stories.c \
 	tests/simulation/gates.c \
 	tests/simulation/history_stories.c \

@@ -301,6 +301,7 @@ static void take_db(struct ovnha_overview_db *db, json_t *from)
     db->bytes = number(from, "bytes");
     db->read = number(from, "read");
     db->synced_bytes = number(file, "synced");
+    db->unflushed_ms = number(file, "unflushed-ms");
     db->compactions = number(file, "compactions");
     db->written_at = number(file, "written");
     db->verified_at = number(file, "verified");

@@ -20,7 +20,8 @@ static char *find_attribute(const struct host *host, const char *what)
                                         [RESIDENT_AWAITS] = "awaits",
                                         [RESIDENT_SET_ASIDE] = "set-aside",
                                         [RESIDENT_CERTIFICATE] = "certificate-ends",
-                                        [RESIDENT_SYNCHRONOUS] = "synchronous"};
+                                        [RESIDENT_SYNCHRONOUS] = "synchronous",
+                                        [RESIDENT_DISK] = "disk-trouble"};
 
     for (size_t i = 0; i < RESIDENT_N_ATTRIBUTES; i++) {
         if (strcmp(names[i], what) == 0) {

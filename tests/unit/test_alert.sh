@@ -119,7 +119,12 @@ on node2: 2; run 'ovnha salvage' on that node to review them" "${event[@]}"
 words attribute rejected "max_lag='5x' (in use: '5s')"
 says "a rejected value" warning "ovndb: node2 has rejected max_lag='5x' (in use: '5s'); correct the parameter" \
 	"${event[@]}"
-for what in in-sync awaits rejected; do
+words attribute disk-trouble unflushed
+says "a stalled flush" warning "ovndb: the databases on node2 are not being flushed to disk, so a \
+power loss would lose more than the last second of writes; run 'ovnha status' for details" "${event[@]}"
+words attribute disk-trouble hung
+says "a hung disk" err "ovndb: a disk of node2 is hung; run 'ovnha status' for details" "${event[@]}"
+for what in in-sync awaits rejected disk-trouble; do
 	words attribute "$what" none
 	silent "nobody: $what" "${event[@]}"
 	silent "nobody any more: $what" "${event[@]}" CRM_alert_attribute_value=

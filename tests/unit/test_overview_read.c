@@ -56,7 +56,8 @@ static void take_cluster(const char *name)
 
 #define DB(stream, more)                                                                 \
     "{\"name\":\"nb\",\"presence\":\"running\",\"answered\":true,\"state\":\"backup\","  \
-    "\"bytes\":1000,\"sessions\":2,\"file\":{\"synced\":900,\"trouble\":\"\"},"          \
+    "\"bytes\":1000,\"sessions\":2,\"file\":{\"synced\":900,\"trouble\":\"\","           \
+    "\"unflushed-ms\":30000},"                                                           \
     "\"stream\":\"" stream "\"," more "\"link\":\"replicating\"}"
 
 /* node1 asks: node2 says nothing, node4 has no helper, node5 an older one. */
@@ -181,6 +182,7 @@ static void test_lag(void **state)
     assert_int_equal(db->lag_ms, 1500);
     assert_int_equal(db->bytes, 1000);
     assert_int_equal(db->synced_bytes, 900);
+    assert_int_equal(db->unflushed_ms, 30000);
     assert_int_equal(db->pid, -1); /* it does not say */
 }
 

@@ -21,6 +21,7 @@
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/peers.h"
+#include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
 
@@ -92,6 +93,15 @@ static void describe_synchronous(struct resident *r, char text[OVNHA_ANNOUNCEMEN
     ovnha_text_copy(text, OVNHA_ANNOUNCEMENT_SIZE, ovnha_synchronous_attribute(r));
 }
 
+static void describe_disk(struct resident *r, char text[OVNHA_ANNOUNCEMENT_SIZE])
+{
+    if (*ovnha_instance_hung_disk(r)) {
+        add_name(text, "hung");
+    } else if (ovnha_storage_is_flush_overdue(r)) {
+        add_name(text, "unflushed");
+    }
+}
+
 static const struct {
     const char *name;
     void (*form)(struct resident *r, char text[OVNHA_ANNOUNCEMENT_SIZE]);
@@ -101,6 +111,7 @@ static const struct {
     [RESIDENT_SET_ASIDE] = {"set-aside", count_set_aside},
     [RESIDENT_CERTIFICATE] = {"certificate-ends", say_when_certificate_ends},
     [RESIDENT_SYNCHRONOUS] = {"synchronous", describe_synchronous},
+    [RESIDENT_DISK] = {"disk-trouble", describe_disk},
 };
 
 /*

@@ -19,6 +19,7 @@
 /* Of the action's timeout, for all checks together. */
 #define CHECK_PERCENT 25
 #define PUBLISH_MS    2000
+#define WRITE_MS      2000 /* without progress */
 #define REPORT_SIZE   400
 
 struct trial {
@@ -234,6 +235,7 @@ static void store(const struct ovnha_fallback *fallback,
     if (contents && !json_equal(contents, fallback->stored) &&
         fallback->check(invocation, false, &err) == OVNHA_OCF_SUCCESS) {
         locate(invocation, path);
+        ovnha_state_bound_writes(WRITE_MS);
         if (ovnha_state_write_json(OVNHA_STATE_PARAMETERS, path, contents, JSON_COMPACT,
                                    &err) != OVNHA_OK) {
             ovnha_log(LOG_WARNING, "cannot store the valid parameters: %s", err.text);

@@ -81,6 +81,9 @@ size_t ovnha_peers_count(const struct resident *r);
 const struct resident_peer *ovnha_peers_at(const struct resident *r, size_t i);
 /* Whether a majority of `voters` can store a revision without this node. */
 bool ovnha_peers_can_commit(const struct resident *r, const struct ovnha_voters *voters);
+/* The same for a revision of `record`, which may be changing its voters. */
+bool ovnha_peers_can_commit_record(const struct resident *r,
+                                   const struct ovnha_repl_state *record);
 const struct ovnha_group *ovnha_peers_group(const struct resident *r);
 /* When all peers have had time to report; 0 before the group is joined. */
 ovnha_msec ovnha_peers_settled_at(const struct resident *r);

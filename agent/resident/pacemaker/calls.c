@@ -170,13 +170,6 @@ static bool answer_with_relocation(const struct resident *r,
     return target != NULL;
 }
 
-static bool others_can_commit(const struct resident *r,
-                              const struct ovnha_repl_state *record)
-{
-    return ovnha_peers_can_commit(r, &record->voters) &&
-           (record->before.n == 0 || ovnha_peers_can_commit(r, &record->before));
-}
-
 /* In synchronous mode, clients wait until the removal of this replica is committed.  If
  * it cannot store that revision, a stop has the same effect. */
 static bool answer_with_unsaved_removal(const struct resident *r,
@@ -186,7 +179,7 @@ static bool answer_with_unsaved_removal(const struct resident *r,
     const bool blocks =
         ovnha_synchronous_is_on(r) && ovnha_sync_is_unsaved(r) && active &&
         ovnha_members_find(&active->state.kept.leaving, ovnha_instance_node(r)) &&
-        !others_can_commit(r, &active->state.kept);
+        !ovnha_peers_can_commit_record(r, &active->state.kept);
     char reason[OVNHA_ERR_SIZE];
 
     if (blocks) {

@@ -305,14 +305,10 @@ bool ovnha_resident_is_idle(struct resident *r)
 /* What a worker needs to recognize a hung disk at once, and to plan for it. */
 static void add_disk_facts(const struct resident *r, struct ovnha_helper_facts *known)
 {
-    const struct ovnha_repl_state *record = ovnha_sync_record(r);
-
     for (size_t i = 0; i < OVNHA_DB_MAX; i++) {
         known->stall[i] = ovnha_instance_facts(r)->server[i].stall;
     }
-    known->others_can_commit =
-        ovnha_peers_can_commit(r, &record->voters) &&
-        (record->before.n == 0 || ovnha_peers_can_commit(r, &record->before));
+    known->others_can_commit = ovnha_peers_can_commit_record(r, ovnha_sync_record(r));
 }
 
 bool ovnha_resident_begin_job(struct resident *r, enum resident_job_kind kind,

@@ -42,6 +42,13 @@ bool ovnha_peers_can_commit(const struct resident *r, const struct ovnha_voters 
     return 2 * n > voters->n;
 }
 
+bool ovnha_peers_can_commit_record(const struct resident *r,
+                                   const struct ovnha_repl_state *record)
+{
+    return ovnha_peers_can_commit(r, &record->voters) &&
+           (record->before.n == 0 || ovnha_peers_can_commit(r, &record->before));
+}
+
 const struct ovnha_group *ovnha_peers_group(const struct resident *r)
 {
     return r->peers->group;

@@ -40,6 +40,9 @@ uint32_t ovnha_sync_failed_turn(const struct resident *r);
 
 /* Events. */
 
+/* This node is about to open a generation, after which clients may write. */
+void ovnha_sync_note_opening(struct resident *r);
+
 /* Quorum or the place in the in-sync set was lost, however briefly.  A promotion then
  * needs the peers' reports. */
 void ovnha_sync_continuity_lost(struct resident *r);

@@ -133,8 +133,8 @@ static void plan_unless_refused(const struct ovnha_job_facts *facts,
  * Gates.
  */
 
-/* Once a generation is open, the other nodes are out of sync and cannot take over.  The
- * gates that start after that must therefore be checked before the first step. */
+/* Once a generation is open, replicas of an earlier version cannot take over.  The gates
+ * that start after that are therefore checked before the first step. */
 static unsigned find_late_gates(const struct ovnha_plan *plan)
 {
     bool is_open = false;

@@ -168,6 +168,31 @@ static void promotion_that_has_acknowledged_a_write_keeps_it(void **state)
     assert_all_is_well();
 }
 
+/* The lagging replicas of a switchover are not provisional, and neither is any entry for
+ * a new daemon.  They stay promotable, so the node must not give way to them. */
+static void promotion_that_has_acknowledged_a_write_does_not_give_way(void **state)
+{
+    (void)state;
+    for (int is_failover = 0; is_failover < 2; is_failover++) {
+        start_in(ASYNCHRONOUS, 3);
+        others[0]->failing_step =
+            &(const struct ovnha_step){.kind = OVNHA_STEP_OPEN_CLIENTS, .db = SB};
+        struct host *chosen = begin_promotion(is_failover);
+
+        PASS_UNTIL(has_opened(chosen) && !chosen->helper->roles->promoting);
+        write_before_the_start(chosen);
+        if (is_failover) {
+            kill_helper(chosen);
+        }
+        pass(10000);
+        assert_false(somebody_serves());
+        chosen->failing_step = NULL;
+        assert_serves_within(SETTLE_MS);
+        assert_ptr_equal(the_active(), chosen);
+        assert_all_is_well();
+    }
+}
+
 static void promotion_is_tried_on_every_node_until_one_is_repaired(void **state)
 {
     static const struct ovnha_step step = {.kind = OVNHA_STEP_OPEN_CLIENTS};
@@ -411,6 +436,7 @@ static const struct CMUnitTest stories[] = {
     STORY(promotion_after_a_failover_survives_the_loss_of_its_host),
     STORY(promotion_that_serves_leaves_no_replica_with_an_unknown_lag),
     STORY(promotion_that_has_acknowledged_a_write_keeps_it),
+    STORY(promotion_that_has_acknowledged_a_write_does_not_give_way),
     STORY(promotion_is_tried_on_every_node_until_one_is_repaired),
     STORY(promotion_is_repeated_at_once_if_no_other_node_can_take_over),
     STORY(promotion_failure_does_not_let_a_rebooted_replica_win),

@@ -183,6 +183,7 @@ void ovnha_resident_open(struct resident *r, struct ovnha_request *request)
     ovnha_repl_open(&fresh);
     /* A new generation starts with only its active node in sync. */
     assert(fresh.in_sync.n == 1 && ovnha_members_find(&fresh.in_sync, fresh.active));
+    ovnha_sync_note_opening(r);
     carry_replicas(r, &fresh);
     if (fresh.in_sync.n > 1) {
         /* They must be able to withdraw if this daemon stops right after the record. */

@@ -4,12 +4,11 @@
  * Pacemaker restarts the instance and would choose it again, because the node that opened
  * the last generation outranks the lagging replicas.  Each promotion is noted in a
  * runtime file when it begins, so that it counts as failed even if the daemon dies.  The
- * note is removed as soon as any node serves. */
+ * note is removed as soon as any node serves.  A node that has acknowledged a write
+ * during a failed promotion does not give way, because the others lack that write. */
 #include "private.h"
 
-#include <inttypes.h>
 #include <stdio.h>
-#include <stdlib.h>
 
 #include <qb/qblog.h>
 
@@ -18,7 +17,7 @@
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/peers.h"
-#include "agent/state/record_file.h"
+#include "agent/resident/storage.h"
 #include "agent/state/writer.h"
 
 /* This node is offered again if no other node begins a promotion within this time. */
@@ -27,33 +26,111 @@
 /* How long an answer from the CIB is used. */
 #define SUCCESSOR_MS 1000
 
-#define TURN_SIZE 16
+/* A database's part of the note is its opened stamp, and the members of its stamp. */
+#define STAMP_FORMAT "[IIIII]"
 
-void ovnha_sync_load_failure(struct resident *r)
+static void load_stamp(struct resident_failure *failure, size_t i, json_t *array)
 {
-    char path[OVNHA_PATH_SIZE], text[TURN_SIZE] = "";
+    json_int_t opened, value, file_stamp, inode, size;
 
-    ovnha_context_path(r->context, OVNHA_STATE_PROMOTION, path);
-    if (ovnha_text_file_read(path, text, sizeof text, NULL) == OVNHA_OK && text[0]) {
-        r->sync->failure.is_noted = true;
-        r->sync->failure.turn = (uint32_t)strtoul(text, NULL, 10);
+    if (json_unpack(array, STAMP_FORMAT, &opened, &value, &file_stamp, &inode, &size) ==
+        0) {
+        failure->opened_stamp[i] = (uint64_t)opened;
+        failure->stamp[i] = (struct ovnha_client_stamp){
+            (uint64_t)value, (uint64_t)file_stamp, (ino_t)inode, (off_t)size};
     }
 }
 
-static void note(struct resident *r, bool is_noted, uint32_t turn)
+void ovnha_sync_load_failure(struct resident *r)
 {
-    char path[OVNHA_PATH_SIZE], text[TURN_SIZE];
+    struct resident_failure *failure = &r->sync->failure;
+    char path[OVNHA_PATH_SIZE];
+    json_t *note = json_load_file(
+        ovnha_context_path(r->context, OVNHA_STATE_PROMOTION, path), 0, NULL);
+
+    failure->is_noted = note != NULL;
+    failure->turn = (uint32_t)json_integer_value(json_object_get(note, "turn"));
+    for (size_t i = 0; i < OVNHA_DB_MAX; i++) {
+        load_stamp(failure, i, json_array_get(json_object_get(note, "stamps"), i));
+    }
+    json_decref(note);
+}
+
+static json_t *note_to_json(const struct resident_failure *failure)
+{
+    json_t *stamps = json_array();
+
+    for (size_t i = 0; i < OVNHA_DB_MAX; i++) {
+        const struct ovnha_client_stamp *stamp = &failure->stamp[i];
+
+        json_array_append_new(
+            stamps, json_pack(STAMP_FORMAT, (json_int_t)failure->opened_stamp[i],
+                              (json_int_t)stamp->value, (json_int_t)stamp->file_stamp,
+                              (json_int_t)stamp->inode, (json_int_t)stamp->size));
+    }
+    return json_pack("{s:I,s:o}", "turn", (json_int_t)failure->turn, "stamps", stamps);
+}
+
+static void remove_note(struct resident *r)
+{
+    char path[OVNHA_PATH_SIZE];
     struct ovnha_err err;
 
-    r->sync->failure.is_noted = is_noted;
-    r->sync->failure.turn = turn;
-    snprintf(text, sizeof text, "%" PRIu32, turn);
     ovnha_context_path(r->context, OVNHA_STATE_PROMOTION, path);
-    if ((is_noted ? ovnha_state_write(OVNHA_STATE_PROMOTION, path, text, &err)
-                  : ovnha_state_set_flag(OVNHA_STATE_PROMOTION, path, false, &err)) !=
-        OVNHA_OK) {
+    if (ovnha_state_set_flag(OVNHA_STATE_PROMOTION, path, false, &err) != OVNHA_OK) {
         qb_log(LOG_WARNING, "%s", err.text);
     }
+}
+
+/* An outdated note could hide a client's write from the next daemon. */
+static void write_note(struct resident *r)
+{
+    json_t *note = note_to_json(&r->sync->failure);
+    char path[OVNHA_PATH_SIZE];
+    struct ovnha_err err;
+
+    ovnha_context_path(r->context, OVNHA_STATE_PROMOTION, path);
+    if (ovnha_state_write_json(OVNHA_STATE_PROMOTION, path, note, JSON_COMPACT, &err) !=
+        OVNHA_OK) {
+        qb_log(LOG_WARNING, "%s", err.text);
+        remove_note(r);
+    }
+    json_decref(note);
+}
+
+static uint64_t read_stamp(struct resident *r, size_t i)
+{
+    const struct ovnha_settings *settings = ovnha_instance_settings(r);
+
+    return ovnha_client_stamp(&r->sync->failure.stamp[i], ovnha_storage_file(r, i),
+                              settings->db[i].database, settings->resource);
+}
+
+void ovnha_sync_note_opening(struct resident *r)
+{
+    struct resident_failure *failure = &r->sync->failure;
+
+    if (!failure->is_noted || failure->opened_stamp[0]) {
+        return;
+    }
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        failure->opened_stamp[i] = read_stamp(r, i);
+    }
+    write_note(r);
+}
+
+/* A gate acknowledges nothing that a promotable replica lacks. */
+static bool has_acknowledged(struct resident *r)
+{
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        const uint64_t opened = r->sync->failure.opened_stamp[i];
+
+        if (opened && !ovnha_params_is_synchronous(&r->context->params, i) &&
+            read_stamp(r, i) != opened) {
+            return true;
+        }
+    }
+    return false;
 }
 
 static uint32_t next_turn(const struct resident *r)
@@ -91,18 +168,25 @@ void ovnha_sync_watch_promotion(struct resident *r)
 
     if (is_served(r)) {
         if (failure->is_noted) {
-            note(r, false, 0);
+            *failure = (struct resident_failure){.is_noted = false};
+            remove_note(r);
         }
     } else if (is_promoting && !failure->was_promoting &&
                ovnha_instance_facts(r)->lineage.candidacy == OVNHA_MAY) {
-        note(r, true, failure->is_noted || has_equal_replica(r) ? next_turn(r) : 0);
+        failure->turn = failure->is_noted || has_equal_replica(r) ? next_turn(r) : 0;
+        failure->is_noted = true;
+        write_note(r);
     }
+    failure->has_acknowledged = has_acknowledged(r);
     failure->was_promoting = is_promoting && failure->is_noted;
 }
 
 uint32_t ovnha_sync_failed_turn(const struct resident *r)
 {
-    return ovnha_resident_is_promoting(r) ? 0 : r->sync->failure.turn;
+    const struct resident_failure *failure = &r->sync->failure;
+
+    return ovnha_resident_is_promoting(r) || failure->has_acknowledged ? 0
+                                                                       : failure->turn;
 }
 
 bool ovnha_sync_yield_after_failure(struct resident *r,

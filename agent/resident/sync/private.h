@@ -2,6 +2,7 @@
 #ifndef OVNHA_AGENT_RESIDENT_SYNC_PRIVATE_H
 #define OVNHA_AGENT_RESIDENT_SYNC_PRIVATE_H
 
+#include "agent/resident/peers/client_stamp.h"
 #include "agent/resident/sync.h"
 
 /* Only the files in this directory, and tests, include this header. */
@@ -11,6 +12,11 @@ struct resident_failure {
     bool is_noted; /* a promotion began here, and no node has served since */
     uint32_t turn; /* see ovnha_sync_failed_turn() */
     bool was_promoting;
+    /* For each database, the stamp when the first of these promotions opened its
+     * generation, or 0; and how far the file has been examined since. */
+    uint64_t opened_stamp[OVNHA_DB_MAX];
+    struct ovnha_client_stamp stamp[OVNHA_DB_MAX];
+    bool has_acknowledged; /* a client has written since then, without a gate */
     uint64_t counter;      /* of the last attempt by any node */
     ovnha_msec since;      /* this node has given way since that attempt; or 0 */
     const char *successor; /* a name in the table of peers, or NULL */

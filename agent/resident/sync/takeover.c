@@ -73,7 +73,8 @@ const char *ovnha_sync_find_successor(const struct resident *r)
         const struct ovnha_takeover_facts facts = {.node = peer->state.node,
                                                    .absent = !peer->state.present,
                                                    .stopped = peer->state.leaves,
-                                                   .unwritable = peer->unwritable};
+                                                   .unwritable = peer->unwritable,
+                                                   .no_carrier = peer->no_carrier};
 
         if (may_succeed(r, peer) && cib_permits(r, facts)) {
             return peer->state.node;

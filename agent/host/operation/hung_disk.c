@@ -70,6 +70,8 @@ bool ovnha_hung_disk_kill_daemon(const struct ovnha_context *context)
     const bool is_hung = ovnha_disk_watch_run(&watch, deadline) == OVNHA_HUNG;
 
     if (is_hung) {
+        /* A new daemon could restart the servers that this operation kills. */
+        ovnha_helper_lock_remove_supervisor(context);
         (void)ovnha_process_signal(pidfd, SIGKILL);
     }
     const bool remains =

@@ -171,23 +171,32 @@ void ovnha_resident_load_withdrawal(struct resident *r)
     }
 }
 
+/* A failure is logged once, and the next heartbeat tries again. */
+static void save_withdrawal(struct resident *r)
+{
+    char path[OVNHA_PATH_SIZE];
+    struct ovnha_err err;
+
+    ovnha_context_path(r->context, OVNHA_STATE_WITHDRAWN, path);
+    const bool has_failed = ovnha_state_write(OVNHA_STATE_WITHDRAWN, path,
+                                              r->peers->beat.withdrawn, &err) != OVNHA_OK;
+
+    if (has_failed && !r->peers->beat.is_withdrawal_unsaved) {
+        qb_log(LOG_ERR, "%s", err.text);
+    }
+    r->peers->beat.is_withdrawal_unsaved = has_failed;
+}
+
 /* On disk, too: what the copy lacks, it lacks after a restart as well. */
 static void withdraw(struct resident *r, const char *attachment, const char *why)
 {
-    struct ovnha_err err;
-
     if (!attachment[0] || strcmp(r->peers->beat.withdrawn, attachment) == 0) {
         return;
     }
     qb_log(LOG_WARNING, OVNHA_LINE_WITHDRAWS, why);
     ovnha_text_copy(r->peers->beat.withdrawn, sizeof r->peers->beat.withdrawn,
                     attachment);
-    char path[OVNHA_PATH_SIZE];
-
-    ovnha_context_path(r->context, OVNHA_STATE_WITHDRAWN, path);
-    if (ovnha_state_write(OVNHA_STATE_WITHDRAWN, path, attachment, &err) != OVNHA_OK) {
-        qb_log(LOG_ERR, "%s", err.text);
-    }
+    save_withdrawal(r);
 }
 
 void ovnha_resident_withdraw(struct resident *r, const char *why)
@@ -464,6 +473,9 @@ void ovnha_resident_beat(struct resident *r)
         take_sample(r);
         watch_peers(r);
         ovnha_resident_tell_beat(r);
+        if (r->peers->beat.is_withdrawal_unsaved) {
+            save_withdrawal(r);
+        }
     } else if (ovnha_peers_owes_streams(r) && r->peers->beat.sampled) {
         take_sample(r);
         ovnha_resident_tell_beat(r);

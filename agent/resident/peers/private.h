@@ -21,6 +21,7 @@ struct resident_beat {
     bool was_member;                             /* of the in-sync set */
     struct ovnha_withdrawal withdrawal;
     char withdrawn[OVNHA_UUID_SIZE]; /* as in the file */
+    bool is_withdrawal_unsaved;
 };
 
 /* A lagging replica's wait for a node that has more writes. */

@@ -20,6 +20,7 @@
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/roles.h"
+#include "agent/resident/sync.h"
 #include "agent/state/bounded_io.h"
 #include "agent/state/writer.h"
 #include "libovnha/rules/disk_rule.h"
@@ -35,8 +36,8 @@
 #define AFTER_RELOAD_MS 30000
 #define POSTPONE_MAX_MS (5 * 60 * 1000)
 
-/* Replaces RESIDENT_WRITE_MS on a replica that is already waiting for a disk, because its
- * monitors would delay a role change between other nodes. */
+/* Replaces RESIDENT_WRITE_MS on a replica that is already waiting for a disk and whose
+ * vote is not needed, because its monitors would delay a role change between other nodes. */
 #define STALLED_WRITE_MS 200
 
 enum ovnha_result ovnha_resident_keep_files(struct resident *r, struct ovnha_err *err)
@@ -301,8 +302,11 @@ static void compact(struct resident *r, size_t i)
 
 static void limit_writes(const struct resident *r)
 {
-    const bool is_stalled = ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_BACKUP &&
-                            (ovnha_instance_waits_for_disk(r) || r->storage->files.is_flush_overdue);
+    const bool is_bystander = ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_BACKUP &&
+                              !ovnha_resident_is_promoting(r) &&
+                              ovnha_peers_can_commit_record(r, ovnha_sync_record(r));
+    const bool is_stalled = is_bystander && (ovnha_instance_waits_for_disk(r) ||
+                                             r->storage->files.is_flush_overdue);
 
     ovnha_bounded_io_reap();
     ovnha_state_bound_writes(is_stalled ? STALLED_WRITE_MS : RESIDENT_WRITE_MS);

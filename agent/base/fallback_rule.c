@@ -51,7 +51,7 @@ static enum ovnha_tristate protection(const struct ovnha_param *param, json_t *v
 static bool would_weaken(const struct ovnha_fallback_facts *facts,
                          const struct ovnha_param *param)
 {
-    return param->protects && protection(param, facts->configured) == OVNHA_YES &&
+    return protection(param, facts->configured) == OVNHA_YES &&
            protection(param, facts->last) != OVNHA_YES;
 }
 
@@ -87,8 +87,13 @@ static void apply_valid_changes(const struct ovnha_fallback_facts *facts, json_t
 static bool keeps_protection(const struct ovnha_fallback_facts *facts, json_t *values)
 {
     for (size_t i = 0; i < facts->n_params; i++) {
-        if (would_weaken(facts, facts->param[i]) &&
-            protection(facts->param[i], values) != OVNHA_YES) {
+        const struct ovnha_param *param = facts->param[i];
+        const bool is_kept =
+            strcmp(ovnha_values_get(values, param->name),
+                   ovnha_values_get(facts->configured, param->name)) != 0;
+
+        if (param->protects && is_kept &&
+            (facts->was_away || would_weaken(facts, param))) {
             return false;
         }
     }

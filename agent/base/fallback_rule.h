@@ -15,7 +15,8 @@ struct ovnha_fallback_facts {
     size_t n_params;
     const struct ovnha_param *param[OVNHA_FALLBACK_PARAMS_MAX];
     json_t *configured;
-    json_t *last; /* the values with which the instance last ran */
+    json_t *last;  /* the values with which the instance last ran */
+    bool was_away; /* it may have missed a change that turned a protection on */
     bool (*is_valid)(const json_t *values, void *aux);
     void *aux;
 };
@@ -26,8 +27,9 @@ void ovnha_values_set(json_t *values, const char *name, const char *text);
 
 /* Returns a new reference to the values to use: the configured ones, except that a
  * parameter whose change makes them invalid keeps its last value.  A well-formed value
- * that turns a protection on is never given up.  If no valid set remains, the result is
- * the configured one. */
+ * that turns a protection on is never given up, and an instance that was away keeps no
+ * value of a protecting parameter.  If no valid set remains, the result is the configured
+ * one. */
 json_t *ovnha_fallback_choose(const struct ovnha_fallback_facts *facts);
 
 #endif

@@ -6,6 +6,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
+#include <time.h>
 
 #include "agent/base/fallback_rule.h"
 #include "agent/base/log.h"
@@ -20,7 +22,10 @@
 #define CHECK_PERCENT 25
 #define PUBLISH_MS    2000
 #define WRITE_MS      2000 /* without progress */
-#define REPORT_SIZE   400
+/* A start that follows a stop this soon is a restart. */
+#define RESTART_S 300
+
+#define REPORT_SIZE 400
 
 struct trial {
     const struct ovnha_fallback_facts *facts;
@@ -111,6 +116,30 @@ static void keep_rejected(json_t *configured, const json_t *stored)
     }
 }
 
+static const char *locate_stop(const struct ovnha_invocation *invocation,
+                               char path[OVNHA_PATH_SIZE])
+{
+    return ovnha_state_locate(invocation->state_dir, invocation->resource,
+                              OVNHA_STATE_STOPPED, path);
+}
+
+/* Whether a parameter may have changed more than once since the instance stopped. */
+static bool was_away(const struct ovnha_invocation *invocation, const json_t *configured,
+                     const json_t *stored)
+{
+    json_t *known = json_deep_copy(configured);
+    char path[OVNHA_PATH_SIZE];
+    struct stat file;
+
+    keep_rejected(known, stored);
+    const bool is_unchanged = json_equal(known, json_object_get(stored, "values"));
+
+    json_decref(known);
+    return is_action(invocation, "start") && !is_unchanged &&
+           (stat(locate_stop(invocation, path), &file) != 0 ||
+            llabs(time(NULL) - file.st_mtime) > RESTART_S);
+}
+
 static json_t *choose(struct ovnha_fallback_facts facts, const json_t *stored,
                       const struct ovnha_invocation *invocation,
                       ovnha_params_check *check)
@@ -125,6 +154,7 @@ static json_t *choose(struct ovnha_fallback_facts facts, const json_t *stored,
 
     facts.configured = json_copy(facts.configured);
     facts.last = json_object_get(stored, "values");
+    facts.was_away = was_away(invocation, facts.configured, stored);
     facts.is_valid = is_valid;
     facts.aux = &trial;
     if (!applies_changes(invocation)) {
@@ -269,6 +299,11 @@ void ovnha_fallback_finish(struct ovnha_fallback *fallback,
             rejected = former;
         }
         store(fallback, invocation, rejected);
+    } else if (is_action(invocation, "stop") && fallback->stored) {
+        char path[OVNHA_PATH_SIZE];
+
+        (void)!ovnha_state_write(OVNHA_STATE_STOPPED, locate_stop(invocation, path), "",
+                                 NULL);
     }
     json_decref(fallback->stored);
     json_decref(fallback->values);

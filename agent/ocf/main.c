@@ -11,7 +11,7 @@
 #include "agent/base/memory.h"
 #include "agent/host/operation/hung_disk.h"
 #include "agent/host/operation/operation.h"
-#include "agent/host/checks/change_check.h"
+#include "agent/host/operation/change_check.h"
 #include "agent/host/checks/option_check.h"
 #include "agent/host/service/start_settings.h"
 #include "agent/host/checks/units.h"

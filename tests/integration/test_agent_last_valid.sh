@@ -55,6 +55,18 @@ done
 expecting="TLS without a certificate is not replaced by TCP"
 expect 1 start 2 "^ovn_nb_db_privkey: " "${good[@]}" OCF_RESKEY_nb_master_protocol=ssl
 
+expecting="a misspelled protection, in a restart"
+typo=("${good[@]}" OCF_RESKEY_inactive_probe_interval=8000 OCF_RESKEY_sb_master_protocol=sll)
+expect 1 start 0 "${typo[@]}"
+expect 1 stop 0 "${typo[@]}"
+rm "$(state_dir 1)/ovndb/stopped"
+expecting="the same value after a reboot"
+expect 1 start 0 "${typo[@]}"
+expect 1 stop 0 "${typo[@]}"
+touch -d '1 hour ago' "$(state_dir 1)/ovndb/stopped"
+expecting="a protection that was changed while the instance was stopped"
+expect 1 start 6 "^nb_master_protocol: 'sll'" "${good[@]}" OCF_RESKEY_nb_master_protocol=sll
+
 expecting="corrected"
 expect 1 start 0 "${good[@]}"
 is "the report is withdrawn" "$(<"$work/reported")" none

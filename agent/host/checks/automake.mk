@@ -2,8 +2,6 @@
 # Checks that a start and `ovnha doctor` share.
 
 agent_libagent_la_SOURCES += \
-	agent/host/checks/change_check.c \
-	agent/host/checks/change_check.h \
 	agent/host/checks/database_check.c \
 	agent/host/checks/database_check.h \
 	agent/host/checks/option_check.c \

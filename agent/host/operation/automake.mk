@@ -2,6 +2,8 @@
 # Gathering facts and executing plans.
 
 agent_libagent_la_SOURCES += \
+	agent/host/operation/change_check.c \
+	agent/host/operation/change_check.h \
 	agent/host/operation/execute.c \
 	agent/host/operation/execute.h \
 	agent/host/operation/execute_at_once.c \

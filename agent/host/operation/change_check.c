@@ -5,9 +5,10 @@
 #include <errno.h>
 #include <unistd.h>
 
+#include "agent/host/checks/option_check.h"
+#include "agent/host/checks/tls_check.h"
 #include "agent/host/database/served.h"
-#include "option_check.h"
-#include "tls_check.h"
+#include "agent/host/listeners/port_check.h"
 
 /* A start would create the directory, and leave every node with empty databases. */
 static enum ovnha_ocf check_directory(const struct ovnha_context *context,
@@ -40,6 +41,9 @@ enum ovnha_ocf ovnha_change_check(const struct ovnha_invocation *invocation, boo
         return code;
     }
     code = check_directory(&context, err);
+    if (code == OVNHA_OCF_SUCCESS) {
+        code = ovnha_ocf_from_result(ovnha_port_check(&context, err));
+    }
     if (code == OVNHA_OCF_SUCCESS) {
         code = ovnha_option_check_databases(&context, err);
     }

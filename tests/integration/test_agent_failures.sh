@@ -354,6 +354,7 @@ config=("${addresses[@]}")
 # --- gone from the host ---------------------------------------------------------------------
 
 fresh backup
+forget_parameters 1
 config+=(OCF_RESKEY_ovn_ctl=/nonexistent/ovn-ctl)
 expecting="ovn-ctl is not installed"
 expect 1 monitor 0 "${as_unpromoted[@]}"

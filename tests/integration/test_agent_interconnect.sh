@@ -134,6 +134,7 @@ expect 1 monitor 0 "${as_unpromoted[@]}" OCF_RESKEY_databases="ic-nb ic-bs"
 expect 1 stop 0 OCF_RESKEY_databases=wrong
 is "all that was started is stopped, too" "$(processes)" ""
 
+forget_parameters 1
 touch "$(state_dir 1)/ic/record.json"
 before=$(find "$(state_dir 1)" -printf '%p %T@\n')
 expecting="others than the record is about"
@@ -145,6 +146,7 @@ rm "$(state_dir 1)/ic/record.json"
 expecting="others, without a record"
 expect 1 start 0 OCF_RESKEY_databases=ic-nb
 expect 1 stop 0 OCF_RESKEY_databases=ic-nb
+forget_parameters 1
 
 # --- what is refused ------------------------------------------------------------------------
 

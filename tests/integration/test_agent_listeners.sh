@@ -140,6 +140,7 @@ run 1 demote
 run 1 stop
 python3 -c 'import signal, socket; s = socket.create_server(("", 16642)); signal.pause()' &
 wait_for 30 listens 0.0.0.0:16642 || bail_out "cannot occupy port 16642"
+forget_parameters 1
 run 1 start OCF_RESKEY_sb_privileged_port=16642
 is "a privileged port that is taken fails the start" "${reason%% on this node*}" "sb_privileged_port: '16642' is already in use"
 kill $!

@@ -56,6 +56,7 @@ northd start 0 OCF_RESKEY_nb_db="$(socket 1 nb)" OCF_RESKEY_sb_db="tcp:$vip:6642
 ok "it is told where the databases are" \
 	grep -q -- "--n-threads=2.*--ovnsb-db=tcp:$vip:6642" <(tr '\0' ' ' <"/proc/$(northd_pid 1)/cmdline")
 northd stop 0
+forget_parameters 1
 northd start 6 "northd_threads: 'many'" OCF_RESKEY_northd_threads=many
 northd stop 0 OCF_RESKEY_northd_threads=many
 

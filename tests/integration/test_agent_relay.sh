@@ -177,6 +177,7 @@ expect 1 validate-all 6 "^rbac_role: 'ovn-controller' requires TLS" OCF_RESKEY_r
 expect 1 validate-all 6 "OVN_Northbound does not support RBAC" "${tls[@]}" OCF_RESKEY_rbac_role=ovn-controller \
 	OCF_RESKEY_database=OVN_Northbound OCF_RESKEY_nb_db=tcp:127.0.0.1:6641
 
+forget_parameters 1
 expecting="TLS"
 expect 1 start 2 "^the key '$work/other.pem' does not match the certificate" "${tls[@]}" OCF_RESKEY_privkey="$work/other.pem"
 expect 1 start 2 "^cert: '/none' cannot be read: expected a PEM file" "${tls[@]}" OCF_RESKEY_cert=/none

@@ -47,6 +47,7 @@ is "the servers run as root" "$(server_users 1)" root:root
 nbctl 1 ls-add first
 expect 1 stop 0
 
+forget_parameters 1
 expecting="a key that only root can read"
 unreadable="'$work/ovn.key' cannot be read by user $account"
 expect 1 validate-all 4 "^ovn_sb_db_privkey: $unreadable" OCF_CHECK_LEVEL=10 "${as_user[@]}"

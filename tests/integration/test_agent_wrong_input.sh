@@ -173,8 +173,7 @@ expecting="a good configuration"
 expect 1 start 0
 expect 1 promote 0
 rows=$(connections)
-# As after a start by a version that stored no valid values.
-rm "$(state_dir 1)/ovndb/parameters.json"
+forget_parameters 1
 expecting="promoted, with a broken configuration"
 expect 1 monitor 8 "${as_promoted[@]}" "${broken[@]}"
 expect 1 promote 6 "^master_ip: 'foo'" "${broken[@]}"

@@ -73,6 +73,11 @@ dbdir() { if (($1 == 1)); then echo /var/lib/ovn; else echo "$work/node$1/db"; f
 state_dir() { echo "$work/node$1/state"; }                                          # NODE
 memory() { echo "$(state_dir "$1")/ovndb/memory.json"; }                            # NODE
 
+# An invalid value then fails a start, as if no resource had run there before.
+forget_parameters() { # NODE
+	rm -f "$(state_dir "$1")"/*/parameters.json
+}
+
 # What the last action of the agent came to.
 code=
 reason=

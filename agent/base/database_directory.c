@@ -199,6 +199,14 @@ static bool is_told(const struct ovnha_context *context, char directory[OVNHA_PA
            (has_databases(context, directory) || may_be_unmounted(context, directory));
 }
 
+bool ovnha_database_directory_is_abandoned(const struct ovnha_context *context,
+                                           char last[OVNHA_PATH_SIZE])
+{
+    read_note(context, last);
+    return *last && has_databases(context, last) &&
+           !has_databases(context, context->database_dir);
+}
+
 void ovnha_database_directory_find(struct ovnha_context *context)
 {
     if (!is_told(context, context->database_dir)) {

@@ -17,6 +17,11 @@ void ovnha_database_directory_find(struct ovnha_context *context);
 enum ovnha_result ovnha_database_directory_check(const struct ovnha_context *context,
                                                  struct ovnha_err *err) OVNHA_MUST_USE;
 
+/* Whether the directory that was used last, which is stored in `last`, has databases and
+ * context->database_dir has none. */
+bool ovnha_database_directory_is_abandoned(const struct ovnha_context *context,
+                                           char last[OVNHA_PATH_SIZE]);
+
 /* A server was started there. */
 void ovnha_database_directory_note(const struct ovnha_context *context);
 

@@ -79,6 +79,7 @@ serves "... which is remembered" customer
 from_nothing
 : >/run/.containerenv
 serves "in a container, with a directory of the host" ""
+forget_parameters 1
 expecting="in the container's own root" # where nothing can be made by mistake
 expect 1 start 1 "^/etc/passwd/ovnnb_db.db would be lost with the container: mount " \
 	OCF_RESKEY_ovn_dbdir=/etc/passwd

@@ -38,7 +38,7 @@ expect 1 demote 0 "${typo[@]}"
 expect 1 stop 0 "${typo[@]}"
 
 for wrong in nb_master_port=76410 nb_master_port=6642 master_ip= ovn_ctl=/nonexistent \
-	ovn_dbdir=/var/lib/ovnn ovn_user=nobody-here server_args=--no-such-option; do
+	ovn_dbdir=/var/lib/ovnn "ovn_dbdir=$work/bin" ovn_user=nobody-here server_args=--no-such-option; do
 	expecting=$wrong
 	typo=("${good[@]}" "OCF_RESKEY_$wrong" OCF_RESKEY_inactive_probe_interval=8000)
 	expect 1 start 0 "${typo[@]}"

@@ -2,23 +2,23 @@
 /* Checks changed parameters before a running resource takes them. */
 #include "change_check.h"
 
-#include <errno.h>
-#include <unistd.h>
-
+#include "agent/base/database_directory.h"
 #include "agent/host/checks/option_check.h"
 #include "agent/host/checks/tls_check.h"
 #include "agent/host/database/served.h"
 #include "agent/host/listeners/port_check.h"
 
-/* A start would create the directory, and leave every node with empty databases. */
+/* A start there would leave every node with empty databases. */
 static enum ovnha_ocf check_directory(const struct ovnha_context *context,
                                       struct ovnha_err *err)
 {
-    if (access(context->database_dir, F_OK) != 0 && errno == ENOENT) {
+    char last[OVNHA_PATH_SIZE];
+
+    if (ovnha_database_directory_is_abandoned(context, last)) {
         ovnha_fail(err, OVNHA_ERR_INVALID,
-                   "ovn_dbdir: '%s' does not exist: correct the parameter, or create the "
-                   "directory",
-                   context->database_dir);
+                   "ovn_dbdir: '%s' has no databases: correct the parameter, or move the "
+                   "files from %s there",
+                   context->database_dir, last);
         return OVNHA_OCF_ERR_ARGS;
     }
     return OVNHA_OCF_SUCCESS;

@@ -117,13 +117,12 @@ static const char *get_or_null(const xmlNode *element, const char *attribute)
     return value[0] ? value : NULL;
 }
 
-/* A rule in a copy cannot refer to a rule outside it. */
-static bool is_visible(const xmlNode *rule, const struct ovnha_rule_input *input)
+bool ovnha_rule_can_see(const xmlNode *element, const struct ovnha_rule_input *input)
 {
-    while (rule && rule != input->copied[0] && rule != input->copied[1]) {
-        rule = rule->parent;
+    while (element && element != input->copied[0] && element != input->copied[1]) {
+        element = element->parent;
     }
-    return rule || !input->copied[0];
+    return element || !input->copied[0];
 }
 
 /* Before 2.1.8, Pacemaker logs such a reference as an error, and takes it for true. */
@@ -148,7 +147,7 @@ static bool expand(xmlNode *parent, const xmlNode *reference,
     if (!rule || --*budget < 0) {
         return false;
     }
-    if (!is_visible(rule, input)) {
+    if (!ovnha_rule_can_see(rule, input)) {
         return expand_invisible(parent);
     }
     xmlNode *copy = xmlAddChild(parent, xmlDocCopyNode((xmlNode *)rule, parent->doc, 2));

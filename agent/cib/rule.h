@@ -29,6 +29,9 @@ struct ovnha_rule_input {
     const xmlNode *copied[2];
 };
 
+/* Whether `element` is within `copied`, if there is such a copy. */
+bool ovnha_rule_can_see(const xmlNode *element, const struct ovnha_rule_input *input);
+
 /* OVNHA_UNKNOWN if a reference in the rule is dangling or forms a loop, or if it leaves
  * `copied` in Pacemaker 2.1.8 or later. */
 enum ovnha_tristate ovnha_rule_test(const xmlNode *rule,

@@ -5,6 +5,7 @@
 #include <limits.h>
 #include <strings.h>
 
+#include <crm_config.h>
 #include <glib.h>
 
 #include "agent/base/scalar.h"
@@ -72,20 +73,31 @@ static const xmlNode *copied_ancestor(const xmlNode *element)
     return NULL;
 }
 
+/* Pacemaker 3.0.0 also ignores a reference to a set or an nvpair outside the copy. */
+static bool is_followed(const xmlNode *reference, const struct ovnha_rule_input *input)
+{
+    return !g_str_has_prefix(PACEMAKER_VERSION, "3.0.0") ||
+           ovnha_rule_can_see(ovnha_xml_resolve(reference), input);
+}
+
 static void read_set(const xmlNode *reference, const xmlNode *owner,
                      struct ovnha_rule_input input, struct ovnha_nvpairs *values)
 {
     const xmlNode *set = ovnha_xml_resolve(reference);
+    struct ovnha_rule_input copy = input;
 
-    if (set == reference) {
-        input.copied[0] = copied_ancestor(owner);
-        input.copied[1] = ovnha_resource_template(input.copied[0]);
-    }
-    const enum ovnha_tristate applies = ovnha_rule_test_any(set, &input);
+    copy.copied[0] = copied_ancestor(owner);
+    copy.copied[1] = ovnha_resource_template(copy.copied[0]);
+    const enum ovnha_tristate applies =
+        is_followed(reference, &copy)
+            ? ovnha_rule_test_any(set, set == reference ? &copy : &input)
+            : OVNHA_NO;
 
     for (const xmlNode *pair = ovnha_xml_child(set, "nvpair");
          pair && applies != OVNHA_NO; pair = ovnha_xml_next(pair)) {
-        read_pair(pair, applies == OVNHA_UNKNOWN, values);
+        if (is_followed(pair, &copy)) {
+            read_pair(pair, applies == OVNHA_UNKNOWN, values);
+        }
     }
 }
 

@@ -26,7 +26,7 @@
 /* How late this node learns that it cannot be promoted. */
 #define BARRED_MS 5000
 
-/* A helper that starts anew finds what the one before it knew.  A start that finds a torn
+/* A new daemon reads what the previous one has stored.  A start that finds a torn
  * file removes the file `unbroken`, and leaves `kept-power`. */
 void ovnha_resident_load_unbroken(struct resident *r)
 {

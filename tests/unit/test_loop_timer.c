@@ -93,7 +93,7 @@ static void test_what_is_set_last_counts(void **state)
     assert_int_equal(expired, TIMES);
 }
 
-static void stop(void *aux)
+static void stop_loop(void *aux)
 {
     (void)aux;
     qb_loop_stop(loop);
@@ -106,7 +106,7 @@ static void test_one_that_is_put_off_does_not_expire(void **state)
     struct ovnha_err err;
 
     (void)state;
-    assert_int_equal(ovnha_loop_timer_open(loop, stop, NULL, &other, &err), OVNHA_OK);
+    assert_int_equal(ovnha_loop_timer_open(loop, stop_loop, NULL, &other, &err), OVNHA_OK);
     ovnha_loop_timer_set(timer, 0);
     ovnha_loop_timer_set(timer, LONG_MS);
     ovnha_loop_timer_set(other, 20);

@@ -56,7 +56,7 @@ static void start(bool ignores_term)
 }
 
 /* Returns the signal that has ended the child, or 0 if it still runs. */
-static int stop(void)
+static int stop_service(void)
 {
     int status = 0;
 
@@ -96,12 +96,12 @@ static int tear_down(void **state)
 static void a_stop_escalates_only_if_necessary(void **state)
 {
     (void)state;
-    assert_int_equal(stop(), 0);
+    assert_int_equal(stop_service(), 0);
     start(false);
-    assert_int_equal(stop(), SIGTERM);
+    assert_int_equal(stop_service(), SIGTERM);
     service.term_ms = 10;
     start(true);
-    assert_int_equal(stop(), SIGKILL);
+    assert_int_equal(stop_service(), SIGKILL);
 }
 
 static void an_orphan_is_ended_only_if_it_matches_the_description(void **state)
@@ -109,17 +109,17 @@ static void an_orphan_is_ended_only_if_it_matches_the_description(void **state)
     (void)state;
     start(false);
     unlink(pidfile);
-    assert_int_equal(stop(), 0);
+    assert_int_equal(stop_service(), 0);
     service.orphans = OVNHA_ORPHANS_IF_LOCKED;
-    assert_int_equal(stop(), 0);
+    assert_int_equal(stop_service(), 0);
     service.orphans = OVNHA_ORPHANS_IF_NO_PIDFILE;
     service.program = "another-service";
-    assert_int_equal(stop(), 0);
+    assert_int_equal(stop_service(), 0);
     service.program = "example-service";
     service.source = "unix:/hold";
-    assert_int_equal(stop(), 0);
+    assert_int_equal(stop_service(), 0);
     service.source = NULL;
-    assert_int_not_equal(stop(), 0);
+    assert_int_not_equal(stop_service(), 0);
 }
 
 static void a_stale_pidfile_is_removed_only_for_ovn_ctl(void **state)

@@ -2,6 +2,7 @@
 /* Finds the values of properties, node attributes, parameters and meta attributes. */
 #include "config.h"
 
+#include <ctype.h>
 #include <string.h>
 #include <strings.h>
 
@@ -357,4 +358,10 @@ void ovnha_config_close(struct ovnha_config *config)
     g_free(config->node);
     ovnha_nvpairs_free(&config->properties);
     *config = (struct ovnha_config){0};
+}
+
+bool ovnha_config_knows_fencing_names(const char *dc_version)
+{
+    return !dc_version || !isdigit((unsigned char)dc_version[0]) ||
+           strverscmp(dc_version, "3.0.2") >= 0;
 }

@@ -380,18 +380,31 @@ static bool says_no(const xmlNode *state, const char *name)
            strcmp(value, "offline") == 0;
 }
 
+static enum ovnha_result read_fencing(struct ovnha_cib *cib, bool *is_enabled,
+                                      struct ovnha_err *err)
+{
+    struct ovnha_config config;
+    const enum ovnha_result result =
+        open_config(cib, "fencing-enabled", PROPERTIES, &config, err);
+    const char *text =
+        ovnha_config_knows_fencing_names(ovnha_config_property(&config, "dc-version"))
+            ? ovnha_config_property(&config, "fencing-enabled")
+            : NULL;
+
+    *is_enabled = ovnha_boolean_or(
+        text ? text : ovnha_config_property(&config, "stonith-enabled"), true);
+    close_config(&config);
+    return result;
+}
+
 enum ovnha_result ovnha_cib_node_is_off(struct ovnha_cib *cib, const char *node,
                                         bool *off, bool *went, struct ovnha_err *err)
 {
-    char path[NAME_SIZE], fencing[8];
+    char path[NAME_SIZE];
     xmlNode *state = NULL;
-    enum ovnha_result result =
-        ovnha_cib_property(cib, "fencing-enabled", fencing, sizeof fencing, err);
+    bool has_fencing;
+    enum ovnha_result result = read_fencing(cib, &has_fencing, err);
 
-    /* The older name is an alias, heard where that is not set. */
-    if (result == OVNHA_OK && !fencing[0]) {
-        result = ovnha_cib_property(cib, "stonith-enabled", fencing, sizeof fencing, err);
-    }
     *off = *went = false;
     snprintf(path, sizeof path, "//node_state[@uname='%s']", node);
     result =
@@ -403,7 +416,7 @@ enum ovnha_result ovnha_cib_node_is_off(struct ovnha_cib *cib, const char *node,
 
     /* "down" is written when a node has been fenced, or said that it goes. */
     *went = unseen && state && ovnha_xml_attribute_is(state, "expected", "down");
-    *off = *went || (unseen && !ovnha_boolean_or(fencing, true));
+    *off = *went || (unseen && !has_fencing);
     free_result(state);
     return OVNHA_OK;
 }

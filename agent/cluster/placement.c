@@ -128,7 +128,9 @@ static size_t count_instances(const xmlNode *parent, const char *resource)
 
     for (const xmlNode *one = parent ? parent->children : NULL; one; one = one->next) {
         if (ovnha_status_is_instance(one, resource)) {
-            n += !ovnha_xml_attribute_is(one, "orphaned", "true");
+            /* Pacemaker 3.0.2 deprecates "orphaned" for "removed". */
+            n += !ovnha_xml_attribute_is(one, "removed", "true") &&
+                 !ovnha_xml_attribute_is(one, "orphaned", "true");
         } else if (one->type == XML_ELEMENT_NODE) {
             n += count_instances(one, resource);
         }

@@ -12,6 +12,7 @@
 #include <ovnha/role.h>
 #include <ovnha/text.h>
 
+#include "agent/cib/config.h"
 #include "libovnha/protocol/lag.h"
 #include "cluster_parts.h"
 
@@ -119,7 +120,10 @@ bool ovnha_cli_take_record(struct ovnha_cli_cluster *cluster, const char *text)
 const char *ovnha_cli_name_in_force(const struct ovnha_cli_cluster *cluster,
                                     const char *name, const char *older)
 {
-    return ovnha_cli_pairs_get(&cluster->properties, name) ? name : older;
+    const bool is_known = ovnha_config_knows_fencing_names(
+        ovnha_cli_pairs_get(&cluster->properties, "dc-version"));
+
+    return is_known && ovnha_cli_pairs_get(&cluster->properties, name) ? name : older;
 }
 
 static bool has_fencing_device(const struct ovnha_cli_cluster *cluster)

@@ -159,6 +159,10 @@ static void test_without_fencing_who_is_not_seen_is_off(void **state)
         PROPERTY("stonith-enabled", "false"),
         PROPERTY("fencing-enabled", "false"),
         PROPERTY("stonith-enabled", "true") PROPERTY("fencing-enabled", "off"),
+        PROPERTY("dc-version", "3.0.2-1.el10") PROPERTY("fencing-enabled", "false"),
+        PROPERTY("dc-version", "3.0.10-abc") PROPERTY("fencing-enabled", "false"),
+        PROPERTY("dc-version", "3.0.1-abc") PROPERTY("stonith-enabled", "false")
+            PROPERTY("fencing-enabled", "true"),
     };
 
     (void)state;
@@ -173,6 +177,8 @@ static void test_with_fencing_it_is_not_known(void **state)
     static const char *const properties[] = {
         "",
         PROPERTY("stonith-enabled", "true"),
+        PROPERTY("dc-version", "2.1.10-abc") PROPERTY("fencing-enabled", "false"),
+        PROPERTY("dc-version", "3.0.0-abc") PROPERTY("fencing-enabled", "false"),
         PROPERTY("fencing-enabled", "true"),
         PROPERTY("stonith-enabled", "false") PROPERTY("fencing-enabled", "true"),
     };

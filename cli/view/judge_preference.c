@@ -69,10 +69,12 @@ void ovnha_find_instance_preferences(struct ovnha_findings *findings,
             "can restart the databases on the other nodes",
             one->id, one->node, one->node);
         ovnha_advise(findings, "prefer the node for the promoted role only");
+        /* pcs 0.11 and 0.12 have no syntax for a rule in common. */
         ovnha_by_pcs(findings,
-                     "pcs constraint remove %s && pcs constraint location %s rule "
-                     "role=Promoted score=%d '#uname' eq %s",
-                     one->id, cluster->db->top, ADVISED_SCORE, one->node);
+                     "pcs constraint remove %s && cibadmin -C -o constraints -X "
+                     "'<rsc_location id=\"%s\" rsc=\"%s\" node=\"%s\" role=\"Promoted\" "
+                     "score=\"%d\"/>'",
+                     one->id, one->id, cluster->db->top, one->node, ADVISED_SCORE);
         ovnha_by_crm(findings,
                      "crm configure delete %s && crm configure location %s %s "
                      "role=Promoted %d: %s",

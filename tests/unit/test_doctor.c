@@ -24,6 +24,7 @@
 #define PARAM_END                                                                        \
     "<nvpair id=\"ovndb-instance_attributes-manage_northd\" name=\"manage_northd\" value=\"yes\"/>"
 #define RESOURCES_END "</resources>"
+#define DC_VERSION    "value=\"3.0.2-abc\"/>"
 #define CRM_CONFIG    "name=\"dc-deadtime\" value=\"2s\"/>"
 #define META(NAME, VALUE)                                                                \
     META_END "<nvpair id=\"x\" name=\"" NAME "\" value=\"" VALUE "\"/>"
@@ -108,6 +109,9 @@ static const struct configuration {
      "name=\"stonith-enabled\" value=\"false\"/>"
      "<nvpair id=\"x\" name=\"fencing-enabled\" value=\"true\"",
      "", NULL, NULL},
+    {"an older Pacemaker ignores the new name", DC_VERSION,
+     "value=\"3.0.1-abc\"/><nvpair id=\"x\" name=\"fencing-enabled\" value=\"false\"/>",
+     "", NULL, NULL},
     {"no device", "class=\"stonith\"", "class=\"lsb\"", "critical fencing; ",
      "pcs stonith create", "crm configure primitive"},
     {"quorum is ignored", CRM_CONFIG, PROPERTY("no-quorum-policy", "ignore"),
@@ -156,7 +160,7 @@ static const struct configuration {
      "interval=7s"},
     {"failures are ignored", "interval=\"2s\" timeout=\"60s\"",
      "interval=\"2s\" timeout=\"60s\" on-fail=\"ignore\"", "critical on-fail; ",
-     "op monitor interval=2s on-fail=restart", "on-fail=ignore"},
+     "op monitor interval=2s role=Promoted timeout=60s on-fail=restart", "on-fail=ignore"},
     {"little time to start", OPS_END,
      "<op name=\"start\" interval=\"0s\" timeout=\"10s\" id=\"s\"/>",
      "warning timeouts; ", "pcs resource update ovndb op start timeout=20s",
@@ -291,7 +295,8 @@ static void make_good(void)
 {
     char *plain = pacemaker_text("plain", "cib");
 
-    replace(changed, plain, "name=\"stonith-enabled\" value=\"false\"",
+    replace(good, plain, "value=\"2.1.5-a3f44794f94\"/>", DC_VERSION);
+    replace(changed, good, "name=\"stonith-enabled\" value=\"false\"",
             "name=\"stonith-enabled\" value=\"true\"");
     replace(good, changed, RESOURCES_END,
             "<primitive id=\"fence\" class=\"stonith\" type=\"fence_x\"/>" RESOURCES_END);

@@ -82,6 +82,14 @@ if ! ovsdb-server --help | grep -q ciphersuites; then
 	invalid 2 ssl_protocols TLSv1.3 "(protocol not recognized|ignores it)"
 fi
 
+# Open vSwitch 3.6 has removed two versions.  The node starts with the remaining one.
+expecting="obsolete TLS versions"
+expect 1 start 0 OCF_RESKEY_ssl_protocols=TLSv1,TLSv1.1,TLSv1.2
+protocols=TLSv1,TLSv1.1,TLSv1.2
+if ovsdb-client --ssl-protocols=TLSv1 --version 2>&1 | grep -q '|ERR|'; then protocols=TLSv1.2; fi
+ok "the server allows $protocols" grep -qzx -- "--ssl-protocols=$protocols" "/proc/$(<"$(pidfile 1 nb)")/cmdline"
+expect 1 stop 0
+
 # --- valid values ---------------------------------------------------------------------------
 
 cipher=ECDHE-ECDSA-AES128-GCM-SHA256

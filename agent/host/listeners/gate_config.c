@@ -8,6 +8,7 @@
 #include "agent/host/database/ask.h"
 #include "gate_audit.h"
 #include "agent/host/service/gate_process.h"
+#include "agent/host/service/tls_versions.h"
 #include "libovnha/ovsdb/private_socket.h"
 #include "libovnha/rules/gated_rows.h"
 #include "libovnha/rules/replica_port.h"
@@ -109,7 +110,8 @@ static void add_tls(json_t *arguments, const struct ovnha_params *params, size_t
 {
     const struct ovnha_server_options *options = &params->options;
     const char *const settings[][3] = {
-        {"ssl-protocols", options->ssl_protocols, text_of(ssl, "ssl_protocols")},
+        {"ssl-protocols", ovnha_tls_versions_in_force(options),
+         text_of(ssl, "ssl_protocols")},
         {"ssl-ciphers", options->ssl_ciphers, text_of(ssl, "ssl_ciphers")},
         {"ssl-ciphersuites", options->ssl_ciphersuites, text_of(ssl, "ssl_ciphersuites")},
     };

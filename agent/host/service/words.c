@@ -6,6 +6,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "tls_versions.h"
+
 void ovnha_words_add(struct ovnha_words *words, const char *format, ...)
 {
     va_list list;
@@ -41,7 +43,8 @@ void ovnha_words_add_tls_settings(struct ovnha_words *words,
                                   const struct ovnha_server_options *options)
 {
     if (options->ssl_protocols[0]) {
-        ovnha_words_add(words, "--ssl-protocols=%s", options->ssl_protocols);
+        ovnha_words_add(words, "--ssl-protocols=%s",
+                        ovnha_tls_versions_in_force(options));
     }
     if (options->ssl_ciphers[0]) {
         ovnha_words_add(words, "--ssl-ciphers=%s", options->ssl_ciphers);

@@ -116,6 +116,62 @@ enum ovnha_result ovnha_server_user_find(const char *configured, const char *dir
     return OVNHA_OK;
 }
 
+static bool has_database(const char *directory)
+{
+    for (size_t i = 0; i < ovnha_n_databases; i++) {
+        char path[PATH_MAX];
+
+        snprintf(path, sizeof path, "%s/%s.db", directory, ovnha_databases[i].basename);
+        if (access(path, F_OK) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* The last assignment counts.  `name` stays unchanged if there is none. */
+static void read_packaged_name(char name[OVNHA_SERVER_USER_SIZE])
+{
+    static const char key[] = "OVN_USER_ID=";
+    FILE *file = fopen("/etc/sysconfig/ovn", "re");
+    char line[OVNHA_SERVER_USER_SIZE];
+
+    while (file && fgets(line, sizeof line, file)) {
+        const char *text = line + strspn(line, " \t");
+
+        if (strncmp(text, key, strlen(key)) == 0) {
+            text += strlen(key);
+            text += strspn(text, "\"'");
+            snprintf(name, OVNHA_SERVER_USER_SIZE, "%.*s",
+                     (int)strcspn(text, "\"' \t\r\n"), text);
+        }
+    }
+    if (file) {
+        (void)fclose(file);
+    }
+}
+
+enum ovnha_result ovnha_server_user_for_databases(const char *configured,
+                                                  const char *directory,
+                                                  struct ovnha_server_user *user,
+                                                  struct ovnha_err *err)
+{
+    const enum ovnha_result result =
+        ovnha_server_user_find(configured, directory, user, err);
+    char name[OVNHA_SERVER_USER_SIZE] = "";
+    struct ovnha_server_user packaged;
+
+    if (!configured[0] && !user->name[0] && geteuid() == 0 && directory &&
+        !has_database(directory)) {
+        read_packaged_name(name);
+    }
+    if (name[0] && find_by_name(name, &packaged, NULL) == OVNHA_OK &&
+        is_service_account(packaged.uid)) {
+        *user = packaged;
+    }
+    return result;
+}
+
 enum ovnha_result ovnha_server_user_of_process(pid_t pid, struct ovnha_server_user *user,
                                                struct ovnha_err *err)
 {

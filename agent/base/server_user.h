@@ -24,6 +24,14 @@ enum ovnha_result ovnha_server_user_find(const char *configured, const char *dir
                                          struct ovnha_server_user *user,
                                          struct ovnha_err *err) OVNHA_MUST_USE;
 
+/* The same for the database servers.  On a node without databases, the last resort is
+ * OVN_USER_ID in /etc/sysconfig/ovn, where the RPM packages name the user of OVN's own
+ * units.  ovn-ctl would otherwise give OVN's shared directories to root. */
+enum ovnha_result ovnha_server_user_for_databases(const char *configured,
+                                                  const char *directory,
+                                                  struct ovnha_server_user *user,
+                                                  struct ovnha_err *err) OVNHA_MUST_USE;
+
 /* The account of a running server, whoever has started it. */
 enum ovnha_result ovnha_server_user_of_process(pid_t pid, struct ovnha_server_user *user,
                                                struct ovnha_err *err) OVNHA_MUST_USE;

@@ -196,5 +196,19 @@ expecting="back to root"
 expect 1 start 0 OCF_RESKEY_ovn_user=root
 is "the servers run as root" "$(server_users 1) $(owners /var/lib/ovn)" "root:root root:root"
 expect 1 stop 0
+
+# The RPM packages name the user of OVN's units.  The overlay exists only in this test's namespace.
+mkdir -p "$work/etc/sysconfig"
+printf '#OVN_USER_ID="daemon"\nOVN_USER_ID="%s"\n' "$account" >"$work/etc/sysconfig/ovn"
+mount -t overlay overlay -o "lowerdir=$work/etc:/etc" /etc
+expecting="a packaged user, and databases of root"
+expect 1 start 0
+is "the servers still run as root" "$(server_users 1)" root:root
+expect 1 stop 0
+expecting="a packaged user on a new node"
+rm -f /var/lib/ovn/*.db "$(state_dir 1)/ovndb/files.json"
+expect 1 start 0
+is "the servers run as that user" "$(server_users 1) $(owners /run/ovn)" "$account $account"
+expect 1 stop 0
 is "nothing runs" "$(processes)" ""
 finish

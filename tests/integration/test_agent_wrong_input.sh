@@ -138,6 +138,10 @@ for action in start validate-all; do
 	expect 1 $action 5 "^ovn-central.service is enabled .*: systemctl mask --now ovn-central" \
 		OCF_CHECK_LEVEL=10
 done
+unit ovn-db@sb inactive enabled
+expecting="a unit of the RPM packages is enabled"
+expect 1 start 5 "mask --now ovn-central.service ovn-db@sb.service$"
+unit ovn-db@sb inactive masked
 unit ovn-ovsdb-server-sb active static
 unit ovn-northd inactive enabled-runtime
 expecting="several are enabled or active"

@@ -12,6 +12,8 @@
 #include <ovnha/spawn.h>
 #include <ovnha/text.h>
 
+#include "agent/base/log.h"
+#include "agent/host/service/tls_versions.h"
 #include "agent/host/service/words.h"
 
 /*
@@ -107,8 +109,8 @@ static enum ovnha_ocf check_user(const struct ovnha_option_check *check,
     enum ovnha_ocf code = OVNHA_OCF_SUCCESS;
     struct ovnha_server_user user;
 
-    if (ovnha_server_user_find(check->options->user, check->owner_of, &user, err) !=
-        OVNHA_OK) {
+    if ((check->server ? ovnha_server_user_for_databases : ovnha_server_user_find)(
+            check->options->user, check->owner_of, &user, err) != OVNHA_OK) {
         return OVNHA_OCF_ERR_ARGS;
     }
     for (const struct ovnha_named_path *directory = check->directories;
@@ -206,8 +208,9 @@ static enum ovnha_ocf check_programs(const struct ovnha_option_check *check,
 {
     const struct ovnha_server_options *o = check->options;
     const char *tls = check->server ? "ovsdb-client" : "ovn-northd";
+    const char *protocols = ovnha_tls_versions_in_force(o);
     const struct trial trials[] = {
-        {"ssl_protocols", o->ssl_protocols, "--ssl-protocols", tls, true},
+        {"ssl_protocols", protocols, "--ssl-protocols", tls, true},
         {"ssl_ciphers", o->ssl_ciphers, "--ssl-ciphers", tls, true},
         {"ssl_ciphersuites", o->ssl_ciphersuites, "--ssl-ciphersuites", tls, true},
         {"server_log_levels", o->server.log_levels, NULL, "ovsdb-server", check->server},
@@ -217,6 +220,12 @@ static enum ovnha_ocf check_programs(const struct ovnha_option_check *check,
     };
     enum ovnha_ocf code = OVNHA_OCF_SUCCESS;
 
+    if (protocols != o->ssl_protocols) {
+        ovnha_log(LOG_WARNING,
+                  "ssl_protocols: this node no longer supports TLSv1 and TLSv1.1, and "
+                  "uses '%s' instead of '%s'; remove them from the parameter",
+                  protocols, o->ssl_protocols);
+    }
     for (size_t i = 0; i < sizeof trials / sizeof trials[0] && code == OVNHA_OCF_SUCCESS;
          i++) {
         if (trials[i].is_used && trials[i].value[0]) {
@@ -277,8 +286,8 @@ enum ovnha_ocf ovnha_option_check_databases(const struct ovnha_context *context,
 enum ovnha_ocf ovnha_option_check_account(const struct ovnha_params *params,
                                           const char *database_dir, struct ovnha_err *err)
 {
-    struct ovnha_option_check check = {.options = &params->options,
-                                       .owner_of = database_dir};
+    struct ovnha_option_check check = {
+        .options = &params->options, .owner_of = database_dir, .server = true};
     char names[3 * OVNHA_DB_MAX][OVNHA_PARAM_NAME_SIZE];
 
     add_tls_files(&check, params, names);

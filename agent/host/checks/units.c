@@ -21,15 +21,23 @@
 #define ANSWER_MAX 16384
 #define ASK_MS     5000
 
-/* Debian's and Ubuntu's; Fedora's and RHEL's ovn-northd starts the databases, too. */
-static const char *const central[] = {
-    "ovn-central.service", "ovn-ovsdb-server-nb.service", "ovn-ovsdb-server-sb.service",
-    "ovn-northd.service", NULL};
+/* Debian's and Ubuntu's, then those of the RPM packages, whose ovn-northd starts the
+ * databases, too. */
+static const char *const central[] = {"ovn-central.service",
+                                      "ovn-ovsdb-server-nb.service",
+                                      "ovn-ovsdb-server-sb.service",
+                                      "ovn-northd.service",
+                                      "ovn-db@nb.service",
+                                      "ovn-db@sb.service",
+                                      NULL};
 static const char *const interconnection[] = {"ovn-ic-db.service",
                                               "ovn-ovsdb-server-ic-nb.service",
-                                              "ovn-ovsdb-server-ic-sb.service", NULL};
+                                              "ovn-ovsdb-server-ic-sb.service",
+                                              "ovn-db@ic_nb.service",
+                                              "ovn-db@ic_sb.service",
+                                              NULL};
 
-#define ASK_WORDS 16 /* systemctl's, and all units */
+#define ASK_WORDS 24 /* systemctl's, and all units */
 
 struct unit {
     char id[64];

@@ -396,7 +396,15 @@ static const char *find_unnamed_gate(const struct ovnha_overview *o,
 static void judge_versions(struct ovnha_findings *f, const struct ovnha_overview *o,
                            const struct ovnha_overview_node *node)
 {
-    if (node->synchronous.untested_version[0]) {
+    if (node->synchronous.probe[0]) {
+        ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_SYNCHRONOUS_UNTESTED,
+                           node->name,
+                           "ovsdb-server on %s failed the probe for synchronous mode, so a "
+                           "failover may lose acknowledged writes: %s",
+                           node->name, node->synchronous.probe);
+        ovnha_advise(f, "install another Open vSwitch version on that node, or upgrade "
+                        "ovnha (doc/synchronous.md)");
+    } else if (node->synchronous.untested_version[0]) { /* an older daemon */
         ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_SYNCHRONOUS_UNTESTED,
                            node->name,
                            "synchronous mode has not been tested with ovsdb-server %s, "

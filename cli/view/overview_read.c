@@ -364,6 +364,7 @@ static void take_synchronous(struct ovnha_overview_node *node, json_t *from)
     WORD(from, "obstacle", node->synchronous.obstacle);
     take_list(&node->synchronous.blocked_by, json_object_get(from, "blocked-by"));
     WORD(from, "untested-version", node->synchronous.untested_version);
+    WORD(from, "probe", node->synchronous.probe);
     node->synchronous.strict = flag(from, "strict");
     node->synchronous.exclusions = number(from, "exclusions");
     json_array_foreach(json_object_get(from, "databases"), i, one)

@@ -153,6 +153,8 @@ static void test_findings(void **state)
          "warning connection-not-served node3; "},
         {HEALTHY, MODE(STATE("inactive") ",\"untested-version\":\"9.0.0\"", ""),
          "warning synchronous-untested node1; "},
+        {HEALTHY, MODE(STATE("inactive") ",\"probe\":\"wrong order\"", ""),
+         "warning synchronous-untested node1; "},
         {MODE(AWAITING, RUNNING ",\"tls-rejected\":true"), REPLICA,
          "warning gate-tls node3; "},
         {HEALTHY, MODE(STATE("inactive") ",\"obstacle\":\"in use\"", ""),

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 #
-# Fedora, and RHEL 9 with the High Availability add-on and the Fast Datapath's OVN.
+# Fedora, and RHEL 9 with the High Availability add-on and the Fast Datapath's OVN.  These packages
+# have never been installed on either: see doc/install.md.
 
 # The agent loads a module of its own, which nobody else may link.
 %global __provides_exclude_from ^%{_libexecdir}/ovnha/.*$
@@ -29,7 +30,8 @@ BuildRequires:  pkgconfig(nettle) >= 3.4
 BuildRequires:  pkgconfig(pacemaker-cib) >= 2.1.5
 BuildRequires:  pkgconfig(pacemaker-pe_rules) >= 2.1.5
 BuildRequires:  pkgconfig(uuid)
-Recommends:     openvswitch
+# By file, because the Fast Datapath has the version in the name, as in ovn24.03-central.
+Recommends:     /usr/bin/ovsdb-client
 Recommends:     pacemaker
 Recommends:     resource-agents-ovnha = %{version}-%{release}
 
@@ -46,7 +48,7 @@ Requires:       (pacemaker or pacemaker-remote)
 Requires:       pacemaker-cli
 Recommends:     corosync
 Recommends:     ovnha = %{version}-%{release}
-Recommends:     ovn-central
+Recommends:     /usr/bin/ovn-northd
 
 %description -n resource-agents-ovnha
 ocf:ovnha:ovndb-servers runs OVN's Northbound and Southbound databases, and
@@ -99,6 +101,10 @@ rm %{buildroot}%{_libexecdir}/ovnha/ovnha_cluster.la
 
 %files -n resource-agents-ovnha
 %license LICENSE
+%dir %{_prefix}/lib/firewalld
+%dir %{_prefix}/lib/firewalld/services
+%{_prefix}/lib/firewalld/services/ovnha-ic-replication.xml
+%{_prefix}/lib/firewalld/services/ovnha-replication.xml
 %{_prefix}/lib/ocf/resource.d/ovnha
 %dir %{_libexecdir}/ovnha
 %{_libexecdir}/ovnha/ovnha-alert

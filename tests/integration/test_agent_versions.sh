@@ -349,4 +349,41 @@ expect 2 start 0 OCF_RESKEY_ovn_ctl="$work/other-ctl" OCF_RESKEY_CRM_meta_notify
 ok "[data-loss] it does not replicate" is_held 2
 expect 2 monitor 190 "^nb cannot replicate: Used .* is a root table" "${as_unpromoted[@]}"
 
+# --- an unattended upgrade, and a crash -----------------------------------------------------
+
+lost_rows() { # of node1's preserved Northbound databases
+	OVNHA_DURABLE_DIR=$(state_dir 1) LD_LIBRARY_PATH=$OVNHA_BUILDDIR/libovnha/.libs \
+		"$OVNHA_BUILDDIR/cli/ovnha" salvage | awk '/^nb-/ { print $3 }'
+}
+
+crashes_and_returns_upgraded() { # [UNREPLICATED-SWITCH]
+	local db
+	expect 1 stop 0
+	expect 2 stop 0
+	rm -rf "$file"* "$(dbdir 1)/ovnsb_db.db" "$(dbdir 2)" {"$(state_dir 1)","$(state_dir 2)"}/ovndb/{aside,files.json}
+	expect 1 start 0
+	expect 1 promote 0
+	expect 2 start 0 OCF_RESKEY_CRM_meta_notify_promoted_uname=node1
+	nbctl 1 ls-add deleted -- ls-add kept -- set Logical_Switch kept other_config:a=1
+	nbctl 1 ls-add last
+	ok_within 30 "node2 has every write" has_switches 2 "deleted kept last"
+	expect 2 stop 0
+	(($# == 0)) || nbctl 1 ls-add "$1"
+	for db in nb sb; do kill_hard 1 $db; done
+	expect 1 stop 0
+	expect 2 start 0
+	expect 2 promote 0
+	nbctl 2 ls-del deleted -- ls-add new -- set Logical_Switch kept other_config:a=2
+	expect 1 start 0 OCF_RESKEY_ovn_ctl="$work/later/ovn-ctl" OCF_RESKEY_CRM_meta_notify_promoted_uname=node2
+	ok_within 30 "node1 replicates" has_switches 1 "kept last new"
+	expect 1 monitor 0 "${as_unpromoted[@]}"
+}
+
+expecting="nothing was lost"
+crashes_and_returns_upgraded
+is "later changes on the active node are not reported as lost" "$(lost_rows)" ""
+expecting="one switch was lost"
+crashes_and_returns_upgraded unreplicated
+is "[data-loss] exactly that switch is reported" "$(lost_rows)" 1
+
 finish

@@ -36,7 +36,9 @@ tree_check_path() { # VARIABLE
 tree_need() {
 	[[ -d $root && ! -L $root && -O $root ]] || die "no directory of root's: $root"
 	[[ ! $root -ef / ]] || die "this is the machine itself: $root"
-	grep -qsx "VERSION_CODENAME=$release" "$root/etc/os-release" || die "not Debian $release: $root"
+	# Unstable has the code name of the next release.
+	grep -qsxE "VERSION_CODENAME=$release|[a-z]+/$release" "$root"/etc/{os-release,debian_version} ||
+		die "not Debian $release: $root"
 }
 
 tree_lock() {

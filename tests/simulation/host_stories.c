@@ -633,6 +633,21 @@ static void the_first_start_waits_until_each_has_looked(void **state)
     assert_ptr_equal(the_active(), &hosts[2]);
 }
 
+/* Its files have not changed since it reported what they hold. */
+static void the_first_start_does_not_wait_for_a_busy_server_again(void **state)
+{
+    (void)state;
+    write_before_the_start(&hosts[2]);
+    power_on(&hosts[0]);
+    power_on(&hosts[1]);
+    pass(SETTLE_MS);
+    silence_server(&hosts[0], 0, true, 30000);
+    power_on(&hosts[2]);
+    pass(20000);
+    assert_true(accepts_writes(&hosts[2]));
+    assert_all_is_well();
+}
+
 /* The active is as well off as they are then: it serves what still fits in. */
 static void nobody_gives_way_to_hosts_that_cannot_take_over(void **state)
 {
@@ -845,6 +860,7 @@ static const struct CMUnitTest stories[] = {
     STORY(nor_when_the_active_is_busy),
     STORY(nor_when_the_cib_is_silent),
     STORY(the_first_start_waits_until_each_has_looked),
+    STORY(the_first_start_does_not_wait_for_a_busy_server_again),
     STORY(nobody_serves_before_the_others_know),
     STORY(promotions_are_cut_short),
     STORY(the_first_start_waits_for_all),

@@ -244,7 +244,20 @@ static bool read_content(struct resident *r, size_t i, bool *populated,
     return ok;
 }
 
-/* Only the first start asks, and only once every database has answered. */
+/* Changes with every write, and when a server starts or exits. */
+static uint64_t content_stamp(const struct resident *r)
+{
+    uint64_t stamp = 0;
+
+    for (size_t i = 0; i < r->instance->facts.settings.n_dbs; i++) {
+        stamp = stamp * 1000003U + (uint64_t)r->instance->facts.server[i].pid;
+        stamp = stamp * 1000003U + ovnha_file_stamp(ovnha_storage_file(r, i));
+    }
+    return stamp;
+}
+
+/* Only the first start asks, and only once every database has answered.  The answer is
+ * kept, so that a busy server does not make every node wait again. */
 static void look_at_content(struct resident *r)
 {
     char content[OVNHA_CONTENT_SIZE] = "";
@@ -253,6 +266,12 @@ static void look_at_content(struct resident *r)
     if (ovnha_repl_exists(ovnha_sync_record(r))) {
         return;
     }
+    const uint64_t stamp = content_stamp(r);
+
+    if (r->instance->content_known && stamp == r->instance->content_stamp) {
+        return;
+    }
+    r->instance->content_stamp = stamp;
     for (size_t i = 0; i < r->instance->facts.settings.n_dbs && known; i++) {
         known = read_content(r, i, &any, content);
         populated = populated || any;

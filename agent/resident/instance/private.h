@@ -60,6 +60,7 @@ struct resident_instance {
     ovnha_msec marks_due; /* when they are read even if no file has changed */
     char barrier_seen[OVNHA_UUID_SIZE];
     bool content_known;
+    uint64_t content_stamp; /* of the servers and files, before the content was read */
     bool populated;
     char content[OVNHA_CONTENT_SIZE];
 

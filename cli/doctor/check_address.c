@@ -8,6 +8,7 @@
 #include <ovnha/endpoint.h>
 #include <ovnha/role.h>
 
+#include "cli/view/judge_listeners.h"
 #include "cli/view/vip.h"
 
 /* One that is no address is refused, and brought up by nothing. */
@@ -23,6 +24,16 @@ void ovnha_check_vip(const struct ovnha_doctor_facts *facts,
     if (!ovnha_cli_is_true(ovnha_doctor_parameter(db, "listen_on_master_ip_only")) ||
         ovnha_addr_parse(address, canonical, &family, NULL) != OVNHA_OK ||
         (there && ovnha_cli_has_master_ip(facts->cluster, there))) {
+        return;
+    }
+    if (there) {
+        const char *other = ovnha_doctor_parameter(there, "ip");
+
+        ovnha_say(findings, OVNHA_WARNING,
+                  "master_ip is %s, but the virtual IP is %s (resource %s): clients "
+                  "cannot connect",
+                  address, other, there->id);
+        ovnha_by_either_address(findings, db->id, address, there->id, other);
         return;
     }
     ovnha_say(findings, OVNHA_WARNING,

@@ -16,7 +16,7 @@ void ovnha_check_files(const struct ovnha_doctor_facts *facts,
 
     if (facts->host.host_trouble[0]) {
         ovnha_say(findings, OVNHA_CRITICAL,
-                  "%s; the resource cannot be started or promoted on this node",
+                  "%s; the resource cannot use this value on this node",
                   facts->host.host_trouble);
         ovnha_by_pcs(findings, "install the file, or pcs resource update %s NAME=PATH",
                      id);
@@ -32,7 +32,7 @@ void ovnha_check_user(const struct ovnha_doctor_facts *facts,
         ovnha_say(findings, OVNHA_CRITICAL, "%s", facts->host.user_trouble);
         ovnha_advise(findings,
                      "correct the account or the file on this node, or set ovn_user of "
-                     "%s to another account; until then, the resource cannot start here",
+                     "%s to another account; until then, the resource cannot use it here",
                      facts->cluster->db->id);
     }
 }

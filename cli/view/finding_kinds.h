@@ -26,6 +26,8 @@ enum ovnha_finding_trait {
     X(STOPPED, "stopped", 0)                                                             \
     X(VIP_DOWN, "vip-down", OVNHA_SHOWS_IMPACT | OVNHA_IS_OUTAGE)                        \
     X(VIP_ELSEWHERE, "vip-elsewhere", OVNHA_SHOWS_IMPACT | OVNHA_IS_OUTAGE)              \
+    X(VIP_NOT_SERVED, "vip-not-served",                                                  \
+      OVNHA_SHOWS_IMPACT | OVNHA_IS_OUTAGE | OVNHA_ONCE_PER_CLUSTER)                     \
     X(NO_CARRIER, "no-carrier", OVNHA_SHOWS_IMPACT | OVNHA_IS_OUTAGE)                    \
     X(NO_GENERATION, "no-generation", 0)                                                 \
     X(NONE_IN_SYNC, "none-in-sync", 0)                                                   \

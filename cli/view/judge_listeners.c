@@ -22,6 +22,20 @@ void ovnha_by_parameter(struct ovnha_findings *findings, const char *resource,
              crm ? "; " : "", resource, name, value);
 }
 
+void ovnha_by_either_address(struct ovnha_findings *findings, const char *resource,
+                             const char *master_ip, const char *vip_resource,
+                             const char *vip)
+{
+    ovnha_advise(findings, "correct the address that is wrong");
+    ovnha_by_pcs(findings,
+                 "pcs resource update %s master_ip=%s, or pcs resource update %s ip=%s",
+                 resource, vip, vip_resource, master_ip);
+    ovnha_by_crm(findings,
+                 "crm resource param %s set master_ip %s, or crm resource param %s set "
+                 "ip %s",
+                 resource, vip, vip_resource, master_ip);
+}
+
 /* One database under examination. */
 struct subject {
     struct ovnha_findings *findings;
@@ -311,6 +325,39 @@ static void judge_listener(const struct subject *s,
     judge_bypass(s, listener);
 }
 
+/* The rows show the address in use, which can differ from a rejected master_ip. */
+static void judge_virtual_ip(const struct subject *s, const struct ovnha_overview *o)
+{
+    const struct ovnha_cli_listener *ours = NULL;
+    char vip[OVNHA_ADDR_SIZE];
+    enum ovnha_family family;
+
+    if (!s->params->settings.listen_on_master_ip_only ||
+        ovnha_addr_parse(o->vip_address, vip, &family, NULL) != OVNHA_OK) {
+        return;
+    }
+    for (size_t i = 0; i < s->listeners->n; i++) {
+        const struct ovnha_cli_listener *listener = &s->listeners->listener[i];
+
+        if (listener->row.port == s->db->port) {
+            if (ovnha_cli_listener_covers(listener, vip)) {
+                return;
+            }
+            ours = listener->is_ours ? listener : ours;
+        }
+    }
+    if (ours) {
+        const char *address = ovnha_cli_word_or(ours->row.addr, "ADDRESS");
+
+        ovnha_findings_add(s->findings, OVNHA_CRITICAL, OVNHA_FINDING_VIP_NOT_SERVED, "",
+                           "the databases listen on %s (master_ip), but the virtual IP "
+                           "is %s (resource %s): clients are not served",
+                           address, vip, o->vip);
+        ovnha_by_either_address(s->findings, s->params->settings.resource, address,
+                                o->vip, vip);
+    }
+}
+
 static void judge_replication_listeners(struct ovnha_findings *findings,
                                         const struct ovnha_overview_node *node)
 {
@@ -356,5 +403,6 @@ void ovnha_find_listener_mismatches(struct ovnha_findings *findings,
         for (size_t k = 0; k < subject.listeners->n; k++) {
             judge_listener(&subject, &subject.listeners->listener[k]);
         }
+        judge_virtual_ip(&subject, overview);
     }
 }

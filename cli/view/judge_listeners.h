@@ -15,4 +15,9 @@ void ovnha_find_listener_mismatches(struct ovnha_findings *findings,
 void ovnha_by_parameter(struct ovnha_findings *findings, const char *resource,
                         const char *name, const char *value);
 
+/* The remedy if master_ip and the address of the virtual IP's resource differ. */
+void ovnha_by_either_address(struct ovnha_findings *findings, const char *resource,
+                             const char *master_ip, const char *vip_resource,
+                             const char *vip);
+
 #endif

@@ -116,3 +116,18 @@ json_t *ovnha_fallback_choose(const struct ovnha_fallback_facts *facts)
     json_decref(values);
     return json_incref(facts->configured);
 }
+
+static bool is_unchanged(const struct ovnha_fallback_facts *facts, const json_t *values,
+                         const char *name)
+{
+    return strcmp(ovnha_values_get(values, name), ovnha_values_get(facts->last, name)) ==
+           0;
+}
+
+bool ovnha_fallback_may_retry(const struct ovnha_fallback_facts *facts,
+                              const json_t *failed)
+{
+    return !json_equal(failed, facts->last) && keeps_protection(facts, facts->last) &&
+           is_unchanged(facts, failed, "ovn_user") &&
+           is_unchanged(facts, failed, "ovn_dbdir");
+}

@@ -9,7 +9,6 @@
 #include <sys/stat.h>
 #include <time.h>
 
-#include "agent/base/fallback_rule.h"
 #include "agent/base/log.h"
 #include "agent/cluster/publish.h"
 #include "agent/state/writer.h"
@@ -26,6 +25,9 @@
 #define RESTART_S 300
 
 #define REPORT_SIZE 400
+
+/* A reload can change this parameter, but only a start shows that its value works. */
+#define SCRIPT "ovn_ctl"
 
 struct trial {
     const struct ovnha_fallback_facts *facts;
@@ -153,11 +155,9 @@ static json_t *choose(struct ovnha_fallback_facts facts, const json_t *stored,
     };
 
     facts.configured = json_copy(facts.configured);
-    facts.last = json_object_get(stored, "values");
-    facts.was_away = was_away(invocation, facts.configured, stored);
     facts.is_valid = is_valid;
     facts.aux = &trial;
-    if (!applies_changes(invocation)) {
+    if (!is_action(invocation, "start")) {
         keep_rejected(facts.configured, stored);
     }
     json_t *values = ovnha_fallback_choose(&facts);
@@ -166,7 +166,6 @@ static json_t *choose(struct ovnha_fallback_facts facts, const json_t *stored,
         ovnha_log(LOG_WARNING, "%s: keeping the last valid value: %s", invocation->action,
                   trial.first_failure.text);
     }
-    export(&facts, values);
     json_decref(facts.configured);
     return values;
 }
@@ -176,51 +175,87 @@ void ovnha_fallback_apply(struct ovnha_fallback *fallback,
                           const struct ovnha_metadata *metadata,
                           ovnha_params_check *check)
 {
-    struct ovnha_fallback_facts facts = {.configured = json_object()};
+    struct ovnha_fallback_facts *facts = &fallback->facts;
     const ovnha_msec began = ovnha_now();
     const struct ovnha_param *param;
 
-    while ((param = ovnha_metadata_param(metadata, facts.n_params))) {
-        assert(facts.n_params < OVNHA_FALLBACK_PARAMS_MAX);
-        facts.param[facts.n_params++] = param;
-        ovnha_values_set(facts.configured, param->name,
+    *fallback = (struct ovnha_fallback){
+        .facts.configured = json_object(), .check = check, .stored = load(invocation)};
+    while ((param = ovnha_metadata_param(metadata, facts->n_params))) {
+        assert(facts->n_params < OVNHA_FALLBACK_PARAMS_MAX);
+        facts->param[facts->n_params++] = param;
+        ovnha_values_set(facts->configured, param->name,
                          ovnha_env_parameter(param->name, NULL));
     }
-    fallback->stored = load(invocation);
-    fallback->values = fallback->stored
-                           ? choose(facts, fallback->stored, invocation, check)
-                           : json_incref(facts.configured);
-    fallback->rejected = json_object();
-    for (size_t i = 0; i < facts.n_params; i++) {
-        const char *name = facts.param[i]->name;
-        const char *text = ovnha_values_get(facts.configured, name);
-
-        if (strcmp(text, ovnha_values_get(fallback->values, name)) != 0) {
-            json_object_set_new(fallback->rejected, name, json_string_nocheck(text));
-        }
+    if (fallback->stored) {
+        facts->last = json_object_get(fallback->stored, "values");
+        facts->was_away = was_away(invocation, facts->configured, fallback->stored);
+        ovnha_fallback_use(fallback, choose(*facts, fallback->stored, invocation, check));
+    } else {
+        fallback->values = json_incref(facts->configured);
     }
-    fallback->check = check;
-    fallback->metadata = metadata;
-    json_decref(facts.configured);
     invocation->timeout_ms -= ovnha_now() - began;
 }
 
-/* "NAME='TEXT' (in use: 'TEXT')" for each rejected value that fits, or "none". */
-static void describe(const struct ovnha_fallback *fallback, char report[REPORT_SIZE])
+void ovnha_fallback_use(struct ovnha_fallback *fallback, json_t *values)
 {
-    const struct ovnha_param *param;
+    json_decref(fallback->values);
+    fallback->values = values;
+    export(&fallback->facts, values);
+}
+
+/* First the last values, and then the same with the script of the last start. */
+json_t *ovnha_fallback_next(struct ovnha_fallback *fallback)
+{
+    const char *script = json_string_value(json_object_get(fallback->stored, SCRIPT));
+    struct ovnha_fallback_facts facts = fallback->facts;
+
+    while (fallback->stored && fallback->n_retries < (script ? 2 : 1)) {
+        facts.last = json_copy(fallback->facts.last);
+        if (fallback->n_retries++ > 0) {
+            ovnha_values_set(facts.last, SCRIPT, script);
+        }
+        if (facts.last && ovnha_fallback_may_retry(&facts, fallback->values)) {
+            return facts.last;
+        }
+        json_decref(facts.last);
+    }
+    return NULL;
+}
+
+/* The configured text of each parameter that has another value in use. */
+static json_t *list_rejected(const struct ovnha_fallback *fallback)
+{
+    json_t *rejected = json_object();
+
+    for (size_t i = 0; i < fallback->facts.n_params; i++) {
+        const char *name = fallback->facts.param[i]->name;
+        const char *text = ovnha_values_get(fallback->facts.configured, name);
+
+        if (strcmp(text, ovnha_values_get(fallback->values, name)) != 0) {
+            json_object_set_new(rejected, name, json_string_nocheck(text));
+        }
+    }
+    return rejected;
+}
+
+/* "NAME='TEXT' (in use: 'TEXT')" for each rejected value that fits, or "none". */
+static void describe(const struct ovnha_fallback *fallback, const json_t *rejected,
+                     char report[REPORT_SIZE])
+{
     size_t length = 0;
 
     snprintf(report, REPORT_SIZE, "none");
-    for (size_t i = 0; (param = ovnha_metadata_param(fallback->metadata, i)); i++) {
+    for (size_t i = 0; i < fallback->facts.n_params; i++) {
+        const struct ovnha_param *param = fallback->facts.param[i];
         const char *used = ovnha_values_get(fallback->values, param->name);
         char one[REPORT_SIZE];
 
-        if (!json_object_get(fallback->rejected, param->name)) {
+        if (!json_object_get(rejected, param->name)) {
             continue;
         }
         snprintf(one, sizeof one, "%s%s='%.150s' (in use: '%.150s')", length ? ", " : "",
-                 param->name, ovnha_values_get(fallback->rejected, param->name),
+                 param->name, ovnha_values_get(rejected, param->name),
                  used[0] ? used : param->fallback);
         if (length + strlen(one) < REPORT_SIZE) {
             length += (size_t)snprintf(report + length, REPORT_SIZE - length, "%s", one);
@@ -234,7 +269,7 @@ static void describe(const struct ovnha_fallback *fallback, char report[REPORT_S
     }
 }
 
-static bool publish(const struct ovnha_fallback *fallback,
+static bool publish(const struct ovnha_fallback *fallback, const json_t *rejected,
                     const struct ovnha_invocation *invocation, ovnha_msec deadline)
 {
     const ovnha_msec limit = ovnha_deadline_after(ovnha_now(), PUBLISH_MS);
@@ -242,7 +277,7 @@ static bool publish(const struct ovnha_fallback *fallback,
     char report[REPORT_SIZE];
     struct ovnha_err err;
 
-    describe(fallback, report);
+    describe(fallback, rejected, report);
     ovnha_context_init_for_helper(&context, invocation);
     if (ovnha_publish_attribute(&context, "rejected", report,
                                 ovnha_deadline_earlier(limit, deadline),
@@ -257,8 +292,12 @@ static bool publish(const struct ovnha_fallback *fallback,
 static void store(const struct ovnha_fallback *fallback,
                   const struct ovnha_invocation *invocation, json_t *rejected)
 {
-    json_t *contents = json_pack("{s:i,s:O,s:O}", "format", FORMAT, "values",
-                                 fallback->values, "rejected", rejected);
+    const json_t *started = is_action(invocation, "start") || !fallback->stored
+                                ? fallback->values
+                                : fallback->stored;
+    json_t *contents =
+        json_pack("{s:i,s:O,s:O,s:s}", "format", FORMAT, "values", fallback->values,
+                  "rejected", rejected, SCRIPT, ovnha_values_get(started, SCRIPT));
     char path[OVNHA_PATH_SIZE];
     struct ovnha_err err;
 
@@ -291,14 +330,16 @@ void ovnha_fallback_finish(struct ovnha_fallback *fallback,
                            ovnha_msec deadline)
 {
     json_t *former = json_object_get(fallback->stored, "rejected");
-    json_t *rejected = fallback->rejected;
 
     if (shows_running(invocation, code)) {
-        if (json_object_size(rejected) + json_object_size(former) > 0 &&
-            !publish(fallback, invocation, deadline) && json_object_size(rejected) == 0) {
-            rejected = former;
-        }
-        store(fallback, invocation, rejected);
+        json_t *rejected = list_rejected(fallback);
+        const bool is_reported =
+            json_object_size(rejected) + json_object_size(former) == 0 ||
+            publish(fallback, rejected, invocation, deadline);
+
+        store(fallback, invocation,
+              is_reported || json_object_size(rejected) > 0 ? rejected : former);
+        json_decref(rejected);
     } else if (is_action(invocation, "stop") && fallback->stored) {
         char path[OVNHA_PATH_SIZE];
 
@@ -307,5 +348,5 @@ void ovnha_fallback_finish(struct ovnha_fallback *fallback,
     }
     json_decref(fallback->stored);
     json_decref(fallback->values);
-    json_decref(fallback->rejected);
+    json_decref(fallback->facts.configured);
 }

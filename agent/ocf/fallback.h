@@ -4,6 +4,7 @@
 
 #include <jansson.h>
 
+#include "agent/base/fallback_rule.h"
 #include "program.h"
 
 /* Keeps an instance running after an invalid parameter change (base/fallback_rule.h).
@@ -11,11 +12,11 @@
  * daemon and the servers see only those. */
 
 struct ovnha_fallback {
-    const struct ovnha_metadata *metadata;
+    struct ovnha_fallback_facts facts;
     ovnha_params_check *check;
-    json_t *stored;   /* the contents of parameters.json, or NULL */
-    json_t *values;   /* in use */
-    json_t *rejected; /* the configured text of each parameter that kept its last value */
+    json_t *stored; /* the contents of parameters.json, or NULL */
+    json_t *values; /* in use */
+    int n_retries;
 };
 
 /* Before an action.  Deducts the time that it takes from the invocation's timeout. */
@@ -23,6 +24,13 @@ void ovnha_fallback_apply(struct ovnha_fallback *fallback,
                           struct ovnha_invocation *invocation,
                           const struct ovnha_metadata *metadata,
                           ovnha_params_check *check);
+
+/* After a failed start, which may be caused by a value that passed all checks.  Returns
+ * a new reference to earlier values that are worth another start, or NULL. */
+json_t *ovnha_fallback_next(struct ovnha_fallback *fallback);
+
+/* Puts `values` in use, and takes the reference. */
+void ovnha_fallback_use(struct ovnha_fallback *fallback, json_t *values);
 
 /* After the action has returned `code`.  If the instance runs, stores the values and
  * reports the rejected ones in the node attribute ovnha-RESOURCE-rejected.  Frees the

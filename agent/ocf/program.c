@@ -11,6 +11,8 @@
 
 /* Of the timeout: rejected parameters are reported until then. */
 #define REPORT_PERCENT 95
+/* Of the timeout: a failed start is repeated with earlier values until then. */
+#define RETRY_PERCENT 60
 
 static void print_usage(FILE *out, const char *agent,
                         const struct ovnha_program_action *actions)
@@ -24,11 +26,50 @@ static void print_usage(FILE *out, const char *agent,
           out);
 }
 
+static const struct ovnha_program_action *find(const struct ovnha_program_action *actions,
+                                               const char *name)
+{
+    while (actions->name && strcmp(actions->name, name) != 0) {
+        actions++;
+    }
+    return actions->name ? actions : NULL;
+}
+
+/* Stops what a failed start has left, and starts with earlier values if there are any. */
+static enum ovnha_ocf retry_start(struct ovnha_fallback *fallback,
+                                  const struct ovnha_invocation *start,
+                                  const struct ovnha_program_action *actions,
+                                  ovnha_msec began, enum ovnha_ocf code)
+{
+    const ovnha_msec end = began + start->timeout_ms;
+    struct ovnha_invocation again = *start;
+    json_t *values;
+
+    while (code != OVNHA_OCF_SUCCESS &&
+           ovnha_now() - began < start->timeout_ms * RETRY_PERCENT / 100 &&
+           (values = ovnha_fallback_next(fallback))) {
+        ovnha_log(LOG_WARNING, "start failed after a parameter change: trying the "
+                               "last valid values");
+        again.action = "stop";
+        again.timeout_ms = (end - ovnha_now()) / 2;
+        if (find(actions, "stop")->run(&again) != OVNHA_OCF_SUCCESS) {
+            json_decref(values);
+            break;
+        }
+        ovnha_fallback_use(fallback, values);
+        again.action = "start";
+        again.timeout_ms = ovnha_deadline_left(end, ovnha_now());
+        code = find(actions, "start")->run(&again);
+    }
+    return code;
+}
+
 static enum ovnha_ocf run_action(struct ovnha_invocation *invocation,
                                  const struct ovnha_metadata *metadata,
-                                 const struct ovnha_program_action *action,
+                                 const struct ovnha_program_action *actions,
                                  ovnha_params_check *check)
 {
+    const struct ovnha_program_action *action = find(actions, invocation->action);
     const ovnha_msec deadline =
         ovnha_deadline_after(ovnha_now(), invocation->timeout_ms * REPORT_PERCENT / 100);
     struct ovnha_fallback fallback;
@@ -37,8 +78,12 @@ static enum ovnha_ocf run_action(struct ovnha_invocation *invocation,
         return action->run(invocation);
     }
     ovnha_fallback_apply(&fallback, invocation, metadata, check);
-    const enum ovnha_ocf code = action->run(invocation);
+    const ovnha_msec began = ovnha_now();
+    enum ovnha_ocf code = action->run(invocation);
 
+    if (strcmp(action->name, "start") == 0) {
+        code = retry_start(&fallback, invocation, actions, began, code);
+    }
     ovnha_fallback_finish(&fallback, invocation, code, deadline);
     return code;
 }
@@ -52,10 +97,8 @@ static enum ovnha_ocf run(struct ovnha_invocation *invocation,
         ovnha_metadata_print(stdout, metadata);
         return OVNHA_OCF_SUCCESS;
     }
-    for (size_t i = 0; actions[i].name; i++) {
-        if (strcmp(actions[i].name, invocation->action) == 0) {
-            return run_action(invocation, metadata, &actions[i], check);
-        }
+    if (find(actions, invocation->action)) {
+        return run_action(invocation, metadata, actions, check);
     }
     if (strcmp(invocation->action, "usage") == 0 ||
         strcmp(invocation->action, "help") == 0) {

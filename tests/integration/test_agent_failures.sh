@@ -275,6 +275,7 @@ ok "both were" ls "$work/begun.nb" "$work/begun.sb"
 expect 1 monitor 0 "${as_unpromoted[@]}"
 run 1 stop
 touch "$work/fail.nb"
+forget_parameters 1
 expecting="nb does not start"
 expect 1 start 1 "patient failed" OCF_RESKEY_ovn_ctl="$work/patient" \
 	HA_LOGFILE="$work/patient.log" HA_LOGFACILITY=none

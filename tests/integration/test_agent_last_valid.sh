@@ -38,10 +38,13 @@ expect 1 demote 0 "${typo[@]}"
 expect 1 stop 0 "${typo[@]}"
 
 for wrong in nb_master_port=76410 nb_master_port=6642 master_ip= ovn_ctl=/nonexistent \
-	ovn_dbdir=/var/lib/ovnn "ovn_dbdir=$work/bin" ovn_user=nobody-here server_args=--no-such-option; do
+	ovn_dbdir=/var/lib/ovnn "ovn_dbdir=$work/bin" ovn_user=nobody-here server_args=--no-such-option \
+	ovn_ctl=/bin/false ovn_ctl=/bin/true; do
 	expecting=$wrong
 	typo=("${good[@]}" "OCF_RESKEY_$wrong" OCF_RESKEY_inactive_probe_interval=8000)
-	expect 1 start 0 "${typo[@]}"
+	failure='^$'
+	[[ $wrong != ovn_ctl=/bin/* ]] || failure="failed with exit code|exited during its start"
+	expect 1 start 0 "$failure" "${typo[@]}"
 	expect 1 promote 0 "${typo[@]}"
 	expect 1 monitor 8 "${as_promoted[@]}" "${typo[@]}"
 	is "$wrong: the listeners are the same" "$(listening)" "$ports"
@@ -51,6 +54,28 @@ for wrong in nb_master_port=76410 nb_master_port=6642 master_ip= ovn_ctl=/nonexi
 	expect 1 stop 0 "${typo[@]}"
 	is "$wrong: nothing runs" "$(processes)" ""
 done
+
+expecting="a port that is in use"
+ovsdb-tool create "$work/else.db" /usr/share/ovn/ovn-nb.ovsschema
+ovsdb-server --detach --no-chdir --pidfile="$work/else.pid" --unixctl="$work/else.ctl" -vconsole:off \
+	--remote=ptcp:7000 "$work/else.db"
+typo=("${good[@]}" OCF_RESKEY_nb_master_port=7000)
+expect 1 start 0 "${typo[@]}"
+expect 1 promote 0 "${typo[@]}"
+expect 1 reload-agent 0 "${typo[@]}" OCF_RESKEY_max_lag=9s
+is "the port stays rejected after a reload" "$(<"$work/reported")" "nb_master_port='7000' (in use: '7641')"
+expect 1 stop 0 "${typo[@]}"
+kill "$(<"$work/else.pid")"
+
+expecting="a script that cannot start the servers, set by a reload"
+typo=("${good[@]}" OCF_RESKEY_ovn_ctl=/bin/false)
+expect 1 start 0 "${good[@]}"
+expect 1 reload-agent 0 "${typo[@]}"
+expect 1 monitor 0 "${typo[@]}"
+expect 1 stop 0 "${typo[@]}"
+expect 1 start 0 "^/bin/false failed" "${typo[@]}"
+ok "the script is reported" grep -q "^ovn_ctl='/bin/false' (in use: " "$work/reported"
+expect 1 stop 0 "${typo[@]}"
 
 expecting="TLS without a certificate is not replaced by TCP"
 expect 1 start 2 "^ovn_nb_db_privkey: " "${good[@]}" OCF_RESKEY_nb_master_protocol=ssl

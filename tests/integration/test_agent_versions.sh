@@ -224,6 +224,7 @@ printf '#!/bin/sh\nexec %s --db-nb-schema=%s --db-sb-schema=%s "$@"\n' "$ovn_ctl
 chmod 755 "$work/strict-ctl"
 file=$(dbdir 1)/ovnnb_db.db
 cp "$file" "$work/unconverted.db"
+forget_parameters 1
 expect 1 start 1 "ovnnb_db.db cannot be converted to the installed schema" OCF_RESKEY_ovn_ctl="$work/strict-ctl"
 refused "[outage] no empty database is served" test -e "$(pidfile 1 nb)"
 ok "[data-loss] nothing is lost" cmp "$file" "$work/unconverted.db"

@@ -807,10 +807,11 @@ MOCK(enum ovnha_result, ovnha_database_directory_check,
     return OVNHA_OK;
 }
 
-MOCK(enum ovnha_result, ovnha_port_check, const struct ovnha_context *context,
+MOCK(enum ovnha_result, ovnha_port_check, const struct ovnha_context *context, bool all,
      struct ovnha_err *err)
 {
     (void)context;
+    (void)all;
     (void)err;
     return OVNHA_OK;
 }

@@ -71,7 +71,7 @@ enum ovnha_result ovnha_port_check_one(const struct ovnha_settings *settings,
     return OVNHA_OK;
 }
 
-enum ovnha_result ovnha_port_check(const struct ovnha_context *context,
+enum ovnha_result ovnha_port_check(const struct ovnha_context *context, bool all,
                                    struct ovnha_err *err)
 {
     const struct ovnha_settings *settings = &context->params.settings;
@@ -89,7 +89,7 @@ enum ovnha_result ovnha_port_check(const struct ovnha_context *context,
                                           "_privileged_port", err);
         }
         /* Who has run the usual ones beside another listener goes on doing so. */
-        if ((db->database <= &ovnha_databases[1] &&
+        if ((!all && db->database <= &ovnha_databases[1] &&
              !ovnha_params_is_synchronous(&context->params, i)) ||
             is_ours) {
             continue;

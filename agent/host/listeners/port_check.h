@@ -20,8 +20,8 @@ enum ovnha_result ovnha_port_check_one(const struct ovnha_settings *settings,
                                        struct ovnha_err *err) OVNHA_MUST_USE;
 
 /* Whether somebody listens everywhere on a port of a database whose server is still to be
- * started; of interconnection and synchronous databases only. */
-enum ovnha_result ovnha_port_check(const struct ovnha_context *context,
+ * started; unless `all`, of interconnection and synchronous databases only. */
+enum ovnha_result ovnha_port_check(const struct ovnha_context *context, bool all,
                                    struct ovnha_err *err) OVNHA_MUST_USE;
 
 #endif

@@ -42,7 +42,7 @@ enum ovnha_ocf ovnha_change_check(const struct ovnha_invocation *invocation, boo
     }
     code = check_directory(&context, err);
     if (code == OVNHA_OCF_SUCCESS) {
-        code = ovnha_ocf_from_result(ovnha_port_check(&context, err));
+        code = ovnha_ocf_from_result(ovnha_port_check(&context, true, err));
     }
     if (code == OVNHA_OCF_SUCCESS) {
         code = ovnha_option_check_databases(&context, err);

@@ -89,7 +89,7 @@ static enum ovnha_ocf check_start(const struct ovnha_context *context,
                                                            : OVNHA_OCF_ERR_ARGS;
     }
     if (code == OVNHA_OCF_SUCCESS) {
-        code = ovnha_ocf_from_result(ovnha_port_check(context, err));
+        code = ovnha_ocf_from_result(ovnha_port_check(context, false, err));
     }
     if (code == OVNHA_OCF_SUCCESS &&
         ovnha_gate_check_installed(context, err) != OVNHA_OK) {

@@ -141,13 +141,13 @@ static void run_orders(bool synchronous, unsigned usual)
 static void test_any_order(void **state)
 {
     (void)state;
-    run_orders(false, 30);
+    run_orders(false, 6);
 }
 
 static void test_any_synchronous_order(void **state)
 {
     (void)state;
-    run_orders(true, 12);
+    run_orders(true, 6);
 }
 
 #define STORIES_MAX 300

@@ -131,6 +131,7 @@ struct host {
     bool cannot_check_gate, cannot_start_gate, cannot_flush;
     const char *obstacle;  /* what a check before the start of its gate finds */
     int task_ms;           /* added to the duration of each task, such as a flush */
+    int write_ms;          /* what a state file needs; flushes stall if it is not 0 */
     int confirm_ms;        /* how long it takes to confirm, as a replica */
     ovnha_msec flushed_at; /* earlier writes survive a power loss */
     const char *bypass;    /* a remote that goes around the gate */

@@ -205,6 +205,41 @@ static void lag_lagging_replica_withdraws_without_the_active_daemon(void **state
     assert_waits_for(active, others);
 }
 
+static void lag_withdrawal_is_saved_when_the_disk_recovers(void **state)
+{
+    struct host *others[2], *active = start(others);
+
+    (void)state;
+    restart_unfollowed(active, others);
+    pass(3000);
+    put_off_monitors();
+    kill_helper(active);
+    others[0]->write_ms = others[1]->write_ms = 60000;
+    pass(MAX_LOSS_MS);
+    others[0]->write_ms = others[1]->write_ms = 0;
+    pass(2000);
+    power_off(active);
+    for (size_t i = 0; i < 2; i++) {
+        kill_helper(others[i]);
+        begin_helper(others[i]);
+    }
+    refuse(others, false);
+    pass(SETTLE_MS);
+    assert_false(somebody_serves());
+}
+
+static void lag_replica_with_a_slow_disk_takes_over(void **state)
+{
+    struct host *others[2], *active = start(others);
+
+    (void)state;
+    others[0]->write_ms = others[1]->write_ms = 1000;
+    pass(10000);
+    power_off(active);
+    pass(SETTLE_MS);
+    assert_true(somebody_serves());
+}
+
 static void lag_lost_session_is_treated_alike(void **state)
 {
     struct host *others[2], *active = start_two(others);
@@ -558,6 +593,8 @@ static const struct CMUnitTest stories[] = {
     STORY(lag_half_reloaded_replica_is_not_promoted),
     STORY(lag_replica_in_sync_displaces_a_lagging_one),
     STORY(lag_lagging_replica_withdraws_without_the_active_daemon),
+    STORY(lag_withdrawal_is_saved_when_the_disk_recovers),
+    STORY(lag_replica_with_a_slow_disk_takes_over),
     STORY(lag_lost_session_is_treated_alike),
     STORY(lag_switchover_waits_for_a_lagging_replica),
     STORY(lag_crash_does_not_move_the_role_to_a_lagging_replica),

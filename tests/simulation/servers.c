@@ -745,7 +745,9 @@ struct ovnha_file_synced ovnha_file_sync_look(const struct ovnha_file_sync *file
 {
     (void)files;
     (void)i;
-    return (struct ovnha_file_synced){.unwritable = here->has_full_disk ? ENOSPC : 0};
+    return (struct ovnha_file_synced){.unwritable = here->has_full_disk ? ENOSPC : 0,
+                                      .flushed_at = here->write_ms ? 1 : 0,
+                                      .is_pending = here->write_ms != 0};
 }
 
 enum ovnha_result ovnha_file_sync_revive(struct ovnha_file_sync *files,

@@ -48,9 +48,29 @@ static enum ovnha_tristate protection(const struct ovnha_param *param, json_t *v
     return memcmp(value.bytes, zero, sizeof zero) != 0 ? OVNHA_YES : OVNHA_NO;
 }
 
+/* The databases that a parameter names and the resource serves; 0 if it is malformed. */
+static unsigned served_subset(const json_t *values, const char *name)
+{
+    const char *databases = ovnha_values_get(values, "databases");
+    unsigned subset = 0, served = 0;
+
+    (void)ovnha_param_parse_value(
+        OVNHA_PARAM_DATABASES,
+        databases[0] ? databases : ovnha_params_fallback("databases"), &served);
+    return ovnha_param_parse_value(OVNHA_PARAM_SUBSET, ovnha_values_get(values, name),
+                                   &subset)
+               ? 0
+               : subset & served;
+}
+
 static bool would_weaken(const struct ovnha_fallback_facts *facts,
                          const struct ovnha_param *param)
 {
+    if (param->type == OVNHA_PARAM_SUBSET &&
+        served_subset(facts->configured, param->name) &
+            ~served_subset(facts->last, param->name)) {
+        return true;
+    }
     return protection(param, facts->configured) == OVNHA_YES &&
            protection(param, facts->last) != OVNHA_YES;
 }
@@ -115,19 +135,4 @@ json_t *ovnha_fallback_choose(const struct ovnha_fallback_facts *facts)
     }
     json_decref(values);
     return json_incref(facts->configured);
-}
-
-static bool is_unchanged(const struct ovnha_fallback_facts *facts, const json_t *values,
-                         const char *name)
-{
-    return strcmp(ovnha_values_get(values, name), ovnha_values_get(facts->last, name)) ==
-           0;
-}
-
-bool ovnha_fallback_may_retry(const struct ovnha_fallback_facts *facts,
-                              const json_t *failed)
-{
-    return !json_equal(failed, facts->last) && keeps_protection(facts, facts->last) &&
-           is_unchanged(facts, failed, "ovn_user") &&
-           is_unchanged(facts, failed, "ovn_dbdir");
 }

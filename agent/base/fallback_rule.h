@@ -32,10 +32,4 @@ void ovnha_values_set(json_t *values, const char *name, const char *text);
  * one. */
 json_t *ovnha_fallback_choose(const struct ovnha_fallback_facts *facts);
 
-/* Whether a start that has failed with the values `failed` is repeated with the last
- * ones.  The same protections are never given up, and neither is a new account, or a
- * new database directory, because the former one may hold an outdated copy. */
-bool ovnha_fallback_may_retry(const struct ovnha_fallback_facts *facts,
-                              const json_t *failed);
-
 #endif

@@ -26,7 +26,7 @@
 
 #define REPORT_SIZE 400
 
-/* A reload can change this parameter, but only a start shows that its value works. */
+/* The file has the value of this parameter at the last start under the same key. */
 #define SCRIPT "ovn_ctl"
 
 struct trial {
@@ -190,37 +190,30 @@ void ovnha_fallback_apply(struct ovnha_fallback *fallback,
     if (fallback->stored) {
         facts->last = json_object_get(fallback->stored, "values");
         facts->was_away = was_away(invocation, facts->configured, fallback->stored);
-        ovnha_fallback_use(fallback, choose(*facts, fallback->stored, invocation, check));
+        fallback->values = choose(*facts, fallback->stored, invocation, check);
+        export(facts, fallback->values);
     } else {
-        fallback->values = json_incref(facts->configured);
+        fallback->values = json_copy(facts->configured);
     }
     invocation->timeout_ms -= ovnha_now() - began;
 }
 
-void ovnha_fallback_use(struct ovnha_fallback *fallback, json_t *values)
+static const char *last_script(const struct ovnha_fallback *fallback)
 {
-    json_decref(fallback->values);
-    fallback->values = values;
-    export(&fallback->facts, values);
+    return json_string_value(json_object_get(fallback->stored, SCRIPT));
 }
 
-/* First the last values, and then the same with the script of the last start. */
-json_t *ovnha_fallback_next(struct ovnha_fallback *fallback)
+bool ovnha_fallback_has_new_script(const struct ovnha_fallback *fallback)
 {
-    const char *script = json_string_value(json_object_get(fallback->stored, SCRIPT));
-    struct ovnha_fallback_facts facts = fallback->facts;
+    const char *last = last_script(fallback);
 
-    while (fallback->stored && fallback->n_retries < (script ? 2 : 1)) {
-        facts.last = json_copy(fallback->facts.last);
-        if (fallback->n_retries++ > 0) {
-            ovnha_values_set(facts.last, SCRIPT, script);
-        }
-        if (facts.last && ovnha_fallback_may_retry(&facts, fallback->values)) {
-            return facts.last;
-        }
-        json_decref(facts.last);
-    }
-    return NULL;
+    return last && strcmp(last, ovnha_values_get(fallback->values, SCRIPT)) != 0;
+}
+
+void ovnha_fallback_use_last_script(struct ovnha_fallback *fallback)
+{
+    ovnha_values_set(fallback->values, SCRIPT, last_script(fallback));
+    export(&fallback->facts, fallback->values);
 }
 
 /* The configured text of each parameter that has another value in use. */
@@ -292,7 +285,7 @@ static bool publish(const struct ovnha_fallback *fallback, const json_t *rejecte
 static void store(const struct ovnha_fallback *fallback,
                   const struct ovnha_invocation *invocation, json_t *rejected)
 {
-    const json_t *started = is_action(invocation, "start") || !fallback->stored
+    const json_t *started = is_action(invocation, "start") || !last_script(fallback)
                                 ? fallback->values
                                 : fallback->stored;
     json_t *contents =

@@ -16,7 +16,6 @@ struct ovnha_fallback {
     ovnha_params_check *check;
     json_t *stored; /* the contents of parameters.json, or NULL */
     json_t *values; /* in use */
-    int n_retries;
 };
 
 /* Before an action.  Deducts the time that it takes from the invocation's timeout. */
@@ -25,12 +24,10 @@ void ovnha_fallback_apply(struct ovnha_fallback *fallback,
                           const struct ovnha_metadata *metadata,
                           ovnha_params_check *check);
 
-/* After a failed start, which may be caused by a value that passed all checks.  Returns
- * a new reference to earlier values that are worth another start, or NULL. */
-json_t *ovnha_fallback_next(struct ovnha_fallback *fallback);
-
-/* Puts `values` in use, and takes the reference. */
-void ovnha_fallback_use(struct ovnha_fallback *fallback, json_t *values);
+/* Only a start shows whether `ovn_ctl` works.  These tell whether the last successful
+ * start had another script, and return to that one. */
+bool ovnha_fallback_has_new_script(const struct ovnha_fallback *fallback);
+void ovnha_fallback_use_last_script(struct ovnha_fallback *fallback);
 
 /* After the action has returned `code`.  If the instance runs, stores the values and
  * reports the rejected ones in the node attribute ovnha-RESOURCE-rejected.  Frees the

@@ -11,7 +11,7 @@
 
 /* Of the timeout: rejected parameters are reported until then. */
 #define REPORT_PERCENT 95
-/* Of the timeout: a failed start is repeated with earlier values until then. */
+/* Of the timeout: a failed start is repeated with the last script until then. */
 #define RETRY_PERCENT 60
 
 static void print_usage(FILE *out, const char *agent,
@@ -35,33 +35,22 @@ static const struct ovnha_program_action *find(const struct ovnha_program_action
     return actions->name ? actions : NULL;
 }
 
-/* Stops what a failed start has left, and starts with earlier values if there are any. */
-static enum ovnha_ocf retry_start(struct ovnha_fallback *fallback,
-                                  const struct ovnha_invocation *start,
-                                  const struct ovnha_program_action *actions,
-                                  ovnha_msec began, enum ovnha_ocf code)
+/* Stops what the failed start has left.  Returns `code` if that fails. */
+static enum ovnha_ocf start_with_last_script(struct ovnha_fallback *fallback,
+                                             struct ovnha_invocation invocation,
+                                             const struct ovnha_program_action *actions,
+                                             ovnha_msec deadline, enum ovnha_ocf code)
 {
-    const ovnha_msec end = began + start->timeout_ms;
-    struct ovnha_invocation again = *start;
-    json_t *values;
-
-    while (code != OVNHA_OCF_SUCCESS &&
-           ovnha_now() - began < start->timeout_ms * RETRY_PERCENT / 100 &&
-           (values = ovnha_fallback_next(fallback))) {
-        ovnha_log(LOG_WARNING, "start failed after a parameter change: trying the "
-                               "last valid values");
-        again.action = "stop";
-        again.timeout_ms = (end - ovnha_now()) / 2;
-        if (find(actions, "stop")->run(&again) != OVNHA_OCF_SUCCESS) {
-            json_decref(values);
-            break;
-        }
-        ovnha_fallback_use(fallback, values);
-        again.action = "start";
-        again.timeout_ms = ovnha_deadline_left(end, ovnha_now());
-        code = find(actions, "start")->run(&again);
+    ovnha_log(LOG_WARNING, "start failed with a new ovn_ctl: trying the last one");
+    invocation.action = "stop";
+    invocation.timeout_ms = ovnha_deadline_left(deadline, ovnha_now()) / 2;
+    if (find(actions, "stop")->run(&invocation) != OVNHA_OCF_SUCCESS) {
+        return code;
     }
-    return code;
+    ovnha_fallback_use_last_script(fallback);
+    invocation.action = "start";
+    invocation.timeout_ms = ovnha_deadline_left(deadline, ovnha_now());
+    return find(actions, "start")->run(&invocation);
 }
 
 static enum ovnha_ocf run_action(struct ovnha_invocation *invocation,
@@ -72,17 +61,20 @@ static enum ovnha_ocf run_action(struct ovnha_invocation *invocation,
     const struct ovnha_program_action *action = find(actions, invocation->action);
     const ovnha_msec deadline =
         ovnha_deadline_after(ovnha_now(), invocation->timeout_ms * REPORT_PERCENT / 100);
+    const ovnha_msec retry_until =
+        ovnha_deadline_after(ovnha_now(), invocation->timeout_ms * RETRY_PERCENT / 100);
     struct ovnha_fallback fallback;
 
     if (!check || strcmp(action->name, "validate-all") == 0) {
         return action->run(invocation);
     }
     ovnha_fallback_apply(&fallback, invocation, metadata, check);
-    const ovnha_msec began = ovnha_now();
     enum ovnha_ocf code = action->run(invocation);
 
-    if (strcmp(action->name, "start") == 0) {
-        code = retry_start(&fallback, invocation, actions, began, code);
+    if (strcmp(action->name, "start") == 0 && code != OVNHA_OCF_SUCCESS &&
+        ovnha_fallback_has_new_script(&fallback) &&
+        !ovnha_deadline_passed(retry_until, ovnha_now())) {
+        code = start_with_last_script(&fallback, *invocation, actions, deadline, code);
     }
     ovnha_fallback_finish(&fallback, invocation, code, deadline);
     return code;

@@ -93,5 +93,7 @@ void ovnha_pacemaker_watch_carrier(struct resident *r);
 bool ovnha_pacemaker_doubts_carrier(const struct resident *r);
 /* The name of that interface while it has no carrier; otherwise "". */
 const char *ovnha_pacemaker_down_interface(const struct resident *r);
+/* Whether master_ip has been on an interface of this host since the daemon started. */
+bool ovnha_pacemaker_had_address(const struct resident *r);
 
 #endif

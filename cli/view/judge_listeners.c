@@ -325,14 +325,16 @@ static void judge_listener(const struct subject *s,
     judge_bypass(s, listener);
 }
 
-/* The rows show the address in use, which can differ from a rejected master_ip. */
+/* The rows show the address in use, which can differ from a rejected master_ip.  That
+ * address can also be managed outside the cluster. */
 static void judge_virtual_ip(const struct subject *s, const struct ovnha_overview *o)
 {
+    const struct ovnha_overview_node *node = ovnha_overview_node(o, o->vip_node);
     const struct ovnha_cli_listener *ours = NULL;
     char vip[OVNHA_ADDR_SIZE];
     enum ovnha_family family;
 
-    if (!s->params->settings.listen_on_master_ip_only ||
+    if (!node || !node->lacks_address || !s->params->settings.listen_on_master_ip_only ||
         ovnha_addr_parse(o->vip_address, vip, &family, NULL) != OVNHA_OK) {
         return;
     }

@@ -147,6 +147,7 @@ struct ovnha_overview_node {
     char copy[OVNHA_OVERVIEW_WORD]; /* its databases together: "active", "backup" ... */
     char trouble[OVNHA_ERR_SIZE];
     char down_interface[OVNHA_OVERVIEW_WORD]; /* the virtual IP's, without a carrier */
+    bool lacks_address; /* master_ip has never been on this host */
     bool serving, restarting;
     bool unverified; /* it lacks the voter ID or the databases that were in sync */
     char candidacy[OVNHA_OVERVIEW_WORD], reason[OVNHA_OVERVIEW_TEXT];

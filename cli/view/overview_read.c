@@ -399,6 +399,7 @@ static void take_answer(struct ovnha_overview_node *node, json_t *from)
     node->unverified = flag(from, "unverified");
     node->restarting = flag(from, "restarting");
     WORD(from, "down-interface", node->down_interface);
+    node->lacks_address = flag(from, "lacks-address");
     node->set_aside = number(from, "set-aside");
     node->manages_northd = flag(northd, "managed");
     node->northd_costly = flag(northd, "costly");

@@ -15,6 +15,9 @@ static const char *get(const char *name, void *aux)
     return ovnha_values_get(aux, name);
 }
 
+/* The host cannot apply this value of `synchronous`. */
+static const char *unusable = "none";
+
 static bool is_valid(const json_t *values, void *aux)
 {
     static struct ovnha_params params;
@@ -23,7 +26,7 @@ static bool is_valid(const json_t *values, void *aux)
 
     (void)aux;
     json_decref(copy);
-    return parses;
+    return parses && strcmp(ovnha_values_get(values, "synchronous"), unusable) != 0;
 }
 
 /* `words` are NAME=TEXT, separated by spaces. */
@@ -103,6 +106,9 @@ static void a_requested_protection_is_not_given_up(void **state)
     (void)state;
     check("", "sb_rbac_role=r", NULL);
     check("guard=no", "guard=no synchronous=nb", NULL);
+    unusable = "nb";
+    check("synchronous=sb", "synchronous=nb", NULL);
+    unusable = "none";
     check("master_ip= listen_on_master_ip_only=no", "master_ip=", NULL);
 }
 
@@ -110,36 +116,6 @@ static void invalid_last_values_are_not_used(void **state)
 {
     (void)state;
     check("max_lag=x", "max_lag=y", NULL);
-}
-
-static bool may_retry(const char *last, const char *failed, bool was_away)
-{
-    struct ovnha_fallback_facts facts = {.n_params = ovnha_n_params,
-                                         .configured = values_of(failed),
-                                         .last = values_of(last),
-                                         .was_away = was_away};
-
-    for (size_t i = 0; i < ovnha_n_params; i++) {
-        facts.param[i] = &ovnha_params_table[i];
-    }
-    const bool may = ovnha_fallback_may_retry(&facts, facts.configured);
-
-    json_decref(facts.configured);
-    json_decref(facts.last);
-    return may;
-}
-
-static void a_failed_start_is_repeated_only_if_that_is_safe(void **state)
-{
-    (void)state;
-    assert_true(may_retry("", "ovn_ctl=/bin/false", true));
-    assert_true(may_retry("synchronous=nb", "", false));
-    assert_false(may_retry("synchronous=nb", "", true));
-    assert_false(may_retry("max_lag=1s", "max_lag=1s", false));
-    assert_false(may_retry("", "nb_master_protocol=ssl", false));
-    assert_false(may_retry("", "synchronous=nb", false));
-    assert_false(may_retry("", "ovn_user=nobody", false));
-    assert_false(may_retry("", "ovn_dbdir=/srv/ovn", false));
 }
 
 int main(void)
@@ -150,7 +126,6 @@ int main(void)
         cmocka_unit_test(a_protection_stays_on),
         cmocka_unit_test(a_requested_protection_is_not_given_up),
         cmocka_unit_test(invalid_last_values_are_not_used),
-        cmocka_unit_test(a_failed_start_is_repeated_only_if_that_is_safe),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

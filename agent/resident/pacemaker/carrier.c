@@ -43,6 +43,11 @@ const char *ovnha_pacemaker_down_interface(const struct resident *r)
     return carrier->history.down_since ? carrier->interface.name : "";
 }
 
+bool ovnha_pacemaker_had_address(const struct resident *r)
+{
+    return r->pacemaker->carrier.interface.had_address;
+}
+
 bool ovnha_pacemaker_lacks_carrier(const struct resident *r)
 {
     return ovnha_carrier_gives_way(&r->pacemaker->carrier.history, is_active(r),

@@ -239,6 +239,8 @@ json_t *ovnha_resident_answer_to_json(const struct resident *r)
                        "databases", databases, "replicas", replicas_to_json(r));
     json_object_set_new(answer, "down-interface",
                         json_string(ovnha_pacemaker_down_interface(r)));
+    json_object_set_new(answer, "lacks-address",
+                        json_boolean(!ovnha_pacemaker_had_address(r)));
     if (ovnha_instance_facts(r)->lineage.known) {
         json_object_set_new(answer, "candidacy",
                             json_string(ovnha_candidacy_to_str(

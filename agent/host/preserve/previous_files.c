@@ -19,6 +19,9 @@
 #include "libovnha/copies/resync.h"
 #include "libovnha/base/owned_file.h"
 #include "previous_store.h"
+#include "quarantine.h"
+#include "agent/base/log.h"
+#include "agent/host/database/database_file.h"
 #include "agent/state/writer.h"
 
 /* A monitor leaves more unscanned data than this to an update. */
@@ -273,6 +276,33 @@ static bool find_released_pin(const struct ovnha_context *context, size_t i,
     }
     closedir(dir);
     return path[0] != '\0';
+}
+
+static bool is_last_copy(const char *pin, const struct ovnha_file_note *note)
+{
+    struct ovnha_database_file file;
+    struct stat status;
+
+    return stat(pin, &status) == 0 && status.st_nlink == 1 &&
+           ovnha_database_file_read_named(pin, note->last, &file, NULL) == OVNHA_OK &&
+           ovnha_continuity(note, &file.look) == OVNHA_FILE_CONTINUES;
+}
+
+void ovnha_previous_files_rescue(const struct ovnha_context *context, size_t i,
+                                 const struct ovnha_file_note *note)
+{
+    char pin[PIN_PATH_SIZE], kept[OVNHA_QUARANTINE_PATH_SIZE];
+    struct ovnha_err err;
+
+    if (!find_released_pin(context, i, pin) || !is_last_copy(pin, note)) {
+        return;
+    }
+    if (ovnha_quarantine_add(context, i, pin, OVNHA_QUARANTINE_REPLACED, true, kept, &err) == OVNHA_OK) {
+        ovnha_log(LOG_WARNING, "%s: the file that was replaced or deleted is kept as %s",
+                  database_of(context, i)->name, kept);
+    } else {
+        ovnha_log(LOG_ERR, "cannot keep %s: %s", pin, err.text);
+    }
 }
 
 /*

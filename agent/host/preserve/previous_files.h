@@ -2,6 +2,8 @@
 #ifndef OVNHA_AGENT_HOST_PREVIOUS_FILES_H
 #define OVNHA_AGENT_HOST_PREVIOUS_FILES_H
 
+#include <ovnha/continuity.h>
+
 #include "agent/base/context.h"
 
 /* Keeps what each database held before a resync.
@@ -20,6 +22,11 @@ void ovnha_previous_files_pin(const struct ovnha_context *context, size_t i);
 /* Releases 'file', a former file of database 'i' that the caller preserves whole. */
 void ovnha_previous_files_unpin(const struct ovnha_context *context, size_t i,
                                 const char *file);
+
+/* After the file of database 'i' was replaced or deleted while no server ran: quarantines
+ * the former file, if only its pin is left of it.  Blocks on the disk. */
+void ovnha_previous_files_rescue(const struct ovnha_context *context, size_t i,
+                                 const struct ovnha_file_note *note);
 
 /* Whether an update is due.  Read-only and cheap, for monitors without a daemon. */
 bool ovnha_previous_files_are_pending(const struct ovnha_context *context);

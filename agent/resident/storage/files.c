@@ -17,6 +17,7 @@
 #include "agent/host/repair/promotion_ban.h"
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
+#include "agent/host/preserve/previous_files.h"
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/roles.h"
@@ -462,6 +463,8 @@ void ovnha_resident_check_replaced_files(struct resident *r)
             r->storage->replaced = true;
             if (ovnha_database_file_is_by_tool(r->context->paths.file[i])) {
                 r->storage->files.compacted_offline = i + 1;
+            } else {
+                ovnha_previous_files_rescue(r->context, i, &notes[i]);
             }
         } else {
             notes[i].last[0] = '\0'; /* as it is in the file */

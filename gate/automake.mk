@@ -21,8 +21,14 @@ gate_libgate_la_SOURCES = \
 	gate/channel.h \
 	gate/client.c \
 	gate/client.h \
+	gate/command_line.c \
+	gate/command_line.h \
 	gate/commands.c \
 	gate/commands.h \
+	gate/control.c \
+	gate/control.h \
+	gate/database_name.c \
+	gate/database_name.h \
 	gate/drain.c \
 	gate/drain.h \
 	gate/epoch.c \
@@ -43,6 +49,8 @@ gate_libgate_la_SOURCES = \
 	gate/options.h \
 	gate/process.c \
 	gate/process.h \
+	gate/random.c \
+	gate/random.h \
 	gate/replica.c \
 	gate/replica.h \
 	gate/round.c \

@@ -38,6 +38,19 @@ void gate_buffer_append(struct gate_buffer *buffer, const char *bytes, size_t si
     buffer->length += size;
 }
 
+void gate_buffer_append_text(struct gate_buffer *buffer, const char *text)
+{
+    gate_buffer_append(buffer, text, strlen(text));
+}
+
+void gate_buffer_move(struct gate_buffer *buffer, struct gate_buffer *from)
+{
+    if (from->length > 0) {
+        gate_buffer_append(buffer, gate_buffer_data(from), from->length);
+        gate_buffer_consume(from, from->length);
+    }
+}
+
 void gate_buffer_consume(struct gate_buffer *buffer, size_t size)
 {
     buffer->start += size;

@@ -16,6 +16,10 @@ static inline const char *gate_buffer_data(const struct gate_buffer *buffer)
 }
 
 void gate_buffer_append(struct gate_buffer *buffer, const char *bytes, size_t size);
+void gate_buffer_append_text(struct gate_buffer *buffer, const char *text);
+
+/* Appends all of `from`, which is then empty. */
+void gate_buffer_move(struct gate_buffer *buffer, struct gate_buffer *from);
 
 /* Removes the first `size` bytes. */
 void gate_buffer_consume(struct gate_buffer *buffer, size_t size);

@@ -16,6 +16,18 @@ bool gate_token_is(const struct gate_token *token, const char *text)
            gate_token_starts_with(token, text);
 }
 
+bool gate_token_is_null(const struct gate_token *token)
+{
+    return token->length == 0 || gate_token_is(token, "null");
+}
+
+bool gate_is_success(const struct gate_token *members)
+{
+    return gate_token_is_null(&members[GATE_METHOD]) &&
+           gate_token_is_null(&members[GATE_ERROR]) &&
+           !gate_token_is_null(&members[GATE_RESULT]);
+}
+
 static void capture(struct gate_framer *framer, char c)
 {
     struct gate_token *token = framer->capture;

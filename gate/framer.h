@@ -42,6 +42,12 @@ enum gate_frame gate_framer_scan(struct gate_framer *framer, const char *bytes,
 bool gate_token_is(const struct gate_token *token, const char *text);
 bool gate_token_starts_with(const struct gate_token *token, const char *text);
 
+/* Whether the member is null or absent. */
+bool gate_token_is_null(const struct gate_token *token);
+
+/* Whether the message with these members is a reply without an error. */
+bool gate_is_success(const struct gate_token *members);
+
 static inline bool gate_is_json_space(char c)
 {
     return c == ' ' || c == '\t' || c == '\n' || c == '\r';

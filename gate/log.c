@@ -11,12 +11,27 @@
 
 #define WARNINGS_PER_MINUTE 20
 
+static const char *program = "gate";
 static char last_warning[OVNHA_ERR_SIZE];
+
+void gate_log_open(const char *kind)
+{
+    static char name[32];
+
+    program = kind;
+    snprintf(name, sizeof name, "ovnha-%s", kind);
+    openlog(name, LOG_PID, LOG_DAEMON);
+}
+
+const char *gate_program(void)
+{
+    return program;
+}
 
 static void emit(int priority, const char *text)
 {
     syslog(LOG_DAEMON | priority, "%s", text);
-    fprintf(stderr, "ovnha-gate: %s\n", text);
+    fprintf(stderr, "ovnha-%s: %s\n", program, text);
 }
 
 static bool is_within_rate(void)
@@ -71,4 +86,18 @@ void *gate_alloc(size_t size)
         gate_fatal("out of memory");
     }
     return memory;
+}
+
+void *gate_reserve(void *array, size_t *capacity, size_t n, size_t size)
+{
+    if (n <= *capacity) {
+        return array;
+    }
+    *capacity = n + *capacity / 2;
+    void *larger = reallocarray(array, *capacity, size);
+
+    if (!larger) {
+        gate_fatal("out of memory");
+    }
+    return larger;
 }

@@ -1,22 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* ovnha-gate: holds the output of ovsdb-server until its replicas have confirmed it. */
 #include <stdlib.h>
-#include <string.h>
-#include <syslog.h>
-
-#include <ovnha/saved_copy.h>
-#include <ovnha/text.h>
 
 #include "agent/loop/detach.h"
 #include "barrier.h"
 #include "client.h"
 #include "commands.h"
+#include "database_name.h"
 #include "epoch.h"
 #include "log.h"
 #include "options.h"
 #include "process.h"
 #include "replica.h"
-#include "round.h"
 #include "session.h"
 #include "tls.h"
 
@@ -26,24 +21,6 @@
     (2 * (size_t)GATE_MAX_REPLICAS + 5 * (n_listeners) + 96)
 
 static struct gate_options options;
-static char database[GATE_MAX_DATABASE_NAME + 1];
-
-static void read_database_name(void)
-{
-    struct ovnha_err err;
-    json_t *schema;
-
-    if (ovnha_saved_copy_schema(options.database, &schema, &err) != OVNHA_OK) {
-        gate_fatal("%s", err.text);
-    }
-    const char *name = json_string_value(json_object_get(schema, "name"));
-
-    if (!name || !ovnha_text_copy(database, sizeof database, name)) {
-        gate_fatal("the schema in %s must have a name of at most %d bytes",
-                   options.database, GATE_MAX_DATABASE_NAME);
-    }
-    json_decref(schema);
-}
 
 static void set_client_limit(void)
 {
@@ -75,7 +52,8 @@ static void start(void)
 
     gate_lock_pidfile(options.pidfile);
     set_client_limit();
-    read_database_name();
+    const char *database = gate_database_name(options.database);
+
     if (options.tls_files.key) {
         gate_tls_open(&options.tls_files, &options.tls_policy);
     }
@@ -95,6 +73,7 @@ int main(int argc, char **argv)
 {
     int code;
 
+    gate_log_open("gate");
     gate_options_parse(argc, argv, &options);
     if (options.check_tls) {
         gate_tls_open(&options.tls_files, &options.tls_policy);
@@ -103,7 +82,6 @@ int main(int argc, char **argv)
     if (options.detach && !ovnha_detach(-1, &code)) {
         return code;
     }
-    openlog("ovnha-gate", LOG_PID, LOG_DAEMON);
     start();
     if (options.detach && !ovnha_detach_ready(EXIT_SUCCESS)) {
         gate_fatal("the process that started the gate has stopped waiting for it");

@@ -1,17 +1,17 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "options.h"
 
-#include <getopt.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "client.h"
+#include "command_line.h"
 #include "log.h"
 #include "replica.h"
+#include "tcp.h"
 
-#define DEFAULT_DSCP 48
-#define UNIX_PREFIX  "unix:"
+#define UNIX_PREFIX "unix:"
 
 static const char usage[] =
     "Usage: ovnha-gate --database FILE --control SOCKET --pidfile FILE\n"
@@ -172,33 +172,19 @@ static void apply(struct gate_options *options, int option, const char *value)
     }
 }
 
-static void require(bool given, const char *what)
-{
-    if (!given) {
-        gate_fatal("missing %s; see --help", what);
-    }
-}
-
-/* A detached gate runs in the root directory. */
-static void require_absolute(const char *path)
-{
-    if (path && path[0] != '/') {
-        gate_fatal("invalid path '%s': --detach requires absolute paths", path);
-    }
-}
-
 static void check_paths(const struct gate_options *options)
 {
-    require_absolute(options->database);
-    require_absolute(options->control);
-    require_absolute(options->pidfile);
-    require_absolute(options->tls_files.key);
-    require_absolute(options->tls_files.certificate);
-    require_absolute(options->tls_files.ca);
+    gate_require_absolute(options->database);
+    gate_require_absolute(options->control);
+    gate_require_absolute(options->pidfile);
+    gate_require_absolute(options->tls_files.key);
+    gate_require_absolute(options->tls_files.certificate);
+    gate_require_absolute(options->tls_files.ca);
     for (size_t i = 0; i < options->n_listeners; i++) {
         const struct gate_address *address = &options->listeners[i].backend->address;
 
-        require_absolute(address->any.sa_family == AF_UNIX ? address->un.sun_path : NULL);
+        gate_require_absolute(address->any.sa_family == AF_UNIX ? address->un.sun_path
+                                                                : NULL);
     }
 }
 
@@ -207,32 +193,27 @@ static void check(const struct gate_options *options)
     const struct gate_credentials *tls = &options->tls_files;
 
     if (!options->check_tls) {
-        require(options->database, "--database");
-        require(options->control, "--control");
-        require(options->pidfile, "--pidfile");
-        require(options->n_listeners > 0, "--client or --replica");
+        gate_require(options->database, "--database");
+        gate_require(options->control, "--control");
+        gate_require(options->pidfile, "--pidfile");
+        gate_require(options->n_listeners > 0, "--client or --replica");
     }
     for (size_t i = 0; i < options->n_listeners; i++) {
-        require(options->listeners[i].backend->name, "--replica-backend");
+        gate_require(options->listeners[i].backend->name, "--replica-backend");
     }
     if (options->check_tls || tls->key || tls->certificate || tls->ca) {
-        require(tls->key, "--private-key");
-        require(tls->certificate, "--certificate");
-        require(tls->ca, "--ca-cert");
+        gate_require(tls->key, "--private-key");
+        gate_require(tls->certificate, "--certificate");
+        gate_require(tls->ca, "--ca-cert");
     }
 }
 
 void gate_options_parse(int argc, char **argv, struct gate_options *options)
 {
-    *options = (struct gate_options){.dscp = DEFAULT_DSCP};
-    opterr = 0;
+    *options = (struct gate_options){.dscp = GATE_DEFAULT_DSCP};
     while (optind < argc) {
-        const char *word = argv[optind];
-        const int option = getopt_long(argc, argv, "+", long_options, NULL);
+        const int option = gate_next_option(argc, argv, long_options);
 
-        if (option == -1 || option == '?') {
-            gate_fatal("unknown or incomplete option '%s'; see --help", word);
-        }
         apply(options, option, optarg);
     }
     check(options);

@@ -68,9 +68,8 @@ static bool drop_capabilities(void)
 void gate_drop_privileges(const struct gate_user *user)
 {
     if (!change_user(user)) {
-        gate_fatal(
-            "cannot change to user %s: %s; the gate needs CAP_SETUID and CAP_SETGID",
-            user->name, strerror(errno));
+        gate_fatal("cannot change to user %s: %s; the %s needs CAP_SETUID and CAP_SETGID",
+                   user->name, strerror(errno), gate_program());
     }
     if (!drop_capabilities()) {
         gate_fatal("cannot drop capabilities: %s", strerror(errno));
@@ -90,10 +89,11 @@ void gate_lock_pidfile(const char *path)
         gate_fatal("%s is a link or a special file; remove it", path);
     }
     if (fcntl(fd, F_SETLK, &lock) != 0) {
-        gate_fatal("cannot lock %s: %s", path,
-                   errno == EAGAIN || errno == EACCES
-                       ? "another gate is running; stop it first"
-                       : strerror(errno));
+        if (errno != EAGAIN && errno != EACCES) {
+            gate_fatal("cannot lock %s: %s", path, strerror(errno));
+        }
+        gate_fatal("cannot lock %s: another %s is running; stop it first", path,
+                   gate_program());
     }
     if (ftruncate(fd, 0) != 0 || dprintf(fd, "%ld\n", (long)getpid()) < 0) {
         gate_fatal("cannot write %s: %s", path, strerror(errno));

@@ -1,12 +1,10 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "replica.h"
 
-#include <errno.h>
 #include <stdlib.h>
-#include <string.h>
-#include <sys/random.h>
 
 #include "log.h"
+#include "random.h"
 #include "round.h"
 #include "session.h"
 #include "tcp.h"
@@ -34,24 +32,10 @@ static QB_LIST_DECLARE(replicas);
 static const char *database_name;
 static uint64_t next_id;
 
-static uint64_t random_number(void)
-{
-    static uint64_t pool[32];
-    static size_t left;
-
-    if (left == 0) {
-        if (getrandom(pool, sizeof pool, 0) != (ssize_t)sizeof pool) {
-            gate_fatal("cannot get random numbers: %s", strerror(errno));
-        }
-        left = sizeof pool / sizeof pool[0];
-    }
-    return pool[--left];
-}
-
 void gate_replicas_init(const char *database)
 {
     database_name = database;
-    next_id = 1 + random_number() % (GATE_MAX_ID / 2);
+    next_id = 1 + gate_random() % (GATE_MAX_ID / 2);
 }
 
 static struct replica *replica_of(struct gate_session *session)
@@ -209,7 +193,7 @@ static bool run(struct replica *replica, uint64_t epoch, bool postpone, ovnha_ms
 
     if (has_output && !postpone) {
         if (can_start) {
-            gate_round_start(&replica->round, due, random_number(), random_number());
+            gate_round_start(&replica->round, due, gate_random(), gate_random());
         } else {
             session->peer.held = 0;
         }

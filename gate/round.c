@@ -18,16 +18,11 @@ void gate_round_init(struct gate_round *round, const char *database,
     snprintf(round->monitor_params, sizeof round->monitor_params, "[\"%s\",", database);
 }
 
-static void append_text(struct gate_buffer *buffer, const char *text)
-{
-    gate_buffer_append(buffer, text, strlen(text));
-}
-
 static void append_echo(struct gate_buffer *buffer, const char *id)
 {
-    append_text(buffer, "{\"method\":\"echo\",\"params\":[],\"id\":");
-    append_text(buffer, id);
-    append_text(buffer, "}");
+    gate_buffer_append_text(buffer, "{\"method\":\"echo\",\"params\":[],\"id\":");
+    gate_buffer_append_text(buffer, id);
+    gate_buffer_append_text(buffer, "}");
 }
 
 bool gate_round_can_start(const struct gate_round *round, uint64_t epoch)
@@ -55,31 +50,24 @@ bool gate_round_waits_for_replica(const struct gate_round *round, uint64_t epoch
             round->from_replica.streaming);
 }
 
-/* The padding consists of replies to an inactivity probe, which the replica discards.  It
- * moves the echo out of the batch that contains the last update. */
-static void ask_replica(struct gate_round *round)
+/* The padding moves the echo out of the batch that contains the last update. */
+void gate_ask_for_confirmation(struct gate_buffer *to_replica, const char *id)
 {
     for (int i = 0; i < GATE_REPLICA_BATCH; i++) {
-        append_text(round->from_server.output, "{\"id\":\"echo\",\"result\":0}");
+        gate_buffer_append_text(to_replica, GATE_IGNORED_MESSAGE);
     }
-    append_echo(round->from_server.output, round->replica_id);
+    append_echo(to_replica, id);
+}
+
+static void ask_replica(struct gate_round *round)
+{
+    gate_ask_for_confirmation(round->from_server.output, round->replica_id);
     round->stage = GATE_ASKED_REPLICA;
-}
-
-static bool is_null(const struct gate_token *token)
-{
-    return token->length == 0 || gate_token_is(token, "null");
-}
-
-static bool is_success(const struct gate_token *members)
-{
-    return is_null(&members[GATE_METHOD]) && is_null(&members[GATE_ERROR]) &&
-           !is_null(&members[GATE_RESULT]);
 }
 
 static bool answers(const struct gate_token *members, const char *id)
 {
-    return gate_token_is(&members[GATE_ID], id) && is_success(members);
+    return gate_token_is(&members[GATE_ID], id) && gate_is_success(members);
 }
 
 static bool requests_monitor(const struct gate_round *round,
@@ -87,7 +75,8 @@ static bool requests_monitor(const struct gate_round *round,
 {
     return gate_token_is(&members[GATE_METHOD], "\"monitor\"") &&
            gate_token_starts_with(&members[GATE_PARAMS], round->monitor_params) &&
-           !is_null(&members[GATE_ID]) && members[GATE_ID].length < GATE_TOKEN_SIZE;
+           !gate_token_is_null(&members[GATE_ID]) &&
+           members[GATE_ID].length < GATE_TOKEN_SIZE;
 }
 
 static bool answers_monitor(const struct gate_round *round,
@@ -97,7 +86,7 @@ static bool answers_monitor(const struct gate_round *round,
 
     return id->length > 0 && members[GATE_ID].length == id->length &&
            memcmp(members[GATE_ID].text, id->text, id->length) == 0 &&
-           is_null(&members[GATE_METHOD]);
+           gate_token_is_null(&members[GATE_METHOD]);
 }
 
 /* An open round still ends, but confirms nothing. */
@@ -135,7 +124,7 @@ static bool handle_server_message(struct gate_round *round,
         return true;
     }
     if (answers_monitor(round, members)) {
-        round->monitoring = is_success(members);
+        round->monitoring = gate_is_success(members);
         round->monitor_id.length = 0;
     } else if (gate_token_is(&members[GATE_METHOD], "\"monitor_canceled\"")) {
         stop_monitoring(round);

@@ -21,6 +21,13 @@
  * update that it failed to apply. */
 #define GATE_REPLICA_BATCH 50
 
+/* A reply to an inactivity probe, which ovsdb-server counts as activity and discards. */
+#define GATE_IGNORED_MESSAGE "{\"id\":\"echo\",\"result\":0}"
+
+/* Queues a request that a replica answers only after it has written everything before it.
+ * `id` is JSON. */
+void gate_ask_for_confirmation(struct gate_buffer *to_replica, const char *id);
+
 enum gate_stage { GATE_IDLE, GATE_ASKED_SERVER, GATE_ASKED_REPLICA };
 
 struct gate_direction {

@@ -12,12 +12,17 @@ static bool set(int fd, int level, int option, int value)
 }
 
 /* The IPv4 options also apply to the IPv4 peers of an IPv6 socket. */
-static bool configure_listener(int fd, int family, int dscp)
+bool gate_tcp_configure(int fd, int family, int dscp)
 {
     gate_tcp_no_delay(fd);
-    return set(fd, SOL_SOCKET, SO_REUSEADDR, 1) && set(fd, IPPROTO_IP, IP_FREEBIND, 1) &&
-           set(fd, IPPROTO_IP, IP_TOS, dscp << 2) &&
+    return set(fd, IPPROTO_IP, IP_TOS, dscp << 2) &&
            (family != AF_INET6 || set(fd, IPPROTO_IPV6, IPV6_TCLASS, dscp << 2));
+}
+
+static bool configure_listener(int fd, int family, int dscp)
+{
+    return set(fd, SOL_SOCKET, SO_REUSEADDR, 1) && set(fd, IPPROTO_IP, IP_FREEBIND, 1) &&
+           gate_tcp_configure(fd, family, dscp);
 }
 
 int gate_tcp_listen(const struct gate_address *address, int dscp)

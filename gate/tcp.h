@@ -8,6 +8,11 @@
 
 /* Socket options. */
 
+#define GATE_DEFAULT_DSCP 48 /* as in ovsdb-server */
+
+/* Sets TCP_NODELAY and the DSCP.  Returns false with errno. */
+bool gate_tcp_configure(int fd, int family, int dscp);
+
 /* Returns a nonblocking listening socket, or -1 with errno.  Accepted sockets inherit
  * TCP_NODELAY and the DSCP. */
 int gate_tcp_listen(const struct gate_address *address, int dscp);

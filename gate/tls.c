@@ -130,7 +130,7 @@ static bool files_are_readable(void)
            access(paths->ca, R_OK) == 0;
 }
 
-SSL *gate_tls_accept(int fd)
+static SSL *new_session(int fd, void (*set_role)(SSL *))
 {
     struct ovnha_err err;
 
@@ -145,8 +145,18 @@ SSL *gate_tls_accept(int fd)
     if (!tls || !SSL_set_fd(tls, fd)) {
         gate_fatal("cannot create a TLS session: %s", gate_tls_reason());
     }
-    SSL_set_accept_state(tls);
+    set_role(tls);
     return tls;
+}
+
+SSL *gate_tls_accept(int fd)
+{
+    return new_session(fd, SSL_set_accept_state);
+}
+
+SSL *gate_tls_connect(int fd)
+{
+    return new_session(fd, SSL_set_connect_state);
 }
 
 static bool peer_disconnected(void)

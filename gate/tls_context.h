@@ -9,7 +9,8 @@
 
 #include <ovnha/err.h>
 
-/* Builds a server context that requires a client certificate, as ovsdb-server does. */
+/* Builds a context for either side.  As in ovsdb-server, the other side's certificate
+ * must be from the CA, and its name is not checked. */
 
 struct gate_credentials {
     const char *key, *certificate, *ca;

@@ -9,10 +9,12 @@
 
 #include "log.h"
 
+/* The defaults of ovsdb-server 3.6 and later. */
 #define DEFAULT_PROTOCOLS "TLSv1.2+"
-#define DEFAULT_CIPHERS   "HIGH:!aNULL:!MD5"
-#define SEPARATORS        ", \t"
-#define N_PROTOCOLS       4
+#define DEFAULT_CIPHERS   "DEFAULT:@SECLEVEL=2"
+
+#define SEPARATORS  ", \t"
+#define N_PROTOCOLS 4
 
 static const struct {
     const char *name;
@@ -190,7 +192,7 @@ SSL_CTX *gate_tls_context_new(const struct gate_credentials *pem,
                               const struct gate_tls_policy *policy, struct ovnha_err *err)
 {
     ERR_clear_error();
-    SSL_CTX *context = SSL_CTX_new(TLS_server_method());
+    SSL_CTX *context = SSL_CTX_new(TLS_method());
 
     if (check(context && apply_policy(context, policy), "TLS library", err) &&
         check(use_certificates(context, pem->certificate, use_own), "certificate", err) &&

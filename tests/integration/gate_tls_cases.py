@@ -4,9 +4,10 @@
 import os
 import shutil
 import ssl
+import subprocess
 
-from gate_lab import (BACKEND_PORT, HOST, REPLICA_PORT, Refused, Server, Session, case, insert,
-                      main, run, same, wait_for)
+from gate_lab import (BACKEND_PORT, GATE, HOST, REPLICA_PORT, Refused, Server, Session, case,
+                      insert, main, run, same, wait_for)
 
 SB, SB_SCHEMA = "OVN_Southbound", "/usr/share/ovn/ovn-sb.ovsschema"
 SOURCE = "ssl:%s:%d" % (HOST, REPLICA_PORT)
@@ -87,6 +88,20 @@ def protocols_and_ciphers_are_restricted(lab):
     lab.gate.kill()
     lab.start_gate(*lab.tls_options("active"), "--ssl-ciphersuites=TLS_AES_128_GCM_SHA256")
     same(cipher(tls)[0], "TLS_AES_128_GCM_SHA256")
+
+
+@case
+def weak_keys_are_refused_whatever_the_system_allows(lab):
+    def check(*options):
+        return subprocess.run([GATE, "--check-tls", *lab.tls_options("weak", "weak"), *options],
+                              env={**os.environ, "OPENSSL_CONF": file.name}, capture_output=True)
+    with open(lab.path("lax.cnf"), "w") as file:
+        file.write("openssl_conf=a\n[a]\nssl_conf=b\n[b]\nsystem_default=c\n"
+                   "[c]\nCipherString=DEFAULT:@SECLEVEL=1\n")
+    run("openssl", "req", "-x509", "-newkey", "rsa:1024", "-nodes", "-subj", "/CN=weak",
+        "-keyout", "weak.key", "-out", "weak.pem", cwd=lab.directory)
+    assert b"too small" in check().stderr
+    same(check("--ssl-ciphers=HIGH").returncode, 0)
 
 
 @case

@@ -312,15 +312,15 @@ def case(function):
     return function
 
 
-def run_case(function):
-    lab = Lab()
+def run_case(function, new_lab):
+    lab = new_lab()
     try:
         function(lab)
     finally:
         lab.close()
 
 
-def main():
+def main(new_lab=Lab):
     """Runs the cases that are named on the command line, or all of them, and prints TAP."""
     cases = [one for one in CASES if one.__name__ in sys.argv[1:] or len(sys.argv) == 1]
     signal.signal(signal.SIGTERM, lambda *_: sys.exit(1))
@@ -329,11 +329,11 @@ def main():
     for number, function in enumerate(cases, 1):
         name = function.__name__.replace("_", " ")
         try:
-            run_case(function)
+            run_case(function, new_lab)
             print("ok %d - %s" % (number, name), flush=True)
         except Exception as error:
             failed = True
-            tag = "[data-loss] " if str(error).startswith("[data-loss]") else ""
+            tag = "".join(one for one in ("[data-loss] ", "[split-brain] ") if str(error).startswith(one))
             print("not ok %d - %s%s" % (number, tag, name))
             print("# " + traceback.format_exc().strip().replace("\n", "\n# "), flush=True)
     sys.exit(failed)

@@ -1,0 +1,17 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_FEEDER_ANSWER_H
+#define OVNHA_FEEDER_ANSWER_H
+
+#include "question.h"
+
+/* The active node's side of a comparison. */
+
+/* Answers from `file`, which was opened with the question's key after the question was
+ * asked.  If the file has failed or fails now, the answer is a refusal. */
+json_t *feeder_answer(const struct feeder_question *question, struct feeder_file *file);
+
+/* With `retry`, the feeder starts again.  Otherwise it fetches every row. */
+json_t *feeder_refusal(const struct feeder_question *question, const char *reason,
+                       bool retry);
+
+#endif

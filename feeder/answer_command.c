@@ -1,0 +1,119 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Checks that a question is about the local server, and prints the answer. */
+#include "answer_command.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/socket.h>
+
+#include "answer.h"
+#include "gate/log.h"
+#include "libovnha/base/json_member.h"
+#include "libovnha/ovsdb/jsonrpc_reply.h"
+
+#define SERVER_TIMEOUT_MS 20000
+#define EXIT_DAMAGED      3
+
+static enum ovnha_result check_id(struct jsonrpc_socket *server, const char *expected,
+                                  ovnha_msec deadline, struct ovnha_err *err)
+{
+    json_t *reply;
+    enum ovnha_result result = jsonrpc_call(server, 1, "get_server_id", json_array(),
+                                            NULL, &reply, deadline, err);
+
+    if (result == OVNHA_OK &&
+        strcmp(ovnha_json_string_or_empty(reply, "result"), expected) != 0) {
+        result = ovnha_fail(err, OVNHA_ERR_REFUSED,
+                            "the replica is connected to another server (%s)", expected);
+    }
+    json_decref(reply);
+    return result;
+}
+
+static bool has_open(pid_t pid, const struct stat *file)
+{
+    char path[32];
+    struct stat one;
+    bool found = false;
+
+    snprintf(path, sizeof path, "/proc/%d/fd", (int)pid);
+    DIR *descriptors = opendir(path);
+
+    if (!descriptors) {
+        return false;
+    }
+    for (const struct dirent *entry; !found && (entry = readdir(descriptors));) {
+        found = fstatat(dirfd(descriptors), entry->d_name, &one, 0) == 0 &&
+                one.st_dev == file->st_dev && one.st_ino == file->st_ino;
+    }
+    closedir(descriptors);
+    return found;
+}
+
+/* Returns OVNHA_ERR_CONFLICT if the server may just have compacted the file. */
+static enum ovnha_result check_file(const struct jsonrpc_socket *server,
+                                    const struct feeder_file *file, struct ovnha_err *err)
+{
+    struct ucred peer;
+    socklen_t size = sizeof peer;
+
+    if (getsockopt(server->fd, SOL_SOCKET, SO_PEERCRED, &peer, &size) == 0 &&
+        has_open(peer.pid, &file->status)) {
+        return OVNHA_OK;
+    }
+    return ovnha_fail(
+        err, feeder_file_is_current(file) ? OVNHA_ERR_REFUSED : OVNHA_ERR_CONFLICT,
+        "%s is not among the server's open files", file->path);
+}
+
+static enum ovnha_result check_server(const char *path, const char *id,
+                                      const struct feeder_file *file,
+                                      struct ovnha_err *err)
+{
+    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), SERVER_TIMEOUT_MS);
+    struct jsonrpc_socket server;
+    enum ovnha_result result = jsonrpc_connect_unix(path, deadline, &server, err);
+
+    if (result == OVNHA_OK) {
+        result = check_id(&server, id, deadline, err);
+        result = result ? result : check_file(&server, file, err);
+        jsonrpc_close(&server);
+    }
+    return result;
+}
+
+static void print_answer(json_t *answer)
+{
+    char *line = feeder_json_to_line(answer);
+
+    if (puts(line) < 0 || fflush(stdout) != 0) {
+        gate_fatal("cannot write the answer: %s", strerror(errno));
+    }
+    free(line);
+}
+
+int feeder_answer_command(const char *text, const char *database, const char *server)
+{
+    static struct feeder_question question;
+    static struct feeder_file file;
+    struct ovnha_err err;
+
+    if (!feeder_question_parse(text, &question)) {
+        gate_fatal("invalid question '%.40s': expected one of format %d from "
+                   "feeder/status",
+                   text, FEEDER_FORMAT);
+    }
+    const enum ovnha_result checked =
+        feeder_file_open(&file, database, NULL, question.key)
+            ? check_server(server, question.server, &file, &err)
+            : OVNHA_OK;
+
+    print_answer(checked == OVNHA_OK ? feeder_answer(&question, &file)
+                                     : feeder_refusal(&question, err.text,
+                                                      checked == OVNHA_ERR_CONFLICT));
+    feeder_file_close(&file);
+    return file.result == OVNHA_ERR_PROTOCOL ? EXIT_DAMAGED : EXIT_SUCCESS;
+}

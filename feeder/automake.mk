@@ -1,0 +1,61 @@
+# SPDX-License-Identifier: Apache-2.0
+#
+# ovnha-feeder.  It shares the gate's library.
+
+noinst_LTLIBRARIES += feeder/libfeeder.la
+feeder_libfeeder_la_SOURCES = \
+	feeder/answer.c \
+	feeder/answer.h \
+	feeder/answer_command.c \
+	feeder/answer_command.h \
+	feeder/buckets.c \
+	feeder/buckets.h \
+	feeder/commands.c \
+	feeder/commands.h \
+	feeder/compare.c \
+	feeder/compare.h \
+	feeder/fetch.c \
+	feeder/fetch.h \
+	feeder/file.c \
+	feeder/file.h \
+	feeder/mac.c \
+	feeder/mac.h \
+	feeder/options.c \
+	feeder/options.h \
+	feeder/position.c \
+	feeder/position.h \
+	feeder/probe.c \
+	feeder/probe.h \
+	feeder/question.c \
+	feeder/question.h \
+	feeder/reader.c \
+	feeder/reader.h \
+	feeder/relay.c \
+	feeder/relay.h \
+	feeder/reply.c \
+	feeder/reply.h \
+	feeder/resume.c \
+	feeder/resume.h \
+	feeder/row_hash.c \
+	feeder/row_hash.h \
+	feeder/rows.c \
+	feeder/rows.h \
+	feeder/scan.c \
+	feeder/scan.h \
+	feeder/schema.c \
+	feeder/schema.h \
+	feeder/session.c \
+	feeder/session.h \
+	feeder/status.c \
+	feeder/status.h \
+	feeder/tables.c \
+	feeder/tables.h
+feeder_libfeeder_la_CFLAGS = $(gate_libgate_la_CFLAGS)
+feeder_libs = feeder/libfeeder.la $(gate_libs) $(NETTLE_LIBS)
+
+pkglibexec_PROGRAMS += feeder/ovnha-feeder
+feeder_ovnha_feeder_SOURCES = feeder/main.c
+feeder_ovnha_feeder_CFLAGS = $(feeder_libfeeder_la_CFLAGS)
+feeder_ovnha_feeder_LDADD = $(feeder_libs)
+
+EXTRA_DIST += feeder/README.md

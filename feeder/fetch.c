@@ -1,0 +1,185 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Fetches rows from the active server. */
+#include "fetch.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "question.h"
+
+#define READ_AHEAD (64 * (size_t)1024)
+
+/*
+ * Requests.
+ */
+
+static void send_request(const struct feeder_fetch *fetch, const char *id,
+                         const char *method, json_t *params)
+{
+    char *text = feeder_json_to_line(json_pack("{s:o, s:s, s:o}", "id",
+                                               json_loads(id, JSON_DECODE_ANY, NULL),
+                                               "method", method, "params", params));
+
+    gate_buffer_append_text(fetch->to_active, text);
+    free(text);
+}
+
+void feeder_fetch_monitor(struct feeder_fetch *fetch, bool initial)
+{
+    const struct feeder_schema *schema = fetch->rows->schema;
+    json_t *tables = json_object();
+
+    for (size_t i = 0; i < schema->n_tables; i++) {
+        if (!schema->tables[i].is_new) {
+            json_object_set_new(tables, schema->tables[i].name.bytes,
+                                json_pack("{s:{s:b}}", "select", "initial", initial));
+        }
+    }
+    send_request(fetch, FEEDER_MONITOR_ID, "monitor",
+                 json_pack("[O, O, o]", fetch->database, fetch->monitor, tables));
+}
+
+void feeder_fetch_cancel(struct feeder_fetch *fetch)
+{
+    send_request(fetch, FEEDER_CANCEL_ID, "monitor_cancel",
+                 json_pack("[O]", fetch->monitor));
+}
+
+static void note_absent(struct feeder_row *row)
+{
+    row->text.length = 0;
+    row->found.is_fetched = true;
+    row->found.differs = row->is_in_file;
+}
+
+/* The monitor reports every change of a row that it has reported once. */
+bool feeder_fetch_wants_more(struct feeder_fetch *fetch)
+{
+    for (; fetch->next < fetch->rows->n; fetch->next++) {
+        struct feeder_row *row = &fetch->rows->row[fetch->next];
+
+        if (row->found.is_wanted && !row->found.is_fetched) {
+            if (!feeder_rows_table(fetch->rows, row)->is_new) {
+                return true;
+            }
+            note_absent(row);
+        }
+    }
+    return false;
+}
+
+void feeder_fetch_select(struct feeder_fetch *fetch)
+{
+    json_t *params = json_pack("[O]", fetch->database);
+
+    for (fetch->n_batch = 0;
+         fetch->n_batch < FEEDER_BATCH && feeder_fetch_wants_more(fetch); fetch->next++) {
+        const struct feeder_row *row = &fetch->rows->row[fetch->next];
+        char uuid[DATUM_UUID_TEXT_SIZE];
+
+        datum_uuid_format(row->uuid, uuid);
+        json_array_append_new(
+            params, json_pack("{s:s, s:s, s:[[s, s, [s, s]]]}", "op", "select", "table",
+                              feeder_rows_table(fetch->rows, row)->name.bytes, "where",
+                              "_uuid", "==", "uuid", uuid));
+        fetch->batch[fetch->n_batch++] = (uint32_t)fetch->next;
+    }
+    send_request(fetch, FEEDER_SELECT_ID, "transact", params);
+}
+
+/*
+ * Messages.
+ */
+
+static void read_row(struct feeder_fetch *fetch, struct feeder_row *row)
+{
+    const struct feeder_text text = feeder_reader_value(&fetch->reader);
+
+    feeder_row_hash_begin(&fetch->hash, feeder_rows_table(fetch->rows, row));
+    feeder_reader_require(&fetch->reader, feeder_row_hash_add(&fetch->hash, text, false));
+    row->text = feeder_reader_extent(&fetch->reader, text);
+    row->found.differs =
+        feeder_row_hash_end(&fetch->hash, row->uuid) != row->hash || !row->is_in_file;
+    fetch->n_received++;
+}
+
+/* "new" has all columns, even if only one has changed. */
+static bool read_row_update(struct feeder_fetch *fetch)
+{
+    struct feeder_reader *reader = &fetch->reader;
+    struct feeder_text name;
+
+    if (!feeder_tables_next(&fetch->tables, reader, fetch->rows->schema)) {
+        return false;
+    }
+    struct feeder_row *row = feeder_rows_get(fetch->rows, &fetch->tables.id);
+
+    note_absent(row);
+    for (size_t n = 0; feeder_reader_member(reader, &n, &name);) {
+        if (feeder_text_is(name, "new")) {
+            read_row(fetch, row);
+        } else {
+            feeder_reader_value(reader);
+        }
+    }
+    return true;
+}
+
+static bool read_result(struct feeder_fetch *fetch)
+{
+    struct feeder_reader *reader = &fetch->reader;
+    struct feeder_text name;
+    size_t n_members = 1;
+
+    if (!feeder_reader_element(reader, &fetch->n_results)) {
+        feeder_reader_require(reader, fetch->n_results == fetch->n_batch);
+        return false;
+    }
+    if (!feeder_reader_require(reader, fetch->n_results <= fetch->n_batch &&
+                                           feeder_reader_find(reader, "rows"))) {
+        return false;
+    }
+    struct feeder_row *row = &fetch->rows->row[fetch->batch[fetch->n_results - 1]];
+
+    note_absent(row);
+    for (size_t n = 0; feeder_reader_element(reader, &n);) {
+        read_row(fetch, row);
+    }
+    return feeder_reader_require(reader,
+                                 !feeder_reader_member(reader, &n_members, &name));
+}
+
+void feeder_fetch_begin(struct feeder_fetch *fetch, enum feeder_source source, int spool,
+                        struct feeder_extent extent)
+{
+    struct feeder_reader *reader = &fetch->reader;
+    size_t n = 0;
+
+    feeder_reader_free(reader);
+    *reader =
+        feeder_reader_of_file(spool, extent.offset + (off_t)extent.length, READ_AHEAD);
+    feeder_reader_seek(reader, extent.offset);
+    fetch->source = source;
+    fetch->tables = (struct feeder_tables){0};
+    fetch->n_results = 0;
+    feeder_reader_require(
+        reader,
+        feeder_reader_find(reader, source == FEEDER_UPDATE ? "params" : "result"));
+    if (source == FEEDER_UPDATE) {
+        feeder_reader_require(reader, feeder_reader_element(reader, &n));
+        feeder_reader_value(reader);
+        feeder_reader_require(reader, feeder_reader_element(reader, &n));
+    }
+}
+
+bool feeder_fetch_step(struct feeder_fetch *fetch)
+{
+    return fetch->source == FEEDER_SELECT_REPLY ? read_result(fetch)
+                                                : read_row_update(fetch);
+}
+
+void feeder_fetch_free(struct feeder_fetch *fetch)
+{
+    feeder_reader_free(&fetch->reader);
+    feeder_row_hash_free(&fetch->hash);
+}

@@ -1,0 +1,324 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Hashes a row from its history. */
+#include "row_hash.h"
+
+#include <endian.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "gate/log.h"
+
+enum column_state {
+    UNSEEN,
+    CHANGED, /* only differences have been added, which need an older value */
+    KNOWN,
+};
+
+struct feeder_element {
+    uint64_t key, term;
+    uint32_t column;
+    uint32_t age; /* a higher number is older */
+};
+
+/*
+ * Atoms.
+ */
+
+bool feeder_uuid_parse(struct feeder_text text, uint8_t uuid[DATUM_UUID_SIZE])
+{
+    char copy[DATUM_UUID_TEXT_SIZE] = "";
+
+    if (text.length == sizeof copy - 1) {
+        memcpy(copy, text.bytes, text.length);
+    }
+    return datum_uuid_parse(copy, uuid);
+}
+
+/* Steps into [TAG, ...], up to the second value. */
+static bool open_tagged(struct feeder_reader *reader, const char *tag)
+{
+    size_t n = 0;
+
+    return feeder_reader_require(reader,
+                                 feeder_reader_element(reader, &n) &&
+                                     feeder_text_is(feeder_reader_value(reader), tag) &&
+                                     feeder_reader_element(reader, &n));
+}
+
+static bool close_array(struct feeder_reader *reader)
+{
+    size_t n = 1;
+
+    return feeder_reader_require(reader, !feeder_reader_element(reader, &n));
+}
+
+bool feeder_uuid_read(struct feeder_reader *reader, uint8_t uuid[DATUM_UUID_SIZE])
+{
+    open_tagged(reader, "\"uuid\"");
+    const struct feeder_text text = feeder_reader_value(reader);
+
+    return feeder_reader_require(
+               reader,
+               text.length > 2 && text.bytes[0] == '"' &&
+                   feeder_uuid_parse(
+                       (struct feeder_text){text.bytes + 1, text.length - 2}, uuid)) &&
+           close_array(reader);
+}
+
+/* Every other escape is the only spelling that a JSON library uses for its character. */
+static bool has_optional_escape(struct feeder_text text)
+{
+    const char *at = text.bytes, *end = at + text.length;
+
+    for (; at < end && (at = memchr(at, '\\', (size_t)(end - at))); at += 2) {
+        if (at[1] == 'u' || at[1] == '/') {
+            return true;
+        }
+    }
+    return false;
+}
+
+static struct feeder_mac add_string(const struct aes128_ctx *key, struct feeder_mac mac,
+                                    struct feeder_text text)
+{
+    json_t *json = has_optional_escape(text)
+                       ? json_loadb(text.bytes, text.length, JSON_DECODE_ANY, NULL)
+                       : NULL;
+    char *normal = json ? json_dumps(json, JSON_ENCODE_ANY) : NULL;
+
+    mac = normal ? feeder_mac_add(key, mac, normal, strlen(normal))
+                 : feeder_mac_add(key, mac, text.bytes, text.length);
+    free(normal);
+    json_decref(json);
+    return mac;
+}
+
+/* ovsdb-server prints 15 digits, so a replica never has more of a real than that. */
+static struct feeder_mac add_real(const struct aes128_ctx *key, struct feeder_mac mac,
+                                  struct feeder_text text)
+{
+    char number[64];
+
+    snprintf(number, sizeof number, "%.*s", (int)text.length, text.bytes);
+    snprintf(number, sizeof number, "%.15g", strtod(number, NULL) + 0.0);
+    return feeder_mac_add(key, mac, number, strlen(number));
+}
+
+static struct feeder_mac add_atom(const struct aes128_ctx *key, struct feeder_mac mac,
+                                  enum datum_atom type, struct feeder_reader *reader)
+{
+    uint8_t uuid[DATUM_UUID_SIZE] = {0};
+
+    if (type == DATUM_UUID) {
+        feeder_uuid_read(reader, uuid);
+        return feeder_mac_add(key, mac, uuid, sizeof uuid);
+    }
+    const int first = feeder_reader_peek(reader);
+
+    feeder_reader_require(reader, first != '[' && first != '{' &&
+                                      (first == '"') == (type == DATUM_STRING));
+    const struct feeder_text text = feeder_reader_value(reader);
+
+    return type == DATUM_STRING ? add_string(key, mac, text)
+           : type == DATUM_REAL ? add_real(key, mac, text)
+                                : feeder_mac_add(key, mac, text.bytes, text.length);
+}
+
+/*
+ * Columns.
+ */
+
+static struct feeder_element read_element(const struct feeder_row_hash *hash, size_t i,
+                                          struct feeder_reader *reader)
+{
+    const struct feeder_column *column = &hash->table->columns[i];
+    const struct aes128_ctx *key = &hash->schema->key;
+    size_t n = 0;
+
+    feeder_reader_require(reader,
+                          !column->type.value || feeder_reader_element(reader, &n));
+    const struct feeder_mac of_key = add_atom(key, column->mac, column->type.key, reader);
+    struct feeder_mac term = of_key;
+
+    if (column->type.value) {
+        feeder_reader_require(reader, feeder_reader_element(reader, &n));
+        term = add_atom(key, of_key, column->type.value, reader);
+        close_array(reader);
+    }
+    return (struct feeder_element){feeder_mac_value(of_key), feeder_mac_value(term),
+                                   (uint32_t)i, (uint32_t)hash->n_elements};
+}
+
+static uint64_t *sum_of(struct feeder_row_hash *hash, size_t column)
+{
+    return hash->table->columns[column].is_new ? &hash->new_sum : &hash->sum;
+}
+
+static void add_element(struct feeder_row_hash *hash, size_t i,
+                        struct feeder_reader *reader)
+{
+    const struct feeder_element element = read_element(hash, i, reader);
+
+    if (hash->columns[i] != CHANGED) {
+        *sum_of(hash, i) += element.term;
+        return;
+    }
+    hash->elements = gate_reserve(hash->elements, &hash->elements_capacity,
+                                  hash->n_elements + 1, sizeof element);
+    hash->elements[hash->n_elements++] = element;
+}
+
+/* `reader` must read from memory. */
+static bool is_set(const struct feeder_reader *reader)
+{
+    struct feeder_reader ahead = *reader;
+
+    return open_tagged(&ahead, "\"set\"");
+}
+
+static void add_value(struct feeder_row_hash *hash, size_t i,
+                      struct feeder_reader *reader)
+{
+    const bool is_map = hash->table->columns[i].type.value != DATUM_NONE;
+
+    if (!is_map && !is_set(reader)) {
+        add_element(hash, i, reader);
+        return;
+    }
+    open_tagged(reader, is_map ? "\"map\"" : "\"set\"");
+    for (size_t n = 0; feeder_reader_element(reader, &n);) {
+        add_element(hash, i, reader);
+    }
+    close_array(reader);
+}
+
+/* The difference for a column of at most one element is its new value. */
+static void add_column(struct feeder_row_hash *hash, size_t i,
+                       struct feeder_reader *reader, bool is_diff)
+{
+    const bool needs_older = is_diff && hash->table->columns[i].type.max > 1;
+
+    if (needs_older) {
+        hash->columns[i] = CHANGED;
+    }
+    add_value(hash, i, reader);
+    if (!needs_older) {
+        hash->columns[i] = KNOWN;
+    }
+}
+
+static void add_default(struct feeder_row_hash *hash, size_t i)
+{
+    const struct feeder_column *column = &hash->table->columns[i];
+
+    if (column->type.min > 0) {
+        struct feeder_reader reader = feeder_reader_of_text(
+            (struct feeder_text){column->default_text, strlen(column->default_text)});
+
+        add_value(hash, i, &reader);
+    }
+}
+
+static void subtract_default(struct feeder_row_hash *hash, size_t i)
+{
+    const uint64_t before = hash->new_sum;
+
+    hash->columns[i] = KNOWN;
+    hash->new_sum = 0;
+    add_default(hash, i);
+    hash->new_sum = before - hash->new_sum;
+}
+
+/*
+ * Rows.
+ */
+
+void feeder_row_hash_begin(struct feeder_row_hash *hash, const struct feeder_table *table)
+{
+    hash->table = table;
+    hash->sum = hash->new_sum = 0;
+    hash->n_elements = 0;
+    hash->columns =
+        gate_reserve(hash->columns, &hash->columns_capacity, table->n_columns, 1);
+    memset(hash->columns, UNSEEN, table->n_columns);
+}
+
+bool feeder_row_hash_add(struct feeder_row_hash *hash, struct feeder_text row,
+                         bool is_diff)
+{
+    struct feeder_reader reader = feeder_reader_of_text(row);
+    struct feeder_text name;
+
+    for (size_t n = 0; feeder_reader_member(&reader, &n, &name);) {
+        const struct feeder_column *column = feeder_table_column(hash->table, name);
+        const size_t i = column ? (size_t)(column - hash->table->columns) : 0;
+
+        if (column && !column->is_ephemeral && hash->columns[i] != KNOWN) {
+            add_column(hash, i, &reader, is_diff);
+        } else {
+            feeder_reader_require(&reader, column || feeder_text_is(name, "_uuid") ||
+                                               feeder_text_is(name, "_version"));
+            feeder_reader_value(&reader);
+        }
+    }
+    return !reader.failed;
+}
+
+static int by_key_then_oldest(const void *a_, const void *b_)
+{
+    const struct feeder_element *a = a_, *b = b_;
+
+    if (a->key != b->key) {
+        return a->key < b->key ? -1 : 1;
+    }
+    return (a->age < b->age) - (a->age > b->age);
+}
+
+/* An element removes an equal one, and otherwise replaces or adds its key. */
+static void apply_differences(struct feeder_row_hash *hash)
+{
+    const struct feeder_element *current = NULL;
+
+    qsort(hash->elements, hash->n_elements, sizeof *hash->elements, by_key_then_oldest);
+    for (size_t i = 0; i < hash->n_elements; i++) {
+        const struct feeder_element *element = &hash->elements[i];
+
+        current = current && current->term == element->term ? NULL : element;
+        if (current && (i + 1 == hash->n_elements || element[1].key != element->key)) {
+            *sum_of(hash, current->column) += current->term;
+            current = NULL;
+        }
+    }
+}
+
+uint64_t feeder_row_hash_end(struct feeder_row_hash *hash,
+                             const uint8_t uuid[DATUM_UUID_SIZE])
+{
+    const struct feeder_table *table = hash->table;
+    uint8_t field[DATUM_UUID_SIZE + sizeof hash->sum];
+
+    for (size_t i = 0; i < table->n_columns; i++) {
+        if (hash->columns[i] != KNOWN && !table->columns[i].is_ephemeral) {
+            add_default(hash, i);
+        }
+        if (table->columns[i].is_new && !table->columns[i].is_ephemeral) {
+            subtract_default(hash, i);
+        }
+    }
+    if (hash->n_elements > 0) {
+        apply_differences(hash);
+    }
+    const uint64_t sum = htole64(hash->sum + hash->new_sum);
+
+    memcpy(field, uuid, DATUM_UUID_SIZE);
+    memcpy(field + DATUM_UUID_SIZE, &sum, sizeof sum);
+    return feeder_mac_value(
+        feeder_mac_add(&hash->schema->key, table->mac, field, sizeof field));
+}
+
+void feeder_row_hash_free(struct feeder_row_hash *hash)
+{
+    free(hash->columns);
+    free(hash->elements);
+    *hash = (struct feeder_row_hash){.schema = hash->schema};
+}

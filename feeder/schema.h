@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_FEEDER_SCHEMA_H
+#define OVNHA_FEEDER_SCHEMA_H
+
+#include <jansson.h>
+
+#include "libovnha/ovsdb/datum.h"
+#include "mac.h"
+#include "reader.h"
+
+/* The tables and columns of a database file, prepared for hashing with one key. */
+
+struct feeder_column {
+    struct feeder_text name;
+    struct datum_type type;
+    struct feeder_mac mac; /* of the name */
+    bool is_ephemeral;
+    bool is_new;            /* the active server's schema lacks it */
+    char default_text[128]; /* as JSON */
+};
+
+struct feeder_table {
+    struct feeder_text name;
+    struct feeder_mac mac; /* of the name */
+    struct feeder_column *columns;
+    size_t n_columns;
+    bool is_new;        /* the active server's schema lacks it */
+    bool has_ephemeral; /* the files do not have all of its values */
+    bool can_reset;     /* a server accepts the default value of each new column */
+};
+
+/* The names are null-terminated, and belong to `json`. */
+struct feeder_schema {
+    json_t *json;
+    struct aes128_ctx key;
+    struct feeder_table *tables;
+    size_t n_tables;
+};
+
+/* `active` is the active server's schema, which is `json` on the active node.  Returns
+ * false if `json` is invalid.  Call feeder_schema_free() in either case. */
+bool feeder_schema_init(struct feeder_schema *schema, json_t *json, json_t *active,
+                        const uint8_t key[FEEDER_KEY_SIZE]);
+void feeder_schema_free(struct feeder_schema *schema);
+
+/* These return NULL for an unknown name. */
+const struct feeder_table *feeder_schema_table(const struct feeder_schema *schema,
+                                               struct feeder_text name);
+const struct feeder_column *feeder_table_column(const struct feeder_table *table,
+                                                struct feeder_text name);
+
+#endif

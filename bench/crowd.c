@@ -1,14 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* crowd - many clients of one Southbound database, each as ovn-controller is one.
  *
- *   crowd [-n CLIENTS] [-p PROBE-MS] [-d FILE] ADDRESS PORT LOG
+ *   crowd [-n CLIENTS] [-p PROBE-MS] [-d FILE] ADDRESS[,ADDRESS...] PORT LOG
  *
  * CLIENTS (1000) connections at once.  Each says what the IDL says: it asks for the
  * schema of _Server, monitors _Server's row of OVN_Southbound, then with
  * monitor_cond_since the tables that ovn-controller monitors (all columns, also _version,
  * which the IDL leaves out), and answers and sends probes.  A relay that says that it has
  * lost its source is left, as the IDL leaves it. After a disconnect it waits as
- * lib/reconnect.c does: 1 s, doubled up to 8 s while no connection lasts.
+ * lib/reconnect.c does: 1 s, doubled up to 8 s while no connection lasts.  The clients
+ * are spread over the addresses, and each goes on to the next one after a disconnect.
  *
  * FILE has lines "datapath UUID" and "group UUID", rows of Datapath_Binding and of
  * Logical_DP_Group.  The clients take turns at the datapaths: each has one on its
@@ -53,6 +54,7 @@
 #define EVENTS    256
 #define READ_SIZE 65536
 #define UUID_SIZE 37
+#define SERVERS_MAX 8
 /* Ids of requests. */
 #define SCHEMA_REQUEST 1
 #define SERVER_MONITOR 2
@@ -61,7 +63,7 @@
 enum phase { WAITING, CONNECTING, ASKED_SCHEMA, ASKED_SERVER, ASKED_DATA, SERVED };
 
 struct client {
-    int number, fd;
+    int number, fd, attempts;
     enum phase phase;
     struct ovnha_json_stream *stream;
     char *out; /* what is still to be sent, from `sent` on */
@@ -81,7 +83,8 @@ struct rows {
 static struct {
     struct client *client;
     int n, epoll;
-    struct sockaddr_in server;
+    struct sockaddr_in server[SERVERS_MAX];
+    int n_servers;
     ovnha_msec probe;
     struct rows datapaths, groups;
     FILE *log;
@@ -155,6 +158,9 @@ static void disconnect(struct client *client, bool left)
 
 static void begin_to_connect(struct client *client)
 {
+    const struct sockaddr_in *server =
+        &crowd.server[(client->number + client->attempts++) % crowd.n_servers];
+
     client->fd = socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
     client->stream = ovnha_json_stream_new();
     if (client->fd < 0 || !client->stream) {
@@ -165,8 +171,7 @@ static void begin_to_connect(struct client *client)
     client->received = 0;
     client->due =
         ovnha_now() + (client->backoff > CONNECT_MS ? client->backoff : CONNECT_MS);
-    if (connect(client->fd, (const struct sockaddr *)&crowd.server,
-                sizeof crowd.server) != 0 &&
+    if (connect(client->fd, (const struct sockaddr *)server, sizeof *server) != 0 &&
         errno != EINPROGRESS) {
         disconnect(client, false);
     } else {
@@ -307,8 +312,10 @@ static json_t *monitored_tables(const struct client *client)
     add_table(
         tables, "Chassis_Private",
         json_pack("[[sso]]", "name", "==", json_sprintf("chassis-%d", client->number)));
+    /* The row that bench/observe updates once a second. */
+    add_table(tables, "Controller_Event",
+              json_pack("[[ss[s[[ss]]]]]", "event_info", "includes", "map", "bench", "tick"));
     /* Of this chassis, which has none. */
-    add_table(tables, "Controller_Event", json_pack("[b]", 0));
     add_table(tables, "IGMP_Group", json_pack("[b]", 0));
     return tables;
 }
@@ -615,9 +622,17 @@ static bool read_arguments(int argc, char *argv[])
     if (argc - optind != 3 || !read_number(argv[optind + 1], 65535, &number)) {
         return false;
     }
-    crowd.server.sin_family = AF_INET;
-    crowd.server.sin_port = htons((uint16_t)number);
-    return inet_pton(AF_INET, argv[optind], &crowd.server.sin_addr) == 1;
+    for (char *address = strtok(argv[optind], ","); address; address = strtok(NULL, ",")) {
+        struct sockaddr_in server = {.sin_family = AF_INET,
+                                     .sin_port = htons((uint16_t)number)};
+
+        if (crowd.n_servers == SERVERS_MAX ||
+            inet_pton(AF_INET, address, &server.sin_addr) != 1) {
+            return false;
+        }
+        crowd.server[crowd.n_servers++] = server;
+    }
+    return crowd.n_servers > 0;
 }
 
 static bool gather_crowd(const char *log)
@@ -654,7 +669,8 @@ int main(int argc, char *argv[])
     const struct sigaction action = {.sa_handler = stop};
 
     if (!read_arguments(argc, argv)) {
-        fputs("usage: crowd [-n CLIENTS] [-p PROBE-MS] [-d FILE] ADDRESS PORT LOG\n",
+        fputs("usage: crowd [-n CLIENTS] [-p PROBE-MS] [-d FILE] ADDRESS[,ADDRESS...] "
+              "PORT LOG\n",
               stderr);
         return 2;
     }

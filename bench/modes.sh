@@ -75,7 +75,7 @@ write_with() { # CLIENTS
 	from_client "$LOAD" write "$1" "${server%%,*}" 6641 "$WRITE_SECONDS" >"$scratch/load" ||
 		give_up "$1 clients cannot write"
 	# A gate that awaits fewer replicas would be faster.
-	[[ $name != synchronous ]] || gate_awaits_all || give_up "a replica left the in-sync set under load"
+	! is_synchronous || gate_awaits_all || give_up "a replica left the in-sync set under load"
 	while read -r metric value; do sample "$metric" "$value" "$event-$1"; done <"$scratch/load"
 	say "$1 at a time: $(xargs <"$scratch/load")"
 	settle

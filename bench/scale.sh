@@ -6,7 +6,6 @@
 #
 #   SCALE_CLIENTS    1000  clients that monitor the Southbound database, each with one datapath
 #   SCALE_DATAPATHS  100   logical switches for them
-#   SCALE_SWITCHES   2000  logical switches with two ports each in the large database
 #   SCALE_LOAD_FROM  8000  logical switches that exist before the first switchover under load
 #   SCALE_MOVES      5     switchovers under load
 #
@@ -17,18 +16,8 @@
 #                    the event on and (..._accepted_ms) from when the address accepts connections
 #   crowd_standby    a planned move, likewise
 #   crowd_poweroff   the active's host, likewise
-#   switches         the large database is made; what it costs
-#   large_kill       the active Northbound server, with SIGKILL: outage, and the first new flow
-#   large_standby, large_poweroff  likewise
-#   resync           a replica reads everything again: how long, and what that costs the active
-#   relay            a relay, and the clients behind it
-#   relay_kill, relay_standby, relay_poweroff  what the clients see of it
 #
 # For ours and earlier only:
-#   large            the large database, without the measurement of its costs
-#   gap_crash        the active Southbound server is killed and restarted in place: the time with
-#                    no promotable replica, and the time until all replicas are in sync
-#   gap_switchover, gap_poweroff  the same after a switchover and after the loss of the active's host
 #   load_standby     switchovers while one client creates up to 1,000 logical switches a second
 #   log_full         the active's log directory has no inode left, and its Northbound server is killed;
 #                    put it last in a session, because 0.2.0 does not fully recover
@@ -39,17 +28,13 @@
 
 CLIENTS=${SCALE_CLIENTS:-1000}
 DATAPATHS=${SCALE_DATAPATHS:-100}
-SWITCHES=${SCALE_SWITCHES:-2000}
-# Rows a second that every client of a relay is told of.
-TICKS=4
-RELAY_ADDRESS=10.77.0.254 RELAY_PORT=16642
 # For ovn-northd to make all the flows.
 COMPUTE_LIMIT=300
 # OVS's clients wait longer after a session in which nothing came once it was as old as their last
 # wait, 8 s at most.  Real ones are older; where nothing happens, a probe comes every 5 s.
 SESSION_SECONDS=11
 
-declare -i switches=0 flows_seen=0
+declare -i switches=0
 
 # --- the databases ----------------------------------------------------------------------------
 
@@ -69,14 +54,6 @@ grow() { # SWITCHES: so many in all
 sb_rows() { # TABLE: prints their UUIDs
 	sandbox client ovsdb-client -f csv --no-headings -d bare dump "tcp:$VIP:6642" OVN_Southbound \
 		"$1" _uuid | sed -nE '/^[0-9a-f-]{36}$/p'
-}
-
-sample_size() {
-	local db
-	for db in nb sb; do
-		sample "${db}_file_kib" "$(on "$(active)" du -k "/var/lib/ovn/ovn${db}_db.db" | cut -f1)"
-	done
-	sample flows "$(sb_rows Logical_Flow | wc -l)"
 }
 
 # Of the servers, ovn-northd, the helper and a monitor, while nothing happens.
@@ -99,22 +76,15 @@ costs() {
 # --- the clients ------------------------------------------------------------------------------
 
 crowd_pid='' chassis='' unprobed='' unprobed_pid='' accepts_pid=''
-begin_crowd() { # ADDRESS PORT
+begin_crowd() { # ADDRESSES PORT [OPTION...]
 	crowd=$scratch/crowd.$event
 	{
 		sb_rows Datapath_Binding | sed 's/^/datapath /'
 		sb_rows Logical_DP_Group | sed 's/^/group /'
 	} >"$crowd.rows"
-	"$HERE/sandbox" client "$BUILDDIR/bench/crowd" -n "$CLIENTS" -d "$crowd.rows" "$1" "$2" \
+	"$HERE/sandbox" client "$BUILDDIR/bench/crowd" -n "$CLIENTS" -d "$crowd.rows" "${@:3}" "$1" "$2" \
 		"$crowd" </dev/null >&2 &
 	crowd_pid=$!
-}
-
-end_crowd() {
-	[[ $crowd_pid ]] || return 0
-	kill -TERM "$crowd_pid" 2>/dev/null || true
-	wait "$crowd_pid" || true
-	crowd_pid=
 }
 
 # All of them are served, and have been since then, or updated; what else is to be said of the time
@@ -248,140 +218,6 @@ event_crowd_poweroff() {
 	with_crowd power_off power_on
 }
 
-# --- the large database -----------------------------------------------------------------------
-
-event_switches() {
-	end_crowd
-	grow "$SWITCHES"
-	sample_size
-	costs
-}
-
-with_large() { # DO UNDO
-	local former at first now=$scratch/now
-	flows_seen+=1
-	former=$(active)
-	rm -f "$now"
-	begin_load
-	sandbox client "$BENCH/client" flow "$now" $((round * 100 + flows_seen)) \
-		"$(remotes):6641" "$(remotes):6642" >"$scratch/flow" &
-	first=$!
-	at=$("$MEASURE" now)
-	"$1" "$former"
-	: >"$now"
-	wait "$first" || give_up "no new logical flow appeared"
-	sample flow_ms $((($(<"$scratch/flow") - at) / 1000000))
-	say "first flow after $((($(<"$scratch/flow") - at) / 1000000)) ms"
-	end_load
-	keep_timeline "$at" "$former"
-	at=$("$MEASURE" now)
-	"$2" "$former"
-	settle
-	sample settled_ms $((($("$MEASURE" now) - at) / 1000000))
-}
-
-event_large_kill() { with_large kill_active repair; }
-event_large_standby() { with_large standby unstandby; }
-
-event_large_poweroff() {
-	make_coordinator_active
-	with_large power_off power_on
-}
-
-root_row() { # HOST nb|sb: prints its external_ids
-	local schema=OVN_Northbound table=NB_Global
-	[[ $2 == nb ]] || schema=OVN_Southbound table=SB_Global
-	on "$1" ovsdb-client transact "unix:/run/ovn/ovn$2_db.sock" \
-		"[\"$schema\",{\"op\":\"select\",\"table\":\"$table\",\"where\":[],\"columns\":[\"external_ids\"]}]"
-}
-
-has_mark() { # HOST nb|sb MARK
-	[[ $(root_row "$1" "$2") == *"\"$3\""* ]]
-}
-
-mark() { # nb|sb MARK
-	case $1 in
-	nb) nbctl set NB_Global . external_ids:resync="$2" ;;
-	sb) sbctl set SB_Global . external_ids:resync="$2" ;;
-	esac
-}
-
-# A replica that connects again reads everything, and shows nothing newer before it has.
-read_again() { # HOST nb|sb
-	local at mark=$round-$2-$RANDOM$RANDOM ms
-	at=$("$MEASURE" now)
-	await control "$1" "$2" ovsdb-server/connect-active-ovsdb-server
-	await mark "$2" "$mark"
-	await has_mark "$1" "$2" "$mark"
-	ms=$((($("$MEASURE" now) - at) / 1000000))
-	sample "resync_$2_ms" "$ms"
-	say "$2: reloaded in $ms ms"
-}
-
-event_resync() {
-	local replica asked=$scratch/asked asking
-	replica=$(hosts | grep -vx "$(active)" | head -n 1)
-	begin_load
-	"$HERE/sandbox" client "$BENCH/client" ask "$VIP:6642" "$asked" </dev/null >&2 &
-	asking=$!
-	await test -s "$asked"
-	for db in nb sb; do read_again "$replica" "$db"; done
-	kill -TERM "$asking" 2>/dev/null || true
-	wait "$asking" || true
-	end_load
-	sample sb_silence_ms "$("$HISTORY" pause "$asked" | cut -d' ' -f1)"
-	settle
-}
-
-# --- the time with no promotable replica ------------------------------------------------------
-
-event_large() {
-	grow "$SWITCHES"
-	sample_size
-}
-
-restart_in_place() {
-	configure "crm_resource -r $RESOURCE -p on_crash -v restart" >&2
-	settle
-}
-
-# Fails until so many replicas are in sync with a generation that was opened after the event.
-read_gap() { # SINCE-NS REPLICAS
-	local -a logs
-	mapfile -t logs < <(log_directories)
-	"$BENCH/timeline" --replicas "$2" --at "$1" --acks "$acks" "${logs[@]}" >"$scratch/gap"
-}
-
-sample_gap() { # SINCE-NS REPLICAS
-	local metric value
-	await read_gap "$@"
-	while read -r metric value; do
-		sample "$metric" "$value"
-		say "$metric $value"
-	done <"$scratch/gap"
-}
-
-with_gap() { # DO UNDO REPLICAS
-	local former at
-	former=$(active)
-	begin_load
-	at=$("$MEASURE" now)
-	"$1" "$former"
-	sample_gap "$at" "$3"
-	end_load
-	keep_timeline "$at" "$former"
-	"$2" "$former"
-	settle
-}
-
-event_gap_crash() {
-	restart_in_place
-	with_gap kill_southbound repair 2
-}
-
-event_gap_switchover() { with_gap ban unban 2; }
-event_gap_poweroff() { with_gap power_off power_on 1; }
-
 # --- a switchover under write load ------------------------------------------------------------
 
 logical_switches() { # HOST
@@ -429,7 +265,8 @@ event_log_full() {
 # --- a restart in place -----------------------------------------------------------------------
 
 restart_three_times() {
-	restart_in_place
+	configure "crm_resource -r $RESOURCE -p on_crash -v restart" >&2
+	settle
 	for _ in 1 2 3; do lose_server kill_active; done
 }
 
@@ -438,55 +275,4 @@ event_restart_empty() { restart_three_times; }
 event_restart_40mb() {
 	sandbox client "$BENCH/client" fill "$(remotes):6641" 40 || give_up "the database cannot be filled"
 	restart_three_times
-}
-
-# --- clients behind a relay -------------------------------------------------------------------
-
-stop_relay() {
-	local pid
-	pid=$(cat "$scratch/relay.pid" 2>/dev/null) || return 0
-	kill -TERM "$pid" 2>/dev/null || true
-}
-
-event_relay() {
-	local at
-	end_crowd
-	((switches)) || grow "$DATAPATHS"
-	on_exit stop_relay
-	sandbox client ovsdb-server --detach --no-chdir --pidfile="$scratch/relay.pid" \
-		--unixctl="$scratch/relay.ctl" --log-file="$scratch/relay.log" -vconsole:off -vsyslog:off \
-		--remote="ptcp:$RELAY_PORT:$RELAY_ADDRESS" "relay:OVN_Southbound:tcp:$VIP:6642" >&2
-	at=$("$MEASURE" now)
-	begin_crowd $RELAY_ADDRESS $RELAY_PORT
-	await crowd_has "$at" served
-	sample_crowd
-	acks=$scratch/acks.relay
-	"$HERE/sandbox" client "$WRITER" -r $TICKS -n relay "$VIP" 6641 "$acks" </dev/null >&2 &
-	writer=$!
-	await crowd_has "$at" update
-}
-
-# Until news of later than the relay's return have reached every client.
-with_relay() { # DO UNDO
-	local former at clock connected
-	sleep "$SESSION_SECONDS"
-	former=$(active)
-	at=$("$MEASURE" now) clock=$(clock_ms)
-	"$1" "$former"
-	await connected_since "$scratch/relay.log" "$clock"
-	sample relay_connected_ms $((connected - clock))
-	say "the relay connected after $((connected - clock)) ms"
-	await crowd_has "$("$MEASURE" now)" update
-	"$BENCH/crowd_times" "$crowd" "$at" >"$crowd.times"
-	sample_crowd
-	"$2" "$former"
-	settle
-}
-
-event_relay_kill() { with_relay kill_southbound repair; }
-event_relay_standby() { with_relay standby unstandby; }
-
-event_relay_poweroff() {
-	make_coordinator_active
-	with_relay power_off power_on
 }

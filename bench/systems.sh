@@ -23,10 +23,14 @@ BENCH=$SOURCE/bench
 # As an operator would have it, and as baselines were measured.
 MONITOR=10
 
-# NAME is ours[-unguarded|-ordered], synchronous, bundle, earlier, stock, raft[-fast] or floor[-bare].
+# NAME is ours[-unguarded|-ordered], synchronous, strict, bundle, large-site[-direct], earlier, stock,
+# raft[-fast|-5s] or floor[-bare].  ours and strict may have the suffix -full or -incremental, which
+# sets the parameter resync.
 choose_system() { # NAME
 	case $1 in
-	ours | ours-unguarded | ours-ordered | synchronous | bundle) family=ours ;;
+	ours | ours-unguarded | ours-ordered | synchronous | strict | bundle) family=ours ;;
+	ours-full | ours-incremental | strict-full | strict-incremental) family=ours ;;
+	large-site | large-site-direct) family=ours ;;
 	earlier)
 		family=ours
 		# shellcheck disable=SC2034 # cluster_up takes the agent from there
@@ -35,6 +39,7 @@ choose_system() { # NAME
 	stock) family=stock ;;
 	raft) family=raft timer= ;;
 	raft-fast) family=raft timer=${BENCH_RAFT_TIMER:?} ;;
+	raft-5s) family=raft timer=5000 ;;
 	floor | floor-bare) family=floor ;;
 	*) bail_out "no system '$1'" ;;
 	esac
@@ -76,13 +81,27 @@ rows() { "${family}_rows" "$@"; }
 
 ours_create() {
 	local guard=yes order=${BENCH_ORDER:-none} mode=
-	[[ $system != synchronous ]] || mode=synchronous=nb
+	if [[ $system == large-site* ]]; then
+		create_large_site
+		return
+	fi
+	! is_synchronous || mode=synchronous=nb
+	[[ $system != strict* ]] || mode+=' synchronous_strict=yes'
+	[[ $system != *-full && $system != *-incremental ]] || mode+=" resync=${system#*-}"
 	[[ $system != ours-ordered ]] || order=demote-vip
 	[[ $system != ours-unguarded ]] || guard=no
 	# shellcheck disable=SC2086 # NAME=VALUE...
 	create_resource pushed=$PUSHED monitor=$MONITOR order="$order" -- \
 		master_ip="$VIP" manage_northd=yes guard="$guard" $mode ${BENCH_PARAMETERS-}
 }
+
+# The shipped example, and for comparison the same without its relays.
+create_large_site() {
+	type_example large-site.pcs >&2 || return
+	[[ $system == large-site ]] || configure "crm_resource -r ovn-relay-clone --meta -p target-role -v Stopped" >&2
+}
+
+is_synchronous() { [[ $system == synchronous || $system == strict* ]]; }
 
 ours_remotes() { printf '%s\n' "$VIP"; }
 ours_active() { promoted_node; }
@@ -91,8 +110,9 @@ ours_rows() { names_on "$1"; }
 ours_repair() { on "$(observer)" crm_resource --cleanup -r "$CLONE" >&2; }
 
 ours_settled() {
-	in_order && [[ $(vip_node) == "$(promoted_node)" ]] || return
-	[[ $system != synchronous ]] || gate_awaits_all
+	in_order || return
+	[[ $system == large-site* || $(vip_node) == "$(promoted_node)" ]] || return
+	! is_synchronous || gate_awaits_all
 }
 
 ours_kill_active() { # HOST
@@ -189,10 +209,12 @@ raft_remotes() {
 	printf '10.77.0.%s%s\n' "${leader#node}" "$all"
 }
 
-raft_active() {
+raft_active() { raft_leader nb; }
+
+raft_leader() { # nb|sb
 	local host leader=
 	for host in $(hosts); do
-		[[ $(raft_status "$host" nb 2>/dev/null) == *"Role: leader"* ]] || continue
+		[[ $(raft_status "$host" "$1" 2>/dev/null) == *"Role: leader"* ]] || continue
 		[[ ! $leader ]] || return 1
 		leader=$host
 	done

@@ -23,7 +23,7 @@ results=$work/tree/bench/results
 reset_tree() {
 	rm -rf "$work/tree"
 	mkdir -p "$work"/tree/{bench,doc}
-	cp -R "$SOURCE"/bench/{performance,performance.md.in,charts.py,mode_tables.py,samples.py,results} "$work/tree/bench"
+	cp -R "$SOURCE"/bench/{performance,performance.md.in,charts.py,cloud_tables.py,mode_tables.py,samples.py,results} "$work/tree/bench"
 	cp "$SOURCE"/doc/{performance.md,benchmark-outage.svg,benchmark-timeline.svg} "$work/tree/doc"
 	chmod -R u+w "$work/tree"
 }
@@ -58,11 +58,11 @@ ok "with its problems" grep -qx '[*] .ours., event .kill.: a node did not recove
 ok "its stored results generate the same page" "$generate" --check
 is "and contain no local path" "$(grep -rl /local/path "$results")" ""
 
-# The modes run is optional, and may lack systems.
+# Three runs are optional, and may lack systems.
 reset_tree
-rm -rf "$results/modes"
-ok "the page is generated without a modes run" "$generate"
-is "and none of its five tables has a figure" "$(grep -cx 'Not measured[.]' "$page")" 5
+rm -rf "$results"/{modes,cloud,chassis}
+ok "the page is generated without the optional runs" "$generate"
+is "and none of their eight tables has a figure" "$(grep -cx 'Not measured[.]' "$page")" 8
 mkdir "$work/modes"
 sed '/^#/d; s/^ovnha\t.*/ovnha\tabc1234/' "$results/failover/facts.tsv" >"$work/modes/facts.tsv"
 tr ' ' '\t' >"$work/modes/samples.tsv" <<'SAMPLES'
@@ -91,6 +91,46 @@ ok "with the gate's memory" grep -qxF '| Gate: memory (PSS) | 2.0 MiB |' "$page"
 ok "with a loss in any round" grep -qF '| Acknowledged writes lost | 900 | not measured | 0 (0 to 2) |' "$page"
 ok "with its failed events" grep -qx '[*] .bundle., event .stall.: did not complete (round 1)' "$page"
 ok "the stored modes run generates the same page" "$generate" --check
+
+mkdir "$work/cloud"
+cp "$work/modes/facts.tsv" "$work/cloud"
+tr ' ' '\t' >"$work/cloud/samples.tsv" <<'SAMPLES'
+1 ours start-1000 change_ms 300
+1 ours start-10000 change_ms 3000
+1 ours cloud_switchover-1000 feeder_cpu_ms 100
+1 ours cloud_switchover-10000 feeder_cpu_ms 900
+1 ours cloud_switchover-10000 pause_sum_ms 1000
+1 earlier cloud_switchover-10000 pause_sum_ms 20000
+1 ours cloud_switchover_stream-10000 pause_sum_ms 6000
+1 earlier cloud_switchover_stream-10000 pause_sum_ms 30000
+1 ours cloud_crash-10000 flow_ms 4500
+1 raft-5s cloud_crash-10000 flow_ms 4000
+1 ours cloud_switchover-10000 replica_memory_before_kib 1000
+1 ours cloud_switchover-10000 replica_memory_after_kib 1050
+1 strict-incremental throughput-16 rate_tps 800
+1 strict-full throughput-16 rate_tps 1000
+1 ours kill outage_ms 240
+1 earlier kill outage_ms 200
+2 earlier kill outage_ms 300
+1 large-site start-1000 change_ms 300
+1 large-site cloud_switchover-1000 flow_ms 900
+1 large-site cloud_switchover-1000 chassis_lost 0
+1 large-site-direct cloud_switchover-1000 chassis_lost 200
+SAMPLES
+ok "a cloud run and a chassis run are published" "$generate" --cloud "$work/cloud" --chassis "$work/cloud"
+while read -r row; do
+	ok "with the row ${row%% |*}" grep -qxF "| $row |" "$page"
+done <<'ROWS'
+Switchover: sum of the pauses | 1.00 s | - | 20.00 s | - | -
+Switchover: sum of the pauses / earlier version | at most 0.1 x | 0.05 x | 0.20 x **missed** | - | -
+Northbound crash: first new flow / one change | at most 2 x | 1.50 x | - | - | -
+Northbound crash: first new flow / Raft | at most 1 x | 1.12 x **missed** | - | - | -
+A replica's memory: after / before a switchover | at most 1.1 x | 1.05 x | - | - | -
+Feeder: CPU time per port, largest / smallest cloud | at most 1 x | 0.90 x | - | - | -
+Feeder: throughput with / without it | at least 0.9 x | - | - | 0.80 x **missed** | -
+Empty databases, ovsdb-server crash: pause / longest of the earlier version | at most 1 x | 0.80 x | - | - | -
+Switchover: connections lost | 0 | 200
+ROWS
 
 reset_tree
 printf 'idle seconds\t45\n' >>"$work/run/facts.tsv"

@@ -1,0 +1,154 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The tables of the benchmark with a cloud, for scale_report and performance.
+
+Any subset of the systems, events and sizes may have been run.  Every ratio compares medians of the same run.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+
+from charts import EVENTS as EMPTY_EVENTS
+from mode_tables import MISSING, cell, measured_table
+from samples import Samples
+
+SYSTEMS = {"ours": "Asynchronous", "strict": "Strict", "earlier": "Earlier version", "stock": "Stock agent",
+           "raft-5s": "Raft"}
+SITES = {"large-site": "Behind relays", "large-site-direct": "Direct connections"}
+EVENTS = {"cloud_switchover": "Switchover", "cloud_crash": "Northbound crash", "cloud_poweroff": "Host loss"}
+LOADS = {"": "", "_stream": ", with new ports"}
+METRICS = {"pause_longest_ms": "longest pause of Southbound", "pause_sum_ms": "sum of the pauses",
+           "flow_ms": "first new flow", "first_in_sync_ms": "first replica in sync",
+           "all_in_sync_ms": "all replicas in sync"}
+FOOTPRINT = {"replica_memory_before_kib": "A replica's memory before a switchover",
+             "replica_memory_after_kib": "A replica's memory after it",
+             "replica_files_before_kib": "A replica's files before a switchover",
+             "replica_files_after_kib": "A replica's files after it",
+             "feeder_peak_kib": "Peak memory of the largest feeder",
+             "feeder_cpu_ms": "CPU time of all feeders in a switchover",
+             "command_ms": "Duration of `ovnha switchover`"}
+FEEDER_LIMIT_KIB = 64_000_000 / 1024
+
+
+def sizes(samples: Samples, systems: dict[str, str]) -> list[int]:
+    return sorted({int(event.partition("-")[2]) for system, event, metric in samples.rounds
+                   if system in systems and metric == "change_ms"})
+
+
+def results_table(samples: Samples, ports: int) -> str:
+    def row(label: str, event: str, metric: str) -> list[str]:
+        cells = (cell(samples, system, f"{event}-{ports}", metric) for system in SYSTEMS)
+        return [label, *("-" if text == MISSING else text for text in cells)]
+
+    rows = [row("Southbound file", "start", "sb_file_kib"), row("One change", "start", "change_ms"),
+            *(row(f"{name}{note}: {what}", event + load, metric) for load, note in LOADS.items()
+              for event, name in EVENTS.items() for metric, what in METRICS.items()),
+            *(row(label, "cloud_switchover", metric) for metric, label in FOOTPRINT.items())]
+    return measured_table([f"{ports:,} ports", *SYSTEMS.values()], [one for one in rows if set(one[1:]) != {"-"}])
+
+
+def chassis_table(samples: Samples, ports: int) -> str:
+    def row(label: str, event: str, metric: str) -> list[str]:
+        return [label, *(cell(samples, system, f"{event}-{ports}", metric) for system in SITES)]
+
+    metrics = {"chassis_lost": "connections lost", "chassis_pause_median_ms": "time without updates, median client",
+               "chassis_pause_longest_ms": "time without updates, last client",
+               "pause_sum_ms": "sum of the pauses of Southbound", "flow_ms": "first new flow",
+               "first_in_sync_ms": "first replica in sync"}
+    return measured_table([f"{ports:,} ports", *SITES.values()], [
+        row("Clients", "cloud_chassis", "clients"),
+        row("All clients connect at once: until the last is served", "cloud_chassis", "served_last_ms"),
+        *(row(f"{name}: {what}", event, metric) for event, name in EVENTS.items()
+          if any(samples.values(system, f"{event}-{ports}", "flow_ms") for system in SITES)
+          for metric, what in metrics.items())])
+
+
+# --- targets ----------------------------------------------------------------------------------
+
+def quotient(value: float | None, reference: float | None) -> float | None:
+    return None if value is None or not reference else value / reference
+
+
+class Column:
+    """The ratios of one system under one load, at the largest size."""
+
+    def __init__(self, samples: Samples, system: str, load: str) -> None:
+        self.samples, self.system, self.load = samples, system, load
+        self.sizes = sizes(samples, SYSTEMS) or [0]
+
+    def value(self, event: str, metric: str, system: str = "", size: int = -1) -> float | None:
+        return self.samples.median(system or self.system, f"{event}{self.load}-{self.sizes[size]}", metric)
+
+    def against(self, baseline: str, event: str, metric: str) -> float | None:
+        return quotient(self.value(event, metric), self.value(event, metric, baseline))
+
+    def in_changes(self, event: str, metric: str) -> float | None:
+        return quotient(self.value(event, metric),
+                        self.samples.median(self.system, f"start-{self.sizes[-1]}", "change_ms"))
+
+    def growth(self, what: str) -> float | None:
+        return quotient(*(self.value("cloud_switchover", f"replica_{what}_{when}_kib") for when in ("after", "before")))
+
+    def feeder_memory(self) -> float | None:
+        return quotient(self.value("cloud_switchover", "feeder_peak_kib"), FEEDER_LIMIT_KIB)
+
+    def feeder_cost_per_port(self) -> float | None:
+        if len(self.sizes) < 2:
+            return None
+        return quotient(*(quotient(self.value("cloud_switchover", "feeder_cpu_ms", size=size), self.sizes[size])
+                          for size in (-1, 0)))
+
+    def feeder_throughput(self) -> float | None:
+        return None if self.load else quotient(*(self.samples.median(f"{self.system}-{resync}", "throughput-16",
+                                                                     "rate_tps") for resync in ("incremental", "full")))
+
+    def empty(self, event: str) -> float | None:
+        return None if self.load else quotient(self.samples.median(self.system, event, "outage_ms"),
+                                               max(self.samples.values("earlier", event, "outage_ms"), default=None))
+
+
+def target_rows(columns: list[Column]) -> Iterator[list[str]]:
+    def row(label: str, bound: float, ratio: Callable[[Column], float | None], at_least: bool = False) -> list[str]:
+        def judge(value: float | None) -> str:
+            if value is None:
+                return "-"
+            return f"{value:.2f} x" + ("" if (value >= bound if at_least else value <= bound) else " **missed**")
+
+        return [label, f"at {'least' if at_least else 'most'} {bound:g} x", *(judge(ratio(one)) for one in columns)]
+
+    yield row("Switchover: sum of the pauses / earlier version", 0.1,
+              lambda one: one.against("earlier", "cloud_switchover", "pause_sum_ms"))
+    for event, name in EVENTS.items():
+        if event != "cloud_poweroff":
+            yield row(f"{name}: first new flow / one change", 2, lambda one: one.in_changes(event, "flow_ms"))
+        yield row(f"{name}: first new flow / Raft", 1, lambda one: one.against("raft-5s", event, "flow_ms"))
+        for metric, bound in (("first_in_sync_ms", 1), ("all_in_sync_ms", 2)):
+            yield row(f"{name}: {METRICS[metric]} / one change", bound, lambda one: one.in_changes(event, metric))
+    for what in ("memory", "files"):
+        yield row(f"A replica's {what}: after / before a switchover", 1.1, lambda one: one.growth(what))
+    yield row("Feeder: peak memory / 64 MB", 1, Column.feeder_memory)
+    yield row("Feeder: CPU time per port, largest / smallest cloud", 1, Column.feeder_cost_per_port)
+    yield row("Feeder: throughput with / without it", 0.9, Column.feeder_throughput, at_least=True)
+    for event in ("kill", "standby", "role", "poweroff"):
+        yield row(f"Empty databases, {EMPTY_EVENTS[event]}: pause / longest of the earlier version", 1,
+                  lambda one: one.empty(event))
+
+
+def targets_table(samples: Samples) -> str:
+    columns = [Column(samples, system, load) for system in ("ours", "strict") for load in LOADS]
+    rows = [row for row in target_rows(columns) if set(row[2:]) != {"-"}]
+    ports = columns[0].sizes[-1]
+    return measured_table([f"Ratio at {ports:,} ports" if ports else "Ratio", "Target",
+                           *(SYSTEMS[one.system] + LOADS[one.load] for one in columns)], rows)
+
+
+def for_each_size(samples: Samples, make: Callable[[Samples, int], str], systems: dict[str, str]) -> str:
+    return "\n\n".join(make(samples, ports) for ports in sizes(samples, systems)) or "Not measured."
+
+
+def cloud_tables(samples: Samples) -> dict[str, str]:
+    return {"cloud": for_each_size(samples, results_table, SYSTEMS), "targets": targets_table(samples)}
+
+
+def chassis_tables(samples: Samples) -> dict[str, str]:
+    return {"chassis": for_each_size(samples, chassis_table, SITES)}

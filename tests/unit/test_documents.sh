@@ -24,13 +24,13 @@ commands_without_a_block() { # FILE: indented ones, which no test finds
 }
 
 is_followed() { # PAGE STEP
-	grep -rqE "follow(_until_well|_until_exit|_in_tree)? ${1%.md} $2( |\$)" tests/cluster tests/field tests/packaging
+	grep -rqE "follow(_until_well|_until_exit|_in_tree)? ${1%.md} $2( |\$)" tests/cluster tests/field tests/packaging tests/upgrade
 }
 
 # The steps that cluster tests run, but that no page has.  Those tests would find out only much later.
 missing_steps() {
 	local page step
-	grep -rhoE '^\s*follow(_until_well|_until_exit|_in_tree)? [a-z-]+ [a-z0-9-]+' tests/cluster tests/field tests/packaging |
+	grep -rhoE '^\s*follow(_until_well|_until_exit|_in_tree)? [a-z-]+ [a-z0-9-]+' tests/cluster tests/field tests/packaging tests/upgrade |
 		while read -r _ page step; do
 			[[ $(document_where "doc/$page.md" "$step") ]] || echo "$page: $step"
 		done

@@ -7,6 +7,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #define DAY (24 * 60 * 60)
 
@@ -15,11 +16,12 @@
  */
 
 /* ".123456" in milliseconds, and where it ends. */
-static const char *read_fraction(const char *text, struct ovnha_stamp *stamp)
+static const char *read_fraction(const char *text, const char *marks,
+                                 struct ovnha_stamp *stamp)
 {
     int scale = 100;
 
-    stamp->coarse = *text != '.';
+    stamp->coarse = !*text || !strchr(marks, *text);
     if (stamp->coarse) {
         return text;
     }
@@ -40,7 +42,7 @@ static const char *read_iso(const char *text, struct ovnha_stamp *stamp)
     if (!end) {
         return NULL;
     }
-    end = read_fraction(end, stamp);
+    end = read_fraction(end, ".", stamp);
     /* "Z", "+01:00", "+0100", or nothing; crm_resource puts a blank before it. */
     const char *zone = end + (end[0] == ' ' && end[1] && strchr("+-", end[1]));
     const char *behind =
@@ -70,7 +72,7 @@ static const char *read_classic(const char *text, time_t now, struct ovnha_stamp
         broken.tm_isdst = -1;
         at = mktime(&broken);
     }
-    end = read_fraction(end, stamp);
+    end = read_fraction(end, ".", stamp);
     stamp->at += (int64_t)at * 1000;
     return end;
 }
@@ -86,48 +88,171 @@ const char *ovnha_stamp_read(const char *text, time_t now, struct ovnha_stamp *s
  * Of people.
  */
 
-/* "90s", "10min", "2h", "7d": so long ago. */
-static bool read_ago(const char *text, time_t now, int64_t *at)
+static const char *skip_spaces(const char *text)
+{
+    return text + strspn(text, " ");
+}
+
+/* The seconds in the unit that `*text` begins with, which is skipped; 0 if there is none.
+ */
+static int64_t read_unit(const char **text)
 {
     static const struct {
-        const char *unit;
+        const char *names;
         int64_t seconds;
-    } units[] = {{"s", 1}, {"min", 60}, {"m", 60}, {"h", 3600}, {"d", 86400}};
-    char *end;
-    const long long number = strtoll(text, &end, 10);
+    } units[] = {{" s sec secs second seconds ", 1},
+                 {" m min mins minute minutes ", 60},
+                 {" h hr hrs hour hours ", 3600},
+                 {" d day days ", 86400}};
+    char word[16];
+    size_t length = 0;
 
-    for (size_t i = 0; isdigit((unsigned char)*text) && i < 5; i++) {
-        if (strcmp(end, units[i].unit) == 0 && number <= INT_MAX) {
-            *at = ((int64_t)now - number * units[i].seconds) * 1000;
-            return true;
+    while (isalpha((unsigned char)(*text)[length]) && length < 10) {
+        length++;
+    }
+    snprintf(word, sizeof word, " %.*s ", (int)length, *text);
+    *text += length;
+    for (size_t i = 0; i < sizeof units / sizeof units[0]; i++) {
+        if (strcasestr(units[i].names, word)) {
+            return units[i].seconds;
         }
     }
-    return false;
+    return 0;
+}
+
+/* "90s", "20 min ago", "1h 30min". */
+static bool read_ago(const char *text, time_t now, int64_t *at)
+{
+    int64_t seconds = 0;
+
+    do {
+        char *end;
+        const long long number = strtoll(text, &end, 10);
+        const bool is_number = isdigit((unsigned char)*text) && number <= INT_MAX;
+
+        text = skip_spaces(end);
+        const int64_t unit = read_unit(&text);
+
+        if (!is_number || unit == 0 || seconds > INT_MAX) {
+            return false;
+        }
+        seconds += number * unit;
+        text = skip_spaces(text);
+    } while (*text && strcasecmp(text, "ago") != 0);
+    *at = ((int64_t)now - seconds) * 1000;
+    return true;
+}
+
+struct zone {
+    bool is_given;
+    long offset; /* seconds east of UTC */
+};
+
+/* All of `text`: nothing, "Z", "UTC", "+01:00", or the local zone's current name. */
+static bool read_zone(const char *text, time_t now, struct zone *zone)
+{
+    struct tm broken;
+
+    localtime_r(&now, &broken);
+    *zone = (struct zone){.is_given = *text != '\0'};
+    if (!*text || strcasecmp(text, "Z") == 0 || strcasecmp(text, "UTC") == 0) {
+        return true;
+    }
+    const char *end = strcasecmp(text, broken.tm_zone) == 0 ? ""
+                      : strchr("+-", *text) ? strptime(text, "%z", &broken)
+                                            : NULL;
+
+    zone->offset = broken.tm_gmtoff;
+    return end && !*end;
+}
+
+/* The date `days` after the current one. */
+static void set_day(time_t now, const struct zone *zone, int days, struct tm *broken)
+{
+    struct tm today;
+    time_t shifted = now + zone->offset;
+
+    if (zone->is_given) {
+        gmtime_r(&shifted, &today);
+    } else {
+        localtime_r(&now, &today);
+    }
+    today.tm_mday += days;
+    (void)timegm(&today);
+    broken->tm_year = today.tm_year;
+    broken->tm_mon = today.tm_mon;
+    broken->tm_mday = today.tm_mday;
+}
+
+/* False for February 30, and for a time that daylight saving time skips. */
+static bool to_epoch(const struct tm *given, const struct zone *zone, time_t *at)
+{
+    struct tm broken = *given;
+
+    broken.tm_isdst = -1;
+    *at = zone->is_given ? timegm(&broken) - zone->offset : mktime(&broken);
+    return broken.tm_mday == given->tm_mday &&
+           (broken.tm_hour == given->tm_hour || given->tm_hour == 0);
+}
+
+static const struct time_format {
+    const char *format;
+    enum { DATED, TODAY, YESTERDAY, NEAREST } day;
+} time_formats[] = {
+    {"%Y-%m-%d %H:%M:%S", DATED},
+    {"%Y-%m-%dT%H:%M:%S", DATED},
+    {"%Y-%m-%d %H:%M", DATED},
+    {"%Y-%m-%dT%H:%M", DATED},
+    {"%Y-%m-%d", DATED},
+    {"%Y%m%dT%H%M%S", DATED},
+    {"%H:%M:%S", NEAREST},
+    {"%H:%M", NEAREST},
+    {"today %H:%M:%S", TODAY},
+    {"today %H:%M", TODAY},
+    {"yesterday %H:%M:%S", YESTERDAY},
+    {"yesterday %H:%M", YESTERDAY},
+};
+
+static bool read_as(const struct time_format *format, const char *text, time_t now,
+                    int64_t *at)
+{
+    struct tm broken = {0};
+    struct ovnha_stamp fraction = {0};
+    struct zone zone;
+    time_t seconds;
+    const char *end = strptime(text, format->format, &broken);
+
+    if (end && strchr(format->format, 'S')) {
+        end = read_fraction(end, ".,", &fraction);
+    }
+    if (!end || !read_zone(skip_spaces(end), now, &zone)) {
+        return false;
+    }
+    if (format->day != DATED) {
+        set_day(now, &zone, format->day == YESTERDAY ? -1 : 0, &broken);
+    }
+    bool is_valid = to_epoch(&broken, &zone, &seconds);
+
+    if (format->day == NEAREST && seconds > now + DAY / 2) {
+        set_day(now, &zone, -1, &broken);
+        is_valid = to_epoch(&broken, &zone, &seconds);
+    }
+    *at = (int64_t)seconds * 1000 + fraction.at;
+    return is_valid;
 }
 
 bool ovnha_stamp_read_since(const char *text, time_t now, int64_t *at)
 {
-    static const char *const formats[] = {"%Y-%m-%d %H:%M:%S", "%Y-%m-%dT%H:%M:%S",
-                                          "%Y-%m-%d %H:%M",    "%Y-%m-%d",
-                                          "%H:%M:%S",          "%H:%M"};
-
-    if (read_ago(text, now, at)) {
+    if (strcasecmp(text, "now") == 0) {
+        *at = (int64_t)now * 1000 + 999;
         return true;
     }
-    for (size_t i = 0; i < sizeof formats / sizeof formats[0]; i++) {
-        struct tm broken;
-
-        localtime_r(&now, &broken);
-        broken.tm_sec = broken.tm_min = 0;
-        broken.tm_hour = formats[i][1] == 'Y' ? 0 : broken.tm_hour;
-        broken.tm_isdst = -1;
-        const char *end = strptime(text, formats[i], &broken);
-        if (end && !*end) {
-            *at = (int64_t)mktime(&broken) * 1000;
+    for (size_t i = 0; i < sizeof time_formats / sizeof time_formats[0]; i++) {
+        if (read_as(&time_formats[i], text, now, at)) {
             return true;
         }
     }
-    return false;
+    return read_ago(text, now, at);
 }
 
 /*
@@ -150,4 +275,47 @@ void ovnha_stamp_local(int64_t at, char text[OVNHA_STAMP_SIZE])
 
     localtime_r(&seconds, &broken);
     strftime(text, OVNHA_STAMP_SIZE, "%Y-%m-%d %H:%M:%S", &broken);
+}
+
+/* The parts of a local time. */
+struct parts {
+    char date[16], clock[16], fraction[8], offset[32], zone[16];
+};
+
+static struct parts split(int64_t at)
+{
+    const time_t seconds = (time_t)(at / 1000);
+    struct parts parts = {.fraction = ""};
+    struct tm broken;
+
+    localtime_r(&seconds, &broken);
+    const int minutes = abs((int)broken.tm_gmtoff / 60);
+
+    strftime(parts.date, sizeof parts.date, "%Y-%m-%d", &broken);
+    strftime(parts.clock, sizeof parts.clock, "%H:%M:%S", &broken);
+    strftime(parts.zone, sizeof parts.zone, "%Z", &broken);
+    if (at % 1000 > 0) {
+        snprintf(parts.fraction, sizeof parts.fraction, ".%03d", (int)(at % 1000));
+    }
+    snprintf(parts.offset, sizeof parts.offset, "%c%02d:%02d",
+             broken.tm_gmtoff < 0 ? '-' : '+', minutes / 60, minutes % 60);
+    return parts;
+}
+
+const char *ovnha_stamp_zoned(int64_t at, char text[OVNHA_STAMP_ZONED_SIZE])
+{
+    const struct parts p = split(at);
+
+    snprintf(text, OVNHA_STAMP_ZONED_SIZE, "%s %s%s %s (%s)", p.date, p.clock, p.fraction,
+             p.zone, p.offset);
+    return text;
+}
+
+const char *ovnha_stamp_iso(int64_t at, char text[OVNHA_STAMP_ZONED_SIZE])
+{
+    const struct parts p = split(at);
+
+    snprintf(text, OVNHA_STAMP_ZONED_SIZE, "%sT%s%s%s", p.date, p.clock, p.fraction,
+             p.offset);
+    return text;
 }

@@ -20,8 +20,14 @@ struct ovnha_stamp {
  * is none. */
 const char *ovnha_stamp_read(const char *text, time_t now, struct ovnha_stamp *stamp);
 
-/* What a person says, all of the text: "2h" (or s, min, m, d: so long before `now`),
- * "09:30" of this day, "2026-01-31", "2026-01-31 09:30"; seconds may follow. */
+/* Parses all of `text` as a time that a user has typed:
+ *
+ *   - a duration before `now`: "2h", "20 min ago", "1h 30min"; or "now";
+ *   - a time of day: "09:30", "yesterday 09:30:15".  Without a day it is today's, unless
+ *     that is more than 12 hours ahead;
+ *   - ISO 8601: "2026-01-31", "2026-01-31 09:30", "2026-01-31T09:30:15.250+01:00".
+ *
+ * A zone may follow a date or a time of day. */
 bool ovnha_stamp_read_since(const char *text, time_t now, int64_t *at);
 
 /* "2026-11-21 16:58:40Z", as Pacemaker's rules have it, and the same in local time. */
@@ -29,5 +35,13 @@ bool ovnha_stamp_read_since(const char *text, time_t now, int64_t *at);
 
 void ovnha_stamp_utc(int64_t at, char text[OVNHA_STAMP_SIZE]);
 void ovnha_stamp_local(int64_t at, char text[OVNHA_STAMP_SIZE]);
+
+/* Local time with its zone, and with milliseconds unless they are 0:
+ * "2026-11-21 17:58:40 CET (+01:00)" and "2026-11-21T17:58:40.120+01:00".  Both return
+ * `text`. */
+#define OVNHA_STAMP_ZONED_SIZE 96
+
+const char *ovnha_stamp_zoned(int64_t at, char text[OVNHA_STAMP_ZONED_SIZE]);
+const char *ovnha_stamp_iso(int64_t at, char text[OVNHA_STAMP_ZONED_SIZE]);
 
 #endif

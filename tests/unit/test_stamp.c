@@ -79,9 +79,26 @@ static void test_of_people(void **state)
         {"2026-11-21 17:30", 1800},
         {"2026-11-20 18:00:01", 86399},
         {"2026-11-20T18:00:01", 86399},
+        {"20 min ago", 1200},
+        {"1 Hour ago", 3600},
+        {"1h 30min", 5400},
+        {"2 days", 2 * 86400},
+        {"2026-11-21T17:30", 1800},
+        {"2026-11-21T16:30Z", 1800},
+        {"2026-11-21T11:30:00-05:00", 1800},
+        {"2026-11-21 22:00:00 +0530", 1800},
+        {"20261121T163000Z", 1800},
+        {"16:30 UTC", 1800},
+        {"17:30 CET", 1800},
+        {"01:30+09:00", 1800},
+        {"23:30+09:00", 9000}, /* it is 02:00 of the next day there */
+        {"19:00", -3600},
+        {"today 03:00", 15 * 3600},
+        {"yesterday 18:00", 86400},
     };
-    static const char *const none[] = {"",    "noon",        "2",          "2w",
-                                       "-2h", "9999999999d", "17:30 or so"};
+    static const char *const none[] = {
+        "",      "noon",  "2",          "2w",        "-2h",    "9999999999d", "17:30 or so",
+        "ago",   "2 ago", "2026-02-30", "17:30 EST", "17:30+", "25:00",       "2h ago 3h"};
     int64_t at;
 
     (void)state;
@@ -96,6 +113,22 @@ static void test_of_people(void **state)
             fail_msg("'%s' is one", none[i]);
         }
     }
+}
+
+static void test_with_zone(void **state)
+{
+    char text[OVNHA_STAMP_ZONED_SIZE];
+    int64_t at;
+
+    (void)state;
+    assert_string_equal(ovnha_stamp_zoned(NOW * 1000LL, text),
+                        "2026-11-21 18:00:00 CET (+01:00)");
+    assert_string_equal(ovnha_stamp_iso(NOW * 1000LL + 40, text),
+                        "2026-11-21T18:00:00.040+01:00");
+    assert_true(ovnha_stamp_read_since(text, 0, &at));
+    assert_int_equal(at, NOW * 1000LL + 40);
+    assert_true(ovnha_stamp_read_since("2026-11-21T17:00:00,123456789+00:00", 0, &at));
+    assert_int_equal(at, NOW * 1000LL + 123);
 }
 
 /* What is written to a rule is read from it. */
@@ -121,6 +154,7 @@ int main(void)
         cmocka_unit_test(test_of_logs_and_rules),
         cmocka_unit_test(test_none),
         cmocka_unit_test(test_of_people),
+        cmocka_unit_test(test_with_zone),
         cmocka_unit_test(test_ours),
     };
 

@@ -43,13 +43,10 @@ int ovnha_cli_backup(const struct ovnha_cli *cli)
         return EXIT_CRITICAL;
     }
     umask(077);
-    enum ovnha_result result = OVNHA_OK;
+    enum ovnha_result result =
+        cli->to ? ovnha_cli_saved_given_place(&site, cli->to, path, &err)
+                : ovnha_cli_saved_place(&site, "", path, &err);
 
-    if (!cli->to) {
-        result = ovnha_cli_saved_place(&site, "", path, &err);
-    } else if (!ovnha_text_copy(path, sizeof path, cli->to)) {
-        result = ovnha_fail(&err, OVNHA_ERR_INVALID, "the path is too long: %s", cli->to);
-    }
     if (result == OVNHA_OK) {
         result = ovnha_cli_save(&site, path, &err);
     }

@@ -18,7 +18,7 @@
 #include "cli/base/progress.h"
 #include "libovnha/ovsdb/row_stream.h"
 
-#define MANIFEST   "manifest.json"
+#define MANIFEST   OVNHA_CLI_MANIFEST
 #define FORMAT     1
 #define CLIENT_SEC "--timeout=900"
 #define YEAR_10000 253402300800 /* seconds since the epoch */
@@ -303,24 +303,19 @@ enum ovnha_result ovnha_cli_save(const struct ovnha_cli_site *site, const char *
     return sync_path(parent, err);
 }
 
-enum ovnha_result ovnha_cli_saved_place(const struct ovnha_cli_site *site,
-                                        const char *prefix,
-                                        char path[OVNHA_CLI_PATH_SIZE],
-                                        struct ovnha_err *err)
+static enum ovnha_result name_in(const struct ovnha_cli_site *site, const char *parent,
+                                 const char *prefix, char path[OVNHA_CLI_PATH_SIZE],
+                                 struct ovnha_err *err)
 {
     const time_t now = time(NULL);
     char when[32], again[16] = "";
     struct tm tm;
     int n = 1;
 
-    if (mkdir(site->backups, 0700) != 0 && errno != EEXIST) {
-        return ovnha_fail_errno(err, errno, "cannot create the directory %s",
-                                site->backups);
-    }
     strftime(when, sizeof when, "%Y%m%dT%H%M%SZ", gmtime_r(&now, &tm));
     do {
         if (snprintf(path, OVNHA_CLI_PATH_SIZE, "%s/%s%s-generation-%llu%s",
-                     site->backups, prefix, when,
+                     parent, prefix, when,
                      (unsigned long long)site->view.cluster.record.generation.counter,
                      again) >= OVNHA_CLI_PATH_SIZE) {
             return ovnha_fail(err, OVNHA_ERR_INVALID, "the path is too long: %.200s...",
@@ -328,6 +323,47 @@ enum ovnha_result ovnha_cli_saved_place(const struct ovnha_cli_site *site,
         }
         snprintf(again, sizeof again, "-%d", ++n);
     } while (access(path, F_OK) == 0);
+    return OVNHA_OK;
+}
+
+enum ovnha_result ovnha_cli_saved_place(const struct ovnha_cli_site *site,
+                                        const char *prefix,
+                                        char path[OVNHA_CLI_PATH_SIZE],
+                                        struct ovnha_err *err)
+{
+    if (mkdir(site->backups, 0700) != 0 && errno != EEXIST) {
+        return ovnha_fail_errno(err, errno, "cannot create the directory %s",
+                                site->backups);
+    }
+    return name_in(site, site->backups, prefix, path, err);
+}
+
+bool ovnha_cli_is_backup(const char *directory)
+{
+    char path[FILE_PATH_SIZE];
+
+    snprintf(path, sizeof path, "%s/" MANIFEST, directory);
+    return access(path, F_OK) == 0;
+}
+
+enum ovnha_result ovnha_cli_saved_given_place(const struct ovnha_cli_site *site,
+                                              const char *given,
+                                              char path[OVNHA_CLI_PATH_SIZE],
+                                              struct ovnha_err *err)
+{
+    char bare[OVNHA_CLI_PATH_SIZE];
+    size_t length = strlen(given);
+
+    if (!ovnha_text_copy(bare, sizeof bare, given)) {
+        return ovnha_fail(err, OVNHA_ERR_INVALID, "the path is too long: %s", given);
+    }
+    while (length > 0 && bare[length - 1] == '/') {
+        bare[--length] = '\0';
+    }
+    if (given[length] == '/' && access(given, F_OK) == 0 && !ovnha_cli_is_backup(bare)) {
+        return name_in(site, bare, "", path, err);
+    }
+    memcpy(path, bare, length + 1);
     return OVNHA_OK;
 }
 

@@ -12,6 +12,11 @@
  * Each file is one transaction's view of its database; NB and SB are two databases, and
  * two views of about the same time. */
 
+#define OVNHA_CLI_MANIFEST "manifest.json"
+
+/* Whether `directory` has a manifest. */
+bool ovnha_cli_is_backup(const char *directory);
+
 /* Take one of this node's copy, at `directory`, which must not be there yet: whole and
  * on disk, or not at all. */
 enum ovnha_result ovnha_cli_save(const struct ovnha_cli_site *site, const char *directory,
@@ -22,6 +27,13 @@ enum ovnha_result ovnha_cli_saved_place(const struct ovnha_cli_site *site,
                                         const char *prefix,
                                         char path[OVNHA_CLI_PATH_SIZE],
                                         struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* The place of one that a user has asked for at `given`.  With a final slash, an existing
+ * directory that is not a backup gets the backup inside, under the usual name. */
+enum ovnha_result ovnha_cli_saved_given_place(const struct ovnha_cli_site *site,
+                                              const char *given,
+                                              char path[OVNHA_CLI_PATH_SIZE],
+                                              struct ovnha_err *err) OVNHA_MUST_USE;
 
 /* The manifest of the copy at `directory`, when its files are as it says. */
 enum ovnha_result ovnha_cli_saved_read(const char *directory, json_t **manifest,

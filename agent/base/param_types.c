@@ -40,6 +40,9 @@ static const struct {
     [OVNHA_PARAM_DURATION] =
         {.expects = "an integer with the unit ms, s (the default), min or h, from 0 to "
                     "1h, such as 5s"},
+    [OVNHA_PARAM_PERIOD] =
+        {.expects = "an integer with the unit s (the default), min or h, from 0 to 168h, "
+                    "such as 24h"},
     [OVNHA_PARAM_REMOTES] =
         {.expects = "tcp:ADDRESS:PORT or ssl:ADDRESS:PORT, separated by commas"},
     [OVNHA_PARAM_ANY_REMOTES] =
@@ -224,10 +227,11 @@ static const char *parse_databases(const char *text, unsigned *databases)
     return wrong || *databases ? wrong : "names no database";
 }
 
-#define DURATION_MAX_MS 3600000
+#define HOUR_MS 3600000
+#define WEEK_MS (168 * HOUR_MS)
 
 /* A parameter has only the plain form: digits, followed directly by a unit. */
-static const char *parse_duration(const char *text, int *ms)
+static const char *parse_duration(const char *text, int max_ms, int *ms)
 {
     const size_t digits = strspn(text, "0123456789");
     char one[16];
@@ -238,8 +242,8 @@ static const char *parse_duration(const char *text, int *ms)
     }
     const long long duration = ovnha_parse_duration(text);
 
-    if (duration < 0 || duration > DURATION_MAX_MS) {
-        return "is longer than an hour";
+    if (duration < 0 || duration > max_ms) {
+        return max_ms == HOUR_MS ? "is longer than an hour" : "is longer than a week";
     }
     *ms = (int)duration;
     return NULL;
@@ -291,7 +295,9 @@ const char *ovnha_param_parse_value(enum ovnha_param_type type, const char *text
         *(unsigned *)value = 0;
         return *text ? parse_databases(text, value) : NULL;
     case OVNHA_PARAM_DURATION:
-        return parse_duration(text, value);
+        return parse_duration(text, HOUR_MS, value);
+    case OVNHA_PARAM_PERIOD:
+        return parse_duration(text, WEEK_MS, value);
     case OVNHA_PARAM_USER:
         return ovnha_option_parse_user(text, value);
     case OVNHA_PARAM_LOG_LEVELS:

@@ -7,6 +7,7 @@
 #include "active_writer.h"
 
 #include <errno.h>
+#include <limits.h>
 #include <poll.h>
 #include <signal.h>
 #include <stdio.h>
@@ -18,14 +19,28 @@
 #include <ovnha/database.h>
 #include <ovnha/ovsdb.h>
 #include <ovnha/text.h>
+#include <ovnha/unixctl.h>
 
+#include "agent/loop/child.h"
 #include "cli/base/container.h"
 #include "cli/base/container_exec.h"
+#include "cli/base/progress.h"
 #include "libovnha/rules/connections.h"
+#include "scratch.h"
 
 #define ARGUMENTS_MAX 16
 #define CONNECT_MS    60000
 #define RETRY_MS      50
+#define ASK_MS        10000
+#define APPLY_MS      900000
+
+struct ovnha_active_writer {
+    char method[PATH_MAX]; /* "unix:" or "tcp:" */
+    const char *resource;
+    pid_t container; /* in which the local server and the relay run, or 0 */
+    struct ovnha_child relay;
+    struct ovnha_cli_scratch scratch; /* for the relay's socket */
+};
 
 struct command {
     pid_t container;
@@ -75,10 +90,10 @@ static enum ovnha_result add_tls_options(struct command *command, const char *co
     }
     return command->n > n
                ? OVNHA_OK
-               : ovnha_fail(err, OVNHA_ERR_MISSING,
-                            "cannot find the TLS files of the server at %s: run the "
-                            "script that 'ovnha salvage NAME' prints instead",
-                            control);
+               : ovnha_fail(
+                     err, OVNHA_ERR_MISSING,
+                     "cannot find the TLS files of the server at %s: run this command on the active node, or run the script that 'ovnha salvage NAME' prints",
+                     control);
 }
 
 static void run_relay(int fd, void *aux)
@@ -212,11 +227,10 @@ static enum ovnha_result find_listener(const struct ovnha_aside_place *place,
         ovnha_text_copy(method, OVNHA_METHOD_SIZE, source); /* not a server of ours */
     } else if (result == OVNHA_OK &&
                !pick_listener(rows, database->client_port, source, method)) {
-        result =
-            ovnha_fail(err, OVNHA_ERR_MISSING,
-                       "%s has no listener that accepts unrestricted writes: print a "
-                       "script with 'ovnha salvage NAME' and run it on the active node",
-                       database->schema);
+        result = ovnha_fail(
+            err, OVNHA_ERR_MISSING,
+            "%s has no listener that accepts unrestricted writes: on the active node, run this command or the script that 'ovnha salvage NAME' prints",
+            database->schema);
     }
     ovnha_ovsdb_close(db);
     json_decref(query);
@@ -224,11 +238,12 @@ static enum ovnha_result find_listener(const struct ovnha_aside_place *place,
     return result;
 }
 
-enum ovnha_result ovnha_active_writer_open(struct ovnha_active_writer *writer,
-                                           const char *resource,
-                                           const struct ovnha_aside_place *place,
-                                           const struct ovnha_sync_status *status,
-                                           ovnha_msec deadline, struct ovnha_err *err)
+/* Close the writer whatever the result. */
+static enum ovnha_result open_writer(struct ovnha_active_writer *writer,
+                                     const char *resource,
+                                     const struct ovnha_aside_place *place,
+                                     const struct ovnha_sync_status *status,
+                                     ovnha_msec deadline, struct ovnha_err *err)
 {
     char listener[OVNHA_METHOD_SIZE];
     const char *method = place->socket;
@@ -253,7 +268,7 @@ enum ovnha_result ovnha_active_writer_open(struct ovnha_active_writer *writer,
     return OVNHA_OK;
 }
 
-void ovnha_active_writer_close(struct ovnha_active_writer *writer)
+static void close_writer(struct ovnha_active_writer *writer)
 {
     if (writer->relay.pid > 0) {
         kill(writer->relay.pid, SIGKILL);
@@ -261,4 +276,54 @@ void ovnha_active_writer_close(struct ovnha_active_writer *writer)
     }
     ovnha_child_release(&writer->relay);
     ovnha_cli_scratch_close(&writer->scratch);
+}
+
+/* A server that replicates from no node may hold outdated content. */
+enum ovnha_result ovnha_active_writer_check(const struct ovnha_aside_place *place,
+                                            struct ovnha_sync_status *status,
+                                            struct ovnha_err *err)
+{
+    const struct ovnha_unixctl_command command = {.method = "ovsdb-server/sync-status"};
+    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), ASK_MS);
+    struct ovnha_unixctl *ctl;
+    char *reply = NULL;
+    enum ovnha_result result = ovnha_unixctl_open(place->control, deadline, &ctl, err);
+
+    if (result == OVNHA_OK) {
+        result = ovnha_unixctl_run(ctl, &command, 1, &reply, deadline, err);
+        ovnha_unixctl_close(ctl);
+    }
+    if (result == OVNHA_OK) {
+        result = ovnha_sync_status_parse(reply, status, err);
+    }
+    free(reply);
+    if (result == OVNHA_OK && status->state != OVNHA_SYNC_ACTIVE &&
+        status->link != OVNHA_LINK_REPLICATING) {
+        result =
+            ovnha_fail(err, OVNHA_ERR_REFUSED,
+                       "the local server is neither active nor replicating, so there "
+                       "is nothing to compare with: see 'ovnha status'");
+    }
+    return result;
+}
+
+enum ovnha_result ovnha_active_writer_apply(const char *resource,
+                                            const struct ovnha_aside_place *place,
+                                            const struct ovnha_sync_status *status,
+                                            struct salvage *changes, const char *comment,
+                                            struct ovnha_err *err)
+{
+    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), APPLY_MS);
+    struct ovnha_active_writer writer;
+
+    ovnha_activity_step("Sending changes to the active server: %zu",
+                        ovnha_salvage_summary(changes)->to_apply);
+    enum ovnha_result result =
+        open_writer(&writer, resource, place, status, deadline, err);
+
+    if (result == OVNHA_OK) {
+        result = ovnha_salvage_apply(changes, writer.method, comment, deadline, err);
+    }
+    close_writer(&writer);
+    return result;
 }

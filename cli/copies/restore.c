@@ -8,7 +8,6 @@
 
 #include "cli/base/common.h"
 
-#include <errno.h>
 #include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -26,6 +25,7 @@
 #include "cli/base/progress.h"
 #include "cli/base/stamp.h"
 #include "libovnha/rules/replace_stream.h"
+#include "backup_source.h"
 #include "restore_file.h"
 #include "saved.h"
 #include "scratch.h"
@@ -49,7 +49,8 @@ struct part {
 
 struct job {
     struct ovnha_cli_site site;
-    const char *source;
+    struct ovnha_backup_source found;
+    const char *source; /* its path */
     json_t *manifest; /* NULL: a single file */
     char before[OVNHA_CLI_PATH_SIZE];
     size_t n_parts;
@@ -158,11 +159,7 @@ static enum ovnha_result find_server(struct job *job, struct part *part,
     enum ovnha_result result =
         ask_tool(job, "db-name", part->for_tool, NULL, &name, err);
 
-    for (size_t i = 0; result == OVNHA_OK && i < job->site.n_servers; i++) {
-        if (strcmp(job->site.server[i].database->schema, name) == 0) {
-            part->server = &job->site.server[i];
-        }
-    }
+    part->server = result == OVNHA_OK ? ovnha_cli_site_server(&job->site, name) : NULL;
     if (result == OVNHA_OK && !part->server) {
         result =
             ovnha_fail(err, OVNHA_ERR_INVALID,
@@ -209,8 +206,10 @@ static enum ovnha_result add_part(struct job *job, const char *directory,
     }
     struct part *part = &job->part[job->n_parts++];
 
-    snprintf(part->file, sizeof part->file, "%s%s%s", directory, directory[0] ? "/" : "",
-             file);
+    if (snprintf(part->file, sizeof part->file, "%s%s%s", directory,
+                 directory[0] ? "/" : "", file) >= (int)sizeof part->file) {
+        return ovnha_fail(err, OVNHA_ERR_INVALID, "the path is too long: %s", directory);
+    }
     ovnha_activity_step("Checking %s", file);
     enum ovnha_result result = prepare_file(job, part, err);
     json_t *schema = NULL;
@@ -234,16 +233,16 @@ static enum ovnha_result add_part(struct job *job, const char *directory,
     return result;
 }
 
-static enum ovnha_result load(struct job *job, struct ovnha_err *err)
+static enum ovnha_result load(struct job *job, const char *given, struct ovnha_err *err)
 {
-    struct stat st;
     json_t *entry;
     size_t i;
 
-    if (stat(job->source, &st) != 0) {
-        return ovnha_fail_errno(err, errno, "cannot access %s", job->source);
+    if (ovnha_backup_source_find(given, "restore", &job->found, err) != OVNHA_OK) {
+        return OVNHA_ERR_INVALID;
     }
-    if (!S_ISDIR(st.st_mode)) {
+    job->source = job->found.path;
+    if (!job->found.is_directory) {
         return add_part(job, "", job->source, err);
     }
     enum ovnha_result result = ovnha_cli_saved_read(job->source, &job->manifest, err);
@@ -472,7 +471,6 @@ int ovnha_cli_restore(const struct ovnha_cli *cli)
                         "database file\n");
     } else if (ovnha_cli_look(cli, &job->site)) {
         code = EXIT_CRITICAL;
-        job->source = cli->operand[0];
         umask(077);
         if (!job->site.view.serving) {
             fprintf(stderr,
@@ -481,7 +479,8 @@ int ovnha_cli_restore(const struct ovnha_cli *cli)
                     job->site.view.cluster.record.active[0]
                         ? job->site.view.cluster.record.active
                         : "the active node");
-        } else if (load(job, &err) != OVNHA_OK || save_present(job, &err) != OVNHA_OK) {
+        } else if (load(job, cli->operand[0], &err) != OVNHA_OK ||
+                   save_present(job, &err) != OVNHA_OK) {
             ovnha_activity_hide();
             fprintf(stderr, "ovnha: not done: %s\n", err.text);
         } else {

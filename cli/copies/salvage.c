@@ -6,7 +6,7 @@
  *   ovnha salvage --apply NAME...  preview the changes; send them with --yes
  *   ovnha salvage --done NAME...   mark them as reviewed
  *
- * It needs neither the daemon nor Pacemaker. */
+ * It needs neither the daemon nor Pacemaker, unless NAME is the path of a backup. */
 
 #include "cli/base/common.h"
 
@@ -15,6 +15,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <time.h>
+#include <unistd.h>
 
 #include <jansson.h>
 
@@ -23,6 +24,7 @@
 
 #include "cli/base/progress.h"
 #include "libovnha/copies/previous.h"
+#include "salvage_backup.h"
 #include "salvage_places.h"
 #include "salvage_show.h"
 
@@ -183,7 +185,8 @@ static int for_names(const struct ovnha_cli *cli, const char *resource,
         while (n < list->n && strcmp(list->entry[n].name, cli->operand[i]) != 0) {
             n++;
         }
-        if (n == list->n) {
+        if (n == list->n && !strchr(cli->operand[i], '/') &&
+            access(cli->operand[i], F_OK) != 0) {
             fprintf(stderr,
                     "ovnha: there is no preserved database '%s' on this node: 'ovnha "
                     "salvage' lists the names\n",
@@ -191,8 +194,10 @@ static int for_names(const struct ovnha_cli *cli, const char *resource,
             return EXIT_UNKNOWN;
         }
         const int own =
-            cli->done ? done(store, &list->entry[n])
-                      : ovnha_cli_salvage_show(cli, resource, store, &list->entry[n]);
+            n == list->n ? ovnha_cli_salvage_backup(cli, cli->operand[i])
+            : cli->done  ? done(store, &list->entry[n])
+                         : ovnha_cli_salvage_show(cli, resource, store, &list->entry[n],
+                                                  false);
 
         code = own > code ? own : code;
     }

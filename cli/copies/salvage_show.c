@@ -6,16 +6,12 @@
 #include <poll.h>
 #include <stdlib.h>
 
-#include <ovnha/unixctl.h>
-
 #include "active_writer.h"
 #include "cli/base/container.h"
 #include "cli/base/progress.h"
 #include "libovnha/copies/salvage_plan.h"
 
 #define COMPARE_MS 900000
-#define APPLY_MS   900000
-#define ASK_MS     10000
 
 /* After a concurrent change, or while the local replica lags, compare again. */
 #define ROUNDS_MAX 5
@@ -29,34 +25,6 @@ struct job {
     struct ovnha_sync_status status; /* of the local server */
     struct salvage *plan;
 };
-
-/* A server that replicates from no node may still hold the preserved content. */
-static enum ovnha_result check_server(struct job *job, struct ovnha_err *err)
-{
-    const struct ovnha_unixctl_command command = {.method = "ovsdb-server/sync-status"};
-    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), ASK_MS);
-    struct ovnha_unixctl *ctl;
-    char *reply = NULL;
-    enum ovnha_result result =
-        ovnha_unixctl_open(job->place->control, deadline, &ctl, err);
-
-    if (result == OVNHA_OK) {
-        result = ovnha_unixctl_run(ctl, &command, 1, &reply, deadline, err);
-        ovnha_unixctl_close(ctl);
-    }
-    if (result == OVNHA_OK) {
-        result = ovnha_sync_status_parse(reply, &job->status, err);
-    }
-    free(reply);
-    if (result == OVNHA_OK && job->status.state != OVNHA_SYNC_ACTIVE &&
-        job->status.link != OVNHA_LINK_REPLICATING) {
-        result =
-            ovnha_fail(err, OVNHA_ERR_REFUSED,
-                       "the local server is neither active nor replicating, so there "
-                       "is nothing to compare with: see 'ovnha status'");
-    }
-    return result;
-}
 
 static enum ovnha_result compare(struct job *job, struct ovnha_err *err)
 {
@@ -73,7 +41,7 @@ static enum ovnha_result compare(struct job *job, struct ovnha_err *err)
     }
     ovnha_activity_step("Comparing %s with the current database",
                         job->request.entry->name);
-    enum ovnha_result result = check_server(job, err);
+    enum ovnha_result result = ovnha_active_writer_check(job->place, &job->status, err);
 
     job->request.deadline = ovnha_deadline_after(ovnha_now(), COMPARE_MS);
     return result ? result : ovnha_salvage_plan(&job->request, &job->plan, err);
@@ -90,7 +58,7 @@ static void remember(const struct job *job)
 {
     struct ovnha_err err;
 
-    if (ovnha_salvage_summary(job->plan)->inserts > 0 &&
+    if (!job->request.is_backup && ovnha_salvage_summary(job->plan)->inserts > 0 &&
         ovnha_salvage_remember(job->plan, &err) != OVNHA_OK) {
         ovnha_activity_hide();
         fprintf(stderr, "ovnha: warning: %s\n", err.text);
@@ -99,19 +67,11 @@ static void remember(const struct job *job)
 
 static enum ovnha_result send_changes(struct job *job, struct ovnha_err *err)
 {
-    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), APPLY_MS);
-    struct ovnha_active_writer writer;
+    char comment[OVNHA_ASIDE_NAME_SIZE + 16];
 
-    ovnha_activity_step("Sending changes to the active server: %zu",
-                        ovnha_salvage_summary(job->plan)->to_apply);
-    enum ovnha_result result = ovnha_active_writer_open(
-        &writer, job->resource, job->place, &job->status, deadline, err);
-
-    if (result == OVNHA_OK) {
-        result = ovnha_salvage_apply(job->plan, writer.method, deadline, err);
-    }
-    ovnha_active_writer_close(&writer);
-    return result;
+    snprintf(comment, sizeof comment, "ovnha salvage %s", job->request.entry->name);
+    return ovnha_active_writer_apply(job->resource, job->place, &job->status, job->plan,
+                                     comment, err);
 }
 
 static void note_applied(const struct job *job)
@@ -148,7 +108,7 @@ static enum ovnha_result apply(struct job *job, struct ovnha_err *err)
         remember(job);
         enum ovnha_result result = send_changes(job, err);
 
-        if (result == OVNHA_OK) {
+        if (result == OVNHA_OK && !job->request.is_backup) {
             note_applied(job);
         }
         if (result != OVNHA_ERR_CONFLICT || round == ROUNDS_MAX) {
@@ -179,17 +139,8 @@ static void print_json(const struct job *job, json_t *more)
     json_decref(more);
 }
 
-static void print_summary(const struct job *job, const char *prefix)
+static void print_doubts(const struct ovnha_salvage_summary *summary, const char *prefix)
 {
-    const struct ovnha_salvage_summary *summary = ovnha_salvage_summary(job->plan);
-
-    printf("%s%s: lost inserts: %zu, updates: %zu, deletions: %zu; conflicts: %zu\n",
-           prefix, job->request.entry->name, summary->inserts, summary->updates,
-           summary->deletions, summary->conflicts);
-    if (ovnha_database_find(job->place->db)->client_tables[0] && !job->cli->all) {
-        printf("%sTables that OVN daemons maintain are omitted; --all includes them.\n",
-               prefix);
-    }
     if (!summary->base_known) {
         printf("%sThe file was compacted or resynced, so the point of divergence is "
                "unknown.\n",
@@ -204,6 +155,26 @@ static void print_summary(const struct job *job, const char *prefix)
         printf("%sRows or values that exist only on the active node: %zu. They are left\n"
                "%sunchanged, but a lost deletion among them cannot be ruled out.\n",
                prefix, summary->undecided, prefix);
+    }
+}
+
+static void print_summary(const struct job *job, const char *prefix)
+{
+    const struct ovnha_salvage_summary *summary = ovnha_salvage_summary(job->plan);
+
+    printf("%s%s: lost inserts: %zu, updates: %zu, deletions: %zu; conflicts: %zu\n",
+           prefix, job->request.entry->name, summary->inserts, summary->updates,
+           summary->deletions, summary->conflicts);
+    if (ovnha_database_find(job->place->db)->client_tables[0] && !job->cli->all) {
+        printf("%sTables that OVN daemons maintain are omitted; --all includes them.\n",
+               prefix);
+    }
+    if (job->request.is_backup) {
+        printf("%sEvery row that was deleted since the backup counts as lost. Newer rows "
+               "stay.\n",
+               prefix);
+    } else {
+        print_doubts(summary, prefix);
     }
     if (summary->skipped > 0 && !job->cli->force) {
         printf("%sConflicts are skipped; --force applies those that can be applied.\n",
@@ -304,7 +275,7 @@ static int run(struct job *job)
 
 int ovnha_cli_salvage_show(const struct ovnha_cli *cli, const char *resource,
                            const struct ovnha_aside_store *store,
-                           const struct ovnha_aside_entry *entry)
+                           const struct ovnha_aside_entry *entry, bool is_backup)
 {
     struct job job = {.cli = cli,
                       .resource = resource,
@@ -313,7 +284,8 @@ int ovnha_cli_salvage_show(const struct ovnha_cli *cli, const char *resource,
                                   .all = cli->all,
                                   .apply = cli->apply,
                                   .force = cli->force,
-                                  .confirmed = cli->yes},
+                                  .confirmed = cli->yes,
+                                  .is_backup = is_backup},
                       .place = ovnha_aside_store_place(store, entry->mark.db)};
     const int code = run(&job);
 

@@ -8,6 +8,6 @@
  * Returns an exit code. */
 int ovnha_cli_salvage_show(const struct ovnha_cli *cli, const char *resource,
                            const struct ovnha_aside_store *store,
-                           const struct ovnha_aside_entry *entry);
+                           const struct ovnha_aside_entry *entry, bool is_backup);
 
 #endif

@@ -2,8 +2,10 @@
 /* What this node's helper says of its servers. */
 #include "site.h"
 
+#include <limits.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include <ovnha/candidacy.h>
 #include <ovnha/text.h>
@@ -91,6 +93,49 @@ bool ovnha_cli_look(const struct ovnha_cli *cli, struct ovnha_cli_site *site)
     json_decref(status);
     free(reply);
     return ok;
+}
+
+const struct ovnha_cli_server *ovnha_cli_site_server(const struct ovnha_cli_site *site,
+                                                     const char *schema)
+{
+    for (size_t i = 0; i < site->n_servers; i++) {
+        if (strcmp(site->server[i].database->schema, schema) == 0) {
+            return &site->server[i];
+        }
+    }
+    return NULL;
+}
+
+/* The agent links to the database directory, as the container sees it. */
+static void find_file(const struct ovnha_cli_site *site, const char *basename,
+                      char file[OVNHA_ASIDE_DIR_SIZE])
+{
+    char link[OVNHA_PATH_SIZE], directory[OVNHA_PATH_SIZE] = "";
+    char path[OVNHA_PATH_SIZE + NAME_MAX], local[PATH_MAX] = "";
+
+    ovnha_state_sibling(site->backups, OVNHA_STATE_DATABASES, link);
+    if (readlink(link, directory, sizeof directory - 1) > 0) {
+        snprintf(path, sizeof path, "%s/%s.db", directory, basename);
+        ovnha_cli_container_path(site->container, path, local);
+    }
+    ovnha_text_copy(file, OVNHA_ASIDE_DIR_SIZE, local);
+}
+
+/* The control socket is beside the default socket. */
+void ovnha_cli_site_place(const struct ovnha_cli_site *site,
+                          const struct ovnha_cli_server *server,
+                          struct ovnha_aside_place *place)
+{
+    const char *method = server->local_default_socket;
+    const char *socket = method + strcspn(method, "/"), *suffix = strrchr(socket, '.');
+    char control[OVNHA_CLI_PATH_SIZE + 8];
+
+    ovnha_text_copy(place->db, sizeof place->db, server->database->name);
+    ovnha_text_copy(place->socket, sizeof place->socket, method);
+    snprintf(control, sizeof control, "%.*s.ctl", suffix ? (int)(suffix - socket) : 0,
+             socket);
+    ovnha_text_copy(place->control, sizeof place->control, control);
+    find_file(site, server->database->basename, place->file);
 }
 
 enum ovnha_result ovnha_cli_check_still_in_sync(const struct ovnha_cli_site *site,

@@ -33,6 +33,15 @@ struct ovnha_cli_site {
 /* False, and said why, when that is not known.  The site is zeroed before. */
 bool ovnha_cli_look(const struct ovnha_cli *cli, struct ovnha_cli_site *site);
 
+/* The server of the database named `schema`, or NULL. */
+const struct ovnha_cli_server *ovnha_cli_site_server(const struct ovnha_cli_site *site,
+                                                     const char *schema);
+
+/* Where this process finds that server.  `place->file` is "" if it is not known. */
+void ovnha_cli_site_place(const struct ovnha_cli_site *site,
+                          const struct ovnha_cli_server *server,
+                          struct ovnha_aside_place *place);
+
 /* Asks the daemon again, and fails if this node is now an out-of-sync replica.  A replica
  * empties its databases when it resynchronizes, so what was read meanwhile is suspect. */
 enum ovnha_result ovnha_cli_check_still_in_sync(const struct ovnha_cli_site *site,

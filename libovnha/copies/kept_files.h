@@ -30,6 +30,10 @@ enum ovnha_kept_store {
 #define OVNHA_KEPT_BEFORE_START ".ovnha-before"
 #define OVNHA_KEPT_FOREIGN      ".ovnha-foreign"
 
+/* The start of the name of a hard link that retains a database's file beyond a
+ * compaction; a format for the name of the database. */
+#define OVNHA_KEPT_PIN_PREFIX "ovnha-previous.%s."
+
 #define OVNHA_KEPT_TIME_FORMAT "%Y%m%dT%H%M%SZ"
 
 struct ovnha_kept_file {

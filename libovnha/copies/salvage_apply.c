@@ -87,10 +87,11 @@ static void add_guard(struct transaction *t, const struct salvage_change *first)
 static void add_insert(struct transaction *t, const struct salvage_row *row)
 {
     json_t *cells = salvage_saved_cells(t->s, row);
+    json_t *values = salvage_row_value(row->table, cells, true);
 
-    add(t,
-        json_pack("{s:s,s:s,s:s,s:o}", "op", "insert", "table", row->table->name, "uuid",
-                  row->uuid, "row", salvage_row_value(row->table, cells, true)));
+    json_object_update(values, row->allocated); /* ignores NULL */
+    add(t, json_pack("{s:s,s:s,s:s,s:o}", "op", "insert", "table", row->table->name,
+                     "uuid", row->uuid, "row", values));
     json_decref(cells);
 }
 
@@ -162,7 +163,7 @@ static bool applies_any(const struct salvage_change *first)
     return false;
 }
 
-static void add_changes(struct transaction *t)
+static void add_changes(struct transaction *t, const char *comment)
 {
     /* Matches no row.  It makes a relay forward the transaction, instead of evaluating
      * the guards against its own replica first. */
@@ -180,8 +181,7 @@ static void add_changes(struct transaction *t)
             add(t, on_row("delete", c->row));
         }
     }
-    add(t, json_pack("{s:s,s:s+}", "op", "comment", "comment", "ovnha salvage ",
-                     t->s->request->entry->name));
+    add(t, json_pack("{s:s,s:s}", "op", "comment", "comment", comment));
     add(t, json_pack("{s:s,s:b}", "op", "commit", "durable", 1));
 }
 
@@ -194,7 +194,8 @@ static bool is_concurrent_change(const char *message)
 }
 
 enum ovnha_result ovnha_salvage_apply(struct salvage *s, const char *method,
-                                      ovnha_msec deadline, struct ovnha_err *err)
+                                      const char *comment, ovnha_msec deadline,
+                                      struct ovnha_err *err)
 {
     const struct ovnha_row_visitor visitor = {.row = NULL};
     struct transaction t = {.s = s};
@@ -203,7 +204,7 @@ enum ovnha_result ovnha_salvage_apply(struct salvage *s, const char *method,
     if (result != OVNHA_OK) {
         return result;
     }
-    add_changes(&t);
+    add_changes(&t, comment);
     result = s->out_of_memory
                  ? ovnha_fail(err, OVNHA_ERR_SYSTEM, "out of memory")
                  : ovnha_row_stream_transact_spool(method, s->database->schema, t.spool,

@@ -36,6 +36,51 @@ struct salvage_row *salvage_add_row(struct salvage *s, struct salvage_table *tab
     return row;
 }
 
+enum ovnha_result salvage_logged_row(struct salvage *s, struct salvage_table *table,
+                                     const char *uuid, struct salvage_row **row,
+                                     struct ovnha_err *err)
+{
+    *row = salvage_row(s, uuid);
+    *row = *row ? *row : salvage_add_row(s, table, uuid);
+    if (*row && (*row)->table != table) {
+        return ovnha_fail(err, OVNHA_ERR_PROTOCOL,
+                          "invalid database file: row UUID %s is used in both table %s "
+                          "and table %s",
+                          uuid, table->name, (*row)->table->name);
+    }
+    return *row ? OVNHA_OK : ovnha_fail(err, OVNHA_ERR_SYSTEM, "out of memory");
+}
+
+bool salvage_add_fragment(struct salvage *s, struct salvage_row *row, json_t *values,
+                          const struct salvage_fragment *kind)
+{
+    char *text = values ? json_dumps(values, JSON_COMPACT) : strdup("");
+    const size_t size = text ? strlen(text) + 1 : 0;
+    struct salvage_fragment *fragment =
+        text ? salvage_alloc(s, sizeof *fragment + size) : NULL;
+
+    if (fragment) {
+        fragment->time = kind->time;
+        fragment->is_diff = kind->is_diff;
+        fragment->is_insert = kind->is_insert;
+        memcpy(fragment->text, text, size);
+        *(row->last ? &row->last->next : &row->first) = fragment;
+        row->last = fragment;
+    }
+    free(text);
+    s->out_of_memory |= !fragment;
+    return fragment != NULL;
+}
+
+void salvage_drop_fragments(struct salvage_row *row)
+{
+    for (struct salvage_fragment *f = row->first, *next; f; f = next) {
+        next = f->next;
+        free(f);
+    }
+    row->first = row->last = NULL;
+}
+
 struct salvage_row *salvage_present(struct salvage_row *row)
 {
     return !row->on_server && row->twin ? row->twin : row;

@@ -10,9 +10,9 @@ struct sides {
     json_t *saved, *now, *history;
 };
 
-static struct salvage_change *add_change(struct salvage *s, struct salvage_row *row,
-                                         enum salvage_kind kind,
-                                         enum salvage_conflict conflict)
+struct salvage_change *salvage_add_change(struct salvage *s, struct salvage_row *row,
+                                          enum salvage_kind kind,
+                                          enum salvage_conflict conflict)
 {
     struct salvage_change *change = salvage_alloc(s, sizeof *change);
 
@@ -113,13 +113,14 @@ static void find_insert(struct salvage *s, struct salvage_row *row)
         is_uncertain(s, time) &&
         (s->request->all ||
          (time == s->bounds.visible && s->records[time].kind != SALVAGE_ATOMIC));
-    const bool uncertain = is_uncertain(s, time) && (!unverified || s->request->apply);
+    const bool uncertain = is_uncertain(s, time) && !s->request->is_backup &&
+                           (!unverified || s->request->apply);
     struct salvage_change *change =
-        add_change(s, row, SALVAGE_INSERT,
-                   !row->table->known      ? SALVAGE_NO_SCHEMA
-                   : uncertain             ? SALVAGE_UNCERTAIN
-                   : loses_columns(s, row) ? SALVAGE_PARTIAL
-                                           : SALVAGE_NO_CONFLICT);
+        salvage_add_change(s, row, SALVAGE_INSERT,
+                           !row->table->known      ? SALVAGE_NO_SCHEMA
+                           : uncertain             ? SALVAGE_UNCERTAIN
+                           : loses_columns(s, row) ? SALVAGE_PARTIAL
+                                                   : SALVAGE_NO_CONFLICT);
 
     if (change) {
         change->unverified = unverified;
@@ -164,10 +165,10 @@ static void find_deletion(struct salvage *s, struct salvage_row *row)
     const bool changed =
         has_new_value(s, &sides, sides.now) || has_new_value(s, &sides, sides.saved);
 
-    add_change(s, row, SALVAGE_DELETE,
-               is_uncertain(s, row->died) ? SALVAGE_UNCERTAIN
-               : changed                  ? SALVAGE_CHANGED
-                                          : SALVAGE_NO_CONFLICT);
+    salvage_add_change(s, row, SALVAGE_DELETE,
+                       is_uncertain(s, row->died) ? SALVAGE_UNCERTAIN
+                       : changed                  ? SALVAGE_CHANGED
+                                                  : SALVAGE_NO_CONFLICT);
     free_sides(&sides);
 }
 
@@ -259,9 +260,9 @@ static bool is_generated(const struct salvage *s, const struct salvage_change *c
                OVNHA_OWNER_EITHER;
 }
 
-static void add_update(struct salvage *s, const struct salvage_change *c)
+void salvage_add_update(struct salvage *s, const struct salvage_change *c)
 {
-    struct salvage_change *change = add_change(
+    struct salvage_change *change = salvage_add_change(
         s, c->row, SALVAGE_UPDATE, c->column->known ? c->conflict : SALVAGE_NO_SCHEMA);
 
     if (change) {
@@ -293,7 +294,7 @@ static void compare_cell(struct salvage *s, const struct sides *sides,
         is_generated(s, &c, key) || !is_cell_listed(s, c.row, column, c.saved)) {
         s->out_of_memory |= json_array_append_new(later, json_string_nocheck(key)) != 0;
     } else {
-        add_update(s, &c);
+        salvage_add_update(s, &c);
     }
 }
 
@@ -318,7 +319,7 @@ static void replace_whole(struct salvage *s, const struct sides *sides,
         whole.conflict = whole.row->twin ? SALVAGE_RECREATED : SALVAGE_CHANGED;
         whole.saved = cell(sides->saved, whole.column, json_string_value(key));
         whole.now = cell(sides->now, whole.column, json_string_value(key));
-        add_update(s, &whole);
+        salvage_add_update(s, &whole);
     }
     for (struct salvage_change *c = first; c; c = c->next) {
         c->conflict = whole.conflict;

@@ -19,6 +19,7 @@ struct edge {
 struct graph {
     struct salvage *s;
     struct edge *edges;
+    bool may_orphan; /* some row has a `dropper` */
 };
 
 static void add_edge(struct graph *g, struct salvage_change *from,
@@ -36,6 +37,11 @@ static void add_edge(struct graph *g, struct salvage_change *from,
 static void flag(struct salvage_change *change, enum salvage_conflict conflict)
 {
     change->conflict = conflict > change->conflict ? conflict : change->conflict;
+}
+
+static bool must_skip(const struct salvage *s, const struct salvage_change *change)
+{
+    return change->conflict > (s->request->force ? SALVAGE_PARTIAL : SALVAGE_NO_CONFLICT);
 }
 
 /*
@@ -57,6 +63,11 @@ static void add_reference(struct graph *g, struct salvage_change *change,
                                    : HOLDS);
     } else if (!target || !target->on_server) {
         flag(change, dispensable ? SALVAGE_NO_CONFLICT : SALVAGE_TARGET_GONE);
+    } else if (salvage_row_change(target, SALVAGE_DELETE)) {
+        flag(target->change, column->is_weak ? SALVAGE_CHANGED : SALVAGE_IN_USE);
+        if (!column->is_weak) {
+            target->adopter = change;
+        }
     } else if (!column->is_weak && !target->table->is_root) {
         target->adopter = change;
         if (target->twin) {
@@ -86,6 +97,11 @@ static void drop_reference(struct graph *g, struct salvage_change *change,
     } else if (is_child && target->adopter) {
         add_edge(g, change, target->adopter, NEEDS);
         add_edge(g, target->adopter, change, NEEDS);
+    } else if (is_child && g->s->is_undo && change->row->on_server &&
+               !target->is_daemons) {
+        target->dropper = change;
+        target->n_dropped++;
+        g->may_orphan = true;
     }
 }
 
@@ -108,6 +124,9 @@ static void check_server_reference(void *aux, struct salvage_row *row,
 {
     struct salvage_change *deletion = salvage_row_change(target, SALVAGE_DELETE);
 
+    if (target && !column->is_weak) {
+        target->n_holders++;
+    }
     if (salvage_row_change(row, SALVAGE_DELETE)) {
         drop_reference(aux, row->change, column, target);
     }
@@ -144,11 +163,18 @@ static void check_references(struct graph *g)
             drop_reference(g, c, c->column, c->from);
         }
     }
-    for (struct salvage_row *row = s->rows; row && deletes; row = row->next) {
+    for (struct salvage_row *row = s->rows; row && (deletes || g->may_orphan);
+         row = row->next) {
         json_t *cells = salvage_server_cells(s, row);
 
         salvage_visit_references(s, row, cells, check_server_reference, g);
         json_decref(cells);
+    }
+    /* A later change has removed the row's other parents. */
+    for (struct salvage_row *row = s->rows; row && g->may_orphan; row = row->next) {
+        if (row->dropper && row->n_dropped >= row->n_holders) {
+            flag(row->dropper, SALVAGE_CHANGED);
+        }
     }
 }
 
@@ -172,58 +198,122 @@ static bool changes_key(const struct salvage_change *change, json_t *index)
     return false;
 }
 
+struct index {
+    const struct salvage_table *table;
+    json_t *columns;
+    /* The schema allows duplicates, but clients look rows up by this column. */
+    bool is_name;
+};
+
 /* `change` gives a row the key that `holder` has on the server. */
 static void require_key(struct graph *g, struct salvage_change *change,
-                        struct salvage_row *holder, json_t *index)
+                        struct salvage_row *holder, const struct index *index)
 {
     for (struct salvage_change *c = holder->change; c && c->row == holder; c = c->next) {
-        if (changes_key(c, index)) {
+        if (changes_key(c, index->columns)) {
             add_edge(g, change, c, NEEDS);
             return;
         }
     }
-    flag(change, SALVAGE_DUPLICATE);
+    flag(change, index->is_name ? SALVAGE_RECREATED : SALVAGE_DUPLICATE);
 }
 
-static void read_keys(struct salvage *s, const struct salvage_table *table, json_t *index,
+static bool has_name(const struct salvage_table *table, json_t *cells)
+{
+    json_t *name = salvage_name(table, cells);
+
+    json_decref(name);
+    return name != NULL;
+}
+
+/* A name counts only in a new row: older rows may have shared it all along. */
+static void read_keys(struct salvage *s, const struct index *index,
                       struct salvage_keys *keys)
 {
     for (struct salvage_row *row = s->rows; row; row = row->next) {
-        if (row->table == table && row->on_server) {
+        if (row->table == index->table && row->on_server &&
+            (!index->is_name || row->born)) {
             json_t *cells = salvage_server_cells(s, row);
 
-            salvage_keys_add(s, keys, salvage_hash(table, index, cells), row);
+            if (!index->is_name || has_name(row->table, cells)) {
+                salvage_keys_add(s, keys, salvage_hash(row->table, index->columns, cells),
+                                 row);
+            }
             json_decref(cells);
         }
     }
     salvage_keys_sort(keys);
 }
 
-static void check_index(struct graph *g, const struct salvage_table *table, json_t *index)
+/* Rows that had a key at different times cannot all get it back. */
+static void check_claims(struct salvage_keys *claims, const struct index *index)
 {
-    struct salvage_keys keys = {.n = 0};
+    salvage_keys_sort(claims);
+    for (size_t i = 1; i < claims->n; i++) {
+        struct salvage_row *row = claims->entries[i].row;
+
+        for (struct salvage_change *c = row->change;
+             c && c->row == row && claims->entries[i].key == claims->entries[i - 1].key;
+             c = c->next) {
+            if (changes_key(c, index->columns)) {
+                flag(c, SALVAGE_DUPLICATE);
+            }
+        }
+    }
+}
+
+static void check_index(struct graph *g, const struct index *index)
+{
+    struct salvage_keys keys = {.n = 0}, claims = {.n = 0};
+    const struct salvage_row *claimant = NULL;
     bool keys_known = false;
 
     for (struct salvage_change *c = g->s->changes; c; c = c->next) {
-        if (c->row->table != table || c->kind == SALVAGE_DELETE ||
-            !changes_key(c, index)) {
+        if (c->row->table != index->table || c->kind == SALVAGE_DELETE ||
+            !changes_key(c, index->columns)) {
             continue;
         }
         if (!keys_known) {
-            read_keys(g->s, table, index, &keys);
+            read_keys(g->s, index, &keys);
             keys_known = true;
         }
         json_t *cells = salvage_saved_cells(g->s, c->row);
-        const uint64_t key = salvage_hash(table, index, cells);
+        const uint64_t key = salvage_hash(index->table, index->columns, cells);
         const size_t i = salvage_keys_find(&keys, key);
 
         if (i < keys.n && keys.entries[i].key == key &&
             keys.entries[i].row != salvage_present(c->row)) {
             require_key(g, c, keys.entries[i].row, index);
         }
+        if (c->row != claimant && g->s->is_undo && !index->is_name &&
+            !must_skip(g->s, c)) {
+            salvage_keys_add(g->s, &claims, key, c->row);
+            claimant = c->row;
+        }
         json_decref(cells);
     }
+    check_claims(&claims, index);
+    free(claims.entries);
     free(keys.entries);
+}
+
+/* Salvage finds recreated rows before it compares them (salvage_twins.c). */
+static void check_indexes(struct graph *g, const struct salvage_table *table)
+{
+    struct index index = {.table = table};
+    size_t i;
+
+    json_array_foreach(table->indexes, i, index.columns)
+    {
+        check_index(g, &index);
+    }
+    if (g->s->is_undo && table->is_root && !table->indexes &&
+        salvage_column(table, "name")) {
+        index.columns = json_pack("[s]", "name");
+        index.is_name = true;
+        check_index(g, &index);
+        json_decref(index.columns);
+    }
 }
 
 /*
@@ -297,19 +387,13 @@ static void find_groups(struct graph *g)
 void salvage_resolve(struct salvage *s)
 {
     struct graph g = {.s = s};
-    json_t *index;
-    size_t i;
 
     check_references(&g);
     for (const struct salvage_table *t = s->tables; t < s->tables + s->n_tables; t++) {
-        json_array_foreach(t->indexes, i, index)
-        {
-            check_index(&g, t, index);
-        }
+        check_indexes(&g, t);
     }
     for (struct salvage_change *c = s->changes; c; c = c->next) {
-        c->skipped =
-            c->conflict > (s->request->force ? SALVAGE_PARTIAL : SALVAGE_NO_CONFLICT);
+        c->skipped = must_skip(s, c);
     }
     while (propagate(&g)) {
     }

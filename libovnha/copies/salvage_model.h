@@ -16,7 +16,9 @@
  * The unit of comparison is the cell: a scalar, a set element or a map key.  The cells of
  * a row are {COLUMN: {KEY: ELEMENT}}, where ELEMENT is an atom or a pair (RFC 7047) and
  * KEY is "" for a scalar.  They are built for one row at a time, because a jansson tree
- * takes about 30 times the size of its text. */
+ * takes about 30 times the size of its text.
+ *
+ * undo_*.c find their changes in another way, and share the steps that follow. */
 #pragma GCC visibility push(hidden)
 
 #define SALVAGE_NEVER       UINT32_MAX
@@ -74,6 +76,10 @@ struct salvage_row {
     struct salvage_row *twin;   /* the same row, recreated with another UUID; mutual */
     struct salvage_row *parent; /* a row that refers to it strongly */
     struct salvage_change *change, *adopter; /* its first one; one that refers to it */
+    /* For an undo. */
+    struct salvage_change *dropper; /* one that removes a strong reference to it */
+    size_t n_holders, n_dropped;    /* strong references on the server; removed ones */
+    json_t *allocated;              /* {COLUMN: VALUE}: derived values to insert too */
     struct salvage_row *next;
 };
 
@@ -134,6 +140,7 @@ struct salvage {
     bool out_of_memory;
     bool comparing; /* the request's deadline applies */
     bool timed_out;
+    bool is_undo;
 
     json_t *file_schema, *server_schema;
     size_t n_tables;
@@ -173,6 +180,16 @@ struct salvage_column *salvage_column(const struct salvage_table *table,
 struct salvage_row *salvage_row(const struct salvage *s, const char *uuid);
 struct salvage_row *salvage_add_row(struct salvage *s, struct salvage_table *table,
                                     const char *uuid);
+
+/* The row that a record mentions, which is added if it is new. */
+enum ovnha_result salvage_logged_row(struct salvage *s, struct salvage_table *table,
+                                     const char *uuid, struct salvage_row **row,
+                                     struct ovnha_err *err);
+
+/* Appends a fragment with the members of `kind`.  `values` is NULL for a deletion. */
+bool salvage_add_fragment(struct salvage *s, struct salvage_row *row, json_t *values,
+                          const struct salvage_fragment *kind);
+void salvage_drop_fragments(struct salvage_row *row);
 
 /* The row itself, or the one that stands for it on the server. */
 struct salvage_row *salvage_present(struct salvage_row *row);
@@ -229,6 +246,17 @@ void salvage_find_twins(struct salvage *s);
 void salvage_find_changes(struct salvage *s);
 void salvage_flag_applied(struct salvage *s);
 void salvage_resolve(struct salvage *s);
+void salvage_summarize(struct salvage *s);
+
+/* salvage_changes.c */
+
+/* Appends a change; NULL if out of memory. */
+struct salvage_change *salvage_add_change(struct salvage *s, struct salvage_row *row,
+                                          enum salvage_kind kind,
+                                          enum salvage_conflict conflict);
+
+/* Appends a copy of the update `c`. */
+void salvage_add_update(struct salvage *s, const struct salvage_change *c);
 
 /* salvage_history.c */
 
@@ -284,6 +312,9 @@ struct salvage_change *salvage_column_end(struct salvage_change *change);
 /* Whether an update only follows from the insertion or deletion of another row. */
 bool salvage_is_link(const struct salvage_change *change);
 bool salvage_is_unlink(const struct salvage_change *change);
+
+/* The name in a row's cells, or NULL; a new reference. */
+json_t *salvage_name(const struct salvage_table *table, json_t *cells);
 
 /* Prints a line for each change.  With a prefix, plain inserts are left out. */
 void salvage_describe(struct salvage *s, const char *prefix, FILE *out);

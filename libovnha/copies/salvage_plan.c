@@ -9,7 +9,7 @@
 
 #include "libovnha/ovsdb/private_socket.h"
 
-static void summarize(struct salvage *s)
+void salvage_summarize(struct salvage *s)
 {
     struct ovnha_salvage_summary *summary = &s->summary;
     const struct salvage_row *counted = NULL;
@@ -40,22 +40,35 @@ static bool is_base_known(const struct salvage *s)
             (!s->compacted || bounds->base > 0));
 }
 
-static void compare(struct salvage *s)
+/* The server has seen all of a backup, and may have changed any of it since. */
+static void find_bounds(struct salvage *s)
 {
-    s->comparing = true;
+    if (s->request->is_backup) {
+        s->bounds =
+            (struct salvage_bounds){.visible = s->n_records, .lost = SALVAGE_NEVER};
+        return;
+    }
     salvage_read_stored(s);
     if (s->stored_format != SALVAGE_LOST_FORMAT) {
         salvage_find_bounds(s);
     }
+}
+
+static void compare(struct salvage *s)
+{
+    s->comparing = true;
+    find_bounds(s);
     s->summary.base_known = is_base_known(s);
     if (s->request->all) {
         s->bounds.base = 0;
     }
     salvage_find_twins(s);
     salvage_find_changes(s);
-    salvage_flag_applied(s);
+    if (!s->request->is_backup) {
+        salvage_flag_applied(s);
+    }
     salvage_resolve(s);
-    summarize(s);
+    salvage_summarize(s);
     s->comparing = false;
 }
 
@@ -132,10 +145,8 @@ void ovnha_salvage_free(struct salvage *s)
     }
     for (struct salvage_row *row = s->rows, *next_row; row; row = next_row) {
         next_row = row->next;
-        for (struct salvage_fragment *f = row->first, *next; f; f = next) {
-            next = f->next;
-            free(f);
-        }
+        salvage_drop_fragments(row);
+        json_decref(row->allocated);
         free(row);
     }
     ovnha_row_store_free(s->server);

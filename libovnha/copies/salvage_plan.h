@@ -26,6 +26,9 @@ struct ovnha_salvage_request {
     /* Compare only with rows that a gate has released.  Otherwise, the changes of an
      * earlier run that no replica has confirmed would count as applied. */
     bool confirmed;
+    /* The file is a backup: nothing is stored beside it, and the rows that the server
+     * lacks are restored without `force`. */
+    bool is_backup;
     ovnha_msec deadline;
 };
 
@@ -78,7 +81,7 @@ enum ovnha_result ovnha_salvage_status(const struct salvage *plan,
 /* Applies the changes that are not skipped in one durable transaction on `method`.
  * OVNHA_ERR_CONFLICT if an affected row has changed since the comparison. */
 enum ovnha_result ovnha_salvage_apply(struct salvage *plan, const char *method,
-                                      ovnha_msec deadline,
+                                      const char *comment, ovnha_msec deadline,
                                       struct ovnha_err *err) OVNHA_MUST_USE;
 
 #endif

@@ -84,6 +84,9 @@ enum ovnha_result salvage_read_server(struct salvage *s, const char *socket,
     }
     json_t *operations = json_array();
 
+    if (!s->file_schema) {
+        s->file_schema = json_incref(s->server_schema);
+    }
     salvage_read_schemas(s);
     for (size_t i = 0; i < s->n_tables; i++) {
         if (s->tables[i].known) {
@@ -162,25 +165,6 @@ static void note_markers(struct reader *r, json_t *values)
  * The log.
  */
 
-static bool add_fragment(struct reader *r, struct salvage_row *row, json_t *values)
-{
-    char *text = values ? json_dumps(values, JSON_COMPACT) : strdup("");
-    const size_t size = text ? strlen(text) + 1 : 0;
-    struct salvage_fragment *fragment =
-        text ? salvage_alloc(r->s, sizeof *fragment + size) : NULL;
-
-    if (fragment) {
-        fragment->time = r->time;
-        fragment->is_diff = r->info.is_diff;
-        fragment->is_insert = values && !row->in_file;
-        memcpy(fragment->text, text, size);
-        *(row->last ? &row->last->next : &row->first) = fragment;
-        row->last = fragment;
-    }
-    free(text);
-    return fragment != NULL;
-}
-
 /* A shortcut for most rows of a snapshot, which then need not be expanded. */
 static bool is_on_server(const struct salvage *s, const struct salvage_row *row,
                          json_t *values)
@@ -210,16 +194,17 @@ static enum ovnha_result take_file_row(void *aux, const char *name, const char *
     if (!table) {
         return OVNHA_OK;
     }
-    struct salvage_row *row = salvage_row(r->s, uuid);
+    struct salvage_row *row;
+    const enum ovnha_result result = salvage_logged_row(r->s, table, uuid, &row, err);
 
-    row = row ? row : salvage_add_row(r->s, table, uuid);
-    if (row && row->table != table) {
-        return ovnha_fail(err, OVNHA_ERR_PROTOCOL,
-                          "invalid database file: row UUID %s is used in both table %s "
-                          "and table %s",
-                          uuid, name, row->table->name);
+    if (result != OVNHA_OK) {
+        return result;
     }
-    if (!row || !add_fragment(r, row, values)) {
+    const struct salvage_fragment kind = {.time = r->time,
+                                          .is_diff = r->info.is_diff,
+                                          .is_insert = values && !row->in_file};
+
+    if (!salvage_add_fragment(r->s, row, values, &kind)) {
         return no_memory(err);
     }
     row->is_equal = !row->born && values && row->on_server &&

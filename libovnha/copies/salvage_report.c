@@ -10,16 +10,21 @@
 
 static const struct {
     const char *code, *text;
+    const char *unrelated; /* replaces `text` if the cause is not a failover */
 } conflicts[] = {
     [SALVAGE_NO_CONFLICT] = {NULL, NULL},
-    [SALVAGE_CHANGED] = {"changed", "changed on the active node since the failover"},
+    [SALVAGE_CHANGED] = {"changed", "changed on the active node since the failover",
+                         "changed by a later transaction"},
     [SALVAGE_UNCERTAIN] = {"uncertain",
                            "may have been replicated and changed afterwards on the "
-                           "active node"},
-    [SALVAGE_RECREATED] = {"recreated", "the row was created again with other values"},
+                           "active node",
+                           "changed since the backup"},
+    [SALVAGE_RECREATED] = {"recreated", "the row was created again with other values",
+                           "a newer row has the same name"},
     [SALVAGE_PARTIAL] = {"partial", "the current schema lacks some of its columns"},
     [SALVAGE_NO_SCHEMA] = {"schema", "not in the current schema"},
-    [SALVAGE_ROW_GONE] = {"row-deleted", "the row was deleted since the failover"},
+    [SALVAGE_ROW_GONE] = {"row-deleted", "the row was deleted since the failover",
+                          "the row was deleted later"},
     [SALVAGE_TARGET_GONE] = {"target-deleted", "refers to a row that no longer exists"},
     [SALVAGE_IN_USE] = {"in-use", "another row now refers to it"},
     [SALVAGE_DUPLICATE] = {"duplicate", "another row now has the same name or key"},
@@ -232,16 +237,28 @@ static void describe_update(const struct salvage_change *change, FILE *out)
     }
 }
 
-/* The name of the row that `change` updates, or NULL; a new reference. */
+json_t *salvage_name(const struct salvage_table *table, json_t *cells)
+{
+    const struct salvage_column *name = salvage_column(table, "name");
+
+    return name && !salvage_is_default(name, cells) ? salvage_value(name, cells) : NULL;
+}
+
+/* The name of the row of `change`, or NULL; a new reference. */
 static json_t *row_name(struct salvage *s, const struct salvage_change *change)
 {
-    const struct salvage_column *name = salvage_column(change->row->table, "name");
-    json_t *cells = name ? salvage_saved_cells(s, change->row) : NULL;
-    json_t *value =
-        name && !salvage_is_default(name, cells) ? salvage_value(name, cells) : NULL;
+    json_t *cells = salvage_saved_cells(s, change->row);
+    json_t *name = salvage_name(change->row->table, cells);
 
     json_decref(cells);
-    return value;
+    return name;
+}
+
+static const char *explain(const struct salvage *s, enum salvage_conflict conflict)
+{
+    return (s->is_undo || s->request->is_backup) && conflicts[conflict].unrelated
+               ? conflicts[conflict].unrelated
+               : conflicts[conflict].text;
 }
 
 static void describe(struct salvage *s, const struct salvage_change *change, json_t *name,
@@ -253,11 +270,11 @@ static void describe(struct salvage *s, const struct salvage_change *change, jso
 
     fprintf(out, "%s %s %s ", verbs[change->kind], change->row->table->name,
             salvage_present(change->row)->uuid);
+    if (name) {
+        print_value(name, out);
+        putc(' ', out);
+    }
     if (change->kind == SALVAGE_UPDATE) {
-        if (name) {
-            print_value(name, out);
-            putc(' ', out);
-        }
         describe_update(change, out);
     } else {
         json_t *row = whole_row(s, change);
@@ -267,9 +284,9 @@ static void describe(struct salvage *s, const struct salvage_change *change, jso
     }
     if (change->conflict) {
         fprintf(out, " [CONFLICT, %s: %s]", change->skipped ? "skipped" : "forced",
-                conflicts[change->conflict].text);
+                explain(s, change->conflict));
     }
-    if (change->unverified) {
+    if (change->unverified && !s->request->is_backup) {
         fputs(" [unverified: may have been deleted after the failover]", out);
     }
     putc('\n', out);
@@ -280,9 +297,9 @@ void salvage_describe(struct salvage *s, const char *prefix, FILE *out)
     json_t *name = NULL;
 
     for (const struct salvage_change *c = s->changes; c; c = c->next) {
-        if (c == c->row->change && c->kind == SALVAGE_UPDATE) {
+        if (c == c->row->change) {
             json_decref(name);
-            name = row_name(s, c);
+            name = c->kind == SALVAGE_UPDATE || s->is_undo ? row_name(s, c) : NULL;
         }
         /* A script's own commands show the plain inserts. */
         if (!prefix[0] || c->conflict || c->unverified ||

@@ -149,9 +149,10 @@ def schema_with_other_types():
 
 
 EVERYTHING = ["insert", "update", "delete", "insert", "update"]
-main([("%s, seed %d: nothing is lost in a round trip" % (name, SEED), functools.partial(round_trip, *arguments))
-      for name, *arguments in (("Northbound", "nb", EVERYTHING),
-                               ("IC Northbound", "ic-nb", EVERYTHING),
-                               ("Southbound", "sb", ["insert", "insert", "update"], ["--all"]),
-                               ("IC Southbound", "ic-sb", ["insert", "insert", "update"], ["--all"]),
-                               ("other types", "ic-nb", EVERYTHING, [], schema_with_other_types()))])
+if __name__ == "__main__":
+    main([("%s, seed %d: nothing is lost in a round trip" % (name, SEED), functools.partial(round_trip, *arguments))
+          for name, *arguments in (("Northbound", "nb", EVERYTHING),
+                                   ("IC Northbound", "ic-nb", EVERYTHING),
+                                   ("Southbound", "sb", ["insert", "insert", "update"], ["--all"]),
+                                   ("IC Southbound", "ic-sb", ["insert", "insert", "update"], ["--all"]),
+                                   ("other types", "ic-nb", EVERYTHING, [], schema_with_other_types()))])

@@ -80,6 +80,31 @@ is "the file from before the compaction is released" "$(pinned_inodes)" "$(stat 
 is "no preserved database needs review" \
 	"$(find "$(state_dir 2)" "$(dbdir 2)" -path '*/aside/*.db' -o -name 'ovnha-aside.*')" ""
 
+# --- the undo history -------------------------------------------------------------------------
+
+expecting="the undo history"
+undo=$(state_dir 2)/ovndb/undo
+is "the file from before the compaction is kept whole" "$(grep -c '"name":"b"' "$undo/nb.00000001.db")" 1
+is "only root can read it" "$(stat -c %a "$undo"/* "$undo" | xargs)" "600 700"
+ctl 1 nb ovsdb-server/compact
+expect 1 monitor 8 "${as_promoted[@]}"
+ok "an active node keeps its file, too" grep -q 'ls-add a' "$(state_dir 1)"/ovndb/undo/nb.*.db
+ctl 2 nb ovsdb-server/compact
+ctl 2 sb ovsdb-server/compact
+touch -d '23 hours ago' "$undo/nb.00000001.db"
+monitor
+is "each compaction of Northbound adds a file" "$(cd "$undo" && echo *)" "nb.00000001.db nb.00000002.db"
+touch -d '25 hours ago' "$undo/nb.00000001.db"
+expect 2 monitor 0 "${as_unpromoted[@]}" OCF_RESKEY_undo_history=48h
+ok "undo_history extends the period" test -e "$undo/nb.00000001.db"
+monitor
+is "by default, a file is deleted after 24 hours" "$(ls "$undo")" nb.00000002.db
+fallocate -l 6M "$undo/nb.00000002.db"
+ctl 2 nb ovsdb-server/compact
+monitor
+is "the oldest file is deleted at the disk limit" "$(find "$undo" -size +1M)" ""
+is "the newest one stays" "$(find "$undo" -type f | wc -l)" 1
+
 # --- many resyncs -----------------------------------------------------------------------------
 
 expecting="many resyncs"
@@ -125,6 +150,7 @@ expecting="little free space"
 fallocate -l 20M "$work/node2/filler"
 monitor
 is "previous files and links give up their space" "$(files)$(pinned_inodes)" ""
+is "so does the undo history" "$(ls -A "$undo")" ""
 nbctl 1 ls-add g
 resync
 ok_within 30 "node2 still resyncs" has_switches 2 "a e f g"

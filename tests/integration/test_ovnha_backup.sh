@@ -74,6 +74,11 @@ ok "with its sum" grep -qF "$(sha256sum <"$work/A/ovnnb_db.db" | cut -d' ' -f1)"
 ok "with the version of its schema" grep -qF "\"$(ovsdb-tool db-version "$work/A/ovnnb_db.db")\"" "$work/A/manifest.json"
 ok "another does not take its place" says "already exists" ovnha backup --to "$work/A"
 is "nothing half made is left" "$(cd "$work" && echo A*)" A
+ok "a final slash is accepted" ovnha backup --to "$work/slash//"
+ok "... and names the backup itself" test -e "$work/slash/manifest.json"
+ok "... which is not replaced either" says "already exists" ovnha backup --to "$work/slash/"
+mkdir "$work/many"
+ok "an existing DIR/ gets the backup inside" answers "$work/many/2*Z-generation-7"$'\n*' ovnha backup --to "$work/many/"
 ok "its usual place is beside the record" ovnha backup
 ok "another has a place of its own, in the same second, too" ovnha backup
 is "there are two" "$(find "$work/durable/ovndb/backups" -name manifest.json | wc -l)" 2
@@ -159,6 +164,17 @@ ovsdb-tool create "$work/other.db" "$work/other.ovsschema"
 ok "a file of another schema" says "needs conversion" ovnha restore --yes "$work/other.db"
 ovsdb-tool create "$work/foreign.db" /usr/share/openvswitch/vswitch.ovsschema
 ok "a file of another database" says "Open_vSwitch" ovnha restore --yes "$work/foreign.db"
+ok "a manifest stands for its backup" says "ovnha restore --yes $work/A" ovnha restore "$work/A/manifest.json"
+tar -C "$work" -czf "$work/packed.tgz" A
+tar -C "$work" -cf "$work/packed" A
+gzip -c "$work/A/ovnnb_db.db" >"$work/nb.db.gz"
+cp "$work/A/manifest.json" "$work/renamed.json"
+ok "a compressed archive is named, with the next step" \
+	says "gzip-compressed tar archive: unpack it with 'tar -xf $work/packed.tgz'" ovnha restore --yes "$work/packed.tgz"
+ok "a plain archive, too" says "is a tar archive" ovnha restore --yes "$work/packed"
+ok "a compressed file, too" says "run 'gzip -dc $work/nb.db.gz >unpacked'" ovnha restore --yes "$work/nb.db.gz"
+ok "a renamed manifest, too" says "is a JSON document" ovnha restore --yes "$work/renamed.json"
+ok "a directory of backups, too" says "'ovnha restore $work/many/2" ovnha restore --yes "$work/many"
 ok "a file that is none" says "not done" ovnha restore --yes "$work/rows.A"
 
 # The server's own file is a log of many records.

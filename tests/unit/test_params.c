@@ -384,6 +384,20 @@ static void test_threads(void **state)
                    "from 1 to 256");
 }
 
+static void test_undo_history(void **state)
+{
+    struct ovnha_params params;
+
+    (void)state;
+    parse(SET({"undo_history", ""}), &params);
+    assert_int_equal(params.undo_history_ms, 24 * 3600000);
+    parse(SET({"undo_history", "168h"}), &params);
+    assert_int_equal(params.undo_history_ms, 168 * 3600000);
+    assert_refused(SET({"undo_history", "169h"}),
+                   "undo_history: '169h' is longer than a week: expected an integer with "
+                   "the unit s (the default), min or h, from 0 to 168h, such as 24h");
+}
+
 static void test_max_lag(void **state)
 {
     static const struct {
@@ -609,6 +623,7 @@ int main(void)
         cmocka_unit_test(test_blanks),
         cmocka_unit_test(test_threads),
         cmocka_unit_test(test_max_lag),
+        cmocka_unit_test(test_undo_history),
         cmocka_unit_test(test_wrong_node_addresses),
         cmocka_unit_test(test_too_many_nodes),
         cmocka_unit_test(test_what_was_given),

@@ -15,6 +15,8 @@
 #include "set_aside.h"
 #include "agent/host/database/start_record.h"
 #include "foreign_file.h"
+#include "previous_files.h"
+#include "undo_store.h"
 
 /* The daemon notes a file's inode only while the file continues the server's records. */
 static bool is_noted(const struct ovnha_context *context, size_t i)
@@ -135,6 +137,11 @@ enum ovnha_result ovnha_overwrite_prepare(const struct ovnha_context *context, s
 
     if (precautions & OVNHA_PRECAUTION_REFUSE) {
         return refuse(context, i, file.relation, err);
+    }
+    if (file.relation == OVNHA_FILE_OWN && ovnha_undo_store_wants(context, i) &&
+        (overwrite->action == OVNHA_OVERWRITE_WRITE ||
+         overwrite->action == OVNHA_OVERWRITE_COMPACT)) {
+        ovnha_previous_files_pin(context, i);
     }
     if (precautions & OVNHA_PRECAUTION_QUARANTINE) {
         result = quarantine(context, i, file.relation, overwrite, err);

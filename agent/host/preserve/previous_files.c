@@ -16,9 +16,11 @@
 
 #include <ovnha/text.h>
 
+#include "libovnha/copies/kept_files.h"
 #include "libovnha/copies/resync.h"
 #include "libovnha/base/owned_file.h"
 #include "previous_store.h"
+#include "undo_store.h"
 #include "agent/state/writer.h"
 
 /* A monitor leaves more unscanned data than this to an update. */
@@ -199,7 +201,7 @@ static void locate_pins(const struct ovnha_context *context, size_t i, struct pi
     if (slash) {
         *slash = '\0';
     }
-    snprintf(pins->prefix, sizeof pins->prefix, "ovnha-previous.%s.",
+    snprintf(pins->prefix, sizeof pins->prefix, OVNHA_KEPT_PIN_PREFIX,
              database_of(context, i)->name);
 }
 
@@ -288,7 +290,8 @@ bool ovnha_previous_files_are_pending(const struct ovnha_context *context)
             return true;
         }
     }
-    return ovnha_previous_store_needs_trim(context);
+    return ovnha_previous_store_needs_trim(context) ||
+           ovnha_undo_store_needs_trim(context);
 }
 
 /* Returns a descriptor that holds the lock, or -1. */
@@ -306,6 +309,13 @@ static int lock(const struct ovnha_context *context)
     return fd;
 }
 
+static bool is_live(const struct ovnha_context *context, size_t i, const char *pin)
+{
+    char path[PIN_PATH_SIZE];
+
+    return name_pin(context, i, context->paths.file[i], path) && strcmp(path, pin) == 0;
+}
+
 /* The live file is scanned after the files that it replaced, to keep the order. */
 static void update_database(const struct ovnha_context *context, size_t i)
 {
@@ -314,6 +324,9 @@ static void update_database(const struct ovnha_context *context, size_t i)
     ovnha_previous_files_pin(context, i);
     while (find_released_pin(context, i, path)) {
         scan(context, i, path);
+        if (ovnha_undo_store_wants(context, i) && !is_live(context, i, path)) {
+            ovnha_undo_store_add(context, path);
+        }
         if (unlink(path) != 0) {
             break;
         }
@@ -328,6 +341,7 @@ void ovnha_previous_files_update(const struct ovnha_context *context)
     if (fd < 0) {
         return;
     }
+    ovnha_undo_store_trim(context);
     ovnha_previous_store_trim(context);
     for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
         update_database(context, i);
@@ -348,6 +362,7 @@ void ovnha_previous_files_make_room(const struct ovnha_context *context)
            !ovnha_deadline_passed(deadline, ovnha_now())) {
         (void)poll(NULL, 0, ROOM_RETRY_MS);
     }
+    ovnha_undo_store_trim(context);
     ovnha_previous_store_trim(context);
     for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
         while (ovnha_previous_store_is_low(context, context->paths.file[i]) &&

@@ -9,7 +9,8 @@
  * ovsdb-server also resyncs on its own, so the source is the database file itself
  * (libovnha/copies/resync.h).  Because the server can compact the file at any time, a
  * hard link beside it, ovnha-previous.DB.INODE, pins the file until it has been scanned.
- * The link takes no space until a compaction and is replaced by the next update.
+ * The link takes no space until a compaction and is replaced by the next update,
+ * which also passes the compacted file to the undo history (undo_store.h).
  *
  * Nothing here fails or delays replication: errors are only logged. */
 

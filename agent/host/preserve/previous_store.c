@@ -67,19 +67,27 @@ bool ovnha_previous_store_is_low(const struct ovnha_context *context, const char
     return get_available(path, &available) && available < reserve(context);
 }
 
+uint64_t ovnha_previous_store_spare(const struct ovnha_context *context, const char *path,
+                                    uint64_t used)
+{
+    const uint64_t reserved = reserve(context);
+    uint64_t available;
+
+    if (!get_available(path, &available)) {
+        return UINT64_MAX;
+    }
+    return available + used > reserved ? available + used - reserved : 0;
+}
+
 /* If the free space is unknown, only the number of files is limited. */
 static uint64_t budget(const struct ovnha_context *context, const struct store *store)
 {
-    const uint64_t reserved = reserve(context);
-    uint64_t bytes;
+    uint64_t used = 0;
 
-    if (!get_available(store->directory, &bytes)) {
-        return UINT64_MAX;
-    }
     for (size_t i = 0; i < store->list.n; i++) {
-        bytes += store->list.file[i].size;
+        used += store->list.file[i].size;
     }
-    return bytes > reserved ? (bytes - reserved) / 2 : 0;
+    return ovnha_previous_store_spare(context, store->directory, used) / 2;
 }
 
 /*

@@ -15,6 +15,11 @@
 /* Whether the file system of 'path' has less than the reserve available. */
 bool ovnha_previous_store_is_low(const struct ovnha_context *context, const char *path);
 
+/* The bytes beyond the reserve on the file system of 'path', counting 'used' more as
+ * available.  UINT64_MAX if that is unknown. */
+uint64_t ovnha_previous_store_spare(const struct ovnha_context *context, const char *path,
+                                    uint64_t used);
+
 /* Stores 'source' as 'file' and deletes the files that it displaces.  Logs the outcome,
  * including a failure. */
 void ovnha_previous_store_add(const struct ovnha_context *context,

@@ -4,6 +4,7 @@
 
 #include <sys/resource.h>
 #include <sys/socket.h>
+#include <sys/stat.h>
 
 #include <ovnha/text.h>
 
@@ -12,6 +13,7 @@
 #include "agent/host/database/file_stamp.h"
 #include "agent/host/preserve/previous_files.h"
 #include "agent/host/preserve/previous_store.h"
+#include "agent/host/preserve/undo_store.h"
 
 #define CHANGED_MS 3000  /* between updates while the database files change */
 #define IDLE_MS    10000 /* otherwise, if a disk is filling up */
@@ -29,6 +31,7 @@ static struct {
     struct ovnha_task task;
     ovnha_msec started_at, space_checked_at, busy_since;
     uint64_t stamp[OVNHA_DB_MAX]; /* of the database files at the last start */
+    ino_t undo_inode;             /* the same, of the file that has an undo history */
 } job;
 
 /*
@@ -86,12 +89,28 @@ static bool needs_space(const struct ovnha_context *context)
             return true;
         }
     }
-    return ovnha_previous_store_needs_trim(context);
+    return ovnha_previous_store_needs_trim(context) ||
+           ovnha_undo_store_needs_trim(context);
 }
 
+static ino_t undo_inode(const struct ovnha_context *context)
+{
+    struct stat file;
+
+    for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
+        if (ovnha_undo_store_wants(context, i) &&
+            stat(context->paths.file[i], &file) == 0) {
+            return file.st_ino;
+        }
+    }
+    return 0;
+}
+
+/* A file that a compaction has written is pinned at once, before the next replaces it. */
 static bool is_due(const struct ovnha_context *context, ovnha_msec now)
 {
-    if (!job.started_at || now - job.started_at >= RETRY_MS) {
+    if (!job.started_at || now - job.started_at >= RETRY_MS ||
+        undo_inode(context) != job.undo_inode) {
         return true;
     }
     if (now - job.started_at < CHANGED_MS) {
@@ -114,6 +133,7 @@ static void start(const struct ovnha_context *context, ovnha_msec now)
     struct ovnha_err err;
 
     job.started_at = job.space_checked_at = now;
+    job.undo_inode = undo_inode(context);
     for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
         job.stamp[i] = ovnha_file_stamp(context->paths.file[i]);
     }

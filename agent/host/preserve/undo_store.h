@@ -1,0 +1,22 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_AGENT_HOST_PRESERVE_UNDO_STORE_H
+#define OVNHA_AGENT_HOST_PRESERVE_UNDO_STORE_H
+
+#include "agent/base/context.h"
+
+/* This node's undo history (libovnha/copies/undo_files.h).  It reaches back for the
+ * period 'undo_history', and uses at most a quarter of the disk space beyond the reserve
+ * of previous_store.h.  Errors are only logged. */
+
+/* Whether the files of database 'i' are kept. */
+bool ovnha_undo_store_wants(const struct ovnha_context *context, size_t i);
+
+/* Copies 'path', a file that a compaction has replaced, and deletes the files that it
+ * displaces.  Blocks on the disk. */
+void ovnha_undo_store_add(const struct ovnha_context *context, const char *path);
+
+/* Whether the files exceed their limits, and deletes those that do. */
+bool ovnha_undo_store_needs_trim(const struct ovnha_context *context);
+void ovnha_undo_store_trim(const struct ovnha_context *context);
+
+#endif

@@ -1,0 +1,143 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Recognizes the files that users give in place of a backup's directory. */
+#include "backup_source.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <glob.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include <ovnha/text.h>
+
+#include "saved.h"
+
+#define HEAD_SIZE 512
+
+static const struct format {
+    size_t offset;
+    const char *magic, *name;
+    const char *tool;
+    bool is_archive;
+} formats[] = {
+    {0, "\x1f\x8b", "gzip", "gzip", false},
+    {0, "\xfd\x37zXZ", "xz", "xz", false},
+    {0, "BZh", "bzip2", "bzip2", false},
+    {0, "\x28\xb5\x2f\xfd", "zstd", "zstd", false},
+    {0, "PK\x03\x04", "zip", "unzip", true},
+    {257, "ustar", "tar", "tar -xf", true},
+};
+
+static const char *base_name(const char *path)
+{
+    const char *slash = strrchr(path, '/');
+
+    return slash ? slash + 1 : path;
+}
+
+/* "x.tar.gz", "x.tgz", "x.txz" and so on. */
+static bool is_named_like_tar(const char *path)
+{
+    const char *name = base_name(path), *suffix = strrchr(name, '.');
+
+    return strstr(name, ".tar") || (suffix && suffix[1] == 't');
+}
+
+static enum ovnha_result refuse(const char *path, const struct format *format,
+                                const char *command, struct ovnha_err *err)
+{
+    if (format->is_archive || is_named_like_tar(path)) {
+        return ovnha_fail(err, OVNHA_ERR_INVALID,
+                          "%s is a %s%s archive: unpack it with '%s %s', then run 'ovnha "
+                          "%s DIR' with the directory that contains " OVNHA_CLI_MANIFEST,
+                          path, format->name, format->is_archive ? "" : "-compressed tar",
+                          format->is_archive ? format->tool : "tar -xf", path, command);
+    }
+    return ovnha_fail(
+        err, OVNHA_ERR_INVALID,
+        "%s is compressed with %s: run '%s -dc %s >unpacked', then 'ovnha %s "
+        "./unpacked'",
+        path, format->name, format->tool, path, command);
+}
+
+static enum ovnha_result check_format(const char *path, const char *command,
+                                      struct ovnha_err *err)
+{
+    char head[HEAD_SIZE] = "";
+    const int fd = open(path, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
+
+    if (fd >= 0) {
+        (void)!pread(fd, head, sizeof head, 0);
+        close(fd);
+    }
+    if (strncmp(head, "OVSDB ", strlen("OVSDB ")) == 0) {
+        return OVNHA_OK;
+    }
+    for (size_t i = 0; i < sizeof formats / sizeof formats[0]; i++) {
+        if (memcmp(head + formats[i].offset, formats[i].magic,
+                   strlen(formats[i].magic)) == 0) {
+            return refuse(path, &formats[i], command, err);
+        }
+    }
+    /* Anything else may be a database file whose start is damaged. */
+    return head[0] == '{'
+               ? ovnha_fail(err, OVNHA_ERR_INVALID,
+                            "%s is a JSON document, not a database file: run 'ovnha %s "
+                            "DIR' with the directory that 'ovnha backup' has created",
+                            path, command)
+               : OVNHA_OK;
+}
+
+/* Unpacking an archive, or "backup --to DIR/", leaves the backups one level down. */
+static enum ovnha_result check_directory(const char *path, const char *command,
+                                         struct ovnha_err *err)
+{
+    char pattern[OVNHA_CLI_PATH_SIZE + 32];
+    enum ovnha_result result = OVNHA_OK;
+    glob_t found;
+
+    if (ovnha_cli_is_backup(path)) {
+        return OVNHA_OK;
+    }
+    snprintf(pattern, sizeof pattern, "%s/*/" OVNHA_CLI_MANIFEST, path);
+    if (glob(pattern, 0, NULL, &found) == 0) {
+        const char *last = found.gl_pathv[found.gl_pathc - 1];
+
+        result = ovnha_fail(err, OVNHA_ERR_INVALID,
+                            "%s is not a backup, but contains %zu: select one, as in "
+                            "'ovnha %s %.*s'",
+                            path, found.gl_pathc, command,
+                            (int)(base_name(last) - 1 - last), last);
+    }
+    globfree(&found);
+    return result;
+}
+
+enum ovnha_result ovnha_backup_source_find(const char *given, const char *command,
+                                           struct ovnha_backup_source *source,
+                                           struct ovnha_err *err)
+{
+    const char *name = base_name(given);
+    struct stat status;
+
+    if (stat(given, &status) != 0) {
+        return ovnha_fail_errno(err, errno, "cannot access %s", given);
+    }
+    ovnha_text_copy(source->path, sizeof source->path, given);
+    source->is_directory = S_ISDIR(status.st_mode);
+    if (source->is_directory) {
+        return check_directory(given, command, err);
+    }
+    if (strcmp(name, OVNHA_CLI_MANIFEST) != 0) {
+        return check_format(given, command, err);
+    }
+    if (name > given + 1) {
+        source->path[name - given - 1] = '\0';
+    } else {
+        ovnha_text_copy(source->path, sizeof source->path, name == given ? "." : "/");
+    }
+    source->is_directory = true;
+    return OVNHA_OK;
+}

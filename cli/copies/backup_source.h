@@ -1,0 +1,19 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_CLI_COPIES_BACKUP_SOURCE_H
+#define OVNHA_CLI_COPIES_BACKUP_SOURCE_H
+
+#include "site.h"
+
+/* What a user has given as a backup. */
+struct ovnha_backup_source {
+    char path[OVNHA_CLI_PATH_SIZE];
+    bool is_directory; /* otherwise a single file */
+};
+
+/* A manifest stands for its directory.  An archive or a compressed file is refused, with
+ * the command that unpacks it and that for ovnha's `command`. */
+enum ovnha_result ovnha_backup_source_find(const char *given, const char *command,
+                                           struct ovnha_backup_source *source,
+                                           struct ovnha_err *err) OVNHA_MUST_USE;
+
+#endif

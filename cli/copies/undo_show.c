@@ -1,0 +1,212 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* ovnha undo: prints the transactions of the window and the changes that revert them. */
+#include "undo_show.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "cli/base/stamp.h"
+#include "libovnha/base/json_member.h"
+
+/* Of one transaction in the text; the list of changes and the JSON output have all. */
+#define ROWS_SHOWN    20
+#define COMMENT_SHOWN 200
+
+size_t ovnha_undo_count_unplaced(const struct ovnha_undo_report *report)
+{
+    const struct ovnha_undo *undo = report->undo;
+    size_t n = 0;
+
+    for (size_t i = 0; i < undo->n_transactions && report->request->n_ids == 0; i++) {
+        n += undo->transactions[i].is_listed && !undo->transactions[i].is_selected;
+    }
+    return n;
+}
+
+/*
+ * Text.
+ */
+
+/* Clients choose comments and names, so both are quoted. */
+static void print_quoted(json_t *text)
+{
+    char *quoted = json_dumps(text, JSON_ENCODE_ANY | JSON_ENSURE_ASCII);
+
+    if (quoted) {
+        printf(" %.*s%s", COMMENT_SHOWN, quoted,
+               strlen(quoted) > COMMENT_SHOWN ? "..." : "");
+    }
+    free(quoted);
+}
+
+static void print_rows(json_t *rows)
+{
+    for (size_t i = 0; i < json_array_size(rows) && i < ROWS_SHOWN; i++) {
+        json_t *row = json_array_get(rows, i), *name = json_object_get(row, "name");
+
+        printf("    %s %s", ovnha_json_string(row, "action"),
+               ovnha_json_string(row, "table"));
+        if (json_is_null(name)) {
+            printf(" %s", ovnha_json_string(row, "uuid"));
+        } else {
+            print_quoted(name);
+        }
+        putchar('\n');
+    }
+    if (json_array_size(rows) > ROWS_SHOWN) {
+        printf("    ... and %zu more\n", json_array_size(rows) - ROWS_SHOWN);
+    }
+}
+
+static void print_transaction(const struct ovnha_undo_transaction *t)
+{
+    char when[OVNHA_STAMP_ZONED_SIZE];
+    json_t *comment = t->comment ? json_string(t->comment) : NULL;
+
+    printf("%s  %s  %s", t->id, t->is_selected ? "revert" : "keep  ",
+           ovnha_stamp_zoned(t->time, when));
+    if (comment) {
+        putchar(' ');
+        print_quoted(comment);
+    }
+    if (t->is_merged) {
+        printf("  merged: all changes since %s", ovnha_stamp_zoned(t->previous, when));
+    }
+    putchar('\n');
+    print_rows(t->rows);
+    json_decref(comment);
+}
+
+static size_t print_transactions(const struct ovnha_undo *undo)
+{
+    size_t n = 0;
+
+    for (size_t i = 0; i < undo->n_transactions; i++) {
+        if (undo->transactions[i].is_listed) {
+            fputs(n++ == 0 ? "\nTransactions:\n" : "", stdout);
+            print_transaction(&undo->transactions[i]);
+        }
+    }
+    return n;
+}
+
+/* With absolute times, so that it leaves alone what is written after the preview. */
+static void print_command(const struct ovnha_undo_report *report)
+{
+    const struct ovnha_cli *cli = report->cli;
+    char since[OVNHA_STAMP_ZONED_SIZE], until[OVNHA_STAMP_ZONED_SIZE];
+
+    printf("    ovnha undo%s%s --yes%s --since %s --until %s",
+           cli->resource ? " --resource " : "", cli->resource ? cli->resource : "",
+           cli->force ? " --force" : "", ovnha_stamp_iso(report->request->since, since),
+           ovnha_stamp_iso(report->request->until, until));
+    for (size_t i = 0; i < cli->n_operands; i++) {
+        printf(" %s", cli->operand[i]);
+    }
+    putchar('\n');
+}
+
+static void print_outcome(const struct ovnha_undo_report *report)
+{
+    const struct ovnha_salvage_summary *summary =
+        ovnha_salvage_summary(report->undo->changes);
+
+    if (ovnha_undo_count_unplaced(report) > 0) {
+        printf(
+            "A merged transaction is kept because it may have changes from outside the\n"
+            "window. Run this command on a node that was active or replicating at the\n"
+            "time, or select the transaction by its ID.\n");
+    }
+    if (summary->skipped > 0 && !report->cli->force) {
+        printf("Conflicts are skipped; --force applies those that can be applied.\n");
+    }
+    if (summary->to_apply == 0) {
+        printf("Nothing to undo; changes skipped: %zu.\n", summary->skipped);
+    } else if (report->cli->yes) {
+        printf("Changes applied: %zu, skipped: %zu. The previous contents are in %s\n",
+               summary->to_apply, summary->skipped, report->backup);
+    } else {
+        printf(
+            "This is a preview. Changes to apply: %zu, skipped: %zu. Run this command, "
+            "with IDs\nappended if only some transactions are to be reverted:\n",
+            summary->to_apply, summary->skipped);
+        print_command(report);
+    }
+}
+
+void ovnha_undo_print_text(const struct ovnha_undo_report *report)
+{
+    const struct ovnha_salvage_summary *summary =
+        ovnha_salvage_summary(report->undo->changes);
+
+    if (print_transactions(report->undo) == 0) {
+        printf("\nNothing to undo: no client has changed Northbound in this window.\n");
+        return;
+    }
+    if (summary->to_apply + summary->skipped > 0) {
+        printf("\nChanges that revert them (inserts: %zu, updates: %zu, deletions: %zu; "
+               "conflicts: %zu):\n",
+               summary->inserts, summary->updates, summary->deletions,
+               summary->conflicts);
+        ovnha_salvage_print_preview(report->undo->changes, stdout);
+    }
+    putchar('\n');
+    print_outcome(report);
+}
+
+/*
+ * JSON.
+ */
+
+static json_t *time_to_json(int64_t at)
+{
+    char text[OVNHA_STAMP_ZONED_SIZE];
+
+    return json_string(ovnha_stamp_iso(at, text));
+}
+
+static json_t *transactions_to_json(const struct ovnha_undo *undo)
+{
+    json_t *all = json_array();
+
+    for (size_t i = 0; i < undo->n_transactions; i++) {
+        const struct ovnha_undo_transaction *t = &undo->transactions[i];
+
+        if (t->is_listed) {
+            json_array_append_new(
+                all,
+                json_pack("{s:s,s:o,s:s?,s:o?,s:b,s:O}", "id", t->id, "time",
+                          time_to_json(t->time), "comment", t->comment, "merged_since",
+                          t->is_merged ? time_to_json(t->previous) : NULL, "selected",
+                          t->is_selected, "rows", t->rows));
+        }
+    }
+    return all;
+}
+
+void ovnha_undo_print_json(const struct ovnha_undo_report *report, const char *result,
+                           const char *error)
+{
+    const struct ovnha_undo *undo = report->undo;
+    const size_t applied =
+        error || !report->cli->yes ? 0 : ovnha_salvage_summary(undo->changes)->to_apply;
+    json_t *head = ovnha_cli_json_begin(OVNHA_SCHEMA_UNDO);
+    json_t *more = json_pack(
+        "{s:s,s:o,s:o,s:s,s:I,s:s?,s:o*,s:s*}", "resource", report->resource, "since",
+        time_to_json(report->request->since), "until",
+        time_to_json(report->request->until), "result", result, "applied",
+        (json_int_t)applied, "backup", report->backup[0] ? report->backup : NULL,
+        "earliest",
+        undo->earliest > report->request->since ? time_to_json(undo->earliest) : NULL,
+        "error", error);
+
+    json_object_update(head, more);
+    json_decref(more);
+    if (error) {
+        ovnha_cli_json_print(stdout, head);
+        return;
+    }
+    json_object_set_new(head, "transactions", transactions_to_json(undo));
+    ovnha_salvage_print_json(undo->changes, head, stdout);
+    json_decref(head);
+}

@@ -1,0 +1,61 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Runs the steps that lead from a time window to the changes that revert it. */
+#include "undo_model.h"
+
+#include <stdlib.h>
+
+static enum ovnha_result compare(const struct ovnha_undo_request *request,
+                                 struct ovnha_undo *undo, struct ovnha_err *err)
+{
+    struct salvage *s = undo->changes;
+
+    s->comparing = true;
+    const enum ovnha_result result = undo_select(request, undo, err);
+
+    if (result == OVNHA_OK) {
+        undo_find_changes(undo);
+        salvage_resolve(s);
+        salvage_summarize(s);
+    }
+    s->comparing = false;
+    if (s->timed_out) {
+        return ovnha_fail(err, OVNHA_ERR_TIMEOUT,
+                          "the history could not be examined in time: select a shorter "
+                          "window");
+    }
+    return result ? result : ovnha_salvage_status(s, err);
+}
+
+/* The server is read first, so the history has every change that the server shows. */
+enum ovnha_result ovnha_undo_plan(const struct ovnha_undo_request *request,
+                                  struct ovnha_undo *undo, struct ovnha_err *err)
+{
+    struct salvage *s = calloc(1, sizeof *s);
+
+    *undo = (struct ovnha_undo){
+        .changes = s,
+        .comparison = {.force = request->force, .deadline = request->deadline}};
+    if (!s) {
+        return ovnha_salvage_status(s, err);
+    }
+    s->request = &undo->comparison;
+    s->database = request->database;
+    s->is_undo = true;
+    s->summary.base_known = true;
+    enum ovnha_result result = salvage_read_server(s, request->socket, err);
+
+    result = result ? result : undo_read_history(request, undo, err);
+    return result || undo->earliest > request->since ? result
+                                                     : compare(request, undo, err);
+}
+
+void ovnha_undo_free(struct ovnha_undo *undo)
+{
+    for (size_t i = 0; i < undo->n_transactions; i++) {
+        free(undo->transactions[i].comment);
+        json_decref(undo->transactions[i].rows);
+    }
+    free(undo->transactions);
+    ovnha_salvage_free(undo->changes);
+    *undo = (struct ovnha_undo){.n_transactions = 0};
+}

@@ -1,0 +1,60 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_COPIES_UNDO_PLAN_H
+#define OVNHA_COPIES_UNDO_PLAN_H
+
+#include <stdint.h>
+
+#include "salvage_plan.h"
+
+/* Internal: the changes that revert some transactions of a node's history and keep all
+ * others.  doc/backup.md describes the rules.  Times are in ms since the epoch. */
+
+#define OVNHA_UNDO_ID_SIZE 9
+
+struct ovnha_undo_request {
+    const struct ovnha_database *database;
+    const char *socket;    /* of the local server, as a method */
+    const char *file;      /* that server's file */
+    const char *directory; /* of the older files (undo_files.h) */
+    const char *node;      /* this node's name */
+    int64_t since, until;  /* both inclusive; `until` must be in the past */
+    char *const *ids;      /* if there are any, only these transactions are reverted */
+    size_t n_ids;
+    bool diverged; /* a resync in the window has discarded writes of this node */
+    bool force;
+    ovnha_msec deadline;
+};
+
+struct ovnha_undo_transaction {
+    char id[OVNHA_UNDO_ID_SIZE]; /* the start of the record's checksum */
+    int64_t time;                /* when this node wrote the record */
+    /* A merged transaction is the sum of an unknown number of changes that this node did
+     * not see one by one, as after a resync.  They were made between `previous` and
+     * `time`. */
+    bool is_merged;
+    int64_t previous;
+    bool is_listed;   /* it overlaps the window, and changes data that users own */
+    bool is_selected; /* it is reverted */
+    char *comment;    /* NULL if there is none */
+    json_t *rows;     /* [{"action", "table", "uuid", "name"}, ...] if it is listed */
+};
+
+struct ovnha_undo {
+    /* The start of the history.  If it is after `since`, the rest is empty. */
+    int64_t earliest;
+    size_t n_transactions;
+    struct ovnha_undo_transaction *transactions; /* all from `since` on, in order */
+    struct salvage *changes;
+
+    /* Private. */
+    struct ovnha_salvage_request comparison;
+};
+
+/* OVNHA_ERR_INVALID for an ID that is not listed.  Call ovnha_undo_free() whatever the
+ * result, and do not move `undo` until then. */
+enum ovnha_result ovnha_undo_plan(const struct ovnha_undo_request *request,
+                                  struct ovnha_undo *undo,
+                                  struct ovnha_err *err) OVNHA_MUST_USE;
+void ovnha_undo_free(struct ovnha_undo *undo);
+
+#endif

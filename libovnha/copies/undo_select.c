@@ -1,0 +1,207 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Finds the transactions that changed users' data in the window, and selects some. */
+#include "undo_model.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* The active node writes a replica's token when the replica connects.  The differences of
+ * a resumed session therefore arrive with the token, or at most this long before it. */
+#define TOKEN_DELAY_MS 1000
+
+/* What a transaction changes. */
+enum {
+    USER_DATA = 1 << 0,
+    MARKER = 1 << 1,
+    OWN_TOKEN = 1 << 2,
+};
+
+struct survey {
+    const struct ovnha_undo_request *request;
+    struct ovnha_undo *undo;
+    unsigned char *changes; /* by time */
+
+    const struct salvage_row *row;
+    json_t *cells;      /* of that row, at the end */
+    json_t *times;      /* at which it has changed */
+    uint32_t last_time; /* the last of those */
+};
+
+static enum ovnha_owner key_owner(const struct salvage *s, const struct salvage_row *row,
+                                  const struct salvage_column *column, const char *key)
+{
+    return column->is_map
+               ? ovnha_key_owner(s->database, row->table->name, column->name, key)
+               : OVNHA_OWNER_USER;
+}
+
+/* A key that ovn-northd generates when it is missing is never removed again. */
+bool undo_is_daemons_change(const struct salvage *s, const struct salvage_row *row,
+                            const struct salvage_column *column, const char *key,
+                            json_t *before, json_t *after)
+{
+    return salvage_is_daemons_cell(s, row, column, key, before ? before : after) ||
+           (!before && key_owner(s, row, column, key) == OVNHA_OWNER_EITHER);
+}
+
+static bool is_own_token(const struct survey *survey, const char *key)
+{
+    const char *token = strstr(key, "-token-");
+
+    return token && strcmp(token + strlen("-token-"), survey->request->node) == 0;
+}
+
+static void observe(void *aux, const struct salvage_column *column, const char *key,
+                    json_t *before, json_t *after, uint32_t time)
+{
+    struct survey *survey = aux;
+    const struct salvage *s = survey->undo->changes;
+
+    if (survey->row->table->is_global &&
+        strcmp(column->name, s->database->marker_column) == 0 &&
+        key_owner(s, survey->row, column, key) == OVNHA_OWNER_DAEMON) {
+        survey->changes[time] |=
+            after && is_own_token(survey, key) ? MARKER | OWN_TOKEN : MARKER;
+    } else if (time != survey->last_time && !salvage_is_derived(column, survey->cells) &&
+               !undo_is_daemons_change(s, survey->row, column, key, before, after)) {
+        survey->last_time = time;
+        json_array_append_new(survey->times, json_integer(time));
+    }
+}
+
+/* A row that has a name and no parent says the most, so it comes first. */
+static void note_row(struct survey *survey, uint32_t time, const char *action)
+{
+    struct ovnha_undo_transaction *t = &survey->undo->transactions[time - 1];
+    const struct salvage_row *row = survey->row;
+
+    survey->changes[time] |= USER_DATA;
+    if (t->previous > survey->request->until) {
+        return;
+    }
+    json_t *name = salvage_name(row->table, survey->cells);
+    const bool is_first = name && row->table->is_root;
+    json_t *entry = json_pack("{s:s,s:s,s:s,s:o?}", "action", action, "table",
+                              row->table->name, "uuid", row->uuid, "name", name);
+
+    t->rows = t->rows ? t->rows : json_array();
+    survey->undo->changes->out_of_memory |=
+        json_array_insert_new(t->rows, is_first ? 0 : json_array_size(t->rows), entry) !=
+        0;
+}
+
+static void survey_row(struct survey *survey, const struct salvage_row *row)
+{
+    struct salvage *s = survey->undo->changes;
+    bool exists = false;
+    size_t next = 0;
+
+    survey->row = row;
+    survey->cells = salvage_replay(s, row, NULL, NULL);
+    survey->times = json_array();
+    survey->last_time = 0;
+    json_decref(salvage_replay(s, row, observe, survey));
+    for (const struct salvage_fragment *f = row->first; f; f = f->next) {
+        const bool is_updated =
+            json_integer_value(json_array_get(survey->times, next)) == f->time;
+
+        if (f->time > 0 && (is_updated || exists != (f->text[0] != '\0'))) {
+            note_row(survey, f->time,
+                     !f->text[0] ? "deleted"
+                     : exists    ? "updated"
+                                 : "inserted");
+            next += is_updated;
+        }
+        exists = f->text[0] != '\0';
+    }
+    json_decref(survey->times);
+    json_decref(survey->cells);
+}
+
+/* A replica that resumes writes all differences as one ordinary record.  ovnha changes
+ * its markers in transactions of their own, so a record that has more is merged. */
+static void find_resumes(const struct survey *survey)
+{
+    struct ovnha_undo_transaction *all = survey->undo->transactions;
+
+    for (size_t i = 0; i < survey->undo->n_transactions; i++) {
+        const unsigned changes = survey->changes[i + 1];
+        size_t first = i;
+
+        if (all[i].comment) {
+            continue;
+        }
+        while ((changes & OWN_TOKEN) && !all[first].is_merged && first > 0 &&
+               !all[first - 1].comment &&
+               all[first - 1].time >= all[i].time - TOKEN_DELAY_MS) {
+            first--;
+        }
+        all[first].is_merged |= (changes & OWN_TOKEN) != 0;
+        all[i].is_merged |= (changes & MARKER) && (changes & USER_DATA);
+    }
+}
+
+/* Part of a merged transaction may be from outside the window.  If this node had
+ * diverged, it also takes back writes of any age. */
+static void select_window(const struct ovnha_undo_request *request,
+                          struct ovnha_undo_transaction *t)
+{
+    const int64_t first = t->is_merged ? t->previous : t->time;
+
+    t->is_listed = t->rows && t->time >= request->since && first <= request->until;
+    t->is_selected = t->is_listed && request->n_ids == 0 && first >= request->since &&
+                     t->time <= request->until && !(t->is_merged && request->diverged);
+}
+
+static enum ovnha_result select_id(struct ovnha_undo *undo, const char *id,
+                                   struct ovnha_err *err)
+{
+    struct ovnha_undo_transaction *found = NULL;
+    size_t n = 0;
+
+    for (size_t i = 0; i < undo->n_transactions; i++) {
+        if (undo->transactions[i].is_listed &&
+            strcmp(undo->transactions[i].id, id) == 0) {
+            found = &undo->transactions[i];
+            n++;
+        }
+    }
+    if (n != 1) {
+        return ovnha_fail(err, OVNHA_ERR_INVALID,
+                          n == 0 ? "the window has no transaction '%s': run the command "
+                                   "without IDs to list them; they differ between nodes"
+                                 : "several transactions have the ID '%s': select a "
+                                   "shorter window",
+                          id);
+    }
+    found->is_selected = true;
+    return OVNHA_OK;
+}
+
+enum ovnha_result undo_select(const struct ovnha_undo_request *request,
+                              struct ovnha_undo *undo, struct ovnha_err *err)
+{
+    struct salvage *s = undo->changes;
+    struct survey survey = {.request = request,
+                            .undo = undo,
+                            .changes = salvage_alloc(s, undo->n_transactions + 1)};
+    enum ovnha_result result = OVNHA_OK;
+
+    if (!survey.changes) {
+        return ovnha_salvage_status(s, err);
+    }
+    for (const struct salvage_row *row = s->rows; row; row = row->next) {
+        if (row->first && !row->is_daemons) {
+            survey_row(&survey, row);
+        }
+    }
+    find_resumes(&survey);
+    free(survey.changes);
+    for (size_t i = 0; i < undo->n_transactions; i++) {
+        select_window(request, &undo->transactions[i]);
+    }
+    for (size_t i = 0; i < request->n_ids && result == OVNHA_OK; i++) {
+        result = select_id(undo, request->ids[i], err);
+    }
+    return result;
+}

@@ -1,0 +1,304 @@
+# SPDX-License-Identifier: Apache-2.0
+"""What `ovnha undo` lists and applies after particular histories, and `ovnha salvage` of a backup."""
+
+import json
+import os
+import re
+import shutil
+import time
+
+from salvage_lab import assert_same_rows, main, run, same
+from undo_lab import Lab, now
+
+TESTS = []
+
+
+def case(function):
+    def test():
+        with Lab() as lab:
+            lab.former.nbctl(*"lr-add r -- lrp-add r rp 00:00:00:00:00:01 10.0.0.1/24 -- ls-add sw -- lsp-add sw p1 "
+                             "-- lsp-add sw p2 -- acl-add sw to-lport 100 ip4 allow -- ls-add other -- "
+                             "set Logical_Switch other other_config:a=1 other_config:b=1".split())
+            lab.former.nbctl("pg-add", "pg", "p1")
+            function(lab, lab.former)
+    TESTS.append((function.__name__.replace("_", " "), test))
+
+
+def mistake(node, commands="lr-del r -- ls-del sw"):
+    since = now()
+    node.nbctl(*commands.split())
+    return since, now()
+
+
+def conflicts(report):
+    return sorted({entry["conflict"] for kind in ("rows", "links", "changed", "deleted", "unlinks")
+                   for entry in report[kind] if entry["conflict"]})
+
+
+def says(text, *parts):
+    for part in parts:
+        assert part in text, (part, text)
+
+
+@case
+def a_deletion_is_reverted_in_one_transaction_after_a_backup(lab, node):
+    before = lab.dump(node)
+    window = mistake(node)
+    node.nbctl("ls-add", "later")
+    broken, n = lab.dump(node), node.count_records()
+    preview = node.undo(*window)
+    says(preview, 'deleted Logical_Router "r"', 'deleted Logical_Switch_Port "p1"', "lr-del r -- ls-del sw")
+    assert "later" not in preview, preview
+    same((node.count_records(), node.backups()), (n, []))
+    node.nbctl("ls-add", "after-the-preview")
+    node.ovnha(*preview.splitlines()[-1].split()[1:])
+    same(node.count_records(), n + 2)
+    same(node.names("Logical_Switch"), ["after-the-preview", "later", "other", "sw"])
+    assert_same_rows({key: row for key, row in lab.dump(node).items() if key in before}, before)
+    with open(node.backups()[0] + "/manifest.json") as file:
+        same(json.load(file)["databases"][0]["rows"]["Logical_Router"], 0)
+    says(node.undo(*window, "--yes"), "Nothing to undo")
+    since = now()
+    node.nbctl("ls-del", "after-the-preview")
+    undone = [t for t in node.undo_json(window[1], since)["transactions"] if "ovnha undo" in t["comment"]]
+    node.undo(window[1], None, "--yes", undone[0]["id"])
+    assert_same_rows(lab.dump(node), broken)
+
+
+@case
+def single_transactions_are_selected(lab, node):
+    since = now()
+    for name in "abc":
+        node.nbctl("ls-add", name)
+    listed = node.undo_json(since)["transactions"]
+    same([[(row["action"], row["name"]) for row in t["rows"]] for t in listed], [[("inserted", name)] for name in "abc"])
+    node.compact()
+    says(node.undo(since, None, "--yes", "0badcafe", codes=[2]), "no transaction '0badcafe'")
+    node.undo(since, None, "--yes", listed[0]["id"], listed[2]["id"])
+    same(node.names("Logical_Switch"), ["b", "other", "sw"])
+
+
+@case
+def later_changes_of_the_same_value_are_conflicts(lab, node):
+    window = mistake(node, "set Logical_Switch other other_config:a=2 other_config:b=2 -- lsp-set-addresses p1 router")
+    node.nbctl("set", "Logical_Switch", "other", "other_config:a=3")
+    node.nbctl(*"set Logical_Switch other other_config:a=2 -- add Logical_Switch_Port p1 addresses unknown".split())
+    says(node.undo(*window), "CONFLICT, skipped: changed by a later transaction")
+    node.undo(*window, "--yes", codes=[1])
+    same(node.nbctl("get", "Logical_Switch", "other", "other_config"), '{a="2", b="1"}')
+    same(node.nbctl("get", "Logical_Switch_Port", "p1", "addresses"), "[router, unknown]")
+    node.undo(*window, "--yes", "--force")
+    same(node.nbctl("get", "Logical_Switch", "other", "other_config"), '{a="1", b="1"}')
+    same(node.nbctl("get", "Logical_Switch_Port", "p1", "addresses"), "[]")
+
+
+@case
+def a_row_that_was_created_again_is_not_duplicated(lab, node):
+    window = mistake(node)
+    node.nbctl("lr-add", "r", "--", "lsp-add", "other", "p1")
+    same(conflicts(node.undo_json(*window, "--yes", codes=[1])), ["depends", "duplicate", "recreated"])
+    same((node.names("Logical_Router"), node.names("Logical_Switch_Port")), (["r"], ["p1"]))
+
+
+@case
+def a_row_that_is_deleted_again_stays_deleted(lab, node):
+    window = mistake(node, "lr-del r")
+    node.undo(*window, "--yes")
+    node.nbctl("lr-del", "r")
+    node.undo(*window, "--yes", codes=[1])
+    same(node.names("Logical_Router"), [])
+
+
+@case
+def a_child_that_lost_its_other_parent_is_not_collected(lab, node):
+    acl = node.nbctl("--bare", "--columns=_uuid", "list", "ACL")
+    window = mistake(node, "add Logical_Switch other acls " + acl)
+    node.nbctl("acl-del", "sw")
+    node.undo(*window, "--yes", codes=[1])
+    same(node.nbctl("--bare", "--columns=_uuid", "list", "ACL"), acl)
+
+
+@case
+def what_daemons_write_is_left_alone(lab, node):
+    since = now()
+    node.mark("generation")
+    node.nbctl(*"set NB_Global . nb_cfg=5 options:mac_prefix=0a options:max_tunid=9 -- "
+               "set Logical_Switch_Port p1 up=true".split())
+    node.nbctl(*"--id=@c create Connection target=x external_ids:ovnha-owner=ovndb -- "
+               "add NB_Global . connections @c".split())
+    same(node.undo_json(since)["transactions"], [])
+    before = node.dump(list(lab.schema["tables"]))
+    node.nbctl("set", "NB_Global", ".", "external_ids:mine=1")
+    node.undo(since, None, "--yes")
+    assert_same_rows(node.dump(list(lab.schema["tables"])), before)
+
+
+@case
+def ports_keep_their_dynamic_addresses_unless_those_were_reused(lab, node):
+    node.nbctl("set", "Logical_Switch_Port", "p1", 'dynamic_addresses="0a:00:00:00:00:01 10.0.0.2"', "tag_request=0",
+               "tag=7", "--", "set", "Logical_Switch_Port", "p2", 'dynamic_addresses="0a:00:00:00:00:02 10.0.0.3"')
+    window = mistake(node, "lsp-del p1 -- lsp-del p2")
+    node.nbctl("lsp-add", "sw", "p3", "--", "set", "Logical_Switch_Port", "p3",
+               'dynamic_addresses="0a:00:00:00:00:03 10.0.0.3"')
+    node.undo(*window, "--yes")
+    same([node.nbctl("get", "Logical_Switch_Port", port, "dynamic_addresses", "tag").split("\n")
+          for port in ("p1", "p2")], [['"0a:00:00:00:00:01 10.0.0.2"', "7"], ["[]", "[]"]])
+
+
+@case
+def a_write_that_races_with_the_undo_is_kept(lab, node):
+    """The write follows the backup, which lies between the plan and the transaction."""
+    window = mistake(node, "set Logical_Switch other other_config:a=2 -- ls-add new -- lr-del r")
+    os.mkdir(node.home + "/bin")
+    with open(os.open(node.home + "/bin/ovsdb-client", os.O_WRONLY | os.O_CREAT, 0o700), "w") as file:
+        file.write('#!/bin/sh\n%s "$@" && if [ "$2" = backup ]; then ovn-nbctl --no-leader-only --db=%s '
+                   "set Logical_Switch other other_config:a=3 -- lsp-add new raced; fi\n"
+                   % (shutil.which("ovsdb-client"), node.method))
+    node.undo(*window, "--yes", codes=[1], PATH=node.home + "/bin:" + os.environ["PATH"])
+    same(node.nbctl("get", "Logical_Switch", "other", "other_config:a"), '"3"')
+    same((node.names("Logical_Router"), node.names("Logical_Switch_Port")), (["r"], ["p1", "p2", "raced"]))
+
+
+@case
+def nothing_changes_without_a_backup_or_out_of_sync(lab, node):
+    window = mistake(node)
+    os.symlink("missing", node.state + "/backups")
+    says(node.undo(*window, "--yes", codes=[2]), "no backup was made")
+    node.report("may not be promoted", False)
+    says(node.undo(*window, "--yes", codes=[2]), "out of sync")
+    same(node.names("Logical_Router"), [])
+
+
+@case
+def the_history_of_a_replica_survives_resyncs_and_compactions(lab, node):
+    replica = lab.add()
+    replica.follow(node)
+    before, since = lab.dump(node), now()
+    node.nbctl("lr-del", "r", "--", "ls-del", "sw")
+    replica.catch_up(node)
+    for keep in ("stored", "both", "pinned"):
+        replica.promote()
+        replica.follow(node)
+        replica.compact(keep)
+    replica.promote()
+    same([t["comment"] for t in replica.undo_json(since)["transactions"]], [None])
+    replica.undo(since, None, "--yes")
+    assert_same_rows(lab.dump(replica), before)
+
+
+def check_merged(node, outer, inner):
+    """The node has missed the insertion of "a" before `inner`, and that of "b" after it."""
+    says(node.undo(inner, None, "--yes", codes=[1]), "merged: all changes since", "A merged transaction is kept")
+    says(node.undo(outer, inner, "--yes", codes=[1]), "A merged transaction is kept")
+    same(node.names("Logical_Switch"), ["a", "b", "other", "sw"])
+    node.undo(outer, None, "--yes")
+    same(node.names("Logical_Switch"), ["other", "sw"])
+
+
+@case
+def changes_that_arrive_in_a_resync_are_reverted_only_as_a_whole(lab, node):
+    replica = lab.add()
+    replica.follow(node)
+    outer = now()
+    replica.catch_up(node)
+    replica.promote()
+    node.nbctl("ls-add", "a")
+    inner = now()
+    node.nbctl("ls-add", "b")
+    replica.follow(node)
+    replica.promote()
+    check_merged(replica, outer, inner)
+
+
+@case
+def so_are_those_of_a_file_that_was_not_kept(lab, node):
+    outer = now()
+    node.mark("barrier")
+    node.compact()
+    node.nbctl("ls-add", "a")
+    inner = now()
+    node.nbctl("ls-add", "b")
+    node.compact(None)
+    check_merged(node, outer, inner)
+
+
+@case
+def so_are_those_of_a_resumed_session(lab, node):
+    """A replica's records have no comment.  The marker arrives with the differences, or after them."""
+    inserts = [{"op": "insert", "table": "Logical_Switch", "row": {"name": name}} for name in "ab"]
+    for key, is_separate in (("generation", False), ("token-node1", True)):
+        marker = {"op": "mutate", "table": "NB_Global", "where": [],
+                  "mutations": [["external_ids", "insert", ["map", [["ovnha-ovndb-" + key, "1"]]]]]}
+        outer = now()
+        node.mark("barrier")
+        inner = now()
+        for operations in [inserts, [marker]] if is_separate else [inserts + [marker]]:
+            node.attempt(operations)
+        check_merged(node, outer, inner)
+
+
+@case
+def a_resync_that_discarded_writes_is_not_reverted(lab, node):
+    other = lab.add()
+    other.follow(node)
+    other.promote()
+    node.nbctl("ls-add", "discarded")
+    since = now()
+    node.mark("barrier")
+    os.mkdir(node.state + "/aside")
+    shutil.copy(node.file, time.strftime(node.state + "/aside/nb-none-%Y%m%dT%H%M%SZ.db", time.gmtime()))
+    node.follow(other)
+    node.promote()
+    node.undo(since, None, "--yes", codes=[1])
+    same(node.names("Logical_Switch"), ["other", "sw"])
+
+
+@case
+def a_window_beyond_the_history_is_refused_with_the_earliest_time(lab, node):
+    since, _ = mistake(node)
+    node.compact(None)
+    node.nbctl("ls-add", "later")
+    refusal = node.undo(since, None, "--yes", codes=[2])
+    same(node.names("Logical_Switch"), ["later", "other"])
+    node.undo(re.search(r"use --since (\S+),", refusal)[1], None, "--yes")
+    same(node.names("Logical_Switch"), ["other"])
+
+
+@case
+def a_damaged_old_file_does_not_hide_the_rest(lab, node):
+    since, _ = mistake(node)
+    node.compact()
+    os.truncate(node.state + "/undo/nb.00000001.db", os.path.getsize(node.state + "/undo/nb.00000001.db") - 9)
+    says(node.undo(since), "merged", 'deleted Logical_Router "r"')
+
+
+@case
+def times_are_echoed_with_their_zone(lab, node):
+    says(node.undo("2020-01-31 14:03", "2020-01-31T13:05Z", codes=[2], TZ="CET-1"),
+         "Window: 2020-01-31 14:03:00 CET (+01:00) to 2020-01-31 14:05:00 CET (+01:00)")
+    says(node.undo("20 min ago", codes=[2]), "earliest time")
+    says(node.undo("noon", codes=[3]), "invalid --since 'noon'")
+    says(node.undo("2999-01-01", codes=[3]), "in the future")
+    says(node.undo("1h", "2h", codes=[3]), "is empty")
+    says(node.ovnha("undo", "--yes", codes=[3]), "requires --since")
+
+
+@case
+def salvage_restores_the_missing_rows_of_a_backup(lab, node):
+    before, backup = lab.dump(node), lab.directory + "/backup"
+    node.ovnha("backup", "--to", backup)
+    mistake(node)
+    node.nbctl("ls-add", "later", "--", "set", "Logical_Switch", "other", "other_config:a=2")
+    for source in (backup, backup + "/manifest.json", backup + "/ovnnb_db.db"):
+        says(node.ovnha("salvage", source), "create Logical_Router")
+    run("tar", "-czf", backup + ".tgz", "-C", backup, ".")
+    says(node.ovnha("salvage", backup + ".tgz", codes=[2]), "tar -xf", "'ovnha salvage DIR'")
+    says(node.ovnha("salvage", "--apply", "--yes", backup, codes=[1]), "changed since the backup")
+    same(node.nbctl("get", "Logical_Switch", "other", "other_config:a"), '"2"')
+    node.ovnha("salvage", "--apply", "--yes", "--force", backup)
+    node.nbctl("ls-del", "later")
+    assert_same_rows(lab.dump(node), before)
+    same(sorted(os.listdir(backup)), ["manifest.json", "ovnnb_db.db"])
+
+
+main(TESTS)

@@ -23,6 +23,8 @@ nobase_dist_doc_DATA = README CHANGELOG \
 	crm-examples/interconnect.pcs \
 	crm-examples/ipv6.crm \
 	crm-examples/ipv6.pcs \
+	crm-examples/large-site.crm \
+	crm-examples/large-site.pcs \
 	crm-examples/load-balancer.crm \
 	crm-examples/load-balancer.pcs \
 	crm-examples/northd-separate.crm \
@@ -79,6 +81,7 @@ dist_pkglibexec_SCRIPTS = alert/ovnha-alert
 include libovnha/automake.mk
 include agent/automake.mk
 include gate/automake.mk
+include feeder/automake.mk
 include cli/automake.mk
 include man/automake.mk
 include debian/automake.mk

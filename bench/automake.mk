@@ -11,14 +11,19 @@ EXTRA_DIST += \
 	bench/bench \
 	bench/charts.py \
 	bench/client \
+	bench/cloud.sh \
+	bench/cloud_tables.py \
 	bench/crowd_times \
 	bench/driver.sh \
 	bench/ocf/null \
+	bench/make_cloud \
 	bench/make_database \
 	bench/memory \
 	bench/mode_tables.py \
 	bench/modes.sh \
+	bench/observe \
 	bench/operations \
+	bench/ovsdb_client.py \
 	bench/performance \
 	bench/performance.md.in \
 	bench/report \

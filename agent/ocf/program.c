@@ -11,6 +11,8 @@
 
 /* Of the timeout: rejected parameters are reported until then. */
 #define REPORT_PERCENT 95
+/* Of the timeout: a failed start is repeated with the last script until then. */
+#define RETRY_PERCENT 60
 
 static void print_usage(FILE *out, const char *agent,
                         const struct ovnha_program_action *actions)
@@ -24,21 +26,56 @@ static void print_usage(FILE *out, const char *agent,
           out);
 }
 
+static const struct ovnha_program_action *find(const struct ovnha_program_action *actions,
+                                               const char *name)
+{
+    while (actions->name && strcmp(actions->name, name) != 0) {
+        actions++;
+    }
+    return actions->name ? actions : NULL;
+}
+
+/* Stops what the failed start has left.  Returns `code` if that fails. */
+static enum ovnha_ocf start_with_last_script(struct ovnha_fallback *fallback,
+                                             struct ovnha_invocation invocation,
+                                             const struct ovnha_program_action *actions,
+                                             ovnha_msec deadline, enum ovnha_ocf code)
+{
+    ovnha_log(LOG_WARNING, "start failed with a new ovn_ctl: trying the last one");
+    invocation.action = "stop";
+    invocation.timeout_ms = ovnha_deadline_left(deadline, ovnha_now()) / 2;
+    if (find(actions, "stop")->run(&invocation) != OVNHA_OCF_SUCCESS) {
+        return code;
+    }
+    ovnha_fallback_use_last_script(fallback);
+    invocation.action = "start";
+    invocation.timeout_ms = ovnha_deadline_left(deadline, ovnha_now());
+    return find(actions, "start")->run(&invocation);
+}
+
 static enum ovnha_ocf run_action(struct ovnha_invocation *invocation,
                                  const struct ovnha_metadata *metadata,
-                                 const struct ovnha_program_action *action,
+                                 const struct ovnha_program_action *actions,
                                  ovnha_params_check *check)
 {
+    const struct ovnha_program_action *action = find(actions, invocation->action);
     const ovnha_msec deadline =
         ovnha_deadline_after(ovnha_now(), invocation->timeout_ms * REPORT_PERCENT / 100);
+    const ovnha_msec retry_until =
+        ovnha_deadline_after(ovnha_now(), invocation->timeout_ms * RETRY_PERCENT / 100);
     struct ovnha_fallback fallback;
 
     if (!check || strcmp(action->name, "validate-all") == 0) {
         return action->run(invocation);
     }
     ovnha_fallback_apply(&fallback, invocation, metadata, check);
-    const enum ovnha_ocf code = action->run(invocation);
+    enum ovnha_ocf code = action->run(invocation);
 
+    if (strcmp(action->name, "start") == 0 && code != OVNHA_OCF_SUCCESS &&
+        ovnha_fallback_has_new_script(&fallback) &&
+        !ovnha_deadline_passed(retry_until, ovnha_now())) {
+        code = start_with_last_script(&fallback, *invocation, actions, deadline, code);
+    }
     ovnha_fallback_finish(&fallback, invocation, code, deadline);
     return code;
 }
@@ -52,10 +89,8 @@ static enum ovnha_ocf run(struct ovnha_invocation *invocation,
         ovnha_metadata_print(stdout, metadata);
         return OVNHA_OCF_SUCCESS;
     }
-    for (size_t i = 0; actions[i].name; i++) {
-        if (strcmp(actions[i].name, invocation->action) == 0) {
-            return run_action(invocation, metadata, &actions[i], check);
-        }
+    if (find(actions, invocation->action)) {
+        return run_action(invocation, metadata, actions, check);
     }
     if (strcmp(invocation->action, "usage") == 0 ||
         strcmp(invocation->action, "help") == 0) {

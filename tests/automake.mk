@@ -349,6 +349,8 @@ script_tests = \
 	tests/integration/test_progress.sh \
 	tests/integration/test_salvage_cases.sh \
 	tests/integration/test_salvage_round_trip.sh \
+	tests/integration/test_undo_cases.sh \
+	tests/integration/test_undo_property.sh \
 	bench/test_load.sh \
 	bench/test_performance.sh \
 	bench/test_report.sh \
@@ -453,6 +455,9 @@ EXTRA_DIST += $(script_tests) \
 	tests/integration/salvage_cases.py \
 	tests/integration/salvage_lab.py \
 	tests/integration/salvage_round_trip.py \
+	tests/integration/undo_cases.py \
+	tests/integration/undo_lab.py \
+	tests/integration/undo_property.py \
 	tests/lib/access_client \
 	tests/lib/certificates.sh \
 	tests/lib/damage.sh \

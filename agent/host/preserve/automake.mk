@@ -21,4 +21,6 @@ agent_libagent_la_SOURCES += \
 	agent/host/preserve/quarantine.c \
 	agent/host/preserve/quarantine.h \
 	agent/host/preserve/set_aside.c \
-	agent/host/preserve/set_aside.h
+	agent/host/preserve/set_aside.h \
+	agent/host/preserve/undo_store.c \
+	agent/host/preserve/undo_store.h

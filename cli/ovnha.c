@@ -39,6 +39,8 @@ static const struct {
      true},
     {"reinit", ovnha_cli_reinit, "NODE", "Rebuild a replica from the active server",
      "--yes node2", true},
+    {"upgrade-check", ovnha_cli_upgrade_check, "DIR",
+     "Try the schemas of a new OVN version on the data", "/root/new-ovn", false},
     {"doctor", ovnha_cli_doctor, "", "Check the configuration for known mistakes",
      "--cib cib.xml", false},
     {"history", ovnha_cli_history, "", "List past role changes with cause and duration",
@@ -181,7 +183,7 @@ static int usage(FILE *out)
 {
     fprintf(out, "usage: ovnha [OPTIONS] COMMAND [OPERAND]\n\nCommands:\n");
     for (size_t i = 0; i < N_COMMANDS; i++) {
-        fprintf(out, "  %-11s %-14s  %s\n", commands[i].name, commands[i].operands,
+        fprintf(out, "  %-13s %-14s  %s\n", commands[i].name, commands[i].operands,
                 commands[i].help);
     }
     fprintf(out, "\nGlobal options:\n");

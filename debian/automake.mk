@@ -1,5 +1,10 @@
 # SPDX-License-Identifier: Apache-2.0
 # How distributions package it; see doc/contributing.md.
+firewallddir = $(prefix)/lib/firewalld/services
+dist_firewalld_DATA = \
+	firewalld/ovnha-ic-replication.xml \
+	firewalld/ovnha-replication.xml
+
 EXTRA_DIST += ovnha.spec \
 	debian/README.source \
 	debian/changelog \

@@ -128,6 +128,7 @@ unit_tests = \
 	tests/unit/test_takeover \
 	tests/unit/test_task \
 	tests/unit/test_text \
+	tests/unit/test_tls_versions \
 	tests/unit/test_units \
 	tests/unit/test_unixctl \
 	tests/unit/test_upkeep \
@@ -296,6 +297,7 @@ integration_tests = \
 	tests/integration/test_db_log_real \
 	tests/integration/test_files_real \
 	tests/integration/test_managed_real \
+	tests/integration/test_ordering_probe_real \
 	tests/integration/test_outage_real \
 	tests/integration/test_row_store_real \
 	tests/integration/test_unixctl_real \
@@ -304,6 +306,7 @@ integration_tests = \
 script_tests = \
 	tests/integration/test_accept_loss_waits.sh \
 	tests/integration/test_switchover_waits.sh \
+	tests/integration/test_upgrade_check.sh \
 	tests/integration/test_agent_aside.sh \
 	tests/integration/test_agent_broken_copies.sh \
 	tests/integration/test_agent_commands.sh \
@@ -485,6 +488,7 @@ EXTRA_DIST += $(script_tests) \
 	tests/lib/debian_tree.sh \
 	tests/lib/hosts.sh \
 	tests/lib/ocf-metadata.rng \
+	tests/lib/reordering/ovsdb-server \
 	tests/lib/run-cmocka \
 	tests/lib/tap.sh \
 	tests/lint \

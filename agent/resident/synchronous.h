@@ -56,6 +56,9 @@ void ovnha_synchronous_yield(struct resident *r);
 void ovnha_synchronous_supervise(struct resident *r);
 /* Looks for listeners that bypass the gates. */
 void ovnha_synchronous_audit(struct resident *r);
+
+/* Probes the installed ovsdb-server after each start of a synchronous server. */
+void ovnha_synchronous_probe(struct resident *r);
 void ovnha_synchronous_check_readiness(struct resident *r);
 
 #endif

@@ -62,6 +62,7 @@ int ovnha_cli_kept(const struct ovnha_cli *cli);
 int ovnha_cli_backup(const struct ovnha_cli *cli);
 int ovnha_cli_restore(const struct ovnha_cli *cli);
 int ovnha_cli_verify(const struct ovnha_cli *cli);
+int ovnha_cli_upgrade_check(const struct ovnha_cli *cli);
 int ovnha_cli_reinit(const struct ovnha_cli *cli);
 int ovnha_cli_timeline(const struct ovnha_cli *cli);
 int ovnha_cli_history(const struct ovnha_cli *cli);

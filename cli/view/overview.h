@@ -117,6 +117,7 @@ struct ovnha_overview_synchronous {
     bool strict;
     int64_t exclusions;
     char untested_version[OVNHA_OVERVIEW_WORD];
+    char probe[OVNHA_ERR_SIZE]; /* why that version failed the ordering probe, or "" */
     char obstacle[OVNHA_ERR_SIZE]; /* why the gates of this replica could not start */
 };
 

@@ -165,7 +165,8 @@ static void monitor_backup(const struct ovnha_facts *facts, struct ovnha_plan *p
     keep_helper(facts, plan);
     if (unfit[0]) {
         ovnha_plan_end(plan, OVNHA_OUTCOME_DEGRADED,
-                       "%s; upgrade the replicas first and the active node last", unfit);
+                       "%s; complete the upgrade on the nodes with the older schema",
+                       unfit);
     } else if (!facts->probe) {
         report_backup(facts, node, follows, plan);
     }

@@ -8,6 +8,8 @@ agent_libagent_la_SOURCES += \
 	agent/host/preserve/conversion.h \
 	agent/host/preserve/conversion_check.c \
 	agent/host/preserve/conversion_check.h \
+	agent/host/preserve/conversion_history.c \
+	agent/host/preserve/conversion_history.h \
 	agent/host/preserve/foreign_file.c \
 	agent/host/preserve/foreign_file.h \
 	agent/host/preserve/overwrite.c \

@@ -14,6 +14,7 @@
 #include "agent/base/log.h"
 #include "agent/host/database/installed_schema.h"
 #include "conversion.h"
+#include "conversion_history.h"
 #include "libovnha/copies/conversion_loss.h"
 #include "libovnha/copies/kept_files.h"
 
@@ -126,35 +127,6 @@ static void compare_schemas(struct conversion *c, struct ovnha_conversion_facts 
     }
 }
 
-/* Accepts the schema and the one transaction that a conversion writes.  Like the file's
- * verification, this has no deadline: giving up would let the conversion stand. */
-static enum ovnha_result require_conversion(void *aux, size_t index,
-                                            const struct ovnha_record_body *body,
-                                            struct ovnha_err *err)
-{
-    static const char comment[] = "converted by ovsdb-tool";
-    struct ovnha_record_info info;
-
-    (void)aux;
-    if (index != 1) {
-        return index == 0 ? OVNHA_OK : OVNHA_ERR_REFUSED;
-    }
-    return ovnha_row_stream_record(body, &info, NULL, INT64_MAX, err) == OVNHA_OK &&
-                   strncmp(info.comment, comment, sizeof comment - 1) == 0
-               ? OVNHA_OK
-               : OVNHA_ERR_REFUSED;
-}
-
-/* An original also remains if it could not be moved away after an accepted conversion.
- * It must not replace a file that a server has written to since then. */
-static bool is_unused(const char *converted)
-{
-    struct ovnha_db_log_report report;
-
-    return ovnha_row_stream_file(converted, require_conversion, NULL, &report, NULL) ==
-           OVNHA_OK;
-}
-
 static bool is_database(const char *path)
 {
     json_t *schema;
@@ -162,6 +134,13 @@ static bool is_database(const char *path)
 
     json_decref(schema);
     return has_schema;
+}
+
+/* An original also remains if it could not be moved away after an accepted conversion.
+ * It must not replace a file that a server has written to since then. */
+static bool may_undo_leftover(const struct conversion *c)
+{
+    return is_database(c->original) && ovnha_conversion_is_unused(c->converted);
 }
 
 static void predict(const struct ovnha_conversion_check *check)
@@ -188,8 +167,7 @@ void ovnha_conversion_check_run(enum ovnha_substep substep,
         check->latest = is_leftover ? &check->found->leftover : &check->found->converted;
         if (ovnha_conversion_failed(context, check->db)) {
             check->latest->kind = OVNHA_CONVERSION_EMPTIED;
-        } else if (is_replaced && (!is_leftover ||
-                                   (is_database(c.original) && is_unused(c.converted)))) {
+        } else if (is_replaced && (!is_leftover || may_undo_leftover(&c))) {
             compare_schemas(&c, check->latest);
         }
     } else if (substep == OVNHA_SUB_CHECK_INSTALLED_SCHEMA) {

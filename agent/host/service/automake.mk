@@ -24,6 +24,8 @@ agent_libagent_la_SOURCES += \
 	agent/host/service/start_failure.h \
 	agent/host/service/start_settings.c \
 	agent/host/service/start_settings.h \
+	agent/host/service/tls_versions.c \
+	agent/host/service/tls_versions.h \
 	agent/host/service/words.c \
 	agent/host/service/words.h
 

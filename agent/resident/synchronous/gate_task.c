@@ -10,7 +10,7 @@
 #include <unistd.h>
 
 #include "agent/loop/task.h"
-#include "agent/host/database/ask.h"
+#include "agent/host/checks/ordering_probe.h"
 #include "agent/host/listeners/gate_check.h"
 #include "agent/host/service/gate_process.h"
 #include "agent/host/operation/gather.h"
@@ -18,7 +18,8 @@
 #include "agent/resident/instance.h"
 #include "agent/resident/storage.h"
 
-#define TASK_MS 3000
+#define TASK_MS  3000
+#define PROBE_MS 30000
 
 #define REPORT_SIZE 32768
 
@@ -31,19 +32,16 @@ struct gate_task {
     void *aux;
 };
 
-static void add_version(const struct gate_task *task, json_t *report, ovnha_msec deadline)
+static json_t *probe(void)
 {
-    static const struct ovnha_unixctl_command command = {.method = "version"};
-    char *reply = NULL;
+    struct ovnha_err err;
+    const enum ovnha_result result = ovnha_ordering_probe(
+        OVNHA_ORDERING_PADDING, ovnha_deadline_after(ovnha_now(), PROBE_MS), &err);
+    const char *key = result == OVNHA_ERR_CONFLICT  ? "violation"
+                      : result == OVNHA_ERR_MISSING ? "skipped"
+                                                    : "error";
 
-    if (ovnha_ask_daemon(task->r->context->paths.control[task->i], &command, 1, &reply,
-                         deadline, NULL) == OVNHA_OK) {
-        reply[strcspn(reply, "\n")] = '\0';
-        const char *space = strrchr(reply, ' ');
-
-        json_object_set_new(report, "version", json_string(space ? space + 1 : reply));
-    }
-    free(reply);
+    return result == OVNHA_OK ? json_object() : json_pack("{s:s}", key, err.text);
 }
 
 static enum ovnha_result flush(const struct resident *r, struct ovnha_err *err)
@@ -108,7 +106,6 @@ static json_t *run(const struct gate_task *task, ovnha_msec deadline)
     case GATE_TASK_AUDIT:
         result = ovnha_gate_audit(context, task->i, &report, deadline, &err);
         if (result == OVNHA_OK) {
-            add_version(task, report, deadline);
             return report;
         }
         break;
@@ -117,6 +114,8 @@ static json_t *run(const struct gate_task *task, ovnha_msec deadline)
         break;
     case GATE_TASK_CHECK:
         return check(task->r, deadline);
+    case GATE_TASK_PROBE:
+        return probe();
     }
     return result == OVNHA_OK ? json_object() : json_pack("{s:s}", "error", err.text);
 }

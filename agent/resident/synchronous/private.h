@@ -16,10 +16,6 @@
 /* A gate that fails more often than this within a minute is not restarted again. */
 #define GATE_RESTARTS_MAX 5
 
-/* The newest release of Open vSwitch whose behavior the gate was tested against. */
-#define GATE_TESTED_MAJOR 3
-#define GATE_TESTED_MINOR 5
-
 /* Session IDs by the index of the peer; 0 means none. */
 struct gate_sessions {
     json_int_t id[OVNHA_NODES_MAX];
@@ -81,6 +77,15 @@ struct resident_readiness {
     struct ovnha_err obstacle; /* "": none */
 };
 
+/* Whether the installed server behaves as the gate requires.  Written in probe.c. */
+struct resident_probe {
+    struct gate_task *task;
+    pid_t pid[OVNHA_DB_MAX]; /* the servers at the last check */
+    ovnha_msec due_at;       /* 0: no probe is due */
+    unsigned n_incomplete;
+    struct ovnha_err problem; /* "": none */
+};
+
 struct resident_synchronous {
     unsigned databases; /* those with a gate, as bits by their index */
     size_t n_gates;     /* 0: the mode is off */
@@ -89,6 +94,7 @@ struct resident_synchronous {
     struct ovnha_awaited awaited;
     struct resident_flush flush;
     struct resident_readiness readiness;
+    struct resident_probe probe;
     ovnha_msec assessed_at;
     unsigned n_exclusions;
     bool has_failed;
@@ -133,8 +139,5 @@ void ovnha_gate_credentials_free(struct gate_credentials *credentials);
 void ovnha_synchronous_find_gates(struct resident *r);
 /* Connects to the gates, and sends each one its orders or asks for its status. */
 void ovnha_synchronous_poll(struct resident *r);
-
-/* report.c */
-bool ovnha_synchronous_is_untested(const char *version);
 
 #endif

@@ -112,41 +112,49 @@ static bool take(struct feeder_reader *reader, char c)
 /* The search for the end of a value, which can continue after a read. */
 struct search {
     size_t length, depth;
-    bool in_string, escaped;
+    bool in_string;
 };
 
-/* Returns whether the string has ended. */
-static bool search_string(struct search *search, const char *bytes, size_t size)
+/* Returns the quote that ends a string, which has begun before `from`, or NULL. */
+static const char *find_quote(const char *from, const char *end)
 {
-    size_t i = search->length + search->escaped;
+    for (const char *quote; (quote = memchr(from, '"', (size_t)(end - from)));) {
+        const char *escapes = quote;
 
-    while (i < size && bytes[i] != '"') {
-        i += bytes[i] == '\\' ? 2 : 1;
+        while (escapes[-1] == '\\') {
+            escapes--;
+        }
+        if ((quote - escapes) % 2 == 0) {
+            return quote;
+        }
+        from = quote + 1;
     }
-    search->escaped = i > size;
-    search->in_string = i >= size;
-    search->length = i < size ? i + 1 : size;
-    return !search->in_string;
+    return NULL;
 }
 
 /* Returns whether the string, array or object has ended. */
 static bool search_composite(struct search *search, const char *bytes, size_t size)
 {
-    while (search->length < size) {
-        if (search->in_string) {
-            search_string(search, bytes, size);
-        } else {
-            const char c = bytes[search->length++];
+    const char *at = bytes + search->length, *end = bytes + size;
+    size_t depth = search->depth;
+    bool in_string = search->in_string;
 
-            search->in_string = c == '"';
-            search->depth += c == '[' || c == '{';
-            search->depth -= c == ']' || c == '}';
+    do {
+        if (in_string) {
+            const char *quote = find_quote(at, end);
+
+            in_string = !quote;
+            at = quote ? quote + 1 : end;
+        } else {
+            const char c = *at++;
+
+            in_string = c == '"';
+            depth += c == '[' || c == '{';
+            depth -= c == ']' || c == '}';
         }
-        if (search->depth == 0 && !search->in_string) {
-            return true;
-        }
-    }
-    return false;
+    } while (at < end && (depth > 0 || in_string));
+    *search = (struct search){(size_t)(at - bytes), depth, in_string};
+    return depth == 0 && !in_string;
 }
 
 static bool is_in_word(char c)

@@ -12,7 +12,9 @@
 #define FILE_BYTES_PER_BUCKET 5000
 
 /* The active node reads its file for each list. */
-#define MAX_LISTS 24
+#define MAX_LISTS  24
+#define FEW_LISTS  2
+#define NEARLY_ALL 0.95
 
 /* Selecting a row costs the active server about four times as much as sending it in a
  * monitor's reply.  Fewer than FEW_ROWS cost little either way. */
@@ -95,6 +97,15 @@ static size_t compare_sums(struct feeder_buckets *buckets, const struct feeder_r
     return n;
 }
 
+/* `share` is the part of the buckets that differ.  If nearly all do, the lists would most
+ * likely show that too many rows differ. */
+static bool is_worth_listing(double n_rows, double share)
+{
+    const double n_lists = n_rows * share * FEEDER_HASH_ENTRY_SIZE / FEEDER_LIST_LIMIT;
+
+    return n_lists <= (share > NEARLY_ALL ? FEW_LISTS : MAX_LISTS);
+}
+
 static enum feeder_verdict evaluate_sums(struct feeder_compare *compare,
                                          const json_t *answer,
                                          const struct feeder_rows *rows,
@@ -107,12 +118,11 @@ static enum feeder_verdict evaluate_sums(struct feeder_compare *compare,
         sums && size == question->buckets.n * sizeof(uint64_t) &&
         feeder_prefix_from_json(json_object_get(answer, "prefix"), &question->prefix);
     const size_t n = valid ? compare_sums(&question->buckets, rows, sums) : 0;
-    const double rows_to_list = json_number_value(json_object_get(answer, "rows")) *
-                                (double)n / (double)question->buckets.n;
 
     free(sums);
     compare->different = question->buckets;
-    if (rows_to_list * FEEDER_HASH_ENTRY_SIZE > MAX_LISTS * FEEDER_LIST_LIMIT) {
+    if (!is_worth_listing(json_number_value(json_object_get(answer, "rows")),
+                          (double)n / (double)question->buckets.n)) {
         return too_many(why);
     }
     return valid ? FEEDER_NEEDS_MONITOR : invalid(why);

@@ -30,6 +30,10 @@
 #define SLICE_MS 5
 #define TICK_MS  250
 
+/* A busy server that needs longer than the timeout would need as long again for the next
+ * session, so each expiry doubles the timeout, up to this factor. */
+#define MAX_PATIENCE 8
+
 struct relay {
     uint64_t id;
     struct gate_channel replica, active;
@@ -56,6 +60,7 @@ static struct ovnha_loop_timer *work_timer, *tick_timer;
 static struct relay *current; /* or NULL */
 static uint64_t next_id, n_resumes;
 static enum feeder_failure failure;
+static ovnha_msec timeout;
 
 void feeder_relay_close(void)
 {
@@ -151,6 +156,7 @@ static void begin_relaying(struct relay *relay)
 {
     relay->is_relaying = true;
     relay->relaying_at = ovnha_now();
+    timeout = options->timeout;
     n_resumes += relay->session.has_summary;
     mark_position(relay);
     malloc_trim(0);
@@ -317,7 +323,7 @@ static bool is_overdue(struct relay *relay, ovnha_msec now)
         relay->progress = progress;
         relay->progress_at = now;
     }
-    return now - relay->progress_at >= options->timeout;
+    return now - relay->progress_at >= timeout;
 }
 
 static void tick(void *aux)
@@ -332,7 +338,8 @@ static void tick(void *aux)
         gate_warn(
             "closed the session of %s: the resume from %s made no progress for %lld "
             "ms",
-            database_name, options->active, (long long)options->timeout);
+            database_name, options->active, (long long)timeout);
+        timeout = timeout < MAX_PATIENCE * options->timeout ? 2 * timeout : timeout;
         end_session();
         return;
     }
@@ -420,6 +427,7 @@ void feeder_relay_open(const struct feeder_options *given, const char *database,
                        void (*changed)(void))
 {
     options = given;
+    timeout = options->timeout;
     database_name = database;
     notify = changed;
     next_id = 1 + gate_random() % (GATE_MAX_ID / 2);

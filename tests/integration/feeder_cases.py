@@ -4,6 +4,7 @@
 import copy
 import json
 import os
+import pwd
 import shutil
 import socket
 import subprocess
@@ -163,6 +164,16 @@ def many_differences_take_several_answers(lab):
     same(counts(replica.follow(active).reach(between=lambda: answers.append(1))), ("compare", 500, 0, 1500))
     assert len(answers) > 4
     assert_equal_dumps(replica, active)
+
+
+@case
+def a_nearly_empty_replica_asks_for_no_lists(lab):
+    active, replica = lab.pair()
+    append(active, record({"Link": {uuid_of(str(i)): {} for i in range(16000)}}))
+    feeder = replica.follow(active, "--hold")
+    feeder.answer()
+    status = feeder.until(lambda status: status["question"] or status["resume"])
+    same(status["question"] or counts(status), ("fetch", 16000, 0, 0))
 
 
 @case
@@ -388,6 +399,8 @@ def every_wait_has_a_deadline(lab):
     active.pause()
     feeder = replica.follow(active, "--timeout=300", "--hold")
     feeder.until(lambda status: "no progress" in status["last_error"])
+    replica.attach()
+    feeder.until(lambda status: status["last_error"].endswith((" 600 ms", " 1200 ms", " 2400 ms")))
     active.resume()
     feeder = replica.follow(active, "--timeout=1000", "--hold", "--full")
     feeder.until(lambda status: "no progress" in status["last_error"])
@@ -512,6 +525,19 @@ def the_probe_tells_servers_apart(lab):
         file.write('#!/bin/sh\ncp "$1" "$1.copy"\nfile=$1.copy\nshift\nexec ovsdb-server "$file" "$@"\n')
     os.chmod(file.name, 0o755)
     same(probe(file.name), (2, 1))
+
+
+@case
+def the_feeder_resumes_without_privileges(lab):
+    active, replica = lab.pair()
+    active.write(put("new"))
+    for path in lab.directory, replica.directory, replica.file, active.directory, active.replication:
+        os.chmod(path, 0o777)
+    user = pwd.getpwuid(os.geteuid()) if os.geteuid() else pwd.getpwnam("nobody")
+    feeder = replica.follow(active, "--user", user.pw_name)
+    same(counts(feeder.reach()), ("compare", 1, 0, 0))
+    same((int(feeder.field("Uid")[1]), int(feeder.field("CapEff")[0], 16), os.stat(feeder.socket).st_uid),
+         (user.pw_uid, 0, user.pw_uid))
 
 
 @case

@@ -113,7 +113,8 @@ class Feeder(Process):
         self.socket, self.control, self.log = (
             node.directory + leaf for leaf in ("/feeder", "/feeder.ctl", "/feeder.log"))
         self.argv = [FEEDER, "--database", node.file, "--listen", self.socket, "--active", source,
-                     "--control", self.control, "--pidfile", self.socket + ".pid", *options]
+                     "--control", self.control, "--pidfile", self.socket + ".pid",
+                     "--answer-timeout=%d" % (LIMIT * 1000), *options]
         with open(self.log, "a") as log:
             self.start(self.argv, stderr=log)
         self.lab.feeders.append(self)

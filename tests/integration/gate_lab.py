@@ -16,7 +16,7 @@ import time
 import traceback
 
 GATE = os.environ.get("OVNHA_GATE", os.environ["OVNHA_BUILDDIR"] + "/gate/ovnha-gate")
-LIMIT = 60
+LIMIT = int(os.environ.get("OVNHA_TEST_LIMIT", 60))  # seconds for any one wait
 DB = "Test"
 SCHEMA = {"name": DB, "version": "1.0.0", "tables": {"Item": {"isRoot": True, "columns": {
     "name": {"type": "string"}, "data": {"type": "string"}}}}}

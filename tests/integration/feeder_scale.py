@@ -1,0 +1,72 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The feeder's memory with a database as large as the Southbound of 10,000 ports.
+
+The comments in the output have the CPU times."""
+
+import os
+import resource
+
+from feeder_lab import Node, main, record, uuid_of
+from gate_lab import LIMIT, case, same
+
+MEMORY_LIMIT_MB = 64
+
+
+def item(i):
+    return {"name": "item%d" % i, "count": i % 33, "flag": True,
+            "data": 'inport == "port-%d" && ip4.src == {10.0.0.%d} && ' % (i, i % 256) * 4,
+            "options": ["map", [["source-northd.c", i], ["stage-hint", i], ["stage-name", 1]]],
+            "tags": ["set", ["ls_in_acl_hint", "ingress", "reg0[7] = 1; next;"]]}
+
+
+def cpu_seconds(process):
+    return int(process.proc("schedstat").split()[0]) / 1e9
+
+
+def measure(what, replica, active, counts, *options):
+    servers, children = [cpu_seconds(active), cpu_seconds(replica)], resource.getrusage(resource.RUSAGE_CHILDREN)
+    feeder = replica.follow(active, "--timeout=%d" % (LIMIT * 1000), *options)
+    resume = feeder.reach()["resume"]
+    after, memory = resource.getrusage(resource.RUSAGE_CHILDREN), int(feeder.field("VmHWM")[0]) / 1024
+    print("# %s: feeder %.2f s and %.0f MB, answers %.2f s, active %.2f s, replica %.2f s" % (
+        what, cpu_seconds(feeder), memory, sum(after[:2]) - sum(children[:2]),
+        cpu_seconds(active) - servers[0], cpu_seconds(replica) - servers[1]), flush=True)
+    same(tuple(resume[key] for key in ("method", "inserted", "updated", "deleted")), counts)
+    assert memory <= MEMORY_LIMIT_MB
+    replica.detach()
+    feeder.stop()
+
+
+def resume_with(lab, n_rows):
+    def change_some(n):
+        active.write(*({"op": "update", "table": "Item", "row": {"count": -n},
+                        "where": [["_uuid", "==", ["uuid", uuid_of(str(i))]]]} for i in range(n)))
+    rows = record({"Item": {uuid_of(str(i)): item(i) for i in range(n_rows)}})
+    print("# %d rows, %.0f MB" % (n_rows, len(rows) / 1e6))
+    active, replica, empty = (Node(lab, name) for name in ("active", "replica", "empty"))
+    for node in active, replica:
+        node.kill()
+        with open(node.file, "ab") as file:
+            file.write(rows)
+        node.restart()
+    measure("equal", replica, active, ("compare", 0, 0, 0))
+    for n in 100, n_rows // 18:
+        change_some(n)
+        measure("%d rows differ" % n, replica, active, ("compare", 0, n, 0))
+    measure("every row fetched and sent", replica, active, ("full", 0, 0, 0), "--full")
+    replica.kill()
+    os.unlink(replica.file)
+    measure("empty replica", empty, active, ("fetch", n_rows, 0, 0))
+
+
+@case
+def a_tenth_of_the_size(lab):
+    resume_with(lab, 18100)
+
+
+@case
+def the_full_size(lab):
+    resume_with(lab, 181000)
+
+
+main()

@@ -4,6 +4,7 @@
 
 #include <jansson.h>
 
+#include "agent/base/fallback_rule.h"
 #include "program.h"
 
 /* Keeps an instance running after an invalid parameter change (base/fallback_rule.h).
@@ -11,11 +12,10 @@
  * daemon and the servers see only those. */
 
 struct ovnha_fallback {
-    const struct ovnha_metadata *metadata;
+    struct ovnha_fallback_facts facts;
     ovnha_params_check *check;
-    json_t *stored;   /* the contents of parameters.json, or NULL */
-    json_t *values;   /* in use */
-    json_t *rejected; /* the configured text of each parameter that kept its last value */
+    json_t *stored; /* the contents of parameters.json, or NULL */
+    json_t *values; /* in use */
 };
 
 /* Before an action.  Deducts the time that it takes from the invocation's timeout. */
@@ -23,6 +23,11 @@ void ovnha_fallback_apply(struct ovnha_fallback *fallback,
                           struct ovnha_invocation *invocation,
                           const struct ovnha_metadata *metadata,
                           ovnha_params_check *check);
+
+/* Only a start shows whether `ovn_ctl` works.  These tell whether the last successful
+ * start had another script, and return to that one. */
+bool ovnha_fallback_has_new_script(const struct ovnha_fallback *fallback);
+void ovnha_fallback_use_last_script(struct ovnha_fallback *fallback);
 
 /* After the action has returned `code`.  If the instance runs, stores the values and
  * reports the rejected ones in the node attribute ovnha-RESOURCE-rejected.  Frees the

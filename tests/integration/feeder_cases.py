@@ -337,10 +337,11 @@ def a_stopped_replica_holds_back_the_active(lab):
     feeder = replica.follow(active)
     before = feeder.reach()["read"]
     replica.pause()
-    for letter in "abcd":
-        active.write(change("common", data=letter * (2 << 20)))
-    feeder.status()
-    wait_for(lambda: "backlog" in active.ctl("memory/show"))
+    active.write(change("common", data="x" * (2 << 20)))
+    # Each round lets both processes move more than 20 kB.
+    for _ in range(100):
+        feeder.status()
+        assert "backlog" in active.ctl("memory/show")
     same(feeder.status()["read"], before)
     replica.resume()
     assert_equal_dumps(replica, active)

@@ -109,7 +109,7 @@ class Node(Server):
 
 class Feeder(Process):
     def __init__(self, node, active, source, options):
-        self.lab, self.active = node.lab, active
+        self.lab, self.node, self.active = node.lab, node, active
         self.socket, self.control, self.log = (
             node.directory + leaf for leaf in ("/feeder", "/feeder.ctl", "/feeder.log"))
         self.argv = [FEEDER, "--database", node.file, "--listen", self.socket, "--active", source,
@@ -141,8 +141,8 @@ class Feeder(Process):
             return condition(status)
         try:
             wait_for(holds)
-        except AssertionError:
-            raise AssertionError("timed out with %.1000r" % status) from None
+        except AssertionError as error:
+            raise AssertionError("%s; the feeder has %.1000r" % (error, status)) from None
         return status
 
     def question(self):
@@ -161,8 +161,11 @@ class Feeder(Process):
 
     def reach(self, state="replicating", between=lambda: None):
         """Answers the questions, and calls `between` before and after preparing each answer."""
+        def needs_attention(status):
+            assert status["session"] or self.node.is_replica(), "[split-brain] the replica has made itself active"
+            return status["question"] or status["failure"] or status["state"] == state
         while True:
-            status = self.until(lambda s: s["question"] or s["failure"] or s["state"] == state)
+            status = self.until(needs_attention)
             if not status["question"]:
                 same((status["state"], status["failure"]), (state, None))
                 return status

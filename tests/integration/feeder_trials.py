@@ -98,7 +98,7 @@ def interrupt(node, active, rng):
 def resume(node, active, rng):
     def between():
         write_some(active, rng, rng.choice([0, 3, 20]))
-        if rng.random() < 0.1:
+        if rng.random() < 0.25:
             active.ctl("ovsdb-server/compact")
     if rng.random() < 0.25:
         interrupt(node, active, rng)
@@ -109,8 +109,10 @@ def resume(node, active, rng):
 def trial(lab, seed):
     rng = random.Random(seed)
     nodes = [Node(lab, name) for name in "abc"]
+    # A larger file has more buckets, so that a changed row is rarely listed by chance.
+    ballast = 400000 if seed % 4 else 0
     for node in nodes:
-        node.write(*map(put, NAMES[::2]))
+        node.write(*map(put, NAMES[::2]), put("ballast", data="x" * ballast))
     for _ in range(ROLE_CHANGES):
         rng.shuffle(nodes)
         active, *replicas = nodes

@@ -447,6 +447,7 @@ EXTRA_DIST += $(script_tests) \
 	tests/fuzz/damaged_rows.h \
 	tests/integration/feeder_cases.py \
 	tests/integration/feeder_lab.py \
+	tests/integration/feeder_scale.py \
 	tests/integration/feeder_trials.py \
 	tests/integration/gate_cases.py \
 	tests/integration/gate_lab.py \

@@ -93,6 +93,17 @@ static void extend_run(struct walk *w, json_t *run, const char *key, json_t *bef
     w->s->out_of_memory |= json_object_set_new_nocheck(cells, key, pair) != 0;
 }
 
+/* Whether ovn-northd fills `column` on a request that is being reverted. */
+static bool follows_selected(const struct walk *w, const struct salvage_column *column)
+{
+    const struct salvage_column *request =
+        salvage_column(w->row->table, column->derived_from);
+    json_t *run = request ? cell(w->runs, request, "") : NULL;
+
+    return run && !json_object_get(run, "overwritten") &&
+           salvage_is_derived(column, w->last);
+}
+
 static void observe(void *aux, const struct salvage_column *column, const char *key,
                     json_t *before, json_t *after, uint32_t time)
 {
@@ -100,16 +111,19 @@ static void observe(void *aux, const struct salvage_column *column, const char *
     const char *value = column->is_whole ? "" : key;
     json_t *run = cell(w->runs, column, value);
 
-    if (time <= w->row->born || salvage_is_derived(column, w->last) ||
+    if (time <= w->row->born ||
         undo_is_daemons_change(w->s, w->row, column, key, before, after)) {
         return;
     }
-    if (is_selected(w, time)) {
+    if (is_selected(w, time) || follows_selected(w, column)) {
         if (json_object_get(run, "overwritten")) {
             json_object_clear(run);
         }
         extend_run(w, member(w, member(w, w->runs, column->name), value), key, before,
                    after);
+        return;
+    }
+    if (salvage_is_derived(column, w->last)) {
         return;
     }
     w->is_edited = w->is_edited || time > w->existence.begins;
@@ -195,18 +209,33 @@ static void revert_run(struct walk *w, const struct salvage_column *column,
     }
 }
 
+static void revert_column(struct walk *w, const struct salvage_column *column,
+                          bool is_restored)
+{
+    const char *value;
+    json_t *run;
+
+    json_object_foreach(json_object_get(w->runs, column->name), value, run)
+    {
+        if (has_effect(run)) {
+            revert_run(w, column, value, run, is_restored);
+        }
+    }
+}
+
+/* The other columns decide whether a daemon will fill a column after the undo. */
 static void revert_cells(struct walk *w, bool is_restored)
 {
     SALVAGE_FOREACH_COLUMN(column, w->row->table)
     {
-        const char *value;
-        json_t *run;
-
-        json_object_foreach(json_object_get(w->runs, column->name), value, run)
-        {
-            if (has_effect(run)) {
-                revert_run(w, column, value, run, is_restored);
-            }
+        if (!column->derived_from) {
+            revert_column(w, column, is_restored);
+        }
+    }
+    SALVAGE_FOREACH_COLUMN(column, w->row->table)
+    {
+        if (column->derived_from && !salvage_is_derived(column, w->target)) {
+            revert_column(w, column, is_restored);
         }
     }
 }

@@ -146,6 +146,15 @@ def ports_keep_their_dynamic_addresses_unless_those_were_reused(lab, node):
 
 
 @case
+def a_tag_returns_with_the_request_that_replaced_it(lab, node):
+    node.nbctl("set", "Logical_Switch_Port", "p1", "tag=3")
+    window = mistake(node, "set Logical_Switch_Port p1 tag_request=5")
+    node.nbctl("set", "Logical_Switch_Port", "p1", "tag=5")  # as ovn-northd does
+    node.undo(*window, "--yes")
+    same(node.nbctl("get", "Logical_Switch_Port", "p1", "tag_request", "tag").split(), ["[]", "3"])
+
+
+@case
 def a_write_that_races_with_the_undo_is_kept(lab, node):
     """The write follows the backup, which lies between the plan and the transaction."""
     window = mistake(node, "set Logical_Switch other other_config:a=2 -- ls-add new -- lr-del r")

@@ -10,11 +10,15 @@ cli_ovnha_SOURCES += \
 	cli/copies/active_writer.c \
 	cli/copies/active_writer.h \
 	cli/copies/backup.c \
+	cli/copies/backup_source.c \
+	cli/copies/backup_source.h \
 	cli/copies/kept.c \
 	cli/copies/restore.c \
 	cli/copies/restore_file.c \
 	cli/copies/restore_file.h \
 	cli/copies/salvage.c \
+	cli/copies/salvage_backup.c \
+	cli/copies/salvage_backup.h \
 	cli/copies/salvage_places.c \
 	cli/copies/salvage_places.h \
 	cli/copies/salvage_show.c \
@@ -23,6 +27,9 @@ cli_ovnha_SOURCES += \
 	cli/copies/saved.h \
 	cli/copies/site.c \
 	cli/copies/site.h \
+	cli/copies/undo.c \
+	cli/copies/undo_show.c \
+	cli/copies/undo_show.h \
 	cli/copies/verification.c \
 	cli/copies/verification.h \
 	cli/copies/verify.c

@@ -36,4 +36,14 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/copies/salvage_script.c \
 	libovnha/copies/salvage_stored.c \
 	libovnha/copies/salvage_twins.c \
-	libovnha/copies/tail.c
+	libovnha/copies/tail.c \
+	libovnha/copies/undo_allocations.c \
+	libovnha/copies/undo_changes.c \
+	libovnha/copies/undo_files.c \
+	libovnha/copies/undo_files.h \
+	libovnha/copies/undo_log.c \
+	libovnha/copies/undo_model.h \
+	libovnha/copies/undo_plan.c \
+	libovnha/copies/undo_plan.h \
+	libovnha/copies/undo_select.c \
+	libovnha/copies/undo_sources.c

@@ -2,6 +2,8 @@
 /* The steps of ovn-northd in a plan. */
 #include <ovnha/northd.h>
 
+#include <string.h>
+
 #include <ovnha/condition.h>
 
 #include "decisions.h"
@@ -22,12 +24,32 @@ static void begin_to_work(const struct ovnha_facts *facts, struct ovnha_plan *pl
     }
 }
 
+/* An ovn-northd that computes does not answer, and it always computes after it has lost
+ * Northbound.  A new one would download Southbound, which blocks that server for seconds.
+ * The daemon tells a busy one from a hung one. */
+static bool is_left_to_daemon(const struct ovnha_facts *facts)
+{
+    if (facts->northd != OVNHA_NORTHD_SILENT || !ovnha_facts_guarded(facts) ||
+        (facts->action != OVNHA_RESTART && facts->action != OVNHA_RELOAD) ||
+        !facts->memory.northd || facts->memory.northd_paused) {
+        return false;
+    }
+    for (size_t i = 0; i < facts->settings.n_dbs; i++) {
+        if (strcmp(facts->settings.db[i].database->name, "sb") == 0) {
+            return facts->server[i].sync.state == OVNHA_SYNC_ACTIVE;
+        }
+    }
+    return false;
+}
+
 void ovnha_northd_activate(const struct ovnha_facts *facts, struct ovnha_plan *plan)
 {
     if (!facts->settings.manage_northd) {
         if (facts->memory.northd) { /* it was, until now */
             plan_try(plan, OVNHA_STEP_STOP_NORTHD);
         }
+    } else if (is_left_to_daemon(facts)) {
+        return;
     } else if (facts->northd != OVNHA_NORTHD_ACTIVE) {
         begin_to_work(facts, plan);
         plan_try(plan, OVNHA_STEP_AWAIT_NORTHD);

@@ -108,6 +108,10 @@ bool ovnha_resident_northd_computes(const struct resident *r);
 /* A busy ovn-northd counts as having the expected status. */
 enum ovnha_northd_status ovnha_resident_northd_status(const struct resident *r);
 void ovnha_resident_release_northd(struct resident *r);
+/* Whether ovn-northd would still have to download the databases after a promotion. */
+bool ovnha_instance_northd_is_cold(const struct resident *r);
+/* A switchover to this node is planned: starts a paused ovn-northd if there is none. */
+void ovnha_instance_warm_northd(struct resident *r);
 
 /* When a replica connects to the active node. */
 

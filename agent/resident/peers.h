@@ -33,6 +33,7 @@ struct resident_peer_beat {
     bool ineligible;      /* it runs as a replica and cannot be promoted */
     uint32_t failed_turn; /* its ovnha_sync_failed_turn() */
     bool gated;           /* its clients reach every database through a gate */
+    bool northd_cold;     /* its ovnha_instance_northd_is_cold() */
     struct resident_stream stream[OVNHA_DB_MAX];
     char tracked[OVNHA_DB_MAX][OVNHA_STREAM_SIZE]; /* the streams of `progress` */
     struct ovnha_progress progress[OVNHA_DB_MAX];

@@ -144,7 +144,10 @@ static int32_t deliver(int32_t fd, int32_t events, void *aux)
     (void)events;
     snprintf(reply, sizeof reply, "Status: %s\n",
              ovnha_northd_status_to_str(here->world.northd));
-    link->callback(OVNHA_OK, reply, link->aux);
+    link->callback(OVNHA_OK,
+                   strcmp(link->sent.method, "status") == 0 ? reply
+                                                            : "idl-cells-OVN_Southbound:9",
+                   link->aux);
     return 0;
 }
 
@@ -187,8 +190,9 @@ void ovnha_control_link_close(struct ovnha_control_link *link)
 bool ovnha_control_link_send(struct ovnha_control_link *link,
                              const struct ovnha_unixctl_command *command)
 {
-    (void)link;
-    assert_string_equal(command->method, "status");
+    assert_true(strcmp(command->method, "status") == 0 ||
+                strcmp(command->method, "memory/show") == 0);
+    link->sent.method = command->method;
     if (here->world.northd != OVNHA_NORTHD_SILENT) {
         later(here, ANSWER_MS, answer, NULL);
     }

@@ -79,8 +79,39 @@ static void meanwhile_a_dead_server_is_started_again(void **state)
     (void)state;
     silence_northd(active, true, SETTLE_MS);
     pass(15000);
+    const pid_t pid = active->northd.pid;
+
     kill_server(active, 0);
     assert_serves_again(active);
+    pass(5000);
+    assert_int_equal(active->northd.pid, pid);
+}
+
+static bool is_prepared(struct host *asked, const struct host *target)
+{
+    json_t *reply = ask_helper(asked, "ovnha/prepare", target->name);
+    const bool is_ready = json_is_true(json_object_get(reply, "ready"));
+
+    json_decref(reply);
+    return is_ready;
+}
+
+static void a_switchover_starts_it_on_a_cold_target_first(void **state)
+{
+    struct host *others[2];
+
+    (void)state;
+    setenv("OCF_RESKEY_northd_standby", "cold", 1);
+    struct host *active = start(others);
+
+    assert_false(is_prepared(active, others[0]));
+    pass(5000);
+    assert_true(is_prepared(active, others[0]));
+    pass(30000); /* monitors leave it running */
+    assert_int_equal(others[0]->world.northd, OVNHA_NORTHD_PAUSED);
+    assert_int_equal(others[1]->world.northd, OVNHA_NORTHD_ABSENT);
+    pass(180000); /* the switchover was abandoned */
+    assert_int_equal(others[0]->world.northd, OVNHA_NORTHD_ABSENT);
 }
 
 /* Clients wait for the databases, and those not for an ovn-northd that takes its time. */
@@ -200,6 +231,7 @@ static const struct CMUnitTest stories[] = {
     STORY(one_that_is_busy_is_left_alone),
     STORY(one_that_is_busy_for_ever_is_started_anew),
     STORY(meanwhile_a_dead_server_is_started_again),
+    STORY(a_switchover_starts_it_on_a_cold_target_first),
     STORY(a_promotion_does_not_wait_for_it),
     STORY(nor_does_a_stop),
     STORY(one_that_keeps_dying_is_not_started_all_the_time),

@@ -18,6 +18,7 @@
 
 #include "agent/base/log.h"
 #include "agent/host/database/ask.h"
+#include "agent/state/record_file.h"
 #include "agent/state/writer.h"
 #include "ovn_ctl.h"
 #include "ovn_services.h"
@@ -412,4 +413,27 @@ enum ovnha_result ovnha_run_northd_forget_costly(const struct ovnha_context *con
     return unlink(path) == 0 || errno == ENOENT
                ? OVNHA_OK
                : ovnha_fail_errno(err, errno, "cannot remove %s", path);
+}
+
+/*
+ * Before a switchover.
+ */
+
+enum ovnha_result ovnha_run_northd_request(const struct ovnha_context *context,
+                                           ovnha_msec until, struct ovnha_err *err)
+{
+    char path[OVNHA_PATH_SIZE], text[32];
+
+    ovnha_context_path(context, OVNHA_STATE_NORTHD_REQUESTED, path);
+    snprintf(text, sizeof text, "%lld\n", (long long)until);
+    return ovnha_state_write(OVNHA_STATE_NORTHD_REQUESTED, path, text, err);
+}
+
+bool ovnha_run_northd_is_requested(const struct ovnha_context *context)
+{
+    char path[OVNHA_PATH_SIZE], text[32];
+
+    ovnha_context_path(context, OVNHA_STATE_NORTHD_REQUESTED, path);
+    return ovnha_text_file_read(path, text, sizeof text, NULL) == OVNHA_OK &&
+           strtoll(text, NULL, 10) > ovnha_now();
 }

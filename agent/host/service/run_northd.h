@@ -53,4 +53,11 @@ enum ovnha_result ovnha_run_northd_note_costly(const struct ovnha_context *conte
 enum ovnha_result ovnha_run_northd_forget_costly(const struct ovnha_context *context,
                                                  struct ovnha_err *err) OVNHA_MUST_USE;
 
+/* Until `until`, this replica runs a paused ovn-northd whatever northd_standby says,
+ * because it is the target of a switchover. */
+enum ovnha_result ovnha_run_northd_request(const struct ovnha_context *context,
+                                           ovnha_msec until,
+                                           struct ovnha_err *err) OVNHA_MUST_USE;
+bool ovnha_run_northd_is_requested(const struct ovnha_context *context);
+
 #endif

@@ -5,8 +5,10 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
+#include "agent/resident/peers.h"
 #include "agent/resident/reporting.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/sync.h"
@@ -64,6 +66,20 @@ static void complete_restore(struct resident *r, struct ovnha_request *request)
     ovnha_resident_renew_open(r, request);
 }
 
+/* The caller repeats this until "ready" is true. */
+static void prepare(struct resident *r, struct ovnha_request *request, const char *node)
+{
+    const struct resident_peer *peer = ovnha_resident_peer(r, node);
+    const bool is_cold = strcmp(node, ovnha_instance_node(r)) == 0
+                             ? ovnha_instance_northd_is_cold(r)
+                             : peer && peer->state.present && peer->beat.northd_cold;
+
+    if (is_cold) {
+        ovnha_resident_beat_with(r, "prepare", json_string(node));
+    }
+    ovnha_request_reply(request, is_cold ? "{\"ready\":false}" : "{\"ready\":true}");
+}
+
 /* The argument, if any, is the time in ms that the caller can spare. */
 static void end(struct resident *r, struct ovnha_request *request, const char *patience)
 {
@@ -87,6 +103,7 @@ static const struct {
     {"ovnha/renew-open", .run = complete_restore},
     {"ovnha/operate", .run_with = ovnha_resident_take_call},
     {"ovnha/where", .run_with = ovnha_resident_say_where},
+    {"ovnha/prepare", .run_with = prepare},
     {"ovnha/verify", .run_with = ovnha_verify_request},
     /* Without corosync the helper stays until its copy is read-only.  It answers these,
      * so that the agent does not take it for hung and end it before. */

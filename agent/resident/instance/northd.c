@@ -42,6 +42,9 @@
 /* As late is it noticed that it is managed again. */
 #define HANDS_OFF_MS 5000
 
+/* From the last request for a paused ovn-northd until the switchover has surely ended. */
+#define REQUESTED_MS 120000
+
 static const struct ovnha_restart_rate restart_rate = {.max = NORTHD_RESTARTS_MAX,
                                                        .within_ms = 60000};
 
@@ -54,10 +57,26 @@ static void hang_up(struct resident *r)
     ovnha_control_link_close(&r->instance->northd.link);
 }
 
+/* The memory report has the cells of a database once its download is complete.  Before
+ * Open vSwitch 3.0 it has one sum. */
+static void reported_memory(enum ovnha_result result, const char *text, void *aux)
+{
+    struct resident *r = aux;
+
+    r->instance->northd.unanswered = false;
+    r->instance->northd.has_loaded =
+        result == OVNHA_ERR_REFUSED ||
+        (result == OVNHA_OK &&
+         (strstr(text, "idl-cells-OVN_Southbound:") || strstr(text, "idl-cells:")));
+    hang_up(r);
+}
+
 /* An error reply is a response, but has no status. */
 static void replied(enum ovnha_result result, const char *text, void *aux)
 {
+    static const struct ovnha_unixctl_command memory = {.method = "memory/show"};
     struct resident *r = aux;
+    struct ovnha_control_link *link = &r->instance->northd.link;
 
     if (result == OVNHA_OK || result == OVNHA_ERR_REFUSED) {
         const char *status = result == OVNHA_OK ? strstr(text, "Status: ") : NULL;
@@ -66,7 +85,11 @@ static void replied(enum ovnha_result result, const char *text, void *aux)
         r->instance->northd.said_at = ovnha_now();
         r->instance->northd.unanswered = false;
     }
-    hang_up(r);
+    link->callback = reported_memory;
+    if (result != OVNHA_OK || r->instance->northd.status != OVNHA_NORTHD_PAUSED ||
+        r->instance->northd.has_loaded || !ovnha_control_link_send(link, &memory)) {
+        hang_up(r);
+    }
 }
 
 /* Returns whether ovn-northd now owes a response: it has the request, has stopped
@@ -109,9 +132,7 @@ static void ask(struct resident *r)
         return;
     }
     r->instance->northd.ask_at = ovnha_deadline_after(now, ASK_EVERY_MS);
-    if (!r->instance->northd.link.ctl) {
-        r->instance->northd.unanswered = request_status(r);
-    }
+    r->instance->northd.unanswered = r->instance->northd.link.ctl || request_status(r);
 }
 
 /*
@@ -124,11 +145,14 @@ static void forget_faults(struct resident *r)
     r->instance->northd.right_at = ovnha_now();
     memset(&r->instance->northd.pulse, 0, sizeof r->instance->northd.pulse);
     memset(&r->instance->northd.cost, 0, sizeof r->instance->northd.cost);
+    memset(&r->instance->northd.excess, 0, sizeof r->instance->northd.excess);
 }
 
 static void forget(struct resident *r, pid_t pid)
 {
     hang_up(r);
+    r->instance->northd.has_loaded =
+        r->instance->northd.has_loaded && pid == r->instance->northd.pid;
     r->instance->northd.pid = pid;
     r->instance->northd.ask_at = 0;
     r->instance->northd.unanswered = false;
@@ -184,6 +208,16 @@ static bool is_paused_by_choice(const struct resident *r)
            r->instance->facts.memory.northd_paused;
 }
 
+static uint64_t used_by_servers(const struct resident *r)
+{
+    uint64_t sum = 0, ms;
+
+    for (size_t i = 0; i < r->instance->facts.settings.n_dbs; i++) {
+        sum += ovnha_cpu_clock_used(r->instance->facts.server[i].pid, &ms) ? ms : 0;
+    }
+    return sum;
+}
+
 /* Noted and said once: where the resource is not managed, it stays there all the same. */
 static bool costs_too_much(struct resident *r, uint64_t used_ms, ovnha_msec now)
 {
@@ -192,7 +226,10 @@ static bool costs_too_much(struct resident *r, uint64_t used_ms, ovnha_msec now)
     if (!is_paused_by_choice(r) || r->instance->facts.northd_costly) {
         return is_paused_by_choice(r);
     }
-    if (!ovnha_northd_costs(&r->instance->northd.cost, used_ms, now)) {
+    const uint64_t excess_ms =
+        ovnha_northd_excess_ms(&r->instance->northd.excess, used_ms, used_by_servers(r));
+
+    if (!ovnha_northd_costs(&r->instance->northd.cost, excess_ms, now)) {
         return false;
     }
     if (ovnha_run_northd_note_costly(r->context, r->instance->northd.pid, &err) !=
@@ -335,6 +372,33 @@ enum ovnha_northd_status ovnha_resident_northd_status(const struct resident *r)
     }
     return r->instance->northd.unanswered ? OVNHA_NORTHD_SILENT
                                           : r->instance->northd.status;
+}
+
+bool ovnha_instance_northd_is_cold(const struct resident *r)
+{
+    return r->instance->facts.settings.manage_northd &&
+           r->instance->facts.memory.role == OVNHA_ROLE_BACKUP &&
+           !r->instance->northd.has_loaded;
+}
+
+/* The plan after a promotion starts it, and leaves a working replication alone. */
+void ovnha_instance_warm_northd(struct resident *r)
+{
+    struct ovnha_err err;
+
+    if (!ovnha_instance_northd_is_cold(r)) {
+        return;
+    }
+    if (ovnha_run_northd_request(
+            r->context, ovnha_deadline_after(ovnha_now(), REQUESTED_MS), &err) != OVNHA_OK) {
+        qb_log(LOG_WARNING, "%s", err.text);
+    } else if (r->instance->northd.pid <= 0 && ovnha_instance_is_confirmed(r) &&
+               ovnha_resident_may_begin(r) && may_be_put_right(r) &&
+               ovnha_resident_begin_own_job(r, RESIDENT_FOLLOW, OVNHA_POST_PROMOTE, KEEP_MS,
+                                            NULL)) {
+        qb_log(LOG_INFO, "starting a paused ovn-northd for a switchover to this node");
+    }
+    ovnha_resident_wake(r);
 }
 
 void ovnha_resident_release_northd(struct resident *r)

@@ -8,6 +8,7 @@
 #include "agent/loop/control_link.h"
 #include "agent/resident/instance.h"
 #include "libovnha/base/disk_wait.h"
+#include "libovnha/rules/northd_excess.h"
 
 /* Only the files in this directory, and tests, include this header. */
 
@@ -38,6 +39,8 @@ struct resident_northd {
     ovnha_msec hands_off_until;      /* the resource was unmanaged at the last query */
     struct ovnha_northd_pulse pulse;
     struct ovnha_northd_cost cost;
+    struct ovnha_northd_excess excess;
+    bool has_loaded; /* this process has downloaded Southbound */
 };
 
 struct resident_replica_restart {

@@ -416,13 +416,14 @@ static json_t *late_to_json(const struct resident *r)
 
 static json_t *beat_to_json(const struct resident *r)
 {
-    return json_pack("{s:{s:I,s:b,s:o,s:o,s:o,s:b,s:I,s:b}}", "beat", "at",
+    return json_pack("{s:{s:I,s:b,s:o,s:o,s:o,s:b,s:I,s:b,s:b}}", "beat", "at",
                      (json_int_t)ovnha_now(), "serves", ovnha_resident_may_acknowledge(r),
                      "streams", streams_to_json(r), "late", late_to_json(r), "lag",
                      ovnha_resident_lag_to_json(r), "ineligible",
                      ovnha_sync_is_ineligible(r), "failed",
                      (json_int_t)ovnha_sync_failed_turn(r), "gated",
-                     ovnha_peers_all_are_gated(r));
+                     ovnha_peers_all_are_gated(r), "northd-cold",
+                     ovnha_instance_northd_is_cold(r));
 }
 
 /* Without it, replicas would assume that a dead container's servers still acknowledge
@@ -560,6 +561,7 @@ bool ovnha_resident_hear_beat(struct resident *r, uint32_t nodeid, json_t *messa
             peer->beat.ineligible = json_is_true(json_object_get(beat, "ineligible"));
             peer->beat.failed_turn = (uint32_t)json_integer_value(json_object_get(beat, "failed"));
             peer->beat.gated = json_is_true(json_object_get(beat, "gated"));
+            peer->beat.northd_cold = json_is_true(json_object_get(beat, "northd-cold"));
             if (take_streams(peer, streams) && ovnha_synchronous_is_on(r)) {
                 ovnha_resident_wake(r);
             }

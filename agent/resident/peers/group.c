@@ -3,6 +3,7 @@
 #include "private.h"
 
 #include <poll.h>
+#include <string.h>
 
 #include <qb/qblog.h>
 
@@ -23,7 +24,11 @@
 static void heard(uint32_t nodeid, json_t *message, void *aux)
 {
     struct resident *r = aux;
+    const char *target = json_string_value(json_object_get(message, "prepare"));
 
+    if (target && strcmp(target, ovnha_instance_node(r)) == 0) {
+        ovnha_instance_warm_northd(r);
+    }
     if (ovnha_resident_hear_inquiry(r, nodeid, message) ||
         ovnha_resident_hear_beat(r, nodeid, message) || nodeid == r->peers->group->self) {
         return;

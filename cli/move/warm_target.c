@@ -1,0 +1,44 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Lets the ovn-northd of a switchover's target load before the role moves. */
+#include "warm_target.h"
+
+#include <poll.h>
+#include <stdlib.h>
+
+#include "cli/base/progress.h"
+
+#define LOAD_MS   60000
+#define ASK_MS    5000
+#define REPEAT_MS 250
+
+/* An unguarded instance has no daemon, and an older daemon refuses the command. */
+static bool is_loading(const char *resource, const char *node)
+{
+    char *reply = NULL;
+    struct ovnha_err err;
+    const enum ovnha_result result =
+        ovnha_cli_ask_with(resource, "ovnha/prepare", node, &reply,
+                           ovnha_deadline_after(ovnha_now(), ASK_MS), &err);
+    json_t *json = result == OVNHA_OK ? json_loads(reply, 0, NULL) : NULL;
+    const bool loads = json_is_false(json_object_get(json, "ready"));
+
+    json_decref(json);
+    free(reply);
+    return loads;
+}
+
+void ovnha_cli_warm_target(struct ovnha_cli_work *work, const char *resource,
+                           const char *node)
+{
+    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), LOAD_MS);
+
+    while (is_loading(resource, node)) {
+        if (ovnha_deadline_passed(deadline, ovnha_now())) {
+            ovnha_cli_tell(work, "ovn-northd on %s has not loaded within %d s; continuing",
+                           node, LOAD_MS / 1000);
+            return;
+        }
+        ovnha_activity_step("Waiting for ovn-northd on %s to load the databases", node);
+        (void)poll(NULL, 0, REPEAT_MS);
+    }
+}

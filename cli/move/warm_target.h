@@ -1,0 +1,13 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_CLI_MOVE_WARM_TARGET_H
+#define OVNHA_CLI_MOVE_WARM_TARGET_H
+
+#include "mover.h"
+
+/* Waits up to a minute until ovn-northd on `node` has loaded the databases.  After the
+ * promotion, its download would block the clients.  Nothing here prevents a switchover.
+ */
+void ovnha_cli_warm_target(struct ovnha_cli_work *work, const char *resource,
+                           const char *node);
+
+#endif

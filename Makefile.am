@@ -79,6 +79,7 @@ dist_pkglibexec_SCRIPTS = alert/ovnha-alert
 include libovnha/automake.mk
 include agent/automake.mk
 include gate/automake.mk
+include feeder/automake.mk
 include cli/automake.mk
 include man/automake.mk
 include debian/automake.mk

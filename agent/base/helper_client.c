@@ -106,9 +106,9 @@ static bool listens(const struct ovnha_context *context)
 static enum ovnha_result ask_to_exit(const struct ovnha_context *context,
                                      ovnha_msec deadline, struct ovnha_err *err)
 {
-    char patience[16];
+    char patience[32];
 
-    snprintf(patience, sizeof patience, "%d",
+    snprintf(patience, sizeof patience, "%d " OVNHA_EXIT_KEEPS_FEEDERS,
              ovnha_deadline_left(deadline, ovnha_now()) / 100 * EXIT_PERCENT);
     const enum ovnha_result result =
         await_and_ask(context, "ovnha/exit", patience, NULL, deadline, err);

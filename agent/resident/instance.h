@@ -4,6 +4,7 @@
 
 #include <ovnha/tail.h>
 
+#include "agent/host/listeners/stream.h"
 #include "agent/resident/instance/divergence.h"
 #include "agent/resident/resident.h"
 #include "libovnha/protocol/promotion.h"
@@ -112,6 +113,31 @@ void ovnha_resident_release_northd(struct resident *r);
 bool ovnha_instance_northd_is_cold(const struct resident *r);
 /* A switchover to this node is planned: starts a paused ovn-northd if there is none. */
 void ovnha_instance_warm_northd(struct resident *r);
+
+/* This replica's feeders. */
+
+/* Stores the connection of database `i`, and how far the server has read it.  Returns
+ * false unless a feeder is replicating. */
+bool ovnha_feeders_stream(const struct resident *r, size_t i,
+                          char name[OVNHA_STREAM_SIZE], uint64_t *read);
+/* Whether the current connection of database `i` began without a reload. */
+bool ovnha_feeders_has_resumed(const struct resident *r, size_t i);
+/* For the status, as a new reference. */
+json_t *ovnha_feeders_to_json(const struct resident *r, size_t i);
+/* Passes on the active node's answer, if a group message has one. */
+void ovnha_feeders_hear(struct resident *r, const json_t *message);
+void ovnha_feeders_supervise(struct resident *r);
+/* Makes the servers replicate without feeders and exclusions. */
+void ovnha_feeders_release(struct resident *r);
+/* The feeders keep running. */
+void ovnha_feeders_close(struct resident *r);
+
+/* On the active node: the answers to the feeders of the replicas. */
+
+/* Starts to answer a question, if a group message has one. */
+void ovnha_feeder_answers_hear(struct resident *r, const json_t *message);
+void ovnha_feeder_answers_expire(struct resident *r);
+void ovnha_feeder_answers_free(struct resident *r);
 
 /* When a replica connects to the active node. */
 

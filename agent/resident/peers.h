@@ -22,6 +22,7 @@
 struct resident_stream {
     char name[OVNHA_STREAM_SIZE]; /* "": unknown */
     uint64_t read;
+    bool is_fed; /* the local feeder has the connection, and is ahead of the server */
 };
 
 /* A peer's last heartbeat, and what was derived from it. */
@@ -65,6 +66,7 @@ struct resident_peer {
     bool unwritable;                     /* for example, its disk is full */
     bool no_carrier;                     /* on the interface of the virtual IP */
     bool offered;                        /* its score lets Pacemaker promote it */
+    bool answers_feeders;                /* its version does */
     bool ranks_lagging; /* its version applies the wait after a power loss when lagging */
     struct resident_peer_beat beat;
     struct resident_lag lag;

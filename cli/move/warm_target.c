@@ -34,7 +34,8 @@ void ovnha_cli_warm_target(struct ovnha_cli_work *work, const char *resource,
 
     while (is_loading(resource, node)) {
         if (ovnha_deadline_passed(deadline, ovnha_now())) {
-            ovnha_cli_tell(work, "ovn-northd on %s has not loaded within %d s; continuing",
+            ovnha_cli_tell(work,
+                           "ovn-northd on %s has not loaded within %d s; continuing",
                            node, LOAD_MS / 1000);
             return;
         }

@@ -2,7 +2,7 @@
 #ifndef OVNHA_CLI_MOVE_WARM_TARGET_H
 #define OVNHA_CLI_MOVE_WARM_TARGET_H
 
-#include "mover.h"
+#include "work.h"
 
 /* Waits up to a minute until ovn-northd on `node` has loaded the databases.  After the
  * promotion, its download would block the clients.  Nothing here prevents a switchover.

@@ -6,6 +6,8 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "sync_details.h"
+
 /* Where lines stand differs by version, what they say does not: so every line
  * is looked at by itself and counted.  `database:` and `exclude:` lines, and
  * whatever a later version adds, say nothing about the role and are passed over.
@@ -19,6 +21,7 @@ struct tally {
     unsigned int backup;
     unsigned int replicating;
     bool sources_differ;
+    bool excludes;
 };
 
 /* What follows `key` in a line of `length` bytes, and its length; or NULL. */
@@ -62,6 +65,10 @@ static enum ovnha_result take_line(const char *line, size_t line_length,
                                 "sync-status reported an unknown state: \"%.*s\"",
                                 (int)(length > 64 ? 64 : length), value);
     }
+    if (value_of(line, line_length, "exclude:", &length)) {
+        tally->excludes = tally->excludes || length > 0;
+        return OVNHA_OK;
+    }
     for (size_t i = 0; !value && i < sizeof keys / sizeof keys[0]; i++) {
         value = value_of(line, line_length, keys[i], &length);
         tally->replicating += value && i == 0;
@@ -93,14 +100,28 @@ static void conclude(const struct tally *tally, struct ovnha_sync_status *status
     }
 }
 
-enum ovnha_result ovnha_sync_status_parse(const char *text,
-                                          struct ovnha_sync_status *status,
-                                          struct ovnha_err *err)
+static bool skip_feeder(char *source)
+{
+    const char *name = strncmp(source, "unix:", 5) == 0 ? strrchr(source, '/') : NULL;
+    const char *mark = name ? strstr(name, OVNHA_FEEDER_MARK) : NULL;
+
+    if (mark) {
+        mark += strlen(OVNHA_FEEDER_MARK);
+        memmove(source, mark, strlen(mark) + 1);
+    }
+    return mark != NULL;
+}
+
+enum ovnha_result ovnha_sync_details_parse(const char *text,
+                                           struct ovnha_sync_status *status,
+                                           struct ovnha_sync_details *details,
+                                           struct ovnha_err *err)
 {
     struct tally tally = {0};
     struct ovnha_sync_status found = {0};
 
     memset(status, 0, sizeof *status);
+    memset(details, 0, sizeof *details);
     for (const char *line = text; *line;) {
         const size_t length = strcspn(line, "\n");
         const enum ovnha_result result =
@@ -116,6 +137,17 @@ enum ovnha_result ovnha_sync_status_parse(const char *text,
                           "sync-status reported no state: \"%.64s\"", text);
     }
     conclude(&tally, &found);
+    details->is_fed = skip_feeder(found.source);
+    details->has_exclusions = tally.excludes;
     *status = found;
     return OVNHA_OK;
+}
+
+enum ovnha_result ovnha_sync_status_parse(const char *text,
+                                          struct ovnha_sync_status *status,
+                                          struct ovnha_err *err)
+{
+    struct ovnha_sync_details details;
+
+    return ovnha_sync_details_parse(text, status, &details, err);
 }

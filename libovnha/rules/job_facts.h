@@ -6,6 +6,7 @@
 #include <ovnha/facts.h>
 
 #include "libovnha/base/disk_wait.h"
+#include "resync_rules.h"
 
 /* The facts from which a job is planned.  This header is not installed, so they can grow.
  * The zero value of every addition must leave the released plans unchanged. */
@@ -86,6 +87,7 @@ struct ovnha_job_facts {
     struct ovnha_job_db_facts {
         bool is_detached; /* the server's file is no longer at the database's path */
         struct ovnha_err gate_obstacle; /* why the gate could not start, or "" */
+        struct ovnha_resync_facts resync;
     } db[OVNHA_DB_MAX];
     struct ovnha_disk_facts disk;
     struct ovnha_forced_facts promotion;

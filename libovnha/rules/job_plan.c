@@ -13,6 +13,7 @@
 #include "hung_disk_plan.h"
 #include "mixed_guard_rule.h"
 #include "reinit_rule.h"
+#include "resync_rules.h"
 
 static bool is_recurring_monitor(const struct ovnha_facts *facts)
 {
@@ -99,12 +100,70 @@ static bool awaits_daemon(const struct ovnha_job_facts *facts)
             lacks_northd(base));
 }
 
+/* Only the step that compares the schemas itself can choose a feeder because of them. */
+static void plan_feeders(const struct ovnha_job_facts *facts, struct ovnha_plan *plan)
+{
+    const struct ovnha_facts *base = &facts->base;
+    const bool may_reconnect = base->action == OVNHA_FOLLOW && plan->n_steps == 0;
+
+    for (struct ovnha_step *step = plan->step; step < plan->step + plan->n_steps;
+         step++) {
+        if (step->kind == OVNHA_STEP_FOLLOW && facts->db[step->db].resync.is_wider &&
+            strcmp(step->text, base->settings.hold) != 0) {
+            step->kind = OVNHA_STEP_FOLLOW_OR_HOLD;
+        }
+    }
+    for (size_t i = 0; i < base->settings.n_dbs && may_reconnect; i++) {
+        if (ovnha_resync_has_lost_source(base, i)) {
+            struct ovnha_step *step = ovnha_plan_add(plan, OVNHA_STEP_FOLLOW_OR_HOLD, i);
+
+            ovnha_text_copy(step->text, sizeof step->text, base->memory.remote[i]);
+        }
+    }
+}
+
+static bool starts_large_resume(const struct ovnha_job_facts *facts,
+                                const struct ovnha_step *step)
+{
+    const struct ovnha_resync_facts *resync = &facts->db[step->db].resync;
+
+    return (step->kind == OVNHA_STEP_FOLLOW || step->kind == OVNHA_STEP_FOLLOW_OR_HOLD) &&
+           strcmp(step->text, facts->base.settings.hold) != 0 &&
+           resync->bytes >= OVNHA_RESUME_MIN_BYTES && ovnha_resync_uses_feeder(resync);
+}
+
+/* The download of a new ovn-northd would block the server for longer than the resume
+ * takes.  The daemon starts it once the replica is in sync. */
+static void postpone_northd(const struct ovnha_job_facts *facts, struct ovnha_plan *plan)
+{
+    bool resumes = false;
+    size_t n = 0;
+
+    for (size_t k = 0; k < plan->n_steps; k++) {
+        resumes = resumes || starts_large_resume(facts, &plan->step[k]);
+        if (!resumes || plan->step[k].kind != OVNHA_STEP_START_NORTHD_PAUSED) {
+            plan->step[n++] = plan->step[k];
+        }
+    }
+    plan->n_steps = n;
+}
+
 static void plan_role_change(const struct ovnha_job_facts *facts, struct ovnha_plan *plan)
 {
     struct ovnha_facts judged = facts->base;
 
+    /* A stop ends a feeder with its server, even if that has exited cleanly. */
+    for (size_t i = 0; i < judged.settings.n_dbs && judged.action == OVNHA_STOP; i++) {
+        struct ovnha_server_facts *server = &judged.server[i];
+
+        server->stale_pidfile =
+            server->stale_pidfile ||
+            (facts->db[i].resync.has_feeder && server->presence == OVNHA_PRESENCE_ABSENT);
+    }
     ovnha_mixed_guard_judge(facts, &judged.lineage);
     ovnha_decide_steps(&judged, plan);
+    plan_feeders(facts, plan);
+    postpone_northd(facts, plan);
     ovnha_forced_promotion_add_failure_steps(facts, plan);
 }
 

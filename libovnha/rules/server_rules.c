@@ -217,6 +217,9 @@ void ovnha_rule_start_server(const struct ovnha_step_input *in,
 {
     ovnha_substeps_add(list, OVNHA_SUB_FIND_SERVER);
     ovnha_substeps_add(list, OVNHA_SUB_STOP_GATE); /* that of the previous server */
+    if (in->found->resync.has_feeder) {
+        ovnha_substeps_add(list, OVNHA_SUB_STOP_FEEDER);
+    }
     if (check_before_conversion(in, list) && repair_before_launch(in, list) &&
         convert_and_launch(in, list) && repair_after_launch(in, list)) {
         ovnha_substeps_add(list, OVNHA_SUB_CONFIRM_START);
@@ -228,6 +231,9 @@ void ovnha_rule_stop_server(const struct ovnha_step_input *in,
                             struct ovnha_substeps *list)
 {
     ovnha_substeps_add(list, OVNHA_SUB_STOP_GATE_FIRST);
+    if (in->found->resync.has_feeder) {
+        ovnha_substeps_add(list, OVNHA_SUB_STOP_FEEDER);
+    }
     if (in->facts->action == OVNHA_STOP && in->facts->server[in->step->db].answered) {
         repair_before_stop(in->found, list);
     }

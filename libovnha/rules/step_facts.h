@@ -4,8 +4,10 @@
 
 #include <ovnha/facts.h>
 
+#include "resync_rules.h"
+
 /* The facts about one database that only a running step can know, because earlier steps
- * change them or because they exist only after ovn-ctl has run.  The first three are
+ * change them or because they exist only after ovn-ctl has run.  The first four are
  * gathered when the step begins.  Each of the others is zero until the substep named
  * beside it has run, and never changes afterwards. */
 
@@ -49,7 +51,9 @@ struct ovnha_step_facts {
     bool synchronous;
     bool has_gate; /* the parameters may have changed since it started */
     const char *path;
+    struct ovnha_resync_facts resync; /* probe-server updates `probe_failed` */
 
+    bool feeder_failed;               /* start-feeder */
     bool role_changed;                /* write-rows */
     enum ovnha_tristate clients_open; /* check-clients */
 

@@ -10,6 +10,8 @@ void ovnha_step_decide(const struct ovnha_step_input *in, struct ovnha_substeps 
         [OVNHA_STEP_START_SERVER] = ovnha_rule_start_server,
         [OVNHA_STEP_STOP_SERVER] = ovnha_rule_stop_server,
         [OVNHA_STEP_MAKE_WRITABLE] = ovnha_rule_make_writable,
+        [OVNHA_STEP_FOLLOW] = ovnha_rule_follow,
+        [OVNHA_STEP_FOLLOW_OR_HOLD] = ovnha_rule_follow,
         [OVNHA_STEP_WRITE_ROWS] = ovnha_rule_write_rows,
         [OVNHA_STEP_OPEN_REPLICAS] = ovnha_rule_open_replicas,
         [OVNHA_STEP_OPEN_CLIENTS] = ovnha_rule_open_clients,

@@ -6,8 +6,9 @@
 
 #include "step_facts.h"
 
-/* The substeps of a step that starts or stops a server, or changes its listeners.  The
- * step is what the log shows, and what has a deadline and can be tolerated. */
+/* The substeps of a step that starts, stops or connects a server, or changes its
+ * listeners.  The step is what the log shows, and what has a deadline and can be
+ * tolerated. */
 
 enum ovnha_substep {
     /* Listeners. */
@@ -29,6 +30,13 @@ enum ovnha_substep {
     OVNHA_SUB_DRAIN_GATE,
     OVNHA_SUB_STOP_GATE,
     OVNHA_SUB_STOP_GATE_FIRST, /* leaves most of the time to the server */
+    /* A replica's connection. */
+    OVNHA_SUB_PROBE_SERVER, /* once for each server process */
+    OVNHA_SUB_START_FEEDER,
+    OVNHA_SUB_RELOAD_BY_FEEDER, /* connects to it without exclusions */
+    OVNHA_SUB_CONNECT_FEEDER,
+    OVNHA_SUB_CONNECT_SOURCE,
+    OVNHA_SUB_STOP_FEEDER,
     /* The server. */
     OVNHA_SUB_FIND_SERVER,
     OVNHA_SUB_GIVE_FILE, /* to the server's user */

@@ -269,6 +269,8 @@ create_resource() {
 		shift
 	done
 	shift
+	# A released agent does not know the parameter, and ignores it.
+	[[ ! ${OVNHA_TEST_RESYNC-} ]] || set -- "$@" "resync=$OVNHA_TEST_RESYNC"
 	[[ $vip != *:* ]] || prefix=64
 	script=("cibadmin --query >/tmp/cib")
 	if [[ $BUNDLE ]]; then
@@ -277,7 +279,7 @@ create_resource() {
 		script+=("pcs -f /tmp/cib resource create ovndb $agent $* \
 			op monitor interval=${monitor}s timeout=60s role=Promoted \
 			monitor interval=$((monitor + 1))s timeout=60s role=Unpromoted \
-			promotable notify=$notify")
+			promotable notify=$notify ${OVNHA_TEST_RESYNC:+--force}")
 	fi
 	script+=("CIB_file=/tmp/cib cibadmin --modify --allow-create --scope configuration \
 		--xml-text '<configuration>$(vip_xml)</configuration>'")
@@ -531,6 +533,21 @@ server_pid() { # HOST nb|sb|northd
 	pid=$(on "$1" cat "/run/ovn/$file") && host_pid "$1" "$pid"
 }
 
+# As a hardware fault would: the server's file stays as it is.
+alter_memory() { # HOST nb|sb TEXT TEXT-OF-THE-SAME-LENGTH
+	on "$1" python3 -IS -c 'import re, sys
+pid, old, new = sys.argv[1], sys.argv[2].encode(), sys.argv[3].encode()
+with open(f"/proc/{pid}/maps") as maps, open(f"/proc/{pid}/mem", "r+b", 0) as memory:
+    bounds = [int(n, 16) for line in maps if "[heap]" in line for n in line.split()[0].split("-")]
+    begin, end = bounds[0], bounds[-1]
+    memory.seek(begin)
+    places = [match.start() for match in re.finditer(re.escape(old), memory.read(end - begin))]
+    for place in places:
+        memory.seek(begin + place)
+        memory.write(new)
+sys.exit(not places)' "$(server_pid "$1" "$2")" "$3" "$4"
+}
+
 all_pids() { # of the servers on all hosts that are on, as one text
 	local host
 	for host in $(hosts); do
@@ -588,6 +605,7 @@ follows() { # HOST NODE
 		protocol=$PROTOCOL
 		[[ $db != sb ]] || protocol=${SB_PROTOCOL:-$PROTOCOL}
 		status=$(sync_status "$1" "$db") || return
+		status=${status/unix:*-feeder@/}
 		[[ $status == *"state: backup"* && $status == *"replicating: $protocol:$source:$port"* ]] ||
 			{ echo "$1 $db: $status"; return 1; }
 		port=$((port + 1))

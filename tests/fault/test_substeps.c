@@ -35,6 +35,7 @@ struct database {
     size_t conversion; /* what a launch does */
     size_t converted;  /* what has become of the file; 0: it is the original */
     bool has_original, banned, preserved, ranks_lower;
+    struct ovnha_resync_facts resync;
 };
 
 struct run {
@@ -199,13 +200,14 @@ typedef void invariant(const struct database *before, const struct run *run,
 
 static bool perform(enum ovnha_step_kind kind, struct run *run)
 {
-    const struct ovnha_step step = {.kind = kind};
+    const struct ovnha_step step = {.kind = kind, .text = "tcp:192.0.2.1:6643"};
     struct ovnha_substeps list;
     struct ovnha_err err = {""};
 
     run->found = (struct ovnha_step_facts){.synchronous = run->db.synchronous,
                                            .has_gate = run->db.has_gate,
                                            .path = "file",
+                                           .resync = run->db.resync,
                                            .damage = {"damage"}};
     const enum ovnha_result result =
         ovnha_step_run(&facts, &step, &run->found, run_substep, run, &err);
@@ -388,6 +390,50 @@ static void listeners(void **state)
     }
 }
 
+/* Exclusions need a running feeder, a passed probe and a database that is not suspect. */
+static void connects_safely(const struct database *before, const struct run *run,
+                            bool succeeded)
+{
+    const struct ovnha_resync_facts *resync = &before->resync;
+    const bool resumes = has_run(run, OVNHA_SUB_CONNECT_FEEDER);
+    const bool is_fed = resumes || has_run(run, OVNHA_SUB_RELOAD_BY_FEEDER);
+    const bool is_direct = has_run(run, OVNHA_SUB_CONNECT_SOURCE);
+
+    assert_true(!is_fed ||
+                (has_run(run, OVNHA_SUB_PROBE_SERVER) &&
+                 has_run(run, OVNHA_SUB_START_FEEDER) && !resync->probe_failed));
+    assert_false(resumes && resync->is_suspect);
+    assert_false(is_direct && resync->is_wider);
+    assert_true(!succeeded || is_fed != is_direct);
+}
+
+static void ends_feeder(const struct database *before, const struct run *run,
+                        bool succeeded)
+{
+    (void)succeeded;
+    assert_int_equal(has_run(run, OVNHA_SUB_STOP_FEEDER), before->resync.has_feeder);
+}
+
+static void feeders(void **state)
+{
+    (void)state;
+    for (size_t number = 0; number < 96; number++) {
+        struct database db = {.runs = true};
+        size_t rest = number;
+
+        db.resync.mode = (enum ovnha_resync_mode)digit(&rest, 3);
+        db.resync.is_guarded = digit(&rest, 2);
+        db.resync.has_feeder = digit(&rest, 2);
+        db.resync.is_wider = digit(&rest, 2);
+        db.resync.is_suspect = digit(&rest, 2);
+        db.resync.probe_failed = digit(&rest, 2);
+        set_action(OVNHA_POST_PROMOTE);
+        fail_each(OVNHA_STEP_FOLLOW, &db, connects_safely);
+        set_action(OVNHA_STOP);
+        fail_each(OVNHA_STEP_STOP_SERVER, &db, ends_feeder);
+    }
+}
+
 static void every_substep_has_failed(void **state)
 {
     (void)state;
@@ -456,6 +502,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(servers),
         cmocka_unit_test(listeners),
+        cmocka_unit_test(feeders),
         cmocka_unit_test(every_substep_has_failed),
         cmocka_unit_test(a_reinit_takes_effect_once),
     };

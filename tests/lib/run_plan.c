@@ -69,7 +69,7 @@ static enum ovnha_result run(const struct ovnha_context *context, enum ovnha_ocf
 
     if (ovnha_operation_init(&op, context->invocation, context->deadline)) {
         ovnha_gather(context, op.action, &op.helper, &op.facts.base);
-        ovnha_gather_schemas(context, context->deadline, &op.facts.base);
+        ovnha_gather_schemas(context, context->deadline, &op.facts);
         ovnha_job_decide(&op.facts, &op.plan);
         print_plan(&op.plan.base, &op.facts.base.settings);
         *code = ovnha_ocf_from_outcome(op.plan.base.outcome);

@@ -2,6 +2,7 @@
 #include "job_text.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include <ovnha/text.h>
@@ -62,6 +63,8 @@ static bool take_job_word(struct ovnha_job_facts *job, const char *key, const ch
         {"moved", .text = job->moved_directory},
         {"nb-gate-obstacle", .text = job->db[0].gate_obstacle.text},
         {"sb-gate-obstacle", .text = job->db[1].gate_obstacle.text},
+        {"nb-wider", .flag = &job->db[0].resync.is_wider},
+        {"nb-feeder", .flag = &job->db[0].resync.has_feeder},
         {"disk", .values = "works slow hung", .choice = &job->disk.state},
         {"disk-path", .text = job->disk.path},
         {"blocks-promotion", .flag = &job->disk.blocks_promotion},
@@ -79,6 +82,11 @@ static bool take_job_word(struct ovnha_job_facts *job, const char *key, const ch
         {"in-sync", .flag = &job->reinit.state.self_is_in_sync},
     };
 
+    if (strcmp(key, "sb-large") == 0) {
+        job->db[1].resync = (struct ovnha_resync_facts){.is_guarded = true,
+                                                        .bytes = OVNHA_RESUME_MIN_BYTES};
+        return !value;
+    }
     if (strncmp(key, "port-", 5) == 0 && promotion->n_probes < OVNHA_PEER_PROBES_MAX) {
         struct ovnha_peer_probe *probe = &promotion->probe[promotion->n_probes++];
 
@@ -95,6 +103,13 @@ static bool take_step_word(struct ovnha_step_facts *step, const char *key,
     const struct word words[] = {
         {"synchronous", .flag = &step->synchronous},
         {"gate", .flag = &step->has_gate},
+        {"resync", .values = "auto incremental full", .choice = &step->resync.mode},
+        {"guarded", .flag = &step->resync.is_guarded},
+        {"feeder", .flag = &step->resync.has_feeder},
+        {"wider", .flag = &step->resync.is_wider},
+        {"suspect", .flag = &step->resync.is_suspect},
+        {"probe-fails", .flag = &step->resync.probe_failed},
+        {"feeder-fails", .flag = &step->feeder_failed},
         {"role-changed", .flag = &step->role_changed},
         {"clients-open", .values = "unknown no yes", .choice = &step->clients_open},
         {"leftover", .values = conversions, .choice = &step->leftover.kind},
@@ -112,6 +127,10 @@ static bool take_step_word(struct ovnha_step_facts *step, const char *key,
         {"launch-fails", .flag = &step->has_failed},
     };
 
+    if (strcmp(key, "bytes") == 0 && value) {
+        step->resync.bytes = strtoull(value, NULL, 10);
+        return true;
+    }
     return take_word(words, N(words), key, value);
 }
 

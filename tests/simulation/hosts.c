@@ -532,6 +532,7 @@ void begin_hosts(size_t n, unsigned seed, void (*watch)(void))
     static const char *const parameters[][2] = {{"listen_on_master_ip_only", "no"},
                                                 {"manage_northd", "yes"},
                                                 {"northd_standby", "auto"},
+                                                {"resync", "full"}, /* no feeders here */
                                                 {"ovn_rundir", "/none"},
                                                 {"ovn_dbdir", "/none"}};
 

@@ -144,10 +144,10 @@ static int32_t deliver(int32_t fd, int32_t events, void *aux)
     (void)events;
     snprintf(reply, sizeof reply, "Status: %s\n",
              ovnha_northd_status_to_str(here->world.northd));
-    link->callback(OVNHA_OK,
-                   strcmp(link->sent.method, "status") == 0 ? reply
-                                                            : "idl-cells-OVN_Southbound:9",
-                   link->aux);
+    link->callback(
+        OVNHA_OK,
+        strcmp(link->sent.method, "status") == 0 ? reply : "idl-cells-OVN_Southbound:9",
+        link->aux);
     return 0;
 }
 

@@ -790,9 +790,10 @@ MOCK(struct ovnha_client_queue, ovnha_client_queue_find, const char *address,
 }
 
 enum ovnha_result ovnha_schema_check(const struct ovnha_context *context, size_t i,
-                                     const char *source, ovnha_msec deadline,
-                                     struct ovnha_err *err)
+                                     const char *source, bool *is_wider,
+                                     ovnha_msec deadline, struct ovnha_err *err)
 {
+    *is_wider = false;
     (void)context;
     (void)i;
     (void)source;

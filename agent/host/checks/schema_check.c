@@ -9,6 +9,7 @@
 #include <ovnha/schema.h>
 #include <ovnha/spawn.h>
 #include "libovnha/base/earlier.h"
+#include "libovnha/ovsdb/schema_bridge.h"
 
 #define CHECK_MS   3000
 #define SCHEMA_MAX (4 * 1024 * 1024)
@@ -54,8 +55,8 @@ static enum ovnha_result get_schema_over_tls(const struct ovnha_tls_files *tls,
 }
 
 enum ovnha_result ovnha_schema_check(const struct ovnha_context *context, size_t i,
-                                     const char *source, ovnha_msec deadline,
-                                     struct ovnha_err *err)
+                                     const char *source, bool *is_wider,
+                                     ovnha_msec deadline, struct ovnha_err *err)
 {
     const struct ovnha_params *params = &context->params;
     const char *name = params->settings.db[i].database->schema;
@@ -63,6 +64,7 @@ enum ovnha_result ovnha_schema_check(const struct ovnha_context *context, size_t
     json_t *ours = NULL, *theirs = NULL;
     enum ovnha_result result;
 
+    *is_wider = false;
     deadline = ovnha_deadline_earlier(limit, deadline);
     result =
         strncmp(source, "ssl:", 4) == 0
@@ -74,6 +76,8 @@ enum ovnha_result ovnha_schema_check(const struct ovnha_context *context, size_t
     }
     if (result == OVNHA_OK) {
         result = ovnha_schema_replicates(ours, theirs, err);
+        *is_wider = result == OVNHA_ERR_REFUSED &&
+                    ovnha_schema_bridge(ours, theirs, NULL, NULL) == OVNHA_OK;
     }
     json_decref(ours);
     json_decref(theirs);

@@ -9,7 +9,9 @@
 #include <ovnha/text.h>
 #include <ovnha/unixctl.h>
 
+#include "agent/host/service/feeder_process.h"
 #include "libovnha/base/disk_wait.h"
+#include "libovnha/ovsdb/sync_details.h"
 
 /* What a server is asked, in one go. */
 enum { SYNC_STATUS, REMOTES, CLUSTER, QUESTIONS_N };
@@ -36,6 +38,22 @@ static enum ovnha_result ask_server(const char *control, struct ovnha_unixctl *c
     return result == OVNHA_ERR_REFUSED && replies[SYNC_STATUS] && replies[REMOTES]
                ? OVNHA_OK
                : result;
+}
+
+/* A server goes on reporting that it replicates when its feeder has died, and when it
+ * excludes tables that no feeder supplies.  It has no source then. */
+static enum ovnha_result read_sync(const struct ovnha_context *context, size_t i,
+                                   const char *reply, struct ovnha_sync_status *sync,
+                                   struct ovnha_err *err)
+{
+    struct ovnha_sync_details details;
+    const enum ovnha_result result = ovnha_sync_details_parse(reply, sync, &details, err);
+
+    if (details.is_fed ? !ovnha_feeder_runs(context, i) : details.has_exclusions) {
+        sync->link = OVNHA_LINK_CONNECTING;
+        sync->source[0] = '\0';
+    }
+    return result;
 }
 
 /* A server on a slow disk completes writes, but uses almost no CPU time. */
@@ -78,7 +96,7 @@ void ovnha_server_check(const struct ovnha_context *context, size_t i,
         result =
             ask_server(paths.control, ctl, db->database->schema, deadline, replies, &err);
         if (result == OVNHA_OK && !replies[CLUSTER]) {
-            result = ovnha_sync_status_parse(replies[SYNC_STATUS], &server->sync, &err);
+            result = read_sync(context, i, replies[SYNC_STATUS], &server->sync, &err);
             server->answered = result == OVNHA_OK;
         }
     }

@@ -11,7 +11,7 @@ enum ovnha_result ovnha_ask_daemon(const char *control,
                                    char **reply, ovnha_msec deadline,
                                    struct ovnha_err *err)
 {
-    char *replies[4] = {NULL};
+    char *replies[5] = {NULL};
     struct ovnha_unixctl *ctl = NULL;
     enum ovnha_result result = ovnha_unixctl_open(control, deadline, &ctl, err);
 

@@ -8,7 +8,7 @@
 
 /* A conversation of one question: connect, ask, hang up. */
 
-/* Up to four commands for a daemon's control socket.  `reply`, unless NULL, is the first
+/* Up to five commands for a daemon's control socket.  `reply`, unless NULL, is the first
  * one's, for the caller to free, or NULL. */
 enum ovnha_result ovnha_ask_daemon(const char *control,
                                    const struct ovnha_unixctl_command *commands, size_t n,

@@ -13,19 +13,19 @@
 
 #include "agent/base/log.h"
 #include "agent/host/database/ask.h"
-#include "agent/host/database/database_file.h"
 #include "agent/host/listeners/gate_config.h"
+#include "agent/host/service/feeder_process.h"
 #include "agent/host/service/gate_process.h"
 #include "gather.h"
 #include "agent/host/listeners/local_sockets.h"
-#include "agent/host/preserve/overwrite.h"
-#include "agent/host/preserve/previous_files.h"
 #include "agent/host/listeners/replica_listeners.h"
-#include "agent/host/checks/schema_check.h"
 #include "agent/host/preserve/set_aside.h"
 
 /* Between two looks at a server that is about to change. */
 #define LOOK_AGAIN_MS 10
+
+/* Of the remaining time, for the exit of a feeder. */
+#define STOP_PERCENT 10
 
 ovnha_msec ovnha_execute_deadline(const struct execution *x, int percent)
 {
@@ -115,22 +115,25 @@ enum ovnha_result ovnha_execute_allow_writes(struct execution *x, struct ovnha_e
     return result;
 }
 
-/* One buffer: the server takes no write between the three last commands.  From OVS
- * 3.3 on a backup ignores connect-active, so it is disconnected first. */
-static enum ovnha_result connect_to(struct execution *x, const char *source,
-                                    struct ovnha_err *err)
+/* One buffer: the server takes no write between the last four commands.  From OVS 3.3 on,
+ * a connected replica ignores connect-active and crashes if its exclusions change, so it
+ * is disconnected first. */
+enum ovnha_result ovnha_execute_connect(struct execution *x, const char *source,
+                                        const char *via, const char *excluded,
+                                        struct ovnha_err *err)
 {
     char probe[16];
     const struct ovnha_unixctl_command commands[] = {
         {SET_PROBE, {probe}},
         {"ovsdb-server/disconnect-active-ovsdb-server", {NULL}},
-        {"ovsdb-server/set-active-ovsdb-server", {source}},
+        {"ovsdb-server/set-sync-exclude-tables", {excluded}},
+        {"ovsdb-server/set-active-ovsdb-server", {via}},
         {"ovsdb-server/connect-active-ovsdb-server", {NULL}},
     };
     const struct awaited following = {.state = OVNHA_SYNC_BACKUP, .source = source};
 
     snprintf(probe, sizeof probe, "%d", x->facts->settings.replica_probe_ms);
-    const enum ovnha_result result = control(x, commands, 4, &following, err);
+    const enum ovnha_result result = control(x, commands, 5, &following, err);
 
     if (result == OVNHA_OK) {
         ovnha_text_copy(x->memory.remote[x->step->db], OVNHA_METHOD_SIZE, source);
@@ -140,9 +143,20 @@ static enum ovnha_result connect_to(struct execution *x, const char *source,
     return result;
 }
 
+/* A feeder that cannot be ended is harmless once its replica has left. */
 enum ovnha_result ovnha_execute_hold(struct execution *x, struct ovnha_err *err)
 {
-    return connect_to(x, x->facts->settings.hold, err);
+    const char *hold = x->facts->settings.hold;
+    const enum ovnha_result result = ovnha_execute_connect(x, hold, hold, "", err);
+    struct ovnha_err why;
+
+    if (result == OVNHA_OK && ovnha_feeder_is_wanted(x->context, x->step->db) &&
+        ovnha_feeder_stop(x->context, x->step->db, ovnha_execute_deadline(x, STOP_PERCENT),
+                          &why) != OVNHA_OK) {
+        ovnha_log(LOG_WARNING, "%s: cannot stop the feeder: %s",
+                  ovnha_execute_database(x)->name, why.text);
+    }
+    return result;
 }
 
 enum ovnha_result ovnha_execute_detach(const struct execution *x, const char *remote,
@@ -173,89 +187,6 @@ enum ovnha_result ovnha_execute_detach_all(const struct execution *x,
     return result == OVNHA_OK && ovnha_gate_is_wanted(x->context, x->step->db)
                ? ovnha_gate_stop(x->context, x->step->db, x->deadline, err)
                : result;
-}
-
-/* Whatever this copy holds must be found again after the source has overwritten it.  What
- * that is can be told only here, once it is held: until then it may grow, or a server
- * that this plan has started did not run yet. */
-static enum ovnha_result resync(struct execution *x, struct ovnha_err *err)
-{
-    struct ovnha_overwrite overwrite = {.action = OVNHA_OVERWRITE_RESYNC,
-                                        .facts = x->facts,
-                                        .populated = x->populated,
-                                        .source = x->step->text};
-    const size_t db = x->step->db;
-    enum ovnha_result result = ovnha_execute_hold(x, err);
-
-    if (result == OVNHA_OK) {
-        result = ovnha_overwrite_prepare(x->context, db, &overwrite, err);
-    }
-    x->memory.aside_full &= ~(1u << db);
-    x->memory.aside_full |= (unsigned)(result == OVNHA_ERR_REFUSED) << db;
-    if (result == OVNHA_OK) {
-        result = ovnha_execute_detach_all(x, err);
-    }
-    /* After a refusal the server stays held, and the next monitor tries again. */
-    return result == OVNHA_OK             ? connect_to(x, overwrite.source, err)
-           : result == OVNHA_ERR_CONFLICT ? OVNHA_ERR_REFUSED
-                                          : result;
-}
-
-/* To follow is to load everything anew.  A server whose disk is full then has nothing
- * left, and makes itself active. */
-static enum ovnha_result check_disk(const struct execution *x, struct ovnha_err *err)
-{
-    const char *file = x->context->paths.file[x->step->db];
-    int errnum = ovnha_disk_room_lacks(file, ovnha_database_file_size(file));
-
-    if (errnum != 0) {
-        ovnha_previous_files_make_room(x->context);
-        errnum = ovnha_disk_room_lacks(file, ovnha_database_file_size(file));
-    }
-    return errnum == 0
-               ? OVNHA_OK
-               : ovnha_fail(err, OVNHA_ERR_REFUSED,
-                            "not enough disk space to resync %s (%s): free some space; "
-                            "the file is unchanged",
-                            file, strerror(errnum));
-}
-
-enum ovnha_result ovnha_step_follow(struct execution *x, struct ovnha_err *err)
-{
-    const char *source = x->step->text;
-    enum ovnha_result result;
-
-    if (strcmp(source, x->facts->settings.hold) == 0) {
-        return ovnha_execute_hold(x, err);
-    }
-    result = check_disk(x, err);
-    if (result == OVNHA_OK) {
-        result = resync(x, err);
-    }
-    if (result == OVNHA_OK) {
-        ovnha_set_aside_trust(x->context, x->step->db);
-    }
-    return result;
-}
-
-/* A server whose schema does not fit its source's would make itself active, and say
- * nothing.  Held, it is a backup all the same, and the next monitor says why.  A source
- * that cannot be asked now is tried; such a server is found out then. */
-enum ovnha_result ovnha_step_follow_or_hold(struct execution *x, struct ovnha_err *err)
-{
-    const char *source = x->step->text;
-    enum ovnha_result result =
-        ovnha_schema_check(x->context, x->step->db, source, x->context->deadline, err);
-
-    if (result != OVNHA_ERR_REFUSED) {
-        result = ovnha_step_follow(x, err);
-    }
-    if (result != OVNHA_ERR_REFUSED) {
-        return result;
-    }
-    ovnha_log(LOG_WARNING, "%s cannot replicate from %s: %s",
-              ovnha_execute_database(x)->name, source, err->text);
-    return ovnha_execute_hold(x, err);
 }
 
 enum ovnha_result ovnha_step_note_doubt(struct execution *x, struct ovnha_err *err)

@@ -27,9 +27,10 @@ typedef enum ovnha_result step_function(struct execution *x, struct ovnha_err *e
 
 /* execute_substeps.c: all steps that the rules divide. */
 step_function ovnha_step_by_substeps;
+/* execute_follow.c */
+step_function ovnha_step_follow, ovnha_step_follow_or_hold;
 /* execute_roles.c */
-step_function ovnha_step_follow, ovnha_step_follow_or_hold, ovnha_step_note_doubt,
-    ovnha_step_set_probe, ovnha_step_write_marker;
+step_function ovnha_step_note_doubt, ovnha_step_set_probe, ovnha_step_write_marker;
 /* execute_listeners.c */
 step_function ovnha_step_close_replicas;
 /* execute_northd.c */
@@ -57,7 +58,13 @@ const struct ovnha_database *ovnha_execute_database(const struct execution *x);
 enum ovnha_result ovnha_execute_allow_writes(struct execution *x,
                                              struct ovnha_err *err) OVNHA_MUST_USE;
 
-/* Makes the step's server a read-only replica without a source. */
+/* Makes the step's server replicate from `source`, by connecting to `via` with the tables
+ * in `excluded` excluded.  Its content must have been kept (overwrite.h). */
+enum ovnha_result ovnha_execute_connect(struct execution *x, const char *source,
+                                        const char *via, const char *excluded,
+                                        struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* Makes the step's server a read-only replica without a source, feeder or exclusions. */
 enum ovnha_result ovnha_execute_hold(struct execution *x,
                                      struct ovnha_err *err) OVNHA_MUST_USE;
 

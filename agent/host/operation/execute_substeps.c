@@ -2,6 +2,7 @@
 /* Executes a step as the substeps that the rules choose for it. */
 #include "execute_substeps.h"
 
+#include "agent/host/service/feeder_process.h"
 #include "agent/host/service/gate_process.h"
 #include "libovnha/rules/step_plan.h"
 
@@ -40,6 +41,12 @@ static substep_function *const functions[OVNHA_SUBSTEPS_N] = {
     [OVNHA_SUB_DRAIN_GATE] = ovnha_substep_drain_gate,
     [OVNHA_SUB_STOP_GATE] = ovnha_substep_stop_gate,
     [OVNHA_SUB_STOP_GATE_FIRST] = ovnha_substep_stop_gate_first,
+    [OVNHA_SUB_PROBE_SERVER] = ovnha_substep_probe_server,
+    [OVNHA_SUB_START_FEEDER] = ovnha_substep_start_feeder,
+    [OVNHA_SUB_RELOAD_BY_FEEDER] = ovnha_substep_reload_by_feeder,
+    [OVNHA_SUB_CONNECT_FEEDER] = ovnha_substep_connect_feeder,
+    [OVNHA_SUB_CONNECT_SOURCE] = ovnha_substep_connect_source,
+    [OVNHA_SUB_STOP_FEEDER] = ovnha_substep_stop_feeder,
     [OVNHA_SUB_FIND_SERVER] = ovnha_substep_find_server,
     [OVNHA_SUB_GIVE_FILE] = ovnha_substep_give_file,
     [OVNHA_SUB_CHECK_FORMAT] = ovnha_substep_check_format,
@@ -79,7 +86,9 @@ static enum ovnha_result run_substep(enum ovnha_substep kind, void *aux,
     return functions[kind](s, err);
 }
 
-enum ovnha_result ovnha_step_by_substeps(struct execution *x, struct ovnha_err *err)
+enum ovnha_result ovnha_execute_substeps(struct execution *x,
+                                         const struct ovnha_resync_facts *resync,
+                                         struct ovnha_err *err)
 {
     const struct ovnha_context *context = x->context;
     const size_t db = x->step->db;
@@ -89,7 +98,8 @@ enum ovnha_result ovnha_step_by_substeps(struct execution *x, struct ovnha_err *
         .db = db,
         .found = {.synchronous = ovnha_params_is_synchronous(&context->params, db),
                   .has_gate = ovnha_gate_is_wanted(context, db),
-                  .path = context->paths.file[db]},
+                  .path = context->paths.file[db],
+                  .resync = *resync},
         .conversion = {.context = context, .db = db, .found = &s.found},
         .repair = {.context = context, .db = db, .facts = x->facts, .found = &s.found},
     };
@@ -98,4 +108,16 @@ enum ovnha_result ovnha_step_by_substeps(struct execution *x, struct ovnha_err *
 
     ovnha_gate_config_clear(&s.gate);
     return result;
+}
+
+/* A stop does not rely on the runtime directory, which may have been cleared. */
+enum ovnha_result ovnha_step_by_substeps(struct execution *x, struct ovnha_err *err)
+{
+    const struct ovnha_facts *facts = x->facts;
+    const bool may_have_orphan = facts->action == OVNHA_STOP && facts->settings.guard &&
+                                 facts->memory.role == OVNHA_ROLE_UNKNOWN;
+    const struct ovnha_resync_facts resync = {
+        .has_feeder = may_have_orphan || ovnha_feeder_is_wanted(x->context, x->step->db)};
+
+    return ovnha_execute_substeps(x, &resync, err);
 }

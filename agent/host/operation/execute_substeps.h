@@ -24,6 +24,16 @@ struct step_run {
 
 typedef enum ovnha_result substep_function(struct step_run *s, struct ovnha_err *err);
 
+/* Runs the substeps of the current step. */
+enum ovnha_result ovnha_execute_substeps(struct execution *x,
+                                         const struct ovnha_resync_facts *resync,
+                                         struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* execute_feeder.c */
+substep_function ovnha_substep_probe_server, ovnha_substep_start_feeder,
+    ovnha_substep_connect_feeder, ovnha_substep_reload_by_feeder,
+    ovnha_substep_connect_source, ovnha_substep_stop_feeder;
+
 /* execute_listeners.c */
 substep_function ovnha_substep_write_rows, ovnha_substep_repair_rows,
     ovnha_substep_check_clients, ovnha_substep_open_port, ovnha_substep_close_port,

@@ -281,14 +281,23 @@ static void gather_wanted(const struct ovnha_context *context, ovnha_msec deadli
 
 /* Of the servers that are to be told whom to replicate from. */
 void ovnha_gather_schemas(const struct ovnha_context *context, ovnha_msec deadline,
-                          struct ovnha_facts *facts)
+                          struct ovnha_job_facts *job)
 {
+    struct ovnha_facts *facts = &job->base;
     char method[OVNHA_METHOD_SIZE];
     struct ovnha_err err;
+    bool is_wider;
 
     for (size_t i = 0; i < facts->settings.n_dbs; i++) {
-        if (ovnha_facts_wants_schema(facts, i, method) &&
-            ovnha_schema_check(context, i, method, deadline, &err) == OVNHA_ERR_REFUSED) {
+        if (!ovnha_facts_wants_schema(facts, i, method) ||
+            ovnha_schema_check(context, i, method, &is_wider, deadline, &err) !=
+                OVNHA_ERR_REFUSED) {
+            continue;
+        }
+        struct ovnha_resync_facts *resync = &job->db[i].resync;
+
+        resync->is_wider = is_wider && ovnha_resync_may_feed(resync);
+        if (!resync->is_wider) {
             ovnha_text_copy(facts->server[i].unfit, sizeof facts->server[i].unfit,
                             err.text);
         }

@@ -34,7 +34,7 @@ void ovnha_gather(const struct ovnha_context *context, enum ovnha_action action,
 /* Compares the schemas with those of the source.  Call it last: an unreachable source
  * uses up the time. */
 void ovnha_gather_schemas(const struct ovnha_context *context, ovnha_msec deadline,
-                          struct ovnha_facts *facts);
+                          struct ovnha_job_facts *job);
 
 /* One server's part, which execute uses to verify a step (gather_server.c). */
 void ovnha_gather_server(const struct ovnha_context *context, size_t i,

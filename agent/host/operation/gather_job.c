@@ -9,6 +9,7 @@
 #include "agent/base/memory.h"
 #include "agent/host/database/open_file.h"
 #include "agent/host/listeners/gate_check.h"
+#include "agent/host/service/feeder_notes.h"
 #include "forced_promote.h"
 #include "hung_disk.h"
 #include "libovnha/rules/hung_disk_plan.h"
@@ -117,7 +118,10 @@ void ovnha_gather_job(const struct ovnha_context *context, enum ovnha_action act
     /* A server may have blocked while it was asked. */
     ovnha_hung_disk_gather(context, daemon, disk_deadline(context, &facts->base), facts);
     ovnha_mixed_guard_gather(context, deadline, facts);
-    ovnha_gather_schemas(context, deadline, &facts->base);
+    for (size_t i = 0; i < facts->base.settings.n_dbs; i++) {
+        facts->db[i].resync = ovnha_feeder_gather(context, &facts->base, i);
+    }
+    ovnha_gather_schemas(context, deadline, facts);
     ovnha_forced_promote_gather(context, facts);
     ovnha_reinit_gather(context, facts);
     gather_gates(context, facts);

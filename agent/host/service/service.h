@@ -8,8 +8,8 @@
 #include <ovnha/spawn.h>
 
 /* A service is a long-running process that ovnha starts: an ovsdb-server, ovn-northd, a
- * relay, a gate or the cluster proxy.  Each one fills in a struct ovnha_service, and is
- * then found and stopped by the functions here. */
+ * relay, a gate, a feeder or the cluster proxy.  Each one fills in a struct
+ * ovnha_service, and is then found and stopped by the functions here. */
 
 enum ovnha_launcher {
     OVNHA_LAUNCH_DIRECT,

@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "agent/base/helper_client.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
@@ -80,9 +81,13 @@ static void prepare(struct resident *r, struct ovnha_request *request, const cha
     ovnha_request_reply(request, is_cold ? "{\"ready\":false}" : "{\"ready\":true}");
 }
 
-/* The argument, if any, is the time in ms that the caller can spare. */
+/* The argument, if any, is the time in ms that the caller can spare.  After a
+ * downgrade, the next daemon would not know that it must remove the exclusions. */
 static void end(struct resident *r, struct ovnha_request *request, const char *patience)
 {
+    if (!patience || !strstr(patience, OVNHA_EXIT_KEEPS_FEEDERS)) {
+        ovnha_feeders_release(r);
+    }
     ovnha_resident_begin_exit(r, request, patience ? strtol(patience, NULL, 10) : 0);
     ovnha_resident_wake(r);
 }

@@ -89,6 +89,7 @@ static void keep_servers(struct resident *r)
     ovnha_synchronous_supervise(r);
     ovnha_resident_keep_northd(r);
     ovnha_resident_keep_calls(r);
+    ovnha_feeders_supervise(r);
     ovnha_resident_keep_load_order(r);
     ovnha_resident_keep_link(r);
 }
@@ -137,6 +138,7 @@ static void tidy_up(struct resident *r)
 {
     ovnha_resident_watch_files(r);
     ovnha_verify_run(r);
+    ovnha_feeder_answers_expire(r);
     ovnha_resident_settle_aside(r);
     ovnha_resident_watch_certificate(r);
     ovnha_synchronous_audit(r);

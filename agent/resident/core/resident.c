@@ -86,6 +86,8 @@ static void tear_down(struct resident *r)
     ovnha_roles_stop(r);
     ovnha_synchronous_stop(r);
     ovnha_resident_release_northd(r);
+    ovnha_feeders_close(r);
+    ovnha_feeder_answers_free(r);
     ovnha_resident_end_where(r);
     ovnha_verify_free(r);
     ovnha_divergence_free(r);

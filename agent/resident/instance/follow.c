@@ -2,7 +2,8 @@
 /* When a replica turns to the active by itself: to load, and to go over to another link.
  *
  * A server that sends a large database to a replica serves no client meanwhile.  So after
- * a promotion the clients come first, and then one replica after the other. */
+ * a promotion the clients come first, and then one replica after the other.  A database
+ * that resumes blocks nobody, and does not wait. */
 #include "private.h"
 
 #include <string.h>
@@ -12,9 +13,7 @@
 #include <ovnha/condition.h>
 #include <ovnha/recovery.h>
 
-#include "agent/host/database/ask.h"
-#include "agent/host/database/database_file.h"
-#include "agent/host/preserve/overwrite.h"
+#include "agent/host/service/feeder_process.h"
 #include "agent/resident/core.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
@@ -46,19 +45,19 @@
 /* For the worker: it tries each link. */
 #define CHANGE_MS 10000
 
-/* The event loop blocks for this long at most. */
-#define RECONNECT_MS 200
-
 /*
  * The order in which replicas load.
  */
 
+/* Of the databases that would be reloaded. */
 static uint64_t bytes(const struct resident *r)
 {
     uint64_t sum = 0;
 
     for (size_t i = 0; i < r->instance->facts.settings.n_dbs; i++) {
-        sum += ovnha_database_file_size(r->context->paths.file[i]);
+        const struct ovnha_resync_facts facts = ovnha_instance_resync_facts(r, i);
+
+        sum += ovnha_resync_uses_feeder(&facts) ? 0 : facts.bytes;
     }
     return sum;
 }
@@ -122,33 +121,21 @@ bool ovnha_resident_waits_to_load(const struct resident *r)
            ovnha_condition(&r->instance->facts) == OVNHA_COPY_BACKUP;
 }
 
-/* All commands are in one buffer, so the server accepts no write in between. */
+/* feeders.c reconnects a server that has a feeder. */
 static void reconnect(const struct resident *r, size_t i)
 {
     const struct ovnha_server_facts *server = &r->instance->facts.server[i];
-    const struct ovnha_unixctl_command commands[] = {
-        {.method = "ovsdb-server/disconnect-active-ovsdb-server"},
-        {"ovsdb-server/set-active-ovsdb-server", {server->sync.source}},
-        {.method = "ovsdb-server/connect-active-ovsdb-server"},
-    };
     const struct ovnha_db_settings *db = &r->instance->facts.settings.db[i];
-    struct ovnha_overwrite overwrite = {.action = OVNHA_OVERWRITE_RECONNECT};
     char stream[OVNHA_STREAM_SIZE] = "";
-    struct ovnha_err err;
 
-    if (!server->sync.source[0] ||
+    if (!server->sync.source[0] || ovnha_feeder_is_wanted(r->context, i) ||
         strcmp(server->sync.source, r->instance->facts.settings.hold) == 0 ||
         ovnha_stream_find(server->pid, db->replication_port, stream, NULL) != OVNHA_OK ||
         stream[0]) {
         return;
     }
     qb_log(LOG_INFO, "%s: reconnecting to the restarted server", db->database->name);
-    if (ovnha_overwrite_prepare(r->context, i, &overwrite, &err) != OVNHA_OK ||
-        ovnha_ask_daemon(r->context->paths.control[i], commands, 3, NULL,
-                         ovnha_deadline_after(ovnha_now(), RECONNECT_MS),
-                         &err) != OVNHA_OK) {
-        qb_log(LOG_WARNING, "%s: cannot reconnect: %s", db->database->name, err.text);
-    }
+    (void)ovnha_instance_reconnect(r, i, server->sync.source, NULL);
 }
 
 /* After a restart in place, ovsdb-server would wait for up to 8 s before it tries again.

@@ -6,6 +6,8 @@
 
 #include <ovnha/text.h>
 
+#include "agent/host/service/feeder_notes.h"
+
 struct resident_instance *ovnha_instance_create(void)
 {
     struct resident_instance *instance = calloc(1, sizeof *instance);
@@ -113,6 +115,77 @@ enum ovnha_northd_status ovnha_instance_northd_reply(const struct resident *r)
 bool ovnha_instance_northd_unanswered(const struct resident *r)
 {
     return r->instance->northd.unanswered;
+}
+
+bool ovnha_instance_northd_is_cold(const struct resident *r)
+{
+    return r->instance->facts.settings.manage_northd &&
+           r->instance->facts.memory.role == OVNHA_ROLE_BACKUP &&
+           !r->instance->northd.has_loaded;
+}
+
+static const json_t *member(const struct resident_feeder *feeder, const char *key)
+{
+    const json_t *value = json_object_get(feeder->status, key);
+
+    return value ? value
+                 : json_object_get(json_object_get(feeder->status, "resume"), key);
+}
+
+const char *ovnha_feeder_text(const struct resident_feeder *feeder, const char *key)
+{
+    const char *text = json_string_value(member(feeder, key));
+
+    return text ? text : "";
+}
+
+json_int_t ovnha_feeder_number(const struct resident_feeder *feeder, const char *key)
+{
+    return json_is_true(member(feeder, key)) + json_integer_value(member(feeder, key));
+}
+
+bool ovnha_feeders_stream(const struct resident *r, size_t i,
+                          char name[OVNHA_STREAM_SIZE], uint64_t *read)
+{
+    const struct resident_feeder *feeder = &r->instance->feeder[i];
+
+    if (feeder->state != OVNHA_FEEDER_REPLICATING) {
+        return false;
+    }
+    ovnha_text_copy(name, OVNHA_STREAM_SIZE, ovnha_feeder_text(feeder, "stream"));
+    *read = (uint64_t)ovnha_feeder_number(feeder, "read");
+    return true;
+}
+
+bool ovnha_feeders_has_resumed(const struct resident *r, size_t i)
+{
+    const struct resident_feeder *feeder = &r->instance->feeder[i];
+
+    return feeder->state == OVNHA_FEEDER_REPLICATING &&
+           ovnha_feeder_text(feeder, "method")[0];
+}
+
+struct ovnha_resync_facts ovnha_instance_resync_facts(const struct resident *r, size_t i)
+{
+    struct ovnha_resync_facts facts =
+        ovnha_feeder_gather(r->context, &r->instance->facts, i);
+
+    facts.is_wider = ovnha_feeder_number(&r->instance->feeder[i], "widened") != 0;
+    return facts;
+}
+
+json_t *ovnha_feeders_to_json(const struct resident *r, size_t i)
+{
+    const struct resident_feeder *feeder = &r->instance->feeder[i];
+    const pid_t server = r->instance->facts.server[i].pid;
+    char problem[OVNHA_ERR_SIZE] = "";
+
+    if (r->context->params.resync != OVNHA_RESYNC_FULL &&
+        !(ovnha_feeder_read_probe(r->context, i, server, problem) && problem[0])) {
+        (void)ovnha_feeder_read_failure(r->context, i, problem);
+    }
+    return json_pack("{s:s,s:s}", "feeder", ovnha_feeder_text(feeder, "state"),
+                     "problem", problem);
 }
 
 enum ovnha_condition ovnha_instance_condition(const struct resident *r)

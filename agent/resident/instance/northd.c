@@ -21,6 +21,7 @@
 #include "agent/resident/core.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
+#include "agent/resident/sync.h"
 #include "libovnha/rules/restart_rate.h"
 
 #define ASK_EVERY_MS 1000
@@ -44,6 +45,9 @@
 
 /* From the last request for a paused ovn-northd until the switchover has surely ended. */
 #define REQUESTED_MS 120000
+
+/* From the end of a resume until the replica is in sync, with a margin. */
+#define POSTPONED_MS 10000
 
 static const struct ovnha_restart_rate restart_rate = {.max = NORTHD_RESTARTS_MAX,
                                                        .within_ms = 60000};
@@ -312,6 +316,30 @@ static void keep(struct resident *r, const char *fault)
     }
 }
 
+/* The plan after a promotion starts it, and leaves a working replication alone. */
+static void start_paused(struct resident *r, const char *why)
+{
+    if (r->instance->northd.pid <= 0 && ovnha_instance_is_confirmed(r) &&
+        ovnha_resident_may_begin(r) && may_be_put_right(r) &&
+        ovnha_resident_begin_own_job(r, RESIDENT_FOLLOW, OVNHA_POST_PROMOTE, KEEP_MS, NULL)) {
+        qb_log(LOG_INFO, "starting a paused ovn-northd %s", why);
+    }
+}
+
+/* After that time, it is left to the monitors. */
+static bool was_postponed(const struct resident *r)
+{
+    bool has_resumed = false;
+
+    for (size_t i = 0; i < r->instance->facts.settings.n_dbs; i++) {
+        has_resumed = has_resumed || ovnha_feeders_has_resumed(r, i);
+    }
+    return has_resumed && !r->instance->facts.memory.northd &&
+           ovnha_facts_northd_waits_hot(&r->instance->facts) &&
+           ovnha_repl_is_current(ovnha_sync_record(r), r->instance->facts.self) &&
+           !ovnha_deadline_passed(ovnha_instance_attached_at(r) + POSTPONED_MS, ovnha_now());
+}
+
 static void find(struct resident *r)
 {
     const struct ovnha_daemon_paths paths = ovnha_context_northd(r->context);
@@ -338,6 +366,9 @@ void ovnha_resident_keep_northd(struct resident *r)
 
     if (r->instance->facts.settings.manage_northd) {
         find(r);
+    }
+    if (was_postponed(r)) {
+        start_paused(r, "now that this replica has resumed");
     }
     if (is_only_shown(r)) {
         ask(r);
@@ -374,14 +405,6 @@ enum ovnha_northd_status ovnha_resident_northd_status(const struct resident *r)
                                           : r->instance->northd.status;
 }
 
-bool ovnha_instance_northd_is_cold(const struct resident *r)
-{
-    return r->instance->facts.settings.manage_northd &&
-           r->instance->facts.memory.role == OVNHA_ROLE_BACKUP &&
-           !r->instance->northd.has_loaded;
-}
-
-/* The plan after a promotion starts it, and leaves a working replication alone. */
 void ovnha_instance_warm_northd(struct resident *r)
 {
     struct ovnha_err err;
@@ -392,11 +415,8 @@ void ovnha_instance_warm_northd(struct resident *r)
     if (ovnha_run_northd_request(
             r->context, ovnha_deadline_after(ovnha_now(), REQUESTED_MS), &err) != OVNHA_OK) {
         qb_log(LOG_WARNING, "%s", err.text);
-    } else if (r->instance->northd.pid <= 0 && ovnha_instance_is_confirmed(r) &&
-               ovnha_resident_may_begin(r) && may_be_put_right(r) &&
-               ovnha_resident_begin_own_job(r, RESIDENT_FOLLOW, OVNHA_POST_PROMOTE, KEEP_MS,
-                                            NULL)) {
-        qb_log(LOG_INFO, "starting a paused ovn-northd for a switchover to this node");
+    } else {
+        start_paused(r, "for a switchover to this node");
     }
     ovnha_resident_wake(r);
 }

@@ -6,6 +6,7 @@
 #include <ovnha/recovery.h>
 
 #include "agent/loop/control_link.h"
+#include "agent/loop/task.h"
 #include "agent/resident/instance.h"
 #include "libovnha/base/disk_wait.h"
 #include "libovnha/rules/northd_excess.h"
@@ -49,6 +50,27 @@ struct resident_replica_restart {
     struct ovnha_restarts past;
 };
 
+#define FEEDER_RESTARTS_MAX 5
+
+struct resident_feeder {
+    struct resident *r;
+    size_t i;
+
+    /* feeder_link.c */
+    struct ovnha_control_link link;
+    json_t *status; /* the feeder's last one; NULL while the link is closed */
+    enum ovnha_feeder_state state;
+    ovnha_msec heard_at;
+    ovnha_msec repeat_at; /* when the open question is sent next */
+    unsigned retries;     /* since the feeder started or last replicated */
+
+    /* feeders.c */
+    ovnha_msec silent_since, act_at;
+    ovnha_msec restarted_at[FEEDER_RESTARTS_MAX];
+    struct ovnha_task apply;
+    json_int_t applied; /* the last session for which that task was started */
+};
+
 struct resident_instance {
     /* The last check. */
     ovnha_msec looked_at;
@@ -79,7 +101,24 @@ struct resident_instance {
     struct resident_replica_restart replica_restart;
     struct resident_watch watch;
     struct resident_northd northd;
+    struct resident_feeder feeder[OVNHA_DB_MAX];
+    struct resident_answer *answers; /* a list, private to feeder_answers.c */
 };
+
+/* Connects to a feeder that has started, and repeats its question. */
+void ovnha_feeder_link_run(struct resident *r, size_t i);
+void ovnha_feeder_link_close(struct resident_feeder *feeder);
+/* A member of the feeder's status or of its "resume"; "" or 0 if there is none. */
+const char *ovnha_feeder_text(const struct resident_feeder *feeder, const char *key);
+json_int_t ovnha_feeder_number(const struct resident_feeder *feeder, const char *key);
+
+/* The facts for the next connection of database `i`. */
+struct ovnha_resync_facts ovnha_instance_resync_facts(const struct resident *r, size_t i);
+
+/* Makes replica `i` connect to `source` at once.  `excluded` is the new list of excluded
+ * tables, or NULL.  Returns false, after logging why, if the server was not told to. */
+bool ovnha_instance_reconnect(const struct resident *r, size_t i, const char *source,
+                              const char *excluded);
 
 /* Returns NULL if out of memory.  Release with free(). */
 struct resident_attachment *ovnha_instance_attachment_create(void);

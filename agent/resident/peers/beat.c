@@ -47,11 +47,14 @@ static enum ovnha_result sample_stream(const struct resident *r, size_t i,
     enum ovnha_result result = OVNHA_OK;
 
     *stream = r->peers->beat.stream[i];
-    if (stream->name[0]) {
+    if (stream->name[0] && !stream->is_fed) {
         result = ovnha_stream_look(stream->name, false, &position, err);
     }
     if (result == OVNHA_OK && !position.found) {
         result = ovnha_peers_search_stream(r, i, stream, err);
+        if (stream->is_fed) {
+            return result; /* the kernel's count includes what the feeder still holds */
+        }
         if (result == OVNHA_OK && stream->name[0]) {
             result = ovnha_stream_look(stream->name, false, &position, err);
         }
@@ -554,6 +557,9 @@ bool ovnha_resident_hear_beat(struct resident *r, uint32_t nodeid, json_t *messa
             const json_t *lag =
                 json_object_get(json_object_get(beat, "lag"), ovnha_instance_node(r));
 
+            if (serves && !peer->beat.serves) {
+                ovnha_resident_wake(r); /* a feeder can connect now */
+            }
             peer->beat.serves = serves;
             peer->beat.counter = ovnha_sync_record(r)->generation.counter;
             peer->beat.measures = lag != NULL;

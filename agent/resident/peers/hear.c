@@ -16,7 +16,7 @@
 
 struct told {
     int protocol, serving, stopped, unbroken, candidate, looked, populated, leaving;
-    bool no_carrier;
+    bool no_carrier, answers_feeders;
     int unwritable, offered, kept_power, ranks_lagging;
     const char *node, *record, *content, *attachment, *confirmed, *barrier, *barrier_seen;
     const char *completed, *version, *unreadable, *member;
@@ -35,6 +35,7 @@ static bool read_told(json_t *message, struct told *told)
     told->leaving = false;
     told->unwritable = false;
     told->no_carrier = json_is_true(json_object_get(message, "no-carrier"));
+    told->answers_feeders = json_is_true(json_object_get(message, "answers-feeders"));
     told->offered = false;
     told->kept_power = false;
     told->ranks_lagging = false;
@@ -82,6 +83,7 @@ static void take_in(struct resident_peer *peer, const struct told *told,
     peer->stopped = told->stopped;
     peer->unwritable = told->unwritable;
     peer->no_carrier = told->no_carrier;
+    peer->answers_feeders = told->answers_feeders;
     peer->offered = told->offered;
     peer->looked = told->looked;
     peer->report.populated = told->populated;

@@ -23,9 +23,14 @@ enum ovnha_result ovnha_peers_search_stream(const struct resident *r, size_t i,
     const struct ovnha_daemon_paths paths = ovnha_context_server(r->context, i);
     const uint16_t port = source_port(&ovnha_instance_facts(r)->server[i]);
     struct ovnha_daemon daemon;
-    enum ovnha_result result = ovnha_daemon_look(&paths, &daemon, err);
 
     stream->name[0] = '\0';
+    stream->is_fed = ovnha_feeders_stream(r, i, stream->name, &stream->read);
+    if (stream->is_fed) {
+        return OVNHA_OK;
+    }
+    const enum ovnha_result result = ovnha_daemon_look(&paths, &daemon, err);
+
     if (result != OVNHA_OK || daemon.pid <= 0 || port == 0) {
         return result;
     }

@@ -154,7 +154,8 @@ static bool is_due(struct resident *r, size_t i)
         .size = ovnha_database_file_size(r->context->paths.file[i]),
         .base = r->storage->files.compacted_size[i],
         .loaded = ovnha_instance_is_confirmed(r),
-        .done = strcmp(r->storage->files.compacted[i], ovnha_instance_attachment(r)) == 0,
+        .done = ovnha_feeders_has_resumed(r, i) ||
+                strcmp(r->storage->files.compacted[i], ovnha_instance_attachment(r)) == 0,
         .moving = someone_moves(r),
         .running = ovnha_compactor_runs(&r->storage->files.compactor),
         .retry_at = r->storage->files.compact_again_at,

@@ -1,0 +1,191 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Starts, finds and stops a replica's feeder, and runs the program's other modes. */
+#include "feeder_process.h"
+
+#include <glob.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <ovnha/text.h>
+
+#include "service.h"
+#include "words.h"
+
+#define PROGRAM "ovnha-feeder"
+
+/* A feeder that is not hung exits at once on SIGTERM. */
+#define TERM_MS 100
+
+#define PROBE_DIFFERS 2 /* the exit code */
+
+static void add_program(const struct ovnha_context *context, struct ovnha_words *args)
+{
+    const char *given = ovnha_env_variable("OVNHA_FEEDER", NULL);
+    const char *helper = context->invocation->helper, *slash = strrchr(helper, '/');
+
+    if (given && given[0]) {
+        ovnha_words_add(args, "%s", given);
+    } else {
+        ovnha_words_add(args, "%.*s" PROGRAM, slash ? (int)(slash - helper) + 1 : 0,
+                        helper);
+    }
+}
+
+static void add_path(const struct ovnha_context *context, size_t i, const char *option,
+                     enum ovnha_state_file file, struct ovnha_words *args)
+{
+    char path[OVNHA_PATH_SIZE];
+
+    ovnha_words_add(args, "--%s=%s", option,
+                    ovnha_context_db_path(context, file, i, path));
+}
+
+void ovnha_feeder_method(const struct ovnha_context *context, size_t i,
+                         const char *source, char method[OVNHA_PATH_SIZE])
+{
+    char pattern[OVNHA_PATH_SIZE];
+
+    ovnha_context_db_path(context, OVNHA_STATE_FEEDER_SOCKET, i, pattern);
+    if (snprintf(method, OVNHA_PATH_SIZE, "unix:%.*s%s", (int)strcspn(pattern, "*"),
+                 pattern, source) >= OVNHA_PATH_SIZE) {
+        ovnha_text_copy(method, OVNHA_PATH_SIZE, "unix:"); /* which the feeder rejects */
+    }
+}
+
+bool ovnha_feeder_is_wanted(const struct ovnha_context *context, size_t i)
+{
+    char path[OVNHA_PATH_SIZE];
+
+    ovnha_context_db_path(context, OVNHA_STATE_FEEDER_PID, i, path);
+    return access(path, F_OK) == 0;
+}
+
+bool ovnha_feeder_runs(const struct ovnha_context *context, size_t i)
+{
+    char path[OVNHA_PATH_SIZE];
+    const struct ovnha_daemon_paths paths = {.pidfile = path};
+    struct ovnha_daemon feeder;
+
+    ovnha_context_db_path(context, OVNHA_STATE_FEEDER_PID, i, path);
+    return ovnha_daemon_look(&paths, &feeder, NULL) == OVNHA_OK &&
+           feeder.presence == OVNHA_PRESENCE_RUNNING;
+}
+
+/* An unprivileged feeder cannot remove its own files. */
+static void remove_files(const struct ovnha_context *context, size_t i)
+{
+    char path[OVNHA_PATH_SIZE];
+    glob_t sockets;
+
+    if (glob(ovnha_context_db_path(context, OVNHA_STATE_FEEDER_SOCKET, i, path), 0, NULL,
+             &sockets) == 0) {
+        for (size_t k = 0; k < sockets.gl_pathc; k++) {
+            (void)unlink(sockets.gl_pathv[k]);
+        }
+    }
+    globfree(&sockets);
+    (void)unlink(ovnha_context_db_path(context, OVNHA_STATE_FEEDER_CONTROL, i, path));
+    (void)unlink(ovnha_context_db_path(context, OVNHA_STATE_FEEDER_PID, i, path));
+}
+
+/* If the pidfile is missing, the runtime directory may have been cleared under a feeder.
+ */
+enum ovnha_result ovnha_feeder_stop(const struct ovnha_context *context, size_t i,
+                                    ovnha_msec deadline, struct ovnha_err *err)
+{
+    char pidfile[OVNHA_PATH_SIZE];
+    const struct ovnha_service feeder = {
+        .name = "the feeder",
+        .program = PROGRAM,
+        .paths.pidfile =
+            ovnha_context_db_path(context, OVNHA_STATE_FEEDER_PID, i, pidfile),
+        .launcher = OVNHA_LAUNCH_DIRECT,
+        .orphans = OVNHA_ORPHANS_IF_NO_PIDFILE,
+        .term_ms = TERM_MS,
+    };
+    const enum ovnha_result result = ovnha_service_stop(&feeder, deadline, err);
+
+    if (result == OVNHA_OK) {
+        remove_files(context, i);
+    }
+    return result;
+}
+
+enum ovnha_result ovnha_feeder_start(const struct ovnha_context *context, size_t i,
+                                     const char *source,
+                                     const struct ovnha_server_user *user,
+                                     ovnha_msec deadline, struct ovnha_err *err)
+{
+    const enum ovnha_result result = ovnha_feeder_stop(context, i, deadline, err);
+    struct ovnha_words args = {0};
+    struct ovnha_spawn_result ran;
+    char method[OVNHA_PATH_SIZE];
+
+    if (result != OVNHA_OK) {
+        return result;
+    }
+    ovnha_feeder_method(context, i, source, method);
+    add_program(context, &args);
+    ovnha_words_add(&args, "--database=%s", context->paths.file[i]);
+    ovnha_words_add(&args, "--listen=%s", method + strlen("unix:"));
+    ovnha_words_add(&args, "--active=%s", source);
+    add_path(context, i, "control", OVNHA_STATE_FEEDER_CONTROL, &args);
+    add_path(context, i, "pidfile", OVNHA_STATE_FEEDER_PID, &args);
+    ovnha_words_add_list(&args, "--detach --hold");
+    if (ovnha_server_user_is_unprivileged(user)) {
+        ovnha_words_add(&args, "--user=%s", user->name);
+    }
+    if (strncmp(source, "ssl:", 4) == 0) {
+        ovnha_words_add_tls_files(&args, &context->params.tls[i]);
+        ovnha_words_add_tls_settings(&args, &context->params.options);
+    }
+    ovnha_service_prepare_start(context->invocation->resource, deadline);
+    return ovnha_service_run_command(args.argv, NULL, &ran, deadline, err);
+}
+
+/* A package upgrade may have replaced the installed executable.  But root must not run
+ * what an unprivileged server has executed, and in a container may be unable to. */
+enum ovnha_result ovnha_feeder_probe(const struct ovnha_context *context, pid_t server,
+                                     ovnha_msec deadline, struct ovnha_err *err)
+{
+    struct ovnha_spawn_result ran = {.status = 0};
+    struct ovnha_words args = {0};
+    struct ovnha_server_user user;
+    char exe[64];
+
+    snprintf(exe, sizeof exe, "/proc/%d/exe", (int)server);
+    const bool is_trusted =
+        ovnha_server_user_of_process(server, &user, NULL) == OVNHA_OK &&
+        user.uid == geteuid() && access(exe, X_OK) == 0;
+
+    add_program(context, &args);
+    ovnha_words_add(&args, "--probe=%s", is_trusted ? exe : "ovsdb-server");
+    const enum ovnha_result result =
+        ovnha_service_run_command(args.argv, NULL, &ran, deadline, err);
+    const bool differs =
+        WIFEXITED(ran.status) && WEXITSTATUS(ran.status) == PROBE_DIFFERS;
+
+    return result == OVNHA_ERR_REFUSED && !differs ? OVNHA_ERR_UNAVAILABLE : result;
+}
+
+enum ovnha_result ovnha_feeder_answer(const struct ovnha_context *context, size_t i,
+                                      const char *question, char **answer,
+                                      ovnha_msec deadline, struct ovnha_err *err)
+{
+    struct ovnha_words program = {0};
+
+    add_program(context, &program);
+    const char *const argv[] = {program.argv[0],
+                                "--answer",
+                                question,
+                                "--database",
+                                context->paths.file[i],
+                                "--server",
+                                ovnha_context_socket(context, i) + strlen("unix:"),
+                                NULL};
+
+    return ovnha_spawn_capture(&(struct ovnha_spawn){.argv = argv}, answer,
+                               OVNHA_FEEDER_ANSWER_MAX - 1, deadline, err);
+}

@@ -1,0 +1,49 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_AGENT_HOST_FEEDER_PROCESS_H
+#define OVNHA_AGENT_HOST_FEEDER_PROCESS_H
+
+#include "agent/base/context.h"
+#include "agent/base/server_user.h"
+
+/* Runs ovnha-feeder (feeder/README.md) for database `i`.
+ *
+ * The step that connects a replica starts its feeder, and every step that disconnects or
+ * stops the server ends it.  A feeder outlives the daemon, but changes the replica only
+ * with the daemon's consent. */
+
+/* The source that connects a server to the feeder for `source`. */
+void ovnha_feeder_method(const struct ovnha_context *context, size_t i,
+                         const char *source, char method[OVNHA_PATH_SIZE]);
+
+/* Whether a feeder was started and not stopped.  It may have died. */
+bool ovnha_feeder_is_wanted(const struct ovnha_context *context, size_t i);
+bool ovnha_feeder_runs(const struct ovnha_context *context, size_t i);
+
+/* Replaces any running feeder, and returns once the new one listens. */
+enum ovnha_result ovnha_feeder_start(const struct ovnha_context *context, size_t i,
+                                     const char *source,
+                                     const struct ovnha_server_user *user,
+                                     ovnha_msec deadline,
+                                     struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* Succeeds if there is none. */
+enum ovnha_result ovnha_feeder_stop(const struct ovnha_context *context, size_t i,
+                                    ovnha_msec deadline,
+                                    struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* Checks the executable of process `server`.  Returns OVNHA_ERR_REFUSED if its replicas
+ * cannot resume, and another error if that remains unknown. */
+enum ovnha_result ovnha_feeder_probe(const struct ovnha_context *context, pid_t server,
+                                     ovnha_msec deadline,
+                                     struct ovnha_err *err) OVNHA_MUST_USE;
+
+#define OVNHA_FEEDER_ANSWER_MAX ((size_t)320 * 1024)
+
+/* On the active node: answers a question of a replica's feeder.  The caller frees
+ * *answer.  Reads the whole database file. */
+enum ovnha_result ovnha_feeder_answer(const struct ovnha_context *context, size_t i,
+                                      const char *question, char **answer,
+                                      ovnha_msec deadline,
+                                      struct ovnha_err *err) OVNHA_MUST_USE;
+
+#endif

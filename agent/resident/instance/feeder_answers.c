@@ -1,0 +1,174 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* On the active node: answers the questions of the replicas' feeders. */
+#include "private.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include <qb/qblog.h>
+
+#include <ovnha/text.h>
+
+#include "agent/host/preserve/overwrite.h"
+#include "agent/host/service/feeder_process.h"
+#include "agent/resident/core.h"
+#include "agent/resident/peers.h"
+#include "agent/resident/storage.h"
+
+#define QUESTION_SIZE 8192
+
+/* A feeder stops waiting after 30 s. */
+#define ANSWER_S 30
+
+/* An answer is kept for a replica that repeats its question.  The question may also have
+ * crossed the answer, so it is not sent again at once. */
+#define KEEP_MS   10000
+#define RESEND_MS 1000
+
+/* The bound on the processes and the memory that other nodes can occupy. */
+#define ANSWERS_MAX 256
+
+struct resident_answer {
+    struct resident_answer *next;
+    struct resident *r;
+    size_t i;
+    char question[QUESTION_SIZE];
+    struct ovnha_task task;
+    json_t *reply;      /* NULL while the task runs */
+    ovnha_msec sent_at; /* of that reply */
+};
+
+/* The replica will be overwritten according to the file, so it must be the server's. */
+static enum ovnha_result compute(const struct ovnha_task_call *call)
+{
+    const struct resident_answer *answer = call->aux;
+    struct ovnha_overwrite own_file = {.action = OVNHA_OVERWRITE_RECONNECT};
+    char *text = NULL;
+    enum ovnha_result result =
+        ovnha_overwrite_prepare(answer->r->context, answer->i, &own_file, call->err);
+
+    if (result == OVNHA_OK) {
+        result = ovnha_feeder_answer(
+            answer->r->context, answer->i, answer->question, &text,
+            ovnha_deadline_after(ovnha_now(), ANSWER_S * 1000), call->err);
+    }
+    if (result == OVNHA_OK) {
+        text[strcspn(text, "\n")] = '\0';
+        ovnha_text_copy(call->data, OVNHA_FEEDER_ANSWER_MAX, text);
+    }
+    free(text);
+    return result;
+}
+
+static const struct ovnha_task_class answer_task = {
+    .name = "ovnha-answer", .run = compute, .data_size = OVNHA_FEEDER_ANSWER_MAX};
+
+static void send_reply(struct resident_answer *answer)
+{
+    answer->sent_at = ovnha_now();
+    ovnha_resident_beat_with(answer->r, "feeder-answer", json_incref(answer->reply));
+}
+
+/* A reply without an answer makes the feeder fetch every row. */
+static void finish(struct resident_answer *answer, const char *text, const char *problem)
+{
+    if (!text) {
+        qb_log(LOG_WARNING, "%s: a replica must fetch every row: %s",
+               answer->r->instance->facts.settings.db[answer->i].database->name, problem);
+    }
+    answer->reply = json_pack("{s:s,s:s?}", "question", answer->question, "answer", text);
+    send_reply(answer);
+}
+
+static void computed(void *aux)
+{
+    struct resident_answer *answer = aux;
+    struct ovnha_task_outcome outcome;
+    char *text = malloc(OVNHA_FEEDER_ANSWER_MAX);
+
+    if (ovnha_task_take(&answer->task, &outcome, text)) {
+        if (outcome.result == OVNHA_ERR_REFUSED) {
+            ovnha_storage_damage_suspected(answer->r, answer->i);
+        }
+        finish(answer, outcome.result == OVNHA_OK ? text : NULL, outcome.err.text);
+    }
+    free(text);
+}
+
+static void begin(struct resident *r, size_t i, const char *question)
+{
+    struct resident_answer *answer = calloc(1, sizeof *answer);
+    struct ovnha_err err;
+
+    if (!answer) {
+        return;
+    }
+    *answer = (struct resident_answer){.next = r->instance->answers, .r = r, .i = i};
+    r->instance->answers = answer;
+    ovnha_text_copy(answer->question, sizeof answer->question, question);
+    if (ovnha_task_start(&answer->task, &answer_task, answer, &err) != OVNHA_OK ||
+        ovnha_task_watch(&answer->task, r->loop, QB_LOOP_MED, computed, answer, &err) !=
+            OVNHA_OK) {
+        finish(answer, NULL, err.text);
+    }
+}
+
+/* The last check of the servers may be older than the opening of the replication port.
+ * The answering program verifies that the feeder is connected to this node's server. */
+void ovnha_feeder_answers_hear(struct resident *r, const json_t *message)
+{
+    const json_t *request = json_object_get(message, "feeder-question");
+    const char *database = json_string_value(json_object_get(request, "database"));
+    const char *question = json_string_value(json_object_get(request, "question"));
+    size_t n = 0;
+
+    if (!database || !question || strlen(question) >= QUESTION_SIZE ||
+        !(ovnha_resident_may_write(r) || ovnha_resident_is_promoting(r) ||
+          ovnha_resident_is_restarting(r))) {
+        return;
+    }
+    for (struct resident_answer *known = r->instance->answers; known;
+         known = known->next, n++) {
+        if (strcmp(known->question, question) == 0) {
+            if (known->reply &&
+                ovnha_deadline_passed(known->sent_at + RESEND_MS, ovnha_now())) {
+                send_reply(known);
+            }
+            return;
+        }
+    }
+    for (size_t i = 0; i < r->instance->facts.settings.n_dbs && n < ANSWERS_MAX; i++) {
+        if (strcmp(r->instance->facts.settings.db[i].database->name, database) == 0) {
+            begin(r, i, question);
+        }
+    }
+}
+
+static void remove_answer(struct resident_answer **link)
+{
+    struct resident_answer *answer = *link;
+
+    *link = answer->next;
+    ovnha_task_kill(&answer->task);
+    json_decref(answer->reply);
+    free(answer);
+}
+
+void ovnha_feeder_answers_expire(struct resident *r)
+{
+    for (struct resident_answer **link = &r->instance->answers; *link;) {
+        if (!ovnha_task_is_pending(&(*link)->task) &&
+            ovnha_deadline_passed((*link)->sent_at + KEEP_MS, ovnha_now())) {
+            remove_answer(link);
+        } else {
+            link = &(*link)->next;
+        }
+    }
+}
+
+void ovnha_feeder_answers_free(struct resident *r)
+{
+    while (r->instance->answers) {
+        remove_answer(&r->instance->answers);
+    }
+}

@@ -1,0 +1,184 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Follows the status of this replica's feeders, and relays their questions. */
+#include "private.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include <qb/qblog.h>
+
+#include "agent/host/database/ask.h"
+#include "agent/host/service/feeder_process.h"
+#include "agent/resident/core.h"
+#include "agent/resident/peers.h"
+#include "agent/resident/sync.h"
+
+/* The position in a status is at most this old, which overstates the lag by as much. */
+#define WAIT_MS "200"
+
+/* The group drops messages while Corosync is busy. */
+#define REPEAT_MS 2000
+
+/* The event loop blocks for this long at most. */
+#define SEND_MS 500
+
+static const char *const states[] = {
+    [OVNHA_FEEDER_NONE] = "",
+    [OVNHA_FEEDER_IDLE] = "idle",
+    [OVNHA_FEEDER_CONNECTING] = "connecting",
+    [OVNHA_FEEDER_COMPARING] = "comparing",
+    [OVNHA_FEEDER_READY] = "ready",
+    [OVNHA_FEEDER_APPLYING] = "applying",
+    [OVNHA_FEEDER_REPLICATING] = "replicating",
+};
+
+static const char *name_of(const struct resident_feeder *feeder)
+{
+    return feeder->r->instance->facts.settings.db[feeder->i].database->name;
+}
+
+/*
+ * Questions.
+ */
+
+/* Without an answer, the feeder fetches every row. */
+static void pass_answer(struct resident_feeder *feeder, const char *answer)
+{
+    const struct ovnha_unixctl_command command = {"feeder/answer", {answer}};
+    char path[OVNHA_PATH_SIZE];
+    struct ovnha_err err;
+
+    ovnha_context_db_path(feeder->r->context, OVNHA_STATE_FEEDER_CONTROL, feeder->i,
+                          path);
+    if (ovnha_ask_daemon(path, &command, 1, NULL,
+                         ovnha_deadline_after(ovnha_now(), SEND_MS), &err) != OVNHA_OK) {
+        qb_log(LOG_INFO, "%s: the feeder has not taken an answer: %s", name_of(feeder),
+               err.text);
+    }
+}
+
+static void send_question(struct resident_feeder *feeder)
+{
+    struct resident *r = feeder->r;
+    const char *question = ovnha_feeder_text(feeder, "question");
+    const struct resident_peer *active =
+        ovnha_resident_peer(r, ovnha_sync_record(r)->active);
+
+    if (!question[0] || !ovnha_deadline_passed(feeder->repeat_at, ovnha_now())) {
+        return;
+    }
+    feeder->repeat_at = ovnha_deadline_after(ovnha_now(), REPEAT_MS);
+    if (active && active->state.present && !active->answers_feeders) {
+        pass_answer(feeder, NULL);
+    } else {
+        ovnha_resident_beat_with(
+            r, "feeder-question",
+            json_pack("{s:s,s:s}", "database", name_of(feeder), "question", question));
+    }
+}
+
+void ovnha_feeders_hear(struct resident *r, const json_t *message)
+{
+    const json_t *reply = json_object_get(message, "feeder-answer");
+    const char *question = json_string_value(json_object_get(reply, "question"));
+
+    for (size_t i = 0; question && question[0] && i < OVNHA_DB_MAX; i++) {
+        struct resident_feeder *feeder = &r->instance->feeder[i];
+
+        if (strcmp(question, ovnha_feeder_text(feeder, "question")) == 0) {
+            pass_answer(feeder, json_string_value(json_object_get(reply, "answer")));
+        }
+    }
+}
+
+/*
+ * The status.
+ */
+
+void ovnha_feeder_link_close(struct resident_feeder *feeder)
+{
+    ovnha_control_link_close(&feeder->link);
+    json_decref(feeder->status);
+    feeder->status = NULL;
+    feeder->state = OVNHA_FEEDER_NONE;
+    feeder->retries = 0;
+}
+
+static void log_resume(const struct resident_feeder *feeder)
+{
+    qb_log(LOG_INFO,
+           "%s: resumed replication in %lld ms (%s): %lld rows inserted, %lld updated, "
+           "%lld deleted",
+           name_of(feeder), (long long)ovnha_feeder_number(feeder, "ms"),
+           ovnha_feeder_text(feeder, "method"),
+           (long long)ovnha_feeder_number(feeder, "inserted"),
+           (long long)ovnha_feeder_number(feeder, "updated"),
+           (long long)ovnha_feeder_number(feeder, "deleted"));
+}
+
+/* A state that this version does not know needs no action. */
+static void take_change(struct resident_feeder *feeder)
+{
+    const bool is_first = feeder->state == OVNHA_FEEDER_NONE;
+
+    feeder->state = OVNHA_FEEDER_CONNECTING;
+    for (size_t k = OVNHA_FEEDER_IDLE; k < sizeof states / sizeof states[0]; k++) {
+        if (strcmp(states[k], ovnha_feeder_text(feeder, "state")) == 0) {
+            feeder->state = (enum ovnha_feeder_state)k;
+        }
+    }
+    if (feeder->state == OVNHA_FEEDER_REPLICATING) {
+        feeder->retries = 0;
+        if (!is_first && ovnha_feeders_has_resumed(feeder->r, feeder->i)) {
+            log_resume(feeder);
+        }
+    }
+    feeder->repeat_at = 0;
+    send_question(feeder);
+    ovnha_resident_wake(feeder->r);
+}
+
+static void replied(enum ovnha_result result, const char *text, void *aux)
+{
+    struct resident_feeder *feeder = aux;
+    const json_int_t before = ovnha_feeder_number(feeder, "serial");
+    char serial[24];
+    const struct ovnha_unixctl_command wait = {"feeder/wait", {serial, WAIT_MS}};
+
+    json_decref(feeder->status);
+    feeder->status = result == OVNHA_OK ? json_loads(text, 0, NULL) : NULL;
+    feeder->heard_at = ovnha_now();
+    snprintf(serial, sizeof serial, "%lld",
+             (long long)ovnha_feeder_number(feeder, "serial"));
+    if (!feeder->status || !ovnha_control_link_send(&feeder->link, &wait)) {
+        ovnha_feeder_link_close(feeder);
+        ovnha_resident_wake(feeder->r);
+    } else if (feeder->state == OVNHA_FEEDER_NONE ||
+               before != ovnha_feeder_number(feeder, "serial")) {
+        take_change(feeder);
+    }
+}
+
+void ovnha_feeder_link_run(struct resident *r, size_t i)
+{
+    static const struct ovnha_unixctl_command status = {.method = "feeder/status"};
+    struct resident_feeder *feeder = &r->instance->feeder[i];
+    char path[OVNHA_PATH_SIZE];
+
+    feeder->r = r;
+    feeder->i = i;
+    if (feeder->link.ctl) {
+        send_question(feeder);
+    } else if (ovnha_feeder_is_wanted(r->context, i)) {
+        feeder->link = (struct ovnha_control_link){.loop = r->loop,
+                                                   .priority = QB_LOOP_HIGH,
+                                                   .callback = replied,
+                                                   .aux = feeder};
+        feeder->heard_at = ovnha_now();
+        ovnha_context_db_path(r->context, OVNHA_STATE_FEEDER_CONTROL, i, path);
+        if (ovnha_control_link_open(&feeder->link, path) != OVNHA_OK ||
+            !ovnha_control_link_send(&feeder->link, &status)) {
+            ovnha_feeder_link_close(feeder);
+        }
+    }
+}

@@ -1,0 +1,46 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Makes a replica's server connect again, outside a job. */
+#include "private.h"
+
+#include <string.h>
+
+#include <qb/qblog.h>
+
+#include "agent/host/database/ask.h"
+#include "agent/host/preserve/overwrite.h"
+
+/* The event loop blocks for this long at most.  A busy server obeys later. */
+#define RECONNECT_MS 200
+
+/* All commands are in one buffer, so the server accepts no write in between.  From Open
+ * vSwitch 3.3 on, it crashes if the exclusions change while it is connected. */
+bool ovnha_instance_reconnect(const struct resident *r, size_t i, const char *source,
+                              const char *excluded)
+{
+    struct ovnha_overwrite overwrite = {.action = OVNHA_OVERWRITE_RECONNECT};
+    struct ovnha_err err;
+    enum ovnha_result result =
+        strcmp(source, r->instance->facts.settings.hold) == 0
+            ? OVNHA_OK
+            : ovnha_overwrite_prepare(r->context, i, &overwrite, &err);
+    struct ovnha_unixctl_command commands[4] = {
+        {.method = "ovsdb-server/disconnect-active-ovsdb-server"},
+        {"ovsdb-server/set-active-ovsdb-server", {source}},
+    };
+    size_t n = 2;
+
+    if (excluded) {
+        commands[n++] = (struct ovnha_unixctl_command){
+            "ovsdb-server/set-sync-exclude-tables", {excluded}};
+    }
+    commands[n++].method = "ovsdb-server/connect-active-ovsdb-server";
+    if (result == OVNHA_OK) {
+        result = ovnha_ask_daemon(r->context->paths.control[i], commands, n, NULL,
+                                  ovnha_deadline_after(ovnha_now(), RECONNECT_MS), &err);
+    }
+    if (result != OVNHA_OK) {
+        qb_log(LOG_WARNING, "%s: cannot reconnect: %s",
+               r->instance->facts.settings.db[i].database->name, err.text);
+    }
+    return result == OVNHA_OK || result == OVNHA_ERR_TIMEOUT;
+}

@@ -9,6 +9,7 @@
 #include <ovnha/facts.h>
 
 #include "libovnha/rules/connections.h"
+#include "libovnha/rules/resync_rules.h"
 #include "ocf.h"
 #include "server_options.h"
 
@@ -109,6 +110,7 @@ struct ovnha_params {
     int northd_threads;
     int max_lag_ms;
     int undo_history_ms;
+    enum ovnha_resync_mode resync;
     bool wake_clients;
     bool long_client_queue;
     const char *ovn_ctl;

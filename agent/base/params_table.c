@@ -175,8 +175,10 @@ const struct ovnha_param ovnha_params_table[] = {
             "resume it. With cold, ovn-northd is started on promotion, which saves "
             "memory but delays new flows. With auto, the mode is hot, except on a node "
             "that has no ovnha daemon or where a paused ovn-northd uses more than 2% of "
-            "a CPU (OVN 25.03.0 uses a whole CPU). In the latter case, the node stays "
-            "cold until the OVN package changes or the resource is restarted.",
+            "a CPU beyond what the local servers use (OVN 25.03.0 uses a whole CPU). In "
+            "the latter case, the node stays cold until the OVN package changes or the "
+            "resource is restarted. In any mode, ovnha switchover lets the target's "
+            "ovn-northd load first.",
     },
     {
         .name = "northd_threads",
@@ -225,6 +227,25 @@ const struct ovnha_param ovnha_params_table[] = {
             "hour, the role moves instead. With auto, the ovnha daemon chooses the "
             "faster action for the database size, and restarts in place if no other node "
             "can be promoted. With guard=no, the action is always move.",
+    },
+    {
+        .name = "resync",
+        .type = OVNHA_PARAM_CHOICE,
+        .choices = &(const struct ovnha_choices){.word = {[OVNHA_RESYNC_AUTO] = "auto",
+                                                          [OVNHA_RESYNC_INCREMENTAL] =
+                                                              "incremental",
+                                                          [OVNHA_RESYNC_FULL] = "full"}},
+        .fallback = "auto",
+        .reloadable = true,
+        .offset = AT(resync),
+        .shortdesc = "How a replica catches up when it connects",
+        .longdesc =
+            "How a replica catches up when it connects to the active node. With "
+            "incremental, it resumes: it receives only the rows that differ, through a "
+            "local feeder process. With full, it reloads the whole database, which "
+            "blocks the active server meanwhile. With auto, a database resumes if its "
+            "file has at least 2 MB. A change takes effect at each replica's next "
+            "connection. With guard=no, replicas always reload.",
     },
     {
         .name = "max_lag",

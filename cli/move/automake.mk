@@ -22,5 +22,7 @@ cli_ovnha_SOURCES += \
 	cli/move/mover.h \
 	cli/move/reinit.c \
 	cli/move/switchover.c \
+	cli/move/warm_target.c \
+	cli/move/warm_target.h \
 	cli/move/work.c \
 	cli/move/work.h

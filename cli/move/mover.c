@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Moves the role, and leaves no constraint behind. */
 #include "mover.h"
+#include "warm_target.h"
 
 #include <fcntl.h>
 #include <poll.h>
@@ -565,6 +566,7 @@ int ovnha_cli_move(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *
     char who[sizeof host.nodename + 20];
     struct guard guard;
 
+    ovnha_cli_warm_target(work, cluster->db->id, to);
     if (!make_way(work, cluster)) {
         return EXIT_CRITICAL;
     }

@@ -419,6 +419,19 @@ static void judge_damage(const struct ovnha_overview *o,
     }
 }
 
+static void judge_resume(const char *node, const struct ovnha_overview_db *db,
+                         struct ovnha_findings *f)
+{
+    if (db->resume_problem[0]) {
+        ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_CANNOT_RESUME, node,
+                           "%s on %s reloads instead of resuming replication: %s",
+                           db->name, node, db->resume_problem);
+        ovnha_advise(f,
+                     "no data is at risk, but role changes take longer: fix the cause, "
+                     "or set resync=full");
+    }
+}
+
 static void judge_package(const char *node, const struct ovnha_overview_db *db,
                           struct ovnha_findings *f)
 {
@@ -491,6 +504,7 @@ static void judge_copy(const struct ovnha_overview *o,
         judge_open_files(o, node->name, &node->db[i], active, f);
         judge_damage(o, node, &node->db[i], f);
         judge_package(node->name, &node->db[i], f);
+        judge_resume(node->name, &node->db[i], f);
         set_db(f, first, &node->db[i]);
     }
     /* A northd that computes does not say what it is, and is not in trouble. */

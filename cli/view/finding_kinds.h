@@ -69,6 +69,7 @@ enum ovnha_finding_trait {
     X(OPEN_FILES, "open-files", 0)                                                       \
     X(FILE_REPAIRED, "file-repaired", 0)                                                 \
     X(FILE_DAMAGED, "file-damaged", 0)                                                   \
+    X(CANNOT_RESUME, "cannot-resume", 0)                                                 \
     X(PACKAGE_MISMATCH, "package-mismatch", 0)                                           \
     X(NORTHD, "northd", OVNHA_SHOWS_IMPACT)                                              \
     X(SET_ASIDE, "set-aside", 0)                                                         \

@@ -307,6 +307,7 @@ static void take_db(struct ovnha_overview_db *db, json_t *from)
     db->verified_at = number(file, "verified");
     take_damage(&db->damage, json_object_get(file, "damage"));
     take_package(&db->package, json_object_get(from, "schema-mismatch"));
+    WORD(json_object_get(from, "resync"), "problem", db->resume_problem);
     db->lag_bytes = db->lag_ms = -1;
 }
 

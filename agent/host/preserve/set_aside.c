@@ -68,11 +68,45 @@ static json_t *ask(const struct ovnha_context *context, size_t i, json_t *operat
                : NULL;
 }
 
+static bool read_marks(const struct ovnha_context *context, size_t i,
+                       char generation[OVNHA_UUID_SIZE],
+                       char complete[OVNHA_COMPLETE_SIZE])
+{
+    const struct ovnha_settings *settings = &context->params.settings;
+    const struct ovnha_database *database = settings->db[i].database;
+    json_t *results = ask(context, i, ovnha_marks_query(database));
+    struct ovnha_copy_marks marks = {.generation = ""};
+    const bool ok = results && ovnha_marks_read(database, settings->resource, "", results,
+                                                &marks, NULL) == OVNHA_OK;
+
+    ovnha_marks_read_complete(database, settings->resource, results, complete);
+    ovnha_text_copy(generation, OVNHA_UUID_SIZE, marks.generation);
+    json_decref(results);
+    return ok;
+}
+
+static bool all_have_generations(const struct ovnha_context *context)
+{
+    char generation[OVNHA_UUID_SIZE], complete[OVNHA_COMPLETE_SIZE];
+
+    for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
+        if (!read_marks(context, i, generation, complete) || !generation[0]) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* Listing the rows blocks a large server for a second, and matters only for a database
+ * without a generation. */
 enum ovnha_tristate ovnha_set_aside_populated(const struct ovnha_context *context)
 {
     const struct ovnha_settings *settings = &context->params.settings;
     enum ovnha_tristate answer = OVNHA_UNKNOWN;
 
+    if (all_have_generations(context)) {
+        return OVNHA_UNKNOWN;
+    }
     for (size_t i = 0; i < settings->n_dbs; i++) {
         json_t *query =
             ovnha_content_query_all(settings->db[i].database, context->paths.file[i]);
@@ -93,23 +127,6 @@ enum ovnha_tristate ovnha_set_aside_populated(const struct ovnha_context *contex
         answer = populated || answer == OVNHA_YES ? OVNHA_YES : OVNHA_NO;
     }
     return answer;
-}
-
-static bool read_marks(const struct ovnha_context *context, size_t i,
-                       char generation[OVNHA_UUID_SIZE],
-                       char complete[OVNHA_COMPLETE_SIZE])
-{
-    const struct ovnha_settings *settings = &context->params.settings;
-    const struct ovnha_database *database = settings->db[i].database;
-    json_t *results = ask(context, i, ovnha_marks_query(database));
-    struct ovnha_copy_marks marks = {.generation = ""};
-    const bool ok = results && ovnha_marks_read(database, settings->resource, "", results,
-                                                &marks, NULL) == OVNHA_OK;
-
-    ovnha_marks_read_complete(database, settings->resource, results, complete);
-    ovnha_text_copy(generation, OVNHA_UUID_SIZE, marks.generation);
-    json_decref(results);
-    return ok;
 }
 
 static bool is_opened_here(const struct ovnha_context *context,

@@ -4,6 +4,10 @@
 agent_libagent_la_SOURCES += \
 	agent/host/service/disk_watch.c \
 	agent/host/service/disk_watch.h \
+	agent/host/service/feeder_notes.c \
+	agent/host/service/feeder_notes.h \
+	agent/host/service/feeder_process.c \
+	agent/host/service/feeder_process.h \
 	agent/host/service/gate_process.c \
 	agent/host/service/gate_process.h \
 	agent/host/service/northd_connection.c \

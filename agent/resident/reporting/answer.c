@@ -155,6 +155,7 @@ static json_t *database_to_json(const struct resident *r, size_t i, json_t *file
     add_position(r, i, database);
     add_open_files(server->pid, database);
     add_schema_mismatch(r, i, database);
+    json_object_set_new(database, "resync", ovnha_feeders_to_json(r, i));
     return database;
 }
 

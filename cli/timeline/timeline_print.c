@@ -7,8 +7,10 @@
 #include <ovnha/log_line.h>
 #include <ovnha/text.h>
 
+#include "sentence.h"
+
 /* Long texts, the record for one, are cut in a table. */
-#define TEXT_WIDTH 100
+#define TEXT_WIDTH 140
 
 static const char *clock_of(int64_t at, bool whole, char text[40])
 {
@@ -56,27 +58,38 @@ static void print_outage(FILE *out, const struct ovnha_failover *failover)
                 "serving\n");
         return;
     }
-    fprintf(out, "outage    %s%lld ms: from %s (%s: %.60s) to %s (%s: %.60s)\n",
+    fprintf(out, "outage    %s%lld ms: from %s (%s: %.70s) to %s (%s: %.70s)\n",
             failover->coarse ? "at most " : "", (long long)failover->outage,
             clock_of(failover->lost->from, false, from), failover->lost->host,
-            failover->lost->text, clock_of(failover->served->to, false, to),
-            failover->served->host, failover->served->text);
+            ovnha_event_sentence(failover->lost).text, clock_of(failover->served->to, false, to),
+            failover->served->host, ovnha_event_sentence(failover->served).text);
     fprintf(out, "          estimated from the logs; clients may have seen a different "
                  "outage\n");
 }
 
+/* JSON keeps the released names of the kinds. */
+static const char *kind_of(const struct ovnha_event *event)
+{
+    return strcmp(event->kind, OVNHA_EVENT_SIGN) == 0    ? "detected"
+           : strcmp(event->kind, OVNHA_EVENT_GRAPH) == 0 ? "scheduler"
+           : strcmp(event->kind, ovnha_line_kind_to_str(OVNHA_LINE_IS_RECORD)) == 0
+               ? "state"
+               : event->kind;
+}
+
 static void print_event(FILE *out, const struct ovnha_event *event, int64_t zero)
 {
+    const struct ovnha_sentence sentence = ovnha_event_sentence(event);
     char at[40];
 
     fprintf(out, "%s %+8lld  %-10s %-9s ", clock_of(event->from, false, at),
-            (long long)(event->from - zero), event->host, event->kind);
+            (long long)(event->from - zero), event->host, kind_of(event));
     if (event->action[0] && !event->open) {
         fprintf(out, "%s: %lld ms%s\n", event->text, (long long)(event->to - event->from),
                 event->of_cib ? " (from the CIB: start time accurate to 1 s)" : "");
     } else {
-        fprintf(out, "%.*s%s\n", (int)ovnha_text_cut(event->text, TEXT_WIDTH),
-                event->text, strlen(event->text) > TEXT_WIDTH ? "..." : "");
+        fprintf(out, "%.*s%s\n", (int)ovnha_text_cut(sentence.text, TEXT_WIDTH),
+                sentence.text, strlen(sentence.text) > TEXT_WIDTH ? "..." : "");
     }
 }
 
@@ -231,11 +244,12 @@ static bool is_drawn(const struct ovnha_events *events,
 static void draw_event(FILE *out, const struct ovnha_event *event,
                        const struct scale *scale, int64_t zero, double y)
 {
+    const struct ovnha_sentence sentence = ovnha_event_sentence(event);
     char label[OVNHA_LOG_WORD + OVNHA_EVENT_TEXT + 4], figure[32];
     const double x = place(scale, event->from);
 
     snprintf(label, sizeof label, "%s: %.*s", event->host,
-             (int)ovnha_text_cut(event->text, 44), event->text);
+             (int)ovnha_text_cut(sentence.text, 44), sentence.text);
     draw_text(out, 12, y + 9, 11, "#24292e", label);
     if (event->action[0]) {
         const double width = (double)(event->to - event->from) * scale->factor;

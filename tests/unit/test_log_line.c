@@ -10,8 +10,10 @@
 #include <cmocka.h>
 
 #include <ovnha/log_line.h>
+#include <ovnha/plan.h>
 
-#include "cli/timeline/events.h"
+#include "cli/timeline/sentence.h"
+#include "libovnha/protocol/duty.h"
 
 #define NOW 1795280400 /* 2026-11-21 17:00:00 UTC */
 
@@ -143,6 +145,63 @@ static void test_no_lines_of_logs(void **state)
     assert_false(ovnha_log_entry_parse("2026-11-21T16:59:00", NOW, &entry));
 }
 
+static struct ovnha_sentence sentence_of(const char *text)
+{
+    struct ovnha_events events = {.resource = "ovndb"};
+    char line[512];
+
+    snprintf(line, sizeof line, "Nov 21 16:59:00.123 a ovndb-servers(ovndb)[1]: %s", text);
+    ovnha_events_add_line(&events, line, NOW);
+    assert_int_equal(events.n, 1);
+    const struct ovnha_sentence sentence = ovnha_event_sentence(&events.event[0]);
+
+    free(events.event);
+    return sentence;
+}
+
+static void test_sentences(void **state)
+{
+    static const char *const cases[][2] = {
+        {"attached to nobody as", "this node is not replicating from any node"},
+        {"attached to b as 1-2", "this node now replicates from b"},
+        {"upkeep: settle : done", "completed the pending changes of the replication state"},
+        {"upkeep: leave b: no: quorum", "could not mark b as out of sync: no: quorum"},
+        {"demote: follow nb unix:/run/ovnha/nobody:0: done",
+         "demote: made nb read-only, without a source"},
+        {"start: follow-or-hold sb tcp:[::1]:6644: done",
+         "start: set sb to replicate from tcp:[::1]:6644"},
+        {"demote: try await-barrier: failed, timeout: b is late",
+         "demote: could not wait for the replicas to catch up: b is late"},
+        {"score 100: is active", "the promotion score is now 100: it is active"},
+        {"score 50: first $1 @2", "the promotion score is now 50: first $1 @2"},
+        {"start: a-later-step nb: done", "start: a-later-step nb: done"},
+    };
+
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        assert_string_equal(sentence_of(cases[i][0]).text, cases[i][1]);
+    }
+}
+
+static void test_every_step_and_duty_has_a_sentence(void **state)
+{
+    const struct ovnha_settings settings = {.n_dbs = 0};
+    char step[OVNHA_STEP_TEXT_SIZE], text[OVNHA_STEP_TEXT_SIZE + 32];
+
+    (void)state;
+    for (int kind = 0; kind <= OVNHA_STEP_REMEMBER; kind++) {
+        ovnha_step_format(&(struct ovnha_step){.kind = (enum ovnha_step_kind)kind, .text = "x"},
+                          &settings, step);
+        snprintf(text, sizeof text, OVNHA_LINE_STEP_DONE, "start", step);
+        assert_string_not_equal(sentence_of(text).text, text);
+    }
+    for (int kind = OVNHA_DUTY_STOP_SERVING; kind <= OVNHA_DUTY_LAG; kind++) {
+        snprintf(text, sizeof text, OVNHA_LINE_UPKEEP,
+                 ovnha_duty_to_str((enum ovnha_duty_kind)kind), "b", "done");
+        assert_string_not_equal(sentence_of(text).text, text);
+    }
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -152,6 +211,8 @@ int main(void)
         cmocka_unit_test(test_all_logs),
         cmocka_unit_test(test_a_stamp_of_last_year),
         cmocka_unit_test(test_no_lines_of_logs),
+        cmocka_unit_test(test_sentences),
+        cmocka_unit_test(test_every_step_and_duty_has_a_sentence),
     };
 
     setenv("TZ", "UTC", 1);

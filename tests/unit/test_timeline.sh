@@ -43,14 +43,17 @@ told=$(timeline --cib "$work/cib.xml" "$data"/kill-node?.txt)
 says "kill: who, and for how long" "role moved from node2 to node1" "outage    1384 ms: from " \
 	"node2: process 218 has ended" "node1: start vip"
 says "kill: detection, decisions, operations in their order" "node2 .*process 218 has ended" \
-	"a server of the active has died: the role moves: on_crash is move" \
-	"score -INFINITY: " "stop vip: 280 ms" "demote ovndb: 308 ms" "promote ovndb: 184 ms" \
-	"may be promoted: is in sync" "node1 attempts generation" "promote: open-clients sb: done" \
-	"score 100: is active" "start vip: 168 ms"
+	"an active server has crashed, and the role moves: on_crash is move" \
+	"must not be promoted .score -INFINITY.: " "stop vip: 280 ms" "demote ovndb: 308 ms" "promote ovndb: 184 ms" \
+	"may be promoted: it is in sync" "node1 attempts generation" "promote: opened sb to clients" \
+	"score is now 100: it is active" "start vip: 168 ms"
 says_not "kill: details are left out" "notify ovndb"
 says_not "kill: nothing is missing" "missing "
 told=$(timeline --all --cib "$work/cib.xml" "$data"/kill-node?.txt)
-says "kill: --all has details" "notify ovndb" "obeys "
+says "kill: --all has details" "notify ovndb" "learned that "
+says_not "kill: none of them in the words of the log" "nobody|upkeep|obeys|: done|helper|copy"
+told=$(timeline --json --cib "$work/cib.xml" "$data"/kill-node?.txt)
+says "kill: --json keeps those words" "attached to nobody as" "upkeep: settle : done"
 
 
 # What a monitor of the active says, in both vocabularies.
@@ -76,7 +79,7 @@ blanks=$(printf '%4096s' '')
 	score "has too many ${blanks} blanks"
 } >"$work/long.txt"
 told=$(timeline --cib "$work/cib.xml" "$data/kill-node1.txt" "$work/long.txt")
-says "a long line is read" "node2 +decision +score 100: has  "
+says "a long line is read" "node2 +decision +the promotion score is now 100: it has  "
 says_not "one that is too long to be the agent's is not" "too many"
 
 # Whatever a log has: characters of four bytes, one of which is cut by the limit of a text, and
@@ -252,7 +255,7 @@ says "the loss of one with a name like that is not" "outage    1384 ms: from "
 } >"$work/loss.txt"
 told=$(timeline --cib "$work/cib.xml" --all "$data"/kill-node?.txt "$work/loss.txt")
 says "the loss of another, after the first cause: is not the outage" "outage    1384 ms: from " \
-	"score -INFINITY: nobody" "node3 state is now lost"
+	"score -INFINITY.: nobody" "node3 state is now lost"
 at 53.900 node1 pacemaker-controld "Node node3 state is now lost" >"$work/loss.txt"
 told=$(timeline --cib "$work/cib.xml" --svg "$work/loss.svg" "$data"/kill-node?.txt "$work/loss.txt")
 says_not "the loss of another amid the role change is a detail" "node3 state is now lost"
@@ -290,7 +293,7 @@ says "journal: who, and for how long" "role moved from node2 to node1" "outage  
 	"node2: process 218 has ended"
 says "journal: what it has" "16:53:53.331 .*process 218 has ended" "stop vip: " "demote ovndb: " "promote ovndb: " \
 	"node1 attempts generation" "start vip: "
-says_not "journal: steps are not in it" "open-clients"
+says_not "journal: steps are not in it" "opened .. to clients"
 is "journal: it is asked for" "$(<"$work/asked")" \
 	"-q -o short-iso-precise -S -7d -n 500000 -u pacemaker -u corosync -u ovnha-*.scope"
 told=$(TZ=CET-1 here none)
@@ -332,7 +335,7 @@ same_after "UTF-16" iconv -t UTF-16
 same_after "gzip" gzip
 same_after "xz" xz
 told=$clean
-says "a line whose last value is empty" "attached to nobody as"
+says "a line whose last value is empty" "this node is not replicating from any node"
 
 # Rotated in the middle of the promote operation.
 middle=$(grep -n -m1 'promote: open-clients' "$data/kill-node1.txt" | cut -d: -f1)

@@ -135,6 +135,27 @@ refuses "both --to 'a' and --to 'b'" backup --to a --to b --to a
 refuses "got --to '--dry-run'" backup --to --dry-run
 refuses "got --resource ''" accept-loss --yes --resource ''
 
+refuses "unrecognized option '--dryrun'; did you mean '--dry-run'?" switchover --dryrun
+refuses "unrecognized option '--resuorce'; did you mean '--resource'?" status --resuorce=a
+refuses "option '--to' requires an argument" backup --to
+refuses "option '--resource' requires an argument" status -r
+refuses "option '--json' takes no argument" status --json=yes
+refuses "invalid option '-x'" status -jxa
+ovnha --jsno
+is "a mistyped option without a command" "$said" "3 ovnha: unrecognized option '--jsno'; did you mean '--json'?"
+
+for pair in stauts:status STATUS:status stat:status switch:switchover swichover:switchover \
+	accept_loss:accept-loss unstanby:unstandby stanby:standby backups:backup metric:metrics; do
+	ovnha "${pair%:*}" node1
+	is "mistyped: ${pair%:*}" "$said" "3 ovnha: unknown command '${pair%:*}'; did you mean '${pair#*:}'?"
+done
+for typed in "" xyzzy $'a\nb' "$(printf 'x%.0s' {1..500})"; do
+	ovnha "$typed"
+	typed=${typed:0:40}
+	is "no command is near '${typed//$'\n'/?}'" "$said" \
+		"3 ovnha: unknown command '${typed//$'\n'/?}'; 'ovnha --help' lists the commands"
+done
+
 starts "cannot execute crm_mon" -r a switchover -r a --yes --yes
 starts "cannot execute crm_mon" --timeout 5 switchover --time 1
 starts "no preserved databases" salvage -r a -r b

@@ -102,6 +102,11 @@ static int64_t find_first_time(const struct ovnha_log_source *source)
     return NO_TIME;
 }
 
+static off_t limit_of(const struct ovnha_log_set *set)
+{
+    return set->limit ? set->limit : LOG_LIMIT;
+}
+
 /* Takes ownership of `text`, whose last `limit` bytes will be read.  The result is valid
  * until the next call. */
 static const struct ovnha_log_source *add_text(struct ovnha_log_set *set, FILE *text,
@@ -225,7 +230,8 @@ enum ovnha_result ovnha_log_set_add_file(struct ovnha_log_set *set, const char *
     if (!text) {
         return OVNHA_ERR_SYSTEM;
     }
-    const struct ovnha_log_source *source = add_text(set, text, LOG_LIMIT, time(NULL));
+    const struct ovnha_log_source *source =
+        add_text(set, text, limit_of(set), time(NULL));
 
     if (source->size > 0 && source->first == NO_TIME) {
         fprintf(stderr,
@@ -302,7 +308,7 @@ int64_t ovnha_log_set_add_rotated(struct ovnha_log_set *set, const char *path)
     struct rotated *list;
     const size_t n = list_generations(path, &list);
     int64_t first = NO_TIME;
-    off_t left = LOG_LIMIT;
+    off_t left = limit_of(set);
 
     for (size_t i = 0; i < n && left > 0; i++) {
         struct ovnha_err err;
@@ -359,7 +365,7 @@ bool ovnha_log_set_add_journal(struct ovnha_log_set *set, int64_t until)
         fclose(spool);
         return false;
     }
-    return add_text(set, spool, LOG_LIMIT, now)->first != NO_TIME;
+    return add_text(set, spool, limit_of(set), now)->first != NO_TIME;
 }
 
 /*
@@ -370,10 +376,11 @@ static int oldest_first(const void *a, const void *b)
 {
     const struct ovnha_log_source *x = a, *y = b;
 
-    return (x->first > y->first) - (x->first < y->first);
+    return x->first != y->first ? (x->first > y->first) - (x->first < y->first)
+                                : (x->written > y->written) - (x->written < y->written);
 }
 
-void ovnha_log_set_read(struct ovnha_log_set *set, struct ovnha_events *events)
+void ovnha_log_set_visit(struct ovnha_log_set *set, ovnha_log_visitor *visit, void *aux)
 {
     char line[OVNHA_LOG_LINE_MAX + 1] = "";
 
@@ -385,12 +392,22 @@ void ovnha_log_set_read(struct ovnha_log_set *set, struct ovnha_events *events)
 
         fseeko(source->text, source->start, SEEK_SET);
         while (read_line(source->text, line)) {
-            ovnha_events_add_line(events, line, source->written);
+            visit(aux, line, source->written);
         }
         if (ferror(source->text)) {
             fprintf(stderr, "ovnha: cannot read a log to its end: %s\n", strerror(errno));
         }
     }
+}
+
+static void add_event(void *events, char *line, time_t written)
+{
+    ovnha_events_add_line(events, line, written);
+}
+
+void ovnha_log_set_read(struct ovnha_log_set *set, struct ovnha_events *events)
+{
+    ovnha_log_set_visit(set, add_event, events);
 }
 
 void ovnha_log_set_clear(struct ovnha_log_set *set)

@@ -2,6 +2,8 @@
 #ifndef OVNHA_CLI_TIMELINE_LOG_SET_H
 #define OVNHA_CLI_TIMELINE_LOG_SET_H
 
+#include <sys/types.h>
+
 #include <ovnha/err.h>
 
 #include "events.h"
@@ -17,6 +19,7 @@
 struct ovnha_log_set {
     size_t n;
     struct ovnha_log_source *source;
+    off_t limit; /* of each log, in bytes; 0: 256 MiB */
 };
 
 /* Adds one file.  Warns on stderr if it has content but no log line. */
@@ -31,6 +34,11 @@ int64_t ovnha_log_set_add_rotated(struct ovnha_log_set *set, const char *path);
 /* Adds the last week of this host's journal, up to the time `until`.  False if it has no
  * such lines or cannot be read. */
 bool ovnha_log_set_add_journal(struct ovnha_log_set *set, int64_t until);
+
+/* Calls `visit` for each line, oldest file first.  A line that is too long is empty.
+ * `written` is when its file was last changed. */
+typedef void ovnha_log_visitor(void *aux, char *line, time_t written);
+void ovnha_log_set_visit(struct ovnha_log_set *set, ovnha_log_visitor *visit, void *aux);
 
 void ovnha_log_set_read(struct ovnha_log_set *set, struct ovnha_events *events);
 void ovnha_log_set_clear(struct ovnha_log_set *set);

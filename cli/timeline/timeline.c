@@ -4,7 +4,6 @@
 #include "cli/base/common.h"
 
 #include <errno.h>
-#include <glob.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -18,51 +17,12 @@
 #include "cli/base/stamp.h"
 #include "cli/view/vip.h"
 #include "failover.h"
-#include "log_set.h"
+#include "local_logs.h"
 
 #define CIB_LIMIT (256L * 1024 * 1024)
 
 /* The command is often run because Pacemaker hangs. */
 #define CIB_MS 10000
-
-/* "KEY value" or "KEY=value" in a file of settings. */
-static bool read_setting(const char *path, const char *key, char value[512])
-{
-    char line[1024];
-    FILE *file = fopen(path, "re");
-    bool found = false;
-
-    while (file && fgets(line, sizeof line, file)) {
-        const char *text = line + strspn(line, " \t");
-        const size_t length = strlen(key);
-
-        if (strncmp(text, key, length) == 0 && strchr("=: \t", text[length])) {
-            text += length + strspn(text + length, "=: \t\"'");
-            snprintf(value, 512, "%.*s", (int)strcspn(text, "\"' \t\r\n"), text);
-            found = value[0] != '\0';
-        }
-    }
-    if (file) {
-        fclose(file);
-    }
-    return found;
-}
-
-/* As Pacemaker's daemons find it, which have these files as their environment; "none": it
- * writes none.  Returns the time of its first line, or INT64_MAX. */
-static int64_t add_pacemakers_log(struct ovnha_log_set *logs)
-{
-    const char *set = getenv("PCMK_logfile");
-    char path[512];
-
-    if (set && set[0]) {
-        snprintf(path, sizeof path, "%s", set);
-    } else if (!read_setting("/etc/default/pacemaker", "PCMK_logfile", path) &&
-               !read_setting("/etc/sysconfig/pacemaker", "PCMK_logfile", path)) {
-        snprintf(path, sizeof path, "/var/log/pacemaker/pacemaker.log");
-    }
-    return path[0] == '/' ? ovnha_log_set_add_rotated(logs, path) : INT64_MAX;
-}
 
 static bool add_given_logs(const struct ovnha_cli *cli, struct ovnha_log_set *logs)
 {
@@ -84,36 +44,14 @@ static bool add_given_logs(const struct ovnha_cli *cli, struct ovnha_log_set *lo
  * log begins. */
 static void add_own_logs(struct ovnha_log_set *logs)
 {
-    const int64_t first = add_pacemakers_log(logs);
-    char path[512];
+    const int64_t first = ovnha_add_pacemaker_log(logs);
 
     if (!ovnha_log_set_add_journal(logs, first) && first == INT64_MAX) {
         fprintf(stderr,
                 "ovnha: cannot read Pacemaker's detail log or the journal, so only the "
                 "CIB is used; run the command as root or as a member of haclient\n");
     }
-    if (read_setting("/etc/corosync/corosync.conf", "logfile", path) && path[0] == '/') {
-        (void)ovnha_log_set_add_rotated(logs, path);
-    }
-}
-
-/* Pacemaker mounts a directory for each replica at the container's /var/log.  A host
- * keeps those of all replicas that have run on it. */
-static void add_container_logs(struct ovnha_log_set *logs, const char *bundle)
-{
-    char pattern[512];
-    glob_t found = {0};
-
-    snprintf(pattern, sizeof pattern,
-             "/var/log/pacemaker/bundles/%s-[0-9]*/"
-             "{pcmk-init.log,pacemaker/pacemaker.log}",
-             bundle);
-    if (bundle[0] && glob(pattern, GLOB_BRACE, NULL, &found) == 0) {
-        for (size_t i = 0; i < found.gl_pathc; i++) {
-            (void)ovnha_log_set_add_rotated(logs, found.gl_pathv[i]);
-        }
-    }
-    globfree(&found);
+    ovnha_add_corosync_log(logs);
 }
 
 /* NULL, and said why; free(). */
@@ -254,7 +192,7 @@ int ovnha_cli_timeline(const struct ovnha_cli *cli)
     if (begin(cli, cib, &events) && add_given_logs(cli, &logs)) {
         if (!cli->cib) {
             add_own_logs(&logs);
-            add_container_logs(&logs, events.bundle);
+            ovnha_add_container_logs(&logs, events.bundle);
         }
         ovnha_log_set_read(&logs, &events);
         ovnha_events_settle(&events);

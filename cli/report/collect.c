@@ -1,0 +1,478 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Gathers the files of a report.  Any source may be missing or hung. */
+#include "collect.h"
+
+#include <errno.h>
+#include <glob.h>
+#include <poll.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+#include <unistd.h>
+
+#include <ovnha/text.h>
+
+#include "cli/base/common.h"
+#include "cli/base/container_exec.h"
+#include "cli/timeline/local_logs.h"
+#include "cli/view/bundle.h"
+#include "libovnha/base/spool.h"
+#include "redact.h"
+
+#define MIB ((off_t)1024 * 1024)
+
+#define CLUSTER_LOG_LIMIT (16 * MIB)
+#define OVN_LOG_LIMIT     (4 * MIB)
+#define OVN_LOGS_MAX      16
+#define OUTPUT_LIMIT      (4 * MIB)
+#define CIB_LIMIT         (16 * MIB)
+
+#define TOOL_MS    10000
+#define COMMAND_MS 30000 /* ovnha waits up to 25 s for Pacemaker and its daemon */
+
+#define SELF      "/proc/self/exe"
+#define SAVED_CIB "/var/lib/pacemaker/cib/cib.xml"
+
+struct report {
+    const struct ovnha_report_order *order;
+    FILE *index;
+    bool is_complete; /* every write has succeeded */
+    json_t *secrets;
+    bool has_live_cib;
+    struct ovnha_cli_cluster cluster; /* `db` is NULL if it is unknown */
+    const char *resource;             /* or NULL */
+};
+
+/*
+ * Files of the report.
+ */
+
+/* `remark` is "" if all is well. */
+static void list(struct report *r, const char *name, const char *remark)
+{
+    fprintf(r->index, "%s%s", name, remark[0] ? ": " : "");
+    ovnha_redact_line(r->index, r->secrets, remark);
+    fputc('\n', r->index);
+    fflush(r->index);
+}
+
+static FILE *create(struct report *r, const char *name)
+{
+    char path[PATH_MAX];
+
+    snprintf(path, sizeof path, "%s/%s", r->order->directory, name);
+    FILE *file = fopen(path, "wxe");
+
+    r->is_complete = r->is_complete && file;
+    return file;
+}
+
+static void finish(struct report *r, FILE *file, const char *name, const char *remark)
+{
+    const bool has_failed = ferror(file);
+
+    r->is_complete = fclose(file) == 0 && !has_failed && r->is_complete;
+    list(r, name, remark);
+}
+
+static void copy_lines(struct report *r, FILE *from, FILE *to)
+{
+    char *line = NULL;
+    size_t size = 0;
+
+    while (ftello(to) < OUTPUT_LIMIT && getline(&line, &size, from) > 0) {
+        line[strcspn(line, "\n")] = '\0';
+        ovnha_redact_line(to, r->secrets, line);
+        fputc('\n', to);
+    }
+    free(line);
+}
+
+/* JSON remains valid. */
+static void copy(struct report *r, FILE *from, const char *name, const char *remark)
+{
+    json_t *json = strstr(name, ".json") ? json_loadf(from, 0, NULL) : NULL;
+    FILE *to = create(r, name);
+
+    if (to && json) {
+        ovnha_redact_json(r->secrets, json);
+        ovnha_cli_json_print(to, json_incref(json));
+    } else if (to) {
+        rewind(from);
+        copy_lines(r, from, to);
+    }
+    if (to) {
+        finish(r, to, name, remark);
+    }
+    json_decref(json);
+}
+
+static void add_file(struct report *r, const char *name, const char *path)
+{
+    FILE *from = fopen(path, "re");
+    struct ovnha_err err;
+
+    if (!from) {
+        (void)ovnha_fail_errno(&err, errno, "missing: cannot read %s", path);
+        list(r, name, err.text);
+        return;
+    }
+    copy(r, from, name, "");
+    fclose(from);
+}
+
+/*
+ * Programs.
+ */
+
+static bool may_continue(const struct report *r, struct ovnha_err *err)
+{
+    struct pollfd stop = {.fd = r->order->stop_fd, .events = POLLIN};
+
+    if (ovnha_deadline_passed(r->order->deadline, ovnha_now()) || poll(&stop, 1, 0) > 0) {
+        (void)ovnha_fail(err, OVNHA_ERR_TIMEOUT, "missing: the time limit was reached");
+        return false;
+    }
+    return true;
+}
+
+static ovnha_msec deadline_in(const struct report *r, int ms)
+{
+    const ovnha_msec own = ovnha_deadline_after(ovnha_now(), ms);
+
+    return MIN(own, r->order->deadline);
+}
+
+/* Appends the program's output, whatever its exit code.  Sets `err` unless that is 0. */
+static void run(struct report *r, const char *const *argv, int ms, FILE *spool,
+                struct ovnha_err *err)
+{
+    const struct ovnha_spawn spawn = {.argv = argv, .stop_fd = r->order->stop_fd};
+
+    if (may_continue(r, err) &&
+        ovnha_spawn_to_file(&spawn, spool, deadline_in(r, ms), err) != OVNHA_OK &&
+        strncmp(err->text, SELF, strlen(SELF)) == 0) {
+        const struct ovnha_err raw = *err;
+
+        (void)ovnha_fail(err, OVNHA_ERR_REFUSED, "ovnha%s", raw.text + strlen(SELF));
+    }
+}
+
+/* Closes `spool`. */
+static void add_spool(struct report *r, const char *name, FILE *spool,
+                      struct ovnha_err *err)
+{
+    if (ovnha_spool_rewind(spool, err) == OVNHA_OK) {
+        copy(r, spool, name, err->text);
+    } else {
+        r->is_complete = false;
+    }
+    fclose(spool);
+}
+
+static FILE *open_spool(struct report *r)
+{
+    FILE *spool = NULL;
+
+    r->is_complete = ovnha_spool_open(&spool, NULL) == OVNHA_OK && r->is_complete;
+    return spool;
+}
+
+static void add_output(struct report *r, const char *name, const char *const *argv,
+                       int ms)
+{
+    struct ovnha_err err = {""};
+    FILE *spool = open_spool(r);
+
+    if (spool) {
+        run(r, argv, ms, spool, &err);
+        add_spool(r, name, spool, &err);
+    }
+}
+
+/* `option` is NULL, or an option of the ovnha `command`. */
+static void add_command(struct report *r, const char *name, const char *command,
+                        const char *option)
+{
+    const char *argv[6] = {SELF, command};
+    size_t n = 2;
+
+    if (r->resource) {
+        argv[n++] = "--resource";
+        argv[n++] = r->resource;
+    }
+    argv[n] = option;
+    add_output(r, name, argv, COMMAND_MS);
+}
+
+static void write_version(struct report *r, FILE *spool, pid_t container,
+                          const char *const *argv)
+{
+    struct ovnha_cli_command command;
+    struct ovnha_err err = {""};
+
+    fprintf(spool, "\n%s%s:\n", argv[0], container ? " in the container" : "");
+    run(r, ovnha_cli_container_command(container, argv, &command), TOOL_MS, spool, &err);
+    fprintf(spool, "%s%s", err.text, err.text[0] ? "\n" : "");
+}
+
+static void add_versions(struct report *r)
+{
+    static const char *const programs[][3] = {{"ovsdb-server", "--version"},
+                                              {"ovn-northd", "--version"},
+                                              {"pacemakerd", "--version"},
+                                              {"corosync", "-v"},
+                                              {"uname", "-srvm"},
+                                              {"cat", "/etc/os-release"}};
+    const pid_t container = r->cluster.db ? ovnha_cli_local_container(&r->cluster) : 0;
+    struct ovnha_err err = {""};
+    FILE *spool = open_spool(r);
+
+    if (!spool) {
+        return;
+    }
+    fprintf(spool, "ovnha %s\n", PACKAGE_VERSION);
+    for (size_t i = 0; i < sizeof programs / sizeof programs[0]; i++) {
+        write_version(r, spool, 0, programs[i]);
+    }
+    for (size_t i = 0; i < 2 && container; i++) { /* OVN's */
+        write_version(r, spool, container, programs[i]);
+    }
+    add_spool(r, "versions.txt", spool, &err);
+}
+
+/*
+ * The CIB.  It comes first, because it names the secrets.
+ */
+
+static char *query_cib(struct report *r, struct ovnha_err *err)
+{
+    static const char *const argv[] = {"cibadmin", "--query", NULL};
+    const struct ovnha_spawn spawn = {.argv = argv, .stop_fd = r->order->stop_fd};
+    char *cib = NULL;
+
+    r->has_live_cib = ovnha_spawn_capture(&spawn, &cib, CIB_LIMIT,
+                                          deadline_in(r, TOOL_MS), err) == OVNHA_OK;
+    return cib;
+}
+
+/* Pacemaker keeps earlier configurations, whose passwords the logs may still contain. */
+static void learn_saved_secrets(struct report *r)
+{
+    glob_t found = {0};
+
+    if (glob("/var/lib/pacemaker/cib/cib{.xml,-*.raw}", GLOB_BRACE, NULL, &found) == 0) {
+        for (size_t i = 0; i < found.gl_pathc; i++) {
+            char *text = ovnha_cli_read_text(found.gl_pathv[i]);
+
+            ovnha_cib_find_secrets(r->secrets, text ? text : "");
+            free(text);
+        }
+    }
+    globfree(&found);
+}
+
+static void learn_resource(struct report *r, const char *cib)
+{
+    struct ovnha_err err;
+
+    if (ovnha_cli_cluster_parse("<pacemaker-result/>", cib, r->resource, &r->cluster,
+                                &err) == OVNHA_OK) {
+        r->resource = r->cluster.db->id;
+    } else {
+        ovnha_cli_cluster_free(&r->cluster);
+        r->cluster = (struct ovnha_cli_cluster){0};
+    }
+}
+
+static void add_cib(struct report *r)
+{
+    struct ovnha_err err = {""};
+    char *cib = query_cib(r, &err);
+
+    learn_saved_secrets(r);
+    if (!cib) {
+        cib = ovnha_cli_read_text(SAVED_CIB);
+        ovnha_err_wrap(&err,
+                       cib ? "the saved configuration, without the status" : "missing");
+    }
+    if (!cib) {
+        list(r, "cib.xml", err.text);
+        return;
+    }
+    ovnha_cib_find_secrets(r->secrets, cib);
+    learn_resource(r, cib);
+    FILE *file = create(r, "cib.xml");
+
+    if (file) {
+        const bool is_valid = ovnha_redact_cib(file, r->secrets, cib);
+
+        finish(r, file, "cib.xml",
+               is_valid ? err.text : "missing: the CIB is not valid XML");
+    }
+    free(cib);
+}
+
+/*
+ * Logs.
+ */
+
+struct log_copy {
+    const json_t *secrets;
+    FILE *to;
+};
+
+static void copy_log_line(void *aux, char *line, time_t written)
+{
+    const struct log_copy *copy = aux;
+
+    ovnha_redact_log_line(copy->to, copy->secrets, line, written);
+}
+
+/* Empties `logs`. */
+static void add_log(struct report *r, const char *name, struct ovnha_log_set *logs)
+{
+    struct log_copy copy = {r->secrets, logs->n ? create(r, name) : NULL};
+
+    if (copy.to) {
+        ovnha_log_set_visit(logs, copy_log_line, &copy);
+        finish(r, copy.to, name, "");
+    } else {
+        list(r, name, "missing: there is no such log, or it cannot be read");
+    }
+    ovnha_log_set_clear(logs);
+}
+
+/* A pattern for the host's directory with the logs of the local instance. */
+static void locate_ovn_logs(const struct report *r, char pattern[PATH_MAX])
+{
+    const char *set =
+        r->cluster.db ? ovnha_cli_pairs_get(&r->cluster.db->params, "ovn_logdir") : NULL;
+    const char *path = set && set[0] == '/' ? set : "/var/log/ovn";
+
+    if (!r->cluster.db || !ovnha_cli_in_bundle(&r->cluster)) {
+        ovnha_text_copy(pattern, PATH_MAX, path);
+        return;
+    }
+    ovnha_cli_local_path(&r->cluster, path, pattern);
+    /* Without a container or a mount of its own, it is in Pacemaker's mount at /var/log.
+     */
+    if (!pattern[0]) {
+        snprintf(pattern, PATH_MAX, OVNHA_BUNDLE_LOGS "/%.200s-[0-9]*/%.200s",
+                 r->cluster.bundle.id, strrchr(path, '/') + 1);
+    }
+}
+
+static void add_ovn_logs(struct report *r)
+{
+    char directory[PATH_MAX], pattern[PATH_MAX + 64], name[NAME_MAX + 1];
+    glob_t found = {0};
+
+    locate_ovn_logs(r, directory);
+    snprintf(pattern, sizeof pattern, "%s/{ovsdb-server,ovn-northd}*.log", directory);
+    if (glob(pattern, GLOB_BRACE, NULL, &found) != 0) {
+        list(r, "ovsdb-server-*.log",
+             "missing: there is no such log, or it cannot be read");
+    }
+    for (size_t i = 0; i < found.gl_pathc && i < OVN_LOGS_MAX; i++) {
+        struct ovnha_log_set logs = {.limit = OVN_LOG_LIMIT};
+        const char *base = strrchr(found.gl_pathv[i], '/') + 1;
+        size_t n_same = 0;
+
+        for (size_t k = 0; k < i; k++) {
+            n_same += strcmp(strrchr(found.gl_pathv[k], '/') + 1, base) == 0;
+        }
+        snprintf(name, sizeof name, n_same ? "%.200s.%zu" : "%.200s", base, n_same);
+        (void)ovnha_log_set_add_rotated(&logs, found.gl_pathv[i]);
+        add_log(r, name, &logs);
+    }
+    globfree(&found);
+}
+
+static void add_logs(struct report *r)
+{
+    const struct ovnha_log_set empty = {.limit = CLUSTER_LOG_LIMIT};
+    struct ovnha_log_set logs = empty;
+
+    (void)ovnha_add_pacemaker_log(&logs);
+    add_log(r, "pacemaker.log", &logs);
+    logs = empty;
+    ovnha_add_corosync_log(&logs);
+    add_log(r, "corosync.log", &logs);
+    if (r->cluster.bundle.id) {
+        logs = (struct ovnha_log_set){.limit = OVN_LOG_LIMIT};
+        ovnha_add_container_logs(&logs, r->cluster.bundle.id);
+        add_log(r, "containers.log", &logs);
+    }
+    add_ovn_logs(r);
+}
+
+static void add_journal(struct report *r)
+{
+    struct ovnha_log_set logs = {.limit = CLUSTER_LOG_LIMIT};
+    struct ovnha_err err;
+
+    if (may_continue(r, &err)) {
+        (void)ovnha_log_set_add_journal(&logs, INT64_MAX);
+        add_log(r, "journal.log", &logs);
+    } else {
+        list(r, "journal.log", err.text);
+    }
+}
+
+/*
+ * Everything.  What needs no running cluster comes first.
+ */
+
+static void add_local_state(struct report *r)
+{
+    char resource[OVNHA_NODE_SIZE] = "", path[OVNHA_PATH_SIZE];
+
+    if (r->resource || ovnha_cli_find_resources(OVNHA_STATE_RECORD, resource) == 1) {
+        add_file(r, "record.json",
+                 ovnha_cli_state_path(r->resource ? r->resource : resource,
+                                      OVNHA_STATE_RECORD, path));
+    }
+    add_file(r, "corosync.conf", OVNHA_COROSYNC_CONF);
+    add_command(r, "history.txt", "history", NULL);
+    add_command(r, "kept.txt", "kept", NULL);
+}
+
+static void add_cluster_state(struct report *r)
+{
+    add_command(r, "status.txt", "status", "--all");
+    add_command(r, "doctor.txt", "doctor", r->has_live_cib ? NULL : "--cib=" SAVED_CIB);
+    add_command(r, "status.json", "status", "--json");
+    add_output(r, "crm_mon.txt", (const char *const[]){"crm_mon", "-1Arf", NULL},
+               TOOL_MS);
+    add_output(r, "quorum.txt", (const char *const[]){"corosync-quorumtool", "-s", NULL},
+               TOOL_MS);
+    add_output(r, "links.txt", (const char *const[]){"corosync-cfgtool", "-s", NULL},
+               TOOL_MS);
+    add_command(r, "timeline.txt", "timeline", "--all");
+}
+
+bool ovnha_report_collect(const struct ovnha_report_order *order)
+{
+    struct report r = {.order = order, .is_complete = true, .resource = order->resource};
+
+    r.index = create(&r, OVNHA_REPORT_INDEX);
+    if (!r.index) {
+        return false;
+    }
+    r.secrets = json_array();
+    fputs("Passwords, keys and database contents are replaced with \"" OVNHA_REDACTED
+          "\".\n"
+          "A remark follows each file that is incomplete, or whose command found a "
+          "problem.\n\n",
+          r.index);
+    add_cib(&r);
+    add_logs(&r);
+    add_local_state(&r);
+    add_versions(&r);
+    add_cluster_state(&r);
+    add_journal(&r);
+    json_decref(r.secrets);
+    ovnha_cli_cluster_free(&r.cluster);
+    return fclose(r.index) == 0 && r.is_complete;
+}

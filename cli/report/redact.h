@@ -1,0 +1,42 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_CLI_REPORT_REDACT_H
+#define OVNHA_CLI_REPORT_REDACT_H
+
+#include <stdbool.h>
+#include <stdio.h>
+#include <time.h>
+
+#include <jansson.h>
+
+/* Removes passwords, keys and database contents from what a report contains.  Where the
+ * input has a structure, only what is known to be harmless is kept.  Free text is then
+ * searched for `secrets`, a JSON array of the passwords in the CIB, and for phrases that
+ * introduce a secret or a row. */
+
+#define OVNHA_REDACTED "(removed)"
+
+/* Whether a parameter or an option with this name may hold a secret. */
+bool ovnha_is_secret_name(const char *name, size_t length);
+
+/* Writes one line, without a newline. */
+void ovnha_redact_line(FILE *out, const json_t *secrets, const char *line);
+
+/* The same into a new string; free() it. */
+char *ovnha_redact_string(const json_t *secrets, const char *line);
+
+/* Changes each string in `json`. */
+void ovnha_redact_json(const json_t *secrets, json_t *json);
+
+/* Adds the passwords of a CIB to `secrets` (redact_cib.c). */
+void ovnha_cib_find_secrets(json_t *secrets, const char *cib);
+
+/* Writes nothing and returns false if `cib` is not XML. */
+bool ovnha_redact_cib(FILE *out, const json_t *secrets, const char *cib);
+
+/* Writes a line of Pacemaker, Corosync, the journal or an OVN daemon, with a newline
+ * (redact_log.c).  A line without a time stamp continues an unknown message, and is
+ * skipped.  `now` is for ovnha_stamp_read(). */
+void ovnha_redact_log_line(FILE *out, const json_t *secrets, const char *line,
+                           time_t now);
+
+#endif

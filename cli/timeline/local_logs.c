@@ -1,0 +1,74 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Locates the cluster's logs on this host. */
+#include "local_logs.h"
+
+#include <glob.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+/* "KEY value" or "KEY=value" in a file of settings. */
+static bool read_setting(const char *path, const char *key, char value[512])
+{
+    char line[1024];
+    FILE *file = fopen(path, "re");
+    bool found = false;
+
+    while (file && fgets(line, sizeof line, file)) {
+        const char *text = line + strspn(line, " \t");
+        const size_t length = strlen(key);
+
+        if (strncmp(text, key, length) == 0 && strchr("=: \t", text[length])) {
+            text += length + strspn(text + length, "=: \t\"'");
+            snprintf(value, 512, "%.*s", (int)strcspn(text, "\"' \t\r\n"), text);
+            found = value[0] != '\0';
+        }
+    }
+    if (file) {
+        fclose(file);
+    }
+    return found;
+}
+
+/* Pacemaker's daemons have these files as their environment.  "none" disables the log. */
+int64_t ovnha_add_pacemaker_log(struct ovnha_log_set *logs)
+{
+    const char *set = getenv("PCMK_logfile");
+    char path[512];
+
+    if (set && set[0]) {
+        snprintf(path, sizeof path, "%s", set);
+    } else if (!read_setting("/etc/default/pacemaker", "PCMK_logfile", path) &&
+               !read_setting("/etc/sysconfig/pacemaker", "PCMK_logfile", path)) {
+        snprintf(path, sizeof path, "/var/log/pacemaker/pacemaker.log");
+    }
+    return path[0] == '/' ? ovnha_log_set_add_rotated(logs, path) : INT64_MAX;
+}
+
+void ovnha_add_corosync_log(struct ovnha_log_set *logs)
+{
+    char path[512];
+
+    if (read_setting(OVNHA_COROSYNC_CONF, "logfile", path) && path[0] == '/') {
+        (void)ovnha_log_set_add_rotated(logs, path);
+    }
+}
+
+/* Pacemaker mounts a directory for each replica at the container's /var/log.  A host
+ * keeps those of all replicas that have run on it. */
+void ovnha_add_container_logs(struct ovnha_log_set *logs, const char *bundle)
+{
+    char pattern[512];
+    glob_t found = {0};
+
+    snprintf(pattern, sizeof pattern,
+             OVNHA_BUNDLE_LOGS "/%s-[0-9]*/"
+                               "{pcmk-init.log,pacemaker/pacemaker.log}",
+             bundle);
+    if (bundle[0] && glob(pattern, GLOB_BRACE, NULL, &found) == 0) {
+        for (size_t i = 0; i < found.gl_pathc; i++) {
+            (void)ovnha_log_set_add_rotated(logs, found.gl_pathv[i]);
+        }
+    }
+    globfree(&found);
+}

@@ -20,6 +20,24 @@
 #define CHECK_MOUNTS                                                                     \
     "first check that the volumes with the databases and /var/lib/ovnha are mounted"
 
+/* The local daemon should have answered. */
+static void find_missing_report(const struct ovnha_overview *o,
+                                const struct ovnha_overview_node *self,
+                                struct ovnha_findings *f)
+{
+    if (self && o->helper_absent) {
+        ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_NOT_ASKED, o->self,
+                           "the ovnha daemon on %s is not running: %s", o->self,
+                           o->helper_trouble);
+        ovnha_by_daemon_restart(f, &o->cluster, self->seen);
+        return;
+    }
+    ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_NOT_ASKED, o->self, "%s",
+                       o->helper_trouble);
+    ovnha_advise(f, "try again; if this persists, check the log of this node: journalctl "
+                    "-e -u pacemaker -u 'ovnha-*.scope'");
+}
+
 /* Less is seen without one of them, which is wrong only where more should be. */
 static void judge_sources(const struct ovnha_overview *o, struct ovnha_findings *f)
 {
@@ -53,8 +71,7 @@ static void judge_sources(const struct ovnha_overview *o, struct ovnha_findings 
             "(%s)",
             o->in_bundle ? "bundle" : "guard=no");
     } else if (o->helper_older || (self && ovnha_overview_runs(o, self) && o->may_ask)) {
-        ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_NOT_ASKED, o->self, "%s",
-                           o->helper_trouble);
+        find_missing_report(o, self, f);
     } else if (!o->may_ask) {
         ovnha_findings_add(f, OVNHA_FINE, OVNHA_FINDING_NOT_ASKED, "",
                            "only Pacemaker's view is shown: %s", o->helper_trouble);

@@ -148,10 +148,7 @@ static void judge_helper(const struct ovnha_overview *o,
     if (node->heard == OVNHA_HEARD_ABSENT && ovnha_overview_runs(o, node)) {
         ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_NO_HELPER, name,
                            "the ovnha daemon on %s is unreachable", name);
-        ovnha_advise(f,
-                     "the next monitor restarts the ovnha daemon; only if you have "
-                     "verified that %s is off: stonith_admin --confirm %s",
-                     name, name);
+        ovnha_by_daemon_restart(f, &o->cluster, node->seen);
     } else if (node->heard == OVNHA_HEARD_OLDER) {
         ovnha_findings_add(f, OVNHA_FINE, OVNHA_FINDING_OLDER_HELPER, name,
                            "the ovnha daemon on %s has another version or has not "
@@ -472,6 +469,53 @@ static void judge_sync(const struct ovnha_overview *o,
     }
 }
 
+/* ovn-northd also reports "standby" while it cannot ask for its lock. */
+static bool can_grant_lock(const struct ovnha_overview_node *node)
+{
+    for (size_t i = 0; i < node->n_dbs; i++) {
+        const struct ovnha_overview_db *db = &node->db[i];
+
+        if (strcmp(db->name, "sb") == 0) {
+            return db->answered && strcmp(db->state, "active") == 0 && !node->restarting;
+        }
+    }
+    return false;
+}
+
+/* On the active node.  An ovn-northd that computes reports no status, which is normal. */
+static void judge_northd(const struct ovnha_overview *o,
+                         const struct ovnha_overview_node *node, struct ovnha_findings *f)
+{
+    const bool is_absent = strcmp(node->northd, "absent") == 0;
+
+    if (strcmp(node->northd, "standby") == 0 && can_grant_lock(node)) {
+        ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_OTHER_NORTHD, node->name,
+                           "another ovn-northd is active: it holds the Southbound lock, "
+                           "so the one on the active node %s is in standby",
+                           node->name);
+        ovnha_advise(f,
+                     "find the other one among the clients of the Southbound port, and "
+                     "stop it on its host: systemctl disable --now ovn-northd; to keep "
+                     "it instead, set manage_northd=no");
+    }
+    if (!is_absent && strcmp(node->northd, "paused") != 0) {
+        return;
+    }
+    ovnha_findings_add(
+        f, OVNHA_CRITICAL, OVNHA_FINDING_NORTHD, node->name,
+        "ovn-northd is %s on the active node %s: Northbound changes are not applied",
+        is_absent ? "not running" : "paused", node->name);
+    if (node->seen->managed) {
+        ovnha_advise(f,
+                     "ovn-northd is restarted within seconds; otherwise, on %s: tail "
+                     "%s/ovn-northd.log",
+                     node->name, on_host(o, node->name, "/var/log/ovn").text);
+    } else {
+        ovnha_advise(f, "ovn-northd is not restarted until %s is managed again on %s",
+                     o->resource, node->name);
+    }
+}
+
 static void judge_copy(const struct ovnha_overview *o,
                        const struct ovnha_overview_node *node, struct ovnha_findings *f)
 {
@@ -496,22 +540,8 @@ static void judge_copy(const struct ovnha_overview *o,
         judge_package(node->name, &node->db[i], f);
         set_db(f, first, &node->db[i]);
     }
-    /* A northd that computes does not say what it is, and is not in trouble. */
-    if (node->heard == OVNHA_HEARD_ALL && !changes && active && node->manages_northd &&
-        (strcmp(node->northd, "absent") == 0 || strcmp(node->northd, "paused") == 0)) {
-        ovnha_findings_add(
-            f, OVNHA_CRITICAL, OVNHA_FINDING_NORTHD, node->name,
-            "ovn-northd is %s on the active node %s: Northbound changes are not applied",
-            strcmp(node->northd, "absent") == 0 ? "not running" : "paused", node->name);
-        if (node->seen->managed) {
-            ovnha_advise(f,
-                         "ovn-northd is restarted within seconds; otherwise, on %s: tail "
-                         "%s/ovn-northd.log",
-                         node->name, on_host(o, node->name, "/var/log/ovn").text);
-        } else {
-            ovnha_advise(f, "ovn-northd is not restarted until %s is managed again on %s",
-                         o->resource, node->name);
-        }
+    if (node->heard == OVNHA_HEARD_ALL && !changes && active && node->manages_northd) {
+        judge_northd(o, node, f);
     }
     if (o->cluster.record_known && runs) {
         judge_sync(o, node, f);

@@ -94,6 +94,7 @@ struct ovnha_cli_node {
     const char
         *certificate_ends; /* "2026-12-31 23:59:59Z", when that is soon, or past; "" */
     const char *synchronous; /* the state that its daemon last published, or NULL */
+    int64_t held_since;      /* when that state became "blocked", in s since 1970, or 0 */
     long long failcount;   /* of the databases; INFINITY is 1000000 */
 };
 

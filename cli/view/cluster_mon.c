@@ -109,12 +109,13 @@ static void read_rejection(struct ovnha_cli_cluster *cluster, const char *node,
 /* The score, and what this node's helper has written for people. */
 static void read_attributes(struct ovnha_cli_cluster *cluster, const xmlNode *section)
 {
-    char score[300], certificate[300], synchronous[300];
+    char score[300], certificate[300], synchronous[300], held[300];
 
     snprintf(score, sizeof score, "master-%s", cluster->db->id);
     snprintf(certificate, sizeof certificate, "ovnha-%s-certificate-ends",
              cluster->db->id);
     snprintf(synchronous, sizeof synchronous, "ovnha-%s-synchronous", cluster->db->id);
+    snprintf(held, sizeof held, "ovnha-%s-held-since", cluster->db->id);
     for (const xmlNode *of_node = ovnha_xml_child(section, "node"); of_node;
          of_node = ovnha_xml_next(of_node)) {
         struct ovnha_cli_node *node = find_node(cluster, of_node, "name");
@@ -130,6 +131,8 @@ static void read_attributes(struct ovnha_cli_cluster *cluster, const xmlNode *se
                 node->certificate_ends = value;
             } else if (strcmp(name, synchronous) == 0 && strcmp(value, "none") != 0) {
                 node->synchronous = value;
+            } else if (strcmp(name, held) == 0) {
+                node->held_since = strtoll(value, NULL, 10);
             } else {
                 read_rejection(cluster, node->name, name, value);
             }

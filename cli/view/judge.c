@@ -119,6 +119,13 @@ static void find_unclean(struct ovnha_findings *f, enum ovnha_severity severity,
     const bool fenced = ovnha_cli_cluster_fencing(cluster) == OVNHA_CLI_FENCED;
     const char *name = node->name;
 
+    if (cluster->quorate && !node->online &&
+        ovnha_cli_cluster_fencing(cluster) == OVNHA_CLI_FENCING_OFF) {
+        ovnha_findings_add(f, severity, OVNHA_FINDING_UNCLEAN, name,
+                           "%s is unreachable, and Pacemaker has not reacted yet", name);
+        ovnha_advise(f, "wait a few seconds, then check again: ovnha status");
+        return;
+    }
     ovnha_findings_add(f, severity, OVNHA_FINDING_UNCLEAN, name, "%s is %s and %s", name,
                        node->online ? "unclean" : "unreachable",
                        !cluster->quorate ? "cannot be fenced without quorum"
@@ -304,6 +311,28 @@ void ovnha_find_stopped(struct ovnha_findings *f, enum ovnha_severity severity,
     ovnha_findings_add(f, severity, OVNHA_FINDING_STOPPED, node, "%s is stopped on %s",
                        resource, node);
     ovnha_advise(f, "to find the cause: crm_mon -1 -rf");
+}
+
+void ovnha_by_daemon_restart(struct ovnha_findings *f,
+                             const struct ovnha_cli_cluster *cluster,
+                             const struct ovnha_cli_node *node)
+{
+    static const char when[] =
+        "no monitor restarts the ovnha daemon during maintenance; to end it";
+
+    if (cluster->maintenance_mode) {
+        ovnha_by_remedy(f, when, OVNHA_END_MAINTENANCE_MODE, "");
+    } else if (node->maintenance) {
+        ovnha_by_remedy(f, when, OVNHA_END_MAINTENANCE, node->name);
+    } else if (ovnha_cli_is_true(ovnha_cli_meta(cluster->db, "maintenance"))) {
+        by_management(f, cluster);
+        ovnha_advise(f, "%s", when);
+    } else {
+        ovnha_advise(f,
+                     "the next monitor restarts the ovnha daemon; if this persists, run "
+                     "on %s: journalctl -e -u pacemaker -u 'ovnha-*.scope'",
+                     node->name);
+    }
 }
 
 bool ovnha_find_failures(struct ovnha_findings *f, enum ovnha_severity severity,

@@ -60,6 +60,11 @@ void ovnha_find_blocked(struct ovnha_findings *findings, const char *node,
 void ovnha_find_stopped(struct ovnha_findings *findings, enum ovnha_severity severity,
                         const char *node, const char *resource);
 
+/* The next step when the daemon of `node` and its supervisor are not running. */
+void ovnha_by_daemon_restart(struct ovnha_findings *findings,
+                             const struct ovnha_cli_cluster *cluster,
+                             const struct ovnha_cli_node *node);
+
 /* Of the databases on that node.  Those that do not keep them from running there are a
  * warning. */
 bool ovnha_find_failures(struct ovnha_findings *findings, enum ovnha_severity severity,

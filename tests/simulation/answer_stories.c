@@ -269,6 +269,32 @@ void only_who_can_answer_is_waited_for(void **state)
     json_decref(status);
 }
 
+static void keep_reply(bool refused, const char *text, void *reply)
+{
+    assert_false(refused);
+    *(json_t **)reply = json_loads(text, 0, NULL);
+}
+
+/* A node that is listed as present, but has no answer, would be one of another version.
+ */
+void a_host_that_dies_during_the_question_is_unreachable(void **state)
+{
+    struct host *others[2], *active = start(others);
+    json_t *reply = NULL;
+
+    (void)state;
+    active->is_mute = true;
+    here = others[0];
+    here->command(ovnha_request_new(keep_reply, &reply), "ovnha/status", "",
+                  here->helper);
+    here = NULL;
+    power_off(active);
+    pass(2000);
+    assert_says(reply,
+                "{'judged': {'nodes': {'%s': false, '%s': true}}, 'unreachable': ['%s']}",
+                active->name, others[1]->name, active->name);
+}
+
 /* A start asks for it, and `ovnha`, also of other versions. */
 void a_copy_that_waits_says_for_whom(void **state)
 {

@@ -16,12 +16,11 @@ static char attributes[HOSTS_MAX][RESIDENT_N_ATTRIBUTES][64];
 
 static char *find_attribute(const struct host *host, const char *what)
 {
-    static const char *const names[] = {[RESIDENT_IN_SYNC] = "in-sync",
-                                        [RESIDENT_AWAITS] = "awaits",
-                                        [RESIDENT_SET_ASIDE] = "set-aside",
-                                        [RESIDENT_CERTIFICATE] = "certificate-ends",
-                                        [RESIDENT_SYNCHRONOUS] = "synchronous",
-                                        [RESIDENT_DISK] = "disk-trouble"};
+    static const char *const names[] = {
+        [RESIDENT_IN_SYNC] = "in-sync",       [RESIDENT_AWAITS] = "awaits",
+        [RESIDENT_SET_ASIDE] = "set-aside",   [RESIDENT_CERTIFICATE] = "certificate-ends",
+        [RESIDENT_HELD_SINCE] = "held-since", [RESIDENT_SYNCHRONOUS] = "synchronous",
+        [RESIDENT_DISK] = "disk-trouble"};
 
     for (size_t i = 0; i < RESIDENT_N_ATTRIBUTES; i++) {
         if (strcmp(names[i], what) == 0) {

@@ -10,6 +10,7 @@
 void each_node_says_how_it_is(void **state);
 void trouble_has_a_name(void **state);
 void only_who_can_answer_is_waited_for(void **state);
+void a_host_that_dies_during_the_question_is_unreachable(void **state);
 void a_copy_that_waits_says_for_whom(void **state);
 void an_agent_is_answered(void **state);
 void also_without_corosync(void **state);

@@ -242,6 +242,8 @@ static bool change_node(struct ovnha_overview_node *node, const char *word)
     } else if (strcmp(word, "disconnected") == 0) {
         COPY(node->db[0].link, "connecting");
         COPY(node->db[1].link, "connecting");
+    } else if (space && strncmp(word, "backup", 6) == 0) {
+        node->backup_at = strtoll(space + 1, NULL, 10);
     } else if (strcmp(word, "aside") == 0) {
         node->set_aside = 2;
     } else if (space && strncmp(word, "northd", 6) == 0) {
@@ -358,6 +360,8 @@ static bool change_all(struct ovnha_overview *o, const char *word, const char *r
             o->node[i].manages_northd = false;
             o->node[i].version[0] = '\0';
         }
+    } else if (strcmp(word, "absent") == 0) { /* the local daemon */
+        o->helper_absent = true;
     } else if (strcmp(word, "as-member") == 0) {
         o->may_ask = false;
     } else if (strcmp(word, "elsewhere") == 0) {

@@ -83,6 +83,10 @@ static const struct {
     {"a replica stands still", "node2/nb late", "WARNING lag node2\n", 1},
     {"a disk is full", "node2/nb full", "WARNING file node2\n", 1},
     {"northd is dead", "node1 northd absent", "CRITICAL northd node1\n", 2},
+    {"another northd has the lock", "node1 northd standby", "WARNING other-northd node1\n",
+     1},
+    {"northd cannot ask for the lock", "node1 northd standby; node1/sb hung",
+     "CRITICAL server-silent node1\n", 2},
     {"northd computes", "node1 northd unknown", "", 0},
     {"northd does not wait hot", "node2 northd absent", "", 0},
     {"something is set aside", "node3 aside", "WARNING set-aside node3\n", 1},
@@ -356,6 +360,32 @@ static void test_northd_is_started_where_it_is_managed(void **state)
                 "ovn-northd is not restarted until ovndb is managed again on node1");
 }
 
+static void test_a_dead_daemon_has_a_next_step(void **state)
+{
+    static const char here[] = "the ovnha daemon on node1 is not running: nobody listens";
+    static const char there[] = "the ovnha daemon on node2 is unreachable";
+
+    (void)state;
+    found_first("no-helper; absent", here,
+                "the next monitor restarts the ovnha daemon; if this persists, run on "
+                "node1: journalctl -e -u pacemaker -u 'ovnha-*.scope'");
+    found_first("no-helper; absent; maintenance-mode", here,
+                "no monitor restarts the ovnha daemon during maintenance; to end it: pcs "
+                "property set maintenance-mode=false, or: crm configure property "
+                "maintenance-mode=false");
+    found_last("node2 without-helper; node2 maintenance", there,
+               "no monitor restarts the ovnha daemon during maintenance; to end it: pcs "
+               "node unmaintenance node2, or: crm node ready node2");
+}
+
+static void test_a_lost_node_without_fencing_needs_no_confirmation(void **state)
+{
+    (void)state;
+    found_first("no-fencing; node1 lost",
+                "node1 is unreachable, and Pacemaker has not reacted yet",
+                "wait a few seconds, then check again: ovnha status");
+}
+
 static void test_where_more_is_known(void **state)
 {
     static const char here[] =
@@ -464,6 +494,8 @@ int main(void)
         cmocka_unit_test(test_an_awaited_node_that_is_online_needs_no_boot),
         cmocka_unit_test(test_what_is_barred_on_purpose_stays_so),
         cmocka_unit_test(test_northd_is_started_where_it_is_managed),
+        cmocka_unit_test(test_a_dead_daemon_has_a_next_step),
+        cmocka_unit_test(test_a_lost_node_without_fencing_needs_no_confirmation),
         cmocka_unit_test(test_where_more_is_known),
         cmocka_unit_test(test_who_is_fenced_is_waited_for),
         cmocka_unit_test(test_advice_fits_what_prevents_a_failover),

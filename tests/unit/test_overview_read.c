@@ -169,6 +169,16 @@ static void test_a_report(void **state)
     assert_string_equal(node("node3")->version, "9.8");
 }
 
+/* Pacemaker has not noticed yet that the host of the promoted node is gone. */
+static void test_a_node_that_has_left_corosync_is_unreachable(void **state)
+{
+    (void)state;
+    take_cluster("plain");
+    take_report("{\"judged\":{" JUDGED "},\"nodes\":{},\"unreachable\":[\"node3\",7]}");
+    assert_true(!node("node3")->seen->online && node("node3")->seen->unclean);
+    assert_true(node("node2")->seen->online && !node("node2")->seen->unclean);
+}
+
 /* What the active has sent, less what the replica says it has read. */
 static void test_lag(void **state)
 {
@@ -310,6 +320,7 @@ int main(void)
         TEST(test_what_Pacemaker_knows_of_trouble),
         TEST(test_one_that_is_joining_is_in_no_standby),
         TEST(test_a_report),
+        TEST(test_a_node_that_has_left_corosync_is_unreachable),
         TEST(test_lag),
         TEST(test_lag_of_another_session_is_not_known),
         TEST(test_the_last_change_is_of_the_active),

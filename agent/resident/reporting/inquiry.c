@@ -13,6 +13,7 @@
 #include <qb/qblog.h>
 
 #include "agent/resident/instance.h"
+#include "agent/resident/membership.h"
 #include "agent/resident/peers.h"
 
 /* Of the answers; what is added to them later changes nothing. */
@@ -68,9 +69,33 @@ static void add_silent(struct resident *r)
     }
 }
 
+/* The question waits while Corosync detects a lost host, so nodes often leave between the
+ * question and the report.  Returns the names of those that are not Corosync members. */
+static json_t *note_departures(struct resident *r)
+{
+    const struct ovnha_cluster_nodes *nodes = ovnha_membership_nodes(r);
+    json_t *heard = json_object_get(r->reporting->inquiry.judged, "nodes");
+    json_t *unreachable = json_array();
+
+    for (size_t i = 0; i < nodes->n; i++) {
+        const char *name = nodes->node[i].name;
+
+        if (ovnha_resident_is_there(r, name)) {
+            continue;
+        }
+        json_object_set_new(heard, name, json_false());
+        json_object_del(r->reporting->inquiry.answers, name);
+        if (ovnha_membership_quorate(r) != OVNHA_UNKNOWN &&
+            !ovnha_resident_is_cluster_member(r, nodes->node[i].id)) {
+            json_array_append_new(unreachable, json_string(name));
+        }
+    }
+    return unreachable;
+}
+
 static char *take_report(struct resident *r)
 {
-    json_t *report;
+    json_t *unreachable = note_departures(r), *report;
     char *text;
 
     add_silent(r);
@@ -78,6 +103,7 @@ static char *take_report(struct resident *r)
         "{s:i,s:s,s:s,s:s,s:o,s:o}", "format", FORMAT, "version", PACKAGE_VERSION,
         "resource", ovnha_instance_settings(r)->resource, "node", ovnha_instance_node(r),
         "judged", r->reporting->inquiry.judged, "nodes", r->reporting->inquiry.answers);
+    json_object_set_new(report, "unreachable", unreachable);
     r->reporting->inquiry.judged = r->reporting->inquiry.answers = NULL;
     text = json_dumps(report, JSON_COMPACT);
     json_decref(report);

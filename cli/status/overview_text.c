@@ -267,6 +267,7 @@ static void print_summary(struct page *page, const struct ovnha_overview *o,
                        : "vip          {vip.address} is stopped ({vip.resource})\n",
         "last change  {last_change.at@}: {last_change.node} was promoted[: "
         "{last_change.why}]\n",
+        "last backup  {last_backup.at@} on {last_backup.node}\n",
         !o->serving ? "this node    {judgement.reason}\n"
         : ovnha_reason_lacks_subject(o->reason_code)
             ? "this node    is active and {judgement.reason}\n"

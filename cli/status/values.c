@@ -4,6 +4,8 @@
 
 #include <string.h>
 
+#include "redundancy.h"
+
 /* The metric of a word says whether it is the one that is looked for, if that is known.
  */
 static struct ovnha_datum word(const char *value, bool known, bool is_it)
@@ -87,6 +89,19 @@ static bool is(const char *text, const char *word)
     return strcmp(text, word) == 0;
 }
 
+/* The node with the newest backup, or NULL. */
+static const struct ovnha_overview_node *find_last_backup(const struct ovnha_overview *o)
+{
+    const struct ovnha_overview_node *newest = NULL;
+
+    for (size_t i = 0; i < o->n_nodes; i++) {
+        if (o->node[i].backup_at > (newest ? newest->backup_at : 0)) {
+            newest = &o->node[i];
+        }
+    }
+    return newest;
+}
+
 /* Only in JSON. */
 #define NO_METRIC NULL, NULL
 
@@ -104,6 +119,8 @@ size_t ovnha_values_of_all(const struct ovnha_overview *o,
     const char *state = gated ? gated->synchronous.state : "";
     const bool synchronous = o->n_synchronous > 0;
     const bool is_held = has_finding(findings, OVNHA_FINDING_SYNCHRONOUS_BLOCKED);
+    const struct ovnha_overview_node *backup = find_last_backup(o);
+    const struct ovnha_redundancy redundancy = ovnha_judge_redundancy(o, findings);
     const struct ovnha_value rows[] = {
         {"status", text(ovnha_severities[findings->worst].status), NO_METRIC},
         {"code", number(ovnha_severities[findings->worst].code), "ovnha_status",
@@ -169,6 +186,18 @@ size_t ovnha_values_of_all(const struct ovnha_overview *o,
          "ovnha_last_promotion_timestamp_seconds", "Time of the last promotion."},
         {"last_change.node", text(o->changed_to), NO_METRIC},
         {"last_change.why", text(o->changed_why), NO_METRIC},
+        {"last_backup.at", number(backup ? backup->backup_at : -1),
+         "ovnha_last_backup_timestamp_seconds",
+         "Time of the last successful ovnha backup on any node that responded."},
+        {"last_backup.node", text(backup ? backup->name : ""), NO_METRIC},
+        {NULL, truth(redundancy.has_active, redundancy.can_fail_over),
+         "ovnha_failover_possible",
+         "Whether another node could take over if the active node were lost."},
+        {NULL, number(asked ? (int64_t)redundancy.n_planned : -1),
+         "ovnha_maintenance_nodes",
+         "Number of database nodes that are in standby, in maintenance or shut down."},
+        {NULL, number(asked ? (int64_t)redundancy.n_failed : -1), "ovnha_failed_nodes",
+         "Number of database nodes that are down or out of sync, except for maintenance."},
         {NULL, number(asked ? (int64_t)ovnha_cli_cluster_count_promoted(cluster) : -1),
          "ovnha_promoted_nodes", "Number of promoted nodes; should be 1."},
         {"nodes", list(true, NULL, 0, o->n_nodes), NO_METRIC},

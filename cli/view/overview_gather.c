@@ -12,6 +12,7 @@
 #include <ovnha/unixctl.h>
 
 #include "agent/base/env.h"
+#include "agent/state/last_backup.h"
 #include "cli/base/common.h"
 
 #define CLUSTER_MS 15000
@@ -165,6 +166,12 @@ struct ovnha_overview *ovnha_overview_gather(const char *resource, const char *c
     /* They lie in files, helper or not. */
     if (self && self->set_aside < 0 && overview->may_ask) {
         self->set_aside = (int64_t)ovnha_cli_set_aside(overview->resource);
+    }
+    if (self && self->backup_at <= 0) {
+        char path[OVNHA_PATH_SIZE];
+
+        self->backup_at = ovnha_last_backup_read(
+            ovnha_cli_state_path(overview->resource, OVNHA_STATE_RECORD, path));
     }
     for (size_t i = 0; i < ovnha_n_databases && overview->resource[0]; i++) {
         if (!has_reported_gate(self, ovnha_databases[i].name)) {

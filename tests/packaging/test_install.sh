@@ -58,7 +58,7 @@ while read -r path; do
 	case $name in
 	libovnha.so.*) name=libovnha.so.1 ;;
 	ovndb-servers | ovn-northd | ovn-relay | cluster-proxy) name=resource.d/ovnha ;;
-	ovnha-metrics.* | ovnha-backup.* | ovnha-verify.*) name=ovnha/examples ;;
+	ovnha-metrics.* | ovnha-backup.* | ovnha-verify.* | ovnha.rules.yml) name=ovnha/examples ;;
 	esac
 	ok "ovnha.spec lists $name" grep -F "$name" "$OVNHA_SRCDIR/ovnha.spec"
 done < <(grep -v -e ^usr/share/doc/ -e ^usr/include/ -e '\.la$' "$work/files")

@@ -577,7 +577,7 @@ static void test_the_document_describes_the_output(void **state)
     json_t *json;
 
     (void)state;
-    look("failure node2; node1 banned; synchronous");
+    look("failure node2; node1 banned; synchronous; node1 backup 1");
     json = ovnha_overview_to_json(overview, findings);
     assert_non_null(json);
     collect(&said, "", json);
@@ -658,13 +658,66 @@ static void test_metrics(void **state)
     assert_string_equal(printed + strlen(printed) - 6, "# EOF\n");
 }
 
+static void test_the_newest_backup_counts(void **state)
+{
+    (void)state;
+    look("");
+    assert_false(has_sample(print_metrics(), "ovnha_last_backup_timestamp_seconds{"));
+    look("node1 backup 1795279000; node2 backup 1795279714; node3 backup -1");
+    print_metrics();
+    assert_sample("ovnha_last_backup_timestamp_seconds{resource=\"ovndb\"} 1795279714\n");
+    assert_has(print(false), "last backup  2026-11-21 16:48:34 on node2\n");
+}
+
+static void test_maintenance_is_no_failure(void **state)
+{
+    static const struct {
+        const char *changes;
+        int can_fail_over, n_planned, n_failed;
+    } cases[] = {
+        {"members 3", 1, 0, 0},
+        {"members 2; in-sync node1 node2; node3 standby", 1, 1, 0},
+        {"members 2; in-sync node1 node2; node3 offline", 1, 1, 0}, /* a clean stop */
+        {"members 3; in-sync node1 node2; node3 offline", 0, 0, 1},
+        {"members 3; in-sync node1 node2", 1, 0, 1},
+        {"members 2; in-sync node1; node3 standby", 0, 1, 1},
+        {"members 1; in-sync node1; node2 standby; node3 standby", 0, 2, 0},
+        {"members 2; in-sync node1 node2; node3 excluded", 1, 0, 0},
+        {"members 2; in-sync node1 node2; node3 stopped; wanted 2", 1, 0, 0},
+        {"members 2; in-sync node1 node2; node3 given-up", 1, 0, 1},
+        {"maintenance-mode", 0, 3, 0},
+        {"members 3; maintenance-mode; node3 lost", 0, 2, 1},
+        {"node2 banned; node3 banned", 0, 0, 0},
+        {"unguarded; node2 offline; node3 stopped", 0, 0, 2},
+    };
+    char sample[256];
+
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        const char *const names[] = {"failover_possible", "maintenance_nodes",
+                                     "failed_nodes"};
+        const int values[] = {cases[i].can_fail_over, cases[i].n_planned,
+                              cases[i].n_failed};
+
+        look(cases[i].changes);
+        print_metrics();
+        for (size_t k = 0; k < 3; k++) {
+            snprintf(sample, sizeof sample, "ovnha_%s{resource=\"ovndb\"} %d\n", names[k],
+                     values[k]);
+            if (!has_sample(printed, sample)) {
+                fail_msg("%s: no %s", cases[i].changes, sample);
+            }
+        }
+    }
+}
+
 /* Not as zero. */
 static void test_what_is_not_known_has_no_sample(void **state)
 {
     (void)state;
     look("node3 offline; node1/nb hung");
     print_metrics();
-    assert_null(strstr(printed, "nan"));
+    assert_null(strstr(printed, "nan\n"));
     assert_null(strstr(printed, "-1\n"));
     assert_false(
         has_sample(printed, "ovnha_database_up{resource=\"ovndb\",node=\"node3"));
@@ -750,7 +803,7 @@ static void test_what_is_written_about_metrics(void **state)
     json_t *json = json_loads(board, 0, NULL);
 
     (void)state;
-    look("synchronous");
+    look("synchronous; node1 backup 1");
     collect_samples(&there, print_metrics());
     assert_true(there.n > 25);
     collect_names(&described, document);
@@ -814,6 +867,8 @@ int main(void)
         TEST(test_the_document_describes_the_output),
         TEST(test_what_is_not_known_is_null),
         TEST(test_metrics),
+        TEST(test_the_newest_backup_counts),
+        TEST(test_maintenance_is_no_failure),
         TEST(test_what_is_not_known_has_no_sample),
         TEST(test_labels_are_escaped),
         TEST(test_what_is_written_about_metrics),

@@ -1,0 +1,85 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Decides whether a failover is possible, and which absences of nodes are planned. */
+#include "redundancy.h"
+
+static bool has_record(const struct ovnha_overview *o)
+{
+    return o->cluster.record_known && ovnha_repl_exists(&o->cluster.record);
+}
+
+/* A clean stop removes a node from the voters.  A host that was lost remains one. */
+static bool was_shut_down(const struct ovnha_overview *o,
+                          const struct ovnha_overview_node *node)
+{
+    const struct ovnha_voters *voters = &o->cluster.record.voters;
+
+    return !node->seen->online && has_record(o) && voters->n > 0 &&
+           !ovnha_voters_find(voters, node->name);
+}
+
+static bool is_planned(const struct ovnha_overview *o,
+                       const struct ovnha_overview_node *node)
+{
+    const struct ovnha_cli_node *seen = node->seen;
+
+    if (seen->standby_onfail || seen->blocked) {
+        return false;
+    }
+    return seen->standby || seen->shutdown || was_shut_down(o, node) ||
+           (seen->online &&
+            (o->cluster.maintenance_mode || seen->maintenance || !seen->managed));
+}
+
+static bool is_healthy(const struct ovnha_overview *o,
+                       const struct ovnha_overview_node *node)
+{
+    return node->seen->online && ovnha_overview_runs(o, node) &&
+           (!has_record(o) || (node->in_sync && !node->unverified));
+}
+
+static bool prevents_failover(const struct ovnha_findings *findings)
+{
+    for (size_t i = 0; i < findings->n; i++) {
+        const enum ovnha_finding_kind kind = findings->finding[i].kind;
+
+        if (kind == OVNHA_FINDING_NO_SUCCESSOR || kind == OVNHA_FINDING_ALL_BANNED ||
+            kind == OVNHA_FINDING_MAINTENANCE_MODE) {
+            return true;
+        }
+    }
+    return false;
+}
+
+struct ovnha_redundancy ovnha_judge_redundancy(const struct ovnha_overview *o,
+                                               const struct ovnha_findings *findings)
+{
+    const struct ovnha_cli_node *active = ovnha_cli_cluster_promoted(&o->cluster);
+    struct ovnha_redundancy result = {0};
+    size_t n_healthy = 0, n_replicas = 0;
+
+    if (!o->cluster_known) {
+        return result;
+    }
+    for (size_t i = 0; i < o->n_nodes; i++) {
+        const struct ovnha_overview_node *node = &o->node[i];
+
+        if (!node->in_cluster || node->excluded) {
+            continue;
+        }
+        if (is_planned(o, node)) {
+            result.n_planned++;
+        } else if (is_healthy(o, node)) {
+            n_healthy++;
+            n_replicas += node->seen != active;
+        } else {
+            result.n_failed++;
+        }
+    }
+    if (o->wanted > 0 && (int64_t)(n_healthy + result.n_planned) >= o->wanted) {
+        result.n_failed = 0; /* the other nodes are spares */
+    }
+    result.has_active = active && active->online;
+    result.can_fail_over = result.has_active && active->managed && n_replicas > 0 &&
+                           !prevents_failover(findings);
+    return result;
+}

@@ -1,0 +1,89 @@
+#!/bin/bash
+# SPDX-License-Identifier: Apache-2.0
+#
+# The Prometheus rules, on the metrics that tests/field/test-monitoring has recorded on real clusters.
+
+# shellcheck disable=SC2317 # alerts is called by ok
+
+set -eu
+# shellcheck source=tests/lib/tap.sh
+. "$OVNHA_SRCDIR/tests/lib/tap.sh"
+
+command -v promtool >/dev/null || skip_all "promtool is not installed"
+
+rules=$OVNHA_SRCDIR/cli/examples/ovnha.rules.yml
+work=$(mktemp -d)
+on_exit rm -rf "$work"
+cp "${OVNHA_METRICS_DIR:-$OVNHA_SRCDIR/tests/data/metrics}"/*.prom "$work"
+cd "$work"
+
+readonly LOST=OvnhaServiceLost:critical ALONE=OvnhaRedundancyLost:critical WARNING=OvnhaWarning:warning
+
+alerts() { # ALERTS MINUTES:STATE...
+	local -a periods=("${@:2}")
+	"$OVNHA_SRCDIR/tests/lib/alerts" "$rules" "$1" "${periods[@]/%/.prom}"
+}
+
+# A variant of a state.
+derive() { # NEW OLD SED-SCRIPT
+	sed "$3" "$2.prom" >"$1.prom"
+}
+
+ok "the rules are valid" promtool check rules "$rules"
+ok "a healthy cluster" alerts "" 60:healthy
+
+for state in standby patching shutdown maintenance two-standby two-shutdown; do
+	ok "planned work raises no alert: $state" alerts "" 5:healthy "40:$state"
+done
+ok "forgotten maintenance is a warning" alerts OvnhaLongMaintenance:warning 780:standby
+
+for state in disabled stopped; do
+	ok "lost service pages: $state" alerts $LOST 5:healthy "3:$state"
+done
+ok "held writes page, although a standby is the cause" alerts $LOST 5:two-standby 3:two-blocked
+: >off.prom
+ok "the loss of all hosts pages" alerts $LOST 5:healthy 3:off
+ok "and still does when their series have expired" alerts "$LOST OvnhaMetricsMissing:warning" 60:healthy 120:off
+ok "an interruption that ends within a minute does not" alerts "" 5:healthy 1:disabled
+ok "the page ends with the outage" alerts "" 5:healthy 10:stopped 1:healthy
+
+for state in host-lost cut-off two-host-lost; do
+	ok "lost redundancy pages: $state" alerts $ALONE 5:healthy "7:$state"
+done
+ok "a host that returns in time does not" alerts "" 5:healthy 4:host-lost
+ok "a lasting warning does not page" alerts $WARNING 5:healthy 35:other-northd
+
+derive stale healthy 's/^# node node1/& stale/'
+ok "a file that is no longer written" alerts OvnhaMetricsStale:warning 5:healthy 20:stale
+sed '/^# node node1/,/^# node node2/{/^# node node2/!d}' stopped.prom >masked.prom
+sed -n '/^# node node1/,/^# node node2/{/^# node node2/!p}' stale.prom >>masked.prom
+ok "does not hide an outage" alerts $LOST 5:healthy 6:masked
+
+for number in 2 3 4 5; do derive "promoted$number" healthy "/^ovnha_generation/s/[0-9]*\$/$number/"; done
+ok "a flapping role" alerts OvnhaFlapping:warning 5:healthy 2:promoted{2,3,4,5}
+ok "the switchovers of a rolling reboot are not" alerts "" 5:standby 2:promoted{2,3,4,5}
+
+ok "a backup of 25 hours" alerts "" 1500:healthy
+ok "a backup of 28 hours" alerts OvnhaBackupOld:warning 1680:healthy
+ok "also when its node is no longer heard" alerts OvnhaBackupOld:warning 60:healthy 1620:no-backup
+ok "no backup at all" alerts OvnhaNoBackup:warning 1620:no-backup
+
+# The metrics of this build: with Pacemaker's output from a file, and without a daemon.
+mkdir bin state
+for tool in crm_mon:crm_mon cibadmin:cib; do
+	printf '#!/bin/sh\ncat "%s"\n' "$OVNHA_SRCDIR/tests/data/pacemaker/plain.${tool#*:}.xml" >"bin/${tool%:*}"
+	chmod +x "bin/${tool%:*}"
+done
+PATH=$work/bin:$PATH OVNHA_STATE_DIR=$work/state "$OVNHA_BUILDDIR/cli/ovnha" metrics >output
+while read -r name; do
+	ok "$name exists" grep -q "^# TYPE $name " output
+done < <(grep -oP '(?<![:\w])ovnha_\w+' "$rules" | sort -u)
+
+# Counters have samples only with a daemon.  OpenMetrics describes one without "_total", which promtool does not read.
+sed -E 's/^# HELP (ovnha_\w+) .*/&\n\1@{resource="lint"} 1/' output |
+	awk '/^# TYPE/ { suffix = $4 == "counter" ? "_total" : "" } { sub(/@/, suffix) } 1' >all-metrics
+is "promtool objects only to released names" "$(promtool check metrics <all-metrics 2>&1 || true)" \
+	"ovnha_database_compactions_total no help text
+ovnha_database_gate_restarts_total no help text
+ovnha_node_synchronous_exclusions_total no help text"
+finish

@@ -102,6 +102,7 @@ rm %{buildroot}%{_libexecdir}/ovnha/ovnha_cluster.la
 %{_prefix}/lib/ocf/resource.d/ovnha
 %dir %{_libexecdir}/ovnha
 %{_libexecdir}/ovnha/ovnha-alert
+%{_libexecdir}/ovnha/ovnha-feeder
 %{_libexecdir}/ovnha/ovnha-gate
 %{_libexecdir}/ovnha/ovnha-helper
 %{_libexecdir}/ovnha/ovnha_cluster.so

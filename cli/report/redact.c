@@ -26,7 +26,7 @@ bool ovnha_is_secret_name(const char *name, size_t length)
     char word[128];
 
     snprintf(word, sizeof word, "%.*s", (int)length, name);
-    if (strcmp(word, "transition-key") == 0 || strcmp(word, "operation_key") == 0) {
+    if (fnmatch("transition[-_]key", word, 0) == 0 || strcmp(word, "operation_key") == 0) {
         return false; /* Pacemaker's IDs of actions */
     }
     for (size_t i = 0; i < LENGTH(patterns); i++) {

@@ -28,6 +28,7 @@ static const char *const ovn_messages[] = {
     "jsonrpc|*|excessive sending backlog*",
     "ovsdb|*|*: Database compaction took *",
     "ovsdb|*|*: compacting database*",
+    "ovsdb_jsonrpc_server|*|*: listen failed: *",
     "ovsdb_server|*|ovsdb-server (Open vSwitch) *",
     "ovsdb_server|*|compacting * database by user request",
     "replication|INFO|Monitor re* received. Resetting local database",

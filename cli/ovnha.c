@@ -9,6 +9,7 @@
 
 #include "cli/base/common.h"
 #include "cli/base/container_exec.h"
+#include "cli/base/spelling.h"
 #include "cli/view/cluster.h"
 
 static const struct {
@@ -47,6 +48,8 @@ static const struct {
      "--json", false},
     {"timeline", ovnha_cli_timeline, "[LOG...]", "Show the steps of the last failover",
      "--since 2h", false},
+    {"report", ovnha_cli_report, "[FILE]", "Write an archive for a support ticket",
+     "/tmp/report.tar.gz", true},
     {"switchover", ovnha_cli_switchover, "[NODE]", "Move the active role to another node",
      "--yes node2", true},
     {"standby", ovnha_cli_standby, "NODE", "Stop all resources on a node, after a switchover",
@@ -95,7 +98,7 @@ static const struct {
      "Print JSON", &cli.json, HARMLESS},
     {"yes", 'y', NULL, "accept-loss, undo, salvage, restore, " MOVES,
      "Proceed without a preview or confirmation", &cli.yes, HARMLESS},
-    {"timeout", 'T', "S", "accept-loss, verify, manual, " MOVES,
+    {"timeout", 'T', "S", "accept-loss, verify, report, manual, " MOVES,
      "Wait at most S seconds, by default 180",
      &timeout, HARMLESS},
     {"dry-run", 'n', NULL, "reinit, switchover, " STANDBY, "Run only the preliminary checks",
@@ -282,10 +285,10 @@ static void print_synopsis(size_t command)
     fprintf(stderr, "%s%s\n", operands[0] ? " " : "", operands);
 }
 
-/* getopt_long() has named the option.  It is unknown whether that takes a value, so any
- * word may be the command. */
-static int refuse_invalid_option(int argc, char *argv[])
+/* It is unknown whether the option takes a value, so any word may be the command. */
+static int refuse_invalid_option(int argc, char *argv[], const struct option *longs)
 {
+    ovnha_cli_report_option(argv, longs);
     for (int word = 1; word < argc; word++) {
         for (size_t i = 0; i < N_COMMANDS; i++) {
             if (strcmp(argv[word], commands[i].name) == 0) {
@@ -294,7 +297,18 @@ static int refuse_invalid_option(int argc, char *argv[])
             }
         }
     }
-    return usage(stderr);
+    return EXIT_UNKNOWN;
+}
+
+static int refuse_unknown_command(const char *typed)
+{
+    const char *names[N_COMMANDS];
+
+    for (size_t i = 0; i < N_COMMANDS; i++) {
+        names[i] = commands[i].name;
+    }
+    ovnha_cli_report_command(typed, names, N_COMMANDS);
+    return EXIT_UNKNOWN;
 }
 
 static int read_options(int argc, char *argv[], struct given given[N_OPTIONS])
@@ -311,6 +325,7 @@ static int read_options(int argc, char *argv[], struct given given[N_OPTIONS])
             *end++ = ':';
         }
     }
+    opterr = 0;
     while (!version) {
         const int letter = getopt_long(argc, argv, letters, longs, NULL);
         size_t i = 0;
@@ -319,7 +334,7 @@ static int read_options(int argc, char *argv[], struct given given[N_OPTIONS])
             i++;
         }
         if (i == N_OPTIONS) {
-            return letter == -1 ? GO_ON : refuse_invalid_option(argc, argv);
+            return letter == -1 ? GO_ON : refuse_invalid_option(argc, argv, longs);
         }
         if (!take_option(i, &given[i])) {
             return EXIT_UNKNOWN;
@@ -465,8 +480,5 @@ int main(int argc, char *argv[])
     if (cli.help) {
         return usage(stdout);
     }
-    if (optind < argc) {
-        fprintf(stderr, "ovnha: unknown command '%s'\n\n", argv[optind]);
-    }
-    return usage(stderr);
+    return optind < argc ? refuse_unknown_command(argv[optind]) : usage(stderr);
 }

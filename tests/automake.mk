@@ -81,6 +81,7 @@ unit_tests = \
 	tests/unit/test_quorum \
 	tests/unit/test_record \
 	tests/unit/test_recovery \
+	tests/unit/test_redact \
 	tests/unit/test_reinit \
 	tests/unit/test_relocation \
 	tests/unit/test_replace \
@@ -180,6 +181,7 @@ tests_integration_test_managed_real_LDADD = cli/libcli.la $(LDADD)
 tests_integration_test_outage_real_LDADD = cli/libcli.la $(LDADD)
 tests_unit_test_guard_config_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS)
 tests_unit_test_reinit_LDADD = cli/libcli.la $(LDADD)
+tests_unit_test_redact_LDADD = cli/libcli.la $(LDADD)
 tests_integration_test_verify_real_SOURCES = \
 	cli/base/common.c \
 	cli/base/progress.c \
@@ -334,6 +336,7 @@ script_tests = \
 	tests/integration/test_agent_synchronous.sh \
 	tests/integration/test_agent_versions.sh \
 	tests/integration/test_agent_wrong_input.sh \
+	tests/integration/test_alert_rules.sh \
 	tests/integration/test_certificate_rotation.sh \
 	tests/integration/test_cib_reader.sh \
 	tests/integration/test_cli.sh \
@@ -351,6 +354,7 @@ script_tests = \
 	tests/integration/test_open_ports.sh \
 	tests/integration/test_ovnha_backup.sh \
 	tests/integration/test_progress.sh \
+	tests/integration/test_report.sh \
 	tests/integration/test_salvage_cases.sh \
 	tests/integration/test_salvage_round_trip.sh \
 	tests/integration/test_undo_cases.sh \
@@ -464,6 +468,7 @@ EXTRA_DIST += $(script_tests) \
 	tests/integration/undo_lab.py \
 	tests/integration/undo_property.py \
 	tests/lib/access_client \
+	tests/lib/alerts \
 	tests/lib/certificates.sh \
 	tests/lib/damage.sh \
 	tests/lib/db_text.h \

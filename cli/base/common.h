@@ -66,6 +66,7 @@ int ovnha_cli_upgrade_check(const struct ovnha_cli *cli);
 int ovnha_cli_reinit(const struct ovnha_cli *cli);
 int ovnha_cli_timeline(const struct ovnha_cli *cli);
 int ovnha_cli_history(const struct ovnha_cli *cli);
+int ovnha_cli_report(const struct ovnha_cli *cli);
 int ovnha_cli_doctor(const struct ovnha_cli *cli);
 int ovnha_cli_switchover(const struct ovnha_cli *cli);
 int ovnha_cli_maintenance(const struct ovnha_cli *cli);

@@ -72,6 +72,7 @@ enum ovnha_finding_trait {
     X(CANNOT_RESUME, "cannot-resume", 0)                                                 \
     X(PACKAGE_MISMATCH, "package-mismatch", 0)                                           \
     X(NORTHD, "northd", OVNHA_SHOWS_IMPACT)                                              \
+    X(OTHER_NORTHD, "other-northd", 0)                                                   \
     X(SET_ASIDE, "set-aside", 0)                                                         \
     X(UNGUARDED_BUNDLE, "unguarded-bundle", 0)                                           \
     X(NO_PROXY, "no-proxy", 0)                                                           \

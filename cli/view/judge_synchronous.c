@@ -267,22 +267,30 @@ static void judge_remote_gates(struct ovnha_findings *f, const struct ovnha_over
                                const struct ovnha_overview_node *node)
 {
     const char *stopped = find_stopped_replica(o);
+    const bool is_blocked =
+        node->seen->synchronous && strcmp(node->seen->synchronous, "blocked") == 0;
+    const int64_t since = is_blocked ? node->seen->held_since : 0;
+    const int64_t age = since > 0 ? o->cluster.now / 1000 - since : 0;
 
-    if (stopped) {
+    if (stopped && age <= 0) {
         ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_SYNCHRONOUS_BLOCKED,
                            node->name,
                            "%s is holding writes until %s, where the resource is "
                            "stopped, is removed from the in-sync set",
                            node->name, stopped);
-    } else if (node->seen->synchronous &&
-               strcmp(node->seen->synchronous, "blocked") == 0) {
+    } else if (is_blocked && age > 0) {
+        ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_SYNCHRONOUS_BLOCKED,
+                           node->name, "%s has been holding writes for %lld s",
+                           node->name, (long long)age);
+    } else if (is_blocked) {
         ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_SYNCHRONOUS_BLOCKED,
                            node->name, "%s has reported that it is holding writes",
                            node->name);
     } else {
         return;
     }
-    ovnha_advise(f, "for their age and the remedy, run as root on %s: ovnha status",
+    ovnha_advise(f, "for %s, run as root on %s: ovnha status",
+                 age > 0 ? "the cause and the remedy" : "their age and the remedy",
                  node->name);
 }
 

@@ -155,6 +155,7 @@ struct ovnha_overview_node {
     char candidacy[OVNHA_OVERVIEW_WORD], reason[OVNHA_OVERVIEW_TEXT];
     enum ovnha_reason reason_code;
     int64_t set_aside; /* copies with rows that nobody has salvaged */
+    int64_t backup_at; /* its last backup, in s since 1970; not positive: none is known */
     bool manages_northd, northd_costly;
     char northd[OVNHA_OVERVIEW_WORD]; /* "active", "paused", "absent" ... */
     char northd_version[OVNHA_OVERVIEW_WORD];

@@ -15,7 +15,9 @@ on_exit rm -rf "$work"
 
 # Cases whose plan was wrong in the latest release, each with the reason.  They are taken from
 # tests/policy instead.
-corrected=()
+corrected=(
+	northd-in-trouble.case # With ovn-northd in standby, another one does apply the changes.
+)
 
 # A later release has a case of the same name only if it corrected the plan.
 latest() { # NAME

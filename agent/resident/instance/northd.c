@@ -40,6 +40,9 @@
  * does that for so long has lost itself. */
 #define COMPUTES_MS 600000
 
+/* An ovn-northd without the lock is restarted, and a monitor then waits for it. */
+#define STANDBY_MS 60000
+
 /* As late is it noticed that it is managed again. */
 #define HANDS_OFF_MS 5000
 
@@ -88,6 +91,10 @@ static void replied(enum ovnha_result result, const char *text, void *aux)
         r->instance->northd.status = ovnha_run_northd_status_of(status ? status : "");
         r->instance->northd.said_at = ovnha_now();
         r->instance->northd.unanswered = false;
+        r->instance->northd.standby_until =
+            r->instance->northd.status == OVNHA_NORTHD_STANDBY
+                ? ovnha_deadline_after(ovnha_now(), STANDBY_MS)
+                : 0;
     }
     link->callback = reported_memory;
     if (result != OVNHA_OK || r->instance->northd.status != OVNHA_NORTHD_PAUSED ||

@@ -36,6 +36,7 @@ struct resident_northd {
     ovnha_msec ask_at;
     enum ovnha_northd_status status; /* from the last reply */
     ovnha_msec said_at;              /* of that reply, or when the process was found */
+    ovnha_msec standby_until;        /* how long a reply "standby" outlasts restarts */
     ovnha_msec right_at;             /* when the status was last as expected */
     ovnha_msec hands_off_until;      /* the resource was unmanaged at the last query */
     struct ovnha_northd_pulse pulse;

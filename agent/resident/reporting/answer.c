@@ -31,6 +31,7 @@
 #include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
+#include "agent/state/last_backup.h"
 #include "agent/state/writer.h"
 
 /* The loop stands still for it. */
@@ -192,15 +193,24 @@ static json_t *replicas_to_json(const struct resident *r)
     return replicas;
 }
 
+/* While another ovn-northd holds the lock, this one is restarted again and again.  Its
+ * absence in between does not mean that changes are not applied. */
+static enum ovnha_northd_status northd_status(const struct resident *r)
+{
+    if (ovnha_resident_is_serving(r) && ovnha_instance_northd_lacks_lock(r)) {
+        return OVNHA_NORTHD_STANDBY;
+    }
+    return ovnha_instance_northd_pid(r) ? ovnha_instance_northd_reply(r)
+                                        : OVNHA_NORTHD_ABSENT;
+}
+
 static json_t *northd_to_json(const struct resident *r)
 {
     char control[OVNHA_PATH_SIZE];
     json_t *northd = json_pack(
         "{s:b,s:s,s:b}", "managed", ovnha_instance_settings(r)->manage_northd, "status",
-        ovnha_northd_status_to_str(ovnha_instance_northd_pid(r)
-                                       ? ovnha_instance_northd_reply(r)
-                                       : OVNHA_NORTHD_ABSENT),
-        "costly", ovnha_instance_facts(r)->northd_costly);
+        ovnha_northd_status_to_str(northd_status(r)), "costly",
+        ovnha_instance_facts(r)->northd_costly);
 
     if (ovnha_instance_northd_pid(r) && !ovnha_instance_northd_unanswered(r)) {
         ovnha_run_northd_control(r->context, ovnha_instance_northd_pid(r), control);
@@ -242,6 +252,8 @@ json_t *ovnha_resident_answer_to_json(const struct resident *r)
                         json_string(ovnha_pacemaker_down_interface(r)));
     json_object_set_new(answer, "lacks-address",
                         json_boolean(!ovnha_pacemaker_had_address(r)));
+    json_object_set_new(answer, "last-backup",
+                        json_integer(ovnha_last_backup_read(r->context->paths.record)));
     if (ovnha_instance_facts(r)->lineage.known) {
         json_object_set_new(answer, "candidacy",
                             json_string(ovnha_candidacy_to_str(

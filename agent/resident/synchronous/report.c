@@ -20,6 +20,19 @@ static bool holds_too_long(const struct resident_gate *gate)
            ovnha_gate_status_number(gate->connection.status, "held_ms") >= BLOCKED_MS;
 }
 
+int64_t ovnha_synchronous_held_ms(const struct resident *r)
+{
+    int64_t oldest = 0;
+
+    for (size_t g = 0; g < r->synchronous->n_gates; g++) {
+        const int64_t held_ms = ovnha_gate_status_number(
+            r->synchronous->gate[g].connection.status, "held_ms");
+
+        oldest = held_ms > oldest ? held_ms : oldest;
+    }
+    return oldest;
+}
+
 static bool has_replica(const struct resident *r)
 {
     return ovnha_repl_has_current_replica(ovnha_sync_record(r), ovnha_instance_node(r));

@@ -22,7 +22,7 @@ void ovnha_resident_load_change(struct resident *r);
 /* Collects all nodes' reports, for at most a second.  Takes `judged`. */
 void ovnha_resident_inquire(struct resident *r, struct ovnha_request *request,
                             json_t *judged);
-/* Returns false if the message is about neither status nor `ovnha verify`. */
+/* Returns false if the message is about neither status, history nor `ovnha verify`. */
 bool ovnha_resident_hear_inquiry(struct resident *r, uint32_t nodeid, json_t *message);
 void ovnha_resident_forget_inquiry(struct resident *r);
 

@@ -16,7 +16,8 @@
 #include "writer.h"
 
 /* The file has one JSON object per line, so that damage costs only the lines that it
- * hits: first {"format":1}, then the entries. */
+ * hits: first {"format":1}, then the entries.  Readers ignore members that they
+ * do not know, so optional members can be added within this format. */
 #define FORMAT OVNHA_STATE_FORMAT(OVNHA_STATE_HISTORY)
 
 /* Several times the size of a full file with the longest node names. */
@@ -35,6 +36,7 @@ static const struct {
     [OVNHA_CAUSE_RESTART] = {"restart-in-place", "restart in place"},
     [OVNHA_CAUSE_REPROMOTION] = {"repromotion", "same node promoted again"},
     [OVNHA_CAUSE_NO_ACTIVE] = {"no-active-node", "promotion while no node was active"},
+    [OVNHA_CAUSE_FULL_RESTART] = {"full-restart", "full restart"},
     [OVNHA_CAUSE_QUORUM] = {"quorum-regained", "quorum regained"},
     [OVNHA_CAUSE_MANUAL] = {"manual-promotion", "manual promotion"},
     [OVNHA_CAUSE_ACCEPT_LOSS] = {"accept-loss", "accept-loss"},
@@ -42,6 +44,11 @@ static const struct {
     [OVNHA_CAUSE_ABANDONED_ATTEMPT] = {"abandoned-promotion",
                                        "abandoned promotion cleared"},
 };
+
+static const char *const time_keys[OVNHA_N_TIMES] = {[OVNHA_TIME_DURATION] =
+                                                         "duration_ms",
+                                                     [OVNHA_TIME_NORTHD] = "northd_ms",
+                                                     [OVNHA_TIME_IN_SYNC] = "in_sync_ms"};
 
 const char *ovnha_role_cause_describe(enum ovnha_role_cause cause)
 {
@@ -74,6 +81,32 @@ enum ovnha_role_cause ovnha_role_cause_classify(const char *from, const char *to
     return OVNHA_CAUSE_UNKNOWN;
 }
 
+bool ovnha_role_change_update(struct ovnha_role_change *change,
+                              const struct ovnha_role_change *news)
+{
+    bool changed = false;
+
+    if (news->cause != OVNHA_CAUSE_UNKNOWN && news->cause != change->cause) {
+        change->cause = news->cause;
+        changed = true;
+    }
+    if (news->from[0] && !change->from[0]) {
+        ovnha_text_copy(change->from, sizeof change->from, news->from);
+        changed = true;
+    }
+    if (news->stopped_at_ms && !change->stopped_at_ms) {
+        change->stopped_at_ms = news->stopped_at_ms;
+        changed = true;
+    }
+    for (size_t i = 0; i < OVNHA_N_TIMES; i++) {
+        if (news->ms[i] >= 0 && news->ms[i] != change->ms[i]) {
+            change->ms[i] = news->ms[i];
+            changed = true;
+        }
+    }
+    return changed;
+}
+
 bool ovnha_role_changes_add(struct ovnha_role_changes *list,
                             const struct ovnha_role_change *change)
 {
@@ -81,12 +114,7 @@ bool ovnha_role_changes_add(struct ovnha_role_changes *list,
         struct ovnha_role_change *known = &list->change[i];
 
         if (strcmp(known->generation.uuid, change->generation.uuid) == 0) {
-            const bool completes = known->duration_ms < 0 && change->duration_ms >= 0;
-
-            if (completes) {
-                known->duration_ms = change->duration_ms;
-            }
-            return completes;
+            return ovnha_role_change_update(known, change);
         }
     }
     if (list->n == OVNHA_ROLE_CHANGES_MAX) {
@@ -99,12 +127,34 @@ bool ovnha_role_changes_add(struct ovnha_role_changes *list,
 
 json_t *ovnha_role_change_to_json(const struct ovnha_role_change *change)
 {
-    return json_pack("{s:I,s:s?,s:s,s:s,s:I,s:s,s:o?}", "at", (json_int_t)change->at,
-                     "from", change->from[0] ? change->from : NULL, "to", change->to,
-                     "generation", change->generation.uuid, "number",
-                     (json_int_t)change->generation.counter, "cause",
-                     causes[change->cause].name, "duration_ms",
-                     change->duration_ms < 0 ? NULL : json_integer(change->duration_ms));
+    json_t *json = json_pack("{s:I,s:s?,s:s,s:s,s:I,s:s}", "at", (json_int_t)change->at,
+                             "from", change->from[0] ? change->from : NULL, "to",
+                             change->to, "generation", change->generation.uuid, "number",
+                             (json_int_t)change->generation.counter, "cause",
+                             causes[change->cause].name);
+
+    for (size_t i = 0; i < OVNHA_N_TIMES; i++) {
+        json_object_set_new(json, time_keys[i],
+                            change->ms[i] < 0 ? json_null()
+                                              : json_integer(change->ms[i]));
+    }
+    return json;
+}
+
+/* The file has the optional members only if they are known. */
+static json_t *to_line(const struct ovnha_role_change *change)
+{
+    json_t *json = ovnha_role_change_to_json(change);
+
+    for (size_t i = OVNHA_TIME_DURATION + 1; i < OVNHA_N_TIMES; i++) {
+        if (change->ms[i] < 0) {
+            json_object_del(json, time_keys[i]);
+        }
+    }
+    if (change->stopped_at_ms) {
+        json_object_set_new(json, "stopped_at_ms", json_integer(change->stopped_at_ms));
+    }
+    return json;
 }
 
 /* A cause that a later version has added is unknown to this one. */
@@ -118,11 +168,21 @@ static enum ovnha_role_cause parse_cause(const char *name)
     return OVNHA_CAUSE_UNKNOWN;
 }
 
-static bool parse_change(json_t *json, struct ovnha_role_change *change)
+/* Returns -1 unless the member is a number of milliseconds below the year 10000. */
+static int64_t parse_ms(const json_t *json, const char *key)
+{
+    const json_t *member = json_object_get(json, key);
+    const json_int_t ms = json_is_integer(member) ? json_integer_value(member) : -1;
+
+    return ms >= 0 && ms / 1000 < YEAR_10000 ? ms : -1;
+}
+
+bool ovnha_role_change_parse(json_t *json, struct ovnha_role_change *change)
 {
     const char *to, *generation, *cause;
     json_t *from, *duration;
     json_int_t at, number;
+    const int64_t stopped_at_ms = parse_ms(json, "stopped_at_ms");
 
     if (json_unpack(json, "{s:I,s:o,s:s,s:s,s:I,s:s,s:o}", "at", &at, "from", &from, "to",
                     &to, "generation", &generation, "number", &number, "cause", &cause,
@@ -132,11 +192,14 @@ static bool parse_change(json_t *json, struct ovnha_role_change *change)
         !(json_is_null(duration) || json_is_integer(duration))) {
         return false;
     }
-    *change = (struct ovnha_role_change){
-        .at = at,
-        .generation.counter = (uint64_t)number,
-        .cause = parse_cause(cause),
-        .duration_ms = json_is_null(duration) ? -1 : json_integer_value(duration)};
+    *change = (struct ovnha_role_change){.at = at,
+                                         .generation.counter = (uint64_t)number,
+                                         .cause = parse_cause(cause),
+                                         .stopped_at_ms =
+                                             stopped_at_ms < 0 ? 0 : stopped_at_ms};
+    for (size_t i = 0; i < OVNHA_N_TIMES; i++) {
+        change->ms[i] = parse_ms(json, time_keys[i]);
+    }
     return ovnha_text_copy(change->from, sizeof change->from,
                            json_is_null(from) ? "" : json_string_value(from)) &&
            ovnha_text_copy(change->to, sizeof change->to, to) &&
@@ -158,7 +221,7 @@ static json_int_t parse(const char *text, size_t size, struct ovnha_role_changes
 
         if (at == 0 && declared > 0) {
             format = declared;
-        } else if (parse_change(line, &change)) {
+        } else if (ovnha_role_change_parse(line, &change)) {
             (void)ovnha_role_changes_add(list, &change);
         } else {
             ++*n_damaged;
@@ -210,7 +273,7 @@ write_all(const char *path, const struct ovnha_role_changes *list, struct ovnha_
     bool ok = out && fprintf(out, "{\"format\":%d}\n", FORMAT) > 0;
 
     for (size_t i = 0; ok && i < list->n; i++) {
-        json_t *json = ovnha_role_change_to_json(&list->change[i]);
+        json_t *json = to_line(&list->change[i]);
 
         ok = json_dumpf(json, out, JSON_COMPACT) == 0 && fputc('\n', out) != EOF;
         json_decref(json);

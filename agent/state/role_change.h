@@ -18,6 +18,7 @@ enum ovnha_role_cause {
     OVNHA_CAUSE_RESTART,
     OVNHA_CAUSE_REPROMOTION,
     OVNHA_CAUSE_NO_ACTIVE,
+    OVNHA_CAUSE_FULL_RESTART,
     /* Only the new active node can know these. */
     OVNHA_CAUSE_QUORUM,
     OVNHA_CAUSE_MANUAL,
@@ -45,17 +46,35 @@ enum ovnha_former_state {
 enum ovnha_role_cause ovnha_role_cause_classify(const char *from, const char *to,
                                                 enum ovnha_former_state former);
 
+/* The times of a role change.  They count from the start of the outage, or from the
+ * promotion if the duration is unknown. */
+enum ovnha_role_time {
+    OVNHA_TIME_DURATION, /* until the new active node served */
+    OVNHA_TIME_NORTHD,   /* until its ovn-northd had caught up */
+    OVNHA_TIME_IN_SYNC,  /* until the first replica was in sync */
+    OVNHA_N_TIMES,
+};
+
 struct ovnha_role_change {
     int64_t at;                 /* seconds since the epoch */
     char from[OVNHA_NODE_SIZE]; /* "": none, or unknown */
     char to[OVNHA_NODE_SIZE];
     struct ovnha_generation generation;
     enum ovnha_role_cause cause;
-    int64_t duration_ms; /* -1: not observed */
+    int64_t ms[OVNHA_N_TIMES]; /* -1: not observed */
+    /* When the generation stopped serving, in ms since the epoch, if it was demoted and
+     * this node's instance was then stopped before any promotion; otherwise 0. */
+    int64_t stopped_at_ms;
 };
 
-/* As in the file, and in the output of `ovnha history --json`. */
+/* As in the output of `ovnha history --json`, and in the daemons' messages. */
 json_t *ovnha_role_change_to_json(const struct ovnha_role_change *change);
+bool ovnha_role_change_parse(json_t *json, struct ovnha_role_change *change);
+
+/* Takes the cause and the times that `news` knows about the same generation, and any
+ * other value that `change` lacks.  Returns whether `change` has changed. */
+bool ovnha_role_change_update(struct ovnha_role_change *change,
+                              const struct ovnha_role_change *news);
 
 #define OVNHA_ROLE_CHANGES_MAX 100
 
@@ -66,7 +85,7 @@ struct ovnha_role_changes {
 };
 
 /* Appends `change`, dropping the oldest entry of a full list.  If the list already has
- * the generation, only supplies a missing duration.  Returns whether the list changed. */
+ * the generation, updates that entry.  Returns whether the list changed. */
 bool ovnha_role_changes_add(struct ovnha_role_changes *list,
                             const struct ovnha_role_change *change);
 

@@ -6,6 +6,7 @@
 
 #include "cli/base/progress.h"
 #include "mover.h"
+#include "recovery.h"
 
 static int go(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *cluster,
               const char *wanted)
@@ -32,9 +33,15 @@ static int go(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *clust
         ovnha_cli_tell(work, "%s is already the active node", preflight.to);
         return EXIT_OK;
     }
-    return ovnha_cli_accepts(work, &preflight.findings)
-               ? ovnha_cli_move(work, cluster, preflight.to)
-               : EXIT_CRITICAL;
+    if (!ovnha_cli_accepts(work, &preflight.findings)) {
+        return EXIT_CRITICAL;
+    }
+    const int code = ovnha_cli_move(work, cluster, preflight.to);
+
+    if (code == EXIT_OK || code == EXIT_WARNING) {
+        ovnha_cli_report_recovery(work, resource, preflight.to);
+    }
+    return code;
 }
 
 int ovnha_cli_switchover(const struct ovnha_cli *cli)

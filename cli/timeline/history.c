@@ -72,25 +72,36 @@ static int widen(int width, const char *text)
 
 static void print_table(const struct ovnha_role_changes *list)
 {
-    int from = widen(0, "FROM"), to = widen(0, "TO"), duration = widen(0, "DURATION");
+    static const char *const heads[OVNHA_N_TIMES] = {[OVNHA_TIME_DURATION] = "DURATION",
+                                                     [OVNHA_TIME_NORTHD] = "NORTHD",
+                                                     [OVNHA_TIME_IN_SYNC] = "IN-SYNC"};
+    int from = widen(0, "FROM"), to = widen(0, "TO"), width[OVNHA_N_TIMES];
     char at[OVNHA_STAMP_SIZE], text[32];
 
     for (size_t i = 0; i < list->n; i++) {
         from = widen(from, list->change[i].from);
         to = widen(to, list->change[i].to);
-        duration = widen(duration, format_duration(list->change[i].duration_ms, text));
     }
-    printf("%-19s  GENERATION  %-*s  %-*s  %*s  CAUSE\n", "TIME", from, "FROM", to, "TO",
-           duration, "DURATION");
+    printf("%-19s  GENERATION  %-*s  %-*s", "TIME", from, "FROM", to, "TO");
+    for (size_t t = 0; t < OVNHA_N_TIMES; t++) {
+        width[t] = widen(0, heads[t]);
+        for (size_t i = 0; i < list->n; i++) {
+            width[t] = widen(width[t], format_duration(list->change[i].ms[t], text));
+        }
+        printf("  %*s", width[t], heads[t]);
+    }
+    printf("  CAUSE\n");
     for (size_t i = 0; i < list->n; i++) {
         const struct ovnha_role_change *change = &list->change[i];
 
         ovnha_stamp_local(change->at * 1000, at);
-        printf("%-19s  %10llu  %-*s  %-*s  %*s  %s\n", at,
+        printf("%-19s  %10llu  %-*s  %-*s", at,
                (unsigned long long)change->generation.counter, from,
-               change->from[0] ? change->from : "-", to, change->to, duration,
-               format_duration(change->duration_ms, text),
-               ovnha_role_cause_describe(change->cause));
+               change->from[0] ? change->from : "-", to, change->to);
+        for (size_t t = 0; t < OVNHA_N_TIMES; t++) {
+            printf("  %*s", width[t], format_duration(change->ms[t], text));
+        }
+        printf("  %s\n", ovnha_role_cause_describe(change->cause));
     }
 }
 

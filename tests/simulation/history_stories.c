@@ -38,7 +38,7 @@ int64_t assert_last_change(const struct host *host, enum ovnha_role_cause cause,
     assert_string_equal(last->from, from ? from->name : "");
     assert_string_equal(last->to, to->name);
     assert_string_equal(last->generation.uuid, to->helper->sync->record.generation.uuid);
-    return last->duration_ms;
+    return last->ms[OVNHA_TIME_DURATION];
 }
 
 void assert_earlier_cause(const struct host *host, enum ovnha_role_cause cause)
@@ -97,6 +97,39 @@ static void history_measures_the_time_without_service(void **state)
     active->managed.is_banned = false;
     assert_all_is_well();
     assert_all_recorded(2, OVNHA_CAUSE_REPROMOTION, active, 29000, 31000);
+}
+
+static void history_has_the_time_until_a_replica_is_in_sync(void **state)
+{
+    struct host *others[2], *active = start(others);
+
+    (void)state;
+    others[0]->managed.is_banned = others[1]->managed.is_banned = true;
+    others[0]->is_stuck = others[1]->is_stuck = true;
+    kill_server(active, 0);
+    pass(20000);
+    assert_last_change(active, OVNHA_CAUSE_RESTART, active, active);
+    assert_int_equal(list.change[list.n - 1].ms[OVNHA_TIME_IN_SYNC], -1);
+    others[0]->is_stuck = others[1]->is_stuck = false;
+    others[0]->managed.is_banned = others[1]->managed.is_banned = false;
+    assert_all_is_well();
+    for (size_t i = 0; i < n_hosts; i++) {
+        assert_last_change(&hosts[i], OVNHA_CAUSE_RESTART, active, active);
+        assert_in_range(list.change[list.n - 1].ms[OVNHA_TIME_IN_SYNC], 19000, 30000);
+    }
+}
+
+static void history_has_the_duration_of_a_restore(void **state)
+{
+    struct host *others[2], *active = start(others);
+
+    (void)state;
+    json_decref(ask_helper(active, "ovnha/note-restore", ""));
+    pass(7000);
+    json_decref(ask_helper(active, "ovnha/renew", ""));
+    json_decref(ask_helper(active, "ovnha/renew-open", ""));
+    assert_all_is_well();
+    assert_all_recorded(2, OVNHA_CAUSE_RESTORE, active, 7000, 9000);
 }
 
 static void history_has_a_restart_in_place(void **state)
@@ -232,6 +265,8 @@ static const struct CMUnitTest stories[] = {
     STORY(history_has_the_first_start_once),
     STORY(history_has_a_switchover),
     STORY(history_measures_the_time_without_service),
+    STORY(history_has_the_time_until_a_replica_is_in_sync),
+    STORY(history_has_the_duration_of_a_restore),
     STORY(history_has_a_restart_in_place),
     STORY(history_has_a_server_failure),
     STORY(history_has_a_host_loss_that_the_lost_host_does_not_know),

@@ -61,7 +61,7 @@ static void other_content_is_a_new_generation(void **state)
     assert_string_not_equal(active->shared.generation.uuid, before.generation.uuid);
     assert_int_equal(active->shared.in_sync.n, n_hosts);
     assert_int_equal(assert_last_change(active, OVNHA_CAUSE_RESTORE, active, active), -1);
-    assert_last_change(others[0], OVNHA_CAUSE_UNKNOWN, active, active);
+    assert_last_change(others[0], OVNHA_CAUSE_RESTORE, active, active);
 }
 
 static void assert_objects(struct host *host, const char *expected)

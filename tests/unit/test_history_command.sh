@@ -35,22 +35,22 @@ reports "a wrong name" 3 "resource 'ovndb-clone' has no state" --resource ovndb-
 cat >"$file" <<'END'
 {"format":1}
 {"at":1800000000,"from":null,"to":"n1","generation":"a","number":1,"cause":"first-start","duration_ms":null}
-{"at":1800000060,"from":"n1","to":"central-2","generation":"b","number":2,"cause":"switchover","duration_ms":45}
-{"at":1800000600,"from":"central-2","to":"n1","generation":"c","number":14,"cause":"host-loss","duration_ms":125000}
+{"at":1800000060,"from":"n1","to":"central-2","generation":"b","number":2,"cause":"switchover","duration_ms":45,"northd_ms":14800,"in_sync_ms":650}
+{"at":1800000600,"from":"central-2","to":"n1","generation":"c","number":14,"cause":"host-loss","duration_ms":125000,"in_sync_ms":126000}
 {"at":1800009000,"from":"n1","to":"n1","generation":"d","number":15,"cause":"from-a-later-version","duration_ms":7260000}
 END
-table='TIME                 GENERATION  FROM       TO          DURATION  CAUSE
-2027-01-15 08:00:00           1  -          n1                 -  first start
-2027-01-15 08:01:00           2  n1         central-2    0.045 s  switchover
-2027-01-15 08:10:00          14  central-2  n1         2 min 5 s  failover after host loss
-2027-01-15 10:30:00          15  n1         n1         2 h 1 min  unknown'
+table='TIME                 GENERATION  FROM       TO          DURATION    NORTHD    IN-SYNC  CAUSE
+2027-01-15 08:00:00           1  -          n1                 -         -          -  first start
+2027-01-15 08:01:00           2  n1         central-2    0.045 s  14.800 s    0.650 s  switchover
+2027-01-15 08:10:00          14  central-2  n1         2 min 5 s         -  2 min 6 s  failover after host loss
+2027-01-15 10:30:00          15  n1         n1         2 h 1 min         -          -  unknown'
 run
 is "the table" "$code $(cat "$work/out" "$work/err")" "0 $table"
 run --json
 is "--json" "$(json 'list(j), j["schema"], j["resource"], len(j["changes"])')" \
 	"['schema', 'resource', 'changes', 'damaged_lines'] 1 ovndb 4"
 is "--json: the entries" "$(json '*(json.dumps(c, separators=(",", ":")) for c in j["changes"][:3])')" \
-	"$(sed -n 2,4p "$file" | paste -sd ' ')"
+	"$(sed -n '2s/}/,"northd_ms":null,"in_sync_ms":null}/p; 3p; 4s/"in_sync/"northd_ms":null,&/p' "$file" | paste -sd ' ')"
 
 mkdir "$work/lib/other"
 cp "$file" "$work/lib/other"

@@ -25,9 +25,9 @@
     "\"cause\":\"host-loss\",\"duration_ms\":250}\n"
 
 static const struct ovnha_role_change first = {
-    1, "", "a", {"g1", 1}, OVNHA_CAUSE_FIRST_START, -1};
+    1, "", "a", {"g1", 1}, OVNHA_CAUSE_FIRST_START, {-1, -1, -1}, 0};
 static const struct ovnha_role_change second = {
-    2, "a", "b", {"g2", 2}, OVNHA_CAUSE_HOST_LOSS, 250};
+    2, "a", "b", {"g2", 2}, OVNHA_CAUSE_HOST_LOSS, {250, -1, -1}, 0};
 
 static char directory[32], path[64], lock[80];
 static struct ovnha_role_changes list;
@@ -101,16 +101,44 @@ static void test_causes(void **state)
 
 static void test_each_generation_is_stored_once(void **state)
 {
-    struct ovnha_role_change unknown = {9, "", "b", {"g2", 2}, OVNHA_CAUSE_UNKNOWN, -1};
+    struct ovnha_role_change unknown = {
+        9, "", "b", {"g2", 2}, OVNHA_CAUSE_UNKNOWN, {-1, -1, -1}, 0};
     struct ovnha_role_change unfinished = second;
 
     (void)state;
-    unfinished.duration_ms = -1;
+    unfinished.ms[OVNHA_TIME_DURATION] = -1;
     assert_int_equal(merge(&first), OVNHA_OK);
     assert_int_equal(merge(&unfinished), OVNHA_OK);
     assert_int_equal(merge(&second), OVNHA_OK);
     assert_int_equal(merge(&unknown), OVNHA_OK);
     assert_file(HEADER FIRST SECOND);
+}
+
+/* Version 0.3.0 reads format 1, and needs the members up to "duration_ms". */
+static void test_later_knowledge_is_added_within_the_format(void **state)
+{
+    const struct ovnha_role_change news = {
+        9, "c", "b", {"g2", 2}, OVNHA_CAUSE_FULL_RESTART, {260, 700, 900}, 5000};
+
+    (void)state;
+    write_file(HEADER SECOND);
+    assert_int_equal(merge(&news), OVNHA_OK);
+    assert_int_equal(merge(&first), OVNHA_OK);
+    assert_file(HEADER
+                "{\"at\":2,\"from\":\"a\",\"to\":\"b\",\"generation\":\"g2\","
+                "\"number\":2,\"cause\":\"full-restart\",\"duration_ms\":260,"
+                "\"northd_ms\":700,\"in_sync_ms\":900,\"stopped_at_ms\":5000}\n" FIRST);
+}
+
+static void test_invalid_optional_members_are_unknown(void **state)
+{
+    (void)state;
+    write_file(HEADER "{\"at\":2,\"from\":\"a\",\"to\":\"b\",\"generation\":\"g2\","
+                      "\"number\":2,\"cause\":\"host-loss\",\"duration_ms\":250,"
+                      "\"northd_ms\":\"x\",\"in_sync_ms\":-7,"
+                      "\"stopped_at_ms\":9223372036854775807}\n");
+    assert_int_equal(merge(&first), OVNHA_OK);
+    assert_file(HEADER SECOND FIRST);
 }
 
 static void test_the_oldest_entries_are_dropped(void **state)
@@ -188,6 +216,8 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(test_causes),
         TEST(test_each_generation_is_stored_once),
+        TEST(test_later_knowledge_is_added_within_the_format),
+        TEST(test_invalid_optional_members_are_unknown),
         TEST(test_the_oldest_entries_are_dropped),
         TEST(test_damage_costs_only_the_damaged_lines),
         TEST(test_a_later_format_is_not_overwritten),

@@ -208,15 +208,6 @@ static json_t *northd_to_json(const struct resident *r)
     return northd;
 }
 
-/* Of the wall's clock, to be compared with that of other nodes. */
-static json_int_t time_ms(void)
-{
-    struct timespec now;
-
-    clock_gettime(CLOCK_REALTIME, &now);
-    return (json_int_t)now.tv_sec * 1000 + now.tv_nsec / 1000000;
-}
-
 json_t *ovnha_resident_answer_to_json(const struct resident *r)
 {
     char trouble[OVNHA_ERR_SIZE];
@@ -229,7 +220,7 @@ json_t *ovnha_resident_answer_to_json(const struct resident *r)
     json_decref(files);
     ovnha_condition_explain(ovnha_instance_facts(r), trouble);
     answer = json_pack("{s:s,s:I,s:s,s:s,s:b,s:s,s:b,s:I,s:s,s:o,s:o,s:o}", "version",
-                       PACKAGE_VERSION, "time", time_ms(), "copy",
+                       PACKAGE_VERSION, "time", (json_int_t)ovnha_reporting_time_ms(), "copy",
                        ovnha_condition_to_str(ovnha_instance_condition(r)), "trouble",
                        trouble, "serving", ovnha_resident_is_serving(r), "quorate",
                        ovnha_tristate_to_str(ovnha_membership_quorate(r)), "restarting",
@@ -267,6 +258,7 @@ json_t *ovnha_resident_answer_to_json(const struct resident *r)
     if (r->reporting->change) {
         json_object_set(answer, "change", r->reporting->change);
     }
+    json_object_set_new(answer, "role-change", ovnha_role_history_to_json(r));
     if (ovnha_pacemaker_score_known(r)) {
         json_object_set_new(answer, "score", json_integer(ovnha_pacemaker_score(r)));
     }
@@ -306,16 +298,20 @@ static enum ovnha_former_state former_state(const struct resident *r)
 static json_t *explain(const struct resident *r)
 {
     const char *former = ovnha_roles_promotion(r)->active;
-    const enum ovnha_role_cause cause =
-        former[0] && ovnha_resident_is_restarting(r)
-            ? own_cause(r)
-            : ovnha_role_cause_classify(former, ovnha_instance_node(r), former_state(r));
+    enum ovnha_role_cause cause = ovnha_role_history_expected_cause(r);
 
+    if (cause == OVNHA_CAUSE_UNKNOWN) {
+        cause = ovnha_role_cause_classify(former, ovnha_instance_node(r), former_state(r));
+    }
     switch ((int)cause) { /* the others have no wording of their own */
     case OVNHA_CAUSE_QUORUM:
         return json_string("quorum was lost and regained");
     case OVNHA_CAUSE_RESTART:
         return json_string("restart in place after a server crash");
+    case OVNHA_CAUSE_RESTORE:
+        return json_string("the databases were restored from a backup");
+    case OVNHA_CAUSE_NO_ACTIVE:
+        return json_string("no node was active");
     case OVNHA_CAUSE_REPROMOTION:
         return json_string("the former active node was promoted again");
     case OVNHA_CAUSE_SWITCHOVER:

@@ -3,6 +3,7 @@
 #include "private.h"
 
 #include <stdlib.h>
+#include <time.h>
 
 struct resident_reporting *ovnha_reporting_create(void)
 {
@@ -19,5 +20,13 @@ void ovnha_reporting_destroy(struct resident_reporting *reporting)
 
 void ovnha_reporting_start_history(struct resident *r)
 {
-    r->reporting->role_history = ovnha_role_history_create();
+    r->reporting->role_history = ovnha_role_history_create(r);
+}
+
+int64_t ovnha_reporting_time_ms(void)
+{
+    struct timespec now;
+
+    clock_gettime(CLOCK_REALTIME, &now);
+    return (int64_t)now.tv_sec * 1000 + now.tv_nsec / 1000000;
 }

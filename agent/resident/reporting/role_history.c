@@ -10,6 +10,7 @@
 
 #include <qb/qblog.h>
 
+#include <ovnha/condition.h>
 #include <ovnha/text.h>
 
 #include "agent/loop/task.h"
@@ -19,6 +20,8 @@
 #include "agent/resident/peers.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/sync.h"
+#include "libovnha/protocol/lag.h"
+#include "northd_timer.h"
 
 /* After a role change, the disk is left to the replication state for this long. */
 #define QUIET_MS 1000
@@ -34,6 +37,9 @@
 /* Observations are at most a second apart, unless this daemon was stalled. */
 #define STALLED_MS 3000
 
+/* At its exit, the daemon waits this long for a write that is under way. */
+#define LAST_WRITE_MS 500
+
 struct ovnha_role_history {
     ovnha_msec started_at, observed_at;
 
@@ -46,6 +52,13 @@ struct ovnha_role_history {
     /* The last promotion attempt that was seen on top of the current generation. */
     char attempt[OVNHA_UUID_SIZE];
     enum ovnha_role_cause own_cause;
+    ovnha_msec restore_began_at; /* or 0 */
+
+    /* Only the active node times the recovery, and it sends its entry to the others. */
+    bool is_own;           /* this daemon opened the current generation */
+    bool is_untold;        /* the others lack the latest version of its entry */
+    ovnha_msec timed_from; /* 0 until that generation is served */
+    struct ovnha_northd_timer northd;
 
     struct ovnha_role_changes unwritten;
     bool added; /* since the child started */
@@ -62,6 +75,7 @@ static void add_current(struct ovnha_role_history *h)
 {
     (void)ovnha_role_changes_add(&h->unwritten, &h->current);
     h->added = true;
+    h->is_untold = h->is_own;
     h->write_at = ovnha_deadline_after(ovnha_now(), QUIET_MS);
 }
 
@@ -73,37 +87,84 @@ static void see_attempt(struct ovnha_role_history *h, const char *uuid)
     }
 }
 
+/* The cause of the attempt `h->attempt`, by the node `to`. */
+static enum ovnha_role_cause
+find_cause(const struct resident *r, const struct ovnha_role_history *h, const char *to)
+{
+    const bool may_have_served = strcmp(to, ovnha_instance_node(r)) != 0 &&
+                                 h->state == OVNHA_FORMER_NOT_SERVING &&
+                                 h->observed_at - h->started_at < HEARD_MS;
+    /* Servers that already ran get their first generation in the way of a restore. */
+    const bool is_adoption = h->own_cause == OVNHA_CAUSE_RESTORE && !h->current.to[0];
+
+    if (h->own_cause != OVNHA_CAUSE_UNKNOWN && !is_adoption) {
+        return h->own_cause;
+    }
+    if (h->current.stopped_at_ms) {
+        return OVNHA_CAUSE_FULL_RESTART;
+    }
+    return ovnha_role_cause_classify(
+        h->current.to, to, may_have_served ? OVNHA_FORMER_UNOBSERVED : h->state);
+}
+
+/* The start of the outage that an observed attempt ends, or 0.  Only the wall clock spans
+ * a reboot. */
+static ovnha_msec find_outage(const struct ovnha_role_history *h,
+                              enum ovnha_role_cause cause)
+{
+    const int64_t stopped_ms = ovnha_reporting_time_ms() - h->current.stopped_at_ms;
+
+    if (cause == OVNHA_CAUSE_RESTORE) {
+        return h->restore_began_at;
+    }
+    if (h->current.stopped_at_ms) {
+        return stopped_ms >= 0 ? h->observed_at - stopped_ms : 0;
+    }
+    return h->ended_at;
+}
+
 /* Without the attempt, this node may have missed any number of generations. */
 static void begin_generation(const struct resident *r, struct ovnha_role_history *h)
 {
     struct ovnha_role_change change = {.at = time(NULL),
                                        .generation = ovnha_sync_record(r)->generation,
-                                       .duration_ms = -1};
-    const bool may_have_served =
-        strcmp(ovnha_sync_record(r)->active, ovnha_instance_node(r)) != 0 &&
-        h->state == OVNHA_FORMER_NOT_SERVING && h->observed_at - h->started_at < HEARD_MS;
+                                       .ms = {-1, -1, -1}};
+    const bool saw_attempt = strcmp(h->attempt, change.generation.uuid) == 0;
 
     ovnha_text_copy(change.to, sizeof change.to, ovnha_sync_record(r)->active);
-    if (strcmp(h->attempt, change.generation.uuid) == 0) {
+    if (saw_attempt) {
         ovnha_text_copy(change.from, sizeof change.from, h->current.to);
-        change.cause = h->own_cause != OVNHA_CAUSE_UNKNOWN
-                           ? h->own_cause
-                           : ovnha_role_cause_classify(
-                                 change.from, change.to,
-                                 may_have_served ? OVNHA_FORMER_UNOBSERVED : h->state);
-    } else {
-        h->ended_at = 0;
+        change.cause = find_cause(r, h, change.to);
     }
+    h->ended_at = saw_attempt ? find_outage(h, change.cause) : 0;
+    h->is_own = saw_attempt && strcmp(change.to, ovnha_instance_node(r)) == 0;
+    h->restore_began_at = h->timed_from = 0;
+    ovnha_northd_timer_stop(&h->northd);
     h->current = change;
     h->state = OVNHA_FORMER_NOT_SERVING;
     add_current(h);
 }
 
-static void see_service(struct ovnha_role_history *h)
+static void set_time(struct ovnha_role_history *h, enum ovnha_role_time which, int64_t ms)
+{
+    if (h->current.ms[which] < 0) {
+        h->current.ms[which] = ms;
+        add_current(h);
+    }
+}
+
+static void see_service(const struct resident *r, struct ovnha_role_history *h)
 {
     if (h->state == OVNHA_FORMER_NOT_SERVING && h->ended_at) {
-        h->current.duration_ms = h->observed_at - h->ended_at;
-        add_current(h);
+        set_time(h, OVNHA_TIME_DURATION, h->observed_at - h->ended_at);
+    }
+    if (h->state == OVNHA_FORMER_NOT_SERVING && h->is_own) {
+        h->timed_from = h->ended_at ? h->ended_at : h->observed_at;
+        ovnha_northd_timer_start(r, &h->northd);
+    }
+    if (h->timed_from &&
+        ovnha_repl_has_current_replica(ovnha_sync_record(r), h->current.to)) {
+        set_time(h, OVNHA_TIME_IN_SYNC, h->observed_at - h->timed_from);
     }
     h->state = OVNHA_FORMER_SERVING;
     h->ended_at = 0;
@@ -161,7 +222,7 @@ static void watch_active(const struct resident *r, struct ovnha_role_history *h)
         see_outage(r, h, is_self ? NULL : peer);
     } else if (!ovnha_sync_record(r)->attempt_node[0]) {
         /* Servers that are being promoted again answer before their generation opens. */
-        see_service(h);
+        see_service(r, h);
         h->unheard = !is_self && !peer->state.present;
     }
 }
@@ -205,6 +266,88 @@ void ovnha_role_history_expect(struct resident *r, const char *uuid,
         see_attempt(h, uuid);
         h->own_cause = h->own_cause == OVNHA_CAUSE_UNKNOWN ? cause : h->own_cause;
     }
+}
+
+enum ovnha_role_cause ovnha_role_history_expected_cause(const struct resident *r)
+{
+    const struct ovnha_role_history *h = r->reporting->role_history;
+
+    return h ? find_cause(r, h, ovnha_instance_node(r)) : OVNHA_CAUSE_UNKNOWN;
+}
+
+void ovnha_role_history_note_restore(struct resident *r, struct ovnha_request *request)
+{
+    if (r->reporting->role_history) {
+        r->reporting->role_history->restore_began_at = ovnha_now();
+    }
+    ovnha_request_reply(request, "");
+}
+
+static void time_northd(struct resident *r, struct ovnha_role_history *h)
+{
+    if (h->state != OVNHA_FORMER_SERVING) {
+        ovnha_northd_timer_stop(&h->northd);
+    }
+    const ovnha_msec at = ovnha_northd_timer_run(r, &h->northd);
+
+    if (at) {
+        set_time(h, OVNHA_TIME_NORTHD, at - h->timed_from);
+    }
+}
+
+/*
+ * Sharing.
+ */
+
+json_t *ovnha_role_history_to_json(const struct resident *r)
+{
+    const struct ovnha_role_history *h = r->reporting->role_history;
+
+    if (!h || strcmp(h->current.to, ovnha_instance_node(r)) != 0) {
+        return NULL;
+    }
+    json_t *json = ovnha_role_change_to_json(&h->current);
+
+    json_object_set_new(json, "awaits_northd",
+                        json_boolean(ovnha_task_is_pending(&h->northd.task)));
+    return json;
+}
+
+static void tell_peers(struct resident *r, struct ovnha_role_history *h)
+{
+    if (h->is_untold && h->state == OVNHA_FORMER_SERVING) {
+        ovnha_resident_beat_with(r, "role-change",
+                                 ovnha_role_change_to_json(&h->current));
+        h->is_untold = false;
+    }
+}
+
+/* Without a duration, the active node has counted from the promotion. */
+static void count_from_outage(struct ovnha_role_change *news, int64_t own_duration_ms)
+{
+    if (news->ms[OVNHA_TIME_DURATION] >= 0 || own_duration_ms < 0) {
+        return;
+    }
+    for (size_t i = 0; i < OVNHA_N_TIMES; i++) {
+        news->ms[i] += news->ms[i] >= 0 ? own_duration_ms : 0;
+    }
+}
+
+bool ovnha_role_history_hear(struct resident *r, json_t *message)
+{
+    struct ovnha_role_history *h = r->reporting->role_history;
+    json_t *json = json_object_get(message, "role-change");
+    struct ovnha_role_change news;
+
+    if (h && json && ovnha_role_change_parse(json, &news)) {
+        ovnha_role_history_observe(r);
+        count_from_outage(&news, h->current.ms[OVNHA_TIME_DURATION]);
+        if (!h->is_own && strcmp(news.generation.uuid, h->current.generation.uuid) == 0 &&
+            ovnha_role_change_update(&h->current, &news)) {
+            add_current(h);
+        }
+    }
+    return json != NULL;
 }
 
 /*
@@ -288,6 +431,8 @@ void ovnha_role_history_run(struct resident *r)
         return;
     }
     ovnha_role_history_observe(r);
+    time_northd(r, h);
+    tell_peers(r, h);
     take_outcome(h);
     if (ovnha_deadline_passed(h->write_at, ovnha_now()) &&
         !ovnha_sync_record(r)->attempt_node[0] &&
@@ -296,13 +441,44 @@ void ovnha_role_history_run(struct resident *r)
     }
 }
 
-struct ovnha_role_history *ovnha_role_history_create(void)
+/* Continues the entry that an earlier daemon wrote for the current generation. */
+static void load_current(const struct resident *r, struct ovnha_role_history *h)
+{
+    const char *generation = ovnha_sync_record(r)->generation.uuid;
+    struct ovnha_role_changes *list = &h->unwritten;
+    char path[OVNHA_PATH_SIZE];
+    size_t n_damaged;
+
+    ovnha_context_path(r->context, OVNHA_STATE_HISTORY, path);
+    if (ovnha_role_changes_read(path, list, &n_damaged, NULL) == OVNHA_OK) {
+        for (size_t i = 0; i < list->n; i++) {
+            if (strcmp(list->change[i].generation.uuid, generation) == 0) {
+                h->current = list->change[i];
+            }
+        }
+    }
+    list->n = 0;
+}
+
+/* Tells the next daemon that the outage began with a clean stop, and when. */
+static void note_stop(const struct resident *r, struct ovnha_role_history *h)
+{
+    if (h->state == OVNHA_FORMER_HANDED_OVER && h->ended_at &&
+        ovnha_instance_condition(r) == OVNHA_COPY_STOPPED) {
+        h->current.stopped_at_ms =
+            ovnha_reporting_time_ms() - (ovnha_now() - h->ended_at);
+        add_current(h);
+    }
+}
+
+struct ovnha_role_history *ovnha_role_history_create(const struct resident *r)
 {
     struct ovnha_role_history *h = calloc(1, sizeof *h);
 
     if (h) {
         h->started_at = h->observed_at = ovnha_now();
         h->state = OVNHA_FORMER_NOT_SERVING;
+        load_current(r, h);
     }
     return h;
 }
@@ -314,6 +490,9 @@ void ovnha_role_history_destroy(struct resident *r)
     if (!h) {
         return;
     }
+    ovnha_northd_timer_stop(&h->northd);
+    note_stop(r, h);
+    (void)ovnha_task_wait(&h->task, LAST_WRITE_MS);
     take_outcome(h);
     start_writing(r);
     ovnha_task_abandon(&h->task);

@@ -10,7 +10,8 @@
  * It only observes, and a child process writes the file, so nothing here can delay or
  * fail an operation.  All functions do nothing before ovnha_reporting_start_history(). */
 
-struct ovnha_role_history *ovnha_role_history_create(void);
+/* Call after the replication state is loaded. */
+struct ovnha_role_history *ovnha_role_history_create(const struct resident *r);
 
 /* Starts writing what is still unwritten, without waiting for it. */
 void ovnha_role_history_destroy(struct resident *r);
@@ -22,6 +23,21 @@ void ovnha_role_history_observe(struct resident *r);
  * generation counts; with OVNHA_CAUSE_UNKNOWN, the observations decide. */
 void ovnha_role_history_expect(struct resident *r, const char *uuid,
                                enum ovnha_role_cause cause);
+
+/* The cause that this generation will be recorded with. */
+enum ovnha_role_cause ovnha_role_history_expected_cause(const struct resident *r);
+
+/* The control command with which `ovnha restore` announces that it begins to replace the
+ * data.  The duration of its entry counts from then. */
+void ovnha_role_history_note_restore(struct resident *r, struct ovnha_request *request);
+
+/* The entry of the current generation, if this node opened it; otherwise NULL.  The
+ * member "awaits_northd" is true while ovn-northd is being timed. */
+json_t *ovnha_role_history_to_json(const struct resident *r);
+
+/* Completes this node's entry from that of the active node.  Returns false for any other
+ * message. */
+bool ovnha_role_history_hear(struct resident *r, json_t *message);
 
 /* At the end of each turn: observes, and writes new entries when no role is changing. */
 void ovnha_role_history_run(struct resident *r);

@@ -1,0 +1,151 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Waits until ovn-northd has caught up with its databases. */
+#include "northd_progress.h"
+
+#include <poll.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <ovnha/cpu_clock.h>
+#include <ovnha/marks.h>
+#include <ovnha/process_stat.h>
+#include <ovnha/unixctl.h>
+
+#include "agent/host/database/ask.h"
+#include "run_northd.h"
+
+/* The pause between rounds grows with the wait, so that the error stays near 2%. */
+#define PAUSE_MIN_MS  20
+#define PAUSE_DIVISOR 50
+
+/* A client needs three requests to start a monitor, and is briefly idle after each. */
+#define IDLE_ROUNDS 4
+/* More than ovn-northd needs to read a few small updates. */
+#define IDLE_CPU_MS 5
+
+/* A server that grants the lock does so within a few rounds. */
+#define STANDBY_ROUNDS 50
+
+enum activity { NOT_READY, STANDBY, WORKING, IDLE, COMMITTING };
+
+/* ovn-northd replies between two computations.  It sends a transaction only after it has
+ * loaded the database; an older version without these counters can only be found idle. */
+static enum ovnha_result ask_northd(const struct ovnha_context *context, pid_t pid,
+                                    ovnha_msec deadline, enum activity *activity,
+                                    struct ovnha_err *err)
+{
+    enum { STATUS, NB, SB, MEMORY, N_COMMANDS };
+    static const struct ovnha_unixctl_command commands[N_COMMANDS] = {
+        [STATUS] = {.method = "status"},
+        [NB] = {.method = "nb-connection-status"},
+        [SB] = {.method = "sb-connection-status"},
+        [MEMORY] = {.method = "memory/show"}};
+    char control[OVNHA_PATH_SIZE], *reply[N_COMMANDS] = {NULL};
+    struct ovnha_unixctl *ctl = NULL;
+
+    ovnha_run_northd_control(context, pid, control);
+    enum ovnha_result result = ovnha_unixctl_open(control, deadline, &ctl, err);
+
+    if (result == OVNHA_OK) {
+        result = ovnha_unixctl_run(ctl, commands, N_COMMANDS, reply, deadline, err);
+        ovnha_unixctl_close(ctl);
+    }
+    *activity = NOT_READY;
+    if (result == OVNHA_OK && !strstr(reply[NB], "not ") && !strstr(reply[SB], "not ")) {
+        const enum ovnha_northd_status status = ovnha_run_northd_status_of(reply[STATUS]);
+
+        if (status == OVNHA_NORTHD_STANDBY) {
+            *activity = STANDBY;
+        } else if (status == OVNHA_NORTHD_ACTIVE) {
+            *activity = strstr(reply[MEMORY], "outstanding-txns-OVN_Southbound")
+                            ? COMMITTING
+                            : WORKING;
+        }
+    }
+    for (size_t i = 0; i < N_COMMANDS; i++) {
+        free(reply[i]);
+    }
+    return result;
+}
+
+/* A server has one thread, so its reply shows that it has also served ovn-northd.  The
+ * request takes ovn-northd's way, through the gate if there is one. */
+static bool servers_reply(const struct ovnha_context *context, ovnha_msec deadline)
+{
+    const struct ovnha_settings *settings = &context->params.settings;
+    bool replied = true;
+
+    for (size_t i = 0; replied && i < settings->n_dbs; i++) {
+        const struct ovnha_database *database = settings->db[i].database;
+        json_t *results = NULL;
+
+        replied = ovnha_ask_database(context->paths.socket[i], database->schema,
+                                     ovnha_marks_query(database), &results, deadline,
+                                     NULL) == OVNHA_OK;
+        json_decref(results);
+    }
+    return replied;
+}
+
+/* The state matters, because a process that waits for a CPU uses none. */
+static bool has_slept(pid_t pid, uint64_t used_before_ms)
+{
+    struct ovnha_process_stat stat;
+    uint64_t used_ms;
+
+    return ovnha_process_stat_read_main_thread(pid, &stat, NULL) == OVNHA_OK &&
+           stat.state == 'S' && ovnha_cpu_clock_used(pid, &used_ms) &&
+           used_ms - used_before_ms <= IDLE_CPU_MS;
+}
+
+/* *served_at is when the servers had replied. */
+static enum ovnha_result run_round(const struct ovnha_context *context, pid_t pid,
+                                   int pause_ms, ovnha_msec deadline,
+                                   enum activity *activity, ovnha_msec *served_at,
+                                   struct ovnha_err *err)
+{
+    const enum ovnha_result result = ask_northd(context, pid, deadline, activity, err);
+    uint64_t used_ms = 0;
+
+    if (result != OVNHA_OK) {
+        return result;
+    }
+    if (!ovnha_cpu_clock_used(pid, &used_ms) || !servers_reply(context, deadline)) {
+        *activity = NOT_READY;
+    }
+    *served_at = ovnha_now();
+    poll(NULL, 0, pause_ms);
+    if (*activity == WORKING && has_slept(pid, used_ms)) {
+        *activity = IDLE;
+    }
+    return OVNHA_OK;
+}
+
+enum ovnha_result ovnha_northd_await_progress(const struct ovnha_context *context,
+                                              pid_t pid, ovnha_msec deadline,
+                                              ovnha_msec *at, struct ovnha_err *err)
+{
+    const ovnha_msec began = ovnha_now();
+    enum activity activity = NOT_READY;
+
+    for (int repeats = 0; !ovnha_deadline_passed(deadline, ovnha_now());) {
+        const int pause_ms = PAUSE_MIN_MS + (int)(ovnha_now() - began) / PAUSE_DIVISOR;
+        const enum activity before = activity;
+        ovnha_msec served_at = 0;
+        const enum ovnha_result result =
+            run_round(context, pid, pause_ms, deadline, &activity, &served_at, err);
+
+        if (result != OVNHA_OK) {
+            return result;
+        }
+        repeats = activity == before ? repeats + 1 : 1;
+        *at = repeats == 1 ? served_at : *at;
+        if (activity == COMMITTING || (activity == IDLE && repeats == IDLE_ROUNDS)) {
+            return OVNHA_OK;
+        }
+        if (activity == STANDBY && repeats == STANDBY_ROUNDS) {
+            return ovnha_fail(err, OVNHA_ERR_CONFLICT, "another ovn-northd is active");
+        }
+    }
+    return ovnha_fail(err, OVNHA_ERR_TIMEOUT, "ovn-northd has not caught up in time");
+}

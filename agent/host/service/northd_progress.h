@@ -1,0 +1,21 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_AGENT_HOST_NORTHD_PROGRESS_H
+#define OVNHA_AGENT_HOST_NORTHD_PROGRESS_H
+
+#include "agent/base/context.h"
+
+/* Finds the moment at which the local ovn-northd has caught up after a role change: it
+ * holds the lock, has loaded both databases, and either has nothing left to compute or
+ * has delivered a result to the Southbound server.
+ *
+ * This only observes.  Raising nb_cfg would count as a client's write, which costs
+ * lagging replicas their eligibility, and would make every chassis write as well. */
+
+/* Blocks until then, and stores the time in *at.  Fails at the deadline, if the process
+ * exits, or if it stays on standby because another ovn-northd has the lock. */
+enum ovnha_result ovnha_northd_await_progress(const struct ovnha_context *context,
+                                              pid_t pid, ovnha_msec deadline,
+                                              ovnha_msec *at,
+                                              struct ovnha_err *err) OVNHA_MUST_USE;
+
+#endif

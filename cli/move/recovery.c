@@ -1,0 +1,70 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Reports the recovery times of a switchover. */
+#include "recovery.h"
+
+#include <stdlib.h>
+
+#include "cli/base/progress.h"
+
+#define POLL_MS   200
+#define NORTHD_MS 60000
+
+/* Returns a new reference, or NULL without a daemon that reports the times. */
+static json_t *ask_role_change(const char *resource, const char *node)
+{
+    struct ovnha_err err;
+    char *reply = NULL;
+    json_t *status = ovnha_cli_ask(resource, "ovnha/status", &reply, &err) == OVNHA_OK
+                         ? json_loads(reply, 0, NULL)
+                         : NULL;
+    json_t *answer = json_object_get(json_object_get(status, "nodes"), node);
+    json_t *change = json_incref(json_object_get(answer, "role-change"));
+
+    json_decref(status);
+    free(reply);
+    return change;
+}
+
+static bool awaits_northd(const json_t *change)
+{
+    return json_is_true(json_object_get(change, "awaits_northd"));
+}
+
+static void report_time(struct ovnha_cli_work *work, const json_t *change,
+                        const char *key, const char *what)
+{
+    const json_t *ms = json_object_get(change, key);
+
+    if (work->json) {
+        json_object_set_new(work->json, key,
+                            json_is_integer(ms) ? json_deep_copy(ms) : json_null());
+    }
+    if (json_is_integer(ms)) {
+        ovnha_cli_tell(
+            work, "%s %lld ms after the %s", what, (long long)json_integer_value(ms),
+            json_is_integer(json_object_get(change, "duration_ms")) ? "demotion"
+                                                                    : "promotion");
+    }
+}
+
+void ovnha_cli_report_recovery(struct ovnha_cli_work *work, const char *resource,
+                               const char *node)
+{
+    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), NORTHD_MS);
+    json_t *change = ask_role_change(resource, node);
+
+    ovnha_activity_step("Waiting for ovn-northd to catch up");
+    while (awaits_northd(change) && !ovnha_deadline_passed(deadline, ovnha_now()) &&
+           ovnha_cli_pause(work, POLL_MS)) {
+        json_decref(change);
+        change = ask_role_change(resource, node);
+    }
+    report_time(work, change, "northd_ms", "ovn-northd had caught up");
+    report_time(work, change, "in_sync_ms", "a replica was in sync");
+    if (awaits_northd(change)) {
+        ovnha_cli_tell(work,
+                       "ovn-northd has not caught up yet: 'ovnha history' will have "
+                       "the time");
+    }
+    json_decref(change);
+}

@@ -255,9 +255,7 @@ void ovnha_check_relay_rbac(const struct ovnha_doctor_facts *facts,
     for (size_t i = 0; i < cluster->n_resources; i++) {
         const struct ovnha_cli_resource *relay = &cluster->resource[i];
 
-        if (ovnha_is(relay->type, "ovn-relay") &&
-            !ovnha_is(ovnha_cli_pairs_get(&relay->params, "database"),
-                      "OVN_Northbound")) {
+        if (ovnha_doctor_is_southbound_relay(relay)) {
             check_relay(&sb, ovnha_cli_vip_address(cluster), relay, findings);
         }
     }

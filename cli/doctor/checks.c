@@ -117,6 +117,8 @@ const struct ovnha_check ovnha_checks[] = {
      ovnha_check_node_versions},
     {"synchronous", "Synchronous mode is in effect, and no listener bypasses it", NODES,
      ovnha_check_synchronous},
+    {"relays", "Many clients of a large Southbound database use relays", NODES,
+     ovnha_check_relays},
     {"clock-skew", "The nodes' clocks agree", NODES, ovnha_check_clock_skew},
 };
 

@@ -134,6 +134,8 @@ const char *ovnha_doctor_get_parameter(const char *name, void *resource);
 const char *ovnha_doctor_parameter(const struct ovnha_cli_resource *resource,
                                    const char *name);
 
+bool ovnha_doctor_is_southbound_relay(const struct ovnha_cli_resource *resource);
+
 /* As `ovnha doctor --list` names them. */
 ovnha_check_run ovnha_check_fencing, ovnha_check_quorum_policy, ovnha_check_maintenance,
     ovnha_check_pacemaker_versions, ovnha_check_promotable, ovnha_check_notify,
@@ -157,7 +159,7 @@ ovnha_check_run ovnha_check_fencing, ovnha_check_quorum_policy, ovnha_check_main
     ovnha_check_bundle_options, ovnha_check_bundle_network, ovnha_check_bundle_attributes,
     ovnha_check_bundle_replicas, ovnha_check_synchronous, ovnha_check_synchronous_guard,
     ovnha_check_synchronous_fencing, ovnha_check_synchronous_probes,
-    ovnha_check_synchronous_maintenance;
+    ovnha_check_synchronous_maintenance, ovnha_check_relays;
 
 #define MB 1000000LL
 

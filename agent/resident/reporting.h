@@ -13,6 +13,8 @@
 struct resident_reporting *ovnha_reporting_create(void);
 void ovnha_reporting_destroy(struct resident_reporting *reporting);
 void ovnha_reporting_start_history(struct resident *r);
+/* Call at the end of each turn. */
+void ovnha_reporting_run_history(struct resident *r);
 
 /* `ovnha status`. */
 

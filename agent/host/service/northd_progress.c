@@ -21,7 +21,10 @@
 /* A client needs three requests to start a monitor, and is briefly idle after each. */
 #define IDLE_ROUNDS 4
 /* More than ovn-northd needs to read a few small updates. */
-#define IDLE_CPU_MS 5
+#define IDLE_CPU_MS 3
+/* How often, and for how long, a round looks for ovn-northd to be asleep. */
+#define SAMPLE_MS 2
+#define ASLEEP_MS 200
 
 /* A server that grants the lock does so within a few rounds. */
 #define STANDBY_ROUNDS 50
@@ -87,22 +90,29 @@ static bool servers_reply(const struct ovnha_context *context, ovnha_msec deadli
     return replied;
 }
 
-/* The state matters, because a process that waits for a CPU uses none. */
-static bool has_slept(pid_t pid, uint64_t used_before_ms)
+/* Whether the process goes to sleep within `ms`, with next to no work.  The state
+ * matters, because a process that waits for a CPU uses none. */
+static bool falls_asleep(pid_t pid, uint64_t used_before_ms, int ms)
 {
+    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), ms);
     struct ovnha_process_stat stat;
     uint64_t used_ms;
 
-    return ovnha_process_stat_read_main_thread(pid, &stat, NULL) == OVNHA_OK &&
-           stat.state == 'S' && ovnha_cpu_clock_used(pid, &used_ms) &&
-           used_ms - used_before_ms <= IDLE_CPU_MS;
+    do {
+        if (ovnha_process_stat_read_main_thread(pid, &stat, NULL) != OVNHA_OK ||
+            !ovnha_cpu_clock_used(pid, &used_ms) ||
+            used_ms - used_before_ms > IDLE_CPU_MS) {
+            return false;
+        }
+    } while (stat.state != 'S' && !ovnha_deadline_passed(deadline, ovnha_now()) &&
+             poll(NULL, 0, SAMPLE_MS) == 0);
+    return stat.state == 'S';
 }
 
 /* *served_at is when the servers had replied. */
 static enum ovnha_result run_round(const struct ovnha_context *context, pid_t pid,
-                                   int pause_ms, ovnha_msec deadline,
-                                   enum activity *activity, ovnha_msec *served_at,
-                                   struct ovnha_err *err)
+                                   ovnha_msec deadline, enum activity *activity,
+                                   ovnha_msec *served_at, struct ovnha_err *err)
 {
     const enum ovnha_result result = ask_northd(context, pid, deadline, activity, err);
     uint64_t used_ms = 0;
@@ -114,8 +124,7 @@ static enum ovnha_result run_round(const struct ovnha_context *context, pid_t pi
         *activity = NOT_READY;
     }
     *served_at = ovnha_now();
-    poll(NULL, 0, pause_ms);
-    if (*activity == WORKING && has_slept(pid, used_ms)) {
+    if (*activity == WORKING && falls_asleep(pid, used_ms, ASLEEP_MS)) {
         *activity = IDLE;
     }
     return OVNHA_OK;
@@ -129,11 +138,10 @@ enum ovnha_result ovnha_northd_await_progress(const struct ovnha_context *contex
     enum activity activity = NOT_READY;
 
     for (int repeats = 0; !ovnha_deadline_passed(deadline, ovnha_now());) {
-        const int pause_ms = PAUSE_MIN_MS + (int)(ovnha_now() - began) / PAUSE_DIVISOR;
         const enum activity before = activity;
         ovnha_msec served_at = 0;
         const enum ovnha_result result =
-            run_round(context, pid, pause_ms, deadline, &activity, &served_at, err);
+            run_round(context, pid, deadline, &activity, &served_at, err);
 
         if (result != OVNHA_OK) {
             return result;
@@ -146,6 +154,7 @@ enum ovnha_result ovnha_northd_await_progress(const struct ovnha_context *contex
         if (activity == STANDBY && repeats == STANDBY_ROUNDS) {
             return ovnha_fail(err, OVNHA_ERR_CONFLICT, "another ovn-northd is active");
         }
+        poll(NULL, 0, PAUSE_MIN_MS + (int)(ovnha_now() - began) / PAUSE_DIVISOR);
     }
     return ovnha_fail(err, OVNHA_ERR_TIMEOUT, "ovn-northd has not caught up in time");
 }

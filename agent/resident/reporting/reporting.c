@@ -3,7 +3,8 @@
 #include "private.h"
 
 #include <stdlib.h>
-#include <time.h>
+
+#include "agent/resident/peers.h"
 
 struct resident_reporting *ovnha_reporting_create(void)
 {
@@ -23,10 +24,11 @@ void ovnha_reporting_start_history(struct resident *r)
     r->reporting->role_history = ovnha_role_history_create(r);
 }
 
-int64_t ovnha_reporting_time_ms(void)
+void ovnha_reporting_run_history(struct resident *r)
 {
-    struct timespec now;
+    json_t *news = ovnha_role_history_run(r);
 
-    clock_gettime(CLOCK_REALTIME, &now);
-    return (int64_t)now.tv_sec * 1000 + now.tv_nsec / 1000000;
+    if (news) {
+        ovnha_resident_beat_with(r, OVNHA_ROLE_CHANGE_KEY, news);
+    }
 }

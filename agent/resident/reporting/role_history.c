@@ -71,6 +71,14 @@ struct ovnha_role_history {
  * Observing.
  */
 
+int64_t ovnha_reporting_time_ms(void)
+{
+    struct timespec now;
+
+    clock_gettime(CLOCK_REALTIME, &now);
+    return (int64_t)now.tv_sec * 1000 + now.tv_nsec / 1000000;
+}
+
 static void add_current(struct ovnha_role_history *h)
 {
     (void)ovnha_role_changes_add(&h->unwritten, &h->current);
@@ -313,13 +321,13 @@ json_t *ovnha_role_history_to_json(const struct resident *r)
     return json;
 }
 
-static void tell_peers(struct resident *r, struct ovnha_role_history *h)
+static json_t *take_news(struct ovnha_role_history *h)
 {
-    if (h->is_untold && h->state == OVNHA_FORMER_SERVING) {
-        ovnha_resident_beat_with(r, "role-change",
-                                 ovnha_role_change_to_json(&h->current));
-        h->is_untold = false;
+    if (!h->is_untold || h->state != OVNHA_FORMER_SERVING) {
+        return NULL;
     }
+    h->is_untold = false;
+    return ovnha_role_change_to_json(&h->current);
 }
 
 /* Without a duration, the active node has counted from the promotion. */
@@ -336,7 +344,7 @@ static void count_from_outage(struct ovnha_role_change *news, int64_t own_durati
 bool ovnha_role_history_hear(struct resident *r, json_t *message)
 {
     struct ovnha_role_history *h = r->reporting->role_history;
-    json_t *json = json_object_get(message, "role-change");
+    json_t *json = json_object_get(message, OVNHA_ROLE_CHANGE_KEY);
     struct ovnha_role_change news;
 
     if (h && json && ovnha_role_change_parse(json, &news)) {
@@ -423,22 +431,22 @@ static void start_writing(struct resident *r)
     }
 }
 
-void ovnha_role_history_run(struct resident *r)
+json_t *ovnha_role_history_run(struct resident *r)
 {
     struct ovnha_role_history *h = r->reporting->role_history;
 
     if (!h) {
-        return;
+        return NULL;
     }
     ovnha_role_history_observe(r);
     time_northd(r, h);
-    tell_peers(r, h);
     take_outcome(h);
     if (ovnha_deadline_passed(h->write_at, ovnha_now()) &&
         !ovnha_sync_record(r)->attempt_node[0] &&
         ovnha_resident_may(r, RESIDENT_WRITE_ATTRIBUTES)) {
         start_writing(r);
     }
+    return take_news(h);
 }
 
 /* Continues the entry that an earlier daemon wrote for the current generation. */

@@ -39,7 +39,9 @@ json_t *ovnha_role_history_to_json(const struct resident *r);
  * message. */
 bool ovnha_role_history_hear(struct resident *r, json_t *message);
 
-/* At the end of each turn: observes, and writes new entries when no role is changing. */
-void ovnha_role_history_run(struct resident *r);
+/* Observes, and writes new entries when no role is changing.  Returns an entry that must
+ * be sent to the other daemons under this key, or NULL. */
+#define OVNHA_ROLE_CHANGE_KEY "role-change"
+json_t *ovnha_role_history_run(struct resident *r);
 
 #endif

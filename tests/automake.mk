@@ -89,6 +89,7 @@ unit_tests = \
 	tests/unit/test_resident_handover \
 	tests/unit/test_clients \
 	tests/unit/test_control_link \
+	tests/unit/test_feeder \
 	tests/unit/test_gate \
 	tests/unit/test_gated_rows \
 	tests/unit/test_proxy \
@@ -189,6 +190,10 @@ tests_unit_test_xml_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS)
 tests_unit_test_xml_LDADD = agent/libxml.la $(LIBXML_LIBS) $(CMOCKA_LIBS)
 tests_unit_test_cli_bundle_LDADD = cli/libcli.la $(LDADD)
 tests_unit_test_cli_synchronous_LDADD = cli/libcli.la $(LDADD)
+tests_unit_test_feeder_CFLAGS = $(feeder_libfeeder_la_CFLAGS)
+tests_unit_test_feeder_LDADD = $(feeder_libs) $(CMOCKA_LIBS)
+tests_fuzz_test_fuzz_feeder_CFLAGS = $(feeder_libfeeder_la_CFLAGS)
+tests_fuzz_test_fuzz_feeder_LDADD = $(feeder_libs) $(CMOCKA_LIBS)
 tests_unit_test_gate_CFLAGS = $(gate_libgate_la_CFLAGS)
 tests_unit_test_gate_LDADD = $(gate_libs) $(CMOCKA_LIBS)
 tests_fuzz_test_fuzz_gate_CFLAGS = $(gate_libgate_la_CFLAGS)
@@ -272,6 +277,7 @@ tests_simulation_test_simulation_SOURCES = \
 # Every parser, with damaged texts.
 fuzz_tests = \
 	tests/fuzz/test_fuzz \
+	tests/fuzz/test_fuzz_feeder \
 	tests/fuzz/test_fuzz_gate \
 	tests/fuzz/test_fuzz_proxy \
 	tests/fuzz/test_fuzz_rows
@@ -329,6 +335,8 @@ script_tests = \
 	tests/integration/test_cli.sh \
 	tests/integration/test_cli_security.sh \
 	tests/integration/test_cut_off.sh \
+	tests/integration/test_feeder.sh \
+	tests/integration/test_feeder_trials.sh \
 	tests/integration/test_gate.sh \
 	tests/integration/test_gate_limits.sh \
 	tests/integration/test_gate_ovs.sh \
@@ -341,6 +349,8 @@ script_tests = \
 	tests/integration/test_progress.sh \
 	tests/integration/test_salvage_cases.sh \
 	tests/integration/test_salvage_round_trip.sh \
+	tests/integration/test_undo_cases.sh \
+	tests/integration/test_undo_property.sh \
 	bench/test_load.sh \
 	bench/test_performance.sh \
 	bench/test_report.sh \
@@ -431,6 +441,10 @@ EXTRA_DIST += $(script_tests) \
 	tests/cluster \
 	tests/field \
 	tests/data \
+	tests/fuzz/damaged_rows.h \
+	tests/integration/feeder_cases.py \
+	tests/integration/feeder_lab.py \
+	tests/integration/feeder_trials.py \
 	tests/integration/gate_cases.py \
 	tests/integration/gate_lab.py \
 	tests/integration/gate_limit_cases.py \
@@ -441,6 +455,9 @@ EXTRA_DIST += $(script_tests) \
 	tests/integration/salvage_cases.py \
 	tests/integration/salvage_lab.py \
 	tests/integration/salvage_round_trip.py \
+	tests/integration/undo_cases.py \
+	tests/integration/undo_lab.py \
+	tests/integration/undo_property.py \
 	tests/lib/access_client \
 	tests/lib/certificates.sh \
 	tests/lib/damage.sh \

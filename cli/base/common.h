@@ -32,6 +32,7 @@ struct ovnha_cli {
     bool apply;        /* send the salvaged changes to the active server */
     const char *to;    /* where a backup goes; NULL: its usual place */
     const char *since; /* how far back; NULL: the last one */
+    const char *until; /* the end of an undo's window; NULL: now */
     const char *svg;   /* the file for a picture, or NULL */
     const char *cib;   /* a file in the place of the live CIB, or NULL */
     bool list;         /* say what there is, and do nothing */
@@ -55,6 +56,7 @@ int ovnha_cli_show(FILE *out, const struct ovnha_cli *cli,
                    const struct ovnha_overview *overview);
 int ovnha_cli_metrics(const struct ovnha_cli *cli);
 int ovnha_cli_accept_loss(const struct ovnha_cli *cli);
+int ovnha_cli_undo(const struct ovnha_cli *cli);
 int ovnha_cli_salvage(const struct ovnha_cli *cli);
 int ovnha_cli_kept(const struct ovnha_cli *cli);
 int ovnha_cli_backup(const struct ovnha_cli *cli);
@@ -129,6 +131,7 @@ enum ovnha_cli_schema {
     OVNHA_SCHEMA_TIMELINE = 2,
     OVNHA_SCHEMA_HISTORY = 1,
     OVNHA_SCHEMA_SALVAGE = 1,
+    OVNHA_SCHEMA_UNDO = 1,
     OVNHA_SCHEMA_KEPT = 1,
     OVNHA_SCHEMA_VERIFY = 1,
     OVNHA_SCHEMA_WORK = 2, /* switchover, maintenance, promote, demote, reinit */

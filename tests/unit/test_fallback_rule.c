@@ -15,6 +15,9 @@ static const char *get(const char *name, void *aux)
     return ovnha_values_get(aux, name);
 }
 
+/* The host cannot apply this value of `synchronous`. */
+static const char *unusable = "none";
+
 static bool is_valid(const json_t *values, void *aux)
 {
     static struct ovnha_params params;
@@ -23,7 +26,7 @@ static bool is_valid(const json_t *values, void *aux)
 
     (void)aux;
     json_decref(copy);
-    return parses;
+    return parses && strcmp(ovnha_values_get(values, "synchronous"), unusable) != 0;
 }
 
 /* `words` are NAME=TEXT, separated by spaces. */
@@ -103,6 +106,9 @@ static void a_requested_protection_is_not_given_up(void **state)
     (void)state;
     check("", "sb_rbac_role=r", NULL);
     check("guard=no", "guard=no synchronous=nb", NULL);
+    unusable = "nb";
+    check("synchronous=sb", "synchronous=nb", NULL);
+    unusable = "none";
     check("master_ip= listen_on_master_ip_only=no", "master_ip=", NULL);
 }
 

@@ -17,7 +17,7 @@ work=$(mktemp -d)
 on_exit rm -rf "$work"
 
 # Without directories, so that a file can move.
-tests/lib/overwrites agent cli gate libovnha | sed 's,.*/,,' | sort >"$work/found"
+tests/lib/overwrites agent cli feeder gate libovnha | sed 's,.*/,,' | sort >"$work/found"
 grep -v '^#\|^$' tests/unit/overwrites.allowed | tr ' ' '\n' | sort >"$work/allowed"
 is "no function bypasses ovnha_overwrite_prepare()" "$(comm -23 "$work/found" "$work/allowed")" ""
 is "each exception is still needed" "$(comm -13 "$work/found" "$work/allowed")" ""

@@ -62,6 +62,8 @@ agent_libhelper_la_SOURCES += \
 	agent/resident/reporting/answer.c \
 	agent/resident/reporting/clients.c \
 	agent/resident/reporting/inquiry.c \
+	agent/resident/reporting/northd_timer.c \
+	agent/resident/reporting/northd_timer.h \
 	agent/resident/reporting/private.h \
 	agent/resident/reporting/reporting.c \
 	agent/resident/reporting/role_history.c \

@@ -20,6 +20,8 @@ cli_ovnha_SOURCES += \
 	cli/move/manual.c \
 	cli/move/mover.c \
 	cli/move/mover.h \
+	cli/move/recovery.c \
+	cli/move/recovery.h \
 	cli/move/reinit.c \
 	cli/move/switchover.c \
 	cli/move/warm_target.c \

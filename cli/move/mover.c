@@ -320,7 +320,11 @@ bool ovnha_cli_await_sync(struct ovnha_cli_work *work, const char *active,
     do {
         if (ovnha_cli_glance(work, &now)) {
             const struct ovnha_cli_node *promoted = ovnha_cli_cluster_promoted(&now);
+            json_t *judged = ovnha_cli_try_judge(now.db->id);
 
+            /* The CIB gets a new generation's state seconds after the daemons. */
+            (void)ovnha_cli_take_daemon_record(&now, judged);
+            json_decref(judged);
             if (active && (!promoted || strcmp(promoted->name, active) != 0)) {
                 snprintf(why, 300, "%s is not promoted", active);
             } else if (strcmp(ovnha_cli_cluster_state(now.dc, ovnha_cli_work_limit(work),

@@ -35,10 +35,11 @@ static void label(const struct page *page, const char *text)
 /*
  * Values, in lines that name them by their keys: "{vip.node}".  A line that names one
  * that is not known is left out, and so is a part of it in brackets.  Behind the key may
- * be how it is printed: # a size, @ a point in time, ~ its first eight characters.
+ * be how it is printed: # a size, @ a point in time, % seconds, ~ its first eight
+ * characters.
  */
 
-#define ENDS "#@~}"
+#define ENDS "#@%~}"
 
 static const struct ovnha_datum *find(const struct page *page, const char *key)
 {
@@ -74,6 +75,8 @@ static void put_value(const struct page *page, const char *key)
     } else if (how == '@') {
         ovnha_stamp_local((int64_t)datum->number * 1000, text);
         fputs(text, page->out);
+    } else if (how == '%') {
+        fprintf(page->out, "%.1f s", datum->number);
     } else if (how == '#') {
         fputs(ovnha_text_size(datum->number).text, page->out);
     } else {
@@ -266,7 +269,9 @@ static void print_summary(struct page *page, const struct ovnha_overview *o,
         o->vip_node[0] ? "vip          {vip.address} on {vip.node} ({vip.resource})\n"
                        : "vip          {vip.address} is stopped ({vip.resource})\n",
         "last change  {last_change.at@}: {last_change.node} was promoted[: "
-        "{last_change.why}]\n",
+        "{last_change.why}][ (duration {last_change.duration_seconds%})]\n",
+        "recovery     a replica in sync after {last_change.in_sync_seconds%}"
+        "[, ovn-northd caught up after {last_change.northd_seconds%}]\n",
         "last backup  {last_backup.at@} on {last_backup.node}\n",
         !o->serving ? "this node    {judgement.reason}\n"
         : ovnha_reason_lacks_subject(o->reason_code)

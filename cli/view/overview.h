@@ -188,6 +188,8 @@ struct ovnha_overview {
     int64_t changed_at;                    /* the last promotion, in s since 1970 */
     char changed_to[OVNHA_NODE_SIZE];      /* ... of whom, or "" */
     char changed_why[OVNHA_OVERVIEW_TEXT]; /* ... and why, as far as that can be seen */
+    /* Its times, as in `ovnha history`; -1: unknown. */
+    int64_t changed_duration_ms, changed_northd_ms, changed_in_sync_ms;
 
     bool helper_known;                   /* the helper of this node has answered */
     char helper_trouble[OVNHA_ERR_SIZE]; /* why not */

@@ -149,6 +149,8 @@ struct ovnha_overview *ovnha_overview_gather(const char *resource, const char *c
         abort(); /* without a page there is nothing to put on it */
     }
     overview->changed_at = overview->wanted = -1;
+    overview->changed_duration_ms = overview->changed_northd_ms =
+        overview->changed_in_sync_ms = -1;
     overview->may_ask = geteuid() == 0;
     ask_cluster(overview, resource, cib);
     if (cib) {

@@ -495,7 +495,12 @@ static void take_answers(struct ovnha_overview *overview, json_t *nodes)
         json_t *change = json_object_get(answer, "change");
 
         if (flag(answer, "serving") && change) { /* what others remember is older */
+            json_t *times = json_object_get(answer, "role-change");
+
             overview->changed_at = number(change, "at");
+            overview->changed_duration_ms = number(times, "duration_ms");
+            overview->changed_northd_ms = number(times, "northd_ms");
+            overview->changed_in_sync_ms = number(times, "in_sync_ms");
             WORD(change, "why", overview->changed_why);
             COPY(overview->changed_to, name);
         }

@@ -100,6 +100,7 @@ static void all_is_well(struct ovnha_overview *o)
     o->cluster.quorate = o->guarded = o->serving = o->may_ask = true;
     o->wanted = -1;
     o->changed_at = 1795279714;
+    o->changed_duration_ms = o->changed_northd_ms = o->changed_in_sync_ms = -1;
     o->cluster.now = 1795280000000; /* 2026-11-21 */
     COPY(o->changed_to, "node1");
     COPY(o->changed_why, "switchover from node2");

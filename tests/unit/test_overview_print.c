@@ -804,6 +804,11 @@ static void test_what_is_written_about_metrics(void **state)
 
     (void)state;
     look("synchronous; node1 backup 1");
+    overview->changed_duration_ms = 557;
+    overview->changed_northd_ms = 14800;
+    overview->changed_in_sync_ms = 28600;
+    assert_has(print_all(), "(duration 0.6 s)\nrecovery     a replica in sync after "
+                            "28.6 s, ovn-northd caught up after 14.8 s\n");
     collect_samples(&there, print_metrics());
     assert_true(there.n > 25);
     collect_names(&described, document);

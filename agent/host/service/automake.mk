@@ -34,5 +34,7 @@ agent_libagent_la_SOURCES += \
 	agent/host/service/words.h
 
 agent_libhelper_la_SOURCES += \
+	agent/host/service/northd_progress.c \
+	agent/host/service/northd_progress.h \
 	agent/host/service/ovs_monitor.c \
 	agent/host/service/ovs_monitor.h

@@ -104,6 +104,7 @@ static const struct {
     {"ovnha/status", .run = say_status},
     {"ovnha/object-to-loss", .run = ovnha_resident_object_to_loss},
     {"ovnha/accept-loss", .run = ovnha_resident_accept_loss},
+    {"ovnha/note-restore", .run = ovnha_role_history_note_restore},
     {"ovnha/renew", .run = ovnha_resident_renew},
     {"ovnha/renew-open", .run = complete_restore},
     {"ovnha/operate", .run_with = ovnha_resident_take_call},

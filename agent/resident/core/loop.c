@@ -145,7 +145,7 @@ static void tidy_up(struct resident *r)
     ovnha_synchronous_probe(r);
     ovnha_synchronous_check_readiness(r);
     ovnha_resident_write_attributes(r);
-    ovnha_role_history_run(r);
+    ovnha_reporting_run_history(r);
 }
 
 void ovnha_resident_turn(struct resident *r)

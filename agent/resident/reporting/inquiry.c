@@ -230,5 +230,6 @@ bool ovnha_resident_hear_inquiry(struct resident *r, uint32_t nodeid, json_t *me
     } else if (answer && !is_own) {
         take_answer(r, nodeid, answer);
     }
-    return ask || answer || ovnha_verify_hear(r, message);
+    return ask || answer || ovnha_verify_hear(r, message) ||
+           ovnha_role_history_hear(r, message);
 }

@@ -4,6 +4,8 @@
 
 #include <stdlib.h>
 
+#include "agent/resident/peers.h"
+
 struct resident_reporting *ovnha_reporting_create(void)
 {
     return calloc(1, sizeof(struct resident_reporting));
@@ -19,5 +21,14 @@ void ovnha_reporting_destroy(struct resident_reporting *reporting)
 
 void ovnha_reporting_start_history(struct resident *r)
 {
-    r->reporting->role_history = ovnha_role_history_create();
+    r->reporting->role_history = ovnha_role_history_create(r);
+}
+
+void ovnha_reporting_run_history(struct resident *r)
+{
+    json_t *news = ovnha_role_history_run(r);
+
+    if (news) {
+        ovnha_resident_beat_with(r, OVNHA_ROLE_CHANGE_KEY, news);
+    }
 }

@@ -69,6 +69,11 @@ enum ovnha_exit_cause ovnha_exit_cause(const char *exit_reason)
                : OVNHA_EXIT_OTHER;
 }
 
+bool ovnha_exit_is_schema_conflict(const char *exit_reason)
+{
+    return strstr(exit_reason, " cannot replicate: ") != NULL;
+}
+
 bool ovnha_exit_concerns_path(const char *exit_reason, const char *path)
 {
     return strstr(exit_reason, path) != NULL;

@@ -23,6 +23,8 @@ enum ovnha_exit_cause {
 };
 
 enum ovnha_exit_cause ovnha_exit_cause(const char *exit_reason);
+/* Whether a replica's schema does not fit that of the active server. */
+bool ovnha_exit_is_schema_conflict(const char *exit_reason);
 bool ovnha_exit_concerns_path(const char *exit_reason, const char *path);
 
 enum ovnha_refusal {

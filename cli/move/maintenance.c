@@ -14,7 +14,8 @@
 #include "cli/view/judge_synchronous.h"
 #include "mover.h"
 
-#define LOOK_MS 300
+#define LOOK_MS      300
+#define BOOT_LOOK_MS 1000
 
 /* An exit code. */
 static int set_standby(struct ovnha_cli_work *work, const char *node, bool on)
@@ -51,8 +52,18 @@ static bool await_stop(struct ovnha_cli_work *work, const char *node)
     return done;
 }
 
-static int leave(struct ovnha_cli_work *work, const char *node, int code)
+/* `code` is that of the switchover, if there was one. */
+static int leave(struct ovnha_cli_work *work, int code, void *aux)
 {
+    const char *node = aux;
+
+    if (ovnha_cli_interrupted()) {
+        ovnha_cli_tell(work, "interrupted: %s was not put in standby", node);
+        return EXIT_UNKNOWN;
+    }
+    if (code != EXIT_OK && code != EXIT_WARNING) {
+        return code;
+    }
     const int set = set_standby(work, node, true);
 
     if (set != EXIT_OK) {
@@ -73,18 +84,12 @@ static int leave(struct ovnha_cli_work *work, const char *node, int code)
     return code;
 }
 
-/* The active hands over first, as in a switchover. */
-static int hand_over(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *cluster)
+/* A script, which cannot answer, gets only the warning. */
+static bool accepts_on_terminal(struct ovnha_cli_work *work,
+                                const struct ovnha_findings *findings)
 {
-    struct ovnha_cli_preflight preflight;
-
-    ovnha_cli_preflight(cluster, NULL, &preflight);
-    if (preflight.to[0]) {
-        return ovnha_cli_move(work, cluster, preflight.to);
-    }
-    ovnha_cli_tell(
-        work, "no node can take over the active role; continuing because of --force");
-    return EXIT_WARNING;
+    return work->cli->dry_run || work->json || !isatty(STDIN_FILENO) ||
+           !isatty(STDOUT_FILENO) || ovnha_cli_accepts(work, findings);
 }
 
 static const char no_node[] =
@@ -94,8 +99,7 @@ static int turn_on(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *
                    const char *name)
 {
     const struct ovnha_cli_node *node = ovnha_cli_cluster_node(cluster, name);
-    struct ovnha_findings findings = {0};
-    int code = EXIT_OK;
+    struct ovnha_findings findings = {0}, redundancy = {0};
 
     if (!node) {
         return ovnha_cli_complain(work, no_node, name);
@@ -106,8 +110,10 @@ static int turn_on(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *
     }
     ovnha_cli_preflight_leave(cluster, node->name, &findings);
     ovnha_find_strict_hold(&findings, OVNHA_CRITICAL, cluster, node->name);
+    ovnha_cli_preflight_redundancy(cluster, node->name, &redundancy);
     const bool fine = ovnha_cli_tell_findings(work, &findings);
 
+    (void)ovnha_cli_tell_findings(work, &redundancy);
     if (work->cli->dry_run) {
         return ovnha_severities[findings.worst].code;
     }
@@ -116,20 +122,17 @@ static int turn_on(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *
             work,
             "not done: the preliminary checks failed; fix the errors or use --force");
     }
-    if (fine && !ovnha_cli_accepts(work, &findings)) {
+    if (findings.worst == OVNHA_FINE ? !accepts_on_terminal(work, &redundancy)
+                                     : fine && !ovnha_cli_accepts(work, &findings)) {
         return EXIT_CRITICAL;
     }
-    if (node->role == OVNHA_CLI_PROMOTED) {
-        code = hand_over(work, cluster);
-    }
-    if (ovnha_cli_interrupted()) {
-        ovnha_cli_tell(work, "interrupted: %s was not put in standby", node->name);
-        return EXIT_UNKNOWN;
-    }
-    return code == EXIT_OK || code == EXIT_WARNING ? leave(work, node->name, code) : code;
+    const struct ovnha_cli_sequel sequel = {leave, (void *)node->name};
+
+    return node->role == OVNHA_CLI_PROMOTED
+               ? ovnha_cli_move_away(work, cluster, node->name, &sequel)
+               : leave(work, EXIT_OK, sequel.aux);
 }
 
-/* A script, which cannot answer, gets only the warning. */
 static bool accepts_preferences(struct ovnha_cli_work *work,
                                 const struct ovnha_cli_cluster *cluster, const char *node)
 {
@@ -137,8 +140,24 @@ static bool accepts_preferences(struct ovnha_cli_work *work,
 
     ovnha_find_instance_preferences(&findings, cluster, node);
     (void)ovnha_cli_tell_findings(work, &findings);
-    return work->cli->dry_run || work->json || !isatty(STDIN_FILENO) ||
-           !isatty(STDOUT_FILENO) || ovnha_cli_accepts(work, &findings);
+    return accepts_on_terminal(work, &findings);
+}
+
+static bool await_online(struct ovnha_cli_work *work, const char *name)
+{
+    bool online = false;
+
+    ovnha_cli_tell(work, "%s is offline: waiting for it to join the cluster", name);
+    ovnha_activity_step("Waiting for %s to join the cluster", name);
+    while (!online && ovnha_cli_pause(work, BOOT_LOOK_MS)) {
+        struct ovnha_cli_cluster now = {0};
+        const struct ovnha_cli_node *node =
+            ovnha_cli_glance(work, &now) ? ovnha_cli_cluster_node(&now, name) : NULL;
+
+        online = node && node->online;
+        ovnha_cli_cluster_free(&now);
+    }
+    return online;
 }
 
 static int turn_off(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *cluster,
@@ -165,12 +184,12 @@ static int turn_off(struct ovnha_cli_work *work, const struct ovnha_cli_cluster 
         return set;
     }
     ovnha_cli_tell(work, "%s is no longer in standby", node->name);
-    if (!node->online) {
+    if (!node->online && !await_online(work, node->name)) {
         ovnha_cli_complain(work, "%s is offline: start the cluster services on that node",
                            node->name);
-        return EXIT_WARNING;
+        return ovnha_cli_interrupted() ? EXIT_UNKNOWN : EXIT_WARNING;
     }
-    if (!ovnha_cli_await_sync(work, NULL, &node->name, 1, why)) {
+    if (!ovnha_cli_await_sync(work, cluster, NULL, &node->name, 1, why)) {
         ovnha_cli_complain(work, "%s: run 'ovnha status' on %s", why, node->name);
         return ovnha_cli_interrupted() ? EXIT_UNKNOWN : EXIT_WARNING;
     }
@@ -189,7 +208,8 @@ int ovnha_cli_maintenance(const struct ovnha_cli *cli)
     }
     of_node.operand++;
     of_node.n_operands--;
-    return ovnha_cli_work_on(&of_node, "maintenance", on ? turn_on : turn_off);
+    return on ? ovnha_cli_work_on(&of_node, "maintenance", turn_on)
+              : ovnha_cli_work_after_boot(&of_node, "maintenance", turn_off);
 }
 
 static bool has_node(const struct ovnha_cli *cli, const char *command)
@@ -208,6 +228,7 @@ int ovnha_cli_standby(const struct ovnha_cli *cli)
 
 int ovnha_cli_unstandby(const struct ovnha_cli *cli)
 {
-    return has_node(cli, "unstandby") ? ovnha_cli_work_on(cli, "unstandby", turn_off)
-                                      : EXIT_UNKNOWN;
+    return has_node(cli, "unstandby")
+               ? ovnha_cli_work_after_boot(cli, "unstandby", turn_off)
+               : EXIT_UNKNOWN;
 }

@@ -8,6 +8,8 @@
 
 #include <ovnha/role.h>
 
+#include "cli/base/text_codes.h"
+
 /*
  * The constraint.
  */
@@ -18,34 +20,40 @@ static bool is_plain(const char *text)
     return text[0] && !strpbrk(text, "<>&'\" \t\n");
 }
 
-static bool make_id(const struct ovnha_cli_cluster *cluster,
+static bool make_id(const struct ovnha_cli_cluster *cluster, const char *kind,
                     char id[OVNHA_CLI_MOVE_ID_SIZE])
 {
     const char *resource = ovnha_cli_top_of(cluster->db);
 
-    return is_plain(resource) && snprintf(id, OVNHA_CLI_MOVE_ID_SIZE, "ovnha-move-%s",
-                                          resource) < OVNHA_CLI_MOVE_ID_SIZE;
+    return is_plain(resource) && snprintf(id, OVNHA_CLI_MOVE_ID_SIZE, "ovnha-%s-%s",
+                                          kind, resource) < OVNHA_CLI_MOVE_ID_SIZE;
 }
 
-bool ovnha_cli_move_ids(const struct ovnha_cli_cluster *cluster, const char *who,
-                        struct ovnha_cli_move_ids *ids)
+bool ovnha_cli_constraint_ids(const struct ovnha_cli_cluster *cluster, const char *kind,
+                              const char *who, struct ovnha_cli_move_ids *ids)
 {
-    return make_id(cluster, ids->constraint) && is_plain(who) &&
+    return make_id(cluster, kind, ids->constraint) && is_plain(who) &&
            snprintf(ids->rule, sizeof ids->rule, "%s-by-%s", ids->constraint, who) <
                (int)sizeof ids->rule;
 }
 
 const struct ovnha_cli_location *
-ovnha_cli_move_of(const struct ovnha_cli_cluster *cluster)
+ovnha_cli_constraint_of(const struct ovnha_cli_cluster *cluster, const char *kind)
 {
     char id[OVNHA_CLI_MOVE_ID_SIZE];
 
-    for (size_t i = 0; i < cluster->n_locations && make_id(cluster, id); i++) {
+    for (size_t i = 0; i < cluster->n_locations && make_id(cluster, kind, id); i++) {
         if (strcmp(cluster->location[i].id, id) == 0) {
             return &cluster->location[i];
         }
     }
     return NULL;
+}
+
+const struct ovnha_cli_location *
+ovnha_cli_move_of(const struct ovnha_cli_cluster *cluster)
+{
+    return ovnha_cli_constraint_of(cluster, OVNHA_CLI_TO_MOVE);
 }
 
 /* Schemas before 3.7 know the older word only. */
@@ -111,6 +119,22 @@ bool ovnha_cli_move_xml(const struct ovnha_cli_cluster *cluster,
                     "</rule></rsc_location>",
                     id, ovnha_cli_top_of(cluster->db), promoted_role(cluster), ids->rule,
                     score, id, bar_others ? "ne" : "eq", name, id,
+                    until) < OVNHA_CLI_MOVE_XML_SIZE;
+}
+
+bool ovnha_cli_stop_xml(const struct ovnha_cli_cluster *cluster, const char *id,
+                        const char *rule, const char *node, const char *until,
+                        char xml[OVNHA_CLI_MOVE_XML_SIZE])
+{
+    return is_plain(node) &&
+           snprintf(xml, OVNHA_CLI_MOVE_XML_SIZE,
+                    "<rsc_location id=\"%s\" rsc=\"%s\">"
+                    "<rule id=\"%s\" score=\"-INFINITY\" boolean-op=\"and\">"
+                    "<expression id=\"%s-node\" attribute=\"#uname\" operation=\"eq\" "
+                    "value=\"%s\" type=\"string\"/>"
+                    "<date_expression id=\"%s-until\" operation=\"lt\" end=\"%s\"/>"
+                    "</rule></rsc_location>",
+                    id, ovnha_cli_top_of(cluster->db), rule, id, node, id,
                     until) < OVNHA_CLI_MOVE_XML_SIZE;
 }
 
@@ -197,6 +221,20 @@ static bool would_stay(const struct ovnha_cli_cluster *now,
     return true;
 }
 
+static bool is_known(const struct ovnha_cli_cluster *before,
+                     const struct ovnha_cli_failure *f)
+{
+    for (size_t i = 0; i < before->n_failures; i++) {
+        const struct ovnha_cli_failure *old = &before->failure[i];
+
+        if (strcmp(old->node, f->node) == 0 && strcmp(old->resource, f->resource) == 0 &&
+            strcmp(old->task, f->task) == 0 && strcmp(old->when, f->when) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* A failure of the databases on that node that was not there before. */
 static const struct ovnha_cli_failure *new_failure(const struct ovnha_cli_cluster *before,
                                                    const struct ovnha_cli_cluster *now,
@@ -204,17 +242,8 @@ static const struct ovnha_cli_failure *new_failure(const struct ovnha_cli_cluste
 {
     for (size_t i = 0; i < now->n_failures; i++) {
         const struct ovnha_cli_failure *f = &now->failure[i];
-        bool known = false;
 
-        for (size_t b = 0; b < before->n_failures; b++) {
-            const struct ovnha_cli_failure *old = &before->failure[b];
-
-            known = known ||
-                    (strcmp(old->node, f->node) == 0 &&
-                     strcmp(old->resource, f->resource) == 0 &&
-                     strcmp(old->task, f->task) == 0 && strcmp(old->when, f->when) == 0);
-        }
-        if (!known && strcmp(f->node, node) == 0 && f->resource[0] &&
+        if (!is_known(before, f) && strcmp(f->node, node) == 0 && f->resource[0] &&
             strcmp(f->resource, now->db->id) == 0) {
             return f;
         }
@@ -253,6 +282,60 @@ enum ovnha_cli_move_state ovnha_cli_move_judge(const struct ovnha_cli_cluster *b
                    servers_are_up(before, now, why) && would_stay(now, target, why)
                ? OVNHA_CLI_MOVED
                : OVNHA_CLI_MOVING;
+}
+
+/* Pacemaker keeps a degraded result after its cause has ended, and after a restart.  An
+ * old one therefore counts only for an instance that already ran without a score. */
+static const struct ovnha_cli_failure *
+lasting_failure(const struct ovnha_cli_cluster *before,
+                const struct ovnha_cli_cluster *now, const struct ovnha_cli_node *node)
+{
+    const struct ovnha_cli_node *was = ovnha_cli_cluster_node(before, node->name);
+    const bool was_stuck = was && ovnha_cli_role_runs(was->role) &&
+                           ovnha_cli_score(was->score) == -OVNHA_CLI_INFINITE;
+
+    for (size_t i = 0; i < now->n_failures; i++) {
+        const struct ovnha_cli_failure *f = &now->failure[i];
+
+        if (strcmp(f->node, node->name) != 0 || !ovnha_cli_is_named(now->db, f->resource)) {
+            continue;
+        }
+        if (ovnha_cli_role_runs(node->role)
+                ? ovnha_exit_is_schema_conflict(f->reason) &&
+                      (was_stuck || !is_known(before, f))
+                : strcmp(f->task, "start") == 0 &&
+                      (node->failcount >= OVNHA_CLI_INFINITE || !is_known(before, f))) {
+            return f;
+        }
+    }
+    return NULL;
+}
+
+bool ovnha_cli_cannot_sync(const struct ovnha_cli_cluster *before,
+                           const struct ovnha_cli_cluster *now, const char *node,
+                           char why[300])
+{
+    const struct ovnha_cli_node *one = ovnha_cli_cluster_node(now, node);
+    const struct ovnha_cli_failure *failure =
+        one && one->online ? lasting_failure(before, now, one) : NULL;
+
+    if (failure) {
+        snprintf(why, 300, "%s %s: %s", node,
+                 ovnha_cli_role_runs(one->role) ? "cannot get in sync" : "failed to start",
+                 failure->reason);
+        return true;
+    }
+    for (size_t i = 0; i < now->n_bans; i++) {
+        const struct ovnha_cli_ban *ban = &now->ban[i];
+
+        if (ban->never && !ban->promoted_only && strcmp(ban->node, node) == 0 &&
+            ovnha_cli_is_named(now->db, ban->resource)) {
+            snprintf(why, 300, "constraint %s bans the databases from %s",
+                     ban->constraint, node);
+            return true;
+        }
+    }
+    return false;
 }
 
 /*

@@ -22,9 +22,13 @@ struct ovnha_cli_move_ids {
     char rule[OVNHA_CLI_MOVE_RULE_SIZE];
 };
 
+/* The kinds of temporary constraint. */
+#define OVNHA_CLI_TO_MOVE    "move"
+#define OVNHA_CLI_TO_RESTART "restart"
+
 /* False when a name cannot be one of Pacemaker's. */
-bool ovnha_cli_move_ids(const struct ovnha_cli_cluster *cluster, const char *who,
-                        struct ovnha_cli_move_ids *ids);
+bool ovnha_cli_constraint_ids(const struct ovnha_cli_cluster *cluster, const char *kind,
+                              const char *who, struct ovnha_cli_move_ids *ids);
 
 /* Its text for `cibadmin`.  The rule ends by itself at `until` ("2026-11-21 16:58:40Z"),
  * should nobody be left to remove it. */
@@ -39,6 +43,16 @@ bool ovnha_cli_move_bars_others(const struct ovnha_cli_cluster *cluster, const c
 /* What finds it, and no other, in the CIB. */
 void ovnha_cli_move_xpath(const char *constraint, const char *rule,
                           char xpath[OVNHA_CLI_MOVE_XPATH_SIZE]);
+
+/* The constraint that stops the instance on `node`, or its container, until `until`.
+ * Returns false if a name is not usable. */
+bool ovnha_cli_stop_xml(const struct ovnha_cli_cluster *cluster, const char *id,
+                        const char *rule, const char *node, const char *until,
+                        char xml[OVNHA_CLI_MOVE_XML_SIZE]);
+
+/* The constraint of `kind`, which may have expired, or NULL. */
+const struct ovnha_cli_location *
+ovnha_cli_constraint_of(const struct ovnha_cli_cluster *cluster, const char *kind);
 
 /* A move's constraint that is there; NULL.  It may have expired. */
 const struct ovnha_cli_location *
@@ -56,6 +70,12 @@ enum ovnha_cli_move_state {
 enum ovnha_cli_move_state ovnha_cli_move_judge(const struct ovnha_cli_cluster *before,
                                                const struct ovnha_cli_cluster *now,
                                                const char *to, char why[300]);
+
+/* Whether `node` cannot get in sync without an administrator, according to the idle
+ * cluster `now`.  Sets `why` only then. */
+bool ovnha_cli_cannot_sync(const struct ovnha_cli_cluster *before,
+                           const struct ovnha_cli_cluster *now, const char *node,
+                           char why[300]);
 
 /* What has happened from one view to the next, a line each: ovnha_cli_tell() takes it. */
 struct ovnha_cli_work;

@@ -2,72 +2,28 @@
 /* Moves the role, and leaves no constraint behind. */
 #include "mover.h"
 
-#include <fcntl.h>
-#include <poll.h>
-#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/utsname.h>
-#include <sys/wait.h>
 #include <time.h>
-#include <unistd.h>
 
+#include <ovnha/eligibility.h>
 #include <ovnha/ovsdb.h>
-#include <ovnha/spawn.h>
 
 #include "cli/base/progress.h"
 #include "cli/base/stamp.h"
 #include "cli/view/judge.h"
 #include "cli/view/vip.h"
-#include "libovnha/base/subprocess.h"
+#include "constraint.h"
 #include "move.h"
 #include "outage.h"
 
 #define LOOK_MS       400          /* a look costs a tenth of a second of a processor */
 #define LIFETIME_MS   (120 * 1000) /* beyond the deadline; clocks differ, too */
 #define BARRED_MS     5000         /* ... where nobody else may serve until then */
-#define TRY_MS        (10 * 1000)
-#define AGAIN_MS      1000
-#define LAST_MS       (10 * 1000)
-#define GUARD_MS      (150 * 1000)
 #define LAST_WRITE_MS 10000
 #define NORTHD_MS     5000
 #define NORTHD_LOCK   "ovn_northd"
-
-/*
- * The constraint, and who removes it.
- */
-
-struct guard {
-    struct ovnha_cli_move_ids ids;
-    int fd; /* that the guard watches */
-    pid_t pid;
-};
-
-/* Nobody interrupts that.  One that is not there is removed, too. */
-static bool remove_constraint(const char *constraint, const char *rule,
-                              ovnha_msec deadline, struct ovnha_err *err)
-{
-    char xpath[OVNHA_CLI_MOVE_XPATH_SIZE];
-    const char *const argv[] = {"cibadmin", "--delete", "--xpath", xpath, NULL};
-    const struct ovnha_spawn spawn = {.argv = argv};
-    struct ovnha_spawn_result result;
-
-    ovnha_cli_move_xpath(constraint, rule, xpath);
-    for (;;) {
-        const ovnha_msec soon = ovnha_deadline_after(ovnha_now(), TRY_MS);
-
-        if (ovnha_spawn_run(&spawn, &result, soon < deadline ? soon : deadline, err) ==
-            OVNHA_OK) {
-            return true;
-        }
-        if (ovnha_now() + AGAIN_MS >= deadline) {
-            return false;
-        }
-        poll(NULL, 0, AGAIN_MS);
-    }
-}
 
 /* Not when one of that id is there, whoever has made it. */
 static enum ovnha_result add_constraint(struct ovnha_cli_work *work,
@@ -77,8 +33,6 @@ static enum ovnha_result add_constraint(struct ovnha_cli_work *work,
                                         struct ovnha_err *err)
 {
     char xml[OVNHA_CLI_MOVE_XML_SIZE], until[OVNHA_STAMP_SIZE];
-    const char *const argv[] = {"cibadmin",   "--create", "--scope", "constraints",
-                                "--xml-text", xml,        NULL};
 
     ovnha_stamp_utc((int64_t)time(NULL) * 1000 +
                         ovnha_deadline_left(work->deadline, ovnha_now()) +
@@ -88,72 +42,12 @@ static enum ovnha_result add_constraint(struct ovnha_cli_work *work,
         return ovnha_fail(err, OVNHA_ERR_INVALID,
                           "cannot build a location constraint for node '%s'", to);
     }
-    return ovnha_cli_pacemaker(work, argv, err);
-}
-
-/* Outlives the command, however that ends, its terminal, and who reads what it says. */
-static int watch(int fd, void *aux)
-{
-    const struct guard *guard = aux;
-    char removed;
-
-    setsid();
-    signal(SIGINT, SIG_IGN);
-    signal(SIGTERM, SIG_IGN);
-    signal(SIGHUP, SIG_IGN);
-    const bool is_removed = read(fd, &removed, 1) == 1 && removed;
-
-    /* When it cannot be removed even now, its lifetime ends it. */
-    return is_removed ||
-                   remove_constraint(guard->ids.constraint, guard->ids.rule,
-                                     ovnha_deadline_after(ovnha_now(), GUARD_MS), NULL)
-               ? 0
-               : 1;
-}
-
-static bool start_guard(struct guard *guard, struct ovnha_err *err)
-{
-    const struct ovnha_subprocess_options options = {.channel = OVNHA_CHANNEL_TO_CHILD,
-                                                     .close_fds = true};
-    struct ovnha_subprocess child;
-
-    fflush(NULL);
-    if (ovnha_subprocess_call(&options, watch, guard, &child) ==
-        OVNHA_SUBPROCESS_NO_CHANNEL) {
-        return ovnha_fail(err, OVNHA_ERR_SYSTEM, "cannot create a pipe") == OVNHA_OK;
-    }
-    guard->pid = child.pid;
-    guard->fd = child.fd;
-    return guard->pid > 0 ||
-           ovnha_fail(err, OVNHA_ERR_SYSTEM,
-                      "cannot start the process that removes the constraint") == OVNHA_OK;
-}
-
-/* `removed`: the constraint is; otherwise the guard goes on trying, and nobody waits.  It
- * is told so: clients that were started after it keep the pipe open. */
-static void end_guard(struct guard *guard, bool removed)
-{
-    const char word = removed;
-
-    if (write(guard->fd, &word, 1) == 1 && removed) {
-        waitpid(guard->pid, NULL, 0);
-    }
-    close(guard->fd);
+    return ovnha_cli_constraint_add(work, xml, err);
 }
 
 /*
  * Watching it.
  */
-
-/* When the work is over already, however that has come: some seconds, which nobody
- * interrupts. */
-static bool glance_at_last(const struct ovnha_cli_work *work,
-                           struct ovnha_cli_cluster *cluster)
-{
-    const struct ovnha_cli_limit limit = {ovnha_deadline_after(ovnha_now(), LAST_MS), 0};
-
-    return ovnha_cli_cluster_read(work->cli->resource, limit, cluster, NULL) == OVNHA_OK;
-}
 
 /* Until it is over, one way or another; a view that cannot be had is no view.  `why` says
  * what is missing unless it is MOVED. */
@@ -281,11 +175,9 @@ static bool is_in_sync(const struct ovnha_cli_cluster *cluster, const char *acti
                        const char *const *nodes, size_t n, char why[300])
 {
     const struct ovnha_repl_state *record = &cluster->record;
+    const bool is_guarded = ovnha_repl_exists(record);
 
-    if (!ovnha_repl_exists(record)) {
-        return true; /* not guarded: nothing says who is */
-    }
-    if (active && strcmp(record->active, active) != 0) {
+    if (is_guarded && active && strcmp(record->active, active) != 0) {
         snprintf(why, 300,
                  "ovnha has not recorded %s as the active node yet", active);
         return false;
@@ -294,10 +186,11 @@ static bool is_in_sync(const struct ovnha_cli_cluster *cluster, const char *acti
         const struct ovnha_cli_node *node = ovnha_cli_cluster_node(cluster, nodes[i]);
 
         /* The record may still name one that was stopped; its own score says that its
-         * copy counts now. */
-        if (!ovnha_members_find(&record->in_sync, nodes[i]) || !node ||
-            node->pending_op[0] || !ovnha_cli_role_runs(node->role) || !node->score[0] ||
-            node->score[0] == '-') {
+         * copy counts now.  Without a record, the score shows that it replicates. */
+        if (!node || node->pending_op[0] || !ovnha_cli_role_runs(node->role) ||
+            (is_guarded ? !ovnha_members_find(&record->in_sync, nodes[i]) ||
+                              !node->score[0] || node->score[0] == '-'
+                        : ovnha_cli_score(node->score) <= OVNHA_SCORE_HELD)) {
             snprintf(why, 300, "%s is not in sync yet", nodes[i]);
             return false;
         }
@@ -305,11 +198,24 @@ static bool is_in_sync(const struct ovnha_cli_cluster *cluster, const char *acti
     return true;
 }
 
-bool ovnha_cli_await_sync(struct ovnha_cli_work *work, const char *active,
+static bool is_hopeless(const struct ovnha_cli_cluster *before,
+                        const struct ovnha_cli_cluster *now, const char *const *nodes,
+                        size_t n, char why[300])
+{
+    for (size_t i = 0; i < n; i++) {
+        if (ovnha_cli_cannot_sync(before, now, nodes[i], why)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool ovnha_cli_await_sync(struct ovnha_cli_work *work,
+                          const struct ovnha_cli_cluster *before, const char *active,
                           const char *const *nodes, size_t n, char why[300])
 {
     struct ovnha_cli_cluster now = {0};
-    bool done = false;
+    bool done = false, hopeless = false;
 
     snprintf(why, 300, "%s",
              ovnha_cli_pause(work, 0) ? "Pacemaker is not responding"
@@ -328,13 +234,14 @@ bool ovnha_cli_await_sync(struct ovnha_cli_work *work, const char *active,
                 snprintf(why, 300, "a Pacemaker transition is in progress");
             } else {
                 done = is_in_sync(&now, active, nodes, n, why);
+                hopeless = !done && is_hopeless(before, &now, nodes, n, why);
             }
             if (!done) {
                 ovnha_activity_step("Waiting for replication: %s", why);
             }
         }
         ovnha_cli_cluster_free(&now);
-    } while (!done && ovnha_cli_pause(work, LOOK_MS));
+    } while (!done && !hopeless && ovnha_cli_pause(work, LOOK_MS));
     return done;
 }
 
@@ -363,10 +270,10 @@ static bool await_others(struct ovnha_cli_work *work,
             nodes[n++] = node->name;
         }
     }
-    if (!ovnha_cli_await_sync(work, to, nodes, n, why)) {
+    if (!ovnha_cli_await_sync(work, cluster, to, nodes, n, why)) {
         ovnha_cli_complain(
             work, "%s was promoted, but the final check %s: %s; run 'ovnha status'", to,
-            cause(OVNHA_CLI_MOVING), why);
+            cause(ovnha_cli_pause(work, 0) ? OVNHA_CLI_STRAYED : OVNHA_CLI_MOVING), why);
         return false;
     }
     ovnha_cli_tell(work,
@@ -423,7 +330,7 @@ static int report_failure(struct ovnha_cli_work *work, enum ovnha_cli_move_state
                           const char *to, const char *why)
 {
     struct ovnha_cli_cluster now = {0};
-    const bool known = glance_at_last(work, &now);
+    const bool known = ovnha_cli_glance_at_last(work, &now);
     const struct ovnha_cli_node *promoted =
         known ? ovnha_cli_cluster_promoted(&now) : NULL;
 
@@ -448,12 +355,13 @@ static void refuse_for(struct ovnha_cli_work *work, const struct ovnha_cli_locat
 }
 
 /* Of a constraint that was not made: another's may be there. */
-static int report_refusal(struct ovnha_cli_work *work, const struct guard *guard,
+static int report_refusal(struct ovnha_cli_work *work,
+                          const struct ovnha_cli_constraint *guard,
                           enum ovnha_result result, const struct ovnha_err *err)
 {
     struct ovnha_cli_cluster now = {0};
     const struct ovnha_cli_location *other =
-        glance_at_last(work, &now) ? ovnha_cli_move_of(&now) : NULL;
+        ovnha_cli_glance_at_last(work, &now) ? ovnha_cli_move_of(&now) : NULL;
 
     if (other && strcmp(other->rule, guard->ids.rule) != 0) {
         refuse_for(work, other);
@@ -465,41 +373,30 @@ static int report_refusal(struct ovnha_cli_work *work, const struct guard *guard
     return result == OVNHA_ERR_TIMEOUT ? EXIT_UNKNOWN : EXIT_CRITICAL;
 }
 
-/* Whether it is gone, by Pacemaker's own word at least. */
-static bool remove_at_last(struct ovnha_cli_work *work, struct guard *guard)
+/* An exit code. */
+static int check_result(struct ovnha_cli_work *work,
+                        const struct ovnha_cli_cluster *cluster, const char *to,
+                        struct clients *clients)
 {
-    const struct ovnha_cli_move_ids *ids = &guard->ids;
-    struct ovnha_err err = {""};
-    bool removed = remove_constraint(ids->constraint, ids->rule,
-                                     ovnha_deadline_after(ovnha_now(), LAST_MS), &err);
+    bool fine = await_others(work, cluster, to);
 
-    if (!removed) {
-        struct ovnha_cli_cluster now = {0};
-        const bool known = glance_at_last(work, &now);
-        const struct ovnha_cli_location *one = known ? ovnha_cli_move_of(&now) : NULL;
-
-        removed = known && !(one && strcmp(one->rule, ids->rule) == 0);
-        ovnha_cli_cluster_free(&now);
-    }
-    if (!removed) {
-        ovnha_cli_complain(work,
-                           "cannot remove the temporary constraint %s; process %d keeps "
-                           "trying, and the constraint also expires automatically: %s",
-                           ids->constraint, (int)guard->pid, err.text);
-    }
-    end_guard(guard, removed);
-    return removed;
+    fine = end_clients(work, clients, LAST_WRITE_MS) && fine;
+    fine = check_northd(work, cluster) && fine;
+    return ovnha_cli_interrupted() ? EXIT_UNKNOWN : fine ? EXIT_OK : EXIT_WARNING;
 }
 
-/* With the guard on its post. */
+/* With the guard on its post.  `held`, unless it is NULL, runs before the constraint is
+ * removed. */
 static int move_guarded(struct ovnha_cli_work *work,
                         const struct ovnha_cli_cluster *cluster, const char *to,
-                        struct guard *guard)
+                        struct ovnha_cli_constraint *guard,
+                        const struct ovnha_cli_sequel *held)
 {
     struct ovnha_err err = {""};
     struct clients clients;
     char why[300] = "";
     enum ovnha_cli_move_state state = OVNHA_CLI_MOVING;
+    int code = EXIT_OK;
 
     begin_clients(work, cluster, &clients);
     ovnha_cli_tell(work, "requesting the promotion of %s (constraint %s)", to,
@@ -509,8 +406,10 @@ static int move_guarded(struct ovnha_cli_work *work,
     if (result == OVNHA_OK) {
         state = watch_move(work, cluster, to, why);
     }
-    ovnha_activity_step("Removing constraint %s", guard->ids.constraint);
-    const bool removed = remove_at_last(work, guard);
+    if (state == OVNHA_CLI_MOVED && held) {
+        code = held->run(work, check_result(work, cluster, to, &clients), held->aux);
+    }
+    const bool removed = ovnha_cli_constraint_end(work, guard);
 
     if (removed && result == OVNHA_OK) {
         ovnha_cli_tell(work, "removed constraint %s", guard->ids.constraint);
@@ -520,58 +419,45 @@ static int move_guarded(struct ovnha_cli_work *work,
         return result == OVNHA_OK ? report_failure(work, state, to, why)
                                   : report_refusal(work, guard, result, &err);
     }
-    bool fine = await_others(work, cluster, to);
-
-    fine = end_clients(work, &clients, LAST_WRITE_MS) && fine;
-    fine = check_northd(work, cluster) && fine;
-    return ovnha_cli_interrupted() ? EXIT_UNKNOWN
-           : fine && removed       ? EXIT_OK
-                                   : EXIT_WARNING;
+    if (!held) {
+        code = check_result(work, cluster, to, &clients);
+    }
+    return code == EXIT_OK && !removed ? EXIT_WARNING : code;
 }
 
-/* A constraint that is there is another's, who is at it, or was lost amid. */
-static bool make_way(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *cluster)
+static int move(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *cluster,
+                const char *to, const struct ovnha_cli_sequel *held)
 {
     const struct ovnha_cli_location *other = ovnha_cli_move_of(cluster);
-    struct ovnha_err err = {""};
+    struct ovnha_cli_constraint guard;
 
-    if (!other) {
-        return true;
-    }
-    if (!other->inactive) {
+    if (other && !other->inactive) {
         refuse_for(work, other);
-        return false;
+        return EXIT_CRITICAL;
     }
-    work->changed = true;
-    if (!remove_constraint(other->id, other->rule, ovnha_cli_work_limit(work).deadline,
-                           &err)) {
-        ovnha_cli_complain(work,
-                           "not done: cannot remove the expired constraint %s of an "
-                           "earlier switchover: %s",
-                           other->id, err.text);
-        return false;
-    }
-    ovnha_cli_tell(work, "removed the expired constraint %s of an earlier switchover",
-                   other->id);
-    return true;
+    return ovnha_cli_constraint_begin(work, cluster, OVNHA_CLI_TO_MOVE, &guard)
+               ? move_guarded(work, cluster, to, &guard, held)
+               : EXIT_CRITICAL;
 }
 
 int ovnha_cli_move(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *cluster,
                    const char *to)
 {
-    struct ovnha_err err = {
-        "the resource name or host name cannot be used in a constraint ID"};
-    struct utsname host;
-    char who[sizeof host.nodename + 20];
-    struct guard guard;
+    return move(work, cluster, to, NULL);
+}
 
-    if (!make_way(work, cluster)) {
-        return EXIT_CRITICAL;
+int ovnha_cli_move_away(struct ovnha_cli_work *work,
+                        const struct ovnha_cli_cluster *cluster, const char *from,
+                        const struct ovnha_cli_sequel *sequel)
+{
+    const char *to = ovnha_cli_preflight_successor(cluster, from);
+
+    if (!to[0]) {
+        ovnha_cli_tell(
+            work, "no node can take over the active role; continuing because of --force");
+        return sequel->run(work, EXIT_WARNING, sequel->aux);
     }
-    uname(&host);
-    snprintf(who, sizeof who, "%s-%d", host.nodename, (int)getpid());
-    if (!ovnha_cli_move_ids(cluster, who, &guard.ids) || !start_guard(&guard, &err)) {
-        return ovnha_cli_complain(work, "not done: %s", err.text);
-    }
-    return move_guarded(work, cluster, to, &guard);
+    return ovnha_cli_role_returns(cluster, from, to)
+               ? move(work, cluster, to, sequel)
+               : sequel->run(work, move(work, cluster, to, NULL), sequel->aux);
 }

@@ -22,9 +22,24 @@
 int ovnha_cli_move(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *cluster,
                    const char *to);
 
+/* What takes the former active node out of service.  `moved` is the exit code of the
+ * switchover, and the result is that of the whole. */
+struct ovnha_cli_sequel {
+    int (*run)(struct ovnha_cli_work *work, int moved, void *aux);
+    void *aux;
+};
+
+/* Moves the role from the active node `from` to the best other one, if there is one, and
+ * runs `sequel`.  If a constraint prefers `from`, the role is held until then. */
+int ovnha_cli_move_away(struct ovnha_cli_work *work,
+                        const struct ovnha_cli_cluster *cluster, const char *from,
+                        const struct ovnha_cli_sequel *sequel);
+
 /* Waits until Pacemaker is idle and all nodes of `nodes` are in sync, by the record that
- * `active` (NULL: anybody) has opened; the first that is not is in `why`. */
-bool ovnha_cli_await_sync(struct ovnha_cli_work *work, const char *active,
+ * `active` (NULL: anybody) has opened; the first that is not is in `why`.  Gives up early
+ * on a node that cannot get in sync; `before` is the cluster before the change. */
+bool ovnha_cli_await_sync(struct ovnha_cli_work *work,
+                          const struct ovnha_cli_cluster *before, const char *active,
                           const char *const *nodes, size_t n, char why[300]);
 
 #endif

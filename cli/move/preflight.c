@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cli/view/judge.h"
+#include "cli/view/takeover.h"
 #include "move.h"
 
 /*
@@ -62,7 +63,8 @@ static void check_cluster(const struct ovnha_cli_cluster *cluster,
 /* The best of all but `not_this`, and what is to be said of it; "" when there is none,
  * and what is refused of each. */
 static const char *choose(const struct ovnha_cli_cluster *cluster, const char *not_this,
-                          const char *complaint, struct ovnha_findings *f)
+                          bool is_leaving, const char *complaint,
+                          struct ovnha_findings *f)
 {
     const struct ovnha_cli_node *best = NULL;
     struct ovnha_findings of_best = {0}, refused = {0};
@@ -75,7 +77,7 @@ static const char *choose(const struct ovnha_cli_cluster *cluster, const char *n
         if (strcmp(node->name, not_this) == 0) {
             continue;
         }
-        ovnha_cli_preflight_target(cluster, node, &found);
+        ovnha_cli_preflight_target(cluster, node, is_leaving ? not_this : NULL, &found);
         if (found.worst == OVNHA_CRITICAL) {
             ovnha_findings_take(&refused, &found, OVNHA_CRITICAL);
         } else if (!best || found.worst < of_best.worst ||
@@ -144,12 +146,43 @@ void ovnha_cli_preflight(const struct ovnha_cli_cluster *cluster, const char *wa
     if (target) {
         preflight->to = target->name;
         if (target != active) {
-            ovnha_cli_preflight_target(cluster, target, f);
+            ovnha_cli_preflight_target(cluster, target, NULL, f);
         }
     } else if (!wanted && active) {
-        preflight->to = choose(cluster, active->name, "no other node can be promoted", f);
+        preflight->to =
+            choose(cluster, active->name, false, "no other node can be promoted", f);
     }
     offer_manual_promotion(f);
+}
+
+const char *ovnha_cli_preflight_successor(const struct ovnha_cli_cluster *cluster,
+                                          const char *leaving)
+{
+    struct ovnha_findings ignored = {0};
+
+    return choose(cluster, leaving, true, "", &ignored);
+}
+
+void ovnha_cli_preflight_redundancy(const struct ovnha_cli_cluster *cluster,
+                                    const char *node, struct ovnha_findings *f)
+{
+    const struct ovnha_cli_node *leaving = ovnha_cli_cluster_node(cluster, node);
+    size_t n = 0;
+
+    for (size_t i = 0; i < cluster->n_nodes; i++) {
+        const struct ovnha_cli_node *other = &cluster->node[i];
+        const struct ovnha_takeover_facts facts =
+            ovnha_cli_takeover_facts(cluster, other);
+
+        n += other != leaving &&
+             (other->role == OVNHA_CLI_PROMOTED || !ovnha_takeover_obstacles(&facts));
+    }
+    if (n <= 1 && leaving && ovnha_cli_role_runs(leaving->role)) {
+        ovnha_say(f, OVNHA_WARNING,
+                  "no failover will be possible while %s is stopped: no replica remains "
+                  "that can take over",
+                  node);
+    }
 }
 
 void ovnha_cli_preflight_leave(const struct ovnha_cli_cluster *cluster, const char *node,
@@ -171,7 +204,7 @@ void ovnha_cli_preflight_leave(const struct ovnha_cli_cluster *cluster, const ch
         }
         snprintf(complaint, sizeof complaint, "no node other than %s can serve clients",
                  node);
-        server = choose(cluster, node, complaint, f);
+        server = choose(cluster, node, true, complaint, f);
     }
     for (size_t i = 0; i < cluster->n_nodes; i++) {
         const struct ovnha_cli_node *other = &cluster->node[i];

@@ -17,18 +17,31 @@ struct ovnha_cli_preflight {
 void ovnha_cli_preflight(const struct ovnha_cli_cluster *cluster, const char *wanted,
                          struct ovnha_cli_preflight *preflight);
 
+/* The best node to take over from `leaving`, which is about to stop; "" if none can. */
+const char *ovnha_cli_preflight_successor(const struct ovnha_cli_cluster *cluster,
+                                          const char *leaving);
+
+/* Whether constraints make Pacemaker move the role from `to` back to `from`. */
+bool ovnha_cli_role_returns(const struct ovnha_cli_cluster *cluster, const char *from,
+                            const char *to);
+
 /*
  * These add to what is found already.
  */
 
-/* Whether `node` could have the role: everything that speaks against it. */
+/* Whether `node` could have the role: everything that speaks against it.  A preference
+ * for the node `leaving` does not, unless that is NULL. */
 void ovnha_cli_preflight_target(const struct ovnha_cli_cluster *cluster,
-                                const struct ovnha_cli_node *node,
+                                const struct ovnha_cli_node *node, const char *leaving,
                                 struct ovnha_findings *findings);
 
 /* Whether `node` may go away, into standby: that others can serve.  What speaks against
  * it is a refusal. */
 void ovnha_cli_preflight_leave(const struct ovnha_cli_cluster *cluster, const char *node,
                                struct ovnha_findings *findings);
+
+/* Warns if at most one node could be active without `node`. */
+void ovnha_cli_preflight_redundancy(const struct ovnha_cli_cluster *cluster,
+                                    const char *node, struct ovnha_findings *findings);
 
 #endif

@@ -110,25 +110,33 @@ static long preference(const struct ovnha_cli_cluster *cluster, const char *node
 
 /* A role that is drawn elsewhere by more than what being the active weighs goes back as
  * soon as nothing holds it. */
-static void check_preferences(const struct ovnha_cli_cluster *cluster, const char *node,
-                              struct ovnha_findings *f)
+bool ovnha_cli_role_returns(const struct ovnha_cli_cluster *cluster, const char *from,
+                            const char *to)
 {
-    const long here = ACTIVE_SCORE + preference(cluster, node);
+    return FORMER_SCORE + preference(cluster, from) >
+           ACTIVE_SCORE + preference(cluster, to);
+}
 
+static void check_preferences(const struct ovnha_cli_cluster *cluster, const char *node,
+                              const char *leaving, struct ovnha_findings *f)
+{
     for (size_t i = 0; i < cluster->n_locations; i++) {
         const struct ovnha_cli_location *location = &cluster->location[i];
+        const struct ovnha_cli_node *other =
+            ovnha_cli_cluster_node(cluster, location->node);
+        const bool is_away = (leaving && strcmp(location->node, leaving) == 0) ||
+                             (other && (other->standby || !other->online));
 
-        if (location->node[0] && strcmp(location->node, node) != 0 &&
-            concerns_the_role(cluster, location) &&
+        if (location->node[0] && !is_away && concerns_the_role(cluster, location) &&
             ovnha_cli_score(location->score) > 0 &&
-            FORMER_SCORE + preference(cluster, location->node) > here) {
+            ovnha_cli_role_returns(cluster, location->node, node)) {
             ovnha_find_preference(f, OVNHA_CRITICAL, location, cluster->db->id);
         }
     }
 }
 
 void ovnha_cli_preflight_target(const struct ovnha_cli_cluster *cluster,
-                                const struct ovnha_cli_node *node,
+                                const struct ovnha_cli_node *node, const char *leaving,
                                 struct ovnha_findings *f)
 {
     const struct ovnha_takeover_facts facts = ovnha_cli_takeover_facts(cluster, node);
@@ -165,5 +173,5 @@ void ovnha_cli_preflight_target(const struct ovnha_cli_cluster *cluster,
             check_follower(cluster, one, node, f);
         }
     }
-    check_preferences(cluster, node->name, f);
+    check_preferences(cluster, node->name, leaving, f);
 }

@@ -19,6 +19,7 @@
 #include "cli/view/bundle.h"
 #include "cleanup.h"
 #include "libovnha/protocol/reinit_request.h"
+#include "move.h"
 #include "mover.h"
 #include "reinit_check.h"
 
@@ -109,21 +110,20 @@ static void lift_ban(const struct reinit *reinit)
 /* Replaces one that an interrupted run has left. */
 static int ban(const struct reinit *reinit)
 {
-    char xml[8 * NAME_SIZE], until[OVNHA_STAMP_SIZE];
+    char one[OVNHA_CLI_MOVE_XML_SIZE], xml[sizeof one + 32], rule[NAME_SIZE + 8];
+    char until[OVNHA_STAMP_SIZE];
     const char *const argv[] = {"cibadmin", "--modify",    "--allow-create",
                                 "--scope",  "constraints", "--xml-text",
                                 xml,        NULL};
-    const char *id = reinit->ban;
 
     ovnha_stamp_utc((int64_t)time(NULL) * 1000 + BAN_MS, until);
-    snprintf(xml, sizeof xml,
-             "<constraints><rsc_location id=\"%s\" rsc=\"%s\">"
-             "<rule id=\"%s-rule\" score=\"-INFINITY\" boolean-op=\"and\">"
-             "<expression id=\"%s-node\" attribute=\"#uname\" operation=\"eq\" "
-             "value=\"%s\" type=\"string\"/>"
-             "<date_expression id=\"%s-until\" operation=\"lt\" end=\"%s\"/>"
-             "</rule></rsc_location></constraints>",
-             id, ovnha_cli_top_of(reinit->before->db), id, id, reinit->node, id, until);
+    snprintf(rule, sizeof rule, "%s-rule", reinit->ban);
+    if (!ovnha_cli_stop_xml(reinit->before, reinit->ban, rule, reinit->node, until,
+                            one)) {
+        return ovnha_cli_complain(reinit->work, "not done: invalid node name '%s'",
+                                  reinit->node);
+    }
+    snprintf(xml, sizeof xml, "<constraints>%s</constraints>", one);
     return ovnha_cli_tell_pacemaker(reinit->work, argv);
 }
 
@@ -346,7 +346,8 @@ static int rebuild(const struct reinit *reinit, const struct ovnha_cli_node *nod
     if (code != EXIT_OK) {
         return code;
     }
-    if (!ovnha_cli_await_sync(reinit->work, NULL, &reinit->node, 1, why)) {
+    if (!ovnha_cli_await_sync(reinit->work, reinit->before, NULL, &reinit->node, 1,
+                              why)) {
         code = give_up(reinit,
                        "the files were replaced, and loading continues from the active "
                        "node",

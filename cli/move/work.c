@@ -21,8 +21,11 @@
 
 #define WORK_MS (180 * 1000)
 #define TOOL_MS (30 * 1000)
+#define LAST_MS (10 * 1000)
 #define LOOK_MS 300
 #define IDLE_MS (10 * 1000) /* what is under way by chance is over by then */
+
+#define COROSYNC_PIDFILE "/run/corosync.pid"
 
 static volatile sig_atomic_t interrupted;
 static int stop_fd; /* can be read when it is so; 0: there is none */
@@ -75,19 +78,51 @@ struct ovnha_cli_limit ovnha_cli_work_limit(const struct ovnha_cli_work *work)
                                     stop_fd};
 }
 
-int ovnha_cli_work_on(const struct ovnha_cli *cli, const char *command,
-                      ovnha_cli_change *change)
+void ovnha_cli_renew_deadline(struct ovnha_cli_work *work)
+{
+    const long timeout_ms = work->cli->timeout_ms;
+
+    work->deadline =
+        ovnha_deadline_after(ovnha_now(), timeout_ms > 0 ? timeout_ms : WORK_MS);
+}
+
+/* Until the node has joined the cluster, it has its own CIB, whose changes are lost. */
+static bool is_booting(const struct ovnha_cli_work *work)
+{
+    struct ovnha_cli_cluster cluster;
+    const enum ovnha_result result = ovnha_cli_cluster_read(
+        work->cli->resource, ovnha_cli_work_limit(work), &cluster, NULL);
+    const bool has_dc = result == OVNHA_OK && cluster.dc[0];
+
+    ovnha_cli_cluster_free(&cluster);
+    return !has_dc && result != OVNHA_ERR_MISSING;
+}
+
+static bool await_boot(struct ovnha_cli_work *work)
+{
+    ovnha_activity_step("Waiting for this node to join the cluster");
+    while (geteuid() == 0 && access(COROSYNC_PIDFILE, F_OK) == 0 && is_booting(work)) {
+        if (!ovnha_cli_pause(work, LOOK_MS)) {
+            ovnha_cli_complain(work, "not done: this node has not joined the cluster: "
+                                     "check 'crm_mon -1', or use another node");
+            return false;
+        }
+    }
+    return true;
+}
+
+static int work_on(const struct ovnha_cli *cli, const char *command,
+                   ovnha_cli_change *change, bool awaits_boot)
 {
     static const char *const results[] = {[EXIT_OK] = "done",
                                           [EXIT_WARNING] = "done, look at it",
                                           [EXIT_CRITICAL] = "not done",
                                           [EXIT_UNKNOWN] = "not known"};
     struct ovnha_cli_work work = {.cli = cli, .began = ovnha_now()};
-    struct ovnha_cli_cluster cluster;
+    struct ovnha_cli_cluster cluster = {0};
     int code = EXIT_UNKNOWN;
 
-    work.deadline =
-        ovnha_deadline_after(work.began, cli->timeout_ms > 0 ? cli->timeout_ms : WORK_MS);
+    ovnha_cli_renew_deadline(&work);
     if (cli->json) {
         work.json = ovnha_cli_json_begin(OVNHA_SCHEMA_WORK);
         json_object_set_new(work.json, "command", json_string(command));
@@ -97,8 +132,10 @@ int ovnha_cli_work_on(const struct ovnha_cli *cli, const char *command,
     setvbuf(stdout, NULL, _IOLBF, 0);
     catch_signals();
     ovnha_activity_begin(cli);
+    const bool has_joined = !awaits_boot || await_boot(&work);
+
     ovnha_activity_step("Waiting for Pacemaker to become idle");
-    if (ovnha_cli_look_when_idle(&work, &cluster)) {
+    if (has_joined && ovnha_cli_look_when_idle(&work, &cluster)) {
         code = change(&work, &cluster, cli->n_operands ? cli->operand[0] : NULL);
     }
     ovnha_cli_cluster_free(&cluster);
@@ -108,6 +145,18 @@ int ovnha_cli_work_on(const struct ovnha_cli *cli, const char *command,
         ovnha_cli_json_print(stdout, work.json);
     }
     return code;
+}
+
+int ovnha_cli_work_on(const struct ovnha_cli *cli, const char *command,
+                      ovnha_cli_change *change)
+{
+    return work_on(cli, command, change, false);
+}
+
+int ovnha_cli_work_after_boot(const struct ovnha_cli *cli, const char *command,
+                              ovnha_cli_change *change)
+{
+    return work_on(cli, command, change, true);
 }
 
 void ovnha_cli_tell(struct ovnha_cli_work *work, const char *format, ...)
@@ -247,6 +296,14 @@ bool ovnha_cli_glance(const struct ovnha_cli_work *work,
 {
     return ovnha_cli_cluster_read(work->cli->resource, ovnha_cli_work_limit(work),
                                   cluster, NULL) == OVNHA_OK;
+}
+
+bool ovnha_cli_glance_at_last(const struct ovnha_cli_work *work,
+                              struct ovnha_cli_cluster *cluster)
+{
+    const struct ovnha_cli_limit limit = {ovnha_deadline_after(ovnha_now(), LAST_MS), 0};
+
+    return ovnha_cli_cluster_read(work->cli->resource, limit, cluster, NULL) == OVNHA_OK;
 }
 
 static bool look(struct ovnha_cli_work *work, struct ovnha_cli_cluster *cluster)

@@ -28,6 +28,13 @@ typedef int ovnha_cli_change(struct ovnha_cli_work *work,
 int ovnha_cli_work_on(const struct ovnha_cli *cli, const char *command,
                       ovnha_cli_change *change);
 
+/* The same, but on a node whose cluster services are starting, waits for them first. */
+int ovnha_cli_work_after_boot(const struct ovnha_cli *cli, const char *command,
+                              ovnha_cli_change *change);
+
+/* Gives the next part of the work the whole --timeout again. */
+void ovnha_cli_renew_deadline(struct ovnha_cli_work *work);
+
 /* A line of progress, with the time since the work began. */
 void ovnha_cli_tell(struct ovnha_cli_work *work, const char *format, ...)
     OVNHA_PRINTF(2, 3);
@@ -63,6 +70,10 @@ bool ovnha_cli_look_when_idle(struct ovnha_cli_work *work,
 /* The cluster alone; without a word, since somebody will look again. */
 bool ovnha_cli_glance(const struct ovnha_cli_work *work,
                       struct ovnha_cli_cluster *cluster);
+
+/* The same after the deadline or an interruption, for a few seconds. */
+bool ovnha_cli_glance_at_last(const struct ovnha_cli_work *work,
+                              struct ovnha_cli_cluster *cluster);
 
 /* Runs one of Pacemaker's tools, which changes something, to its end; the second says
  * what went wrong, and returns an exit code. */

@@ -1,0 +1,183 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Creates a temporary location constraint, and removes it however the command ends. */
+#include "constraint.h"
+
+#include <poll.h>
+#include <signal.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/utsname.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include <ovnha/spawn.h>
+
+#include "cli/base/progress.h"
+#include "libovnha/base/earlier.h"
+#include "libovnha/base/subprocess.h"
+
+#define TRY_MS   (10L * 1000)
+#define AGAIN_MS 1000
+#define LAST_MS  (10L * 1000)
+#define GUARD_MS (150L * 1000)
+
+/* Cannot be interrupted.  A constraint that does not exist counts as removed. */
+static bool remove_constraint(const char *id, const char *rule, ovnha_msec deadline,
+                              struct ovnha_err *err)
+{
+    char xpath[OVNHA_CLI_MOVE_XPATH_SIZE];
+    const char *const argv[] = {"cibadmin", "--delete", "--xpath", xpath, NULL};
+    const struct ovnha_spawn spawn = {.argv = argv};
+    struct ovnha_spawn_result result;
+
+    ovnha_cli_move_xpath(id, rule, xpath);
+    for (;;) {
+        const ovnha_msec soon = ovnha_deadline_after(ovnha_now(), TRY_MS);
+
+        if (ovnha_spawn_run(&spawn, &result, ovnha_deadline_earlier(soon, deadline),
+                            err) == OVNHA_OK) {
+            return true;
+        }
+        if (ovnha_now() + AGAIN_MS >= deadline) {
+            return false;
+        }
+        poll(NULL, 0, AGAIN_MS);
+    }
+}
+
+/* The guard outlives the command, its terminal and the reader of its output. */
+static int guard(int fd, void *aux)
+{
+    const struct ovnha_cli_constraint *constraint = aux;
+    char removed;
+
+    setsid();
+    signal(SIGINT, SIG_IGN);
+    signal(SIGTERM, SIG_IGN);
+    signal(SIGHUP, SIG_IGN);
+    const bool is_removed = read(fd, &removed, 1) == 1 && removed;
+
+    return is_removed ||
+                   remove_constraint(constraint->ids.constraint, constraint->ids.rule,
+                                     ovnha_deadline_after(ovnha_now(), GUARD_MS), NULL)
+               ? 0
+               : 1;
+}
+
+static bool start_guard(struct ovnha_cli_constraint *constraint)
+{
+    const struct ovnha_subprocess_options options = {.channel = OVNHA_CHANNEL_TO_CHILD,
+                                                     .close_fds = true};
+    struct ovnha_subprocess child;
+
+    fflush(NULL);
+    if (ovnha_subprocess_call(&options, guard, constraint, &child) !=
+        OVNHA_SUBPROCESS_STARTED) {
+        return false;
+    }
+    constraint->pid = child.pid;
+    constraint->fd = child.fd;
+    return true;
+}
+
+/* Closing the pipe is not enough, because later child processes keep it open. */
+static void end_guard(const struct ovnha_cli_constraint *constraint, bool removed)
+{
+    const char word = removed ? 1 : 0;
+
+    if (write(constraint->fd, &word, 1) == 1 && removed) {
+        waitpid(constraint->pid, NULL, 0);
+    }
+    close(constraint->fd);
+}
+
+static bool remove_expired(struct ovnha_cli_work *work,
+                           const struct ovnha_cli_cluster *cluster, const char *kind)
+{
+    const struct ovnha_cli_location *other = ovnha_cli_constraint_of(cluster, kind);
+    struct ovnha_err err = {""};
+
+    if (!other || !other->inactive) {
+        return true;
+    }
+    work->changed = true;
+    if (!remove_constraint(other->id, other->rule, ovnha_cli_work_limit(work).deadline,
+                           &err)) {
+        ovnha_cli_complain(work, "not done: cannot remove the expired constraint %s: %s",
+                           other->id, err.text);
+        return false;
+    }
+    ovnha_cli_tell(work, "removed the expired constraint %s of an earlier %s", other->id,
+                   strcmp(kind, OVNHA_CLI_TO_MOVE) == 0 ? "switchover" : kind);
+    return true;
+}
+
+bool ovnha_cli_constraint_begin(struct ovnha_cli_work *work,
+                                const struct ovnha_cli_cluster *cluster, const char *kind,
+                                struct ovnha_cli_constraint *constraint)
+{
+    struct utsname host;
+    char who[sizeof host.nodename + 20];
+
+    uname(&host);
+    snprintf(who, sizeof who, "%s-%d", host.nodename, (int)getpid());
+    if (!ovnha_cli_constraint_ids(cluster, kind, who, &constraint->ids)) {
+        ovnha_cli_complain(work, "not done: the resource name or host name cannot be "
+                                 "used in a constraint ID");
+        return false;
+    }
+    if (!remove_expired(work, cluster, kind)) {
+        return false;
+    }
+    if (!start_guard(constraint)) {
+        ovnha_cli_complain(
+            work, "not done: cannot start the process that removes the constraint");
+        return false;
+    }
+    return true;
+}
+
+enum ovnha_result ovnha_cli_constraint_add(struct ovnha_cli_work *work, const char *xml,
+                                           struct ovnha_err *err)
+{
+    const char *const argv[] = {"cibadmin",   "--create", "--scope", "constraints",
+                                "--xml-text", xml,        NULL};
+
+    return ovnha_cli_pacemaker(work, argv, err);
+}
+
+/* A removal that timed out may have succeeded. */
+static bool is_gone(const struct ovnha_cli_work *work,
+                    const struct ovnha_cli_move_ids *ids)
+{
+    struct ovnha_cli_cluster now = {0};
+    bool gone = ovnha_cli_glance_at_last(work, &now);
+
+    for (size_t i = 0; gone && i < now.n_locations; i++) {
+        gone = strcmp(now.location[i].rule, ids->rule) != 0;
+    }
+    ovnha_cli_cluster_free(&now);
+    return gone;
+}
+
+bool ovnha_cli_constraint_end(struct ovnha_cli_work *work,
+                              struct ovnha_cli_constraint *constraint)
+{
+    const struct ovnha_cli_move_ids *ids = &constraint->ids;
+    struct ovnha_err err = {""};
+
+    ovnha_activity_step("Removing constraint %s", ids->constraint);
+    const bool removed =
+        remove_constraint(ids->constraint, ids->rule,
+                          ovnha_deadline_after(ovnha_now(), LAST_MS), &err) ||
+        is_gone(work, ids);
+
+    if (!removed) {
+        ovnha_cli_complain(work,
+                           "cannot remove the temporary constraint %s; process %d keeps "
+                           "trying, and the constraint also expires automatically: %s",
+                           ids->constraint, (int)constraint->pid, err.text);
+    }
+    end_guard(constraint, removed);
+    return removed;
+}

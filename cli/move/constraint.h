@@ -1,0 +1,35 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_CLI_MOVE_CONSTRAINT_H
+#define OVNHA_CLI_MOVE_CONSTRAINT_H
+
+#include <sys/types.h>
+
+#include "move.h"
+#include "work.h"
+
+/* A temporary location constraint that does not outlive the command.  The command removes
+ * it, also after an interruption.  If the command is killed, a guard process does.  If
+ * the host is lost, the constraint's rule expires, and the next command removes it. */
+
+struct ovnha_cli_constraint {
+    struct ovnha_cli_move_ids ids;
+    int fd; /* the pipe to the guard */
+    pid_t pid;
+};
+
+/* Chooses the IDs for a constraint of `kind` (move.h), removes an expired one of that
+ * kind, and starts the guard.  Returns false after reporting an error; otherwise
+ * ovnha_cli_constraint_end() must follow. */
+bool ovnha_cli_constraint_begin(struct ovnha_cli_work *work,
+                                const struct ovnha_cli_cluster *cluster, const char *kind,
+                                struct ovnha_cli_constraint *constraint);
+
+/* Fails if a constraint with the same ID exists, so there is one of each kind at most. */
+enum ovnha_result ovnha_cli_constraint_add(struct ovnha_cli_work *work, const char *xml,
+                                           struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* Removes the constraint if it exists.  Returns false after reporting that it remains. */
+bool ovnha_cli_constraint_end(struct ovnha_cli_work *work,
+                              struct ovnha_cli_constraint *constraint);
+
+#endif

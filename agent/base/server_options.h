@@ -85,7 +85,7 @@ bool ovnha_option_is_unsafe_path(const char *path);
         "table.")
 
 #define OVNHA_OPTION_ROWS_SERVER(BASE)                                                   \
-    OVNHA_OPTION_ROW(BASE, "server_log_levels", LOG_LEVELS, server.log_levels, false,    \
+    OVNHA_OPTION_ROW(BASE, "server_log_levels", LOG_LEVELS, server.log_levels, true,     \
         "Log levels of ovsdb-server",                                                    \
         "Log levels of ovsdb-server, applied after the defaults: "                       \
         "[MODULE:][DESTINATION:]LEVEL with or without -v, separated by spaces, for "     \

@@ -171,7 +171,9 @@ rm "$durable/sb.started"
 install_runtime_file nb.started pid "$(pid_of 1 nb)"
 expecting="$version: the parameters of a running server are known"
 expect 1 monitor 0 "${as_unpromoted[@]}"
-expect 1 monitor 1 "server_log_levels has changed" "${as_unpromoted[@]}" OCF_RESKEY_server_log_levels=dbg
+expect 1 monitor 1 "ssl_ciphers has changed" "${as_unpromoted[@]}" OCF_RESKEY_ssl_ciphers=HIGH
+expect 1 monitor 0 "${as_unpromoted[@]}" OCF_RESKEY_server_log_levels=stream:file:dbg
+ok "$version: a new log level is applied" grep -qE '^stream .* DBG$' <(ctl 1 nb vlog/list)
 expecting=
 expect 1 stop 0
 

@@ -13,6 +13,8 @@
 
 #include "agent/base/env.h"
 #include "agent/host/service/gate_process.h"
+#include "agent/host/service/start_settings.h"
+#include "socket_diag.h"
 
 /* What is left of a server that has just ended lets go of its port within that. */
 #define LET_GO_MS     1000
@@ -98,6 +100,83 @@ enum ovnha_result ovnha_port_check(const struct ovnha_context *context, bool all
         if (result == OVNHA_OK) {
             result = ovnha_port_check_one(settings, db, "", db->replication_port,
                                           "_replication_port", err);
+        }
+    }
+    return result;
+}
+
+struct search {
+    pid_t pid;
+    uint16_t port;
+    bool found;
+};
+
+static bool take_listener(const struct ovnha_socket *socket, void *aux)
+{
+    struct search *search = aux;
+
+    search->found |=
+        socket->local_port == search->port &&
+        ovnha_diag_descriptor(search->pid, socket->message->idiag_inode) >= 0;
+    return true;
+}
+
+/* A server does that for an administrator's Connection row. */
+static bool listens_on(pid_t pid, uint16_t port)
+{
+    static const unsigned char families[] = {AF_INET, AF_INET6};
+    struct search search = {pid, port, false};
+    struct ovnha_diag_question question;
+    int fd;
+
+    if (pid <= 0 || ovnha_diag_open(&fd, NULL) != OVNHA_OK) {
+        return false;
+    }
+    for (size_t i = 0; i < sizeof families; i++) {
+        ovnha_diag_ask_for(&question, families[i], OVNHA_TCP_LISTEN, NLM_F_DUMP);
+        (void)ovnha_diag_put(fd, &question, take_listener, &search);
+    }
+    close(fd);
+    return search.found;
+}
+
+static bool has_port(const struct ovnha_params *params, uint16_t port)
+{
+    for (size_t i = 0; i < params->settings.n_dbs; i++) {
+        const struct ovnha_db_params *db = ovnha_params_of_db(params, i);
+
+        if (port == db->port || port == db->privileged_port ||
+            port == db->replication_port) {
+            return true;
+        }
+    }
+    return false;
+}
+
+enum ovnha_result ovnha_port_check_new(const struct ovnha_context *context,
+                                       const struct ovnha_params *last,
+                                       struct ovnha_err *err)
+{
+    const struct ovnha_settings *settings = &context->params.settings;
+    enum ovnha_result result = OVNHA_OK;
+
+    for (size_t i = 0; i < settings->n_dbs && result == OVNHA_OK; i++) {
+        const struct ovnha_db_params *db = ovnha_params_of_db(&context->params, i);
+        const struct {
+            uint16_t port;
+            const char *address, *suffix;
+        } ports[] = {{db->port, settings->master_ip, "_master_port"},
+                     {db->privileged_port, settings->master_ip, "_privileged_port"},
+                     {db->replication_port, "", "_replication_port"}};
+
+        for (size_t k = 0; k < sizeof ports / sizeof ports[0] && result == OVNHA_OK;
+             k++) {
+            if (ports[k].port && !has_port(last, ports[k].port) &&
+                !listens_on(ovnha_start_settings_pid(context, i), ports[k].port)) {
+                result =
+                    ovnha_port_check_one(settings, &settings->db[i], ports[k].address,
+                                         ports[k].port, ports[k].suffix, err);
+            }
         }
     }
     return result;

@@ -24,4 +24,10 @@ enum ovnha_result ovnha_port_check_one(const struct ovnha_settings *settings,
 enum ovnha_result ovnha_port_check(const struct ovnha_context *context, bool all,
                                    struct ovnha_err *err) OVNHA_MUST_USE;
 
+/* Whether another process listens on a port that the parameters `last` did not have.  A
+ * running server would give up its former port for it. */
+enum ovnha_result ovnha_port_check_new(const struct ovnha_context *context,
+                                       const struct ovnha_params *last,
+                                       struct ovnha_err *err) OVNHA_MUST_USE;
+
 #endif

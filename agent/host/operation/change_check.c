@@ -3,6 +3,7 @@
 #include "change_check.h"
 
 #include "agent/base/database_directory.h"
+#include "agent/base/fallback_rule.h"
 #include "agent/host/checks/option_check.h"
 #include "agent/host/checks/tls_check.h"
 #include "agent/host/database/served.h"
@@ -24,6 +25,28 @@ static enum ovnha_ocf check_directory(const struct ovnha_context *context,
     return OVNHA_OCF_SUCCESS;
 }
 
+static const char *get_value(const char *name, void *aux)
+{
+    return ovnha_values_get(aux, name);
+}
+
+static enum ovnha_result check_ports(const struct ovnha_context *context,
+                                     struct ovnha_err *err)
+{
+    char path[OVNHA_PATH_SIZE];
+    json_t *stored = json_load_file(
+        ovnha_context_path(context, OVNHA_STATE_PARAMETERS, path), 0, NULL);
+    enum ovnha_result result = ovnha_port_check(context, true, err);
+    struct ovnha_params last;
+
+    if (result == OVNHA_OK && stored) {
+        ovnha_params_parse_leniently(get_value, json_object_get(stored, "values"), &last);
+        result = ovnha_port_check_new(context, &last, err);
+    }
+    json_decref(stored);
+    return result;
+}
+
 enum ovnha_ocf ovnha_change_check(const struct ovnha_invocation *invocation, bool host,
                                   struct ovnha_err *err)
 {
@@ -42,7 +65,7 @@ enum ovnha_ocf ovnha_change_check(const struct ovnha_invocation *invocation, boo
     }
     code = check_directory(&context, err);
     if (code == OVNHA_OCF_SUCCESS) {
-        code = ovnha_ocf_from_result(ovnha_port_check(&context, true, err));
+        code = ovnha_ocf_from_result(check_ports(&context, err));
     }
     if (code == OVNHA_OCF_SUCCESS) {
         code = ovnha_option_check_databases(&context, err);

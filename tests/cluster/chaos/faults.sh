@@ -168,10 +168,10 @@ other_mode() { # no arguments
 
 # No arguments.  Changes a parameter that cannot be reloaded.
 restart() {
-	local level=info
+	local method=libc
 	restarts=$((${restarts:-0} + 1))
-	((restarts % 2)) || level=warn
-	administer set_parameter server_log_levels "jsonrpc:file:$level"
+	((restarts % 2)) || method=null
+	administer set_parameter server_args "--syslog-method=$method"
 }
 
 set_maintenance() { # true|false

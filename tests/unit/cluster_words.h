@@ -10,7 +10,7 @@
  *   vip NAME [NODE] [unmanaged|blocked]  follows the promoted role
  *   ban ID RESOURCE NODE [rather] [promoted]
  *   location ID NODE SCORE [ROLE] [until=TIME] [expired]
- *   failed RESOURCE NODE TASK WHEN [REASON]
+ *   failed RESOURCE NODE TASK WHEN [REASON_WITH_UNDERSCORES]
  *   state S_IDLE, no-device, no-quorum, maintenance-mode, mixed-versions, no-record,
  *   meta NAME VALUE, schema pacemaker-3.2
  *
@@ -202,6 +202,9 @@ static void world_ban(struct world *w, char *const word[], size_t n)
 
 static void world_failure(struct world *w, char *const word[], size_t n)
 {
+    for (char *c = n > 5 ? strchr(word[5], '_') : NULL; c; c = strchr(c, '_')) {
+        *c = ' ';
+    }
     w->failure[w->cluster.n_failures++] =
         (struct ovnha_cli_failure){.resource = word[1],
                                    .node = word[2],

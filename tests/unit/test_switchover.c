@@ -4,7 +4,8 @@
  *   = TITLE
  *   a cluster in words (cluster_words.h)
  *   --                    and what it is later
- *   ? move [NODE] | leave NODE | judge NODE | events
+ *   ? move [NODE] | leave NODE | redundancy NODE | judge NODE | sync NODE | events
+ *     | restart | awaited NODE
  *   > what comes out, line by line: of a preflight, what is not fine
  */
 #include <setjmp.h>
@@ -16,6 +17,7 @@
 
 #include "cli/move/move.h"
 #include "cli/move/preflight.h"
+#include "cli/move/restart_check.h"
 #include "tests/unit/cluster_words.h"
 
 #define NOW 1795280320000 /* 2026-11-21 16:58:40 UTC */
@@ -60,6 +62,46 @@ static void add_findings(struct text *out, const struct ovnha_findings *findings
     }
 }
 
+static struct ovnha_restart_queue queue_all(const struct ovnha_cli_cluster *cluster)
+{
+    struct ovnha_restart_queue queue = {0};
+
+    for (size_t i = 0; i < cluster->n_nodes; i++) {
+        if (ovnha_cli_role_runs(cluster->node[i].role)) {
+            ovnha_restart_add(&queue, cluster, cluster->node[i].name);
+        }
+    }
+    return queue;
+}
+
+/* The findings, and then the nodes in their order. */
+static void ask_restart(const struct ovnha_cli_cluster *cluster, struct text *out)
+{
+    struct ovnha_restart_queue queue = queue_all(cluster);
+    struct ovnha_findings findings = {0};
+    const struct ovnha_cli_node *node;
+
+    ovnha_restart_check(&queue, cluster, &findings);
+    add_findings(out, &findings);
+    while ((node = ovnha_restart_next(&queue, cluster))) {
+        add(out, node->name);
+        ovnha_restart_remove(&queue, cluster, node->name);
+    }
+}
+
+static void ask_awaited(const struct ovnha_cli_cluster *before,
+                        const struct ovnha_cli_cluster *stopped, const char *node,
+                        struct text *out)
+{
+    const struct ovnha_restart_queue queue = queue_all(before);
+    const char *awaited[OVNHA_NODES_MAX];
+    const size_t n = ovnha_restart_awaited(&queue, before, stopped, node, awaited);
+
+    for (size_t i = 0; i < n; i++) {
+        add(out, awaited[i]);
+    }
+}
+
 static void ask(const struct world *first, const struct world *later, char *question,
                 struct text *out)
 {
@@ -84,6 +126,19 @@ static void ask(const struct world *first, const struct world *later, char *ques
 
         ovnha_cli_preflight_leave(&cluster, node, &findings);
         add_findings(out, &findings);
+    } else if (strcmp(what, "redundancy") == 0) {
+        struct ovnha_findings findings = {0};
+
+        ovnha_cli_preflight_redundancy(&cluster, node, &findings);
+        add_findings(out, &findings);
+    } else if (strcmp(what, "restart") == 0) {
+        ask_restart(&cluster, out);
+    } else if (strcmp(what, "awaited") == 0) {
+        ask_awaited(&cluster, &later->cluster, node, out);
+    } else if (strcmp(what, "sync") == 0) {
+        add(out, ovnha_cli_cannot_sync(&first->cluster, &later->cluster, node, why)
+                     ? why
+                     : "wait");
     } else if (strcmp(what, "judge") == 0) {
         const enum ovnha_cli_move_state state =
             ovnha_cli_move_judge(&first->cluster, &later->cluster, node, why);
@@ -172,7 +227,7 @@ static void test_the_constraint(void **state)
 
     (void)state;
     world_begin(&w);
-    assert_true(ovnha_cli_move_ids(&w.cluster, "node2-4711", &ids));
+    assert_true(ovnha_cli_constraint_ids(&w.cluster, OVNHA_CLI_TO_MOVE, "node2-4711", &ids));
     assert_string_equal(ids.constraint, "ovnha-move-ovndb-clone");
     assert_true(
         ovnha_cli_move_xml(&w.cluster, &ids, "node1", "2026-11-21 16:58:40Z", xml));
@@ -197,9 +252,9 @@ static void test_the_constraint(void **state)
     assert_true(ovnha_cli_move_xml(&w.cluster, &ids, "node1", "x", xml));
     assert_non_null(strstr(xml, "role=\"Promoted\" score="));
     assert_false(ovnha_cli_move_xml(&w.cluster, &ids, "node'1", "x", xml));
-    assert_false(ovnha_cli_move_ids(&w.cluster, "node'1", &ids));
+    assert_false(ovnha_cli_constraint_ids(&w.cluster, OVNHA_CLI_TO_MOVE, "node'1", &ids));
     w.resource[0].top = "";
-    assert_true(ovnha_cli_move_ids(&w.cluster, "node2-4711", &ids));
+    assert_true(ovnha_cli_constraint_ids(&w.cluster, OVNHA_CLI_TO_MOVE, "node2-4711", &ids));
     assert_string_equal(ids.constraint, "ovnha-move-ovndb");
 }
 
@@ -218,7 +273,7 @@ static void test_the_constraint_where_all_are_preferred(void **state)
     world_begin(&w);
     w.cluster.location = preferred;
     w.cluster.n_locations = 2;
-    assert_true(ovnha_cli_move_ids(&w.cluster, "node2-4711", &ids));
+    assert_true(ovnha_cli_constraint_ids(&w.cluster, OVNHA_CLI_TO_MOVE, "node2-4711", &ids));
     assert_true(ovnha_cli_move_xml(&w.cluster, &ids, "node1", "x", xml));
     assert_non_null(strstr(xml, "score=\"INFINITY\""));
     preferred[1].score = "+INFINITY";
@@ -241,7 +296,7 @@ static void test_the_constraint_of_a_bundle(void **state)
     w.resource[0].top_kind = "bundle";
     w.node[0] = (struct ovnha_cli_node){.name = "node1", .container = "ovndb-bundle-2"};
     w.cluster.n_nodes = 1;
-    assert_true(ovnha_cli_move_ids(&w.cluster, "node2-4711", &ids));
+    assert_true(ovnha_cli_constraint_ids(&w.cluster, OVNHA_CLI_TO_MOVE, "node2-4711", &ids));
     assert_true(ovnha_cli_move_xml(&w.cluster, &ids, "node1", "x", xml));
     assert_non_null(strstr(xml, "rsc=\"ovndb-bundle\" role=\"Promoted\""));
     assert_non_null(strstr(xml, "-by-node2-4711\" role=\"Promoted\" score=\"INFINITY\""));

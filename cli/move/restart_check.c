@@ -1,0 +1,177 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Decides whether and in which order the instances are restarted. */
+#include "restart_check.h"
+
+#include <string.h>
+
+#include <ovnha/text.h>
+
+#include "cli/view/judge.h"
+#include "cli/view/judge_preference.h"
+#include "cli/view/judge_synchronous.h"
+#include "move.h"
+#include "preflight.h"
+
+static size_t find(const struct ovnha_restart_queue *queue,
+                   const struct ovnha_cli_cluster *cluster, const char *node)
+{
+    const char *instance = ovnha_cli_name_in_rules(cluster, node);
+    size_t i = 0;
+
+    while (i < queue->n && strcmp(queue->instance[i], instance) != 0) {
+        i++;
+    }
+    return i;
+}
+
+bool ovnha_restart_has(const struct ovnha_restart_queue *queue,
+                       const struct ovnha_cli_cluster *cluster, const char *node)
+{
+    return find(queue, cluster, node) < queue->n;
+}
+
+void ovnha_restart_add(struct ovnha_restart_queue *queue,
+                       const struct ovnha_cli_cluster *cluster, const char *node)
+{
+    if (queue->n < OVNHA_NODES_MAX) {
+        ovnha_text_copy(queue->instance[queue->n++], OVNHA_NODE_SIZE,
+                        ovnha_cli_name_in_rules(cluster, node));
+    }
+}
+
+void ovnha_restart_remove(struct ovnha_restart_queue *queue,
+                          const struct ovnha_cli_cluster *cluster, const char *node)
+{
+    const size_t i = find(queue, cluster, node);
+
+    if (i < queue->n) {
+        memmove(queue->instance[i], queue->instance[--queue->n], OVNHA_NODE_SIZE);
+    }
+}
+
+static bool is_out_of_sync(const struct ovnha_cli_cluster *cluster, const char *node)
+{
+    return ovnha_repl_exists(&cluster->record) &&
+           !ovnha_members_find(&cluster->record.in_sync, node);
+}
+
+static int rank(const struct ovnha_cli_cluster *cluster,
+                const struct ovnha_cli_node *node)
+{
+    if (node->role == OVNHA_CLI_PROMOTED) {
+        return 2;
+    }
+    return is_out_of_sync(cluster, node->name) ? 0 : 1;
+}
+
+const struct ovnha_cli_node *ovnha_restart_next(const struct ovnha_restart_queue *queue,
+                                                const struct ovnha_cli_cluster *cluster)
+{
+    const struct ovnha_cli_node *next = NULL;
+
+    for (size_t i = 0; i < cluster->n_nodes; i++) {
+        const struct ovnha_cli_node *node = &cluster->node[i];
+
+        if (ovnha_cli_role_runs(node->role) &&
+            ovnha_restart_has(queue, cluster, node->name) &&
+            (!next || rank(cluster, node) < rank(cluster, next))) {
+            next = node;
+        }
+    }
+    return next;
+}
+
+size_t ovnha_restart_count_running(const struct ovnha_cli_cluster *cluster)
+{
+    size_t n = 0;
+
+    for (size_t i = 0; i < cluster->n_nodes; i++) {
+        n += ovnha_cli_role_runs(cluster->node[i].role);
+    }
+    return n;
+}
+
+/* Each node returns once, and Pacemaker would then restart the active node, too. */
+static void check_instance_preferences(const struct ovnha_cli_cluster *cluster,
+                                       const char *node, struct ovnha_findings *f)
+{
+    struct ovnha_findings found = {0};
+
+    ovnha_find_instance_preferences(&found, cluster, node);
+    for (size_t i = 0; i < found.n; i++) {
+        found.worst = found.finding[i].severity = OVNHA_CRITICAL;
+    }
+    ovnha_findings_take(f, &found, OVNHA_FINE);
+}
+
+static void check_active(const struct ovnha_cli_cluster *cluster, const char *active,
+                         struct ovnha_findings *f)
+{
+    const char *successor = ovnha_cli_preflight_successor(cluster, active);
+
+    if (successor[0] && ovnha_cli_role_returns(cluster, active, successor)) {
+        ovnha_say(f, OVNHA_FINE,
+                  "a constraint prefers %s, so the active role will return to it in a "
+                  "second switchover",
+                  active);
+    }
+}
+
+void ovnha_restart_check(const struct ovnha_restart_queue *queue,
+                         const struct ovnha_cli_cluster *cluster,
+                         struct ovnha_findings *f)
+{
+    const struct ovnha_cli_location *other =
+        ovnha_cli_constraint_of(cluster, OVNHA_CLI_TO_RESTART);
+    const struct ovnha_cli_node *active = ovnha_cli_cluster_promoted(cluster);
+    const struct ovnha_cli_node *next = ovnha_restart_next(queue, cluster);
+    const bool moves = active && ovnha_restart_has(queue, cluster, active->name);
+
+    if (other && !other->inactive) {
+        ovnha_say(f, OVNHA_CRITICAL,
+                  "another restart is in progress or was interrupted: constraint %s "
+                  "expires at %s",
+                  other->id, other->expires);
+    }
+    if (!next) {
+        return;
+    }
+    ovnha_cli_preflight_leave(cluster, moves ? active->name : next->name, f);
+    if (moves) {
+        check_active(cluster, active->name, f);
+    }
+    ovnha_find_strict_hold(f, OVNHA_WARNING, cluster, moves ? active->name : next->name);
+    for (size_t i = 0; i < cluster->n_nodes; i++) {
+        const struct ovnha_cli_node *node = &cluster->node[i];
+
+        if (ovnha_cli_role_runs(node->role) &&
+            ovnha_restart_has(queue, cluster, node->name)) {
+            (void)ovnha_find_unmanaged(f, OVNHA_CRITICAL, cluster, node);
+            check_instance_preferences(cluster, node->name, f);
+        }
+    }
+}
+
+/* With fewer instances than nodes, Pacemaker starts the stopped one on a spare node. */
+size_t ovnha_restart_awaited(const struct ovnha_restart_queue *queue,
+                             const struct ovnha_cli_cluster *before,
+                             const struct ovnha_cli_cluster *stopped, const char *node,
+                             const char *awaited[OVNHA_NODES_MAX])
+{
+    const bool has_moved =
+        ovnha_restart_count_running(stopped) >= ovnha_restart_count_running(before);
+    size_t n = 0;
+
+    for (size_t i = 0; i < before->n_nodes && n < OVNHA_NODES_MAX; i++) {
+        const char *name = before->node[i].name;
+        const struct ovnha_cli_node *now = ovnha_cli_cluster_node(stopped, name);
+
+        if (strcmp(name, node) == 0 ? !has_moved
+                                    : now && ovnha_cli_role_runs(now->role) &&
+                                          !(ovnha_restart_has(queue, before, name) &&
+                                            is_out_of_sync(before, name))) {
+            awaited[n++] = name;
+        }
+    }
+    return n;
+}

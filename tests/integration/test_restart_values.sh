@@ -1,0 +1,79 @@
+#!/bin/bash
+# SPDX-License-Identifier: Apache-2.0
+#
+# `ovnha restart --set` refuses invalid values before it changes anything, and recognizes an unfinished
+# change.  Pacemaker's tools are replaced by recorded output, in which node3 is active.
+
+# shellcheck disable=SC2317 # questions are called by ok
+
+set -eu
+# shellcheck source=tests/lib/tap.sh
+. "$OVNHA_SRCDIR/tests/lib/tap.sh"
+
+work=$(mktemp -d)
+on_exit rm -rf "$work"
+data=$OVNHA_SRCDIR/tests/data/pacemaker
+real_cibadmin=$(PATH=$PATH:/usr/sbin:/sbin command -v cibadmin) || skip_all "Pacemaker is not installed"
+mkdir "$work/bin" "$work/state"
+export LD_LIBRARY_PATH=$OVNHA_BUILDDIR/libovnha/.libs OVNHA_STATE_DIR=$work/state PATH=$work/bin:$PATH
+
+printf '#!/bin/sh\ncat "%s"\n' "$data/plain.crm_mon.xml" >"$work/bin/crm_mon"
+printf '#!/bin/sh\necho "%s"\n' "<pacemaker-result><crmd state='S_IDLE'/></pacemaker-result>" >"$work/bin/crmadmin"
+printf '#!/bin/sh\nCIB_file="%s" exec "%s" "$@"\n' "$work/cib" "$real_cibadmin" >"$work/bin/cibadmin"
+chmod +x "$work/bin"/*
+
+use_sets() { # XML: further sets of the primitive
+	sed "0,/<\/instance_attributes>/s||&${1//$'\n'/}|" "$data/plain.cib.xml" >"$work/cib"
+}
+
+says() { # CODE TEXT ARGUMENT...
+	local text code=0
+	text=$(timeout 120 "$OVNHA_BUILDDIR/cli/ovnha" "${@:3}" </dev/null 2>&1) || code=$?
+	[[ $code == "$1" && $text == *"$2"* ]] || { echo "$code: $text"; return 1; }
+}
+
+refuses() { # TEXT VALUE...
+	local value options=()
+	for value in "${@:2}"; do options+=(--set "$value"); done
+	ok "${*:2} is refused" says 2 "$1" restart --yes "${options[@]}"
+}
+
+use_sets ""
+refuses "expected NAME=VALUE" ovn_user
+refuses "expected NAME=VALUE" =1
+refuses "unknown parameter 'ovn_usr'" ovn_usr=root
+refuses "server_log_levels: 'file:loud'" server_log_levels=file:loud
+refuses "requires TLS" sb_rbac_role=ovn-controller
+refuses "give only one of them" max_lag=1s max_lag=2s
+for name in databases guard synchronous sb_master_protocol; do
+	refuses "$name cannot differ between nodes: run 'pcs resource update ovndb $name=VALUE', which restarts" $name=
+done
+for name in master_ip nb_master_port sb_replication_port node_addresses; do
+	refuses "$name cannot differ between nodes: run 'pcs resource update ovndb $name=VALUE', which needs no" $name=
+done
+ok "nothing was changed" cmp "$work/cib" "$data/plain.cib.xml"
+ok "a dry run lists the order" says 0 "node1, node2, node3 (after a switchover)" restart --dry-run --set max_lag=1s
+ok "a value in force needs no restart" says 0 "every instance already has the values" restart --set max_lag=
+
+set_for() { # ID OPERATION VALUE: for node3, or for the other nodes
+	echo "<instance_attributes id='$1' score='-1'><rule id='$1-rule' score='0'>
+		<expression id='$1-node' attribute='#uname' operation='$2' value='node3'/></rule>
+		<nvpair id='$1-value' name='max_lag' value='$3'/></instance_attributes>"
+}
+
+use_sets "$(set_for users eq 7s)"
+refuses "max_lag is set in users" max_lag=1s
+
+use_sets "$(set_for ovnha-set-ovndb-old-0 eq 7s)$(set_for ovnha-set-ovndb-new ne 8s)"
+ok "an unfinished change continues" says 0 "restarts: node3 (after" restart --dry-run --set max_lag=8s
+ok "or is taken back" says 0 "restarts: node1, node2" restart --dry-run --set max_lag=7s --set ovn_user=
+ok "a plain restart completes it" says 0 "unfinished change: ovnha restart --set max_lag=8s" restart --dry-run
+
+# As pcs does.
+sed -i "s|<instance_attributes id=\"ovndb-instance_attributes\">|&<nvpair id='plain' name='max_lag' value='9s'/>|" "$work/cib"
+is "Pacemaker prefers a plain value that is set meanwhile" \
+	"$(CIB_file=$work/cib "${real_cibadmin%/*}/crm_resource" --resource ovndb --node node3 --get-parameter max_lag)" 9s
+ok "the temporary sets are then removed without a restart" says 0 "already has the values" restart --timeout 20 --set max_lag=9s
+is "only the plain value is left" "$(grep -o 'name="max_lag" value="[^"]*"\|ovnha-set-' "$work/cib")" \
+	'name="max_lag" value="9s"'
+finish

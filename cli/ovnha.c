@@ -55,6 +55,8 @@ static const struct {
     {"standby", ovnha_cli_standby, "NODE", "Stop all resources on a node, after a switchover",
      "node2", true},
     {"unstandby", ovnha_cli_unstandby, "NODE", "Return a node to service", "node2", true},
+    {"restart", ovnha_cli_restart, "", "Restart the instances one at a time",
+     "--set ovn_user=openvswitch", true},
     {"ban", ovnha_cli_ban, "[NODE]", "Demote the active node and ban it from promotion",
      "--yes", true},
     {"clear", ovnha_cli_clear, "[NODE]", "Clear promotion bans and recorded failures", "node2",
@@ -74,7 +76,7 @@ static const char *timeout;
 static bool version;
 
 #define STANDBY "standby, unstandby, maintenance"
-#define MOVES   "reinit, switchover, ban, clear, promote, demote, " STANDBY
+#define MOVES   "reinit, restart, switchover, ban, clear, promote, demote, " STANDBY
 
 /* A command that changes something never ignores an option, unless it is HARMLESS. */
 enum effect {
@@ -101,10 +103,12 @@ static const struct {
     {"timeout", 'T', "S", "accept-loss, verify, report, manual, " MOVES,
      "Wait at most S seconds, by default 180",
      &timeout, HARMLESS},
-    {"dry-run", 'n', NULL, "reinit, switchover, " STANDBY, "Run only the preliminary checks",
-     &cli.dry_run, DECISIVE},
-    {"force", 'f', NULL, "undo, salvage, standby, ban, manual, maintenance, demote",
+    {"dry-run", 'n', NULL, "reinit, restart, switchover, " STANDBY,
+     "Run only the preliminary checks", &cli.dry_run, DECISIVE},
+    {"force", 'f', NULL, "undo, salvage, standby, restart, ban, manual, maintenance, demote",
      "Proceed even if no node can serve clients afterwards", &cli.force, HARMLESS},
+    {"set", 'S', "SETTING", "restart", "Change a parameter, as NAME=VALUE; can be repeated",
+     cli.set, DECISIVE},
     {"to", 't', "DIR", "backup", "Write the backup to a new DIR, or into an existing DIR/",
      &cli.to, DECISIVE},
     {"all", 'a', NULL, "status, salvage, timeline", "Show more details",
@@ -163,6 +167,8 @@ static const struct {
     {"undo", "force", "Also revert values that later transactions have changed"},
     {"undo", "since", "Begin the window at TIME: 14:03, '20 min ago', ISO 8601"},
     {"manual", "force", "Proceed even if Pacemaker manages the resource"},
+    {"restart", "force", "Proceed even if clients lose the service"},
+    {"restart", "timeout", "Wait at most S seconds for each node, by default 180"},
     {"salvage", "all", "Include rows that OVN's daemons write, and rows deleted later"},
 };
 
@@ -249,8 +255,14 @@ static bool take_option(size_t i, struct given *given)
 {
     if (!given->is_given) {
         *given = (struct given){true, options[i].argument ? optarg : NULL, NULL};
-    } else if (given->value && strcmp(given->value, optarg) != 0) {
+    } else if (given->value && strcmp(given->value, optarg) != 0 &&
+               options[i].sets != cli.set) {
         given->other = optarg;
+    }
+    if (options[i].sets == cli.set && cli.n_sets == OVNHA_CLI_SETS_MAX) {
+        fprintf(stderr, "ovnha: too many --set options: at most %d are supported\n",
+                OVNHA_CLI_SETS_MAX);
+        return false;
     }
     if (options[i].sets == cli.log && cli.n_logs == OVNHA_CLI_LOGS_MAX) {
         fprintf(stderr, "ovnha: too many logs: at most %d are supported\n", OVNHA_CLI_LOGS_MAX);
@@ -258,6 +270,8 @@ static bool take_option(size_t i, struct given *given)
     }
     if (options[i].sets == cli.log) {
         cli.log[cli.n_logs++] = optarg;
+    } else if (options[i].sets == cli.set) {
+        cli.set[cli.n_sets++] = optarg;
     } else if (options[i].argument) {
         *(const char **)options[i].sets = optarg;
     } else {

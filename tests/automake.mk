@@ -308,6 +308,7 @@ integration_tests = \
 # Written in bash; they need no root.
 script_tests = \
 	tests/integration/test_accept_loss_waits.sh \
+	tests/integration/test_restart_values.sh \
 	tests/integration/test_switchover_waits.sh \
 	tests/integration/test_upgrade_check.sh \
 	tests/integration/test_agent_aside.sh \
@@ -323,6 +324,7 @@ script_tests = \
 	tests/integration/test_agent_previous.sh \
 	tests/integration/test_agent_relay.sh \
 	tests/integration/test_agent_start_failure.sh \
+	tests/integration/test_agent_reload.sh \
 	tests/integration/test_agent_replication.sh \
 	tests/integration/test_agent_last_valid.sh \
 	tests/integration/test_agent_listeners.sh \

@@ -14,6 +14,7 @@
 
 #include <stdio.h>
 #include <string.h>
+#include "cli/view/rollout.h"
 #include "rejected.h"
 
 /* Nodes that started without their volumes look like nodes that have lost their data. */
@@ -652,5 +653,6 @@ void ovnha_overview_judge(const struct ovnha_overview *o, struct ovnha_findings 
     }
     judge_services(o, f);
     ovnha_find_rejected_parameters(f, &o->cluster);
+    ovnha_find_unfinished_rollout(f, &o->cluster);
     put_worst_first(f);
 }

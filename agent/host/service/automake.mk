@@ -12,6 +12,8 @@ agent_libagent_la_SOURCES += \
 	agent/host/service/gate_process.h \
 	agent/host/service/northd_connection.c \
 	agent/host/service/northd_connection.h \
+	agent/host/service/log_levels.c \
+	agent/host/service/log_levels.h \
 	agent/host/service/orphans.c \
 	agent/host/service/orphans.h \
 	agent/host/service/ovn_ctl.c \

@@ -138,7 +138,7 @@ void a_manual_move_loses_nothing(void **state)
     assert_succeeds(active, "demote");
     assert_succeeds(others[0], "promote");
     assert_last_change(others[0], OVNHA_CAUSE_MANUAL, active, others[0]);
-    assert_last_change(others[1], OVNHA_CAUSE_SWITCHOVER, active, others[0]);
+    assert_last_change(others[1], OVNHA_CAUSE_MANUAL, active, others[0]);
     assert_refused(others[1], others[0]);
     assert_replicas_follow_without_pacemaker(others[0]);
 }

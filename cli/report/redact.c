@@ -26,7 +26,8 @@ bool ovnha_is_secret_name(const char *name, size_t length)
     char word[128];
 
     snprintf(word, sizeof word, "%.*s", (int)length, name);
-    if (fnmatch("transition[-_]key", word, 0) == 0 || strcmp(word, "operation_key") == 0) {
+    if (fnmatch("transition[-_]key", word, 0) == 0 ||
+        strcmp(word, "operation_key") == 0) {
         return false; /* Pacemaker's IDs of actions */
     }
     for (size_t i = 0; i < LENGTH(patterns); i++) {
@@ -46,6 +47,7 @@ static const char *const introductions[] = {
     "value=", "options=", "run-command=", "description=",
     /* The output of other agents, and their command lines. */
     "output [", "stdout [", "stderr [", "stdout: [", "stderr: [", " -P ", "PRIVATE KEY",
+    " alert via ",
     /* Errors of OVSDB, whose details quote rows, and ovnha's messages that pass them on.
      */
     "constraint violation", "integrity violation", "syntax error", "syntax \"",

@@ -60,6 +60,10 @@ static bool is_secret_pair(const xmlNode *pair)
 
 static bool is_secret(const xmlNode *node, const char *attribute)
 {
+    /* A recipient is often a URL with a token, and Pacemaker logs it with each alert. */
+    if (ovnha_xml_is(node, "recipient") && strcmp(attribute, "value") == 0) {
+        return !ovnha_xml_attribute_is(node, "value", "syslog");
+    }
     return ovnha_xml_is(node, "nvpair") && strcmp(attribute, "value") == 0
                ? is_secret_pair(node)
                : is_secret_name(attribute);
@@ -73,11 +77,9 @@ static bool may_be_secret(const xmlNode *node, const char *attribute)
     if (strcmp(attribute, "value") != 0) {
         return false;
     }
-    /* A recipient is often a URL with a token. */
-    return ovnha_xml_is(node, "recipient") ||
-           (ovnha_xml_is(node, "nvpair") &&
-            ovnha_xml_is(node->parent, "instance_attributes") &&
-            !is_harmless_name(ovnha_xml_get(node, "name")) && !belongs_to_ovn(node));
+    return ovnha_xml_is(node, "nvpair") &&
+           ovnha_xml_is(node->parent, "instance_attributes") &&
+           !is_harmless_name(ovnha_xml_get(node, "name")) && !belongs_to_ovn(node);
 }
 
 /* A switch, such as "auth=true", would take every "true" out of the report. */

@@ -80,6 +80,8 @@ static void test_text(void **state)
     /* NULL: unchanged. */
     static const char *const cases[][2] = {
         {"tried a&b XX twice", "tried (removed) twice"},
+        {"curl https://example.org/XX failed", "curl (removed) failed"},
+        {"Sending node alert via a to https://a/old", "Sending node alert via (removed)"},
         {"pin is no ping", "(removed) is no ping"},
         {"run --password old --ip a", "run --password (removed)"},
         {"ipmitool -U u -P old", "ipmitool -U u -P (removed)"},

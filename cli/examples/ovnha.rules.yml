@@ -45,6 +45,20 @@ groups:
           summary: A node of {{ $labels.resource }} has failed, and no failover is possible.
           description: Run 'ovnha status' on the active node for the cause and the next step.
 
+      # A clean stop may be a reboot that never ends, or may have followed a failure.  Only
+      # standby shows that a long absence is intended.
+      - alert: OvnhaNodeNotBack
+        expr: |
+          group by (cluster, resource) (
+            ovnha_failover_possible == 0 and ovnha_shut_down_nodes > 0 and instance:ovnha_status:current
+          )
+        for: 30m
+        labels:
+          severity: critical
+        annotations:
+          summary: A node of {{ $labels.resource }} has not returned from a shutdown, and no failover is possible.
+          description: Start the node. If the work takes longer, run 'pcs node standby NODE'.
+
       # Maintenance is itself a warning of 'ovnha status'.
       - alert: OvnhaWarning
         expr: |

@@ -68,6 +68,7 @@ struct ovnha_redundancy ovnha_judge_redundancy(const struct ovnha_overview *o,
         }
         if (is_planned(o, node)) {
             result.n_planned++;
+            result.n_shut_down += !node->seen->standby && was_shut_down(o, node);
         } else if (is_healthy(o, node)) {
             n_healthy++;
             n_replicas += node->seen != active;

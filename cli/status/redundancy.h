@@ -10,6 +10,7 @@ struct ovnha_redundancy {
     bool has_active;    /* exactly one reachable node is promoted */
     bool can_fail_over; /* ... and another one could take over from it */
     size_t n_planned;   /* database nodes that an administrator took out of service */
+    size_t n_shut_down; /* those of them that stopped cleanly, without standby */
     size_t n_failed;    /* those that are down or out of sync for any other reason */
 };
 

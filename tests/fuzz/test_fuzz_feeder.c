@@ -7,6 +7,8 @@
 #include <nettle/base16.h>
 #include <nettle/sha1.h>
 
+#include <ovnha/text.h>
+
 #include "feeder/answer.h"
 #include "feeder/session.h"
 
@@ -217,15 +219,15 @@ static void play_line(struct feeder_session *session, const struct database *act
     const enum sender sender = script[i].sender;
     const char *question = feeder_session_question(session);
 
-    snprintf(text, sizeof text, "%s",
-             sender == ANSWER     ? relayed
-             : sender == QUESTION ? (question ? question : "none")
-                                  : quoted(script[i].text));
+    ovnha_text_copy(text, sizeof text,
+                    sender == ANSWER     ? relayed
+                    : sender == QUESTION ? (question ? question : "none")
+                                         : quoted(script[i].text));
     const size_t length = is_damaged ? damage(text, strlen(text)) : strlen(text);
 
     text[length] = '\0';
     if (sender == QUESTION) {
-        snprintf(relayed, sizeof relayed, "%s ", text);
+        snprintf(relayed, sizeof relayed, "%.4000s ", text);
         answer(active, relayed, sizeof relayed);
     } else if (sender == ANSWER) {
         feeder_session_answer(session, text);

@@ -81,6 +81,7 @@ unit_tests = \
 	tests/unit/test_quorum \
 	tests/unit/test_record \
 	tests/unit/test_recovery \
+	tests/unit/test_redact \
 	tests/unit/test_reinit \
 	tests/unit/test_relocation \
 	tests/unit/test_replace \
@@ -123,11 +124,13 @@ unit_tests = \
 	tests/unit/test_slow_replica \
 	tests/unit/test_supervisor \
 	tests/unit/test_sync_status \
+	tests/unit/test_resync_rules \
 	tests/unit/test_synchronous_rules \
 	tests/unit/test_tail \
 	tests/unit/test_takeover \
 	tests/unit/test_task \
 	tests/unit/test_text \
+	tests/unit/test_tls_versions \
 	tests/unit/test_units \
 	tests/unit/test_unixctl \
 	tests/unit/test_upkeep \
@@ -178,6 +181,7 @@ tests_integration_test_managed_real_LDADD = cli/libcli.la $(LDADD)
 tests_integration_test_outage_real_LDADD = cli/libcli.la $(LDADD)
 tests_unit_test_guard_config_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS)
 tests_unit_test_reinit_LDADD = cli/libcli.la $(LDADD)
+tests_unit_test_redact_LDADD = cli/libcli.la $(LDADD)
 tests_integration_test_verify_real_SOURCES = \
 	cli/base/common.c \
 	cli/base/progress.c \
@@ -296,6 +300,7 @@ integration_tests = \
 	tests/integration/test_db_log_real \
 	tests/integration/test_files_real \
 	tests/integration/test_managed_real \
+	tests/integration/test_ordering_probe_real \
 	tests/integration/test_outage_real \
 	tests/integration/test_row_store_real \
 	tests/integration/test_unixctl_real \
@@ -303,7 +308,9 @@ integration_tests = \
 # Written in bash; they need no root.
 script_tests = \
 	tests/integration/test_accept_loss_waits.sh \
+	tests/integration/test_restart_values.sh \
 	tests/integration/test_switchover_waits.sh \
+	tests/integration/test_upgrade_check.sh \
 	tests/integration/test_agent_aside.sh \
 	tests/integration/test_agent_broken_copies.sh \
 	tests/integration/test_agent_commands.sh \
@@ -317,6 +324,7 @@ script_tests = \
 	tests/integration/test_agent_previous.sh \
 	tests/integration/test_agent_relay.sh \
 	tests/integration/test_agent_start_failure.sh \
+	tests/integration/test_agent_reload.sh \
 	tests/integration/test_agent_replication.sh \
 	tests/integration/test_agent_last_valid.sh \
 	tests/integration/test_agent_listeners.sh \
@@ -330,6 +338,7 @@ script_tests = \
 	tests/integration/test_agent_synchronous.sh \
 	tests/integration/test_agent_versions.sh \
 	tests/integration/test_agent_wrong_input.sh \
+	tests/integration/test_alert_rules.sh \
 	tests/integration/test_certificate_rotation.sh \
 	tests/integration/test_cib_reader.sh \
 	tests/integration/test_cli.sh \
@@ -347,8 +356,11 @@ script_tests = \
 	tests/integration/test_open_ports.sh \
 	tests/integration/test_ovnha_backup.sh \
 	tests/integration/test_progress.sh \
+	tests/integration/test_report.sh \
 	tests/integration/test_salvage_cases.sh \
 	tests/integration/test_salvage_round_trip.sh \
+	tests/integration/test_undo_cases.sh \
+	tests/integration/test_undo_property.sh \
 	bench/test_load.sh \
 	bench/test_performance.sh \
 	bench/test_report.sh \
@@ -442,6 +454,7 @@ EXTRA_DIST += $(script_tests) \
 	tests/fuzz/damaged_rows.h \
 	tests/integration/feeder_cases.py \
 	tests/integration/feeder_lab.py \
+	tests/integration/feeder_scale.py \
 	tests/integration/feeder_trials.py \
 	tests/integration/gate_cases.py \
 	tests/integration/gate_lab.py \
@@ -453,7 +466,11 @@ EXTRA_DIST += $(script_tests) \
 	tests/integration/salvage_cases.py \
 	tests/integration/salvage_lab.py \
 	tests/integration/salvage_round_trip.py \
+	tests/integration/undo_cases.py \
+	tests/integration/undo_lab.py \
+	tests/integration/undo_property.py \
 	tests/lib/access_client \
+	tests/lib/alerts \
 	tests/lib/certificates.sh \
 	tests/lib/damage.sh \
 	tests/lib/db_text.h \
@@ -480,6 +497,7 @@ EXTRA_DIST += $(script_tests) \
 	tests/lib/debian_tree.sh \
 	tests/lib/hosts.sh \
 	tests/lib/ocf-metadata.rng \
+	tests/lib/reordering/ovsdb-server \
 	tests/lib/run-cmocka \
 	tests/lib/tap.sh \
 	tests/lint \

@@ -34,6 +34,7 @@
         .name = NAME "_master_port",                                                     \
         .type = OVNHA_PARAM_PORT,                                                        \
         .fallback = (PORT),                                                              \
+        .reloadable = true,                                                              \
         .unique_group = GROUP_LISTENER,                                                  \
         .database = (ROW) + 1,                                                           \
         .offset = AT(given[ROW].port),                                                   \
@@ -61,6 +62,7 @@
         .name = NAME "_replication_port",                                                \
         .type = OVNHA_PARAM_PORT,                                                        \
         .fallback = (REPLICATION_PORT),                                                  \
+        .reloadable = true,                                                              \
         .database = (ROW) + 1,                                                           \
         .offset = AT(given[ROW].replication_port),                                       \
         .shortdesc = "Replication port of the " LONG " database",                        \
@@ -90,6 +92,7 @@ const struct ovnha_param ovnha_params_table[] = {
         .name = "master_ip",
         .type = OVNHA_PARAM_ADDRESS,
         .fallback = "",
+        .reloadable = true,
         .unique_group = GROUP_LISTENER,
         .offset = AT(settings.master_ip),
         .shortdesc = "IP address for clients (virtual IP)",
@@ -120,6 +123,7 @@ const struct ovnha_param ovnha_params_table[] = {
         .protects = true,
         .type = OVNHA_PARAM_ROLE,
         .fallback = "",
+        .reloadable = true,
         .database = 2,
         .offset = AT(given[1].rbac_role),
         .shortdesc = "RBAC role of Southbound clients",
@@ -132,6 +136,7 @@ const struct ovnha_param ovnha_params_table[] = {
         .name = "sb_privileged_port",
         .type = OVNHA_PARAM_PORT,
         .fallback = "",
+        .reloadable = true,
         .database = 2,
         .offset = AT(given[1].privileged_port),
         .shortdesc = "Southbound port without RBAC",
@@ -175,8 +180,10 @@ const struct ovnha_param ovnha_params_table[] = {
             "resume it. With cold, ovn-northd is started on promotion, which saves "
             "memory but delays new flows. With auto, the mode is hot, except on a node "
             "that has no ovnha daemon or where a paused ovn-northd uses more than 2% of "
-            "a CPU (OVN 25.03.0 uses a whole CPU). In the latter case, the node stays "
-            "cold until the OVN package changes or the resource is restarted.",
+            "a CPU beyond what the local servers use (OVN 25.03.0 uses a whole CPU). In "
+            "the latter case, the node stays cold until the OVN package changes or the "
+            "resource is restarted. In any mode, ovnha switchover lets the target's "
+            "ovn-northd load first.",
     },
     {
         .name = "northd_threads",
@@ -227,6 +234,25 @@ const struct ovnha_param ovnha_params_table[] = {
             "can be promoted. With guard=no, the action is always move.",
     },
     {
+        .name = "resync",
+        .type = OVNHA_PARAM_CHOICE,
+        .choices = &(const struct ovnha_choices){.word = {[OVNHA_RESYNC_AUTO] = "auto",
+                                                          [OVNHA_RESYNC_INCREMENTAL] =
+                                                              "incremental",
+                                                          [OVNHA_RESYNC_FULL] = "full"}},
+        .fallback = "auto",
+        .reloadable = true,
+        .offset = AT(resync),
+        .shortdesc = "How a replica catches up when it connects",
+        .longdesc =
+            "How a replica catches up when it connects to the active node. With "
+            "incremental, it resumes: it receives only the rows that differ, through a "
+            "local feeder process. With full, it reloads the whole database, which "
+            "blocks the active server meanwhile. With auto, a database resumes if its "
+            "file has at least 2 MB. A change takes effect at each replica's next "
+            "connection. With guard=no, replicas always reload.",
+    },
+    {
         .name = "max_lag",
         .type = OVNHA_PARAM_DURATION,
         .fallback = "5s",
@@ -242,6 +268,20 @@ const struct ovnha_param ovnha_params_table[] = {
             "replica cannot be promoted once its connection ends; a replica with a "
             "stalled connection still stays promotable for at least 3 s. A switchover "
             "loses nothing with any value. Requires guard=yes.",
+    },
+    {
+        .name = "undo_history",
+        .type = OVNHA_PARAM_PERIOD,
+        .fallback = "24h",
+        .reloadable = true,
+        .offset = AT(undo_history_ms),
+        .shortdesc = "Period for which Northbound changes can be undone",
+        .longdesc =
+            "How long each node keeps the Northbound transactions that a compaction "
+            "removes from the database file, for 'ovnha undo' (0 to 168h; units s, min "
+            "or h). The history uses at most 1 GiB and a quarter of the spare disk "
+            "space; beyond that, its oldest part is deleted early. With 0, only the "
+            "transactions since the last compaction can be undone.",
     },
     {
         .name = "synchronous",
@@ -335,6 +375,7 @@ const struct ovnha_param ovnha_params_table[] = {
         .protects = true,
         .type = OVNHA_PARAM_BOOLEAN,
         .fallback = "yes",
+        .reloadable = true,
         .offset = AT(settings.listen_on_master_ip_only),
         .shortdesc = "Listen on master_ip only",
         .longdesc =

@@ -42,10 +42,12 @@ static bool is_action(const struct ovnha_invocation *invocation, const char *nam
     return strcmp(invocation->action, name) == 0;
 }
 
-/* Only these actions check the values against the host. */
+/* Only these actions check changed values against the host.  An instance that Pacemaker
+ * has demoted gets new values from a monitor, not from a reload. */
 static bool applies_changes(const struct ovnha_invocation *invocation)
 {
-    return is_action(invocation, "start") || is_action(invocation, "reload-agent");
+    return is_action(invocation, "start") || is_action(invocation, "reload-agent") ||
+           (is_action(invocation, "monitor") && !invocation->is_probe);
 }
 
 static void locate(const struct ovnha_invocation *invocation, char path[OVNHA_PATH_SIZE])
@@ -308,10 +310,7 @@ static void store(const struct ovnha_fallback *fallback,
 
 static bool shows_running(const struct ovnha_invocation *invocation, enum ovnha_ocf code)
 {
-    if (applies_changes(invocation)) {
-        return code == OVNHA_OCF_SUCCESS;
-    }
-    return is_action(invocation, "monitor") && !invocation->is_probe &&
+    return applies_changes(invocation) &&
            (code == OVNHA_OCF_SUCCESS || code == OVNHA_OCF_RUNNING_PROMOTED ||
             code == OVNHA_OCF_DEGRADED || code == OVNHA_OCF_DEGRADED_PROMOTED);
 }

@@ -13,6 +13,7 @@
 #include "agent/host/operation/operation.h"
 #include "agent/host/operation/change_check.h"
 #include "agent/host/checks/option_check.h"
+#include "agent/host/service/log_levels.h"
 #include "agent/host/service/start_settings.h"
 #include "agent/host/checks/units.h"
 #include "agent/proxy/guest.h"
@@ -157,6 +158,7 @@ static enum ovnha_ocf call(const struct ovnha_invocation *invocation)
     struct ovnha_context context;
     struct ovnha_err err;
 
+    ovnha_start_settings_keep_directories(invocation);
     ovnha_context_init_for_helper(&context, invocation);
     if (!ovnha_operation_init(&operation, invocation, context.deadline)) {
         return OVNHA_OCF_SUCCESS;
@@ -173,6 +175,7 @@ static enum ovnha_ocf call(const struct ovnha_invocation *invocation)
     } else {
         perform(&context, &operation);
     }
+    ovnha_log_levels_apply(invocation, context.deadline);
     if (reason[0]) {
         ovnha_ocf_print_reason(stderr, invocation->exit_reason_prefix, reason);
     }

@@ -35,6 +35,8 @@ const char *ovnha_synchronous_obstacle(const struct resident *r);
 /* The "synchronous" member of the status answer, or NULL with the mode off.  `version`
  * is that of ovsdb-server, or NULL. */
 json_t *ovnha_synchronous_to_json(const struct resident *r, const char *version);
+/* The age of the oldest reply that a gate holds, or 0. */
+int64_t ovnha_synchronous_held_ms(const struct resident *r);
 /* The value of the node attribute; "" if the node does not serve; NULL if the attribute
  * must not be written. */
 const char *ovnha_synchronous_attribute(const struct resident *r);
@@ -56,6 +58,9 @@ void ovnha_synchronous_yield(struct resident *r);
 void ovnha_synchronous_supervise(struct resident *r);
 /* Looks for listeners that bypass the gates. */
 void ovnha_synchronous_audit(struct resident *r);
+
+/* Probes the installed ovsdb-server after each start of a synchronous server. */
+void ovnha_synchronous_probe(struct resident *r);
 void ovnha_synchronous_check_readiness(struct resident *r);
 
 #endif

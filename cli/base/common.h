@@ -21,6 +21,7 @@
 enum { EXIT_OK, EXIT_WARNING, EXIT_CRITICAL, EXIT_UNKNOWN };
 
 #define OVNHA_CLI_LOGS_MAX 32
+#define OVNHA_CLI_SETS_MAX 32
 
 /* The command line, the command's own name left out. */
 struct ovnha_cli {
@@ -32,6 +33,7 @@ struct ovnha_cli {
     bool apply;        /* send the salvaged changes to the active server */
     const char *to;    /* where a backup goes; NULL: its usual place */
     const char *since; /* how far back; NULL: the last one */
+    const char *until; /* the end of an undo's window; NULL: now */
     const char *svg;   /* the file for a picture, or NULL */
     const char *cib;   /* a file in the place of the live CIB, or NULL */
     bool list;         /* say what there is, and do nothing */
@@ -46,6 +48,8 @@ struct ovnha_cli {
     long timeout_ms;    /* how long to wait; 0: the command's own */
     char **operand;
     size_t n_operands;
+    size_t n_sets; /* NAME=VALUE of each --set */
+    const char *set[OVNHA_CLI_SETS_MAX];
 };
 
 int ovnha_cli_status(const struct ovnha_cli *cli);
@@ -55,14 +59,18 @@ int ovnha_cli_show(FILE *out, const struct ovnha_cli *cli,
                    const struct ovnha_overview *overview);
 int ovnha_cli_metrics(const struct ovnha_cli *cli);
 int ovnha_cli_accept_loss(const struct ovnha_cli *cli);
+int ovnha_cli_undo(const struct ovnha_cli *cli);
 int ovnha_cli_salvage(const struct ovnha_cli *cli);
 int ovnha_cli_kept(const struct ovnha_cli *cli);
 int ovnha_cli_backup(const struct ovnha_cli *cli);
 int ovnha_cli_restore(const struct ovnha_cli *cli);
 int ovnha_cli_verify(const struct ovnha_cli *cli);
+int ovnha_cli_upgrade_check(const struct ovnha_cli *cli);
 int ovnha_cli_reinit(const struct ovnha_cli *cli);
+int ovnha_cli_restart(const struct ovnha_cli *cli);
 int ovnha_cli_timeline(const struct ovnha_cli *cli);
 int ovnha_cli_history(const struct ovnha_cli *cli);
+int ovnha_cli_report(const struct ovnha_cli *cli);
 int ovnha_cli_doctor(const struct ovnha_cli *cli);
 int ovnha_cli_switchover(const struct ovnha_cli *cli);
 int ovnha_cli_maintenance(const struct ovnha_cli *cli);
@@ -129,6 +137,7 @@ enum ovnha_cli_schema {
     OVNHA_SCHEMA_TIMELINE = 2,
     OVNHA_SCHEMA_HISTORY = 1,
     OVNHA_SCHEMA_SALVAGE = 1,
+    OVNHA_SCHEMA_UNDO = 1,
     OVNHA_SCHEMA_KEPT = 1,
     OVNHA_SCHEMA_VERIFY = 1,
     OVNHA_SCHEMA_WORK = 2, /* switchover, maintenance, promote, demote, reinit */

@@ -10,17 +10,28 @@ cli_libcli_la_SOURCES += \
 	cli/move/preflight.h \
 	cli/move/preflight_target.c \
 	cli/move/reinit_check.c \
-	cli/move/reinit_check.h
+	cli/move/reinit_check.h \
+	cli/move/restart_check.c \
+	cli/move/restart_check.h
 
 cli_ovnha_SOURCES += \
 	cli/move/by_hand.c \
 	cli/move/cleanup.c \
 	cli/move/cleanup.h \
+	cli/move/constraint.c \
+	cli/move/constraint.h \
 	cli/move/maintenance.c \
 	cli/move/manual.c \
 	cli/move/mover.c \
 	cli/move/mover.h \
+	cli/move/recovery.c \
+	cli/move/recovery.h \
 	cli/move/reinit.c \
+	cli/move/restart.c \
+	cli/move/restart_values.c \
+	cli/move/restart_values.h \
 	cli/move/switchover.c \
+	cli/move/warm_target.c \
+	cli/move/warm_target.h \
 	cli/move/work.c \
 	cli/move/work.h

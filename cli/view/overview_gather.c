@@ -12,6 +12,7 @@
 #include <ovnha/unixctl.h>
 
 #include "agent/base/env.h"
+#include "agent/state/last_backup.h"
 #include "cli/base/common.h"
 
 #define CLUSTER_MS 15000
@@ -148,6 +149,8 @@ struct ovnha_overview *ovnha_overview_gather(const char *resource, const char *c
         abort(); /* without a page there is nothing to put on it */
     }
     overview->changed_at = overview->wanted = -1;
+    overview->changed_duration_ms = overview->changed_northd_ms =
+        overview->changed_in_sync_ms = -1;
     overview->may_ask = geteuid() == 0;
     ask_cluster(overview, resource, cib);
     if (cib) {
@@ -165,6 +168,12 @@ struct ovnha_overview *ovnha_overview_gather(const char *resource, const char *c
     /* They lie in files, helper or not. */
     if (self && self->set_aside < 0 && overview->may_ask) {
         self->set_aside = (int64_t)ovnha_cli_set_aside(overview->resource);
+    }
+    if (self && self->backup_at <= 0) {
+        char path[OVNHA_PATH_SIZE];
+
+        self->backup_at = ovnha_last_backup_read(
+            ovnha_cli_state_path(overview->resource, OVNHA_STATE_RECORD, path));
     }
     for (size_t i = 0; i < ovnha_n_databases && overview->resource[0]; i++) {
         if (!has_reported_gate(self, ovnha_databases[i].name)) {

@@ -36,6 +36,7 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/ovsdb/scratch_server.h \
 	libovnha/ovsdb/stall.c \
 	libovnha/ovsdb/sync_status.c \
+	libovnha/ovsdb/sync_details.h \
 	libovnha/ovsdb/unix_connect.c \
 	libovnha/ovsdb/unixctl.c \
 	libovnha/ovsdb/unixctl_reply.h \

@@ -35,6 +35,7 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/rules/mixed_guard_rule.h \
 	libovnha/rules/names.c \
 	libovnha/rules/northd.c \
+	libovnha/rules/northd_excess.h \
 	libovnha/rules/northd_watch.c \
 	libovnha/rules/plan.c \
 	libovnha/rules/plan_run.c \
@@ -48,6 +49,8 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/rules/replica_port.c \
 	libovnha/rules/replica_port.h \
 	libovnha/rules/restart_limits.h \
+	libovnha/rules/resync_rules.c \
+	libovnha/rules/resync_rules.h \
 	libovnha/rules/restart_or_move.c \
 	libovnha/rules/restart_rate.c \
 	libovnha/rules/restart_rate.h \

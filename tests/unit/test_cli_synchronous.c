@@ -153,6 +153,8 @@ static void test_findings(void **state)
          "warning connection-not-served node3; "},
         {HEALTHY, MODE(STATE("inactive") ",\"untested-version\":\"9.0.0\"", ""),
          "warning synchronous-untested node1; "},
+        {HEALTHY, MODE(STATE("inactive") ",\"probe\":\"wrong order\"", ""),
+         "warning synchronous-untested node1; "},
         {MODE(AWAITING, RUNNING ",\"tls-rejected\":true"), REPLICA,
          "warning gate-tls node3; "},
         {HEALTHY, MODE(STATE("inactive") ",\"obstacle\":\"in use\"", ""),
@@ -319,6 +321,10 @@ static void test_held_writes_on_another_node(void **state)
     all->cluster.node[2].synchronous = "blocked";
     ovnha_overview_judge(all, &findings);
     assert_string_equal(found(), "critical synchronous-blocked node3; ");
+    all->cluster.node[2].held_since = all->cluster.now / 1000 - 42;
+    ovnha_overview_judge(all, &findings);
+    assert_string_equal(findings.finding[0].text,
+                        "node3 has been holding writes for 42 s");
     all->cluster.node[2].synchronous = "synchronous";
     all->cluster.node[0].role = OVNHA_CLI_STOPPED;
     ovnha_overview_judge(all, &findings);

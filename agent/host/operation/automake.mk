@@ -8,6 +8,8 @@ agent_libagent_la_SOURCES += \
 	agent/host/operation/execute.h \
 	agent/host/operation/execute_at_once.c \
 	agent/host/operation/execute_attach.c \
+	agent/host/operation/execute_feeder.c \
+	agent/host/operation/execute_follow.c \
 	agent/host/operation/execute_gate.c \
 	agent/host/operation/execute_helper.c \
 	agent/host/operation/execute_listeners.c \

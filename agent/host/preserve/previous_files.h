@@ -11,13 +11,20 @@
  * ovsdb-server also resyncs on its own, so the source is the database file itself
  * (libovnha/copies/resync.h).  Because the server can compact the file at any time, a
  * hard link beside it, ovnha-previous.DB.INODE, pins the file until it has been scanned.
- * The link takes no space until a compaction and is replaced by the next update.
+ * The link takes no space until a compaction and is replaced by the next update,
+ * which also passes the compacted file to the undo history (undo_store.h).
  *
  * Nothing here fails or delays replication: errors are only logged. */
 
 /* Pins the file of database 'i', unless the disk is nearly full.  Does not wait for the
  * disk. */
 void ovnha_previous_files_pin(const struct ovnha_context *context, size_t i);
+
+/* Call before a resume, which leaves no reset in the file, while the replica is at rest.
+ * A hard link, ovnha-resumed.DB.TIME.SIZE.ROWS, marks the file's present end until the
+ * next update.  Returns false if that fails or the disk is nearly full. */
+bool ovnha_previous_files_mark(const struct ovnha_context *context, size_t i,
+                               uint64_t rows);
 
 /* Releases 'file', a former file of database 'i' that the caller preserves whole. */
 void ovnha_previous_files_unpin(const struct ovnha_context *context, size_t i,

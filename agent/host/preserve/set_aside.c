@@ -18,6 +18,7 @@
 #include "agent/base/log.h"
 #include "agent/state/record_file.h"
 #include "aside_compare.h"
+#include "conversion_history.h"
 #include "agent/host/database/ask.h"
 #include "agent/host/database/database_file.h"
 #include "agent/host/checks/server_check.h"
@@ -67,11 +68,45 @@ static json_t *ask(const struct ovnha_context *context, size_t i, json_t *operat
                : NULL;
 }
 
+static bool read_marks(const struct ovnha_context *context, size_t i,
+                       char generation[OVNHA_UUID_SIZE],
+                       char complete[OVNHA_COMPLETE_SIZE])
+{
+    const struct ovnha_settings *settings = &context->params.settings;
+    const struct ovnha_database *database = settings->db[i].database;
+    json_t *results = ask(context, i, ovnha_marks_query(database));
+    struct ovnha_copy_marks marks = {.generation = ""};
+    const bool ok = results && ovnha_marks_read(database, settings->resource, "", results,
+                                                &marks, NULL) == OVNHA_OK;
+
+    ovnha_marks_read_complete(database, settings->resource, results, complete);
+    ovnha_text_copy(generation, OVNHA_UUID_SIZE, marks.generation);
+    json_decref(results);
+    return ok;
+}
+
+static bool all_have_generations(const struct ovnha_context *context)
+{
+    char generation[OVNHA_UUID_SIZE], complete[OVNHA_COMPLETE_SIZE];
+
+    for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
+        if (!read_marks(context, i, generation, complete) || !generation[0]) {
+            return false;
+        }
+    }
+    return true;
+}
+
+/* Listing the rows blocks a large server for a second, and matters only for a database
+ * without a generation. */
 enum ovnha_tristate ovnha_set_aside_populated(const struct ovnha_context *context)
 {
     const struct ovnha_settings *settings = &context->params.settings;
     enum ovnha_tristate answer = OVNHA_UNKNOWN;
 
+    if (all_have_generations(context)) {
+        return OVNHA_UNKNOWN;
+    }
     for (size_t i = 0; i < settings->n_dbs; i++) {
         json_t *query =
             ovnha_content_query_all(settings->db[i].database, context->paths.file[i]);
@@ -92,23 +127,6 @@ enum ovnha_tristate ovnha_set_aside_populated(const struct ovnha_context *contex
         answer = populated || answer == OVNHA_YES ? OVNHA_YES : OVNHA_NO;
     }
     return answer;
-}
-
-static bool read_marks(const struct ovnha_context *context, size_t i,
-                       char generation[OVNHA_UUID_SIZE],
-                       char complete[OVNHA_COMPLETE_SIZE])
-{
-    const struct ovnha_settings *settings = &context->params.settings;
-    const struct ovnha_database *database = settings->db[i].database;
-    json_t *results = ask(context, i, ovnha_marks_query(database));
-    struct ovnha_copy_marks marks = {.generation = ""};
-    const bool ok = results && ovnha_marks_read(database, settings->resource, "", results,
-                                                &marks, NULL) == OVNHA_OK;
-
-    ovnha_marks_read_complete(database, settings->resource, results, complete);
-    ovnha_text_copy(generation, OVNHA_UUID_SIZE, marks.generation);
-    json_decref(results);
-    return ok;
 }
 
 static bool is_opened_here(const struct ovnha_context *context,
@@ -356,6 +374,7 @@ static enum ovnha_result settle_database(const struct ovnha_context *context, si
             result = ovnha_aside_copy(store, entry, err);
         }
         if (result == OVNHA_OK && entry->copied && is_unsettled(entry)) {
+            ovnha_conversion_restore_history(context, i, entry->path);
             result = settle_copy(context, i, store, entry, err);
         }
     }

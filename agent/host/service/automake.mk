@@ -4,10 +4,16 @@
 agent_libagent_la_SOURCES += \
 	agent/host/service/disk_watch.c \
 	agent/host/service/disk_watch.h \
+	agent/host/service/feeder_notes.c \
+	agent/host/service/feeder_notes.h \
+	agent/host/service/feeder_process.c \
+	agent/host/service/feeder_process.h \
 	agent/host/service/gate_process.c \
 	agent/host/service/gate_process.h \
 	agent/host/service/northd_connection.c \
 	agent/host/service/northd_connection.h \
+	agent/host/service/log_levels.c \
+	agent/host/service/log_levels.h \
 	agent/host/service/orphans.c \
 	agent/host/service/orphans.h \
 	agent/host/service/ovn_ctl.c \
@@ -24,9 +30,13 @@ agent_libagent_la_SOURCES += \
 	agent/host/service/start_failure.h \
 	agent/host/service/start_settings.c \
 	agent/host/service/start_settings.h \
+	agent/host/service/tls_versions.c \
+	agent/host/service/tls_versions.h \
 	agent/host/service/words.c \
 	agent/host/service/words.h
 
 agent_libhelper_la_SOURCES += \
+	agent/host/service/northd_progress.c \
+	agent/host/service/northd_progress.h \
 	agent/host/service/ovs_monitor.c \
 	agent/host/service/ovs_monitor.h

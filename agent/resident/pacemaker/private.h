@@ -64,6 +64,7 @@ enum resident_attribute {
     RESIDENT_AWAITS,
     RESIDENT_SET_ASIDE,
     RESIDENT_CERTIFICATE,
+    RESIDENT_HELD_SINCE, /* written before the state that it dates */
     RESIDENT_SYNCHRONOUS,
     RESIDENT_DISK,
     RESIDENT_N_ATTRIBUTES,
@@ -77,6 +78,7 @@ struct resident_attributes {
     char awaited[OVNHA_NODES_MAX][OVNHA_NODE_SIZE];
     size_t set_aside;    /* preserved databases that have not been reviewed */
     ovnha_msec count_at; /* when they are counted again */
+    int64_t held_since;  /* in s since 1970; 0 unless clients are blocked */
 };
 
 /* The local certificate that expires first. */

@@ -14,20 +14,23 @@
 /* Longer than clients wait for a replica that can be excluded, by default. */
 #define BLOCKED_MS 6000
 
-bool ovnha_synchronous_is_untested(const char *version)
-{
-    char *end;
-    const long major = strtol(version, &end, 10);
-    const long minor = *end == '.' ? strtol(end + 1, NULL, 10) : 0;
-
-    return major > GATE_TESTED_MAJOR ||
-           (major == GATE_TESTED_MAJOR && minor > GATE_TESTED_MINOR);
-}
-
 static bool holds_too_long(const struct resident_gate *gate)
 {
     return ovnha_gate_status_flag(gate->connection.status, "hold") ||
            ovnha_gate_status_number(gate->connection.status, "held_ms") >= BLOCKED_MS;
+}
+
+int64_t ovnha_synchronous_held_ms(const struct resident *r)
+{
+    int64_t oldest = 0;
+
+    for (size_t g = 0; g < r->synchronous->n_gates; g++) {
+        const int64_t held_ms = ovnha_gate_status_number(
+            r->synchronous->gate[g].connection.status, "held_ms");
+
+        oldest = held_ms > oldest ? held_ms : oldest;
+    }
+    return oldest;
 }
 
 static bool has_replica(const struct resident *r)
@@ -189,12 +192,16 @@ json_t *ovnha_synchronous_to_json(const struct resident *r, const char *version)
         json_array_append_new(databases, gate_to_json(&r->synchronous->gate[g]));
     }
     json_t *report = json_pack(
-        "{s:b,s:s,s:o,s:I,s:o,s:s*}", "strict", r->context->params.synchronous_strict,
-        "state", find_state(r), "awaited", awaited_to_json(r), "exclusions",
-        (json_int_t)r->synchronous->n_exclusions, "databases", databases,
-        "untested-version",
-        version && ovnha_synchronous_is_untested(version) ? version : NULL);
+        "{s:b,s:s,s:o,s:I,s:o}", "strict", r->context->params.synchronous_strict, "state",
+        find_state(r), "awaited", awaited_to_json(r), "exclusions",
+        (json_int_t)r->synchronous->n_exclusions, "databases", databases);
 
+    if (r->synchronous->probe.problem.text[0]) {
+        json_object_set_new(report, "untested-version",
+                            json_string(version ? version : "?"));
+        json_object_set_new(report, "probe",
+                            json_string(r->synchronous->probe.problem.text));
+    }
     if (r->synchronous->readiness.is_known && *ovnha_synchronous_obstacle(r)) {
         json_object_set_new(report, "obstacle",
                             json_string(ovnha_synchronous_obstacle(r)));

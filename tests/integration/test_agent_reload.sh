@@ -4,6 +4,8 @@
 # Log levels and listeners change while the servers run.  After a change of a directory, the operations
 # find the instance where it was started.
 
+# shellcheck disable=SC2317 # questions are called by ok and ok_within
+
 set -eu
 # shellcheck source=tests/lib/tap.sh
 . "$OVNHA_SRCDIR/tests/lib/tap.sh"

@@ -15,9 +15,14 @@ on_exit rm -rf "$work"
 data=$OVNHA_SRCDIR/tests/data/pacemaker
 real_cibadmin=$(PATH=$PATH:/usr/sbin:/sbin command -v cibadmin) || skip_all "Pacemaker is not installed"
 mkdir "$work/bin" "$work/state"
-export LD_LIBRARY_PATH=$OVNHA_BUILDDIR/libovnha/.libs OVNHA_STATE_DIR=$work/state PATH=$work/bin:$PATH
+export LD_LIBRARY_PATH=$OVNHA_BUILDDIR/libovnha/.libs OVNHA_STATE_DIR=$work/state PATH=$work/bin:$PATH:/usr/sbin:/sbin
 
-printf '#!/bin/sh\ncat "%s"\n' "$data/plain.crm_mon.xml" >"$work/bin/crm_mon"
+# A banned instance is stopped.  No role moves.
+cat >"$work/bin/crm_mon" <<END
+#!/bin/sh
+node=\$(sed -n '/"ovnha-restart-ovndb-clone-node"/s/.*value="\([^"]*\)".*/\1/p' "$work/cib")
+sed "/<resource id=.ovndb. /{N;N;/<node name=.\${node:-none}. /d}" "$data/plain.crm_mon.xml"
+END
 printf '#!/bin/sh\necho "%s"\n' "<pacemaker-result><crmd state='S_IDLE'/></pacemaker-result>" >"$work/bin/crmadmin"
 printf '#!/bin/sh\nCIB_file="%s" exec "%s" "$@"\n' "$work/cib" "$real_cibadmin" >"$work/bin/cibadmin"
 chmod +x "$work/bin"/*
@@ -55,6 +60,28 @@ ok "nothing was changed" cmp "$work/cib" "$data/plain.cib.xml"
 ok "a dry run lists the order" says 0 "node1, node2, node3 (after a switchover)" restart --dry-run --set max_lag=1s
 ok "a value in force needs no restart" says 0 "every instance already has the values" restart --set max_lag=
 
+# What Pacemaker's scheduler passes to the start on each node.
+values() { # NAME
+	local node
+	crm_simulate --xml-file "$work/cib" --quorum true --node-up node1 --node-up node2 --node-up node3 \
+		--simulate --save-graph "$work/graph" >/dev/null
+	for node in node1 node2 node3; do
+		echo "[$(xmllint --xpath "string(//action_set/rsc_op[@operation='start' and @on_node='$node' and
+			primitive/@id='ovndb']/attributes/@$1)" "$work/graph")]"
+	done | xargs
+}
+
+# This ID keeps the switchover from creating its constraint.
+cibadmin --create --scope constraints --xml-text '<rsc_ticket id="ovnha-move-ovndb-clone" rsc="vip" ticket="t"/>'
+ok "a change ends at the active node" says 2 "--set manage_northd= --set server_log_levels='file:warn dbg'" \
+	restart --set manage_northd= --set "server_log_levels=file:warn dbg"
+is "the replicas have the new values, and the active node the former ones" \
+	"$(values server_log_levels) $(values manage_northd)" "[file:warn dbg] [file:warn dbg] [] [] [] [yes]"
+ok "it is taken back" says 0 "all instances run with the new values" \
+	restart --set manage_northd=yes --set server_log_levels=
+is "the values are as before" "$(values server_log_levels) $(values manage_northd)" "[] [] [] [yes] [yes] [yes]"
+ok "nothing temporary is left" not grep -E 'ovnha-(set|restart)-' "$work/cib"
+
 set_for() { # ID OPERATION VALUE: for node3, or for the other nodes
 	echo "<instance_attributes id='$1' score='-1'><rule id='$1-rule' score='0'>
 		<expression id='$1-node' attribute='#uname' operation='$2' value='node3'/></rule>
@@ -66,13 +93,11 @@ refuses "max_lag is set in users" max_lag=1s
 
 use_sets "$(set_for ovnha-set-ovndb-old-0 eq 7s)$(set_for ovnha-set-ovndb-new ne 8s)"
 ok "an unfinished change continues" says 0 "restarts: node3 (after" restart --dry-run --set max_lag=8s
-ok "or is taken back" says 0 "restarts: node1, node2" restart --dry-run --set max_lag=7s --set ovn_user=
 ok "a plain restart completes it" says 0 "unfinished change: ovnha restart --set max_lag=8s" restart --dry-run
 
 # As pcs does.
 sed -i "s|<instance_attributes id=\"ovndb-instance_attributes\">|&<nvpair id='plain' name='max_lag' value='9s'/>|" "$work/cib"
-is "Pacemaker prefers a plain value that is set meanwhile" \
-	"$(CIB_file=$work/cib "${real_cibadmin%/*}/crm_resource" --resource ovndb --node node3 --get-parameter max_lag)" 9s
+is "Pacemaker prefers a plain value that is set meanwhile" "$(values max_lag)" "[9s] [9s] [9s]"
 ok "the temporary sets are then removed without a restart" says 0 "already has the values" restart --timeout 20 --set max_lag=9s
 is "only the plain value is left" "$(grep -o 'name="max_lag" value="[^"]*"\|ovnha-set-' "$work/cib")" \
 	'name="max_lag" value="9s"'

@@ -254,9 +254,11 @@ static const char *cause(enum ovnha_cli_move_state state)
     return state == OVNHA_CLI_STRAYED ? "failed" : "timed out (--timeout)";
 }
 
-/* Who was in sync and up before is to be so again. */
+/* Who was in sync and up before is to be so again, except `leaving`, which may be "": it is
+ * about to stop, and after an upgrade of the other nodes it cannot replicate. */
 static bool await_others(struct ovnha_cli_work *work,
-                         const struct ovnha_cli_cluster *cluster, const char *to)
+                         const struct ovnha_cli_cluster *cluster, const char *to,
+                         const char *leaving)
 {
     const char *nodes[OVNHA_NODES_MAX];
     char why[300];
@@ -265,7 +267,7 @@ static bool await_others(struct ovnha_cli_work *work,
     for (size_t i = 0; i < cluster->n_nodes && n < OVNHA_NODES_MAX; i++) {
         const struct ovnha_cli_node *node = &cluster->node[i];
 
-        if (ovnha_cli_role_runs(node->role) &&
+        if (ovnha_cli_role_runs(node->role) && strcmp(node->name, leaving) != 0 &&
             ovnha_members_find(&cluster->record.in_sync, node->name)) {
             nodes[n++] = node->name;
         }
@@ -277,9 +279,9 @@ static bool await_others(struct ovnha_cli_work *work,
         return false;
     }
     ovnha_cli_tell(work,
-                   "%s is the active node, the nodes that were in sync are in sync "
+                   "%s is the active node, the %snodes that were in sync are in sync "
                    "again, and Pacemaker is idle",
-                   to);
+                   to, leaving[0] ? "remaining " : "");
     return true;
 }
 
@@ -376,9 +378,9 @@ static int report_refusal(struct ovnha_cli_work *work,
 /* An exit code. */
 static int check_result(struct ovnha_cli_work *work,
                         const struct ovnha_cli_cluster *cluster, const char *to,
-                        struct clients *clients)
+                        const char *leaving, struct clients *clients)
 {
-    bool fine = await_others(work, cluster, to);
+    bool fine = await_others(work, cluster, to, leaving);
 
     fine = end_clients(work, clients, LAST_WRITE_MS) && fine;
     fine = check_northd(work, cluster) && fine;
@@ -389,7 +391,7 @@ static int check_result(struct ovnha_cli_work *work,
  * removed. */
 static int move_guarded(struct ovnha_cli_work *work,
                         const struct ovnha_cli_cluster *cluster, const char *to,
-                        struct ovnha_cli_constraint *guard,
+                        const char *leaving, struct ovnha_cli_constraint *guard,
                         const struct ovnha_cli_sequel *held)
 {
     struct ovnha_err err = {""};
@@ -407,7 +409,7 @@ static int move_guarded(struct ovnha_cli_work *work,
         state = watch_move(work, cluster, to, why);
     }
     if (state == OVNHA_CLI_MOVED && held) {
-        code = held->run(work, check_result(work, cluster, to, &clients), held->aux);
+        code = held->run(work, check_result(work, cluster, to, leaving, &clients), held->aux);
     }
     const bool removed = ovnha_cli_constraint_end(work, guard);
 
@@ -420,13 +422,13 @@ static int move_guarded(struct ovnha_cli_work *work,
                                   : report_refusal(work, guard, result, &err);
     }
     if (!held) {
-        code = check_result(work, cluster, to, &clients);
+        code = check_result(work, cluster, to, leaving, &clients);
     }
     return code == EXIT_OK && !removed ? EXIT_WARNING : code;
 }
 
 static int move(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *cluster,
-                const char *to, const struct ovnha_cli_sequel *held)
+                const char *to, const char *leaving, const struct ovnha_cli_sequel *held)
 {
     const struct ovnha_cli_location *other = ovnha_cli_move_of(cluster);
     struct ovnha_cli_constraint guard;
@@ -436,14 +438,14 @@ static int move(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *clu
         return EXIT_CRITICAL;
     }
     return ovnha_cli_constraint_begin(work, cluster, OVNHA_CLI_TO_MOVE, &guard)
-               ? move_guarded(work, cluster, to, &guard, held)
+               ? move_guarded(work, cluster, to, leaving, &guard, held)
                : EXIT_CRITICAL;
 }
 
 int ovnha_cli_move(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *cluster,
                    const char *to)
 {
-    return move(work, cluster, to, NULL);
+    return move(work, cluster, to, "", NULL);
 }
 
 int ovnha_cli_move_away(struct ovnha_cli_work *work,
@@ -451,6 +453,9 @@ int ovnha_cli_move_away(struct ovnha_cli_work *work,
                         const struct ovnha_cli_sequel *sequel)
 {
     const char *to = ovnha_cli_preflight_successor(cluster, from);
+    /* In strict mode, writes resume only when the one replica is in sync. */
+    const char *leaving =
+        ovnha_cli_is_strict(cluster->db) && cluster->record.in_sync.n <= 2 ? "" : from;
 
     if (!to[0]) {
         ovnha_cli_tell(
@@ -458,6 +463,6 @@ int ovnha_cli_move_away(struct ovnha_cli_work *work,
         return sequel->run(work, EXIT_WARNING, sequel->aux);
     }
     return ovnha_cli_role_returns(cluster, from, to)
-               ? move(work, cluster, to, sequel)
-               : sequel->run(work, move(work, cluster, to, NULL), sequel->aux);
+               ? move(work, cluster, to, leaving, sequel)
+               : sequel->run(work, move(work, cluster, to, leaving, NULL), sequel->aux);
 }

@@ -39,6 +39,7 @@ struct turn {
     struct restart *restart;
     const struct ovnha_cli_cluster *before;
     const char *node;
+    struct ovnha_cli_cluster stopped; /* its failures predate the start */
     size_t n_awaited;
     const char *awaited[OVNHA_NODES_MAX];
 };
@@ -127,21 +128,20 @@ static int await_stop(const struct turn *turn, struct ovnha_cli_cluster *now)
 static int stop_and_release(struct turn *turn, const struct ovnha_cli_move_ids *ids)
 {
     const struct restart *restart = turn->restart;
-    struct ovnha_cli_cluster stopped = {0};
+    struct ovnha_cli_cluster *stopped = &turn->stopped;
     int code = ban(turn, ids);
 
     if (code == EXIT_OK) {
-        code = await_stop(turn, &stopped);
+        code = await_stop(turn, stopped);
     }
     if (code == EXIT_OK) {
-        turn->n_awaited = ovnha_restart_awaited(&restart->queue, turn->before, &stopped,
+        turn->n_awaited = ovnha_restart_awaited(&restart->queue, turn->before, stopped,
                                                 turn->node, turn->awaited);
     }
     if (code == EXIT_OK && restart->rollout.n > 0) {
-        code = write_values(restart, &stopped,
+        code = write_values(restart, stopped,
                             ovnha_cli_name_in_rules(turn->before, turn->node));
     }
-    ovnha_cli_cluster_free(&stopped);
     return code;
 }
 
@@ -195,29 +195,38 @@ static int check_values(const struct turn *turn)
     return code;
 }
 
+static int await_start(struct turn *turn)
+{
+    struct restart *restart = turn->restart;
+    struct ovnha_cli_work *work = restart->work;
+    char why[300];
+
+    ovnha_restart_remove(&restart->queue, turn->before, turn->node);
+    ovnha_cli_tell(work, "starting the instance on %s", turn->node);
+    if (!ovnha_cli_await_sync(work, &turn->stopped, NULL, turn->awaited, turn->n_awaited,
+                              why)) {
+        return give_up(work, why);
+    }
+    ovnha_cli_tell(work, "the instance of %s has restarted and is in sync", turn->node);
+    json_array_append_new(json_object_get(work->json, "restarted"),
+                          json_string(turn->node));
+    return restart->rollout.n > 0 ? check_values(turn) : EXIT_OK;
+}
+
 static int take_turn(struct restart *restart, const struct ovnha_cli_cluster *cluster,
                      const struct ovnha_cli_node *node)
 {
-    struct ovnha_cli_work *work = restart->work;
     struct turn turn = {.restart = restart, .before = cluster, .node = node->name};
     const struct ovnha_cli_sequel sequel = {stop_and_start, &turn};
-    const int code = node->role == OVNHA_CLI_PROMOTED
-                         ? ovnha_cli_move_away(work, cluster, node->name, &sequel)
-                         : stop_and_start(work, EXIT_OK, &turn);
-    char why[300];
+    int code = node->role == OVNHA_CLI_PROMOTED
+                   ? ovnha_cli_move_away(restart->work, cluster, node->name, &sequel)
+                   : stop_and_start(restart->work, EXIT_OK, &turn);
 
-    if (code != EXIT_OK) {
-        return code;
+    if (code == EXIT_OK) {
+        code = await_start(&turn);
     }
-    ovnha_restart_remove(&restart->queue, cluster, node->name);
-    ovnha_cli_tell(work, "starting the instance on %s", node->name);
-    if (!ovnha_cli_await_sync(work, cluster, NULL, turn.awaited, turn.n_awaited, why)) {
-        return give_up(work, why);
-    }
-    ovnha_cli_tell(work, "the instance of %s has restarted and is in sync", node->name);
-    json_array_append_new(json_object_get(work->json, "restarted"),
-                          json_string(node->name));
-    return restart->rollout.n > 0 ? check_values(&turn) : EXIT_OK;
+    ovnha_cli_cluster_free(&turn.stopped);
+    return code;
 }
 
 /* The administrator has agreed to the restart of the cluster as it was at the beginning.

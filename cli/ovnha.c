@@ -25,8 +25,10 @@ static const struct {
      "--listen 9176", false},
     {"accept-loss", ovnha_cli_accept_loss, "",
      "Use this node's databases when no node can be promoted", "--yes", true},
-    {"salvage", ovnha_cli_salvage, "[NAME...]",
-     "List and recover writes that were lost in a failover", "--apply NAME", false},
+    {"undo", ovnha_cli_undo, "[ID...]", "Revert the Northbound changes of a time window",
+     "--since 14:03 --until 14:05", true},
+    {"salvage", ovnha_cli_salvage, "[NAME|DIR...]",
+     "Recover writes that a failover lost, or rows from a backup", "--apply NAME", false},
     {"kept", ovnha_cli_kept, "", "List the old database files that this node keeps",
      "--json", false},
     {"backup", ovnha_cli_backup, "", "Back up the databases to a new directory",
@@ -37,6 +39,8 @@ static const struct {
      true},
     {"reinit", ovnha_cli_reinit, "NODE", "Rebuild a replica from the active server",
      "--yes node2", true},
+    {"upgrade-check", ovnha_cli_upgrade_check, "DIR",
+     "Try the schemas of a new OVN version on the data", "/root/new-ovn", false},
     {"doctor", ovnha_cli_doctor, "", "Check the configuration for known mistakes",
      "--cib cib.xml", false},
     {"history", ovnha_cli_history, "", "List past role changes with cause and duration",
@@ -87,18 +91,18 @@ static const struct {
 } options[] = {
     {"resource", 'r', "RESOURCE", NULL,
      "Select the resource, if several run on this node", &cli.resource, DECISIVE},
-    {"json", 'j', NULL, "status, salvage, kept, verify, doctor, history, timeline, " MOVES,
+    {"json", 'j', NULL, "status, undo, salvage, kept, verify, doctor, history, timeline, " MOVES,
      "Print JSON", &cli.json, HARMLESS},
-    {"yes", 'y', NULL, "accept-loss, salvage, restore, " MOVES,
+    {"yes", 'y', NULL, "accept-loss, undo, salvage, restore, " MOVES,
      "Proceed without a preview or confirmation", &cli.yes, HARMLESS},
     {"timeout", 'T', "S", "accept-loss, verify, manual, " MOVES,
      "Wait at most S seconds, by default 180",
      &timeout, HARMLESS},
     {"dry-run", 'n', NULL, "reinit, switchover, " STANDBY, "Run only the preliminary checks",
      &cli.dry_run, DECISIVE},
-    {"force", 'f', NULL, "salvage, standby, ban, manual, maintenance, demote",
+    {"force", 'f', NULL, "undo, salvage, standby, ban, manual, maintenance, demote",
      "Proceed even if no node can serve clients afterwards", &cli.force, HARMLESS},
-    {"to", 't', "DIR", "backup", "Write the backup to DIR, which must not exist",
+    {"to", 't', "DIR", "backup", "Write the backup to a new DIR, or into an existing DIR/",
      &cli.to, DECISIVE},
     {"all", 'a', NULL, "status, salvage, timeline", "Show more details",
      &cli.all, HARMLESS},
@@ -107,8 +111,10 @@ static const struct {
     {"apply", 'A', NULL, "salvage", "Send the lost changes to the active server",
      &cli.apply, MAKES_CHANGE},
     {"list", 'l', NULL, "doctor", "List the checks", &cli.list, DECISIVE},
-    {"since", 's', "TIME", "timeline",
+    {"since", 's', "TIME", "undo, timeline",
      "Show all failovers since TIME: '2026-01-31 09:30', 2h", &cli.since, DECISIVE},
+    {"until", 'u', "TIME", "undo", "End the window at TIME instead of now", &cli.until,
+     DECISIVE},
     {"log", 'L', "FILE", "timeline", "Also read another node's log; can be repeated",
      cli.log, DECISIVE},
     {"svg", 'g', "FILE", "timeline", "Draw the last failover as an SVG file",
@@ -151,6 +157,8 @@ static const struct {
     const char *command, *option, *help;
 } special_help[] = {
     {"salvage", "force", "Also apply changes that conflict with later ones"},
+    {"undo", "force", "Also revert values that later transactions have changed"},
+    {"undo", "since", "Begin the window at TIME: 14:03, '20 min ago', ISO 8601"},
     {"manual", "force", "Proceed even if Pacemaker manages the resource"},
     {"salvage", "all", "Include rows that OVN's daemons write, and rows deleted later"},
 };
@@ -175,7 +183,7 @@ static int usage(FILE *out)
 {
     fprintf(out, "usage: ovnha [OPTIONS] COMMAND [OPERAND]\n\nCommands:\n");
     for (size_t i = 0; i < N_COMMANDS; i++) {
-        fprintf(out, "  %-11s %-14s  %s\n", commands[i].name, commands[i].operands,
+        fprintf(out, "  %-13s %-14s  %s\n", commands[i].name, commands[i].operands,
                 commands[i].help);
     }
     fprintf(out, "\nGlobal options:\n");

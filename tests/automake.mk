@@ -89,6 +89,7 @@ unit_tests = \
 	tests/unit/test_resident_handover \
 	tests/unit/test_clients \
 	tests/unit/test_control_link \
+	tests/unit/test_feeder \
 	tests/unit/test_gate \
 	tests/unit/test_gated_rows \
 	tests/unit/test_proxy \
@@ -127,6 +128,7 @@ unit_tests = \
 	tests/unit/test_takeover \
 	tests/unit/test_task \
 	tests/unit/test_text \
+	tests/unit/test_tls_versions \
 	tests/unit/test_units \
 	tests/unit/test_unixctl \
 	tests/unit/test_upkeep \
@@ -189,6 +191,10 @@ tests_unit_test_xml_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS)
 tests_unit_test_xml_LDADD = agent/libxml.la $(LIBXML_LIBS) $(CMOCKA_LIBS)
 tests_unit_test_cli_bundle_LDADD = cli/libcli.la $(LDADD)
 tests_unit_test_cli_synchronous_LDADD = cli/libcli.la $(LDADD)
+tests_unit_test_feeder_CFLAGS = $(feeder_libfeeder_la_CFLAGS)
+tests_unit_test_feeder_LDADD = $(feeder_libs) $(CMOCKA_LIBS)
+tests_fuzz_test_fuzz_feeder_CFLAGS = $(feeder_libfeeder_la_CFLAGS)
+tests_fuzz_test_fuzz_feeder_LDADD = $(feeder_libs) $(CMOCKA_LIBS)
 tests_unit_test_gate_CFLAGS = $(gate_libgate_la_CFLAGS)
 tests_unit_test_gate_LDADD = $(gate_libs) $(CMOCKA_LIBS)
 tests_fuzz_test_fuzz_gate_CFLAGS = $(gate_libgate_la_CFLAGS)
@@ -272,6 +278,7 @@ tests_simulation_test_simulation_SOURCES = \
 # Every parser, with damaged texts.
 fuzz_tests = \
 	tests/fuzz/test_fuzz \
+	tests/fuzz/test_fuzz_feeder \
 	tests/fuzz/test_fuzz_gate \
 	tests/fuzz/test_fuzz_proxy \
 	tests/fuzz/test_fuzz_rows
@@ -290,6 +297,7 @@ integration_tests = \
 	tests/integration/test_db_log_real \
 	tests/integration/test_files_real \
 	tests/integration/test_managed_real \
+	tests/integration/test_ordering_probe_real \
 	tests/integration/test_outage_real \
 	tests/integration/test_row_store_real \
 	tests/integration/test_unixctl_real \
@@ -298,6 +306,7 @@ integration_tests = \
 script_tests = \
 	tests/integration/test_accept_loss_waits.sh \
 	tests/integration/test_switchover_waits.sh \
+	tests/integration/test_upgrade_check.sh \
 	tests/integration/test_agent_aside.sh \
 	tests/integration/test_agent_broken_copies.sh \
 	tests/integration/test_agent_commands.sh \
@@ -329,6 +338,8 @@ script_tests = \
 	tests/integration/test_cli.sh \
 	tests/integration/test_cli_security.sh \
 	tests/integration/test_cut_off.sh \
+	tests/integration/test_feeder.sh \
+	tests/integration/test_feeder_trials.sh \
 	tests/integration/test_gate.sh \
 	tests/integration/test_gate_limits.sh \
 	tests/integration/test_gate_ovs.sh \
@@ -341,6 +352,8 @@ script_tests = \
 	tests/integration/test_progress.sh \
 	tests/integration/test_salvage_cases.sh \
 	tests/integration/test_salvage_round_trip.sh \
+	tests/integration/test_undo_cases.sh \
+	tests/integration/test_undo_property.sh \
 	bench/test_load.sh \
 	bench/test_performance.sh \
 	bench/test_report.sh \
@@ -431,6 +444,11 @@ EXTRA_DIST += $(script_tests) \
 	tests/cluster \
 	tests/field \
 	tests/data \
+	tests/fuzz/damaged_rows.h \
+	tests/integration/feeder_cases.py \
+	tests/integration/feeder_lab.py \
+	tests/integration/feeder_scale.py \
+	tests/integration/feeder_trials.py \
 	tests/integration/gate_cases.py \
 	tests/integration/gate_lab.py \
 	tests/integration/gate_limit_cases.py \
@@ -441,6 +459,9 @@ EXTRA_DIST += $(script_tests) \
 	tests/integration/salvage_cases.py \
 	tests/integration/salvage_lab.py \
 	tests/integration/salvage_round_trip.py \
+	tests/integration/undo_cases.py \
+	tests/integration/undo_lab.py \
+	tests/integration/undo_property.py \
 	tests/lib/access_client \
 	tests/lib/certificates.sh \
 	tests/lib/damage.sh \
@@ -468,6 +489,7 @@ EXTRA_DIST += $(script_tests) \
 	tests/lib/debian_tree.sh \
 	tests/lib/hosts.sh \
 	tests/lib/ocf-metadata.rng \
+	tests/lib/reordering/ovsdb-server \
 	tests/lib/run-cmocka \
 	tests/lib/tap.sh \
 	tests/lint \

@@ -33,6 +33,7 @@ enum ovnha_param_type {
     OVNHA_PARAM_DATABASES, /* names of ovnha_databases, separated by blanks */
     OVNHA_PARAM_SUBSET,    /* the same, but it may be empty */
     OVNHA_PARAM_DURATION,  /* up to an hour, in Pacemaker's units; stored in ms */
+    OVNHA_PARAM_PERIOD,    /* the same, up to a week */
 
     /* Lists of database addresses, shorter than OVNHA_REMOTES_SIZE. */
     OVNHA_PARAM_REMOTES,     /* tcp: and ssl: only; stored with commas between them */
@@ -107,6 +108,7 @@ struct ovnha_params {
     bool synchronous_strict;
     int northd_threads;
     int max_lag_ms;
+    int undo_history_ms;
     bool wake_clients;
     bool long_client_queue;
     const char *ovn_ctl;

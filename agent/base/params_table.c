@@ -244,6 +244,20 @@ const struct ovnha_param ovnha_params_table[] = {
             "loses nothing with any value. Requires guard=yes.",
     },
     {
+        .name = "undo_history",
+        .type = OVNHA_PARAM_PERIOD,
+        .fallback = "24h",
+        .reloadable = true,
+        .offset = AT(undo_history_ms),
+        .shortdesc = "Period for which Northbound changes can be undone",
+        .longdesc =
+            "How long each node keeps the Northbound transactions that a compaction "
+            "removes from the database file, for 'ovnha undo' (0 to 168h; units s, min "
+            "or h). The history uses at most 1 GiB and a quarter of the spare disk "
+            "space; beyond that, its oldest part is deleted early. With 0, only the "
+            "transactions since the last compaction can be undone.",
+    },
+    {
         .name = "synchronous",
         .protects = true,
         .type = OVNHA_PARAM_SUBSET,

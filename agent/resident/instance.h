@@ -87,9 +87,10 @@ enum ovnha_result ovnha_resident_write_token(struct resident *r, const char *nod
 enum ovnha_result ovnha_resident_write_barrier(struct resident *r,
                                                struct ovnha_err *err) OVNHA_MUST_USE;
 enum ovnha_result ovnha_resident_digest_tail(struct resident *r, size_t i, json_t *rows,
+                                             json_t *columns,
                                              char digest[OVNHA_TAIL_DIGEST_SIZE],
                                              struct ovnha_err *err) OVNHA_MUST_USE;
-enum ovnha_result ovnha_resident_digest_all(struct resident *r, size_t i,
+enum ovnha_result ovnha_resident_digest_all(struct resident *r, size_t i, json_t *columns,
                                             char digest[OVNHA_TAIL_DIGEST_SIZE],
                                             struct ovnha_err *err) OVNHA_MUST_USE;
 

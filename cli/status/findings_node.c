@@ -434,11 +434,8 @@ static void judge_package(const char *node, const struct ovnha_overview_db *db,
                        node, db->name, package->in_use,
                        same_version ? "a different " : "", package->installed);
     if (package->is_upgrade) {
-        ovnha_advise(
-            f,
-            "to complete the upgrade, replicas first (see doc/upgrade.md): ovnha "
-            "standby %s && ovnha unstandby %s",
-            node, node);
+        ovnha_advise(f, "complete the upgrade as in doc/upgrade.md: ovnha upgrade-check "
+                        "/usr/share/ovn");
     } else {
         ovnha_advise(f,
                      "reinstall the previous OVN version on %s, because a start that "

@@ -129,6 +129,7 @@ struct host {
     struct modelled_northd northd;
     struct modelled_gate gate; /* of the first database */
     bool cannot_check_gate, cannot_start_gate, cannot_flush;
+    const char *probe_violation, *probe_error; /* of the ordering probe, or NULL */
     const char *obstacle;  /* what a check before the start of its gate finds */
     int task_ms;           /* added to the duration of each task, such as a flush */
     int write_ms;          /* what a state file needs; flushes stall if it is not 0 */

@@ -6,6 +6,8 @@ agent_libagent_la_SOURCES += \
 	agent/host/checks/database_check.h \
 	agent/host/checks/option_check.c \
 	agent/host/checks/option_check.h \
+	agent/host/checks/ordering_probe.c \
+	agent/host/checks/ordering_probe.h \
 	agent/host/checks/schema_check.c \
 	agent/host/checks/schema_check.h \
 	agent/host/checks/server_check.c \

@@ -18,6 +18,7 @@
 #include "agent/base/log.h"
 #include "agent/state/record_file.h"
 #include "aside_compare.h"
+#include "conversion_history.h"
 #include "agent/host/database/ask.h"
 #include "agent/host/database/database_file.h"
 #include "agent/host/checks/server_check.h"
@@ -356,6 +357,7 @@ static enum ovnha_result settle_database(const struct ovnha_context *context, si
             result = ovnha_aside_copy(store, entry, err);
         }
         if (result == OVNHA_OK && entry->copied && is_unsettled(entry)) {
+            ovnha_conversion_restore_history(context, i, entry->path);
             result = settle_copy(context, i, store, entry, err);
         }
     }

@@ -131,7 +131,23 @@ enum ovnha_result ovnha_resident_write_barrier(struct resident *r, struct ovnha_
 /* As long as a client may take that reads everything. */
 #define READ_ALL_MS 2000
 
-enum ovnha_result ovnha_resident_digest_all(struct resident *r, size_t i,
+/* Limits each select in `query` to its table's `columns`, if there are any.  Returns
+ * `query`, which may be NULL. */
+static json_t *select_only(json_t *query, json_t *columns)
+{
+    for (size_t k = 0; k < json_array_size(query); k++) {
+        json_t *select = json_array_get(query, k);
+        json_t *names =
+            json_object_get(columns, json_string_value(json_object_get(select, "table")));
+
+        if (names) {
+            json_object_set(select, "columns", names);
+        }
+    }
+    return query;
+}
+
+enum ovnha_result ovnha_resident_digest_all(struct resident *r, size_t i, json_t *columns,
                                             char digest[OVNHA_TAIL_DIGEST_SIZE],
                                             struct ovnha_err *err)
 {
@@ -141,8 +157,8 @@ enum ovnha_result ovnha_resident_digest_all(struct resident *r, size_t i,
     if (ovnha_saved_copy_schema(file, &schema, NULL) != OVNHA_OK) {
         return ovnha_fail(err, OVNHA_ERR_PROTOCOL, "%s has no schema", file);
     }
-    enum ovnha_result result = transact(r, i, ovnha_tail_query_all(schema), READ_ALL_MS,
-                                        &results, err);
+    enum ovnha_result result = transact(r, i, select_only(ovnha_tail_query_all(schema), columns),
+                                        READ_ALL_MS, &results, err);
 
     if (result == OVNHA_OK) {
         result = ovnha_tail_digest_all(schema, results, digest, err);
@@ -153,10 +169,11 @@ enum ovnha_result ovnha_resident_digest_all(struct resident *r, size_t i,
 }
 
 enum ovnha_result ovnha_resident_digest_tail(struct resident *r, size_t i, json_t *rows,
+                                             json_t *columns,
                                              char digest[OVNHA_TAIL_DIGEST_SIZE],
                                              struct ovnha_err *err)
 {
-    json_t *query = ovnha_tail_query(rows), *results = NULL;
+    json_t *query = select_only(ovnha_tail_query(rows), columns), *results = NULL;
     enum ovnha_result result =
         query ? ovnha_resident_transact(r, i, query, &results, err) : OVNHA_OK;
 

@@ -14,11 +14,11 @@ enum gate_task_kind {
     GATE_TASK_AUDIT,
     GATE_TASK_FLUSH, /* syncs the files of all synchronous databases to disk */
     GATE_TASK_CHECK, /* whether all gates could start; otherwise reports "obstacle" */
+    GATE_TASK_PROBE, /* ovnha_ordering_probe(); may report "violation" or "skipped" */
 };
 
 /* Called once, when the task has ended; do not abandon it then.  `report` has "error"
- * after a failure.  That of an audit has the members of ovnha_gate_audit(), and the
- * server's "version". */
+ * after a failure.  That of an audit has the members of ovnha_gate_audit(). */
 typedef void gate_task_callback(json_t *report, void *aux);
 
 /* Returns NULL if no process can be started. */

@@ -32,6 +32,7 @@ struct restart {
     struct ovnha_cli_rollout rollout;
     struct ovnha_restart_queue queue;
     size_t n_running; /* at the beginning */
+    char *sets;       /* the parameters as this command has found or written them */
 };
 
 /* The restart of one instance. */
@@ -53,15 +54,43 @@ static int give_up(struct ovnha_cli_work *work, const char *why)
     return interrupted ? EXIT_UNKNOWN : EXIT_CRITICAL;
 }
 
-static int write_values(const struct restart *restart,
-                        const struct ovnha_cli_cluster *cluster, const char *released)
+/* A patch would overwrite another command's change. */
+static int check_sets(const struct restart *restart,
+                      const struct ovnha_cli_cluster *cluster)
+{
+    char *sets = ovnha_cli_rollout_sets(cluster);
+    const bool is_same = restart->rollout.n == 0 || strcmp(sets, restart->sets) == 0;
+
+    free(sets);
+    return is_same ? EXIT_OK
+                   : give_up(restart->work, "another command has changed the parameters");
+}
+
+static int note_sets(struct restart *restart)
+{
+    struct ovnha_cli_cluster now = {0};
+    const bool is_known = ovnha_cli_glance(restart->work, &now);
+
+    if (is_known) {
+        free(restart->sets);
+        restart->sets = ovnha_cli_rollout_sets(&now);
+    }
+    ovnha_cli_cluster_free(&now);
+    return is_known ? EXIT_OK : give_up(restart->work, "Pacemaker is not responding");
+}
+
+static int write_values(struct restart *restart, const struct ovnha_cli_cluster *cluster,
+                        const char *released)
 {
     char *patch = ovnha_cli_rollout_patch(cluster, &restart->rollout, released);
     const char *const argv[] = {"cibadmin", "--patch", "--xml-text", patch, NULL};
-    const int code = ovnha_cli_tell_pacemaker(restart->work, argv);
+    int code = check_sets(restart, cluster);
 
+    if (code == EXIT_OK) {
+        code = ovnha_cli_tell_pacemaker(restart->work, argv);
+    }
     free(patch);
-    return code;
+    return code == EXIT_OK ? note_sets(restart) : code;
 }
 
 /*
@@ -127,7 +156,7 @@ static int await_stop(const struct turn *turn, struct ovnha_cli_cluster *now)
 
 static int stop_and_release(struct turn *turn, const struct ovnha_cli_move_ids *ids)
 {
-    const struct restart *restart = turn->restart;
+    struct restart *restart = turn->restart;
     struct ovnha_cli_cluster *stopped = &turn->stopped;
     int code = ban(turn, ids);
 
@@ -245,12 +274,11 @@ static int check_again(const struct restart *restart,
         (void)ovnha_cli_tell_findings(restart->work, &findings);
         return give_up(restart->work, "the checks for the next node failed");
     }
-    return EXIT_OK;
+    return check_sets(restart, cluster);
 }
 
 /* Sets remain if no running instance needed the values, as after a later plain update. */
-static int conclude(const struct restart *restart,
-                    const struct ovnha_cli_cluster *cluster)
+static int conclude(struct restart *restart, const struct ovnha_cli_cluster *cluster)
 {
     struct ovnha_cli_rollout left;
 
@@ -259,7 +287,7 @@ static int conclude(const struct restart *restart,
 
         if (ovnha_cli_role_runs(node->role) &&
             ovnha_cli_rollout_is_pending(cluster, &restart->rollout, node->name)) {
-            return give_up(restart->work, "another command has changed the parameters");
+            return give_up(restart->work, "an instance has other values again");
         }
     }
     return ovnha_cli_rollout_read(cluster, &left) ? write_values(restart, cluster, "")
@@ -400,7 +428,9 @@ static int restart_all(struct ovnha_cli_work *work,
     int code = check(&restart, cluster);
 
     if (code == EXIT_OK && !work->cli->dry_run) {
+        restart.sets = ovnha_cli_rollout_sets(cluster);
         code = take_turns(&restart);
+        free(restart.sets);
         report(&restart, code);
     }
     return code;

@@ -410,6 +410,20 @@ char *ovnha_cli_rollout_patch(const struct ovnha_cli_cluster *cluster,
     return text;
 }
 
+char *ovnha_cli_rollout_sets(const struct ovnha_cli_cluster *cluster)
+{
+    xmlDoc *doc = ovnha_xml_parse("<sets/>");
+
+    for (const xmlNode *set = ovnha_xml_child(primitive_of(cluster), SET); set;
+         set = ovnha_xml_next(set)) {
+        xmlAddChild(xmlDocGetRootElement(doc), xmlDocCopyNode((xmlNode *)set, doc, 1));
+    }
+    char *text = to_text(doc);
+
+    xmlFreeDoc(doc);
+    return text;
+}
+
 /*
  * Reporting.
  */

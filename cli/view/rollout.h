@@ -50,6 +50,9 @@ char *ovnha_cli_rollout_patch(const struct ovnha_cli_cluster *cluster,
                               const struct ovnha_cli_rollout *rollout,
                               const char *released);
 
+/* All parameter sets of the primitive as text, which the caller frees. */
+char *ovnha_cli_rollout_sets(const struct ovnha_cli_cluster *cluster);
+
 /* "ovnha restart --set NAME=VALUE ...", quoted for a shell. */
 void ovnha_cli_rollout_command(const struct ovnha_cli_rollout *rollout,
                                char command[OVNHA_FINDING_TEXT]);

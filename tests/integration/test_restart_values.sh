@@ -17,10 +17,11 @@ real_cibadmin=$(PATH=$PATH:/usr/sbin:/sbin command -v cibadmin) || skip_all "Pac
 mkdir "$work/bin" "$work/state"
 export LD_LIBRARY_PATH=$OVNHA_BUILDDIR/libovnha/.libs OVNHA_STATE_DIR=$work/state PATH=$work/bin:$PATH:/usr/sbin:/sbin
 
-# A banned instance is stopped.  No role moves.
+# A banned instance is stopped.  No role moves.  The script "meanwhile" runs while node2 is stopped.
 cat >"$work/bin/crm_mon" <<END
 #!/bin/sh
 node=\$(sed -n '/"ovnha-restart-ovndb-clone-node"/s/.*value="\([^"]*\)".*/\1/p' "$work/cib")
+[ "\$node" != node2 ] || [ ! -e "$work/meanwhile" ] || sh "$work/meanwhile"
 sed "/<resource id=.ovndb. /{N;N;/<node name=.\${node:-none}. /d}" "$data/plain.crm_mon.xml"
 END
 printf '#!/bin/sh\necho "%s"\n' "<pacemaker-result><crmd state='S_IDLE'/></pacemaker-result>" >"$work/bin/crmadmin"
@@ -81,6 +82,13 @@ ok "it is taken back" says 0 "all instances run with the new values" \
 	restart --set manage_northd=yes --set server_log_levels=
 is "the values are as before" "$(values server_log_levels) $(values manage_northd)" "[] [] [] [yes] [yes] [yes]"
 ok "nothing temporary is left" not grep -E 'ovnha-(set|restart)-' "$work/cib"
+
+cat >"$work/meanwhile" <<END
+cibadmin --modify --xml-text '<nvpair id="ovndb-instance_attributes-master_ip" value="10.77.0.101"/>'
+END
+ok "another command's change ends a restart" says 2 "another command has changed" restart --set max_lag=1s
+is "only the first replica has the value" "$(values max_lag)" "[1s] [] []"
+rm "$work/meanwhile"
 
 set_for() { # ID OPERATION VALUE: for node3, or for the other nodes
 	echo "<instance_attributes id='$1' score='-1'><rule id='$1-rule' score='0'>

@@ -81,6 +81,7 @@ unit_tests = \
 	tests/unit/test_quorum \
 	tests/unit/test_record \
 	tests/unit/test_recovery \
+	tests/unit/test_redact \
 	tests/unit/test_reinit \
 	tests/unit/test_relocation \
 	tests/unit/test_replace \
@@ -123,6 +124,7 @@ unit_tests = \
 	tests/unit/test_slow_replica \
 	tests/unit/test_supervisor \
 	tests/unit/test_sync_status \
+	tests/unit/test_resync_rules \
 	tests/unit/test_synchronous_rules \
 	tests/unit/test_tail \
 	tests/unit/test_takeover \
@@ -179,6 +181,7 @@ tests_integration_test_managed_real_LDADD = cli/libcli.la $(LDADD)
 tests_integration_test_outage_real_LDADD = cli/libcli.la $(LDADD)
 tests_unit_test_guard_config_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS)
 tests_unit_test_reinit_LDADD = cli/libcli.la $(LDADD)
+tests_unit_test_redact_LDADD = cli/libcli.la $(LDADD)
 tests_integration_test_verify_real_SOURCES = \
 	cli/base/common.c \
 	cli/base/progress.c \
@@ -305,6 +308,7 @@ integration_tests = \
 # Written in bash; they need no root.
 script_tests = \
 	tests/integration/test_accept_loss_waits.sh \
+	tests/integration/test_restart_values.sh \
 	tests/integration/test_switchover_waits.sh \
 	tests/integration/test_upgrade_check.sh \
 	tests/integration/test_agent_aside.sh \
@@ -320,6 +324,7 @@ script_tests = \
 	tests/integration/test_agent_previous.sh \
 	tests/integration/test_agent_relay.sh \
 	tests/integration/test_agent_start_failure.sh \
+	tests/integration/test_agent_reload.sh \
 	tests/integration/test_agent_replication.sh \
 	tests/integration/test_agent_last_valid.sh \
 	tests/integration/test_agent_listeners.sh \
@@ -333,6 +338,7 @@ script_tests = \
 	tests/integration/test_agent_synchronous.sh \
 	tests/integration/test_agent_versions.sh \
 	tests/integration/test_agent_wrong_input.sh \
+	tests/integration/test_alert_rules.sh \
 	tests/integration/test_certificate_rotation.sh \
 	tests/integration/test_cib_reader.sh \
 	tests/integration/test_cli.sh \
@@ -350,6 +356,7 @@ script_tests = \
 	tests/integration/test_open_ports.sh \
 	tests/integration/test_ovnha_backup.sh \
 	tests/integration/test_progress.sh \
+	tests/integration/test_report.sh \
 	tests/integration/test_salvage_cases.sh \
 	tests/integration/test_salvage_round_trip.sh \
 	tests/integration/test_undo_cases.sh \
@@ -463,6 +470,7 @@ EXTRA_DIST += $(script_tests) \
 	tests/integration/undo_lab.py \
 	tests/integration/undo_property.py \
 	tests/lib/access_client \
+	tests/lib/alerts \
 	tests/lib/certificates.sh \
 	tests/lib/damage.sh \
 	tests/lib/db_text.h \

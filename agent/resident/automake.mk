@@ -17,12 +17,16 @@ agent_libhelper_la_SOURCES += \
 	agent/resident/instance/attachment.c \
 	agent/resident/instance/divergence.c \
 	agent/resident/instance/divergence.h \
+	agent/resident/instance/feeder_answers.c \
+	agent/resident/instance/feeder_link.c \
+	agent/resident/instance/feeders.c \
 	agent/resident/instance/follow.c \
 	agent/resident/instance/instance.c \
 	agent/resident/instance/look.c \
 	agent/resident/instance/marks.c \
 	agent/resident/instance/northd.c \
 	agent/resident/instance/private.h \
+	agent/resident/instance/reconnect.c \
 	agent/resident/instance/replica_restart.c \
 	agent/resident/instance/watch.c \
 	agent/resident/membership.h \
@@ -58,6 +62,8 @@ agent_libhelper_la_SOURCES += \
 	agent/resident/reporting/answer.c \
 	agent/resident/reporting/clients.c \
 	agent/resident/reporting/inquiry.c \
+	agent/resident/reporting/northd_timer.c \
+	agent/resident/reporting/northd_timer.h \
 	agent/resident/reporting/private.h \
 	agent/resident/reporting/reporting.c \
 	agent/resident/reporting/role_history.c \

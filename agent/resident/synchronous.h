@@ -35,6 +35,8 @@ const char *ovnha_synchronous_obstacle(const struct resident *r);
 /* The "synchronous" member of the status answer, or NULL with the mode off.  `version`
  * is that of ovsdb-server, or NULL. */
 json_t *ovnha_synchronous_to_json(const struct resident *r, const char *version);
+/* The age of the oldest reply that a gate holds, or 0. */
+int64_t ovnha_synchronous_held_ms(const struct resident *r);
 /* The value of the node attribute; "" if the node does not serve; NULL if the attribute
  * must not be written. */
 const char *ovnha_synchronous_attribute(const struct resident *r);

@@ -18,5 +18,7 @@ cli_libcli_la_SOURCES += \
 	cli/base/text_codes.h
 
 cli_ovnha_SOURCES += \
+	cli/base/spelling.c \
+	cli/base/spelling.h \
 	cli/base/verify_session.c \
 	cli/base/verify_session.h

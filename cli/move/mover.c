@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Moves the role, and leaves no constraint behind. */
 #include "mover.h"
+#include "warm_target.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -225,7 +226,11 @@ bool ovnha_cli_await_sync(struct ovnha_cli_work *work,
     do {
         if (ovnha_cli_glance(work, &now)) {
             const struct ovnha_cli_node *promoted = ovnha_cli_cluster_promoted(&now);
+            json_t *judged = ovnha_cli_try_judge(now.db->id);
 
+            /* The CIB gets a new generation's state seconds after the daemons. */
+            (void)ovnha_cli_take_daemon_record(&now, judged);
+            json_decref(judged);
             if (active && (!promoted || strcmp(promoted->name, active) != 0)) {
                 snprintf(why, 300, "%s is not promoted", active);
             } else if (strcmp(ovnha_cli_cluster_state(now.dc, ovnha_cli_work_limit(work),
@@ -437,6 +442,7 @@ static int move(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *clu
         refuse_for(work, other);
         return EXIT_CRITICAL;
     }
+    ovnha_cli_warm_target(work, cluster->db->id, to);
     return ovnha_cli_constraint_begin(work, cluster, OVNHA_CLI_TO_MOVE, &guard)
                ? move_guarded(work, cluster, to, leaving, &guard, held)
                : EXIT_CRITICAL;

@@ -7,10 +7,14 @@ cli_libcli_la_SOURCES += \
 	cli/timeline/events_log.c \
 	cli/timeline/failover.c \
 	cli/timeline/failover.h \
+	cli/timeline/sentence.c \
+	cli/timeline/sentence.h \
 	cli/timeline/timeline_print.c
 
 cli_ovnha_SOURCES += \
 	cli/timeline/history.c \
+	cli/timeline/local_logs.c \
+	cli/timeline/local_logs.h \
 	cli/timeline/log_set.c \
 	cli/timeline/log_set.h \
 	cli/timeline/timeline.c

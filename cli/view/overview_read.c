@@ -307,6 +307,7 @@ static void take_db(struct ovnha_overview_db *db, json_t *from)
     db->verified_at = number(file, "verified");
     take_damage(&db->damage, json_object_get(file, "damage"));
     take_package(&db->package, json_object_get(from, "schema-mismatch"));
+    WORD(json_object_get(from, "resync"), "problem", db->resume_problem);
     db->lag_bytes = db->lag_ms = -1;
 }
 
@@ -402,6 +403,7 @@ static void take_answer(struct ovnha_overview_node *node, json_t *from)
     WORD(from, "down-interface", node->down_interface);
     node->lacks_address = flag(from, "lacks-address");
     node->set_aside = number(from, "set-aside");
+    node->backup_at = number(from, "last-backup");
     node->manages_northd = flag(northd, "managed");
     node->northd_costly = flag(northd, "costly");
     json_array_foreach(json_object_get(from, "databases"), i, one)
@@ -493,7 +495,12 @@ static void take_answers(struct ovnha_overview *overview, json_t *nodes)
         json_t *change = json_object_get(answer, "change");
 
         if (flag(answer, "serving") && change) { /* what others remember is older */
+            json_t *times = json_object_get(answer, "role-change");
+
             overview->changed_at = number(change, "at");
+            overview->changed_duration_ms = number(times, "duration_ms");
+            overview->changed_northd_ms = number(times, "northd_ms");
+            overview->changed_in_sync_ms = number(times, "in_sync_ms");
             WORD(change, "why", overview->changed_why);
             COPY(overview->changed_to, name);
         }
@@ -542,6 +549,24 @@ static enum ovnha_result take_judgement(struct ovnha_overview *overview, json_t 
     return OVNHA_OK;
 }
 
+/* Pacemaker was asked first, and learns of a lost host later than the daemon does.  Until
+ * then, it reports the node as online; its next state is "unclean". */
+static void take_unreachable(struct ovnha_cli_cluster *cluster, json_t *names)
+{
+    for (size_t i = 0; i < json_array_size(names); i++) {
+        const char *name = json_string_value(json_array_get(names, i));
+
+        for (size_t k = 0; name && k < cluster->n_nodes; k++) {
+            struct ovnha_cli_node *node = &cluster->node[k];
+
+            if (strcmp(node->name, name) == 0 && node->online && !node->shutdown) {
+                node->online = false;
+                node->unclean = true;
+            }
+        }
+    }
+}
+
 enum ovnha_result ovnha_overview_take_report(struct ovnha_overview *overview,
                                              const char *text, struct ovnha_err *err)
 {
@@ -555,6 +580,7 @@ enum ovnha_result ovnha_overview_take_report(struct ovnha_overview *overview,
     overview->helper_known = result == OVNHA_OK;
     if (result == OVNHA_OK && of_all) {
         take_answers(overview, json_object_get(report, "nodes"));
+        take_unreachable(&overview->cluster, json_object_get(report, "unreachable"));
     }
     /* The same as Pacemaker's, when that was asked; and it knows what a rule comes to. */
     json_object_foreach(json_object_get(judged, "banned"), name, constraint)

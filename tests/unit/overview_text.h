@@ -100,6 +100,7 @@ static void all_is_well(struct ovnha_overview *o)
     o->cluster.quorate = o->guarded = o->serving = o->may_ask = true;
     o->wanted = -1;
     o->changed_at = 1795279714;
+    o->changed_duration_ms = o->changed_northd_ms = o->changed_in_sync_ms = -1;
     o->cluster.now = 1795280000000; /* 2026-11-21 */
     COPY(o->changed_to, "node1");
     COPY(o->changed_why, "switchover from node2");
@@ -242,6 +243,8 @@ static bool change_node(struct ovnha_overview_node *node, const char *word)
     } else if (strcmp(word, "disconnected") == 0) {
         COPY(node->db[0].link, "connecting");
         COPY(node->db[1].link, "connecting");
+    } else if (space && strncmp(word, "backup", 6) == 0) {
+        node->backup_at = strtoll(space + 1, NULL, 10);
     } else if (strcmp(word, "aside") == 0) {
         node->set_aside = 2;
     } else if (space && strncmp(word, "northd", 6) == 0) {
@@ -358,6 +361,8 @@ static bool change_all(struct ovnha_overview *o, const char *word, const char *r
             o->node[i].manages_northd = false;
             o->node[i].version[0] = '\0';
         }
+    } else if (strcmp(word, "absent") == 0) { /* the local daemon */
+        o->helper_absent = true;
     } else if (strcmp(word, "as-member") == 0) {
         o->may_ask = false;
     } else if (strcmp(word, "elsewhere") == 0) {

@@ -32,6 +32,7 @@ struct restart {
     struct ovnha_cli_rollout rollout;
     struct ovnha_restart_queue queue;
     size_t n_running; /* at the beginning */
+    char *sets;       /* the parameters as this command has found or written them */
 };
 
 /* The restart of one instance. */
@@ -39,6 +40,7 @@ struct turn {
     struct restart *restart;
     const struct ovnha_cli_cluster *before;
     const char *node;
+    struct ovnha_cli_cluster stopped; /* its failures predate the start */
     size_t n_awaited;
     const char *awaited[OVNHA_NODES_MAX];
 };
@@ -52,15 +54,43 @@ static int give_up(struct ovnha_cli_work *work, const char *why)
     return interrupted ? EXIT_UNKNOWN : EXIT_CRITICAL;
 }
 
-static int write_values(const struct restart *restart,
-                        const struct ovnha_cli_cluster *cluster, const char *released)
+/* A patch would overwrite another command's change. */
+static int check_sets(const struct restart *restart,
+                      const struct ovnha_cli_cluster *cluster)
+{
+    char *sets = ovnha_cli_rollout_sets(cluster);
+    const bool is_same = restart->rollout.n == 0 || strcmp(sets, restart->sets) == 0;
+
+    free(sets);
+    return is_same ? EXIT_OK
+                   : give_up(restart->work, "another command has changed the parameters");
+}
+
+static int note_sets(struct restart *restart)
+{
+    struct ovnha_cli_cluster now = {0};
+    const bool is_known = ovnha_cli_glance(restart->work, &now);
+
+    if (is_known) {
+        free(restart->sets);
+        restart->sets = ovnha_cli_rollout_sets(&now);
+    }
+    ovnha_cli_cluster_free(&now);
+    return is_known ? EXIT_OK : give_up(restart->work, "Pacemaker is not responding");
+}
+
+static int write_values(struct restart *restart, const struct ovnha_cli_cluster *cluster,
+                        const char *released)
 {
     char *patch = ovnha_cli_rollout_patch(cluster, &restart->rollout, released);
     const char *const argv[] = {"cibadmin", "--patch", "--xml-text", patch, NULL};
-    const int code = ovnha_cli_tell_pacemaker(restart->work, argv);
+    int code = check_sets(restart, cluster);
 
+    if (code == EXIT_OK) {
+        code = ovnha_cli_tell_pacemaker(restart->work, argv);
+    }
     free(patch);
-    return code;
+    return code == EXIT_OK ? note_sets(restart) : code;
 }
 
 /*
@@ -126,22 +156,21 @@ static int await_stop(const struct turn *turn, struct ovnha_cli_cluster *now)
 
 static int stop_and_release(struct turn *turn, const struct ovnha_cli_move_ids *ids)
 {
-    const struct restart *restart = turn->restart;
-    struct ovnha_cli_cluster stopped = {0};
+    struct restart *restart = turn->restart;
+    struct ovnha_cli_cluster *stopped = &turn->stopped;
     int code = ban(turn, ids);
 
     if (code == EXIT_OK) {
-        code = await_stop(turn, &stopped);
+        code = await_stop(turn, stopped);
     }
     if (code == EXIT_OK) {
-        turn->n_awaited = ovnha_restart_awaited(&restart->queue, turn->before, &stopped,
+        turn->n_awaited = ovnha_restart_awaited(&restart->queue, turn->before, stopped,
                                                 turn->node, turn->awaited);
     }
     if (code == EXIT_OK && restart->rollout.n > 0) {
-        code = write_values(restart, &stopped,
+        code = write_values(restart, stopped,
                             ovnha_cli_name_in_rules(turn->before, turn->node));
     }
-    ovnha_cli_cluster_free(&stopped);
     return code;
 }
 
@@ -195,29 +224,38 @@ static int check_values(const struct turn *turn)
     return code;
 }
 
+static int await_start(struct turn *turn)
+{
+    struct restart *restart = turn->restart;
+    struct ovnha_cli_work *work = restart->work;
+    char why[300];
+
+    ovnha_restart_remove(&restart->queue, turn->before, turn->node);
+    ovnha_cli_tell(work, "starting the instance on %s", turn->node);
+    if (!ovnha_cli_await_sync(work, &turn->stopped, NULL, turn->awaited, turn->n_awaited,
+                              why)) {
+        return give_up(work, why);
+    }
+    ovnha_cli_tell(work, "the instance of %s has restarted and is in sync", turn->node);
+    json_array_append_new(json_object_get(work->json, "restarted"),
+                          json_string(turn->node));
+    return restart->rollout.n > 0 ? check_values(turn) : EXIT_OK;
+}
+
 static int take_turn(struct restart *restart, const struct ovnha_cli_cluster *cluster,
                      const struct ovnha_cli_node *node)
 {
-    struct ovnha_cli_work *work = restart->work;
     struct turn turn = {.restart = restart, .before = cluster, .node = node->name};
     const struct ovnha_cli_sequel sequel = {stop_and_start, &turn};
-    const int code = node->role == OVNHA_CLI_PROMOTED
-                         ? ovnha_cli_move_away(work, cluster, node->name, &sequel)
-                         : stop_and_start(work, EXIT_OK, &turn);
-    char why[300];
+    int code = node->role == OVNHA_CLI_PROMOTED
+                   ? ovnha_cli_move_away(restart->work, cluster, node->name, &sequel)
+                   : stop_and_start(restart->work, EXIT_OK, &turn);
 
-    if (code != EXIT_OK) {
-        return code;
+    if (code == EXIT_OK) {
+        code = await_start(&turn);
     }
-    ovnha_restart_remove(&restart->queue, cluster, node->name);
-    ovnha_cli_tell(work, "starting the instance on %s", node->name);
-    if (!ovnha_cli_await_sync(work, cluster, NULL, turn.awaited, turn.n_awaited, why)) {
-        return give_up(work, why);
-    }
-    ovnha_cli_tell(work, "the instance of %s has restarted and is in sync", node->name);
-    json_array_append_new(json_object_get(work->json, "restarted"),
-                          json_string(node->name));
-    return restart->rollout.n > 0 ? check_values(&turn) : EXIT_OK;
+    ovnha_cli_cluster_free(&turn.stopped);
+    return code;
 }
 
 /* The administrator has agreed to the restart of the cluster as it was at the beginning.
@@ -236,12 +274,11 @@ static int check_again(const struct restart *restart,
         (void)ovnha_cli_tell_findings(restart->work, &findings);
         return give_up(restart->work, "the checks for the next node failed");
     }
-    return EXIT_OK;
+    return check_sets(restart, cluster);
 }
 
 /* Sets remain if no running instance needed the values, as after a later plain update. */
-static int conclude(const struct restart *restart,
-                    const struct ovnha_cli_cluster *cluster)
+static int conclude(struct restart *restart, const struct ovnha_cli_cluster *cluster)
 {
     struct ovnha_cli_rollout left;
 
@@ -250,7 +287,7 @@ static int conclude(const struct restart *restart,
 
         if (ovnha_cli_role_runs(node->role) &&
             ovnha_cli_rollout_is_pending(cluster, &restart->rollout, node->name)) {
-            return give_up(restart->work, "another command has changed the parameters");
+            return give_up(restart->work, "an instance has other values again");
         }
     }
     return ovnha_cli_rollout_read(cluster, &left) ? write_values(restart, cluster, "")
@@ -391,7 +428,9 @@ static int restart_all(struct ovnha_cli_work *work,
     int code = check(&restart, cluster);
 
     if (code == EXIT_OK && !work->cli->dry_run) {
+        restart.sets = ovnha_cli_rollout_sets(cluster);
         code = take_turns(&restart);
+        free(restart.sets);
         report(&restart, code);
     }
     return code;

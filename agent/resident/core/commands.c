@@ -85,9 +85,7 @@ static void prepare(struct resident *r, struct ovnha_request *request, const cha
  * downgrade, the next daemon would not know that it must remove the exclusions. */
 static void end(struct resident *r, struct ovnha_request *request, const char *patience)
 {
-    if (!patience || !strstr(patience, OVNHA_EXIT_KEEPS_FEEDERS)) {
-        ovnha_feeders_release(r);
-    }
+    r->core->exit.keeps_feeders = patience && strstr(patience, OVNHA_EXIT_KEEPS_FEEDERS);
     ovnha_resident_begin_exit(r, request, patience ? strtol(patience, NULL, 10) : 0);
     ovnha_resident_wake(r);
 }

@@ -113,6 +113,9 @@ void ovnha_resident_check_exit(struct resident *r)
     if (r->core->exit.request && !ovnha_pacemaker_is_publishing(r) && !is_restarting(r) &&
         (!is_being_struck_out(r) ||
          ovnha_deadline_passed(r->core->exit.at, ovnha_now()))) {
+        if (!r->core->exit.keeps_feeders) {
+            ovnha_feeders_release(r);
+        }
         withdraw_if_unrecorded(r);
         ovnha_final_state_save(r);
         say_goodbye(r);

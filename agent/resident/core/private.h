@@ -8,6 +8,7 @@
 /* Only the files in this directory, and tests, include this header. */
 
 struct resident_exit {
+    bool keeps_feeders; /* the agent that asks for it supports them */
     struct ovnha_request
         *request;     /* answered when the record no longer needs this node */
     ovnha_msec at;    /* the deadline for that */

@@ -63,9 +63,12 @@ static enum ovnha_result apply(const struct ovnha_task_call *call)
     if (result != OVNHA_OK) {
         return result;
     }
-    if (ovnha_feeder_number(feeder, "discards")) {
-        (void)ovnha_previous_files_mark(context, feeder->i,
-                                        (uint64_t)ovnha_feeder_number(feeder, "rows"));
+    if (ovnha_feeder_number(feeder, "discards") &&
+        !ovnha_previous_files_mark(context, feeder->i,
+                                   (uint64_t)ovnha_feeder_number(feeder, "rows"))) {
+        return ovnha_fail(call->err, OVNHA_ERR_SYSTEM,
+                          "cannot create a hard link to %s for its previous file",
+                          context->paths.file[feeder->i]);
     }
     snprintf(session, sizeof session, "%lld", (long long)feeder->applied);
     ovnha_context_db_path(context, OVNHA_STATE_FEEDER_CONTROL, feeder->i, control);
@@ -245,6 +248,9 @@ static void supervise(struct resident_feeder *feeder)
                          ovnha_pacemaker_n_calls(r) == 0 && ovnha_resident_may_begin(r) &&
                          ovnha_deadline_passed(feeder->act_at, ovnha_now());
 
+    if (strcmp(ovnha_feeder_text(feeder, "failure"), "mismatch") == 0) {
+        ovnha_resident_withdraw(r, "this replica did not write what its feeder sent");
+    }
     if (!has_source) {
         if (may_act) {
             follow_again(feeder);
@@ -285,26 +291,22 @@ void ovnha_feeders_supervise(struct resident *r)
 }
 
 /* A job could connect a server to a new feeder afterwards.  A server with a wider schema
- * would make itself active if it connected directly. */
+ * would make itself active if it connected directly, and only a feeder that replicates
+ * knows about that.  The next monitor connects a server that is held. */
 void ovnha_feeders_release(struct resident *r)
 {
     const struct ovnha_facts *facts = &r->instance->facts;
     struct ovnha_err err;
 
-    if (ovnha_pacemaker_job(r) == RESIDENT_FOLLOW) {
-        ovnha_resident_abort_job(r);
-    }
+    ovnha_resident_abort_job(r);
     for (size_t i = 0; i < facts->settings.n_dbs; i++) {
-        if (!ovnha_feeder_is_wanted(r->context, i) ||
-            ovnha_pacemaker_job(r) == RESIDENT_OPERATION) {
-            continue;
-        }
-        ovnha_resident_look(r);
-        const char *source = facts->memory.remote[i];
-        const bool can_replicate =
-            source[0] && !ovnha_instance_resync_facts(r, i).is_wider;
+        const struct resident_feeder *feeder = &r->instance->feeder[i];
+        const char *source = ovnha_feeder_text(feeder, "active");
+        const bool can_replicate = feeder->state == OVNHA_FEEDER_REPLICATING &&
+                                   !ovnha_feeder_number(feeder, "widened");
 
-        if (facts->memory.role != OVNHA_ROLE_BACKUP) {
+        if (!ovnha_feeder_is_wanted(r->context, i) ||
+            facts->memory.role == OVNHA_ROLE_ACTIVE) {
             continue;
         }
         qb_log(LOG_NOTICE, "%s: replicating without a feeder for the next daemon",

@@ -8,11 +8,14 @@
 
 #include "agent/host/database/ask.h"
 #include "agent/host/preserve/overwrite.h"
+#include "agent/resident/core.h"
 
-/* The event loop blocks for this long at most.  A busy server obeys later. */
+/* The event loop blocks for this long at most.  An exit gets no second attempt. */
 #define RECONNECT_MS 200
+#define EXIT_MS      5000
 
-/* All commands are in one buffer, so the server accepts no write in between.  From Open
+/* All commands are in one buffer, so the server accepts no write in between.  After a
+ * timeout, it runs only the first one, which must therefore be harmless.  From Open
  * vSwitch 3.3 on, it crashes if the exclusions change while it is connected. */
 bool ovnha_instance_reconnect(const struct resident *r, size_t i, const char *source,
                               const char *excluded)
@@ -23,11 +26,13 @@ bool ovnha_instance_reconnect(const struct resident *r, size_t i, const char *so
         strcmp(source, r->instance->facts.settings.hold) == 0
             ? OVNHA_OK
             : ovnha_overwrite_prepare(r->context, i, &overwrite, &err);
-    struct ovnha_unixctl_command commands[4] = {
+    struct ovnha_unixctl_command commands[5] = {
+        {.method = "version"},
         {.method = "ovsdb-server/disconnect-active-ovsdb-server"},
         {"ovsdb-server/set-active-ovsdb-server", {source}},
     };
-    size_t n = 2;
+    const int ms = ovnha_core_is_exiting(r) ? EXIT_MS : RECONNECT_MS;
+    size_t n = 3;
 
     if (excluded) {
         commands[n++] = (struct ovnha_unixctl_command){
@@ -36,11 +41,11 @@ bool ovnha_instance_reconnect(const struct resident *r, size_t i, const char *so
     commands[n++].method = "ovsdb-server/connect-active-ovsdb-server";
     if (result == OVNHA_OK) {
         result = ovnha_ask_daemon(r->context->paths.control[i], commands, n, NULL,
-                                  ovnha_deadline_after(ovnha_now(), RECONNECT_MS), &err);
+                                  ovnha_deadline_after(ovnha_now(), ms), &err);
     }
     if (result != OVNHA_OK) {
         qb_log(LOG_WARNING, "%s: cannot reconnect: %s",
                r->instance->facts.settings.db[i].database->name, err.text);
     }
-    return result == OVNHA_OK || result == OVNHA_ERR_TIMEOUT;
+    return result == OVNHA_OK;
 }

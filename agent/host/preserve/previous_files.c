@@ -325,7 +325,10 @@ bool ovnha_previous_files_mark(const struct ovnha_context *context, size_t i,
     struct stat before, linked;
     struct pins pins;
 
-    if (stat(file, &before) != 0 || ovnha_previous_store_is_low(context, file)) {
+    if (ovnha_previous_store_is_low(context, file)) {
+        return true;
+    }
+    if (stat(file, &before) != 0) {
         return false;
     }
     locate_pins(context, i, &pins);
@@ -367,8 +370,8 @@ static void keep_marked(const struct ovnha_context *context, size_t i)
                 keep(context, i, &log, &resume, false);
             }
             close(log.fd);
+            (void)unlink(marks.gl_pathv[k]);
         }
-        (void)unlink(marks.gl_pathv[k]);
     }
     globfree(&marks);
 }
@@ -382,7 +385,13 @@ bool ovnha_previous_files_are_pending(const struct ovnha_context *context)
     char path[PIN_PATH_SIZE];
 
     for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
-        if (find_released_pin(context, i, path) || needs_scan(context, i)) {
+        glob_t marks;
+
+        (void)find_marks(context, i, &marks);
+        const bool has_marks = marks.gl_pathc > 0;
+
+        globfree(&marks);
+        if (has_marks || find_released_pin(context, i, path) || needs_scan(context, i)) {
             return true;
         }
     }

@@ -75,7 +75,8 @@ const char *ovnha_config_meta(const struct ovnha_config *config, const xmlNode *
 
 /* Whether the DC, whose version is the property "dc-version", obeys the properties
  * "fencing-*".  From Pacemaker 3.0.2 on they override "stonith-*"; older versions ignore
- * them.  True if `dc_version` is NULL or invalid, as in a CIB that no cluster has used. */
+ * them.  True if `dc_version` is NULL or invalid, as in a CIB that no cluster has used.
+ */
 bool ovnha_config_knows_fencing_names(const char *dc_version);
 
 /* NULL if there is no such node.  Node names ignore case. */

@@ -19,6 +19,7 @@
 #include "scratch.h"
 
 #define CLUSTER_MS 10000
+#define STEP_MS    900000
 
 /* In ascending order of severity.  The worst database decides. */
 enum verdict {
@@ -42,7 +43,7 @@ struct trial {
 
 static ovnha_msec deadline(void)
 {
-    return ovnha_deadline_after(ovnha_now(), OVNHA_CLI_PROGRAM_MS);
+    return ovnha_deadline_after(ovnha_now(), STEP_MS);
 }
 
 /* `directory` has the schema files, or is the root of an unpacked package. */
@@ -51,7 +52,8 @@ static json_t *load_schema(struct trial *t, const char *directory)
     const struct ovnha_database *database = t->server->database;
     json_error_t error;
 
-    snprintf(t->schema_file, PATH_MAX, "%s/ovn-%s.ovsschema", directory, database->option);
+    snprintf(t->schema_file, PATH_MAX, "%s/ovn-%s.ovsschema", directory,
+             database->option);
     if (access(t->schema_file, F_OK) != 0) {
         snprintf(t->schema_file, PATH_MAX, "%s/usr/share/ovn/ovn-%s.ovsschema", directory,
                  database->option);
@@ -126,8 +128,9 @@ static enum ovnha_result prepare(struct trial *t)
     enum ovnha_result result = ovnha_cli_scratch_open(
         &t->scratch, t->site->container, t->site->view.resource, "upgrade", &t->err);
 
-    result = result ? result
-                    : ovnha_cli_scratch_copy(&t->scratch, t->schema_file, "schema", &t->err);
+    result = result
+                 ? result
+                 : ovnha_cli_scratch_copy(&t->scratch, t->schema_file, "schema", &t->err);
     if (result == OVNHA_OK && (result = run_tool(t, false)) == OVNHA_ERR_REFUSED) {
         return ovnha_fail(&t->err, result,
                           "ovsdb-tool rejects %s: unpack the package again",
@@ -182,7 +185,8 @@ static enum verdict try_conversion(struct trial *t)
     ovnha_activity_step("Comparing %s", t->server->database->name);
     if (load_rows(t, "before.db", &t->before) != OVNHA_OK ||
         load_rows(t, "after.db", &t->after) != OVNHA_OK ||
-        ovnha_conversion_loss(t->before, t->after, &loss, deadline(), &t->err) != OVNHA_OK) {
+        ovnha_conversion_loss(t->before, t->after, &loss, deadline(), &t->err) !=
+            OVNHA_OK) {
         return UNCHECKED;
     }
     ovnha_activity_hide();
@@ -261,7 +265,8 @@ static bool read_configuration(const char *resource, char clone[OVNHA_PATH_SIZE]
     bool has_feeder = true;
 
     snprintf(clone, OVNHA_PATH_SIZE, "%s-clone", resource);
-    if (ovnha_cli_cluster_read_configuration(resource, limit, &cluster, NULL) == OVNHA_OK) {
+    if (ovnha_cli_cluster_read_configuration(resource, limit, &cluster, NULL) ==
+        OVNHA_OK) {
         const char *resync = ovnha_cli_pairs_get(&cluster.db->params, "resync");
 
         snprintf(clone, OVNHA_PATH_SIZE, "%s", ovnha_cli_top_of(cluster.db));

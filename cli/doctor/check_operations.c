@@ -88,12 +88,11 @@ void ovnha_check_on_fail(const struct ovnha_doctor_facts *facts,
                       "the %s operation has on-fail=%s: Pacemaker does not recover the "
                       "resource when this operation fails",
                       op->name, op->on_fail);
-            ovnha_by_pcs(findings,
-                         "pcs resource update %s op %s interval=%s%s%s%s%s on-fail=%s",
-                         db->id, op->name, op->interval[0] ? op->interval : "0s",
-                         op->role[0] ? " role=" : "", op->role,
-                         op->timeout[0] ? " timeout=" : "", op->timeout,
-                         ovnha_is(op->name, "stop") ? "fence" : "restart");
+            ovnha_by_pcs(
+                findings, "pcs resource update %s op %s interval=%s%s%s%s%s on-fail=%s",
+                db->id, op->name, op->interval[0] ? op->interval : "0s",
+                op->role[0] ? " role=" : "", op->role, op->timeout[0] ? " timeout=" : "",
+                op->timeout, ovnha_is(op->name, "stop") ? "fence" : "restart");
             ovnha_by_crm(findings, "crm configure edit %s (remove on-fail=%s)", db->id,
                          op->on_fail);
         }

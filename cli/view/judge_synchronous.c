@@ -397,11 +397,11 @@ static void judge_versions(struct ovnha_findings *f, const struct ovnha_overview
                            const struct ovnha_overview_node *node)
 {
     if (node->synchronous.probe[0]) {
-        ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_SYNCHRONOUS_UNTESTED,
-                           node->name,
-                           "ovsdb-server on %s failed the probe for synchronous mode, so a "
-                           "failover may lose acknowledged writes: %s",
-                           node->name, node->synchronous.probe);
+        ovnha_findings_add(
+            f, OVNHA_WARNING, OVNHA_FINDING_SYNCHRONOUS_UNTESTED, node->name,
+            "ovsdb-server on %s failed the probe for synchronous mode, so a "
+            "failover may lose acknowledged writes: %s",
+            node->name, node->synchronous.probe);
         ovnha_advise(f, "install another Open vSwitch version on that node, or upgrade "
                         "ovnha (doc/synchronous.md)");
     } else if (node->synchronous.untested_version[0]) { /* an older daemon */

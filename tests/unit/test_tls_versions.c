@@ -10,8 +10,8 @@
 
 static void test_current_versions_are_unchanged(void **state)
 {
-    static const char *const settings[] = {"",         "TLSv1.2",         "TLSv1.3",
-                                           "TLSv1.2+", "TLSv1.2,TLSv1.3", "TLSv1.2-TLSv1.3"};
+    static const char *const settings[] = {
+        "", "TLSv1.2", "TLSv1.3", "TLSv1.2+", "TLSv1.2,TLSv1.3", "TLSv1.2-TLSv1.3"};
 
     (void)state;
     for (size_t i = 0; i < sizeof settings / sizeof settings[0]; i++) {

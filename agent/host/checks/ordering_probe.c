@@ -225,7 +225,8 @@ static void attach_replica(struct probe *p)
     bool is_monitoring = false;
 
     if (p->result == OVNHA_OK) {
-        p->result = ovnha_scratch_server_accept(&p->server, p->deadline, &session, p->err);
+        p->result =
+            ovnha_scratch_server_accept(&p->server, p->deadline, &session, p->err);
     }
     if (p->result == OVNHA_OK) {
         p->watcher = session;

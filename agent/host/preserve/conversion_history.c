@@ -44,7 +44,8 @@ static bool has_all_of(const char *original, const struct ovnha_row_store *conve
     struct ovnha_db_log_report report;
     struct ovnha_conversion_loss loss;
     const bool has_all =
-        ovnha_row_store_load(original, NULL, &rows, &report, deadline, NULL) == OVNHA_OK &&
+        ovnha_row_store_load(original, NULL, &rows, &report, deadline, NULL) ==
+            OVNHA_OK &&
         ovnha_conversion_loss(converted, rows, &loss, deadline, NULL) == OVNHA_OK &&
         loss.rows.n == 0 && loss.values.n == 0;
 
@@ -64,10 +65,10 @@ static const char *find_original(const struct ovnha_kept_list *originals,
         n--;
     }
     const char *original = n > 0 ? originals->file[n - 1].path : NULL;
-    const bool fits =
-        original &&
-        ovnha_row_store_load(path, NULL, &converted, &report, deadline, NULL) == OVNHA_OK &&
-        has_all_of(original, converted, deadline);
+    const bool fits = original &&
+                      ovnha_row_store_load(path, NULL, &converted, &report, deadline,
+                                           NULL) == OVNHA_OK &&
+                      has_all_of(original, converted, deadline);
 
     ovnha_row_store_free(converted);
     return fits ? original : NULL;

@@ -9,6 +9,7 @@
 
 #include "cli/base/common.h"
 #include "cli/base/container_exec.h"
+#include "cli/base/spelling.h"
 #include "cli/view/cluster.h"
 
 static const struct {
@@ -39,17 +40,23 @@ static const struct {
      true},
     {"reinit", ovnha_cli_reinit, "NODE", "Rebuild a replica from the active server",
      "--yes node2", true},
+    {"upgrade-check", ovnha_cli_upgrade_check, "DIR",
+     "Try the schemas of a new OVN version on the data", "/root/new-ovn", false},
     {"doctor", ovnha_cli_doctor, "", "Check the configuration for known mistakes",
      "--cib cib.xml", false},
     {"history", ovnha_cli_history, "", "List past role changes with cause and duration",
      "--json", false},
     {"timeline", ovnha_cli_timeline, "[LOG...]", "Show the steps of the last failover",
      "--since 2h", false},
+    {"report", ovnha_cli_report, "[FILE]", "Write an archive for a support ticket",
+     "/tmp/report.tar.gz", true},
     {"switchover", ovnha_cli_switchover, "[NODE]", "Move the active role to another node",
      "--yes node2", true},
     {"standby", ovnha_cli_standby, "NODE", "Stop all resources on a node, after a switchover",
      "node2", true},
     {"unstandby", ovnha_cli_unstandby, "NODE", "Return a node to service", "node2", true},
+    {"restart", ovnha_cli_restart, "", "Restart the instances one at a time",
+     "--set ovn_user=openvswitch", true},
     {"ban", ovnha_cli_ban, "[NODE]", "Demote the active node and ban it from promotion",
      "--yes", true},
     {"clear", ovnha_cli_clear, "[NODE]", "Clear promotion bans and recorded failures", "node2",
@@ -69,7 +76,7 @@ static const char *timeout;
 static bool version;
 
 #define STANDBY "standby, unstandby, maintenance"
-#define MOVES   "reinit, switchover, ban, clear, promote, demote, " STANDBY
+#define MOVES   "reinit, restart, switchover, ban, clear, promote, demote, " STANDBY
 
 /* A command that changes something never ignores an option, unless it is HARMLESS. */
 enum effect {
@@ -93,13 +100,15 @@ static const struct {
      "Print JSON", &cli.json, HARMLESS},
     {"yes", 'y', NULL, "accept-loss, undo, salvage, restore, " MOVES,
      "Proceed without a preview or confirmation", &cli.yes, HARMLESS},
-    {"timeout", 'T', "S", "accept-loss, verify, manual, " MOVES,
+    {"timeout", 'T', "S", "accept-loss, verify, report, manual, " MOVES,
      "Wait at most S seconds, by default 180",
      &timeout, HARMLESS},
-    {"dry-run", 'n', NULL, "reinit, switchover, " STANDBY, "Run only the preliminary checks",
-     &cli.dry_run, DECISIVE},
-    {"force", 'f', NULL, "undo, salvage, standby, ban, manual, maintenance, demote",
+    {"dry-run", 'n', NULL, "reinit, restart, switchover, " STANDBY,
+     "Run only the preliminary checks", &cli.dry_run, DECISIVE},
+    {"force", 'f', NULL, "undo, salvage, standby, restart, ban, manual, maintenance, demote",
      "Proceed even if no node can serve clients afterwards", &cli.force, HARMLESS},
+    {"set", 'S', "SETTING", "restart", "Change a parameter, as NAME=VALUE; can be repeated",
+     cli.set, DECISIVE},
     {"to", 't', "DIR", "backup", "Write the backup to a new DIR, or into an existing DIR/",
      &cli.to, DECISIVE},
     {"all", 'a', NULL, "status, salvage, timeline", "Show more details",
@@ -158,6 +167,8 @@ static const struct {
     {"undo", "force", "Also revert values that later transactions have changed"},
     {"undo", "since", "Begin the window at TIME: 14:03, '20 min ago', ISO 8601"},
     {"manual", "force", "Proceed even if Pacemaker manages the resource"},
+    {"restart", "force", "Proceed even if clients lose the service"},
+    {"restart", "timeout", "Wait at most S seconds for each node, by default 180"},
     {"salvage", "all", "Include rows that OVN's daemons write, and rows deleted later"},
 };
 
@@ -181,7 +192,7 @@ static int usage(FILE *out)
 {
     fprintf(out, "usage: ovnha [OPTIONS] COMMAND [OPERAND]\n\nCommands:\n");
     for (size_t i = 0; i < N_COMMANDS; i++) {
-        fprintf(out, "  %-11s %-14s  %s\n", commands[i].name, commands[i].operands,
+        fprintf(out, "  %-13s %-14s  %s\n", commands[i].name, commands[i].operands,
                 commands[i].help);
     }
     fprintf(out, "\nGlobal options:\n");
@@ -244,8 +255,14 @@ static bool take_option(size_t i, struct given *given)
 {
     if (!given->is_given) {
         *given = (struct given){true, options[i].argument ? optarg : NULL, NULL};
-    } else if (given->value && strcmp(given->value, optarg) != 0) {
+    } else if (given->value && strcmp(given->value, optarg) != 0 &&
+               options[i].sets != cli.set) {
         given->other = optarg;
+    }
+    if (options[i].sets == cli.set && cli.n_sets == OVNHA_CLI_SETS_MAX) {
+        fprintf(stderr, "ovnha: too many --set options: at most %d are supported\n",
+                OVNHA_CLI_SETS_MAX);
+        return false;
     }
     if (options[i].sets == cli.log && cli.n_logs == OVNHA_CLI_LOGS_MAX) {
         fprintf(stderr, "ovnha: too many logs: at most %d are supported\n", OVNHA_CLI_LOGS_MAX);
@@ -253,6 +270,8 @@ static bool take_option(size_t i, struct given *given)
     }
     if (options[i].sets == cli.log) {
         cli.log[cli.n_logs++] = optarg;
+    } else if (options[i].sets == cli.set) {
+        cli.set[cli.n_sets++] = optarg;
     } else if (options[i].argument) {
         *(const char **)options[i].sets = optarg;
     } else {
@@ -280,10 +299,10 @@ static void print_synopsis(size_t command)
     fprintf(stderr, "%s%s\n", operands[0] ? " " : "", operands);
 }
 
-/* getopt_long() has named the option.  It is unknown whether that takes a value, so any
- * word may be the command. */
-static int refuse_invalid_option(int argc, char *argv[])
+/* It is unknown whether the option takes a value, so any word may be the command. */
+static int refuse_invalid_option(int argc, char *argv[], const struct option *longs)
 {
+    ovnha_cli_report_option(argv, longs);
     for (int word = 1; word < argc; word++) {
         for (size_t i = 0; i < N_COMMANDS; i++) {
             if (strcmp(argv[word], commands[i].name) == 0) {
@@ -292,7 +311,18 @@ static int refuse_invalid_option(int argc, char *argv[])
             }
         }
     }
-    return usage(stderr);
+    return EXIT_UNKNOWN;
+}
+
+static int refuse_unknown_command(const char *typed)
+{
+    const char *names[N_COMMANDS];
+
+    for (size_t i = 0; i < N_COMMANDS; i++) {
+        names[i] = commands[i].name;
+    }
+    ovnha_cli_report_command(typed, names, N_COMMANDS);
+    return EXIT_UNKNOWN;
 }
 
 static int read_options(int argc, char *argv[], struct given given[N_OPTIONS])
@@ -309,6 +339,7 @@ static int read_options(int argc, char *argv[], struct given given[N_OPTIONS])
             *end++ = ':';
         }
     }
+    opterr = 0;
     while (!version) {
         const int letter = getopt_long(argc, argv, letters, longs, NULL);
         size_t i = 0;
@@ -317,7 +348,7 @@ static int read_options(int argc, char *argv[], struct given given[N_OPTIONS])
             i++;
         }
         if (i == N_OPTIONS) {
-            return letter == -1 ? GO_ON : refuse_invalid_option(argc, argv);
+            return letter == -1 ? GO_ON : refuse_invalid_option(argc, argv, longs);
         }
         if (!take_option(i, &given[i])) {
             return EXIT_UNKNOWN;
@@ -463,8 +494,5 @@ int main(int argc, char *argv[])
     if (cli.help) {
         return usage(stdout);
     }
-    if (optind < argc) {
-        fprintf(stderr, "ovnha: unknown command '%s'\n\n", argv[optind]);
-    }
-    return usage(stderr);
+    return optind < argc ? refuse_unknown_command(argv[optind]) : usage(stderr);
 }

@@ -22,6 +22,7 @@
 struct resident_stream {
     char name[OVNHA_STREAM_SIZE]; /* "": unknown */
     uint64_t read;
+    bool is_fed; /* the local feeder has the connection, and is ahead of the server */
 };
 
 /* A peer's last heartbeat, and what was derived from it. */
@@ -33,6 +34,7 @@ struct resident_peer_beat {
     bool ineligible;      /* it runs as a replica and cannot be promoted */
     uint32_t failed_turn; /* its ovnha_sync_failed_turn() */
     bool gated;           /* its clients reach every database through a gate */
+    bool northd_cold;     /* its ovnha_instance_northd_is_cold() */
     struct resident_stream stream[OVNHA_DB_MAX];
     char tracked[OVNHA_DB_MAX][OVNHA_STREAM_SIZE]; /* the streams of `progress` */
     struct ovnha_progress progress[OVNHA_DB_MAX];
@@ -64,6 +66,7 @@ struct resident_peer {
     bool unwritable;                     /* for example, its disk is full */
     bool no_carrier;                     /* on the interface of the virtual IP */
     bool offered;                        /* its score lets Pacemaker promote it */
+    bool answers_feeders;                /* its version does */
     bool ranks_lagging; /* its version applies the wait after a power loss when lagging */
     struct resident_peer_beat beat;
     struct resident_lag lag;

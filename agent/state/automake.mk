@@ -8,6 +8,8 @@ agent_libagent_la_SOURCES += \
 	agent/state/files.h \
 	agent/state/json_file.c \
 	agent/state/json_file.h \
+	agent/state/last_backup.c \
+	agent/state/last_backup.h \
 	agent/state/record_file.c \
 	agent/state/record_file.h \
 	agent/state/role_change.c \

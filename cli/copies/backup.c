@@ -6,10 +6,12 @@
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <time.h>
 
 #include <ovnha/candidacy.h>
 #include <ovnha/text.h>
 
+#include "agent/state/last_backup.h"
 #include "cli/base/progress.h"
 #include "cli/view/judge.h"
 #include "saved.h"
@@ -54,6 +56,10 @@ int ovnha_cli_backup(const struct ovnha_cli *cli)
     if (result != OVNHA_OK) {
         fprintf(stderr, "ovnha: no backup was made: %s\n", err.text);
         return EXIT_CRITICAL;
+    }
+    if (ovnha_last_backup_write(site.backups, time(NULL), &err) != OVNHA_OK) {
+        fprintf(stderr, "ovnha: the backup is complete, but status will not show it: %s\n",
+                err.text);
     }
     printf("%s\n"
            "Each database is a consistent snapshot; they are taken one at a time.\n"

@@ -69,8 +69,10 @@ enum ovnha_finding_trait {
     X(OPEN_FILES, "open-files", 0)                                                       \
     X(FILE_REPAIRED, "file-repaired", 0)                                                 \
     X(FILE_DAMAGED, "file-damaged", 0)                                                   \
+    X(CANNOT_RESUME, "cannot-resume", 0)                                                 \
     X(PACKAGE_MISMATCH, "package-mismatch", 0)                                           \
     X(NORTHD, "northd", OVNHA_SHOWS_IMPACT)                                              \
+    X(OTHER_NORTHD, "other-northd", 0)                                                   \
     X(SET_ASIDE, "set-aside", 0)                                                         \
     X(UNGUARDED_BUNDLE, "unguarded-bundle", 0)                                           \
     X(NO_PROXY, "no-proxy", 0)                                                           \
@@ -97,7 +99,8 @@ enum ovnha_finding_trait {
     X(SYNCHRONOUS_UNTESTED, "synchronous-untested", OVNHA_ONCE_PER_CLUSTER)              \
     X(SYNCHRONOUS_STILL_ON, "synchronous-still-on", 0)                                   \
     X(SYNCHRONOUS_IGNORED, "synchronous-ignored", 0)                                     \
-    X(GATE_NOT_READY, "gate-not-ready", 0)
+    X(GATE_NOT_READY, "gate-not-ready", 0)                                               \
+    X(UNFINISHED_CHANGE, "unfinished-change", 0)
 
 enum ovnha_finding_kind {
     OVNHA_FINDING_NONE, /* a result of a check that `ovnha status` does not make */

@@ -99,6 +99,7 @@ struct ovnha_overview_db {
     int64_t open_files, open_files_limit;
     struct ovnha_overview_damage damage;
     struct ovnha_overview_package package;
+    char resume_problem[OVNHA_ERR_SIZE]; /* why it reloads instead of resuming */
     int64_t verified_at; /* last complete check of its file, in s since 1970 */
     int64_t written_at; /* its last record, in s since 1970 */
     char stream[OVNHA_OVERVIEW_TEXT]; /* of which connection `read` is the position */
@@ -117,6 +118,7 @@ struct ovnha_overview_synchronous {
     bool strict;
     int64_t exclusions;
     char untested_version[OVNHA_OVERVIEW_WORD];
+    char probe[OVNHA_ERR_SIZE]; /* why that version failed the ordering probe, or "" */
     char obstacle[OVNHA_ERR_SIZE]; /* why the gates of this replica could not start */
 };
 
@@ -153,6 +155,7 @@ struct ovnha_overview_node {
     char candidacy[OVNHA_OVERVIEW_WORD], reason[OVNHA_OVERVIEW_TEXT];
     enum ovnha_reason reason_code;
     int64_t set_aside; /* copies with rows that nobody has salvaged */
+    int64_t backup_at; /* its last backup, in s since 1970; not positive: none is known */
     bool manages_northd, northd_costly;
     char northd[OVNHA_OVERVIEW_WORD]; /* "active", "paused", "absent" ... */
     char northd_version[OVNHA_OVERVIEW_WORD];
@@ -185,6 +188,8 @@ struct ovnha_overview {
     int64_t changed_at;                    /* the last promotion, in s since 1970 */
     char changed_to[OVNHA_NODE_SIZE];      /* ... of whom, or "" */
     char changed_why[OVNHA_OVERVIEW_TEXT]; /* ... and why, as far as that can be seen */
+    /* Its times, as in `ovnha history`; -1: unknown. */
+    int64_t changed_duration_ms, changed_northd_ms, changed_in_sync_ms;
 
     bool helper_known;                   /* the helper of this node has answered */
     char helper_trouble[OVNHA_ERR_SIZE]; /* why not */

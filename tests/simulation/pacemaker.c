@@ -177,7 +177,7 @@ static void assert_let_go(const struct host *host)
     }
 }
 
-static void stop(void *aux)
+static void stop_instance(void *aux)
 {
     struct host *host = aux;
 
@@ -204,7 +204,7 @@ static void run_program(void *aux)
             host->command(ovnha_request_new(NULL, NULL), "ovnha/let-go", "",
                           host->helper);
         }
-        later(NULL, STOP_MS, stop, host);
+        later(NULL, STOP_MS, stop_instance, host);
     } else {
         if (!host->helper) {
             begin_helper(host);

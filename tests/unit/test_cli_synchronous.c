@@ -321,6 +321,10 @@ static void test_held_writes_on_another_node(void **state)
     all->cluster.node[2].synchronous = "blocked";
     ovnha_overview_judge(all, &findings);
     assert_string_equal(found(), "critical synchronous-blocked node3; ");
+    all->cluster.node[2].held_since = all->cluster.now / 1000 - 42;
+    ovnha_overview_judge(all, &findings);
+    assert_string_equal(findings.finding[0].text,
+                        "node3 has been holding writes for 42 s");
     all->cluster.node[2].synchronous = "synchronous";
     all->cluster.node[0].role = OVNHA_CLI_STOPPED;
     ovnha_overview_judge(all, &findings);

@@ -672,6 +672,40 @@ static void test_nodes_together(void **state)
     }
 }
 
+static void expect_of_southbound(int sessions, int megabytes, const char *expected)
+{
+    char report[1024];
+
+    snprintf(report, sizeof report,
+             REPORT("\"node1\": {\"copy\": \"active\", \"serving\": true, \"databases\": "
+                    "[{\"name\": \"nb\", \"sessions\": 500, \"bytes\": 90000000}, "
+                    "{\"name\": \"sb\", \"sessions\": %d, \"bytes\": %d000000}]}"),
+             sessions, megabytes);
+    memset(&all, 0, sizeof all);
+    assert_int_equal(ovnha_overview_take_report(&all, report, NULL), OVNHA_OK);
+    expect_of("relays", &well, expected);
+}
+
+static void test_relays_are_recommended(void **state)
+{
+    (void)state;
+    make_good();
+    expect_of_southbound(199, 5, "");
+    expect_of_southbound(19, 500, "");
+    expect_of_southbound(-1, 500, "");
+    expect_of_southbound(200, 5, "info relays; ");
+    expect_of_southbound(20, 82, "info relays; ");
+    has("relays", findings.finding[0].advice, "add relays");
+
+    replace(changed, good, RESOURCES_END,
+            "<primitive id=\"cache\" class=\"ocf\" provider=\"ovnha\" "
+            "type=\"ovn-relay\"/>" RESOURCES_END);
+    ovnha_text_copy(good, sizeof good, changed);
+    expect_of_southbound(200, 82, "info relays; ");
+    has("relays", findings.finding[0].advice, "connect the chassis to the relay cache");
+    memset(&all, 0, sizeof all);
+}
+
 static void test_names_are_unique(void **state)
 {
     (void)state;
@@ -696,6 +730,7 @@ int main(void)
         cmocka_unit_test(test_two_nodes),
         cmocka_unit_test(test_sizes),
         cmocka_unit_test(test_nodes_together),
+        cmocka_unit_test(test_relays_are_recommended),
         cmocka_unit_test(test_names_are_unique),
     };
 

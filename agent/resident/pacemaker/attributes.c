@@ -93,6 +93,22 @@ static void describe_synchronous(struct resident *r, char text[OVNHA_ANNOUNCEMEN
     ovnha_text_copy(text, OVNHA_ANNOUNCEMENT_SIZE, ovnha_synchronous_attribute(r));
 }
 
+/* The value stays for the whole hold, because each change starts a transition. */
+static void date_hold(struct resident *r, char text[OVNHA_ANNOUNCEMENT_SIZE])
+{
+    const char *state = ovnha_synchronous_attribute(r);
+    int64_t *since = &r->pacemaker->attributes.held_since;
+
+    if (!state || strcmp(state, "blocked") != 0) {
+        *since = 0;
+        return;
+    }
+    if (!*since) {
+        *since = time(NULL) - ovnha_synchronous_held_ms(r) / 1000;
+    }
+    snprintf(text, OVNHA_ANNOUNCEMENT_SIZE, "%lld", (long long)*since);
+}
+
 static void describe_disk(struct resident *r, char text[OVNHA_ANNOUNCEMENT_SIZE])
 {
     if (*ovnha_instance_hung_disk(r)) {
@@ -110,6 +126,7 @@ static const struct {
     [RESIDENT_AWAITS] = {"awaits", list_awaited},
     [RESIDENT_SET_ASIDE] = {"set-aside", count_set_aside},
     [RESIDENT_CERTIFICATE] = {"certificate-ends", say_when_certificate_ends},
+    [RESIDENT_HELD_SINCE] = {"held-since", date_hold},
     [RESIDENT_SYNCHRONOUS] = {"synchronous", describe_synchronous},
     [RESIDENT_DISK] = {"disk-trouble", describe_disk},
 };
@@ -204,6 +221,10 @@ void ovnha_resident_write_attributes(struct resident *r)
         }
         value[0] = '\0';
         attributes[i].form(r, value);
+        if (i == RESIDENT_HELD_SINCE && !value[0] &&
+            !r->pacemaker->attributes.value[i].wanted[0]) {
+            continue; /* no write has been held yet */
+        }
         if (!value[0]) {
             ovnha_text_copy(value, sizeof value, NOBODY);
         }

@@ -10,6 +10,7 @@
 
 #include <qb/qblog.h>
 
+#include <ovnha/saved_copy.h>
 #include <ovnha/text.h>
 
 #include "agent/resident/instance.h"
@@ -27,6 +28,7 @@ void ovnha_resident_tails_clear(struct ovnha_tails *tails)
 {
     for (size_t i = 0; i < OVNHA_DB_MAX; i++) {
         json_decref(tails->rows[i]);
+        json_decref(tails->columns[i]);
     }
     memset(tails, 0, sizeof *tails);
 }
@@ -36,7 +38,8 @@ json_t *ovnha_resident_tails_to_json(const struct ovnha_tails *tails)
     json_t *json = json_array();
 
     for (size_t i = 0; tails->known && i < OVNHA_DB_MAX && tails->rows[i]; i++) {
-        json_array_append_new(json, json_pack("[O,s]", tails->rows[i], tails->digest[i]));
+        json_array_append_new(json, json_pack("[O,s,O*]", tails->rows[i], tails->digest[i],
+                                              tails->columns[i]));
     }
     return json;
 }
@@ -54,6 +57,7 @@ bool ovnha_resident_tails_read(json_t *json, struct ovnha_tails *tails)
         ok = json_is_object(rows) && digest &&
              ovnha_text_copy(tails->digest[i], OVNHA_TAIL_DIGEST_SIZE, digest);
         tails->rows[i] = json_incref(rows);
+        tails->columns[i] = json_incref(json_array_get(one, 2));
     }
     tails->known = ok && n > 0;
     return ok;
@@ -96,7 +100,8 @@ static enum ovnha_result read_tail(struct resident *r, size_t i, struct ovnha_er
             ovnha_tail_read(bytes, n, r->roles->handover.barrier, &tails->rows[i], err);
     }
     if (result == OVNHA_OK) {
-        result = ovnha_resident_digest_tail(r, i, tails->rows[i], tails->digest[i], err);
+        result = ovnha_resident_digest_tail(r, i, tails->rows[i], NULL, tails->digest[i],
+                                            err);
     }
     if (result == OVNHA_OK) {
         qb_log(LOG_INFO, "%s: digest of the rows written after the barrier: %s",
@@ -127,7 +132,7 @@ static enum ovnha_result read_all(struct resident *r, size_t i, struct ovnha_err
 
     json_decref(tails->rows[i]);
     tails->rows[i] = json_pack("{s:[]}", ALL);
-    return ovnha_resident_digest_all(r, i, tails->digest[i], err);
+    return ovnha_resident_digest_all(r, i, NULL, tails->digest[i], err);
 }
 
 /* A barrier that could not be written is in no replica. */
@@ -144,6 +149,33 @@ static enum ovnha_result read_tail_or_all(struct resident *r, size_t i,
     return read_all(r, i, err);
 }
 
+/* The columns of the tables that `rows` covers.  NULL if the schema cannot be read. */
+static json_t *list_columns(const char *file, json_t *rows)
+{
+    json_t *schema, *table, *column;
+    const char *table_name, *name;
+
+    if (ovnha_saved_copy_schema(file, &schema, NULL) != OVNHA_OK) {
+        return NULL;
+    }
+    json_t *columns = json_object();
+
+    json_object_foreach(json_object_get(schema, "tables"), table_name, table)
+    {
+        if (is_all(rows) || json_object_get(rows, table_name)) {
+            json_t *names = json_pack("[s]", "_uuid");
+
+            json_object_foreach(json_object_get(table, "columns"), name, column)
+            {
+                json_array_append_new(names, json_string(name));
+            }
+            json_object_set_new(columns, table_name, names);
+        }
+    }
+    json_decref(schema);
+    return columns;
+}
+
 void ovnha_resident_read_tails(struct resident *r)
 {
     struct ovnha_err err;
@@ -158,6 +190,9 @@ void ovnha_resident_read_tails(struct resident *r)
                    "so no replica counts as in sync for this switchover: %s",
                    ovnha_instance_settings(r)->db[i].database->name, err.text);
             ovnha_resident_tails_clear(&r->roles->handover.tails);
+        } else {
+            r->roles->handover.tails.columns[i] =
+                list_columns(ovnha_storage_file(r, i), r->roles->handover.tails.rows[i]);
         }
     }
 }
@@ -171,8 +206,9 @@ static bool holds_tail(struct resident *r, size_t i, const struct ovnha_tails *t
     }
     const enum ovnha_result result =
         is_all(tails->rows[i])
-            ? ovnha_resident_digest_all(r, i, digest, NULL)
-            : ovnha_resident_digest_tail(r, i, tails->rows[i], digest, NULL);
+            ? ovnha_resident_digest_all(r, i, tails->columns[i], digest, NULL)
+            : ovnha_resident_digest_tail(r, i, tails->rows[i], tails->columns[i], digest,
+                                         NULL);
 
     return result == OVNHA_OK && strcmp(digest, tails->digest[i]) == 0;
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Periodic checks of a running gate: other listeners, and the server's version. */
+/* Periodic checks of a running gate: whether other listeners bypass it. */
 #include "private.h"
 
 #include <qb/qblog.h>
@@ -19,7 +19,6 @@ static bool is_new(const json_t *report, const json_t *before, const char *key)
 static void log_findings(const struct resident_gate *gate, const json_t *report)
 {
     const json_t *bypassing = json_object_get(report, "bypassing");
-    const char *version = json_string_value(json_object_get(report, "version"));
 
     for (size_t k = 0;
          k < json_array_size(bypassing) && is_new(report, gate->findings, "bypassing");
@@ -28,14 +27,6 @@ static void log_findings(const struct resident_gate *gate, const json_t *report)
                "the remote %s of %s bypasses the gate, so a failover can lose writes "
                "that it acknowledges: remove it",
                json_string_value(json_array_get(bypassing, k)), ovnha_gate_name(gate));
-    }
-    if (version && is_new(report, gate->findings, "version") &&
-        ovnha_synchronous_is_untested(version)) {
-        qb_log(
-            LOG_WARNING,
-            "synchronous mode was tested with Open vSwitch up to %d.%d, but the server "
-            "of %s has version %s",
-            GATE_TESTED_MAJOR, GATE_TESTED_MINOR, ovnha_gate_name(gate), version);
     }
 }
 

@@ -292,5 +292,6 @@ void ovnha_synchronous_stop(struct resident *r)
 {
     release_gates(r);
     ovnha_gate_task_abandon(r->synchronous->readiness.task);
+    ovnha_gate_task_abandon(r->synchronous->probe.task);
     ovnha_loop_timer_close(r->synchronous->timer);
 }

@@ -264,7 +264,7 @@ static bool read_configuration(const char *resource, char clone[OVNHA_PATH_SIZE]
     struct ovnha_cli_cluster cluster = {0};
     bool has_feeder = true;
 
-    snprintf(clone, OVNHA_PATH_SIZE, "%s-clone", resource);
+    snprintf(clone, OVNHA_PATH_SIZE, "%.200s-clone", resource);
     if (ovnha_cli_cluster_read_configuration(resource, limit, &cluster, NULL) ==
         OVNHA_OK) {
         const char *resync = ovnha_cli_pairs_get(&cluster.db->params, "resync");

@@ -194,7 +194,7 @@ static int promote_node(struct ovnha_cli_work *work, const char *name)
                            active->name, name);
             code = EXIT_OK;
         } else if (node) {
-            ovnha_cli_preflight_target(&cluster, node, &findings);
+            ovnha_cli_preflight_target(&cluster, node, NULL, &findings);
             ovnha_cli_tell_findings(work, &findings);
             code = ovnha_cli_accepts(work, &findings)
                        ? ovnha_cli_move(work, &cluster, name)

@@ -98,12 +98,12 @@ static bool is_prepared(struct host *asked, const struct host *target)
 
 static void a_switchover_starts_it_on_a_cold_target_first(void **state)
 {
-    struct host *others[2];
+    struct host *others[2], *active = start(others);
 
     (void)state;
-    setenv("OCF_RESKEY_northd_standby", "cold", 1);
-    struct host *active = start(others);
-
+    others[0]->has_costly_northd = others[1]->has_costly_northd = true;
+    pass(SETTLE_MS);
+    pass(SETTLE_MS);
     assert_false(is_prepared(active, others[0]));
     pass(5000);
     assert_true(is_prepared(active, others[0]));

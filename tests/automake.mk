@@ -332,6 +332,7 @@ script_tests = \
 	tests/integration/test_agent_northd_alone.sh \
 	tests/integration/test_agent_options.sh \
 	tests/integration/test_agent_proxy.sh \
+	tests/integration/test_agent_resume.sh \
 	tests/integration/test_agent_roles.sh \
 	tests/integration/test_agent_unprivileged.sh \
 	tests/integration/test_agent_salvage.sh \

@@ -33,7 +33,24 @@ class History:
         self.dumps, self.times = [node.dump(TABLES)], [now()]
 
     def pick(self, table):
-        return self.random.choice(sorted(key[1] for key in self.dumps[-1] if key[0] == table) or [self.uuid()])
+        """Mostly a row that this history has changed already."""
+        rows = sorted(key for key in self.dumps[-1] if key[0] == table)
+        changed = [key for key in rows if self.dumps[0].get(key) != self.dumps[-1][key]]
+        rows = changed if changed and self.random.random() < 0.8 else rows
+        return self.random.choice(rows)[1] if rows else self.uuid()
+
+    def collide(self):
+        """Renames a row that this history has changed or renamed already, or takes a name that it has freed."""
+        first, last = self.dumps[0], self.dumps[-1]
+        options = []
+        for key in sorted(first):
+            where = [["_uuid", "==", ["uuid", key[1]]]]
+            if key in last and last[key] != first[key]:
+                options.append([{"op": "update", "table": key[0], "where": where, "row": {"name": self.uuid()[:8]}}])
+            if key[0] in ROOTS and (key not in last or last[key]["name"] != first[key]["name"]):
+                options.append([{"op": "insert", "table": key[0], "uuid": self.uuid(),
+                                 "row": {"name": first[key]["name"][0]}}])
+        return self.random.choice(options or [[]])
 
     def uuid(self):
         return str(uuid.UUID(int=self.random.getrandbits(128)))
@@ -55,6 +72,7 @@ class History:
 
         target = ["uuid", self.pick(child)]
         return choose([
+            self.collide(), self.collide(), self.collide(),
             [self.insert(choose(ROOTS), new)], [self.insert(parent, new)], [self.on("delete", choose(ROOTS))],
             *2 * [[self.insert(child, new), mutate(parent, column, ["insert", ["uuid", new]])]],
             [mutate(parent, column, ["insert", target])],

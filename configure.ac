@@ -107,6 +107,8 @@ PKG_CHECK_MODULES([OPENSSL], [libssl >= 1.1.1 libcrypto >= 1.1.1])
 PKG_CHECK_MODULES([LIBXML], [libxml-2.0 >= 2.9])
 
 PKG_CHECK_MODULES([CMOCKA], [cmocka >= 1.1.5], [have_cmocka=yes], [have_cmocka=no])
+dnl The replacements of what cmocka 2 deprecates do not exist in cmocka 1.
+PKG_CHECK_EXISTS([cmocka >= 2], [AC_DEFINE([CMOCKA_DISABLE_DEPRECATION_WARNINGS])])
 dnl For tests/mocks.mk: Automake accepts such a flag in LDADD only as a substitution.
 AC_SUBST([NO_LTO_FLAGS], [-fno-lto])
 dnl Such a link needs objects that also contain machine code.

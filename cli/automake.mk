@@ -15,6 +15,7 @@ cli_ovnha_LDADD = cli/libcli.la agent/libchild.la agent/libcluster.la agent/liba
 include cli/copies/automake.mk
 include cli/doctor/automake.mk
 include cli/move/automake.mk
+include cli/report/automake.mk
 include cli/timeline/automake.mk
 include cli/status/automake.mk
 include cli/view/automake.mk
@@ -28,7 +29,8 @@ dist_examples_DATA = \
 	cli/examples/ovnha-metrics.service \
 	cli/examples/ovnha-metrics.timer \
 	cli/examples/ovnha-verify.service \
-	cli/examples/ovnha-verify.timer
+	cli/examples/ovnha-verify.timer \
+	cli/examples/ovnha.rules.yml
 
 # Under the name of the command, by which bash finds it.
 EXTRA_DIST += cli/ovnha.bash

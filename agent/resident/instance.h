@@ -4,6 +4,7 @@
 
 #include <ovnha/tail.h>
 
+#include "agent/host/listeners/stream.h"
 #include "agent/resident/instance/divergence.h"
 #include "agent/resident/resident.h"
 #include "libovnha/protocol/promotion.h"
@@ -43,6 +44,8 @@ bool ovnha_instance_has_diverged(const struct resident *r);
 /* ovn-northd: its PID or 0, its last reply, and whether a request is pending. */
 pid_t ovnha_instance_northd_pid(const struct resident *r);
 enum ovnha_northd_status ovnha_instance_northd_reply(const struct resident *r);
+/* Whether its last reply, perhaps from before a restart, was a recent "standby". */
+bool ovnha_instance_northd_lacks_lock(const struct resident *r);
 bool ovnha_instance_northd_unanswered(const struct resident *r);
 enum ovnha_condition ovnha_instance_condition(const struct resident *r);
 /* The ID of the current attachment (replication session), or "". */
@@ -87,9 +90,10 @@ enum ovnha_result ovnha_resident_write_token(struct resident *r, const char *nod
 enum ovnha_result ovnha_resident_write_barrier(struct resident *r,
                                                struct ovnha_err *err) OVNHA_MUST_USE;
 enum ovnha_result ovnha_resident_digest_tail(struct resident *r, size_t i, json_t *rows,
+                                             json_t *columns,
                                              char digest[OVNHA_TAIL_DIGEST_SIZE],
                                              struct ovnha_err *err) OVNHA_MUST_USE;
-enum ovnha_result ovnha_resident_digest_all(struct resident *r, size_t i,
+enum ovnha_result ovnha_resident_digest_all(struct resident *r, size_t i, json_t *columns,
                                             char digest[OVNHA_TAIL_DIGEST_SIZE],
                                             struct ovnha_err *err) OVNHA_MUST_USE;
 
@@ -108,6 +112,35 @@ bool ovnha_resident_northd_computes(const struct resident *r);
 /* A busy ovn-northd counts as having the expected status. */
 enum ovnha_northd_status ovnha_resident_northd_status(const struct resident *r);
 void ovnha_resident_release_northd(struct resident *r);
+/* Whether ovn-northd would still have to download the databases after a promotion. */
+bool ovnha_instance_northd_is_cold(const struct resident *r);
+/* A switchover to this node is planned: starts a paused ovn-northd if there is none. */
+void ovnha_instance_warm_northd(struct resident *r);
+
+/* This replica's feeders. */
+
+/* Stores the connection of database `i`, and how far the server has read it.  Returns
+ * false unless a feeder is replicating. */
+bool ovnha_feeders_stream(const struct resident *r, size_t i,
+                          char name[OVNHA_STREAM_SIZE], uint64_t *read);
+/* Whether the current connection of database `i` began without a reload. */
+bool ovnha_feeders_has_resumed(const struct resident *r, size_t i);
+/* For the status, as a new reference. */
+json_t *ovnha_feeders_to_json(const struct resident *r, size_t i);
+/* Passes on the active node's answer, if a group message has one. */
+void ovnha_feeders_hear(struct resident *r, const json_t *message);
+void ovnha_feeders_supervise(struct resident *r);
+/* Makes the servers replicate without feeders and exclusions. */
+void ovnha_feeders_release(struct resident *r);
+/* The feeders keep running. */
+void ovnha_feeders_close(struct resident *r);
+
+/* On the active node: the answers to the feeders of the replicas. */
+
+/* Starts to answer a question, if a group message has one. */
+void ovnha_feeder_answers_hear(struct resident *r, const json_t *message);
+void ovnha_feeder_answers_expire(struct resident *r);
+void ovnha_feeder_answers_free(struct resident *r);
 
 /* When a replica connects to the active node. */
 

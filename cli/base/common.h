@@ -21,6 +21,7 @@
 enum { EXIT_OK, EXIT_WARNING, EXIT_CRITICAL, EXIT_UNKNOWN };
 
 #define OVNHA_CLI_LOGS_MAX 32
+#define OVNHA_CLI_SETS_MAX 32
 
 /* The command line, the command's own name left out. */
 struct ovnha_cli {
@@ -47,6 +48,8 @@ struct ovnha_cli {
     long timeout_ms;    /* how long to wait; 0: the command's own */
     char **operand;
     size_t n_operands;
+    size_t n_sets; /* NAME=VALUE of each --set */
+    const char *set[OVNHA_CLI_SETS_MAX];
 };
 
 int ovnha_cli_status(const struct ovnha_cli *cli);
@@ -62,9 +65,12 @@ int ovnha_cli_kept(const struct ovnha_cli *cli);
 int ovnha_cli_backup(const struct ovnha_cli *cli);
 int ovnha_cli_restore(const struct ovnha_cli *cli);
 int ovnha_cli_verify(const struct ovnha_cli *cli);
+int ovnha_cli_upgrade_check(const struct ovnha_cli *cli);
 int ovnha_cli_reinit(const struct ovnha_cli *cli);
+int ovnha_cli_restart(const struct ovnha_cli *cli);
 int ovnha_cli_timeline(const struct ovnha_cli *cli);
 int ovnha_cli_history(const struct ovnha_cli *cli);
+int ovnha_cli_report(const struct ovnha_cli *cli);
 int ovnha_cli_doctor(const struct ovnha_cli *cli);
 int ovnha_cli_switchover(const struct ovnha_cli *cli);
 int ovnha_cli_maintenance(const struct ovnha_cli *cli);

@@ -81,7 +81,11 @@ static void monitor_active(const struct ovnha_facts *facts, struct ovnha_plan *p
     }
     publish_if_changed(facts, plan);
     keep_helper(facts, plan);
-    if (!northd && !facts->probe) {
+    if (!northd && !facts->probe && facts->northd == OVNHA_NORTHD_STANDBY) {
+        ovnha_plan_end(plan, OVNHA_OUTCOME_DEGRADED_PROMOTED,
+                       "ovn-northd is standby: another ovn-northd holds the lock and is "
+                       "active; stop it, or set manage_northd=no");
+    } else if (!northd && !facts->probe) {
         ovnha_plan_end(
             plan, OVNHA_OUTCOME_DEGRADED_PROMOTED,
             "ovn-northd is %s: the databases are available, but Northbound changes do "
@@ -165,7 +169,8 @@ static void monitor_backup(const struct ovnha_facts *facts, struct ovnha_plan *p
     keep_helper(facts, plan);
     if (unfit[0]) {
         ovnha_plan_end(plan, OVNHA_OUTCOME_DEGRADED,
-                       "%s; upgrade the replicas first and the active node last", unfit);
+                       "%s; complete the upgrade on the nodes with the older schema",
+                       unfit);
     } else if (!facts->probe) {
         report_backup(facts, node, follows, plan);
     }

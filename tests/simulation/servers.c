@@ -361,10 +361,11 @@ MOCK(enum ovnha_result, ovnha_replica_listeners_check,
 
 /* There are no files that a tail could be read from, so all rows are compared. */
 MOCK(enum ovnha_result, ovnha_resident_digest_all, struct resident *r, size_t i,
-     char digest[OVNHA_TAIL_DIGEST_SIZE], struct ovnha_err *err)
+     json_t *columns, char digest[OVNHA_TAIL_DIGEST_SIZE], struct ovnha_err *err)
 {
     unsigned long sum = 0;
 
+    (void)columns;
     (void)r;
     (void)err;
     for (int n = 0; n < WRITES_MAX; n++) {
@@ -790,9 +791,10 @@ MOCK(struct ovnha_client_queue, ovnha_client_queue_find, const char *address,
 }
 
 enum ovnha_result ovnha_schema_check(const struct ovnha_context *context, size_t i,
-                                     const char *source, ovnha_msec deadline,
-                                     struct ovnha_err *err)
+                                     const char *source, bool *is_wider,
+                                     ovnha_msec deadline, struct ovnha_err *err)
 {
+    *is_wider = false;
     (void)context;
     (void)i;
     (void)source;

@@ -52,7 +52,7 @@ static int longest_pause(int ms)
 
 static void assert_reports(const struct host *host, const char *key, const char *expected)
 {
-    json_t *status = ovnha_synchronous_to_json(host->helper, "3.5.1");
+    json_t *status = ovnha_synchronous_to_json(host->helper, "4.0.0");
     char *text = json_dumps(json_object_get(status, key), JSON_ENCODE_ANY | JSON_COMPACT);
 
     assert_string_equal(text ? text : "absent", expected);
@@ -527,7 +527,7 @@ static void a_gate_without_a_server_is_stopped(void **state)
     assert_all_is_well();
 }
 
-static void a_bypass_and_an_untested_version_are_reported(void **state)
+static void a_bypass_is_reported(void **state)
 {
     (void)state;
     start_in(SYNCHRONOUS, 2);
@@ -537,10 +537,27 @@ static void a_bypass_and_an_untested_version_are_reported(void **state)
     pass(WRITTEN_MS);
     assert_shows(active, "synchronous", "bypassed");
     assert_reports(active, "untested-version", "absent");
-    assert_false(ovnha_synchronous_is_untested("2.17.9"));
-    assert_true(ovnha_synchronous_is_untested("3.6.0"));
-    assert_true(ovnha_synchronous_is_untested("3.10.0"));
-    assert_true(ovnha_synchronous_is_untested("4.0.0"));
+}
+
+static void a_failed_probe_is_reported(void **state)
+{
+    (void)state;
+    end_hosts();
+    begin(3, 1);
+    set_synchronous_mode(SYNCHRONOUS);
+    hosts[1].probe_violation = "wrong order";
+    hosts[2].probe_error = "timed out";
+    active = start(others);
+    pass(10000);
+    assert_reports(&hosts[0], "untested-version", "absent");
+    assert_reports(&hosts[1], "untested-version", "\"4.0.0\"");
+    assert_reports(&hosts[1], "probe", "\"wrong order\"");
+    assert_reports(&hosts[2], "probe", "absent");
+    pass(130000);
+    assert_reports(&hosts[2], "probe", "\"timed out\"");
+    hosts[2].probe_error = NULL;
+    pass(70000);
+    assert_reports(&hosts[2], "probe", "absent");
 }
 
 static const struct CMUnitTest stories[] = {
@@ -571,7 +588,8 @@ static const struct CMUnitTest stories[] = {
     STORY(role_changes_leave_no_lagging_entry_once_clients_are_served),
     STORY(a_restore_keeps_the_gate),
     STORY(a_gate_without_a_server_is_stopped),
-    STORY(a_bypass_and_an_untested_version_are_reported),
+    STORY(a_bypass_is_reported),
+    STORY(a_failed_probe_is_reported),
 };
 
 const struct stories synchronous_stories = {stories, sizeof stories / sizeof stories[0]};

@@ -46,21 +46,23 @@ MOCK(enum ovnha_result, ovnha_resident_write_barrier, struct resident *resident,
 }
 
 MOCK(enum ovnha_result, ovnha_resident_digest_tail, struct resident *resident, size_t i,
-     json_t *rows, char digest[OVNHA_TAIL_DIGEST_SIZE], struct ovnha_err *err)
+     json_t *rows, json_t *columns, char digest[OVNHA_TAIL_DIGEST_SIZE], struct ovnha_err *err)
 {
     (void)resident;
     (void)i;
     (void)rows;
+    (void)columns;
     (void)err;
     ovnha_text_copy(digest, OVNHA_TAIL_DIGEST_SIZE, "0-0");
     return OVNHA_OK;
 }
 
 MOCK(enum ovnha_result, ovnha_resident_digest_all, struct resident *resident, size_t i,
-     char digest[OVNHA_TAIL_DIGEST_SIZE], struct ovnha_err *err)
+     json_t *columns, char digest[OVNHA_TAIL_DIGEST_SIZE], struct ovnha_err *err)
 {
     (void)resident;
     (void)i;
+    (void)columns;
     (void)err;
     ovnha_text_copy(digest, OVNHA_TAIL_DIGEST_SIZE, all_rows);
     return OVNHA_OK;

@@ -23,14 +23,14 @@ agent_libagent_la_SOURCES += \
 	agent/host/listeners/replica_listeners.c \
 	agent/host/listeners/replica_listeners.h \
 	agent/host/listeners/run_relay.c \
-	agent/host/listeners/run_relay.h
+	agent/host/listeners/run_relay.h \
+	agent/host/listeners/socket_diag.c \
+	agent/host/listeners/socket_diag.h
 
 agent_libhelper_la_SOURCES += \
 	agent/host/listeners/client_sessions.c \
 	agent/host/listeners/client_sessions.h \
 	agent/host/listeners/client_wake.c \
 	agent/host/listeners/client_wake.h \
-	agent/host/listeners/socket_diag.c \
-	agent/host/listeners/socket_diag.h \
 	agent/host/listeners/stream.c \
 	agent/host/listeners/stream.h

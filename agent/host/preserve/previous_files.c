@@ -3,7 +3,9 @@
 #include "previous_files.h"
 
 #include <dirent.h>
+#include <errno.h>
 #include <fcntl.h>
+#include <glob.h>
 #include <limits.h>
 #include <poll.h>
 #include <stdint.h>
@@ -129,13 +131,15 @@ static struct ovnha_db_record skip_kept(const struct ovnha_context *context, siz
 }
 
 static void keep(const struct ovnha_context *context, size_t i, struct ovnha_db_log *log,
-                 const struct ovnha_resync *resync)
+                 const struct ovnha_resync *resync, bool is_reset)
 {
     struct ovnha_previous_file file = {.rows = resync->rows, .time = resync->time};
     struct ovnha_kept_source source = {.fd = log->fd, .size = resync->offset};
 
-    ovnha_resync_find_obsolete(log, database_of(context, i)->root_table, resync,
-                               &source.gap_begin, &source.gap_end);
+    if (is_reset) {
+        ovnha_resync_find_obsolete(log, database_of(context, i)->root_table, resync,
+                                   &source.gap_begin, &source.gap_end);
+    }
     file.size = (uint64_t)(source.size - (source.gap_end - source.gap_begin));
     ovnha_text_copy(file.db, sizeof file.db, database_of(context, i)->name);
     if (!ovnha_previous_store_has(context, file.db, file.time, file.rows, file.size)) {
@@ -160,7 +164,7 @@ static void scan(const struct ovnha_context *context, size_t i, const char *path
         last = skip_kept(context, i, &log);
     }
     while (next_resync(database_of(context, i), &log, &last, &resync)) {
-        keep(context, i, &log, &resync);
+        keep(context, i, &log, &resync, true);
         save_position(context, i, &last);
     }
     if (last.end != start) {
@@ -308,6 +312,71 @@ void ovnha_previous_files_rescue(const struct ovnha_context *context, size_t i,
 }
 
 /*
+ * Resumes.
+ */
+
+#define MARK_PREFIX "%s/ovnha-resumed.%s."
+
+bool ovnha_previous_files_mark(const struct ovnha_context *context, size_t i,
+                               uint64_t rows)
+{
+    const char *file = context->paths.file[i];
+    char path[PIN_PATH_SIZE];
+    struct stat before, linked;
+    struct pins pins;
+
+    if (ovnha_previous_store_is_low(context, file)) {
+        return true;
+    }
+    if (stat(file, &before) != 0) {
+        return false;
+    }
+    locate_pins(context, i, &pins);
+    snprintf(path, sizeof path, MARK_PREFIX "%012lld.%lld.%llu", pins.directory,
+             database_of(context, i)->name, (long long)time(NULL),
+             (long long)before.st_size, (unsigned long long)rows);
+    return (ovnha_owned_file_link(file, path) == 0 || errno == EEXIST) &&
+           stat(path, &linked) == 0 && linked.st_ino == before.st_ino;
+}
+
+/* The names sort by time.  Returns the length of their prefix.  Call globfree(). */
+static size_t find_marks(const struct ovnha_context *context, size_t i, glob_t *marks)
+{
+    char pattern[PIN_PATH_SIZE];
+    struct pins pins;
+
+    locate_pins(context, i, &pins);
+    snprintf(pattern, sizeof pattern, MARK_PREFIX "*", pins.directory,
+             database_of(context, i)->name);
+    *marks = (glob_t){0};
+    (void)glob(pattern, 0, NULL, marks);
+    return strlen(pattern) - 1;
+}
+
+static void keep_marked(const struct ovnha_context *context, size_t i)
+{
+    glob_t marks;
+    const size_t prefix = find_marks(context, i, &marks);
+
+    for (size_t k = 0; k < marks.gl_pathc; k++) {
+        char *at = marks.gl_pathv[k] + prefix;
+        struct ovnha_resync resume = {.time = (time_t)strtoll(at, &at, 10)};
+        struct ovnha_db_log log;
+
+        resume.offset = *at == '.' ? (off_t)strtoll(at + 1, &at, 10) : 0;
+        resume.rows = *at == '.' ? strtoull(at + 1, &at, 10) : 0;
+        if (open_log(marks.gl_pathv[k], &log)) {
+            if (resume.rows > 1 && resume.offset > 0 && resume.offset <= log.size) {
+                keep(context, i, &log, &resume, false);
+            }
+            close(log.fd);
+            (void)unlink(marks.gl_pathv[k]);
+        }
+    }
+    globfree(&marks);
+}
+
+/*
  * Updates.
  */
 
@@ -316,7 +385,13 @@ bool ovnha_previous_files_are_pending(const struct ovnha_context *context)
     char path[PIN_PATH_SIZE];
 
     for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
-        if (find_released_pin(context, i, path) || needs_scan(context, i)) {
+        glob_t marks;
+
+        (void)find_marks(context, i, &marks);
+        const bool has_marks = marks.gl_pathc > 0;
+
+        globfree(&marks);
+        if (has_marks || find_released_pin(context, i, path) || needs_scan(context, i)) {
             return true;
         }
     }
@@ -362,6 +437,7 @@ static void update_database(const struct ovnha_context *context, size_t i)
         }
     }
     scan(context, i, context->paths.file[i]);
+    keep_marked(context, i);
 }
 
 void ovnha_previous_files_update(const struct ovnha_context *context)

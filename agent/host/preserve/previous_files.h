@@ -20,6 +20,12 @@
  * disk. */
 void ovnha_previous_files_pin(const struct ovnha_context *context, size_t i);
 
+/* Call before a resume, which leaves no reset in the file, while the replica is at rest.
+ * A hard link, ovnha-resumed.DB.TIME.SIZE.ROWS, marks the file's present end until the
+ * next update.  Does nothing if the disk is nearly full.  Returns false if it fails. */
+bool ovnha_previous_files_mark(const struct ovnha_context *context, size_t i,
+                               uint64_t rows);
+
 /* Releases 'file', a former file of database 'i' that the caller preserves whole. */
 void ovnha_previous_files_unpin(const struct ovnha_context *context, size_t i,
                                 const char *file);

@@ -31,6 +31,7 @@
 #include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
+#include "agent/state/last_backup.h"
 #include "agent/state/writer.h"
 
 /* The loop stands still for it. */
@@ -155,6 +156,7 @@ static json_t *database_to_json(const struct resident *r, size_t i, json_t *file
     add_position(r, i, database);
     add_open_files(server->pid, database);
     add_schema_mismatch(r, i, database);
+    json_object_set_new(database, "resync", ovnha_feeders_to_json(r, i));
     return database;
 }
 
@@ -191,30 +193,30 @@ static json_t *replicas_to_json(const struct resident *r)
     return replicas;
 }
 
+/* While another ovn-northd holds the lock, this one is restarted again and again.  Its
+ * absence in between does not mean that changes are not applied. */
+static enum ovnha_northd_status northd_status(const struct resident *r)
+{
+    if (ovnha_resident_is_serving(r) && ovnha_instance_northd_lacks_lock(r)) {
+        return OVNHA_NORTHD_STANDBY;
+    }
+    return ovnha_instance_northd_pid(r) ? ovnha_instance_northd_reply(r)
+                                        : OVNHA_NORTHD_ABSENT;
+}
+
 static json_t *northd_to_json(const struct resident *r)
 {
     char control[OVNHA_PATH_SIZE];
     json_t *northd = json_pack(
         "{s:b,s:s,s:b}", "managed", ovnha_instance_settings(r)->manage_northd, "status",
-        ovnha_northd_status_to_str(ovnha_instance_northd_pid(r)
-                                       ? ovnha_instance_northd_reply(r)
-                                       : OVNHA_NORTHD_ABSENT),
-        "costly", ovnha_instance_facts(r)->northd_costly);
+        ovnha_northd_status_to_str(northd_status(r)), "costly",
+        ovnha_instance_facts(r)->northd_costly);
 
     if (ovnha_instance_northd_pid(r) && !ovnha_instance_northd_unanswered(r)) {
         ovnha_run_northd_control(r->context, ovnha_instance_northd_pid(r), control);
         ask(control, false, northd);
     }
     return northd;
-}
-
-/* Of the wall's clock, to be compared with that of other nodes. */
-static json_int_t time_ms(void)
-{
-    struct timespec now;
-
-    clock_gettime(CLOCK_REALTIME, &now);
-    return (json_int_t)now.tv_sec * 1000 + now.tv_nsec / 1000000;
 }
 
 json_t *ovnha_resident_answer_to_json(const struct resident *r)
@@ -229,7 +231,7 @@ json_t *ovnha_resident_answer_to_json(const struct resident *r)
     json_decref(files);
     ovnha_condition_explain(ovnha_instance_facts(r), trouble);
     answer = json_pack("{s:s,s:I,s:s,s:s,s:b,s:s,s:b,s:I,s:s,s:o,s:o,s:o}", "version",
-                       PACKAGE_VERSION, "time", time_ms(), "copy",
+                       PACKAGE_VERSION, "time", (json_int_t)ovnha_reporting_time_ms(), "copy",
                        ovnha_condition_to_str(ovnha_instance_condition(r)), "trouble",
                        trouble, "serving", ovnha_resident_is_serving(r), "quorate",
                        ovnha_tristate_to_str(ovnha_membership_quorate(r)), "restarting",
@@ -241,6 +243,8 @@ json_t *ovnha_resident_answer_to_json(const struct resident *r)
                         json_string(ovnha_pacemaker_down_interface(r)));
     json_object_set_new(answer, "lacks-address",
                         json_boolean(!ovnha_pacemaker_had_address(r)));
+    json_object_set_new(answer, "last-backup",
+                        json_integer(ovnha_last_backup_read(r->context->paths.record)));
     if (ovnha_instance_facts(r)->lineage.known) {
         json_object_set_new(answer, "candidacy",
                             json_string(ovnha_candidacy_to_str(
@@ -269,6 +273,7 @@ json_t *ovnha_resident_answer_to_json(const struct resident *r)
     if (r->reporting->change) {
         json_object_set(answer, "change", r->reporting->change);
     }
+    json_object_set_new(answer, "role-change", ovnha_role_history_to_json(r));
     if (ovnha_pacemaker_score_known(r)) {
         json_object_set_new(answer, "score", json_integer(ovnha_pacemaker_score(r)));
     }
@@ -308,16 +313,20 @@ static enum ovnha_former_state former_state(const struct resident *r)
 static json_t *explain(const struct resident *r)
 {
     const char *former = ovnha_roles_promotion(r)->active;
-    const enum ovnha_role_cause cause =
-        former[0] && ovnha_resident_is_restarting(r)
-            ? own_cause(r)
-            : ovnha_role_cause_classify(former, ovnha_instance_node(r), former_state(r));
+    enum ovnha_role_cause cause = ovnha_role_history_expected_cause(r);
 
+    if (cause == OVNHA_CAUSE_UNKNOWN) {
+        cause = ovnha_role_cause_classify(former, ovnha_instance_node(r), former_state(r));
+    }
     switch ((int)cause) { /* the others have no wording of their own */
     case OVNHA_CAUSE_QUORUM:
         return json_string("quorum was lost and regained");
     case OVNHA_CAUSE_RESTART:
         return json_string("restart in place after a server crash");
+    case OVNHA_CAUSE_RESTORE:
+        return json_string("the databases were restored from a backup");
+    case OVNHA_CAUSE_NO_ACTIVE:
+        return json_string("no node was active");
     case OVNHA_CAUSE_REPROMOTION:
         return json_string("the former active node was promoted again");
     case OVNHA_CAUSE_SWITCHOVER:

@@ -246,10 +246,9 @@ static int fail(const struct job *job, const struct ovnha_undo_report *report,
                               err->text);
     }
     if (job->is_outcome_unknown) {
-        fprintf(stderr,
-                "ovnha: the outcome is unknown: %s; it is safe to run this command again "
-                "with the same window\n",
+        fprintf(stderr, "ovnha: the outcome is unknown: %s; it is safe to run:\n",
                 err->text);
+        ovnha_undo_print_command(stderr, report);
     } else {
         fprintf(stderr, "ovnha: not done: %s\n", err->text);
     }

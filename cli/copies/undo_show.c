@@ -90,20 +90,19 @@ static size_t print_transactions(const struct ovnha_undo *undo)
     return n;
 }
 
-/* With absolute times, so that it leaves alone what is written after the preview. */
-static void print_command(const struct ovnha_undo_report *report)
+void ovnha_undo_print_command(FILE *out, const struct ovnha_undo_report *report)
 {
     const struct ovnha_cli *cli = report->cli;
     char since[OVNHA_STAMP_ZONED_SIZE], until[OVNHA_STAMP_ZONED_SIZE];
 
-    printf("    ovnha undo%s%s --yes%s --since %s --until %s",
-           cli->resource ? " --resource " : "", cli->resource ? cli->resource : "",
-           cli->force ? " --force" : "", ovnha_stamp_iso(report->request->since, since),
-           ovnha_stamp_iso(report->request->until, until));
+    fprintf(out, "    ovnha undo%s%s --yes%s --since %s --until %s",
+            cli->resource ? " --resource " : "", cli->resource ? cli->resource : "",
+            cli->force ? " --force" : "", ovnha_stamp_iso(report->request->since, since),
+            ovnha_stamp_iso(report->request->until, until));
     for (size_t i = 0; i < cli->n_operands; i++) {
-        printf(" %s", cli->operand[i]);
+        fprintf(out, " %s", cli->operand[i]);
     }
-    putchar('\n');
+    fputc('\n', out);
 }
 
 static void print_outcome(const struct ovnha_undo_report *report)
@@ -130,7 +129,7 @@ static void print_outcome(const struct ovnha_undo_report *report)
             "This is a preview. Changes to apply: %zu, skipped: %zu. Run this command, "
             "with IDs\nappended if only some transactions are to be reverted:\n",
             summary->to_apply, summary->skipped);
-        print_command(report);
+        ovnha_undo_print_command(stdout, report);
     }
 }
 

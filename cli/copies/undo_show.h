@@ -2,6 +2,8 @@
 #ifndef OVNHA_CLI_COPIES_UNDO_SHOW_H
 #define OVNHA_CLI_COPIES_UNDO_SHOW_H
 
+#include <stdio.h>
+
 #include "cli/base/common.h"
 #include "libovnha/copies/undo_plan.h"
 
@@ -23,5 +25,8 @@ void ovnha_undo_print_text(const struct ovnha_undo_report *report);
 /* `error` is NULL unless the command has failed.  The changes are left out then. */
 void ovnha_undo_print_json(const struct ovnha_undo_report *report, const char *result,
                            const char *error);
+
+/* With absolute times, so that it leaves alone what is written later, such as an undo. */
+void ovnha_undo_print_command(FILE *out, const struct ovnha_undo_report *report);
 
 #endif

@@ -26,6 +26,7 @@ struct reader {
 
     struct ovnha_record_info info; /* of the current record */
     int64_t previous;              /* the date of the one before */
+    bool is_snapshot; /* a compaction wrote the record, perhaps without replication */
 };
 
 static enum ovnha_result no_memory(struct ovnha_err *err)
@@ -244,7 +245,10 @@ static enum ovnha_result end_record(struct reader *r,
     }
     ovnha_row_store_free(r->before);
     r->before = NULL;
-    r->previous = r->info.date;
+    if (!r->is_snapshot) {
+        r->previous = r->info.date;
+    }
+    r->is_snapshot = false;
     return result;
 }
 
@@ -292,6 +296,7 @@ static enum ovnha_result read_source(struct reader *r, const struct undo_source 
     enum ovnha_db_log_status status = OVNHA_DB_LOG_OK;
     enum ovnha_result result = begin_load(r, err);
 
+    r->is_snapshot = r->before != NULL;
     while (result == OVNHA_OK &&
            (status = ovnha_db_log_read(&log, record.end, &record)) == OVNHA_DB_LOG_OK) {
         if (record.offset == reset.offset) {

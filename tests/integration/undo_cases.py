@@ -220,6 +220,22 @@ def changes_that_arrive_in_a_resync_are_reverted_only_as_a_whole(lab, node):
 
 
 @case
+def even_if_the_replica_compacted_while_it_was_away(lab, node):
+    replica = lab.add()
+    replica.follow(node)
+    outer = now()
+    replica.catch_up(node)
+    replica.promote()
+    node.nbctl("ls-add", "a")
+    inner = now()
+    replica.compact()
+    node.nbctl("ls-add", "b")
+    replica.follow(node)
+    replica.promote()
+    check_merged(replica, outer, inner)
+
+
+@case
 def so_are_those_of_a_file_that_was_not_kept(lab, node):
     outer = now()
     node.mark("barrier")

@@ -64,9 +64,9 @@ enum resident_attribute {
     RESIDENT_AWAITS,
     RESIDENT_SET_ASIDE,
     RESIDENT_CERTIFICATE,
-    RESIDENT_HELD_SINCE, /* written before the state that it dates */
     RESIDENT_SYNCHRONOUS,
     RESIDENT_DISK,
+    RESIDENT_HELD_SINCE, /* last, because each write delays the next, and so an alert */
     RESIDENT_N_ATTRIBUTES,
 };
 

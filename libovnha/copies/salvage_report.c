@@ -12,7 +12,7 @@ static const struct {
     const char *code, *text;
     const char *unrelated; /* replaces `text` if the cause is not a failover */
 } conflicts[] = {
-    [SALVAGE_NO_CONFLICT] = {NULL, NULL},
+    [SALVAGE_NO_CONFLICT] = {NULL, NULL, NULL},
     [SALVAGE_CHANGED] = {"changed", "changed on the active node since the failover",
                          "changed by a later transaction"},
     [SALVAGE_UNCERTAIN] = {"uncertain",
@@ -21,14 +21,15 @@ static const struct {
                            "changed since the backup"},
     [SALVAGE_RECREATED] = {"recreated", "the row was created again with other values",
                            "a newer row has the same name"},
-    [SALVAGE_PARTIAL] = {"partial", "the current schema lacks some of its columns"},
-    [SALVAGE_NO_SCHEMA] = {"schema", "not in the current schema"},
+    [SALVAGE_PARTIAL] = {"partial", "the current schema lacks some of its columns", NULL},
+    [SALVAGE_NO_SCHEMA] = {"schema", "not in the current schema", NULL},
     [SALVAGE_ROW_GONE] = {"row-deleted", "the row was deleted since the failover",
                           "the row was deleted later"},
-    [SALVAGE_TARGET_GONE] = {"target-deleted", "refers to a row that no longer exists"},
-    [SALVAGE_IN_USE] = {"in-use", "another row now refers to it"},
-    [SALVAGE_DUPLICATE] = {"duplicate", "another row now has the same name or key"},
-    [SALVAGE_DEPENDS] = {"depends", "depends on a skipped change"},
+    [SALVAGE_TARGET_GONE] = {"target-deleted", "refers to a row that no longer exists",
+                             NULL},
+    [SALVAGE_IN_USE] = {"in-use", "another row now refers to it", NULL},
+    [SALVAGE_DUPLICATE] = {"duplicate", "another row now has the same name or key", NULL},
+    [SALVAGE_DEPENDS] = {"depends", "depends on a skipped change", NULL},
 };
 
 struct salvage_change *salvage_column_end(struct salvage_change *change)

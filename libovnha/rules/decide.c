@@ -202,7 +202,10 @@ static void decide_reload(const struct ovnha_facts *facts, struct ovnha_plan *pl
         }
         ovnha_northd_stand_by(facts, plan);
     } else {
-        refuse(facts, plan);
+        /* A failure would make Pacemaker recover a server that is only busy. */
+        if (!ovnha_condition_is_busy(facts)) {
+            refuse(facts, plan);
+        }
         return;
     }
     if (ovnha_facts_guarded(facts)) {

@@ -233,6 +233,7 @@ bool ovnha_cli_await_sync(struct ovnha_cli_work *work,
             json_decref(judged);
             if (active && (!promoted || strcmp(promoted->name, active) != 0)) {
                 snprintf(why, 300, "%s is not promoted", active);
+                hopeless = true; /* a constraint may keep every other node from the role */
             } else if (strcmp(ovnha_cli_cluster_state(now.dc, ovnha_cli_work_limit(work),
                                                       now.state),
                               "S_IDLE") != 0) {
@@ -380,6 +381,17 @@ static int report_refusal(struct ovnha_cli_work *work,
     return result == OVNHA_ERR_TIMEOUT ? EXIT_UNKNOWN : EXIT_CRITICAL;
 }
 
+static bool is_promoted(struct ovnha_cli_work *work, const char *node)
+{
+    struct ovnha_cli_cluster now = {0};
+    const struct ovnha_cli_node *promoted =
+        ovnha_cli_glance_at_last(work, &now) ? ovnha_cli_cluster_promoted(&now) : NULL;
+    const bool is = promoted && strcmp(promoted->name, node) == 0;
+
+    ovnha_cli_cluster_free(&now);
+    return is;
+}
+
 /* An exit code. */
 static int check_result(struct ovnha_cli_work *work,
                         const struct ovnha_cli_cluster *cluster, const char *to,
@@ -414,7 +426,11 @@ static int move_guarded(struct ovnha_cli_work *work,
         state = watch_move(work, cluster, to, why);
     }
     if (state == OVNHA_CLI_MOVED && held) {
-        code = held->run(work, check_result(work, cluster, to, leaving, &clients), held->aux);
+        code = check_result(work, cluster, to, leaving, &clients);
+        if (code == EXIT_WARNING && !is_promoted(work, to)) {
+            code = EXIT_CRITICAL;
+        }
+        code = held->run(work, code, held->aux);
     }
     const bool removed = ovnha_cli_constraint_end(work, guard);
 
@@ -442,7 +458,11 @@ static int move(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *clu
         refuse_for(work, other);
         return EXIT_CRITICAL;
     }
-    ovnha_cli_warm_target(work, cluster->db->id, to);
+    if (!ovnha_cli_warm_target(work, cluster->db->id, to)) {
+        ovnha_cli_complain(work, "not done: the wait for ovn-northd on %s %s", to,
+                           cause(OVNHA_CLI_MOVING));
+        return ovnha_cli_interrupted() ? EXIT_UNKNOWN : EXIT_CRITICAL;
+    }
     return ovnha_cli_constraint_begin(work, cluster, OVNHA_CLI_TO_MOVE, &guard)
                ? move_guarded(work, cluster, to, leaving, &guard, held)
                : EXIT_CRITICAL;

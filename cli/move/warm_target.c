@@ -2,7 +2,6 @@
 /* Lets the ovn-northd of a switchover's target load before the role moves. */
 #include "warm_target.h"
 
-#include <poll.h>
 #include <stdlib.h>
 
 #include "cli/base/progress.h"
@@ -27,7 +26,7 @@ static bool is_loading(const char *resource, const char *node)
     return loads;
 }
 
-void ovnha_cli_warm_target(struct ovnha_cli_work *work, const char *resource,
+bool ovnha_cli_warm_target(struct ovnha_cli_work *work, const char *resource,
                            const char *node)
 {
     const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), LOAD_MS);
@@ -37,9 +36,12 @@ void ovnha_cli_warm_target(struct ovnha_cli_work *work, const char *resource,
             ovnha_cli_tell(work,
                            "ovn-northd on %s has not loaded within %d s; continuing",
                            node, LOAD_MS / 1000);
-            return;
+            return true;
         }
         ovnha_activity_step("Waiting for ovn-northd on %s to load the databases", node);
-        (void)poll(NULL, 0, REPEAT_MS);
+        if (!ovnha_cli_pause(work, REPEAT_MS)) {
+            return false;
+        }
     }
+    return true;
 }

@@ -5,9 +5,9 @@
 #include "work.h"
 
 /* Waits up to a minute until ovn-northd on `node` has loaded the databases.  After the
- * promotion, its download would block the clients.  Nothing here prevents a switchover.
- */
-void ovnha_cli_warm_target(struct ovnha_cli_work *work, const char *resource,
+ * promotion, its download would block the clients.  Returns false if the command
+ * was interrupted or has timed out. */
+bool ovnha_cli_warm_target(struct ovnha_cli_work *work, const char *resource,
                            const char *node);
 
 #endif

@@ -90,14 +90,15 @@ static void watch_members(struct resident *r, const struct ovnha_duty_facts *fac
 
 /* Before all members had time to speak up, silence means nothing; and a restart records,
  * too, in the place of just what it knows.  Replicas that lost their sessions with a gate
- * stay promotable until it runs again, in case it cannot be started. */
+ * stay promotable until it runs again, in case it cannot be started.  So do those of servers
+ * on a hung disk, which the demote kills; if writes go on, they withdraw by themselves. */
 static bool may_not_record(const struct resident *r, const struct ovnha_duty *task)
 {
     return !ovnha_peers_settled_at(r) ||
            !(task->is_urgent ||
              ovnha_deadline_passed(ovnha_peers_settled_at(r), ovnha_now())) ||
            !ovnha_resident_may(r, RESIDENT_CHANGE_RECORD) ||
-           ovnha_synchronous_is_recovering(r);
+           ovnha_synchronous_is_recovering(r) || *ovnha_instance_hung_disk(r);
 }
 
 void ovnha_resident_update_gates(struct resident *r)

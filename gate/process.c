@@ -7,6 +7,7 @@
 #include <linux/capability.h>
 #include <pwd.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
@@ -18,9 +19,15 @@
 
 #include "log.h"
 
+static bool is_number(const char *text)
+{
+    return text[0] && strlen(text) < 10 && !text[strspn(text, "0123456789")];
+}
+
 static gid_t find_group(const char *name)
 {
-    const struct group *group = getgrnam(name);
+    const struct group *group =
+        is_number(name) ? getgrgid((gid_t)strtoul(name, NULL, 10)) : getgrnam(name);
 
     if (!group) {
         gate_fatal("unknown group '%s': create it or change --user", name);
@@ -37,12 +44,15 @@ struct gate_user gate_user_find(const char *text)
     }
     ovnha_text_copy(user.name, sizeof user.name, text ? text : "nobody");
     user.name[strcspn(user.name, ":")] = '\0';
-    const struct passwd *entry = getpwnam(user.name);
+    const struct passwd *entry = is_number(user.name)
+                                     ? getpwuid((uid_t)strtoul(user.name, NULL, 10))
+                                     : getpwnam(user.name);
     const char *colon = text ? strchr(text, ':') : NULL;
 
     if (!entry) {
         gate_fatal("unknown user '%s': create it or change --user", user.name);
     }
+    ovnha_text_copy(user.name, sizeof user.name, entry->pw_name);
     user.uid = entry->pw_uid;
     user.gid = colon && colon[1] ? find_group(colon + 1) : entry->pw_gid;
     return user;

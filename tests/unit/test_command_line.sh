@@ -15,7 +15,7 @@ mkdir empty
 export LC_ALL=C
 
 # A command or an option that is not listed here is expected to be strict.
-readonly READ_ONLY=" status metrics salvage kept doctor history timeline "
+readonly READ_ONLY=" status metrics salvage kept doctor history timeline upgrade-check "
 readonly HARMLESS=" --json --yes --timeout --force --all --watch --public "
 
 # libtool's wrapper needs the PATH, which would let the command find Pacemaker's tools.
@@ -42,7 +42,7 @@ was_started() {
 # Sets the array $operands to valid ones.
 choose_operands() { # COMMAND
 	case $1 in
-	restore) operands=(backup) ;;
+	restore | upgrade-check) operands=(backup) ;;
 	reinit | standby | unstandby) operands=(node1) ;;
 	manual) operands=(demote) ;;
 	maintenance) operands=(on node1) ;;

@@ -79,6 +79,16 @@ enum ovnha_result ovnha_step_follow(struct execution *x, struct ovnha_err *err)
                : follow(x, false, err);
 }
 
+/* Without a feeder, nothing is to be kept for a resync that cannot happen. */
+static bool can_widen(const struct execution *x)
+{
+    struct ovnha_resync_facts facts =
+        ovnha_feeder_gather(x->context, x->facts, x->step->db);
+
+    facts.is_wider = true;
+    return ovnha_resync_uses_feeder(&facts);
+}
+
 /* A server whose schema does not fit that of its source would silently make itself
  * active.  It is held instead, and the next monitor reports why.  A source that cannot be
  * queried now is tried. */
@@ -89,7 +99,7 @@ enum ovnha_result ovnha_step_follow_or_hold(struct execution *x, struct ovnha_er
     enum ovnha_result result = ovnha_schema_check(x->context, x->step->db, source,
                                                   &is_wider, x->context->deadline, err);
 
-    if (result != OVNHA_ERR_REFUSED || is_wider) {
+    if (result != OVNHA_ERR_REFUSED || (is_wider && can_widen(x))) {
         result = follow(x, is_wider, err);
     }
     if (result != OVNHA_ERR_REFUSED) {

@@ -70,27 +70,26 @@ static int widen(int width, const char *text)
     return (int)strlen(text) > width ? (int)strlen(text) : width;
 }
 
+/* The columns up to CAUSE are as released, and the later ones follow them. */
 static void print_table(const struct ovnha_role_changes *list)
 {
-    static const char *const heads[OVNHA_N_TIMES] = {[OVNHA_TIME_DURATION] = "DURATION",
-                                                     [OVNHA_TIME_NORTHD] = "NORTHD",
-                                                     [OVNHA_TIME_IN_SYNC] = "IN-SYNC"};
-    int from = widen(0, "FROM"), to = widen(0, "TO"), width[OVNHA_N_TIMES];
+    int from = widen(0, "FROM"), to = widen(0, "TO"), cause = widen(0, "CAUSE");
+    int width[OVNHA_N_TIMES] = {[OVNHA_TIME_DURATION] = widen(0, "DURATION"),
+                                [OVNHA_TIME_NORTHD] = widen(0, "NORTHD"),
+                                [OVNHA_TIME_IN_SYNC] = widen(0, "IN-SYNC")};
     char at[OVNHA_STAMP_SIZE], text[32];
 
     for (size_t i = 0; i < list->n; i++) {
         from = widen(from, list->change[i].from);
         to = widen(to, list->change[i].to);
-    }
-    printf("%-19s  GENERATION  %-*s  %-*s", "TIME", from, "FROM", to, "TO");
-    for (size_t t = 0; t < OVNHA_N_TIMES; t++) {
-        width[t] = widen(0, heads[t]);
-        for (size_t i = 0; i < list->n; i++) {
+        cause = widen(cause, ovnha_role_cause_describe(list->change[i].cause));
+        for (size_t t = 0; t < OVNHA_N_TIMES; t++) {
             width[t] = widen(width[t], format_duration(list->change[i].ms[t], text));
         }
-        printf("  %*s", width[t], heads[t]);
     }
-    printf("  CAUSE\n");
+    printf("%-19s  GENERATION  %-*s  %-*s  %*s  %-*s  %*s  %*s\n", "TIME", from, "FROM",
+           to, "TO", width[OVNHA_TIME_DURATION], "DURATION", cause, "CAUSE",
+           width[OVNHA_TIME_NORTHD], "NORTHD", width[OVNHA_TIME_IN_SYNC], "IN-SYNC");
     for (size_t i = 0; i < list->n; i++) {
         const struct ovnha_role_change *change = &list->change[i];
 
@@ -100,8 +99,11 @@ static void print_table(const struct ovnha_role_changes *list)
                change->from[0] ? change->from : "-", to, change->to);
         for (size_t t = 0; t < OVNHA_N_TIMES; t++) {
             printf("  %*s", width[t], format_duration(change->ms[t], text));
+            if (t == OVNHA_TIME_DURATION) {
+                printf("  %-*s", cause, ovnha_role_cause_describe(change->cause));
+            }
         }
-        printf("  %s\n", ovnha_role_cause_describe(change->cause));
+        putchar('\n');
     }
 }
 

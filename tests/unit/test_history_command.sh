@@ -39,11 +39,11 @@ cat >"$file" <<'END'
 {"at":1800000600,"from":"central-2","to":"n1","generation":"c","number":14,"cause":"host-loss","duration_ms":125000,"in_sync_ms":126000}
 {"at":1800009000,"from":"n1","to":"n1","generation":"d","number":15,"cause":"from-a-later-version","duration_ms":7260000}
 END
-table='TIME                 GENERATION  FROM       TO          DURATION    NORTHD    IN-SYNC  CAUSE
-2027-01-15 08:00:00           1  -          n1                 -         -          -  first start
-2027-01-15 08:01:00           2  n1         central-2    0.045 s  14.800 s    0.650 s  switchover
-2027-01-15 08:10:00          14  central-2  n1         2 min 5 s         -  2 min 6 s  failover after host loss
-2027-01-15 10:30:00          15  n1         n1         2 h 1 min         -          -  unknown'
+table='TIME                 GENERATION  FROM       TO          DURATION  CAUSE                       NORTHD    IN-SYNC
+2027-01-15 08:00:00           1  -          n1                 -  first start                      -          -
+2027-01-15 08:01:00           2  n1         central-2    0.045 s  switchover                14.800 s    0.650 s
+2027-01-15 08:10:00          14  central-2  n1         2 min 5 s  failover after host loss         -  2 min 6 s
+2027-01-15 10:30:00          15  n1         n1         2 h 1 min  unknown                          -          -'
 run
 is "the table" "$code $(cat "$work/out" "$work/err")" "0 $table"
 run --json

@@ -10,11 +10,12 @@ set -eu
 work=$(mktemp -d)
 on_exit rm -rf "$work"
 
-# A part is a function of the test, an option that the test handles, or a file in crm-examples.
+# A part is a function of the test, an option or a parameter that the test handles, or a file in crm-examples.
 has_part() { # TEST PART
 	case $2 in
 	--*) grep -qF -- "== $2 ]]" "$1" ;;
 	[0-9]*) ;; # the value of an option
+	*=*) grep -qF "PARAMETER=VALUE" "$1" ;;
 	*.crm | *.pcs) [[ -f $OVNHA_SRCDIR/crm-examples/$2 ]] ;;
 	*) grep -q "^$2() {" "$1" ;;
 	esac
@@ -28,7 +29,7 @@ problems() { # TESTS-DIRECTORY
 		[[ ! ${seen[$name]-} && ! -e $1/field/$name ]] || echo "$name: duplicate name"
 		seen[$name]=yes
 		[[ $parts ]] || echo "$name: no parts"
-		if [[ $test == field/in-bundle ]]; then read -r test parts <<<"$parts"; fi
+		if [[ $test == field/in-bundle || $test == field/resuming ]]; then read -r test parts <<<"$parts"; fi
 		if [[ ! -f $1/$test || ! -x $1/$test ]]; then
 			echo "$name: unknown test $test"
 			continue

@@ -52,6 +52,9 @@ MOCK(enum ovnha_result, ovnha_context_init, struct ovnha_context *context,
     (void)err;
     memset(context, 0, sizeof *context);
     context->invocation = from;
+    for (size_t i = 0; i < 2; i++) {
+        context->params.settings.db[i].database = &ovnha_databases[i];
+    }
     return OVNHA_OK;
 }
 

@@ -84,6 +84,7 @@ static int set_up(void **state)
     r->instance->facts.settings.n_dbs = 2;
     for (size_t i = 0; i < 2; i++) {
         r->instance->facts.settings.db[i].database = &ovnha_databases[i];
+        r->core->context.params.settings.db[i].database = &ovnha_databases[i];
         snprintf(r->core->context.paths.file[i], OVNHA_PATH_SIZE, "%s/%zu.db", directory,
                  i);
         write_file(i, WRITTEN);

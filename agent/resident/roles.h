@@ -14,7 +14,8 @@
 struct ovnha_tails {
     bool known;
     json_t *rows[OVNHA_DB_MAX]; /* NULL: none */
-    /* {TABLE: [COLUMN, ...]} of the digest, or NULL for all.  An upgraded replica has more. */
+    /* {TABLE: [COLUMN, ...]} of the digest, or NULL for all.  An upgraded replica has
+     * more. */
     json_t *columns[OVNHA_DB_MAX];
     char digest[OVNHA_DB_MAX][OVNHA_TAIL_DIGEST_SIZE];
 };

@@ -196,8 +196,8 @@ enum ovnha_result ovnha_scratch_server_accept(const struct ovnha_scratch_server 
     if (wait_for_fd(server->source_fd, POLLIN, deadline) <= 0) {
         return ovnha_fail(err, OVNHA_ERR_TIMEOUT, "the replica did not connect in time");
     }
-    *session = (struct jsonrpc_socket){.stream = ovnha_json_stream_new(),
-                                       .peer = "the replica"};
+    *session =
+        (struct jsonrpc_socket){.stream = ovnha_json_stream_new(), .peer = "the replica"};
     session->fd = accept4(server->source_fd, NULL, NULL, SOCK_NONBLOCK | SOCK_CLOEXEC);
     if (session->fd < 0 || !session->stream) {
         const int errnum = session->fd < 0 ? errno : ENOMEM;

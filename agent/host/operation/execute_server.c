@@ -29,9 +29,8 @@ enum ovnha_result ovnha_substep_find_server(struct step_run *s, struct ovnha_err
 enum ovnha_result ovnha_substep_give_file(struct step_run *s, struct ovnha_err *err)
 {
     const char *directory = s->context->database_dir;
-    const enum ovnha_result result =
-        ovnha_server_user_for_databases(s->context->params.options.user, directory,
-                                        &s->user, err);
+    const enum ovnha_result result = ovnha_server_user_for_databases(
+        s->context->params.options.user, directory, &s->user, err);
 
     return result == OVNHA_OK
                ? ovnha_server_files_give_database(&s->user, directory, s->found.path, err)

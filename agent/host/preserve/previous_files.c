@@ -303,7 +303,8 @@ void ovnha_previous_files_rescue(const struct ovnha_context *context, size_t i,
     if (!find_released_pin(context, i, pin) || !is_last_copy(pin, note)) {
         return;
     }
-    if (ovnha_quarantine_add(context, i, pin, OVNHA_QUARANTINE_REPLACED, true, kept, &err) == OVNHA_OK) {
+    if (ovnha_quarantine_add(context, i, pin, OVNHA_QUARANTINE_REPLACED, true, kept,
+                             &err) == OVNHA_OK) {
         ovnha_log(LOG_WARNING, "%s: the file that was replaced or deleted is kept as %s",
                   database_of(context, i)->name, kept);
     } else {

@@ -159,7 +159,7 @@ enum ovnha_result ovnha_server_user_for_databases(const char *configured,
     const enum ovnha_result result =
         ovnha_server_user_find(configured, directory, user, err);
     char name[OVNHA_SERVER_USER_SIZE] = "";
-    struct ovnha_server_user packaged;
+    struct ovnha_server_user packaged = {0};
 
     if (!configured[0] && !user->name[0] && geteuid() == 0 && directory &&
         !has_database(directory)) {

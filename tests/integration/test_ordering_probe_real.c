@@ -92,6 +92,8 @@ int main(void)
         puts("1..0 # SKIP ovsdb-server is not installed");
         return 0;
     }
-    original_path = strdup(getenv("PATH"));
+    const char *path = getenv("PATH");
+
+    original_path = strdup(path ? path : "");
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -35,9 +35,9 @@ int64_t assert_last_change(const struct host *host, enum ovnha_role_cause cause,
 
     assert_string_equal(ovnha_role_cause_describe(last->cause),
                         ovnha_role_cause_describe(cause));
+    assert_string_equal(last->generation.uuid, to->helper->sync->record.generation.uuid);
     assert_string_equal(last->from, from ? from->name : "");
     assert_string_equal(last->to, to->name);
-    assert_string_equal(last->generation.uuid, to->helper->sync->record.generation.uuid);
     return last->ms[OVNHA_TIME_DURATION];
 }
 

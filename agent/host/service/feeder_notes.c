@@ -14,7 +14,7 @@
 #include "agent/state/writer.h"
 #include "feeder_process.h"
 
-#define FAILURE_MS (10 * 60 * 1000)
+#define FAILURE_MS 600000 /* ten minutes */
 
 /* A note is a number, a space and a text. */
 #define NOTE_SIZE (32 + OVNHA_ERR_SIZE)

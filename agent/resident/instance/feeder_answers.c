@@ -50,7 +50,7 @@ static enum ovnha_result compute(const struct ovnha_task_call *call)
     if (result == OVNHA_OK) {
         result = ovnha_feeder_answer(
             answer->r->context, answer->i, answer->question, &text,
-            ovnha_deadline_after(ovnha_now(), ANSWER_S * 1000), call->err);
+            ovnha_deadline_after(ovnha_now(), (ovnha_msec)ANSWER_S * 1000), call->err);
     }
     if (result == OVNHA_OK) {
         text[strcspn(text, "\n")] = '\0';

@@ -73,7 +73,8 @@ static enum ovnha_result apply(const struct ovnha_task_call *call)
     snprintf(session, sizeof session, "%lld", (long long)feeder->applied);
     ovnha_context_db_path(context, OVNHA_STATE_FEEDER_CONTROL, feeder->i, control);
     return ovnha_ask_daemon(control, &command, 1, NULL,
-                            ovnha_deadline_after(ovnha_now(), APPLY_S * 1000), call->err);
+                            ovnha_deadline_after(ovnha_now(), (ovnha_msec)APPLY_S * 1000),
+                            call->err);
 }
 
 static const struct ovnha_task_class apply_task = {
@@ -212,7 +213,8 @@ static void retry(struct resident_feeder *feeder)
     ovnha_feeder_method(feeder->r->context, feeder->i,
                         ovnha_feeder_text(feeder, "active"), method);
     feeder->retries++;
-    feeder->act_at = ovnha_deadline_after(ovnha_now(), (int)feeder->retries * RETRY_MS);
+    feeder->act_at =
+        ovnha_deadline_after(ovnha_now(), (ovnha_msec)feeder->retries * RETRY_MS);
     (void)ovnha_instance_reconnect(feeder->r, feeder->i, method, NULL);
 }
 

@@ -36,6 +36,8 @@ def convert(source, target, kind, name):
         root = "NB_Global" if name == "ovn-nb" else "SB_Global"
         schema["tables"][root]["columns"]["ipsec"]["type"] = {
             "key": {"type": "boolean"}, "min": 0, "max": 1}
+        # A feeder would bridge types that are only wider.
+        schema["tables"][root]["columns"]["options"]["type"]["max"] = 1000
     with open(f"{target}/{kind}/{name}.ovsschema", "w") as f:
         json.dump(schema, f)
 

@@ -79,6 +79,12 @@ ok_within 20 "a table is excluded without a feeder" follows 2 nb tcp:127.0.0.1:6
 ok "node2 is told again" follow
 ok_within 20 "the exclusion is removed" is_direct
 
+expecting="an instance that cannot have a daemon"
+expect 2 stop 0
+rm -f "$runtime"/*-feeder.failure "$(memory 2)"
+expect 2 start 0 OCF_RESKEY_CRM_meta_notify_promoted_uname=node1 OVNHA_FEEDER="$OVNHA_BUILDDIR/feeder/ovnha-feeder"
+ok_within 20 "[data-loss] it does not wait behind a feeder" is_direct
+
 expect 2 stop 0
 expect 1 stop 0
 finish

@@ -122,25 +122,38 @@ static void plan_feeders(const struct ovnha_job_facts *facts, struct ovnha_plan 
     }
 }
 
-static bool starts_large_resume(const struct ovnha_job_facts *facts,
-                                const struct ovnha_step *step)
+/* Whether database `i` is waiting for its source, or will be after the plan. */
+static bool connects(const struct ovnha_facts *facts, const struct ovnha_plan *plan,
+                     size_t i)
 {
-    const struct ovnha_resync_facts *resync = &facts->db[step->db].resync;
+    const struct ovnha_sync_status *sync = &facts->server[i].sync;
+    const char *source = sync->link == OVNHA_LINK_CONNECTING ? sync->source : "";
 
-    return (step->kind == OVNHA_STEP_FOLLOW || step->kind == OVNHA_STEP_FOLLOW_OR_HOLD) &&
-           strcmp(step->text, facts->base.settings.hold) != 0 &&
-           resync->bytes >= OVNHA_RESUME_MIN_BYTES && ovnha_resync_uses_feeder(resync);
+    for (const struct ovnha_step *step = plan->step; step < plan->step + plan->n_steps;
+         step++) {
+        if ((step->kind == OVNHA_STEP_FOLLOW || step->kind == OVNHA_STEP_FOLLOW_OR_HOLD) &&
+            step->db == i) {
+            source = step->text;
+        }
+    }
+    return source[0] && strcmp(source, facts->settings.hold) != 0;
 }
 
-/* The download of a new ovn-northd would block the server for longer than the resume
+/* The download of a new ovn-northd would block the server for longer than a large resume
  * takes.  The daemon starts it once the replica is in sync. */
 static void postpone_northd(const struct ovnha_job_facts *facts, struct ovnha_plan *plan)
 {
     bool resumes = false;
     size_t n = 0;
 
+    for (size_t i = 0; i < facts->base.settings.n_dbs; i++) {
+        const struct ovnha_resync_facts *resync = &facts->db[i].resync;
+
+        resumes = resumes ||
+                  (resync->bytes >= OVNHA_RESUME_MIN_BYTES &&
+                   ovnha_resync_uses_feeder(resync) && connects(&facts->base, plan, i));
+    }
     for (size_t k = 0; k < plan->n_steps; k++) {
-        resumes = resumes || starts_large_resume(facts, &plan->step[k]);
         if (!resumes || plan->step[k].kind != OVNHA_STEP_START_NORTHD_PAUSED) {
             plan->step[n++] = plan->step[k];
         }

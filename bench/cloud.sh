@@ -102,25 +102,25 @@ read_replica_times() { # SINCE-NS REPLICAS
 	"$BENCH/timeline" --replicas "$2" --at "$1" --acks "$acks" "${logs[@]}" >"$scratch/replicas"
 }
 
-has_reached() { # HOST nb|sb SCHEMA TABLE COLUMN VALUE
-	[[ $(on "$1" ovsdb-client --timeout=1 transact "unix:/run/ovn/ovn$2_db.sock" "[\"$3\", {\"op\": \"select\",
-		\"table\": \"$4\", \"columns\": [\"$5\"], \"where\": [[\"$5\", \">=\", $6]]}]" 2>/dev/null) == *"$5"* ]]
+has_reached() { # HOST nb|sb TABLE ROW COLUMN VALUE
+	local found
+	found=$(on "$1" "ovn-$2ctl" --timeout=1 get "$3" "$4" "$5" 2>/dev/null) && ((${found//[^0-9]/}+0 >= $6))
 }
 
 # The stock agent records no promotion, and no replica as in sync.  The times count from the first
 # write after the event, until a replica has the writes of that moment.
 sample_stock_replicas() {
-	local served nb_cfg written host deadline=$((SECONDS + SETTLE_SECONDS))
+	local served nb_cfg host deadline=$((SECONDS + SETTLE_SECONDS))
 	local -a times=() waiting=() left
 	await_quietly test -e "$observed/served"
-	read -r served nb_cfg written <"$observed/served"
+	read -r served nb_cfg <"$observed/served"
 	await active
 	mapfile -t waiting < <(hosts | grep -vx "$(active)")
 	while ((${#waiting[@]} && SECONDS <= deadline)); do
 		left=()
 		for host in "${waiting[@]}"; do
-			if has_reached "$host" nb OVN_Northbound NB_Global nb_cfg "$nb_cfg" &&
-				has_reached "$host" sb OVN_Southbound Controller_Event seq_num $((written + 1)); then
+			if has_reached "$host" nb NB_Global . nb_cfg "$nb_cfg" &&
+				has_reached "$host" sb Address_Set bench_writer addresses "$served"; then
 				times+=("$(ms_since "$served")")
 			else
 				left+=("$host")

@@ -291,7 +291,7 @@ static json_t *monitored_tables(const struct client *client)
 {
     static const char *const whole[] = {
         "SB_Global",       "Chassis",
-        "Encap",           "Address_Set",
+        "Encap",           "Controller_Event",
         "Port_Group",      "Datapath_Binding",
         "DHCP_Options",    "DHCPv6_Options",
         "HA_Chassis",      "HA_Chassis_Group",
@@ -312,9 +312,8 @@ static json_t *monitored_tables(const struct client *client)
     add_table(
         tables, "Chassis_Private",
         json_pack("[[sso]]", "name", "==", json_sprintf("chassis-%d", client->number)));
-    /* The row that bench/observe updates once a second. */
-    add_table(tables, "Controller_Event",
-              json_pack("[[ss[s[[ss]]]]]", "event_info", "includes", "map", "bench", "tick"));
+    /* Without the row that bench/observe updates 50 times a second. */
+    add_table(tables, "Address_Set", json_pack("[[sss]]", "name", "!=", "bench_writer"));
     /* Of this chassis, which has none. */
     add_table(tables, "IGMP_Group", json_pack("[b]", 0));
     return tables;

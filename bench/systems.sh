@@ -170,8 +170,8 @@ raft_options() { # HOST: sets the array options
 	all=tcp:${all//,/:PORT,tcp:}:PORT
 	options=("--ovn-northd-nb-db=${all//PORT/6641}" "--ovn-northd-sb-db=${all//PORT/6642}")
 	for db in nb sb; do
-		options+=("--db-$db-create-insecure-remote=yes"
-			"--db-$db-cluster-local-addr=10.77.0.$number")
+		options+=("--db-$db-cluster-local-addr=10.77.0.$number")
+		[[ $system == raft-5s ]] || options+=("--db-$db-create-insecure-remote=yes")
 		if ((number > 1)); then options+=("--db-$db-cluster-remote-addr=10.77.0.1"); fi
 		if [[ $timer ]]; then options+=("--db-$db-election-timer=$timer"); fi
 	done
@@ -183,14 +183,29 @@ raft_ctl() { # HOST COMMAND
 	on "$1" "$OVN_CTL" "${options[@]}" "$2" </dev/null >&2
 }
 
-raft_create() {
+raft_everywhere() { # COMMAND
 	local host
 	local -a starting=()
 	for host in $(hosts); do
-		raft_ctl "$host" start_northd &
+		raft_ctl "$host" "$1" &
 		starting+=($!)
 	done
 	wait "${starting[@]}"
+}
+
+# With a cloud, the downloads of three ovn-northd would keep the servers from joining, and the default
+# inactivity probe would disconnect an ovn-northd that computes.
+raft_create() {
+	local db port=6641
+	if [[ $system == raft-5s ]]; then
+		raft_everywhere start_ovsdb
+		wait_for "$LIMIT" raft_settled || return
+		for db in nb sb; do
+			on node1 "ovn-${db}ctl" --timeout="$LIMIT" --no-leader-only --inactivity-probe=60000 \
+				set-connection "ptcp:$((port++))" || return
+		done
+	fi
+	raft_everywhere start_northd
 }
 
 raft_status() { # HOST nb|sb

@@ -26,6 +26,9 @@
 #define SAMPLE_MS 2
 #define ASLEEP_MS 200
 
+/* For a second reply, which shows a lost connection. */
+#define CONFIRM_MS 1000
+
 /* A server that grants the lock does so within a few rounds. */
 #define STANDBY_ROUNDS 50
 
@@ -109,6 +112,17 @@ static bool falls_asleep(pid_t pid, uint64_t used_before_ms, int ms)
     return stat.state == 'S';
 }
 
+/* A transaction can come from a computation that began before a server crashed, and
+ * ovn-northd replies before it notices the loss.  Silence means that it computes again. */
+static bool is_still_connected(const struct ovnha_context *context, pid_t pid)
+{
+    enum activity activity = NOT_READY;
+
+    return ask_northd(context, pid, ovnha_deadline_after(ovnha_now(), CONFIRM_MS),
+                      &activity, NULL) != OVNHA_OK ||
+           activity != NOT_READY;
+}
+
 /* *served_at is when the servers had replied. */
 static enum ovnha_result run_round(const struct ovnha_context *context, pid_t pid,
                                    ovnha_msec deadline, enum activity *activity,
@@ -126,6 +140,8 @@ static enum ovnha_result run_round(const struct ovnha_context *context, pid_t pi
     *served_at = ovnha_now();
     if (*activity == WORKING && falls_asleep(pid, used_ms, ASLEEP_MS)) {
         *activity = IDLE;
+    } else if (*activity == COMMITTING && !is_still_connected(context, pid)) {
+        *activity = NOT_READY;
     }
     return OVNHA_OK;
 }

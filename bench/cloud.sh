@@ -53,12 +53,28 @@ nbctl_and_wait() { # ARGUMENT...
 time_change() {
 	local at ms
 	changes=$((changes + 1))
+	await_quietly northd_is_idle
 	at=$("$MEASURE" now)
 	nbctl_and_wait lsp-add net-0-1 "change-$changes" -- lsp-set-addresses "change-$changes" \
 		"0a:02:00:00:00:0$changes" || give_up "ovn-northd does not process a change"
 	ms=$(ms_since "$at")
 	sample change_ms "$ms"
 	say "one change takes $ms ms"
+}
+
+northd_cpu_us() {
+	local host pid
+	for host in $(hosts); do
+		for pid in $(on "$host" pgrep -x ovn-northd); do on "$host" /opt/measure/measure use "$pid"; done
+	done | awk '{ sum += $2 } END { printf "%.0f\n", sum }'
+}
+
+# It recomputes several times after each change.
+northd_is_idle() {
+	local before
+	before=$(northd_cpu_us)
+	sleep 1
+	(($(northd_cpu_us) - before < 200000))
 }
 
 ms_since() { # MONOTONIC-NS
@@ -236,6 +252,7 @@ begin_observing() { # OPTION...
 		</dev/null >"$observed/metrics" &
 	observer_pid=$!
 	await_quietly test -e "$observed/ready"
+	[[ $event == *_stream ]] || await_quietly northd_is_idle
 	await_chassis
 }
 

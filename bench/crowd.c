@@ -312,7 +312,7 @@ static json_t *monitored_tables(const struct client *client)
     add_table(
         tables, "Chassis_Private",
         json_pack("[[sso]]", "name", "==", json_sprintf("chassis-%d", client->number)));
-    /* Without the row that bench/observe updates 50 times a second. */
+    /* Without the row that bench/observe updates ten times a second. */
     add_table(tables, "Address_Set", json_pack("[[sss]]", "name", "!=", "bench_writer"));
     /* Of this chassis, which has none. */
     add_table(tables, "IGMP_Group", json_pack("[b]", 0));

@@ -124,6 +124,7 @@ unit_tests = \
 	tests/unit/test_slow_replica \
 	tests/unit/test_supervisor \
 	tests/unit/test_sync_status \
+	tests/unit/test_daemon_start \
 	tests/unit/test_resync_rules \
 	tests/unit/test_synchronous_rules \
 	tests/unit/test_tail \

@@ -9,11 +9,15 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/rules/connections.c \
 	libovnha/rules/connections.h \
 	libovnha/rules/continuity.c \
+	libovnha/rules/daemon_start.c \
+	libovnha/rules/daemon_start.h \
 	libovnha/rules/decide.c \
 	libovnha/rules/decide_monitor.c \
 	libovnha/rules/decide_steps.h \
 	libovnha/rules/decisions.c \
 	libovnha/rules/decisions.h \
+	libovnha/rules/default_socket.c \
+	libovnha/rules/default_socket.h \
 	libovnha/rules/disk_rule.c \
 	libovnha/rules/disk_rule.h \
 	libovnha/rules/eligibility.c \

@@ -8,6 +8,7 @@
 #include <cmocka.h>
 
 #include "libovnha/protocol/standing.h"
+#include "libovnha/rules/default_socket.h"
 #include "libovnha/rules/gate_tasks.h"
 
 static struct ovnha_standing_facts facts;
@@ -169,6 +170,29 @@ static void only_a_replica_checks_its_gates(void **state)
     assert_int_equal(ovnha_readiness_decide(&readiness), OVNHA_READINESS_RESET);
 }
 
+#define EXPECT_SOCKET(ACTION, ...)                                                       \
+    assert_int_equal(                                                                    \
+        ovnha_default_socket_decide(&(struct ovnha_default_socket_facts){__VA_ARGS__}),  \
+        OVNHA_DEFAULT_SOCKET_##ACTION)
+
+static void the_default_socket_never_bypasses_a_gate(void **state)
+{
+    static const struct ovnha_server_facts replica = {.answered = true,
+                                                      .sync.state = OVNHA_SYNC_BACKUP};
+    static const struct ovnha_server_facts active = {.answered = true,
+                                                     .sync.state = OVNHA_SYNC_ACTIVE};
+    static const struct ovnha_server_facts silent = {.sync.state = OVNHA_SYNC_BACKUP};
+
+    (void)state;
+    EXPECT_SOCKET(GIVE_TO_SERVER, .synchronous = false);
+    EXPECT_SOCKET(LEAVE, .has_gate = true);
+    EXPECT_SOCKET(LEAVE, .synchronous = true, .has_gate = true, .server = &replica);
+    EXPECT_SOCKET(CHECK_SERVER, .synchronous = true);
+    EXPECT_SOCKET(GIVE_TO_SERVER, .synchronous = true, .server = &replica);
+    EXPECT_SOCKET(LEAVE, .synchronous = true, .server = &active);
+    EXPECT_SOCKET(LEAVE, .synchronous = true, .server = &silent);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -183,6 +207,7 @@ int main(void)
         cmocka_unit_test(the_flush_starts_once_the_gates_hold),
         cmocka_unit_test(a_failed_flush_ends_the_service_only_if_strict_and_managed),
         cmocka_unit_test(only_a_replica_checks_its_gates),
+        cmocka_unit_test(the_default_socket_never_bypasses_a_gate),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

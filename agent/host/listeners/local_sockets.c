@@ -11,6 +11,7 @@
 #include "agent/host/service/gate_process.h"
 #include "agent/host/checks/server_check.h"
 #include "libovnha/ovsdb/private_socket.h"
+#include "libovnha/rules/default_socket.h"
 #include "listener_db.h"
 #include "agent/host/service/server_files.h"
 
@@ -120,16 +121,19 @@ enum ovnha_result ovnha_local_sockets_make_private(const struct ovnha_context *c
     return result;
 }
 
-static bool needs_no_gate(const struct ovnha_context *context, size_t i,
-                          ovnha_msec deadline)
+static enum ovnha_default_socket_action
+gather_and_decide(const struct ovnha_context *context, size_t i, ovnha_msec deadline)
 {
     struct ovnha_server_facts server;
+    struct ovnha_default_socket_facts facts = {
+        .synchronous = ovnha_params_is_synchronous(&context->params, i),
+        .has_gate = ovnha_gate_is_wanted(context, i)};
 
-    if (!ovnha_params_is_synchronous(&context->params, i)) {
-        return true;
+    if (ovnha_default_socket_decide(&facts) == OVNHA_DEFAULT_SOCKET_CHECK_SERVER) {
+        ovnha_server_check(context, i, deadline, &server, NULL);
+        facts.server = &server;
     }
-    ovnha_server_check(context, i, deadline, &server, NULL);
-    return server.answered && server.sync.state == OVNHA_SYNC_BACKUP;
+    return ovnha_default_socket_decide(&facts);
 }
 
 void ovnha_local_sockets_restore_default(const struct ovnha_context *context, size_t i,
@@ -139,8 +143,8 @@ void ovnha_local_sockets_restore_default(const struct ovnha_context *context, si
     struct ovnha_err err;
 
     if (ovnha_socket_is_bound(paths->private_socket[i]) &&
-        !ovnha_socket_is_bound(paths->socket[i]) && !ovnha_gate_is_wanted(context, i) &&
-        needs_no_gate(context, i, deadline) &&
+        !ovnha_socket_is_bound(paths->socket[i]) &&
+        gather_and_decide(context, i, deadline) == OVNHA_DEFAULT_SOCKET_GIVE_TO_SERVER &&
         open_socket(context, i, paths->socket[i], deadline, &err) != OVNHA_OK) {
         ovnha_log(LOG_WARNING, "local clients cannot connect: %s", err.text);
     }

@@ -14,6 +14,7 @@
 #include "agent/base/helper_client.h"
 #include "agent/base/log.h"
 #include "agent/cluster/publish.h"
+#include "libovnha/rules/daemon_start.h"
 
 /* Of what is left: a hung helper must leave time for what comes after it, publishing and
  * remembering. */
@@ -23,12 +24,43 @@
  * monitor. */
 #define COPIES_PERCENT 50
 
-/* Nothing can be guarded on a remote node, in a bundle without the proxy, or without a
- * cluster.  If there is a record, or after the start, Corosync is only down for now. */
-static bool is_beyond_guard(const struct execution *x)
+/* Only a start looks at the disk, which may hang during any other action. */
+static struct ovnha_no_cluster_facts gather_no_cluster(const struct execution *x)
 {
-    return x->facts->action == OVNHA_START && !x->context->invocation->proxied &&
-           access(x->context->paths.record, F_OK) != 0 && errno == ENOENT;
+    const struct ovnha_context *context = x->context;
+
+    return (struct ovnha_no_cluster_facts){
+        .action = x->facts->action,
+        .synchronous = context->params.synchronous != 0,
+        .is_proxied = context->invocation->proxied,
+        .lacks_state = x->facts->action == OVNHA_START &&
+                       access(context->paths.record, F_OK) != 0 && errno == ENOENT,
+    };
+}
+
+/* `err` tells why the daemon has not started. */
+static enum ovnha_result handle_no_cluster(struct execution *x, struct ovnha_err *err)
+{
+    const struct ovnha_no_cluster_facts facts = gather_no_cluster(x);
+
+    switch (ovnha_no_cluster_decide(&facts)) {
+    case OVNHA_NO_CLUSTER_RUN_UNGUARDED:
+        ovnha_log(LOG_WARNING,
+                  "this instance runs without protection against promoting outdated "
+                  "data: %s",
+                  err->text);
+        ovnha_container_warn_unguarded(x->context);
+        x->memory.guarded = OVNHA_NO;
+        return OVNHA_OK;
+    case OVNHA_NO_CLUSTER_REJECT_SYNCHRONOUS:
+        ovnha_err_wrap(err, "synchronous requires a guarded instance: run it on a cluster "
+                            "node or in a bundle with the cluster proxy, or remove "
+                            "synchronous");
+        break;
+    case OVNHA_NO_CLUSTER_FAIL:
+        break;
+    }
+    return OVNHA_ERR_UNAVAILABLE;
 }
 
 /* Without corosync that is remembered, and the scores say what replication says. */
@@ -40,20 +72,8 @@ enum ovnha_result ovnha_step_start_helper(struct execution *x, struct ovnha_err 
             ? OVNHA_OK
             : ovnha_helper_start(x->context, x->context->deadline, err);
 
-    if (result == OVNHA_ERR_UNAVAILABLE && x->context->params.synchronous) {
-        ovnha_err_wrap(err, "synchronous requires a guarded instance: run it on a cluster "
-                            "node or in a bundle with the cluster proxy, or remove "
-                            "synchronous");
-        return result;
-    }
-    if (result == OVNHA_ERR_UNAVAILABLE && is_beyond_guard(x)) {
-        ovnha_log(LOG_WARNING,
-                  "this instance runs without protection against promoting outdated "
-                  "data: %s",
-                  err->text);
-        ovnha_container_warn_unguarded(x->context);
-        x->memory.guarded = OVNHA_NO;
-        return OVNHA_OK;
+    if (result == OVNHA_ERR_UNAVAILABLE) {
+        return handle_no_cluster(x, err);
     }
     if (result == OVNHA_OK) {
         x->memory.guarded = OVNHA_YES;

@@ -21,6 +21,12 @@ bool ovnha_resync_uses_feeder(const struct ovnha_resync_facts *facts)
            (facts->is_wider || (is_better && !facts->is_suspect));
 }
 
+bool ovnha_resync_is_possible(const struct ovnha_resync_facts *facts,
+                              bool schema_conflicts)
+{
+    return !schema_conflicts || (facts->is_wider && ovnha_resync_may_feed(facts));
+}
+
 static bool is_source(const struct ovnha_facts *facts, const char *method)
 {
     return method[0] && strcmp(method, facts->settings.hold) != 0;

@@ -33,6 +33,11 @@ bool ovnha_resync_may_feed(const struct ovnha_resync_facts *facts);
  * through it. */
 bool ovnha_resync_uses_feeder(const struct ovnha_resync_facts *facts);
 
+/* Whether a replica is connected after its schema was compared with the source's.
+ * Otherwise it is held, and nothing is kept for a resync that cannot happen. */
+bool ovnha_resync_is_possible(const struct ovnha_resync_facts *facts,
+                              bool schema_conflicts);
+
 /* Whether replica `i` was told to replicate, but has no source now: its feeder has died,
  * it excludes tables without one, or the daemon has disconnected it. */
 bool ovnha_resync_has_lost_source(const struct ovnha_facts *facts, size_t i);

@@ -51,6 +51,24 @@ static void test_only_failures_of_the_feeder_count(void **state)
     EXPECT(GIVE_UP, REPLICATING, LARGE, .has_failed = true);
 }
 
+#define IS_POSSIBLE(CONFLICTS, ...)                                                      \
+    ovnha_resync_is_possible(&(struct ovnha_resync_facts){__VA_ARGS__}, CONFLICTS)
+
+static void test_only_a_feeder_overcomes_a_wider_schema(void **state)
+{
+    (void)state;
+    assert_true(IS_POSSIBLE(false, .mode = OVNHA_RESYNC_FULL));
+    assert_false(IS_POSSIBLE(true, .is_guarded = true));
+    assert_true(IS_POSSIBLE(true, .is_guarded = true, .is_wider = true));
+    assert_true(
+        IS_POSSIBLE(true, .is_guarded = true, .is_wider = true, .is_suspect = true));
+    assert_false(IS_POSSIBLE(true, .is_wider = true));
+    assert_false(
+        IS_POSSIBLE(true, .is_guarded = true, .is_wider = true, .probe_failed = true));
+    assert_false(IS_POSSIBLE(true, .is_guarded = true, .is_wider = true,
+                             .mode = OVNHA_RESYNC_FULL));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -58,6 +76,7 @@ int main(void)
         cmocka_unit_test(test_a_database_that_has_grown_gets_a_feeder),
         cmocka_unit_test(test_a_suspect_database_is_not_trusted_to_hashes),
         cmocka_unit_test(test_only_failures_of_the_feeder_count),
+        cmocka_unit_test(test_only_a_feeder_overcomes_a_wider_schema),
     };
 
     return cmocka_run_group_tests_name("resync_rules", tests, NULL, NULL);

@@ -14,17 +14,16 @@
 
 /* The content is kept only once the server is held: until then it may grow, or a server
  * that this plan starts may not be running. */
-static enum ovnha_result resync(struct execution *x, bool is_wider, struct ovnha_err *err)
+static enum ovnha_result
+resync(struct execution *x, const struct ovnha_resync_facts *facts, struct ovnha_err *err)
 {
     struct ovnha_overwrite overwrite = {.action = OVNHA_OVERWRITE_RESYNC,
                                         .facts = x->facts,
                                         .populated = x->populated,
                                         .source = x->step->text};
     const size_t db = x->step->db;
-    struct ovnha_resync_facts facts = ovnha_feeder_gather(x->context, x->facts, db);
     enum ovnha_result result = ovnha_execute_hold(x, err);
 
-    facts.is_wider = is_wider;
     if (result == OVNHA_OK) {
         result = ovnha_overwrite_prepare(x->context, db, &overwrite, err);
     }
@@ -34,7 +33,7 @@ static enum ovnha_result resync(struct execution *x, bool is_wider, struct ovnha
         result = ovnha_execute_detach_all(x, err);
     }
     if (result == OVNHA_OK) {
-        return ovnha_execute_substeps(x, &facts, err);
+        return ovnha_execute_substeps(x, facts, err);
     }
     /* After a refusal the server stays held, and the next monitor tries again. */
     return result == OVNHA_ERR_CONFLICT ? OVNHA_ERR_REFUSED : result;
@@ -59,12 +58,13 @@ static enum ovnha_result check_disk(const struct execution *x, struct ovnha_err 
                             file, strerror(errnum));
 }
 
-static enum ovnha_result follow(struct execution *x, bool is_wider, struct ovnha_err *err)
+static enum ovnha_result
+follow(struct execution *x, const struct ovnha_resync_facts *facts, struct ovnha_err *err)
 {
     enum ovnha_result result = check_disk(x, err);
 
     if (result == OVNHA_OK) {
-        result = resync(x, is_wider, err);
+        result = resync(x, facts, err);
     }
     if (result == OVNHA_OK) {
         ovnha_set_aside_trust(x->context, x->step->db);
@@ -74,19 +74,13 @@ static enum ovnha_result follow(struct execution *x, bool is_wider, struct ovnha
 
 enum ovnha_result ovnha_step_follow(struct execution *x, struct ovnha_err *err)
 {
-    return strcmp(x->step->text, x->facts->settings.hold) == 0
-               ? ovnha_execute_hold(x, err)
-               : follow(x, false, err);
-}
-
-/* Without a feeder, nothing is to be kept for a resync that cannot happen. */
-static bool can_widen(const struct execution *x)
-{
-    struct ovnha_resync_facts facts =
+    if (strcmp(x->step->text, x->facts->settings.hold) == 0) {
+        return ovnha_execute_hold(x, err);
+    }
+    const struct ovnha_resync_facts facts =
         ovnha_feeder_gather(x->context, x->facts, x->step->db);
 
-    facts.is_wider = true;
-    return ovnha_resync_uses_feeder(&facts);
+    return follow(x, &facts, err);
 }
 
 /* A server whose schema does not fit that of its source would silently make itself
@@ -98,9 +92,12 @@ enum ovnha_result ovnha_step_follow_or_hold(struct execution *x, struct ovnha_er
     bool is_wider;
     enum ovnha_result result = ovnha_schema_check(x->context, x->step->db, source,
                                                   &is_wider, x->context->deadline, err);
+    struct ovnha_resync_facts facts =
+        ovnha_feeder_gather(x->context, x->facts, x->step->db);
 
-    if (result != OVNHA_ERR_REFUSED || (is_wider && can_widen(x))) {
-        result = follow(x, is_wider, err);
+    facts.is_wider = is_wider;
+    if (ovnha_resync_is_possible(&facts, result == OVNHA_ERR_REFUSED)) {
+        result = follow(x, &facts, err);
     }
     if (result != OVNHA_ERR_REFUSED) {
         return result;

@@ -93,7 +93,6 @@ static bool exists(const struct ovnha_context *context, enum ovnha_state_file fi
     return access(ovnha_context_path(context, file, path), F_OK) == 0;
 }
 
-/* Hashes of a file show nothing about a server whose memory may differ from it. */
 /* A feeder waits for the daemon.  A start connects its servers before it knows whether
  * one can run, and goes on without it only if there is neither a proxy nor a record. */
 static bool will_have_daemon(const struct ovnha_context *context,
@@ -104,6 +103,7 @@ static bool will_have_daemon(const struct ovnha_context *context,
             access(context->paths.record, F_OK) == 0);
 }
 
+/* Hashes of a file show nothing about a server whose memory may differ from it. */
 struct ovnha_resync_facts ovnha_feeder_gather(const struct ovnha_context *context,
                                               const struct ovnha_facts *facts, size_t i)
 {

@@ -6,6 +6,9 @@
 
 #include "param_types.h"
 
+/* Of the timeout: a failed start is repeated with the last script until then. */
+#define RETRY_PERCENT 60
+
 const char *ovnha_values_get(const json_t *values, const char *name)
 {
     const char *text = json_string_value(json_object_get(values, name));
@@ -135,4 +138,13 @@ json_t *ovnha_fallback_choose(const struct ovnha_fallback_facts *facts)
     }
     json_decref(values);
     return json_incref(facts->configured);
+}
+
+bool ovnha_fallback_should_retry(const struct ovnha_retry_facts *facts)
+{
+    const ovnha_msec limit =
+        ovnha_deadline_after(facts->began_at, facts->timeout_ms * RETRY_PERCENT / 100);
+
+    return facts->is_start && facts->has_failed && facts->has_new_script &&
+           !ovnha_deadline_passed(limit, facts->now);
 }

@@ -4,6 +4,8 @@
 
 #include <jansson.h>
 
+#include <ovnha/deadline.h>
+
 #include "params.h"
 
 /* Chooses the parameter values of an instance that has run before.  A set of values is a
@@ -31,5 +33,16 @@ void ovnha_values_set(json_t *values, const char *name, const char *text);
  * value of a protecting parameter.  If no valid set remains, the result is the configured
  * one. */
 json_t *ovnha_fallback_choose(const struct ovnha_fallback_facts *facts);
+
+/* The facts about an action that has ended. */
+struct ovnha_retry_facts {
+    bool is_start, has_failed;
+    bool has_new_script; /* the last successful start had another `ovn_ctl` */
+    ovnha_msec began_at, now;
+    ovnha_msec timeout_ms; /* counted from `began_at` */
+};
+
+/* Whether the action is repeated with the last script. */
+bool ovnha_fallback_should_retry(const struct ovnha_retry_facts *facts);
 
 #endif

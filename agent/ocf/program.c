@@ -11,8 +11,6 @@
 
 /* Of the timeout: rejected parameters are reported until then. */
 #define REPORT_PERCENT 95
-/* Of the timeout: a failed start is repeated with the last script until then. */
-#define RETRY_PERCENT 60
 
 static void print_usage(FILE *out, const char *agent,
                         const struct ovnha_program_action *actions)
@@ -61,8 +59,9 @@ static enum ovnha_ocf run_action(struct ovnha_invocation *invocation,
     const struct ovnha_program_action *action = find(actions, invocation->action);
     const ovnha_msec deadline =
         ovnha_deadline_after(ovnha_now(), invocation->timeout_ms * REPORT_PERCENT / 100);
-    const ovnha_msec retry_until =
-        ovnha_deadline_after(ovnha_now(), invocation->timeout_ms * RETRY_PERCENT / 100);
+    struct ovnha_retry_facts retry = {.is_start = strcmp(action->name, "start") == 0,
+                                      .began_at = ovnha_now(),
+                                      .timeout_ms = invocation->timeout_ms};
     struct ovnha_fallback fallback;
 
     if (!check || strcmp(action->name, "validate-all") == 0) {
@@ -71,9 +70,10 @@ static enum ovnha_ocf run_action(struct ovnha_invocation *invocation,
     ovnha_fallback_apply(&fallback, invocation, metadata, check);
     enum ovnha_ocf code = action->run(invocation);
 
-    if (strcmp(action->name, "start") == 0 && code != OVNHA_OCF_SUCCESS &&
-        ovnha_fallback_has_new_script(&fallback) &&
-        !ovnha_deadline_passed(retry_until, ovnha_now())) {
+    retry.has_failed = code != OVNHA_OCF_SUCCESS;
+    retry.has_new_script = ovnha_fallback_has_new_script(&fallback);
+    retry.now = ovnha_now();
+    if (ovnha_fallback_should_retry(&retry)) {
         code = start_with_last_script(&fallback, *invocation, actions, deadline, code);
     }
     ovnha_fallback_finish(&fallback, invocation, code, deadline);

@@ -118,6 +118,25 @@ static void invalid_last_values_are_not_used(void **state)
     check("max_lag=x", "max_lag=y", NULL);
 }
 
+#define RETRIES(START, FAILED, NEW_SCRIPT, ELAPSED_MS)                                   \
+    ovnha_fallback_should_retry(                                                         \
+        &(struct ovnha_retry_facts){.is_start = (START),                                 \
+                                    .has_failed = (FAILED),                              \
+                                    .has_new_script = (NEW_SCRIPT),                      \
+                                    .began_at = 5000,                                    \
+                                    .now = 5000 + (ELAPSED_MS),                          \
+                                    .timeout_ms = 100000})
+
+static void a_start_that_a_new_script_failed_is_repeated_in_time(void **state)
+{
+    (void)state;
+    assert_true(RETRIES(true, true, true, 59999));
+    assert_false(RETRIES(true, true, true, 60000));
+    assert_false(RETRIES(false, true, true, 0));
+    assert_false(RETRIES(true, false, true, 0));
+    assert_false(RETRIES(true, true, false, 0));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -126,6 +145,7 @@ int main(void)
         cmocka_unit_test(a_protection_stays_on),
         cmocka_unit_test(a_requested_protection_is_not_given_up),
         cmocka_unit_test(invalid_last_values_are_not_used),
+        cmocka_unit_test(a_start_that_a_new_script_failed_is_repeated_in_time),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -128,7 +128,7 @@ static void take_change(struct resident_feeder *feeder)
         }
     }
     if (feeder->state == OVNHA_FEEDER_REPLICATING) {
-        feeder->retries = 0;
+        feeder->retries = feeder->refusals = 0;
         if (!is_first && ovnha_feeders_has_resumed(feeder->r, feeder->i)) {
             log_resume(feeder);
         }

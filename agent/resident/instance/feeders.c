@@ -32,6 +32,10 @@
 #define ACT_MS   1000
 #define RETRY_MS 200
 
+/* The resumes in a row that may be refused.  The rate of restarts does not limit those of
+ * a large database, which are slow. */
+#define REFUSALS_MAX 3
+
 #define FOLLOW_MS 20000
 #define APPLY_S   30
 #define STOP_MS   500
@@ -108,6 +112,8 @@ static bool consent(struct resident_feeder *feeder)
     if (outcome.result != OVNHA_OK) {
         qb_log(LOG_WARNING, "%s: cannot resume: %s", name_of(feeder->r, feeder->i),
                outcome.err.text);
+        feeder->refusals += feeder->refused != session;
+        feeder->refused = session;
     }
     return outcome.result == OVNHA_OK;
 }
@@ -189,10 +195,12 @@ static void note_failure(struct resident_feeder *feeder)
         ovnha_storage_damage_suspected(feeder->r, feeder->i);
     }
     snprintf(problem, sizeof problem, "the feeder has failed: %s",
-             feeder->silent_since ? "it does not respond"
-             : error[0]           ? error
-                                  : "its sessions keep ending");
+             feeder->silent_since               ? "it does not respond"
+             : feeder->refusals >= REFUSALS_MAX ? "its resumes were refused, see the log"
+             : error[0]                         ? error
+                                                : "its sessions keep ending");
     ovnha_feeder_note_failure(feeder->r->context, feeder->i, problem);
+    feeder->refusals = 0;
 }
 
 /* The next check finds that the server has lost its source. */
@@ -263,7 +271,9 @@ static void supervise(struct resident_feeder *feeder)
     enum ovnha_feeder_duty duty = ovnha_feeder_duty(&facts);
 
     if (duty == OVNHA_FEEDER_APPLY) {
-        duty = consent(feeder) ? OVNHA_FEEDER_LEAVE : OVNHA_FEEDER_DISCONNECT;
+        duty = consent(feeder)                   ? OVNHA_FEEDER_LEAVE
+               : feeder->refusals < REFUSALS_MAX ? OVNHA_FEEDER_DISCONNECT
+                                                 : OVNHA_FEEDER_GIVE_UP;
         feeder->applied = duty == OVNHA_FEEDER_LEAVE ? feeder->applied : 0;
     } else {
         ovnha_task_abandon(&feeder->apply);

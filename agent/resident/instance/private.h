@@ -70,6 +70,8 @@ struct resident_feeder {
     ovnha_msec restarted_at[FEEDER_RESTARTS_MAX];
     struct ovnha_task apply;
     json_int_t applied; /* the last session for which that task was started */
+    json_int_t refused; /* the last session that could not go on */
+    unsigned refusals;  /* such sessions, since a feeder last replicated or failed */
 };
 
 struct resident_instance {

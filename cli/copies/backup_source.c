@@ -4,7 +4,6 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <glob.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -12,6 +11,7 @@
 
 #include <ovnha/text.h>
 
+#include "libovnha/base/glob_prefix.h"
 #include "saved.h"
 
 #define HEAD_SIZE 512
@@ -94,15 +94,13 @@ static enum ovnha_result check_format(const char *path, const char *command,
 static enum ovnha_result check_directory(const char *path, const char *command,
                                          struct ovnha_err *err)
 {
-    char pattern[OVNHA_CLI_PATH_SIZE + 32];
     enum ovnha_result result = OVNHA_OK;
     glob_t found;
 
     if (ovnha_cli_is_backup(path)) {
         return OVNHA_OK;
     }
-    snprintf(pattern, sizeof pattern, "%s/*/" OVNHA_CLI_MANIFEST, path);
-    if (glob(pattern, 0, NULL, &found) == 0) {
+    if (ovnha_glob_prefix(path, "/*/" OVNHA_CLI_MANIFEST, 0, &found)) {
         const char *last = found.gl_pathv[found.gl_pathc - 1];
 
         result = ovnha_fail(err, OVNHA_ERR_INVALID,

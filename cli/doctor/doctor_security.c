@@ -2,7 +2,6 @@
 /* Inspects this node's file modes and CA certificates for the security checks. */
 #include "doctor.h"
 
-#include <glob.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -14,6 +13,7 @@
 #include "agent/base/env.h"
 #include "cli/base/common.h"
 #include "cli/view/bundle.h"
+#include "libovnha/base/glob_prefix.h"
 #include "libovnha/ovsdb/private_socket.h"
 
 /* Whether other users may enter every directory above `path`, which is canonical. */
@@ -88,9 +88,8 @@ static void look_at_state(struct ovnha_doctor_security *security, const char *re
     for (size_t i = 0; i < 2; i++) {
         glob_t found = {0};
 
-        snprintf(path, sizeof path, "%s/%s/%s", ovnha_cli_durable_dir(), resource,
-                 saved[i]);
-        if (glob(path, 0, NULL, &found) == 0) {
+        snprintf(path, sizeof path, "%s/%s/", ovnha_cli_durable_dir(), resource);
+        if (ovnha_glob_prefix(path, saved[i], 0, &found)) {
             for (size_t k = 0; k < found.gl_pathc; k++) {
                 look_at_mode(security, found.gl_pathv[k], OVNHA_FILE_DATABASE);
             }

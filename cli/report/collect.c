@@ -16,6 +16,7 @@
 #include "cli/base/container_exec.h"
 #include "cli/timeline/local_logs.h"
 #include "cli/view/bundle.h"
+#include "libovnha/base/glob_prefix.h"
 #include "libovnha/base/spool.h"
 #include "redact.h"
 
@@ -343,34 +344,36 @@ static void add_log(struct report *r, const char *name, struct ovnha_log_set *lo
     ovnha_log_set_clear(logs);
 }
 
-/* A pattern for the host's directory with the logs of the local instance. */
-static void locate_ovn_logs(const struct report *r, char pattern[PATH_MAX])
+#define OVN_LOGS "/{ovsdb-server,ovn-northd}*.log"
+
+/* The logs of the local instance, on the host. */
+static bool find_ovn_logs(const struct report *r, glob_t *found)
 {
+    char local[PATH_MAX];
     const char *set =
         r->cluster.db ? ovnha_cli_pairs_get(&r->cluster.db->params, "ovn_logdir") : NULL;
     const char *path = set && set[0] == '/' ? set : "/var/log/ovn";
 
     if (!r->cluster.db || !ovnha_cli_in_bundle(&r->cluster)) {
-        ovnha_text_copy(pattern, PATH_MAX, path);
-        return;
+        return ovnha_glob_prefix(path, OVN_LOGS, GLOB_BRACE, found);
     }
-    ovnha_cli_local_path(&r->cluster, path, pattern);
+    ovnha_cli_local_path(&r->cluster, path, local);
+    if (local[0]) {
+        return ovnha_glob_prefix(local, OVN_LOGS, GLOB_BRACE, found);
+    }
     /* Without a container or a mount of its own, it is in Pacemaker's mount at /var/log.
      */
-    if (!pattern[0]) {
-        snprintf(pattern, PATH_MAX, OVNHA_BUNDLE_LOGS "/%.200s-[0-9]*/%.200s",
-                 r->cluster.bundle.id, strrchr(path, '/') + 1);
-    }
+    snprintf(local, sizeof local, "/%.200s-[0-9]*/%.200s" OVN_LOGS, r->cluster.bundle.id,
+             strrchr(path, '/') + 1);
+    return ovnha_glob_prefix(OVNHA_BUNDLE_LOGS, local, GLOB_BRACE, found);
 }
 
 static void add_ovn_logs(struct report *r)
 {
-    char directory[PATH_MAX], pattern[PATH_MAX + 64], name[NAME_MAX + 1];
+    char name[NAME_MAX + 1];
     glob_t found = {0};
 
-    locate_ovn_logs(r, directory);
-    snprintf(pattern, sizeof pattern, "%s/{ovsdb-server,ovn-northd}*.log", directory);
-    if (glob(pattern, GLOB_BRACE, NULL, &found) != 0) {
+    if (!find_ovn_logs(r, &found)) {
         list(r, "ovsdb-server-*.log",
              "missing: there is no such log, or it cannot be read");
     }

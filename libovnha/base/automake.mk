@@ -10,6 +10,8 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/base/disk_wait.h \
 	libovnha/base/earlier.h \
 	libovnha/base/err.c \
+	libovnha/base/glob_prefix.c \
+	libovnha/base/glob_prefix.h \
 	libovnha/base/hash.h \
 	libovnha/base/json_member.h \
 	libovnha/base/log_line.c \

@@ -9,7 +9,6 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <glob.h>
 #include <limits.h>
 #include <stdlib.h>
 #include <string.h>
@@ -19,6 +18,7 @@
 #include <ovnha/text.h>
 
 #include "kept_files.h"
+#include "libovnha/base/glob_prefix.h"
 #include "libovnha/base/json_member.h"
 #include "libovnha/base/owned_file.h"
 #include "undo_files.h"
@@ -144,7 +144,7 @@ static int newest_first(const void *a, const void *b)
 static void add_pins(struct search *search)
 {
     const char *file = search->request->file;
-    char target[PATH_MAX], pattern[PATH_MAX + 64];
+    char target[PATH_MAX], prefix[PATH_MAX + 64];
     struct stat status;
     glob_t pins;
 
@@ -154,10 +154,10 @@ static void add_pins(struct search *search)
     }
     const char *slash = strrchr(target, '/');
 
-    snprintf(pattern, sizeof pattern, "%.*s" OVNHA_KEPT_PIN_PREFIX "*",
+    snprintf(prefix, sizeof prefix, "%.*s" OVNHA_KEPT_PIN_PREFIX,
              slash ? (int)(slash - target) + 1 : 0, target,
              search->request->database->name);
-    if (glob(pattern, GLOB_NOSORT, NULL, &pins) == 0) {
+    if (ovnha_glob_prefix(prefix, "*", GLOB_NOSORT, &pins)) {
         qsort((void *)pins.gl_pathv, pins.gl_pathc, sizeof *pins.gl_pathv, newest_first);
         for (size_t i = 0; i < pins.gl_pathc; i++) {
             add(search, open(pins.gl_pathv[i], READ_FLAGS));

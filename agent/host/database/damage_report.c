@@ -3,7 +3,6 @@
 #include "damage_report.h"
 
 #include <errno.h>
-#include <glob.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -12,6 +11,7 @@
 
 #include "agent/state/record_file.h"
 #include "agent/state/writer.h"
+#include "libovnha/base/glob_prefix.h"
 
 #define FORMAT           OVNHA_STATE_FORMAT(OVNHA_STATE_DAMAGE_REPORT)
 #define REPORT_PATH_SIZE (OVNHA_PATH_SIZE + 80)
@@ -31,13 +31,11 @@ static const char *base_name(const struct ovnha_context *context, size_t i)
 
 static void find_reports(const struct ovnha_context *context, size_t i, glob_t *found)
 {
-    char pattern[REPORT_PATH_SIZE];
+    char prefix[REPORT_PATH_SIZE];
 
-    snprintf(pattern, sizeof pattern, "%s/%s.*.json", context->paths.quarantine,
+    snprintf(prefix, sizeof prefix, "%s/%s.", context->paths.quarantine,
              base_name(context, i));
-    if (glob(pattern, 0, NULL, found) != 0) {
-        found->gl_pathc = 0;
-    }
+    (void)ovnha_glob_prefix(prefix, "*.json", 0, found);
 }
 
 static const char *preserved_file(const json_t *report)

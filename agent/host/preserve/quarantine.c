@@ -4,7 +4,6 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <glob.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -15,6 +14,7 @@
 #include <ovnha/text.h>
 
 #include "agent/state/writer.h"
+#include "libovnha/base/glob_prefix.h"
 #include "libovnha/base/owned_file.h"
 #include "libovnha/copies/kept_copy.h"
 #include "libovnha/copies/kept_files.h"
@@ -79,13 +79,9 @@ static bool is_duplicate(const struct ovnha_kept_file *kept, const char *source,
 /* Deletes the remains of interrupted copies.  A copy in progress locks its file. */
 static void sweep(const char *directory)
 {
-    char pattern[OVNHA_QUARANTINE_PATH_SIZE];
-    glob_t found = {0};
+    glob_t found;
 
-    snprintf(pattern, sizeof pattern, "%s/*.db.tmp", directory);
-    if (glob(pattern, 0, NULL, &found) != 0) {
-        return;
-    }
+    (void)ovnha_glob_prefix(directory, "/*.db.tmp", 0, &found);
     for (size_t i = 0; i < found.gl_pathc; i++) {
         const int fd = open(found.gl_pathv[i], O_RDONLY | O_CLOEXEC);
 

@@ -22,6 +22,8 @@ feeder_libfeeder_la_SOURCES = \
 	feeder/mac.h \
 	feeder/options.c \
 	feeder/options.h \
+	feeder/orphan.c \
+	feeder/orphan.h \
 	feeder/position.c \
 	feeder/position.h \
 	feeder/probe.c \

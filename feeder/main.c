@@ -12,6 +12,7 @@
 #include "gate/process.h"
 #include "gate/socket_file.h"
 #include "gate/tls.h"
+#include "orphan.h"
 #include "probe.h"
 #include "relay.h"
 
@@ -44,6 +45,9 @@ static void start(void)
     gate_loop_open(after_batch);
     feeder_relay_open(&options, database, feeder_commands_notify);
     feeder_commands_open(&options, database);
+    if (options.replica) {
+        feeder_orphan_watch(options.replica);
+    }
     if (options.user) {
         change_user();
     }

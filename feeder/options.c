@@ -18,6 +18,7 @@ static const char usage[] =
     "Usage: ovnha-feeder --database FILE --listen SOCKET --active SOURCE\n"
     "         --control SOCKET --pidfile FILE [--user USER[:GROUP]] [--detach]\n"
     "         [--hold] [--full] [--answer-timeout MS] [--timeout MS]\n"
+    "         [--replica SOCKET]\n"
     "         [--private-key FILE --certificate FILE --ca-cert FILE]\n"
     "         [--ssl-protocols LIST] [--ssl-ciphers LIST] [--ssl-ciphersuites LIST]\n"
     "       ovnha-feeder --answer QUESTION --database FILE --server SOCKET\n"
@@ -34,6 +35,7 @@ static const struct option long_options[] = {
     {"control", required_argument, NULL, 'c'},
     {"pidfile", required_argument, NULL, 'p'},
     {"user", required_argument, NULL, 'u'},
+    {"replica", required_argument, NULL, 'r'},
     {"detach", no_argument, NULL, 'D'},
     {"hold", no_argument, NULL, 'H'},
     {"full", no_argument, NULL, 'F'},
@@ -73,6 +75,7 @@ static void store_text(struct feeder_options *options, int option, const char *v
         ['c'] = &options->control,
         ['p'] = &options->pidfile,
         ['u'] = &options->user,
+        ['r'] = &options->replica,
         ['K'] = &options->tls_files.key,
         ['C'] = &options->tls_files.certificate,
         ['A'] = &options->tls_files.ca,
@@ -144,6 +147,7 @@ static void check_paths(const struct feeder_options *options)
     gate_require_absolute(options->active_path);
     gate_require_absolute(options->control);
     gate_require_absolute(options->pidfile);
+    gate_require_absolute(options->replica);
     gate_require_absolute(options->tls_files.key);
     gate_require_absolute(options->tls_files.certificate);
     gate_require_absolute(options->tls_files.ca);

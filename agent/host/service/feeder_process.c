@@ -2,7 +2,6 @@
 /* Starts, finds and stops a replica's feeder, and runs the program's other modes. */
 #include "feeder_process.h"
 
-#include <glob.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/wait.h>
@@ -10,6 +9,7 @@
 
 #include <ovnha/text.h>
 
+#include "libovnha/base/glob_prefix.h"
 #include "service.h"
 #include "words.h"
 
@@ -42,14 +42,26 @@ static void add_path(const struct ovnha_context *context, size_t i, const char *
                     ovnha_context_db_path(context, file, i, path));
 }
 
+/* The name in the table of state files ends with an asterisk, for the source. */
+static const char *socket_prefix(const struct ovnha_context *context, size_t i,
+                                 char prefix[OVNHA_PATH_SIZE])
+{
+    ovnha_context_db_path(context, OVNHA_STATE_FEEDER_SOCKET, i, prefix);
+    char *asterisk = strrchr(prefix, '*');
+
+    if (asterisk) {
+        *asterisk = '\0';
+    }
+    return prefix;
+}
+
 void ovnha_feeder_method(const struct ovnha_context *context, size_t i,
                          const char *source, char method[OVNHA_PATH_SIZE])
 {
-    char pattern[OVNHA_PATH_SIZE];
+    char prefix[OVNHA_PATH_SIZE];
 
-    ovnha_context_db_path(context, OVNHA_STATE_FEEDER_SOCKET, i, pattern);
-    if (snprintf(method, OVNHA_PATH_SIZE, "unix:%.*s%s", (int)strcspn(pattern, "*"),
-                 pattern, source) >= OVNHA_PATH_SIZE) {
+    if (snprintf(method, OVNHA_PATH_SIZE, "unix:%s%s", socket_prefix(context, i, prefix),
+                 source) >= OVNHA_PATH_SIZE) {
         ovnha_text_copy(method, OVNHA_PATH_SIZE, "unix:"); /* which the feeder rejects */
     }
 }
@@ -77,10 +89,9 @@ bool ovnha_feeder_runs(const struct ovnha_context *context, size_t i)
 static void remove_files(const struct ovnha_context *context, size_t i)
 {
     char path[OVNHA_PATH_SIZE];
-    glob_t sockets;
+    glob_t sockets = {0};
 
-    if (glob(ovnha_context_db_path(context, OVNHA_STATE_FEEDER_SOCKET, i, path), 0, NULL,
-             &sockets) == 0) {
+    if (socket_prefix(context, i, path)[0] && ovnha_glob_prefix(path, "*", 0, &sockets)) {
         for (size_t k = 0; k < sockets.gl_pathc; k++) {
             (void)unlink(sockets.gl_pathv[k]);
         }
@@ -131,6 +142,7 @@ enum ovnha_result ovnha_feeder_start(const struct ovnha_context *context, size_t
     ovnha_words_add(&args, "--database=%s", context->paths.file[i]);
     ovnha_words_add(&args, "--listen=%s", method + strlen("unix:"));
     ovnha_words_add(&args, "--active=%s", source);
+    ovnha_words_add(&args, "--replica=%s", context->paths.control[i]);
     add_path(context, i, "control", OVNHA_STATE_FEEDER_CONTROL, &args);
     add_path(context, i, "pidfile", OVNHA_STATE_FEEDER_PID, &args);
     ovnha_words_add_list(&args, "--detach --hold");

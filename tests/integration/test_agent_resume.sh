@@ -38,6 +38,21 @@ is_direct() {
 	follows 2 nb tcp:127.0.0.1:6643 && [[ $(ctl 2 nb ovsdb-server/sync-status) != *exclude:* ]]
 }
 
+as_daemon() { # ACTION CODE
+	local agent=$OVNHA_BUILDDIR/tests/lib/run_plan
+	expect 2 "$@"
+}
+
+marks() { find "$(dbdir 2)/" -name 'ovnha-resumed.nb.*'; }
+previous_files() { find "$(state_dir 2)" -path "$previous/nb.*.db" | wc -l; }
+monitor() { expect 2 monitor 0 "${as_unpromoted[@]}"; }
+
+# The real name of node2's database directory would also be a pattern.
+real="$work/node2/[d]b*?"
+previous=$(state_dir 2)/ovndb/previous
+mkdir -p "$real"
+ln -s "$real" "$(dbdir 2)"
+
 expecting="two nodes"
 for node in 1 2; do expect $node start 0; done
 expect 1 promote 0
@@ -64,6 +79,27 @@ expect 2 start 0
 ok "the restarted node2 is told to replicate" follow
 ok_within 20 "it resumes again" has_resumed
 
+# Version 0.3.0 knows no exclusions.
+pid=$(<"$runtime/nb-feeder.pid")
+ctl 2 nb ovsdb-server/disconnect-active-ovsdb-server
+nbctl 1 ls-add downgraded
+ctl 2 nb ovsdb-server/set-active-ovsdb-server tcp:127.0.0.1:6643
+ctl 2 nb ovsdb-server/connect-active-ovsdb-server
+ok_within 20 "after a downgrade without a daemon, the replica reloads" has_switches 2 "after before downgraded"
+ok_within 20 "its feeder exits" is_gone "$pid"
+
+server=$(<"$(pidfile 2 nb)")
+kill -STOP "$server"
+expecting="a server that is too busy to reconnect" as_daemon reconnect 1
+kill -CONT "$server"
+ctl 2 nb version >/dev/null
+ok "[split-brain] it remains a replica" follows 2 nb tcp:127.0.0.1:6643
+ctl 2 nb ovsdb-server/disconnect-active-ovsdb-server
+ctl 2 nb ovsdb-server/set-active-ovsdb-server tcp:127.0.0.1:1
+ctl 2 nb ovsdb-server/connect-active-ovsdb-server
+ok "node2 is told again" follow
+ok_within 20 "it resumes after the upgrade" has_resumed
+
 pid=$(<"$runtime/nb-feeder.pid")
 kill -KILL "$pid"
 ok_within 20 "that one dies too" is_gone "$pid"
@@ -84,6 +120,29 @@ expect 2 stop 0
 rm -f "$runtime"/*-feeder.failure "$(memory 2)"
 expect 2 start 0 OCF_RESKEY_CRM_meta_notify_promoted_uname=node1 OVNHA_FEEDER="$OVNHA_BUILDDIR/feeder/ovnha-feeder"
 ok_within 20 "[data-loss] it does not wait behind a feeder" is_direct
+
+expecting="a previous file that cannot be written"
+monitor
+rm -rf "$previous"
+mkdir -p "$previous/incomplete/obstacle"
+as_daemon mark 0
+monitor
+mark=$(marks)
+ok "[data-loss] the mark stays" test -e "$mark"
+ln "$real/ovnnb_db.db" "$real/ovnha-resumed.nb.000000000001.$(stat -c %s "$real/ovnnb_db.db").2"
+monitor
+is "a mark is given up after a day" "$(marks)" "$mark"
+rm -r "$previous/incomplete"
+monitor
+is "the next attempt waits" "$(previous_files) $(marks)" "0 $mark"
+[[ ! $mark ]] || mv "$mark" "${mark%.*}.1"
+monitor
+is "[data-loss] when it is due, the file is kept" "$(previous_files) $(marks)" "1 "
+
+expecting="a file that cannot be linked"
+mount --bind "$real/ovnnb_db.db" "$real/ovnnb_db.db"
+as_daemon mark 1
+umount "$real/ovnnb_db.db"
 
 expect 2 stop 0
 expect 1 stop 0

@@ -4,7 +4,7 @@
  * The agent refuses synchronous mode without a cluster.  This program lets a test open
  * the listeners of a synchronous database on one host, and take the daemon's place.  The
  * actions "audit", "check-gate" and "restart-gate" call what the daemon calls, for all
- * databases. */
+ * databases.  "mark" and "reconnect" do so for the first database of a replica. */
 
 #include <stdio.h>
 #include <string.h>
@@ -14,6 +14,8 @@
 #include "agent/host/service/gate_process.h"
 #include "agent/host/operation/gather.h"
 #include "agent/host/operation/operation.h"
+#include "agent/host/preserve/previous_files.h"
+#include "resident_state.h"
 
 static enum ovnha_result check_gate(const struct ovnha_context *context, size_t i,
                                     struct ovnha_err *err)
@@ -49,6 +51,16 @@ static enum ovnha_result call_gate(const struct ovnha_context *context, size_t i
     return result;
 }
 
+static bool reconnect(const struct ovnha_context *context)
+{
+    static struct resident_instance instance;
+    static struct resident_core core;
+    const struct resident r = {.context = context, .instance = &instance, .core = &core};
+
+    instance.facts.settings = context->params.settings;
+    return ovnha_instance_reconnect(&r, 0, instance.facts.settings.hold, "");
+}
+
 static void print_plan(const struct ovnha_plan *plan,
                        const struct ovnha_settings *settings)
 {
@@ -74,6 +86,14 @@ static enum ovnha_result run(const struct ovnha_context *context, enum ovnha_ocf
         print_plan(&op.plan.base, &op.facts.base.settings);
         *code = ovnha_ocf_from_outcome(op.plan.base.outcome);
         return ovnha_execute(context, &op.facts.base, &op.plan.base, err);
+    }
+    if (strcmp(context->invocation->action, "mark") == 0) {
+        *code = ovnha_previous_files_mark(context, 0, 2) ? *code : OVNHA_OCF_ERR_GENERIC;
+        return OVNHA_OK;
+    }
+    if (strcmp(context->invocation->action, "reconnect") == 0) {
+        *code = reconnect(context) ? *code : OVNHA_OCF_ERR_GENERIC;
+        return OVNHA_OK;
     }
     for (size_t i = 0; i < context->params.settings.n_dbs && result == OVNHA_OK; i++) {
         if (ovnha_params_is_synchronous(&context->params, i)) {

@@ -5,7 +5,6 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
-#include <glob.h>
 #include <limits.h>
 #include <poll.h>
 #include <stdint.h>
@@ -13,6 +12,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/file.h>
+#include <sys/param.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -20,6 +20,7 @@
 
 #include "libovnha/copies/kept_files.h"
 #include "libovnha/copies/resync.h"
+#include "libovnha/base/glob_prefix.h"
 #include "libovnha/base/owned_file.h"
 #include "previous_store.h"
 #include "undo_store.h"
@@ -34,7 +35,13 @@
 #define ROOM_LOCK_MS  1000
 #define ROOM_RETRY_MS 5
 
+/* The pause before a failed copy of a marked file is retried, and when that ends. */
+#define RETRY_MIN_S 60
+#define RETRY_MAX_S 3600
+#define RETRY_FOR_S 86400
+
 #define PIN_PATH_SIZE (PATH_MAX + NAME_MAX + 2)
+#define MARK_PREFIX   "%s/ovnha-resumed.%s."
 
 static const struct ovnha_database *database_of(const struct ovnha_context *context,
                                                 size_t i)
@@ -130,7 +137,7 @@ static struct ovnha_db_record skip_kept(const struct ovnha_context *context, siz
     return kept;
 }
 
-static void keep(const struct ovnha_context *context, size_t i, struct ovnha_db_log *log,
+static bool keep(const struct ovnha_context *context, size_t i, struct ovnha_db_log *log,
                  const struct ovnha_resync *resync, bool is_reset)
 {
     struct ovnha_previous_file file = {.rows = resync->rows, .time = resync->time};
@@ -142,11 +149,11 @@ static void keep(const struct ovnha_context *context, size_t i, struct ovnha_db_
     }
     file.size = (uint64_t)(source.size - (source.gap_end - source.gap_begin));
     ovnha_text_copy(file.db, sizeof file.db, database_of(context, i)->name);
-    if (!ovnha_previous_store_has(context, file.db, file.time, file.rows, file.size)) {
-        ovnha_resync_generation(log, resync, context->invocation->resource,
-                                file.generation);
-        ovnha_previous_store_add(context, &source, &file);
+    if (ovnha_previous_store_has(context, file.db, file.time, file.rows, file.size)) {
+        return true;
     }
+    ovnha_resync_generation(log, resync, context->invocation->resource, file.generation);
+    return ovnha_previous_store_add(context, &source, &file);
 }
 
 static void scan(const struct ovnha_context *context, size_t i, const char *path)
@@ -164,7 +171,7 @@ static void scan(const struct ovnha_context *context, size_t i, const char *path
         last = skip_kept(context, i, &log);
     }
     while (next_resync(database_of(context, i), &log, &last, &resync)) {
-        keep(context, i, &log, &resync, true);
+        (void)keep(context, i, &log, &resync, true);
         save_position(context, i, &last);
     }
     if (last.end != start) {
@@ -284,12 +291,41 @@ static bool find_released_pin(const struct ovnha_context *context, size_t i,
     return path[0] != '\0';
 }
 
-static bool is_last_copy(const char *pin, const struct ovnha_file_note *note)
+/* The names sort by time.  Call globfree(). */
+static void find_marks(const struct ovnha_context *context, size_t i, glob_t *marks)
+{
+    char prefix[PIN_PATH_SIZE];
+    struct pins pins;
+
+    locate_pins(context, i, &pins);
+    snprintf(prefix, sizeof prefix, MARK_PREFIX, pins.directory,
+             database_of(context, i)->name);
+    (void)ovnha_glob_prefix(prefix, "*", 0, marks);
+}
+
+static nlink_t count_marks(const struct ovnha_context *context, size_t i, ino_t inode)
+{
+    struct stat file;
+    nlink_t n = 0;
+    glob_t marks;
+
+    find_marks(context, i, &marks);
+    for (size_t k = 0; k < marks.gl_pathc; k++) {
+        n += stat(marks.gl_pathv[k], &file) == 0 && file.st_ino == inode;
+    }
+    globfree(&marks);
+    return n;
+}
+
+/* A mark preserves only the beginning of the file. */
+static bool is_last_copy(const struct ovnha_context *context, size_t i, const char *pin,
+                         const struct ovnha_file_note *note)
 {
     struct ovnha_database_file file;
     struct stat status;
 
-    return stat(pin, &status) == 0 && status.st_nlink == 1 &&
+    return stat(pin, &status) == 0 &&
+           status.st_nlink == 1 + count_marks(context, i, status.st_ino) &&
            ovnha_database_file_read_named(pin, note->last, &file, NULL) == OVNHA_OK &&
            ovnha_continuity(note, &file.look) == OVNHA_FILE_CONTINUES;
 }
@@ -300,7 +336,7 @@ void ovnha_previous_files_rescue(const struct ovnha_context *context, size_t i,
     char pin[PIN_PATH_SIZE], kept[OVNHA_QUARANTINE_PATH_SIZE];
     struct ovnha_err err;
 
-    if (!find_released_pin(context, i, pin) || !is_last_copy(pin, note)) {
+    if (!find_released_pin(context, i, pin) || !is_last_copy(context, i, pin, note)) {
         return;
     }
     if (ovnha_quarantine_add(context, i, pin, OVNHA_QUARANTINE_REPLACED, true, kept,
@@ -315,8 +351,6 @@ void ovnha_previous_files_rescue(const struct ovnha_context *context, size_t i,
 /*
  * Resumes.
  */
-
-#define MARK_PREFIX "%s/ovnha-resumed.%s."
 
 bool ovnha_previous_files_mark(const struct ovnha_context *context, size_t i,
                                uint64_t rows)
@@ -340,38 +374,113 @@ bool ovnha_previous_files_mark(const struct ovnha_context *context, size_t i,
            stat(path, &linked) == 0 && linked.st_ino == before.st_ino;
 }
 
-/* The names sort by time.  Returns the length of their prefix.  Call globfree(). */
-static size_t find_marks(const struct ovnha_context *context, size_t i, glob_t *marks)
-{
-    char pattern[PIN_PATH_SIZE];
-    struct pins pins;
+struct mark {
+    struct ovnha_resync resume;
+    time_t retry_at; /* 0: no copy has failed */
+    int length;      /* of the path without that time */
+};
 
-    locate_pins(context, i, &pins);
-    snprintf(pattern, sizeof pattern, MARK_PREFIX "*", pins.directory,
-             database_of(context, i)->name);
-    *marks = (glob_t){0};
-    (void)glob(pattern, 0, NULL, marks);
-    return strlen(pattern) - 1;
+static struct mark parse_mark(const char *path)
+{
+    const char *name = strrchr(path, '/');
+    const char *numbers = name ? strpbrk(name, "0123456789") : NULL;
+    struct mark mark = {.length = (int)strlen(path)};
+    char *at;
+
+    if (numbers) {
+        mark.resume.time = (time_t)strtoll(numbers, &at, 10);
+        mark.resume.offset = *at == '.' ? (off_t)strtoll(at + 1, &at, 10) : 0;
+        mark.resume.rows = *at == '.' ? strtoull(at + 1, &at, 10) : 0;
+        mark.length = (int)(at - path);
+        mark.retry_at = *at == '.' ? (time_t)strtoll(at + 1, NULL, 10) : 0;
+    }
+    return mark;
+}
+
+/* The clock may have been set back. */
+static bool is_due(const struct ovnha_context *context, const char *path)
+{
+    const time_t retry_at = parse_mark(path).retry_at, now = time(NULL);
+
+    return retry_at <= now || retry_at > now + RETRY_MAX_S ||
+           ovnha_previous_store_is_low(context, path);
+}
+
+/* Returns false if another attempt could succeed. */
+static bool copy_marked(const struct ovnha_context *context, size_t i, const char *path,
+                        const struct ovnha_resync *resume)
+{
+    struct ovnha_db_log log;
+
+    if (!open_log(path, &log)) {
+        return false;
+    }
+    const bool is_done = resume->rows <= 1 || resume->offset <= 0 ||
+                         resume->offset > log.size ||
+                         keep(context, i, &log, resume, false);
+
+    close(log.fd);
+    return is_done;
+}
+
+/* The pause is the age of the mark, so it doubles with each failure. */
+static void settle_mark(const struct ovnha_context *context, size_t i, const char *path)
+{
+    const struct mark mark = parse_mark(path);
+    const bool is_done = copy_marked(context, i, path, &mark.resume);
+    const long long now = time(NULL), age = llabs(now - mark.resume.time);
+    const long long pause_s = MAX(age, RETRY_MIN_S);
+    char postponed[PIN_PATH_SIZE];
+
+    if (!is_done && age < RETRY_FOR_S && !ovnha_previous_store_is_low(context, path)) {
+        snprintf(postponed, sizeof postponed, "%.*s.%lld", mark.length, path,
+                 now + MIN(pause_s, RETRY_MAX_S));
+        (void)rename(path, postponed);
+    } else if (unlink(path) == 0 && !is_done) {
+        ovnha_log(LOG_WARNING, "%s: giving up the contents before a resync: deleted %s",
+                  database_of(context, i)->name, path);
+    }
 }
 
 static void keep_marked(const struct ovnha_context *context, size_t i)
 {
     glob_t marks;
-    const size_t prefix = find_marks(context, i, &marks);
 
+    find_marks(context, i, &marks);
     for (size_t k = 0; k < marks.gl_pathc; k++) {
-        char *at = marks.gl_pathv[k] + prefix;
-        struct ovnha_resync resume = {.time = (time_t)strtoll(at, &at, 10)};
-        struct ovnha_db_log log;
+        if (is_due(context, marks.gl_pathv[k])) {
+            settle_mark(context, i, marks.gl_pathv[k]);
+        }
+    }
+    globfree(&marks);
+}
 
-        resume.offset = *at == '.' ? (off_t)strtoll(at + 1, &at, 10) : 0;
-        resume.rows = *at == '.' ? strtoull(at + 1, &at, 10) : 0;
-        if (open_log(marks.gl_pathv[k], &log)) {
-            if (resume.rows > 1 && resume.offset > 0 && resume.offset <= log.size) {
-                keep(context, i, &log, &resume, false);
-            }
-            close(log.fd);
-            (void)unlink(marks.gl_pathv[k]);
+static bool has_due_mark(const struct ovnha_context *context, size_t i)
+{
+    bool found = false;
+    glob_t marks;
+
+    find_marks(context, i, &marks);
+    for (size_t k = 0; k < marks.gl_pathc; k++) {
+        found = found || is_due(context, marks.gl_pathv[k]);
+    }
+    globfree(&marks);
+    return found;
+}
+
+/* Only a mark of a file that has been replaced takes space. */
+static void release_marks(const struct ovnha_context *context, size_t i)
+{
+    struct stat file;
+    glob_t marks;
+
+    find_marks(context, i, &marks);
+    for (size_t k = 0; k < marks.gl_pathc; k++) {
+        const char *path = marks.gl_pathv[k];
+
+        if (ovnha_previous_store_is_low(context, path) && stat(path, &file) == 0 &&
+            file.st_nlink == count_marks(context, i, file.st_ino)) {
+            (void)unlink(path);
         }
     }
     globfree(&marks);
@@ -386,13 +495,8 @@ bool ovnha_previous_files_are_pending(const struct ovnha_context *context)
     char path[PIN_PATH_SIZE];
 
     for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
-        glob_t marks;
-
-        (void)find_marks(context, i, &marks);
-        const bool has_marks = marks.gl_pathc > 0;
-
-        globfree(&marks);
-        if (has_marks || find_released_pin(context, i, path) || needs_scan(context, i)) {
+        if (has_due_mark(context, i) || find_released_pin(context, i, path) ||
+            needs_scan(context, i)) {
             return true;
         }
     }
@@ -475,6 +579,7 @@ void ovnha_previous_files_make_room(const struct ovnha_context *context)
         while (ovnha_previous_store_is_low(context, context->paths.file[i]) &&
                find_released_pin(context, i, path) && unlink(path) == 0) {
         }
+        release_marks(context, i);
     }
     if (fd >= 0) {
         close(fd);

@@ -21,8 +21,11 @@
 void ovnha_previous_files_pin(const struct ovnha_context *context, size_t i);
 
 /* Call before a resume, which leaves no reset in the file, while the replica is at rest.
- * A hard link, ovnha-resumed.DB.TIME.SIZE.ROWS, marks the file's present end until the
- * next update.  Does nothing if the disk is nearly full.  Returns false if it fails. */
+ * A hard link, ovnha-resumed.DB.TIME.SIZE.ROWS, marks the file's present end until an
+ * update has copied it.  A failed copy is retried for a day, unless the disk is nearly
+ * full; the name then ends with the time of the next attempt.
+ *
+ * Does nothing if the disk is nearly full.  Returns false if it fails. */
 bool ovnha_previous_files_mark(const struct ovnha_context *context, size_t i,
                                uint64_t rows);
 

@@ -201,7 +201,7 @@ static enum ovnha_result add(const struct ovnha_context *context,
     return OVNHA_OK;
 }
 
-void ovnha_previous_store_add(const struct ovnha_context *context,
+bool ovnha_previous_store_add(const struct ovnha_context *context,
                               const struct ovnha_kept_source *source,
                               struct ovnha_previous_file *file)
 {
@@ -211,11 +211,12 @@ void ovnha_previous_store_add(const struct ovnha_context *context,
     if (add(context, source, file, &err) != OVNHA_OK) {
         ovnha_log(LOG_WARNING, "%s: the contents before a resync were not kept: %s",
                   file->db, err.text);
-        return;
+        return false;
     }
     ovnha_log(LOG_INFO, "%s: kept the contents before a resync (%" PRIu64 " rows) as %s",
               file->db, file->rows, file->path);
     if (ovnha_db_log_check(file->path, &report, &err) != OVNHA_OK) {
         ovnha_log(LOG_WARNING, "%s", err.text);
     }
+    return true;
 }

@@ -21,8 +21,8 @@ uint64_t ovnha_previous_store_spare(const struct ovnha_context *context, const c
                                     uint64_t used);
 
 /* Stores 'source' as 'file' and deletes the files that it displaces.  Logs the outcome,
- * including a failure. */
-void ovnha_previous_store_add(const struct ovnha_context *context,
+ * including a failure, and returns whether the file was stored. */
+bool ovnha_previous_store_add(const struct ovnha_context *context,
                               const struct ovnha_kept_source *source,
                               struct ovnha_previous_file *file);
 

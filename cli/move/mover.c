@@ -448,24 +448,58 @@ static int move_guarded(struct ovnha_cli_work *work,
     return code == EXIT_OK && !removed ? EXIT_WARNING : code;
 }
 
+static int move_now(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *cluster,
+                    const char *to, const char *leaving,
+                    const struct ovnha_cli_sequel *held)
+{
+    struct ovnha_cli_constraint guard;
+
+    return ovnha_cli_constraint_begin(work, cluster, OVNHA_CLI_TO_MOVE, &guard)
+               ? move_guarded(work, cluster, to, leaving, &guard, held)
+               : EXIT_CRITICAL;
+}
+
+/* The checks of `before` are out of date. */
+static int move_after_wait(struct ovnha_cli_work *work,
+                           const struct ovnha_cli_cluster *before, const char *to,
+                           const char *leaving, const struct ovnha_cli_sequel *held)
+{
+    struct ovnha_cli_cluster now = {0};
+    struct ovnha_findings findings = {0};
+    int code = EXIT_UNKNOWN;
+
+    ovnha_activity_step("Repeating the checks");
+    if (ovnha_cli_look_when_idle(work, &now)) {
+        ovnha_cli_preflight_again(before, &now, to, leaving, &findings);
+        if (findings.n > 0) {
+            ovnha_cli_tell(work, "the cluster changed while ovn-northd on %s was loading",
+                           to);
+        }
+        (void)ovnha_cli_tell_findings(work, &findings);
+        code = ovnha_cli_accepts(work, &findings) ? move_now(work, &now, to, leaving, held)
+                                                  : EXIT_CRITICAL;
+    }
+    ovnha_cli_cluster_free(&now);
+    return code;
+}
+
 static int move(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *cluster,
                 const char *to, const char *leaving, const struct ovnha_cli_sequel *held)
 {
     const struct ovnha_cli_location *other = ovnha_cli_move_of(cluster);
-    struct ovnha_cli_constraint guard;
+    bool has_waited;
 
     if (other && !other->inactive) {
         refuse_for(work, other);
         return EXIT_CRITICAL;
     }
-    if (!ovnha_cli_warm_target(work, cluster->db->id, to)) {
+    if (!ovnha_cli_warm_target(work, cluster->db->id, to, &has_waited)) {
         ovnha_cli_complain(work, "not done: the wait for ovn-northd on %s %s", to,
                            cause(OVNHA_CLI_MOVING));
         return ovnha_cli_interrupted() ? EXIT_UNKNOWN : EXIT_CRITICAL;
     }
-    return ovnha_cli_constraint_begin(work, cluster, OVNHA_CLI_TO_MOVE, &guard)
-               ? move_guarded(work, cluster, to, leaving, &guard, held)
-               : EXIT_CRITICAL;
+    return has_waited ? move_after_wait(work, cluster, to, leaving, held)
+                      : move_now(work, cluster, to, leaving, held);
 }
 
 int ovnha_cli_move(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *cluster,

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cli/view/judge.h"
+#include "cli/view/judge_synchronous.h"
 #include "cli/view/takeover.h"
 #include "move.h"
 
@@ -153,6 +154,43 @@ void ovnha_cli_preflight(const struct ovnha_cli_cluster *cluster, const char *wa
             choose(cluster, active->name, false, "no other node can be promoted", f);
     }
     offer_manual_promotion(f);
+}
+
+static bool has_text(const struct ovnha_findings *findings, const char *text)
+{
+    for (size_t i = 0; i < findings->n; i++) {
+        if (strcmp(findings->finding[i].text, text) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+void ovnha_cli_preflight_again(const struct ovnha_cli_cluster *before,
+                               const struct ovnha_cli_cluster *now, const char *to,
+                               const char *leaving, struct ovnha_findings *f)
+{
+    struct ovnha_cli_preflight accepted, current;
+
+    ovnha_cli_preflight(before, to, &accepted);
+    ovnha_cli_preflight(now, to, &current);
+    if (strcmp(accepted.from, current.from) != 0) {
+        ovnha_say(f, OVNHA_CRITICAL, "the active node has changed from %s to %s",
+                  accepted.from[0] ? accepted.from : "(none)",
+                  current.from[0] ? current.from : "(none)");
+        ovnha_advise(f, "find the cause: ovnha status");
+    }
+    if (leaving[0]) {
+        ovnha_find_strict_hold(f, OVNHA_CRITICAL, now, leaving);
+    }
+    for (size_t i = 0; i < current.findings.n; i++) {
+        struct ovnha_finding *one = &current.findings.finding[i];
+
+        if (has_text(&accepted.findings, one->text)) {
+            one->severity = OVNHA_FINE;
+        }
+    }
+    ovnha_findings_take(f, &current.findings, OVNHA_WARNING);
 }
 
 const char *ovnha_cli_preflight_successor(const struct ovnha_cli_cluster *cluster,

@@ -27,11 +27,13 @@ static bool is_loading(const char *resource, const char *node)
 }
 
 bool ovnha_cli_warm_target(struct ovnha_cli_work *work, const char *resource,
-                           const char *node)
+                           const char *node, bool *has_waited)
 {
     const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), LOAD_MS);
 
+    *has_waited = false;
     while (is_loading(resource, node)) {
+        *has_waited = true;
         if (ovnha_deadline_passed(deadline, ovnha_now())) {
             ovnha_cli_tell(work,
                            "ovn-northd on %s has not loaded within %d s; continuing",

@@ -16,6 +16,8 @@
 
 #include "cli/base/progress.h"
 #include "cli/base/stamp.h"
+#include "cli/view/overview.h"
+#include "cleanup.h"
 #include "constraint.h"
 #include "mover.h"
 #include "restart_check.h"
@@ -166,6 +168,7 @@ static int stop_and_release(struct turn *turn, const struct ovnha_cli_move_ids *
     if (code == EXIT_OK) {
         turn->n_awaited = ovnha_restart_awaited(&restart->queue, turn->before, stopped,
                                                 turn->node, turn->awaited);
+        code = ovnha_cli_clean_up_schema_conflict(restart->work, stopped, turn->node);
     }
     if (code == EXIT_OK && restart->rollout.n > 0) {
         code = write_values(restart, stopped,
@@ -365,6 +368,38 @@ static void describe(const struct restart *restart,
     }
 }
 
+static const char *find_new_package(const struct ovnha_overview *overview)
+{
+    for (size_t i = 0; i < overview->n_nodes; i++) {
+        const struct ovnha_overview_node *node = &overview->node[i];
+
+        for (size_t db = 0; db < node->n_dbs; db++) {
+            if (node->db[db].package.installed[0]) {
+                return node->name;
+            }
+        }
+    }
+    return NULL;
+}
+
+/* This needs no confirmation, because the restart is a step of the OVN upgrade. */
+static void note_conversion(const struct ovnha_cli_cluster *cluster,
+                            struct ovnha_findings *notes)
+{
+    struct ovnha_overview *overview = ovnha_overview_gather(cluster->db->id, NULL);
+    const char *node = find_new_package(overview);
+
+    if (node) {
+        ovnha_say(notes, OVNHA_WARNING,
+                  "the OVN package on %s has another schema, to which the restart "
+                  "converts the databases",
+                  node);
+        ovnha_advise(notes, "unless already done, check that the nodes can be upgraded "
+                            "one at a time: ovnha upgrade-check /usr/share/ovn");
+    }
+    ovnha_overview_free(overview);
+}
+
 /* Prints the checks, and returns EXIT_OK if the restart may begin. */
 static int check(const struct restart *restart, const struct ovnha_cli_cluster *cluster)
 {
@@ -375,6 +410,7 @@ static int check(const struct restart *restart, const struct ovnha_cli_cluster *
     ovnha_restart_check(&restart->queue, cluster, &findings);
     if (first) {
         ovnha_cli_preflight_redundancy(cluster, first->name, &notes);
+        note_conversion(cluster, &notes);
     }
     describe(restart, cluster, &notes);
     const bool fine = ovnha_cli_tell_findings(work, &findings);

@@ -1,12 +1,19 @@
 #!/bin/bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# `ovnha switchover` waits until the CIB has the active node's generation.  Pacemaker's tools are replaced
-# by recorded output, in which node3 is active.
+# What a switchover waits for: the active node's generation in the CIB, the target's ovn-northd, and the
+# recovery.  Also what the commands say and do during an OVN upgrade.  Pacemaker's tools are replaced by
+# recorded output, in which node3 is active.
 
 # shellcheck disable=SC2317 # questions are called by ok
 
 set -eu
+# A switchover writes to the virtual IP to measure the outage.
+if [[ ${1-} != isolated ]]; then
+	user=
+	((EUID == 0)) || user=--map-root-user
+	exec unshare ${user:+"$user"} --net bash "$0" isolated
+fi
 # shellcheck source=tests/lib/tap.sh
 . "$OVNHA_SRCDIR/tests/lib/tap.sh"
 
@@ -16,10 +23,15 @@ data=$OVNHA_SRCDIR/tests/data/pacemaker
 mkdir "$work/bin" "$work/state"
 export LD_LIBRARY_PATH=$OVNHA_BUILDDIR/libovnha/.libs OVNHA_STATE_DIR=$work/state PATH=$work/bin:$PATH
 
-printf '#!/bin/sh\ncat "%s"\n' "$data/plain.crm_mon.xml" >"$work/bin/crm_mon"
+printf '#!/bin/sh\ncat "%s"\n' "$work/mon" >"$work/bin/crm_mon"
+cp "$data/plain.crm_mon.xml" "$work/mon"
 printf '#!/bin/sh\necho "%s"\n' "<pacemaker-result><crmd state='S_IDLE'/></pacemaker-result>" >"$work/bin/crmadmin"
 cat >"$work/bin/cibadmin" <<SCRIPT
 #!/bin/sh
+case \$1 in
+--create) exec cp "$work/moved/mon" "$work/moved/late" "$work" ;;
+--delete) exit ;;
+esac
 echo >>"$work/queries"
 if [ "\$(wc -l <"$work/queries")" -le "\$N_EARLY" ]; then cat "$work/early"; else cat "$work/late"; fi
 SCRIPT
@@ -51,4 +63,101 @@ is "[outage] a replica of the previous generation is not" "$(check_target 2)" "n
 
 cib 1 node2 node1 >"$work/early"
 is "the attempt of another node causes no wait" "$(check_target 2)" "node1 is in sync"
+
+answers=$work/answers
+mkdir "$answers" "$work/moved" "$work/state/ovndb"
+"$OVNHA_BUILDDIR/tests/lib/fake_helper" "$work/state/ovndb/helper.ctl" "$answers" &
+on_exit kill "$!"
+ok_within 60 "the daemon listens" test -S "$work/state/ovndb/helper.ctl"
+
+replace() { # FILE: with standard input, atomically
+	cat >"$1.new" && mv "$1.new" "$1"
+}
+
+swap_roles() { # of node1 and node3
+	sed 's/node1/nodeX/g; s/node3/node1/g; s/nodeX/node3/g'
+}
+
+start() { # ARGUMENT...
+	: >"$answers/asked"
+	N_EARLY=0 timeout 120 "$OVNHA_BUILDDIR/cli/ovnha" "$@" </dev/null >"$work/said" 2>&1 &
+	command=$!
+}
+
+ends() { # DESCRIPTION CODE PATTERN
+	local code=0
+	wait "$command" || code=$?
+	ok "$1" answers "$2 *$3*" echo "$code $(<"$work/said")"
+}
+
+start_while_loading() { # ARGUMENT...
+	cp "$data/plain.crm_mon.xml" "$work/mon"
+	cib 2 '' node1 node2 >"$work/late"
+	echo '{"ready": false}' >"$answers/prepare"
+	start "$@"
+	ok_within 60 "ovnha $* asks for the target's ovn-northd" asked_twice ovnha/prepare
+}
+
+asked_twice() { # METHOD
+	(($(grep -cx "$1" "$answers/asked") >= 2))
+}
+
+end_loading() {
+	replace "$answers/prepare" <<<'{"ready": true}'
+}
+
+swap_roles <"$data/plain.crm_mon.xml" >"$work/moved/mon"
+cib 3 '' node1 node2 | swap_roles >"$work/moved/late"
+
+start_while_loading switchover node1
+cib 2 '' node2 | replace "$work/late"
+end_loading
+ends "[outage] a target that falls out of sync while it loads is refused" 2 "changed while*node1 is out of sync"
+ok "the role has not moved" cmp "$data/plain.crm_mon.xml" "$work/mon"
+
+start_while_loading standby node3
+replace "$work/mon" <"$work/moved/mon"
+end_loading
+ends "a failover meanwhile ends the command" 2 "the active node has changed from node3 to node1"
+
+echo '{"nodes": {"node1": {"role-change": {"awaits_northd": true}}}}' >"$answers/status"
+start_while_loading switchover node1
+ok "the role stays while the target loads" cmp "$data/plain.crm_mon.xml" "$work/mon"
+end_loading
+ok_within 60 "then it moves, and the command waits for ovn-northd to catch up" asked_twice ovnha/status
+replace "$answers/status" <<<'{"nodes": {"node1": {"role-change": {"northd_ms": 1234, "in_sync_ms": 567}}}}'
+ends "it reports the recovery times" 0 "had caught up 1234 ms*was in sync 567 ms"
+
+record=$(grep -o '{"active".*}' "$work/late" | sed 's/"/\\"/g')
+cat >"$answers/status" <<JSON
+{"judged": {"record": "$record",
+"node": "node1", "candidacy": "may be promoted", "reason": "", "serving": true, "nodes": {}},
+"nodes": {"node2": {"databases": [{"name": "nb",
+"schema-mismatch": {"installed": "8.0.0", "in-use": "7.0.0", "upgrade": true}}]}}}
+JSON
+start restart --dry-run
+ends "restart points to the check of a new package" 0 "package on node2*ovnha upgrade-check"
+
+for tool in crm_attribute crm_resource; do
+	printf '#!/bin/sh\necho "$*" >>"%s"\n' "$work/$tool" >"$work/bin/$tool"
+	chmod +x "$work/bin/$tool"
+done
+
+# The first change of the standby attribute starts the instance.
+echo "cp '$data/plain.crm_mon.xml' '$work/mon'" >>"$work/bin/crm_attribute"
+cib 2 '' node1 node2 >"$work/late"
+
+unstandby_after() { # EXIT-REASON: of a monitor on node1, which is stopped
+	local failure="<failure op_key='ovndb_monitor_3000' node='node1' task='monitor' exitreason='$1'/>"
+	sed -z "s|<resource [^>]*>[^<]*<node name=\"node1\"[^>]*>[^<]*</resource>||
+		s|<status |<failures>$failure</failures>&|" "$data/plain.crm_mon.xml" >"$work/mon"
+	: >"$work/crm_resource"
+	start unstandby node1
+	ends "unstandby after '$1'" 0 "node1 is in sync"
+}
+
+unstandby_after "nb cannot replicate: Sample is missing"
+is "an outdated schema conflict is cleared" "$(<"$work/crm_resource")" "--cleanup --resource ovndb --node node1"
+unstandby_after "nb has died"
+is "another failure is kept" "$(<"$work/crm_resource")" ""
 finish

@@ -21,7 +21,9 @@ all_have_schema() { # VERSION
 	for host in $(hosts); do answers "$1" schema_on "$host" || return; done
 }
 
-generation() { # its number, which each promotion increases
+# Prints its number, which each promotion increases.  The CIB gets it seconds after the promotion.
+generation() {
+	await_settled >&2 || return
 	on "$(observer)" crm_attribute -t crm_config -n "ovnha-$RESOURCE-record" -G -q |
 		sed 's/.*"counter": *\([0-9]*\).*/\1/'
 }

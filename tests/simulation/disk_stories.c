@@ -217,6 +217,9 @@ bool ovnha_compactor_take(struct ovnha_compactor *compactor,
         return false;
     }
     find_compaction()->until = 0;
+    if (!is_refused) {
+        here->appended[compactor->db] = 0;
+    }
     outcome->result =
         is_refused ? ovnha_fail(&outcome->err, OVNHA_ERR_REFUSED, "no room") : OVNHA_OK;
     return true;
@@ -239,7 +242,7 @@ static void assert_compacted(struct host *host, int n)
 static struct host *start_with_large_files(struct host *others[2])
 {
     memset(compaction, 0, sizeof compaction);
-    database_bytes = OVNHA_COMPACTION_MIN_SIZE;
+    database_bytes = reload_bytes = OVNHA_COMPACTION_MIN_SIZE;
     return start(others);
 }
 
@@ -274,6 +277,29 @@ void a_replica_is_not_compacted_right_after_a_reload(void **state)
     assert_compacted(others[0], 0);
     pass(30000);
     assert_compacted(others[0], 1);
+}
+
+/* A requested compaction would block both replicas at once. */
+void only_a_reload_leads_to_a_compaction(void **state)
+{
+    struct host *others[2];
+
+    (void)state;
+    memset(compaction, 0, sizeof compaction);
+    database_bytes = 1;
+    reload_bytes = 80 * OVNHA_COMPACTION_MIN_SIZE;
+    (void)start(others);
+    for (int i = 0; i < 10; i++) {
+        database_bytes += reload_bytes / 4;
+        pass(10000);
+    }
+    others[0]->is_stuck = true;
+    pass(30000);
+    others[0]->is_stuck = false;
+    pass(100000);
+    assert_all_is_well();
+    assert_compacted(others[0], 0);
+    assert_compacted(others[1], 0);
 }
 
 /* One replica does not answer, so that the move takes long. */

@@ -555,7 +555,7 @@ void begin_hosts(size_t n, unsigned seed, void (*watch)(void))
     watch_all = watch;
     has_fencing = true;
     is_in_maintenance = has_lost_link = false;
-    database_bytes = 0;
+    database_bytes = reload_bytes = 0;
     for (uint32_t i = 0; i < n_hosts; i++) {
         begin_host(&hosts[i], i + 1);
     }

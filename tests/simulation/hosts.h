@@ -92,6 +92,7 @@ struct host {
     uint32_t id;
     int side; /* of the network, when it is cut */
     bool is_on, has_full_disk;
+    uint64_t appended[DATABASES]; /* to each file, since its last compaction */
     bool is_stuck;        /* its databases' connections stand still */
     bool is_loading;      /* its servers have connected, and do not replicate yet */
     bool has_met_all;     /* of two hosts that is quorum */
@@ -151,6 +152,7 @@ extern size_t n_hosts;
 extern struct host *here; /* whose code runs; NULL: nobody's */
 extern bool has_fencing, is_in_maintenance;
 extern uint64_t database_bytes; /* of each one */
+extern uint64_t reload_bytes;   /* what each reload adds to a file */
 extern bool has_lost_link; /* the first of two that each host has; corosync goes on */
 
 /* Two or three; all are off, and have never run.  `watch` is called after each event. */

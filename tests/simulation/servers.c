@@ -44,7 +44,7 @@
 
 #define COPIES (n_hosts * DATABASES)
 
-uint64_t database_bytes;
+uint64_t database_bytes, reload_bytes;
 bool has_lost_link, clients_skip_southbound;
 
 static pid_t last_pid = FIRST_PID;
@@ -141,6 +141,7 @@ static void replicate_one(struct host *replica, size_t i)
 
     if (source && !server->linked) {
         replica->session[i]++;
+        replica->appended[i] += reload_bytes;
     }
     server->linked = source != NULL;
     if (source && is_up(source, i) && gate_forwards(source, i)) {
@@ -721,8 +722,7 @@ uint64_t ovnha_client_stamp(struct ovnha_client_stamp *stamp, const char *path,
 
 MOCK(uint64_t, ovnha_database_file_size, const char *path)
 {
-    (void)path;
-    return database_bytes;
+    return database_bytes + here->appended[strstr(path, "ovnsb") ? 1 : 0];
 }
 
 /*

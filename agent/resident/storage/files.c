@@ -148,14 +148,31 @@ static bool is_postponed(const struct resident *r, size_t i)
            !ovnha_deadline_passed(r->storage->files.wanted_at[i] + POSTPONE_MAX_MS, now);
 }
 
+/* A reload appends the whole database at once, and may fall between two checks.  All other
+ * growth is left to the server, whose own compaction blocks it far less than a requested
+ * one.  A first load leaves nothing to reclaim. */
+static void detect_reload(struct resident *r, size_t i)
+{
+    struct resident_files *files = &r->storage->files;
+    const uint64_t before = files->size[i];
+    const bool is_confirmed = ovnha_instance_is_confirmed(r);
+
+    if (!before || is_confirmed ||
+        ovnha_instance_facts(r)->memory.role != OVNHA_ROLE_BACKUP) {
+        files->size[i] = ovnha_database_file_size(r->context->paths.file[i]);
+    }
+    if (is_confirmed && before >= OVNHA_COMPACTION_MIN_SIZE &&
+        files->size[i] >= before + before / 2) {
+        files->is_reloaded[i] = true;
+    }
+}
+
 static bool is_due(struct resident *r, size_t i)
 {
     struct ovnha_compaction_facts facts = {
-        .size = ovnha_database_file_size(r->context->paths.file[i]),
-        .base = r->storage->files.compacted_size[i],
+        .size = r->storage->files.size[i],
         .loaded = ovnha_instance_is_confirmed(r),
-        .done = ovnha_feeders_has_resumed(r, i) ||
-                strcmp(r->storage->files.compacted[i], ovnha_instance_attachment(r)) == 0,
+        .done = !r->storage->files.is_reloaded[i],
         .moving = someone_moves(r),
         .running = ovnha_compactor_runs(&r->storage->files.compactor),
         .retry_at = r->storage->files.compact_again_at,
@@ -276,10 +293,8 @@ static void take_outcome(struct resident *r)
         r->storage->files.n_compacted[i]++;
         r->storage->files.repair[i].error[0] = '\0';
         r->storage->files.wanted_at[i] = 0;
-        r->storage->files.compacted_size[i] =
-            ovnha_database_file_size(r->context->paths.file[i]);
-        ovnha_text_copy(r->storage->files.compacted[i], OVNHA_UUID_SIZE,
-                        r->storage->files.compacting);
+        r->storage->files.is_reloaded[i] = false;
+        r->storage->files.size[i] = ovnha_database_file_size(r->context->paths.file[i]);
         ovnha_scrub_rewritten(r->storage->files.scrub, i);
         qb_log(LOG_INFO, "%s: compacted", name);
         if (r->storage->files.repair[i].is_running) {
@@ -294,8 +309,6 @@ static void compact(struct resident *r, size_t i)
 {
     struct ovnha_err err;
 
-    ovnha_text_copy(r->storage->files.compacting, sizeof r->storage->files.compacting,
-                    ovnha_instance_attachment(r));
     if (ovnha_compactor_start(&r->storage->files.compactor, r->context, i,
                               r->storage->files.repair[i].is_running, &err) != OVNHA_OK) {
         note_failure(r, i, &err);
@@ -331,6 +344,7 @@ void ovnha_resident_watch_files(struct resident *r)
         ovnha_scrub_run(r->storage->files.scrub, i,
                         ovnha_instance_facts(r)->server[i].answered, ovnha_now());
         assess_server(r, i);
+        detect_reload(r, i);
         if (is_repair_due(r, i)) {
             qb_log(LOG_NOTICE, "repairing %s from the server's memory",
                    r->context->paths.file[i]);

@@ -11,7 +11,7 @@
 #include <ovnha/deadline.h>
 
 /* Internal: the inserts, updates and deletions that a preserved database contains and the
- * running server lacks.  doc/backup.md describes the rules. */
+ * running server lacks.  doc/disaster-recovery.md describes the rules. */
 struct salvage;
 
 /* Follows the name of a preserved database; see salvage_applied.c. */

@@ -49,8 +49,8 @@ print(all["schema"], all["resource"], *[(one["check"], one["severity"]) for one 
 	"2 ovndb ('fencing', 'critical')"
 
 # shellcheck disable=SC2016
-is "doc/troubleshooting.md has the checks of --list, in its order" \
-	"$(sed -n '/^### Checks of the cluster/,/^## /s/^| \(`[^|]*`\) |.*/\1/p' "$OVNHA_SRCDIR/doc/troubleshooting.md" |
+is "doc/doctor.md has the checks of --list, in its order" \
+	"$(sed -n '/^## Checks of the cluster/,$s/^| \(`[^|]*`\) |.*/\1/p' "$OVNHA_SRCDIR/doc/doctor.md" |
 		tr -d '`,' | xargs)" \
 	"$(doctor --list | cut -d' ' -f1 | xargs)"
 finish

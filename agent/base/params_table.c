@@ -53,7 +53,7 @@
         .longdesc = "Protocol of the " LONG " database, for clients and replicas: "      \
                     "tcp, or ssl for TLS. With ssl, the server uses the files in "       \
                     "ovn_" NAME "_db_privkey, ovn_" NAME "_db_cert and ovn_" NAME        \
-                    "_db_cacert.",                                                       \
+                    "_db_cacert. A change restarts all nodes at once.",                  \
     },                                                                                   \
     TLS_FILE(ROW, NAME, LONG, privkey, FILES "-privkey.pem", "private key"),             \
     TLS_FILE(ROW, NAME, LONG, cert, FILES "-cert.pem", "certificate"),                   \
@@ -98,7 +98,7 @@ const struct ovnha_param ovnha_params_table[] = {
         .shortdesc = "IP address for clients (virtual IP)",
         .longdesc =
             "IPv4 or IPv6 address at which clients reach the active node: the virtual IP "
-            "(an IPaddr2 resource colocated with the promoted role), or the address of a "
+            "(an IPaddr2 resource colocated with the active role), or the address of a "
             "load balancer. Required unless listen_on_master_ip_only=no.",
     },
     {
@@ -112,7 +112,8 @@ const struct ovnha_param ovnha_params_table[] = {
             "Databases that this resource runs, separated by spaces: nb (Northbound), sb "
             "(Southbound), ic-nb and ic-sb (OVN interconnection). Parameters of unlisted "
             "databases are ignored. Do not change this list after the first promotion: "
-            "the databases then stay stopped until the previous value is restored.",
+            "the databases then stay stopped until the previous value is restored. "
+            "A change restarts all nodes at once.",
     },
     DATABASE_PARAMS(0, "nb", "ovnnb", "Northbound", "6641", "6643",
                     "ovn-northd and the cloud management system"),
@@ -207,11 +208,11 @@ const struct ovnha_param ovnha_params_table[] = {
         .longdesc =
             "Prevents the promotion of a node with outdated data, which would overwrite "
             "newer data on the other nodes. With guard=yes, the ovnha daemon on each "
-            "node tracks which nodes are in sync. With guard=no, and wherever Corosync "
-            "is unavailable (Pacemaker Remote, bundles), an instance has no such "
+            "node tracks which nodes are in sync. With guard=no, on a Pacemaker Remote "
+            "node and in a bundle without the cluster proxy, an instance has no such "
             "protection. If only some instances have the protection, the others "
             "replicate but are never promoted. Keep the default unless the databases are "
-            "on shared storage.",
+            "on shared storage. A change restarts all nodes at once.",
     },
     {
         .name = "on_crash",
@@ -262,12 +263,12 @@ const struct ovnha_param ovnha_params_table[] = {
         .longdesc =
             "Maximum replication lag at which a replica can still be promoted (0 to 1h; "
             "units ms, s, min or h). The lag is the age of the oldest acknowledged write "
-            "that the replica lacks. A failover can lose up to max_lag plus 2 s of "
-            "writes. To keep a replica promotable after a restart in place or a "
-            "switchover, set max_lag above the time that a resync takes. With 0, a "
-            "replica cannot be promoted once its connection ends; a replica with a "
-            "stalled connection still stays promotable for at least 3 s. A switchover "
-            "loses nothing with any value. Requires guard=yes.",
+            "that the replica lacks; doc/guarantees.md states what a failover can lose. "
+            "To keep a replica promotable after a restart in place or a switchover, set "
+            "max_lag above the time that a resync takes. With 0, a replica cannot be "
+            "promoted once its connection ends; a replica with a stalled connection "
+            "still stays promotable for at least 3 s. A switchover loses nothing with "
+            "any value. Requires guard=yes.",
     },
     {
         .name = "undo_history",
@@ -296,7 +297,8 @@ const struct ovnha_param ovnha_params_table[] = {
             "has the write, so a failover loses no acknowledged write, whatever max_lag "
             "is. Writes take longer, and clients wait while a failed replica is "
             "excluded. This includes clients of the local Unix socket. By default, all "
-            "databases replicate asynchronously. Requires guard=yes.",
+            "databases replicate asynchronously. Requires guard=yes. A change restarts "
+            "all nodes at once.",
     },
     {
         .name = "synchronous_strict",

@@ -11,7 +11,7 @@ const struct ovnha_metadata ovnha_northd_metadata = {
     .longdesc =
         "Runs ovn-northd as a separate resource, for use with manage_northd=no in "
         "ocf:ovnha:ovndb-servers. By default, ovn-northd connects to the databases on "
-        "the local node, so colocate this resource with their promoted role, or set "
+        "the local node, so colocate this resource with their active role, or set "
         "nb_db and sb_db. While ovn-northd is not connected to both databases, the "
         "monitor reports the resource as degraded, with the reason. A failed stop never "
         "causes fencing, because a lock in the Southbound database allows only one "

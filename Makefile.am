@@ -48,12 +48,16 @@ nobase_dist_doc_DATA = README CHANGELOG \
 	doc/architecture.svg \
 	doc/backup.md \
 	doc/benchmark-outage.svg \
+	doc/benchmark-size.svg \
 	doc/benchmark-timeline.svg \
 	doc/bundles.md \
 	doc/clients.md \
 	doc/concepts.md \
 	doc/constraints.svg \
 	doc/contributing.md \
+	doc/daemon-options.md \
+	doc/disaster-recovery.md \
+	doc/doctor.md \
 	doc/files.md \
 	doc/guarantees.md \
 	doc/install.md \
@@ -72,6 +76,7 @@ nobase_dist_doc_DATA = README CHANGELOG \
 	doc/troubleshooting.md \
 	doc/tutorial.md \
 	doc/upgrade.md \
+	doc/verification.md \
 	doc/watch.c
 CLEANFILES =
 

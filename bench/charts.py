@@ -7,18 +7,20 @@ import statistics
 from collections.abc import Sequence
 from xml.sax.saxutils import escape
 
-from samples import Samples, Timeline, show, spread_of
+from samples import Samples, Span, Timeline, show, spread_of
 
 # Display name and colour, in the order of tables and charts.
 SYSTEMS = {
     "ours": ("ovnha", "#1f6feb"),
     "synchronous": ("Synchronous", "#0a3069"),
+    "strict": ("Strict", "#0a3069"),
     "bundle": ("Bundle", "#1b7c83"),
     "ours-unguarded": ("ovnha with guard=no", "#79b8ff"),
     "earlier": ("Earlier ovnha", "#2da44e"),
     "stock": ("Stock agent", "#d73a49"),
     "raft": ("Raft", "#6f42c1"),
     "raft-fast": ("Tuned Raft", "#b392f0"),
+    "raft-5s": ("Raft, 5 s timer", "#6f42c1"),
     "floor": ("Pacemaker only", "#6a737d"),
     "floor-bare": ("Pacemaker only, notify=false", "#b0b7bf"),
 }
@@ -34,9 +36,8 @@ EVENTS = {
     "stall": "Host loss after a replication stall",
 }
 
-SPAN_COLOURS = {"demote": "#e36209", "promote": "#1f6feb", "start": "#22863a", "stop": "#d73a49",
-                "notify": "#b0b7bf", "monitor": "#d1d5da"}
-BLACK, GREY, PURPLE = "#24292e", "#586069", "#6f42c1"
+SPAN_COLOURS = {"demote": "#e36209", "promote": "#1f6feb", "start": "#22863a", "stop": "#d73a49"}
+BLACK, GREY = "#24292e", "#586069"
 WIDTH = 900
 
 
@@ -60,10 +61,9 @@ class Drawing:
         self.parts.append(f'<circle cx="{x:.1f}" cy="{y:.1f}" r="3" fill="{BLACK}"/>')
 
     def line(self, x1: float, y1: float, x2: float, y2: float, colour: str = "#d1d5da",
-             width: float = 1, dashes: str = "") -> None:
-        dash = f' stroke-dasharray="{dashes}"' if dashes else ""
+             width: float = 1) -> None:
         self.parts.append(f'<line x1="{x1:.1f}" y1="{y1:.1f}" x2="{x2:.1f}" y2="{y2:.1f}" '
-                          f'stroke="{colour}" stroke-width="{width}"{dash}/>')
+                          f'stroke="{colour}" stroke-width="{width}"/>')
 
     def axis(self, left: float, right: float, top: float, bottom: float, length: float) -> None:
         """A time axis of `length` ms, with at most eight round steps."""
@@ -84,19 +84,22 @@ class Drawing:
 
 
 def outage_chart(samples: Samples, systems: Sequence[str], events: Sequence[str]) -> str:
-    groups: dict[str, dict[str, list[float]]] = {}
-    for event in events:
-        for system in systems:
-            if values := samples.values(system, event, "outage_ms"):
-                groups.setdefault(event, {})[system] = values
+    return bar_chart("Pause in writes", {
+        EVENTS[event]: {system: samples.values(system, event, "outage_ms") for system in systems} for event in events})
+
+
+def bar_chart(title: str, times: dict[str, dict[str, list[float]]]) -> str:
+    """Draws the times in ms by group and system.  Systems and groups without any are left out."""
+    groups = {label: {system: values for system, values in bars.items() if values}
+              for label, bars in times.items() if any(bars.values())}
     left, right, top = 210, 830, 36
     drawing = Drawing(top + 28 + sum(24 + 17 * len(bars) for bars in groups.values()))
     longest = max((max(values) for bars in groups.values() for values in bars.values()), default=1) * 1.02
-    drawing.text(12, 22, "Pause in writes: median and range", 15, weight="bold")
+    drawing.text(12, 22, f"{title}: median and range", 15, weight="bold")
     drawing.axis(left, right, top, drawing.height - 24, longest)
     y = top
-    for event, bars in groups.items():
-        drawing.text(12, y + 18, EVENTS[event], weight="bold")
+    for label, bars in groups.items():
+        drawing.text(12, y + 18, label, weight="bold")
         y += 24
         for system, values in bars.items():
             draw_bar(drawing, system, values, y, left, (right - left) / longest)
@@ -116,44 +119,41 @@ def draw_bar(drawing: Drawing, system: str, values: list[float], y: float, left:
 
 
 def timeline_chart(timelines: Sequence[Timeline]) -> str:
-    heights = [76 + 16 * len(one["spans"]) + 14 * len(one["points"]) for one in timelines]
+    heights = [76 + 16 * (len(operations(one)) + len(one["points"])) for one in timelines]
     drawing = Drawing(30 + sum(heights))
     y = 0
     for one, height in zip(timelines, heights):
         draw_timeline(drawing, one, y, height)
         y += height
-    legend = ("Dots: time since the last acknowledged write (ms). Bars: duration (ms). "
-              "Dashed lines: Pacemaker transitions, with their number of operations.")
+    legend = "Shaded: the pause in writes. Bars: Pacemaker's operations without notifications, and their durations."
     drawing.text(12, y + 18, legend if timelines else "No failover was recorded.", 11, colour=GREY)
     return drawing.svg()
 
 
+def operations(one: Timeline) -> list[Span]:
+    return [span for span in one["spans"] if span["what"].split()[-1] in SPAN_COLOURS and span["to"] >= one["last_write"]]
+
+
 def draw_timeline(drawing: Drawing, one: Timeline, y: float, height: float) -> None:
-    zero, length = one["last_write"], one["first_write"] - one["last_write"]
-    left, right = 270, 860
+    rows = [*operations(one), *(Span({"host": point["host"], "what": point["what"], "from": point["at"], "to": point["at"]})
+                                for point in one["points"])]
+    zero = min([one["last_write"], *(row["from"] for row in rows)])
+    length = max([one["first_write"], *(row["to"] for row in rows)]) - zero
+    left, right, top, bottom = 270, 830, y + 36, y + height - 24
 
     def at(time: float) -> float:
-        return left + min(max(time - zero, 0), length) * (right - left) / length
+        return left + (time - zero) * (right - left) / length
 
     place = f"restart on {one['now']}" if one["now"] == one["former"] else f"{one['former']} to {one['now']}"
     drawing.text(12, y + 24, f"{EVENTS[one['event']]} ({place})", 14, weight="bold")
-    top, bottom = y + 36, y + height - 24
+    drawing.box(at(one["last_write"]), top, at(one["first_write"]) - at(one["last_write"]), bottom - top, "#fff5d6")
     drawing.axis(left, right, top, bottom, length)
-    for graph in one["graphs"]:
-        if zero <= graph["at"] <= one["first_write"]:
-            drawing.line(at(graph["at"]), top, at(graph["at"]), bottom, PURPLE, 1, "3 3")
-            drawing.text(at(graph["at"]) + 2, top + 4, str(len(graph["operations"])), 9, colour=PURPLE)
     y = top + 6
-    for point in one["points"]:
-        drawing.text(12, y + 9, f"{point['host']}: {point['what']}", 11)
-        drawing.dot(at(point["at"]), y + 5)
-        drawing.text(at(point["at"]) + 6, y + 9, f"{point['at'] - zero:.0f}", 10, colour=GREY)
-        y += 14
-    for span in one["spans"]:
-        if span["to"] < zero:
-            continue
-        drawing.text(12, y + 9, f"{span['host']}: {span['what']}", 11)
-        drawing.box(at(span["from"]), y, at(span["to"]) - at(span["from"]), 10,
-                    SPAN_COLOURS.get(span["what"].split()[-1], GREY))
-        drawing.text(at(span["to"]) + 4, y + 9, f"{span['to'] - span['from']:.0f}", 10, colour=GREY)
+    for row in sorted(rows, key=lambda row: row["from"]):
+        drawing.text(12, y + 9, f"{row['host']}: {row['what']}", 11)
+        if row["to"] == row["from"]:
+            drawing.dot(at(row["from"]), y + 5)
+        else:
+            drawing.box(at(row["from"]), y, at(row["to"]) - at(row["from"]), 10, SPAN_COLOURS[row["what"].split()[-1]])
+            drawing.text(at(row["to"]) + 4, y + 9, f"{row['to'] - row['from']:.0f} ms", 10, colour=GREY)
         y += 16

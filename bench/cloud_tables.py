@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 
-from charts import EVENTS as EMPTY_EVENTS
+from charts import EVENTS as EMPTY_EVENTS, bar_chart
 from mode_tables import MISSING, cell, measured_table
 from samples import Samples
 
@@ -61,6 +61,19 @@ def chassis_table(samples: Samples, ports: int) -> str:
         *(row(f"{name}: {what}", event, metric) for event, name in EVENTS.items()
           if any(samples.values(system, f"{event}-{ports}", "flow_ms") for system in SITES)
           for metric, what in metrics.items())])
+
+
+def load_table(samples: Samples) -> str:
+    systems = {"ours": "No order constraint (default)", "ours-ordered": "The virtual IP stops after the demote"}
+    return measured_table(["Configuration", "Logical switches", "Pause in writes"], [
+        [label, *(cell(samples, system, "load_standby", metric) for metric in ("switches", "outage_ms"))]
+        for system, label in systems.items()])
+
+
+def size_chart(samples: Samples) -> str:
+    return bar_chart("Time to the first new flow, by database size", {
+        f"{name}, {ports:,} ports": {system: samples.values(system, f"{event}-{ports}", "flow_ms") for system in SYSTEMS}
+        for event, name in EVENTS.items() for ports in sizes(samples, SYSTEMS)})
 
 
 # --- targets ----------------------------------------------------------------------------------
@@ -147,7 +160,8 @@ def for_each_size(samples: Samples, make: Callable[[Samples, int], str], systems
 
 
 def cloud_tables(samples: Samples) -> dict[str, str]:
-    return {"cloud": for_each_size(samples, results_table, SYSTEMS), "targets": targets_table(samples)}
+    return {"cloud": for_each_size(samples, results_table, SYSTEMS), "targets": targets_table(samples),
+            "load": load_table(samples)}
 
 
 def chassis_tables(samples: Samples) -> dict[str, str]:

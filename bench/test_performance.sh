@@ -24,7 +24,7 @@ reset_tree() {
 	rm -rf "$work/tree"
 	mkdir -p "$work"/tree/{bench,doc}
 	cp -R "$SOURCE"/bench/{performance,performance.md.in,charts.py,cloud_tables.py,mode_tables.py,samples.py,results} "$work/tree/bench"
-	cp "$SOURCE"/doc/{performance.md,benchmark-outage.svg,benchmark-timeline.svg} "$work/tree/doc"
+	cp "$SOURCE"/doc/{performance.md,benchmark-{outage,size,timeline}.svg} "$work/tree/doc"
 	chmod -R u+w "$work/tree"
 }
 
@@ -35,9 +35,9 @@ fails_with() { # TEXT ARGUMENT...
 }
 
 ok "the committed page and charts are up to date" "$SOURCE/bench/performance" --check
-ok "the charts are well-formed" xmllint --noout "$SOURCE"/doc/benchmark-{outage,timeline}.svg
+ok "the charts are well-formed" xmllint --noout "$SOURCE"/doc/benchmark-{outage,size,timeline}.svg
 
-for file in performance.md benchmark-outage.svg benchmark-timeline.svg; do
+for file in performance.md benchmark-{outage,size,timeline}.svg; do
 	reset_tree
 	echo edited >>"$work/tree/doc/$file"
 	ok "a manual edit of $file is detected" fails_with "--- doc/$file" --check
@@ -62,7 +62,7 @@ is "and contain no local path" "$(grep -rl /local/path "$results")" ""
 reset_tree
 rm -rf "$results"/{modes,cloud,chassis}
 ok "the page is generated without the optional runs" "$generate"
-is "and none of their eight tables has a figure" "$(grep -cx 'Not measured[.]' "$page")" 8
+is "and none of their nine tables has a figure" "$(grep -cx 'Not measured[.]' "$page")" 9
 mkdir "$work/modes"
 sed '/^#/d; s/^ovnha\t.*/ovnha\tabc1234/' "$results/failover/facts.tsv" >"$work/modes/facts.tsv"
 tr ' ' '\t' >"$work/modes/samples.tsv" <<'SAMPLES'
@@ -112,6 +112,8 @@ tr ' ' '\t' >"$work/cloud/samples.tsv" <<'SAMPLES'
 1 ours kill outage_ms 240
 1 earlier kill outage_ms 200
 2 earlier kill outage_ms 300
+1 ours load_standby outage_ms 900
+1 ours load_standby switches 9000
 1 large-site start-1000 change_ms 300
 1 large-site cloud_switchover-1000 flow_ms 900
 1 large-site cloud_switchover-1000 chassis_lost 0
@@ -129,8 +131,10 @@ A replica's memory: after / before a switchover | at most 1.1 x | 1.05 x | - | -
 Feeder: CPU time per port, largest / smallest cloud | at most 1 x | 0.90 x | - | - | -
 Feeder: throughput with / without it | at least 0.9 x | - | - | 0.80 x **missed** | -
 Empty databases, ovsdb-server crash: pause / longest of the earlier version | at most 1 x | 0.80 x | - | - | -
+No order constraint (default) | 9,000 | 900 ms
 Switchover: connections lost | 0 | 200
 ROWS
+ok "and with a chart by size" grep -qF '<title>Raft, 5 s timer: 4.00 s</title>' "$work/tree/doc/benchmark-size.svg"
 
 reset_tree
 printf 'idle seconds\t45\n' >>"$work/run/facts.tsv"
@@ -144,8 +148,6 @@ ok "and does not replace the stored one" diff -r "$SOURCE/bench/results" "$resul
 echo truncated >"$work/run/samples.tsv"
 ok "a malformed sample is located" fails_with "samples.tsv:1: expected 5" --failover "$work/run"
 
-printf '[new]\nfigures = 1 s\nsamples = 1\nconditions = idle\n' >>"$results/recorded.ini"
-ok "a recorded figure needs a method" fails_with "[new] has no 'method'"
-echo 'method = a command' >>"$results/recorded.ini"
-ok "and a place on the page" fails_with "'recorded new' must occur once, not 0 times"
+echo '{{new}}' >>"$work/tree/bench/performance.md.in"
+ok "an unknown placeholder is rejected" fails_with "unknown placeholder 'new'"
 finish

@@ -290,7 +290,7 @@ static void test_situations_name_cause_and_command(void **state)
 {
     static const char *const cases[][3] = {
         {"node2 promoted; node2 serves", "CRITICAL     split brain: 2 nodes are promoted",
-         "clients must not use: pcs cluster stop;"},
+         "clients must not use: pcs cluster stop --force;"},
         {"node1 unpromoted; node1 follows; reason detected a split brain (the nodes' "
          "databases have conflicting histories): run 'ovnha accept-loss'",
          "CRITICAL     no node is promoted: node1 detected a split brain",

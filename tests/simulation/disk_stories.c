@@ -279,6 +279,18 @@ void a_replica_is_not_compacted_right_after_a_reload(void **state)
     assert_compacted(others[0], 1);
 }
 
+void a_compaction_by_the_server_is_enough(void **state)
+{
+    struct host *others[2];
+
+    (void)state;
+    (void)start_with_large_files(others);
+    memset(others[0]->appended, 0, sizeof others[0]->appended);
+    pass(100000);
+    assert_compacted(others[0], 0);
+    assert_compacted(others[1], 1);
+}
+
 /* A requested compaction would block both replicas at once. */
 void only_a_reload_leads_to_a_compaction(void **state)
 {

@@ -182,6 +182,7 @@ static const struct CMUnitTest stories[] = {
     STORY(a_replica_is_not_compacted_right_after_a_reload),
     STORY(a_file_that_was_loaded_is_compacted_when_all_is_calm),
     STORY(a_move_does_not_wait_for_that),
+    STORY(a_compaction_by_the_server_is_enough),
     STORY(only_a_reload_leads_to_a_compaction),
     STORY(if_that_fails_it_is_done_later),
     STORY(a_repair_that_fails_is_reported),

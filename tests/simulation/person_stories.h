@@ -38,6 +38,7 @@ void of_two_alike_the_original_stays_what_it_is(void **state);
 void a_disk_in_another_machine_is_the_same_member(void **state);
 void a_replica_is_not_compacted_right_after_a_reload(void **state);
 void a_file_that_was_loaded_is_compacted_when_all_is_calm(void **state);
+void a_compaction_by_the_server_is_enough(void **state);
 void only_a_reload_leads_to_a_compaction(void **state);
 void a_move_does_not_wait_for_that(void **state);
 void if_that_fails_it_is_done_later(void **state);

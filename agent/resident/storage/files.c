@@ -161,8 +161,11 @@ static void detect_reload(struct resident *r, size_t i)
         ovnha_instance_facts(r)->memory.role != OVNHA_ROLE_BACKUP) {
         files->size[i] = ovnha_database_file_size(r->context->paths.file[i]);
     }
-    if (is_confirmed && before >= OVNHA_COMPACTION_MIN_SIZE &&
-        files->size[i] >= before + before / 2) {
+    if (files->size[i] < before) {
+        files->is_reloaded[i] = false; /* the server has compacted it */
+        files->wanted_at[i] = 0;
+    } else if (is_confirmed && before >= OVNHA_COMPACTION_MIN_SIZE &&
+               files->size[i] >= before + before / 2 && !ovnha_feeders_has_resumed(r, i)) {
         files->is_reloaded[i] = true;
     }
 }

@@ -423,8 +423,9 @@ static bool copy_marked(const struct ovnha_context *context, size_t i, const cha
     return is_done;
 }
 
-/* The pause is the age of the mark, so it doubles with each failure. */
-static void settle_mark(const struct ovnha_context *context, size_t i, const char *path)
+/* The pause is the age of the mark, so it doubles with each failure.  Returns false if the
+ * mark remains. */
+static bool settle_mark(const struct ovnha_context *context, size_t i, const char *path)
 {
     const struct mark mark = parse_mark(path);
     const bool is_done = copy_marked(context, i, path, &mark.resume);
@@ -436,20 +437,25 @@ static void settle_mark(const struct ovnha_context *context, size_t i, const cha
         snprintf(postponed, sizeof postponed, "%.*s.%lld", mark.length, path,
                  now + MIN(pause_s, RETRY_MAX_S));
         (void)rename(path, postponed);
-    } else if (unlink(path) == 0 && !is_done) {
+        return false;
+    }
+    if (unlink(path) == 0 && !is_done) {
         ovnha_log(LOG_WARNING, "%s: giving up the contents before a resync: deleted %s",
                   database_of(context, i)->name, path);
     }
+    return true;
 }
 
+/* Later marks wait for the oldest, because the store takes its last file for the newest. */
 static void keep_marked(const struct ovnha_context *context, size_t i)
 {
     glob_t marks;
 
     find_marks(context, i, &marks);
     for (size_t k = 0; k < marks.gl_pathc; k++) {
-        if (is_due(context, marks.gl_pathv[k])) {
-            settle_mark(context, i, marks.gl_pathv[k]);
+        if (!is_due(context, marks.gl_pathv[k]) ||
+            !settle_mark(context, i, marks.gl_pathv[k])) {
+            break;
         }
     }
     globfree(&marks);
@@ -457,13 +463,11 @@ static void keep_marked(const struct ovnha_context *context, size_t i)
 
 static bool has_due_mark(const struct ovnha_context *context, size_t i)
 {
-    bool found = false;
     glob_t marks;
 
     find_marks(context, i, &marks);
-    for (size_t k = 0; k < marks.gl_pathc; k++) {
-        found = found || is_due(context, marks.gl_pathv[k]);
-    }
+    const bool found = marks.gl_pathc > 0 && is_due(context, marks.gl_pathv[0]);
+
     globfree(&marks);
     return found;
 }

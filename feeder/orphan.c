@@ -14,8 +14,10 @@
 
 #define CHECK_MS 1000
 
-/* The event loop blocks for this long at most, for each request. */
-#define ASK_MS 200
+/* The event loop blocks for this long at most, for each request.  The server drops the rest
+ * of a request whose sender has left, so a change gets much longer. */
+#define ASK_MS    200
+#define CHANGE_MS 60000
 
 static const char *control;
 static struct ovnha_loop_timer *timer;
@@ -42,8 +44,8 @@ static bool replicates_directly(struct ovnha_unixctl *ctl, bool *has_exclusions)
     return is_direct;
 }
 
-/* All commands are in one buffer, so the server accepts no write in between.  After a
- * timeout, it runs only the first one, which must therefore be harmless. */
+/* All commands are in one buffer, so the server accepts no write in between.  If it
+ * is stalled until the timeout, it runs only the first one, which is harmless. */
 static bool remove_exclusions(struct ovnha_unixctl *ctl)
 {
     enum { N = 4 };
@@ -55,8 +57,9 @@ static bool remove_exclusions(struct ovnha_unixctl *ctl)
     };
     char *replies[N] = {NULL};
     struct ovnha_err err;
-    const bool ok =
-        ovnha_unixctl_run(ctl, commands, N, replies, deadline(), &err) == OVNHA_OK;
+    const bool ok = ovnha_unixctl_run(ctl, commands, N, replies,
+                                      ovnha_deadline_after(ovnha_now(), CHANGE_MS),
+                                      &err) == OVNHA_OK;
 
     gate_warn("the replica was connected directly, but excludes tables: %s",
               ok ? "it reloads without exclusions" : err.text);

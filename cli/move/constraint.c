@@ -55,13 +55,21 @@ static int guard(int fd, void *aux)
     signal(SIGINT, SIG_IGN);
     signal(SIGTERM, SIG_IGN);
     signal(SIGHUP, SIG_IGN);
-    const bool is_removed = read(fd, &removed, 1) == 1 && removed;
+    if (read(fd, &removed, 1) == 1 && removed) {
+        return 0;
+    }
+    /* The cibadmin of a command that was killed may create the constraint only now. */
+    const ovnha_msec created_by = ovnha_deadline_after(ovnha_now(), TRY_MS);
+    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), GUARD_MS);
 
-    return is_removed ||
-                   remove_constraint(constraint->ids.constraint, constraint->ids.rule,
-                                     ovnha_deadline_after(ovnha_now(), GUARD_MS), NULL)
-               ? 0
-               : 1;
+    while (remove_constraint(constraint->ids.constraint, constraint->ids.rule, deadline,
+                             NULL)) {
+        if (ovnha_deadline_passed(created_by, ovnha_now())) {
+            return 0;
+        }
+        poll(NULL, 0, AGAIN_MS);
+    }
+    return 1;
 }
 
 static bool start_guard(struct ovnha_cli_constraint *constraint)

@@ -14,8 +14,8 @@
 
 #define CHECK_MS 1000
 
-/* The event loop blocks for this long at most, for each request.  The server drops the rest
- * of a request whose sender has left, so a change gets much longer. */
+/* The event loop blocks for this long at most, for each request.  The server drops the
+ * rest of a request whose sender has left, so a change gets much longer. */
 #define ASK_MS    200
 #define CHANGE_MS 60000
 
@@ -57,9 +57,9 @@ static bool remove_exclusions(struct ovnha_unixctl *ctl)
     };
     char *replies[N] = {NULL};
     struct ovnha_err err;
-    const bool ok = ovnha_unixctl_run(ctl, commands, N, replies,
-                                      ovnha_deadline_after(ovnha_now(), CHANGE_MS),
-                                      &err) == OVNHA_OK;
+    const bool ok =
+        ovnha_unixctl_run(ctl, commands, N, replies,
+                          ovnha_deadline_after(ovnha_now(), CHANGE_MS), &err) == OVNHA_OK;
 
     gate_warn("the replica was connected directly, but excludes tables: %s",
               ok ? "it reloads without exclusions" : err.text);

@@ -100,9 +100,8 @@ bool ovnha_find_several_promoted(struct ovnha_findings *f,
     }
     ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_SEVERAL_PROMOTED, "",
                        "split brain: %zu nodes are promoted", n);
-    ovnha_advise(f,
-                 "on the node that clients must not use: pcs cluster stop --force; "
-                 "then repair fencing; " OVNHA_SEE("Split brain"));
+    ovnha_advise(f, "on the node that clients must not use: pcs cluster stop --force; "
+                    "then repair fencing; " OVNHA_SEE("Split brain"));
     return true;
 }
 

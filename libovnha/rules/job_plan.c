@@ -131,7 +131,8 @@ static bool connects(const struct ovnha_facts *facts, const struct ovnha_plan *p
 
     for (const struct ovnha_step *step = plan->step; step < plan->step + plan->n_steps;
          step++) {
-        if ((step->kind == OVNHA_STEP_FOLLOW || step->kind == OVNHA_STEP_FOLLOW_OR_HOLD) &&
+        if ((step->kind == OVNHA_STEP_FOLLOW ||
+             step->kind == OVNHA_STEP_FOLLOW_OR_HOLD) &&
             step->db == i) {
             source = step->text;
         }

@@ -423,8 +423,8 @@ static bool copy_marked(const struct ovnha_context *context, size_t i, const cha
     return is_done;
 }
 
-/* The pause is the age of the mark, so it doubles with each failure.  Returns false if the
- * mark remains. */
+/* The pause is the age of the mark, so it doubles with each failure.  Returns false if
+ * the mark remains. */
 static bool settle_mark(const struct ovnha_context *context, size_t i, const char *path)
 {
     const struct mark mark = parse_mark(path);
@@ -446,7 +446,8 @@ static bool settle_mark(const struct ovnha_context *context, size_t i, const cha
     return true;
 }
 
-/* Later marks wait for the oldest, because the store takes its last file for the newest. */
+/* Later marks wait for the oldest, because the store takes its last file for the newest.
+ */
 static void keep_marked(const struct ovnha_context *context, size_t i)
 {
     glob_t marks;

@@ -113,7 +113,8 @@ static bool falls_asleep(pid_t pid, uint64_t used_before_ms, int ms)
 }
 
 /* A transaction can come from a computation that began before a server crashed, and
- * ovn-northd replies before it notices the loss.  Silence means that it computes again. */
+ * ovn-northd replies before it notices the loss.  Silence means that it computes again.
+ */
 static bool is_still_connected(const struct ovnha_context *context, pid_t pid)
 {
     enum activity activity = NOT_READY;

@@ -724,10 +724,10 @@ write_names() { # HOST FILE
 	names_on "$1" >"$2"
 }
 
-data_of() { # HOST nb|sb: the same text for the same data
+data_of() { # HOST nb|sb [SOCKET]: the same text for the same data
 	local schema=OVN_Northbound text
 	[[ $2 == nb ]] || schema=OVN_Southbound
-	text=$(in_instance "$1" ovsdb-client -f csv dump "unix:/run/ovn/ovn$2_db.sock" "$schema") || return "$UNANSWERED"
+	text=$(in_instance "$1" ovsdb-client -f csv dump "${3:-unix:/run/ovn/ovn$2_db.sock}" "$schema") || return "$UNANSWERED"
 	sort <<<"$text" | md5sum
 }
 

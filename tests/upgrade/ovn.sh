@@ -48,5 +48,5 @@ is_upgraded() { # DESCRIPTION VERSION GENERATION-BEFORE
 	is "$1: there was one promotion" "$(generation)" $(($3 + 1))
 	ok_within "$LIMIT" "[data-loss] $1: every acknowledged row is on all nodes" every_row_is_everywhere
 	follow_until_well upgrade upgrade-status
-	diag "$1: $("$HISTORY" count "$acks") rows acknowledged; the longest pause: $("$HISTORY" pause "$acks") ms"
+	diag "$1: $("$HISTORY" count "$acks") rows acknowledged; the longest pause: $("$HISTORY" pause "$acks" | cut -d' ' -f1) ms"
 }

@@ -313,5 +313,5 @@ downgrade
 stop_writer
 ok_within "$LIMIT" "[data-loss] the same data everywhere" data_is_equal
 ok_within "$LIMIT" "[data-loss] every acknowledged row is on all copies" every_row_is_everywhere "in the end"
-diag "$("$HISTORY" count "$acks") rows acknowledged; the longest pause: $("$HISTORY" pause "$acks") ms"
+diag "$("$HISTORY" count "$acks") rows acknowledged; the longest pause: $("$HISTORY" pause "$acks" | cut -d' ' -f1) ms"
 finish

@@ -195,6 +195,15 @@ static void find_wrong_mode(const struct ovnha_overview *o,
     }
 }
 
+/* A local socket is a feeder's, or a placeholder until the server is attached. */
+static const char *name_of_source(const char *source)
+{
+    if (strncmp(source, "unix:", strlen("unix:")) == 0) {
+        return "the active node";
+    }
+    return source[0] ? source : "any node";
+}
+
 static void judge_service(const struct ovnha_overview *o,
                           const struct ovnha_overview_node *host,
                           const struct ovnha_overview_db *db, enum duty duty,
@@ -230,7 +239,7 @@ static void judge_service(const struct ovnha_overview *o,
     } else if (duty == TO_FOLLOW && strcmp(db->link, "replicating") != 0) {
         ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_NOT_REPLICATING, node,
                            "the %s server on %s is not replicating from %s", db->name,
-                           node, db->source[0] ? db->source : "any node");
+                           node, name_of_source(db->source));
     } else {
         return;
     }

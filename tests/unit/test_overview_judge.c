@@ -227,6 +227,22 @@ static void test_every_finding_reads_well(void **state)
     free(o);
 }
 
+static void test_a_local_source_is_not_named(void **state)
+{
+    struct ovnha_overview *o = calloc(1, sizeof *o);
+    struct ovnha_findings *findings = calloc(1, sizeof *findings);
+
+    (void)state;
+    all_is_well(o);
+    change(o, "node2/nb connecting");
+    COPY(o->node[1].db[0].source, "unix:/run/ovnha/nobody:0");
+    ovnha_overview_judge(o, findings);
+    assert_string_equal(findings->finding[0].text,
+                        "the nb server on node2 is not replicating from the active node");
+    free(findings);
+    free(o);
+}
+
 static void test_who_is_awaited_is_the_next_step(void **state)
 {
     struct ovnha_overview *o = calloc(1, sizeof *o);
@@ -489,6 +505,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_cases),
         cmocka_unit_test(test_every_finding_reads_well),
+        cmocka_unit_test(test_a_local_source_is_not_named),
         cmocka_unit_test(test_who_is_awaited_is_the_next_step),
         cmocka_unit_test(test_the_cause_comes_first),
         cmocka_unit_test(test_an_awaited_node_that_is_online_needs_no_boot),

@@ -40,6 +40,7 @@ start_cloud() {
 	create || give_up "cannot configure the system"
 	await active
 	calm_down
+	[[ $system != raft-5s ]] || raft_shorten_probes || give_up "cannot set the inactivity probes"
 	sample sb_file_kib "$(du -k --apparent-size "$BENCH_CLOUD/ovnsb_db.db" | cut -f1)"
 	for _ in 1 2 3; do time_change; done
 }

@@ -163,6 +163,8 @@ stock_follows() { # HOST
 
 # --- OVSDB's RAFT -----------------------------------------------------------------------------
 
+RAFT_PROBE_MS=10000
+
 # What ovn-ctl is told on HOST.  The first one makes the cluster, the others join it.
 raft_options() { # HOST: sets the array options
 	local db number=${1#node} all
@@ -206,6 +208,17 @@ raft_create() {
 		done
 	fi
 	raft_everywhere start_northd
+}
+
+# A lost host is detected only by the probes.  Once all have loaded the cloud, the interval has to exceed
+# just one computation of ovn-northd.
+raft_shorten_probes() {
+	local db
+	for db in nb sb; do
+		on node1 "ovn-${db}ctl" --timeout="$LIMIT" --no-leader-only \
+			set Connection . inactivity_probe=$RAFT_PROBE_MS || return
+	done
+	nbctl_and_wait set NB_Global . options:northd_probe_interval=$RAFT_PROBE_MS
 }
 
 raft_status() { # HOST nb|sb

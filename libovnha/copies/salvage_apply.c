@@ -64,6 +64,15 @@ static bool needs_guard(const struct salvage_change *first,
     return false;
 }
 
+/* `until` compares the rows that match `where` with no rows.  Steals `where`. */
+static void add_wait(struct transaction *t, const struct salvage_table *table,
+                     json_t *where, const char *until)
+{
+    add(t, json_pack("{s:s,s:i,s:s,s:o,s:[s],s:s,s:[]}", "op", "wait", "timeout", 0,
+                     "table", table->name, "where", where, "columns", "_uuid", "until",
+                     until, "rows"));
+}
+
 /* The row must exist, and the columns must have the values that were compared. */
 static void add_guard(struct transaction *t, const struct salvage_change *first)
 {
@@ -78,10 +87,31 @@ static void add_guard(struct transaction *t, const struct salvage_change *first)
                                                    "==", salvage_value(column, cells)));
         }
     }
-    add(t, json_pack("{s:s,s:i,s:s,s:o,s:[s],s:s,s:[]}", "op", "wait", "timeout", 0,
-                     "table", row->table->name, "where", where, "columns", "_uuid",
-                     "until", "!=", "rows"));
+    add_wait(t, row->table, where, "!=");
     json_decref(cells);
+}
+
+/* The server would silently drop a weak reference that a client has added to a deleted
+ * row.  A forced deletion may leave such references, and no condition finds one in a map.
+ */
+static void guard_weak_references(struct transaction *t,
+                                  const struct salvage_table *table)
+{
+    SALVAGE_FOREACH_COLUMN(column, table)
+    {
+        if (!column->is_weak || !column->known || column->ignored || column->is_map) {
+            continue;
+        }
+        for (const struct salvage_change *c = t->s->changes; c; c = c->next) {
+            if (c->kind == SALVAGE_DELETE && !c->skipped &&
+                c->conflict == SALVAGE_NO_CONFLICT && c->row->table == column->target) {
+                add_wait(t, table,
+                         json_pack("[[s,s,[s,s]]]", column->name, "includes", "uuid",
+                                   salvage_present(c->row)->uuid),
+                         "==");
+            }
+        }
+    }
 }
 
 static void add_insert(struct transaction *t, const struct salvage_row *row)
@@ -180,6 +210,9 @@ static void add_changes(struct transaction *t, const char *comment)
         } else if (!c->skipped) {
             add(t, on_row("delete", c->row));
         }
+    }
+    for (size_t i = 0; i < t->s->n_tables; i++) {
+        guard_weak_references(t, &t->s->tables[i]);
     }
     add(t, json_pack("{s:s,s:s}", "op", "comment", "comment", comment));
     add(t, json_pack("{s:s,s:b}", "op", "commit", "durable", 1));

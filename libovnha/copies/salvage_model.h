@@ -38,6 +38,7 @@ struct salvage_column {
     bool diff_is_value; /* at most one element in the file */
     bool has_real_key, has_real_value;
     bool is_reference, is_weak;
+    const struct salvage_table *target; /* of a reference */
 };
 
 struct salvage_table {

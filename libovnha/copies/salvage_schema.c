@@ -95,6 +95,7 @@ static void read_column(struct salvage *s, struct salvage_table *table, const ch
         .has_real_value = file.value && strcmp(file.value, "real") == 0,
         .is_reference = target != NULL,
         .is_weak = server.is_weak,
+        .target = target,
     };
     column->is_whole = !column->is_map && !column->is_scalar && !column->is_reference &&
                        !table->merges_sets;

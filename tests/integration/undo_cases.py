@@ -154,16 +154,28 @@ def a_tag_returns_with_the_request_that_replaced_it(lab, node):
     same(node.nbctl("get", "Logical_Switch_Port", "p1", "tag_request", "tag").split(), ["[]", "3"])
 
 
-@case
-def a_write_that_races_with_the_undo_is_kept(lab, node):
-    """The write follows the backup, which lies between the plan and the transaction."""
-    window = mistake(node, "set Logical_Switch other other_config:a=2 -- ls-add new -- lr-del r")
+def race(node, window, command):
+    """The command follows the backup, which lies between the plan and the transaction."""
     os.mkdir(node.home + "/bin")
     with open(os.open(node.home + "/bin/ovsdb-client", os.O_WRONLY | os.O_CREAT, 0o700), "w") as file:
-        file.write('#!/bin/sh\n%s "$@" && if [ "$2" = backup ]; then ovn-nbctl --no-leader-only --db=%s '
-                   "set Logical_Switch other other_config:a=3 -- lsp-add new raced; fi\n"
-                   % (shutil.which("ovsdb-client"), node.method))
+        file.write('#!/bin/sh\n%s "$@" && if [ "$2" = backup ]; then ovn-nbctl --no-leader-only --db=%s %s; fi\n'
+                   % (shutil.which("ovsdb-client"), node.method, command))
     node.undo(*window, "--yes", codes=[1], PATH=node.home + "/bin:" + os.environ["PATH"])
+
+
+@case
+def a_weak_reference_that_races_with_the_undo_is_kept(lab, node):
+    node.nbctl("pg-add", "group")
+    window = mistake(node, "lb-add lb 192.0.2.1 192.0.2.2 -- lsp-add other port")
+    race(node, window, "ls-lb-add other lb -- pg-set-ports group port")
+    says(node.nbctl("ls-lb-list", "other"), "192.0.2.1")
+    says(node.nbctl("get", "Port_Group", "group", "ports"), node.nbctl("get", "Logical_Switch_Port", "port", "_uuid"))
+
+
+@case
+def a_write_that_races_with_the_undo_is_kept(lab, node):
+    window = mistake(node, "set Logical_Switch other other_config:a=2 -- ls-add new -- lr-del r")
+    race(node, window, "set Logical_Switch other other_config:a=3 -- lsp-add new raced")
     same(node.nbctl("get", "Logical_Switch", "other", "other_config:a"), '"3"')
     same((node.names("Logical_Router"), node.names("Logical_Switch_Port")), (["r"], ["p1", "p2", "raced"]))
 

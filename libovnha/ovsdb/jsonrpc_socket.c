@@ -4,6 +4,8 @@
 
 #include <errno.h>
 #include <netdb.h>
+#include <netinet/in.h>
+#include <netinet/tcp.h>
 #include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -22,6 +24,7 @@
  * every few milliseconds.  A stopped or very busy server looks like that. */
 
 #define BACKLOG_RETRY_MS 10
+#define KEEPALIVE_S      5
 #define READ_SIZE        65536 /* a pipeful; bigger replies take several turns */
 
 void jsonrpc_close(struct jsonrpc_socket *sock)
@@ -116,6 +119,16 @@ static int connect_remote(int fd, const struct addrinfo *to, ovnha_msec deadline
     return getsockopt(fd, SOL_SOCKET, SO_ERROR, &errnum, &size) < 0 ? errno : errnum;
 }
 
+/* Otherwise a client that awaits a reply would not notice that the host is lost. */
+static void keep_alive(int fd)
+{
+    const int on = 1, seconds = KEEPALIVE_S;
+
+    (void)setsockopt(fd, SOL_SOCKET, SO_KEEPALIVE, &on, sizeof on);
+    (void)setsockopt(fd, IPPROTO_TCP, TCP_KEEPIDLE, &seconds, sizeof seconds);
+    (void)setsockopt(fd, IPPROTO_TCP, TCP_KEEPINTVL, &seconds, sizeof seconds);
+}
+
 enum ovnha_result jsonrpc_connect_tcp(const char *addr, const char *port,
                                       ovnha_msec deadline, struct jsonrpc_socket *sock,
                                       struct ovnha_err *err)
@@ -133,6 +146,7 @@ enum ovnha_result jsonrpc_connect_tcp(const char *addr, const char *port,
     int errnum = make_socket(sock, to->ai_family, peer);
 
     if (errnum == 0) {
+        keep_alive(sock->fd);
         errnum = connect_remote(sock->fd, to, deadline);
     }
     freeaddrinfo(to);

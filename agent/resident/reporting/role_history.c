@@ -468,10 +468,12 @@ static void load_current(const struct resident *r, struct ovnha_role_history *h)
     list->n = 0;
 }
 
-/* Tells the next daemon that the outage began with a clean stop, and when. */
+/* Tells the next daemon that the outage began with a clean stop, and when.  If another
+ * node is being promoted, the outage ends before that daemon starts. */
 static void note_stop(const struct resident *r, struct ovnha_role_history *h)
 {
     if (h->state == OVNHA_FORMER_HANDED_OVER && h->ended_at &&
+        !ovnha_sync_record(r)->attempt_node[0] &&
         ovnha_instance_condition(r) == OVNHA_COPY_STOPPED) {
         h->current.stopped_at_ms =
             ovnha_reporting_time_ms() - (ovnha_now() - h->ended_at);

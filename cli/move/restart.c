@@ -25,9 +25,12 @@
 
 #define LOOK_MS 300
 
-/* The ban expires after BAN_MS, so the instance must have stopped well before. */
 #define STOP_MS (80L * 1000)
-#define BAN_MS  (90L * 1000)
+
+/* If this host is lost, the service may need the banned instance.  The ban therefore
+ * expires soon, unless it is renewed. */
+#define BAN_MS   (30L * 1000)
+#define RENEW_MS (10L * 1000)
 
 struct restart {
     struct ovnha_cli_work *work;
@@ -42,6 +45,7 @@ struct turn {
     struct restart *restart;
     const struct ovnha_cli_cluster *before;
     const char *node;
+    ovnha_msec renew_at;              /* of the ban */
     struct ovnha_cli_cluster stopped; /* its failures predate the start */
     size_t n_awaited;
     const char *awaited[OVNHA_NODES_MAX];
@@ -99,22 +103,45 @@ static int write_values(struct restart *restart, const struct ovnha_cli_cluster 
  * Stopping an instance.
  */
 
-static int ban(const struct turn *turn, const struct ovnha_cli_move_ids *ids)
+static bool format_ban(struct turn *turn, const struct ovnha_cli_move_ids *ids,
+                       char xml[OVNHA_CLI_MOVE_XML_SIZE])
 {
-    struct ovnha_cli_work *work = turn->restart->work;
-    char xml[OVNHA_CLI_MOVE_XML_SIZE], until[OVNHA_STAMP_SIZE];
-    struct ovnha_err err = {"the node name cannot be used in a constraint"};
+    char until[OVNHA_STAMP_SIZE];
 
     ovnha_stamp_utc((int64_t)time(NULL) * 1000 + BAN_MS, until);
+    turn->renew_at = ovnha_deadline_after(ovnha_now(), RENEW_MS);
+    return ovnha_cli_stop_xml(turn->before, ids->constraint, ids->rule, turn->node, until,
+                              xml);
+}
+
+static int ban(struct turn *turn, const struct ovnha_cli_move_ids *ids)
+{
+    struct ovnha_cli_work *work = turn->restart->work;
+    char xml[OVNHA_CLI_MOVE_XML_SIZE];
+    struct ovnha_err err = {"the node name cannot be used in a constraint"};
+
     ovnha_cli_tell(work, "stopping the instance on %s (constraint %s)", turn->node,
                    ids->constraint);
-    if (ovnha_cli_stop_xml(turn->before, ids->constraint, ids->rule, turn->node, until,
-                           xml) &&
+    if (format_ban(turn, ids, xml) &&
         ovnha_cli_constraint_add(work, xml, &err) == OVNHA_OK) {
         return EXIT_OK;
     }
     ovnha_err_wrap(&err, "cannot create the constraint %s", ids->constraint);
     return give_up(work, err.text);
+}
+
+/* After a failure, the next renewal is still in time. */
+static void renew_ban(struct turn *turn, const struct ovnha_cli_move_ids *ids)
+{
+    char xml[OVNHA_CLI_MOVE_XML_SIZE];
+    const char *const argv[] = {"cibadmin",   "--modify", "--scope", "constraints",
+                                "--xml-text", xml,        NULL};
+    struct ovnha_err err;
+
+    if (ovnha_deadline_passed(turn->renew_at, ovnha_now()) &&
+        format_ban(turn, ids, xml)) {
+        (void)!ovnha_cli_pacemaker(turn->restart->work, argv, &err);
+    }
 }
 
 /* Returns false while it is worth waiting.  `why` is "" if the instance has stopped. */
@@ -139,7 +166,8 @@ static bool has_settled(const struct turn *turn, struct ovnha_cli_cluster *now,
 }
 
 /* The caller frees `now`. */
-static int await_stop(const struct turn *turn, struct ovnha_cli_cluster *now)
+static int await_stop(struct turn *turn, const struct ovnha_cli_move_ids *ids,
+                      struct ovnha_cli_cluster *now)
 {
     struct ovnha_cli_work *work = turn->restart->work;
     const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), STOP_MS);
@@ -152,6 +180,7 @@ static int await_stop(const struct turn *turn, struct ovnha_cli_cluster *now)
            !ovnha_deadline_passed(deadline, ovnha_now()) &&
            !(ovnha_cli_glance(work, now) && has_settled(turn, now, why))) {
         ovnha_cli_cluster_free(now);
+        renew_ban(turn, ids);
     }
     return why[0] ? give_up(work, why) : EXIT_OK;
 }
@@ -163,7 +192,7 @@ static int stop_and_release(struct turn *turn, const struct ovnha_cli_move_ids *
     int code = ban(turn, ids);
 
     if (code == EXIT_OK) {
-        code = await_stop(turn, stopped);
+        code = await_stop(turn, ids, stopped);
     }
     if (code == EXIT_OK) {
         turn->n_awaited = ovnha_restart_awaited(&restart->queue, turn->before, stopped,
@@ -440,6 +469,11 @@ static void report(const struct restart *restart, int code)
         ovnha_cli_tell(restart->work,
                        "each node keeps its present values; to continue, run: %.560s",
                        command);
+    } else {
+        for (size_t i = 0; i < restart->queue.n; i++) {
+            ovnha_cli_tell(restart->work, "the instance of %s has not restarted",
+                           restart->queue.instance[i]);
+        }
     }
 }
 

@@ -110,7 +110,11 @@ static void print_outcome(const struct ovnha_undo_report *report)
     const struct ovnha_salvage_summary *summary =
         ovnha_salvage_summary(report->undo->changes);
 
-    if (ovnha_undo_count_unplaced(report) > 0) {
+    if (ovnha_undo_count_unplaced(report) > 0 && report->request->diverged) {
+        printf(
+            "Transactions are kept because a resync has discarded writes of this node.\n"
+            "Run this command on another node, or select transactions by their IDs.\n");
+    } else if (ovnha_undo_count_unplaced(report) > 0) {
         printf(
             "A merged transaction is kept because it may have changes from outside the\n"
             "window. Run this command on a node that was active or replicating at the\n"

@@ -142,15 +142,22 @@ static void find_resumes(const struct survey *survey)
 }
 
 /* Part of a merged transaction may be from outside the window.  If this node had
- * diverged, it also takes back writes of any age. */
+ * diverged, it also takes back writes of any age, so no earlier transaction is certain to
+ * be the origin of a present value. */
 static void select_window(const struct ovnha_undo_request *request,
-                          struct ovnha_undo_transaction *t)
+                          struct ovnha_undo *undo)
 {
-    const int64_t first = t->is_merged ? t->previous : t->time;
+    bool is_doubtful = false;
 
-    t->is_listed = t->rows && t->time >= request->since && first <= request->until;
-    t->is_selected = t->is_listed && request->n_ids == 0 && first >= request->since &&
-                     t->time <= request->until && !(t->is_merged && request->diverged);
+    for (size_t i = undo->n_transactions; i-- > 0;) {
+        struct ovnha_undo_transaction *t = &undo->transactions[i];
+        const int64_t first = t->is_merged ? t->previous : t->time;
+
+        is_doubtful = is_doubtful || (t->is_merged && request->diverged);
+        t->is_listed = t->rows && t->time >= request->since && first <= request->until;
+        t->is_selected = t->is_listed && request->n_ids == 0 && first >= request->since &&
+                         t->time <= request->until && !is_doubtful;
+    }
 }
 
 static enum ovnha_result select_id(struct ovnha_undo *undo, const char *id,
@@ -197,9 +204,7 @@ enum ovnha_result undo_select(const struct ovnha_undo_request *request,
     }
     find_resumes(&survey);
     free(survey.changes);
-    for (size_t i = 0; i < undo->n_transactions; i++) {
-        select_window(request, &undo->transactions[i]);
-    }
+    select_window(request, undo);
     for (size_t i = 0; i < request->n_ids && result == OVNHA_OK; i++) {
         result = select_id(undo, request->ids[i], err);
     }

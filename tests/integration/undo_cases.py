@@ -274,6 +274,25 @@ def so_are_those_of_a_resumed_session(lab, node):
         check_merged(node, outer, inner)
 
 
+def rejoin_after_divergence(node, other):
+    os.mkdir(node.state + "/aside")
+    shutil.copy(node.file, time.strftime(node.state + "/aside/nb-none-%Y%m%dT%H%M%SZ.db", time.gmtime()))
+    node.follow(other)
+    node.promote()
+
+
+@case
+def a_discarded_write_that_a_client_has_repeated_is_kept(lab, node):
+    other = lab.add()
+    other.follow(node)
+    other.promote()
+    window = mistake(node, "set Logical_Switch other external_ids:v=1")
+    other.nbctl("set", "Logical_Switch", "other", "external_ids:v=1")
+    rejoin_after_divergence(node, other)
+    says(node.undo(*window, "--yes", codes=[1]), "has discarded writes")
+    same(node.nbctl("get", "Logical_Switch", "other", "external_ids:v"), '"1"')
+
+
 @case
 def a_resync_that_discarded_writes_is_not_reverted(lab, node):
     other = lab.add()
@@ -282,10 +301,7 @@ def a_resync_that_discarded_writes_is_not_reverted(lab, node):
     node.nbctl("ls-add", "discarded")
     since = now()
     node.mark("barrier")
-    os.mkdir(node.state + "/aside")
-    shutil.copy(node.file, time.strftime(node.state + "/aside/nb-none-%Y%m%dT%H%M%SZ.db", time.gmtime()))
-    node.follow(other)
-    node.promote()
+    rejoin_after_divergence(node, other)
     node.undo(since, None, "--yes", codes=[1])
     same(node.names("Logical_Switch"), ["other", "sw"])
 

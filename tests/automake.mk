@@ -111,6 +111,7 @@ unit_tests = \
 	tests/unit/test_server_options \
 	tests/unit/test_salvage \
 	tests/unit/test_scope \
+	tests/unit/test_scrub \
 	tests/unit/test_service \
 	tests/unit/test_service_params \
 	tests/unit/test_source \

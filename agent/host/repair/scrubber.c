@@ -84,6 +84,7 @@ static void report(const struct pass *pass, const struct ovnha_integrity_verdict
     }
     ovnha_damage_describe(path, verdict, outcome->damage);
     if (!pass->reported) {
+        (void)!send(pass->parent, "", 1, MSG_DONTWAIT | MSG_NOSIGNAL);
         (void)!ovnha_quarantine_add(pass->context, pass->db, path,
                                     ovnha_overwrite_reason(file.relation), false,
                                     preserved, &err);
@@ -130,4 +131,12 @@ void ovnha_scrubber_hurry(const struct ovnha_task *task)
     if (ovnha_task_is_pending(task)) {
         (void)!send(task->child.fd, "", 1, MSG_DONTWAIT | MSG_NOSIGNAL);
     }
+}
+
+bool ovnha_scrubber_is_reporting(const struct ovnha_task *task)
+{
+    char byte;
+
+    return ovnha_task_is_pending(task) &&
+           recv(task->child.fd, &byte, 1, MSG_DONTWAIT | MSG_PEEK) > 0;
 }

@@ -27,4 +27,7 @@ enum ovnha_result ovnha_scrubber_start(struct ovnha_task *task,
 /* Lifts the rate limit for the rest of this pass. */
 void ovnha_scrubber_hurry(const struct ovnha_task *task);
 
+/* Whether the pending pass has found new damage.  True before its report exists. */
+bool ovnha_scrubber_is_reporting(const struct ovnha_task *task);
+
 #endif

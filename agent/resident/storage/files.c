@@ -377,7 +377,7 @@ static void add_damage(const struct resident *r, size_t i, json_t *file)
         const char *error = r->storage->files.repair[i].error;
         /* The scrubber finds nothing wrong with an intact file that the server has not
          * opened. */
-        const bool persists = *ovnha_scrub_damage(r->storage->files.scrub, i) ||
+        const bool persists = ovnha_scrub_is_damaged(r->storage->files.scrub, i) ||
                               (is_detached(r, i) && (error[0] || json_is_true(json_object_get(report, "replaced"))));
 
         json_object_set_new(report, "repaired", json_boolean(!banned && !persists));

@@ -131,6 +131,14 @@ const char *ovnha_scrub_damage(const struct ovnha_scrub *scrub, size_t i)
     return scrub->file[i].damage;
 }
 
+bool ovnha_scrub_is_damaged(const struct ovnha_scrub *scrub, size_t i)
+{
+    const struct scrubbed_file *file = &scrub->file[i];
+
+    return file->damage[0] ||
+           (!file->outdated && ovnha_scrubber_is_reporting(&file->task));
+}
+
 int64_t ovnha_scrub_verified_at(const struct ovnha_scrub *scrub, size_t i)
 {
     return scrub->file[i].verified_at;

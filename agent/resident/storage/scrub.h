@@ -26,6 +26,9 @@ void ovnha_scrub_rewritten(struct ovnha_scrub *scrub, size_t i);
 /* The damage that the file has now, or "". */
 const char *ovnha_scrub_damage(const struct ovnha_scrub *scrub, size_t i);
 
+/* Also true while a pass is still writing its report, when the text above is empty. */
+bool ovnha_scrub_is_damaged(const struct ovnha_scrub *scrub, size_t i);
+
 /* When a pass was last completed, in seconds since the epoch, or 0. */
 int64_t ovnha_scrub_verified_at(const struct ovnha_scrub *scrub, size_t i);
 

@@ -130,9 +130,10 @@ sys.exit(sum(one["awaited"] and one["caught_up"] for one in json.load(sys.stdin)
 
 # --- the agent that comes with OVN ------------------------------------------------------------
 
+# The default inactivity probe would disconnect a replica that loads a cloud, which then reloads forever.
 stock_create() {
 	create_resource pushed=$PUSHED agent=ocf:ovn:ovndb-servers monitor=$MONITOR -- \
-		master_ip="$VIP" manage_northd=yes
+		master_ip="$VIP" manage_northd=yes ${BENCH_CLOUD:+inactive_probe_interval=60000}
 }
 
 stock_remotes() { printf '%s\n' "$VIP"; }

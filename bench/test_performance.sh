@@ -58,9 +58,9 @@ ok "with its problems" grep -qx '[*] .ours., event .kill.: a node did not recove
 ok "its stored results generate the same page" "$generate" --check
 is "and contain no local path" "$(grep -rl /local/path "$results")" ""
 
-# Three runs are optional, and may lack systems.
+# Four runs are optional, and may lack systems.
 reset_tree
-rm -rf "$results"/{modes,cloud,chassis}
+rm -rf "$results"/{modes,cloud,feeder,chassis}
 ok "the page is generated without the optional runs" "$generate"
 is "and none of their nine tables has a figure" "$(grep -cx 'Not measured[.]' "$page")" 9
 mkdir "$work/modes"
@@ -119,7 +119,11 @@ tr ' ' '\t' >"$work/cloud/samples.tsv" <<'SAMPLES'
 1 large-site cloud_switchover-1000 chassis_lost 0
 1 large-site-direct cloud_switchover-1000 chassis_lost 200
 SAMPLES
-ok "a cloud run and a chassis run are published" "$generate" --cloud "$work/cloud" --chassis "$work/cloud"
+cp -R "$work/cloud" "$work/feeder"
+sed -i '/-1000/!d' "$work/cloud/samples.tsv"
+sed -i '/-1000/d' "$work/feeder/samples.tsv"
+ok "a cloud run, a feeder run and a chassis run are published" \
+	"$generate" --cloud "$work/cloud" --feeder "$work/feeder" --chassis "$work/cloud"
 while read -r row; do
 	ok "with the row ${row%% |*}" grep -qxF "| $row |" "$page"
 done <<'ROWS'

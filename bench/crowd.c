@@ -5,8 +5,8 @@
  *
  * CLIENTS (1000) connections at once.  Each says what the IDL says: it asks for the
  * schema of _Server, monitors _Server's row of OVN_Southbound, then with
- * monitor_cond_since the tables that ovn-controller monitors (all columns, also _version,
- * which the IDL leaves out), and answers and sends probes.  A relay that says that it has
+ * monitor_cond_since the tables that ovn-controller monitors (all columns of the schema),
+ * and answers and sends probes.  A relay that says that it has
  * lost its source is left, as the IDL leaves it. After a disconnect it waits as
  * lib/reconnect.c does: 1 s, doubled up to 8 s while no connection lasts.  The clients
  * are spread over the addresses, and each goes on to the next one after a disconnect.
@@ -87,6 +87,7 @@ static struct {
     int n_servers;
     ovnha_msec probe;
     struct rows datapaths, groups;
+    json_t *schema;
     FILE *log;
 } crowd = {.n = 1000, .probe = PROBE_MS};
 
@@ -236,9 +237,25 @@ static json_t *clause(const char *column, const char *function, const char *uuid
     return json_pack("[ss[ss]]", column, function, "uuid", uuid);
 }
 
+/* A request without columns would include _version, which a relay's reload changes in
+ * every row. */
+static json_t *list_columns(const char *table)
+{
+    json_t *columns = json_object_get(
+        json_object_get(json_object_get(crowd.schema, "tables"), table), "columns");
+    json_t *names = json_array(), *column;
+    const char *name;
+
+    json_object_foreach(columns, name, column)
+    {
+        json_array_append_new(names, json_string(name));
+    }
+    return names;
+}
+
 static void add_table(json_t *tables, const char *table, json_t *where)
 {
-    json_t *request = json_object();
+    json_t *request = json_pack("{so}", "columns", list_columns(table));
 
     if (where) {
         json_object_set_new(request, "where", where);
@@ -343,7 +360,11 @@ static bool take_last_id(struct client *client, const json_t *id)
 static bool is_usable(struct client *client, const json_t *row)
 {
     const char *model = json_string_value(json_object_get(row, "model"));
+    const char *schema = json_string_value(json_object_get(row, "schema"));
 
+    if (schema && !crowd.schema) {
+        crowd.schema = json_loads(schema, 0, NULL);
+    }
     if (model) {
         client->relayed = !strcmp(model, "relay");
     }
@@ -660,6 +681,7 @@ static void send_home(void)
     free(crowd.client);
     free(crowd.datapaths.uuid);
     free(crowd.groups.uuid);
+    json_decref(crowd.schema);
     fclose(crowd.log);
 }
 

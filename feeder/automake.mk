@@ -4,6 +4,10 @@
 
 noinst_LTLIBRARIES += feeder/libfeeder.la
 feeder_libfeeder_la_SOURCES = \
+	feeder/adapter.c \
+	feeder/adapter.h \
+	feeder/adapter_link.c \
+	feeder/adapter_link.h \
 	feeder/answer.c \
 	feeder/answer.h \
 	feeder/answer_command.c \
@@ -18,6 +22,10 @@ feeder_libfeeder_la_SOURCES = \
 	feeder/fetch.h \
 	feeder/file.c \
 	feeder/file.h \
+	feeder/input.c \
+	feeder/input.h \
+	feeder/ledger.c \
+	feeder/ledger.h \
 	feeder/mac.c \
 	feeder/mac.h \
 	feeder/options.c \

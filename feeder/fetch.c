@@ -16,12 +16,9 @@
 static void send_request(const struct feeder_fetch *fetch, const char *id,
                          const char *method, json_t *params)
 {
-    char *text = feeder_json_to_line(json_pack("{s:o, s:s, s:o}", "id",
-                                               json_loads(id, JSON_DECODE_ANY, NULL),
-                                               "method", method, "params", params));
-
-    gate_buffer_append_text(fetch->to_active, text);
-    free(text);
+    feeder_json_append(fetch->to_active, json_pack("{s:o, s:s, s:o}", "id",
+                                                   json_loads(id, JSON_DECODE_ANY, NULL),
+                                                   "method", method, "params", params));
 }
 
 void feeder_fetch_monitor(struct feeder_fetch *fetch, bool initial)

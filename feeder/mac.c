@@ -5,6 +5,16 @@
 #include <endian.h>
 #include <string.h>
 
+#include "gate/random.h"
+
+void feeder_mac_new_key(uint8_t key[FEEDER_KEY_SIZE])
+{
+    const uint64_t words[] = {gate_random(), gate_random()};
+
+    _Static_assert(sizeof words == FEEDER_KEY_SIZE, "the key must be all random");
+    memcpy(key, words, sizeof words);
+}
+
 static void mix(const struct aes128_ctx *key, struct feeder_mac *mac,
                 const uint8_t block[AES_BLOCK_SIZE])
 {

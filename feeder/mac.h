@@ -18,6 +18,8 @@ struct feeder_mac {
     uint8_t block[AES_BLOCK_SIZE];
 };
 
+void feeder_mac_new_key(uint8_t key[FEEDER_KEY_SIZE]);
+
 struct feeder_mac feeder_mac_add(const struct aes128_ctx *key, struct feeder_mac mac,
                                  const void *field, size_t size);
 

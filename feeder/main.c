@@ -1,8 +1,12 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* ovnha-feeder: lets a replica resume replication instead of reloading. */
+/* ovnha-feeder: lets a replica or a relay resume instead of reloading. */
+#include <errno.h>
 #include <stdlib.h>
+#include <string.h>
+#include <sys/socket.h>
 #include <unistd.h>
 
+#include "adapter_link.h"
 #include "agent/loop/detach.h"
 #include "answer_command.h"
 #include "commands.h"
@@ -22,6 +26,29 @@ static void after_batch(void)
 {
 }
 
+static void accept_connection(struct gate_socket *listener, uint32_t events)
+{
+    const int fd = accept4(listener->fd, NULL, NULL, SOCK_NONBLOCK | SOCK_CLOEXEC);
+
+    (void)events;
+    if (fd >= 0 && options.relay) {
+        feeder_adapter_link_accept(fd);
+    } else if (fd >= 0) {
+        feeder_relay_attach(fd, NULL);
+    }
+}
+
+static void open_listener(void)
+{
+    static struct gate_socket listener = {.ready = accept_connection};
+
+    listener.fd = gate_socket_file_listen(options.listen, NULL);
+    if (listener.fd < 0) {
+        gate_fatal("cannot listen on %s: %s", options.listen, strerror(errno));
+    }
+    gate_socket_watch(&listener, EPOLLIN);
+}
+
 static void change_user(void)
 {
     const struct gate_user user = gate_user_find(options.user);
@@ -37,13 +64,16 @@ static void change_user(void)
 static void start(void)
 {
     gate_lock_pidfile(options.pidfile);
-    const char *database = gate_database_name(options.database);
+    const char *database =
+        options.relay ? options.relay : gate_database_name(options.database);
 
     if (options.uses_tls) {
         gate_tls_open(&options.tls_files, &options.tls_policy);
     }
     gate_loop_open(after_batch);
     feeder_relay_open(&options, database, feeder_commands_notify);
+    feeder_adapter_link_open(&options);
+    open_listener();
     feeder_commands_open(&options, database);
     if (options.replica) {
         feeder_orphan_watch(options.replica);
@@ -73,6 +103,7 @@ int main(int argc, char **argv)
         gate_fatal("the process that started the feeder has stopped waiting for it");
     }
     qb_loop_run(gate_loop());
-    feeder_relay_close();
+    feeder_adapter_link_close();
+    feeder_relay_detach();
     return EXIT_SUCCESS;
 }

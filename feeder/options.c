@@ -21,10 +21,11 @@ static const char usage[] =
     "         [--replica SOCKET]\n"
     "         [--private-key FILE --certificate FILE --ca-cert FILE]\n"
     "         [--ssl-protocols LIST] [--ssl-ciphers LIST] [--ssl-ciphersuites LIST]\n"
+    "       ovnha-feeder --relay DATABASE --listen SOCKET --active SOURCE ...\n"
     "       ovnha-feeder --answer QUESTION --database FILE --server SOCKET\n"
     "       ovnha-feeder --probe PROGRAM\n"
     "\n"
-    "Lets a replica of ovsdb-server resume replication instead of reloading.\n"
+    "Lets a replica or a relay of ovsdb-server resume instead of reloading.\n"
     "SOURCE is tcp:ADDR:PORT, ssl:ADDR:PORT or unix:PATH.  ovnha starts this\n"
     "program according to the parameter 'resync'.\n";
 
@@ -36,6 +37,7 @@ static const struct option long_options[] = {
     {"pidfile", required_argument, NULL, 'p'},
     {"user", required_argument, NULL, 'u'},
     {"replica", required_argument, NULL, 'r'},
+    {"relay", required_argument, NULL, 'R'},
     {"detach", no_argument, NULL, 'D'},
     {"hold", no_argument, NULL, 'H'},
     {"full", no_argument, NULL, 'F'},
@@ -76,6 +78,7 @@ static void store_text(struct feeder_options *options, int option, const char *v
         ['p'] = &options->pidfile,
         ['u'] = &options->user,
         ['r'] = &options->replica,
+        ['R'] = &options->relay,
         ['K'] = &options->tls_files.key,
         ['C'] = &options->tls_files.certificate,
         ['A'] = &options->tls_files.ca,
@@ -155,7 +158,7 @@ static void check_paths(const struct feeder_options *options)
 
 static void check_feeder(struct feeder_options *options)
 {
-    gate_require(options->database, "--database");
+    gate_require(options->database || options->relay, "--database or --relay");
     gate_require(options->listen && options->listen[0] == '/',
                  "--listen with an absolute path");
     gate_require(options->active, "--active");

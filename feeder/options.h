@@ -12,6 +12,7 @@ struct feeder_options {
     const char *database, *listen, *active, *control, *pidfile, *user;
     const char *question, *server; /* for --answer */
     const char *probe;
+    const char *relay;   /* the name of its database, in place of `database`; or NULL */
     const char *replica; /* its control socket, or NULL */
     bool detach, hold, full;
     ovnha_msec answer_timeout, timeout;

@@ -4,6 +4,7 @@
 
 #include "buckets.h"
 #include "file.h"
+#include "gate/buffer.h"
 
 /* The messages between a feeder and the active node.  README.md describes them. */
 
@@ -44,5 +45,8 @@ uint8_t *feeder_bytes_from_json(const json_t *json, size_t *size);
 
 /* Takes over `json`, and returns it as one line of ASCII, which the caller frees. */
 char *feeder_json_to_line(json_t *json);
+
+/* Takes over `json`. */
+void feeder_json_append(struct gate_buffer *output, json_t *json);
 
 #endif

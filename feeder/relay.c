@@ -16,15 +16,11 @@
 #include "gate/ids.h"
 #include "gate/log.h"
 #include "gate/random.h"
-#include "gate/socket_file.h"
 #include "gate/tcp.h"
 #include "gate/tls.h"
 #include "position.h"
 
 #define READ_SIZE (64 * (size_t)1024)
-
-/* Input stops when this much of it is queued. */
-#define QUEUE_LIMIT (256 * (size_t)1024)
 
 /* Work is interrupted this often for the sockets. */
 #define SLICE_MS 5
@@ -54,7 +50,6 @@ struct relay {
 static const struct feeder_options *options;
 static const char *database_name;
 static void (*notify)(void);
-static struct gate_socket listener;
 static struct ovnha_loop_timer *work_timer, *tick_timer;
 
 static struct relay *current; /* or NULL */
@@ -62,7 +57,7 @@ static uint64_t next_id, n_resumes;
 static enum feeder_failure failure;
 static ovnha_msec timeout;
 
-void feeder_relay_close(void)
+void feeder_relay_detach(void)
 {
     if (current) {
         feeder_session_free(&current->session);
@@ -71,13 +66,8 @@ void feeder_relay_close(void)
         free(current);
         current = NULL;
         malloc_trim(0);
+        notify();
     }
-}
-
-static void end_session(void)
-{
-    feeder_relay_close();
-    notify();
 }
 
 /*
@@ -113,13 +103,13 @@ static bool may_read_active(const struct relay *relay)
 {
     return relay->is_connected && !relay->active.eof &&
            relay->session.active.bytes.length + relay->replica.output.length <
-               QUEUE_LIMIT;
+               FEEDER_QUEUE_LIMIT;
 }
 
 static bool may_read_replica(const struct relay *relay)
 {
     return relay->session.replica.bytes.length + relay->active.output.length <
-           QUEUE_LIMIT;
+           FEEDER_QUEUE_LIMIT;
 }
 
 /* What an active server has sent before it failed must still be read. */
@@ -182,7 +172,7 @@ static void run(struct relay *relay)
         begin_relaying(relay);
     }
     if (has_ended(relay) || !ok) {
-        end_session();
+        feeder_relay_detach();
         return;
     }
     gate_channel_watch(&relay->active, may_read_active(relay));
@@ -268,7 +258,7 @@ static void on_active_ready(struct gate_socket *socket, uint32_t events)
 
     (void)socket;
     if (!relay->is_connected && !finish_connecting(relay)) {
-        end_session();
+        feeder_relay_detach();
         return;
     }
     if (events & (EPOLLOUT | EPOLLHUP)) {
@@ -289,7 +279,7 @@ static void on_replica_ready(struct gate_socket *socket, uint32_t events)
 
     (void)socket;
     if (n < 0 || relay->replica.eof || events & (EPOLLERR | EPOLLHUP)) {
-        end_session();
+        feeder_relay_detach();
         return;
     }
     if (events & EPOLLOUT) {
@@ -340,7 +330,7 @@ static void tick(void *aux)
             "ms",
             database_name, options->active, (long long)timeout);
         timeout = timeout < MAX_PATIENCE * options->timeout ? 2 * timeout : timeout;
-        end_session();
+        feeder_relay_detach();
         return;
     }
     if (feeder_session_question(&current->session)) {
@@ -367,7 +357,7 @@ static bool start_connecting(int fd)
            (connect(fd, &address->any, address->length) == 0 || errno == EINPROGRESS);
 }
 
-static void open_session(int replica, int active)
+static void open_session(int replica, int active, const struct feeder_ledger *ledger)
 {
     struct relay *relay = gate_alloc(sizeof *relay);
 
@@ -378,7 +368,8 @@ static void open_session(int replica, int active)
     relay->active.socket = (struct gate_socket){.fd = active, .ready = on_active_ready};
     relay->active.blocked = true;
     relay->session.config = (struct feeder_session_config){
-        .path = options->database,
+        .path = ledger ? "the relay" : options->database,
+        .ledger = ledger,
         .database = database_name,
         .hold = options->hold,
         .full = options->full && n_resumes == 0,
@@ -390,37 +381,35 @@ static void open_session(int replica, int active)
     run(relay);
 }
 
-static void connect_replica(int replica)
+void feeder_relay_attach(int fd, const struct feeder_ledger *ledger)
 {
     const int family =
         options->active_path ? AF_UNIX : options->active_address.any.sa_family;
+
+    feeder_relay_detach();
+    if (failure != FEEDER_TRANSIENT) {
+        close(fd);
+        return;
+    }
     const int active = socket(family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
 
     if (active >= 0 && start_connecting(active)) {
-        open_session(replica, active);
+        open_session(fd, active, ledger);
         return;
     }
     warn_unreachable(errno);
     if (active >= 0) {
         close(active);
     }
-    close(replica);
+    close(fd);
 }
 
-static void on_listener_ready(struct gate_socket *socket, uint32_t events)
+bool feeder_relay_take_failure(void)
 {
-    const int replica = accept4(socket->fd, NULL, NULL, SOCK_NONBLOCK | SOCK_CLOEXEC);
+    const bool has_failed = failure != FEEDER_TRANSIENT;
 
-    (void)events;
-    if (replica < 0) {
-        return;
-    }
-    end_session();
-    if (failure == FEEDER_TRANSIENT) {
-        connect_replica(replica);
-    } else {
-        close(replica);
-    }
+    failure = FEEDER_TRANSIENT;
+    return has_failed;
 }
 
 void feeder_relay_open(const struct feeder_options *given, const char *database,
@@ -433,12 +422,6 @@ void feeder_relay_open(const struct feeder_options *given, const char *database,
     next_id = 1 + gate_random() % (GATE_MAX_ID / 2);
     work_timer = gate_timer_new(continue_work, NULL);
     tick_timer = gate_timer_new(tick, NULL);
-    listener = (struct gate_socket){.fd = gate_socket_file_listen(options->listen, NULL),
-                                    .ready = on_listener_ready};
-    if (listener.fd < 0) {
-        gate_fatal("cannot listen on %s: %s", options->listen, strerror(errno));
-    }
-    gate_socket_watch(&listener, EPOLLIN);
 }
 
 /*

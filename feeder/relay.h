@@ -17,12 +17,23 @@ struct feeder_view {
     enum feeder_failure failure;
 };
 
-/* Listens for the replica, or exits.  `changed` is called after anything that may have
- * changed the view of a session that does not merely relay.  The arguments must remain
- * valid. */
+/* Input stops when this much of it is queued. */
+#define FEEDER_QUEUE_LIMIT (256 * (size_t)1024)
+
+/* `changed` is called after anything that may have changed the view of a session that
+ * does not merely relay.  The arguments must remain valid. */
 void feeder_relay_open(const struct feeder_options *options, const char *database,
                        void (*changed)(void));
-void feeder_relay_close(void);
+
+/* Starts a session on the replica's connection `fd`, in place of any other.  After a
+ * failure, it only closes `fd`.  `ledger` is NULL, or valid until the session ends. */
+void feeder_relay_attach(int fd, const struct feeder_ledger *ledger);
+
+/* Ends the session, if there is one. */
+void feeder_relay_detach(void);
+
+/* Returns whether there was a failure, and accepts sessions again. */
+bool feeder_relay_take_failure(void);
 
 /* Valid until the loop continues. */
 struct feeder_view feeder_relay_view(void);

@@ -17,6 +17,9 @@
 #define MAX_ATTEMPTS    3
 #define CONFIRMATION_ID "\"feeder-confirmation\""
 
+/* For the number of buckets of a ledger: as in a file of OVN's Southbound database. */
+#define BYTES_PER_ROW 500
+
 /* The reply is written only as fast as the replica reads it. */
 #define REPLY_QUEUE_LIMIT (256 * (size_t)1024)
 
@@ -45,8 +48,12 @@ static void fail_with_spool(struct feeder_resume *resume, int error)
 
 static void start_attempt(struct feeder_resume *resume)
 {
+    const struct feeder_ledger *ledger = resume->config.ledger;
+
     resume->n_attempts++;
-    feeder_compare_start(&resume->compare, resume->file.status.st_size);
+    feeder_compare_start(&resume->compare, ledger
+                                               ? (off_t)ledger->n_present * BYTES_PER_ROW
+                                               : resume->file.status.st_size);
 }
 
 static void start_monitor(struct feeder_resume *resume)
@@ -245,8 +252,9 @@ static void fail_with_change(struct feeder_resume *resume)
 
 void feeder_resume_apply(struct feeder_resume *resume)
 {
-    if (!feeder_file_is_current(&resume->file) ||
-        feeder_file_size(&resume->file) != resume->file.status.st_size) {
+    if (!resume->config.ledger &&
+        (!feeder_file_is_current(&resume->file) ||
+         feeder_file_size(&resume->file) != resume->file.status.st_size)) {
         fail_with_change(resume);
         return;
     }
@@ -275,6 +283,8 @@ static bool reply_some(struct feeder_resume *resume)
     if (resume->reply.spool.failed) {
         fail_with_spool(resume,
                         resume->reply.spool.error ? resume->reply.spool.error : EIO);
+    } else if (resume->config.ledger) {
+        resume->step = FEEDER_RESUMED; /* a relay disconnects if it rejects a row */
     } else {
         gate_ask_for_confirmation(resume->config.to_replica, CONFIRMATION_ID);
         resume->step = FEEDER_CONFIRMING;
@@ -355,17 +365,33 @@ bool feeder_resume_work(struct feeder_resume *resume)
 
 static void init_question(struct feeder_question *question, const char *server_id)
 {
-    const uint64_t key[] = {gate_random(), gate_random()};
-
-    _Static_assert(sizeof key == sizeof question->key, "the key must be all random");
-    memcpy(question->key, key, sizeof key);
+    feeder_mac_new_key(question->key);
     question->id = (json_int_t)(gate_random() % (GATE_MAX_ID / 2));
     ovnha_text_copy(question->server, sizeof question->server, server_id);
 }
 
-static void begin(struct feeder_resume *resume)
+static void begin_with_ledger(struct feeder_resume *resume)
 {
-    const struct feeder_file *file = &resume->file;
+    const struct feeder_ledger *ledger = resume->config.ledger;
+
+    memcpy(resume->compare.question.key, ledger->key, sizeof ledger->key);
+    resume->rows = feeder_ledger_copy(ledger);
+    resume->fetch.hash.schema = &ledger->schema;
+    resume->summary.rows = ledger->n_present;
+    resume->step = FEEDER_ASKING;
+    start_attempt(resume);
+}
+
+static void begin_with_file(struct feeder_resume *resume)
+{
+    struct feeder_file *file = &resume->file;
+
+    resume->rows.schema = resume->fetch.hash.schema = &file->schema;
+    if (!feeder_file_open(file, resume->config.path, resume->config.active_schema,
+                          resume->compare.question.key)) {
+        fail_with_file(resume);
+        return;
+    }
     const bool is_empty = file->first.offset == file->status.st_size;
 
     resume->summary = (struct feeder_summary){
@@ -387,19 +413,18 @@ struct feeder_resume *feeder_resume_new(const struct feeder_resume_config *confi
     const json_t *params = json_object_get(config->request, "params");
 
     resume->config = *config;
-    resume->rows.schema = resume->fetch.hash.schema = &resume->file.schema;
+    resume->file.log.fd = -1;
     resume->fetch.rows = &resume->rows;
     resume->fetch.to_active = config->to_active;
     resume->fetch.database = json_array_get(params, 0);
     resume->fetch.monitor = json_array_get(params, 1);
     init_question(&resume->compare.question, config->server_id);
-    if (!feeder_file_open(&resume->file, config->path, config->active_schema,
-                          resume->compare.question.key)) {
-        fail_with_file(resume);
-    } else if (ovnha_spool_open(&resume->spool, &resume->err) != OVNHA_OK) {
+    if (ovnha_spool_open(&resume->spool, &resume->err) != OVNHA_OK) {
         fail(resume, FEEDER_UNUSABLE);
+    } else if (config->ledger) {
+        begin_with_ledger(resume);
     } else {
-        begin(resume);
+        begin_with_file(resume);
     }
     return resume;
 }

@@ -7,6 +7,7 @@
 #include "compare.h"
 #include "fetch.h"
 #include "gate/framer.h"
+#include "ledger.h"
 #include "reply.h"
 #include "scan.h"
 
@@ -49,6 +50,7 @@ struct feeder_summary {
 /* All of this must remain valid. */
 struct feeder_resume_config {
     const char *path;
+    const struct feeder_ledger *ledger; /* or NULL; with one, `path` is only a name */
     bool full;
     const json_t *request; /* the replica's */
     json_t *active_schema;

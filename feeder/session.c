@@ -28,19 +28,6 @@ static void clear(struct gate_buffer *buffer)
     gate_buffer_consume(buffer, buffer->length);
 }
 
-static json_t *parse(const struct feeder_input *input)
-{
-    return json_loadb(gate_buffer_data(&input->message), input->message.length, 0, NULL);
-}
-
-static void send_json(struct gate_buffer *output, json_t *message)
-{
-    char *text = feeder_json_to_line(message);
-
-    gate_buffer_append_text(output, text);
-    free(text);
-}
-
 static void replace(json_t **variable, json_t *value)
 {
     json_decref(*variable);
@@ -83,6 +70,7 @@ static void start_resume(struct feeder_session *session, json_t *request)
 {
     const struct feeder_resume_config config = {
         .path = session->config.path,
+        .ledger = session->config.ledger,
         .full = session->config.full,
         .request = request,
         .active_schema = session->schema,
@@ -116,7 +104,7 @@ static void handle_monitor_request(struct feeder_session *session, json_t *reque
 
 static void handle_early_request(struct feeder_session *session)
 {
-    json_t *request = parse(&session->replica);
+    json_t *request = feeder_input_parse(&session->replica);
     const char *method = ovnha_json_string_or_empty(request, "method");
     const char *name =
         json_string_value(json_array_get(json_object_get(request, "params"), 0));
@@ -140,20 +128,21 @@ static void present_schema(struct feeder_session *session, json_t *reply)
 
     replace(&session->schema, json_object_get(reply, "result"));
     session->is_widened =
+        !session->config.ledger &&
         ovnha_saved_copy_schema(session->config.path, &own, NULL) == OVNHA_OK &&
         ovnha_schema_bridge(own, session->schema, &presented, NULL) == OVNHA_OK &&
         presented;
     if (session->is_widened) {
         json_object_set_new(reply, "result", presented);
         clear(&session->active.message);
-        send_json(&session->active.message, json_incref(reply));
+        feeder_json_append(&session->active.message, json_incref(reply));
     }
     json_decref(own);
 }
 
 static void handle_early_reply(struct feeder_session *session)
 {
-    json_t *reply = parse(&session->active);
+    json_t *reply = feeder_input_parse(&session->active);
     const json_t *id = gate_is_success(session->active.framer.members)
                            ? json_object_get(reply, "id")
                            : NULL;
@@ -282,13 +271,8 @@ void feeder_session_keep_alive(struct feeder_session *session)
 static bool frame(struct feeder_session *session, struct feeder_input *input,
                   const char *sender)
 {
-    const char *bytes = gate_buffer_data(&input->bytes);
-    size_t used;
-    const enum gate_frame frame =
-        gate_framer_scan(&input->framer, bytes, input->bytes.length, &used);
+    const enum gate_frame frame = feeder_input_scan(input);
 
-    gate_buffer_append(&input->message, bytes, used);
-    gate_buffer_consume(&input->bytes, used);
     if (frame == GATE_FRAME_INVALID) {
         fail(session, sender,
              "did not send JSON-RPC; check that both sides use the same "
@@ -385,10 +369,8 @@ void feeder_session_from_replica(struct feeder_session *session, const char *byt
 void feeder_session_free(struct feeder_session *session)
 {
     feeder_resume_free(session->resume);
-    clear(&session->active.bytes);
-    clear(&session->active.message);
-    clear(&session->replica.bytes);
-    clear(&session->replica.message);
+    feeder_input_reset(&session->active);
+    feeder_input_reset(&session->replica);
     clear(&session->deferred);
     json_decref(session->server_id_request);
     json_decref(session->schema_request);

@@ -2,6 +2,7 @@
 #ifndef OVNHA_FEEDER_SESSION_H
 #define OVNHA_FEEDER_SESSION_H
 
+#include "input.h"
 #include "resume.h"
 
 /* The protocol in one session of the replica: decides where each message goes.  This uses
@@ -16,16 +17,9 @@ enum feeder_state {
     FEEDER_STATE_FAILED, /* the connections must be closed */
 };
 
-/* The input from one server. */
-struct feeder_input {
-    struct gate_buffer bytes;   /* that have not been framed */
-    struct gate_buffer message; /* the start of the current one */
-    struct gate_framer framer;
-    bool is_spooled; /* an earlier part of the message is in the resume's spool */
-};
-
 struct feeder_session_config {
     const char *path, *database;
+    const struct feeder_ledger *ledger; /* or NULL; as for a resume */
     bool hold, full;
     struct gate_buffer *to_active, *to_replica;
 };

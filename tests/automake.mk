@@ -348,6 +348,7 @@ script_tests = \
 	tests/integration/test_cli_security.sh \
 	tests/integration/test_cut_off.sh \
 	tests/integration/test_feeder.sh \
+	tests/integration/test_feeder_relay.sh \
 	tests/integration/test_feeder_trials.sh \
 	tests/integration/test_gate.sh \
 	tests/integration/test_gate_limits.sh \
@@ -458,7 +459,9 @@ EXTRA_DIST += $(script_tests) \
 	tests/integration/feeder_cases.py \
 	tests/integration/feeder_lab.py \
 	tests/integration/feeder_scale.py \
+	tests/integration/feeder_relay_cases.py \
 	tests/integration/feeder_trials.py \
+	tests/integration/feeder_writes.py \
 	tests/integration/gate_cases.py \
 	tests/integration/gate_lab.py \
 	tests/integration/gate_limit_cases.py \

@@ -9,6 +9,7 @@
 
 #include <ovnha/text.h>
 
+#include "feeder/adapter.h"
 #include "feeder/answer.h"
 #include "feeder/session.h"
 
@@ -280,10 +281,79 @@ static void damaged_sessions(void **state)
     run_rounds(session_round);
 }
 
+/*
+ * The adapter.
+ */
+
+#define UPDATES "{'T':{'" U3 "':{'old':{},'new':" ROW "}}}"
+
+/* A line without a text stands for the start of the next session. */
+static const struct {
+    bool from_relay;
+    const char *text;
+} adapter_script[] = {
+    {false, "{'id':'adapter-schema','result':" ALL_TYPES ",'error':null}"},
+    {true, "{'id':1,'method':'get_schema','params':['D']}"},
+    {true, "{'id':2,'method':'monitor','params':['D',['m','D'],{'T':[{}]}]}"},
+    {false, "{'id':'adapter-monitor','result':" UPDATES ",'error':null}"},
+    {true, "{'id':3,'method':'transact','params':['D']}"},
+    {false, NULL},
+    {false, "{'id':'adapter-schema','result':" ALL_TYPES ",'error':null}"},
+    {false, "{'id':'adapter-monitor','result':{'T':{'" U3 "':{'old':{}}}},'error':null}"},
+    {false, "{'id':null,'method':'update','params':[['m','D']," UPDATES "]}"},
+};
+
+#define N_ADAPTER_LINES (sizeof adapter_script / sizeof adapter_script[0])
+
+/* Returns whether the relay follows the second session. */
+static bool play_adapter(size_t damaged_line)
+{
+    struct gate_buffer to_relay = {0}, to_session = {0};
+    struct feeder_adapter adapter = {
+        .database = "D", .to_relay = &to_relay, .to_session = &to_session};
+    char text[4096];
+
+    feeder_adapter_begin_session(&adapter);
+    for (size_t i = 0; i < N_ADAPTER_LINES; i++) {
+        if (!adapter_script[i].text) {
+            feeder_adapter_end_session(&adapter);
+            feeder_adapter_begin_session(&adapter);
+            continue;
+        }
+        ovnha_text_copy(text, sizeof text, quoted(adapter_script[i].text));
+        gate_buffer_append(
+            adapter_script[i].from_relay ? &adapter.relay.bytes : &adapter.session.bytes,
+            text, i == damaged_line ? damage(text, strlen(text)) : strlen(text));
+        feeder_adapter_work(&adapter);
+    }
+    const bool follows =
+        !adapter.problem && adapter.is_current && adapter.ledger.n_present == 1;
+
+    feeder_adapter_free(&adapter);
+    gate_buffer_consume(&to_relay, to_relay.length);
+    gate_buffer_consume(&to_session, to_session.length);
+    assert_int_equal(gate_buffer_total(), 0);
+    return follows;
+}
+
+static bool adapter_round(long seed)
+{
+    (void)seed;
+    return play_adapter((size_t)lrand48() % N_ADAPTER_LINES);
+}
+
+static void damaged_adapter_input(void **state)
+{
+    (void)state;
+    assert_true(play_adapter(N_ADAPTER_LINES));
+    run_rounds(adapter_round);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(damaged_records),
-                                       cmocka_unit_test(damaged_sessions)};
+                                       cmocka_unit_test(damaged_sessions),
+                                       cmocka_unit_test(damaged_adapter_input)};
 
     return cmocka_run_group_tests_name("fuzz_feeder", tests, NULL, NULL);
 }

@@ -67,6 +67,9 @@ class Node(Server):
         self.name, self.schema, self.feeder = name, schema, None
         super().__init__(lab, name, *options, schema=file.name)
 
+    def feeder_options(self):
+        return "--database", self.file
+
     def restart(self):
         self.start(self.process.args)
         self.wait_until_ready("version")
@@ -112,7 +115,7 @@ class Feeder(Process):
         self.lab, self.node, self.active = node.lab, node, active
         self.socket, self.control, self.log = (
             node.directory + leaf for leaf in ("/feeder", "/feeder.ctl", "/feeder.log"))
-        self.argv = [FEEDER, "--database", node.file, "--listen", self.socket, "--active", source,
+        self.argv = [FEEDER, *node.feeder_options(), "--listen", self.socket, "--active", source,
                      "--control", self.control, "--pidfile", self.socket + ".pid",
                      "--answer-timeout=%d" % (LIMIT * 1000), *options]
         with open(self.log, "a") as log:

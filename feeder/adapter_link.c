@@ -1,0 +1,182 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Moves the bytes of the adapter, and starts a session whenever it has none. */
+#include "adapter_link.h"
+
+#include <stdlib.h>
+#include <sys/socket.h>
+
+#include "adapter.h"
+#include "gate/channel.h"
+#include "gate/log.h"
+#include "relay.h"
+
+#define TICK_MS 250
+
+/* A relay sends no probes over a Unix socket.  The adapter's probes also make the next
+ * holder of a virtual IP reset the connection. */
+#define PROBE_MS 1000
+
+struct link {
+    struct gate_channel relay, session;
+    bool has_session;
+    struct feeder_adapter adapter;
+    ovnha_msec probed_at;
+    ovnha_msec current_at; /* when the relay was last known to follow the active server */
+};
+
+static const struct feeder_options *options;
+static struct ovnha_loop_timer *timer;
+static struct link *current; /* or NULL */
+
+static void end_session(struct link *link)
+{
+    if (link->has_session) {
+        feeder_relay_detach();
+        gate_channel_close(&link->session, false);
+        feeder_adapter_end_session(&link->adapter);
+        link->has_session = false;
+    }
+}
+
+void feeder_adapter_link_close(void)
+{
+    if (current) {
+        end_session(current);
+        gate_channel_close(&current->relay, false);
+        feeder_adapter_free(&current->adapter);
+        free(current);
+        current = NULL;
+    }
+}
+
+static void disconnect_relay(const char *why)
+{
+    gate_warn("disconnected the relay of %s, which must reload: %s", options->relay, why);
+    feeder_adapter_link_close();
+}
+
+static bool may_read_session(const struct link *link)
+{
+    return link->relay.output.length < FEEDER_QUEUE_LIMIT;
+}
+
+static void run(struct link *link)
+{
+    const struct feeder_adapter *adapter = &link->adapter;
+
+    feeder_adapter_work(&link->adapter);
+    if (link->has_session && (link->session.eof || !gate_channel_flush(&link->session))) {
+        end_session(link);
+    }
+    if (adapter->problem) {
+        disconnect_relay(adapter->problem);
+    } else if (link->relay.eof || !gate_channel_flush(&link->relay)) {
+        feeder_adapter_link_close();
+    } else {
+        gate_channel_watch(&link->relay,
+                           adapter->relay.bytes.length + adapter->to_session->length <
+                               FEEDER_QUEUE_LIMIT);
+        if (link->has_session) {
+            gate_channel_watch(&link->session, may_read_session(link));
+        }
+    }
+}
+
+/* Returns whether anything has arrived. */
+static bool receive(struct gate_channel *channel, uint32_t events,
+                    struct feeder_input *input)
+{
+    static char bytes[4 * GATE_MIN_READ];
+    const ssize_t n = gate_channel_read(channel, bytes, sizeof bytes);
+
+    channel->blocked &= !(events & (EPOLLOUT | EPOLLHUP));
+    channel->eof |= n < 0;
+    gate_buffer_append(&input->bytes, bytes, n > 0 ? (size_t)n : 0);
+    return n > 0;
+}
+
+static void on_relay_ready(struct gate_socket *socket, uint32_t events)
+{
+    (void)socket;
+    receive(&current->relay, events, &current->adapter.relay);
+    run(current);
+}
+
+static void on_session_ready(struct gate_socket *socket, uint32_t events)
+{
+    const struct feeder_adapter *adapter = &current->adapter;
+
+    (void)socket;
+    if (receive(&current->session, events, &current->adapter.session) &&
+        (adapter->is_current || !adapter->has_loaded)) {
+        current->current_at = ovnha_now();
+    }
+    run(current);
+}
+
+static void begin_session(struct link *link)
+{
+    int fds[2];
+
+    if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0, fds) == 0) {
+        link->session =
+            (struct gate_channel){.socket = {.fd = fds[0], .ready = on_session_ready}};
+        link->has_session = true;
+        feeder_adapter_begin_session(&link->adapter);
+        feeder_relay_attach(fds[1], &link->adapter.ledger);
+    }
+}
+
+/* A relay that is too busy to read must not be made to reload for that. */
+static bool is_overdue(struct link *link, ovnha_msec now)
+{
+    if (link->adapter.is_current && !may_read_session(link)) {
+        link->current_at = now;
+    }
+    return now - link->current_at >= options->timeout;
+}
+
+static void tick(void *aux)
+{
+    const ovnha_msec now = ovnha_now();
+
+    (void)aux;
+    if (!current) {
+        return;
+    }
+    if (feeder_relay_take_failure()) {
+        disconnect_relay("the resume has failed");
+        return;
+    }
+    if (is_overdue(current, now)) {
+        disconnect_relay("it has received nothing from the active server for too long");
+        return;
+    }
+    if (!current->has_session) {
+        begin_session(current);
+    } else if (now - current->probed_at >= PROBE_MS) {
+        gate_buffer_append_text(&current->session.output,
+                                "{\"id\":\"echo\",\"method\":\"echo\",\"params\":[]}");
+        current->probed_at = now;
+    }
+    ovnha_loop_timer_set(timer, TICK_MS);
+    run(current);
+}
+
+void feeder_adapter_link_accept(int fd)
+{
+    feeder_adapter_link_close();
+    current = gate_alloc(sizeof *current);
+    current->relay.socket = (struct gate_socket){.fd = fd, .ready = on_relay_ready};
+    current->adapter = (struct feeder_adapter){.database = options->relay,
+                                               .to_relay = &current->relay.output,
+                                               .to_session = &current->session.output};
+    current->current_at = ovnha_now();
+    tick(NULL);
+}
+
+void feeder_adapter_link_open(const struct feeder_options *given)
+{
+    options = given;
+    timer = gate_timer_new(tick, NULL);
+}

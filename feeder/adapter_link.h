@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_FEEDER_ADAPTER_LINK_H
+#define OVNHA_FEEDER_ADAPTER_LINK_H
+
+#include "options.h"
+
+/* With --relay: the connections and the deadline of the one adapter. */
+
+/* `options` must remain valid. */
+void feeder_adapter_link_open(const struct feeder_options *options);
+
+/* Takes the connection of a relay, in place of any other. */
+void feeder_adapter_link_accept(int fd);
+void feeder_adapter_link_close(void);
+
+#endif

@@ -1,0 +1,227 @@
+# SPDX-License-Identifier: Apache-2.0
+"""The feeder between real servers and a real relay: one case for each rule of the adapter."""
+
+import copy
+import os
+import random
+import resource
+
+from feeder_lab import SCHEMA, Feeder, Node, assert_equal_dumps, change, drop, main, put, uuid_of
+from feeder_writes import NAMES, Writer, write_some
+from gate_lab import DB, Session, case, run, same, wait_for
+
+ROLE_CHANGES = 12
+
+
+class Relay(Node):
+    """A relay with its feeder.  A symbolic link takes the place of the virtual IP."""
+
+    def __init__(self, lab, active, *options):
+        self.lab, self.schema, self.directory = lab, active.schema, lab.path("relay")
+        self.control, self.unix, self.address = (self.directory + leaf for leaf in ("/ctl", "/sock", "/vip"))
+        os.mkdir(self.directory, 0o700)
+        os.symlink(active.replication, self.address)
+        self.feeder = Feeder(self, active, "unix:" + self.address, options)
+        self.start(["ovsdb-server", "-vconsole:off", "-vsyslog:off", "--unixctl=" + self.control,
+                    "--remote=punix:" + self.unix, "relay:%s:unix:%s" % (DB, self.feeder.socket)])
+        self.wait_until_ready("version")
+        wait_for(self.has_loaded)
+
+    def feeder_options(self):
+        return "--relay", DB
+
+    def is_replica(self):
+        return True
+
+    def has_loaded(self):
+        query = {"op": "select", "table": "Database", "where": [["name", "==", DB]]}
+        return self.transact(query, db="_Server")[0]["rows"][0]["connected"]
+
+    def versions(self):
+        """A reload changes the version of every row."""
+        rows = self.transact({"op": "select", "table": "Item", "where": []})[0]["rows"]
+        return {row["name"]: row["_version"] for row in rows}
+
+    def lose_source(self):
+        os.unlink(self.address)
+        self.feeder.active.ctl("ovsdb-server/reconnect")
+        self.feeder.until(lambda status: status["state"] == "idle")
+
+    def find_source(self, active):
+        self.feeder.active = active
+        os.symlink(active.replication, self.address)
+
+    def move_to(self, active):
+        self.lose_source()
+        self.find_source(active)
+        return self.feeder
+
+
+def start(lab, *options):
+    """Two servers with the same rows, and a relay of the first."""
+    first, second = lab.pair()
+    for node in first, second:
+        node.write(*(put("item%d" % i, data="x" * 200) for i in range(500)))
+    return first, second, Relay(lab, first, *options)
+
+
+def counts(status):
+    return tuple(status["resume"][key] for key in ("method", "inserted", "updated", "deleted"))
+
+
+def watch(relay):
+    client = Session(relay.unix)
+    client.call("monitor", DB, None, {"Item": {"select": {"initial": False}}})
+    return client
+
+
+@case
+def a_client_receives_only_the_differences(lab):
+    first, second, relay = start(lab)
+    first.write(put("lost"), change("item3", data=""), change("item4", flag=True))
+    second.write(put("new"), change("item1", flag=True), change("item4", flag=True), drop("item2"))
+    wait_for(lambda: "lost" in relay.names())
+    client = watch(relay)
+    status = relay.move_to(second).reach()
+    same((counts(status), status["resume"]["fetched"]), (("compare", 1, 2, 2), 3))
+    same(set(client.receive()["params"][1]["Item"]), set(map(uuid_of, ["lost", "new", "item1", "item2", "item3"])))
+    assert_equal_dumps(relay, second)
+
+
+@case
+def without_an_answer_the_relay_still_receives_only_the_differences(lab):
+    _, second, relay = start(lab, "--answer-timeout=1")
+    second.write(put("new"))
+    before = relay.versions()
+    same(counts(relay.move_to(second).until(lambda status: status["state"] == "replicating")), ("fetch", 1, 0, 0))
+    assert_equal_dumps(relay, second)
+    same(relay.versions()["common"], before["common"])
+
+
+@case
+def a_write_waits_for_the_resume_and_follows_its_update(lab):
+    _, second, relay = start(lab)
+    client = watch(relay)
+    relay.move_to(second).question()
+    client.request("transact", DB, put("written"))
+    relay.versions()  # The relay has forwarded the write by now.
+    relay.feeder.answer()
+    relay.feeder.question()
+    assert client.is_silent() and "written" not in second.names()
+    relay.feeder.reach()
+    same(list(client.receive()["params"][1]["Item"]), [uuid_of("written")])
+    same(client.reply(), [{"uuid": ["uuid", uuid_of("written")]}])
+
+
+@case
+def a_write_without_a_reply_is_canceled(lab):
+    first, _, relay = start(lab)
+    client = Session(relay.unix)
+    # The relay tries the transaction first, and must not see the row that blocks it on the server.
+    relay.feeder.pause()
+    first.write({"op": "insert", "table": "Link", "row": {}})
+    client.request("transact", DB, put("a"), {"op": "wait", "table": "Link", "where": [], "until": "==", "rows": []})
+    relay.versions()
+    relay.feeder.resume()
+    wait_for(lambda: "triggers:1" in first.ctl("memory/show"))
+    first.kill()
+    same(client.receive()["error"], "canceled")
+
+
+@case
+def a_busy_relay_misses_nothing(lab):
+    first, second, relay = start(lab)
+    before = relay.versions()
+    relay.pause()
+    for i in range(20):
+        first.write(put("large%d" % i, data="x" * 100000))
+    second.write(put("new"))
+    first.kill()
+    os.unlink(relay.address)
+    relay.find_source(second)
+    relay.resume()
+    relay.feeder.question()
+    relay.feeder.reach()
+    assert_equal_dumps(relay, second)
+    same(relay.versions()["common"], before["common"])
+
+
+@case
+def deleted_rows_are_forgotten(lab):
+    first, second, relay = start(lab)
+    for node in first, second:
+        node.write(*(drop("item%d" % i) for i in range(1, 500)))
+    wait_for(lambda: len(relay.names()) == 2)
+    status = relay.move_to(second).reach()
+    same((counts(status), status["resume"]["rows"]), (("compare", 0, 0, 0), 2))
+
+
+@case
+def a_restarted_relay_loads_every_row(lab):
+    first, _, relay = start(lab)
+    relay.kill()
+    relay.restart()
+    wait_for(relay.has_loaded)
+    assert_equal_dumps(relay, first)
+
+
+@case
+def a_relay_reloads_after_a_schema_change(lab):
+    first, _, relay = start(lab)
+    schema = copy.deepcopy(SCHEMA)
+    schema["tables"]["Item"]["columns"]["added"] = {"type": "integer"}
+    converted = Node(lab, "converted", schema=schema)
+    run("ovsdb-client", "convert", "unix:" + first.unix, lab.path("converted.schema"))
+    wait_for(lambda: Session(relay.unix).call("get_schema", DB) == Session(converted.unix).call("get_schema", DB))
+    assert_equal_dumps(relay, first)
+    assert "the schema has changed" in relay.feeder.status()["last_error"]
+
+
+@case
+def a_relay_is_disconnected_from_a_silent_server(lab):
+    first, _, relay = start(lab, "--timeout=3000")
+    first.pause()
+    relay.feeder.until(lambda status: "received nothing" in status["last_error"])
+    first.resume()
+    assert_equal_dumps(relay, first)
+
+
+@case
+def a_relay_reloads_if_the_resume_fails(lab):
+    _, second, relay = start(lab)
+    resource.prlimit(relay.feeder.pid, resource.RLIMIT_FSIZE, (0, 0))
+    second.write(put("new"))
+    relay.move_to(second).answer()
+    assert_equal_dumps(relay, second)
+
+
+@case
+def random_role_changes_yield_exact_copies(lab):
+    """OVNHA_FUZZ_SEED fixes the writes between the steps, but not the timing of the background writer."""
+    rng = random.Random(int(os.environ.get("OVNHA_FUZZ_SEED", 1)))
+    nodes = [Node(lab, name) for name in "abc"]
+    for node in nodes:
+        node.write(*map(put, NAMES[::2]), *(put("ballast%d" % i) for i in range(1000)))
+    active = nodes[0]
+    relay = Relay(lab, active)
+    before = relay.versions()
+
+    def between():
+        write_some(active, rng, rng.choice([0, 3, 20]))
+        if rng.random() < 0.15:
+            active.ctl("ovsdb-server/compact")
+
+    for _ in range(ROLE_CHANGES):
+        write_some(relay, rng, 20)
+        active = rng.choice(nodes)
+        with Writer(active, rng.random()):
+            relay.move_to(active)
+            if rng.random() < 0.3:
+                relay.feeder.answer()
+                relay.move_to(active)
+            relay.feeder.reach(between=between)
+        assert_equal_dumps(relay, active)
+    same(relay.versions()["ballast0"], before["ballast0"])
+
+
+main()

@@ -3,6 +3,7 @@
 #include "relay_params.h"
 
 #include <errno.h>
+#include <stdio.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -54,6 +55,22 @@ const struct ovnha_param ovnha_relay_params_table[] = {
         .offset = AT(relayed),
         .shortdesc = "Database to relay",
         .longdesc = "Database that the relay serves: OVN_Southbound or OVN_Northbound.",
+    },
+    {
+        .name = "resync",
+        .type = OVNHA_PARAM_CHOICE,
+        .choices =
+            &(const struct ovnha_choices){.word = {[OVNHA_RELAY_RELOADS] = "full",
+                                                   [OVNHA_RELAY_RESUMES] = "incremental"}},
+        .fallback = "full",
+        .offset = AT(resync),
+        .shortdesc = "How the relay catches up when it reconnects",
+        .longdesc =
+            "How the relay catches up after a failover or switchover. With full, it "
+            "reloads the whole database, which blocks the active server meanwhile. With "
+            "incremental, it resumes: it receives only the rows that differ, through a "
+            "local feeder process. This needs the virtual IP as the only database "
+            "address, and an instance of ocf:ovnha:ovndb-servers on the relay's node.",
     },
     {
         .name = "port",
@@ -202,6 +219,34 @@ static enum ovnha_result check_rbac(const struct ovnha_relay_params *params,
     return OVNHA_OK;
 }
 
+/* Whether the list is one address with a numeric host and a port. */
+static bool is_one_numeric_address(const char *remotes)
+{
+    const char *host = remotes + strlen("tcp:"), *port = strrchr(remotes, ':');
+    char text[OVNHA_REMOTES_SIZE], address[OVNHA_ADDR_SIZE];
+    enum ovnha_family family;
+
+    snprintf(text, sizeof text, "%.*s", (int)(port - host), host);
+    return port[1] && ovnha_addr_parse(text, address, &family, NULL) == OVNHA_OK;
+}
+
+static enum ovnha_result check_source(const struct ovnha_relay_params *params,
+                                      struct ovnha_err *err)
+{
+    if (!params->source[0]) {
+        return ovnha_fail(err, OVNHA_ERR_INVALID, "%s_db is required: expected %s",
+                          params->database->name,
+                          ovnha_param_type_expects(OVNHA_PARAM_REMOTES));
+    }
+    if (params->resync == OVNHA_RELAY_RESUMES && !is_one_numeric_address(params->source)) {
+        return ovnha_fail(err, OVNHA_ERR_INVALID,
+                          "%s_db: '%.100s' does not work with resync=incremental: "
+                          "expected only the virtual IP and the port",
+                          params->database->name, params->source);
+    }
+    return OVNHA_OK;
+}
+
 /* The address of the database that is not relayed may be invalid. */
 enum ovnha_result ovnha_relay_params_parse(ovnha_params_get *get, void *aux,
                                            struct ovnha_relay_params *params,
@@ -210,14 +255,12 @@ enum ovnha_result ovnha_relay_params_parse(ovnha_params_get *get, void *aux,
     ovnha_relay_params_parse_leniently(get, aux, params);
     struct getter getter = {get, aux,
                             params->relayed == OVNHA_RELAYED_SB ? "nb_db" : "sb_db"};
-    const enum ovnha_result result =
+    enum ovnha_result result =
         ovnha_params_read(ovnha_relay_params_table, ovnha_n_relay_params, false,
                           get_unless_hidden, &getter, params, err);
 
-    if (result == OVNHA_OK && !params->source[0]) {
-        return ovnha_fail(err, OVNHA_ERR_INVALID, "%s_db is required: expected %s",
-                          params->database->name,
-                          ovnha_param_type_expects(OVNHA_PARAM_REMOTES));
+    if (result == OVNHA_OK) {
+        result = check_source(params, err);
     }
     return result == OVNHA_OK ? check_rbac(params, err) : result;
 }

@@ -14,6 +14,11 @@ enum ovnha_relayed {
     OVNHA_RELAYED_NB,
 };
 
+enum ovnha_relay_resync {
+    OVNHA_RELAY_RELOADS,
+    OVNHA_RELAY_RESUMES,
+};
+
 extern const struct ovnha_param ovnha_relay_params_table[];
 extern const size_t ovnha_n_relay_params;
 
@@ -23,6 +28,7 @@ struct ovnha_relay_params {
     char remotes[OVNHA_RELAYED_NB + 1][OVNHA_REMOTES_SIZE];
     const struct ovnha_database *database; /* the one that is relayed */
     char source[OVNHA_REMOTES_SIZE];       /* its remotes */
+    enum ovnha_relay_resync resync;
     char address[OVNHA_ADDR_SIZE];         /* "": all */
     uint16_t port;
     enum ovnha_protocol protocol;

@@ -10,6 +10,7 @@
 
 #include "agent/base/log.h"
 #include "agent/host/checks/option_check.h"
+#include "agent/host/listeners/relay_feeder.h"
 #include "agent/host/listeners/run_relay.h"
 #include "agent/host/checks/tls_check.h"
 #include "hang_check.h"
@@ -118,13 +119,19 @@ static enum ovnha_relay_state await_answer(const struct ovnha_relay *relay, pid_
 static enum ovnha_ocf monitor(const struct ovnha_invocation *invocation)
 {
     struct ovnha_relay relay;
+    struct ovnha_err err;
     pid_t pid;
 
     ovnha_run_relay_init(&relay, invocation);
     const struct ovnha_service service = ovnha_relay_service(&relay);
     const struct ovnha_hang_check hang = ovnha_hang_check_begin(&service);
+    const enum ovnha_relay_state state = await_answer(&relay, &pid);
 
-    switch (await_answer(&relay, &pid)) {
+    if ((state == OVNHA_RELAY_SERVES || state == OVNHA_RELAY_CUT_OFF) &&
+        ovnha_relay_feeder_check(&relay, &err) != OVNHA_OK) {
+        return ovnha_program_report(invocation, OVNHA_OCF_ERR_GENERIC, err.text);
+    }
+    switch (state) {
     case OVNHA_RELAY_SERVES:
         return OVNHA_OCF_SUCCESS;
     case OVNHA_RELAY_CUT_OFF:
@@ -189,6 +196,9 @@ static enum ovnha_ocf stop(const struct ovnha_invocation *invocation)
 
     if (ovnha_service_stop(&service, relay.deadline, &err) != OVNHA_OK) {
         ovnha_log(LOG_ERR, "cannot stop the relay: %s", err.text);
+    }
+    if (ovnha_relay_feeder_stop(&relay, &err) != OVNHA_OK) {
+        ovnha_log(LOG_ERR, "cannot stop the relay's feeder: %s", err.text);
     }
     return OVNHA_OCF_SUCCESS;
 }

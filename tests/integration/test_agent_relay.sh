@@ -122,6 +122,34 @@ ok "it is gone" gone "$pid"
 expect 1 stop 0
 expect 1 monitor 7
 
+version_of() { # NAME: a reload changes it
+	ovsdb-client -f csv dump tcp:127.0.0.1:16642 OVN_Southbound Address_Set _version name | grep -w "$1"
+}
+
+expecting="resync=incremental"
+resumes=(OCF_RESKEY_resync=incremental OVNHA_FEEDER="$OVNHA_BUILDDIR/feeder/ovnha-feeder")
+expect 1 start 0 "${resumes[@]}"
+feeder=$(</run/ovn/relay-sb.feeder.pid)
+ok_within 30 "the relay loads through its feeder" has second
+version=$(version_of second)
+ovs-appctl -t /run/ovn/ovnsb_db.ctl ovsdb-server/reconnect
+ok_within 30 "the feeder asks for a comparison" answers '*"state":"comparing"*' \
+	ovs-appctl -t /run/ovn/relay-sb.sb-feeder feeder/status
+ovs-appctl -t /run/ovn/relay-sb.sb-feeder feeder/answer >/dev/null
+opens resumed tcp:127.0.0.1:16642
+is "[outage] a client writes after the resume" "$(session_word resumed OVN_Southbound "$(insert third)")" ok
+is "the relay has not reloaded" "$(version_of second)" "$version"
+expect 1 monitor 0 "${resumes[@]}"
+kill -STOP "$feeder"
+expect 1 monitor 1 "^the relay's feeder has exited or is hung" "${resumes[@]}" OCF_RESKEY_CRM_meta_timeout=4000
+expect 1 stop 0
+ok "a stop without the parameter ends the feeder, too" gone "$feeder"
+expect 1 start 0 "${resumes[@]}"
+kill -KILL "$(</run/ovn/relay-sb.feeder.pid)"
+expect 1 monitor 1 "^the relay's feeder has exited or is hung" "${resumes[@]}"
+expect 1 stop 0 "${resumes[@]}"
+is "no file of the feeder is left" "$(find /run/ovn -name '*feeder*' -o -name '*.source')" ""
+
 expecting="a database that is not there"
 nowhere=(OCF_RESKEY_sb_db="tcp:127.0.0.77:6642, tcp:127.0.0.78:6642")
 expect 1 start 0 "^OVN_Southbound is unreachable at tcp:127.0.0.77:6642,tcp:127.0.0.78:6642: check sb_db and the databases" \
@@ -197,6 +225,11 @@ for place in 192.0.2.10:6642 tcp:192.0.2.10 tcp:192.0.2.300:6642 tcp:2001:db8::1
 	refuses "^sb_db: '$place' is not a database address: expected tcp:ADDRESS:PORT" \
 		OCF_RESKEY_sb_db="tcp:[2001:db8::1]:6642,$place"
 done
+for place in tcp:192.0.2.10:6642,tcp:192.0.2.11:6642 'tcp:[::1]:6642,tcp:[::2]:6642' tcp:host:6642 tcp:192.0.2.10:; do
+	refuses "^sb_db: '.*' does not work with resync=incremental: expected only the virtual IP" \
+		OCF_RESKEY_sb_db="$place" "${resumes[@]}"
+done
+expect 1 validate-all 0 OCF_RESKEY_sb_db='tcp:[2001:db8::1]:6642' "${resumes[@]}"
 refuses "^port: '0' is not a valid port: expected" OCF_RESKEY_port=0
 refuses "^protocol: 'udp' is not a valid protocol: expected tcp or ssl" OCF_RESKEY_protocol=udp
 refuses "^address: 'here' is not a valid IP address: expected" OCF_RESKEY_address=here

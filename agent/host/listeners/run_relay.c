@@ -14,11 +14,13 @@
 #include <jansson.h>
 
 #include "agent/host/database/ask.h"
+#include "agent/host/service/feeder_process.h"
 #include "agent/host/service/words.h"
 #include "listener_db.h"
 #include "agent/host/service/server_files.h"
 #include "agent/host/service/start_failure.h"
 #include "port_check.h"
+#include "relay_feeder.h"
 #include "libovnha/base/earlier.h"
 
 /* Kept for printing the reason and exiting. */
@@ -40,7 +42,7 @@ static void name(char to[OVNHA_RELAY_PATH_SIZE], const char *directory,
     snprintf(to, OVNHA_RELAY_PATH_SIZE, "%s/relay-%s.%s", directory, resource, suffix);
 }
 
-_Static_assert(OVNHA_PARAM_PATH_MAX + OVNHA_NODE_SIZE + sizeof "/relay-.listener" <=
+_Static_assert(OVNHA_PARAM_PATH_MAX + OVNHA_NODE_SIZE + sizeof "/relay-.feeder.pid" <=
                    OVNHA_RELAY_PATH_SIZE,
                "a cut path would be another one");
 
@@ -49,17 +51,23 @@ void ovnha_run_relay_init(struct ovnha_relay *relay,
 {
     const ovnha_msec now = ovnha_now();
     const char *rundir, *resource = invocation->resource;
+    char suffix[16];
 
     ovnha_relay_params_parse_leniently(ovnha_env_parameter, NULL, &relay->params);
     relay->deadline = ovnha_deadline_part(
         ovnha_deadline_after(now, invocation->timeout_ms), now, EXIT_MARGIN_PERCENT);
-    relay->resource = resource;
+    relay->invocation = invocation;
     rundir = relay->params.ovn_rundir;
     name(relay->pidfile, rundir, resource, "pid");
     name(relay->control, rundir, resource, "ctl");
     name(relay->socket, rundir, resource, "sock");
     name(relay->listener, rundir, resource, "listener");
     name(relay->log, relay->params.ovn_logdir, resource, "log");
+    snprintf(suffix, sizeof suffix, OVNHA_RELAY_FEEDER_CONTROL,
+             relay->params.database->name);
+    name(relay->feeder.control, rundir, resource, suffix);
+    name(relay->feeder.pidfile, rundir, resource, "feeder.pid");
+    name(relay->feeder.socket, rundir, resource, "source");
 }
 
 /* An orphan would keep the port. */
@@ -240,8 +248,12 @@ static enum ovnha_result run_server(const struct ovnha_relay *relay,
     }
     ovnha_words_add_server_options(&args, &params->options);
     ovnha_words_add(&args, "%s", relay->listener);
-    ovnha_words_add(&args, "relay:%s:%s", params->database->schema, params->source);
-    ovnha_service_prepare_start(relay->resource, relay->deadline);
+    if (params->resync == OVNHA_RELAY_RESUMES) {
+        ovnha_words_add(&args, "relay:%s:unix:%s", params->database->schema,
+                        relay->feeder.socket);
+    } else {
+        ovnha_words_add(&args, "relay:%s:%s", params->database->schema, params->source);
+    }
     struct ovnha_spawn_result ran;
     const enum ovnha_result result =
         ovnha_service_run_command(args.argv, NULL, &ran, relay->deadline, err);
@@ -314,6 +326,10 @@ enum ovnha_result ovnha_run_relay_start(const struct ovnha_relay *relay,
         }
         if (result == OVNHA_OK) {
             result = prepare_files(relay, &user, err);
+        }
+        if (result == OVNHA_OK) {
+            ovnha_service_prepare_start(relay->invocation->resource, relay->deadline);
+            result = ovnha_relay_feeder_start(relay, &user, err);
         }
         if (result == OVNHA_OK) {
             result = run_server(relay, &user, err);

@@ -26,7 +26,7 @@ enum ovnha_relay_state {
 #define OVNHA_RELAY_PATH_SIZE 512
 
 struct ovnha_relay {
-    const char *resource; /* borrowed from the invocation */
+    const struct ovnha_invocation *invocation; /* borrowed */
     struct ovnha_relay_params params;
     ovnha_msec deadline; /* of the operation, with a margin for the exit */
     char pidfile[OVNHA_RELAY_PATH_SIZE];
@@ -34,6 +34,11 @@ struct ovnha_relay {
     char socket[OVNHA_RELAY_PATH_SIZE];
     char listener[OVNHA_RELAY_PATH_SIZE]; /* a database */
     char log[OVNHA_RELAY_PATH_SIZE];
+    struct {
+        char pidfile[OVNHA_RELAY_PATH_SIZE];
+        char control[OVNHA_RELAY_PATH_SIZE];
+        char socket[OVNHA_RELAY_PATH_SIZE]; /* the relay's source */
+    } feeder;
 };
 
 /* Wrong parameters count as absent; a start has checked them. */

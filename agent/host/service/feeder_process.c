@@ -10,8 +10,6 @@
 #include <ovnha/text.h>
 
 #include "libovnha/base/glob_prefix.h"
-#include "service.h"
-#include "words.h"
 
 #define PROGRAM "ovnha-feeder"
 
@@ -20,10 +18,23 @@
 
 #define PROBE_DIFFERS 2 /* the exit code */
 
-static void add_program(const struct ovnha_context *context, struct ovnha_words *args)
+struct ovnha_service ovnha_feeder_service(const char *pidfile)
+{
+    return (struct ovnha_service){
+        .name = "the feeder",
+        .program = PROGRAM,
+        .paths.pidfile = pidfile,
+        .launcher = OVNHA_LAUNCH_DIRECT,
+        .orphans = OVNHA_ORPHANS_IF_NO_PIDFILE,
+        .term_ms = TERM_MS,
+    };
+}
+
+void ovnha_feeder_add_program(const struct ovnha_invocation *invocation,
+                              struct ovnha_words *args)
 {
     const char *given = ovnha_env_variable("OVNHA_FEEDER", NULL);
-    const char *helper = context->invocation->helper, *slash = strrchr(helper, '/');
+    const char *helper = invocation->helper, *slash = strrchr(helper, '/');
 
     if (given && given[0]) {
         ovnha_words_add(args, "%s", given);
@@ -85,6 +96,16 @@ bool ovnha_feeder_runs(const struct ovnha_context *context, size_t i)
            feeder.presence == OVNHA_PRESENCE_RUNNING;
 }
 
+void ovnha_feeder_find_relays(const struct ovnha_context *context, size_t i,
+                              glob_t *found)
+{
+    char pattern[64];
+
+    snprintf(pattern, sizeof pattern, "/relay-*." OVNHA_RELAY_FEEDER_CONTROL,
+             context->params.settings.db[i].database->name);
+    ovnha_glob_prefix(context->params.ovn_rundir, pattern, 0, found);
+}
+
 /* An unprivileged feeder cannot remove its own files. */
 static void remove_files(const struct ovnha_context *context, size_t i)
 {
@@ -107,15 +128,8 @@ enum ovnha_result ovnha_feeder_stop(const struct ovnha_context *context, size_t 
                                     ovnha_msec deadline, struct ovnha_err *err)
 {
     char pidfile[OVNHA_PATH_SIZE];
-    const struct ovnha_service feeder = {
-        .name = "the feeder",
-        .program = PROGRAM,
-        .paths.pidfile =
-            ovnha_context_db_path(context, OVNHA_STATE_FEEDER_PID, i, pidfile),
-        .launcher = OVNHA_LAUNCH_DIRECT,
-        .orphans = OVNHA_ORPHANS_IF_NO_PIDFILE,
-        .term_ms = TERM_MS,
-    };
+    const struct ovnha_service feeder = ovnha_feeder_service(
+        ovnha_context_db_path(context, OVNHA_STATE_FEEDER_PID, i, pidfile));
     const enum ovnha_result result = ovnha_service_stop(&feeder, deadline, err);
 
     if (result == OVNHA_OK) {
@@ -138,7 +152,7 @@ enum ovnha_result ovnha_feeder_start(const struct ovnha_context *context, size_t
         return result;
     }
     ovnha_feeder_method(context, i, source, method);
-    add_program(context, &args);
+    ovnha_feeder_add_program(context->invocation, &args);
     ovnha_words_add(&args, "--database=%s", context->paths.file[i]);
     ovnha_words_add(&args, "--listen=%s", method + strlen("unix:"));
     ovnha_words_add(&args, "--active=%s", source);
@@ -172,7 +186,7 @@ enum ovnha_result ovnha_feeder_probe(const struct ovnha_context *context, pid_t 
         ovnha_server_user_of_process(server, &user, NULL) == OVNHA_OK &&
         user.uid == geteuid() && access(exe, X_OK) == 0;
 
-    add_program(context, &args);
+    ovnha_feeder_add_program(context->invocation, &args);
     ovnha_words_add(&args, "--probe=%s", is_trusted ? exe : "ovsdb-server");
     const enum ovnha_result result =
         ovnha_service_run_command(args.argv, NULL, &ran, deadline, err);
@@ -188,7 +202,7 @@ enum ovnha_result ovnha_feeder_answer(const struct ovnha_context *context, size_
 {
     struct ovnha_words program = {0};
 
-    add_program(context, &program);
+    ovnha_feeder_add_program(context->invocation, &program);
     const char *const argv[] = {program.argv[0],
                                 "--answer",
                                 question,

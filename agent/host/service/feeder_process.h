@@ -2,14 +2,31 @@
 #ifndef OVNHA_AGENT_HOST_FEEDER_PROCESS_H
 #define OVNHA_AGENT_HOST_FEEDER_PROCESS_H
 
+#include <glob.h>
+
 #include "agent/base/context.h"
 #include "agent/base/server_user.h"
+#include "service.h"
+#include "words.h"
 
 /* Runs ovnha-feeder (feeder/README.md) for database `i`.
  *
  * The step that connects a replica starts its feeder, and every step that disconnects or
  * stops the server ends it.  A feeder outlives the daemon, but changes the replica only
  * with the daemon's consent. */
+
+/* These two also serve the feeder of a relay.  The description borrows `pidfile`. */
+struct ovnha_service ovnha_feeder_service(const char *pidfile);
+void ovnha_feeder_add_program(const struct ovnha_invocation *invocation,
+                              struct ovnha_words *args);
+
+/* How the control socket of a relay's feeder ends, with the short name of its database.
+ */
+#define OVNHA_RELAY_FEEDER_CONTROL "%s-feeder"
+
+/* Finds those sockets, for the daemon.  The caller frees `found` with globfree(). */
+void ovnha_feeder_find_relays(const struct ovnha_context *context, size_t i,
+                              glob_t *found);
 
 /* The source that connects a server to the feeder for `source`. */
 void ovnha_feeder_method(const struct ovnha_context *context, size_t i,

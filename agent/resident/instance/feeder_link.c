@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Follows the status of this replica's feeders, and relays their questions. */
+/* Follows the status of this node's feeders, and passes on their questions. */
 #include "private.h"
 
 #include <stdio.h>
 #include <string.h>
 
 #include <qb/qblog.h>
+
+#include <ovnha/text.h>
 
 #include "agent/host/database/ask.h"
 #include "agent/host/service/feeder_process.h"
@@ -15,6 +17,9 @@
 
 /* The position in a status is at most this old, which overstates the lag by as much. */
 #define WAIT_MS "200"
+
+/* Only the questions of a relay's feeder matter, and they end the wait. */
+#define RELAY_WAIT_MS "60000"
 
 /* The group drops messages while Corosync is busy. */
 #define REPEAT_MS 2000
@@ -37,6 +42,11 @@ static const char *name_of(const struct resident_feeder *feeder)
     return feeder->r->instance->facts.settings.db[feeder->i].database->name;
 }
 
+static bool is_for_relay(const struct resident_feeder *feeder)
+{
+    return feeder != &feeder->r->instance->feeder[feeder->i];
+}
+
 /*
  * Questions.
  */
@@ -45,12 +55,9 @@ static const char *name_of(const struct resident_feeder *feeder)
 static void pass_answer(struct resident_feeder *feeder, const char *answer)
 {
     const struct ovnha_unixctl_command command = {"feeder/answer", {answer}};
-    char path[OVNHA_PATH_SIZE];
     struct ovnha_err err;
 
-    ovnha_context_db_path(feeder->r->context, OVNHA_STATE_FEEDER_CONTROL, feeder->i,
-                          path);
-    if (ovnha_ask_daemon(path, &command, 1, NULL,
+    if (ovnha_ask_daemon(feeder->control, &command, 1, NULL,
                          ovnha_deadline_after(ovnha_now(), SEND_MS), &err) != OVNHA_OK) {
         qb_log(LOG_INFO, "%s: the feeder has not taken an answer: %s", name_of(feeder),
                err.text);
@@ -77,16 +84,24 @@ static void send_question(struct resident_feeder *feeder)
     }
 }
 
+static void pass_if_asked(struct resident_feeder *feeder, const json_t *reply)
+{
+    const char *question = json_string_value(json_object_get(reply, "question"));
+
+    if (question && question[0] &&
+        strcmp(question, ovnha_feeder_text(feeder, "question")) == 0) {
+        pass_answer(feeder, json_string_value(json_object_get(reply, "answer")));
+    }
+}
+
 void ovnha_feeders_hear(struct resident *r, const json_t *message)
 {
     const json_t *reply = json_object_get(message, "feeder-answer");
-    const char *question = json_string_value(json_object_get(reply, "question"));
 
-    for (size_t i = 0; question && question[0] && i < OVNHA_DB_MAX; i++) {
-        struct resident_feeder *feeder = &r->instance->feeder[i];
-
-        if (strcmp(question, ovnha_feeder_text(feeder, "question")) == 0) {
-            pass_answer(feeder, json_string_value(json_object_get(reply, "answer")));
+    for (size_t i = 0; reply && i < OVNHA_DB_MAX; i++) {
+        pass_if_asked(&r->instance->feeder[i], reply);
+        for (size_t k = 0; k < RELAY_FEEDERS_MAX; k++) {
+            pass_if_asked(&r->instance->relay_feeder[i][k], reply);
         }
     }
 }
@@ -107,9 +122,10 @@ void ovnha_feeder_link_close(struct resident_feeder *feeder)
 static void log_resume(const struct resident_feeder *feeder)
 {
     qb_log(LOG_INFO,
-           "%s: resumed replication in %lld ms (%s): %lld rows inserted, %lld updated, "
-           "%lld deleted",
-           name_of(feeder), (long long)ovnha_feeder_number(feeder, "ms"),
+           "%s: resumed %s in %lld ms (%s): %lld rows inserted, %lld updated, %lld "
+           "deleted",
+           name_of(feeder), is_for_relay(feeder) ? "a relay" : "replication",
+           (long long)ovnha_feeder_number(feeder, "ms"),
            ovnha_feeder_text(feeder, "method"),
            (long long)ovnha_feeder_number(feeder, "inserted"),
            (long long)ovnha_feeder_number(feeder, "updated"),
@@ -129,7 +145,7 @@ static void take_change(struct resident_feeder *feeder)
     }
     if (feeder->state == OVNHA_FEEDER_REPLICATING) {
         feeder->retries = feeder->refusals = 0;
-        if (!is_first && ovnha_feeders_has_resumed(feeder->r, feeder->i)) {
+        if (!is_first && ovnha_feeder_text(feeder, "method")[0]) {
             log_resume(feeder);
         }
     }
@@ -143,7 +159,8 @@ static void replied(enum ovnha_result result, const char *text, void *aux)
     struct resident_feeder *feeder = aux;
     const json_int_t before = ovnha_feeder_number(feeder, "serial");
     char serial[24];
-    const struct ovnha_unixctl_command wait = {"feeder/wait", {serial, WAIT_MS}};
+    const struct ovnha_unixctl_command wait = {
+        "feeder/wait", {serial, is_for_relay(feeder) ? RELAY_WAIT_MS : WAIT_MS}};
 
     json_decref(feeder->status);
     feeder->status = result == OVNHA_OK ? json_loads(text, 0, NULL) : NULL;
@@ -159,26 +176,58 @@ static void replied(enum ovnha_result result, const char *text, void *aux)
     }
 }
 
-void ovnha_feeder_link_run(struct resident *r, size_t i)
+/* `control` is the socket of a feeder that has started, or NULL. */
+static void run_link(struct resident *r, size_t i, struct resident_feeder *feeder,
+                     const char *control)
 {
     static const struct ovnha_unixctl_command status = {.method = "feeder/status"};
-    struct resident_feeder *feeder = &r->instance->feeder[i];
-    char path[OVNHA_PATH_SIZE];
 
     feeder->r = r;
     feeder->i = i;
+    if (control && strcmp(control, feeder->control) != 0) {
+        ovnha_feeder_link_close(feeder);
+        ovnha_text_copy(feeder->control, sizeof feeder->control, control);
+    }
     if (feeder->link.ctl) {
         send_question(feeder);
-    } else if (ovnha_feeder_is_wanted(r->context, i)) {
+    } else if (control) {
         feeder->link = (struct ovnha_control_link){.loop = r->loop,
                                                    .priority = QB_LOOP_HIGH,
                                                    .callback = replied,
                                                    .aux = feeder};
         feeder->heard_at = ovnha_now();
-        ovnha_context_db_path(r->context, OVNHA_STATE_FEEDER_CONTROL, i, path);
-        if (ovnha_control_link_open(&feeder->link, path) != OVNHA_OK ||
+        if (ovnha_control_link_open(&feeder->link, control) != OVNHA_OK ||
             !ovnha_control_link_send(&feeder->link, &status)) {
             ovnha_feeder_link_close(feeder);
         }
+    }
+}
+
+void ovnha_feeder_links_run(struct resident *r, size_t i)
+{
+    char path[OVNHA_PATH_SIZE];
+    glob_t relays = {0};
+
+    ovnha_context_db_path(r->context, OVNHA_STATE_FEEDER_CONTROL, i, path);
+    run_link(r, i, &r->instance->feeder[i],
+             ovnha_feeder_is_wanted(r->context, i) ? path : NULL);
+    ovnha_feeder_find_relays(r->context, i, &relays);
+    for (size_t k = 0; k < RELAY_FEEDERS_MAX; k++) {
+        struct resident_feeder *feeder = &r->instance->relay_feeder[i][k];
+
+        if (k < relays.gl_pathc) {
+            run_link(r, i, feeder, relays.gl_pathv[k]);
+        } else {
+            ovnha_feeder_link_close(feeder);
+        }
+    }
+    globfree(&relays);
+}
+
+void ovnha_feeder_links_close(struct resident *r, size_t i)
+{
+    ovnha_feeder_link_close(&r->instance->feeder[i]);
+    for (size_t k = 0; k < RELAY_FEEDERS_MAX; k++) {
+        ovnha_feeder_link_close(&r->instance->relay_feeder[i][k]);
     }
 }

@@ -294,7 +294,7 @@ static void supervise(struct resident_feeder *feeder)
 void ovnha_feeders_supervise(struct resident *r)
 {
     for (size_t i = 0; i < r->instance->facts.settings.n_dbs; i++) {
-        ovnha_feeder_link_run(r, i);
+        ovnha_feeder_links_run(r, i);
         if (r->instance->facts.memory.role != OVNHA_ROLE_ACTIVE &&
             !ovnha_core_is_exiting(r)) {
             supervise(&r->instance->feeder[i]);
@@ -337,7 +337,7 @@ void ovnha_feeders_release(struct resident *r)
 void ovnha_feeders_close(struct resident *r)
 {
     for (size_t i = 0; i < OVNHA_DB_MAX; i++) {
-        ovnha_feeder_link_close(&r->instance->feeder[i]);
+        ovnha_feeder_links_close(r, i);
         ovnha_task_abandon(&r->instance->feeder[i].apply);
     }
 }

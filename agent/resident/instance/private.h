@@ -53,11 +53,15 @@ struct resident_replica_restart {
 
 #define FEEDER_RESTARTS_MAX 5
 
+/* Of one database on this node.  Further ones get no answers, and fetch every row. */
+#define RELAY_FEEDERS_MAX 4
+
 struct resident_feeder {
     struct resident *r;
     size_t i;
 
     /* feeder_link.c */
+    char control[OVNHA_PATH_SIZE];
     struct ovnha_control_link link;
     json_t *status; /* the feeder's last one; NULL while the link is closed */
     enum ovnha_feeder_state state;
@@ -105,11 +109,14 @@ struct resident_instance {
     struct resident_watch watch;
     struct resident_northd northd;
     struct resident_feeder feeder[OVNHA_DB_MAX];
+    struct resident_feeder relay_feeder[OVNHA_DB_MAX][RELAY_FEEDERS_MAX]; /* only linked */
     struct resident_answer *answers; /* a list, private to feeder_answers.c */
 };
 
-/* Connects to a feeder that has started, and repeats its question. */
-void ovnha_feeder_link_run(struct resident *r, size_t i);
+/* Connects to the feeders of database `i` that have started, and repeats their questions.
+ */
+void ovnha_feeder_links_run(struct resident *r, size_t i);
+void ovnha_feeder_links_close(struct resident *r, size_t i);
 void ovnha_feeder_link_close(struct resident_feeder *feeder);
 /* A member of the feeder's status or of its "resume"; "" or 0 if there is none. */
 const char *ovnha_feeder_text(const struct resident_feeder *feeder, const char *key);

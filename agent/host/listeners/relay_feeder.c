@@ -1,0 +1,78 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Starts, checks and stops the feeder of a relay. */
+#include "relay_feeder.h"
+
+#include <string.h>
+#include <unistd.h>
+
+#include "agent/host/database/ask.h"
+#include "agent/host/service/feeder_process.h"
+
+/* The relay serves old rows for at most this long, and then for its own 30 s. */
+#define TIMEOUT_MS 60000
+
+/* Without an answer, this leaves most of the timeout for fetching every row. */
+#define ANSWER_TIMEOUT_MS 20000
+
+enum ovnha_result ovnha_relay_feeder_start(const struct ovnha_relay *relay,
+                                           const struct ovnha_server_user *user,
+                                           struct ovnha_err *err)
+{
+    const struct ovnha_relay_params *params = &relay->params;
+    const enum ovnha_result result = ovnha_relay_feeder_stop(relay, err);
+    struct ovnha_words args = {0};
+    struct ovnha_spawn_result ran;
+
+    if (result != OVNHA_OK || params->resync != OVNHA_RELAY_RESUMES) {
+        return result;
+    }
+    ovnha_feeder_add_program(relay->invocation, &args);
+    ovnha_words_add(&args, "--relay=%s", params->database->schema);
+    ovnha_words_add(&args, "--listen=%s", relay->feeder.socket);
+    ovnha_words_add(&args, "--active=%s", params->source);
+    ovnha_words_add(&args, "--control=%s", relay->feeder.control);
+    ovnha_words_add(&args, "--pidfile=%s", relay->feeder.pidfile);
+    ovnha_words_add(&args, "--timeout=%d", TIMEOUT_MS);
+    ovnha_words_add(&args, "--answer-timeout=%d", ANSWER_TIMEOUT_MS);
+    ovnha_words_add(&args, "--detach");
+    if (ovnha_server_user_is_unprivileged(user)) {
+        ovnha_words_add(&args, "--user=%s", user->name);
+    }
+    if (strncmp(params->source, "ssl:", 4) == 0) {
+        ovnha_words_add_tls_files(&args, &params->tls);
+        ovnha_words_add_tls_settings(&args, &params->options);
+    }
+    return ovnha_service_run_command(args.argv, NULL, &ran, relay->deadline, err);
+}
+
+/* The pidfile counts, not the parameter, which may have changed since the start. */
+enum ovnha_result ovnha_relay_feeder_check(const struct ovnha_relay *relay,
+                                           struct ovnha_err *err)
+{
+    static const struct ovnha_unixctl_command status = {.method = "feeder/status"};
+    const enum ovnha_result result =
+        access(relay->feeder.pidfile, F_OK) == 0
+            ? ovnha_ask_daemon(relay->feeder.control, &status, 1, NULL, relay->deadline,
+                               err)
+            : OVNHA_OK;
+
+    if (result != OVNHA_OK) {
+        ovnha_err_wrap(err, "the relay's feeder has exited or is hung");
+    }
+    return result;
+}
+
+/* An unprivileged feeder cannot remove its own files. */
+enum ovnha_result ovnha_relay_feeder_stop(const struct ovnha_relay *relay,
+                                          struct ovnha_err *err)
+{
+    const struct ovnha_service feeder = ovnha_feeder_service(relay->feeder.pidfile);
+    const enum ovnha_result result = ovnha_service_stop(&feeder, relay->deadline, err);
+
+    if (result == OVNHA_OK) {
+        (void)unlink(relay->feeder.socket);
+        (void)unlink(relay->feeder.control);
+        (void)unlink(relay->feeder.pidfile);
+    }
+    return result;
+}

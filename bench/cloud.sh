@@ -23,7 +23,7 @@
 STREAM=${SCALE_STREAM:-2}
 CHASSIS=${SCALE_CHASSIS:-200}
 # As doc/topologies.md recommends for a large site.
-CHASSIS_PROBE_MS=30000
+CHASSIS_PROBE_MS=60000
 RELAY_PORT=16642
 
 changes=0 observations=0
@@ -221,14 +221,11 @@ event_cloud_chassis() {
 }
 
 relays_serve() {
-	local host serving=0
+	local host
 	for host in $(hosts); do
-		if from_client ovn-sbctl --timeout=10 --no-leader-only --db="tcp:$(address "$host"):$RELAY_PORT" \
-			get SB_Global . nb_cfg; then
-			serving=$((serving + 1))
-		fi
+		from_client ovn-sbctl --timeout=10 --no-leader-only --db="tcp:$(address "$host"):$RELAY_PORT" \
+			get SB_Global . nb_cfg || return
 	done
-	((serving == 2))
 }
 
 await_chassis() { # until each has received an update after this moment

@@ -8,7 +8,7 @@
 #include "adapter.h"
 #include "gate/channel.h"
 #include "gate/log.h"
-#include "relay.h"
+#include "session_link.h"
 
 #define TICK_MS 250
 
@@ -31,7 +31,7 @@ static struct link *current; /* or NULL */
 static void end_session(struct link *link)
 {
     if (link->has_session) {
-        feeder_relay_detach();
+        feeder_session_link_detach();
         gate_channel_close(&link->session, false);
         feeder_adapter_end_session(&link->adapter);
         link->has_session = false;
@@ -123,7 +123,7 @@ static void begin_session(struct link *link)
             (struct gate_channel){.socket = {.fd = fds[0], .ready = on_session_ready}};
         link->has_session = true;
         feeder_adapter_begin_session(&link->adapter);
-        feeder_relay_attach(fds[1], &link->adapter.ledger);
+        feeder_session_link_attach(fds[1], &link->adapter.ledger);
     }
 }
 
@@ -144,7 +144,7 @@ static void tick(void *aux)
     if (!current) {
         return;
     }
-    if (feeder_relay_take_failure()) {
+    if (feeder_session_link_take_failure()) {
         disconnect_relay("the resume has failed");
         return;
     }

@@ -38,7 +38,7 @@ static size_t count_in_file(const struct feeder_rows *rows)
     size_t n = 0;
 
     for (size_t i = 0; i < rows->n; i++) {
-        n += rows->row[i].is_in_file;
+        n += rows->row[i].is_present;
     }
     return n;
 }
@@ -102,7 +102,7 @@ static size_t choose_buckets(const struct feeder_buckets *buckets,
 
     for (size_t i = 0; i < rows->n; i++) {
         sizes[feeder_bucket_of(buckets, rows->row[i].spread)] +=
-            rows->row[i].is_in_file ? FEEDER_HASH_ENTRY_SIZE : 0;
+            rows->row[i].is_present ? FEEDER_HASH_ENTRY_SIZE : 0;
     }
     while (next < buckets->n && sizes[next] <= room) {
         room -= sizes[next++];
@@ -111,7 +111,7 @@ static size_t choose_buckets(const struct feeder_buckets *buckets,
         struct feeder_row *row = &rows->row[i];
 
         row->found.is_wanted =
-            row->is_in_file && feeder_bucket_of(buckets, row->spread) < next;
+            row->is_present && feeder_bucket_of(buckets, row->spread) < next;
     }
     free(sizes);
     return next;

@@ -40,8 +40,6 @@ feeder_libfeeder_la_SOURCES = \
 	feeder/question.h \
 	feeder/reader.c \
 	feeder/reader.h \
-	feeder/relay.c \
-	feeder/relay.h \
 	feeder/reply.c \
 	feeder/reply.h \
 	feeder/resume.c \
@@ -56,6 +54,8 @@ feeder_libfeeder_la_SOURCES = \
 	feeder/schema.h \
 	feeder/session.c \
 	feeder/session.h \
+	feeder/session_link.c \
+	feeder/session_link.h \
 	feeder/status.c \
 	feeder/status.h \
 	feeder/tables.c \

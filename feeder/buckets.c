@@ -14,7 +14,7 @@ uint64_t *feeder_buckets_sum(const struct feeder_buckets *set,
     for (size_t i = 0; i < rows->n; i++) {
         const struct feeder_row *row = &rows->row[i];
 
-        if (row->is_in_file) {
+        if (row->is_present) {
             sums[feeder_bucket_of(set, row->spread)] += row->hash;
         }
     }

@@ -7,7 +7,7 @@
 #include "gate/control.h"
 #include "gate/ids.h"
 #include "gate/loop.h"
-#include "relay.h"
+#include "session_link.h"
 #include "status.h"
 
 #define DEFAULT_WAIT_MS 1000
@@ -71,7 +71,7 @@ static void run_answer(struct ovnha_request *request, const json_t *args)
 {
     const char *text = gate_argument(args, 0);
 
-    feeder_relay_answer(text && text[0] ? text : NULL);
+    feeder_session_link_answer(text && text[0] ? text : NULL);
     run_status(request, args);
 }
 
@@ -80,7 +80,7 @@ static void run_apply(struct ovnha_request *request, const json_t *args)
     int64_t id;
 
     if (gate_parse_number(gate_argument(args, 0), (int64_t)GATE_MAX_ID, &id) &&
-        feeder_relay_apply((uint64_t)id)) {
+        feeder_session_link_apply((uint64_t)id)) {
         run_status(request, args);
     } else {
         gate_refuse_argument(request, gate_argument(args, 0),

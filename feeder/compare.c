@@ -135,7 +135,7 @@ static void mark_entry(struct feeder_row *row, const uint8_t *hash_bytes)
     if (hash_bytes) {
         memcpy(&hash, hash_bytes, sizeof hash);
     }
-    if (hash_bytes && row->is_in_file && row->hash == le64toh(hash)) {
+    if (hash_bytes && row->is_present && row->hash == le64toh(hash)) {
         row->found.is_listed = true;
     } else {
         row->found.is_wanted = true;
@@ -188,12 +188,12 @@ static bool mark_rest(const struct feeder_buckets *different, struct feeder_rows
             !row->found.is_listed &&
             feeder_buckets_have(different, feeder_bucket_of(different, row->spread));
 
-        if (row->is_in_file &&
+        if (row->is_present &&
             (is_unlisted || feeder_rows_table(rows, row)->has_ephemeral)) {
             row->found.is_wanted = true;
         }
         n_wanted += row->found.is_wanted;
-        n_rows += row->is_in_file || row->found.is_wanted;
+        n_rows += row->is_present || row->found.is_wanted;
     }
     return n_wanted < FEW_ROWS || n_wanted * SELECT_COST < n_rows;
 }

@@ -46,7 +46,7 @@ static void note_absent(struct feeder_row *row)
 {
     row->text.length = 0;
     row->found.is_fetched = true;
-    row->found.differs = row->is_in_file;
+    row->found.differs = row->is_present;
 }
 
 /* The monitor reports every change of a row that it has reported once. */
@@ -96,7 +96,7 @@ static void read_row(struct feeder_fetch *fetch, struct feeder_row *row)
     feeder_reader_require(&fetch->reader, feeder_row_hash_add(&fetch->hash, text, false));
     row->text = feeder_reader_extent(&fetch->reader, text);
     row->found.differs =
-        feeder_row_hash_end(&fetch->hash, row->uuid) != row->hash || !row->is_in_file;
+        feeder_row_hash_end(&fetch->hash, row->uuid) != row->hash || !row->is_present;
     fetch->n_received++;
 }
 

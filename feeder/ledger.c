@@ -23,8 +23,8 @@ static void update_row(struct feeder_ledger *ledger, const struct feeder_row_id 
     struct feeder_row *row = feeder_rows_get(&ledger->rows, id);
     struct feeder_text name;
 
-    ledger->n_present -= row->is_in_file;
-    row->is_in_file = false;
+    ledger->n_present -= row->is_present;
+    row->is_present = false;
     for (size_t n = 0; feeder_reader_member(reader, &n, &name);) {
         const bool is_new = feeder_text_is(name, "new");
         const struct feeder_text text = feeder_reader_value(reader);
@@ -34,10 +34,10 @@ static void update_row(struct feeder_ledger *ledger, const struct feeder_row_id 
             feeder_reader_require(reader,
                                   feeder_row_hash_add(&ledger->hash, text, false));
             row->hash = feeder_row_hash_end(&ledger->hash, row->uuid);
-            row->is_in_file = true;
+            row->is_present = true;
         }
     }
-    ledger->n_present += row->is_in_file;
+    ledger->n_present += row->is_present;
 }
 
 void feeder_ledger_update(struct feeder_ledger *ledger, struct feeder_reader *reader)
@@ -63,7 +63,7 @@ struct feeder_rows feeder_ledger_copy(const struct feeder_ledger *ledger)
         const struct feeder_row *row = &ledger->rows.row[i];
         struct feeder_row_id id = {.table = feeder_rows_table(&ledger->rows, row)};
 
-        if (row->is_in_file) {
+        if (row->is_present) {
             memcpy(id.uuid, row->uuid, sizeof id.uuid);
             *feeder_rows_get(&copy, &id) = *row;
         }

@@ -6,7 +6,7 @@
 #include "rows.h"
 
 /* The hashes of the rows that a relay has been sent.  A relay has no database file, so a
- * resume compares these instead, and `is_in_file` means that the relay has the row. */
+ * resume compares these instead. */
 
 /* All zeros is a ledger without a schema.  Must not be copied. */
 struct feeder_ledger {

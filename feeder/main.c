@@ -18,7 +18,7 @@
 #include "gate/tls.h"
 #include "orphan.h"
 #include "probe.h"
-#include "relay.h"
+#include "session_link.h"
 
 static struct feeder_options options;
 
@@ -34,7 +34,7 @@ static void accept_connection(struct gate_socket *listener, uint32_t events)
     if (fd >= 0 && options.relay) {
         feeder_adapter_link_accept(fd);
     } else if (fd >= 0) {
-        feeder_relay_attach(fd, NULL);
+        feeder_session_link_attach(fd, NULL);
     }
 }
 
@@ -71,7 +71,7 @@ static void start(void)
         gate_tls_open(&options.tls_files, &options.tls_policy);
     }
     gate_loop_open(after_batch);
-    feeder_relay_open(&options, database, feeder_commands_notify);
+    feeder_session_link_open(&options, database, feeder_commands_notify);
     feeder_adapter_link_open(&options);
     open_listener();
     feeder_commands_open(&options, database);
@@ -104,6 +104,6 @@ int main(int argc, char **argv)
     }
     qb_loop_run(gate_loop());
     feeder_adapter_link_close();
-    feeder_relay_detach();
+    feeder_session_link_detach();
     return EXIT_SUCCESS;
 }

@@ -10,7 +10,7 @@
 #include "gate/log.h"
 #include "gate/loop.h"
 #include "libovnha/ovsdb/sync_details.h"
-#include "relay.h"
+#include "session_link.h"
 
 #define CHECK_MS 1000
 
@@ -85,7 +85,7 @@ static bool has_released_replica(void)
 static void check(void *aux)
 {
     (void)aux;
-    if (!feeder_commands_are_awaited() && !feeder_relay_view().session &&
+    if (!feeder_commands_are_awaited() && !feeder_session_link_view().session &&
         has_released_replica()) {
         qb_loop_stop(gate_loop());
     } else {

@@ -4,7 +4,7 @@
 
 static bool is_update(const struct feeder_row *row)
 {
-    return row->found.is_fetched && row->is_in_file && row->text.length > 0;
+    return row->found.is_fetched && row->is_present && row->text.length > 0;
 }
 
 const struct feeder_table *feeder_reply_plan(const struct feeder_rows *rows,
@@ -20,7 +20,7 @@ const struct feeder_table *feeder_reply_plan(const struct feeder_rows *rows,
         }
         if (row->found.differs) {
             ++*(is_update(row)    ? &changes->updated
-                : row->is_in_file ? &changes->deleted
+                : row->is_present ? &changes->deleted
                                   : &changes->inserted);
         }
     }
@@ -87,7 +87,7 @@ static void put_row(struct feeder_reply *reply, const struct feeder_row *row)
     datum_uuid_format(row->uuid, uuid);
     put_key(reply, &reply->n_rows, uuid);
     put(reply, "{");
-    if (row->is_in_file) {
+    if (row->is_present) {
         put_key(reply, &n, "old");
         put(reply, "{}");
     }

@@ -82,7 +82,7 @@ static void fetch_all(struct feeder_resume *resume)
 
         row->text.length = 0;
         row->found =
-            (struct feeder_findings){.is_fetched = true, .differs = row->is_in_file};
+            (struct feeder_findings){.is_fetched = true, .differs = row->is_present};
     }
     start_monitor(resume);
 }

@@ -27,7 +27,7 @@ struct feeder_row {
     uint32_t spread;           /* a hash of the UUID, which selects the bucket */
     uint32_t history;          /* used while the file is read */
     uint16_t table;
-    bool is_in_file : 1;
+    bool is_present : 1;     /* in the file, or in the ledger */
     bool has_new_values : 1; /* in columns that the active server lacks */
     struct feeder_findings found;
 };

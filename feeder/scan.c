@@ -103,7 +103,7 @@ static void hash_row(struct feeder_scan *scan, struct feeder_row *row)
     }
     row->hash = feeder_row_hash_end(&scan->hash, row->uuid);
     row->has_new_values = scan->hash.new_sum != 0;
-    row->is_in_file = true;
+    row->is_present = true;
     scan->n_rows++;
 }
 

@@ -5,7 +5,7 @@
 #include <unistd.h>
 
 #include "gate/log.h"
-#include "relay.h"
+#include "session_link.h"
 
 static const char *state_name(const struct feeder_session *session)
 {
@@ -47,7 +47,7 @@ uint64_t feeder_status_serial(void)
         enum feeder_failure failure;
     } last;
     static uint64_t serial;
-    const struct feeder_view view = feeder_relay_view();
+    const struct feeder_view view = feeder_session_link_view();
     const char *state = state_name(view.session);
     const json_int_t question =
         question_of(view.session) ? view.session->resume->compare.question.id : 0;
@@ -89,7 +89,7 @@ static json_t *summary_to_json(const struct feeder_summary *summary, ovnha_msec 
 char *feeder_status_text(const char *database, const char *active)
 {
     const uint64_t serial = feeder_status_serial();
-    const struct feeder_view view = feeder_relay_view();
+    const struct feeder_view view = feeder_session_link_view();
     const struct feeder_session *session = view.session;
 
     /* clang-format off */

@@ -84,7 +84,7 @@ static bool sum_rows(struct database database, uint64_t *sum)
     }
     *sum = 0;
     for (size_t i = 0; i < rows.n; i++) {
-        *sum += rows.row[i].is_in_file ? rows.row[i].hash : 0;
+        *sum += rows.row[i].is_present ? rows.row[i].hash : 0;
     }
     assert_true(file.result == OVNHA_OK || file.err.text[0]);
     feeder_scan_free(&scan);

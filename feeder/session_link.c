@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Moves the bytes of a session, with backpressure and deadlines. */
-#include "relay.h"
+#include "session_link.h"
 
 #include <errno.h>
 #include <linux/sockios.h>
@@ -30,7 +30,7 @@
  * session, so each expiry doubles the timeout, up to this factor. */
 #define MAX_PATIENCE 8
 
-struct relay {
+struct link {
     uint64_t id;
     struct gate_channel replica, active;
     bool is_connected; /* to the active server */
@@ -52,12 +52,12 @@ static const char *database_name;
 static void (*notify)(void);
 static struct ovnha_loop_timer *work_timer, *tick_timer;
 
-static struct relay *current; /* or NULL */
+static struct link *current; /* or NULL */
 static uint64_t next_id, n_resumes;
 static enum feeder_failure failure;
 static ovnha_msec timeout;
 
-void feeder_relay_detach(void)
+void feeder_session_link_detach(void)
 {
     if (current) {
         feeder_session_free(&current->session);
@@ -76,64 +76,64 @@ void feeder_relay_detach(void)
 
 /* For a Unix socket, SIOCOUTQ is the memory of the unread bytes: at least their number.
  */
-static void update_position(struct relay *relay)
+static void update_position(struct link *link)
 {
     int unread;
 
-    if (ioctl(relay->replica.socket.fd, SIOCOUTQ, &unread) == 0 &&
-        (uint64_t)unread <= relay->replica.sent) {
-        feeder_position_advance(&relay->position, relay->replica.sent - (uint64_t)unread);
+    if (ioctl(link->replica.socket.fd, SIOCOUTQ, &unread) == 0 &&
+        (uint64_t)unread <= link->replica.sent) {
+        feeder_position_advance(&link->position, link->replica.sent - (uint64_t)unread);
     }
 }
 
-static void mark_position(struct relay *relay)
+static void mark_position(struct link *link)
 {
-    if (relay->position.n == FEEDER_MAX_MARKS) {
-        update_position(relay);
+    if (link->position.n == FEEDER_MAX_MARKS) {
+        update_position(link);
     }
-    feeder_position_mark(&relay->position, relay->received,
-                         relay->replica.sent + relay->replica.output.length);
+    feeder_position_mark(&link->position, link->received,
+                         link->replica.sent + link->replica.output.length);
 }
 
 /*
  * Running the session.
  */
 
-static bool may_read_active(const struct relay *relay)
+static bool may_read_active(const struct link *link)
 {
-    return relay->is_connected && !relay->active.eof &&
-           relay->session.active.bytes.length + relay->replica.output.length <
+    return link->is_connected && !link->active.eof &&
+           link->session.active.bytes.length + link->replica.output.length <
                FEEDER_QUEUE_LIMIT;
 }
 
-static bool may_read_replica(const struct relay *relay)
+static bool may_read_replica(const struct link *link)
 {
-    return relay->session.replica.bytes.length + relay->active.output.length <
+    return link->session.replica.bytes.length + link->active.output.length <
            FEEDER_QUEUE_LIMIT;
 }
 
 /* What an active server has sent before it failed must still be read. */
-static bool flush(struct relay *relay)
+static bool flush(struct link *link)
 {
-    if (!gate_channel_flush(&relay->active)) {
-        gate_buffer_consume(&relay->active.output, relay->active.output.length);
+    if (!gate_channel_flush(&link->active)) {
+        gate_buffer_consume(&link->active.output, link->active.output.length);
     }
-    return gate_channel_flush(&relay->replica);
+    return gate_channel_flush(&link->replica);
 }
 
 /* Returns false if the replica has gone. */
-static bool work(struct relay *relay)
+static bool work(struct link *link)
 {
     const ovnha_msec deadline = ovnha_now() + SLICE_MS;
 
     for (unsigned n = 1; n % 16 != 0 || ovnha_now() < deadline; n++) {
-        if (!feeder_session_work(&relay->session)) {
-            const uint64_t sent = relay->replica.sent;
+        if (!feeder_session_work(&link->session)) {
+            const uint64_t sent = link->replica.sent;
 
-            if (!flush(relay)) {
+            if (!flush(link)) {
                 return false;
             }
-            if (relay->replica.sent == sent) {
+            if (link->replica.sent == sent) {
                 return true;
             }
         }
@@ -142,41 +142,40 @@ static bool work(struct relay *relay)
     return true;
 }
 
-static void begin_relaying(struct relay *relay)
+static void begin_relaying(struct link *link)
 {
-    relay->is_relaying = true;
-    relay->relaying_at = ovnha_now();
+    link->is_relaying = true;
+    link->relaying_at = ovnha_now();
     timeout = options->timeout;
-    n_resumes += relay->session.has_summary;
-    mark_position(relay);
+    n_resumes += link->session.has_summary;
+    mark_position(link);
     malloc_trim(0);
 }
 
-static bool has_ended(const struct relay *relay)
+static bool has_ended(const struct link *link)
 {
-    if (relay->session.state == FEEDER_STATE_FAILED) {
-        gate_warn("closed the session of %s: %s", database_name, relay->session.err.text);
-        failure = relay->session.failure;
+    if (link->session.state == FEEDER_STATE_FAILED) {
+        gate_warn("closed the session of %s: %s", database_name, link->session.err.text);
+        failure = link->session.failure;
         return true;
     }
-    return relay->active.eof &&
-           (!relay->is_relaying || relay->replica.output.length == 0);
+    return link->active.eof && (!link->is_relaying || link->replica.output.length == 0);
 }
 
-static void run(struct relay *relay)
+static void run(struct link *link)
 {
-    const bool was_relaying = relay->is_relaying;
-    const bool ok = (was_relaying || work(relay)) && flush(relay);
+    const bool was_relaying = link->is_relaying;
+    const bool ok = (was_relaying || work(link)) && flush(link);
 
-    if (!was_relaying && relay->session.state == FEEDER_STATE_REPLICATING) {
-        begin_relaying(relay);
+    if (!was_relaying && link->session.state == FEEDER_STATE_REPLICATING) {
+        begin_relaying(link);
     }
-    if (has_ended(relay) || !ok) {
-        feeder_relay_detach();
+    if (has_ended(link) || !ok) {
+        feeder_session_link_detach();
         return;
     }
-    gate_channel_watch(&relay->active, may_read_active(relay));
-    gate_channel_watch(&relay->replica, may_read_replica(relay));
+    gate_channel_watch(&link->active, may_read_active(link));
+    gate_channel_watch(&link->replica, may_read_replica(link));
     if (!was_relaying) {
         notify();
     }
@@ -194,17 +193,17 @@ static void continue_work(void *aux)
  * Events.
  */
 
-static void receive_from_active(struct relay *relay)
+static void receive_from_active(struct link *link)
 {
     static char bytes[READ_SIZE];
-    struct gate_channel *active = &relay->active;
+    struct gate_channel *active = &link->active;
     ssize_t n;
 
     do {
         n = gate_channel_read(active, bytes, sizeof bytes);
         if (n > 0) {
-            feeder_session_from_active(&relay->session, bytes, (size_t)n);
-            relay->received += (size_t)n;
+            feeder_session_from_active(&link->session, bytes, (size_t)n);
+            link->received += (size_t)n;
         }
     } while (n > 0 && gate_channel_has_input(active));
     if (n < 0) {
@@ -212,10 +211,10 @@ static void receive_from_active(struct relay *relay)
         return;
     }
     if (active->tls) {
-        relay->received = BIO_number_read(SSL_get_rbio(active->tls));
+        link->received = BIO_number_read(SSL_get_rbio(active->tls));
     }
-    if (relay->is_relaying) {
-        mark_position(relay);
+    if (link->is_relaying) {
+        mark_position(link);
     }
 }
 
@@ -224,18 +223,18 @@ static void warn_unreachable(int error)
     gate_warn("cannot connect to %s: %s", options->active, strerror(error));
 }
 
-static void name_stream(struct relay *relay)
+static void name_stream(struct link *link)
 {
-    const struct gate_host_port local = gate_address_local(relay->active.socket.fd);
-    const struct gate_host_port peer = gate_address_peer(relay->active.socket.fd);
+    const struct gate_host_port local = gate_address_local(link->active.socket.fd);
+    const struct gate_host_port peer = gate_address_peer(link->active.socket.fd);
 
-    snprintf(relay->stream, sizeof relay->stream, "%s %hu %s %hu", local.host,
+    snprintf(link->stream, sizeof link->stream, "%s %hu %s %hu", local.host,
              (unsigned short)local.port, peer.host, (unsigned short)peer.port);
 }
 
-static bool finish_connecting(struct relay *relay)
+static bool finish_connecting(struct link *link)
 {
-    const int fd = relay->active.socket.fd;
+    const int fd = link->active.socket.fd;
     int error = 0;
     socklen_t size = sizeof error;
 
@@ -244,76 +243,76 @@ static bool finish_connecting(struct relay *relay)
         return false;
     }
     if (!options->active_path) {
-        name_stream(relay);
+        name_stream(link);
     }
-    relay->active.tls = gate_tls_connect(fd);
-    relay->is_connected = true;
+    link->active.tls = gate_tls_connect(fd);
+    link->is_connected = true;
     return true;
 }
 
 /* The first read also starts a TLS handshake. */
 static void on_active_ready(struct gate_socket *socket, uint32_t events)
 {
-    struct relay *relay = current;
+    struct link *link = current;
 
     (void)socket;
-    if (!relay->is_connected && !finish_connecting(relay)) {
-        feeder_relay_detach();
+    if (!link->is_connected && !finish_connecting(link)) {
+        feeder_session_link_detach();
         return;
     }
     if (events & (EPOLLOUT | EPOLLHUP)) {
-        relay->active.blocked = false;
+        link->active.blocked = false;
     }
-    if (may_read_active(relay)) {
-        receive_from_active(relay);
+    if (may_read_active(link)) {
+        receive_from_active(link);
     }
-    run(relay);
+    run(link);
 }
 
 static void on_replica_ready(struct gate_socket *socket, uint32_t events)
 {
-    struct relay *relay = current;
+    struct link *link = current;
     char bytes[GATE_MIN_READ];
     const ssize_t n =
-        events & EPOLLIN ? gate_channel_read(&relay->replica, bytes, sizeof bytes) : 0;
+        events & EPOLLIN ? gate_channel_read(&link->replica, bytes, sizeof bytes) : 0;
 
     (void)socket;
-    if (n < 0 || relay->replica.eof || events & (EPOLLERR | EPOLLHUP)) {
-        feeder_relay_detach();
+    if (n < 0 || link->replica.eof || events & (EPOLLERR | EPOLLHUP)) {
+        feeder_session_link_detach();
         return;
     }
     if (events & EPOLLOUT) {
-        relay->replica.blocked = false;
+        link->replica.blocked = false;
     }
-    feeder_session_from_replica(&relay->session, bytes, (size_t)n);
-    run(relay);
+    feeder_session_from_replica(&link->session, bytes, (size_t)n);
+    run(link);
 }
 
 /*
  * Deadlines.  Once the session relays, the replica's inactivity probe takes over.
  */
 
-static void check_question(struct relay *relay, ovnha_msec now)
+static void check_question(struct link *link, ovnha_msec now)
 {
-    const json_int_t id = relay->session.resume->compare.question.id;
+    const json_int_t id = link->session.resume->compare.question.id;
 
-    if (id != relay->question_id) {
-        relay->question_id = id;
-        relay->question_at = now;
-    } else if (now - relay->question_at >= options->answer_timeout) {
-        feeder_session_answer(&relay->session, NULL);
+    if (id != link->question_id) {
+        link->question_id = id;
+        link->question_at = now;
+    } else if (now - link->question_at >= options->answer_timeout) {
+        feeder_session_answer(&link->session, NULL);
     }
 }
 
-static bool is_overdue(struct relay *relay, ovnha_msec now)
+static bool is_overdue(struct link *link, ovnha_msec now)
 {
-    const uint64_t progress = relay->session.progress;
+    const uint64_t progress = link->session.progress;
 
-    if (progress != relay->progress || feeder_session_question(&relay->session)) {
-        relay->progress = progress;
-        relay->progress_at = now;
+    if (progress != link->progress || feeder_session_question(&link->session)) {
+        link->progress = progress;
+        link->progress_at = now;
     }
-    return now - relay->progress_at >= timeout;
+    return now - link->progress_at >= timeout;
 }
 
 static void tick(void *aux)
@@ -330,7 +329,7 @@ static void tick(void *aux)
             "ms",
             database_name, options->active, (long long)timeout);
         timeout = timeout < MAX_PATIENCE * options->timeout ? 2 * timeout : timeout;
-        feeder_relay_detach();
+        feeder_session_link_detach();
         return;
     }
     if (feeder_session_question(&current->session)) {
@@ -359,34 +358,33 @@ static bool start_connecting(int fd)
 
 static void open_session(int replica, int active, const struct feeder_ledger *ledger)
 {
-    struct relay *relay = gate_alloc(sizeof *relay);
+    struct link *link = gate_alloc(sizeof *link);
 
-    relay->id = next_id++;
-    relay->opened_at = relay->progress_at = ovnha_now();
-    relay->replica.socket =
-        (struct gate_socket){.fd = replica, .ready = on_replica_ready};
-    relay->active.socket = (struct gate_socket){.fd = active, .ready = on_active_ready};
-    relay->active.blocked = true;
-    relay->session.config = (struct feeder_session_config){
+    link->id = next_id++;
+    link->opened_at = link->progress_at = ovnha_now();
+    link->replica.socket = (struct gate_socket){.fd = replica, .ready = on_replica_ready};
+    link->active.socket = (struct gate_socket){.fd = active, .ready = on_active_ready};
+    link->active.blocked = true;
+    link->session.config = (struct feeder_session_config){
         .path = ledger ? "the relay" : options->database,
         .ledger = ledger,
         .database = database_name,
         .hold = options->hold,
         .full = options->full && n_resumes == 0,
-        .to_active = &relay->active.output,
-        .to_replica = &relay->replica.output,
+        .to_active = &link->active.output,
+        .to_replica = &link->replica.output,
     };
-    current = relay;
+    current = link;
     ovnha_loop_timer_set(tick_timer, TICK_MS);
-    run(relay);
+    run(link);
 }
 
-void feeder_relay_attach(int fd, const struct feeder_ledger *ledger)
+void feeder_session_link_attach(int fd, const struct feeder_ledger *ledger)
 {
     const int family =
         options->active_path ? AF_UNIX : options->active_address.any.sa_family;
 
-    feeder_relay_detach();
+    feeder_session_link_detach();
     if (failure != FEEDER_TRANSIENT) {
         close(fd);
         return;
@@ -404,7 +402,7 @@ void feeder_relay_attach(int fd, const struct feeder_ledger *ledger)
     close(fd);
 }
 
-bool feeder_relay_take_failure(void)
+bool feeder_session_link_take_failure(void)
 {
     const bool has_failed = failure != FEEDER_TRANSIENT;
 
@@ -412,8 +410,8 @@ bool feeder_relay_take_failure(void)
     return has_failed;
 }
 
-void feeder_relay_open(const struct feeder_options *given, const char *database,
-                       void (*changed)(void))
+void feeder_session_link_open(const struct feeder_options *given, const char *database,
+                              void (*changed)(void))
 {
     options = given;
     timeout = options->timeout;
@@ -428,7 +426,7 @@ void feeder_relay_open(const struct feeder_options *given, const char *database,
  * Control.
  */
 
-struct feeder_view feeder_relay_view(void)
+struct feeder_view feeder_session_link_view(void)
 {
     struct feeder_view view = {.stream = "", .n_resumes = n_resumes, .failure = failure};
 
@@ -444,7 +442,7 @@ struct feeder_view feeder_relay_view(void)
     return view;
 }
 
-void feeder_relay_answer(const char *text)
+void feeder_session_link_answer(const char *text)
 {
     if (current) {
         feeder_session_answer(&current->session, text);
@@ -452,7 +450,7 @@ void feeder_relay_answer(const char *text)
     }
 }
 
-bool feeder_relay_apply(uint64_t id)
+bool feeder_session_link_apply(uint64_t id)
 {
     if (!current || current->id != id || current->session.state != FEEDER_STATE_READY) {
         return false;

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#ifndef OVNHA_FEEDER_RELAY_H
-#define OVNHA_FEEDER_RELAY_H
+#ifndef OVNHA_FEEDER_SESSION_LINK_H
+#define OVNHA_FEEDER_SESSION_LINK_H
 
 #include "options.h"
 #include "session.h"
@@ -22,26 +22,26 @@ struct feeder_view {
 
 /* `changed` is called after anything that may have changed the view of a session that
  * does not merely relay.  The arguments must remain valid. */
-void feeder_relay_open(const struct feeder_options *options, const char *database,
-                       void (*changed)(void));
+void feeder_session_link_open(const struct feeder_options *options, const char *database,
+                              void (*changed)(void));
 
 /* Starts a session on the replica's connection `fd`, in place of any other.  After a
  * failure, it only closes `fd`.  `ledger` is NULL, or valid until the session ends. */
-void feeder_relay_attach(int fd, const struct feeder_ledger *ledger);
+void feeder_session_link_attach(int fd, const struct feeder_ledger *ledger);
 
 /* Ends the session, if there is one. */
-void feeder_relay_detach(void);
+void feeder_session_link_detach(void);
 
 /* Returns whether there was a failure, and accepts sessions again. */
-bool feeder_relay_take_failure(void);
+bool feeder_session_link_take_failure(void);
 
 /* Valid until the loop continues. */
-struct feeder_view feeder_relay_view(void);
+struct feeder_view feeder_session_link_view(void);
 
 /* As feeder_compare_receive(). */
-void feeder_relay_answer(const char *text);
+void feeder_session_link_answer(const char *text);
 
 /* Returns false unless the session `id` is ready. */
-bool feeder_relay_apply(uint64_t id);
+bool feeder_session_link_apply(uint64_t id);
 
 #endif

@@ -60,7 +60,8 @@ def chassis_table(samples: Samples, ports: int) -> str:
         row("All clients connect at once: until the last is served", "cloud_chassis", "served_last_ms"),
         *(row(f"{name}: {what}", event, metric) for event, name in EVENTS.items()
           if any(samples.values(system, f"{event}-{ports}", "flow_ms") for system in SITES)
-          for metric, what in metrics.items())])
+          for metric, what in metrics.items()),
+        row(FOOTPRINT["feeder_peak_kib"], "cloud_switchover", "feeder_peak_kib")])
 
 
 def load_table(samples: Samples) -> str:

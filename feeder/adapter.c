@@ -110,7 +110,8 @@ static void take_schema(struct feeder_adapter *adapter)
     json_t *reply = feeder_input_parse(&adapter->session);
     json_t *schema = json_object_get(reply, "result");
 
-    if (!adapter->ledger.schema.json && !feeder_ledger_init(&adapter->ledger, schema)) {
+    if (!json_is_object(schema) ||
+        (!adapter->ledger.schema.json && !feeder_ledger_init(&adapter->ledger, schema))) {
         adapter->problem = "the active server does not have this database";
     } else if (!json_equal(schema, adapter->ledger.schema.json)) {
         adapter->problem = "the schema has changed";

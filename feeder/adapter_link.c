@@ -12,9 +12,13 @@
 
 #define TICK_MS 250
 
-/* A relay sends no probes over a Unix socket.  The adapter's probes also make the next
- * holder of a virtual IP reset the connection. */
+/* A relay sends no probes over a Unix socket.  The adapter's probes reveal a lost host,
+ * and make the next holder of a virtual IP reset the connection. */
 #define PROBE_MS 1000
+
+/* The timeout is this many times longer while a session loads or resumes the relay,
+ * because a reload would only take longer. */
+#define PATIENCE 5
 
 struct link {
     struct gate_channel relay, session;
@@ -104,11 +108,11 @@ static void on_relay_ready(struct gate_socket *socket, uint32_t events)
 
 static void on_session_ready(struct gate_socket *socket, uint32_t events)
 {
-    const struct feeder_adapter *adapter = &current->adapter;
+    const bool has_input = receive(&current->session, events, &current->adapter.session);
 
     (void)socket;
-    if (receive(&current->session, events, &current->adapter.session) &&
-        (adapter->is_current || !adapter->has_loaded)) {
+    feeder_adapter_work(&current->adapter);
+    if (has_input && current->adapter.is_current) {
         current->current_at = ovnha_now();
     }
     run(current);
@@ -130,10 +134,13 @@ static void begin_session(struct link *link)
 /* A relay that is too busy to read must not be made to reload for that. */
 static bool is_overdue(struct link *link, ovnha_msec now)
 {
-    if (link->adapter.is_current && !may_read_session(link)) {
+    const struct feeder_adapter *adapter = &link->adapter;
+    const bool is_catching_up = adapter->has_schema && !adapter->is_current;
+
+    if (adapter->is_current && !may_read_session(link)) {
         link->current_at = now;
     }
-    return now - link->current_at >= options->timeout;
+    return now - link->current_at >= (is_catching_up ? PATIENCE : 1) * options->timeout;
 }
 
 static void tick(void *aux)
@@ -149,7 +156,7 @@ static void tick(void *aux)
         return;
     }
     if (is_overdue(current, now)) {
-        disconnect_relay("it has received nothing from the active server for too long");
+        disconnect_relay("it has not followed the active server for too long");
         return;
     }
     if (!current->has_session) {

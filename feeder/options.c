@@ -164,6 +164,11 @@ static void check_feeder(struct feeder_options *options)
     gate_require(options->active, "--active");
     gate_require(options->control, "--control");
     gate_require(options->pidfile, "--pidfile");
+    if (options->relay &&
+        (options->database || options->replica || options->hold || options->full)) {
+        gate_fatal(
+            "--relay excludes --database, --replica, --hold and --full; see --help");
+    }
     parse_active(options);
     if (options->uses_tls) {
         gate_require(options->tls_files.key, "--private-key");

@@ -30,6 +30,10 @@
  * session, so each expiry doubles the timeout, up to this factor. */
 #define MAX_PATIENCE 8
 
+/* For a relay, in place of its inactivity probe.  The host of a busy server still
+ * acknowledges the adapter's probes. */
+#define UNACKNOWLEDGED_MS 10000
+
 struct link {
     uint64_t id;
     struct gate_channel replica, active;
@@ -56,6 +60,7 @@ static struct link *current; /* or NULL */
 static uint64_t next_id, n_resumes;
 static enum feeder_failure failure;
 static ovnha_msec timeout;
+static int connect_error; /* of the last attempt */
 
 void feeder_session_link_detach(void)
 {
@@ -218,9 +223,13 @@ static void receive_from_active(struct link *link)
     }
 }
 
+/* Repetitions would use up the log's rate limit. */
 static void warn_unreachable(int error)
 {
-    gate_warn("cannot connect to %s: %s", options->active, strerror(error));
+    if (error != connect_error) {
+        gate_warn("cannot connect to %s: %s", options->active, strerror(error));
+    }
+    connect_error = error;
 }
 
 static void name_stream(struct link *link)
@@ -247,6 +256,7 @@ static bool finish_connecting(struct link *link)
     }
     link->active.tls = gate_tls_connect(fd);
     link->is_connected = true;
+    connect_error = 0;
     return true;
 }
 
@@ -352,6 +362,9 @@ static bool start_connecting(int fd)
         return ovnha_unix_connect(fd, options->active_path) == 0;
     }
     gate_tcp_keep_alive(fd);
+    if (options->relay) {
+        gate_tcp_limit_retries(fd, UNACKNOWLEDGED_MS);
+    }
     return gate_tcp_configure(fd, address->any.sa_family, GATE_DEFAULT_DSCP) &&
            (connect(fd, &address->any, address->length) == 0 || errno == EINPROGRESS);
 }

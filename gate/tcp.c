@@ -56,6 +56,11 @@ void gate_tcp_keep_alive(int fd)
     set(fd, IPPROTO_TCP, TCP_KEEPCNT, 3);
 }
 
+void gate_tcp_limit_retries(int fd, int ms)
+{
+    set(fd, IPPROTO_TCP, TCP_USER_TIMEOUT, ms);
+}
+
 void gate_tcp_reset_on_close(int fd)
 {
     const struct linger linger = {.l_onoff = 1, .l_linger = 0};

@@ -22,6 +22,9 @@ void gate_tcp_no_delay(int fd);
 /* Makes the kernel notice within a minute that an idle peer has vanished. */
 void gate_tcp_keep_alive(int fd);
 
+/* Makes the connection fail when the peer's host has not acknowledged data for `ms`. */
+void gate_tcp_limit_retries(int fd, int ms);
+
 /* Makes close() reset the connection. */
 void gate_tcp_reset_on_close(int fd);
 

@@ -547,7 +547,7 @@ def invalid_options_are_explained(lab):
     for words, message in [(["--active=tcp:node1:6643"], "numeric address"), (["--timeout=0"], "'0'"),
                            (["--active=ssl:127.0.0.1:1"], "--private-key"), (["--what"], "'--what'"),
                            (["--answer={}", "--server=" + active.unix], "invalid question"),
-                           (["--detach"], "another feeder")]:
+                           (["--detach"], "another feeder"), (["--relay=" + DB], "excludes --database")]:
         done = subprocess.run(feeder.argv + words, capture_output=True, text=True, timeout=LIMIT)
         assert done.returncode == 1 and message in done.stderr, done
 

@@ -5,6 +5,7 @@ import copy
 import os
 import random
 import resource
+import time
 
 from feeder_lab import SCHEMA, Feeder, Node, assert_equal_dumps, change, drop, main, put, uuid_of
 from feeder_writes import NAMES, Writer, write_some
@@ -181,9 +182,20 @@ def a_relay_reloads_after_a_schema_change(lab):
 def a_relay_is_disconnected_from_a_silent_server(lab):
     first, _, relay = start(lab, "--timeout=3000")
     first.pause()
-    relay.feeder.until(lambda status: "received nothing" in status["last_error"])
+    relay.feeder.until(lambda status: "has not followed" in status["last_error"])
     first.resume()
     assert_equal_dumps(relay, first)
+
+
+@case
+def a_resume_may_take_longer_than_the_timeout(lab):
+    _, second, relay = start(lab, "--timeout=3000")
+    before = relay.versions()
+    relay.move_to(second).question()
+    time.sleep(3.5)
+    relay.feeder.reach()
+    assert_equal_dumps(relay, second)
+    same(relay.versions()["common"], before["common"])
 
 
 @case

@@ -186,6 +186,17 @@ transact() { # DATABASE OPERATION: as a chassis named "relay"
 }
 expect 1 stop 0 "${tls[@]}"
 
+expecting="a feeder with TLS"
+ovsdb-tool create tls.db /usr/share/ovn/ovn-sb.ovsschema
+ovsdb-server --detach --no-chdir --pidfile="$work/tls.pid" --unixctl="$work/tls.ctl" -vconsole:off -vsyslog:off \
+	--private-key=key.pem --certificate=cert.pem --ca-cert=cert.pem --remote="pssl:6645:$vip" tls.db
+expect 1 start 0 "${tls[@]}" "${resumes[@]}" OCF_RESKEY_sb_db="ssl:$vip:6645"
+ok_within 30 "a client writes" answers '*"uuid"*' \
+	transact OVN_Southbound '{"op":"insert","table":"Address_Set","row":{"name":"encrypted"}}'
+ok "the database has it" grep -q encrypted tls.db
+expect 1 stop 0 "${tls[@]}"
+kill "$(<tls.pid)"
+
 expecting="RBAC"
 sbctl 1 -- --id=@p create RBAC_Permission table=Chassis_Private authorization=name insert_delete=true \
 	-- create RBAC_Role name=ovn-controller permissions:Chassis_Private=@p >/dev/null

@@ -8,10 +8,11 @@
 #include "agent/host/database/ask.h"
 #include "agent/host/service/feeder_process.h"
 
-/* The relay serves old rows for at most this long, and then for its own 30 s. */
+/* Without an active server, the relay keeps its clients for this long, and then for its
+ * own 30 s. */
 #define TIMEOUT_MS 60000
 
-/* Without an answer, this leaves most of the timeout for fetching every row. */
+/* A relay on a node without a daemon waits this long for each resume. */
 #define ANSWER_TIMEOUT_MS 20000
 
 enum ovnha_result ovnha_relay_feeder_start(const struct ovnha_relay *relay,

@@ -59,9 +59,9 @@ const struct ovnha_param ovnha_relay_params_table[] = {
     {
         .name = "resync",
         .type = OVNHA_PARAM_CHOICE,
-        .choices =
-            &(const struct ovnha_choices){.word = {[OVNHA_RELAY_RELOADS] = "full",
-                                                   [OVNHA_RELAY_RESUMES] = "incremental"}},
+        .choices = &(
+            const struct ovnha_choices){.word = {[OVNHA_RELAY_RELOADS] = "full",
+                                                 [OVNHA_RELAY_RESUMES] = "incremental"}},
         .fallback = "full",
         .offset = AT(resync),
         .shortdesc = "How the relay catches up when it reconnects",
@@ -238,7 +238,8 @@ static enum ovnha_result check_source(const struct ovnha_relay_params *params,
                           params->database->name,
                           ovnha_param_type_expects(OVNHA_PARAM_REMOTES));
     }
-    if (params->resync == OVNHA_RELAY_RESUMES && !is_one_numeric_address(params->source)) {
+    if (params->resync == OVNHA_RELAY_RESUMES &&
+        !is_one_numeric_address(params->source)) {
         return ovnha_fail(err, OVNHA_ERR_INVALID,
                           "%s_db: '%.100s' does not work with resync=incremental: "
                           "expected only the virtual IP and the port",

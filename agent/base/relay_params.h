@@ -29,7 +29,7 @@ struct ovnha_relay_params {
     const struct ovnha_database *database; /* the one that is relayed */
     char source[OVNHA_REMOTES_SIZE];       /* its remotes */
     enum ovnha_relay_resync resync;
-    char address[OVNHA_ADDR_SIZE];         /* "": all */
+    char address[OVNHA_ADDR_SIZE]; /* "": all */
     uint16_t port;
     enum ovnha_protocol protocol;
     char rbac_role[OVNHA_ROLE_NAME_SIZE]; /* "": none */

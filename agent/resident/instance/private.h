@@ -109,7 +109,7 @@ struct resident_instance {
     struct resident_watch watch;
     struct resident_northd northd;
     struct resident_feeder feeder[OVNHA_DB_MAX];
-    struct resident_feeder relay_feeder[OVNHA_DB_MAX][RELAY_FEEDERS_MAX]; /* only linked */
+    struct resident_feeder relay_feeder[OVNHA_DB_MAX][RELAY_FEEDERS_MAX];
     struct resident_answer *answers; /* a list, private to feeder_answers.c */
 };
 

@@ -62,8 +62,7 @@ void ovnha_find_rejected_parameters(struct ovnha_findings *findings,
             ovnha_findings_add(findings, OVNHA_WARNING, OVNHA_FINDING_REJECTED_PARAMETER,
                                "", "%s on %s has rejected %s", one->resource, nodes,
                                one->values);
-            ovnha_advise(findings, "'ovnha doctor' or the node's log has the reason; "
-                                   "correct the value");
+            ovnha_advise(findings, "the node's log has the reason; correct the value");
             ovnha_by_pcs(findings, "pcs resource update %s NAME=VALUE", one->resource);
             ovnha_by_crm(findings, "crm resource param %s set NAME VALUE", one->resource);
         }

@@ -449,8 +449,8 @@ static int confirm_and_carry_out(const struct ovnha_cli *cli, struct job *job)
     if (carry_out(job, &err) != OVNHA_OK) {
         fprintf(stderr,
                 "ovnha: the restore did not finish: %s\n"
-                "Each database is either unchanged or fully restored. Run the command\n"
-                "again, or roll back with:\n"
+                "Each database is either unchanged or fully restored. Stop the clients that\n"
+                "write to the databases and run the command again, or roll back with:\n"
                 "    ovnha restore --yes %s\n",
                 err.text, job->before);
         return EXIT_CRITICAL;

@@ -44,7 +44,7 @@ cat >"$work/log" <<'LOG'
 29000000 2 update 40
 LOG
 printf '39000000 2 upda' >>"$work/log"
-ok "times and sizes since the event" says "lost 1 failed 1 served 1 served_median_ms 5 served_last_ms 5 \
+ok "times and sizes since the event" says "lost 1 retries 1 served 1 served_median_ms 5 served_last_ms 5 \
 served_bytes 200 updated 2 update_bytes 35 pause_median_ms 17 pause_longest_ms 20" "$work/log" 10000000
 refused "not all were served anew" "$times" "$work/log" 10000000 --all 2
 ok "all have heard of something" "$times" "$work/log" 10000000 --all 2 --by update

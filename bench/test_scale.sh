@@ -117,7 +117,8 @@ end_server source
 serve source 7001 "$work/sb.db"
 ok_within 120 "the server is another one: all come back" all_served direct "$at"
 is "each was lost once" "$(count_of lost "$work/direct" "$at")" $CLIENTS
-ok_within 120 "the relay is back: its clients hear of it" all_heard relayed "$at"
+insert Address_Set '{"name":"b"}' >"$work/out"
+ok_within 120 "the relay is back: its clients hear of a change" all_heard relayed "$at"
 is "none of them was lost" "$(count_of lost "$work/relayed" "$at")" 0
 
 # 30 s later it says that it is disconnected.

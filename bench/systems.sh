@@ -109,13 +109,9 @@ ours_recovered() { all_follow && northd_is_right && is_idle; }
 ours_rows() { names_on "$1"; }
 ours_repair() { on "$(observer)" crm_resource --cleanup -r "$CLONE" >&2; }
 
-# Pacemaker lists a degraded monitor of an overloaded relay among the failed actions for good.
 ours_settled() {
-	if [[ $system == large-site* ]]; then
-		ours_recovered
-		return
-	fi
-	in_order && [[ $(vip_node) == "$(promoted_node)" ]] || return
+	in_order || return
+	[[ $system == large-site* || $(vip_node) == "$(promoted_node)" ]] || return
 	! is_synchronous || gate_awaits_all
 }
 

@@ -32,6 +32,7 @@ EVENTS = {
     "standby": "Switchover by standby",
     "role": "Switchover by ban",
     "poweroff": "Host loss",
+    "poweroff-default": "Host loss, default token",
     "poweroff-fast": "Host loss, fast profile",
     "stall": "Host loss after a replication stall",
 }

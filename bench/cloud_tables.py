@@ -9,11 +9,10 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 
 from charts import EVENTS as EMPTY_EVENTS, bar_chart
-from mode_tables import MISSING, cell, measured_table
-from samples import Samples
+from mode_tables import cell, measured_table, ratio
+from samples import Samples, spread_of
 
-SYSTEMS = {"ours": "Asynchronous", "strict": "Strict", "earlier": "Earlier version", "stock": "Stock agent",
-           "raft-5s": "Raft"}
+SYSTEMS = {"ours": "Asynchronous", "strict": "Strict", "stock": "Stock agent", "raft-5s": "Raft"}
 SITES = {"large-site": "Behind relays", "large-site-direct": "Direct connections"}
 EVENTS = {"cloud_switchover": "Switchover", "cloud_crash": "Northbound crash", "cloud_poweroff": "Host loss"}
 LOADS = {"": "", "_stream": ", with new ports"}
@@ -35,16 +34,34 @@ def sizes(samples: Samples, systems: dict[str, str]) -> list[int]:
                    if system in systems and metric == "change_ms"})
 
 
-def results_table(samples: Samples, ports: int) -> str:
-    def row(label: str, event: str, metric: str) -> list[str]:
-        cells = (cell(samples, system, f"{event}-{ports}", metric) for system in SYSTEMS)
-        return [label, *("-" if text == MISSING else text for text in cells)]
+def system_table(samples: Samples, title: str, rows: list[tuple[str, str, str]]) -> str:
+    """Each row is a label, an event and a metric.  Rows without samples are left out."""
+    cells = ([label, *(spread_of(samples.values(system, event, metric), metric) for system in SYSTEMS)]
+             for label, event, metric in rows)
+    return measured_table([title, *SYSTEMS.values()], [row for row in cells if set(row[1:]) != {"-"}])
 
-    rows = [row("Southbound file", "start", "sb_file_kib"), row("One change", "start", "change_ms"),
-            *(row(f"{name}{note}: {what}", event + load, metric) for load, note in LOADS.items()
-              for event, name in EVENTS.items() for metric, what in METRICS.items()),
-            *(row(label, "cloud_switchover", metric) for metric, label in FOOTPRINT.items())]
-    return measured_table([f"{ports:,} ports", *SYSTEMS.values()], [one for one in rows if set(one[1:]) != {"-"}])
+
+def event_rows(ports: int, load: str) -> list[tuple[str, str, str]]:
+    return [(f"{name}: {what}", f"{event}{load}-{ports}", metric)
+            for event, name in EVENTS.items() for metric, what in METRICS.items()]
+
+
+def results_table(samples: Samples, ports: int) -> str:
+    return system_table(samples, f"{ports:,} ports", [("One change", f"start-{ports}", "change_ms"), *event_rows(ports, "")])
+
+
+def stream_table(samples: Samples) -> str:
+    ports = max(sizes(samples, SYSTEMS), default=0)
+    return system_table(samples, f"{ports:,} ports{LOADS['_stream']}", event_rows(ports, "_stream"))
+
+
+def footprint_table(samples: Samples) -> str:
+    columns = [(system, ports) for system in ("ours", "stock") for ports in sizes(samples, SYSTEMS)]
+    rows = [("Southbound file", "start", "sb_file_kib"),
+            *((label, "cloud_switchover", metric) for metric, label in FOOTPRINT.items())]
+    return measured_table(["Measurement", *(f"{SYSTEMS[system]}, {ports:,} ports" for system, ports in columns)], [
+        [label, *(spread_of(samples.values(system, f"{event}-{ports}", metric), metric) for system, ports in columns)]
+        for label, event, metric in rows])
 
 
 def chassis_table(samples: Samples, ports: int) -> str:
@@ -66,13 +83,23 @@ def chassis_table(samples: Samples, ports: int) -> str:
 
 def load_table(samples: Samples) -> str:
     systems = {"ours": "No order constraint (default)", "ours-ordered": "The virtual IP stops after the demote"}
+
+    def every_move(system: str, metric: str) -> str:
+        """The medians of the rounds would hide the slow moves."""
+        return spread_of(samples.every_value(system, "load_standby", metric), metric)
+
     return measured_table(["Configuration", "Logical switches", "Pause in writes"], [
-        [label, *(cell(samples, system, "load_standby", metric) for metric in ("switches", "outage_ms"))]
-        for system, label in systems.items()])
+        [label, every_move(system, "switches"), every_move(system, "outage_ms")] for system, label in systems.items()])
+
+
+def feeder_table(samples: Samples) -> str:
+    return measured_table(["Mode", "Throughput with the feeder, relative to `resync=full`"], [
+        [SYSTEMS[mode], ratio(samples, f"{mode}-incremental", f"{mode}-full", "throughput-16", "rate_tps")]
+        for mode in ("ours", "strict")])
 
 
 def size_chart(samples: Samples) -> str:
-    return bar_chart("Time to the first new flow, by database size", {
+    return bar_chart("Outage until the first new flow, by database size", {
         f"{name}, {ports:,} ports": {system: samples.values(system, f"{event}-{ports}", "flow_ms") for system in SYSTEMS}
         for event, name in EVENTS.items() for ports in sizes(samples, SYSTEMS)})
 
@@ -122,13 +149,13 @@ class Column:
 
 
 def target_rows(columns: list[Column]) -> Iterator[list[str]]:
-    def row(label: str, bound: float, ratio: Callable[[Column], float | None], at_least: bool = False) -> list[str]:
+    def row(label: str, bound: float, measure: Callable[[Column], float | None], at_least: bool = False) -> list[str]:
         def judge(value: float | None) -> str:
             if value is None:
                 return "-"
             return f"{value:.2f} x" + ("" if (value >= bound if at_least else value <= bound) else " **missed**")
 
-        return [label, f"at {'least' if at_least else 'most'} {bound:g} x", *(judge(ratio(one)) for one in columns)]
+        return [label, f"at {'least' if at_least else 'most'} {bound:g} x", *(judge(measure(one)) for one in columns)]
 
     yield row("Switchover: sum of the pauses / earlier version", 0.1,
               lambda one: one.against("earlier", "cloud_switchover", "pause_sum_ms"))
@@ -161,8 +188,8 @@ def for_each_size(samples: Samples, make: Callable[[Samples, int], str], systems
 
 
 def cloud_tables(samples: Samples) -> dict[str, str]:
-    return {"cloud": for_each_size(samples, results_table, SYSTEMS), "targets": targets_table(samples),
-            "load": load_table(samples)}
+    return {"cloud": for_each_size(samples, results_table, SYSTEMS), "stream": stream_table(samples),
+            "footprint": footprint_table(samples), "feeder": feeder_table(samples), "load": load_table(samples)}
 
 
 def chassis_tables(samples: Samples) -> dict[str, str]:

@@ -55,10 +55,9 @@ def throughput_table(samples: Samples) -> str:
 
 
 def pause_table(samples: Samples, system: str) -> str:
-    baseline = "On hosts" if system == "bundle" else "Asynchronous"
-    return measured_table(["Event", SYSTEMS[system][0], baseline, "Ratio"], [
-        [EVENTS[event], cell(samples, system, event, "outage_ms"), cell(samples, "ours", event, "outage_ms"),
-         ratio(samples, system, "ours", event, "outage_ms")]
+    baseline = "plain hosts" if system == "bundle" else "asynchronous mode"
+    return measured_table(["Event", SYSTEMS[system][0], f"Relative to {baseline}"], [
+        [EVENTS[event], cell(samples, system, event, "outage_ms"), ratio(samples, system, "ours", event, "outage_ms")]
         for event in ("kill", "standby", "role")])
 
 

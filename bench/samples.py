@@ -78,9 +78,12 @@ class Samples:
         values = self.values(system, event, metric)
         return statistics.median(values) if values else None
 
+    def every_value(self, system: str, event: str, metric: str) -> list[float]:
+        return [value for values in self.rounds.get((system, event, metric), {}).values() for value in values]
+
     def total(self, system: str, event: str, metric: str) -> float | None:
-        rounds = self.rounds.get((system, event, metric), {})
-        return sum(sum(values) for values in rounds.values()) if rounds else None
+        values = self.every_value(system, event, metric)
+        return sum(values) if values else None
 
     def summary(self) -> dict[str, dict[str, dict[str, dict[str, float]]]]:
         result: dict[str, dict[str, dict[str, dict[str, float]]]] = {}

@@ -58,17 +58,17 @@ ok "with its problems" grep -qx '[*] .ours., event .kill.: a node did not recove
 ok "its stored results generate the same page" "$generate" --check
 is "and contain no local path" "$(grep -rl /local/path "$results")" ""
 
-# Four runs are optional, and may lack systems.
+# Three runs are optional, and may lack systems.
 reset_tree
-rm -rf "$results"/{modes,cloud,feeder,chassis}
+rm -rf "$results"/{cloud,feeder,chassis}
 ok "the page is generated without the optional runs" "$generate"
-is "and none of their nine tables has a figure" "$(grep -cx 'Not measured[.]' "$page")" 9
-mkdir "$work/modes"
-sed '/^#/d; s/^ovnha\t.*/ovnha\tabc1234/' "$results/failover/facts.tsv" >"$work/modes/facts.tsv"
-tr ' ' '\t' >"$work/modes/samples.tsv" <<'SAMPLES'
+is "and none of their six tables has a figure" "$(grep -cx 'Not measured[.]' "$page")" 6
+cp -R "$results/failover" "$work/modes"
+sed -i '/^#/d; s/^ovnha\t.*/ovnha\tabc1234/' "$work/modes/facts.tsv"
+sed -Ei '/^#|\t(synchronous|bundle|stall|throughput-16|ours\tkill)\t/d' "$work/modes/samples.tsv"
+tr ' ' '\t' >>"$work/modes/samples.tsv" <<'SAMPLES'
 1 ours kill outage_ms 100
 1 synchronous kill outage_ms 120
-1 synchronous standby outage_ms 600
 1 bundle kill outage_ms 150
 1 synchronous throughput-16 rate_tps 6000
 1 ours throughput-16 rate_tps 8000
@@ -80,17 +80,17 @@ tr ' ' '\t' >"$work/modes/samples.tsv" <<'SAMPLES'
 3 synchronous stall lost 2
 1 bundle stall failed 1
 SAMPLES
-ok "a modes run is published" "$generate" --modes "$work/modes"
-ok "with its own commit" grep -q '^| ovnha commit | .* | abc1234 |$' "$page"
-ok "with the baseline of the same run" grep -qxF '| ovsdb-server crash | 120 ms | 100 ms | 1.20 x |' "$page"
-ok "also for a bundle" grep -qxF '| ovsdb-server crash | 150 ms | 100 ms | 1.50 x |' "$page"
-ok "and never that of another run" grep -qxF '| Switchover by standby | 600 ms | not measured | not measured |' "$page"
+ok "a run with some of the modes is published" "$generate" --failover "$work/modes"
+ok "with its own commit" grep -q '^| ovnha commit | abc1234 |$' "$page"
+ok "with the baseline of the same run" grep -qxF '| ovsdb-server crash | 120 ms | 1.20 x |' "$page"
+ok "also for a bundle" grep -qxF '| ovsdb-server crash | 150 ms | 1.50 x |' "$page"
+ok "and no figure of the former run" grep -qxF '| Switchover by standby | not measured | not measured |' "$page"
 ok "with its rates" grep -qF '16 clients | 6,000 | 8,000 | 1,500 | not measured |' "$page"
 ok "and their ratios" grep -qF '| - | 0.75 x | 4.00 x | not measured |' "$page"
 ok "with the gate's memory" grep -qxF '| Gate: memory (PSS) | 2.0 MiB |' "$page"
 ok "with a loss in any round" grep -qF '| Acknowledged writes lost | 900 | not measured | 0 (0 to 2) |' "$page"
 ok "with its failed events" grep -qx '[*] .bundle., event .stall.: did not complete (round 1)' "$page"
-ok "the stored modes run generates the same page" "$generate" --check
+ok "the stored run generates the same page" "$generate" --check
 
 mkdir "$work/cloud"
 cp "$work/modes/facts.tsv" "$work/cloud"
@@ -112,13 +112,16 @@ tr ' ' '\t' >"$work/cloud/samples.tsv" <<'SAMPLES'
 1 ours kill outage_ms 240
 1 earlier kill outage_ms 200
 2 earlier kill outage_ms 300
+1 ours load_standby outage_ms 800
 1 ours load_standby outage_ms 900
+1 ours load_standby outage_ms 2500
 1 ours load_standby switches 9000
 1 large-site start-1000 change_ms 300
 1 large-site cloud_switchover-1000 flow_ms 900
 1 large-site cloud_switchover-1000 chassis_lost 0
 1 large-site-direct cloud_switchover-1000 chassis_lost 200
 SAMPLES
+"$SOURCE/bench/scale_report" "$work/cloud" >"$work/report"
 cp -R "$work/cloud" "$work/feeder"
 sed -i '/-1000/!d' "$work/cloud/samples.tsv"
 sed -i '/-1000/d' "$work/feeder/samples.tsv"
@@ -127,7 +130,17 @@ ok "a cloud run, a feeder run and a chassis run are published" \
 while read -r row; do
 	ok "with the row ${row%% |*}" grep -qxF "| $row |" "$page"
 done <<'ROWS'
-Switchover: sum of the pauses | 1.00 s | - | 20.00 s | - | -
+Switchover: sum of the pauses | 1.00 s | - | - | -
+Switchover: sum of the pauses | 6.00 s | - | - | -
+CPU time of all feeders in a switchover | 100 ms | 900 ms | - | -
+Strict | 0.80 x
+No order constraint (default) | 9,000 | 900 ms (800 ms to 2.50 s)
+Switchover: connections lost | 0 | 200
+ROWS
+refused "the page does not compare with an earlier version" grep -i 'earlier version' "$page"
+while read -r row; do
+	ok "the run's report has the target ${row%% |*}" grep -qxF "| $row |" "$work/report"
+done <<'ROWS'
 Switchover: sum of the pauses / earlier version | at most 0.1 x | 0.05 x | 0.20 x **missed** | - | -
 Northbound crash: first new flow / one change | at most 2 x | 1.50 x | - | - | -
 Northbound crash: first new flow / Raft | at most 1 x | 1.12 x **missed** | - | - | -
@@ -135,15 +148,13 @@ A replica's memory: after / before a switchover | at most 1.1 x | 1.05 x | - | -
 Feeder: CPU time per port, largest / smallest cloud | at most 1 x | 0.90 x | - | - | -
 Feeder: throughput with / without it | at least 0.9 x | - | - | 0.80 x **missed** | -
 Empty databases, ovsdb-server crash: pause / longest of the earlier version | at most 1 x | 0.80 x | - | - | -
-No order constraint (default) | 9,000 | 900 ms
-Switchover: connections lost | 0 | 200
 ROWS
-ok "and with a chart by size" grep -qF '<title>Raft, 5 s timer: 4.00 s</title>' "$work/tree/doc/benchmark-size.svg"
+ok "the page has a chart by size" grep -qF '<title>Raft, 5 s timer: 4.00 s</title>' "$work/tree/doc/benchmark-size.svg"
 
 reset_tree
 printf 'idle seconds\t45\n' >>"$work/run/facts.tsv"
-ok "one run replaces all results" "$generate" --failover "$work/run" --idle "$work/run" --modes "$work/run"
-ok "with its own method" grep -q 'is measured over 45 s' "$page"
+ok "a run with other settings is published" "$generate" --failover "$work/run"
+ok "with its own method" grep -q 'idle CPU use over 45 s' "$page"
 
 reset_tree
 sed -i '/\traft-fast\tpoweroff\t/d' "$work/run/samples.tsv"

@@ -63,10 +63,10 @@ static const struct {
      "node2", true},
     {"manual", ovnha_cli_manual, "promote|demote",
      "Change this node's role while the resource is unmanaged", "demote", true},
-    {"maintenance", ovnha_cli_maintenance, "on|off NODE", "Former name of standby and unstandby",
+    {"maintenance", ovnha_cli_maintenance, "on|off NODE", "Alias of standby and unstandby",
      "on node2", true},
-    {"promote", ovnha_cli_promote, "[NODE]", "Former name of clear", "node2", true},
-    {"demote", ovnha_cli_demote, "[NODE]", "Former name of ban", "--yes", true},
+    {"promote", ovnha_cli_promote, "[NODE]", "Alias of clear", "node2", true},
+    {"demote", ovnha_cli_demote, "[NODE]", "Alias of ban", "--yes", true},
 };
 
 #define N_COMMANDS (sizeof commands / sizeof commands[0])

@@ -230,9 +230,10 @@ const struct ovnha_param ovnha_params_table[] = {
             "move, an in-sync replica is promoted. With restart, the server is restarted "
             "in place, which preserves even writes that no replica has received, and is "
             "fast for small databases; after three restarts in a minute or six in an "
-            "hour, the role moves instead. With auto, the ovnha daemon chooses the "
-            "faster action for the database size, and restarts in place if no other node "
-            "can be promoted. With guard=no, the action is always move.",
+            "hour, the role moves instead. With auto, the server is restarted in place "
+            "if its database file is below 9 MB, or if no other node can be promoted; "
+            "otherwise the role moves, which is faster. With guard=no, the action is "
+            "always move.",
     },
     {
         .name = "resync",
@@ -432,8 +433,9 @@ const struct ovnha_param ovnha_params_table[] = {
     OVNHA_OPTION_ROWS_NORTHD(AT(options)),
     OVNHA_OPTION_ROWS_SERVER(AT(options)),
     OVNHA_OPTION_ROWS_COMMON(
-        AT(options), "the owner of the existing databases (for ocf:ovnha:ovn-northd, of "
-                     "ovn_rundir), otherwise root."),
+        AT(options), "a system account that owns the databases (for "
+                     "ocf:ovnha:ovn-northd, ovn_rundir), otherwise root; see "
+                     "doc/daemon-options.md."),
 };
 
 const size_t ovnha_n_params = sizeof ovnha_params_table / sizeof ovnha_params_table[0];

@@ -29,7 +29,7 @@ static const char longdesc[] =
     "interconnection, as a promotable clone: the promoted instance accepts writes, and "
     "the others replicate from it. With manage_northd=yes, ovn-northd also runs on the "
     "promoted node. Colocate an IPaddr2 resource for the address master_ip with the "
-    "promoted role. Setting notify=true on the clone is recommended.";
+    "active role. Setting notify=true on the clone is recommended.";
 
 /* Whether this copy had a helper, which has died since.  A probe starts nothing. */
 static bool lacks_helper(const struct ovnha_invocation *invocation)

@@ -410,10 +410,9 @@ static void note_exclusion(json_t *result, const json_t *answer, const char *fai
         ovnha_fail(&reason, OVNHA_OK, "the node may still be in the in-sync set: %s",
                    failure ? failure : "verify again");
     } else if (!path) {
-        ovnha_fail(
-            &reason, OVNHA_OK,
-            "removed from the in-sync set, but its file could not be preserved: %s",
-            failure ? failure : "see the node's log");
+        ovnha_fail(&reason, OVNHA_OK,
+                   "removed from the in-sync set, but its file was not quarantined: %s",
+                   failure ? failure : "see the node's log");
     }
     json_object_set(result, "preserved", path ? path : json_null());
     set_content(result, "diverged", reason.text);

@@ -65,7 +65,7 @@ static void print_details(const json_t *result)
                i + 1 == json_array_size(tables) ? "\n" : "");
     }
     if (*ovnha_json_string_or_empty(result, "preserved")) {
-        printf("  preserved on %s: %s\n", node,
+        printf("  quarantined on %s: %s\n", node,
                ovnha_json_string_or_empty(result, "preserved"));
     }
     if (strcmp(content, "diverged") == 0) {

@@ -60,7 +60,7 @@ void ovnha_check_vip_colocation(const struct ovnha_doctor_facts *facts,
         return;
     }
     ovnha_say(findings, OVNHA_CRITICAL,
-              "%s is not colocated with the promoted role: the virtual IP can run on a "
+              "%s is not colocated with the active role: the virtual IP can run on a "
               "node that does not serve clients",
               address->id);
     ovnha_by_pcs(findings,
@@ -85,7 +85,7 @@ void ovnha_check_vip_colocation_score(const struct ovnha_doctor_facts *facts,
             ovnha_is(c->with_role, OVNHA_WORD_PROMOTED) && c->score[0] &&
             labs(ovnha_cli_score(c->score)) < OVNHA_CLI_INFINITE) {
             ovnha_say(findings, OVNHA_WARNING,
-                      "colocation constraint %s of %s with the promoted role has the "
+                      "colocation constraint %s of %s with the active role has the "
                       "score %s instead of INFINITY: the virtual IP can stay on the old "
                       "node when the role moves",
                       c->id, address->id, c->score);

@@ -23,7 +23,7 @@ void ovnha_check_quorum_policy(const struct ovnha_doctor_facts *facts,
     } else if (ovnha_is(policy, "freeze")) {
         ovnha_say(
             findings, OVNHA_WARNING,
-            "no-quorum-policy is freeze: an active node that loses quorum keeps the promoted role and the virtual IP and can still accept writes, so clients do not fail over, and those writes are lost if another partition promotes a node");
+            "no-quorum-policy is freeze: an active node that loses quorum keeps the active role and the virtual IP and can still accept writes, so clients do not fail over, and those writes are lost if another partition promotes a node");
     } else {
         return;
     }

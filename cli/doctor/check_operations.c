@@ -37,13 +37,13 @@ void ovnha_check_monitors(const struct ovnha_doctor_facts *facts,
 
     if (!find_monitor(db, true)) {
         ovnha_say(findings, OVNHA_CRITICAL,
-                  "there is no monitor operation for the promoted role: Pacemaker cannot "
+                  "there is no monitor operation with role=Promoted: Pacemaker cannot "
                   "detect a crashed or hung active server");
         add_monitor(db->id, OVNHA_WORD_PROMOTED, "10s", findings);
     }
     if (!find_monitor(db, false)) {
         ovnha_say(findings, OVNHA_WARNING,
-                  "there is no monitor operation for the unpromoted role: Pacemaker "
+                  "there is no monitor operation with role=Unpromoted: Pacemaker "
                   "cannot detect a failed replica, so a failover may find no node to "
                   "promote");
         add_monitor(db->id, OVNHA_WORD_UNPROMOTED, "30s", findings);

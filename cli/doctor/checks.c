@@ -26,7 +26,7 @@ const struct ovnha_check ovnha_checks[] = {
     {"timeouts", "Operation timeouts suit the database size", CLUSTER,
      ovnha_check_timeouts},
     {"vip", "A resource manages the virtual IP", CLUSTER, ovnha_check_vip},
-    {"vip-colocation", "The virtual IP is colocated with the promoted role", CLUSTER,
+    {"vip-colocation", "The virtual IP is colocated with the active role", CLUSTER,
      ovnha_check_vip_colocation},
     {"vip-colocation-score", "The virtual IP colocation is mandatory", CLUSTER,
      ovnha_check_vip_colocation_score},

@@ -72,7 +72,7 @@ static void check(struct reinit *reinit, const struct ovnha_cli_node *node,
     }
     if (findings->worst != OVNHA_CRITICAL) {
         ovnha_say(findings, OVNHA_FINE,
-                  "%s will be stopped, its database files preserved in ovnha's "
+                  "%s will be stopped, its database files moved to ovnha's "
                   "quarantine directory, and its databases loaded from %s",
                   node->name, ovnha_cli_cluster_promoted(reinit->before)->name);
     }
@@ -268,11 +268,12 @@ static int report_result(const struct reinit *reinit, const char *result)
         const char *path = ++at, *next = strstr(path, " /");
         const size_t n = next ? (size_t)(next - path) : strlen(path);
 
-        ovnha_cli_tell(reinit->work, "preserved on %s: %.*s", reinit->node, (int)n, path);
+        ovnha_cli_tell(reinit->work, "quarantined on %s: %.*s", reinit->node, (int)n,
+                       path);
         json_array_append_new(preserved, json_stringn(path, n));
     }
     if (json_array_size(preserved) == 0) {
-        ovnha_cli_tell(reinit->work, "%s had no database files to preserve",
+        ovnha_cli_tell(reinit->work, "%s had no database files to quarantine",
                        reinit->node);
     }
     json_object_set_new(reinit->work->json, "preserved", preserved);

@@ -408,7 +408,7 @@ static void judge_vip(const struct ovnha_overview *o, struct ovnha_findings *f)
                            "the virtual IP %s is on %s, but %s is promoted: clients are "
                            "not served",
                            o->vip_address, o->vip_node, promoted->name);
-        ovnha_advise(f, "check that %s is colocated with the promoted role: ovnha doctor",
+        ovnha_advise(f, "check that %s is colocated with the active role: ovnha doctor",
                      o->vip);
     } else {
         return;

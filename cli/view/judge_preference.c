@@ -68,7 +68,7 @@ void ovnha_find_instance_preferences(struct ovnha_findings *findings,
             "constraint %s prefers %s for the instances: when %s returns, Pacemaker "
             "can restart the databases on the other nodes",
             one->id, one->node, one->node);
-        ovnha_advise(findings, "prefer the node for the promoted role only");
+        ovnha_advise(findings, "prefer the node for the active role only");
         /* pcs 0.11 and 0.12 have no syntax for a rule in common. */
         ovnha_by_pcs(findings,
                      "pcs constraint remove %s && cibadmin -C -o constraints -X "

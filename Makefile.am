@@ -47,6 +47,7 @@ nobase_dist_doc_DATA = README CHANGELOG \
 	doc/architecture.md \
 	doc/architecture.svg \
 	doc/backup.md \
+	doc/benchmark-flow.svg \
 	doc/benchmark-outage.svg \
 	doc/benchmark-size.svg \
 	doc/benchmark-timeline.svg \

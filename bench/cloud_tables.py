@@ -9,7 +9,7 @@ from __future__ import annotations
 from collections.abc import Callable, Iterator
 
 from charts import EVENTS as EMPTY_EVENTS, bar_chart
-from mode_tables import cell, measured_table, ratio
+from mode_tables import measured_table, ratio
 from samples import Samples, spread_of
 
 SYSTEMS = {"ours": "Asynchronous", "strict": "Strict", "stock": "Stock agent", "raft-5s": "Raft"}
@@ -42,8 +42,9 @@ def system_table(samples: Samples, title: str, rows: list[tuple[str, str, str]])
 
 
 def event_rows(ports: int, load: str) -> list[tuple[str, str, str]]:
-    return [(f"{name}: {what}", f"{event}{load}-{ports}", metric)
-            for event, name in EVENTS.items() for metric, what in METRICS.items()]
+    """A host loss leaves one replica, so the first is also the last."""
+    return [(f"{name}: {what}", f"{event}{load}-{ports}", metric) for event, name in EVENTS.items()
+            for metric, what in METRICS.items() if (event, metric) != ("cloud_poweroff", "all_in_sync_ms")]
 
 
 def results_table(samples: Samples, ports: int) -> str:
@@ -66,7 +67,7 @@ def footprint_table(samples: Samples) -> str:
 
 def chassis_table(samples: Samples, ports: int) -> str:
     def row(label: str, event: str, metric: str) -> list[str]:
-        return [label, *(cell(samples, system, f"{event}-{ports}", metric) for system in SITES)]
+        return [label, *(spread_of(samples.values(system, f"{event}-{ports}", metric), metric) for system in SITES)]
 
     metrics = {"chassis_lost": "connections lost", "chassis_pause_median_ms": "time without updates, median client",
                "chassis_pause_longest_ms": "time without updates, last client",
@@ -98,9 +99,9 @@ def feeder_table(samples: Samples) -> str:
         for mode in ("ours", "strict")])
 
 
-def size_chart(samples: Samples) -> str:
-    return bar_chart("Outage until the first new flow, by database size", {
-        f"{name}, {ports:,} ports": {system: samples.values(system, f"{event}-{ports}", "flow_ms") for system in SYSTEMS}
+def size_chart(samples: Samples, title: str, metric: str) -> str:
+    return bar_chart(f"{title}, by database size", {
+        f"{name}, {ports:,} ports": {system: samples.values(system, f"{event}-{ports}", metric) for system in SYSTEMS}
         for event, name in EVENTS.items() for ports in sizes(samples, SYSTEMS)})
 
 

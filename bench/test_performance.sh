@@ -24,7 +24,7 @@ reset_tree() {
 	rm -rf "$work/tree"
 	mkdir -p "$work"/tree/{bench,doc}
 	cp -R "$SOURCE"/bench/{performance,performance.md.in,charts.py,cloud_tables.py,mode_tables.py,samples.py,results} "$work/tree/bench"
-	cp "$SOURCE"/doc/{performance.md,benchmark-{outage,size,timeline}.svg} "$work/tree/doc"
+	cp "$SOURCE"/doc/{performance.md,benchmark-{outage,size,flow,timeline}.svg} "$work/tree/doc"
 	chmod -R u+w "$work/tree"
 }
 
@@ -35,9 +35,9 @@ fails_with() { # TEXT ARGUMENT...
 }
 
 ok "the committed page and charts are up to date" "$SOURCE/bench/performance" --check
-ok "the charts are well-formed" xmllint --noout "$SOURCE"/doc/benchmark-{outage,size,timeline}.svg
+ok "the charts are well-formed" xmllint --noout "$SOURCE"/doc/benchmark-{outage,size,flow,timeline}.svg
 
-for file in performance.md benchmark-{outage,size,timeline}.svg; do
+for file in performance.md benchmark-{outage,size,flow,timeline}.svg; do
 	reset_tree
 	echo edited >>"$work/tree/doc/$file"
 	ok "a manual edit of $file is detected" fails_with "--- doc/$file" --check
@@ -65,8 +65,7 @@ ok "the page is generated without the optional runs" "$generate"
 is "and none of their six tables has a figure" "$(grep -cx 'Not measured[.]' "$page")" 6
 cp -R "$results/failover" "$work/modes"
 sed -i '/^#/d; s/^ovnha\t.*/ovnha\tabc1234/' "$work/modes/facts.tsv"
-sed -Ei '/^#|\t(synchronous|bundle|stall|throughput-16|ours\tkill)\t/d' "$work/modes/samples.tsv"
-tr ' ' '\t' >>"$work/modes/samples.tsv" <<'SAMPLES'
+tr ' ' '\t' >"$work/known" <<'SAMPLES'
 1 ours kill outage_ms 100
 1 synchronous kill outage_ms 120
 1 bundle kill outage_ms 150
@@ -75,22 +74,25 @@ tr ' ' '\t' >>"$work/modes/samples.tsv" <<'SAMPLES'
 1 raft throughput-16 rate_tps 1500
 1 synchronous gate gate_pss_kib 2048
 1 ours stall lost 900
+1 bundle stall lost 800
 1 synchronous stall lost 0
 2 synchronous stall lost 0
 3 synchronous stall lost 2
 1 bundle stall failed 1
 SAMPLES
-ok "a run with some of the modes is published" "$generate" --failover "$work/modes"
+grep -vFf <(cut -f2-4 "$work/known") "$results/failover/samples.tsv" | cat - "$work/known" >"$work/modes/samples.tsv"
+ok "a run with known values for the modes is published" "$generate" --failover "$work/modes"
 ok "with its own commit" grep -q '^| ovnha commit | abc1234 |$' "$page"
 ok "with the baseline of the same run" grep -qxF '| ovsdb-server crash | 120 ms | 1.20 x |' "$page"
 ok "also for a bundle" grep -qxF '| ovsdb-server crash | 150 ms | 1.50 x |' "$page"
-ok "and no figure of the former run" grep -qxF '| Switchover by standby | not measured | not measured |' "$page"
-ok "with its rates" grep -qF '16 clients | 6,000 | 8,000 | 1,500 | not measured |' "$page"
-ok "and their ratios" grep -qF '| - | 0.75 x | 4.00 x | not measured |' "$page"
+ok "with its rates" grep -qF '16 clients | 6,000 | 8,000 | 1,500 |' "$page"
+ok "and their ratios" grep -qF '| - | 0.75 x | 4.00 x |' "$page"
 ok "with the gate's memory" grep -qxF '| Gate: memory (PSS) | 2.0 MiB |' "$page"
-ok "with a loss in any round" grep -qF '| Acknowledged writes lost | 900 | not measured | 0 (0 to 2) |' "$page"
+ok "with a loss in any round" grep -qF '| Acknowledged writes lost | 900 | 800 | 0 (0 to 2) |' "$page"
 ok "with its failed events" grep -qx '[*] .bundle., event .stall.: did not complete (round 1)' "$page"
 ok "the stored run generates the same page" "$generate" --check
+sed -i '/\tbundle\t/d' "$work/modes/samples.tsv"
+ok "a run without a mode is rejected" fails_with "lacks samples for the table 'bundle pauses'" --failover "$work/modes"
 
 mkdir "$work/cloud"
 cp "$work/modes/facts.tsv" "$work/cloud"
@@ -104,6 +106,7 @@ tr ' ' '\t' >"$work/cloud/samples.tsv" <<'SAMPLES'
 1 ours cloud_switchover_stream-10000 pause_sum_ms 6000
 1 earlier cloud_switchover_stream-10000 pause_sum_ms 30000
 1 ours cloud_crash-10000 flow_ms 4500
+1 ours cloud_crash-10000 pause_longest_ms 110
 1 raft-5s cloud_crash-10000 flow_ms 4000
 1 ours cloud_switchover-10000 replica_memory_before_kib 1000
 1 ours cloud_switchover-10000 replica_memory_after_kib 1050
@@ -149,7 +152,8 @@ Feeder: CPU time per port, largest / smallest cloud | at most 1 x | 0.90 x | - |
 Feeder: throughput with / without it | at least 0.9 x | - | - | 0.80 x **missed** | -
 Empty databases, ovsdb-server crash: pause / longest of the earlier version | at most 1 x | 0.80 x | - | - | -
 ROWS
-ok "the page has a chart by size" grep -qF '<title>Raft, 5 s timer: 4.00 s</title>' "$work/tree/doc/benchmark-size.svg"
+ok "the page has a chart of the first flow" grep -qF '<title>Raft, 5 s timer: 4.00 s</title>' "$work/tree/doc/benchmark-flow.svg"
+ok "and one of the pauses" grep -qF '<title>ovnha: 110 ms</title>' "$work/tree/doc/benchmark-size.svg"
 
 reset_tree
 printf 'idle seconds\t45\n' >>"$work/run/facts.tsv"

@@ -2,7 +2,6 @@
 /* Validates the parameter values of `ovnha restart --set`. */
 #include "restart_values.h"
 
-#include <fnmatch.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -22,27 +21,6 @@ static const struct ovnha_param *find_param(const char *name, size_t length)
         }
     }
     return NULL;
-}
-
-/* Clients and replicas must find every node in the same way, and the daemons must follow
- * the same protocol. */
-static bool must_agree(const struct ovnha_param *param)
-{
-    static const char *const patterns[] = {"master_ip",
-                                           "*_master_port",
-                                           "*_master_protocol",
-                                           "*_replication_port",
-                                           "node_addresses",
-                                           "databases",
-                                           "guard",
-                                           "synchronous"};
-
-    for (size_t i = 0; i < sizeof patterns / sizeof patterns[0]; i++) {
-        if (fnmatch(patterns[i], param->name, 0) == 0) {
-            return true;
-        }
-    }
-    return false;
 }
 
 /* Takes the --set option `i`. */
@@ -65,7 +43,7 @@ static enum ovnha_result take(const struct ovnha_cli *cli, size_t i, const char 
                           "parameters",
                           (int)length, text);
     }
-    if (must_agree(param)) {
+    if (ovnha_cli_param_must_agree(param->name)) {
         return ovnha_fail(err, OVNHA_ERR_INVALID,
                           "%s cannot differ between nodes: run 'pcs resource update %s "
                           "%s=VALUE', which %s",
@@ -180,19 +158,6 @@ enum ovnha_result ovnha_restart_take_values(const struct ovnha_cli_work *work,
                : OVNHA_OK;
 }
 
-/* The attribute is a list of "NAME='TEXT' (in use: 'TEXT')". */
-static bool names(const char *values, const char *name)
-{
-    const size_t length = strlen(name);
-
-    for (const char *at = values; (at = strstr(at, name)) != NULL; at += length) {
-        if ((at == values || at[-1] == ' ') && at[length] == '=') {
-            return true;
-        }
-    }
-    return false;
-}
-
 const char *ovnha_restart_rejection(const struct ovnha_cli_cluster *cluster,
                                     const struct ovnha_cli_rollout *rollout,
                                     const char *node)
@@ -203,7 +168,7 @@ const char *ovnha_restart_rejection(const struct ovnha_cli_cluster *cluster,
         for (size_t k = 0; k < rollout->n; k++) {
             if (strcmp(one->node, node) == 0 &&
                 strcmp(one->resource, cluster->db->id) == 0 &&
-                names(one->values, rollout->target[k].name)) {
+                ovnha_cli_rejection_names(one, rollout->target[k].name)) {
                 return one->values;
             }
         }

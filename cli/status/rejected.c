@@ -4,6 +4,9 @@
 
 #include <string.h>
 
+#include "agent/base/params.h"
+#include "cli/view/rollout.h"
+
 static bool is_same(const char *a, const char *b)
 {
     return strcmp(a, b) == 0;
@@ -50,6 +53,39 @@ static bool list_nodes(const struct ovnha_cli_cluster *cluster, size_t i, char *
     return nodes[0] != '\0';
 }
 
+/* A rejected parameter that `ovnha restart` can change node by node, whereas Pacemaker
+ * would restart all instances at once; or NULL. */
+static const char *find_changed_in_turn(const struct ovnha_cli_rejection *rejection)
+{
+    for (size_t i = 0; i < ovnha_n_params; i++) {
+        const struct ovnha_param *param = &ovnha_params_table[i];
+
+        if (!param->reloadable && !ovnha_cli_param_must_agree(param->name) &&
+            ovnha_cli_rejection_names(rejection, param->name)) {
+            return param->name;
+        }
+    }
+    return NULL;
+}
+
+static void advise(struct ovnha_findings *findings,
+                   const struct ovnha_cli_cluster *cluster,
+                   const struct ovnha_cli_rejection *rejection)
+{
+    const char *resource = rejection->resource, *name = find_changed_in_turn(rejection);
+
+    if (name && cluster->db && is_same(resource, cluster->db->id)) {
+        ovnha_advise(
+            findings,
+            "the node's log has the reason; correct the value: ovnha restart --set %s=VALUE",
+            name);
+        return;
+    }
+    ovnha_advise(findings, "the node's log has the reason; correct the value");
+    ovnha_by_pcs(findings, "pcs resource update %s NAME=VALUE", resource);
+    ovnha_by_crm(findings, "crm resource param %s set NAME VALUE", resource);
+}
+
 void ovnha_find_rejected_parameters(struct ovnha_findings *findings,
                                     const struct ovnha_cli_cluster *cluster)
 {
@@ -62,9 +98,7 @@ void ovnha_find_rejected_parameters(struct ovnha_findings *findings,
             ovnha_findings_add(findings, OVNHA_WARNING, OVNHA_FINDING_REJECTED_PARAMETER,
                                "", "%s on %s has rejected %s", one->resource, nodes,
                                one->values);
-            ovnha_advise(findings, "the node's log has the reason; correct the value");
-            ovnha_by_pcs(findings, "pcs resource update %s NAME=VALUE", one->resource);
-            ovnha_by_crm(findings, "crm resource param %s set NAME VALUE", one->resource);
+            advise(findings, cluster, one);
         }
     }
 }

@@ -2,6 +2,7 @@
 /* Reads and writes the CIB's form of a parameter change that is applied node by node. */
 #include "rollout.h"
 
+#include <fnmatch.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -446,6 +447,41 @@ void ovnha_cli_rollout_command(const struct ovnha_cli_rollout *rollout,
             return;
         }
     }
+}
+
+/* Clients and replicas must find every node in the same way, and the daemons must follow
+ * the same protocol. */
+bool ovnha_cli_param_must_agree(const char *name)
+{
+    static const char *const patterns[] = {"master_ip",
+                                           "*_master_port",
+                                           "*_master_protocol",
+                                           "*_replication_port",
+                                           "node_addresses",
+                                           "databases",
+                                           "guard",
+                                           "synchronous"};
+
+    for (size_t i = 0; i < sizeof patterns / sizeof patterns[0]; i++) {
+        if (fnmatch(patterns[i], name, 0) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool ovnha_cli_rejection_names(const struct ovnha_cli_rejection *rejection,
+                               const char *name)
+{
+    const char *values = rejection->values;
+    const size_t length = strlen(name);
+
+    for (const char *at = values; (at = strstr(at, name)) != NULL; at += length) {
+        if ((at == values || at[-1] == ' ') && at[length] == '=') {
+            return true;
+        }
+    }
+    return false;
 }
 
 void ovnha_find_unfinished_rollout(struct ovnha_findings *findings,

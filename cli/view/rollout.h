@@ -57,6 +57,12 @@ char *ovnha_cli_rollout_sets(const struct ovnha_cli_cluster *cluster);
 void ovnha_cli_rollout_command(const struct ovnha_cli_rollout *rollout,
                                char command[OVNHA_FINDING_TEXT]);
 
+/* Whether the parameter must have the same value on all nodes at all times. */
+bool ovnha_cli_param_must_agree(const char *name);
+
+bool ovnha_cli_rejection_names(const struct ovnha_cli_rejection *rejection,
+                               const char *name);
+
 void ovnha_find_unfinished_rollout(struct ovnha_findings *findings,
                                    const struct ovnha_cli_cluster *cluster);
 

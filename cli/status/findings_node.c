@@ -291,8 +291,8 @@ static void judge_server(const struct ovnha_overview *o,
         ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_FILE, node,
                            "the %s database file on %s has a problem: %s", db->name, node,
                            db->file_trouble);
-        ovnha_advise(f, "check the system log and the disk of %s: df -h %s", node,
-                     database_directory(o, node).text);
+        ovnha_advise(f, "check the system log and the disk of %s: df -h %s; %s", node,
+                     database_directory(o, node).text, OVNHA_SEE("Hung or slow disk"));
     }
 }
 

@@ -64,6 +64,17 @@ static bool same_presence(const struct pair *p)
                               presence_of(p->effect_node, p->effect->db));
 }
 
+/* A hung disk blocks the server of that file, and ovnha then kills all servers. */
+static bool file_blocks_server(const struct pair *p)
+{
+    for (size_t i = 0; same_node(p) && i < p->cause_node->n_dbs; i++) {
+        if (is(p->cause_node->db[i].name, p->cause->db)) {
+            return !p->cause_node->db[i].answered;
+        }
+    }
+    return false;
+}
+
 static bool cause_is_promoted(const struct pair *p)
 {
     return p->cause_node && ovnha_overview_is_active(p->o, p->cause_node);
@@ -348,6 +359,7 @@ static const struct rule {
     /* Why a replica does not replicate, or is out of sync. */
     {{F(CERTIFICATE)}, {F(NOT_REPLICATING)}, certificate_blocks_replication},
     {{F(FILE_DAMAGED)}, {F(SERVER_ABSENT)}, same_server},
+    {{F(FILE)}, {SERVER_DOWN}, file_blocks_server},
     {{F(DISK), F(NOT_REPLICATING), SERVER_DOWN}, {F(LAG)}, same_server},
     {{F(FILE_MISMATCH)},
      {F(NOT_IN_SYNC), F(NOT_REPLICATING), F(FILE_DAMAGED)},

@@ -138,6 +138,8 @@ static bool change_db(struct ovnha_overview_db *db, const char *word)
         db->open_files_limit = 1000;
     } else if (strcmp(word, "late") == 0) {
         db->lag_ms = 7000;
+    } else if (strcmp(word, "frozen") == 0) {
+        COPY(db->file_trouble, "the disk is hung");
     } else if (strcmp(word, "full") == 0) {
         COPY(db->file_trouble, "No space left on device");
     } else if (strcmp(word, "damaged") == 0) {

@@ -126,6 +126,12 @@ static const struct {
      "WARNING disk node2 +3\n"},
     {"in-sync node1 node3; node2/nb unwritable; node2 " DIVERGED,
      "WARNING disk node2 +0\nWARNING not-in-sync node2 +0\n"},
+    {"in-sync node1 node3; node2/nb frozen; node2/nb hung; node2/sb absent",
+     "WARNING file node2 +3\n"},
+    {"node2/nb frozen; node2/sb absent",
+     "WARNING file node2 +0\nWARNING server-absent node2 +0\n"},
+    {"node2/nb frozen; node2/nb hung; node3/nb hung",
+     "WARNING file node2 +1\nWARNING server-silent node3 +0\n"},
 
     /* Failed actions. */
     {"node3 failed; failure node3", "WARNING failed-action node3 +1\n"},

@@ -8,6 +8,7 @@
 #include <string.h>
 
 #include <cmocka.h>
+#include <crm_config.h>
 
 #include "agent/cib/xml.h"
 #include "agent/cib/guard_config.h"
@@ -61,9 +62,6 @@ static const struct {
      "nny"},
     {"<template id='t'>" SET("", "", "no") "</template><primitive id='db' template='t'/>",
      "nnn"},
-    {"<primitive id='x'>" SET("id='s'", "", "no") "</primitive>" CLONE(
-         "<instance_attributes id-ref='s'/>"),
-     "nnn"},
     {CLONE("") "<primitive id='r' provider='pacemaker' type='remote'/><primitive id='vm'>"
                "<meta_attributes><nvpair name='remote-node' value='guest'/>"
                "</meta_attributes></primitive>",
@@ -72,34 +70,51 @@ static const struct {
     {"<primitive id='other'/>", ""},
 };
 
+static void expect(const char *resources, const char *expected)
+{
+    char text[4096], found[OVNHA_GUARD_NODES_MAX + 1] = "";
+    struct ovnha_guard_config config;
+    struct ovnha_config reader;
+
+    snprintf(text, sizeof text, cib, resources);
+    xmlDoc *doc = ovnha_xml_parse(text);
+
+    assert_non_null(doc);
+    ovnha_config_open(&reader, xmlDocGetRootElement(doc), NOW);
+    ovnha_guard_config_read(&reader, "db", &config);
+    for (size_t k = 0; k < config.n; k++) {
+        found[k] = "unyr"[config.node[k].is_remote ? 3 : config.node[k].guarded];
+    }
+    ovnha_config_close(&reader);
+    xmlFreeDoc(doc);
+    if (strcmp(found, expected) != 0) {
+        fail_msg("%s: '%s', not '%s'", resources, found, expected);
+    }
+}
+
 static void test_cases(void **state)
 {
     (void)state;
     for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
-        char text[4096], found[OVNHA_GUARD_NODES_MAX + 1] = "";
-        struct ovnha_guard_config config;
-        struct ovnha_config reader;
-
-        snprintf(text, sizeof text, cib, cases[i].resources);
-        xmlDoc *doc = ovnha_xml_parse(text);
-
-        assert_non_null(doc);
-        ovnha_config_open(&reader, xmlDocGetRootElement(doc), NOW);
-        ovnha_guard_config_read(&reader, "db", &config);
-        for (size_t k = 0; k < config.n; k++) {
-            found[k] = "unyr"[config.node[k].is_remote ? 3 : config.node[k].guarded];
-        }
-        ovnha_config_close(&reader);
-        xmlFreeDoc(doc);
-        if (strcmp(found, cases[i].expected) != 0) {
-            fail_msg("%s: '%s', not '%s'", cases[i].resources, found, cases[i].expected);
-        }
+        expect(cases[i].resources, cases[i].expected);
     }
+}
+
+/* Pacemaker 3.0.0 ignores such a reference, so the agent gets the default there. */
+static void test_reference_out_of_a_clone(void **state)
+{
+    (void)state;
+    expect("<primitive id='x'>" SET("id='s'", "", "no") "</primitive>" CLONE(
+               "<instance_attributes id-ref='s'/>"),
+           strncmp(PACEMAKER_VERSION, "3.0.0", 5) == 0 ? "yyy" : "nnn");
 }
 
 int main(void)
 {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(test_cases)};
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(test_cases),
+        cmocka_unit_test(test_reference_out_of_a_clone),
+    };
 
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -432,10 +432,10 @@ const struct ovnha_param ovnha_params_table[] = {
     },
     OVNHA_OPTION_ROWS_NORTHD(AT(options)),
     OVNHA_OPTION_ROWS_SERVER(AT(options)),
-    OVNHA_OPTION_ROWS_COMMON(
-        AT(options), "a system account that owns the databases (for "
-                     "ocf:ovnha:ovn-northd, ovn_rundir), otherwise root; see "
-                     "doc/daemon-options.md."),
+    OVNHA_OPTION_ROWS_COMMON(AT(options),
+                             "a system account that owns the databases (for "
+                             "ocf:ovnha:ovn-northd, ovn_rundir), otherwise root; see "
+                             "doc/daemon-options.md."),
 };
 
 const size_t ovnha_n_params = sizeof ovnha_params_table / sizeof ovnha_params_table[0];

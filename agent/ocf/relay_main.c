@@ -141,6 +141,10 @@ static enum ovnha_ocf monitor(const struct ovnha_invocation *invocation)
     case OVNHA_RELAY_ABSENT:
         return OVNHA_OCF_NOT_RUNNING;
     case OVNHA_RELAY_DEAF:
+        /* After a crash, the new process answers before it publishes its port. */
+        if (ovnha_run_relay_age(&relay) < NEW_S) {
+            return OVNHA_OCF_SUCCESS;
+        }
         return ovnha_program_report(invocation, OVNHA_OCF_ERR_GENERIC,
                                     "the relay is no longer listening for clients");
     case OVNHA_RELAY_SILENT:

@@ -113,6 +113,17 @@ wait_for 30 gone "$pid" || bail_out "pid $pid outlives SIGSEGV"
 expect 1 monitor 0
 refused "its own monitor has started another one" gone "$(relay_pid)"
 
+# A restarted relay answers before it publishes its port.  Without its listener, it stays in that state.
+expecting="no port"
+has_no_port() { ! ovsdb-client dump unix:/run/ovn/relay-sb.sock Local_Config Connection | grep bound_port; }
+ovsdb-client transact unix:/run/ovn/relay-sb.sock \
+	'["Local_Config",{"op":"delete","table":"Config","where":[]}]' >/dev/null
+wait_for 30 has_no_port || bail_out "the relay still has its listener"
+touch /run/ovn/relay-sb.pid
+expect 1 monitor 0
+touch -d '1 minute ago' /run/ovn/relay-sb.pid
+expect 1 monitor 1 "the relay is no longer listening for clients"
+
 expecting="it hangs"
 pid=$(relay_pid)
 kill -STOP "$pid"

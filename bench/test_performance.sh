@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # test_performance - doc/performance.md and its charts are exactly what bench/performance generates
-# from bench/results, and the generator rejects incomplete results.
+# from bench/results, the README quotes them correctly, and the generator rejects incomplete results.
 
 # shellcheck disable=SC2317,SC2329 # functions are called by ok
 
@@ -33,6 +33,29 @@ fails_with() { # TEXT ARGUMENT...
 	if output=$("$generate" "${@:2}" 2>&1); then return 1; fi
 	[[ $output == *"$1"* ]] || { printf '%s\n' "$output"; return 1; }
 }
+
+# Prints each table row of the README whose figures are not the medians of one row of the page.
+misquoted_rows() { # README
+	python3 - "$SOURCE/doc/performance.md" "$1" <<'PYTHON'
+import sys
+from pathlib import Path
+
+def rows(path):
+    for line in Path(path).read_text(encoding="utf-8").splitlines():
+        if line.startswith("| ") and not line.startswith("| Minimum number of nodes"):
+            label, *cells = line[2:-2].split(" | ")
+            yield label, {cell.split(" (")[0] for cell in cells if cell[:1].isdigit()}
+
+page = [figures for _, figures in rows(sys.argv[1])]
+for label, figures in rows(sys.argv[2]):
+    if not any(figures <= medians for medians in page):
+        print(label)
+PYTHON
+}
+
+is "the README's tables have the page's figures" "$(misquoted_rows "$SOURCE/README")" ""
+sed 's/^| Switchover: first new flow | /&99/' "$SOURCE/README" >"$work/README"
+is "a figure that differs is detected" "$(misquoted_rows "$work/README")" "Switchover: first new flow"
 
 ok "the committed page and charts are up to date" "$SOURCE/bench/performance" --check
 ok "the charts are well-formed" xmllint --noout "$SOURCE"/doc/benchmark-{outage,size,flow,timeline}.svg

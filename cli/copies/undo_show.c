@@ -112,7 +112,7 @@ static void print_outcome(const struct ovnha_undo_report *report)
 
     if (ovnha_undo_count_unplaced(report) > 0 && report->request->diverged) {
         printf(
-            "Transactions are kept because a resync has discarded writes of this node.\n"
+            "Transactions are kept because a resync may have discarded this node's writes.\n"
             "Run this command on another node, or select transactions by their IDs.\n");
     } else if (ovnha_undo_count_unplaced(report) > 0) {
         printf(

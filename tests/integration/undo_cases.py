@@ -289,7 +289,7 @@ def a_discarded_write_that_a_client_has_repeated_is_kept(lab, node):
     window = mistake(node, "set Logical_Switch other external_ids:v=1")
     other.nbctl("set", "Logical_Switch", "other", "external_ids:v=1")
     rejoin_after_divergence(node, other)
-    says(node.undo(*window, "--yes", codes=[1]), "has discarded writes")
+    says(node.undo(*window, "--yes", codes=[1]), "may have discarded")
     same(node.nbctl("get", "Logical_Switch", "other", "external_ids:v"), '"1"')
 
 

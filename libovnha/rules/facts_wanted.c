@@ -2,6 +2,7 @@
 /* What else a decision needs, given what is known so far. */
 #include <ovnha/facts.h>
 
+#include <stdlib.h>
 #include <string.h>
 
 #include <ovnha/condition.h>
@@ -18,6 +19,32 @@ static bool missed_a_promotion(const struct ovnha_facts *facts)
 {
     return facts->recorded_active[0] &&
            strcmp(facts->recorded_active, facts->memory.promoted) != 0;
+}
+
+/* Whether the parameters still allow the source of database `i`: a node's replication
+ * port or, without node addresses, the client port of the virtual IP. */
+static bool is_source_current(const struct ovnha_facts *facts, size_t i)
+{
+    const struct ovnha_db_settings *db = &facts->settings.db[i];
+    const char *source = facts->memory.remote[i], *port = strrchr(source, ':');
+    char fallback[OVNHA_METHOD_SIZE];
+
+    ovnha_method_active(fallback, db->protocol, facts->settings.master_ip, db->port);
+    return (port && strtol(port + 1, NULL, 10) == db->replication_port) ||
+           strcmp(source, fallback) == 0;
+}
+
+/* Pacemaker does not reload an instance whose last operation was a demote.  Addresses
+ * are not known yet, but a replica that uses a former one falls out of sync. */
+static bool may_have_missed_a_reload(const struct ovnha_facts *facts)
+{
+    for (size_t i = 0; i < facts->settings.n_dbs; i++) {
+        if (!is_source_current(facts, i)) {
+            return true;
+        }
+    }
+    return ovnha_facts_guarded(facts) && facts->lineage.known &&
+           facts->lineage.candidacy == OVNHA_MAY_NOT;
 }
 
 static unsigned active_wants(const struct ovnha_facts *facts)
@@ -54,8 +81,8 @@ static unsigned monitor_wants(const struct ovnha_facts *facts)
     }
     if (condition != OVNHA_COPY_BACKUP ||
         (ovnha_source_in_order(facts) && !facts->unnotified &&
-         !missed_a_promotion(facts) && !ovnha_facts_listens(facts) &&
-         ovnha_northd_stands_by(facts))) {
+         !missed_a_promotion(facts) && !may_have_missed_a_reload(facts) &&
+         !ovnha_facts_listens(facts) && ovnha_northd_stands_by(facts))) {
         return 0;
     }
     return OVNHA_WANT_CLUSTER | OVNHA_WANT_NODES;

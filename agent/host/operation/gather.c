@@ -471,6 +471,9 @@ void ovnha_gather(const struct ovnha_context *context, enum ovnha_action action,
     }
     take_helper_facts(helper, context->invocation->proxied, facts);
     if (action == OVNHA_MONITOR) {
+        if (ovnha_facts_guarded(facts)) {
+            facts->lineage = helper->lineage; /* It affects which facts are wanted. */
+        }
         ovnha_gather_rows(context, deadline, facts);
         gather_wanted(context, deadline, helper, facts);
         if (facts->nodes_known) {

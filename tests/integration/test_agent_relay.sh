@@ -121,8 +121,10 @@ ovsdb-client transact unix:/run/ovn/relay-sb.sock \
 wait_for 30 has_no_port || bail_out "the relay still has its listener"
 touch /run/ovn/relay-sb.pid
 expect 1 monitor 0
-touch -d '1 minute ago' /run/ovn/relay-sb.pid
-expect 1 monitor 1 "the relay is no longer listening for clients"
+for start in '1 minute ago' '+1 hour'; do # the latter after the clock was set back
+	touch -d "$start" /run/ovn/relay-sb.pid
+	expect 1 monitor 1 "the relay is no longer listening for clients"
+done
 
 expecting="it hangs"
 pid=$(relay_pid)

@@ -154,7 +154,7 @@ long ovnha_run_relay_age(const struct ovnha_relay *relay)
 {
     struct stat st;
 
-    return stat(relay->pidfile, &st) == 0 ? (long)(time(NULL) - st.st_mtime) : 0;
+    return stat(relay->pidfile, &st) == 0 ? labs((long)(time(NULL) - st.st_mtime)) : 0;
 }
 
 /*

@@ -52,7 +52,7 @@ struct ovnha_service ovnha_relay_service(const struct ovnha_relay *relay);
 enum ovnha_relay_state ovnha_run_relay_look(const struct ovnha_relay *relay,
                                             ovnha_msec deadline, pid_t *pid);
 
-/* For how many seconds it has been there. */
+/* The seconds since its start.  Not negative, even if the clock was set back. */
 long ovnha_run_relay_age(const struct ovnha_relay *relay);
 
 /* Returns when it listens to clients, whether it has the database by then or not. */

@@ -101,7 +101,7 @@ static bool read_window(const struct ovnha_cli *cli, struct ovnha_undo_request *
  * This node.
  */
 
-/* A preserved database is the trace of a resync that discarded writes.  */
+/* A quarantined file shows that a resync may have discarded writes. */
 static bool has_diverged(const struct job *job)
 {
     struct ovnha_aside_store store = {.n_places = 1, .place = {job->place}};

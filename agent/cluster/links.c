@@ -64,6 +64,17 @@ static bool is_followed_at(const struct ovnha_facts *facts, const char *addr)
     return strcmp(method, facts->memory.remote[0]) == 0;
 }
 
+size_t ovnha_links_followed(const struct ovnha_cluster_node *node,
+                            const struct ovnha_facts *facts)
+{
+    for (size_t i = 0; i < node->n_links; i++) {
+        if (is_followed_at(facts, node->link[i].addr)) {
+            return i;
+        }
+    }
+    return 0;
+}
+
 /* Whatever is spoken there. */
 static bool is_reached_at(const struct ovnha_facts *facts, const char *addr,
                           ovnha_msec deadline)
@@ -85,13 +96,8 @@ void ovnha_links_source(const struct ovnha_cluster_node *node,
                         const struct ovnha_facts *facts, ovnha_msec deadline,
                         char addr[OVNHA_ADDR_SIZE])
 {
-    size_t first = 0;
+    size_t first = ovnha_links_followed(node, facts);
 
-    for (size_t i = 0; i < node->n_links; i++) {
-        if (is_followed_at(facts, node->link[i].addr)) {
-            first = i;
-        }
-    }
     for (size_t i = 0; i < node->n_links && node->n_links > 1; i++) {
         const size_t at = (first + i) % node->n_links;
 

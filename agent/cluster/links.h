@@ -18,6 +18,11 @@ size_t ovnha_links_further_listeners(const struct ovnha_context *context,
                                      const struct ovnha_facts *facts, size_t i,
                                      char methods[OVNHA_LINKS_MAX][OVNHA_METHOD_SIZE]);
 
+/* The number of the link over which this replica follows `node`, or 0 if there is none.
+ */
+size_t ovnha_links_followed(const struct ovnha_cluster_node *node,
+                            const struct ovnha_facts *facts);
+
 /* Where this replica reaches `node`: where it does now, or over the first link that
  * works.  The first link when none does by `deadline`. */
 void ovnha_links_source(const struct ovnha_cluster_node *node,

@@ -2,7 +2,6 @@
 /* What else a decision needs, given what is known so far. */
 #include <ovnha/facts.h>
 
-#include <stdlib.h>
 #include <string.h>
 
 #include <ovnha/condition.h>
@@ -21,30 +20,19 @@ static bool missed_a_promotion(const struct ovnha_facts *facts)
            strcmp(facts->recorded_active, facts->memory.promoted) != 0;
 }
 
-/* Whether the parameters still allow the source of database `i`: a node's replication
- * port or, without node addresses, the client port of the virtual IP. */
-static bool is_source_current(const struct ovnha_facts *facts, size_t i)
+/* Pacemaker does not reload an instance whose last operation was a demote.  Without any
+ * node in the facts, there is nothing to compare the source with. */
+static bool missed_a_reload(const struct ovnha_facts *facts)
 {
-    const struct ovnha_db_settings *db = &facts->settings.db[i];
-    const char *source = facts->memory.remote[i], *port = strrchr(source, ':');
-    char fallback[OVNHA_METHOD_SIZE];
+    char method[OVNHA_METHOD_SIZE];
 
-    ovnha_method_active(fallback, db->protocol, facts->settings.master_ip, db->port);
-    return (port && strtol(port + 1, NULL, 10) == db->replication_port) ||
-           strcmp(source, fallback) == 0;
-}
-
-/* Pacemaker does not reload an instance whose last operation was a demote.  Addresses
- * are not known yet, but a replica that uses a former one falls out of sync. */
-static bool may_have_missed_a_reload(const struct ovnha_facts *facts)
-{
-    for (size_t i = 0; i < facts->settings.n_dbs; i++) {
-        if (!is_source_current(facts, i)) {
+    for (size_t i = 0; facts->n_nodes > 0 && i < facts->settings.n_dbs; i++) {
+        ovnha_source_method(facts, i, facts->memory.promoted, method);
+        if (strcmp(method, facts->memory.remote[i]) != 0) {
             return true;
         }
     }
-    return ovnha_facts_guarded(facts) && facts->lineage.known &&
-           facts->lineage.candidacy == OVNHA_MAY_NOT;
+    return false;
 }
 
 static unsigned active_wants(const struct ovnha_facts *facts)
@@ -81,7 +69,7 @@ static unsigned monitor_wants(const struct ovnha_facts *facts)
     }
     if (condition != OVNHA_COPY_BACKUP ||
         (ovnha_source_in_order(facts) && !facts->unnotified &&
-         !missed_a_promotion(facts) && !may_have_missed_a_reload(facts) &&
+         !missed_a_promotion(facts) && !missed_a_reload(facts) &&
          !ovnha_facts_listens(facts) && ovnha_northd_stands_by(facts))) {
         return 0;
     }

@@ -117,6 +117,17 @@ nbctl 1 ls-add x
 ok_within 30 "and has its rows" has_switches 2 x
 expect 1 monitor 8 "${as_promoted[@]}"
 expect 2 monitor 0 "${as_unpromoted[@]}"
+
+# Pacemaker does not reload an instance whose last operation was a demote.
+cluster_says_promoted 2 1
+for source in 127.0.0.1:6643 127.0.0.11:6643 "$vip:6641"; do
+	expecting="the source changes to $source without a reload"
+	addresses="node1:${source%:*};node2:127.0.0.2"
+	[[ $source != "$vip":* ]] || addresses=
+	expect 1 reload-agent 0 OCF_RESKEY_node_addresses="$addresses"
+	expect 2 monitor 0 "${as_unpromoted[@]}" OCF_RESKEY_node_addresses="$addresses"
+	ok_within 30 "node2 follows $source" follows 2 nb "tcp:$source"
+done
 expect 2 stop 0
 expect 1 stop 0
 

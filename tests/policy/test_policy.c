@@ -94,7 +94,10 @@ static unsigned keep_wanted(struct ovnha_facts *facts)
 
     memset(&local.cluster, 0, sizeof local.cluster);
     local.nodes_known = false;
-    local.n_nodes = 0;
+    /* A replica's monitor knows the address of its source. */
+    if (facts->action != OVNHA_MONITOR || facts->memory.role != OVNHA_ROLE_BACKUP) {
+        local.n_nodes = 0;
+    }
     local.nodes_trouble[0] = '\0';
     unsigned wanted = ovnha_facts_wanted(&local);
 

@@ -436,6 +436,28 @@ static void add_own_link(const struct ovnha_context *context, struct ovnha_facts
     }
 }
 
+/* Adds a replica's source from the parameters or the stored node list. */
+static void add_followed_node(const struct ovnha_context *context,
+                              struct ovnha_facts *facts)
+{
+    const char *name = facts->memory.promoted;
+    struct ovnha_cluster_nodes nodes;
+
+    if (facts->memory.role != OVNHA_ROLE_BACKUP) {
+        return;
+    }
+    if (ovnha_links_are_given(context, name)) {
+        add_given_nodes(context, facts);
+        return;
+    }
+    const struct ovnha_cluster_node *node =
+        ovnha_nodes_read(context, &nodes, NULL) == OVNHA_OK
+            ? ovnha_nodes_find(&nodes, name)
+            : NULL;
+
+    add_node(facts, name, node ? node->link[ovnha_links_followed(node, facts)].addr : "");
+}
+
 void ovnha_gather_own_address(const struct ovnha_context *context,
                               struct ovnha_facts *facts)
 {
@@ -471,9 +493,7 @@ void ovnha_gather(const struct ovnha_context *context, enum ovnha_action action,
     }
     take_helper_facts(helper, context->invocation->proxied, facts);
     if (action == OVNHA_MONITOR) {
-        if (ovnha_facts_guarded(facts)) {
-            facts->lineage = helper->lineage; /* It affects which facts are wanted. */
-        }
+        add_followed_node(context, facts);
         ovnha_gather_rows(context, deadline, facts);
         gather_wanted(context, deadline, helper, facts);
         if (facts->nodes_known) {

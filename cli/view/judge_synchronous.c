@@ -429,7 +429,7 @@ static void judge_versions(struct ovnha_findings *f, const struct ovnha_overview
             "it in synchronous mode",
             unnamed, node->name);
         ovnha_advise(f, "the change takes effect when Pacemaker restarts the resource, "
-                        "which requires that it is managed");
+                        "which requires that it is managed and the value is valid");
     }
     if (o->n_synchronous > 0 && node->heard == OVNHA_HEARD_ALL &&
         !node->synchronous.state[0] && !node->seen->pending_op[0]) {

@@ -13,38 +13,62 @@
  * the server is. */
 #define CONNECT_MS 500
 
-/*
- * The active.
- */
-
-bool ovnha_links_are_given(const struct ovnha_context *context, const char *node)
+const char *ovnha_links_given(const struct ovnha_params *params, const char *node)
 {
-    const struct ovnha_node_list *given = &context->params.node_addresses;
+    const struct ovnha_node_list *given = &params->node_addresses;
 
     for (size_t i = 0; i < given->n; i++) {
         if (strcmp(given->node[i].name, node) == 0) {
-            return true;
+            return given->node[i].addr;
         }
     }
-    return false;
+    return "";
 }
+
+void ovnha_links_find(const struct ovnha_context *context, const char *name,
+                      struct ovnha_cluster_node *node)
+{
+    const char *given = ovnha_links_given(&context->params, name);
+    const struct ovnha_cluster_node *listed;
+    struct ovnha_cluster_nodes nodes;
+
+    memset(node, 0, sizeof *node);
+    if (given[0]) {
+        ovnha_text_copy(node->link[node->n_links++].addr, OVNHA_ADDR_SIZE, given);
+    } else if (ovnha_nodes_read(context, &nodes, NULL) == OVNHA_OK &&
+               (listed = ovnha_nodes_find(&nodes, name))) {
+        *node = *listed;
+    }
+}
+
+void ovnha_links_add(struct ovnha_cluster_node *node, const char *addr)
+{
+    for (size_t i = 0; i < node->n_links; i++) {
+        if (strcmp(node->link[i].addr, addr) == 0) {
+            return;
+        }
+    }
+    if (addr[0] && node->n_links > 0 && node->n_links < OVNHA_LINKS_MAX) {
+        ovnha_text_copy(node->link[node->n_links++].addr, OVNHA_ADDR_SIZE, addr);
+    }
+}
+
+/*
+ * The active.
+ */
 
 size_t ovnha_links_further_listeners(const struct ovnha_context *context,
                                      const struct ovnha_facts *facts, size_t i,
                                      char methods[OVNHA_LINKS_MAX][OVNHA_METHOD_SIZE])
 {
     const struct ovnha_db_settings *db = &facts->settings.db[i];
-    struct ovnha_cluster_nodes nodes;
-    const struct ovnha_cluster_node *self = NULL;
+    struct ovnha_cluster_node self;
     size_t n = 0;
 
-    if (!ovnha_links_are_given(context, facts->self) &&
-        ovnha_nodes_read(context, &nodes, NULL) == OVNHA_OK) {
-        self = ovnha_nodes_find(&nodes, facts->self);
-    }
-    for (size_t k = 1; self && k < self->n_links; k++) {
-        if (self->link[k].addr[0]) {
-            ovnha_method_passive(methods[n++], db->protocol, self->link[k].addr,
+    ovnha_links_find(context, facts->self, &self);
+    for (size_t k = 1; k < self.n_links; k++) {
+        if (self.link[k].addr[0]) {
+            ovnha_method_passive(methods[n++], db->protocol, self.link[k].addr,
                                  db->replication_port);
         }
     }

@@ -9,8 +9,24 @@
 /* Replicas follow the active over any of corosync's links that works, as corosync itself
  * does. */
 
-/* Whether somebody has configured the node's address, which is the only one then. */
-bool ovnha_links_are_given(const struct ovnha_context *context, const char *node);
+/* Where a node reports that it listens for replicas.  That contradicts this node's
+ * parameters if only one of the two has rejected a value. */
+struct ovnha_announced {
+    char node[OVNHA_NODE_SIZE];
+    char addr[OVNHA_ADDR_SIZE];  /* "": unknown */
+    uint16_t port[OVNHA_DB_MAX]; /* 0: unknown */
+};
+
+/* Finds the configured address of node `name`, or else its links in the stored node list.
+ * An unknown node has no links. */
+void ovnha_links_find(const struct ovnha_context *context, const char *name,
+                      struct ovnha_cluster_node *node);
+
+/* Adds `addr` as the last link of a known node, unless it is "" or already there. */
+void ovnha_links_add(struct ovnha_cluster_node *node, const char *addr);
+
+/* The address of `node` in `node_addresses`, which is then its only one; or "". */
+const char *ovnha_links_given(const struct ovnha_params *params, const char *node);
 
 /* The passive methods for replicas of database `i` on this node's links after the first.
  * Returns their number. */

@@ -53,6 +53,7 @@ agent_libhelper_la_SOURCES += \
 	agent/resident/peers/group.c \
 	agent/resident/peers/hear.c \
 	agent/resident/peers/lag.c \
+	agent/resident/peers/listeners.c \
 	agent/resident/peers/members.c \
 	agent/resident/peers/peer.c \
 	agent/resident/peers/peers.c \

@@ -4,6 +4,7 @@
 
 #include <ovnha/progress.h>
 
+#include "agent/cluster/links.h"
 #include "agent/host/listeners/stream.h"
 #include "agent/resident/resident.h"
 #include "agent/resident/roles.h"
@@ -35,6 +36,7 @@ struct resident_peer_beat {
     uint32_t failed_turn; /* its ovnha_sync_failed_turn() */
     bool gated;           /* its clients reach every database through a gate */
     bool northd_cold;     /* its ovnha_instance_northd_is_cold() */
+    struct ovnha_announced listeners;
     struct resident_stream stream[OVNHA_DB_MAX];
     char tracked[OVNHA_DB_MAX][OVNHA_STREAM_SIZE]; /* the streams of `progress` */
     struct ovnha_progress progress[OVNHA_DB_MAX];
@@ -96,6 +98,12 @@ bool ovnha_peers_told_serving(const struct resident *r);
 const struct resident_stream *ovnha_peers_own_stream(const struct resident *r, size_t i);
 /* The same connection as it is now; the name is "" if it cannot be found. */
 struct resident_stream ovnha_peers_find_own_stream(const struct resident *r, size_t i);
+/* The same without `read`, but it reports a failed search. */
+enum ovnha_result ovnha_peers_search_stream(const struct resident *r, size_t i,
+                                            struct resident_stream *stream,
+                                            struct ovnha_err *err);
+/* Where the recorded active node listens for replicas; all zeros if that is unknown. */
+const struct ovnha_announced *ovnha_peers_active_listeners(const struct resident *r);
 /* Whether a local server had no replication connection in the last sample. */
 bool ovnha_peers_lacks_stream(const struct resident *r);
 /* In synchronous mode: whether this replica has just attached, and has not reported its

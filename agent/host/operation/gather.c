@@ -152,15 +152,15 @@ static void add_node(struct ovnha_facts *facts, const char *name, const char *ad
 
 /* That there is no corosync here is an answer; that it, or what asks it, gave none is a
  * doubt, unless whoever configured the resource has said what is needed. */
-static void ask_for_nodes(const struct ovnha_context *context, struct ovnha_facts *facts,
-                          struct ovnha_cluster_nodes *nodes)
+static void ask_for_nodes(const struct ovnha_context *context, struct ovnha_facts *facts)
 {
+    struct ovnha_cluster_nodes nodes;
     struct ovnha_err err = {""};
-    const enum ovnha_result result = read_nodes(context, facts, nodes, &err);
+    const enum ovnha_result result = read_nodes(context, facts, &nodes, &err);
 
     if (result == OVNHA_OK) {
-        for (size_t i = 0; i < nodes->n; i++) {
-            add_node(facts, nodes->node[i].name, nodes->node[i].link[0].addr);
+        for (size_t i = 0; i < nodes.n; i++) {
+            add_node(facts, nodes.node[i].name, nodes.node[i].link[0].addr);
         }
         facts->nodes_known = true;
         return;
@@ -182,34 +182,68 @@ static void add_given_nodes(const struct ovnha_context *context, struct ovnha_fa
 }
 
 /* Those that node_addresses names have that address; it need not name all. */
-static void gather_nodes(const struct ovnha_context *context, struct ovnha_facts *facts,
-                         struct ovnha_cluster_nodes *nodes)
+static void gather_nodes(const struct ovnha_context *context, struct ovnha_facts *facts)
 {
     add_given_nodes(context, facts);
     facts->nodes_known = context->params.node_addresses.n > 0;
     if (!ovnha_source_addr(facts, facts->self)) {
-        ask_for_nodes(context, facts, nodes);
+        ask_for_nodes(context, facts);
     }
 }
 
-/* Only then is it known whose address is needed.  Of the node that is followed the link
- * is chosen, unless somebody has configured its address. */
+/* Finds the links of the source, and sets the replication ports in `facts` to its own. */
+static void locate_source(const struct ovnha_context *context,
+                          const struct ovnha_announced *announced,
+                          struct ovnha_facts *facts, struct ovnha_cluster_node *node)
+{
+    const char *source = ovnha_source_node(facts);
+    const bool applies = facts->action != OVNHA_PROMOTE &&
+                         facts->memory.role == OVNHA_ROLE_BACKUP &&
+                         ovnha_condition(facts) != OVNHA_COPY_ACTIVE &&
+                         strcmp(announced->node, source) == 0;
+
+    ovnha_links_find(context, source, node);
+    ovnha_links_add(node, applies ? announced->addr : "");
+    for (size_t i = 0; i < facts->settings.n_dbs; i++) {
+        facts->settings.db[i].replication_port =
+            applies && announced->port[i]
+                ? announced->port[i]
+                : context->params.settings.db[i].replication_port;
+    }
+}
+
+void ovnha_gather_source(const struct ovnha_context *context,
+                         const struct ovnha_announced *announced,
+                         struct ovnha_facts *facts)
+{
+    struct ovnha_cluster_node node;
+
+    if (ovnha_condition(facts) == OVNHA_COPY_BACKUP) {
+        locate_source(context, announced, facts, &node);
+        add_node(facts, ovnha_source_node(facts),
+                 node.link[ovnha_links_followed(&node, facts)].addr);
+    }
+}
+
+/* Chooses a link of the source, which is known only after the cluster query. */
 static void find_source(const struct ovnha_context *context, ovnha_msec deadline,
-                        struct ovnha_cluster_nodes *nodes, struct ovnha_facts *facts)
+                        const struct ovnha_announced *announced,
+                        struct ovnha_facts *facts)
 {
     const size_t given = context->params.node_addresses.n;
     const char *source = ovnha_source_node(facts);
+    struct ovnha_cluster_node node;
 
     if (given > 0 && facts->n_nodes == given && source[0] &&
         !ovnha_source_addr(facts, source)) {
-        ask_for_nodes(context, facts, nodes);
+        ask_for_nodes(context, facts);
     }
-    const struct ovnha_cluster_node *known = ovnha_nodes_find(nodes, source);
-
-    for (size_t i = given; known && i < facts->n_nodes; i++) {
+    locate_source(context, announced, facts, &node);
+    for (size_t i = 0; node.n_links > 0 && i < facts->n_nodes; i++) {
         if (strcmp(facts->node[i].name, source) == 0 &&
             strcmp(source, facts->self) != 0) {
-            ovnha_links_source(known, facts, deadline, facts->node[i].addr);
+            ovnha_links_source(&node, facts, deadline, facts->node[i].addr);
+            return;
         }
     }
 }
@@ -262,17 +296,16 @@ static void gather_wanted(const struct ovnha_context *context, ovnha_msec deadli
 {
     /* With wrong parameters there is nothing right to repair by. */
     unsigned wanted = context->misconfigured ? 0 : ovnha_facts_wanted(facts);
-    struct ovnha_cluster_nodes nodes = {.n = 0};
 
     if (wanted & OVNHA_WANT_NODES) {
-        gather_nodes(context, facts, &nodes);
+        gather_nodes(context, facts);
         wanted |= ovnha_facts_wanted(facts);
     }
     if (wanted & OVNHA_WANT_CLUSTER) {
         ovnha_gather_cluster(context, deadline, &facts->cluster);
     }
     if (wanted & OVNHA_WANT_NODES) {
-        find_source(context, deadline, &nodes, facts);
+        find_source(context, deadline, &helper->announced, facts);
     }
     if (wanted & OVNHA_WANT_LINEAGE) {
         facts->lineage = helper->lineage;
@@ -422,47 +455,15 @@ void ovnha_gather_northd(const struct ovnha_context *context, ovnha_msec deadlin
     }
 }
 
-static void add_own_link(const struct ovnha_context *context, struct ovnha_facts *facts)
-{
-    struct ovnha_cluster_nodes nodes;
-
-    if (!ovnha_links_are_given(context, facts->self) &&
-        ovnha_nodes_read(context, &nodes, NULL) == OVNHA_OK) {
-        const struct ovnha_cluster_node *self = ovnha_nodes_find(&nodes, facts->self);
-
-        if (self) {
-            add_node(facts, self->name, self->link[0].addr);
-        }
-    }
-}
-
-/* Adds a replica's source from the parameters or the stored node list. */
-static void add_followed_node(const struct ovnha_context *context,
-                              struct ovnha_facts *facts)
-{
-    const char *name = facts->memory.promoted;
-    struct ovnha_cluster_nodes nodes;
-
-    if (facts->memory.role != OVNHA_ROLE_BACKUP) {
-        return;
-    }
-    if (ovnha_links_are_given(context, name)) {
-        add_given_nodes(context, facts);
-        return;
-    }
-    const struct ovnha_cluster_node *node =
-        ovnha_nodes_read(context, &nodes, NULL) == OVNHA_OK
-            ? ovnha_nodes_find(&nodes, name)
-            : NULL;
-
-    add_node(facts, name, node ? node->link[ovnha_links_followed(node, facts)].addr : "");
-}
-
 void ovnha_gather_own_address(const struct ovnha_context *context,
                               struct ovnha_facts *facts)
 {
-    add_given_nodes(context, facts);
-    add_own_link(context, facts);
+    struct ovnha_cluster_node self;
+
+    ovnha_links_find(context, facts->self, &self);
+    if (self.n_links > 0) {
+        add_node(facts, facts->self, self.link[0].addr);
+    }
 }
 
 void ovnha_gather_rows(const struct ovnha_context *context, ovnha_msec deadline,
@@ -471,7 +472,7 @@ void ovnha_gather_rows(const struct ovnha_context *context, ovnha_msec deadline,
     /* Where replicas find this node may change while it serves.  The list that the helper
      * keeps costs a monitor next to nothing, and tells it when there is reason to ask for
      * more. */
-    add_own_link(context, facts);
+    ovnha_gather_own_address(context, facts);
     gather_rows(context, deadline, facts);
 }
 
@@ -493,7 +494,7 @@ void ovnha_gather(const struct ovnha_context *context, enum ovnha_action action,
     }
     take_helper_facts(helper, context->invocation->proxied, facts);
     if (action == OVNHA_MONITOR) {
-        add_followed_node(context, facts);
+        ovnha_gather_source(context, &helper->announced, facts);
         ovnha_gather_rows(context, deadline, facts);
         gather_wanted(context, deadline, helper, facts);
         if (facts->nodes_known) {

@@ -20,6 +20,7 @@ struct ovnha_helper_facts {
     bool awaits_quorum;   /* that is why this copy is read-only */
     bool northd_computes; /* it says nothing for now, and a monitor is to let it be */
     char active[OVNHA_NODE_SIZE]; /* by its record; "": not known */
+    struct ovnha_announced announced;     /* by that node */
     enum ovnha_active_state active_state; /* for a promote */
     bool announces_active; /* the daemon stands in for Pacemaker's notification */
     struct ovnha_lineage_facts lineage;
@@ -55,6 +56,11 @@ void ovnha_gather_northd(const struct ovnha_context *context, ovnha_msec deadlin
 /* Adds this node's address to the facts of ovnha_gather_local(), without a lookup. */
 void ovnha_gather_own_address(const struct ovnha_context *context,
                               struct ovnha_facts *facts);
+
+/* The same for the address and the ports of a replica's source. */
+void ovnha_gather_source(const struct ovnha_context *context,
+                         const struct ovnha_announced *announced,
+                         struct ovnha_facts *facts);
 
 /* Whether our rows in an active copy are as they should be, as far as a monitor looks. */
 void ovnha_gather_rows(const struct ovnha_context *context, ovnha_msec deadline,

@@ -126,12 +126,11 @@ static void reconnect(const struct resident *r, size_t i)
 {
     const struct ovnha_server_facts *server = &r->instance->facts.server[i];
     const struct ovnha_db_settings *db = &r->instance->facts.settings.db[i];
-    char stream[OVNHA_STREAM_SIZE] = "";
+    struct resident_stream stream;
 
     if (!server->sync.source[0] || ovnha_feeder_is_wanted(r->context, i) ||
         strcmp(server->sync.source, r->instance->facts.settings.hold) == 0 ||
-        ovnha_stream_find(server->pid, db->replication_port, stream, NULL) != OVNHA_OK ||
-        stream[0]) {
+        ovnha_peers_search_stream(r, i, &stream, NULL) != OVNHA_OK || stream.name[0]) {
         return;
     }
     qb_log(LOG_INFO, "%s: reconnecting to the restarted server", db->database->name);
@@ -182,6 +181,23 @@ void ovnha_resident_keep_load_order(struct resident *r)
  * Links.
  */
 
+/* Each announcement is tried once, because replication may be paused on purpose. */
+static bool has_untried_listeners(const struct resident *r)
+{
+    const struct ovnha_announced *announced = ovnha_peers_active_listeners(r);
+    const struct ovnha_facts *facts = &r->instance->facts;
+    char method[OVNHA_METHOD_SIZE];
+
+    for (size_t i = 0; i < facts->settings.n_dbs; i++) {
+        ovnha_method_active(method, facts->settings.db[i].protocol, announced->addr,
+                            announced->port[i]);
+        if (announced->port[i] && strcmp(method, facts->memory.remote[i]) != 0) {
+            return memcmp(announced, &r->instance->tried, sizeof *announced) != 0;
+        }
+    }
+    return false;
+}
+
 static bool is_lacking(const struct resident *r)
 {
     const char *active = ovnha_sync_record(r)->active;
@@ -194,14 +210,19 @@ static bool is_lacking(const struct resident *r)
            peer->state.present &&
            strcmp(r->instance->facts.memory.promoted, active) == 0 &&
            !ovnha_repl_is_current(ovnha_sync_record(r), r->instance->facts.self) &&
-           node && node->n_links > 1 && ovnha_pacemaker_job(r) == RESIDENT_IDLE;
+           ((node && node->n_links > 1) || has_untried_listeners(r)) &&
+           ovnha_pacemaker_job(r) == RESIDENT_IDLE;
 }
 
 void ovnha_resident_keep_link(struct resident *r)
 {
+    if (ovnha_repl_is_current(ovnha_sync_record(r), r->instance->facts.self)) {
+        memset(&r->instance->tried, 0, sizeof r->instance->tried);
+    }
     if (ovnha_resident_lasts(&r->instance->lacking_since, is_lacking(r), LACKING_MS) &&
         ovnha_resident_is_managed(r) &&
         ovnha_resident_begin_own_job(r, RESIDENT_FOLLOW, OVNHA_FOLLOW, CHANGE_MS, NULL)) {
         r->instance->lacking_since = 0; /* it begins to follow anew */
+        r->instance->tried = *ovnha_peers_active_listeners(r);
     }
 }

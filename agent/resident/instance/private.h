@@ -5,6 +5,7 @@
 #include <ovnha/northd_watch.h>
 #include <ovnha/recovery.h>
 
+#include "agent/cluster/links.h"
 #include "agent/loop/control_link.h"
 #include "agent/loop/task.h"
 #include "agent/resident/instance.h"
@@ -104,6 +105,8 @@ struct resident_instance {
     ovnha_msec loads_since;     /* this replica waits for its turn to load; or 0 */
     ovnha_msec reconnected_for; /* when the last handled generation was first seen */
     ovnha_msec lacking_since;   /* nothing arrives from a present active node; or 0 */
+
+    struct ovnha_announced tried; /* last, since this replica fell out of sync */
 
     struct resident_replica_restart replica_restart;
     struct resident_watch watch;

@@ -8,6 +8,7 @@
 
 #include <qb/qblog.h>
 
+#include <ovnha/source.h>
 #include <ovnha/text.h>
 
 #include "agent/resident/core.h"
@@ -32,6 +33,9 @@
 
 /* A helper that has just begun has heard all others by then. */
 #define HEARD_MS 500
+
+/* From the start of the daemon to a heartbeat of the active node, at most. */
+#define FIRST_BEAT_MS 3000
 
 /*
  * Answers.
@@ -120,6 +124,7 @@ static bool answer_by_last_look(struct resident *r,
 
     if (facts && !invocation->is_probe && is_fresh(r) && !ovnha_storage_has_moved(r)) {
         take_what_is_known(r, invocation, &facts->base);
+        ovnha_gather_source(r->context, ovnha_peers_active_listeners(r), &facts->base);
         ovnha_gather_rows(r->context, ovnha_deadline_after(ovnha_now(), ROWS_MS),
                           &facts->base);
         ovnha_job_decide(facts, &plan);
@@ -301,6 +306,15 @@ static bool waits_for_others(const struct resident *r, enum ovnha_action action)
             !ovnha_deadline_passed(ovnha_peers_settled_at(r) + HEARD_MS, ovnha_now()));
 }
 
+/* New parameters replace the daemon.  A replica must not leave its source for a port or
+ * an address before it knows whether the active node has accepted that. */
+static bool waits_for_listeners(const struct resident *r, enum ovnha_action action)
+{
+    return action != OVNHA_PROMOTE && ovnha_source_is_followed(ovnha_instance_facts(r)) &&
+           !ovnha_peers_active_listeners(r)->node[0] &&
+           !ovnha_deadline_passed(r->pacemaker->calls.since + FIRST_BEAT_MS, ovnha_now());
+}
+
 static void begin_first(struct resident *r)
 {
     struct resident_call *call = r->pacemaker->calls.call[0];
@@ -311,7 +325,8 @@ static void begin_first(struct resident *r)
         !ovnha_repl_exists(ovnha_sync_record(r))) {
         ovnha_resident_judge_anew(r);
     }
-    if (waits_for_others(r, call->operation.action)) {
+    if (waits_for_others(r, call->operation.action) ||
+        waits_for_listeners(r, call->operation.action)) {
         return;
     }
     known->runs = true;

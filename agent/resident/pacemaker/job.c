@@ -325,6 +325,7 @@ bool ovnha_resident_begin_job(struct resident *r, enum resident_job_kind kind,
     r->pacemaker->job.over = over;
     *r->pacemaker->job.operation = *operation;
     r->pacemaker->job.knows_hung_disk = *ovnha_instance_hung_disk(r) != '\0';
+    r->pacemaker->job.operation->helper.announced = *ovnha_peers_active_listeners(r);
     add_disk_facts(r, &r->pacemaker->job.operation->helper);
     start_worker(r);
     return true;

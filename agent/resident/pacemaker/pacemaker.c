@@ -12,6 +12,7 @@ struct resident_pacemaker *ovnha_pacemaker_create(void)
         return NULL;
     }
     pacemaker->score.published = OVNHA_SCORE_NEVER;
+    pacemaker->calls.since = ovnha_now();
     return pacemaker;
 }
 

@@ -40,6 +40,7 @@ struct resident_calls {
     size_t n;
     struct resident_call *call[RESIDENT_CALLS_MAX]; /* the first is running or next */
     bool is_stopping;
+    ovnha_msec since; /* the start of the daemon */
 };
 
 struct resident_score {

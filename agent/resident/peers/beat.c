@@ -419,14 +419,14 @@ static json_t *late_to_json(const struct resident *r)
 
 static json_t *beat_to_json(const struct resident *r)
 {
-    return json_pack("{s:{s:I,s:b,s:o,s:o,s:o,s:b,s:I,s:b,s:b}}", "beat", "at",
-                     (json_int_t)ovnha_now(), "serves", ovnha_resident_may_acknowledge(r),
-                     "streams", streams_to_json(r), "late", late_to_json(r), "lag",
-                     ovnha_resident_lag_to_json(r), "ineligible",
-                     ovnha_sync_is_ineligible(r), "failed",
-                     (json_int_t)ovnha_sync_failed_turn(r), "gated",
-                     ovnha_peers_all_are_gated(r), "northd-cold",
-                     ovnha_instance_northd_is_cold(r));
+    return json_pack(
+        "{s:{s:I,s:b,s:o,s:o,s:o,s:b,s:I,s:b,s:b,s:o}}", "beat", "at",
+        (json_int_t)ovnha_now(), "serves", ovnha_resident_may_acknowledge(r), "streams",
+        streams_to_json(r), "late", late_to_json(r), "lag", ovnha_resident_lag_to_json(r),
+        "ineligible", ovnha_sync_is_ineligible(r), "failed",
+        (json_int_t)ovnha_sync_failed_turn(r), "gated", ovnha_peers_all_are_gated(r),
+        "northd-cold", ovnha_instance_northd_is_cold(r), "listeners",
+        ovnha_peers_listeners_to_json(r));
 }
 
 /* Without it, replicas would assume that a dead container's servers still acknowledge
@@ -450,8 +450,20 @@ static bool has_lag_to_tell(const struct resident *r)
     return false;
 }
 
+/* Replicas need them before Pacemaker's notification. */
+static bool has_new_listeners(const struct resident *r)
+{
+    const struct ovnha_memory *memory = &ovnha_instance_facts(r)->memory;
+
+    return memory->role == OVNHA_ROLE_ACTIVE &&
+           memcmp(r->peers->beat.told_listeners, memory->remote, sizeof memory->remote) !=
+               0;
+}
+
 void ovnha_resident_tell_beat(struct resident *r)
 {
+    memcpy(r->peers->beat.told_listeners, ovnha_instance_facts(r)->memory.remote,
+           sizeof r->peers->beat.told_listeners);
     r->peers->beat.told_lag = has_lag_to_tell(r);
     r->peers->beat.told_failed = ovnha_sync_failed_turn(r);
     r->peers->beat.told_serving = ovnha_resident_may_acknowledge(r);
@@ -485,7 +497,7 @@ void ovnha_resident_beat(struct resident *r)
         ovnha_resident_tell_beat(r);
     } else if (r->peers->beat.told_serving != ovnha_resident_may_acknowledge(r) ||
                r->peers->beat.told_failed != ovnha_sync_failed_turn(r) ||
-               r->peers->beat.told_lag != has_lag_to_tell(r)) {
+               r->peers->beat.told_lag != has_lag_to_tell(r) || has_new_listeners(r)) {
         ovnha_resident_tell_beat(r);
     }
 }
@@ -568,6 +580,7 @@ bool ovnha_resident_hear_beat(struct resident *r, uint32_t nodeid, json_t *messa
             peer->beat.failed_turn = (uint32_t)json_integer_value(json_object_get(beat, "failed"));
             peer->beat.gated = json_is_true(json_object_get(beat, "gated"));
             peer->beat.northd_cold = json_is_true(json_object_get(beat, "northd-cold"));
+            ovnha_peers_take_listeners(peer, json_object_get(beat, "listeners"));
             if (take_streams(peer, streams) && ovnha_synchronous_is_on(r)) {
                 ovnha_resident_wake(r);
             }

@@ -13,6 +13,7 @@ struct resident_beat {
     ovnha_msec due;       /* of the next heartbeat */
     bool told_serving;    /* in the last heartbeat */
     bool told_lag;        /* the last heartbeat reported a replica's lag */
+    char told_listeners[OVNHA_DB_MAX][OVNHA_METHOD_SIZE];
     uint32_t told_failed; /* ovnha_sync_failed_turn() in the last heartbeat */
     bool sampled;         /* the last sample succeeded */
     bool sessionless;     /* and a server had no connection, despite its sync-status */
@@ -59,12 +60,11 @@ void ovnha_resident_measure_lag(struct resident *r, bool is_beat);
 /* {NODE: MS} for the replicas that are measured. */
 json_t *ovnha_resident_lag_to_json(const struct resident *r);
 
-/* Searches the connections of server `i`; the name is "" if it does not replicate. */
-enum ovnha_result ovnha_peers_search_stream(const struct resident *r, size_t i,
-                                            struct resident_stream *stream,
-                                            struct ovnha_err *err);
-
 /* Leaves a heartbeat with the cluster provider that says that nothing serves here. */
 void ovnha_peers_set_last_beat(const struct resident *r);
+
+/* listeners.c */
+json_t *ovnha_peers_listeners_to_json(const struct resident *r);
+void ovnha_peers_take_listeners(struct resident_peer *peer, const json_t *methods);
 
 #endif

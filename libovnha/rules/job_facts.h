@@ -86,6 +86,7 @@ struct ovnha_job_facts {
     char moved_directory[OVNHA_ERR_SIZE];
     struct ovnha_job_db_facts {
         bool is_detached; /* the server's file is no longer at the database's path */
+        bool has_reassigned_port;       /* it listens on the port of another listener */
         struct ovnha_err gate_obstacle; /* why the gate could not start, or "" */
         struct ovnha_resync_facts resync;
     } db[OVNHA_DB_MAX];

@@ -162,6 +162,47 @@ static void postpone_northd(const struct ovnha_job_facts *facts, struct ovnha_pl
     plan->n_steps = n;
 }
 
+bool ovnha_job_wants_ports(const struct ovnha_job_facts *facts)
+{
+    struct ovnha_plan plan;
+
+    if (!facts->synchronous || ovnha_condition(&facts->base) != OVNHA_COPY_ACTIVE) {
+        return false;
+    }
+    ovnha_decide_steps(&facts->base, &plan);
+    for (size_t k = 0; k < plan.n_steps; k++) {
+        if (plan.step[k].kind == OVNHA_STEP_WRITE_ROWS ||
+            plan.step[k].kind == OVNHA_STEP_OPEN_REPLICAS) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* ovsdb-server waits until a port is free, but a gate fails.  So the listeners that give
+ * up a port close first, and the other steps are decided as if they were closed. */
+static void decide_with_free_ports(const struct ovnha_job_facts *facts,
+                                   struct ovnha_facts *judged, struct ovnha_plan *plan)
+{
+    struct ovnha_plan all;
+
+    ovnha_plan_init(&all);
+    for (size_t i = 0; i < judged->settings.n_dbs; i++) {
+        if (facts->db[i].has_reassigned_port && ovnha_job_wants_ports(facts)) {
+            ovnha_plan_add(&all, OVNHA_STEP_CLOSE_CLIENTS, i);
+            ovnha_plan_add(&all, OVNHA_STEP_CLOSE_REPLICAS, i);
+            judged->server[i].clients_open = false;
+            judged->server[i].replicas_open[0] = '\0';
+        }
+    }
+    ovnha_decide_steps(judged, plan);
+    for (size_t k = 0; k < plan->n_steps; k++) {
+        *ovnha_plan_add(&all, plan->step[k].kind, plan->step[k].db) = plan->step[k];
+    }
+    memcpy(plan->step, all.step, all.n_steps * sizeof all.step[0]);
+    plan->n_steps = all.n_steps;
+}
+
 static void plan_role_change(const struct ovnha_job_facts *facts, struct ovnha_plan *plan)
 {
     struct ovnha_facts judged = facts->base;
@@ -175,7 +216,7 @@ static void plan_role_change(const struct ovnha_job_facts *facts, struct ovnha_p
             (facts->db[i].resync.has_feeder && server->presence == OVNHA_PRESENCE_ABSENT);
     }
     ovnha_mixed_guard_judge(facts, &judged.lineage);
-    ovnha_decide_steps(&judged, plan);
+    decide_with_free_ports(facts, &judged, plan);
     plan_feeders(facts, plan);
     postpone_northd(facts, plan);
     ovnha_forced_promotion_add_failure_steps(facts, plan);

@@ -35,6 +35,9 @@ void ovnha_job_decide(const struct ovnha_job_facts *facts, struct ovnha_job_plan
 /* Whether the decision depends on `moved_directory` and `is_detached`. */
 bool ovnha_job_wants_mounts(enum ovnha_action action, bool is_probe);
 
+/* Whether the decision depends on `has_reassigned_port`. */
+bool ovnha_job_wants_ports(const struct ovnha_job_facts *facts);
+
 /* Returns the databases, one bit each, whose `gate_obstacle` the decision needs.  It is
  * valid once all other facts are known. */
 unsigned ovnha_job_wants_gate_checks(const struct ovnha_job_facts *facts);

@@ -63,6 +63,7 @@ static bool take_job_word(struct ovnha_job_facts *job, const char *key, const ch
         {"moved", .text = job->moved_directory},
         {"nb-gate-obstacle", .text = job->db[0].gate_obstacle.text},
         {"sb-gate-obstacle", .text = job->db[1].gate_obstacle.text},
+        {"sb-port-reassigned", .flag = &job->db[1].has_reassigned_port},
         {"nb-wider", .flag = &job->db[0].resync.is_wider},
         {"nb-feeder", .flag = &job->db[0].resync.has_feeder},
         {"disk", .values = "works slow hung", .choice = &job->disk.state},

@@ -4,6 +4,8 @@
 agent_libagent_la_SOURCES += \
 	agent/host/listeners/client_listeners.c \
 	agent/host/listeners/client_listeners.h \
+	agent/host/listeners/client_wake.c \
+	agent/host/listeners/client_wake.h \
 	agent/host/listeners/gate_audit.c \
 	agent/host/listeners/gate_audit.h \
 	agent/host/listeners/gate_check.c \
@@ -32,7 +34,5 @@ agent_libagent_la_SOURCES += \
 agent_libhelper_la_SOURCES += \
 	agent/host/listeners/client_sessions.c \
 	agent/host/listeners/client_sessions.h \
-	agent/host/listeners/client_wake.c \
-	agent/host/listeners/client_wake.h \
 	agent/host/listeners/stream.c \
 	agent/host/listeners/stream.h

@@ -12,8 +12,11 @@
 #include <unistd.h>
 
 #include "agent/base/env.h"
+#include "agent/cluster/links.h"
 #include "agent/host/service/gate_process.h"
 #include "agent/host/service/start_settings.h"
+#include "client_wake.h"
+#include "libovnha/rules/connections.h"
 #include "socket_diag.h"
 
 /* What is left of a server that has just ended lets go of its port within that. */
@@ -121,7 +124,6 @@ static bool take_listener(const struct ovnha_socket *socket, void *aux)
     return true;
 }
 
-/* A server does that for an administrator's Connection row. */
 static bool listens_on(pid_t pid, uint16_t port)
 {
     static const unsigned char families[] = {AF_INET, AF_INET6};
@@ -140,6 +142,38 @@ static bool listens_on(pid_t pid, uint16_t port)
     return search.found;
 }
 
+/* Whether the server or the gate of database `i` listens on `port`. */
+static bool holds_port(const struct ovnha_context *context, size_t i, uint16_t port)
+{
+    struct ovnha_daemon gate;
+
+    return listens_on(ovnha_start_settings_pid(context, i), port) ||
+           (ovnha_gate_look(context, i, &gate, NULL) == OVNHA_OK &&
+            listens_on(gate.pid, port));
+}
+
+bool ovnha_port_is_reassigned(const struct ovnha_context *context,
+                              const struct ovnha_facts *facts, size_t i)
+{
+    struct ovnha_connection replicas;
+
+    ovnha_connection_parse_target(facts->server[i].replicas_open, &replicas);
+    for (size_t k = 0; k < facts->settings.n_dbs; k++) {
+        const struct ovnha_db_params *db = ovnha_params_of_db(&context->params, k);
+        const uint16_t ports[] = {db->port, db->privileged_port, db->replication_port};
+
+        for (size_t p = 0; p < sizeof ports / sizeof ports[0]; p++) {
+            const bool keeps_purpose = k == i && (ports[p] == db->replication_port) ==
+                                                     (ports[p] == replicas.port);
+
+            if (ports[p] && !keeps_purpose && holds_port(context, i, ports[p])) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 static bool has_port(const struct ovnha_params *params, uint16_t port)
 {
     for (size_t i = 0; i < params->settings.n_dbs; i++) {
@@ -153,30 +187,59 @@ static bool has_port(const struct ovnha_params *params, uint16_t port)
     return false;
 }
 
+static enum ovnha_result check_new_address(const struct ovnha_context *context,
+                                           const struct ovnha_params *last,
+                                           struct ovnha_err *err)
+{
+    const char *node = context->invocation->node;
+    const char *addr = ovnha_links_given(&context->params, node);
+
+    /* An address with a scope cannot be looked up. */
+    if (addr[0] && strcmp(addr, ovnha_links_given(last, node)) != 0 &&
+        !strchr(addr, '%') && !ovnha_client_address_is_here(addr)) {
+        return ovnha_fail(err, OVNHA_ERR_INVALID,
+                          "node_addresses: '%s' is not an address of %s: correct the "
+                          "parameter, or add the address and run 'ovnha restart'",
+                          addr, node);
+    }
+    return OVNHA_OK;
+}
+
+/* A server may already listen there for an administrator's Connection row. */
+static enum ovnha_result check_new_port(const struct ovnha_context *context,
+                                        const struct ovnha_params *last, size_t i,
+                                        const char *address, uint16_t port,
+                                        const char *suffix, struct ovnha_err *err)
+{
+    const struct ovnha_settings *settings = &context->params.settings;
+
+    if (!port || has_port(last, port) || holds_port(context, i, port)) {
+        return OVNHA_OK;
+    }
+    return ovnha_port_check_one(settings, &settings->db[i], address, port, suffix, err);
+}
+
 enum ovnha_result ovnha_port_check_new(const struct ovnha_context *context,
                                        const struct ovnha_params *last,
                                        struct ovnha_err *err)
 {
-    const struct ovnha_settings *settings = &context->params.settings;
-    enum ovnha_result result = OVNHA_OK;
+    const char *vip = context->params.settings.master_ip;
+    enum ovnha_result result = check_new_address(context, last, err);
+    struct ovnha_cluster_node self;
 
-    for (size_t i = 0; i < settings->n_dbs && result == OVNHA_OK; i++) {
+    ovnha_links_find(context, context->invocation->node, &self);
+    for (size_t i = 0; i < context->params.settings.n_dbs && result == OVNHA_OK; i++) {
         const struct ovnha_db_params *db = ovnha_params_of_db(&context->params, i);
-        const struct {
-            uint16_t port;
-            const char *address, *suffix;
-        } ports[] = {{db->port, settings->master_ip, "_master_port"},
-                     {db->privileged_port, settings->master_ip, "_privileged_port"},
-                     {db->replication_port, "", "_replication_port"}};
 
-        for (size_t k = 0; k < sizeof ports / sizeof ports[0] && result == OVNHA_OK;
-             k++) {
-            if (ports[k].port && !has_port(last, ports[k].port) &&
-                !listens_on(ovnha_start_settings_pid(context, i), ports[k].port)) {
-                result =
-                    ovnha_port_check_one(settings, &settings->db[i], ports[k].address,
-                                         ports[k].port, ports[k].suffix, err);
-            }
+        result = check_new_port(context, last, i, vip, db->port, "_master_port", err);
+        if (result == OVNHA_OK) {
+            result = check_new_port(context, last, i, vip, db->privileged_port,
+                                    "_privileged_port", err);
+        }
+        /* Without links, the first address is "". */
+        for (size_t k = 0; (k == 0 || k < self.n_links) && result == OVNHA_OK; k++) {
+            result = check_new_port(context, last, i, self.link[k].addr,
+                                    db->replication_port, "_replication_port", err);
         }
     }
     return result;

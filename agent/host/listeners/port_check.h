@@ -24,8 +24,12 @@ enum ovnha_result ovnha_port_check_one(const struct ovnha_settings *settings,
 enum ovnha_result ovnha_port_check(const struct ovnha_context *context, bool all,
                                    struct ovnha_err *err) OVNHA_MUST_USE;
 
-/* Whether another process listens on a port that the parameters `last` did not have.  A
- * running server would give up its former port for it. */
+/* Whether database `i` listens on a port that the parameters give to another listener. */
+bool ovnha_port_is_reassigned(const struct ovnha_context *context,
+                              const struct ovnha_facts *facts, size_t i);
+
+/* Fails if a port or a replication address that the parameters `last` did not have is not
+ * available.  A running server would give up its former listener for it. */
 enum ovnha_result ovnha_port_check_new(const struct ovnha_context *context,
                                        const struct ovnha_params *last,
                                        struct ovnha_err *err) OVNHA_MUST_USE;

@@ -9,6 +9,7 @@
 #include "agent/base/memory.h"
 #include "agent/host/database/open_file.h"
 #include "agent/host/listeners/gate_check.h"
+#include "agent/host/listeners/port_check.h"
 #include "agent/host/service/feeder_notes.h"
 #include "forced_promote.h"
 #include "hung_disk.h"
@@ -34,6 +35,17 @@ static void gather_mounts(const struct ovnha_context *context,
             ovnha_text_copy(facts->moved_directory, sizeof facts->moved_directory,
                             context->database_dir);
         }
+    }
+}
+
+static void gather_ports(const struct ovnha_context *context,
+                         struct ovnha_job_facts *facts)
+{
+    const bool is_wanted = ovnha_job_wants_ports(facts);
+
+    for (size_t i = 0; is_wanted && i < facts->base.settings.n_dbs; i++) {
+        facts->db[i].has_reassigned_port =
+            ovnha_port_is_reassigned(context, &facts->base, i);
     }
 }
 
@@ -124,5 +136,6 @@ void ovnha_gather_job(const struct ovnha_context *context, enum ovnha_action act
     ovnha_gather_schemas(context, deadline, facts);
     ovnha_forced_promote_gather(context, facts);
     ovnha_reinit_gather(context, facts);
+    gather_ports(context, facts);
     gather_gates(context, facts);
 }

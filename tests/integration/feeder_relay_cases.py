@@ -36,7 +36,7 @@ class Relay(Node):
 
     def has_loaded(self):
         query = {"op": "select", "table": "Database", "where": [["name", "==", DB]]}
-        return self.transact(query, db="_Server")[0]["rows"][0]["connected"]
+        return any(row["connected"] for row in self.transact(query, db="_Server")[0]["rows"])
 
     def versions(self):
         """A reload changes the version of every row."""

@@ -78,31 +78,45 @@ static bool would_weaken(const struct ovnha_fallback_facts *facts,
            protection(param, facts->last) != OVNHA_YES;
 }
 
-/* Takes the configured value of `name`, if that is a change that leaves `values` valid.
- */
-static bool apply(const struct ovnha_fallback_facts *facts, json_t *values,
-                  const char *name)
+static bool is_kept(const struct ovnha_fallback_facts *facts, const json_t *values,
+                    const char *name)
 {
-    const char *wanted = ovnha_values_get(facts->configured, name);
+    return strcmp(ovnha_values_get(values, name),
+                  ovnha_values_get(facts->configured, name)) != 0;
+}
 
-    if (strcmp(wanted, ovnha_values_get(values, name)) == 0) {
+/* Takes the configured values of `a` and `b`, which may be the same parameter, if both
+ * are changes and leave `values` valid. */
+static bool apply(const struct ovnha_fallback_facts *facts, json_t *values, const char *a,
+                  const char *b)
+{
+    if (!is_kept(facts, values, a) || !is_kept(facts, values, b)) {
         return false;
     }
-    ovnha_values_set(values, name, wanted);
+    ovnha_values_set(values, a, ovnha_values_get(facts->configured, a));
+    ovnha_values_set(values, b, ovnha_values_get(facts->configured, b));
     if (facts->is_valid(values, facts->aux)) {
         return true;
     }
-    ovnha_values_set(values, name, ovnha_values_get(facts->last, name));
+    ovnha_values_set(values, a, ovnha_values_get(facts->last, a));
+    ovnha_values_set(values, b, ovnha_values_get(facts->last, b));
     return false;
 }
 
-/* One change can depend on another, as an RBAC role does on TLS. */
+/* One change can depend on another, as an RBAC role does on TLS.  Two ports that are
+ * swapped depend on each other. */
 static void apply_valid_changes(const struct ovnha_fallback_facts *facts, json_t *values)
 {
     for (bool has_applied = true; has_applied;) {
         has_applied = false;
         for (size_t i = 0; i < facts->n_params; i++) {
-            has_applied |= apply(facts, values, facts->param[i]->name);
+            for (size_t k = i; k < facts->n_params; k++) {
+                const struct ovnha_param *a = facts->param[i], *b = facts->param[k];
+
+                if (a == b || (a->type == OVNHA_PARAM_PORT && b->type == a->type)) {
+                    has_applied |= apply(facts, values, a->name, b->name);
+                }
+            }
         }
     }
 }
@@ -111,11 +125,8 @@ static bool keeps_protection(const struct ovnha_fallback_facts *facts, json_t *v
 {
     for (size_t i = 0; i < facts->n_params; i++) {
         const struct ovnha_param *param = facts->param[i];
-        const bool is_kept =
-            strcmp(ovnha_values_get(values, param->name),
-                   ovnha_values_get(facts->configured, param->name)) != 0;
 
-        if (param->protects && is_kept &&
+        if (param->protects && is_kept(facts, values, param->name) &&
             (facts->was_away || would_weaken(facts, param))) {
             return false;
         }

@@ -103,8 +103,8 @@ static bool is_valid(const json_t *values, void *aux)
     return false;
 }
 
-/* A value that a start has rejected stays rejected until the next one, because the other
- * actions could not tell what is wrong with it. */
+/* A rejected value stays rejected, because most actions could not tell what is wrong with
+ * it. */
 static void keep_rejected(json_t *configured, const json_t *stored)
 {
     json_t *rejected = json_object_get(stored, "rejected"), *text;
@@ -116,6 +116,30 @@ static void keep_rejected(json_t *configured, const json_t *stored)
             strcmp(ovnha_values_get(configured, name), json_string_value(text)) == 0) {
             ovnha_values_set(configured, name,
                              ovnha_values_get(json_object_get(stored, "values"), name));
+        }
+    }
+}
+
+/* A value can be invalid only in combination with another one.  After any change, those
+ * that need no start are therefore tried again. */
+static void retry_after_change(const struct ovnha_fallback_facts *facts,
+                               const json_t *stored, json_t *candidates)
+{
+    const json_t *rejected = json_object_get(stored, "rejected");
+    bool has_changed = false;
+
+    for (size_t i = 0; i < facts->n_params; i++) {
+        const char *name = facts->param[i]->name;
+        const json_t *former = json_object_get(rejected, name) ? rejected : facts->last;
+
+        has_changed |= strcmp(ovnha_values_get(former, name),
+                              ovnha_values_get(facts->configured, name)) != 0;
+    }
+    for (size_t i = 0; has_changed && i < facts->n_params; i++) {
+        const char *name = facts->param[i]->name;
+
+        if (facts->param[i]->reloadable && strcmp(name, SCRIPT) != 0) {
+            ovnha_values_set(candidates, name, ovnha_values_get(facts->configured, name));
         }
     }
 }
@@ -155,13 +179,17 @@ static json_t *choose(struct ovnha_fallback_facts facts, const json_t *stored,
         .deadline = ovnha_deadline_after(ovnha_now(),
                                          invocation->timeout_ms * CHECK_PERCENT / 100),
     };
+    json_t *candidates = json_copy(facts.configured);
 
-    facts.configured = json_copy(facts.configured);
+    if (!is_action(invocation, "start")) {
+        keep_rejected(candidates, stored);
+    }
+    if (applies_changes(invocation)) {
+        retry_after_change(&facts, stored, candidates);
+    }
+    facts.configured = candidates;
     facts.is_valid = is_valid;
     facts.aux = &trial;
-    if (!is_action(invocation, "start")) {
-        keep_rejected(facts.configured, stored);
-    }
     json_t *values = ovnha_fallback_choose(&facts);
 
     if (values != facts.configured) {

@@ -64,6 +64,13 @@ expect 1 start 0 "${typo[@]}"
 expect 1 promote 0 "${typo[@]}"
 expect 1 reload-agent 0 "${typo[@]}" OCF_RESKEY_max_lag=9s
 is "the port stays rejected after a reload" "$(<"$work/reported")" "nb_master_port='7000' (in use: '7641')"
+
+expecting="a value that is invalid only beside another one"
+typo=("${good[@]}" OCF_RESKEY_nb_master_port=6642)
+expect 1 reload-agent 0 "${typo[@]}" OCF_RESKEY_sb_master_port=7000
+ok "both are rejected" grep -q "^nb_master_port=.*, sb_master_port=" "$work/reported"
+expect 1 reload-agent 0 "${typo[@]}" OCF_RESKEY_sb_master_port=7001
+is "correcting the other one is enough" "$(<"$work/reported")" none
 expect 1 stop 0 "${typo[@]}"
 kill "$(<"$work/else.pid")"
 

@@ -84,6 +84,8 @@ static void only_the_invalid_change_is_undone(void **state)
     check("", "max_lag=2x on_crash=mvoe", "");
     check("", "master_ip=", "");
     check("", "sb_master_port=6641", "");
+    check("", "nb_master_port=6642 sb_master_port=6641 nb_replication_port=x max_lag=x",
+          "nb_master_port=6642 sb_master_port=6641");
     check("", "max_lag=x synchronous=nb sb_rbac_role=r sb_master_protocol=ssl",
           "synchronous=nb sb_rbac_role=r sb_master_protocol=ssl");
     check("guard=no", "max_lag=x synchronous=nb", "synchronous=nb");

@@ -75,6 +75,8 @@ static void test_rows(void **state)
     /* Whoever names an address means that one. */
     context.params.node_addresses.n = 1;
     ovnha_text_copy(context.params.node_addresses.node[0].name, OVNHA_NODE_SIZE, "node2");
+    ovnha_text_copy(context.params.node_addresses.node[0].addr, OVNHA_ADDR_SIZE,
+                    "203.0.113.2");
     assert_string_equal(rows(&context), "");
     context.params.node_addresses.n = 0;
 

@@ -9,14 +9,6 @@
 /* Replicas follow the active over any of corosync's links that works, as corosync itself
  * does. */
 
-/* Where a node reports that it listens for replicas.  That contradicts this node's
- * parameters if only one of the two has rejected a value. */
-struct ovnha_announced {
-    char node[OVNHA_NODE_SIZE];
-    char addr[OVNHA_ADDR_SIZE];  /* "": unknown */
-    uint16_t port[OVNHA_DB_MAX]; /* 0: unknown */
-};
-
 /* Finds the configured address of node `name`, or else its links in the stored node list.
  * An unknown node has no links. */
 void ovnha_links_find(const struct ovnha_context *context, const char *name,

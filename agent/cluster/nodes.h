@@ -51,6 +51,14 @@ struct ovnha_cluster_nodes {
     struct ovnha_cluster_node node[OVNHA_NODES_MAX];
 };
 
+/* Where a node reports that it listens for replicas.  That contradicts this node's
+ * parameters if only one of the two has rejected a value. */
+struct ovnha_announced {
+    char node[OVNHA_NODE_SIZE];
+    char addr[OVNHA_ADDR_SIZE];  /* "": unknown */
+    uint16_t port[OVNHA_DB_MAX]; /* 0: unknown */
+};
+
 /* What Pacemaker calls the nodes of corosync's list: `names` is the CIB's {ID: NAME},
  * `self` what this node is called.  One that Pacemaker has not seen yet gets the name
  * that it will have, unless only that node knows it. */

@@ -4,7 +4,6 @@
 
 #include <ovnha/progress.h>
 
-#include "agent/cluster/links.h"
 #include "agent/host/listeners/stream.h"
 #include "agent/resident/resident.h"
 #include "agent/resident/roles.h"

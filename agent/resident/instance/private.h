@@ -5,7 +5,6 @@
 #include <ovnha/northd_watch.h>
 #include <ovnha/recovery.h>
 
-#include "agent/cluster/links.h"
 #include "agent/loop/control_link.h"
 #include "agent/loop/task.h"
 #include "agent/resident/instance.h"

@@ -13,7 +13,6 @@ struct resident_beat {
     ovnha_msec due;       /* of the next heartbeat */
     bool told_serving;    /* in the last heartbeat */
     bool told_lag;        /* the last heartbeat reported a replica's lag */
-    char told_listeners[OVNHA_DB_MAX][OVNHA_METHOD_SIZE];
     uint32_t told_failed; /* ovnha_sync_failed_turn() in the last heartbeat */
     bool sampled;         /* the last sample succeeded */
     bool sessionless;     /* and a server had no connection, despite its sync-status */
@@ -23,6 +22,7 @@ struct resident_beat {
     struct ovnha_withdrawal withdrawal;
     char withdrawn[OVNHA_UUID_SIZE]; /* as in the file */
     bool is_withdrawal_unsaved;
+    char told_listeners[OVNHA_DB_MAX][OVNHA_METHOD_SIZE];
 };
 
 /* A lagging replica's wait for a node that has more writes. */

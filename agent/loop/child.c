@@ -13,7 +13,7 @@
 static pid_t released[16];
 #define N_RELEASED (sizeof released / sizeof released[0])
 
-static void reap_released(void)
+void ovnha_child_reap_released(void)
 {
     for (size_t i = 0; i < N_RELEASED; i++) {
         if (released[i] > 0 && waitpid(released[i], NULL, WNOHANG) != 0) {
@@ -61,7 +61,7 @@ enum ovnha_result ovnha_child_start(struct ovnha_child *child, const char *name,
 
 bool ovnha_child_runs(struct ovnha_child *child)
 {
-    reap_released();
+    ovnha_child_reap_released();
     if (child->pid > 0 && waitpid(child->pid, NULL, WNOHANG) != 0) {
         child->pid = 0;
     }

@@ -39,4 +39,7 @@ void ovnha_child_end(struct ovnha_child *child);
  * later call of ovnha_child_runs(), for any child, reaps it. */
 void ovnha_child_release(struct ovnha_child *child);
 
+/* Reaps released children, for a process that does not call ovnha_child_runs(). */
+void ovnha_child_reap_released(void);
+
 #endif

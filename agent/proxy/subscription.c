@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "agent/base/log.h"
+#include "agent/loop/child.h"
 #include "watchdog.h"
 #include "will.h"
 
@@ -163,6 +164,7 @@ static void run_quorum(struct stream *stream)
         end_without_corosync(stream, err.text);
     }
     run_ring(stream);
+    ovnha_child_reap_released();
     json_decref(next_message(stream));
 }
 

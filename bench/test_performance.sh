@@ -40,11 +40,16 @@ misquoted_rows() { # README
 import sys
 from pathlib import Path
 
+# Yields the label of each row, and its figures as (system, median) pairs.
 def rows(path):
-    for line in Path(path).read_text(encoding="utf-8").splitlines():
-        if line.startswith("| ") and not line.startswith("| Minimum number of nodes"):
-            label, *cells = line[2:-2].split(" | ")
-            yield label, {cell.split(" (")[0] for cell in cells if cell[:1].isdigit()}
+    for block in Path(path).read_text(encoding="utf-8").split("\n\n"):
+        if not block.startswith("|"):
+            continue
+        head, _, *body = ([cell.strip() for cell in line.split("|")[1:-1]] for line in block.splitlines())
+        systems = [name.removesuffix(" ovnha").replace("Asynchronous", "ovnha") for name in head[1:]]
+        for label, *cells in body:
+            if not label.startswith("Minimum number of nodes"):
+                yield label, {(system, cell.split(" (")[0]) for system, cell in zip(systems, cells) if cell[:1].isdigit()}
 
 page = [figures for _, figures in rows(sys.argv[1])]
 for label, figures in rows(sys.argv[2]):
@@ -56,6 +61,8 @@ PYTHON
 is "the README's tables have the page's figures" "$(misquoted_rows "$SOURCE/README")" ""
 sed 's/^| Switchover: first new flow | /&99/' "$SOURCE/README" >"$work/README"
 is "a figure that differs is detected" "$(misquoted_rows "$work/README")" "Switchover: first new flow"
+sed -E 's/^([|] Switchover: first new flow [|])([^|]*[|])([^|]*[|])/\1\3\2/' "$SOURCE/README" >"$work/README"
+is "and so is a figure of another system" "$(misquoted_rows "$work/README")" "Switchover: first new flow"
 
 ok "the committed page and charts are up to date" "$SOURCE/bench/performance" --check
 ok "the charts are well-formed" xmllint --noout "$SOURCE"/doc/benchmark-{outage,size,flow,timeline}.svg

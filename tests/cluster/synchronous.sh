@@ -213,8 +213,9 @@ lose_host() { # HOST
 	sandbox poweroff "$1"
 }
 
+# The name is not enough: replicas briefly run "ovnha-gate --check-tls".
 gate_pids() { # HOST
-	on "$1" pgrep -x ovnha-gate
+	on "$1" pgrep -f '/ovnha-gat[e] --database='
 }
 
 kill_gates() { # HOST

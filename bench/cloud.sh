@@ -39,6 +39,11 @@ start_cloud() {
 	done
 	create || give_up "cannot configure the system"
 	await active
+	if [[ $system == large-site ]]; then
+		# A relay that needs more than 30 s for its first load is recorded as degraded.
+		await relays_serve
+		configure "crm_resource --cleanup -r ovn-relay-clone" >&2
+	fi
 	calm_down
 	[[ $system != raft-5s ]] || raft_shorten_probes || give_up "cannot set the inactivity probes"
 	sample sb_file_kib "$(du -k --apparent-size "$BENCH_CLOUD/ovnsb_db.db" | cut -f1)"
@@ -207,7 +212,6 @@ sample_feeders() { # BEFORE
 
 event_cloud_chassis() {
 	local at CLIENTS=$CHASSIS
-	[[ $system != large-site ]] || await relays_serve
 	at=$("$MEASURE" now)
 	if [[ $system == large-site ]]; then
 		begin_crowd 10.77.0.1,10.77.0.2,10.77.0.3 $RELAY_PORT -p $CHASSIS_PROBE_MS

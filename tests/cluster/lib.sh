@@ -705,6 +705,11 @@ writes_work() { # northd's answer included, if there is one
 	nbctl --wait="$wait" set NB_Global . "external_ids:probe=$RANDOM$RANDOM"
 }
 
+# Makes Northbound larger than 64 MiB, with rows for which ovn-northd computes nothing.
+pad_database() { # [ADDRESS]: of the active server; by default the virtual IP
+	from_client "$SOURCE/bench/client" fill "${1-$VIP}:6641" 68
+}
+
 names_on() { # HOST: the rows of the writer
 	in_instance "$1" ovsdb-client -f csv --no-headings -d bare dump unix:/run/ovn/ovnnb_db.sock \
 		OVN_Northbound Address_Set name || return "$UNANSWERED"

@@ -44,8 +44,6 @@ nobase_dist_doc_DATA = README CHANGELOG \
 	crm-examples/two-nodes.pcs \
 	doc/README.md \
 	doc/administration.md \
-	doc/architecture.md \
-	doc/architecture.svg \
 	doc/backup.md \
 	doc/benchmark-flow.svg \
 	doc/benchmark-outage.svg \
@@ -55,11 +53,16 @@ nobase_dist_doc_DATA = README CHANGELOG \
 	doc/clients.md \
 	doc/concepts.md \
 	doc/constraints.svg \
-	doc/contributing.md \
 	doc/daemon-options.md \
+	doc/development/README.md \
+	doc/development/architecture.md \
+	doc/development/architecture.svg \
+	doc/development/contributing.md \
+	doc/development/files.md \
+	doc/development/log-messages.md \
+	doc/development/protocol.md \
 	doc/disaster-recovery.md \
 	doc/doctor.md \
-	doc/files.md \
 	doc/guarantees.md \
 	doc/install.md \
 	doc/logging.md \
@@ -69,7 +72,6 @@ nobase_dist_doc_DATA = README CHANGELOG \
 	doc/pacemaker.md \
 	doc/parameters.md \
 	doc/performance.md \
-	doc/protocol.md \
 	doc/security.md \
 	doc/status-json.md \
 	doc/synchronous.md \

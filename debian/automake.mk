@@ -1,5 +1,5 @@
 # SPDX-License-Identifier: Apache-2.0
-# How distributions package it; see doc/contributing.md.
+# How distributions package it; see doc/development/contributing.md.
 firewallddir = $(prefix)/lib/firewalld/services
 dist_firewalld_DATA = \
 	firewalld/ovnha-ic-replication.xml \

@@ -18,7 +18,7 @@
  * const accessors, and change it only by calling the module.  A pointer that an accessor
  * returns is valid as long as the daemon, and shows later changes.
  *
- * doc/architecture.md describes the modules. */
+ * doc/development/architecture.md describes the modules. */
 struct resident {
     const struct ovnha_context *const context;
     qb_loop_t *const loop;

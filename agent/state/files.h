@@ -6,7 +6,7 @@
 #include <sys/types.h>
 
 /* The files in a resource's runtime directory, /run/ovnha/RESOURCE, and in its state
- * directory, /var/lib/ovnha/RESOURCE.  doc/files.md says what each one contains. */
+ * directory, /var/lib/ovnha/RESOURCE.  doc/development/files.md describes each one. */
 
 #define OVNHA_PATH_SIZE 256
 

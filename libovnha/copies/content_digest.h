@@ -13,8 +13,8 @@
  * values, so an update changes it without the rows being stored.  The hash detects
  * accidents, not attacks.
  *
- * A window is the time from one barrier to the next.  doc/protocol.md explains why a
- * bucket that did not change during a window must be equal on all servers. */
+ * A window is the time from one barrier to the next.  doc/development/protocol.md
+ * explains why a bucket that did not change in a window must be equal on all servers. */
 
 #define OVNHA_DIGEST_BUCKETS 256
 

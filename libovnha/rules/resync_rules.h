@@ -8,7 +8,7 @@
 #include <ovnha/facts.h>
 
 /* Whether a replica resumes through a feeder or reloads, and how its feeder is
- * supervised.  doc/protocol.md has the reasons. */
+ * supervised.  doc/development/protocol.md has the reasons. */
 
 enum ovnha_resync_mode { OVNHA_RESYNC_AUTO, OVNHA_RESYNC_INCREMENTAL, OVNHA_RESYNC_FULL };
 

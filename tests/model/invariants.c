@@ -43,7 +43,8 @@ static bool has_two_active_hosts(const struct config *config, const struct world
 }
 
 /* Whether `h` can be promoted as soon as its instance runs, and outranks `rival`.  By the
- * rules in doc/protocol.md, a lagging replica outranks only another lagging one. */
+ * rules in doc/development/protocol.md, a lagging replica outranks only another lagging
+ * one. */
 static bool can_take_over(const struct config *config, struct world world, unsigned h,
                           unsigned rival)
 {

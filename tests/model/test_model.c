@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Checks the replication protocol that the daemon runs; see doc/protocol.md.
+/* Checks the replication protocol that the daemon runs; see doc/development/protocol.md.
  *
  * Every row of `explorations` and `synchronous` must satisfy invariants.c.  Every row of
  * `mutations` removes one rule and must violate them, which shows that the model can

@@ -65,10 +65,10 @@ dead_links() { # FILE
 	done
 }
 
-missing_files() { # that doc/architecture.md names as FOLDER/FILE
+missing_files() { # that doc/development/architecture.md names as FOLDER/FILE
 	local name
 	# shellcheck disable=SC2016 # the document's quotes
-	for name in $(grep -oE '`([a-z]+/)+[a-z_]+`' doc/architecture.md | tr -d '`' | sort -u); do
+	for name in $(grep -oE '`([a-z]+/)+[a-z_]+`' doc/development/architecture.md | tr -d '`' | sort -u); do
 		[[ -e agent/$name.c || -e libovnha/$name.c || $name == ovnha/* ]] || echo "$name"
 	done
 }
@@ -76,7 +76,7 @@ missing_files() { # that doc/architecture.md names as FOLDER/FILE
 folders_without_a_row() {
 	local folder
 	for folder in agent/*/ cli/ libovnha/; do
-		grep -q "^| \`$folder\` |" doc/architecture.md || echo "$folder"
+		grep -q "^| \`$folder\` |" doc/development/architecture.md || echo "$folder"
 	done
 }
 
@@ -89,8 +89,8 @@ packages_of_a_node() { # programs bring the library's part of themselves
 	sed -n 's/^Package: \(.*\)/\1_*.deb/p' debian/control | grep -v '^lib' | sort
 }
 
-is "doc/architecture.md has all folders" "$(folders_without_a_row)" ""
-is "doc/architecture.md names files that are there" "$(missing_files)" ""
+is "doc/development/architecture.md has all folders" "$(folders_without_a_row)" ""
+is "doc/development/architecture.md names files that are there" "$(missing_files)" ""
 is "the demonstration types what the README has" \
 	"$(commands_of 'type_on node1 ' tests/cluster/demo | grep '^pcs ' | sed 's/[$]VIP/192.0.2.10/')" \
 	"$(commands_of '' README | grep '^pcs ')"
@@ -115,11 +115,11 @@ for page in $(pages); do
 	for step in $(document_steps "$page"); do
 		ok "$page: $step is run" is_followed "${page##*/}" "$step"
 	done
-	if [[ $page == doc/*.md ]]; then
+	if [[ $page == doc/*.md && ($page != doc/*/* || $page == */README.md) ]]; then
 		ok "$page: the README leads there" grep -q "$page" README
 	fi
-	if [[ $page == doc/*.md && $page != doc/README.md ]]; then
-		ok "$page: the index lists it" grep -qF "](${page#doc/})" doc/README.md
+	if [[ $page == doc/*.md && $page != */README.md ]]; then
+		ok "$page: the index lists it" grep -qF "](${page##*/})" "${page%/*}/README.md"
 	fi
 done
 for example in crm-examples/*; do

@@ -1,7 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# One table of message formats: each is written by the agent, and doc/logging.md explains an example of
+# One table of message formats: each is written by the agent, and the manual explains an example of
 # each, in the same order.
 
 set -eu
@@ -11,8 +11,8 @@ set -eu
 header=$OVNHA_SRCDIR/libovnha/ovnha/log_line.h
 
 # shellcheck disable=SC2016 # the document's quotes
-mapfile -t examples < <(sed -n '/^## Messages about role changes/,$s/^| `\([^`]*\)` |.*/\1/p' \
-	"$OVNHA_SRCDIR/doc/logging.md")
+mapfile -t examples < <(sed -n 's/^| `\([^`]*\)` |.*/\1/p' \
+	"$OVNHA_SRCDIR/doc/development/log-messages.md")
 
 # shellcheck disable=SC2317 # called by ok
 fits() { # FORMAT EXAMPLE

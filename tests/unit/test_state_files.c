@@ -42,7 +42,8 @@ static void test_the_manual_lists_exactly_the_table(void **state)
     size_t n_rows = 0;
 
     (void)state;
-    snprintf(path, sizeof path, "%s/doc/files.md", getenv("OVNHA_SRCDIR"));
+    snprintf(path, sizeof path, "%s/doc/development/files.md",
+             getenv("OVNHA_SRCDIR"));
     assert_int_equal(ovnha_text_file_read(path, page, sizeof page, NULL), OVNHA_OK);
     const char *persistent = strstr(page, "## State directory");
 
@@ -53,7 +54,7 @@ static void test_the_manual_lists_exactly_the_table(void **state)
 
         if (i != OVNHA_STATE_DIRECTORY &&
             (!found || (found > persistent) != ovnha_state_kinds[i].is_persistent)) {
-            fail_msg("doc/files.md lacks this row, or has it in the wrong table:%s", row);
+            fail_msg("files.md lacks this row, or has it in the wrong table:%s", row);
         }
     }
     for (const char *p = strstr(page, "\n| `"); p; p = strstr(p + 1, "\n| `")) {

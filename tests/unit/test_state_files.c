@@ -42,8 +42,7 @@ static void test_the_manual_lists_exactly_the_table(void **state)
     size_t n_rows = 0;
 
     (void)state;
-    snprintf(path, sizeof path, "%s/doc/development/files.md",
-             getenv("OVNHA_SRCDIR"));
+    snprintf(path, sizeof path, "%s/doc/development/files.md", getenv("OVNHA_SRCDIR"));
     assert_int_equal(ovnha_text_file_read(path, page, sizeof page, NULL), OVNHA_OK);
     const char *persistent = strstr(page, "## State directory");
 

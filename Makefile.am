@@ -57,6 +57,7 @@ nobase_dist_doc_DATA = README CHANGELOG \
 	doc/development/README.md \
 	doc/development/architecture.md \
 	doc/development/architecture.svg \
+	doc/development/benchmarks.md \
 	doc/development/contributing.md \
 	doc/development/files.md \
 	doc/development/log-messages.md \

@@ -9,6 +9,7 @@ bench_measure_LDADD =
 EXTRA_DIST += \
 	bench/at_boot \
 	bench/bench \
+	bench/benchmarks.md.in \
 	bench/charts.py \
 	bench/client \
 	bench/cloud.sh \

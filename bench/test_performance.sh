@@ -1,7 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# test_performance - doc/performance.md and its charts are exactly what bench/performance generates
+# test_performance - the pages with figures and their charts are exactly what bench/performance generates
 # from bench/results, the README quotes them correctly, and the generator rejects incomplete results.
 
 # shellcheck disable=SC2317,SC2329 # functions are called by ok
@@ -17,14 +17,16 @@ command -v python3 >/dev/null || skip_all "python3 is not installed"
 work=$(mktemp -d)
 on_exit rm -rf "$work"
 generate=$work/tree/bench/performance
-page=$work/tree/doc/performance.md
+page=$work/tree/doc/development/benchmarks.md
+summary=$work/tree/doc/performance.md
 results=$work/tree/bench/results
 
 reset_tree() {
 	rm -rf "$work/tree"
-	mkdir -p "$work"/tree/{bench,doc}
-	cp -R "$SOURCE"/bench/{performance,performance.md.in,charts.py,cloud_tables.py,mode_tables.py,samples.py,results} "$work/tree/bench"
+	mkdir -p "$work"/tree/{bench,doc/development}
+	cp -R "$SOURCE"/bench/{performance,{performance,benchmarks}.md.in,charts.py,cloud_tables.py,mode_tables.py,samples.py,results} "$work/tree/bench"
 	cp "$SOURCE"/doc/{performance.md,benchmark-{outage,size,flow,timeline}.svg} "$work/tree/doc"
+	cp "$SOURCE/doc/development/benchmarks.md" "$page"
 	chmod -R u+w "$work/tree"
 }
 
@@ -67,7 +69,7 @@ is "and so is a figure of another system" "$(misquoted_rows "$work/README")" "Sw
 ok "the committed page and charts are up to date" "$SOURCE/bench/performance" --check
 ok "the charts are well-formed" xmllint --noout "$SOURCE"/doc/benchmark-{outage,size,flow,timeline}.svg
 
-for file in performance.md benchmark-{outage,size,flow,timeline}.svg; do
+for file in performance.md development/benchmarks.md benchmark-{outage,size,flow,timeline}.svg; do
 	reset_tree
 	echo edited >>"$work/tree/doc/$file"
 	ok "a manual edit of $file is detected" fails_with "--- doc/$file" --check
@@ -83,6 +85,7 @@ printf '%s\tours\tkill\t%s\t%s\n' 1 outage_ms 500 2 outage_ms 400 3 outage_ms 90
 sed -i 's|"system":|"steps": [{"what": "/local/path"}], &|' "$work/run/timelines/standby.json"
 ok "a new run is published" "$generate" --failover "$work/run"
 ok "with its median and range" grep -qF '| ovsdb-server crash | 500 ms (400 ms to 9.00 s) |' "$page"
+ok "with only the median in the operator's page" grep -qF '| ovsdb-server crash | 500 ms | ' "$summary"
 ok "with its lost writes" grep -qF 'ovsdb-server crash: 7' "$page"
 ok "with its problems" grep -qx '[*] .ours., event .kill.: a node did not recover (round 2)' "$page"
 ok "its stored results generate the same page" "$generate" --check
@@ -170,6 +173,9 @@ Strict | 0.80 x
 No order constraint (default) | 9,000 | 900 ms (800 ms to 2.50 s)
 Switchover: connections lost | 0 | 200
 ROWS
+is "the operator's page has one table, for the largest cloud" "$(grep -o '^| [0-9,]* ports | Asynchronous' "$summary")" \
+	"| 10,000 ports | Asynchronous"
+refused "and only some of its rows" grep -F 'sum of the pauses' "$summary"
 refused "the page does not compare with an earlier version" grep -i 'earlier version' "$page"
 while read -r row; do
 	ok "the run's report has the target ${row%% |*}" grep -qxF "| $row |" "$work/report"

@@ -2,13 +2,30 @@
 #include "backend.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/stat.h>
+#include <time.h>
 #include <unistd.h>
 
 #include "log.h"
 #include "socket_file.h"
 #include "tcp.h"
+
+/* The path through which the gate last reached a Unix socket of its server, or NULL. */
+static const char *last_path;
+
+void gate_backend_note_output(void)
+{
+    static time_t noted_at;
+    const time_t now = time(NULL);
+
+    if (last_path && now != noted_at) {
+        noted_at = now;
+        (void)utimensat(AT_FDCWD, last_path, NULL, 0);
+    }
+}
 
 void gate_backend_prepare(struct gate_backend *backend, uid_t user)
 {
@@ -34,10 +51,15 @@ static int try_address(int fd, const struct gate_address *address)
 
 static int connect_unix(const struct gate_backend *backend, int fd)
 {
-    int error = backend->handle.length ? try_address(fd, &backend->handle) : ENOENT;
+    const struct gate_address *address = &backend->handle;
+    int error = address->length ? try_address(fd, address) : ENOENT;
 
     if (error != 0 && error != EAGAIN) {
-        error = try_address(fd, &backend->address);
+        address = &backend->address;
+        error = try_address(fd, address);
+    }
+    if (error == 0 || error == EAGAIN) {
+        last_path = address->un.sun_path;
     }
     if (error == EACCES) {
         gate_fatal("cannot connect to %s: %s; start the gate again after the server",

@@ -20,4 +20,8 @@ void gate_backend_prepare(struct gate_backend *backend, uid_t user);
  * *fd, EAGAIN to be called again later with the same *fd, or another errno value. */
 int gate_backend_connect(const struct gate_backend *backend, int *fd);
 
+/* Shows that the server makes progress, by the modification time of its socket, because
+ * the kernel does not count what is sent through a Unix socket. */
+void gate_backend_note_output(void);
+
 #endif

@@ -3,6 +3,8 @@
 
 #include <malloc.h>
 
+#include "backend.h"
+
 #define READ_SIZE (64 * (size_t)1024)
 
 /* Input stops when this much is queued for the other side. */
@@ -151,6 +153,9 @@ static bool receive(struct gate_session *session, struct gate_channel *from)
 
     do {
         n = gate_channel_read(from, bytes, is_over_budget() ? GATE_MIN_READ : READ_SIZE);
+        if (n > 0 && from == &session->server) {
+            gate_backend_note_output();
+        }
         if (n > 0 && !queue(session, bytes, (size_t)n)) {
             return false;
         }

@@ -115,6 +115,7 @@ unit_tests = \
 	tests/unit/test_service \
 	tests/unit/test_service_params \
 	tests/unit/test_source \
+	tests/unit/test_server_progress \
 	tests/unit/test_stall \
 	tests/unit/test_stamp \
 	tests/unit/test_state_files \

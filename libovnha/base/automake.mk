@@ -17,7 +17,12 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/base/log_line.c \
 	libovnha/base/process_handle.c \
 	libovnha/base/process_stat.c \
+	libovnha/base/patience.c \
+	libovnha/base/patience.h \
+	libovnha/base/progress_sample.c \
 	libovnha/base/role.c \
+	libovnha/base/server_progress.c \
+	libovnha/base/server_progress.h \
 	libovnha/base/spawn.c \
 	libovnha/base/owned_file.c \
 	libovnha/base/owned_file.h \

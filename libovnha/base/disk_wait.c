@@ -12,17 +12,15 @@
 
 #include <ovnha/process_stat.h>
 
-#define TEXT_SIZE      8192
 #define PROC_PATH_SIZE 64
 
-/* Leaves "" if the file is unreadable. */
-static void read_proc(pid_t pid, const char *name, char text[TEXT_SIZE])
+void ovnha_proc_read(pid_t pid, const char *name, char text[OVNHA_PROC_TEXT_SIZE])
 {
     char path[PROC_PATH_SIZE];
 
     snprintf(path, sizeof path, "/proc/%d/task/%d/%s", (int)pid, (int)pid, name);
     const int fd = open(path, O_RDONLY | O_CLOEXEC);
-    const ssize_t length = fd < 0 ? 0 : read(fd, text, TEXT_SIZE - 1);
+    const ssize_t length = fd < 0 ? 0 : read(fd, text, OVNHA_PROC_TEXT_SIZE - 1);
 
     text[length > 0 ? length : 0] = '\0';
     if (fd >= 0) {
@@ -30,7 +28,7 @@ static void read_proc(pid_t pid, const char *name, char text[TEXT_SIZE])
     }
 }
 
-static uint64_t field(const char *text, const char *label, int base)
+uint64_t ovnha_proc_field(const char *text, const char *label, int base)
 {
     const char *found = strstr(text, label);
 
@@ -52,9 +50,9 @@ static bool takes_descriptor(long call)
  * process.  Sockets, pipes and devices are not on a disk. */
 static long find_file(pid_t pid, char file[OVNHA_DISK_PATH_SIZE])
 {
-    char text[TEXT_SIZE], link[PROC_PATH_SIZE], *end;
+    char text[OVNHA_PROC_TEXT_SIZE], link[PROC_PATH_SIZE], *end;
 
-    read_proc(pid, "syscall", text);
+    ovnha_proc_read(pid, "syscall", text);
     const long call = strtol(text, &end, 10);
 
     if (end == text || !takes_descriptor(call)) {
@@ -74,12 +72,13 @@ static long find_file(pid_t pid, char file[OVNHA_DISK_PATH_SIZE])
  * because the kernel wakes a throttled writer periodically, even if the disk is dead. */
 static void add_status(pid_t pid, long call, struct ovnha_disk_wait *wait)
 {
-    char text[TEXT_SIZE];
+    char text[OVNHA_PROC_TEXT_SIZE];
 
-    read_proc(pid, "status", text);
-    wait->is_killed = (field(text, "\nShdPnd:", 16) >> (SIGKILL - 1) & 1U) != 0;
+    ovnha_proc_read(pid, "status", text);
+    wait->is_killed =
+        (ovnha_proc_field(text, "\nShdPnd:", 16) >> (SIGKILL - 1) & 1U) != 0;
     if (!writes(call)) {
-        wait->progress += field(text, "\nvoluntary_ctxt_switches:", 10);
+        wait->progress += ovnha_proc_field(text, "\nvoluntary_ctxt_switches:", 10);
     }
 }
 
@@ -87,7 +86,7 @@ struct ovnha_disk_wait ovnha_disk_wait_read(pid_t pid)
 {
     struct ovnha_disk_wait wait = {.progress = 0};
     struct ovnha_process_stat stat;
-    char text[TEXT_SIZE];
+    char text[OVNHA_PROC_TEXT_SIZE];
 
     if (pid <= 0 || ovnha_process_stat_read_main_thread(pid, &stat, NULL) != OVNHA_OK) {
         return wait;
@@ -96,8 +95,8 @@ struct ovnha_disk_wait ovnha_disk_wait_read(pid_t pid)
     const long call =
         stat.state == 'D' || stat.state == 'S' ? find_file(pid, wait.path) : -1;
 
-    read_proc(pid, "io", text);
-    wait.progress = stat.ticks + field(text, "\nsyscw:", 10);
+    ovnha_proc_read(pid, "io", text);
+    wait.progress = stat.ticks + ovnha_proc_field(text, "\nsyscw:", 10);
     wait.is_stopped = stat.state == 'T';
     wait.is_blocked = stat.state == 'D' || wait.path[0];
     if (wait.is_blocked) {

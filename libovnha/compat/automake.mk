@@ -13,5 +13,6 @@ libovnha_libcompat_la_SOURCES = \
 	libovnha/compat/salvage.c \
 	libovnha/compat/salvage_commands.c \
 	libovnha/compat/saved_copy.c \
+	libovnha/compat/stall.c \
 	libovnha/compat/upkeep.c \
 	libovnha/compat/withdrawal.c

@@ -2,6 +2,7 @@
 # OVSDB's servers: find them, ask them.
 
 libovnha_libcore_la_SOURCES += \
+	libovnha/ovsdb/client_state.h \
 	libovnha/ovsdb/daemon.c \
 	libovnha/ovsdb/database.c \
 	libovnha/ovsdb/datum.c \
@@ -20,6 +21,8 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/ovsdb/ovsdb.c \
 	libovnha/ovsdb/ownership.c \
 	libovnha/ovsdb/ownership.h \
+	libovnha/ovsdb/patient_client.c \
+	libovnha/ovsdb/patient_client.h \
 	libovnha/ovsdb/private_socket.c \
 	libovnha/ovsdb/private_socket.h \
 	libovnha/ovsdb/row_store.c \
@@ -34,7 +37,6 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/ovsdb/schema_change.h \
 	libovnha/ovsdb/scratch_server.c \
 	libovnha/ovsdb/scratch_server.h \
-	libovnha/ovsdb/stall.c \
 	libovnha/ovsdb/sync_status.c \
 	libovnha/ovsdb/sync_details.h \
 	libovnha/ovsdb/unix_connect.c \

@@ -87,7 +87,8 @@ enum ovnha_result jsonrpc_call(struct jsonrpc_socket *sock, json_int_t id,
         }
         if (json_integer_value(number) > id) {
             result = jsonrpc_nonsense(sock, "an unexpected reply", err);
-        } else if (result == OVNHA_OK && ovnha_deadline_passed(deadline, ovnha_now())) {
+        } else if (result == OVNHA_OK && !sock->patience.pid &&
+                   ovnha_deadline_passed(deadline, ovnha_now())) {
             result = ovnha_fail(err, OVNHA_ERR_TIMEOUT, "%s did not respond in time",
                                 sock->peer);
         }

@@ -45,6 +45,7 @@ enum ovnha_result jsonrpc_nonsense(const struct jsonrpc_socket *sock, const char
 static int make_socket(struct jsonrpc_socket *sock, int family, const char *peer)
 {
     snprintf(sock->peer, sizeof sock->peer, "%s", peer);
+    sock->patience = (struct ovnha_patience){.pid = 0};
     sock->stream = ovnha_json_stream_new();
     sock->fd = socket(family, SOCK_STREAM | SOCK_NONBLOCK | SOCK_CLOEXEC, 0);
     return sock->fd < 0 ? errno : sock->stream ? 0 : ENOMEM;
@@ -245,7 +246,7 @@ static enum ovnha_result send_all(struct jsonrpc_socket *sock, const char *text,
             text += sent;
             left -= (size_t)sent;
         } else if (errno == EAGAIN) {
-            int ready = wait_for_fd(sock->fd, POLLOUT, deadline);
+            int ready = ovnha_patience_poll(&sock->patience, sock->fd, POLLOUT, deadline);
 
             if (ready <= 0) {
                 return not_ready(sock, ready, "did not accept the request", err);
@@ -311,7 +312,7 @@ enum ovnha_result jsonrpc_read(struct jsonrpc_socket *sock, char *bytes, size_t 
                                size_t *got, ovnha_msec deadline, struct ovnha_err *err)
 {
     for (;;) {
-        const int ready = wait_for_fd(sock->fd, POLLIN, deadline);
+        const int ready = ovnha_patience_poll(&sock->patience, sock->fd, POLLIN, deadline);
 
         if (ready <= 0) {
             return not_ready(sock, ready, "did not respond", err);

@@ -7,6 +7,8 @@
 #include <ovnha/err.h>
 #include <ovnha/json_stream.h>
 
+#include "../base/patience.h"
+
 /* Internal: a stream socket that carries JSON values, what the clients of the
  * control socket and of the database have in common.  Texts of errors name the
  * peer as it was given to the connecting function. */
@@ -16,6 +18,7 @@ struct jsonrpc_socket {
     int fd;
     struct ovnha_json_stream *stream;
     char peer[128]; /* its name, for error texts */
+    struct ovnha_patience patience; /* see patient_client.h */
 };
 
 /* OVNHA_ERR_UNAVAILABLE when nobody listens there, OVNHA_ERR_TIMEOUT when the

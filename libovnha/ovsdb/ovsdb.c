@@ -5,7 +5,9 @@
 #include <stdbool.h>
 #include <stdlib.h>
 
+#include "client_state.h"
 #include "jsonrpc_reply.h"
+#include "patient_client.h"
 
 /* RFC 7047, as far as transactions go (4.1.3, 4.1.11).
  *
@@ -15,28 +17,11 @@
  *
  * As in unixctl.c, ids tell late replies of a run that timed out from ours. */
 
-struct ovnha_ovsdb {
-    struct jsonrpc_socket sock;
-    json_int_t next_id;
-};
-
 enum ovnha_result ovnha_ovsdb_open(const char *method, ovnha_msec deadline,
                                    struct ovnha_ovsdb **db, struct ovnha_err *err)
 {
-    struct ovnha_ovsdb *fresh = calloc(1, sizeof *fresh);
-    enum ovnha_result result;
-
-    if (!fresh) {
-        result = ovnha_fail(err, OVNHA_ERR_SYSTEM, "out of memory");
-    } else {
-        result = jsonrpc_connect(method, deadline, &fresh->sock, err);
-    }
-    if (result) {
-        free(fresh);
-        fresh = NULL;
-    }
-    *db = fresh;
-    return result;
+    return ovnha_ovsdb_open_patiently(method, &(struct ovnha_patience){.pid = 0},
+                                      deadline, db, err);
 }
 
 void ovnha_ovsdb_close(struct ovnha_ovsdb *db)

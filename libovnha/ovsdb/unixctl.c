@@ -7,7 +7,8 @@
 #include <string.h>
 #include <sys/socket.h>
 
-#include "jsonrpc_socket.h"
+#include "client_state.h"
+#include "patient_client.h"
 #include "unixctl_reply.h"
 
 /* One run is: number the commands, send them in one buffer, collect as many
@@ -20,11 +21,6 @@
 #define N_ARGS                                                                           \
     (sizeof((struct ovnha_unixctl_command){0}).args /                                    \
      sizeof((struct ovnha_unixctl_command){0}).args[0])
-
-struct ovnha_unixctl {
-    struct jsonrpc_socket sock;
-    json_int_t next_id;
-};
 
 /* A run in progress. */
 struct run {
@@ -40,17 +36,8 @@ struct run {
 enum ovnha_result ovnha_unixctl_open(const char *path, ovnha_msec deadline,
                                      struct ovnha_unixctl **ctl, struct ovnha_err *err)
 {
-    struct ovnha_unixctl *fresh = calloc(1, sizeof *fresh);
-    const enum ovnha_result result =
-        fresh ? jsonrpc_connect_unix(path, deadline, &fresh->sock, err)
-              : ovnha_fail(err, OVNHA_ERR_SYSTEM, "out of memory");
-
-    if (result) {
-        free(fresh);
-        fresh = NULL;
-    }
-    *ctl = fresh;
-    return result;
+    return ovnha_unixctl_open_patiently(path, &(struct ovnha_patience){.pid = 0},
+                                        deadline, ctl, err);
 }
 
 void ovnha_unixctl_close(struct ovnha_unixctl *ctl)

@@ -34,6 +34,7 @@
 #include "agent/host/listeners/stream.h"
 #include "agent/host/checks/units.h"
 #include "agent/host/operation/worker.h"
+#include "libovnha/base/server_progress.h"
 #include "tests/lib/resident_state.h"
 
 /* No process of ours has such a number, nor a descriptor. */
@@ -391,11 +392,11 @@ void ovnha_gather_server(const struct ovnha_context *context, size_t i,
         server->sync.link = OVNHA_LINK_CONNECTING;
     }
     if (is_silent(here, i)) {
-        const uint64_t used = here->is_busy ? (uint64_t)ovnha_now() : 0;
+        const struct ovnha_progress_sample sample = {
+            .activity = here->is_busy ? (uint16_t)(ovnha_now() / 10) : 0};
 
-        (void)ovnha_stall_step(&server->stall, server->pid, used, ovnha_now());
-        server->stalled =
-            ovnha_stall_step(&server->stall, server->pid, used, ovnha_now());
+        server->stall = ovnha_silence_begin(server->pid, sample, ovnha_now());
+        server->stalled = OVNHA_STILL;
     }
 }
 

@@ -11,6 +11,7 @@
 
 #include "agent/host/service/feeder_process.h"
 #include "libovnha/base/disk_wait.h"
+#include "libovnha/base/server_progress.h"
 #include "libovnha/ovsdb/sync_details.h"
 
 /* What a server is asked, in one go. */
@@ -56,20 +57,19 @@ static enum ovnha_result read_sync(const struct ovnha_context *context, size_t i
     return result;
 }
 
-/* A server on a slow disk completes writes, but uses almost no CPU time. */
-static uint64_t progress_of(pid_t pid)
-{
-    return ovnha_disk_wait_read(pid).progress;
-}
-
-/* While it was asked it did not answer; did it do anything? */
-static void look_at_silent(struct ovnha_server_facts *server, uint64_t cpu,
+/* Every check would pay for a whole sample, so only the activity is read beforehand. */
+static void look_at_silent(struct ovnha_server_facts *server, uint16_t activity,
                            ovnha_msec asked_at)
 {
     if (server->presence == OVNHA_PRESENCE_RUNNING && server->pid > 0) {
-        (void)ovnha_stall_step(&server->stall, server->pid, cpu, asked_at);
-        server->stalled = ovnha_stall_step(&server->stall, server->pid,
-                                           progress_of(server->pid), ovnha_now());
+        struct ovnha_progress_sample sample = ovnha_server_progress_read(server->pid);
+
+        server->stall = ovnha_silence_begin(server->pid, sample, asked_at);
+        sample.activity = activity;
+        const struct ovnha_stall asked =
+            ovnha_silence_begin(server->pid, sample, asked_at);
+
+        server->stalled = ovnha_silence_continue(&server->stall, &asked, ovnha_now());
     }
 }
 
@@ -84,7 +84,7 @@ void ovnha_server_check(const struct ovnha_context *context, size_t i,
     struct ovnha_err err = {""};
     char *replies[QUESTIONS_N] = {NULL};
     enum ovnha_result result = ovnha_daemon_look_and_stay(&paths, &daemon, &ctl, &err);
-    const uint64_t cpu = daemon.pid > 0 ? progress_of(daemon.pid) : 0;
+    const uint16_t activity = (uint16_t)ovnha_disk_wait_read(daemon.pid).progress;
     const ovnha_msec asked_at = ovnha_now();
 
     memset(server, 0, sizeof *server);
@@ -112,7 +112,7 @@ void ovnha_server_check(const struct ovnha_context *context, size_t i,
                         "doc/migration.md");
     } else if (!server->answered) {
         server->hung_up = result == OVNHA_ERR_LOST || result == OVNHA_ERR_UNAVAILABLE;
-        look_at_silent(server, cpu, asked_at);
+        look_at_silent(server, activity, asked_at);
     }
     if (remotes && server->answered) {
         *remotes = replies[REMOTES];

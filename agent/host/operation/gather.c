@@ -24,6 +24,7 @@
 #include "agent/host/service/run_northd.h"
 #include "agent/host/checks/schema_check.h"
 #include "agent/host/preserve/set_aside.h"
+#include "libovnha/rules/busy_rule.h"
 
 /* Where more would be an outage. */
 #define NORTHD_ANSWERS_MS 200
@@ -485,7 +486,7 @@ void ovnha_gather(const struct ovnha_context *context, enum ovnha_action action,
     ovnha_gather_local(context, action, facts);
     await_deaths(context, deadline, facts);
     recognize_orphans(context, facts);
-    ovnha_facts_resume_stalls(facts, facts->memory.stall, ovnha_now());
+    ovnha_facts_continue_silences(facts, facts->memory.stall, ovnha_now());
     if (helper->northd_computes && action == OVNHA_MONITOR) {
         facts->northd =
             facts->memory.northd_paused ? OVNHA_NORTHD_PAUSED : OVNHA_NORTHD_ACTIVE;

@@ -5,18 +5,16 @@
 #include <poll.h>
 #include <stddef.h>
 
+#include "libovnha/base/server_progress.h"
 #include "libovnha/rules/disk_rule.h"
 
 #define CHECK_MS 20
 
 static enum ovnha_stall_verdict judge(struct ovnha_disk_watch *watch)
 {
-    const ovnha_msec now = ovnha_now();
-
-    (void)ovnha_stall_step(&watch->stall, watch->pid, watch->wait.progress, now);
     return ovnha_disk_judge(
         &watch->stall, watch->wait.is_killed ? OVNHA_KILLED_HUNG_MS : watch->limit_ms,
-        now);
+        ovnha_now());
 }
 
 enum ovnha_stall_verdict ovnha_disk_watch_run(struct ovnha_disk_watch *watch,
@@ -26,6 +24,7 @@ enum ovnha_stall_verdict ovnha_disk_watch_run(struct ovnha_disk_watch *watch,
     if (!watch->wait.is_blocked) {
         return OVNHA_NOT_STALLED;
     }
+    (void)ovnha_silence_observe(&watch->stall, watch->pid);
     while (judge(watch) != OVNHA_HUNG) {
         poll(NULL, 0, CHECK_MS);
         const struct ovnha_disk_wait wait = ovnha_disk_wait_read(watch->pid);

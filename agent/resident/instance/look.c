@@ -21,6 +21,7 @@
 #include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
 #include "libovnha/copies/content.h"
+#include "libovnha/rules/busy_rule.h"
 #include "libovnha/rules/disk_rule.h"
 
 /* The loop must not stand still for a server that does not answer. */
@@ -323,7 +324,7 @@ static void check_disks(struct resident *r)
 /* A server that did not answer at the last look either is silent since then. */
 static void look_at_stalls(struct resident *r)
 {
-    ovnha_facts_resume_stalls(&r->instance->facts, r->instance->stall, ovnha_now());
+    ovnha_facts_continue_silences(&r->instance->facts, r->instance->stall, ovnha_now());
     check_disks(r);
     for (size_t i = 0; i < r->instance->facts.settings.n_dbs; i++) {
         const struct ovnha_server_facts *server = &r->instance->facts.server[i];

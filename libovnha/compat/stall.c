@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include <ovnha/facts.h>
 #include <ovnha/process_stat.h>
 
 enum ovnha_result ovnha_stall_cpu_time(pid_t pid, uint64_t *ticks, struct ovnha_err *err)
@@ -53,4 +54,14 @@ enum ovnha_stall_verdict ovnha_stall_resume(struct ovnha_stall *stall,
         }
     }
     return judge(stall, now);
+}
+
+void ovnha_facts_resume_stalls(struct ovnha_facts *facts,
+                               const struct ovnha_stall *before, ovnha_msec now)
+{
+    for (size_t i = 0; i < facts->settings.n_dbs; i++) {
+        struct ovnha_server_facts *server = &facts->server[i];
+
+        server->stalled = ovnha_stall_resume(&server->stall, &before[i], now);
+    }
 }

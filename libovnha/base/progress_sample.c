@@ -1,0 +1,264 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Reads the evidence of a server's progress from the kernel. */
+#include "server_progress.h"
+
+#include <dirent.h>
+#include <fcntl.h>
+#include <limits.h>
+#include <linux/inet_diag.h>
+#include <linux/rtnetlink.h>
+#include <linux/sock_diag.h>
+#include <linux/tcp.h>
+#include <linux/unix_diag.h>
+#include <netinet/in.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "disk_wait.h"
+
+#define DUMP_SIZE 32768
+
+/* From the kernel's net/tcp_states.h.  Unix sockets use them too. */
+#define STATE_ESTABLISHED 1
+#define STATE_CLOSE_WAIT  8
+#define STATE_LISTEN      10
+
+struct evidence {
+    pid_t pid;
+    const struct ovnha_disk_wait *wait;
+    uint64_t sum;
+    uint32_t queued;
+    uint32_t *sockets; /* inode numbers */
+    size_t n_sockets;
+};
+
+/* The order of the items does not matter, and an item whose value is 0 adds nothing. */
+static void add(struct evidence *evidence, uint64_t item, uint64_t value)
+{
+    evidence->sum += value * ((item << 1 | 1) * UINT64_C(0x9e3779b97f4a7c15));
+}
+
+/* A database file is open for reading and writing, and a log only for appending.  The
+ * position does not move while a slow disk completes a flush. */
+static void add_file(struct evidence *evidence, long fd, const char *path)
+{
+    char name[32], text[OVNHA_PROC_TEXT_SIZE];
+
+    snprintf(name, sizeof name, "fdinfo/%ld", fd);
+    ovnha_proc_read(evidence->pid, name, text);
+    if (fd <= STDERR_FILENO ||
+        (ovnha_proc_field(text, "\nflags:", 8) & (O_ACCMODE | O_APPEND)) != O_RDWR) {
+        return;
+    }
+    add(evidence, (uint64_t)fd, ovnha_proc_field(text, "pos:", 10));
+    if (strncmp(path, evidence->wait->path, sizeof evidence->wait->path - 1) == 0) {
+        add(evidence, 0, evidence->wait->progress);
+    }
+}
+
+/* Only the server itself can accept or close a connection. */
+static void add_socket(struct evidence *evidence, uint32_t inode)
+{
+    uint32_t *more =
+        reallocarray(evidence->sockets, evidence->n_sockets + 1, sizeof *more);
+
+    if (more) {
+        evidence->sockets = more;
+        more[evidence->n_sockets++] = inode;
+    }
+    add(evidence, inode, 1);
+}
+
+static void add_descriptors(struct evidence *evidence)
+{
+    static const char prefix[] = "socket:[";
+    char path[PATH_MAX];
+
+    snprintf(path, sizeof path, "/proc/%d/fd", (int)evidence->pid);
+    DIR *dir = opendir(path);
+
+    if (!dir) {
+        return;
+    }
+    for (const struct dirent *entry; (entry = readdir(dir));) {
+        const ssize_t n = readlinkat(dirfd(dir), entry->d_name, path, sizeof path - 1);
+
+        path[n > 0 ? n : 0] = '\0';
+        if (path[0] == '/') {
+            add_file(evidence, strtol(entry->d_name, NULL, 10), path);
+        } else if (strncmp(path, prefix, strlen(prefix)) == 0) {
+            add_socket(evidence, (uint32_t)strtoul(path + strlen(prefix), NULL, 10));
+        }
+    }
+    closedir(dir);
+}
+
+static int compare_inodes(const void *a, const void *b)
+{
+    const uint32_t x = *(const uint32_t *)a, y = *(const uint32_t *)b;
+
+    return (x > y) - (x < y);
+}
+
+static bool owns(const struct evidence *evidence, uint32_t inode)
+{
+    return bsearch(&inode, evidence->sockets, evidence->n_sockets, sizeof inode,
+                   compare_inodes) != NULL;
+}
+
+/* Copies at most `size` bytes of the attribute.  The attributes begin `offset` bytes into
+ * the payload. */
+static void copy_attribute(struct nlmsghdr *header, size_t offset, unsigned short type,
+                           void *value, size_t size)
+{
+    struct rtattr *attribute = (void *)((char *)NLMSG_DATA(header) + offset);
+
+    for (long left = (long)NLMSG_PAYLOAD(header, offset); RTA_OK(attribute, left);
+         attribute = RTA_NEXT(attribute, left)) {
+        if (attribute->rta_type == type) {
+            const size_t length = RTA_PAYLOAD(attribute);
+
+            memcpy(value, RTA_DATA(attribute), length < size ? length : size);
+        }
+    }
+}
+
+/* The sum changes only when the server sends, not when the kernel empties the queue. */
+static void add_tcp(struct evidence *evidence, struct nlmsghdr *header)
+{
+    const struct inet_diag_msg *message = NLMSG_DATA(header);
+    struct tcp_info info = {0};
+
+    if (owns(evidence, message->idiag_inode)) {
+        copy_attribute(header, sizeof *message, INET_DIAG_INFO, &info, sizeof info);
+        add(evidence, message->idiag_inode,
+            info.tcpi_bytes_acked + message->idiag_wqueue);
+    }
+}
+
+/* A gate sets the modification time of the server's socket when it receives output. */
+static void add_unix_listener(struct evidence *evidence, struct nlmsghdr *header)
+{
+    char name[128] = "", path[sizeof name + 32];
+    struct stat status;
+
+    copy_attribute(header, sizeof(struct unix_diag_msg), UNIX_DIAG_NAME, name,
+                   sizeof name - 1);
+    snprintf(path, sizeof path, "/proc/%d/root%s", (int)evidence->pid, name);
+    if (name[0] == '/' && stat(path, &status) == 0) {
+        add(evidence, status.st_ino, (uint64_t)status.st_mtime);
+    }
+}
+
+/* The kernel does not count the bytes of a Unix socket, but it shows when a request that
+ * was waiting has been read.  Without the server's help, this changes at most once for
+ * each connection. */
+static void add_unix(struct evidence *evidence, struct nlmsghdr *header)
+{
+    const struct unix_diag_msg *message = NLMSG_DATA(header);
+    struct unix_diag_rqlen queues = {0};
+
+    if (!owns(evidence, message->udiag_ino)) {
+        return;
+    }
+    copy_attribute(header, sizeof *message, UNIX_DIAG_RQLEN, &queues, sizeof queues);
+    if (message->udiag_state == STATE_LISTEN) {
+        add_unix_listener(evidence, header);
+        evidence->queued += queues.udiag_rqueue;
+    } else {
+        add(evidence, message->udiag_ino, queues.udiag_rqueue > 0);
+    }
+}
+
+/* Returns whether the dump continues. */
+static bool add_batch(struct evidence *evidence, int fd)
+{
+    _Alignas(struct nlmsghdr) char batch[DUMP_SIZE];
+    ssize_t size = recv(fd, batch, sizeof batch, MSG_DONTWAIT);
+    const bool has_messages = size > 0;
+
+    for (struct nlmsghdr *header = (void *)batch; NLMSG_OK(header, size);
+         header = NLMSG_NEXT(header, size)) {
+        if (header->nlmsg_type != SOCK_DIAG_BY_FAMILY) {
+            return false;
+        }
+        if (*(const uint8_t *)NLMSG_DATA(header) == AF_UNIX) {
+            add_unix(evidence, header);
+        } else {
+            add_tcp(evidence, header);
+        }
+    }
+    return has_messages;
+}
+
+/* See sock_diag(7).  The kernel prepares each batch during the preceding call. */
+static void add_dump(struct evidence *evidence, const void *request, size_t size)
+{
+    const int fd = socket(AF_NETLINK, SOCK_DGRAM | SOCK_CLOEXEC, NETLINK_SOCK_DIAG);
+    struct {
+        struct nlmsghdr header;
+        char request[sizeof(struct inet_diag_req_v2)];
+    } message = {.header = {.nlmsg_len = (uint32_t)NLMSG_LENGTH(size),
+                            .nlmsg_type = SOCK_DIAG_BY_FAMILY,
+                            .nlmsg_flags = NLM_F_REQUEST | NLM_F_DUMP}};
+
+    if (fd < 0) {
+        return;
+    }
+    memcpy(message.request, request, size);
+    for (bool more = send(fd, &message, message.header.nlmsg_len, 0) > 0; more;) {
+        more = add_batch(evidence, fd);
+    }
+    close(fd);
+}
+
+static void add_connections(struct evidence *evidence)
+{
+    const struct unix_diag_req local = {.sdiag_family = AF_UNIX,
+                                        .udiag_states =
+                                            1U << STATE_ESTABLISHED | 1U << STATE_LISTEN,
+                                        .udiag_show = UDIAG_SHOW_NAME | UDIAG_SHOW_RQLEN};
+    struct inet_diag_req_v2 tcp = {.sdiag_family = AF_INET,
+                                   .sdiag_protocol = IPPROTO_TCP,
+                                   .idiag_ext = 1U << (INET_DIAG_INFO - 1),
+                                   .idiag_states =
+                                       1U << STATE_ESTABLISHED | 1U << STATE_CLOSE_WAIT};
+
+    qsort(evidence->sockets, evidence->n_sockets, sizeof *evidence->sockets,
+          compare_inodes);
+    add_dump(evidence, &local, sizeof local);
+    add_dump(evidence, &tcp, sizeof tcp);
+    tcp.sdiag_family = AF_INET6;
+    add_dump(evidence, &tcp, sizeof tcp);
+}
+
+/* The peak, so that the limit does not shrink while a computation frees its memory. */
+static uint8_t memory_gib(pid_t pid)
+{
+    char text[OVNHA_PROC_TEXT_SIZE];
+
+    ovnha_proc_read(pid, "status", text);
+    const uint64_t gib = ovnha_proc_field(text, "\nVmHWM:", 10) >> 20;
+
+    return gib < UINT8_MAX ? (uint8_t)gib : UINT8_MAX;
+}
+
+struct ovnha_progress_sample ovnha_server_progress_read(pid_t pid)
+{
+    const struct ovnha_disk_wait wait = ovnha_disk_wait_read(pid);
+    struct evidence evidence = {.pid = pid, .wait = &wait};
+
+    add_descriptors(&evidence);
+    if (evidence.sockets) {
+        add_connections(&evidence);
+        free(evidence.sockets);
+    }
+    return (struct ovnha_progress_sample){.progress = evidence.sum >> 40 & 0xffffff,
+                                          .queued = (uint16_t)evidence.queued,
+                                          .activity = (uint16_t)wait.progress,
+                                          .memory_gib = memory_gib(pid)};
+}

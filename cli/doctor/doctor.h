@@ -97,7 +97,7 @@ typedef void ovnha_check_run(const struct ovnha_doctor_facts *facts,
 
 struct ovnha_check {
     const char *name;
-    const char *what; /* one line */
+    const char *what; /* what it reports, without a line break */
     enum ovnha_check_about about;
     ovnha_check_run *run;
 };

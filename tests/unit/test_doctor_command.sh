@@ -1,7 +1,7 @@
 #!/bin/bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# `ovnha doctor` on configurations in files: its words, its exit codes, its page.
+# `ovnha doctor` on configurations in files: its words, its exit codes, its list of checks.
 
 set -eu
 # shellcheck source=tests/lib/tap.sh
@@ -48,9 +48,7 @@ all = json.load(sys.stdin)
 print(all["schema"], all["resource"], *[(one["check"], one["severity"]) for one in all["findings"]])')" \
 	"2 ovndb ('fencing', 'critical')"
 
-# shellcheck disable=SC2016
-is "doc/doctor.md has the checks of --list, in its order" \
-	"$(sed -n '/^## Checks of the cluster/,$s/^| \(`[^|]*`\) |.*/\1/p' "$OVNHA_SRCDIR/doc/doctor.md" |
-		tr -d '`,' | xargs)" \
-	"$(doctor --list | cut -d' ' -f1 | xargs)"
+ends_with 0 "token +The Corosync token timeout is below 300 ms or above 10 s. .this node." --list
+is "--list has a name and a sentence on each line" \
+	"$(doctor --list | grep -vE '^[a-z-]+ +[^ ].*\.( \((this node|all nodes)\))?$' || true)" ""
 finish

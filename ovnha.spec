@@ -98,6 +98,7 @@ rm %{buildroot}%{_libexecdir}/ovnha/ovnha_cluster.la
 %{_datadir}/bash-completion/completions/ovnha
 %dir %{_datadir}/ovnha
 %{_datadir}/ovnha/examples
+%{_datadir}/ovnha/ovnha.schema.json
 
 %files -n resource-agents-ovnha
 %license LICENSE

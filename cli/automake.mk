@@ -21,6 +21,8 @@ include cli/status/automake.mk
 include cli/view/automake.mk
 include cli/base/automake.mk
 
+dist_pkgdata_DATA = cli/ovnha.schema.json
+
 # To be copied where they are wanted: doc/monitoring.md.
 examplesdir = $(pkgdatadir)/examples
 dist_examples_DATA = \

@@ -7,7 +7,7 @@
 /* The decisions of `ovnha verify`.  All I/O goes through the session. */
 
 /* Checks the files, compares each replica with the active server, and removes diverged
- * replicas from the in-sync set.  *results is the array "results" of doc/status-json.md,
+ * replicas from the in-sync set.  *results is the array "results" of the JSON output,
  * a new reference; NULL after a failure, which means that nothing was checked. */
 enum ovnha_result ovnha_verification_run(struct ovnha_verify_session *session,
                                          json_t **results, ovnha_msec deadline,

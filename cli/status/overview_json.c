@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The overview for programs: doc/status-json.md, which a test holds to this. */
+/* The overview for programs: cli/ovnha.schema.json describes it. */
 
 #include "cli/view/overview.h"
 

@@ -11,7 +11,7 @@ enum ovnha_finding_trait {
 };
 
 /* Every kind of finding: its enumerator, its code and its traits.  The codes are listed
- * in doc/status-json.md, and never change their meaning. */
+ * in cli/ovnha.schema.json, and never change their meaning. */
 #define OVNHA_FINDING_KINDS(X)                                                           \
     X(NOBODY_PROMOTED, "nobody-promoted", OVNHA_IS_OUTAGE)                               \
     X(NO_CLUSTER, "no-cluster", 0)                                                       \

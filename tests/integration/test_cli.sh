@@ -307,42 +307,24 @@ if ((EUID != 0)); then chmod 700 "$other/state" "$other/durable"; fi
 
 # --- --json -----------------------------------------------------------------------------------
 
-# One object that begins with the number of its schema; doc/status-json.md has that number, and a
-# key has small letters and "_" only.
-answers_programs() { # NAME-IN-THE-DOCUMENT ARGUMENTS...
+answers_programs() { # NAME-IN-THE-SCHEMA ARGUMENTS...
 	local name=$1
 	shift
 	env LD_LIBRARY_PATH="$OVNHA_BUILDDIR/libovnha/.libs" OVNHA_STATE_DIR="$work/no-helper" \
 		OVNHA_DURABLE_DIR="$work/durable" "$ovnha" --json "$@" </dev/null >"$work/json" 2>"$work/out" || true
-	python3 - "$name" "$OVNHA_SRCDIR/doc/status-json.md" "$work/json" <<-'PYTHON'
-		import json, re, sys
-		name, document, printed = sys.argv[1:]
-		answer = json.load(open(printed))
-		documented = re.search(r"^\|.*`%s`.* \| ([0-9]+) \|" % name, open(document).read(), re.M)
-		assert next(iter(answer)) == "schema", answer
-		assert documented and int(documented[1]) == answer["schema"], (documented, answer["schema"])
-
-		def check(value):
-		    if isinstance(value, dict):
-		        for key, one in value.items():
-		            assert re.fullmatch("[a-z_]+", key), key
-		            check(one)
-		    elif isinstance(value, list):
-		        for one in value:
-		            check(one)
-
-		check(answer)
-	PYTHON
+	"$OVNHA_SRCDIR/tests/lib/json_schema.py" "$name" <"$work/json"
 }
 
 STATE=busy
 ok "--json: status" answers_programs status status
 ok "--json: doctor" answers_programs doctor doctor --cib "$OVNHA_SRCDIR/tests/data/pacemaker/busy.cib.xml"
-ok "--json: timeline" answers_programs timeline timeline --cib "$OVNHA_SRCDIR/tests/data/timeline/move-cib.xml"
+ok "--json: timeline" answers_programs timeline timeline --cib "$OVNHA_SRCDIR/tests/data/timeline/move-cib.xml" \
+	"$OVNHA_SRCDIR"/tests/data/timeline/kill-node?.txt
 ok "--json: salvage" answers_programs salvage salvage
-ok "--json: switchover" answers_programs switchover --dry-run switchover node1
-ok "--json: maintenance" answers_programs maintenance --dry-run maintenance on node3
-ok "--json: promote" answers_programs promote promote node9
-ok "--json: demote" answers_programs demote demote
+ok "--json: verify" answers_programs verify verify
+ok "--json: switchover" answers_programs operation --dry-run switchover node1
+ok "--json: maintenance" answers_programs operation --dry-run maintenance on node3
+ok "--json: promote" answers_programs operation promote node9
+ok "--json: demote" answers_programs operation demote
 
 finish

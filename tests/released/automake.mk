@@ -27,6 +27,10 @@ check_PROGRAMS += tests/released/overview
 tests_released_overview_LDADD = cli/libcli.la agent/libagent.la libovnha/libcore.la \
 	$(LIBXML_LIBS) $(JANSSON_LIBS) $(COROSYNC_LIBS)
 
+# The present JSON output has a schema.
+TESTS += tests/unit/test_json_schema.sh
+EXTRA_DIST += tests/lib/json_schema.py tests/unit/test_json_schema.sh
+
 released_scripts = \
 	tests/released/test_released_host.sh \
 	tests/released/test_released_interface.sh \

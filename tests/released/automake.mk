@@ -55,6 +55,14 @@ EXTRA_DIST += $(released_scripts) \
 	tests/released/0.3.0/policy/gate-outlives-its-server.case \
 	tests/released/0.3.0/policy/unguarded-beside-guarded.case \
 	tests/released/0.3.0/wire \
+	tests/released/0.4.0/feeder-messages \
+	tests/released/0.4.0/host \
+	tests/released/0.4.0/interface \
+	tests/released/0.4.0/policy/copy-busy.case \
+	tests/released/0.4.0/policy/load-later.case \
+	tests/released/0.4.0/policy/northd-in-trouble.case \
+	tests/released/0.4.0/policy/restart-in-place.case \
+	tests/released/0.4.0/policy/restart-replica.case \
 	tests/released/README.md \
 	tests/released/host \
 	tests/released/include \
@@ -66,6 +74,9 @@ EXTRA_DIST += $(released_scripts) \
 	tests/released/versions
 
 if HAVE_CMOCKA
-check_PROGRAMS += tests/released/test_released_files
-TESTS += tests/released/test_released_files
+released_tests = tests/released/test_released_feeder tests/released/test_released_files
+check_PROGRAMS += $(released_tests)
+TESTS += $(released_tests)
+tests_released_test_released_feeder_CFLAGS = $(feeder_libfeeder_la_CFLAGS)
+tests_released_test_released_feeder_LDADD = $(feeder_libs) $(CMOCKA_LIBS)
 endif

@@ -93,12 +93,12 @@ def print_json():
             ("salvage", "--resource ovndb salvage")):
         print_keys(name, json.loads(run(ovnha, "--json", *words.split()).stdout))
     durable = f"{sources}/tests/released/0.3.0/host/var/lib/ovnha"
-    for name in "history", "salvage":
+    for name in "history", "salvage", "kept":
         print_keys(name, json.loads(run(ovnha, "--json", name, OVNHA_DURABLE_DIR=durable).stdout))
 
 
-def print_overview():
-    status, metrics = run(overview).stdout.split("\n", 1)
+def print_overview(*changes):
+    status, metrics = run(overview, *changes).stdout.split("\n", 1)
     print_keys("status", json.loads(status))
     for name, kind in re.findall(r"^# TYPE (\S+) (\S+)", metrics, re.M):
         print("metric", name, kind)
@@ -110,7 +110,7 @@ def print_strings():
     """What they say only in a cluster is in the programs as it is."""
     inside = open(helper, "rb").read()
     for name in ("ovnha-%s-record", "ovnha-%s-%s", "in-sync", "awaits", "set-aside", "certificate-ends",
-                 "synchronous", "ended"):
+                 "synchronous", "ended", "held-since", "disk-trouble", "rejected"):
         if name.encode() + b"\0" in inside:
             print("attribute", name)
     # A compiler keeps a text that ends another one there.
@@ -124,4 +124,5 @@ print_exit_codes()
 print_words()
 print_json()
 print_overview()
+print_overview("synchronous; node1 backup 1")
 print_strings()

@@ -20,6 +20,12 @@ ovnha() { # ARGUMENTS...
 	OVNHA_STATE_DIR=$work/run OVNHA_DURABLE_DIR=$(state_dir 1) timeout 120 "$OVNHA_BUILDDIR/cli/ovnha" "$@"
 }
 
+json_of() { # NAME-IN-THE-SCHEMA EXPRESSION ARGUMENT...: the output is `j` in the Python expression
+	ovnha --resource ovndb --json "${@:3}" >"$work/json" || true
+	"$OVNHA_SRCDIR/tests/lib/json_schema.py" "$1" <"$work/json" &&
+		python3 -c "import json, sys; j = json.load(sys.stdin); print($2)" <"$work/json"
+}
+
 switches() {
 	nbctl 1 --bare --columns=name list Logical_Switch | grep . | sort | paste -sd' '
 }
@@ -48,13 +54,17 @@ check_preserved() { # NAME SIZE ROWS
 		grep -qF "create Logical_Switch 'name=\"only-on-node3\"'" "$work/commands"
 }
 
-check_backup() {
+supply_judgement() {
 	python3 -c 'import json, sys
 file, socket = sys.argv[1:]
 print(json.dumps({"record": open(file).read(), "candidacy": "may be promoted", "reason": "is in sync",
                   "serving": True, "node": "node2", "nodes": {}, "record-file": file,
                   "databases": [{"name": name, "socket": socket} for name in ("nb", "sb")]}))' \
 		"$durable/record.json" "$(socket 1 nb)" >"$work/answers/judge"
+}
+
+check_backup() {
+	supply_judgement
 	ok "$version: the backup can be restored" ovnha restore --yes "$durable"/backups/*-generation-[0-9]
 	is "$version: ... with the rows that were saved" "$(switches)" "sw1 sw2 sw3"
 }
@@ -127,10 +137,8 @@ check_databases
 
 # The lost changes, each with whether it is skipped.
 lost_changes() {
-	ovnha --resource ovndb --json salvage "$name" | python3 -c 'import json, sys
-found = json.load(sys.stdin)
-print(*sorted("%s:%s" % (change.get("column") or change["row"]["name"], change["skipped"])
-              for key in ("rows", "changed") for change in found[key]))'
+	json_of changes '*sorted("%s:%s" % (change.get("column") or change["row"]["name"], change["skipped"])
+		for key in ("rows", "changed") for change in j[key])' salvage "$name"
 }
 
 # An administrator has applied the lost changes, undone them, and deleted the switch "deleted-later".
@@ -153,6 +161,9 @@ check_kept_file() { # DESCRIPTION FILE
 }
 
 previous=("$durable"/previous/nb.*.db)
+is "$version: ovnha kept lists each store" "$(json_of kept '*sorted({f["store"] for f in j["files"]} - {"undo"})' kept)" \
+	"preserved previous quarantine"
+is "$version: ovnha salvage lists them as JSON" "$(json_of salvage 'len(j["copies"]), len(j["previous"])' salvage)" "1 2"
 ok "$version: a previous file is listed" answers "*${previous[0]}*" ovnha --resource ovndb salvage
 check_kept_file "a previous file" "${previous[0]}"
 check_kept_file "a diverged file" "$durable/quarantine/ovnnb_db.20261226T210201Z.db"
@@ -189,5 +200,38 @@ keeps_pidfile() { # START-TIME: of the container
 cp "$released/0.3.0/host/run/ovnha/ovndb/host.json" "$durable"
 ok "$version: a bundle's container is recognized" keeps_pidfile "$(awk '{ print $22 }' /proc/1/stat)"
 refused "$version: ... and another one is new" keeps_pidfile 0
+
+version=0.4.0
+install_host "$released/0.4.0/host"
+ln -s /var/lib/ovn "$durable/databases"
+start_server
+check_databases
+
+is "$version: the history has its recovery times" \
+	"$(json_of history '*(j["changes"][-1][key] for key in ("northd_ms", "in_sync_ms"))' history)" "423 987"
+
+# The rows were created and one of them was deleted, then the file was compacted, and one more was created.
+supply_judgement
+is "$version: the undo history has the transactions on both sides of the compaction" \
+	"$(json_of changes '*sorted(r["action"] + ":" + r["name"] for t in j["transactions"] for r in t["rows"])' \
+		undo --since 2026-12-29T22:49:32Z --until 2026-12-29T22:49:39Z)" \
+	"$(echo deleted:{deleted-before-compaction,port1} inserted:{deleted-before-compaction,only-on-the-others,port1,sw1,sw2,sw3})"
+ok "$version: a deletion in it can be undone" \
+	ovnha --resource ovndb undo --yes --since 2026-12-29T22:49:35Z --until 2026-12-29T22:49:37Z
+is "$version: ... with the switch's port" \
+	"$(nbctl 1 lsp-list deleted-before-compaction | cut -d' ' -f2)" "(port1)"
+rm -r "$durable"/backups/before-undo-*
+check_backup
+stop_server
+
+rm "$durable/record.json"
+expecting="$version: the last valid parameters are known"
+expect 1 start 0 OCF_RESKEY_{on_crash=sometimes,resync=never,max_lag=soon}
+expecting=
+is "$version: ... with their values" "$(python3 -c 'import json, sys
+values = json.load(sys.stdin)["values"]
+print(values["on_crash"], values["resync"], values["max_lag"])' <"$durable/parameters.json")" "restart incremental 7s"
+ok "$version: ... which replace the invalid ones" grep -q '"max_lag":"soon"' "$durable/parameters.json"
+expect 1 stop 0
 
 finish

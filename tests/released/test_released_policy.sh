@@ -15,11 +15,9 @@ on_exit rm -rf "$work"
 
 # Cases whose plan was wrong in the latest release, each with the reason.  They are taken from
 # tests/policy instead.
-corrected=(
-	northd-in-trouble.case # With ovn-northd in standby, another one does apply the changes.
-)
+corrected=()
 
-# A later release has a case of the same name only if it corrected the plan.
+# A later release has a case of the same name only if it corrected or extended that case.
 latest() { # NAME
 	local directory path=$released/policy/$1
 	for directory in "$released"/[0-9]*; do
@@ -89,6 +87,7 @@ detects() { # DESCRIPTION SED-SCRIPT: a released case that was changed in this w
 check 0.1.0 plans "$released"/policy/*.case
 check 0.2.0 plans-0.2.0 "$released"/{.,0.2.0}/policy/*.case
 check 0.3.0 plans-0.2.0 "$released"/0.3.0/policy/*.case # its headers and runner did not change
+check 0.4.0 plans-0.2.0 "$released"/0.4.0/policy/*.case
 
 detects "a different step" 's/^  close-clients nb/  close-clients sb/'
 detects "a different outcome" 's/^outcome: failed-promoted/outcome: failed/'

@@ -6,6 +6,7 @@
 
 #include "cli/base/container_exec.h"
 #include "libovnha/base/json_member.h"
+#include "libovnha/ovsdb/row_replay.h"
 
 /* A server would start with the records before an incomplete one.  A restore must not:
  * the file may be a truncated copy, or a replica's whose last complete record is the

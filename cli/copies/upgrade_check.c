@@ -15,6 +15,7 @@
 #include "libovnha/copies/conversion_loss.h"
 #include "libovnha/ovsdb/schema_bridge.h"
 #include "libovnha/ovsdb/schema_change.h"
+#include "libovnha/ovsdb/row_replay.h"
 #include "saved.h"
 #include "scratch.h"
 

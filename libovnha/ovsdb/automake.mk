@@ -25,6 +25,8 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/ovsdb/patient_client.h \
 	libovnha/ovsdb/private_socket.c \
 	libovnha/ovsdb/private_socket.h \
+	libovnha/ovsdb/row_replay.c \
+	libovnha/ovsdb/row_replay.h \
 	libovnha/ovsdb/row_store.c \
 	libovnha/ovsdb/row_store.h \
 	libovnha/ovsdb/row_stream.h \
@@ -42,4 +44,6 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/ovsdb/unix_connect.c \
 	libovnha/ovsdb/unixctl.c \
 	libovnha/ovsdb/unixctl_reply.h \
-	libovnha/ovsdb/watch.c
+	libovnha/ovsdb/watch.c \
+	libovnha/ovsdb/weak_refs.c \
+	libovnha/ovsdb/weak_refs.h

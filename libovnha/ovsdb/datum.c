@@ -108,6 +108,13 @@ static enum datum_atom parse_atom_type(json_t *base)
     return DATUM_NONE;
 }
 
+static const char *parse_weak_table(json_t *base)
+{
+    return is_word(json_object_get(base, "refType"), "weak")
+               ? json_string_value(json_object_get(base, "refTable"))
+               : NULL;
+}
+
 bool datum_type_parse(json_t *json, struct datum_type *type)
 {
     json_t *min = json_object_get(json, "min"), *max = json_object_get(json, "max");
@@ -116,6 +123,8 @@ bool datum_type_parse(json_t *json, struct datum_type *type)
     type->key =
         parse_atom_type(json_is_object(json) ? json_object_get(json, "key") : json);
     type->value = parse_atom_type(value);
+    type->weak_key = parse_weak_table(json_object_get(json, "key"));
+    type->weak_value = parse_weak_table(value);
     type->min = min ? (size_t)json_integer_value(min) : 1;
     type->max = max ? (size_t)json_integer_value(max) : 1;
     if (is_word(max, "unlimited")) {
@@ -123,6 +132,12 @@ bool datum_type_parse(json_t *json, struct datum_type *type)
     }
     return type->key != DATUM_NONE && (!value || type->value != DATUM_NONE) &&
            type->min <= 1 && type->max >= 1;
+}
+
+/* No transaction can commit a reference to the default UUID. */
+bool datum_has_default_element(const struct datum_type *type)
+{
+    return type->min > 0 && type->max > 1 && type->key != DATUM_UUID;
 }
 
 /*

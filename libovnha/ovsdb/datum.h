@@ -25,6 +25,8 @@ enum datum_atom {
 struct datum_type {
     enum datum_atom key, value; /* `value` is DATUM_NONE except in a map */
     size_t min, max;
+    /* The tables that they refer to weakly, or NULL.  Borrowed from the schema. */
+    const char *weak_key, *weak_value;
 };
 
 struct datum {
@@ -47,6 +49,9 @@ void datum_uuid_format(const unsigned char uuid[DATUM_UUID_SIZE],
 
 /* From the "type" of a column in a schema. */
 bool datum_type_parse(json_t *json, struct datum_type *type);
+
+/* Whether the default value has an element that a difference can remove or keep. */
+bool datum_has_default_element(const struct datum_type *type);
 
 struct datum datum_default(const struct datum_type *type);
 bool datum_equal(struct datum a, struct datum b);

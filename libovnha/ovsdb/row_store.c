@@ -370,49 +370,6 @@ enum ovnha_result ovnha_row_store_apply_record(struct ovnha_row_store *store,
     return ovnha_row_stream_record(body, &replay.info, &visitor, deadline, err);
 }
 
-struct load {
-    json_t *schema;
-    struct ovnha_row_store *store;
-    ovnha_msec deadline;
-};
-
-static enum ovnha_result load_record(void *aux, size_t index,
-                                     const struct ovnha_record_body *body,
-                                     struct ovnha_err *err)
-{
-    struct load *load = aux;
-    json_t *own = NULL;
-
-    if (index > 0) {
-        return ovnha_row_store_apply_record(load->store, body, load->deadline, err);
-    }
-    enum ovnha_result result =
-        ovnha_row_stream_record_json(body, &own, load->deadline, err);
-
-    if (!result) {
-        result =
-            ovnha_row_store_new(load->schema ? load->schema : own, &load->store, err);
-    }
-    json_decref(own);
-    return result;
-}
-
-enum ovnha_result ovnha_row_store_load(const char *path, json_t *schema,
-                                       struct ovnha_row_store **store,
-                                       struct ovnha_db_log_report *report,
-                                       ovnha_msec deadline, struct ovnha_err *err)
-{
-    struct load load = {.schema = schema, .deadline = deadline};
-    const enum ovnha_result result =
-        ovnha_row_stream_file(path, load_record, &load, report, err);
-
-    if (result) {
-        ovnha_row_store_free(load.store);
-    }
-    *store = result ? NULL : load.store;
-    return result;
-}
-
 /*
  * Reading.
  */

@@ -32,14 +32,6 @@ enum ovnha_result ovnha_row_store_apply_record(struct ovnha_row_store *store,
                                                ovnha_msec deadline,
                                                struct ovnha_err *err) OVNHA_MUST_USE;
 
-/* A new store with the contents of a file, which is read by ovnha_row_stream_file().
- * `schema` is NULL for the file's own. */
-enum ovnha_result ovnha_row_store_load(const char *path, json_t *schema,
-                                       struct ovnha_row_store **store,
-                                       struct ovnha_db_log_report *report,
-                                       ovnha_msec deadline,
-                                       struct ovnha_err *err) OVNHA_MUST_USE;
-
 /* A visitor that stores the rows of selects, which must include "_uuid". */
 struct ovnha_row_visitor ovnha_row_store_visitor(struct ovnha_row_store *store);
 

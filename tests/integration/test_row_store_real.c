@@ -6,6 +6,7 @@
 #include <ovnha/replace.h>
 
 #include "libovnha/rules/replace_stream.h"
+#include "libovnha/ovsdb/row_replay.h"
 #include "tests/unit/row_text.h"
 
 #define NB "OVN_Northbound"

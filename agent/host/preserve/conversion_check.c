@@ -17,6 +17,7 @@
 #include "conversion_history.h"
 #include "libovnha/copies/conversion_loss.h"
 #include "libovnha/copies/kept_files.h"
+#include "libovnha/ovsdb/row_replay.h"
 
 /* Of the time that is left for a start.  The rest is for undoing the conversion. */
 #define MEASURE_PERCENT 80

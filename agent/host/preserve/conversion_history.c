@@ -9,6 +9,7 @@
 #include "libovnha/copies/conversion_loss.h"
 #include "libovnha/copies/kept_copy.h"
 #include "libovnha/copies/kept_files.h"
+#include "libovnha/ovsdb/row_replay.h"
 
 /* Like the file's verification, this has no deadline: a start that gave up would let a
  * conversion stand. */

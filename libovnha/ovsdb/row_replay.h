@@ -1,0 +1,38 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef LIBOVNHA_ROW_REPLAY_H
+#define LIBOVNHA_ROW_REPLAY_H
+
+#include "row_store.h"
+
+/* Internal: applies the records of a file to a store, without dangling weak references
+ * (weak_refs.h).
+ *
+ * A record has the difference from its writer's memory, which lacks a dangling reference
+ * once the writer has loaded the file.  A reference that is added again would then look
+ * like its removal, so the store drops such references before their target returns. */
+
+/* Initialize to zero.  It serves one store. */
+struct ovnha_row_replay {
+    struct ovnha_row_store *gone; /* the rows that a dangling reference may refer to */
+    size_t n_records;
+};
+
+/* Call this before the rows of each record are applied to `rows`. */
+enum ovnha_result ovnha_row_replay_prepare(struct ovnha_row_replay *replay,
+                                           struct ovnha_row_store *rows,
+                                           const struct ovnha_record_body *body,
+                                           ovnha_msec deadline,
+                                           struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* Leaves `replay` ready for another store. */
+void ovnha_row_replay_clear(struct ovnha_row_replay *replay);
+
+/* A new store with the contents of a file, which is read by ovnha_row_stream_file().
+ * `schema` is NULL for the file's own. */
+enum ovnha_result ovnha_row_store_load(const char *path, json_t *schema,
+                                       struct ovnha_row_store **store,
+                                       struct ovnha_db_log_report *report,
+                                       ovnha_msec deadline,
+                                       struct ovnha_err *err) OVNHA_MUST_USE;
+
+#endif

@@ -25,6 +25,7 @@
 #include "cli/base/container.h"
 #include "cli/base/container_exec.h"
 #include "cli/base/progress.h"
+#include "libovnha/ovsdb/weak_refs.h"
 #include "libovnha/rules/connections.h"
 #include "scratch.h"
 
@@ -323,6 +324,25 @@ enum ovnha_result ovnha_active_writer_apply(const char *resource,
 
     if (result == OVNHA_OK) {
         result = ovnha_salvage_apply(changes, writer.method, comment, deadline, err);
+    }
+    close_writer(&writer);
+    return result;
+}
+
+enum ovnha_result
+ovnha_active_writer_find_dangling(const char *resource,
+                                  const struct ovnha_aside_place *place,
+                                  const struct ovnha_sync_status *status, json_t *schema,
+                                  json_t **dangling, struct ovnha_err *err)
+{
+    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), CONNECT_MS);
+    struct ovnha_active_writer writer;
+    enum ovnha_result result =
+        open_writer(&writer, resource, place, status, deadline, err);
+
+    *dangling = NULL;
+    if (result == OVNHA_OK) {
+        result = ovnha_weak_refs_query(writer.method, schema, dangling, deadline, err);
     }
     close_writer(&writer);
     return result;

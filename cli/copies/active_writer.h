@@ -22,4 +22,11 @@ enum ovnha_result ovnha_active_writer_apply(const char *resource,
                                             struct salvage *changes, const char *comment,
                                             struct ovnha_err *err) OVNHA_MUST_USE;
 
+/* Runs ovnha_weak_refs_query() on the active server.  A replica may lack its references.
+ */
+enum ovnha_result ovnha_active_writer_find_dangling(
+    const char *resource, const struct ovnha_aside_place *place,
+    const struct ovnha_sync_status *status, json_t *schema, json_t **dangling,
+    struct ovnha_err *err) OVNHA_MUST_USE;
+
 #endif

@@ -182,6 +182,24 @@ static void print_summary(const struct job *job, const char *prefix)
     }
 }
 
+/* Returns NULL if the local server's references must do. */
+static json_t *find_dangling(const struct job *job)
+{
+    json_t *dangling = NULL;
+    struct ovnha_err err;
+
+    if (job->status.state != OVNHA_SYNC_ACTIVE &&
+        ovnha_salvage_summary(job->plan)->to_apply > 0 &&
+        ovnha_active_writer_find_dangling(job->resource, job->place, &job->status,
+                                          ovnha_salvage_schema(job->plan), &dangling,
+                                          &err) != OVNHA_OK) {
+        printf(
+            "# The active server could not be checked for dangling references, which\n"
+            "# crash it if their row returns. Prefer 'ovnha salvage --apply' there.\n");
+    }
+    return dangling;
+}
+
 static void print_script(const struct job *job)
 {
     print_summary(job, "# ");
@@ -190,7 +208,10 @@ static void print_script(const struct job *job)
         printf("# They need the programs and sockets of the active node's container:\n"
                "#     podman exec -i CONTAINER sh -e <FILE\n");
     }
-    ovnha_salvage_print_script(job->plan, stdout);
+    json_t *dangling = find_dangling(job);
+
+    ovnha_salvage_print_script(job->plan, dangling, stdout);
+    json_decref(dangling);
 }
 
 static void print_preview(const struct job *job)

@@ -36,6 +36,7 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/copies/salvage_script.c \
 	libovnha/copies/salvage_stored.c \
 	libovnha/copies/salvage_twins.c \
+	libovnha/copies/salvage_weak_refs.c \
 	libovnha/copies/tail.c \
 	libovnha/copies/undo_allocations.c \
 	libovnha/copies/undo_changes.c \

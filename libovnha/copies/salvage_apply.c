@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "../base/spool.h"
+#include "../ovsdb/weak_refs.h"
 
 struct transaction {
     struct salvage *s;
@@ -240,8 +241,11 @@ enum ovnha_result ovnha_salvage_apply(struct salvage *s, const char *method,
     add_changes(&t, comment);
     result = s->out_of_memory
                  ? ovnha_fail(err, OVNHA_ERR_SYSTEM, "out of memory")
-                 : ovnha_row_stream_transact_spool(method, s->database->schema, t.spool,
-                                                   t.n, &visitor, deadline, err);
+                 : ovnha_weak_refs_remove(method, s->server_schema, NULL, deadline, err);
+    if (result == OVNHA_OK) {
+        result = ovnha_row_stream_transact_spool(method, s->database->schema, t.spool,
+                                                 t.n, &visitor, deadline, err);
+    }
     fclose(t.spool);
     return result == OVNHA_ERR_REFUSED && err && is_concurrent_change(err->text)
                ? OVNHA_ERR_CONFLICT

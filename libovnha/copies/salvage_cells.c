@@ -177,6 +177,25 @@ static json_t *split(struct salvage *s, const struct salvage_column *column,
     return cells;
 }
 
+/* Leaves out dangling weak references (ovsdb/weak_refs.h). */
+static json_t *split_server_value(struct salvage *s, const struct salvage_column *column,
+                                  json_t *value)
+{
+    json_t *cells = split(s, column, value), *element;
+    const char *key;
+    void *next;
+
+    json_object_foreach_safe(column->is_weak ? cells : NULL, next, key, element)
+    {
+        const struct salvage_row *target = salvage_target(s, column, element);
+
+        if (column->is_reference && !(target && target->on_server)) {
+            json_object_del(cells, key);
+        }
+    }
+    return cells;
+}
+
 json_t *salvage_server_cells(struct salvage *s, const struct salvage_row *row)
 {
     json_t *cells = json_object(), *values = NULL;
@@ -191,7 +210,7 @@ json_t *salvage_server_cells(struct salvage *s, const struct salvage_row *row)
         if (values && !column->ignored) {
             json_object_set_new_nocheck(
                 cells, column->name,
-                split(s, column, json_object_get(values, column->name)));
+                split_server_value(s, column, json_object_get(values, column->name)));
         }
     }
     json_decref(values);

@@ -241,6 +241,7 @@ json_t *salvage_row_value(const struct salvage_table *table, json_t *cells,
 enum ovnha_result salvage_read_server(struct salvage *s, const char *socket,
                                       struct ovnha_err *err);
 enum ovnha_result salvage_read_log(struct salvage *s, struct ovnha_err *err);
+void salvage_repair_weak_refs(struct salvage *s);
 void salvage_read_stored(struct salvage *s);
 void salvage_find_bounds(struct salvage *s);
 void salvage_find_twins(struct salvage *s);

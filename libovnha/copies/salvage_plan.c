@@ -56,6 +56,7 @@ static void find_bounds(struct salvage *s)
 
 static void compare(struct salvage *s)
 {
+    salvage_repair_weak_refs(s);
     s->comparing = true;
     find_bounds(s);
     s->summary.base_known = is_base_known(s);
@@ -124,6 +125,11 @@ enum ovnha_result ovnha_salvage_plan(const struct ovnha_salvage_request *request
 const struct ovnha_salvage_summary *ovnha_salvage_summary(const struct salvage *s)
 {
     return &s->summary;
+}
+
+json_t *ovnha_salvage_schema(const struct salvage *s)
+{
+    return s->server_schema;
 }
 
 static void keep_row(void *row)

@@ -71,15 +71,21 @@ void ovnha_salvage_print_json(struct salvage *plan, json_t *head, FILE *out);
 /* Prints one line for each change. */
 void ovnha_salvage_print_preview(struct salvage *plan, FILE *out);
 
-/* Prints shell commands that apply the changes; skipped ones are comments. */
-void ovnha_salvage_print_script(struct salvage *plan, FILE *out);
+/* Prints shell commands that remove the `dangling` references (ovsdb/weak_refs.h) and
+ * apply the changes; skipped ones are comments.  NULL stands for the references of the
+ * server that was compared. */
+void ovnha_salvage_print_script(struct salvage *plan, json_t *dangling, FILE *out);
+
+/* The schema of the server that was compared; borrowed. */
+json_t *ovnha_salvage_schema(const struct salvage *plan);
 
 /* OVNHA_OK unless memory ran out while printing. */
 enum ovnha_result ovnha_salvage_status(const struct salvage *plan,
                                        struct ovnha_err *err) OVNHA_MUST_USE;
 
-/* Applies the changes that are not skipped in one durable transaction on `method`.
- * OVNHA_ERR_CONFLICT if an affected row has changed since the comparison. */
+/* Applies the changes that are not skipped in one durable transaction on `method`, after
+ * one that removes any dangling references.  OVNHA_ERR_CONFLICT if an affected row has
+ * changed since the comparison. */
 enum ovnha_result ovnha_salvage_apply(struct salvage *plan, const char *method,
                                       const char *comment, ovnha_msec deadline,
                                       struct ovnha_err *err) OVNHA_MUST_USE;

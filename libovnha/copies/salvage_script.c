@@ -11,6 +11,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "../base/json_member.h"
+#include "../ovsdb/weak_refs.h"
+
 /* execve(2) allows 128 kB for one argument, and at least that for all of them. */
 #define COMMAND_BYTES 64000
 #define INLINE_BYTES  16000 /* of the sets and maps in a "create" */
@@ -548,11 +551,51 @@ static void write_comparison(struct writer *w, struct salvage_change *first)
     putc('\n', w->out);
 }
 
-void ovnha_salvage_print_script(struct salvage *s, FILE *out)
+/* The test keeps a second run from removing a reference that the first has restored. */
+static void write_removal(struct writer *w, json_t *entry)
+{
+    const char *tool = w->s->database->client_tool;
+    const struct salvage_table *table =
+        salvage_table(w->s, ovnha_json_string(entry, "table"));
+    const struct salvage_column *column =
+        table ? salvage_column(table, ovnha_json_string(entry, "column")) : NULL;
+    json_t *element;
+    size_t i;
+
+    if (!column || !column->is_reference) {
+        return;
+    }
+    json_array_foreach(json_array_get(json_object_get(entry, "value"), 1), i, element)
+    {
+        fprintf(w->out,
+                "# A dangling reference crashes the server if its row returns.\n"
+                "row=$(%s --no-leader-only --if-exists get %s %s _uuid)\n"
+                "[ -n \"$row\" ] || %s --no-leader-only --if-exists remove %s %s %s",
+                tool, column->target->name, salvage_target_uuid(column, element), tool,
+                table->name, ovnha_json_string(entry, "uuid"), column->name);
+        write_value(w, column, false, alone(element));
+        putc('\n', w->out);
+    }
+}
+
+static void write_removals(struct writer *w, json_t *dangling)
+{
+    if (!json_incref(dangling) &&
+        ovnha_weak_refs_find(w->s->server, &dangling, NULL) != OVNHA_OK) {
+        w->s->out_of_memory = true;
+    }
+    for (size_t i = 0; w->s->summary.to_apply > 0 && i < json_array_size(dangling); i++) {
+        write_removal(w, json_array_get(dangling, i));
+    }
+    json_decref(dangling);
+}
+
+void ovnha_salvage_print_script(struct salvage *s, json_t *dangling, FILE *out)
 {
     struct writer w = {.s = s, .out = out};
 
     salvage_describe(s, "# ", out);
+    write_removals(&w, dangling);
     for (struct salvage_change *c = s->changes; c; c = salvage_column_end(c)) {
         write_comparison(&w, c);
     }

@@ -11,6 +11,7 @@
 
 #include <ovnha/text.h>
 
+#include "libovnha/ovsdb/row_replay.h"
 #include "resync.h"
 
 struct reader {
@@ -20,6 +21,7 @@ struct reader {
     size_t n_allocated; /* transactions */
 
     struct ovnha_row_store *rows;
+    struct ovnha_row_replay replay;
     struct ovnha_row_store *before; /* until the database is loaded again; or NULL */
     char root[OVNHA_UUID_SIZE];     /* the global row, which identifies the database */
     json_t *owners;                 /* for undo_allocations.c */
@@ -200,6 +202,7 @@ static enum ovnha_result begin_load(struct reader *r, struct ovnha_err *err)
     } else {
         ovnha_row_store_free(r->rows);
     }
+    ovnha_row_replay_clear(&r->replay);
     return ovnha_row_store_new(r->s->server_schema, &r->rows, err);
 }
 
@@ -263,6 +266,9 @@ static enum ovnha_result read_record(struct reader *r, int fd,
     enum ovnha_result result =
         ovnha_row_stream_record(&body, &r->info, NULL, deadline, err);
 
+    if (result == OVNHA_OK) {
+        result = ovnha_row_replay_prepare(&r->replay, r->rows, &body, deadline, err);
+    }
     if (result == OVNHA_OK && was_loaded && is_wanted(r)) {
         visitor.row = take_row;
         result = begin_transaction(r, record, false, err);
@@ -346,7 +352,9 @@ enum ovnha_result undo_read_history(const struct ovnha_undo_request *request,
     for (struct salvage_row *row = r.s->rows; row; row = row->next) {
         undo_release_allocations(r.owners, row);
     }
+    salvage_repair_weak_refs(r.s);
     undo_sources_close(&sources);
+    ovnha_row_replay_clear(&r.replay);
     ovnha_row_store_free(r.rows);
     ovnha_row_store_free(r.before);
     json_decref(r.owners);

@@ -129,6 +129,18 @@ void ovnha_digest_update(struct ovnha_digest *digest, const char *uuid, json_t *
     }
 }
 
+void ovnha_digest_exclude(struct ovnha_digest *digest, const char *uuid,
+                          const char *column, const json_t *elements)
+{
+    const uint64_t identity = mix(hash_text(HASH_EMPTY, uuid));
+    const uint64_t sum = hash_value(mix(hash_text(identity, column)), elements);
+
+    digest->sum[identity % OVNHA_DIGEST_BUCKETS] -= sum;
+    if (json_object_get(digest->rewritten_rows, uuid)) {
+        digest->rewritten[identity % OVNHA_DIGEST_BUCKETS] -= sum;
+    }
+}
+
 void ovnha_digest_begin_window(struct ovnha_digest *digest)
 {
     json_decref(digest->rewritten_rows);

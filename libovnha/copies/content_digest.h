@@ -33,6 +33,10 @@ struct ovnha_digest {
 void ovnha_digest_update(struct ovnha_digest *digest, const char *uuid, json_t *old,
                          json_t *row);
 
+/* Takes some `elements` of a row's set or map out of the sums, without a change. */
+void ovnha_digest_exclude(struct ovnha_digest *digest, const char *uuid,
+                          const char *column, const json_t *elements);
+
 void ovnha_digest_begin_window(struct ovnha_digest *digest);
 
 /* A JSON string that describes every bucket if `detailed`, otherwise the whole table. */

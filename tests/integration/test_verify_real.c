@@ -306,6 +306,31 @@ static void one_wrong_byte_is_found_in_a_table_that_clients_write(void **state)
                                       said(REPLICA, "preserved"), NULL});
 }
 
+/* The transaction changes the switch first, so the server keeps its reference. */
+static void a_dangling_reference_is_no_difference(void **state)
+{
+    static const char *const transactions[] = {
+        "[{\"op\":\"insert\",\"table\":\"NB_Global\",\"row\":{}},"
+        "{\"op\":\"insert\",\"table\":\"DNS\",\"uuid-name\":\"d\",\"row\":{}},"
+        "{\"op\":\"insert\",\"table\":\"Logical_Switch\","
+        "\"row\":{\"dns_records\":[\"named-uuid\",\"d\"]}}]",
+        "[{\"op\":\"update\",\"table\":\"Logical_Switch\",\"where\":[],"
+        "\"row\":{\"name\":\"a\"}},{\"op\":\"delete\",\"table\":\"DNS\",\"where\":[]}]",
+        "[{\"op\":\"wait\",\"table\":\"Logical_Switch\",\"timeout\":0,\"columns\":[],"
+        "\"where\":[[\"dns_records\",\"==\",[\"set\",[]]]],\"until\":\"==\",\"rows\":[]}]",
+    };
+
+    (void)state;
+    SKIP_WITHOUT_SERVERS();
+    start_server(&place->servers[ACTIVE]);
+    for (size_t i = 0; i < sizeof transactions / sizeof *transactions; i++) {
+        assert_true(transact(ACTIVE, json_loads(transactions[i], 0, NULL)));
+    }
+    start_replica();
+    assert_int_equal(verify(GENEROUS_MS), EXIT_OK);
+    assert_string_equal(said(REPLICA, "content"), "equal");
+}
+
 static void ephemeral_columns_are_not_compared(void **state)
 {
     (void)state;
@@ -403,6 +428,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(equal_servers_are_equal_while_clients_write),
         TEST(one_wrong_byte_is_found_in_a_table_that_clients_write),
+        TEST(a_dangling_reference_is_no_difference),
         TEST(ephemeral_columns_are_not_compared),
         TEST(a_damaged_file_is_found),
         TEST(a_replica_that_receives_nothing_is_inconclusive),

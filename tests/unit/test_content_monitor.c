@@ -33,6 +33,7 @@ static pid_t start_server(struct peer *peer)
                                         .stream = ovnha_json_stream_new()};
 
         exchange(&client, "", "method");
+        exchange(&client, REPLY, "method"); /* an empty schema */
         exchange(&client, ECHO, "result");
         exchange(&client, REPLY ECHO, "result");
         _exit(0);

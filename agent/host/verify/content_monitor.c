@@ -18,9 +18,10 @@
 #include <ovnha/text.h>
 
 #include "libovnha/copies/content_digest.h"
+#include "libovnha/base/json_member.h"
 #include "libovnha/base/wait.h"
 #include "libovnha/ovsdb/jsonrpc_reply.h"
-#include "libovnha/ovsdb/row_stream.h"
+#include "libovnha/ovsdb/weak_refs.h"
 
 /* A batch has as many rows as the previous one suggests will fill BATCH_BYTES. */
 #define BATCH_BYTES    (256 * (size_t)1024)
@@ -51,6 +52,9 @@ struct ovnha_content_monitor {
     char key[OVNHA_NODE_SIZE + 16]; /* of the barrier, in the root row */
     char session[OVNHA_UUID_SIZE];
     char seen[VALUE_SIZE], reached[VALUE_SIZE]; /* the last barrier of this session */
+
+    /* The weak references and their targets; NULL if the schema has none. */
+    struct ovnha_row_store *references;
 
     struct loading loading; /* of table[n_loaded] */
     size_t n_loaded, n_tables;
@@ -160,6 +164,29 @@ static void look_for_barrier(struct ovnha_content_monitor *monitor, const json_t
     }
 }
 
+/* `row` has all columns, or is NULL.  Deleting a row that is not loaded yet fails. */
+static void note_references(struct ovnha_content_monitor *monitor, const char *table,
+                            const char *uuid, const json_t *row)
+{
+    json_t *schema =
+        monitor->references ? ovnha_row_store_schema(monitor->references) : NULL;
+    json_t *columns = json_object_get(
+        json_object_get(json_object_get(schema, "tables"), table), "columns");
+    json_t *values = columns && row ? json_object() : NULL, *column;
+    const char *name;
+
+    json_object_foreach(values ? columns : NULL, name, column)
+    {
+        (void)json_object_set(values, name,
+                              json_object_get(row, name)); /* ignores NULL */
+    }
+    if (columns) {
+        (void)!ovnha_row_store_apply(monitor->references, table, uuid, values, false,
+                                     NULL);
+    }
+    json_decref(values);
+}
+
 static void apply(struct ovnha_content_monitor *monitor, const json_t *tables)
 {
     for (size_t i = 0; i < monitor->n_tables && i <= monitor->n_loaded; i++) {
@@ -173,6 +200,7 @@ static void apply(struct ovnha_content_monitor *monitor, const json_t *tables)
             json_t *old = json_object_get(update, "old");
             json_t *row = json_object_get(update, "new");
 
+            note_references(monitor, table->name, uuid, row);
             if (i < monitor->n_loaded) {
                 ovnha_digest_update(&table->digest, uuid, old, row);
             } else if (monitor->loading.unlisted) {
@@ -334,6 +362,7 @@ static enum ovnha_result load_batch(struct ovnha_content_monitor *monitor, size_
 
         if (row) {
             ovnha_digest_update(&table->digest, id[i], NULL, row);
+            note_references(monitor, table->name, id[i], row);
         }
     }
     const size_t fitting = count * BATCH_BYTES / (json_dumpb(reply, NULL, 0, 0) + 1) + 1;
@@ -363,6 +392,23 @@ static enum ovnha_result load_table(struct ovnha_content_monitor *monitor,
     json_decref(loading->unlisted);
     memset(loading, 0, sizeof *loading);
     monitor->n_loaded++;
+    return result;
+}
+
+static enum ovnha_result prepare_references(struct ovnha_content_monitor *monitor,
+                                            ovnha_msec deadline, struct ovnha_err *err)
+{
+    json_t *reply;
+    enum ovnha_result result =
+        call(monitor, "get_schema", json_pack("[s]", monitor->database->schema), &reply,
+             deadline, err);
+    json_t *schema = ovnha_weak_refs_schema(json_object_get(reply, "result"));
+
+    if (result == OVNHA_OK && json_object_size(json_object_get(schema, "tables")) > 0) {
+        result = ovnha_row_store_new(schema, &monitor->references, err);
+    }
+    json_decref(schema);
+    json_decref(reply);
     return result;
 }
 
@@ -408,7 +454,8 @@ enum ovnha_result ovnha_content_monitor_open(const struct ovnha_content_source *
         return ovnha_fail(err, OVNHA_ERR_SYSTEM, "out of memory");
     }
     monitor->sock = sock;
-    result = subscribe(monitor, deadline, err);
+    result = prepare_references(monitor, deadline, err);
+    result = result ? result : subscribe(monitor, deadline, err);
     while (result == OVNHA_OK && monitor->n_loaded < monitor->n_tables) {
         result = load_table(monitor, source->method, deadline, err);
     }
@@ -429,6 +476,7 @@ void ovnha_content_monitor_close(struct ovnha_content_monitor *monitor)
         ovnha_digest_begin_window(&monitor->table[i].digest);
     }
     jsonrpc_close(&monitor->sock);
+    ovnha_row_store_free(monitor->references);
     json_decref(monitor->columns);
     free(monitor);
 }
@@ -499,20 +547,42 @@ enum ovnha_result ovnha_content_monitor_reach(struct ovnha_content_monitor *moni
                : result;
 }
 
+/* Servers with equal contents can differ in their dangling references. */
+static json_t *report_table(const struct table *table, const json_t *dangling,
+                            bool in_detail)
+{
+    struct ovnha_digest digest = table->digest;
+
+    for (size_t i = 0; i < json_array_size(dangling); i++) {
+        const json_t *entry = json_array_get(dangling, i);
+
+        if (strcmp(ovnha_json_string(entry, "table"), table->name) == 0) {
+            ovnha_digest_exclude(&digest, ovnha_json_string(entry, "uuid"),
+                                 ovnha_json_string(entry, "column"),
+                                 json_object_get(entry, "value"));
+        }
+    }
+    return ovnha_digest_to_json(&digest, in_detail);
+}
+
 json_t *ovnha_content_monitor_report(struct ovnha_content_monitor *monitor,
                                      const json_t *detailed)
 {
-    json_t *tables = json_object();
+    json_t *tables = json_object(), *dangling = NULL;
     json_int_t n_rows = 0;
 
+    if (monitor->references) {
+        (void)!ovnha_weak_refs_find(monitor->references, &dangling, NULL);
+    }
     for (size_t i = 0; i < monitor->n_tables; i++) {
         struct table *table = &monitor->table[i];
         const bool in_detail = json_object_get(detailed, table->name) != NULL;
 
         json_object_set_new(tables, table->name,
-                            ovnha_digest_to_json(&table->digest, in_detail));
+                            report_table(table, dangling, in_detail));
         n_rows += table->digest.n_rows;
         ovnha_digest_begin_window(&table->digest);
     }
+    json_decref(dangling);
     return json_pack("{s:I,s:o}", "rows", n_rows, "tables", tables);
 }

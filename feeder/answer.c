@@ -22,6 +22,7 @@ json_t *feeder_refusal(const struct feeder_question *question, const char *reaso
                      retry);
 }
 
+/* A wrong hash makes the replica fetch the row from the server's memory. */
 static void hash_file(struct feeder_file *file, struct feeder_rows *rows,
                       const struct feeder_buckets *only)
 {
@@ -31,6 +32,9 @@ static void hash_file(struct feeder_file *file, struct feeder_rows *rows,
     while (feeder_scan_step(&scan)) {
     }
     feeder_scan_free(&scan);
+    for (size_t i = 0; i < rows->n; i++) {
+        rows->row[i].hash += rows->row[i].is_uncertain;
+    }
 }
 
 static size_t count_in_file(const struct feeder_rows *rows)

@@ -188,8 +188,8 @@ static bool mark_rest(const struct feeder_buckets *different, struct feeder_rows
             !row->found.is_listed &&
             feeder_buckets_have(different, feeder_bucket_of(different, row->spread));
 
-        if (row->is_present &&
-            (is_unlisted || feeder_rows_table(rows, row)->has_ephemeral)) {
+        if (row->is_present && (is_unlisted || row->is_uncertain ||
+                                feeder_rows_table(rows, row)->has_ephemeral)) {
             row->found.is_wanted = true;
         }
         n_wanted += row->found.is_wanted;

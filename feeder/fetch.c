@@ -88,15 +88,26 @@ void feeder_fetch_select(struct feeder_fetch *fetch)
  * Messages.
  */
 
+/* Returns false if `text` is invalid. */
+static bool compare_row(struct feeder_fetch *fetch, struct feeder_row *row,
+                        struct feeder_text text)
+{
+    feeder_row_hash_begin(&fetch->hash, feeder_rows_table(fetch->rows, row));
+    const bool is_valid = feeder_row_hash_add(&fetch->hash, text, false);
+
+    row->found.differs =
+        feeder_row_hash_end(&fetch->hash, row->uuid) != row->hash || !row->is_present;
+    row->found.has_weak_refs = fetch->hash.has_weak_refs;
+    row->found.has_dangling = fetch->hash.dangling != 0;
+    return is_valid;
+}
+
 static void read_row(struct feeder_fetch *fetch, struct feeder_row *row)
 {
     const struct feeder_text text = feeder_reader_value(&fetch->reader);
 
-    feeder_row_hash_begin(&fetch->hash, feeder_rows_table(fetch->rows, row));
-    feeder_reader_require(&fetch->reader, feeder_row_hash_add(&fetch->hash, text, false));
+    feeder_reader_require(&fetch->reader, compare_row(fetch, row, text));
     row->text = feeder_reader_extent(&fetch->reader, text);
-    row->found.differs =
-        feeder_row_hash_end(&fetch->hash, row->uuid) != row->hash || !row->is_present;
     fetch->n_received++;
 }
 
@@ -173,6 +184,29 @@ bool feeder_fetch_step(struct feeder_fetch *fetch)
 {
     return fetch->source == FEEDER_SELECT_REPLY ? read_result(fetch)
                                                 : read_row_update(fetch);
+}
+
+static bool will_dangle(void *rows, const struct feeder_row_id *id)
+{
+    const struct feeder_row *target = feeder_rows_find(rows, id);
+
+    return !target || !feeder_row_will_exist(target);
+}
+
+bool feeder_fetch_finish(struct feeder_fetch *fetch, int spool, off_t size)
+{
+    feeder_reader_free(&fetch->reader);
+    fetch->reader = feeder_reader_of_file(spool, size, 0);
+    fetch->hash.dangles = will_dangle;
+    fetch->hash.aux = fetch->rows;
+    for (size_t i = 0; i < fetch->rows->n; i++) {
+        struct feeder_row *row = &fetch->rows->row[i];
+
+        if (row->found.has_weak_refs && row->text.length > 0) {
+            (void)compare_row(fetch, row, feeder_reader_load(&fetch->reader, row->text));
+        }
+    }
+    return !fetch->reader.failed;
 }
 
 void feeder_fetch_free(struct feeder_fetch *fetch)

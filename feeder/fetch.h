@@ -54,6 +54,10 @@ void feeder_fetch_begin(struct feeder_fetch *fetch, enum feeder_source source, i
  * invalid or reports an error. */
 bool feeder_fetch_step(struct feeder_fetch *fetch);
 
+/* Once all rows have arrived, compares those with weak references again, without the
+ * dangling ones.  Returns false if the first `size` bytes of `spool` cannot be read. */
+bool feeder_fetch_finish(struct feeder_fetch *fetch, int spool, off_t size);
+
 void feeder_fetch_free(struct feeder_fetch *fetch);
 
 #endif

@@ -16,15 +16,25 @@ bool feeder_ledger_init(struct feeder_ledger *ledger, json_t *schema)
     return feeder_schema_init(&ledger->schema, schema, schema, ledger->key);
 }
 
-/* "new" has all columns, even if only one has changed. */
-static void update_row(struct feeder_ledger *ledger, const struct feeder_row_id *id,
+static bool mark_if_missing(void *aux, const struct feeder_row_id *id)
+{
+    struct feeder_ledger *ledger = aux;
+    struct feeder_row *target = feeder_rows_get(&ledger->rows, id);
+
+    ledger->n_dangled_at += !target->is_present && !target->is_dangled_at;
+    target->is_dangled_at |= !target->is_present;
+    return !target->is_present;
+}
+
+/* Returns whether the row was deleted.  "new" has all columns, even if only one has
+ * changed. */
+static bool update_row(struct feeder_ledger *ledger, const struct feeder_row_id *id,
                        struct feeder_reader *reader)
 {
-    struct feeder_row *row = feeder_rows_get(&ledger->rows, id);
     struct feeder_text name;
+    bool is_present = false;
+    uint64_t hash = 0;
 
-    ledger->n_present -= row->is_present;
-    row->is_present = false;
     for (size_t n = 0; feeder_reader_member(reader, &n, &name);) {
         const bool is_new = feeder_text_is(name, "new");
         const struct feeder_text text = feeder_reader_value(reader);
@@ -33,21 +43,45 @@ static void update_row(struct feeder_ledger *ledger, const struct feeder_row_id 
             feeder_row_hash_begin(&ledger->hash, id->table);
             feeder_reader_require(reader,
                                   feeder_row_hash_add(&ledger->hash, text, false));
-            row->hash = feeder_row_hash_end(&ledger->hash, row->uuid);
-            row->is_present = true;
+            hash = feeder_row_hash_end(&ledger->hash, id->uuid);
+            is_present = true;
         }
     }
-    ledger->n_present += row->is_present;
+    struct feeder_row *row = feeder_rows_get(&ledger->rows, id);
+
+    ledger->n_present += (size_t)is_present - row->is_present;
+    row->is_present = is_present;
+    row->is_uncertain = is_present && ledger->hash.dangling;
+    row->hash = hash;
+    return !is_present;
 }
 
-void feeder_ledger_update(struct feeder_ledger *ledger, struct feeder_reader *reader)
+/* Returns whether the updates delete a row that weak references can lead to. */
+static bool update_rows(struct feeder_ledger *ledger, struct feeder_reader *reader)
 {
     struct feeder_tables tables = {0};
+    bool deletes_target = false;
 
     while (feeder_tables_next(&tables, reader, &ledger->schema)) {
-        update_row(ledger, &tables.id, reader);
+        deletes_target |=
+            update_row(ledger, &tables.id, reader) && tables.id.table->is_weak_target;
     }
-    if (ledger->rows.n > 2 * ledger->n_present + SPARE_ROWS) {
+    return deletes_target;
+}
+
+/* A relay gets a dangling reference only with the deletion of its target, which may come
+ * later in the same updates. */
+void feeder_ledger_update(struct feeder_ledger *ledger, struct feeder_reader *reader)
+{
+    struct feeder_reader again = *reader;
+
+    if (update_rows(ledger, reader)) {
+        ledger->hash.dangles = mark_if_missing;
+        ledger->hash.aux = ledger;
+        (void)update_rows(ledger, &again);
+        ledger->hash.dangles = NULL;
+    }
+    if (ledger->rows.n > 2 * ledger->n_present + ledger->n_dangled_at + SPARE_ROWS) {
         const struct feeder_rows present = feeder_ledger_copy(ledger);
 
         feeder_rows_free(&ledger->rows);
@@ -63,7 +97,7 @@ struct feeder_rows feeder_ledger_copy(const struct feeder_ledger *ledger)
         const struct feeder_row *row = &ledger->rows.row[i];
         struct feeder_row_id id = {.table = feeder_rows_table(&ledger->rows, row)};
 
-        if (row->is_present) {
+        if (row->is_present || row->is_dangled_at) {
             memcpy(id.uuid, row->uuid, sizeof id.uuid);
             *feeder_rows_get(&copy, &id) = *row;
         }

@@ -103,7 +103,7 @@ static void put_row(struct feeder_reply *reply, const struct feeder_row *row)
 static bool is_sent(const struct feeder_reply *reply, const struct feeder_row *row)
 {
     return row->found.differs ||
-           (is_update(row) && (reply->sends_equal_rows ||
+           (is_update(row) && (reply->sends_equal_rows || row->is_uncertain ||
                                feeder_rows_table(reply->rows, row)->has_ephemeral));
 }
 

@@ -139,8 +139,35 @@ static void hash_some(struct feeder_resume *resume)
     }
 }
 
+/* No single transaction can remove a dangling reference and insert its target. */
+static void refuse_dangling_target(struct feeder_resume *resume)
+{
+    char uuid[DATUM_UUID_TEXT_SIZE];
+
+    for (size_t i = 0; i < resume->rows.n; i++) {
+        const struct feeder_row *row = &resume->rows.row[i];
+
+        if (row->is_dangled_at && feeder_row_will_exist(row)) {
+            datum_uuid_format(row->uuid, uuid);
+            ovnha_fail(&resume->err, OVNHA_ERR_REFUSED,
+                       "%s may have a dangling reference to row %s of %s, which exists "
+                       "again",
+                       resume->config.path, uuid,
+                       feeder_rows_table(&resume->rows, row)->name.bytes);
+            fail(resume, FEEDER_NEEDS_RELOAD);
+            return;
+        }
+    }
+}
+
 static void become_ready(struct feeder_resume *resume)
 {
+    struct feeder_fetch *fetch = &resume->fetch;
+
+    if (!feeder_fetch_finish(fetch, fileno(resume->spool), resume->message.offset)) {
+        fail_with_spool(resume, fetch->reader.error ? fetch->reader.error : EIO);
+        return;
+    }
     const struct feeder_table *table =
         feeder_reply_plan(&resume->rows, &resume->summary.changes);
 
@@ -152,6 +179,8 @@ static void become_ready(struct feeder_resume *resume)
             "only a reload can clear the columns of %s that the active server lacks",
             table->name.bytes);
         fail(resume, FEEDER_UNUSABLE);
+    } else {
+        refuse_dangling_target(resume);
     }
 }
 
@@ -302,13 +331,21 @@ bool feeder_resume_confirm(struct feeder_resume *resume, const struct gate_token
     return true;
 }
 
+static bool is_written_as_expected(const struct feeder_row *row)
+{
+    const bool is_update = row->is_present && feeder_row_will_exist(row);
+
+    return row->found.differs == row->found.is_written ||
+           (is_update && (row->is_uncertain || row->found.has_dangling));
+}
+
 static void check_written(struct feeder_resume *resume)
 {
     const struct feeder_row *row = resume->rows.row;
     char uuid[DATUM_UUID_TEXT_SIZE];
     size_t i = 0;
 
-    while (i < resume->rows.n && row[i].found.differs == row[i].found.is_written) {
+    while (i < resume->rows.n && is_written_as_expected(&row[i])) {
         i++;
     }
     if (i == resume->rows.n) {

@@ -34,7 +34,8 @@ enum feeder_failure {
     FEEDER_TRANSIENT,
     FEEDER_DAMAGED,
     FEEDER_MISMATCH,
-    FEEDER_UNUSABLE
+    FEEDER_UNUSABLE,
+    FEEDER_NEEDS_RELOAD, /* although nothing is wrong */
 };
 
 /* Final from FEEDER_READY on. */

@@ -104,14 +104,14 @@ static struct feeder_mac add_real(const struct aes128_ctx *key, struct feeder_ma
     return feeder_mac_add(key, mac, number, strlen(number));
 }
 
+/* Also stores a UUID in `uuid`. */
 static struct feeder_mac add_atom(const struct aes128_ctx *key, struct feeder_mac mac,
-                                  enum datum_atom type, struct feeder_reader *reader)
+                                  enum datum_atom type, struct feeder_reader *reader,
+                                  uint8_t uuid[DATUM_UUID_SIZE])
 {
-    uint8_t uuid[DATUM_UUID_SIZE] = {0};
-
     if (type == DATUM_UUID) {
         feeder_uuid_read(reader, uuid);
-        return feeder_mac_add(key, mac, uuid, sizeof uuid);
+        return feeder_mac_add(key, mac, uuid, DATUM_UUID_SIZE);
     }
     const int first = feeder_reader_peek(reader);
 
@@ -128,25 +128,36 @@ static struct feeder_mac add_atom(const struct aes128_ctx *key, struct feeder_ma
  * Columns.
  */
 
-static struct feeder_element read_element(const struct feeder_row_hash *hash, size_t i,
-                                          struct feeder_reader *reader)
+static bool dangles(struct feeder_row_hash *hash, const struct feeder_row_id *target)
+{
+    hash->has_weak_refs |= target->table != NULL;
+    return target->table && hash->dangles && hash->dangles(hash->aux, target);
+}
+
+/* Returns false if the element does not count. */
+static bool read_element(struct feeder_row_hash *hash, size_t i,
+                         struct feeder_reader *reader, struct feeder_element *element)
 {
     const struct feeder_column *column = &hash->table->columns[i];
     const struct aes128_ctx *key = &hash->schema->key;
+    struct feeder_row_id by_key = {.table = column->key_target};
+    struct feeder_row_id by_value = {.table = column->value_target};
     size_t n = 0;
 
     feeder_reader_require(reader,
                           !column->type.value || feeder_reader_element(reader, &n));
-    const struct feeder_mac of_key = add_atom(key, column->mac, column->type.key, reader);
+    const struct feeder_mac of_key =
+        add_atom(key, column->mac, column->type.key, reader, by_key.uuid);
     struct feeder_mac term = of_key;
 
     if (column->type.value) {
         feeder_reader_require(reader, feeder_reader_element(reader, &n));
-        term = add_atom(key, of_key, column->type.value, reader);
+        term = add_atom(key, of_key, column->type.value, reader, by_value.uuid);
         close_array(reader);
     }
-    return (struct feeder_element){feeder_mac_value(of_key), feeder_mac_value(term),
-                                   (uint32_t)i, (uint32_t)hash->n_elements};
+    *element = (struct feeder_element){feeder_mac_value(of_key), feeder_mac_value(term),
+                                       (uint32_t)i, (uint32_t)hash->n_elements};
+    return !dangles(hash, &by_key) && !dangles(hash, &by_value);
 }
 
 static uint64_t *sum_of(struct feeder_row_hash *hash, size_t column)
@@ -154,15 +165,37 @@ static uint64_t *sum_of(struct feeder_row_hash *hash, size_t column)
     return hash->table->columns[column].is_new ? &hash->new_sum : &hash->sum;
 }
 
+/* The default of such a map is not a bare pair, so any of its elements counts. */
+static bool is_default_element(struct feeder_row_hash *hash, size_t i,
+                               const struct feeder_element *element)
+{
+    const struct feeder_column *column = &hash->table->columns[i];
+    struct feeder_element other;
+
+    if (!datum_has_default_element(&column->type)) {
+        return false;
+    }
+    struct feeder_reader reader = feeder_reader_of_text(
+        (struct feeder_text){column->default_text, strlen(column->default_text)});
+
+    return column->type.value ||
+           (read_element(hash, i, &reader, &other) && other.term == element->term);
+}
+
 static void add_element(struct feeder_row_hash *hash, size_t i,
                         struct feeder_reader *reader)
 {
-    const struct feeder_element element = read_element(hash, i, reader);
+    struct feeder_element element;
 
+    if (!read_element(hash, i, reader, &element)) {
+        hash->dangling ^= element.term;
+        return;
+    }
     if (hash->columns[i] != CHANGED) {
         *sum_of(hash, i) += element.term;
         return;
     }
+    hash->changes_default |= is_default_element(hash, i, &element);
     hash->elements = gate_reserve(hash->elements, &hash->elements_capacity,
                                   hash->n_elements + 1, sizeof element);
     hash->elements[hash->n_elements++] = element;
@@ -236,7 +269,8 @@ static void subtract_default(struct feeder_row_hash *hash, size_t i)
 void feeder_row_hash_begin(struct feeder_row_hash *hash, const struct feeder_table *table)
 {
     hash->table = table;
-    hash->sum = hash->new_sum = 0;
+    hash->sum = hash->new_sum = hash->dangling = 0;
+    hash->has_weak_refs = hash->changes_default = false;
     hash->n_elements = 0;
     hash->columns =
         gate_reserve(hash->columns, &hash->columns_capacity, table->n_columns, 1);

@@ -42,13 +42,30 @@ static void grow(struct feeder_rows *rows)
     }
 }
 
-struct feeder_row *feeder_rows_get(struct feeder_rows *rows,
-                                   const struct feeder_row_id *id)
+static struct feeder_row new_row(const struct feeder_rows *rows,
+                                 const struct feeder_row_id *id)
 {
     struct feeder_row row = {.spread = feeder_rows_spread(rows, id),
                              .table = (uint16_t)(id->table - rows->schema->tables)};
 
     memcpy(row.uuid, id->uuid, sizeof row.uuid);
+    return row;
+}
+
+const struct feeder_row *feeder_rows_find(const struct feeder_rows *rows,
+                                          const struct feeder_row_id *id)
+{
+    const struct feeder_row row = new_row(rows, id);
+    const uint32_t slot = rows->n_slots > 0 ? *find_slot(rows, &row) : 0;
+
+    return slot ? &rows->row[slot - 1] : NULL;
+}
+
+struct feeder_row *feeder_rows_get(struct feeder_rows *rows,
+                                   const struct feeder_row_id *id)
+{
+    const struct feeder_row row = new_row(rows, id);
+
     if (rows->n >= rows->n_slots / 2) {
         grow(rows);
     }

@@ -18,17 +18,24 @@ struct feeder_findings {
     bool is_fetched : 1; /* `text` is the active server's row, or empty if it has none */
     bool differs : 1;    /* from the row in the file */
     bool is_written : 1; /* the replica has written it */
+    bool has_weak_refs : 1; /* in `text` */
+    bool has_dangling : 1;  /* so the replica may or may not write it */
 };
 
 struct feeder_row {
     uint8_t uuid[DATUM_UUID_SIZE];
     uint64_t hash;
-    struct feeder_extent text; /* in the spool */
-    uint32_t spread;           /* a hash of the UUID, which selects the bucket */
-    uint32_t history;          /* used while the file is read */
+    union {
+        struct feeder_extent text; /* in the spool */
+        off_t inserted_at;         /* while the file is read: the offset of that record */
+    };
+    uint32_t spread;  /* a hash of the UUID, which selects the bucket */
+    uint32_t history; /* used while the file is read */
     uint16_t table;
     bool is_present : 1;     /* in the file, or in the ledger */
     bool has_new_values : 1; /* in columns that the active server lacks */
+    bool is_uncertain : 1;   /* servers can load different values from the file */
+    bool is_dangled_at : 1;  /* the replica may have a dangling weak reference to it */
     struct feeder_findings found;
 };
 
@@ -48,7 +55,17 @@ uint32_t feeder_rows_spread(const struct feeder_rows *rows,
 struct feeder_row *feeder_rows_get(struct feeder_rows *rows,
                                    const struct feeder_row_id *id);
 
+/* Returns NULL if it is unknown. */
+const struct feeder_row *feeder_rows_find(const struct feeder_rows *rows,
+                                          const struct feeder_row_id *id);
+
 void feeder_rows_free(struct feeder_rows *rows);
+
+/* Whether the active server has the row, once the differences are final. */
+static inline bool feeder_row_will_exist(const struct feeder_row *row)
+{
+    return row->found.is_fetched ? row->text.length > 0 : row->is_present;
+}
 
 static inline const struct feeder_table *feeder_rows_table(const struct feeder_rows *rows,
                                                            const struct feeder_row *row)

@@ -17,6 +17,21 @@ struct feeder_version {
     uint32_t older; /* like a row's `history`: an index plus 1, or 0 */
 };
 
+/* A weak reference ends with its target, even if a row with that UUID exists again. */
+static bool dangles(void *aux, const struct feeder_row_id *id)
+{
+    struct feeder_scan *scan = aux;
+    const struct feeder_row *target = feeder_rows_find(scan->rows, id);
+
+    if (target && target->history && target->inserted_at <= scan->version_at) {
+        return false;
+    }
+    if (scan->marks_targets) {
+        feeder_rows_get(scan->rows, id)->is_dangled_at = true;
+    }
+    return true;
+}
+
 void feeder_scan_init(struct feeder_scan *scan, struct feeder_file *file,
                       struct feeder_rows *rows, const struct feeder_buckets *only)
 {
@@ -27,16 +42,20 @@ void feeder_scan_init(struct feeder_scan *scan, struct feeder_file *file,
         .inserts =
             feeder_reader_of_file(file->log.fd, file->log.size, INSERTS_READ_AHEAD),
         .changes = feeder_reader_of_file(file->log.fd, file->log.size, 0),
-        .hash.schema = &file->schema,
+        .hash = {.schema = &file->schema, .dangles = dangles, .aux = scan},
     };
 }
 
-static bool is_selected(const struct feeder_scan *scan, const struct feeder_row_id *id)
+static bool is_selected(const struct feeder_scan *scan, uint32_t spread)
 {
     return !scan->only ||
-           feeder_buckets_have(
-               scan->only,
-               feeder_bucket_of(scan->only, feeder_rows_spread(scan->rows, id)));
+           feeder_buckets_have(scan->only, feeder_bucket_of(scan->only, spread));
+}
+
+static bool is_needed(const struct feeder_scan *scan, const struct feeder_row_id *id)
+{
+    return !scan->only || id->table->is_weak_target ||
+           is_selected(scan, feeder_rows_spread(scan->rows, id));
 }
 
 /* A server does not load the records from the deletion of a missing row onwards. */
@@ -56,6 +75,7 @@ static void add_version(struct feeder_scan *scan)
             (struct feeder_version){.offset = (uint64_t)file->row.offset,
                                     .length = (uint32_t)file->row.length,
                                     .older = row->history};
+        row->inserted_at = row->history ? row->inserted_at : file->record.offset;
         row->history = (uint32_t)scan->n_versions;
     }
 }
@@ -74,7 +94,7 @@ static void read_item(struct feeder_scan *scan)
 {
     switch (feeder_file_next(scan->file)) {
     case FEEDER_FILE_ROW:
-        if (is_selected(scan, &scan->file->tables.id)) {
+        if (is_needed(scan, &scan->file->tables.id)) {
             add_version(scan);
         }
         break;
@@ -87,24 +107,42 @@ static void read_item(struct feeder_scan *scan)
     }
 }
 
-static void hash_row(struct feeder_scan *scan, struct feeder_row *row)
+/* Takes a copy of the row, because marking a target can move the rows. */
+static bool add_history(struct feeder_scan *scan, struct feeder_row copy)
 {
+    const struct feeder_row *row = &copy;
+
     feeder_row_hash_begin(&scan->hash, feeder_rows_table(scan->rows, row));
     for (uint32_t i = row->history; i; i = scan->versions[i - 1].older) {
         const struct feeder_version *version = &scan->versions[i - 1];
         struct feeder_reader *reader = version->older ? &scan->changes : &scan->inserts;
         const struct feeder_extent extent = {(off_t)version->offset, version->length};
 
+        scan->version_at = extent.offset;
         if (!feeder_row_hash_add(&scan->hash, feeder_reader_load(reader, extent),
                                  version->is_diff)) {
             feeder_file_reject(scan->file, reader, extent.offset);
-            return;
+            return false;
         }
+    }
+    return true;
+}
+
+static void hash_row(struct feeder_scan *scan, struct feeder_row *row)
+{
+    if (!row->history || !is_selected(scan, row->spread) || !add_history(scan, *row)) {
+        return;
     }
     row->hash = feeder_row_hash_end(&scan->hash, row->uuid);
     row->has_new_values = scan->hash.new_sum != 0;
+    row->is_uncertain = scan->hash.dangling || scan->hash.changes_default;
     row->is_present = true;
     scan->n_rows++;
+    if (scan->hash.dangling) {
+        scan->marks_targets = true;
+        (void)add_history(scan, *row);
+        scan->marks_targets = false;
+    }
 }
 
 bool feeder_scan_step(struct feeder_scan *scan)
@@ -115,8 +153,8 @@ bool feeder_scan_step(struct feeder_scan *scan)
     }
     if (!scan->is_hashing) {
         read_item(scan);
-    } else if (scan->rows->row[scan->next++].history) {
-        hash_row(scan, &scan->rows->row[scan->next - 1]);
+    } else {
+        hash_row(scan, &scan->rows->row[scan->next++]);
     }
     return true;
 }

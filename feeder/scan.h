@@ -17,7 +17,9 @@ struct feeder_scan {
     struct feeder_version *versions;
     size_t n_versions, capacity, n_before_record;
     bool is_hashing;
-    size_t next; /* the row to hash */
+    size_t next;        /* the row to hash */
+    off_t version_at;   /* of the version that is being hashed */
+    bool marks_targets; /* of the dangling references that it meets */
     struct feeder_reader inserts, changes;
     struct feeder_row_hash hash;
 };

@@ -103,6 +103,31 @@ static bool add_table(struct feeder_schema *schema, const char *name, json_t *js
     return table->n_columns > 0;
 }
 
+static const struct feeder_table *mark_weak_target(struct feeder_schema *schema,
+                                                   const char *name)
+{
+    const struct feeder_table *table =
+        name ? feeder_schema_table(schema, (struct feeder_text){name, strlen(name)})
+             : NULL;
+
+    if (table) {
+        schema->tables[table - schema->tables].is_weak_target = true;
+    }
+    return table;
+}
+
+static void find_weak_targets(struct feeder_schema *schema)
+{
+    for (size_t i = 0; i < schema->n_tables; i++) {
+        for (size_t k = 0; k < schema->tables[i].n_columns; k++) {
+            struct feeder_column *column = &schema->tables[i].columns[k];
+
+            column->key_target = mark_weak_target(schema, column->type.weak_key);
+            column->value_target = mark_weak_target(schema, column->type.weak_value);
+        }
+    }
+}
+
 bool feeder_schema_init(struct feeder_schema *schema, json_t *json, json_t *active,
                         const uint8_t key[FEEDER_KEY_SIZE])
 {
@@ -121,6 +146,7 @@ bool feeder_schema_init(struct feeder_schema *schema, json_t *json, json_t *acti
             return false;
         }
     }
+    find_weak_targets(schema);
     return schema->n_tables > 0 && schema->n_tables <= UINT16_MAX &&
            json_is_string(json_object_get(json, "name"));
 }

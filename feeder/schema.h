@@ -14,6 +14,8 @@ struct feeder_column {
     struct feeder_text name;
     struct datum_type type;
     struct feeder_mac mac; /* of the name */
+    /* The tables that its keys and values refer to weakly, or NULL. */
+    const struct feeder_table *key_target, *value_target;
     bool is_ephemeral;
     bool is_new;            /* the active server's schema lacks it */
     char default_text[128]; /* as JSON */
@@ -26,7 +28,8 @@ struct feeder_table {
     size_t n_columns;
     bool is_new;        /* the active server's schema lacks it */
     bool has_ephemeral; /* the files do not have all of its values */
-    bool can_reset;     /* a server accepts the default value of each new column */
+    bool is_weak_target;
+    bool can_reset; /* a server accepts the default value of each new column */
 };
 
 /* The names are null-terminated, and belong to `json`. */

@@ -29,10 +29,9 @@ static const char *question_of(const struct feeder_session *session)
 static const char *failure_name(enum feeder_failure failure)
 {
     static const char *const names[] = {
-        [FEEDER_TRANSIENT] = NULL,
-        [FEEDER_DAMAGED] = "damaged",
-        [FEEDER_MISMATCH] = "mismatch",
-        [FEEDER_UNUSABLE] = "unusable",
+        [FEEDER_TRANSIENT] = NULL,        [FEEDER_DAMAGED] = "damaged",
+        [FEEDER_MISMATCH] = "mismatch",   [FEEDER_UNUSABLE] = "unusable",
+        [FEEDER_NEEDS_RELOAD] = "reload",
     };
 
     return names[failure];

@@ -9,8 +9,8 @@ import shutil
 import socket
 import subprocess
 
-from feeder_lab import (FEEDER, SCHEMA, Node, assert_equal_dumps, change, drop, main, named, optional,
-                        put, record, uuid_of)
+from feeder_lab import (FEEDER, LINKED_SCHEMA, SCHEMA, Node, assert_equal_dumps, change, change_holder, drop, hold,
+                        leave_dangling, main, named, optional, put, record, uuid_of)
 from gate_lab import DB, HOST, LIMIT, REPLICA_PORT, Refused, Session, case, run, same, wait_for
 
 TCP_LISTENER, TCP_SOURCE = "--remote=ptcp:%d:%s" % (REPLICA_PORT, HOST), "tcp:%s:%d" % (HOST, REPLICA_PORT)
@@ -550,6 +550,55 @@ def invalid_options_are_explained(lab):
                            (["--detach"], "another feeder"), (["--relay=" + DB], "excludes --database")]:
         done = subprocess.run(feeder.argv + words, capture_output=True, text=True, timeout=LIMIT)
         assert done.returncode == 1 and message in done.stderr, done
+
+
+def holders(lab):
+    nodes = lab.pair(schema=LINKED_SCHEMA)
+    for node in nodes:
+        node.write(*hold("held"))
+    return nodes
+
+
+@case
+def a_dangling_reference_on_the_active_server_is_no_difference(lab):
+    active, replica = holders(lab)
+    leave_dangling(active, "held")
+    replica.write(drop("held"), change_holder(name="changed", items=["set", []]))
+    same(counts(replica.follow(active).reach()), ("compare", 0, 0, 0))
+
+
+@case
+def a_resume_removes_a_dangling_reference_that_only_the_files_share(lab):
+    active, replica = holders(lab)
+    for node in active, replica:
+        leave_dangling(node, "held")
+    active.ctl("ovsdb-server/compact")
+    active.kill()
+    active.restart()
+    replica.follow(active).reach()
+    same(replica.dump()["Holder", uuid_of("holder")]["items"], ["set", []])
+
+
+@case
+def a_replica_reloads_if_the_target_of_a_dangling_reference_returns(lab):
+    active, replica = holders(lab)
+    leave_dangling(replica, "held")
+    feeder = replica.follow(active)
+    while (status := feeder.until(lambda s: s["question"] or s["failure"] or s["resume"]))["question"]:
+        feeder.answer()
+    same((status["failure"], replica.names()), ("reload", ["common"]))
+
+
+@case
+def a_set_that_left_its_default_is_equal_after_either_server_has_loaded_it(lab):
+    active, replica = holders(lab)
+    for node in active, replica:
+        node.write(change_holder(required="a"))
+    for node in replica, active:
+        node.kill()
+        node.restart()
+        replica.follow(active).reach()
+        assert_equal_dumps(replica, active)
 
 
 main()

@@ -1,6 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Real ovsdb-servers with feeders, and the daemons' part in a resume."""
 
+import copy
 import hashlib
 import json
 import os
@@ -52,6 +53,25 @@ def change(name, **columns):
 
 def drop(name):
     return {"op": "delete", **named(name)}
+
+
+LINKED_SCHEMA = copy.deepcopy(SCHEMA)
+LINKED_SCHEMA["tables"]["Holder"] = {"isRoot": True, "columns": {
+    "name": {"type": "string"}, "items": optional(reference("Item", "weak")), "required": optional("string", min=1)}}
+
+
+def hold(name):
+    """Inserts an item, and a row of LINKED_SCHEMA that refers to it weakly."""
+    return put(name), {"op": "insert", "table": "Holder", "uuid": uuid_of("holder"), "row": {"items": ["uuid", uuid_of(name)]}}
+
+
+def change_holder(**columns):
+    return {"op": "update", "table": "Holder", "where": [], "row": columns}
+
+
+def leave_dangling(node, name):
+    node.write(change_holder(name="changed"), drop(name))
+    same(node.dump()["Holder", uuid_of("holder")]["items"], ["uuid", uuid_of(name)])
 
 
 def record(body):

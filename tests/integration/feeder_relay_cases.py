@@ -7,7 +7,8 @@ import random
 import resource
 import time
 
-from feeder_lab import SCHEMA, Feeder, Node, assert_equal_dumps, change, drop, main, put, uuid_of
+from feeder_lab import (LINKED_SCHEMA, SCHEMA, Feeder, Node, assert_equal_dumps, change, change_holder, drop, hold,
+                        leave_dangling, main, put, uuid_of)
 from feeder_writes import NAMES, Writer, write_some
 from gate_lab import DB, Session, case, run, same, wait_for
 
@@ -234,6 +235,22 @@ def random_role_changes_yield_exact_copies(lab):
             relay.feeder.reach(between=between)
         assert_equal_dumps(relay, active)
     same(relay.versions()["ballast0"], before["ballast0"])
+
+
+@case
+def a_relay_reloads_if_the_target_of_a_dangling_reference_returns(lab):
+    first, second = lab.pair(schema=LINKED_SCHEMA)
+    for node in first, second:
+        node.write(*hold("held"))
+    relay = Relay(lab, first, "--answer-timeout=1")
+    leave_dangling(first, "held")
+    wait_for(lambda: "held" not in relay.names())
+    before = relay.versions()
+    relay.move_to(second)
+    wait_for(lambda: "held" in relay.names())
+    assert relay.versions()["common"] != before["common"], "the relay has resumed"
+    second.write(change_holder(items=["set", []]))
+    assert_equal_dumps(relay, second)
 
 
 main()

@@ -76,6 +76,15 @@ void ovnha_feeder_note_failure(const struct ovnha_context *context, size_t i,
                ovnha_deadline_after(ovnha_now(), FAILURE_MS), problem);
 }
 
+void ovnha_feeder_note_reload(const struct ovnha_context *context, size_t i,
+                              const char *reason)
+{
+    ovnha_log(LOG_NOTICE, "%s: reloading instead of resuming: %s",
+              context->params.settings.db[i].database->name, reason);
+    write_note(context, OVNHA_STATE_FEEDER_FAILURE, i,
+               ovnha_deadline_after(ovnha_now(), FAILURE_MS), "");
+}
+
 bool ovnha_feeder_read_failure(const struct ovnha_context *context, size_t i,
                                char problem[OVNHA_ERR_SIZE])
 {

@@ -19,6 +19,10 @@ bool ovnha_feeder_read_probe(const struct ovnha_context *context, size_t i, pid_
 void ovnha_feeder_note_failure(const struct ovnha_context *context, size_t i,
                                const char *problem);
 
+/* The same when nothing has failed.  The note has no problem, so status does not warn. */
+void ovnha_feeder_note_reload(const struct ovnha_context *context, size_t i,
+                              const char *reason);
+
 /* Returns false if there was no failure within that time. */
 bool ovnha_feeder_read_failure(const struct ovnha_context *context, size_t i,
                                char problem[OVNHA_ERR_SIZE]);

@@ -191,6 +191,10 @@ static void note_failure(struct resident_feeder *feeder)
     const char *error = ovnha_feeder_text(feeder, "last_error");
     char problem[OVNHA_ERR_SIZE];
 
+    if (strcmp(failure, "reload") == 0) {
+        ovnha_feeder_note_reload(feeder->r->context, feeder->i, error);
+        return;
+    }
     if (strcmp(failure, "damaged") == 0) {
         ovnha_storage_damage_suspected(feeder->r, feeder->i);
     }

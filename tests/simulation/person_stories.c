@@ -46,6 +46,32 @@ static void a_loss_is_accepted(void **state)
     assert_last_change(others[0], OVNHA_CAUSE_NO_ACTIVE, others[0], others[0]);
 }
 
+static void no_loss_is_accepted_while_a_server_stays_writable(void **state)
+{
+    static const struct ovnha_step follow = {.kind = OVNHA_STEP_FOLLOW, .db = 0};
+    struct host *others[2], *active = start(others), *chosen = others[0];
+
+    (void)state;
+    power_off(chosen);
+    pass(SETTLE_MS);
+    power_off(active);
+    power_off(others[1]);
+    replace_disk(active);
+    power_on(chosen);
+    power_on(active);
+    pass(SETTLE_MS);
+    accept_all_losses();
+    assert_answers(chosen, "ovnha/object-to-loss", "");
+    chosen->failing_step = &follow;
+    assert_null(ask_helper(chosen, "ovnha/accept-loss", ""));
+    chosen->failing_step = NULL;
+    pass(SETTLE_MS);
+    assert_false(somebody_serves());
+    assert_answers(chosen, "ovnha/accept-loss", NULL);
+    pass(SETTLE_MS);
+    assert_ptr_equal(the_active(), chosen);
+}
+
 static void other_content_is_a_new_generation(void **state)
 {
     struct host *others[2], *active = start(others);
@@ -155,6 +181,7 @@ static void a_record_that_cannot_be_read_is_named(void **state)
 static const struct CMUnitTest stories[] = {
     STORY(a_record_that_cannot_be_read_is_named),
     STORY(a_loss_is_accepted),
+    STORY(no_loss_is_accepted_while_a_server_stays_writable),
     STORY(other_content_is_a_new_generation),
     STORY(no_loss_is_accepted_where_there_is_none),
     STORY(it_is_told_why_a_copy_was_promoted),

@@ -117,14 +117,16 @@ static enum ovnha_result check(const struct resident *r, struct ovnha_err *err)
     return OVNHA_OK;
 }
 
-static enum ovnha_result run_for_all(struct resident *r, enum ovnha_step_kind kind,
-                                     const char *text, struct ovnha_err *err)
+/* For the databases from `first` to before `end`, up to the first failure. */
+static enum ovnha_result run_for(struct resident *r, size_t first, size_t end,
+                                 enum ovnha_step_kind kind, const char *text,
+                                 struct ovnha_err *err)
 {
     struct ovnha_plan plan;
 
     ovnha_core_blocking_call_begins(r, ovnha_deadline_after(ovnha_now(), ACCEPT_MS));
     ovnha_plan_init(&plan);
-    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+    for (size_t i = first; i < end; i++) {
         struct ovnha_step *step = ovnha_plan_add(&plan, kind, i);
 
         ovnha_text_copy(step->text, sizeof step->text, text);
@@ -136,18 +138,26 @@ static enum ovnha_result run_for_all(struct resident *r, enum ovnha_step_kind ki
  * copy that is writable for this moment. */
 static enum ovnha_result mark(struct resident *r, const char *uuid, struct ovnha_err *err)
 {
-    enum ovnha_result result = run_for_all(r, OVNHA_STEP_MAKE_WRITABLE, "", err);
-    struct ovnha_err ignored;
+    const struct ovnha_settings *settings = ovnha_instance_settings(r);
+    const size_t n = settings->n_dbs;
+    enum ovnha_result result = run_for(r, 0, n, OVNHA_STEP_MAKE_WRITABLE, "", err);
+    struct ovnha_err why;
 
     if (result == OVNHA_OK) {
-        result = run_for_all(r, OVNHA_STEP_WRITE_ROWS, "", err); /* and the root row */
+        result = run_for(r, 0, n, OVNHA_STEP_WRITE_ROWS, "", err); /* and the root row */
     }
     if (result == OVNHA_OK) {
         result = ovnha_resident_write_marker(r, uuid, "", err);
     }
-    if (run_for_all(r, OVNHA_STEP_FOLLOW, ovnha_instance_settings(r)->hold, &ignored) !=
-        OVNHA_OK) {
-        qb_log(LOG_ERR, "cannot make the servers read-only again: %s", ignored.text);
+    /* One server's failure must not leave the others writable. */
+    for (size_t i = 0; i < n; i++) {
+        if (run_for(r, i, i + 1, OVNHA_STEP_FOLLOW, settings->hold, &why) != OVNHA_OK) {
+            result = ovnha_fail(err, OVNHA_ERR_SYSTEM,
+                                "the %s server may still accept writes: %s; run the "
+                                "command again when 'ovnha status' shows it as a replica",
+                                settings->db[i].database->name, why.text);
+            qb_log(LOG_ERR, "cannot make the servers read-only again: %s", why.text);
+        }
     }
     return result;
 }

@@ -25,6 +25,8 @@
 
 #define LOOK_MS 300
 
+#define PATCHES_MAX 20
+
 #define STOP_MS (80L * 1000)
 
 /* If this host is lost, the service may need the banned instance.  The ban therefore
@@ -85,17 +87,47 @@ static int note_sets(struct restart *restart)
     return is_known ? EXIT_OK : give_up(restart->work, "Pacemaker is not responding");
 }
 
-static int write_values(struct restart *restart, const struct ovnha_cli_cluster *cluster,
-                        const char *released)
+/* Sets `*try_again` if Pacemaker has refused the patch, and `may_retry` is true. */
+static int patch_values(struct restart *restart, const char *released, bool may_retry,
+                        bool *try_again)
 {
-    char *patch = ovnha_cli_rollout_patch(cluster, &restart->rollout, released);
-    const char *const argv[] = {"cibadmin", "--patch", "--xml-text", patch, NULL};
-    int code = check_sets(restart, cluster);
+    struct ovnha_cli_work *work = restart->work;
+    struct ovnha_cli_cluster now = {0};
+    int code = ovnha_cli_glance(work, &now)
+                   ? check_sets(restart, &now)
+                   : give_up(work, "Pacemaker is not responding");
 
+    *try_again = false;
     if (code == EXIT_OK) {
-        code = ovnha_cli_tell_pacemaker(restart->work, argv);
+        char *patch = ovnha_cli_rollout_patch(&now, &restart->rollout, released);
+        const char *const argv[] = {"cibadmin", "--patch", "--xml-text", patch, NULL};
+        struct ovnha_err err = {""};
+        const enum ovnha_result result = ovnha_cli_pacemaker(work, argv, &err);
+
+        *try_again = may_retry && result == OVNHA_ERR_REFUSED;
+        if (result != OVNHA_OK && !*try_again) {
+            ovnha_err_wrap(&err, "the parameters %s",
+                           result == OVNHA_ERR_TIMEOUT ? "may or may not have changed"
+                                                       : "cannot be changed");
+            code = give_up(work, err.text);
+            code = result == OVNHA_ERR_TIMEOUT ? EXIT_UNKNOWN : code;
+        }
+        free(patch);
     }
-    free(patch);
+    ovnha_cli_cluster_free(&now);
+    return code;
+}
+
+/* A patch applies only to the CIB that was checked.  Any other update, even of a node
+ * attribute, therefore needs another attempt. */
+static int write_values(struct restart *restart, const char *released)
+{
+    bool try_again = true;
+    int code = EXIT_OK;
+
+    for (int n = 1; try_again; n++) {
+        code = patch_values(restart, released, n < PATCHES_MAX, &try_again);
+    }
     return code == EXIT_OK ? note_sets(restart) : code;
 }
 
@@ -200,8 +232,7 @@ static int stop_and_release(struct turn *turn, const struct ovnha_cli_move_ids *
         code = ovnha_cli_clean_up_schema_conflict(restart->work, stopped, turn->node);
     }
     if (code == EXIT_OK && restart->rollout.n > 0) {
-        code = write_values(restart, stopped,
-                            ovnha_cli_name_in_rules(turn->before, turn->node));
+        code = write_values(restart, ovnha_cli_name_in_rules(turn->before, turn->node));
     }
     return code;
 }
@@ -322,8 +353,7 @@ static int conclude(struct restart *restart, const struct ovnha_cli_cluster *clu
             return give_up(restart->work, "an instance has other values again");
         }
     }
-    return ovnha_cli_rollout_read(cluster, &left) ? write_values(restart, cluster, "")
-                                                  : EXIT_OK;
+    return ovnha_cli_rollout_read(cluster, &left) ? write_values(restart, "") : EXIT_OK;
 }
 
 static int take_turns(struct restart *restart)

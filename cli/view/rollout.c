@@ -368,6 +368,29 @@ static void add_deletions(xmlNode *patch, const xmlNode *primitive,
     }
 }
 
+/* Pacemaker refuses a patch whose source is not exactly the current version.  Recent
+ * releases require all three numbers. */
+static void add_versions(xmlNode *patch, const xmlNode *cib)
+{
+    static const char *const names[] = {"admin_epoch", "epoch", "num_updates"};
+    xmlNode *version = add_element(patch, "version", NULL);
+    xmlNode *source = add_element(version, "source", NULL);
+    xmlNode *target = add_element(version, "target", NULL);
+
+    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+        xmlChar *value = xmlGetProp(cib, BAD_CAST names[i]);
+        const long now = value ? strtol((const char *)value, NULL, 10) : 0;
+        const long next[] = {now, now + 1, 0};
+        char text[32];
+
+        snprintf(text, sizeof text, "%ld", now);
+        set_attribute(source, names[i], text);
+        snprintf(text, sizeof text, "%ld", next[i]);
+        set_attribute(target, names[i], text);
+        xmlFree(value);
+    }
+}
+
 static char *to_text(xmlDoc *doc)
 {
     xmlBuffer *buffer = xmlBufferCreate();
@@ -393,6 +416,7 @@ char *ovnha_cli_rollout_patch(const struct ovnha_cli_cluster *cluster,
     const char *kept[OVNHA_NODES_MAX];
     char id[ID_SIZE];
 
+    add_versions(patch, xmlDocGetRootElement(cluster->documents->cib));
     add_deletions(patch, primitive, rollout);
     const size_t n_kept = add_old_sets(patch, cluster, rollout, released, kept);
 

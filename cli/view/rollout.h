@@ -45,7 +45,8 @@ const char *ovnha_cli_rollout_obstacle(const struct ovnha_cli_cluster *cluster,
 
 /* A patch for cibadmin that keeps the values of all running instances except `released`
  * (a name in rules, or ""), and gives the target to the others.  If no instance keeps
- * another value, the target becomes plain parameters.  The caller frees the result. */
+ * another value, the target becomes plain parameters.  It applies only to the version of
+ * the CIB that `cluster` has.  The caller frees the result. */
 char *ovnha_cli_rollout_patch(const struct ovnha_cli_cluster *cluster,
                               const struct ovnha_cli_rollout *rollout,
                               const char *released);

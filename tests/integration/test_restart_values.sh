@@ -25,7 +25,12 @@ node=\$(sed -n '/"ovnha-restart-ovndb-clone-node"/s/.*value="\([^"]*\)".*/\1/p' 
 sed "/<resource id=.ovndb. /{N;N;/<node name=.\${node:-none}. /d}" "$data/plain.crm_mon.xml"
 END
 printf '#!/bin/sh\necho "%s"\n' "<pacemaker-result><crmd state='S_IDLE'/></pacemaker-result>" >"$work/bin/crmadmin"
-printf '#!/bin/sh\nCIB_file="%s" exec "%s" "$@"\n' "$work/cib" "$real_cibadmin" >"$work/bin/cibadmin"
+# The script "before-patch" runs once, immediately before a patch.
+cat >"$work/bin/cibadmin" <<END
+#!/bin/sh
+[ "\$1" != --patch ] || ! mv "$work/before-patch" "$work/ran" 2>/dev/null || sh "$work/ran"
+CIB_file="$work/cib" exec "$real_cibadmin" "\$@"
+END
 chmod +x "$work/bin"/*
 
 use_sets() { # XML: further sets of the primitive
@@ -109,4 +114,13 @@ is "Pacemaker prefers a plain value that is set meanwhile" "$(values max_lag)" "
 ok "the temporary sets are then removed without a restart" says 0 "already has the values" restart --timeout 20 --set max_lag=9s
 is "only the plain value is left" "$(grep -o 'name="max_lag" value="[^"]*"\|ovnha-set-' "$work/cib")" \
 	'name="max_lag" value="9s"'
+
+use_sets "$(set_for ovnha-set-ovndb-new eq 8s)"
+sed -i "s|<instance_attributes id=\"ovndb-instance_attributes\">|&<nvpair id='plain' name='max_lag' value='9s'/>|" "$work/cib"
+echo "cibadmin --modify --xml-text '<nvpair id=\"plain\" value=\"6s\"/>'" >"$work/before-patch"
+ok "a change between the check and the patch ends a restart" says 2 "another command has changed" restart --set max_lag=9s
+is "... and is not overwritten" "$(values max_lag)" "[6s] [6s] [6s]"
+echo "cibadmin --create --scope constraints --xml-text '<rsc_ticket id=\"t\" rsc=\"vip\" ticket=\"t\"/>'" >"$work/before-patch"
+ok "an unrelated change does not end it" says 0 "all instances run with the new values" restart --set max_lag=6s
+ok "... and the patch is repeated" not grep ovnha-set- "$work/cib"
 finish

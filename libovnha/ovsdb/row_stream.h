@@ -89,6 +89,14 @@ enum ovnha_result ovnha_row_stream_transact_spool(const char *method,
                                                   ovnha_msec deadline,
                                                   struct ovnha_err *err) OVNHA_MUST_USE;
 
+/* The same, preceded by `first` (a borrowed array, or NULL), which may have selects. */
+enum ovnha_result ovnha_row_stream_transact_after(const char *method,
+                                                  const char *database, json_t *first,
+                                                  FILE *operations, size_t n,
+                                                  const struct ovnha_row_visitor *visitor,
+                                                  ovnha_msec deadline,
+                                                  struct ovnha_err *err) OVNHA_MUST_USE;
+
 /* Runs `operations` on a file with `ovsdb-tool query`.  The tool fails on a damaged
  * record or a torn tail, but silently stops at a record that violates a constraint.
  * `tool` is the command line that runs ovsdb-tool, or NULL for the one in PATH. */

@@ -14,7 +14,7 @@
 struct exchange {
     struct jsonrpc_socket sock; /* for ovsdb-tool, only `peer` is set */
     FILE *output;               /* of ovsdb-tool */
-    json_t *operations;         /* NULL when they were sent from a spool */
+    json_t *operations;         /* those before the spool, or NULL */
     size_t n_operations;
     const struct ovnha_row_visitor *visitor;
     ovnha_msec deadline;
@@ -226,7 +226,18 @@ enum ovnha_result ovnha_row_stream_transact_spool(
     const char *method, const char *database, FILE *operations, size_t n,
     const struct ovnha_row_visitor *visitor, ovnha_msec deadline, struct ovnha_err *err)
 {
-    struct exchange x = {.n_operations = n, .visitor = visitor, .deadline = deadline};
+    return ovnha_row_stream_transact_after(method, database, NULL, operations, n, visitor,
+                                           deadline, err);
+}
+
+enum ovnha_result ovnha_row_stream_transact_after(
+    const char *method, const char *database, json_t *first, FILE *operations, size_t n,
+    const struct ovnha_row_visitor *visitor, ovnha_msec deadline, struct ovnha_err *err)
+{
+    struct exchange x = {.operations = first,
+                         .n_operations = json_array_size(first) + n,
+                         .visitor = visitor,
+                         .deadline = deadline};
     const enum ovnha_result result = ovnha_spool_rewind(operations, err);
 
     return result ? result : transact(&x, method, database, operations, err);

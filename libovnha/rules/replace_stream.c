@@ -23,6 +23,7 @@ struct comparison {
     struct ovnha_row_store *seen;        /* UUIDs of saved rows that the server has */
     FILE *operations;
     struct datum_buffer is_update; /* a byte for each operation */
+    size_t n_selects;              /* that precede the operations */
     bool complete;
 };
 
@@ -180,11 +181,49 @@ static enum ovnha_result check_result(void *aux, size_t index, json_t *result,
     struct comparison *c = aux;
 
     (void)err;
-    if (c->is_update.bytes[index] &&
+    if (index >= c->n_selects && c->is_update.bytes[index - c->n_selects] &&
         json_integer_value(json_object_get(result, "count")) != 1) {
         c->complete = false;
     }
     return OVNHA_OK;
+}
+
+static enum ovnha_result pass_replaced(void *aux, const char *table, const char *uuid,
+                                       json_t *row, struct ovnha_err *err)
+{
+    const struct comparison *c = aux;
+    const struct ovnha_row_visitor *replaced = &c->replacement->replaced;
+
+    return replaced->row(replaced->aux, table, uuid, row, err);
+}
+
+/* Clients may have written since the comparison.  Only selects in the same transaction
+ * see everything that it overwrites. */
+static enum ovnha_result commit(struct comparison *c, ovnha_msec deadline,
+                                struct ovnha_err *err)
+{
+    const struct ovnha_replacement *r = c->replacement;
+    const struct ovnha_row_visitor visitor = {
+        .row = pass_replaced, .result = check_result, .aux = c};
+    json_t *selects =
+        r->replaced.row ? ovnha_replace_query(ovnha_row_store_schema(r->saved)) : NULL;
+    enum ovnha_result result =
+        r->replaced.row && !selects ? out_of_memory(err) : OVNHA_OK;
+
+    c->n_selects = json_array_size(selects);
+    for (size_t i = 0; i < json_array_size(r->trailer) && !result; i++) {
+        result = emit(c, json_incref(json_array_get(r->trailer, i)), err);
+    }
+    if (!result && r->sending) {
+        r->sending(r->aux);
+    }
+    if (!result) {
+        result = ovnha_row_stream_transact_after(r->method, r->database->schema, selects,
+                                                 c->operations, c->is_update.size,
+                                                 &visitor, deadline, err);
+    }
+    json_decref(selects);
+    return result;
 }
 
 enum ovnha_result ovnha_replace_stream(const struct ovnha_replacement *replacement,
@@ -199,18 +238,15 @@ enum ovnha_result ovnha_replace_stream(const struct ovnha_replacement *replaceme
         .mixed_present = json_pack("[{s:[]},{s:[]}]", "rows", "rows"),
         .complete = true,
     };
-    const struct ovnha_row_visitor visitor = {.result = check_result, .aux = &c};
     enum ovnha_result result = ovnha_spool_open(&c.operations, err);
 
     if (!result) {
         result = compare(&c, deadline, err);
     }
-    if (!result) {
-        result = ovnha_row_stream_transact_spool(
-            replacement->method, replacement->database->schema, c.operations,
-            c.is_update.size, &visitor, deadline, err);
-    }
     outcome->n_operations = c.is_update.size;
+    if (!result) {
+        result = commit(&c, deadline, err);
+    }
     outcome->complete = !result && c.complete;
     if (c.operations) {
         fclose(c.operations);

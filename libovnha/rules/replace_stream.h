@@ -14,11 +14,19 @@ struct ovnha_replacement {
     const char *resource;
     const char *method;                  /* of the server */
     const struct ovnha_row_store *saved; /* has the server's schema */
+
+    /* The rest is optional. */
+    json_t *trailer; /* operations that end the transaction */
+    /* Called after the comparison, immediately before the transaction is sent. */
+    void (*sending)(void *aux);
+    void *aux;
+    /* Receives every row as the transaction finds it.  After a failure, discard them. */
+    struct ovnha_row_visitor replaced;
 };
 
 struct ovnha_replacement_outcome {
-    size_t n_operations;
-    bool complete; /* false if a client deleted a row that was to be updated */
+    size_t n_operations; /* without the trailer */
+    bool complete;       /* false if a client deleted a row that was to be updated */
 };
 
 /* Compares the server's rows with `saved`, and sends one transaction.  Errors are those

@@ -26,8 +26,10 @@ static bool is_complete(struct peer *peer, const char *reply)
     struct ovnha_row_store *saved = store_of(SCHEMA);
     json_t *row = parse_quoted("{'i':1}");
     char method[128];
-    const struct ovnha_replacement replacement = {ovnha_database_find("nb"), "ovndb",
-                                                  method, saved};
+    const struct ovnha_replacement replacement = {.database = ovnha_database_find("nb"),
+                                                  .resource = "ovndb",
+                                                  .method = method,
+                                                  .saved = saved};
     struct ovnha_replacement_outcome outcome;
     const pid_t pid = fork();
 
@@ -49,7 +51,7 @@ static bool is_complete(struct peer *peer, const char *reply)
     return outcome.complete;
 }
 
-static void only_a_missed_update_needs_another_round(void **state)
+static void only_a_missed_update_is_reported(void **state)
 {
     assert_true(is_complete(*state, "{'result':[{'count':0},{'count':1}]}"));
     assert_false(is_complete(*state, "{'result':[{'count':1},{'count':0}]}"));
@@ -58,8 +60,8 @@ static void only_a_missed_update_needs_another_round(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(only_a_missed_update_needs_another_round,
-                                        peer_setup, peer_teardown),
+        cmocka_unit_test_setup_teardown(only_a_missed_update_is_reported, peer_setup,
+                                        peer_teardown),
     };
 
     return cmocka_run_group_tests_name("replace_stream", tests, NULL, NULL);

@@ -32,6 +32,11 @@ static bool always(const struct pair *p)
     return true;
 }
 
+static bool cause_is_critical(const struct pair *p)
+{
+    return p->cause->severity == OVNHA_CRITICAL;
+}
+
 static bool same_node(const struct pair *p)
 {
     return p->cause_node && p->cause_node == p->effect_node;
@@ -325,6 +330,7 @@ static const struct rule {
     {{F(NOT_BACKUP)}, {F(NOBODY_PROMOTED)}, cause_was_promoted_manually},
 
     /* Why no node is promoted. */
+    {{F(NO_FENCING)}, {F(NOBODY_PROMOTED), F(STOPPED)}, cause_is_critical},
     {{F(FILE_MISMATCH)}, {F(NOBODY_PROMOTED)}, always},
     {{F(FILE_DAMAGED)}, {F(NOBODY_PROMOTED)}, all_in_sync_are_damaged},
     {{F(UNCLEAN), F(STANDBY), F(JOINING), F(STOPPED), F(FAILCOUNT)},

@@ -55,6 +55,16 @@ void ovnha_find_no_quorum(struct ovnha_findings *f,
                  "if they are lost permanently, " OVNHA_SEE("No quorum"));
 }
 
+static bool runs_anywhere(const struct ovnha_cli_cluster *cluster)
+{
+    for (size_t i = 0; i < cluster->n_nodes; i++) {
+        if (ovnha_cli_role_runs(cluster->node[i].role)) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void ovnha_find_no_fencing(struct ovnha_findings *f, enum ovnha_severity severity,
                            const struct ovnha_cli_cluster *cluster)
 {
@@ -72,10 +82,17 @@ void ovnha_find_no_fencing(struct ovnha_findings *f, enum ovnha_severity severit
                      "%s=true",
                      name);
     } else if (state == OVNHA_CLI_WITHOUT_DEVICE) {
+        const bool runs = runs_anywhere(cluster);
+
         ovnha_findings_add(
-            f, severity, OVNHA_FINDING_NO_FENCING, "",
-            "fencing is enabled, but no fencing device is configured: a failover "
-            "waits until an administrator confirms that the lost node is off");
+            f, runs ? severity : OVNHA_CRITICAL, OVNHA_FINDING_NO_FENCING, "",
+            "fencing is enabled, but no fencing device is configured: %s",
+            runs ? "a failover waits until an administrator confirms that the lost node "
+                   "is off"
+                 : "Pacemaker starts no resources without one");
+        if (!runs) {
+            ovnha_advise(f, "for a trial only, set %s=false; otherwise", name);
+        }
         ovnha_by_pcs(f, "pcs stonith create ... (pcs stonith list)");
         ovnha_by_crm(f, "crm configure primitive ... stonith:... (crm ra list stonith)");
     }

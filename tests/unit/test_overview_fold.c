@@ -90,6 +90,14 @@ static const struct {
     {"node1 stopped; node2 stopped; node3 stopped; target-role Stopped",
      "CRITICAL target-role +3\n"},
 
+    /* Without a fencing device, Pacemaker starts nothing, but stops nothing either. */
+    {"node1 stopped; node2 stopped; node3 stopped; no-device",
+     "CRITICAL no-fencing +4\n"},
+    {NO_ACTIVE "no-device", "CRITICAL nobody-promoted +0\nOK no-fencing +0\n"},
+    {"node1 stopped; node2 stopped; node3 stopped; no-fencing",
+     "CRITICAL nobody-promoted +0\nWARNING stopped node1 +0\nWARNING stopped node2 +0\n"
+     "WARNING stopped node3 +0\nOK no-fencing +0\n"},
+
     /* Maintenance, and each step of a manual promotion. */
     {UNMANAGED, "WARNING unmanaged node1 +3\n"},
     {MAINTENANCE "node1 offline",

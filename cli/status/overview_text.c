@@ -270,8 +270,11 @@ static void print_summary(struct page *page, const struct ovnha_overview *o,
                        : "vip          {vip.address} is stopped ({vip.resource})\n",
         "last change  {last_change.at@}: {last_change.node} was promoted[: "
         "{last_change.why}][ (duration {last_change.duration_seconds%})]\n",
-        "recovery     a replica in sync after {last_change.in_sync_seconds%}"
-        "[, ovn-northd caught up after {last_change.northd_seconds%}]\n",
+        /* The active node's report can be newer than the in-sync set, or outdated. */
+        o->cluster.record.in_sync.n > 1
+            ? "recovery     a replica in sync after {last_change.in_sync_seconds%}"
+              "[, ovn-northd caught up after {last_change.northd_seconds%}]\n"
+            : "recovery     ovn-northd caught up after {last_change.northd_seconds%}\n",
         "last backup  {last_backup.at@} on {last_backup.node}\n",
         !o->serving ? "this node    {judgement.reason}\n"
         : ovnha_reason_lacks_subject(o->reason_code)

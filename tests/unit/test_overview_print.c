@@ -726,6 +726,16 @@ static void assert_all_in(const struct keys *names, const struct keys *there,
     }
 }
 
+static void test_recovery_agrees_with_the_verdict(void **state)
+{
+    (void)state;
+    look("in-sync node1");
+    overview->changed_northd_ms = 400;
+    overview->changed_in_sync_ms = 1000;
+    assert_has(print(false), "0 of 2 replicas in sync");
+    assert_has(print(false), "\nrecovery     ovn-northd caught up after 0.4 s\n");
+}
+
 static void test_what_is_written_about_metrics(void **state)
 {
     struct keys there = {0}, described = {0}, queried = {0};
@@ -805,6 +815,7 @@ int main(void)
         TEST(test_maintenance_is_no_failure),
         TEST(test_what_is_not_known_has_no_sample),
         TEST(test_labels_are_escaped),
+        TEST(test_recovery_agrees_with_the_verdict),
         TEST(test_what_is_written_about_metrics),
         TEST(test_families_are_whole),
     };

@@ -60,11 +60,11 @@ for label, figures in rows(sys.argv[2]):
 PYTHON
 }
 
-is "the README's tables have the page's figures" "$(misquoted_rows "$SOURCE/README")" ""
-sed 's/^| Switchover: first new flow | /&99/' "$SOURCE/README" >"$work/README"
-is "a figure that differs is detected" "$(misquoted_rows "$work/README")" "Switchover: first new flow"
-sed -E 's/^([|] Switchover: first new flow [|])([^|]*[|])([^|]*[|])/\1\3\2/' "$SOURCE/README" >"$work/README"
-is "and so is a figure of another system" "$(misquoted_rows "$work/README")" "Switchover: first new flow"
+is "the README's table has the page's figures" "$(misquoted_rows "$SOURCE/README")" ""
+sed 's/^| 10,000 ports, switchover: first new flow | /&99/' "$SOURCE/README" >"$work/README"
+is "a figure that differs is detected" "$(misquoted_rows "$work/README")" "10,000 ports, switchover: first new flow"
+sed -E 's/^([|] 10,000 ports, switchover: first new flow [|])([^|]*[|])([^|]*[|])/\1\3\2/' "$SOURCE/README" >"$work/README"
+is "and so is a figure of another system" "$(misquoted_rows "$work/README")" "10,000 ports, switchover: first new flow"
 
 ok "the committed page and charts are up to date" "$SOURCE/bench/performance" --check
 ok "the charts are well-formed" xmllint --noout "$SOURCE"/doc/benchmark-{outage,size,flow,timeline}.svg

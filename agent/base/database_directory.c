@@ -143,7 +143,8 @@ static bool has_rows(const struct ovnha_context *context, const char *directory)
  * The choice.
  */
 
-/* Of `usual`; UNDECIDED: both have rows, and a start is refused. */
+/* Which directory in `usual` is used.  UNDECIDED: both have rows, so a start is
+ * refused. */
 enum choice { FIRST, SECOND, UNDECIDED };
 
 /* As in TripleO's containers, which have the second of the host, and not the first. */

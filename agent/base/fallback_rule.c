@@ -6,7 +6,8 @@
 
 #include "param_types.h"
 
-/* Of the timeout: a failed start is repeated with the last script until then. */
+/* A failed start is repeated with the last script until this share of the timeout has
+ * passed. */
 #define RETRY_PERCENT 60
 
 const char *ovnha_values_get(const json_t *values, const char *name)

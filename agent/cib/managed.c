@@ -96,7 +96,7 @@ static bool instances_are_managed(const xmlNode *parent, const char *resource,
 
     for (const xmlNode *child = parent->children; child && managed; child = child->next) {
         if (ovnha_status_is_instance(child, resource)) {
-            /* Of an instance on another node, only the containers matter. */
+            /* For an instance on another node, only the enclosing elements matter. */
             managed =
                 ovnha_status_element_is_managed(runs_on(child, node) ? child : parent);
         } else if (child->type == XML_ELEMENT_NODE) {

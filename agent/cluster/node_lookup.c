@@ -34,7 +34,7 @@ static bool was_looked_up(const struct ovnha_cluster_nodes *before, const char *
     return false;
 }
 
-/* One that was resolved keeps its address while it cannot be. */
+/* A node keeps its last address while its name cannot be resolved. */
 static enum ovnha_result resolve_hosts(const struct ovnha_context *context,
                                        const struct ovnha_cluster_nodes *before,
                                        struct ovnha_cluster_nodes *nodes,

@@ -17,7 +17,7 @@
 
 #define FORMAT OVNHA_STATE_FORMAT(OVNHA_STATE_PARAMETERS)
 
-/* Of the action's timeout, for all checks together. */
+/* The share of the action's timeout for all checks together. */
 #define CHECK_PERCENT 25
 #define PUBLISH_MS    2000
 #define WRITE_MS      2000 /* without progress */

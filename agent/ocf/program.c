@@ -9,7 +9,7 @@
 #include "agent/base/log_qb.h"
 #include "fallback.h"
 
-/* Of the timeout: rejected parameters are reported until then. */
+/* Rejected parameters are reported until this share of the timeout has passed. */
 #define REPORT_PERCENT 95
 
 static void print_usage(FILE *out, const char *agent,

@@ -20,7 +20,7 @@
 
 #define FORMAT OVNHA_STATE_FORMAT(OVNHA_STATE_CONTAINER)
 
-/* Of an operation's timeout. */
+/* The share of an operation's timeout for which it waits for the proxy. */
 #define AWAIT_PERCENT 40
 #define RETRY_MS      250
 

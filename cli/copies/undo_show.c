@@ -8,7 +8,8 @@
 #include "cli/base/stamp.h"
 #include "libovnha/base/json_member.h"
 
-/* Of one transaction in the text; the list of changes and the JSON output have all. */
+/* The limits for one transaction in the text.  The list of changes and the JSON output
+ * are complete. */
 #define ROWS_SHOWN    20
 #define COMMENT_SHOWN 200
 

@@ -11,7 +11,8 @@
 #include "cli/view/judge_listeners.h"
 #include "cli/view/vip.h"
 
-/* One that is no address is refused, and brought up by nothing. */
+/* A master_ip that is not an address is rejected by the agent, and no resource can
+ * provide it. */
 void ovnha_check_vip(const struct ovnha_doctor_facts *facts,
                      struct ovnha_findings *findings)
 {

@@ -4,7 +4,8 @@
 
 #include <string.h>
 
-/* Of all instances together: Pacemaker goes by the clone, whatever the primitive says. */
+/* For an option that applies to all instances, Pacemaker uses the clone's value, not the
+ * primitive's. */
 static const char *get_option(const struct ovnha_doctor_facts *facts, const char *name)
 {
     const struct ovnha_cli_resource *db = facts->cluster->db;

@@ -10,7 +10,7 @@
 #include "cli/view/judge.h"
 #include "cli/view/takeover.h"
 
-/* Of a node that has just lost the role and follows: the agent's score. */
+/* The agent's scores for the formerly active node and for the active one. */
 #define FORMER_SCORE 60
 #define ACTIVE_SCORE 100
 

@@ -8,8 +8,9 @@
 
 #include "agent/cib/xml.h"
 
-/* Of a fencing device, an alert, a node or another resource.  Any agent can have a secret
- * under any name, so all other values are removed. */
+/* The names whose values are kept for a fencing device, an alert, a node or another
+ * resource.  Any agent can have a secret under any name, so all other values are
+ * removed. */
 static const char *const harmless_names[] = {
     "pcmk_*",      "ip",        "cidr_netmask", "nic",          "standby",
     "maintenance", "master-*",  "ovnha-*",      "fail-count-*", "last-failure-*",

@@ -157,7 +157,7 @@ static struct ovnha_event *add_operation(struct ovnha_events *events, const char
     return event;
 }
 
-/* One that has begun on that host and has not ended yet. */
+/* Finds the operation that has begun on that host and has not ended yet. */
 static struct ovnha_event *find_open(struct ovnha_events *events, const char *host,
                                      const char *resource, const char *action)
 {

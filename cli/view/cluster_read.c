@@ -16,7 +16,7 @@
 
 #define OUTPUT_LIMIT ((size_t)64 * 1024 * 1024)
 
-/* Of our agent, by its own name or by that of what it is in. */
+/* Chooses a resource of our agent, by its own name or by that of its clone or bundle. */
 static enum ovnha_result choose(struct ovnha_cli_cluster *cluster, const char *name,
                                 struct ovnha_err *err)
 {

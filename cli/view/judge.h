@@ -65,8 +65,8 @@ void ovnha_by_daemon_restart(struct ovnha_findings *findings,
                              const struct ovnha_cli_cluster *cluster,
                              const struct ovnha_cli_node *node);
 
-/* Of the databases on that node.  Those that do not keep them from running there are a
- * warning. */
+/* Reports the failures of the databases on that node.  Those that do not keep them from
+ * running there are a warning. */
 bool ovnha_find_failures(struct ovnha_findings *findings, enum ovnha_severity severity,
                          const struct ovnha_cli_cluster *cluster,
                          const struct ovnha_cli_node *node);

@@ -6,7 +6,7 @@
 
 #include <ovnha/role.h>
 
-/* Of a clone instance, unless one is set. */
+/* Pacemaker's stickiness for a clone instance, unless one is set. */
 #define DEFAULT_STICKINESS 1
 
 /* Enough to take the role from an active node, whatever the original score was. */

@@ -240,7 +240,7 @@ static bool classify(struct salvage *s, const struct sides *sides, const char *k
     return true;
 }
 
-/* Of a recreated row, only what the lost one has in addition counts. */
+/* If a row was recreated, only the values that the lost row has in addition count. */
 static bool classify_twin(struct salvage *s, const struct sides *sides, const char *key,
                           struct salvage_change *c)
 {

@@ -7,8 +7,8 @@
 /* A replica that answers within this time keeps up. */
 #define PROMPT_MS 250
 
-/* One that is never late can still slow every write down.  The time beyond PROMPT_MS adds
- * up to this limit, and half of all other time is subtracted. */
+/* A replica that is never late can still slow every write down.  The time beyond
+ * PROMPT_MS adds up to this limit, and half of all other time is subtracted. */
 #define DEBT_MAX_MS 3000
 
 /* A replica that is late again and again is awaited less and less often. */

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* What else a decision needs, given what is known so far. */
+/* Which further facts a decision needs, given those that are known. */
 #include <ovnha/facts.h>
 
 #include <string.h>
@@ -11,9 +11,9 @@
 
 #include "decisions.h"
 
-/* A replica that nobody told of a promotion, since its node was in maintenance then,
- * still looks well: a server says "replicating" long after its source has gone.  The
- * record has got there, though. */
+/* A replica is not notified of a promotion while its node is in maintenance, and its
+ * server reports "replicating" long after the source has gone.  The replication state
+ * still reaches the node, and names the new active node. */
 static bool missed_a_promotion(const struct ovnha_facts *facts)
 {
     return facts->recorded_active[0] &&
@@ -39,7 +39,7 @@ static unsigned active_wants(const struct ovnha_facts *facts)
 {
     struct ovnha_plan repairs;
 
-    /* It serves, and nobody has a record of it, as far as this node knows. */
+    /* The instance is active, but this node knows of no replication state. */
     if (ovnha_facts_guarded(facts) && facts->helper_runs == OVNHA_YES &&
         !facts->recorded_active[0]) {
         return OVNHA_WANT_CLUSTER | OVNHA_WANT_NODES | OVNHA_WANT_LINEAGE;
@@ -49,17 +49,17 @@ static unsigned active_wants(const struct ovnha_facts *facts)
     if (repairs.n_steps > 0) {
         return OVNHA_WANT_CLUSTER | OVNHA_WANT_NODES;
     }
-    /* Nothing else finds out that a promotion did without an address, or that its
-     * listener was closed and forgotten. */
+    /* Only this check detects that a promotion lacked an address for the replication
+     * listener, or that the listener was closed. */
     const bool has_corosync = facts->memory.guarded != OVNHA_NO;
 
     return has_corosync && !facts->nodes_known && lacks_listener(facts) ? OVNHA_WANT_NODES
                                                                         : 0;
 }
 
-/* A recurring monitor asks for nothing while the copy is as it was left; asking
- * the cluster costs more than all the rest of a monitor together.  Without
- * notifications nothing else tells a copy that is not guarded of a promotion. */
+/* A recurring monitor needs no further facts while the instance is unchanged, because a
+ * query to the cluster costs more than the rest of the monitor.  Without notifications,
+ * only that query tells an unguarded instance of a promotion. */
 static unsigned monitor_wants(const struct ovnha_facts *facts)
 {
     const enum ovnha_condition condition = ovnha_condition(facts);
@@ -100,8 +100,8 @@ unsigned ovnha_facts_wanted(const struct ovnha_facts *facts)
     return 0;
 }
 
-/* Whether the action tells a copy whom to follow, when it is a backup.  At a start its
- * servers do not run yet. */
+/* Whether the action can give a replica its source.  A start cannot, because the servers
+ * do not run yet. */
 static bool may_follow(const struct ovnha_facts *facts)
 {
     return facts->action == OVNHA_POST_PROMOTE || facts->action == OVNHA_FOLLOW ||
@@ -110,7 +110,7 @@ static bool may_follow(const struct ovnha_facts *facts)
             facts->cluster.promoted_known == OVNHA_YES);
 }
 
-/* Once it replicates, the server has compared them itself. */
+/* A server that replicates has already compared the schemas itself. */
 bool ovnha_facts_wants_schema(const struct ovnha_facts *facts, size_t i,
                               char method[OVNHA_METHOD_SIZE])
 {

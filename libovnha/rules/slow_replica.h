@@ -22,7 +22,7 @@ struct ovnha_slow_replica {
     int evidence;                      /* slow periods, less the others */
     struct ovnha_confirmations before; /* when the current period began */
 
-    /* Of the last slow period. */
+    /* These describe the last slow period. */
     int64_t mean_us;
     bool loses_packets;
 };

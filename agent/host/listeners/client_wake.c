@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The packet that tells a client that its connection has gone. */
+/* Sends the TCP segments that make a client notice that its connection is gone. */
 #include "client_wake.h"
 
 #include <arpa/inet.h>
@@ -15,7 +15,7 @@
 
 #include <ovnha/deadline.h>
 
-/* For all that are told at once. */
+/* The time limit for notifying all clients. */
 #define SEND_MS 100
 
 struct address {
@@ -40,7 +40,7 @@ static bool read_address(const char *text, struct address *address)
     return inet_pton(AF_INET6, text, &address->ipv6.sin6_addr) == 1;
 }
 
-/* Bound to `address`; -1 and errno. */
+/* Returns a socket that is bound to `address`, or -1 with errno set. */
 static int open_socket(const struct address *address, int type, int protocol)
 {
     const int fd = socket(address->any.sa_family, type | SOCK_CLOEXEC, protocol);
@@ -55,9 +55,9 @@ static int open_socket(const struct address *address, int type, int protocol)
     return fd;
 }
 
-/* That one can bind to it is not enough: with net.ipv4.ip_nonlocal_bind, which load
- * balancers want, one can everywhere; so the kernel is asked whether it would keep what
- * is sent there.  It is needed: an IPv6 address may be tentative. */
+/* A successful bind() proves nothing with net.ipv4.ip_nonlocal_bind, which load balancers
+ * set, so ask the kernel whether the address has a local route.  The bind() is still
+ * needed, because it fails while an IPv6 address is tentative. */
 bool ovnha_client_address_is_here(const char *text)
 {
     struct address address;
@@ -115,7 +115,7 @@ static uint32_t add_words(const void *bytes, size_t size, uint32_t sum)
     return sum;
 }
 
-/* RFC 9293, 3.1.  For IPv6 the kernel does it. */
+/* RFC 9293, section 3.1.  For IPv6, the kernel computes the checksum. */
 static uint16_t checksum(const struct address *from, const struct address *to,
                          const struct tcphdr *segment)
 {
@@ -130,7 +130,7 @@ static uint16_t checksum(const struct address *from, const struct address *to,
     return htons((uint16_t)~sum);
 }
 
-/* Of a thousand, the socket takes some hundred before the first are on their way. */
+/* Waits if the socket's buffer is full, which happens after a few hundred segments. */
 static void send_segment(int fd, const struct address *from,
                          const struct ovnha_client *client, bool syn, ovnha_msec deadline)
 {
@@ -177,8 +177,8 @@ enum ovnha_result ovnha_client_wake(const char *address,
         (void)setsockopt(fd, IPPROTO_IPV6, IPV6_CHECKSUM, &checksum_at,
                          sizeof checksum_at);
     }
-    /* The ACK first: it opens this host's own firewall for the answer.  A firewall in
-     * front of the client lets only the SYN/ACK pass. */
+    /* Send the ACK first, because it opens this host's firewall for the client's answer.
+     * A firewall in front of the client passes only the SYN/ACK. */
     for (size_t i = 0; i < n; i++) {
         send_segment(fd, &from, &client[i], false, deadline);
         send_segment(fd, &from, &client[i], true, deadline);

@@ -15,7 +15,7 @@
 
 /* TCP sockets of this host, as the kernel lists them: sock_diag(7). */
 
-/* Of the kernel's net/tcp_states.h. */
+/* These values are from the kernel's net/tcp_states.h. */
 #define OVNHA_TCP_ESTABLISHED 1
 #define OVNHA_TCP_LISTEN      10
 

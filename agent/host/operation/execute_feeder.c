@@ -12,7 +12,7 @@
 #include "agent/host/service/feeder_notes.h"
 #include "agent/host/service/feeder_process.h"
 
-/* Of the remaining time.  The rest is for connecting directly after a failure. */
+/* Shares of the remaining time.  The rest is for connecting directly after a failure. */
 #define PROBE_PERCENT 50
 #define START_PERCENT 50
 #define STOP_PERCENT  10

@@ -15,7 +15,7 @@
 #include "agent/host/listeners/local_sockets.h"
 #include "agent/host/listeners/replica_listeners.h"
 
-/* Of the time that is left for a stop. */
+/* The gate's share of the time that is left for a stop. */
 #define STOP_PERCENT 30
 
 /*

@@ -11,7 +11,7 @@
 #include "gather.h"
 #include "libovnha/rules/forced_promotion.h"
 
-/* Of the remaining time, for asking Pacemaker. */
+/* The share of the remaining time for asking Pacemaker. */
 #define CLUSTER_PERCENT 25
 
 /* A failover may be waiting for this probe. */

@@ -18,7 +18,8 @@
 #include "mixed_guard.h"
 #include "reinit.h"
 
-/* Of the operation's time.  A monitor with the default timeout must reach a verdict. */
+/* The share of the operation's time for which it waits for the disk.  A monitor with the
+ * default timeout must reach a verdict. */
 #define DISK_PERCENT 70
 
 #define MONITOR_DISK_MS 100

@@ -21,7 +21,8 @@
 #define BARRED_MS  30000
 #define ALLOWED_MS 300000
 
-/* Of the remaining time; the child must end its own children before it is killed. */
+/* The child's share of the remaining time.  It must end its own children before it is
+ * killed. */
 #define CHILD_PERCENT 80
 
 static void load(const struct ovnha_context *context, struct ovnha_guard_facts *guard)

@@ -181,8 +181,9 @@ bool ovnha_step_records(enum ovnha_step_kind kind)
            kind == OVNHA_STEP_ADOPT;
 }
 
-/* Of the plan's steps: up to the next one that is about the record, or that one alone;
- * none after a failure, unless all are to be tried. */
+/* The number of steps to execute next: those before the next one that changes the
+ * replication state, or that one alone.  After a failure it is 0, unless the plan tries
+ * all steps. */
 static size_t count_next(const struct ovnha_operation *operation)
 {
     const struct ovnha_plan *plan = &operation->plan.base;
@@ -254,7 +255,8 @@ static void resume(struct ovnha_operation *operation,
     }
 }
 
-/* Of what has failed for want of time, the helper has the rest done with more of it. */
+/* Whether a step has failed because the time ran out.  The daemon then executes the rest
+ * of the plan with more time. */
 static bool lacks_time(const struct ovnha_operation *operation)
 {
     return operation->parts.result != OVNHA_OK && operation->helper.runs &&

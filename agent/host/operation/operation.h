@@ -60,7 +60,7 @@ bool ovnha_operation_next(const struct ovnha_operation *operation,
 /* Whether the step is about the record: then it is a part by itself. */
 bool ovnha_step_records(enum ovnha_step_kind kind);
 
-/* One that is about the record has come to this. */
+/* Reports the result of a step that changes the replication state. */
 void ovnha_operation_end_record(struct ovnha_operation *operation,
                                 enum ovnha_result result, const struct ovnha_err *err);
 

@@ -19,7 +19,7 @@
 #include "agent/host/preserve/overwrite.h"
 #include "libovnha/rules/reinit_rule.h"
 
-/* Of the start's remaining time, for each call of one of Pacemaker's tools. */
+/* The share of the start's remaining time for each call of one of Pacemaker's tools. */
 #define TOOL_PERCENT 20
 
 #define NAME_SIZE   (OVNHA_NODE_SIZE + 32)

@@ -19,7 +19,8 @@
 #include "libovnha/copies/kept_files.h"
 #include "libovnha/ovsdb/row_replay.h"
 
-/* Of the time that is left for a start.  The rest is for undoing the conversion. */
+/* The comparison's share of the time that is left for a start.  The rest is for undoing
+ * the conversion. */
 #define MEASURE_PERCENT 80
 
 struct conversion {

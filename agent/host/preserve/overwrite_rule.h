@@ -7,7 +7,7 @@
 /* What must be kept before an action that can destroy a database file.  Pure. */
 
 enum ovnha_overwrite_action {
-    /* Of a running server. */
+    /* These apply to a running server. */
     OVNHA_OVERWRITE_COMPACT,   /* rewrite a file that is believed to be intact */
     OVNHA_OVERWRITE_RECONNECT, /* repeat a resync that the server would do by itself */
     OVNHA_OVERWRITE_REPAIR,    /* rewrite a bad file from memory */

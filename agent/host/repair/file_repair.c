@@ -19,7 +19,7 @@
 #include "agent/host/preserve/overwrite.h"
 #include "promotion_ban.h"
 
-/* Of the time that is left for a stop. */
+/* The rewrite's share of the time that is left for a stop. */
 #define REWRITE_PERCENT 30
 
 typedef enum ovnha_result repair_function(struct ovnha_file_repair *r,

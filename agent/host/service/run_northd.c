@@ -26,14 +26,14 @@
 /* Between two looks, each of which wakes it up, too: 23.03 may sleep on over a resume. */
 #define LOOK_AGAIN_MS 10
 
-/* Of one that is about to do what it was told. */
+/* The time limit for a query to an ovn-northd that is about to carry out a command. */
 #define GLANCE_MS 30
 
 /* One answer; longer than one that has nothing to compute ever takes. */
 #define ANSWER_MS 1000
 
-/* Of one that is in the way: clients wait for the databases, and those for it.  With
- * 10,000 logical switches it computes for a second at a time, and hears nothing. */
+/* The wait for an ovn-northd that delays a role change, and with it the clients.  With
+ * 10,000 logical switches, it computes for a second at a time and does not respond. */
 #define PAUSE_MS 200
 #define TERM_MS  100
 
@@ -44,7 +44,8 @@
 #define RESUME_MS 1000
 #define LOAD_MS   10000
 
-/* Of what is left: waiting for it must not cost the databases their promotion. */
+/* The share of the remaining time for ovn-northd.  Waiting for it must not make the
+ * promotion time out. */
 #define AWAIT_PERCENT 60
 
 #define LOCK          "ovn_northd"
@@ -175,8 +176,8 @@ static enum ovnha_result await(const struct ovnha_context *context,
              !is_free)) {
             return OVNHA_OK;
         }
-        /* One that computes says nothing, and is not to be disturbed: only what it says,
-         * or its clock standing still, is counted against it. */
+        /* An ovn-northd that is computing does not respond, and must not be disturbed.
+         * Only its answer, or CPU time that stands still, counts as a failure. */
         if (ovnha_cpu_clock_read(pid, &clock)) {
             if (clock.used_ms > used_ms && status == OVNHA_NORTHD_SILENT) {
                 stuck_at = ovnha_deadline_after(ovnha_now(), patience_ms);
@@ -256,8 +257,8 @@ static enum ovnha_result await_unlock(const struct ovnha_context *context,
     }
 }
 
-/* One that computes or hangs is not waited for.  It has nothing to lose: what it has not
- * written is computed anew. */
+/* Does not wait for an ovn-northd that computes or hangs.  No data is at risk, because
+ * the next one computes again what this one has not written. */
 static void end_by_itself(const struct ovnha_context *context, ovnha_msec deadline)
 {
     const struct ovnha_daemon_paths paths = ovnha_context_northd(context);
@@ -366,7 +367,7 @@ static bool identify(const char *path, char text[96])
     return true;
 }
 
-/* One that cannot be looked at any more has not been seen to change. */
+/* If the program can no longer be examined, it counts as unchanged. */
 bool ovnha_run_northd_is_costly(const struct ovnha_context *context)
 {
     char path[OVNHA_PATH_SIZE], program[PATH_MAX] = "", noted[96] = "", now[96];

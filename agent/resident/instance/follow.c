@@ -49,7 +49,7 @@
  * The order in which replicas load.
  */
 
-/* Of the databases that would be reloaded. */
+/* The total size of the databases that would be reloaded. */
 static uint64_t bytes(const struct resident *r)
 {
     uint64_t sum = 0;

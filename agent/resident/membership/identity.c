@@ -35,7 +35,8 @@ static bool write_file(const struct resident *r, enum ovnha_state_file file,
     return done;
 }
 
-/* One that cannot be kept is another one next time: the node joins anew then. */
+/* If the ID cannot be stored, the next daemon creates another one, and the node joins the
+ * voters again. */
 static bool make_id(struct resident *r)
 {
     uint64_t number;

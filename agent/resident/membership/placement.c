@@ -16,7 +16,7 @@
 /* Mostly the others have come, or one of them was promoted, by then. */
 #define FIRST_MS 3000
 #define EVERY_MS 5000
-/* Of the child, if Pacemaker does not answer. */
+/* The child's time limit, in case Pacemaker does not answer. */
 #define LIMIT_S 10
 /* Instances that are starting have reported by then. */
 #define STALLED_MS 10000

@@ -20,8 +20,8 @@
 #include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
 
-/* Of its time, for which an operation waits for what is under way.  A monitor only looks:
- * it needs but a moment for that. */
+/* The share of its time for which an operation waits for the current job.  A monitor can
+ * wait longer, because its own check is quick. */
 #define CHANGE_PERCENT  50
 #define MONITOR_PERCENT 80
 
@@ -320,7 +320,7 @@ static void begin_first(struct resident *r)
     struct resident_call *call = r->pacemaker->calls.call[0];
     struct ovnha_helper_facts *known = &call->operation.helper;
 
-    /* Of a first generation a monitor may have to know, too. */
+    /* Before the first generation, a monitor may need the judgement too. */
     if (call->operation.action == OVNHA_PROMOTE ||
         !ovnha_repl_exists(ovnha_sync_record(r))) {
         ovnha_resident_judge_anew(r);
@@ -341,7 +341,7 @@ static void begin_first(struct resident *r)
                                    call->environment, answer_first);
 }
 
-/* Of those who have hung up nobody is answered. */
+/* Drops the requests whose callers have disconnected. */
 static void forget_abandoned(struct resident *r)
 {
     struct resident_calls *calls = &r->pacemaker->calls;

@@ -16,6 +16,12 @@ cli_ovnha_SOURCES += \
 	cli/copies/restore.c \
 	cli/copies/restore_file.c \
 	cli/copies/restore_file.h \
+	cli/copies/restore_listeners.c \
+	cli/copies/restore_listeners.h \
+	cli/copies/restore_progress.c \
+	cli/copies/restore_progress.h \
+	cli/copies/restore_transaction.c \
+	cli/copies/restore_transaction.h \
 	cli/copies/salvage.c \
 	cli/copies/salvage_backup.c \
 	cli/copies/salvage_backup.h \
@@ -25,6 +31,8 @@ cli_ovnha_SOURCES += \
 	cli/copies/salvage_show.h \
 	cli/copies/saved.c \
 	cli/copies/saved.h \
+	cli/copies/saved_update.c \
+	cli/copies/saved_update.h \
 	cli/copies/site.c \
 	cli/copies/site.h \
 	cli/copies/undo.c \

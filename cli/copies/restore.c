@@ -24,16 +24,15 @@
 #include "cli/base/program.h"
 #include "cli/base/progress.h"
 #include "cli/base/stamp.h"
-#include "libovnha/rules/replace_stream.h"
 #include "backup_source.h"
 #include "restore_file.h"
+#include "restore_listeners.h"
+#include "restore_progress.h"
+#include "restore_transaction.h"
 #include "saved.h"
 #include "scratch.h"
 #include "libovnha/ovsdb/db_log.h"
 
-/* Others write meanwhile: what they changed between the look and the transaction is met
- * by another look. */
-#define ROUNDS_MAX    5
 #define RENEWALS_MAX  5
 #define RENEW_WAIT_MS 1000
 
@@ -53,6 +52,7 @@ struct job {
     const char *source; /* its path */
     json_t *manifest; /* NULL: a single file */
     char before[OVNHA_CLI_PATH_SIZE];
+    struct ovnha_restore_progress progress;
     size_t n_parts;
     struct part part[OVNHA_DB_MAX];
 };
@@ -264,6 +264,7 @@ static void unload(struct job *job)
         ovnha_cli_scratch_close(&job->part[i].scratch);
     }
     json_decref(job->manifest);
+    ovnha_restore_progress_free(&job->progress);
 }
 
 /*
@@ -342,59 +343,23 @@ static enum ovnha_result save_present(struct job *job, struct ovnha_err *err)
     if (result == OVNHA_OK) {
         ovnha_activity_hide();
         show_age(job);
-        for (size_t i = 0; i < job->n_parts; i++) {
-            show_rows(&job->part[i], manifest);
+    }
+    for (size_t i = 0; i < job->n_parts && result == OVNHA_OK; i++) {
+        const struct part *part = &job->part[i];
+
+        result = ovnha_restore_keep_listeners(&job->site, part->server, part->saved, err);
+        if (result == OVNHA_OK) {
+            show_rows(part, manifest);
         }
+        ovnha_restore_progress_add(&job->progress, part->server);
+    }
+    if (result == OVNHA_OK) {
         printf("saved        the current databases to %s\n", job->before);
+        result = ovnha_restore_progress_begin(&job->progress, &job->site, job->source,
+                                              job->before, err);
     }
     json_decref(manifest);
     return result;
-}
-
-static enum ovnha_result replace_once(const struct job *job, const struct part *part,
-                                      bool *done, struct ovnha_err *err)
-{
-    const struct ovnha_replacement replacement = {
-        .database = part->server->database,
-        .resource = job->site.view.resource,
-        .method = part->server->local_default_socket,
-        .saved = part->saved};
-    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), OVNHA_CLI_PROGRAM_MS);
-    struct ovnha_replacement_outcome outcome;
-
-    ovnha_activity_step("Restoring %s (%zu of %zu)", replacement.database->schema,
-                        (size_t)(part - job->part) + 1, job->n_parts);
-    const enum ovnha_result result =
-        ovnha_replace_stream(&replacement, &outcome, deadline, err);
-
-    ovnha_activity_hide();
-    *done = outcome.complete;
-    if (*done) {
-        printf("%s: restored; rows changed: %zu\n", replacement.database->schema,
-               outcome.n_operations);
-    }
-    return result;
-}
-
-static enum ovnha_result replace(const struct job *job, const struct part *part,
-                                 struct ovnha_err *err)
-{
-    enum ovnha_result result = OVNHA_OK;
-    bool done = false;
-
-    for (int round = 0; round < ROUNDS_MAX && !done; round++) {
-        result = replace_once(job, part, &done, err);
-        if (result != OVNHA_OK && result != OVNHA_ERR_REFUSED) {
-            return result;
-        }
-    }
-    if (!done && result == OVNHA_OK) {
-        return ovnha_fail(err, OVNHA_ERR_CONFLICT,
-                          "%s: other clients keep changing the rows being restored; stop "
-                          "the clients that write to this database",
-                          part->server->database->schema);
-    }
-    return done ? OVNHA_OK : result;
 }
 
 /* A replica that joins or leaves between the two makes the record another one. */
@@ -429,9 +394,14 @@ static enum ovnha_result carry_out(struct job *job, struct ovnha_err *err)
     (void)!ovnha_cli_ask(job->site.view.resource, "ovnha/note-restore", &reply, err);
     free(reply);
     for (size_t i = 0; i < job->n_parts && result == OVNHA_OK; i++) {
-        result = replace(job, &job->part[i], err);
+        const struct part *part = &job->part[i];
+
+        ovnha_activity_step("Restoring %s (%zu of %zu)", part->server->database->schema,
+                            i + 1, job->n_parts);
+        result = ovnha_restore_transact(&job->progress, part->server, part->saved, err);
     }
-    return result == OVNHA_OK ? renew(job, err) : result;
+    result = result ? result : renew(job, err);
+    return result ? result : ovnha_restore_progress_end(&job->progress, err);
 }
 
 static int confirm_and_carry_out(const struct ovnha_cli *cli, struct job *job)
@@ -439,26 +409,14 @@ static int confirm_and_carry_out(const struct ovnha_cli *cli, struct job *job)
     struct ovnha_err err;
 
     if (!cli->yes) {
-        printf("\nThis command replaces the contents of the databases on all nodes.\n"
-               "Changes made since the backup will remain only in the saved directory.\n"
-               "Stop the clients that write to the databases first. To continue:\n"
-               "    ovnha restore --yes %s\n",
-               job->source);
+        ovnha_restore_print_preview(&job->progress);
         return EXIT_WARNING;
     }
     if (carry_out(job, &err) != OVNHA_OK) {
-        fprintf(stderr,
-                "ovnha: the restore did not finish: %s\n"
-                "Each database is either unchanged or fully restored. Stop the clients that\n"
-                "write to the databases and run the command again, or roll back with:\n"
-                "    ovnha restore --yes %s\n",
-                err.text, job->before);
+        ovnha_restore_print_failure(&job->progress, &err);
         return EXIT_CRITICAL;
     }
-    printf("The restore is complete, and a new generation has started: only nodes\n"
-           "with the restored data can be promoted. To roll back:\n"
-           "    ovnha restore %s\n\n",
-           job->before);
+    ovnha_restore_print_success(&job->progress);
     (void)ovnha_cli_status(cli);
     return EXIT_OK;
 }
@@ -483,7 +441,8 @@ int ovnha_cli_restore(const struct ovnha_cli *cli)
                     job->site.view.cluster.record.active[0]
                         ? job->site.view.cluster.record.active
                         : "the active node");
-        } else if (load(job, cli->operand[0], &err) != OVNHA_OK ||
+        } else if (ovnha_restore_take_over(&job->site, &err) != OVNHA_OK ||
+                   load(job, cli->operand[0], &err) != OVNHA_OK ||
                    save_present(job, &err) != OVNHA_OK) {
             ovnha_activity_hide();
             fprintf(stderr, "ovnha: not done: %s\n", err.text);

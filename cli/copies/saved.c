@@ -158,9 +158,9 @@ const char *ovnha_cli_schema_text(json_t *schema, const char *key)
     return text ? text : "";
 }
 
-/* What a file of the server's database is, for the manifest. */
-static enum ovnha_result describe(const struct ovnha_cli_server *server, const char *path,
-                                  json_t *entries, struct ovnha_err *err)
+enum ovnha_result ovnha_cli_saved_describe(const struct ovnha_cli_server *server,
+                                           const char *path, json_t *entries,
+                                           struct ovnha_err *err)
 {
     struct contents contents = {.counts = json_object()};
     json_t *sha256 = sha256_of(path);
@@ -245,7 +245,7 @@ static enum ovnha_result fill(const struct ovnha_cli_site *site, const char *dir
         if (result == OVNHA_OK) {
             ovnha_activity_step("Verifying the backup of %s (%zu of %zu)",
                                 site->server[i].database->name, i + 1, site->n_servers);
-            result = describe(&site->server[i], path, entries, err);
+            result = ovnha_cli_saved_describe(&site->server[i], path, entries, err);
         }
     }
     if (result == OVNHA_OK) {

@@ -39,6 +39,11 @@ enum ovnha_result ovnha_cli_saved_given_place(const struct ovnha_cli_site *site,
 enum ovnha_result ovnha_cli_saved_read(const char *directory, json_t **manifest,
                                        struct ovnha_err *err) OVNHA_MUST_USE;
 
+/* Verifies a backup file of the server's database, and appends its manifest entry. */
+enum ovnha_result ovnha_cli_saved_describe(const struct ovnha_cli_server *server,
+                                           const char *path, json_t *entries,
+                                           struct ovnha_err *err) OVNHA_MUST_USE;
+
 /* The schema of a server's database; a new reference. */
 enum ovnha_result ovnha_cli_read_schema(const struct ovnha_cli_server *server,
                                         json_t **schema,

@@ -10,6 +10,7 @@
 #include "cli/view/judge_bundle.h"
 #include "cli/view/judge_listeners.h"
 #include "cli/view/judge_synchronous.h"
+#include "cli/view/restore_mark.h"
 #include "cli/view/takeover.h"
 
 #include <stdio.h>
@@ -654,5 +655,6 @@ void ovnha_overview_judge(const struct ovnha_overview *o, struct ovnha_findings 
     judge_services(o, f);
     ovnha_find_rejected_parameters(f, &o->cluster);
     ovnha_find_unfinished_rollout(f, &o->cluster);
+    ovnha_find_unfinished_restore(f, o);
     put_worst_first(f);
 }

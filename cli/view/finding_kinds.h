@@ -100,6 +100,7 @@ enum ovnha_finding_trait {
     X(SYNCHRONOUS_STILL_ON, "synchronous-still-on", 0)                                   \
     X(SYNCHRONOUS_IGNORED, "synchronous-ignored", 0)                                     \
     X(GATE_NOT_READY, "gate-not-ready", 0)                                               \
+    X(UNFINISHED_RESTORE, "unfinished-restore", OVNHA_ONCE_PER_CLUSTER)                  \
     X(UNFINISHED_CHANGE, "unfinished-change", 0)
 
 enum ovnha_finding_kind {

@@ -93,6 +93,8 @@ void ovnha_cli_listeners_read(struct ovnha_cli_listeners *listeners,
     struct ovnha_ovsdb *db = NULL;
 
     *listeners = (struct ovnha_cli_listeners){0};
+    json_array_append_new(json_object_get(json_array_get(query, 1), "columns"),
+                          json_string(database->marker_column));
     select_all(query, "SSL");
     if (ovnha_cli_supports_rbac(database)) {
         select_all(query, "RBAC_Role");
@@ -106,6 +108,7 @@ void ovnha_cli_listeners_read(struct ovnha_cli_listeners *listeners,
         json_t *ssl = json_array_get(rows_of(results, ssl_at), 0);
 
         listeners->results = results;
+        listeners->root = json_array_get(rows_of(results, 1), 0);
         listeners->roles = rows_of(results, ssl_at + 1);
         take_listeners(listeners, rows_of(results, 0), params, i);
         if (ssl) {

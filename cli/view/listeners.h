@@ -29,6 +29,7 @@ struct ovnha_cli_listeners {
     struct ovnha_cli_listener *listener;
     struct ovnha_tls_files ssl_row; /* privkey is NULL without a row in the SSL table */
     json_t *roles;                  /* the rows of RBAC_Role; NULL without that table */
+    json_t *root;                   /* the root row, with its marker column */
 };
 
 /* The parameters of the databases' resource; an invalid value counts as unset. */

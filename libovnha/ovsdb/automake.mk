@@ -39,6 +39,8 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/ovsdb/schema_change.h \
 	libovnha/ovsdb/scratch_server.c \
 	libovnha/ovsdb/scratch_server.h \
+	libovnha/ovsdb/snapshot_file.c \
+	libovnha/ovsdb/snapshot_file.h \
 	libovnha/ovsdb/sync_status.c \
 	libovnha/ovsdb/sync_details.h \
 	libovnha/ovsdb/unix_connect.c \

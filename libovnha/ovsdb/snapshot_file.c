@@ -1,0 +1,138 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Writes a standalone database file from a stream of rows. */
+#include "snapshot_file.h"
+
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+#include <unistd.h>
+
+#include <nettle/sha1.h>
+
+#include <ovnha/text.h>
+
+#include "../base/atomic_file.h"
+#include "../base/spool.h"
+
+enum ovnha_result ovnha_snapshot_open(struct ovnha_snapshot *snapshot,
+                                      struct ovnha_err *err)
+{
+    *snapshot = (struct ovnha_snapshot){0};
+    const enum ovnha_result result = ovnha_spool_open(&snapshot->rows, err);
+
+    /* Salvage recognizes a snapshot by the beginning of the comment. */
+    if (result == OVNHA_OK) {
+        fprintf(snapshot->rows, "{\"_date\":%lld,\"_comment\":\"produced by ovnha\"",
+                (long long)time(NULL) * 1000);
+    }
+    return result;
+}
+
+void ovnha_snapshot_close(struct ovnha_snapshot *snapshot)
+{
+    if (snapshot->rows) {
+        fclose(snapshot->rows);
+    }
+}
+
+/* Write errors are found when the spool is rewound. */
+static enum ovnha_result add_row(void *aux, const char *table, const char *uuid,
+                                 json_t *row, struct ovnha_err *err)
+{
+    struct ovnha_snapshot *snapshot = aux;
+    json_t *columns = json_copy(row);
+
+    json_object_del(columns, "_uuid");
+    char *text = json_dumps(columns, JSON_COMPACT);
+
+    json_decref(columns);
+    if (!text) {
+        return ovnha_fail(err, OVNHA_ERR_SYSTEM, "out of memory");
+    }
+    if (strcmp(table, snapshot->table) == 0) {
+        fputc(',', snapshot->rows);
+    } else {
+        fprintf(snapshot->rows, "%s,\"%s\":{", snapshot->table[0] ? "}" : "", table);
+        ovnha_text_copy(snapshot->table, sizeof snapshot->table, table);
+    }
+    fprintf(snapshot->rows, "\"%s\":%s", uuid, text);
+    free(text);
+    return OVNHA_OK;
+}
+
+struct ovnha_row_visitor ovnha_snapshot_visitor(struct ovnha_snapshot *snapshot)
+{
+    return (struct ovnha_row_visitor){.row = add_row, .aux = snapshot};
+}
+
+/* Reads `body` twice, because the header has its length and its checksum. */
+static bool write_record(FILE *body, FILE *out)
+{
+    uint8_t piece[32768], digest[SHA1_DIGEST_SIZE];
+    struct sha1_ctx sha1;
+    size_t n, length = 0;
+
+    sha1_init(&sha1);
+    while ((n = fread(piece, 1, sizeof piece, body)) > 0) {
+        sha1_update(&sha1, n, piece);
+        length += n;
+    }
+    sha1_digest(&sha1, sizeof digest, digest);
+    fprintf(out, "OVSDB JSON %zu ", length);
+    for (size_t i = 0; i < sizeof digest; i++) {
+        fprintf(out, "%02x", digest[i]);
+    }
+    fputc('\n', out);
+    if (ferror(body) || fseek(body, 0, SEEK_SET) != 0) {
+        return false;
+    }
+    while ((n = fread(piece, 1, sizeof piece, body)) > 0 &&
+           fwrite(piece, 1, n, out) == n) {
+    }
+    return !ferror(body) && fflush(out) == 0 && !ferror(out);
+}
+
+struct records {
+    FILE *schema, *rows;
+};
+
+static bool write_records(int fd, const void *aux)
+{
+    const struct records *records = aux;
+    const int copy = dup(fd);
+    FILE *out = copy >= 0 ? fdopen(copy, "w") : NULL;
+    const bool written =
+        out && write_record(records->schema, out) && write_record(records->rows, out);
+    const int errnum = errno;
+
+    if (out) {
+        fclose(out);
+    } else if (copy >= 0) {
+        close(copy);
+    }
+    errno = errnum;
+    return written;
+}
+
+enum ovnha_result ovnha_snapshot_write(struct ovnha_snapshot *snapshot, json_t *schema,
+                                       const char *path, struct ovnha_err *err)
+{
+    const struct ovnha_atomic_file file = {.path = path, .durability = OVNHA_SYNC_ALL};
+    struct records records = {.rows = snapshot->rows};
+    enum ovnha_result result = ovnha_spool_open(&records.schema, err);
+
+    if (result != OVNHA_OK) {
+        return result;
+    }
+    json_dumpf(schema, records.schema, JSON_COMPACT);
+    fputc('\n', records.schema);
+    fputs(snapshot->table[0] ? "}}\n" : "}\n", records.rows);
+    result = ovnha_spool_rewind(records.schema, err);
+    result = result ? result : ovnha_spool_rewind(records.rows, err);
+    const int errnum =
+        result ? 0 : ovnha_atomic_file_replace(&file, write_records, &records);
+
+    fclose(records.schema);
+    return errnum ? ovnha_fail_errno(err, errnum, "cannot write %s", path) : result;
+}

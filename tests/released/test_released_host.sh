@@ -220,7 +220,7 @@ ok "$version: a deletion in it can be undone" \
 	ovnha --resource ovndb undo --yes --since 2026-12-29T22:49:35Z --until 2026-12-29T22:49:37Z
 is "$version: ... with the switch's port" \
 	"$(nbctl 1 lsp-list deleted-before-compaction | cut -d' ' -f2)" "(port1)"
-rm -r "$durable"/backups/before-undo-*
+rm -rf "$durable"/backups/before-undo-*
 check_backup
 stop_server
 

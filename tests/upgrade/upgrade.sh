@@ -146,6 +146,19 @@ holds_unreplicated_write() { # ACTIVE ADDRESS
 	((code == 0)) || { echo "the client did not time out"; return 1; }
 }
 
+# A feeder that does not understand the active node fetches every row, and still gets in sync.
+has_compared_hashes() { # HOST
+	local db
+	for db in "${SERVERS[@]}"; do
+		answers '*"method":"compare"*' on "$1" \
+			ovs-appctl -t "/run/ovnha/$RESOURCE/$db-feeder.ctl" feeder/status || return
+	done
+}
+
+prints_valid_json() { # HOST NAME-IN-THE-SCHEMA ARGUMENT...
+	{ ovnha "$1" --json "${@:3}" || true; } | "$SOURCE/tests/lib/json_schema.py" "$2"
+}
+
 # A lost host can have a write whose reply was held.  Status warns until that is reviewed.
 all_agree_after_review() { # HOST
 	local name
@@ -241,11 +254,27 @@ replicas() {
 	hosts | grep -vx "$(the_promoted)"
 }
 
+switches_over() { # DESCRIPTION TARGET
+	local host
+	begin "$1"
+	ok "$1: it moves to $2" ovnha "$(the_promoted)" --yes switchover "$2"
+	is "$1: it is there" "$(the_promoted)" "$2"
+	is_well "$1"
+	[[ ${RESUMING-} ]] || return 0
+	for host in $(replicas); do
+		ok_within "$LIMIT" "$1: $host has resumed by comparing hashes" has_compared_hashes "$host"
+	done
+}
+
 upgrade() {
 	local first second active
 	active=$(the_promoted)
 	{ read -r first && read -r second; } < <(replicas)
 	in_maintenance "up: $first, a replica" "$first" present
+	if [[ ${RESUMING-} ]]; then # the feeders of each version ask a node of the other
+		switches_over "up: the role goes to the new version" "$first"
+		switches_over "up: the role returns to the old version" "$active"
+	fi
 	loses_power "up: $first loses power" "$first"
 	under_way "up: $second, a replica that runs" "$second" present
 	is "up: the active is the same" "$(the_promoted)" "$active"
@@ -271,10 +300,7 @@ downgrade() {
 	if [[ $FROM == 0.1.0 ]]; then without_record=without-record; fi
 	ok_within "$LIMIT" "back: $first has previous files" has_previous_files "$first"
 	in_maintenance "back: $first, a replica" "$first" released "$without_record"
-	begin "back: the role"
-	ok "back: the role moves to $first" ovnha "$active" --yes switchover "$first"
-	is "back: it is there" "$(the_promoted)" "$first"
-	is_well "back: the role"
+	switches_over "back: the role" "$first"
 	under_way "back: $active, a replica that runs" "$active" released
 	under_way "and up: $first, the active that runs" "$first" present
 	ok_within "$LIMIT" "[split-brain] and up: its replication port takes no write" replication_is_read_only "$first"
@@ -301,12 +327,16 @@ if [[ ${WITH_TLS-} ]]; then # for Southbound only, because the writer has no TLS
 fi
 # A stalled replica stays in sync for as long as a slow machine needs to check the gate.
 if [[ ${SYNCHRONOUS-} ]]; then parameters+=(synchronous=nb synchronous_strict=yes max_lag=2min); fi
+if [[ ${RESUMING-} ]]; then parameters+=(resync=incremental); fi
 ok "the resource is created" create_resource -- master_ip=$VIP manage_northd=yes "${parameters[@]}"
 all_is_well "at first"
 start_writer upgrade
 begin "at first"
 is_well "at first"
 upgrade
+for command in status verify history kept doctor; do
+	ok "after the upgrade, $command prints valid JSON" prints_valid_json node1 "$command" "$command"
+done
 check_processes
 if [[ $FROM == 0.[12].0 ]]; then CHECK_PROCESSES=no; fi # they leave zombies
 downgrade

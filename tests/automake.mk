@@ -470,6 +470,7 @@ EXTRA_DIST += $(script_tests) \
 	tests/integration/gate_tls_cases.py \
 	tests/integration/real_server.h \
 	tests/integration/on_terminal.py \
+	tests/integration/claim_cases.py \
 	tests/integration/salvage_cases.py \
 	tests/integration/salvage_lab.py \
 	tests/integration/salvage_round_trip.py \

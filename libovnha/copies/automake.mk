@@ -25,6 +25,7 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/copies/salvage_apply.c \
 	libovnha/copies/salvage_cells.c \
 	libovnha/copies/salvage_changes.c \
+	libovnha/copies/salvage_claims.c \
 	libovnha/copies/salvage_conflicts.c \
 	libovnha/copies/salvage_history.c \
 	libovnha/copies/salvage_model.h \

@@ -39,11 +39,6 @@ static void flag(struct salvage_change *change, enum salvage_conflict conflict)
     change->conflict = conflict > change->conflict ? conflict : change->conflict;
 }
 
-static bool must_skip(const struct salvage *s, const struct salvage_change *change)
-{
-    return change->conflict > (s->request->force ? SALVAGE_PARTIAL : SALVAGE_NO_CONFLICT);
-}
-
 /*
  * References.
  */
@@ -201,8 +196,6 @@ static bool changes_key(const struct salvage_change *change, json_t *index)
 struct index {
     const struct salvage_table *table;
     json_t *columns;
-    /* The schema allows duplicates, but clients look rows up by this column. */
-    bool is_name;
 };
 
 /* `change` gives a row the key that `holder` has on the server. */
@@ -215,30 +208,18 @@ static void require_key(struct graph *g, struct salvage_change *change,
             return;
         }
     }
-    flag(change, index->is_name ? SALVAGE_RECREATED : SALVAGE_DUPLICATE);
+    flag(change, SALVAGE_DUPLICATE);
 }
 
-static bool has_name(const struct salvage_table *table, json_t *cells)
-{
-    json_t *name = salvage_name(table, cells);
-
-    json_decref(name);
-    return name != NULL;
-}
-
-/* A name counts only in a new row: older rows may have shared it all along. */
 static void read_keys(struct salvage *s, const struct index *index,
                       struct salvage_keys *keys)
 {
     for (struct salvage_row *row = s->rows; row; row = row->next) {
-        if (row->table == index->table && row->on_server &&
-            (!index->is_name || row->born)) {
+        if (row->table == index->table && row->on_server) {
             json_t *cells = salvage_server_cells(s, row);
 
-            if (!index->is_name || has_name(row->table, cells)) {
-                salvage_keys_add(s, keys, salvage_hash(row->table, index->columns, cells),
-                                 row);
-            }
+            salvage_keys_add(s, keys, salvage_hash(row->table, index->columns, cells),
+                             row);
             json_decref(cells);
         }
     }
@@ -285,8 +266,7 @@ static void check_index(struct graph *g, const struct index *index)
             keys.entries[i].row != salvage_present(c->row)) {
             require_key(g, c, keys.entries[i].row, index);
         }
-        if (c->row != claimant && g->s->is_undo && !index->is_name &&
-            !must_skip(g->s, c)) {
+        if (c->row != claimant && g->s->is_undo && !salvage_must_skip(g->s, c)) {
             salvage_keys_add(g->s, &claims, key, c->row);
             claimant = c->row;
         }
@@ -297,7 +277,6 @@ static void check_index(struct graph *g, const struct index *index)
     free(keys.entries);
 }
 
-/* Salvage finds recreated rows before it compares them (salvage_twins.c). */
 static void check_indexes(struct graph *g, const struct salvage_table *table)
 {
     struct index index = {.table = table};
@@ -307,12 +286,14 @@ static void check_indexes(struct graph *g, const struct salvage_table *table)
     {
         check_index(g, &index);
     }
-    if (g->s->is_undo && table->is_root && !table->indexes &&
-        salvage_column(table, "name")) {
-        index.columns = json_pack("[s]", "name");
-        index.is_name = true;
-        check_index(g, &index);
-        json_decref(index.columns);
+}
+
+static void note_claim(void *aux, struct salvage_change *change,
+                       struct salvage_change *release, enum salvage_conflict conflict)
+{
+    flag(change, conflict);
+    if (release) {
+        add_edge(aux, change, release, NEEDS);
     }
 }
 
@@ -392,8 +373,9 @@ void salvage_resolve(struct salvage *s)
     for (const struct salvage_table *t = s->tables; t < s->tables + s->n_tables; t++) {
         check_indexes(&g, t);
     }
+    salvage_check_claims(s, note_claim, &g);
     for (struct salvage_change *c = s->changes; c; c = c->next) {
-        c->skipped = must_skip(s, c);
+        c->skipped = salvage_must_skip(s, c);
     }
     while (propagate(&g)) {
     }

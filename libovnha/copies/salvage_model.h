@@ -92,6 +92,7 @@ enum salvage_conflict {
     SALVAGE_CHANGED,
     SALVAGE_UNCERTAIN,
     SALVAGE_RECREATED,
+    SALVAGE_TAKEN,
     SALVAGE_PARTIAL,
     /* These cannot. */
     SALVAGE_NO_SCHEMA,
@@ -161,6 +162,13 @@ struct salvage {
     struct salvage_change *changes, *last_change;
     struct ovnha_salvage_summary summary;
 };
+
+/* Whether the change's own conflict prevents it. */
+static inline bool salvage_must_skip(const struct salvage *s,
+                                     const struct salvage_change *change)
+{
+    return change->conflict > (s->request->force ? SALVAGE_PARTIAL : SALVAGE_NO_CONFLICT);
+}
 
 /* salvage_schema.c */
 
@@ -301,6 +309,17 @@ typedef void salvage_reference_fn(void *aux, struct salvage_row *row,
                                   struct salvage_row *target);
 void salvage_visit_references(struct salvage *s, struct salvage_row *row, json_t *cells,
                               salvage_reference_fn *visit, void *aux);
+
+/* salvage_claims.c */
+
+/* The only column of ovn-northd that the rules read from the server. */
+#define SALVAGE_ALLOCATED "dynamic_addresses"
+
+/* `change` can be applied only together with `release`, or else it has `conflict`. */
+typedef void salvage_claim_fn(void *aux, struct salvage_change *change,
+                              struct salvage_change *release,
+                              enum salvage_conflict conflict);
+void salvage_check_claims(struct salvage *s, salvage_claim_fn *report, void *aux);
 
 /* salvage_conflicts.c */
 

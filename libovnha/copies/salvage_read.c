@@ -54,7 +54,8 @@ static json_t *select_table(const struct salvage *s, const struct salvage_table 
     SALVAGE_FOREACH_COLUMN(column, table)
     {
         if (column->known &&
-            (!column->ignored || strcmp(column->name, s->database->marker_column) == 0)) {
+            (!column->ignored || strcmp(column->name, s->database->marker_column) == 0 ||
+             strcmp(column->name, SALVAGE_ALLOCATED) == 0)) {
             json_array_append_new(columns, json_string(column->name));
         }
     }

@@ -21,6 +21,8 @@ static const struct {
                            "changed since the backup"},
     [SALVAGE_RECREATED] = {"recreated", "the row was created again with other values",
                            "a newer row has the same name"},
+    [SALVAGE_TAKEN] = {"taken", "another row now has the same address, match or name",
+                       NULL},
     [SALVAGE_PARTIAL] = {"partial", "the current schema lacks some of its columns", NULL},
     [SALVAGE_NO_SCHEMA] = {"schema", "not in the current schema", NULL},
     [SALVAGE_ROW_GONE] = {"row-deleted", "the row was deleted since the failover",

@@ -240,10 +240,10 @@ static void revert_cells(struct walk *w, bool is_restored)
     }
 }
 
-/* Replaces the history of the row, so that salvage_saved_cells() returns the target. */
+/* Extends the history of the row, so that salvage_saved_cells() returns the target. */
 static void store_target(struct walk *w)
 {
-    const struct salvage_fragment kind = {.is_insert = true};
+    const struct salvage_fragment kind = {.time = SALVAGE_NEVER, .is_insert = true};
     json_t *values = json_object();
 
     SALVAGE_FOREACH_COLUMN(column, w->row->table)
@@ -255,7 +255,6 @@ static void store_target(struct walk *w)
             json_object_del(w->row->allocated, column->name);
         }
     }
-    salvage_drop_fragments(w->row);
     (void)salvage_add_fragment(w->s, w->row, values, &kind);
     json_decref(values);
 }

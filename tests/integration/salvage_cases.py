@@ -7,6 +7,7 @@ import os
 import re
 import shutil
 
+import claim_cases as claims
 from salvage_lab import OVNHA, Lab, assert_same_rows, load_schema, main, run, same, wait_for
 
 TESTS = []
@@ -487,6 +488,33 @@ def a_concurrent_change_is_not_overwritten(lab):
     same(lab.dump(lab.active), before)
     lab.run_script(lab.salvage().replace("--timeout=60", "--timeout=1"), lab.active, code=142)
     same(lab.active.nbctl("lsp-get-type", "p1"), "concurrent")
+
+
+@case
+def what_another_row_has_taken_is_not_restored(lab):
+    claims.write(lab.former, claims.SETUP)
+    lab.fork()
+    claims.step(lab.former, claims.ALL_TAKEN, claims.CREATE)
+    claims.step(lab.active, claims.ALL_TAKEN, claims.TAKE)
+    lab.preserve()
+    before = lab.dump(lab.active)
+    same(claims.refused(lab.report()), claims.TAKEN_TABLES)
+    lab.run_script(lab.salvage(), lab.active)
+    lab.apply(code=1)
+    assert_same_rows(lab.dump(lab.active), before)
+    lab.apply("--force")
+    same(lab.active.nbctl("lr-nat-list", "gw").count("192.0.2.7"), 2)
+
+
+@case
+def a_key_of_another_parent_or_one_that_was_shared_is_no_conflict(lab):
+    claims.write(lab.former, claims.SETUP + " -- " + claims.FREE_SETUP)
+    lab.fork()
+    claims.step(lab.former, claims.FREE, claims.CREATE)
+    claims.step(lab.active, claims.FREE, claims.TAKE)
+    lab.preserve()
+    report = lab.report()
+    same((report["conflicts"], len(report["rows"]), len(report["changed"])), (0, 4, 1))
 
 
 @case

@@ -7,6 +7,7 @@ import re
 import shutil
 import time
 
+import claim_cases as claims
 from salvage_lab import assert_same_rows, main, run, same
 from undo_lab import Lab, now
 
@@ -98,6 +99,56 @@ def a_row_that_was_created_again_is_not_duplicated(lab, node):
     node.nbctl("lr-add", "r", "--", "lsp-add", "other", "p1")
     same(conflicts(node.undo_json(*window, "--yes", codes=[1])), ["depends", "duplicate", "recreated"])
     same((node.names("Logical_Router"), node.names("Logical_Switch_Port")), (["r"], ["p1"]))
+
+
+def reuse(node, cases):
+    """The window in which the rows were removed."""
+    claims.step(node, cases, claims.CREATE)
+    since = now()
+    claims.step(node, cases, claims.REMOVE)
+    until = now()
+    claims.step(node, cases, claims.TAKE)
+    return since, until
+
+
+@case
+def what_another_row_has_taken_is_not_restored(lab, node):
+    claims.write(node, claims.SETUP)
+    window = reuse(node, claims.ALL_TAKEN)
+    before = lab.dump(node)
+    same(claims.refused(node.undo_json(*window, "--yes", codes=[1])), claims.TAKEN_TABLES)
+    assert_same_rows(lab.dump(node), before)
+    says(node.undo(*window, "--yes", "--force"), "forced: another row now has the same address")
+    same(node.nbctl("lr-nat-list", "gw").count("192.0.2.7"), 2)
+
+
+@case
+def a_key_of_another_parent_or_one_that_was_shared_is_no_conflict(lab, node):
+    claims.write(node, claims.SETUP + " -- " + claims.FREE_SETUP)
+    report = node.undo_json(*reuse(node, claims.FREE), "--yes")
+    same((report["conflicts"], len(report["rows"]), len(report["changed"])), (0, 4, 1))
+
+
+@case
+def a_key_returns_if_the_undo_releases_it(lab, node):
+    claims.write(node, claims.SETUP)
+    claims.step(node, claims.ALL_TAKEN, claims.CREATE)
+    before, since = lab.dump(node), now()
+    claims.step(node, claims.ALL_TAKEN, claims.REMOVE)
+    claims.step(node, claims.ALL_TAKEN, claims.TAKE)
+    node.undo(since, None, "--yes")
+    assert_same_rows(lab.dump(node), before)
+
+
+@case
+def only_one_of_the_former_owners_of_an_address_returns(lab, node):
+    since = now()
+    for address in ("10.0.0.1", "10.0.0.2"):
+        node.nbctl("lr-nat-add", "r", "dnat_and_snat", "192.0.2.7", address)
+        node.nbctl("lr-nat-del", "r")
+    deletions = [t["id"] for t in node.undo_json(since)["transactions"][1::2]]
+    node.undo(since, None, "--yes", *deletions, codes=[1])
+    same(node.nbctl("lr-nat-list", "r").count("192.0.2.7"), 1)
 
 
 @case

@@ -20,6 +20,7 @@
 #include "cli/base/stamp.h"
 #include "libovnha/copies/kept_files.h"
 #include "libovnha/copies/undo_files.h"
+#include "libovnha/copies/undo_periods.h"
 #include "saved.h"
 #include "undo_show.h"
 
@@ -28,6 +29,10 @@
 /* After a concurrent change, read the history again. */
 #define ROUNDS_MAX 5
 #define RETRY_MS   1000
+
+/* A replica's daemon records the age of a transaction within two heartbeats. */
+#define RECORDED_MS 3000
+#define POLL_MS     200
 
 struct job {
     const struct ovnha_cli *cli;
@@ -122,6 +127,36 @@ static bool has_diverged(const struct job *job)
     return found;
 }
 
+/* Whether the daemon is expected to record more about the window. */
+static bool awaits_period(const struct job *job)
+{
+    struct ovnha_undo_periods periods;
+    struct stat file;
+    bool awaits = false;
+
+    if (ovnha_undo_periods_read(job->directory, &periods, NULL) == OVNHA_OK &&
+        periods.n > 0 && stat(job->place.file, &file) == 0) {
+        const struct ovnha_undo_period *last = &periods.period[periods.n - 1];
+
+        awaits = last->complete <= job->request.until &&
+                 last->ends < file.st_mtim.tv_sec * INT64_C(1000) +
+                                  file.st_mtim.tv_nsec / 1000000 &&
+                 !(last->generation[0] &&
+                   strcmp(last->generation, job->request.generation) == 0);
+    }
+    free(periods.period);
+    return awaits;
+}
+
+static void wait_for_period(const struct job *job)
+{
+    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), RECORDED_MS);
+
+    while (awaits_period(job) && !ovnha_deadline_passed(deadline, ovnha_now())) {
+        (void)poll(NULL, 0, POLL_MS);
+    }
+}
+
 static enum ovnha_result prepare(struct job *job, struct ovnha_err *err)
 {
     struct ovnha_cli_site *site = &job->site;
@@ -152,6 +187,8 @@ static enum ovnha_result prepare(struct job *job, struct ovnha_err *err)
     job->request.directory =
         ovnha_state_sibling(site->backups, OVNHA_STATE_UNDO, job->directory);
     job->request.node = site->view.self;
+    job->request.generation = 
+        site->view.serving ? site->view.cluster.record.generation.uuid : "";
     job->request.diverged = has_diverged(job);
     return job->place.file[0]
                ? OVNHA_OK
@@ -172,6 +209,7 @@ static enum ovnha_result plan(struct job *job, struct ovnha_err *err)
 
     ovnha_undo_free(&job->undo);
     ovnha_activity_step("Reading the history of Northbound");
+    wait_for_period(job);
     job->request.deadline = ovnha_deadline_after(ovnha_now(), PLAN_MS);
     enum ovnha_result result = ovnha_active_writer_check(&job->place, &job->status, err);
 

@@ -118,8 +118,8 @@ static void print_outcome(const struct ovnha_undo_report *report)
     } else if (ovnha_undo_count_unplaced(report) > 0) {
         printf(
             "A merged transaction is kept because it may have changes from outside the\n"
-            "window. Run this command on a node that was active or replicating at the\n"
-            "time, or select the transaction by its ID.\n");
+            "window: this node did not see when they were made. Run this command on the\n"
+            "node that was active at the time, widen the window, or select it by its ID.\n");
     }
     if (summary->skipped > 0 && !report->cli->force) {
         printf("Conflicts are skipped; --force applies those that can be applied.\n");

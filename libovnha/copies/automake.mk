@@ -45,7 +45,10 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/copies/undo_files.h \
 	libovnha/copies/undo_log.c \
 	libovnha/copies/undo_model.h \
+	libovnha/copies/undo_periods.c \
+	libovnha/copies/undo_periods.h \
 	libovnha/copies/undo_plan.c \
 	libovnha/copies/undo_plan.h \
 	libovnha/copies/undo_select.c \
-	libovnha/copies/undo_sources.c
+	libovnha/copies/undo_sources.c \
+	libovnha/copies/undo_times.c

@@ -4,6 +4,7 @@
 
 #include "libovnha/ovsdb/ownership.h"
 #include "salvage_model.h"
+#include "undo_periods.h"
 #include "undo_plan.h"
 
 /* Internal to undo_*.c, which fill the model of salvage_model.h from the history.
@@ -52,6 +53,12 @@ void undo_save_allocations(struct salvage_row *row, json_t *values);
 
 /* Removes from `row->allocated` what another port has received since. */
 void undo_release_allocations(json_t *owners, struct salvage_row *row);
+
+/* undo_times.c */
+
+/* Sets `previous` and `is_merged` of the transactions. */
+enum ovnha_result undo_find_times(const struct ovnha_undo_request *request,
+                                  struct ovnha_undo *undo, struct ovnha_err *err);
 
 /* undo_select.c */
 

@@ -10,8 +10,9 @@ static enum ovnha_result compare(const struct ovnha_undo_request *request,
     struct salvage *s = undo->changes;
 
     s->comparing = true;
-    const enum ovnha_result result = undo_select(request, undo, err);
+    enum ovnha_result result = undo_find_times(request, undo, err);
 
+    result = result ? result : undo_select(request, undo, err);
     if (result == OVNHA_OK) {
         undo_find_changes(undo);
         salvage_resolve(s);

@@ -17,6 +17,7 @@ struct ovnha_undo_request {
     const char *file;      /* that server's file */
     const char *directory; /* of the older files (undo_files.h) */
     const char *node;      /* this node's name */
+    const char *generation; /* in which this node is active now, or "" */
     int64_t since, until;  /* both inclusive; `until` must be in the past */
     char *const *ids;      /* if there are any, only these transactions are reverted */
     size_t n_ids;
@@ -28,11 +29,10 @@ struct ovnha_undo_request {
 struct ovnha_undo_transaction {
     char id[OVNHA_UNDO_ID_SIZE]; /* the start of the record's checksum */
     int64_t time;                /* when this node wrote the record */
-    /* A merged transaction is the sum of an unknown number of changes that this node did
-     * not see one by one, as after a resync.  They were made between `previous` and
-     * `time`. */
+    int64_t previous;            /* its changes were made between this time and `time` */
+    /* It may be the sum of changes that this node did not see one by one, as after a
+     * resync, or a replica cannot tell on which side of the window's edge it was made. */
     bool is_merged;
-    int64_t previous;
     bool is_listed;   /* it overlaps the window, and changes data that users own */
     bool is_selected; /* it is reverted */
     char *comment;    /* NULL if there is none */

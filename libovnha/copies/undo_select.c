@@ -5,21 +5,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* The active node writes a replica's token when the replica connects.  The differences of
- * a resumed session therefore arrive with the token, or at most this long before it. */
-#define TOKEN_DELAY_MS 1000
-
-/* What a transaction changes. */
-enum {
-    USER_DATA = 1 << 0,
-    MARKER = 1 << 1,
-    OWN_TOKEN = 1 << 2,
-};
-
 struct survey {
     const struct ovnha_undo_request *request;
     struct ovnha_undo *undo;
-    unsigned char *changes; /* by time */
 
     const struct salvage_row *row;
     json_t *cells;      /* of that row, at the end */
@@ -44,25 +32,13 @@ bool undo_is_daemons_change(const struct salvage *s, const struct salvage_row *r
            (!before && key_owner(s, row, column, key) == OVNHA_OWNER_EITHER);
 }
 
-static bool is_own_token(const struct survey *survey, const char *key)
-{
-    const char *token = strstr(key, "-token-");
-
-    return token && strcmp(token + strlen("-token-"), survey->request->node) == 0;
-}
-
 static void observe(void *aux, const struct salvage_column *column, const char *key,
                     json_t *before, json_t *after, uint32_t time)
 {
     struct survey *survey = aux;
     const struct salvage *s = survey->undo->changes;
 
-    if (survey->row->table->is_global &&
-        strcmp(column->name, s->database->marker_column) == 0 &&
-        key_owner(s, survey->row, column, key) == OVNHA_OWNER_DAEMON) {
-        survey->changes[time] |=
-            after && is_own_token(survey, key) ? MARKER | OWN_TOKEN : MARKER;
-    } else if (time != survey->last_time && !salvage_is_derived(column, survey->cells) &&
+    if (time != survey->last_time && !salvage_is_derived(column, survey->cells) &&
                !undo_is_daemons_change(s, survey->row, column, key, before, after)) {
         survey->last_time = time;
         json_array_append_new(survey->times, json_integer(time));
@@ -75,7 +51,6 @@ static void note_row(struct survey *survey, uint32_t time, const char *action)
     struct ovnha_undo_transaction *t = &survey->undo->transactions[time - 1];
     const struct salvage_row *row = survey->row;
 
-    survey->changes[time] |= USER_DATA;
     if (t->previous > survey->request->until) {
         return;
     }
@@ -118,29 +93,6 @@ static void survey_row(struct survey *survey, const struct salvage_row *row)
     json_decref(survey->cells);
 }
 
-/* A replica that resumes writes all differences as one ordinary record.  ovnha changes
- * its markers in transactions of their own, so a record that has more is merged. */
-static void find_resumes(const struct survey *survey)
-{
-    struct ovnha_undo_transaction *all = survey->undo->transactions;
-
-    for (size_t i = 0; i < survey->undo->n_transactions; i++) {
-        const unsigned changes = survey->changes[i + 1];
-        size_t first = i;
-
-        if (all[i].comment) {
-            continue;
-        }
-        while ((changes & OWN_TOKEN) && !all[first].is_merged && first > 0 &&
-               !all[first - 1].comment &&
-               all[first - 1].time >= all[i].time - TOKEN_DELAY_MS) {
-            first--;
-        }
-        all[first].is_merged |= (changes & OWN_TOKEN) != 0;
-        all[i].is_merged |= (changes & MARKER) && (changes & USER_DATA);
-    }
-}
-
 /* Part of a merged transaction may be from outside the window.  If this node had
  * diverged, it also takes back writes of any age, so no earlier transaction is certain to
  * be the origin of a present value. */
@@ -151,12 +103,12 @@ static void select_window(const struct ovnha_undo_request *request,
 
     for (size_t i = undo->n_transactions; i-- > 0;) {
         struct ovnha_undo_transaction *t = &undo->transactions[i];
-        const int64_t first = t->is_merged ? t->previous : t->time;
+        const bool is_inside = t->previous >= request->since && t->time <= request->until;
 
         is_doubtful = is_doubtful || (t->is_merged && request->diverged);
-        t->is_listed = t->rows && t->time >= request->since && first <= request->until;
-        t->is_selected = t->is_listed && request->n_ids == 0 && first >= request->since &&
-                         t->time <= request->until && !is_doubtful;
+        t->is_listed = t->rows && t->time >= request->since && t->previous <= request->until;
+        t->is_selected = t->is_listed && request->n_ids == 0 && is_inside && !is_doubtful;
+        t->is_merged = t->is_merged || (!is_inside && t->previous < t->time);
     }
 }
 
@@ -189,21 +141,14 @@ enum ovnha_result undo_select(const struct ovnha_undo_request *request,
                               struct ovnha_undo *undo, struct ovnha_err *err)
 {
     struct salvage *s = undo->changes;
-    struct survey survey = {.request = request,
-                            .undo = undo,
-                            .changes = salvage_alloc(s, undo->n_transactions + 1)};
+    struct survey survey = {.request = request, .undo = undo};
     enum ovnha_result result = OVNHA_OK;
 
-    if (!survey.changes) {
-        return ovnha_salvage_status(s, err);
-    }
     for (const struct salvage_row *row = s->rows; row; row = row->next) {
         if (row->first && !row->is_daemons) {
             survey_row(&survey, row);
         }
     }
-    find_resumes(&survey);
-    free(survey.changes);
     select_window(request, undo);
     for (size_t i = 0; i < request->n_ids && result == OVNHA_OK; i++) {
         result = select_id(undo, request->ids[i], err);

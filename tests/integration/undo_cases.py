@@ -9,7 +9,7 @@ import time
 
 import claim_cases as claims
 from salvage_lab import assert_same_rows, main, run, same
-from undo_lab import Lab, now
+from undo_lab import RECORD, Lab, now
 
 TESTS = []
 
@@ -323,6 +323,63 @@ def so_are_those_of_a_resumed_session(lab, node):
         for operations in [inserts, [marker]] if is_separate else [inserts + [marker]]:
             node.attempt(operations)
         check_merged(node, outer, inner)
+
+
+@case
+def without_periods_every_record_before_a_token_may_be_the_resume(lab, node):
+    """The history of 0.4.0, in which the token is late because Southbound resumed later."""
+    outer = now()
+    node.mark("barrier")
+    inner = now()
+    node.receive("a", "b")
+    time.sleep(1.1)
+    node.attempt([{"op": "mutate", "table": "NB_Global", "where": [],
+                   "mutations": [["external_ids", "insert", ["map", [["ovnha-ovndb-token-node1", "1"]]]]]}])
+    check_merged(node, outer, inner)
+
+
+@case
+def a_record_between_periods_is_as_old_as_the_gap(lab, node):
+    outer = now()
+    node.record_period(outer, outer, outer, outer)
+    with open(node.state + "/undo/periods", "a") as file:
+        file.write("1 0 9999999999999 9999999999999 9")  # torn by a power failure
+    node.record_period(outer, outer, outer, outer)
+    inner = now()
+    node.receive("a", "b")
+    node.record_period(*4 * [now()])
+    check_merged(node, outer, inner)
+
+
+@case
+def a_record_that_arrived_late_is_as_old_as_its_period_says(lab, node):
+    begins, outer, inner = now(), now(), now()
+    node.receive("a", "b")
+    node.record_period(begins, now(), outer, now())
+    check_merged(node, outer, inner)
+
+
+@case
+def the_date_is_exact_only_in_a_generation_of_this_node(lab, node):
+    for generation, name in (("00000000-0000-0000-0000-000000000000", "a"), (RECORD["generation"], "b")):
+        begins = now()
+        node.record_period(begins, begins, begins, begins, generation)
+        since = now()
+        node.receive(name)
+        if name == "a":
+            node.record_period(*4 * [now()])
+        node.undo(since, None, "--yes", codes=[int(name == "a")])
+    same(node.names("Logical_Switch"), ["a", "other", "sw"])
+
+
+@case
+def a_record_from_before_the_first_period_is_selected_only_by_its_id(lab, node):
+    since = now()
+    node.receive("a")
+    node.record_period(*4 * [now()])
+    report = node.undo_json(since, None, "--yes", codes=[1])
+    node.undo(since, None, "--yes", report["transactions"][0]["id"])
+    same((report["applied"], node.names("Logical_Switch")), (0, ["other", "sw"]))
 
 
 def rejoin_after_divergence(node, other):

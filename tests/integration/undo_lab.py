@@ -67,6 +67,17 @@ class Node(Server):
             ["external_ids", "delete", ["set", ["ovnha-ovndb-" + key]]],
             ["external_ids", "insert", ["map", [["ovnha-ovndb-" + key, now()]]]]]})
 
+    def record_period(self, begins, ends, oldest, complete, generation="-"):
+        """As the daemon does; the times are results of now()."""
+        times = [round(datetime.datetime.fromisoformat(time).timestamp() * 1000)
+                 for time in (begins, ends, oldest, complete)]
+        with open(self.state + "/undo/periods", "a") as file:
+            print(1, *times, generation, file=file)
+
+    def receive(self, *switches):
+        """A record without a comment, as replication writes it."""
+        self.attempt([{"op": "insert", "table": "Logical_Switch", "row": {"name": name}} for name in switches])
+
     def follow(self, source):
         self.ctl("ovsdb-server/set-active-ovsdb-server", source.method)
         self.ctl("ovsdb-server/connect-active-ovsdb-server")

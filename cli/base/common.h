@@ -34,6 +34,7 @@ struct ovnha_cli {
     const char *to;    /* where a backup goes; NULL: its usual place */
     const char *since; /* how far back; NULL: the last one */
     const char *until; /* the end of an undo's window; NULL: now */
+    const char *table, *action; /* lists that select an undo's transactions; NULL: all */
     const char *svg;   /* the file for a picture, or NULL */
     const char *cib;   /* a file in the place of the live CIB, or NULL */
     bool list;         /* say what there is, and do nothing */

@@ -148,7 +148,8 @@ struct zone {
     long offset; /* seconds east of UTC */
 };
 
-/* All of `text`: nothing, "Z", "UTC", "+01:00", or the local zone's current name. */
+/* All of `text`: nothing, "Z", "UTC", "+01:00", "CET (+01:00)", or the local zone's
+ * current name. */
 static bool read_zone(const char *text, time_t now, struct zone *zone)
 {
     struct tm broken;
@@ -158,7 +159,9 @@ static bool read_zone(const char *text, time_t now, struct zone *zone)
     if (!*text || strcasecmp(text, "Z") == 0 || strcasecmp(text, "UTC") == 0) {
         return true;
     }
+    const char *offset = strstr(text, " (");
     const char *end = strcasecmp(text, broken.tm_zone) == 0 ? ""
+                      : offset              ? strptime(offset, " (%z)", &broken)
                       : strchr("+-", *text) ? strptime(text, "%z", &broken)
                                             : NULL;
 
@@ -197,7 +200,7 @@ static bool to_epoch(const struct tm *given, const struct zone *zone, time_t *at
 
 static const struct time_format {
     const char *format;
-    enum { DATED, TODAY, YESTERDAY, NEAREST } day;
+    enum { DATED, TODAY, YESTERDAY, NEAREST, YEARLESS } day;
 } time_formats[] = {
     {"%Y-%m-%d %H:%M:%S", DATED},
     {"%Y-%m-%dT%H:%M:%S", DATED},
@@ -205,6 +208,9 @@ static const struct time_format {
     {"%Y-%m-%dT%H:%M", DATED},
     {"%Y-%m-%d", DATED},
     {"%Y%m%dT%H%M%S", DATED},
+    {"%a %Y-%m-%d %H:%M:%S", DATED},
+    {"%b %d %H:%M:%S", YEARLESS},
+    {"%b %d %H:%M", YEARLESS},
     {"%H:%M:%S", NEAREST},
     {"%H:%M", NEAREST},
     {"today %H:%M:%S", TODAY},
@@ -228,7 +234,13 @@ static bool read_as(const struct time_format *format, const char *text, time_t n
     if (!end || !read_zone(skip_spaces(end), now, &zone)) {
         return false;
     }
-    if (format->day != DATED) {
+    if (format->day == YEARLESS) {
+        struct tm tomorrow;
+
+        set_day(now, &zone, 1, &tomorrow);
+        broken.tm_year = tomorrow.tm_year - (broken.tm_mon * 32 + broken.tm_mday >
+                                             tomorrow.tm_mon * 32 + tomorrow.tm_mday);
+    } else if (format->day != DATED) {
         set_day(now, &zone, format->day == YESTERDAY ? -1 : 0, &broken);
     }
     bool is_valid = to_epoch(&broken, &zone, &seconds);

@@ -25,7 +25,9 @@ const char *ovnha_stamp_read(const char *text, time_t now, struct ovnha_stamp *s
  *   - a duration before `now`: "2h", "20 min ago", "1h 30min"; or "now";
  *   - a time of day: "09:30", "yesterday 09:30:15".  Without a day it is today's, unless
  *     that is more than 12 hours ahead;
- *   - ISO 8601: "2026-01-31", "2026-01-31 09:30", "2026-01-31T09:30:15.250+01:00".
+ *   - ISO 8601: "2026-01-31", "2026-01-31 09:30", "2026-01-31T09:30:15.250+01:00";
+ *   - as in the journal: "Jan 31 09:30:15", the last such day up to tomorrow;
+ *   - the text of ovnha_stamp_zoned().
  *
  * A zone may follow a date or a time of day. */
 bool ovnha_stamp_read_since(const char *text, time_t now, int64_t *at);

@@ -187,7 +187,7 @@ static enum ovnha_result prepare(struct job *job, struct ovnha_err *err)
     job->request.directory =
         ovnha_state_sibling(site->backups, OVNHA_STATE_UNDO, job->directory);
     job->request.node = site->view.self;
-    job->request.generation = 
+    job->request.generation =
         site->view.serving ? site->view.cluster.record.generation.uuid : "";
     job->request.diverged = has_diverged(job);
     return job->place.file[0]
@@ -332,8 +332,11 @@ int ovnha_cli_undo(const struct ovnha_cli *cli)
     int code = EXIT_UNKNOWN;
 
     job.cli = cli;
-    job.request = (struct ovnha_undo_request){
-        .ids = cli->operand, .n_ids = cli->n_operands, .force = cli->force};
+    job.request = (struct ovnha_undo_request){.ids = cli->operand,
+                                              .n_ids = cli->n_operands,
+                                              .tables = cli->table,
+                                              .actions = cli->action,
+                                              .force = cli->force};
     if (read_window(cli, &job.request)) {
         ovnha_activity_begin(cli);
         umask(077);

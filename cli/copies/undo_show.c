@@ -100,6 +100,12 @@ void ovnha_undo_print_command(FILE *out, const struct ovnha_undo_report *report)
             cli->resource ? " --resource " : "", cli->resource ? cli->resource : "",
             cli->force ? " --force" : "", ovnha_stamp_iso(report->request->since, since),
             ovnha_stamp_iso(report->request->until, until));
+    if (cli->table) {
+        fprintf(out, " --table %s", cli->table);
+    }
+    if (cli->action) {
+        fprintf(out, " --action %s", cli->action);
+    }
     for (size_t i = 0; i < cli->n_operands; i++) {
         fprintf(out, " %s", cli->operand[i]);
     }
@@ -144,7 +150,9 @@ void ovnha_undo_print_text(const struct ovnha_undo_report *report)
         ovnha_salvage_summary(report->undo->changes);
 
     if (print_transactions(report->undo) == 0) {
-        printf("\nNothing to undo: no client has changed Northbound in this window.\n");
+        printf("\nNothing to undo: no client has %s in this window.\n",
+               report->cli->table || report->cli->action ? "made such a change"
+                                                         : "changed Northbound");
         return;
     }
     if (summary->to_apply + summary->skipped > 0) {

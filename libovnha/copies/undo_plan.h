@@ -13,14 +13,17 @@
 
 struct ovnha_undo_request {
     const struct ovnha_database *database;
-    const char *socket;    /* of the local server, as a method */
-    const char *file;      /* that server's file */
-    const char *directory; /* of the older files (undo_files.h) */
-    const char *node;      /* this node's name */
+    const char *socket;     /* of the local server, as a method */
+    const char *file;       /* that server's file */
+    const char *directory;  /* of the older files (undo_files.h) */
+    const char *node;       /* this node's name */
     const char *generation; /* in which this node is active now, or "" */
-    int64_t since, until;  /* both inclusive; `until` must be in the past */
-    char *const *ids;      /* if there are any, only these transactions are reverted */
+    int64_t since, until;   /* both inclusive; `until` must be in the past */
+    char *const *ids;       /* if there are any, only these transactions are reverted */
     size_t n_ids;
+    /* Lists with commas, or NULL for all.  A transaction is listed only if it has done
+     * one of the actions to a row of one of the tables. */
+    const char *tables, *actions;
     bool diverged; /* a resync in the window has discarded writes of this node */
     bool force;
     ovnha_msec deadline;
@@ -33,7 +36,7 @@ struct ovnha_undo_transaction {
     /* It may be the sum of changes that this node did not see one by one, as after a
      * resync, or a replica cannot tell on which side of the window's edge it was made. */
     bool is_merged;
-    bool is_listed;   /* it overlaps the window, and changes data that users own */
+    bool is_listed;   /* it overlaps the window, and has a matching change by a user */
     bool is_selected; /* it is reverted */
     char *comment;    /* NULL if there is none */
     json_t *rows;     /* [{"action", "table", "uuid", "name"}, ...] if it is listed */
@@ -50,8 +53,8 @@ struct ovnha_undo {
     struct ovnha_salvage_request comparison;
 };
 
-/* OVNHA_ERR_INVALID for an ID that is not listed.  Call ovnha_undo_free() whatever the
- * result, and do not move `undo` until then. */
+/* OVNHA_ERR_INVALID for an unknown ID, table or action.  Call ovnha_undo_free() whatever
+ * the result, and do not move `undo` until then. */
 enum ovnha_result ovnha_undo_plan(const struct ovnha_undo_request *request,
                                   struct ovnha_undo *undo,
                                   struct ovnha_err *err) OVNHA_MUST_USE;

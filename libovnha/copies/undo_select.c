@@ -4,6 +4,9 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
+
+#include "libovnha/base/json_member.h"
 
 struct survey {
     const struct ovnha_undo_request *request;
@@ -39,7 +42,7 @@ static void observe(void *aux, const struct salvage_column *column, const char *
     const struct salvage *s = survey->undo->changes;
 
     if (time != survey->last_time && !salvage_is_derived(column, survey->cells) &&
-               !undo_is_daemons_change(s, survey->row, column, key, before, after)) {
+        !undo_is_daemons_change(s, survey->row, column, key, before, after)) {
         survey->last_time = time;
         json_array_append_new(survey->times, json_integer(time));
     }
@@ -93,6 +96,71 @@ static void survey_row(struct survey *survey, const struct salvage_row *row)
     json_decref(survey->cells);
 }
 
+/* The item after the one at `item` in a list with commas, or NULL. */
+static const char *next_item(const char *item)
+{
+    const char *comma = strchr(item, ',');
+
+    return comma ? comma + 1 : NULL;
+}
+
+static bool is_item(const char *item, const char *name)
+{
+    return strcspn(item, ",") == strlen(name) &&
+           strncasecmp(item, name, strlen(name)) == 0;
+}
+
+static bool is_wanted(const char *list, const char *name)
+{
+    for (const char *item = list; item; item = next_item(item)) {
+        if (is_item(item, name)) {
+            return true;
+        }
+    }
+    return !list;
+}
+
+static bool matches(const struct ovnha_undo_request *request, json_t *rows)
+{
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        json_t *row = json_array_get(rows, i);
+
+        if (is_wanted(request->tables, ovnha_json_string(row, "table")) &&
+            is_wanted(request->actions, ovnha_json_string(row, "action"))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static enum ovnha_result check_lists(const struct ovnha_undo_request *request,
+                                     const struct salvage *s, struct ovnha_err *err)
+{
+    for (const char *item = request->tables; item; item = next_item(item)) {
+        size_t i = 0;
+
+        while (i < s->n_tables && !is_item(item, s->tables[i].name)) {
+            i++;
+        }
+        if (i == s->n_tables) {
+            return ovnha_fail(err, OVNHA_ERR_INVALID,
+                              "Northbound has no table '%.*s': run the command without "
+                              "--table to see which tables were changed",
+                              (int)strcspn(item, ","), item);
+        }
+    }
+    for (const char *item = request->actions; item; item = next_item(item)) {
+        if (!is_item(item, "inserted") && !is_item(item, "updated") &&
+            !is_item(item, "deleted")) {
+            return ovnha_fail(err, OVNHA_ERR_INVALID,
+                              "invalid --action '%.*s': expected inserted, updated or "
+                              "deleted",
+                              (int)strcspn(item, ","), item);
+        }
+    }
+    return OVNHA_OK;
+}
+
 /* Part of a merged transaction may be from outside the window.  If this node had
  * diverged, it also takes back writes of any age, so no earlier transaction is certain to
  * be the origin of a present value. */
@@ -106,7 +174,8 @@ static void select_window(const struct ovnha_undo_request *request,
         const bool is_inside = t->previous >= request->since && t->time <= request->until;
 
         is_doubtful = is_doubtful || (t->is_merged && request->diverged);
-        t->is_listed = t->rows && t->time >= request->since && t->previous <= request->until;
+        t->is_listed = matches(request, t->rows) && t->time >= request->since &&
+                       t->previous <= request->until;
         t->is_selected = t->is_listed && request->n_ids == 0 && is_inside && !is_doubtful;
         t->is_merged = t->is_merged || (!is_inside && t->previous < t->time);
     }
@@ -142,9 +211,9 @@ enum ovnha_result undo_select(const struct ovnha_undo_request *request,
 {
     struct salvage *s = undo->changes;
     struct survey survey = {.request = request, .undo = undo};
-    enum ovnha_result result = OVNHA_OK;
+    enum ovnha_result result = check_lists(request, s, err);
 
-    for (const struct salvage_row *row = s->rows; row; row = row->next) {
+    for (const struct salvage_row *row = s->rows; row && !result; row = row->next) {
         if (row->first && !row->is_daemons) {
             survey_row(&survey, row);
         }

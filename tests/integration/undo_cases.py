@@ -80,6 +80,27 @@ def single_transactions_are_selected(lab, node):
 
 
 @case
+def transactions_are_selected_by_table_and_action(lab, node):
+    since = now()
+    for command in ("lsp-del p1", "lsp-add other new", "lr-del r", "lsp-del p2", "acl-del sw"):
+        node.nbctl(*command.split())
+    says(node.undo(since, None, "--table", "ACL,Port", codes=[2]), "no table 'Port'")
+    says(node.undo(since, None, "--action", "deleted,", codes=[2]), "invalid --action ''")
+    says(node.undo(since, None, "--table", "ACL", "--action", "inserted,updated"), "no client has made such a change")
+    preview = node.undo(since, None, "--table", "logical_switch_port,ACL", "--action", "deleted")
+    node.ovnha(*preview.splitlines()[-1].split()[1:])
+    same((node.names("Logical_Switch_Port"), node.names("Logical_Router")), (["new", "p1", "p2"], []))
+    says(node.nbctl("acl-list", "sw"), "ip4")
+
+
+@case
+def the_printed_times_are_accepted(lab, node):
+    since, _ = mistake(node)
+    window = re.search("Window: (.*) to (.*)", node.undo(since, TZ="CET-1")).groups()
+    says(node.undo(*window), 'deleted Logical_Router "r"')
+
+
+@case
 def later_changes_of_the_same_value_are_conflicts(lab, node):
     window = mistake(node, "set Logical_Switch other other_config:a=2 other_config:b=2 -- lsp-set-addresses p1 router")
     node.nbctl("set", "Logical_Switch", "other", "other_config:a=3")

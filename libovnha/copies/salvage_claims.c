@@ -26,12 +26,12 @@ struct field {
 
 struct rule {
     const char *table;
-    bool is_global; /* otherwise, only rows with the same parent are compared */
     struct field same[FIELDS_MAX];
     const char *addresses; /* a column; each IP address in it gives a key of its own */
-    bool is_prefix;        /* those addresses are networks */
     const char *allocated; /* a column in which ovn-northd stores more addresses */
     bool (*applies)(json_t *a, json_t *b); /* to rows with these cells; NULL: to all */
+    bool is_prefix;                        /* the addresses are networks */
+    bool is_global; /* otherwise, only rows with the same parent are compared */
 };
 
 static json_t *field_value(json_t *cells, const char *column, const char *key)
@@ -587,6 +587,9 @@ static void check_rule(struct scope *scope)
 
 void salvage_check_claims(struct salvage *s, salvage_claim_fn *report, void *aux)
 {
+    if (strcmp(s->database->schema, "OVN_Northbound") != 0) {
+        return;
+    }
     for (size_t i = 0; i < sizeof rules / sizeof rules[0]; i++) {
         struct scope scope = {.s = s,
                               .rule = &rules[i],

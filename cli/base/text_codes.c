@@ -58,6 +58,11 @@ bool ovnha_problem_is_replacement(const char *problem)
     return strstr(problem, " was replaced while ") != NULL;
 }
 
+bool ovnha_problem_is_fatal_record(const char *problem)
+{
+    return strstr(problem, " crashes ovsdb-server") != NULL;
+}
+
 enum ovnha_exit_cause ovnha_exit_cause(const char *exit_reason)
 {
     if (strstr(exit_reason, OVNHA_PACKAGE_MISMATCH)) {

@@ -16,6 +16,9 @@ enum ovnha_reason ovnha_reason_code(const char *name, const char *text);
 /* Whether the problem in a damage report without "replaced" is a replacement. */
 bool ovnha_problem_is_replacement(const char *problem);
 
+/* Whether it says that a record crashes the server, which is no fault of the disk. */
+bool ovnha_problem_is_fatal_record(const char *problem);
+
 enum ovnha_exit_cause {
     OVNHA_EXIT_OTHER,
     OVNHA_EXIT_CRASH, /* a server is gone, possibly because its file is damaged */

@@ -5,6 +5,7 @@
 
 #include "cli/view/bundle.h"
 #include "cli/view/judge.h"
+#include "cli/base/text_codes.h"
 #include "damage.h"
 
 #include <stdlib.h>
@@ -374,6 +375,12 @@ static void find_repair(const struct ovnha_overview *o,
             "the file that was put in place is kept as %.150s; to use its contents, see 'ovnha kept'; "
             "to clear this warning, run on %.64s: rm %.260s%.100s",
             damage->preserved, node->name, damage->report, cleanup);
+    } else if (ovnha_problem_is_fatal_record(damage->problem)) {
+        ovnha_advise(f,
+                     "this is a defect of Open vSwitch, which a client that repeats the "
+                     "transaction triggers again; copy %.160s elsewhere, then clear this "
+                     "warning on %.64s: rm %.160s{,.json}%.100s",
+                     damage->preserved, node->name, damage->preserved, cleanup);
     } else if (damage->preserved[0]) {
         ovnha_advise(f,
                      "check the disk of %.64s; writes that reached no replica may exist "

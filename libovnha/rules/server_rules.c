@@ -2,6 +2,8 @@
 /* Decides how a server starts and stops: repair of its file, and schema conversion. */
 #include "step_rules.h"
 
+#include <inttypes.h>
+
 /* Each function that returns a Boolean returns false if the start ends there. */
 
 /* A restart in place makes the server active at once, so it neither repairs nor converts:
@@ -195,6 +197,37 @@ static bool repair_after_launch(const struct ovnha_step_input *in,
     return !list->refusal.text[0];
 }
 
+/* A record that was never served is no loss.  Any other fatal record is damage. */
+static void repair_after_failed_launch(const struct ovnha_step_input *in,
+                                       struct ovnha_substeps *list)
+{
+    const struct ovnha_step_facts *found = in->found;
+
+    if (!found->has_failed && found->converted.kind != OVNHA_CONVERSION_EMPTIED) {
+        return;
+    }
+    ovnha_substeps_add(list, OVNHA_SUB_FIND_FATAL_RECORD);
+    if (found->fatal == OVNHA_FATAL_NONE) {
+        return;
+    }
+    ovnha_substeps_add(list, OVNHA_SUB_REPORT_DAMAGE);
+    if (found->fatal == OVNHA_FATAL_UNSERVED) {
+        ovnha_substeps_add(list, OVNHA_SUB_CUT_FATAL_RECORD);
+    } else if (is_in_place(in)) {
+        ovnha_substeps_refuse(list, "%s", found->damage.text);
+    } else if (found->has_history) {
+        ovnha_substeps_add(list, OVNHA_SUB_BAN);
+        ovnha_substeps_add(list, OVNHA_SUB_CUT_FATAL_RECORD);
+    } else {
+        /* Pacemaker shows 128 characters. */
+        ovnha_substeps_add(list, OVNHA_SUB_PRESERVE_FILE);
+        ovnha_substeps_refuse(list,
+                              "the record at offset %" PRId64 " crashes ovsdb-server; to "
+                              "drop it and all later ones: truncate -s %" PRId64 " %s",
+                              found->fatal_offset, found->fatal_offset, found->path);
+    }
+}
+
 /* If no other node is in sync, the server's memory may be the only intact data. */
 static void repair_before_stop(const struct ovnha_step_facts *found,
                                struct ovnha_substeps *list)
@@ -220,8 +253,12 @@ void ovnha_rule_start_server(const struct ovnha_step_input *in,
     if (in->found->resync.has_feeder) {
         ovnha_substeps_add(list, OVNHA_SUB_STOP_FEEDER);
     }
-    if (check_before_conversion(in, list) && repair_before_launch(in, list) &&
-        convert_and_launch(in, list) && repair_after_launch(in, list)) {
+    if (!check_before_conversion(in, list) || !repair_before_launch(in, list)) {
+        return;
+    }
+    if (!convert_and_launch(in, list)) {
+        repair_after_failed_launch(in, list);
+    } else if (repair_after_launch(in, list)) {
         ovnha_substeps_add(list, OVNHA_SUB_CONFIRM_START);
     }
 }

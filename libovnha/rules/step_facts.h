@@ -47,6 +47,13 @@ enum ovnha_file_tail {
     OVNHA_STORED_TAIL_DATA
 };
 
+/* A record that crashes every server that loads it. */
+enum ovnha_fatal {
+    OVNHA_FATAL_NONE,
+    OVNHA_FATAL_UNSERVED, /* the last one; its server is not known to have survived it */
+    OVNHA_FATAL_SERVED,   /* any other: a client may have been told of it */
+};
+
 struct ovnha_step_facts {
     bool synchronous;
     bool has_gate; /* the parameters may have changed since it started */
@@ -63,9 +70,11 @@ struct ovnha_step_facts {
 
     enum ovnha_file_state file; /* verify-file */
     enum ovnha_file_tail tail;
-    bool has_history;        /* a generation exists, so the daemon enforces a ban */
-    bool skipped_record;     /* check-log: the server could not apply a record */
-    struct ovnha_err damage; /* the description of either finding */
+    bool has_history;       /* a generation exists, so the daemon enforces a ban */
+    bool skipped_record;    /* check-log: the server could not apply a record */
+    enum ovnha_fatal fatal; /* find-fatal-record, which also sets `has_history` */
+    int64_t fatal_offset;
+    struct ovnha_err damage; /* the description of any of these findings */
 
     bool is_only_copy; /* check-only-copy: no other node is in sync */
     bool lacks_data;   /* verify-open-file: the file lacks what the server has */

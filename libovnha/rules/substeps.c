@@ -76,6 +76,8 @@ const char *ovnha_substep_to_str(enum ovnha_substep kind)
         [OVNHA_SUB_REPORT_DAMAGE] = "report-damage",
         [OVNHA_SUB_BAN] = "ban",
         [OVNHA_SUB_CUT_DAMAGE] = "cut-damage",
+        [OVNHA_SUB_FIND_FATAL_RECORD] = "find-fatal-record",
+        [OVNHA_SUB_CUT_FATAL_RECORD] = "cut-fatal-record",
         [OVNHA_SUB_CHECK_LOG] = "check-log",
         [OVNHA_SUB_PRESERVE_FILE] = "preserve-file",
         [OVNHA_SUB_CHECK_ONLY_COPY] = "check-only-copy",

@@ -63,6 +63,8 @@ enum ovnha_substep {
     OVNHA_SUB_REPORT_DAMAGE,
     OVNHA_SUB_BAN, /* from promotion, until the node has resynchronized */
     OVNHA_SUB_CUT_DAMAGE,
+    OVNHA_SUB_FIND_FATAL_RECORD,
+    OVNHA_SUB_CUT_FATAL_RECORD, /* preserves the file first; the step is then repeated */
     OVNHA_SUB_CHECK_LOG,
     OVNHA_SUB_PRESERVE_FILE,
     OVNHA_SUB_CHECK_ONLY_COPY,

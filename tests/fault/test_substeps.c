@@ -32,8 +32,9 @@ struct database {
     bool synchronous, has_gate, port_open, writable, has_bypass, role_changes;
     bool runs, has_history, skips_record, only_copy;
     enum ovnha_file_state file;
-    size_t conversion; /* what a launch does */
-    size_t converted;  /* what has become of the file; 0: it is the original */
+    enum ovnha_fatal fatal; /* found if the launch fails */
+    size_t conversion;      /* what a launch does */
+    size_t converted;       /* what has become of the file; 0: it is the original */
     bool has_original, banned, preserved, ranks_lower;
     struct ovnha_resync_facts resync;
 };
@@ -82,6 +83,8 @@ static void check(struct run *run, enum ovnha_substep kind)
         found->file = db->file;
         found->tail = db->only_copy ? OVNHA_STORED_TAIL_DATA : OVNHA_STORED_TAIL_EMPTY;
         found->has_history = db->has_history;
+    } else if (kind == OVNHA_SUB_FIND_FATAL_RECORD) {
+        found->fatal = db->fatal;
     } else if (kind == OVNHA_SUB_CHECK_LOG) {
         found->skipped_record = db->skips_record;
     } else if (kind == OVNHA_SUB_CHECK_ONLY_COPY) {
@@ -151,6 +154,11 @@ static void change_file(struct database *db, enum ovnha_substep kind)
         assert_int_not_equal(db->file, OVNHA_STORED_UNREADABLE);
         db->file = OVNHA_STORED_INTACT;
         db->skips_record = false;
+    } else if (kind == OVNHA_SUB_CUT_FATAL_RECORD) {
+        assert_true(db->fatal == OVNHA_FATAL_UNSERVED ||
+                    (db->fatal == OVNHA_FATAL_SERVED && db->banned && db->has_history &&
+                     facts.action == OVNHA_START));
+        db->fatal = OVNHA_FATAL_NONE;
     } else if (kind == OVNHA_SUB_PRESERVE_FILE) {
         db->preserved = true;
     } else if (kind == OVNHA_SUB_REWRITE_FILE) {
@@ -311,6 +319,7 @@ static void servers(void **state)
         db.has_history = digit(&number, 2);
         db.skips_record = digit(&number, 2);
         db.only_copy = digit(&number, 2);
+        db.fatal = (enum ovnha_fatal)digit(&number, db.skips_record ? 1 : 3);
         if (number) {
             return;
         }

@@ -66,4 +66,49 @@ for kind in truncate zeros; do
 done
 ok "a torn last write is not reported" test ! -e "$quarantine"
 
+cp "$work/good" "$nb"
+while read -r transaction; do
+	(ulimit -c 0 && ovsdb-tool transact "$nb" "$transaction" || exit) &>/dev/null || crashed=yes
+done < <(fatal_transactions fatal)
+[[ ${crashed-} ]] || finish # this Open vSwitch is not affected
+cp "$nb" "$work/fatal"
+fatal=$(last_record_offset "$nb")
+
+expecting="a fatal last record"
+expect 1 start 0
+is "[outage] $expecting: the records before it are served" "$(names | xargs -n1 | sort | xargs)" \
+	"fatal first last middle"
+expect 1 stop 0
+ok "[data-loss] $expecting: the file is preserved" cmp "$quarantine"/*.db "$work/fatal"
+ok "$expecting: the report names it" grep -q "\"offset\": $fatal," "$quarantine"/*.json
+rm -r "$quarantine"
+
+expecting="a fatal record with a successor"
+cp "$work/fatal" "$nb"
+tail -c +$((last + 1)) "$work/good" >>"$nb"
+cp "$nb" "$work/damaged"
+expect 1 start 1 "^the record at offset $fatal crashes ovsdb-server; .*: truncate -s $fatal $nb\$"
+expect 1 stop 0
+ok "[data-loss] $expecting: the file is unchanged" cmp "$nb" "$work/damaged"
+ok "[data-loss] $expecting: and preserved" cmp "$quarantine"/*.db "$work/damaged"
+truncate -s "$fatal" "$nb"
+expect 1 start 0
+expect 1 stop 0
+rm -r "$quarantine"
+
+# The server and ovsdb-tool both fail on the whole file, and would load a shorter one.
+mkdir "$work/failing"
+host_path=$work/failing:$host_path
+for failure in 'kill -KILL $$' 'echo virtual memory exhausted; kill -ABRT $$' 'exit 1'; do
+	# shellcheck disable=SC2016 # for the script
+	printf '#!/bin/sh\n[ "$1" != query ] || ! grep -q \\"last\\" "$2" || { ulimit -c 0; %s; }\nexec %s "$@"\n' \
+		"$failure" "$(command -v ovsdb-tool)" >"$work/failing/ovsdb-tool"
+	printf '#!/bin/sh\nexit 1\n' >"$work/failing/ovsdb-server"
+	chmod +x "$work"/failing/*
+	cp "$work/good" "$nb"
+	expecting="a start that fails with '$failure'"
+	expect 1 start 1 .
+	ok "[data-loss] $expecting: the file is unchanged" cmp "$nb" "$work/good"
+done
+
 finish

@@ -33,3 +33,20 @@ damage() { # header|body|zeros|truncate|boundary FILE OFFSET
 	boundary) truncate -s "$3" "$2" ;;
 	esac
 }
+
+# Prints four Northbound transactions, one on each line.  The second leaves a dangling weak reference
+# and the third inserts its target again.  A server writes the fourth, and then crashes.
+fatal_transactions() { # NAME
+	local uuid port switch group
+	uuid=$(</proc/sys/kernel/random/uuid)
+	port='{"op":"insert","table":"Logical_Switch_Port","uuid":"'$uuid'","row":{"name":"'$1'-port"}}'
+	switch='{"op":"update","table":"Logical_Switch","where":[["name","==","'$1'"]],"row"'
+	group='{"op":"update","table":"Port_Group","where":[["name","==","'$1'"]],"row"'
+	local member='"ports":["uuid","'$uuid'"]' none='{"ports":["set",[]]}'
+	local row='"row":{"name":"'$1'",'$member'}'
+	printf '["OVN_Northbound",%s]\n' \
+		"$port"',{"op":"insert","table":"Logical_Switch",'"$row"'},{"op":"insert","table":"Port_Group",'"$row}" \
+		"$group"':{"external_ids":["map",[["x","1"]]]}},'"$switch:$none}" \
+		"$port,$switch:{$member}}" \
+		"$group:$none}"
+}

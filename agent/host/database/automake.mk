@@ -22,6 +22,8 @@ agent_libagent_la_SOURCES += \
 	agent/host/database/start_record.h
 
 agent_libhelper_la_SOURCES += \
+	agent/host/database/checkpoint.c \
+	agent/host/database/checkpoint.h \
 	agent/host/database/file_stamp.c \
 	agent/host/database/file_stamp.h \
 	agent/host/database/file_sync.c \

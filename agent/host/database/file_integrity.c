@@ -5,6 +5,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
+#include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -40,6 +41,7 @@ ovnha_integrity_judge(const struct ovnha_database_file *file, uint64_t inode,
         .integrity = OVNHA_INTEGRITY_INTACT,
         .offset = report->end,
         .is_replaced = continuity == OVNHA_FILE_REPLACED,
+        .ends_as_noted = strcmp(file->last, note->last) == 0,
         .is_unreadable = report->status == OVNHA_DB_LOG_IO_ERROR,
         .problem = ovnha_db_log_status_to_str(report->status),
     };

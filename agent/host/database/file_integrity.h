@@ -24,6 +24,7 @@ struct ovnha_integrity_verdict {
     bool tail_has_data;  /* what follows is more than an incomplete record */
     bool is_outdated;    /* it is readable, but lacks the noted record */
     bool is_replaced;    /* it is not known to continue the noted file */
+    bool ends_as_noted;  /* the checkpoint covers its last record */
     bool is_unreadable;  /* the disk reported an error, which may be transient */
     const char *problem; /* static string, such as "checksum mismatch" */
 };

@@ -14,6 +14,7 @@
 #include <unistd.h>
 
 #include "agent/loop/child.h"
+#include "checkpoint.h"
 #include "database_file.h"
 #include "file_integrity.h"
 #include "file_notes.h"
@@ -43,6 +44,7 @@ struct kept {
     bool followed;      /* `file` goes on from what was noted */
     bool replaced;
     struct ovnha_database_file file;
+    struct ovnha_survival survival;
 };
 
 /* All of it is in memory that both see. */
@@ -213,7 +215,12 @@ static void sync_if_new(struct ovnha_file_sync *sync, size_t i)
         if (errnum == 0) {
             mark_flushed(&sync->told[i], began_at, now.st_size);
             atomic_fetch_add(&sync->told[i].times, 1);
-            if (!follow(sync, i, fd, &now)) {
+            if (!ovnha_checkpoint_is_survived(&kept->survival)) {
+                now.st_size = ovnha_checkpoint_without_last(
+                    fd, now.st_ino == kept->synced.st_ino ? kept->file.last_at : 0,
+                    now.st_size, sync->note[i].last);
+            }
+            if (is_new(&now, &kept->synced) && !follow(sync, i, fd, &now)) {
                 atomic_fetch_add(&sync->told[i].suspicions, 1);
             }
             kept->synced = now;
@@ -240,6 +247,7 @@ static void sync_for_ever(int fd, void *aux)
 
     for (size_t i = 0; i < files->n; i++) {
         sync->kept[i].replaced = unreadable;
+        sync->kept[i].survival.pidfile = files->pidfile[i];
         atomic_store(&sync->told[i].replaced, unreadable);
     }
     while (!last) {

@@ -70,6 +70,8 @@ static substep_function *const functions[OVNHA_SUBSTEPS_N] = {
     [OVNHA_SUB_REPORT_DAMAGE] = repair,
     [OVNHA_SUB_BAN] = repair,
     [OVNHA_SUB_CUT_DAMAGE] = repair,
+    [OVNHA_SUB_FIND_FATAL_RECORD] = repair,
+    [OVNHA_SUB_CUT_FATAL_RECORD] = repair,
     [OVNHA_SUB_CHECK_LOG] = repair,
     [OVNHA_SUB_PRESERVE_FILE] = repair,
     [OVNHA_SUB_CHECK_ONLY_COPY] = repair,
@@ -86,9 +88,9 @@ static enum ovnha_result run_substep(enum ovnha_substep kind, void *aux,
     return functions[kind](s, err);
 }
 
-enum ovnha_result ovnha_execute_substeps(struct execution *x,
-                                         const struct ovnha_resync_facts *resync,
-                                         struct ovnha_err *err)
+static enum ovnha_result run_step(struct execution *x,
+                                  const struct ovnha_resync_facts *resync, bool *again,
+                                  struct ovnha_err *err)
 {
     const struct ovnha_context *context = x->context;
     const size_t db = x->step->db;
@@ -107,7 +109,19 @@ enum ovnha_result ovnha_execute_substeps(struct execution *x,
         ovnha_step_run(x->facts, x->step, &s.found, run_substep, &s, err);
 
     ovnha_gate_config_clear(&s.gate);
+    *again = s.repair.has_cut_fatal_record;
     return result;
+}
+
+/* The facts of a step never change, so a start on a repaired file is a new step. */
+enum ovnha_result ovnha_execute_substeps(struct execution *x,
+                                         const struct ovnha_resync_facts *resync,
+                                         struct ovnha_err *err)
+{
+    bool again;
+    const enum ovnha_result result = run_step(x, resync, &again, err);
+
+    return again ? run_step(x, resync, &again, err) : result;
 }
 
 /* A stop does not rely on the runtime directory, which may have been cleared. */

@@ -2,6 +2,8 @@
 # Checking, compacting and repairing database files.
 
 agent_libagent_la_SOURCES += \
+	agent/host/repair/fatal_record.c \
+	agent/host/repair/fatal_record.h \
 	agent/host/repair/file_repair.c \
 	agent/host/repair/file_repair.h \
 	agent/host/repair/promotion_ban.c \

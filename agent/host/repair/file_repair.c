@@ -17,10 +17,13 @@
 #include "agent/host/service/orphans.h"
 #include "agent/host/service/ovn_ctl.h"
 #include "agent/host/preserve/overwrite.h"
+#include "fatal_record.h"
 #include "promotion_ban.h"
 
 /* The rewrite's share of the time that is left for a stop. */
 #define REWRITE_PERCENT 30
+
+#define FATAL_PROBLEM "this record crashes ovsdb-server"
 
 typedef enum ovnha_result repair_function(struct ovnha_file_repair *r,
                                           struct ovnha_err *err);
@@ -197,6 +200,49 @@ static enum ovnha_result cut_damage(struct ovnha_file_repair *r, struct ovnha_er
 }
 
 /*
+ * After a failed start.
+ */
+
+static enum ovnha_result find_fatal_record(struct ovnha_file_repair *r,
+                                           struct ovnha_err *err)
+{
+    const struct ovnha_database *database =
+        r->context->params.settings.db[r->db].database;
+    struct ovnha_step_facts *found = r->found;
+    struct ovnha_fatal_record fatal;
+
+    (void)err;
+    if (!ovnha_fatal_record_find(found->path, database->schema, r->context->deadline,
+                                 &fatal)) {
+        return OVNHA_OK;
+    }
+    const bool is_unserved =
+        fatal.is_last && found->file == OVNHA_STORED_INTACT && !r->verdict.ends_as_noted;
+
+    found->fatal = is_unserved ? OVNHA_FATAL_UNSERVED : OVNHA_FATAL_SERVED;
+    found->fatal_offset = fatal.offset;
+    r->verdict = (struct ovnha_integrity_verdict){
+        .integrity = OVNHA_INTEGRITY_DAMAGED,
+        .offset = fatal.offset,
+        .problem =
+            is_unserved ? FATAL_PROBLEM "; it was never acknowledged" : FATAL_PROBLEM,
+    };
+    describe_damage(r);
+    return OVNHA_OK;
+}
+
+static enum ovnha_result cut_fatal_record(struct ovnha_file_repair *r,
+                                          struct ovnha_err *err)
+{
+    const enum ovnha_result result = r->found->fatal == OVNHA_FATAL_UNSERVED
+                                         ? explain(r, cut_tail(r, err), err)
+                                         : cut_damage(r, err);
+
+    r->has_cut_fatal_record = result == OVNHA_OK;
+    return result;
+}
+
+/*
  * After the start, before the first write.
  */
 
@@ -318,6 +364,8 @@ enum ovnha_result ovnha_file_repair_run(enum ovnha_substep substep,
         [OVNHA_SUB_REPORT_DAMAGE] = report_damage,
         [OVNHA_SUB_BAN] = ban,
         [OVNHA_SUB_CUT_DAMAGE] = cut_damage,
+        [OVNHA_SUB_FIND_FATAL_RECORD] = find_fatal_record,
+        [OVNHA_SUB_CUT_FATAL_RECORD] = cut_fatal_record,
         [OVNHA_SUB_CHECK_LOG] = check_log,
         [OVNHA_SUB_PRESERVE_FILE] = preserve_file,
         [OVNHA_SUB_CHECK_ONLY_COPY] = check_only_copy,

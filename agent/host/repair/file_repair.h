@@ -16,6 +16,7 @@ struct ovnha_file_repair {
     struct ovnha_integrity_verdict verdict;
     off_t log_size;      /* of the server's log before the start */
     ovnha_msec deadline; /* of a repair before a stop */
+    bool has_cut_fatal_record;
 };
 
 /* Performs a repair substep.  Any other substep succeeds without an effect. */

@@ -389,8 +389,8 @@ script_tests = \
 	tests/unit/test_tap.sh \
 	tests/unit/test_timeline.sh
 # What they use.
-script_tools = tests/lib/fake_helper tests/lib/ovsdb_session tests/lib/read_cib \
-	tests/lib/run_plan
+script_tools = tests/lib/fake_helper tests/lib/inherit tests/lib/ovsdb_session \
+	tests/lib/read_cib tests/lib/run_plan
 
 # What needs a compiler and cmocka, and nothing else.
 pure_tests = $(unit_tests) $(model_tests) $(policy_tests) $(fault_tests) $(simulation_tests) \

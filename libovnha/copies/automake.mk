@@ -10,6 +10,9 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/copies/conversion_loss.c \
 	libovnha/copies/conversion_loss.h \
 	libovnha/copies/file_schema.c \
+	libovnha/copies/inheritance.c \
+	libovnha/copies/inheritance.h \
+	libovnha/copies/inheritance_publish.c \
 	libovnha/copies/kept_copy.c \
 	libovnha/copies/kept_copy.h \
 	libovnha/copies/kept_files.c \
@@ -35,6 +38,7 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/copies/salvage_report.c \
 	libovnha/copies/salvage_schema.c \
 	libovnha/copies/salvage_script.c \
+	libovnha/copies/salvage_states.c \
 	libovnha/copies/salvage_stored.c \
 	libovnha/copies/salvage_twins.c \
 	libovnha/copies/salvage_weak_refs.c \

@@ -158,7 +158,8 @@ static bool has_new_value(const struct salvage *s, const struct sides *sides,
 /* The row's UUID is still on the server, so the deletion was lost or the row restored. */
 static void find_deletion(struct salvage *s, struct salvage_row *row)
 {
-    if (s->stored_format == SALVAGE_LOST_FORMAT && !is_listed(s, row, UINT64_MAX)) {
+    if (row->died <= s->bounds.base ||
+        (s->stored_format == SALVAGE_LOST_FORMAT && !is_listed(s, row, UINT64_MAX))) {
         return;
     }
     struct sides sides = read_sides(s, row);

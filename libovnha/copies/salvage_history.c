@@ -67,24 +67,27 @@ bool salvage_is_daemons_cell(const struct salvage *s, const struct salvage_row *
                                               key) == OVNHA_OWNER_DAEMON);
 }
 
-/* A row that the log deletes and the server still has proves that the record was lost.
- * A UUID or marker from the record proves the opposite.  If the two contradict each other
- * (a restore keeps UUIDs, and a client may choose them), neither is believed, and the
- * records between them are uncertain. */
-static void find_proven_bounds(struct salvage *s)
+/* Nothing that the promoted node inherited was lost, whatever the server has now.
+ *
+ * After that, a row that the log deletes and the server still has proves that the record
+ * was lost.  A UUID or marker from the record proves the opposite.  If the two contradict
+ * each other (a restore keeps UUIDs, and a client may choose them), neither is believed,
+ * and the records between them are uncertain. */
+static void find_proven_bounds(struct salvage *s, uint32_t inherited)
 {
     struct salvage_bounds *bounds = &s->bounds;
 
-    *bounds = (struct salvage_bounds){.lost = SALVAGE_NEVER};
+    *bounds = (struct salvage_bounds){
+        .base = inherited, .visible = inherited, .lost = SALVAGE_NEVER};
     for (const struct salvage_row *row = s->rows; row; row = row->next) {
-        if (row->died && row->on_server) {
+        if (row->died > inherited && row->on_server) {
             const uint32_t time =
                 row->died + (s->records[row->died].kind == SALVAGE_ATOMIC ? 0 : 1);
 
             bounds->lost = time < bounds->lost ? time : bounds->lost;
         }
     }
-    for (uint32_t time = 1; time <= s->n_records; time++) {
+    for (uint32_t time = inherited + 1; time <= s->n_records; time++) {
         if (s->records[time].proven && time < bounds->lost) {
             bounds->base = s->records[time].kind == SALVAGE_ATOMIC ? time : time - 1;
         }
@@ -129,9 +132,9 @@ static void note_visible_cells(struct salvage *s, const struct salvage_row *row)
 
 /* An update or deletion that the server shows is weaker evidence, because a client may
  * have repeated it after the failover. */
-void salvage_find_bounds(struct salvage *s)
+void salvage_find_bounds(struct salvage *s, uint32_t inherited)
 {
-    find_proven_bounds(s);
+    find_proven_bounds(s, inherited);
     for (const struct salvage_row *row = s->rows; row; row = row->next) {
         if (!salvage_is_touched(s, row) || row->last->time <= s->bounds.visible) {
             continue;

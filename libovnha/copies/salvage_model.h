@@ -5,6 +5,7 @@
 #include <stdint.h>
 
 #include "../ovsdb/row_store.h"
+#include "inheritance.h"
 #include "salvage_plan.h"
 
 /* Internal to salvage_*.c: the state of one three-way comparison.
@@ -127,7 +128,8 @@ enum salvage_record_kind {
 
 struct salvage_record {
     enum salvage_record_kind kind;
-    bool proven; /* the server has a UUID or a marker that this record introduced */
+    bool proven;    /* the server has a UUID or a marker that this record introduced */
+    uint64_t state; /* a hash of the content after it; see salvage_hash_states() */
 };
 
 struct salvage_bounds {
@@ -149,7 +151,8 @@ struct salvage {
     struct salvage_table *tables;
 
     struct ovnha_row_store *server;
-    void *tree; /* of rows, for tsearch(3) */
+    json_t *markers; /* {KEY: VALUE}: ovnha's keys on the server */
+    void *tree;      /* of rows, for tsearch(3) */
     struct salvage_row *rows, *last_row;
 
     uint64_t file_size;
@@ -251,7 +254,7 @@ enum ovnha_result salvage_read_server(struct salvage *s, const char *socket,
 enum ovnha_result salvage_read_log(struct salvage *s, struct ovnha_err *err);
 void salvage_repair_weak_refs(struct salvage *s);
 void salvage_read_stored(struct salvage *s);
-void salvage_find_bounds(struct salvage *s);
+void salvage_find_bounds(struct salvage *s, uint32_t inherited);
 void salvage_find_twins(struct salvage *s);
 void salvage_find_changes(struct salvage *s);
 void salvage_flag_applied(struct salvage *s);
@@ -279,6 +282,16 @@ bool salvage_is_touched(const struct salvage *s, const struct salvage_row *row);
 bool salvage_is_daemons_cell(const struct salvage *s, const struct salvage_row *row,
                              const struct salvage_column *column, const char *key,
                              json_t *element);
+
+/* salvage_states.c */
+
+/* Sets the `state` of every record.  Call it only once. */
+void salvage_hash_states(struct salvage *s);
+struct ovnha_states salvage_states(const struct salvage *s, uint32_t time);
+
+/* The last time up to which the node that ended the log's generation is known to have had
+ * the log's changes, or 0. */
+uint32_t salvage_find_inherited(struct salvage *s);
 
 /* salvage_twins.c */
 

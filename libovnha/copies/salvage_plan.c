@@ -35,7 +35,7 @@ static bool is_base_known(const struct salvage *s)
 {
     const struct salvage_bounds *bounds = &s->bounds;
 
-    return bounds->visible == 0 ||
+    return bounds->visible == bounds->base ||
            (s->records[bounds->visible].kind != SALVAGE_SNAPSHOT &&
             (!s->compacted || bounds->base > 0));
 }
@@ -50,7 +50,7 @@ static void find_bounds(struct salvage *s)
     }
     salvage_read_stored(s);
     if (s->stored_format != SALVAGE_LOST_FORMAT) {
-        salvage_find_bounds(s);
+        salvage_find_bounds(s, salvage_find_inherited(s));
     }
 }
 
@@ -155,6 +155,7 @@ void ovnha_salvage_free(struct salvage *s)
         json_decref(row->allocated);
         free(row);
     }
+    json_decref(s->markers);
     ovnha_row_store_free(s->server);
     salvage_free_schemas(s);
     free(s->records);

@@ -43,6 +43,7 @@ struct ovnha_salvage_summary {
      * are newer or their deletion was lost.  They are never changed. */
     size_t undecided;
     bool base_known;
+    bool is_provisional; /* the promoted node is about to publish what it inherited */
     /* If not, a change that was replicated and then exactly undone looks lost. */
     bool loss_proven;
 };

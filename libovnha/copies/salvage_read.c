@@ -108,15 +108,14 @@ static json_t *marker_pairs(const struct salvage *s, json_t *values)
     return json_array_get(json_object_get(values, s->database->marker_column), 1);
 }
 
-/* Generations, tokens and barriers are random, and each is written once.  "parent" and
- * "complete" name earlier generations, which proves nothing about the data. */
-static bool is_unique_marker(const struct salvage *s, const char *key)
+/* Generations, tokens and barriers are random, and each is written once.  The other keys
+ * name earlier generations, which proves nothing about the data. */
+static bool is_unique_marker(const char *key)
 {
-    const char *suffix = key ? strrchr(key, '-') : NULL;
+    const char *suffix = strrchr(key, '-');
 
     return suffix && strcmp(suffix, "-parent") != 0 && strcmp(suffix, "-complete") != 0 &&
-           ovnha_key_owner(s->database, s->database->root_table,
-                           s->database->marker_column, key) == OVNHA_OWNER_DAEMON;
+           strcmp(suffix, OVNHA_INHERITED_SUFFIX) != 0;
 }
 
 static json_t *server_markers(struct salvage *s)
@@ -136,7 +135,9 @@ static json_t *server_markers(struct salvage *s)
     {
         const char *key = json_string_value(json_array_get(pair, 0));
 
-        if (is_unique_marker(s, key)) {
+        if (key &&
+            ovnha_key_owner(s->database, s->database->root_table,
+                            s->database->marker_column, key) == OVNHA_OWNER_DAEMON) {
             json_object_set(markers, key, json_array_get(pair, 1));
         }
     }
@@ -154,7 +155,7 @@ static void note_markers(struct reader *r, json_t *values)
     {
         const char *key = json_string_value(json_array_get(pair, 0));
 
-        if (key &&
+        if (key && is_unique_marker(key) &&
             json_equal(json_object_get(r->markers, key), json_array_get(pair, 1))) {
             r->s->records[r->time].proven = true;
             json_object_del(r->markers, key);
@@ -355,7 +356,8 @@ enum ovnha_result salvage_read_log(struct salvage *s, struct ovnha_err *err)
     if (log.fd < 0) {
         return ovnha_fail_errno(err, errno, "cannot read %s", path);
     }
-    struct reader r = {.s = s, .markers = server_markers(s)};
+    s->markers = s->markers ? s->markers : server_markers(s);
+    struct reader r = {.s = s, .markers = json_copy(s->markers)};
 
     s->file_size = (uint64_t)report.size;
     result = read_records(&r, &log, err);

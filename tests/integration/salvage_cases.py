@@ -54,6 +54,96 @@ def append_record(lab, record):
 
 
 @case
+def changes_after_a_promotion_are_no_loss(lab):
+    lab.former.nbctl("lsp-del", "p1", "--", "ls-add", "last", "--", *set_type("p2", "localnet"))
+    lab.fork()
+    lab.promote()
+    lab.active.nbctl("ls-del", "last", "--", *set_type("p2", "router"))
+    for compacted in False, True:
+        if compacted:
+            lab.former.ctl("ovsdb-server/compact")
+        for kind in "replica", "active":
+            lab.preserve(kind=kind)
+            same((changes(lab), lab.report()["undecided"]), ([], 0))
+
+
+@case
+def a_deletion_that_is_undone_after_a_promotion_is_no_loss(lab):
+    lab.former.nbctl("ls-add", "back")
+    uuid = lab.former.nbctl("get", "Logical_Switch", "back", "_uuid")
+    lab.former.nbctl("ls-del", "back")
+    lab.fork()
+    lab.promote()
+    lab.active.transact({"op": "insert", "table": "Logical_Switch", "uuid": uuid, "row": {"name": "back"}})
+    lab.preserve(kind="active")
+    same(changes(lab), [])
+
+
+@case
+def a_dangling_reference_does_not_hide_the_inherited_content(lab):
+    lab.former.nbctl("pg-add", "pg", "p1")
+    lab.fork()
+    lab.former.nbctl("set", "Port_Group", "pg", "external_ids:x=1", "--", "lsp-del", "p1")
+    lab.active.nbctl("set", "Port_Group", "pg", "external_ids:x=1")
+    lab.active.nbctl("lsp-del", "p1")
+    lab.promote()
+    lab.active.nbctl("remove", "Port_Group", "pg", "external_ids", "x")
+    lab.preserve(kind="replica")
+    same(changes(lab), [])
+
+
+@case
+def a_replica_that_was_behind_has_lost_nothing(lab):
+    lab.former.nbctl(*set_type("p1", "router"))
+    lab.former.nbctl("ls-add", "brief")
+    lab.fork()
+    lab.active.nbctl("ls-del", "brief")
+    lab.promote()
+    lab.preserve(kind="replica")
+    same(changes(lab), [])
+
+
+@case
+def only_what_follows_the_inherited_content_is_lost(lab):
+    lab.former.nbctl("ls-add", "deleted-later")
+    lab.fork()
+    lab.promote()
+    lab.former.nbctl("ls-add", "lost")
+    lab.active.nbctl("ls-del", "deleted-later")
+    for kind in "replica", "active":
+        lab.preserve(kind=kind)
+        same(changes(lab), ["rows Logical_Switch"])
+
+
+@case
+def a_lost_return_to_an_earlier_content_is_a_loss(lab):
+    for value in "a", "b", "a", "b":
+        lab.former.nbctl("set", "Logical_Switch", "sw", "other_config:a=" + value)
+    lab.fork()
+    lab.promote()
+    for compacted in False, True:
+        if compacted:
+            lab.former.nbctl("set", "Logical_Switch", "sw", "other_config:a=b")
+            lab.former.ctl("ovsdb-server/compact")
+        lab.former.nbctl("set", "Logical_Switch", "sw", "other_config:a=a")
+        for kind in "replica", "active":
+            lab.preserve(kind=kind)
+            same(changes(lab), ["changed Logical_Switch.other_config"])
+
+
+@case
+def the_inheritance_of_another_generation_hides_nothing(lab):
+    lab.fork()
+    lab.promote()
+    for server in lab.former, lab.active:
+        server.nbctl(*set_type("p1", "router"))
+    lab.former.nbctl(*set_type("p1", '""'))
+    lab.generation = "g2"
+    lab.preserve(kind="replica")
+    same([change.split()[:2] for change in changes(lab)], [["changed", "Logical_Switch_Port.type"]])
+
+
+@case
 def updates_and_deletions_are_reported_and_restored(lab):
     lab.fork()
     lab.former.nbctl("lsp-set-enabled", "p1", "disabled", "--", "acl-del", "sw")

@@ -107,6 +107,7 @@ class Lab:
         self.aside = self.directory + "/ovndb/aside"
         self.name = db + "-none-20260101T000000Z"
         self.servers = []
+        self.generation = "none"
 
     def __enter__(self):
         os.makedirs(self.aside)
@@ -138,10 +139,17 @@ class Lab:
     def fork(self, *options):
         self.active = self.copy(self.former, "active", *options)
 
+    def promote(self):
+        """Ends the generation of `former`, as a failover to `active` does."""
+        self.generation = "g1"
+        self.active.nbctl("set", "NB_Global", ".", "external_ids:ovnha-ovndb-generation=g2")
+        run(os.environ["OVNHA_BUILDDIR"] + "/tests/lib/inherit", self.active.path, self.active.method, "g1", "g2")
+
     def preserve(self, local=None, kind=None):
         local = local or self.active
         if kind:
-            mark = "ovnha-aside.%s.none.20260101T000000Z.%d.%s" % (self.db, os.path.getsize(self.former.path), kind)
+            mark = "ovnha-aside.%s.%s.20260101T000000Z.%d.%s" % (
+                self.db, self.generation, os.path.getsize(self.former.path), kind)
             self.write("%s/%s.json" % (self.aside, self.name), {"mark": mark, "rows": -1, "salvaged": False})
         shutil.copy(self.former.path, "%s/%s.db" % (self.aside, self.name))
         self.write(self.aside + "/places.json", [

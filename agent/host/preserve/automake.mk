@@ -26,3 +26,7 @@ agent_libagent_la_SOURCES += \
 	agent/host/preserve/set_aside.h \
 	agent/host/preserve/undo_store.c \
 	agent/host/preserve/undo_store.h
+
+agent_libhelper_la_SOURCES += \
+	agent/host/preserve/succession.c \
+	agent/host/preserve/succession.h

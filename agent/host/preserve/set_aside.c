@@ -316,10 +316,10 @@ static enum ovnha_result settle_copy(const struct ovnha_context *context, size_t
                                      struct ovnha_aside_entry *entry,
                                      struct ovnha_err *err)
 {
-    size_t n_changes;
+    long n_changes;
     const enum ovnha_result result =
         ovnha_aside_compare(context->params.settings.db[i].database, store, entry,
-                            context->deadline, &n_changes, err);
+                            is_being_compared(entry), context->deadline, &n_changes, err);
 
     if (result == OVNHA_ERR_TIMEOUT || result == OVNHA_ERR_UNAVAILABLE ||
         result == OVNHA_ERR_LOST) {
@@ -333,7 +333,10 @@ static enum ovnha_result settle_copy(const struct ovnha_context *context, size_t
         entry->rows = OVNHA_ASIDE_INCOMPARABLE;
         return ovnha_aside_note(store, entry, err);
     }
-    entry->rows = (long)n_changes;
+    entry->rows = n_changes;
+    if (entry->rows == OVNHA_ASIDE_NOT_COMPARED) {
+        return OVNHA_OK;
+    }
     if (entry->rows == 0) {
         ovnha_log(LOG_INFO, "%s: no changes were lost in the resync", entry->name);
         return ovnha_aside_drop(store, entry, err);

@@ -22,6 +22,7 @@
 #include "agent/resident/membership.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/reporting.h"
+#include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
 
@@ -172,12 +173,16 @@ void ovnha_resident_open(struct resident *r, struct ovnha_request *request)
         ovnha_request_refuse(request, err.text);
         return;
     }
-    if (r->roles->promotion.generation.uuid[0] &&
-        strcmp(r->roles->handover.completed_in, r->roles->promotion.generation.uuid) ==
-            0 &&
-        ovnha_resident_write_complete(r, &err) != OVNHA_OK) {
-        qb_log(LOG_WARNING, "cannot mark the switchover as complete in the databases: %s",
-               err.text);
+    const char *parent = r->roles->promotion.generation.uuid;
+
+    if (parent[0] && strcmp(r->roles->handover.completed_in, parent) == 0) {
+        if (ovnha_resident_write_complete(r, &err) != OVNHA_OK) {
+            qb_log(LOG_WARNING,
+                   "cannot mark the switchover as complete in the databases: %s", err.text);
+        }
+    } else if (parent[0] &&
+               (ovnha_resident_is_promoting(r) || ovnha_resident_is_restarting(r))) {
+        ovnha_storage_publish_inheritance(r, parent, r->roles->promotion.attempt.uuid);
     }
     ovnha_resident_note_change(r);
     ovnha_repl_open(&fresh);

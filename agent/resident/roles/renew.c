@@ -16,6 +16,7 @@
 #include <ovnha/condition.h>
 #include <ovnha/log_line.h>
 
+#include "agent/host/preserve/succession.h"
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/sync.h"
@@ -64,9 +65,11 @@ void ovnha_resident_renew_open(struct resident *r, struct ovnha_request *request
                                                      "to complete");
         return;
     }
-    if (ovnha_resident_write_marker(r, r->roles->promotion.attempt.uuid,
-                                    r->roles->promotion.generation.uuid,
-                                    &err) != OVNHA_OK) {
+    const struct ovnha_succession succession = {r->context,
+                                                r->roles->promotion.generation.uuid,
+                                                r->roles->promotion.attempt.uuid};
+
+    if (ovnha_succession_renew(&succession, &err) != OVNHA_OK) {
         ovnha_request_refuse(request, err.text);
         return;
     }

@@ -45,6 +45,7 @@ struct resident_files {
 struct resident_aside {
     pid_t settling; /* the child; 0: none */
     ovnha_msec settle_at;
+    struct ovnha_task inheritance;
 };
 
 struct resident_storage {

@@ -1,0 +1,155 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Hashes the content after each record of a log, and finds the inherited one. */
+#include "salvage_model.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "libovnha/base/hash.h"
+
+/* A state is the exclusive or of one term for each row and each cell.  While the rows are
+ * replayed, a record's `state` has only the terms that the record changes. */
+struct row_hash {
+    struct salvage *s;
+    const struct salvage_row *row;
+    const struct salvage_fragment *next; /* the first one that is not yet counted */
+    uint64_t terms;                      /* of the row and its present cells */
+    uint64_t counted;                    /* the same before `next`; 0 if it is deleted */
+};
+
+/* FNV-1a spreads its last bytes too little for terms that are combined. */
+static uint64_t mix(uint64_t hash)
+{
+    hash = (hash ^ (hash >> 30)) * 0xbf58476d1ce4e5b9U;
+    hash = (hash ^ (hash >> 27)) * 0x94d049bb133111ebU;
+    return hash ^ (hash >> 31);
+}
+
+/* Default values have no term, so that a column that only one schema has is ignored. */
+static uint64_t cell_term(const struct row_hash *h, const struct salvage_column *column,
+                          const char *key, json_t *element)
+{
+    if (!element || json_equal(element, column->initial) ||
+        salvage_is_daemons_cell(h->s, h->row, column, key, element)) {
+        return 0;
+    }
+    char *text = json_dumps(element, JSON_COMPACT | JSON_ENCODE_ANY);
+    const uint64_t hash = hash_text(hash_text(HASH_EMPTY, h->row->uuid), column->name);
+    const uint64_t term = text ? mix(hash_text(mix(hash), text)) : 0;
+
+    h->s->out_of_memory |= !text;
+    free(text);
+    return term;
+}
+
+static void count_fragments_before(struct row_hash *h, uint32_t time)
+{
+    for (; h->next && h->next->time < time; h->next = h->next->next) {
+        const uint64_t terms = h->next->text[0] ? h->terms : 0;
+
+        h->s->records[h->next->time].state ^= h->counted ^ terms;
+        h->counted = terms;
+    }
+}
+
+static void observe(void *aux, const struct salvage_column *column, const char *key,
+                    json_t *before, json_t *after, uint32_t time)
+{
+    struct row_hash *h = aux;
+
+    count_fragments_before(h, time);
+    h->terms ^= cell_term(h, column, key, before) ^ cell_term(h, column, key, after);
+}
+
+/* A server can keep a weak reference to a deleted row, which a resync drops. */
+static void drop_dangling(const struct row_hash *h, json_t *cells)
+{
+    SALVAGE_FOREACH_COLUMN(column, h->row->table)
+    {
+        const char *key;
+        json_t *element;
+
+        json_object_foreach(column->is_weak ? json_object_get(cells, column->name) : NULL,
+                            key, element)
+        {
+            const struct salvage_row *target = salvage_target(h->s, column, element);
+
+            if (column->target && (!target || !target->in_file)) {
+                h->s->records[target && target->died ? target->died : h->row->born]
+                    .state ^= cell_term(h, column, key, element);
+            }
+        }
+    }
+}
+
+void salvage_hash_states(struct salvage *s)
+{
+    for (const struct salvage_row *row = s->rows; row; row = row->next) {
+        if (!row->born || row->is_daemons) {
+            continue;
+        }
+        struct row_hash h = {.s = s,
+                             .row = row,
+                             .next = row->first,
+                             .terms = mix(hash_text(HASH_EMPTY, row->uuid))};
+        json_t *cells = salvage_replay(s, row, observe, &h);
+
+        count_fragments_before(&h, SALVAGE_NEVER);
+        drop_dangling(&h, row->in_file ? cells : NULL);
+        json_decref(cells);
+    }
+    for (uint32_t time = 2; time <= s->n_records; time++) {
+        s->records[time].state ^= s->records[time - 1].state;
+    }
+}
+
+struct ovnha_states salvage_states(const struct salvage *s, uint32_t time)
+{
+    struct ovnha_states states = {.n = 0};
+
+    for (; time > 0 && states.n < OVNHA_STATES_MAX; time--) {
+        if (states.n == 0 || states.hash[states.n - 1] != s->records[time].state) {
+            states.hash[states.n++] = s->records[time].state;
+        }
+    }
+    return states;
+}
+
+static struct ovnha_states read_inherited(const struct salvage *s)
+{
+    struct ovnha_states states = {.n = 0};
+    const char *key;
+    json_t *value;
+
+    json_object_foreach(s->markers, key, value)
+    {
+        if (strcmp(strrchr(key, '-'), OVNHA_INHERITED_SUFFIX) == 0 && states.n == 0 &&
+            !states.is_pending) {
+            states = ovnha_inheritance_parse(json_string_value(value),
+                                             s->request->entry->mark.generation);
+        }
+    }
+    return states;
+}
+
+uint32_t salvage_find_inherited(struct salvage *s)
+{
+    const struct ovnha_states inherited = read_inherited(s);
+    uint32_t time = s->n_records;
+
+    s->summary.is_provisional = inherited.is_pending;
+    if (inherited.n == 0) {
+        return 0;
+    }
+    salvage_hash_states(s);
+    const struct ovnha_states own = salvage_states(s, time);
+
+    if (s->request->entry->mark.kind == OVNHA_ASIDE_REPLICA &&
+        ovnha_inheritance_is_behind(&own, &inherited)) {
+        return time;
+    }
+    while (time > 0 && s->records[time].state != inherited.hash[0]) {
+        time--;
+    }
+    return time;
+}

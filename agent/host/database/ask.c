@@ -4,7 +4,9 @@
 
 #include <stdlib.h>
 
-#include <ovnha/ovsdb.h>
+#include <ovnha/daemon.h>
+
+#include "libovnha/ovsdb/patient_client.h"
 
 enum ovnha_result ovnha_ask_daemon(const char *control,
                                    const struct ovnha_unixctl_command *commands, size_t n,
@@ -39,6 +41,29 @@ enum ovnha_result ovnha_ask_database(const char *method, const char *schema,
     *results = NULL;
     if (result == OVNHA_OK) {
         result = ovnha_ovsdb_transact(db, schema, operations, results, deadline, err);
+    }
+    ovnha_ovsdb_close(db);
+    json_decref(operations);
+    return result;
+}
+
+enum ovnha_result ovnha_ask_server_patiently(const struct ovnha_context *context,
+                                             size_t i, json_t *operations,
+                                             json_t **results, ovnha_msec deadline,
+                                             struct ovnha_err *err)
+{
+    const struct ovnha_daemon_paths paths = {.pidfile = context->paths.pidfile[i]};
+    struct ovnha_daemon server;
+    const struct ovnha_patience patience = {
+        .pid = ovnha_daemon_look(&paths, &server, NULL) == OVNHA_OK ? server.pid : 0};
+    struct ovnha_ovsdb *db = NULL;
+    enum ovnha_result result = ovnha_ovsdb_open_patiently(
+        ovnha_context_socket(context, i), &patience, deadline, &db, err);
+
+    *results = NULL;
+    if (result == OVNHA_OK) {
+        result = ovnha_ovsdb_transact(db, context->params.settings.db[i].database->schema,
+                                      operations, results, deadline, err);
     }
     ovnha_ovsdb_close(db);
     json_decref(operations);

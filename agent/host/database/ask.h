@@ -6,6 +6,8 @@
 
 #include <ovnha/unixctl.h>
 
+#include "agent/base/context.h"
+
 /* A conversation of one question: connect, ask, hang up. */
 
 /* Up to five commands for a daemon's control socket.  `reply`, unless NULL, is the first
@@ -21,5 +23,12 @@ enum ovnha_result ovnha_ask_database(const char *method, const char *schema,
                                      json_t *operations, json_t **results,
                                      ovnha_msec deadline,
                                      struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* The same for the local server `i`.  After `deadline`, it waits for as long as that
+ * server makes progress, so the daemon's main loop must not call it. */
+enum ovnha_result ovnha_ask_server_patiently(const struct ovnha_context *context,
+                                             size_t i, json_t *operations,
+                                             json_t **results, ovnha_msec deadline,
+                                             struct ovnha_err *err) OVNHA_MUST_USE;
 
 #endif

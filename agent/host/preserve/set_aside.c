@@ -27,7 +27,8 @@
 #include "previous_files.h"
 #include "quarantine.h"
 
-/* Of what is left of an operation: what is not learnt by then is doubted. */
+/* Of what is left of an operation: the least wait for a server that makes no progress.
+ * A database that does not answer is doubted. */
 #define LOOK_PERCENT 20
 
 #define COMPARISON_SECONDS 120
@@ -59,9 +60,8 @@ static json_t *ask(const struct ovnha_context *context, size_t i, json_t *operat
 {
     json_t *results;
 
-    return ovnha_ask_database(
-               ovnha_context_socket(context, i), context->params.settings.db[i].database->schema,
-               operations, &results,
+    return ovnha_ask_server_patiently(
+               context, i, operations, &results,
                ovnha_deadline_part(context->deadline, ovnha_now(), LOOK_PERCENT),
                NULL) == OVNHA_OK
                ? results

@@ -9,4 +9,12 @@
 void ovnha_facts_continue_silences(struct ovnha_facts *facts,
                                    const struct ovnha_stall *before, ovnha_msec now);
 
+/* The role that an instance keeps if its only fault is a busy server; otherwise
+ * OVNHA_ROLE_UNKNOWN.  Servers that another agent has started have no remembered role, so
+ * theirs is the one that Pacemaker expects, or that of the other server. */
+enum ovnha_role ovnha_busy_role(const struct ovnha_facts *facts);
+
+/* Whether the score must stay as it is, because the instance may be active and busy. */
+bool ovnha_busy_keeps_score(const struct ovnha_facts *facts, bool is_recorded_active);
+
 #endif

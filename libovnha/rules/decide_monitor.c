@@ -10,6 +10,8 @@
 #include <ovnha/northd.h>
 #include <ovnha/source.h>
 
+#include "busy_rule.h"
+
 /* The helper publishes for a guarded copy; it is only revived here, also when it runs
  * and does not answer. */
 static void keep_helper(const struct ovnha_facts *facts, struct ovnha_plan *plan)
@@ -176,6 +178,28 @@ static void monitor_backup(const struct ovnha_facts *facts, struct ovnha_plan *p
     }
 }
 
+/* A busy server is not disturbed, because its work would begin again elsewhere.  A probe
+ * may follow the loss of the score.  It does not accept a replica without a daemon, whose
+ * score nothing would correct later. */
+static bool monitor_busy(const struct ovnha_facts *facts, const char *text,
+                         struct ovnha_plan *plan)
+{
+    const enum ovnha_role role = ovnha_busy_role(facts);
+    const bool is_active = role == OVNHA_ROLE_ACTIVE;
+
+    if (role == OVNHA_ROLE_UNKNOWN ||
+        (facts->probe && !is_active && facts->helper_runs != OVNHA_YES)) {
+        return false;
+    }
+    if (facts->probe) {
+        plan_publish(plan, is_active ? OVNHA_SCORE_ACTIVE : OVNHA_SCORE_NEVER);
+    }
+    keep_helper(facts, plan);
+    ovnha_plan_end(plan, is_active ? OVNHA_OUTCOME_PROMOTED : OVNHA_OUTCOME_SUCCESS, "%s",
+                   text);
+    return true;
+}
+
 static void monitor_other(const struct ovnha_facts *facts, struct ovnha_plan *plan)
 {
     const bool was_active = facts->memory.role == OVNHA_ROLE_ACTIVE;
@@ -187,12 +211,7 @@ static void monitor_other(const struct ovnha_facts *facts, struct ovnha_plan *pl
             publish_if_changed(facts, plan);
         }
         ovnha_plan_end(plan, OVNHA_OUTCOME_STOPPED, "%s", facts->probe ? "" : text);
-    } else if (ovnha_condition_is_busy(facts) && !facts->probe) {
-        /* It is not disturbed: what it is busy with would begin anew elsewhere. */
-        keep_helper(facts, plan);
-        ovnha_plan_end(plan, was_active ? OVNHA_OUTCOME_PROMOTED : OVNHA_OUTCOME_SUCCESS,
-                       "%s", text);
-    } else {
+    } else if (!monitor_busy(facts, text, plan)) {
         /* A failure that may leave a server writable is one of the promoted role, so that
          * Pacemaker demotes before it stops. */
         const bool promoted = was_active || facts->expected == OVNHA_ROLE_ACTIVE ||

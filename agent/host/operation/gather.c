@@ -486,7 +486,9 @@ void ovnha_gather(const struct ovnha_context *context, enum ovnha_action action,
     ovnha_gather_local(context, action, facts);
     await_deaths(context, deadline, facts);
     recognize_orphans(context, facts);
-    ovnha_facts_continue_silences(facts, facts->memory.stall, ovnha_now());
+    /* The daemon also knows of progress and replies between two monitors. */
+    ovnha_facts_continue_silences(facts, helper->runs ? helper->stall : facts->memory.stall,
+                                  ovnha_now());
     if (helper->northd_computes && action == OVNHA_MONITOR) {
         facts->northd =
             facts->memory.northd_paused ? OVNHA_NORTHD_PAUSED : OVNHA_NORTHD_ACTIVE;

@@ -20,6 +20,7 @@
 #include "agent/resident/roles.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
+#include "libovnha/rules/busy_rule.h"
 
 /* By then attrd's instances have come to agree.  A value that is there already costs
  * nothing when it is written again. */
@@ -36,8 +37,9 @@
  * replaced for that. */
 static bool active_is_busy(const struct resident *r)
 {
-    return ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_ACTIVE &&
-           ovnha_condition_may_be_busy(ovnha_instance_facts(r));
+    return ovnha_busy_keeps_score(
+        ovnha_instance_facts(r),
+        strcmp(ovnha_sync_record(r)->active, ovnha_instance_node(r)) == 0);
 }
 
 static enum ovnha_result finish_publishing(struct resident *r, struct ovnha_err *err)

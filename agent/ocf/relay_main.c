@@ -11,6 +11,7 @@
 #include "agent/base/log.h"
 #include "agent/host/checks/option_check.h"
 #include "agent/host/listeners/relay_feeder.h"
+#include "agent/host/listeners/relay_progress.h"
 #include "agent/host/listeners/run_relay.h"
 #include "agent/host/checks/tls_check.h"
 #include "hang_check.h"
@@ -21,10 +22,6 @@
 /* A start waits so long for the first attempt to reach the database; the next one would
  * come after a second.  Pacemaker may want to promote that database meanwhile. */
 #define FIRST_ATTEMPT_MS 900
-
-/* A new relay may be without a database for as long as one that had it: OVS says so of
- * the latter after 30 s. */
-#define NEW_S 30
 
 /* Why the code is not a success goes to Pacemaker. */
 static enum ovnha_ocf conclude(const struct ovnha_invocation *invocation,
@@ -89,18 +86,36 @@ static enum ovnha_ocf validate(const struct ovnha_invocation *invocation)
                     &err);
 }
 
-/* With the code that goes with it, for start has succeeded all the same. */
-static enum ovnha_ocf warn_of_database(const struct ovnha_invocation *invocation,
-                                       enum ovnha_ocf code,
-                                       const struct ovnha_relay_params *params)
+/* `code` is the result if the database is unreachable. */
+static enum ovnha_ocf report_database(const struct ovnha_relay *relay, pid_t pid,
+                                      enum ovnha_ocf code)
 {
+    const struct ovnha_relay_params *params = &relay->params;
     struct ovnha_err err;
 
+    if (ovnha_relay_is_loading(relay, pid)) {
+        snprintf(err.text, sizeof err.text, "the relay is loading %s from %.300s",
+                 params->database->schema, params->source);
+        return ovnha_program_report(relay->invocation, OVNHA_OCF_SUCCESS, err.text);
+    }
     ovnha_fail(&err, OVNHA_ERR_UNAVAILABLE,
                "%s is unreachable at %s: check %s_db%s and the databases",
                params->database->schema, params->source, params->database->name,
                strstr(params->source, "ssl:") ? ", the certificates" : "");
-    return ovnha_program_report(invocation, code, err.text);
+    return ovnha_program_report(relay->invocation, code, err.text);
+}
+
+static enum ovnha_ocf report_silence(const struct ovnha_invocation *invocation,
+                                     enum ovnha_stall_verdict verdict)
+{
+    if (verdict != OVNHA_STILL && verdict != OVNHA_HUNG) {
+        return OVNHA_OCF_SUCCESS;
+    }
+    return ovnha_program_report(
+        invocation, OVNHA_OCF_ERR_GENERIC,
+        verdict == OVNHA_STILL
+            ? "the relay is hung: it does not respond and uses no CPU"
+            : "the relay is hung: it uses CPU, but has stopped serving its clients");
 }
 
 static enum ovnha_relay_state await_answer(const struct ovnha_relay *relay, pid_t *pid)
@@ -123,9 +138,10 @@ static enum ovnha_ocf monitor(const struct ovnha_invocation *invocation)
     pid_t pid;
 
     ovnha_run_relay_init(&relay, invocation);
-    const struct ovnha_service service = ovnha_relay_service(&relay);
-    const struct ovnha_hang_check hang = ovnha_hang_check_begin(&service);
+    struct ovnha_stall stall = ovnha_relay_silence_begin(&relay);
     const enum ovnha_relay_state state = await_answer(&relay, &pid);
+    const enum ovnha_stall_verdict verdict =
+        ovnha_relay_silence_end(&relay, &stall, state == OVNHA_RELAY_SILENT ? pid : 0);
 
     if ((state == OVNHA_RELAY_SERVES || state == OVNHA_RELAY_CUT_OFF) &&
         ovnha_relay_feeder_check(&relay, &err) != OVNHA_OK) {
@@ -135,20 +151,22 @@ static enum ovnha_ocf monitor(const struct ovnha_invocation *invocation)
     case OVNHA_RELAY_SERVES:
         return OVNHA_OCF_SUCCESS;
     case OVNHA_RELAY_CUT_OFF:
-        return ovnha_run_relay_age(&relay) < NEW_S
-                   ? OVNHA_OCF_SUCCESS
-                   : warn_of_database(invocation, OVNHA_OCF_DEGRADED, &relay.params);
+        if (ovnha_run_relay_age(&relay) < OVNHA_RELAY_NEW_S) {
+            (void)ovnha_relay_is_loading(&relay, pid); /* for the next monitors */
+            return OVNHA_OCF_SUCCESS;
+        }
+        return report_database(&relay, pid, OVNHA_OCF_DEGRADED);
     case OVNHA_RELAY_ABSENT:
         return OVNHA_OCF_NOT_RUNNING;
     case OVNHA_RELAY_DEAF:
         /* After a crash, the new process answers before it publishes its port. */
-        if (ovnha_run_relay_age(&relay) < NEW_S) {
+        if (ovnha_run_relay_age(&relay) < OVNHA_RELAY_NEW_S) {
             return OVNHA_OCF_SUCCESS;
         }
         return ovnha_program_report(invocation, OVNHA_OCF_ERR_GENERIC,
                                     "the relay is no longer listening for clients");
     case OVNHA_RELAY_SILENT:
-        return ovnha_hang_check_conclude(&hang, pid, invocation);
+        return report_silence(invocation, verdict);
     case OVNHA_RELAY_UNKNOWN:
         break;
     }
@@ -156,8 +174,7 @@ static enum ovnha_ocf monitor(const struct ovnha_invocation *invocation)
                                 "cannot determine the state of the relay");
 }
 
-static void await_database(const struct ovnha_invocation *invocation,
-                           const struct ovnha_relay *relay)
+static void await_database(const struct ovnha_relay *relay)
 {
     const ovnha_msec limit = ovnha_deadline_after(ovnha_now(), FIRST_ATTEMPT_MS);
     enum ovnha_relay_state state;
@@ -169,7 +186,7 @@ static void await_database(const struct ovnha_invocation *invocation,
         poll(NULL, 0, LOOK_AGAIN_MS);
     }
     if (state == OVNHA_RELAY_CUT_OFF) {
-        (void)warn_of_database(invocation, OVNHA_OCF_SUCCESS, &relay->params);
+        (void)report_database(relay, pid, OVNHA_OCF_SUCCESS);
     }
 }
 
@@ -184,7 +201,7 @@ static enum ovnha_ocf start(const struct ovnha_invocation *invocation)
         code = ovnha_ocf_from_result(ovnha_run_relay_start(&relay, &err));
     }
     if (code == OVNHA_OCF_SUCCESS) {
-        await_database(invocation, &relay);
+        await_database(&relay);
     }
     return conclude(invocation, code, &err);
 }
@@ -204,6 +221,7 @@ static enum ovnha_ocf stop(const struct ovnha_invocation *invocation)
     if (ovnha_relay_feeder_stop(&relay, &err) != OVNHA_OK) {
         ovnha_log(LOG_ERR, "cannot stop the relay's feeder: %s", err.text);
     }
+    ovnha_relay_forget_progress(&relay);
     return OVNHA_OCF_SUCCESS;
 }
 

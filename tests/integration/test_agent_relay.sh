@@ -172,6 +172,43 @@ touch -d "1 minute ago" /run/ovn/relay-sb.pid
 expect 1 monitor 190 "^OVN_Southbound is unreachable at" "${nowhere[@]}"
 expect 1 stop 0 "${nowhere[@]}"
 
+expecting="a long first load"
+pid=$(pid_of 1 sb)
+kill -STOP "$pid"
+loading="^the relay is loading OVN_Southbound from tcp:$vip:6642"
+expect 1 start 0 "$loading"
+touch -d "1 minute ago" /run/ovn/relay-sb.pid
+expect 1 monitor 0 "$loading"
+kill -CONT "$pid"
+ok_within 30 "the load ends" has second
+expect 1 monitor 0
+
+# A stand-in holds the pidfile and the listener, and spins.
+expecting="an endless loop that writes a log"
+expect 1 stop 0
+python3 -c 'import fcntl, os, socket
+pidfile, log = open("/run/ovn/relay-sb.pid", "w"), open("/var/log/ovn/relay-sb.log", "a")
+control = socket.socket(socket.AF_UNIX)
+control.bind("/run/ovn/relay-sb.ctl")
+control.listen(0)
+fcntl.lockf(pidfile, fcntl.LOCK_EX)
+print(os.getpid(), file=pidfile, flush=True)
+while True:
+    sum(range(100000))
+    print("again", file=log, flush=True)' &
+spinner=$!
+wait_for 30 test -s /run/ovn/relay-sb.pid || bail_out "the stand-in does not start"
+expect 1 monitor 0 OCF_RESKEY_CRM_meta_timeout=1000
+python3 -c 'import json
+silence = json.load(open("/run/ovn/relay-sb.silence"))
+silence[2] -= 120000
+json.dump(silence, open("/run/ovn/relay-sb.silence", "w"))'
+expect 1 monitor 1 "is hung: it uses CPU, but has stopped serving" OCF_RESKEY_CRM_meta_timeout=1000
+kill "$spinner"
+wait "$spinner" || true
+rm /run/ovn/relay-sb.{ctl,pid}
+expect 1 stop 0
+
 expecting="two relays"
 other=(OCF_RESOURCE_INSTANCE=other)
 expect 1 start 0

@@ -22,6 +22,7 @@
 #include "port_check.h"
 #include "relay_feeder.h"
 #include "libovnha/base/earlier.h"
+#include "libovnha/base/server_progress.h"
 
 /* Kept for printing the reason and exiting. */
 #define EXIT_MARGIN_PERCENT 95
@@ -62,6 +63,8 @@ void ovnha_run_relay_init(struct ovnha_relay *relay,
     name(relay->control, rundir, resource, "ctl");
     name(relay->socket, rundir, resource, "sock");
     name(relay->listener, rundir, resource, "listener");
+    name(relay->silence, rundir, resource, "silence");
+    name(relay->loading, rundir, resource, "loading");
     name(relay->log, relay->params.ovn_logdir, resource, "log");
     snprintf(suffix, sizeof suffix, OVNHA_RELAY_FEEDER_CONTROL,
              relay->params.database->name);
@@ -268,12 +271,19 @@ static enum ovnha_result await_listener(const struct ovnha_relay *relay,
 {
     const ovnha_msec limit = ovnha_deadline_after(ovnha_now(), LISTEN_MS);
     const ovnha_msec deadline = ovnha_deadline_earlier(limit, relay->deadline);
+    struct ovnha_stall stall = {.pid = 0};
     enum ovnha_relay_state state;
     pid_t pid;
 
+    (void)ovnha_run_relay_look(relay, ovnha_now(), &pid);
+    (void)ovnha_silence_observe(&stall, pid);
     for (;;) {
         state = ovnha_run_relay_look(relay, deadline, &pid);
-        if (state == OVNHA_RELAY_CUT_OFF || state == OVNHA_RELAY_SERVES) {
+        /* One that is already busy with its load is left to the monitor. */
+        if (state == OVNHA_RELAY_CUT_OFF || state == OVNHA_RELAY_SERVES ||
+            (state == OVNHA_RELAY_SILENT &&
+             ovnha_deadline_passed(deadline, ovnha_now()) &&
+             ovnha_silence_observe(&stall, pid) == OVNHA_BUSY)) {
             return OVNHA_OK;
         }
         if (state == OVNHA_RELAY_ABSENT || ovnha_deadline_passed(deadline, ovnha_now())) {

@@ -25,6 +25,10 @@ enum ovnha_relay_state {
 
 #define OVNHA_RELAY_PATH_SIZE 512
 
+/* A new relay may be without a database for as long as one that had it: OVS says so of
+ * the latter after 30 s. */
+#define OVNHA_RELAY_NEW_S 30
+
 struct ovnha_relay {
     const struct ovnha_invocation *invocation; /* borrowed */
     struct ovnha_relay_params params;
@@ -34,6 +38,7 @@ struct ovnha_relay {
     char socket[OVNHA_RELAY_PATH_SIZE];
     char listener[OVNHA_RELAY_PATH_SIZE]; /* a database */
     char log[OVNHA_RELAY_PATH_SIZE];
+    char silence[OVNHA_RELAY_PATH_SIZE], loading[OVNHA_RELAY_PATH_SIZE];
     struct {
         char pidfile[OVNHA_RELAY_PATH_SIZE];
         char control[OVNHA_RELAY_PATH_SIZE];

@@ -1,0 +1,127 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Follows the progress of a relay from one monitor to the next. */
+#include "relay_progress.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <time.h>
+#include <unistd.h>
+
+#include <jansson.h>
+
+#include "agent/host/service/feeder_process.h"
+#include "libovnha/base/atomic_file.h"
+#include "libovnha/base/server_progress.h"
+#include "socket_diag.h"
+
+static pid_t pid_of(struct ovnha_service service)
+{
+    struct ovnha_daemon process;
+
+    return ovnha_daemon_look(&service.paths, &process, NULL) == OVNHA_OK ? process.pid
+                                                                         : 0;
+}
+
+static bool write_json(int fd, const void *value)
+{
+    return json_dumpfd(value, fd, JSON_COMPACT) == 0;
+}
+
+/* Takes `value`.  The file is replaced, because the relay's user owns the directory. */
+static void store(const char *path, json_t *value)
+{
+    const struct ovnha_atomic_file file = {.path = path, .durability = OVNHA_SYNC_NONE};
+
+    (void)ovnha_atomic_file_replace(&file, write_json, value);
+    json_decref(value);
+}
+
+struct ovnha_stall ovnha_relay_silence_begin(const struct ovnha_relay *relay)
+{
+    json_t *stored = json_load_file(relay->silence, 0, NULL);
+    json_int_t sample = 0, silent_since = 0, moved_at = 0;
+    int pid = 0;
+
+    (void)json_unpack(stored, "[i,I,I,I]", &pid, &sample, &silent_since, &moved_at);
+    json_decref(stored);
+    struct ovnha_stall stall = {.pid = pid,
+                                .cpu = (uint64_t)sample,
+                                .silent_since = silent_since,
+                                .moved_at = moved_at};
+
+    (void)ovnha_silence_observe(&stall, pid_of(ovnha_relay_service(relay)));
+    return stall;
+}
+
+enum ovnha_stall_verdict ovnha_relay_silence_end(const struct ovnha_relay *relay,
+                                                 struct ovnha_stall *stall, pid_t silent)
+{
+    const ovnha_msec moved_at = stall->moved_at;
+
+    if (silent <= 0 || silent != stall->pid) {
+        (void)unlink(relay->silence);
+        return OVNHA_NOT_STALLED;
+    }
+    const enum ovnha_stall_verdict verdict = ovnha_silence_observe(stall, silent);
+
+    store(relay->silence,
+          json_pack("[i,I,I,I]", (int)silent, (json_int_t)stall->cpu,
+                    (json_int_t)stall->silent_since, (json_int_t)stall->moved_at));
+    return stall->moved_at == moved_at ? OVNHA_STILL : verdict;
+}
+
+struct search {
+    const char *source;
+    pid_t pid;
+    bool is_found;
+};
+
+static bool take_connection(const struct ovnha_socket *socket, void *aux)
+{
+    struct search *search = aux;
+    char port[16];
+
+    snprintf(port, sizeof port, ":%d", socket->remote_port);
+    search->is_found =
+        strstr(search->source, port) &&
+        ovnha_diag_descriptor(search->pid, socket->message->idiag_inode) >= 0;
+    return !search->is_found;
+}
+
+static bool is_connected(pid_t pid, const char *source, unsigned char family)
+{
+    struct search search = {.source = source, .pid = pid};
+    struct ovnha_diag_question question;
+    int fd;
+
+    if (ovnha_diag_open(&fd, NULL) == OVNHA_OK) {
+        ovnha_diag_ask_for(&question, family, OVNHA_TCP_ESTABLISHED, NLM_F_DUMP);
+        (void)ovnha_diag_put(fd, &question, take_connection, &search);
+        close(fd);
+    }
+    return search.is_found;
+}
+
+/* A relay pauses between two attempts when a busy server lets its probe expire. */
+bool ovnha_relay_is_loading(const struct ovnha_relay *relay, pid_t pid)
+{
+    const pid_t feeder = pid_of(ovnha_feeder_service(relay->feeder.pidfile));
+    const pid_t client = feeder > 0 ? feeder : pid;
+    struct stat status;
+
+    if (is_connected(client, relay->params.source, AF_INET) ||
+        is_connected(client, relay->params.source, AF_INET6)) {
+        store(relay->loading, json_array());
+        return true;
+    }
+    return stat(relay->loading, &status) == 0 &&
+           labs((long)(time(NULL) - status.st_mtime)) < OVNHA_RELAY_NEW_S;
+}
+
+void ovnha_relay_forget_progress(const struct ovnha_relay *relay)
+{
+    (void)unlink(relay->silence);
+    (void)unlink(relay->loading);
+}

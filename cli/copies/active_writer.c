@@ -26,6 +26,7 @@
 #include "cli/base/container_exec.h"
 #include "cli/base/progress.h"
 #include "libovnha/ovsdb/weak_refs.h"
+#include "libovnha/ovsdb/patient_client.h"
 #include "libovnha/rules/connections.h"
 #include "scratch.h"
 
@@ -279,6 +280,19 @@ static void close_writer(struct ovnha_active_writer *writer)
     ovnha_cli_scratch_close(&writer->scratch);
 }
 
+static void show_wait(const void *aux)
+{
+    const struct ovnha_aside_place *place = aux;
+    static bool has_said;
+
+    if (!has_said) {
+        has_said = true;
+        ovnha_activity_hide();
+        fprintf(stderr, "ovnha: waiting for the %s server, which is busy\n", place->db);
+        ovnha_activity_resume();
+    }
+}
+
 /* A server that replicates from no node may hold outdated content. */
 enum ovnha_result ovnha_active_writer_check(const struct ovnha_aside_place *place,
                                             struct ovnha_sync_status *status,
@@ -288,7 +302,11 @@ enum ovnha_result ovnha_active_writer_check(const struct ovnha_aside_place *plac
     const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), ASK_MS);
     struct ovnha_unixctl *ctl;
     char *reply = NULL;
-    enum ovnha_result result = ovnha_unixctl_open(place->control, deadline, &ctl, err);
+    const struct ovnha_patience patience = {.pid = ovnha_cli_listener_pid(place->control),
+                                            .on_wait = show_wait,
+                                            .aux = place};
+    enum ovnha_result result =
+        ovnha_unixctl_open_patiently(place->control, &patience, deadline, &ctl, err);
 
     if (result == OVNHA_OK) {
         result = ovnha_unixctl_run(ctl, &command, 1, &reply, deadline, err);

@@ -35,6 +35,7 @@ cli_ovnha_SOURCES += \
 	cli/copies/saved_update.h \
 	cli/copies/site.c \
 	cli/copies/site.h \
+	cli/copies/site_wait.c \
 	cli/copies/undo.c \
 	cli/copies/undo_show.c \
 	cli/copies/undo_show.h \

@@ -367,11 +367,15 @@ static enum ovnha_result renew(const struct job *job, struct ovnha_err *err)
 {
     enum ovnha_result result = OVNHA_ERR_CONFLICT;
 
-    ovnha_activity_step("Starting a new generation");
     for (int i = 0; i < RENEWALS_MAX && result != OVNHA_OK; i++) {
         char *reply = NULL;
 
         poll(NULL, 0, i > 0 ? RENEW_WAIT_MS : 0);
+        result = ovnha_cli_await_servers(job->site.view.resource, NULL, err);
+        if (result != OVNHA_OK) {
+            break;
+        }
+        ovnha_activity_step("Starting a new generation");
         result = ovnha_cli_ask(job->site.view.resource, "ovnha/renew", &reply, err);
         free(reply);
         reply = NULL;

@@ -74,7 +74,7 @@ bool ovnha_cli_look(const struct ovnha_cli *cli, struct ovnha_cli_site *site)
     }
     ovnha_activity_step("Waiting for the ovnha daemon");
     const enum ovnha_result result =
-        ovnha_cli_ask(site->view.resource, "ovnha/judge", &reply, &err);
+        ovnha_cli_await_servers(site->view.resource, &reply, &err);
 
     ovnha_activity_hide();
     if (result != OVNHA_OK) {
@@ -147,8 +147,7 @@ enum ovnha_result ovnha_cli_check_still_in_sync(const struct ovnha_cli_site *sit
     if (!now) {
         return ovnha_fail(err, OVNHA_ERR_SYSTEM, "out of memory");
     }
-    enum ovnha_result result =
-        ovnha_cli_ask(site->view.resource, "ovnha/judge", &reply, err);
+    enum ovnha_result result = ovnha_cli_await_servers(site->view.resource, &reply, err);
 
     if (result == OVNHA_OK) {
         result = ovnha_overview_take_report(now, reply, err);

@@ -30,6 +30,11 @@ struct ovnha_cli_site {
     struct ovnha_cli_server server[OVNHA_DB_MAX];
 };
 
+/* Waits for as long as a server of this node is silent but not hung, and says so.  If
+ * `reply` is not NULL, it receives the daemon's last judgement; free() it. */
+enum ovnha_result ovnha_cli_await_servers(const char *resource, char **reply,
+                                          struct ovnha_err *err) OVNHA_MUST_USE;
+
 /* False, and said why, when that is not known.  The site is zeroed before. */
 bool ovnha_cli_look(const struct ovnha_cli *cli, struct ovnha_cli_site *site);
 

@@ -287,10 +287,12 @@ static json_t *databases_to_json(const struct resident *r)
     json_t *databases = json_array();
 
     for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
-        json_array_append_new(databases,
-                              json_pack("{s:s,s:s}", "name",
-                                        ovnha_instance_settings(r)->db[i].database->name,
-                                        "socket", r->context->paths.socket[i]));
+        json_array_append_new(
+            databases,
+            json_pack("{s:s,s:s,s:s}", "name",
+                      ovnha_instance_settings(r)->db[i].database->name, "socket",
+                      r->context->paths.socket[i], "stalled",
+                      ovnha_stall_verdict_to_str(ovnha_instance_facts(r)->server[i].stalled)));
     }
     return databases;
 }

@@ -5,6 +5,7 @@
 #include <errno.h>
 #include <stdint.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
 #include <unistd.h>
@@ -34,12 +35,13 @@ MOCK(struct ovnha_client_queue, ovnha_client_queue_find, const char *address,
 }
 
 static uint32_t last_lengthened; /* its inode */
+static int last_length;
 
 MOCK(enum ovnha_result, ovnha_client_queue_lengthen,
      const struct ovnha_client_queue *queue, pid_t pid, int length, struct ovnha_err *err)
 {
     (void)pid;
-    (void)length;
+    last_length = length;
     (void)err;
     last_lengthened = queue->inode;
     return OVNHA_OK;
@@ -172,6 +174,21 @@ static void the_privileged_port_gets_a_long_queue(void **state)
     r->core->context.params.given[0].privileged_port = 16642;
     ovnha_resident_keep_clients(r);
     assert_int_equal(last_lengthened, 16642 + 1);
+    assert_int_equal(last_length, 4096);
+}
+
+static void a_large_server_admits_a_few_clients_at_a_time(void **state)
+{
+    const size_t size = (size_t)64 << 20;
+    void *memory = mmap(NULL, size, PROT_READ | PROT_WRITE,
+                        MAP_PRIVATE | MAP_ANONYMOUS | MAP_POPULATE, -1, 0);
+
+    (void)state;
+    r->core->context.params.long_client_queue = true;
+    r->instance->facts.server[0].pid = r->instance->facts.server[1].pid = getpid();
+    ovnha_resident_keep_clients(r);
+    assert_int_equal(last_length, 10);
+    assert_int_equal(munmap(memory, size), 0);
 }
 
 static void who_finds_no_room_is_told_a_moment_later(void **state)
@@ -192,6 +209,7 @@ int main(void)
         TEST(a_client_that_the_first_list_lacks_is_told),
         TEST(nobody_is_listed_while_nobody_comes),
         TEST(the_privileged_port_gets_a_long_queue),
+        TEST(a_large_server_admits_a_few_clients_at_a_time),
         TEST(who_finds_no_room_is_told_a_moment_later),
     };
 

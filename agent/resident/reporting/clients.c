@@ -15,6 +15,7 @@
 #include "agent/host/service/gate_process.h"
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
+#include "libovnha/base/disk_wait.h"
 
 /* What is beyond it finds out by its own probes. */
 #define CLIENTS_MAX 4000
@@ -26,6 +27,13 @@
 
 /* As much as the kernel allows by default (net.core.somaxconn). */
 #define QUEUE_LENGTH 4096
+
+/* A server answers no client until it has composed the downloads of all that it has
+ * accepted.  From this size on, a long queue of clients would give up before that, and
+ * queue again without end.  A short one admits a few at a time, while the others repeat
+ * their attempts to connect, which costs the server nothing. */
+#define LARGE_SERVER_KIB   (UINT64_C(64) * 1024)
+#define SHORT_QUEUE_LENGTH 10
 
 /* Clients are woken in steps: as many in each as the server can take. */
 #define STEP_MS       100
@@ -231,14 +239,25 @@ static void begin_waking(struct resident *r)
  * The queue of new connections.
  */
 
-static void lengthen(struct resident *r, size_t i, const char *address, uint16_t port,
-                     struct ovnha_client_queue *queue)
+static int queue_length_for(pid_t server)
+{
+    char status[OVNHA_PROC_TEXT_SIZE];
+
+    ovnha_proc_read(server, "status", status);
+    return ovnha_proc_field(status, "\nVmRSS:", 10) < LARGE_SERVER_KIB
+               ? QUEUE_LENGTH
+               : SHORT_QUEUE_LENGTH;
+}
+
+static void resize(struct resident *r, size_t i, const char *address, uint16_t port,
+                   struct ovnha_client_queue *queue)
 {
     const struct ovnha_db_settings *db = &ovnha_instance_settings(r)->db[i];
+    const pid_t server = ovnha_instance_facts(r)->server[i].pid;
     struct ovnha_err err;
 
-    if (ovnha_client_queue_lengthen(queue, ovnha_instance_facts(r)->server[i].pid,
-                                    QUEUE_LENGTH, &err) != OVNHA_OK) {
+    if (ovnha_client_queue_lengthen(queue, server, queue_length_for(server), &err) !=
+        OVNHA_OK) {
         qb_log(LOG_NOTICE, "%s: %s", db->database->name, err.text);
     }
     *queue = ovnha_client_queue_find(address, port); /* the kernel has a limit */
@@ -260,7 +279,7 @@ static void see_to_backends(struct resident *r, size_t i,
             backend = ovnha_client_queue_find(OVNHA_GATE_LOOPBACK, port);
         }
         if (backend.inode && r->context->params.long_client_queue) {
-            lengthen(r, i, OVNHA_GATE_LOOPBACK, port, &backend);
+            resize(r, i, OVNHA_GATE_LOOPBACK, port, &backend);
         }
         if (backend.inode && backend.length < queue->length) {
             queue->length = backend.length;
@@ -279,7 +298,7 @@ static void see_to_queue(struct resident *r, size_t i, struct ovnha_client_queue
     if (ovnha_params_is_synchronous(&r->context->params, i)) {
         see_to_backends(r, i, &queue);
     } else if (r->context->params.long_client_queue) {
-        lengthen(r, i, address_of(r), ovnha_instance_settings(r)->db[i].port, &queue);
+        resize(r, i, address_of(r), ovnha_instance_settings(r)->db[i].port, &queue);
     }
     if (queue.length < WOKEN_AT_ONCE && !r->reporting->clients.crowded) {
         r->reporting->clients.crowded = true;
@@ -300,7 +319,7 @@ static void see_to_privileged_queue(struct resident *r, size_t i)
 
         if (queue.inode && queue.inode != r->reporting->clients.privileged_queue[i]) {
             r->reporting->clients.privileged_queue[i] = queue.inode;
-            lengthen(r, i, address_of(r), port, &queue);
+            resize(r, i, address_of(r), port, &queue);
         }
     }
 }

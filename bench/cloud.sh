@@ -17,16 +17,16 @@
 #   BENCH_CLOUD, BENCH_PORTS   the directory with the databases, and their size; set by scale
 #   SCALE_STREAM    2     ports created per second
 #   SCALE_CHASSIS   200   chassis-like clients
+#   SCALE_PROBE_MS  60000 their probe interval, as doc/topologies.md recommends for a large site
 
 # shellcheck disable=SC2034,SC2153,SC2154,SC2317,SC2329 # shared with session; questions are called by await
 
 STREAM=${SCALE_STREAM:-2}
 CHASSIS=${SCALE_CHASSIS:-200}
-# As doc/topologies.md recommends for a large site.
-CHASSIS_PROBE_MS=60000
+CHASSIS_PROBE_MS=${SCALE_PROBE_MS:-60000}
 RELAY_PORT=16642
 
-changes=0 observations=0
+changes=0 observations=0 downloads_ms=0
 
 # --- the cloud --------------------------------------------------------------------------------
 
@@ -39,11 +39,6 @@ start_cloud() {
 	done
 	create || give_up "cannot configure the system"
 	await active
-	if [[ $system == large-site ]]; then
-		# A relay that needs more than 30 s for its first load is recorded as degraded.
-		await relays_serve
-		configure "crm_resource --cleanup -r ovn-relay-clone" >&2
-	fi
 	calm_down
 	[[ $system != raft-5s ]] || raft_shorten_probes || give_up "cannot set the inactivity probes"
 	sample sb_file_kib "$(du -k --apparent-size "$BENCH_CLOUD/ovnsb_db.db" | cut -f1)"
@@ -210,18 +205,44 @@ sample_feeders() { # BEFORE
 
 # --- chassis ----------------------------------------------------------------------------------
 
+count_promotions() {
+	cat "$SANDBOX_STATE"/hosts/node*/disk/var/log/pacemaker/pacemaker.log |
+		grep -c 'Result of promote operation' || true
+}
+
+# The median of three clients that each have the server to themselves, times the number of clients.
+sample_downloads() {
+	local at ms CLIENTS=1
+	local -a times=()
+	await_quietly northd_is_idle
+	for _ in 1 2 3; do
+		at=$("$MEASURE" now)
+		begin_crowd "$VIP" 6642 -p "$CHASSIS_PROBE_MS"
+		await_quietly crowd_has "$at" served
+		end_job "$crowd_pid"
+		times+=("$(awk '$1 == "download_median_ms" { print $2 }' "$crowd.times")")
+	done
+	ms=$(printf '%s\n' "${times[@]}" | sort -n | sed -n 2p)
+	downloads_ms=$((ms * CHASSIS))
+	sample downloads_sum_ms "$downloads_ms"
+	say "one download takes $ms ms"
+}
+
 event_cloud_chassis() {
-	local at CLIENTS=$CHASSIS
+	local at promotions CLIENTS=$CHASSIS
+	if [[ $system == large-site ]]; then await relays_serve; else sample_downloads; fi
+	promotions=$(count_promotions)
 	at=$("$MEASURE" now)
 	if [[ $system == large-site ]]; then
-		begin_crowd 10.77.0.1,10.77.0.2,10.77.0.3 $RELAY_PORT -p $CHASSIS_PROBE_MS
+		begin_crowd 10.77.0.1,10.77.0.2,10.77.0.3 $RELAY_PORT -p "$CHASSIS_PROBE_MS"
 	else
-		begin_crowd "$VIP" 6642 -p $CHASSIS_PROBE_MS
+		begin_crowd "$VIP" 6642 -p "$CHASSIS_PROBE_MS"
 	fi
 	await_quietly crowd_has "$at" served
 	sample_crowd
 	sample clients "$CHASSIS"
 	calm_down
+	sample chassis_role_changes $(($(count_promotions) - promotions))
 }
 
 relays_serve() {
@@ -237,9 +258,13 @@ await_chassis() { # until each has received an update after this moment
 	[[ ! $crowd_pid ]] || await_quietly crowd_has "$("$MEASURE" now)" update
 }
 
-sample_chassis() { # SINCE-NS
+sample_chassis() { # SINCE-NS PROMOTIONS-BEFORE
 	[[ $crowd_pid ]] || return 0
 	"$BENCH/crowd_times" "$crowd" "$1" | sed 's/^/chassis_/' >"$scratch/chassis"
+	echo "chassis_role_changes $(($(count_promotions) - $2))" >>"$scratch/chassis"
+	awk -v sum="$downloads_ms" '$1 == "chassis_served_last_ms" && sum {
+		printf "chassis_recovery_percent %d\n", $2 * 100 / sum }' "$scratch/chassis" >"$scratch/recovery"
+	cat "$scratch/recovery" >>"$scratch/chassis"
 	sample_lines "$scratch/chassis"
 }
 
@@ -265,9 +290,10 @@ end_observing() {
 }
 
 observe() { # COMMAND HOST [OPTION OF observe...]
-	local at joins=0
+	local at promotions joins=0
 	[[ $family != ours ]] || joins=$(count_joins)
 	begin_observing "${@:3}"
+	[[ ! $crowd_pid ]] || promotions=$(count_promotions)
 	at=$("$MEASURE" now)
 	"$1" "$2"
 	echo "$at" >"$observed/event.new"
@@ -276,7 +302,7 @@ observe() { # COMMAND HOST [OPTION OF observe...]
 	await_quietly test -e "$observed/flow"
 	await_chassis
 	end_observing
-	sample_chassis "$at"
+	sample_chassis "$at" "${promotions-}"
 	keep_timeline "$at" "$2"
 	sample_reported
 }

@@ -73,12 +73,17 @@ def chassis_table(samples: Samples, ports: int) -> str:
                "chassis_pause_longest_ms": "time without updates, last client",
                "pause_sum_ms": "sum of the pauses of Southbound", "flow_ms": "first new flow",
                "first_in_sync_ms": "first replica in sync"}
+    recovery = [row("Sum of the clients' single downloads", "cloud_chassis", "downloads_sum_ms"),
+                *(row(f"{name}: {what}", event, metric) for event, name in EVENTS.items() for metric, what in (
+                    ("chassis_recovery_percent", "until the last is served, in percent of that sum"),
+                    ("chassis_role_changes", "role changes")))]
     return measured_table([f"{ports:,} ports", *SITES.values()], [
         row("Clients", "cloud_chassis", "clients"),
         row("All clients connect at once: until the last is served", "cloud_chassis", "served_last_ms"),
         *(row(f"{name}: {what}", event, metric) for event, name in EVENTS.items()
           if any(samples.values(system, f"{event}-{ports}", "flow_ms") for system in SITES)
           for metric, what in metrics.items()),
+        *(cells for cells in recovery if set(cells[1:]) != {"-"}),
         row(FOOTPRINT["feeder_peak_kib"], "cloud_switchover", "feeder_peak_kib")])
 
 

@@ -16,6 +16,7 @@
  * chassis, and monitors port bindings, flows and so on of that one and of all the groups.
  *
  * LOG gets lines "MONOTONIC-NS CLIENT WHAT BYTES":
+ *   connected
  *   served   all it monitors has come, in so many bytes since it connected
  *   update   news
  *   lost     it was served, and no longer is
@@ -474,6 +475,7 @@ static void finish_connecting(struct client *client)
         disconnect(client, false);
         return;
     }
+    note(client, "connected");
     client->connected = ovnha_now();
     expect_something(client);
     ask_schema(client);

@@ -16,6 +16,7 @@
 #include <stdio.h>
 #include <string.h>
 #include "cli/view/rollout.h"
+#include "overload.h"
 #include "rejected.h"
 
 /* Nodes that started without their volumes look like nodes that have lost their data. */
@@ -647,6 +648,7 @@ void ovnha_overview_judge(const struct ovnha_overview *o, struct ovnha_findings 
     ovnha_find_container_defects(f, o);
     for (size_t i = 0; i < o->n_nodes; i++) {
         ovnha_overview_judge_node(o, &o->node[i], f);
+        ovnha_explain_overload(&o->node[i], f);
     }
     ovnha_find_listener_mismatches(f, o);
     for (size_t i = 0; i < o->cluster.n_failures; i++) {

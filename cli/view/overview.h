@@ -95,6 +95,7 @@ struct ovnha_overview_db {
     char mismatch[OVNHA_OVERVIEW_TEXT]; /* why the server needs a restart on its file */
     bool unwritable; /* its server cannot write: that is what the trouble is */
     int64_t pid, sessions, bytes, synced_bytes, compactions;
+    int64_t waiting_clients, progress_age_ms; /* while its server is busy */
     int64_t unflushed_ms; /* the age of the oldest data that is not on disk */
     int64_t open_files, open_files_limit;
     struct ovnha_overview_damage damage;

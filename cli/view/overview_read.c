@@ -296,6 +296,8 @@ static void take_db(struct ovnha_overview_db *db, json_t *from)
     db->unwritable = json_is_false(json_object_get(file, "writable"));
     db->pid = number(from, "pid");
     db->sessions = number(from, "sessions");
+    db->waiting_clients = number(from, "waiting-clients");
+    db->progress_age_ms = number(from, "progress-age-ms");
     db->open_files = number(from, "open-files");
     db->open_files_limit = number(from, "open-files-limit");
     db->bytes = number(from, "bytes");

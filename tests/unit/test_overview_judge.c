@@ -500,6 +500,28 @@ static void test_too_many_findings_are_cut(void **state)
     free(o);
 }
 
+static void test_an_overload_names_the_clients(void **state)
+{
+    struct ovnha_overview *o = calloc(1, sizeof *o);
+    struct ovnha_findings *findings = calloc(1, sizeof *findings);
+    struct ovnha_overview_db *sb = &o->node[0].db[1];
+
+    (void)state;
+    all_is_well(o);
+    change_db(sb, "busy");
+    sb->waiting_clients = 200;
+    ovnha_overview_judge(o, findings);
+    assert_int_equal(findings->worst, OVNHA_WARNING);
+    assert_non_null(strstr(findings->finding[0].text, "is overloaded by 200 clients"));
+    assert_non_null(strstr(findings->finding[0].advice, "use relays"));
+
+    sb->progress_age_ms = 60000;
+    ovnha_overview_judge(o, findings);
+    assert_null(strstr(findings->finding[0].text, "overloaded"));
+    free(findings);
+    free(o);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -517,6 +539,7 @@ int main(void)
         cmocka_unit_test(test_who_is_fenced_is_waited_for),
         cmocka_unit_test(test_advice_fits_what_prevents_a_failover),
         cmocka_unit_test(test_singular_and_plural),
+        cmocka_unit_test(test_an_overload_names_the_clients),
         cmocka_unit_test(test_too_many_findings_are_cut),
     };
 

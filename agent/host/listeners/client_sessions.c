@@ -31,7 +31,8 @@ struct search {
     const struct ovnha_params *params;
     struct ovnha_client *client;
     size_t n, max;
-    int fd; /* to end what is found, or -1 */
+    int fd;    /* to end what is found, or -1 */
+    size_t db; /* whose clients are counted */
 };
 
 static bool is_served_port(const struct ovnha_params *params, uint16_t port)
@@ -95,15 +96,33 @@ static void look_through(struct search *search, ovnha_diag_take *take)
 size_t ovnha_client_sessions(const struct ovnha_params *params,
                              struct ovnha_client *client, size_t max)
 {
-    struct search search = {params, client, 0, max, -1};
+    struct search search = {params, client, 0, max, -1, 0};
 
     look_through(&search, take_client);
     return search.n;
 }
 
+static bool count_client(const struct ovnha_socket *socket, void *aux)
+{
+    struct search *search = aux;
+
+    search->n += socket->local_port == search->params->settings.db[search->db].port ||
+                 socket->local_port ==
+                     ovnha_params_of_db(search->params, search->db)->privileged_port;
+    return true;
+}
+
+size_t ovnha_client_count(const struct ovnha_params *params, size_t i)
+{
+    struct search search = {.params = params, .db = i};
+
+    look_through(&search, count_client);
+    return search.n;
+}
+
 size_t ovnha_client_end_stranded(const struct ovnha_params *params)
 {
-    struct search search = {params, NULL, 0, 0, -1};
+    struct search search = {params, NULL, 0, 0, -1, 0};
 
     if (ovnha_diag_open(&search.fd, NULL) != OVNHA_OK) {
         return 0;

@@ -23,6 +23,9 @@ struct ovnha_client {
 size_t ovnha_client_sessions(const struct ovnha_params *params,
                              struct ovnha_client *client, size_t max);
 
+/* The connections to the client ports of database `i`, whether accepted or waiting. */
+size_t ovnha_client_count(const struct ovnha_params *params, size_t i);
+
 /* How many connections this host has taken since it was started, for whatever program:
  * while that stays, there is no new client.  0: not known. */
 uint64_t ovnha_client_accepted(void);

@@ -20,6 +20,7 @@
 #include "agent/base/container.h"
 #include "agent/base/file_limit.h"
 #include "agent/host/database/installed_schema.h"
+#include "agent/host/listeners/client_sessions.h"
 #include "agent/host/service/run_northd.h"
 #include "agent/host/preserve/set_aside.h"
 #include "agent/resident/core.h"
@@ -152,6 +153,13 @@ static json_t *database_to_json(const struct resident *r, size_t i, json_t *file
         json_object_get(files, name));
     if (server->answered) {
         ask(r->context->paths.control[i], true, database);
+    } else if (server->stalled == OVNHA_BUSY) {
+        json_object_update_new(
+            database,
+            json_pack("{s:I,s:I}", "waiting-clients",
+                      (json_int_t)ovnha_client_count(&r->context->params, i),
+                      "progress-age-ms",
+                      (json_int_t)(ovnha_now() - server->stall.silent_since)));
     }
     add_position(r, i, database);
     add_open_files(server->pid, database);

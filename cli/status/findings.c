@@ -609,7 +609,7 @@ static void judge_services(const struct ovnha_overview *o, struct ovnha_findings
  * All of it.
  */
 
-/* Of those that are as bad, the order stays. */
+/* Findings of the same severity keep their order. */
 static void put_worst_first(struct ovnha_findings *findings)
 {
     struct ovnha_finding *list = findings->finding;

@@ -122,8 +122,8 @@ static void judge_instance(const struct ovnha_overview *o,
     const struct ovnha_cli_node *seen = node->seen;
     const char *name = node->name;
 
-    /* One that is unclean is so for seconds, where fencing works.  Pacemaker has it in
-     * its role until then. */
+    /* If fencing works, a node is unclean only for seconds.  Pacemaker reports it in its
+     * last role until then. */
     (void)ovnha_find_absence(f,
                              seen->unclean && seen->role == OVNHA_CLI_PROMOTED
                                  ? OVNHA_CRITICAL

@@ -5,7 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Of a value in a line of text; the JSON output has all of it. */
+/* The limit for a value in a line of text.  The JSON output has the whole value. */
 #define SHOWN_MAX 200
 
 static const struct {

@@ -103,6 +103,7 @@ unit_tests = \
 	tests/unit/test_resident_unbroken \
 	tests/unit/test_role \
 	tests/unit/test_role_change \
+	tests/unit/test_row_digest \
 	tests/unit/test_row_store \
 	tests/unit/test_row_stream \
 	tests/unit/test_rows \

@@ -15,6 +15,9 @@ agent_libhelper_la_SOURCES += \
 	agent/resident/core/wake.c \
 	agent/resident/instance.h \
 	agent/resident/instance/attachment.c \
+	agent/resident/instance/content.c \
+	agent/resident/instance/content_fetch.c \
+	agent/resident/instance/content_fetch.h \
 	agent/resident/instance/divergence.c \
 	agent/resident/instance/divergence.h \
 	agent/resident/instance/feeder_answers.c \
@@ -28,6 +31,10 @@ agent_libhelper_la_SOURCES += \
 	agent/resident/instance/private.h \
 	agent/resident/instance/reconnect.c \
 	agent/resident/instance/replica_restart.c \
+	agent/resident/instance/row_digest.c \
+	agent/resident/instance/row_digest.h \
+	agent/resident/instance/summary.c \
+	agent/resident/instance/summary.h \
 	agent/resident/instance/watch.c \
 	agent/resident/membership.h \
 	agent/resident/membership/corosync.c \
@@ -58,6 +65,7 @@ agent_libhelper_la_SOURCES += \
 	agent/resident/peers/peer.c \
 	agent/resident/peers/peers.c \
 	agent/resident/peers/private.h \
+	agent/resident/peers/switchover.c \
 	agent/resident/peers/tell.c \
 	agent/resident/reporting.h \
 	agent/resident/reporting/answer.c \
@@ -80,12 +88,14 @@ agent_libhelper_la_SOURCES += \
 	agent/resident/roles/manual.h \
 	agent/resident/roles/private.h \
 	agent/resident/roles/promote.c \
+	agent/resident/roles/proofs.c \
 	agent/resident/roles/read_only.c \
 	agent/resident/roles/renew.c \
 	agent/resident/roles/restart.c \
 	agent/resident/roles/roles.c \
 	agent/resident/roles/stale_attempt.c \
 	agent/resident/roles/tails.c \
+	agent/resident/roles/tails_match.c \
 	agent/resident/storage.h \
 	agent/resident/storage/aside.c \
 	agent/resident/storage/files.c \

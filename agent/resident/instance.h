@@ -2,10 +2,9 @@
 #ifndef OVNHA_AGENT_RESIDENT_INSTANCE_H
 #define OVNHA_AGENT_RESIDENT_INSTANCE_H
 
-#include <ovnha/tail.h>
-
 #include "agent/host/listeners/stream.h"
 #include "agent/resident/instance/divergence.h"
+#include "agent/resident/instance/summary.h"
 #include "agent/resident/resident.h"
 #include "libovnha/protocol/promotion.h"
 
@@ -76,7 +75,7 @@ void ovnha_resident_look(struct resident *r);
 /* For the loop: an idle daemon skips marks that cannot have changed. */
 void ovnha_resident_look_routinely(struct resident *r);
 
-/* ovnha's keys in the local databases, and digests of their rows. */
+/* ovnha's keys in the local databases. */
 
 enum ovnha_result ovnha_resident_write_marker(struct resident *r, const char *uuid,
                                               const char *parent,
@@ -89,13 +88,6 @@ enum ovnha_result ovnha_resident_write_token(struct resident *r, const char *nod
                                              struct ovnha_err *err) OVNHA_MUST_USE;
 enum ovnha_result ovnha_resident_write_barrier(struct resident *r,
                                                struct ovnha_err *err) OVNHA_MUST_USE;
-enum ovnha_result ovnha_resident_digest_tail(struct resident *r, size_t i, json_t *rows,
-                                             json_t *columns,
-                                             char digest[OVNHA_TAIL_DIGEST_SIZE],
-                                             struct ovnha_err *err) OVNHA_MUST_USE;
-enum ovnha_result ovnha_resident_digest_all(struct resident *r, size_t i, json_t *columns,
-                                            char digest[OVNHA_TAIL_DIGEST_SIZE],
-                                            struct ovnha_err *err) OVNHA_MUST_USE;
 
 /* Wakes the loop when a process exits, or an IP address is added or removed. */
 

@@ -35,6 +35,7 @@ struct resident_peer_beat {
     uint32_t failed_turn; /* its ovnha_sync_failed_turn() */
     bool gated;           /* its clients reach every database through a gate */
     bool northd_cold;     /* its ovnha_instance_northd_is_cold() */
+    ovnha_msec busy_at;   /* of the last one with ovnha_roles_is_catching_up() */
     struct ovnha_announced listeners;
     struct resident_stream stream[OVNHA_DB_MAX];
     char tracked[OVNHA_DB_MAX][OVNHA_STREAM_SIZE]; /* the streams of `progress` */
@@ -52,6 +53,12 @@ struct resident_lag {
     bool is_inherited;      /* it may lack up to max_lag from the previous generation */
 };
 
+/* From another node's ovnha_roles_drained(), if that names this node. */
+struct resident_drained {
+    char generation[OVNHA_UUID_SIZE], barrier[OVNHA_UUID_SIZE];
+    char attachment[OVNHA_UUID_SIZE];
+};
+
 /* Another node's daemon.  Other modules get only const pointers to it. */
 struct resident_peer {
     uint32_t nodeid;
@@ -60,6 +67,7 @@ struct resident_peer {
     char barrier_seen[OVNHA_UUID_SIZE]; /* the last one in its databases */
     struct ovnha_tails tails;           /* written after `barrier` */
     char completed[OVNHA_UUID_SIZE];    /* the last barrier whose tails it has */
+    struct resident_drained drained;
     struct ovnha_node_report report;
     char version[RESIDENT_VERSION_SIZE]; /* "": not reported */
     bool looked;                         /* it has read its databases' contents */

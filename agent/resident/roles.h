@@ -2,8 +2,7 @@
 #ifndef OVNHA_AGENT_RESIDENT_ROLES_H
 #define OVNHA_AGENT_RESIDENT_ROLES_H
 
-#include <ovnha/tail.h>
-
+#include "agent/resident/instance/summary.h"
 #include "agent/resident/resident.h"
 #include "agent/resident/roles/manual.h"
 
@@ -17,7 +16,7 @@ struct ovnha_tails {
     /* {TABLE: [COLUMN, ...]} of the digest, or NULL for all.  An upgraded replica has
      * more. */
     json_t *columns[OVNHA_DB_MAX];
-    char digest[OVNHA_DB_MAX][OVNHA_TAIL_DIGEST_SIZE];
+    struct ovnha_row_digest digest[OVNHA_DB_MAX];
 };
 
 /* Returns NULL if out of memory. */
@@ -35,7 +34,12 @@ const struct ovnha_repl_state *ovnha_roles_promotion(const struct resident *r);
 /* This node's barrier, or "", and the rows that were written after it. */
 const char *ovnha_roles_barrier(const struct resident *r);
 const struct ovnha_tails *ovnha_roles_tails(const struct resident *r);
-/* The last barrier whose tails this replica has. */
+/* {"generation": UUID, "barrier": UUID, "attachments": {NODE: UUID}} for the replicas
+ * whose sessions proved them complete in this node's last switchover; or NULL. */
+json_t *ovnha_roles_drained(const struct resident *r);
+/* Whether a server is busy, or the rows of a switchover are being compared. */
+bool ovnha_roles_is_catching_up(const struct resident *r);
+/* The barrier of the last switchover that left this replica with all writes. */
 const char *ovnha_roles_completed(const struct resident *r);
 /* The last generation of which this node has all writes, by a switchover. */
 const char *ovnha_roles_completed_in(const struct resident *r);
@@ -69,14 +73,18 @@ bool ovnha_resident_awaits_handover(const struct resident *r);
 /* The rows that were written after a barrier. */
 
 void ovnha_resident_tails_clear(struct ovnha_tails *tails);
-/* [[ROWS, DIGEST] for each database], or [] if they are unknown. */
+/* [[ROWS, EXACT, COLUMNS, RESOLVED] for each database], or [] if they are unknown. */
 json_t *ovnha_resident_tails_to_json(const struct ovnha_tails *tails);
 /* Returns false for invalid input. */
 bool ovnha_resident_tails_read(json_t *json, struct ovnha_tails *tails);
 /* Whether they cover all rows, so that no barrier is needed. */
 bool ovnha_resident_tails_are_all(const struct ovnha_tails *tails);
-/* Whether the local databases have another node's tails. */
-bool ovnha_resident_holds_tails(struct resident *r, const struct ovnha_tails *tails);
+/* Whether the local databases have another node's tails; unknown while `reader` is at
+ * work. */
+enum ovnha_tristate ovnha_resident_holds_tails(struct resident *r,
+                                               struct ovnha_summary_reader *reader,
+                                               const char *barrier,
+                                               const struct ovnha_tails *tails);
 
 /* `ovnha accept-loss`. */
 

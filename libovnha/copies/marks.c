@@ -9,7 +9,6 @@
 #include <ovnha/tail.h>
 #include <ovnha/text.h>
 
-#include "../base/hash.h"
 #include "content.h"
 
 #define KEY_SIZE (2 * OVNHA_NODE_SIZE + 32)
@@ -214,8 +213,7 @@ json_t *ovnha_content_query_all(const struct ovnha_database *database, const cha
 enum ovnha_result ovnha_content_read(json_t *results, char content[OVNHA_CONTENT_SIZE],
                                      bool *populated, struct ovnha_err *err)
 {
-    uint64_t sum = 0;
-    size_t n = 0;
+    struct ovnha_content_sum sum = {0};
 
     for (size_t i = 0; i < json_array_size(results); i++) {
         json_t *rows = json_object_get(json_array_get(results, i), "rows");
@@ -224,14 +222,13 @@ enum ovnha_result ovnha_content_read(json_t *results, char content[OVNHA_CONTENT
             return ovnha_fail(err, OVNHA_ERR_PROTOCOL,
                               "invalid reply to a select operation: 'rows' is missing");
         }
-        for (size_t j = 0; j < json_array_size(rows); j++, n++) {
+        for (size_t j = 0; j < json_array_size(rows); j++) {
             json_t *uuid = json_object_get(json_array_get(rows, j), "_uuid");
-            const char *text = json_string_value(json_array_get(uuid, 1));
 
-            sum += text ? hash_text(HASH_EMPTY, text) : 0;
+            ovnha_content_add(&sum, json_string_value(json_array_get(uuid, 1)));
         }
     }
-    *populated = n > 0;
-    snprintf(content, OVNHA_CONTENT_SIZE, "%zu-%016llx", n, (unsigned long long)sum);
+    *populated = sum.n > 0;
+    ovnha_content_format(&sum, content);
     return OVNHA_OK;
 }

@@ -3,7 +3,6 @@
 
 #include <ovnha/tail.h>
 
-#include <inttypes.h>
 #include <stdbool.h>
 #include <stdint.h>
 #include <stdio.h>
@@ -12,8 +11,8 @@
 
 #include <ovnha/salvage.h>
 
-#include "../base/hash.h"
 #include "../ovsdb/db_log.h"
+#include "../ovsdb/row_sum.h"
 
 json_t *ovnha_salvage_select(const char *table)
 {
@@ -179,24 +178,11 @@ json_t *ovnha_tail_query(json_t *rows)
     return operations;
 }
 
-/* What counts of a row; malloc'ed.  Each server has a _version of its own.  A Connection
- * says how its own server's sessions are: those columns are neither saved nor replicated
- * for long. */
-static char *text_of(const char *table, json_t *row)
-{
-    json_object_del(row, "_version");
-    if (strcmp(table, "Connection") == 0) {
-        json_object_del(row, "is_connected");
-        json_object_del(row, "status");
-    }
-    return json_dumps(row, JSON_COMPACT | JSON_SORT_KEYS);
-}
-
 enum ovnha_result ovnha_tail_digest(json_t *rows, json_t *results,
                                     char digest[OVNHA_TAIL_DIGEST_SIZE],
                                     struct ovnha_err *err)
 {
-    uint64_t sum = HASH_EMPTY;
+    struct ovnha_row_sum sum = ovnha_row_sum_begin(false);
     const char *table;
     json_t *list, *uuid;
     size_t i, n = 0;
@@ -213,14 +199,10 @@ enum ovnha_result ovnha_tail_digest(json_t *rows, json_t *results,
                     "invalid reply to a select of row %s in table %s: 'rows' is missing",
                     json_string_value(uuid), table);
             }
-            json_t *row = json_array_get(found, 0);
-            char *text = row ? text_of(table, row) : NULL;
-
-            sum = hash_text(hash_text(sum, text ? text : "gone"), "\n");
-            free(text);
+            ovnha_row_sum_add(&sum, table, json_array_get(found, 0));
         }
     }
-    snprintf(digest, OVNHA_TAIL_DIGEST_SIZE, "%zu-%016" PRIx64, n, sum);
+    ovnha_row_sum_format(&sum, digest);
     return OVNHA_OK;
 }
 
@@ -240,24 +222,15 @@ json_t *ovnha_tail_query_all(json_t *schema)
     return operations;
 }
 
-/* MurmurHash3's: each bit of a row's hash touches all of the sum's, or two rows that swap a value
- * at their end could come to the same. */
-static uint64_t mix(uint64_t hash)
-{
-    hash = (hash ^ (hash >> 33)) * UINT64_C(0xff51afd7ed558ccd);
-    hash = (hash ^ (hash >> 33)) * UINT64_C(0xc4ceb9fe1a85ec53);
-    return hash ^ (hash >> 33);
-}
-
 /* Servers have their rows in orders of their own: a sum has none. */
 enum ovnha_result ovnha_tail_digest_all(json_t *schema, json_t *results,
                                         char digest[OVNHA_TAIL_DIGEST_SIZE],
                                         struct ovnha_err *err)
 {
-    uint64_t sum = 0;
+    struct ovnha_row_sum sum = ovnha_row_sum_begin(true);
     const char *table;
     json_t *definition, *row;
-    size_t i = 0, at, n = 0;
+    size_t i = 0, at;
 
     json_object_foreach(json_object_get(schema, "tables"), table, definition)
     {
@@ -270,13 +243,9 @@ enum ovnha_result ovnha_tail_digest_all(json_t *schema, json_t *results,
         }
         json_array_foreach(rows, at, row)
         {
-            char *text = text_of(table, row);
-
-            sum += mix(hash_text(hash_text(HASH_EMPTY, table), text ? text : ""));
-            free(text);
-            n++;
+            ovnha_row_sum_add(&sum, table, row);
         }
     }
-    snprintf(digest, OVNHA_TAIL_DIGEST_SIZE, "all %zu-%016" PRIx64, n, sum);
+    ovnha_row_sum_format(&sum, digest);
     return OVNHA_OK;
 }

@@ -32,6 +32,8 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/ovsdb/row_stream.h \
 	libovnha/ovsdb/row_stream_record.c \
 	libovnha/ovsdb/row_stream_results.c \
+	libovnha/ovsdb/row_sum.c \
+	libovnha/ovsdb/row_sum.h \
 	libovnha/ovsdb/schema.c \
 	libovnha/ovsdb/schema_bridge.c \
 	libovnha/ovsdb/schema_bridge.h \

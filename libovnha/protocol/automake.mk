@@ -4,6 +4,8 @@
 libovnha_libcore_la_SOURCES += \
 	libovnha/protocol/awaited.c \
 	libovnha/protocol/awaited.h \
+	libovnha/protocol/drain.c \
+	libovnha/protocol/drain.h \
 	libovnha/protocol/duty.c \
 	libovnha/protocol/duty.h \
 	libovnha/protocol/lag.c \

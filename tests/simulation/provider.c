@@ -536,7 +536,7 @@ MOCK(enum ovnha_result, ovnha_child_start, struct ovnha_child *child, const char
     }
     *child = OVNHA_CHILD_NONE;
     if (!is_attribute && strcmp(name, "ovnha-certificate") != 0 &&
-        strcmp(name, "ovnha-history") != 0) {
+        strcmp(name, "ovnha-history") != 0 && strcmp(name, "ovnha-rows") != 0) {
         return ovnha_fail(err, OVNHA_ERR_SYSTEM, "there is no %s here", name);
     }
     if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, fds) != 0) {

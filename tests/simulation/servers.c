@@ -32,6 +32,7 @@
 #include "agent/host/checks/schema_check.h"
 #include "agent/host/preserve/set_aside.h"
 #include "agent/host/listeners/stream.h"
+#include "agent/resident/instance/content_fetch.h"
 #include "agent/host/checks/units.h"
 #include "agent/host/operation/worker.h"
 #include "libovnha/base/server_progress.h"
@@ -361,20 +362,41 @@ MOCK(enum ovnha_result, ovnha_replica_listeners_check,
     return ovnha_client_listeners_check(context, facts, i, up_to_date, deadline, err);
 }
 
-/* There are no files that a tail could be read from, so all rows are compared. */
-MOCK(enum ovnha_result, ovnha_resident_digest_all, struct resident *r, size_t i,
-     json_t *columns, char digest[OVNHA_TAIL_DIGEST_SIZE], struct ovnha_err *err)
+/* There are no files that a tail could be read from, so it stands for all rows. */
+MOCK(enum ovnha_result, ovnha_row_digest_read, const char *method, const char *path,
+     json_t *rows, json_t *columns, struct ovnha_row_digest *digest, ovnha_msec deadline,
+     struct ovnha_err *err)
 {
+    struct ovnha_ovsdb *db;
+    const enum ovnha_result result = ovnha_ovsdb_open(method, deadline, &db, err);
     unsigned long sum = 0;
 
+    (void)path;
+    (void)rows;
     (void)columns;
-    (void)r;
-    (void)err;
-    for (int n = 0; n < WRITES_MAX; n++) {
-        sum = sum * 31 + here->copy[i].write[n];
+    for (int n = 0; db && n < WRITES_MAX; n++) {
+        sum = sum * 31 + ((const struct copy *)db)->write[n];
     }
-    snprintf(digest, OVNHA_TAIL_DIGEST_SIZE, "%lx", sum);
-    return OVNHA_OK;
+    snprintf(digest->exact, sizeof digest->exact, "%lx", sum);
+    return result;
+}
+
+MOCK(enum ovnha_result, ovnha_content_fetch, const char *method,
+     const struct ovnha_database *database, const char *path,
+     char content[OVNHA_CONTENT_SIZE], bool *populated, ovnha_msec deadline,
+     struct ovnha_err *err)
+{
+    struct ovnha_ovsdb *db;
+    enum ovnha_result result = ovnha_ovsdb_open(method, deadline, &db, err);
+
+    (void)path;
+    if (result == OVNHA_OK && database->content[0]) {
+        json_t *results = json_pack("[o]", select_writes((const struct copy *)db));
+
+        result = ovnha_content_read(results, content, populated, err);
+        json_decref(results);
+    }
+    return result;
 }
 
 /*

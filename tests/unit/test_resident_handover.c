@@ -20,6 +20,8 @@ static const char *all_rows;
 static struct resident *r;
 static bool answers;       /* a's server; while it is busy it does not */
 static unsigned n_written; /* barriers */
+static unsigned n_summaries;
+static struct ovnha_stream_position session; /* to b */
 static enum ovnha_result writing;
 static struct ovnha_request at_barrier, at_handover;
 static char file[] = "/tmp/ovnha-handover-XXXXXX";
@@ -27,6 +29,7 @@ static char file[] = "/tmp/ovnha-handover-XXXXXX";
 static void look_at_server(struct resident *resident)
 {
     resident->instance->facts.server[0].answered = answers;
+    resident->instance->looked_at++;
 }
 
 MOCK(enum ovnha_result, ovnha_resident_write_barrier, struct resident *resident,
@@ -45,26 +48,24 @@ MOCK(enum ovnha_result, ovnha_resident_write_barrier, struct resident *resident,
     return writing == OVNHA_OK ? OVNHA_OK : ovnha_fail(err, writing, "no answer");
 }
 
-MOCK(enum ovnha_result, ovnha_resident_digest_tail, struct resident *resident, size_t i,
-     json_t *rows, json_t *columns, char digest[OVNHA_TAIL_DIGEST_SIZE], struct ovnha_err *err)
+MOCK(enum ovnha_tristate, ovnha_instance_summarize, struct resident *resident,
+     struct ovnha_summary_reader *reader, const char *key, const struct ovnha_tails *tails)
 {
     (void)resident;
-    (void)i;
-    (void)rows;
-    (void)columns;
-    (void)err;
-    ovnha_text_copy(digest, OVNHA_TAIL_DIGEST_SIZE, "0-0");
-    return OVNHA_OK;
+    (void)key;
+    (void)tails;
+    n_summaries++;
+    ovnha_text_copy(reader->summary.digest[0].exact, OVNHA_TAIL_DIGEST_SIZE, all_rows);
+    return OVNHA_YES;
 }
 
-MOCK(enum ovnha_result, ovnha_resident_digest_all, struct resident *resident, size_t i,
-     json_t *columns, char digest[OVNHA_TAIL_DIGEST_SIZE], struct ovnha_err *err)
+MOCK(enum ovnha_result, ovnha_stream_look, const char *stream, bool other_end,
+     struct ovnha_stream_position *position, struct ovnha_err *err)
 {
-    (void)resident;
-    (void)i;
-    (void)columns;
+    (void)stream;
+    (void)other_end;
     (void)err;
-    ovnha_text_copy(digest, OVNHA_TAIL_DIGEST_SIZE, all_rows);
+    *position = session;
     return OVNHA_OK;
 }
 
@@ -77,7 +78,8 @@ static int set_up(void **state)
     }
     close(fd);
     answers = true;
-    n_written = 0;
+    n_written = n_summaries = 0;
+    session = (struct ovnha_stream_position){.found = false};
     writing = OVNHA_OK;
     all_rows = "all rows";
     memset(&at_barrier, 0, sizeof at_barrier);
@@ -249,6 +251,8 @@ static void what_cannot_be_written_is_no_barrier(void **state)
 /* As on a full disk. */
 static void without_one_all_rows_are_compared(void **state)
 {
+    struct ovnha_summary_reader reader = {.is_current = false};
+
     (void)state;
     writing = OVNHA_ERR_REFUSED;
     ovnha_resident_raise_barrier(r, &at_barrier);
@@ -256,12 +260,107 @@ static void without_one_all_rows_are_compared(void **state)
     ovnha_resident_hand_over(r, &at_handover);
     assert_true(r->roles->handover.tails.known);
     assert_true(ovnha_resident_tails_are_all(&r->roles->handover.tails));
-    assert_true(ovnha_resident_holds_tails(r, &r->roles->handover.tails));
+    assert_int_equal(ovnha_resident_holds_tails(r, &reader, "", &r->roles->handover.tails),
+                     OVNHA_YES);
     all_rows = "a row more";
-    assert_false(ovnha_resident_holds_tails(r, &r->roles->handover.tails));
+    assert_int_equal(ovnha_resident_holds_tails(r, &reader, "", &r->roles->handover.tails),
+                     OVNHA_NO);
     story[0] = '\0';
     b_is_complete();
     assert_string_equal(story, "answered");
+}
+
+static void look_often(void)
+{
+    for (int i = 0; i < 5; i++) {
+        look();
+    }
+}
+
+/* The database is large, the disk is full, and b has read 900 of 1000 bytes. */
+static void hand_over_without_barrier(void)
+{
+    struct resident_peer *b = &r->peers->peer[0];
+
+    assert_int_equal(truncate(file, 100000000), 0);
+    ovnha_text_copy(b->state.attachment, OVNHA_UUID_SIZE, "t1");
+    b->beat.stream[0] = (struct resident_stream){.name = "session", .read = 900};
+    session = (struct ovnha_stream_position){.found = true, .sent = 1000};
+    writing = OVNHA_ERR_REFUSED;
+    ovnha_resident_raise_barrier(r, &at_barrier);
+    story[0] = '\0';
+    r->instance->facts.server[0].sync.state = OVNHA_SYNC_BACKUP;
+    ovnha_resident_hand_over(r, &at_handover);
+}
+
+static void the_session_spares_all_rows(void **state)
+{
+    (void)state;
+    hand_over_without_barrier();
+    look_often();
+    assert_string_equal(story, "");
+    session.sent += 50; /* an inactivity probe */
+    r->peers->peer[0].beat.stream[0].read = 1000;
+    look();
+    assert_string_equal(story, "answered");
+    assert_int_equal(n_summaries, 0);
+    assert_string_equal(r->roles->handover.completed_in, "g1");
+    assert_non_null(
+        json_object_get(json_object_get(ovnha_roles_drained(r), "attachments"), "b"));
+}
+
+static void the_server_may_still_hold_updates(void **state)
+{
+    (void)state;
+    hand_over_without_barrier();
+    r->peers->peer[0].beat.stream[0].read = 1000;
+    session.backlogged = true;
+    look_often();
+    session.backlogged = false;
+    answers = false;
+    look_often();
+    answers = true;
+    for (int i = 0; i < 5; i++) {
+        r->peers->peer[0].beat.stream[0].read = session.sent += 100;
+        look();
+        look();
+    }
+    assert_string_equal(story, "");
+    look();
+    assert_string_equal(story, "answered");
+}
+
+static void another_attachment_proves_nothing(void **state)
+{
+    (void)state;
+    hand_over_without_barrier();
+    ovnha_text_copy(r->peers->peer[0].state.attachment, OVNHA_UUID_SIZE, "t2");
+    r->peers->peer[0].beat.stream[0].read = 1000;
+    look_often();
+    r->roles->handover.hand_over_at = 0;
+    look();
+    assert_b_is_left_out();
+}
+
+static void the_wait_lasts_as_long_as_progress(void **state)
+{
+    (void)state;
+    hand_over_without_barrier();
+    r->roles->handover.hand_over_at = 0;
+    r->peers->peer[0].beat.stream[0].read++;
+    look();
+    r->roles->handover.hand_over_at = 0;
+    r->peers->peer[0].beat.busy_at = ovnha_now();
+    look();
+    assert_int_equal(n_summaries, 0);
+    r->peers->peer[0].beat.busy_at = 0;
+    r->roles->handover.hand_over_at = 0;
+    look();
+    assert_true(r->roles->handover.tails.known);
+    assert_string_equal(story, "");
+    r->roles->handover.hand_over_at = 0;
+    look();
+    assert_b_is_left_out();
 }
 
 static void nor_has_who_does_not_serve_one(void **state)
@@ -294,6 +393,10 @@ static void one_that_stays_silent_leaves_all_out(void **state)
     up_to_read_only();
     answers = false;
     ovnha_resident_hand_over(r, &at_handover);
+    r->roles->handover.hand_over_at = 0;
+    look();
+    assert_string_equal(story, "");
+    r->instance->facts.server[0].stalled = OVNHA_HUNG;
     r->roles->handover.hand_over_at = 0;
     look();
     assert_b_is_left_out();
@@ -334,6 +437,10 @@ int main(void)
         TEST(a_busy_server_gets_its_barrier_later),
         TEST(what_cannot_be_written_is_no_barrier),
         TEST(without_one_all_rows_are_compared),
+        TEST(the_session_spares_all_rows),
+        TEST(the_server_may_still_hold_updates),
+        TEST(another_attachment_proves_nothing),
+        TEST(the_wait_lasts_as_long_as_progress),
         TEST(nor_has_who_does_not_serve_one),
         TEST(a_busy_server_hands_over_later),
         TEST(one_that_stays_silent_leaves_all_out),

@@ -27,6 +27,7 @@ struct resident_instance *ovnha_instance_create(void)
 void ovnha_instance_destroy(struct resident_instance *instance)
 {
     if (instance) {
+        ovnha_task_kill(&instance->content_reader.task);
         free(instance->attachment);
     }
     free(instance);

@@ -20,7 +20,6 @@
 #include "agent/resident/peers.h"
 #include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
-#include "libovnha/copies/content.h"
 #include "libovnha/rules/busy_rule.h"
 #include "libovnha/rules/disk_rule.h"
 
@@ -227,65 +226,6 @@ static void see_barrier(struct resident *r)
     }
 }
 
-static bool read_content(struct resident *r, size_t i, bool *populated,
-                         char content[OVNHA_CONTENT_SIZE])
-{
-    json_t *query = ovnha_content_query_all(r->instance->facts.settings.db[i].database,
-                                            ovnha_storage_file(r, i));
-    json_t *results;
-    bool ok;
-
-    *populated = false;
-    if (!query) {
-        return true;
-    }
-    ok = ovnha_resident_transact(r, i, query, &results, NULL) == OVNHA_OK &&
-         ovnha_content_read(results, content, populated, NULL) == OVNHA_OK;
-    json_decref(results);
-    return ok;
-}
-
-/* Changes with every write, and when a server starts or exits. */
-static uint64_t content_stamp(const struct resident *r)
-{
-    uint64_t stamp = 0;
-
-    for (size_t i = 0; i < r->instance->facts.settings.n_dbs; i++) {
-        stamp = stamp * 1000003U + (uint64_t)r->instance->facts.server[i].pid;
-        stamp = stamp * 1000003U + ovnha_file_stamp(ovnha_storage_file(r, i));
-    }
-    return stamp;
-}
-
-/* Only the first start asks, and only once every database has answered.  The answer is
- * kept, so that a busy server does not make every node wait again. */
-static void look_at_content(struct resident *r)
-{
-    char content[OVNHA_CONTENT_SIZE] = "";
-    bool known = r->instance->marks_known, populated = false, any = false;
-
-    if (ovnha_repl_exists(ovnha_sync_record(r))) {
-        return;
-    }
-    const uint64_t stamp = content_stamp(r);
-
-    if (r->instance->content_known && stamp == r->instance->content_stamp) {
-        return;
-    }
-    r->instance->content_stamp = stamp;
-    for (size_t i = 0; i < r->instance->facts.settings.n_dbs && known; i++) {
-        known = read_content(r, i, &any, content);
-        populated = populated || any;
-    }
-    if (known != r->instance->content_known ||
-        strcmp(content, r->instance->content) != 0) {
-        r->instance->content_known = known;
-        r->instance->populated = populated;
-        ovnha_text_copy(r->instance->content, sizeof r->instance->content, content);
-        ovnha_resident_tell(r);
-    }
-}
-
 /* Stores the path in `hung` if the silent server is blocked on a hung disk. */
 static void check_disk(struct resident *r, struct ovnha_server_facts *server,
                        char hung[OVNHA_DISK_PATH_SIZE])
@@ -369,7 +309,7 @@ static void look(struct resident *r, bool may_keep_marks)
                                    update_marks(r, i, may_keep_marks) &&
                                    r->instance->marks_known;
     }
-    look_at_content(r);
+    ovnha_instance_update_content(r);
     follow_attachment(r);
     confirm_attachment(r);
     ovnha_divergence_update(r);

@@ -4,18 +4,17 @@
 
 #include <ovnha/marks.h>
 #include <ovnha/ovsdb.h>
-#include <ovnha/saved_copy.h>
 
 #include "agent/resident/roles.h"
-#include "agent/resident/storage.h"
 
 /* The loop must not stand still for a server that does not answer. */
 #define ANSWER_MS 500
 
-static enum ovnha_result transact(struct resident *r, size_t i, json_t *operations,
-                                  int ms, json_t **results, struct ovnha_err *err)
+enum ovnha_result ovnha_resident_transact(struct resident *r, size_t i,
+                                          json_t *operations, json_t **results,
+                                          struct ovnha_err *err)
 {
-    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), ms);
+    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), ANSWER_MS);
     struct ovnha_ovsdb *db = NULL;
     enum ovnha_result result =
         ovnha_ovsdb_open(ovnha_context_socket(r->context, i), deadline, &db, err);
@@ -29,13 +28,6 @@ static enum ovnha_result transact(struct resident *r, size_t i, json_t *operatio
     ovnha_ovsdb_close(db);
     json_decref(operations);
     return result;
-}
-
-enum ovnha_result ovnha_resident_transact(struct resident *r, size_t i,
-                                          json_t *operations, json_t **results,
-                                          struct ovnha_err *err)
-{
-    return transact(r, i, operations, ANSWER_MS, results, err);
 }
 
 /* `other`: the node of a token, the parent of a generation. */
@@ -126,60 +118,4 @@ enum ovnha_result ovnha_resident_write_token(struct resident *r, const char *nod
 enum ovnha_result ovnha_resident_write_barrier(struct resident *r, struct ovnha_err *err)
 {
     return write_in_all(r, barrier_operations, "", ovnha_roles_barrier(r), err);
-}
-
-/* As long as a client may take that reads everything. */
-#define READ_ALL_MS 2000
-
-/* Limits each select in `query` to its table's `columns`, if there are any.  Returns
- * `query`, which may be NULL. */
-static json_t *select_only(json_t *query, json_t *columns)
-{
-    for (size_t k = 0; k < json_array_size(query); k++) {
-        json_t *select = json_array_get(query, k);
-        json_t *names =
-            json_object_get(columns, json_string_value(json_object_get(select, "table")));
-
-        if (names) {
-            json_object_set(select, "columns", names);
-        }
-    }
-    return query;
-}
-
-enum ovnha_result ovnha_resident_digest_all(struct resident *r, size_t i, json_t *columns,
-                                            char digest[OVNHA_TAIL_DIGEST_SIZE],
-                                            struct ovnha_err *err)
-{
-    const char *file = ovnha_storage_file(r, i);
-    json_t *schema, *results = NULL;
-
-    if (ovnha_saved_copy_schema(file, &schema, NULL) != OVNHA_OK) {
-        return ovnha_fail(err, OVNHA_ERR_PROTOCOL, "%s has no schema", file);
-    }
-    enum ovnha_result result = transact(r, i, select_only(ovnha_tail_query_all(schema), columns),
-                                        READ_ALL_MS, &results, err);
-
-    if (result == OVNHA_OK) {
-        result = ovnha_tail_digest_all(schema, results, digest, err);
-    }
-    json_decref(results);
-    json_decref(schema);
-    return result;
-}
-
-enum ovnha_result ovnha_resident_digest_tail(struct resident *r, size_t i, json_t *rows,
-                                             json_t *columns,
-                                             char digest[OVNHA_TAIL_DIGEST_SIZE],
-                                             struct ovnha_err *err)
-{
-    json_t *query = select_only(ovnha_tail_query(rows), columns), *results = NULL;
-    enum ovnha_result result =
-        query ? ovnha_resident_transact(r, i, query, &results, err) : OVNHA_OK;
-
-    if (result == OVNHA_OK) {
-        result = ovnha_tail_digest(rows, results, digest, err);
-    }
-    json_decref(results);
-    return result;
 }

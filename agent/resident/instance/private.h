@@ -92,7 +92,7 @@ struct resident_instance {
     ovnha_msec marks_due; /* when they are read even if no file has changed */
     char barrier_seen[OVNHA_UUID_SIZE];
     bool content_known;
-    uint64_t content_stamp; /* of the servers and files, before the content was read */
+    struct ovnha_summary_reader content_reader;
     bool populated;
     char content[OVNHA_CONTENT_SIZE];
 
@@ -123,6 +123,9 @@ void ovnha_feeder_link_close(struct resident_feeder *feeder);
 /* A member of the feeder's status or of its "resume"; "" or 0 if there is none. */
 const char *ovnha_feeder_text(const struct resident_feeder *feeder, const char *key);
 json_int_t ovnha_feeder_number(const struct resident_feeder *feeder, const char *key);
+
+/* Part of each check. */
+void ovnha_instance_update_content(struct resident *r);
 
 /* The facts for the next connection of database `i`. */
 struct ovnha_resync_facts ovnha_instance_resync_facts(const struct resident *r, size_t i);

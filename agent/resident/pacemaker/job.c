@@ -36,6 +36,9 @@
  * does not catch up by then is left out, not waited for. */
 #define RECORD_PERCENT 50
 
+/* Replicas that keep making progress must leave time to close the listeners. */
+#define HANDOVER_PERCENT 90
+
 static const char for_something_else[] = "cancelled in favor of another operation on "
                                          "this resource";
 
@@ -224,7 +227,7 @@ static const struct {
     {OVNHA_STEP_RECORD_ATTEMPT, RECORD_PERCENT, ovnha_resident_attempt, recorded},
     {OVNHA_STEP_RECORD_OPEN, 100, ovnha_resident_open, recorded},
     {OVNHA_STEP_AWAIT_BARRIER, RECORD_PERCENT, ovnha_resident_raise_barrier, recorded},
-    {OVNHA_STEP_RECORD_HANDOVER, 100, ovnha_resident_hand_over, recorded},
+    {OVNHA_STEP_RECORD_HANDOVER, HANDOVER_PERCENT, ovnha_resident_hand_over, recorded},
     {OVNHA_STEP_ADOPT, RECORD_PERCENT, ovnha_resident_renew, renewed},
 };
 

@@ -170,11 +170,13 @@ static bool somebody_can_take_over(struct resident *r)
     return r->pacemaker->score.relief && can_be_recorded(r);
 }
 
-/* Whoever was to take over has not, for whatever reason. */
+/* Whoever was to take over has not, for whatever reason.  The time counts from the end of
+ * the switchover. */
 static bool is_in_vain(struct resident *r)
 {
     const bool nobody_serves = ovnha_instance_condition(r) != OVNHA_COPY_ACTIVE &&
-                               !ovnha_resident_serving_peer(r);
+                               !ovnha_resident_serving_peer(r) &&
+                               !ovnha_resident_awaits_handover(r);
 
     if (ovnha_resident_lasts(&r->pacemaker->score.gave_way_at, nobody_serves,
                              TAKEN_OVER_MS)) {

@@ -87,7 +87,8 @@ void ovnha_resident_sample_streams(struct resident *r)
     const bool is_backup = ovnha_instance_condition(r) == OVNHA_COPY_BACKUP;
     struct ovnha_err err;
 
-    if (!is_due(r) && !r->peers->beat.sessionless && !ovnha_peers_owes_streams(r)) {
+    if (!is_due(r) && !r->peers->beat.sessionless && !ovnha_peers_owes_streams(r) &&
+        !ovnha_peers_owes_positions(r)) {
         return;
     }
     r->peers->beat.sessionless = false;
@@ -137,10 +138,12 @@ static bool replicates_nothing(const struct resident *r)
 
 /* What was sampled before the look counts once the servers have answered that: by then
  * they have committed what they had read.  sync-status goes on to show a session that is
- * gone, and does not show that another one took its place; its stream does. */
-static void take_sample(struct resident *r)
+ * gone, and does not show that another one took its place; its stream does.
+ * Returns whether a position has changed. */
+static bool take_sample(struct resident *r)
 {
     const size_t n = ovnha_instance_settings(r)->n_dbs;
+    bool has_read = false;
 
     if (replicates_nothing(r)) {
         memset(r->peers->beat.stream, 0, sizeof r->peers->beat.stream);
@@ -154,8 +157,10 @@ static void take_sample(struct resident *r)
         if (before[0] && strcmp(before, r->peers->beat.sample[i].name) != 0) {
             end_attachment(r, "the replication connection was closed");
         }
+        has_read = has_read || r->peers->beat.stream[i].read != r->peers->beat.sample[i].read;
         r->peers->beat.stream[i] = r->peers->beat.sample[i];
     }
+    return has_read;
 }
 
 /*
@@ -420,13 +425,13 @@ static json_t *late_to_json(const struct resident *r)
 static json_t *beat_to_json(const struct resident *r)
 {
     return json_pack(
-        "{s:{s:I,s:b,s:o,s:o,s:o,s:b,s:I,s:b,s:b,s:o}}", "beat", "at",
+        "{s:{s:I,s:b,s:o,s:o,s:o,s:b,s:I,s:b,s:b,s:o,s:b}}", "beat", "at",
         (json_int_t)ovnha_now(), "serves", ovnha_resident_may_acknowledge(r), "streams",
         streams_to_json(r), "late", late_to_json(r), "lag", ovnha_resident_lag_to_json(r),
         "ineligible", ovnha_sync_is_ineligible(r), "failed",
         (json_int_t)ovnha_sync_failed_turn(r), "gated", ovnha_peers_all_are_gated(r),
         "northd-cold", ovnha_instance_northd_is_cold(r), "listeners",
-        ovnha_peers_listeners_to_json(r));
+        ovnha_peers_listeners_to_json(r), "busy", ovnha_roles_is_catching_up(r));
 }
 
 /* Without it, replicas would assume that a dead container's servers still acknowledge
@@ -495,7 +500,8 @@ void ovnha_resident_beat(struct resident *r)
     } else if (ovnha_peers_owes_streams(r) && r->peers->beat.sampled) {
         take_sample(r);
         ovnha_resident_tell_beat(r);
-    } else if (r->peers->beat.told_serving != ovnha_resident_may_acknowledge(r) ||
+    } else if ((ovnha_peers_owes_positions(r) && take_sample(r)) ||
+               r->peers->beat.told_serving != ovnha_resident_may_acknowledge(r) ||
                r->peers->beat.told_failed != ovnha_sync_failed_turn(r) ||
                r->peers->beat.told_lag != has_lag_to_tell(r) || has_new_listeners(r)) {
         ovnha_resident_tell_beat(r);
@@ -580,6 +586,9 @@ bool ovnha_resident_hear_beat(struct resident *r, uint32_t nodeid, json_t *messa
             peer->beat.failed_turn = (uint32_t)json_integer_value(json_object_get(beat, "failed"));
             peer->beat.gated = json_is_true(json_object_get(beat, "gated"));
             peer->beat.northd_cold = json_is_true(json_object_get(beat, "northd-cold"));
+            if (json_is_true(json_object_get(beat, "busy"))) {
+                peer->beat.busy_at = ovnha_now();
+            }
             ovnha_peers_take_listeners(peer, json_object_get(beat, "listeners"));
             if (take_streams(peer, streams) && ovnha_synchronous_is_on(r)) {
                 ovnha_resident_wake(r);

@@ -135,6 +135,7 @@ void ovnha_resident_hear(struct resident *r, uint32_t nodeid, json_t *message)
     if (peer) {
         peer->nodeid = nodeid;
         take_in(peer, &told, &record);
+        ovnha_peers_take_drained(r, peer, json_object_get(message, "drained"));
         forget_former_name(r, peer);
     }
     ovnha_resident_obey_record(r, &record,

@@ -63,6 +63,13 @@ json_t *ovnha_resident_lag_to_json(const struct resident *r);
 /* Leaves a heartbeat with the cluster provider that says that nothing serves here. */
 void ovnha_peers_set_last_beat(const struct resident *r);
 
+/* switchover.c */
+void ovnha_peers_take_drained(const struct resident *r, struct resident_peer *peer,
+                              const json_t *drained);
+/* Whether the active node is read-only, and waits to hear how far this replica has read.
+ */
+bool ovnha_peers_owes_positions(const struct resident *r);
+
 /* listeners.c */
 json_t *ovnha_peers_listeners_to_json(const struct resident *r);
 void ovnha_peers_take_listeners(struct resident_peer *peer, const json_t *methods);

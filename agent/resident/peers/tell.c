@@ -42,6 +42,7 @@ void ovnha_resident_tell(struct resident *r)
     json_object_set_new(message, "no-carrier",
                         json_boolean(ovnha_pacemaker_doubts_carrier(r)));
     json_object_set_new(message, "answers-feeders", json_true());
+    json_object_set(message, "drained", ovnha_roles_drained(r));
     free(record);
     r->peers->told_serving = serving;
     if (r->cluster->ops->group_send(r->peers->group, message, &err) != OVNHA_OK) {

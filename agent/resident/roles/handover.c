@@ -4,9 +4,8 @@
  * While clients still write, the active puts a barrier into every database and waits
  * until the replicas say that they hold it: from then on they are close behind.  Then it
  * turns read-only, and its sessions stay: the replicas get what was written meanwhile,
- * too. Which rows that touched is in the database files, after the barrier; a replica
- * that holds the barrier and has these rows as the active has them holds everything, and
- * only such replicas stay in the record. */
+ * too.  Only the replicas that are then proven to have everything (proofs.c) stay in the
+ * record. */
 
 #include "private.h"
 
@@ -29,23 +28,16 @@
 /* One that nobody took up, for whatever reason: longer than a demote may take. */
 #define BARRIER_LASTS_MS (10 * 60 * 1000)
 
-/* Those who hold the barrier are milliseconds behind; no client is served meanwhile. */
-#define HAND_OVER_MS 3000
-#define COMPARE_MS   300
-
 /* From an attachment to its confirmation it is a look of each side: 0.1 s as a rule. */
 #define JOINS_SOON_MS 500
 
 /* What clients may write after a barrier before another one takes its place: some 1,000
- * rows.  Beyond OVNHA_TAIL_ROWS_MAX, all rows would be compared while no client is served.
- */
+ * rows.  Beyond OVNHA_TAIL_ROWS_MAX, they cannot be listed. */
 #define TAIL_BYTES_MAX 200000
 #define BARRIERS_MAX   3
 
-/* How long a server that is busy may say nothing once it has turned read-only, and how
- * long the record may take to change.  What is not recorded then is not known to anybody:
- * whoever lacks something could be promoted. */
-#define SILENT_MS       10000
+/* How long the record may take to change.  What is not recorded then is not known to
+ * anybody: whoever lacks something could be promoted. */
 #define RECORD_MS       10000
 #define RECORD_AGAIN_MS 500
 
@@ -54,14 +46,6 @@ static bool holds_barrier(const struct resident *r, const char *node)
     const struct resident_peer *peer = ovnha_resident_peer(r, node);
 
     return peer && strcmp(peer->barrier_seen, r->roles->handover.barrier) == 0;
-}
-
-static bool is_complete(const struct resident *r, const char *node)
-{
-    const struct resident_peer *peer = ovnha_resident_peer(r, node);
-
-    return peer && r->roles->handover.barrier[0] &&
-           strcmp(peer->completed, r->roles->handover.barrier) == 0;
 }
 
 typedef bool node_test(const struct resident *r, const char *node);
@@ -76,39 +60,6 @@ static bool all_others(const struct resident *r, node_test *test)
         }
     }
     return true;
-}
-
-/* To compare all rows burdens a server that may still have changes to apply. */
-static bool may_compare_all(struct resident *r, const struct ovnha_tails *tails)
-{
-    if (!ovnha_resident_tails_are_all(tails) ||
-        !ovnha_deadline_passed(r->roles->handover.compare_at, ovnha_now())) {
-        return false;
-    }
-    r->roles->handover.compare_at = ovnha_deadline_after(ovnha_now(), COMPARE_MS);
-    return true;
-}
-
-/* As a replica: whose barrier it holds, and the rest as well? */
-static void complete(struct resident *r)
-{
-    for (size_t i = 0; i < ovnha_peers_count(r); i++) {
-        const struct resident_peer *peer = ovnha_peers_at(r, i);
-
-        if (peer->barrier[0] &&
-            (strcmp(peer->barrier, ovnha_instance_barrier_seen(r)) == 0 ||
-             may_compare_all(r, &peer->tails)) &&
-            strcmp(peer->barrier, r->roles->handover.completed) != 0 &&
-            ovnha_resident_holds_tails(r, &peer->tails)) {
-            ovnha_text_copy(r->roles->handover.completed,
-                            sizeof r->roles->handover.completed, peer->barrier);
-            ovnha_text_copy(r->roles->handover.completed_in,
-                            sizeof r->roles->handover.completed_in,
-                            ovnha_instance_marks(r)[0].generation);
-            ovnha_final_state_remember(r, peer->barrier, &peer->tails);
-            ovnha_resident_tell(r);
-        }
-    }
 }
 
 bool ovnha_resident_awaits_handover(const struct resident *r)
@@ -192,7 +143,7 @@ void ovnha_resident_raise_barrier(struct resident *r, struct ovnha_request *requ
     }
     r->roles->handover.n_barriers = 0;
     begin_barrier(r);
-    ovnha_resident_tails_clear(&r->roles->handover.tails);
+    ovnha_proofs_reset(&r->roles->handover);
     r->roles->handover.at_barrier = request;
     r->roles->handover.barrier_ends_at =
         ovnha_deadline_after(ovnha_now(), BARRIER_LASTS_MS);
@@ -254,7 +205,7 @@ static void leave_out(const struct resident *r, struct ovnha_repl_state *record)
     for (size_t i = 0; i < ovnha_sync_record(r)->in_sync.n; i++) {
         const char *node = ovnha_sync_record(r)->in_sync.member[i].node;
 
-        if (strcmp(node, ovnha_instance_node(r)) != 0 && !is_complete(r, node)) {
+        if (strcmp(node, ovnha_instance_node(r)) != 0 && !ovnha_proofs_cover(r, node)) {
             qb_log(LOG_WARNING, OVNHA_LINE_LEFT_OUT, node);
             ovnha_repl_leave(record, node);
         }
@@ -275,15 +226,8 @@ static enum ovnha_result record_complete(struct resident *r, struct ovnha_err *e
 
 static void end_handover(struct resident *r, enum ovnha_result result, const char *why)
 {
-    if (r->roles->handover.tails.known) {
-        ovnha_text_copy(r->roles->handover.completed_in,
-                        sizeof r->roles->handover.completed_in,
-                        ovnha_sync_record(r)->generation.uuid);
-        ovnha_final_state_remember(r, r->roles->handover.barrier,
-                                   &r->roles->handover.tails);
-    }
+    ovnha_proofs_end(r);
     r->roles->handover.barrier[0] = '\0';
-    ovnha_resident_tails_clear(&r->roles->handover.tails);
     ovnha_resident_tell(r);
     if (result == OVNHA_OK) {
         ovnha_resident_reply(&r->roles->handover.handing_over, "");
@@ -292,39 +236,12 @@ static void end_handover(struct resident *r, enum ovnha_result result, const cha
     }
 }
 
-static void read_tails_once(struct resident *r)
-{
-    if (!r->roles->handover.tails_unread ||
-        ovnha_instance_condition(r) != OVNHA_COPY_BACKUP) {
-        return;
-    }
-    r->roles->handover.tails_unread = false;
-    r->roles->handover.hand_over_at = ovnha_deadline_after(ovnha_now(), HAND_OVER_MS);
-    if (r->roles->handover.barrier[0]) {
-        ovnha_resident_read_tails(r);
-        r->roles->handover.hand_over_at = ovnha_deadline_after(ovnha_now(), HAND_OVER_MS);
-    } else {
-        qb_log(LOG_WARNING,
-               "no switchover marker (barrier) was written: only this node is known to "
-               "have all writes");
-    }
-    ovnha_resident_tell(r);
-}
-
-/* Where there was no barrier, or the tails are not known, nobody can be complete. */
-static bool is_handover_due(const struct resident *r)
-{
-    return ovnha_deadline_passed(r->roles->handover.hand_over_at, ovnha_now()) ||
-           (!r->roles->handover.tails_unread &&
-            (all_others(r, is_complete) || !r->roles->handover.tails.known));
-}
-
 /* Or it is the last moment. */
-static bool is_to_be_recorded(const struct resident *r)
+static bool is_to_be_recorded(struct resident *r)
 {
-    return !ovnha_request_is_awaited(r->roles->handover.handing_over) ||
-           (is_handover_due(r) &&
-            ovnha_deadline_passed(r->roles->handover.record_again_at, ovnha_now()));
+    return (ovnha_deadline_passed(r->roles->handover.record_again_at, ovnha_now()) &&
+            ovnha_proofs_gather(r)) ||
+           !ovnha_request_is_awaited(r->roles->handover.handing_over);
 }
 
 static void answer_handover(struct resident *r)
@@ -332,11 +249,7 @@ static void answer_handover(struct resident *r)
     enum ovnha_result result;
     struct ovnha_err err = {""};
 
-    if (!r->roles->handover.handing_over) {
-        return;
-    }
-    read_tails_once(r);
-    if (!is_to_be_recorded(r)) {
+    if (!r->roles->handover.handing_over || !is_to_be_recorded(r)) {
         return;
     }
     result = record_complete(r, &err);
@@ -366,7 +279,7 @@ static void drop_old_barrier(struct resident *r)
 void ovnha_resident_check_handover(struct resident *r)
 {
     drop_old_barrier(r);
-    complete(r);
+    ovnha_proofs_answer(r);
     put_barrier(r);
     answer_barrier(r);
     answer_handover(r);
@@ -390,10 +303,8 @@ void ovnha_resident_hand_over(struct resident *r, struct ovnha_request *request)
                              "must be read-only first");
         return;
     }
-    ovnha_resident_tails_clear(&r->roles->handover.tails);
-    r->roles->handover.tails_unread = true;
+    ovnha_proofs_begin(r);
     r->roles->handover.record_again_at = 0;
     r->roles->handover.handing_over = request;
-    r->roles->handover.hand_over_at = ovnha_deadline_after(ovnha_now(), SILENT_MS);
     answer_handover(r);
 }

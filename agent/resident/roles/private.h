@@ -5,8 +5,20 @@
 #include <ovnha/recovery.h>
 
 #include "agent/resident/roles.h"
+#include "libovnha/protocol/drain.h"
 
 /* Only the files in this directory, and tests, include this header. */
+
+/* From the request to hand over until its answer. */
+struct resident_proofs {
+    ovnha_msec began_at;   /* when all servers answered as read-only; or 0 */
+    ovnha_msec checked_at; /* of the check before the last samples */
+    struct ovnha_drain drain[OVNHA_NODES_MAX][OVNHA_DB_MAX]; /* by peer */
+    json_t *drained;    /* {NODE: ATTACHMENT} for the replicas that have read it all */
+    bool has_successor; /* a replica is complete */
+    enum { ROWS_SPARED, ROWS_READING, ROWS_DONE } rows;
+    ovnha_msec compared_at; /* replicas that keep up have compared the rows by then */
+};
 
 struct resident_handover {
     char barrier[OVNHA_UUID_SIZE]; /* "": none */
@@ -17,9 +29,10 @@ struct resident_handover {
     struct ovnha_request *at_barrier; /* answered when all in-sync replicas have it */
     struct ovnha_tails tails;
     struct ovnha_request *handing_over; /* answered when the result is recorded */
-    bool tails_unread;          /* a server is still busy after becoming read-only */
+    struct resident_proofs proofs;
+    struct ovnha_summary_reader reader;
+    json_t *drained;            /* ovnha_roles_drained() */
     ovnha_msec hand_over_at;    /* incomplete replicas are left out after this */
-    ovnha_msec compare_at;      /* the earliest time to compare all rows */
     ovnha_msec record_again_at; /* after a failure */
     char completed[OVNHA_UUID_SIZE];
     char completed_in[OVNHA_UUID_SIZE];
@@ -48,7 +61,18 @@ struct resident_roles {
     struct resident_resume resume;
 };
 
-/* Reads them from the local files, which must be read-only. */
-void ovnha_resident_read_tails(struct resident *r);
+/* Lists the rows after the barrier from the local files, which must be read-only.
+ * Where that fails, the tails stand for all rows.  Returns whether the rows are few. */
+bool ovnha_resident_list_tails(struct resident *r);
+
+/* proofs.c, on the node that hands over.  Call ovnha_proofs_gather() after each check of
+ * the servers, until it returns true: no further replica will be covered. */
+void ovnha_proofs_begin(struct resident *r);
+bool ovnha_proofs_gather(struct resident *r);
+bool ovnha_proofs_cover(const struct resident *r, const char *node);
+void ovnha_proofs_end(struct resident *r);
+void ovnha_proofs_reset(struct resident_handover *handover);
+/* On a replica: finds out whether it has all writes of another node's switchover. */
+void ovnha_proofs_answer(struct resident *r);
 
 #endif

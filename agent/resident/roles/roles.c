@@ -13,6 +13,11 @@ struct resident_roles *ovnha_roles_create(void)
 
 void ovnha_roles_destroy(struct resident_roles *roles)
 {
+    if (roles) {
+        ovnha_task_kill(&roles->handover.reader.task);
+        json_decref(roles->handover.proofs.drained);
+        json_decref(roles->handover.drained);
+    }
     free(roles);
 }
 
@@ -34,6 +39,11 @@ const char *ovnha_roles_barrier(const struct resident *r)
 const struct ovnha_tails *ovnha_roles_tails(const struct resident *r)
 {
     return &r->roles->handover.tails;
+}
+
+json_t *ovnha_roles_drained(const struct resident *r)
+{
+    return r->roles->handover.drained;
 }
 
 const char *ovnha_roles_completed(const struct resident *r)

@@ -13,12 +13,9 @@
 #include "agent/resident/instance.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/sync.h"
+#include "libovnha/base/json_member.h"
 
 #define FORMAT OVNHA_STATE_FORMAT(OVNHA_STATE_FINAL_STATE)
-
-/* A server that is too busy to answer looks like a mismatch. */
-#define COMPARISONS_MAX  6
-#define COMPARE_AGAIN_MS 2000 /* doubles each time */
 
 void ovnha_final_state_remember(struct resident *r, const char *barrier,
                                 const struct ovnha_tails *tails)
@@ -57,8 +54,7 @@ void ovnha_final_state_save(struct resident *r)
 static bool has_barrier(const struct resident *r, const char *barrier)
 {
     for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
-        if (!barrier || !barrier[0] ||
-            strcmp(ovnha_instance_marks(r)[i].barrier, barrier) != 0) {
+        if (!barrier[0] || strcmp(ovnha_instance_marks(r)[i].barrier, barrier) != 0) {
             return false;
         }
     }
@@ -67,26 +63,24 @@ static bool has_barrier(const struct resident *r, const char *barrier)
 
 bool ovnha_final_state_matches(struct resident *r)
 {
+    struct ovnha_summary_reader *reader = &r->storage->final_state.reader;
     struct ovnha_tails tails = {.known = false};
+    char path[OVNHA_PATH_SIZE];
 
-    if (r->storage->final_state.n_comparisons == COMPARISONS_MAX ||
-        !ovnha_deadline_passed(r->storage->final_state.compare_at, ovnha_now()) ||
-        !ovnha_instance_marks_known(r) ||
+    if (!ovnha_instance_marks_known(r) ||
         ovnha_instance_condition(r) != OVNHA_COPY_BACKUP) {
         return false;
     }
-    r->storage->final_state.compare_at = ovnha_deadline_after(
-        ovnha_now(), COMPARE_AGAIN_MS << r->storage->final_state.n_comparisons++);
-    char path[OVNHA_PATH_SIZE];
     json_t *proof = json_load_file(
         ovnha_context_path(r->context, OVNHA_STATE_FINAL_STATE, path), 0, NULL);
+    const char *barrier = ovnha_json_string_or_empty(proof, "barrier");
     const bool matches =
         json_integer_value(json_object_get(proof, "format")) == FORMAT &&
         is_of_current_generation(r, proof) &&
         ovnha_resident_tails_read(json_object_get(proof, "tails"), &tails) &&
-        (ovnha_resident_tails_are_all(&tails) ||
-         has_barrier(r, json_string_value(json_object_get(proof, "barrier")))) &&
-        ovnha_resident_holds_tails(r, &tails);
+        (ovnha_resident_tails_are_all(&tails) || has_barrier(r, barrier)) &&
+        ovnha_resident_holds_tails(r, reader, barrier, &tails) == OVNHA_YES &&
+        reader->is_current;
 
     ovnha_resident_tails_clear(&tails);
     json_decref(proof);

@@ -2,6 +2,7 @@
 #ifndef OVNHA_AGENT_RESIDENT_STORAGE_FINAL_STATE_H
 #define OVNHA_AGENT_RESIDENT_STORAGE_FINAL_STATE_H
 
+#include "agent/resident/instance/summary.h"
 #include "agent/resident/resident.h"
 
 /* A file that was rewritten while the node was stopped, by "ovsdb-tool compact" for
@@ -18,8 +19,7 @@ struct ovnha_tails;
 
 struct ovnha_final_state {
     json_t *proof; /* NULL: no handover has completed since the daemon started */
-    int n_comparisons;
-    ovnha_msec compare_at;
+    struct ovnha_summary_reader reader;
 };
 
 /* This node holds all writes of the current generation, which ended with 'barrier' and
@@ -30,7 +30,8 @@ void ovnha_final_state_remember(struct resident *r, const char *barrier,
 /* Stores that on disk, when the daemon exits. */
 void ovnha_final_state_save(struct resident *r);
 
-/* Whether the databases are in the state that was stored.  Compares only a few times. */
+/* Whether the databases are in the state that was stored.  False until a task has
+ * compared them, so call it repeatedly. */
 bool ovnha_final_state_matches(struct resident *r);
 
 #endif

@@ -29,6 +29,7 @@ void ovnha_storage_destroy(struct resident_storage *storage)
     if (storage) {
         ovnha_scrub_destroy(storage->files.scrub);
         json_decref(storage->final_state.proof);
+        ovnha_task_kill(&storage->final_state.reader.task);
     }
     free(storage);
 }

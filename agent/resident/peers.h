@@ -2,6 +2,7 @@
 #ifndef OVNHA_AGENT_RESIDENT_PEERS_H
 #define OVNHA_AGENT_RESIDENT_PEERS_H
 
+#include <ovnha/eligibility.h>
 #include <ovnha/progress.h>
 
 #include "agent/host/listeners/stream.h"
@@ -33,7 +34,8 @@ struct resident_peer_beat {
     uint64_t counter;     /* of this node's generation when the heartbeat arrived */
     bool ineligible;      /* it runs as a replica and cannot be promoted */
     uint32_t failed_turn; /* its ovnha_sync_failed_turn() */
-    bool gated;           /* its clients reach every database through a gate */
+    bool gated;           /* no lag behind it forbids a promotion */
+    bool outdated;        /* it reported that this node's Southbound exceeds max_lag */
     bool northd_cold;     /* its ovnha_instance_northd_is_cold() */
     ovnha_msec busy_at;   /* of the last one with ovnha_roles_is_catching_up() */
     struct ovnha_announced listeners;
@@ -120,6 +122,9 @@ bool ovnha_peers_owes_streams(const struct resident *r);
 const char *ovnha_peers_withdrawn(const struct resident *r);
 /* Whether this lagging replica waits for a node that has more writes. */
 bool ovnha_peers_awaits_better_node(const struct resident *r);
+/* Lowers this replica's score if its Southbound lags beside a synchronous Northbound. */
+void ovnha_peers_lower_if_outdated(const struct resident *r,
+                                   struct ovnha_eligibility *eligibility);
 /* Whether the peer's version sets `beat.ineligible`. */
 bool ovnha_peer_reports_eligibility(const struct resident_peer *peer);
 /* Whether no database of this node can acknowledge a write without a gate. */

@@ -119,6 +119,16 @@ bool ovnha_lag_covers(const struct ovnha_repl_state *newest,
  * On the active.
  */
 
+enum ovnha_lag_effect ovnha_lag_effect(const char *database, bool is_gated,
+                                       bool northbound_is_gated)
+{
+    if (is_gated) {
+        return OVNHA_LAG_HARMLESS;
+    }
+    return northbound_is_gated && strcmp(database, "sb") == 0 ? OVNHA_LAG_LOWERS
+                                                              : OVNHA_LAG_BARS;
+}
+
 static void drop_read_marks(struct ovnha_backlog *backlog, uint64_t read)
 {
     const size_t n = backlog->n;

@@ -93,6 +93,17 @@ bool ovnha_lag_covers(const struct ovnha_repl_state *newest,
  * On the active.
  */
 
+/* What it means for a replica to lack more than max_lag of one database. */
+enum ovnha_lag_effect {
+    OVNHA_LAG_HARMLESS, /* a gate has acknowledged none of those writes */
+    OVNHA_LAG_LOWERS,   /* its score: they are rebuilt from a synchronous Northbound */
+    OVNHA_LAG_BARS,     /* its promotion */
+};
+
+/* `database` is a short name, such as "sb". */
+enum ovnha_lag_effect ovnha_lag_effect(const char *database, bool is_gated,
+                                       bool northbound_is_gated);
+
 #define OVNHA_BACKLOG_MAX 16
 
 /* As `sent`: the server holds more than it could send. */

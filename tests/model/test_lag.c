@@ -12,6 +12,12 @@
  *     withdrawn;
  *   - the rule of 0.1.0 and 0.2.0 promotes no replica that this one refuses.
  *
+ * With a strictly synchronous Northbound (the first database), the second property holds
+ * for that database alone, and two more are added:
+ *
+ *   - no lag of Southbound removes the replica from the record;
+ *   - its score is lowered if it lacks an older write to Southbound.
+ *
  * Each mutation removes one rule and must be caught.  test_model.c explores how such
  * records fare with partitions and power loss. */
 
@@ -73,9 +79,13 @@ enum mutation {
     RESTART_FORGETS,
     JOIN_ENDED,
     CARRY_AFTER_FAILOVER,
+    SOUTHBOUND_BARS,
+    SOUTHBOUND_IS_IGNORED,
+    REBUILT_WITHOUT_GATE,
 };
 
 static enum mutation mutation;
+static bool is_strict; /* Northbound is synchronous */
 
 /*
  * The shipped rules.
@@ -157,9 +167,28 @@ static bool is_promotable(const struct world *w, bool by_released_rule)
     return verdict.candidacy == OVNHA_MAY;
 }
 
+static enum ovnha_lag_effect effect_of(size_t i)
+{
+    const enum ovnha_lag_effect effect = ovnha_lag_effect(
+        i == 0 ? "nb" : "sb", is_strict && i == 0,
+        (is_strict && mutation != SOUTHBOUND_BARS) || mutation == REBUILT_WITHOUT_GATE);
+
+    return mutation == SOUTHBOUND_IS_IGNORED ? OVNHA_LAG_HARMLESS : effect;
+}
+
+static unsigned lag_with(const struct world *w, enum ovnha_lag_effect effect)
+{
+    unsigned ms = 0;
+
+    for (size_t i = 0; i < DBS; i++) {
+        ms = w->db[i].ms > ms && effect_of(i) == effect ? w->db[i].ms : ms;
+    }
+    return ms;
+}
+
 static unsigned largest_lag(const struct world *w)
 {
-    return w->db[0].ms > w->db[1].ms ? w->db[0].ms : w->db[1].ms;
+    return lag_with(w, OVNHA_LAG_BARS);
 }
 
 static bool is_attached(const struct world *w)
@@ -169,7 +198,8 @@ static bool is_attached(const struct world *w)
 
 static enum ovnha_duty_kind next_duty(const struct world *w)
 {
-    static struct ovnha_partner partner = {.node = "B", .present = true};
+    static struct ovnha_partner partner = {
+        .node = "B", .present = true, .unbroken = true};
     static struct ovnha_duty_facts facts = {.self = "A",
                                             .serving = true,
                                             .quorate = OVNHA_YES,
@@ -184,6 +214,8 @@ static enum ovnha_duty_kind next_duty(const struct world *w)
         return OVNHA_DUTY_JOIN;
     }
     expand_record(w, &facts.record);
+    facts.synchronous = facts.strict = is_strict;
+    facts.standing[0] = OVNHA_GATE_COVERED;
     partner.kept.generation = facts.record.generation;
     name(partner.attachment, 't', w->attachment);
     name(partner.token, 't', has_token ? w->attachment : 0);
@@ -236,6 +268,9 @@ static bool fault(struct world *w)
 static bool write_row(struct world *w, size_t i)
 {
     w->db[i].write = ++w->db[i].active.stamp;
+    if (is_strict && i == 0) {
+        w->db[i].write = 0; /* it is acknowledged only once the replica has it */
+    }
     return !w->db[i].dead && w->writes++ < WRITES_MAX;
 }
 
@@ -397,7 +432,7 @@ static bool tick(struct world *w, size_t i)
     }
     if (!w->stalled) {
         w->counted = mutation == COUNT_FROM_ZERO ? 0 : (uint8_t)largest_lag(w);
-    } else if (w->counted < MAX_LAG) {
+    } else if (w->counted < MAX_LAG && effect_of(1) == OVNHA_LAG_BARS) {
         w->counted++;
     }
     w->withdrawn = w->stalled && w->counted >= MAX_LAG && mutation != NO_WITHDRAWAL;
@@ -436,6 +471,13 @@ static const char *violation(const struct world *w)
         whole = whole && db->replica.stamp && !db->outdated;
         too_old = too_old || (db->replica.stamp < db->write && db->age > BOUND);
     }
+    if (is_strict && next_duty(w) == OVNHA_DUTY_LEAVE) {
+        return "a replica with every Northbound write is removed";
+    }
+    if (is_strict && too_old && !w->stalled && lag_with(w, OVNHA_LAG_LOWERS) < MAX_LAG) {
+        return "a replica with an outdated Southbound keeps its score";
+    }
+    too_old = too_old && !is_strict;
     if (promotable) {
         return !whole    ? "a half-reloaded or outdated replica is promotable"
                : too_old ? "a promotable replica lacks more than max_lag"
@@ -564,20 +606,28 @@ static const struct {
     const char *name;
     enum entry entry;
     enum mutation mutation;
+    bool is_strict;
 } tests[] = {
-    {"holds: a replica in sync", CURRENT, NONE},
-    {"holds: a replica after a switchover", LAGS_BY_TOKEN, NONE},
-    {"holds: the former active after a switchover", LAGS_BY_GENERATION, NONE},
-    {"caught: the active does not limit the lag", CURRENT, NO_LIMIT},
-    {"caught: an emptied database counts as whole", LAGS_BY_TOKEN, EMPTY_IS_WHOLE},
-    {"caught: one database stands for all", LAGS_BY_GENERATION, FIRST_DATABASE_ONLY},
-    {"caught: an earlier token is accepted", CURRENT, ANY_TOKEN},
-    {"caught: a later token is refused", CURRENT, NO_LATER_TOKEN},
-    {"caught: the replica does not withdraw", CURRENT, NO_WITHDRAWAL},
-    {"caught: the replica ignores the reported lag", CURRENT, COUNT_FROM_ZERO},
-    {"caught: a restart forgets what the replica lacked", CURRENT, RESTART_FORGETS},
-    {"caught: an ended attachment joins again", CURRENT, JOIN_ENDED},
-    {"caught: a failover keeps the other replicas", LAGS_BY_TOKEN, CARRY_AFTER_FAILOVER},
+    {"holds: a replica in sync", CURRENT, NONE, false},
+    {"holds: a replica after a switchover", LAGS_BY_TOKEN, NONE, false},
+    {"holds: the former active after a switchover", LAGS_BY_GENERATION, NONE, false},
+    {"caught: the active does not limit the lag", CURRENT, NO_LIMIT, false},
+    {"caught: an emptied database counts as whole", LAGS_BY_TOKEN, EMPTY_IS_WHOLE, false},
+    {"caught: one database stands for all", LAGS_BY_GENERATION, FIRST_DATABASE_ONLY,
+     false},
+    {"caught: an earlier token is accepted", CURRENT, ANY_TOKEN, false},
+    {"caught: a later token is refused", CURRENT, NO_LATER_TOKEN, false},
+    {"caught: the replica does not withdraw", CURRENT, NO_WITHDRAWAL, false},
+    {"caught: the replica ignores the reported lag", CURRENT, COUNT_FROM_ZERO, false},
+    {"caught: a restart forgets what the replica lacked", CURRENT, RESTART_FORGETS,
+     false},
+    {"caught: an ended attachment joins again", CURRENT, JOIN_ENDED, false},
+    {"caught: a failover keeps the other replicas", LAGS_BY_TOKEN, CARRY_AFTER_FAILOVER,
+     false},
+    {"holds: a synchronous Northbound", CURRENT, NONE, true},
+    {"caught: a lagging Southbound forbids a failover", CURRENT, SOUTHBOUND_BARS, true},
+    {"caught: a lagging Southbound costs no score", CURRENT, SOUTHBOUND_IS_IGNORED, true},
+    {"caught: Southbound may lag without a gate", CURRENT, REBUILT_WITHOUT_GATE, false},
 };
 
 int main(void)
@@ -592,6 +642,7 @@ int main(void)
     printf("1..%zu\n", N(tests));
     for (size_t i = 0; i < N(tests); i++) {
         mutation = tests[i].mutation;
+        is_strict = tests[i].is_strict;
         const struct world first = first_world(tests[i].entry);
         const bool ok = explore(&first) == (mutation == NONE);
 

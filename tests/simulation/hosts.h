@@ -94,6 +94,7 @@ struct host {
     bool is_on, has_full_disk;
     uint64_t appended[DATABASES]; /* to each file, since its last compaction */
     bool is_stuck;                /* its databases' connections stand still */
+    bool has_stuck_southbound;    /* only that connection does */
     bool is_loading;      /* its servers have connected, and do not replicate yet */
     bool has_met_all;     /* of two hosts that is quorum */
     bool has_silent_cib;  /* what is asked of it may happen all the same */

@@ -232,12 +232,12 @@ static void watch_knowledge(const struct host *active)
 }
 
 /* The gate waits until the removal of a replica can be recorded.  In strict mode, it
- * waits for the last replica unless clients also write to the asynchronous database. */
+ * waits for the last replica. */
 static bool is_holding(const struct host *host)
 {
     return host->gate.pid &&
-           (!host->gate.is_open || (synchronous_mode == STRICTLY_SYNCHRONOUS &&
-                                    clients_skip_southbound && host->gate.n_held > 0));
+           (!host->gate.is_open ||
+            (synchronous_mode == STRICTLY_SYNCHRONOUS && host->gate.n_held > 0));
 }
 
 static void watch_writes(const struct host *host, size_t *n_writable)

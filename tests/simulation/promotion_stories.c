@@ -389,15 +389,36 @@ static void strict_replicas_rejoin_and_release_the_clients(void **state)
     assert_false(is_in_sync(active, others[0]));
 }
 
-static void strict_replica_leaves_if_it_lacks_asynchronous_writes(void **state)
+static void strict_replica_with_an_outdated_southbound_takes_over(void **state)
 {
     (void)state;
     for (int is_stall = 0; is_stall < 2; is_stall++) {
         start_in(STRICTLY_SYNCHRONOUS, 2);
         stall_replicas(is_stall);
         refuse_sessions(SB, !is_stall);
-        pass(7500);
-        assert_false(is_in_sync(active, others[0]));
+        pass(12000);
+        assert_int_equal(others[0]->world.score, 40);
+        assert_fails_over();
+    }
+}
+
+static void an_outdated_southbound_lowers_the_score_until_it_catches_up(void **state)
+{
+    (void)state;
+    for (enum synchronous_mode mode = SYNCHRONOUS; mode <= STRICTLY_SYNCHRONOUS; mode++) {
+        start_in(mode, 3);
+        others[0]->has_stuck_southbound = others[1]->has_stuck_southbound = true;
+        pass(12000);
+        const int before = count_acknowledged();
+
+        pass(2000);
+        assert_true(count_acknowledged() > before);
+        assert_int_equal(others[0]->world.score, 40);
+        assert_int_equal(others[1]->world.score, 40);
+        others[1]->has_stuck_southbound = false;
+        pass(5000);
+        assert_true(others[0]->world.score < 0);
+        assert_int_equal(others[1]->world.score, 50);
     }
 }
 
@@ -446,7 +467,8 @@ static const struct CMUnitTest stories[] = {
     STORY(strict_replicas_stay_promotable_during_a_stall),
     STORY(strict_replicas_stay_promotable_after_a_crash),
     STORY(strict_replicas_rejoin_and_release_the_clients),
-    STORY(strict_replica_leaves_if_it_lacks_asynchronous_writes),
+    STORY(strict_replica_with_an_outdated_southbound_takes_over),
+    STORY(an_outdated_southbound_lowers_the_score_until_it_catches_up),
     STORY(strict_active_node_syncs_before_its_last_replica_lags),
     STORY(strict_slow_replica_returns_when_the_last_one_stalls),
 };

@@ -133,7 +133,8 @@ static void replicate_one(struct host *replica, size_t i)
     if (replica->is_refused[i]) {
         source = NULL;
     }
-    if (server->linked && (replica->is_stuck || is_silent(replica, i))) {
+    if (server->linked && (replica->is_stuck || is_silent(replica, i) ||
+                           (i == 1 && replica->has_stuck_southbound))) {
         return; /* it does not notice that the other end is gone either */
     }
     if (source && replica->source[i] != source->pid[i]) {

@@ -208,13 +208,13 @@ static void strict_mode_keeps_the_last_replica_if_the_flush_fails(void **state)
         active->managed.is_left_alone = true;
         active->cannot_flush = true;
         active->task_ms = hangs ? 10000 : 0;
-        stall_replicas(true);
+        others[0]->is_refused[0] = true;
         pass(13000);
         assert_true(is_in_sync(active, others[0]));
         assert_false(accepts_writes(active));
         active->managed.is_left_alone = active->cannot_flush = false;
         active->task_ms = 0;
-        stall_replicas(false);
+        others[0]->is_refused[0] = false;
         assert_all_is_well();
     }
 }

@@ -254,6 +254,7 @@ void ovnha_resident_publish_if_changed(struct resident *r)
     ovnha_resident_judge(r);
     ovnha_resident_update_candidate(r);
     eligibility = ovnha_eligibility(ovnha_instance_facts(r));
+    ovnha_peers_lower_if_outdated(r, &eligibility);
     give_way_on_full_disk(r, &eligibility);
     give_way_on_failed_gate(r, &eligibility);
     give_way_on_lost_carrier(r, &eligibility);

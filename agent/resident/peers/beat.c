@@ -323,7 +323,8 @@ static void step(const struct resident *r, struct resident_peer *peer, size_t i,
 
 /* `progress` starts again at each mark that a slow replica reaches; the backlog does not
  * count while the stream is missing. */
-static ovnha_msec behind_ms(const struct resident *r, const struct resident_peer *peer)
+static ovnha_msec behind_ms(const struct resident *r, const struct resident_peer *peer,
+                            bool with_rebuilt)
 {
     ovnha_msec ms = 0;
 
@@ -331,8 +332,10 @@ static ovnha_msec behind_ms(const struct resident *r, const struct resident_peer
         const ovnha_msec late = peer->beat.progress[i].late;
         const ovnha_msec age = ovnha_backlog_age(&peer->beat.backlog[i]);
 
-        ms = late > ms ? late : ms;
-        ms = age > ms ? age : ms;
+        if (with_rebuilt || ovnha_peers_lag_effect(r, i) != OVNHA_LAG_LOWERS) {
+            ms = late > ms ? late : ms;
+            ms = age > ms ? age : ms;
+        }
     }
     return ms;
 }
@@ -356,10 +359,10 @@ static bool a_replica_keeps_up(const struct resident *r)
  * strict mode, the unread part of a gated stream contains no acknowledged write. */
 static void note_lateness(const struct resident *r, struct resident_peer *peer)
 {
-    const ovnha_msec ms = behind_ms(r, peer);
     const bool is_held = ovnha_peers_is_strict(r) && peer->state.within_lag;
-    const bool late = (ms >= ovnha_resident_stall_limit(r) && !is_held) ||
-                      (ms >= OVNHA_PROGRESS_LIMIT_MS && a_replica_keeps_up(r));
+    const bool late =
+        (behind_ms(r, peer, false) >= ovnha_resident_stall_limit(r) && !is_held) ||
+        (behind_ms(r, peer, true) >= OVNHA_PROGRESS_LIMIT_MS && a_replica_keeps_up(r));
 
     if (late != peer->state.late) {
         qb_log(late ? LOG_WARNING : LOG_NOTICE, OVNHA_LINE_PEER_READS, peer->state.node,
@@ -386,7 +389,7 @@ static void watch_peers(struct resident *r)
             memset(peer->beat.backlog, 0, sizeof peer->beat.backlog);
             peer->state.late = false;
         }
-        peer->state.slow = behind_ms(r, peer) >= SLOW_MS;
+        peer->state.slow = behind_ms(r, peer, true) >= SLOW_MS;
     }
     for (size_t i = 0; i < r->peers->n_peers; i++) {
         note_lateness(r, &r->peers->peer[i]);
@@ -425,13 +428,14 @@ static json_t *late_to_json(const struct resident *r)
 static json_t *beat_to_json(const struct resident *r)
 {
     return json_pack(
-        "{s:{s:I,s:b,s:o,s:o,s:o,s:b,s:I,s:b,s:b,s:o,s:b}}", "beat", "at",
+        "{s:{s:I,s:b,s:o,s:o,s:o,s:b,s:I,s:b,s:b,s:o,s:b,s:o}}", "beat", "at",
         (json_int_t)ovnha_now(), "serves", ovnha_resident_may_acknowledge(r), "streams",
         streams_to_json(r), "late", late_to_json(r), "lag", ovnha_resident_lag_to_json(r),
         "ineligible", ovnha_sync_is_ineligible(r), "failed",
-        (json_int_t)ovnha_sync_failed_turn(r), "gated", ovnha_peers_all_are_gated(r),
+        (json_int_t)ovnha_sync_failed_turn(r), "gated", ovnha_peers_lag_never_bars(r),
         "northd-cold", ovnha_instance_northd_is_cold(r), "listeners",
-        ovnha_peers_listeners_to_json(r), "busy", ovnha_roles_is_catching_up(r));
+        ovnha_peers_listeners_to_json(r), "busy", ovnha_roles_is_catching_up(r),
+        "outdated", ovnha_peers_outdated_to_json(r));
 }
 
 /* Without it, replicas would assume that a dead container's servers still acknowledge
@@ -585,6 +589,8 @@ bool ovnha_resident_hear_beat(struct resident *r, uint32_t nodeid, json_t *messa
             peer->beat.ineligible = json_is_true(json_object_get(beat, "ineligible"));
             peer->beat.failed_turn = (uint32_t)json_integer_value(json_object_get(beat, "failed"));
             peer->beat.gated = json_is_true(json_object_get(beat, "gated"));
+            peer->beat.outdated = json_is_true(
+                json_object_get(json_object_get(beat, "outdated"), ovnha_instance_node(r)));
             peer->beat.northd_cold = json_is_true(json_object_get(beat, "northd-cold"));
             if (json_is_true(json_object_get(beat, "busy"))) {
                 peer->beat.busy_at = ovnha_now();

@@ -34,6 +34,9 @@
  * several times what a reload takes. */
 #define RELOAD_MS_PER_MB 2000
 
+/* Below that of every other node that can be promoted. */
+#define SCORE_OUTDATED 40
+
 /* Earlier versions cannot use a lagging entry, and display it as in sync. */
 #define FIRST_VERSION "0.3.0"
 
@@ -74,6 +77,30 @@ bool ovnha_peers_all_are_gated(const struct resident *r)
     return ovnha_synchronous_is_on(r);
 }
 
+enum ovnha_lag_effect ovnha_peers_lag_effect(const struct resident *r, size_t i)
+{
+    const struct ovnha_settings *settings = ovnha_instance_settings(r);
+    bool northbound_is_gated = false;
+
+    for (size_t k = 0; k < settings->n_dbs; k++) {
+        if (strcmp(settings->db[k].database->name, "nb") == 0) {
+            northbound_is_gated = is_gated(r, k);
+        }
+    }
+    return ovnha_lag_effect(settings->db[i].database->name, is_gated(r, i),
+                            northbound_is_gated);
+}
+
+bool ovnha_peers_lag_never_bars(const struct resident *r)
+{
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        if (ovnha_peers_lag_effect(r, i) == OVNHA_LAG_BARS) {
+            return false;
+        }
+    }
+    return ovnha_synchronous_is_on(r);
+}
+
 bool ovnha_peers_is_strict(const struct resident *r)
 {
     return ovnha_synchronous_is_on(r) && r->context->params.synchronous_strict;
@@ -92,15 +119,25 @@ static bool is_measuring(const struct resident *r)
             ovnha_resident_phase(r) == RESIDENT_PROMOTING);
 }
 
-/* A replica that the record lists has every acknowledged write of a gated database.  One
- * with an inherited lag reaches the limit with the first write that it lacks. */
-static ovnha_msec largest_lag(const struct resident *r, const struct resident_peer *peer)
+static ovnha_msec lag_with(const struct resident *r, const struct resident_peer *peer,
+                           enum ovnha_lag_effect effect)
 {
     ovnha_msec ms = 0;
 
     for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
-        ms = peer->lag.db[i].ms > ms && !is_gated(r, i) ? peer->lag.db[i].ms : ms;
+        if (peer->lag.db[i].ms > ms && ovnha_peers_lag_effect(r, i) == effect) {
+            ms = peer->lag.db[i].ms;
+        }
     }
+    return ms;
+}
+
+/* A replica with an inherited lag reaches the limit with the first write that it lacks.
+ */
+static ovnha_msec largest_lag(const struct resident *r, const struct resident_peer *peer)
+{
+    const ovnha_msec ms = lag_with(r, peer, OVNHA_LAG_BARS);
+
     return ms > 0 && peer->lag.is_inherited ? ms + ovnha_resident_stall_limit(r) : ms;
 }
 
@@ -137,7 +174,7 @@ static bool is_within_limit(const struct resident *r, const struct resident_peer
         const ovnha_msec lag = largest_lag(r, peer);
 
         return peer->ranks_lagging &&
-               (ovnha_peers_all_are_gated(r) ||
+               (ovnha_peers_lag_never_bars(r) ||
                 (peer->lag.entry[0] && (lag == 0 || lag < max_lag)));
     }
     if (!peer->lag.entry[0] || !supports_lag(peer) || largest_lag(r, peer) >= max_lag) {
@@ -257,6 +294,21 @@ json_t *ovnha_resident_lag_to_json(const struct resident *r)
     return lags;
 }
 
+json_t *ovnha_peers_outdated_to_json(const struct resident *r)
+{
+    json_t *outdated = json_object();
+
+    for (size_t i = 0; i < r->peers->n_peers; i++) {
+        const struct resident_peer *peer = &r->peers->peer[i];
+
+        if (peer->lag.entry[0] &&
+            lag_with(r, peer, OVNHA_LAG_LOWERS) >= ovnha_resident_stall_limit(r)) {
+            json_object_set_new(outdated, peer->state.node, json_true());
+        }
+    }
+    return outdated;
+}
+
 /*
  * A new generation.
  */
@@ -293,7 +345,8 @@ static bool completed_switchover(const struct resident *r,
 static bool acknowledges_without_gate(const struct resident *r)
 {
     for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
-        if (ovnha_instance_facts(r)->server[i].clients_open && !is_gated(r, i)) {
+        if (ovnha_instance_facts(r)->server[i].clients_open &&
+            ovnha_peers_lag_effect(r, i) == OVNHA_LAG_BARS) {
             return true;
         }
     }
@@ -376,6 +429,23 @@ bool ovnha_peers_has_acknowledged(const struct resident *r)
 /*
  * On a lagging replica.
  */
+
+/* The last heartbeat of the active node still counts when that node is lost. */
+void ovnha_peers_lower_if_outdated(const struct resident *r,
+                                   struct ovnha_eligibility *eligibility)
+{
+    const struct ovnha_repl_state *record = ovnha_sync_record(r);
+    const struct resident_peer *active = ovnha_resident_peer(r, record->active);
+
+    if (active && active->beat.outdated &&
+        active->beat.counter == record->generation.counter &&
+        eligibility->score > SCORE_OUTDATED && eligibility->score < OVNHA_SCORE_ACTIVE) {
+        eligibility->score = SCORE_OUTDATED;
+        ovnha_text_copy(eligibility->reason, sizeof eligibility->reason,
+                        "has every Northbound write, but its Southbound lags by more "
+                        "than max_lag");
+    }
+}
 
 /* While a node serves or restarts in place, the replica keeps its score for a failover.
  */

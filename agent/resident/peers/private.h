@@ -59,6 +59,11 @@ bool ovnha_peers_is_strict(const struct resident *r);
 void ovnha_resident_measure_lag(struct resident *r, bool is_beat);
 /* {NODE: MS} for the replicas that are measured. */
 json_t *ovnha_resident_lag_to_json(const struct resident *r);
+/* {NODE: true} for those whose lag lowers their score. */
+json_t *ovnha_peers_outdated_to_json(const struct resident *r);
+enum ovnha_lag_effect ovnha_peers_lag_effect(const struct resident *r, size_t i);
+/* Whether that effect is OVNHA_LAG_BARS for no database. */
+bool ovnha_peers_lag_never_bars(const struct resident *r);
 
 /* Leaves a heartbeat with the cluster provider that says that nothing serves here. */
 void ovnha_peers_set_last_beat(const struct resident *r);

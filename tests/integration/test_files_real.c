@@ -343,8 +343,41 @@ static void test_a_broken_disk(void **state)
     files = start_syncing(server);
     UNTIL(ovnha_file_sync_look(files, 0).errnum == EIO);
     assert_int_equal(ovnha_file_sync_look(files, 0).length, 0);
+
+    /* The kernel may have dropped the pages, so a later success proves nothing. */
     atomic_store(&seen->broken, false);
+    for (unsigned n = 1; n <= 2; n++) {
+        insert(server, 100);
+        UNTIL(ovnha_file_sync_look(files, 0).times >= n);
+    }
+    assert_int_equal(ovnha_file_sync_look(files, 0).errnum, EIO);
+    assert_int_equal(ovnha_file_sync_look(files, 0).length, 0);
+    assert_true(ovnha_file_sync_look(files, 0).is_pending);
+    control(server, "ovsdb-server/compact", "OVN_Northbound");
     UNTIL(is_synced(files, server));
+    assert_int_equal(ovnha_file_sync_look(files, 0).errnum, 0);
+    ovnha_file_sync_stop(files);
+}
+
+static void test_a_file_that_cannot_be_opened_is_not_flushed(void **state)
+{
+    struct server *server = &((struct place *)*state)->servers[0];
+    char loop[256], away[256];
+
+    SKIP_WITHOUT_SERVERS();
+    start_server(server);
+    struct ovnha_file_sync *files = start_syncing(server);
+
+    UNTIL(is_synced(files, server));
+    snprintf(loop, sizeof loop, "%s.loop", server->database);
+    snprintf(away, sizeof away, "%s.away", server->database);
+    assert_int_equal(link(server->database, away), 0);
+    assert_int_equal(symlink(server->database, loop), 0);
+    assert_int_equal(rename(loop, server->database), 0);
+    UNTIL(ovnha_file_sync_look(files, 0).errnum == ELOOP);
+    assert_true(ovnha_file_sync_look(files, 0).is_pending);
+    assert_int_equal(rename(away, server->database), 0);
+    UNTIL(!ovnha_file_sync_look(files, 0).is_pending);
     assert_int_equal(ovnha_file_sync_look(files, 0).errnum, 0);
     ovnha_file_sync_stop(files);
 }
@@ -828,6 +861,7 @@ int main(void)
         AT_PLACE(test_a_stalled_flush_is_visible),
         AT_PLACE(test_a_slow_disk),
         AT_PLACE(test_a_broken_disk),
+        AT_PLACE(test_a_file_that_cannot_be_opened_is_not_flushed),
         AT_PLACE(test_a_last_time),
         AT_PLACE(test_what_is_synced_is_noted),
         AT_PLACE(test_what_goes_on_from_a_note),

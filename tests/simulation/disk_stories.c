@@ -375,3 +375,20 @@ void a_repair_that_fails_is_reported(void **state)
     detached[0] = '\0';
     assert_repair(active, true, "");
 }
+
+void a_file_is_rewritten_after_a_failed_sync(void **state)
+{
+    struct host *others[2], *active = start(others);
+    const struct resident_files *files = &active->helper->storage->files;
+
+    (void)state;
+    pass(SETTLE_MS);
+    active->has_failed_sync = true;
+    for (int ms = 0; ms < SETTLE_MS && !files->n_compacted[0]; ms += 100) {
+        pass(100);
+    }
+    active->has_failed_sync = false;
+    assert_all_is_well();
+    assert_int_equal(files->n_compacted[0], 1);
+    assert_int_equal(files->n_compacted[1], 0);
+}

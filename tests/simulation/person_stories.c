@@ -213,6 +213,7 @@ static const struct CMUnitTest stories[] = {
     STORY(only_a_reload_leads_to_a_compaction),
     STORY(if_that_fails_it_is_done_later),
     STORY(a_repair_that_fails_is_reported),
+    STORY(a_file_is_rewritten_after_a_failed_sync),
     STORY(instances_restart_on_a_late_mount),
     STORY(no_loss_is_accepted_for_files_that_are_not_loaded),
     STORY(a_late_mount_under_the_active_node_loses_nothing),

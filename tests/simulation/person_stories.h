@@ -43,6 +43,7 @@ void only_a_reload_leads_to_a_compaction(void **state);
 void a_move_does_not_wait_for_that(void **state);
 void if_that_fails_it_is_done_later(void **state);
 void a_repair_that_fails_is_reported(void **state);
+void a_file_is_rewritten_after_a_failed_sync(void **state);
 
 /* volume_stories.c */
 void instances_restart_on_a_late_mount(void **state);

@@ -36,10 +36,13 @@ struct told {
     _Atomic ovnha_msec flushed_at;
     _Atomic uint64_t flushed_size;
     _Atomic bool is_pending;
+    _Atomic ino_t failed_inode; /* whose sync has failed, or 0; it outlasts the child */
+    _Atomic int failure;        /* the errno value of that */
 };
 
 /* What the child knows of a file. */
 struct kept {
+    int fd;             /* see ovnha_file_hold() */
     struct stat synced; /* the file as it was synced */
     bool followed;      /* `file` goes on from what was noted */
     bool replaced;
@@ -181,8 +184,13 @@ static void write_notes(struct ovnha_file_sync *sync)
  * What is synced.
  */
 
+/* After a failed sync, Linux considers the pages clean although they are not on disk.
+ * No later sync of that file writes them. */
 static void mark_flushed(struct told *told, ovnha_msec began_at, off_t size)
 {
+    if (atomic_load(&told->failed_inode)) {
+        return;
+    }
     atomic_store(&told->flushed_at, began_at);
     atomic_store(&told->flushed_size, (uint64_t)size);
     atomic_store(&told->is_pending, false);
@@ -192,28 +200,36 @@ static void mark_flushed(struct told *told, ovnha_msec began_at, off_t size)
 static void sync_if_new(struct ovnha_file_sync *sync, size_t i)
 {
     const ovnha_msec began_at = ovnha_now();
-    const int fd = open(sync->files.path[i], O_RDONLY | O_CLOEXEC);
     struct kept *kept = &sync->kept[i];
+    struct told *told = &sync->told[i];
     struct stat now;
+    const int unopened = ovnha_file_hold(sync->files.path[i], &kept->fd, &now);
+    const int fd = kept->fd;
 
-    if (fd < 0) {
-        if (errno == ENOENT && kept->followed && !kept->replaced) {
-            atomic_store(&sync->told[i].detached, true);
-        }
-        mark_flushed(&sync->told[i], began_at, 0);
+    atomic_store(&told->errnum, unopened == ENOENT ? 0 : unopened);
+    if (unopened == ENOENT && !kept->followed) {
+        mark_flushed(told, began_at, 0); /* nothing has been written yet */
         return;
     }
-    const bool is_known = fstat(fd, &now) == 0;
-
-    if (is_known && !is_new(&now, &kept->synced)) {
-        mark_flushed(&sync->told[i], began_at, now.st_size);
-    } else if (is_known) {
-        atomic_store(&sync->told[i].is_pending, true);
-        const int errnum = sync->sync(fd) == 0 ? 0 : errno;
-
-        atomic_store(&sync->told[i].errnum, errnum);
-        if (errnum == 0) {
-            mark_flushed(&sync->told[i], began_at, now.st_size);
+    if (unopened) {
+        if (unopened == ENOENT && !kept->replaced) {
+            atomic_store(&told->detached, true);
+        }
+        atomic_store(&told->is_pending, true);
+        return;
+    }
+    if (atomic_load(&told->failed_inode) != now.st_ino) {
+        atomic_store(&told->failed_inode, 0);
+    }
+    if (!is_new(&now, &kept->synced)) {
+        mark_flushed(told, began_at, now.st_size);
+    } else {
+        atomic_store(&told->is_pending, true);
+        if (sync->sync(fd) != 0) {
+            atomic_store(&told->failure, errno);
+            atomic_store(&told->failed_inode, now.st_ino);
+        } else {
+            mark_flushed(told, began_at, now.st_size);
             atomic_fetch_add(&sync->told[i].times, 1);
             if (!ovnha_checkpoint_is_survived(&kept->survival)) {
                 now.st_size = ovnha_checkpoint_without_last(
@@ -226,7 +242,6 @@ static void sync_if_new(struct ovnha_file_sync *sync, size_t i)
             kept->synced = now;
         }
     }
-    close(fd);
 }
 
 /* Until nobody holds the other end any more, and then once more. */
@@ -246,6 +261,7 @@ static void sync_for_ever(int fd, void *aux)
                                      files->n, NULL) != OVNHA_OK;
 
     for (size_t i = 0; i < files->n; i++) {
+        sync->kept[i].fd = -1;
         sync->kept[i].replaced = unreadable;
         sync->kept[i].survival.pidfile = files->pidfile[i];
         atomic_store(&sync->told[i].replaced, unreadable);
@@ -262,7 +278,10 @@ static void sync_for_ever(int fd, void *aux)
         }
         write_notes(sync);
         for (size_t i = 0; i < files->n; i++) {
-            atomic_store(&sync->told[i].length, (uint64_t)sync->kept[i].synced.st_size);
+            if (!atomic_load(&sync->told[i].failed_inode)) {
+                atomic_store(&sync->told[i].length,
+                             (uint64_t)sync->kept[i].synced.st_size);
+            }
             atomic_store(&sync->told[i].written, sync->kept[i].file.date);
         }
     }
@@ -310,10 +329,13 @@ struct ovnha_file_synced ovnha_file_sync_look(const struct ovnha_file_sync *file
                                               size_t i)
 {
     const struct told *told = &files->told[i];
+    const bool has_failed = atomic_load(&told->failed_inode) != 0;
 
     return (struct ovnha_file_synced){.length = atomic_load(&told->length),
                                       .times = atomic_load(&told->times),
-                                      .errnum = atomic_load(&told->errnum),
+                                      .errnum = has_failed ? atomic_load(&told->failure)
+                                                           : atomic_load(&told->errnum),
+                                      .needs_rewrite = has_failed,
                                       .unnoted = atomic_load(&told->unnoted),
                                       .replaced = atomic_load(&told->replaced),
                                       .unwritable = atomic_load(&told->unwritable),

@@ -37,7 +37,7 @@ struct ovnha_file_synced {
     uint64_t length; /* that much of the file is on disk, and was noted if it could be */
     unsigned times;  /* it was synced */
     int64_t written; /* when its last record was, in ms since 1970; 0: not known */
-    int errnum;      /* of the last try, or 0 */
+    int errnum;      /* why the file cannot be opened or is not on disk, or 0 */
     bool unnoted;    /* the notes cannot be written */
     bool replaced;   /* it is not the file that was noted */
     int unwritable;  /* errno of what keeps its server from writing, or 0 */
@@ -46,6 +46,7 @@ struct ovnha_file_synced {
     ovnha_msec flushed_at; /* everything written before then is on disk */
     uint64_t flushed_size; /* of the file then; unlike `length`, it awaits no notes */
     bool is_pending;       /* a flush has begun, and has not succeeded yet */
+    bool needs_rewrite;    /* a sync has failed, which only a new file can remedy */
 };
 
 /* `sync` is fdatasync(2), but for tests; it runs in the child. */

@@ -4,9 +4,11 @@
 
 #include <dirent.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include <ovnha/daemon.h>
 #include <ovnha/saved_copy.h>
@@ -196,4 +198,24 @@ const char *ovnha_file_relation_problem(enum ovnha_file_relation relation)
         return "was started before a mount or a directory changed";
     }
     return "";
+}
+
+int ovnha_file_hold(const char *path, int *fd, struct stat *status)
+{
+    const int fresh = open(path, O_RDONLY | O_CLOEXEC);
+    const int errnum = fresh >= 0 && fstat(fresh, status) == 0 ? 0 : errno;
+    struct stat held;
+    const bool is_replaced = errnum ? errnum == ENOENT
+                                    : *fd < 0 || fstat(*fd, &held) != 0 ||
+                                          held.st_dev != status->st_dev ||
+                                          held.st_ino != status->st_ino;
+    const int unused = is_replaced ? *fd : fresh;
+
+    if (is_replaced) {
+        *fd = fresh;
+    }
+    if (unused >= 0) {
+        close(unused);
+    }
+    return errnum;
 }

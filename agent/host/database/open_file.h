@@ -48,4 +48,12 @@ const char *ovnha_file_relation_problem(enum ovnha_file_relation relation);
  * runs or it cannot be inspected. */
 enum ovnha_tristate ovnha_server_has_open(const char *pidfile, const struct stat *file);
 
+/* Makes '*fd', which is -1 at first, a descriptor of the file at 'path', and stores that
+ * file's status.  Returns 0 or an errno value.
+ *
+ * The descriptor changes only with the file.  Linux reports a failed write to every
+ * descriptor that was open at the time, but not to a new one if any process has seen it.
+ */
+int ovnha_file_hold(const char *path, int *fd, struct stat *status);
+
 #endif

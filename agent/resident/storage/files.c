@@ -235,7 +235,8 @@ static bool is_detached(const struct resident *r, size_t i)
 static bool is_repair_due(const struct resident *r, size_t i)
 {
     const struct resident_repair *repair = &r->storage->files.repair[i];
-    const bool is_needed = (*ovnha_scrub_damage(r->storage->files.scrub, i) || is_detached(r, i)) &&
+    const bool is_needed = (*ovnha_scrub_damage(r->storage->files.scrub, i) || is_detached(r, i) ||
+                            r->storage->files.synced[i].needs_rewrite) &&
                            ovnha_storage_may_repair(r, i);
 
     return (is_needed || repair->is_requested) &&

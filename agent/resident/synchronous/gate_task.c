@@ -59,6 +59,10 @@ static enum ovnha_result flush(const struct resident *r, struct ovnha_err *err)
         if (fd < 0 || fdatasync(fd) != 0) {
             result = ovnha_fail_errno(err, errno, "cannot sync %s to disk",
                                       context->paths.file[i]);
+        } else if (ovnha_storage_synced(r, i)->needs_rewrite) {
+            result = ovnha_fail_errno(err, ovnha_storage_synced(r, i)->errnum,
+                                      "an earlier write to %s has not reached the disk",
+                                      context->paths.file[i]);
         }
         if (fd >= 0) {
             close(fd);

@@ -314,6 +314,7 @@ integration_tests = \
 script_tests = \
 	tests/integration/test_accept_loss_waits.sh \
 	tests/integration/test_restart_values.sh \
+	tests/integration/test_restore_safety.sh \
 	tests/integration/test_switchover_waits.sh \
 	tests/integration/test_upgrade_check.sh \
 	tests/integration/test_agent_aside.sh \
@@ -472,6 +473,7 @@ EXTRA_DIST += $(script_tests) \
 	tests/integration/gate_tls_cases.py \
 	tests/integration/real_server.h \
 	tests/integration/on_terminal.py \
+	tests/integration/restore_proxy.py \
 	tests/integration/claim_cases.py \
 	tests/integration/salvage_cases.py \
 	tests/integration/salvage_lab.py \

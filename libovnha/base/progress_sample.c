@@ -154,9 +154,8 @@ static void add_unix_listener(struct evidence *evidence, struct nlmsghdr *header
     }
 }
 
-/* The kernel does not count the bytes of a Unix socket, but it shows when a request that
- * was waiting has been read.  Without the server's help, this changes at most once for
- * each connection. */
+/* The kernel does not count the bytes of a Unix socket, but it shows the connections and
+ * requests that are waiting.  Only the server can make them fewer. */
 static void add_unix(struct evidence *evidence, struct nlmsghdr *header)
 {
     const struct unix_diag_msg *message = NLMSG_DATA(header);
@@ -170,7 +169,7 @@ static void add_unix(struct evidence *evidence, struct nlmsghdr *header)
         add_unix_listener(evidence, header);
         evidence->queued += queues.udiag_rqueue;
     } else {
-        add(evidence, message->udiag_ino, queues.udiag_rqueue > 0);
+        evidence->queued += queues.udiag_rqueue > 0;
     }
 }
 

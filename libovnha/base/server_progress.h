@@ -17,7 +17,7 @@ struct ovnha_progress_sample {
     unsigned progress : 24; /* a checksum: only a change has a meaning */
     unsigned memory_gib : 8;
     uint16_t activity; /* a counter that wraps around */
-    uint16_t queued;   /* local connections that it has yet to accept */
+    uint16_t queued;   /* local connections that it has yet to accept or read */
 };
 
 /* Reads /proc and the kernel's socket tables, and never waits for the server or its disk.

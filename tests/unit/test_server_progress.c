@@ -154,12 +154,14 @@ static void test_unix_clients_and_the_gate_count(void **state)
     char bytes[2];
 
     (void)state;
-    assert_int_equal(send(client, "a", 1, 0), 1);
     (void)has_progressed();
-    assert_int_equal(send(client, "b", 1, 0), 1);
+    const int queued = ovnha_server_progress_read(getpid()).queued;
+
+    assert_int_equal(send(client, "ab", 2, 0), 2);
     assert_false(has_progressed());
+    assert_int_equal(ovnha_server_progress_read(getpid()).queued, queued + 1);
     assert_int_equal(recv(server, bytes, sizeof bytes, 0), 2);
-    assert_true(has_progressed());
+    assert_int_equal(ovnha_server_progress_read(getpid()).queued, queued);
     assert_int_equal(utimensat(AT_FDCWD, address.sun_path, times, 0), 0);
     assert_true(has_progressed());
     close(client);

@@ -82,6 +82,7 @@ static enum ovnha_result add_row(void *aux, const char *table, const char *uuid,
     const json_t *columns = json_object_get(
         json_object_get(json_object_get(reading->schema, "tables"), table), "columns");
     const uint64_t seed = hash_text(HASH_EMPTY, uuid ? uuid : "");
+    const uint64_t before = reading->exact.sum;
     const char *name;
     json_t *value;
     void *next;
@@ -89,6 +90,8 @@ static enum ovnha_result add_row(void *aux, const char *table, const char *uuid,
     (void)err;
     reading->has_row = true;
     ovnha_row_sum_add(&reading->exact, table, row);
+    const size_t n_columns = json_object_size(row);
+
     json_object_foreach_safe(row, next, name, value)
     {
         if (note_references(reading,
@@ -97,7 +100,13 @@ static enum ovnha_result add_row(void *aux, const char *table, const char *uuid,
             json_object_del(row, name);
         }
     }
-    ovnha_row_sum_add(&reading->resolved, table, row);
+    if (reading->exact.is_all && json_object_size(row) == n_columns) {
+        /* The same term, without formatting the row again. */
+        reading->resolved.sum += reading->exact.sum - before;
+        reading->resolved.n++;
+    } else {
+        ovnha_row_sum_add(&reading->resolved, table, row);
+    }
     return OVNHA_OK;
 }
 

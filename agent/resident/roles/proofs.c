@@ -153,6 +153,7 @@ static void compute_digests(struct resident *r)
     }
     handover->proofs.rows = ROWS_DONE;
     if (is_read == OVNHA_NO) {
+        handover->tails.known = false;
         qb_log(LOG_WARNING, "cannot read the rows to compare them with the replicas: %s",
                handover->reader.outcome.err.text);
         return;
@@ -228,6 +229,9 @@ bool ovnha_proofs_gather(struct resident *r)
                            "because no session shows that its replica has every write");
         proofs->rows = ROWS_READING;
         wait_from(r, ovnha_now());
+        /* The replicas read their rows meanwhile.  An empty digest matches none. */
+        handover->tails.known = true;
+        ovnha_resident_tell(r);
     }
     if (proofs->rows == ROWS_READING) {
         compute_digests(r);

@@ -9,6 +9,7 @@
 
 #include "../base/spool.h"
 #include "../ovsdb/datum.h"
+#include "../ovsdb/weak_refs.h"
 
 /* The root table and Connection mix our data with the user's.  They are small, so they
  * are collected whole and left to ovnha_replace_operations().  For all other tables, each
@@ -226,6 +227,40 @@ static enum ovnha_result commit(struct comparison *c, ovnha_msec deadline,
     return result;
 }
 
+static bool refers_to_saved_row(const struct ovnha_replacement *r, const json_t *entry)
+{
+    const json_t *targets = json_object_get(entry, "targets");
+
+    for (size_t i = 0; i < json_array_size(targets); i++) {
+        const json_t *target = json_array_get(targets, i);
+
+        if (ovnha_row_store_has(r->saved, json_string_value(json_array_get(target, 0)),
+                                json_string_value(json_array_get(target, 1)))) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* After a comparison, removing a reference to a saved row makes that comparison void. */
+static enum ovnha_result remove_dangling(const struct ovnha_replacement *r,
+                                         bool has_compared, ovnha_msec deadline,
+                                         struct ovnha_err *err)
+{
+    json_t *removed;
+    enum ovnha_result result = ovnha_weak_refs_remove(
+        r->method, ovnha_row_store_schema(r->saved), &removed, deadline, err);
+
+    for (size_t i = 0; has_compared && !result && i < json_array_size(removed); i++) {
+        if (refers_to_saved_row(r, json_array_get(removed, i))) {
+            result = ovnha_fail(err, OVNHA_ERR_REFUSED,
+                                "a client has deleted a row that is being restored");
+        }
+    }
+    json_decref(removed);
+    return result;
+}
+
 enum ovnha_result ovnha_replace_stream(const struct ovnha_replacement *replacement,
                                        struct ovnha_replacement_outcome *outcome,
                                        ovnha_msec deadline, struct ovnha_err *err)
@@ -240,9 +275,9 @@ enum ovnha_result ovnha_replace_stream(const struct ovnha_replacement *replaceme
     };
     enum ovnha_result result = ovnha_spool_open(&c.operations, err);
 
-    if (!result) {
-        result = compare(&c, deadline, err);
-    }
+    result = result ? result : remove_dangling(replacement, false, deadline, err);
+    result = result ? result : compare(&c, deadline, err);
+    result = result ? result : remove_dangling(replacement, true, deadline, err);
     outcome->n_operations = c.is_update.size;
     if (!result) {
         result = commit(&c, deadline, err);

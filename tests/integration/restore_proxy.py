@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """restore_proxy.py SOCKET SERVER HOOK: forwards connections to an ovsdb-server.
 
-Around a transaction that deletes rows, it runs the shell scripts HOOK.before and HOOK.after, once each
+Around the transaction of a restore, it runs the shell scripts HOOK.before and HOOK.after, once each
 and if they exist: the first before the server has the request, the second before the client has the reply.
 """
 
@@ -24,16 +24,16 @@ def run_hook(path):
 def forward(client, server_path, hook):
     with client, socket.socket(socket.AF_UNIX) as server, contextlib.suppress(ConnectionError):
         server.connect(server_path)
-        deletes = False
+        is_restore = False
         while True:
             source = select.select([client, server], [], [])[0][0]
             data = source.recv(1 << 20)
             if not data:
                 return
-            if source is client and b'"op":"delete"' in data:
-                deletes = True
+            if source is client and b'"comment":"ovnha restore' in data:
+                is_restore = True
                 run_hook(hook + ".before")
-            if source is server and deletes:
+            if source is server and is_restore:
                 run_hook(hook + ".after")
             (server if source is client else client).sendall(data)
 

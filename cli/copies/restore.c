@@ -224,9 +224,12 @@ static enum ovnha_result add_part(struct job *job, const char *directory,
         result = check_schema(job, part, schema, err);
     }
     if (result == OVNHA_OK) {
+        result = open_scratch(job, part, err);
+    }
+    if (result == OVNHA_OK) {
         ovnha_activity_step("Loading %s", file);
         result = ovnha_cli_restore_file_load(
-            part->standalone, job->site.container, part->for_tool, schema, &part->saved,
+            part->standalone, job->site.container, &part->scratch, schema, &part->saved,
             ovnha_deadline_after(ovnha_now(), OVNHA_CLI_PROGRAM_MS), err);
     }
     json_decref(schema);

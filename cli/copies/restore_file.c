@@ -7,6 +7,7 @@
 #include "cli/base/container_exec.h"
 #include "libovnha/base/json_member.h"
 #include "libovnha/ovsdb/row_replay.h"
+#include "libovnha/ovsdb/snapshot_file.h"
 
 /* A server would start with the records before an incomplete one.  A restore must not:
  * the file may be a truncated copy, or a replica's whose last complete record is the
@@ -102,15 +103,29 @@ static enum ovnha_result confirm(pid_t container, const char *path,
         ovnha_cli_container_command(container, tool, &command), path,
         ovnha_json_string(schema, "name"), c.query, &visitor, deadline, err);
 
-    if (result != OVNHA_OK) {
-        ovnha_err_wrap(err, "%s cannot be loaded", path);
-    }
     json_decref(c.query);
     return result;
 }
 
+/* ovsdb-tool can misread a history, or crash on it, so it gets only the result. */
+static enum ovnha_result confirm_result(pid_t container,
+                                        const struct ovnha_cli_scratch *scratch,
+                                        const struct ovnha_row_store *rows,
+                                        ovnha_msec deadline, struct ovnha_err *err)
+{
+    char path[PATH_MAX];
+
+    snprintf(path, sizeof path, "/proc/self/fd/%d/result.db", scratch->fd);
+    const enum ovnha_result result =
+        ovnha_snapshot_of_store(rows, OVNHA_SNAPSHOT_COPY, path, err);
+
+    ovnha_cli_scratch_path(scratch, "result.db", path);
+    return result ? result : confirm(container, path, rows, deadline, err);
+}
+
 enum ovnha_result ovnha_cli_restore_file_load(const char *path, pid_t container,
-                                              const char *for_tool, json_t *schema,
+                                              const struct ovnha_cli_scratch *scratch,
+                                              json_t *schema,
                                               struct ovnha_row_store **rows,
                                               ovnha_msec deadline, struct ovnha_err *err)
 {
@@ -121,6 +136,9 @@ enum ovnha_result ovnha_cli_restore_file_load(const char *path, pid_t container,
     if (result == OVNHA_OK) {
         result = check_complete(path, &report, err);
     }
-    return result == OVNHA_OK ? confirm(container, for_tool, *rows, deadline, err)
-                              : result;
+    if (result == OVNHA_OK &&
+        (result = confirm_result(container, scratch, *rows, deadline, err)) != OVNHA_OK) {
+        ovnha_err_wrap(err, "%s cannot be loaded", path);
+    }
+    return result;
 }

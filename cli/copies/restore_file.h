@@ -5,6 +5,7 @@
 #include <sys/types.h>
 
 #include "libovnha/ovsdb/row_store.h"
+#include "scratch.h"
 
 /* A standalone database file that is to be restored.  Nothing less than the whole file is
  * accepted. */
@@ -14,10 +15,11 @@ enum ovnha_result ovnha_cli_restore_file_check(const char *path,
                                                struct ovnha_err *err) OVNHA_MUST_USE;
 
 /* Replays the file with the server's `schema`, and confirms the result with ovsdb-tool.
- * The tool runs in `container`, where the file is `for_tool`.  The caller frees *rows
- * even after a failure. */
+ * The tool runs in `container`, on a file in the open `scratch`.  The caller frees
+ * *rows even after a failure. */
 enum ovnha_result ovnha_cli_restore_file_load(const char *path, pid_t container,
-                                              const char *for_tool, json_t *schema,
+                                              const struct ovnha_cli_scratch *scratch,
+                                              json_t *schema,
                                               struct ovnha_row_store **rows,
                                               ovnha_msec deadline,
                                               struct ovnha_err *err) OVNHA_MUST_USE;

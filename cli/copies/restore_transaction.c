@@ -22,6 +22,7 @@
 #include "libovnha/base/glob_prefix.h"
 #include "libovnha/base/owned_file.h"
 #include "libovnha/base/subprocess.h"
+#include "libovnha/ovsdb/row_replay.h"
 #include "libovnha/rules/replace_stream.h"
 #include "saved_update.h"
 
@@ -87,7 +88,8 @@ static void attempt(struct transaction *t, struct report *report)
         .sending = prepare_to_send,
         .aux = t,
         .replaced = ovnha_snapshot_visitor(&replaced)};
-    enum ovnha_result result = ovnha_snapshot_open(&replaced, &report->err);
+    enum ovnha_result result =
+        ovnha_snapshot_open(&replaced, ovnha_row_store_schema(t->rows), &report->err);
 
     if (result == OVNHA_OK) {
         result = ovnha_replace_stream(&replacement, &report->outcome,
@@ -97,8 +99,7 @@ static void attempt(struct transaction *t, struct report *report)
 
     report->is_committed = result == OVNHA_OK;
     if (report->is_committed) {
-        result = ovnha_cli_saved_update(t->progress->saved, t->server,
-                                        ovnha_row_store_schema(t->rows), &replaced,
+        result = ovnha_cli_saved_update(t->progress->saved, t->server, &replaced,
                                         &report->err);
     }
     if (result == OVNHA_OK || is_refused) {
@@ -187,6 +188,7 @@ enum ovnha_result ovnha_restore_transact(struct ovnha_restore_progress *progress
 struct replay {
     const char *name; /* of the backup */
     struct ovnha_row_store *rows;
+    struct ovnha_row_replay state;
     bool has_restore; /* `rows` are those before its transaction */
 };
 
@@ -211,8 +213,8 @@ static enum ovnha_result replay_record(void *aux, size_t index,
                               strncmp(info.comment, COMMENT, strlen(COMMENT)) == 0 &&
                               strcmp(info.comment + strlen(COMMENT), replay->name) == 0;
         if (!result && !replay->has_restore) {
-            result = ovnha_row_store_apply_record(replay->rows, body,
-                                                  ovnha_restore_deadline(), err);
+            result = ovnha_row_replay_apply(&replay->state, replay->rows, body,
+                                            ovnha_restore_deadline(), err);
         }
     }
     return result;
@@ -225,7 +227,11 @@ static enum ovnha_result replay_file(struct replay *replay, const char *path,
 
     ovnha_row_store_free(replay->rows);
     replay->rows = NULL;
-    return ovnha_row_stream_file(path, replay_record, replay, &report, err);
+    const enum ovnha_result result =
+        ovnha_row_stream_file(path, replay_record, replay, &report, err);
+
+    ovnha_row_replay_clear(&replay->state);
+    return result;
 }
 
 static enum ovnha_result save_rows(const char *directory,
@@ -235,13 +241,11 @@ static enum ovnha_result save_rows(const char *directory,
 {
     struct ovnha_snapshot snapshot;
     const struct ovnha_row_visitor visitor = ovnha_snapshot_visitor(&snapshot);
-    enum ovnha_result result = ovnha_snapshot_open(&snapshot, err);
+    enum ovnha_result result =
+        ovnha_snapshot_open(&snapshot, ovnha_row_store_schema(rows), err);
 
     result = result ? result : ovnha_row_store_visit(rows, NULL, &visitor, err);
-    result = result
-                 ? result
-                 : ovnha_cli_saved_update(directory, server, ovnha_row_store_schema(rows),
-                                          &snapshot, err);
+    result = result ? result : ovnha_cli_saved_update(directory, server, &snapshot, err);
     ovnha_snapshot_close(&snapshot);
     return result;
 }

@@ -46,7 +46,7 @@ static enum ovnha_result put_entry(const char *directory, json_t *entry,
 /* The manifest names a temporary file while the usual one is being replaced. */
 enum ovnha_result ovnha_cli_saved_update(const char *directory,
                                          const struct ovnha_cli_server *server,
-                                         json_t *schema, struct ovnha_snapshot *snapshot,
+                                         struct ovnha_snapshot *snapshot,
                                          struct ovnha_err *err)
 {
     const char *basename = server->database->basename;
@@ -56,7 +56,7 @@ enum ovnha_result ovnha_cli_saved_update(const char *directory,
     snprintf(usual, sizeof usual, "%s/%s.db", directory, basename);
     snprintf(temporary, sizeof temporary, "%s/%s.%ld.db", directory, basename,
              (long)getpid());
-    enum ovnha_result result = ovnha_snapshot_write(snapshot, schema, temporary, err);
+    enum ovnha_result result = ovnha_snapshot_write(snapshot, temporary, err);
 
     result = result ? result : ovnha_cli_saved_describe(server, temporary, entries, err);
     json_t *entry = json_array_get(entries, 0);

@@ -9,7 +9,7 @@
  * matches its manifest at every moment. */
 enum ovnha_result ovnha_cli_saved_update(const char *directory,
                                          const struct ovnha_cli_server *server,
-                                         json_t *schema, struct ovnha_snapshot *snapshot,
+                                         struct ovnha_snapshot *snapshot,
                                          struct ovnha_err *err) OVNHA_MUST_USE;
 
 #endif

@@ -18,6 +18,7 @@
 #include "active_writer.h"
 #include "cli/base/progress.h"
 #include "cli/base/stamp.h"
+#include "libovnha/base/wall_clock.h"
 #include "libovnha/copies/kept_files.h"
 #include "libovnha/copies/undo_files.h"
 #include "libovnha/copies/undo_periods.h"
@@ -65,10 +66,7 @@ static bool read_time(const char *option, const char *text, int64_t now, int64_t
 static bool read_window(const struct ovnha_cli *cli, struct ovnha_undo_request *request)
 {
     char since[OVNHA_STAMP_ZONED_SIZE], until[OVNHA_STAMP_ZONED_SIZE];
-    struct timespec clock;
-
-    clock_gettime(CLOCK_REALTIME, &clock);
-    const int64_t now = (int64_t)clock.tv_sec * 1000 + clock.tv_nsec / 1000000;
+    const int64_t now = ovnha_wall_clock_ms();
 
     if (!cli->since) {
         fprintf(stderr,

@@ -32,4 +32,5 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/base/subprocess.h \
 	libovnha/base/text.c \
 	libovnha/base/wait.c \
-	libovnha/base/wait.h
+	libovnha/base/wait.h \
+	libovnha/base/wall_clock.h

@@ -99,6 +99,17 @@ enum ovnha_result ovnha_row_replay_prepare(struct ovnha_row_replay *replay,
     return result || !preview.has_return ? result : drop_dangling(replay, rows, err);
 }
 
+enum ovnha_result ovnha_row_replay_apply(struct ovnha_row_replay *replay,
+                                         struct ovnha_row_store *rows,
+                                         const struct ovnha_record_body *body,
+                                         ovnha_msec deadline, struct ovnha_err *err)
+{
+    const enum ovnha_result result =
+        ovnha_row_replay_prepare(replay, rows, body, deadline, err);
+
+    return result ? result : ovnha_row_store_apply_record(rows, body, deadline, err);
+}
+
 void ovnha_row_replay_clear(struct ovnha_row_replay *replay)
 {
     ovnha_row_store_free(replay->gone);
@@ -138,14 +149,9 @@ static enum ovnha_result load_record(void *aux, size_t index,
 {
     struct load *load = aux;
 
-    if (index == 0) {
-        return load_schema(load, body, err);
-    }
-    const enum ovnha_result result =
-        ovnha_row_replay_prepare(&load->replay, load->store, body, load->deadline, err);
-
-    return result ? result
-                  : ovnha_row_store_apply_record(load->store, body, load->deadline, err);
+    return index == 0 ? load_schema(load, body, err)
+                      : ovnha_row_replay_apply(&load->replay, load->store, body,
+                                               load->deadline, err);
 }
 
 enum ovnha_result ovnha_row_store_load(const char *path, json_t *schema,

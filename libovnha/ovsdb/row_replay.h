@@ -24,6 +24,13 @@ enum ovnha_result ovnha_row_replay_prepare(struct ovnha_row_replay *replay,
                                            ovnha_msec deadline,
                                            struct ovnha_err *err) OVNHA_MUST_USE;
 
+/* The same, followed by ovnha_row_store_apply_record(). */
+enum ovnha_result ovnha_row_replay_apply(struct ovnha_row_replay *replay,
+                                         struct ovnha_row_store *rows,
+                                         const struct ovnha_record_body *body,
+                                         ovnha_msec deadline,
+                                         struct ovnha_err *err) OVNHA_MUST_USE;
+
 /* Leaves `replay` ready for another store. */
 void ovnha_row_replay_clear(struct ovnha_row_replay *replay);
 

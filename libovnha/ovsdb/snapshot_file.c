@@ -3,9 +3,9 @@
 #include "snapshot_file.h"
 
 #include <errno.h>
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 #include <unistd.h>
 
 #include <nettle/sha1.h>
@@ -14,19 +14,14 @@
 
 #include "../base/atomic_file.h"
 #include "../base/spool.h"
+#include "../base/wall_clock.h"
+#include "datum.h"
 
-enum ovnha_result ovnha_snapshot_open(struct ovnha_snapshot *snapshot,
+enum ovnha_result ovnha_snapshot_open(struct ovnha_snapshot *snapshot, json_t *schema,
                                       struct ovnha_err *err)
 {
-    *snapshot = (struct ovnha_snapshot){0};
-    const enum ovnha_result result = ovnha_spool_open(&snapshot->rows, err);
-
-    /* Salvage recognizes a snapshot by the beginning of the comment. */
-    if (result == OVNHA_OK) {
-        fprintf(snapshot->rows, "{\"_date\":%lld,\"_comment\":\"produced by ovnha\"",
-                (long long)time(NULL) * 1000);
-    }
-    return result;
+    *snapshot = (struct ovnha_snapshot){.schema = schema, .comment = OVNHA_SNAPSHOT_COPY};
+    return ovnha_spool_open(&snapshot->rows, err);
 }
 
 void ovnha_snapshot_close(struct ovnha_snapshot *snapshot)
@@ -36,24 +31,53 @@ void ovnha_snapshot_close(struct ovnha_snapshot *snapshot)
     }
 }
 
+/* A server gives a new row a default that violates a constraint, but does not load it. */
+static bool is_written(json_t *column, json_t *value)
+{
+    struct datum_buffer packed = {0};
+    struct datum_type type;
+    const bool is_default =
+        datum_type_parse(json_object_get(column, "type"), &type) &&
+        datum_pack(&type, value, &packed) && !packed.out_of_memory &&
+        datum_equal((struct datum){packed.bytes, packed.size}, datum_default(&type));
+
+    free(packed.bytes);
+    return column && !is_default && !json_is_true(json_object_get(column, "ephemeral"));
+}
+
+static char *format_row(json_t *table, json_t *row)
+{
+    json_t *columns = json_copy(row), *value;
+    const char *name;
+
+    json_object_foreach(row, name, value)
+    {
+        if (!is_written(json_object_get(json_object_get(table, "columns"), name),
+                        value)) {
+            json_object_del(columns, name);
+        }
+    }
+    char *text = json_dumps(columns, JSON_COMPACT);
+
+    json_decref(columns);
+    return text;
+}
+
 /* Write errors are found when the spool is rewound. */
 static enum ovnha_result add_row(void *aux, const char *table, const char *uuid,
                                  json_t *row, struct ovnha_err *err)
 {
     struct ovnha_snapshot *snapshot = aux;
-    json_t *columns = json_copy(row);
+    char *text = format_row(
+        json_object_get(json_object_get(snapshot->schema, "tables"), table), row);
 
-    json_object_del(columns, "_uuid");
-    char *text = json_dumps(columns, JSON_COMPACT);
-
-    json_decref(columns);
     if (!text) {
         return ovnha_fail(err, OVNHA_ERR_SYSTEM, "out of memory");
     }
     if (strcmp(table, snapshot->table) == 0) {
         fputc(',', snapshot->rows);
     } else {
-        fprintf(snapshot->rows, "%s,\"%s\":{", snapshot->table[0] ? "}" : "", table);
+        fprintf(snapshot->rows, "%s\"%s\":{", snapshot->table[0] ? "}," : "{", table);
         ovnha_text_copy(snapshot->table, sizeof snapshot->table, table);
     }
     fprintf(snapshot->rows, "\"%s\":%s", uuid, text);
@@ -115,8 +139,8 @@ static bool write_records(int fd, const void *aux)
     return written;
 }
 
-enum ovnha_result ovnha_snapshot_write(struct ovnha_snapshot *snapshot, json_t *schema,
-                                       const char *path, struct ovnha_err *err)
+enum ovnha_result ovnha_snapshot_write(struct ovnha_snapshot *snapshot, const char *path,
+                                       struct ovnha_err *err)
 {
     const struct ovnha_atomic_file file = {.path = path, .durability = OVNHA_SYNC_ALL};
     struct records records = {.rows = snapshot->rows};
@@ -125,9 +149,10 @@ enum ovnha_result ovnha_snapshot_write(struct ovnha_snapshot *snapshot, json_t *
     if (result != OVNHA_OK) {
         return result;
     }
-    json_dumpf(schema, records.schema, JSON_COMPACT);
+    json_dumpf(snapshot->schema, records.schema, JSON_COMPACT);
     fputc('\n', records.schema);
-    fputs(snapshot->table[0] ? "}}\n" : "}\n", records.rows);
+    fprintf(records.rows, "%s\"_date\":%" PRId64 ",\"_comment\":\"%s\"}\n",
+            snapshot->table[0] ? "}," : "{", ovnha_wall_clock_ms(), snapshot->comment);
     result = ovnha_spool_rewind(records.schema, err);
     result = result ? result : ovnha_spool_rewind(records.rows, err);
     const int errnum =
@@ -135,4 +160,20 @@ enum ovnha_result ovnha_snapshot_write(struct ovnha_snapshot *snapshot, json_t *
 
     fclose(records.schema);
     return errnum ? ovnha_fail_errno(err, errnum, "cannot write %s", path) : result;
+}
+
+enum ovnha_result ovnha_snapshot_of_store(const struct ovnha_row_store *rows,
+                                          const char *comment, const char *path,
+                                          struct ovnha_err *err)
+{
+    struct ovnha_snapshot snapshot;
+    const struct ovnha_row_visitor visitor = ovnha_snapshot_visitor(&snapshot);
+    enum ovnha_result result =
+        ovnha_snapshot_open(&snapshot, ovnha_row_store_schema(rows), err);
+
+    snapshot.comment = comment;
+    result = result ? result : ovnha_row_store_visit(rows, NULL, &visitor, err);
+    result = result ? result : ovnha_snapshot_write(&snapshot, path, err);
+    ovnha_snapshot_close(&snapshot);
+    return result;
 }

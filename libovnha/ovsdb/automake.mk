@@ -9,6 +9,8 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/ovsdb/datum.h \
 	libovnha/ovsdb/db_log.c \
 	libovnha/ovsdb/db_log.h \
+	libovnha/ovsdb/default_sets.c \
+	libovnha/ovsdb/default_sets.h \
 	libovnha/ovsdb/endpoint.c \
 	libovnha/ovsdb/json_nesting.h \
 	libovnha/ovsdb/json_pull.c \

@@ -304,3 +304,25 @@ enum ovnha_result ovnha_db_log_check(const char *path, struct ovnha_db_log_repor
     return ovnha_fail(err, OVNHA_ERR_PROTOCOL, "%s is damaged at offset %jd: %s", path,
                       (intmax_t)report->end, ovnha_db_log_status_to_str(report->status));
 }
+
+bool ovnha_db_log_write(int fd, const json_t *json)
+{
+    char *text = json_dumps(json, JSON_COMPACT), hex[SHA1_LENGTH + 1] = "";
+    uint8_t digest[SHA1_DIGEST_SIZE];
+    struct sha1_ctx sha1;
+
+    if (!text) {
+        errno = ENOMEM;
+        return false;
+    }
+    sha1_init(&sha1);
+    sha1_update(&sha1, strlen(text), (const uint8_t *)text);
+    sha1_update(&sha1, 1, (const uint8_t *)"\n");
+    sha1_digest(&sha1, sizeof digest, digest);
+    base16_encode_update(hex, sizeof digest, digest);
+    const bool written =
+        dprintf(fd, MAGIC "%zu %s\n%s\n", strlen(text) + 1, hex, text) > 0;
+
+    free(text);
+    return written;
+}

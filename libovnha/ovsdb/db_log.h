@@ -5,6 +5,7 @@
 #include <stdbool.h>
 #include <sys/types.h>
 
+#include <jansson.h>
 #include <ovnha/err.h>
 
 /* Reads the records of a standalone database file (ovsdb(5)) in constant memory.
@@ -109,5 +110,8 @@ bool ovnha_db_log_is_torn(const struct ovnha_db_log_report *report);
  * offset, if it is neither intact nor merely torn. */
 enum ovnha_result ovnha_db_log_check(const char *path, struct ovnha_db_log_report *report,
                                      struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* Writes 'json' as a record.  On failure, returns false and sets errno. */
+bool ovnha_db_log_write(int fd, const json_t *json);
 
 #endif

@@ -25,7 +25,8 @@ struct ovnha_row_visitor {
     enum ovnha_result (*result)(void *aux, size_t index, json_t *result,
                                 struct ovnha_err *err);
     void *aux;
-    bool skip_columns; /* records only: rows are not parsed, and arrive empty */
+    bool skip_columns;      /* records only: rows are not parsed, and arrive empty */
+    const char *only_table; /* records only: if not NULL, other tables are skipped */
 };
 
 /*

@@ -119,7 +119,8 @@ static enum ovnha_result read_record(struct source source, struct ovnha_record_i
     for (size_t n = 0; json_pull_member(&pull, &n, key);) {
         if (key[0] == '_' && info) {
             read_annotation(&pull, key, info);
-        } else if (key[0] != '_' && visitor) {
+        } else if (key[0] != '_' && visitor &&
+                   (!visitor->only_table || strcmp(key, visitor->only_table) == 0)) {
             read_table(&pull, key, visitor);
         } else {
             json_pull_skip(&pull);

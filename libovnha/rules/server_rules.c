@@ -152,6 +152,21 @@ static void handle_damage(const struct ovnha_step_facts *found,
                           found->damage.text);
 }
 
+/* A damaged file is replaced by a resync anyway. */
+static void correct_sets(const struct ovnha_step_facts *found,
+                         struct ovnha_substeps *list)
+{
+    if (list->refusal.text[0] ||
+        !(is_intact(found) || found->file == OVNHA_STORED_TORN)) {
+        return;
+    }
+    if (found->misreading == OVNHA_MISREADS_VALUES) {
+        ovnha_substeps_add(list, OVNHA_SUB_RESTATE_SETS);
+    } else if (found->misreading == OVNHA_MISREADS_RECORD) {
+        ovnha_substeps_add(list, OVNHA_SUB_COMPACT_SETS);
+    }
+}
+
 static bool repair_before_launch(const struct ovnha_step_input *in,
                                  struct ovnha_substeps *list)
 {
@@ -170,6 +185,7 @@ static bool repair_before_launch(const struct ovnha_step_input *in,
     } else {
         handle_damage(found, list);
     }
+    correct_sets(found, list);
     return !list->refusal.text[0];
 }
 

@@ -4,6 +4,7 @@
 
 #include <ovnha/facts.h>
 
+#include "../ovsdb/default_sets.h"
 #include "resync_rules.h"
 
 /* The facts about one database that only a running step can know, because earlier steps
@@ -70,6 +71,7 @@ struct ovnha_step_facts {
 
     enum ovnha_file_state file; /* verify-file */
     enum ovnha_file_tail tail;
+    enum ovnha_misreading misreading;
     bool has_history;       /* a generation exists, so the daemon enforces a ban */
     bool skipped_record;    /* check-log: the server could not apply a record */
     enum ovnha_fatal fatal; /* find-fatal-record, which also sets `has_history` */

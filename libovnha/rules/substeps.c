@@ -73,6 +73,8 @@ const char *ovnha_substep_to_str(enum ovnha_substep kind)
         [OVNHA_SUB_NOTE_TORN] = "note-torn",
         [OVNHA_SUB_TRIM_TAIL] = "trim-tail",
         [OVNHA_SUB_CUT_TAIL] = "cut-tail",
+        [OVNHA_SUB_RESTATE_SETS] = "restate-sets",
+        [OVNHA_SUB_COMPACT_SETS] = "compact-sets",
         [OVNHA_SUB_REPORT_DAMAGE] = "report-damage",
         [OVNHA_SUB_BAN] = "ban",
         [OVNHA_SUB_CUT_DAMAGE] = "cut-damage",

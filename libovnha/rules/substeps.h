@@ -60,6 +60,8 @@ enum ovnha_substep {
     OVNHA_SUB_NOTE_TORN, /* the node ranks like one that lost power */
     OVNHA_SUB_TRIM_TAIL,
     OVNHA_SUB_CUT_TAIL, /* preserves the file first */
+    OVNHA_SUB_RESTATE_SETS,
+    OVNHA_SUB_COMPACT_SETS, /* preserves the file first */
     OVNHA_SUB_REPORT_DAMAGE,
     OVNHA_SUB_BAN, /* from promotion, until the node has resynchronized */
     OVNHA_SUB_CUT_DAMAGE,

@@ -32,6 +32,7 @@ struct database {
     bool synchronous, has_gate, port_open, writable, has_bypass, role_changes;
     bool runs, has_history, skips_record, only_copy;
     enum ovnha_file_state file;
+    enum ovnha_misreading misreading;
     enum ovnha_fatal fatal; /* found if the launch fails */
     size_t conversion;      /* what a launch does */
     size_t converted;       /* what has become of the file; 0: it is the original */
@@ -81,6 +82,7 @@ static void check(struct run *run, enum ovnha_substep kind)
         run->latest->problem = conversions[db->converted].problem;
     } else if (kind == OVNHA_SUB_VERIFY_FILE) {
         found->file = db->file;
+        found->misreading = db->misreading;
         found->tail = db->only_copy ? OVNHA_STORED_TAIL_DATA : OVNHA_STORED_TAIL_EMPTY;
         found->has_history = db->has_history;
     } else if (kind == OVNHA_SUB_FIND_FATAL_RECORD) {
@@ -127,6 +129,8 @@ static void change_server(struct database *db, enum ovnha_substep kind)
                     db->file <= OVNHA_STORED_REPLACED);
         db->converted = db->conversion;
         db->runs = true;
+    } else if (kind == OVNHA_SUB_RESTATE_SETS || kind == OVNHA_SUB_COMPACT_SETS) {
+        assert_true(db->file <= OVNHA_STORED_REPLACED);
     } else if (kind == OVNHA_SUB_END_SERVER) {
         db->runs = false;
     } else if (kind == OVNHA_SUB_UNDO_CONVERSION) {
@@ -320,6 +324,7 @@ static void servers(void **state)
         db.skips_record = digit(&number, 2);
         db.only_copy = digit(&number, 2);
         db.fatal = (enum ovnha_fatal)digit(&number, db.skips_record ? 1 : 3);
+        db.misreading = (enum ovnha_misreading)digit(&number, db.fatal ? 1 : 3);
         if (number) {
             return;
         }

@@ -17,12 +17,14 @@
 
 #include "agent/base/log.h"
 #include "libovnha/base/hash.h"
+#include "libovnha/ovsdb/snapshot_file.h"
 
 /* Keys and texts as ovsdb-server writes them, with no blank between them.  In a value of
  * the data their quotes would have a backslash. */
 #define DATE       "\"_date\":"
 #define BY_COMPACT "\"_comment\":\"compacting database online\""
 #define BY_CONVERT "\"_comment\":\"converted by ovsdb-server\""
+#define BY_AGENT   "\"_comment\":\"" OVNHA_SNAPSHOT_COMPACTION "\""
 #define BY_TOOL_COMPACT "\"_comment\":\"compacted by ovsdb-tool"
 #define BY_TOOL_CONVERT "\"_comment\":\"converted by ovsdb-tool"
 
@@ -78,7 +80,8 @@ static void read_dates(struct ovnha_db_log *log, const struct scan *scan)
     if (scan->first.end > 0) {
         file->look.first_date = read_date(log, &scan->first);
         file->look.first_is_servers = find(log, &scan->first, BY_COMPACT) >= 0 ||
-                                      find(log, &scan->first, BY_CONVERT) >= 0;
+                                      find(log, &scan->first, BY_CONVERT) >= 0 ||
+                                      find(log, &scan->first, BY_AGENT) >= 0;
     }
     if (scan->last.end > 0) {
         file->date = read_date(log, &scan->last);

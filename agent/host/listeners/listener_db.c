@@ -10,9 +10,8 @@
 #include <string.h>
 #include <unistd.h>
 
-#include <nettle/sha1.h>
-
 #include "agent/host/database/ask.h"
+#include "libovnha/ovsdb/db_log.h"
 
 static bool contains(const json_t *rows, const json_t *row)
 {
@@ -100,30 +99,13 @@ static json_t *make_contents(const struct ovnha_listener_db *db)
                      references);
 }
 
-/* Appends a record in the format of ovsdb(5), and takes `json`.  Running ovsdb-tool
- * instead would add two processes and their disk syncs to every failover. */
+/* Takes `json`.  Running ovsdb-tool instead would add two processes and their disk syncs
+ * to every failover. */
 static bool write_record(int fd, json_t *json)
 {
-    char *text = json_dumps(json, JSON_COMPACT), hex[2 * SHA1_DIGEST_SIZE + 1];
-    uint8_t digest[SHA1_DIGEST_SIZE];
-    struct sha1_ctx sha1;
+    const bool written = ovnha_db_log_write(fd, json);
 
     json_decref(json);
-    if (!text) {
-        errno = ENOMEM;
-        return false;
-    }
-    sha1_init(&sha1);
-    sha1_update(&sha1, strlen(text), (const uint8_t *)text);
-    sha1_update(&sha1, 1, (const uint8_t *)"\n");
-    sha1_digest(&sha1, sizeof digest, digest);
-    for (size_t i = 0; i < sizeof digest; i++) {
-        snprintf(hex + 2 * i, 3, "%02x", digest[i]);
-    }
-    const bool written =
-        dprintf(fd, "OVSDB JSON %zu %s\n%s\n", strlen(text) + 1, hex, text) > 0;
-
-    free(text);
     return written;
 }
 

@@ -23,6 +23,13 @@ static enum ovnha_result repair(struct step_run *s, struct ovnha_err *err)
     return ovnha_file_repair_run(s->substep, &s->repair, err);
 }
 
+static enum ovnha_result compact_sets(struct step_run *s, struct ovnha_err *err)
+{
+    const enum ovnha_result result = repair(s, err);
+
+    return result ? result : ovnha_substep_give_file(s, err);
+}
+
 static substep_function *const functions[OVNHA_SUBSTEPS_N] = {
     [OVNHA_SUB_WRITE_ROWS] = ovnha_substep_write_rows,
     [OVNHA_SUB_REPAIR_ROWS] = ovnha_substep_repair_rows,
@@ -67,6 +74,8 @@ static substep_function *const functions[OVNHA_SUBSTEPS_N] = {
     [OVNHA_SUB_NOTE_TORN] = repair,
     [OVNHA_SUB_TRIM_TAIL] = repair,
     [OVNHA_SUB_CUT_TAIL] = repair,
+    [OVNHA_SUB_RESTATE_SETS] = repair,
+    [OVNHA_SUB_COMPACT_SETS] = compact_sets,
     [OVNHA_SUB_REPORT_DAMAGE] = repair,
     [OVNHA_SUB_BAN] = repair,
     [OVNHA_SUB_CUT_DAMAGE] = repair,

@@ -7,7 +7,9 @@ agent_libagent_la_SOURCES += \
 	agent/host/repair/file_repair.c \
 	agent/host/repair/file_repair.h \
 	agent/host/repair/promotion_ban.c \
-	agent/host/repair/promotion_ban.h
+	agent/host/repair/promotion_ban.h \
+	agent/host/repair/set_correction.c \
+	agent/host/repair/set_correction.h
 
 agent_libhelper_la_SOURCES += \
 	agent/host/repair/compactor.c \

@@ -19,6 +19,7 @@
 #include "agent/host/preserve/overwrite.h"
 #include "fatal_record.h"
 #include "promotion_ban.h"
+#include "set_correction.h"
 
 /* The rewrite's share of the time that is left for a stop. */
 #define REWRITE_PERCENT 30
@@ -135,6 +136,7 @@ static enum ovnha_result verify_file(struct ovnha_file_repair *r, struct ovnha_e
     }
     r->verdict = ovnha_integrity_check(r->context, r->db, &log);
     found->file = classify(&r->verdict);
+    found->misreading = ovnha_set_correction_needed(found->path, r->verdict.offset);
     if (r->verdict.integrity == OVNHA_INTEGRITY_INTACT) {
         return OVNHA_OK;
     }
@@ -169,6 +171,22 @@ static enum ovnha_result cut_tail(struct ovnha_file_repair *r, struct ovnha_err 
 {
     return truncate_database(r->context, r->db, OVNHA_OVERWRITE_TRUNCATE, &r->verdict,
                              err);
+}
+
+/* A start without the correction is no worse than one that ovnha does not prepare. */
+static enum ovnha_result correct_sets(struct ovnha_file_repair *r, struct ovnha_err *err)
+{
+    const enum ovnha_result result =
+        r->found->misreading == OVNHA_MISREADS_VALUES
+            ? ovnha_set_correction_append(r->context, r->db, err)
+            : ovnha_set_correction_compact(r->context, r->db, r->verdict.is_replaced,
+                                           err);
+
+    if (result != OVNHA_OK) {
+        ovnha_log(LOG_WARNING, "Open vSwitch before 3.1.3 will misread a set in %s: %s",
+                  r->found->path, err->text);
+    }
+    return OVNHA_OK;
 }
 
 static enum ovnha_result report_damage(struct ovnha_file_repair *r, struct ovnha_err *err)
@@ -361,6 +379,8 @@ enum ovnha_result ovnha_file_repair_run(enum ovnha_substep substep,
         [OVNHA_SUB_NOTE_TORN] = note_torn,
         [OVNHA_SUB_TRIM_TAIL] = trim_tail,
         [OVNHA_SUB_CUT_TAIL] = cut_tail,
+        [OVNHA_SUB_RESTATE_SETS] = correct_sets,
+        [OVNHA_SUB_COMPACT_SETS] = correct_sets,
         [OVNHA_SUB_REPORT_DAMAGE] = report_damage,
         [OVNHA_SUB_BAN] = ban,
         [OVNHA_SUB_CUT_DAMAGE] = cut_damage,

@@ -361,6 +361,7 @@ script_tests = \
 	tests/integration/test_guarded_peer.sh \
 	tests/integration/test_manual.sh \
 	tests/integration/test_metrics.sh \
+	tests/integration/test_mixed_property.sh \
 	tests/integration/test_open_ports.sh \
 	tests/integration/test_ovnha_backup.sh \
 	tests/integration/test_progress.sh \
@@ -481,6 +482,7 @@ EXTRA_DIST += $(script_tests) \
 	tests/integration/undo_cases.py \
 	tests/integration/undo_lab.py \
 	tests/integration/undo_property.py \
+	tests/integration/mixed_property.py \
 	tests/lib/access_client \
 	tests/lib/alerts \
 	tests/lib/certificates.sh \

@@ -64,6 +64,8 @@ agent_libhelper_la_SOURCES += \
 	agent/resident/peers/members.c \
 	agent/resident/peers/peer.c \
 	agent/resident/peers/peers.c \
+	agent/resident/peers/periods.c \
+	agent/resident/peers/periods.h \
 	agent/resident/peers/private.h \
 	agent/resident/peers/switchover.c \
 	agent/resident/peers/tell.c \

@@ -15,6 +15,12 @@ bool ovnha_undo_store_wants(const struct ovnha_context *context, size_t i);
  * displaces.  Blocks on the disk. */
 void ovnha_undo_store_add(const struct ovnha_context *context, const char *path);
 
+/* Appends the lines of some periods (libovnha/copies/undo_periods.h), and returns an
+ * error instead of logging it.  Blocks on the disk. */
+enum ovnha_result ovnha_undo_store_add_periods(const struct ovnha_context *context,
+                                               const char *lines,
+                                               struct ovnha_err *err) OVNHA_MUST_USE;
+
 /* Whether the files exceed their limits, and deletes those that do. */
 bool ovnha_undo_store_needs_trim(const struct ovnha_context *context);
 void ovnha_undo_store_trim(const struct ovnha_context *context);

@@ -87,6 +87,7 @@ void ovnha_resident_sample_streams(struct resident *r)
     const bool is_backup = ovnha_instance_condition(r) == OVNHA_COPY_BACKUP;
     struct ovnha_err err;
 
+    ovnha_periods_sample(r, is_due(r));
     if (!is_due(r) && !r->peers->beat.sessionless && !ovnha_peers_owes_streams(r) &&
         !ovnha_peers_owes_positions(r)) {
         return;
@@ -428,14 +429,14 @@ static json_t *late_to_json(const struct resident *r)
 static json_t *beat_to_json(const struct resident *r)
 {
     return json_pack(
-        "{s:{s:I,s:b,s:o,s:o,s:o,s:b,s:I,s:b,s:b,s:o,s:b,s:o}}", "beat", "at",
+        "{s:{s:I,s:b,s:o,s:o,s:o,s:b,s:I,s:b,s:b,s:o,s:b,s:o,s:O*}}", "beat", "at",
         (json_int_t)ovnha_now(), "serves", ovnha_resident_may_acknowledge(r), "streams",
         streams_to_json(r), "late", late_to_json(r), "lag", ovnha_resident_lag_to_json(r),
         "ineligible", ovnha_sync_is_ineligible(r), "failed",
         (json_int_t)ovnha_sync_failed_turn(r), "gated", ovnha_peers_lag_never_bars(r),
         "northd-cold", ovnha_instance_northd_is_cold(r), "listeners",
         ovnha_peers_listeners_to_json(r), "busy", ovnha_roles_is_catching_up(r),
-        "outdated", ovnha_peers_outdated_to_json(r));
+        "outdated", ovnha_peers_outdated_to_json(r), "writes", r->peers->periods.report);
 }
 
 /* Without it, replicas would assume that a dead container's servers still acknowledge
@@ -493,6 +494,7 @@ void ovnha_resident_beat(struct resident *r)
 
     notice_exclusion(r);
     ovnha_resident_measure_lag(r, is_beat);
+    ovnha_periods_run(r);
     if (is_beat) {
         r->peers->beat.due = ovnha_deadline_after(ovnha_now(), BEAT_MS);
         take_sample(r);
@@ -601,6 +603,7 @@ bool ovnha_resident_hear_beat(struct resident *r, uint32_t nodeid, json_t *messa
             }
             if (strcmp(peer->state.node, ovnha_sync_record(r)->active) == 0) {
                 take_lateness(r, late);
+                ovnha_periods_hear(r, json_object_get(beat, "writes"));
                 r->peers->beat.withdrawal.beats =
                     lag ? 0 : r->peers->beat.withdrawal.beats;
             }

@@ -15,6 +15,9 @@ struct resident_peers *ovnha_peers_create(void)
 
 void ovnha_peers_destroy(struct resident_peers *peers)
 {
+    if (peers) {
+        ovnha_periods_free(&peers->periods);
+    }
     free(peers);
 }
 

@@ -6,6 +6,7 @@
 
 #include "agent/resident/peers.h"
 #include "client_stamp.h"
+#include "periods.h"
 
 /* Only the files in this directory, and tests, include this header. */
 
@@ -40,6 +41,7 @@ struct resident_peers {
     struct resident_peer peer[OVNHA_NODES_MAX];
     struct resident_beat beat;
     struct resident_deferral deferral;
+    struct resident_periods periods;
     struct ovnha_client_stamp stamp[OVNHA_DB_MAX];
     uint64_t opened_stamp[OVNHA_DB_MAX]; /* when this node last opened a generation */
 };

@@ -177,7 +177,11 @@ class Node(undo_lab.Node):
         self.detach_feeder()
         os.kill(self.pid, signal.SIGKILL)
         self.agent("stop")
+        before = os.stat(self.file)
         self.start()
+        with open(self.file, "rb") as file:
+            appended = file.read()[before.st_size:] if os.fstat(file.fileno()).st_ino == before.st_ino else b""
+        assert b"_comment" not in appended, "undo would take this node for the active one"
 
     def ctl(self, method, *arguments):
         return Session(self.control).call(method, *arguments)

@@ -111,8 +111,8 @@ static bool bisect(struct search *search, struct ovnha_fatal_record *fatal)
     return loads > 0;
 }
 
-bool ovnha_fatal_record_find(const char *path, const char *database, ovnha_msec deadline,
-                             struct ovnha_fatal_record *fatal)
+bool ovnha_fatal_record_find(const char *path, off_t size, const char *database,
+                             ovnha_msec deadline, struct ovnha_fatal_record *fatal)
 {
     struct search search = {.log.fd = ovnha_owned_file_open(path, O_RDONLY),
                             .database = database,
@@ -125,7 +125,7 @@ bool ovnha_fatal_record_find(const char *path, const char *database, ovnha_msec 
         return false;
     }
     if (fstat(search.log.fd, &status) == 0 && getrlimit(RLIMIT_CORE, &cores) == 0) {
-        search.log.size = status.st_size;
+        search.log.size = size > 0 && size < status.st_size ? size : status.st_size;
         (void)setrlimit(RLIMIT_CORE, &(struct rlimit){.rlim_max = cores.rlim_max});
         found = bisect(&search, fatal);
         (void)setrlimit(RLIMIT_CORE, &cores);

@@ -15,8 +15,9 @@ struct ovnha_fatal_record {
 
 /* Returns true only with proof: ovsdb-tool crashes on the file up to and including the
  * record, and loads the records before it.  A failure for lack of memory, a kill and a
- * timeout prove nothing.  Does not change the file. */
-bool ovnha_fatal_record_find(const char *path, const char *database, ovnha_msec deadline,
-                             struct ovnha_fatal_record *fatal);
+ * timeout prove nothing.  Does not change the file.  Unless `size` is 0, it is the size
+ * before the start, which may have appended a correction. */
+bool ovnha_fatal_record_find(const char *path, off_t size, const char *database,
+                             ovnha_msec deadline, struct ovnha_fatal_record *fatal);
 
 #endif

@@ -230,8 +230,8 @@ static enum ovnha_result find_fatal_record(struct ovnha_file_repair *r,
     struct ovnha_fatal_record fatal;
 
     (void)err;
-    if (!ovnha_fatal_record_find(found->path, database->schema, r->context->deadline,
-                                 &fatal)) {
+    if (!ovnha_fatal_record_find(found->path, r->verdict.offset, database->schema,
+                                 r->context->deadline, &fatal)) {
         return OVNHA_OK;
     }
     const bool is_unserved =

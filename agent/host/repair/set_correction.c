@@ -7,9 +7,11 @@
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
+#include <string.h>
 #include <unistd.h>
 
 #include <ovnha/saved_copy.h>
+#include <ovnha/spawn.h>
 
 #include "agent/base/log.h"
 #include "agent/host/database/database_file.h"
@@ -18,6 +20,9 @@
 #include "libovnha/base/wall_clock.h"
 #include "libovnha/ovsdb/row_replay.h"
 #include "libovnha/ovsdb/snapshot_file.h"
+
+#define FIXED_VERSION "3.1.3"
+#define VERSION_MS    5000
 
 static enum ovnha_result examine(const char *path, off_t size,
                                  enum ovnha_misreading *misreading, json_t **correction,
@@ -38,6 +43,20 @@ static enum ovnha_result examine(const char *path, off_t size,
     return result;
 }
 
+/* An unknown version counts as affected. */
+static bool is_server_affected(void)
+{
+    const char *const argv[] = {"ovsdb-server", "--version", NULL};
+    struct ovnha_spawn_result ran;
+
+    if (ovnha_spawn_run(&(struct ovnha_spawn){.argv = argv}, &ran,
+                        ovnha_deadline_after(ovnha_now(), VERSION_MS),
+                        NULL) != OVNHA_OK) {
+        return true;
+    }
+    return strverscmp(ran.output + strcspn(ran.output, "0123456789"), FIXED_VERSION) < 0;
+}
+
 enum ovnha_misreading ovnha_set_correction_needed(const char *path, off_t size)
 {
     enum ovnha_misreading misreading = OVNHA_MISREADS_NOTHING;
@@ -45,7 +64,7 @@ enum ovnha_misreading ovnha_set_correction_needed(const char *path, off_t size)
     if (size > 0) {
         (void)!examine(path, size, &misreading, NULL, NULL);
     }
-    return misreading;
+    return misreading && is_server_affected() ? misreading : OVNHA_MISREADS_NOTHING;
 }
 
 /* Returns 0 or an errno value.  A full disk must not leave a torn record. */
@@ -64,7 +83,8 @@ static int append(const char *path, const json_t *record)
     return errnum;
 }
 
-/* Like trimming, this destroys nothing unless a server has the file open. */
+/* Like trimming, this destroys nothing unless a server has the file open.  The record has
+ * no comment, which would tell undo that this node was active. */
 enum ovnha_result ovnha_set_correction_append(const struct ovnha_context *context,
                                               size_t i, struct ovnha_err *err)
 {
@@ -80,7 +100,6 @@ enum ovnha_result ovnha_set_correction_append(const struct ovnha_context *contex
     }
     if (record) {
         json_object_set_new(record, "_date", json_integer(ovnha_wall_clock_ms()));
-        json_object_set_new(record, "_comment", json_string("ovnha: restate sets"));
         const int errnum = append(path, record);
 
         result = errnum ? ovnha_fail_errno(err, errnum, "cannot append to %s", path)

@@ -8,7 +8,8 @@
 /* Prepares the file of database 'i' so that every ovsdb-server loads the values that were
  * written (default_sets.h).  The file must have been verified. */
 
-/* Examines the first 'size' bytes.  A file that cannot be examined needs nothing. */
+/* Examines the first 'size' bytes.  A file that cannot be examined needs nothing, nor
+ * does any file if the installed server is recent. */
 enum ovnha_misreading ovnha_set_correction_needed(const char *path, off_t size);
 
 /* For OVNHA_MISREADS_VALUES: appends a record. */

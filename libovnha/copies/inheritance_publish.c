@@ -104,6 +104,7 @@ static enum ovnha_result replay(const struct ovnha_inheritance_request *request,
         s->server_schema = json_incref(s->file_schema);
         salvage_read_schemas(s);
         result = salvage_read_log(s, err);
+        salvage_repair_weak_refs(s);
     }
     for (uint32_t time = 2; result == OVNHA_OK && time <= s->n_records; time++) {
         if (s->records[time].proven) {

@@ -61,27 +61,6 @@ static void observe(void *aux, const struct salvage_column *column, const char *
     h->terms ^= cell_term(h, column, key, before) ^ cell_term(h, column, key, after);
 }
 
-/* A server can keep a weak reference to a deleted row, which a resync drops. */
-static void drop_dangling(const struct row_hash *h, json_t *cells)
-{
-    SALVAGE_FOREACH_COLUMN(column, h->row->table)
-    {
-        const char *key;
-        json_t *element;
-
-        json_object_foreach(column->is_weak ? json_object_get(cells, column->name) : NULL,
-                            key, element)
-        {
-            const struct salvage_row *target = salvage_target(h->s, column, element);
-
-            if (column->target && (!target || !target->in_file)) {
-                h->s->records[target && target->died ? target->died : h->row->born]
-                    .state ^= cell_term(h, column, key, element);
-            }
-        }
-    }
-}
-
 void salvage_hash_states(struct salvage *s)
 {
     for (const struct salvage_row *row = s->rows; row; row = row->next) {
@@ -92,11 +71,9 @@ void salvage_hash_states(struct salvage *s)
                              .row = row,
                              .next = row->first,
                              .terms = mix(hash_text(HASH_EMPTY, row->uuid))};
-        json_t *cells = salvage_replay(s, row, observe, &h);
 
+        json_decref(salvage_replay(s, row, observe, &h));
         count_fragments_before(&h, SALVAGE_NEVER);
-        drop_dangling(&h, row->in_file ? cells : NULL);
-        json_decref(cells);
     }
     for (uint32_t time = 2; time <= s->n_records; time++) {
         s->records[time].state ^= s->records[time - 1].state;

@@ -193,10 +193,12 @@ static void conclude(const struct comparison *c, struct replica *replica, const 
     json_t *undecided = tables_with(c, replica, OVNHA_DIGEST_UNDECIDED);
 
     if (json_array_size(different) > 0) {
-        set_content(replica->result, same_schema ? "diverged" : "inconclusive",
-                    same_schema ? NULL
-                                : "tables differ, but so do the schemas: verify again "
-                                  "after the upgrade");
+        set_content(
+            replica->result, same_schema ? "diverged" : "inconclusive",
+            same_schema
+                ? NULL
+                : "tables differ, but so do the schemas or the versions of ovnha: verify again "
+                  "after the upgrade");
         json_object_set(replica->result, "tables", different);
     } else if (json_array_size(undecided) > 0 || json_object_size(c->columns) == 0 ||
                !replica->tables) {
@@ -205,11 +207,12 @@ static void conclude(const struct comparison *c, struct replica *replica, const 
             json_object_set(replica->result, "tables", undecided);
         }
     } else {
-        set_content(replica->result, "equal",
-                    json_equal(json_object_get(replica->schema, "columns"), c->columns) &&
-                            same_schema
-                        ? NULL
-                        : "the schemas differ: only common columns were compared");
+        set_content(
+            replica->result, "equal",
+            json_equal(json_object_get(replica->schema, "columns"), c->columns) &&
+                    same_schema
+                ? NULL
+                : "the schemas or the versions of ovnha differ: only common columns were compared");
     }
     replica->is_open = false;
     json_decref(different);

@@ -194,6 +194,11 @@ static void restart_syncing(struct resident *r)
     struct ovnha_file_sync *before = r->storage->files.sync;
     struct ovnha_err err;
 
+    /* The new child cannot know of a failed sync. */
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        r->storage->files.repair[i].is_requested |=
+            ovnha_file_sync_look(before, i).needs_rewrite && ovnha_storage_may_repair(r, i);
+    }
     if (ovnha_resident_keep_files(r, &err) == OVNHA_OK) {
         ovnha_file_sync_stop(before);
     } else {

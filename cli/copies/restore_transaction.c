@@ -251,8 +251,8 @@ static enum ovnha_result save_rows(const char *directory,
 }
 
 /* A compaction between the link and the transaction puts the transaction into the next
- * file.  If neither file has it, it was not committed unless that file is gone too, and
- * the link is then the best that there is. */
+ * file.  If neither file has it, the link has the last writes or, if the transaction was
+ * never committed, much later ones.  Only an administrator can tell. */
 static enum ovnha_result settle_link(const struct ovnha_cli_site *site,
                                      const struct ovnha_cli_server *server,
                                      const char *file, const char *link,
@@ -270,7 +270,12 @@ static enum ovnha_result settle_link(const struct ovnha_cli_site *site,
         replay.has_restore = false;
         result = replay_file(&replay, link, err);
     }
-    if (!result && (replay.has_restore || !is_live)) {
+    if (!result && !replay.has_restore && !is_live) {
+        result = ovnha_fail(err, OVNHA_ERR_MISSING,
+                            "the restore's transaction is in no file, so this one may "
+                            "also have later changes");
+    }
+    if (!result && replay.has_restore) {
         result = save_rows(directory, server, replay.rows, err);
         ovnha_activity_hide();
         if (!result) {

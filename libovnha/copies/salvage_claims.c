@@ -67,14 +67,20 @@ static bool are_dnat(json_t *a, json_t *b)
     return !has_value(a, "type", NULL, "snat") && may_share_gateway(a, b);
 }
 
+static bool are_floating_ips(json_t *a, json_t *b)
+{
+    return has_value(a, "type", NULL, "dnat_and_snat") && may_share_gateway(a, b);
+}
+
 static bool one_is_stateless(json_t *a, json_t *b)
 {
     return has_value(a, "options", "stateless", "true") ||
            has_value(b, "options", "stateless", "true");
 }
 
-/* The checks of ovn-nbctl, and one for the addresses of a router's ports.  A column that
- * the schema lacks is the same in all rows. */
+/* The checks of ovn-nbctl, and those for the addresses of a router's ports and for a
+ * floating IP on another router.  A column that the schema lacks is the same in all rows.
+ */
 static const struct rule rules[] = {
     {"Logical_Switch", .is_global = true, .same = {{.column = "name"}}},
     {"Logical_Router", .is_global = true, .same = {{.column = "name"}}},
@@ -87,6 +93,8 @@ static const struct rule rules[] = {
     {"NAT", .same = {{.column = "type"}, {.column = "match"}}, .addresses = "external_ip",
      .applies = are_dnat},
     {"NAT", .addresses = "external_ip", .applies = one_is_stateless},
+    {"NAT", .is_global = true, .same = {{.column = "type"}, {.column = "match"}},
+     .addresses = "external_ip", .applies = are_floating_ips},
     {"Logical_Router_Static_Route",
      .same = {{.column = "route_table"}, {"policy", .implied = "dst-ip"}},
      .addresses = "ip_prefix", .is_prefix = true},
@@ -473,7 +481,9 @@ static bool have_shared(struct scope *scope, const struct entry *a, const struct
 static void report_taken(const struct scope *scope, const struct entry *claim)
 {
     const enum salvage_conflict conflict =
-        scope->rule->is_global && scope->s->is_undo ? SALVAGE_RECREATED : SALVAGE_TAKEN;
+        scope->rule->is_global && !scope->rule->addresses && scope->s->is_undo
+            ? SALVAGE_RECREATED
+            : SALVAGE_TAKEN;
 
     if (claim->change->row != logged(claim->row)) {
         scope->report(scope->aux, claim->change, NULL, conflict);

@@ -9,6 +9,8 @@ TAKEN = {
     "NAT": [
         ("lr-nat-add gw dnat_and_snat 192.0.2.7 10.0.0.1", "lr-nat-del gw dnat_and_snat 192.0.2.7",
          "lr-nat-add gw dnat_and_snat 192.0.2.7 10.0.0.2"),
+        ("lr-nat-add gw dnat_and_snat 192.0.2.11 10.0.0.6", "lr-nat-del gw dnat_and_snat 192.0.2.11",
+         "lr-nat-add gw2 dnat_and_snat 192.0.2.11 10.0.0.7"),
         ("lr-nat-add gw snat 192.0.2.8 10.1.0.0/24", "lr-nat-del gw snat 10.1.0.0/24",
          "lr-nat-add gw snat 192.0.2.9 10.1.0.0/24"),
         ("lr-nat-add gw dnat 192.0.2.10 10.0.0.3", "lr-nat-del gw dnat 192.0.2.10",
@@ -36,8 +38,7 @@ TAKEN = {
 
 # The same steps, after which the first row can return.
 FREE = [
-    ("lr-nat-add gw dnat_and_snat 192.0.2.7 10.0.0.1", "lr-nat-del gw dnat_and_snat 192.0.2.7",
-     "lr-nat-add gw2 dnat_and_snat 192.0.2.7 10.0.0.2"),
+    ("lr-nat-add gw dnat 192.0.2.7 10.0.0.1", "lr-nat-del gw dnat 192.0.2.7", "lr-nat-add gw2 dnat 192.0.2.7 10.0.0.2"),
     ("lr-nat-add gw snat 192.0.2.8 10.1.0.0/24", "lr-nat-del gw snat 10.1.0.0/24",
      "lr-nat-add gw snat 192.0.2.8 10.1.0.0/16"),
     ("lsp-set-addresses x 02:00:00:00:00:01+10.0.0.1", "lsp-set-addresses x",

@@ -219,14 +219,16 @@ static enum ovnha_result take_root(void *aux, const char *table, const char *uui
 }
 
 /* What precedes another database, or the first one, cannot be reverted. */
-static enum ovnha_result restart_history(struct reader *r, struct ovnha_err *err)
+static enum ovnha_result restart_history(struct reader *r, bool has_predecessor,
+                                         struct ovnha_err *err)
 {
     const struct ovnha_row_visitor visitor = {
         .row = take_root, .aux = r, .skip_columns = true};
     const int64_t since = r->request->since;
 
-    r->undo->earliest =
-        r->undo->n_transactions > 0 && r->info.date <= since ? since + 1 : r->info.date;
+    r->undo->earliest = r->undo->n_transactions > 0 && r->info.date <= since
+                            ? since + 1
+                            : r->info.date + has_predecessor;
     return ovnha_row_store_visit(r->rows, r->s->database->root_table, &visitor, err);
 }
 
@@ -242,7 +244,7 @@ static enum ovnha_result end_record(struct reader *r,
 
     if (!ovnha_row_store_has(r->rows, r->s->database->root_table, r->root) ||
         (!was_loaded && !r->before)) {
-        result = restart_history(r, err);
+        result = restart_history(r, was_loaded || r->before, err);
     } else if (r->before && is_wanted(r)) {
         result = note_differences(r, record, err);
     }

@@ -80,11 +80,13 @@ static void report(struct ovnha_findings *findings, json_t *mark, const char *re
                        "%s %s",
                        restored, unrestored ? unrestored : "the command",
                        unrestored ? "is not" : "has not finished");
-    ovnha_advise(findings,
-                 "on the active node (the files are on %.64s), finish it: ovnha restore "
-                 "--yes %.300s, or roll back: ovnha restore --yes %.200s",
-                 node, ovnha_shell_path(ovnha_json_string_or_empty(mark, "source")).text,
-                 ovnha_shell_path(ovnha_json_string_or_empty(mark, "rollback")).text);
+    ovnha_advise(
+        findings,
+        "on %.64s, which has the files and must be active (ovnha switchover %.64s), "
+        "finish it: ovnha restore "
+        "--yes %.235s, or roll back: ovnha restore --yes %.200s",
+        node, node, ovnha_shell_path(ovnha_json_string_or_empty(mark, "source")).text,
+        ovnha_shell_path(ovnha_json_string_or_empty(mark, "rollback")).text);
 }
 
 void ovnha_find_unfinished_restore(struct ovnha_findings *findings,

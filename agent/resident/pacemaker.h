@@ -33,6 +33,8 @@ void ovnha_pacemaker_stop_attributes(struct resident *r);
 /* The current job.  The operation is meaningful unless the job is RESIDENT_IDLE. */
 enum resident_job_kind ovnha_pacemaker_job(const struct resident *r);
 const struct ovnha_operation *ovnha_pacemaker_operation(const struct resident *r);
+/* The deadline of the job's last step that changes the record. */
+ovnha_msec ovnha_pacemaker_recorded_by(const struct resident *r);
 /* The number of operations that are running or queued. */
 size_t ovnha_pacemaker_n_calls(const struct resident *r);
 /* Whether the agent is stopping the resource, so that no job may start. */

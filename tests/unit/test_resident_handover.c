@@ -21,6 +21,7 @@ static struct resident *r;
 static bool answers;       /* a's server; while it is busy it does not */
 static unsigned n_written; /* barriers */
 static unsigned n_summaries;
+static enum ovnha_tristate is_summarized;
 static struct ovnha_stream_position session; /* to b */
 static enum ovnha_result writing;
 static struct ovnha_request at_barrier, at_handover;
@@ -56,7 +57,7 @@ MOCK(enum ovnha_tristate, ovnha_instance_summarize, struct resident *resident,
     (void)tails;
     n_summaries++;
     ovnha_text_copy(reader->summary.digest[0].exact, OVNHA_TAIL_DIGEST_SIZE, all_rows);
-    return OVNHA_YES;
+    return is_summarized;
 }
 
 MOCK(enum ovnha_result, ovnha_stream_look, const char *stream, bool other_end,
@@ -82,10 +83,12 @@ static int set_up(void **state)
     session = (struct ovnha_stream_position){.found = false};
     writing = OVNHA_OK;
     all_rows = "all rows";
+    is_summarized = OVNHA_YES;
     memset(&at_barrier, 0, sizeof at_barrier);
     memset(&at_handover, 0, sizeof at_handover);
     *state = r = new_resident("a");
     begin_serving(r);
+    r->pacemaker->job.recorded_by = ovnha_now() + 600000;
     ovnha_text_copy(r->core->context.paths.file[0], sizeof r->core->context.paths.file[0],
                     file);
     ovnha_repl_join(&r->sync->record, "b", "t1");
@@ -363,6 +366,105 @@ static void the_wait_lasts_as_long_as_progress(void **state)
     assert_b_is_left_out();
 }
 
+/* The server of b has read everything, but skipped a row. */
+static void a_digest_overrules_the_session(void **state)
+{
+    struct resident_peer *b = &r->peers->peer[0];
+
+    (void)state;
+    ovnha_text_copy(b->state.attachment, OVNHA_UUID_SIZE, "t1");
+    b->beat.stream[0] = (struct resident_stream){.name = "session", .read = 1000};
+    session = (struct ovnha_stream_position){.found = true, .sent = 1000};
+    up_to_read_only();
+    is_summarized = OVNHA_UNKNOWN;
+    ovnha_resident_hand_over(r, &at_handover);
+    look_often();
+    is_summarized = OVNHA_YES;
+    look_often();
+    r->roles->handover.hand_over_at = 0;
+    look();
+    assert_b_is_left_out();
+    assert_int_equal(
+        json_object_size(json_object_get(ovnha_roles_drained(r), "attachments")), 0);
+}
+
+static void a_late_session_ends_the_reading_of_all_rows(void **state)
+{
+    (void)state;
+    is_summarized = OVNHA_UNKNOWN;
+    hand_over_without_barrier();
+    r->roles->handover.hand_over_at = 0;
+    look_often();
+    assert_int_not_equal(n_summaries, 0);
+    assert_false(ovnha_roles_tails(r)->known);
+    r->peers->peer[0].beat.stream[0].read = 1000;
+    look();
+    assert_string_equal(story, "answered");
+    assert_null(r->storage->final_state.proof);
+}
+
+static void no_rows_are_read_for_an_absent_replica(void **state)
+{
+    (void)state;
+    r->peers->peer[0].state.present = false;
+    hand_over_without_barrier();
+    session.found = false;
+    look();
+    assert_int_equal(n_summaries, 0);
+    assert_b_is_left_out();
+}
+
+static void progress_leaves_time_to_record(void **state)
+{
+    const ovnha_msec deadline = r->pacemaker->job.recorded_by;
+
+    (void)state;
+    hand_over_without_barrier();
+    r->peers->peer[0].beat.busy_at = deadline;
+    look();
+    assert_int_equal(r->roles->handover.hand_over_at, deadline - 10000);
+}
+
+static void a_short_step_still_waits(void **state)
+{
+    const ovnha_msec before = ovnha_now();
+
+    (void)state;
+    r->pacemaker->job.recorded_by = before + 8000;
+    hand_over_without_barrier();
+    r->peers->peer[0].beat.busy_at = before + 8000;
+    look();
+    assert_in_range(r->roles->handover.hand_over_at, before + 4000, ovnha_now() + 4000);
+}
+
+static void drop_message(struct ovnha_group *group, json_t *message)
+{
+    (void)group;
+    json_decref(message);
+}
+
+static uint64_t position_with(enum ovnha_sync_link link, uint64_t read)
+{
+    r->instance->facts.server[0].sync.link = link;
+    r->peers->beat.sample[0] = (struct resident_stream){.name = "session", .read = read};
+    r->peers->beat.sampled = true;
+    r->peers->beat.due = 0;
+    ovnha_resident_beat(r);
+    return ovnha_peers_own_stream(r, 0)->read;
+}
+
+/* Here a is the replica. */
+static void discarded_updates_are_not_reported_as_read(void **state)
+{
+    (void)state;
+    fake_provider.group_try_send = drop_message;
+    r->instance->facts.server[0].sync.state = OVNHA_SYNC_BACKUP;
+    r->instance->facts.memory.role = OVNHA_ROLE_BACKUP;
+    ovnha_instance_attachment_began(r, "t1", "b");
+    assert_int_equal(position_with(OVNHA_LINK_REPLICATING, 900), 900);
+    assert_int_equal(position_with(OVNHA_LINK_CONNECTING, 1000), 900);
+}
+
 static void nor_has_who_does_not_serve_one(void **state)
 {
     (void)state;
@@ -441,6 +543,12 @@ int main(void)
         TEST(the_server_may_still_hold_updates),
         TEST(another_attachment_proves_nothing),
         TEST(the_wait_lasts_as_long_as_progress),
+        TEST(a_digest_overrules_the_session),
+        TEST(a_late_session_ends_the_reading_of_all_rows),
+        TEST(no_rows_are_read_for_an_absent_replica),
+        TEST(progress_leaves_time_to_record),
+        TEST(a_short_step_still_waits),
+        TEST(discarded_updates_are_not_reported_as_read),
         TEST(nor_has_who_does_not_serve_one),
         TEST(a_busy_server_hands_over_later),
         TEST(one_that_stays_silent_leaves_all_out),

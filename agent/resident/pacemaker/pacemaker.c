@@ -31,6 +31,11 @@ const struct ovnha_operation *ovnha_pacemaker_operation(const struct resident *r
     return r->pacemaker->job.operation;
 }
 
+ovnha_msec ovnha_pacemaker_recorded_by(const struct resident *r)
+{
+    return r->pacemaker->job.recorded_by;
+}
+
 size_t ovnha_pacemaker_n_calls(const struct resident *r)
 {
     return r->pacemaker->calls.n;

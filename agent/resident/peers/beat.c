@@ -158,6 +158,12 @@ static bool take_sample(struct resident *r)
         if (before[0] && strcmp(before, r->peers->beat.sample[i].name) != 0) {
             end_attachment(r, "the replication connection was closed");
         }
+        /* After an error, a server keeps reading but discards the updates.  The attachment
+         * outlasts that while another server is silent. */
+        if (ovnha_instance_attachment(r)[0] &&
+            ovnha_instance_facts(r)->server[i].sync.link != OVNHA_LINK_REPLICATING) {
+            continue;
+        }
         has_read = has_read || r->peers->beat.stream[i].read != r->peers->beat.sample[i].read;
         r->peers->beat.stream[i] = r->peers->beat.sample[i];
     }

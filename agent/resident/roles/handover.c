@@ -303,7 +303,7 @@ void ovnha_resident_hand_over(struct resident *r, struct ovnha_request *request)
                              "must be read-only first");
         return;
     }
-    ovnha_proofs_begin(r);
+    ovnha_proofs_begin(r, RECORD_MS);
     r->roles->handover.record_again_at = 0;
     r->roles->handover.handing_over = request;
     answer_handover(r);

@@ -11,13 +11,13 @@
 
 /* From the request to hand over until its answer. */
 struct resident_proofs {
+    ovnha_msec ends_by;    /* whatever the progress */
     ovnha_msec began_at;   /* when all servers answered as read-only; or 0 */
     ovnha_msec checked_at; /* of the check before the last samples */
     struct ovnha_drain drain[OVNHA_NODES_MAX][OVNHA_DB_MAX]; /* by peer */
     json_t *drained;    /* {NODE: ATTACHMENT} for the replicas that have read it all */
     bool has_successor; /* a replica is complete */
-    enum { ROWS_SPARED, ROWS_READING, ROWS_DONE } rows;
-    ovnha_msec compared_at; /* replicas that keep up have compared the rows by then */
+    enum { ROWS_SPARED, ROWS_READING_FEW, ROWS_READING_ALL, ROWS_DONE } rows;
 };
 
 struct resident_handover {
@@ -66,8 +66,9 @@ struct resident_roles {
 bool ovnha_resident_list_tails(struct resident *r);
 
 /* proofs.c, on the node that hands over.  Call ovnha_proofs_gather() after each check of
- * the servers, until it returns true: no further replica will be covered. */
-void ovnha_proofs_begin(struct resident *r);
+ * the servers, until it returns true: no further replica will be covered.  The wait
+ * leaves `record_ms` of the step's time, but at most half, to record the result. */
+void ovnha_proofs_begin(struct resident *r, int record_ms);
 bool ovnha_proofs_gather(struct resident *r);
 bool ovnha_proofs_cover(const struct resident *r, const char *node);
 void ovnha_proofs_end(struct resident *r);

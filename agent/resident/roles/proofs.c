@@ -1,10 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* Proves in a switchover which replicas have every write.
  *
- * The read-only node follows each replica's sessions to their ends (protocol/drain.h),
- * which needs neither a write nor a row.  The replicas also compare the rows that were
- * written after the barrier, if those are few; that works through a proxy too.  All rows
- * of a large database are compared only if nothing else can prove any replica. */
+ * The replicas compare a digest of the rows that were written after the barrier, if those
+ * are few.  Otherwise the read-only node follows each replica's sessions to their ends
+ * (protocol/drain.h), which needs neither a write nor a row.  All rows of a large
+ * database are compared only if no session proves any replica.
+ *
+ * Sessions prove only receipt: a server can skip rows and keep reading.  So they count
+ * only while there is no digest. */
 #include "private.h"
 
 #include <string.h>
@@ -15,16 +18,14 @@
 #include <ovnha/text.h>
 
 #include "agent/resident/instance.h"
+#include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
+#include "libovnha/base/earlier.h"
 
 /* Without progress.  No client is served meanwhile. */
 #define STALL_MS 3000
-
-/* For a replica whose sessions are complete to compare the rows too, which lets it
- * verify its files after a restart (storage/final_state.h). */
-#define COMPARE_MS 500
 
 /*
  * On the node that hands over.
@@ -44,11 +45,21 @@ bool ovnha_proofs_cover(const struct resident *r, const char *node)
                     json_object_get(r->roles->handover.proofs.drained, node));
 }
 
+static ovnha_msec later(ovnha_msec a, ovnha_msec b)
+{
+    return a > b ? a : b;
+}
+
+static void wait_until(struct resident_handover *handover, ovnha_msec at)
+{
+    handover->hand_over_at = ovnha_deadline_earlier(at, handover->proofs.ends_by);
+}
+
 static void wait_from(struct resident *r, ovnha_msec at)
 {
-    ovnha_msec *deadline = &r->roles->handover.hand_over_at;
+    struct resident_handover *handover = &r->roles->handover;
 
-    *deadline = at + STALL_MS > *deadline ? at + STALL_MS : *deadline;
+    wait_until(handover, later(handover->hand_over_at, at + STALL_MS));
 }
 
 void ovnha_proofs_reset(struct resident_handover *handover)
@@ -59,14 +70,19 @@ void ovnha_proofs_reset(struct resident_handover *handover)
     ovnha_resident_tails_clear(&handover->tails);
 }
 
-void ovnha_proofs_begin(struct resident *r)
+void ovnha_proofs_begin(struct resident *r, int record_ms)
 {
-    ovnha_proofs_reset(&r->roles->handover);
-    r->roles->handover.hand_over_at = ovnha_deadline_after(ovnha_now(), STALL_MS);
+    struct resident_handover *handover = &r->roles->handover;
+    const ovnha_msec now = ovnha_now(), deadline = ovnha_pacemaker_recorded_by(r);
+
+    ovnha_proofs_reset(handover);
+    handover->proofs.ends_by =
+        later(deadline - record_ms, ovnha_deadline_part(deadline, now, 50));
+    wait_until(handover, now + STALL_MS);
 }
 
 struct tally {
-    size_t replicas, reported, complete;
+    size_t replicas, present, complete;
     size_t draining;        /* replicas whose sessions may still prove them complete */
     ovnha_msec progress_at; /* of the others than the complete ones; or 0 */
 };
@@ -130,13 +146,13 @@ static struct tally follow_replicas(struct resident *r)
         if (!ovnha_members_find(in_sync, peer->state.node)) {
             continue;
         }
-        if (!ovnha_proofs_cover(r, peer->state.node)) {
+        if (!r->roles->handover.tails.known && !ovnha_proofs_cover(r, peer->state.node)) {
             tally.draining += follow_sessions(r, p, is_new_check, &tally);
         }
         if (peer->beat.busy_at > tally.progress_at) {
             tally.progress_at = peer->beat.busy_at;
         }
-        tally.reported += has_reported(r, peer);
+        tally.present += peer->state.present;
         tally.complete += ovnha_proofs_cover(r, peer->state.node);
     }
     return tally;
@@ -153,7 +169,6 @@ static void compute_digests(struct resident *r)
     }
     handover->proofs.rows = ROWS_DONE;
     if (is_read == OVNHA_NO) {
-        handover->tails.known = false;
         qb_log(LOG_WARNING, "cannot read the rows to compare them with the replicas: %s",
                handover->reader.outcome.err.text);
         return;
@@ -161,7 +176,8 @@ static void compute_digests(struct resident *r)
     memcpy(handover->tails.digest, handover->reader.summary.digest,
            sizeof handover->tails.digest);
     handover->tails.known = true;
-    handover->proofs.compared_at = ovnha_deadline_after(ovnha_now(), COMPARE_MS);
+    json_object_clear(handover->proofs.drained);
+    handover->proofs.has_successor = false;
     wait_from(r, ovnha_now());
     ovnha_resident_tell(r);
 }
@@ -188,8 +204,7 @@ static void extend_wait(struct resident *r, const struct tally *tally)
         wait_from(r, own_work_goes_on(r) ? now : tally->progress_at);
     } else if (!handover->proofs.has_successor) {
         handover->proofs.has_successor = true;
-        handover->hand_over_at = 2 * now - handover->proofs.began_at;
-        wait_from(r, now);
+        wait_until(handover, now + later(now - handover->proofs.began_at, STALL_MS));
     }
 }
 
@@ -200,10 +215,28 @@ static bool begin_if_read_only(struct resident *r)
     if (!proofs->began_at && ovnha_instance_condition(r) == OVNHA_COPY_BACKUP) {
         proofs->began_at = ovnha_now();
         proofs->drained = json_object();
-        proofs->rows = ovnha_resident_list_tails(r) ? ROWS_READING : ROWS_SPARED;
+        proofs->rows = ovnha_resident_list_tails(r) ? ROWS_READING_FEW : ROWS_SPARED;
         wait_from(r, ovnha_now());
     }
     return proofs->began_at != 0;
+}
+
+/* Reads all rows only while no session proves a replica, and one is there to compare. */
+static void choose_rows(struct resident *r, const struct tally *tally)
+{
+    struct resident_handover *handover = &r->roles->handover;
+    const bool is_of_use = tally->complete == 0 && tally->present > 0;
+
+    if (handover->proofs.rows == ROWS_READING_ALL && !is_of_use) {
+        handover->proofs.rows = ROWS_SPARED;
+        ovnha_summary_reader_reset(&handover->reader);
+    } else if (handover->proofs.rows == ROWS_SPARED && is_of_use &&
+               (tally->draining == 0 || is_overdue(r))) {
+        qb_log(LOG_NOTICE, "comparing all rows with the replicas for the switchover, "
+                           "because no session shows that its replica has every write");
+        handover->proofs.rows = ROWS_READING_ALL;
+        wait_from(r, ovnha_now());
+    }
 }
 
 bool ovnha_proofs_gather(struct resident *r)
@@ -220,31 +253,22 @@ bool ovnha_proofs_gather(struct resident *r)
         extend_wait(r, &(struct tally){0});
         return is_overdue(r);
     }
-    const struct tally tally = follow_replicas(r);
+    struct tally tally = follow_replicas(r);
 
     extend_wait(r, &tally);
-    if (proofs->rows == ROWS_SPARED && tally.complete == 0 &&
-        (tally.draining == 0 || is_overdue(r))) {
-        qb_log(LOG_NOTICE, "comparing all rows with the replicas for the switchover, "
-                           "because no session shows that its replica has every write");
-        proofs->rows = ROWS_READING;
-        wait_from(r, ovnha_now());
-        /* The replicas read their rows meanwhile.  An empty digest matches none. */
-        handover->tails.known = true;
-        ovnha_resident_tell(r);
+    choose_rows(r, &tally);
+    if (is_overdue(r)) {
+        return true;
     }
-    if (proofs->rows == ROWS_READING) {
+    if (proofs->rows == ROWS_READING_FEW || proofs->rows == ROWS_READING_ALL) {
         compute_digests(r);
+        if (proofs->rows != ROWS_DONE) {
+            return false;
+        }
+        tally = follow_replicas(r);
     }
-    if (is_overdue(r) || proofs->rows == ROWS_READING) {
-        return is_overdue(r);
-    }
-    if (!handover->tails.known) {
-        return tally.complete == tally.replicas || tally.draining == 0;
-    }
-    return tally.reported == tally.replicas ||
-           (tally.complete == tally.replicas &&
-            ovnha_deadline_passed(proofs->compared_at, ovnha_now()));
+    return tally.complete == tally.replicas ||
+           (!handover->tails.known && tally.draining == 0);
 }
 
 void ovnha_proofs_end(struct resident *r)

@@ -9,6 +9,14 @@
 #include "disk_wait.h"
 #include "wait.h"
 
+ovnha_msec ovnha_patience_step(const struct ovnha_patience *patience, ovnha_msec deadline)
+{
+    const ovnha_msec step = ovnha_now() + OVNHA_PATIENCE_STEP_MS;
+    const ovnha_msec end = patience->limit > deadline ? patience->limit : deadline;
+
+    return patience->limit && end < step ? end : step;
+}
+
 /* A server that has time to sleep is not delayed by work, so its progress with other
  * clients is no reason to wait. */
 bool ovnha_patience_lasts(const struct ovnha_patience *patience,
@@ -18,6 +26,7 @@ bool ovnha_patience_lasts(const struct ovnha_patience *patience,
     struct ovnha_process_stat stat;
 
     if (patience->pid <= 0 ||
+        (patience->limit && ovnha_deadline_passed(patience->limit, now)) ||
         ovnha_process_stat_read_main_thread(patience->pid, &stat, NULL) != OVNHA_OK ||
         stat.state == 'Z') {
         return false;
@@ -44,7 +53,7 @@ int ovnha_patience_poll(const struct ovnha_patience *patience, int fd, short eve
         return wait_for_fd(fd, events, deadline);
     }
     do {
-        ready = wait_for_fd(fd, events, ovnha_now() + OVNHA_PATIENCE_STEP_MS);
+        ready = wait_for_fd(fd, events, ovnha_patience_step(patience, deadline));
     } while (ready == 0 && (ovnha_patience_lasts(patience, &wait) ||
                             !ovnha_deadline_passed(deadline, ovnha_now())));
     return ready;

@@ -19,9 +19,10 @@ static enum ovnha_result connect_with(connector *attempt, const char *target,
     enum ovnha_result result;
 
     do {
-        result = attempt(
-            target, patience->pid > 0 ? ovnha_now() + OVNHA_PATIENCE_STEP_MS : deadline,
-            sock, err);
+        result = attempt(target,
+                         patience->pid > 0 ? ovnha_patience_step(patience, deadline)
+                                           : deadline,
+                         sock, err);
     } while (result == OVNHA_ERR_TIMEOUT &&
              (ovnha_patience_lasts(patience, &wait) ||
               (patience->pid > 0 && !ovnha_deadline_passed(deadline, ovnha_now()))));

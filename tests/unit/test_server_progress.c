@@ -212,6 +212,17 @@ static void test_a_patient_client_outlasts_its_deadline(void **state)
     unlink(address.sun_path);
 }
 
+static void test_patience_ends_at_its_limit(void **state)
+{
+    const struct ovnha_patience patience = {.pid = getpid(), .limit = ovnha_now()};
+    struct ovnha_patient_wait wait = {.idle_ms = 0};
+
+    (void)state;
+    assert_false(ovnha_patience_lasts(&patience, &wait));
+    assert_int_equal(ovnha_patience_step(&patience, 0), patience.limit);
+    assert_int_equal(ovnha_patience_poll(&patience, -1, POLLIN, 0), 0);
+}
+
 static void test_patience_ends_with_a_hung_or_idle_server(void **state)
 {
     const struct ovnha_patience patience = {.pid = getpid()};
@@ -233,6 +244,7 @@ int main(void)
         cmocka_unit_test(test_bytes_sent_by_tcp_count),
         cmocka_unit_test(test_unix_clients_and_the_gate_count),
         cmocka_unit_test(test_a_patient_client_outlasts_its_deadline),
+        cmocka_unit_test(test_patience_ends_at_its_limit),
         cmocka_unit_test(test_patience_ends_with_a_hung_or_idle_server),
     };
     char directory[] = "/tmp/ovnha-progress-XXXXXX";

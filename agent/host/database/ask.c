@@ -8,6 +8,10 @@
 
 #include "libovnha/ovsdb/patient_client.h"
 
+/* Of the operation's remaining time.  The operation must be able to continue without an
+ * answer before Pacemaker kills it. */
+#define PATIENCE_PERCENT 40
+
 enum ovnha_result ovnha_ask_daemon(const char *control,
                                    const struct ovnha_unixctl_command *commands, size_t n,
                                    char **reply, ovnha_msec deadline,
@@ -55,7 +59,8 @@ enum ovnha_result ovnha_ask_server_patiently(const struct ovnha_context *context
     const struct ovnha_daemon_paths paths = {.pidfile = context->paths.pidfile[i]};
     struct ovnha_daemon server;
     const struct ovnha_patience patience = {
-        .pid = ovnha_daemon_look(&paths, &server, NULL) == OVNHA_OK ? server.pid : 0};
+        .pid = ovnha_daemon_look(&paths, &server, NULL) == OVNHA_OK ? server.pid : 0,
+        .limit = ovnha_deadline_part(context->deadline, ovnha_now(), PATIENCE_PERCENT)};
     struct ovnha_ovsdb *db = NULL;
     enum ovnha_result result = ovnha_ovsdb_open_patiently(
         ovnha_context_socket(context, i), &patience, deadline, &db, err);

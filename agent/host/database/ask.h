@@ -25,7 +25,8 @@ enum ovnha_result ovnha_ask_database(const char *method, const char *schema,
                                      struct ovnha_err *err) OVNHA_MUST_USE;
 
 /* The same for the local server `i`.  After `deadline`, it waits for as long as that
- * server makes progress, so the daemon's main loop must not call it. */
+ * server makes progress, up to a part of the operation's remaining time.  The daemon's
+ * main loop must not call it. */
 enum ovnha_result ovnha_ask_server_patiently(const struct ovnha_context *context,
                                              size_t i, json_t *operations,
                                              json_t **results, ovnha_msec deadline,

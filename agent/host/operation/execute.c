@@ -69,8 +69,6 @@ static void run_steps(const struct ovnha_step *steps, size_t n, void *aux,
     const struct ovnha_memory before = x->memory;
     struct ovnha_err not_saved; /* the step has worked all the same */
 
-    x->deadline = leaves_time(x, steps) ? ovnha_execute_deadline(x, TRY_PERCENT)
-                                        : x->context->deadline;
     /* Once, for all databases: what one of them is told may change what is found there.
      */
     for (size_t i = 0; i < n && follows(&steps[i]) && !x->overwrites; i++) {
@@ -79,6 +77,8 @@ static void run_steps(const struct ovnha_step *steps, size_t n, void *aux,
             x->populated = ovnha_set_aside_populated(x->context);
         }
     }
+    x->deadline = leaves_time(x, steps) ? ovnha_execute_deadline(x, TRY_PERCENT)
+                                        : x->context->deadline;
     ovnha_execute_at_once(x, functions[steps->kind], steps, n, outcomes);
     if (memcmp(&before, &x->memory, sizeof before) != 0 &&
         x->facts->action != OVNHA_KEEP_NORTHD &&

@@ -149,6 +149,7 @@ static enum ovnha_ocf monitor(const struct ovnha_invocation *invocation)
     }
     switch (state) {
     case OVNHA_RELAY_SERVES:
+        ovnha_relay_forget_progress(&relay);
         return OVNHA_OCF_SUCCESS;
     case OVNHA_RELAY_CUT_OFF:
         if (ovnha_run_relay_age(&relay) < OVNHA_RELAY_NEW_S) {

@@ -179,9 +179,15 @@ loading="^the relay is loading OVN_Southbound from tcp:$vip:6642"
 expect 1 start 0 "$loading"
 touch -d "1 minute ago" /run/ovn/relay-sb.pid
 expect 1 monitor 0 "$loading"
+python3 -c 'import json
+loading = json.load(open("/run/ovn/relay-sb.loading"))
+loading[1] -= 120000
+json.dump(loading, open("/run/ovn/relay-sb.loading", "w"))'
+expect 1 monitor 190 "^OVN_Southbound is unreachable at"
 kill -CONT "$pid"
 ok_within 30 "the load ends" has second
 expect 1 monitor 0
+ok "the next load starts with a new time limit" test ! -e /run/ovn/relay-sb.loading
 
 # A stand-in holds the pidfile and the listener, and spins.
 expecting="an endless loop that writes a log"

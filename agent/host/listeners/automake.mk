@@ -31,10 +31,10 @@ agent_libagent_la_SOURCES += \
 	agent/host/listeners/run_relay.c \
 	agent/host/listeners/run_relay.h \
 	agent/host/listeners/socket_diag.c \
-	agent/host/listeners/socket_diag.h
+	agent/host/listeners/socket_diag.h \
+	agent/host/listeners/stream.c \
+	agent/host/listeners/stream.h
 
 agent_libhelper_la_SOURCES += \
 	agent/host/listeners/client_sessions.c \
-	agent/host/listeners/client_sessions.h \
-	agent/host/listeners/stream.c \
-	agent/host/listeners/stream.h
+	agent/host/listeners/client_sessions.h

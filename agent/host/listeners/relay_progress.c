@@ -5,8 +5,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
-#include <time.h>
 #include <unistd.h>
 
 #include <jansson.h>
@@ -15,6 +13,10 @@
 #include "libovnha/base/atomic_file.h"
 #include "libovnha/base/server_progress.h"
 #include "socket_diag.h"
+#include "stream.h"
+
+/* Between two monitors; more than inactivity probes amount to. */
+#define PROGRESS_BYTES 4096
 
 static pid_t pid_of(struct ovnha_service service)
 {
@@ -75,22 +77,36 @@ enum ovnha_stall_verdict ovnha_relay_silence_end(const struct ovnha_relay *relay
 struct search {
     const char *source;
     pid_t pid;
-    bool is_found;
+    char stream[OVNHA_STREAM_SIZE];
 };
+
+/* `source` is a list of connection methods. */
+static bool has_port(const char *source, uint16_t port)
+{
+    for (const char *at = source; (at = strchr(at, ':')); at++) {
+        char *end;
+
+        if (strtol(at + 1, &end, 10) == port && (*end == ',' || *end == '\0')) {
+            return true;
+        }
+    }
+    return false;
+}
 
 static bool take_connection(const struct ovnha_socket *socket, void *aux)
 {
     struct search *search = aux;
-    char port[16];
 
-    snprintf(port, sizeof port, ":%d", socket->remote_port);
-    search->is_found =
-        strstr(search->source, port) &&
-        ovnha_diag_descriptor(search->pid, socket->message->idiag_inode) >= 0;
-    return !search->is_found;
+    if (has_port(search->source, socket->remote_port) &&
+        ovnha_diag_descriptor(search->pid, socket->message->idiag_inode) >= 0) {
+        snprintf(search->stream, sizeof search->stream, "%s %u %s %u", socket->local,
+                 socket->local_port, socket->remote, socket->remote_port);
+    }
+    return !search->stream[0];
 }
 
-static bool is_connected(pid_t pid, const char *source, unsigned char family)
+static bool find_connection(pid_t pid, const char *source, unsigned char family,
+                            struct ovnha_stream_position *position)
 {
     struct search search = {.source = source, .pid = pid};
     struct ovnha_diag_question question;
@@ -101,23 +117,36 @@ static bool is_connected(pid_t pid, const char *source, unsigned char family)
         (void)ovnha_diag_put(fd, &question, take_connection, &search);
         close(fd);
     }
-    return search.is_found;
+    return search.stream[0] &&
+           ovnha_stream_look(search.stream, false, position, NULL) == OVNHA_OK &&
+           position->found;
 }
 
-/* A relay pauses between two attempts when a busy server lets its probe expire. */
+/* A relay pauses between two attempts when a busy server lets its probe expire.  An
+ * attempt is progress only once it has received more than those before it. */
 bool ovnha_relay_is_loading(const struct ovnha_relay *relay, pid_t pid)
 {
     const pid_t feeder = pid_of(ovnha_feeder_service(relay->feeder.pidfile));
     const pid_t client = feeder > 0 ? feeder : pid;
-    struct stat status;
+    const ovnha_msec now = ovnha_now();
+    json_t *stored = json_load_file(relay->loading, 0, NULL);
+    json_int_t most = 0, progress_at = now, connected_at = 0;
+    struct ovnha_stream_position position;
 
-    if (is_connected(client, relay->params.source, AF_INET) ||
-        is_connected(client, relay->params.source, AF_INET6)) {
-        store(relay->loading, json_array());
-        return true;
+    (void)json_unpack(stored, "[I,I,I]", &most, &progress_at, &connected_at);
+    json_decref(stored);
+    if (find_connection(client, relay->params.source, AF_INET, &position) ||
+        find_connection(client, relay->params.source, AF_INET6, &position)) {
+        const json_int_t received = (json_int_t)position.read;
+
+        progress_at = received - most >= PROGRESS_BYTES ? now : progress_at;
+        store(relay->loading, json_pack("[I,I,I]", received > most ? received : most,
+                                        progress_at, (json_int_t)now));
+    } else if (!connected_at || (now - connected_at) / 1000 >= OVNHA_RELAY_NEW_S) {
+        (void)unlink(relay->loading);
+        return false;
     }
-    return stat(relay->loading, &status) == 0 &&
-           labs((long)(time(NULL) - status.st_mtime)) < OVNHA_RELAY_NEW_S;
+    return now - progress_at < OVNHA_BUSY_MAX_MS;
 }
 
 void ovnha_relay_forget_progress(const struct ovnha_relay *relay)

@@ -18,8 +18,8 @@ enum ovnha_stall_verdict ovnha_relay_silence_end(const struct ovnha_relay *relay
                                                  struct ovnha_stall *stall, pid_t silent);
 
 /* For a relay without a database: whether it, or its feeder, is connected to the source,
- * or was so at a monitor in the last OVNHA_RELAY_NEW_S.  Both drop a silent connection.
- */
+ * or was so at a monitor in the last OVNHA_RELAY_NEW_S.  That lasts only while data
+ * arrives, with pauses of up to OVNHA_BUSY_MAX_MS for a source to compose its reply. */
 bool ovnha_relay_is_loading(const struct ovnha_relay *relay, pid_t pid);
 
 void ovnha_relay_forget_progress(const struct ovnha_relay *relay);

@@ -177,7 +177,15 @@ static void the_privileged_port_gets_a_long_queue(void **state)
     assert_int_equal(last_length, 4096);
 }
 
-static void a_large_server_admits_a_few_clients_at_a_time(void **state)
+static void serve(const char *name, uint16_t port)
+{
+    r->instance->facts.settings.db[0].database = ovnha_database_find(name);
+    r->instance->facts.settings.db[0].port = port;
+    r->core->context.params.settings = r->instance->facts.settings;
+    pass_some_seconds();
+}
+
+static void a_large_southbound_admits_a_few_clients_at_a_time(void **state)
 {
     const size_t size = (size_t)64 << 20;
     void *memory = mmap(NULL, size, PROT_READ | PROT_WRITE,
@@ -185,10 +193,38 @@ static void a_large_server_admits_a_few_clients_at_a_time(void **state)
 
     (void)state;
     r->core->context.params.long_client_queue = true;
-    r->instance->facts.server[0].pid = r->instance->facts.server[1].pid = getpid();
-    ovnha_resident_keep_clients(r);
+    r->instance->facts.server[0].pid = getpid();
+    serve("nb", 6641);
+    assert_int_equal(last_length, 4096);
+    serve("sb", 6642);
     assert_int_equal(last_length, 10);
+    r->core->context.params.given[1].privileged_port = 16642;
+    pass_some_seconds();
+    assert_int_equal(last_lengthened, 16642 + 1);
+    assert_int_equal(last_length, 4096);
     assert_int_equal(munmap(memory, size), 0);
+}
+
+static void a_short_queue_delays_only_its_own_clients(void **state)
+{
+    struct ovnha_client heard[] = {{.server_port = 6642}, {.server_port = 6641}};
+    struct resident_clients *clients = &r->reporting->clients;
+    qb_loop_t *loop = qb_loop_create();
+
+    (void)state;
+    assert_int_equal(ovnha_loop_timer_open(loop, NULL, NULL, &clients->timer, NULL),
+                     OVNHA_OK);
+    clients->heard = heard;
+    clients->n_heard = 2;
+    clients->crowded[0] = true;
+    serve("sb", 6642);
+    ovnha_loop_timer_close(clients->timer);
+    qb_loop_destroy(loop);
+    clients->timer = NULL;
+    clients->heard = NULL;
+    assert_int_equal(clients->n_prompt, 1);
+    assert_int_equal(heard[0].server_port, 6641);
+    assert_int_equal(heard[1].server_port, 6642);
 }
 
 static void who_finds_no_room_is_told_a_moment_later(void **state)
@@ -209,7 +245,8 @@ int main(void)
         TEST(a_client_that_the_first_list_lacks_is_told),
         TEST(nobody_is_listed_while_nobody_comes),
         TEST(the_privileged_port_gets_a_long_queue),
-        TEST(a_large_server_admits_a_few_clients_at_a_time),
+        TEST(a_large_southbound_admits_a_few_clients_at_a_time),
+        TEST(a_short_queue_delays_only_its_own_clients),
         TEST(who_finds_no_room_is_told_a_moment_later),
     };
 

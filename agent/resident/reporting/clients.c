@@ -16,6 +16,7 @@
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "libovnha/base/disk_wait.h"
+#include "libovnha/base/json_member.h"
 
 /* What is beyond it finds out by its own probes. */
 #define CLIENTS_MAX 4000
@@ -180,20 +181,20 @@ static void joined(void *aux)
  * Waking.
  */
 
-/* Those whose turn is `step` steps after the first ones'; false when all had theirs. */
-static bool wake_some(struct resident *r, int step)
+/* Of the clients from `begin` to `end`, those whose turn is `step` steps after the first
+ * ones'; false when all had theirs. */
+static bool wake_range(struct resident *r, size_t begin, size_t end, size_t at_once,
+                       int step)
 {
-    const size_t at_once = r->reporting->clients.at_once;
-    const size_t first = (size_t)step * at_once;
+    const size_t first = begin + (size_t)step * at_once;
     struct ovnha_err err;
 
-    if (first >= r->reporting->clients.n_heard) {
+    if (first >= end || !r->reporting->clients.heard) {
         return false;
     }
-    const size_t left = r->reporting->clients.n_heard - first;
-
     if (ovnha_client_wake(address_of(r), &r->reporting->clients.heard[first],
-                          left < at_once ? left : at_once, &err) != OVNHA_OK) {
+                          end - first < at_once ? end - first : at_once,
+                          &err) != OVNHA_OK) {
         qb_log(LOG_WARNING,
                "%s; clients will reconnect when their inactivity probes time out",
                err.text);
@@ -201,6 +202,15 @@ static bool wake_some(struct resident *r, int step)
         return false;
     }
     return true;
+}
+
+static bool wake_some(struct resident *r, int step)
+{
+    const struct resident_clients *clients = &r->reporting->clients;
+    const bool more = wake_range(r, 0, clients->n_prompt, WOKEN_AT_ONCE, step);
+
+    return wake_range(r, clients->n_prompt, clients->n_heard, WOKEN_CROWDED, step) ||
+           more;
 }
 
 static void wake(void *aux)
@@ -224,14 +234,42 @@ static void wake(void *aux)
     }
 }
 
+static bool is_crowded(const struct resident *r, uint16_t port)
+{
+    const struct ovnha_params *params = &r->context->params;
+
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        if (port == ovnha_instance_settings(r)->db[i].port ||
+            (port == ovnha_params_of_db(params, i)->privileged_port &&
+             !params->long_client_queue)) {
+            return r->reporting->clients.crowded[i];
+        }
+    }
+    return false;
+}
+
+static void put_prompt_clients_first(struct resident *r)
+{
+    struct resident_clients *clients = &r->reporting->clients;
+
+    clients->n_prompt = 0;
+    for (size_t k = 0; k < clients->n_heard; k++) {
+        const struct ovnha_client client = clients->heard[k];
+
+        if (!is_crowded(r, client.server_port)) {
+            clients->heard[k] = clients->heard[clients->n_prompt];
+            clients->heard[clients->n_prompt++] = client;
+        }
+    }
+}
+
 static void begin_waking(struct resident *r)
 {
     qb_log(LOG_NOTICE, "notifying %zu client%s that the virtual IP %s has moved",
            r->reporting->clients.n_heard, r->reporting->clients.n_heard == 1 ? "" : "s",
            address_of(r));
     r->reporting->clients.step = 1;
-    r->reporting->clients.at_once =
-        r->reporting->clients.crowded ? WOKEN_CROWDED : WOKEN_AT_ONCE;
+    put_prompt_clients_first(r);
     ovnha_loop_timer_set(r->reporting->clients.timer, STEP_MS);
 }
 
@@ -239,28 +277,41 @@ static void begin_waking(struct resident *r)
  * The queue of new connections.
  */
 
-static int queue_length_for(pid_t server)
+/* Only chassis come in crowds that download a whole database. */
+static int queue_length_for(const struct resident *r, size_t i, uint16_t client_port)
 {
+    const struct ovnha_db_settings *db = &ovnha_instance_settings(r)->db[i];
     char status[OVNHA_PROC_TEXT_SIZE];
 
-    ovnha_proc_read(server, "status", status);
+    if (strcmp(db->database->name, "sb") != 0 || client_port != db->port) {
+        return QUEUE_LENGTH;
+    }
+    ovnha_proc_read(ovnha_instance_facts(r)->server[i].pid, "status", status);
     return ovnha_proc_field(status, "\nVmRSS:", 10) < LARGE_SERVER_KIB
                ? QUEUE_LENGTH
                : SHORT_QUEUE_LENGTH;
 }
 
 static void resize(struct resident *r, size_t i, const char *address, uint16_t port,
-                   struct ovnha_client_queue *queue)
+                   int length, struct ovnha_client_queue *queue)
 {
     const struct ovnha_db_settings *db = &ovnha_instance_settings(r)->db[i];
     const pid_t server = ovnha_instance_facts(r)->server[i].pid;
     struct ovnha_err err;
 
-    if (ovnha_client_queue_lengthen(queue, server, queue_length_for(server), &err) !=
-        OVNHA_OK) {
+    if (ovnha_client_queue_lengthen(queue, server, length, &err) != OVNHA_OK) {
         qb_log(LOG_NOTICE, "%s: %s", db->database->name, err.text);
     }
     *queue = ovnha_client_queue_find(address, port); /* the kernel has a limit */
+}
+
+/* The port on which the gate receives the clients of backend `k`, or 0. */
+static uint16_t port_of_gate(const json_t *gate, size_t k)
+{
+    const json_t *client = json_array_get(json_object_get(gate, "clients"), k);
+    const char *colon = strrchr(ovnha_json_string_or_empty(client, "listen"), ':');
+
+    return colon ? (uint16_t)strtoul(colon + 1, NULL, 10) : 0;
 }
 
 /* A gate has a long queue, and waits for room in that of a Unix socket.  Its TLS clients
@@ -279,7 +330,8 @@ static void see_to_backends(struct resident *r, size_t i,
             backend = ovnha_client_queue_find(OVNHA_GATE_LOOPBACK, port);
         }
         if (backend.inode && r->context->params.long_client_queue) {
-            resize(r, i, OVNHA_GATE_LOOPBACK, port, &backend);
+            resize(r, i, OVNHA_GATE_LOOPBACK, port,
+                   queue_length_for(r, i, port_of_gate(gate, k)), &backend);
         }
         if (backend.inode && backend.length < queue->length) {
             queue->length = backend.length;
@@ -298,10 +350,12 @@ static void see_to_queue(struct resident *r, size_t i, struct ovnha_client_queue
     if (ovnha_params_is_synchronous(&r->context->params, i)) {
         see_to_backends(r, i, &queue);
     } else if (r->context->params.long_client_queue) {
-        resize(r, i, address_of(r), ovnha_instance_settings(r)->db[i].port, &queue);
+        const uint16_t port = ovnha_instance_settings(r)->db[i].port;
+
+        resize(r, i, address_of(r), port, queue_length_for(r, i, port), &queue);
     }
-    if (queue.length < WOKEN_AT_ONCE && !r->reporting->clients.crowded) {
-        r->reporting->clients.crowded = true;
+    if (queue.length < WOKEN_AT_ONCE && !r->reporting->clients.crowded[i]) {
+        r->reporting->clients.crowded[i] = true;
         qb_log(LOG_INFO,
                "%s: the listen backlog is only %u: clients will be notified in small "
                "batches",
@@ -319,7 +373,7 @@ static void see_to_privileged_queue(struct resident *r, size_t i)
 
         if (queue.inode && queue.inode != r->reporting->clients.privileged_queue[i]) {
             r->reporting->clients.privileged_queue[i] = queue.inode;
-            resize(r, i, address_of(r), port, &queue);
+            resize(r, i, address_of(r), port, QUEUE_LENGTH, &queue);
         }
     }
 }
@@ -375,7 +429,7 @@ void ovnha_resident_keep_clients(struct resident *r)
     if (!ovnha_resident_may_acknowledge(r)) {
         forget_told(clients);
         memset(clients->queue, 0, sizeof clients->queue);
-        clients->crowded = false;
+        memset(clients->crowded, 0, sizeof clients->crowded);
         clients->awaited = 0;
         return;
     }

@@ -20,11 +20,11 @@ struct resident_clients {
     size_t n_heard;
     struct ovnha_client *heard;   /* the former active node's list */
     int step;                     /* of notifying those clients; 0: not started */
-    size_t at_once;               /* clients per step */
+    size_t n_prompt;              /* the first ones, whose ports have a long backlog */
     uint32_t queue[OVNHA_DB_MAX]; /* the sockets whose backlog was handled */
     uint32_t privileged_queue[OVNHA_DB_MAX];
-    bool crowded;       /* one backlog remains short */
-    ovnha_msec awaited; /* the servers should have listened since then; or 0 */
+    bool crowded[OVNHA_DB_MAX]; /* the backlog of the client port is short */
+    ovnha_msec awaited;         /* the servers should have listened since then; or 0 */
 };
 
 #define RESIDENT_WAITERS_MAX 32

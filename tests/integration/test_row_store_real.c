@@ -108,8 +108,12 @@ static struct ovnha_row_store *load(const struct server *server)
 
 static void restore(const struct server *server, struct ovnha_row_store *saved)
 {
-    const struct ovnha_replacement replacement = {ovnha_database_find("nb"), "ovndb",
-                                                  server->method, saved};
+    const struct ovnha_replacement replacement = {
+        .database = ovnha_database_find("nb"),
+        .resource = "ovndb",
+        .method = server->method,
+        .saved = saved,
+    };
     struct ovnha_replacement_outcome outcome;
     struct ovnha_err err;
 

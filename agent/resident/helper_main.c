@@ -15,7 +15,7 @@
  *       environment describes; ends after MS milliseconds, whatever it waits for
  *   ovnha-helper set-aside MS
  *       settles what becomes of copies that were overwritten (set_aside.h), of the
- *       resource that the environment describes; after MS milliseconds at most
+ *       resource that the environment describes; MS does not limit a comparison
  *   ovnha-helper run
  *       starts the daemon (resident.h) of the resource that the environment describes,
  *       under a supervisor (helper_supervisor.h); returns when it answers commands

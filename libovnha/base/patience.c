@@ -31,7 +31,7 @@ bool ovnha_patience_lasts(const struct ovnha_patience *patience,
         stat.state == 'Z') {
         return false;
     }
-    if (stat.state == 'S' && wait->checked_at &&
+    if (stat.state == 'S' && wait->checked_at && !patience->works_in_thread &&
         !ovnha_disk_wait_read(patience->pid).is_blocked) {
         wait->idle_ms += now - wait->checked_at;
     }

@@ -15,6 +15,7 @@ struct ovnha_patience {
     /* If not NULL, this is called about once a second during a wait. */
     void (*on_wait)(const void *aux);
     const void *aux;
+    bool works_in_thread; /* the main thread sleeps during the request, and is not idle */
 };
 
 /* One wait; zeros at first. */
@@ -28,6 +29,18 @@ struct ovnha_patient_wait {
 /* When the next step of a wait with this `deadline` ends. */
 ovnha_msec ovnha_patience_step(const struct ovnha_patience *patience,
                                ovnha_msec deadline);
+
+/* The deadline of work that grows with the database.  Computations then have no limit,
+ * and each single wait for a server or a program lasts OVNHA_SILENCE_MS.  That is long,
+ * because the work of a server behind a gate or on another host cannot be observed. */
+#define OVNHA_NO_DEADLINE INT64_MAX
+#define OVNHA_SILENCE_MS  (15L * 60 * 1000)
+
+/* The deadline of a wait that begins now, as a part of work with `deadline`. */
+static inline ovnha_msec ovnha_wait_deadline(ovnha_msec deadline)
+{
+    return deadline == OVNHA_NO_DEADLINE ? ovnha_now() + OVNHA_SILENCE_MS : deadline;
+}
 
 /* For a loop of the caller's own: whether to wait for another step. */
 bool ovnha_patience_lasts(const struct ovnha_patience *patience,

@@ -12,6 +12,7 @@
 
 #include "../ovsdb/db_log.h"
 #include "../ovsdb/ownership.h"
+#include "../base/patience.h"
 
 struct reader {
     struct salvage *s;
@@ -68,7 +69,7 @@ enum ovnha_result salvage_read_server(struct salvage *s, const char *socket,
                                       struct ovnha_err *err)
 {
     const struct ovnha_row_visitor visitor = {.row = take_server_row, .aux = s};
-    const ovnha_msec deadline = s->request->deadline;
+    const ovnha_msec deadline = ovnha_wait_deadline(s->request->deadline);
     const char *name = s->database->schema;
     struct ovnha_ovsdb *db = NULL;
     enum ovnha_result result = ovnha_ovsdb_open(socket, deadline, &db, err);
@@ -94,7 +95,8 @@ enum ovnha_result salvage_read_server(struct salvage *s, const char *socket,
             json_array_append_new(operations, select_table(s, &s->tables[i]));
         }
     }
-    result = ovnha_row_stream_transact(socket, name, operations, &visitor, deadline, err);
+    result = ovnha_row_stream_transact(socket, name, operations, &visitor,
+                                       s->request->deadline, err);
     json_decref(operations);
     return result;
 }

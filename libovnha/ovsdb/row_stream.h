@@ -71,7 +71,9 @@ enum ovnha_result ovnha_row_stream_record(const struct ovnha_record_body *body,
 
 /*
  * From the results of a transaction; row_stream_results.c.  Errors are those of
- * ovnha_ovsdb_transact().  Each call uses a connection of its own to `method`.
+ * ovnha_ovsdb_transact().  Each call uses a connection of its own to `method`.  With
+ * OVNHA_NO_DEADLINE (base/patience.h), it fails only after OVNHA_SILENCE_MS without a
+ * byte, and not while a local server makes progress.
  */
 
 /* Runs `operations` (a borrowed array), of which any may be a select. */

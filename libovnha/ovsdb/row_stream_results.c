@@ -5,6 +5,7 @@
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/socket.h>
 
 #include "../base/spool.h"
 #include "json_pull.h"
@@ -21,17 +22,24 @@ struct exchange {
     struct json_pull pull;
 };
 
+static enum ovnha_result send_text(struct exchange *x, const char *text,
+                                   struct ovnha_err *err)
+{
+    return jsonrpc_send(&x->sock, text, ovnha_wait_deadline(x->deadline), err);
+}
+
 static enum ovnha_result read_input(void *aux, char *bytes, size_t size, size_t *got,
                                     struct ovnha_err *err)
 {
     struct exchange *x = aux;
+    const ovnha_msec deadline = ovnha_wait_deadline(x->deadline);
 
-    if (ovnha_deadline_passed(x->deadline, ovnha_now())) {
+    if (ovnha_deadline_passed(deadline, ovnha_now())) {
         return ovnha_fail(err, OVNHA_ERR_TIMEOUT, "%s did not respond in time",
                           x->sock.peer);
     }
     if (!x->output) {
-        return jsonrpc_read(&x->sock, bytes, size, got, x->deadline, err);
+        return jsonrpc_read(&x->sock, bytes, size, got, deadline, err);
     }
     *got = fread(bytes, 1, size, x->output);
     return ferror(x->output)
@@ -131,7 +139,8 @@ static bool read_message(struct exchange *x)
     if (!pull->result) {
         pull->result =
             is_reply ? jsonrpc_check_error(&x->sock, message, pull->err)
-                     : jsonrpc_dispatch(&x->sock, message, NULL, x->deadline, pull->err);
+                     : jsonrpc_dispatch(&x->sock, message, NULL,
+                                        ovnha_wait_deadline(x->deadline), pull->err);
     }
     if (is_reply && !has_results) {
         json_pull_invalid(pull, "a reply without results");
@@ -152,17 +161,17 @@ static enum ovnha_result send_request(struct exchange *x, json_t *params, FILE *
 
     if (!result) {
         text[strlen(text) - strlen("]}")] = '\0';
-        result = jsonrpc_send(&x->sock, text, x->deadline, err);
+        result = send_text(x, text, err);
     }
     free(text);
     while (!result && spool && (n = fread(piece, 1, sizeof piece - 1, spool)) > 0) {
         piece[n] = '\0';
-        result = jsonrpc_send(&x->sock, piece, x->deadline, err);
+        result = send_text(x, piece, err);
     }
     if (!result && spool && ferror(spool)) {
         result = ovnha_fail_errno(err, errno, "cannot read a temporary file");
     }
-    return result ? result : jsonrpc_send(&x->sock, "]}", x->deadline, err);
+    return result ? result : send_text(x, "]}", err);
 }
 
 static json_t *make_params(const char *database, json_t *operations)
@@ -186,14 +195,27 @@ static enum ovnha_result finish(struct exchange *x, struct ovnha_err *err)
     return result;
 }
 
+/* Returns 0 unless `fd` is a Unix socket. */
+static pid_t peer_pid(int fd)
+{
+    struct ucred peer;
+    socklen_t size = sizeof peer;
+
+    return getsockopt(fd, SOL_SOCKET, SO_PEERCRED, &peer, &size) == 0 ? peer.pid : 0;
+}
+
 static enum ovnha_result transact(struct exchange *x, const char *method,
                                   const char *database, FILE *spool,
                                   struct ovnha_err *err)
 {
-    enum ovnha_result result = jsonrpc_connect(method, x->deadline, &x->sock, err);
+    enum ovnha_result result =
+        jsonrpc_connect(method, ovnha_wait_deadline(x->deadline), &x->sock, err);
 
     if (result) {
         return result;
+    }
+    if (x->deadline == OVNHA_NO_DEADLINE) {
+        x->sock.patience.pid = peer_pid(x->sock.fd);
     }
     json_t *params = make_params(database, x->operations);
 

@@ -18,6 +18,8 @@
 
 #include <cmocka.h>
 
+#include <ovnha/process_stat.h>
+
 #include "libovnha/ovsdb/patient_client.h"
 
 #define PID 17
@@ -235,6 +237,29 @@ static void test_patience_ends_with_a_hung_or_idle_server(void **state)
     assert_false(ovnha_patience_lasts(&patience, &hung));
 }
 
+static void test_patience_lasts_while_another_thread_works(void **state)
+{
+    struct ovnha_patience patience = {.pid = fork(), .works_in_thread = true};
+    struct ovnha_patient_wait wait = {.checked_at = ovnha_now() - OVNHA_HUNG_MS};
+    struct ovnha_process_stat stat;
+
+    (void)state;
+    if (patience.pid == 0) {
+        _exit((int)sleep(30));
+    }
+    do {
+        (void)poll(NULL, 0, 10);
+        assert_int_equal(ovnha_process_stat_read_main_thread(patience.pid, &stat, NULL),
+                         OVNHA_OK);
+    } while (stat.state != 'S');
+    assert_true(ovnha_patience_lasts(&patience, &wait));
+    patience.works_in_thread = false;
+    wait.checked_at -= OVNHA_HUNG_MS;
+    assert_false(ovnha_patience_lasts(&patience, &wait));
+    kill(patience.pid, SIGKILL);
+    assert_int_equal(waitpid(patience.pid, NULL, 0), patience.pid);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -246,6 +271,7 @@ int main(void)
         cmocka_unit_test(test_a_patient_client_outlasts_its_deadline),
         cmocka_unit_test(test_patience_ends_at_its_limit),
         cmocka_unit_test(test_patience_ends_with_a_hung_or_idle_server),
+        cmocka_unit_test(test_patience_lasts_while_another_thread_works),
     };
     char directory[] = "/tmp/ovnha-progress-XXXXXX";
 

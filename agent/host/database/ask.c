@@ -51,15 +51,21 @@ enum ovnha_result ovnha_ask_database(const char *method, const char *schema,
     return result;
 }
 
+static pid_t server_pid(const struct ovnha_context *context, size_t i)
+{
+    const struct ovnha_daemon_paths paths = {.pidfile = context->paths.pidfile[i]};
+    struct ovnha_daemon server;
+
+    return ovnha_daemon_look(&paths, &server, NULL) == OVNHA_OK ? server.pid : 0;
+}
+
 enum ovnha_result ovnha_ask_server_patiently(const struct ovnha_context *context,
                                              size_t i, json_t *operations,
                                              json_t **results, ovnha_msec deadline,
                                              struct ovnha_err *err)
 {
-    const struct ovnha_daemon_paths paths = {.pidfile = context->paths.pidfile[i]};
-    struct ovnha_daemon server;
     const struct ovnha_patience patience = {
-        .pid = ovnha_daemon_look(&paths, &server, NULL) == OVNHA_OK ? server.pid : 0,
+        .pid = server_pid(context, i),
         .limit = ovnha_deadline_part(context->deadline, ovnha_now(), PATIENCE_PERCENT)};
     struct ovnha_ovsdb *db = NULL;
     enum ovnha_result result = ovnha_ovsdb_open_patiently(
@@ -72,5 +78,26 @@ enum ovnha_result ovnha_ask_server_patiently(const struct ovnha_context *context
     }
     ovnha_ovsdb_close(db);
     json_decref(operations);
+    return result;
+}
+
+enum ovnha_result ovnha_ask_server_to_compact(const struct ovnha_context *context,
+                                              size_t i, ovnha_msec deadline,
+                                              struct ovnha_err *err)
+{
+    const struct ovnha_unixctl_command command = {
+        "ovsdb-server/compact", {context->params.settings.db[i].database->schema}};
+    const struct ovnha_patience patience = {.pid = server_pid(context, i),
+                                            .works_in_thread = true};
+    struct ovnha_unixctl *ctl = NULL;
+    char *reply = NULL;
+    enum ovnha_result result = ovnha_unixctl_open_patiently(
+        context->paths.control[i], &patience, deadline, &ctl, err);
+
+    if (result == OVNHA_OK) {
+        result = ovnha_unixctl_run(ctl, &command, 1, &reply, deadline, err);
+    }
+    ovnha_unixctl_close(ctl);
+    free(reply);
     return result;
 }

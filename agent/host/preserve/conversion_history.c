@@ -86,7 +86,7 @@ void ovnha_conversion_restore_history(const struct ovnha_context *context, size_
         ovnha_kept_list_store(OVNHA_KEPT_CONVERSION, context->paths.aside,
                               context->params.settings.db[i].database, &originals,
                               NULL) == OVNHA_OK) {
-        const char *original = find_original(&originals, path, context->deadline);
+        const char *original = find_original(&originals, path, INT64_MAX);
 
         if (original && ovnha_kept_copy_path(original, false, &target) == 0) {
             ovnha_log(LOG_INFO, "%s: using the history in %s", path, original);

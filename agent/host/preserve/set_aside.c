@@ -22,6 +22,7 @@
 #include "agent/host/database/ask.h"
 #include "agent/host/database/database_file.h"
 #include "agent/host/checks/server_check.h"
+#include "libovnha/base/patience.h"
 #include "libovnha/copies/content.h"
 #include "libovnha/copies/kept_copy.h"
 #include "previous_files.h"
@@ -319,7 +320,7 @@ static enum ovnha_result settle_copy(const struct ovnha_context *context, size_t
     long n_changes;
     const enum ovnha_result result =
         ovnha_aside_compare(context->params.settings.db[i].database, store, entry,
-                            is_being_compared(entry), context->deadline, &n_changes, err);
+                            is_being_compared(entry), OVNHA_NO_DEADLINE, &n_changes, err);
 
     if (result == OVNHA_ERR_TIMEOUT || result == OVNHA_ERR_UNAVAILABLE ||
         result == OVNHA_ERR_LOST) {

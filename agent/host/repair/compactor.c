@@ -5,7 +5,7 @@
 #include "agent/host/database/ask.h"
 #include "agent/host/preserve/overwrite.h"
 
-/* A server that takes longer than this is not waited for; it goes on. */
+/* After this time, the wait lasts only while the server makes progress. */
 #define COMPACT_MS 300000
 
 struct order {
@@ -18,9 +18,6 @@ static enum ovnha_result compact(const struct ovnha_task_call *call)
 {
     const struct order *order = call->aux;
     const struct ovnha_context *context = order->context;
-    const struct ovnha_unixctl_command command = {
-        "ovsdb-server/compact",
-        {context->params.settings.db[order->db].database->schema}};
     struct ovnha_overwrite overwrite = {
         .action = order->is_repair ? OVNHA_OVERWRITE_REPAIR : OVNHA_OVERWRITE_COMPACT};
     const enum ovnha_result result =
@@ -28,9 +25,8 @@ static enum ovnha_result compact(const struct ovnha_task_call *call)
 
     return result != OVNHA_OK
                ? result
-               : ovnha_ask_daemon(context->paths.control[order->db], &command, 1, NULL,
-                                  ovnha_deadline_after(ovnha_now(), COMPACT_MS),
-                                  call->err);
+               : ovnha_ask_server_to_compact(context, order->db, ovnha_now() + COMPACT_MS,
+                                             call->err);
 }
 
 static const struct ovnha_task_class compact_task = {

@@ -27,7 +27,7 @@
 /* Added while the cluster is idle: databases are preserved during role changes. */
 #define CALM_DELAY_MS 12000
 
-/* Only bounds a process that nobody waits for. */
+/* For its short requests.  A comparison that has begun is limited only by progress. */
 #define SETTLE_MS "600000"
 
 /* The servers come first. */

@@ -116,6 +116,7 @@ unit_tests = \
 	tests/unit/test_service \
 	tests/unit/test_service_params \
 	tests/unit/test_source \
+	tests/unit/test_program_wait \
 	tests/unit/test_server_progress \
 	tests/unit/test_stall \
 	tests/unit/test_stamp \
@@ -187,6 +188,7 @@ tests_integration_test_outage_real_LDADD = cli/libcli.la $(LDADD)
 tests_unit_test_guard_config_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS) $(CIB_CFLAGS)
 tests_unit_test_reinit_LDADD = cli/libcli.la $(LDADD)
 tests_unit_test_redact_LDADD = cli/libcli.la $(LDADD)
+tests_unit_test_program_wait_LDADD = cli/libcli.la $(LDADD)
 tests_integration_test_verify_real_SOURCES = \
 	cli/base/common.c \
 	cli/base/progress.c \

@@ -10,6 +10,8 @@ cli_libcli_la_SOURCES += \
 	cli/base/container_exec.h \
 	cli/base/program.c \
 	cli/base/program.h \
+	cli/base/program_wait.c \
+	cli/base/program_wait.h \
 	cli/base/progress.c \
 	cli/base/progress.h \
 	cli/base/stamp.c \

@@ -3,24 +3,22 @@
 #include "program.h"
 
 #include <errno.h>
-#include <poll.h>
-#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
-#include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include <ovnha/deadline.h>
 #include <ovnha/spawn.h>
 
+#include "libovnha/base/patience.h"
 #include "libovnha/base/subprocess.h"
 #include "container_exec.h"
+#include "program_wait.h"
 #include "progress.h"
 
-#define LOOK_MS      100
 #define OUTPUT_LIMIT ((size_t)2 * 1024 * 1024 * 1024)
 
 /*
@@ -35,31 +33,6 @@ static enum ovnha_result start(const char *const *argv, int fd, int errors, pid_
     const int rc = ovnha_subprocess_exec(&program, pid);
 
     return rc == 0 ? OVNHA_OK : ovnha_fail_errno(err, rc, "cannot run %s", argv[0]);
-}
-
-/* As of a program that failed: nobody could say how this one ended. */
-#define NOT_KNOWN W_EXITCODE(1, 0)
-
-/* Its status; one that outlives the deadline is killed. */
-static int await_end(pid_t pid, const char *what, int fd)
-{
-    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), OVNHA_CLI_PROGRAM_MS);
-    struct stat st;
-    int status = NOT_KNOWN;
-
-    while (waitpid(pid, &status, WNOHANG) == 0) {
-        if (fstat(fd, &st) == 0) {
-            ovnha_activity_step("Saving %s: %lld KiB", what,
-                                (long long)(st.st_size / 1024));
-        }
-        poll(NULL, 0, LOOK_MS);
-        if (ovnha_deadline_passed(deadline, ovnha_now())) {
-            kill(pid, SIGKILL);
-            waitpid(pid, &status, 0);
-            break;
-        }
-    }
-    return status;
 }
 
 /* A program's messages would otherwise be appended to the progress line. */
@@ -82,7 +55,8 @@ enum ovnha_result ovnha_cli_run(pid_t container, const char *const *argv, int fd
     const int errors = memfd_create("errors", MFD_CLOEXEC);
     const enum ovnha_result result = start(
         ovnha_cli_container_command(container, argv, &command), fd, errors, &pid, err);
-    const int status = result == OVNHA_OK ? await_end(pid, what, fd) : NOT_KNOWN;
+    const int status =
+        result == OVNHA_OK ? ovnha_cli_await_program(pid, what, fd, OVNHA_SILENCE_MS) : 0;
 
     if (errors >= 0) {
         print_errors(errors);
@@ -110,9 +84,8 @@ enum ovnha_result ovnha_cli_capture(pid_t container, const char *const *argv, ch
     struct ovnha_cli_command command;
     const struct ovnha_spawn spawn = {
         .argv = ovnha_cli_container_command(container, argv, &command)};
-    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), OVNHA_CLI_PROGRAM_MS);
     const enum ovnha_result result =
-        ovnha_spawn_capture(&spawn, text, OUTPUT_LIMIT, deadline, err);
+        ovnha_spawn_capture(&spawn, text, OUTPUT_LIMIT, OVNHA_NO_DEADLINE, err);
 
     if (result == OVNHA_OK && **text && (*text)[strlen(*text) - 1] == '\n') {
         (*text)[strlen(*text) - 1] = '\0';

@@ -9,9 +9,6 @@
 /* The distribution's programs, which know their own formats.  `container` is where
  * the program and its files are (container.h); 0 is this host. */
 
-/* Longer than the largest databases take; ovsdb-client gets it as its own limit. */
-#define OVNHA_CLI_PROGRAM_MS (15 * 60 * 1000)
-
 /* Run a program to its end, its standard output into `fd`; the progress line shows `what`
  * and the size of the output.  Its error messages are printed when it has ended. */
 enum ovnha_result ovnha_cli_run(pid_t container, const char *const *argv, int fd,

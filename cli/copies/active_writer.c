@@ -34,7 +34,6 @@
 #define CONNECT_MS    60000
 #define RETRY_MS      50
 #define ASK_MS        10000
-#define APPLY_MS      900000
 
 struct ovnha_active_writer {
     char method[PATH_MAX]; /* "unix:" or "tcp:" */
@@ -332,7 +331,7 @@ enum ovnha_result ovnha_active_writer_apply(const char *resource,
                                             struct salvage *changes, const char *comment,
                                             struct ovnha_err *err)
 {
-    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), APPLY_MS);
+    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), OVNHA_SILENCE_MS);
     struct ovnha_active_writer writer;
 
     ovnha_activity_step("Sending changes to the active server: %zu",
@@ -341,7 +340,8 @@ enum ovnha_result ovnha_active_writer_apply(const char *resource,
         open_writer(&writer, resource, place, status, deadline, err);
 
     if (result == OVNHA_OK) {
-        result = ovnha_salvage_apply(changes, writer.method, comment, deadline, err);
+        result =
+            ovnha_salvage_apply(changes, writer.method, comment, OVNHA_NO_DEADLINE, err);
     }
     close_writer(&writer);
     return result;
@@ -360,7 +360,8 @@ ovnha_active_writer_find_dangling(const char *resource,
 
     *dangling = NULL;
     if (result == OVNHA_OK) {
-        result = ovnha_weak_refs_query(writer.method, schema, dangling, deadline, err);
+        result = ovnha_weak_refs_query(writer.method, schema, dangling, OVNHA_NO_DEADLINE,
+                                       err);
     }
     close_writer(&writer);
     return result;

@@ -32,6 +32,7 @@
 #include "saved.h"
 #include "scratch.h"
 #include "libovnha/ovsdb/db_log.h"
+#include "libovnha/base/patience.h"
 
 #define RENEWALS_MAX  5
 #define RENEW_WAIT_MS 1000
@@ -230,7 +231,7 @@ static enum ovnha_result add_part(struct job *job, const char *directory,
         ovnha_activity_step("Loading %s", file);
         result = ovnha_cli_restore_file_load(
             part->standalone, job->site.container, &part->scratch, schema, &part->saved,
-            ovnha_deadline_after(ovnha_now(), OVNHA_CLI_PROGRAM_MS), err);
+            OVNHA_NO_DEADLINE, err);
     }
     json_decref(schema);
     return result;

@@ -14,6 +14,7 @@
 #include "libovnha/base/json_member.h"
 #include "restore_progress.h"
 #include "saved.h"
+#include "libovnha/base/patience.h"
 
 #define CONNECTION "Connection"
 #define SSL        "SSL"
@@ -71,9 +72,8 @@ static enum ovnha_result read_server(const struct ovnha_cli_server *server,
     json_t *query = ovnha_replace_query(few);
 
     if (result == OVNHA_OK) {
-        result =
-            ovnha_row_stream_transact(server->local_socket, server->database->schema,
-                                      query, &visitor, ovnha_restore_deadline(), err);
+        result = ovnha_row_stream_transact(server->local_socket, server->database->schema,
+                                           query, &visitor, OVNHA_NO_DEADLINE, err);
     }
     json_decref(query);
     json_decref(few);

@@ -11,13 +11,7 @@
 #include "cli/base/progress.h"
 #include "cli/view/restore_mark.h"
 #include "libovnha/base/json_member.h"
-
-#define REQUEST_MS (15L * 60 * 1000)
-
-ovnha_msec ovnha_restore_deadline(void)
-{
-    return ovnha_deadline_after(ovnha_now(), REQUEST_MS);
-}
+#include "libovnha/base/patience.h"
 
 void ovnha_restore_progress_add(struct ovnha_restore_progress *progress,
                                 const struct ovnha_cli_server *server)
@@ -36,7 +30,7 @@ static enum ovnha_result transact(const char *method,
                                   json_t *operations, json_t **results,
                                   struct ovnha_err *err)
 {
-    const ovnha_msec deadline = ovnha_restore_deadline();
+    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), OVNHA_SILENCE_MS);
     struct ovnha_ovsdb *db = NULL;
     enum ovnha_result result = ovnha_ovsdb_open(method, deadline, &db, err);
 

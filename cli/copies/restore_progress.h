@@ -19,9 +19,6 @@ struct ovnha_restore_progress {
     json_t *mark;
 };
 
-/* For a request that begins now. */
-ovnha_msec ovnha_restore_deadline(void);
-
 void ovnha_restore_progress_add(struct ovnha_restore_progress *progress,
                                 const struct ovnha_cli_server *server);
 

@@ -25,6 +25,7 @@
 #include "libovnha/ovsdb/row_replay.h"
 #include "libovnha/rules/replace_stream.h"
 #include "saved_update.h"
+#include "libovnha/base/patience.h"
 
 /* A write between the comparison and the transaction can make the server refuse it. */
 #define ATTEMPTS_MAX 5
@@ -92,8 +93,8 @@ static void attempt(struct transaction *t, struct report *report)
         ovnha_snapshot_open(&replaced, ovnha_row_store_schema(t->rows), &report->err);
 
     if (result == OVNHA_OK) {
-        result = ovnha_replace_stream(&replacement, &report->outcome,
-                                      ovnha_restore_deadline(), &report->err);
+        result = ovnha_replace_stream(&replacement, &report->outcome, OVNHA_NO_DEADLINE,
+                                      &report->err);
     }
     const bool is_refused = result == OVNHA_ERR_REFUSED;
 
@@ -202,19 +203,17 @@ static enum ovnha_result replay_record(void *aux, size_t index,
     enum ovnha_result result = OVNHA_OK;
 
     if (index == 0) {
-        result =
-            ovnha_row_stream_record_json(body, &schema, ovnha_restore_deadline(), err);
+        result = ovnha_row_stream_record_json(body, &schema, OVNHA_NO_DEADLINE, err);
         result = result ? result : ovnha_row_store_new(schema, &replay->rows, err);
         json_decref(schema);
     } else if (!replay->has_restore) {
-        result =
-            ovnha_row_stream_record(body, &info, NULL, ovnha_restore_deadline(), err);
+        result = ovnha_row_stream_record(body, &info, NULL, OVNHA_NO_DEADLINE, err);
         replay->has_restore = !result &&
                               strncmp(info.comment, COMMENT, strlen(COMMENT)) == 0 &&
                               strcmp(info.comment + strlen(COMMENT), replay->name) == 0;
         if (!result && !replay->has_restore) {
             result = ovnha_row_replay_apply(&replay->state, replay->rows, body,
-                                            ovnha_restore_deadline(), err);
+                                            OVNHA_NO_DEADLINE, err);
         }
     }
     return result;

@@ -10,8 +10,7 @@
 #include "cli/base/container.h"
 #include "cli/base/progress.h"
 #include "libovnha/copies/salvage_plan.h"
-
-#define COMPARE_MS 900000
+#include "libovnha/base/patience.h"
 
 /* After a concurrent change, or while the local replica lags, compare again. */
 #define ROUNDS_MAX 5
@@ -43,7 +42,7 @@ static enum ovnha_result compare(struct job *job, struct ovnha_err *err)
                         job->request.entry->name);
     enum ovnha_result result = ovnha_active_writer_check(job->place, &job->status, err);
 
-    job->request.deadline = ovnha_deadline_after(ovnha_now(), COMPARE_MS);
+    job->request.deadline = OVNHA_NO_DEADLINE;
     return result ? result : ovnha_salvage_plan(&job->request, &job->plan, err);
 }
 

@@ -16,11 +16,11 @@
 
 #include "cli/base/program.h"
 #include "cli/base/progress.h"
+#include "libovnha/base/patience.h"
 #include "libovnha/ovsdb/row_stream.h"
 
 #define MANIFEST   OVNHA_CLI_MANIFEST
 #define FORMAT     1
-#define CLIENT_SEC "--timeout=900"
 #define YEAR_10000 253402300800 /* seconds since the epoch */
 
 /* Of files in a directory whose own path fits: the kernel refuses what is too long. */
@@ -41,7 +41,7 @@ static enum ovnha_result sync_path(const char *path, struct ovnha_err *err)
 enum ovnha_result ovnha_cli_read_schema(const struct ovnha_cli_server *server,
                                         json_t **schema, struct ovnha_err *err)
 {
-    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), OVNHA_CLI_PROGRAM_MS);
+    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), OVNHA_SILENCE_MS);
     struct ovnha_ovsdb *db = NULL;
     enum ovnha_result result = ovnha_ovsdb_open(server->local_socket, deadline, &db, err);
 
@@ -79,7 +79,7 @@ static enum ovnha_result read_record(void *aux, size_t index,
     struct contents *contents = aux;
     const struct ovnha_row_visitor visitor = {
         .row = count_row, .aux = contents->counts, .skip_columns = true};
-    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), OVNHA_CLI_PROGRAM_MS);
+    const ovnha_msec deadline = OVNHA_NO_DEADLINE;
     const char *table;
     json_t *definition;
 
@@ -191,9 +191,8 @@ enum ovnha_result ovnha_cli_saved_describe(const struct ovnha_cli_server *server
 static enum ovnha_result copy(pid_t container, const struct ovnha_cli_server *server,
                               const char *path, struct ovnha_err *err)
 {
-    const char *const argv[] = {
-        "ovsdb-client",           CLIENT_SEC, "backup", server->socket,
-        server->database->schema, NULL};
+    const char *const argv[] = {"ovsdb-client", "backup", server->socket,
+                                server->database->schema, NULL};
     const int fd = open(path, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600);
 
     if (fd < 0) {

@@ -24,8 +24,7 @@
 #include "libovnha/copies/undo_periods.h"
 #include "saved.h"
 #include "undo_show.h"
-
-#define PLAN_MS 900000
+#include "libovnha/base/patience.h"
 
 /* After a concurrent change, read the history again. */
 #define ROUNDS_MAX 5
@@ -208,7 +207,7 @@ static enum ovnha_result plan(struct job *job, struct ovnha_err *err)
     ovnha_undo_free(&job->undo);
     ovnha_activity_step("Reading the history of Northbound");
     wait_for_period(job);
-    job->request.deadline = ovnha_deadline_after(ovnha_now(), PLAN_MS);
+    job->request.deadline = OVNHA_NO_DEADLINE;
     enum ovnha_result result = ovnha_active_writer_check(&job->place, &job->status, err);
 
     result = result ? result : ovnha_undo_plan(&job->request, &job->undo, err);

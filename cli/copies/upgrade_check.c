@@ -18,9 +18,9 @@
 #include "libovnha/ovsdb/row_replay.h"
 #include "saved.h"
 #include "scratch.h"
+#include "libovnha/base/patience.h"
 
 #define CLUSTER_MS 10000
-#define STEP_MS    900000
 
 /* In ascending order of severity.  The worst database decides. */
 enum verdict {
@@ -41,11 +41,6 @@ struct trial {
     bool drops_data;
     struct ovnha_err err;
 };
-
-static ovnha_msec deadline(void)
-{
-    return ovnha_deadline_after(ovnha_now(), STEP_MS);
-}
 
 /* `directory` has the schema files, or is the root of an unpacked package. */
 static json_t *load_schema(struct trial *t, const char *directory)
@@ -105,7 +100,8 @@ static enum ovnha_result load_rows(struct trial *t, const char *name,
         ovnha_cli_scratch_hold(&t->scratch, name, path, &t->err);
 
     return result ? result
-                  : ovnha_row_store_load(path, NULL, rows, &report, deadline(), &t->err);
+                  : ovnha_row_store_load(path, NULL, rows, &report, OVNHA_NO_DEADLINE,
+                                         &t->err);
 }
 
 /* Creates a database with the new schema.  ovsdb-tool prints the reason for a failure. */
@@ -186,7 +182,7 @@ static enum verdict try_conversion(struct trial *t)
     ovnha_activity_step("Comparing %s", t->server->database->name);
     if (load_rows(t, "before.db", &t->before) != OVNHA_OK ||
         load_rows(t, "after.db", &t->after) != OVNHA_OK ||
-        ovnha_conversion_loss(t->before, t->after, &loss, deadline(), &t->err) !=
+        ovnha_conversion_loss(t->before, t->after, &loss, OVNHA_NO_DEADLINE, &t->err) !=
             OVNHA_OK) {
         return UNCHECKED;
     }

@@ -91,7 +91,7 @@ mv "$work/away" "$(socket 1 sb | sed s,unix:,,)"
 mkdir -p "$work/bin"
 cat >"$work/bin/ovsdb-client" <<-SCRIPT
 	#!/bin/sh
-	[ "\$2" = backup ] || exec "$(command -v ovsdb-client)" "\$@"
+	[ "\$1" = backup ] || exec "$(command -v ovsdb-client)" "\$@"
 	"$(command -v ovsdb-client)" "\$@" | sh -c "\$FILTER"
 SCRIPT
 chmod +x "$work/bin/ovsdb-client"

@@ -14,6 +14,8 @@ set -eu
 command=$OVNHA_BUILDDIR/cli/ovnha
 answers=$work/answers
 mkdir -p "$work/run/ovndb" "$answers" "$work/durable/ovndb"
+# Restores that other tests have killed leave their directories there.
+[[ $OVNHA_SRCDIR:$OVNHA_BUILDDIR == */var/tmp/* ]] || mount -t tmpfs tmpfs /var/tmp
 
 ovnha() { # ARGUMENTS...
 	LD_LIBRARY_PATH=$OVNHA_BUILDDIR/libovnha/.libs OVNHA_STATE_DIR=$work/run \

@@ -14,6 +14,8 @@ set -eu
 
 durable=$work/durable/ovndb
 mkdir -p "$work/run/ovndb" "$work/answers" "$work/bin" "$durable"
+# A killed restore leaves its directory there.
+[[ $OVNHA_SRCDIR:$OVNHA_BUILDDIR == */var/tmp/* ]] || mount -t tmpfs tmpfs /var/tmp
 export LD_LIBRARY_PATH=$OVNHA_BUILDDIR/libovnha/.libs
 command=(env OVNHA_STATE_DIR="$work/run" PATH="$work/bin:$PATH" "$OVNHA_BUILDDIR/cli/ovnha")
 

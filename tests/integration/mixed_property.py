@@ -35,11 +35,13 @@ WEAK = {("Port_Group", "ports"): PORT, ("Logical_Switch", "load_balancer"): "Loa
 REFERENCES = {**STRONG, **WEAK}
 ROOTS = ["Logical_Switch", "Logical_Router", "Port_Group", "Load_Balancer", "DHCP_Options"]
 TABLES = [*ROOTS, PORT, ROUTER_PORT]
+# Recent schemas allow a router port without networks.
+DEFAULT_NETWORKS = [""] * SCHEMA["tables"][ROUTER_PORT]["columns"]["networks"]["type"].get("min", 1)
 
 
 def empty_row(table):
     row = {column: set() for owner, column in REFERENCES if owner == table}
-    return {**row, "external_ids": set(), **({"networks": {""}} if table == ROUTER_PORT else {})}
+    return {**row, "external_ids": set(), **({"networks": set(DEFAULT_NETWORKS)} if table == ROUTER_PORT else {})}
 
 
 def drop_dangling(rows):
@@ -132,7 +134,8 @@ class Transaction:
     def change_networks(self):
         key = self.pick(ROUTER_PORT) or self.insert(ROUTER_PORT)
         network = "10.%d.%d.1/24" % (self.random.randrange(256), self.random.randrange(256))
-        self.set(key, "networks", self.random.choice([{network}, {network}, {""}, self.rows[key]["networks"] | {network}]))
+        choices = [{network}, {network}, DEFAULT_NETWORKS, self.rows[key]["networks"] | {network}]
+        self.set(key, "networks", self.random.choice(choices))
 
     def add_default_networks(self):
         self.insert(ROUTER_PORT)

@@ -144,6 +144,21 @@ static void lag_replica_of_an_idle_database_lacks_nothing(void **state)
     assert_int_equal(assert_fails_over(active, others), 0);
 }
 
+/* Their inactivity probes end the connections before the server counts as hung. */
+static void lag_replica_of_a_silent_server_lacks_nothing(void **state)
+{
+    struct host *others[2], *active = start(others);
+
+    (void)state;
+    clients_rest = true;
+    pass(5000);
+    silence_server(active, SB, true, 600000);
+    pass(3000);
+    refuse(others, true);
+    pass(60000);
+    assert_int_equal(assert_fails_over(active, others), 0);
+}
+
 /* Both have reloaded and have new tokens, and the active has recorded neither. */
 static void lag_reload_counts_before_it_is_recorded(void **state)
 {
@@ -589,6 +604,7 @@ static const struct CMUnitTest stories[] = {
     WITH_PARAMETERS(lag_limit_applies_to_a_stall),
     WITH_PARAMETERS(lag_limit_zero_excludes_at_once),
     STORY(lag_replica_of_an_idle_database_lacks_nothing),
+    STORY(lag_replica_of_a_silent_server_lacks_nothing),
     STORY(lag_reload_counts_before_it_is_recorded),
     STORY(lag_half_reloaded_replica_is_not_promoted),
     STORY(lag_replica_in_sync_displaces_a_lagging_one),

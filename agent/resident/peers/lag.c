@@ -235,7 +235,8 @@ static void step(const struct resident *r, struct resident_peer *peer, bool atta
 
         ovnha_lag_step(&peer->lag.db[i], &taken, passed);
     }
-    if (!attached && ovnha_resident_may_acknowledge(r)) {
+    /* A replica cannot reconnect to a server that does not respond. */
+    if (!attached && ovnha_resident_is_serving(r)) {
         peer->lag.detached_ms += passed;
     }
 }

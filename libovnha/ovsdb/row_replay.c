@@ -93,7 +93,7 @@ enum ovnha_result ovnha_row_replay_prepare(struct ovnha_row_replay *replay,
     enum ovnha_result result =
         replay->n_records == 2 ? drop_dangling(replay, rows, err) : OVNHA_OK;
 
-    if (result == OVNHA_OK) {
+    if (result == OVNHA_OK && !replay->is_literal) {
         result = ovnha_row_stream_record(body, NULL, &visitor, deadline, err);
     }
     return result || !preview.has_return ? result : drop_dangling(replay, rows, err);
@@ -154,22 +154,42 @@ static enum ovnha_result load_record(void *aux, size_t index,
                                                load->deadline, err);
 }
 
+static enum ovnha_result load_file(struct load *load, const char *path,
+                                   struct ovnha_row_store **store,
+                                   struct ovnha_db_log_report *report,
+                                   struct ovnha_err *err)
+{
+    enum ovnha_result result =
+        ovnha_row_stream_file(path, load_record, load, report, err);
+
+    if (result == OVNHA_OK && load->replay.gone) {
+        result = drop_dangling(&load->replay, load->store, err);
+    }
+    if (result) {
+        ovnha_row_store_free(load->store);
+    }
+    ovnha_row_replay_clear(&load->replay);
+    *store = result ? NULL : load->store;
+    return result;
+}
+
 enum ovnha_result ovnha_row_store_load(const char *path, json_t *schema,
                                        struct ovnha_row_store **store,
                                        struct ovnha_db_log_report *report,
                                        ovnha_msec deadline, struct ovnha_err *err)
 {
     struct load load = {.schema = schema, .deadline = deadline};
-    enum ovnha_result result =
-        ovnha_row_stream_file(path, load_record, &load, report, err);
 
-    if (result == OVNHA_OK && load.replay.gone) {
-        result = drop_dangling(&load.replay, load.store, err);
-    }
-    if (result) {
-        ovnha_row_store_free(load.store);
-    }
-    ovnha_row_replay_clear(&load.replay);
-    *store = result ? NULL : load.store;
-    return result;
+    return load_file(&load, path, store, report, err);
+}
+
+enum ovnha_result ovnha_row_store_load_literally(const char *path,
+                                                 struct ovnha_row_store **store,
+                                                 ovnha_msec deadline,
+                                                 struct ovnha_err *err)
+{
+    struct load load = {.replay.is_literal = true, .deadline = deadline};
+    struct ovnha_db_log_report report;
+
+    return load_file(&load, path, store, &report, err);
 }

@@ -15,6 +15,7 @@
 struct ovnha_row_replay {
     struct ovnha_row_store *gone; /* the rows that a dangling reference may refer to */
     size_t n_records;
+    bool is_literal; /* keeps a reference whose target returns, as a server does */
 };
 
 /* Call this before the rows of each record are applied to `rows`. */
@@ -41,5 +42,12 @@ enum ovnha_result ovnha_row_store_load(const char *path, json_t *schema,
                                        struct ovnha_db_log_report *report,
                                        ovnha_msec deadline,
                                        struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* The same with the file's own schema, but with the references of a server that loads the
+ * file: see `is_literal`. */
+enum ovnha_result ovnha_row_store_load_literally(const char *path,
+                                                 struct ovnha_row_store **store,
+                                                 ovnha_msec deadline,
+                                                 struct ovnha_err *err) OVNHA_MUST_USE;
 
 #endif

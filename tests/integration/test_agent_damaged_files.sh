@@ -79,6 +79,11 @@ expect 1 start 0
 is "[outage] $expecting: the records before it are served" "$(names | xargs -n1 | sort | xargs)" \
 	"fatal first last middle"
 expect 1 stop 0
+ok "[data-loss] $expecting: the reference is kept" grep -q '"uuid"' <(
+	ovsdb-tool query "$nb" '["OVN_Northbound",{"op":"select","table":"Port_Group","where":[],"columns":["ports"]}]'
+)
+is "[outage] $expecting: a retry of its transaction succeeds" \
+	"$(ulimit -c 0 && ovsdb-tool transact "$nb" "$(fatal_transactions fatal | tail -n 1)")" '[{"count":1}]'
 ok "[data-loss] $expecting: the file is preserved" cmp "$quarantine"/*.db "$work/fatal"
 ok "$expecting: the report names it" grep -q "\"offset\": $fatal," "$quarantine"/*.json
 rm -r "$quarantine"

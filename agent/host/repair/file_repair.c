@@ -249,11 +249,26 @@ static enum ovnha_result find_fatal_record(struct ovnha_file_repair *r,
     return OVNHA_OK;
 }
 
+/* The cause is in earlier records, so a client's retry would crash the server again. */
+static enum ovnha_result cut_unserved_record(struct ovnha_file_repair *r,
+                                             struct ovnha_err *err)
+{
+    const enum ovnha_result result = explain(r, cut_tail(r, err), err);
+    struct ovnha_err why;
+
+    if (result == OVNHA_OK &&
+        ovnha_reference_correction_compact(r->context, r->db, &why) != OVNHA_OK) {
+        ovnha_log(LOG_WARNING, "cannot compact %s, so the server may crash again: %s",
+                  r->found->path, why.text);
+    }
+    return result;
+}
+
 static enum ovnha_result cut_fatal_record(struct ovnha_file_repair *r,
                                           struct ovnha_err *err)
 {
     const enum ovnha_result result = r->found->fatal == OVNHA_FATAL_UNSERVED
-                                         ? explain(r, cut_tail(r, err), err)
+                                         ? cut_unserved_record(r, err)
                                          : cut_damage(r, err);
 
     r->has_cut_fatal_record = result == OVNHA_OK;

@@ -154,3 +154,22 @@ enum ovnha_result ovnha_set_correction_compact(const struct ovnha_context *conte
     ovnha_row_store_free(rows);
     return result;
 }
+
+enum ovnha_result ovnha_reference_correction_compact(const struct ovnha_context *context,
+                                                     size_t i, struct ovnha_err *err)
+{
+    struct ovnha_overwrite overwrite = {.action = OVNHA_OVERWRITE_TRIM};
+    struct ovnha_row_store *rows = NULL;
+    char path[PATH_MAX];
+    enum ovnha_result result = resolve(context->paths.file[i], path, err);
+
+    if (result == OVNHA_OK) {
+        result = ovnha_row_store_load_literally(path, &rows, context->deadline, err);
+    }
+    result = result ? result : ovnha_overwrite_prepare(context, i, &overwrite, err);
+    if (result == OVNHA_OK) {
+        result = ovnha_snapshot_of_store(rows, OVNHA_SNAPSHOT_COMPACTION, path, err);
+    }
+    ovnha_row_store_free(rows);
+    return result;
+}

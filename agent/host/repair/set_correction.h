@@ -23,4 +23,10 @@ enum ovnha_result ovnha_set_correction_compact(const struct ovnha_context *conte
                                                size_t i, bool is_replaced,
                                                struct ovnha_err *err) OVNHA_MUST_USE;
 
+/* Compacts a file whose original is already preserved.  A server that loads the result
+ * tracks every weak reference, also one whose target was deleted and inserted again. */
+enum ovnha_result
+ovnha_reference_correction_compact(const struct ovnha_context *context, size_t i,
+                                   struct ovnha_err *err) OVNHA_MUST_USE;
+
 #endif

@@ -567,10 +567,12 @@ static void write_removal(struct writer *w, json_t *entry)
     }
     json_array_foreach(json_array_get(json_object_get(entry, "value"), 1), i, element)
     {
+        /* "get" can find the IDL's placeholder for the missing row. */
         fprintf(w->out,
                 "# A dangling reference crashes the server if its row returns.\n"
-                "row=$(%s --no-leader-only --if-exists get %s %s _uuid)\n"
-                "[ -n \"$row\" ] || %s --no-leader-only --if-exists remove %s %s %s",
+                "rows=$(%s --no-leader-only --bare --columns=_uuid list %s)\n"
+                "echo \"$rows\" | grep -q %s || "
+                "%s --no-leader-only --if-exists remove %s %s %s",
                 tool, column->target->name, salvage_target_uuid(column, element), tool,
                 table->name, ovnha_json_string(entry, "uuid"), column->name);
         write_value(w, column, false, alone(element));

@@ -195,7 +195,7 @@ static void restart_syncing(struct resident *r)
     struct ovnha_err err;
 
     /* The new child cannot know of a failed sync. */
-    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+    for (size_t i = 0; before && i < ovnha_instance_settings(r)->n_dbs; i++) {
         r->storage->files.repair[i].is_requested |=
             ovnha_file_sync_look(before, i).needs_rewrite && ovnha_storage_may_repair(r, i);
     }

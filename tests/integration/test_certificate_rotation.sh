@@ -52,7 +52,7 @@ cp old-ca.pem /etc/ovn/ca.pem
 config+=(OCF_RESKEY_databases=nb OCF_RESKEY_nb_master_protocol=ssl OCF_RESKEY_ovn_nb_db_privkey=/etc/ovn/ovn.key
 	OCF_RESKEY_ovn_nb_db_cert=/etc/ovn/ovn.pem OCF_RESKEY_ovn_nb_db_cacert=/etc/ovn/ca.pem)
 
-ok "the page has the command" document_mentions "$OVNHA_SRCDIR/doc/security.md" "$RELOAD"
+ok "the page has the command" document_mentions "$OVNHA_SRCDIR/doc/troubleshooting.md" "$RELOAD"
 expect 1 start 0
 expect 1 promote 0
 pid=$(pid_of 1 nb)

@@ -402,9 +402,17 @@ static bool is_final(const char *barrier)
         r->instance->facts.server[i].answered = true;
         r->instance->facts.server[i].sync.state = OVNHA_SYNC_BACKUP;
         ovnha_text_copy(r->instance->marks[i].barrier, OVNHA_UUID_SIZE, barrier);
+        ovnha_text_copy(
+            r->core->context.paths.file[i], OVNHA_PATH_SIZE,
+            path_of(i ? "var/lib/ovn/ovnsb_db.db" : "var/lib/ovn/ovnnb_db.db"));
     }
-    const bool matches = ovnha_final_state_matches(r);
+    struct ovnha_task *task = &r->storage->final_state.reader.task;
+    bool matches = ovnha_final_state_matches(r);
 
+    while (!matches && ovnha_task_is_pending(task)) {
+        (void)ovnha_task_wait(task, 1000);
+        matches = ovnha_final_state_matches(r);
+    }
     ovnha_resident_deallocate(r);
     return matches;
 }

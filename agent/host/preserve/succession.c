@@ -10,10 +10,10 @@
 #include "agent/host/database/ask.h"
 #include "libovnha/copies/inheritance.h"
 
-/* The daemon's loop must not stand still for a server that does not answer. */
+/* A server that does not respond must not block the daemon's main loop. */
 #define ANSWER_MS 500
 
-/* Only bounds a process that nobody waits for. */
+/* Limits a background process, which delays no operation. */
 #define LIMIT_S 600
 
 /* The servers come first. */

@@ -9,16 +9,16 @@
 #include "libovnha/base/json_member.h"
 #include "question.h"
 
-/* The IDs of the adapter's own requests. */
-#define SERVER_ID   "adapter-server"
-#define SCHEMA_ID   "adapter-schema"
-#define MONITOR_ID  "adapter-monitor"
-#define AS_JSON(ID) "\"" ID "\""
+/* The IDs of the adapter's own requests.  The last two also name their monitors. */
+#define SERVER_ID      "adapter-server"
+#define SCHEMA_ID      "adapter-schema"
+#define CANCEL_ID      "adapter-cancel"
+#define MONITOR_ID     "adapter-monitor"
+#define DIFFERENCES_ID "adapter-differences"
+#define AS_JSON(ID)    "\"" ID "\""
 
-static const json_t *parameter(const json_t *request, size_t i)
-{
-    return json_array_get(json_object_get(request, "params"), i);
-}
+/* A longer message of the session goes to the spool. */
+#define MESSAGE_LIMIT ((size_t)1024 * 1024)
 
 static void format_id(const struct gate_token *members, char id[GATE_TOKEN_SIZE + 1])
 {
@@ -26,13 +26,18 @@ static void format_id(const struct gate_token *members, char id[GATE_TOKEN_SIZE 
              members[GATE_ID].text);
 }
 
-static void refuse(const struct feeder_adapter *adapter, const char *id,
-                   const char *error)
+/* Takes over `result`.  Either that or `error` is NULL. */
+static void reply(struct gate_buffer *output, const char *id, json_t *result,
+                  const char *error)
 {
-    feeder_json_append(adapter->to_relay, json_pack("{s:o?, s:n, s:s}", "id",
-                                                    json_loads(id, JSON_DECODE_ANY, NULL),
-                                                    "result", "error", error));
+    feeder_json_append(output, json_pack("{s:o?, s:o?, s:s?}", "id",
+                                         json_loads(id, JSON_DECODE_ANY, NULL), "result",
+                                         result, "error", error));
 }
+
+/*
+ * Requests to the session.
+ */
 
 static void send_request(const struct feeder_adapter *adapter, const char *id,
                          const char *method, json_t *params)
@@ -42,43 +47,98 @@ static void send_request(const struct feeder_adapter *adapter, const char *id,
         json_pack("{s:s, s:s, s:o}", "id", id, "method", method, "params", params));
 }
 
-/* A request for no table makes the session resume. */
-static void send_monitor_request(const struct feeder_adapter *adapter)
+/* Names the columns, to leave out "_version". */
+static json_t *request_tables(const struct feeder_schema *schema, bool initial)
 {
-    const json_t *request = adapter->monitor_request;
+    json_t *tables = json_object();
 
+    for (size_t i = 0; i < schema->n_tables; i++) {
+        const struct feeder_table *table = &schema->tables[i];
+        json_t *columns = json_array();
+
+        for (size_t k = 0; k < table->n_columns; k++) {
+            json_array_append_new(columns, json_string(table->columns[k].name.bytes));
+        }
+        json_object_set_new(tables, table->name.bytes,
+                            json_pack("{s:o, s:{s:b}}", "columns", columns, "select",
+                                      "initial", initial));
+    }
+    return tables;
+}
+
+/* A request for no table makes the session resume. */
+static void request_rows(struct feeder_adapter *adapter)
+{
+    if (!adapter->has_schema || !adapter->updates.request) {
+        return;
+    }
+    json_t *tables = adapter->updates.has_replied
+                         ? json_object()
+                         : request_tables(&adapter->ledger.schema, true);
+
+    feeder_ledger_finish_hashes(&adapter->ledger);
     send_request(adapter, MONITOR_ID, "monitor",
-                 adapter->has_loaded
-                     ? json_pack("[s, O, {}]", adapter->database, parameter(request, 1))
-                     : json_incref(json_object_get(request, "params")));
+                 json_pack("[s, s, o]", adapter->database, MONITOR_ID, tables));
+}
+
+/* A resume needs a monitor with whole rows, which is too expensive for large sets.  That
+ * monitor reports every change up to the reply for the new one. */
+static void request_differences(const struct feeder_adapter *adapter)
+{
+    send_request(adapter, DIFFERENCES_ID, "monitor_cond",
+                 json_pack("[s, s, o]", adapter->database, DIFFERENCES_ID,
+                           request_tables(&adapter->ledger.schema, false)));
+    send_request(adapter, CANCEL_ID, "monitor_cancel", json_pack("[s]", MONITOR_ID));
 }
 
 /*
  * Messages of the relay.
  */
 
-/* Without _Server and the conditional monitors, a relay falls back to "monitor", whose
- * updates have whole rows. */
-static void answer_early_request(struct feeder_adapter *adapter, const char *id)
+/* A relay reads only the names of the columns. */
+static json_t *server_schema(void)
+{
+    return json_pack("{s:s, s:{s:{s:{s:{}, s:{}, s:{}, s:{}, s:{}, s:{}, s:{}}}}}",
+                     "name", "_Server", "tables", "Database", "columns", "name", "model",
+                     "connected", "leader", "schema", "cid", "index");
+}
+
+static json_t *server_rows(const struct feeder_adapter *adapter)
+{
+    char *schema = feeder_json_to_line(json_incref(adapter->ledger.schema.json));
+    json_t *rows = json_pack("{s:{s:{s:{s:s, s:s, s:b, s:s}}}}", "Database",
+                             "00000000-0000-4000-8000-000000000000", "initial", "name",
+                             adapter->database, "model", "standalone", "connected", true,
+                             "schema", schema);
+
+    free(schema);
+    return rows;
+}
+
+/* A relay asks for transaction IDs only if its source has the database _Server. */
+static void answer_request(struct feeder_adapter *adapter, const char *id)
 {
     json_t *request = feeder_input_parse(&adapter->relay);
+    json_t *params = json_object_get(request, "params");
     const char *method = ovnha_json_string_or_empty(request, "method");
-    const char *name = json_string_value(parameter(request, 0));
-    const bool is_ours = name && strcmp(name, adapter->database) == 0;
+    const char *name = json_string_value(json_array_get(params, 0));
+    const bool is_server = name && strcmp(name, "_Server") == 0;
 
     if (!json_object_get(request, "id")) {
         adapter->problem = "a message is not JSON-RPC";
-    } else if (is_ours && strcmp(method, "get_schema") == 0) {
-        feeder_json_append(adapter->to_relay,
-                           json_pack("{s:O, s:O, s:n}", "id",
-                                     json_object_get(request, "id"), "result",
-                                     adapter->ledger.schema.json, "error"));
-    } else if (is_ours && strcmp(method, "monitor") == 0 && parameter(request, 2) &&
-               !adapter->monitor_request) {
-        adapter->monitor_request = json_incref(request);
-        send_monitor_request(adapter);
+    } else if (strcmp(method, "echo") == 0) {
+        reply(&adapter->replies, id, json_incref(params), NULL);
+    } else if (is_server && strcmp(method, "get_schema") == 0) {
+        reply(&adapter->replies, id, server_schema(), NULL);
+    } else if (is_server && strcmp(method, "monitor_cond") == 0) {
+        reply(&adapter->replies, id, server_rows(adapter), NULL);
+    } else if (name && strcmp(name, adapter->database) == 0 &&
+               strcmp(method, "monitor_cond_since") == 0 && json_array_get(params, 1) &&
+               !adapter->updates.request) {
+        adapter->updates.request = json_incref(request);
+        request_rows(adapter);
     } else {
-        refuse(adapter, id, "not supported");
+        reply(&adapter->replies, id, NULL, "not supported");
     }
     json_decref(request);
 }
@@ -86,153 +146,181 @@ static void answer_early_request(struct feeder_adapter *adapter, const char *id)
 static void handle_relay_message(struct feeder_adapter *adapter)
 {
     const struct gate_token *members = adapter->relay.framer.members;
-    const bool is_request = !gate_token_is_null(&members[GATE_METHOD]) &&
-                            !gate_token_is_null(&members[GATE_ID]);
     char id[GATE_TOKEN_SIZE + 1];
 
     format_id(members, id);
-    if (is_request && !adapter->has_loaded) {
-        answer_early_request(adapter, id);
+    if (gate_token_is_null(&members[GATE_ID])) {
         return;
     }
-    if (is_request) {
-        json_object_set_new(adapter->forwarded, id, json_true());
+    if (gate_token_is(&members[GATE_METHOD], "\"transact\"")) {
+        json_object_set_new(adapter->transactions, id, json_true());
+        gate_buffer_move(&adapter->writes, &adapter->relay.message);
+    } else if (!gate_token_is_null(&members[GATE_METHOD])) {
+        answer_request(adapter, id);
+    } else if (strcmp(id, FEEDER_RECEIPT_ID) == 0) {
+        feeder_updates_take_receipt(&adapter->updates);
     }
-    gate_buffer_move(adapter->to_session, &adapter->relay.message);
 }
 
 /*
  * Messages of the session.
  */
 
-static void take_schema(struct feeder_adapter *adapter)
+static void take_schema(struct feeder_adapter *adapter, struct feeder_reader *reader)
 {
-    json_t *reply = feeder_input_parse(&adapter->session);
-    json_t *schema = json_object_get(reply, "result");
+    feeder_reader_require(reader, feeder_reader_find(reader, "result"));
+    const struct feeder_text text = feeder_reader_value(reader);
+    json_t *schema = json_loadb(text.bytes, text.length, 0, NULL);
 
     if (!json_is_object(schema) ||
-        (!adapter->ledger.schema.json && !feeder_ledger_init(&adapter->ledger, schema))) {
+        (!adapter->ledger.schema.json &&
+         !feeder_ledger_init(&adapter->ledger, schema, adapter->client_resume))) {
         adapter->problem = "the active server does not have this database";
     } else if (!json_equal(schema, adapter->ledger.schema.json)) {
         adapter->problem = "the schema has changed";
-    } else if (adapter->monitor_request) {
-        send_monitor_request(adapter);
+    } else {
+        adapter->has_schema = true;
+        request_rows(adapter);
     }
-    adapter->has_schema = true;
-    json_decref(reply);
+    json_decref(schema);
 }
 
-/* Returns a reader of the current message, at the value of its member `name`. */
-static struct feeder_reader find_member(const struct feeder_adapter *adapter,
-                                        const char *name)
+static void take_monitor_reply(struct feeder_adapter *adapter,
+                               struct feeder_reader *reader)
 {
-    const struct gate_buffer *message = &adapter->session.message;
-    struct feeder_reader reader = feeder_reader_of_text(
-        (struct feeder_text){gate_buffer_data(message), message->length});
-
-    feeder_reader_require(&reader, feeder_reader_find(&reader, name));
-    return reader;
-}
-
-static bool record_rows(struct feeder_adapter *adapter, struct feeder_reader *reader)
-{
+    feeder_reader_require(reader, adapter->updates.request && adapter->has_schema &&
+                                      feeder_reader_find(reader, "result"));
     feeder_ledger_update(&adapter->ledger, reader);
-    if (reader->failed) {
-        adapter->problem = "the active server sent an error or invalid rows; see its log";
-    }
-    return !reader->failed;
+    adapter->updates.is_due = adapter->is_current = true;
+    request_differences(adapter);
 }
 
-/* The relay gets the first reply as such, and the differences in each later one as an
- * update. */
-static void pass_monitor_reply(struct feeder_adapter *adapter)
+static void take_update(struct feeder_adapter *adapter, struct feeder_reader *reader)
 {
-    const json_t *request = adapter->monitor_request;
-    const bool is_update = adapter->has_loaded;
-    struct feeder_reader reader = find_member(adapter, "result");
-    struct gate_buffer *output = adapter->to_relay;
-    const off_t start = feeder_reader_tell(&reader);
-
-    feeder_reader_require(&reader, request && adapter->has_schema);
-    if (!record_rows(adapter, &reader)) {
-        return;
-    }
-    gate_buffer_append_text(output,
-                            is_update ? "{\"id\":null,\"method\":\"update\",\"params\":["
-                                      : "{\"error\":null,\"id\":");
-    feeder_json_append(output,
-                       json_deep_copy(is_update ? parameter(request, 1)
-                                                : json_object_get(request, "id")));
-    gate_buffer_append_text(output, is_update ? "," : ",\"result\":");
-    gate_buffer_append(output, gate_buffer_data(&adapter->session.message) + start,
-                       (size_t)(feeder_reader_tell(&reader) - start));
-    gate_buffer_append_text(output, is_update ? "]}" : "}");
-    adapter->has_loaded = adapter->is_current = true;
-}
-
-static void pass_update(struct feeder_adapter *adapter)
-{
-    struct feeder_reader reader = find_member(adapter, "params");
     size_t n = 0;
 
-    feeder_reader_require(&reader,
-                          adapter->is_current && feeder_reader_element(&reader, &n));
-    feeder_reader_value(&reader);
-    feeder_reader_require(&reader, feeder_reader_element(&reader, &n));
-    if (record_rows(adapter, &reader)) {
-        gate_buffer_move(adapter->to_relay, &adapter->session.message);
+    feeder_reader_require(reader, adapter->is_current &&
+                                      feeder_reader_find(reader, "params") &&
+                                      feeder_reader_element(reader, &n));
+    feeder_reader_value(reader);
+    feeder_reader_require(reader, feeder_reader_element(reader, &n));
+    feeder_ledger_update(&adapter->ledger, reader);
+    adapter->updates.is_due = true;
+}
+
+static void take_reply(struct feeder_adapter *adapter, const char *id,
+                       struct feeder_reader *reader)
+{
+    if (strcmp(id, AS_JSON(SCHEMA_ID)) == 0) {
+        take_schema(adapter, reader);
+    } else if (strcmp(id, AS_JSON(MONITOR_ID)) == 0) {
+        take_monitor_reply(adapter, reader);
+    } else if (strcmp(id, AS_JSON(DIFFERENCES_ID)) == 0) {
+        adapter->gets_differences = true;
+        if (!gate_is_success(adapter->session.framer.members)) {
+            adapter->problem = "the active server has refused a monitor; see its log";
+        }
+    } else if (json_object_del(adapter->transactions, id) == 0) {
+        const struct feeder_text text = feeder_reader_value(reader);
+
+        gate_buffer_append(&adapter->replies, text.bytes, text.length);
     }
+}
+
+static void spool_message(struct feeder_adapter *adapter)
+{
+    struct gate_buffer *message = &adapter->session.message;
+
+    feeder_store_append(&adapter->spool, feeder_text_of(message));
+    gate_buffer_consume(message, message->length);
+}
+
+static struct feeder_reader read_session_message(struct feeder_adapter *adapter)
+{
+    if (feeder_store_size(&adapter->spool) == 0) {
+        return feeder_reader_of_text(feeder_text_of(&adapter->session.message));
+    }
+    spool_message(adapter);
+    return feeder_store_read(&adapter->spool);
 }
 
 static void handle_session_message(struct feeder_adapter *adapter)
 {
     const struct gate_token *members = adapter->session.framer.members;
+    const struct gate_token *method = &members[GATE_METHOD];
+    struct feeder_reader reader = read_session_message(adapter);
     char id[GATE_TOKEN_SIZE + 1];
 
     format_id(members, id);
-    if (gate_token_is(&members[GATE_METHOD], "\"update\"")) {
-        pass_update(adapter);
-    } else if (strcmp(id, AS_JSON(SCHEMA_ID)) == 0) {
-        take_schema(adapter);
-    } else if (strcmp(id, AS_JSON(MONITOR_ID)) == 0) {
-        pass_monitor_reply(adapter);
-    } else if (!gate_token_is_null(&members[GATE_METHOD]) ||
-               json_object_del(adapter->forwarded, id) == 0) {
-        gate_buffer_move(adapter->to_relay, &adapter->session.message);
+    if (gate_token_is(method, adapter->gets_differences ? "\"update2\"" : "\"update\"")) {
+        take_update(adapter, &reader);
+    } else if (gate_token_is(method, "\"echo\"")) {
+        reply(adapter->to_session, id, json_array(), NULL);
+    } else if (gate_token_is_null(method)) {
+        take_reply(adapter, id, &reader);
     }
+    if (reader.error) {
+        adapter->problem = "a temporary file in /var/tmp cannot be read";
+    }
+    feeder_reader_free(&reader);
+    feeder_store_free(&adapter->spool);
 }
 
 /*
  * Input.
  */
 
-static void read_messages(struct feeder_adapter *adapter, struct feeder_input *input,
-                          void (*handle)(struct feeder_adapter *))
+/* Returns whether there was any input. */
+static bool read_some(struct feeder_adapter *adapter, struct feeder_input *input,
+                      void (*handle)(struct feeder_adapter *))
 {
-    while (!adapter->problem && input->bytes.length > 0) {
-        const enum gate_frame frame = feeder_input_scan(input);
-
-        if (frame == GATE_FRAME_INVALID) {
-            adapter->problem = "a message is not JSON-RPC";
-        } else if (frame == GATE_FRAME_COMPLETE) {
-            handle(adapter);
-            gate_buffer_consume(&input->message, input->message.length);
-        }
+    if (adapter->problem || input->bytes.length == 0) {
+        return false;
     }
+    const enum gate_frame frame = feeder_input_scan(input);
+
+    if (frame == GATE_FRAME_INVALID) {
+        adapter->problem = "a message is not JSON-RPC";
+    } else if (frame == GATE_FRAME_COMPLETE) {
+        handle(adapter);
+        gate_buffer_consume(&input->message, input->message.length);
+    } else if (input == &adapter->session && input->message.length >= MESSAGE_LIMIT) {
+        spool_message(adapter);
+    }
+    return true;
+}
+
+/* Returns whether the ledger may be changed.  Between sessions nothing may wait, so a
+ * resume starts from the rows that the relay has been sent. */
+static bool send_to_relay(struct feeder_adapter *adapter, ovnha_msec now)
+{
+    const bool is_open = feeder_updates_send(&adapter->updates, adapter->is_current, now);
+
+    if (is_open && !adapter->updates.is_due) {
+        gate_buffer_move(adapter->to_relay, &adapter->replies);
+    }
+    return is_open;
 }
 
 /* A write waits for the resume, so that its reply follows its update, as on a server. */
-void feeder_adapter_work(struct feeder_adapter *adapter)
+void feeder_adapter_work(struct feeder_adapter *adapter, ovnha_msec now)
 {
-    read_messages(adapter, &adapter->session, handle_session_message);
-    if (adapter->has_loaded ? adapter->is_current : adapter->has_schema) {
-        read_messages(adapter, &adapter->relay, handle_relay_message);
+    do {
+        while (adapter->ledger.schema.json &&
+               read_some(adapter, &adapter->relay, handle_relay_message)) {
+        }
+    } while (send_to_relay(adapter, now) &&
+             read_some(adapter, &adapter->session, handle_session_message));
+    if (adapter->is_current) {
+        gate_buffer_move(adapter->to_session, &adapter->writes);
+    }
+    if (!adapter->problem) {
+        adapter->problem = adapter->ledger.problem;
     }
 }
 
 void feeder_adapter_begin_session(struct feeder_adapter *adapter)
 {
-    adapter->forwarded = json_object();
     send_request(adapter, SERVER_ID, "get_server_id", json_array());
     send_request(adapter, SCHEMA_ID, "get_schema", json_pack("[s]", adapter->database));
 }
@@ -243,21 +331,40 @@ void feeder_adapter_end_session(struct feeder_adapter *adapter)
     const char *id;
     json_t *value;
 
-    json_object_foreach(adapter->forwarded, id, value)
-    {
-        refuse(adapter, id, "canceled");
+    if (adapter->is_current) {
+        json_object_foreach(adapter->transactions, id, value)
+        {
+            reply(&adapter->replies, id, NULL, "canceled");
+        }
+        json_object_clear(adapter->transactions);
     }
-    json_decref(adapter->forwarded);
-    adapter->forwarded = NULL;
     feeder_input_reset(&adapter->session);
-    adapter->has_schema = adapter->is_current = false;
+    feeder_store_free(&adapter->spool);
+    adapter->has_schema = adapter->is_current = adapter->gets_differences = false;
+}
+
+void feeder_adapter_init(struct feeder_adapter *adapter, const char *database,
+                         bool client_resume, struct gate_buffer *to_relay,
+                         struct gate_buffer *to_session)
+{
+    *adapter = (struct feeder_adapter){
+        .database = database,
+        .client_resume = client_resume,
+        .to_relay = to_relay,
+        .to_session = to_session,
+        .updates = {.ledger = &adapter->ledger, .output = to_relay},
+        .transactions = json_object(),
+    };
 }
 
 void feeder_adapter_free(struct feeder_adapter *adapter)
 {
     feeder_input_reset(&adapter->relay);
     feeder_input_reset(&adapter->session);
+    feeder_store_free(&adapter->spool);
     feeder_ledger_free(&adapter->ledger);
-    json_decref(adapter->monitor_request);
-    json_decref(adapter->forwarded);
+    gate_buffer_consume(&adapter->writes, adapter->writes.length);
+    gate_buffer_consume(&adapter->replies, adapter->replies.length);
+    json_decref(adapter->updates.request);
+    json_decref(adapter->transactions);
 }

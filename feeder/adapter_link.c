@@ -12,8 +12,8 @@
 
 #define TICK_MS 250
 
-/* A relay sends no probes over a Unix socket.  The adapter's probes reveal a lost host,
- * and make the next holder of a virtual IP reset the connection. */
+/* The adapter's probes reveal a lost host, and make the next holder of a virtual IP reset
+ * the connection. */
 #define PROBE_MS 1000
 
 /* The timeout is this many times longer while a session loads or resumes the relay,
@@ -61,25 +61,46 @@ static void disconnect_relay(const char *why)
 
 static bool may_read_session(const struct link *link)
 {
-    return link->relay.output.length < FEEDER_QUEUE_LIMIT;
+    return link->relay.output.length < FEEDER_UPDATES_QUEUE_LIMIT;
+}
+
+static bool may_read_relay(const struct link *link)
+{
+    const struct feeder_adapter *adapter = &link->adapter;
+
+    return adapter->relay.bytes.length + adapter->writes.length +
+               adapter->to_session->length <
+           FEEDER_QUEUE_LIMIT;
+}
+
+/* Returns false if the relay has gone. */
+static bool work(struct link *link)
+{
+    const struct feeder_adapter *adapter = &link->adapter;
+
+    do {
+        feeder_adapter_work(&link->adapter, ovnha_now());
+        if (!adapter->problem && !gate_channel_flush(&link->relay)) {
+            return false;
+        }
+    } while (!adapter->problem && adapter->updates.is_writing && may_read_session(link));
+    return !link->relay.eof;
 }
 
 static void run(struct link *link)
 {
-    const struct feeder_adapter *adapter = &link->adapter;
+    bool has_relay = work(link);
 
-    feeder_adapter_work(&link->adapter);
     if (link->has_session && (link->session.eof || !gate_channel_flush(&link->session))) {
         end_session(link);
+        has_relay = has_relay && work(link);
     }
-    if (adapter->problem) {
-        disconnect_relay(adapter->problem);
-    } else if (link->relay.eof || !gate_channel_flush(&link->relay)) {
+    if (link->adapter.problem) {
+        disconnect_relay(link->adapter.problem);
+    } else if (!has_relay) {
         feeder_adapter_link_close();
     } else {
-        gate_channel_watch(&link->relay,
-                           adapter->relay.bytes.length + adapter->to_session->length <
-                               FEEDER_QUEUE_LIMIT);
+        gate_channel_watch(&link->relay, may_read_relay(link));
         if (link->has_session) {
             gate_channel_watch(&link->session, may_read_session(link));
         }
@@ -111,7 +132,7 @@ static void on_session_ready(struct gate_socket *socket, uint32_t events)
     const bool has_input = receive(&current->session, events, &current->adapter.session);
 
     (void)socket;
-    feeder_adapter_work(&current->adapter);
+    feeder_adapter_work(&current->adapter, ovnha_now());
     if (has_input && current->adapter.is_current) {
         current->current_at = ovnha_now();
     }
@@ -137,10 +158,24 @@ static bool is_overdue(struct link *link, ovnha_msec now)
     const struct feeder_adapter *adapter = &link->adapter;
     const bool is_catching_up = adapter->has_schema && !adapter->is_current;
 
-    if (adapter->is_current && !may_read_session(link)) {
+    if (!may_read_session(link)) {
         link->current_at = now;
     }
     return now - link->current_at >= (is_catching_up ? PATIENCE : 1) * options->timeout;
+}
+
+/* From Open vSwitch 3.2 on, a relay probes its source after 5 s without input.  It must
+ * not need to, because its probe could be unread behind writes that wait for a resume. */
+static void send_probes(struct link *link)
+{
+    static const char probe[] = "{\"id\":\"echo\",\"method\":\"echo\",\"params\":[]}";
+
+    if (link->relay.output.length == 0 && !link->adapter.updates.is_writing) {
+        gate_buffer_append_text(&link->relay.output, probe);
+    }
+    if (link->has_session) {
+        gate_buffer_append_text(&link->session.output, probe);
+    }
 }
 
 static void tick(void *aux)
@@ -159,12 +194,12 @@ static void tick(void *aux)
         disconnect_relay("it has not followed the active server for too long");
         return;
     }
+    if (now - current->probed_at >= PROBE_MS) {
+        send_probes(current);
+        current->probed_at = now;
+    }
     if (!current->has_session) {
         begin_session(current);
-    } else if (now - current->probed_at >= PROBE_MS) {
-        gate_buffer_append_text(&current->session.output,
-                                "{\"id\":\"echo\",\"method\":\"echo\",\"params\":[]}");
-        current->probed_at = now;
     }
     ovnha_loop_timer_set(timer, TICK_MS);
     run(current);
@@ -175,9 +210,8 @@ void feeder_adapter_link_accept(int fd)
     feeder_adapter_link_close();
     current = gate_alloc(sizeof *current);
     current->relay.socket = (struct gate_socket){.fd = fd, .ready = on_relay_ready};
-    current->adapter = (struct feeder_adapter){.database = options->relay,
-                                               .to_relay = &current->relay.output,
-                                               .to_session = &current->session.output};
+    feeder_adapter_init(&current->adapter, options->relay, options->client_resume,
+                        &current->relay.output, &current->session.output);
     current->current_at = ovnha_now();
     tick(NULL);
 }

@@ -18,6 +18,8 @@ feeder_libfeeder_la_SOURCES = \
 	feeder/commands.h \
 	feeder/compare.c \
 	feeder/compare.h \
+	feeder/digest.c \
+	feeder/digest.h \
 	feeder/fetch.c \
 	feeder/fetch.h \
 	feeder/file.c \
@@ -58,8 +60,14 @@ feeder_libfeeder_la_SOURCES = \
 	feeder/session_link.h \
 	feeder/status.c \
 	feeder/status.h \
+	feeder/store.c \
+	feeder/store.h \
 	feeder/tables.c \
-	feeder/tables.h
+	feeder/tables.h \
+	feeder/updates.c \
+	feeder/updates.h \
+	feeder/values.c \
+	feeder/values.h
 feeder_libfeeder_la_CFLAGS = $(gate_libgate_la_CFLAGS)
 feeder_libs = feeder/libfeeder.la $(gate_libs) $(NETTLE_LIBS)
 

@@ -1,20 +1,146 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Keeps a hash of each row of a relay. */
+/* Keeps the rows of a relay, and the changes that it has yet to receive. */
 #include "ledger.h"
 
+#include <stdlib.h>
 #include <string.h>
 
+#include "gate/log.h"
 #include "tables.h"
 
-/* Deleted rows are forgotten when they outnumber the others by this many. */
-#define SPARE_ROWS 100
+/* Deleted rows and old texts are forgotten when they exceed the others by this much. */
+#define SPARE_ROWS  100
+#define SPARE_BYTES (8 * (size_t)1024 * 1024)
 
-bool feeder_ledger_init(struct feeder_ledger *ledger, json_t *schema)
+#define LARGE_ROW_BYTES 4096
+
+static void require(struct feeder_ledger *ledger, bool is_valid)
+{
+    if (ledger->store.reader.failed) {
+        ledger->problem = "a temporary file in /var/tmp cannot be read";
+    } else if (!is_valid) {
+        ledger->problem = "the active server sent an error or invalid rows; see its log";
+    }
+}
+
+static struct feeder_values load_values(struct feeder_ledger *ledger,
+                                        const struct feeder_row *row)
+{
+    return feeder_values_of(feeder_rows_table(&ledger->rows, row),
+                            feeder_store_load(&ledger->store, row->text));
+}
+
+bool feeder_ledger_init(struct feeder_ledger *ledger, json_t *schema, bool has_digest)
 {
     feeder_mac_new_key(ledger->key);
     ledger->rows.schema = ledger->hash.schema = &ledger->schema;
+    ledger->has_digest = has_digest;
+    feeder_digest_init(&ledger->digest, schema);
     return feeder_schema_init(&ledger->schema, schema, schema, ledger->key);
 }
+
+/*
+ * Changing rows.
+ */
+
+static void set_text(struct feeder_ledger *ledger, struct feeder_row *row,
+                     struct feeder_text text, struct feeder_extent difference)
+{
+    if (row->history) {
+        ledger->changes[row->history - 1].difference.length = 0;
+    } else {
+        ledger->changes = gate_reserve(ledger->changes, &ledger->changes_capacity,
+                                       ledger->n_changes + 1, sizeof *ledger->changes);
+        ledger->changes[ledger->n_changes++] = (struct feeder_change){
+            (uint32_t)(row - ledger->rows.row), row->table, row->text, difference};
+        row->history = (uint32_t)ledger->n_changes;
+    }
+    ledger->n_present += (size_t)(text.length > 0) - row->is_present;
+    ledger->n_bytes += text.length - row->text.length;
+    row->is_present = text.length > 0;
+    row->text = feeder_store_append(&ledger->store, text);
+}
+
+static void toggle_in_digest(struct feeder_ledger *ledger, const struct feeder_row *row)
+{
+    if (ledger->has_digest && row->is_present) {
+        struct feeder_values values = load_values(ledger, row);
+
+        feeder_digest_toggle(&ledger->digest, row->uuid, &values);
+        require(ledger, feeder_values_free(&values));
+    }
+}
+
+void feeder_ledger_put(struct feeder_ledger *ledger, const struct feeder_row_id *id,
+                       struct feeder_text text)
+{
+    struct feeder_row *row = feeder_rows_get(&ledger->rows, id);
+
+    toggle_in_digest(ledger, row);
+    set_text(ledger, row, text, (struct feeder_extent){0});
+    toggle_in_digest(ledger, row);
+}
+
+/* A missing row has no valid text. */
+static void modify(struct feeder_ledger *ledger, const struct feeder_row_id *id,
+                   struct feeder_text text)
+{
+    struct feeder_row *row = feeder_rows_get(&ledger->rows, id);
+    struct feeder_values old = load_values(ledger, row);
+    struct feeder_values difference = feeder_values_of(id->table, text);
+    struct gate_buffer new = {0};
+
+    if (ledger->has_digest) {
+        feeder_digest_modify(&ledger->digest, row->uuid, &old, &difference);
+    }
+    feeder_values_apply(&old, &difference, &new);
+    require(ledger, feeder_values_free(&old));
+    require(ledger, feeder_values_free(&difference));
+    set_text(ledger, row, feeder_text_of(&new),
+             feeder_store_append(&ledger->store, text));
+    gate_buffer_consume(&new, new.length);
+}
+
+/* "new" has all columns, even if only one has changed. */
+static void update_row(struct feeder_ledger *ledger, const struct feeder_row_id *id,
+                       struct feeder_reader *reader)
+{
+    struct feeder_text name;
+    bool is_deleted = true;
+
+    for (size_t n = 0; feeder_reader_member(reader, &n, &name);) {
+        const bool is_whole =
+            feeder_text_is(name, "new") || feeder_text_is(name, "insert");
+        const bool is_difference = feeder_text_is(name, "modify");
+
+        feeder_reader_require(reader, is_whole || is_difference ||
+                                          feeder_text_is(name, "old") ||
+                                          feeder_text_is(name, "delete"));
+        const struct feeder_text text = feeder_reader_value(reader);
+
+        if (is_whole || is_difference) {
+            (is_whole ? feeder_ledger_put : modify)(ledger, id, text);
+            is_deleted = false;
+        }
+    }
+    if (is_deleted) {
+        feeder_ledger_put(ledger, id, (struct feeder_text){"", 0});
+    }
+}
+
+void feeder_ledger_update(struct feeder_ledger *ledger, struct feeder_reader *reader)
+{
+    struct feeder_tables tables = {0};
+
+    while (feeder_tables_next(&tables, reader, &ledger->schema)) {
+        update_row(ledger, &tables.id, reader);
+    }
+    require(ledger, !reader->failed);
+}
+
+/*
+ * Hashes.
+ */
 
 static bool mark_if_missing(void *aux, const struct feeder_row_id *id)
 {
@@ -26,70 +152,160 @@ static bool mark_if_missing(void *aux, const struct feeder_row_id *id)
     return !target->is_present;
 }
 
-/* Returns whether the row was deleted.  "new" has all columns, even if only one has
- * changed. */
-static bool update_row(struct feeder_ledger *ledger, const struct feeder_row_id *id,
-                       struct feeder_reader *reader)
+/* Moves the rows if it finds a dangling reference. */
+static void hash_row(struct feeder_ledger *ledger, size_t i)
 {
-    struct feeder_text name;
-    bool is_present = false;
-    uint64_t hash = 0;
+    struct feeder_row row = ledger->rows.row[i];
 
-    for (size_t n = 0; feeder_reader_member(reader, &n, &name);) {
-        const bool is_new = feeder_text_is(name, "new");
-        const struct feeder_text text = feeder_reader_value(reader);
+    ledger->hash.dangles = mark_if_missing;
+    ledger->hash.aux = ledger;
+    feeder_row_hash_begin(&ledger->hash, feeder_rows_table(&ledger->rows, &row));
+    if (row.is_present) {
+        const struct feeder_text text = feeder_store_load(&ledger->store, row.text);
 
-        if (is_new) {
-            feeder_row_hash_begin(&ledger->hash, id->table);
-            feeder_reader_require(reader,
-                                  feeder_row_hash_add(&ledger->hash, text, false));
-            hash = feeder_row_hash_end(&ledger->hash, id->uuid);
-            is_present = true;
+        require(ledger, feeder_row_hash_add(&ledger->hash, text, false));
+        row.hash = feeder_row_hash_end(&ledger->hash, row.uuid);
+    }
+    const bool is_uncertain = row.is_present && ledger->hash.dangling;
+
+    ledger->n_uncertain += (size_t)is_uncertain - row.is_uncertain;
+    row.is_uncertain = is_uncertain;
+    row.is_unhashed = false;
+    ledger->rows.row[i] = row;
+}
+
+static bool has_weak_columns(const struct feeder_table *table)
+{
+    for (size_t i = 0; i < table->n_columns; i++) {
+        if (table->columns[i].key_target || table->columns[i].value_target) {
+            return true;
         }
     }
-    struct feeder_row *row = feeder_rows_get(&ledger->rows, id);
-
-    ledger->n_present += (size_t)is_present - row->is_present;
-    row->is_present = is_present;
-    row->is_uncertain = is_present && ledger->hash.dangling;
-    row->hash = hash;
-    return !is_present;
+    return false;
 }
 
-/* Returns whether the updates delete a row that weak references can lead to. */
-static bool update_rows(struct feeder_ledger *ledger, struct feeder_reader *reader)
+static bool deletes_weak_target(const struct feeder_ledger *ledger)
 {
-    struct feeder_tables tables = {0};
-    bool deletes_target = false;
+    for (size_t i = 0; i < ledger->n_changes; i++) {
+        const struct feeder_row *row = &ledger->rows.row[ledger->changes[i].row];
 
-    while (feeder_tables_next(&tables, reader, &ledger->schema)) {
-        deletes_target |=
-            update_row(ledger, &tables.id, reader) && tables.id.table->is_weak_target;
+        if (!row->is_present && feeder_rows_table(&ledger->rows, row)->is_weak_target) {
+            return true;
+        }
     }
-    return deletes_target;
+    return false;
 }
 
-/* A relay gets a dangling reference only with the deletion of its target, which may come
- * later in the same updates. */
-void feeder_ledger_update(struct feeder_ledger *ledger, struct feeder_reader *reader)
+/* A difference leaves a dangling reference only if its target is deleted with it. */
+static bool may_hash_later(const struct feeder_ledger *ledger,
+                           const struct feeder_change *change, bool deletes_target)
 {
-    struct feeder_reader again = *reader;
+    const struct feeder_row *row = &ledger->rows.row[change->row];
 
-    if (update_rows(ledger, reader)) {
-        ledger->hash.dangles = mark_if_missing;
-        ledger->hash.aux = ledger;
-        (void)update_rows(ledger, &again);
-        ledger->hash.dangles = NULL;
+    return change->difference.length > 0 && row->text.length >= LARGE_ROW_BYTES &&
+           !row->is_uncertain &&
+           !(deletes_target && has_weak_columns(feeder_rows_table(&ledger->rows, row)));
+}
+
+static int by_table(const void *a_, const void *b_)
+{
+    const struct feeder_change *a = a_, *b = b_;
+
+    if (a->table != b->table) {
+        return a->table < b->table ? -1 : 1;
     }
-    if (ledger->rows.n > 2 * ledger->n_present + ledger->n_dangled_at + SPARE_ROWS) {
-        const struct feeder_rows present = feeder_ledger_copy(ledger);
+    return (a->row > b->row) - (a->row < b->row);
+}
 
-        feeder_rows_free(&ledger->rows);
-        ledger->rows = present;
+/* The relay may or may not have a dangling reference, so no difference is right for it
+ * once its target exists. */
+void feeder_ledger_seal(struct feeder_ledger *ledger)
+{
+    const bool was_uncertain = ledger->n_uncertain > 0;
+    const bool deletes_target = deletes_weak_target(ledger);
+
+    if (ledger->n_changes > 0) {
+        qsort(ledger->changes, ledger->n_changes, sizeof *ledger->changes, by_table);
+    }
+    for (size_t i = 0; i < ledger->n_changes; i++) {
+        const struct feeder_change *change = &ledger->changes[i];
+        struct feeder_row *row = &ledger->rows.row[change->row];
+
+        if (was_uncertain && row->is_dangled_at && row->is_present &&
+            change->old.length == 0) {
+            ledger->problem = "the target of a dangling reference exists again";
+        }
+        row->history = 0;
+        if (may_hash_later(ledger, change, deletes_target)) {
+            row->is_unhashed = true;
+        } else {
+            hash_row(ledger, change->row);
+        }
     }
 }
 
-struct feeder_rows feeder_ledger_copy(const struct feeder_ledger *ledger)
+void feeder_ledger_finish_hashes(struct feeder_ledger *ledger)
+{
+    for (size_t i = 0; i < ledger->rows.n; i++) {
+        if (ledger->rows.row[i].is_unhashed) {
+            hash_row(ledger, i);
+        }
+    }
+}
+
+/*
+ * Sending changes.
+ */
+
+static void put_stored(struct feeder_ledger *ledger, struct feeder_extent extent,
+                       struct gate_buffer *output)
+{
+    const struct feeder_text text = feeder_store_load(&ledger->store, extent);
+
+    gate_buffer_append(output, text.bytes, text.length);
+    require(ledger, true);
+}
+
+static void put_difference(struct feeder_ledger *ledger,
+                           const struct feeder_change *change, struct gate_buffer *output)
+{
+    struct gate_buffer copy = {0};
+
+    put_stored(ledger, change->old, &copy);
+    struct feeder_values new = load_values(ledger, &ledger->rows.row[change->row]);
+    struct feeder_values old = feeder_values_of(new.table, feeder_text_of(&copy));
+
+    feeder_values_subtract(&old, &new, output);
+    require(ledger, feeder_values_free(&old));
+    require(ledger, feeder_values_free(&new));
+    gate_buffer_consume(&copy, copy.length);
+}
+
+void feeder_ledger_format(struct feeder_ledger *ledger,
+                          const struct feeder_change *change, struct gate_buffer *output)
+{
+    const struct feeder_row *row = &ledger->rows.row[change->row];
+
+    if (!row->is_present) {
+        gate_buffer_append_text(output, "{\"delete\":null");
+    } else if (change->old.length == 0) {
+        gate_buffer_append_text(output, "{\"insert\":");
+        put_stored(ledger, row->text, output);
+    } else if (change->difference.length > 0) {
+        gate_buffer_append_text(output, "{\"modify\":");
+        put_stored(ledger, change->difference, output);
+    } else {
+        gate_buffer_append_text(output, "{\"modify\":");
+        put_difference(ledger, change, output);
+    }
+    gate_buffer_append_text(output, "}");
+}
+
+/*
+ * Space.
+ */
+
+static struct feeder_rows copy_rows(const struct feeder_ledger *ledger)
 {
     struct feeder_rows copy = {.schema = &ledger->schema};
 
@@ -105,8 +321,52 @@ struct feeder_rows feeder_ledger_copy(const struct feeder_ledger *ledger)
     return copy;
 }
 
+struct feeder_rows feeder_ledger_copy(const struct feeder_ledger *ledger)
+{
+    const struct feeder_rows copy = copy_rows(ledger);
+
+    for (size_t i = 0; i < copy.n; i++) {
+        copy.row[i].text = (struct feeder_extent){0};
+    }
+    return copy;
+}
+
+bool feeder_ledger_is_wasteful(const struct feeder_ledger *ledger)
+{
+    return ledger->rows.n > 2 * ledger->n_present + ledger->n_dangled_at + SPARE_ROWS ||
+           feeder_store_size(&ledger->store) > 2 * ledger->n_bytes + SPARE_BYTES;
+}
+
+static void compact(struct feeder_ledger *ledger)
+{
+    const struct feeder_rows rows = copy_rows(ledger);
+    struct feeder_store store = {0};
+
+    for (size_t i = 0; i < rows.n; i++) {
+        rows.row[i].text = feeder_store_append(
+            &store, feeder_store_load(&ledger->store, rows.row[i].text));
+    }
+    require(ledger, true);
+    feeder_rows_free(&ledger->rows);
+    feeder_store_free(&ledger->store);
+    ledger->rows = rows;
+    ledger->store = store;
+}
+
+void feeder_ledger_forget_changes(struct feeder_ledger *ledger)
+{
+    free(ledger->changes);
+    ledger->changes = NULL;
+    ledger->n_changes = ledger->changes_capacity = 0;
+    if (feeder_ledger_is_wasteful(ledger)) {
+        compact(ledger);
+    }
+}
+
 void feeder_ledger_free(struct feeder_ledger *ledger)
 {
+    free(ledger->changes);
+    feeder_store_free(&ledger->store);
     feeder_row_hash_free(&ledger->hash);
     feeder_rows_free(&ledger->rows);
     feeder_schema_free(&ledger->schema);

@@ -21,7 +21,7 @@ static const char usage[] =
     "         [--replica SOCKET]\n"
     "         [--private-key FILE --certificate FILE --ca-cert FILE]\n"
     "         [--ssl-protocols LIST] [--ssl-ciphers LIST] [--ssl-ciphersuites LIST]\n"
-    "       ovnha-feeder --relay DATABASE --listen SOCKET --active SOURCE ...\n"
+    "       ovnha-feeder --relay DATABASE [--client-resume] --listen SOCKET ...\n"
     "       ovnha-feeder --answer QUESTION --database FILE --server SOCKET\n"
     "       ovnha-feeder --probe PROGRAM\n"
     "\n"
@@ -38,6 +38,7 @@ static const struct option long_options[] = {
     {"user", required_argument, NULL, 'u'},
     {"replica", required_argument, NULL, 'r'},
     {"relay", required_argument, NULL, 'R'},
+    {"client-resume", no_argument, NULL, 'i'},
     {"detach", no_argument, NULL, 'D'},
     {"hold", no_argument, NULL, 'H'},
     {"full", no_argument, NULL, 'F'},
@@ -105,6 +106,9 @@ static void apply(struct feeder_options *options, int option, const char *value)
     case 'F':
         options->full = true;
         break;
+    case 'i':
+        options->client_resume = true;
+        break;
     case 'T':
         options->answer_timeout = parse_timeout(value);
         break;
@@ -169,6 +173,7 @@ static void check_feeder(struct feeder_options *options)
         gate_fatal(
             "--relay excludes --database, --replica, --hold and --full; see --help");
     }
+    gate_require(options->relay || !options->client_resume, "--relay");
     parse_active(options);
     if (options->uses_tls) {
         gate_require(options->tls_files.key, "--private-key");

@@ -14,7 +14,7 @@ struct feeder_options {
     const char *probe;
     const char *relay;   /* the name of its database, in place of `database`; or NULL */
     const char *replica; /* its control socket, or NULL */
-    bool detach, hold, full;
+    bool detach, hold, full, client_resume;
     ovnha_msec answer_timeout, timeout;
 
     const char *active_path; /* of a Unix socket, or NULL for `active_address` */

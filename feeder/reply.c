@@ -104,6 +104,7 @@ static bool is_sent(const struct feeder_reply *reply, const struct feeder_row *r
 {
     return row->found.differs ||
            (is_update(row) && (reply->sends_equal_rows || row->is_uncertain ||
+                               (reply->sends_dangling && row->found.has_dangling) ||
                                feeder_rows_table(reply->rows, row)->has_ephemeral));
 }
 

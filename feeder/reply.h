@@ -15,12 +15,13 @@ struct feeder_changes {
 const struct feeder_table *feeder_reply_plan(const struct feeder_rows *rows,
                                              struct feeder_changes *changes);
 
-/* Initialize the first four members, and leave the rest zero. */
+/* Initialize the first five members, and leave the rest zero. */
 struct feeder_reply {
     const struct feeder_rows *rows;
     struct gate_buffer *output;
     struct feeder_reader spool;
     bool sends_equal_rows;
+    bool sends_dangling; /* a ledger needs those references, for later differences */
 
     size_t table, next; /* the position in `rows`, which are read once for each table */
     size_t n_tables, n_rows; /* written, and written in this table */

@@ -295,6 +295,7 @@ void feeder_resume_apply(struct feeder_resume *resume)
         .output = resume->config.to_replica,
         .spool = feeder_reader_of_file(fileno(resume->spool), resume->message.offset, 0),
         .sends_equal_rows = resume->summary.method == FEEDER_BY_SENDING_ALL,
+        .sends_dangling = resume->config.ledger != NULL,
     };
     feeder_reply_begin(&resume->reply, id);
     free(id);

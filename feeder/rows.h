@@ -26,16 +26,17 @@ struct feeder_row {
     uint8_t uuid[DATUM_UUID_SIZE];
     uint64_t hash;
     union {
-        struct feeder_extent text; /* in the spool */
+        struct feeder_extent text; /* in the spool, or in the ledger */
         off_t inserted_at;         /* while the file is read: the offset of that record */
     };
     uint32_t spread;  /* a hash of the UUID, which selects the bucket */
-    uint32_t history; /* used while the file is read */
+    uint32_t history; /* used while the file is read, and by the ledger */
     uint16_t table;
     bool is_present : 1;     /* in the file, or in the ledger */
     bool has_new_values : 1; /* in columns that the active server lacks */
     bool is_uncertain : 1;   /* servers can load different values from the file */
     bool is_dangled_at : 1;  /* the replica may have a dangling weak reference to it */
+    bool is_unhashed : 1;    /* in the ledger: `hash` is out of date */
     struct feeder_findings found;
 };
 

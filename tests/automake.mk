@@ -354,6 +354,7 @@ script_tests = \
 	tests/integration/test_cli_security.sh \
 	tests/integration/test_cut_off.sh \
 	tests/integration/test_feeder.sh \
+	tests/integration/test_feeder_clients.sh \
 	tests/integration/test_feeder_relay.sh \
 	tests/integration/test_feeder_trials.sh \
 	tests/integration/test_gate.sh \
@@ -464,6 +465,7 @@ EXTRA_DIST += $(script_tests) \
 	tests/data \
 	tests/fuzz/damaged_rows.h \
 	tests/integration/feeder_cases.py \
+	tests/integration/feeder_client_cases.py \
 	tests/integration/feeder_lab.py \
 	tests/integration/feeder_scale.py \
 	tests/integration/feeder_relay_cases.py \

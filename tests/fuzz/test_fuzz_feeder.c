@@ -286,6 +286,8 @@ static void damaged_sessions(void **state)
  */
 
 #define UPDATES "{'T':{'" U3 "':{'old':{},'new':" ROW "}}}"
+#define UPDATE2(ROW_UPDATE)                                                              \
+    "{'id':null,'method':'update2','params':['m',{'T':{'" U3 "':" ROW_UPDATE "}}]}"
 
 /* A line without a text stands for the start of the next session. */
 static const struct {
@@ -293,26 +295,58 @@ static const struct {
     const char *text;
 } adapter_script[] = {
     {false, "{'id':'adapter-schema','result':" ALL_TYPES ",'error':null}"},
-    {true, "{'id':1,'method':'get_schema','params':['D']}"},
-    {true, "{'id':2,'method':'monitor','params':['D',['m','D'],{'T':[{}]}]}"},
+    {true, "{'id':1,'method':'get_schema','params':['_Server']}"},
+    {true, "{'id':2,'method':'monitor_cond','params':['_Server',['m'],{}]}"},
+    {true, "{'id':3,'method':'monitor_cond_since','params':['D',['m','D'],{},'" U3 "']}"},
     {false, "{'id':'adapter-monitor','result':" UPDATES ",'error':null}"},
-    {true, "{'id':3,'method':'transact','params':['D']}"},
+    {true, "{'id':4,'method':'transact','params':['D']}"},
     {false, NULL},
+    {true, "{'id':'echo','method':'echo','params':[]}"},
     {false, "{'id':'adapter-schema','result':" ALL_TYPES ",'error':null}"},
     {false, "{'id':'adapter-monitor','result':{'T':{'" U3 "':{'old':{}}}},'error':null}"},
-    {false, "{'id':null,'method':'update','params':[['m','D']," UPDATES "]}"},
+    {false, "{'id':null,'method':'update','params':['m'," UPDATES "]}"},
+    {false, "{'id':'adapter-differences','result':{},'error':null}"},
+    {false, UPDATE2("{'delete':null}")},
+    {false,
+     UPDATE2("{'insert':{'set':['set',['a','b']],'map':['map',[['k',1],['l',2]]]}}")},
+    {true, "{'id':'adapter-receipt','result':[],'error':null}"},
+    {false, UPDATE2("{'modify':{'i':7,'set':['set',['b','c']],'opt':true,'few':3}}")},
+    {false, UPDATE2("{'modify':{'map':['map',[['k',1],['l',3],['m',4]]],'set':'d'}}")},
+    {false, "{'id':'echo','method':'echo','params':[]}"},
 };
 
 #define N_ADAPTER_LINES (sizeof adapter_script / sizeof adapter_script[0])
 
-/* Returns whether the relay follows the second session. */
+/* The digest depends only on the rows, not on the changes that led to them. */
+static void check_digest(struct feeder_ledger *ledger)
+{
+    struct feeder_digest digest;
+
+    feeder_digest_init(&digest, ledger->schema.json);
+    for (size_t i = 0; i < ledger->rows.n; i++) {
+        const struct feeder_row *row = &ledger->rows.row[i];
+        struct feeder_values values =
+            feeder_values_of(feeder_rows_table(&ledger->rows, row),
+                             feeder_store_load(&ledger->store, row->text));
+
+        if (row->is_present) {
+            feeder_digest_toggle(&digest, row->uuid, &values);
+        }
+        assert_true(feeder_values_free(&values) || !row->is_present);
+    }
+    assert_memory_equal(&digest.sum, &ledger->digest.sum, sizeof digest.sum);
+}
+
+/* Returns whether the relay follows the second session.  It is busy for a random number
+ * of lines, whose changes are merged. */
 static bool play_adapter(size_t damaged_line)
 {
+    const ovnha_msec step = lrand48() % 50;
     struct gate_buffer to_relay = {0}, to_session = {0};
-    struct feeder_adapter adapter = {
-        .database = "D", .to_relay = &to_relay, .to_session = &to_session};
+    struct feeder_adapter adapter;
     char text[4096];
 
+    feeder_adapter_init(&adapter, "D", true, &to_relay, &to_session);
     feeder_adapter_begin_session(&adapter);
     for (size_t i = 0; i < N_ADAPTER_LINES; i++) {
         if (!adapter_script[i].text) {
@@ -324,11 +358,17 @@ static bool play_adapter(size_t damaged_line)
         gate_buffer_append(
             adapter_script[i].from_relay ? &adapter.relay.bytes : &adapter.session.bytes,
             text, i == damaged_line ? damage(text, strlen(text)) : strlen(text));
-        feeder_adapter_work(&adapter);
+        feeder_adapter_work(&adapter, step * (ovnha_msec)i);
     }
-    const bool follows =
-        !adapter.problem && adapter.is_current && adapter.ledger.n_present == 1;
+    const bool is_current = adapter.is_current;
 
+    feeder_adapter_end_session(&adapter);
+    feeder_adapter_work(&adapter, 0);
+    const bool follows = !adapter.problem && is_current && adapter.ledger.n_present == 1;
+
+    if (follows) {
+        check_digest(&adapter.ledger);
+    }
     feeder_adapter_free(&adapter);
     gate_buffer_consume(&to_relay, to_relay.length);
     gate_buffer_consume(&to_session, to_session.length);

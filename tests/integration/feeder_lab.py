@@ -198,6 +198,50 @@ class Feeder(Process):
             self.ctl("feeder/answer", answer)
 
 
+class Relay(Node):
+    """A relay with its feeder.  A symbolic link takes the place of the virtual IP."""
+
+    def __init__(self, lab, active, *options, name="relay", source=None):
+        self.lab, self.schema, self.directory = lab, active.schema, lab.path(name)
+        self.control, self.unix, self.address = (self.directory + leaf for leaf in ("/ctl", "/sock", "/vip"))
+        os.mkdir(self.directory, 0o700)
+        os.symlink(active.replication, self.address)
+        self.feeder = Feeder(self, active, source or "unix:" + self.address, options)
+        self.start(["ovsdb-server", "-vconsole:off", "-vsyslog:off", "--unixctl=" + self.control,
+                    "--remote=punix:" + self.unix, "relay:%s:unix:%s" % (DB, self.feeder.socket)])
+        self.wait_until_ready("version")
+        wait_for(self.has_loaded)
+
+    def feeder_options(self):
+        return "--relay", DB
+
+    def is_replica(self):
+        return True
+
+    def has_loaded(self):
+        query = {"op": "select", "table": "Database", "where": [["name", "==", DB]]}
+        return any(row["connected"] for row in self.transact(query, db="_Server")[0]["rows"])
+
+    def versions(self):
+        """A reload changes the version of every row."""
+        rows = self.transact({"op": "select", "table": "Item", "where": []})[0]["rows"]
+        return {row["name"]: row["_version"] for row in rows}
+
+    def lose_source(self):
+        os.unlink(self.address)
+        self.feeder.active.ctl("ovsdb-server/reconnect")
+        self.feeder.until(lambda status: status["state"] == "idle")
+
+    def find_source(self, active):
+        self.feeder.active = active
+        os.symlink(active.replication, self.address)
+
+    def move_to(self, active):
+        self.lose_source()
+        self.find_source(active)
+        return self.feeder
+
+
 def assert_equal_dumps(replica, active, columns=None):
     """Waits until a new write has reached the replica, and compares everything."""
     marker = uuid.uuid4().hex

@@ -7,56 +7,12 @@ import random
 import resource
 import time
 
-from feeder_lab import (LINKED_SCHEMA, SCHEMA, Feeder, Node, assert_equal_dumps, change, change_holder, drop, hold,
-                        leave_dangling, main, put, uuid_of)
+from feeder_lab import (LINKED_SCHEMA, SCHEMA, Node, Relay, assert_equal_dumps, change, change_holder, drop, hold,
+                        leave_dangling, main, named, put, uuid_of)
 from feeder_writes import NAMES, Writer, write_some
-from gate_lab import DB, Session, case, run, same, wait_for
+from gate_lab import DB, Refused, Session, case, run, same, wait_for
 
 ROLE_CHANGES = 12
-
-
-class Relay(Node):
-    """A relay with its feeder.  A symbolic link takes the place of the virtual IP."""
-
-    def __init__(self, lab, active, *options):
-        self.lab, self.schema, self.directory = lab, active.schema, lab.path("relay")
-        self.control, self.unix, self.address = (self.directory + leaf for leaf in ("/ctl", "/sock", "/vip"))
-        os.mkdir(self.directory, 0o700)
-        os.symlink(active.replication, self.address)
-        self.feeder = Feeder(self, active, "unix:" + self.address, options)
-        self.start(["ovsdb-server", "-vconsole:off", "-vsyslog:off", "--unixctl=" + self.control,
-                    "--remote=punix:" + self.unix, "relay:%s:unix:%s" % (DB, self.feeder.socket)])
-        self.wait_until_ready("version")
-        wait_for(self.has_loaded)
-
-    def feeder_options(self):
-        return "--relay", DB
-
-    def is_replica(self):
-        return True
-
-    def has_loaded(self):
-        query = {"op": "select", "table": "Database", "where": [["name", "==", DB]]}
-        return any(row["connected"] for row in self.transact(query, db="_Server")[0]["rows"])
-
-    def versions(self):
-        """A reload changes the version of every row."""
-        rows = self.transact({"op": "select", "table": "Item", "where": []})[0]["rows"]
-        return {row["name"]: row["_version"] for row in rows}
-
-    def lose_source(self):
-        os.unlink(self.address)
-        self.feeder.active.ctl("ovsdb-server/reconnect")
-        self.feeder.until(lambda status: status["state"] == "idle")
-
-    def find_source(self, active):
-        self.feeder.active = active
-        os.symlink(active.replication, self.address)
-
-    def move_to(self, active):
-        self.lose_source()
-        self.find_source(active)
-        return self.feeder
 
 
 def start(lab, *options):
@@ -113,6 +69,83 @@ def a_write_waits_for_the_resume_and_follows_its_update(lab):
     relay.feeder.reach()
     same(list(client.receive()["params"][1]["Item"]), [uuid_of("written")])
     same(client.reply(), [{"uuid": ["uuid", uuid_of("written")]}])
+
+
+@case
+def a_probe_is_answered_during_a_resume(lab):
+    _, second, relay = start(lab)
+    relay.kill()
+    source = Session(relay.feeder.socket)
+    source.call("monitor_cond_since", DB, None, {}, "")
+    relay.move_to(second).question()
+    source.request("transact", DB, put("waits"), id=2)
+    same(source.call("echo", "probe"), ["probe"])
+
+
+@case
+def a_relay_keeps_its_connection_while_many_writes_wait(lab):
+    _, second, relay = start(lab)
+    try:
+        relay.ctl("ovsdb-server/set-relay-source-probe-interval", 2000)
+    except Refused:
+        pass  # Before Open vSwitch 3.2, a relay does not probe a Unix socket.
+    before, client = relay.versions(), Session(relay.unix)
+    relay.move_to(second).question()
+    for i in range(10):
+        client.request("transact", DB, put("large%d" % i, data="x" * 100000), id=i)
+    time.sleep(5)
+    relay.feeder.reach()
+    for i in range(10):
+        same(client.reply(), [{"uuid": ["uuid", uuid_of("large%d" % i)]}])
+    same(relay.versions()["common"], before["common"])
+
+
+@case
+def a_change_to_a_large_set_transfers_only_the_difference(lab):
+    first, second, relay = start(lab)
+
+    def add(node, *members):
+        node.write({"op": "mutate", **named("common"), "mutations": [["tags", "insert", ["set", members]]]})
+
+    def cost_of(node, member):
+        assert_equal_dumps(relay, node)
+        before = relay.feeder.status()["read"]
+        add(node, member)
+        assert_equal_dumps(relay, node)
+        return relay.feeder.status()["read"] - before
+
+    for node in first, second:
+        add(node, *("member%d" % i for i in range(20000)))
+    assert cost_of(first, "new") < 5000
+    add(second, "new")
+    first.write(drop("marker"))
+    wait_for(lambda: "marker" not in relay.names())
+    same(counts(relay.move_to(second).reach()), ("compare", 0, 0, 0))
+    assert cost_of(second, "newer") < 5000
+
+
+@case
+def old_values_do_not_fill_the_disk(lab):
+    first, second, relay = start(lab)
+    for i in range(40):
+        first.write(change("common", data="%d" % i * 500000))
+    assert_equal_dumps(relay, first)
+    files = "/proc/%d/fd/" % relay.feeder.pid
+    assert sum(os.stat(files + name).st_size for name in os.listdir(files)) < 15e6
+    relay.move_to(second).reach()
+    assert_equal_dumps(relay, second)
+
+
+@case
+def a_relay_follows_when_the_disk_fills_up(lab):
+    first, _, relay = start(lab)
+    resource.prlimit(relay.feeder.pid, resource.RLIMIT_FSIZE, (1500000, 1500000))
+    before = relay.versions()
+    first.write(*(put("large%d" % i, data="x" * 100000) for i in range(40)))
+    first.write(change("large0", flag=True), change("large39", flag=True))
+    assert_equal_dumps(relay, first)
+    same(relay.versions()["common"], before["common"])
+    assert "stay in memory" in relay.feeder.status()["last_error"]
 
 
 @case

@@ -6,7 +6,7 @@ The comments in the output have the CPU times."""
 import os
 import resource
 
-from feeder_lab import Node, main, record, uuid_of
+from feeder_lab import Node, Relay, main, record, uuid_of
 from gate_lab import LIMIT, case, same
 
 MEMORY_LIMIT_MB = 64
@@ -37,6 +37,21 @@ def measure(what, replica, active, counts, *options):
     feeder.stop()
 
 
+def measure_relay(active, other):
+    relay = Relay(active.lab, active, "--client-resume", "--timeout=%d" % (LIMIT * 1000))
+
+    def report(what):
+        memory = int(relay.feeder.field("VmHWM")[0]) / 1024
+        print("# %s: feeder %.2f s and %.0f MB, relay %.2f s, in total" % (
+            what, cpu_seconds(relay.feeder), memory, cpu_seconds(relay)), flush=True)
+        assert memory <= MEMORY_LIMIT_MB
+    report("a relay loads")
+    same(relay.move_to(other).reach()["resume"]["method"], "compare")
+    report("it resumes")
+    relay.kill()
+    relay.feeder.stop()
+
+
 def resume_with(lab, n_rows):
     def change_some(n):
         active.write(*({"op": "update", "table": "Item", "row": {"count": -n},
@@ -49,6 +64,7 @@ def resume_with(lab, n_rows):
         with open(node.file, "ab") as file:
             file.write(rows)
         node.restart()
+    measure_relay(active, replica)
     measure("equal", replica, active, ("compare", 0, 0, 0))
     for n in 100, n_rows // 18:
         change_some(n)

@@ -1,0 +1,101 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Hashes the contents of a database as they change. */
+#include "digest.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "gate/log.h"
+#include "store.h"
+
+/* A version that hashes differently needs another key. */
+static const uint8_t format[FEEDER_KEY_SIZE] = "ovnha digest 1";
+
+static struct feeder_mac add(const struct feeder_digest *digest, struct feeder_mac mac,
+                             struct feeder_text text)
+{
+    return feeder_mac_add(&digest->key, mac, text.bytes, text.length);
+}
+
+static void toggle_term(struct feeder_digest *digest, struct feeder_mac term)
+{
+    for (size_t i = 0; i < sizeof term.block; i++) {
+        digest->sum.block[i] ^= term.block[i];
+    }
+}
+
+void feeder_digest_init(struct feeder_digest *digest, const json_t *schema)
+{
+    char *text = json_dumps(schema, JSON_COMPACT | JSON_SORT_KEYS);
+
+    if (!text) {
+        gate_fatal("out of memory");
+    }
+    aes128_set_encrypt_key(&digest->key, format);
+    digest->sum =
+        add(digest, (struct feeder_mac){0}, (struct feeder_text){text, strlen(text)});
+    free(text);
+}
+
+static struct feeder_mac term_of_row(const struct feeder_digest *digest,
+                                     const uint8_t uuid[DATUM_UUID_SIZE],
+                                     const struct feeder_table *table)
+{
+    return feeder_mac_add(&digest->key, add(digest, (struct feeder_mac){0}, table->name),
+                          uuid, DATUM_UUID_SIZE);
+}
+
+static void toggle_value(struct feeder_digest *digest, struct feeder_mac row,
+                         const struct feeder_column *column, struct feeder_text value)
+{
+    const struct feeder_mac prefix = add(digest, row, column->name);
+    struct feeder_elements elements = feeder_elements_of(value);
+
+    for (struct feeder_text element; feeder_elements_next(&elements, &element);) {
+        toggle_term(digest, add(digest, prefix, element));
+    }
+}
+
+void feeder_digest_toggle(struct feeder_digest *digest,
+                          const uint8_t uuid[DATUM_UUID_SIZE],
+                          const struct feeder_values *row)
+{
+    const struct feeder_mac term = term_of_row(digest, uuid, row->table);
+
+    toggle_term(digest, term);
+    for (size_t i = 0; i < row->table->n_columns; i++) {
+        toggle_value(digest, term, &row->table->columns[i], feeder_values_get(row, i));
+    }
+}
+
+static void modify_value(struct feeder_digest *digest, struct feeder_mac row,
+                         const struct feeder_column *column, struct feeder_text old,
+                         struct feeder_text change)
+{
+    struct gate_buffer map = {0};
+
+    if (column->type.max > 1 && column->type.value) {
+        (void)feeder_elements_toggle(column, old, change, &map);
+        change = feeder_text_of(&map);
+    }
+    if (column->type.max == 1 || column->type.value) {
+        toggle_value(digest, row, column, old);
+    }
+    toggle_value(digest, row, column, change);
+    gate_buffer_consume(&map, map.length);
+}
+
+void feeder_digest_modify(struct feeder_digest *digest,
+                          const uint8_t uuid[DATUM_UUID_SIZE],
+                          const struct feeder_values *old,
+                          const struct feeder_values *difference)
+{
+    const struct feeder_mac term = term_of_row(digest, uuid, old->table);
+
+    for (size_t i = 0; i < old->table->n_columns; i++) {
+        if (difference->given[i].length > 0) {
+            modify_value(digest, term, &old->table->columns[i], feeder_values_get(old, i),
+                         difference->given[i]);
+        }
+    }
+}

@@ -1,0 +1,230 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Applies and computes the differences of rows. */
+#include "values.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "gate/log.h"
+
+/*
+ * Elements.
+ */
+
+struct feeder_elements feeder_elements_of(struct feeder_text value)
+{
+    struct feeder_reader reader = feeder_reader_of_text(value);
+    size_t n = 0;
+
+    if (feeder_reader_element(&reader, &n)) {
+        const struct feeder_text tag = feeder_reader_value(&reader);
+
+        if (feeder_text_is(tag, "\"set\"") || feeder_text_is(tag, "\"map\"")) {
+            feeder_reader_require(&reader, feeder_reader_element(&reader, &n));
+            return (struct feeder_elements){.reader = reader};
+        }
+    }
+    return (struct feeder_elements){.reader = feeder_reader_of_text(value),
+                                    .is_single = true};
+}
+
+bool feeder_elements_next(struct feeder_elements *elements, struct feeder_text *element)
+{
+    if (elements->is_single ? elements->n++ > 0
+                            : !feeder_reader_element(&elements->reader, &elements->n)) {
+        return false;
+    }
+    *element = feeder_reader_value(&elements->reader);
+    return !elements->reader.failed;
+}
+
+struct entry {
+    struct feeder_text key, element;
+    bool is_removed;
+};
+
+static struct entry entry_of(const struct feeder_column *column,
+                             struct feeder_text element)
+{
+    struct entry entry = {.key = element, .element = element};
+
+    if (column->type.value) {
+        struct feeder_reader pair = feeder_reader_of_text(element);
+        size_t n = 0;
+
+        feeder_reader_element(&pair, &n);
+        entry.key = feeder_reader_value(&pair);
+    }
+    return entry;
+}
+
+static int compare_texts(struct feeder_text a, struct feeder_text b)
+{
+    if (a.length != b.length) {
+        return a.length < b.length ? -1 : 1;
+    }
+    return memcmp(a.bytes, b.bytes, a.length);
+}
+
+static int by_key(const void *a, const void *b)
+{
+    return compare_texts(((const struct entry *)a)->key, ((const struct entry *)b)->key);
+}
+
+/* Never returns NULL. */
+static struct entry *sort_elements(const struct feeder_column *column,
+                                   struct feeder_elements *elements, size_t *n)
+{
+    size_t capacity = 0;
+    struct entry *entries = gate_reserve(NULL, &capacity, 1, sizeof *entries);
+    struct feeder_text element;
+
+    for (*n = 0; feeder_elements_next(elements, &element); ++*n) {
+        entries = gate_reserve(entries, &capacity, *n + 1, sizeof *entries);
+        entries[*n] = entry_of(column, element);
+    }
+    qsort(entries, *n, sizeof *entries, by_key);
+    return entries;
+}
+
+static void put_elements(struct gate_buffer *output, bool *has_any,
+                         struct feeder_text text)
+{
+    if (text.length > 0) {
+        gate_buffer_append(output, ",", *has_any);
+        gate_buffer_append(output, text.bytes, text.length);
+        *has_any = true;
+    }
+}
+
+int feeder_elements_toggle(const struct feeder_column *column, struct feeder_text a,
+                           struct feeder_text b, struct gate_buffer *output)
+{
+    struct feeder_elements of_a = feeder_elements_of(a), of_b = feeder_elements_of(b);
+    size_t n;
+    struct entry *entries = sort_elements(column, &of_b, &n);
+    struct feeder_text kept = {0}; /* consecutive elements of `a` */
+    bool has_any = false;
+
+    gate_buffer_append_text(output, column->type.value ? "[\"map\",[" : "[\"set\",[");
+    for (struct feeder_text element; feeder_elements_next(&of_a, &element);) {
+        const struct entry wanted = entry_of(column, element);
+        struct entry *found = bsearch(&wanted, entries, n, sizeof wanted, by_key);
+
+        if (found) {
+            found->is_removed = compare_texts(found->element, element) == 0;
+            put_elements(output, &has_any, kept);
+            kept.length = 0;
+        } else {
+            kept.bytes = kept.length > 0 ? kept.bytes : element.bytes;
+            kept.length = (size_t)(element.bytes - kept.bytes) + element.length;
+        }
+    }
+    put_elements(output, &has_any, kept);
+    for (size_t i = 0; i < n; i++) {
+        if (!entries[i].is_removed) {
+            put_elements(output, &has_any, entries[i].element);
+        }
+    }
+    gate_buffer_append_text(output, "]]");
+    free(entries);
+    return of_a.reader.failed || of_b.reader.failed ? -1 : has_any;
+}
+
+/*
+ * Rows.
+ */
+
+struct feeder_values feeder_values_of(const struct feeder_table *table,
+                                      struct feeder_text row)
+{
+    struct feeder_values values = {
+        .table = table, .given = gate_alloc(table->n_columns * sizeof *values.given)};
+    struct feeder_reader reader = feeder_reader_of_text(row);
+    struct feeder_text name;
+
+    for (size_t n = 0; feeder_reader_member(&reader, &n, &name);) {
+        const struct feeder_column *column = feeder_table_column(table, name);
+        const struct feeder_text value = feeder_reader_value(&reader);
+
+        if (column) {
+            values.given[column - table->columns] = value;
+        }
+        feeder_reader_require(&reader, column || feeder_text_is(name, "_version"));
+    }
+    values.failed = reader.failed;
+    return values;
+}
+
+bool feeder_values_free(struct feeder_values *values)
+{
+    free(values->given);
+    return !values->failed;
+}
+
+struct feeder_text feeder_values_get(const struct feeder_values *values, size_t i)
+{
+    const char *fallback = values->table->columns[i].default_text;
+
+    return values->given[i].length > 0 ? values->given[i]
+                                       : (struct feeder_text){fallback, strlen(fallback)};
+}
+
+static void put_name(struct gate_buffer *output, size_t *n,
+                     const struct feeder_column *column)
+{
+    gate_buffer_append_text(output, (*n)++ > 0 ? ",\"" : "\"");
+    gate_buffer_append_text(output, column->name.bytes);
+    gate_buffer_append_text(output, "\":");
+}
+
+/* The difference for a column of at most one element is its new value. */
+void feeder_values_apply(struct feeder_values *old,
+                         const struct feeder_values *difference,
+                         struct gate_buffer *output)
+{
+    gate_buffer_append_text(output, "{");
+    for (size_t i = 0, n = 0; i < old->table->n_columns; i++) {
+        const struct feeder_column *column = &old->table->columns[i];
+        const struct feeder_text change = difference->given[i];
+        const struct feeder_text value = change.length > 0 ? change : old->given[i];
+
+        if (value.length > 0) {
+            put_name(output, &n, column);
+        }
+        if (change.length > 0 && column->type.max > 1) {
+            old->failed |= feeder_elements_toggle(column, feeder_values_get(old, i),
+                                                  change, output) < 0;
+        } else {
+            gate_buffer_append(output, value.bytes, value.length);
+        }
+    }
+    gate_buffer_append_text(output, "}");
+}
+
+/* A relay rejects an empty difference for a column that must have an element. */
+void feeder_values_subtract(struct feeder_values *old, const struct feeder_values *new,
+                            struct gate_buffer *output)
+{
+    gate_buffer_append_text(output, "{");
+    for (size_t i = 0, n = 0; i < old->table->n_columns; i++) {
+        const struct feeder_column *column = &old->table->columns[i];
+        const struct feeder_text a = feeder_values_get(old, i);
+        const struct feeder_text b = feeder_values_get(new, i);
+        struct gate_buffer change = {0};
+        int differs = compare_texts(a, b) != 0;
+
+        if (differs > 0 && column->type.max > 1) {
+            differs = feeder_elements_toggle(column, a, b, &change);
+        } else if (differs > 0) {
+            gate_buffer_append(&change, b.bytes, b.length);
+        }
+        if (differs > 0) {
+            put_name(output, &n, column);
+            gate_buffer_move(output, &change);
+        }
+        old->failed |= differs < 0;
+        gate_buffer_consume(&change, change.length);
+    }
+    gate_buffer_append_text(output, "}");
+}

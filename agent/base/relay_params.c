@@ -73,6 +73,24 @@ const struct ovnha_param ovnha_relay_params_table[] = {
             "address, and an instance of ocf:ovnha:ovndb-servers on the relay's node.",
     },
     {
+        .name = "client_resume",
+        .type = OVNHA_PARAM_BOOLEAN,
+        .fallback = "no",
+        .offset = AT(client_resume),
+        .shortdesc = "Let clients resume on any relay",
+        .longdesc =
+            "Whether a client that reconnects to any relay of the cluster receives only "
+            "the changes that it has missed. Chassis then need only the relay's port on "
+            "the virtual IP. Requires resync=incremental and the Southbound database. "
+            "Resuming exposes two defects of Open vSwitch, as it does with Raft. Its "
+            "Python IDL can lose elements of sets before versions 2.17.8, 3.0.5, 3.1.3 "
+            "and 3.2.1, so keep such clients, including Neutron's metadata agent, off "
+            "these relays. In all versions up to at least 3.7.1, a client that has "
+            "changed its monitor conditions can miss a row. The relay prevents that for "
+            "clients that monitor the table RBAC_Permission and keep reading, such as "
+            "ovn-controller.",
+    },
+    {
         .name = "port",
         .type = OVNHA_PARAM_PORT,
         .fallback = "16642",
@@ -248,6 +266,23 @@ static enum ovnha_result check_source(const struct ovnha_relay_params *params,
     return OVNHA_OK;
 }
 
+static enum ovnha_result check_client_resume(const struct ovnha_relay_params *params,
+                                             struct ovnha_err *err)
+{
+    if (params->client_resume && params->resync != OVNHA_RELAY_RESUMES) {
+        return ovnha_fail(
+            err, OVNHA_ERR_INVALID,
+            "client_resume: 'yes' requires a feeder: set resync=incremental");
+    }
+    if (params->client_resume && params->relayed != OVNHA_RELAYED_SB) {
+        return ovnha_fail(
+            err, OVNHA_ERR_INVALID,
+            "client_resume: 'yes' does not work with %s: remove the parameter",
+            params->database->schema);
+    }
+    return OVNHA_OK;
+}
+
 /* The address of the database that is not relayed may be invalid. */
 enum ovnha_result ovnha_relay_params_parse(ovnha_params_get *get, void *aux,
                                            struct ovnha_relay_params *params,
@@ -263,6 +298,9 @@ enum ovnha_result ovnha_relay_params_parse(ovnha_params_get *get, void *aux,
     if (result == OVNHA_OK) {
         result = check_source(params, err);
     }
+    if (result == OVNHA_OK) {
+        result = check_client_resume(params, err);
+    }
     return result == OVNHA_OK ? check_rbac(params, err) : result;
 }
 
@@ -275,6 +313,11 @@ void ovnha_relay_params_parse_leniently(ovnha_params_get *get, void *aux,
     params->database =
         ovnha_database_find(params->relayed == OVNHA_RELAYED_SB ? "sb" : "nb");
     memcpy(params->source, params->remotes[params->relayed], sizeof params->source);
+}
+
+bool ovnha_relay_address_is_any(const char *address)
+{
+    return !address[0] || strcmp(address, "0.0.0.0") == 0 || strcmp(address, "::") == 0;
 }
 
 bool ovnha_relay_params_use_tls(const struct ovnha_relay_params *params)

@@ -29,6 +29,7 @@ struct ovnha_relay_params {
     const struct ovnha_database *database; /* the one that is relayed */
     char source[OVNHA_REMOTES_SIZE];       /* its remotes */
     enum ovnha_relay_resync resync;
+    bool client_resume;
     char address[OVNHA_ADDR_SIZE]; /* "": all */
     uint16_t port;
     enum ovnha_protocol protocol;
@@ -48,6 +49,9 @@ enum ovnha_result ovnha_relay_params_parse(ovnha_params_get *get, void *aux,
 /* For what looks or takes down: a wrong value counts as absent. */
 void ovnha_relay_params_parse_leniently(ovnha_params_get *get, void *aux,
                                         struct ovnha_relay_params *params);
+
+/* Whether this value of the parameter "address" includes the virtual IP. */
+bool ovnha_relay_address_is_any(const char *address);
 
 /* Towards clients, or towards the database. */
 bool ovnha_relay_params_use_tls(const struct ovnha_relay_params *params);

@@ -163,6 +163,33 @@ expect 1 monitor 1 "^the relay's feeder has exited or is hung" "${resumes[@]}"
 expect 1 stop 0 "${resumes[@]}"
 is "no file of the feeder is left" "$(find /run/ovn -name '*feeder*' -o -name '*.source')" ""
 
+since() { # ID: whether the relay has this transaction, and the ID of its last one
+	python3 - "$1" <<'END'
+import json, socket, sys
+
+relay = socket.create_connection(("127.0.0.1", 16642), 30)
+relay.sendall(json.dumps({"id": 0, "method": "monitor_cond_since",
+                          "params": ["OVN_Southbound", None, {}, sys.argv[1]]}).encode())
+print(*json.loads(relay.recv(1000))["result"][:2])
+END
+}
+
+has_no_marker() { ! ovsdb-client dump tcp:127.0.0.1:16642 OVN_Southbound RBAC_Permission | grep ovnha; }
+
+expecting="client_resume=yes"
+shares=("${resumes[@]}" OCF_RESKEY_client_resume=yes)
+expect 1 start 0 "${shares[@]}"
+is "the daemon can find the port" "$(readlink /run/ovn/relay-sb.port)" tcp:16642
+ok_within 30 "the relay loads" has second
+ok_within 30 "it has no row of its own when it is idle" has_no_marker
+read -r _ id < <(since 00000000-0000-0000-0000-000000000000)
+expect 1 stop 0
+ok "a stop withdraws the port" test ! -L /run/ovn/relay-sb.port
+expect 1 start 0 "${shares[@]}" OCF_RESKEY_address=127.0.0.1
+ok "so does an address other than the virtual IP" test ! -L /run/ovn/relay-sb.port
+ok_within 30 "a client resumes on the new relay" answers "True *" since "$id"
+expect 1 stop 0
+
 expecting="a database that is not there"
 nowhere=(OCF_RESKEY_sb_db="tcp:127.0.0.77:6642, tcp:127.0.0.78:6642")
 expect 1 start 0 "^OVN_Southbound is unreachable at tcp:127.0.0.77:6642,tcp:127.0.0.78:6642: check sb_db and the databases" \
@@ -297,6 +324,9 @@ for place in tcp:192.0.2.10:6642,tcp:192.0.2.11:6642 'tcp:[::1]:6642,tcp:[::2]:6
 		OCF_RESKEY_sb_db="$place" "${resumes[@]}"
 done
 expect 1 validate-all 0 OCF_RESKEY_sb_db='tcp:[2001:db8::1]:6642' "${resumes[@]}"
+refuses "^client_resume: 'yes' requires a feeder: set resync=incremental" OCF_RESKEY_client_resume=yes
+refuses "^client_resume: 'yes' does not work with OVN_Northbound" "${shares[@]}" \
+	OCF_RESKEY_database=OVN_Northbound OCF_RESKEY_nb_db=tcp:127.0.0.1:6641
 refuses "^port: '0' is not a valid port: expected" OCF_RESKEY_port=0
 refuses "^protocol: 'udp' is not a valid protocol: expected tcp or ssl" OCF_RESKEY_protocol=udp
 refuses "^address: 'here' is not a valid IP address: expected" OCF_RESKEY_address=here

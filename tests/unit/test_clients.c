@@ -22,6 +22,7 @@
 #include <ovnha/text.h>
 
 #include "agent/host/listeners/client_sessions.h"
+#include "agent/host/listeners/relay_ports.h"
 #include "agent/host/listeners/client_wake.h"
 
 #define PORT    6641
@@ -164,6 +165,28 @@ static void test_listed(void **state)
     end(&own);
 }
 
+static void test_listed_at_relay(void **state)
+{
+    const struct ovnha_relay_port port = {OVNHA_SSL, PORT};
+    char directory[] = "/tmp/ovnha-test-XXXXXX", path[64];
+    struct ovnha_params other = params;
+    struct ovnha_client client[5];
+    struct connection c;
+
+    (void)state;
+    other.settings.db[0].port = PORT + 1;
+    other.ovn_rundir = mkdtemp(directory);
+    snprintf(path, sizeof path, "%s/relay-sb." OVNHA_RELAY_PORT_SUFFIX, directory);
+    make(&c, ADDRESS, CLIENT);
+    assert_int_equal(ovnha_client_sessions(&other, client, 5), 0);
+    assert_int_equal(ovnha_relay_port_announce(path, port, NULL), OVNHA_OK);
+    assert_int_equal(ovnha_client_sessions(&other, client, 5), 1);
+    assert_int_equal(ovnha_relay_ports_find(directory).port[0].protocol, OVNHA_SSL);
+    end(&c);
+    unlink(path);
+    rmdir(directory);
+}
+
 static void check_woken(const char *server, const char *from)
 {
     struct connection c;
@@ -273,6 +296,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_listed),
+        cmocka_unit_test(test_listed_at_relay),
         cmocka_unit_test(test_woken),
         cmocka_unit_test(test_not_woken),
         cmocka_unit_test(test_stranded),

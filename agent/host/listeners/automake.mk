@@ -24,6 +24,8 @@ agent_libagent_la_SOURCES += \
 	agent/host/listeners/port_check.h \
 	agent/host/listeners/relay_feeder.c \
 	agent/host/listeners/relay_feeder.h \
+	agent/host/listeners/relay_ports.c \
+	agent/host/listeners/relay_ports.h \
 	agent/host/listeners/relay_progress.c \
 	agent/host/listeners/relay_progress.h \
 	agent/host/listeners/replica_listeners.c \

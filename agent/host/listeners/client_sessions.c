@@ -16,6 +16,7 @@
 #include <ovnha/process_handle.h>
 #include <ovnha/text.h>
 
+#include "relay_ports.h"
 #include "socket_diag.h"
 
 static unsigned char family_of(const char *address)
@@ -31,19 +32,22 @@ struct search {
     const struct ovnha_params *params;
     struct ovnha_client *client;
     size_t n, max;
-    int fd;    /* to end what is found, or -1 */
+    int fd;    /* to end what is found */
     size_t db; /* whose clients are counted */
+    struct ovnha_relay_ports relays;
 };
 
-static bool is_served_port(const struct ovnha_params *params, uint16_t port)
+static bool is_served_port(const struct search *search, uint16_t port)
 {
+    const struct ovnha_params *params = search->params;
+
     for (size_t i = 0; i < params->settings.n_dbs; i++) {
         if (params->settings.db[i].port == port ||
             ovnha_params_of_db(params, i)->privileged_port == port) {
             return true;
         }
     }
-    return false;
+    return ovnha_relay_ports_have(&search->relays, port);
 }
 
 static bool take_client(const struct ovnha_socket *socket, void *aux)
@@ -52,7 +56,7 @@ static bool take_client(const struct ovnha_socket *socket, void *aux)
     const char *address = search->params->settings.master_ip;
 
     if (strcmp(socket->local, address) == 0 && strcmp(socket->remote, address) != 0 &&
-        is_served_port(search->params, socket->local_port)) {
+        is_served_port(search, socket->local_port)) {
         struct ovnha_client *client = &search->client[search->n++];
 
         *client = (struct ovnha_client){.port = socket->remote_port,
@@ -69,7 +73,7 @@ static bool end_stranded(const struct ovnha_socket *socket, void *aux)
     struct ovnha_diag_question question;
 
     if (strcmp(socket->local, address) == 0 && strcmp(socket->remote, address) == 0 &&
-        is_served_port(search->params, socket->remote_port)) {
+        is_served_port(search, socket->remote_port)) {
         ovnha_diag_ask_for(&question, socket->message->idiag_family,
                            OVNHA_TCP_ESTABLISHED, NLM_F_ACK);
         question.header.nlmsg_type = SOCK_DESTROY;
@@ -96,7 +100,10 @@ static void look_through(struct search *search, ovnha_diag_take *take)
 size_t ovnha_client_sessions(const struct ovnha_params *params,
                              struct ovnha_client *client, size_t max)
 {
-    struct search search = {params, client, 0, max, -1, 0};
+    struct search search = {.params = params,
+                            .client = client,
+                            .max = max,
+                            .relays = ovnha_relay_ports_find(params->ovn_rundir)};
 
     look_through(&search, take_client);
     return search.n;
@@ -122,7 +129,8 @@ size_t ovnha_client_count(const struct ovnha_params *params, size_t i)
 
 size_t ovnha_client_end_stranded(const struct ovnha_params *params)
 {
-    struct search search = {params, NULL, 0, 0, -1, 0};
+    struct search search = {.params = params,
+                            .relays = ovnha_relay_ports_find(params->ovn_rundir)};
 
     if (ovnha_diag_open(&search.fd, NULL) != OVNHA_OK) {
         return 0;

@@ -18,8 +18,8 @@ struct ovnha_client {
     uint16_t server_port; /* at the virtual address */
 };
 
-/* Those of other hosts with a server here, in the kernel's order; as many as there is
- * room for. */
+/* Those of other hosts with a server or relay here, in the kernel's order; as many as
+ * there is room for. */
 size_t ovnha_client_sessions(const struct ovnha_params *params,
                              struct ovnha_client *client, size_t max);
 

@@ -7,6 +7,7 @@
 
 #include "agent/host/database/ask.h"
 #include "agent/host/service/feeder_process.h"
+#include "relay_ports.h"
 
 /* Without an active server, the relay keeps its clients for this long, and then for its
  * own 30 s. */
@@ -15,12 +16,24 @@
 /* A relay on a node without a daemon waits this long for each resume. */
 #define ANSWER_TIMEOUT_MS 20000
 
+/* A relay with an address of its own cannot be reached at the virtual IP. */
+static enum ovnha_result announce_port(const struct ovnha_relay *relay,
+                                       struct ovnha_err *err)
+{
+    const struct ovnha_relay_params *params = &relay->params;
+    const struct ovnha_relay_port port = {params->protocol, params->port};
+
+    return params->client_resume && ovnha_relay_address_is_any(params->address)
+               ? ovnha_relay_port_announce(relay->port, port, err)
+               : OVNHA_OK;
+}
+
 enum ovnha_result ovnha_relay_feeder_start(const struct ovnha_relay *relay,
                                            const struct ovnha_server_user *user,
                                            struct ovnha_err *err)
 {
     const struct ovnha_relay_params *params = &relay->params;
-    const enum ovnha_result result = ovnha_relay_feeder_stop(relay, err);
+    enum ovnha_result result = ovnha_relay_feeder_stop(relay, err);
     struct ovnha_words args = {0};
     struct ovnha_spawn_result ran;
 
@@ -36,6 +49,9 @@ enum ovnha_result ovnha_relay_feeder_start(const struct ovnha_relay *relay,
     ovnha_words_add(&args, "--timeout=%d", TIMEOUT_MS);
     ovnha_words_add(&args, "--answer-timeout=%d", ANSWER_TIMEOUT_MS);
     ovnha_words_add(&args, "--detach");
+    if (params->client_resume) {
+        ovnha_words_add(&args, "--client-resume");
+    }
     if (ovnha_server_user_is_unprivileged(user)) {
         ovnha_words_add(&args, "--user=%s", user->name);
     }
@@ -43,7 +59,8 @@ enum ovnha_result ovnha_relay_feeder_start(const struct ovnha_relay *relay,
         ovnha_words_add_tls_files(&args, &params->tls);
         ovnha_words_add_tls_settings(&args, &params->options);
     }
-    return ovnha_service_run_command(args.argv, NULL, &ran, relay->deadline, err);
+    result = ovnha_service_run_command(args.argv, NULL, &ran, relay->deadline, err);
+    return result == OVNHA_OK ? announce_port(relay, err) : result;
 }
 
 /* The pidfile counts, not the parameter, which may have changed since the start. */
@@ -71,6 +88,7 @@ enum ovnha_result ovnha_relay_feeder_stop(const struct ovnha_relay *relay,
     const enum ovnha_result result = ovnha_service_stop(&feeder, relay->deadline, err);
 
     if (result == OVNHA_OK) {
+        (void)unlink(relay->port);
         (void)unlink(relay->feeder.socket);
         (void)unlink(relay->feeder.control);
         (void)unlink(relay->feeder.pidfile);

@@ -21,6 +21,7 @@
 #include "agent/host/service/start_failure.h"
 #include "port_check.h"
 #include "relay_feeder.h"
+#include "relay_ports.h"
 #include "libovnha/base/earlier.h"
 #include "libovnha/base/server_progress.h"
 
@@ -65,6 +66,7 @@ void ovnha_run_relay_init(struct ovnha_relay *relay,
     name(relay->listener, rundir, resource, "listener");
     name(relay->silence, rundir, resource, "silence");
     name(relay->loading, rundir, resource, "loading");
+    name(relay->port, rundir, resource, OVNHA_RELAY_PORT_SUFFIX);
     name(relay->log, relay->params.ovn_logdir, resource, "log");
     snprintf(suffix, sizeof suffix, OVNHA_RELAY_FEEDER_CONTROL,
              relay->params.database->name);

@@ -38,6 +38,7 @@ struct ovnha_relay {
     char socket[OVNHA_RELAY_PATH_SIZE];
     char listener[OVNHA_RELAY_PATH_SIZE]; /* a database */
     char log[OVNHA_RELAY_PATH_SIZE];
+    char port[OVNHA_RELAY_PATH_SIZE]; /* see relay_ports.h */
     char silence[OVNHA_RELAY_PATH_SIZE], loading[OVNHA_RELAY_PATH_SIZE];
     struct {
         char pidfile[OVNHA_RELAY_PATH_SIZE];

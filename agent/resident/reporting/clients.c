@@ -12,6 +12,7 @@
 #include <ovnha/text.h>
 
 #include "agent/host/listeners/client_wake.h"
+#include "agent/host/listeners/relay_ports.h"
 #include "agent/host/service/gate_process.h"
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
@@ -248,15 +249,19 @@ static bool is_crowded(const struct resident *r, uint16_t port)
     return false;
 }
 
+/* A relay keeps its short queue, in case its clients cannot resume. */
 static void put_prompt_clients_first(struct resident *r)
 {
     struct resident_clients *clients = &r->reporting->clients;
+    const struct ovnha_relay_ports relays =
+        ovnha_relay_ports_find(r->context->params.ovn_rundir);
 
     clients->n_prompt = 0;
     for (size_t k = 0; k < clients->n_heard; k++) {
         const struct ovnha_client client = clients->heard[k];
 
-        if (!is_crowded(r, client.server_port)) {
+        if (!is_crowded(r, client.server_port) &&
+            !ovnha_relay_ports_have(&relays, client.server_port)) {
             clients->heard[k] = clients->heard[clients->n_prompt];
             clients->heard[clients->n_prompt++] = client;
         }

@@ -142,3 +142,27 @@ void ovnha_check_order_action(const struct ovnha_doctor_facts *facts,
         }
     }
 }
+
+/* Pacemaker records a reload as a start, and therefore promotes the instance again. */
+void ovnha_check_vip_restart(const struct ovnha_doctor_facts *facts,
+                             struct ovnha_findings *findings)
+{
+    const struct ovnha_cli_cluster *cluster = facts->cluster;
+    const struct ovnha_cli_resource *address = ovnha_cli_vip(cluster);
+
+    for (size_t i = 0; address && i < cluster->n_orders; i++) {
+        const struct ovnha_cli_order *order = &cluster->order[i];
+
+        if (ovnha_cli_is_named(cluster->db, order->first) &&
+            ovnha_cli_is_named(address, order->then) &&
+            ovnha_is(order->first_action, "promote") &&
+            ovnha_is(order->kind, "Mandatory")) {
+            ovnha_say(findings, OVNHA_FINE,
+                      "ordering constraint %s is mandatory, so Pacemaker stops %s for "
+                      "seconds when a parameter of %s changes, even without a restart",
+                      order->id, address->id, cluster->db->id);
+            ovnha_by_remedy(findings, "give it kind=Optional, or delete it",
+                            OVNHA_DELETE_CONSTRAINT, order->id);
+        }
+    }
+}

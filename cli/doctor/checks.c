@@ -51,6 +51,9 @@ const struct ovnha_check ovnha_checks[] = {
     {"order-action",
      "The virtual IP is ordered after the start instead of the promotion.", CLUSTER,
      ovnha_check_order_action},
+    {"vip-restart",
+     "A mandatory order stops the virtual IP whenever a parameter changes.", CLUSTER,
+     ovnha_check_vip_restart},
     {"parameters",
      "The agent would reject a parameter value, for example a port that is used "
      "twice.",

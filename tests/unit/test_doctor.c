@@ -38,7 +38,7 @@
     "id=\"colocation-vip-ovndb-clone-INFINITY\"/>"
 #define ORDER                                                                            \
     "<rsc_order first=\"ovndb-clone\" then=\"vip\" first-action=\"promote\" "            \
-    "then-action=\"start\" id=\"order-ovndb-clone-vip-mandatory\"/>"
+    "then-action=\"start\" kind=\"Optional\" id=\"order-ovndb-clone-vip-mandatory\"/>"
 #define SECOND(TYPE, PARAMS)                                                             \
     "<primitive id=\"other\" class=\"ocf\" provider=\"ovn\" type=\"" TYPE "\">"          \
     "<instance_attributes id=\"o\">" PARAMS                                              \
@@ -193,6 +193,8 @@ static const struct configuration {
      "<rsc_order first=\"vip\" then=\"ovndb-clone\" first-action=\"start\" "
      "then-action=\"promote\" id=\"o1\"/>",
      "warning vip-order; ", "pcs constraint delete o1", "crm configure delete o1"},
+    {"a mandatory order", " kind=\"Optional\"", "", "info vip-restart; ",
+     "pcs constraint delete order-ovndb-clone-vip-mandatory", NULL},
     {"no order", ORDER, "", "", NULL, NULL},
     {"after the start", "first-action=\"promote\"", "first-action=\"start\"",
      "warning order-action; ", "pcs constraint delete order-ovndb-clone-vip-mandatory",
@@ -296,7 +298,9 @@ static void make_good(void)
 {
     char *plain = pacemaker_text("plain", "cib");
 
-    replace(good, plain, "value=\"2.1.5-a3f44794f94\"/>", DC_VERSION);
+    replace(changed, plain, "then-action=\"start\"",
+            "then-action=\"start\" kind=\"Optional\"");
+    replace(good, changed, "value=\"2.1.5-a3f44794f94\"/>", DC_VERSION);
     replace(changed, good, "name=\"stonith-enabled\" value=\"false\"",
             "name=\"stonith-enabled\" value=\"true\"");
     replace(good, changed, RESOURCES_END,

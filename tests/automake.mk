@@ -60,6 +60,7 @@ unit_tests = \
 	tests/unit/test_memory \
 	tests/unit/test_links \
 	tests/unit/test_nodes \
+	tests/unit/test_northd_stall \
 	tests/unit/test_northd_watch \
 	tests/unit/test_ocf \
 	tests/unit/test_operation \

@@ -88,6 +88,7 @@ tests_simulation_test_simulation_LDFLAGS = $(AM_LDFLAGS) \
 	-Wl,--wrap=ovnha_port_check \
 	-Wl,--wrap=ovnha_process_pin \
 	-Wl,--wrap=ovnha_process_wait \
+	-Wl,--wrap=ovnha_readiness_check \
 	-Wl,--wrap=ovnha_replica_listeners_check \
 	-Wl,--wrap=ovnha_row_digest_read \
 	-Wl,--wrap=ovnha_run_northd_is_costly \

@@ -51,12 +51,14 @@ agent_libhelper_la_SOURCES += \
 	agent/resident/pacemaker/job.c \
 	agent/resident/pacemaker/pacemaker.c \
 	agent/resident/pacemaker/private.h \
+	agent/resident/pacemaker/readiness.c \
 	agent/resident/pacemaker/score.c \
 	agent/resident/peers.h \
 	agent/resident/peers/beat.c \
 	agent/resident/peers/client_stamp.c \
 	agent/resident/peers/client_stamp.h \
 	agent/resident/peers/own_stream.c \
+	agent/resident/peers/failures.c \
 	agent/resident/peers/group.c \
 	agent/resident/peers/hear.c \
 	agent/resident/peers/lag.c \
@@ -73,6 +75,7 @@ agent_libhelper_la_SOURCES += \
 	agent/resident/reporting/answer.c \
 	agent/resident/reporting/clients.c \
 	agent/resident/reporting/inquiry.c \
+	agent/resident/reporting/northd_stall.c \
 	agent/resident/reporting/northd_timer.c \
 	agent/resident/reporting/northd_timer.h \
 	agent/resident/reporting/private.h \
@@ -133,7 +136,6 @@ agent_libhelper_la_SOURCES += \
 	agent/resident/synchronous/gate_task.h \
 	agent/resident/synchronous/private.h \
 	agent/resident/synchronous/probe.c \
-	agent/resident/synchronous/readiness.c \
 	agent/resident/synchronous/replicas.c \
 	agent/resident/synchronous/report.c \
 	agent/resident/synchronous/supervise.c \

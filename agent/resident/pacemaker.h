@@ -90,6 +90,16 @@ void ovnha_resident_write_attributes(struct resident *r);
 void ovnha_resident_publish_anew(struct resident *r);
 void ovnha_resident_watch_certificate(struct resident *r);
 
+/* Repeats the checks of a start in a task. */
+void ovnha_pacemaker_watch_readiness(struct resident *r);
+/* Why this node could not serve after a promotion or a restart in place, or "". */
+const char *ovnha_pacemaker_hindrance(const struct resident *r);
+/* Whether a promotion would certainly fail.  The restart that follows could fail too, and
+ * Pacemaker would then ban this node beyond the end of the cause. */
+bool ovnha_pacemaker_is_unfit(const struct resident *r);
+/* Why the gates of this replica could not start, or "". */
+const char *ovnha_pacemaker_gate_obstacle(const struct resident *r);
+
 /* The carrier of the virtual IP's interface (libovnha/rules/carrier.h). */
 void ovnha_pacemaker_watch_carrier(struct resident *r);
 bool ovnha_pacemaker_doubts_carrier(const struct resident *r);

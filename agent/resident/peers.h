@@ -34,6 +34,7 @@ struct resident_peer_beat {
     uint64_t counter;     /* of this node's generation when the heartbeat arrived */
     bool ineligible;      /* it runs as a replica and cannot be promoted */
     uint32_t failed_turn; /* its ovnha_sync_failed_turn() */
+    int64_t failure;      /* its last ovnha_sync_failure() since a node served, or 0 */
     bool gated;           /* no lag behind it forbids a promotion */
     bool outdated;        /* it reported that this node's Southbound exceeds max_lag */
     bool northd_cold;     /* its ovnha_instance_northd_is_cold() */
@@ -76,6 +77,7 @@ struct resident_peer {
     bool stopped;                        /* it reported that its servers have stopped */
     bool unwritable;                     /* for example, its disk is full */
     bool no_carrier;                     /* on the interface of the virtual IP */
+    bool not_ready;                      /* it has an ovnha_pacemaker_hindrance() */
     bool offered;                        /* its score lets Pacemaker promote it */
     bool answers_feeders;                /* its version does */
     bool ranks_lagging; /* its version applies the wait after a power loss when lagging */
@@ -198,5 +200,8 @@ void ovnha_resident_carry_replicas(struct resident *r, bool continues,
  * Returns whether it has replaced the verdict. */
 bool ovnha_resident_defer_if_lagging(struct resident *r,
                                      struct ovnha_candidacy_verdict *verdict);
+
+/* A node serves, so earlier failed promotions no longer matter. */
+void ovnha_peers_forget_failures(struct resident *r);
 
 #endif

@@ -45,4 +45,7 @@ void ovnha_resident_say_where(struct resident *r, struct ovnha_request *request,
 void ovnha_resident_tell_where(struct resident *r);
 void ovnha_resident_end_where(struct resident *r);
 
+/* Call on every turn.  Finds out in a task whether ovn-northd applies the changes. */
+void ovnha_reporting_watch_northd(struct resident *r);
+
 #endif

@@ -37,8 +37,14 @@ bool ovnha_sync_is_ineligible(const struct resident *r);
 /* Nonzero if this node's last promotion failed, and no node has served since.  Each
  * failure gets a higher number, and a node gives way to those with lower ones. */
 uint32_t ovnha_sync_failed_turn(const struct resident *r);
+/* What the other daemons remember for this one's successor: a new integer, or NULL if no
+ * promotion has begun here since a node served. */
+json_t *ovnha_sync_failure(const struct resident *r);
 
 /* Events. */
+
+/* Another daemon has reported that integer, or 0. */
+void ovnha_sync_recall_failure(struct resident *r, int64_t failure);
 
 /* This node is about to open a generation, after which clients may write. */
 void ovnha_sync_note_opening(struct resident *r);

@@ -30,8 +30,6 @@ bool ovnha_synchronous_is_busy(const struct resident *r);
 bool ovnha_synchronous_is_recovering(const struct resident *r);
 /* Whether this node gave up its role because of a gate, and no node has served since. */
 bool ovnha_synchronous_has_failed(const struct resident *r);
-/* Why the gates of this replica could not start, or "". */
-const char *ovnha_synchronous_obstacle(const struct resident *r);
 /* The "synchronous" member of the status answer, or NULL with the mode off.  `version`
  * is that of ovsdb-server, or NULL. */
 json_t *ovnha_synchronous_to_json(const struct resident *r, const char *version);
@@ -61,6 +59,5 @@ void ovnha_synchronous_audit(struct resident *r);
 
 /* Probes the installed ovsdb-server after each start of a synchronous server. */
 void ovnha_synchronous_probe(struct resident *r);
-void ovnha_synchronous_check_readiness(struct resident *r);
 
 #endif

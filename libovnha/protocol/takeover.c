@@ -13,6 +13,7 @@ static unsigned instance_obstacles(const struct ovnha_takeover_facts *facts)
            (facts->behind ? OVNHA_OBSTACLE_BEHIND : 0U) |
            (facts->unwritable ? OVNHA_OBSTACLE_UNWRITABLE : 0U) |
            (facts->no_carrier ? OVNHA_OBSTACLE_NO_CARRIER : 0U) |
+           (facts->not_ready ? OVNHA_OBSTACLE_NOT_READY : 0U) |
            (facts->no_score ? OVNHA_OBSTACLE_NO_SCORE : 0U);
 }
 

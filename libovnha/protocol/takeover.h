@@ -8,6 +8,9 @@
  * node decides that itself (promotion.h).  A caller leaves a fact false if it cannot
  * observe it. */
 
+/* The promotion score of a replica that is not ready to serve clients. */
+#define OVNHA_SCORE_LAST_CHOICE 10
+
 struct ovnha_takeover_facts {
     const char *node;
     const struct ovnha_repl_state *record; /* NULL: the in-sync set does not apply */
@@ -18,6 +21,7 @@ struct ovnha_takeover_facts {
     bool behind;     /* its replication has stalled, or is seconds behind */
     bool unwritable; /* for example, its disk is full */
     bool no_carrier; /* on the interface of the virtual IP */
+    bool not_ready;  /* it has failed the checks of a start */
     bool no_score;   /* its promotion score does not let Pacemaker choose it */
 };
 
@@ -31,6 +35,7 @@ enum ovnha_obstacle {
     OVNHA_OBSTACLE_UNWRITABLE = 1 << 6,
     OVNHA_OBSTACLE_NO_SCORE = 1 << 7,
     OVNHA_OBSTACLE_NO_CARRIER = 1 << 8,
+    OVNHA_OBSTACLE_NOT_READY = 1 << 9,
 };
 
 /* The obstacles as a set of bits, or 0 if the node can take over.  An obstacle hides

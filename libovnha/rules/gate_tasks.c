@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Decides when the databases are flushed and the gates are checked. */
+/* Decides when the databases are flushed. */
 #include "gate_tasks.h"
 
 /* Clients do not wait longer for a disk that hangs. */
@@ -19,16 +19,4 @@ enum ovnha_flush_action ovnha_flush_decide(const struct ovnha_flush_facts *facts
     }
     return !facts->is_running && facts->all_gates_hold ? OVNHA_FLUSH_START
                                                        : OVNHA_FLUSH_WAIT;
-}
-
-enum ovnha_readiness_action
-ovnha_readiness_decide(const struct ovnha_readiness_facts *facts)
-{
-    if (facts->may_have_gate) {
-        return OVNHA_READINESS_RESET; /* the check would find this node's own gate */
-    }
-    return facts->is_replica && !facts->is_running &&
-                   ovnha_deadline_passed(facts->due_at, facts->now)
-               ? OVNHA_READINESS_CHECK
-               : OVNHA_READINESS_WAIT;
 }

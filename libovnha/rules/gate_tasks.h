@@ -26,21 +26,4 @@ enum ovnha_flush_action {
 
 enum ovnha_flush_action ovnha_flush_decide(const struct ovnha_flush_facts *facts);
 
-/* A replica's periodic check that its gates could start. */
-struct ovnha_readiness_facts {
-    ovnha_msec now, due_at;
-    bool is_running;
-    bool is_replica;
-    bool may_have_gate; /* this node is being promoted, or may acknowledge writes */
-};
-
-enum ovnha_readiness_action {
-    OVNHA_READINESS_WAIT,
-    OVNHA_READINESS_CHECK,
-    OVNHA_READINESS_RESET, /* cancel the check, and forget its result */
-};
-
-enum ovnha_readiness_action
-ovnha_readiness_decide(const struct ovnha_readiness_facts *facts);
-
 #endif

@@ -6,6 +6,7 @@
 
 #include <ovnha/condition.h>
 #include <ovnha/recovery.h>
+#include <ovnha/source.h>
 #include <ovnha/text.h>
 
 #include "decide_steps.h"
@@ -162,6 +163,41 @@ static void postpone_northd(const struct ovnha_job_facts *facts, struct ovnha_pl
     plan->n_steps = n;
 }
 
+static bool has_step(const struct ovnha_plan *plan, enum ovnha_step_kind kind, size_t i)
+{
+    for (size_t k = 0; k < plan->n_steps; k++) {
+        if (plan->step[k].kind == kind && plan->step[k].db == i) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* A replica is in sync only with the source that it remembers.  If that could not be
+ * saved, no other step would note it again while the session lasts. */
+static void note_forgotten_sources(const struct ovnha_facts *facts,
+                                   struct ovnha_plan *plan)
+{
+    const bool applies = is_recurring_monitor(facts) &&
+                         ovnha_condition(facts) == OVNHA_COPY_BACKUP &&
+                         has_step(plan, OVNHA_STEP_REMEMBER, 0);
+
+    for (size_t i = 0; i < facts->settings.n_dbs && applies; i++) {
+        const struct ovnha_sync_status *sync = &facts->server[i].sync;
+        char source[OVNHA_METHOD_SIZE];
+
+        ovnha_source_method(facts, i, ovnha_source_node(facts), source);
+        if (sync->link == OVNHA_LINK_REPLICATING && strcmp(sync->source, source) == 0 &&
+            strcmp(facts->memory.remote[i], source) != 0 &&
+            !has_step(plan, OVNHA_STEP_SET_PROBE, i)) {
+            struct ovnha_step *step = ovnha_plan_add(plan, OVNHA_STEP_SET_PROBE, i);
+
+            step->number = facts->settings.replica_probe_ms;
+            step->tolerated = true;
+        }
+    }
+}
+
 bool ovnha_job_wants_ports(const struct ovnha_job_facts *facts)
 {
     struct ovnha_plan plan;
@@ -218,6 +254,7 @@ static void plan_role_change(const struct ovnha_job_facts *facts, struct ovnha_p
     ovnha_mixed_guard_judge(facts, &judged.lineage);
     decide_with_free_ports(facts, &judged, plan);
     plan_feeders(facts, plan);
+    note_forgotten_sources(&facts->base, plan);
     postpone_northd(facts, plan);
     ovnha_forced_promotion_add_failure_steps(facts, plan);
 }
@@ -292,6 +329,17 @@ static void refuse_obstructed_gate(const struct ovnha_job_facts *facts,
 /*
  * The whole plan.
  */
+
+/* Pacemaker replaces neither a manual promotion nor a node that has regained quorum. */
+bool ovnha_job_wants_readiness(const struct ovnha_job_facts *facts,
+                               const struct ovnha_job_plan *plan)
+{
+    const struct ovnha_facts *base = &facts->base;
+
+    return base->helper_runs == OVNHA_YES && find_late_gates(&plan->base) &&
+           (base->action == OVNHA_PROMOTE ? !facts->promotion.is_manual
+                                          : ovnha_recovery_is_due(base));
+}
 
 static void plan_reinit(const struct ovnha_job_facts *facts, struct ovnha_job_plan *plan)
 {

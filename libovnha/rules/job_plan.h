@@ -52,4 +52,9 @@ enum ovnha_result ovnha_job_prepare(const struct ovnha_job_plan *plan,
                                     ovnha_preparation_run *run, void *aux,
                                     struct ovnha_err *err) OVNHA_MUST_USE;
 
+/* Whether the plan opens listeners in a new generation that another node could open
+ * instead.  The daemon then decides by the checks of a start whether to go on. */
+bool ovnha_job_wants_readiness(const struct ovnha_job_facts *facts,
+                               const struct ovnha_job_plan *plan);
+
 #endif

@@ -326,9 +326,10 @@ MOCK(enum ovnha_result, ovnha_gate_check, const struct ovnha_context *context,
     (void)facts;
     (void)i;
     (void)deadline;
-    *is_complete = true;
-    return here->obstacle ? ovnha_fail(err, OVNHA_ERR_CONFLICT, "%s", here->obstacle)
-                          : OVNHA_OK;
+    *is_complete = !here->cannot_check_gate;
+    return here->obstacle && *is_complete
+               ? ovnha_fail(err, OVNHA_ERR_CONFLICT, "%s", here->obstacle)
+               : OVNHA_OK;
 }
 
 MOCK(bool, ovnha_gate_is_wanted, const struct ovnha_context *context, size_t i)
@@ -372,12 +373,6 @@ static json_t *run_task(enum gate_task_kind kind)
     if (kind == GATE_TASK_PROBE) {
         return json_pack("{s:s*,s:s*}", "violation", here->probe_violation, "error",
                          here->probe_error);
-    }
-    if (kind == GATE_TASK_CHECK && here->cannot_check_gate) {
-        return json_pack("{s:s}", "error", "the check is incomplete");
-    }
-    if (kind == GATE_TASK_CHECK) {
-        return json_pack("{s:s*}", "obstacle", here->obstacle);
     }
     if (kind == GATE_TASK_FLUSH && here->cannot_flush) {
         return json_pack("{s:s}", "error", "Input/output error");

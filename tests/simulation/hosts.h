@@ -120,7 +120,8 @@ struct host {
     bool lacks_processes;    /* none can be started */
     bool has_other_files;    /* than its helper has noted */
     bool has_lost_worker;
-    bool has_failed_sync;                  /* of its first database */
+    bool has_taken_port, has_unusable_key, has_full_run; /* for the checks of a start */
+    bool has_failed_sync;                                /* of its first database */
     const struct ovnha_step *failing_step; /* each step of this kind and database fails */
     bool is_old;                           /* its helper says what version 0.1.0 says */
     int protocol;                          /* ... or speaks another one; 0: it does not */

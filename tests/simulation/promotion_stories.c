@@ -5,6 +5,7 @@
 #include "stories.h"
 
 #include <stdlib.h>
+#include <sys/stat.h>
 
 #include "agent/state/record_file.h"
 
@@ -287,6 +288,146 @@ static void promotion_does_not_list_an_older_version_as_lagging(void **state)
     assert_false(is_in_sync(chosen, others[1]));
 }
 
+/* A directory in the note's place can be neither read nor replaced. */
+static void forbid_note(const struct host *host)
+{
+    char path[OVNHA_PATH_SIZE];
+
+    ovnha_context_path(host->helper->context, OVNHA_STATE_PROMOTION, path);
+    assert_int_equal(mkdir(path, 0700), 0);
+}
+
+static void promotion_failure_needs_no_file_to_give_way(void **state)
+{
+    (void)state;
+    for (size_t n = 2; n <= 3; n++) {
+        start_in(ASYNCHRONOUS, n);
+        forbid_note(others[0]);
+        others[0]->failing_step =
+            &(const struct ovnha_step){.kind = OVNHA_STEP_OPEN_REPLICAS};
+        struct host *chosen = begin_promotion(n == 3);
+
+        assert_serves_within(5000);
+        assert_ptr_not_equal(the_active(), chosen);
+        chosen->failing_step = NULL;
+        power_on_all();
+        assert_all_is_well();
+    }
+}
+
+static void promotion_that_has_acknowledged_a_write_needs_no_file_to_keep_it(void **state)
+{
+    (void)state;
+    start_in(ASYNCHRONOUS, 3);
+    forbid_note(others[0]);
+    others[0]->failing_step =
+        &(const struct ovnha_step){.kind = OVNHA_STEP_OPEN_CLIENTS, .db = SB};
+    struct host *chosen = begin_promotion(false);
+
+    PASS_UNTIL(has_opened(chosen) && !chosen->helper->roles->promoting);
+    write_before_the_start(chosen);
+    pass(10000);
+    assert_false(somebody_serves());
+    chosen->failing_step = NULL;
+    assert_all_is_well();
+}
+
+/*
+ * A node is not ready to serve.
+ */
+
+/* The host is lost before or after the periodic check. */
+static void a_replica_that_is_not_ready_is_passed_over(void **state)
+{
+    (void)state;
+    for (int k = 0; k < 4; k++) {
+        start_in(ASYNCHRONOUS, 3);
+        others[k % 2]->has_taken_port = true;
+        pass(k < 2 ? 0 : 7000);
+        power_off(active);
+        assert_serves_within(5000);
+        assert_ptr_equal(the_active(), others[1 - k % 2]);
+        pass(SETTLE_MS);
+        assert_int_equal(others[k % 2]->world.score, 10);
+        others[k % 2]->has_taken_port = false;
+        pass(7000);
+        assert_int_equal(others[k % 2]->world.score, 50);
+    }
+}
+
+static void a_replica_that_is_not_ready_refuses_a_switchover(void **state)
+{
+    (void)state;
+    start_in(ASYNCHRONOUS, 3);
+    others[0]->has_taken_port = true;
+    others[0]->helper->pacemaker->readiness.due_at = ovnha_now() + SETTLE_MS;
+    (void)begin_promotion(false);
+    assert_serves_within(5000);
+    assert_ptr_not_equal(the_active(), others[0]);
+}
+
+static void a_replica_that_is_not_ready_is_better_than_nothing(void **state)
+{
+    (void)state;
+    for (int is_banned = 0; is_banned < 2; is_banned++) {
+        start_in(ASYNCHRONOUS, 3);
+        others[0]->has_taken_port = true;
+        others[1]->has_taken_port = !is_banned;
+        others[1]->managed.is_banned = is_banned;
+        pass(7000);
+        power_off(active);
+        assert_serves_within(5000);
+        assert_int_equal(the_active()->managed.role_changes, 1);
+    }
+}
+
+static void a_promotion_that_must_fail_waits_for_the_end_of_the_cause(void **state)
+{
+    (void)state;
+    start_in(ASYNCHRONOUS, 2);
+    others[0]->has_full_run = true;
+    pass(7000);
+    active->managed.is_standby = true;
+    pass(SETTLE_MS);
+    assert_int_equal(others[0]->managed.role_changes, 0);
+    others[0]->has_full_run = false;
+    assert_serves_within(7000);
+}
+
+static void a_lagging_replica_does_not_wait_for_a_promotion_that_must_fail(void **state)
+{
+    (void)state;
+    start_in(ASYNCHRONOUS, 3);
+    active->has_full_run = true;
+    refuse_sessions(SB, true);
+    pass(2500);
+    const unsigned before = active->managed.role_changes;
+
+    accept_all_losses();
+    active->failing_step =
+        &(const struct ovnha_step){.kind = OVNHA_STEP_START_SERVER, .db = SB};
+    kill_server(active, SB);
+    PASS_UNTIL(active->managed.is_to_recover);
+    active->failing_step = NULL;
+    assert_serves_within(10000);
+    assert_ptr_not_equal(the_active(), active);
+    assert_int_equal(active->managed.role_changes, before + 1);
+}
+
+static void a_server_that_could_not_serve_is_not_restarted_in_place(void **state)
+{
+    (void)state;
+    for (int are_all_alike = 0; are_all_alike < 2; are_all_alike++) {
+        start_in(ASYNCHRONOUS, 3);
+        others[0]->has_unusable_key = others[1]->has_unusable_key = are_all_alike;
+        pass(7000);
+        active->has_unusable_key = true;
+        kill_server(active, SB);
+        pass(SETTLE_MS);
+        assert_int_equal(the_active() == active, are_all_alike);
+    }
+}
+
 /*
  * An attempt is outbid.
  */
@@ -463,6 +604,14 @@ static const struct CMUnitTest stories[] = {
     STORY(promotion_failure_does_not_let_a_rebooted_replica_win),
     STORY(promotion_that_fails_once_does_not_yield_to_a_lagging_replica),
     STORY(promotion_does_not_list_an_older_version_as_lagging),
+    STORY(promotion_failure_needs_no_file_to_give_way),
+    STORY(promotion_that_has_acknowledged_a_write_needs_no_file_to_keep_it),
+    STORY(a_replica_that_is_not_ready_is_passed_over),
+    STORY(a_replica_that_is_not_ready_refuses_a_switchover),
+    STORY(a_replica_that_is_not_ready_is_better_than_nothing),
+    STORY(a_promotion_that_must_fail_waits_for_the_end_of_the_cause),
+    STORY(a_lagging_replica_does_not_wait_for_a_promotion_that_must_fail),
+    STORY(a_server_that_could_not_serve_is_not_restarted_in_place),
     STORY(promotion_that_is_outbid_leaves_lagging_replicas_promotable),
     STORY(strict_replicas_stay_promotable_during_a_stall),
     STORY(strict_replicas_stay_promotable_after_a_crash),

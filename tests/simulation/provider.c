@@ -3,6 +3,7 @@
 #include "hosts.h"
 
 #include <setjmp.h>
+#include <fcntl.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -525,17 +526,23 @@ static bool is_moving(const struct host *host)
 
 /* Children that write attributes, and ask for certificates: they have ended before
  * anybody looks. */
+static void end_child(void *aux)
+{
+    make_readable(here, (int)(intptr_t)aux);
+}
+
 MOCK(enum ovnha_result, ovnha_child_start, struct ovnha_child *child, const char *name,
      void (*work)(int fd, void *aux), void *aux, struct ovnha_err *err)
 {
     const bool is_attribute = strcmp(name, "ovnha-attribute") == 0;
+    const bool is_watched = strcmp(name, "ovnha-readiness") == 0;
     int fds[2];
 
     if (is_attribute && is_moving(here)) {
         fail_msg("%s writes an attribute in the midst of a move", here->name);
     }
     *child = OVNHA_CHILD_NONE;
-    if (!is_attribute && strcmp(name, "ovnha-certificate") != 0 &&
+    if (!is_attribute && !is_watched && strcmp(name, "ovnha-certificate") != 0 &&
         strcmp(name, "ovnha-history") != 0 && strcmp(name, "ovnha-rows") != 0) {
         return ovnha_fail(err, OVNHA_ERR_SYSTEM, "there is no %s here", name);
     }
@@ -544,7 +551,12 @@ MOCK(enum ovnha_result, ovnha_child_start, struct ovnha_child *child, const char
     }
     work(fds[1], aux);
     close(fds[1]);
-    child->fd = fds[0];
+    child->fd =
+        fcntl(fds[0], F_DUPFD_CLOEXEC, QUORUM_FD + 1); /* above the simulated ones */
+    close(fds[0]);
+    if (is_watched) {
+        later(here, 1, end_child, (void *)(intptr_t)child->fd);
+    }
     return OVNHA_OK;
 }
 

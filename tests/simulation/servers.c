@@ -844,6 +844,22 @@ MOCK(enum ovnha_result, ovnha_port_check, const struct ovnha_context *context, b
     return OVNHA_OK;
 }
 
+MOCK(void, ovnha_readiness_check, const struct ovnha_context *context,
+     const struct ovnha_facts *facts, ovnha_msec deadline,
+     struct ovnha_readiness *readiness)
+{
+    (void)context;
+    (void)facts;
+    (void)deadline;
+    readiness->is_about_tls = here->has_unusable_key;
+    readiness->is_fatal = here->has_full_run;
+    ovnha_text_copy(readiness->hindrance.text, sizeof readiness->hindrance.text,
+                    here->has_unusable_key ? "the key does not match"
+                    : here->has_full_run   ? "cannot write to /run"
+                    : here->has_taken_port ? "the port is in use"
+                                           : "");
+}
+
 MOCK(enum ovnha_ocf, ovnha_units_check, const struct ovnha_settings *settings,
      ovnha_msec deadline, struct ovnha_err *err)
 {

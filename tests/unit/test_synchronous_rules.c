@@ -153,23 +153,6 @@ static void a_failed_flush_ends_the_service_only_if_strict_and_managed(void **st
     assert_int_equal(ovnha_flush_decide(&flush), OVNHA_FLUSH_REMOVE_UNFLUSHED);
 }
 
-static void only_a_replica_checks_its_gates(void **state)
-{
-    struct ovnha_readiness_facts readiness = {.now = 10, .due_at = 10};
-
-    (void)state;
-    assert_int_equal(ovnha_readiness_decide(&readiness), OVNHA_READINESS_WAIT);
-    readiness.is_replica = true;
-    assert_int_equal(ovnha_readiness_decide(&readiness), OVNHA_READINESS_CHECK);
-    readiness.now = 9;
-    assert_int_equal(ovnha_readiness_decide(&readiness), OVNHA_READINESS_WAIT);
-    readiness.now = 10;
-    readiness.is_running = true;
-    assert_int_equal(ovnha_readiness_decide(&readiness), OVNHA_READINESS_WAIT);
-    readiness.may_have_gate = true;
-    assert_int_equal(ovnha_readiness_decide(&readiness), OVNHA_READINESS_RESET);
-}
-
 #define EXPECT_SOCKET(ACTION, ...)                                                       \
     assert_int_equal(                                                                    \
         ovnha_default_socket_decide(&(struct ovnha_default_socket_facts){__VA_ARGS__}),  \
@@ -206,7 +189,6 @@ int main(void)
         cmocka_unit_test_setup(the_pause_doubles_until_it_is_forgiven, set_up),
         cmocka_unit_test(the_flush_starts_once_the_gates_hold),
         cmocka_unit_test(a_failed_flush_ends_the_service_only_if_strict_and_managed),
-        cmocka_unit_test(only_a_replica_checks_its_gates),
         cmocka_unit_test(the_default_socket_never_bypasses_a_gate),
     };
 

@@ -22,6 +22,7 @@ static void each_fact_is_an_obstacle(void **state)
     assert_int_equal(OBSTACLES(.stopped = true), OVNHA_OBSTACLE_STOPPED);
     assert_int_equal(OBSTACLES(.behind = true), OVNHA_OBSTACLE_BEHIND);
     assert_int_equal(OBSTACLES(.unwritable = true), OVNHA_OBSTACLE_UNWRITABLE);
+    assert_int_equal(OBSTACLES(.not_ready = true), OVNHA_OBSTACLE_NOT_READY);
     assert_int_equal(OBSTACLES(.no_carrier = true), OVNHA_OBSTACLE_NO_CARRIER);
     assert_int_equal(OBSTACLES(.no_score = true), OVNHA_OBSTACLE_NO_SCORE);
 }

@@ -22,6 +22,8 @@ agent_libagent_la_SOURCES += \
 	agent/host/listeners/local_sockets.h \
 	agent/host/listeners/port_check.c \
 	agent/host/listeners/port_check.h \
+	agent/host/listeners/readiness_check.c \
+	agent/host/listeners/readiness_check.h \
 	agent/host/listeners/relay_feeder.c \
 	agent/host/listeners/relay_feeder.h \
 	agent/host/listeners/relay_ports.c \

@@ -11,6 +11,8 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
+#include <ovnha/source.h>
+
 #include "agent/base/env.h"
 #include "agent/cluster/links.h"
 #include "agent/host/service/gate_process.h"
@@ -205,41 +207,73 @@ static enum ovnha_result check_new_address(const struct ovnha_context *context,
     return OVNHA_OK;
 }
 
-/* A server may already listen there for an administrator's Connection row. */
-static enum ovnha_result check_new_port(const struct ovnha_context *context,
-                                        const struct ovnha_params *last, size_t i,
-                                        const char *address, uint16_t port,
-                                        const char *suffix, struct ovnha_err *err)
+/* A server may already listen there for an administrator's Connection row.  `last` may be
+ * NULL. */
+static enum ovnha_result check_port(const struct ovnha_context *context,
+                                    const struct ovnha_params *last, size_t i,
+                                    const char *address, uint16_t port,
+                                    const char *suffix, struct ovnha_err *err)
 {
     const struct ovnha_settings *settings = &context->params.settings;
 
-    if (!port || has_port(last, port) || holds_port(context, i, port)) {
+    if (!port || (last && has_port(last, port)) ||
+        (address[0] && ovnha_port_try(address, port, true) != EADDRINUSE) ||
+        holds_port(context, i, port)) {
         return OVNHA_OK;
     }
     return ovnha_port_check_one(settings, &settings->db[i], address, port, suffix, err);
+}
+
+/* All ports of database `i`, except those that `last` has. */
+static enum ovnha_result check_ports(const struct ovnha_context *context,
+                                     const struct ovnha_params *last, size_t i,
+                                     const char *client_address, struct ovnha_err *err)
+{
+    const struct ovnha_db_params *db = ovnha_params_of_db(&context->params, i);
+    enum ovnha_result result =
+        check_port(context, last, i, client_address, db->port, "_master_port", err);
+    struct ovnha_cluster_node self;
+
+    if (result == OVNHA_OK) {
+        result = check_port(context, last, i, client_address, db->privileged_port,
+                            "_privileged_port", err);
+    }
+    ovnha_links_find(context, context->invocation->node, &self);
+    /* Without links, the first address is "". */
+    for (size_t k = 0; (k == 0 || k < self.n_links) && result == OVNHA_OK; k++) {
+        result = check_port(context, last, i, self.link[k].addr, db->replication_port,
+                            "_replication_port", err);
+    }
+    return result;
 }
 
 enum ovnha_result ovnha_port_check_new(const struct ovnha_context *context,
                                        const struct ovnha_params *last,
                                        struct ovnha_err *err)
 {
-    const char *vip = context->params.settings.master_ip;
     enum ovnha_result result = check_new_address(context, last, err);
-    struct ovnha_cluster_node self;
 
-    ovnha_links_find(context, context->invocation->node, &self);
     for (size_t i = 0; i < context->params.settings.n_dbs && result == OVNHA_OK; i++) {
-        const struct ovnha_db_params *db = ovnha_params_of_db(&context->params, i);
+        result = check_ports(context, last, i, context->params.settings.master_ip, err);
+    }
+    return result;
+}
 
-        result = check_new_port(context, last, i, vip, db->port, "_master_port", err);
-        if (result == OVNHA_OK) {
-            result = check_new_port(context, last, i, vip, db->privileged_port,
-                                    "_privileged_port", err);
-        }
-        /* Without links, the first address is "". */
-        for (size_t k = 0; (k == 0 || k < self.n_links) && result == OVNHA_OK; k++) {
-            result = check_new_port(context, last, i, self.link[k].addr,
-                                    db->replication_port, "_replication_port", err);
+enum ovnha_result ovnha_port_check_closed(const struct ovnha_context *context,
+                                          const struct ovnha_facts *facts,
+                                          struct ovnha_err *err)
+{
+    enum ovnha_result result = OVNHA_OK;
+
+    for (size_t i = 0; i < facts->settings.n_dbs && result == OVNHA_OK; i++) {
+        char target[OVNHA_METHOD_SIZE];
+        struct ovnha_connection own;
+
+        if (!facts->server[i].clients_open &&
+            !ovnha_params_is_synchronous(&context->params, i)) {
+            ovnha_source_clients_listener(facts, i, target);
+            ovnha_connection_parse_target(target, &own);
+            result = check_ports(context, NULL, i, own.addr, err);
         }
     }
     return result;

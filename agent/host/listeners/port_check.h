@@ -34,4 +34,10 @@ enum ovnha_result ovnha_port_check_new(const struct ovnha_context *context,
                                        const struct ovnha_params *last,
                                        struct ovnha_err *err) OVNHA_MUST_USE;
 
+/* Fails if another program has a port of a database that is closed to clients.  Gates
+ * have their own check (gate_check.h). */
+enum ovnha_result ovnha_port_check_closed(const struct ovnha_context *context,
+                                          const struct ovnha_facts *facts,
+                                          struct ovnha_err *err) OVNHA_MUST_USE;
+
 #endif

@@ -162,6 +162,12 @@ static bool begin(struct ovnha_operation *operation,
     ovnha_gather_job(context, operation->action, &operation->helper, operation->is_manual,
                      &operation->facts);
     ovnha_job_decide(&operation->facts, &operation->plan);
+    if (ovnha_job_wants_readiness(&operation->facts, &operation->plan)) {
+        ovnha_readiness_check(
+            context, &operation->facts.base,
+            ovnha_deadline_part(context->deadline, ovnha_now(), OVNHA_GATHER_PERCENT),
+            &operation->readiness);
+    }
     operation->is_planned = true;
     operation->begins_again = operation->is_over = operation->plan.awaits_daemon;
     if (ovnha_prepare(context, &operation->facts, &operation->plan, &err) != OVNHA_OK) {

@@ -3,6 +3,7 @@
 #define OVNHA_AGENT_HOST_OPERATION_H
 
 #include "agent/base/ocf.h"
+#include "agent/host/listeners/readiness_check.h"
 #include "execute.h"
 #include "gather.h"
 #include "libovnha/rules/job_plan.h"
@@ -35,6 +36,7 @@ struct ovnha_operation {
     struct ovnha_helper_facts helper; /* what it knew when this began */
     bool is_planned;                  /* from then on the next three count */
     struct ovnha_job_facts facts;
+    struct ovnha_readiness readiness; /* before a promotion or a restart in place */
     struct ovnha_job_plan plan;
     struct ovnha_parts parts;
     struct ovnha_attempted attempted; /* by the part that records it */

@@ -3,6 +3,7 @@
 #include "northd_progress.h"
 
 #include <poll.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -32,7 +33,84 @@
 /* A server that grants the lock does so within a few rounds. */
 #define STANDBY_ROUNDS 50
 
+/* The counters show a failed commit within so many further rounds. */
+#define COMMIT_ROUNDS 2
+
+#define QUERY_MS 3000
+
 enum activity { NOT_READY, STANDBY, WORKING, IDLE, COMMITTING };
+
+/* ovn-northd repeats a failed commit whenever it wakes up, as it does for this request.
+ */
+static void read_commits(const struct ovnha_context *context, ovnha_msec deadline,
+                         struct ovnha_northd_sample *sample)
+{
+    static const struct ovnha_unixctl_command commands[] = {
+        {"coverage/read-counter", {"txn_error"}},
+        {"coverage/read-counter", {"txn_success"}}};
+    char control[OVNHA_PATH_SIZE], *reply[2] = {NULL, NULL};
+    struct ovnha_unixctl *ctl;
+
+    ovnha_run_northd_control(context, sample->pid, control);
+    if (ovnha_unixctl_open(control, deadline, &ctl, NULL) != OVNHA_OK) {
+        return;
+    }
+    if (ovnha_unixctl_run(ctl, commands, 2, reply, deadline, NULL) == OVNHA_OK) {
+        sample->has_commits = true;
+        sample->failed = strtoull(reply[0], NULL, 10);
+        sample->successful = strtoull(reply[1], NULL, 10);
+    }
+    ovnha_unixctl_close(ctl);
+    free(reply[0]);
+    free(reply[1]);
+}
+
+static void read_cfg(const struct ovnha_context *context, size_t i,
+                     struct ovnha_northd_sample *sample)
+{
+    json_t *query = json_pack("[{s:s,s:s,s:[],s:[s,s]}]", "op", "select", "table",
+                              "NB_Global", "where", "columns", "nb_cfg", "sb_cfg");
+    json_t *results = NULL;
+    json_int_t nb_cfg = 0, sb_cfg = 0;
+
+    sample->has_cfg =
+        ovnha_ask_database(ovnha_context_socket(context, i), "OVN_Northbound", query,
+                           &results, ovnha_deadline_after(ovnha_now(), QUERY_MS),
+                           NULL) == OVNHA_OK &&
+        json_unpack(results, "[{s:[{s:I,s:I}]}]", "rows", "nb_cfg", &nb_cfg, "sb_cfg",
+                    &sb_cfg) == 0;
+    sample->nb_cfg = nb_cfg;
+    sample->sb_cfg = sb_cfg;
+    json_decref(results);
+}
+
+static pid_t read_pid(const char *pidfile)
+{
+    FILE *file = fopen(pidfile, "re");
+    char line[32];
+    const long pid = file && fgets(line, sizeof line, file) ? strtol(line, NULL, 10) : 0;
+
+    if (file) {
+        fclose(file);
+    }
+    return (pid_t)pid;
+}
+
+void ovnha_northd_take_sample(const struct ovnha_context *context, int ms,
+                              struct ovnha_northd_sample *sample)
+{
+    const struct ovnha_settings *settings = &context->params.settings;
+
+    *sample =
+        (struct ovnha_northd_sample){.pid = read_pid(context->paths.northd_pidfile)};
+    for (size_t i = 0; i < settings->n_dbs; i++) {
+        if (strcmp(settings->db[i].database->name, "nb") == 0) {
+            read_commits(context, ovnha_deadline_after(ovnha_now(), ms), sample);
+            read_cfg(context, i, sample);
+        }
+    }
+    sample->at = ovnha_now();
+}
 
 /* ovn-northd replies between two computations.  It sends a transaction only after it has
  * loaded the database; an older version without these counters can only be found idle. */
@@ -147,11 +225,36 @@ static enum ovnha_result run_round(const struct ovnha_context *context, pid_t pi
     return OVNHA_OK;
 }
 
+/* Whether a commit has failed since `last`, which is replaced. */
+static bool has_failed(const struct ovnha_context *context, ovnha_msec deadline,
+                       struct ovnha_northd_sample *last)
+{
+    const struct ovnha_northd_sample before = *last;
+
+    read_commits(context, deadline, last);
+    return before.has_commits && last->failed != before.failed;
+}
+
+/* A commit counts only if it does not fail.  The servers have received it by now. */
+static bool is_committed(const struct ovnha_context *context, ovnha_msec deadline,
+                         struct ovnha_northd_sample *last)
+{
+    bool failed = has_failed(context, deadline, last);
+
+    for (int i = 0; i < COMMIT_ROUNDS && last->has_commits && !failed; i++) {
+        (void)servers_reply(context, deadline);
+        poll(NULL, 0, PAUSE_MIN_MS);
+        failed = has_failed(context, deadline, last);
+    }
+    return !failed;
+}
+
 enum ovnha_result ovnha_northd_await_progress(const struct ovnha_context *context,
                                               pid_t pid, ovnha_msec deadline,
                                               ovnha_msec *at, struct ovnha_err *err)
 {
     const ovnha_msec began = ovnha_now();
+    struct ovnha_northd_sample commits = {.pid = pid};
     enum activity activity = NOT_READY;
 
     for (int repeats = 0; !ovnha_deadline_passed(deadline, ovnha_now());) {
@@ -166,7 +269,10 @@ enum ovnha_result ovnha_northd_await_progress(const struct ovnha_context *contex
         repeats = activity == before ? repeats + 1 : 1;
         *at = repeats == 1 ? served_at : *at;
         if (activity == COMMITTING || (activity == IDLE && repeats == IDLE_ROUNDS)) {
-            return OVNHA_OK;
+            if (is_committed(context, deadline, &commits)) {
+                return OVNHA_OK;
+            }
+            activity = NOT_READY;
         }
         if (activity == STANDBY && repeats == STANDBY_ROUNDS) {
             return ovnha_fail(err, OVNHA_ERR_CONFLICT, "another ovn-northd is active");

@@ -99,6 +99,7 @@ static void learn_of_others(struct resident *r)
 {
     ovnha_resident_check_ring(r);
     ovnha_pacemaker_watch_carrier(r);
+    ovnha_pacemaker_watch_readiness(r);
     ovnha_resident_keep_policy(r);
     ovnha_resident_live_through(r);
     /* A node without a record takes one only from who serves. */
@@ -143,9 +144,9 @@ static void tidy_up(struct resident *r)
     ovnha_resident_watch_certificate(r);
     ovnha_synchronous_audit(r);
     ovnha_synchronous_probe(r);
-    ovnha_synchronous_check_readiness(r);
     ovnha_resident_write_attributes(r);
     ovnha_reporting_run_history(r);
+    ovnha_reporting_watch_northd(r);
 }
 
 void ovnha_resident_turn(struct resident *r)

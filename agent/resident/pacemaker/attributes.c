@@ -9,7 +9,6 @@
 
 #include <stdio.h>
 #include <string.h>
-#include <sys/stat.h>
 #include <time.h>
 
 #include <qb/qblog.h>
@@ -267,22 +266,6 @@ static bool uses_tls(const struct resident *r)
     return false;
 }
 
-/* Changes when a certificate file is replaced or written. */
-static uint64_t certificates_stamp(const struct resident *r)
-{
-    uint64_t stamp = 0;
-    struct stat file;
-
-    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
-        if (stat(r->context->params.tls[i].cert, &file) == 0) {
-            stamp += (uint64_t)file.st_ctim.tv_sec * 1000000000 +
-                     (uint64_t)file.st_ctim.tv_nsec + (uint64_t)file.st_size +
-                     file.st_ino;
-        }
-    }
-    return stamp;
-}
-
 static enum ovnha_result ask(const struct ovnha_task_call *call)
 {
     const struct resident *r = call->aux;
@@ -306,6 +289,8 @@ static void take_answer(struct resident *r)
         return;
     }
     r->pacemaker->certificate.known = outcome.result == OVNHA_OK;
+    r->pacemaker->certificate.from = end.from;
+    r->pacemaker->certificate.until = end.until;
     r->pacemaker->certificate.ends[0] = '\0';
     if (r->pacemaker->certificate.known &&
         ovnha_tls_ends_soon(end.from, end.until, now)) {
@@ -332,7 +317,7 @@ void ovnha_resident_watch_certificate(struct resident *r)
     if (ovnha_task_is_pending(&certificate->task) || !uses_tls(r)) {
         return;
     }
-    const uint64_t stamp = certificates_stamp(r);
+    const uint64_t stamp = ovnha_readiness_tls_stamp(&r->context->params);
 
     if (stamp == certificate->stamp &&
         !ovnha_deadline_passed(certificate->due, ovnha_now())) {

@@ -224,7 +224,8 @@ static const struct {
     void (*begin)(struct resident *r, struct ovnha_request *request);
     ovnha_request_answered *answered;
 } recorded_steps[] = {
-    {OVNHA_STEP_RECORD_ATTEMPT, RECORD_PERCENT, ovnha_resident_attempt, recorded},
+    {OVNHA_STEP_RECORD_ATTEMPT, RECORD_PERCENT, ovnha_pacemaker_attempt_if_ready,
+     recorded},
     {OVNHA_STEP_RECORD_OPEN, 100, ovnha_resident_open, recorded},
     {OVNHA_STEP_AWAIT_BARRIER, RECORD_PERCENT, ovnha_resident_raise_barrier, recorded},
     {OVNHA_STEP_RECORD_HANDOVER, HANDOVER_PERCENT, ovnha_resident_hand_over, recorded},
@@ -327,6 +328,8 @@ bool ovnha_resident_begin_job(struct resident *r, enum resident_job_kind kind,
     r->pacemaker->job.environment = environment;
     r->pacemaker->job.over = over;
     *r->pacemaker->job.operation = *operation;
+    r->pacemaker->job.operation->readiness = (struct ovnha_readiness){
+        .tls_stamp = r->pacemaker->readiness.checked.host.tls_stamp};
     r->pacemaker->job.knows_hung_disk = *ovnha_instance_hung_disk(r) != '\0';
     r->pacemaker->job.operation->helper.announced = *ovnha_peers_active_listeners(r);
     add_disk_facts(r, &r->pacemaker->job.operation->helper);

@@ -4,6 +4,8 @@
 
 #include <stdlib.h>
 
+#include "agent/resident/instance.h"
+
 struct resident_pacemaker *ovnha_pacemaker_create(void)
 {
     struct resident_pacemaker *pacemaker = calloc(1, sizeof *pacemaker);
@@ -56,6 +58,23 @@ bool ovnha_pacemaker_doubts_carrier(const struct resident *r)
     return r->pacemaker->carrier.is_doubtful;
 }
 
+const char *ovnha_pacemaker_hindrance(const struct resident *r)
+{
+    return r->pacemaker->readiness.hindrance.text;
+}
+
+bool ovnha_pacemaker_is_unfit(const struct resident *r)
+{
+    return r->pacemaker->readiness.checked.host.is_fatal;
+}
+
+const char *ovnha_pacemaker_gate_obstacle(const struct resident *r)
+{
+    return ovnha_instance_condition(r) == OVNHA_COPY_BACKUP
+               ? r->pacemaker->readiness.checked.gate.text
+               : "";
+}
+
 int ovnha_pacemaker_score(const struct resident *r)
 {
     return r->pacemaker->score.published;
@@ -90,4 +109,5 @@ void ovnha_pacemaker_stop_attributes(struct resident *r)
 {
     ovnha_task_abandon(&r->pacemaker->attributes.task);
     ovnha_task_abandon(&r->pacemaker->certificate.task);
+    ovnha_task_kill(&r->pacemaker->readiness.task);
 }

@@ -9,6 +9,7 @@
 #include "agent/host/operation/worker.h"
 #include "agent/host/listeners/interface.h"
 #include "agent/resident/pacemaker.h"
+#include "libovnha/protocol/takeover.h"
 #include "libovnha/rules/carrier.h"
 
 /* Only the files in this directory, and tests, include this header. */
@@ -85,7 +86,8 @@ struct resident_attributes {
 /* The local certificate that expires first. */
 struct resident_certificate {
     bool known;
-    char ends[32]; /* "2026-12-31 23:59:59Z"; "": not soon */
+    char ends[32];       /* "2026-12-31 23:59:59Z"; "": not soon */
+    int64_t from, until; /* in s since 1970 */
     ovnha_msec due;
     uint64_t stamp;         /* of the files when they were last read */
     struct ovnha_task task; /* runs openssl */
@@ -98,7 +100,24 @@ struct resident_carrier {
     bool is_doubtful; /* as the other nodes were told */
 };
 
+struct resident_checked {
+    struct ovnha_readiness host;
+    struct ovnha_err gate; /* why a gate could not start, or "" */
+};
+
+/* Written in readiness.c. */
+struct resident_readiness {
+    struct ovnha_task task;
+    ovnha_msec due_at;
+    uint64_t tls_stamp; /* of the files at the last turn */
+    bool had_active;    /* the daemon of the active node was present then */
+    bool is_known;      /* the first check has ended, or is overdue */
+    struct resident_checked checked;
+    struct ovnha_err hindrance; /* as the other nodes were told */
+};
+
 struct resident_pacemaker {
+    struct resident_readiness readiness;
     struct resident_carrier carrier;
     struct resident_job job;
     struct resident_calls calls;
@@ -109,6 +128,13 @@ struct resident_pacemaker {
 
 /* Whether the node should leave the active role to one that has a carrier. */
 bool ovnha_pacemaker_lacks_carrier(const struct resident *r);
+
+/* Returns false if the score has to wait for the first check. */
+bool ovnha_pacemaker_lower_if_not_ready(const struct resident *r,
+                                        struct ovnha_eligibility *eligibility);
+/* Refuses the attempt if the job has found a hindrance, and another node can take over.
+ */
+void ovnha_pacemaker_attempt_if_ready(struct resident *r, struct ovnha_request *request);
 
 bool ovnha_resident_is_idle(struct resident *r);
 /* Borrows `environment` until the job ends.  Returns false if another job is running. */

@@ -206,13 +206,6 @@ static void give_way_on_full_disk(struct resident *r,
 static void give_way_on_failed_gate(struct resident *r,
                                     struct ovnha_eligibility *eligibility)
 {
-    const char *obstacle = ovnha_synchronous_obstacle(r);
-
-    if (*obstacle && eligibility->score > OVNHA_SCORE_NEVER) {
-        eligibility->score = OVNHA_SCORE_NEVER;
-        snprintf(eligibility->reason, sizeof eligibility->reason,
-                 "is not ready to start its gate: %.160s", obstacle);
-    }
     if (ovnha_synchronous_has_failed(r) && eligibility->score > OVNHA_SCORE_NEVER &&
         !is_in_vain(r) && somebody_can_take_over(r)) {
         eligibility->score = OVNHA_SCORE_NEVER;
@@ -255,6 +248,9 @@ void ovnha_resident_publish_if_changed(struct resident *r)
     ovnha_resident_update_candidate(r);
     eligibility = ovnha_eligibility(ovnha_instance_facts(r));
     ovnha_peers_lower_if_outdated(r, &eligibility);
+    if (!ovnha_pacemaker_lower_if_not_ready(r, &eligibility)) {
+        return;
+    }
     give_way_on_full_disk(r, &eligibility);
     give_way_on_failed_gate(r, &eligibility);
     give_way_on_lost_carrier(r, &eligibility);

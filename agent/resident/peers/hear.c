@@ -9,6 +9,7 @@
 
 #include <ovnha/text.h>
 
+#include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/reporting.h"
 #include "agent/resident/roles.h"
@@ -136,8 +137,12 @@ void ovnha_resident_hear(struct resident *r, uint32_t nodeid, json_t *message)
         peer->nodeid = nodeid;
         take_in(peer, &told, &record);
         ovnha_peers_take_drained(r, peer, json_object_get(message, "drained"));
+        peer->not_ready = json_is_true(json_object_get(message, "not-ready"));
         forget_former_name(r, peer);
     }
+    ovnha_sync_recall_failure(
+        r, json_integer_value(json_object_get(json_object_get(message, "failures"),
+                                              ovnha_instance_node(r))));
     ovnha_resident_obey_record(r, &record,
                                told.serving && strcmp(record.active, told.node) == 0);
     ovnha_role_history_observe(r);

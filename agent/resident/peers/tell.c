@@ -41,6 +41,9 @@ void ovnha_resident_tell(struct resident *r)
 
     json_object_set_new(message, "no-carrier",
                         json_boolean(ovnha_pacemaker_doubts_carrier(r)));
+    json_object_set_new(message, "not-ready",
+                        json_boolean(*ovnha_pacemaker_hindrance(r)));
+    json_object_set_new(message, "failures", ovnha_peers_failures_to_json(r));
     json_object_set_new(message, "answers-feeders", json_true());
     json_object_set(message, "drained", ovnha_roles_drained(r));
     free(record);

@@ -249,6 +249,8 @@ json_t *ovnha_resident_answer_to_json(const struct resident *r)
                        "databases", databases, "replicas", replicas_to_json(r));
     json_object_set_new(answer, "down-interface",
                         json_string(ovnha_pacemaker_down_interface(r)));
+    json_object_set_new(answer, "not-ready", json_string(ovnha_pacemaker_hindrance(r)));
+    json_object_set_new(answer, "northd-stall", ovnha_reporting_northd_stall(r));
     json_object_set_new(answer, "lacks-address",
                         json_boolean(!ovnha_pacemaker_had_address(r)));
     json_object_set_new(answer, "last-backup",

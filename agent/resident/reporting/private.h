@@ -5,7 +5,9 @@
 #include "agent/loop/child.h"
 #include "agent/loop/loop_timer.h"
 #include "agent/host/listeners/client_sessions.h"
+#include "agent/loop/task.h"
 #include "agent/resident/reporting.h"
+#include "libovnha/rules/northd_stall.h"
 
 /* Only the files in this directory, and tests, include this header. */
 
@@ -52,7 +54,15 @@ struct resident_inquiry {
     ovnha_msec given_at;
 };
 
+/* Written in northd_stall.c. */
+struct resident_changes {
+    struct ovnha_task task;
+    ovnha_msec due_at;
+    struct ovnha_northd_stall stall;
+};
+
 struct resident_reporting {
+    struct resident_changes changes;
     struct resident_clients clients;
     struct resident_where where;
     struct resident_inquiry inquiry;
@@ -68,5 +78,8 @@ int64_t ovnha_reporting_time_ms(void);
 
 /* This node's part of the report. */
 json_t *ovnha_resident_answer_to_json(const struct resident *r);
+
+/* {"ms", "failing"} on the active node, and otherwise null. */
+json_t *ovnha_reporting_northd_stall(const struct resident *r);
 
 #endif

@@ -14,6 +14,7 @@ struct resident_reporting *ovnha_reporting_create(void)
 void ovnha_reporting_destroy(struct resident_reporting *reporting)
 {
     if (reporting) {
+        ovnha_task_kill(&reporting->changes.task);
         json_decref(reporting->change);
     }
     free(reporting);

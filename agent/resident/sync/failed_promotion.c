@@ -4,8 +4,9 @@
  * Pacemaker restarts the instance and would choose it again, because the node that opened
  * the last generation outranks the lagging replicas.  Each promotion is noted in a
  * runtime file when it begins, so that it counts as failed even if the daemon dies.  The
- * note is removed as soon as any node serves.  A node that has acknowledged a write
- * during a failed promotion does not give way, because the others lack that write. */
+ * other daemons remember the failure too, in case that file cannot be written.  The note
+ * is removed as soon as any node serves.  A node that has acknowledged a write during a
+ * failed promotion does not give way, because the others lack that write. */
 #include "private.h"
 
 #include <stdio.h>
@@ -25,6 +26,10 @@
 
 /* How long an answer from the CIB is used. */
 #define SUCCESSOR_MS 1000
+
+/* Values of ovnha_sync_failure(), other than a turn. */
+#define FAILURE_FIRST        (-1) /* the node gives way after another one */
+#define FAILURE_ACKNOWLEDGED (-2)
 
 /* A database's part of the note is its opened stamp, and the members of its stamp. */
 #define STAMP_FORMAT "[IIIII]"
@@ -167,6 +172,7 @@ void ovnha_sync_watch_promotion(struct resident *r)
     const bool is_promoting = ovnha_resident_is_promoting(r);
 
     if (is_served(r)) {
+        ovnha_peers_forget_failures(r);
         if (failure->is_noted) {
             *failure = (struct resident_failure){.is_noted = false};
             remove_note(r);
@@ -177,7 +183,7 @@ void ovnha_sync_watch_promotion(struct resident *r)
         failure->is_noted = true;
         write_note(r);
     }
-    failure->has_acknowledged = has_acknowledged(r);
+    failure->has_acknowledged = failure->had_acknowledged || has_acknowledged(r);
     failure->was_promoting = is_promoting && failure->is_noted;
 }
 
@@ -187,6 +193,31 @@ uint32_t ovnha_sync_failed_turn(const struct resident *r)
 
     return ovnha_resident_is_promoting(r) || failure->has_acknowledged ? 0
                                                                        : failure->turn;
+}
+
+/* A promotion in progress does not count, because its writes would go unreported if this
+ * daemon died. */
+json_t *ovnha_sync_failure(const struct resident *r)
+{
+    const uint32_t turn = ovnha_sync_failed_turn(r);
+
+    if (!r->sync->failure.is_noted) {
+        return NULL;
+    }
+    if (r->sync->failure.has_acknowledged) {
+        return json_integer(FAILURE_ACKNOWLEDGED);
+    }
+    return json_integer(turn ? (json_int_t)turn : FAILURE_FIRST);
+}
+
+void ovnha_sync_recall_failure(struct resident *r, int64_t failure)
+{
+    if (failure && !r->sync->failure.is_noted && !is_served(r)) {
+        r->sync->failure = (struct resident_failure){
+            .is_noted = true,
+            .turn = failure > 0 ? (uint32_t)failure : 0,
+            .had_acknowledged = failure == FAILURE_ACKNOWLEDGED};
+    }
 }
 
 bool ovnha_sync_yield_after_failure(struct resident *r,

@@ -17,6 +17,7 @@ struct resident_failure {
     uint64_t opened_stamp[OVNHA_DB_MAX];
     struct ovnha_client_stamp stamp[OVNHA_DB_MAX];
     bool has_acknowledged; /* a client has written since then, without a gate */
+    bool had_acknowledged; /* another node has reported that of an earlier daemon */
     uint64_t counter;      /* of the last attempt by any node */
     ovnha_msec since;      /* this node has given way since that attempt; or 0 */
     const char *successor; /* a name in the table of peers, or NULL */

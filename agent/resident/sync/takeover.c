@@ -4,6 +4,7 @@
 
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
+#include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
 #include "libovnha/protocol/takeover.h"
 
@@ -45,6 +46,7 @@ bool ovnha_sync_peer_can_take_over(const struct resident *r, bool read_cib)
             .behind = peer->state.late || peer->state.slow,
             .unwritable = peer->unwritable,
             .no_carrier = peer->no_carrier,
+            .not_ready = peer->not_ready,
             .no_score = !peer->offered,
         };
 
@@ -88,6 +90,7 @@ bool ovnha_sync_pacemaker_can_promote_self(const struct resident *r)
     const struct ovnha_takeover_facts facts = {
         .node = ovnha_instance_node(r),
         .banned = ovnha_membership_is_banned_by_rule(r),
+        .unwritable = ovnha_pacemaker_is_unfit(r),
     };
 
     return cib_permits(r, facts);

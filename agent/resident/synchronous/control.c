@@ -291,7 +291,6 @@ enum ovnha_result ovnha_synchronous_start(struct resident *r, struct ovnha_err *
 void ovnha_synchronous_stop(struct resident *r)
 {
     release_gates(r);
-    ovnha_gate_task_abandon(r->synchronous->readiness.task);
     ovnha_gate_task_abandon(r->synchronous->probe.task);
     ovnha_loop_timer_close(r->synchronous->timer);
 }

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Restarts, stops, audits or checks a gate, or flushes the databases, in a child process.
+/* Restarts, stops or audits a gate, or flushes the databases, in a child process.
  */
 #include "gate_task.h"
 
@@ -11,9 +11,7 @@
 
 #include "agent/loop/task.h"
 #include "agent/host/checks/ordering_probe.h"
-#include "agent/host/listeners/gate_check.h"
 #include "agent/host/service/gate_process.h"
-#include "agent/host/operation/gather.h"
 #include "agent/host/listeners/local_sockets.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/storage.h"
@@ -71,27 +69,6 @@ static enum ovnha_result flush(const struct resident *r, struct ovnha_err *err)
     return result;
 }
 
-static json_t *check(const struct resident *r, ovnha_msec deadline)
-{
-    struct ovnha_facts facts = *ovnha_instance_facts(r);
-    bool has_checked_all = true;
-
-    ovnha_gather_own_address(r->context, &facts);
-    for (size_t i = 0; i < r->context->params.settings.n_dbs; i++) {
-        struct ovnha_err err;
-        bool is_complete;
-        const enum ovnha_result result =
-            ovnha_gate_check(r->context, &facts, i, &is_complete, deadline, &err);
-
-        if (result == OVNHA_ERR_CONFLICT || result == OVNHA_ERR_REFUSED) {
-            return json_pack("{s:s}", "obstacle", err.text);
-        }
-        has_checked_all = has_checked_all && result == OVNHA_OK && is_complete;
-    }
-    return has_checked_all ? json_object()
-                           : json_pack("{s:s}", "error", "the check is incomplete");
-}
-
 static json_t *run(const struct gate_task *task, ovnha_msec deadline)
 {
     const struct ovnha_context *context = task->r->context;
@@ -116,8 +93,6 @@ static json_t *run(const struct gate_task *task, ovnha_msec deadline)
     case GATE_TASK_FLUSH:
         result = flush(task->r, &err);
         break;
-    case GATE_TASK_CHECK:
-        return check(task->r, deadline);
     case GATE_TASK_PROBE:
         return probe();
     }

@@ -13,7 +13,6 @@ enum gate_task_kind {
     GATE_TASK_STOP,
     GATE_TASK_AUDIT,
     GATE_TASK_FLUSH, /* syncs the files of all synchronous databases to disk */
-    GATE_TASK_CHECK, /* whether all gates could start; otherwise reports "obstacle" */
     GATE_TASK_PROBE, /* ovnha_ordering_probe(); may report "violation" or "skipped" */
 };
 

@@ -69,14 +69,6 @@ struct resident_flush {
     bool is_done, has_failed;
 };
 
-/* Whether this node's gates could start.  Written in readiness.c. */
-struct resident_readiness {
-    struct gate_task *task;
-    ovnha_msec due_at;
-    bool is_known;
-    struct ovnha_err obstacle; /* "": none */
-};
-
 /* Whether the installed server behaves as the gate requires.  Written in probe.c. */
 struct resident_probe {
     struct gate_task *task;
@@ -93,7 +85,6 @@ struct resident_synchronous {
     struct ovnha_replica_standing replica[OVNHA_NODES_MAX]; /* written in replicas.c */
     struct ovnha_awaited awaited;
     struct resident_flush flush;
-    struct resident_readiness readiness;
     struct resident_probe probe;
     ovnha_msec assessed_at;
     unsigned n_exclusions;

@@ -7,6 +7,7 @@
 
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
+#include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/sync.h"
 #include "libovnha/protocol/lag.h"
@@ -202,9 +203,9 @@ json_t *ovnha_synchronous_to_json(const struct resident *r, const char *version)
         json_object_set_new(report, "probe",
                             json_string(r->synchronous->probe.problem.text));
     }
-    if (r->synchronous->readiness.is_known && *ovnha_synchronous_obstacle(r)) {
+    if (*ovnha_pacemaker_gate_obstacle(r)) {
         json_object_set_new(report, "obstacle",
-                            json_string(ovnha_synchronous_obstacle(r)));
+                            json_string(ovnha_pacemaker_gate_obstacle(r)));
     }
     if (strcmp(find_state(r), "blocked") == 0) {
         explain_block(r, report);

@@ -1,0 +1,219 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Checks that this node could serve clients, before it is needed.
+ *
+ * A failed promotion makes Pacemaker restart the instance, and that start can fail for
+ * the same cause.  The other nodes may need this one as a voter, so it must not be chosen
+ * in the first place. */
+#include "private.h"
+
+#include <stdio.h>
+#include <time.h>
+
+#include <qb/qblog.h>
+
+#include <ovnha/condition.h>
+#include <ovnha/text.h>
+
+#include "agent/host/listeners/gate_check.h"
+#include "agent/host/operation/gather.h"
+#include "agent/resident/core.h"
+#include "agent/resident/instance.h"
+#include "agent/resident/peers.h"
+#include "agent/resident/roles.h"
+#include "agent/resident/sync.h"
+
+#define EVERY_MS 5000
+#define CHECK_MS 3000
+
+/*
+ * The periodic check.
+ */
+
+/* An incomplete check neither prevents a promotion nor clears a known obstacle. */
+static void check_gates(const struct resident *r, const struct ovnha_facts *facts,
+                        ovnha_msec deadline, struct ovnha_err *obstacle)
+{
+    bool has_checked_all = true;
+
+    for (size_t i = 0; i < facts->settings.n_dbs; i++) {
+        struct ovnha_err err;
+        bool is_complete;
+        const enum ovnha_result result =
+            ovnha_gate_check(r->context, facts, i, &is_complete, deadline, &err);
+
+        if (result == OVNHA_ERR_CONFLICT || result == OVNHA_ERR_REFUSED) {
+            *obstacle = err;
+            return;
+        }
+        has_checked_all = has_checked_all && result == OVNHA_OK && is_complete;
+    }
+    if (has_checked_all) {
+        obstacle->text[0] = '\0';
+    }
+}
+
+static enum ovnha_result check(const struct ovnha_task_call *call)
+{
+    const struct resident *r = call->aux;
+    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), CHECK_MS);
+    struct ovnha_facts facts = *ovnha_instance_facts(r);
+    struct resident_checked *checked = call->data;
+
+    *checked = r->pacemaker->readiness.checked;
+    ovnha_readiness_check(r->context, &facts, deadline, &checked->host);
+    if (r->context->params.synchronous && ovnha_condition(&facts) == OVNHA_COPY_BACKUP) {
+        ovnha_gather_own_address(r->context, &facts);
+        check_gates(r, &facts, deadline, &checked->gate);
+    }
+    return OVNHA_OK;
+}
+
+static const struct ovnha_task_class check_task = {.name = "ovnha-readiness",
+                                                   .run = check,
+                                                   .data_size =
+                                                       sizeof(struct resident_checked)};
+
+static void take_result(void *aux)
+{
+    struct resident *r = aux;
+    struct resident_readiness *readiness = &r->pacemaker->readiness;
+    struct ovnha_task_outcome outcome;
+    struct resident_checked checked;
+
+    if (!ovnha_task_take(&readiness->task, &outcome, &checked) ||
+        outcome.result != OVNHA_OK) {
+        return;
+    }
+    if (checked.gate.text[0] && !readiness->checked.gate.text[0]) {
+        qb_log(LOG_WARNING, "this node cannot be promoted: %s", checked.gate.text);
+    }
+    /* The usual result deserves no extra turn. */
+    if (!readiness->is_known ||
+        !checked.gate.text[0] != !readiness->checked.gate.text[0] ||
+        !checked.host.hindrance.text[0] != !readiness->checked.host.hindrance.text[0]) {
+        ovnha_resident_wake(r);
+    }
+    readiness->checked = checked;
+    readiness->is_known = true;
+}
+
+/* New TLS files and the loss of the active node are reasons to check at once. */
+static void advance_check(struct resident *r)
+{
+    struct resident_readiness *readiness = &r->pacemaker->readiness;
+    const uint64_t stamp = ovnha_readiness_tls_stamp(&r->context->params);
+    const bool has_active = ovnha_resident_is_there(r, ovnha_sync_record(r)->active);
+
+    if (stamp != readiness->tls_stamp || (readiness->had_active && !has_active)) {
+        readiness->due_at = 0;
+    }
+    readiness->tls_stamp = stamp;
+    readiness->had_active = has_active;
+}
+
+static void start_check(struct resident *r)
+{
+    struct resident_readiness *readiness = &r->pacemaker->readiness;
+
+    readiness->due_at = ovnha_deadline_after(ovnha_now(), EVERY_MS);
+    if (ovnha_task_start(&readiness->task, &check_task, r, NULL) != OVNHA_OK ||
+        ovnha_task_watch(&readiness->task, r->loop, QB_LOOP_HIGH, take_result, r, NULL) !=
+            OVNHA_OK) {
+        readiness->is_known = true;
+    }
+}
+
+static const char *find_hindrance(const struct resident *r)
+{
+    const struct resident_certificate *certificate = &r->pacemaker->certificate;
+    const char *found = r->pacemaker->readiness.checked.host.hindrance.text;
+
+    if (found[0] || !certificate->known) {
+        return found;
+    }
+    if (certificate->until <= time(NULL)) {
+        return "its certificate has expired";
+    }
+    return certificate->from > time(NULL) ? "its certificate is not valid yet" : "";
+}
+
+static void note_hindrance(struct resident *r)
+{
+    struct ovnha_err *noted = &r->pacemaker->readiness.hindrance;
+    const char *found = find_hindrance(r);
+    const bool has_changed = !found[0] != !noted->text[0];
+
+    ovnha_text_copy(noted->text, sizeof noted->text, found);
+    if (has_changed) {
+        qb_log(found[0] ? LOG_WARNING : LOG_NOTICE, "this node is %s%s",
+               found[0] ? "not ready to serve: " : "ready to serve again", found);
+        ovnha_resident_tell(r);
+    }
+}
+
+void ovnha_pacemaker_watch_readiness(struct resident *r)
+{
+    struct resident_readiness *readiness = &r->pacemaker->readiness;
+    const bool is_due = ovnha_deadline_passed(readiness->due_at, ovnha_now());
+
+    if (ovnha_resident_is_promoting(r) || ovnha_resident_is_restarting(r)) {
+        ovnha_task_kill(&readiness->task); /* it would find this node's own gate */
+        readiness->checked.gate.text[0] = '\0';
+    } else if (ovnha_task_is_pending(&readiness->task)) {
+        readiness->is_known = readiness->is_known || is_due; /* a disk may hang */
+    } else if (ovnha_instance_condition(r) == OVNHA_COPY_BACKUP ||
+               ovnha_resident_is_serving(r)) {
+        readiness->is_known = readiness->is_known || readiness->due_at; /* it has died */
+        advance_check(r);
+        if (ovnha_deadline_passed(readiness->due_at, ovnha_now())) {
+            start_check(r);
+        }
+    }
+    note_hindrance(r);
+}
+
+/*
+ * The consequences.
+ */
+
+bool ovnha_pacemaker_lower_if_not_ready(const struct resident *r,
+                                        struct ovnha_eligibility *eligibility)
+{
+    if (eligibility->score <= OVNHA_SCORE_NEVER ||
+        eligibility->score >= OVNHA_SCORE_ACTIVE) {
+        return true;
+    }
+    if (*ovnha_pacemaker_gate_obstacle(r)) {
+        eligibility->score = OVNHA_SCORE_NEVER;
+        snprintf(eligibility->reason, sizeof eligibility->reason,
+                 "is not ready to start its gate: %.160s",
+                 ovnha_pacemaker_gate_obstacle(r));
+    } else if (*ovnha_pacemaker_hindrance(r)) {
+        eligibility->score =
+            ovnha_pacemaker_is_unfit(r) ? OVNHA_SCORE_NEVER : OVNHA_SCORE_LAST_CHOICE;
+        snprintf(eligibility->reason, sizeof eligibility->reason,
+                 "is not ready to serve: %.200s", ovnha_pacemaker_hindrance(r));
+    }
+    return r->pacemaker->readiness.is_known;
+}
+
+/* Running servers may still use earlier TLS files.  After a refusal they would not start
+ * again, and the other nodes may be unable to promote without this one's vote. */
+static bool refusal_helps(const struct resident *r,
+                          const struct ovnha_readiness *readiness)
+{
+    return (!readiness->is_about_tls || ovnha_resident_is_restarting(r) ||
+            ovnha_peers_can_commit_record(r, ovnha_sync_record(r))) &&
+           ovnha_sync_peer_can_take_over(r, true);
+}
+
+void ovnha_pacemaker_attempt_if_ready(struct resident *r, struct ovnha_request *request)
+{
+    const struct ovnha_readiness *readiness = &r->pacemaker->job.operation->readiness;
+
+    if (readiness->hindrance.text[0] && refusal_helps(r, readiness)) {
+        ovnha_request_refuse(request, readiness->hindrance.text);
+    } else {
+        ovnha_resident_attempt(r, request);
+    }
+}

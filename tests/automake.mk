@@ -19,6 +19,7 @@ unit_tests = \
 	tests/unit/test_cib \
 	tests/unit/test_cib_config \
 	tests/unit/test_cli_bundle \
+	tests/unit/test_cli_relays \
 	tests/unit/test_cli_synchronous \
 	tests/unit/test_cluster \
 	tests/unit/test_compaction \
@@ -201,6 +202,7 @@ tests_integration_test_verify_real_CFLAGS = $(AM_CFLAGS) $(UUID_CFLAGS)
 tests_unit_test_xml_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS)
 tests_unit_test_xml_LDADD = agent/libxml.la $(LIBXML_LIBS) $(CMOCKA_LIBS)
 tests_unit_test_cli_bundle_LDADD = cli/libcli.la $(LDADD)
+tests_unit_test_cli_relays_LDADD = cli/libcli.la $(LDADD)
 tests_unit_test_cli_synchronous_LDADD = cli/libcli.la $(LDADD)
 tests_unit_test_feeder_CFLAGS = $(feeder_libfeeder_la_CFLAGS)
 tests_unit_test_feeder_LDADD = $(feeder_libs) $(CMOCKA_LIBS)

@@ -33,6 +33,30 @@ groups:
           summary: The OVN databases of {{ $labels.resource }} are not served, or are about to fail.
           description: Run 'ovnha status' on a database node for the cause and the next step.
 
+      - alert: OvnhaRelaysLost
+        expr: |
+          group by (cluster, resource) (
+            ovnha_relays_lost == 1 and ovnha_quorate == 1 and instance:ovnha_status:current
+          )
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: No relay of {{ $labels.resource }} has the database, so their chassis are cut off.
+          description: Run 'ovnha status' on a database node for the cause and the next step.
+
+      - alert: OvnhaNorthdStalled
+        expr: |
+          group by (cluster, resource) (
+            ovnha_northd_stalled_seconds > 0 and on (instance, resource) instance:ovnha_status:current
+          )
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: ovn-northd does not apply the Northbound changes of {{ $labels.resource }}.
+          description: Run 'ovnha status' on a database node for the cause and the next step.
+
       - alert: OvnhaRedundancyLost
         expr: |
           group by (cluster, resource) (

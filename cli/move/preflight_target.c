@@ -43,6 +43,10 @@ static void check_copy(const struct ovnha_cli_cluster *cluster,
                   node->name, node->score[0] ? node->score : "not set");
         ovnha_advise(f, "find the cause: run 'ovnha status' on %s", node->name);
     }
+    if (obstacles & OVNHA_OBSTACLE_NOT_READY) {
+        ovnha_say(f, OVNHA_CRITICAL, "%s could not serve clients", node->name);
+        ovnha_advise(f, "find the cause: ovnha status");
+    }
     /* A failover goes there all the same; a move can wait until there is a new one. */
     if (ovnha_stamp_read(node->certificate_ends, (time_t)(cluster->now / 1000), &ends)) {
         ovnha_find_certificate(f,

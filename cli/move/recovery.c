@@ -9,25 +9,31 @@
 #define POLL_MS   200
 #define NORTHD_MS 60000
 
-/* Returns a new reference, or NULL without a daemon that reports the times. */
-static json_t *ask_role_change(const char *resource, const char *node)
+/* The node's part of the status.  Returns a new reference, or NULL without a daemon. */
+static json_t *ask_node(const char *resource, const char *node)
 {
     struct ovnha_err err;
     char *reply = NULL;
     json_t *status = ovnha_cli_ask(resource, "ovnha/status", &reply, &err) == OVNHA_OK
                          ? json_loads(reply, 0, NULL)
                          : NULL;
-    json_t *answer = json_object_get(json_object_get(status, "nodes"), node);
-    json_t *change = json_incref(json_object_get(answer, "role-change"));
+    json_t *answer = json_incref(json_object_get(json_object_get(status, "nodes"), node));
 
     json_decref(status);
     free(reply);
-    return change;
+    return answer;
 }
 
-static bool awaits_northd(const json_t *change)
+static bool awaits_northd(const json_t *answer)
 {
-    return json_is_true(json_object_get(change, "awaits_northd"));
+    return json_is_true(
+        json_object_get(json_object_get(answer, "role-change"), "awaits_northd"));
+}
+
+static bool northd_is_failing(const json_t *answer)
+{
+    return json_is_true(
+        json_object_get(json_object_get(answer, "northd-stall"), "failing"));
 }
 
 static void report_time(struct ovnha_cli_work *work, const json_t *change,
@@ -51,20 +57,25 @@ void ovnha_cli_report_recovery(struct ovnha_cli_work *work, const char *resource
                                const char *node)
 {
     const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), NORTHD_MS);
-    json_t *change = ask_role_change(resource, node);
+    json_t *answer = ask_node(resource, node);
 
     ovnha_activity_step("Waiting for ovn-northd to catch up");
-    while (awaits_northd(change) && !ovnha_deadline_passed(deadline, ovnha_now()) &&
+    while (awaits_northd(answer) && !northd_is_failing(answer) &&
+           !ovnha_deadline_passed(deadline, ovnha_now()) &&
            ovnha_cli_pause(work, POLL_MS)) {
-        json_decref(change);
-        change = ask_role_change(resource, node);
+        json_decref(answer);
+        answer = ask_node(resource, node);
     }
+    const json_t *change = json_object_get(answer, "role-change");
+
     report_time(work, change, "northd_ms", "ovn-northd had caught up");
     report_time(work, change, "in_sync_ms", "a replica was in sync");
-    if (awaits_northd(change)) {
+    if (northd_is_failing(answer)) {
+        ovnha_cli_tell(work, "ovn-northd cannot commit its changes: see 'ovnha status'");
+    } else if (awaits_northd(answer)) {
         ovnha_cli_tell(work,
                        "ovn-northd has not caught up yet: 'ovnha history' will have "
                        "the time");
     }
-    json_decref(change);
+    json_decref(answer);
 }

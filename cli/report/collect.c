@@ -16,6 +16,7 @@
 #include "cli/base/container_exec.h"
 #include "cli/timeline/local_logs.h"
 #include "cli/view/bundle.h"
+#include "cli/view/relay.h"
 #include "libovnha/base/glob_prefix.h"
 #include "libovnha/base/spool.h"
 #include "redact.h"
@@ -392,6 +393,25 @@ static void add_ovn_logs(struct report *r)
     globfree(&found);
 }
 
+/* Each relay has its own ovn_logdir, and runs outside a bundle. */
+static void add_relay_logs(struct report *r)
+{
+    for (size_t i = 0; i < r->cluster.n_resources; i++) {
+        const struct ovnha_cli_resource *relay = &r->cluster.resource[i];
+        const char *set = ovnha_cli_pairs_get(&relay->params, "ovn_logdir");
+        struct ovnha_log_set logs = {.limit = OVN_LOG_LIMIT};
+        char name[NAME_MAX + 1], path[PATH_MAX];
+
+        if (ovnha_cli_is_relay(relay)) {
+            snprintf(name, sizeof name, "relay-%.200s.log", relay->id);
+            snprintf(path, sizeof path, "%.2000s/%s",
+                     set && set[0] == '/' ? set : "/var/log/ovn", name);
+            (void)ovnha_log_set_add_rotated(&logs, path);
+            add_log(r, name, &logs);
+        }
+    }
+}
+
 static void add_logs(struct report *r)
 {
     const struct ovnha_log_set empty = {.limit = CLUSTER_LOG_LIMIT};
@@ -408,6 +428,7 @@ static void add_logs(struct report *r)
         add_log(r, "containers.log", &logs);
     }
     add_ovn_logs(r);
+    add_relay_logs(r);
 }
 
 static void add_journal(struct report *r)

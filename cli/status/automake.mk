@@ -16,6 +16,8 @@ cli_libcli_la_SOURCES += \
 	cli/status/overview_json.c \
 	cli/status/overview_text.c \
 	cli/status/prometheus.c \
+	cli/status/relays.c \
+	cli/status/relays.h \
 	cli/status/redundancy.c \
 	cli/status/redundancy.h \
 	cli/status/rejected.c \

@@ -10,6 +10,7 @@
 #include "cli/view/judge_bundle.h"
 #include "cli/view/judge_listeners.h"
 #include "cli/view/judge_synchronous.h"
+#include "cli/view/relay.h"
 #include "cli/view/restore_mark.h"
 #include "cli/view/takeover.h"
 
@@ -18,6 +19,7 @@
 #include "cli/view/rollout.h"
 #include "overload.h"
 #include "rejected.h"
+#include "relays.h"
 
 /* Nodes that started without their volumes look like nodes that have lost their data. */
 #define CHECK_MOUNTS                                                                     \
@@ -484,6 +486,8 @@ static bool object(const struct ovnha_overview *o, const struct ovnha_overview_n
     /* A start that is in progress, and the score that follows it, deserve no warning. */
     facts.stopped = facts.stopped && !seen->pending_op[0];
     facts.no_score = false;
+    /* The last choice is still promoted. */
+    facts.not_ready = node->not_ready[0] && ovnha_cli_score(seen->score) < 0;
     const unsigned obstacles = ovnha_takeover_obstacles(&facts);
 
     if (!node->in_cluster) {
@@ -496,6 +500,8 @@ static bool object(const struct ovnha_overview *o, const struct ovnha_overview_n
         (void)find_ban(o, node, &found);
     } else if (obstacles & OVNHA_OBSTACLE_STOPPED) {
         ovnha_find_stopped(&found, OVNHA_WARNING, node->name, o->resource);
+    } else if (obstacles & OVNHA_OBSTACLE_NOT_READY) {
+        ovnha_say(&found, OVNHA_WARNING, "%s could not serve clients", node->name);
     }
     if (found.n > 0) {
         append(why, found.finding[0].text);
@@ -593,6 +599,9 @@ static void judge_services(const struct ovnha_overview *o, struct ovnha_findings
         const struct ovnha_cli_failure *one = &o->service_failure[i];
         const char *id = one->replica ? one->replica : one->resource;
 
+        if (ovnha_cli_is_cut_off(&o->cluster, one->resource, one->node)) {
+            continue; /* that has its own finding, and a cleanup would not help */
+        }
         ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_RECORDED_FAILURE, one->node,
                            "Pacemaker recorded a failed %s of %s on %s (%s): %s",
                            one->task, id, one->node, one->when, one->reason);
@@ -654,6 +663,7 @@ void ovnha_overview_judge(const struct ovnha_overview *o, struct ovnha_findings 
     for (size_t i = 0; i < o->cluster.n_failures; i++) {
         ovnha_find_failed_action(f, &o->cluster, &o->cluster.failure[i]);
     }
+    ovnha_find_lost_relays(f, o);
     judge_services(o, f);
     ovnha_find_rejected_parameters(f, &o->cluster);
     ovnha_find_unfinished_rollout(f, &o->cluster);

@@ -542,6 +542,51 @@ static void judge_northd(const struct ovnha_overview *o,
     }
 }
 
+/* A separate ovn-northd may run on another node, and only sb_cfg describes it then. */
+static void judge_changes(const struct ovnha_overview *o,
+                          const struct ovnha_overview_node *node,
+                          struct ovnha_findings *f)
+{
+    const long long seconds = node->northd_stalled_ms / 1000;
+
+    if (node->northd_stalled_ms <= 0) {
+        return;
+    }
+    if (node->northd_is_failing) {
+        ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_NORTHD_STALLED, node->name,
+                           "the commits of ovn-northd on %s have failed for %lld s: "
+                           "Northbound changes are not applied",
+                           node->name, seconds);
+        ovnha_advise(f,
+                     "a restart or a switchover does not help; correct the row that the "
+                     "error names, on %s: grep 'transaction error' %s/ovn-northd.log",
+                     node->name, on_host(o, node->name, "/var/log/ovn").text);
+        return;
+    }
+    ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_NORTHD_STALLED, node->name,
+                       "ovn-northd has not applied a change for %lld s, which is much "
+                       "longer than usual: sb_cfg is behind nb_cfg",
+                       seconds);
+    ovnha_advise(f, "check that ovn-northd runs, and its load and log: tail "
+                    "/var/log/ovn/ovn-northd.log");
+}
+
+static void judge_readiness(const struct ovnha_overview_node *node, bool active,
+                            struct ovnha_findings *f)
+{
+    const char *effect =
+        active ? "could not restart a crashed server"
+        : ovnha_cli_score(node->seen->score) < 0
+            ? "could not serve clients, and cannot be promoted"
+            : "could not serve clients, and is the last choice for a promotion";
+
+    if (node->not_ready[0]) {
+        ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_NOT_READY, node->name,
+                           "%s %s: %s", node->name, effect, node->not_ready);
+        ovnha_advise(f, "fix the cause on %s; it is checked again every 5 s", node->name);
+    }
+}
+
 static void judge_copy(const struct ovnha_overview *o,
                        const struct ovnha_overview_node *node, struct ovnha_findings *f)
 {
@@ -570,6 +615,8 @@ static void judge_copy(const struct ovnha_overview *o,
     if (node->heard == OVNHA_HEARD_ALL && !changes && active && node->manages_northd) {
         judge_northd(o, node, f);
     }
+    judge_changes(o, node, f);
+    judge_readiness(node, active, f);
     if (o->cluster.record_known && runs) {
         judge_sync(o, node, f);
     }

@@ -121,6 +121,12 @@ static bool certificate_blocks_replication(const struct pair *p)
            (same_node(p) || cause_is_promoted(p));
 }
 
+static bool own_certificate_has_expired(const struct pair *p)
+{
+    return same_node(p) &&
+           ovnha_certificate_has_expired(&p->o->cluster, p->cause_node->seen);
+}
+
 static bool same_expiry(const struct pair *p)
 {
     return is(p->cause_node->seen->certificate_ends,
@@ -199,6 +205,12 @@ static bool daemon_allows_promotion(const struct pair *p)
     }
     return qualifies && p->o->n_awaited == 0 &&
            !ovnha_reason_has_remedy(p->o->reason_code);
+}
+
+static bool cause_qualifies_without_score(const struct pair *p)
+{
+    return is(p->cause_node->candidacy, ovnha_candidacy_to_str(OVNHA_MAY)) &&
+           ovnha_cli_score(p->cause_node->seen->score) < 0;
 }
 
 static bool effect_is_awaited(const struct pair *p)
@@ -340,6 +352,7 @@ static const struct rule {
      {F(NOBODY_PROMOTED)},
      daemon_allows_promotion},
     {{F(FAILED_ACTION)}, {F(NOBODY_PROMOTED)}, promotion_failed},
+    {{F(NOT_READY)}, {F(NOBODY_PROMOTED)}, cause_qualifies_without_score},
     {{F(UNCLEAN), F(OFFLINE), F(STANDBY)}, {F(ROLE_MOVES)}, cause_was_active},
     {{F(NOBODY_PROMOTED)}, {F(OFFLINE)}, effect_is_awaited},
     {{F(TARGET_ROLE)}, {F(STOPPED)}, always},
@@ -362,7 +375,15 @@ static const struct rule {
     {{F(SERVER_ABSENT)}, {F(GATE_DOWN)}, same_server},
     {{F(NO_PROXY)}, {F(NO_HELPER), F(SILENT_HELPER), F(NOT_IN_SYNC)}, same_node},
 
+    {{F(NORTHD), SERVER_DOWN, F(DISK)}, {F(NORTHD_STALLED)}, same_node},
+    {{F(GATE_NOT_READY), F(DISK)}, {F(NOT_READY)}, same_node},
+    {{F(CERTIFICATE)}, {F(NOT_READY)}, own_certificate_has_expired},
+    {{F(NOBODY_PROMOTED), F(VIP_DOWN), F(VIP_ELSEWHERE), F(NO_QUORUM), F(TARGET_ROLE)},
+     {F(RELAYS_LOST), F(RELAY_CUT_OFF)},
+     always},
+
     /* Why a replica does not replicate, or is out of sync. */
+    {{F(NOT_READY)}, {F(NOT_REPLICATING)}, same_node},
     {{F(CERTIFICATE)}, {F(NOT_REPLICATING)}, certificate_blocks_replication},
     {{F(FILE_DAMAGED)}, {F(SERVER_ABSENT)}, same_server},
     {{F(FILE)}, {SERVER_DOWN}, file_blocks_server},
@@ -384,7 +405,7 @@ static const struct rule {
      {F(ONE_IN_SYNC), F(SYNCHRONOUS_DEGRADED)},
      cause_is_missing_replica},
     {{F(SYNCHRONOUS_DEGRADED), F(SYNCHRONOUS_BLOCKED)}, {F(ONE_IN_SYNC)}, always},
-    {{NODE_DOWN, F(MAINTENANCE), F(UNMANAGED)},
+    {{NODE_DOWN, F(MAINTENANCE), F(UNMANAGED), F(NOT_READY)},
      {F(NO_SUCCESSOR)},
      cause_prevents_failover},
 

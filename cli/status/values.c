@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "redundancy.h"
+#include "relays.h"
 
 /* The metric of a word says whether it is the one that is looked for, if that is known.
  */
@@ -121,6 +122,7 @@ size_t ovnha_values_of_all(const struct ovnha_overview *o,
     const bool is_held = has_finding(findings, OVNHA_FINDING_SYNCHRONOUS_BLOCKED);
     const struct ovnha_overview_node *backup = find_last_backup(o);
     const struct ovnha_redundancy redundancy = ovnha_judge_redundancy(o, findings);
+    const struct ovnha_relay_count relays = ovnha_count_relays(o);
     const struct ovnha_value rows[] = {
         {"status", text(ovnha_severities[findings->worst].status), NO_METRIC},
         {"code", number(ovnha_severities[findings->worst].code), "ovnha_status",
@@ -176,6 +178,13 @@ size_t ovnha_values_of_all(const struct ovnha_overview *o,
          list(gated, o->confirming[0], OVNHA_NODE_SIZE, o->n_confirming),
          "ovnha_synchronous_awaited_replicas",
          "Number of replicas that must confirm a write before it is acknowledged."},
+        {"relays.running", number(asked ? (int64_t)relays.n_running : -1), "ovnha_relays",
+         "Number of running relays."},
+        {"relays.without_database", number(asked ? (int64_t)relays.n_cut_off : -1),
+         "ovnha_relays_without_database",
+         "Number of running relays that have no database."},
+        {"relays.lost", truth(asked, has_finding(findings, OVNHA_FINDING_RELAYS_LOST)),
+         "ovnha_relays_lost", "Whether no relay of a database serves its clients."},
         {"judgement.serving", truth(o->helper_known, o->serving), NO_METRIC},
         {"judgement.candidacy", text(o->candidacy), NO_METRIC},
         {"judgement.reason", text(o->reason), NO_METRIC},
@@ -269,6 +278,9 @@ size_t ovnha_values_of_node(const struct ovnha_overview *o,
         {"serving", truth(answered, node->serving), NO_METRIC},
         {"restarting", truth(answered, node->restarting), NO_METRIC},
         {"down_interface", text(node->down_interface), NO_METRIC},
+        {"not_ready", word(node->not_ready, node->has_checked, !node->not_ready[0]),
+         "ovnha_node_ready",
+         "Whether the node's ports, TLS files and directories would let it serve."},
         {"candidacy", text(node->candidacy), NO_METRIC},
         {"reason", text(node->reason), NO_METRIC},
         {"reason_code", text(ovnha_reason_name(node->reason_code)), NO_METRIC},
@@ -279,6 +291,10 @@ size_t ovnha_values_of_node(const struct ovnha_overview *o,
          word(node->manages_northd ? node->northd : "", node->manages_northd,
               is(node->northd, "active")),
          "ovnha_northd_active", "Whether ovn-northd is active on the node."},
+        {"northd_stalled_seconds", seconds(node->northd_stalled_ms),
+         "ovnha_northd_stalled_seconds",
+         "Time for which ovn-northd has applied no change, if that is much longer than "
+         "usual; otherwise 0."},
         {"northd_costly", truth(answered, node->northd_costly), NO_METRIC},
         {"container", text(seen->container), NO_METRIC},
         {"synchronous_exclusions",

@@ -30,6 +30,8 @@ cli_libcli_la_SOURCES += \
 	cli/view/overview.h \
 	cli/view/overview_listeners.c \
 	cli/view/overview_read.c \
+	cli/view/relay.c \
+	cli/view/relay.h \
 	cli/view/restore_mark.c \
 	cli/view/restore_mark.h \
 	cli/view/rollout.c \

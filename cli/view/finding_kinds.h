@@ -48,6 +48,7 @@ enum ovnha_finding_trait {
     X(FAILCOUNT, "failcount", OVNHA_SHOWS_IMPACT)                                        \
     X(FAILED_ACTION, "failed-action", OVNHA_SHOWS_IMPACT)                                \
     X(NOT_IN_SYNC, "not-in-sync", 0)                                                     \
+    X(NOT_READY, "not-ready", 0)                                                         \
     X(CERTIFICATE, "certificate", 0)                                                     \
     X(REJECTED_PARAMETER, "rejected-parameter", 0)                                       \
     X(BANNED, "banned", 0)                                                               \
@@ -73,6 +74,9 @@ enum ovnha_finding_trait {
     X(PACKAGE_MISMATCH, "package-mismatch", 0)                                           \
     X(NORTHD, "northd", OVNHA_SHOWS_IMPACT)                                              \
     X(OTHER_NORTHD, "other-northd", 0)                                                   \
+    X(NORTHD_STALLED, "northd-stalled", OVNHA_SHOWS_IMPACT)                              \
+    X(RELAYS_LOST, "relays-lost", OVNHA_SHOWS_IMPACT)                                    \
+    X(RELAY_CUT_OFF, "relay-cut-off", 0)                                                 \
     X(SET_ASIDE, "set-aside", 0)                                                         \
     X(UNGUARDED_BUNDLE, "unguarded-bundle", 0)                                           \
     X(NO_PROXY, "no-proxy", 0)                                                           \

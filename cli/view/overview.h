@@ -150,6 +150,8 @@ struct ovnha_overview_node {
     char copy[OVNHA_OVERVIEW_WORD]; /* its databases together: "active", "backup" ... */
     char trouble[OVNHA_ERR_SIZE];
     char down_interface[OVNHA_OVERVIEW_WORD]; /* the virtual IP's, without a carrier */
+    char not_ready[OVNHA_ERR_SIZE]; /* why it could not serve clients, or "" */
+    bool has_checked;               /* its version reports that */
     bool lacks_address; /* master_ip has never been on this host */
     bool serving, restarting;
     bool unverified; /* it lacks the voter ID or the databases that were in sync */
@@ -159,6 +161,8 @@ struct ovnha_overview_node {
     int64_t backup_at; /* its last backup, in s since 1970; not positive: none is known */
     bool manages_northd, northd_costly;
     char northd[OVNHA_OVERVIEW_WORD]; /* "active", "paused", "absent" ... */
+    int64_t northd_stalled_ms; /* on the active node; 0 while changes are applied */
+    bool northd_is_failing;    /* its commits fail */
     char northd_version[OVNHA_OVERVIEW_WORD];
     int64_t time_ms; /* its clock's, when all were asked */
     size_t n_dbs;

@@ -97,8 +97,8 @@ static struct ovnha_overview_node *add_node(struct ovnha_overview *overview,
         return node;
     }
     node = &overview->node[overview->n_nodes++];
-    *node =
-        (struct ovnha_overview_node){.set_aside = -1, .time_ms = -1, .seen = &not_seen};
+    *node = (struct ovnha_overview_node){
+        .set_aside = -1, .time_ms = -1, .northd_stalled_ms = -1, .seen = &not_seen};
     ovnha_text_copy(node->name, sizeof node->name, name);
     return node;
 }
@@ -403,6 +403,10 @@ static void take_answer(struct ovnha_overview_node *node, json_t *from)
     node->unverified = flag(from, "unverified");
     node->restarting = flag(from, "restarting");
     WORD(from, "down-interface", node->down_interface);
+    WORD(from, "not-ready", node->not_ready);
+    node->has_checked = json_is_string(json_object_get(from, "not-ready"));
+    node->northd_stalled_ms = number(json_object_get(from, "northd-stall"), "ms");
+    node->northd_is_failing = flag(json_object_get(from, "northd-stall"), "failing");
     node->lacks_address = flag(from, "lacks-address");
     node->set_aside = number(from, "set-aside");
     node->backup_at = number(from, "last-backup");

@@ -30,6 +30,7 @@ ovnha_cli_takeover_facts(const struct ovnha_cli_cluster *cluster,
                      !node->managed,
         .banned = is_banned(cluster, node->name),
         .stopped = node->role == OVNHA_CLI_STOPPED || node->role == OVNHA_CLI_NOTHING,
+        .not_ready = ovnha_cli_score(node->score) == OVNHA_SCORE_LAST_CHOICE,
         .no_score = ovnha_cli_score(node->score) <= 0,
     };
 }

@@ -158,7 +158,7 @@ crm_mon_shows "s|<status code|<failures>$failures</failures>&|"
 ok "status: a degraded ovn-northd and relay, but no unrelated resource" finds status \
 	"WARNING recorded-failure: .*my-ovn-northd on node2 .*16:48:46Z.: not connected => .*pcs resource cleanup my-ovn-northd" \
 	"WARNING recorded-failure: .*my-ovn-relay on node2"
-ok "... and exit code 1" exits_with 1 status
+ok "... and exit code 2, because no relay is running" exits_with 2 status
 
 parameters
 no_quorum='s/with_quorum="true"/with_quorum="false"/'

@@ -247,6 +247,12 @@ static bool change_node(struct ovnha_overview_node *node, const char *word)
         COPY(node->db[1].link, "connecting");
     } else if (space && strncmp(word, "backup", 6) == 0) {
         node->backup_at = strtoll(space + 1, NULL, 10);
+    } else if (strcmp(word, "not-ready") == 0 || strcmp(word, "unfit") == 0) {
+        COPY(node->not_ready, "cannot write to /run");
+        seen(node)->score = word[0] == 'n' ? "10" : "-INFINITY";
+    } else if (strcmp(word, "changes-wait") == 0 || strcmp(word, "commits-fail") == 0) {
+        node->northd_stalled_ms = 40000;
+        node->northd_is_failing = word[1] == 'o';
     } else if (strcmp(word, "aside") == 0) {
         node->set_aside = 2;
     } else if (space && strncmp(word, "northd", 6) == 0) {

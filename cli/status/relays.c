@@ -1,0 +1,125 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Finds the relays that have no database. */
+#include "relays.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+
+#include "cli/view/judge.h"
+#include "cli/view/relay.h"
+
+static bool is_enabled_relay(const struct ovnha_cli_resource *resource)
+{
+    const char *role = ovnha_cli_meta(resource, "target-role");
+
+    return ovnha_cli_is_relay(resource) && !(role && strcasecmp(role, "Stopped") == 0);
+}
+
+static const char *database_of(const struct ovnha_cli_resource *relay)
+{
+    const char *name = ovnha_cli_pairs_get(&relay->params, "database");
+
+    return name && strcmp(name, "OVN_Northbound") == 0 ? "Northbound" : "Southbound";
+}
+
+/* `database` is NULL for the relays of both. */
+static struct ovnha_relay_count count(const struct ovnha_cli_cluster *cluster,
+                                      const char *database)
+{
+    struct ovnha_relay_count total = {0, 0};
+
+    for (size_t i = 0; i < cluster->n_resources; i++) {
+        const struct ovnha_cli_resource *relay = &cluster->resource[i];
+
+        if (!is_enabled_relay(relay) ||
+            (database && strcmp(database_of(relay), database) != 0)) {
+            continue;
+        }
+        total.n_running += relay->n_on;
+        for (size_t k = 0; k < relay->n_on; k++) {
+            total.n_cut_off += ovnha_cli_is_cut_off(cluster, relay->id, relay->on[k]);
+        }
+    }
+    return total;
+}
+
+static bool has_only_interconnection(const struct ovnha_cli_resource *db)
+{
+    const char *names = ovnha_cli_pairs_get(&db->params, "databases");
+
+    return names && strncmp(names, "ic-", strlen("ic-")) == 0 && !strstr(names, " nb") &&
+           !strstr(names, " sb");
+}
+
+/* A saved configuration has no DC, and no status. */
+static bool may_have_relays(const struct ovnha_overview *o)
+{
+    return o->cluster_known && o->cluster.dc[0] &&
+           !has_only_interconnection(o->cluster.db);
+}
+
+struct ovnha_relay_count ovnha_count_relays(const struct ovnha_overview *o)
+{
+    return may_have_relays(o) ? count(&o->cluster, NULL)
+                              : (struct ovnha_relay_count){0, 0};
+}
+
+static void advise(struct ovnha_findings *f, const struct ovnha_cli_resource *relay,
+                   const char *node)
+{
+    const char *directory = ovnha_cli_pairs_get(&relay->params, "ovn_logdir");
+
+    ovnha_advise(f,
+                 "check that %cb_db and the TLS files of %s match the databases; on %s: "
+                 "tail %s/relay-%s.log",
+                 database_of(relay)[0] == 'N' ? 'n' : 's', relay->id, node,
+                 directory && directory[0] ? directory : "/var/log/ovn", relay->id);
+}
+
+static void find_all_lost(struct ovnha_findings *f,
+                          const struct ovnha_cli_resource *relay,
+                          struct ovnha_relay_count total)
+{
+    ovnha_findings_add(
+        f, OVNHA_CRITICAL, OVNHA_FINDING_RELAYS_LOST, "",
+        "no %s relay %s: the clients of %s are not served", database_of(relay),
+        total.n_running > 0 ? "has the database" : "is running", relay->id);
+    if (relay->n_on > 0) {
+        advise(f, relay, relay->on[0]);
+    } else {
+        ovnha_advise(f, "to find out why %s is stopped: crm_mon -1 -rf", relay->id);
+    }
+}
+
+static void find_cut_off(struct ovnha_findings *f,
+                         const struct ovnha_cli_cluster *cluster,
+                         const struct ovnha_cli_resource *relay)
+{
+    for (size_t k = 0; k < relay->n_on; k++) {
+        if (ovnha_cli_is_cut_off(cluster, relay->id, relay->on[k])) {
+            ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_RELAY_CUT_OFF,
+                               relay->on[k], "the relay %s on %s has no %s database",
+                               relay->id, relay->on[k], database_of(relay));
+            advise(f, relay, relay->on[k]);
+        }
+    }
+}
+
+void ovnha_find_lost_relays(struct ovnha_findings *f, const struct ovnha_overview *o)
+{
+    for (size_t i = 0; may_have_relays(o) && i < o->cluster.n_resources; i++) {
+        const struct ovnha_cli_resource *relay = &o->cluster.resource[i];
+
+        if (!is_enabled_relay(relay)) {
+            continue;
+        }
+        const struct ovnha_relay_count total = count(&o->cluster, database_of(relay));
+
+        if (total.n_cut_off == total.n_running) {
+            find_all_lost(f, relay, total);
+        } else {
+            find_cut_off(f, &o->cluster, relay);
+        }
+    }
+}

@@ -1,0 +1,14 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_CLI_VIEW_RELAY_H
+#define OVNHA_CLI_VIEW_RELAY_H
+
+#include "cluster.h"
+
+bool ovnha_cli_is_relay(const struct ovnha_cli_resource *resource);
+
+/* Whether `id` is a relay whose last monitor on `node` found no database.  The list of
+ * failures would keep that result after a recovery. */
+bool ovnha_cli_is_cut_off(const struct ovnha_cli_cluster *cluster, const char *id,
+                          const char *node);
+
+#endif

@@ -1,0 +1,107 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#include "cli/status/relays.h"
+
+/* Pacemaker 2.1.5 writes these entries, with more attributes. */
+#define ENTRY(ID, CALL, RC, AT)                                                          \
+    "<lrm_rsc_op id='relay_" ID "' call-id='" CALL "' rc-code='" RC                      \
+    "' last-rc-change='" AT "'/>"
+#define SERVES    ENTRY("last_0", "5", "0", "100") ENTRY("monitor_10000", "6", "0", "101")
+#define FAILURE   ENTRY("last_failure_0", "6", "190", "140")
+#define CUT_OFF   SERVES FAILURE
+#define RECOVERED ENTRY("monitor_10000", "6", "0", "150") FAILURE
+#define RESTARTED ENTRY("last_0", "9", "0", "140") FAILURE
+
+#define STATE(NODE)                                                                      \
+    "<node_state uname='" NODE "'><lrm><lrm_resources><lrm_resource id='relay' "         \
+    "type='ovn-relay'>%s</lrm_resource></lrm_resources></lrm></node_state>"
+#define INSTANCE(NODE)                                                                   \
+    "<resource id='relay' active='%s' managed='true'><node name='" NODE "'/></resource>"
+
+static char *make_cib(const char *role, const char *a, const char *b)
+{
+    char *text;
+
+    assert_true(
+        asprintf(&text,
+                 "<cib><configuration><resources><primitive id='ovndb' class='ocf' "
+                 "provider='ovnha' type='ovndb-servers'/><clone id='relays'>"
+                 "<meta_attributes id='m'><nvpair id='r' name='target-role' value='%s'/>"
+                 "</meta_attributes><primitive id='relay' class='ocf' provider='ovnha' "
+                 "type='ovn-relay'/></clone></resources></configuration><status>" STATE(
+                     "a") STATE("b") "</status></cib>",
+                 role, a ? a : "", b ? b : "") > 0);
+    return text;
+}
+
+static char *make_mon(bool a, bool b)
+{
+    char *text;
+
+    assert_true(asprintf(&text,
+                         "<pacemaker-result><summary><current_dc name='a'/></summary>"
+                         "<nodes><node name='a' online='true'/><node name='b' "
+                         "online='true'/></nodes><resources>" INSTANCE("a")
+                             INSTANCE("b") "</resources></pacemaker-result>",
+                         a ? "true" : "false", b ? "true" : "false") > 0);
+    return text;
+}
+
+/* `a` and `b` are the histories on two nodes, or NULL where no relay runs. */
+static void expect(const char *role, const char *a, const char *b, size_t n_cut_off,
+                   enum ovnha_finding_kind kind, enum ovnha_severity severity)
+{
+    static struct ovnha_findings findings;
+    struct ovnha_overview *overview = calloc(1, sizeof *overview);
+    char *cib = make_cib(role, a, b), *mon = make_mon(a, b);
+    struct ovnha_cli_cluster cluster;
+
+    assert_int_equal(ovnha_cli_cluster_parse(mon, cib, "ovndb", &cluster, NULL),
+                     OVNHA_OK);
+    ovnha_overview_take_cluster(overview, &cluster);
+    memset(&findings, 0, sizeof findings);
+    ovnha_find_lost_relays(&findings, overview);
+    assert_int_equal(ovnha_count_relays(overview).n_cut_off, n_cut_off);
+    assert_int_equal(findings.n, kind != OVNHA_FINDING_NONE);
+    assert_int_equal(findings.finding[0].kind, kind);
+    assert_int_equal(findings.worst, severity);
+    ovnha_overview_free(overview);
+    free(cib);
+    free(mon);
+}
+
+static void only_the_last_result_counts(void **state)
+{
+    (void)state;
+    expect("Started", SERVES, SERVES, 0, OVNHA_FINDING_NONE, OVNHA_FINE);
+    expect("Started", RECOVERED, RESTARTED, 0, OVNHA_FINDING_NONE, OVNHA_FINE);
+    expect("Started", SERVES, CUT_OFF, 1, OVNHA_FINDING_RELAY_CUT_OFF, OVNHA_WARNING);
+}
+
+static void the_loss_of_all_enabled_relays_is_critical(void **state)
+{
+    (void)state;
+    expect("Started", CUT_OFF, CUT_OFF, 2, OVNHA_FINDING_RELAYS_LOST, OVNHA_CRITICAL);
+    expect("Started", NULL, CUT_OFF, 1, OVNHA_FINDING_RELAYS_LOST, OVNHA_CRITICAL);
+    expect("Started", NULL, NULL, 0, OVNHA_FINDING_RELAYS_LOST, OVNHA_CRITICAL);
+    expect("Stopped", NULL, NULL, 0, OVNHA_FINDING_NONE, OVNHA_FINE);
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(only_the_last_result_counts),
+        cmocka_unit_test(the_loss_of_all_enabled_relays_is_critical),
+    };
+
+    return cmocka_run_group_tests_name("relays", tests, NULL, NULL);
+}

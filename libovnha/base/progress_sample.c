@@ -30,16 +30,16 @@
 struct evidence {
     pid_t pid;
     const struct ovnha_disk_wait *wait;
-    uint64_t sum;
-    uint32_t queued;
+    uint64_t sum, sent;
+    uint32_t queued, n_tcp;
     uint32_t *sockets; /* inode numbers */
     size_t n_sockets;
 };
 
 /* The order of the items does not matter, and an item whose value is 0 adds nothing. */
-static void add(struct evidence *evidence, uint64_t item, uint64_t value)
+static void add(uint64_t *sum, uint64_t item, uint64_t value)
 {
-    evidence->sum += value * ((item << 1 | 1) * UINT64_C(0x9e3779b97f4a7c15));
+    *sum += value * ((item << 1 | 1) * UINT64_C(0x9e3779b97f4a7c15));
 }
 
 /* A database file is open for reading and writing, and a log only for appending.  The
@@ -54,9 +54,9 @@ static void add_file(struct evidence *evidence, long fd, const char *path)
         (ovnha_proc_field(text, "\nflags:", 8) & (O_ACCMODE | O_APPEND)) != O_RDWR) {
         return;
     }
-    add(evidence, (uint64_t)fd, ovnha_proc_field(text, "pos:", 10));
+    add(&evidence->sum, (uint64_t)fd, ovnha_proc_field(text, "pos:", 10));
     if (strncmp(path, evidence->wait->path, sizeof evidence->wait->path - 1) == 0) {
-        add(evidence, 0, evidence->wait->progress);
+        add(&evidence->sum, 0, evidence->wait->progress);
     }
 }
 
@@ -70,7 +70,7 @@ static void add_socket(struct evidence *evidence, uint32_t inode)
         evidence->sockets = more;
         more[evidence->n_sockets++] = inode;
     }
-    add(evidence, inode, 1);
+    add(&evidence->sum, inode, 1);
 }
 
 static void add_descriptors(struct evidence *evidence)
@@ -135,8 +135,9 @@ static void add_tcp(struct evidence *evidence, struct nlmsghdr *header)
 
     if (owns(evidence, message->idiag_inode)) {
         copy_attribute(header, sizeof *message, INET_DIAG_INFO, &info, sizeof info);
-        add(evidence, message->idiag_inode,
+        add(&evidence->sent, message->idiag_inode,
             info.tcpi_bytes_acked + message->idiag_wqueue);
+        evidence->n_tcp++;
     }
 }
 
@@ -150,7 +151,7 @@ static void add_unix_listener(struct evidence *evidence, struct nlmsghdr *header
                    sizeof name - 1);
     snprintf(path, sizeof path, "/proc/%d/root%s", (int)evidence->pid, name);
     if (name[0] == '/' && stat(path, &status) == 0) {
-        add(evidence, status.st_ino, (uint64_t)status.st_mtime);
+        add(&evidence->sum, status.st_ino, (uint64_t)status.st_mtime);
     }
 }
 
@@ -236,14 +237,14 @@ static void add_connections(struct evidence *evidence)
 }
 
 /* The peak, so that the limit does not shrink while a computation frees its memory. */
-static uint8_t memory_gib(pid_t pid)
+static uint64_t memory_gib(pid_t pid)
 {
     char text[OVNHA_PROC_TEXT_SIZE];
 
     ovnha_proc_read(pid, "status", text);
     const uint64_t gib = ovnha_proc_field(text, "\nVmHWM:", 10) >> 20;
 
-    return gib < UINT8_MAX ? (uint8_t)gib : UINT8_MAX;
+    return gib < 63 ? gib : 63;
 }
 
 struct ovnha_progress_sample ovnha_server_progress_read(pid_t pid)
@@ -256,8 +257,10 @@ struct ovnha_progress_sample ovnha_server_progress_read(pid_t pid)
         add_connections(&evidence);
         free(evidence.sockets);
     }
-    return (struct ovnha_progress_sample){.progress = evidence.sum >> 40 & 0xffffff,
-                                          .queued = (uint16_t)evidence.queued,
-                                          .activity = (uint16_t)wait.progress,
-                                          .memory_gib = memory_gib(pid)};
+    return (struct ovnha_progress_sample){.progress = evidence.sum >> 53 & 0x7ff,
+                                          .sent = evidence.sent >> 53 & 0x7ff,
+                                          .n_tcp = evidence.n_tcp & 0x3ff,
+                                          .activity = wait.progress & 0xffff,
+                                          .queued = evidence.queued & 0x3ff,
+                                          .memory_gib = memory_gib(pid) & 63};
 }

@@ -35,7 +35,7 @@ static ovnha_msec computation_limit(const struct ovnha_stall *stall)
     return ms > OVNHA_BUSY_MAX_MS ? ms : OVNHA_BUSY_MAX_MS;
 }
 
-/* Progress needs activity, because departing clients also change the checksum.  It is
+/* A connection that a client resets takes its bytes out of the checksum.  Progress is
  * dated just before the activity, which is how a stall shows that the server is busy. */
 static void join(struct ovnha_stall *stall, const struct ovnha_stall *before,
                  ovnha_msec now)
@@ -43,8 +43,9 @@ static void join(struct ovnha_stall *stall, const struct ovnha_stall *before,
     const struct ovnha_progress_sample earlier = sample_of(before);
     const struct ovnha_progress_sample later = sample_of(stall);
     const bool was_active = later.activity != earlier.activity;
-    const bool has_served =
-        later.progress != earlier.progress || later.queued < earlier.queued;
+    const bool has_served = later.progress != earlier.progress ||
+                            later.queued < earlier.queued ||
+                            (later.sent != earlier.sent && later.n_tcp == earlier.n_tcp);
 
     stall->moved_at = was_active ? now : before->moved_at;
     stall->silent_since = was_active && has_served ? now - 1 : before->silent_since;

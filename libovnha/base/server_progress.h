@@ -14,10 +14,12 @@
 
 /* It has the size of the counter in the installed struct ovnha_stall, which stores it. */
 struct ovnha_progress_sample {
-    unsigned progress : 24; /* a checksum: only a change has a meaning */
-    unsigned memory_gib : 8;
-    uint16_t activity; /* a counter that wraps around */
-    uint16_t queued;   /* local connections that it has yet to accept or read */
+    unsigned progress : 11; /* a checksum: only a change has a meaning */
+    unsigned sent : 11;     /* the same for the bytes sent on its TCP connections */
+    unsigned n_tcp : 10;    /* those connections; it wraps around */
+    unsigned activity : 16; /* a counter that wraps around */
+    unsigned queued : 10;   /* local connections that it has yet to accept or read */
+    unsigned memory_gib : 6;
 };
 
 /* Reads /proc and the kernel's socket tables, and never waits for the server or its disk.

@@ -37,8 +37,8 @@ static int seconds_until_hung(struct ovnha_progress_sample sample, bool is_activ
         const struct ovnha_stall before = stall;
         const ovnha_msec now = second * INT64_C(1000);
 
-        sample.activity += is_active;
-        sample.progress = interval ? second / interval & 0xffff : 0;
+        sample.activity = is_active ? second & 0xffff : 0;
+        sample.progress = interval ? second / interval & 0x7ff : 0;
         stall = ovnha_silence_begin(PID, sample, now);
         const enum ovnha_stall_verdict verdict =
             ovnha_silence_continue(&stall, &before, now);
@@ -73,7 +73,7 @@ static void test_only_a_shorter_queue_of_connections_counts(void **state)
 
     (void)state;
     for (uint16_t queued = 4; queued <= 6; queued++) {
-        const struct ovnha_progress_sample sample = {.activity = 1, .queued = queued};
+        const struct ovnha_progress_sample sample = {.activity = 1, .queued = queued & 7};
         struct ovnha_stall stall = ovnha_silence_begin(PID, sample, OVNHA_BUSY_MAX_MS);
 
         assert_int_equal(ovnha_silence_continue(&stall, &before, OVNHA_BUSY_MAX_MS),
@@ -81,13 +81,19 @@ static void test_only_a_shorter_queue_of_connections_counts(void **state)
     }
 }
 
+/* Whether this process would be spared if it had been spinning since the last call. */
 static bool has_progressed(void)
 {
-    static uint32_t last;
-    const uint32_t before = last;
+    static struct ovnha_progress_sample last;
 
-    last = ovnha_server_progress_read(getpid()).progress;
-    return last != before;
+    last.activity = 0;
+    const struct ovnha_stall before = ovnha_silence_begin(PID, last, 0);
+
+    last = ovnha_server_progress_read(getpid());
+    last.activity = 1;
+    struct ovnha_stall stall = ovnha_silence_begin(PID, last, OVNHA_BUSY_MAX_MS);
+
+    return ovnha_silence_continue(&stall, &before, OVNHA_BUSY_MAX_MS) == OVNHA_BUSY;
 }
 
 static void test_the_database_file_counts_and_the_log_does_not(void **state)
@@ -144,6 +150,27 @@ static void test_bytes_sent_by_tcp_count(void **state)
     assert_true(has_progressed());
     close(client);
     close(server);
+    close(listener);
+}
+
+static void test_a_departing_client_does_not_count(void **state)
+{
+    struct sockaddr_in loopback = {.sin_family = AF_INET,
+                                   .sin_addr.s_addr = htonl(INADDR_LOOPBACK)};
+    const int listener = listen_at(&loopback, sizeof loopback);
+    const int client = connect_to(&loopback, sizeof loopback);
+    struct pollfd server = {.fd = accept(listener, NULL, NULL)};
+    const struct sockaddr reset = {.sa_family = AF_UNSPEC};
+
+    (void)state;
+    assert_int_equal(send(server.fd, "a", 1, 0), 1);
+    (void)has_progressed();
+    assert_int_equal(connect(client, &reset, sizeof reset), 0);
+    assert_int_equal(poll(&server, 1, -1), 1);
+    assert_false(has_progressed());
+    close(server.fd);
+    assert_true(has_progressed());
+    close(client);
     close(listener);
 }
 
@@ -267,6 +294,7 @@ int main(void)
         cmocka_unit_test(test_only_a_shorter_queue_of_connections_counts),
         cmocka_unit_test(test_the_database_file_counts_and_the_log_does_not),
         cmocka_unit_test(test_bytes_sent_by_tcp_count),
+        cmocka_unit_test(test_a_departing_client_does_not_count),
         cmocka_unit_test(test_unix_clients_and_the_gate_count),
         cmocka_unit_test(test_a_patient_client_outlasts_its_deadline),
         cmocka_unit_test(test_patience_ends_at_its_limit),

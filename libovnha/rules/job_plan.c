@@ -239,10 +239,38 @@ static void decide_with_free_ports(const struct ovnha_job_facts *facts,
     plan->n_steps = all.n_steps;
 }
 
-static void plan_role_change(const struct ovnha_job_facts *facts, struct ovnha_plan *plan)
+bool ovnha_job_kills_hung(enum ovnha_action action)
+{
+    return action == OVNHA_DEMOTE || action == OVNHA_STOP;
+}
+
+/* Each step for a hung server would use up its time, during which no node is active.  The
+ * server is killed first, and the steps are those for a dead one. */
+static void kill_hung(const struct ovnha_job_facts *facts, struct ovnha_facts *judged,
+                      struct ovnha_job_plan *plan)
+{
+    if (!ovnha_job_kills_hung(judged->action) || !ovnha_condition_hangs(judged) ||
+        ovnha_condition(judged) != OVNHA_COPY_SILENT) {
+        return;
+    }
+    prepare(plan, OVNHA_PREPARE_KILL_HUNG);
+    for (size_t i = 0; i < judged->settings.n_dbs; i++) {
+        if (judged->server[i].stalled == OVNHA_HUNG) {
+            judged->server[i] =
+                (struct ovnha_server_facts){.presence = OVNHA_PRESENCE_ABSENT,
+                                            .stale_pidfile = true,
+                                            .clients_open = facts->synchronous};
+        }
+    }
+}
+
+static void plan_role_change(const struct ovnha_job_facts *facts,
+                             struct ovnha_job_plan *job)
 {
     struct ovnha_facts judged = facts->base;
+    struct ovnha_plan *plan = &job->base;
 
+    kill_hung(facts, &judged, job);
     /* A stop ends a feeder with its server, even if that has exited cleanly. */
     for (size_t i = 0; i < judged.settings.n_dbs && judged.action == OVNHA_STOP; i++) {
         struct ovnha_server_facts *server = &judged.server[i];
@@ -276,7 +304,7 @@ static void plan_unless_refused(const struct ovnha_job_facts *facts,
     plan->awaits_daemon = awaits_daemon(facts);
     if (!refuse_unguarded_gate(facts, &plan->base) &&
         !ovnha_forced_promotion_refuse(facts, &plan->base)) {
-        plan_role_change(facts, &plan->base);
+        plan_role_change(facts, plan);
     }
 }
 
@@ -375,6 +403,7 @@ static const struct {
     [OVNHA_PREPARE_REFUSE_REINIT] = {"refuse-reinit", true},
     [OVNHA_PREPARE_KILL_SERVERS] = {"kill-servers", false},
     [OVNHA_PREPARE_AWAIT_EXIT] = {"await-exit", false},
+    [OVNHA_PREPARE_KILL_HUNG] = {"kill-hung", false},
 };
 
 const char *ovnha_preparation_to_str(enum ovnha_preparation preparation)

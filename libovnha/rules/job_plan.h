@@ -18,6 +18,7 @@ enum ovnha_preparation {
     OVNHA_PREPARE_REFUSE_REINIT, /* the same with the objection; the start continues */
     OVNHA_PREPARE_KILL_SERVERS,  /* with SIGKILL, because a disk is hung */
     OVNHA_PREPARE_AWAIT_EXIT,    /* of the killed processes, briefly */
+    OVNHA_PREPARE_KILL_HUNG,     /* the servers that are hung, with SIGKILL */
     OVNHA_PREPARATIONS_N,
 };
 
@@ -34,6 +35,9 @@ void ovnha_job_decide(const struct ovnha_job_facts *facts, struct ovnha_job_plan
 
 /* Whether the decision depends on `moved_directory` and `is_detached`. */
 bool ovnha_job_wants_mounts(enum ovnha_action action, bool is_probe);
+
+/* Whether the job kills a hung server, and so need not wait for its response. */
+bool ovnha_job_kills_hung(enum ovnha_action action);
 
 /* Whether the decision depends on `has_reassigned_port`. */
 bool ovnha_job_wants_ports(const struct ovnha_job_facts *facts);

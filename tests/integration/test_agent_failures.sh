@@ -216,6 +216,23 @@ expect 1 stop 0 OCF_RESKEY_CRM_meta_timeout=8000
 ok "the server is gone" gone "$stopped"
 is "so are all" "$(processes)" ""
 
+is_hung() {
+	local code
+	run 1 monitor "${as_promoted[@]}" "${short[@]}"
+	[[ $reason == *"nb is hung"* ]]
+}
+
+# Waiting for the server would take longer than `run` allows.
+fresh active
+stopped=$(pid_of 1 nb)
+kill -STOP "$stopped"
+expecting="nb is known to hang"
+wait_for 60 is_hung || bail_out "nb is not found hung"
+expect 1 demote 0 OCF_RESKEY_CRM_meta_timeout=1800000
+ok_within 30 "the demote has killed it" gone "$stopped"
+is "the other server is a replica" "$(state 1 sb)" backup
+expect 1 stop 0
+
 fresh backup
 ovsdb-server --detach --no-chdir --no-db --pidfile="$work/helper.pid" \
 	--log-file="$work/helper.log" --unixctl="$(state_dir 1)/ovndb/helper.ctl" 2>/dev/null

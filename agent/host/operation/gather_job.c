@@ -13,6 +13,8 @@
 #include "agent/host/service/feeder_notes.h"
 #include "forced_promote.h"
 #include "hung_disk.h"
+#include "libovnha/base/earlier.h"
+#include "libovnha/base/server_progress.h"
 #include "libovnha/rules/hung_disk_plan.h"
 #include "libovnha/rules/job_plan.h"
 #include "mixed_guard.h"
@@ -23,6 +25,9 @@
 #define DISK_PERCENT 70
 
 #define MONITOR_DISK_MS 100
+
+/* Stands in for the operation's time while the servers are asked, if one is hung. */
+#define LAST_CHANCE_MS 4000
 
 static void gather_mounts(const struct ovnha_context *context,
                           struct ovnha_job_facts *facts)
@@ -95,6 +100,21 @@ static ovnha_msec disk_deadline(const struct ovnha_context *context,
                     : ovnha_deadline_after(ovnha_now(), MONITOR_DISK_MS);
 }
 
+/* By the daemon's last check, or else by that of a monitor. */
+static bool has_hung_server(const struct ovnha_helper_facts *daemon,
+                            const struct ovnha_facts *facts)
+{
+    for (size_t i = 0; i < facts->settings.n_dbs; i++) {
+        struct ovnha_stall stall =
+            daemon->runs ? daemon->stall[i] : facts->memory.stall[i];
+
+        if (stall.pid > 0 && ovnha_silence_observe(&stall, stall.pid) == OVNHA_HUNG) {
+            return true;
+        }
+    }
+    return false;
+}
+
 void ovnha_gather_job(const struct ovnha_context *context, enum ovnha_action action,
                       const struct ovnha_helper_facts *daemon, bool is_manual,
                       struct ovnha_job_facts *facts)
@@ -127,7 +147,13 @@ void ovnha_gather_job(const struct ovnha_context *context, enum ovnha_action act
         /* Nothing else matters, and the files must be protected without delay. */
         return;
     }
-    ovnha_gather(context, action, daemon, &facts->base);
+    struct ovnha_context asking = *context;
+
+    if (ovnha_job_kills_hung(action) && has_hung_server(daemon, &facts->base)) {
+        asking.deadline = ovnha_deadline_earlier(
+            context->deadline, ovnha_deadline_after(ovnha_now(), LAST_CHANCE_MS));
+    }
+    ovnha_gather(&asking, action, daemon, &facts->base);
     /* A server may have blocked while it was asked. */
     ovnha_hung_disk_gather(context, daemon, disk_deadline(context, &facts->base), facts);
     ovnha_mixed_guard_gather(context, deadline, facts);

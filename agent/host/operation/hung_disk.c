@@ -183,8 +183,8 @@ void ovnha_hung_disk_gather(const struct ovnha_context *context,
  * Preparations.
  */
 
-static enum ovnha_result kill_server(const struct ovnha_context *context, size_t i,
-                                     struct ovnha_err *err)
+enum ovnha_result ovnha_kill_server(const struct ovnha_context *context, size_t i,
+                                    const char *reason, struct ovnha_err *err)
 {
     const struct ovnha_daemon_paths paths = runtime_paths(context, i);
     struct ovnha_daemon server;
@@ -193,8 +193,8 @@ static enum ovnha_result kill_server(const struct ovnha_context *context, size_t
     if (result != OVNHA_OK || server.presence == OVNHA_PRESENCE_ABSENT) {
         return result;
     }
-    ovnha_log(LOG_ERR, "%s: killing the server (pid %d), because a disk is hung",
-              context->params.settings.db[i].database->name, (int)server.pid);
+    ovnha_log(LOG_ERR, "%s: killing the server (pid %d), because %s",
+              context->params.settings.db[i].database->name, (int)server.pid, reason);
     result = ovnha_daemon_end(&paths, server.pid, ovnha_now(),
                               ovnha_deadline_after(ovnha_now(), KILL_MS), err);
     /* After a timeout, SIGKILL is pending. */
@@ -208,7 +208,8 @@ enum ovnha_result ovnha_hung_disk_kill_servers(const struct ovnha_context *conte
     struct ovnha_err why;
 
     for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
-        const enum ovnha_result killed = kill_server(context, i, &why);
+        const enum ovnha_result killed =
+            ovnha_kill_server(context, i, "a disk is hung", &why);
 
         if (killed != OVNHA_OK) {
             result = ovnha_fail(err, killed, "%s", why.text);

@@ -32,4 +32,9 @@ enum ovnha_result ovnha_hung_disk_await_exit(const struct ovnha_context *context
                                              const struct ovnha_disk_facts *disk,
                                              struct ovnha_err *err) OVNHA_MUST_USE;
 
+/* Sends SIGKILL to the server of database `i`, which may exit only later. */
+enum ovnha_result ovnha_kill_server(const struct ovnha_context *context, size_t i,
+                                    const char *reason,
+                                    struct ovnha_err *err) OVNHA_MUST_USE;
+
 #endif

@@ -2,7 +2,9 @@
 /* Executes the preparations of a plan. */
 #include "prepare.h"
 
+#include "agent/base/log.h"
 #include "agent/host/preserve/foreign_file.h"
+#include "agent/host/preserve/overwrite.h"
 #include "hung_disk.h"
 #include "mixed_guard.h"
 #include "reinit.h"
@@ -21,6 +23,27 @@ static void protect_files(const struct preparations *p)
             ovnha_foreign_file_protect(p->context, i);
         }
     }
+}
+
+/* A file that was replaced under the server would be lost with the process. */
+static enum ovnha_result kill_hung(const struct preparations *p, struct ovnha_err *err)
+{
+    const struct ovnha_facts *facts = &p->facts->base;
+    enum ovnha_result result = OVNHA_OK;
+
+    for (size_t i = 0; i < facts->settings.n_dbs && result == OVNHA_OK; i++) {
+        struct ovnha_overwrite stop = {.action = OVNHA_OVERWRITE_STOP, .facts = facts};
+
+        if (facts->server[i].stalled != OVNHA_HUNG) {
+            continue;
+        }
+        if (ovnha_overwrite_prepare(p->context, i, &stop, err) != OVNHA_OK) {
+            ovnha_log(LOG_ERR, "%s: the file that the server has open is not kept: %s",
+                      facts->settings.db[i].database->name, err->text);
+        }
+        result = ovnha_kill_server(p->context, i, "it is hung", err);
+    }
+    return result;
 }
 
 static enum ovnha_result run(enum ovnha_preparation preparation, void *aux,
@@ -47,6 +70,8 @@ static enum ovnha_result run(enum ovnha_preparation preparation, void *aux,
         return ovnha_hung_disk_kill_servers(p->context, err);
     case OVNHA_PREPARE_AWAIT_EXIT:
         return ovnha_hung_disk_await_exit(p->context, &p->facts->disk, err);
+    case OVNHA_PREPARE_KILL_HUNG:
+        return kill_hung(p, err);
     case OVNHA_PREPARATIONS_N:
         break;
     }

@@ -14,14 +14,13 @@ agent_program = \
 	agent/ocf/fallback.h \
 	agent/ocf/program.c \
 	agent/ocf/program.h
-agent_hang_check = agent/ocf/hang_check.c agent/ocf/hang_check.h
 agent_ovndb_servers_SOURCES = $(agent_program) agent/ocf/main.c \
 	agent/ocf/notify.c agent/ocf/notify.h
 agent_ovndb_servers_LDADD = agent/libagent.la libovnha/libcore.la \
 	$(JANSSON_LIBS) $(DL_LIBS)
-agent_ovn_northd_SOURCES = $(agent_program) $(agent_hang_check) agent/ocf/northd_main.c
+agent_ovn_northd_SOURCES = $(agent_program) agent/ocf/northd_main.c
 agent_ovn_northd_LDADD = $(agent_ovndb_servers_LDADD)
-agent_ovn_relay_SOURCES = $(agent_program) agent/ocf/hang_check.h agent/ocf/relay_main.c
+agent_ovn_relay_SOURCES = $(agent_program) agent/ocf/relay_main.c
 agent_ovn_relay_LDADD = $(agent_ovndb_servers_LDADD)
 agent_cluster_proxy_SOURCES = $(agent_program) agent/ocf/proxy_main.c
 agent_cluster_proxy_LDADD = $(agent_ovndb_servers_LDADD)

@@ -17,7 +17,8 @@
 #include "agent/host/service/run_northd.h"
 #include "agent/host/checks/tls_check.h"
 #include "agent/host/checks/units.h"
-#include "hang_check.h"
+#include "agent/host/service/hang_check.h"
+#include "agent/host/service/northd_silence.h"
 #include "metadata.h"
 
 #define LOOK_AGAIN_MS 50
@@ -117,19 +118,27 @@ static enum ovnha_ocf check_connections(const struct ovnha_context *context, pid
     return ovnha_program_report(context->invocation, code, err.text);
 }
 
+static enum ovnha_ocf report_silence(const struct ovnha_invocation *invocation,
+                                     enum ovnha_stall_verdict verdict)
+{
+    if (verdict != OVNHA_STILL && verdict != OVNHA_HUNG) {
+        return OVNHA_OCF_SUCCESS;
+    }
+    return ovnha_program_report(
+        invocation, OVNHA_OCF_ERR_GENERIC,
+        verdict == OVNHA_STILL
+            ? "ovn-northd is hung: it does not respond and uses no CPU"
+            : "ovn-northd is hung: it uses CPU, but makes no progress");
+}
+
 static enum ovnha_ocf monitor(const struct ovnha_invocation *invocation)
 {
     struct ovnha_context context;
+    enum ovnha_stall_verdict verdict;
     pid_t pid;
 
     begin(invocation, &context);
-    const struct ovnha_service service = ovnha_northd_service(&context);
-    const struct ovnha_hang_check hang = ovnha_hang_check_begin(&service);
-
-    switch (ovnha_run_northd_look(
-        &context,
-        ovnha_deadline_part(context.deadline, ovnha_now(), OVNHA_RESPONSE_PERCENT),
-        &pid)) {
+    switch (ovnha_northd_monitor(&context, &pid, &verdict)) {
     case OVNHA_NORTHD_ACTIVE:
     case OVNHA_NORTHD_STANDBY:
         return check_connections(&context, pid, 0, OVNHA_OCF_DEGRADED);
@@ -140,7 +149,7 @@ static enum ovnha_ocf monitor(const struct ovnha_invocation *invocation)
                                     "ovn-northd is paused: run ovn-appctl -t ovn-northd "
                                     "resume");
     case OVNHA_NORTHD_SILENT:
-        return ovnha_hang_check_conclude(&hang, pid, invocation);
+        return report_silence(invocation, verdict);
     case OVNHA_NORTHD_UNKNOWN:
         break;
     }

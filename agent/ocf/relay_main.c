@@ -14,7 +14,8 @@
 #include "agent/host/listeners/relay_progress.h"
 #include "agent/host/listeners/run_relay.h"
 #include "agent/host/checks/tls_check.h"
-#include "hang_check.h"
+#include "agent/host/service/hang_check.h"
+#include "libovnha/base/server_progress.h"
 #include "metadata.h"
 
 #define LOOK_AGAIN_MS 50
@@ -138,10 +139,14 @@ static enum ovnha_ocf monitor(const struct ovnha_invocation *invocation)
     pid_t pid;
 
     ovnha_run_relay_init(&relay, invocation);
-    struct ovnha_stall stall = ovnha_relay_silence_begin(&relay);
+    const struct ovnha_service service = ovnha_relay_service(&relay);
+    struct ovnha_hang_check hang = {.path = relay.silence,
+                                    .observe = ovnha_silence_observe};
+
+    ovnha_hang_check_begin(&hang, &service);
     const enum ovnha_relay_state state = await_answer(&relay, &pid);
     const enum ovnha_stall_verdict verdict =
-        ovnha_relay_silence_end(&relay, &stall, state == OVNHA_RELAY_SILENT ? pid : 0);
+        ovnha_hang_check_end(&hang, state == OVNHA_RELAY_SILENT ? pid : 0);
 
     if ((state == OVNHA_RELAY_SERVES || state == OVNHA_RELAY_CUT_OFF) &&
         ovnha_relay_feeder_check(&relay, &err) != OVNHA_OK) {

@@ -99,8 +99,6 @@ void ovnha_resident_watch_end(struct resident *r);
 /* Restarts ovn-northd between operations if it exits, hangs or has the wrong status. */
 
 void ovnha_resident_keep_northd(struct resident *r);
-/* Whether it is busy rather than hung. */
-bool ovnha_resident_northd_computes(const struct resident *r);
 /* A busy ovn-northd counts as having the expected status. */
 enum ovnha_northd_status ovnha_resident_northd_status(const struct resident *r);
 void ovnha_resident_release_northd(struct resident *r);

@@ -1,19 +1,8 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* When ovn-northd hangs or costs too much. */
+/* When ovn-northd costs too much. */
 #include <ovnha/northd_watch.h>
 
 #include "northd_excess.h"
-
-bool ovnha_northd_hangs(struct ovnha_northd_pulse *pulse, bool answered, uint64_t used_ms,
-                        ovnha_msec now)
-{
-    if (answered || used_ms != pulse->used_ms || pulse->since == 0) {
-        pulse->since = now;
-        pulse->used_ms = used_ms;
-        return false;
-    }
-    return now - pulse->since >= OVNHA_NORTHD_HANGS_MS;
-}
 
 bool ovnha_northd_costs(struct ovnha_northd_cost *cost, uint64_t used_ms, ovnha_msec now)
 {

@@ -24,9 +24,9 @@
 #define COSTLY_PERCENT 50
 #define CHEAP_PERCENT  1
 
-/* For one that does not work to be put right: it has to hang for 5 s to be known for it,
+/* For one that does not work to be put right: it has to hang for 10 s to be known for it,
  * and a helper that was killed is replaced by the next monitor. */
-#define WITHOUT_NORTHD_MS 20000
+#define WITHOUT_NORTHD_MS 26000
 
 static ovnha_msec works_at[HOSTS_MAX];
 

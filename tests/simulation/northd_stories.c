@@ -53,7 +53,7 @@ static void one_that_hangs_is_started_anew(void **state)
     (void)state;
     silence_northd(active, false, SETTLE_MS);
     silence_northd(others[0], false, SETTLE_MS);
-    pass(8000);
+    pass(14000);
     assert_northd_is_right(active);
     assert_northd_is_right(others[0]);
 }
@@ -69,6 +69,22 @@ static void one_that_is_busy_is_left_alone(void **state)
     pass(SETTLE_MS);
     assert_int_equal(active->northd.pid, pid);
     assert_northd_is_right(active);
+}
+
+/* The daemon does not judge it while a server is silent. */
+static void also_beside_a_busy_server(void **state)
+{
+    struct host *others[2], *active = start(others);
+    const pid_t pid = active->northd.pid;
+
+    (void)state;
+    silence_northd(active, true, SETTLE_MS);
+    for (int i = 0; i < 15; i++) {
+        silence_server(active, 1, true, 3000);
+        pass(3100);
+    }
+    pass(SETTLE_MS);
+    assert_int_equal(active->northd.pid, pid);
 }
 
 /* Nor does anything wait for it. */
@@ -217,7 +233,7 @@ static void one_that_is_busy_for_ever_is_started_anew(void **state)
 
     (void)state;
     silence_northd(active, true, 60 * SETTLE_MS);
-    for (int i = 0; i < 11; i++) {
+    for (int i = 0; i < 3; i++) {
         pass(SETTLE_MS);
     }
     assert_northd_is_right(active);
@@ -229,6 +245,7 @@ static const struct CMUnitTest stories[] = {
     STORY(what_somebody_does_to_it_is_put_right),
     STORY(one_that_hangs_is_started_anew),
     STORY(one_that_is_busy_is_left_alone),
+    STORY(also_beside_a_busy_server),
     STORY(one_that_is_busy_for_ever_is_started_anew),
     STORY(meanwhile_a_dead_server_is_started_again),
     STORY(a_switchover_starts_it_on_a_cold_target_first),

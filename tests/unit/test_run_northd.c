@@ -2,7 +2,10 @@
 
 /* What is remembered of a northd that costs too much: here, of this very program. */
 
+#include <poll.h>
+#include <pthread.h>
 #include <setjmp.h>
+#include <signal.h>
 #include <stdarg.h>
 #include <stddef.h>
 #include <stdint.h>
@@ -16,7 +19,7 @@
 
 #include <ovnha/cpu_clock.h>
 
-#include "agent/host/service/run_northd.h"
+#include "agent/host/service/northd_silence.h"
 
 static struct ovnha_context context;
 static char note[OVNHA_PATH_SIZE + 16];
@@ -141,6 +144,45 @@ static void test_the_clock_of_one_that_is_gone_is_not_read(void **state)
     assert_true(its.started < ours.started);
 }
 
+static void *spin(void *unused)
+{
+    for (volatile bool goes_on = true; goes_on;) {
+    }
+    return unused;
+}
+
+static enum ovnha_stall_verdict observe_after_work(struct ovnha_stall *stall, pid_t pid)
+{
+    uint64_t before, used_ms;
+
+    assert_true(ovnha_cpu_clock_used(pid, &before));
+    do {
+        poll(NULL, 0, 10);
+        assert_true(ovnha_cpu_clock_used(pid, &used_ms));
+    } while (used_ms < before + 50);
+    return ovnha_northd_silence_observe(stall, pid);
+}
+
+static void test_another_thread_is_activity_but_no_progress(void **state)
+{
+    struct ovnha_stall stall = {.pid = 0};
+    const pid_t pid = fork();
+    pthread_t thread;
+
+    (void)state;
+    if (pid == 0) {
+        alarm(60);
+        _exit(pthread_create(&thread, NULL, spin, NULL) || pthread_join(thread, NULL));
+    }
+    assert_int_equal(observe_after_work(&stall, pid), OVNHA_STILL);
+    stall.moved_at -= OVNHA_HUNG_MS;
+    assert_int_equal(observe_after_work(&stall, pid), OVNHA_BUSY);
+    stall.silent_since -= OVNHA_BUSY_MAX_MS;
+    assert_int_equal(observe_after_work(&stall, pid), OVNHA_HUNG);
+    kill(pid, SIGKILL);
+    assert_int_equal(waitpid(pid, NULL, 0), pid);
+}
+
 static void test_what_it_says(void **state)
 {
     (void)state;
@@ -165,6 +207,7 @@ int main(void)
         cmocka_unit_test(test_the_clock_of_one_that_works_goes_on),
         cmocka_unit_test(test_so_does_what_it_has_used),
         cmocka_unit_test(test_the_clock_of_one_that_is_gone_is_not_read),
+        cmocka_unit_test(test_another_thread_is_activity_but_no_progress),
         cmocka_unit_test(test_what_it_says),
     };
 

@@ -40,40 +40,6 @@ static void store(const char *path, json_t *value)
     json_decref(value);
 }
 
-struct ovnha_stall ovnha_relay_silence_begin(const struct ovnha_relay *relay)
-{
-    json_t *stored = json_load_file(relay->silence, 0, NULL);
-    json_int_t sample = 0, silent_since = 0, moved_at = 0;
-    int pid = 0;
-
-    (void)json_unpack(stored, "[i,I,I,I]", &pid, &sample, &silent_since, &moved_at);
-    json_decref(stored);
-    struct ovnha_stall stall = {.pid = pid,
-                                .cpu = (uint64_t)sample,
-                                .silent_since = silent_since,
-                                .moved_at = moved_at};
-
-    (void)ovnha_silence_observe(&stall, pid_of(ovnha_relay_service(relay)));
-    return stall;
-}
-
-enum ovnha_stall_verdict ovnha_relay_silence_end(const struct ovnha_relay *relay,
-                                                 struct ovnha_stall *stall, pid_t silent)
-{
-    const ovnha_msec moved_at = stall->moved_at;
-
-    if (silent <= 0 || silent != stall->pid) {
-        (void)unlink(relay->silence);
-        return OVNHA_NOT_STALLED;
-    }
-    const enum ovnha_stall_verdict verdict = ovnha_silence_observe(stall, silent);
-
-    store(relay->silence,
-          json_pack("[i,I,I,I]", (int)silent, (json_int_t)stall->cpu,
-                    (json_int_t)stall->silent_since, (json_int_t)stall->moved_at));
-    return stall->moved_at == moved_at ? OVNHA_STILL : verdict;
-}
-
 struct search {
     const char *source;
     pid_t pid;

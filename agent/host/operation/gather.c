@@ -21,7 +21,7 @@
 #include "agent/host/database/file_notes.h"
 #include "agent/host/service/orphans.h"
 #include "agent/host/listeners/replica_listeners.h"
-#include "agent/host/service/run_northd.h"
+#include "agent/host/service/northd_silence.h"
 #include "agent/host/checks/schema_check.h"
 #include "agent/host/preserve/set_aside.h"
 #include "libovnha/rules/busy_rule.h"
@@ -456,6 +456,26 @@ void ovnha_gather_northd(const struct ovnha_context *context, ovnha_msec deadlin
     }
 }
 
+/* The daemon or earlier monitors tell a busy ovn-northd from a hung one.  A busy server
+ * may have used up the time for gathering, so this has its own. */
+static enum ovnha_northd_status monitor_northd(const struct ovnha_context *context,
+                                               const struct ovnha_helper_facts *helper,
+                                               const struct ovnha_facts *facts)
+{
+    enum ovnha_stall_verdict verdict = helper->northd_hangs ? OVNHA_HUNG : OVNHA_BUSY;
+    pid_t pid;
+    const enum ovnha_northd_status status =
+        ovnha_facts_guarded(facts)
+            ? ovnha_run_northd_look(
+                  context, ovnha_deadline_after(ovnha_now(), NORTHD_ANSWERS_MS), NULL)
+            : ovnha_northd_monitor(context, &pid, &verdict);
+
+    if (status != OVNHA_NORTHD_SILENT || verdict != OVNHA_BUSY) {
+        return status;
+    }
+    return facts->memory.northd_paused ? OVNHA_NORTHD_PAUSED : OVNHA_NORTHD_ACTIVE;
+}
+
 void ovnha_gather_own_address(const struct ovnha_context *context,
                               struct ovnha_facts *facts)
 {
@@ -489,9 +509,8 @@ void ovnha_gather(const struct ovnha_context *context, enum ovnha_action action,
     /* The daemon also knows of progress and replies between two monitors. */
     ovnha_facts_continue_silences(facts, helper->runs ? helper->stall : facts->memory.stall,
                                   ovnha_now());
-    if (helper->northd_computes && action == OVNHA_MONITOR) {
-        facts->northd =
-            facts->memory.northd_paused ? OVNHA_NORTHD_PAUSED : OVNHA_NORTHD_ACTIVE;
+    if (action == OVNHA_MONITOR && facts->memory.northd) {
+        facts->northd = monitor_northd(context, helper, facts);
     } else {
         ovnha_gather_northd(context, deadline, facts);
     }

@@ -18,7 +18,7 @@ struct ovnha_helper_facts {
     bool runs;
     bool has_recovered;   /* what had died was seen to, as far as that can be done */
     bool awaits_quorum;   /* that is why this copy is read-only */
-    bool northd_computes; /* it says nothing for now, and a monitor is to let it be */
+    bool northd_hangs;    /* otherwise a monitor takes a silent one for busy */
     char active[OVNHA_NODE_SIZE]; /* by its record; "": not known */
     struct ovnha_announced announced;     /* by that node */
     enum ovnha_active_state active_state; /* for a promote */

@@ -10,8 +10,12 @@ agent_libagent_la_SOURCES += \
 	agent/host/service/feeder_process.h \
 	agent/host/service/gate_process.c \
 	agent/host/service/gate_process.h \
+	agent/host/service/hang_check.c \
+	agent/host/service/hang_check.h \
 	agent/host/service/northd_connection.c \
 	agent/host/service/northd_connection.h \
+	agent/host/service/northd_silence.c \
+	agent/host/service/northd_silence.h \
 	agent/host/service/log_levels.c \
 	agent/host/service/log_levels.h \
 	agent/host/service/orphans.c \

@@ -3,8 +3,8 @@
  * right by a worker.
  *
  * Only one that an operation has left here is looked after.  Its death is known by its
- * pidfd; whether it hangs, by a question once a second and by its processor time; what a
- * paused one costs, by the same.  Another is only asked: people want to know what runs.
+ * pidfd; whether it hangs, by a question once a second and by its progress; what a
+ * paused one costs, by its processor time.  Another is only asked: people want to know what runs.
  */
 
 #include "private.h"
@@ -17,7 +17,7 @@
 #include <ovnha/cpu_clock.h>
 #include <ovnha/log_line.h>
 
-#include "agent/host/service/run_northd.h"
+#include "agent/host/service/northd_silence.h"
 #include "agent/resident/core.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
@@ -35,10 +35,6 @@
 
 /* For the worker; a monitor waits for it. */
 #define KEEP_MS 5000
-
-/* It says nothing while it computes all flows, a minute in a large network.  One that
- * does that for so long has lost itself. */
-#define COMPUTES_MS 600000
 
 /* An ovn-northd without the lock is restarted, and a monitor then waits for it. */
 #define STANDBY_MS 60000
@@ -89,7 +85,6 @@ static void replied(enum ovnha_result result, const char *text, void *aux)
         const char *status = result == OVNHA_OK ? strstr(text, "Status: ") : NULL;
 
         r->instance->northd.status = ovnha_run_northd_status_of(status ? status : "");
-        r->instance->northd.said_at = ovnha_now();
         r->instance->northd.unanswered = false;
         r->instance->northd.standby_until =
             r->instance->northd.status == OVNHA_NORTHD_STANDBY
@@ -154,7 +149,8 @@ static void ask(struct resident *r)
 static void forget_faults(struct resident *r)
 {
     r->instance->northd.right_at = ovnha_now();
-    memset(&r->instance->northd.pulse, 0, sizeof r->instance->northd.pulse);
+    r->instance->northd.stall.pid = 0;
+    r->instance->northd.stalled = OVNHA_NOT_STALLED;
     memset(&r->instance->northd.cost, 0, sizeof r->instance->northd.cost);
     memset(&r->instance->northd.excess, 0, sizeof r->instance->northd.excess);
 }
@@ -168,7 +164,6 @@ static void forget(struct resident *r, pid_t pid)
     r->instance->northd.ask_at = 0;
     r->instance->northd.unanswered = false;
     r->instance->northd.status = OVNHA_NORTHD_UNKNOWN;
-    r->instance->northd.said_at = ovnha_now();
     forget_faults(r);
 }
 
@@ -255,22 +250,21 @@ static bool costs_too_much(struct resident *r, uint64_t used_ms, ovnha_msec now)
     return true;
 }
 
-static bool is_lost(const struct resident *r, ovnha_msec now)
-{
-    return r->instance->northd.unanswered &&
-           ovnha_deadline_passed(r->instance->northd.said_at + COMPUTES_MS, now);
-}
-
 /* Why it is to be put right, or NULL. */
 static const char *find_fault(struct resident *r)
 {
     uint64_t used_ms;
     const ovnha_msec now = ovnha_now();
-    const bool has_answered =
-        !r->instance->northd.unanswered; /* it has had the time to */
 
     if (r->instance->northd.pid <= 0) {
         return "the process is not running";
+    }
+    if (!r->instance->northd.unanswered) {
+        r->instance->northd.stall.pid = 0;
+        r->instance->northd.stalled = OVNHA_STILL;
+    } else if (ovnha_deadline_passed(r->instance->northd.ask_at, now)) {
+        r->instance->northd.stalled = ovnha_northd_silence_observe(
+            &r->instance->northd.stall, r->instance->northd.pid);
     }
     ask(r);
     if (!ovnha_cpu_clock_used(r->instance->northd.pid, &used_ms)) {
@@ -279,10 +273,7 @@ static const char *find_fault(struct resident *r)
     if (is_wrong(r, now)) {
         return "its status does not match this node's role";
     }
-    if (ovnha_northd_hangs(&r->instance->northd.pulse,
-                           has_answered || !r->instance->northd.unanswered, used_ms,
-                           now) ||
-        is_lost(r, now)) {
+    if (r->instance->northd.stalled == OVNHA_HUNG) {
         return "the process is hung";
     }
     return costs_too_much(r, used_ms, now) ? "the process uses too much CPU while paused"
@@ -392,12 +383,11 @@ void ovnha_resident_keep_northd(struct resident *r)
     }
 }
 
-bool ovnha_resident_northd_computes(const struct resident *r)
+static bool computes(const struct resident *r)
 {
     return r->instance->northd.pid > 0 && r->instance->northd.unanswered &&
-           may_be_right(r) && r->instance->northd.pulse.since != 0 &&
-           ovnha_now() - r->instance->northd.pulse.since < OVNHA_NORTHD_HANGS_MS &&
-           !is_lost(r, ovnha_now());
+           may_be_right(r) && r->instance->northd.stalled != OVNHA_NOT_STALLED &&
+           r->instance->northd.stalled != OVNHA_HUNG;
 }
 
 enum ovnha_northd_status ovnha_resident_northd_status(const struct resident *r)
@@ -405,7 +395,7 @@ enum ovnha_northd_status ovnha_resident_northd_status(const struct resident *r)
     if (!r->instance->northd.pid) {
         return OVNHA_NORTHD_ABSENT;
     }
-    if (ovnha_resident_northd_computes(r)) {
+    if (computes(r)) {
         return wanted(r);
     }
     return r->instance->northd.unanswered ? OVNHA_NORTHD_SILENT

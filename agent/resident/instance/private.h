@@ -34,12 +34,12 @@ struct resident_northd {
     struct ovnha_control_link link; /* open while a request is outstanding */
     bool unanswered;
     ovnha_msec ask_at;
-    enum ovnha_northd_status status; /* from the last reply */
-    ovnha_msec said_at;              /* of that reply, or when the process was found */
-    ovnha_msec standby_until;        /* how long a reply "standby" outlasts restarts */
-    ovnha_msec right_at;             /* when the status was last as expected */
-    ovnha_msec hands_off_until;      /* the resource was unmanaged at the last query */
-    struct ovnha_northd_pulse pulse;
+    enum ovnha_northd_status status;  /* from the last reply */
+    ovnha_msec standby_until;         /* how long a reply "standby" outlasts restarts */
+    ovnha_msec right_at;              /* when the status was last as expected */
+    ovnha_msec hands_off_until;       /* the resource was unmanaged at the last query */
+    struct ovnha_stall stall;         /* since the last reply */
+    enum ovnha_stall_verdict stalled; /* OVNHA_NOT_STALLED: it is not judged */
     struct ovnha_northd_cost cost;
     struct ovnha_northd_excess excess;
     bool has_loaded; /* this process has downloaded Southbound */

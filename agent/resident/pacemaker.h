@@ -35,6 +35,8 @@ enum resident_job_kind ovnha_pacemaker_job(const struct resident *r);
 const struct ovnha_operation *ovnha_pacemaker_operation(const struct resident *r);
 /* The deadline of the job's last step that changes the record. */
 ovnha_msec ovnha_pacemaker_recorded_by(const struct resident *r);
+/* Whether Pacemaker has told the running operation that it will promote no node. */
+bool ovnha_pacemaker_promotes_no_node(const struct resident *r);
 /* The number of operations that are running or queued. */
 size_t ovnha_pacemaker_n_calls(const struct resident *r);
 /* Whether the agent is stopping the resource, so that no job may start. */

@@ -403,6 +403,31 @@ static void a_late_session_ends_the_reading_of_all_rows(void **state)
     assert_null(r->storage->final_state.proof);
 }
 
+static void all_rows_are_read_for_the_final_state_if_no_node_follows(void **state)
+{
+    json_t *environment =
+        json_pack("{s:s}", "OCF_RESKEY_CRM_meta_notify_promote_uname", " ");
+
+    (void)state;
+    r->pacemaker->job.environment = environment;
+    is_summarized = OVNHA_UNKNOWN;
+    hand_over_without_barrier();
+    r->peers->peer[0].beat.stream[0].read = 1000;
+    look_often();
+    r->roles->handover.hand_over_at = 0;
+    look();
+    assert_string_equal(story, "");
+    is_summarized = OVNHA_YES;
+    look();
+    r->pacemaker->job.environment = NULL;
+    json_decref(environment);
+    assert_string_equal(story, "answered"); /* and b stays in sync */
+    const json_t *tails = json_object_get(r->storage->final_state.proof, "tails");
+
+    assert_string_equal(json_string_value(json_array_get(json_array_get(tails, 0), 1)),
+                        all_rows);
+}
+
 static void no_rows_are_read_for_an_absent_replica(void **state)
 {
     (void)state;
@@ -546,6 +571,7 @@ int main(void)
         TEST(the_wait_lasts_as_long_as_progress),
         TEST(a_digest_overrules_the_session),
         TEST(a_late_session_ends_the_reading_of_all_rows),
+        TEST(all_rows_are_read_for_the_final_state_if_no_node_follows),
         TEST(no_rows_are_read_for_an_absent_replica),
         TEST(progress_leaves_time_to_record),
         TEST(a_short_step_still_waits),

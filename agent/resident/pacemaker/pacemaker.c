@@ -3,6 +3,7 @@
 #include "private.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include "agent/resident/instance.h"
 
@@ -36,6 +37,15 @@ const struct ovnha_operation *ovnha_pacemaker_operation(const struct resident *r
 ovnha_msec ovnha_pacemaker_recorded_by(const struct resident *r)
 {
     return r->pacemaker->job.recorded_by;
+}
+
+/* The variable is missing without notifications, and an empty list is one space. */
+bool ovnha_pacemaker_promotes_no_node(const struct resident *r)
+{
+    const char *nodes = json_string_value(json_object_get(
+        r->pacemaker->job.environment, "OCF_RESKEY_CRM_meta_notify_promote_uname"));
+
+    return nodes && !nodes[strspn(nodes, " ")];
 }
 
 size_t ovnha_pacemaker_n_calls(const struct resident *r)

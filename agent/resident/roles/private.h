@@ -15,8 +15,9 @@ struct resident_proofs {
     ovnha_msec began_at;   /* when all servers answered as read-only; or 0 */
     ovnha_msec checked_at; /* of the check before the last samples */
     struct ovnha_drain drain[OVNHA_NODES_MAX][OVNHA_DB_MAX]; /* by peer */
-    json_t *drained;    /* {NODE: ATTACHMENT} for the replicas that have read it all */
-    bool has_successor; /* a replica is complete */
+    json_t *drained;       /* {NODE: ATTACHMENT} for the replicas that have read it all */
+    bool has_successor;    /* a replica is complete */
+    bool has_final_digest; /* the reader has one, for final.json alone */
     enum { ROWS_SPARED, ROWS_READING_FEW, ROWS_READING_ALL, ROWS_DONE } rows;
 };
 

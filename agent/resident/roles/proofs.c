@@ -158,6 +158,13 @@ static struct tally follow_replicas(struct resident *r)
     return tally;
 }
 
+static void take_digests(struct resident_handover *handover)
+{
+    memcpy(handover->tails.digest, handover->reader.summary.digest,
+           sizeof handover->tails.digest);
+    handover->tails.known = true;
+}
+
 static void compute_digests(struct resident *r)
 {
     struct resident_handover *handover = &r->roles->handover;
@@ -173,9 +180,7 @@ static void compute_digests(struct resident *r)
                handover->reader.outcome.err.text);
         return;
     }
-    memcpy(handover->tails.digest, handover->reader.summary.digest,
-           sizeof handover->tails.digest);
-    handover->tails.known = true;
+    take_digests(handover);
     json_object_clear(handover->proofs.drained);
     handover->proofs.has_successor = false;
     wait_from(r, ovnha_now());
@@ -239,7 +244,7 @@ static void choose_rows(struct resident *r, const struct tally *tally)
     }
 }
 
-bool ovnha_proofs_gather(struct resident *r)
+static bool prove_replicas(struct resident *r)
 {
     struct resident_handover *handover = &r->roles->handover;
     struct resident_proofs *proofs = &handover->proofs;
@@ -271,6 +276,31 @@ bool ovnha_proofs_gather(struct resident *r)
            (!handover->tails.known && tally.draining == 0);
 }
 
+/* If no node is promoted next, as when the cluster stops, final.json needs a digest, and
+ * reading the rows delays no client.  The replicas have been judged without it. */
+static bool awaits_final_digest(struct resident *r)
+{
+    struct resident_handover *handover = &r->roles->handover;
+    struct resident_proofs *proofs = &handover->proofs;
+
+    if (!proofs->began_at || proofs->rows == ROWS_DONE ||
+        !ovnha_pacemaker_promotes_no_node(r) ||
+        ovnha_deadline_passed(proofs->ends_by, ovnha_now()) ||
+        ovnha_condition_hangs(ovnha_instance_facts(r))) {
+        return false;
+    }
+    const enum ovnha_tristate is_read = ovnha_instance_summarize(
+        r, &handover->reader, handover->barrier, &handover->tails);
+
+    proofs->has_final_digest = is_read == OVNHA_YES;
+    return is_read == OVNHA_UNKNOWN;
+}
+
+bool ovnha_proofs_gather(struct resident *r)
+{
+    return prove_replicas(r) && !awaits_final_digest(r);
+}
+
 void ovnha_proofs_end(struct resident *r)
 {
     struct resident_handover *handover = &r->roles->handover;
@@ -282,6 +312,9 @@ void ovnha_proofs_end(struct resident *r)
         handover->drained =
             json_pack("{s:s,s:s,s:O}", "generation", handover->completed_in, "barrier",
                       handover->barrier, "attachments", handover->proofs.drained);
+    }
+    if (handover->proofs.has_final_digest) {
+        take_digests(handover);
     }
     if (handover->tails.known) {
         ovnha_final_state_remember(r, handover->barrier, &handover->tails);

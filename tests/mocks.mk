@@ -28,6 +28,7 @@ tests_unit_test_resident_clients_LDADD = $(wrap_ldadd)
 tests_unit_test_resident_clients_LDFLAGS = $(wrap_neighbours) \
 	-Wl,--wrap=ovnha_client_accepted \
 	-Wl,--wrap=ovnha_client_address_is_here \
+	-Wl,--wrap=ovnha_client_queue_drop \
 	-Wl,--wrap=ovnha_client_queue_find \
 	-Wl,--wrap=ovnha_client_queue_lengthen \
 	-Wl,--wrap=ovnha_client_sessions

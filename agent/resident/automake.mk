@@ -72,6 +72,7 @@ agent_libhelper_la_SOURCES += \
 	agent/resident/peers/switchover.c \
 	agent/resident/peers/tell.c \
 	agent/resident/reporting.h \
+	agent/resident/reporting/admit.c \
 	agent/resident/reporting/answer.c \
 	agent/resident/reporting/clients.c \
 	agent/resident/reporting/inquiry.c \

@@ -2,6 +2,8 @@
 # What is to be done: facts in, a plan out.
 
 libovnha_libcore_la_SOURCES += \
+	libovnha/rules/admission.c \
+	libovnha/rules/admission.h \
 	libovnha/rules/busy_rule.c \
 	libovnha/rules/busy_rule.h \
 	libovnha/rules/carrier.c \

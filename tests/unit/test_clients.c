@@ -1,4 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
+#include <poll.h>
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -280,6 +281,32 @@ static void test_queue(void **state)
     close(fd);
 }
 
+/* The kernel repeats a dropped attempt after a second. */
+static void test_attempts_are_dropped_and_counted(void **state)
+{
+    const int fd = bound(ADDRESS, PORT);
+    struct pollfd client = {.fd = socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK, 0),
+                            .events = POLLOUT};
+    struct sockaddr_in to;
+    socklen_t size = sizeof to;
+
+    (void)state;
+    assert_int_equal(listen(fd, 10), 0);
+    assert_int_equal(getsockname(fd, (struct sockaddr *)&to, &size), 0);
+    const struct ovnha_client_queue queue = ovnha_client_queue_find(ADDRESS, PORT);
+
+    assert_int_equal(ovnha_client_queue_drop(&queue, getpid(), 0, NULL), OVNHA_OK);
+    assert_int_equal(ovnha_client_queue_drop(&queue, getpid(), 1000, NULL), OVNHA_OK);
+    assert_int_equal(connect(client.fd, (struct sockaddr *)&to, size), -1);
+    assert_int_equal(poll(&client, 1, 100), 0);
+    assert_true(ovnha_client_queue_find(ADDRESS, PORT).drops > queue.drops);
+    assert_int_equal(ovnha_client_queue_drop(&queue, getpid(), 0, NULL), OVNHA_OK);
+    assert_int_equal(poll(&client, 1, 60000), 1);
+    assert_int_equal(client.revents, POLLOUT);
+    close(client.fd);
+    close(fd);
+}
+
 static void test_a_new_connection_is_counted(void **state)
 {
     const uint64_t before = ovnha_client_accepted();
@@ -301,6 +328,7 @@ int main(void)
         cmocka_unit_test(test_not_woken),
         cmocka_unit_test(test_stranded),
         cmocka_unit_test(test_queue),
+        cmocka_unit_test(test_attempts_are_dropped_and_counted),
         cmocka_unit_test(test_a_new_connection_is_counted),
     };
 

@@ -47,6 +47,18 @@ MOCK(enum ovnha_result, ovnha_client_queue_lengthen,
     return OVNHA_OK;
 }
 
+static unsigned dropped;
+
+MOCK(enum ovnha_result, ovnha_client_queue_drop, const struct ovnha_client_queue *queue,
+     pid_t pid, unsigned permille, struct ovnha_err *err)
+{
+    (void)queue;
+    (void)pid;
+    (void)err;
+    dropped = permille;
+    return OVNHA_OK;
+}
+
 MOCK(bool, ovnha_client_address_is_here, const char *address)
 {
     (void)address;
@@ -197,12 +209,95 @@ static void a_large_southbound_admits_a_few_clients_at_a_time(void **state)
     serve("nb", 6641);
     assert_int_equal(last_length, 4096);
     serve("sb", 6642);
-    assert_int_equal(last_length, 10);
+    assert_in_range(last_length, 2, 128);
     r->core->context.params.given[1].privileged_port = 16642;
     pass_some_seconds();
     assert_int_equal(last_lengthened, 16642 + 1);
     assert_int_equal(last_length, 4096);
     assert_int_equal(munmap(memory, size), 0);
+}
+
+static void a_crowd_waits_for_the_replicas(void **state)
+{
+    static struct ovnha_client heard[1000];
+    const size_t size = (size_t)64 << 20;
+    void *memory = mmap(NULL, size, PROT_READ | PROT_WRITE,
+                        MAP_PRIVATE | MAP_ANONYMOUS | MAP_POPULATE, -1, 0);
+    struct resident_clients *clients = &r->reporting->clients;
+
+    (void)state;
+    for (size_t k = 0; k < 1000; k++) {
+        heard[k].server_port = 6642;
+    }
+    *clients = (struct resident_clients){.heard = heard, .n_heard = 1000};
+    r->core->context.params.long_client_queue = true;
+    r->instance->facts.server[0].pid = getpid();
+    ovnha_resident_add_peer(r, "node2")->state.present = true;
+    serve("sb", 6642);
+    *clients = (struct resident_clients){.heard = NULL};
+    assert_int_equal(dropped, OVNHA_ADMISSION_ALL);
+    assert_true(ovnha_resident_withholds_clients(r, 0));
+    ovnha_repl_join(&r->sync->record, "node2", "token");
+    ovnha_resident_keep_clients(r);
+    assert_in_range(dropped, 1, OVNHA_ADMISSION_ALL - 1);
+    r->instance->facts.server[0].sync.state = OVNHA_SYNC_BACKUP;
+    ovnha_resident_keep_clients(r);
+    assert_int_equal(dropped, 0);
+    assert_int_equal(munmap(memory, size), 0);
+}
+
+static void the_filter_of_a_killed_daemon_is_removed(void **state)
+{
+    (void)state;
+    dropped = OVNHA_ADMISSION_ALL;
+    serve("sb", 6642);
+    assert_int_equal(dropped, 0);
+}
+
+#define GIB_IN_KIB (UINT64_C(1) << 20)
+
+static void the_backlog_is_the_same_work_at_any_size(void **state)
+{
+    (void)state;
+    assert_int_equal(ovnha_admission_backlog(GIB_IN_KIB / 32), 4096);
+    assert_int_equal(ovnha_admission_backlog(GIB_IN_KIB / 8), 64);
+    assert_int_equal(ovnha_admission_backlog(GIB_IN_KIB), 8);
+    assert_int_equal(ovnha_admission_backlog(GIB_IN_KIB * 50), 2);
+}
+
+/* Returns the share after `seconds` with `attempts` dropped in each. */
+static unsigned admit(struct ovnha_admission *admission,
+                      struct ovnha_admission_facts *facts, int seconds, unsigned attempts)
+{
+    unsigned share = 0;
+
+    while (seconds-- > 0) {
+        facts->now += 1000;
+        facts->drops += attempts;
+        share = ovnha_admission_step(admission, facts);
+    }
+    return share;
+}
+
+static void neither_the_wait_nor_the_limit_lasts(void **state)
+{
+    struct ovnha_admission_facts facts = {.memory_kib = GIB_IN_KIB,
+                                          .drops = UINT32_MAX - 9,
+                                          .is_busy = true,
+                                          .replica_is_joining = true};
+    struct ovnha_admission admission = ovnha_admission_begin(&facts, 8);
+
+    (void)state;
+    assert_int_equal(admit(&admission, &facts, 60, 1), 0);
+    assert_int_equal(admit(&admission, &facts, 40, 50), OVNHA_ADMISSION_ALL);
+    /* Two of the 50 attempts in a second get through. */
+    assert_in_range(admit(&admission, &facts, 1, 50), 950, 960);
+    assert_in_range(admit(&admission, &facts, 300, 50), 950, 960);
+    assert_int_equal(admit(&admission, &facts, 60, 0), 0);
+    assert_int_equal(admit(&admission, &facts, 1, 50), OVNHA_ADMISSION_ALL);
+    facts.is_busy = facts.replica_is_joining = false;
+    assert_int_not_equal(admit(&admission, &facts, 16, 50), 0);
+    assert_int_equal(admit(&admission, &facts, 1, 50), 0);
 }
 
 static void a_short_queue_delays_only_its_own_clients(void **state)
@@ -246,6 +341,10 @@ int main(void)
         TEST(nobody_is_listed_while_nobody_comes),
         TEST(the_privileged_port_gets_a_long_queue),
         TEST(a_large_southbound_admits_a_few_clients_at_a_time),
+        TEST(a_crowd_waits_for_the_replicas),
+        TEST(the_filter_of_a_killed_daemon_is_removed),
+        TEST(the_backlog_is_the_same_work_at_any_size),
+        TEST(neither_the_wait_nor_the_limit_lasts),
         TEST(a_short_queue_delays_only_its_own_clients),
         TEST(who_finds_no_room_is_told_a_moment_later),
     };

@@ -4,6 +4,8 @@
 #include "client_sessions.h"
 
 #include <errno.h>
+#include <linux/filter.h>
+#include <linux/rtnetlink.h>
 #include <linux/sock_diag.h>
 #include <stdbool.h>
 #include <stdio.h>
@@ -170,6 +172,20 @@ struct listener {
     struct ovnha_client_queue queue;
 };
 
+static uint32_t count_drops(const struct ovnha_socket *socket)
+{
+    long left = (long)(socket->size - sizeof *socket->message);
+
+    for (const struct rtattr *one = (const void *)(socket->message + 1);
+         RTA_OK(one, left); one = RTA_NEXT(one, left)) {
+        if (one->rta_type == INET_DIAG_SKMEMINFO &&
+            RTA_PAYLOAD(one) > SK_MEMINFO_DROPS * sizeof(uint32_t)) {
+            return ((const uint32_t *)RTA_DATA(one))[SK_MEMINFO_DROPS];
+        }
+    }
+    return 0;
+}
+
 /* The kernel calls the length of a listener's queue its write queue. */
 static bool take_listener(const struct ovnha_socket *socket, void *aux)
 {
@@ -179,14 +195,15 @@ static bool take_listener(const struct ovnha_socket *socket, void *aux)
         strcmp(socket->local, "0.0.0.0") != 0 && strcmp(socket->local, "::") != 0) {
         return true;
     }
-    listener->queue = (struct ovnha_client_queue){socket->message->idiag_inode,
-                                                  socket->message->idiag_wqueue};
+    listener->queue = (struct ovnha_client_queue){.inode = socket->message->idiag_inode,
+                                                  .length = socket->message->idiag_wqueue,
+                                                  .drops = count_drops(socket)};
     return false;
 }
 
 struct ovnha_client_queue ovnha_client_queue_find(const char *address, uint16_t port)
 {
-    struct listener listener = {address, {0, 0}};
+    struct listener listener = {.address = address};
     struct ovnha_diag_question question;
     int fd;
 
@@ -196,25 +213,23 @@ struct ovnha_client_queue ovnha_client_queue_find(const char *address, uint16_t 
         ovnha_diag_ask_for(&question, family_of(address), OVNHA_TCP_LISTEN, 0);
         (void)inet_pton(family_of(address), address, question.request.id.idiag_src);
         question.request.id.idiag_sport = htons(port);
+        question.request.idiag_ext = 1U << (INET_DIAG_SKMEMINFO - 1);
         (void)ovnha_diag_put(fd, &question, take_listener, &listener);
         close(fd);
     }
     return listener.queue;
 }
 
-enum ovnha_result ovnha_client_queue_lengthen(const struct ovnha_client_queue *queue,
-                                              pid_t pid, int length,
-                                              struct ovnha_err *err)
+/* Duplicates the listening socket of process `pid`.  The caller closes `fd`. */
+static enum ovnha_result borrow(const struct ovnha_client_queue *queue, pid_t pid,
+                                int *fd, struct ovnha_err *err)
 {
     const int pidfd = ovnha_process_pin(pid); /* before its number can be another's */
     const int descriptor = pidfd < 0 ? -1 : ovnha_diag_descriptor(pid, queue->inode);
-    const int fd =
-        descriptor < 0 ? -1 : (int)syscall(SYS_pidfd_getfd, pidfd, descriptor, 0);
-    const int errnum = fd < 0 || listen(fd, length) != 0 ? errno : 0;
 
-    if (fd >= 0) {
-        close(fd);
-    }
+    *fd = descriptor < 0 ? -1 : (int)syscall(SYS_pidfd_getfd, pidfd, descriptor, 0);
+    const int errnum = errno;
+
     if (pidfd >= 0) {
         close(pidfd);
     }
@@ -222,8 +237,64 @@ enum ovnha_result ovnha_client_queue_lengthen(const struct ovnha_client_queue *q
         return ovnha_fail(err, OVNHA_ERR_UNAVAILABLE,
                           "process %d is not listening for clients", (int)pid);
     }
-    return errnum
-               ? ovnha_fail_errno(err, errnum, "cannot change the listen backlog from %u",
-                                  queue->length)
-               : OVNHA_OK;
+    return *fd >= 0
+               ? OVNHA_OK
+               : ovnha_fail_errno(err, errnum, "cannot change the listen backlog from %u",
+                                  queue->length);
+}
+
+enum ovnha_result ovnha_client_queue_lengthen(const struct ovnha_client_queue *queue,
+                                              pid_t pid, int length,
+                                              struct ovnha_err *err)
+{
+    int fd;
+    enum ovnha_result result = borrow(queue, pid, &fd, err);
+
+    if (result != OVNHA_OK) {
+        return result;
+    }
+    if (listen(fd, length) != 0) {
+        result = ovnha_fail_errno(err, errno, "cannot change the listen backlog from %u",
+                                  queue->length);
+    }
+    close(fd);
+    return result;
+}
+
+/* Accepted connections inherit the filter, so it drops only packets with SYN.  It sees
+ * them from the TCP header on. */
+static int set_filter(int fd, unsigned permille)
+{
+    enum { FLAGS_OFFSET = 13, SYN = 0x02 };
+    struct sock_filter code[] = {
+        BPF_STMT(BPF_LD | BPF_B | BPF_ABS, FLAGS_OFFSET),
+        BPF_JUMP(BPF_JMP | BPF_JSET | BPF_K, SYN, 0, 4),
+        BPF_STMT(BPF_LD | BPF_W | BPF_ABS, (uint32_t)(SKF_AD_OFF + SKF_AD_RANDOM)),
+        BPF_STMT(BPF_ALU | BPF_MOD | BPF_K, 1000),
+        BPF_JUMP(BPF_JMP | BPF_JGE | BPF_K, permille, 1, 0),
+        BPF_STMT(BPF_RET | BPF_K, 0),
+        BPF_STMT(BPF_RET | BPF_K, UINT32_MAX),
+    };
+    const struct sock_fprog filter = {.len = sizeof code / sizeof code[0],
+                                      .filter = code};
+
+    return setsockopt(fd, SOL_SOCKET, permille ? SO_ATTACH_FILTER : SO_DETACH_FILTER,
+                      &filter, sizeof filter);
+}
+
+enum ovnha_result ovnha_client_queue_drop(const struct ovnha_client_queue *queue,
+                                          pid_t pid, unsigned permille,
+                                          struct ovnha_err *err)
+{
+    int fd;
+    enum ovnha_result result = borrow(queue, pid, &fd, err);
+
+    if (result != OVNHA_OK) {
+        return result;
+    }
+    if (set_filter(fd, permille) != 0 && errno != ENOENT) {
+        result = ovnha_fail_errno(err, errno, "cannot limit the admission of clients");
+    }
+    close(fd);
+    return result;
 }

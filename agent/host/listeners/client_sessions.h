@@ -42,6 +42,7 @@ size_t ovnha_client_end_stranded(const struct ovnha_params *params);
 struct ovnha_client_queue {
     uint32_t inode; /* of the socket that listens; 0: none does */
     uint32_t length;
+    uint32_t drops; /* the packets of new clients that it has dropped; it wraps around */
 };
 
 /* That of a port at `address`, or at all of this host's addresses. */
@@ -51,5 +52,12 @@ struct ovnha_client_queue ovnha_client_queue_find(const char *address, uint16_t 
 enum ovnha_result ovnha_client_queue_lengthen(const struct ovnha_client_queue *queue,
                                               pid_t pid, int length,
                                               struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* Has the listener of process `pid` drop `permille` of the attempts to connect, at
+ * random. The clients repeat them.  This lasts until it is set to 0, or the socket is
+ * closed. */
+enum ovnha_result ovnha_client_queue_drop(const struct ovnha_client_queue *queue,
+                                          pid_t pid, unsigned permille,
+                                          struct ovnha_err *err) OVNHA_MUST_USE;
 
 #endif

@@ -16,7 +16,6 @@
 #include "agent/host/service/gate_process.h"
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
-#include "libovnha/base/disk_wait.h"
 #include "libovnha/base/json_member.h"
 
 /* What is beyond it finds out by its own probes. */
@@ -26,16 +25,6 @@
  * another one may follow. */
 #define LIST_MS         5000
 #define LIST_STIRRED_MS 1000
-
-/* As much as the kernel allows by default (net.core.somaxconn). */
-#define QUEUE_LENGTH 4096
-
-/* A server answers no client until it has composed the downloads of all that it has
- * accepted.  From this size on, a long queue of clients would give up before that, and
- * queue again without end.  A short one admits a few at a time, while the others repeat
- * their attempts to connect, which costs the server nothing. */
-#define LARGE_SERVER_KIB   (UINT64_C(64) * 1024)
-#define SHORT_QUEUE_LENGTH 10
 
 /* Clients are woken in steps: as many in each as the server can take. */
 #define STEP_MS       100
@@ -282,21 +271,6 @@ static void begin_waking(struct resident *r)
  * The queue of new connections.
  */
 
-/* Only chassis come in crowds that download a whole database. */
-static int queue_length_for(const struct resident *r, size_t i, uint16_t client_port)
-{
-    const struct ovnha_db_settings *db = &ovnha_instance_settings(r)->db[i];
-    char status[OVNHA_PROC_TEXT_SIZE];
-
-    if (strcmp(db->database->name, "sb") != 0 || client_port != db->port) {
-        return QUEUE_LENGTH;
-    }
-    ovnha_proc_read(ovnha_instance_facts(r)->server[i].pid, "status", status);
-    return ovnha_proc_field(status, "\nVmRSS:", 10) < LARGE_SERVER_KIB
-               ? QUEUE_LENGTH
-               : SHORT_QUEUE_LENGTH;
-}
-
 static void resize(struct resident *r, size_t i, const char *address, uint16_t port,
                    int length, struct ovnha_client_queue *queue)
 {
@@ -336,7 +310,7 @@ static void see_to_backends(struct resident *r, size_t i,
         }
         if (backend.inode && r->context->params.long_client_queue) {
             resize(r, i, OVNHA_GATE_LOOPBACK, port,
-                   queue_length_for(r, i, port_of_gate(gate, k)), &backend);
+                   ovnha_admit_backlog(r, i, port_of_gate(gate, k)), &backend);
         }
         if (backend.inode && backend.length < queue->length) {
             queue->length = backend.length;
@@ -345,19 +319,23 @@ static void see_to_backends(struct resident *r, size_t i,
     json_decref(gate);
 }
 
-/* Once for each socket: a server opens another one when its remotes change. */
+/* Once for each socket, and again when the server has doubled in size.  A server opens
+ * another socket when its remotes change. */
 static void see_to_queue(struct resident *r, size_t i, struct ovnha_client_queue queue)
 {
-    if (r->reporting->clients.queue[i] == queue.inode) {
+    const uint16_t port = ovnha_instance_settings(r)->db[i].port;
+    const int length = ovnha_admit_backlog(r, i, port);
+
+    if (r->reporting->clients.queue[i] == queue.inode &&
+        2 * length > r->reporting->clients.length[i]) {
         return;
     }
     r->reporting->clients.queue[i] = queue.inode;
+    r->reporting->clients.length[i] = length;
     if (ovnha_params_is_synchronous(&r->context->params, i)) {
         see_to_backends(r, i, &queue);
     } else if (r->context->params.long_client_queue) {
-        const uint16_t port = ovnha_instance_settings(r)->db[i].port;
-
-        resize(r, i, address_of(r), port, queue_length_for(r, i, port), &queue);
+        resize(r, i, address_of(r), port, length, &queue);
     }
     if (queue.length < WOKEN_AT_ONCE && !r->reporting->clients.crowded[i]) {
         r->reporting->clients.crowded[i] = true;
@@ -378,7 +356,7 @@ static void see_to_privileged_queue(struct resident *r, size_t i)
 
         if (queue.inode && queue.inode != r->reporting->clients.privileged_queue[i]) {
             r->reporting->clients.privileged_queue[i] = queue.inode;
-            resize(r, i, address_of(r), port, QUEUE_LENGTH, &queue);
+            resize(r, i, address_of(r), port, OVNHA_BACKLOG_LONG, &queue);
         }
     }
 }
@@ -392,6 +370,7 @@ static size_t see_to_queues(struct resident *r)
         const struct ovnha_client_queue queue = ovnha_client_queue_find(
             address_of(r), ovnha_instance_settings(r)->db[i].port);
 
+        ovnha_admit_clients(r, i, &queue);
         if (queue.inode) {
             see_to_queue(r, i, queue);
             see_to_privileged_queue(r, i);
@@ -422,7 +401,7 @@ static ovnha_msec next_list(const struct resident *r)
 static bool is_calm(const struct resident *r)
 {
     return r->reporting->clients.told && !r->reporting->clients.n_heard &&
-           !ovnha_resident_is_stirred(r) &&
+           !r->reporting->admission.dropped && !ovnha_resident_is_stirred(r) &&
            !ovnha_deadline_passed(next_list(r), ovnha_now());
 }
 
@@ -432,6 +411,7 @@ void ovnha_resident_keep_clients(struct resident *r)
     struct resident_clients *clients = &r->reporting->clients;
 
     if (!ovnha_resident_may_acknowledge(r)) {
+        ovnha_admit_all(r);
         forget_told(clients);
         memset(clients->queue, 0, sizeof clients->queue);
         memset(clients->crowded, 0, sizeof clients->crowded);
@@ -495,6 +475,7 @@ void ovnha_resident_join_clients(struct resident *r)
 
 void ovnha_resident_leave_clients(struct resident *r)
 {
+    ovnha_admit_all(r);
     forget_heard(&r->reporting->clients);
     forget_told(&r->reporting->clients);
     r->cluster->ops->group_leave(r->reporting->clients.group);

@@ -7,6 +7,7 @@
 #include "agent/host/listeners/client_sessions.h"
 #include "agent/loop/task.h"
 #include "agent/resident/reporting.h"
+#include "libovnha/rules/admission.h"
 #include "libovnha/rules/northd_stall.h"
 
 /* Only the files in this directory, and tests, include this header. */
@@ -24,10 +25,26 @@ struct resident_clients {
     int step;                     /* of notifying those clients; 0: not started */
     size_t n_prompt;              /* the first ones, whose ports have a long backlog */
     uint32_t queue[OVNHA_DB_MAX]; /* the sockets whose backlog was handled */
+    int length[OVNHA_DB_MAX];     /* the backlog that they were given */
     uint32_t privileged_queue[OVNHA_DB_MAX];
     bool crowded[OVNHA_DB_MAX]; /* the backlog of the client port is short */
     ovnha_msec awaited;         /* the servers should have listened since then; or 0 */
 };
+
+/* At the Southbound client port. */
+struct resident_admission {
+    struct ovnha_admission rule;
+    size_t i;
+    struct ovnha_client_queue queue;
+    pid_t listener;   /* the server or its gate */
+    unsigned dropped; /* the share that its filter has */
+};
+
+/* admit.c.  Call ovnha_admit_clients() in each turn while it withholds clients. */
+int ovnha_admit_backlog(const struct resident *r, size_t i, uint16_t client_port);
+void ovnha_admit_clients(struct resident *r, size_t i,
+                         const struct ovnha_client_queue *queue);
+void ovnha_admit_all(struct resident *r);
 
 #define RESIDENT_WAITERS_MAX 32
 #define RESIDENT_WHERE_SIZE  2048 /* three names, and an address per database */
@@ -64,6 +81,7 @@ struct resident_changes {
 struct resident_reporting {
     struct resident_changes changes;
     struct resident_clients clients;
+    struct resident_admission admission;
     struct resident_where where;
     struct resident_inquiry inquiry;
     json_t *change; /* when and why this node was last promoted; NULL: unknown */

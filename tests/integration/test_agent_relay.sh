@@ -211,6 +211,13 @@ loading = json.load(open("/run/ovn/relay-sb.loading"))
 loading[1] -= 120000
 json.dump(loading, open("/run/ovn/relay-sb.loading", "w"))'
 expect 1 monitor 190 "^OVN_Southbound is unreachable at"
+for bytes in 100:190 5000:0; do # that have arrived since the last monitor: only data extends the time
+	python3 -c 'import json, sys
+loading = json.load(open("/run/ovn/relay-sb.loading"))
+loading[0] -= int(sys.argv[1])
+json.dump(loading, open("/run/ovn/relay-sb.loading", "w"))' "${bytes%:*}"
+	expect 1 monitor "${bytes#*:}" OVN_Southbound
+done
 kill -CONT "$pid"
 ok_within 30 "the load ends" has second
 expect 1 monitor 0

@@ -75,6 +75,12 @@ static void run_answer(struct ovnha_request *request, const json_t *args)
     run_status(request, args);
 }
 
+static void run_postpone(struct ovnha_request *request, const json_t *args)
+{
+    feeder_session_link_postpone();
+    run_status(request, args);
+}
+
 static void run_apply(struct ovnha_request *request, const json_t *args)
 {
     int64_t id;
@@ -92,6 +98,7 @@ static const struct gate_command commands[] = {
     {"feeder/status", "usage: feeder/status", 0, 0, run_status},
     {"feeder/wait", "usage: feeder/wait SERIAL [MS]", 1, 2, run_wait},
     {"feeder/answer", "usage: feeder/answer [ANSWER]", 0, 1, run_answer},
+    {"feeder/postpone", "usage: feeder/postpone", 0, 0, run_postpone},
     {"feeder/apply", "usage: feeder/apply SESSION", 1, 1, run_apply},
     {"exit", "usage: exit", 0, 0, gate_control_exit},
 };
@@ -100,8 +107,8 @@ void feeder_commands_open(const struct feeder_options *options, const char *data
 {
     static const struct gate_command_table table = {
         commands, sizeof commands / sizeof commands[0],
-        "unknown command: use feeder/status, feeder/wait, feeder/answer, feeder/apply or "
-        "exit"};
+        "unknown command: use feeder/status, feeder/wait, feeder/answer, "
+        "feeder/postpone, feeder/apply or exit"};
 
     database_name = database;
     active_name = options->active;

@@ -463,6 +463,13 @@ void feeder_session_link_answer(const char *text)
     }
 }
 
+void feeder_session_link_postpone(void)
+{
+    if (current) {
+        current->question_at = ovnha_now();
+    }
+}
+
 bool feeder_session_link_apply(uint64_t id)
 {
     if (!current || current->id != id || current->session.state != FEEDER_STATE_READY) {

@@ -41,6 +41,9 @@ struct feeder_view feeder_session_link_view(void);
 /* As feeder_compare_receive(). */
 void feeder_session_link_answer(const char *text);
 
+/* Restarts the wait for the answer to the open question. */
+void feeder_session_link_postpone(void);
+
 /* Returns false unless the session `id` is ready. */
 bool feeder_session_link_apply(uint64_t id);
 

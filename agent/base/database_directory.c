@@ -21,7 +21,10 @@
 #include "libovnha/copies/content.h"
 
 #define QUERY_PERCENT 15
-#define OUTPUT_MAX    ((size_t)64 * 1024 * 1024)
+#define OUTPUT_MAX    ((size_t)64 * 1024)
+
+/* A larger file has had rows, and loading it would take a time that grows with it. */
+#define UNUSED_BYTES_MAX ((off_t)4 * 1024 * 1024)
 
 static const char *const usual[] = {"/var/lib/ovn", "/etc/ovn"};
 
@@ -95,10 +98,15 @@ static bool is_served(const struct ovnha_context *context, const char *directory
 static bool file_has_rows(const char *path, const struct ovnha_database *database,
                           ovnha_msec deadline)
 {
-    json_t *operations = ovnha_content_query_all(database, path);
+    json_t *operations = ovnha_content_query_any(database, path);
+    struct stat status;
 
     if (!operations) { /* nothing in it is not somewhere else, too */
         return false;
+    }
+    if (stat(path, &status) == 0 && status.st_size > UNUSED_BYTES_MAX) {
+        json_decref(operations);
+        return true;
     }
     json_array_insert_new(operations, 0, json_string(database->schema));
     char *query = json_dumps(operations, JSON_COMPACT), *output = NULL;

@@ -15,6 +15,7 @@ struct ovnha_verify_session {
     const char *resource;
     char id[OVNHA_UUID_SIZE];
     json_int_t n_steps;
+    int ms_per_mb; /* what the size of a database adds to the time for its comparison */
 
     /* Delivers a step and returns {NODE: ANSWER}.  Tests replace it. */
     enum ovnha_result (*deliver)(const char *resource, const json_t *step,

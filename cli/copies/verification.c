@@ -462,6 +462,22 @@ static bool is_served(json_t *checked, const char *db)
     return false;
 }
 
+static json_int_t largest_file_mb(json_t *checked, const char *db)
+{
+    json_int_t largest = 0;
+    const char *node;
+    json_t *answer;
+
+    json_object_foreach(checked, node, answer)
+    {
+        const json_int_t bytes =
+            json_integer_value(json_object_get(database_in(answer, db), "bytes"));
+
+        largest = bytes > largest ? bytes : largest;
+    }
+    return largest / 1000000;
+}
+
 enum ovnha_result ovnha_verification_run(struct ovnha_verify_session *session,
                                          json_t **results, ovnha_msec deadline,
                                          struct ovnha_err *err)
@@ -478,7 +494,6 @@ enum ovnha_result ovnha_verification_run(struct ovnha_verify_session *session,
     *results = result == OVNHA_OK ? json_array() : NULL;
     for (size_t i = 0; i < ovnha_n_databases && result == OVNHA_OK; i++) {
         struct comparison c = {.session = session,
-                               .deadline = deadline,
                                .db = ovnha_databases[i].name,
                                .active = find_active(checked)};
 
@@ -492,6 +507,8 @@ enum ovnha_result ovnha_verification_run(struct ovnha_verify_session *session,
             add_node(&c, node, answer, one);
             json_array_append_new(*results, one);
         }
+        deadline += largest_file_mb(checked, c.db) * session->ms_per_mb;
+        c.deadline = deadline;
         compare(&c);
     }
     exclude_diverged(session, *results, checked);

@@ -8,6 +8,7 @@ import pwd
 import shutil
 import socket
 import subprocess
+import time
 
 from feeder_lab import (FEEDER, LINKED_SCHEMA, SCHEMA, Node, assert_equal_dumps, change, change_holder, drop, hold,
                         leave_dangling, main, named, optional, put, record, uuid_of)
@@ -190,6 +191,20 @@ def without_an_answer_every_row_is_fetched(lab):
     feeder.ctl("feeder/answer")
     same(counts(feeder.reach()), ("fetch", 0, 0, 0))
     assert_equal_dumps(replica, active)
+
+
+@case
+def the_wait_for_an_answer_can_be_extended(lab):
+    active, replica = lab.pair()
+    active.write(put("new"))
+    feeder = replica.follow(active, "--answer-timeout=3000")
+    question = feeder.question()
+    until = time.monotonic() + 5
+    while time.monotonic() < until:
+        feeder.ctl("feeder/postpone")
+        time.sleep(0.1)
+    same(feeder.question(), question)
+    same(counts(feeder.until(lambda status: status["state"] == "replicating")), ("fetch", 1, 0, 0))
 
 
 @case

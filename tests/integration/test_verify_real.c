@@ -174,6 +174,9 @@ static bool is_addressed(const json_t *step, size_t node)
     return found;
 }
 
+static int ms_per_mb;
+static json_int_t ms_to_load; /* the time that the step was given */
+
 static enum ovnha_result deliver(const char *resource, const json_t *step,
                                  json_t **answers, ovnha_msec deadline,
                                  struct ovnha_err *err)
@@ -184,6 +187,9 @@ static enum ovnha_result deliver(const char *resource, const json_t *step,
     (void)resource;
     *answers = json_object();
     n_exclusions += strcmp(op, "exclude") == 0;
+    if (strcmp(op, "load") == 0) {
+        ms_to_load = json_integer_value(json_object_get(step, "ms"));
+    }
     for (size_t i = 0; i < N_NODES; i++) {
         if (is_addressed(step, i)) {
             assert_int_equal(jsonrpc_send(&children[i], text, deadline, err), OVNHA_OK);
@@ -221,6 +227,7 @@ static int verify(int ms)
     }
     ovnha_verify_session_init(&session, "ovndb");
     session.deliver = deliver;
+    session.ms_per_mb = ms_per_mb;
     json_decref(results);
     assert_int_equal(ovnha_verification_run(&session, &results,
                                             ovnha_deadline_after(ovnha_now(), ms), &err),
@@ -290,6 +297,20 @@ static void equal_servers_are_equal_while_clients_write(void **state)
         assert_string_equal(said(REPLICA, "content"), "equal");
     }
     assert_int_equal(n_exclusions, 0);
+}
+
+static void the_time_limit_grows_with_the_files(void **state)
+{
+    static char name[1100000];
+
+    (void)state;
+    start_servers();
+    memset(name, 'x', sizeof name - 1);
+    assert_true(transact(ACTIVE, json_pack("[o]", insertion("Address_Set", name))));
+    ms_per_mb = 60000;
+    assert_int_equal(verify(GENEROUS_MS), EXIT_OK);
+    ms_per_mb = 0;
+    assert_true(ms_to_load > GENEROUS_MS);
 }
 
 static void one_wrong_byte_is_found_in_a_table_that_clients_write(void **state)
@@ -427,6 +448,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(equal_servers_are_equal_while_clients_write),
+        TEST(the_time_limit_grows_with_the_files),
         TEST(one_wrong_byte_is_found_in_a_table_that_clients_write),
         TEST(a_dangling_reference_is_no_difference),
         TEST(ephemeral_columns_are_not_compared),

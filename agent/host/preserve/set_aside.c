@@ -98,8 +98,7 @@ static bool all_have_generations(const struct ovnha_context *context)
     return true;
 }
 
-/* Listing the rows blocks a large server for a second, and matters only for a database
- * without a generation. */
+/* It matters only for a database without a generation. */
 enum ovnha_tristate ovnha_set_aside_populated(const struct ovnha_context *context)
 {
     const struct ovnha_settings *settings = &context->params.settings;
@@ -110,7 +109,7 @@ enum ovnha_tristate ovnha_set_aside_populated(const struct ovnha_context *contex
     }
     for (size_t i = 0; i < settings->n_dbs; i++) {
         json_t *query =
-            ovnha_content_query_all(settings->db[i].database, context->paths.file[i]);
+            ovnha_content_query_any(settings->db[i].database, context->paths.file[i]);
         json_t *results;
         char content[OVNHA_CONTENT_SIZE];
         bool populated;

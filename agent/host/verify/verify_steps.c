@@ -12,6 +12,7 @@
 
 #include "content_monitor.h"
 #include "agent/host/database/damage_report.h"
+#include "agent/host/database/database_file.h"
 #include "libovnha/ovsdb/jsonrpc_socket.h"
 #include "agent/host/preserve/quarantine.h"
 #include "libovnha/base/json_member.h"
@@ -79,6 +80,9 @@ static json_t *check_database(const struct verifier *v, size_t i)
                              NULL) == OVNHA_OK) {
         json_object_set_new(checked, "schema", schema);
     }
+    json_object_set_new(
+        checked, "bytes",
+        json_integer((json_int_t)ovnha_database_file_size(v->context->paths.file[i])));
     check_file(v, i, checked);
     return checked;
 }

@@ -14,11 +14,9 @@
 #include "agent/resident/core.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/storage.h"
+#include "libovnha/base/patience.h"
 
 #define QUESTION_SIZE 8192
-
-/* A feeder stops waiting after 30 s. */
-#define ANSWER_S 30
 
 /* An answer is kept for a replica that repeats its question.  The question may also have
  * crossed the answer, so it is not sent again at once. */
@@ -48,9 +46,8 @@ static enum ovnha_result compute(const struct ovnha_task_call *call)
         ovnha_overwrite_prepare(answer->r->context, answer->i, &own_file, call->err);
 
     if (result == OVNHA_OK) {
-        result = ovnha_feeder_answer(
-            answer->r->context, answer->i, answer->question, &text,
-            ovnha_deadline_after(ovnha_now(), (ovnha_msec)ANSWER_S * 1000), call->err);
+        result = ovnha_feeder_answer(answer->r->context, answer->i, answer->question,
+                                     &text, OVNHA_NO_DEADLINE, call->err);
     }
     if (result == OVNHA_OK) {
         text[strcspn(text, "\n")] = '\0';
@@ -130,8 +127,9 @@ void ovnha_feeder_answers_hear(struct resident *r, const json_t *message)
     for (struct resident_answer *known = r->instance->answers; known;
          known = known->next, n++) {
         if (strcmp(known->question, question) == 0) {
-            if (known->reply &&
-                ovnha_deadline_passed(known->sent_at + RESEND_MS, ovnha_now())) {
+            if (!known->reply) {
+                ovnha_resident_beat_with(r, "feeder-pending", json_string(question));
+            } else if (ovnha_deadline_passed(known->sent_at + RESEND_MS, ovnha_now())) {
                 send_reply(known);
             }
             return;

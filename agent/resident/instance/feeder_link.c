@@ -51,10 +51,10 @@ static bool is_for_relay(const struct resident_feeder *feeder)
  * Questions.
  */
 
-/* Without an answer, the feeder fetches every row. */
-static void pass_answer(struct resident_feeder *feeder, const char *answer)
+static void send_command(struct resident_feeder *feeder, const char *method,
+                         const char *argument)
 {
-    const struct ovnha_unixctl_command command = {"feeder/answer", {answer}};
+    const struct ovnha_unixctl_command command = {method, {argument}};
     struct ovnha_err err;
 
     if (ovnha_ask_daemon(feeder->control, &command, 1, NULL,
@@ -62,6 +62,12 @@ static void pass_answer(struct resident_feeder *feeder, const char *answer)
         qb_log(LOG_INFO, "%s: the feeder has not taken an answer: %s", name_of(feeder),
                err.text);
     }
+}
+
+/* Without an answer, the feeder fetches every row. */
+static void pass_answer(struct resident_feeder *feeder, const char *answer)
+{
+    send_command(feeder, "feeder/answer", answer);
 }
 
 static void send_question(struct resident_feeder *feeder)
@@ -84,24 +90,30 @@ static void send_question(struct resident_feeder *feeder)
     }
 }
 
-static void pass_if_asked(struct resident_feeder *feeder, const json_t *reply)
+static bool has_asked(const struct resident_feeder *feeder, const json_t *question)
 {
-    const char *question = json_string_value(json_object_get(reply, "question"));
+    return json_string_length(question) > 0 &&
+           strcmp(json_string_value(question), ovnha_feeder_text(feeder, "question")) ==
+               0;
+}
 
-    if (question && question[0] &&
-        strcmp(question, ovnha_feeder_text(feeder, "question")) == 0) {
+static void pass_if_asked(struct resident_feeder *feeder, const json_t *message)
+{
+    const json_t *reply = json_object_get(message, "feeder-answer");
+
+    if (has_asked(feeder, json_object_get(reply, "question"))) {
         pass_answer(feeder, json_string_value(json_object_get(reply, "answer")));
+    } else if (has_asked(feeder, json_object_get(message, "feeder-pending"))) {
+        send_command(feeder, "feeder/postpone", NULL);
     }
 }
 
 void ovnha_feeders_hear(struct resident *r, const json_t *message)
 {
-    const json_t *reply = json_object_get(message, "feeder-answer");
-
-    for (size_t i = 0; reply && i < OVNHA_DB_MAX; i++) {
-        pass_if_asked(&r->instance->feeder[i], reply);
+    for (size_t i = 0; i < OVNHA_DB_MAX; i++) {
+        pass_if_asked(&r->instance->feeder[i], message);
         for (size_t k = 0; k < RELAY_FEEDERS_MAX; k++) {
-            pass_if_asked(&r->instance->relay_feeder[i][k], reply);
+            pass_if_asked(&r->instance->relay_feeder[i][k], message);
         }
     }
 }

@@ -99,7 +99,8 @@ static void gather_rows(const struct ovnha_context *context, ovnha_msec deadline
         struct ovnha_err err = {""};
         bool clients, replicas;
 
-        if (!server->answered || server->sync.state != OVNHA_SYNC_ACTIVE) {
+        if (!server->answered || server->sync.state != OVNHA_SYNC_ACTIVE ||
+            ovnha_deadline_passed(deadline, ovnha_now())) {
             continue;
         }
         ovnha_source_replicas_listener(facts, i, listener);
@@ -302,7 +303,8 @@ static void gather_wanted(const struct ovnha_context *context, ovnha_msec deadli
         gather_nodes(context, facts);
         wanted |= ovnha_facts_wanted(facts);
     }
-    if (wanted & OVNHA_WANT_CLUSTER) {
+    /* A busy server may have used up the time, which is no fault of the cluster. */
+    if (wanted & OVNHA_WANT_CLUSTER && !ovnha_deadline_passed(deadline, ovnha_now())) {
         ovnha_gather_cluster(context, deadline, &facts->cluster);
     }
     if (wanted & OVNHA_WANT_NODES) {

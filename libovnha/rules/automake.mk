@@ -6,6 +6,10 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/rules/admission.h \
 	libovnha/rules/busy_rule.c \
 	libovnha/rules/busy_rule.h \
+	libovnha/rules/reachability.c \
+	libovnha/rules/reachability.h \
+	libovnha/rules/service_search.c \
+	libovnha/rules/service_search.h \
 	libovnha/rules/carrier.c \
 	libovnha/rules/carrier.h \
 	libovnha/rules/compaction.c \

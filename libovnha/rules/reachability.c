@@ -1,0 +1,93 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Decides whether a client port is served, and whose failure counts. */
+#include "reachability.h"
+
+/* A node that gave way has usually been served only locally.  If the active node has
+ * reached it over the network, the ports are open between them, and the outage must not
+ * count as over just because the roles have changed. */
+static bool can_tell(const struct ovnha_service_facts *facts,
+                     const struct ovnha_witness *replica)
+{
+    return replica->reach == OVNHA_REACH_REMOTE ||
+           (replica->reach == OVNHA_REACH_LOCAL &&
+            (replica->attempt == OVNHA_ATTEMPT_TLS_FAILED ||
+             (replica->gave_way && facts->own.reach == OVNHA_REACH_REMOTE)));
+}
+
+struct tally {
+    size_t served, pending, failed, tls_failed; /* `failed` includes `tls_failed` */
+    bool has_worked;                            /* for any node, at any time */
+};
+
+static struct tally count_replicas(const struct ovnha_service_facts *facts)
+{
+    struct tally tally = {.has_worked = facts->own.reach != OVNHA_REACH_NEVER};
+
+    for (size_t i = 0; i < facts->n_replicas; i++) {
+        const struct ovnha_witness *replica = &facts->replica[i];
+
+        tally.has_worked = tally.has_worked || replica->reach != OVNHA_REACH_NEVER;
+        tally.served += replica->attempt == OVNHA_ATTEMPT_SERVED;
+        if (can_tell(facts, replica)) {
+            tally.pending += replica->attempt == OVNHA_ATTEMPT_NONE;
+            tally.failed += ovnha_attempt_has_failed(replica->attempt);
+            tally.tls_failed += replica->attempt == OVNHA_ATTEMPT_TLS_FAILED;
+        }
+    }
+    return tally;
+}
+
+/* A firewall may treat local connections differently, so the active node's own failure
+ * counts only if it has another explanation. */
+static bool fails_locally(const struct ovnha_service_facts *facts)
+{
+    return facts->own.attempt == OVNHA_ATTEMPT_TLS_FAILED ||
+           (facts->own.attempt == OVNHA_ATTEMPT_FAILED && facts->lacks_listener);
+}
+
+/* Two nodes that accepted each other's certificates no longer do.  Either may be wrong,
+ * and a move to the wrong one would end the sessions that still work. */
+static bool is_tls_dispute(const struct ovnha_service_facts *facts,
+                           const struct tally *tally)
+{
+    return tally->failed == 1 && tally->tls_failed == 1 && facts->was_served &&
+           facts->own.attempt == OVNHA_ATTEMPT_SERVED;
+}
+
+enum ovnha_port_state ovnha_port_judge(const struct ovnha_service_facts *facts)
+{
+    const struct tally tally = count_replicas(facts);
+
+    if (facts->is_busy) {
+        return OVNHA_PORT_BUSY;
+    }
+    if (tally.served || (facts->has_new_client && !facts->lacks_listener) ||
+        is_tls_dispute(facts, &tally)) {
+        return OVNHA_PORT_SERVED;
+    }
+    if (tally.pending) {
+        return OVNHA_PORT_UNKNOWN;
+    }
+    if (tally.failed || (tally.has_worked && fails_locally(facts))) {
+        return OVNHA_PORT_NOT_SERVED;
+    }
+    return facts->own.attempt == OVNHA_ATTEMPT_SERVED ? OVNHA_PORT_SERVED
+                                                      : OVNHA_PORT_UNKNOWN;
+}
+
+enum ovnha_reach ovnha_reach_after(const struct ovnha_witness *witness, bool is_active,
+                                   bool is_refuted)
+{
+    const bool is_served = witness->attempt == OVNHA_ATTEMPT_SERVED;
+
+    if (witness->reach == OVNHA_REACH_NEVER && !is_served) {
+        return OVNHA_REACH_NEVER;
+    }
+    if (is_active) {
+        return witness->reach == OVNHA_REACH_NEVER ? OVNHA_REACH_LOCAL : witness->reach;
+    }
+    if (is_served) {
+        return OVNHA_REACH_REMOTE;
+    }
+    return is_refuted ? OVNHA_REACH_LOST : witness->reach;
+}

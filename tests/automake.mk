@@ -263,6 +263,7 @@ tests_simulation_test_simulation_SOURCES = \
 	tests/simulation/answer_stories.c \
 	tests/simulation/attempt_stories.c \
 	tests/simulation/attribute_stories.c \
+	tests/simulation/client_stories.c \
 	tests/simulation/disk_io.c \
 	tests/simulation/disk_stories.c \
 	tests/simulation/gates.c \

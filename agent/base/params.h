@@ -111,6 +111,7 @@ struct ovnha_params {
     int max_lag_ms;
     int undo_history_ms;
     enum ovnha_resync_mode resync;
+    bool move_if_not_served;
     bool wake_clients;
     bool long_client_queue;
     const char *ovn_ctl;

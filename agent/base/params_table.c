@@ -344,6 +344,18 @@ const struct ovnha_param ovnha_params_table[] = {
             "database, so increase it for very large databases.",
     },
     {
+        .name = "move_if_not_served",
+        .type = OVNHA_PARAM_BOOLEAN,
+        .fallback = "yes",
+        .reloadable = true,
+        .offset = AT(move_if_not_served),
+        .shortdesc = "Move the active role if new clients are not served",
+        .longdesc =
+            "Whether to move the active role if the other nodes find that a client port "
+            "is not served. If no, the status is critical and the role stays. Requires "
+            "guard=yes.",
+    },
+    {
         .name = "wake_clients",
         .type = OVNHA_PARAM_BOOLEAN,
         .fallback = "yes",

@@ -71,6 +71,14 @@ agent_libhelper_la_SOURCES += \
 	agent/resident/peers/private.h \
 	agent/resident/peers/switchover.c \
 	agent/resident/peers/tell.c \
+	agent/resident/reachability.h \
+	agent/resident/reachability/attempts.c \
+	agent/resident/reachability/ports.c \
+	agent/resident/reachability/private.h \
+	agent/resident/reachability/reachability.c \
+	agent/resident/reachability/reports.c \
+	agent/resident/reachability/search.c \
+	agent/resident/reachability/verdict.c \
 	agent/resident/reporting.h \
 	agent/resident/reporting/admit.c \
 	agent/resident/reporting/answer.c \

@@ -33,6 +33,7 @@ struct resident {
     struct resident_synchronous *const synchronous;
     struct resident_roles *const roles;
     struct resident_pacemaker *const pacemaker;
+    struct resident_reachability *const reachability;
     struct resident_reporting *const reporting;
 };
 

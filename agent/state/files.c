@@ -60,6 +60,7 @@ const struct ovnha_state_kind ovnha_state_kinds[OVNHA_STATE_N_FILES] = {
     [OVNHA_STATE_HISTORY] = {"history.jsonl", PERSISTENT, 0600, 1},
     [OVNHA_STATE_HISTORY_LOCK] = {"history.jsonl.lock", PERSISTENT, 0600, 0},
     [OVNHA_STATE_LAST_BACKUP] = {"last-backup.json", PERSISTENT, 0600, 1},
+    [OVNHA_STATE_REACHED] = {"reached.json", PERSISTENT, 0600, 1},
     [OVNHA_STATE_PRESERVED] = {"aside", PERSISTENT, S_IFDIR | 0700, 0},
     [OVNHA_STATE_PREVIOUS] = {"previous", PERSISTENT, S_IFDIR | 0700, 0},
     [OVNHA_STATE_UNDO] = {"undo", PERSISTENT, S_IFDIR | 0700, 0},

@@ -8,6 +8,7 @@
 #include "agent/resident/membership/private.h"
 #include "agent/resident/pacemaker/private.h"
 #include "agent/resident/peers/private.h"
+#include "agent/resident/reachability/private.h"
 #include "agent/resident/reporting/private.h"
 #include "agent/resident/roles/private.h"
 #include "agent/resident/storage/private.h"

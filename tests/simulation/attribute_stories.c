@@ -20,7 +20,7 @@ static char *find_attribute(const struct host *host, const char *what)
         [RESIDENT_IN_SYNC] = "in-sync",       [RESIDENT_AWAITS] = "awaits",
         [RESIDENT_SET_ASIDE] = "set-aside",   [RESIDENT_CERTIFICATE] = "certificate-ends",
         [RESIDENT_HELD_SINCE] = "held-since", [RESIDENT_SYNCHRONOUS] = "synchronous",
-        [RESIDENT_DISK] = "disk-trouble"};
+        [RESIDENT_DISK] = "disk-trouble",     [RESIDENT_NOT_SERVED] = "not-served"};
 
     for (size_t i = 0; i < RESIDENT_N_ATTRIBUTES; i++) {
         if (strcmp(names[i], what) == 0) {

@@ -156,6 +156,7 @@ extern struct host *here; /* whose code runs; NULL: nobody's */
 extern bool has_fencing, is_in_maintenance;
 extern uint64_t database_bytes; /* of each one */
 extern uint64_t reload_bytes;   /* what each reload adds to a file */
+extern bool is_address_here;    /* the virtual IP, on every host */
 extern bool has_lost_link; /* the first of two that each host has; corosync goes on */
 
 /* Two or three; all are off, and have never run.  `watch` is called after each event. */

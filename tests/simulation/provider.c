@@ -543,6 +543,7 @@ MOCK(enum ovnha_result, ovnha_child_start, struct ovnha_child *child, const char
     }
     *child = OVNHA_CHILD_NONE;
     if (!is_attribute && !is_watched && strcmp(name, "ovnha-certificate") != 0 &&
+        strcmp(name, "ovnha-client") != 0 && strcmp(name, "ovnha-reached") != 0 &&
         strcmp(name, "ovnha-history") != 0 && strcmp(name, "ovnha-rows") != 0) {
         return ovnha_fail(err, OVNHA_ERR_SYSTEM, "there is no %s here", name);
     }

@@ -14,7 +14,7 @@
 #include "agent/state/record_file.h"
 
 static const struct host *broken; /* whose disk takes no file any more; NULL: nobody's */
-static bool is_address_here = true;
+bool is_address_here = true;
 
 static void (*meanwhile)(void); /* once, while somebody writes his record's file */
 

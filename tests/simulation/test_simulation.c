@@ -155,9 +155,9 @@ static void test_any_synchronous_order(void **state)
 int main(void)
 {
     static const struct stories *const all[] = {
-        &host_stories,        &server_stories,  &record_stories,   &person_stories,
-        &northd_stories,      &attempt_stories, &lag_stories,      &history_stories,
-        &synchronous_stories, &power_stories,   &promotion_stories};
+        &host_stories,        &server_stories,  &record_stories,    &person_stories,
+        &northd_stories,      &attempt_stories, &lag_stories,       &history_stories,
+        &synchronous_stories, &power_stories,   &promotion_stories, &client_stories};
     struct CMUnitTest tests[STORIES_MAX] = {cmocka_unit_test(test_any_order),
                                             cmocka_unit_test(test_any_synchronous_order)};
     size_t n = 2;

@@ -40,5 +40,9 @@ agent_libagent_la_SOURCES += \
 	agent/host/listeners/stream.h
 
 agent_libhelper_la_SOURCES += \
+	agent/host/listeners/client_arrivals.c \
+	agent/host/listeners/client_arrivals.h \
+	agent/host/listeners/client_probe.c \
+	agent/host/listeners/client_probe.h \
 	agent/host/listeners/client_sessions.c \
 	agent/host/listeners/client_sessions.h

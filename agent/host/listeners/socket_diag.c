@@ -20,6 +20,9 @@
 /* Several messages of a dump come in one datagram. */
 #define ANSWER_SIZE 32768
 
+/* A busy host can close sockets as fast as they are read. */
+#define EVENTS_MAX 4096
+
 void ovnha_diag_ask_for(struct ovnha_diag_question *question, unsigned char family,
                         int tcp_state, unsigned flags)
 {
@@ -97,6 +100,53 @@ int ovnha_diag_put(int fd, const struct ovnha_diag_question *question,
         }
     }
     return errnum;
+}
+
+int ovnha_diag_subscribe(void)
+{
+    const struct sockaddr_nl groups = {.nl_family = AF_NETLINK,
+                                       .nl_groups =
+                                           1U << (SKNLGRP_INET_TCP_DESTROY - 1) |
+                                           1U << (SKNLGRP_INET6_TCP_DESTROY - 1)};
+    const int fd = socket(AF_NETLINK, SOCK_DGRAM | SOCK_CLOEXEC, NETLINK_SOCK_DIAG);
+
+    if (fd >= 0 && bind(fd, (const struct sockaddr *)&groups, sizeof groups) != 0) {
+        close(fd);
+        return -1;
+    }
+    return fd;
+}
+
+/* ENOBUFS reports lost events, and those in the queue can still be read. */
+void ovnha_diag_take_closed(int fd, ovnha_diag_take *take, void *aux)
+{
+    _Alignas(struct nlmsghdr) char event[ANSWER_SIZE];
+    bool more;
+
+    for (int n = 0; n < EVENTS_MAX; n++) {
+        const ssize_t size = recv(fd, event, sizeof event, MSG_DONTWAIT);
+
+        if (size >= 0) {
+            (void)take_datagram((void *)event, (int)size, take, aux, &more);
+        } else if (errno != ENOBUFS) {
+            return;
+        }
+    }
+}
+
+const void *ovnha_diag_attribute(const struct ovnha_socket *socket, unsigned short type,
+                                 size_t size)
+{
+    const size_t offset = NLMSG_ALIGN(sizeof *socket->message);
+    const struct rtattr *one = (const void *)((const char *)socket->message + offset);
+
+    for (int left = (int)(socket->size - offset); RTA_OK(one, left);
+         one = RTA_NEXT(one, left)) {
+        if (one->rta_type == type && RTA_PAYLOAD(one) >= size) {
+            return RTA_DATA(one);
+        }
+    }
+    return NULL;
 }
 
 int ovnha_diag_descriptor(pid_t pid, uint32_t inode)

@@ -17,6 +17,9 @@
 
 /* These values are from the kernel's net/tcp_states.h. */
 #define OVNHA_TCP_ESTABLISHED 1
+#define OVNHA_TCP_FIN_WAIT1   4
+#define OVNHA_TCP_CLOSE_WAIT  8
+#define OVNHA_TCP_LAST_ACK    9
 #define OVNHA_TCP_LISTEN      10
 
 struct ovnha_diag_question {
@@ -44,6 +47,15 @@ typedef bool ovnha_diag_take(const struct ovnha_socket *socket, void *aux);
 /* errno, 0 when all was answered.  `take` may be NULL for what is only acknowledged. */
 int ovnha_diag_put(int fd, const struct ovnha_diag_question *question,
                    ovnha_diag_take *take, void *aux);
+
+/* Subscribes to the TCP sockets that are closed from now on.  Returns -1 on failure. */
+int ovnha_diag_subscribe(void);
+/* Calls `take` for each that was closed since the last call.  Does not block. */
+void ovnha_diag_take_closed(int fd, ovnha_diag_take *take, void *aux);
+
+/* The attribute `type`, such as INET_DIAG_INFO, if it has at least `size` bytes. */
+const void *ovnha_diag_attribute(const struct ovnha_socket *socket, unsigned short type,
+                                 size_t size);
 
 /* The number by which process `pid` knows the socket `inode`; -1: it does not have it. */
 int ovnha_diag_descriptor(pid_t pid, uint32_t inode);

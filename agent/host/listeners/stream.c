@@ -73,23 +73,11 @@ static bool take_position(const struct ovnha_socket *socket, void *aux)
 {
     const struct inet_diag_msg *message = socket->message;
     struct ovnha_stream_position *position = aux;
-    int left = (int)(socket->size - NLMSG_ALIGN(sizeof *message));
-    const char *at = (const char *)message + NLMSG_ALIGN(sizeof *message);
-    const struct tcp_info *tcp = NULL;
-    const uint32_t *memory = NULL; /* SK_MEMINFO_* of linux/sock_diag.h */
+    const struct tcp_info *tcp = ovnha_diag_attribute(
+        socket, INET_DIAG_INFO, offsetof(struct tcp_info, tcpi_segs_out));
+    const uint32_t *memory = ovnha_diag_attribute(
+        socket, INET_DIAG_SKMEMINFO, (SK_MEMINFO_WMEM_QUEUED + 1) * sizeof *memory);
 
-    for (const struct rtattr *one = (const void *)at; RTA_OK(one, left);
-         one = RTA_NEXT(one, left)) {
-        const size_t payload = RTA_PAYLOAD(one);
-
-        if (one->rta_type == INET_DIAG_INFO &&
-            payload >= offsetof(struct tcp_info, tcpi_segs_out)) {
-            tcp = RTA_DATA(one);
-        } else if (one->rta_type == INET_DIAG_SKMEMINFO &&
-                   payload > SK_MEMINFO_WMEM_QUEUED * sizeof *memory) {
-            memory = RTA_DATA(one);
-        }
-    }
     if (message->idiag_state == OVNHA_TCP_ESTABLISHED && tcp && memory) {
         position->found = true;
         position->sent = tcp->tcpi_bytes_acked + message->idiag_wqueue;

@@ -9,6 +9,7 @@
 #include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
+#include "agent/resident/reachability.h"
 #include "agent/resident/reporting.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/storage.h"
@@ -18,6 +19,7 @@
 static void destroy_modules(const struct resident *r)
 {
     ovnha_reporting_destroy(r->reporting);
+    ovnha_reachability_destroy(r->reachability);
     ovnha_pacemaker_destroy(r->pacemaker);
     ovnha_roles_destroy(r->roles);
     ovnha_synchronous_destroy(r->synchronous);
@@ -49,13 +51,14 @@ struct resident *ovnha_resident_allocate(qb_loop_t *loop)
         .synchronous = ovnha_synchronous_create(),
         .roles = ovnha_roles_create(),
         .pacemaker = ovnha_pacemaker_create(),
+        .reachability = ovnha_reachability_create(),
         .reporting = ovnha_reporting_create(),
     };
     struct resident *r = malloc(sizeof *r);
 
     if (!r || !parts.membership || !parts.peers || !parts.instance || !parts.storage ||
         !parts.sync || !parts.synchronous || !parts.roles || !parts.pacemaker ||
-        !parts.reporting) {
+        !parts.reachability || !parts.reporting) {
         destroy_modules(&parts);
         free(r);
         return NULL;

@@ -11,6 +11,7 @@
 #include "agent/resident/membership/outage.h"
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
+#include "agent/resident/reachability.h"
 #include "agent/resident/reporting.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/storage.h"
@@ -100,6 +101,7 @@ static void learn_of_others(struct resident *r)
     ovnha_resident_check_ring(r);
     ovnha_pacemaker_watch_carrier(r);
     ovnha_pacemaker_watch_readiness(r);
+    ovnha_reachability_run(r);
     ovnha_resident_keep_policy(r);
     ovnha_resident_live_through(r);
     /* A node without a record takes one only from who serves. */

@@ -12,6 +12,7 @@
 #include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
+#include "agent/resident/reachability.h"
 #include "agent/resident/reporting.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/storage.h"
@@ -68,6 +69,7 @@ static enum ovnha_result set_up(struct resident *r, struct ovnha_err *err)
         ovnha_resident_check_replaced_files(r);
         ovnha_resident_load_withdrawal(r);
         ovnha_divergence_load(r);
+        ovnha_reachability_start(r);
         ovnha_resident_load_change(r);
         ovnha_reporting_start_history(r);
         ovnha_resident_read_policy(r);

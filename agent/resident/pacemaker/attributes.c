@@ -20,6 +20,7 @@
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/peers.h"
+#include "agent/resident/reachability.h"
 #include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
@@ -121,6 +122,7 @@ static const struct {
     const char *name;
     void (*form)(struct resident *r, char text[OVNHA_ANNOUNCEMENT_SIZE]);
 } attributes[RESIDENT_N_ATTRIBUTES] = {
+    [RESIDENT_NOT_SERVED] = {"not-served", ovnha_reachability_list_failed},
     [RESIDENT_IN_SYNC] = {"in-sync", list_in_sync},
     [RESIDENT_AWAITS] = {"awaits", list_awaited},
     [RESIDENT_SET_ASIDE] = {"set-aside", count_set_aside},
@@ -224,11 +226,17 @@ void ovnha_resident_write_attributes(struct resident *r)
             !r->pacemaker->attributes.value[i].wanted[0]) {
             continue; /* no write has been held yet */
         }
+        /* Its alert must be sent before the role moves. */
+        const bool is_urgent =
+            i == RESIDENT_NOT_SERVED && value[0] && free_to_write &&
+            strcmp(value, r->pacemaker->attributes.value[i].published) != 0;
+
         if (!value[0]) {
             ovnha_text_copy(value, sizeof value, NOBODY);
         }
         if (ovnha_announcement_is_due(&r->pacemaker->attributes.value[i], value,
-                                      is_calm(r) && free_to_write, ovnha_now())) {
+                                      is_calm(r) && free_to_write, ovnha_now()) ||
+            is_urgent) {
             start_writing(r, (enum resident_attribute)i);
             free_to_write = false;
         }

@@ -62,6 +62,7 @@ struct resident_score {
 };
 
 enum resident_attribute {
+    RESIDENT_NOT_SERVED, /* first, because it is urgent */
     RESIDENT_IN_SYNC,
     RESIDENT_AWAITS,
     RESIDENT_SET_ASIDE,

@@ -17,6 +17,7 @@
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/peers.h"
+#include "agent/resident/reachability.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
@@ -254,6 +255,7 @@ void ovnha_resident_publish_if_changed(struct resident *r)
     give_way_on_full_disk(r, &eligibility);
     give_way_on_failed_gate(r, &eligibility);
     give_way_on_lost_carrier(r, &eligibility);
+    ovnha_reachability_lower_score(r, &eligibility);
     facts.score = eligibility.score;
     facts.converting = is_being_converted(r);
     facts.moved_at = r->pacemaker->score.moved_at;

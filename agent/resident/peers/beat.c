@@ -24,6 +24,7 @@
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
+#include "agent/resident/reachability.h"
 #include "agent/resident/reporting.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
@@ -435,7 +436,7 @@ static json_t *late_to_json(const struct resident *r)
 static json_t *beat_to_json(const struct resident *r)
 {
     return json_pack(
-        "{s:{s:I,s:b,s:o,s:o,s:o,s:b,s:I,s:b,s:b,s:o,s:b,s:o,s:O*,s:o*}}", "beat", "at",
+        "{s:{s:I,s:b,s:o,s:o,s:o,s:b,s:I,s:b,s:b,s:o,s:b,s:o,s:O*,s:o*,s:o}}", "beat", "at",
         (json_int_t)ovnha_now(), "serves", ovnha_resident_may_acknowledge(r), "streams",
         streams_to_json(r), "late", late_to_json(r), "lag", ovnha_resident_lag_to_json(r),
         "ineligible", ovnha_sync_is_ineligible(r), "failed",
@@ -443,7 +444,7 @@ static json_t *beat_to_json(const struct resident *r)
         "northd-cold", ovnha_instance_northd_is_cold(r), "listeners",
         ovnha_peers_listeners_to_json(r), "busy", ovnha_roles_is_catching_up(r),
         "outdated", ovnha_peers_outdated_to_json(r), "writes", r->peers->periods.report,
-        "failure", ovnha_sync_failure(r));
+        "failure", ovnha_sync_failure(r), "reach", ovnha_reachability_to_json(r));
 }
 
 /* Without it, replicas would assume that a dead container's servers still acknowledge
@@ -605,6 +606,7 @@ bool ovnha_resident_hear_beat(struct resident *r, uint32_t nodeid, json_t *messa
             if (json_is_true(json_object_get(beat, "busy"))) {
                 peer->beat.busy_at = ovnha_now();
             }
+            ovnha_reachability_hear(r, i, json_object_get(beat, "reach"));
             ovnha_peers_take_listeners(peer, json_object_get(beat, "listeners"));
             if (take_streams(peer, streams) && ovnha_synchronous_is_on(r)) {
                 ovnha_resident_wake(r);

@@ -28,6 +28,7 @@
 #include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
+#include "agent/resident/reachability.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
@@ -164,6 +165,7 @@ static json_t *database_to_json(const struct resident *r, size_t i, json_t *file
     add_position(r, i, database);
     add_open_files(server->pid, database);
     add_schema_mismatch(r, i, database);
+    json_object_set_new(database, "service", ovnha_reachability_describe(r, i));
     json_object_set_new(database, "resync", ovnha_feeders_to_json(r, i));
     return database;
 }
@@ -251,6 +253,7 @@ json_t *ovnha_resident_answer_to_json(const struct resident *r)
                         json_string(ovnha_pacemaker_down_interface(r)));
     json_object_set_new(answer, "not-ready", json_string(ovnha_pacemaker_hindrance(r)));
     json_object_set_new(answer, "northd-stall", ovnha_reporting_northd_stall(r));
+    json_object_set_new(answer, "gave-way", ovnha_reachability_describe_trial(r));
     json_object_set_new(answer, "lacks-address",
                         json_boolean(!ovnha_pacemaker_had_address(r)));
     json_object_set_new(answer, "last-backup",

@@ -8,6 +8,8 @@
 #include "agent/resident/peers.h"
 #include "libovnha/protocol/takeover.h"
 
+#define TAKING_OVER_MS 3000
+
 /* This node in particular.  While the whole resource is unmanaged no node is promoted,
  * and afterwards this one is as good a choice as before. */
 static bool is_in_maintenance(const struct resident *r, const char *node)
@@ -35,22 +37,38 @@ static bool cib_permits(const struct resident *r, struct ovnha_takeover_facts fa
     return !ovnha_takeover_obstacles(&facts);
 }
 
+/* A node has no known score for a moment during and after its promotion. */
+static bool is_taking_over(const struct resident *r, const char *node)
+{
+    const struct ovnha_repl_state *record = &r->sync->record;
+
+    return strcmp(record->attempt_node, node) == 0 ||
+           (strcmp(record->active, node) == 0 &&
+            !ovnha_deadline_passed(ovnha_pacemaker_generation_seen_at(r) + TAKING_OVER_MS,
+                                   ovnha_now()));
+}
+
+bool ovnha_sync_can_take_over(const struct resident *r, const struct resident_peer *peer,
+                              bool read_cib)
+{
+    const struct ovnha_takeover_facts facts = {
+        .node = peer->state.node,
+        .record = &r->sync->record,
+        .absent = !peer->state.present,
+        .behind = peer->state.late || peer->state.slow,
+        .unwritable = peer->unwritable,
+        .no_carrier = peer->no_carrier,
+        .not_ready = peer->not_ready,
+        .no_score = !peer->offered && !is_taking_over(r, peer->state.node),
+    };
+
+    return read_cib ? cib_permits(r, facts) : !ovnha_takeover_obstacles(&facts);
+}
+
 bool ovnha_sync_peer_can_take_over(const struct resident *r, bool read_cib)
 {
     for (size_t i = 0; i < ovnha_peers_count(r); i++) {
-        const struct resident_peer *peer = ovnha_peers_at(r, i);
-        const struct ovnha_takeover_facts facts = {
-            .node = peer->state.node,
-            .record = &r->sync->record,
-            .absent = !peer->state.present,
-            .behind = peer->state.late || peer->state.slow,
-            .unwritable = peer->unwritable,
-            .no_carrier = peer->no_carrier,
-            .not_ready = peer->not_ready,
-            .no_score = !peer->offered,
-        };
-
-        if (read_cib ? cib_permits(r, facts) : !ovnha_takeover_obstacles(&facts)) {
+        if (ovnha_sync_can_take_over(r, ovnha_peers_at(r, i), read_cib)) {
             return true;
         }
     }

@@ -1,0 +1,158 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Finds out from the kernel whether new clients are served on a port. */
+#include "client_arrivals.h"
+
+#include <linux/tcp.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <unistd.h>
+
+#include "client_sessions.h"
+#include "client_wake.h"
+#include "socket_diag.h"
+
+/* The acknowledged bytes that prove a reply.  SYN and FIN count as one each.  A client
+ * that fails the TLS handshake still receives the server's certificates, whereas every
+ * OVN client that passes it receives a schema. */
+#define PLAIN_REPLY_BYTES 3
+#define TLS_REPLY_BYTES   12000
+
+struct ovnha_arrivals {
+    unsigned char family;
+    uint16_t port;
+    uint64_t reply_bytes;
+    int closed;    /* the subscription, or -1 */
+    uint64_t *old; /* the cookies of the ignored sockets, sorted */
+    size_t n_old;
+    bool is_seen;
+};
+
+static uint64_t cookie_of(const struct ovnha_socket *socket)
+{
+    const uint32_t *cookie = socket->message->id.idiag_cookie;
+
+    return (uint64_t)cookie[1] << 32 | cookie[0];
+}
+
+static int compare_cookies(const void *a, const void *b)
+{
+    const uint64_t x = *(const uint64_t *)a, y = *(const uint64_t *)b;
+
+    return (x > y) - (x < y);
+}
+
+static bool ignore(const struct ovnha_socket *socket, void *aux)
+{
+    struct ovnha_arrivals *arrivals = aux;
+    uint64_t *more = reallocarray(arrivals->old, arrivals->n_old + 1, sizeof *more);
+
+    if (more) {
+        arrivals->old = more;
+        more[arrivals->n_old++] = cookie_of(socket);
+    }
+    return more != NULL;
+}
+
+static bool is_old(const struct ovnha_arrivals *arrivals,
+                   const struct ovnha_socket *socket)
+{
+    const uint64_t cookie = cookie_of(socket);
+
+    return arrivals->old && bsearch(&cookie, arrivals->old, arrivals->n_old,
+                                    sizeof cookie, compare_cookies);
+}
+
+static bool examine(const struct ovnha_socket *socket, void *aux)
+{
+    struct ovnha_arrivals *arrivals = aux;
+    const size_t offset = offsetof(struct tcp_info, tcpi_bytes_acked);
+    uint64_t sent = 0;
+    const char *info = ovnha_diag_attribute(socket, INET_DIAG_INFO, offset + sizeof sent);
+
+    if (info) {
+        memcpy(&sent, info + offset, sizeof sent); /* it is not aligned */
+    }
+    if (socket->local_port == arrivals->port && sent >= arrivals->reply_bytes &&
+        !arrivals->is_seen && !is_old(arrivals, socket) &&
+        !ovnha_client_address_is_here(socket->remote)) {
+        arrivals->is_seen = true;
+    }
+    return true;
+}
+
+static void list_sessions(struct ovnha_arrivals *arrivals, ovnha_diag_take *take)
+{
+    struct ovnha_diag_question question;
+    int fd;
+
+    if (ovnha_diag_open(&fd, NULL) == OVNHA_OK) {
+        ovnha_diag_ask_for(&question, arrivals->family, OVNHA_TCP_ESTABLISHED,
+                           NLM_F_DUMP);
+        question.request.idiag_states |= 1U << OVNHA_TCP_FIN_WAIT1 |
+                                         1U << OVNHA_TCP_CLOSE_WAIT |
+                                         1U << OVNHA_TCP_LAST_ACK;
+        question.request.idiag_ext = 1U << (INET_DIAG_INFO - 1);
+        question.request.id.idiag_sport = htons(arrivals->port);
+        (void)ovnha_diag_put(fd, &question, take, arrivals);
+        close(fd);
+    }
+}
+
+struct ovnha_arrivals *ovnha_arrivals_open(const char *address, uint16_t port,
+                                           bool is_tls, bool counts_present)
+{
+    struct ovnha_arrivals *arrivals = calloc(1, sizeof *arrivals);
+
+    if (!arrivals) {
+        return NULL;
+    }
+    arrivals->family = strchr(address, ':') ? AF_INET6 : AF_INET;
+    arrivals->port = port;
+    arrivals->reply_bytes = is_tls ? TLS_REPLY_BYTES : PLAIN_REPLY_BYTES;
+    if (!counts_present) {
+        list_sessions(arrivals, ignore);
+    }
+    if (arrivals->old) {
+        qsort(arrivals->old, arrivals->n_old, sizeof *arrivals->old, compare_cookies);
+    }
+    arrivals->closed = ovnha_diag_subscribe();
+    return arrivals;
+}
+
+void ovnha_arrivals_close(struct ovnha_arrivals *arrivals)
+{
+    if (!arrivals) {
+        return;
+    }
+    if (arrivals->closed >= 0) {
+        close(arrivals->closed);
+    }
+    free(arrivals->old);
+    free(arrivals);
+}
+
+bool ovnha_arrivals_seen(struct ovnha_arrivals *arrivals)
+{
+    list_sessions(arrivals, examine);
+    if (arrivals->closed >= 0) {
+        ovnha_diag_take_closed(arrivals->closed, examine, arrivals);
+    }
+    return arrivals->is_seen;
+}
+
+/* Without the right to trace a process, its descriptors cannot be read. */
+static bool can_inspect(pid_t pid)
+{
+    char path[32], first;
+
+    snprintf(path, sizeof path, "/proc/%d/exe", (int)pid);
+    return readlink(path, &first, sizeof first) > 0;
+}
+
+bool ovnha_port_lacks_listener(const char *address, uint16_t port, pid_t pid)
+{
+    const uint32_t inode = ovnha_client_queue_find(address, port).inode;
+
+    return !inode || (can_inspect(pid) && ovnha_diag_descriptor(pid, inode) < 0);
+}

@@ -1,0 +1,148 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Schedules this node's attempts to use a client port, and learns from their results. */
+#include "private.h"
+
+#include <string.h>
+
+#include <qb/qblog.h>
+
+#include "agent/resident/core.h"
+
+#define EVERY_MS 3000
+
+/* A node whose attempts prove nothing makes fewer, because each can cause a log line. */
+#define RARELY_MS 30000
+
+/* An overdue attempt counts as failed, but continues, so that a slow answer is seen. */
+#define OVERDUE_MS 2000
+#define LIMIT_MS   10000
+
+/* Longer than all nodes need to notice an outage, and the active node to judge it. */
+#define REFUTED_MS 15000
+
+static enum ovnha_result try_port(const struct ovnha_task_call *call)
+{
+    struct ovnha_client_probe probe = *(const struct ovnha_client_probe *)call->aux;
+
+    probe.stop_fd = call->fd;
+    ovnha_client_probe(&probe, ovnha_deadline_after(ovnha_now(), LIMIT_MS), call->data);
+    return OVNHA_OK;
+}
+
+static const struct ovnha_task_class attempt_task = {
+    .name = "ovnha-client",
+    .run = try_port,
+    .data_size = sizeof(struct ovnha_probe_result)};
+
+static void start(struct resident *r, struct resident_port *port)
+{
+    struct ovnha_client_probe probe = {.params = &r->context->params,
+                                       .db = port->db,
+                                       .method = port->method,
+                                       .generation = r->reachability->generation};
+
+    port->attempts.started_at = ovnha_now();
+    if (ovnha_task_start(&port->attempts.task, &attempt_task, &probe, NULL) != OVNHA_OK) {
+        port->attempts.last.attempt = OVNHA_ATTEMPT_NONE;
+    }
+}
+
+static ovnha_msec interval(const struct resident_port *port)
+{
+    const struct resident_attempts *attempts = &port->attempts;
+    const bool is_useless =
+        port->reach == OVNHA_REACH_NEVER || port->reach == OVNHA_REACH_LOST;
+    const ovnha_msec failing_ms =
+        attempts->failing_since ? attempts->started_at - attempts->failing_since : 0;
+
+    if (!is_useless || failing_ms < EVERY_MS) {
+        return EVERY_MS;
+    }
+    return failing_ms < RARELY_MS ? failing_ms : RARELY_MS;
+}
+
+static void collect(struct resident_attempts *attempts)
+{
+    struct ovnha_task_outcome outcome;
+
+    if (!ovnha_task_take(&attempts->task, &outcome, &attempts->last) &&
+        ovnha_task_is_pending(&attempts->task) &&
+        !ovnha_attempt_has_failed(attempts->last.attempt) &&
+        ovnha_deadline_passed(attempts->started_at + OVERDUE_MS, ovnha_now())) {
+        attempts->last =
+            (struct ovnha_probe_result){OVNHA_ATTEMPT_FAILED, false, {"no response"}};
+    }
+    (void)ovnha_resident_lasts(&attempts->failing_since,
+                               ovnha_attempt_has_failed(attempts->last.attempt), 0);
+}
+
+static void set_reach(struct resident *r, struct resident_port *port,
+                      enum ovnha_reach reach)
+{
+    if (reach == port->reach) {
+        return;
+    }
+    if (reach == OVNHA_REACH_LOST) {
+        qb_log(LOG_NOTICE, "this node cannot use %s, although it is served: %s",
+               port->method, port->attempts.last.err.text);
+    }
+    port->reach = reach;
+    r->reachability->is_unsaved = true;
+}
+
+static void learn(struct resident *r, struct resident_port *port)
+{
+    const struct ovnha_probe_result *last = &port->attempts.last;
+    const struct ovnha_witness own = ovnha_reports_own_witness(r, port);
+    const bool is_refuted = ovnha_resident_lasts(
+        &port->attempts.refuted_since,
+        port->attempts.failing_since && ovnha_reports_state(r, port) == OVNHA_PORT_SERVED,
+        REFUTED_MS);
+
+    set_reach(r, port,
+              ovnha_reach_after(&own, ovnha_resident_may_acknowledge(r), is_refuted));
+    if (last->attempt == OVNHA_ATTEMPT_SERVED) {
+        port->is_rejected = false;
+    } else if (last->attempt == OVNHA_ATTEMPT_TLS_FAILED) {
+        port->is_rejected = port->reach == OVNHA_REACH_LOST ||
+                            (port->reach != OVNHA_REACH_NEVER && last->distrusts_itself);
+        ovnha_fail(&port->rejection, OVNHA_ERR_REFUSED,
+                   "its CA or certificate does not fit those of %s: %.200s", port->method,
+                   last->err.text);
+    }
+}
+
+void ovnha_attempts_run(struct resident *r, struct resident_port *port)
+{
+    struct resident_attempts *attempts = &port->attempts;
+
+    collect(attempts);
+    learn(r, port);
+    if (!ovnha_task_is_pending(&attempts->task) &&
+        ovnha_reports_state(r, port) != OVNHA_PORT_BUSY &&
+        (!attempts->started_at ||
+         ovnha_deadline_passed(attempts->started_at + interval(port), ovnha_now()))) {
+        start(r, port);
+    }
+}
+
+/* An abandoned attempt over TLS ends its ovsdb-client, which a killed one could not. */
+void ovnha_attempts_reset(struct resident_port *port)
+{
+    if (strncmp(port->method, "ssl:", 4) == 0) {
+        ovnha_task_abandon(&port->attempts.task);
+    } else {
+        ovnha_task_kill(&port->attempts.task);
+    }
+    port->attempts = (struct resident_attempts){.started_at = 0};
+}
+
+const char *ovnha_resident_rejected_by_tls(const struct resident *r)
+{
+    for (size_t i = 0; i < r->reachability->n_ports; i++) {
+        if (r->reachability->port[i].is_rejected) {
+            return r->reachability->port[i].rejection.text;
+        }
+    }
+    return NULL;
+}

@@ -1,0 +1,81 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The client ports, and the file that records which of them this node has reached. */
+#include "private.h"
+
+#include "agent/state/writer.h"
+
+#define KIND OVNHA_STATE_REACHED
+
+bool ovnha_port_is_tls(const struct resident *r, const struct resident_port *port)
+{
+    return r->context->params.settings.db[port->db].protocol == OVNHA_SSL;
+}
+
+static void add_port(struct resident *r, size_t db, uint16_t number,
+                     const json_t *reached)
+{
+    const struct ovnha_settings *settings = &r->context->params.settings;
+
+    if (!number || !settings->master_ip[0]) {
+        return;
+    }
+    struct resident_port *port = &r->reachability->port[r->reachability->n_ports++];
+
+    *port = (struct resident_port){.db = db, .number = number};
+    ovnha_method_active(port->method, settings->db[db].protocol, settings->master_ip,
+                        number);
+    port->reach = ovnha_reach_parse(json_object_get(reached, port->method));
+}
+
+void ovnha_ports_load(struct resident *r)
+{
+    const struct ovnha_params *params = &r->context->params;
+    char path[OVNHA_PATH_SIZE];
+    json_t *file = json_load_file(ovnha_context_path(r->context, KIND, path), 0, NULL);
+    const json_t *reached =
+        json_integer_value(json_object_get(file, "format")) == OVNHA_STATE_FORMAT(KIND)
+            ? json_object_get(file, "ports")
+            : NULL;
+
+    for (size_t i = 0; i < params->settings.n_dbs; i++) {
+        add_port(r, i, params->settings.db[i].port, reached);
+        add_port(r, i, ovnha_params_of_db(params, i)->privileged_port, reached);
+    }
+    json_decref(file);
+}
+
+static enum ovnha_result save(const struct ovnha_task_call *call)
+{
+    const struct resident *r = call->aux;
+    char path[OVNHA_PATH_SIZE];
+    json_t *ports = json_object();
+
+    for (size_t i = 0; i < r->reachability->n_ports; i++) {
+        const struct resident_port *port = &r->reachability->port[i];
+
+        json_object_set_new(ports, port->method,
+                            json_string(ovnha_reach_name(port->reach)));
+    }
+    json_t *file =
+        json_pack("{s:i,s:o}", "format", OVNHA_STATE_FORMAT(KIND), "ports", ports);
+    const enum ovnha_result result = ovnha_state_write_json(
+        KIND, ovnha_context_path(r->context, KIND, path), file, JSON_COMPACT, call->err);
+
+    json_decref(file);
+    return result;
+}
+
+/* A failure is harmless: the next daemon learns the same from its own attempts. */
+void ovnha_ports_save(struct resident *r)
+{
+    static const struct ovnha_task_class save_task = {.name = "ovnha-reached",
+                                                      .run = save};
+    struct resident_reachability *self = r->reachability;
+    struct ovnha_task_outcome outcome;
+
+    (void)ovnha_task_take(&self->saving, &outcome, NULL);
+    if (self->is_unsaved && !ovnha_task_is_pending(&self->saving)) {
+        self->is_unsaved =
+            ovnha_task_start(&self->saving, &save_task, r, &outcome.err) != OVNHA_OK;
+    }
+}

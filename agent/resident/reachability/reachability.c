@@ -1,0 +1,73 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The state of the reachability module, and the order of its work. */
+#include "private.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include <ovnha/text.h>
+
+#include "agent/resident/core.h"
+#include "agent/resident/peers.h"
+#include "agent/resident/sync.h"
+
+struct resident_reachability *ovnha_reachability_create(void)
+{
+    return calloc(1, sizeof(struct resident_reachability));
+}
+
+static void reset_ports(struct resident_reachability *self)
+{
+    for (size_t i = 0; i < self->n_ports; i++) {
+        ovnha_attempts_reset(&self->port[i]);
+        ovnha_verdict_reset(&self->port[i]);
+    }
+}
+
+void ovnha_reachability_destroy(struct resident_reachability *self)
+{
+    if (!self) {
+        return;
+    }
+    reset_ports(self);
+    ovnha_task_abandon(&self->saving);
+    for (size_t p = 0; p < OVNHA_NODES_MAX; p++) {
+        json_decref(self->report[p].json);
+    }
+    free(self);
+}
+
+void ovnha_reachability_start(struct resident *r)
+{
+    ovnha_ports_load(r);
+}
+
+static const char *served_generation(const struct resident *r)
+{
+    const struct ovnha_repl_state *record = ovnha_sync_record(r);
+    const struct resident_peer *active = ovnha_resident_peer(r, record->active);
+
+    return ovnha_resident_phase(r) == RESIDENT_SERVING ||
+                   (active && active->state.present && active->beat.serves)
+               ? record->generation.uuid
+               : "";
+}
+
+void ovnha_reachability_run(struct resident *r)
+{
+    struct resident_reachability *self = r->reachability;
+    const char *generation = served_generation(r);
+
+    if (strcmp(generation, self->generation) != 0) {
+        ovnha_text_copy(self->generation, sizeof self->generation, generation);
+        reset_ports(self);
+    }
+    for (size_t i = 0; i < self->n_ports && generation[0]; i++) {
+        ovnha_attempts_run(r, &self->port[i]);
+        if (ovnha_resident_phase(r) == RESIDENT_SERVING) {
+            ovnha_verdict_update(r, &self->port[i]);
+        }
+    }
+    ovnha_search_update(r);
+    ovnha_ports_save(r);
+}

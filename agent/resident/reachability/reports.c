@@ -1,0 +1,153 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Writes and reads the member "reach" of a heartbeat. */
+#include "private.h"
+
+#include <string.h>
+
+#include "agent/resident/peers.h"
+#include "agent/resident/sync.h"
+#include "libovnha/base/json_member.h"
+
+/* A daemon that has sent nothing for this long is stalled. */
+#define FRESH_MS 5000
+
+#define N_NAMES 4
+
+static const char *const attempt_names[N_NAMES] = {[OVNHA_ATTEMPT_NONE] = "none",
+                                                   [OVNHA_ATTEMPT_SERVED] = "served",
+                                                   [OVNHA_ATTEMPT_FAILED] = "failed",
+                                                   [OVNHA_ATTEMPT_TLS_FAILED] =
+                                                       "tls-failed"};
+static const char *const reach_names[N_NAMES] = {[OVNHA_REACH_NEVER] = "never",
+                                                 [OVNHA_REACH_LOCAL] = "local",
+                                                 [OVNHA_REACH_REMOTE] = "remote",
+                                                 [OVNHA_REACH_LOST] = "lost"};
+static const char *const state_names[N_NAMES] = {[OVNHA_PORT_UNKNOWN] = "unknown",
+                                                 [OVNHA_PORT_SERVED] = "served",
+                                                 [OVNHA_PORT_BUSY] = "busy",
+                                                 [OVNHA_PORT_NOT_SERVED] = "not-served"};
+
+/* An unknown name gives the first value, which claims nothing. */
+static int parse(const char *const names[N_NAMES], const json_t *name)
+{
+    for (int i = 0; i < N_NAMES && json_is_string(name); i++) {
+        if (strcmp(names[i], json_string_value(name)) == 0) {
+            return i;
+        }
+    }
+    return 0;
+}
+
+const char *ovnha_reach_name(enum ovnha_reach reach)
+{
+    return reach_names[reach];
+}
+
+enum ovnha_reach ovnha_reach_parse(const json_t *name)
+{
+    return (enum ovnha_reach)parse(reach_names, name);
+}
+
+const char *ovnha_port_state_name(enum ovnha_port_state state)
+{
+    return state_names[state];
+}
+
+json_t *ovnha_reachability_to_json(const struct resident *r)
+{
+    const struct resident_reachability *self = r->reachability;
+    json_t *ports = json_object();
+
+    for (size_t i = 0; i < self->n_ports; i++) {
+        const struct resident_port *port = &self->port[i];
+
+        json_object_set_new(ports, port->method,
+                            json_pack("{s:s,s:s,s:s,s:o*}", "attempt",
+                                      attempt_names[port->attempts.last.attempt], "reach",
+                                      reach_names[port->reach], "state",
+                                      state_names[port->verdict.state], "error",
+                                      json_string(port->attempts.last.err.text)));
+    }
+    return json_pack("{s:s,s:I,s:I,s:b,s:o}", "generation", self->generation, "turn",
+                     (json_int_t)self->search.trial.turn, "failed",
+                     (json_int_t)self->search.trial.n_failed, "eligible",
+                     self->is_eligible, "ports", ports);
+}
+
+void ovnha_reachability_hear(struct resident *r, size_t p, json_t *report)
+{
+    json_decref(r->reachability->report[p].json);
+    r->reachability->report[p] =
+        (struct resident_report){json_incref(report), ovnha_now()};
+}
+
+static const json_t *find_port(const struct resident *r, size_t p,
+                               const struct resident_port *port)
+{
+    const struct resident_report *report = &r->reachability->report[p];
+
+    if (!ovnha_peers_at(r, p)->state.present ||
+        ovnha_deadline_passed(report->heard_at + FRESH_MS, ovnha_now())) {
+        return NULL;
+    }
+    return json_object_get(json_object_get(report->json, "ports"), port->method);
+}
+
+static bool is_current(const struct resident *r, size_t p)
+{
+    return strcmp(
+               ovnha_json_string_or_empty(r->reachability->report[p].json, "generation"),
+               r->reachability->generation) == 0;
+}
+
+struct ovnha_trial ovnha_reports_trial(const struct resident *r, size_t p)
+{
+    const json_t *report =
+        ovnha_peers_at(r, p)->state.present ? r->reachability->report[p].json : NULL;
+
+    return (struct ovnha_trial){
+        .turn = (uint32_t)json_integer_value(json_object_get(report, "turn")),
+        .n_failed = (uint32_t)json_integer_value(json_object_get(report, "failed"))};
+}
+
+bool ovnha_reports_is_eligible(const struct resident *r, size_t p)
+{
+    return json_is_true(json_object_get(r->reachability->report[p].json, "eligible"));
+}
+
+struct ovnha_witness ovnha_reports_own_witness(const struct resident *r,
+                                               const struct resident_port *port)
+{
+    return (struct ovnha_witness){.attempt = port->attempts.last.attempt,
+                                  .reach = port->reach,
+                                  .gave_way = r->reachability->search.trial.turn > 0};
+}
+
+bool ovnha_reports_witness(const struct resident *r, size_t p,
+                           const struct resident_port *port,
+                           struct ovnha_witness *witness, const char **error)
+{
+    const json_t *entry = find_port(r, p, port),
+                 *current = is_current(r, p) ? entry : NULL;
+
+    *witness = (struct ovnha_witness){
+        .attempt =
+            (enum ovnha_attempt)parse(attempt_names, json_object_get(current, "attempt")),
+        .reach = ovnha_reach_parse(json_object_get(entry, "reach")),
+        .gave_way = ovnha_reports_trial(r, p).turn > 0};
+    *error = ovnha_json_string_or_empty(current, "error");
+    return entry != NULL;
+}
+
+enum ovnha_port_state ovnha_reports_state(const struct resident *r,
+                                          const struct resident_port *port)
+{
+    for (size_t p = 0; p < ovnha_peers_count(r); p++) {
+        if (strcmp(ovnha_peers_at(r, p)->state.node, ovnha_sync_record(r)->active) == 0 &&
+            is_current(r, p)) {
+            return (enum ovnha_port_state)parse(
+                state_names, json_object_get(find_port(r, p, port), "state"));
+        }
+    }
+    return port->verdict.state;
+}

@@ -1,0 +1,183 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* On the active node: gathers the facts about a client port, and reports the verdict. */
+#include "private.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include <qb/qblog.h>
+
+#include "agent/host/service/gate_process.h"
+#include "agent/resident/core.h"
+#include "agent/resident/instance.h"
+#include "agent/resident/peers.h"
+#include "agent/resident/synchronous.h"
+
+/* Longer than a virtual IP or a load balancer needs to follow a promotion. */
+#define CONFIRM_MS 5000
+
+/* A gate that holds replies for longer is waiting for a replica. */
+#define HELD_MS 1000
+
+/* A hung server counts too: it has its own finding and recovery. */
+static bool is_busy(const struct resident *r, const struct resident_port *port)
+{
+    const char *mode = ovnha_synchronous_attribute(r);
+
+    return !ovnha_instance_facts(r)->server[port->db].answered ||
+           (ovnha_params_is_synchronous(&r->context->params, port->db) &&
+            (ovnha_synchronous_held_ms(r) >= HELD_MS ||
+             (mode && strcmp(mode, "blocked") == 0)));
+}
+
+/* Otherwise the address may belong to a load balancer on this host. */
+static bool lacks_listener(const struct resident *r, const struct resident_port *port)
+{
+    const struct ovnha_settings *settings = ovnha_instance_settings(r);
+    struct ovnha_daemon owner = {.pid = ovnha_instance_facts(r)->server[port->db].pid};
+
+    return settings->listen_on_master_ip_only &&
+           (!ovnha_params_is_synchronous(&r->context->params, port->db) ||
+            ovnha_gate_look(r->context, port->db, &owner, NULL) == OVNHA_OK) &&
+           ovnha_port_lacks_listener(settings->master_ip, port->number, owner.pid);
+}
+
+/* Returns the error of a replica that has failed, or NULL. */
+static const char *add_replicas(const struct resident *r,
+                                const struct resident_port *port,
+                                struct ovnha_service_facts *facts)
+{
+    const char *cause = NULL, *error;
+
+    for (size_t p = 0; p < ovnha_peers_count(r); p++) {
+        struct ovnha_witness *replica = &facts->replica[facts->n_replicas];
+
+        if (!ovnha_reports_witness(r, p, port, replica, &error)) {
+            continue;
+        }
+        facts->n_replicas++;
+        facts->was_served = facts->was_served || replica->attempt == OVNHA_ATTEMPT_SERVED;
+        if (ovnha_attempt_has_failed(replica->attempt) &&
+            (!cause || replica->reach == OVNHA_REACH_REMOTE)) {
+            cause = error;
+        }
+    }
+    return cause;
+}
+
+static void stop_watching(struct resident_verdict *verdict)
+{
+    ovnha_arrivals_close(verdict->arrivals);
+    verdict->arrivals = NULL;
+}
+
+/* A client that was served after the failures began refutes them, until they end or this
+ * node's own attempts begin to fail.  If no replica has been served in this generation,
+ * every client is that recent. */
+static bool has_new_client(const struct resident *r, struct resident_port *port,
+                           bool is_failing)
+{
+    struct resident_verdict *verdict = &port->verdict;
+    const enum ovnha_attempt own = port->attempts.last.attempt;
+
+    if (!is_failing ||
+        (ovnha_attempt_has_failed(own) && verdict->own == OVNHA_ATTEMPT_SERVED)) {
+        stop_watching(verdict);
+        verdict->has_new_client = false;
+    }
+    verdict->own = own;
+    if (is_failing && !verdict->has_new_client && !verdict->arrivals) {
+        verdict->arrivals =
+            ovnha_arrivals_open(ovnha_instance_settings(r)->master_ip, port->number,
+                                ovnha_port_is_tls(r, port), !verdict->was_served);
+    }
+    if (verdict->arrivals && ovnha_arrivals_seen(verdict->arrivals)) {
+        stop_watching(verdict);
+        verdict->has_new_client = true;
+    }
+    return verdict->has_new_client;
+}
+
+static enum ovnha_port_state judge(const struct resident *r, struct resident_port *port)
+{
+    struct resident_verdict *verdict = &port->verdict;
+    struct ovnha_service_facts facts = {.own = ovnha_reports_own_witness(r, port),
+                                        .was_served = verdict->was_served};
+    const char *cause = add_replicas(r, port, &facts);
+
+    verdict->was_served = facts.was_served;
+    if (ovnha_attempt_has_failed(facts.own.attempt)) {
+        facts.lacks_listener = lacks_listener(r, port);
+        cause = cause ? cause : port->attempts.last.err.text;
+    }
+    ovnha_fail(&verdict->cause, OVNHA_ERR_UNAVAILABLE, "%s%s",
+               facts.lacks_listener ? "the server cannot listen there; " : "",
+               cause ? cause : "");
+    facts.has_new_client =
+        has_new_client(r, port, ovnha_port_judge(&facts) == OVNHA_PORT_NOT_SERVED);
+    facts.is_busy = is_busy(r, port);
+    return ovnha_port_judge(&facts);
+}
+
+void ovnha_verdict_update(struct resident *r, struct resident_port *port)
+{
+    struct resident_verdict *verdict = &port->verdict;
+    const bool was_confirmed = verdict->is_confirmed;
+
+    verdict->state = judge(r, port);
+    verdict->is_confirmed = ovnha_resident_lasts(
+        &verdict->failed_since, verdict->state == OVNHA_PORT_NOT_SERVED, CONFIRM_MS);
+    if (verdict->is_confirmed && !was_confirmed) {
+        qb_log(LOG_CRIT, "clients are not served on %s: %s", port->method,
+               verdict->cause.text);
+    } else if (was_confirmed && verdict->state == OVNHA_PORT_SERVED) {
+        qb_log(LOG_NOTICE, "clients are served on %s again", port->method);
+    }
+}
+
+void ovnha_verdict_reset(struct resident_port *port)
+{
+    stop_watching(&port->verdict);
+    port->verdict = (struct resident_verdict){.state = OVNHA_PORT_UNKNOWN};
+}
+
+static enum ovnha_port_state reported_state(const struct resident_port *port)
+{
+    return port->verdict.state == OVNHA_PORT_NOT_SERVED && !port->verdict.is_confirmed
+               ? OVNHA_PORT_UNKNOWN
+               : port->verdict.state;
+}
+
+json_t *ovnha_reachability_describe(const struct resident *r, size_t i)
+{
+    const struct resident_port *worst = NULL;
+
+    for (size_t k = 0; k < r->reachability->n_ports; k++) {
+        const struct resident_port *port = &r->reachability->port[k];
+
+        if (port->db == i && (!worst || reported_state(port) > reported_state(worst))) {
+            worst = port;
+        }
+    }
+    if (!worst || !ovnha_resident_may_acknowledge(r)) {
+        return NULL;
+    }
+    return json_pack(
+        "{s:s,s:s,s:o*}", "state", ovnha_port_state_name(reported_state(worst)),
+        "address", worst->method, "error",
+        worst->verdict.is_confirmed ? json_string(worst->verdict.cause.text) : NULL);
+}
+
+void ovnha_reachability_list_failed(struct resident *r,
+                                    char text[OVNHA_ANNOUNCEMENT_SIZE])
+{
+    for (size_t k = 0; k < r->reachability->n_ports; k++) {
+        const struct resident_port *port = &r->reachability->port[k];
+        const size_t length = strlen(text);
+
+        if (port->verdict.is_confirmed) {
+            snprintf(text + length, OVNHA_ANNOUNCEMENT_SIZE - length, "%s%s",
+                     length ? " " : "", port->method);
+        }
+    }
+}

@@ -1,0 +1,403 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Scenarios in which only the clients' path is broken.  promises.c checks that no move
+ * loses a write. */
+#include "stories.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "person_stories.h"
+
+#define NB   (1U << 0)
+#define SB   (1U << 1)
+#define BOTH (NB | SB)
+
+#define CRITICAL_WITHIN_MS 15000
+
+/* For a search through all nodes, and for its trials to expire afterwards. */
+#define SEARCH_MS 120000
+
+static struct path {
+    unsigned blocked;  /* the ports that no other host reaches while this one is active */
+    unsigned taken;    /* the ports on which another program listens */
+    bool is_blind;     /* it reaches no other host's client ports */
+    bool has_other_ca; /* it accepts only its own certificate */
+    bool has_expired;  /* no host accepts its certificate */
+} paths[HOSTS_MAX];
+
+static bool clients_arrive;
+static struct host *active, *others[2];
+
+static struct path *path_of(const struct host *host)
+{
+    return &paths[host - hosts];
+}
+
+static enum ovnha_attempt attempt(const struct host *server, unsigned port)
+{
+    const struct path *from = path_of(here), *to = server ? path_of(server) : NULL;
+
+    if (!to || to->taken & port ||
+        (server != here && (from->is_blind || to->blocked & port))) {
+        return OVNHA_ATTEMPT_FAILED;
+    }
+    return from->has_other_ca != to->has_other_ca || from->has_expired || to->has_expired
+               ? OVNHA_ATTEMPT_TLS_FAILED
+               : OVNHA_ATTEMPT_SERVED;
+}
+
+static const struct host *find_server(void)
+{
+    for (size_t i = 0; i < n_hosts; i++) {
+        if (accepts_writes(&hosts[i])) {
+            return &hosts[i];
+        }
+    }
+    return NULL;
+}
+
+void ovnha_client_probe(const struct ovnha_client_probe *probe, ovnha_msec deadline,
+                        struct ovnha_probe_result *result)
+{
+    (void)deadline;
+    *result = (struct ovnha_probe_result){attempt(find_server(), 1U << probe->db),
+                                          path_of(here)->has_expired,
+                                          {"it fails"}};
+}
+
+struct ovnha_arrivals *ovnha_arrivals_open(const char *address, uint16_t port,
+                                           bool is_tls, bool counts_present)
+{
+    (void)address;
+    (void)port;
+    (void)is_tls;
+    (void)counts_present;
+    return malloc(1);
+}
+
+void ovnha_arrivals_close(struct ovnha_arrivals *arrivals)
+{
+    free(arrivals);
+}
+
+bool ovnha_arrivals_seen(struct ovnha_arrivals *arrivals)
+{
+    (void)arrivals;
+    return clients_arrive;
+}
+
+bool ovnha_port_lacks_listener(const char *address, uint16_t port, pid_t pid)
+{
+    (void)address;
+    (void)pid;
+    return path_of(here)->taken & (port == 6641 ? NB : SB);
+}
+
+static void prepare(size_t n, unsigned seed)
+{
+    end_hosts();
+    memset(paths, 0, sizeof paths);
+    clients_arrive = false;
+    is_address_here = true;
+    begin(n, seed);
+    clients_rest = true;
+    setenv("OCF_RESKEY_master_ip", "192.0.2.10", 1);
+    setenv("OCF_RESKEY_wake_clients", "no", 1);
+    setenv("OCF_RESKEY_listen_on_master_ip_only", "yes", 1);
+}
+
+static void start_with(size_t n)
+{
+    prepare(n, 1);
+    active = start(others);
+    clients_rest = false;
+}
+
+static int clean_up(void **state)
+{
+    unsetenv("OCF_RESKEY_move_if_not_served");
+    is_address_here = true;
+    return tear_down_address(state);
+}
+
+static bool is_critical(void)
+{
+    const struct host *server = find_server();
+    char failed[OVNHA_ANNOUNCEMENT_SIZE] = "";
+
+    if (server) {
+        ovnha_reachability_list_failed(server->helper, failed);
+    }
+    return failed[0];
+}
+
+static unsigned count_changes(void)
+{
+    unsigned n = 0;
+
+    for (size_t i = 0; i < n_hosts; i++) {
+        n += hosts[i].managed.role_changes;
+    }
+    return n;
+}
+
+/* Each move is a demotion and a promotion. */
+static unsigned moves_in(ovnha_msec ms)
+{
+    const unsigned before = count_changes();
+
+    pass(ms);
+    return (count_changes() - before) / 2;
+}
+
+static void assert_stays_quiet(void)
+{
+    for (int ms = 0; ms < SETTLE_MS; ms += 1000) {
+        assert_int_equal(moves_in(1000), 0);
+        assert_false(is_critical());
+    }
+}
+
+static void switch_to(struct host *target)
+{
+    for (size_t i = 0; i < n_hosts; i++) {
+        hosts[i].managed.is_banned = &hosts[i] != target;
+    }
+    for (int ms = 0; !accepts_writes(target); ms += 100) {
+        assert_in_range(ms, 0, SETTLE_MS);
+        pass(100);
+    }
+    for (size_t i = 0; i < n_hosts; i++) {
+        hosts[i].managed.is_banned = false;
+    }
+}
+
+static void clients_that_are_not_served_raise_an_alert_and_move_the_role(void **state)
+{
+    (void)state;
+    start_with(3);
+    path_of(active)->blocked = SB;
+    for (int ms = 0; !is_critical(); ms += 100) {
+        assert_in_range(ms, 0, CRITICAL_WITHIN_MS);
+        pass(100);
+    }
+    pass(1000);
+    assert_shows(active, "not-served", "tcp:192.0.2.10:6642");
+    assert_ptr_equal(the_active(), active);
+    assert_int_equal(moves_in(SETTLE_MS), 1);
+    assert_ptr_not_equal(the_active(), active);
+    assert_all_is_well();
+    assert_shows(active, "not-served", "none");
+}
+
+/* Pacemaker stops the virtual IP before the demote. */
+static void clients_get_one_move_although_the_address_leaves_first(void **state)
+{
+    (void)state;
+    start_with(3);
+    path_of(active)->blocked = SB;
+    active->managed.is_left_alone = true;
+    for (int ms = 0; active->world.score > 0; ms += 100) {
+        assert_in_range(ms, 0, SETTLE_MS);
+        pass(100);
+    }
+    is_address_here = false;
+    pass(3000);
+    assert_true(active->world.score < 0);
+}
+
+static void clients_find_a_taken_port_without_any_witness(void **state)
+{
+    (void)state;
+    prepare(2, 1);
+    paths[0].is_blind = paths[1].is_blind = true;
+    active = start(others);
+    path_of(others[0])->taken = SB;
+    switch_to(others[0]);
+    assert_int_equal(moves_in(SEARCH_MS), 1);
+    assert_ptr_equal(the_active(), active);
+}
+
+static void clients_unserved_everywhere_return_the_role(void **state)
+{
+    (void)state;
+    for (size_t n = 2; n <= 3; n++) {
+        start_with(n);
+        paths[0].blocked = paths[1].blocked = paths[2].blocked = SB;
+        assert_int_equal(moves_in(SEARCH_MS), n);
+        assert_ptr_equal(the_active(), active);
+        assert_int_equal(moves_in(SEARCH_MS), 0);
+        assert_true(is_critical());
+        memset(paths, 0, sizeof paths);
+        assert_all_is_well();
+        assert_ptr_equal(the_active(), active);
+    }
+}
+
+static void clients_still_get_a_node_that_has_given_way(void **state)
+{
+    (void)state;
+    start_with(2);
+    path_of(active)->blocked = SB;
+    assert_int_equal(moves_in(25000), 1);
+    power_off(others[0]);
+    accept_all_losses();
+    pass(10000);
+    assert_ptr_equal(the_active(), active);
+}
+
+static void clients_are_not_moved_for_a_replica_that_never_reached_them(void **state)
+{
+    (void)state;
+    prepare(2, 1);
+    paths[0].is_blind = paths[1].is_blind = true;
+    active = start(others);
+    assert_stays_quiet();
+    switch_to(others[0]);
+    assert_stays_quiet();
+}
+
+static void clients_are_not_moved_for_a_replica_that_was_refuted(void **state)
+{
+    (void)state;
+    start_with(3);
+    path_of(others[0])->is_blind = true;
+    assert_stays_quiet();
+    power_off(others[1]);
+    assert_stays_quiet();
+    kill_helper(others[0]);
+    assert_stays_quiet();
+}
+
+static void clients_that_arrive_refute_all_replicas(void **state)
+{
+    (void)state;
+    start_with(3);
+    path_of(active)->blocked = BOTH;
+    clients_arrive = true;
+    assert_stays_quiet();
+    clients_arrive = false;
+    assert_stays_quiet();
+}
+
+static void clients_of_a_busy_server_are_not_moved(void **state)
+{
+    (void)state;
+    start_with(3);
+    path_of(active)->blocked = SB;
+    silence_server(active, 1, true, SETTLE_MS + 1000);
+    assert_stays_quiet();
+}
+
+static void clients_are_not_moved_to_the_only_replica_with_another_ca(void **state)
+{
+    (void)state;
+    start_with(2);
+    path_of(others[0])->has_other_ca = true;
+    assert_stays_quiet();
+    assert_non_null(ovnha_resident_rejected_by_tls(others[0]->helper));
+    assert_null(ovnha_resident_rejected_by_tls(active->helper));
+    path_of(others[0])->has_other_ca = false;
+    assert_all_is_well();
+    assert_null(ovnha_resident_rejected_by_tls(others[0]->helper));
+}
+
+/* A move would end the sessions that were opened in time. */
+static void clients_keep_their_sessions_if_all_certificates_expire(void **state)
+{
+    (void)state;
+    start_with(3);
+    paths[0].has_expired = paths[1].has_expired = paths[2].has_expired = true;
+    assert_int_equal(moves_in(SEARCH_MS), 0);
+    assert_true(is_critical());
+}
+
+static void clients_are_not_moved_if_that_is_off_or_pointless(void **state)
+{
+    (void)state;
+    start_with(3);
+    is_address_here = false;
+    path_of(active)->blocked = BOTH;
+    assert_int_equal(moves_in(SETTLE_MS), 0);
+    assert_true(is_critical());
+
+    setenv("OCF_RESKEY_move_if_not_served", "no", 1);
+    start_with(3);
+    path_of(active)->blocked = BOTH;
+    assert_int_equal(moves_in(SETTLE_MS), 0);
+    assert_true(is_critical());
+}
+
+/* As a location preference does. */
+static void clients_are_not_pulled_back_a_second_time(void **state)
+{
+    (void)state;
+    start_with(3);
+    path_of(active)->blocked = NB;
+    assert_int_equal(moves_in(SEARCH_MS), 1);
+    assert_true(active->world.score > 0);
+    switch_to(active);
+    assert_int_equal(moves_in(SEARCH_MS), 1);
+    assert_true(active->world.score < 0);
+}
+
+static void clients_get_the_role_back_if_pacemaker_promotes_no_other(void **state)
+{
+    (void)state;
+    start_with(2);
+    others[0]->managed.is_left_alone = true;
+    path_of(active)->blocked = SB;
+    assert_in_range(moves_in(SEARCH_MS), 0, 1);
+    assert_ptr_equal(the_active(), active);
+    assert_int_equal(moves_in(SEARCH_MS), 0);
+}
+
+static int count_unserved(const struct host *host)
+{
+    return __builtin_popcount(path_of(host)->blocked);
+}
+
+/* Whichever ports are blocked, the role ends on a best node, which is the first one if no
+ * other is better, and stays there.  check-field runs every combination. */
+static void clients_end_up_with_the_best_node(void **state)
+{
+    static const unsigned kinds[] = {0, SB, BOTH};
+
+    (void)state;
+    for (unsigned k = 9; k < 27; k += getenv("OVNHA_TEST_ORDERS") ? 1 : 4) {
+        prepare(3, k);
+        active = start(others);
+        path_of(active)->blocked = kinds[k / 9];
+        path_of(others[0])->blocked = kinds[k / 3 % 3];
+        path_of(others[1])->blocked = kinds[k % 3];
+        assert_in_range(moves_in(SEARCH_MS), 1, 3);
+        for (size_t i = 0; i < n_hosts; i++) {
+            assert_true(count_unserved(the_active()) <= count_unserved(&hosts[i]));
+        }
+        assert_true(the_active() == active ||
+                    count_unserved(the_active()) < count_unserved(active));
+        assert_int_equal(moves_in(SETTLE_MS), 0);
+    }
+}
+
+#define CLIENT_STORY(name) cmocka_unit_test_setup_teardown(name, set_up, clean_up)
+
+static const struct CMUnitTest stories[] = {
+    CLIENT_STORY(clients_that_are_not_served_raise_an_alert_and_move_the_role),
+    CLIENT_STORY(clients_get_one_move_although_the_address_leaves_first),
+    CLIENT_STORY(clients_find_a_taken_port_without_any_witness),
+    CLIENT_STORY(clients_unserved_everywhere_return_the_role),
+    CLIENT_STORY(clients_still_get_a_node_that_has_given_way),
+    CLIENT_STORY(clients_are_not_moved_for_a_replica_that_never_reached_them),
+    CLIENT_STORY(clients_are_not_moved_for_a_replica_that_was_refuted),
+    CLIENT_STORY(clients_that_arrive_refute_all_replicas),
+    CLIENT_STORY(clients_of_a_busy_server_are_not_moved),
+    CLIENT_STORY(clients_are_not_moved_to_the_only_replica_with_another_ca),
+    CLIENT_STORY(clients_keep_their_sessions_if_all_certificates_expire),
+    CLIENT_STORY(clients_are_not_moved_if_that_is_off_or_pointless),
+    CLIENT_STORY(clients_are_not_pulled_back_a_second_time),
+    CLIENT_STORY(clients_get_the_role_back_if_pacemaker_promotes_no_other),
+    CLIENT_STORY(clients_end_up_with_the_best_node),
+};
+
+const struct stories client_stories = {stories, sizeof stories / sizeof stories[0]};

@@ -33,6 +33,18 @@ groups:
           summary: The OVN databases of {{ $labels.resource }} are not served, or are about to fail.
           description: Run 'ovnha status' on a database node for the cause and the next step.
 
+      # The nodes have already confirmed this for several seconds.
+      - alert: OvnhaClientsNotServed
+        expr: |
+          group by (cluster, resource, node, database) (
+            ovnha_database_served == 0 and on (instance, resource) instance:ovnha_status:current
+          )
+        labels:
+          severity: critical
+        annotations:
+          summary: New {{ $labels.database }} clients of {{ $labels.resource }} are not served by {{ $labels.node }}.
+          description: Run 'ovnha status' on a database node for the error and the next step.
+
       - alert: OvnhaRelaysLost
         expr: |
           group by (cluster, resource) (

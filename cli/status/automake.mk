@@ -11,6 +11,8 @@ cli_libcli_la_SOURCES += \
 	cli/status/fold.c \
 	cli/status/fold.h \
 	cli/status/node_table.c \
+	cli/status/service.c \
+	cli/status/service.h \
 	cli/status/overload.c \
 	cli/status/overload.h \
 	cli/status/overview_json.c \

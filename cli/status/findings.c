@@ -20,6 +20,7 @@
 #include "overload.h"
 #include "rejected.h"
 #include "relays.h"
+#include "service.h"
 
 /* Nodes that started without their volumes look like nodes that have lost their data. */
 #define CHECK_MOUNTS                                                                     \
@@ -650,6 +651,7 @@ void ovnha_overview_judge(const struct ovnha_overview *o, struct ovnha_findings 
         ovnha_find_stopped_proxies(f, &o->cluster);
     }
     judge_carriers(o, f);
+    ovnha_find_unserved_clients(f, o);
     judge_record(o, f);
     judge_succession(o, f);
     ovnha_find_synchronous_state(f, o);

@@ -361,6 +361,15 @@ static const struct rule {
      {F(NO_GENERATION), F(ONE_IN_SYNC)},
      always},
 
+    /* Clients that are not served.  The first three rules have better diagnoses. */
+    {{F(VIP_DOWN), F(VIP_ELSEWHERE), F(VIP_NOT_SERVED)}, {F(NOT_SERVED)}, always},
+    {{F(NO_CARRIER), F(NOT_LISTENING), F(GATE_DOWN), F(OPEN_FILES)},
+     {F(NOT_SERVED)},
+     same_server},
+    {{F(CERTIFICATE)}, {F(NOT_SERVED)}, own_certificate_has_expired},
+    {{F(NOT_SERVED)}, {F(NOT_REPLICATING)}, source_is_down},
+    {{F(NOT_SERVED)}, {F(GAVE_WAY)}, always},
+
     /* A lost active node or server. */
     {{F(UNCLEAN)}, {F(NO_DC)}, always},
     {{F(UNCLEAN)},

@@ -23,6 +23,16 @@ static bool has_unavailable_db(const struct ovnha_overview_node *node)
     return strcmp(node->synchronous.state, "blocked") == 0;
 }
 
+static bool has_unserved_db(const struct ovnha_overview_node *node)
+{
+    for (size_t i = 0; i < node->n_dbs; i++) {
+        if (strcmp(node->db[i].service.state, "not-served") == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static void print_replicas(FILE *out, const struct ovnha_overview *o,
                            const struct ovnha_overview_node *active)
 {
@@ -73,6 +83,8 @@ void ovnha_print_verdict(FILE *out, bool colour, const struct ovnha_overview *o,
     } else if (has_unavailable_db(active)) {
         fprintf(out, "is promoted on %s, but not all of its databases accept writes",
                 active->name);
+    } else if (has_unserved_db(active)) {
+        fprintf(out, "is promoted on %s, but new clients are not served", active->name);
     } else {
         fprintf(out, "is active on %s", active->name);
         print_replicas(out, o, active);

@@ -78,6 +78,13 @@ struct ovnha_overview_package {
     bool is_upgrade;
 };
 
+/* What new clients get from the active node, on the port where they fare worst. */
+struct ovnha_overview_service {
+    char state[OVNHA_OVERVIEW_WORD]; /* "served", "busy", "not-served" or "unknown" */
+    char address[OVNHA_METHOD_SIZE];
+    char error[OVNHA_OVERVIEW_TEXT];
+};
+
 /* One database on one node. */
 struct ovnha_overview_db {
     char name[OVNHA_OVERVIEW_WORD];     /* "nb" */
@@ -108,6 +115,7 @@ struct ovnha_overview_db {
     int64_t lag_bytes; /* sent by the active, and not read */
     int64_t lag_ms;    /* for how long it has not read what it was sent */
     struct ovnha_overview_gate gate;
+    struct ovnha_overview_service service;
 };
 
 /* Synchronous mode on one node. */
@@ -153,6 +161,8 @@ struct ovnha_overview_node {
     char not_ready[OVNHA_ERR_SIZE]; /* why it could not serve clients, or "" */
     bool has_checked;               /* its version reports that */
     bool lacks_address; /* master_ip has never been on this host */
+    char gave_way[OVNHA_OVERVIEW_TEXT]; /* the port that it did not serve, and the error */
+    bool gave_way_for_good;             /* until its instance restarts */
     bool serving, restarting;
     bool unverified; /* it lacks the voter ID or the databases that were in sync */
     char candidacy[OVNHA_OVERVIEW_WORD], reason[OVNHA_OVERVIEW_TEXT];

@@ -294,6 +294,9 @@ static void take_db(struct ovnha_overview_db *db, json_t *from)
     WORD(file, "trouble", db->file_trouble);
     WORD(file, "mismatch", db->mismatch);
     db->unwritable = json_is_false(json_object_get(file, "writable"));
+    WORD(json_object_get(from, "service"), "state", db->service.state);
+    WORD(json_object_get(from, "service"), "address", db->service.address);
+    WORD(json_object_get(from, "service"), "error", db->service.error);
     db->pid = number(from, "pid");
     db->sessions = number(from, "sessions");
     db->waiting_clients = number(from, "waiting-clients");
@@ -407,6 +410,8 @@ static void take_answer(struct ovnha_overview_node *node, json_t *from)
     node->has_checked = json_is_string(json_object_get(from, "not-ready"));
     node->northd_stalled_ms = number(json_object_get(from, "northd-stall"), "ms");
     node->northd_is_failing = flag(json_object_get(from, "northd-stall"), "failing");
+    WORD(json_object_get(from, "gave-way"), "cause", node->gave_way);
+    node->gave_way_for_good = flag(json_object_get(from, "gave-way"), "final");
     node->lacks_address = flag(from, "lacks-address");
     node->set_aside = number(from, "set-aside");
     node->backup_at = number(from, "last-backup");

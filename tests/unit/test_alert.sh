@@ -124,7 +124,10 @@ says "a stalled flush" warning "ovndb: the databases on node2 are not being flus
 power loss would lose more than the last second of writes; run 'ovnha status' for details" "${event[@]}"
 words attribute disk-trouble hung
 says "a hung disk" err "ovndb: a disk of node2 is hung; run 'ovnha status' for details" "${event[@]}"
-for what in in-sync awaits rejected disk-trouble; do
+words attribute not-served tcp:192.0.2.10:6642
+says "clients are not served" err "ovndb: new clients are not served by node2 on tcp:192.0.2.10:6642; \
+run 'ovnha status' for details" "${event[@]}"
+for what in in-sync awaits not-served rejected disk-trouble; do
 	words attribute "$what" none
 	silent "nobody: $what" "${event[@]}"
 	silent "nobody any more: $what" "${event[@]}" CRM_alert_attribute_value=

@@ -1,0 +1,80 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* The findings about what clients get. */
+#include "service.h"
+
+#include <string.h>
+
+static void find_unserved(struct ovnha_findings *f,
+                          const struct ovnha_overview_node *node,
+                          const struct ovnha_overview_db *db)
+{
+    const char *port = strrchr(db->service.address, ':');
+
+    if (strcmp(db->service.state, "not-served") != 0 || !port) {
+        return;
+    }
+    const size_t n = f->n;
+
+    ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_NOT_SERVED, node->name,
+                       "new %s clients are not served by %.64s on %.80s: %.240s",
+                       db->name, node->name, db->service.address, db->service.error);
+    ovnha_advise(f,
+                 "on %.64s, check %sthe firewall and the listener: ss -ltnp 'sport = "
+                 "%.6s'",
+                 node->name,
+                 strncmp(db->service.address, "ssl:", 4) == 0 ? "the TLS files, " : "",
+                 port);
+    if (f->n > n) {
+        f->finding[n].db = db->name;
+    }
+}
+
+/* The outage lasts until the new active node is known to serve. */
+static bool is_successor_unproven(const struct ovnha_overview *o)
+{
+    for (size_t i = 0; i < o->n_nodes; i++) {
+        for (size_t d = 0; o->node[i].serving && d < o->node[i].n_dbs; d++) {
+            if (strcmp(o->node[i].db[d].service.state, "unknown") == 0) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
+static void find_gave_way(struct ovnha_findings *f, const struct ovnha_overview *o,
+                          const struct ovnha_overview_node *node)
+{
+    const bool is_outage = !node->gave_way_for_good && is_successor_unproven(o);
+
+    ovnha_findings_add(
+        f, is_outage ? OVNHA_CRITICAL : OVNHA_WARNING, OVNHA_FINDING_GAVE_WAY, node->name,
+        "%.64s did not serve clients on %s; %s", node->name, node->gave_way,
+        is_outage ? "the new active node is being tried"
+                  : "it is promoted only if no other node can be");
+    if (node->gave_way_for_good) {
+        ovnha_advise(f,
+                     "it has failed twice in a row; fix the cause on %.64s, then: "
+                     "crm_resource --restart --resource %.128s --node %.64s",
+                     node->name, o->top, node->name);
+    } else {
+        ovnha_advise(f,
+                     "fix the cause on %.64s; it is eligible again when another node "
+                     "has served for 30 s",
+                     node->name);
+    }
+}
+
+void ovnha_find_unserved_clients(struct ovnha_findings *f, const struct ovnha_overview *o)
+{
+    for (size_t i = 0; i < o->n_nodes; i++) {
+        const struct ovnha_overview_node *node = &o->node[i];
+
+        for (size_t d = 0; d < node->n_dbs; d++) {
+            find_unserved(f, node, &node->db[d]);
+        }
+        if (node->gave_way[0] && !ovnha_overview_is_active(o, node)) {
+            find_gave_way(f, o, node);
+        }
+    }
+}

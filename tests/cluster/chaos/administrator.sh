@@ -20,6 +20,7 @@ undo_faults() {
 	local -a nodes
 	mapfile -t nodes < <(all_nodes)
 	for process in "${paused[@]}"; do on "${process% *}" kill -CONT "${process#* }" || true; done
+	[[ ! $path_broken ]] || mend_path || return
 	[[ $packages_changed != upgraded ]] || package=$((package + 1))
 	[[ ! $packages_changed ]] || install_package "$package" "${nodes[@]}" || return
 	[[ ! $unmounted ]] || remount "${nodes[@]}" || return

@@ -15,7 +15,7 @@ readonly FAULT_LIMIT=30
 reset_faults() {
 	paused=()      # "HOST PID"
 	parameters=()  # the names of the changed parameters
-	in_maintenance='' unmounted='' files_changed='' packages_changed=''
+	in_maintenance='' unmounted='' files_changed='' packages_changed='' path_broken=''
 }
 
 powered() { # HOST...: prints those that are on
@@ -219,3 +219,21 @@ kill_daemon() { syncing_may_stop && signal KILL daemon_pids "$@"; }
 pause_daemon() { syncing_may_stop && signal STOP helper_pid "$@"; }
 kill_gate() { signal KILL gate_pids "$@"; }
 pause_gate() { signal STOP gate_pids "$@"; }
+
+# --- the clients' path ------------------------------------------------------------------------
+
+filter_clients() { # RULE HOST...
+	local host
+	path_broken=yes
+	for host in $(powered "${@:2}"); do
+		on "$host" nft "table inet clients { chain input { type filter hook input priority 0; iif != lo $1; }; }" || return
+	done
+}
+
+drop_clients() { filter_clients 'tcp dport { 6641, 6642 } drop' "$@"; }
+refuse_chassis() { filter_clients 'tcp dport 6642 reject with tcp reset' "$@"; }
+
+mend_path() {
+	local host
+	for host in $(hosts); do on "$host" nft 'add table inet clients; delete table inet clients' || return; done
+}

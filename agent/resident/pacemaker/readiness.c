@@ -19,6 +19,7 @@
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/peers.h"
+#include "agent/resident/reachability.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/sync.h"
 
@@ -128,13 +129,17 @@ static const char *find_hindrance(const struct resident *r)
     const struct resident_certificate *certificate = &r->pacemaker->certificate;
     const char *found = r->pacemaker->readiness.checked.host.hindrance.text;
 
-    if (found[0] || !certificate->known) {
+    if (found[0]) {
         return found;
     }
-    if (certificate->until <= time(NULL)) {
+    if (certificate->known && certificate->until <= time(NULL)) {
         return "its certificate has expired";
     }
-    return certificate->from > time(NULL) ? "its certificate is not valid yet" : "";
+    if (certificate->known && certificate->from > time(NULL)) {
+        return "its certificate is not valid yet";
+    }
+    found = ovnha_resident_rejected_by_tls(r);
+    return found ? found : "";
 }
 
 static void note_hindrance(struct resident *r)

@@ -2,6 +2,8 @@
 /* Gathers the daemon's facts about which node can take over. */
 #include "private.h"
 
+#include <string.h>
+
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"

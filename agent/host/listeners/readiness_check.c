@@ -126,14 +126,15 @@ void ovnha_readiness_check(const struct ovnha_context *context,
 {
     struct ovnha_err err;
 
-    readiness->is_about_tls = readiness->is_fatal = false;
-    readiness->hindrance.text[0] = '\0';
-    if (check_directories(context, &readiness->is_fatal, &err) != OVNHA_OK) {
-        readiness->hindrance = err;
-    } else if (has_unusable_tls(context, deadline, &readiness->tls_stamp, &err)) {
-        readiness->hindrance = err;
-        readiness->is_about_tls = true;
-    } else if (ovnha_port_check_closed(context, facts, &err) != OVNHA_OK) {
-        readiness->hindrance = err;
+    readiness->is_fatal = false;
+    const bool has_room =
+        check_directories(context, &readiness->is_fatal, &err) == OVNHA_OK;
+
+    readiness->is_about_tls =
+        has_room && has_unusable_tls(context, deadline, &readiness->tls_stamp, &err);
+    if (has_room && !readiness->is_about_tls &&
+        ovnha_port_check_closed(context, facts, &err) == OVNHA_OK) {
+        err.text[0] = '\0';
     }
+    readiness->hindrance = err;
 }

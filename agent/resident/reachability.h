@@ -36,6 +36,8 @@ const char *ovnha_resident_rejected_by_tls(const struct resident *r);
  * given way.  Each returns a new reference, or NULL if there is nothing to report. */
 json_t *ovnha_reachability_describe(const struct resident *r, size_t i);
 json_t *ovnha_reachability_describe_trial(const struct resident *r);
+/* Likewise, a port that this node has recently ceased to reach while others still do. */
+json_t *ovnha_reachability_describe_loss(const struct resident *r);
 
 /* Appends the addresses that this active node does not serve. */
 void ovnha_reachability_list_failed(struct resident *r,

@@ -36,6 +36,8 @@ void ovnha_resident_leave_clients(struct resident *r);
 void ovnha_resident_keep_clients(struct resident *r);
 /* Whether the virtual IP is here but the servers do not listen on it yet. */
 bool ovnha_resident_awaits_clients(const struct resident *r);
+/* The clients that the former active node had on `port`, until they have been woken. */
+unsigned ovnha_resident_expected_clients(const struct resident *r, uint16_t port);
 /* Whether attempts to connect to the client port of database `i` are being dropped. */
 bool ovnha_resident_withholds_clients(const struct resident *r, size_t i);
 

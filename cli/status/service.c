@@ -24,6 +24,11 @@ static void find_unserved(struct ovnha_findings *f,
                  node->name,
                  strncmp(db->service.address, "ssl:", 4) == 0 ? "the TLS files, " : "",
                  port);
+    if (db->service.is_doubtful) {
+        ovnha_advise(f,
+                     "check the network and firewall of both nodes; only the replica can "
+                     "tell, so the role stays while connected clients are served");
+    }
     if (f->n > n) {
         f->finding[n].db = db->name;
     }
@@ -65,6 +70,17 @@ static void find_gave_way(struct ovnha_findings *f, const struct ovnha_overview 
     }
 }
 
+static void find_lost_port(struct ovnha_findings *f,
+                           const struct ovnha_overview_node *node)
+{
+    ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_PORT_UNREACHABLE, node->name,
+                       "some clients are served, but %.64s can no longer use %s",
+                       node->name, node->lost_port);
+    ovnha_advise(f,
+                 "check the network and the firewalls, which may lock out other clients "
+                 "too; if that is intended, this warning ends within an hour");
+}
+
 void ovnha_find_unserved_clients(struct ovnha_findings *f, const struct ovnha_overview *o)
 {
     for (size_t i = 0; i < o->n_nodes; i++) {
@@ -72,6 +88,9 @@ void ovnha_find_unserved_clients(struct ovnha_findings *f, const struct ovnha_ov
 
         for (size_t d = 0; d < node->n_dbs; d++) {
             find_unserved(f, node, &node->db[d]);
+        }
+        if (node->lost_port[0]) {
+            find_lost_port(f, node);
         }
         if (node->gave_way[0] && !ovnha_overview_is_active(o, node)) {
             find_gave_way(f, o, node);

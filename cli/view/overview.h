@@ -83,6 +83,7 @@ struct ovnha_overview_service {
     char state[OVNHA_OVERVIEW_WORD]; /* "served", "busy", "not-served" or "unknown" */
     char address[OVNHA_METHOD_SIZE];
     char error[OVNHA_OVERVIEW_TEXT];
+    bool is_doubtful; /* the fault may be that of the only replica */
 };
 
 /* One database on one node. */
@@ -163,6 +164,7 @@ struct ovnha_overview_node {
     bool lacks_address; /* master_ip has never been on this host */
     char gave_way[OVNHA_OVERVIEW_TEXT]; /* the port that it did not serve, and the error */
     bool gave_way_for_good;             /* until its instance restarts */
+    char lost_port[OVNHA_OVERVIEW_TEXT]; /* which only other clients reach, and the error */
     bool serving, restarting;
     bool unverified; /* it lacks the voter ID or the databases that were in sync */
     char candidacy[OVNHA_OVERVIEW_WORD], reason[OVNHA_OVERVIEW_TEXT];

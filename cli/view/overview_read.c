@@ -297,6 +297,7 @@ static void take_db(struct ovnha_overview_db *db, json_t *from)
     WORD(json_object_get(from, "service"), "state", db->service.state);
     WORD(json_object_get(from, "service"), "address", db->service.address);
     WORD(json_object_get(from, "service"), "error", db->service.error);
+    db->service.is_doubtful = flag(json_object_get(from, "service"), "doubtful");
     db->pid = number(from, "pid");
     db->sessions = number(from, "sessions");
     db->waiting_clients = number(from, "waiting-clients");
@@ -412,6 +413,7 @@ static void take_answer(struct ovnha_overview_node *node, json_t *from)
     node->northd_is_failing = flag(json_object_get(from, "northd-stall"), "failing");
     WORD(json_object_get(from, "gave-way"), "cause", node->gave_way);
     node->gave_way_for_good = flag(json_object_get(from, "gave-way"), "final");
+    WORD(from, "lost-port", node->lost_port);
     node->lacks_address = flag(from, "lacks-address");
     node->set_aside = number(from, "set-aside");
     node->backup_at = number(from, "last-backup");

@@ -2,16 +2,17 @@
 /* Decides whether a client port is served, and whose failure counts. */
 #include "reachability.h"
 
-/* A node that gave way has usually been served only locally.  If the active node has
- * reached it over the network, the ports are open between them, and the outage must not
- * count as over just because the roles have changed. */
+/* A former active node may have been served only locally.  If the present one has reached
+ * it over the network, the ports are probably open between them.  That is enough during
+ * an outage, or if there are clients, which would refute it by returning. */
 static bool can_tell(const struct ovnha_service_facts *facts,
                      const struct ovnha_witness *replica)
 {
     return replica->reach == OVNHA_REACH_REMOTE ||
            (replica->reach == OVNHA_REACH_LOCAL &&
             (replica->attempt == OVNHA_ATTEMPT_TLS_FAILED ||
-             (replica->gave_way && facts->own.reach == OVNHA_REACH_REMOTE)));
+             (facts->own.reach == OVNHA_REACH_REMOTE &&
+              (replica->gave_way || facts->had_clients))));
 }
 
 struct tally {
@@ -45,12 +46,9 @@ static bool fails_locally(const struct ovnha_service_facts *facts)
            (facts->own.attempt == OVNHA_ATTEMPT_FAILED && facts->lacks_listener);
 }
 
-/* Two nodes that accepted each other's certificates no longer do.  Either may be wrong,
- * and a move to the wrong one would end the sessions that still work. */
-static bool is_tls_dispute(const struct ovnha_service_facts *facts,
-                           const struct tally *tally)
+bool ovnha_port_has_one_witness(const struct ovnha_service_facts *facts)
 {
-    return tally->failed == 1 && tally->tls_failed == 1 && facts->was_served &&
+    return count_replicas(facts).failed == 1 && facts->was_served &&
            facts->own.attempt == OVNHA_ATTEMPT_SERVED;
 }
 
@@ -61,8 +59,12 @@ enum ovnha_port_state ovnha_port_judge(const struct ovnha_service_facts *facts)
     if (facts->is_busy) {
         return OVNHA_PORT_BUSY;
     }
+    /* Two nodes that accepted each other's certificates no longer do.  Either may be
+     * wrong, and a move to the wrong one could not be undone. */
+    const bool is_tls_dispute = tally.tls_failed && ovnha_port_has_one_witness(facts);
+
     if (tally.served || (facts->has_new_client && !facts->lacks_listener) ||
-        is_tls_dispute(facts, &tally)) {
+        is_tls_dispute) {
         return OVNHA_PORT_SERVED;
     }
     if (tally.pending) {

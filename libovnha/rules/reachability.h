@@ -39,6 +39,7 @@ struct ovnha_service_facts {
     bool is_busy;        /* the server is making progress, or a gate holds replies */
     bool lacks_listener; /* neither the server nor its gate listens on the port */
     bool has_new_client; /* a client has connected and been served since the failure */
+    bool had_clients;    /* the former active node had some on this port */
     bool was_served;     /* a replica was, in this generation */
 };
 
@@ -58,6 +59,9 @@ static inline bool ovnha_attempt_has_failed(enum ovnha_attempt attempt)
 /* The state at this moment.  The caller acts on OVNHA_PORT_NOT_SERVED only if it lasts.
  */
 enum ovnha_port_state ovnha_port_judge(const struct ovnha_service_facts *facts);
+
+/* Whether the failure may be that of the only replica that can tell. */
+bool ovnha_port_has_one_witness(const struct ovnha_service_facts *facts);
 
 /* A node's reach after its latest attempt.  `is_refuted`: the active node has reported
  * the port as served for some time, during which this node's attempts failed. */

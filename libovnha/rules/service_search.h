@@ -33,7 +33,7 @@ struct ovnha_search_facts {
     bool is_active;
     uint32_t n_failing; /* the ports of the active node that are failing now */
     bool is_confirmed;  /* one of them has failed for long enough */
-    bool has_active;    /* a node is active, and has reported on its ports */
+    bool has_active;    /* a node is active, and is not busy */
     uint32_t last_turn; /* the highest of the other nodes */
 };
 

@@ -25,7 +25,7 @@ static struct path {
     bool has_expired;  /* no host accepts its certificate */
 } paths[HOSTS_MAX];
 
-static bool clients_arrive;
+static bool clients_arrive, clients_are_connected, is_balancer_down;
 static struct host *active, *others[2];
 
 static struct path *path_of(const struct host *host)
@@ -37,7 +37,7 @@ static enum ovnha_attempt attempt(const struct host *server, unsigned port)
 {
     const struct path *from = path_of(here), *to = server ? path_of(server) : NULL;
 
-    if (!to || to->taken & port ||
+    if (!to || is_balancer_down || to->taken & port ||
         (server != here && (from->is_blind || to->blocked & port))) {
         return OVNHA_ATTEMPT_FAILED;
     }
@@ -66,12 +66,11 @@ void ovnha_client_probe(const struct ovnha_client_probe *probe, ovnha_msec deadl
 }
 
 struct ovnha_arrivals *ovnha_arrivals_open(const char *address, uint16_t port,
-                                           bool is_tls, bool counts_present)
+                                           bool is_tls)
 {
     (void)address;
     (void)port;
     (void)is_tls;
-    (void)counts_present;
     return malloc(1);
 }
 
@@ -80,15 +79,17 @@ void ovnha_arrivals_close(struct ovnha_arrivals *arrivals)
     free(arrivals);
 }
 
-bool ovnha_arrivals_seen(struct ovnha_arrivals *arrivals)
+struct ovnha_clients_seen ovnha_arrivals_check(struct ovnha_arrivals *arrivals)
 {
     (void)arrivals;
-    return clients_arrive;
+    return (struct ovnha_clients_seen){clients_arrive, clients_are_connected};
 }
 
-bool ovnha_port_lacks_listener(const char *address, uint16_t port, pid_t pid)
+bool ovnha_port_lacks_listener(const char *address, uint16_t port, bool is_bound,
+                               pid_t pid)
 {
     (void)address;
+    (void)is_bound;
     (void)pid;
     return path_of(here)->taken & (port == 6641 ? NB : SB);
 }
@@ -97,7 +98,7 @@ static void prepare(size_t n, unsigned seed)
 {
     end_hosts();
     memset(paths, 0, sizeof paths);
-    clients_arrive = false;
+    clients_arrive = clients_are_connected = is_balancer_down = false;
     is_address_here = true;
     begin(n, seed);
     clients_rest = true;
@@ -280,6 +281,62 @@ static void clients_that_arrive_refute_all_replicas(void **state)
     assert_stays_quiet();
 }
 
+static void clients_stay_connected_if_the_only_replica_loses_its_network(void **state)
+{
+    (void)state;
+    start_with(2);
+    clients_are_connected = true;
+    path_of(others[0])->is_blind = true;
+    assert_int_equal(moves_in(SETTLE_MS), 0);
+    assert_true(is_critical());
+    path_of(others[0])->is_blind = false;
+    path_of(active)->blocked = BOTH;
+    clients_are_connected = false;
+    assert_int_equal(moves_in(SETTLE_MS), 1);
+}
+
+static void clients_stay_unserved_when_the_daemon_is_replaced(void **state)
+{
+    (void)state;
+    setenv("OCF_RESKEY_move_if_not_served", "no", 1);
+    start_with(3);
+    clients_are_connected = true;
+    path_of(active)->blocked = SB;
+    pass(CRITICAL_WITHIN_MS);
+    for (size_t i = 0; i < n_hosts; i++) {
+        kill_helper(&hosts[i]);
+    }
+    pass(SETTLE_MS);
+    assert_true(is_critical());
+}
+
+static void clients_may_wait_for_a_slow_load_balancer(void **state)
+{
+    (void)state;
+    prepare(3, 1);
+    setenv("OCF_RESKEY_listen_on_master_ip_only", "no", 1);
+    active = start(others);
+    is_balancer_down = true;
+    switch_to(others[0]);
+    assert_stays_quiet();
+    assert_int_equal(moves_in(SETTLE_MS + 20000), 1);
+}
+
+static void clients_are_not_moved_for_a_fault_during_maintenance(void **state)
+{
+    (void)state;
+    start_with(3);
+    is_in_maintenance = true;
+    pass(SETTLE_MS);
+    path_of(active)->blocked = SB;
+    pass(2 * CRITICAL_WITHIN_MS);
+    assert_true(is_critical());
+    path_of(active)->blocked = 0;
+    pass(5000);
+    is_in_maintenance = false;
+    assert_stays_quiet();
+}
+
 static void clients_of_a_busy_server_are_not_moved(void **state)
 {
     (void)state;
@@ -391,6 +448,10 @@ static const struct CMUnitTest stories[] = {
     CLIENT_STORY(clients_are_not_moved_for_a_replica_that_never_reached_them),
     CLIENT_STORY(clients_are_not_moved_for_a_replica_that_was_refuted),
     CLIENT_STORY(clients_that_arrive_refute_all_replicas),
+    CLIENT_STORY(clients_stay_connected_if_the_only_replica_loses_its_network),
+    CLIENT_STORY(clients_stay_unserved_when_the_daemon_is_replaced),
+    CLIENT_STORY(clients_may_wait_for_a_slow_load_balancer),
+    CLIENT_STORY(clients_are_not_moved_for_a_fault_during_maintenance),
     CLIENT_STORY(clients_of_a_busy_server_are_not_moved),
     CLIENT_STORY(clients_are_not_moved_to_the_only_replica_with_another_ca),
     CLIENT_STORY(clients_keep_their_sessions_if_all_certificates_expire),

@@ -150,7 +150,7 @@ static void test_any_synchronous_order(void **state)
     run_orders(true, 6);
 }
 
-#define STORIES_MAX 300
+#define STORIES_MAX 400
 
 int main(void)
 {

@@ -52,6 +52,10 @@ static void a_replica_must_have_reached_the_port(void **state)
     assert_state(SERVED);
     facts.own.reach = OVNHA_REACH_REMOTE;
     assert_state(NOT_SERVED);
+    facts.replica[1].gave_way = false;
+    assert_state(SERVED);
+    facts.had_clients = true;
+    assert_state(NOT_SERVED);
 }
 
 static void a_busy_server_or_a_new_client_outweighs_the_replicas(void **state)

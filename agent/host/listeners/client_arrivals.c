@@ -13,8 +13,8 @@
 #include "socket_diag.h"
 
 /* The acknowledged bytes that prove a reply.  SYN and FIN count as one each.  A client
- * that fails the TLS handshake still receives the server's certificates, whereas every
- * OVN client that passes it receives a schema. */
+ * that fails the TLS handshake still receives the server's certificates, whereas the
+ * schema of Northbound or Southbound is larger than that. */
 #define PLAIN_REPLY_BYTES 3
 #define TLS_REPLY_BYTES   12000
 
@@ -25,7 +25,7 @@ struct ovnha_arrivals {
     int closed;    /* the subscription, or -1 */
     uint64_t *old; /* the cookies of the ignored sockets, sorted */
     size_t n_old;
-    bool is_seen;
+    struct ovnha_clients_seen seen;
 };
 
 static uint64_t cookie_of(const struct ovnha_socket *socket)
@@ -73,10 +73,16 @@ static bool examine(const struct ovnha_socket *socket, void *aux)
     if (info) {
         memcpy(&sent, info + offset, sizeof sent); /* it is not aligned */
     }
-    if (socket->local_port == arrivals->port && sent >= arrivals->reply_bytes &&
-        !arrivals->is_seen && !is_old(arrivals, socket) &&
-        !ovnha_client_address_is_here(socket->remote)) {
-        arrivals->is_seen = true;
+    if (socket->local_port != arrivals->port || sent < arrivals->reply_bytes) {
+        return true;
+    }
+    const bool is_new = !arrivals->seen.has_new && !is_old(arrivals, socket);
+    const bool is_live = !arrivals->seen.has_live && !socket->message->idiag_retrans &&
+                         socket->message->idiag_state == OVNHA_TCP_ESTABLISHED;
+
+    if ((is_new || is_live) && !ovnha_client_address_is_here(socket->remote)) {
+        arrivals->seen.has_new = arrivals->seen.has_new || is_new;
+        arrivals->seen.has_live = arrivals->seen.has_live || is_live;
     }
     return true;
 }
@@ -100,7 +106,7 @@ static void list_sessions(struct ovnha_arrivals *arrivals, ovnha_diag_take *take
 }
 
 struct ovnha_arrivals *ovnha_arrivals_open(const char *address, uint16_t port,
-                                           bool is_tls, bool counts_present)
+                                           bool is_tls)
 {
     struct ovnha_arrivals *arrivals = calloc(1, sizeof *arrivals);
 
@@ -110,9 +116,7 @@ struct ovnha_arrivals *ovnha_arrivals_open(const char *address, uint16_t port,
     arrivals->family = strchr(address, ':') ? AF_INET6 : AF_INET;
     arrivals->port = port;
     arrivals->reply_bytes = is_tls ? TLS_REPLY_BYTES : PLAIN_REPLY_BYTES;
-    if (!counts_present) {
-        list_sessions(arrivals, ignore);
-    }
+    list_sessions(arrivals, ignore);
     if (arrivals->old) {
         qsort(arrivals->old, arrivals->n_old, sizeof *arrivals->old, compare_cookies);
     }
@@ -132,13 +136,14 @@ void ovnha_arrivals_close(struct ovnha_arrivals *arrivals)
     free(arrivals);
 }
 
-bool ovnha_arrivals_seen(struct ovnha_arrivals *arrivals)
+struct ovnha_clients_seen ovnha_arrivals_check(struct ovnha_arrivals *arrivals)
 {
+    arrivals->seen.has_live = false;
     list_sessions(arrivals, examine);
     if (arrivals->closed >= 0) {
         ovnha_diag_take_closed(arrivals->closed, examine, arrivals);
     }
-    return arrivals->is_seen;
+    return arrivals->seen;
 }
 
 /* Without the right to trace a process, its descriptors cannot be read. */
@@ -150,9 +155,11 @@ static bool can_inspect(pid_t pid)
     return readlink(path, &first, sizeof first) > 0;
 }
 
-bool ovnha_port_lacks_listener(const char *address, uint16_t port, pid_t pid)
+bool ovnha_port_lacks_listener(const char *address, uint16_t port, bool is_bound,
+                               pid_t pid)
 {
-    const uint32_t inode = ovnha_client_queue_find(address, port).inode;
+    const char *any = strchr(address, ':') ? "::" : "0.0.0.0";
+    const uint32_t inode = ovnha_client_queue_find(is_bound ? address : any, port).inode;
 
-    return !inode || (can_inspect(pid) && ovnha_diag_descriptor(pid, inode) < 0);
+    return inode ? can_inspect(pid) && ovnha_diag_descriptor(pid, inode) < 0 : is_bound;
 }

@@ -8,20 +8,27 @@
 
 /* What the kernel knows about the service on a port of this host. */
 
-/* Watches for clients from other hosts that connect and receive a reply, including those
- * that disconnect between two calls. */
+/* Watches the clients from other hosts that have received a reply, including those that
+ * disconnect between two checks. */
 struct ovnha_arrivals;
 
-/* `address` selects the address family.  Unless `counts_present`, the clients that are
- * connected now are ignored.  Returns NULL if out of memory. */
+struct ovnha_clients_seen {
+    bool has_new;  /* one has connected since the watch began */
+    bool has_live; /* one is connected now, and acknowledges what it is sent */
+};
+
+/* `address` selects the address family.  Returns NULL if out of memory. */
 struct ovnha_arrivals *ovnha_arrivals_open(const char *address, uint16_t port,
-                                           bool is_tls, bool counts_present);
+                                           bool is_tls);
 void ovnha_arrivals_close(struct ovnha_arrivals *arrivals);
 
-/* Whether there has been such a client.  Does not block. */
-bool ovnha_arrivals_seen(struct ovnha_arrivals *arrivals);
+/* Does not block. */
+struct ovnha_clients_seen ovnha_arrivals_check(struct ovnha_arrivals *arrivals);
 
-/* Whether it is certain that process `pid` does not listen on `address` and `port`. */
-bool ovnha_port_lacks_listener(const char *address, uint16_t port, pid_t pid);
+/* Whether it is certain that process `pid` does not listen on `address` and `port`.
+ * Unless `is_bound`, it may listen on any address, and only another program's listener on
+ * all addresses is proof. */
+bool ovnha_port_lacks_listener(const char *address, uint16_t port, bool is_bound,
+                               pid_t pid);
 
 #endif

@@ -34,12 +34,12 @@ static enum ovnha_result ask_over_tcp(const struct ovnha_client_probe *probe,
 }
 
 /* The last line of ovsdb-client names only an errno value.  OpenSSL's reason is at the
- * end of a log line before it. */
+ * end of a log line before it.  A connection that merely ends is no fault of TLS. */
 static bool find_tls_error(const char *output, struct ovnha_err *err)
 {
     const char *line = strstr(output, "|stream_ssl|");
 
-    if (!line) {
+    if (!line || strstr(line, "unexpected") || strstr(line, "system error")) {
         return false;
     }
     const char *text = (char *)memrchr(line, '|', strcspn(line, "\n")) + 1;

@@ -20,6 +20,9 @@
 /* Longer than all nodes need to notice an outage, and the active node to judge it. */
 #define REFUTED_MS 15000
 
+/* The firewall may be intended, so the warning ends by itself. */
+#define WARN_MS 3600000
+
 static enum ovnha_result try_port(const struct ovnha_task_call *call)
 {
     struct ovnha_client_probe probe = *(const struct ovnha_client_probe *)call->aux;
@@ -86,6 +89,8 @@ static void set_reach(struct resident *r, struct resident_port *port,
         qb_log(LOG_NOTICE, "this node cannot use %s, although it is served: %s",
                port->method, port->attempts.last.err.text);
     }
+    port->lost_at =
+        port->reach == OVNHA_REACH_REMOTE && reach == OVNHA_REACH_LOST ? ovnha_now() : 0;
     port->reach = reach;
     r->reachability->is_unsaved = true;
 }
@@ -107,8 +112,8 @@ static void learn(struct resident *r, struct resident_port *port)
         port->is_rejected = port->reach == OVNHA_REACH_LOST ||
                             (port->reach != OVNHA_REACH_NEVER && last->distrusts_itself);
         ovnha_fail(&port->rejection, OVNHA_ERR_REFUSED,
-                   "its CA or certificate does not fit those of %s: %.200s", port->method,
-                   last->err.text);
+                   "its TLS files and those of the active node do not fit, on %s: %.200s",
+                   port->method, last->err.text);
     }
 }
 
@@ -142,6 +147,19 @@ const char *ovnha_resident_rejected_by_tls(const struct resident *r)
     for (size_t i = 0; i < r->reachability->n_ports; i++) {
         if (r->reachability->port[i].is_rejected) {
             return r->reachability->port[i].rejection.text;
+        }
+    }
+    return NULL;
+}
+
+json_t *ovnha_reachability_describe_loss(const struct resident *r)
+{
+    for (size_t i = 0; i < r->reachability->n_ports; i++) {
+        const struct resident_port *port = &r->reachability->port[i];
+
+        if (port->lost_at && !port->is_rejected && port->attempts.failing_since &&
+            !ovnha_deadline_passed(port->lost_at + WARN_MS, ovnha_now())) {
+            return json_sprintf("%s: %s", port->method, port->attempts.last.err.text);
         }
     }
     return NULL;

@@ -26,7 +26,10 @@ struct resident_verdict {
     enum ovnha_port_state state;
     ovnha_msec failed_since; /* 0 unless the state is OVNHA_PORT_NOT_SERVED */
     bool is_confirmed;       /* that state has lasted */
-    bool was_served, has_new_client;
+    bool was_served, had_clients;
+    bool has_one_witness, lacks_listener;
+    struct ovnha_clients_seen clients;
+    ovnha_msec due;         /* of the next judgement */
     enum ovnha_attempt own; /* at the last judgement */
     struct ovnha_arrivals *arrivals;
     struct ovnha_err cause;
@@ -39,6 +42,7 @@ struct resident_port {
     enum ovnha_reach reach;
     bool is_rejected; /* this node's TLS files do not fit those of the others */
     struct ovnha_err rejection;
+    ovnha_msec lost_at; /* its reach has fallen from OVNHA_REACH_REMOTE; or 0 */
     struct resident_attempts attempts;
     struct resident_verdict verdict;
 };
@@ -61,10 +65,10 @@ struct resident_reachability {
     char failure[OVNHA_METHOD_SIZE + OVNHA_ERR_SIZE]; /* that began the trial */
     const char *successor;                            /* or NULL */
     ovnha_msec successor_due;                         /* when it is chosen again */
-    ovnha_msec vacant_since;      /* this node gives way, and no node serves; or 0 */
-    bool is_eligible;             /* apart from its trial, it has a score */
-    char leaves[OVNHA_UUID_SIZE]; /* the generation in which it gives way, or "" */
-    bool stays;                   /* no node took over, so it no longer gives way */
+    ovnha_msec vacant_since; /* this node gives way, and no node serves; or 0 */
+    bool is_eligible;        /* apart from its trial, it has a score */
+    char left_generation[OVNHA_UUID_SIZE]; /* in which it gives way, or "" */
+    bool stays; /* no node took over, so it no longer gives way */
 };
 
 /* ports.c */
@@ -79,6 +83,9 @@ void ovnha_attempts_reset(struct resident_port *port);
 /* verdict.c */
 void ovnha_verdict_update(struct resident *r, struct resident_port *port);
 void ovnha_verdict_reset(struct resident_port *port);
+/* Whether the only replica may have lost its network, while connected clients are served.
+ */
+bool ovnha_verdict_is_doubtful(const struct resident *r);
 
 /* search.c */
 void ovnha_search_update(struct resident *r);

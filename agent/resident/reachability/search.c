@@ -10,6 +10,7 @@
 #include "agent/host/listeners/client_wake.h"
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
+#include "agent/resident/membership.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/sync.h"
@@ -25,7 +26,8 @@ static bool may_move(const struct resident *r)
 {
     const struct ovnha_settings *settings = ovnha_instance_settings(r);
 
-    return r->context->params.move_if_not_served &&
+    return r->context->params.move_if_not_served && !ovnha_membership_is_unmanaged(r) &&
+           !ovnha_verdict_is_doubtful(r) &&
            (!settings->listen_on_master_ip_only ||
             ovnha_client_address_is_here(settings->master_ip));
 }
@@ -47,7 +49,8 @@ static uint32_t last_turn(const struct resident *r)
 static bool is_active(const struct resident *r)
 {
     return ovnha_resident_may_acknowledge(r) &&
-           strcmp(r->reachability->leaves, ovnha_sync_record(r)->generation.uuid) != 0;
+           strcmp(r->reachability->left_generation,
+                  ovnha_sync_record(r)->generation.uuid) != 0;
 }
 
 void ovnha_search_update(struct resident *r)
@@ -59,8 +62,10 @@ void ovnha_search_update(struct resident *r)
 
     for (size_t i = 0; i < self->n_ports; i++) {
         const struct resident_port *port = &self->port[i];
+        const enum ovnha_port_state state = ovnha_reports_state(r, port);
 
-        facts.n_failing += ovnha_reports_state(r, port) == OVNHA_PORT_NOT_SERVED;
+        facts.n_failing += state == OVNHA_PORT_NOT_SERVED;
+        facts.has_active = facts.has_active && state != OVNHA_PORT_BUSY;
         if (port->verdict.is_confirmed && may_move(r)) {
             facts.is_confirmed = true;
             snprintf(self->failure, sizeof self->failure, "%s: %s", port->method,
@@ -100,11 +105,12 @@ static void choose_successor(struct resident *r)
 
     if (!self->search.trial.n_failed || self->stays) {
         self->successor = NULL;
-    } else if (ovnha_deadline_passed(self->successor_due, ovnha_now()) || is_active(r)) {
+    } else if (ovnha_deadline_passed(self->successor_due, ovnha_now()) ||
+               (self->successor && is_active(r))) {
         self->successor = find_successor(r);
         self->successor_due = ovnha_deadline_after(ovnha_now(), SUCCESSOR_MS);
     }
-    ovnha_text_copy(self->leaves, sizeof self->leaves,
+    ovnha_text_copy(self->left_generation, sizeof self->left_generation,
                     self->successor ? ovnha_sync_record(r)->generation.uuid : "");
 }
 

@@ -11,10 +11,17 @@
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/peers.h"
+#include "agent/resident/reporting.h"
 #include "agent/resident/synchronous.h"
 
-/* Longer than a virtual IP or a load balancer needs to follow a promotion. */
+/* Longer than a virtual IP needs to follow a promotion. */
 #define CONFIRM_MS 5000
+
+/* The same for a load balancer with slow health checks. */
+#define BALANCER_MS 120000
+
+/* A failing port's sessions are listed for each judgement. */
+#define JUDGE_MS 400
 
 /* A gate that holds replies for longer is waiting for a replica. */
 #define HELD_MS 1000
@@ -25,21 +32,21 @@ static bool is_busy(const struct resident *r, const struct resident_port *port)
     const char *mode = ovnha_synchronous_attribute(r);
 
     return !ovnha_instance_facts(r)->server[port->db].answered ||
+           ovnha_resident_withholds_clients(r, port->db) ||
            (ovnha_params_is_synchronous(&r->context->params, port->db) &&
             (ovnha_synchronous_held_ms(r) >= HELD_MS ||
              (mode && strcmp(mode, "blocked") == 0)));
 }
 
-/* Otherwise the address may belong to a load balancer on this host. */
 static bool lacks_listener(const struct resident *r, const struct resident_port *port)
 {
     const struct ovnha_settings *settings = ovnha_instance_settings(r);
     struct ovnha_daemon owner = {.pid = ovnha_instance_facts(r)->server[port->db].pid};
 
-    return settings->listen_on_master_ip_only &&
-           (!ovnha_params_is_synchronous(&r->context->params, port->db) ||
+    return (!ovnha_params_is_synchronous(&r->context->params, port->db) ||
             ovnha_gate_look(r->context, port->db, &owner, NULL) == OVNHA_OK) &&
-           ovnha_port_lacks_listener(settings->master_ip, port->number, owner.pid);
+           ovnha_port_lacks_listener(settings->master_ip, port->number,
+                                     settings->listen_on_master_ip_only, owner.pid);
 }
 
 /* Returns the error of a replica that has failed, or NULL. */
@@ -71,31 +78,31 @@ static void stop_watching(struct resident_verdict *verdict)
     verdict->arrivals = NULL;
 }
 
-/* A client that was served after the failures began refutes them, until they end or this
- * node's own attempts begin to fail.  If no replica has been served in this generation,
- * every client is that recent. */
-static bool has_new_client(const struct resident *r, struct resident_port *port,
-                           bool is_failing)
+/* Clients are watched from the start of a generation until the port is served, and again
+ * when it fails.  A new one refutes the failures until they end, or until this node's own
+ * attempts begin to fail. */
+static void watch_clients(const struct resident *r, struct resident_port *port,
+                          bool is_in_doubt)
 {
     struct resident_verdict *verdict = &port->verdict;
     const enum ovnha_attempt own = port->attempts.last.attempt;
 
-    if (!is_failing ||
+    if (!is_in_doubt ||
         (ovnha_attempt_has_failed(own) && verdict->own == OVNHA_ATTEMPT_SERVED)) {
         stop_watching(verdict);
-        verdict->has_new_client = false;
+        verdict->clients = (struct ovnha_clients_seen){.has_new = false};
     }
     verdict->own = own;
-    if (is_failing && !verdict->has_new_client && !verdict->arrivals) {
-        verdict->arrivals =
-            ovnha_arrivals_open(ovnha_instance_settings(r)->master_ip, port->number,
-                                ovnha_port_is_tls(r, port), !verdict->was_served);
+    if (is_in_doubt && !verdict->clients.has_new && !verdict->arrivals) {
+        verdict->arrivals = ovnha_arrivals_open(ovnha_instance_settings(r)->master_ip,
+                                                port->number, ovnha_port_is_tls(r, port));
     }
-    if (verdict->arrivals && ovnha_arrivals_seen(verdict->arrivals)) {
+    if (verdict->arrivals) {
+        verdict->clients = ovnha_arrivals_check(verdict->arrivals);
+    }
+    if (verdict->clients.has_new) {
         stop_watching(verdict);
-        verdict->has_new_client = true;
     }
-    return verdict->has_new_client;
 }
 
 static enum ovnha_port_state judge(const struct resident *r, struct resident_port *port)
@@ -106,17 +113,32 @@ static enum ovnha_port_state judge(const struct resident *r, struct resident_por
     const char *cause = add_replicas(r, port, &facts);
 
     verdict->was_served = facts.was_served;
+    verdict->had_clients = facts.had_clients =
+        verdict->had_clients || ovnha_resident_expected_clients(r, port->number) > 0;
+    verdict->has_one_witness = ovnha_port_has_one_witness(&facts);
     if (ovnha_attempt_has_failed(facts.own.attempt)) {
         facts.lacks_listener = lacks_listener(r, port);
         cause = cause ? cause : port->attempts.last.err.text;
     }
+    verdict->lacks_listener = facts.lacks_listener;
     ovnha_fail(&verdict->cause, OVNHA_ERR_UNAVAILABLE, "%s%s",
                facts.lacks_listener ? "the server cannot listen there; " : "",
                cause ? cause : "");
-    facts.has_new_client =
-        has_new_client(r, port, ovnha_port_judge(&facts) == OVNHA_PORT_NOT_SERVED);
+    watch_clients(r, port, ovnha_port_judge(&facts) != OVNHA_PORT_SERVED);
+    facts.has_new_client = verdict->clients.has_new;
     facts.is_busy = is_busy(r, port);
     return ovnha_port_judge(&facts);
+}
+
+static int confirm_ms(const struct resident *r, const struct resident_port *port)
+{
+    const struct ovnha_settings *settings = ovnha_instance_settings(r);
+    const bool awaits_balancer = !settings->listen_on_master_ip_only &&
+                                 !port->verdict.was_served &&
+                                 port->attempts.last.attempt == OVNHA_ATTEMPT_FAILED &&
+                                 !port->verdict.lacks_listener;
+
+    return awaits_balancer ? BALANCER_MS : CONFIRM_MS;
 }
 
 void ovnha_verdict_update(struct resident *r, struct resident_port *port)
@@ -124,9 +146,14 @@ void ovnha_verdict_update(struct resident *r, struct resident_port *port)
     struct resident_verdict *verdict = &port->verdict;
     const bool was_confirmed = verdict->is_confirmed;
 
+    if (!ovnha_deadline_passed(verdict->due, ovnha_now())) {
+        return;
+    }
+    verdict->due = ovnha_deadline_after(ovnha_now(), JUDGE_MS);
     verdict->state = judge(r, port);
-    verdict->is_confirmed = ovnha_resident_lasts(
-        &verdict->failed_since, verdict->state == OVNHA_PORT_NOT_SERVED, CONFIRM_MS);
+    verdict->is_confirmed = ovnha_resident_lasts(&verdict->failed_since,
+                                                 verdict->state == OVNHA_PORT_NOT_SERVED,
+                                                 confirm_ms(r, port));
     if (verdict->is_confirmed && !was_confirmed) {
         qb_log(LOG_CRIT, "clients are not served on %s: %s", port->method,
                verdict->cause.text);
@@ -139,6 +166,21 @@ void ovnha_verdict_reset(struct resident_port *port)
 {
     stop_watching(&port->verdict);
     port->verdict = (struct resident_verdict){.state = OVNHA_PORT_UNKNOWN};
+}
+
+bool ovnha_verdict_is_doubtful(const struct resident *r)
+{
+    bool has_live_client = false;
+
+    for (size_t k = 0; k < r->reachability->n_ports; k++) {
+        const struct resident_verdict *verdict = &r->reachability->port[k].verdict;
+
+        if (!verdict->has_one_witness) {
+            return false;
+        }
+        has_live_client = has_live_client || verdict->clients.has_live;
+    }
+    return has_live_client;
 }
 
 static enum ovnha_port_state reported_state(const struct resident_port *port)
@@ -163,8 +205,8 @@ json_t *ovnha_reachability_describe(const struct resident *r, size_t i)
         return NULL;
     }
     return json_pack(
-        "{s:s,s:s,s:o*}", "state", ovnha_port_state_name(reported_state(worst)),
-        "address", worst->method, "error",
+        "{s:b,s:s,s:s,s:o*}", "doubtful", ovnha_verdict_is_doubtful(r), "state",
+        ovnha_port_state_name(reported_state(worst)), "address", worst->method, "error",
         worst->verdict.is_confirmed ? json_string(worst->verdict.cause.text) : NULL);
 }
 

@@ -46,8 +46,7 @@ static bool replica_is_joining(const struct resident *r)
     return false;
 }
 
-/* The clients that the former active node had. */
-static unsigned count_expected(const struct resident *r, uint16_t port)
+unsigned ovnha_resident_expected_clients(const struct resident *r, uint16_t port)
 {
     unsigned n = 0;
 
@@ -114,7 +113,8 @@ void ovnha_admit_clients(struct resident *r, size_t i,
 
     if (is_new) {
         *admission = (struct resident_admission){
-            .rule = ovnha_admission_begin(&facts, count_expected(r, port)),
+            .rule =
+                ovnha_admission_begin(&facts, ovnha_resident_expected_clients(r, port)),
             .i = i,
             .queue = *queue,
             .listener = find_listener(r, i)};

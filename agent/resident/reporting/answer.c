@@ -254,6 +254,7 @@ json_t *ovnha_resident_answer_to_json(const struct resident *r)
     json_object_set_new(answer, "not-ready", json_string(ovnha_pacemaker_hindrance(r)));
     json_object_set_new(answer, "northd-stall", ovnha_reporting_northd_stall(r));
     json_object_set_new(answer, "gave-way", ovnha_reachability_describe_trial(r));
+    json_object_set_new(answer, "lost-port", ovnha_reachability_describe_loss(r));
     json_object_set_new(answer, "lacks-address",
                         json_boolean(!ovnha_pacemaker_had_address(r)));
     json_object_set_new(answer, "last-backup",

@@ -329,7 +329,7 @@ static void clients_are_not_moved_for_a_fault_during_maintenance(void **state)
     is_in_maintenance = true;
     pass(SETTLE_MS);
     path_of(active)->blocked = SB;
-    pass(2 * CRITICAL_WITHIN_MS);
+    pass(SETTLE_MS);
     assert_true(is_critical());
     path_of(active)->blocked = 0;
     pass(5000);

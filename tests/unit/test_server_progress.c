@@ -184,7 +184,7 @@ static void test_unix_clients_and_the_gate_count(void **state)
 
     (void)state;
     (void)has_progressed();
-    const int queued = ovnha_server_progress_read(getpid()).queued;
+    const unsigned queued = ovnha_server_progress_read(getpid()).queued;
 
     assert_int_equal(send(client, "ab", 2, 0), 2);
     assert_false(has_progressed());

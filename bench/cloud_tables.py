@@ -76,7 +76,7 @@ def chassis_table(samples: Samples, ports: int) -> str:
     recovery = [row("Sum of the clients' single downloads", "cloud_chassis", "downloads_sum_ms"),
                 *(row(f"{name}: {what}", event, metric) for event, name in EVENTS.items() for metric, what in (
                     ("chassis_recovery_percent", "until the last is served, in percent of that sum"),
-                    ("chassis_role_changes", "role changes")))]
+                    ("chassis_role_changes", "promotions, of which one is intended")))]
     return measured_table([f"{ports:,} ports", *SITES.values()], [
         row("Clients", "cloud_chassis", "clients"),
         row("All clients connect at once: until the last is served", "cloud_chassis", "served_last_ms"),

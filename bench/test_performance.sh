@@ -93,7 +93,7 @@ is "and contain no local path" "$(grep -rl /local/path "$results")" ""
 
 # Three runs are optional, and may lack systems.
 reset_tree
-rm -rf "$results"/{cloud,feeder,chassis}
+rm -rf "$results"/{cloud,feeder,chassis,direct}
 ok "the page is generated without the optional runs" "$generate"
 is "and none of their six tables has a figure" "$(grep -cx 'Not measured[.]' "$page")" 6
 cp -R "$results/failover" "$work/modes"

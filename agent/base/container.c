@@ -18,6 +18,7 @@
 #include <ovnha/text.h>
 
 #include "log.h"
+#include "libovnha/base/shell_word.h"
 
 #define ATTRIBUTE_TARGET "CRM_meta_container_attribute_target"
 
@@ -150,7 +151,7 @@ static const char *mount_command(const char *path, char command[OVNHA_ERR_SIZE])
     snprintf(command, OVNHA_ERR_SIZE,
              "pcs resource bundle update %.64s storage-map add source-dir=%.180s "
              "target-dir=%.180s options=rw",
-             bundle, path, path);
+             bundle, OVNHA_SHELL(path), OVNHA_SHELL(path));
     return command;
 }
 

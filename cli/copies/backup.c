@@ -15,6 +15,7 @@
 #include "cli/base/progress.h"
 #include "cli/view/judge.h"
 #include "saved.h"
+#include "libovnha/base/shell_word.h"
 
 static bool may_copy(const struct ovnha_cli_site *site)
 {
@@ -65,6 +66,6 @@ int ovnha_cli_backup(const struct ovnha_cli *cli)
            "Each database is a consistent snapshot; they are taken one at a time.\n"
            "Copy the backup to another host. To restore it, run on the active node:\n"
            "    ovnha restore %s\n",
-           path, path);
+           path, OVNHA_SHELL(path));
     return EXIT_OK;
 }

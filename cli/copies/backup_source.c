@@ -13,6 +13,7 @@
 
 #include "libovnha/base/glob_prefix.h"
 #include "saved.h"
+#include "libovnha/base/shell_word.h"
 
 #define HEAD_SIZE 512
 
@@ -53,13 +54,14 @@ static enum ovnha_result refuse(const char *path, const struct format *format,
                           "%s is a %s%s archive: unpack it with '%s %s', then run 'ovnha "
                           "%s DIR' with the directory that contains " OVNHA_CLI_MANIFEST,
                           path, format->name, format->is_archive ? "" : "-compressed tar",
-                          format->is_archive ? format->tool : "tar -xf", path, command);
+                          format->is_archive ? format->tool : "tar -xf",
+                          OVNHA_SHELL(path), command);
     }
     return ovnha_fail(
         err, OVNHA_ERR_INVALID,
         "%s is compressed with %s: run '%s -dc %s >unpacked', then 'ovnha %s "
         "./unpacked'",
-        path, format->name, format->tool, path, command);
+        path, format->name, format->tool, OVNHA_SHELL(path), command);
 }
 
 static enum ovnha_result check_format(const char *path, const char *command,
@@ -101,13 +103,13 @@ static enum ovnha_result check_directory(const char *path, const char *command,
         return OVNHA_OK;
     }
     if (ovnha_glob_prefix(path, "/*/" OVNHA_CLI_MANIFEST, 0, &found)) {
-        const char *last = found.gl_pathv[found.gl_pathc - 1];
+        char *last = found.gl_pathv[found.gl_pathc - 1];
 
+        last[base_name(last) - 1 - last] = '\0';
         result = ovnha_fail(err, OVNHA_ERR_INVALID,
                             "%s is not a backup, but contains %zu: select one, as in "
-                            "'ovnha %s %.*s'",
-                            path, found.gl_pathc, command,
-                            (int)(base_name(last) - 1 - last), last);
+                            "'ovnha %s %s'",
+                            path, found.gl_pathc, command, OVNHA_SHELL(last));
     }
     globfree(&found);
     return result;

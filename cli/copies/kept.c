@@ -10,6 +10,7 @@
 
 #include "libovnha/copies/kept_files.h"
 #include "salvage_places.h"
+#include "libovnha/base/shell_word.h"
 
 #define COMMAND_SIZE (PATH_MAX + 128)
 #define WORD_SIZE    24
@@ -67,12 +68,14 @@ static void format_command(const struct ovnha_cli *cli,
                            const struct ovnha_kept_file *file, char command[COMMAND_SIZE])
 {
     if (reasons[find_reason(file)].may_be_damaged) {
-        snprintf(command, COMMAND_SIZE, "ovsdb-tool show-log -m %s", file->path);
+        snprintf(command, COMMAND_SIZE, "ovsdb-tool show-log -m %s",
+                 OVNHA_SHELL(file->path));
         return;
     }
     snprintf(command, COMMAND_SIZE, "ovnha %s%s%s %s",
              file->name[0] ? "salvage" : "restore", cli->resource ? " --resource " : "",
-             cli->resource ? cli->resource : "", file->name[0] ? file->name : file->path);
+             cli->resource ? cli->resource : "",
+             OVNHA_SHELL(file->name[0] ? file->name : file->path));
 }
 
 static void format_age(time_t time, time_t now, char text[WORD_SIZE])

@@ -8,6 +8,7 @@
 #include "libovnha/base/json_member.h"
 #include "libovnha/ovsdb/row_replay.h"
 #include "libovnha/ovsdb/snapshot_file.h"
+#include "libovnha/base/shell_word.h"
 
 /* A server would start with the records before an incomplete one.  A restore must not:
  * the file may be a truncated copy, or a replica's whose last complete record is the
@@ -26,7 +27,7 @@ static enum ovnha_result check_complete(const char *path,
         "%s is damaged at offset %lld: its last %lld bytes are not a complete "
         "record; use another file, or, if a crash interrupted its last write, "
         "restore the output of: head -c %lld %s",
-        path, end, (long long)report->size - end, end, path);
+        path, end, (long long)report->size - end, end, OVNHA_SHELL(path));
 }
 
 enum ovnha_result ovnha_cli_restore_file_check(const char *path, struct ovnha_err *err)

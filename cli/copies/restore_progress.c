@@ -12,6 +12,7 @@
 #include "cli/view/restore_mark.h"
 #include "libovnha/base/json_member.h"
 #include "libovnha/base/patience.h"
+#include "libovnha/base/shell_word.h"
 
 void ovnha_restore_progress_add(struct ovnha_restore_progress *progress,
                                 const struct ovnha_cli_server *server)
@@ -61,7 +62,7 @@ static enum ovnha_result inherit_rollback(struct ovnha_restore_progress *progres
         json_object_set(progress->mark, "rollback", json_object_get(earlier, "rollback"));
         printf("unfinished   a restore on %s; the data from before it is there in %s\n",
                ovnha_cli_word_or(ovnha_json_string(earlier, "node"), "another node"),
-               ovnha_shell_path(ovnha_json_string(earlier, "rollback")).text);
+               OVNHA_SHELL(ovnha_json_string(earlier, "rollback")));
     }
     json_decref(earlier);
     json_decref(results);
@@ -152,11 +153,11 @@ ovnha_restore_progress_end(const struct ovnha_restore_progress *progress,
  * Messages.
  */
 
-static struct ovnha_shell_word rollback_of(const struct ovnha_restore_progress *progress)
+static const char *rollback_of(const struct ovnha_restore_progress *progress)
 {
     const char *path = ovnha_json_string(progress->mark, "rollback");
 
-    return ovnha_shell_path(path ? path : progress->saved);
+    return path ? path : progress->saved;
 }
 
 static void print_uncovered(const struct ovnha_restore_progress *progress)
@@ -183,7 +184,7 @@ void ovnha_restore_print_preview(const struct ovnha_restore_progress *progress)
            "that it discards, even those made while it runs, will remain only there.\n"
            "Stop the clients that write to the databases first. To continue:\n"
            "    ovnha restore --yes %s\n",
-           ovnha_shell_path(progress->source).text);
+           OVNHA_SHELL(progress->source));
 }
 
 void ovnha_restore_print_success(const struct ovnha_restore_progress *progress)
@@ -193,7 +194,7 @@ void ovnha_restore_print_success(const struct ovnha_restore_progress *progress)
            "The restore is complete, and a new generation has started: only nodes\n"
            "with the restored data can be promoted. To roll back:\n"
            "    ovnha restore %s\n\n",
-           progress->saved, rollback_of(progress).text);
+           progress->saved, OVNHA_SHELL(rollback_of(progress)));
 }
 
 void ovnha_restore_print_failure(const struct ovnha_restore_progress *progress,
@@ -212,5 +213,5 @@ void ovnha_restore_print_failure(const struct ovnha_restore_progress *progress,
             "Stop the clients that write to the databases and run the command again, or\n"
             "roll back with:\n"
             "    ovnha restore --yes %s\n",
-            rollback_of(progress).text);
+            OVNHA_SHELL(rollback_of(progress)));
 }

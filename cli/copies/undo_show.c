@@ -7,6 +7,7 @@
 
 #include "cli/base/stamp.h"
 #include "libovnha/base/json_member.h"
+#include "libovnha/base/shell_word.h"
 
 /* The limits for one transaction in the text.  The list of changes and the JSON output
  * are complete. */
@@ -101,13 +102,13 @@ void ovnha_undo_print_command(FILE *out, const struct ovnha_undo_report *report)
             cli->force ? " --force" : "", ovnha_stamp_iso(report->request->since, since),
             ovnha_stamp_iso(report->request->until, until));
     if (cli->table) {
-        fprintf(out, " --table %s", cli->table);
+        fprintf(out, " --table %s", OVNHA_SHELL(cli->table));
     }
     if (cli->action) {
-        fprintf(out, " --action %s", cli->action);
+        fprintf(out, " --action %s", OVNHA_SHELL(cli->action));
     }
     for (size_t i = 0; i < cli->n_operands; i++) {
-        fprintf(out, " %s", cli->operand[i]);
+        fprintf(out, " %s", OVNHA_SHELL(cli->operand[i]));
     }
     fputc('\n', out);
 }

@@ -8,6 +8,7 @@
 
 #include "cli/view/judge_listeners.h"
 #include "cli/view/vip.h"
+#include "libovnha/base/shell_word.h"
 
 /* One database, by its parameters and, where they are known, its Connection rows. */
 struct database {
@@ -292,6 +293,6 @@ void ovnha_check_permissions(const struct ovnha_doctor_facts *facts,
                   is_writable ? "write to" : "read", kinds[file->kind],
                   ovnha_cli_word_or(file->path, "FILE"), (unsigned)file->mode);
         ovnha_advise(findings, "chmod %s %s", is_secret ? "o-rwx" : "o-w",
-                     ovnha_cli_word_or(file->path, "FILE"));
+                     OVNHA_SHELL(file->path));
     }
 }

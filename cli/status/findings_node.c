@@ -14,6 +14,8 @@
 #include <ovnha/progress.h>
 #include <ovnha/text.h>
 
+#include "libovnha/base/shell_word.h"
+
 /* Whether it does not run where it should.  By a constraint, or since others do already,
  * it is not to run there; where a container should be, nobody can say. */
 static bool is_missing(const struct ovnha_overview *o,
@@ -172,7 +174,7 @@ static void by_server_log(const struct ovnha_overview *o, const char *node,
                           struct ovnha_findings *f)
 {
     ovnha_advise(f, "if this persists, run on %s: tail %s/ovsdb-server-*.log", node,
-                 on_host(o, node, "/var/log/ovn").text);
+                 OVNHA_SHELL(on_host(o, node, "/var/log/ovn").text));
 }
 
 /* A server whose mode is not the one of its node's role. */
@@ -287,13 +289,14 @@ static void judge_server(const struct ovnha_overview *o,
                            "the %s server on %s cannot write: %s", db->name, node,
                            db->file_trouble);
         ovnha_advise(f, "free space on the database disk of %s: df -h %s", node,
-                     database_directory(o, node).text);
+                     OVNHA_SHELL(database_directory(o, node).text));
     } else if (db->file_trouble[0] && (!db->damage.file[0] || db->damage.repaired)) {
         ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_FILE, node,
                            "the %s database file on %s has a problem: %s", db->name, node,
                            db->file_trouble);
         ovnha_advise(f, "check the system log and the disk of %s: df -h %s; %s", node,
-                     database_directory(o, node).text, OVNHA_SEE("Hung or slow disk"));
+                     OVNHA_SHELL(database_directory(o, node).text),
+                     OVNHA_SEE("Hung or slow disk"));
     }
 }
 
@@ -374,25 +377,26 @@ static void find_repair(const struct ovnha_overview *o,
             f,
             "the file that was put in place is kept as %.150s; to use its contents, see 'ovnha kept'; "
             "to clear this warning, run on %.64s: rm %.260s%.100s",
-            damage->preserved, node->name, damage->report, cleanup);
+            damage->preserved, node->name, OVNHA_SHELL(damage->report), cleanup);
     } else if (ovnha_problem_is_fatal_record(damage->problem)) {
         ovnha_advise(f,
                      "this is a defect of Open vSwitch, which a client that repeats the "
                      "transaction triggers again; copy %.160s elsewhere, then clear this "
                      "warning on %.64s: rm %.160s{,.json}%.100s",
-                     damage->preserved, node->name, damage->preserved, cleanup);
+                     damage->preserved, node->name, OVNHA_SHELL(damage->preserved),
+                     cleanup);
     } else if (damage->preserved[0]) {
         ovnha_advise(f,
                      "check the disk of %.64s; writes that reached no replica may exist "
                      "only in %.160s, so copy that file elsewhere (%s); then clear this "
                      "warning on that node: rm %.160s{,.json}%.100s",
                      node->name, damage->preserved, OVNHA_SEE("Damaged database file"),
-                     damage->preserved, cleanup);
+                     OVNHA_SHELL(damage->preserved), cleanup);
     } else {
         ovnha_advise(f,
                      "check the disk of %.64s, then clear this warning on that node: rm "
                      "%.300s%.100s",
-                     node->name, damage->report, cleanup);
+                     node->name, OVNHA_SHELL(damage->report), cleanup);
     }
 }
 
@@ -535,7 +539,8 @@ static void judge_northd(const struct ovnha_overview *o,
         ovnha_advise(f,
                      "ovn-northd is restarted within seconds; otherwise, on %s: tail "
                      "%s/ovn-northd.log",
-                     node->name, on_host(o, node->name, "/var/log/ovn").text);
+                     node->name,
+                     OVNHA_SHELL(on_host(o, node->name, "/var/log/ovn").text));
     } else {
         ovnha_advise(f, "ovn-northd is not restarted until %s is managed again on %s",
                      o->resource, node->name);

@@ -8,6 +8,7 @@
 
 #include "bundle.h"
 #include "listeners.h"
+#include "libovnha/base/shell_word.h"
 
 #define UPDATE  "pcs resource bundle update "
 #define RESTART "expect an outage, because this command can restart all containers"
@@ -64,7 +65,7 @@ void ovnha_by_mount(struct ovnha_findings *findings,
     ovnha_by_pcs(findings,
                  "%s" UPDATE "%s storage-map add id=%s source-dir=%s target-dir=%s "
                  "options=rw",
-                 removal, bundle, id, source, target);
+                 removal, bundle, id, OVNHA_SHELL(source), OVNHA_SHELL(target));
     ovnha_by_crm(findings,
                  "crm configure edit %s (set storage id=%s source-dir=%s target-dir=%s "
                  "options=rw)",

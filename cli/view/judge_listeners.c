@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "listeners.h"
+#include "libovnha/base/shell_word.h"
 
 void ovnha_by_parameter(struct ovnha_findings *findings, const char *resource,
                         const char *name, const char *value)
@@ -16,10 +17,11 @@ void ovnha_by_parameter(struct ovnha_findings *findings, const char *resource,
         ovnha_by_pcs(findings, "pcs resource update %s", resource);
     }
     const size_t pcs = strlen(last->pcs), crm = strlen(last->crm);
+    const char *word = value[0] ? OVNHA_SHELL(value) : "";
 
-    snprintf(last->pcs + pcs, sizeof last->pcs - pcs, " %s=%s", name, value);
+    snprintf(last->pcs + pcs, sizeof last->pcs - pcs, " %s=%s", name, word);
     snprintf(last->crm + crm, sizeof last->crm - crm, "%scrm resource param %s set %s %s",
-             crm ? "; " : "", resource, name, value);
+             crm ? "; " : "", resource, name, word);
 }
 
 void ovnha_by_either_address(struct ovnha_findings *findings, const char *resource,
@@ -106,7 +108,7 @@ static void by_tls_parameters(const struct subject *s)
     for (size_t i = 0; i < 3; i++) {
         ovnha_by_parameter(s->findings, resource,
                            name_of("ovn_", s->db->database, suffixes[i]).text,
-                           ovnha_cli_word_or(files[i], "FILE"));
+                           files[i] && files[i][0] ? files[i] : "FILE");
     }
     ovnha_by_parameter(s->findings, resource,
                        name_of("", s->db->database, "_master_protocol").text, "ssl");

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "libovnha/base/json_member.h"
+#include "libovnha/base/shell_word.h"
 
 static const char *read_value(const struct ovnha_database *database, const char *resource,
                               json_t *root)
@@ -33,21 +34,6 @@ json_t *ovnha_restore_mark_read(const struct ovnha_database *database,
         return NULL;
     }
     return mark;
-}
-
-struct ovnha_shell_word ovnha_shell_path(const char *path)
-{
-    struct ovnha_shell_word word;
-    bool is_printable = path[0] && strlen(path) + 2 < sizeof word.text;
-
-    for (const char *c = path; *c; c++) {
-        is_printable = is_printable && (unsigned char)*c >= ' ' && !strchr("'\177", *c);
-    }
-    const char *quote = is_printable && !ovnha_cli_word_or(path, NULL) ? "'" : "";
-
-    snprintf(word.text, sizeof word.text, "%s%s%s", quote, is_printable ? path : "PATH",
-             quote);
-    return word;
 }
 
 /* The first database that is known to lack the transaction of this restore, or NULL. */
@@ -85,8 +71,8 @@ static void report(struct ovnha_findings *findings, json_t *mark, const char *re
         "on %.64s, which has the files and must be active (ovnha switchover %.64s), "
         "finish it: ovnha restore "
         "--yes %.235s, or roll back: ovnha restore --yes %.200s",
-        node, node, ovnha_shell_path(ovnha_json_string_or_empty(mark, "source")).text,
-        ovnha_shell_path(ovnha_json_string_or_empty(mark, "rollback")).text);
+        node, node, OVNHA_SHELL(ovnha_json_string_or_empty(mark, "source")),
+        OVNHA_SHELL(ovnha_json_string_or_empty(mark, "rollback")));
 }
 
 void ovnha_find_unfinished_restore(struct ovnha_findings *findings,

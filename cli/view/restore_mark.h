@@ -27,13 +27,6 @@
 json_t *ovnha_restore_mark_read(const struct ovnha_database *database,
                                 const char *resource, json_t *root);
 
-struct ovnha_shell_word {
-    char text[PATH_MAX];
-};
-
-/* `path`, quoted for a shell if necessary; "PATH" if it cannot be printed safely. */
-struct ovnha_shell_word ovnha_shell_path(const char *path);
-
 void ovnha_find_unfinished_restore(struct ovnha_findings *findings,
                                    const struct ovnha_overview *overview);
 

@@ -10,6 +10,7 @@
 #include <libxml/xpath.h>
 
 #include "cluster_parts.h"
+#include "libovnha/base/shell_word.h"
 
 #define SET     "instance_attributes"
 #define ID_SIZE (OVNHA_NODE_SIZE + 128)
@@ -459,14 +460,13 @@ void ovnha_cli_rollout_command(const struct ovnha_cli_rollout *rollout,
     size_t length = (size_t)snprintf(command, OVNHA_FINDING_TEXT, "ovnha restart");
 
     for (size_t i = 0; i < rollout->n; i++) {
-        const char *value = rollout->target[i].value ? rollout->target[i].value : "";
-        const char *quote = strpbrk(value, " \t\n!;&|<>()$`\\\"*?[#~") ? "'" : "";
+        const char *value = rollout->target[i].value;
 
         length += (size_t)snprintf(command + length, OVNHA_FINDING_TEXT - length,
-                                   " --set %s=%s%s%s", rollout->target[i].name, quote,
-                                   value, quote);
+                                   " --set %s=%s", rollout->target[i].name,
+                                   value ? OVNHA_SHELL(value) : "");
         /* Without options, the command also completes the change. */
-        if (length >= OVNHA_FINDING_TEXT || strchr(value, '\'')) {
+        if (length >= OVNHA_FINDING_TEXT) {
             snprintf(command, OVNHA_FINDING_TEXT, "ovnha restart");
             return;
         }

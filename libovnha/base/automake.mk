@@ -23,6 +23,8 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/base/role.c \
 	libovnha/base/server_progress.c \
 	libovnha/base/server_progress.h \
+	libovnha/base/shell_word.c \
+	libovnha/base/shell_word.h \
 	libovnha/base/spawn.c \
 	libovnha/base/owned_file.c \
 	libovnha/base/owned_file.h \

@@ -13,6 +13,7 @@
 #include <string.h>
 
 #include "../copies/row_index.h"
+#include "libovnha/base/shell_word.h"
 
 struct writer {
     FILE *out;
@@ -95,20 +96,6 @@ static void find_groups(struct writer *w)
  * Words.
  */
 
-/* A text as one word of a shell. */
-static void write_quoted(FILE *out, const char *text)
-{
-    putc('\'', out);
-    for (; *text; text++) {
-        if (*text == '\'') {
-            fputs("'\\''", out);
-        } else {
-            putc(*text, out);
-        }
-    }
-    putc('\'', out);
-}
-
 static void write_atom(const struct writer *w, FILE *out, json_t *atom)
 {
     const long number = points_to(w, atom);
@@ -162,7 +149,7 @@ static void write_assignment(const struct writer *w, const char *column, json_t 
         write_value(w, word, value);
         fclose(word);
         putc(' ', w->out);
-        write_quoted(w->out, text);
+        ovnha_shell_print_quoted(w->out, text);
     }
     free(text);
 }

@@ -13,6 +13,7 @@
 
 #include "../base/json_member.h"
 #include "../ovsdb/weak_refs.h"
+#include "libovnha/base/shell_word.h"
 
 /* execve(2) allows 128 kB for one argument, and at least that for all of them. */
 #define COMMAND_BYTES 64000
@@ -124,15 +125,8 @@ static size_t write_word(struct writer *w, char *text)
     const size_t length = text ? strlen(text) : 0;
 
     w->s->out_of_memory |= !text;
-    fputs(" '", w->out);
-    for (size_t i = 0; i < length; i++) {
-        if (text[i] == '\'') {
-            fputs("'\\''", w->out);
-        } else {
-            putc(text[i], w->out);
-        }
-    }
-    putc('\'', w->out);
+    putc(' ', w->out);
+    ovnha_shell_print_quoted(w->out, text ? text : "");
     free(text);
     return length + 1 + sizeof(char *);
 }

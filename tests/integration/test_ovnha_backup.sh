@@ -177,6 +177,14 @@ ok "a plain archive, too" says "is a tar archive" ovnha restore --yes "$work/pac
 ok "a compressed file, too" says "run 'gzip -dc $work/nb.db.gz >unpacked'" ovnha restore --yes "$work/nb.db.gz"
 ok "a renamed manifest, too" says "is a JSON document" ovnha restore --yes "$work/renamed.json"
 ok "a directory of backups, too" says "'ovnha restore $work/many/2" ovnha restore --yes "$work/many"
+odd="$work/it's \$(echo expanded) (monday)"
+printed() { ovnha "$@" 2>&1 | sed -n 's/^    \(ovnha restore .*\)/\1/p'; } # ARGUMENTS...
+next=$(printed backup --to "$odd")
+is "a shell reads the path in the next step of a backup as one word" "$(eval "printf '%s|' $next")" "ovnha|restore|$odd|"
+next=$(printed restore "$odd")
+is "... and in that of a preview" "$(eval "printf '%s|' $next")" "ovnha|restore|--yes|$odd|"
+cp "$work/packed.tgz" "$work/a b.tgz"
+ok "... and of an archive" says "tar -xf '$work/a b.tgz'" ovnha restore "$work/a b.tgz"
 ok "a file that is none" says "not done" ovnha restore --yes "$work/rows.A"
 
 # The server's own file is a log of many records.

@@ -15,6 +15,7 @@
 #include "agent/base/log.h"
 #include "libovnha/ovsdb/db_log.h"
 #include "libovnha/base/json_member.h"
+#include "libovnha/base/shell_word.h"
 
 /* The last that a server writes when it leaves the cluster, which goes on without it. */
 static bool has_left_cluster(const char *path)
@@ -49,6 +50,8 @@ enum ovnha_result ovnha_stored_database_prepare(const char *path,
                                  : ovnha_fail_errno(err, errno, "cannot remove %s", path);
     }
     if (ovnha_db_log_is_clustered(path)) {
+        const char *word = OVNHA_SHELL(path);
+
         /* Pacemaker shows 128 characters: the command comes first. */
         return has_left_cluster(path)
                    ? ovnha_fail(err, OVNHA_ERR_REFUSED,
@@ -59,7 +62,7 @@ enum ovnha_result ovnha_stored_database_prepare(const char *path,
                                 "%s is a Raft database; convert it: ovsdb-tool "
                                 "cluster-to-standalone %s.new %s && mv %s %s.raft && "
                                 "mv %s.new %s",
-                                path, path, path, path, path, path, path);
+                                path, word, word, word, word, word, word);
     }
     (void)!ovnha_saved_copy_schema(path, &schema, NULL);
     const char *name = ovnha_json_string(schema, "name");

@@ -9,6 +9,8 @@
 
 #include <ovnha/spawn.h>
 
+#include "libovnha/base/shell_word.h"
+
 #define OUTPUT_MAX 65536
 
 /* NULL when it says no, or cannot be run. */
@@ -45,11 +47,13 @@ enum ovnha_ocf ovnha_tls_check_files(const struct ovnha_tls_files *tls,
                                 "-in",     tls->cert, NULL};
 
     if (has_passphrase(tls->privkey)) {
+        const char *word = OVNHA_SHELL(tls->privkey);
+
         ovnha_fail(
             err, OVNHA_ERR_INVALID,
             "the key '%s' has a passphrase; remove it: openssl pkey -in %s -out %s.new "
             "&& mv %s.new %s",
-            tls->privkey, tls->privkey, tls->privkey, tls->privkey, tls->privkey);
+            tls->privkey, word, word, word, word);
         return OVNHA_OCF_ERR_ARGS;
     }
     char *of_key = openssl(key, deadline), *of_cert = openssl(cert, deadline);

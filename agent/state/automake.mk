@@ -6,6 +6,7 @@ agent_libagent_la_SOURCES += \
 	agent/state/bounded_io.h \
 	agent/state/files.c \
 	agent/state/files.h \
+	agent/state/kept_directory.h \
 	agent/state/json_file.c \
 	agent/state/json_file.h \
 	agent/state/last_backup.c \

@@ -8,7 +8,7 @@
 
 #include <ovnha/text.h>
 
-#include "libovnha/copies/kept_files.h"
+#include "cli/view/kept_list.h"
 #include "salvage_places.h"
 #include "libovnha/base/shell_word.h"
 
@@ -120,7 +120,7 @@ static void print_text(const struct ovnha_cli *cli, const struct ovnha_kept_list
         format_size(file->size, size);
         format_command(cli, file, command);
         printf("%-10s  %-5s  %7s  %9s  %s\n    %s%s\n",
-               ovnha_kept_store_to_str(file->store), file->database->name, age, size,
+               ovnha_kept_kinds[file->store].name, file->database->name, age, size,
                reasons[find_reason(file)].text,
                replica && is_for_restore(file)
                    ? "copy the file to the active node, then run there: "
@@ -146,7 +146,7 @@ static void print_json(const struct ovnha_cli *cli, const char *resource,
         json_array_append_new(
             files,
             json_pack("{s:s,s:s,s:s,s:s,s:I,s:I,s:s,s:b}", "path", file->path, "store",
-                      ovnha_kept_store_to_str(file->store), "database",
+                      ovnha_kept_kinds[file->store].name, "database",
                       file->database->name, "reason", file->reason, "time",
                       (json_int_t)file->time, "size", (json_int_t)file->size, "command",
                       command, "copy_to_active", replica && is_for_restore(file)));
@@ -216,11 +216,7 @@ static enum ovnha_result load(const char *resource, struct ovnha_kept_list *list
     }
     add_missing_places(directory, &store);
     ovnha_cli_localize_places(resource, &store);
-    char previous[OVNHA_PATH_SIZE], quarantine[OVNHA_PATH_SIZE];
-
-    ovnha_cli_state_path(resource, OVNHA_STATE_PREVIOUS, previous);
-    ovnha_cli_state_path(resource, OVNHA_STATE_QUARANTINE, quarantine);
-    return ovnha_kept_list_all(&store, previous, quarantine, list, err);
+    return ovnha_cli_list_kept(resource, &store, list, err);
 }
 
 int ovnha_cli_kept(const struct ovnha_cli *cli)

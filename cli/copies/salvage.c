@@ -23,7 +23,7 @@
 #include <ovnha/text.h>
 
 #include "cli/base/progress.h"
-#include "libovnha/copies/previous.h"
+#include "libovnha/copies/kept_files.h"
 #include "salvage_backup.h"
 #include "salvage_places.h"
 #include "salvage_show.h"
@@ -57,22 +57,24 @@ static enum ovnha_result load(const char *resource, struct ovnha_aside_store *st
 /* [{"db", "path", "time", "size"}, ...]: the content from before the last resyncs. */
 static json_t *previous_files(const char *resource)
 {
-    struct ovnha_previous_list list = {.n = 0};
+    struct ovnha_kept_list list = {0};
     char directory[PATH_MAX], when[OVNHA_ASIDE_TIME_SIZE];
     json_t *files = json_array();
     struct ovnha_err err;
     struct tm utc;
 
     ovnha_cli_state_path(resource, OVNHA_STATE_PREVIOUS, directory);
-    if (resource[0] && ovnha_previous_list(directory, &list, &err) != OVNHA_OK) {
+    if (resource[0] &&
+        ovnha_kept_list_store(OVNHA_KEPT_PREVIOUS, directory, NULL, &list, &err) != OVNHA_OK) {
         fprintf(stderr, "ovnha: warning: %s\n", err.text);
     }
     for (size_t i = 0; i < list.n; i++) {
         strftime(when, sizeof when, "%Y%m%dT%H%M%SZ", gmtime_r(&list.file[i].time, &utc));
-        json_array_append_new(files, json_pack("{s:I,s:s,s:s,s:s,s:I}", "rows", (json_int_t)list.file[i].rows, "db", list.file[i].db,
+        json_array_append_new(files, json_pack("{s:I,s:s,s:s,s:s,s:I}", "rows", (json_int_t)list.file[i].rows, "db", list.file[i].database->name,
                                                "path", list.file[i].path, "time", when,
                                                "size", (json_int_t)list.file[i].size));
     }
+    free(list.file);
     return files;
 }
 

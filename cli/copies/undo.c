@@ -20,7 +20,6 @@
 #include "cli/base/stamp.h"
 #include "libovnha/base/wall_clock.h"
 #include "libovnha/copies/kept_files.h"
-#include "libovnha/copies/undo_files.h"
 #include "libovnha/copies/undo_periods.h"
 #include "saved.h"
 #include "undo_show.h"

@@ -32,7 +32,7 @@
 #include "cli/view/bundle.h"
 #include "cli/view/vip.h"
 #include "libovnha/base/subprocess.h"
-#include "libovnha/copies/kept_files.h"
+#include "cli/view/kept_list.h"
 
 #define PROGRAM_MS 3000
 #define CONNECT_S  1
@@ -200,18 +200,12 @@ static long long bytes_kept(const char *resource)
     char directory[OVNHA_ASIDE_DIR_SIZE];
     struct ovnha_kept_list list = {0};
     struct ovnha_aside_store store;
-    long long bytes = 0;
 
     ovnha_cli_state_path(resource, OVNHA_STATE_PRESERVED, directory);
     (void)!ovnha_aside_store_load(directory, &store, NULL);
-    char previous[OVNHA_PATH_SIZE], quarantine[OVNHA_PATH_SIZE];
+    (void)!ovnha_cli_list_kept(resource, &store, &list, NULL);
+    const long long bytes = (long long)ovnha_kept_bytes(&list);
 
-    ovnha_cli_state_path(resource, OVNHA_STATE_PREVIOUS, previous);
-    ovnha_cli_state_path(resource, OVNHA_STATE_QUARANTINE, quarantine);
-    (void)!ovnha_kept_list_all(&store, previous, quarantine, &list, NULL);
-    for (size_t i = 0; i < list.n; i++) {
-        bytes += (long long)list.file[i].size;
-    }
     free(list.file);
     return bytes;
 }

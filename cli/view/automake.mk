@@ -25,6 +25,8 @@ cli_libcli_la_SOURCES += \
 	cli/view/judge_preference.h \
 	cli/view/judge_synchronous.c \
 	cli/view/judge_synchronous.h \
+	cli/view/kept_list.c \
+	cli/view/kept_list.h \
 	cli/view/listeners.c \
 	cli/view/listeners.h \
 	cli/view/overview.h \

@@ -2,7 +2,6 @@
 /* What is set aside on this node, on disk: marks, and the copies that come of them. */
 #include <ovnha/aside_store.h>
 
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <limits.h>
@@ -19,6 +18,7 @@
 #include <ovnha/text.h>
 
 #include "kept_copy.h"
+#include "kept_files.h"
 #include "salvage_plan.h"
 #include "libovnha/base/atomic_file.h"
 #include "libovnha/base/owned_file.h"
@@ -309,38 +309,34 @@ static int by_time(const void *a, const void *b)
     return order != 0 ? order : strcmp(left->name, right->name);
 }
 
-/* The store's own directory has copies, others have marks. */
-static enum ovnha_result read_directory(const struct ovnha_aside_store *store,
-                                        const char *directory,
-                                        struct ovnha_aside_list *list,
-                                        struct ovnha_err *err)
-{
-    DIR *dir = opendir(directory);
+struct listing {
+    const struct ovnha_aside_store *store;
+    const char *directory;
+    struct ovnha_aside_list *list;
+};
 
-    if (!dir) {
-        return errno == ENOENT
-                   ? OVNHA_OK
-                   : ovnha_fail_errno(err, errno, "cannot read directory %s", directory);
+/* The store's own directory has copies, others have marks. */
+static bool add_name(const char *name, void *aux)
+{
+    const struct listing *listing = aux;
+
+    if (listing->directory == listing->store->directory) {
+        add_copy(listing->store, name, listing->list);
+    } else {
+        add_mark(listing->store, listing->directory, name, listing->list);
     }
-    for (struct dirent *entry = readdir(dir); entry; entry = readdir(dir)) {
-        if (directory == store->directory) {
-            add_copy(store, entry->d_name, list);
-        } else {
-            add_mark(store, directory, entry->d_name, list);
-        }
-    }
-    closedir(dir);
-    return OVNHA_OK;
+    return true;
 }
 
 enum ovnha_result ovnha_aside_list(const struct ovnha_aside_store *store,
                                    struct ovnha_aside_list *list, struct ovnha_err *err)
 {
     char directory[OVNHA_DB_MAX][OVNHA_ASIDE_DIR_SIZE];
+    struct listing listing = {store, store->directory, list};
     enum ovnha_result result;
 
     list->n = 0;
-    result = read_directory(store, store->directory, list, err);
+    result = ovnha_kept_read(listing.directory, add_name, &listing, err);
     for (size_t i = 0; i < store->n_places && result == OVNHA_OK; i++) {
         size_t same = 0;
 
@@ -349,7 +345,8 @@ enum ovnha_result ovnha_aside_list(const struct ovnha_aside_store *store,
             same++;
         }
         if (same == i) { /* databases mostly share one: it is read once */
-            result = read_directory(store, directory[i], list, err);
+            listing.directory = directory[i];
+            result = ovnha_kept_read(listing.directory, add_name, &listing, err);
         }
     }
     qsort(list->entry, list->n, sizeof list->entry[0], by_time);

@@ -45,8 +45,6 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/copies/tail.c \
 	libovnha/copies/undo_allocations.c \
 	libovnha/copies/undo_changes.c \
-	libovnha/copies/undo_files.c \
-	libovnha/copies/undo_files.h \
 	libovnha/copies/undo_log.c \
 	libovnha/copies/undo_model.h \
 	libovnha/copies/undo_periods.c \

@@ -6,9 +6,9 @@
 #include <fcntl.h>
 #include <stdint.h>
 #include <sys/stat.h>
-#include <sys/statvfs.h>
 #include <unistd.h>
 
+#include "libovnha/base/disk_spare.h"
 #include "libovnha/base/owned_file.h"
 
 #define BLOCK_SIZE 4096
@@ -19,8 +19,7 @@ static bool has_space(int fd, uint64_t size)
 {
     struct statvfs disk;
 
-    return fstatvfs(fd, &disk) != 0 || disk.f_blocks == 0 ||
-           (uint64_t)disk.f_bavail * disk.f_frsize >= 3 * size;
+    return fstatvfs(fd, &disk) != 0 || ovnha_disk_spare(&disk, 3 * size) >= 0;
 }
 
 /* Copies the bytes from 'at' up to 'end', and moves them back by 'shift'. */

@@ -1,124 +1,62 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Names, lists and ranks the files that hold a database from before a resync. */
+/* Names and ranks the files that hold a database from before a resync. */
 #include "previous.h"
 
-#include <dirent.h>
-#include <errno.h>
-#include <fcntl.h>
 #include <inttypes.h>
-#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/stat.h>
 
 #include <ovnha/text.h>
-
-#define TIME_FORMAT "%Y%m%dT%H%M%SZ"
 
 /*
  * Names.
  */
 
-static void format_path(const char *directory, struct ovnha_previous_file *file)
+static void format_path(const char *directory, struct ovnha_kept_file *file)
 {
     char stamp[32] = "";
     struct tm utc;
 
     if (gmtime_r(&file->time, &utc)) {
-        strftime(stamp, sizeof stamp, TIME_FORMAT, &utc);
+        strftime(stamp, sizeof stamp, OVNHA_KEPT_TIME_FORMAT, &utc);
     }
-    snprintf(file->path, sizeof file->path, "%s/%s.%04u-%02u.%s.%" PRIu64 ".%s.db",
-             directory, file->db, file->series, file->number, stamp, file->rows,
-             file->generation[0] ? file->generation : "none");
+    snprintf(file->path, sizeof file->path, "%s/%s.%04lu-%02lu.%s.%" PRIu64 ".%s.db",
+             directory, file->database->name, file->series, file->number, stamp,
+             file->rows, file->generation[0] ? file->generation : "none");
 }
 
-/* Accepts only names that format_path() produces, so other files are never deleted. */
-static bool parse_name(const char *directory, const char *name,
-                       struct ovnha_previous_file *file)
+/* Accepts only names that format_path() produces. */
+bool ovnha_previous_parse(const char *name, struct ovnha_kept_file *file)
 {
     char series[10], number[10], stamp[17], rows[20];
     struct tm utc = {0};
 
-    memset(file, 0, sizeof *file);
-    if (sscanf(name, "%15[^.].%9[0-9]-%9[0-9].%16[^.].%19[0-9].%36[^.]", file->db, series,
-               number, stamp, rows, file->generation) != 6 ||
-        !strptime(stamp, TIME_FORMAT, &utc)) {
+    if (sscanf(name, "%*[^.].%9[0-9]-%9[0-9].%16[^.].%19[0-9].%36[^.]", series, number,
+               stamp, rows, file->generation) != 5 ||
+        !strptime(stamp, OVNHA_KEPT_TIME_FORMAT, &utc)) {
         return false;
     }
-    file->series = (unsigned)strtoul(series, NULL, 10);
-    file->number = (unsigned)strtoul(number, NULL, 10);
+    file->series = strtoul(series, NULL, 10);
+    file->number = strtoul(number, NULL, 10);
     file->rows = strtoull(rows, NULL, 10);
     file->time = timegm(&utc);
     if (strcmp(file->generation, "none") == 0) {
         file->generation[0] = '\0';
     }
-    format_path(directory, file);
-    const char *slash = strrchr(file->path, '/');
-
-    return slash && strcmp(slash + 1, name) == 0;
+    ovnha_text_copy(file->reason, sizeof file->reason, "resync");
+    format_path("", file);
+    return strcmp(file->path + 1, name) == 0;
 }
 
-/*
- * The list.
- */
-
-static int compare_numbers(unsigned a, unsigned b)
+void ovnha_previous_name_next(const struct ovnha_kept_list *list, const char *directory,
+                              struct ovnha_kept_file *file)
 {
-    return (a > b) - (a < b);
-}
-
-static int by_database_and_age(const void *left, const void *right)
-{
-    const struct ovnha_previous_file *a = left, *b = right;
-    const int order = strcmp(a->db, b->db);
-
-    if (order != 0) {
-        return order;
-    }
-    return a->series != b->series ? compare_numbers(a->series, b->series)
-                                  : compare_numbers(a->number, b->number);
-}
-
-enum ovnha_result ovnha_previous_list(const char *directory,
-                                      struct ovnha_previous_list *list,
-                                      struct ovnha_err *err)
-{
-    DIR *dir = opendir(directory);
-
-    list->n = 0;
-    if (!dir) {
-        return errno == ENOENT
-                   ? OVNHA_OK
-                   : ovnha_fail_errno(err, errno, "cannot read directory %s", directory);
-    }
-    for (const struct dirent *entry = readdir(dir);
-         entry && list->n < OVNHA_PREVIOUS_ENTRIES_MAX; entry = readdir(dir)) {
-        struct ovnha_previous_file *file = &list->file[list->n];
-        struct stat status;
-
-        if (parse_name(directory, entry->d_name, file) &&
-            stat(file->path, &status) == 0 && S_ISREG(status.st_mode)) {
-            file->size = (uint64_t)status.st_size;
-            list->n++;
-        }
-    }
-    closedir(dir);
-    qsort(list->file, list->n, sizeof list->file[0], by_database_and_age);
-    return OVNHA_OK;
-}
-
-bool ovnha_previous_append(struct ovnha_previous_list *list, const char *directory,
-                           struct ovnha_previous_file *file)
-{
-    if (list->n == OVNHA_PREVIOUS_ENTRIES_MAX) {
-        return false;
-    }
     file->series = file->number = 1;
     for (size_t i = 0; i < list->n; i++) {
-        const struct ovnha_previous_file *before = &list->file[i];
+        const struct ovnha_kept_file *before = &list->file[i];
 
-        if (strcmp(before->db, file->db) == 0) {
+        if (before->database == file->database) {
             const bool continues =
                 llabs((long long)(file->time - before->time)) < OVNHA_PREVIOUS_SERIES_GAP;
 
@@ -127,9 +65,6 @@ bool ovnha_previous_append(struct ovnha_previous_list *list, const char *directo
         }
     }
     format_path(directory, file);
-    list->file[list->n++] = *file;
-    qsort(list->file, list->n, sizeof list->file[0], by_database_and_age);
-    return true;
 }
 
 /*
@@ -139,7 +74,7 @@ bool ovnha_previous_append(struct ovnha_previous_list *list, const char *directo
 enum priority { LARGEST, NEWEST, BEFORE_DROP, FIRST_OF_SERIES, OTHER };
 
 struct candidate {
-    const struct ovnha_previous_file *file;
+    struct ovnha_kept_file *file;
     enum priority priority;
 };
 
@@ -151,7 +86,7 @@ static void rank(struct candidate *c, size_t n, time_t now)
     uint64_t most_rows = newest_rows + newest_rows / 9 + 1, largest_drop = 1;
 
     for (size_t i = 0; i + 1 < n; i++) {
-        const struct ovnha_previous_file *file = c[i].file, *next = c[i + 1].file;
+        const struct ovnha_kept_file *file = c[i].file, *next = c[i + 1].file;
 
         c[i].priority = file->number == 1 ? FIRST_OF_SERIES : OTHER;
         if (now - file->time > OVNHA_PREVIOUS_PROTECTED) {
@@ -181,22 +116,23 @@ static int by_priority(const void *left, const void *right)
     const struct candidate *a = left, *b = right;
 
     if (a->priority != b->priority) {
-        return compare_numbers(a->priority, b->priority);
+        return a->priority < b->priority ? -1 : 1;
     }
-    return strcmp(a->file->db, b->file->db) == 0 && a->file->series != b->file->series
-               ? compare_numbers(b->file->series, a->file->series)
-               : by_database_and_age(a->file, b->file);
+    if (a->file->database == b->file->database && a->file->series != b->file->series) {
+        return a->file->series > b->file->series ? -1 : 1;
+    }
+    return (a->file > b->file) - (a->file < b->file); /* the order of the list */
 }
 
-/* Whether 'file' fits beside the files of its database that are in 'keep'. */
-static bool is_within_limits(const struct ovnha_previous_list *list, const bool *keep,
-                             const struct ovnha_previous_file *file)
+/* Whether 'file' fits beside the retained files of its database. */
+static bool is_within_limits(const struct ovnha_kept_list *list,
+                             const struct ovnha_kept_file *file)
 {
     uint64_t bytes = file->size, largest = file->size;
     size_t n = 1;
 
     for (size_t i = 0; i < list->n; i++) {
-        if (keep[i] && strcmp(list->file[i].db, file->db) == 0) {
+        if (list->file[i].is_retained && list->file[i].database == file->database) {
             bytes += list->file[i].size;
             largest = list->file[i].size > largest ? list->file[i].size : largest;
             n++;
@@ -206,24 +142,31 @@ static bool is_within_limits(const struct ovnha_previous_list *list, const bool 
            (bytes <= OVNHA_PREVIOUS_BYTES || bytes <= 2 * largest);
 }
 
-void ovnha_previous_select(const struct ovnha_previous_list *list, uint64_t budget,
-                           time_t now, bool keep[OVNHA_PREVIOUS_ENTRIES_MAX])
+void ovnha_previous_retain(struct ovnha_kept_list *list,
+                           const struct ovnha_kept_limits *limits)
 {
-    struct candidate c[OVNHA_PREVIOUS_ENTRIES_MAX];
+    struct candidate *c = calloc(list->n + 1, sizeof *c);
+    uint64_t budget = limits->budget;
 
+    for (size_t i = 0; i < list->n; i++) {
+        list->file[i].is_retained = !c; /* without memory, nothing is deleted */
+    }
+    if (!c) {
+        return;
+    }
     for (size_t i = 0, first = 0; i < list->n; i++) {
-        keep[i] = false;
         c[i].file = &list->file[i];
-        if (i + 1 == list->n || strcmp(list->file[i].db, list->file[i + 1].db) != 0) {
-            rank(&c[first], i + 1 - first, now);
+        if (i + 1 == list->n || list->file[i].database != list->file[i + 1].database) {
+            rank(&c[first], i + 1 - first, limits->now);
             first = i + 1;
         }
     }
     qsort(c, list->n, sizeof c[0], by_priority);
     for (size_t i = 0; i < list->n; i++) {
-        if (c[i].file->size <= budget && is_within_limits(list, keep, c[i].file)) {
+        if (c[i].file->size <= budget && is_within_limits(list, c[i].file)) {
             budget -= c[i].file->size;
-            keep[c[i].file - list->file] = true;
+            c[i].file->is_retained = true;
         }
     }
+    free(c);
 }

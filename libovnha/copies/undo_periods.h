@@ -14,7 +14,7 @@
  * records only what it has verified, so a resync, a stall, a dead daemon and a lost line
  * all leave a gap or a long period.  Times are in ms since the epoch. */
 
-/* In the directory of undo_files.h, with one line for each period. */
+/* In the directory of the undo history, with one line for each period. */
 #define OVNHA_UNDO_PERIODS     "periods"
 #define OVNHA_UNDO_PERIODS_OLD "periods.old"
 

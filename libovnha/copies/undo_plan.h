@@ -15,7 +15,7 @@ struct ovnha_undo_request {
     const struct ovnha_database *database;
     const char *socket;     /* of the local server, as a method */
     const char *file;       /* that server's file */
-    const char *directory;  /* of the older files (undo_files.h) */
+    const char *directory;  /* of the older files (kept_files.h) */
     const char *node;       /* this node's name */
     const char *generation; /* in which this node is active now, or "" */
     int64_t since, until;   /* both inclusive; `until` must be in the past */

@@ -21,7 +21,6 @@
 #include "libovnha/base/glob_prefix.h"
 #include "libovnha/base/json_member.h"
 #include "libovnha/base/owned_file.h"
-#include "undo_files.h"
 
 #define READ_FLAGS (O_RDONLY | O_NONBLOCK | O_NOFOLLOW | O_CLOEXEC)
 
@@ -168,15 +167,12 @@ static void add_pins(struct search *search)
 
 static enum ovnha_result add_stored(struct search *search, struct ovnha_err *err)
 {
-    const char *directory = search->request->directory;
-    struct ovnha_undo_files list;
-    char path[PATH_MAX];
-    const enum ovnha_result result = ovnha_undo_files_list(directory, &list, err);
+    struct ovnha_kept_list list = {0};
+    const enum ovnha_result result = ovnha_kept_list_store(
+        OVNHA_KEPT_UNDO, search->request->directory, NULL, &list, err);
 
     for (size_t i = list.n; i-- > 0 && !search->is_done;) {
-        snprintf(path, sizeof path, "%s/" OVNHA_UNDO_NAME, directory,
-                 list.file[i].number);
-        add(search, open(path, READ_FLAGS));
+        add(search, open(list.file[i].path, READ_FLAGS));
     }
     free(list.file);
     return result;

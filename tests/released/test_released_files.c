@@ -34,7 +34,7 @@
 #include "agent/state/role_change.h"
 #include "agent/state/writer.h"
 #include "libovnha/rules/mixed_guard_rule.h"
-#include "libovnha/copies/previous.h"
+#include "libovnha/copies/kept_files.h"
 #include "tests/lib/resident_state.h"
 
 #define DURABLE "var/lib/ovnha/ovndb"
@@ -332,20 +332,23 @@ static void test_history(void **state)
 
 static void test_previous_files(void **state)
 {
-    static struct ovnha_previous_list list;
+    struct ovnha_kept_list list = {0};
     struct ovnha_err err;
 
     (void)state;
-    assert_int_equal(ovnha_previous_list(path_of(DURABLE "/previous"), &list, &err),
+    assert_int_equal(ovnha_kept_list_store(OVNHA_KEPT_PREVIOUS,
+                                           path_of(DURABLE "/previous"), NULL, &list,
+                                           &err),
                      OVNHA_OK);
     assert_int_equal(list.n, 2);
-    assert_string_equal(list.file[0].db, "nb");
+    assert_string_equal(list.file[0].database->name, "nb");
     assert_int_equal(list.file[0].series, 1);
     assert_int_equal(list.file[0].number, 2);
     assert_int_equal(list.file[0].rows, 6);
     assert_int_equal(list.file[0].time, 1798318914);
     assert_string_equal(list.file[0].generation, "9570c343-7a49-462c-a220-07006746dab8");
-    assert_string_equal(list.file[1].db, "sb");
+    assert_string_equal(list.file[1].database->name, "sb");
+    free(list.file);
 }
 
 /* A report counts only while its file exists, and names that by an absolute path. */

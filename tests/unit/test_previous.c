@@ -186,7 +186,7 @@ static void test_damage_does_not_hide_a_reset(void **state)
 #define HOUR 3600
 #define DAY  86400
 
-static struct ovnha_previous_list list;
+static struct ovnha_kept_list list;
 static uint64_t budget;
 static time_t now;
 
@@ -201,12 +201,12 @@ static int reset_list(void **state)
 
 static void trim(void)
 {
-    bool keep[OVNHA_PREVIOUS_ENTRIES_MAX];
+    const struct ovnha_kept_limits limits = {.budget = budget, .now = now};
     size_t n = 0;
 
-    ovnha_previous_select(&list, budget, now, keep);
+    ovnha_previous_retain(&list, &limits);
     for (size_t i = 0; i < list.n; i++) {
-        if (keep[i]) {
+        if (list.file[i].is_retained) {
             list.file[n++] = list.file[i];
         }
     }
@@ -216,12 +216,13 @@ static void trim(void)
 /* A resync 'seconds' after the last.  A row takes one byte.  Returns the time. */
 static time_t add(const char *db, int seconds, uint64_t rows)
 {
-    struct ovnha_previous_file file = {.size = rows, .rows = rows};
+    struct ovnha_kept_file file = {
+        .database = ovnha_database_find(db), .size = rows, .rows = rows};
 
     now += seconds;
     file.time = now;
-    snprintf(file.db, sizeof file.db, "%s", db);
-    assert_true(ovnha_previous_append(&list, "/previous", &file));
+    ovnha_previous_name_next(&list, "/previous", &file);
+    assert_true(ovnha_kept_insert(&list, &file));
     trim();
     return now;
 }
@@ -331,28 +332,37 @@ static void create(const char *path)
     assert_int_equal(fclose(file), 0);
 }
 
+static void list_store(enum ovnha_kept_store store, const char *directory)
+{
+    list.n = 0;
+    assert_int_equal(ovnha_kept_list_store(store, directory, NULL, &list, NULL),
+                     OVNHA_OK);
+}
+
 static void test_the_name_holds_the_metadata(void **state)
 {
     char directory[] = "/tmp/ovnha-previous-XXXXXX", other[600];
-    struct ovnha_previous_file file = {
-        .db = "ic-nb", .rows = 7, .time = now, .generation = GENERATION_1};
+    struct ovnha_kept_file file = {.database = ovnha_database_find("ic-nb"),
+                                   .rows = 7,
+                                   .time = now,
+                                   .generation = GENERATION_1};
 
     (void)state;
     assert_non_null(mkdtemp(directory));
-    assert_true(ovnha_previous_append(&list, directory, &file));
+    ovnha_previous_name_next(&list, directory, &file);
     snprintf(other, sizeof other, "%s.saved", file.path);
     create(file.path);
     create(other);
-    assert_int_equal(ovnha_previous_list(directory, &list, NULL), OVNHA_OK);
+    list_store(OVNHA_KEPT_PREVIOUS, directory);
     assert_int_equal(unlink(file.path) | unlink(other) | rmdir(directory), 0);
     assert_int_equal(list.n, 1);
-    assert_string_equal(list.file[0].db, "ic-nb");
+    assert_string_equal(list.file[0].database->name, "ic-nb");
     assert_string_equal(list.file[0].path, file.path);
     assert_string_equal(list.file[0].generation, GENERATION_1);
     assert_int_equal(list.file[0].size, 5);
     assert_int_equal(list.file[0].rows, 7);
     assert_int_equal(list.file[0].time, now);
-    assert_int_equal(ovnha_previous_list(directory, &list, NULL), OVNHA_OK);
+    list_store(OVNHA_KEPT_PREVIOUS, directory);
     assert_int_equal(list.n, 0);
 }
 

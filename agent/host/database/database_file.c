@@ -10,7 +10,6 @@
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
-#include <sys/statvfs.h>
 #include <unistd.h>
 
 #include <ovnha/text.h>
@@ -18,6 +17,7 @@
 #include "agent/base/log.h"
 #include "libovnha/base/hash.h"
 #include "libovnha/ovsdb/snapshot_file.h"
+#include "libovnha/base/disk_spare.h"
 
 /* Keys and texts as ovsdb-server writes them, with no blank between them.  In a value of
  * the data their quotes would have a backslash. */
@@ -242,14 +242,13 @@ uint64_t ovnha_database_file_size(const char *path)
  * The disk that it is on.
  */
 
-#define PLENTY (UINT64_C(64) * 1024 * 1024)
 /* A large transaction, and what a move of the role writes. */
 #define NEEDED (UINT64_C(256) * 1024)
 
 static bool has_plenty(const struct statvfs *disk, uint64_t bytes)
 {
     return !(disk->f_flag & ST_RDONLY) &&
-           (uint64_t)disk->f_bavail * disk->f_frsize > PLENTY + 2 * bytes;
+           ovnha_disk_spare(disk, OVNHA_DISK_RESERVE(bytes)) > 0;
 }
 
 int ovnha_disk_room_lacks(const char *path, uint64_t bytes)
@@ -271,12 +270,10 @@ int ovnha_disk_room_lacks(const char *path, uint64_t bytes)
     if (statvfs(directory, &disk) != 0) {
         return 0;
     }
-    const uint64_t room = (uint64_t)disk.f_bavail * disk.f_frsize;
-
     if (has_plenty(&disk, bytes)) {
         return 0;
     }
-    if (!(disk.f_flag & ST_RDONLY) && room < bytes + NEEDED) {
+    if (!(disk.f_flag & ST_RDONLY) && ovnha_disk_spare(&disk, bytes + NEEDED) < 0) {
         return ENOSPC; /* but for root, as which the servers may not run */
     }
     /* By a file without a name, so that nothing stays, whatever happens. */

@@ -12,14 +12,14 @@ agent_libagent_la_SOURCES += \
 	agent/host/preserve/conversion_history.h \
 	agent/host/preserve/foreign_file.c \
 	agent/host/preserve/foreign_file.h \
+	agent/host/preserve/kept_store.c \
+	agent/host/preserve/kept_store.h \
 	agent/host/preserve/overwrite.c \
 	agent/host/preserve/overwrite.h \
 	agent/host/preserve/overwrite_rule.c \
 	agent/host/preserve/overwrite_rule.h \
 	agent/host/preserve/previous_files.c \
 	agent/host/preserve/previous_files.h \
-	agent/host/preserve/previous_store.c \
-	agent/host/preserve/previous_store.h \
 	agent/host/preserve/quarantine.c \
 	agent/host/preserve/quarantine.h \
 	agent/host/preserve/set_aside.c \

@@ -22,11 +22,8 @@
 #include "agent/state/writer.h"
 #include "libovnha/base/owned_file.h"
 #include "libovnha/copies/kept_copy.h"
-#include "libovnha/copies/kept_files.h"
+#include "kept_store.h"
 #include "previous_files.h"
-
-/* Files from before a conversion, for each database. */
-#define CONVERSIONS_KEPT 5
 
 static void name_second(const struct ovnha_context *context, size_t i,
                         char path[PATH_MAX])
@@ -87,18 +84,6 @@ static int move(const char *from, const char *to)
     return errnum;
 }
 
-/* Leaves room for one more file. */
-static void delete_oldest(const struct ovnha_kept_list *list)
-{
-    for (size_t i = 0; i + CONVERSIONS_KEPT <= list->n; i++) {
-        if (unlink(list->file[i].path) == 0) {
-            ovnha_log(LOG_NOTICE,
-                      "deleted %s, a file from before a conversion (retention limit)",
-                      list->file[i].path);
-        }
-    }
-}
-
 static void set_aside(const struct ovnha_context *context, size_t i, const char *second)
 {
     const char *directory = context->paths.aside;
@@ -127,7 +112,7 @@ static void set_aside(const struct ovnha_context *context, size_t i, const char 
     if (errnum == 0) {
         ovnha_log(LOG_NOTICE, "%s: converted the schema; the original file is kept as %s",
                   name, path);
-        delete_oldest(&older);
+        ovnha_kept_store_trim(context, OVNHA_KEPT_CONVERSION, database);
     } else {
         ovnha_log(LOG_ERR,
                   "%s: converted the schema; the original file is kept as %s, but "

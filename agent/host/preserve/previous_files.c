@@ -5,6 +5,7 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <inttypes.h>
 #include <limits.h>
 #include <poll.h>
 #include <stdint.h>
@@ -22,7 +23,7 @@
 #include "libovnha/copies/resync.h"
 #include "libovnha/base/glob_prefix.h"
 #include "libovnha/base/owned_file.h"
-#include "previous_store.h"
+#include "kept_store.h"
 #include "undo_store.h"
 #include "quarantine.h"
 #include "agent/base/log.h"
@@ -119,6 +120,44 @@ static bool next_resync(const struct ovnha_database *database, struct ovnha_db_l
     return false;
 }
 
+/* Whether the contents before `resync` are stored.  A size of 0 matches any. */
+static bool is_stored(const struct ovnha_context *context, size_t i,
+                      const struct ovnha_resync *resync, uint64_t size)
+{
+    char directory[OVNHA_PATH_SIZE];
+    struct ovnha_kept_list list = {0};
+    bool found = false;
+
+    ovnha_context_path(context, OVNHA_STATE_PREVIOUS, directory);
+    (void)!ovnha_kept_list_store(OVNHA_KEPT_PREVIOUS, directory, database_of(context, i),
+                                 &list, NULL);
+    for (size_t k = 0; k < list.n && !found; k++) {
+        found = list.file[k].time == resync->time && list.file[k].rows == resync->rows &&
+                (size == 0 || list.file[k].size == size);
+    }
+    free(list.file);
+    return found;
+}
+
+static bool store(const struct ovnha_context *context,
+                  const struct ovnha_kept_source *source, struct ovnha_kept_file *file)
+{
+    struct ovnha_db_log_report report;
+    struct ovnha_err err;
+
+    if (ovnha_kept_store_add(context, source, file, &err) != OVNHA_OK) {
+        ovnha_log(LOG_WARNING, "%s: the contents before a resync were not kept: %s",
+                  file->database->name, err.text);
+        return false;
+    }
+    ovnha_log(LOG_INFO, "%s: kept the contents before a resync (%" PRIu64 " rows) as %s",
+              file->database->name, file->rows, file->path);
+    if (ovnha_db_log_check(file->path, &report, &err) != OVNHA_OK) {
+        ovnha_log(LOG_WARNING, "%s", err.text);
+    }
+    return true;
+}
+
 /* Recovers a lost position, as after a reboot, from the files that were kept.  Otherwise
  * older resyncs would be added again as the newest. */
 static struct ovnha_db_record skip_kept(const struct ovnha_context *context, size_t i,
@@ -129,8 +168,7 @@ static struct ovnha_db_record skip_kept(const struct ovnha_context *context, siz
     struct ovnha_resync resync;
 
     while (next_resync(database, log, &last, &resync)) {
-        if (ovnha_previous_store_has(context, database->name, resync.time, resync.rows,
-                                     0)) {
+        if (is_stored(context, i, &resync, 0)) {
             kept = last;
         }
     }
@@ -140,7 +178,10 @@ static struct ovnha_db_record skip_kept(const struct ovnha_context *context, siz
 static bool keep(const struct ovnha_context *context, size_t i, struct ovnha_db_log *log,
                  const struct ovnha_resync *resync, bool is_reset)
 {
-    struct ovnha_previous_file file = {.rows = resync->rows, .time = resync->time};
+    struct ovnha_kept_file file = {.store = OVNHA_KEPT_PREVIOUS,
+                                   .database = database_of(context, i),
+                                   .rows = resync->rows,
+                                   .time = resync->time};
     struct ovnha_kept_source source = {.fd = log->fd, .size = resync->offset};
 
     if (is_reset) {
@@ -148,12 +189,11 @@ static bool keep(const struct ovnha_context *context, size_t i, struct ovnha_db_
                                    &source.gap_begin, &source.gap_end);
     }
     file.size = (uint64_t)(source.size - (source.gap_end - source.gap_begin));
-    ovnha_text_copy(file.db, sizeof file.db, database_of(context, i)->name);
-    if (ovnha_previous_store_has(context, file.db, file.time, file.rows, file.size)) {
+    if (is_stored(context, i, resync, file.size)) {
         return true;
     }
     ovnha_resync_generation(log, resync, context->invocation->resource, file.generation);
-    return ovnha_previous_store_add(context, &source, &file);
+    return store(context, &source, &file);
 }
 
 static void scan(const struct ovnha_context *context, size_t i, const char *path)
@@ -240,7 +280,7 @@ void ovnha_previous_files_pin(const struct ovnha_context *context, size_t i)
     const char *file = context->paths.file[i];
     char path[PIN_PATH_SIZE];
 
-    if (!ovnha_previous_store_is_low(context, file) && name_pin(context, i, file, path)) {
+    if (!ovnha_kept_disk_is_low(context, file) && name_pin(context, i, file, path)) {
         (void)!ovnha_owned_file_link(file, path);
     }
 }
@@ -265,7 +305,7 @@ static bool find_released_pin(const struct ovnha_context *context, size_t i,
     double oldest = 0;
 
     locate_pins(context, i, &pins);
-    const bool low = ovnha_previous_store_is_low(context, pins.directory);
+    const bool low = ovnha_kept_disk_is_low(context, pins.directory);
     DIR *dir = opendir(pins.directory);
 
     path[0] = '\0';
@@ -360,7 +400,7 @@ bool ovnha_previous_files_mark(const struct ovnha_context *context, size_t i,
     struct stat before, linked;
     struct pins pins;
 
-    if (ovnha_previous_store_is_low(context, file)) {
+    if (ovnha_kept_disk_is_low(context, file)) {
         return true;
     }
     if (stat(file, &before) != 0) {
@@ -403,7 +443,7 @@ static bool is_due(const struct ovnha_context *context, const char *path)
     const time_t retry_at = parse_mark(path).retry_at, now = time(NULL);
 
     return retry_at <= now || retry_at > now + RETRY_MAX_S ||
-           ovnha_previous_store_is_low(context, path);
+           ovnha_kept_disk_is_low(context, path);
 }
 
 /* Returns false if another attempt could succeed. */
@@ -433,7 +473,7 @@ static bool settle_mark(const struct ovnha_context *context, size_t i, const cha
     const long long pause_s = MAX(age, RETRY_MIN_S);
     char postponed[PIN_PATH_SIZE];
 
-    if (!is_done && age < RETRY_FOR_S && !ovnha_previous_store_is_low(context, path)) {
+    if (!is_done && age < RETRY_FOR_S && !ovnha_kept_disk_is_low(context, path)) {
         snprintf(postponed, sizeof postponed, "%.*s.%lld", mark.length, path,
                  now + MIN(pause_s, RETRY_MAX_S));
         (void)rename(path, postponed);
@@ -483,7 +523,7 @@ static void release_marks(const struct ovnha_context *context, size_t i)
     for (size_t k = 0; k < marks.gl_pathc; k++) {
         const char *path = marks.gl_pathv[k];
 
-        if (ovnha_previous_store_is_low(context, path) && stat(path, &file) == 0 &&
+        if (ovnha_kept_disk_is_low(context, path) && stat(path, &file) == 0 &&
             file.st_nlink == count_marks(context, i, file.st_ino)) {
             (void)unlink(path);
         }
@@ -505,8 +545,7 @@ bool ovnha_previous_files_are_pending(const struct ovnha_context *context)
             return true;
         }
     }
-    return ovnha_previous_store_needs_trim(context) ||
-           ovnha_undo_store_needs_trim(context);
+    return ovnha_kept_stores_need_trim(context);
 }
 
 /* Returns a descriptor that holds the lock, or -1. */
@@ -557,8 +596,7 @@ void ovnha_previous_files_update(const struct ovnha_context *context)
     if (fd < 0) {
         return;
     }
-    ovnha_undo_store_trim(context);
-    ovnha_previous_store_trim(context);
+    ovnha_kept_stores_trim(context);
     for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
         update_database(context, i);
     }
@@ -578,10 +616,9 @@ void ovnha_previous_files_make_room(const struct ovnha_context *context)
            !ovnha_deadline_passed(deadline, ovnha_now())) {
         (void)poll(NULL, 0, ROOM_RETRY_MS);
     }
-    ovnha_undo_store_trim(context);
-    ovnha_previous_store_trim(context);
+    ovnha_kept_stores_trim(context);
     for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
-        while (ovnha_previous_store_is_low(context, context->paths.file[i]) &&
+        while (ovnha_kept_disk_is_low(context, context->paths.file[i]) &&
                find_released_pin(context, i, path) && unlink(path) == 0) {
         }
         release_marks(context, i);

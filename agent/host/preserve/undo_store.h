@@ -4,9 +4,8 @@
 
 #include "agent/base/context.h"
 
-/* This node's undo history (libovnha/copies/undo_files.h).  It reaches back for the
- * period 'undo_history', and uses at most a quarter of the disk space beyond the reserve
- * of previous_store.h.  Errors are only logged. */
+/* This node's undo history (libovnha/copies/kept_files.h).  It reaches back for the
+ * period 'undo_history'.  Errors are only logged. */
 
 /* Whether the files of database 'i' are kept. */
 bool ovnha_undo_store_wants(const struct ovnha_context *context, size_t i);
@@ -20,9 +19,5 @@ void ovnha_undo_store_add(const struct ovnha_context *context, const char *path)
 enum ovnha_result ovnha_undo_store_add_periods(const struct ovnha_context *context,
                                                const char *lines,
                                                struct ovnha_err *err) OVNHA_MUST_USE;
-
-/* Whether the files exceed their limits, and deletes those that do. */
-bool ovnha_undo_store_needs_trim(const struct ovnha_context *context);
-void ovnha_undo_store_trim(const struct ovnha_context *context);
 
 #endif

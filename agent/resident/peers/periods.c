@@ -17,7 +17,7 @@
 #include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
 #include "libovnha/base/wall_clock.h"
-#include "libovnha/copies/undo_files.h"
+#include "libovnha/copies/kept_files.h"
 
 /* The date of a record is looked for in this many bytes. */
 #define SEARCH_BYTES ((size_t)1 << 20)

@@ -12,7 +12,7 @@
 #include "agent/base/log.h"
 #include "agent/host/database/file_stamp.h"
 #include "agent/host/preserve/previous_files.h"
-#include "agent/host/preserve/previous_store.h"
+#include "agent/host/preserve/kept_store.h"
 #include "agent/host/preserve/undo_store.h"
 
 #define CHANGED_MS 3000  /* between updates while the database files change */
@@ -85,12 +85,11 @@ static void log_messages(void)
 static bool needs_space(const struct ovnha_context *context)
 {
     for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
-        if (ovnha_previous_store_is_low(context, context->paths.file[i])) {
+        if (ovnha_kept_disk_is_low(context, context->paths.file[i])) {
             return true;
         }
     }
-    return ovnha_previous_store_needs_trim(context) ||
-           ovnha_undo_store_needs_trim(context);
+    return ovnha_kept_stores_need_trim(context);
 }
 
 static ino_t undo_inode(const struct ovnha_context *context)

@@ -1,0 +1,15 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_CLI_VIEW_KEPT_LIST_H
+#define OVNHA_CLI_VIEW_KEPT_LIST_H
+
+#include "libovnha/copies/kept_files.h"
+
+/* Adds the files of all stores of `resource` to `list`, and sorts it by time.  `aside`
+ * names the database files.  After a failure, `list` has the files of the stores that
+ * could be read. */
+enum ovnha_result ovnha_cli_list_kept(const char *resource,
+                                      const struct ovnha_aside_store *aside,
+                                      struct ovnha_kept_list *list,
+                                      struct ovnha_err *err) OVNHA_MUST_USE;
+
+#endif

@@ -8,6 +8,7 @@
 
 #include <ovnha/text.h>
 
+#include "cli/base/stamp.h"
 #include "cli/view/kept_list.h"
 #include "salvage_places.h"
 #include "libovnha/base/shell_word.h"
@@ -28,6 +29,7 @@ static const struct {
     {"reviewed", "marked as reviewed", false},
     {"resync", "contents before a resync", false},
     {"converted", "contents before a schema conversion", false},
+    {"compacted", "Northbound's history, for 'ovnha undo'", false},
     {"diverged", "differed from the active database", false},
     {"replaced", "was put in place under a running server", false},
     {"reinit", "was replaced by 'ovnha reinit'", false},
@@ -49,7 +51,8 @@ static size_t find_reason(const struct ovnha_kept_file *file)
 
 static bool is_for_restore(const struct ovnha_kept_file *file)
 {
-    return !reasons[find_reason(file)].may_be_damaged && !file->name[0];
+    return !reasons[find_reason(file)].may_be_damaged && !file->name[0] &&
+           file->store != OVNHA_KEPT_UNDO;
 }
 
 /* Whether the local daemon reports that it does not serve, so that a restore is refused.
@@ -67,15 +70,23 @@ static bool is_replica(const char *resource)
 static void format_command(const struct ovnha_cli *cli,
                            const struct ovnha_kept_file *file, char command[COMMAND_SIZE])
 {
+    const char *option = cli->resource ? " --resource " : "";
+    const char *resource = cli->resource ? cli->resource : "";
+    char since[OVNHA_STAMP_ZONED_SIZE];
+
     if (reasons[find_reason(file)].may_be_damaged) {
         snprintf(command, COMMAND_SIZE, "ovsdb-tool show-log -m %s",
                  OVNHA_SHELL(file->path));
-        return;
+    } else if (file->store == OVNHA_KEPT_UNDO) {
+        snprintf(command, COMMAND_SIZE, "ovnha undo%s%s --since %s", option, resource,
+                 ovnha_stamp_iso((int64_t)file->time * 1000, since));
+    } else if (file->name[0]) {
+        snprintf(command, COMMAND_SIZE, "ovnha salvage%s%s %s", option, resource,
+                 OVNHA_SHELL(file->name));
+    } else {
+        snprintf(command, COMMAND_SIZE, "ovnha restore%s%s %s", option, resource,
+                 OVNHA_SHELL(file->path));
     }
-    snprintf(command, COMMAND_SIZE, "ovnha %s%s%s %s",
-             file->name[0] ? "salvage" : "restore", cli->resource ? " --resource " : "",
-             cli->resource ? cli->resource : "",
-             OVNHA_SHELL(file->name[0] ? file->name : file->path));
 }
 
 static void format_age(time_t time, time_t now, char text[WORD_SIZE])
@@ -102,11 +113,29 @@ static void format_size(uint64_t bytes, char text[WORD_SIZE])
     }
 }
 
+/* The undo history is one row, with the time of its oldest file.  Returns false for its
+ * other files. */
+static bool find_row_size(const struct ovnha_kept_list *list, size_t i, uint64_t *size)
+{
+    const bool is_history = list->file[i].store == OVNHA_KEPT_UNDO;
+
+    *size = list->file[i].size;
+    for (size_t k = 0; k < list->n && is_history; k++) {
+        if (k != i && list->file[k].store == OVNHA_KEPT_UNDO) {
+            if (k < i) {
+                return false;
+            }
+            *size += list->file[k].size;
+        }
+    }
+    return true;
+}
+
 static void print_text(const struct ovnha_cli *cli, const struct ovnha_kept_list *list,
                        bool replica)
 {
     char command[COMMAND_SIZE], age[WORD_SIZE], size[WORD_SIZE];
-    uint64_t total = 0;
+    uint64_t bytes;
 
     if (list->n == 0) {
         printf("This node keeps no database files.\n");
@@ -116,8 +145,11 @@ static void print_text(const struct ovnha_cli *cli, const struct ovnha_kept_list
     for (size_t i = 0; i < list->n; i++) {
         const struct ovnha_kept_file *file = &list->file[i];
 
+        if (!find_row_size(list, i, &bytes)) {
+            continue;
+        }
         format_age(file->time, time(NULL), age);
-        format_size(file->size, size);
+        format_size(bytes, size);
         format_command(cli, file, command);
         printf("%-10s  %-5s  %7s  %9s  %s\n    %s%s\n",
                ovnha_kept_kinds[file->store].name, file->database->name, age, size,
@@ -126,9 +158,8 @@ static void print_text(const struct ovnha_cli *cli, const struct ovnha_kept_list
                    ? "copy the file to the active node, then run there: "
                    : "",
                command);
-        total += file->size;
     }
-    format_size(total, size);
+    format_size(ovnha_kept_bytes(list), size);
     printf("\n%zu %s, %s. The commands above do not change the databases.\n", list->n,
            list->n == 1 ? "file" : "files", size);
 }
@@ -180,7 +211,7 @@ static enum ovnha_result choose_resource(const struct ovnha_cli *cli,
 {
     if (cli->resource) {
         ovnha_text_copy(resource, OVNHA_NODE_SIZE, cli->resource);
-    } else if (ovnha_cli_find_resources(OVNHA_STATE_DIRECTORY, resource) > 1) {
+    } else if (ovnha_cli_find_database_resources(resource) > 1) {
         return ovnha_fail(err, OVNHA_ERR_INVALID,
                           "this node has data of several resources: select one with "
                           "--resource");

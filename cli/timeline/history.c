@@ -11,6 +11,7 @@
 
 #include "agent/state/role_change.h"
 #include "cli/base/stamp.h"
+#include "cli/view/kept_list.h"
 
 /* By the state directory, so that the cluster need not be running. */
 static bool choose_resource(const struct ovnha_cli *cli, char name[OVNHA_NODE_SIZE])
@@ -24,6 +25,7 @@ static bool choose_resource(const struct ovnha_cli *cli, char name[OVNHA_NODE_SI
     }
     if (!cli->resource) {
         n = ovnha_cli_find_resources(OVNHA_STATE_HISTORY, name);
+        n = n ? n : ovnha_cli_find_database_resources(name);
         n = n ? n : ovnha_cli_find_resources(OVNHA_STATE_DIRECTORY, name);
     }
     snprintf(path, sizeof path, "%s/%s", directory, n == 1 ? name : "");

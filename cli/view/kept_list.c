@@ -106,3 +106,15 @@ enum ovnha_result ovnha_cli_list_kept(const char *resource,
     }
     return result;
 }
+
+size_t ovnha_cli_find_database_resources(char name[OVNHA_NODE_SIZE])
+{
+    size_t n = ovnha_cli_find_resources(OVNHA_STATE_DATABASES, name);
+
+    n = n ? n : ovnha_cli_find_resources(OVNHA_STATE_RECORD, name);
+    for (enum ovnha_kept_store store = 0; store < OVNHA_KEPT_N_STORES && n == 0;
+         store++) {
+        n = ovnha_cli_find_resources(ovnha_kept_directory(store), name);
+    }
+    return n;
+}

@@ -2,6 +2,8 @@
 #ifndef OVNHA_CLI_VIEW_KEPT_LIST_H
 #define OVNHA_CLI_VIEW_KEPT_LIST_H
 
+#include <ovnha/facts.h>
+
 #include "libovnha/copies/kept_files.h"
 
 /* Adds the files of all stores of `resource` to `list`, and sorts it by time.  `aside`
@@ -11,5 +13,9 @@ enum ovnha_result ovnha_cli_list_kept(const char *resource,
                                       const struct ovnha_aside_store *aside,
                                       struct ovnha_kept_list *list,
                                       struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* The number of database resources that have files on this node, and one of them.  Relays
+ * and separate ovn-northd resources also have a directory, but do not count. */
+size_t ovnha_cli_find_database_resources(char name[OVNHA_NODE_SIZE]);
 
 #endif

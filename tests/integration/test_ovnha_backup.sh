@@ -140,7 +140,19 @@ kept_file=$work/durable/ovndb/quarantine/ovnnb_db.20260101T000000Z.replaced.db
 cp "$work/A/ovnnb_db.db" "$kept_file"
 is "a replica says to copy a kept file" "$(OVNHA_DURABLE_DIR=$work/durable ovnha kept | grep restore)" \
 	"    copy the file to the active node, then run there: ovnha restore $kept_file"
+kept() { OVNHA_DURABLE_DIR=$work/durable ovnha kept "$@"; }
+mkdir "$work/durable/relay" "$work/durable/ovndb/undo"
+echo '{}' >"$work/durable/relay/parameters.json"
+ok "a relay on the node is no second resource" answers "*$kept_file*" kept
 rm "$kept_file"
+for number in 1 2; do
+	truncate -s 3000000 "$work/durable/ovndb/undo/nb.0000000$number.db"
+	touch -d "2026-01-0$number 12:00Z" "$work/durable/ovndb/undo/nb.0000000$number.db"
+done
+TZ=UTC ok "the undo history is one row" answers \
+	$'STORE*REASON\nundo *nb *6.0 MB *\n    ovnha undo --resource ovndb --since 2026-01-01T12:00:00+00:00\n\n2 files, 6.0 MB.*' kept --resource ovndb
+is "... and each of its files is in the JSON" "$(kept --json | grep -c '"store": "undo"')" 2
+rm -r "$work/durable/relay" "$work/durable/ovndb/undo"
 ok "a replica says where to restore" says "run the restore on node1" ovnha restore --yes "$work/A"
 helper_says "may be promoted" "is in sync with generation 6a0d2ab2" true
 ok "restore asks first" says "ovnha restore --yes $work/A" ovnha restore "$work/A"

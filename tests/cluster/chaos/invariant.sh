@@ -3,7 +3,8 @@
 #
 # invariant.sh - the invariant of tests/field/test-chaos:
 #
-#   1. Every acknowledged row is served, or is in a file that `ovnha kept` lists.
+#   1. Every acknowledged row is served, or is in a file that `ovnha kept` lists, other than
+#      the undo history.
 #   2. `ovnha status` is not OK while an acknowledged row is not served.
 #
 # A row without the value that its writer stored counts as missing.  A row is exempt only if a step of the test
@@ -68,7 +69,8 @@ kept_files() { # HOST
 	list=$(on "$1" "$PREFIX/sbin/ovnha" kept --json) || [[ $list ]] || return
 	python3 -IS -c 'import json, sys
 for file in json.load(sys.stdin)["files"]:
-    print(file["path"])' <<<"$list"
+    if file["store"] != "undo":
+        print(file["path"])' <<<"$list"
 }
 
 kept_rows() {

@@ -117,6 +117,8 @@ static const struct {
      &cli.done, MAKES_CHANGE},
     {"apply", 'A', NULL, "salvage", "Send the lost changes to the active server",
      &cli.apply, MAKES_CHANGE},
+    {"convert", 'C', NULL, "restore", "Convert files of another OVN version to the running schema",
+     &cli.convert, DECISIVE},
     {"list", 'l', NULL, "doctor", "List the checks", &cli.list, DECISIVE},
     {"since", 's', "TIME", "undo, timeline",
      "Show all failovers since TIME: '2026-01-31 09:30', 2h", &cli.since, DECISIVE},

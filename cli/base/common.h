@@ -31,6 +31,7 @@ struct ovnha_cli {
     bool all;          /* what daemons fill, too */
     bool done;         /* somebody has seen to these copies */
     bool apply;        /* send the salvaged changes to the active server */
+    bool convert;      /* restore a file that has another schema */
     const char *to;    /* where a backup goes; NULL: its usual place */
     const char *since; /* how far back; NULL: the last one */
     const char *until; /* the end of an undo's window; NULL: now */

@@ -14,6 +14,8 @@ cli_ovnha_SOURCES += \
 	cli/copies/backup_source.h \
 	cli/copies/kept.c \
 	cli/copies/restore.c \
+	cli/copies/restore_convert.c \
+	cli/copies/restore_convert.h \
 	cli/copies/restore_file.c \
 	cli/copies/restore_file.h \
 	cli/copies/restore_listeners.c \

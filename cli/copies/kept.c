@@ -6,12 +6,14 @@
 #include <string.h>
 #include <unistd.h>
 
+#include <ovnha/saved_copy.h>
 #include <ovnha/text.h>
 
 #include "cli/base/stamp.h"
 #include "cli/view/kept_list.h"
 #include "salvage_places.h"
 #include "libovnha/base/shell_word.h"
+#include "libovnha/base/json_member.h"
 
 #define COMMAND_SIZE (PATH_MAX + 128)
 #define WORD_SIZE    24
@@ -66,8 +68,28 @@ static bool is_replica(const char *resource)
     return replica;
 }
 
+/* Whether `file` has another schema than the live file, as after an OVN upgrade. */
+static bool needs_conversion(const struct ovnha_aside_store *store,
+                             const struct ovnha_kept_file *file)
+{
+    const struct ovnha_aside_place *place =
+        ovnha_aside_store_place(store, file->database->name);
+    json_t *kept = NULL, *live = NULL;
+    bool differs = file->store == OVNHA_KEPT_CONVERSION;
+
+    if (place && ovnha_saved_copy_schema(place->file, &live, NULL) == OVNHA_OK &&
+        ovnha_saved_copy_schema(file->path, &kept, NULL) == OVNHA_OK) {
+        differs = strcmp(ovnha_json_string_or_empty(kept, "cksum"),
+                         ovnha_json_string_or_empty(live, "cksum")) != 0;
+    }
+    json_decref(kept);
+    json_decref(live);
+    return differs;
+}
+
 /* None of these commands changes anything.  A restore refuses a damaged file. */
 static void format_command(const struct ovnha_cli *cli,
+                           const struct ovnha_aside_store *store,
                            const struct ovnha_kept_file *file, char command[COMMAND_SIZE])
 {
     const char *option = cli->resource ? " --resource " : "";
@@ -84,7 +106,8 @@ static void format_command(const struct ovnha_cli *cli,
         snprintf(command, COMMAND_SIZE, "ovnha salvage%s%s %s", option, resource,
                  OVNHA_SHELL(file->name));
     } else {
-        snprintf(command, COMMAND_SIZE, "ovnha restore%s%s %s", option, resource,
+        snprintf(command, COMMAND_SIZE, "ovnha restore%s%s%s %s", option, resource,
+                 needs_conversion(store, file) ? " --convert" : "",
                  OVNHA_SHELL(file->path));
     }
 }
@@ -131,8 +154,8 @@ static bool find_row_size(const struct ovnha_kept_list *list, size_t i, uint64_t
     return true;
 }
 
-static void print_text(const struct ovnha_cli *cli, const struct ovnha_kept_list *list,
-                       bool replica)
+static void print_text(const struct ovnha_cli *cli, const struct ovnha_aside_store *store,
+                       const struct ovnha_kept_list *list, bool replica)
 {
     char command[COMMAND_SIZE], age[WORD_SIZE], size[WORD_SIZE];
     uint64_t bytes;
@@ -150,7 +173,7 @@ static void print_text(const struct ovnha_cli *cli, const struct ovnha_kept_list
         }
         format_age(file->time, time(NULL), age);
         format_size(bytes, size);
-        format_command(cli, file, command);
+        format_command(cli, store, file, command);
         printf("%-10s  %-5s  %7s  %9s  %s\n    %s%s\n",
                ovnha_kept_kinds[file->store].name, file->database->name, age, size,
                reasons[find_reason(file)].text,
@@ -165,6 +188,7 @@ static void print_text(const struct ovnha_cli *cli, const struct ovnha_kept_list
 }
 
 static void print_json(const struct ovnha_cli *cli, const char *resource,
+                       const struct ovnha_aside_store *store,
                        const struct ovnha_kept_list *list, bool replica)
 {
     json_t *json = ovnha_cli_json_begin(OVNHA_SCHEMA_KEPT), *files = json_array();
@@ -173,7 +197,7 @@ static void print_json(const struct ovnha_cli *cli, const char *resource,
     for (size_t i = 0; i < list->n; i++) {
         const struct ovnha_kept_file *file = &list->file[i];
 
-        format_command(cli, file, command);
+        format_command(cli, store, file, command);
         json_array_append_new(
             files,
             json_pack("{s:s,s:s,s:s,s:s,s:I,s:I,s:s,s:b}", "path", file->path, "store",
@@ -219,11 +243,10 @@ static enum ovnha_result choose_resource(const struct ovnha_cli *cli,
     return OVNHA_OK;
 }
 
-static enum ovnha_result load(const char *resource, struct ovnha_kept_list *list,
-                              struct ovnha_err *err)
+static enum ovnha_result load(const char *resource, struct ovnha_aside_store *store,
+                              struct ovnha_kept_list *list, struct ovnha_err *err)
 {
     char directory[OVNHA_ASIDE_DIR_SIZE], aside[OVNHA_ASIDE_DIR_SIZE];
-    struct ovnha_aside_store store;
     struct ovnha_err unreadable;
 
     ovnha_state_directory(ovnha_cli_durable_dir(), resource, directory);
@@ -242,31 +265,32 @@ static enum ovnha_result load(const char *resource, struct ovnha_kept_list *list
             ovnha_cli_durable_dir());
     }
     ovnha_cli_state_path(resource, OVNHA_STATE_PRESERVED, aside);
-    if (ovnha_aside_store_load(aside, &store, &unreadable) != OVNHA_OK) {
+    if (ovnha_aside_store_load(aside, store, &unreadable) != OVNHA_OK) {
         fprintf(stderr, "ovnha: warning: %s\n", unreadable.text);
     }
-    add_missing_places(directory, &store);
-    ovnha_cli_localize_places(resource, &store);
-    return ovnha_cli_list_kept(resource, &store, list, err);
+    add_missing_places(directory, store);
+    ovnha_cli_localize_places(resource, store);
+    return ovnha_cli_list_kept(resource, store, list, err);
 }
 
 int ovnha_cli_kept(const struct ovnha_cli *cli)
 {
     char resource[OVNHA_NODE_SIZE] = "";
+    struct ovnha_aside_store store = {.n_places = 0};
     struct ovnha_kept_list list = {0};
     struct ovnha_err err;
     enum ovnha_result result = choose_resource(cli, resource, &err);
 
     if (result == OVNHA_OK) {
-        result = load(resource, &list, &err);
+        result = load(resource, &store, &list, &err);
     }
     if (result == OVNHA_OK || list.n > 0) {
         const bool replica = list.n > 0 && is_replica(resource);
 
         if (cli->json) {
-            print_json(cli, resource, &list, replica);
+            print_json(cli, resource, &store, &list, replica);
         } else {
-            print_text(cli, &list, replica);
+            print_text(cli, &store, &list, replica);
         }
     }
     free(list.file);

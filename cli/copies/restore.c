@@ -25,6 +25,7 @@
 #include "cli/base/progress.h"
 #include "cli/base/stamp.h"
 #include "backup_source.h"
+#include "restore_convert.h"
 #include "restore_file.h"
 #include "restore_listeners.h"
 #include "restore_progress.h"
@@ -33,6 +34,7 @@
 #include "scratch.h"
 #include "libovnha/ovsdb/db_log.h"
 #include "libovnha/base/patience.h"
+#include "libovnha/base/shell_word.h"
 
 #define RENEWALS_MAX  5
 #define RENEW_WAIT_MS 1000
@@ -42,12 +44,13 @@ struct part {
     char file[OVNHA_CLI_PATH_SIZE];       /* as it was given */
     char standalone[OVNHA_CLI_PATH_SIZE]; /* it, or what was made of a RAFT member's */
     char for_tool[OVNHA_CLI_PATH_SIZE];   /* the same content, for ovsdb-tool */
-    bool converted;
+    bool has_other_schema;
     struct ovnha_cli_scratch scratch;
     struct ovnha_row_store *saved;
 };
 
 struct job {
+    bool may_convert;
     struct ovnha_cli_site site;
     struct ovnha_backup_source found;
     const char *source; /* its path */
@@ -123,7 +126,6 @@ static enum ovnha_result make_standalone(const struct job *job, struct part *par
     enum ovnha_result result = open_scratch(job, part, err);
 
     if (result == OVNHA_OK) {
-        part->converted = true;
         ovnha_cli_scratch_path(&part->scratch, "standalone.db", part->for_tool);
         result = ask_tool(job, "cluster-to-standalone", part->for_tool, clustered,
                           &output, err);
@@ -171,29 +173,22 @@ static enum ovnha_result find_server(struct job *job, struct part *part,
     return result;
 }
 
-/* A column that one schema lacks would be lost, or made up: whoever wants that converts
- * a copy of the file, and sees what it does. */
-static enum ovnha_result check_schema(const struct job *job, const struct part *part,
+/* A conversion can drop data, so it requires --convert. */
+static enum ovnha_result check_schema(const struct job *job, struct part *part,
                                       json_t *of_server, struct ovnha_err *err)
 {
-    const char *schema = part->server->database->schema;
-    const char *socket = part->server->default_socket;
     const char *present = ovnha_cli_schema_text(of_server, "cksum");
     char *saved = NULL;
     enum ovnha_result result =
         ask_tool(job, "db-cksum", part->for_tool, NULL, &saved, err);
 
-    if (result == OVNHA_OK && strcmp(saved, present) != 0) {
+    part->has_other_schema = result == OVNHA_OK && strcmp(saved, present) != 0;
+    if (part->has_other_schema && !job->may_convert) {
         result = ovnha_fail(
             err, OVNHA_ERR_REFUSED,
             "%s needs conversion: its schema cksum is '%s' and the server's is '%s'; "
-            "restore a converted copy instead%s: %s%s%sovsdb-client get-schema %s %s "
-            ">now.ovsschema && ovsdb-tool convert %s now.ovsschema converted.db",
-            part->file, saved, present,
-            job->site.container ? " (convert it in the container)" : "",
-            part->converted ? "ovsdb-tool cluster-to-standalone standalone.db " : "",
-            part->converted ? part->file : "", part->converted ? " && " : "",
-            socket, schema, part->converted ? "standalone.db" : part->file);
+            "to preview the restore of a converted copy: ovnha restore --convert %s",
+            part->file, saved, present, OVNHA_SHELL(job->source));
     }
     free(saved);
     return result;
@@ -229,9 +224,12 @@ static enum ovnha_result add_part(struct job *job, const char *directory,
     }
     if (result == OVNHA_OK) {
         ovnha_activity_step("Loading %s", file);
-        result = ovnha_cli_restore_file_load(
-            part->standalone, job->site.container, &part->scratch, schema, &part->saved,
-            OVNHA_NO_DEADLINE, err);
+        result = part->has_other_schema
+                     ? ovnha_cli_restore_convert(part->standalone, job->site.container,
+                                                 &part->scratch, schema, &part->saved, err)
+                     : ovnha_cli_restore_file_load(part->standalone, job->site.container,
+                                                   &part->scratch, schema, &part->saved,
+                                                   OVNHA_NO_DEADLINE, err);
     }
     json_decref(schema);
     return result;
@@ -417,7 +415,7 @@ static int confirm_and_carry_out(const struct ovnha_cli *cli, struct job *job)
     struct ovnha_err err;
 
     if (!cli->yes) {
-        ovnha_restore_print_preview(&job->progress);
+        ovnha_restore_print_preview(&job->progress, cli->convert);
         return EXIT_WARNING;
     }
     if (carry_out(job, &err) != OVNHA_OK) {
@@ -441,6 +439,7 @@ int ovnha_cli_restore(const struct ovnha_cli *cli)
                         "database file\n");
     } else if (ovnha_cli_look(cli, &job->site)) {
         code = EXIT_CRITICAL;
+        job->may_convert = cli->convert;
         umask(077);
         if (!job->site.view.serving) {
             fprintf(stderr,

@@ -116,11 +116,11 @@ static enum ovnha_result confirm_result(pid_t container,
 {
     char path[PATH_MAX];
 
-    snprintf(path, sizeof path, "/proc/self/fd/%d/result.db", scratch->fd);
+    snprintf(path, sizeof path, "/proc/self/fd/%d/" OVNHA_RESTORE_SNAPSHOT, scratch->fd);
     const enum ovnha_result result =
         ovnha_snapshot_of_store(rows, OVNHA_SNAPSHOT_COPY, path, err);
 
-    ovnha_cli_scratch_path(scratch, "result.db", path);
+    ovnha_cli_scratch_path(scratch, OVNHA_RESTORE_SNAPSHOT, path);
     return result ? result : confirm(container, path, rows, deadline, err);
 }
 

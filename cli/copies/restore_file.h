@@ -7,6 +7,9 @@
 #include "libovnha/ovsdb/row_store.h"
 #include "scratch.h"
 
+/* The file in the scratch directory that has the rows after a load. */
+#define OVNHA_RESTORE_SNAPSHOT "result.db"
+
 /* A standalone database file that is to be restored.  Nothing less than the whole file is
  * accepted. */
 

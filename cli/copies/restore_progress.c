@@ -176,15 +176,16 @@ static void print_uncovered(const struct ovnha_restore_progress *progress)
     }
 }
 
-void ovnha_restore_print_preview(const struct ovnha_restore_progress *progress)
+void ovnha_restore_print_preview(const struct ovnha_restore_progress *progress,
+                                 bool converts)
 {
     printf("\nThis command replaces the contents of the databases on all nodes.\n");
     print_uncovered(progress);
     printf("With --yes, it saves the databases again, to a new directory. All changes\n"
            "that it discards, even those made while it runs, will remain only there.\n"
            "Stop the clients that write to the databases first. To continue:\n"
-           "    ovnha restore --yes %s\n",
-           OVNHA_SHELL(progress->source));
+           "    ovnha restore --yes %s%s\n",
+           converts ? "--convert " : "", OVNHA_SHELL(progress->source));
 }
 
 void ovnha_restore_print_success(const struct ovnha_restore_progress *progress)

@@ -39,7 +39,8 @@ ovnha_restore_progress_end(const struct ovnha_restore_progress *progress,
 
 void ovnha_restore_progress_free(struct ovnha_restore_progress *progress);
 
-void ovnha_restore_print_preview(const struct ovnha_restore_progress *progress);
+void ovnha_restore_print_preview(const struct ovnha_restore_progress *progress,
+                                 bool converts);
 void ovnha_restore_print_success(const struct ovnha_restore_progress *progress);
 void ovnha_restore_print_failure(const struct ovnha_restore_progress *progress,
                                  const struct ovnha_err *err);

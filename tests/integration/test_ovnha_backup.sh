@@ -253,6 +253,25 @@ before=$(find "$work/durable/ovndb/backups" -name 'before-restore-*' | sort | he
 ok "what was there was saved, and is a file to restore" ovnha restore --yes "$before/ovnnb_db.db"
 ok "it is back" rows_are "$work/rows.B"
 
+# A file from before an OVN upgrade, whose schema has one more column.
+python3 -c 'import json, sys
+schema = json.load(sys.stdin) | {"version": "1.0.0", "cksum": "1 2"}
+schema["tables"]["Logical_Switch"]["columns"]["removed"] = {"type": "string"}
+json.dump(schema, sys.stdout)' </usr/share/ovn/ovn-nb.ovsschema >"$work/older.ovsschema"
+ovsdb-tool convert "$work/A/ovnnb_db.db" "$work/older.ovsschema" "$kept_file"
+ovsdb-tool transact "$kept_file" '["OVN_Northbound",{"op":"update","table":"Logical_Switch",
+	"where":[["name","==","a1"]],"row":{"removed":"value"}}]' >/dev/null
+ln -s "$(dbdir 1)" "$work/durable/ovndb/databases"
+next=$(kept | grep -o 'ovnha restore .*')
+ok "the command of ovnha kept previews it" says "drops 1 value, the first in Logical_Switch.removed" eval "$next"
+ok "... and changes nothing" rows_are "$work/rows.B"
+ok "the command of that preview restores it" eval "$(eval "$next" | grep -o 'ovnha restore --yes.*')"
+ok "... with the rows of the file" rows_are "$work/rows.wanted"
+ok "a refusal names the option" says "ovnha restore --convert $kept_file" ovnha restore --yes "$kept_file"
+rm "$kept_file" "$work/durable/ovndb/databases"
+ok "the option leaves a file of the running schema alone" ovnha restore --yes --convert "$before/ovnnb_db.db"
+ok "... and restores it" rows_are "$work/rows.B"
+
 # A replica's file: each resynchronization deletes all rows and inserts them again.
 ovsdb-tool create "$work/replica.db" /usr/share/ovn/ovn-nb.ovsschema
 ovsdb-server "$work/replica.db" --remote="punix:$work/replica.sock" --unixctl="$work/replica.ctl" \

@@ -146,6 +146,27 @@ static bool format_ban(struct turn *turn, const struct ovnha_cli_move_ids *ids,
                               xml);
 }
 
+/* The checks cannot see a command that has not created its ban yet.  Returns false if the
+ * ban of another command does not explain a refusal. */
+static bool report_other_ban(struct ovnha_cli_work *work,
+                             const struct ovnha_cli_move_ids *ids)
+{
+    struct ovnha_cli_cluster now = {0};
+    struct ovnha_findings found = {0};
+    const struct ovnha_cli_location *other =
+        ovnha_cli_glance_at_last(work, &now)
+            ? ovnha_cli_constraint_of(&now, OVNHA_CLI_TO_RESTART)
+            : NULL;
+
+    if (other && strcmp(other->rule, ids->rule) != 0) {
+        ovnha_restart_find_other(&found, other);
+        ovnha_cli_complain(work, "not finished: %s; %s", found.finding[0].text,
+                           found.finding[0].advice);
+    }
+    ovnha_cli_cluster_free(&now);
+    return found.n > 0;
+}
+
 static int ban(struct turn *turn, const struct ovnha_cli_move_ids *ids)
 {
     struct ovnha_cli_work *work = turn->restart->work;
@@ -157,6 +178,9 @@ static int ban(struct turn *turn, const struct ovnha_cli_move_ids *ids)
     if (format_ban(turn, ids, xml) &&
         ovnha_cli_constraint_add(work, xml, &err) == OVNHA_OK) {
         return EXIT_OK;
+    }
+    if (report_other_ban(work, ids)) {
+        return EXIT_CRITICAL;
     }
     ovnha_err_wrap(&err, "cannot create the constraint %s", ids->constraint);
     return give_up(work, err.text);

@@ -117,6 +117,16 @@ static void check_active(const struct ovnha_cli_cluster *cluster, const char *ac
     }
 }
 
+void ovnha_restart_find_other(struct ovnha_findings *f,
+                              const struct ovnha_cli_location *ban)
+{
+    ovnha_say(f, OVNHA_CRITICAL,
+              "another restart is in progress or was interrupted: constraint %s "
+              "expires at %s",
+              ban->id, ban->expires);
+    ovnha_advise(f, "wait for that restart, or until that time, and try again");
+}
+
 void ovnha_restart_check(const struct ovnha_restart_queue *queue,
                          const struct ovnha_cli_cluster *cluster,
                          struct ovnha_findings *f)
@@ -128,10 +138,7 @@ void ovnha_restart_check(const struct ovnha_restart_queue *queue,
     const bool moves = active && ovnha_restart_has(queue, cluster, active->name);
 
     if (other && !other->inactive) {
-        ovnha_say(f, OVNHA_CRITICAL,
-                  "another restart is in progress or was interrupted: constraint %s "
-                  "expires at %s",
-                  other->id, other->expires);
+        ovnha_restart_find_other(f, other);
     }
     if (!next) {
         return;

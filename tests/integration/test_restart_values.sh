@@ -25,10 +25,10 @@ node=\$(sed -n '/"ovnha-restart-ovndb-clone-node"/s/.*value="\([^"]*\)".*/\1/p' 
 sed "/<resource id=.ovndb. /{N;N;/<node name=.\${node:-none}. /d}" "$data/plain.crm_mon.xml"
 END
 printf '#!/bin/sh\necho "%s"\n' "<pacemaker-result><crmd state='S_IDLE'/></pacemaker-result>" >"$work/bin/crmadmin"
-# The script "before-patch" runs once, immediately before a patch.
+# The scripts "before-patch" and "before-create" run once, immediately before that command.
 cat >"$work/bin/cibadmin" <<END
 #!/bin/sh
-[ "\$1" != --patch ] || ! mv "$work/before-patch" "$work/ran" 2>/dev/null || sh "$work/ran"
+! mv "$work/before\${1#-}" "$work/ran" 2>/dev/null || sh "$work/ran"
 CIB_file="$work/cib" exec "$real_cibadmin" "\$@"
 END
 chmod +x "$work/bin"/*
@@ -94,6 +94,15 @@ END
 ok "another command's change ends a restart" says 2 "another command has changed" restart --set max_lag=1s
 is "only the first replica has the value" "$(values max_lag)" "[1s] [] []"
 rm "$work/meanwhile"
+
+use_sets ""
+cat >"$work/before-create" <<END
+cibadmin --create --scope constraints --xml-text '<rsc_location id="ovnha-restart-ovndb-clone" rsc="ovndb-clone">
+	<rule id="other" score="-INFINITY"><expression id="other-node" attribute="#uname" operation="eq" value="node1"/>
+	<date_expression id="other-until" operation="lt" end="2100-01-01 00:00:00Z"/></rule></rsc_location>'
+END
+ok "a restart that begins together with another one names it" says 2 "another restart is in progress" restart
+ok "... and leaves its constraint" grep -q other-until "$work/cib"
 
 set_for() { # ID OPERATION VALUE: for node3, or for the other nodes
 	echo "<instance_attributes id='$1' score='-1'><rule id='$1-rule' score='0'>

@@ -510,7 +510,9 @@ static int check(const struct restart *restart, const struct ovnha_cli_cluster *
     return !fine || ovnha_cli_accepts(work, &findings) ? EXIT_OK : EXIT_CRITICAL;
 }
 
-static void report(const struct restart *restart, int code)
+/* `before` is the cluster at the beginning. */
+static void report(const struct restart *restart, const struct ovnha_cli_cluster *before,
+                   int code)
 {
     char command[OVNHA_FINDING_TEXT];
 
@@ -523,6 +525,9 @@ static void report(const struct restart *restart, int code)
         ovnha_cli_tell(restart->work,
                        "each node keeps its present values; to continue, run: %.560s",
                        command);
+        if (ovnha_cli_rollout_reversal(before, &restart->rollout, command)) {
+            ovnha_cli_tell(restart->work, "to go back, run: %.560s", command);
+        }
     } else {
         for (size_t i = 0; i < restart->queue.n; i++) {
             ovnha_cli_tell(restart->work, "the instance of %s has not restarted",
@@ -555,7 +560,7 @@ static int restart_all(struct ovnha_cli_work *work,
         restart.sets = ovnha_cli_rollout_sets(cluster);
         code = take_turns(&restart);
         free(restart.sets);
-        report(&restart, code);
+        report(&restart, cluster, code);
     }
     return code;
 }

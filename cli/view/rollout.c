@@ -454,23 +454,52 @@ char *ovnha_cli_rollout_sets(const struct ovnha_cli_cluster *cluster)
  * Reporting.
  */
 
+/* Leaves room for the sentence around the command. */
+#define COMMAND_MAX 560
+
+static bool format_command(const struct ovnha_cli_rollout *rollout,
+                           char command[OVNHA_FINDING_TEXT])
+{
+    size_t length = (size_t)snprintf(command, COMMAND_MAX, "ovnha restart");
+
+    for (size_t i = 0; i < rollout->n && length < COMMAND_MAX; i++) {
+        const char *value = rollout->target[i].value;
+
+        length +=
+            (size_t)snprintf(command + length, COMMAND_MAX - length, " --set %s=%s",
+                             rollout->target[i].name, value ? OVNHA_SHELL(value) : "");
+    }
+    return length < COMMAND_MAX;
+}
+
+/* Without options, the command also completes the change. */
 void ovnha_cli_rollout_command(const struct ovnha_cli_rollout *rollout,
                                char command[OVNHA_FINDING_TEXT])
 {
-    size_t length = (size_t)snprintf(command, OVNHA_FINDING_TEXT, "ovnha restart");
+    if (!format_command(rollout, command)) {
+        snprintf(command, OVNHA_FINDING_TEXT, "ovnha restart");
+    }
+}
 
-    for (size_t i = 0; i < rollout->n; i++) {
-        const char *value = rollout->target[i].value;
+/* The active node restarts last, so it has the oldest values. */
+bool ovnha_cli_rollout_reversal(const struct ovnha_cli_cluster *cluster,
+                                const struct ovnha_cli_rollout *rollout,
+                                char command[OVNHA_FINDING_TEXT])
+{
+    struct ovnha_cli_rollout former = *rollout;
+    const char *node = NULL;
 
-        length += (size_t)snprintf(command + length, OVNHA_FINDING_TEXT - length,
-                                   " --set %s=%s", rollout->target[i].name,
-                                   value ? OVNHA_SHELL(value) : "");
-        /* Without options, the command also completes the change. */
-        if (length >= OVNHA_FINDING_TEXT) {
-            snprintf(command, OVNHA_FINDING_TEXT, "ovnha restart");
-            return;
+    for (size_t i = 0; i < cluster->n_nodes; i++) {
+        if ((!node || cluster->node[i].role == OVNHA_CLI_PROMOTED) &&
+            ovnha_cli_rollout_is_pending(cluster, rollout, cluster->node[i].name)) {
+            node = cluster->node[i].name;
         }
     }
+    for (size_t i = 0; node && i < former.n; i++) {
+        former.target[i].value =
+            ovnha_cli_rollout_value(cluster, node, former.target[i].name);
+    }
+    return node && format_command(&former, command);
 }
 
 /* Clients and replicas must find every node in the same way, and the daemons must follow
@@ -512,14 +541,26 @@ void ovnha_find_unfinished_rollout(struct ovnha_findings *findings,
                                    const struct ovnha_cli_cluster *cluster)
 {
     struct ovnha_cli_rollout rollout;
-    char command[OVNHA_FINDING_TEXT];
+    char command[OVNHA_FINDING_TEXT], reversal[OVNHA_FINDING_TEXT];
 
-    if (ovnha_cli_rollout_read(cluster, &rollout)) {
-        ovnha_cli_rollout_command(&rollout, command);
-        ovnha_findings_add(findings, OVNHA_WARNING, OVNHA_FINDING_UNFINISHED_CHANGE, "",
-                           "a parameter change by 'ovnha restart' is in progress or was "
-                           "interrupted, so the nodes can have different values");
-        ovnha_advise(findings, "wait for that command, or complete the change: %.640s",
-                     command);
+    if (!ovnha_cli_rollout_read(cluster, &rollout)) {
+        return;
+    }
+    ovnha_cli_rollout_command(&rollout, command);
+    ovnha_findings_add(findings, OVNHA_WARNING, OVNHA_FINDING_UNFINISHED_CHANGE, "",
+                       "a parameter change by 'ovnha restart' is in progress or was "
+                       "interrupted, so the nodes can have different values");
+    const bool can_reverse = ovnha_cli_rollout_reversal(cluster, &rollout, reversal);
+
+    if (can_reverse && strlen(command) + strlen(reversal) > COMMAND_MAX) {
+        snprintf(command, sizeof command, "ovnha restart");
+    }
+    char *advice = findings->finding[findings->n - 1].advice;
+
+    ovnha_advise(findings, "wait for that command, or complete the change: %.560s",
+                 command);
+    if (can_reverse) {
+        snprintf(advice + strlen(advice), OVNHA_FINDING_TEXT - strlen(advice),
+                 "; to go back: %.560s", reversal);
     }
 }

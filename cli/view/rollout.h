@@ -58,6 +58,12 @@ char *ovnha_cli_rollout_sets(const struct ovnha_cli_cluster *cluster);
 void ovnha_cli_rollout_command(const struct ovnha_cli_rollout *rollout,
                                char command[OVNHA_FINDING_TEXT]);
 
+/* The command that restores the values from before `rollout`.  Returns false if no node
+ * has them in `cluster`, or if they do not fit. */
+bool ovnha_cli_rollout_reversal(const struct ovnha_cli_cluster *cluster,
+                                const struct ovnha_cli_rollout *rollout,
+                                char command[OVNHA_FINDING_TEXT]);
+
 /* Whether the parameter must have the same value on all nodes at all times. */
 bool ovnha_cli_param_must_agree(const char *name);
 

@@ -83,8 +83,11 @@ ok "a change ends at the active node" says 2 "--set manage_northd= --set server_
 	restart --set manage_northd= --set "server_log_levels=file:warn dbg"
 is "the replicas have the new values, and the active node the former ones" \
 	"$(values server_log_levels) $(values manage_northd)" "[file:warn dbg] [file:warn dbg] [] [] [] [yes]"
-ok "it is taken back" says 0 "all instances run with the new values" \
-	restart --set manage_northd=yes --set server_log_levels=
+back="restart --set manage_northd=yes --set server_log_levels="
+ok "the status has the former values" grep -E "to go back: ovnha $back$" <("$OVNHA_BUILDDIR/cli/ovnha" status --all)
+ok "... and so has the output of the command" says 2 "to go back, run: ovnha $back" restart
+# shellcheck disable=SC2086 # several words
+ok "it is taken back" says 0 "all instances run with the new values" $back
 is "the values are as before" "$(values server_log_levels) $(values manage_northd)" "[] [] [] [yes] [yes] [yes]"
 ok "nothing temporary is left" not grep -E 'ovnha-(set|restart)-' "$work/cib"
 

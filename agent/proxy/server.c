@@ -124,37 +124,50 @@ static int run_session(int channel, void *aux)
     return EXIT_SUCCESS;
 }
 
-static bool start_session(struct connection *connection, size_t n_sessions)
+/* The process can have other children, such as orphans that it has adopted. */
+struct sessions {
+    size_t n;
+    pid_t pid[SESSIONS_MAX];
+};
+
+static void start_session(struct connection *connection, struct sessions *sessions)
 {
     const struct ovnha_subprocess_options options = {.name = "ovnha-session"};
     struct ovnha_subprocess child;
 
-    if (n_sessions >= SESSIONS_MAX) {
+    if (sessions->n == SESSIONS_MAX) {
         ovnha_log(LOG_ERR, "refusing a connection: %d sessions are open", SESSIONS_MAX);
-        return false;
-    }
-    if (ovnha_subprocess_call(&options, run_session, connection, &child) !=
-        OVNHA_SUBPROCESS_STARTED) {
+    } else if (ovnha_subprocess_call(&options, run_session, connection, &child) !=
+               OVNHA_SUBPROCESS_STARTED) {
         ovnha_log(LOG_ERR, "cannot start a session: %s", strerror(errno));
-        return false;
+    } else {
+        sessions->pid[sessions->n++] = child.pid;
     }
-    return true;
 }
 
-/* Returns the number of sessions that have ended. */
-static size_t reap_sessions(void)
+/* Returns false if `pid` is not a session. */
+static bool remove_session(struct sessions *sessions, pid_t pid)
 {
-    size_t n = 0;
+    for (size_t i = 0; i < sessions->n; i++) {
+        if (sessions->pid[i] == pid) {
+            sessions->pid[i] = sessions->pid[--sessions->n];
+            return true;
+        }
+    }
+    return false;
+}
+
+static void reap_sessions(struct sessions *sessions)
+{
     int status;
 
-    for (pid_t pid; (pid = waitpid(-1, &status, WNOHANG)) > 0; n++) {
-        if (WIFSIGNALED(status)) {
+    for (pid_t pid; (pid = waitpid(-1, &status, WNOHANG)) > 0;) {
+        if (remove_session(sessions, pid) && WIFSIGNALED(status)) {
             ovnha_log(LOG_WARNING,
                       "session %d of the cluster proxy hung or was killed (%s)", (int)pid,
                       strsignal(WTERMSIG(status)));
         }
     }
-    return n;
 }
 
 static void interrupt_poll(int signum)
@@ -167,7 +180,7 @@ void ovnha_proxy_run(const struct ovnha_context *context,
 {
     struct ovnha_context private = *context;
     struct connection connection = {.context = &private, .ops = ops, .listener = fd};
-    size_t n_sessions = 0;
+    struct sessions sessions = {0};
 
     /* Sessions keep temporary files there. */
     ovnha_proxy_directory(context, private.paths.state_dir);
@@ -175,10 +188,10 @@ void ovnha_proxy_run(const struct ovnha_context *context,
     (void)signal(SIGCHLD, interrupt_poll);
     for (;;) {
         poll(&(struct pollfd){.fd = fd, .events = POLLIN}, 1, REAP_MS);
-        n_sessions -= reap_sessions();
+        reap_sessions(&sessions);
         connection.fd = accept4(fd, NULL, NULL, SOCK_CLOEXEC);
         if (connection.fd >= 0) {
-            n_sessions += start_session(&connection, n_sessions);
+            start_session(&connection, &sessions);
             close(connection.fd);
         } else if (errno != EAGAIN) {
             poll(NULL, 0, RETRY_MS);

@@ -187,6 +187,14 @@ static int serve(int channel, void *aux)
     if (setpgid(0, 0) != 0 || ovnha_proxy_listen(&context, &fd, NULL) != OVNHA_OK) {
         return EXIT_FAILURE;
     }
+    /* A child that is not a session must not count as one that has ended. */
+    const pid_t other = fork();
+    siginfo_t ended;
+
+    if (other == 0) {
+        _exit(EXIT_SUCCESS);
+    }
+    (void)waitid(P_PID, (id_t)other, &ended, WEXITED | WNOWAIT);
     ovnha_proxy_run(&context, &fake_class, fd);
 }
 

@@ -30,10 +30,9 @@
 #include "libovnha/rules/connections.h"
 #include "scratch.h"
 
-#define ARGUMENTS_MAX 16
-#define CONNECT_MS    60000
-#define RETRY_MS      50
-#define ASK_MS        10000
+#define CONNECT_MS 60000
+#define RETRY_MS   50
+#define ASK_MS     10000
 
 struct ovnha_active_writer {
     char method[PATH_MAX]; /* "unix:" or "tcp:" */
@@ -46,14 +45,16 @@ struct ovnha_active_writer {
 struct command {
     pid_t container;
     size_t n;
-    char *argv[ARGUMENTS_MAX + 1];
+    char **argv;
 };
 
 static void add_argument(struct command *command, const char *argument)
 {
-    if (command->n < ARGUMENTS_MAX) {
-        command->argv[command->n++] = strdup(argument);
+    command->argv = reallocarray(command->argv, command->n + 2, sizeof *command->argv);
+    if (!command->argv || !(command->argv[command->n++] = strdup(argument))) {
+        abort();
     }
+    command->argv[command->n] = NULL;
 }
 
 static bool is_tls_option(const char *argument)
@@ -166,6 +167,7 @@ static enum ovnha_result start_relay(struct ovnha_active_writer *writer,
     for (size_t i = 0; i < command.n; i++) {
         free(command.argv[i]);
     }
+    free(command.argv);
     return result ? result : await_relay(writer, name, source, deadline, err);
 }
 

@@ -16,6 +16,7 @@
 #include <cmocka.h>
 
 #include "agent/host/service/service.h"
+#include "agent/host/service/words.h"
 #include "libovnha/rules/restart_rate.h"
 
 #define OPTION "--pidfile="
@@ -151,6 +152,25 @@ static void only_recorded_restarts_count_against_the_limit(void **state)
     assert_true(ovnha_restart_rate_allows(&rate, history, 1200));
 }
 
+static void a_command_that_lacks_a_word_is_not_run(void **state)
+{
+    static struct ovnha_words many, wide;
+    struct ovnha_spawn_result ran;
+    struct ovnha_err why;
+
+    (void)state;
+    while (many.n < OVNHA_WORDS_MAX) {
+        ovnha_words_add(&many, "true");
+    }
+    assert_int_equal(ovnha_words_run(&many, NULL, &ran, INT64_MAX, &why), OVNHA_OK);
+    ovnha_words_add(&wide, "NAME=%*d", (int)sizeof wide.text[0], 1);
+    assert_int_equal(ovnha_words_run(&many, &wide, &ran, INT64_MAX, &why),
+                     OVNHA_ERR_INVALID);
+    ovnha_words_add(&many, "dropped");
+    assert_int_equal(ovnha_words_run(&many, NULL, &ran, INT64_MAX, &why),
+                     OVNHA_ERR_INVALID);
+}
+
 #define TEST(NAME) cmocka_unit_test_setup_teardown(NAME, set_up, tear_down)
 
 int main(int argc, char *argv[])
@@ -159,6 +179,7 @@ int main(int argc, char *argv[])
         TEST(a_stop_escalates_only_if_necessary),
         TEST(an_orphan_is_ended_only_if_it_matches_the_description),
         TEST(a_stale_pidfile_is_removed_only_for_ovn_ctl),
+        cmocka_unit_test(a_command_that_lacks_a_word_is_not_run),
         cmocka_unit_test(only_recorded_restarts_count_against_the_limit),
     };
 

@@ -167,6 +167,9 @@ static bool run_trial(const struct trial *trial, const char *value, ovnha_msec d
         ovnha_words_add_list(&args, value);
     }
     ovnha_words_add_list(&args, "--version --help");
+    if (args.is_incomplete) {
+        return false; /* without the last words, the program would start */
+    }
     const enum ovnha_result result =
         ovnha_spawn_run(&(struct ovnha_spawn){.argv = args.argv}, ran, deadline, NULL);
 

@@ -59,7 +59,7 @@ enum ovnha_result ovnha_relay_feeder_start(const struct ovnha_relay *relay,
         ovnha_words_add_tls_files(&args, &params->tls);
         ovnha_words_add_tls_settings(&args, &params->options);
     }
-    result = ovnha_service_run_command(args.argv, NULL, &ran, relay->deadline, err);
+    result = ovnha_words_run(&args, NULL, &ran, relay->deadline, err);
     return result == OVNHA_OK ? announce_port(relay, err) : result;
 }
 

@@ -261,7 +261,7 @@ static enum ovnha_result run_server(const struct ovnha_relay *relay,
     }
     struct ovnha_spawn_result ran;
     const enum ovnha_result result =
-        ovnha_service_run_command(args.argv, NULL, &ran, relay->deadline, err);
+        ovnha_words_run(&args, NULL, &ran, relay->deadline, err);
 
     return result == OVNHA_ERR_REFUSED
                ? ovnha_start_failure("ovsdb-server", ran.output, relay->log, err)

@@ -168,7 +168,7 @@ enum ovnha_result ovnha_feeder_start(const struct ovnha_context *context, size_t
         ovnha_words_add_tls_settings(&args, &context->params.options);
     }
     ovnha_service_prepare_start(context->invocation->resource, deadline);
-    return ovnha_service_run_command(args.argv, NULL, &ran, deadline, err);
+    return ovnha_words_run(&args, NULL, &ran, deadline, err);
 }
 
 /* A package upgrade may have replaced the installed executable.  But root must not run
@@ -188,8 +188,7 @@ enum ovnha_result ovnha_feeder_probe(const struct ovnha_context *context, pid_t 
 
     ovnha_feeder_add_program(context->invocation, &args);
     ovnha_words_add(&args, "--probe=%s", is_trusted ? exe : "ovsdb-server");
-    const enum ovnha_result result =
-        ovnha_service_run_command(args.argv, NULL, &ran, deadline, err);
+    const enum ovnha_result result = ovnha_words_run(&args, NULL, &ran, deadline, err);
     const bool differs =
         WIFEXITED(ran.status) && WEXITSTATUS(ran.status) == PROBE_DIFFERS;
 

@@ -99,8 +99,9 @@ static enum ovnha_result send_levels(const char *control, const struct ovnha_wor
         commands[i] =
             (struct ovnha_unixctl_command){"vlog/set", {words->argv[i] + strlen("-v")}};
     }
-    enum ovnha_result result = ovnha_unixctl_open(control, deadline, &ctl, err);
+    enum ovnha_result result = ovnha_words_check(words, err);
 
+    result = result ? result : ovnha_unixctl_open(control, deadline, &ctl, err);
     if (result == OVNHA_OK) {
         result = ovnha_unixctl_run(ctl, commands, words->n, replies, deadline, err);
         ovnha_unixctl_close(ctl);

@@ -128,8 +128,8 @@ static enum ovnha_result probe(const struct ovnha_context *context, const char *
     }
     ovnha_words_add(&args, "list-dbs");
     ovnha_words_add(&args, "%s", remote);
-    const enum ovnha_result result = ovnha_service_run_command(
-        args.argv, NULL, &ran, ovnha_deadline_earlier(limit, deadline), err);
+    const enum ovnha_result result =
+        ovnha_words_run(&args, NULL, &ran, ovnha_deadline_earlier(limit, deadline), err);
 
     if (result == OVNHA_OK) {
         ovnha_fail(err, OVNHA_ERR_UNAVAILABLE,

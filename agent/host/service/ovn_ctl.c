@@ -38,7 +38,7 @@ static enum ovnha_result run_in(const struct ovnha_context *context,
         ovnha_words_add(env, "OVN_LOGDIR=%s", logdir);
     }
     ovnha_words_add(env, "OVN_DBDIR=%s", context->database_dir);
-    return ovnha_service_run_command(args->argv, env->argv, output, deadline, err);
+    return ovnha_words_run(args, env, output, deadline, err);
 }
 
 void ovnha_ovn_ctl_log_path(const struct ovnha_context *context,
@@ -274,6 +274,9 @@ static void begin_northd(const struct ovnha_context *context, struct ovnha_words
 static enum ovnha_result write_words(const char *path, const struct ovnha_words *words,
                                      struct ovnha_err *err)
 {
+    if (ovnha_words_check(words, err) != OVNHA_OK) {
+        return OVNHA_ERR_INVALID;
+    }
     FILE *file = fopen(path, "we");
     bool written = file != NULL;
 

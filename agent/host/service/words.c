@@ -6,19 +6,51 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "service.h"
 #include "tls_versions.h"
 
 void ovnha_words_add(struct ovnha_words *words, const char *format, ...)
 {
     va_list list;
 
-    if (words->n < OVNHA_WORDS_MAX) {
-        va_start(list, format);
-        vsnprintf(words->text[words->n], sizeof words->text[0], format, list);
-        va_end(list);
-        words->argv[words->n] = words->text[words->n];
-        words->n++;
+    if (words->n == OVNHA_WORDS_MAX) {
+        words->is_incomplete = true;
+        return;
     }
+    va_start(list, format);
+    const int length =
+        vsnprintf(words->text[words->n], sizeof words->text[0], format, list);
+
+    va_end(list);
+    words->is_incomplete |= (size_t)length >= sizeof words->text[0];
+    words->argv[words->n] = words->text[words->n];
+    words->n++;
+}
+
+enum ovnha_result ovnha_words_check(const struct ovnha_words *words,
+                                    struct ovnha_err *err)
+{
+    return words->is_incomplete
+               ? ovnha_fail(
+                     err, OVNHA_ERR_INVALID,
+                     "the command line '%.100s ...' exceeds %d words of %zu bytes: "
+                     "shorten the options in the parameters",
+                     words->argv[0], OVNHA_WORDS_MAX, sizeof words->text[0] - 1)
+               : OVNHA_OK;
+}
+
+enum ovnha_result ovnha_words_run(const struct ovnha_words *args,
+                                  const struct ovnha_words *env,
+                                  struct ovnha_spawn_result *output, ovnha_msec deadline,
+                                  struct ovnha_err *err)
+{
+    if (ovnha_words_check(args, err) != OVNHA_OK ||
+        (env && ovnha_words_check(env, err) != OVNHA_OK)) {
+        *output = (struct ovnha_spawn_result){.output = ""};
+        return OVNHA_ERR_INVALID;
+    }
+    return ovnha_service_run_command(args->argv, env ? env->argv : NULL, output, deadline,
+                                     err);
 }
 
 void ovnha_words_add_list(struct ovnha_words *words, const char *list)

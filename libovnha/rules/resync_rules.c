@@ -52,6 +52,9 @@ void ovnha_rule_follow(const struct ovnha_step_input *in, struct ovnha_substeps 
     if (!is_source(in->facts, in->step->text)) {
         return;
     }
+    if (found->has_gate) {
+        ovnha_substeps_add(list, OVNHA_SUB_STOP_GATE); /* left from the active role */
+    }
     unprobed.probe_failed = false;
     if (ovnha_resync_uses_feeder(&unprobed)) {
         ovnha_substeps_add(list, OVNHA_SUB_PROBE_SERVER);

@@ -178,14 +178,11 @@ enum ovnha_result ovnha_execute_detach(const struct execution *x, const char *re
 enum ovnha_result ovnha_execute_detach_all(const struct execution *x,
                                            struct ovnha_err *err)
 {
-    enum ovnha_result result = ovnha_execute_detach(x, OVNHA_REPLICA_LISTENERS_REMOTE,
-                                                    OVNHA_REPLICA_LISTENERS_DB, err);
+    const enum ovnha_result result = ovnha_execute_detach(
+        x, OVNHA_REPLICA_LISTENERS_REMOTE, OVNHA_REPLICA_LISTENERS_DB, err);
 
-    if (result == OVNHA_OK) {
-        result = ovnha_execute_detach(x, OVNHA_GATE_REMOTE, OVNHA_GATE_DB, err);
-    }
-    return result == OVNHA_OK && ovnha_gate_is_wanted(x->context, x->step->db)
-               ? ovnha_gate_stop(x->context, x->step->db, x->deadline, err)
+    return result == OVNHA_OK
+               ? ovnha_execute_detach(x, OVNHA_GATE_REMOTE, OVNHA_GATE_DB, err)
                : result;
 }
 

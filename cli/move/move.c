@@ -84,14 +84,24 @@ bool ovnha_cli_move_bars_others(const struct ovnha_cli_cluster *cluster, const c
     return false;
 }
 
+#define CONDITION_SIZE 1000
+
 /* Pacemaker takes a rule's own role, and not the constraint's: to bar others without it would
  * stop their copies, and to prefer a container of a bundle would come to nothing. */
-static void form_score(const struct ovnha_cli_cluster *cluster, bool bar_others, char text[64])
+static void form_score(const struct ovnha_cli_cluster *cluster, const char *id,
+                       bool bar_others, char text[64], char condition[CONDITION_SIZE])
 {
     const char *score = bar_others ? "-INFINITY" : "INFINITY";
 
+    condition[0] = '\0';
     if (!bar_others && strcmp(cluster->db->top_kind, "bundle") != 0) {
         snprintf(text, 64, "score=\"%s\"", score);
+        /* A lost host has no score.  Otherwise its return would attract, and thereby
+         * restart, the running instances. */
+        snprintf(condition, CONDITION_SIZE,
+                 "<expression id=\"%s-score\" attribute=\"master-%s\" operation=\"gte\" "
+                 "value=\"0\" type=\"integer\"/>",
+                 id, cluster->db->id);
     } else {
         snprintf(text, 64, "role=\"%s\" score=\"%s\"", promoted_role(cluster), score);
     }
@@ -104,21 +114,21 @@ bool ovnha_cli_move_xml(const struct ovnha_cli_cluster *cluster,
     const char *id = ids->constraint;
     const bool bar_others = ovnha_cli_move_bars_others(cluster, node);
     const char *name = ovnha_cli_name_in_rules(cluster, node);
-    char score[64];
+    char score[64], condition[CONDITION_SIZE];
 
     if (!is_plain(name)) {
         return false;
     }
-    form_score(cluster, bar_others, score);
+    form_score(cluster, id, bar_others, score, condition);
     return snprintf(xml, OVNHA_CLI_MOVE_XML_SIZE,
                     "<rsc_location id=\"%s\" rsc=\"%s\" role=\"%s\">"
                     "<rule id=\"%s\" %s boolean-op=\"and\">"
                     "<expression id=\"%s-node\" attribute=\"#uname\" operation=\"%s\" "
-                    "value=\"%s\" type=\"string\"/>"
+                    "value=\"%s\" type=\"string\"/>%s"
                     "<date_expression id=\"%s-until\" operation=\"lt\" end=\"%s\"/>"
                     "</rule></rsc_location>",
                     id, ovnha_cli_top_of(cluster->db), promoted_role(cluster), ids->rule,
-                    score, id, bar_others ? "ne" : "eq", name, id,
+                    score, id, bar_others ? "ne" : "eq", name, condition, id,
                     until) < OVNHA_CLI_MOVE_XML_SIZE;
 }
 

@@ -29,6 +29,7 @@ printf '#!/bin/sh\necho "%s"\n' "<pacemaker-result><crmd state='S_IDLE'/></pacem
 cat >"$work/bin/cibadmin" <<END
 #!/bin/sh
 ! mv "$work/before\${1#-}" "$work/ran" 2>/dev/null || sh "$work/ran"
+[ "\$1" != --create ] || printf %s "\$5" >"$work/created"
 CIB_file="$work/cib" exec "$real_cibadmin" "\$@"
 END
 chmod +x "$work/bin"/*
@@ -81,6 +82,7 @@ values() { # NAME
 cibadmin --create --scope constraints --xml-text '<rsc_ticket id="ovnha-move-ovndb-clone" rsc="vip" ticket="t"/>'
 ok "a change ends at the active node" says 2 "--set manage_northd= --set server_log_levels='file:warn dbg'" \
 	restart --set manage_northd= --set "server_log_levels=file:warn dbg"
+move=$(<"$work/created")
 is "the replicas have the new values, and the active node the former ones" \
 	"$(values server_log_levels) $(values manage_northd)" "[file:warn dbg] [file:warn dbg] [] [] [] [yes]"
 back="restart --set manage_northd=yes --set server_log_levels="
@@ -90,6 +92,22 @@ ok "... and so has the output of the command" says 2 "to go back, run: ovnha $ba
 ok "it is taken back" says 0 "all instances run with the new values" $back
 is "the values are as before" "$(values server_log_levels) $(values manage_northd)" "[] [] [] [yes] [yes] [yes]"
 ok "nothing temporary is left" not grep -E 'ovnha-(set|restart)-' "$work/cib"
+
+# What Pacemaker does with that switchover's constraint, whose target is node1.
+schedule() { # NODE=SCORE...: the nodes that run an instance; node1 is online in any case
+	local pair options=()
+	for pair; do options+=(--node-up "${pair%=*}"); done
+	crm_simulate --xml-file "$data/plain.cib.xml" --quorum true "${options[@]}" -S -O "$work/state.xml" >/dev/null
+	for pair; do
+		CIB_file=$work/state.xml crm_attribute -N "${pair%=*}" -l reboot -n master-ovndb -v "${pair#*=}"
+	done
+	crm_simulate --xml-file "$work/state.xml" -S -O "$work/state.xml" >/dev/null
+	CIB_file=$work/state.xml "$real_cibadmin" --create --scope constraints --xml-text "$move"
+	crm_simulate --xml-file "$work/state.xml" --node-up node1 --run |
+		awk '/^Transition Summary/ { on = 1 } on && $3 ~ /^ovndb/ { print $2, $(NF - 1) }' | sort | paste -sd,
+}
+is "a switchover's constraint moves the role" "$(schedule node1=50 node2=50 node3=100)" "Demote node3,Promote node1"
+is "if it remains, the return of its lost target restarts no other instance" "$(schedule node2=50 node3=100)" "Start node1"
 
 cat >"$work/meanwhile" <<END
 cibadmin --modify --xml-text '<nvpair id="ovndb-instance_attributes-master_ip" value="10.77.0.101"/>'

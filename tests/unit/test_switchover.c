@@ -237,6 +237,8 @@ static void test_the_constraint(void **state)
         "role=\"Promoted\"><rule id=\"ovnha-move-ovndb-clone-by-node2-4711\" "
         "score=\"INFINITY\" boolean-op=\"and\"><expression id=\"ovnha-move-ovndb-clone-node\" "
         "attribute=\"#uname\" operation=\"eq\" value=\"node1\" type=\"string\"/>"
+        "<expression id=\"ovnha-move-ovndb-clone-score\" attribute=\"master-ovndb\" "
+        "operation=\"gte\" value=\"0\" type=\"integer\"/>"
         "<date_expression id=\"ovnha-move-ovndb-clone-until\" operation=\"lt\" "
         "end=\"2026-11-21 16:58:40Z\"/></rule></rsc_location>");
     ovnha_cli_move_xpath(ids.constraint, ids.rule, xpath);

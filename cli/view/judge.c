@@ -495,7 +495,13 @@ void ovnha_find_preference(struct ovnha_findings *f, enum ovnha_severity severit
         f, severity,
         "constraint %s makes %s prefer %s: the active role would move back to that node",
         location->id, resource, location->node);
-    by_constraint(f, location->id);
+    ovnha_by_remedy(f, "", OVNHA_DELETE_CONSTRAINT, location->id);
+    if (!ovnha_is_left_behind(location->id)) {
+        ovnha_advise(f,
+                     "to move the role only for maintenance, run 'ovnha standby %s'; "
+                     "otherwise remove the preference",
+                     location->node);
+    }
 }
 
 void ovnha_find_move(struct ovnha_findings *f, enum ovnha_severity severity,

@@ -290,10 +290,9 @@ static void advise_on_promotion(const struct ovnha_overview *o,
     }
     if (n_absent > 0) {
         ovnha_advise(f,
-                     "boot the missing host%s, then: pcs cluster start%s; if %s lost "
+                     "pcs cluster start%s; " OVNHA_IF_UNREACHABLE "; if %s lost "
                      "permanently: ovnha accept-loss",
-                     n_absent > 1 ? "s" : "", absent,
-                     n_absent > 1 ? "the nodes are" : "the node is");
+                     absent, n_absent > 1 ? "the nodes are" : "the node is");
     } else if (o->n_awaited > 0) {
         advise_on_running(o, f);
     } else if (o->reason_code == OVNHA_REASON_SPLIT_BRAIN ||
@@ -413,8 +412,7 @@ static void judge_vip(const struct ovnha_overview *o, struct ovnha_findings *f)
                            "the virtual IP %s is on %s, but %s is promoted: clients are "
                            "not served",
                            o->vip_address, o->vip_node, promoted->name);
-        ovnha_advise(f, "check that %s is colocated with the active role: ovnha doctor",
-                     o->vip);
+        ovnha_by_vip_elsewhere(f, &o->cluster, o->vip, o->vip_node);
     } else {
         return;
     }

@@ -281,6 +281,11 @@ static bool vip_failed(const struct pair *p)
     return has_failed(p->cause, p->o->vip, "start");
 }
 
+static bool vip_failed_to_stop(const struct pair *p)
+{
+    return same_node(p) && has_failed(p->cause, p->o->vip, "stop");
+}
+
 static bool stop_failed_there(const struct pair *p)
 {
     return same_node(p) && has_failed(p->effect, p->o->resource, "stop");
@@ -423,6 +428,7 @@ static const struct rule {
     {{F(FILE_REPAIRED)}, {F(FAILED_ACTION)}, failed_before_damage_was_found},
     {{F(FAILED_ACTION)}, {F(FAILCOUNT), F(STOPPED)}, databases_failed_there},
     {{F(FAILED_ACTION)}, {F(VIP_DOWN)}, vip_failed},
+    {{F(FAILED_ACTION)}, {F(VIP_ELSEWHERE)}, vip_failed_to_stop},
 };
 
 static bool is_in(enum ovnha_finding_kind kind,

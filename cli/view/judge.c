@@ -178,7 +178,8 @@ bool ovnha_find_absence(struct ovnha_findings *f, enum ovnha_severity severity,
         ovnha_findings_add(f, severity, OVNHA_FINDING_OFFLINE, name, "%s is offline",
                            name);
         ovnha_advise(f,
-                     "boot the host, then: pcs cluster start %s; if the node is lost "
+                     "pcs cluster start %s; " OVNHA_IF_UNREACHABLE
+                     "; if the node is lost "
                      "permanently: pcs cluster node remove %s --skip-offline",
                      name, name);
     } else if (node->standby_onfail) {
@@ -215,6 +216,30 @@ void ovnha_by_cleanup(struct ovnha_findings *f, const char *when, const char *re
     }
 }
 
+/* The failure-timeout of `resource`, or NULL if its failures do not expire. */
+static const char *find_expiry(const struct ovnha_cli_cluster *cluster,
+                               const char *resource)
+{
+    const struct ovnha_cli_resource *found =
+        strcmp(resource, cluster->db->id) == 0 ? cluster->db : NULL;
+
+    for (size_t i = 0; i < cluster->n_resources && !found; i++) {
+        found =
+            strcmp(cluster->resource[i].id, resource) == 0 ? &cluster->resource[i] : NULL;
+    }
+    const char *timeout = found ? ovnha_cli_meta(found, "failure-timeout") : NULL;
+
+    return timeout && ovnha_cli_msec(timeout) > 0 ? timeout : NULL;
+}
+
+static void advise_on_expiry(struct ovnha_findings *f, const char *timeout)
+{
+    ovnha_advise(f,
+                 "fix the cause; the failures then expire by themselves "
+                 "(failure-timeout=%s); only if you cannot wait",
+                 timeout);
+}
+
 void ovnha_by_recovery(struct ovnha_findings *f, const struct ovnha_cli_cluster *cluster,
                        const struct ovnha_cli_failure *failure)
 {
@@ -229,12 +254,37 @@ void ovnha_by_recovery(struct ovnha_findings *f, const struct ovnha_cli_cluster 
             return;
         }
     }
-    ovnha_by_cleanup(f,
-                     ovnha_exit_cause(failure->reason) == OVNHA_EXIT_PACKAGE_MISMATCH
-                         ? "reinstall the previous OVN version (" OVNHA_SEE_DOWNGRADE
-                           "), then"
-                         : "fix the cause, then",
-                     failure->resource, failure->in_bundle, failure->guest);
+    const bool is_mismatch =
+        ovnha_exit_cause(failure->reason) == OVNHA_EXIT_PACKAGE_MISMATCH;
+    const char *timeout = find_expiry(cluster, failure->resource);
+
+    ovnha_by_cleanup(
+        f,
+        is_mismatch ? "reinstall the previous OVN version (" OVNHA_SEE_DOWNGRADE "), then"
+                    : "fix the cause, then",
+        failure->resource, failure->in_bundle, failure->guest);
+    /* A failed stop blocks the resource until a cleanup. */
+    if (timeout && !is_mismatch && strcmp(failure->task, "stop") != 0) {
+        advise_on_expiry(f, timeout);
+    }
+}
+
+void ovnha_by_vip_elsewhere(struct ovnha_findings *f,
+                            const struct ovnha_cli_cluster *cluster, const char *vip,
+                            const char *node)
+{
+    for (size_t i = 0; i < cluster->n_failures; i++) {
+        const struct ovnha_cli_failure *failure = &cluster->failure[i];
+
+        if (strcmp(failure->resource, vip) == 0 && strcmp(failure->node, node) == 0 &&
+            strcmp(failure->task, "stop") == 0) {
+            ovnha_by_remedy(f, "", OVNHA_CLEAN_UP, vip);
+            ovnha_advise(f, "%s failed to stop on %s (%.300s): fix the cause, then", vip,
+                         node, failure->reason);
+            return;
+        }
+    }
+    ovnha_advise(f, "check that %s is colocated with the active role: ovnha doctor", vip);
 }
 
 void ovnha_find_blocked(struct ovnha_findings *f, const char *node, const char *resource)
@@ -357,6 +407,7 @@ bool ovnha_find_failures(struct ovnha_findings *f, enum ovnha_severity severity,
 {
     const char *name = node->name, *db = cluster->db->id;
     const char *threshold = ovnha_cli_meta(cluster->db, "migration-threshold");
+    const char *timeout = find_expiry(cluster, db);
     const long limit = threshold ? ovnha_cli_score(threshold) : 0; /* 0: none */
 
     if (node->blocked) {
@@ -366,8 +417,8 @@ bool ovnha_find_failures(struct ovnha_findings *f, enum ovnha_severity severity,
     if (node->failcount >= OVNHA_CLI_INFINITE || /* a failed start is one */
         (limit > 0 && node->failcount >= limit)) {
         ovnha_findings_add(f, severity, OVNHA_FINDING_FAILCOUNT, name,
-                           "%s cannot run on %s until its failures are cleaned up", db,
-                           name);
+                           "%s cannot run on %s until its failures %s", db, name,
+                           timeout ? "expire" : "are cleaned up");
     } else if (node->failed) {
         ovnha_findings_add(f, severity, OVNHA_FINDING_FAILCOUNT, name,
                            "%s has failed on %s", db, name);
@@ -380,6 +431,9 @@ bool ovnha_find_failures(struct ovnha_findings *f, enum ovnha_severity severity,
     }
     ovnha_by_cleanup(f, "fix the cause, then", db, ovnha_cli_in_bundle(cluster),
                      node->container);
+    if (timeout) {
+        advise_on_expiry(f, timeout);
+    }
     return true;
 }
 

@@ -15,6 +15,10 @@
 #define OVNHA_SEE(section)  "see \"" section "\" in doc/troubleshooting.md"
 #define OVNHA_SEE_DOWNGRADE "to downgrade deliberately, see doc/upgrade.md"
 
+/* Pacemaker cannot tell a host that is off from one whose cluster is stopped. */
+#define OVNHA_IF_UNREACHABLE                                                             \
+    "if a host is unreachable, first boot it or repair its network"
+
 /* Advice on a voter that is no longer a cluster node, while a node is active. */
 #define OVNHA_AWAIT_VOTER_REMOVAL                                                        \
     "wait a few seconds for the active node to stop counting that node; if this "        \
@@ -51,6 +55,11 @@ void ovnha_by_cleanup(struct ovnha_findings *findings, const char *when,
 void ovnha_by_recovery(struct ovnha_findings *findings,
                        const struct ovnha_cli_cluster *cluster,
                        const struct ovnha_cli_failure *failure);
+
+/* The next step when the resource `vip` is on `node`, which is not the active node. */
+void ovnha_by_vip_elsewhere(struct ovnha_findings *findings,
+                            const struct ovnha_cli_cluster *cluster, const char *vip,
+                            const char *node);
 
 /* After a failed stop Pacemaker does not manage it, whatever is configured.  `node`: "",
  * of a resource that runs on one only. */

@@ -329,6 +329,20 @@ static bool change_all(struct ovnha_overview *o, const char *word, const char *r
         db = *o->cluster.db;
         db.meta = (struct ovnha_cli_pairs){1, &role};
         o->cluster.db = &db;
+    } else if (strcmp(word, "failure-timeout") == 0) {
+        static struct ovnha_cli_resource db;
+        static struct ovnha_cli_pair timeout = {"failure-timeout", "10min"};
+
+        db = *o->cluster.db;
+        db.meta = (struct ovnha_cli_pairs){1, &timeout};
+        o->cluster.db = &db;
+    } else if (strcmp(word, "vip-failed-to-stop") == 0) {
+        static struct ovnha_cli_failure failure = {
+            .resource = "vip", .task = "stop", .reason = "timed out", .when = "then"};
+
+        failure.node = o->vip_node;
+        o->cluster.failure = &failure;
+        o->cluster.n_failures = 1;
     } else if (strcmp(word, "bundle") == 0) {
         o->in_bundle = true;
         o->guarded = o->helper_known = o->cluster.record_known = false;

@@ -55,6 +55,9 @@ static const struct {
     {NO_ACTIVE "awaits node3; node3 failed",
      "CRITICAL nobody-promoted +0\nWARNING failcount node3 +0\n"},
 
+    /* The virtual IP has not left the former active node. */
+    {"vip node3; vip-failed-to-stop", "CRITICAL failed-action node3 +1\n"},
+
     /* Two servers of one node that need different repairs. */
     {"node3/nb absent; node3/sb foreign",
      "WARNING server-absent node3 +0\nWARNING server-absent node3 +0\n"},

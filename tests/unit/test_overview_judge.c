@@ -262,7 +262,8 @@ static void test_who_is_awaited_is_the_next_step(void **state)
     assert_string_equal(findings->finding[0].text,
                         "no node is promoted: node1 is waiting for node3");
     assert_string_equal(ovnha_finding_next(&findings->finding[0]).text,
-                        "boot the missing host, then: pcs cluster start node3; if the "
+                        "pcs cluster start node3; if a host is unreachable, first boot it "
+                        "or repair its network; if the "
                         "node is lost permanently: ovnha accept-loss");
 
     /* It runs, but has lost its member ID or its record. */
@@ -529,6 +530,25 @@ static void test_an_overload_names_the_clients(void **state)
     free(o);
 }
 
+static void test_the_next_step_fits_the_failure(void **state)
+{
+    static const char expiry[] =
+        "fix the cause; the failures then expire by themselves (failure-timeout=10min); "
+        "only if you cannot wait: pcs resource cleanup ovndb, or: crm resource cleanup "
+        "ovndb";
+
+    (void)state;
+    found_first("vip node3; vip-failed-to-stop",
+                "the virtual IP 10.77.0.100 is on node3, but node1 is promoted: clients "
+                "are not served",
+                "vip failed to stop on node3 (timed out): fix the cause, then: pcs "
+                "resource cleanup vip, or: crm resource cleanup vip");
+    found_first("in-sync node1 node2; node3 given-up; failure-timeout",
+                "ovndb cannot run on node3 until its failures expire", expiry);
+    found_first("failure node3; failure-timeout",
+                "monitor of ovndb failed on node3 (then): nb is dead", expiry);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -536,6 +556,7 @@ int main(void)
         cmocka_unit_test(test_every_finding_reads_well),
         cmocka_unit_test(test_a_local_source_is_not_named),
         cmocka_unit_test(test_who_is_awaited_is_the_next_step),
+        cmocka_unit_test(test_the_next_step_fits_the_failure),
         cmocka_unit_test(test_the_cause_comes_first),
         cmocka_unit_test(test_an_awaited_node_that_is_online_needs_no_boot),
         cmocka_unit_test(test_what_is_barred_on_purpose_stays_so),

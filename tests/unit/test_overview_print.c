@@ -263,7 +263,8 @@ static void test_a_lost_host_is_reported_once(void **state)
                "paused  50\n"
                "\n"
                "CRITICAL     no node is promoted: node2 is waiting for node1\n"
-               "next step    boot the missing host, then: pcs cluster start node1; if "
+               "next step    pcs cluster start node1; if a host is unreachable, first "
+               "boot it or repair its network; if "
                "the node is lost permanently: ovnha accept-loss\n"
                "\n"
                "quorum  ");
@@ -332,7 +333,7 @@ static void test_situations_name_cause_and_command(void **state)
          "on node2: crm_resource --resource vip --force-stop; then on node1: "
          "crm_resource --resource vip --force-start;"},
         {"node1 offline; node2 promoting", "node1 is offline; clients are not served\n",
-         "next step    wait for the transition: crm_resource --wait\nafterwards   boot"},
+         "next step    wait for the transition: crm_resource --wait\nafterwards   pcs"},
         {"members 4; in-sync node1 node2; node3 offline", "only 1 of 4 database nodes",
          "next step    node4 has left the cluster; wait a few seconds"},
         {"in-sync node1; node1 standby; awaits node1", "CRITICAL     node1 is in standby",

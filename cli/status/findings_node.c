@@ -490,9 +490,13 @@ static void judge_sync(const struct ovnha_overview *o,
 {
     const int64_t age = o->cluster.now / 1000 - o->changed_at;
 
-    if (ovnha_find_not_in_sync(f, OVNHA_WARNING, &o->cluster.record, node->name,
-                               node->reason_code, node->reason) &&
-        o->changed_at > 0 && llabs(age) < RECONNECT_S &&
+    if (!ovnha_find_not_in_sync(f, OVNHA_WARNING, &o->cluster.record, node->name,
+                                node->reason_code, node->reason) ||
+        (node->reason_code == OVNHA_REASON_AWAITS_NODES &&
+         ovnha_by_confirming_loss(f, &o->cluster))) {
+        return;
+    }
+    if (o->changed_at > 0 && llabs(age) < RECONNECT_S &&
         !ovnha_reason_has_remedy(node->reason_code)) {
         ovnha_advise(f, "replicas reconnect and resync after a promotion; wait, then "
                         "check again: ovnha status");

@@ -474,6 +474,31 @@ bool ovnha_find_not_in_sync(struct ovnha_findings *f, enum ovnha_severity severi
     return true;
 }
 
+bool ovnha_by_confirming_loss(struct ovnha_findings *f,
+                              const struct ovnha_cli_cluster *cluster)
+{
+    const struct ovnha_members *leaving = &cluster->record.leaving;
+
+    if (!ovnha_cli_cluster_promoted(cluster) ||
+        ovnha_cli_cluster_fencing(cluster) != OVNHA_CLI_FENCING_OFF) {
+        return false;
+    }
+    for (size_t i = 0; i < leaving->n; i++) {
+        const char *name = leaving->member[i].node;
+        const struct ovnha_cli_node *lost = ovnha_cli_cluster_node(cluster, name);
+
+        if (lost && !lost->online) {
+            ovnha_advise(f,
+                         "no replica can get in sync until %s returns or is known to be "
+                         "off: start that node; or verify that it is powered off, then: "
+                         "pcs stonith confirm %s",
+                         name, name);
+            return true;
+        }
+    }
+    return false;
+}
+
 static void by_new_certificate(struct ovnha_findings *f, const char *node)
 {
     ovnha_advise(f,

@@ -87,6 +87,11 @@ void ovnha_find_failed_action(struct ovnha_findings *findings,
 bool ovnha_find_not_in_sync(struct ovnha_findings *findings, enum ovnha_severity severity,
                             const struct ovnha_repl_state *record, const char *node,
                             enum ovnha_reason code, const char *reason);
+/* The next step for a replica that waits for a lost node although another one is active.
+ * Returns false unless that node's removal is pending for lack of fencing. */
+bool ovnha_by_confirming_loss(struct ovnha_findings *findings,
+                              const struct ovnha_cli_cluster *cluster);
+
 void ovnha_find_certificate(struct ovnha_findings *findings, enum ovnha_severity severity,
                             const char *node, const char *ends);
 void ovnha_find_expired_certificate(struct ovnha_findings *findings, const char *node,

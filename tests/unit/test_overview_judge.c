@@ -549,6 +549,29 @@ static void test_the_next_step_fits_the_failure(void **state)
                 "monitor of ovndb failed on node3 (then): nb is dead", expiry);
 }
 
+/* node3 was stopped when the active node2 was lost, so half of the voters remain. */
+static void test_a_replica_that_waits_for_an_unfenced_node(void **state)
+{
+    static struct ovnha_overview o;
+    static struct ovnha_findings findings;
+    size_t i = 0;
+
+    (void)state;
+    all_is_well(&o);
+    change(&o, "no-fencing; members 2; in-sync node1 node2; node2 offline");
+    ovnha_repl_leave(&o.cluster.record, "node2");
+    change(&o, "node3 reason is waiting for node2, which may have newer data");
+    o.node[2].reason_code = OVNHA_REASON_AWAITS_NODES;
+    ovnha_overview_judge(&o, &findings);
+    while (i + 1 < findings.n && strcmp(findings.finding[i].node, "node3") != 0) {
+        i++;
+    }
+    assert_string_equal(ovnha_finding_next(&findings.finding[i]).text,
+                        "no replica can get in sync until node2 returns or is known to be "
+                        "off: start that node; or verify that it is powered off, then: "
+                        "pcs stonith confirm node2");
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -557,6 +580,7 @@ int main(void)
         cmocka_unit_test(test_a_local_source_is_not_named),
         cmocka_unit_test(test_who_is_awaited_is_the_next_step),
         cmocka_unit_test(test_the_next_step_fits_the_failure),
+        cmocka_unit_test(test_a_replica_that_waits_for_an_unfenced_node),
         cmocka_unit_test(test_the_cause_comes_first),
         cmocka_unit_test(test_an_awaited_node_that_is_online_needs_no_boot),
         cmocka_unit_test(test_what_is_barred_on_purpose_stays_so),

@@ -30,7 +30,7 @@
 /* A write between the comparison and the transaction can make the server refuse it. */
 #define ATTEMPTS_MAX 5
 
-/* Of the transaction.  The name of the backup follows. */
+/* The transaction's comment.  The name of the backup follows. */
 #define COMMENT "ovnha restore: "
 
 #define LINK_SIZE (OVNHA_ASIDE_DIR_SIZE + NAME_MAX + 1)

@@ -8,8 +8,8 @@
 
 #include "libovnha/ovsdb/patient_client.h"
 
-/* Of the operation's remaining time.  The operation must be able to continue without an
- * answer before Pacemaker kills it. */
+/* A share of the remaining time, because the operation must be able to continue without
+ * an answer before Pacemaker kills it. */
 #define PATIENCE_PERCENT 40
 
 enum ovnha_result ovnha_ask_daemon(const char *control,

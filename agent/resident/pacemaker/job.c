@@ -32,8 +32,8 @@
 /* For one that is dropped: it kills what it has begun first. */
 #define END_MS 1000
 
-/* Of what is left, for a record that others follow whatever becomes of it: a replica that
- * does not catch up by then is left out, not waited for. */
+/* The share of the remaining time for a wait after which the job continues in any case.
+ * A replica that has not caught up by then is left out. */
 #define RECORD_PERCENT 50
 
 /* Replicas that keep making progress must leave time to close the listeners. */
@@ -114,7 +114,7 @@ static int32_t worker_ended(int32_t fd, int32_t events, void *aux)
     (void)events;
     const enum ovnha_result result = take_worker(r, &err);
 
-    /* One that only waited has failed in nothing: another one goes on. */
+    /* A worker that only waited has not failed; another worker continues. */
     if (result != OVNHA_OK && !job->has_turn) {
         qb_log(LOG_ERR, "%s: %s", ovnha_action_to_str(job->operation->action), err.text);
         ovnha_operation_fail(job->operation, result, &err);

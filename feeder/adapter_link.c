@@ -16,6 +16,9 @@
  * the connection. */
 #define PROBE_MS 1000
 
+/* A relay is busy if it has been silent for longer than its answer to a probe needs. */
+#define SILENT_MS (PROBE_MS + 2 * TICK_MS)
+
 /* The timeout is this many times longer while a session loads or resumes the relay,
  * because a reload would only take longer. */
 #define PATIENCE 5
@@ -24,11 +27,12 @@ struct link {
     struct gate_channel relay, session;
     bool has_session;
     struct feeder_adapter adapter;
-    ovnha_msec probed_at;
+    ovnha_msec probed_at, heard_at;
     ovnha_msec current_at; /* when the relay was last known to follow the active server */
 };
 
 static const struct feeder_options *options;
+static void (*notify)(void);
 static struct ovnha_loop_timer *timer;
 static struct link *current; /* or NULL */
 
@@ -50,6 +54,7 @@ void feeder_adapter_link_close(void)
         feeder_adapter_free(&current->adapter);
         free(current);
         current = NULL;
+        notify();
     }
 }
 
@@ -123,7 +128,9 @@ static bool receive(struct gate_channel *channel, uint32_t events,
 static void on_relay_ready(struct gate_socket *socket, uint32_t events)
 {
     (void)socket;
-    receive(&current->relay, events, &current->adapter.relay);
+    if (receive(&current->relay, events, &current->adapter.relay)) {
+        current->heard_at = ovnha_now();
+    }
     run(current);
 }
 
@@ -183,6 +190,7 @@ static void tick(void *aux)
     const ovnha_msec now = ovnha_now();
 
     (void)aux;
+    notify();
     if (!current) {
         return;
     }
@@ -216,8 +224,22 @@ void feeder_adapter_link_accept(int fd)
     tick(NULL);
 }
 
-void feeder_adapter_link_open(const struct feeder_options *given)
+const char *feeder_adapter_link_condition(void)
 {
+    if (!options->client_resume) {
+        return NULL;
+    }
+    if (!current || !current->adapter.updates.has_receipt) {
+        return "loading";
+    }
+    return current->adapter.is_current && ovnha_now() - current->heard_at < SILENT_MS
+               ? "ready"
+               : "busy";
+}
+
+void feeder_adapter_link_open(const struct feeder_options *given, void (*changed)(void))
+{
+    notify = changed;
     options = given;
     timer = gate_timer_new(tick, NULL);
 }

@@ -6,8 +6,13 @@
 
 /* With --relay: the connections and the deadline of the one adapter. */
 
-/* `options` must remain valid. */
-void feeder_adapter_link_open(const struct feeder_options *options);
+/* `changed` is called after the relay's condition has changed.  `options` must remain
+ * valid. */
+void feeder_adapter_link_open(const struct feeder_options *options,
+                              void (*changed)(void));
+
+/* "loading", "busy" or "ready"; NULL without --client-resume. */
+const char *feeder_adapter_link_condition(void);
 
 /* Takes the connection of a relay, in place of any other. */
 void feeder_adapter_link_accept(int fd);

@@ -72,7 +72,7 @@ static void start(void)
     }
     gate_loop_open(after_batch);
     feeder_session_link_open(&options, database, feeder_commands_notify);
-    feeder_adapter_link_open(&options);
+    feeder_adapter_link_open(&options, feeder_commands_notify);
     open_listener();
     feeder_commands_open(&options, database);
     if (options.replica) {

@@ -4,6 +4,7 @@
 
 #include <unistd.h>
 
+#include "adapter_link.h"
 #include "gate/log.h"
 #include "session_link.h"
 
@@ -40,7 +41,7 @@ static const char *failure_name(enum feeder_failure failure)
 uint64_t feeder_status_serial(void)
 {
     static struct {
-        const char *state;
+        const char *state, *relay;
         uint64_t id;
         json_int_t question;
         enum feeder_failure failure;
@@ -48,11 +49,13 @@ uint64_t feeder_status_serial(void)
     static uint64_t serial;
     const struct feeder_view view = feeder_session_link_view();
     const char *state = state_name(view.session);
+    const char *relay = feeder_adapter_link_condition();
     const json_int_t question =
         question_of(view.session) ? view.session->resume->compare.question.id : 0;
 
     serial += state != last.state || view.id != last.id || question != last.question ||
-              view.failure != last.failure;
+              view.failure != last.failure || relay != last.relay;
+    last.relay = relay;
     last.state = state;
     last.id = view.id;
     last.question = question;
@@ -93,7 +96,7 @@ char *feeder_status_text(const char *database, const char *active)
 
     /* clang-format off */
     return feeder_json_to_line(json_pack(
-        "{s:I, s:s, s:o?, s:I, s:s, s:I, s:s?, s:s, s:I, s:o?, s:b, s:I, s:s?, s:s}",
+        "{s:I, s:s, s:o?, s:I, s:s, s:I, s:s?, s:s, s:I, s:o?, s:b, s:I, s:s?, s:s?, s:s}",
         "pid", (json_int_t)getpid(),
         "database", database,
         "active", json_string(active),
@@ -108,6 +111,7 @@ char *feeder_status_text(const char *database, const char *active)
         "widened", session && session->is_widened,
         "resumes", (json_int_t)view.n_resumes,
         "failure", failure_name(view.failure),
+        "relay", feeder_adapter_link_condition(),
         "last_error", gate_last_warning()));
     /* clang-format on */
 }

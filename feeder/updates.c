@@ -162,6 +162,7 @@ static void end_update(struct feeder_updates *updates, ovnha_msec now)
 void feeder_updates_take_receipt(struct feeder_updates *updates)
 {
     updates->n_unread -= updates->n_unread > 0;
+    updates->has_receipt = true;
 }
 
 static bool is_relay_busy(const struct feeder_updates *updates, ovnha_msec now)

@@ -29,6 +29,7 @@ struct feeder_updates {
 
     bool is_marked;
     ovnha_msec sent_at;
+    bool has_receipt;        /* the relay has read the first update */
     unsigned n_unread;       /* updates without a receipt */
     ovnha_msec unread_since; /* when that number was last 0 */
 };

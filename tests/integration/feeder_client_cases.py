@@ -113,6 +113,12 @@ def settle(active, *relays):
         wait_for(lambda: relay.dump() == active.dump())
 
 
+def take_turns(process, command):
+    """Each turn of its loop handles at least one waiting message."""
+    for _ in range(100):
+        process.ctl(command)
+
+
 def new_server(lab, name, schema=SCHEMA):
     """A relay's history has no more values than its database, hence the ballast."""
     node = Node(lab, name, schema=schema)
@@ -167,6 +173,16 @@ def an_idle_relay_has_exactly_the_rows_of_the_server(lab):
     active, relay = start(lab, 1)
     active.write(put("new"), {"op": "insert", "table": MARKED, "row": {"table": "Chassis"}})
     settle(active, relay)
+
+
+@case
+def the_status_tells_whether_the_relay_serves(lab):
+    active, relay = start(lab, 1)
+    for action, condition in ((relay.pause, "busy"), (relay.resume, "ready"), (relay.lose_source, "busy"),
+                              (relay.kill, "loading"), (lambda: (relay.find_source(active), relay.restart()), "ready")):
+        before = relay.feeder.until(lambda status: status["relay"] != condition)
+        action()
+        assert relay.feeder.until(lambda status: status["relay"] == condition)["serial"] > before["serial"]
 
 
 @case
@@ -227,8 +243,11 @@ def a_reply_follows_its_update_at_a_busy_relay(lab):
         active.write(put("item%d" % i))
     relay.feeder.resume()
     wait_for(lambda: "written" in active.names())
-    relay.feeder.status()
+    take_turns(relay.feeder, "feeder/status")
+    relay.feeder.pause()
     relay.resume()
+    take_turns(relay, "version")
+    relay.feeder.resume()
     client.reply()
     assert ("Item", uuid_of("written")) in client.rows
 

@@ -5,6 +5,7 @@ import copy
 import os
 import random
 import resource
+import threading
 import time
 
 from feeder_lab import (LINKED_SCHEMA, SCHEMA, Node, Relay, assert_equal_dumps, change, change_holder, drop, hold,
@@ -122,6 +123,30 @@ def a_change_to_a_large_set_transfers_only_the_difference(lab):
     wait_for(lambda: "marker" not in relay.names())
     same(counts(relay.move_to(second).reach()), ("compare", 0, 0, 0))
     assert cost_of(second, "newer") < 5000
+
+
+@case
+def each_change_counts_once_while_the_monitor_is_replaced(lab):
+    _, second, relay = start(lab)
+    done = threading.Event()
+
+    def write_in_every_turn():
+        session, n = Session(second.unix), 0
+        while not done.is_set():
+            for n in range(n + 1, n + 101):
+                session.request("transact", DB, change("item%d" % (n % 500), tags="%d" % n), id=n)
+            for _ in range(100):
+                session.reply()
+
+    writer = threading.Thread(target=write_in_every_turn)
+    relay.move_to(second).answer()
+    writer.start()
+    try:
+        relay.feeder.reach()
+    finally:
+        done.set()
+        writer.join()
+    assert_equal_dumps(relay, second)
 
 
 @case

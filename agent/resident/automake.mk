@@ -76,6 +76,7 @@ agent_libhelper_la_SOURCES += \
 	agent/resident/reachability/ports.c \
 	agent/resident/reachability/private.h \
 	agent/resident/reachability/reachability.c \
+	agent/resident/reachability/relay_port.c \
 	agent/resident/reachability/reports.c \
 	agent/resident/reachability/search.c \
 	agent/resident/reachability/verdict.c \

@@ -118,6 +118,8 @@ bool ovnha_feeders_has_resumed(const struct resident *r, size_t i);
 /* For the status, as a new reference. */
 json_t *ovnha_feeders_to_json(const struct resident *r, size_t i);
 /* Passes on the active node's answer, if a group message has one. */
+/* Whether a relay with client_resume=yes on this node is "loading" or "busy". */
+bool ovnha_feeders_relay_is(const struct resident *r, const char *condition);
 void ovnha_feeders_hear(struct resident *r, const json_t *message);
 void ovnha_feeders_supervise(struct resident *r);
 /* Makes the servers replicate without feeders and exclusions. */

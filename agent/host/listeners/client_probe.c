@@ -122,7 +122,7 @@ void ovnha_client_probe(const struct ovnha_client_probe *probe, ovnha_msec deadl
 
     *out = (struct ovnha_probe_result){.attempt = OVNHA_ATTEMPT_FAILED};
     const enum ovnha_result result =
-        probe->params->settings.db[probe->db].protocol == OVNHA_SSL
+        strncmp(probe->method, "ssl:", 4) == 0
             ? ask_over_tls(probe, operations, &results, deadline, out)
             : ask_over_tcp(probe, operations, &results, deadline, &out->err);
 

@@ -148,6 +148,7 @@ static void log_resume(const struct resident_feeder *feeder)
 static void take_change(struct resident_feeder *feeder)
 {
     const bool is_first = feeder->state == OVNHA_FEEDER_NONE;
+    const json_int_t session = ovnha_feeder_number(feeder, "session");
 
     feeder->state = OVNHA_FEEDER_CONNECTING;
     for (size_t k = OVNHA_FEEDER_IDLE; k < sizeof states / sizeof states[0]; k++) {
@@ -157,9 +158,11 @@ static void take_change(struct resident_feeder *feeder)
     }
     if (feeder->state == OVNHA_FEEDER_REPLICATING) {
         feeder->retries = feeder->refusals = 0;
-        if (!is_first && ovnha_feeder_text(feeder, "method")[0]) {
+        if (!is_first && session != feeder->replicating &&
+            ovnha_feeder_text(feeder, "method")[0]) {
             log_resume(feeder);
         }
+        feeder->replicating = session;
     }
     feeder->repeat_at = 0;
     send_question(feeder);

@@ -3,6 +3,7 @@
 #include "private.h"
 
 #include <stdlib.h>
+#include <string.h>
 
 #include <ovnha/text.h>
 
@@ -227,4 +228,17 @@ void ovnha_instance_judged(struct resident *r,
     lineage->preferred = verdict->preferred;
     lineage->first = verdict->first;
     ovnha_text_copy(lineage->reason, sizeof lineage->reason, verdict->reason);
+}
+
+bool ovnha_feeders_relay_is(const struct resident *r, const char *condition)
+{
+    for (size_t i = 0; i < OVNHA_DB_MAX; i++) {
+        for (size_t k = 0; k < RELAY_FEEDERS_MAX; k++) {
+            if (strcmp(ovnha_feeder_text(&r->instance->relay_feeder[i][k], "relay"),
+                       condition) == 0) {
+                return true;
+            }
+        }
+    }
+    return false;
 }

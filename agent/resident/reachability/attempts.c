@@ -108,7 +108,7 @@ static void learn(struct resident *r, struct resident_port *port)
               ovnha_reach_after(&own, ovnha_resident_may_acknowledge(r), is_refuted));
     if (last->attempt == OVNHA_ATTEMPT_SERVED) {
         port->is_rejected = false;
-    } else if (last->attempt == OVNHA_ATTEMPT_TLS_FAILED) {
+    } else if (last->attempt == OVNHA_ATTEMPT_TLS_FAILED && !port->is_relay) {
         port->is_rejected = port->reach == OVNHA_REACH_LOST ||
                             (port->reach != OVNHA_REACH_NEVER && last->distrusts_itself);
         ovnha_fail(&port->rejection, OVNHA_ERR_REFUSED,
@@ -134,7 +134,7 @@ void ovnha_attempts_run(struct resident *r, struct resident_port *port)
 /* An abandoned attempt over TLS ends its ovsdb-client, which a killed one could not. */
 void ovnha_attempts_reset(struct resident_port *port)
 {
-    if (strncmp(port->method, "ssl:", 4) == 0) {
+    if (ovnha_port_is_tls(port)) {
         ovnha_task_abandon(&port->attempts.task);
     } else {
         ovnha_task_kill(&port->attempts.task);

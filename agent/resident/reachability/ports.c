@@ -2,29 +2,31 @@
 /* The client ports, and the file that records which of them this node has reached. */
 #include "private.h"
 
+#include <string.h>
+
 #include "agent/state/writer.h"
 
 #define KIND OVNHA_STATE_REACHED
 
-bool ovnha_port_is_tls(const struct resident *r, const struct resident_port *port)
+bool ovnha_port_is_tls(const struct resident_port *port)
 {
-    return r->context->params.settings.db[port->db].protocol == OVNHA_SSL;
+    return strncmp(port->method, "ssl:", 4) == 0;
 }
 
-static void add_port(struct resident *r, size_t db, uint16_t number,
-                     const json_t *reached)
+void ovnha_ports_add(struct resident *r, size_t db, enum ovnha_protocol protocol,
+                     uint16_t number, bool is_relay)
 {
-    const struct ovnha_settings *settings = &r->context->params.settings;
+    const char *address = r->context->params.settings.master_ip;
 
-    if (!number || !settings->master_ip[0]) {
+    if (!number || !address[0]) {
         return;
     }
     struct resident_port *port = &r->reachability->port[r->reachability->n_ports++];
 
-    *port = (struct resident_port){.db = db, .number = number};
-    ovnha_method_active(port->method, settings->db[db].protocol, settings->master_ip,
-                        number);
-    port->reach = ovnha_reach_parse(json_object_get(reached, port->method));
+    *port = (struct resident_port){.db = db, .number = number, .is_relay = is_relay};
+    ovnha_method_active(port->method, protocol, address, number);
+    port->reach =
+        ovnha_reach_parse(json_object_get(r->reachability->reached, port->method));
 }
 
 void ovnha_ports_load(struct resident *r)
@@ -32,14 +34,16 @@ void ovnha_ports_load(struct resident *r)
     const struct ovnha_params *params = &r->context->params;
     char path[OVNHA_PATH_SIZE];
     json_t *file = json_load_file(ovnha_context_path(r->context, KIND, path), 0, NULL);
-    const json_t *reached =
-        json_integer_value(json_object_get(file, "format")) == OVNHA_STATE_FORMAT(KIND)
-            ? json_object_get(file, "ports")
-            : NULL;
 
+    if (json_integer_value(json_object_get(file, "format")) == OVNHA_STATE_FORMAT(KIND)) {
+        r->reachability->reached = json_incref(json_object_get(file, "ports"));
+    }
     for (size_t i = 0; i < params->settings.n_dbs; i++) {
-        add_port(r, i, params->settings.db[i].port, reached);
-        add_port(r, i, ovnha_params_of_db(params, i)->privileged_port, reached);
+        const struct ovnha_db_settings *db = &params->settings.db[i];
+
+        ovnha_ports_add(r, i, db->protocol, db->port, false);
+        ovnha_ports_add(r, i, db->protocol,
+                        ovnha_params_of_db(params, i)->privileged_port, false);
     }
     json_decref(file);
 }

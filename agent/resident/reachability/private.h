@@ -4,13 +4,15 @@
 
 #include "agent/host/listeners/client_arrivals.h"
 #include "agent/host/listeners/client_probe.h"
+#include "agent/host/listeners/relay_ports.h"
 #include "agent/loop/task.h"
 #include "agent/resident/reachability.h"
 #include "libovnha/rules/service_search.h"
 
 /* Only the files in this directory, and tests, include this header. */
 
-#define RESIDENT_PORTS_MAX (2 * OVNHA_DB_MAX)
+/* Two for each database, and then that of the relays. */
+#define RESIDENT_PORTS_MAX (2 * OVNHA_DB_MAX + 1)
 
 /* This node's attempts to use a port in the current generation. */
 struct resident_attempts {
@@ -38,6 +40,7 @@ struct resident_verdict {
 struct resident_port {
     size_t db; /* an index of the settings' databases */
     uint16_t number;
+    bool is_relay;
     char method[OVNHA_METHOD_SIZE];
     enum ovnha_reach reach;
     bool is_rejected; /* this node's TLS files do not fit those of the others */
@@ -58,6 +61,10 @@ struct resident_reachability {
     char generation[OVNHA_UUID_SIZE]; /* whose ports are tried; "" if no node serves */
     struct resident_report report[OVNHA_NODES_MAX]; /* by the index of the peer */
 
+    struct ovnha_relay_port relay; /* this node's, if its number is not 0 */
+    ovnha_msec relay_due;          /* when that is read again */
+
+    json_t *reached; /* the file's ports when the daemon started, or NULL */
     bool is_unsaved; /* a port's reach has changed */
     struct ovnha_task saving;
 
@@ -74,7 +81,13 @@ struct resident_reachability {
 /* ports.c */
 void ovnha_ports_load(struct resident *r);
 void ovnha_ports_save(struct resident *r);
-bool ovnha_port_is_tls(const struct resident *r, const struct resident_port *port);
+/* Does nothing if `number` is 0. */
+void ovnha_ports_add(struct resident *r, size_t db, enum ovnha_protocol protocol,
+                     uint16_t number, bool is_relay);
+bool ovnha_port_is_tls(const struct resident_port *port);
+
+/* relay_port.c */
+void ovnha_relay_port_follow(struct resident *r);
 
 /* attempts.c */
 void ovnha_attempts_run(struct resident *r, struct resident_port *port);
@@ -100,6 +113,8 @@ struct ovnha_witness ovnha_reports_own_witness(const struct resident *r,
 bool ovnha_reports_witness(const struct resident *r, size_t p,
                            const struct resident_port *port,
                            struct ovnha_witness *witness, const char **error);
+/* The port of a relay on any other node; its number is 0 if there is none. */
+struct ovnha_relay_port ovnha_reports_relay(const struct resident *r);
 struct ovnha_trial ovnha_reports_trial(const struct resident *r, size_t p);
 /* Whether peer `p` would have a score if it did not give way. */
 bool ovnha_reports_is_eligible(const struct resident *r, size_t p);

@@ -34,6 +34,7 @@ void ovnha_reachability_destroy(struct resident_reachability *self)
     for (size_t p = 0; p < OVNHA_NODES_MAX; p++) {
         json_decref(self->report[p].json);
     }
+    json_decref(self->reached);
     free(self);
 }
 
@@ -58,6 +59,7 @@ void ovnha_reachability_run(struct resident *r)
     struct resident_reachability *self = r->reachability;
     const char *generation = served_generation(r);
 
+    ovnha_relay_port_follow(r);
     if (strcmp(generation, self->generation) != 0) {
         ovnha_text_copy(self->generation, sizeof self->generation, generation);
         reset_ports(self);

@@ -68,10 +68,13 @@ json_t *ovnha_reachability_to_json(const struct resident *r)
                                       state_names[port->verdict.state], "error",
                                       json_string(port->attempts.last.err.text)));
     }
-    return json_pack("{s:s,s:I,s:I,s:b,s:o}", "generation", self->generation, "turn",
+    return json_pack("{s:s,s:I,s:I,s:b,s:o,s:o*}", "generation", self->generation, "turn",
                      (json_int_t)self->search.trial.turn, "failed",
                      (json_int_t)self->search.trial.n_failed, "eligible",
-                     self->is_eligible, "ports", ports);
+                     self->is_eligible, "ports", ports, "relay",
+                     self->relay.number ? json_pack("[i,b]", self->relay.number,
+                                                    self->relay.protocol == OVNHA_SSL)
+                                        : NULL);
 }
 
 void ovnha_reachability_hear(struct resident *r, size_t p, json_t *report)
@@ -81,8 +84,7 @@ void ovnha_reachability_hear(struct resident *r, size_t p, json_t *report)
         (struct resident_report){json_incref(report), ovnha_now()};
 }
 
-static const json_t *find_port(const struct resident *r, size_t p,
-                               const struct resident_port *port)
+static json_t *fresh_report(const struct resident *r, size_t p)
 {
     const struct resident_report *report = &r->reachability->report[p];
 
@@ -90,7 +92,27 @@ static const json_t *find_port(const struct resident *r, size_t p,
         ovnha_deadline_passed(report->heard_at + FRESH_MS, ovnha_now())) {
         return NULL;
     }
-    return json_object_get(json_object_get(report->json, "ports"), port->method);
+    return report->json;
+}
+
+static const json_t *find_port(const struct resident *r, size_t p,
+                               const struct resident_port *port)
+{
+    return json_object_get(json_object_get(fresh_report(r, p), "ports"), port->method);
+}
+
+struct ovnha_relay_port ovnha_reports_relay(const struct resident *r)
+{
+    int number, is_tls;
+
+    for (size_t p = 0; p < ovnha_peers_count(r); p++) {
+        if (json_unpack(fresh_report(r, p), "{s:[i,b]}", "relay", &number, &is_tls) ==
+            0) {
+            return (struct ovnha_relay_port){is_tls ? OVNHA_SSL : OVNHA_TCP,
+                                             (uint16_t)number};
+        }
+    }
+    return (struct ovnha_relay_port){.number = 0};
 }
 
 static bool is_current(const struct resident *r, size_t p)

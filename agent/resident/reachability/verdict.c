@@ -20,6 +20,9 @@
 /* The same for a load balancer with slow health checks. */
 #define BALANCER_MS 120000
 
+/* Pacemaker needs less to restart a relay. */
+#define RELAY_CONFIRM_MS 15000
+
 /* A failing port's sessions are listed for each judgement. */
 #define JUDGE_MS 400
 
@@ -33,6 +36,8 @@ static bool is_busy(const struct resident *r, const struct resident_port *port)
 
     return !ovnha_instance_facts(r)->server[port->db].answered ||
            ovnha_resident_withholds_clients(r, port->db) ||
+           (port->is_relay && (ovnha_feeders_relay_is(r, "loading") ||
+                               ovnha_feeders_relay_is(r, "busy"))) ||
            (ovnha_params_is_synchronous(&r->context->params, port->db) &&
             (ovnha_synchronous_held_ms(r) >= HELD_MS ||
              (mode && strcmp(mode, "blocked") == 0)));
@@ -43,7 +48,8 @@ static bool lacks_listener(const struct resident *r, const struct resident_port 
     const struct ovnha_settings *settings = ovnha_instance_settings(r);
     struct ovnha_daemon owner = {.pid = ovnha_instance_facts(r)->server[port->db].pid};
 
-    return (!ovnha_params_is_synchronous(&r->context->params, port->db) ||
+    return !port->is_relay &&
+           (!ovnha_params_is_synchronous(&r->context->params, port->db) ||
             ovnha_gate_look(r->context, port->db, &owner, NULL) == OVNHA_OK) &&
            ovnha_port_lacks_listener(settings->master_ip, port->number,
                                      settings->listen_on_master_ip_only, owner.pid);
@@ -95,7 +101,7 @@ static void watch_clients(const struct resident *r, struct resident_port *port,
     verdict->own = own;
     if (is_in_doubt && !verdict->clients.has_new && !verdict->arrivals) {
         verdict->arrivals = ovnha_arrivals_open(ovnha_instance_settings(r)->master_ip,
-                                                port->number, ovnha_port_is_tls(r, port));
+                                                port->number, ovnha_port_is_tls(port));
     }
     if (verdict->arrivals) {
         verdict->clients = ovnha_arrivals_check(verdict->arrivals);
@@ -132,13 +138,14 @@ static enum ovnha_port_state judge(const struct resident *r, struct resident_por
 
 static int confirm_ms(const struct resident *r, const struct resident_port *port)
 {
+    const int usual = port->is_relay ? RELAY_CONFIRM_MS : CONFIRM_MS;
     const struct ovnha_settings *settings = ovnha_instance_settings(r);
     const bool awaits_balancer = !settings->listen_on_master_ip_only &&
                                  !port->verdict.was_served &&
                                  port->attempts.last.attempt == OVNHA_ATTEMPT_FAILED &&
                                  !port->verdict.lacks_listener;
 
-    return awaits_balancer ? BALANCER_MS : CONFIRM_MS;
+    return awaits_balancer ? BALANCER_MS : usual;
 }
 
 void ovnha_verdict_update(struct resident *r, struct resident_port *port)

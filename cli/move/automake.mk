@@ -12,7 +12,9 @@ cli_libcli_la_SOURCES += \
 	cli/move/reinit_check.c \
 	cli/move/reinit_check.h \
 	cli/move/restart_check.c \
-	cli/move/restart_check.h
+	cli/move/restart_check.h \
+	cli/move/target_relay.c \
+	cli/move/target_relay.h
 
 cli_ovnha_SOURCES += \
 	cli/move/by_hand.c \

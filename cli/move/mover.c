@@ -472,7 +472,7 @@ static int move_after_wait(struct ovnha_cli_work *work,
     if (ovnha_cli_look_when_idle(work, &now)) {
         ovnha_cli_preflight_again(before, &now, to, leaving, &findings);
         if (findings.n > 0) {
-            ovnha_cli_tell(work, "the cluster changed while ovn-northd on %s was loading",
+            ovnha_cli_tell(work, "the cluster changed while %s was loading",
                            to);
         }
         (void)ovnha_cli_tell_findings(work, &findings);
@@ -487,19 +487,19 @@ static int move(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *clu
                 const char *to, const char *leaving, const struct ovnha_cli_sequel *held)
 {
     const struct ovnha_cli_location *other = ovnha_cli_move_of(cluster);
-    bool has_waited;
+    const char *awaited;
 
     if (other && !other->inactive) {
         refuse_for(work, other);
         return EXIT_CRITICAL;
     }
-    if (!ovnha_cli_warm_target(work, cluster->db->id, to, &has_waited)) {
-        ovnha_cli_complain(work, "not done: the wait for ovn-northd on %s %s", to,
+    if (!ovnha_cli_warm_target(work, cluster->db->id, to, &awaited)) {
+        ovnha_cli_complain(work, "not done: the wait for %s on %s %s", awaited, to,
                            cause(OVNHA_CLI_MOVING));
         return ovnha_cli_interrupted() ? EXIT_UNKNOWN : EXIT_CRITICAL;
     }
-    return has_waited ? move_after_wait(work, cluster, to, leaving, held)
-                      : move_now(work, cluster, to, leaving, held);
+    return awaited ? move_after_wait(work, cluster, to, leaving, held)
+                   : move_now(work, cluster, to, leaving, held);
 }
 
 int ovnha_cli_move(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *cluster,

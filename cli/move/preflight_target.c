@@ -9,6 +9,7 @@
 #include "cli/base/stamp.h"
 #include "cli/view/judge.h"
 #include "cli/view/takeover.h"
+#include "target_relay.h"
 
 /* The agent's scores for the formerly active node and for the active one. */
 #define FORMER_SCORE 60
@@ -178,4 +179,5 @@ void ovnha_cli_preflight_target(const struct ovnha_cli_cluster *cluster,
         }
     }
     check_preferences(cluster, node->name, leaving, f);
+    ovnha_cli_check_target_relay(cluster, node, f);
 }

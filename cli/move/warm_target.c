@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Lets the ovn-northd of a switchover's target load before the role moves. */
+/* Lets the ovn-northd and the relay of a switchover's target load before the role moves.
+ */
 #include "warm_target.h"
 
 #include <stdlib.h>
@@ -10,8 +11,9 @@
 #define ASK_MS    5000
 #define REPEAT_MS 250
 
-/* An unguarded instance has no daemon, and an older daemon refuses the command. */
-static bool is_loading(const char *resource, const char *node)
+/* Returns what is loading, or NULL.  An unguarded instance has no daemon, and an older
+ * daemon refuses the command. */
+static const char *find_loading(const char *resource, const char *node)
 {
     char *reply = NULL;
     struct ovnha_err err;
@@ -20,27 +22,27 @@ static bool is_loading(const char *resource, const char *node)
                            ovnha_deadline_after(ovnha_now(), ASK_MS), &err);
     json_t *json = result == OVNHA_OK ? json_loads(reply, 0, NULL) : NULL;
     const bool loads = json_is_false(json_object_get(json, "ready"));
+    const bool is_relay = json_is_true(json_object_get(json, "relay"));
 
     json_decref(json);
     free(reply);
-    return loads;
+    return !loads ? NULL : is_relay ? "the relay" : "ovn-northd";
 }
 
 bool ovnha_cli_warm_target(struct ovnha_cli_work *work, const char *resource,
-                           const char *node, bool *has_waited)
+                           const char *node, const char **awaited)
 {
     const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), LOAD_MS);
 
-    *has_waited = false;
-    while (is_loading(resource, node)) {
-        *has_waited = true;
+    *awaited = NULL;
+    for (const char *loading; (loading = find_loading(resource, node));) {
+        *awaited = loading;
         if (ovnha_deadline_passed(deadline, ovnha_now())) {
-            ovnha_cli_tell(work,
-                           "ovn-northd on %s has not loaded within %d s; continuing",
-                           node, LOAD_MS / 1000);
+            ovnha_cli_tell(work, "%s on %s has not loaded within %d s; continuing",
+                           loading, node, LOAD_MS / 1000);
             return true;
         }
-        ovnha_activity_step("Waiting for ovn-northd on %s to load the databases", node);
+        ovnha_activity_step("Waiting for %s on %s to load the databases", loading, node);
         if (!ovnha_cli_pause(work, REPEAT_MS)) {
             return false;
         }

@@ -5,9 +5,10 @@
 #include "work.h"
 
 /* Waits up to a minute until ovn-northd on `node` has loaded the databases.  After the
- * promotion, its download would block the clients.  Sets `has_waited` if it was still
- * loading.  Returns false if the command was interrupted or has timed out. */
+ * promotion, its download would block the clients.  Likewise for a relay that takes over
+ * the chassis.  Sets `awaited` to the name of the last that was loading, or to NULL.
+ * Returns false if the command was interrupted or has timed out. */
 bool ovnha_cli_warm_target(struct ovnha_cli_work *work, const char *resource,
-                           const char *node, bool *has_waited);
+                           const char *node, const char **awaited);
 
 #endif

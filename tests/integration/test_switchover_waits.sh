@@ -115,6 +115,13 @@ end_loading
 ends "[outage] a target that falls out of sync while it loads is refused" 2 "changed while*node1 is out of sync"
 ok "the role has not moved" cmp "$data/plain.crm_mon.xml" "$work/mon"
 
+start_while_loading switchover node1
+replace "$answers/prepare" <<<'{"ready": false, "relay": true}'
+: >"$answers/asked"
+ok_within 60 "it also waits for the target's relay" asked_twice ovnha/prepare
+kill -TERM "$command"
+ends "and names it" 3 "the wait for the relay on node1"
+
 start_while_loading standby node3
 replace "$work/mon" <"$work/moved/mon"
 end_loading

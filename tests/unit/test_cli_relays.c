@@ -9,6 +9,7 @@
 
 #include <cmocka.h>
 
+#include "cli/move/preflight.h"
 #include "cli/status/relays.h"
 
 /* Pacemaker 2.1.5 writes these entries, with more attributes. */
@@ -27,7 +28,8 @@
 #define INSTANCE(NODE)                                                                   \
     "<resource id='relay' active='%s' managed='true'><node name='" NODE "'/></resource>"
 
-static char *make_cib(const char *role, const char *a, const char *b)
+static char *make_cib(const char *role, const char *client_resume, const char *a,
+                      const char *b)
 {
     char *text;
 
@@ -37,9 +39,11 @@ static char *make_cib(const char *role, const char *a, const char *b)
                  "provider='ovnha' type='ovndb-servers'/><clone id='relays'>"
                  "<meta_attributes id='m'><nvpair id='r' name='target-role' value='%s'/>"
                  "</meta_attributes><primitive id='relay' class='ocf' provider='ovnha' "
-                 "type='ovn-relay'/></clone></resources></configuration><status>" STATE(
-                     "a") STATE("b") "</status></cib>",
-                 role, a ? a : "", b ? b : "") > 0);
+                 "type='ovn-relay'><instance_attributes id='i'><nvpair id='c' "
+                 "name='client_resume' value='%s'/></instance_attributes></primitive>"
+                 "</clone></resources></configuration><status>" STATE("a")
+                     STATE("b") "</status></cib>",
+                 role, client_resume, a ? a : "", b ? b : "") > 0);
     return text;
 }
 
@@ -47,12 +51,14 @@ static char *make_mon(bool a, bool b)
 {
     char *text;
 
-    assert_true(asprintf(&text,
-                         "<pacemaker-result><summary><current_dc name='a'/></summary>"
-                         "<nodes><node name='a' online='true'/><node name='b' "
-                         "online='true'/></nodes><resources>" INSTANCE("a")
-                             INSTANCE("b") "</resources></pacemaker-result>",
-                         a ? "true" : "false", b ? "true" : "false") > 0);
+    assert_true(
+        asprintf(&text,
+                 "<pacemaker-result><summary><current_dc name='a'/></summary>"
+                 "<nodes><node name='a' online='true'/><node name='b' "
+                 "online='true'/></nodes><resources><resource id='ovndb' active='true' "
+                 "role='Promoted' managed='true'><node name='a'/></resource>" INSTANCE(
+                     "a") INSTANCE("b") "</resources></pacemaker-result>",
+                 a ? "true" : "false", b ? "true" : "false") > 0);
     return text;
 }
 
@@ -62,7 +68,7 @@ static void expect(const char *role, const char *a, const char *b, size_t n_cut_
 {
     static struct ovnha_findings findings;
     struct ovnha_overview *overview = calloc(1, sizeof *overview);
-    char *cib = make_cib(role, a, b), *mon = make_mon(a, b);
+    char *cib = make_cib(role, "no", a, b), *mon = make_mon(a, b);
     struct ovnha_cli_cluster cluster;
 
     assert_int_equal(ovnha_cli_cluster_parse(mon, cib, "ovndb", &cluster, NULL),
@@ -96,11 +102,45 @@ static void the_loss_of_all_enabled_relays_is_critical(void **state)
     expect("Stopped", NULL, NULL, 0, OVNHA_FINDING_NONE, OVNHA_FINE);
 }
 
+/* Whether a switchover from a to b is refused with `reason`. */
+static bool is_refused(const char *client_resume, const char *a, const char *b,
+                       const char *reason)
+{
+    static struct ovnha_cli_preflight preflight;
+    char *cib = make_cib("Started", client_resume, a, b), *mon = make_mon(a, b);
+    struct ovnha_cli_cluster cluster;
+    bool found = false;
+
+    assert_int_equal(ovnha_cli_cluster_parse(mon, cib, "ovndb", &cluster, NULL),
+                     OVNHA_OK);
+    ovnha_cli_preflight(&cluster, "b", &preflight);
+    for (size_t i = 0; i < preflight.findings.n; i++) {
+        const struct ovnha_finding *one = &preflight.findings.finding[i];
+
+        found |= one->severity == OVNHA_CRITICAL && strstr(one->text, reason);
+    }
+    ovnha_cli_cluster_free(&cluster);
+    free(cib);
+    free(mon);
+    return found;
+}
+
+static void a_switchover_needs_the_relay_of_its_target(void **state)
+{
+    (void)state;
+    assert_true(is_refused("yes", SERVES, NULL, "relay is not running on b"));
+    assert_true(is_refused("yes", SERVES, CUT_OFF, "relay has no database on b"));
+    assert_false(is_refused("yes", SERVES, RECOVERED, "relay"));
+    assert_false(is_refused("yes", CUT_OFF, NULL, "relay"));
+    assert_false(is_refused("no", SERVES, NULL, "relay"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(only_the_last_result_counts),
         cmocka_unit_test(the_loss_of_all_enabled_relays_is_critical),
+        cmocka_unit_test(a_switchover_needs_the_relay_of_its_target),
     };
 
     return cmocka_run_group_tests_name("relays", tests, NULL, NULL);

@@ -71,14 +71,19 @@ static void complete_restore(struct resident *r, struct ovnha_request *request)
 static void prepare(struct resident *r, struct ovnha_request *request, const char *node)
 {
     const struct resident_peer *peer = ovnha_resident_peer(r, node);
-    const bool is_cold = strcmp(node, ovnha_instance_node(r)) == 0
-                             ? ovnha_instance_northd_is_cold(r)
-                             : peer && peer->state.present && peer->beat.northd_cold;
+    const bool is_here = strcmp(node, ovnha_instance_node(r)) == 0;
+    const bool is_present = peer && peer->state.present;
+    const bool is_cold = is_here ? ovnha_instance_northd_is_cold(r)
+                                 : is_present && peer->beat.northd_cold;
+    const bool relay_loads = is_here ? ovnha_feeders_relay_is(r, "loading")
+                                     : is_present && peer->beat.relay_loading;
 
     if (is_cold) {
         ovnha_resident_beat_with(r, "prepare", json_string(node));
     }
-    ovnha_request_reply(request, is_cold ? "{\"ready\":false}" : "{\"ready\":true}");
+    ovnha_request_reply(request, is_cold       ? "{\"ready\":false}"
+                                 : relay_loads ? "{\"ready\":false,\"relay\":true}"
+                                               : "{\"ready\":true}");
 }
 
 /* The argument, if any, is the time in ms that the caller can spare.  After a

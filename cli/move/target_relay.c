@@ -1,0 +1,52 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Checks the relay that takes over the chassis together with the virtual IP. */
+#include "target_relay.h"
+
+#include <string.h>
+
+#include "agent/base/relay_params.h"
+#include "cli/view/relay.h"
+
+static bool is_at_virtual_ip(const struct ovnha_cli_resource *resource)
+{
+    const char *address = ovnha_cli_pairs_get(&resource->params, "address");
+
+    return ovnha_cli_is_true(ovnha_cli_pairs_get(&resource->params, "client_resume")) &&
+           ovnha_cli_is_relay(resource) &&
+           (!address || ovnha_relay_address_is_any(address));
+}
+
+/* Returns NULL if the relay serves on that node. */
+static const char *find_problem(const struct ovnha_cli_cluster *cluster,
+                                const struct ovnha_cli_resource *relay, const char *node)
+{
+    for (size_t i = 0; i < relay->n_on; i++) {
+        if (strcmp(relay->on[i], node) == 0) {
+            return ovnha_cli_is_cut_off(cluster, relay->id, node) ? "has no database"
+                                                                  : NULL;
+        }
+    }
+    return "is not running";
+}
+
+/* If the active node's relay does not serve either, a move makes nothing worse. */
+void ovnha_cli_check_target_relay(const struct ovnha_cli_cluster *cluster,
+                                  const struct ovnha_cli_node *node,
+                                  struct ovnha_findings *findings)
+{
+    const struct ovnha_cli_node *active = ovnha_cli_cluster_promoted(cluster);
+
+    for (size_t i = 0; active && i < cluster->n_resources; i++) {
+        const struct ovnha_cli_resource *relay = &cluster->resource[i];
+        const char *problem =
+            is_at_virtual_ip(relay) ? find_problem(cluster, relay, node->name) : NULL;
+
+        if (problem && !find_problem(cluster, relay, active->name)) {
+            ovnha_say(findings, OVNHA_CRITICAL,
+                      "the relay %s %s on %s: chassis that use the virtual IP would not "
+                      "be served",
+                      relay->id, problem, node->name);
+            ovnha_advise(findings, "find the cause: ovnha status");
+        }
+    }
+}

@@ -2,6 +2,7 @@
 /* Keeps texts in a temporary file, or else in memory. */
 #include "store.h"
 
+#include <sys/statvfs.h>
 #include <unistd.h>
 
 #include "gate/log.h"
@@ -10,12 +11,24 @@
 #define TAIL_LIMIT ((size_t)1024 * 1024)
 #define READ_AHEAD (8 * (size_t)1024)
 
+#define RESERVE (256 * (uint64_t)1024 * 1024)
+
 static bool open_file(struct feeder_store *store)
 {
     if (!store->file && ovnha_spool_open(&store->file, NULL) == OVNHA_OK) {
         store->reader = feeder_reader_of_file(fileno(store->file), 0, READ_AHEAD);
     }
     return store->file != NULL;
+}
+
+/* The databases may share the file system, and need room to grow and to compact. */
+static bool has_room(const struct feeder_store *store)
+{
+    struct statvfs status;
+
+    return fstatvfs(store->reader.fd, &status) == 0 &&
+           (uint64_t)status.f_bavail * status.f_frsize >=
+               RESERVE + feeder_store_size(store);
 }
 
 /* Writes all of the tail or nothing, so that no text is divided. */
@@ -26,8 +39,9 @@ static void write_tail(struct feeder_store *store)
     if (store->is_full || tail->length == 0) {
         return;
     }
-    if (open_file(store) && pwrite(store->reader.fd, gate_buffer_data(tail), tail->length,
-                                   store->reader.end) == (ssize_t)tail->length) {
+    if (open_file(store) && has_room(store) &&
+        pwrite(store->reader.fd, gate_buffer_data(tail), tail->length,
+               store->reader.end) == (ssize_t)tail->length) {
         store->reader.end += (off_t)tail->length;
         gate_buffer_consume(tail, tail->length);
     } else {

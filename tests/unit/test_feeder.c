@@ -2,8 +2,11 @@
 /* The parts of the feeder that need no server. */
 #include "row_text.h"
 
+#include <sys/statvfs.h>
+
 #include "feeder/position.h"
 #include "feeder/row_hash.h"
+#include "feeder/store.h"
 #include "libovnha/ovsdb/schema_bridge.h"
 
 #define N_OF(array) (sizeof(array) / sizeof(array)[0])
@@ -188,11 +191,42 @@ static void added_constraints_are_refused(void **state)
     }
 }
 
+static unsigned long free_mb;
+
+int fstatvfs(int fd, struct statvfs *status)
+{
+    (void)fd;
+    *status = (struct statvfs){.f_bavail = free_mb, .f_frsize = 1024UL * 1024};
+    return 0;
+}
+
+static void a_store_leaves_room_for_the_databases(void **state)
+{
+    static char bytes[2][2 * 1024 * 1024];
+    struct feeder_store store = {0};
+    struct feeder_extent extent[2];
+
+    (void)state;
+    for (int i = 0; i < 2; i++) {
+        free_mb = i == 0 ? 1000 : 257;
+        memset(bytes[i], 'a' + i, sizeof bytes[i]);
+        extent[i] =
+            feeder_store_append(&store, (struct feeder_text){bytes[i], sizeof bytes[i]});
+    }
+    assert_int_equal(lseek(fileno(store.file), 0, SEEK_END), sizeof bytes[0]);
+    for (int i = 0; i < 2; i++) {
+        assert_memory_equal(feeder_store_load(&store, extent[i]).bytes, bytes[i],
+                            sizeof bytes[i]);
+    }
+    feeder_store_free(&store);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(a_position_counts_once_its_output_is_read),
         cmocka_unit_test(different_rows_have_different_hashes),
+        cmocka_unit_test(a_store_leaves_room_for_the_databases),
         cmocka_unit_test(only_wider_types_are_bridged),
         cmocka_unit_test(added_constraints_are_refused),
     };

@@ -19,8 +19,8 @@
 /* A relay is busy if it has been silent for longer than its answer to a probe needs. */
 #define SILENT_MS (PROBE_MS + 2 * TICK_MS)
 
-/* The timeout is this many times longer while a session loads or resumes the relay,
- * because a reload would only take longer. */
+/* The timeout is this many times longer while sessions reach the server.  It is then
+ * busy, or the relay loads or resumes, and a reload would only take longer. */
 #define PATIENCE 5
 
 struct link {
@@ -28,6 +28,7 @@ struct link {
     bool has_session;
     struct feeder_adapter adapter;
     ovnha_msec probed_at, heard_at;
+    ovnha_msec reached_at; /* when a session was last connected */
     ovnha_msec current_at; /* when the relay was last known to follow the active server */
 };
 
@@ -162,13 +163,13 @@ static void begin_session(struct link *link)
 /* A relay that is too busy to read must not be made to reload for that. */
 static bool is_overdue(struct link *link, ovnha_msec now)
 {
-    const struct feeder_adapter *adapter = &link->adapter;
-    const bool is_catching_up = adapter->has_schema && !adapter->is_current;
-
     if (!may_read_session(link)) {
-        link->current_at = now;
+        link->current_at = link->reached_at = now;
+    } else if (feeder_session_link_is_connected()) {
+        link->reached_at = now;
     }
-    return now - link->current_at >= (is_catching_up ? PATIENCE : 1) * options->timeout;
+    return now - link->reached_at >= options->timeout ||
+           now - link->current_at >= PATIENCE * options->timeout;
 }
 
 /* From Open vSwitch 3.2 on, a relay probes its source after 5 s without input.  It must
@@ -220,7 +221,7 @@ void feeder_adapter_link_accept(int fd)
     current->relay.socket = (struct gate_socket){.fd = fd, .ready = on_relay_ready};
     feeder_adapter_init(&current->adapter, options->relay, options->client_resume,
                         &current->relay.output, &current->session.output);
-    current->current_at = ovnha_now();
+    current->current_at = current->reached_at = ovnha_now();
     tick(NULL);
 }
 

@@ -415,6 +415,11 @@ void feeder_session_link_attach(int fd, const struct feeder_ledger *ledger)
     close(fd);
 }
 
+bool feeder_session_link_is_connected(void)
+{
+    return current && current->is_connected;
+}
+
 bool feeder_session_link_take_failure(void)
 {
     const bool has_failed = failure != FEEDER_TRANSIENT;

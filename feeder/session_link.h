@@ -32,6 +32,9 @@ void feeder_session_link_attach(int fd, const struct feeder_ledger *ledger);
 /* Ends the session, if there is one. */
 void feeder_session_link_detach(void);
 
+/* Whether there is a session, and it has reached the active server. */
+bool feeder_session_link_is_connected(void);
+
 /* Returns whether there was a failure, and accepts sessions again. */
 bool feeder_session_link_take_failure(void);
 

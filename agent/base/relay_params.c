@@ -88,7 +88,9 @@ const struct ovnha_param ovnha_relay_params_table[] = {
             "these relays. In all versions up to at least 3.7.1, a client that has "
             "changed its monitor conditions can miss a row. The relay prevents that for "
             "clients that monitor the table RBAC_Permission and keep reading, such as "
-            "ovn-controller.",
+            "ovn-controller: each transaction also changes a temporary row of that table, "
+            "and so wakes every chassis. While a row of the database has a dangling weak "
+            "reference, clients cannot resume on another relay.",
     },
     {
         .name = "port",

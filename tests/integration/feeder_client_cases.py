@@ -10,7 +10,7 @@ import random
 import shutil
 
 from feeder_lab import LINKED_SCHEMA, Node, Relay, change, drop, hold, leave_dangling, main, optional, put, uuid_of
-from feeder_writes import NAMES, random_operations
+from feeder_writes import NAMES, Writer, random_operations
 from gate_lab import BACKEND_PORT, CLIENT_PORT, DB, HOST, Session, case, same, wait_for
 
 MARKED = "RBAC_Permission"
@@ -414,11 +414,12 @@ class Site:
 
 @case
 def random_failovers_leave_each_client_with_the_right_rows(lab):
-    """The seed fixes the actions, but not which updates the relays merge."""
+    """The seed fixes the actions, but not the timing of the other writers, or which updates the relays merge."""
     site = Site(lab, int(os.environ.get("OVNHA_FUZZ_SEED", 1)))
     rng, n_rounds = site.rng, int(os.environ.get("OVNHA_FUZZ_ROUNDS", 12))
     for i in range(n_rounds):
-        site.work(40)
+        with Writer(site.active, rng.random()), Writer(site.active, rng.random()):
+            site.work(40)
         rng.choice([site.block_a_relay, site.restart_a_relay, lambda: None])()
         replica = copy_of(site.active, "server%d" % i)
         site.work(rng.choice([0, 3, 20]))  # These writes are lost.

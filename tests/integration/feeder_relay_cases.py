@@ -163,14 +163,16 @@ def old_values_do_not_fill_the_disk(lab):
 
 @case
 def a_relay_follows_when_the_disk_fills_up(lab):
-    first, _, relay = start(lab)
+    first, second, relay = start(lab)
     resource.prlimit(relay.feeder.pid, resource.RLIMIT_FSIZE, (1500000, 1500000))
     before = relay.versions()
     first.write(*(put("large%d" % i, data="x" * 100000) for i in range(40)))
     first.write(change("large0", flag=True), change("large39", flag=True))
     assert_equal_dumps(relay, first)
-    same(relay.versions()["common"], before["common"])
     assert "stay in memory" in relay.feeder.status()["last_error"]
+    relay.move_to(second).reach()
+    assert_equal_dumps(relay, second)
+    same(relay.versions()["common"], before["common"])
 
 
 @case
@@ -239,11 +241,22 @@ def a_relay_reloads_after_a_schema_change(lab):
 
 @case
 def a_relay_is_disconnected_from_a_silent_server(lab):
-    first, _, relay = start(lab, "--timeout=3000")
+    first, _, relay = start(lab, "--timeout=2000")
     first.pause()
     relay.feeder.until(lambda status: "has not followed" in status["last_error"])
     first.resume()
     assert_equal_dumps(relay, first)
+
+
+@case
+def a_busy_server_may_take_longer_than_the_timeout(lab):
+    first, _, relay = start(lab, "--timeout=3000")
+    before = relay.versions()
+    first.pause()
+    time.sleep(4)
+    first.resume()
+    assert_equal_dumps(relay, first)
+    same(relay.versions()["common"], before["common"])
 
 
 @case

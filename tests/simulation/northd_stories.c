@@ -233,7 +233,8 @@ static void one_that_is_busy_for_ever_is_started_anew(void **state)
 
     (void)state;
     silence_northd(active, true, 60 * SETTLE_MS);
-    for (int i = 0; i < 3; i++) {
+    for (int i = 0; i < 11; i++) {
+        silence_server(active, 1, true, 3000); /* which must not restart the count */
         pass(SETTLE_MS);
     }
     assert_northd_is_right(active);

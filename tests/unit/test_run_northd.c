@@ -177,7 +177,9 @@ static void test_another_thread_is_activity_but_no_progress(void **state)
     assert_int_equal(observe_after_work(&stall, pid), OVNHA_STILL);
     stall.moved_at -= OVNHA_HUNG_MS;
     assert_int_equal(observe_after_work(&stall, pid), OVNHA_BUSY);
-    stall.silent_since -= OVNHA_BUSY_MAX_MS;
+    stall.silent_since -= INT64_C(3) * OVNHA_BUSY_MAX_MS;
+    assert_int_equal(observe_after_work(&stall, pid), OVNHA_BUSY);
+    stall.silent_since -= INT64_C(2) * OVNHA_BUSY_MAX_MS;
     assert_int_equal(observe_after_work(&stall, pid), OVNHA_HUNG);
     kill(pid, SIGKILL);
     assert_int_equal(waitpid(pid, NULL, 0), pid);

@@ -10,6 +10,10 @@
 #include "libovnha/base/server_progress.h"
 #include "ovn_services.h"
 
+/* One computation of all flows shows no progress, and takes far longer than any request
+ * of a server of the same size.  It gets at least the ten minutes of this much memory. */
+#define LEAST_GIB 10
+
 enum ovnha_stall_verdict ovnha_northd_silence_observe(struct ovnha_stall *stall,
                                                       pid_t pid)
 {
@@ -20,6 +24,9 @@ enum ovnha_stall_verdict ovnha_northd_silence_observe(struct ovnha_stall *stall,
 
     (void)ovnha_cpu_clock_used(pid, &used_ms);
     sample.activity = (sample.activity + used_ms / 10) & 0xffff;
+    if (sample.memory_gib < LEAST_GIB) {
+        sample.memory_gib = LEAST_GIB;
+    }
     *stall = ovnha_silence_begin(pid, sample, now);
     return ovnha_silence_continue(stall, &before, now);
 }

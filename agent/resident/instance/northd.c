@@ -85,6 +85,7 @@ static void replied(enum ovnha_result result, const char *text, void *aux)
         const char *status = result == OVNHA_OK ? strstr(text, "Status: ") : NULL;
 
         r->instance->northd.status = ovnha_run_northd_status_of(status ? status : "");
+        r->instance->northd.stall.pid = 0;
         r->instance->northd.unanswered = false;
         r->instance->northd.standby_until =
             r->instance->northd.status == OVNHA_NORTHD_STANDBY
@@ -149,7 +150,6 @@ static void ask(struct resident *r)
 static void forget_faults(struct resident *r)
 {
     r->instance->northd.right_at = ovnha_now();
-    r->instance->northd.stall.pid = 0;
     r->instance->northd.stalled = OVNHA_NOT_STALLED;
     memset(&r->instance->northd.cost, 0, sizeof r->instance->northd.cost);
     memset(&r->instance->northd.excess, 0, sizeof r->instance->northd.excess);
@@ -260,7 +260,6 @@ static const char *find_fault(struct resident *r)
         return "the process is not running";
     }
     if (!r->instance->northd.unanswered) {
-        r->instance->northd.stall.pid = 0;
         r->instance->northd.stalled = OVNHA_STILL;
     } else if (ovnha_deadline_passed(r->instance->northd.ask_at, now)) {
         r->instance->northd.stalled = ovnha_northd_silence_observe(

@@ -57,11 +57,7 @@ static bool has_open(pid_t pid, const struct stat *file)
 static enum ovnha_result check_file(const struct jsonrpc_socket *server,
                                     const struct feeder_file *file, struct ovnha_err *err)
 {
-    struct ucred peer;
-    socklen_t size = sizeof peer;
-
-    if (getsockopt(server->fd, SOL_SOCKET, SO_PEERCRED, &peer, &size) == 0 &&
-        has_open(peer.pid, &file->status)) {
+    if (has_open(server->patience.pid, &file->status)) {
         return OVNHA_OK;
     }
     return ovnha_fail(
@@ -78,6 +74,12 @@ static enum ovnha_result check_server(const char *path, const char *id,
     enum ovnha_result result = jsonrpc_connect_unix(path, deadline, &server, err);
 
     if (result == OVNHA_OK) {
+        struct ucred peer = {.pid = 0};
+        socklen_t size = sizeof peer;
+
+        /* The wait outlasts the deadline while the server makes progress. */
+        (void)getsockopt(server.fd, SOL_SOCKET, SO_PEERCRED, &peer, &size);
+        server.patience.pid = peer.pid;
         result = check_id(&server, id, deadline, err);
         result = result ? result : check_file(&server, file, err);
         jsonrpc_close(&server);

@@ -46,8 +46,9 @@ static enum ovnha_result compute(const struct ovnha_task_call *call)
         ovnha_overwrite_prepare(answer->r->context, answer->i, &own_file, call->err);
 
     if (result == OVNHA_OK) {
-        result = ovnha_feeder_answer(answer->r->context, answer->i, answer->question,
-                                     &text, OVNHA_NO_DEADLINE, call->err);
+        result =
+            ovnha_feeder_answer(answer->r->context, answer->i, answer->question, &text,
+                                ovnha_wait_deadline(OVNHA_NO_DEADLINE), call->err);
     }
     if (result == OVNHA_OK) {
         text[strcspn(text, "\n")] = '\0';

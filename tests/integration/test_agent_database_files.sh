@@ -74,6 +74,17 @@ is "nothing was started" "$(processes)" ""
 serves "a person has said which" customer OCF_RESKEY_ovn_dbdir=/etc/ovn
 serves "... which is remembered" customer
 
+from_nothing
+make_databases /etc/ovn customer
+make_databases /var/lib/ovn ""
+for _ in {1..43}; do # a comment is kept in the file
+	ovsdb-tool transact /var/lib/ovn/ovnnb_db.db "[\"OVN_Northbound\",
+		{\"op\":\"delete\",\"table\":\"NB_Global\",\"where\":[]}, {\"op\":\"insert\",\"table\":\"NB_Global\",\"row\":{}},
+		{\"op\":\"comment\",\"comment\":\"$(printf '%0100000d' 0)\"}]" >/dev/null
+done
+expecting="a large file is not loaded to find out whether it has rows"
+expect 1 start 1 "^both /var/lib/ovn and /etc/ovn contain databases with data"
+
 # --- in a container ---------------------------------------------------------------------------
 
 from_nothing

@@ -382,7 +382,7 @@ const struct ovnha_param ovnha_params_table[] = {
             "at once. By default, ovsdb-server queues 10 new connections (64 from Open "
             "vSwitch 3.4), and further clients retry with increasing delays. If yes, the "
             "backlog is raised to the kernel limit (net.core.somaxconn), but the client "
-            "port of a Southbound server that uses 64 MiB or more admits a few clients "
+            "port of a Southbound server that uses 128 MiB or more admits a few clients "
             "at a time. After a failover, wake_clients notifies 100 clients per second "
             "on ports with a short backlog. Requires guard=yes.",
     },

@@ -2,8 +2,11 @@
 /* Decides how many chassis may connect to a Southbound server. */
 #include "admission.h"
 
-#define KIB_PER_GIB      (UINT64_C(1024) * 1024)
-#define LARGE_SERVER_KIB (UINT64_C(64) * 1024)
+#define KIB_PER_GIB (UINT64_C(1024) * 1024)
+
+/* A smaller server serves several hundred clients before the first gives up, and sooner
+ * than they would repeat their attempts. */
+#define LARGE_SERVER_KIB (UINT64_C(128) * 1024)
 
 /* A download takes about 1.3 s for each GiB, so a full backlog is 10 s of work.  That
  * outlasts a client's pause between two attempts. */

@@ -16,7 +16,7 @@
  * server is idle.  A client whose first packet is dropped retries within 9 s.  So in a
  * crowd, a random share of the attempts is dropped before the handshake.
  *
- * The crowd also waits for the replicas, without which no failover is possible. */
+ * The crowd also waits for a replica, without which no failover is possible. */
 
 #define OVNHA_BACKLOG_LONG  4096 /* the kernel's default limit (net.core.somaxconn) */
 #define OVNHA_ADMISSION_ALL 1000
@@ -35,9 +35,9 @@ struct ovnha_admission {
 
 struct ovnha_admission_facts {
     uint64_t memory_kib;
-    uint32_t drops; /* the listener's counter, which wraps around */
-    bool is_busy;   /* the server did not respond to the last check */
-    bool replica_is_joining;
+    uint32_t drops;          /* the listener's counter, which wraps around */
+    bool is_busy;            /* the server did not respond to the last check */
+    bool replica_is_joining; /* and none is in sync */
     ovnha_msec now;
 };
 

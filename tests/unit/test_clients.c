@@ -285,6 +285,10 @@ static void test_queue(void **state)
 static void test_attempts_are_dropped_and_counted(void **state)
 {
     const int fd = bound(ADDRESS, PORT);
+    const int exempt = bound("127.0.0.3", 0);
+    const struct ovnha_client_filter none = {.permille = 0};
+    const struct ovnha_client_filter all = {
+        .permille = 1000, .n_exempt = 3, .exempt = {"127.0.0.2", "::1", "127.0.0.3"}};
     struct pollfd client = {.fd = socket(AF_INET, SOCK_STREAM | SOCK_NONBLOCK, 0),
                             .events = POLLOUT};
     struct sockaddr_in to;
@@ -295,15 +299,17 @@ static void test_attempts_are_dropped_and_counted(void **state)
     assert_int_equal(getsockname(fd, (struct sockaddr *)&to, &size), 0);
     const struct ovnha_client_queue queue = ovnha_client_queue_find(ADDRESS, PORT);
 
-    assert_int_equal(ovnha_client_queue_drop(&queue, getpid(), 0, NULL), OVNHA_OK);
-    assert_int_equal(ovnha_client_queue_drop(&queue, getpid(), 1000, NULL), OVNHA_OK);
+    assert_int_equal(ovnha_client_queue_drop(&queue, getpid(), &none, NULL), OVNHA_OK);
+    assert_int_equal(ovnha_client_queue_drop(&queue, getpid(), &all, NULL), OVNHA_OK);
+    assert_int_equal(connect(exempt, (struct sockaddr *)&to, size), 0);
     assert_int_equal(connect(client.fd, (struct sockaddr *)&to, size), -1);
     assert_int_equal(poll(&client, 1, 100), 0);
     assert_true(ovnha_client_queue_find(ADDRESS, PORT).drops > queue.drops);
-    assert_int_equal(ovnha_client_queue_drop(&queue, getpid(), 0, NULL), OVNHA_OK);
+    assert_int_equal(ovnha_client_queue_drop(&queue, getpid(), &none, NULL), OVNHA_OK);
     assert_int_equal(poll(&client, 1, 60000), 1);
     assert_int_equal(client.revents, POLLOUT);
     close(client.fd);
+    close(exempt);
     close(fd);
 }
 

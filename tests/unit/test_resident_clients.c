@@ -48,14 +48,17 @@ MOCK(enum ovnha_result, ovnha_client_queue_lengthen,
 }
 
 static unsigned dropped;
+static bool cannot_filter;
 
 MOCK(enum ovnha_result, ovnha_client_queue_drop, const struct ovnha_client_queue *queue,
-     pid_t pid, unsigned permille, struct ovnha_err *err)
+     pid_t pid, const struct ovnha_client_filter *filter, struct ovnha_err *err)
 {
     (void)queue;
     (void)pid;
-    (void)err;
-    dropped = permille;
+    if (cannot_filter) {
+        return ovnha_fail(err, OVNHA_ERR_UNAVAILABLE, "too many open files");
+    }
+    dropped = filter->permille;
     return OVNHA_OK;
 }
 
@@ -131,6 +134,7 @@ static int set_up(void **state)
 {
     *state = r = new_resident("node1");
     begin_serving(r);
+    r->instance->facts.settings.listen_on_master_ip_only = true;
     r->core->context.params.settings = r->instance->facts.settings;
     r->reporting->clients.group = &clients_group;
     n_looks = n_lists_told = 0;
@@ -199,7 +203,7 @@ static void serve(const char *name, uint16_t port)
 
 static void a_large_southbound_admits_a_few_clients_at_a_time(void **state)
 {
-    const size_t size = (size_t)64 << 20;
+    const size_t size = (size_t)128 << 20;
     void *memory = mmap(NULL, size, PROT_READ | PROT_WRITE,
                         MAP_PRIVATE | MAP_ANONYMOUS | MAP_POPULATE, -1, 0);
 
@@ -209,7 +213,7 @@ static void a_large_southbound_admits_a_few_clients_at_a_time(void **state)
     serve("nb", 6641);
     assert_int_equal(last_length, 4096);
     serve("sb", 6642);
-    assert_in_range(last_length, 2, 128);
+    assert_in_range(last_length, 2, 64);
     r->core->context.params.given[1].privileged_port = 16642;
     pass_some_seconds();
     assert_int_equal(last_lengthened, 16642 + 1);
@@ -220,7 +224,7 @@ static void a_large_southbound_admits_a_few_clients_at_a_time(void **state)
 static void a_crowd_waits_for_the_replicas(void **state)
 {
     static struct ovnha_client heard[1000];
-    const size_t size = (size_t)64 << 20;
+    const size_t size = (size_t)128 << 20;
     void *memory = mmap(NULL, size, PROT_READ | PROT_WRITE,
                         MAP_PRIVATE | MAP_ANONYMOUS | MAP_POPULATE, -1, 0);
     struct resident_clients *clients = &r->reporting->clients;
@@ -233,6 +237,12 @@ static void a_crowd_waits_for_the_replicas(void **state)
     r->core->context.params.long_client_queue = true;
     r->instance->facts.server[0].pid = getpid();
     ovnha_resident_add_peer(r, "node2")->state.present = true;
+    ovnha_resident_add_peer(r, "node3")->state.present = true;
+    r->instance->facts.settings.listen_on_master_ip_only = false;
+    serve("sb", 6642);
+    assert_int_equal(dropped, 0);
+    assert_int_equal(last_length, 4096);
+    r->instance->facts.settings.listen_on_master_ip_only = true;
     serve("sb", 6642);
     *clients = (struct resident_clients){.heard = NULL};
     assert_int_equal(dropped, OVNHA_ADMISSION_ALL);
@@ -250,7 +260,10 @@ static void the_filter_of_a_killed_daemon_is_removed(void **state)
 {
     (void)state;
     dropped = OVNHA_ADMISSION_ALL;
+    cannot_filter = true;
     serve("sb", 6642);
+    cannot_filter = false;
+    pass_some_seconds();
     assert_int_equal(dropped, 0);
 }
 
@@ -259,7 +272,7 @@ static void the_filter_of_a_killed_daemon_is_removed(void **state)
 static void the_backlog_is_the_same_work_at_any_size(void **state)
 {
     (void)state;
-    assert_int_equal(ovnha_admission_backlog(GIB_IN_KIB / 32), 4096);
+    assert_int_equal(ovnha_admission_backlog(GIB_IN_KIB / 10), 4096);
     assert_int_equal(ovnha_admission_backlog(GIB_IN_KIB / 8), 64);
     assert_int_equal(ovnha_admission_backlog(GIB_IN_KIB), 8);
     assert_int_equal(ovnha_admission_backlog(GIB_IN_KIB * 50), 2);

@@ -261,29 +261,57 @@ enum ovnha_result ovnha_client_queue_lengthen(const struct ovnha_client_queue *q
     return result;
 }
 
-/* Accepted connections inherit the filter, so it drops only packets with SYN.  It sees
- * them from the TCP header on. */
-static int set_filter(int fd, unsigned permille)
+#define ACCEPT BPF_STMT(BPF_RET | BPF_K, UINT32_MAX)
+
+/* Appends the code that accepts the exempt sources, and returns its end. */
+static struct sock_filter *accept_exempt(const struct ovnha_client_filter *filter,
+                                         struct sock_filter *code)
+{
+    const bool is_ipv6 = filter->n_exempt && family_of(filter->exempt[0]) == AF_INET6;
+
+    *code++ = (struct sock_filter)BPF_STMT(BPF_LD | BPF_W | BPF_ABS,
+                                           (uint32_t)(SKF_NET_OFF + (is_ipv6 ? 20 : 12)));
+    for (size_t k = 0; k < filter->n_exempt; k++) {
+        uint32_t words[4];
+
+        if (inet_pton(is_ipv6 ? AF_INET6 : AF_INET, filter->exempt[k], words) == 1) {
+            *code++ = (struct sock_filter)BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K,
+                                                   ntohl(words[is_ipv6 ? 3 : 0]), 0, 1);
+            *code++ = (struct sock_filter)ACCEPT;
+        }
+    }
+    return code;
+}
+
+/* Accepted connections inherit the filter, so it drops only packets with SYN.  Its
+ * offsets count from the TCP header. */
+static int set_filter(int fd, const struct ovnha_client_filter *filter)
 {
     enum { FLAGS_OFFSET = 13, SYN = 0x02 };
-    struct sock_filter code[] = {
+    const struct sock_filter rest[] = {
         BPF_STMT(BPF_LD | BPF_B | BPF_ABS, FLAGS_OFFSET),
         BPF_JUMP(BPF_JMP | BPF_JSET | BPF_K, SYN, 0, 4),
         BPF_STMT(BPF_LD | BPF_W | BPF_ABS, (uint32_t)(SKF_AD_OFF + SKF_AD_RANDOM)),
         BPF_STMT(BPF_ALU | BPF_MOD | BPF_K, 1000),
-        BPF_JUMP(BPF_JMP | BPF_JGE | BPF_K, permille, 1, 0),
+        BPF_JUMP(BPF_JMP | BPF_JGE | BPF_K, filter->permille, 1, 0),
         BPF_STMT(BPF_RET | BPF_K, 0),
-        BPF_STMT(BPF_RET | BPF_K, UINT32_MAX),
+        ACCEPT,
     };
-    const struct sock_fprog filter = {.len = sizeof code / sizeof code[0],
-                                      .filter = code};
+    enum { N_REST = sizeof rest / sizeof rest[0] };
+    struct sock_filter code[1 + 2 * OVNHA_EXEMPT_MAX + N_REST];
+    struct sock_filter *end = accept_exempt(filter, code);
+    const struct sock_fprog program = {.len = (unsigned short)(end - code + N_REST),
+                                       .filter = code};
 
-    return setsockopt(fd, SOL_SOCKET, permille ? SO_ATTACH_FILTER : SO_DETACH_FILTER,
-                      &filter, sizeof filter);
+    memcpy(end, rest, sizeof rest);
+    return setsockopt(fd, SOL_SOCKET,
+                      filter->permille ? SO_ATTACH_FILTER : SO_DETACH_FILTER, &program,
+                      sizeof program);
 }
 
 enum ovnha_result ovnha_client_queue_drop(const struct ovnha_client_queue *queue,
-                                          pid_t pid, unsigned permille,
+                                          pid_t pid,
+                                          const struct ovnha_client_filter *filter,
                                           struct ovnha_err *err)
 {
     int fd;
@@ -292,7 +320,7 @@ enum ovnha_result ovnha_client_queue_drop(const struct ovnha_client_queue *queue
     if (result != OVNHA_OK) {
         return result;
     }
-    if (set_filter(fd, permille) != 0 && errno != ENOENT) {
+    if (set_filter(fd, filter) != 0 && errno != ENOENT) {
         result = ovnha_fail_errno(err, errno, "cannot limit the admission of clients");
     }
     close(fd);

@@ -53,11 +53,21 @@ enum ovnha_result ovnha_client_queue_lengthen(const struct ovnha_client_queue *q
                                               pid_t pid, int length,
                                               struct ovnha_err *err) OVNHA_MUST_USE;
 
-/* Has the listener of process `pid` drop `permille` of the attempts to connect, at
- * random. The clients repeat them.  This lasts until it is set to 0, or the socket is
- * closed. */
+#define OVNHA_EXEMPT_MAX 128
+
+struct ovnha_client_filter {
+    unsigned permille; /* of the attempts to connect, which are dropped at random */
+    /* Sources that are never dropped.  Only addresses of the first one's family count,
+     * and only the last 32 bits of each. */
+    size_t n_exempt;
+    const char *exempt[OVNHA_EXEMPT_MAX];
+};
+
+/* Sets the filter of the listener of process `pid`.  It lasts until `permille` is set to
+ * 0, or the socket is closed.  The clients repeat their attempts. */
 enum ovnha_result ovnha_client_queue_drop(const struct ovnha_client_queue *queue,
-                                          pid_t pid, unsigned permille,
+                                          pid_t pid,
+                                          const struct ovnha_client_filter *filter,
                                           struct ovnha_err *err) OVNHA_MUST_USE;
 
 #endif

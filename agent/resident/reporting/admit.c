@@ -8,16 +8,19 @@
 
 #include "agent/host/service/gate_process.h"
 #include "agent/resident/instance.h"
+#include "agent/resident/membership.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/sync.h"
 #include "libovnha/base/disk_wait.h"
 
-/* Only chassis come in crowds that download a whole database. */
+/* Only chassis come in crowds that download a whole database.  A load balancer would take
+ * a dropped health check for a failure, and close all sessions. */
 static bool is_for_chassis(const struct resident *r, size_t i, uint16_t client_port)
 {
     const struct ovnha_db_settings *db = &ovnha_instance_settings(r)->db[i];
 
-    return strcmp(db->database->name, "sb") == 0 && client_port == db->port;
+    return strcmp(db->database->name, "sb") == 0 && client_port == db->port &&
+           ovnha_instance_settings(r)->listen_on_master_ip_only;
 }
 
 static uint64_t memory_kib(const struct resident *r, size_t i)
@@ -34,16 +37,21 @@ int ovnha_admit_backlog(const struct resident *r, size_t i, uint16_t client_port
                                              : OVNHA_BACKLOG_LONG;
 }
 
+/* One replica is enough for a failover, and the others may never join. */
 static bool replica_is_joining(const struct resident *r)
 {
-    for (size_t p = 0; p < ovnha_peers_count(r); p++) {
-        const struct ovnha_partner *peer = &ovnha_peers_at(r, p)->state;
+    bool is_joining = false;
 
-        if (peer->present && !ovnha_repl_is_current(ovnha_sync_record(r), peer->node)) {
-            return true;
+    for (size_t p = 0; p < ovnha_peers_count(r); p++) {
+        const struct resident_peer *peer = ovnha_peers_at(r, p);
+
+        if (peer->state.present &&
+            ovnha_repl_is_current(ovnha_sync_record(r), peer->state.node)) {
+            return false;
         }
+        is_joining = is_joining || (peer->state.present && !peer->unwritable);
     }
-    return false;
+    return is_joining;
 }
 
 unsigned ovnha_resident_expected_clients(const struct resident *r, uint16_t port)
@@ -69,24 +77,55 @@ static pid_t find_listener(const struct resident *r, size_t i)
 static const char *describe(unsigned dropped)
 {
     if (dropped == OVNHA_ADMISSION_ALL) {
-        return "new clients wait until the replicas are in sync";
+        return "new clients wait until a replica is in sync";
     }
     return dropped ? "admitting new clients a few at a time"
                    : "admitting all new clients";
 }
 
-/* After a failure, the next turn tries again, unless the socket is gone. */
+/* The relays connect from the cluster's own addresses, and have clients of their own. */
+static void exempt_nodes(const struct resident *r, struct ovnha_client_filter *filter)
+{
+    const struct ovnha_cluster_nodes *nodes = ovnha_membership_nodes(r);
+
+    filter->exempt[filter->n_exempt++] = ovnha_instance_settings(r)->master_ip;
+    for (size_t n = 0; n < nodes->n; n++) {
+        for (size_t k = 0;
+             k < nodes->node[n].n_links && filter->n_exempt < OVNHA_EXEMPT_MAX; k++) {
+            filter->exempt[filter->n_exempt++] = nodes->node[n].link[k].addr;
+        }
+    }
+}
+
+static bool is_closed(const struct resident *r)
+{
+    const struct resident_admission *admission = &r->reporting->admission;
+    const struct ovnha_settings *settings = ovnha_instance_settings(r);
+
+    return ovnha_client_queue_find(settings->master_ip, settings->db[admission->i].port)
+               .inode != admission->queue.inode;
+}
+
+/* After a failure, later turns try again until the socket is closed. */
 static void drop(struct resident *r, unsigned dropped)
 {
     struct resident_admission *admission = &r->reporting->admission;
-    const enum ovnha_result result =
-        ovnha_client_queue_drop(&admission->queue, admission->listener, dropped, NULL);
+    struct ovnha_client_filter filter = {.permille = dropped};
+    struct ovnha_err err;
 
-    if (result == OVNHA_OK && describe(dropped) != describe(admission->dropped)) {
-        qb_log(LOG_NOTICE, "sb: %s", describe(dropped));
-    }
-    if (result == OVNHA_OK || result == OVNHA_ERR_UNAVAILABLE) {
-        admission->dropped = result == OVNHA_OK ? dropped : 0;
+    exempt_nodes(r, &filter);
+    if (ovnha_client_queue_drop(&admission->queue, find_listener(r, admission->i),
+                                &filter, &err) == OVNHA_OK) {
+        if (describe(dropped) != describe(admission->dropped)) {
+            qb_log(LOG_NOTICE, "sb: %s", describe(dropped));
+        }
+        admission->dropped = dropped;
+        admission->is_unknown = false;
+    } else if (is_closed(r)) {
+        *admission = (struct resident_admission){.dropped = 0};
+    } else if (!admission->is_unknown) {
+        qb_log(admission->dropped ? LOG_WARNING : LOG_INFO, "sb: %s", err.text);
+        admission->is_unknown = true;
     }
 }
 
@@ -116,15 +155,14 @@ void ovnha_admit_clients(struct resident *r, size_t i,
             .rule =
                 ovnha_admission_begin(&facts, ovnha_resident_expected_clients(r, port)),
             .i = i,
-            .queue = *queue,
-            .listener = find_listener(r, i)};
+            .queue = *queue};
     }
     const unsigned dropped = r->context->params.long_client_queue
                                  ? ovnha_admission_step(&admission->rule, &facts)
                                  : 0;
 
     /* A daemon that was killed may have left its filter. */
-    if (is_new || dropped != admission->dropped) {
+    if (is_new || admission->is_unknown || dropped != admission->dropped) {
         drop(r, dropped);
     }
 }

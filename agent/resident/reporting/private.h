@@ -36,7 +36,7 @@ struct resident_admission {
     struct ovnha_admission rule;
     size_t i;
     struct ovnha_client_queue queue;
-    pid_t listener;   /* the server or its gate */
+    bool is_unknown;  /* the last attempt to set its filter has failed */
     unsigned dropped; /* the share that its filter has */
 };
 

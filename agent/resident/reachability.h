@@ -29,6 +29,9 @@ void ovnha_reachability_hear(struct resident *r, size_t p, json_t *report);
 void ovnha_reachability_lower_score(struct resident *r,
                                     struct ovnha_eligibility *eligibility);
 
+/* Whether the peer `node` has failed to serve its clients in the current outage. */
+bool ovnha_reachability_has_given_way(const struct resident *r, const char *node);
+
 /* Why this replica's TLS files would not serve clients, or NULL. */
 const char *ovnha_resident_rejected_by_tls(const struct resident *r);
 

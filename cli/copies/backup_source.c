@@ -51,7 +51,7 @@ static enum ovnha_result refuse(const char *path, const struct format *format,
 {
     if (format->is_archive || is_named_like_tar(path)) {
         return ovnha_fail(err, OVNHA_ERR_INVALID,
-                          "%s is a %s%s archive: unpack it with '%s %s', then run 'ovnha "
+                          "%s is a %s%s archive: unpack it (%s %s), then run 'ovnha "
                           "%s DIR' with the directory that contains " OVNHA_CLI_MANIFEST,
                           path, format->name, format->is_archive ? "" : "-compressed tar",
                           format->is_archive ? format->tool : "tar -xf",

@@ -183,7 +183,7 @@ static void print_text(const struct ovnha_cli *cli, const struct ovnha_aside_sto
                command);
     }
     format_size(ovnha_kept_bytes(list), size);
-    printf("\n%zu %s, %s. The commands above do not change the databases.\n", list->n,
+    printf("\n%zu %s, %s. The commands above only show a preview.\n", list->n,
            list->n == 1 ? "file" : "files", size);
 }
 

@@ -443,7 +443,8 @@ int ovnha_cli_restore(const struct ovnha_cli *cli)
         umask(077);
         if (!job->site.view.serving) {
             fprintf(stderr,
-                    "ovnha: not done: %s is not serving clients; run the restore on %s\n",
+                    "ovnha: not done: %s is not serving clients; run the restore on %s, "
+                    "with a copy of the backup\n",
                     job->site.view.self,
                     job->site.view.cluster.record.active[0]
                         ? job->site.view.cluster.record.active

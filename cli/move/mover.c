@@ -138,8 +138,10 @@ static bool report_client(struct ovnha_cli_work *work,
                                             : json_null());
     }
     if (!result->at_last) {
-        ovnha_cli_complain(work, "%s does not accept writes at %s yet", schema,
-                           outage->method);
+        ovnha_cli_complain(work,
+                           "%s does not accept writes at %s yet, so the role may move "
+                           "again; for the cause: ovnha status",
+                           schema, outage->method);
         return false;
     }
     ovnha_cli_tell(work, "outage of %s: %ld ms between successful writes to %s", schema,

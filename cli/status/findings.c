@@ -305,7 +305,8 @@ static void advise_on_promotion(const struct ovnha_overview *o,
     } else if (failure) {
         ovnha_by_recovery(f, &o->cluster, failure);
     } else {
-        ovnha_advise(f, "check the promotion scores and failures: crm_mon -1 -Arf");
+        ovnha_advise(f, "a failover or a start takes some seconds; if this persists, "
+                        "check the promotion scores and failures: crm_mon -1 -Arf");
     }
 }
 

@@ -18,12 +18,11 @@ static void find_unserved(struct ovnha_findings *f,
     ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_NOT_SERVED, node->name,
                        "new %s clients are not served by %.64s on %.80s: %.240s",
                        db->name, node->name, db->service.address, db->service.error);
-    ovnha_advise(f,
-                 "on %.64s, check %sthe firewall and the listener: ss -ltnp 'sport = "
-                 "%.6s'",
-                 node->name,
-                 strncmp(db->service.address, "ssl:", 4) == 0 ? "the TLS files, " : "",
-                 port);
+    ovnha_advise(
+        f,
+        "on %.64s, check %sthe firewall and the listener: nft list ruleset; ss -ltnp 'sport = %.6s'",
+        node->name, strncmp(db->service.address, "ssl:", 4) == 0 ? "the TLS files, " : "",
+        port);
     if (db->service.is_doubtful) {
         ovnha_advise(f,
                      "check the network and firewall of both nodes; only the replica can "
@@ -50,23 +49,27 @@ static bool is_successor_unproven(const struct ovnha_overview *o)
 static void find_gave_way(struct ovnha_findings *f, const struct ovnha_overview *o,
                           const struct ovnha_overview_node *node)
 {
-    const bool is_outage = !node->gave_way_for_good && is_successor_unproven(o);
+    enum ovnha_severity severity = OVNHA_WARNING;
+    const char *state = "it is promoted only if no other node can be";
 
-    ovnha_findings_add(
-        f, is_outage ? OVNHA_CRITICAL : OVNHA_WARNING, OVNHA_FINDING_GAVE_WAY, node->name,
-        "%.64s did not serve clients on %s; %s", node->name, node->gave_way,
-        is_outage ? "the new active node is being tried"
-                  : "it is promoted only if no other node can be");
+    if (node->gave_way_earlier) {
+        severity = OVNHA_FINE;
+        state = "only its next promotion can show whether that is fixed";
+    } else if (!node->gave_way_for_good && is_successor_unproven(o)) {
+        severity = OVNHA_CRITICAL;
+        state = "the new active node is being tried";
+    }
+    ovnha_findings_add(f, severity, OVNHA_FINDING_GAVE_WAY, node->name,
+                       "%.64s did not serve clients on %s; %s", node->name,
+                       node->gave_way, state);
+    ovnha_advise(f, "on %.64s, check the firewall and any TLS files: nft list ruleset",
+                 node->name);
     if (node->gave_way_for_good) {
-        ovnha_advise(f,
-                     "it has failed twice in a row; fix the cause on %.64s, then: "
-                     "crm_resource --restart --resource %.128s --node %.64s",
-                     node->name, o->top, node->name);
-    } else {
-        ovnha_advise(f,
-                     "fix the cause on %.64s; it is eligible again when another node "
-                     "has served for 30 s",
-                     node->name);
+        ovnha_advise(
+            f,
+            "it has failed twice in a row; check its firewall and any TLS files, "
+            "then: crm_resource --restart --resource %.128s --node %.64s",
+            o->top, node->name);
     }
 }
 

@@ -164,6 +164,7 @@ struct ovnha_overview_node {
     bool lacks_address; /* master_ip has never been on this host */
     char gave_way[OVNHA_OVERVIEW_TEXT]; /* the port that it did not serve, and the error */
     bool gave_way_for_good;             /* until its instance restarts */
+    bool gave_way_earlier; /* it is eligible again, but has not served since */
     char lost_port[OVNHA_OVERVIEW_TEXT]; /* which only other clients reach, and the error */
     bool serving, restarting;
     bool unverified; /* it lacks the voter ID or the databases that were in sync */

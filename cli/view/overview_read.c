@@ -413,6 +413,7 @@ static void take_answer(struct ovnha_overview_node *node, json_t *from)
     node->northd_is_failing = flag(json_object_get(from, "northd-stall"), "failing");
     WORD(json_object_get(from, "gave-way"), "cause", node->gave_way);
     node->gave_way_for_good = flag(json_object_get(from, "gave-way"), "final");
+    node->gave_way_earlier = flag(json_object_get(from, "gave-way"), "expired");
     WORD(from, "lost-port", node->lost_port);
     node->lacks_address = flag(from, "lacks-address");
     node->set_aside = number(from, "set-aside");

@@ -184,7 +184,7 @@ tar -C "$work" -cf "$work/packed" A
 gzip -c "$work/A/ovnnb_db.db" >"$work/nb.db.gz"
 cp "$work/A/manifest.json" "$work/renamed.json"
 ok "a compressed archive is named, with the next step" \
-	says "gzip-compressed tar archive: unpack it with 'tar -xf $work/packed.tgz'" ovnha restore --yes "$work/packed.tgz"
+	says "gzip-compressed tar archive: unpack it (tar -xf $work/packed.tgz)" ovnha restore --yes "$work/packed.tgz"
 ok "a plain archive, too" says "is a tar archive" ovnha restore --yes "$work/packed"
 ok "a compressed file, too" says "run 'gzip -dc $work/nb.db.gz >unpacked'" ovnha restore --yes "$work/nb.db.gz"
 ok "a renamed manifest, too" says "is a JSON document" ovnha restore --yes "$work/renamed.json"

@@ -330,6 +330,7 @@ static void test_the_cause_comes_first(void **state)
         "fix the cause, then: pcs resource cleanup ovndb, or: crm resource cleanup "
         "ovndb");
     found_first("no-reason; failure node3; node1 unpromoted", "no node is promoted",
+                "a failover or a start takes some seconds; if this persists, "
                 "check the promotion scores and failures: crm_mon -1 -Arf");
     found_first(
         "node3 given-up",

@@ -137,12 +137,24 @@ void ovnha_reachability_lower_score(struct resident *r,
     }
 }
 
+bool ovnha_reachability_has_given_way(const struct resident *r, const char *node)
+{
+    for (size_t p = 0; p < ovnha_peers_count(r); p++) {
+        if (strcmp(ovnha_peers_at(r, p)->state.node, node) == 0) {
+            return ovnha_reports_trial(r, p).turn > 0;
+        }
+    }
+    return false;
+}
+
 json_t *ovnha_reachability_describe_trial(const struct resident *r)
 {
     const struct resident_reachability *self = r->reachability;
 
-    return self->search.trial.n_failed
-               ? json_pack("{s:s,s:b}", "cause", self->failure, "final",
-                           ovnha_search_is_final(&self->search))
-               : NULL;
+    if (!self->search.trial.n_failed && !self->search.n_outages) {
+        return NULL;
+    }
+    return json_pack("{s:s,s:b,s:b}", "cause", self->failure, "final",
+                     ovnha_search_is_final(&self->search), "expired",
+                     !self->search.trial.n_failed);
 }

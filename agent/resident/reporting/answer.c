@@ -344,7 +344,10 @@ static json_t *explain(const struct resident *r)
     case OVNHA_CAUSE_REPROMOTION:
         return json_string("the former active node was promoted again");
     case OVNHA_CAUSE_SWITCHOVER:
-        return json_sprintf("switchover from %s", former);
+        return json_sprintf("switchover from %s%s", former,
+                            ovnha_reachability_has_given_way(r, former)
+                                ? ", which did not serve its clients"
+                                : "");
     case OVNHA_CAUSE_SERVER_FAILURE:
         return json_sprintf("%s failed or was demoted without a switchover", former);
     case OVNHA_CAUSE_HOST_LOSS:

@@ -29,7 +29,7 @@ enum ovnha_finding_trait {
     X(VIP_NOT_SERVED, "vip-not-served",                                                  \
       OVNHA_SHOWS_IMPACT | OVNHA_IS_OUTAGE | OVNHA_ONCE_PER_CLUSTER)                     \
     X(NO_CARRIER, "no-carrier", OVNHA_SHOWS_IMPACT | OVNHA_IS_OUTAGE)                    \
-    X(NOT_SERVED, "not-served", OVNHA_SHOWS_IMPACT | OVNHA_IS_OUTAGE)                    \
+    X(NOT_SERVED, "not-served", OVNHA_SHOWS_IMPACT)                                      \
     X(PORT_UNREACHABLE, "port-unreachable", 0)                                           \
     X(GAVE_WAY, "gave-way", 0)                                                           \
     X(NO_GENERATION, "no-generation", 0)                                                 \

@@ -377,6 +377,9 @@ static void clients_are_not_moved_if_that_is_off_or_pointless(void **state)
     path_of(active)->blocked = BOTH;
     assert_int_equal(moves_in(SETTLE_MS), 0);
     assert_true(is_critical());
+    is_address_here = true; /* the attempts take a moment to follow */
+    pass(3000);
+    assert_false(is_critical());
 
     setenv("OCF_RESKEY_move_if_not_served", "no", 1);
     start_with(3);

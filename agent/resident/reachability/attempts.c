@@ -6,7 +6,9 @@
 
 #include <qb/qblog.h>
 
+#include "agent/host/listeners/client_wake.h"
 #include "agent/resident/core.h"
+#include "agent/resident/instance.h"
 
 #define EVERY_MS 3000
 
@@ -117,11 +119,26 @@ static void learn(struct resident *r, struct resident_port *port)
     }
 }
 
+/* Such a replica has only tried itself, and may be drawing the clients too. */
+static void explain_stray_address(const struct resident *r, struct resident_port *port)
+{
+    const struct ovnha_settings *settings = ovnha_instance_settings(r);
+
+    if (port->attempts.last.attempt == OVNHA_ATTEMPT_FAILED &&
+        settings->listen_on_master_ip_only && !ovnha_resident_may_acknowledge(r) &&
+        ovnha_client_address_is_here(settings->master_ip)) {
+        ovnha_fail(&port->attempts.last.err, OVNHA_ERR_CONFLICT,
+                   "the virtual IP is configured on the replica %s",
+                   ovnha_instance_node(r));
+    }
+}
+
 void ovnha_attempts_run(struct resident *r, struct resident_port *port)
 {
     struct resident_attempts *attempts = &port->attempts;
 
     collect(attempts);
+    explain_stray_address(r, port);
     learn(r, port);
     if (!ovnha_task_is_pending(&attempts->task) &&
         ovnha_reports_state(r, port) != OVNHA_PORT_BUSY &&

@@ -30,6 +30,7 @@ struct resident_verdict {
     bool is_confirmed;       /* that state has lasted */
     bool was_served, had_clients;
     bool has_one_witness, lacks_listener;
+    bool lacks_address; /* the port fails, and the virtual IP is not on this node */
     struct ovnha_clients_seen clients;
     ovnha_msec due;         /* of the next judgement */
     enum ovnha_attempt own; /* at the last judgement */

@@ -7,9 +7,7 @@
 
 #include <ovnha/text.h>
 
-#include "agent/host/listeners/client_wake.h"
 #include "agent/resident/core.h"
-#include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/roles.h"
@@ -22,14 +20,10 @@
 #define VACANT_MS 20000
 
 /* A virtual IP that is stopped or elsewhere is for Pacemaker to recover. */
-static bool may_move(const struct resident *r)
+static bool may_move(const struct resident *r, const struct resident_port *port)
 {
-    const struct ovnha_settings *settings = ovnha_instance_settings(r);
-
-    return r->context->params.move_if_not_served && !ovnha_membership_is_unmanaged(r) &&
-           !ovnha_verdict_is_doubtful(r) &&
-           (!settings->listen_on_master_ip_only ||
-            ovnha_client_address_is_here(settings->master_ip));
+    return r->context->params.move_if_not_served && !port->verdict.lacks_address &&
+           !ovnha_membership_is_unmanaged(r) && !ovnha_verdict_is_doubtful(r);
 }
 
 static uint32_t last_turn(const struct resident *r)
@@ -66,7 +60,7 @@ void ovnha_search_update(struct resident *r)
 
         facts.n_failing += state == OVNHA_PORT_NOT_SERVED;
         facts.has_active = facts.has_active && state != OVNHA_PORT_BUSY;
-        if (port->verdict.is_confirmed && may_move(r)) {
+        if (port->verdict.is_confirmed && may_move(r, port)) {
             facts.is_confirmed = true;
             snprintf(self->failure, sizeof self->failure, "%s: %s", port->method,
                      port->verdict.cause.text);

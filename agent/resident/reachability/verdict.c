@@ -7,6 +7,7 @@
 
 #include <qb/qblog.h>
 
+#include "agent/host/listeners/client_wake.h"
 #include "agent/host/service/gate_process.h"
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
@@ -55,12 +56,20 @@ static bool lacks_listener(const struct resident *r, const struct resident_port 
                                      settings->listen_on_master_ip_only, owner.pid);
 }
 
-/* Returns the error of a replica that has failed, or NULL. */
-static const char *add_replicas(const struct resident *r,
-                                const struct resident_port *port,
-                                struct ovnha_service_facts *facts)
+static void add_cause(struct ovnha_err *cause, const char *error)
 {
-    const char *cause = NULL, *error;
+    const size_t length = strlen(cause->text);
+
+    if (!strstr(cause->text, error)) {
+        snprintf(cause->text + length, sizeof cause->text - length, "%s%s",
+                 length ? "; " : "", error);
+    }
+}
+
+static void add_replicas(const struct resident *r, struct resident_port *port,
+                         struct ovnha_service_facts *facts)
+{
+    const char *error;
 
     for (size_t p = 0; p < ovnha_peers_count(r); p++) {
         struct ovnha_witness *replica = &facts->replica[facts->n_replicas];
@@ -71,11 +80,10 @@ static const char *add_replicas(const struct resident *r,
         facts->n_replicas++;
         facts->was_served = facts->was_served || replica->attempt == OVNHA_ATTEMPT_SERVED;
         if (ovnha_attempt_has_failed(replica->attempt) &&
-            (!cause || replica->reach == OVNHA_REACH_REMOTE)) {
-            cause = error;
+            replica->reach != OVNHA_REACH_NEVER && replica->reach != OVNHA_REACH_LOST) {
+            add_cause(&port->verdict.cause, error);
         }
     }
-    return cause;
 }
 
 static void stop_watching(struct resident_verdict *verdict)
@@ -116,20 +124,19 @@ static enum ovnha_port_state judge(const struct resident *r, struct resident_por
     struct resident_verdict *verdict = &port->verdict;
     struct ovnha_service_facts facts = {.own = ovnha_reports_own_witness(r, port),
                                         .was_served = verdict->was_served};
-    const char *cause = add_replicas(r, port, &facts);
+    const bool has_failed = ovnha_attempt_has_failed(facts.own.attempt);
 
+    verdict->lacks_listener = facts.lacks_listener =
+        has_failed && lacks_listener(r, port);
+    verdict->cause.text[0] = '\0';
+    add_cause(&verdict->cause,
+              facts.lacks_listener ? "the server cannot listen there" : "");
+    add_cause(&verdict->cause, has_failed ? port->attempts.last.err.text : "");
+    add_replicas(r, port, &facts);
     verdict->was_served = facts.was_served;
     verdict->had_clients = facts.had_clients =
         verdict->had_clients || ovnha_resident_expected_clients(r, port->number) > 0;
     verdict->has_one_witness = ovnha_port_has_one_witness(&facts);
-    if (ovnha_attempt_has_failed(facts.own.attempt)) {
-        facts.lacks_listener = lacks_listener(r, port);
-        cause = cause ? cause : port->attempts.last.err.text;
-    }
-    verdict->lacks_listener = facts.lacks_listener;
-    ovnha_fail(&verdict->cause, OVNHA_ERR_UNAVAILABLE, "%s%s",
-               facts.lacks_listener ? "the server cannot listen there; " : "",
-               cause ? cause : "");
     watch_clients(r, port, ovnha_port_judge(&facts) != OVNHA_PORT_SERVED);
     facts.has_new_client = verdict->clients.has_new;
     facts.is_busy = is_busy(r, port);
@@ -148,6 +155,20 @@ static int confirm_ms(const struct resident *r, const struct resident_port *port
     return awaits_balancer ? BALANCER_MS : usual;
 }
 
+/* The attempts that failed without the virtual IP say nothing once it is back. */
+static void watch_address(const struct resident *r, struct resident_verdict *verdict)
+{
+    const struct ovnha_settings *settings = ovnha_instance_settings(r);
+    const bool lacks_address = verdict->state == OVNHA_PORT_NOT_SERVED &&
+                               settings->listen_on_master_ip_only &&
+                               !ovnha_client_address_is_here(settings->master_ip);
+
+    if (verdict->lacks_address && !lacks_address) {
+        verdict->failed_since = 0;
+    }
+    verdict->lacks_address = lacks_address;
+}
+
 void ovnha_verdict_update(struct resident *r, struct resident_port *port)
 {
     struct resident_verdict *verdict = &port->verdict;
@@ -158,6 +179,7 @@ void ovnha_verdict_update(struct resident *r, struct resident_port *port)
     }
     verdict->due = ovnha_deadline_after(ovnha_now(), JUDGE_MS);
     verdict->state = judge(r, port);
+    watch_address(r, verdict);
     verdict->is_confirmed = ovnha_resident_lasts(&verdict->failed_since,
                                                  verdict->state == OVNHA_PORT_NOT_SERVED,
                                                  confirm_ms(r, port));

@@ -44,7 +44,7 @@ for state in disabled stopped; do
 done
 ok "held writes page, although a standby is the cause" alerts $LOST 5:two-standby 3:two-blocked
 : >off.prom
-derive unserved healthy 's/^ovnha_database_active\(.*"sb".*\) 1$/ovnha_database_served\1 0/'
+derive unserved healthy '/^ovnha_status/{p;s/status{/database_served{node="node1",database="sb",/}'
 ok "clients that are not served page at once" alerts OvnhaClientsNotServed:critical 5:healthy 1:unserved
 ok "the loss of all hosts pages" alerts $LOST 5:healthy 3:off
 ok "and still does when their series have expired" alerts "$LOST OvnhaMetricsMissing:warning" 60:healthy 120:off

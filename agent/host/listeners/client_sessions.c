@@ -74,8 +74,10 @@ static bool end_stranded(const struct ovnha_socket *socket, void *aux)
     const char *address = search->params->settings.master_ip;
     struct ovnha_diag_question question;
 
-    if (strcmp(socket->local, address) == 0 && strcmp(socket->remote, address) == 0 &&
-        is_served_port(search, socket->remote_port)) {
+    if (strcmp(socket->local, address) == 0 &&
+        ((strcmp(socket->remote, address) == 0 &&
+          is_served_port(search, socket->remote_port)) ||
+         ovnha_relay_ports_have(&search->relays, socket->local_port))) {
         ovnha_diag_ask_for(&question, socket->message->idiag_family,
                            OVNHA_TCP_ESTABLISHED, NLM_F_ACK);
         question.header.nlmsg_type = SOCK_DESTROY;

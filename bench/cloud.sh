@@ -40,7 +40,7 @@ start_cloud() {
 	create || give_up "cannot configure the system"
 	await active
 	calm_down
-	[[ $system != raft-5s ]] || raft_shorten_probes || give_up "cannot set the inactivity probes"
+	[[ $system != raft-5s* ]] || raft_shorten_probes || give_up "cannot set the inactivity probes"
 	sample sb_file_kib "$(du -k --apparent-size "$BENCH_CLOUD/ovnsb_db.db" | cut -f1)"
 	for _ in 1 2 3; do time_change; done
 }
@@ -230,14 +230,18 @@ sample_downloads() {
 
 event_cloud_chassis() {
 	local at promotions CLIENTS=$CHASSIS
-	if [[ $system == large-site ]]; then await relays_serve; else sample_downloads; fi
+	case $system in
+	large-site | large-site-resume) await relays_serve ;;
+	raft*) ;;
+	*) sample_downloads ;;
+	esac
 	promotions=$(count_promotions)
 	at=$("$MEASURE" now)
-	if [[ $system == large-site ]]; then
-		begin_crowd 10.77.0.1,10.77.0.2,10.77.0.3 $RELAY_PORT -p "$CHASSIS_PROBE_MS"
-	else
-		begin_crowd "$VIP" 6642 -p "$CHASSIS_PROBE_MS"
-	fi
+	case $system in
+	large-site) begin_crowd 10.77.0.1,10.77.0.2,10.77.0.3 $RELAY_PORT -p "$CHASSIS_PROBE_MS" ;;
+	large-site-resume) begin_crowd "$VIP" $RELAY_PORT -p "$CHASSIS_PROBE_MS" ;;
+	*) begin_crowd "$(remotes)" 6642 -p "$CHASSIS_PROBE_MS" ;;
+	esac
 	await_quietly crowd_has "$at" served
 	sample_crowd
 	sample clients "$CHASSIS"

@@ -14,6 +14,7 @@ from samples import Samples, spread_of
 
 SYSTEMS = {"ours": "Asynchronous", "strict": "Strict", "stock": "Stock agent", "raft-5s": "Raft"}
 SITES = {"large-site": "Behind relays", "large-site-direct": "Direct connections"}
+RESUMING = {"large-site-resume": "With client_resume", "raft-5s-chassis": "Raft"}
 EVENTS = {"cloud_switchover": "Switchover", "cloud_crash": "Northbound crash", "cloud_poweroff": "Host loss"}
 LOADS = {"": "", "_stream": ", with new ports"}
 METRICS = {"pause_longest_ms": "longest pause of Southbound", "pause_sum_ms": "sum of the pauses",
@@ -85,6 +86,22 @@ def chassis_table(samples: Samples, ports: int) -> str:
           for metric, what in metrics.items()),
         *(cells for cells in recovery if set(cells[1:]) != {"-"}),
         row(FOOTPRINT["feeder_peak_kib"], "cloud_switchover", "feeder_peak_kib")])
+
+
+def resume_table(samples: Samples, ports: int) -> str:
+    metrics = {"chassis_lost": "connections lost", "chassis_resumed": "clients that resume",
+               "chassis_served_bytes": "bytes that the median one receives",
+               "chassis_pause_longest_ms": "time without updates, last client",
+               "pause_longest_ms": "longest pause of Southbound"}
+    rows = [("One change", "start", "change_ms"),
+            *((f"{name}: {what}", event, metric) for event, name in EVENTS.items() for metric, what in metrics.items())]
+    cells = ([label, *(spread_of(samples.values(system, f"{event}-{ports}", metric), metric) for system in RESUMING)]
+             for label, event, metric in rows)
+    return measured_table([f"{ports:,} ports", *RESUMING.values()], [row for row in cells if set(row[1:]) != {"-"}])
+
+
+def resume_tables(samples: Samples) -> str:
+    return for_each_size(samples, resume_table, RESUMING)
 
 
 def load_table(samples: Samples) -> str:

@@ -18,7 +18,8 @@
  * LOG gets lines "MONOTONIC-NS CLIENT WHAT BYTES":
  *   connected
  *   served   all it monitors has come, in so many bytes since it connected
- *   update   news
+ *   resumed  follows "served" if the server had its last transaction
+ *   update   news, other than the row that a relay adds to RBAC_Permission
  *   lost     it was served, and no longer is
  *   failed   another attempt has come to nothing
  * It ends on SIGTERM or SIGINT with 0, and with 2 for wrong usage. */
@@ -51,10 +52,10 @@
 /* ovn-controller's, unless ovn-remote-probe-interval says otherwise. */
 #define PROBE_MS 5000
 
-#define TICK_MS   10
-#define EVENTS    256
-#define READ_SIZE 65536
-#define UUID_SIZE 37
+#define TICK_MS     10
+#define EVENTS      256
+#define READ_SIZE   65536
+#define UUID_SIZE   37
 #define SERVERS_MAX 8
 /* Ids of requests. */
 #define SCHEMA_REQUEST 1
@@ -318,6 +319,7 @@ static json_t *monitored_tables(const struct client *client)
         "Load_Balancer",   "FDB",
         "Service_Monitor", "Static_MAC_Binding",
         "Mirror",          "Chassis_Template_Var",
+        "RBAC_Role",       "RBAC_Permission",
     };
     const size_t n = crowd.datapaths.n;
     json_t *tables = json_object();
@@ -423,6 +425,9 @@ static bool take_reply(struct client *client, json_t *message)
         }
         client->phase = SERVED;
         note(client, "served");
+        if (json_is_true(json_array_get(result, 0))) {
+            note(client, "resumed");
+        }
         return true;
     default:
         return true; /* to a probe */
@@ -435,7 +440,12 @@ static bool take_notice(struct client *client, const char *method, json_t *param
         return is_server_usable(client, json_array_get(params, 1));
     }
     if (!strcmp(method, "update3")) {
-        note(client, "update");
+        json_t *tables = json_array_get(params, 2);
+
+        json_object_del(tables, "RBAC_Permission");
+        if (json_object_size(tables) > 0) {
+            note(client, "update");
+        }
         return take_last_id(client, json_array_get(params, 1));
     }
     return true;
@@ -644,7 +654,8 @@ static bool read_arguments(int argc, char *argv[])
     if (argc - optind != 3 || !read_number(argv[optind + 1], 65535, &number)) {
         return false;
     }
-    for (char *address = strtok(argv[optind], ","); address; address = strtok(NULL, ",")) {
+    for (char *address = strtok(argv[optind], ","); address;
+         address = strtok(NULL, ",")) {
         struct sockaddr_in server = {.sin_family = AF_INET,
                                      .sin_port = htons((uint16_t)number)};
 

@@ -52,7 +52,9 @@ grow() { # SWITCHES: so many in all
 }
 
 sb_rows() { # TABLE: prints their UUIDs
-	sandbox client ovsdb-client -f csv --no-headings -d bare dump "tcp:$VIP:6642" OVN_Southbound \
+	local all
+	all=$(remotes)
+	sandbox client ovsdb-client --no-leader-only -f csv --no-headings -d bare dump "tcp:${all%%,*}:6642" OVN_Southbound \
 		"$1" _uuid | sed -nE '/^[0-9a-f-]{36}$/p'
 }
 

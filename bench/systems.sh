@@ -23,14 +23,15 @@ BENCH=$SOURCE/bench
 # As an operator would have it, and as baselines were measured.
 MONITOR=10
 
-# NAME is ours[-unguarded|-ordered], synchronous, strict, bundle, large-site[-direct], earlier, stock,
-# raft[-fast|-5s] or floor[-bare].  ours and strict may have the suffix -full or -incremental, which
+# NAME is ours[-unguarded|-ordered], synchronous, strict, bundle, large-site[-direct|-resume], earlier,
+# stock, raft[-fast|-5s|-5s-chassis|-5s-proxy] or floor[-bare].
+# ours and strict may have the suffix -full or -incremental, which
 # sets the parameter resync.
 choose_system() { # NAME
 	case $1 in
 	ours | ours-unguarded | ours-ordered | synchronous | strict | bundle) family=ours ;;
 	ours-full | ours-incremental | strict-full | strict-incremental) family=ours ;;
-	large-site | large-site-direct) family=ours ;;
+	large-site | large-site-direct | large-site-resume) family=ours ;;
 	earlier)
 		family=ours
 		# shellcheck disable=SC2034 # cluster_up takes the agent from there
@@ -39,7 +40,7 @@ choose_system() { # NAME
 	stock) family=stock ;;
 	raft) family=raft timer= ;;
 	raft-fast) family=raft timer=${BENCH_RAFT_TIMER:?} ;;
-	raft-5s) family=raft timer=5000 ;;
+	raft-5s | raft-5s-chassis | raft-5s-proxy) family=raft timer=5000 ;;
 	floor | floor-bare) family=floor ;;
 	*) bail_out "no system '$1'" ;;
 	esac
@@ -95,10 +96,13 @@ ours_create() {
 		master_ip="$VIP" manage_northd=yes guard="$guard" $mode ${BENCH_PARAMETERS-}
 }
 
-# The shipped example, and for comparison the same without its relays.
+# The shipped example, and for comparison the same without client_resume or without its relays.
 create_large_site() {
 	type_example large-site.pcs >&2 || return
-	[[ $system == large-site ]] || configure "crm_resource -r ovn-relay-clone --meta -p target-role -v Stopped" >&2
+	case $system in
+	large-site) configure "crm_resource -r ovn-relay -d client_resume" >&2 ;;
+	large-site-direct) configure "crm_resource -r ovn-relay-clone --meta -p target-role -v Stopped" >&2 ;;
+	esac
 }
 
 is_synchronous() { [[ $system == synchronous || $system == strict* ]]; }
@@ -172,17 +176,39 @@ raft_options() { # HOST: sets the array options
 	all=$(raft_remotes)
 	all=tcp:${all//,/:PORT,tcp:}:PORT
 	options=("--ovn-northd-nb-db=${all//PORT/6641}" "--ovn-northd-sb-db=${all//PORT/6642}")
+	[[ $system != raft-5s-proxy ]] || options[0]=--ovn-northd-nb-db=tcp:127.0.0.1:16641
 	for db in nb sb; do
 		options+=("--db-$db-cluster-local-addr=10.77.0.$number")
-		[[ $system == raft-5s ]] || options+=("--db-$db-create-insecure-remote=yes")
+		[[ $system == raft-5s* ]] || options+=("--db-$db-create-insecure-remote=yes")
 		if ((number > 1)); then options+=("--db-$db-cluster-remote-addr=10.77.0.1"); fi
 		if [[ $timer ]]; then options+=("--db-$db-election-timer=$timer"); fi
 	done
 }
 
+# ovn-northd tries one address after 1, 3, 7, 15 and 23 s, which no option changes.  With this proxy,
+# its first attempt after the election reaches the Northbound leader.
+raft_start_proxy() { # HOST
+	on "$1" sh -c '[ -e /run/leader.pid ] || { cat >/run/leader.cfg && haproxy -D -p /run/leader.pid -f /run/leader.cfg; }' >&2 <<'END'
+listen northbound
+    bind 127.0.0.1:16641
+    timeout connect 1s
+    timeout check 10s
+    timeout client 1h
+    timeout server 1h
+    option tcp-check
+    tcp-check send '{"id":0,"method":"transact","params":["_Server",{"op":"select","table":"Database","where":[["name","==","OVN_Northbound"]],"columns":["leader"]}]}'
+    tcp-check expect min-recv 50 string true
+    default-server check inter 250ms rise 1 fall 1
+    server node1 10.77.0.1:6641
+    server node2 10.77.0.2:6641
+    server node3 10.77.0.3:6641
+END
+}
+
 raft_ctl() { # HOST COMMAND
 	local -a options
 	raft_options "$1"
+	[[ $system != raft-5s-proxy || $2 != start_northd ]] || raft_start_proxy "$1" || return
 	on "$1" "$OVN_CTL" "${options[@]}" "$2" </dev/null >&2
 }
 
@@ -200,7 +226,7 @@ raft_everywhere() { # COMMAND
 # inactivity probe would disconnect an ovn-northd that computes.
 raft_create() {
 	local db port=6641
-	if [[ $system == raft-5s ]]; then
+	if [[ $system == raft-5s* ]]; then
 		raft_everywhere start_ovsdb
 		wait_for "$LIMIT" raft_settled || return
 		for db in nb sb; do

@@ -51,6 +51,8 @@ ok "all have heard of something" "$times" "$work/log" 10000000 --all 2 --by upda
 refused "later, only one has" "$times" "$work/log" 22000000 --all 2 --by update
 printf '%s\n' '1000000 1 served 9' '2000000 1 update 9' '5000000 1 lost 0' '6000000 1 served 9' >"$work/again"
 ok "one has come back" "$times" "$work/again" 4000000 --all 1
+echo '6000001 1 resumed 0' >>"$work/again"
+ok "it has resumed" answers "*served 1?resumed 1*" "$times" "$work/again" 4000000
 refused "what it has asked for is no news" "$times" "$work/again" 4000000 --all 1 --by update
 
 # --- against servers --------------------------------------------------------------------------

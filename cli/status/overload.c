@@ -16,7 +16,9 @@ find_overloaded(const struct ovnha_overview_node *node)
 {
     for (size_t i = 0; i < node->n_dbs; i++) {
         if (node->db[i].waiting_clients >= MANY_CLIENTS &&
-            node->db[i].progress_age_ms <= RECENT_MS) {
+            node->db[i].progress_age_ms <= RECENT_MS &&
+            (node->db[i].open_files_limit <= 0 ||
+             node->db[i].open_files < node->db[i].open_files_limit)) {
             return &node->db[i];
         }
     }

@@ -67,14 +67,13 @@ enum ovnha_port_state ovnha_port_judge(const struct ovnha_service_facts *facts)
         is_tls_dispute) {
         return OVNHA_PORT_SERVED;
     }
-    if (tally.pending) {
-        return OVNHA_PORT_UNKNOWN;
-    }
+    /* A replica without a result has time to object before the verdict is confirmed. */
     if (tally.failed || (tally.has_worked && fails_locally(facts))) {
         return OVNHA_PORT_NOT_SERVED;
     }
-    return facts->own.attempt == OVNHA_ATTEMPT_SERVED ? OVNHA_PORT_SERVED
-                                                      : OVNHA_PORT_UNKNOWN;
+    return facts->own.attempt == OVNHA_ATTEMPT_SERVED && !tally.pending
+               ? OVNHA_PORT_SERVED
+               : OVNHA_PORT_UNKNOWN;
 }
 
 enum ovnha_reach ovnha_reach_after(const struct ovnha_witness *witness, bool is_active,

@@ -32,12 +32,14 @@ static void all_replicas_that_can_tell_must_agree(void **state)
 {
     (void)state;
     assert_state(NOT_SERVED);
-    facts.replica[1] = WITNESS(NONE, REMOTE);
-    assert_state(UNKNOWN);
+    facts.replica[1] = WITNESS(NONE, REMOTE); /* it has just returned */
+    assert_state(NOT_SERVED);
     facts.replica[1] = WITNESS(SERVED, NEVER);
     assert_state(SERVED);
     facts.replica[1] = WITNESS(NONE, NEVER);
     assert_state(NOT_SERVED);
+    facts.replica[0] = WITNESS(NONE, REMOTE);
+    assert_state(UNKNOWN);
 }
 
 static void a_replica_must_have_reached_the_port(void **state)

@@ -128,7 +128,7 @@ static void explain_stray_address(const struct resident *r, struct resident_port
         settings->listen_on_master_ip_only && !ovnha_resident_may_acknowledge(r) &&
         ovnha_client_address_is_here(settings->master_ip)) {
         ovnha_fail(&port->attempts.last.err, OVNHA_ERR_CONFLICT,
-                   "the virtual IP is configured on the replica %s",
+                   "the virtual IP is configured on the replica %s: remove it there",
                    ovnha_instance_node(r));
     }
 }

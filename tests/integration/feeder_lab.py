@@ -220,7 +220,10 @@ class Relay(Node):
 
     def has_loaded(self):
         query = {"op": "select", "table": "Database", "where": [["name", "==", DB]]}
-        return any(row["connected"] for row in self.transact(query, db="_Server")[0]["rows"])
+        try:
+            return any(row["connected"] for row in self.transact(query, db="_Server")[0]["rows"])
+        except (ConnectionError, EOFError):  # a relay ends all sessions when it gets its schema
+            return False
 
     def versions(self):
         """A reload changes the version of every row."""

@@ -81,6 +81,17 @@ MOCK(void, ovnha_memory_load, const struct ovnha_context *context,
     (void)memory;
 }
 
+/* The test's context names no directories and no ports. */
+void ovnha_readiness_check(const struct ovnha_context *context,
+                           const struct ovnha_facts *facts, ovnha_msec deadline,
+                           struct ovnha_readiness *readiness)
+{
+    (void)context;
+    (void)facts;
+    (void)deadline;
+    (void)readiness;
+}
+
 /*
  * Fixtures.
  */

@@ -57,9 +57,9 @@ done
 ok "a host that returns in time does not" alerts "" 5:healthy 4:host-lost
 ok "a lasting warning does not page" alerts $WARNING 5:healthy 35:other-northd
 
-derive relays-lost healthy '/^ovnha_status/{s/ 0$/ 2/;p;s/status/relays_lost/;s/ 2$/ 1/}'
+derive relays-lost healthy '/^ovnha_relays_lost/d;/^ovnha_status/{s/ 0$/ 2/;p;s/status/relays_lost/;s/ 2$/ 1/}'
 ok "the loss of all relays pages" alerts "OvnhaRelaysLost:critical $LOST" 5:healthy 3:relays-lost
-derive relay-cut-off healthy '/^ovnha_status/{s/ 0$/ 1/;p;s/status/relays_lost/;s/ 1$/ 0/}'
+derive relay-cut-off healthy '/^ovnha_relays_lost/d;/^ovnha_status/{s/ 0$/ 1/;p;s/status/relays_lost/;s/ 1$/ 0/}'
 ok "the loss of one does not" alerts "" 5:healthy 10:relay-cut-off
 derive stalled healthy '/^ovnha_status/{s/ 0$/ 1/;p;s/status{/northd_stalled_seconds{node="node1",/;s/ 1$/ 40/}'
 ok "an ovn-northd that applies nothing pages" alerts OvnhaNorthdStalled:critical 5:healthy 7:stalled

@@ -412,6 +412,18 @@ static void clients_get_the_role_back_if_pacemaker_promotes_no_other(void **stat
     assert_int_equal(moves_in(SEARCH_MS), 0);
 }
 
+static void clients_get_a_node_that_has_failed_twice_if_no_other_is_promoted(void **state)
+{
+    clients_are_not_pulled_back_a_second_time(state);
+    struct host *successor = the_active();
+
+    others[successor == others[0]]->managed.is_left_alone = true;
+    successor->managed.is_banned = true;
+    path_of(active)->blocked = 0;
+    pass(SETTLE_MS);
+    assert_ptr_equal(the_active(), active);
+}
+
 static int count_unserved(const struct host *host)
 {
     return __builtin_popcount(path_of(host)->blocked);
@@ -461,6 +473,7 @@ static const struct CMUnitTest stories[] = {
     CLIENT_STORY(clients_are_not_moved_if_that_is_off_or_pointless),
     CLIENT_STORY(clients_are_not_pulled_back_a_second_time),
     CLIENT_STORY(clients_get_the_role_back_if_pacemaker_promotes_no_other),
+    CLIENT_STORY(clients_get_a_node_that_has_failed_twice_if_no_other_is_promoted),
     CLIENT_STORY(clients_end_up_with_the_best_node),
 };
 

@@ -70,9 +70,9 @@ struct resident_reachability {
     struct ovnha_task saving;
 
     struct ovnha_search search;
-    char failure[OVNHA_METHOD_SIZE + OVNHA_ERR_SIZE]; /* that began the trial */
-    const char *successor;                            /* or NULL */
-    ovnha_msec successor_due;                         /* when it is chosen again */
+    char failure[OVNHA_METHOD_SIZE + OVNHA_ERR_SIZE + 1]; /* that began the trial */
+    const char *successor;                                /* or NULL */
+    ovnha_msec successor_due;                             /* when it is chosen again */
     ovnha_msec vacant_since; /* this node gives way, and no node serves; or 0 */
     bool is_eligible;        /* apart from its trial, it has a score */
     char left_generation[OVNHA_UUID_SIZE]; /* in which it gives way, or "" */

@@ -67,7 +67,8 @@ void ovnha_search_update(struct resident *r)
         }
     }
     ovnha_search_observe(&self->search, &facts, ovnha_now());
-    self->stays = self->stays && self->search.trial.turn;
+    /* A final trial has no turn, and must not keep the role vacant either. */
+    self->stays = self->stays && (self->search.trial.turn || !self->generation[0]);
 }
 
 /* A node that gives way has no score until it learns that it is the best. */

@@ -237,7 +237,7 @@ def a_reply_follows_its_update_at_a_busy_relay(lab):
     client = Client(relay)
     relay.feeder.pause()
     client.session.request("transact", DB, put("written"))
-    relay.versions()  # The relay has forwarded the write by now.
+    take_turns(relay, "version")  # It forwards the write.
     relay.pause()
     for i in range(50):
         active.write(put("item%d" % i))
@@ -262,6 +262,7 @@ def the_last_rows_of_a_session_have_an_id_at_a_busy_relay(lab):
     catch_up(active, first)
     first.lose_source()
     wait_for(lambda: client.read() == Client(active).rows)
+    replica.write(put("later"))  # Otherwise the relay would have the replica's rows before it reads anything.
     second.move_to(replica).reach()
     second.resume()
     catch_up(replica, second)

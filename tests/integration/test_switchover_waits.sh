@@ -78,9 +78,10 @@ swap_roles() { # of node1 and node3
 	sed 's/node1/nodeX/g; s/node3/node1/g; s/nodeX/node3/g'
 }
 
+# Without --foreground, timeout follows each signal with SIGCONT, which can hang LeakSanitizer's check at exit.
 start() { # ARGUMENT...
 	: >"$answers/asked"
-	N_EARLY=0 timeout 120 "$OVNHA_BUILDDIR/cli/ovnha" "$@" </dev/null >"$work/said" 2>&1 &
+	N_EARLY=0 timeout --foreground --kill-after 10 120 "$OVNHA_BUILDDIR/cli/ovnha" "$@" </dev/null >"$work/said" 2>&1 &
 	command=$!
 }
 

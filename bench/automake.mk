@@ -10,33 +10,34 @@ EXTRA_DIST += \
 	bench/at_boot \
 	bench/bench \
 	bench/benchmarks.md.in \
-	bench/charts.py \
 	bench/client \
-	bench/cloud.sh \
-	bench/cloud_tables.py \
 	bench/crowd_times \
-	bench/driver.sh \
-	bench/ocf/null \
+	bench/lib/__init__.py \
+	bench/lib/charts.py \
+	bench/lib/cloud.sh \
+	bench/lib/cloud_tables.py \
+	bench/lib/driver.sh \
+	bench/lib/mode_tables.py \
+	bench/lib/modes.sh \
+	bench/lib/ovsdb_client.py \
+	bench/lib/samples.py \
+	bench/lib/scale.sh \
+	bench/lib/systems.sh \
 	bench/make_cloud \
 	bench/make_database \
 	bench/memory \
-	bench/mode_tables.py \
-	bench/modes.sh \
 	bench/observe \
+	bench/ocf/null \
 	bench/operations \
-	bench/ovsdb_client.py \
 	bench/performance \
 	bench/performance.md.in \
 	bench/report \
 	bench/responder \
 	bench/results \
-	bench/samples.py \
 	bench/scale \
-	bench/scale.sh \
 	bench/scale_report \
 	bench/session \
 	bench/soak \
-	bench/systems.sh \
 	bench/timeline
 
 # All need root, what is installed at $(prefix), and time; see bench.

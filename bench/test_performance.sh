@@ -24,7 +24,7 @@ results=$work/tree/bench/results
 reset_tree() {
 	rm -rf "$work/tree"
 	mkdir -p "$work"/tree/{bench,doc/development}
-	cp -R "$SOURCE"/bench/{performance,{performance,benchmarks}.md.in,charts.py,cloud_tables.py,mode_tables.py,samples.py,results} "$work/tree/bench"
+	cp -R "$SOURCE"/bench/{performance,{performance,benchmarks}.md.in,lib,results} "$work/tree/bench"
 	cp "$SOURCE"/doc/{performance.md,benchmark-{outage,size,flow,timeline}.svg} "$work/tree/doc"
 	cp "$SOURCE/doc/development/benchmarks.md" "$page"
 	chmod -R u+w "$work/tree"

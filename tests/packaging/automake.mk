@@ -4,7 +4,3 @@
 TESTS += tests/unit/test_bootstrap.sh
 EXTRA_DIST += tests/unit/test_bootstrap.sh
 EXTRA_DIST += tests/packaging/build.sh tests/packaging/test-rpm
-
-# Or make, which has a rule for that, makes bench/scale of bench/scale.sh when a release is packed.
-.sh:
-	@:

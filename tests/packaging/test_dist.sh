@@ -22,8 +22,6 @@ members() { # NAME: what GNU tar lists of it
 	tar --list --verbose --numeric-owner --utc --full-time -f "$work/$1.tar.xz"
 }
 
-# make would make any NAME of a newer NAME.sh.
-touch "$OVNHA_SRCDIR/bench/scale.sh"
 release first
 (
 	umask 077

@@ -2,7 +2,7 @@
 # SPDX-License-Identifier: Apache-2.0
 #
 # driver.sh - how sessions are run, one after the other, and the facts of a run: for bench and
-# scale.  Who sources it has set HERE (this directory), SOURCE, BUILDDIR and OUT.
+# scale.  Who sources it has set HERE (the directory bench), SOURCE, BUILDDIR and OUT.
 
 # Ends a session that hangs; the events have limits of their own.
 SESSION_LIMIT=1500

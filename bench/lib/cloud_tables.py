@@ -8,9 +8,9 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 
-from charts import EVENTS as EMPTY_EVENTS, bar_chart
-from mode_tables import measured_table, ratio
-from samples import Samples, spread_of
+from .charts import EVENTS as EMPTY_EVENTS, bar_chart
+from .mode_tables import measured_table, ratio
+from .samples import Samples, spread_of
 
 SYSTEMS = {"ours": "Asynchronous", "strict": "Strict", "stock": "Stock agent", "raft-5s": "Raft"}
 SITES = {"large-site": "Behind relays", "large-site-direct": "Direct connections"}

@@ -8,8 +8,8 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from charts import EVENTS, SYSTEMS
-from samples import Samples, spread_of, table
+from .charts import EVENTS, SYSTEMS
+from .samples import Samples, spread_of, table
 
 MISSING = "not measured"
 WRITERS = ("synchronous", "ours", "raft", "raft-fast")

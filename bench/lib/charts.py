@@ -7,7 +7,7 @@ import statistics
 from collections.abc import Sequence
 from xml.sax.saxutils import escape
 
-from samples import Samples, Span, Timeline, show, spread_of
+from .samples import Samples, Span, Timeline, show, spread_of
 
 # Display name and colour, in the order of tables and charts.
 SYSTEMS = {

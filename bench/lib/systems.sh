@@ -24,7 +24,7 @@ BENCH=$SOURCE/bench
 MONITOR=10
 
 # NAME is ours[-unguarded|-ordered], synchronous, strict, bundle, large-site[-direct|-resume], earlier,
-# stock, raft[-fast|-5s|-5s-chassis|-5s-proxy] or floor[-bare].
+# stock, raft[-fast|-5s|-5s-plain] or floor[-bare].
 # ours and strict may have the suffix -full or -incremental, which
 # sets the parameter resync.
 choose_system() { # NAME
@@ -40,7 +40,7 @@ choose_system() { # NAME
 	stock) family=stock ;;
 	raft) family=raft timer= ;;
 	raft-fast) family=raft timer=${BENCH_RAFT_TIMER:?} ;;
-	raft-5s | raft-5s-chassis | raft-5s-proxy) family=raft timer=5000 ;;
+	raft-5s | raft-5s-plain) family=raft timer=5000 ;;
 	floor | floor-bare) family=floor ;;
 	*) bail_out "no system '$1'" ;;
 	esac
@@ -176,7 +176,7 @@ raft_options() { # HOST: sets the array options
 	all=$(raft_remotes)
 	all=tcp:${all//,/:PORT,tcp:}:PORT
 	options=("--ovn-northd-nb-db=${all//PORT/6641}" "--ovn-northd-sb-db=${all//PORT/6642}")
-	[[ $system != raft-5s-proxy ]] || options[0]=--ovn-northd-nb-db=tcp:127.0.0.1:16641
+	[[ $system != raft-5s ]] || options=(--ovn-northd-{nb-db=tcp:127.0.0.1:16641,sb-db=tcp:127.0.0.1:16642})
 	for db in nb sb; do
 		options+=("--db-$db-cluster-local-addr=10.77.0.$number")
 		[[ $system == raft-5s* ]] || options+=("--db-$db-create-insecure-remote=yes")
@@ -185,30 +185,37 @@ raft_options() { # HOST: sets the array options
 	done
 }
 
-# ovn-northd tries one address after 1, 3, 7, 15 and 23 s, which no option changes.  With this proxy,
-# its first attempt after the election reaches the Northbound leader.
-raft_start_proxy() { # HOST
-	on "$1" sh -c '[ -e /run/leader.pid ] || { cat >/run/leader.cfg && haproxy -D -p /run/leader.pid -f /run/leader.cfg; }' >&2 <<'END'
-listen northbound
-    bind 127.0.0.1:16641
+# ovn-northd needs both leaders, and tries one address after 1, 3, 7, 15 and 23 s, which no option
+# changes.  With this proxy, its first attempt after an election reaches the leader.
+raft_proxy_section() { # DATABASE PORT
+	cat <<END
+listen $1
+    bind 127.0.0.1:1$2
     timeout connect 1s
     timeout check 10s
     timeout client 1h
     timeout server 1h
     option tcp-check
-    tcp-check send '{"id":0,"method":"transact","params":["_Server",{"op":"select","table":"Database","where":[["name","==","OVN_Northbound"]],"columns":["leader"]}]}'
+    tcp-check send '{"id":0,"method":"transact","params":["_Server",{"op":"select","table":"Database","where":[["name","==","$1"]],"columns":["leader"]}]}'
     tcp-check expect min-recv 50 string true
-    default-server check inter 250ms rise 1 fall 1
-    server node1 10.77.0.1:6641
-    server node2 10.77.0.2:6641
-    server node3 10.77.0.3:6641
+    default-server check inter 250ms rise 1 fall 1 on-marked-down shutdown-sessions
+    server node1 10.77.0.1:$2
+    server node2 10.77.0.2:$2
+    server node3 10.77.0.3:$2
 END
+}
+
+raft_start_proxy() { # HOST
+	{
+		raft_proxy_section OVN_Northbound 6641
+		raft_proxy_section OVN_Southbound 6642
+	} | on "$1" sh -c '[ -e /run/leader.pid ] || { cat >/run/leader.cfg && haproxy -D -p /run/leader.pid -f /run/leader.cfg; }' >&2
 }
 
 raft_ctl() { # HOST COMMAND
 	local -a options
 	raft_options "$1"
-	[[ $system != raft-5s-proxy || $2 != start_northd ]] || raft_start_proxy "$1" || return
+	[[ $system != raft-5s || $2 != start_northd ]] || raft_start_proxy "$1" || return
 	on "$1" "$OVN_CTL" "${options[@]}" "$2" </dev/null >&2
 }
 

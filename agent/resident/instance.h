@@ -61,8 +61,9 @@ bool ovnha_instance_is_confirmed(const struct resident *r);
 void ovnha_instance_attachment_ended(struct resident *r);
 /* After a routine check.  Ignored while a server does not respond. */
 void ovnha_instance_service_observed(struct resident *r, bool serving);
-/* The daemon is about to make the servers read-only. */
-void ovnha_instance_service_ended(struct resident *r);
+/* A promotion has succeeded, or the daemon is about to make the servers read-only.  They
+ * may be too busy for a check to show that. */
+void ovnha_instance_service_changed(struct resident *r, bool serving);
 /* The servers are changed outside a job, so the last check is out of date. */
 void ovnha_instance_check_outdated(struct resident *r);
 /* Adds a verdict to the facts. */

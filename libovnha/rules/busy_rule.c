@@ -58,3 +58,13 @@ bool ovnha_busy_keeps_score(const struct ovnha_facts *facts, bool is_recorded_ac
     return presumed.memory.role == OVNHA_ROLE_ACTIVE &&
            ovnha_condition_may_be_busy(&presumed);
 }
+
+bool ovnha_busy_hides_roles(const struct ovnha_facts *facts)
+{
+    for (size_t i = 0; i < facts->settings.n_dbs; i++) {
+        if (facts->server[i].presence != OVNHA_PRESENCE_RUNNING) {
+            return false;
+        }
+    }
+    return ovnha_condition(facts) == OVNHA_COPY_SILENT && !ovnha_condition_hangs(facts);
+}

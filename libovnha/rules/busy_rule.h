@@ -17,4 +17,7 @@ enum ovnha_role ovnha_busy_role(const struct ovnha_facts *facts);
 /* Whether the score must stay as it is, because the instance may be active and busy. */
 bool ovnha_busy_keeps_score(const struct ovnha_facts *facts, bool is_recorded_active);
 
+/* Whether all servers run, and the only ones that do not respond may be busy. */
+bool ovnha_busy_hides_roles(const struct ovnha_facts *facts);
+
 #endif

@@ -139,6 +139,50 @@ static void promotion_after_a_failover_survives_the_loss_of_its_host(void **stat
     assert_all_is_well();
 }
 
+static void assert_keeps_a_score(const struct host *host, int ms)
+{
+    for (int passed = 0; passed < ms; passed += 100) {
+        pass(100);
+        assert_true(host->world.score > OVNHA_SCORE_NEVER);
+    }
+}
+
+/* Clients may occupy a server as soon as its port is open.  If that caused a demote, they
+ * would do the same after the next promotion. */
+static void promotion_stands_if_a_server_becomes_busy(void **state)
+{
+    (void)state;
+    for (int is_failover = 0; is_failover < 2; is_failover++) {
+        start_in(ASYNCHRONOUS, 3);
+        struct host *chosen = begin_promotion(is_failover);
+
+        PASS_UNTIL(has_opened(chosen));
+        silence_server(chosen, SB, true, 8000);
+        assert_keeps_a_score(chosen, 10000);
+        power_on_all();
+        assert_all_is_well();
+        assert_ptr_equal(the_active(), chosen);
+        assert_int_equal(chosen->managed.role_changes, 1);
+    }
+}
+
+static void promotion_counts_before_the_daemon_has_seen_the_servers(void **state)
+{
+    (void)state;
+    start_in(ASYNCHRONOUS, 3);
+    struct host *chosen = begin_promotion(true);
+
+    chosen->is_busy_when_promoted = true;
+    PASS_UNTIL(chosen->world.memory.role == OVNHA_ROLE_ACTIVE);
+    pass(3000);
+    assert_int_equal(chosen->world.server[SB].process, HUNG);
+    assert_int_equal(chosen->world.score, OVNHA_SCORE_ACTIVE);
+    assert_true(ovnha_resident_may_acknowledge(chosen->helper));
+    power_on_all();
+    assert_all_is_well();
+    assert_ptr_equal(the_active(), chosen);
+}
+
 /* Only the first active node knew how far the remaining replica was behind. */
 static void promotion_that_serves_leaves_no_replica_with_an_unknown_lag(void **state)
 {
@@ -604,6 +648,8 @@ static const struct CMUnitTest stories[] = {
     STORY(promotion_failure_does_not_let_a_rebooted_replica_win),
     STORY(promotion_that_fails_once_does_not_yield_to_a_lagging_replica),
     STORY(promotion_does_not_list_an_older_version_as_lagging),
+    STORY(promotion_stands_if_a_server_becomes_busy),
+    STORY(promotion_counts_before_the_daemon_has_seen_the_servers),
     STORY(promotion_failure_needs_no_file_to_give_way),
     STORY(promotion_that_has_acknowledged_a_write_needs_no_file_to_keep_it),
     STORY(a_replica_that_is_not_ready_is_passed_over),

@@ -207,9 +207,9 @@ void ovnha_instance_service_observed(struct resident *r, bool serving)
     }
 }
 
-void ovnha_instance_service_ended(struct resident *r)
+void ovnha_instance_service_changed(struct resident *r, bool serving)
 {
-    r->instance->served = false;
+    r->instance->served = serving;
 }
 
 void ovnha_instance_check_outdated(struct resident *r)

@@ -260,6 +260,10 @@ static void end(struct resident *r)
 {
     resident_job_over *over = r->pacemaker->job.over;
 
+    if (ovnha_resident_is_promoting(r) && !r->pacemaker->job.operation->begins_again &&
+        r->pacemaker->job.operation->answer.code == OVNHA_OCF_SUCCESS) {
+        ovnha_instance_service_changed(r, true);
+    }
     r->pacemaker->job.kind = RESIDENT_IDLE;
     if (over) {
         over(r, r->pacemaker->job.operation);

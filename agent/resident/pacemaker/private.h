@@ -51,6 +51,7 @@ struct resident_score {
     int published;
     char generation[OVNHA_UUID_SIZE];
     ovnha_msec moved_at;   /* when `generation` was first seen */
+    bool was_active;       /* it has had the active node's score in that generation */
     ovnha_msec again_at;   /* when to publish again; 0: never */
     ovnha_msec demoted_at; /* the recorded active node is a replica since then; or 0 */
 

@@ -95,6 +95,9 @@ static bool is_being_converted(const struct resident *r)
         ovnha_repl_exists(ovnha_roles_promotion(r)) &&
         ovnha_repl_same(ovnha_roles_promotion(r), ovnha_sync_record(r));
 
+    if (ovnha_busy_hides_roles(ovnha_instance_facts(r))) {
+        return promoting || ovnha_resident_is_promoting(r) || ovnha_roles_barrier(r)[0];
+    }
     return (condition == OVNHA_COPY_MIXED && (promoting || ovnha_roles_barrier(r)[0])) ||
            (condition == OVNHA_COPY_SELF_PROMOTED && promoting);
 }
@@ -107,6 +110,7 @@ static void note_generation(struct resident *r)
                         sizeof r->pacemaker->score.generation,
                         ovnha_sync_record(r)->generation.uuid);
         r->pacemaker->score.moved_at = ovnha_now();
+        r->pacemaker->score.was_active = false;
     }
 }
 
@@ -238,8 +242,11 @@ void ovnha_resident_publish_if_changed(struct resident *r)
     struct ovnha_eligibility eligibility;
     struct ovnha_err err;
     char score[16];
+    /* A node that has been busy since its promotion still has a replica's score. */
+    const bool is_busy = active_is_busy(r);
+    const bool is_due = ovnha_resident_is_silent(r) && !r->pacemaker->score.was_active;
 
-    if (active_is_busy(r) || ovnha_resident_is_dying(r) ||
+    if ((is_busy && !is_due) || ovnha_resident_is_dying(r) ||
         ovnha_roles_recovery_postponed(r) ||
         !ovnha_resident_may(r, RESIDENT_PUBLISH_SCORE) ||
         r->pacemaker->score.is_publishing) {
@@ -247,11 +254,13 @@ void ovnha_resident_publish_if_changed(struct resident *r)
     }
     ovnha_resident_judge(r);
     ovnha_resident_update_candidate(r);
-    eligibility = ovnha_eligibility(ovnha_instance_facts(r));
+    eligibility = is_busy ? (struct ovnha_eligibility){OVNHA_SCORE_ACTIVE, "is active"}
+                          : ovnha_eligibility(ovnha_instance_facts(r));
     ovnha_peers_lower_if_outdated(r, &eligibility);
     if (!ovnha_pacemaker_lower_if_not_ready(r, &eligibility)) {
         return;
     }
+    r->pacemaker->score.was_active |= eligibility.score == OVNHA_SCORE_ACTIVE;
     give_way_on_full_disk(r, &eligibility);
     give_way_on_failed_gate(r, &eligibility);
     give_way_on_lost_carrier(r, &eligibility);

@@ -14,7 +14,7 @@ from .samples import Samples, spread_of
 
 SYSTEMS = {"ours": "Asynchronous", "strict": "Strict", "stock": "Stock agent", "raft-5s": "Raft"}
 SITES = {"large-site": "Behind relays", "large-site-direct": "Direct connections"}
-RESUMING = {"large-site-resume": "With client_resume", "raft-5s-chassis": "Raft"}
+RESUMING = {"large-site-resume": "ovnha", "raft-5s": "Raft"}
 EVENTS = {"cloud_switchover": "Switchover", "cloud_crash": "Northbound crash", "cloud_poweroff": "Host loss"}
 LOADS = {"": "", "_stream": ", with new ports"}
 METRICS = {"pause_longest_ms": "longest pause of Southbound", "pause_sum_ms": "sum of the pauses",
@@ -88,20 +88,32 @@ def chassis_table(samples: Samples, ports: int) -> str:
         row(FOOTPRINT["feeder_peak_kib"], "cloud_switchover", "feeder_peak_kib")])
 
 
-def resume_table(samples: Samples, ports: int) -> str:
-    metrics = {"chassis_lost": "connections lost", "chassis_resumed": "clients that resume",
+def resume_table(runs: dict[str, Samples], ports: int) -> str:
+    """Each run adds a column for each system, with its key appended to the system's name."""
+    metrics = {"chassis_lost": "clients that lose their connection", "chassis_resumed": "clients that resume",
                "chassis_served_bytes": "bytes that the median one receives",
+               "chassis_pause_median_ms": "time without updates, median client",
                "chassis_pause_longest_ms": "time without updates, last client",
-               "pause_longest_ms": "longest pause of Southbound"}
+               "pause_longest_ms": "longest pause of Southbound", "flow_ms": "first new flow"}
     rows = [("One change", "start", "change_ms"),
-            *((f"{name}: {what}", event, metric) for event, name in EVENTS.items() for metric, what in metrics.items())]
-    cells = ([label, *(spread_of(samples.values(system, f"{event}-{ports}", metric), metric) for system in RESUMING)]
-             for label, event, metric in rows)
-    return measured_table([f"{ports:,} ports", *RESUMING.values()], [row for row in cells if set(row[1:]) != {"-"}])
+            ("All clients connect at once: until the last is served", "cloud_chassis", "served_last_ms"),
+            *((f"{name}: {what}", event, metric) for event, name in EVENTS.items() for metric, what in metrics.items()
+              if event != "cloud_crash" or metric == "flow_ms"),
+            *((FOOTPRINT[metric], "cloud_switchover", metric) for metric in ("feeder_peak_kib", "feeder_cpu_ms"))]
+    cells = ([label, *(spread_of(samples.values(system, f"{event}-{ports}", metric), metric)
+                       for samples in runs.values() for system in RESUMING)] for label, event, metric in rows)
+    return measured_table([f"{ports:,} ports", *(name + suffix for suffix in runs for name in RESUMING.values())],
+                          [row for row in cells if set(row[1:]) != {"-"}])
 
 
-def resume_tables(samples: Samples) -> str:
-    return for_each_size(samples, resume_table, RESUMING)
+def resume_sizes(samples: Samples) -> list[int]:
+    return sizes(samples, {"large-site-resume": ""})
+
+
+def resume_tables(runs: dict[str, Samples]) -> str:
+    every_size = sorted({ports for samples in runs.values() for ports in resume_sizes(samples)})
+    return "\n\n".join(resume_table({key: samples for key, samples in runs.items() if ports in resume_sizes(samples)},
+                                    ports) for ports in every_size) or "Not measured."
 
 
 def load_table(samples: Samples) -> str:
@@ -171,14 +183,18 @@ class Column:
                                                max(self.samples.values("earlier", event, "outage_ms"), default=None))
 
 
+def target(label: str, bound: float, values: list[float | None], at_least: bool = False) -> list[str]:
+    def judge(value: float | None) -> str:
+        if value is None:
+            return "-"
+        return f"{value:.2f} x" + ("" if (value >= bound if at_least else value <= bound) else " **missed**")
+
+    return [label, f"at {'least' if at_least else 'most'} {bound:g} x", *map(judge, values)]
+
+
 def target_rows(columns: list[Column]) -> Iterator[list[str]]:
     def row(label: str, bound: float, measure: Callable[[Column], float | None], at_least: bool = False) -> list[str]:
-        def judge(value: float | None) -> str:
-            if value is None:
-                return "-"
-            return f"{value:.2f} x" + ("" if (value >= bound if at_least else value <= bound) else " **missed**")
-
-        return [label, f"at {'least' if at_least else 'most'} {bound:g} x", *(judge(measure(one)) for one in columns)]
+        return target(label, bound, [measure(one) for one in columns], at_least)
 
     yield row("Switchover: sum of the pauses / earlier version", 0.1,
               lambda one: one.against("earlier", "cloud_switchover", "pause_sum_ms"))
@@ -204,6 +220,34 @@ def targets_table(samples: Samples) -> str:
     ports = columns[0].sizes[-1]
     return measured_table([f"Ratio at {ports:,} ports" if ports else "Ratio", "Target",
                            *(SYSTEMS[one.system] + LOADS[one.load] for one in columns)], rows)
+
+
+def resume_targets(samples: Samples) -> str:
+    ports = max(resume_sizes(samples), default=0)
+
+    def value(event: str, metric: str, system: str = "large-site-resume") -> float | None:
+        return samples.median(system, f"{event}-{ports}", metric)
+
+    def against_raft(event: str, metric: str) -> float | None:
+        return quotient(value(event, metric), value(event, metric, "raft-5s"))
+
+    def in_changes(event: str, less: float | None = 0) -> float | None:
+        pause = value(event, "chassis_pause_longest_ms")
+        return quotient(pause and pause - (less or 0), value("start", "change_ms"))
+
+    rows = []
+    for event in "cloud_switchover", "cloud_poweroff":
+        rows += [target(f"{EVENTS[event]}: clients that resume / all", 0.95, [
+                     quotient(value(event, "chassis_resumed") or 0, value(event, "chassis_served"))], at_least=True),
+                 target(f"{EVENTS[event]}: their bytes / Raft", 1.2, [against_raft(event, "chassis_served_bytes")])]
+    rows += [target("Switchover: time without updates / one change", 2, [in_changes("cloud_switchover")]),
+             target("Host loss: time without updates, less the pause of Southbound / one change", 2,
+                    [in_changes("cloud_poweroff", value("cloud_poweroff", "pause_longest_ms"))]),
+             target("Host loss: time without updates / Raft", 1,
+                    [against_raft("cloud_poweroff", "chassis_pause_longest_ms")]),
+             target("Feeder: peak memory / 64 MB", 1,
+                    [quotient(value("cloud_switchover", "feeder_peak_kib"), FEEDER_LIMIT_KIB)])]
+    return measured_table([f"Ratio at {ports:,} ports", "Target", "Result"], [row for row in rows if row[2] != "-"])
 
 
 def for_each_size(samples: Samples, make: Callable[[Samples, int], str], systems: dict[str, str]) -> str:

@@ -54,6 +54,8 @@ ok "one has come back" "$times" "$work/again" 4000000 --all 1
 echo '6000001 1 resumed 0' >>"$work/again"
 ok "it has resumed" answers "*served 1?resumed 1*" "$times" "$work/again" 4000000
 refused "what it has asked for is no news" "$times" "$work/again" 4000000 --all 1 --by update
+echo '9000000 1 update 9' >>"$work/again"
+ok "and does not end its pause" answers "*pause_longest_ms 7" "$times" "$work/again" 4000000
 
 # --- against servers --------------------------------------------------------------------------
 

@@ -131,7 +131,7 @@ void ovnha_feeders_close(struct resident *r);
 /* On the active node: the answers to the feeders of the replicas. */
 
 /* Starts to answer a question, if a group message has one. */
-void ovnha_feeder_answers_hear(struct resident *r, const json_t *message);
+void ovnha_feeder_answers_hear(struct resident *r, const json_t *message, bool is_own);
 void ovnha_feeder_answers_expire(struct resident *r);
 void ovnha_feeder_answers_free(struct resident *r);
 

@@ -4,6 +4,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/resource.h>
 
 #include <qb/qblog.h>
 
@@ -26,10 +27,13 @@
 /* The bound on the processes and the memory that other nodes can occupy. */
 #define ANSWERS_MAX 256
 
+#define NICENESS 10
+
 struct resident_answer {
     struct resident_answer *next;
     struct resident *r;
     size_t i;
+    bool can_wait;
     char question[QUESTION_SIZE];
     struct ovnha_task task;
     json_t *reply;      /* NULL while the task runs */
@@ -45,6 +49,9 @@ static enum ovnha_result compute(const struct ovnha_task_call *call)
     enum ovnha_result result =
         ovnha_overwrite_prepare(answer->r->context, answer->i, &own_file, call->err);
 
+    if (answer->can_wait) {
+        (void)setpriority(PRIO_PROCESS, 0, NICENESS);
+    }
     if (result == OVNHA_OK) {
         result =
             ovnha_feeder_answer(answer->r->context, answer->i, answer->question, &text,
@@ -93,7 +100,7 @@ static void computed(void *aux)
     free(text);
 }
 
-static void begin(struct resident *r, size_t i, const char *question)
+static void begin(struct resident *r, size_t i, const char *question, bool can_wait)
 {
     struct resident_answer *answer = calloc(1, sizeof *answer);
     struct ovnha_err err;
@@ -101,7 +108,8 @@ static void begin(struct resident *r, size_t i, const char *question)
     if (!answer) {
         return;
     }
-    *answer = (struct resident_answer){.next = r->instance->answers, .r = r, .i = i};
+    *answer = (struct resident_answer){
+        .next = r->instance->answers, .r = r, .i = i, .can_wait = can_wait};
     r->instance->answers = answer;
     ovnha_text_copy(answer->question, sizeof answer->question, question);
     if (ovnha_task_start(&answer->task, &answer_task, answer, &err) != OVNHA_OK ||
@@ -112,8 +120,11 @@ static void begin(struct resident *r, size_t i, const char *question)
 }
 
 /* The last check of the servers may be older than the opening of the replication port.
- * The answering program verifies that the feeder is connected to this node's server. */
-void ovnha_feeder_answers_hear(struct resident *r, const json_t *message)
+ * The answering program verifies that the feeder is connected to this node's server.
+ *
+ * Chassis that resume are on this node's relay, so the other nodes' relays come after it
+ * and after the replicas, if CPUs are short. */
+void ovnha_feeder_answers_hear(struct resident *r, const json_t *message, bool is_own)
 {
     const json_t *request = json_object_get(message, "feeder-question");
     const char *database = json_string_value(json_object_get(request, "database"));
@@ -138,7 +149,8 @@ void ovnha_feeder_answers_hear(struct resident *r, const json_t *message)
     }
     for (size_t i = 0; i < r->instance->facts.settings.n_dbs && n < ANSWERS_MAX; i++) {
         if (strcmp(r->instance->facts.settings.db[i].database->name, database) == 0) {
-            begin(r, i, question);
+            begin(r, i, question,
+                  !is_own && json_is_true(json_object_get(request, "client-resume")));
         }
     }
 }

@@ -86,7 +86,8 @@ static void send_question(struct resident_feeder *feeder)
     } else {
         ovnha_resident_beat_with(
             r, "feeder-question",
-            json_pack("{s:s,s:s}", "database", name_of(feeder), "question", question));
+            json_pack("{s:s,s:s,s:b}", "database", name_of(feeder), "question", question,
+                      "client-resume", ovnha_feeder_text(feeder, "relay")[0] != '\0'));
     }
 }
 

@@ -29,7 +29,7 @@ static void heard(uint32_t nodeid, json_t *message, void *aux)
     if (target && strcmp(target, ovnha_instance_node(r)) == 0) {
         ovnha_instance_warm_northd(r);
     }
-    ovnha_feeder_answers_hear(r, message);
+    ovnha_feeder_answers_hear(r, message, nodeid == r->peers->group->self);
     ovnha_feeders_hear(r, message);
     if (ovnha_resident_hear_inquiry(r, nodeid, message) ||
         ovnha_resident_hear_beat(r, nodeid, message) || nodeid == r->peers->group->self) {

@@ -72,15 +72,16 @@ version_of() { # COMMAND...: the first number in what it prints
 }
 
 machine_facts() {
-	local memory
+	local memory root=/
+	[[ ! ${OVNHA_SANDBOX_UP_OPTIONS-} =~ --root\ ([^ ]+) ]] || root=${BASH_REMATCH[1]}
 	memory=$(awk '/^MemTotal/ { printf "%.1f GiB", $2 / 1048576 }' /proc/meminfo)
 	fact date "$(date -u '+%Y-%m-%d %H:%M UTC')"
 	fact ovnha "$(git -C "$SOURCE" describe --always --dirty 2>/dev/null || echo 'not a clone')"
 	fact machine "$(nproc) x $(sed -n 's/^model name.*: //p' /proc/cpuinfo | head -n 1), $memory"
 	fact kernel "$(uname -r)"
-	fact distribution "$(sed -n 's/^PRETTY_NAME="\(.*\)"/\1/p' /etc/os-release)"
-	fact Pacemaker "$(version_of pacemakerd --version)"
-	fact corosync "$(version_of corosync -v)"
-	fact "Open vSwitch" "$(version_of ovsdb-server --version)"
-	fact OVN "$(version_of ovn-northd --version)"
+	fact distribution "$(sed -n 's/^PRETTY_NAME="\(.*\)"/\1/p' "$root/usr/lib/os-release")"
+	fact Pacemaker "$(version_of chroot "$root" pacemakerd --version)"
+	fact corosync "$(version_of chroot "$root" corosync -v)"
+	fact "Open vSwitch" "$(version_of chroot "$root" ovsdb-server --version)"
+	fact OVN "$(version_of chroot "$root" ovn-northd --version)"
 }

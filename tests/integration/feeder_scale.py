@@ -5,9 +5,10 @@ The comments in the output have the CPU times."""
 
 import os
 import resource
+import time
 
-from feeder_lab import Node, Relay, main, record, uuid_of
-from gate_lab import LIMIT, case, same
+from feeder_lab import Node, Relay, main, named, put, record, uuid_of
+from gate_lab import DB, LIMIT, Process, Session, case, same, wait_for
 
 MEMORY_LIMIT_MB = 64
 
@@ -73,6 +74,30 @@ def resume_with(lab, n_rows):
     replica.kill()
     os.unlink(replica.file)
     measure("empty replica", empty, active, ("fetch", n_rows, 0, 0))
+
+
+@case
+def one_change_to_a_large_set(lab):
+    """The plain relay is connected directly to the server."""
+    active, members = Node(lab, "active"), ["10.0.%d.%d" % divmod(i, 256) for i in range(20100)]
+    active.write(put("set", tags=["set", members[:20000]]))
+    relay, plain = Relay(lab, active, "--client-resume"), Process()
+    plain.lab, plain.control, plain_socket = lab, lab.path("plain.ctl"), lab.path("plain.sock")
+    plain.start(["ovsdb-server", "-vconsole:off", "-vsyslog:off", "--unixctl=" + plain.control,
+                 "--remote=punix:" + plain_socket, "relay:%s:unix:%s" % (DB, active.unix)])
+    plain.wait_until_ready("version")
+    time.sleep(2)
+    processes = plain, relay, relay.feeder
+    before = [cpu_seconds(one) for one in processes]
+    for member in members[20000:]:
+        active.write({"op": "mutate", **named("set"), "mutations": [["tags", "insert", member]]})
+        time.sleep(0.06)
+    plain_ms, relay_ms, feeder_ms = (10 * (cpu_seconds(one) - start) for one, start in zip(processes, before))
+    print("# plain relay %.2f ms, resuming relay %.2f ms and its feeder %.2f ms: %.2f x" % (
+        plain_ms, relay_ms, feeder_ms, (relay_ms + feeder_ms) / plain_ms))
+    query = {"op": "select", **named("set"), "columns": ["tags"]}
+    for server in plain_socket, relay.unix:
+        wait_for(lambda: Session(server).transact(query) == active.transact(query))
 
 
 @case

@@ -350,7 +350,7 @@ static void judge_roles(const struct ovnha_overview *o, struct ovnha_findings *f
 
         running += ovnha_overview_runs(o, &o->node[i]);
         hosts += seen->online && !seen->pending && !seen->standby;
-        changing = changing || seen->pending_op[0];
+        changing = changing || (seen->online && seen->pending_op[0]);
     }
     (void)ovnha_find_several_promoted(f, &o->cluster);
     if (n == 0 && changing) {
@@ -367,7 +367,7 @@ static void judge_roles(const struct ovnha_overview *o, struct ovnha_findings *f
         say_nobody(o, f);
     }
     /* As many as there are hosts for: what is wrong with the others is said of them. */
-    if (o->in_bundle && running < o->wanted && running < hosts) {
+    if (o->in_bundle && !changing && running < o->wanted && running < hosts) {
         ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_STOPPED, "",
                            "%s runs in %lld of %lld container%s", o->resource,
                            (long long)running, (long long)o->wanted,

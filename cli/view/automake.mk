@@ -32,6 +32,8 @@ cli_libcli_la_SOURCES += \
 	cli/view/overview.h \
 	cli/view/overview_listeners.c \
 	cli/view/overview_read.c \
+	cli/view/pending.c \
+	cli/view/pending.h \
 	cli/view/relay.c \
 	cli/view/relay.h \
 	cli/view/restore_mark.c \

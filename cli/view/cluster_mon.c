@@ -4,13 +4,13 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <strings.h>
 
 #include <ovnha/role.h>
 
 #include "agent/cib/constraints.h"
 #include "agent/cib/managed.h"
 #include "cluster_parts.h"
+#include "pending.h"
 
 static bool is_true(const xmlNode *node, const char *attribute)
 {
@@ -176,7 +176,6 @@ static void read_instance(struct ovnha_cli_cluster *cluster, const xmlNode *inst
         !cluster->maintenance_mode && ovnha_status_element_is_managed(instance);
     struct ovnha_cli_resource *resource =
         find_resource(cluster, ovnha_xml_get(instance, "id"));
-    const char *pending = ovnha_xml_get(instance, "pending");
 
     if (!resource) {
         return;
@@ -198,9 +197,7 @@ static void read_instance(struct ovnha_cli_cluster *cluster, const xmlNode *inst
         }
         if (node && resource == cluster->db) {
             node->role = role_of(instance);
-            /* A monitor changes nothing, and may be called pending for as long as the CIB
-             * has missed its result. */
-            node->pending_op = strcasecmp(pending, "Monitoring") == 0 ? "" : pending;
+            node->pending_op = ovnha_cli_pending_operation(instance);
             node->managed = managed;
             node->failed = is_true(instance, "failed");
             node->blocked = is_true(instance, "blocked");

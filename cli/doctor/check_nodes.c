@@ -1,9 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Checks of what nodes have in common: versions and clocks. */
+/* Checks of what the daemons of all nodes report: versions, readiness and clocks. */
 #include "doctor.h"
 
 #include <stdio.h>
 #include <string.h>
+
+#include "cli/view/judge_readiness.h"
 
 void ovnha_check_node_versions(const struct ovnha_doctor_facts *facts,
                                struct ovnha_findings *findings)
@@ -37,6 +39,21 @@ void ovnha_check_node_versions(const struct ovnha_doctor_facts *facts,
                       programs[program], list);
             ovnha_advise(findings,
                          "finish the upgrade, one node at a time (doc/upgrade.md)");
+        }
+    }
+}
+
+void ovnha_check_readiness(const struct ovnha_doctor_facts *facts,
+                           struct ovnha_findings *findings)
+{
+    for (size_t i = 0; i < facts->all->n_nodes; i++) {
+        const struct ovnha_overview_node *node = &facts->all->node[i];
+        /* By the checks "synchronous" and "files". */
+        const bool is_reported = node->synchronous.obstacle[0] ||
+                                 (node == facts->self && facts->host.host_trouble[0]);
+
+        if (!is_reported) {
+            (void)ovnha_find_not_ready(findings, facts->all, node);
         }
     }
 }

@@ -26,6 +26,8 @@ cli_ovnha_SOURCES += \
 	cli/move/manual.c \
 	cli/move/mover.c \
 	cli/move/mover.h \
+	cli/move/not_ready.c \
+	cli/move/not_ready.h \
 	cli/move/recovery.c \
 	cli/move/recovery.h \
 	cli/move/reinit.c \

@@ -40,12 +40,15 @@ static void check_copy(const struct ovnha_cli_cluster *cluster,
                   (unsigned long long)record->generation.counter);
     }
     if (obstacles & OVNHA_OBSTACLE_NO_SCORE) {
-        ovnha_say(f, OVNHA_CRITICAL, "%s cannot be promoted: its promotion score is %s",
-                  node->name, node->score[0] ? node->score : "not set");
+        /* The daemon may have a reason: see ovnha_explain_not_ready(). */
+        ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_NOT_READY, node->name,
+                           "%s cannot be promoted: its promotion score is %s", node->name,
+                           node->score[0] ? node->score : "not set");
         ovnha_advise(f, "find the cause: run 'ovnha status' on %s", node->name);
     }
     if (obstacles & OVNHA_OBSTACLE_NOT_READY) {
-        ovnha_say(f, OVNHA_CRITICAL, "%s could not serve clients", node->name);
+        ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_NOT_READY, node->name,
+                           "%s could not serve clients", node->name);
         ovnha_advise(f, "find the cause: ovnha status");
     }
     /* A failover goes there all the same; a move can wait until there is a new one. */

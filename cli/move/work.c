@@ -18,6 +18,7 @@
 
 #include "cli/base/progress.h"
 #include "move.h"
+#include "not_ready.h"
 
 #define WORK_MS (180 * 1000)
 #define TOOL_MS (30 * 1000)
@@ -210,7 +211,9 @@ bool ovnha_cli_tell_findings(struct ovnha_cli_work *work,
 
     ovnha_activity_hide();
     for (size_t i = 0; i < findings->n; i++) {
-        const struct ovnha_finding *one = &findings->finding[i];
+        const struct ovnha_finding explained =
+            ovnha_explain_not_ready(work->cli->resource, &findings->finding[i]);
+        const struct ovnha_finding *one = &explained;
         const char *level = ovnha_severities[one->severity].move;
         const struct ovnha_next next = ovnha_finding_next(one);
 

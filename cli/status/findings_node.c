@@ -5,6 +5,7 @@
 
 #include "cli/view/bundle.h"
 #include "cli/view/judge.h"
+#include "cli/view/judge_readiness.h"
 #include "cli/base/text_codes.h"
 #include "damage.h"
 
@@ -580,22 +581,6 @@ static void judge_changes(const struct ovnha_overview *o,
                     "/var/log/ovn/ovn-northd.log");
 }
 
-static void judge_readiness(const struct ovnha_overview_node *node, bool active,
-                            struct ovnha_findings *f)
-{
-    const char *effect =
-        active ? "could not restart a crashed server"
-        : ovnha_cli_score(node->seen->score) < 0
-            ? "could not serve clients, and cannot be promoted"
-            : "could not serve clients, and is the last choice for a promotion";
-
-    if (node->not_ready[0]) {
-        ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_NOT_READY, node->name,
-                           "%s %s: %s", node->name, effect, node->not_ready);
-        ovnha_advise(f, "fix the cause on %s; it is checked again every 5 s", node->name);
-    }
-}
-
 static void judge_copy(const struct ovnha_overview *o,
                        const struct ovnha_overview_node *node, struct ovnha_findings *f)
 {
@@ -625,7 +610,7 @@ static void judge_copy(const struct ovnha_overview *o,
         judge_northd(o, node, f);
     }
     judge_changes(o, node, f);
-    judge_readiness(node, active, f);
+    (void)ovnha_find_not_ready(f, o, node);
     if (o->cluster.record_known && runs) {
         judge_sync(o, node, f);
     }

@@ -23,6 +23,8 @@ cli_libcli_la_SOURCES += \
 	cli/view/judge_listeners.h \
 	cli/view/judge_preference.c \
 	cli/view/judge_preference.h \
+	cli/view/judge_readiness.c \
+	cli/view/judge_readiness.h \
 	cli/view/judge_synchronous.c \
 	cli/view/judge_synchronous.h \
 	cli/view/kept_list.c \

@@ -655,6 +655,9 @@ static const struct {
      REPORT(NODE("node1", "1", "1", "3.1.0", "23.03.1") ", " NODE("node2", "1", "1",
                                                                   "3.1.0", "")),
      "", NULL},
+    {"a port in use",
+     REPORT("\"node2\": {\"copy\": \"backup\", \"not-ready\": \"6642 is in use\"}"),
+     "warning readiness; ", "6642 is in use"},
     {"of a helper that knows nothing of the others", "{\"record\": \"\"}", "", NULL},
     {"no JSON", "what?", "", NULL},
 };

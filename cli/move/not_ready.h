@@ -1,0 +1,12 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_CLI_MOVE_NOT_READY_H
+#define OVNHA_CLI_MOVE_NOT_READY_H
+
+#include "cli/view/finding.h"
+
+/* Pacemaker knows only the score of a node that is not ready.  For such a finding, this
+ * asks the daemons for the reason, and returns `finding` unchanged if they give none. */
+struct ovnha_finding ovnha_explain_not_ready(const char *resource,
+                                             const struct ovnha_finding *finding);
+
+#endif

@@ -2,8 +2,6 @@
 /* Checks the relay that takes over the chassis together with the virtual IP. */
 #include "target_relay.h"
 
-#include <string.h>
-
 #include "agent/base/relay_params.h"
 #include "cli/view/relay.h"
 
@@ -20,13 +18,10 @@ static bool is_at_virtual_ip(const struct ovnha_cli_resource *resource)
 static const char *find_problem(const struct ovnha_cli_cluster *cluster,
                                 const struct ovnha_cli_resource *relay, const char *node)
 {
-    for (size_t i = 0; i < relay->n_on; i++) {
-        if (strcmp(relay->on[i], node) == 0) {
-            return ovnha_cli_is_cut_off(cluster, relay->id, node) ? "has no database"
-                                                                  : NULL;
-        }
+    if (!ovnha_cli_runs_on(relay, node)) {
+        return "is not running";
     }
-    return "is not running";
+    return ovnha_cli_is_cut_off(cluster, relay->id, node) ? "has no database" : NULL;
 }
 
 /* If the active node's relay does not serve either, a move makes nothing worse. */
@@ -38,10 +33,16 @@ void ovnha_cli_check_target_relay(const struct ovnha_cli_cluster *cluster,
 
     for (size_t i = 0; active && i < cluster->n_resources; i++) {
         const struct ovnha_cli_resource *relay = &cluster->resource[i];
-        const char *problem =
-            is_at_virtual_ip(relay) ? find_problem(cluster, relay, node->name) : NULL;
 
-        if (problem && !find_problem(cluster, relay, active->name)) {
+        if (!is_at_virtual_ip(relay)) {
+            continue;
+        }
+        const char *problem = find_problem(cluster, relay, node->name);
+
+        if (!problem) {
+            ovnha_say(findings, OVNHA_FINE, "the relay %s is running on %s", relay->id,
+                      node->name);
+        } else if (!find_problem(cluster, relay, active->name)) {
             ovnha_say(findings, OVNHA_CRITICAL,
                       "the relay %s %s on %s: chassis that use the virtual IP would not "
                       "be served",

@@ -9,6 +9,7 @@
 #include "cli/base/stamp.h"
 #include "cli/view/judge.h"
 #include "fold.h"
+#include "relays.h"
 #include "text.h"
 #include "values.h"
 
@@ -268,6 +269,7 @@ static void print_summary(struct page *page, const struct ovnha_overview *o,
         "promotion    in progress on {record.attempt}\n",
         o->vip_node[0] ? "vip          {vip.address} on {vip.node} ({vip.resource})\n"
                        : "vip          {vip.address} is stopped ({vip.resource})\n",
+        NULL, /* the relays */
         "last change  {last_change.at@}: {last_change.node} was promoted[: "
         "{last_change.why}][ (duration {last_change.duration_seconds%})]\n",
         /* The active node's report can be newer than the in-sync set, or outdated. */
@@ -285,7 +287,11 @@ static void print_summary(struct page *page, const struct ovnha_overview *o,
     page->n = ovnha_values_of_all(o, findings, page->value);
     fputc('\n', page->out);
     for (size_t i = 0; i < sizeof lines / sizeof lines[0]; i++) {
-        put_line(page, lines[i]);
+        if (lines[i]) {
+            put_line(page, lines[i]);
+        } else {
+            ovnha_print_relays(page->out, o);
+        }
     }
 }
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Finds the relays that have no database. */
+/* Lists the relays, and finds those that have no database. */
 #include "relays.h"
 
 #include <stdio.h>
@@ -63,6 +63,25 @@ struct ovnha_relay_count ovnha_count_relays(const struct ovnha_overview *o)
 {
     return may_have_relays(o) ? count(&o->cluster, NULL)
                               : (struct ovnha_relay_count){0, 0};
+}
+
+void ovnha_print_relays(FILE *out, const struct ovnha_overview *o)
+{
+    for (size_t i = 0; may_have_relays(o) && i < o->cluster.n_resources; i++) {
+        const struct ovnha_cli_resource *relay = &o->cluster.resource[i];
+
+        if (!is_enabled_relay(relay)) {
+            continue;
+        }
+        fprintf(out, "relay        %s %s", relay->id,
+                relay->n_on > 0 ? "on" : "is stopped");
+        for (size_t k = 0; k < o->cluster.n_nodes; k++) {
+            if (ovnha_cli_runs_on(relay, o->cluster.node[k].name)) {
+                fprintf(out, " %s", o->cluster.node[k].name);
+            }
+        }
+        fputc('\n', out);
+    }
 }
 
 static void advise(struct ovnha_findings *f, const struct ovnha_cli_resource *relay,

@@ -12,6 +12,9 @@ struct ovnha_relay_count {
 
 struct ovnha_relay_count ovnha_count_relays(const struct ovnha_overview *overview);
 
+/* Prints a summary line for each enabled relay, with the nodes on which it runs. */
+void ovnha_print_relays(FILE *out, const struct ovnha_overview *overview);
+
 void ovnha_find_lost_relays(struct ovnha_findings *findings,
                             const struct ovnha_overview *overview);
 

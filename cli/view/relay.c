@@ -14,6 +14,16 @@ bool ovnha_cli_is_relay(const struct ovnha_cli_resource *resource)
            strcmp(resource->type, "ovn-relay") == 0;
 }
 
+bool ovnha_cli_runs_on(const struct ovnha_cli_resource *resource, const char *node)
+{
+    for (size_t i = 0; i < resource->n_on; i++) {
+        if (strcmp(resource->on[i], node) == 0) {
+            return true;
+        }
+    }
+    return false;
+}
+
 static long number_of(const xmlNode *operation, const char *attribute)
 {
     return strtol(ovnha_xml_get(operation, attribute), NULL, 10);

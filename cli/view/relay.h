@@ -6,6 +6,8 @@
 
 bool ovnha_cli_is_relay(const struct ovnha_cli_resource *resource);
 
+bool ovnha_cli_runs_on(const struct ovnha_cli_resource *resource, const char *node);
+
 /* Whether `id` is a relay whose last monitor on `node` found no database.  The list of
  * failures would keep that result after a recovery. */
 bool ovnha_cli_is_cut_off(const struct ovnha_cli_cluster *cluster, const char *id,

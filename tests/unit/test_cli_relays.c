@@ -102,9 +102,41 @@ static void the_loss_of_all_enabled_relays_is_critical(void **state)
     expect("Stopped", NULL, NULL, 0, OVNHA_FINDING_NONE, OVNHA_FINE);
 }
 
-/* Whether a switchover from a to b is refused with `reason`. */
-static bool is_refused(const char *client_resume, const char *a, const char *b,
-                       const char *reason)
+static bool status_has(const char *role, const char *a, const char *b, const char *line)
+{
+    static const struct ovnha_findings none;
+    struct ovnha_overview *overview = calloc(1, sizeof *overview);
+    char *cib = make_cib(role, "no", a, b), *mon = make_mon(a, b), *text;
+    struct ovnha_cli_cluster cluster;
+    size_t size;
+    FILE *out = open_memstream(&text, &size);
+
+    assert_int_equal(ovnha_cli_cluster_parse(mon, cib, "ovndb", &cluster, NULL),
+                     OVNHA_OK);
+    ovnha_overview_take_cluster(overview, &cluster);
+    ovnha_overview_print(out, overview, &none, false);
+    fclose(out);
+    const bool found = strstr(text, line) != NULL;
+
+    ovnha_overview_free(overview);
+    free(text);
+    free(cib);
+    free(mon);
+    return found;
+}
+
+static void the_status_names_the_nodes_of_each_relay(void **state)
+{
+    (void)state;
+    assert_true(status_has("Started", SERVES, SERVES, "\nrelay        relay on a b\n"));
+    assert_true(status_has("Started", NULL, SERVES, "\nrelay        relay on b\n"));
+    assert_true(status_has("Started", NULL, NULL, "\nrelay        relay is stopped\n"));
+    assert_false(status_has("Stopped", NULL, NULL, "relay"));
+}
+
+/* Whether the checks of a switchover from a to b find `reason`. */
+static bool finds(enum ovnha_severity severity, const char *client_resume, const char *a,
+                  const char *b, const char *reason)
 {
     static struct ovnha_cli_preflight preflight;
     char *cib = make_cib("Started", client_resume, a, b), *mon = make_mon(a, b);
@@ -117,7 +149,7 @@ static bool is_refused(const char *client_resume, const char *a, const char *b,
     for (size_t i = 0; i < preflight.findings.n; i++) {
         const struct ovnha_finding *one = &preflight.findings.finding[i];
 
-        found |= one->severity == OVNHA_CRITICAL && strstr(one->text, reason);
+        found |= one->severity == severity && strstr(one->text, reason);
     }
     ovnha_cli_cluster_free(&cluster);
     free(cib);
@@ -128,11 +160,14 @@ static bool is_refused(const char *client_resume, const char *a, const char *b,
 static void a_switchover_needs_the_relay_of_its_target(void **state)
 {
     (void)state;
-    assert_true(is_refused("yes", SERVES, NULL, "relay is not running on b"));
-    assert_true(is_refused("yes", SERVES, CUT_OFF, "relay has no database on b"));
-    assert_false(is_refused("yes", SERVES, RECOVERED, "relay"));
-    assert_false(is_refused("yes", CUT_OFF, NULL, "relay"));
-    assert_false(is_refused("no", SERVES, NULL, "relay"));
+    assert_true(finds(OVNHA_CRITICAL, "yes", SERVES, NULL, "relay is not running on b"));
+    assert_true(
+        finds(OVNHA_CRITICAL, "yes", SERVES, CUT_OFF, "relay has no database on b"));
+    assert_false(finds(OVNHA_CRITICAL, "yes", SERVES, RECOVERED, "relay"));
+    assert_false(finds(OVNHA_CRITICAL, "yes", CUT_OFF, NULL, "relay"));
+    assert_false(finds(OVNHA_CRITICAL, "no", SERVES, NULL, "relay"));
+    assert_true(finds(OVNHA_FINE, "yes", SERVES, SERVES, "relay is running on b"));
+    assert_false(finds(OVNHA_FINE, "yes", CUT_OFF, NULL, "relay"));
 }
 
 int main(void)
@@ -140,6 +175,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(only_the_last_result_counts),
         cmocka_unit_test(the_loss_of_all_enabled_relays_is_critical),
+        cmocka_unit_test(the_status_names_the_nodes_of_each_relay),
         cmocka_unit_test(a_switchover_needs_the_relay_of_its_target),
     };
 

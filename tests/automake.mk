@@ -322,6 +322,7 @@ script_tests = \
 	tests/integration/test_accept_loss_waits.sh \
 	tests/integration/test_restart_values.sh \
 	tests/integration/test_status_pending.sh \
+	tests/integration/test_switchover_lease.sh \
 	tests/integration/test_restore_safety.sh \
 	tests/integration/test_switchover_waits.sh \
 	tests/integration/test_upgrade_check.sh \

@@ -154,6 +154,15 @@ enum ovnha_result ovnha_cli_constraint_add(struct ovnha_cli_work *work, const ch
     return ovnha_cli_pacemaker(work, argv, err);
 }
 
+void ovnha_cli_constraint_renew(struct ovnha_cli_work *work, const char *xml)
+{
+    const char *const argv[] = {"cibadmin",   "--modify", "--scope", "constraints",
+                                "--xml-text", xml,        NULL};
+    struct ovnha_err err;
+
+    (void)!ovnha_cli_pacemaker(work, argv, &err);
+}
+
 /* A removal that timed out may have succeeded. */
 static bool is_gone(const struct ovnha_cli_work *work,
                     const struct ovnha_cli_move_ids *ids)

@@ -11,6 +11,11 @@
  * it, also after an interruption.  If the command is killed, a guard process does.  If
  * the host is lost, the constraint's rule expires, and the next command removes it. */
 
+/* A constraint that would do harm after the loss of this host has a lease: it expires
+ * soon, unless the command renews it. */
+#define OVNHA_CLI_LEASE_MS (30L * 1000)
+#define OVNHA_CLI_RENEW_MS (10L * 1000)
+
 struct ovnha_cli_constraint {
     struct ovnha_cli_move_ids ids;
     int fd; /* the pipe to the guard */
@@ -27,6 +32,9 @@ bool ovnha_cli_constraint_begin(struct ovnha_cli_work *work,
 /* Fails if a constraint with the same ID exists, so there is one of each kind at most. */
 enum ovnha_result ovnha_cli_constraint_add(struct ovnha_cli_work *work, const char *xml,
                                            struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* `xml` has the new end.  After a failure, the next renewal is still in time. */
+void ovnha_cli_constraint_renew(struct ovnha_cli_work *work, const char *xml);
 
 /* Removes the constraint if it exists.  Returns false after reporting that it remains. */
 bool ovnha_cli_constraint_end(struct ovnha_cli_work *work,

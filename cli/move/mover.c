@@ -6,45 +6,22 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
 #include <ovnha/eligibility.h>
 #include <ovnha/ovsdb.h>
 
 #include "cli/base/progress.h"
-#include "cli/base/stamp.h"
 #include "cli/view/judge.h"
 #include "cli/view/vip.h"
 #include "constraint.h"
 #include "move.h"
 #include "outage.h"
+#include "request.h"
 
-#define LOOK_MS       400          /* a look costs a tenth of a second of a processor */
-#define LIFETIME_MS   (120 * 1000) /* beyond the deadline; clocks differ, too */
-#define BARRED_MS     5000         /* ... where nobody else may serve until then */
+#define LOOK_MS       400 /* a look costs a tenth of a second of a processor */
 #define LAST_WRITE_MS 10000
 #define NORTHD_MS     5000
 #define NORTHD_LOCK   "ovn_northd"
-
-/* Not when one of that id is there, whoever has made it. */
-static enum ovnha_result add_constraint(struct ovnha_cli_work *work,
-                                        const struct ovnha_cli_cluster *cluster,
-                                        const char *to,
-                                        const struct ovnha_cli_move_ids *ids,
-                                        struct ovnha_err *err)
-{
-    char xml[OVNHA_CLI_MOVE_XML_SIZE], until[OVNHA_STAMP_SIZE];
-
-    ovnha_stamp_utc((int64_t)time(NULL) * 1000 +
-                        ovnha_deadline_left(work->deadline, ovnha_now()) +
-                        (ovnha_cli_move_bars_others(cluster, to) ? BARRED_MS : LIFETIME_MS),
-                    until);
-    if (!ovnha_cli_move_xml(cluster, ids, to, until, xml)) {
-        return ovnha_fail(err, OVNHA_ERR_INVALID,
-                          "cannot build a location constraint for node '%s'", to);
-    }
-    return ovnha_cli_constraint_add(work, xml, err);
-}
 
 /*
  * Watching it.
@@ -53,15 +30,18 @@ static enum ovnha_result add_constraint(struct ovnha_cli_work *work,
 /* Until it is over, one way or another; a view that cannot be had is no view.  `why` says
  * what is missing unless it is MOVED. */
 static enum ovnha_cli_move_state watch_move(struct ovnha_cli_work *work,
-                                            const struct ovnha_cli_cluster *before,
-                                            const char *to, char why[300])
+                                            struct ovnha_cli_request *request,
+                                            char why[300])
 {
+    const struct ovnha_cli_cluster *before = request->cluster;
+    const char *to = request->to;
     enum ovnha_cli_move_state state = OVNHA_CLI_MOVING;
     struct ovnha_cli_cluster earlier = {0}, now = {0};
 
     snprintf(why, 300, "the cluster status has not been read yet");
     ovnha_activity_step("Switching over to %s", to);
     while (state == OVNHA_CLI_MOVING && ovnha_cli_pause(work, LOOK_MS)) {
+        ovnha_cli_request_renew(work, request);
         if (ovnha_cli_glance(work, &now)) {
             ovnha_cli_move_events(earlier.documents ? &earlier : before, &now,
                                   ovnha_cli_tell, work);
@@ -414,6 +394,8 @@ static int move_guarded(struct ovnha_cli_work *work,
                         const struct ovnha_cli_sequel *held)
 {
     struct ovnha_err err = {""};
+    struct ovnha_cli_request request = {
+        .cluster = cluster, .ids = &guard->ids, .to = to, .is_held = held != NULL};
     struct clients clients;
     char why[300] = "";
     enum ovnha_cli_move_state state = OVNHA_CLI_MOVING;
@@ -422,10 +404,10 @@ static int move_guarded(struct ovnha_cli_work *work,
     begin_clients(work, cluster, &clients);
     ovnha_cli_tell(work, "requesting the promotion of %s (constraint %s)", to,
                    guard->ids.constraint);
-    const enum ovnha_result result = add_constraint(work, cluster, to, &guard->ids, &err);
+    const enum ovnha_result result = ovnha_cli_request_add(work, &request, &err);
 
     if (result == OVNHA_OK) {
-        state = watch_move(work, cluster, to, why);
+        state = watch_move(work, &request, why);
     }
     if (state == OVNHA_CLI_MOVED && held) {
         code = check_result(work, cluster, to, leaving, &clients);

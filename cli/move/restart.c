@@ -29,11 +29,6 @@
 
 #define STOP_MS (80L * 1000)
 
-/* If this host is lost, the service may need the banned instance.  The ban therefore
- * expires soon, unless it is renewed. */
-#define BAN_MS   (30L * 1000)
-#define RENEW_MS (10L * 1000)
-
 struct restart {
     struct ovnha_cli_work *work;
     struct ovnha_cli_rollout rollout;
@@ -135,13 +130,14 @@ static int write_values(struct restart *restart, const char *released)
  * Stopping an instance.
  */
 
+/* The ban has a lease: if this host is lost, the service may need the instance. */
 static bool format_ban(struct turn *turn, const struct ovnha_cli_move_ids *ids,
                        char xml[OVNHA_CLI_MOVE_XML_SIZE])
 {
     char until[OVNHA_STAMP_SIZE];
 
-    ovnha_stamp_utc((int64_t)time(NULL) * 1000 + BAN_MS, until);
-    turn->renew_at = ovnha_deadline_after(ovnha_now(), RENEW_MS);
+    ovnha_stamp_utc((int64_t)time(NULL) * 1000 + OVNHA_CLI_LEASE_MS, until);
+    turn->renew_at = ovnha_deadline_after(ovnha_now(), OVNHA_CLI_RENEW_MS);
     return ovnha_cli_stop_xml(turn->before, ids->constraint, ids->rule, turn->node, until,
                               xml);
 }
@@ -186,17 +182,13 @@ static int ban(struct turn *turn, const struct ovnha_cli_move_ids *ids)
     return give_up(work, err.text);
 }
 
-/* After a failure, the next renewal is still in time. */
 static void renew_ban(struct turn *turn, const struct ovnha_cli_move_ids *ids)
 {
     char xml[OVNHA_CLI_MOVE_XML_SIZE];
-    const char *const argv[] = {"cibadmin",   "--modify", "--scope", "constraints",
-                                "--xml-text", xml,        NULL};
-    struct ovnha_err err;
 
     if (ovnha_deadline_passed(turn->renew_at, ovnha_now()) &&
         format_ban(turn, ids, xml)) {
-        (void)!ovnha_cli_pacemaker(turn->restart->work, argv, &err);
+        ovnha_cli_constraint_renew(turn->restart->work, xml);
     }
 }
 

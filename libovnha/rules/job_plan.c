@@ -401,6 +401,7 @@ static const struct {
     [OVNHA_PREPARE_MOVE_FILES] = {"move-files", false},
     [OVNHA_PREPARE_FINISH_REINIT] = {"finish-reinit", false},
     [OVNHA_PREPARE_REFUSE_REINIT] = {"refuse-reinit", true},
+    [OVNHA_PREPARE_STOP_GATES] = {"stop-gates", true},
     [OVNHA_PREPARE_KILL_SERVERS] = {"kill-servers", false},
     [OVNHA_PREPARE_AWAIT_EXIT] = {"await-exit", false},
     [OVNHA_PREPARE_KILL_HUNG] = {"kill-hung", false},

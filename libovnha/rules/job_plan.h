@@ -16,7 +16,8 @@ enum ovnha_preparation {
     OVNHA_PREPARE_MOVE_FILES,    /* into quarantine, for a reinit */
     OVNHA_PREPARE_FINISH_REINIT, /* report the result, and delete the request */
     OVNHA_PREPARE_REFUSE_REINIT, /* the same with the objection; the start continues */
-    OVNHA_PREPARE_KILL_SERVERS,  /* on a hung disk; also stops their gates */
+    OVNHA_PREPARE_STOP_GATES,    /* if any run, before their servers are killed */
+    OVNHA_PREPARE_KILL_SERVERS,  /* with SIGKILL, because a disk is hung */
     OVNHA_PREPARE_AWAIT_EXIT,    /* of the killed processes, briefly */
     OVNHA_PREPARE_KILL_HUNG,     /* the servers that are hung, with SIGKILL */
     OVNHA_PREPARATIONS_N,

@@ -201,6 +201,20 @@ enum ovnha_result ovnha_kill_server(const struct ovnha_context *context, size_t 
     return result == OVNHA_ERR_TIMEOUT ? OVNHA_OK : result;
 }
 
+/* A gate that survives acknowledges nothing new once its server is killed. */
+void ovnha_hung_disk_stop_gates(const struct ovnha_context *context)
+{
+    struct ovnha_err err;
+
+    for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
+        if (ovnha_gate_is_wanted(context, i) &&
+            ovnha_gate_stop(context, i, ovnha_deadline_after(ovnha_now(), GATE_MS),
+                            &err) != OVNHA_OK) {
+            ovnha_log(LOG_WARNING, "%s", err.text);
+        }
+    }
+}
+
 enum ovnha_result ovnha_hung_disk_kill_servers(const struct ovnha_context *context,
                                                struct ovnha_err *err)
 {
@@ -213,12 +227,6 @@ enum ovnha_result ovnha_hung_disk_kill_servers(const struct ovnha_context *conte
 
         if (killed != OVNHA_OK) {
             result = ovnha_fail(err, killed, "%s", why.text);
-        }
-        /* A gate without its server acknowledges nothing new. */
-        if (ovnha_gate_is_wanted(context, i) &&
-            ovnha_gate_stop(context, i, ovnha_deadline_after(ovnha_now(), GATE_MS),
-                            &why) != OVNHA_OK) {
-            ovnha_log(LOG_WARNING, "%s", why.text);
         }
     }
     return result;

@@ -23,7 +23,10 @@ void ovnha_hung_disk_gather(const struct ovnha_context *context,
                             const struct ovnha_helper_facts *daemon, ovnha_msec deadline,
                             struct ovnha_job_facts *facts);
 
-/* Sends SIGKILL to all servers, and stops their gates. */
+/* Stops all gates, and logs any failure. */
+void ovnha_hung_disk_stop_gates(const struct ovnha_context *context);
+
+/* Sends SIGKILL to all servers. */
 enum ovnha_result ovnha_hung_disk_kill_servers(const struct ovnha_context *context,
                                                struct ovnha_err *err) OVNHA_MUST_USE;
 

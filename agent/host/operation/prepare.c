@@ -66,6 +66,9 @@ static enum ovnha_result run(enum ovnha_preparation preparation, void *aux,
     case OVNHA_PREPARE_REFUSE_REINIT:
         return ovnha_reinit_finish(p->context, request, OVNHA_REINIT_REFUSED,
                                    p->plan->objection, err);
+    case OVNHA_PREPARE_STOP_GATES:
+        ovnha_hung_disk_stop_gates(p->context);
+        break;
     case OVNHA_PREPARE_KILL_SERVERS:
         return ovnha_hung_disk_kill_servers(p->context, err);
     case OVNHA_PREPARE_AWAIT_EXIT:

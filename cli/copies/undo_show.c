@@ -113,6 +113,16 @@ void ovnha_undo_print_command(FILE *out, const struct ovnha_undo_report *report)
     fputc('\n', out);
 }
 
+static size_t count_selected(const struct ovnha_undo *undo)
+{
+    size_t n = 0;
+
+    for (size_t i = 0; i < undo->n_transactions; i++) {
+        n += undo->transactions[i].is_listed && undo->transactions[i].is_selected;
+    }
+    return n;
+}
+
 static void print_outcome(const struct ovnha_undo_report *report)
 {
     const struct ovnha_salvage_summary *summary =
@@ -149,8 +159,9 @@ void ovnha_undo_print_text(const struct ovnha_undo_report *report)
 {
     const struct ovnha_salvage_summary *summary =
         ovnha_salvage_summary(report->undo->changes);
+    const size_t n_listed = print_transactions(report->undo);
 
-    if (print_transactions(report->undo) == 0) {
+    if (n_listed == 0) {
         printf("\nNothing to undo: no client has %s in this window.\n",
                report->cli->table || report->cli->action ? "made such a change"
                                                          : "changed Northbound");
@@ -163,7 +174,8 @@ void ovnha_undo_print_text(const struct ovnha_undo_report *report)
                summary->conflicts);
         ovnha_salvage_print_preview(report->undo->changes, stdout);
     }
-    putchar('\n');
+    printf("\nTransactions selected: %zu of %zu.\n", count_selected(report->undo),
+           n_listed);
     print_outcome(report);
 }
 

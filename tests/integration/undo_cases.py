@@ -50,6 +50,7 @@ def a_deletion_is_reverted_in_one_transaction_after_a_backup(lab, node):
     preview = node.undo(*window)
     says(preview, 'deleted Logical_Router "r"', 'deleted Logical_Switch_Port "p1"', "lr-del r -- ls-del sw")
     assert "later" not in preview, preview
+    says(preview, "Transactions selected: 1 of 1.")
     same((node.count_records(), node.backups()), (n, []))
     node.nbctl("ls-add", "after-the-preview")
     node.ovnha(*preview.splitlines()[-1].split()[1:])

@@ -32,12 +32,13 @@
 
 #define LOOK_AGAIN_MS 50
 
-/* It has bound its port when it goes into the background; with TLS, a moment later. */
+/* A relay binds its port before it detaches, or with TLS a moment later. */
 #define LISTEN_MS 5000
 
 #define TERM_MS 500
 
-/* Logs are rotated where they are named *.log, and servers told of it by all *.ctl. */
+/* OVN's logrotate script rotates each *.log, and notifies the server behind each *.ctl.
+ */
 static void name(char to[OVNHA_RELAY_PATH_SIZE], const char *directory,
                  const char *resource, const char *suffix)
 {
@@ -91,7 +92,7 @@ struct ovnha_service ovnha_relay_service(const struct ovnha_relay *relay)
 }
 
 /*
- * What it says.
+ * The relay's state.
  */
 
 /* The value of `column` in the only row of a `select`, borrowed. */
@@ -226,11 +227,11 @@ static enum ovnha_result write_listener(const struct ovnha_relay *relay,
 }
 
 /*
- * What is done to it.
+ * Starting and stopping the relay.
  */
 
-/* With --monitor one that crashes is started again at once; it writes its log as ovn-ctl
- * has the others do. */
+/* --monitor restarts a crashed relay at once.  The log levels are those that ovn-ctl
+ * gives the database servers. */
 static enum ovnha_result run_server(const struct ovnha_relay *relay,
                                     const struct ovnha_server_user *user,
                                     struct ovnha_err *err)
@@ -281,7 +282,7 @@ static enum ovnha_result await_listener(const struct ovnha_relay *relay,
     (void)ovnha_silence_observe(&stall, pid);
     for (;;) {
         state = ovnha_run_relay_look(relay, deadline, &pid);
-        /* One that is already busy with its load is left to the monitor. */
+        /* A relay that is already busy loading is left to the monitor. */
         if (state == OVNHA_RELAY_CUT_OFF || state == OVNHA_RELAY_SERVES ||
             (state == OVNHA_RELAY_SILENT &&
              ovnha_deadline_passed(deadline, ovnha_now()) &&

@@ -53,7 +53,8 @@ struct resident_replica_restart {
 
 #define FEEDER_RESTARTS_MAX 5
 
-/* Of one database on this node.  Further ones get no answers, and fetch every row. */
+/* The relays' feeders that the daemon serves for one database on this node.  Any further
+ * feeder gets no answers, and fetches every row. */
 #define RELAY_FEEDERS_MAX 4
 
 struct resident_feeder {
@@ -68,7 +69,7 @@ struct resident_feeder {
     ovnha_msec heard_at;
     ovnha_msec repeat_at;   /* when the open question is sent next */
     unsigned retries;       /* since the feeder started or last replicated */
-    json_int_t replicating; /* the last session that was */
+    json_int_t replicating; /* the last session that has replicated */
 
     /* feeders.c */
     ovnha_msec silent_since, act_at;

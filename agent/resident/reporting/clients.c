@@ -18,11 +18,11 @@
 #include "agent/resident/instance.h"
 #include "libovnha/base/json_member.h"
 
-/* What is beyond it finds out by its own probes. */
+/* Further clients detect a failover by their own probes. */
 #define CLIENTS_MAX 4000
 
-/* To list them takes the kernel some milliseconds.  After a failover all come back, and
- * another one may follow. */
+/* Listing the clients takes the kernel some milliseconds.  The interval is shorter after
+ * a failover, because all clients reconnect and another failover may follow. */
 #define LIST_MS         5000
 #define LIST_STIRRED_MS 1000
 
@@ -38,7 +38,8 @@ static const int wake_at[] = {1, 7, 15};
 
 #define N_WAKE_AT (sizeof wake_at / sizeof wake_at[0])
 
-/* A server tries again to listen within that; later ones are seen by the usual looks. */
+/* A server retries its listener within this time.  The periodic checks find any listener
+ * that opens later. */
 #define LISTENS_SOON_MS 3000
 
 static const char *address_of(const struct resident *r)
@@ -82,7 +83,7 @@ static json_t *list_clients(const struct resident *r)
 static void tell_clients(struct resident *r)
 {
     const uint64_t accepted = ovnha_client_accepted();
-    /* Who has gone since may stay on it. */
+    /* A client that has disconnected since may stay on the list. */
     const bool nobody_came = r->reporting->clients.told && accepted &&
                              accepted == r->reporting->clients.accepted;
     json_t *list =
@@ -171,8 +172,8 @@ static void joined(void *aux)
  * Waking.
  */
 
-/* Of the clients from `begin` to `end`, those whose turn is `step` steps after the first
- * ones'; false when all had theirs. */
+/* Wakes batch number `step` of the clients from `begin` to `end`.  Returns false if no
+ * such batch exists, or after an error. */
 static bool wake_range(struct resident *r, size_t begin, size_t end, size_t at_once,
                        int step)
 {
@@ -449,7 +450,7 @@ static int32_t group_readable(int32_t fd, int32_t events, void *aux)
     return 0;
 }
 
-/* Without it all else works. */
+/* A failure disables only the client wake-up. */
 void ovnha_resident_join_clients(struct resident *r)
 {
     static const struct ovnha_group_callbacks callbacks = {
@@ -460,7 +461,7 @@ void ovnha_resident_join_clients(struct resident *r)
     if (!r->context->params.wake_clients || !address_of(r)[0]) {
         return;
     }
-    /* A group's name may be cut at its end: then, too, this is not the helpers' own. */
+    /* The prefix keeps even a truncated name distinct from that of the daemons' group. */
     snprintf(name, sizeof name, "clients/%s", ovnha_instance_settings(r)->resource);
     if (ovnha_loop_timer_open(r->loop, wake, r, &r->reporting->clients.timer, &err) !=
             OVNHA_OK ||

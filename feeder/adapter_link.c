@@ -19,6 +19,9 @@
 /* A relay is busy if it has been silent for longer than its answer to a probe needs. */
 #define SILENT_MS (PROBE_MS + 2 * TICK_MS)
 
+/* A relay is cut off if no session has been connected for this long. */
+#define CUT_OFF_MS 5000
+
 /* The timeout is this many times longer while sessions reach the server.  It is then
  * busy, or the relay loads or resumes, and a reload would only take longer. */
 #define PATIENCE 5
@@ -36,6 +39,8 @@ static const struct feeder_options *options;
 static void (*notify)(void);
 static struct ovnha_loop_timer *timer;
 static struct link *current; /* or NULL */
+static ovnha_msec
+    connected_at; /* like `reached_at`, but outlasts the relay's connection */
 
 static void end_session(struct link *link)
 {
@@ -191,7 +196,9 @@ static void tick(void *aux)
     const ovnha_msec now = ovnha_now();
 
     (void)aux;
+    connected_at = feeder_session_link_is_connected() ? now : connected_at;
     notify();
+    ovnha_loop_timer_set(timer, TICK_MS);
     if (!current) {
         return;
     }
@@ -210,7 +217,6 @@ static void tick(void *aux)
     if (!current->has_session) {
         begin_session(current);
     }
-    ovnha_loop_timer_set(timer, TICK_MS);
     run(current);
 }
 
@@ -230,17 +236,16 @@ const char *feeder_adapter_link_condition(void)
     if (!options->client_resume) {
         return NULL;
     }
-    if (!current || !current->adapter.updates.has_receipt) {
-        return "loading";
+    if (current && current->adapter.is_current && current->adapter.updates.has_receipt) {
+        return ovnha_now() - current->heard_at < SILENT_MS ? "ready" : "busy";
     }
-    return current->adapter.is_current && ovnha_now() - current->heard_at < SILENT_MS
-               ? "ready"
-               : "busy";
+    return ovnha_now() - connected_at < CUT_OFF_MS ? "loading" : "cut-off";
 }
 
 void feeder_adapter_link_open(const struct feeder_options *given, void (*changed)(void))
 {
     notify = changed;
     options = given;
+    connected_at = ovnha_now();
     timer = gate_timer_new(tick, NULL);
 }

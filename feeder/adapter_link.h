@@ -11,7 +11,7 @@
 void feeder_adapter_link_open(const struct feeder_options *options,
                               void (*changed)(void));
 
-/* "loading", "busy" or "ready"; NULL without --client-resume. */
+/* "loading", "cut-off", "busy" or "ready"; NULL without --client-resume. */
 const char *feeder_adapter_link_condition(void);
 
 /* Takes the connection of a relay, in place of any other. */

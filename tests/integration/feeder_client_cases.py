@@ -178,8 +178,8 @@ def an_idle_relay_has_exactly_the_rows_of_the_server(lab):
 @case
 def the_status_tells_whether_the_relay_serves(lab):
     active, relay = start(lab, 1)
-    for action, condition in ((relay.pause, "busy"), (relay.resume, "ready"), (relay.lose_source, "busy"),
-                              (relay.kill, "loading"), (lambda: (relay.find_source(active), relay.restart()), "ready")):
+    for action, condition in ((relay.pause, "busy"), (relay.resume, "ready"), (relay.lose_source, "loading"),
+                              (relay.kill, "cut-off"), (lambda: (relay.find_source(active), relay.restart()), "ready")):
         before = relay.feeder.until(lambda status: status["relay"] != condition)
         action()
         assert relay.feeder.until(lambda status: status["relay"] == condition)["serial"] > before["serial"]

@@ -53,6 +53,8 @@ enum resident_phase ovnha_resident_phase(const struct resident *r);
 /* Whether the current phase allows the activity. */
 bool ovnha_resident_may(const struct resident *r, enum resident_activity activity);
 bool ovnha_resident_is_serving(const struct resident *r);
+/* The same, but one server that responds as active is enough if the others are busy. */
+bool ovnha_resident_is_seen_serving(const struct resident *r);
 /* Whether a promote operation is running. */
 bool ovnha_resident_is_promoting(const struct resident *r);
 /* Whether this node was serving and a server has stopped responding, outside a

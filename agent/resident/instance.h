@@ -39,6 +39,7 @@ const char *ovnha_instance_content(const struct resident *r);
 bool ovnha_instance_is_populated(const struct resident *r);
 /* Whether this node was serving when all its servers last responded. */
 bool ovnha_instance_served(const struct resident *r);
+uint64_t ovnha_instance_database_bytes(const struct resident *r); /* of all files */
 bool ovnha_instance_has_diverged(const struct resident *r);
 /* ovn-northd: its PID or 0, its last reply, and whether a request is pending. */
 pid_t ovnha_instance_northd_pid(const struct resident *r);
@@ -59,11 +60,10 @@ bool ovnha_instance_is_confirmed(const struct resident *r);
 
 /* The attachment is over, and so is its confirmation.  The caller announces that. */
 void ovnha_instance_attachment_ended(struct resident *r);
-/* After a routine check.  Ignored while a server does not respond. */
+/* After a routine check.  False is ignored while a server does not respond. */
 void ovnha_instance_service_observed(struct resident *r, bool serving);
-/* A promotion has succeeded, or the daemon is about to make the servers read-only.  They
- * may be too busy for a check to show that. */
-void ovnha_instance_service_changed(struct resident *r, bool serving);
+/* The daemon is about to make the servers read-only. */
+void ovnha_instance_service_ended(struct resident *r);
 /* The servers are changed outside a job, so the last check is out of date. */
 void ovnha_instance_check_outdated(struct resident *r);
 /* Adds a verdict to the facts. */

@@ -68,3 +68,9 @@ bool ovnha_busy_hides_roles(const struct ovnha_facts *facts)
     }
     return ovnha_condition(facts) == OVNHA_COPY_SILENT && !ovnha_condition_hangs(facts);
 }
+
+bool ovnha_busy_beside_active(const struct ovnha_facts *facts)
+{
+    return answered_role(facts) == OVNHA_ROLE_ACTIVE &&
+           ovnha_condition_may_be_busy(facts);
+}

@@ -20,4 +20,7 @@ bool ovnha_busy_keeps_score(const struct ovnha_facts *facts, bool is_recorded_ac
 /* Whether all servers run, and the only ones that do not respond may be busy. */
 bool ovnha_busy_hides_roles(const struct ovnha_facts *facts);
 
+/* Whether a server of an active instance responds as active, and another may be busy. */
+bool ovnha_busy_beside_active(const struct ovnha_facts *facts);
+
 #endif

@@ -137,8 +137,13 @@ static void choose(const struct ovnha_recovery_facts *facts,
     const uint64_t bytes = bytes_to_load(facts);
     const int here = OVNHA_RESTART_MS + load_ms(bytes);
     char times[64];
+    uint64_t all_bytes = 0;
 
-    verdict->within_ms = ovnha_restart_timeout_ms(bytes);
+    /* The restart also waits for the other servers, which may be busy. */
+    for (size_t i = 0; i < facts->copy->settings.n_dbs; i++) {
+        all_bytes += facts->bytes[i];
+    }
+    verdict->within_ms = ovnha_restart_timeout_ms(all_bytes);
     snprintf(times, sizeof times, "a restart takes about %d ms, a failover %d ms", here,
              OVNHA_MOVE_MS);
     if (on_crash == OVNHA_ON_CRASH_MOVE) {

@@ -183,6 +183,42 @@ static void promotion_counts_before_the_daemon_has_seen_the_servers(void **state
     assert_ptr_equal(the_active(), chosen);
 }
 
+static bool is_promote_called(const struct host *host)
+{
+    return host->managed.calling && strcmp(host->managed.calling, "promote") == 0;
+}
+
+static void promotion_waits_for_a_server_that_is_busy_at_any_moment(void **state)
+{
+    (void)state;
+    for (int ms = 0; ms < 60; ms += 4) {
+        start_in(ASYNCHRONOUS, 2);
+        active->managed.is_banned = true;
+        PASS_UNTIL(is_promote_called(others[0]));
+        pass(ms);
+        silence_server(others[0], SB, true, 4000);
+        assert_keeps_a_score(others[0], 6000);
+        assert_ptr_equal(the_active(), others[0]);
+        assert_int_equal(others[0]->managed.role_changes, 1);
+    }
+}
+
+/* It must still take a lost replica out of the in-sync set. */
+static void promotion_is_known_to_a_new_daemon_beside_a_busy_server(void **state)
+{
+    (void)state;
+    start_in(ASYNCHRONOUS, 3);
+    silence_server(active, SB, true, 40000);
+    kill_helper(active);
+    begin_helper(active);
+    power_off(others[1]);
+    pass(20000);
+    assert_true(ovnha_resident_may_acknowledge(active->helper));
+    assert_false(is_in_sync(active, others[1]));
+    power_on_all();
+    assert_all_is_well();
+}
+
 /* Only the first active node knew how far the remaining replica was behind. */
 static void promotion_that_serves_leaves_no_replica_with_an_unknown_lag(void **state)
 {
@@ -650,6 +686,8 @@ static const struct CMUnitTest stories[] = {
     STORY(promotion_does_not_list_an_older_version_as_lagging),
     STORY(promotion_stands_if_a_server_becomes_busy),
     STORY(promotion_counts_before_the_daemon_has_seen_the_servers),
+    STORY(promotion_waits_for_a_server_that_is_busy_at_any_moment),
+    STORY(promotion_is_known_to_a_new_daemon_beside_a_busy_server),
     STORY(promotion_failure_needs_no_file_to_give_way),
     STORY(promotion_that_has_acknowledged_a_write_needs_no_file_to_keep_it),
     STORY(a_replica_that_is_not_ready_is_passed_over),

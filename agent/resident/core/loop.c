@@ -73,7 +73,7 @@ static void look(struct resident *r)
 {
     ovnha_resident_sample_streams(r);
     ovnha_resident_look_routinely(r);
-    ovnha_instance_service_observed(r, ovnha_resident_is_serving(r));
+    ovnha_instance_service_observed(r, ovnha_resident_is_seen_serving(r));
     note_phase(r);
     ovnha_role_history_observe(r);
 }

@@ -12,6 +12,7 @@
 #include "agent/resident/roles.h"
 #include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
+#include "libovnha/rules/busy_rule.h"
 
 bool ovnha_resident_is_promoting(const struct resident *r)
 {
@@ -28,11 +29,22 @@ static bool awaits_generation(const struct resident *r)
             strcmp(ovnha_sync_record(r)->attempt_node, ovnha_instance_node(r)) == 0);
 }
 
-bool ovnha_resident_is_serving(const struct resident *r)
+static bool has_active_role(const struct resident *r)
 {
-    return ovnha_instance_condition(r) == OVNHA_COPY_ACTIVE && !awaits_generation(r) &&
+    return !awaits_generation(r) &&
            ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_ACTIVE &&
            strcmp(ovnha_sync_record(r)->active, ovnha_instance_node(r)) == 0;
+}
+
+bool ovnha_resident_is_serving(const struct resident *r)
+{
+    return ovnha_instance_condition(r) == OVNHA_COPY_ACTIVE && has_active_role(r);
+}
+
+bool ovnha_resident_is_seen_serving(const struct resident *r)
+{
+    return ovnha_resident_is_serving(r) ||
+           (has_active_role(r) && ovnha_busy_beside_active(ovnha_instance_facts(r)));
 }
 
 bool ovnha_resident_is_silent(const struct resident *r)

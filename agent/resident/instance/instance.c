@@ -7,6 +7,7 @@
 
 #include <ovnha/text.h>
 
+#include "agent/host/database/database_file.h"
 #include "agent/host/service/feeder_notes.h"
 
 struct resident_instance *ovnha_instance_create(void)
@@ -92,6 +93,16 @@ const char *ovnha_instance_content(const struct resident *r)
 bool ovnha_instance_is_populated(const struct resident *r)
 {
     return r->instance->populated;
+}
+
+uint64_t ovnha_instance_database_bytes(const struct resident *r)
+{
+    uint64_t bytes = 0;
+
+    for (size_t i = 0; i < r->instance->facts.settings.n_dbs; i++) {
+        bytes += ovnha_database_file_size(r->context->paths.file[i]);
+    }
+    return bytes;
 }
 
 bool ovnha_instance_served(const struct resident *r)
@@ -202,14 +213,14 @@ enum ovnha_condition ovnha_instance_condition(const struct resident *r)
 
 void ovnha_instance_service_observed(struct resident *r, bool serving)
 {
-    if (ovnha_instance_condition(r) != OVNHA_COPY_SILENT) {
+    if (serving || ovnha_instance_condition(r) != OVNHA_COPY_SILENT) {
         r->instance->served = serving;
     }
 }
 
-void ovnha_instance_service_changed(struct resident *r, bool serving)
+void ovnha_instance_service_ended(struct resident *r)
 {
-    r->instance->served = serving;
+    r->instance->served = false;
 }
 
 void ovnha_instance_check_outdated(struct resident *r)

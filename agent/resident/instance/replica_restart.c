@@ -12,7 +12,6 @@
 
 #include <ovnha/condition.h>
 
-#include "agent/host/database/database_file.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
@@ -31,16 +30,6 @@ static void restart_ended(struct resident *r, const struct ovnha_operation *oper
     r->instance->replica_restart.must_follow = worked;
 }
 
-static uint64_t total_bytes(const struct resident *r)
-{
-    uint64_t bytes = 0;
-
-    for (size_t i = 0; i < r->instance->facts.settings.n_dbs; i++) {
-        bytes += ovnha_database_file_size(r->context->paths.file[i]);
-    }
-    return bytes;
-}
-
 static void restart(struct resident *r)
 {
     struct resident_replica_restart *state = &r->instance->replica_restart;
@@ -51,9 +40,10 @@ static void restart(struct resident *r)
         state->was_running = false;
     } else if (!ovnha_resident_is_managed(r)) {
         state->was_running = false;
-    } else if (ovnha_resident_begin_own_job(r, RESIDENT_RESTART_REPLICA, OVNHA_RESTART,
-                                            ovnha_restart_timeout_ms(total_bytes(r)),
-                                            restart_ended)) {
+    } else if (ovnha_resident_begin_own_job(
+                   r, RESIDENT_RESTART_REPLICA, OVNHA_RESTART,
+                   ovnha_restart_timeout_ms(ovnha_instance_database_bytes(r)),
+                   restart_ended)) {
         qb_log(LOG_NOTICE, "a server of this replica has exited: restarting it");
         ovnha_restarts_note(&state->past, ovnha_now());
         state->was_running = false;

@@ -19,6 +19,7 @@
 #include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
+#include "libovnha/rules/busy_rule.h"
 
 /* The share of its time for which an operation waits for the current job.  A monitor can
  * wait longer, because its own check is quick. */
@@ -315,6 +316,20 @@ static bool waits_for_listeners(const struct resident *r, enum ovnha_action acti
            !ovnha_deadline_passed(r->pacemaker->calls.since + FIRST_BEAT_MS, ovnha_now());
 }
 
+bool ovnha_pacemaker_is_promote_called(const struct resident *r)
+{
+    return r->pacemaker->calls.n > 0 &&
+           r->pacemaker->calls.call[0]->operation.action == OVNHA_PROMOTE;
+}
+
+/* A promotion would be refused, because the server's marker cannot be read. */
+static bool waits_for_server(const struct resident *r)
+{
+    return ovnha_pacemaker_is_promote_called(r) &&
+           ovnha_busy_hides_roles(ovnha_instance_facts(r)) &&
+           !ovnha_deadline_passed(r->pacemaker->calls.call[0]->patience, ovnha_now());
+}
+
 static void begin_first(struct resident *r)
 {
     struct resident_call *call = r->pacemaker->calls.call[0];
@@ -325,7 +340,7 @@ static void begin_first(struct resident *r)
         !ovnha_repl_exists(ovnha_sync_record(r))) {
         ovnha_resident_judge_anew(r);
     }
-    if (waits_for_others(r, call->operation.action) ||
+    if (waits_for_others(r, call->operation.action) || waits_for_server(r) ||
         waits_for_listeners(r, call->operation.action)) {
         return;
     }

@@ -21,6 +21,7 @@
 #include "agent/resident/roles.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
+#include "libovnha/rules/busy_rule.h"
 
 /* For what its plan has for the case of a failure, after it was ended. */
 #define UNDO_MS 3000
@@ -203,6 +204,19 @@ static void recorded(bool refused, const char *text, void *aux)
     end_recording(r, refused ? OVNHA_ERR_REFUSED : OVNHA_OK, text);
 }
 
+/* The attempt is refused while a busy server's marker cannot be read. */
+static void attempt_recorded(bool refused, const char *text, void *aux)
+{
+    struct resident *r = aux;
+
+    if (refused && ovnha_busy_hides_roles(ovnha_instance_facts(r))) {
+        r->pacemaker->job.recording = NULL;
+        r->pacemaker->job.awaits_server = true;
+    } else {
+        recorded(refused, text, r);
+    }
+}
+
 /* Nothing was promoted, so both records are made of a copy that is open all the time. */
 static void renewed(bool refused, const char *text, void *aux)
 {
@@ -225,7 +239,7 @@ static const struct {
     ovnha_request_answered *answered;
 } recorded_steps[] = {
     {OVNHA_STEP_RECORD_ATTEMPT, RECORD_PERCENT, ovnha_pacemaker_attempt_if_ready,
-     recorded},
+     attempt_recorded},
     {OVNHA_STEP_RECORD_OPEN, 100, ovnha_resident_open, recorded},
     {OVNHA_STEP_AWAIT_BARRIER, RECORD_PERCENT, ovnha_resident_raise_barrier, recorded},
     {OVNHA_STEP_RECORD_HANDOVER, HANDOVER_PERCENT, ovnha_resident_hand_over, recorded},
@@ -260,11 +274,8 @@ static void end(struct resident *r)
 {
     resident_job_over *over = r->pacemaker->job.over;
 
-    if (ovnha_resident_is_promoting(r) && !r->pacemaker->job.operation->begins_again &&
-        r->pacemaker->job.operation->answer.code == OVNHA_OCF_SUCCESS) {
-        ovnha_instance_service_changed(r, true);
-    }
     r->pacemaker->job.kind = RESIDENT_IDLE;
+    r->pacemaker->job.awaits_server = false;
     if (over) {
         over(r, r->pacemaker->job.operation);
     }
@@ -276,6 +287,7 @@ static void go_on(struct resident *r)
     const struct ovnha_operation *operation = r->pacemaker->job.operation;
     struct ovnha_plan part;
 
+    r->pacemaker->job.awaits_server = false;
     if (operation->is_over) {
         end(r);
     } else if (ovnha_operation_next(operation, &part) &&
@@ -408,12 +420,23 @@ static void interrupt_for_hung_disk(struct resident *r)
     }
 }
 
+static void await_server(struct resident *r)
+{
+    if (!ovnha_busy_hides_roles(ovnha_instance_facts(r))) {
+        go_on(r);
+    } else if (ovnha_deadline_passed(r->pacemaker->job.recorded_by, ovnha_now())) {
+        end_recording(r, OVNHA_ERR_TIMEOUT, "timed out waiting for a busy server");
+    }
+}
+
 void ovnha_resident_keep_job(struct resident *r)
 {
     const struct resident_job *job = &r->pacemaker->job;
 
     interrupt_for_hung_disk(r);
-    if (job->kind != RESIDENT_IDLE && job->worker.pid == 0 && !job->recording) {
+    if (job->awaits_server && !job->is_cancelled) {
+        await_server(r);
+    } else if (job->kind != RESIDENT_IDLE && job->worker.pid == 0 && !job->recording) {
         end(r); /* no worker could be started */
     } else if (job->recording && ovnha_deadline_passed(job->recorded_by, ovnha_now())) {
         give_up_recording(r, "timed out waiting for the other nodes");

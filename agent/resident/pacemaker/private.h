@@ -25,6 +25,7 @@ struct resident_job {
     bool has_turn;                   /* the worker is waiting for the daemon */
     struct ovnha_request *recording; /* the step that changes the record */
     ovnha_msec recorded_by;          /* the deadline for that step */
+    bool awaits_server;              /* that step is repeated when a busy one responds */
     pid_t aborted;                   /* an aborted worker that has not exited yet; or 0 */
 };
 
@@ -51,7 +52,6 @@ struct resident_score {
     int published;
     char generation[OVNHA_UUID_SIZE];
     ovnha_msec moved_at;   /* when `generation` was first seen */
-    bool was_active;       /* it has had the active node's score in that generation */
     ovnha_msec again_at;   /* when to publish again; 0: never */
     ovnha_msec demoted_at; /* the recorded active node is a replica since then; or 0 */
 
@@ -134,6 +134,8 @@ bool ovnha_pacemaker_lacks_carrier(const struct resident *r);
 /* Returns false if the score has to wait for the first check. */
 bool ovnha_pacemaker_lower_if_not_ready(const struct resident *r,
                                         struct ovnha_eligibility *eligibility);
+/* Whether a promote operation is running, or is the next to begin. */
+bool ovnha_pacemaker_is_promote_called(const struct resident *r);
 /* Refuses the attempt if the job has found a hindrance, and another node can take over.
  */
 void ovnha_pacemaker_attempt_if_ready(struct resident *r, struct ovnha_request *request);

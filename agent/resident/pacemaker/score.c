@@ -92,13 +92,13 @@ static bool is_being_converted(const struct resident *r)
 {
     const enum ovnha_condition condition = ovnha_instance_condition(r);
     const bool promoting =
-        ovnha_repl_exists(ovnha_roles_promotion(r)) &&
-        ovnha_repl_same(ovnha_roles_promotion(r), ovnha_sync_record(r));
+        ovnha_pacemaker_is_promote_called(r) ||
+        (ovnha_repl_exists(ovnha_roles_promotion(r)) &&
+         ovnha_repl_same(ovnha_roles_promotion(r), ovnha_sync_record(r)));
+    const bool is_between =
+        condition == OVNHA_COPY_MIXED || ovnha_busy_hides_roles(ovnha_instance_facts(r));
 
-    if (ovnha_busy_hides_roles(ovnha_instance_facts(r))) {
-        return promoting || ovnha_resident_is_promoting(r) || ovnha_roles_barrier(r)[0];
-    }
-    return (condition == OVNHA_COPY_MIXED && (promoting || ovnha_roles_barrier(r)[0])) ||
+    return (is_between && (promoting || ovnha_roles_barrier(r)[0])) ||
            (condition == OVNHA_COPY_SELF_PROMOTED && promoting);
 }
 
@@ -110,7 +110,6 @@ static void note_generation(struct resident *r)
                         sizeof r->pacemaker->score.generation,
                         ovnha_sync_record(r)->generation.uuid);
         r->pacemaker->score.moved_at = ovnha_now();
-        r->pacemaker->score.was_active = false;
     }
 }
 
@@ -244,7 +243,9 @@ void ovnha_resident_publish_if_changed(struct resident *r)
     char score[16];
     /* A node that has been busy since its promotion still has a replica's score. */
     const bool is_busy = active_is_busy(r);
-    const bool is_due = ovnha_resident_is_silent(r) && !r->pacemaker->score.was_active;
+    const bool is_due = ovnha_resident_is_silent(r) &&
+                        (!facts.known || (facts.published > OVNHA_SCORE_NEVER &&
+                                          facts.published < OVNHA_SCORE_ACTIVE));
 
     if ((is_busy && !is_due) || ovnha_resident_is_dying(r) ||
         ovnha_roles_recovery_postponed(r) ||
@@ -260,7 +261,6 @@ void ovnha_resident_publish_if_changed(struct resident *r)
     if (!ovnha_pacemaker_lower_if_not_ready(r, &eligibility)) {
         return;
     }
-    r->pacemaker->score.was_active |= eligibility.score == OVNHA_SCORE_ACTIVE;
     give_way_on_full_disk(r, &eligibility);
     give_way_on_failed_gate(r, &eligibility);
     give_way_on_lost_carrier(r, &eligibility);

@@ -26,7 +26,7 @@ enum ovnha_result ovnha_resident_stop_serving(struct resident *r, const char *wh
     struct ovnha_plan plan;
 
     qb_log(LOG_ERR, OVNHA_LINE_READ_ONLY, why);
-    ovnha_instance_service_changed(r, false);
+    ovnha_instance_service_ended(r);
     ovnha_synchronous_yield(r);
     if (ovnha_resident_is_restarting(r) || ovnha_resident_is_promoting(r)) {
         ovnha_resident_abort_job(r);

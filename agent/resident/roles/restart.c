@@ -24,6 +24,7 @@
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/sync.h"
+#include "libovnha/rules/restart_limits.h"
 
 /* Until replicas have found out that their sessions have ended, and said so. */
 #define SESSIONS_SETTLE_MS 1000
@@ -109,7 +110,7 @@ void ovnha_resident_recover(struct resident *r)
         return;
     }
     r->roles->restart.served =
-        ovnha_resident_is_serving(r) ||
+        ovnha_resident_is_seen_serving(r) ||
         (r->roles->restart.served &&
          ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_ACTIVE);
     await_deaths(r);
@@ -182,7 +183,7 @@ void ovnha_resident_resume(struct resident *r)
     if (may_resume(r)) {
         qb_log(LOG_NOTICE, "quorum regained: making the servers writable again");
         *resume = (struct resident_resume){.under_way = true};
-        start(r, WITHIN_MS);
+        start(r, WITHIN_MS + ovnha_restart_timeout_ms(ovnha_instance_database_bytes(r)));
     } else if (is_in_vain) {
         qb_log(LOG_WARNING, "quorum regained, but the servers stay read-only: %s",
                ovnha_instance_facts(r)->lineage.reason);

@@ -163,7 +163,7 @@ static bool is_served(const struct resident *r)
 {
     const struct resident_peer *active = ovnha_resident_peer(r, r->sync->record.active);
 
-    return ovnha_resident_is_serving(r) || (active && active->beat.serves);
+    return ovnha_resident_is_seen_serving(r) || (active && active->beat.serves);
 }
 
 void ovnha_sync_watch_promotion(struct resident *r)

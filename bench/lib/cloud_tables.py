@@ -36,10 +36,11 @@ def sizes(samples: Samples, systems: dict[str, str]) -> list[int]:
 
 
 def system_table(samples: Samples, title: str, rows: list[tuple[str, str, str]]) -> str:
-    """Each row is a label, an event and a metric.  Rows without samples are left out."""
-    cells = ([label, *(spread_of(samples.values(system, event, metric), metric) for system in SYSTEMS)]
+    """Each row is a label, an event and a metric.  Rows and systems without samples are left out."""
+    systems = {system: name for system, name in SYSTEMS.items() if any(key[0] == system for key in samples.rounds)}
+    cells = ([label, *(spread_of(samples.values(system, event, metric), metric) for system in systems)]
              for label, event, metric in rows)
-    return measured_table([title, *SYSTEMS.values()], [row for row in cells if set(row[1:]) != {"-"}])
+    return measured_table([title, *systems.values()], [row for row in cells if set(row[1:]) != {"-"}])
 
 
 def event_rows(ports: int, load: str) -> list[tuple[str, str, str]]:

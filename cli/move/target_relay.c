@@ -2,17 +2,7 @@
 /* Checks the relay that takes over the chassis together with the virtual IP. */
 #include "target_relay.h"
 
-#include "agent/base/relay_params.h"
 #include "cli/view/relay.h"
-
-static bool is_at_virtual_ip(const struct ovnha_cli_resource *resource)
-{
-    const char *address = ovnha_cli_pairs_get(&resource->params, "address");
-
-    return ovnha_cli_is_true(ovnha_cli_pairs_get(&resource->params, "client_resume")) &&
-           ovnha_cli_is_relay(resource) &&
-           (!address || ovnha_relay_address_is_any(address));
-}
 
 /* Returns NULL if the relay serves on that node. */
 static const char *find_problem(const struct ovnha_cli_cluster *cluster,
@@ -34,7 +24,7 @@ void ovnha_cli_check_target_relay(const struct ovnha_cli_cluster *cluster,
     for (size_t i = 0; active && i < cluster->n_resources; i++) {
         const struct ovnha_cli_resource *relay = &cluster->resource[i];
 
-        if (!is_at_virtual_ip(relay)) {
+        if (!ovnha_cli_is_relay_at_virtual_ip(relay)) {
             continue;
         }
         const char *problem = find_problem(cluster, relay, node->name);

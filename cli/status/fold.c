@@ -390,7 +390,7 @@ static const struct rule {
     {{F(NO_PROXY)}, {F(NO_HELPER), F(SILENT_HELPER), F(NOT_IN_SYNC)}, same_node},
 
     {{F(NORTHD), SERVER_DOWN, F(DISK)}, {F(NORTHD_STALLED)}, same_node},
-    {{F(GATE_NOT_READY), F(DISK)}, {F(NOT_READY)}, same_node},
+    {{F(GATE_NOT_READY), F(DISK), F(RELAY_STOPPED)}, {F(NOT_READY)}, same_node},
     {{F(CERTIFICATE)}, {F(NOT_READY)}, own_certificate_has_expired},
     {{F(NOBODY_PROMOTED), F(VIP_DOWN), F(VIP_ELSEWHERE), F(NO_QUORUM), F(TARGET_ROLE)},
      {F(RELAYS_LOST), F(RELAY_CUT_OFF)},

@@ -125,6 +125,24 @@ static void find_cut_off(struct ovnha_findings *f,
     }
 }
 
+static void find_stopped(struct ovnha_findings *f,
+                         const struct ovnha_cli_cluster *cluster,
+                         const struct ovnha_cli_resource *relay)
+{
+    for (size_t k = 0; k < cluster->n_nodes; k++) {
+        const struct ovnha_cli_node *node = &cluster->node[k];
+
+        if (ovnha_cli_is_relay_at_virtual_ip(relay) && ovnha_cli_role_runs(node->role) &&
+            !ovnha_cli_runs_on(relay, node->name)) {
+            ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_RELAY_STOPPED, node->name,
+                               "the relay %s is not running on %s, which cannot serve "
+                               "chassis at the virtual IP",
+                               relay->id, node->name);
+            ovnha_advise(f, "look for a ban or a failure: crm_mon -1 -rfL");
+        }
+    }
+}
+
 void ovnha_find_lost_relays(struct ovnha_findings *f, const struct ovnha_overview *o)
 {
     for (size_t i = 0; may_have_relays(o) && i < o->cluster.n_resources; i++) {
@@ -139,6 +157,7 @@ void ovnha_find_lost_relays(struct ovnha_findings *f, const struct ovnha_overvie
             find_all_lost(f, relay, total);
         } else {
             find_cut_off(f, &o->cluster, relay);
+            find_stopped(f, &o->cluster, relay);
         }
     }
 }

@@ -6,12 +6,22 @@
 #include <string.h>
 
 #include "agent/base/ocf.h"
+#include "agent/base/relay_params.h"
 #include "cluster_parts.h"
 
 bool ovnha_cli_is_relay(const struct ovnha_cli_resource *resource)
 {
     return strcmp(resource->provider, "ovnha") == 0 &&
            strcmp(resource->type, "ovn-relay") == 0;
+}
+
+bool ovnha_cli_is_relay_at_virtual_ip(const struct ovnha_cli_resource *resource)
+{
+    const char *address = ovnha_cli_pairs_get(&resource->params, "address");
+
+    return ovnha_cli_is_true(ovnha_cli_pairs_get(&resource->params, "client_resume")) &&
+           ovnha_cli_is_relay(resource) &&
+           (!address || ovnha_relay_address_is_any(address));
 }
 
 bool ovnha_cli_runs_on(const struct ovnha_cli_resource *resource, const char *node)

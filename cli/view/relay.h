@@ -6,6 +6,9 @@
 
 bool ovnha_cli_is_relay(const struct ovnha_cli_resource *resource);
 
+/* Whether it is a relay that serves chassis at the virtual IP. */
+bool ovnha_cli_is_relay_at_virtual_ip(const struct ovnha_cli_resource *resource);
+
 bool ovnha_cli_runs_on(const struct ovnha_cli_resource *resource, const char *node);
 
 /* Whether `id` is a relay whose last monitor on `node` found no database.  The list of

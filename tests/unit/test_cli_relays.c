@@ -62,13 +62,15 @@ static char *make_mon(bool a, bool b)
     return text;
 }
 
+static const char *client_resume_value = "no";
+
 /* `a` and `b` are the histories on two nodes, or NULL where no relay runs. */
 static void expect(const char *role, const char *a, const char *b, size_t n_cut_off,
                    enum ovnha_finding_kind kind, enum ovnha_severity severity)
 {
     static struct ovnha_findings findings;
     struct ovnha_overview *overview = calloc(1, sizeof *overview);
-    char *cib = make_cib(role, "no", a, b), *mon = make_mon(a, b);
+    char *cib = make_cib(role, client_resume_value, a, b), *mon = make_mon(a, b);
     struct ovnha_cli_cluster cluster;
 
     assert_int_equal(ovnha_cli_cluster_parse(mon, cib, "ovndb", &cluster, NULL),
@@ -100,6 +102,17 @@ static void the_loss_of_all_enabled_relays_is_critical(void **state)
     expect("Started", NULL, CUT_OFF, 1, OVNHA_FINDING_RELAYS_LOST, OVNHA_CRITICAL);
     expect("Started", NULL, NULL, 0, OVNHA_FINDING_RELAYS_LOST, OVNHA_CRITICAL);
     expect("Stopped", NULL, NULL, 0, OVNHA_FINDING_NONE, OVNHA_FINE);
+}
+
+/* Only node a runs the databases. */
+static void a_node_with_the_databases_needs_the_relay_of_the_virtual_ip(void **state)
+{
+    (void)state;
+    expect("Started", NULL, SERVES, 0, OVNHA_FINDING_NONE, OVNHA_FINE);
+    client_resume_value = "yes";
+    expect("Started", NULL, SERVES, 0, OVNHA_FINDING_RELAY_STOPPED, OVNHA_WARNING);
+    expect("Started", SERVES, NULL, 0, OVNHA_FINDING_NONE, OVNHA_FINE);
+    client_resume_value = "no";
 }
 
 static bool status_has(const char *role, const char *a, const char *b, const char *line)
@@ -175,6 +188,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(only_the_last_result_counts),
         cmocka_unit_test(the_loss_of_all_enabled_relays_is_critical),
+        cmocka_unit_test(a_node_with_the_databases_needs_the_relay_of_the_virtual_ip),
         cmocka_unit_test(the_status_names_the_nodes_of_each_relay),
         cmocka_unit_test(a_switchover_needs_the_relay_of_its_target),
     };

@@ -138,6 +138,9 @@ static const char *find_hindrance(const struct resident *r)
     if (certificate->known && certificate->from > time(NULL)) {
         return "its certificate is not valid yet";
     }
+    if (ovnha_reachability_lacks_relay(r)) {
+        return "its relay is not running";
+    }
     found = ovnha_resident_rejected_by_tls(r);
     return found ? found : "";
 }

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "agent/resident/instance.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/sync.h"
 #include "libovnha/base/json_member.h"
@@ -113,6 +114,25 @@ struct ovnha_relay_port ovnha_reports_relay(const struct resident *r)
         }
     }
     return (struct ovnha_relay_port){.number = 0};
+}
+
+bool ovnha_reachability_lacks_relay(const struct resident *r)
+{
+    const char *active = ovnha_sync_record(r)->active;
+
+    if (r->reachability->relay.number || !active[0] ||
+        strcmp(active, ovnha_instance_node(r)) == 0) {
+        return false;
+    }
+    for (size_t p = 0; p < ovnha_peers_count(r); p++) {
+        const char *node = ovnha_peers_at(r, p)->state.node;
+
+        if (json_object_get(fresh_report(r, p), "relay") && strcmp(node, active) != 0 &&
+            ovnha_repl_is_current(ovnha_sync_record(r), node)) {
+            return true;
+        }
+    }
+    return false;
 }
 
 static bool is_current(const struct resident *r, size_t p)

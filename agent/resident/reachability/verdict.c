@@ -131,6 +131,9 @@ static enum ovnha_port_state judge(const struct resident *r, struct resident_por
     verdict->cause.text[0] = '\0';
     add_cause(&verdict->cause,
               facts.lacks_listener ? "the server cannot listen there" : "");
+    if (port->is_relay && !r->reachability->relay.number) {
+        add_cause(&verdict->cause, "its relay is not running");
+    }
     add_cause(&verdict->cause, has_failed ? port->attempts.last.err.text : "");
     add_replicas(r, port, &facts);
     verdict->was_served = facts.was_served;

@@ -236,7 +236,8 @@ const char *feeder_adapter_link_condition(void)
     if (!options->client_resume) {
         return NULL;
     }
-    if (current && current->adapter.is_current && current->adapter.updates.has_receipt) {
+    if (current && current->adapter.is_current && current->adapter.updates.has_receipt &&
+        ovnha_now() - current->current_at < 2 * SILENT_MS) {
         return ovnha_now() - current->heard_at < SILENT_MS ? "ready" : "busy";
     }
     return ovnha_now() - connected_at < CUT_OFF_MS ? "loading" : "cut-off";

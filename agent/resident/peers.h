@@ -38,7 +38,6 @@ struct resident_peer_beat {
     bool gated;           /* no lag behind it forbids a promotion */
     bool outdated;        /* it reported that this node's Southbound exceeds max_lag */
     bool northd_cold;     /* its ovnha_instance_northd_is_cold() */
-    bool relay_loading;   /* its ovnha_feeders_relay_is() "loading" */
     ovnha_msec busy_at;   /* of the last one with ovnha_roles_is_catching_up() */
     struct ovnha_announced listeners;
     struct resident_stream stream[OVNHA_DB_MAX];

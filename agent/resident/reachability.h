@@ -35,9 +35,13 @@ bool ovnha_reachability_has_given_way(const struct resident *r, const char *node
 /* Why this replica's TLS files would not serve clients, or NULL. */
 const char *ovnha_resident_rejected_by_tls(const struct resident *r);
 
-/* Whether this replica has no relay for the chassis, while another in-sync replica has.
- * Never true for the recorded active node, which may have writes that the others lack. */
-bool ovnha_reachability_lacks_relay(const struct resident *r);
+/* Whether the relay of `node` may have older rows than that of the active node. */
+bool ovnha_reachability_relay_is_behind(const struct resident *r, const char *node);
+
+/* Why this replica's relay could not serve the chassis, while another in-sync replica's
+ * could; or NULL.  Always NULL for the recorded active node, which may have writes that
+ * the others lack. */
+const char *ovnha_reachability_relay_hindrance(const struct resident *r);
 
 /* For the status: the service of database `i` on the active node, and why this node has
  * given way.  Each returns a new reference, or NULL if there is nothing to report. */

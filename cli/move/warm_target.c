@@ -11,6 +11,8 @@
 #define ASK_MS    5000
 #define REPEAT_MS 250
 
+static const char relay[] = "the relay";
+
 /* Returns what is loading, or NULL.  An unguarded instance has no daemon, and an older
  * daemon refuses the command. */
 static const char *find_loading(const char *resource, const char *node)
@@ -26,7 +28,7 @@ static const char *find_loading(const char *resource, const char *node)
 
     json_decref(json);
     free(reply);
-    return !loads ? NULL : is_relay ? "the relay" : "ovn-northd";
+    return !loads ? NULL : is_relay ? relay : "ovn-northd";
 }
 
 bool ovnha_cli_warm_target(struct ovnha_cli_work *work, const char *resource,
@@ -37,13 +39,20 @@ bool ovnha_cli_warm_target(struct ovnha_cli_work *work, const char *resource,
     *awaited = NULL;
     for (const char *loading; (loading = find_loading(resource, node));) {
         *awaited = loading;
-        if (ovnha_deadline_passed(deadline, ovnha_now())) {
+        if (ovnha_deadline_passed(deadline, ovnha_now()) &&
+            (loading != relay || work->cli->force)) {
             ovnha_cli_tell(work, "%s on %s has not loaded within %d s; continuing",
                            loading, node, LOAD_MS / 1000);
             return true;
         }
         ovnha_activity_step("Waiting for %s on %s to load the databases", loading, node);
         if (!ovnha_cli_pause(work, REPEAT_MS)) {
+            if (loading == relay) {
+                ovnha_cli_tell(
+                    work,
+                    "the relay on %s is behind: check its log there, or add --force",
+                    node);
+            }
             return false;
         }
     }

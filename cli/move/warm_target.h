@@ -6,8 +6,9 @@
 
 /* Waits up to a minute until ovn-northd on `node` has loaded the databases.  After the
  * promotion, its download would block the clients.  Likewise for a relay that takes over
- * the chassis.  Sets `awaited` to the name of the last that was loading, or to NULL.
- * Returns false if the command was interrupted or has timed out. */
+ * the chassis, which is then required unless --force is given.  Sets `awaited` to the
+ * name of the last that was loading, or to NULL.  Returns false if the command must end.
+ */
 bool ovnha_cli_warm_target(struct ovnha_cli_work *work, const char *resource,
                            const char *node, const char **awaited);
 

@@ -10,6 +10,7 @@
 #include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
+#include "agent/resident/reachability.h"
 #include "agent/resident/reporting.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/sync.h"
@@ -75,8 +76,7 @@ static void prepare(struct resident *r, struct ovnha_request *request, const cha
     const bool is_present = peer && peer->state.present;
     const bool is_cold = is_here ? ovnha_instance_northd_is_cold(r)
                                  : is_present && peer->beat.northd_cold;
-    const bool relay_loads = is_here ? ovnha_feeders_relay_is(r, "loading")
-                                     : is_present && peer->beat.relay_loading;
+    const bool relay_loads = ovnha_reachability_relay_is_behind(r, node);
 
     if (is_cold) {
         ovnha_resident_beat_with(r, "prepare", json_string(node));

@@ -18,8 +18,8 @@
 /* The position in a status is at most this old, which overstates the lag by as much. */
 #define WAIT_MS "200"
 
-/* Only the questions of a relay's feeder matter, and they end the wait. */
-#define RELAY_WAIT_MS "60000"
+/* For a relay's feeder, this only shows that it is alive.  A question ends the wait. */
+#define RELAY_WAIT_MS "2000"
 
 /* The group drops messages while Corosync is busy. */
 #define REPEAT_MS 2000

@@ -241,15 +241,19 @@ void ovnha_instance_judged(struct resident *r,
     ovnha_text_copy(lineage->reason, sizeof lineage->reason, verdict->reason);
 }
 
-bool ovnha_feeders_relay_is(const struct resident *r, const char *condition)
+const char *ovnha_feeders_relay_state(const struct resident *r)
 {
+    static const int silent_ms = 5000;
+
     for (size_t i = 0; i < OVNHA_DB_MAX; i++) {
         for (size_t k = 0; k < RELAY_FEEDERS_MAX; k++) {
-            if (strcmp(ovnha_feeder_text(&r->instance->relay_feeder[i][k], "relay"),
-                       condition) == 0) {
-                return true;
+            const struct resident_feeder *feeder = &r->instance->relay_feeder[i][k];
+            const char *state = ovnha_feeder_text(feeder, "relay");
+
+            if (state[0]) {
+                return ovnha_now() - feeder->heard_at < silent_ms ? state : "cut-off";
             }
         }
     }
-    return false;
+    return "cut-off";
 }

@@ -138,10 +138,8 @@ static const char *find_hindrance(const struct resident *r)
     if (certificate->known && certificate->from > time(NULL)) {
         return "its certificate is not valid yet";
     }
-    if (ovnha_reachability_lacks_relay(r)) {
-        return "its relay is not running";
-    }
     found = ovnha_resident_rejected_by_tls(r);
+    found = found ? found : ovnha_reachability_relay_hindrance(r);
     return found ? found : "";
 }
 

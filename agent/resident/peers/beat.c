@@ -436,7 +436,7 @@ static json_t *late_to_json(const struct resident *r)
 static json_t *beat_to_json(const struct resident *r)
 {
     return json_pack(
-        "{s:{s:I,s:b,s:o,s:o,s:o,s:b,s:I,s:b,s:b,s:o,s:b,s:o,s:O*,s:o*,s:o,s:b}}", "beat",
+        "{s:{s:I,s:b,s:o,s:o,s:o,s:b,s:I,s:b,s:b,s:o,s:b,s:o,s:O*,s:o*,s:o}}", "beat",
         "at", (json_int_t)ovnha_now(), "serves", ovnha_resident_may_acknowledge(r),
         "streams", streams_to_json(r),
         "late", late_to_json(r), "lag", ovnha_resident_lag_to_json(r),
@@ -445,8 +445,7 @@ static json_t *beat_to_json(const struct resident *r)
         "northd-cold", ovnha_instance_northd_is_cold(r), "listeners",
         ovnha_peers_listeners_to_json(r), "busy", ovnha_roles_is_catching_up(r),
         "outdated", ovnha_peers_outdated_to_json(r), "writes", r->peers->periods.report,
-        "failure", ovnha_sync_failure(r), "reach", ovnha_reachability_to_json(r),
-        "relay-loading", ovnha_feeders_relay_is(r, "loading"));
+        "failure", ovnha_sync_failure(r), "reach", ovnha_reachability_to_json(r));
 }
 
 /* Without it, replicas would assume that a dead container's servers still acknowledge
@@ -605,7 +604,6 @@ bool ovnha_resident_hear_beat(struct resident *r, uint32_t nodeid, json_t *messa
             peer->beat.outdated = json_is_true(
                 json_object_get(json_object_get(beat, "outdated"), ovnha_instance_node(r)));
             peer->beat.northd_cold = json_is_true(json_object_get(beat, "northd-cold"));
-            peer->beat.relay_loading = json_is_true(json_object_get(beat, "relay-loading"));
             if (json_is_true(json_object_get(beat, "busy"))) {
                 peer->beat.busy_at = ovnha_now();
             }

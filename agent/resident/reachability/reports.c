@@ -54,6 +54,11 @@ const char *ovnha_port_state_name(enum ovnha_port_state state)
     return state_names[state];
 }
 
+static const char *own_relay_state(const struct resident *r)
+{
+    return r->reachability->relay.number ? ovnha_feeders_relay_state(r) : "";
+}
+
 json_t *ovnha_reachability_to_json(const struct resident *r)
 {
     const struct resident_reachability *self = r->reachability;
@@ -69,10 +74,11 @@ json_t *ovnha_reachability_to_json(const struct resident *r)
                                       state_names[port->verdict.state], "error",
                                       json_string(port->attempts.last.err.text)));
     }
-    return json_pack("{s:s,s:I,s:I,s:b,s:o,s:o*}", "generation", self->generation, "turn",
-                     (json_int_t)self->search.trial.turn, "failed",
+    return json_pack("{s:s,s:I,s:I,s:b,s:o,s:s,s:o*}", "generation", self->generation,
+                     "turn", (json_int_t)self->search.trial.turn, "failed",
                      (json_int_t)self->search.trial.n_failed, "eligible",
-                     self->is_eligible, "ports", ports, "relay",
+                     self->is_eligible, "ports", ports, "relay-state", own_relay_state(r),
+                     "relay",
                      self->relay.number ? json_pack("[i,b]", self->relay.number,
                                                     self->relay.protocol == OVNHA_SSL)
                                         : NULL);
@@ -116,23 +122,48 @@ struct ovnha_relay_port ovnha_reports_relay(const struct resident *r)
     return (struct ovnha_relay_port){.number = 0};
 }
 
-bool ovnha_reachability_lacks_relay(const struct resident *r)
+/* Returns "" if `node` has no relay for the virtual IP, or that is unknown. */
+static const char *relay_state(const struct resident *r, const char *node)
 {
-    const char *active = ovnha_sync_record(r)->active;
-
-    if (r->reachability->relay.number || !active[0] ||
-        strcmp(active, ovnha_instance_node(r)) == 0) {
-        return false;
-    }
     for (size_t p = 0; p < ovnha_peers_count(r); p++) {
-        const char *node = ovnha_peers_at(r, p)->state.node;
-
-        if (json_object_get(fresh_report(r, p), "relay") && strcmp(node, active) != 0 &&
-            ovnha_repl_is_current(ovnha_sync_record(r), node)) {
-            return true;
+        if (strcmp(ovnha_peers_at(r, p)->state.node, node) == 0) {
+            return ovnha_json_string_or_empty(fresh_report(r, p), "relay-state");
         }
     }
-    return false;
+    return strcmp(node, ovnha_instance_node(r)) == 0 ? own_relay_state(r) : "";
+}
+
+static bool is_following(const char *state)
+{
+    return strcmp(state, "ready") == 0 || strcmp(state, "busy") == 0;
+}
+
+bool ovnha_reachability_relay_is_behind(const struct resident *r, const char *node)
+{
+    const char *state = relay_state(r, node);
+
+    return state[0] && strcmp(state, "ready") != 0 &&
+           is_following(relay_state(r, ovnha_sync_record(r)->active));
+}
+
+const char *ovnha_reachability_relay_hindrance(const struct resident *r)
+{
+    const char *active = ovnha_sync_record(r)->active, *own = own_relay_state(r);
+
+    if ((own[0] && strcmp(own, "cut-off") != 0) || !active[0] ||
+        strcmp(active, ovnha_instance_node(r)) == 0) {
+        return NULL;
+    }
+    for (size_t p = 0; p < ovnha_peers_count(r); p++) {
+        const char *node = ovnha_peers_at(r, p)->state.node,
+                   *state = relay_state(r, node);
+
+        if (state[0] && strcmp(state, "cut-off") != 0 && strcmp(node, active) != 0 &&
+            ovnha_repl_is_current(ovnha_sync_record(r), node)) {
+            return own[0] ? "its relay receives no changes" : "its relay is not running";
+        }
+    }
+    return NULL;
 }
 
 static bool is_current(const struct resident *r, size_t p)

@@ -34,11 +34,12 @@
 static bool is_busy(const struct resident *r, const struct resident_port *port)
 {
     const char *mode = ovnha_synchronous_attribute(r);
+    const char *relay = ovnha_feeders_relay_state(r);
 
     return !ovnha_instance_facts(r)->server[port->db].answered ||
            ovnha_resident_withholds_clients(r, port->db) ||
-           (port->is_relay && (ovnha_feeders_relay_is(r, "loading") ||
-                               ovnha_feeders_relay_is(r, "busy"))) ||
+           (port->is_relay &&
+            (strcmp(relay, "loading") == 0 || strcmp(relay, "busy") == 0)) ||
            (ovnha_params_is_synchronous(&r->context->params, port->db) &&
             (ovnha_synchronous_held_ms(r) >= HELD_MS ||
              (mode && strcmp(mode, "blocked") == 0)));

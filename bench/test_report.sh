@@ -41,7 +41,7 @@ for path in sys.argv[1:]: dom.parse(path)' "$@"
 
 printf 'date\t2026-01-01\nraft-fast timer\t300 ms\n' >"$directory/facts.tsv"
 
-# Of three rounds, one is bad; it counts in the spread, not in the median.
+# One of three rounds is bad; it counts in the spread, not in the median.
 samples <<'SAMPLES'
 1 ours kill outage_ms 500
 2 ours kill outage_ms 400

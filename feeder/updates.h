@@ -12,7 +12,7 @@
 /* Output stops when this much of it is queued. */
 #define FEEDER_UPDATES_QUEUE_LIMIT (256 * (size_t)1024)
 
-/* Of the echo request that follows each update with a transaction ID, as JSON. */
+/* The JSON-RPC ID of the echo request that follows each update with a transaction ID. */
 #define FEEDER_RECEIPT_ID "\"adapter-receipt\""
 
 /* Initialize the first two members, and leave the rest zero. */

@@ -58,7 +58,7 @@ sb_rows() { # TABLE: prints their UUIDs
 		"$1" _uuid | sed -nE '/^[0-9a-f-]{36}$/p'
 }
 
-# Of the servers, ovn-northd, the helper and a monitor, while nothing happens.
+# Measures the idle servers, ovn-northd, the daemon and a monitor.
 costs() {
 	local host role thing promoted event=$event-costs
 	local -A pids=() before=()

@@ -1110,7 +1110,7 @@ for one in json.load(sys.stdin)["findings"]:
 
 # --- all of it at once ------------------------------------------------------------------------
 
-# Of copies that were overwritten with ones that have all of it, nothing is kept.
+# No file is kept for a database whose contents the new one includes.
 nothing_is_set_aside() {
 	local host copies
 	for host in $(hosts); do

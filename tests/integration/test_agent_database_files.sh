@@ -27,7 +27,7 @@ from_nothing() {
 	rm -rf /var/lib/ovn/.??* /var/lib/ovn/* /etc/ovn/.??* /etc/ovn/* /run/ovn "$(state_dir 1)"
 }
 
-# Of a server that nobody has promoted: ovn-nbctl would want to write.
+# Reads from a server that is not promoted, which ovn-nbctl cannot use.
 names() {
 	ovsdb-client -f csv --no-headings -d bare dump "$(socket 1 nb)" OVN_Northbound \
 		Logical_Switch name | tail -n +2

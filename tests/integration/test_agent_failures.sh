@@ -88,7 +88,7 @@ done
 is "node1 monitor exits with 9 (nb was killed a moment ago)" \
 	"$code $(grep -o "nb has died" <<<"$reason")" "9 nb has died"
 
-# One that dies while it is asked hangs up, and lets go of its file last.
+# A server that dies during a request closes the connection, and releases its file last.
 fresh active
 kill_hard 1 nb
 python3 - "$(pidfile 1 nb)" /var/lib/ovn/.ovnnb_db.db.~lock~ "$(control 1 nb)" "$work/asked" <<'PYTHON' &
@@ -266,7 +266,7 @@ expect 1 start 1 "." "${short[@]}"
 is "nothing of it hangs around" "$(pidof sleep)" ""
 rm "$work"/hang.*
 
-# One that starts a server when it is asked to start the other one, too; nb only if it may.
+# This script starts a server only once both starts are requested, and nb only when allowed.
 cat >"$work/patient" <<END
 #!/bin/sh
 for word; do

@@ -45,7 +45,7 @@ moves() { # STANDBY N
 
 # --- a backup of node 2 ---------------------------------------------------------------------
 
-# Of the time before Pacemaker ran it: no word of it may reach our northd.
+# The agent's ovn-northd must ignore options from before Pacemaker managed it.
 echo "--ovnnb-db=tcp:127.0.0.9:6641 --ovnsb-db=tcp:127.0.0.9:6642" >/etc/ovn/ovn-northd-db-params.conf
 expecting="node 2, without northd"
 expect 2 start 0 OCF_RESKEY_manage_northd=no

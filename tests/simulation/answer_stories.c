@@ -439,7 +439,7 @@ void without_one_they_are_led_to_the_active(void **state)
     free(known);
 }
 
-/* One that has heard nobody yet does not say that nobody serves. */
+/* A daemon that has heard from no peer yet does not claim that no node serves. */
 void who_asks_is_told_when_that_is_known(void **state)
 {
     struct host *others[2], *active = start(others);

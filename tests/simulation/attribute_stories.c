@@ -80,7 +80,7 @@ void people_see_who_is_in_sync(void **state)
     assert_shows(others[0], "in-sync", "node2 node3 node1");
 }
 
-/* Of one that was made `age` days ago for `life` days.  A helper that begins asks. */
+/* The certificate is `age` days old and lasts `life` days.  A new daemon reads it. */
 static const char *end_of_certificate(int age, int life)
 {
     certificate_from = time(NULL) - age * DAY;

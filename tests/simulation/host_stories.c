@@ -61,7 +61,7 @@ static void all_lose_their_power(void **state)
     assert_all_is_well();
 }
 
-/* Of B, C and the active: B misses something, and then the other two are lost. */
+/* One replica misses a write, and then the other two nodes are lost. */
 static void a_copy_that_lacks_something_is_not_promoted(void **state)
 {
     struct host *others[2], *active = start(others);
@@ -171,8 +171,8 @@ static void a_new_disk_is_filled(void **state)
     assert_all_is_well();
 }
 
-/* Of two hosts that do not see each other both make an attempt, and one is fenced in the
- * midst of its own. */
+/* Two hosts that do not see each other both attempt a promotion, and one is fenced
+ * during its attempt. */
 static void an_attempt_that_was_lost_is_forgotten(void **state)
 {
     struct host *others[2], *active;
@@ -281,7 +281,7 @@ static void in_maintenance_quorum_does_not_matter(void **state)
     assert_ptr_equal(the_active(), active);
 }
 
-/* Of the members only the active is left then, and the other one is known to be off. */
+/* The active node is then the only member left, and the other is known to be off. */
 static void a_replica_comes_back_while_a_host_is_lost(void **state)
 {
     struct host *others[2];
@@ -664,8 +664,8 @@ static void nobody_gives_way_to_hosts_that_cannot_take_over(void **state)
     assert_ptr_not_equal(the_active(), active);
 }
 
-/* Of two hosts both have to keep an attempt.  This one can keep no record, as it finds
- * when a person renews the generation. */
+/* With two hosts, both must store an attempt.  This host cannot, which it notices when an
+ * administrator renews the generation. */
 static void nor_to_one_whose_promotion_would_not_count(void **state)
 {
     struct host *others[2], *active;

@@ -58,7 +58,7 @@ MOCK(ovnha_msec, ovnha_now, void)
     return now;
 }
 
-/* Of two for the same moment the older one is first. */
+/* Timers for the same moment run in the order of their creation. */
 static struct ovnha_loop_timer *add_timer(void (*run)(void *aux), void *aux)
 {
     struct ovnha_loop_timer **last = &timers, *timer = calloc(1, sizeof *timer);

@@ -195,7 +195,7 @@ void start_by_hand(struct host *host);
 void silence_server(struct host *host, size_t i, bool is_busy, int ms);
 /* What was not on disk yet is gone, too: the last second. */
 void lose_power(struct host *host);
-/* Of a host that is off: by those of a minute ago. */
+/* Replaces the files of a host that is off with those of a minute ago. */
 void restore_files(struct host *host);
 void replicate(void);
 bool accepts_writes(const struct host *host);

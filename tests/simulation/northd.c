@@ -20,7 +20,7 @@
 /* Who connects while these wait for an answer is told to try again. */
 #define BACKLOG 10
 
-/* Of a processor, while it is paused: what is given up, and what is not. */
+/* The CPU shares of a paused ovn-northd that is given up, and that is kept. */
 #define COSTLY_PERCENT 50
 #define CHEAP_PERCENT  1
 

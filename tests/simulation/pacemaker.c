@@ -287,7 +287,7 @@ static void manage_host(struct host *host)
     }
 }
 
-/* Of two hosts that do not see each other one is quicker. */
+/* If two hosts do not see each other, one fences the other first. */
 static bool is_unclean(const struct host *host)
 {
     for (size_t i = 0; i < n_hosts; i++) {

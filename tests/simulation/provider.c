@@ -412,7 +412,7 @@ static const struct host *find_host(const char *node)
     return NULL;
 }
 
-/* Of a name that no node has any more the CIB says nothing. */
+/* The CIB says nothing about a name that no node has any longer. */
 static enum ovnha_result node_is_off(const struct ovnha_provider *p, const char *node,
                                      bool *off, bool *went, struct ovnha_err *err)
 {

@@ -30,7 +30,7 @@ static void at_once(void **state)
     }
 }
 
-/* One that dies again and again is better off elsewhere. */
+/* The role moves if a server crashes repeatedly. */
 static void a_server_that_keeps_dying_moves_the_role(void **state)
 {
     struct host *others[2], *active = start(others);

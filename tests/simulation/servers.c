@@ -701,7 +701,7 @@ MOCK(bool, ovnha_worker_waits, const struct ovnha_worker *worker)
     return worker->pid > 0;
 }
 
-/* One that was ended has done nothing. */
+/* A worker that was ended has done nothing. */
 MOCK(enum ovnha_result, ovnha_worker_take, struct ovnha_worker *worker,
      struct ovnha_err *err)
 {

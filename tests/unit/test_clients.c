@@ -200,7 +200,7 @@ static void check_woken(const char *server, const char *from)
     ovnha_text_copy(client.addr, sizeof client.addr, from);
     client.port = c.port;
 
-    /* One that is in order stays so. */
+    /* A healthy connection is not affected. */
     assert_int_equal(ovnha_client_wake(server, &client, 1, &err), OVNHA_OK);
     assert_int_equal(send(c.server, "x", 1, 0), 1);
     assert_int_equal(read_error(c.client), 0);

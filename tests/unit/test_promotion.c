@@ -223,8 +223,8 @@ static void a_node_without_its_volume_is_unverified(void **state)
     assert_true(ovnha_promotion_is_unverified(&facts));
 }
 
-/* Of one moment, by two makers: whoever would be heard for one is not enough for the
- * other. */
+/* Two nodes have made records with the same number.  The votes for one do not count for
+ * the other. */
 static void records_that_contradict_each_other_promote_nobody(void **state)
 {
     struct ovnha_repl_state newest;

@@ -101,7 +101,7 @@ static enum ovnha_result group_send(struct ovnha_group *group, json_t *message,
     return OVNHA_OK;
 }
 
-/* One that nobody needs rights for. */
+/* Returns a socket that needs no privileges. */
 int socket(int domain, int type, int protocol)
 {
     (void)protocol;

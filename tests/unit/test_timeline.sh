@@ -68,7 +68,7 @@ says "a monitor that fails on the active is told of" "node2: promoted \(failed\)
 says "... in the older vocabulary" "node2: master \(failed\)"
 says_not "one that succeeds is not" "node2: (promoted|master) \|"
 
-# Of lines of any length those are read that can be ours.
+# A line is read only if it is short enough to be one of ovnha's.
 score() { # REASON: a line of the agent
 	echo "Nov 21 16:53:53.340 node2 ovndb-servers(ovndb)[282] (publish_if_changed) 	notice: score 100: $1"
 }
@@ -152,7 +152,7 @@ says "a log that is not there" "cannot read the log .*/nothing"
 
 # --- who was the active: by the log of a node that had no part in it ---------------------------
 
-# Of node1 and node2 it has what the CIB knows, which has a year, so its own lines need one.
+# The CIB's times for node1 and node2 have a year, so the log of node3 needs one too.
 sed -E 's/^Nov 21 ([0-9:.]+)/2026-11-21T\1000+0000/' "$data/kill-node3.txt" >"$work/node3.txt"
 signs='attached to|ovnha_resident_obey_record'
 grep -Ev "$signs" "$work/node3.txt" >"$work/no-signs.txt"

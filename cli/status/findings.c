@@ -343,7 +343,7 @@ static void judge_roles(const struct ovnha_overview *o, struct ovnha_findings *f
     const size_t n = ovnha_cli_cluster_count_promoted(&o->cluster);
     const char *target_role = ovnha_cli_meta(o->cluster.db, "target-role");
     int64_t running = 0, hosts = 0;
-    bool changing = false;
+    bool changing = false, moving = false;
 
     for (size_t i = 0; i < o->n_nodes; i++) {
         const struct ovnha_cli_node *seen = o->node[i].seen;
@@ -351,9 +351,11 @@ static void judge_roles(const struct ovnha_overview *o, struct ovnha_findings *f
         running += ovnha_overview_runs(o, &o->node[i]);
         hosts += seen->online && !seen->pending && !seen->standby;
         changing = changing || (seen->online && seen->pending_op[0]);
+        moving = moving || (seen->online && (strcmp(seen->pending_op, "Promoting") == 0 ||
+                                             strcmp(seen->pending_op, "Demoting") == 0));
     }
     (void)ovnha_find_several_promoted(f, &o->cluster);
-    if (n == 0 && changing) {
+    if (n == 0 && moving) {
         ovnha_findings_add(
             f, OVNHA_CRITICAL, OVNHA_FINDING_ROLE_MOVES, "",
             "no node is promoted yet: a Pacemaker transition is in progress");

@@ -28,7 +28,10 @@ op-status='-1' interval='0' last-rc-change='4000000000' transition-key='$key' tr
 for change in promote:Promoting demote:Demoting start:Starting stop:Stopping; do
 	text=$(status_during "${change%:*}")
 	ok "the table shows ${change#*:}" grep "^node1 *${change#*:}" <<<"$text"
-	ok "... and the cause is the transition" grep "no node is promoted yet: .* in progress" <<<"$text"
+	case $change in
+	*mote:*) ok "... and the cause is the transition" grep "no node is promoted yet: .* in progress" <<<"$text" ;;
+	*) ok "... and the transition hides no other cause" not grep "no node is promoted yet" <<<"$text" ;;
+	esac
 	ok "... and the instance is not called stopped" not grep "is stopped on node1" <<<"$text"
 done
 

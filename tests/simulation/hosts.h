@@ -120,7 +120,7 @@ struct host {
     bool lacks_processes;    /* none can be started */
     bool has_other_files;    /* than its helper has noted */
     bool has_lost_worker;
-    bool is_busy_when_promoted; /* its Southbound server, once, for 10 s */
+    void (*after_work)(struct host *host); /* runs before the daemon hears of a worker */
     bool has_taken_port, has_unusable_key, has_full_run; /* for the checks of a start */
     bool has_failed_sync;                                /* of its first database */
     const struct ovnha_step *failing_step; /* each step of this kind and database fails */

@@ -166,13 +166,22 @@ static void promotion_stands_if_a_server_becomes_busy(void **state)
     }
 }
 
+static void occupy_when_promoted(struct host *host)
+{
+    if (host->world.memory.role == OVNHA_ROLE_ACTIVE) {
+        host->after_work = NULL;
+        silence_server(host, NB, true, 10000);
+        silence_server(host, SB, true, 10000);
+    }
+}
+
 static void promotion_counts_before_the_daemon_has_seen_the_servers(void **state)
 {
     (void)state;
     start_in(ASYNCHRONOUS, 3);
     struct host *chosen = begin_promotion(true);
 
-    chosen->is_busy_when_promoted = true;
+    chosen->after_work = occupy_when_promoted;
     PASS_UNTIL(chosen->world.memory.role == OVNHA_ROLE_ACTIVE);
     pass(3000);
     assert_int_equal(chosen->world.server[SB].process, HUNG);
@@ -201,6 +210,30 @@ static void promotion_waits_for_a_server_that_is_busy_at_any_moment(void **state
         assert_ptr_equal(the_active(), others[0]);
         assert_int_equal(others[0]->managed.role_changes, 1);
     }
+}
+
+static void occupy_when_restarted(struct host *host)
+{
+    if (host->world.server[NB].process == UP) {
+        host->after_work = NULL;
+        silence_server(host, SB, true, 3000);
+    }
+}
+
+/* The restart waits at its attempt, and Pacemaker's demote cancels it. */
+static void promotion_in_place_can_be_cancelled_while_a_server_is_busy(void **state)
+{
+    (void)state;
+    start_in(ASYNCHRONOUS, 3);
+    kill_server(active, NB);
+    active->after_work = occupy_when_restarted;
+    PASS_UNTIL(active->helper->pacemaker->job.awaits_server);
+    here = active;
+    ovnha_resident_cancel_job(active->helper);
+    here = NULL;
+    PASS_UNTIL(!ovnha_resident_is_restarting(active->helper));
+    assert_int_not_equal(active->world.server[NB].process, UP); /* it was undone */
+    assert_all_is_well();
 }
 
 /* It must still take a lost replica out of the in-sync set. */
@@ -688,6 +721,7 @@ static const struct CMUnitTest stories[] = {
     STORY(promotion_counts_before_the_daemon_has_seen_the_servers),
     STORY(promotion_waits_for_a_server_that_is_busy_at_any_moment),
     STORY(promotion_is_known_to_a_new_daemon_beside_a_busy_server),
+    STORY(promotion_in_place_can_be_cancelled_while_a_server_is_busy),
     STORY(promotion_failure_needs_no_file_to_give_way),
     STORY(promotion_that_has_acknowledged_a_write_needs_no_file_to_keep_it),
     STORY(a_replica_that_is_not_ready_is_passed_over),

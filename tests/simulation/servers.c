@@ -662,9 +662,8 @@ static void work(void *aux)
                           &invocation);
     ovnha_operation_go_on(job->operation, &invocation);
     ovnha_invocation_clear(&invocation);
-    if (here->is_busy_when_promoted && here->world.memory.role == OVNHA_ROLE_ACTIVE) {
-        here->is_busy_when_promoted = false;
-        silence_server(here, 1, true, 10000);
+    if (here->after_work) {
+        here->after_work(here);
     }
     make_readable(here, job->kind != RESIDENT_OPERATION || job->operation->is_over ||
                                 job->operation->parts.result != OVNHA_OK

@@ -221,6 +221,7 @@ enum ovnha_result ovnha_worker_take(struct ovnha_worker *worker, struct ovnha_er
     close(worker->pidfd);
     close(worker->fd);
     worker->pid = 0;
+    worker->pidfd = worker->fd = -1;
     switch (how) {
     case FINISHED:
         return OVNHA_OK;

@@ -273,11 +273,17 @@ static void record(struct resident *r, enum ovnha_step_kind kind)
 static void end(struct resident *r)
 {
     resident_job_over *over = r->pacemaker->job.over;
+    const struct ovnha_operation *operation = r->pacemaker->job.operation;
 
+    /* All servers may be busy from now on. */
+    if (ovnha_resident_is_promoting(r) && !operation->begins_again &&
+        operation->answer.code == OVNHA_OCF_SUCCESS) {
+        ovnha_instance_service_observed(r, true);
+    }
     r->pacemaker->job.kind = RESIDENT_IDLE;
     r->pacemaker->job.awaits_server = false;
     if (over) {
-        over(r, r->pacemaker->job.operation);
+        over(r, operation);
     }
     ovnha_resident_wake(r);
 }
@@ -434,7 +440,7 @@ void ovnha_resident_keep_job(struct resident *r)
     const struct resident_job *job = &r->pacemaker->job;
 
     interrupt_for_hung_disk(r);
-    if (job->awaits_server && !job->is_cancelled) {
+    if (job->awaits_server) {
         await_server(r);
     } else if (job->kind != RESIDENT_IDLE && job->worker.pid == 0 && !job->recording) {
         end(r); /* no worker could be started */
@@ -456,6 +462,8 @@ void ovnha_resident_cancel_job(struct resident *r)
     job->operation->deadline = ovnha_deadline_after(ovnha_now(), UNDO_MS);
     if (job->recording) {
         give_up_recording(r, for_something_else);
+    } else if (job->awaits_server) {
+        end_recording(r, OVNHA_ERR_TIMEOUT, for_something_else);
     } else {
         (void)ovnha_worker_end(&job->worker, 0);
     }

@@ -105,7 +105,7 @@ static const struct {
      &timeout, HARMLESS},
     {"dry-run", 'n', NULL, "reinit, restart, switchover, " STANDBY,
      "Run only the preliminary checks", &cli.dry_run, DECISIVE},
-    {"force", 'f', NULL, "undo, salvage, standby, restart, ban, manual, maintenance, demote",
+    {"force", 'f', NULL, "undo, salvage, switchover, standby, restart, ban, manual, maintenance, demote",
      "Proceed even if no node can serve clients afterwards", &cli.force, HARMLESS},
     {"set", 'S', "SETTING", "restart", "Change a parameter, as NAME=VALUE; can be repeated",
      cli.set, DECISIVE},
@@ -169,6 +169,7 @@ static bool is_used_by(size_t option, const char *command)
 static const struct {
     const char *command, *option, *help;
 } special_help[] = {
+    {"switchover", "force", "Wait at most a minute for a relay that is behind"},
     {"salvage", "force", "Also apply changes that conflict with later ones"},
     {"undo", "force", "Also revert values that later transactions have changed"},
     {"undo", "since", "Begin the window at TIME: 14:03, '20 min ago', ISO 8601"},

@@ -39,7 +39,7 @@ const char *ovnha_resident_rejected_by_tls(const struct resident *r);
 bool ovnha_reachability_relay_is_behind(const struct resident *r, const char *node);
 
 /* Why this replica's relay could not serve the chassis, while another in-sync replica's
- * could; or NULL.  Always NULL for the recorded active node, which may have writes that
+ * could; or "".  Always "" for the recorded active node, which may have writes that
  * the others lack. */
 const char *ovnha_reachability_relay_hindrance(const struct resident *r);
 

@@ -216,8 +216,8 @@ const struct ovnha_check ovnha_checks[] = {
      "probe, a remote bypasses the gate, or a Connection row is not served.",
      NODES, ovnha_check_synchronous},
     {"readiness",
-     "The daemon of a node finds a port in use, unusable TLS files or a directory that "
-     "it cannot write to. ovnha status reports the same findings.",
+     "The daemon of a node finds a port in use, unusable TLS files, a directory that "
+     "it cannot write to, or a relay that could not serve. ovnha status reports the same findings.",
      NODES, ovnha_check_readiness},
     {"relays",
      "So many clients connect directly to so large a Southbound database that relays "

@@ -452,6 +452,7 @@ static int move_after_wait(struct ovnha_cli_work *work,
     struct ovnha_findings findings = {0};
     int code = EXIT_UNKNOWN;
 
+    ovnha_cli_renew_deadline(work);
     ovnha_activity_step("Repeating the checks");
     if (ovnha_cli_look_when_idle(work, &now)) {
         ovnha_cli_preflight_again(before, &now, to, leaving, &findings);

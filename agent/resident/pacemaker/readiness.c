@@ -139,8 +139,7 @@ static const char *find_hindrance(const struct resident *r)
         return "its certificate is not valid yet";
     }
     found = ovnha_resident_rejected_by_tls(r);
-    found = found ? found : ovnha_reachability_relay_hindrance(r);
-    return found ? found : "";
+    return found ? found : ovnha_reachability_relay_hindrance(r);
 }
 
 static void note_hindrance(struct resident *r)

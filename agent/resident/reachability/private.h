@@ -64,6 +64,7 @@ struct resident_reachability {
 
     struct ovnha_relay_port relay; /* this node's, if its number is not 0 */
     ovnha_msec relay_due;          /* when that is read again */
+    bool has_worse_relay;          /* than another replica */
 
     json_t *reached; /* the file's ports when the daemon started, or NULL */
     bool is_unsaved; /* a port's reach has changed */
@@ -116,6 +117,7 @@ bool ovnha_reports_witness(const struct resident *r, size_t p,
                            struct ovnha_witness *witness, const char **error);
 /* The port of a relay on any other node; its number is 0 if there is none. */
 struct ovnha_relay_port ovnha_reports_relay(const struct resident *r);
+void ovnha_reports_compare_relays(struct resident *r);
 struct ovnha_trial ovnha_reports_trial(const struct resident *r, size_t p);
 /* Whether peer `p` would have a score if it did not give way. */
 bool ovnha_reports_is_eligible(const struct resident *r, size_t p);

@@ -39,5 +39,6 @@ void ovnha_relay_port_follow(struct resident *r)
         self->relay_due = ovnha_deadline_after(ovnha_now(), RELAY_LOOK_MS);
         self->relay = own.n > 0 ? own.port[0] : (struct ovnha_relay_port){.number = 0};
         set_relay_port(r, own.n > 0 ? self->relay : ovnha_reports_relay(r));
+        ovnha_reports_compare_relays(r);
     }
 }

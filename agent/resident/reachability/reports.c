@@ -133,37 +133,54 @@ static const char *relay_state(const struct resident *r, const char *node)
     return strcmp(node, ovnha_instance_node(r)) == 0 ? own_relay_state(r) : "";
 }
 
-static bool is_following(const char *state)
-{
-    return strcmp(state, "ready") == 0 || strcmp(state, "busy") == 0;
-}
-
 bool ovnha_reachability_relay_is_behind(const struct resident *r, const char *node)
 {
     const char *state = relay_state(r, node);
+    const char *active = relay_state(r, ovnha_sync_record(r)->active);
 
-    return state[0] && strcmp(state, "ready") != 0 &&
-           is_following(relay_state(r, ovnha_sync_record(r)->active));
+    return state[0] && strcmp(state, "ready") != 0 && active[0] &&
+           strcmp(active, "cut-off") != 0;
 }
 
-const char *ovnha_reachability_relay_hindrance(const struct resident *r)
+static bool replica_has_better_relay(const struct resident *r, bool must_follow)
 {
-    const char *active = ovnha_sync_record(r)->active, *own = own_relay_state(r);
+    const struct ovnha_repl_state *record = ovnha_sync_record(r);
 
-    if ((own[0] && strcmp(own, "cut-off") != 0) || !active[0] ||
-        strcmp(active, ovnha_instance_node(r)) == 0) {
-        return NULL;
-    }
     for (size_t p = 0; p < ovnha_peers_count(r); p++) {
         const char *node = ovnha_peers_at(r, p)->state.node,
                    *state = relay_state(r, node);
 
-        if (state[0] && strcmp(state, "cut-off") != 0 && strcmp(node, active) != 0 &&
-            ovnha_repl_is_current(ovnha_sync_record(r), node)) {
-            return own[0] ? "its relay receives no changes" : "its relay is not running";
+        if ((must_follow ? strcmp(state, "ready") == 0 : state[0] != '\0') &&
+            strcmp(node, record->active) != 0 && ovnha_repl_is_current(record, node)) {
+            return true;
         }
     }
-    return NULL;
+    return false;
+}
+
+/* When the active node is lost, the other relays stop following too.  A relay that was
+ * cut off before then is still the worse one. */
+void ovnha_reports_compare_relays(struct resident *r)
+{
+    const char *own = own_relay_state(r);
+
+    r->reachability->has_worse_relay =
+        own[0] ? strcmp(own, "cut-off") == 0 && (r->reachability->has_worse_relay ||
+                                                 replica_has_better_relay(r, true))
+               : replica_has_better_relay(r, false);
+}
+
+const char *ovnha_reachability_relay_hindrance(const struct resident *r)
+{
+    const struct ovnha_repl_state *record = ovnha_sync_record(r);
+
+    if (!r->reachability->has_worse_relay || !record->active[0] ||
+        strcmp(record->active, ovnha_instance_node(r)) == 0 ||
+        strcmp(record->attempt_node, ovnha_instance_node(r)) == 0) {
+        return "";
+    }
+    return r->reachability->relay.number ? "its relay receives no changes"
+                                         : "its relay is not running";
 }
 
 static bool is_current(const struct resident *r, size_t p)

@@ -19,6 +19,9 @@
 /* A relay is busy if it has been silent for longer than its answer to a probe needs. */
 #define SILENT_MS (PROBE_MS + 2 * TICK_MS)
 
+/* A relay may be behind if the active server has been silent for this long. */
+#define BEHIND_MS 3000
+
 /* A relay is cut off if no session has been connected for this long. */
 #define CUT_OFF_MS 5000
 
@@ -237,7 +240,7 @@ const char *feeder_adapter_link_condition(void)
         return NULL;
     }
     if (current && current->adapter.is_current && current->adapter.updates.has_receipt &&
-        ovnha_now() - current->current_at < 2 * SILENT_MS) {
+        ovnha_now() - current->current_at < BEHIND_MS) {
         return ovnha_now() - current->heard_at < SILENT_MS ? "ready" : "busy";
     }
     return ovnha_now() - connected_at < CUT_OFF_MS ? "loading" : "cut-off";

@@ -91,11 +91,11 @@ ok "with its problems" grep -qx '[*] .ours., event .kill.: a node did not recove
 ok "its stored results generate the same page" "$generate" --check
 is "and contain no local path" "$(grep -rl /local/path "$results")" ""
 
-# Three runs are optional, and may lack systems.
+# All runs but the first are optional, and may lack systems.
 reset_tree
-rm -rf "$results"/{cloud,feeder,chassis,direct}
+rm -rf "$results"/{cloud,feeder,chassis,direct,resume,debian13}
 ok "the page is generated without the optional runs" "$generate"
-is "and none of their six tables has a figure" "$(grep -cx 'Not measured[.]' "$page")" 6
+is "and none of their eight tables has a figure" "$(grep -cx 'Not measured[.]' "$page")" 8
 cp -R "$results/failover" "$work/modes"
 sed -i '/^#/d; s/^ovnha\t.*/ovnha\tabc1234/' "$work/modes/facts.tsv"
 tr ' ' '\t' >"$work/known" <<'SAMPLES'
@@ -166,8 +166,8 @@ ok "a cloud run, a feeder run and a chassis run are published" \
 while read -r row; do
 	ok "with the row ${row%% |*}" grep -qxF "| $row |" "$page"
 done <<'ROWS'
-Switchover: sum of the pauses | 1.00 s | - | - | -
-Switchover: sum of the pauses | 6.00 s | - | - | -
+Switchover: sum of the pauses | 1.00 s | -
+Switchover: sum of the pauses | 6.00 s | -
 CPU time of all feeders in a switchover | 100 ms | 900 ms | - | -
 Strict | 0.80 x
 No order constraint (default) | 9,000 | 900 ms (800 ms to 2.50 s)
@@ -190,6 +190,26 @@ Empty databases, ovsdb-server crash: pause / longest of the earlier version | at
 ROWS
 ok "the page has a chart of the first flow" grep -qF '<title>Raft, 5 s timer: 4.00 s</title>' "$work/tree/doc/benchmark-flow.svg"
 ok "and one of the pauses" grep -qF '<title>ovnha: 110 ms</title>' "$work/tree/doc/benchmark-size.svg"
+
+mkdir "$work/resume"
+cp "$work/modes/facts.tsv" "$work/resume"
+tr ' ' '\t' >"$work/resume/samples.tsv" <<'SAMPLES'
+1 large-site-resume start-10000 change_ms 3000
+1 large-site-resume cloud_poweroff-10000 chassis_served 200
+1 large-site-resume cloud_poweroff-10000 chassis_resumed 180
+1 large-site-resume cloud_poweroff-10000 pause_longest_ms 5000
+1 large-site-resume cloud_poweroff-10000 chassis_pause_longest_ms 9500
+1 raft-5s cloud_poweroff-10000 chassis_pause_longest_ms 19000
+SAMPLES
+ok "two runs with chassis that resume are published" "$generate" --resume "$work/resume" --debian13 "$work/resume"
+while read -r row; do
+	ok "with the row ${row%% |*}" grep -qxF "| $row |" "$page"
+done <<'ROWS'
+Host loss: time without updates, last client | 9.50 s | 19.00 s | 9.50 s | 19.00 s
+Host loss: clients that resume / all | at least 0.95 x | 0.90 x **missed**
+Host loss: time without updates, less the pause of Southbound / one change | at most 2 x | 1.50 x
+Host loss: time without updates / Raft | at most 1 x | 0.50 x
+ROWS
 
 reset_tree
 printf 'idle seconds\t45\n' >>"$work/run/facts.tsv"

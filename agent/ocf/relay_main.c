@@ -152,6 +152,7 @@ static enum ovnha_ocf monitor(const struct ovnha_invocation *invocation)
         ovnha_relay_feeder_check(&relay, &err) != OVNHA_OK) {
         return ovnha_program_report(invocation, OVNHA_OCF_ERR_GENERIC, err.text);
     }
+    ovnha_run_relay_raise_backlog(&relay, pid);
     switch (state) {
     case OVNHA_RELAY_SERVES:
         ovnha_relay_forget_progress(&relay);

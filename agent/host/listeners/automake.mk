@@ -4,6 +4,8 @@
 agent_libagent_la_SOURCES += \
 	agent/host/listeners/client_listeners.c \
 	agent/host/listeners/client_listeners.h \
+	agent/host/listeners/client_sessions.c \
+	agent/host/listeners/client_sessions.h \
 	agent/host/listeners/client_wake.c \
 	agent/host/listeners/client_wake.h \
 	agent/host/listeners/gate_audit.c \
@@ -43,6 +45,4 @@ agent_libhelper_la_SOURCES += \
 	agent/host/listeners/client_arrivals.c \
 	agent/host/listeners/client_arrivals.h \
 	agent/host/listeners/client_probe.c \
-	agent/host/listeners/client_probe.h \
-	agent/host/listeners/client_sessions.c \
-	agent/host/listeners/client_sessions.h
+	agent/host/listeners/client_probe.h

@@ -16,6 +16,7 @@
 #include "agent/host/database/ask.h"
 #include "agent/host/service/feeder_process.h"
 #include "agent/host/service/words.h"
+#include "client_sessions.h"
 #include "listener_db.h"
 #include "agent/host/service/server_files.h"
 #include "agent/host/service/start_failure.h"
@@ -36,6 +37,10 @@
 #define LISTEN_MS 5000
 
 #define TERM_MS 500
+
+/* As from Open vSwitch 3.4 on.  Earlier versions have 10, so that some of the chassis
+ * that resume after a role change are turned away, and wait for seconds. */
+#define BACKLOG 64
 
 /* OVN's logrotate script rotates each *.log, and notifies the server behind each *.ctl.
  */
@@ -197,6 +202,17 @@ static enum ovnha_result check_port(const struct ovnha_relay_params *params,
                : ovnha_fail_errno(err, errnum,
                                   "address: '%s', port %d: this node cannot listen there",
                                   address_of(params), params->port);
+}
+
+void ovnha_run_relay_raise_backlog(const struct ovnha_relay *relay, pid_t pid)
+{
+    const struct ovnha_client_queue queue =
+        ovnha_client_queue_find(address_of(&relay->params), relay->params.port);
+    struct ovnha_err err;
+
+    if (relay->params.client_resume && queue.inode && queue.length < BACKLOG) {
+        (void)!ovnha_client_queue_lengthen(&queue, pid, BACKLOG, &err);
+    }
 }
 
 /* A role keeps clients from changing the listener database.  Northbound has no RBAC

@@ -61,6 +61,9 @@ enum ovnha_relay_state ovnha_run_relay_look(const struct ovnha_relay *relay,
 /* The seconds since its start.  Not negative, even if the clock was set back. */
 long ovnha_run_relay_age(const struct ovnha_relay *relay);
 
+/* For a relay with client_resume=yes.  After a failure, it keeps its own backlog. */
+void ovnha_run_relay_raise_backlog(const struct ovnha_relay *relay, pid_t pid);
+
 /* Returns when it listens to clients, whether it has the database by then or not. */
 enum ovnha_result ovnha_run_relay_start(const struct ovnha_relay *relay,
                                         struct ovnha_err *err) OVNHA_MUST_USE;

@@ -33,7 +33,7 @@ struct resident_answer {
     struct resident_answer *next;
     struct resident *r;
     size_t i;
-    bool can_wait;
+    int niceness;
     char question[QUESTION_SIZE];
     struct ovnha_task task;
     json_t *reply;      /* NULL while the task runs */
@@ -49,8 +49,8 @@ static enum ovnha_result compute(const struct ovnha_task_call *call)
     enum ovnha_result result =
         ovnha_overwrite_prepare(answer->r->context, answer->i, &own_file, call->err);
 
-    if (answer->can_wait) {
-        (void)setpriority(PRIO_PROCESS, 0, NICENESS);
+    if (answer->niceness) {
+        (void)setpriority(PRIO_PROCESS, 0, answer->niceness);
     }
     if (result == OVNHA_OK) {
         result =
@@ -100,7 +100,7 @@ static void computed(void *aux)
     free(text);
 }
 
-static void begin(struct resident *r, size_t i, const char *question, bool can_wait)
+static void begin(struct resident *r, size_t i, const char *question, int niceness)
 {
     struct resident_answer *answer = calloc(1, sizeof *answer);
     struct ovnha_err err;
@@ -109,7 +109,7 @@ static void begin(struct resident *r, size_t i, const char *question, bool can_w
         return;
     }
     *answer = (struct resident_answer){
-        .next = r->instance->answers, .r = r, .i = i, .can_wait = can_wait};
+        .next = r->instance->answers, .r = r, .i = i, .niceness = niceness};
     r->instance->answers = answer;
     ovnha_text_copy(answer->question, sizeof answer->question, question);
     if (ovnha_task_start(&answer->task, &answer_task, answer, &err) != OVNHA_OK ||
@@ -122,13 +122,15 @@ static void begin(struct resident *r, size_t i, const char *question, bool can_w
 /* The last check of the servers may be older than the opening of the replication port.
  * The answering program verifies that the feeder is connected to this node's server.
  *
- * Chassis that resume are on this node's relay, so the other nodes' relays come after it
- * and after the replicas, if CPUs are short. */
+ * If CPUs are short, this node's relay comes first, because it has the chassis that
+ * resume.  The replicas follow, and then the other nodes' relays. */
 void ovnha_feeder_answers_hear(struct resident *r, const json_t *message, bool is_own)
 {
     const json_t *request = json_object_get(message, "feeder-question");
     const char *database = json_string_value(json_object_get(request, "database"));
     const char *question = json_string_value(json_object_get(request, "question"));
+    const bool is_relay = json_is_true(json_object_get(request, "client-resume"));
+    const int niceness = !is_relay ? 0 : is_own ? -NICENESS : NICENESS;
     size_t n = 0;
 
     if (!database || !question || strlen(question) >= QUESTION_SIZE ||
@@ -149,8 +151,7 @@ void ovnha_feeder_answers_hear(struct resident *r, const json_t *message, bool i
     }
     for (size_t i = 0; i < r->instance->facts.settings.n_dbs && n < ANSWERS_MAX; i++) {
         if (strcmp(r->instance->facts.settings.db[i].database->name, database) == 0) {
-            begin(r, i, question,
-                  !is_own && json_is_true(json_object_get(request, "client-resume")));
+            begin(r, i, question, niceness);
         }
     }
 }

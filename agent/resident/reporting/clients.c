@@ -239,7 +239,7 @@ static bool is_crowded(const struct resident *r, uint16_t port)
     return false;
 }
 
-/* A relay keeps its short queue, in case its clients cannot resume. */
+/* A relay has a short queue, in case its clients cannot resume. */
 static void put_prompt_clients_first(struct resident *r)
 {
     struct resident_clients *clients = &r->reporting->clients;

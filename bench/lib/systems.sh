@@ -186,7 +186,8 @@ raft_options() { # HOST: sets the array options
 }
 
 # ovn-northd needs both leaders, and tries one address after 1, 3, 7, 15 and 23 s, which no option
-# changes.  With this proxy, its first attempt after an election reaches the leader.
+# changes.  With this proxy, its first attempt after an election reaches the leader.  TCP finds a lost
+# host.  Closing the sessions of a former leader would abort the downloads that have cost it its term.
 raft_proxy_section() { # DATABASE PORT
 	cat <<END
 listen $1
@@ -195,10 +196,14 @@ listen $1
     timeout check 10s
     timeout client 1h
     timeout server 1h
+    option srvtcpka
+    srvtcpka-idle 1s
+    srvtcpka-intvl 1s
+    srvtcpka-cnt 3
     option tcp-check
     tcp-check send '{"id":0,"method":"transact","params":["_Server",{"op":"select","table":"Database","where":[["name","==","$1"]],"columns":["leader"]}]}'
     tcp-check expect min-recv 50 string true
-    default-server check inter 250ms rise 1 fall 1 on-marked-down shutdown-sessions
+    default-server check inter 250ms rise 1 fall 1 tcp-ut 4s
     server node1 10.77.0.1:$2
     server node2 10.77.0.2:$2
     server node3 10.77.0.3:$2

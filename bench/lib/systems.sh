@@ -214,7 +214,7 @@ raft_start_proxy() { # HOST
 	{
 		raft_proxy_section OVN_Northbound 6641
 		raft_proxy_section OVN_Southbound 6642
-	} | on "$1" sh -c '[ -e /run/leader.pid ] || { cat >/run/leader.cfg && haproxy -D -p /run/leader.pid -f /run/leader.cfg; }' >&2
+	} | on "$1" sh -c 'cat >/run/leader.cfg; [ -e /run/leader.pid ] || haproxy -D -p /run/leader.pid -f /run/leader.cfg' >&2
 }
 
 raft_ctl() { # HOST COMMAND

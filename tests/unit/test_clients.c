@@ -22,9 +22,11 @@
 
 #include <ovnha/text.h>
 
+#include "agent/host/listeners/client_arrivals.h"
 #include "agent/host/listeners/client_sessions.h"
 #include "agent/host/listeners/relay_ports.h"
 #include "agent/host/listeners/client_wake.h"
+#include "tests/lib/mock.h"
 
 #define PORT    6641
 #define ADDRESS "192.0.2.9"
@@ -327,6 +329,53 @@ static void test_a_new_connection_is_counted(void **state)
     end(&c);
 }
 
+static bool are_clients_remote;
+
+MOCK(bool, ovnha_client_address_is_here, const char *text)
+{
+    return !are_clients_remote && real_ovnha_client_address_is_here(text);
+}
+
+/* The client's answer acknowledges the reply. */
+static void exchange(int server, int client)
+{
+    char bytes[8];
+
+    assert_int_equal(send(server, "reply", 5, 0), 5);
+    assert_int_equal(recv(client, bytes, sizeof bytes, 0), 5);
+    assert_int_equal(send(client, "x", 1, 0), 1);
+    assert_int_equal(recv(server, bytes, sizeof bytes, 0), 1);
+}
+
+static void test_a_client_from_the_backlog_is_new(void **state)
+{
+    struct sockaddr_storage at;
+    struct connection c;
+
+    (void)state;
+    are_clients_remote = true;
+    make(&c, ADDRESS, CLIENT);
+    const int waiting = bound(CLIENT, 0);
+
+    address(&at, ADDRESS, PORT);
+    assert_int_equal(connect(waiting, (struct sockaddr *)&at, sizeof at), 0);
+    assert_int_equal(poll(&(struct pollfd){.fd = c.listener, .events = POLLIN}, 1, 20000),
+                     1);
+    struct ovnha_arrivals *arrivals = ovnha_arrivals_open(ADDRESS, PORT, false);
+
+    exchange(c.server, c.client);
+    assert_false(ovnha_arrivals_check(arrivals).has_new);
+    const int accepted = accept(c.listener, NULL, NULL);
+
+    exchange(accepted, waiting);
+    assert_true(ovnha_arrivals_check(arrivals).has_new);
+    ovnha_arrivals_close(arrivals);
+    close(waiting);
+    close(accepted);
+    end(&c);
+    are_clients_remote = false;
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -338,6 +387,7 @@ int main(void)
         cmocka_unit_test(test_queue),
         cmocka_unit_test(test_attempts_are_dropped_and_counted),
         cmocka_unit_test(test_a_new_connection_is_counted),
+        cmocka_unit_test(test_a_client_from_the_backlog_is_new),
     };
 
     return cmocka_run_group_tests(tests, own_network, NULL);

@@ -42,9 +42,16 @@ static int compare_cookies(const void *a, const void *b)
     return (x > y) - (x < y);
 }
 
+/* A connection that the server has not accepted yet has no inode.  It is still new, and
+ * behind a long backlog, no later one is served for a long time. */
 static bool ignore(const struct ovnha_socket *socket, void *aux)
 {
     struct ovnha_arrivals *arrivals = aux;
+
+    if (socket->message->idiag_state == OVNHA_TCP_ESTABLISHED &&
+        !socket->message->idiag_inode) {
+        return true;
+    }
     uint64_t *more = reallocarray(arrivals->old, arrivals->n_old + 1, sizeof *more);
 
     if (more) {

@@ -13,7 +13,7 @@
 struct ovnha_arrivals;
 
 struct ovnha_clients_seen {
-    bool has_new;  /* one has connected since the watch began */
+    bool has_new;  /* one was accepted since the watch began */
     bool has_live; /* one is connected now, and acknowledges what it is sent */
 };
 

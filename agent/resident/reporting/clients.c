@@ -31,10 +31,10 @@
 #define WOKEN_AT_ONCE 1000
 #define WOKEN_CROWDED 10
 
-/* Each client at these steps.  Switches and hosts learn where the address is from a
- * packet that may come later than the first, and a client answers twice a second at most.
- */
-static const int wake_at[] = {1, 7, 15};
+/* Each client is woken at these steps.  Switches and hosts may learn late where the
+ * address is, a client may be unreachable for a moment, and it answers at most twice a
+ * second. */
+static const int wake_at[] = {1, 7, 15, 40, 100};
 
 #define N_WAKE_AT (sizeof wake_at / sizeof wake_at[0])
 

@@ -85,8 +85,7 @@ def chassis_table(samples: Samples, ports: int) -> str:
         *(row(f"{name}: {what}", event, metric) for event, name in EVENTS.items()
           if any(samples.values(system, f"{event}-{ports}", "flow_ms") for system in SITES)
           for metric, what in metrics.items()),
-        *(cells for cells in recovery if set(cells[1:]) != {"-"}),
-        row(FOOTPRINT["feeder_peak_kib"], "cloud_switchover", "feeder_peak_kib")])
+        *(cells for cells in recovery if set(cells[1:]) != {"-"})])
 
 
 def resume_table(runs: dict[str, Samples], ports: int) -> str:

@@ -199,6 +199,7 @@ tr ' ' '\t' >"$work/resume/samples.tsv" <<'SAMPLES'
 1 large-site-resume cloud_poweroff-10000 chassis_resumed 180
 1 large-site-resume cloud_poweroff-10000 pause_longest_ms 5000
 1 large-site-resume cloud_poweroff-10000 chassis_pause_longest_ms 9500
+1 raft-5s start-10000 change_ms 3000
 1 raft-5s cloud_poweroff-10000 chassis_pause_longest_ms 19000
 SAMPLES
 ok "two runs with chassis that resume are published" "$generate" --resume "$work/resume" --debian13 "$work/resume"

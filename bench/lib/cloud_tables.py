@@ -100,10 +100,17 @@ def resume_table(runs: dict[str, Samples], ports: int) -> str:
             *((f"{name}: {what}", event, metric) for event, name in EVENTS.items() for metric, what in metrics.items()
               if event != "cloud_crash" or metric == "flow_ms"),
             *((FOOTPRINT[metric], "cloud_switchover", metric) for metric in ("feeder_peak_kib", "feeder_cpu_ms"))]
-    cells = ([label, *(spread_of(samples.values(system, f"{event}-{ports}", metric), metric)
-                       for samples in runs.values() for system in RESUMING)] for label, event, metric in rows)
-    return measured_table([f"{ports:,} ports", *(name + suffix for suffix in runs for name in RESUMING.values())],
-                          [row for row in cells if set(row[1:]) != {"-"}])
+    columns = {name + suffix: (samples, system) for suffix, samples in runs.items() for system, name in RESUMING.items()
+               if samples.values(system, f"start-{ports}", "change_ms")}
+
+    def cell(samples: Samples, system: str, event: str, metric: str) -> str:
+        values = samples.values(system, f"{event}-{ports}", metric)
+        if metric == "chassis_resumed" and not values and samples.values(system, f"{event}-{ports}", "chassis_served"):
+            return "0"
+        return spread_of(values, metric)
+
+    cells = ([label, *(cell(*column, event, metric) for column in columns.values())] for label, event, metric in rows)
+    return measured_table([f"{ports:,} ports", *columns], [row for row in cells if set(row[1:]) != {"-"}])
 
 
 def resume_sizes(samples: Samples) -> list[int]:

@@ -130,7 +130,7 @@ def show(value: float | None, metric: str) -> str:
         return f"{value / 1024:.1f} MiB"
     if metric.endswith("_ppm"):
         return f"{value / 10000:.2f}%"
-    if metric.endswith("_tps"):
+    if metric.endswith(("_tps", "_bytes")):
         return f"{value:,.0f}"
     return f"{value:,g}"
 

@@ -43,19 +43,20 @@ struct entry {
     bool is_removed;
 };
 
-static struct entry entry_of(const struct feeder_column *column,
-                             struct feeder_text element)
+static struct feeder_text key_of_pair(struct feeder_text element)
 {
-    struct entry entry = {.key = element, .element = element};
+    struct feeder_reader pair = feeder_reader_of_text(element);
+    size_t n = 0;
 
-    if (column->type.value) {
-        struct feeder_reader pair = feeder_reader_of_text(element);
-        size_t n = 0;
+    feeder_reader_element(&pair, &n);
+    return feeder_reader_value(&pair);
+}
 
-        feeder_reader_element(&pair, &n);
-        entry.key = feeder_reader_value(&pair);
-    }
-    return entry;
+static inline struct entry entry_of(const struct feeder_column *column,
+                                    struct feeder_text element)
+{
+    return (struct entry){.key = column->type.value ? key_of_pair(element) : element,
+                          .element = element};
 }
 
 static int compare_texts(struct feeder_text a, struct feeder_text b)

@@ -42,8 +42,9 @@ static const struct feeder_options *options;
 static void (*notify)(void);
 static struct ovnha_loop_timer *timer;
 static struct link *current; /* or NULL */
-static ovnha_msec
-    connected_at; /* like `reached_at`, but outlasts the relay's connection */
+
+/* Like `reached_at`, but outlasts the relay's connection. */
+static ovnha_msec connected_at;
 
 static void end_session(struct link *link)
 {

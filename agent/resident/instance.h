@@ -118,10 +118,10 @@ bool ovnha_feeders_stream(const struct resident *r, size_t i,
 bool ovnha_feeders_has_resumed(const struct resident *r, size_t i);
 /* For the status, as a new reference. */
 json_t *ovnha_feeders_to_json(const struct resident *r, size_t i);
-/* Passes on the active node's answer, if a group message has one. */
 /* The member "relay" of the feeder's status (feeder/README.md) for this node's relay with
  * client_resume=yes.  It is "cut-off" if no such feeder responds. */
 const char *ovnha_feeders_relay_state(const struct resident *r);
+/* Passes on the active node's answer, if a group message has one. */
 void ovnha_feeders_hear(struct resident *r, const json_t *message);
 void ovnha_feeders_supervise(struct resident *r);
 /* Makes the servers replicate without feeders and exclusions. */

@@ -8,6 +8,8 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/rules/busy_rule.h \
 	libovnha/rules/reachability.c \
 	libovnha/rules/reachability.h \
+	libovnha/rules/relay_rule.c \
+	libovnha/rules/relay_rule.h \
 	libovnha/rules/service_search.c \
 	libovnha/rules/service_search.h \
 	libovnha/rules/carrier.c \

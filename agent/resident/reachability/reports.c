@@ -8,6 +8,7 @@
 #include "agent/resident/peers.h"
 #include "agent/resident/sync.h"
 #include "libovnha/base/json_member.h"
+#include "libovnha/rules/relay_rule.h"
 
 /* A daemon that has sent nothing for this long is stalled. */
 #define FRESH_MS 5000
@@ -122,52 +123,41 @@ struct ovnha_relay_port ovnha_reports_relay(const struct resident *r)
     return (struct ovnha_relay_port){.number = 0};
 }
 
-/* Returns "" if `node` has no relay for the virtual IP, or that is unknown. */
-static const char *relay_state(const struct resident *r, const char *node)
+static enum ovnha_relay_state relay_state(const struct resident *r, const char *node)
 {
+    const char *name = strcmp(node, ovnha_instance_node(r)) == 0 ? own_relay_state(r) : "";
+
     for (size_t p = 0; p < ovnha_peers_count(r); p++) {
         if (strcmp(ovnha_peers_at(r, p)->state.node, node) == 0) {
-            return ovnha_json_string_or_empty(fresh_report(r, p), "relay-state");
+            name = ovnha_json_string_or_empty(fresh_report(r, p), "relay-state");
         }
     }
-    return strcmp(node, ovnha_instance_node(r)) == 0 ? own_relay_state(r) : "";
+    return ovnha_relay_state_parse(name);
 }
 
 bool ovnha_reachability_relay_is_behind(const struct resident *r, const char *node)
 {
-    const char *state = relay_state(r, node);
-    const char *active = relay_state(r, ovnha_sync_record(r)->active);
-
-    return state[0] && strcmp(state, "ready") != 0 && active[0] &&
-           strcmp(active, "cut-off") != 0;
+    return ovnha_relay_is_behind(relay_state(r, node),
+                                 relay_state(r, ovnha_sync_record(r)->active));
 }
 
-static bool replica_has_better_relay(const struct resident *r, bool must_follow)
-{
-    const struct ovnha_repl_state *record = ovnha_sync_record(r);
-
-    for (size_t p = 0; p < ovnha_peers_count(r); p++) {
-        const char *node = ovnha_peers_at(r, p)->state.node,
-                   *state = relay_state(r, node);
-
-        if ((must_follow ? strcmp(state, "ready") == 0 : state[0] != '\0') &&
-            strcmp(node, record->active) != 0 && ovnha_repl_is_current(record, node)) {
-            return true;
-        }
-    }
-    return false;
-}
-
-/* When the active node is lost, the other relays stop following too.  A relay that was
- * cut off before then is still the worse one. */
 void ovnha_reports_compare_relays(struct resident *r)
 {
-    const char *own = own_relay_state(r);
+    const struct ovnha_repl_state *record = ovnha_sync_record(r);
+    enum ovnha_relay_state best = OVNHA_RELAY_STATE_NONE;
 
+    for (size_t p = 0; p < ovnha_peers_count(r); p++) {
+        const char *node = ovnha_peers_at(r, p)->state.node;
+        const enum ovnha_relay_state state = relay_state(r, node);
+
+        if (state > best && strcmp(node, record->active) != 0 &&
+            ovnha_repl_is_current(record, node)) {
+            best = state;
+        }
+    }
     r->reachability->has_worse_relay =
-        own[0] ? strcmp(own, "cut-off") == 0 && (r->reachability->has_worse_relay ||
-                                                 replica_has_better_relay(r, true))
-               : replica_has_better_relay(r, false);
+        ovnha_relay_is_worse(ovnha_relay_state_parse(own_relay_state(r)), best,
+                             r->reachability->has_worse_relay);
 }
 
 const char *ovnha_reachability_relay_hindrance(const struct resident *r)

@@ -7,6 +7,7 @@
 #include "private.h"
 
 #include <stdio.h>
+#include <string.h>
 #include <time.h>
 
 #include <qb/qblog.h>
@@ -146,12 +147,14 @@ static void note_hindrance(struct resident *r)
 {
     struct ovnha_err *noted = &r->pacemaker->readiness.hindrance;
     const char *found = find_hindrance(r);
-    const bool has_changed = !found[0] != !noted->text[0];
 
-    ovnha_text_copy(noted->text, sizeof noted->text, found);
-    if (has_changed) {
+    if (!found[0] != !noted->text[0]) {
         qb_log(found[0] ? LOG_WARNING : LOG_NOTICE, "this node is %s%s",
                found[0] ? "not ready to serve: " : "ready to serve again", found);
+    }
+    /* What the peers are told also depends on the cause. */
+    if (strncmp(found, noted->text, sizeof noted->text - 1) != 0) {
+        ovnha_text_copy(noted->text, sizeof noted->text, found);
         ovnha_resident_tell(r);
     }
 }

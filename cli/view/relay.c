@@ -15,11 +15,13 @@ bool ovnha_cli_is_relay(const struct ovnha_cli_resource *resource)
            strcmp(resource->type, "ovn-relay") == 0;
 }
 
+/* A relay that rejects a value keeps its last valid one, which may be "yes". */
 bool ovnha_cli_is_relay_at_virtual_ip(const struct ovnha_cli_resource *resource)
 {
     const char *address = ovnha_cli_pairs_get(&resource->params, "address");
+    const char *resumes = ovnha_cli_pairs_get(&resource->params, "client_resume");
 
-    return ovnha_cli_is_true(ovnha_cli_pairs_get(&resource->params, "client_resume")) &&
+    return resumes && resumes[0] && ovnha_boolean_or(resumes, true) &&
            ovnha_cli_is_relay(resource) &&
            (!address || ovnha_relay_address_is_any(address));
 }

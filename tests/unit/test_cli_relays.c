@@ -179,6 +179,8 @@ static void a_switchover_needs_the_relay_of_its_target(void **state)
     assert_false(finds(OVNHA_CRITICAL, "yes", SERVES, RECOVERED, "relay"));
     assert_false(finds(OVNHA_CRITICAL, "yes", CUT_OFF, NULL, "relay"));
     assert_false(finds(OVNHA_CRITICAL, "no", SERVES, NULL, "relay"));
+    assert_false(finds(OVNHA_CRITICAL, "", SERVES, NULL, "relay"));
+    assert_true(finds(OVNHA_CRITICAL, "yse", SERVES, NULL, "relay is not running on b"));
     assert_true(finds(OVNHA_FINE, "yes", SERVES, SERVES, "relay is running on b"));
     assert_false(finds(OVNHA_FINE, "yes", CUT_OFF, NULL, "relay"));
 }

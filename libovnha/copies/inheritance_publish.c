@@ -14,20 +14,26 @@
 
 #define KEY_SIZE (OVNHA_NODE_SIZE + 32)
 
-/* Takes `operations`. */
+/* A promotion adds the listeners' database, which makes the server end all sessions. */
+#define ATTEMPTS 5
+
+/* Takes `operations`, which must be safe to repeat. */
 static enum ovnha_result transact(const struct ovnha_inheritance_request *request,
                                   json_t *operations, json_t **results,
                                   struct ovnha_err *err)
 {
-    struct ovnha_ovsdb *db = NULL;
-    enum ovnha_result result =
-        ovnha_ovsdb_open(request->socket, request->deadline, &db, err);
+    enum ovnha_result result = OVNHA_ERR_LOST;
 
-    if (result == OVNHA_OK) {
-        result = ovnha_ovsdb_transact(db, request->database->schema, operations, results,
-                                      request->deadline, err);
+    for (int n = 0; n < ATTEMPTS && result == OVNHA_ERR_LOST; n++) {
+        struct ovnha_ovsdb *db = NULL;
+
+        result = ovnha_ovsdb_open(request->socket, request->deadline, &db, err);
+        if (result == OVNHA_OK) {
+            result = ovnha_ovsdb_transact(db, request->database->schema, operations,
+                                          results, request->deadline, err);
+        }
+        ovnha_ovsdb_close(db);
     }
-    ovnha_ovsdb_close(db);
     json_decref(operations);
     return result;
 }

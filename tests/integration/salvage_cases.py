@@ -5,7 +5,10 @@ import hashlib
 import json
 import os
 import re
+import select
 import shutil
+import socket
+import threading
 
 import claim_cases as claims
 from salvage_lab import OVNHA, Lab, assert_same_rows, load_schema, main, run, same, wait_for
@@ -113,6 +116,28 @@ def only_what_follows_the_inherited_content_is_lost(lab):
     for kind in "replica", "active":
         lab.preserve(kind=kind)
         same(changes(lab), ["rows Logical_Switch"])
+
+
+def end_every_other_session(listener, server):
+    """Passes the other sessions on to the server."""
+    while True:
+        listener.accept()[0].close()
+        with listener.accept()[0] as client, socket.socket(socket.AF_UNIX) as backend:
+            backend.connect(server.method.removeprefix("unix:"))
+            while data := (source := select.select([client, backend], [], [])[0][0]).recv(65536):
+                (backend if source is client else client).sendall(data)
+
+
+@case
+def the_inheritance_is_recorded_although_the_server_ends_sessions(lab):
+    lab.former.nbctl("ls-add", "deleted-later")
+    lab.fork()
+    listener = socket.create_server(lab.directory + "/unsteady", family=socket.AF_UNIX)
+    threading.Thread(target=end_every_other_session, args=(listener, lab.active), daemon=True).start()
+    lab.promote("unix:" + listener.getsockname())
+    lab.active.nbctl("ls-del", "deleted-later")
+    lab.preserve(kind="replica")
+    same(changes(lab), [])
 
 
 @case

@@ -139,11 +139,12 @@ class Lab:
     def fork(self, *options):
         self.active = self.copy(self.former, "active", *options)
 
-    def promote(self):
+    def promote(self, method=None):
         """Ends the generation of `former`, as a failover to `active` does."""
         self.generation = "g1"
         self.active.nbctl("set", "NB_Global", ".", "external_ids:ovnha-ovndb-generation=g2")
-        run(os.environ["OVNHA_BUILDDIR"] + "/tests/lib/inherit", self.active.path, self.active.method, "g1", "g2")
+        run(os.environ["OVNHA_BUILDDIR"] + "/tests/lib/inherit", self.active.path, method or self.active.method,
+            "g1", "g2")
 
     def preserve(self, local=None, kind=None):
         local = local or self.active

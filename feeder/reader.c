@@ -30,12 +30,6 @@ void feeder_reader_free(struct feeder_reader *reader)
     *reader = feeder_reader_of_text(nothing);
 }
 
-bool feeder_reader_require(struct feeder_reader *reader, bool condition)
-{
-    reader->failed |= !condition;
-    return !reader->failed;
-}
-
 bool feeder_text_is(struct feeder_text text, const char *expected)
 {
     return text.length == strlen(expected) &&
@@ -90,7 +84,7 @@ static bool fill(struct feeder_reader *reader, size_t size)
     return feeder_reader_require(reader, n >= (ssize_t)size);
 }
 
-int feeder_reader_peek(struct feeder_reader *reader)
+static int skip_space(struct feeder_reader *reader)
 {
     while (!reader->failed && (reader->head < reader->length || fill(reader, 1))) {
         if (!gate_is_json_space(reader->window[reader->head])) {
@@ -101,9 +95,23 @@ int feeder_reader_peek(struct feeder_reader *reader)
     return -1;
 }
 
-static bool take(struct feeder_reader *reader, char c)
+/* Runs three times for each element of a set, and servers write no white space. */
+static inline int peek(struct feeder_reader *reader)
 {
-    const bool found = feeder_reader_peek(reader) == c;
+    return !reader->failed && reader->head < reader->length &&
+                   reader->window[reader->head] > ' '
+               ? reader->window[reader->head]
+               : skip_space(reader);
+}
+
+int feeder_reader_peek(struct feeder_reader *reader)
+{
+    return peek(reader);
+}
+
+static inline bool take(struct feeder_reader *reader, char c)
+{
+    const bool found = peek(reader) == c;
 
     reader->head += found;
     return found;
@@ -133,7 +141,7 @@ static const char *find_quote(const char *from, const char *end)
 }
 
 /* Returns whether the string, array or object has ended. */
-static bool search_composite(struct search *search, const char *bytes, size_t size)
+static inline bool search_composite(struct search *search, const char *bytes, size_t size)
 {
     const char *at = bytes + search->length, *end = bytes + size;
     size_t depth = search->depth;
@@ -183,14 +191,17 @@ static struct feeder_text advance(struct feeder_reader *reader, size_t length)
 /* Returns the length of the next value, which is then in the window. */
 static size_t measure(struct feeder_reader *reader)
 {
-    const int first = feeder_reader_peek(reader);
+    const int first = peek(reader);
     const bool is_word = first != '"' && first != '[' && first != '{';
     struct search search = {0};
     bool ended;
 
     do {
-        ended = (is_word ? search_word : search_composite)(
-            &search, reader->window + reader->head, reader->length - reader->head);
+        const char *bytes = reader->window + reader->head;
+        const size_t size = reader->length - reader->head;
+
+        ended = is_word ? search_word(&search, bytes, size)
+                        : search_composite(&search, bytes, size);
     } while (!ended && fill(reader, 1));
     feeder_reader_require(reader, is_word ? search.length > 0 : ended);
     return search.length;
@@ -201,7 +212,7 @@ struct feeder_text feeder_reader_value(struct feeder_reader *reader)
     return advance(reader, measure(reader));
 }
 
-static bool step(struct feeder_reader *reader, size_t *n, char open, char close)
+static inline bool step(struct feeder_reader *reader, size_t *n, char open, char close)
 {
     if (!feeder_reader_require(reader, *n > 0 || take(reader, open)) ||
         take(reader, close)) {

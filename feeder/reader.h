@@ -68,7 +68,11 @@ struct feeder_text feeder_reader_load(struct feeder_reader *reader,
                                       struct feeder_extent extent);
 
 /* Fails the reader unless `condition` holds.  Returns whether it has not failed. */
-bool feeder_reader_require(struct feeder_reader *reader, bool condition);
+static inline bool feeder_reader_require(struct feeder_reader *reader, bool condition)
+{
+    reader->failed |= !condition;
+    return !reader->failed;
+}
 
 bool feeder_text_is(struct feeder_text text, const char *expected);
 

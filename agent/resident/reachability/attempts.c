@@ -12,6 +12,10 @@
 
 #define EVERY_MS 3000
 
+/* A generation is announced before its listeners open.  An attempt at once would fail,
+ * and delay the replication state, for which the clients are waiting. */
+#define FIRST_MS 250
+
 /* A node whose attempts prove nothing makes fewer, because each can cause a log line. */
 #define RARELY_MS 30000
 
@@ -142,8 +146,9 @@ void ovnha_attempts_run(struct resident *r, struct resident_port *port)
     learn(r, port);
     if (!ovnha_task_is_pending(&attempts->task) &&
         ovnha_reports_state(r, port) != OVNHA_PORT_BUSY &&
-        (!attempts->started_at ||
-         ovnha_deadline_passed(attempts->started_at + interval(port), ovnha_now()))) {
+        ovnha_deadline_passed(attempts->started_at ? attempts->started_at + interval(port)
+                                                   : attempts->reset_at + FIRST_MS,
+                              ovnha_now())) {
         start(r, port);
     }
 }
@@ -156,7 +161,7 @@ void ovnha_attempts_reset(struct resident_port *port)
     } else {
         ovnha_task_kill(&port->attempts.task);
     }
-    port->attempts = (struct resident_attempts){.started_at = 0};
+    port->attempts = (struct resident_attempts){.reset_at = ovnha_now()};
 }
 
 const char *ovnha_resident_rejected_by_tls(const struct resident *r)

@@ -17,7 +17,8 @@
 /* This node's attempts to use a port in the current generation. */
 struct resident_attempts {
     struct ovnha_task task;
-    ovnha_msec started_at; /* of the latest one */
+    ovnha_msec reset_at;
+    ovnha_msec started_at; /* of the latest one, or 0 */
     struct ovnha_probe_result last;
     ovnha_msec failing_since; /* or 0 */
     ovnha_msec refuted_since; /* the active node reports the port as served; or 0 */

@@ -4,6 +4,8 @@
 libovnha_libcore_la_SOURCES += \
 	libovnha/ovsdb/client_state.h \
 	libovnha/ovsdb/daemon.c \
+	libovnha/ovsdb/file_lock.c \
+	libovnha/ovsdb/file_lock.h \
 	libovnha/ovsdb/database.c \
 	libovnha/ovsdb/datum.c \
 	libovnha/ovsdb/datum.h \

@@ -18,6 +18,8 @@
 #include <ovnha/process_stat.h>
 #include <ovnha/unixctl.h>
 
+#include "file_lock.h"
+
 /* Witnesses are asked who is there: the lock on the pidfile, the control
  * socket, the lock on the database file.  Each answers "nobody", "somebody" (with
  * a pid if it can be seen from our pid namespace), or that it could not be asked.
@@ -58,26 +60,12 @@ struct witnesses {
 static enum ovnha_result ask_lock(const char *path, bool *exists, struct witness *witness,
                                   struct ovnha_err *err)
 {
-    struct flock lock = {.l_type = F_WRLCK, .l_whence = SEEK_SET};
-    int fd = open(path, O_RDONLY | O_CLOEXEC | O_NOCTTY | O_NONBLOCK);
-    int answer;
-    int errnum;
+    struct ovnha_file_lock lock;
+    const enum ovnha_result result = ovnha_file_lock_query(path, &lock, err);
 
-    *exists = fd >= 0;
-    if (fd < 0) {
-        return errno == ENOENT || errno == ENOTDIR
-                   ? OVNHA_OK
-                   : ovnha_fail_errno(err, errno, "cannot open %s", path);
-    }
-    answer = fcntl(fd, F_GETLK, &lock);
-    errnum = errno;
-    close(fd);
-    if (answer < 0) {
-        return ovnha_fail_errno(err, errnum, "cannot query the lock on %s", path);
-    }
-    witness->somebody = lock.l_type != F_UNLCK;
-    witness->pid = witness->somebody && lock.l_pid > 0 ? lock.l_pid : 0;
-    return OVNHA_OK;
+    *exists = lock.file_exists;
+    *witness = (struct witness){lock.is_held, lock.pid};
+    return result;
 }
 
 static enum ovnha_result ask_control(const char *path, struct witness *witness,

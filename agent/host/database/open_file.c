@@ -15,6 +15,7 @@
 
 #include "agent/state/record_file.h"
 #include "database_file.h"
+#include "libovnha/ovsdb/file_lock.h"
 #include "start_record.h"
 
 #define PROC_PATH_SIZE 48
@@ -26,17 +27,6 @@
 #define UNAVAILABLE (-2)
 
 typedef bool file_test(const char *path, const struct stat *found, const void *aux);
-
-/* Returns 0 if no server runs. */
-static pid_t server_pid(const char *pidfile)
-{
-    const struct ovnha_daemon_paths paths = {.pidfile = pidfile};
-    struct ovnha_daemon daemon;
-
-    return ovnha_daemon_look(&paths, &daemon, NULL) == OVNHA_OK && !daemon.restarting
-               ? daemon.pid
-               : 0;
-}
 
 static enum ovnha_tristate test_descriptor(pid_t pid, int fd, file_test *test,
                                            const void *aux)
@@ -99,7 +89,7 @@ static bool has_schema(const char *path, const struct stat *found, const void *n
 
 enum ovnha_tristate ovnha_server_has_open(const char *pidfile, const struct stat *file)
 {
-    const pid_t pid = server_pid(pidfile);
+    const pid_t pid = ovnha_pidfile_holder(pidfile);
     const int fd = pid > 0 ? find_descriptor(pid, 0, is_inode, file) : UNAVAILABLE;
 
     return fd >= 0 ? OVNHA_YES : fd == NOT_FOUND ? OVNHA_NO : OVNHA_UNKNOWN;
@@ -160,7 +150,7 @@ static enum ovnha_file_relation compare(const struct ovnha_context *context, siz
 void ovnha_open_file_check(const struct ovnha_context *context, size_t i,
                            struct ovnha_open_file *file)
 {
-    const pid_t pid = server_pid(context->paths.pidfile[i]);
+    const pid_t pid = ovnha_pidfile_holder(context->paths.pidfile[i]);
 
     file->relation = OVNHA_FILE_NO_SERVER;
     for (int n = 0; pid > 0 && file->relation != OVNHA_FILE_OWN && n < CHECKS_MAX; n++) {
@@ -168,7 +158,7 @@ void ovnha_open_file_check(const struct ovnha_context *context, size_t i,
     }
     /* A process that exits has neither descriptors nor locks. */
     if (file->relation != OVNHA_FILE_OWN &&
-        (pid <= 0 || server_pid(context->paths.pidfile[i]) != pid)) {
+        (pid <= 0 || ovnha_pidfile_holder(context->paths.pidfile[i]) != pid)) {
         *file = (struct ovnha_open_file){.relation = OVNHA_FILE_NO_SERVER};
     } else if (ovnha_start_record_state_has_moved(context, i, pid)) {
         file->relation = OVNHA_FILE_MOVED;

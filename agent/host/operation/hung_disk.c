@@ -16,6 +16,7 @@
 #include "agent/host/service/disk_watch.h"
 #include "agent/host/service/gate_process.h"
 #include "agent/state/bounded_io.h"
+#include "libovnha/ovsdb/file_lock.h"
 
 /* Less than a monitor waits for any daemon that does not respond. */
 #define DAEMON_HUNG_MS 5000
@@ -37,12 +38,7 @@ static struct ovnha_daemon_paths runtime_paths(const struct ovnha_context *conte
 /* Uses only the pidfile: connections would fill the backlog of a blocked server. */
 pid_t ovnha_hung_disk_server(const struct ovnha_context *context, size_t i)
 {
-    const struct ovnha_daemon_paths paths = {.pidfile = context->paths.pidfile[i]};
-    struct ovnha_daemon server;
-
-    return ovnha_daemon_look(&paths, &server, NULL) == OVNHA_OK && !server.restarting
-               ? server.pid
-               : 0;
+    return ovnha_pidfile_holder(context->paths.pidfile[i]);
 }
 
 pid_t ovnha_hung_disk_daemon(const struct ovnha_context *context)

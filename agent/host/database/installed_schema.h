@@ -22,7 +22,7 @@ bool ovnha_installed_schema_differs(const struct ovnha_context *context, size_t 
 
 /* Call this after ovn-ctl has started the server, when the file has the installed schema.
  * If the prediction disagrees, it has found the wrong schema file, and is disabled until
- * the next start. */
+ * the next start of the instance. */
 void ovnha_installed_schema_calibrate(const struct ovnha_context *context, size_t i);
 
 #endif

@@ -78,6 +78,9 @@ enum ovnha_result ovnha_substep_confirm_start(struct step_run *s, struct ovnha_e
     ovnha_database_directory_note(s->context);
     if (s->was_absent) {
         ovnha_start_settings_save(s->context, s->db);
+    }
+    /* Clients wait for a restart in place, and the first start's result still holds. */
+    if (s->was_absent && s->x->facts->action != OVNHA_RESTART) {
         ovnha_installed_schema_calibrate(s->context, s->db);
     }
     ovnha_text_copy(s->x->memory.remote[s->db], OVNHA_METHOD_SIZE,

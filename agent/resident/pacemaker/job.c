@@ -75,11 +75,13 @@ static void work(int fd, void *aux)
     ovnha_invocation_read(2, argv, ovnha_env_variable, NULL, &invocation);
     ovnha_log_qb_init(&invocation);
     ovnha_log_begin(&invocation, ovnha_log_qb_write);
-    /* A server that was started again in place is to stay, whatever becomes of the
-     * record: so its worker ends. */
+    /* The first worker of a restart in place exits, so that the servers that it has
+     * started outlive a canceled job.  Any other waits, which saves starting the next. */
+    const bool may_wait = job->kind == RESIDENT_OPERATION || job->operation->is_planned;
+
     do {
         ovnha_operation_go_on(job->operation, &invocation);
-    } while (job->kind == RESIDENT_OPERATION && !job->operation->is_over &&
+    } while (may_wait && !job->operation->is_over &&
              job->operation->parts.result == OVNHA_OK && ovnha_worker_wait(fd));
     ovnha_log_qb_fini();
 }

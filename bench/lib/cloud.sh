@@ -41,6 +41,7 @@ start_cloud() {
 	await active
 	calm_down
 	[[ $system != raft-5s* ]] || raft_shorten_probes || give_up "cannot set the inactivity probes"
+	! has_relays || await relays_serve # Their first load would slow down the changes.
 	sample sb_file_kib "$(du -k --apparent-size "$BENCH_CLOUD/ovnsb_db.db" | cut -f1)"
 	for _ in 1 2 3; do time_change; done
 }
@@ -230,15 +231,11 @@ sample_downloads() {
 
 event_cloud_chassis() {
 	local at promotions CLIENTS=$CHASSIS
-	case $system in
-	large-site | large-site-resume) await relays_serve ;;
-	raft*) ;;
-	*) sample_downloads ;;
-	esac
+	[[ $family == raft ]] || has_relays || sample_downloads
 	promotions=$(count_promotions)
 	at=$("$MEASURE" now)
 	case $system in
-	large-site) begin_crowd 10.77.0.1,10.77.0.2,10.77.0.3 $RELAY_PORT -p "$CHASSIS_PROBE_MS" ;;
+	large-site | large-site-earlier) begin_crowd 10.77.0.1,10.77.0.2,10.77.0.3 $RELAY_PORT -p "$CHASSIS_PROBE_MS" ;;
 	large-site-resume) begin_crowd "$VIP" $RELAY_PORT -p "$CHASSIS_PROBE_MS" ;;
 	*) begin_crowd "$(remotes)" 6642 -p "$CHASSIS_PROBE_MS" ;;
 	esac
@@ -248,6 +245,8 @@ event_cloud_chassis() {
 	calm_down
 	sample chassis_role_changes $(($(count_promotions) - promotions))
 }
+
+has_relays() { [[ $system == large-site* && $system != *-direct ]]; }
 
 relays_serve() {
 	local host

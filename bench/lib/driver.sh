@@ -71,9 +71,13 @@ version_of() { # COMMAND...: the first number in what it prints
 	"$@" 2>&1 | grep -oE '[0-9]+\.[0-9]+(\.[0-9]+)?' | head -n 1
 }
 
+root_of_hosts() {
+	if [[ ${OVNHA_SANDBOX_UP_OPTIONS-} =~ --root\ ([^ ]+) ]]; then echo "${BASH_REMATCH[1]}"; else echo /; fi
+}
+
 machine_facts() {
-	local memory root=/
-	[[ ! ${OVNHA_SANDBOX_UP_OPTIONS-} =~ --root\ ([^ ]+) ]] || root=${BASH_REMATCH[1]}
+	local memory root
+	root=$(root_of_hosts)
 	memory=$(awk '/^MemTotal/ { printf "%.1f GiB", $2 / 1048576 }' /proc/meminfo)
 	fact date "$(date -u '+%Y-%m-%d %H:%M UTC')"
 	fact ovnha "$(git -C "$SOURCE" describe --always --dirty 2>/dev/null || echo 'not a clone')"

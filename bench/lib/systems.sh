@@ -23,8 +23,8 @@ BENCH=$SOURCE/bench
 # As an operator would have it, and as baselines were measured.
 MONITOR=10
 
-# NAME is ours[-unguarded|-ordered], synchronous, strict, bundle, large-site[-direct|-resume], earlier,
-# stock, raft[-fast|-5s|-5s-plain] or floor[-bare].
+# NAME is ours[-unguarded|-ordered], synchronous, strict, bundle, large-site[-direct|-resume|-earlier],
+# earlier, stock, raft[-fast|-5s|-5s-plain] or floor[-bare].
 # ours and strict may have the suffix -full or -incremental, which
 # sets the parameter resync.
 choose_system() { # NAME
@@ -32,7 +32,7 @@ choose_system() { # NAME
 	ours | ours-unguarded | ours-ordered | synchronous | strict | bundle) family=ours ;;
 	ours-full | ours-incremental | strict-full | strict-incremental) family=ours ;;
 	large-site | large-site-direct | large-site-resume) family=ours ;;
-	earlier)
+	earlier | large-site-earlier)
 		family=ours
 		# shellcheck disable=SC2034 # cluster_up takes the agent from there
 		PREFIX=${BENCH_EARLIER:?where another version is installed}
@@ -98,11 +98,10 @@ ours_create() {
 
 # The shipped example, and for comparison the same without client_resume or without its relays.
 create_large_site() {
-	type_example large-site.pcs >&2 || return
-	case $system in
-	large-site) configure "crm_resource -r ovn-relay -d client_resume" >&2 ;;
-	large-site-direct) configure "crm_resource -r ovn-relay-clone --meta -p target-role -v Stopped" >&2 ;;
-	esac
+	example large-site.pcs
+	[[ $system == large-site-resume ]] || on node1 sed -i 's/ client_resume=yes//' /root/large-site.pcs
+	on node1 sh /root/large-site.pcs </dev/null >&2 || return
+	[[ $system != large-site-direct ]] || configure "crm_resource -r ovn-relay-clone --meta -p target-role -v Stopped" >&2
 }
 
 is_synchronous() { [[ $system == synchronous || $system == strict* ]]; }

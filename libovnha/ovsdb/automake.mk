@@ -4,8 +4,6 @@
 libovnha_libcore_la_SOURCES += \
 	libovnha/ovsdb/client_state.h \
 	libovnha/ovsdb/daemon.c \
-	libovnha/ovsdb/file_lock.c \
-	libovnha/ovsdb/file_lock.h \
 	libovnha/ovsdb/database.c \
 	libovnha/ovsdb/datum.c \
 	libovnha/ovsdb/datum.h \
@@ -14,6 +12,8 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/ovsdb/default_sets.c \
 	libovnha/ovsdb/default_sets.h \
 	libovnha/ovsdb/endpoint.c \
+	libovnha/ovsdb/file_lock.c \
+	libovnha/ovsdb/file_lock.h \
 	libovnha/ovsdb/json_nesting.h \
 	libovnha/ovsdb/json_pull.c \
 	libovnha/ovsdb/json_pull.h \

@@ -180,7 +180,8 @@ void ovnha_resident_open(struct resident *r, struct ovnha_request *request)
             qb_log(LOG_WARNING,
                    "cannot mark the switchover as complete in the databases: %s", err.text);
         }
-    } else if (parent[0] && ovnha_resident_is_promoting(r)) {
+    } else if (parent[0] &&
+               (ovnha_resident_is_promoting(r) || ovnha_resident_is_restarting(r))) {
         ovnha_storage_publish_inheritance(r, parent, r->roles->promotion.attempt.uuid);
     }
     ovnha_resident_note_change(r);

@@ -23,7 +23,6 @@
 #include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
-#include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
 #include "libovnha/rules/restart_limits.h"
 
@@ -84,11 +83,6 @@ static void log_end(struct resident *r, const struct ovnha_operation *operation)
     qb_log(worked ? LOG_NOTICE : LOG_ERR, OVNHA_LINE_RESTART_OVER,
            worked ? "is done" : "has failed");
     ovnha_peers_expect_reports(r, SESSIONS_SETTLE_MS);
-    /* Unlike during a promotion, no replica joins meanwhile, so the clients come first. */
-    if (worked && operation->attempted.parent[0]) {
-        ovnha_storage_publish_inheritance(r, operation->attempted.parent,
-                                          operation->attempted.generation);
-    }
 }
 
 static void start(struct resident *r, int within_ms)

@@ -39,9 +39,11 @@ start_cloud() {
 	done
 	create || give_up "cannot configure the system"
 	await active
+	! has_relays || await relays_serve # Their first load would slow down the changes.
+	# In 0.4.0, a relay that starts before the databases has a failed monitor.
+	[[ $system != large-site-earlier ]] || configure "crm_resource --cleanup -r ovn-relay-clone" >&2
 	calm_down
 	[[ $system != raft-5s* ]] || raft_shorten_probes || give_up "cannot set the inactivity probes"
-	! has_relays || await relays_serve # Their first load would slow down the changes.
 	sample sb_file_kib "$(du -k --apparent-size "$BENCH_CLOUD/ovnsb_db.db" | cut -f1)"
 	for _ in 1 2 3; do time_change; done
 }

@@ -125,7 +125,8 @@ struct ovnha_relay_port ovnha_reports_relay(const struct resident *r)
 
 static enum ovnha_relay_state relay_state(const struct resident *r, const char *node)
 {
-    const char *name = strcmp(node, ovnha_instance_node(r)) == 0 ? own_relay_state(r) : "";
+    const char *name =
+        strcmp(node, ovnha_instance_node(r)) == 0 ? own_relay_state(r) : "";
 
     for (size_t p = 0; p < ovnha_peers_count(r); p++) {
         if (strcmp(ovnha_peers_at(r, p)->state.node, node) == 0) {

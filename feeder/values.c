@@ -7,6 +7,9 @@
 
 #include "gate/log.h"
 
+/* Searching a text for this many keys is faster than stepping through its elements. */
+#define SEARCHED_KEYS_MAX 4
+
 /*
  * Elements.
  */
@@ -98,12 +101,33 @@ static void put_elements(struct gate_buffer *output, bool *has_any,
     }
 }
 
+/* Returns a position in `text` after which none of the keys begins. */
+static const char *find_last_key(struct feeder_text text, const struct entry *entries,
+                                 size_t n)
+{
+    const char *const end = text.bytes + text.length;
+    const char *last = n > SEARCHED_KEYS_MAX ? end : text.bytes;
+
+    for (size_t i = 0; i < n; i++) {
+        const struct feeder_text key = entries[i].key;
+        const char *found;
+
+        while (last < end && (found = memmem(last + 1, (size_t)(end - last - 1),
+                                             key.bytes, key.length))) {
+            last = found;
+        }
+    }
+    return last;
+}
+
 int feeder_elements_toggle(const struct feeder_column *column, struct feeder_text a,
                            struct feeder_text b, struct gate_buffer *output)
 {
     struct feeder_elements of_a = feeder_elements_of(a), of_b = feeder_elements_of(b);
     size_t n;
     struct entry *entries = sort_elements(column, &of_b, &n);
+    const char *const last_key = find_last_key(a, entries, n);
+    const bool can_skip = !of_a.is_single && memcmp(a.bytes + a.length - 2, "]]", 2) == 0;
     struct feeder_text kept = {0}; /* consecutive elements of `a` */
     bool has_any = false;
 
@@ -119,6 +143,12 @@ int feeder_elements_toggle(const struct feeder_column *column, struct feeder_tex
         } else {
             kept.bytes = kept.length > 0 ? kept.bytes : element.bytes;
             kept.length = (size_t)(element.bytes - kept.bytes) + element.length;
+        }
+        if (can_skip && !found && element.bytes > last_key &&
+            element.bytes + element.length <= a.bytes + a.length - 2) {
+            kept.length =
+                (size_t)(a.bytes + a.length - 2 - kept.bytes); /* all the rest */
+            break;
         }
     }
     put_elements(output, &has_any, kept);

@@ -95,6 +95,7 @@ unit_tests = \
 	tests/unit/test_clients \
 	tests/unit/test_control_link \
 	tests/unit/test_feeder \
+	tests/unit/test_feeder_values \
 	tests/unit/test_gate \
 	tests/unit/test_gated_rows \
 	tests/unit/test_proxy \
@@ -208,6 +209,8 @@ tests_unit_test_cli_relays_LDADD = cli/libcli.la $(LDADD)
 tests_unit_test_cli_synchronous_LDADD = cli/libcli.la $(LDADD)
 tests_unit_test_feeder_CFLAGS = $(feeder_libfeeder_la_CFLAGS)
 tests_unit_test_feeder_LDADD = $(feeder_libs) $(CMOCKA_LIBS)
+tests_unit_test_feeder_values_CFLAGS = $(feeder_libfeeder_la_CFLAGS)
+tests_unit_test_feeder_values_LDADD = $(feeder_libs) $(CMOCKA_LIBS)
 tests_fuzz_test_fuzz_feeder_CFLAGS = $(feeder_libfeeder_la_CFLAGS)
 tests_fuzz_test_fuzz_feeder_LDADD = $(feeder_libs) $(CMOCKA_LIBS)
 tests_unit_test_gate_CFLAGS = $(gate_libgate_la_CFLAGS)

@@ -88,16 +88,17 @@ def one_change_to_a_large_set(lab):
     plain.wait_until_ready("version")
     time.sleep(2)
     processes = plain, relay, relay.feeder
-    before = [cpu_seconds(one) for one in processes]
-    for member in members[20000:]:
-        active.write({"op": "mutate", **named("set"), "mutations": [["tags", "insert", member]]})
-        time.sleep(0.06)
-    plain_ms, relay_ms, feeder_ms = (10 * (cpu_seconds(one) - start) for one, start in zip(processes, before))
-    print("# plain relay %.2f ms, resuming relay %.2f ms and its feeder %.2f ms: %.2f x" % (
-        plain_ms, relay_ms, feeder_ms, (relay_ms + feeder_ms) / plain_ms))
     query = {"op": "select", **named("set"), "columns": ["tags"]}
-    for server in plain_socket, relay.unix:
-        wait_for(lambda: Session(server).transact(query) == active.transact(query))
+    for mutator, changed in ("insert", members[20000:]), ("delete", members[:20000:200]):
+        before = [cpu_seconds(one) for one in processes]
+        for member in changed:
+            active.write({"op": "mutate", **named("set"), "mutations": [["tags", mutator, member]]})
+            time.sleep(0.06)
+        plain_ms, relay_ms, feeder_ms = (10 * (cpu_seconds(one) - start) for one, start in zip(processes, before))
+        print("# %s: plain relay %.2f ms, resuming relay %.2f ms and its feeder %.2f ms: %.2f x" % (
+            mutator, plain_ms, relay_ms, feeder_ms, (relay_ms + feeder_ms) / plain_ms))
+        for server in plain_socket, relay.unix:
+            wait_for(lambda: Session(server).transact(query) == active.transact(query))
 
 
 @case

@@ -88,6 +88,20 @@ def chassis_table(samples: Samples, ports: int) -> str:
         *(cells for cells in recovery if set(cells[1:]) != {"-"})])
 
 
+def release_table(samples: Samples) -> str:
+    """The relays without client_resume, relative to those of a release in the same run."""
+    ports = max(sizes(samples, {"large-site-earlier": ""}), default=0)
+    rows = [("All clients connect at once: until the median one is served", "cloud_chassis", "served_median_ms"),
+            ("All clients connect at once: until the last is served", "cloud_chassis", "served_last_ms"),
+            *((f"{EVENTS[event]}: {what}", event, metric) for event in ("cloud_switchover", "cloud_poweroff")
+              for metric, what in (("chassis_pause_longest_ms", "time without updates, last client"),
+                                   ("flow_ms", "first new flow"))),
+            *((FOOTPRINT[metric], "cloud_switchover", metric) for metric in ("feeder_peak_kib", "feeder_cpu_ms"))]
+    return measured_table([f"{ports:,} ports", "Relative to the release"], [
+        [label, ratio(samples, "large-site", "large-site-earlier", f"{event}-{ports}", metric)]
+        for label, event, metric in rows])
+
+
 def resume_table(runs: dict[str, Samples], ports: int) -> str:
     """Each run adds a column for each system, with its key appended to the system's name."""
     metrics = {"chassis_lost": "clients that lose their connection", "chassis_resumed": "clients that resume",
@@ -267,4 +281,4 @@ def cloud_tables(samples: Samples) -> dict[str, str]:
 
 
 def chassis_tables(samples: Samples) -> dict[str, str]:
-    return {"chassis": for_each_size(samples, chassis_table, SITES)}
+    return {"chassis": for_each_size(samples, chassis_table, SITES), "release": release_table(samples)}

@@ -95,7 +95,7 @@ is "and contain no local path" "$(grep -rl /local/path "$results")" ""
 reset_tree
 rm -rf "$results"/{cloud,feeder,chassis,direct,resume,debian13}
 ok "the page is generated without the optional runs" "$generate"
-is "and none of their eight tables has a figure" "$(grep -cx 'Not measured[.]' "$page")" 8
+is "and none of their nine tables has a figure" "$(grep -cx 'Not measured[.]' "$page")" 9
 cp -R "$results/failover" "$work/modes"
 sed -i '/^#/d; s/^ovnha\t.*/ovnha\tabc1234/' "$work/modes/facts.tsv"
 tr ' ' '\t' >"$work/known" <<'SAMPLES'
@@ -155,6 +155,8 @@ tr ' ' '\t' >"$work/cloud/samples.tsv" <<'SAMPLES'
 1 large-site start-1000 change_ms 300
 1 large-site cloud_switchover-1000 flow_ms 900
 1 large-site cloud_switchover-1000 chassis_lost 0
+1 large-site-earlier start-1000 change_ms 300
+1 large-site-earlier cloud_switchover-1000 flow_ms 1200
 1 large-site-direct cloud_switchover-1000 chassis_lost 200
 SAMPLES
 "$SOURCE/bench/scale_report" "$work/cloud" >"$work/report"
@@ -172,6 +174,7 @@ CPU time of all feeders in a switchover | 100 ms | 900 ms | - | -
 Strict | 0.80 x
 No order constraint (default) | 9,000 | 900 ms (800 ms to 2.50 s)
 Switchover: connections lost | 0 | 200
+Switchover: first new flow | 0.75 x
 ROWS
 is "the operator's page has one table, for the largest cloud" "$(grep -o '^| [0-9,]* ports | Asynchronous' "$summary")" \
 	"| 10,000 ports | Asynchronous"

@@ -7,7 +7,7 @@
 
 #include "gate/log.h"
 
-/* Searching a text for this many keys is faster than stepping through its elements. */
+/* Searching a text for at most this many keys is faster than reading its elements. */
 #define SEARCHED_KEYS_MAX 4
 
 /*
@@ -114,7 +114,7 @@ static const char *find_last_key(struct feeder_text text, const struct entry *en
 
         while (last < end && (found = memmem(last + 1, (size_t)(end - last - 1),
                                              key.bytes, key.length))) {
-            last = found;
+            last = found + key.length;
         }
     }
     return last;
@@ -144,6 +144,7 @@ int feeder_elements_toggle(const struct feeder_column *column, struct feeder_tex
             kept.bytes = kept.length > 0 ? kept.bytes : element.bytes;
             kept.length = (size_t)(element.bytes - kept.bytes) + element.length;
         }
+        /* In a truncated text, the final brackets may be the element's own. */
         if (can_skip && !found && element.bytes > last_key &&
             element.bytes + element.length <= a.bytes + a.length - 2) {
             kept.length =

@@ -45,7 +45,8 @@ bool feeder_elements_next(struct feeder_elements *elements, struct feeder_text *
 
 /* Appends the set or map that has the elements of only `a` or only `b`.  For a key in
  * both maps, the pair of `b` counts.  This both applies and computes a difference.
- * Returns 1 if the result has an element, 0 if not, and -1 if a text is invalid. */
+ * Returns 1 if the result has an element, 0 if not, and -1 if a text is invalid.  The
+ * elements of `a` after the last changed one may be copied without a check. */
 int feeder_elements_toggle(const struct feeder_column *column, struct feeder_text a,
                            struct feeder_text b, struct gate_buffer *output);
 

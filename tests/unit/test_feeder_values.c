@@ -59,6 +59,8 @@ static void brackets_and_white_space_do_not_end_a_set(void **state)
            SET("[\"uuid\",\"a\"],[\"uuid\",\"b\"]"));
     expect(SET("\"a\",\"]]\""), "\"b\"", SET("\"a\",\"]]\",\"b\""));
     expect("[\"set\", [1, 2] ]", "3", SET("1, 2,3"));
+    expect(SET("1,2 "), "3", SET("1,2 ,3"));
+    expect("[\"set\",[[\"uuid\",\"a\"]]", "1", SET("[\"uuid\",\"a\"],1"));
 }
 
 int main(void)

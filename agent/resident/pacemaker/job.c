@@ -76,7 +76,7 @@ static void work(int fd, void *aux)
     ovnha_log_qb_init(&invocation);
     ovnha_log_begin(&invocation, ovnha_log_qb_write);
     /* The first worker of a restart in place exits, so that the servers that it has
-     * started outlive a canceled job.  Any other waits, which saves starting the next. */
+     * started outlive an aborted job.  Any other waits, which saves starting the next. */
     const bool may_wait = job->kind == RESIDENT_OPERATION || job->operation->is_planned;
 
     do {

@@ -12,6 +12,7 @@
 #include <ovnha/err.h>
 
 #include "agent/base/context.h"
+#include "agent/cluster/forecast.h"
 #include "agent/cluster/nodes.h"
 #include "agent/cluster/placement.h"
 #include "libovnha/protocol/repl_state.h"
@@ -172,6 +173,12 @@ struct ovnha_provider_class {
      * states and temporary bans.  Call it in a child process. */
     enum ovnha_result (*get_placement)(const struct ovnha_provider *p, bool live,
                                        struct ovnha_placement *placement,
+                                       struct ovnha_err *err) OVNHA_MUST_USE;
+    /* Runs the scheduler on a copy of the live CIB, in which this node must not be
+     * promoted and `target` has the best score.  OVNHA_ERR_REFUSED if a proxy is too old
+     * to know the request.  Call it in a child process. */
+    enum ovnha_result (*forecast_move)(const struct ovnha_provider *p, const char *target,
+                                       struct ovnha_forecast *forecast,
                                        struct ovnha_err *err) OVNHA_MUST_USE;
 
     /* This node's attributes. */

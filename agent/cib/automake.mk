@@ -5,6 +5,8 @@ noinst_LTLIBRARIES += agent/libxml.la
 agent_libxml_la_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS) $(CIB_CFLAGS)
 agent_libxml_la_LIBADD = $(RULES_LIBS)
 agent_libxml_la_SOURCES = \
+	agent/cib/address.c \
+	agent/cib/address.h \
 	agent/cib/bans.c \
 	agent/cib/bans.h \
 	agent/cib/bundle.c \

@@ -18,6 +18,7 @@ agent_libhelper_la_SOURCES += \
 	agent/cluster/cib.h \
 	agent/cluster/crm_mon.c \
 	agent/cluster/crm_mon.h \
+	agent/cluster/forecast.c \
 	agent/cluster/forecast.h \
 	agent/cluster/group.c \
 	agent/cluster/group.h \

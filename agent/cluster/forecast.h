@@ -13,4 +13,11 @@ struct ovnha_forecast {
     char stranded[OVNHA_ERR_SIZE];
 };
 
+/* Simulates a move of the primitive `resource` between two hosts, on a copy of the live
+ * CIB.  Writes no file, and blocks for four seconds at most.  OVNHA_ERR_UNAVAILABLE if
+ * one of Pacemaker's tools fails. */
+enum ovnha_result ovnha_forecast_ask(const char *resource, const char *from,
+                                     const char *to, struct ovnha_forecast *forecast,
+                                     struct ovnha_err *err) OVNHA_MUST_USE;
+
 #endif

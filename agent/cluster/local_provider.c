@@ -238,6 +238,15 @@ static enum ovnha_result local_get_placement(const struct ovnha_provider *p, boo
     return result;
 }
 
+static enum ovnha_result local_forecast_move(const struct ovnha_provider *p,
+                                             const char *target,
+                                             struct ovnha_forecast *forecast,
+                                             struct ovnha_err *err)
+{
+    return ovnha_forecast_ask(resource_of(p), p->context->invocation->node, target,
+                              forecast, err);
+}
+
 /*
  * Attributes.
  */
@@ -291,6 +300,7 @@ const struct ovnha_provider_class ovnha_local_provider = {
     .saved_version = local_saved_version,
     .saved_is_unmanaged = local_saved_is_unmanaged,
     .get_placement = local_get_placement,
+    .forecast_move = local_forecast_move,
 
     .set_attribute = local_set_attribute,
     .start_score = local_start_score,

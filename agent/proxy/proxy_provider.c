@@ -391,6 +391,23 @@ static enum ovnha_result remote_get_placement(const struct ovnha_provider *p, bo
     return conclude(result, reply, ovnha_placement_from_json(reply, placement), err);
 }
 
+static enum ovnha_result remote_forecast_move(const struct ovnha_provider *p,
+                                              const char *target,
+                                              struct ovnha_forecast *forecast,
+                                              struct ovnha_err *err)
+{
+    json_t *reply;
+    const char *promoted = "", *stranded = "";
+    const enum ovnha_result result =
+        call(p, "forecast-move", json_pack("{s:s}", "node", target), &reply, err);
+    const bool valid = json_unpack(reply, "{s:s,s:s}", "promoted", &promoted, "stranded",
+                                   &stranded) == 0;
+
+    ovnha_text_copy(forecast->promoted, sizeof forecast->promoted, promoted);
+    ovnha_text_copy(forecast->stranded, sizeof forecast->stranded, stranded);
+    return conclude(result, reply, valid, err);
+}
+
 /*
  * Attributes.
  */
@@ -446,6 +463,7 @@ const struct ovnha_provider_class ovnha_proxy_provider = {
     .saved_version = remote_saved_version,
     .saved_is_unmanaged = remote_saved_is_unmanaged,
     .get_placement = remote_get_placement,
+    .forecast_move = remote_forecast_move,
 
     .set_attribute = remote_set_attribute,
     .start_score = remote_start_score,

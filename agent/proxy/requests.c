@@ -199,6 +199,22 @@ static enum ovnha_result get_placement(struct call *call)
     return result;
 }
 
+static enum ovnha_result forecast_move(struct call *call)
+{
+    const char *node = get_node(call);
+    struct ovnha_forecast forecast = {"", ""};
+
+    if (!node) {
+        return invalid(call, "node");
+    }
+    const enum ovnha_result result =
+        call->cluster->ops->forecast_move(call->cluster, node, &forecast, &call->err);
+
+    call->values = json_pack("{s:s,s:s}", "promoted", forecast.promoted, "stranded",
+                             forecast.stranded);
+    return result;
+}
+
 static const struct {
     const char *name;
     enum ovnha_result (*run)(struct call *call);
@@ -215,6 +231,7 @@ static const struct {
     {"saved-version", saved_version},
     {"saved-is-unmanaged", saved_is_unmanaged},
     {"get-placement", get_placement},
+    {"forecast-move", forecast_move},
 };
 
 const char *ovnha_proxy_method(json_t *request, struct ovnha_err *err)

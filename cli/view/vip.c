@@ -4,9 +4,8 @@
 
 #include <string.h>
 
-#include <ovnha/endpoint.h>
-
 #include "agent/base/param_types.h"
+#include "agent/cib/address.h"
 
 static const char *value_of(const struct ovnha_cli_resource *resource, const char *name)
 {
@@ -15,21 +14,11 @@ static const char *value_of(const struct ovnha_cli_resource *resource, const cha
     return value ? value : "";
 }
 
-/* "fd00:0::1", "[fd00::1]" and "FD00::1" are the same. */
-static bool is_same_address(const char *a, const char *b)
-{
-    char first[OVNHA_ADDR_SIZE], second[OVNHA_ADDR_SIZE];
-    enum ovnha_family family;
-
-    return ovnha_addr_parse(a, first, &family, NULL) == OVNHA_OK &&
-           ovnha_addr_parse(b, second, &family, NULL) == OVNHA_OK &&
-           strcmp(first, second) == 0;
-}
-
 bool ovnha_cli_has_master_ip(const struct ovnha_cli_cluster *cluster,
                              const struct ovnha_cli_resource *resource)
 {
-    return is_same_address(value_of(resource, "ip"), value_of(cluster->db, "master_ip"));
+    return ovnha_address_equal(value_of(resource, "ip"),
+                               value_of(cluster->db, "master_ip"));
 }
 
 bool ovnha_cli_is_vip(const struct ovnha_cli_cluster *cluster,

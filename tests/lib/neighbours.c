@@ -205,6 +205,16 @@ static enum ovnha_result node_is_off(const struct ovnha_provider *p, const char 
     return no_cib(err);
 }
 
+static enum ovnha_result forecast_move(const struct ovnha_provider *p, const char *target,
+                                       struct ovnha_forecast *forecast,
+                                       struct ovnha_err *err)
+{
+    (void)p;
+    (void)target;
+    (void)forecast;
+    return no_cib(err);
+}
+
 static bool open_provider(struct ovnha_provider *p)
 {
     (void)p;
@@ -230,4 +240,5 @@ struct ovnha_provider_class fake_provider = {
     .get_bans = get_bans,
     .node_is_off = node_is_off,
     .saved_version = saved_version,
+    .forecast_move = forecast_move,
 };

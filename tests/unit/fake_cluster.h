@@ -104,6 +104,20 @@ static enum ovnha_result fake_get_placement(const struct ovnha_provider *p, bool
     return live ? OVNHA_OK : ovnha_fail(err, OVNHA_ERR_TIMEOUT, "no scheduler \xff");
 }
 
+/* Fails unless the target is node2. */
+static enum ovnha_result fake_forecast_move(const struct ovnha_provider *p,
+                                            const char *target,
+                                            struct ovnha_forecast *forecast,
+                                            struct ovnha_err *err)
+{
+    (void)p;
+    if (strcmp(target, "node2") != 0) {
+        return ovnha_fail(err, OVNHA_ERR_UNAVAILABLE, "no scheduler");
+    }
+    *forecast = (struct ovnha_forecast){"node3", "vip would stay"};
+    return OVNHA_OK;
+}
+
 static enum ovnha_result fake_look_up_nodes(const struct ovnha_provider *p, int ms,
                                             struct ovnha_err *err)
 {
@@ -117,6 +131,7 @@ static enum ovnha_result fake_look_up_nodes(const struct ovnha_provider *p, int 
     .get_property = fake_get_property, .is_managed = fake_is_managed,                    \
     .get_bans = fake_get_bans, .node_is_off = fake_node_is_off,                          \
     .saved_version = fake_saved_version, .saved_is_unmanaged = fake_saved_is_unmanaged,  \
-    .get_placement = fake_get_placement, .look_up_nodes = fake_look_up_nodes
+    .get_placement = fake_get_placement, .forecast_move = fake_forecast_move,            \
+    .look_up_nodes = fake_look_up_nodes
 
 #endif

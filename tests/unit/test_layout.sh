@@ -24,7 +24,7 @@ is "the daemon includes no cluster header but provider.h and the pure rule in re
 	"$(grep -E '#include.*[<"/](cluster/|cib/|corosync/|crm[/_]|libxml/|xml\.h)' "${daemon[@]}" |
 		grep -vE '"agent/cluster/(provider|relocation)\.h"' || true)" ""
 is "the daemon calls none of the requests that provider.h includes with its data types" \
-	"$(grep -E 'ovnha_(nodes_(read|write|run_lookup)|placement_ask)\b' "${daemon[@]}" || true)" ""
+	"$(grep -E 'ovnha_(nodes_(read|write|run_lookup)|(placement|forecast)_ask)\b' "${daemon[@]}" || true)" ""
 
 # Planted faults, in a small tree that is compiled like the build under test.
 # shellcheck disable=SC2016 # expanded by make

@@ -364,6 +364,21 @@ static void test_queries(void **state)
     assert_false(placement.known);
 }
 
+static void test_forecast(void **state)
+{
+    struct ovnha_forecast forecast;
+
+    (void)state;
+    assert_int_equal(ops->forecast_move(&client, "node2", &forecast, &err), OVNHA_OK);
+    assert_string_equal(forecast.promoted, "node3");
+    assert_string_equal(forecast.stranded, "vip would stay");
+    assert_int_equal(ops->forecast_move(&client, "node3", &forecast, &err),
+                     OVNHA_ERR_UNAVAILABLE);
+    assert_string_equal(forecast.promoted, "");
+    assert_int_equal(ops->forecast_move(&client, "a'", &forecast, &err),
+                     OVNHA_ERR_INVALID);
+}
+
 static void test_own_guest_counts_as_its_host(void **state)
 {
     json_t *bans = ops->get_bans(&client);
@@ -702,6 +717,7 @@ int main(void)
     const struct CMUnitTest tests[] = {
         TEST(test_record),
         TEST(test_queries),
+        TEST(test_forecast),
         TEST(test_own_guest_counts_as_its_host),
         TEST(test_wire_format),
         TEST(test_event_behind_a_reply_wakes_the_client),

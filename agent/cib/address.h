@@ -1,0 +1,18 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_AGENT_CIB_ADDRESS_H
+#define OVNHA_AGENT_CIB_ADDRESS_H
+
+#include <stdbool.h>
+
+#include "config.h"
+
+/* "fd00:0::1", "[fd00::1]" and "FD00::1" are equal.  False if either is invalid. */
+bool ovnha_address_equal(const char *a, const char *b);
+
+/* Whether `resource` is an address that must be on `node` if the primitive `db` is
+ * promoted there.  That is a primitive with the parameter `ip`, if it is the only address
+ * that `db` listens on, or if it or its group is colocated with the promoted role. */
+bool ovnha_address_must_follow(const struct ovnha_config *config, const xmlNode *resource,
+                               const xmlNode *db, const char *node);
+
+#endif

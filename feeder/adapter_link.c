@@ -240,8 +240,10 @@ const char *feeder_adapter_link_condition(void)
     if (!options->client_resume) {
         return NULL;
     }
-    if (current && current->adapter.is_current && current->adapter.updates.has_receipt &&
-        ovnha_now() - current->current_at < BEHIND_MS) {
+    if (current && current->adapter.is_current && current->adapter.updates.has_receipt) {
+        if (ovnha_now() - current->current_at >= BEHIND_MS) {
+            return "stale";
+        }
         return ovnha_now() - current->heard_at < SILENT_MS ? "ready" : "busy";
     }
     return ovnha_now() - connected_at < CUT_OFF_MS ? "loading" : "cut-off";

@@ -16,7 +16,9 @@ unit_tests = \
 	tests/unit/test_candidacy \
 	tests/unit/test_carrier \
 	tests/unit/test_reachability \
+	tests/unit/test_outage_rule \
 	tests/unit/test_relay_rule \
+	tests/unit/test_service_search \
 	tests/unit/test_client_stamp \
 	tests/unit/test_cib \
 	tests/unit/test_cib_config \

@@ -352,7 +352,7 @@ const struct ovnha_param ovnha_params_table[] = {
         .shortdesc = "Move the active role if new clients are not served",
         .longdesc =
             "Whether to move the active role if the other nodes find that a client port "
-            "is not served. If no, the status is critical and the role stays. Requires "
+            "is not served, and a move can help. If no, the status is critical and the role stays. Requires "
             "guard=yes.",
     },
     {

@@ -73,6 +73,7 @@ agent_libhelper_la_SOURCES += \
 	agent/resident/peers/tell.c \
 	agent/resident/reachability.h \
 	agent/resident/reachability/attempts.c \
+	agent/resident/reachability/clients.c \
 	agent/resident/reachability/ports.c \
 	agent/resident/reachability/private.h \
 	agent/resident/reachability/reachability.c \
@@ -130,7 +131,6 @@ agent_libhelper_la_SOURCES += \
 	agent/resident/sync/private.h \
 	agent/resident/sync/record.c \
 	agent/resident/sync/sync.c \
-	agent/resident/sync/takeover.c \
 	agent/resident/sync/unbroken.c \
 	agent/resident/sync/upkeep.c \
 	agent/resident/synchronous.h \
@@ -149,7 +149,13 @@ agent_libhelper_la_SOURCES += \
 	agent/resident/synchronous/replicas.c \
 	agent/resident/synchronous/report.c \
 	agent/resident/synchronous/supervise.c \
-	agent/resident/synchronous/synchronous.c
+	agent/resident/synchronous/synchronous.c \
+	agent/resident/takeover.h \
+	agent/resident/takeover/decide.c \
+	agent/resident/takeover/facts.c \
+	agent/resident/takeover/forecast.c \
+	agent/resident/takeover/private.h \
+	agent/resident/takeover/takeover.c
 
 pkglibexec_PROGRAMS = agent/ovnha-helper
 agent_ovnha_helper_SOURCES = agent/resident/helper_main.c

@@ -96,16 +96,23 @@ void ovnha_resident_watch_certificate(struct resident *r);
 void ovnha_pacemaker_watch_readiness(struct resident *r);
 /* Why this node could not serve after a promotion or a restart in place, or "". */
 const char *ovnha_pacemaker_hindrance(const struct resident *r);
-/* Whether a promotion would certainly fail.  The restart that follows could fail too, and
- * Pacemaker would then ban this node beyond the end of the cause. */
-bool ovnha_pacemaker_is_unfit(const struct resident *r);
+/* The impediments that the checks have found.  An unfit node gets no score, because the
+ * restart after its failed promotion could fail too, and Pacemaker would then ban it
+ * beyond the end of the cause. */
+unsigned ovnha_pacemaker_readiness(const struct resident *r);
+/* Whether the servers may still use a certificate that has expired.  They do not load
+ * every renewal. */
+bool ovnha_pacemaker_may_hold_expired(const struct resident *r);
 /* Why the gates of this replica could not start, or "". */
 const char *ovnha_pacemaker_gate_obstacle(const struct resident *r);
 
 /* The carrier of the virtual IP's interface (libovnha/rules/carrier.h). */
 void ovnha_pacemaker_watch_carrier(struct resident *r);
 bool ovnha_pacemaker_doubts_carrier(const struct resident *r);
-/* The name of that interface while it has no carrier; otherwise "". */
+/* Whether the node should leave the active role to one that has a carrier. */
+bool ovnha_pacemaker_lacks_carrier(const struct resident *r);
+/* The name of that interface; and the same, but "" while it has a carrier. */
+const char *ovnha_pacemaker_interface(const struct resident *r);
 const char *ovnha_pacemaker_down_interface(const struct resident *r);
 /* Whether master_ip has been on an interface of this host since the daemon started. */
 bool ovnha_pacemaker_had_address(const struct resident *r);

@@ -2,7 +2,6 @@
 #ifndef OVNHA_AGENT_RESIDENT_PEERS_H
 #define OVNHA_AGENT_RESIDENT_PEERS_H
 
-#include <ovnha/eligibility.h>
 #include <ovnha/progress.h>
 
 #include "agent/host/listeners/stream.h"
@@ -10,6 +9,7 @@
 #include "agent/resident/roles.h"
 #include "libovnha/protocol/duty.h"
 #include "libovnha/protocol/promotion.h"
+#include "libovnha/rules/takeover.h"
 
 /* The other daemons: the messages that are exchanged with them, what they last
  * reported, and their replication lag. */
@@ -75,9 +75,7 @@ struct resident_peer {
     char version[RESIDENT_VERSION_SIZE]; /* "": not reported */
     bool looked;                         /* it has read its databases' contents */
     bool stopped;                        /* it reported that its servers have stopped */
-    bool unwritable;                     /* for example, its disk is full */
-    bool no_carrier;                     /* on the interface of the virtual IP */
-    bool not_ready;                      /* it has an ovnha_pacemaker_hindrance() */
+    unsigned impediments;                /* of its host: libovnha/rules/takeover.h */
     bool offered;                        /* its score lets Pacemaker promote it */
     bool answers_feeders;                /* its version does */
     bool ranks_lagging; /* its version applies the wait after a power loss when lagging */
@@ -124,9 +122,8 @@ bool ovnha_peers_owes_streams(const struct resident *r);
 const char *ovnha_peers_withdrawn(const struct resident *r);
 /* Whether this lagging replica waits for a node that has more writes. */
 bool ovnha_peers_awaits_better_node(const struct resident *r);
-/* Lowers this replica's score if its Southbound lags beside a synchronous Northbound. */
-void ovnha_peers_lower_if_outdated(const struct resident *r,
-                                   struct ovnha_eligibility *eligibility);
+/* Whether this replica's Southbound lags beside a synchronous Northbound. */
+bool ovnha_peers_is_outdated(const struct resident *r);
 /* Whether the peer's version sets `beat.ineligible`. */
 bool ovnha_peer_reports_eligibility(const struct resident_peer *peer);
 /* Whether no database of this node can acknowledge a write without a gate. */

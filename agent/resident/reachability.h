@@ -3,14 +3,14 @@
 #define OVNHA_AGENT_RESIDENT_REACHABILITY_H
 
 #include <ovnha/announcement.h>
-#include <ovnha/eligibility.h>
 
 #include "agent/resident/resident.h"
+#include "libovnha/rules/takeover.h"
 
 /* Whether clients are served.  Every node tries the client ports of the active node, and
  * reports the results in its heartbeats.  The active node judges them
- * (libovnha/rules/reachability.h), and gives way if it is not served
- * (libovnha/rules/service_search.h). */
+ * (libovnha/rules/reachability.h), and whether a move could help
+ * (libovnha/rules/outage_rule.h). */
 
 /* Returns NULL if out of memory. */
 struct resident_reachability *ovnha_reachability_create(void);
@@ -25,9 +25,20 @@ void ovnha_reachability_run(struct resident *r);
 json_t *ovnha_reachability_to_json(const struct resident *r);
 void ovnha_reachability_hear(struct resident *r, size_t p, json_t *report);
 
-/* Sets the score to -INFINITY if this node was not served, and a better one is there. */
-void ovnha_reachability_lower_score(struct resident *r,
-                                    struct ovnha_eligibility *eligibility);
+/* The impediments and the trial of this node, and of the peer with index `p`.  A relay
+ * that is not current is an impediment of a peer only while chassis would need it. */
+unsigned ovnha_reachability_impediments(const struct resident *r);
+struct ovnha_trial ovnha_reachability_trial(const struct resident *r);
+unsigned ovnha_reachability_peer_impediments(const struct resident *r, size_t p);
+struct ovnha_trial ovnha_reachability_peer_trial(const struct resident *r, size_t p);
+/* The peer's ovnha_takeover_is_withheld(). */
+bool ovnha_reachability_is_withheld(const struct resident *r, size_t p);
+/* Whether a release would restore the score of `node`; and all such nodes, as the keys of
+ * a new object. */
+bool ovnha_reachability_can_release(const struct resident *r, const char *node);
+json_t *ovnha_reachability_list_withheld(const struct resident *r);
+/* An administrator is about to move the role to this node. */
+void ovnha_reachability_release(struct resident *r);
 
 /* Whether the peer `node` has failed to serve its clients in the current outage. */
 bool ovnha_reachability_has_given_way(const struct resident *r, const char *node);
@@ -38,9 +49,10 @@ const char *ovnha_resident_rejected_by_tls(const struct resident *r);
 /* Whether the relay of `node` may have older rows than that of the active node. */
 bool ovnha_reachability_relay_is_behind(const struct resident *r, const char *node);
 
-/* Why this replica's relay could not serve the chassis, while another in-sync replica's
- * could; or "".  Always "" for the recorded active node, which may have writes that
- * the others lack. */
+/* OVNHA_LACKS_RELAY or OVNHA_RELAY_LOADS if another in-sync replica has a better relay.
+ * Always 0 for the recorded active node, which may have writes that the others lack. */
+unsigned ovnha_reachability_relay_impediment(const struct resident *r);
+/* The text for OVNHA_LACKS_RELAY. */
 const char *ovnha_reachability_relay_hindrance(const struct resident *r);
 
 /* For the status: the service of database `i` on the active node, and why this node has
@@ -49,6 +61,10 @@ json_t *ovnha_reachability_describe(const struct resident *r, size_t i);
 json_t *ovnha_reachability_describe_trial(const struct resident *r);
 /* Likewise, a port that this node has recently ceased to reach while others still do. */
 json_t *ovnha_reachability_describe_loss(const struct resident *r);
+/* Likewise, a port of this active node that has begun to fail, but never had a client. */
+json_t *ovnha_reachability_describe_spare(const struct resident *r);
+/* Why a move would not help the clients that this active node fails, or "". */
+const char *ovnha_reachability_reason_to_stay(const struct resident *r);
 
 /* Appends the addresses that this active node does not serve. */
 void ovnha_reachability_list_failed(struct resident *r,

@@ -34,6 +34,7 @@ struct resident {
     struct resident_roles *const roles;
     struct resident_pacemaker *const pacemaker;
     struct resident_reachability *const reachability;
+    struct resident_takeover *const takeover;
     struct resident_reporting *const reporting;
 };
 

@@ -96,13 +96,6 @@ enum ovnha_reason ovnha_sync_reason(const struct resident *r);
 /* ovnha_promotion_is_unverified() for a replica, as of the last verdict. */
 bool ovnha_sync_is_unverified(const struct resident *r);
 
-/* Whether another node can take over (libovnha/protocol/takeover.h).  Bans and
- * maintenance mode count only with `read_cib`, which waits for Pacemaker. */
-bool ovnha_sync_peer_can_take_over(const struct resident *r, bool read_cib);
-/* The same for one peer. */
-struct resident_peer;
-bool ovnha_sync_can_take_over(const struct resident *r, const struct resident_peer *peer,
-                              bool read_cib);
 /* Checks the servers and reads the CIB first. */
 void ovnha_resident_judge_anew(struct resident *r);
 json_t *ovnha_resident_judgement_to_json(struct resident *r);

@@ -209,11 +209,9 @@ void ovnha_cli_preflight_redundancy(const struct ovnha_cli_cluster *cluster,
 
     for (size_t i = 0; i < cluster->n_nodes; i++) {
         const struct ovnha_cli_node *other = &cluster->node[i];
-        const struct ovnha_takeover_facts facts =
-            ovnha_cli_takeover_facts(cluster, other);
 
-        n += other != leaving &&
-             (other->role == OVNHA_CLI_PROMOTED || !ovnha_takeover_obstacles(&facts));
+        n += other != leaving && (other->role == OVNHA_CLI_PROMOTED ||
+                                  !ovnha_cli_impediments(cluster, other));
     }
     if (n <= 1 && leaving && ovnha_cli_role_runs(leaving->role)) {
         ovnha_say(f, OVNHA_WARNING,

@@ -31,7 +31,7 @@ static void check_copy(const struct ovnha_cli_cluster *cluster,
                                                          : "guard=no",
             node->name);
         ovnha_advise(f, "check replication: run 'ovnha status' on %s", node->name);
-    } else if (obstacles & OVNHA_OBSTACLE_NOT_IN_SYNC) {
+    } else if (obstacles & OVNHA_IS_OUT_OF_SYNC) {
         (void)ovnha_find_not_in_sync(f, OVNHA_CRITICAL, record, node->name,
                                      OVNHA_REASON_NONE, "");
     } else {
@@ -39,14 +39,14 @@ static void check_copy(const struct ovnha_cli_cluster *cluster,
                   node->name, record->generation.uuid,
                   (unsigned long long)record->generation.counter);
     }
-    if (obstacles & OVNHA_OBSTACLE_NO_SCORE) {
+    if (obstacles & OVNHA_LACKS_SCORE) {
         /* The daemon may have a reason: see ovnha_explain_not_ready(). */
         ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_NOT_READY, node->name,
                            "%s cannot be promoted: its promotion score is %s", node->name,
                            node->score[0] ? node->score : "not set");
         ovnha_advise(f, "find the cause: run 'ovnha status' on %s", node->name);
     }
-    if (obstacles & OVNHA_OBSTACLE_NOT_READY) {
+    if (obstacles & OVNHA_IS_NOT_READY) {
         ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_NOT_READY, node->name,
                            "%s could not serve clients", node->name);
         ovnha_advise(f, "find the cause: ovnha status");
@@ -147,14 +147,14 @@ void ovnha_cli_preflight_target(const struct ovnha_cli_cluster *cluster,
                                 const struct ovnha_cli_node *node, const char *leaving,
                                 struct ovnha_findings *f)
 {
-    const struct ovnha_takeover_facts facts = ovnha_cli_takeover_facts(cluster, node);
-    const unsigned obstacles = ovnha_takeover_obstacles(&facts);
+    const unsigned obstacles =
+        ovnha_impediments_reduce(ovnha_cli_impediments(cluster, node));
 
-    if (obstacles & OVNHA_OBSTACLE_ABSENT) {
+    if (obstacles & OVNHA_IS_ABSENT) {
         (void)ovnha_find_absence(f, OVNHA_CRITICAL, cluster, node);
         return;
     }
-    if (obstacles & OVNHA_OBSTACLE_UNMANAGED) {
+    if (obstacles & OVNHA_IS_UNMANAGED) {
         (void)ovnha_find_unmanaged(f, OVNHA_CRITICAL, cluster, node);
         return;
     }
@@ -162,7 +162,7 @@ void ovnha_cli_preflight_target(const struct ovnha_cli_cluster *cluster,
         ovnha_say(f, OVNHA_CRITICAL, "%s is shutting down", node->name);
         ovnha_advise(f, "wait until the node has rejoined the cluster: crm_mon -1");
     }
-    if (obstacles & OVNHA_OBSTACLE_STOPPED) {
+    if (obstacles & OVNHA_IS_STOPPED) {
         ovnha_find_stopped(f, OVNHA_CRITICAL, node->name, cluster->db->id);
     } else if (node->role == OVNHA_CLI_STARTED) {
         ovnha_say(f, OVNHA_CRITICAL, "the resource is not a promotable clone");

@@ -11,7 +11,7 @@
 #define ASK_MS    5000
 #define REPEAT_MS 250
 
-static const char relay[] = "the relay";
+static const char relay[] = "the relay", score[] = "the promotion score";
 
 /* Returns what is loading, or NULL.  An unguarded instance has no daemon, and an older
  * daemon refuses the command. */
@@ -25,10 +25,11 @@ static const char *find_loading(const char *resource, const char *node)
     json_t *json = result == OVNHA_OK ? json_loads(reply, 0, NULL) : NULL;
     const bool loads = json_is_false(json_object_get(json, "ready"));
     const bool is_relay = json_is_true(json_object_get(json, "relay"));
+    const bool is_score = json_is_true(json_object_get(json, "score"));
 
     json_decref(json);
     free(reply);
-    return !loads ? NULL : is_relay ? relay : "ovn-northd";
+    return !loads ? NULL : is_relay ? relay : is_score ? score : "ovn-northd";
 }
 
 bool ovnha_cli_warm_target(struct ovnha_cli_work *work, const char *resource,
@@ -45,7 +46,8 @@ bool ovnha_cli_warm_target(struct ovnha_cli_work *work, const char *resource,
                            loading, node, LOAD_MS / 1000);
             return true;
         }
-        ovnha_activity_step("Waiting for %s on %s to load the databases", loading, node);
+        ovnha_activity_step("Waiting for %s on %s%s", loading, node,
+                            loading == score ? "" : " to load the databases");
         if (!ovnha_cli_pause(work, REPEAT_MS)) {
             if (loading == relay) {
                 ovnha_cli_tell(

@@ -18,6 +18,7 @@
 
 #include "cli/base/progress.h"
 #include "move.h"
+#include "cli/view/takeover.h"
 #include "not_ready.h"
 
 #define WORK_MS (180 * 1000)
@@ -332,6 +333,7 @@ static void ask_daemon(struct ovnha_cli_cluster *cluster)
     json_t *reply = ovnha_cli_try_judge(cluster->db->id);
 
     (void)ovnha_cli_take_daemon_record(cluster, reply);
+    ovnha_cli_anticipate_scores(cluster, reply);
     json_decref(reply);
 }
 

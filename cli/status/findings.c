@@ -481,28 +481,28 @@ static bool object(const struct ovnha_overview *o, const struct ovnha_overview_n
                    char why[OVNHA_ERR_SIZE])
 {
     const struct ovnha_cli_node *seen = node->seen;
-    struct ovnha_takeover_facts facts = ovnha_cli_takeover_facts(&o->cluster, seen);
     struct ovnha_findings found = {0};
-
-    facts.banned = node->banned[0]; /* includes the daemon's view */
-    /* A start that is in progress, and the score that follows it, deserve no warning. */
-    facts.stopped = facts.stopped && !seen->pending_op[0];
-    facts.no_score = false;
-    /* The last choice is still promoted. */
-    facts.not_ready = node->not_ready[0] && ovnha_cli_score(seen->score) < 0;
-    const unsigned obstacles = ovnha_takeover_obstacles(&facts);
+    /* A start that is in progress, and the score that follows it, deserve no warning.
+     * The last choice is still promoted, and the daemon knows of more bans. */
+    const unsigned ignored = ovnha_impediment_if(seen->pending_op[0], OVNHA_IS_STOPPED) |
+                             OVNHA_LACKS_SCORE | OVNHA_IS_NOT_READY | OVNHA_IS_BANNED;
+    const unsigned obstacles = ovnha_impediments_reduce(
+        (ovnha_cli_impediments(&o->cluster, seen) & ~ignored) |
+        ovnha_impediment_if(node->banned[0], OVNHA_IS_BANNED) |
+        ovnha_impediment_if(node->not_ready[0] && ovnha_cli_score(seen->score) < 0,
+                            OVNHA_IS_NOT_READY));
 
     if (!node->in_cluster) {
         ovnha_say(&found, OVNHA_WARNING, "%s is not a cluster node", node->name);
-    } else if (obstacles & OVNHA_OBSTACLE_ABSENT) {
+    } else if (obstacles & OVNHA_IS_ABSENT) {
         (void)ovnha_find_absence(&found, OVNHA_WARNING, &o->cluster, seen);
-    } else if (obstacles & OVNHA_OBSTACLE_UNMANAGED) {
+    } else if (obstacles & OVNHA_IS_UNMANAGED) {
         (void)ovnha_find_unmanaged(&found, OVNHA_WARNING, &o->cluster, seen);
-    } else if (obstacles & OVNHA_OBSTACLE_BANNED) {
+    } else if (obstacles & OVNHA_IS_BANNED) {
         (void)find_ban(o, node, &found);
-    } else if (obstacles & OVNHA_OBSTACLE_STOPPED) {
+    } else if (obstacles & OVNHA_IS_STOPPED) {
         ovnha_find_stopped(&found, OVNHA_WARNING, node->name, o->resource);
-    } else if (obstacles & OVNHA_OBSTACLE_NOT_READY) {
+    } else if (obstacles & OVNHA_IS_NOT_READY) {
         ovnha_say(&found, OVNHA_WARNING, "%s could not serve clients", node->name);
     }
     if (found.n > 0) {

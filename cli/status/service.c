@@ -24,9 +24,11 @@ static void find_unserved(struct ovnha_findings *f,
         node->name, strncmp(db->service.address, "ssl:", 4) == 0 ? "the TLS files, " : "",
         port);
     if (db->service.is_doubtful) {
-        ovnha_advise(f,
-                     "check the network and firewall of both nodes; only the replica can "
-                     "tell, so the role stays while connected clients are served");
+        ovnha_advise(
+            f,
+            "connected clients are served, so try a new one from a client's host; "
+            "if it fails, check on %.64s: nft list ruleset",
+            node->name);
     }
     if (f->n > n) {
         f->finding[n].db = db->name;
@@ -68,8 +70,8 @@ static void find_gave_way(struct ovnha_findings *f, const struct ovnha_overview 
         ovnha_advise(
             f,
             "it has failed twice in a row; check its firewall and any TLS files, "
-            "then: crm_resource --restart --resource %.128s --node %.64s",
-            o->top, node->name);
+            "then: ovnha switchover %.64s",
+            node->name);
     }
 }
 
@@ -84,6 +86,17 @@ static void find_lost_port(struct ovnha_findings *f,
                  "too; if that is intended, this warning ends within an hour");
 }
 
+static void find_spare_port(struct ovnha_findings *f,
+                            const struct ovnha_overview_node *node)
+{
+    ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_PORT_UNREACHABLE, node->name,
+                       "the active role stays on %.64s: no client has used a port that "
+                       "fails, %s",
+                       node->name, node->spare_port);
+    ovnha_advise(f, "check the firewall and the listener; if that is intended, this "
+                    "warning ends within an hour");
+}
+
 void ovnha_find_unserved_clients(struct ovnha_findings *f, const struct ovnha_overview *o)
 {
     for (size_t i = 0; i < o->n_nodes; i++) {
@@ -91,6 +104,14 @@ void ovnha_find_unserved_clients(struct ovnha_findings *f, const struct ovnha_ov
 
         for (size_t d = 0; d < node->n_dbs; d++) {
             find_unserved(f, node, &node->db[d]);
+        }
+        if (node->stays[0]) {
+            ovnha_findings_add(f, OVNHA_FINE, OVNHA_FINDING_ROLE_STAYS, node->name,
+                               "the active role stays on %.64s: %s", node->name,
+                               node->stays);
+        }
+        if (node->spare_port[0]) {
+            find_spare_port(f, node);
         }
         if (node->lost_port[0]) {
             find_lost_port(f, node);

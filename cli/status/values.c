@@ -334,7 +334,7 @@ size_t ovnha_values_of_db(const struct ovnha_overview_db *db,
               !is(db->service.state, "not-served")),
          "ovnha_database_served",
          "Whether new clients are served on every client port; 1 also while the server "
-         "is busy."},
+         "is busy, for up to a minute without a new client."},
         {"service_error", text(db->service.error), NO_METRIC},
         {"replicas", text(db->replicas), NO_METRIC},
         {"trouble", text(db->trouble), NO_METRIC},

@@ -31,6 +31,7 @@ enum ovnha_finding_trait {
     X(NO_CARRIER, "no-carrier", OVNHA_SHOWS_IMPACT | OVNHA_IS_OUTAGE)                    \
     X(NOT_SERVED, "not-served", OVNHA_SHOWS_IMPACT)                                      \
     X(PORT_UNREACHABLE, "port-unreachable", 0)                                           \
+    X(ROLE_STAYS, "role-stays", OVNHA_SHOWS_IMPACT)                                      \
     X(GAVE_WAY, "gave-way", 0)                                                           \
     X(NO_GENERATION, "no-generation", 0)                                                 \
     X(NONE_IN_SYNC, "none-in-sync", 0)                                                   \

@@ -83,7 +83,7 @@ struct ovnha_overview_service {
     char state[OVNHA_OVERVIEW_WORD]; /* "served", "busy", "not-served" or "unknown" */
     char address[OVNHA_METHOD_SIZE];
     char error[OVNHA_OVERVIEW_TEXT];
-    bool is_doubtful; /* the fault may be that of the only replica */
+    bool is_doubtful; /* connected clients are served, so the replicas may be at fault */
 };
 
 /* One database on one node. */
@@ -163,8 +163,10 @@ struct ovnha_overview_node {
     bool has_checked;               /* its version reports that */
     bool lacks_address; /* master_ip has never been on this host */
     char gave_way[OVNHA_OVERVIEW_TEXT]; /* the port that it did not serve, and the error */
-    bool gave_way_for_good;             /* until its instance restarts */
+    bool gave_way_for_good;             /* until a switchover to it, or a restart */
     bool gave_way_earlier; /* it is eligible again, but has not served since */
+    char stays[OVNHA_ERR_SIZE]; /* why it keeps the active role despite a fault, or "" */
+    char spare_port[OVNHA_OVERVIEW_TEXT]; /* which fails and has no client, and the error */
     char lost_port[OVNHA_OVERVIEW_TEXT]; /* which only other clients reach, and the error */
     bool serving, restarting;
     bool unverified; /* it lacks the voter ID or the databases that were in sync */

@@ -414,6 +414,8 @@ static void take_answer(struct ovnha_overview_node *node, json_t *from)
     WORD(json_object_get(from, "gave-way"), "cause", node->gave_way);
     node->gave_way_for_good = flag(json_object_get(from, "gave-way"), "final");
     node->gave_way_earlier = flag(json_object_get(from, "gave-way"), "expired");
+    WORD(from, "stays", node->stays);
+    WORD(from, "spare-port", node->spare_port);
     WORD(from, "lost-port", node->lost_port);
     node->lacks_address = flag(from, "lacks-address");
     node->set_aside = number(from, "set-aside");

@@ -4,6 +4,10 @@
 
 #include <string.h>
 
+#include "libovnha/protocol/lag.h"
+
+#define TRIED_SCORE "20"
+
 static bool is_banned(const struct ovnha_cli_cluster *cluster, const char *node)
 {
     for (size_t i = 0; i < cluster->n_bans; i++) {
@@ -17,20 +21,36 @@ static bool is_banned(const struct ovnha_cli_cluster *cluster, const char *node)
     return false;
 }
 
-struct ovnha_takeover_facts
-ovnha_cli_takeover_facts(const struct ovnha_cli_cluster *cluster,
-                         const struct ovnha_cli_node *node)
+unsigned ovnha_cli_impediments(const struct ovnha_cli_cluster *cluster,
+                               const struct ovnha_cli_node *node)
 {
-    return (struct ovnha_takeover_facts){
-        .node = node->name,
-        .record = ovnha_repl_exists(&cluster->record) ? &cluster->record : NULL,
-        .absent = !node->online || node->unclean || node->pending || node->standby ||
-                  node->standby_onfail,
-        .unmanaged = cluster->maintenance_mode || node->maintenance || node->blocked ||
-                     !node->managed,
-        .banned = is_banned(cluster, node->name),
-        .stopped = node->role == OVNHA_CLI_STOPPED || node->role == OVNHA_CLI_NOTHING,
-        .not_ready = ovnha_cli_score(node->score) == OVNHA_SCORE_LAST_CHOICE,
-        .no_score = ovnha_cli_score(node->score) <= 0,
-    };
+    const long score = ovnha_cli_score(node->score);
+
+    return ovnha_impediment_if(!node->online || node->unclean || node->pending ||
+                                   node->standby || node->standby_onfail,
+                               OVNHA_IS_ABSENT) |
+           ovnha_impediment_if(cluster->maintenance_mode || node->maintenance ||
+                                   node->blocked || !node->managed,
+                               OVNHA_IS_UNMANAGED) |
+           ovnha_impediment_if(is_banned(cluster, node->name), OVNHA_IS_BANNED) |
+           ovnha_impediment_if(node->role == OVNHA_CLI_STOPPED ||
+                                   node->role == OVNHA_CLI_NOTHING,
+                               OVNHA_IS_STOPPED) |
+           ovnha_impediment_if(ovnha_repl_exists(&cluster->record) &&
+                                   !ovnha_repl_is_current(&cluster->record, node->name),
+                               OVNHA_IS_OUT_OF_SYNC) |
+           ovnha_impediment_if(score == OVNHA_SCORE_LAST_CHOICE, OVNHA_IS_NOT_READY) |
+           ovnha_impediment_if(score <= 0, OVNHA_LACKS_SCORE);
+}
+
+void ovnha_cli_anticipate_scores(struct ovnha_cli_cluster *cluster,
+                                 const json_t *judgement)
+{
+    for (size_t i = 0; i < cluster->n_nodes; i++) {
+        struct ovnha_cli_node *node = &cluster->node[i];
+
+        if (json_object_get(json_object_get(judgement, "withheld"), node->name)) {
+            node->score = TRIED_SCORE;
+        }
+    }
 }

@@ -3,12 +3,17 @@
 #define OVNHA_CLI_VIEW_TAKEOVER_H
 
 #include "cluster.h"
-#include "libovnha/protocol/takeover.h"
+#include "libovnha/rules/takeover.h"
 
-/* What Pacemaker's view shows of a node's ability to take over.  The result points into
- * the arguments.  Pure. */
-struct ovnha_takeover_facts
-ovnha_cli_takeover_facts(const struct ovnha_cli_cluster *cluster,
-                         const struct ovnha_cli_node *node);
+#include "cluster.h"
+
+/* The impediments of a node that Pacemaker's status and the CIB show. */
+unsigned ovnha_cli_impediments(const struct ovnha_cli_cluster *cluster,
+                               const struct ovnha_cli_node *node);
+
+/* A move restores the score of a node that has given way, so its checks count on that.
+ * `judgement` is a daemon's, or NULL. */
+void ovnha_cli_anticipate_scores(struct ovnha_cli_cluster *cluster,
+                                 const json_t *judgement);
 
 #endif

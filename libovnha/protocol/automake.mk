@@ -22,8 +22,6 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/protocol/repl_text.c \
 	libovnha/protocol/standing.c \
 	libovnha/protocol/standing.h \
-	libovnha/protocol/takeover.c \
-	libovnha/protocol/takeover.h \
 	libovnha/protocol/voters.c \
 	libovnha/protocol/voters.h \
 	libovnha/protocol/withdrawal.c \

@@ -167,10 +167,12 @@ static bool is_current(const struct ovnha_duty_facts *facts,
            strcmp(partner->attachment, member->attachment) == 0;
 }
 
+/* In synchronous mode, any current replica releases the clients that are waiting. */
 static bool has_current_replica(const struct ovnha_duty_facts *facts)
 {
     for (size_t i = 0; i < facts->n_partners; i++) {
-        if (is_current(facts, facts->partner[i]) && !facts->partner[i]->slow) {
+        if (is_current(facts, facts->partner[i]) && !facts->partner[i]->slow &&
+            (facts->synchronous || !facts->is_impeded[i])) {
             return true;
         }
     }
@@ -209,7 +211,8 @@ static bool begins_to_lag(const struct ovnha_duty_facts *facts,
            ovnha_repl_is_current(&facts->record, partner->node);
 }
 
-/* Pacemaker must not choose a lagging replica while another one has everything. */
+/* Pacemaker must not choose a lagging replica while it can choose one that has
+ * everything. */
 static bool is_superseded(const struct ovnha_duty_facts *facts,
                           const struct ovnha_partner *partner)
 {
@@ -378,6 +381,12 @@ static struct ovnha_duty lag_duty(const struct ovnha_duty_facts *facts)
 
     next.can_wait = true;
     return next;
+}
+
+bool ovnha_duty_compares_replicas(const struct ovnha_duty_facts *facts)
+{
+    return (facts->serving || facts->silent) && !facts->synchronous &&
+           find(facts, may_lag);
 }
 
 struct ovnha_duty ovnha_next_duty(const struct ovnha_duty_facts *facts)

@@ -47,8 +47,9 @@ struct ovnha_duty_facts {
     bool synchronous;          /* a database is synchronous */
     bool strict;               /* ... and its clients wait until a replica is in sync */
     enum ovnha_gate_standing standing[OVNHA_NODES_MAX]; /* of each partner, if so */
-    struct ovnha_voters configured; /* all nodes: the voters in format 1 */
-    struct ovnha_voters candidates; /* those that can run the resource */
+    bool is_impeded[OVNHA_NODES_MAX]; /* that partner could not take over */
+    struct ovnha_voters configured;   /* all nodes: the voters in format 1 */
+    struct ovnha_voters candidates;   /* those that can run the resource */
     struct ovnha_repl_state record;
     size_t n_partners;
     const struct ovnha_partner *partner[OVNHA_NODES_MAX];
@@ -75,6 +76,9 @@ struct ovnha_duty {
     bool can_wait;  /* no acknowledged write depends on when the CIB gets it */
     bool is_urgent; /* it depends on no report, and clients may be waiting for it */
 };
+
+/* Whether the next duty can depend on `is_impeded`, which is expensive to gather. */
+bool ovnha_duty_compares_replicas(const struct ovnha_duty_facts *facts);
 
 struct ovnha_duty ovnha_next_duty(const struct ovnha_duty_facts *facts);
 

@@ -8,10 +8,14 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/rules/busy_rule.h \
 	libovnha/rules/reachability.c \
 	libovnha/rules/reachability.h \
+	libovnha/rules/outage_rule.c \
+	libovnha/rules/outage_rule.h \
 	libovnha/rules/relay_rule.c \
 	libovnha/rules/relay_rule.h \
 	libovnha/rules/service_search.c \
 	libovnha/rules/service_search.h \
+	libovnha/rules/takeover.c \
+	libovnha/rules/takeover.h \
 	libovnha/rules/carrier.c \
 	libovnha/rules/carrier.h \
 	libovnha/rules/compaction.c \

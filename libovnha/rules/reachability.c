@@ -46,22 +46,24 @@ static bool fails_locally(const struct ovnha_service_facts *facts)
            (facts->own.attempt == OVNHA_ATTEMPT_FAILED && facts->lacks_listener);
 }
 
-bool ovnha_port_has_one_witness(const struct ovnha_service_facts *facts)
-{
-    return count_replicas(facts).failed == 1 && facts->was_served &&
-           facts->own.attempt == OVNHA_ATTEMPT_SERVED;
-}
-
 enum ovnha_port_state ovnha_port_judge(const struct ovnha_service_facts *facts)
 {
     const struct tally tally = count_replicas(facts);
 
+    if (facts->is_exhausted) {
+        return OVNHA_PORT_NOT_SERVED;
+    }
     if (facts->is_busy) {
-        return OVNHA_PORT_BUSY;
+        return facts->is_starved ? OVNHA_PORT_NOT_SERVED : OVNHA_PORT_BUSY;
+    }
+    if (facts->is_stale) {
+        return OVNHA_PORT_NOT_SERVED;
     }
     /* Two nodes that accepted each other's certificates no longer do.  Either may be
      * wrong, and a move to the wrong one could not be undone. */
-    const bool is_tls_dispute = tally.tls_failed && ovnha_port_has_one_witness(facts);
+    const bool is_tls_dispute = tally.tls_failed && tally.failed == 1 &&
+                                facts->was_served &&
+                                facts->own.attempt == OVNHA_ATTEMPT_SERVED;
 
     if (tally.served || (facts->has_new_client && !facts->lacks_listener) ||
         is_tls_dispute) {

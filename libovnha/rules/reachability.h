@@ -12,7 +12,7 @@
 
 /* The outcome of a node's latest attempt. */
 enum ovnha_attempt {
-    OVNHA_ATTEMPT_NONE, /* no result yet */
+    OVNHA_ATTEMPT_NONE, /* no result yet, or the node is unable to try */
     OVNHA_ATTEMPT_SERVED,
     OVNHA_ATTEMPT_FAILED,
     OVNHA_ATTEMPT_TLS_FAILED, /* so the network path works */
@@ -37,7 +37,10 @@ struct ovnha_service_facts {
     size_t n_replicas;
     struct ovnha_witness replica[OVNHA_NODES_MAX];
     bool is_busy;        /* the server is making progress, or a gate holds replies */
+    bool is_starved;     /* ... but no new client has been served for too long */
+    bool is_exhausted;   /* the server has no file descriptor left */
     bool lacks_listener; /* neither the server nor its gate listens on the port */
+    bool is_stale;       /* the port's relay answers, but receives no changes */
     bool has_new_client; /* a client has connected and been served since the failure */
     bool had_clients;    /* the former active node had some on this port */
     bool was_served;     /* a replica was, in this generation */
@@ -59,9 +62,6 @@ static inline bool ovnha_attempt_has_failed(enum ovnha_attempt attempt)
 /* The state at this moment.  The caller acts on OVNHA_PORT_NOT_SERVED only if it lasts.
  */
 enum ovnha_port_state ovnha_port_judge(const struct ovnha_service_facts *facts);
-
-/* Whether the failure may be that of the only replica that can tell. */
-bool ovnha_port_has_one_witness(const struct ovnha_service_facts *facts);
 
 /* A node's reach after its latest attempt.  `is_refuted`: the active node has reported
  * the port as served for some time, during which this node's attempts failed. */

@@ -23,13 +23,13 @@ bool ovnha_relay_is_behind(enum ovnha_relay_state target, enum ovnha_relay_state
 }
 
 /* When the active node is lost, the other relays stop following too.  A relay that was
- * cut off before then is still the worse one. */
+ * not current before then is still the worse one. */
 bool ovnha_relay_is_worse(enum ovnha_relay_state own, enum ovnha_relay_state best,
                           bool was_worse)
 {
     if (own == OVNHA_RELAY_STATE_NONE) {
         return best != OVNHA_RELAY_STATE_NONE;
     }
-    return own == OVNHA_RELAY_STATE_CUT_OFF &&
+    return own != OVNHA_RELAY_STATE_READY &&
            (was_worse || best == OVNHA_RELAY_STATE_READY);
 }

@@ -10,7 +10,7 @@
 enum ovnha_relay_state {
     OVNHA_RELAY_STATE_NONE,    /* the node has no such relay, or has not reported one */
     OVNHA_RELAY_STATE_CUT_OFF, /* it has no session with the active server */
-    OVNHA_RELAY_STATE_BEHIND,  /* it is loading, resuming or busy */
+    OVNHA_RELAY_STATE_BEHIND,  /* it is loading, resuming, stale or busy */
     OVNHA_RELAY_STATE_READY,
 };
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Decides when a node that is not served gives up the active role, and to which node. */
+/* Keeps the trial of a node that has not served its clients. */
 #include "service_search.h"
 
 /* Between the critical status and the move.  A short fault costs no switchover, and the
@@ -40,10 +40,24 @@ static void record_failure(struct ovnha_search *search,
     }
 }
 
+/* A node that is promoted despite its trial is either the best one, or the choice of an
+ * administrator or a constraint.  It then keeps the role against equally bad nodes. */
+static void note_role(struct ovnha_search *search, bool is_active, ovnha_msec now)
+{
+    if (is_active && !search->was_active && search->trial.turn) {
+        search->trial.turn = 1;
+    }
+    if (!is_active && search->was_active) {
+        search->left_at = now;
+    }
+    search->was_active = is_active;
+}
+
 void ovnha_search_observe(struct ovnha_search *search,
                           const struct ovnha_search_facts *facts, ovnha_msec now)
 {
-    note(&search->failed_since, facts->is_active && facts->is_confirmed, now);
+    note_role(search, facts->is_active, now);
+    note(&search->failed_since, facts->is_active && facts->may_move, now);
     note(&search->served_since, facts->has_active && !facts->n_failing, now);
     if (has_lasted(search->failed_since, MOVE_AFTER_MS, now)) {
         record_failure(search, facts);
@@ -57,14 +71,26 @@ void ovnha_search_observe(struct ovnha_search *search,
     }
 }
 
-bool ovnha_search_yields_to(const struct ovnha_search *search, bool is_active,
-                            const struct ovnha_trial *other, ovnha_msec now)
+void ovnha_search_release(struct ovnha_search *search)
 {
-    const struct ovnha_trial *own = &search->trial;
+    search->n_outages = 0;
+    search->left_at = 0;
+}
 
-    if (is_active && !has_lasted(search->failed_since, MOVE_AFTER_MS, now)) {
-        return false;
+/* A location preference must not bring the role back while the next node is tried. */
+bool ovnha_search_withholds(const struct ovnha_search *search, ovnha_msec now)
+{
+    if (search->was_active) {
+        return has_lasted(search->failed_since, MOVE_AFTER_MS, now);
     }
-    return other->n_failed != own->n_failed ? other->n_failed < own->n_failed
-                                            : other->turn < own->turn;
+    return search->trial.n_failed &&
+           (ovnha_search_is_final(search) ||
+            (search->left_at && !has_lasted(search->left_at, OVER_AFTER_MS, now)));
+}
+
+bool ovnha_trial_is_better(const struct ovnha_trial *trial,
+                           const struct ovnha_trial *than)
+{
+    return trial->n_failed != than->n_failed ? trial->n_failed < than->n_failed
+                                             : trial->turn < than->turn;
 }

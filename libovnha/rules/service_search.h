@@ -7,13 +7,13 @@
 
 #include <ovnha/deadline.h>
 
-/* The search for a node that serves its clients.
+/* The ranks of the nodes in the search for one that serves its clients.
  *
- * An active node that is not served records that in its trial.  It then leaves the role
- * to any available node that ranks higher: first those without a trial, then those with
- * fewer failed ports, then those that were tried earlier.  Every move therefore goes to a
- * node of higher rank, and a node's rank only falls during an outage.  So the search
- * ends, at the best node, which is the original one unless another served more ports. */
+ * An active node that has a reason to move (outage_rule.h) records that in its trial.  It
+ * then gives way (takeover.h) to a node that ranks higher: first those without a trial,
+ * then those with fewer failed ports, then those that were tried earlier.  The number of
+ * a node's failed ports only rises during an outage.  So the search ends, at the original
+ * node unless another one served more. */
 
 /* All zeros for a node that has not failed. */
 struct ovnha_trial {
@@ -25,14 +25,16 @@ struct ovnha_trial {
 struct ovnha_search {
     struct ovnha_trial trial;
     uint32_t n_outages;      /* that began here since this node last served */
-    ovnha_msec failed_since; /* this node is active and not served; or 0 */
+    ovnha_msec failed_since; /* this node is active, and has a reason to move; or 0 */
     ovnha_msec served_since; /* the active node has no failing port; or 0 */
+    ovnha_msec left_at;      /* when this node was last active; 0 after a release */
+    bool was_active;
 };
 
 struct ovnha_search_facts {
     bool is_active;
     uint32_t n_failing; /* the ports of the active node that are failing now */
-    bool is_confirmed;  /* one of them has failed for long enough */
+    bool may_move;      /* they are a reason to move */
     bool has_active;    /* a node is active, and is not busy */
     uint32_t last_turn; /* the highest of the other nodes */
 };
@@ -41,12 +43,18 @@ struct ovnha_search_facts {
 void ovnha_search_observe(struct ovnha_search *search,
                           const struct ovnha_search_facts *facts, ovnha_msec now);
 
-/* Whether the node leaves the active role to one with `other`, if that can take over. */
-bool ovnha_search_yields_to(const struct ovnha_search *search, bool is_active,
-                            const struct ovnha_trial *other, ovnha_msec now);
+/* An administrator is about to move the role to this node. */
+void ovnha_search_release(struct ovnha_search *search);
+
+/* Whether the node must have no score while a better one can take over.  Otherwise, a
+ * trial only makes it a later choice. */
+bool ovnha_search_withholds(const struct ovnha_search *search, ovnha_msec now);
 
 /* Whether the trial remains although another node serves.  The node has regained the role
  * and failed again, as a location preference would make it do without end. */
 bool ovnha_search_is_final(const struct ovnha_search *search);
+
+bool ovnha_trial_is_better(const struct ovnha_trial *trial,
+                           const struct ovnha_trial *than);
 
 #endif

@@ -14,5 +14,6 @@
 #include "agent/resident/storage/private.h"
 #include "agent/resident/sync/private.h"
 #include "agent/resident/synchronous/private.h"
+#include "agent/resident/takeover/private.h"
 
 #endif

@@ -436,6 +436,17 @@ static enum ovnha_result get_placement(const struct ovnha_provider *p, bool live
     return ovnha_fail(err, OVNHA_ERR_SYSTEM, "the scheduler is not simulated");
 }
 
+static enum ovnha_result forecast_move(const struct ovnha_provider *p, const char *target,
+                                       struct ovnha_forecast *forecast,
+                                       struct ovnha_err *err)
+{
+    (void)p;
+    (void)err;
+    ovnha_text_copy(forecast->promoted, sizeof forecast->promoted,
+                    is_in_maintenance ? here->name : target);
+    return OVNHA_OK;
+}
+
 /* There is no copy of the CIB on disk. */
 static uint64_t saved_version(const struct ovnha_provider *p)
 {
@@ -535,7 +546,8 @@ MOCK(enum ovnha_result, ovnha_child_start, struct ovnha_child *child, const char
      void (*work)(int fd, void *aux), void *aux, struct ovnha_err *err)
 {
     const bool is_attribute = strcmp(name, "ovnha-attribute") == 0;
-    const bool is_watched = strcmp(name, "ovnha-readiness") == 0;
+    const bool is_watched =
+        strcmp(name, "ovnha-readiness") == 0 || strcmp(name, "ovnha-forecast") == 0;
     int fds[2];
 
     if (is_attribute && is_moving(here)) {
@@ -640,6 +652,7 @@ const struct ovnha_provider_class simulated_provider = {
     .saved_version = saved_version,
     .saved_is_unmanaged = saved_is_unmanaged,
     .get_placement = get_placement,
+    .forecast_move = forecast_move,
 
     .set_attribute = set_attribute,
     .start_score = start_score,

@@ -71,6 +71,26 @@ static void a_busy_server_or_a_new_client_outweighs_the_replicas(void **state)
     assert_state(BUSY);
 }
 
+static void a_busy_server_must_serve_a_new_client_in_the_end(void **state)
+{
+    (void)state;
+    facts.is_busy = facts.is_starved = true;
+    assert_state(NOT_SERVED);
+    facts.is_starved = false;
+    facts.is_exhausted = facts.has_new_client = true;
+    assert_state(NOT_SERVED);
+}
+
+static void a_relay_that_answers_from_its_cache_does_not_serve(void **state)
+{
+    (void)state;
+    facts.replica[0] = facts.replica[1] = WITNESS(SERVED, REMOTE);
+    facts.is_stale = facts.has_new_client = true;
+    assert_state(NOT_SERVED);
+    facts.is_busy = true; /* the server is, so no relay gets changes */
+    assert_state(BUSY);
+}
+
 static void one_replica_cannot_outvote_the_active_node_on_tls(void **state)
 {
     (void)state;
@@ -122,6 +142,9 @@ int main(void)
         cmocka_unit_test_setup(all_replicas_that_can_tell_must_agree, set_up),
         cmocka_unit_test_setup(a_replica_must_have_reached_the_port, set_up),
         cmocka_unit_test_setup(a_busy_server_or_a_new_client_outweighs_the_replicas,
+                               set_up),
+        cmocka_unit_test_setup(a_busy_server_must_serve_a_new_client_in_the_end, set_up),
+        cmocka_unit_test_setup(a_relay_that_answers_from_its_cache_does_not_serve,
                                set_up),
         cmocka_unit_test_setup(one_replica_cannot_outvote_the_active_node_on_tls, set_up),
         cmocka_unit_test_setup(the_active_node_can_tell_alone_if_the_cause_is_local,

@@ -57,7 +57,16 @@ static void a_relay_that_was_cut_off_first_stays_worse(void **state)
     assert_false(is_worse("cut-off", "loading", false));
     assert_true(is_worse("cut-off", "ready", false));
     assert_true(is_worse("cut-off", "cut-off", true));
-    assert_false(is_worse("loading", "ready", true));
+}
+
+static void only_a_ready_relay_is_current(void **state)
+{
+    (void)state;
+    assert_true(is_worse("busy", "ready", false));
+    assert_true(is_worse("stale", "ready", false));
+    assert_true(is_worse("loading", "loading", true));
+    assert_false(is_worse("loading", "loading", false));
+    assert_false(is_worse("ready", "ready", true));
 }
 
 int main(void)
@@ -68,6 +77,7 @@ int main(void)
         cmocka_unit_test(a_switchover_does_not_wait_for_an_unreported_relay),
         cmocka_unit_test(any_relay_is_better_than_none),
         cmocka_unit_test(a_relay_that_was_cut_off_first_stays_worse),
+        cmocka_unit_test(only_a_ready_relay_is_current),
     };
 
     return cmocka_run_group_tests_name("relay rule", tests, NULL, NULL);

@@ -6,59 +6,154 @@
 
 #include <cmocka.h>
 
-#include "libovnha/protocol/lag.h"
-#include "libovnha/protocol/takeover.h"
+#include <ovnha/eligibility.h>
 
-#define OBSTACLES(...)                                                                   \
-    ovnha_takeover_obstacles(&(struct ovnha_takeover_facts){__VA_ARGS__})
+#include "libovnha/rules/takeover.h"
 
-static void each_fact_is_an_obstacle(void **state)
+#define NEVER OVNHA_SCORE_NEVER
+
+static struct ovnha_takeover_facts facts;
+
+/* An active node, and one peer. */
+static int set_up(void **state)
 {
     (void)state;
-    assert_int_equal(OBSTACLES(.node = "b"), 0);
-    assert_int_equal(OBSTACLES(.absent = true), OVNHA_OBSTACLE_ABSENT);
-    assert_int_equal(OBSTACLES(.unmanaged = true), OVNHA_OBSTACLE_UNMANAGED);
-    assert_int_equal(OBSTACLES(.banned = true), OVNHA_OBSTACLE_BANNED);
-    assert_int_equal(OBSTACLES(.stopped = true), OVNHA_OBSTACLE_STOPPED);
-    assert_int_equal(OBSTACLES(.behind = true), OVNHA_OBSTACLE_BEHIND);
-    assert_int_equal(OBSTACLES(.unwritable = true), OVNHA_OBSTACLE_UNWRITABLE);
-    assert_int_equal(OBSTACLES(.not_ready = true), OVNHA_OBSTACLE_NOT_READY);
-    assert_int_equal(OBSTACLES(.no_carrier = true), OVNHA_OBSTACLE_NO_CARRIER);
-    assert_int_equal(OBSTACLES(.no_score = true), OVNHA_OBSTACLE_NO_SCORE);
+    facts = (struct ovnha_takeover_facts){.score = OVNHA_SCORE_ACTIVE, .n_peers = 1};
+    return 0;
 }
 
-static void an_obstacle_hides_its_consequences(void **state)
+static int score_with(unsigned own, unsigned of_peer)
 {
-    (void)state;
-    assert_int_equal(OBSTACLES(.absent = true, .unmanaged = true, .stopped = true),
-                     OVNHA_OBSTACLE_ABSENT);
-    assert_int_equal(OBSTACLES(.banned = true, .stopped = true, .no_score = true),
-                     OVNHA_OBSTACLE_BANNED | OVNHA_OBSTACLE_STOPPED);
+    facts.self.impediments = own;
+    facts.peer[0].impediments = of_peer;
+    return ovnha_takeover_decide(&facts).score;
 }
 
-static void only_a_current_entry_is_in_sync(void **state)
+static void a_replica_gets_the_lowest_score_of_its_impediments(void **state)
 {
-    static const char lagging[] = {OVNHA_LAG_TOKEN, 't', '\0'};
-    struct ovnha_repl_state record = {0};
+    (void)state;
+    facts.score = OVNHA_SCORE_PREFERRED;
+    assert_int_equal(score_with(0, 0), OVNHA_SCORE_PREFERRED);
+    assert_int_equal(score_with(OVNHA_IS_OUTDATED, OVNHA_IS_ABSENT), 40);
+    assert_int_equal(score_with(OVNHA_RELAY_LOADS, 0), 40);
+    assert_int_equal(score_with(OVNHA_LACKS_RELAY, 0), 10);
+    assert_int_equal(score_with(OVNHA_IS_OUTDATED | OVNHA_IS_NOT_READY, 0), 10);
+    assert_int_equal(score_with(OVNHA_IS_NOT_READY | OVNHA_IS_UNFIT, OVNHA_IS_ABSENT),
+                     NEVER);
+    assert_int_equal(score_with(OVNHA_LACKS_GATE, OVNHA_IS_ABSENT), NEVER);
+    facts.score = NEVER;
+    assert_int_equal(score_with(OVNHA_IS_NOT_READY, 0), NEVER);
+}
+
+static void the_checks_of_a_start_do_not_demote_the_active_node(void **state)
+{
+    (void)state;
+    assert_int_equal(
+        score_with(OVNHA_IS_NOT_READY | OVNHA_IS_UNFIT | OVNHA_LACKS_RELAY, 0),
+        OVNHA_SCORE_ACTIVE);
+}
+
+static void a_node_gives_way_only_to_one_that_can_take_over(void **state)
+{
+    static const unsigned motives[] = {OVNHA_IS_UNWRITABLE, OVNHA_FAILED_GATE,
+                                       OVNHA_LACKS_CARRIER, OVNHA_FAILED_CLIENTS};
+    static const unsigned obstacles[] = {
+        OVNHA_IS_ABSENT,   OVNHA_IS_UNMANAGED,  OVNHA_IS_BANNED,      OVNHA_IS_STOPPED,
+        OVNHA_LACKS_SCORE, OVNHA_LACKS_ADDRESS, OVNHA_IS_OUT_OF_SYNC, OVNHA_IS_LAGGING,
+        OVNHA_IS_SLOW,     OVNHA_IS_INELIGIBLE, OVNHA_IS_UNWRITABLE,  OVNHA_LACKS_CARRIER,
+        OVNHA_IS_NOT_READY};
 
     (void)state;
-    ovnha_repl_attempt(&record, "a", "g1");
-    ovnha_repl_open(&record);
-    ovnha_repl_join(&record, "b", "t1");
-    ovnha_repl_join(&record, "c", lagging);
-    assert_int_equal(OBSTACLES(.node = "b", .record = &record), 0);
-    assert_int_equal(OBSTACLES(.node = "c", .record = &record),
-                     OVNHA_OBSTACLE_NOT_IN_SYNC);
-    assert_int_equal(OBSTACLES(.node = "d", .record = &record),
-                     OVNHA_OBSTACLE_NOT_IN_SYNC);
+    for (size_t m = 0; m < sizeof motives / sizeof motives[0]; m++) {
+        assert_int_equal(score_with(motives[m], 0), NEVER);
+        for (size_t o = 0; o < sizeof obstacles / sizeof obstacles[0]; o++) {
+            assert_int_equal(score_with(motives[m], obstacles[o]), OVNHA_SCORE_ACTIVE);
+            assert_int_equal(ovnha_takeover_decide(&facts).motive, motives[m]);
+        }
+    }
+}
+
+static void the_successor_is_the_first_peer_without_an_obstacle(void **state)
+{
+    (void)state;
+    facts.n_peers = 2;
+    assert_int_equal(score_with(OVNHA_IS_UNWRITABLE, OVNHA_IS_BANNED), NEVER);
+    assert_int_equal(ovnha_takeover_decide(&facts).successor, 1);
+    facts.must_stay = true;
+    assert_int_equal(score_with(OVNHA_IS_UNWRITABLE, 0), OVNHA_SCORE_ACTIVE);
+    assert_int_equal(ovnha_takeover_decide(&facts).successor, 0);
+}
+
+static void only_a_node_that_serves_no_writes_accepts_a_partial_successor(void **state)
+{
+    (void)state;
+    assert_int_equal(
+        score_with(OVNHA_IS_UNWRITABLE, OVNHA_LACKS_RELAY | OVNHA_LACKS_FORECAST), NEVER);
+    assert_int_equal(score_with(OVNHA_FAILED_CLIENTS, OVNHA_LACKS_RELAY),
+                     OVNHA_SCORE_ACTIVE);
+    assert_int_equal(score_with(OVNHA_FAILED_CLIENTS, OVNHA_LACKS_FORECAST),
+                     OVNHA_SCORE_ACTIVE);
+}
+
+static void a_tried_node_gives_way_only_to_a_better_one(void **state)
+{
+    (void)state;
+    facts.self.trial = (struct ovnha_trial){.turn = 2, .n_failed = 1};
+    facts.peer[0].trial = (struct ovnha_trial){.turn = 1, .n_failed = 1};
+    assert_int_equal(score_with(OVNHA_FAILED_CLIENTS, OVNHA_WAS_TRIED), NEVER);
+    facts.score = OVNHA_SCORE_FOLLOWING;
+    assert_int_equal(score_with(OVNHA_WAS_TRIED, OVNHA_WAS_TRIED), OVNHA_SCORE_TRIED);
+    facts.peer[0].trial.n_failed = 2;
+    assert_int_equal(score_with(OVNHA_FAILED_CLIENTS, OVNHA_WAS_TRIED), facts.score);
+    facts.peer[0].trial = facts.self.trial;
+    assert_int_equal(score_with(OVNHA_FAILED_CLIENTS, OVNHA_WAS_TRIED), facts.score);
+}
+
+static void a_failed_promotion_gives_way_to_any_that_failed_earlier(void **state)
+{
+    const unsigned waiting = OVNHA_LACKS_SCORE | OVNHA_IS_LAGGING | OVNHA_IS_NOT_READY |
+                             OVNHA_FAILED_PROMOTION;
+
+    (void)state;
+    facts.score = OVNHA_SCORE_PREFERRED;
+    facts.self.failed_turn = 2;
+    facts.peer[0].failed_turn = 1;
+    assert_int_equal(score_with(OVNHA_FAILED_PROMOTION, waiting), NEVER);
+    assert_int_equal(score_with(OVNHA_FAILED_PROMOTION, OVNHA_IS_OUT_OF_SYNC),
+                     facts.score);
+    facts.peer[0].failed_turn = 3;
+    assert_int_equal(score_with(OVNHA_FAILED_PROMOTION, waiting), facts.score);
+}
+
+static void an_impediment_hides_its_consequences(void **state)
+{
+    (void)state;
+    assert_int_equal(
+        ovnha_impediments_reduce(OVNHA_IS_ABSENT | OVNHA_IS_UNMANAGED | OVNHA_IS_STOPPED),
+        OVNHA_IS_ABSENT);
+    assert_int_equal(
+        ovnha_impediments_reduce(OVNHA_IS_BANNED | OVNHA_IS_STOPPED | OVNHA_LACKS_SCORE),
+        OVNHA_IS_BANNED | OVNHA_IS_STOPPED);
+    assert_string_equal(ovnha_impediments_describe(OVNHA_LACKS_SCORE | OVNHA_IS_BANNED),
+                        "is banned");
 }
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(each_fact_is_an_obstacle),
-        cmocka_unit_test(an_obstacle_hides_its_consequences),
-        cmocka_unit_test(only_a_current_entry_is_in_sync),
+        cmocka_unit_test_setup(a_replica_gets_the_lowest_score_of_its_impediments,
+                               set_up),
+        cmocka_unit_test_setup(the_checks_of_a_start_do_not_demote_the_active_node,
+                               set_up),
+        cmocka_unit_test_setup(a_node_gives_way_only_to_one_that_can_take_over, set_up),
+        cmocka_unit_test_setup(the_successor_is_the_first_peer_without_an_obstacle,
+                               set_up),
+        cmocka_unit_test_setup(
+            only_a_node_that_serves_no_writes_accepts_a_partial_successor, set_up),
+        cmocka_unit_test_setup(a_tried_node_gives_way_only_to_a_better_one, set_up),
+        cmocka_unit_test_setup(a_failed_promotion_gives_way_to_any_that_failed_earlier,
+                               set_up),
+        cmocka_unit_test_setup(an_impediment_hides_its_consequences, set_up),
     };
 
     return cmocka_run_group_tests_name("takeover", tests, NULL, NULL);

@@ -18,6 +18,9 @@
 #define PLAIN_REPLY_BYTES 3
 #define TLS_REPLY_BYTES   12000
 
+/* More than a daemon's probe or a health check receives without TLS. */
+#define PROBE_BYTES 256
+
 struct ovnha_arrivals {
     unsigned char family;
     uint16_t port;
@@ -80,16 +83,23 @@ static bool examine(const struct ovnha_socket *socket, void *aux)
     if (info) {
         memcpy(&sent, info + offset, sizeof sent); /* it is not aligned */
     }
-    if (socket->local_port != arrivals->port || sent < arrivals->reply_bytes) {
+    if (socket->local_port != arrivals->port || sent < PLAIN_REPLY_BYTES) {
         return true;
     }
-    const bool is_new = !arrivals->seen.has_new && !is_old(arrivals, socket);
-    const bool is_live = !arrivals->seen.has_live && !socket->message->idiag_retrans &&
+    struct ovnha_clients_seen *seen = &arrivals->seen;
+    const bool was_there = is_old(arrivals, socket);
+    const bool has_reply = sent >= arrivals->reply_bytes;
+    const bool is_new = !seen->has_new && has_reply && !was_there;
+    const bool is_real = !seen->has_any && has_reply && sent >= PROBE_BYTES;
+    /* A session whose TLS handshake has failed does not last. */
+    const bool is_live = !seen->has_live && (has_reply || was_there) &&
+                         !socket->message->idiag_retrans &&
                          socket->message->idiag_state == OVNHA_TCP_ESTABLISHED;
 
-    if ((is_new || is_live) && !ovnha_client_address_is_here(socket->remote)) {
-        arrivals->seen.has_new = arrivals->seen.has_new || is_new;
-        arrivals->seen.has_live = arrivals->seen.has_live || is_live;
+    if ((is_new || is_real || is_live) && !ovnha_client_address_is_here(socket->remote)) {
+        seen->has_new = seen->has_new || is_new;
+        seen->has_any = seen->has_any || is_real;
+        seen->has_live = seen->has_live || is_live;
     }
     return true;
 }

@@ -15,6 +15,7 @@ struct ovnha_arrivals;
 struct ovnha_clients_seen {
     bool has_new;  /* one was accepted since the watch began */
     bool has_live; /* one is connected now, and acknowledges what it is sent */
+    bool has_any;  /* an old or a new one has received more than a probe does */
 };
 
 /* `address` selects the address family.  Returns NULL if out of memory. */

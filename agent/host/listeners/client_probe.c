@@ -62,20 +62,39 @@ static enum ovnha_result run_client(const struct ovnha_client_probe *probe,
     ovnha_words_add(&words, "%s", probe->method);
     ovnha_words_add(&words, "%s", transaction);
     const struct ovnha_spawn spawn = {.argv = words.argv, .stop_fd = probe->stop_fd};
+    const enum ovnha_result result = ovnha_words_check(&words, err);
 
-    return ovnha_spawn_run(&spawn, ran, deadline, err);
+    return result == OVNHA_OK ? ovnha_spawn_run(&spawn, ran, deadline, err) : result;
 }
 
 /* A missing openssl counts as a rejection, because doubt must not attract the role. */
-static bool distrusts_itself(const struct ovnha_tls_files *tls)
+static bool is_rejected(const struct ovnha_tls_files *tls, const char *purpose)
 {
-    const char *const argv[] = {"openssl",    "verify",  "-CAfile", tls->cacert,
-                                "-untrusted", tls->cert, tls->cert, NULL};
+    const char *const argv[] = {"openssl", "verify",    "-purpose",   purpose,
+                                "-CAfile", tls->cacert, "-untrusted", tls->cert,
+                                tls->cert, NULL};
     struct ovnha_spawn_result ran;
 
     return ovnha_spawn_run(&(struct ovnha_spawn){.argv = argv}, &ran,
                            ovnha_deadline_after(ovnha_now(), VERIFY_MS),
                            NULL) != OVNHA_OK;
+}
+
+/* Errors of the handshake are logged with the name of the call that met them; any other
+ * one comes from loading the files.  An alert is the server's verdict on this node's
+ * certificate, and clients have their own. */
+static void assign_blame(const struct ovnha_tls_files *tls,
+                         struct ovnha_probe_result *out)
+{
+    const char *error = out->err.text;
+    const bool has_connected =
+        strncmp(error, "SSL_connect", strlen("SSL_connect")) == 0 ||
+        strncmp(error, "SSL_read", strlen("SSL_read")) == 0 ||
+        strncmp(error, "SSL_write", strlen("SSL_write")) == 0;
+
+    out->distrusts_itself = is_rejected(tls, "any");
+    out->is_own_fault =
+        !has_connected || (strstr(error, " alert ") && is_rejected(tls, "sslclient"));
 }
 
 static enum ovnha_result ask_over_tls(const struct ovnha_client_probe *probe,
@@ -95,7 +114,7 @@ static enum ovnha_result ask_over_tls(const struct ovnha_client_probe *probe,
         *results = reply ? json_loads(reply, JSON_DISABLE_EOF_CHECK, NULL) : NULL;
     } else if (result == OVNHA_ERR_REFUSED && find_tls_error(ran.output, &out->err)) {
         out->attempt = OVNHA_ATTEMPT_TLS_FAILED;
-        out->distrusts_itself = distrusts_itself(&probe->params->tls[probe->db]);
+        assign_blame(&probe->params->tls[probe->db], out);
     }
     free(text);
     json_decref(request);

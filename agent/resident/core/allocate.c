@@ -15,10 +15,12 @@
 #include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
+#include "agent/resident/takeover.h"
 
 static void destroy_modules(const struct resident *r)
 {
     ovnha_reporting_destroy(r->reporting);
+    ovnha_takeover_destroy(r->takeover);
     ovnha_reachability_destroy(r->reachability);
     ovnha_pacemaker_destroy(r->pacemaker);
     ovnha_roles_destroy(r->roles);
@@ -52,13 +54,14 @@ struct resident *ovnha_resident_allocate(qb_loop_t *loop)
         .roles = ovnha_roles_create(),
         .pacemaker = ovnha_pacemaker_create(),
         .reachability = ovnha_reachability_create(),
+        .takeover = ovnha_takeover_create(),
         .reporting = ovnha_reporting_create(),
     };
     struct resident *r = malloc(sizeof *r);
 
     if (!r || !parts.membership || !parts.peers || !parts.instance || !parts.storage ||
         !parts.sync || !parts.synchronous || !parts.roles || !parts.pacemaker ||
-        !parts.reachability || !parts.reporting) {
+        !parts.reachability || !parts.takeover || !parts.reporting) {
         destroy_modules(&parts);
         free(r);
         return NULL;

@@ -77,11 +77,13 @@ static void prepare(struct resident *r, struct ovnha_request *request, const cha
     const bool is_cold = is_here ? ovnha_instance_northd_is_cold(r)
                                  : is_present && peer->beat.northd_cold;
     const bool relay_loads = ovnha_reachability_relay_is_behind(r, node);
+    const bool is_withheld = ovnha_reachability_can_release(r, node);
 
-    if (is_cold) {
+    if (is_cold || is_withheld) {
         ovnha_resident_beat_with(r, "prepare", json_string(node));
     }
-    ovnha_request_reply(request, is_cold       ? "{\"ready\":false}"
+    ovnha_request_reply(request, is_withheld   ? "{\"ready\":false,\"score\":true}"
+                                 : is_cold     ? "{\"ready\":false}"
                                  : relay_loads ? "{\"ready\":false,\"relay\":true}"
                                                : "{\"ready\":true}");
 }

@@ -36,6 +36,11 @@ void ovnha_pacemaker_watch_carrier(struct resident *r)
     }
 }
 
+const char *ovnha_pacemaker_interface(const struct resident *r)
+{
+    return r->pacemaker->carrier.interface.name;
+}
+
 const char *ovnha_pacemaker_down_interface(const struct resident *r)
 {
     const struct resident_carrier *carrier = &r->pacemaker->carrier;

@@ -4,6 +4,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 
 #include "agent/resident/instance.h"
 
@@ -73,9 +74,20 @@ const char *ovnha_pacemaker_hindrance(const struct resident *r)
     return r->pacemaker->readiness.hindrance.text;
 }
 
-bool ovnha_pacemaker_is_unfit(const struct resident *r)
+unsigned ovnha_pacemaker_readiness(const struct resident *r)
 {
-    return r->pacemaker->readiness.checked.host.is_fatal;
+    const struct resident_readiness *readiness = &r->pacemaker->readiness;
+
+    return readiness->impediment |
+           ovnha_impediment_if(readiness->checked.host.is_fatal, OVNHA_IS_UNFIT) |
+           ovnha_impediment_if(*ovnha_pacemaker_gate_obstacle(r), OVNHA_LACKS_GATE);
+}
+
+bool ovnha_pacemaker_may_hold_expired(const struct resident *r)
+{
+    const int64_t until = r->pacemaker->certificate.first_until;
+
+    return until && until <= time(NULL);
 }
 
 const char *ovnha_pacemaker_gate_obstacle(const struct resident *r)

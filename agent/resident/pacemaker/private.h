@@ -9,8 +9,8 @@
 #include "agent/host/operation/worker.h"
 #include "agent/host/listeners/interface.h"
 #include "agent/resident/pacemaker.h"
-#include "libovnha/protocol/takeover.h"
 #include "libovnha/rules/carrier.h"
+#include "libovnha/rules/takeover.h"
 
 /* Only the files in this directory, and tests, include this header. */
 
@@ -54,12 +54,6 @@ struct resident_score {
     ovnha_msec moved_at;   /* when `generation` was first seen */
     ovnha_msec again_at;   /* when to publish again; 0: never */
     ovnha_msec demoted_at; /* the recorded active node is a replica since then; or 0 */
-
-    /* While this node cannot write. */
-    bool relief;            /* another node could take over */
-    ovnha_msec relief_due;  /* when that is checked again */
-    ovnha_msec gave_way_at; /* no node has served since then; or 0 */
-    ovnha_msec stay_until;  /* this node does not give way again before then */
 };
 
 enum resident_attribute {
@@ -90,6 +84,7 @@ struct resident_certificate {
     bool known;
     char ends[32];       /* "2026-12-31 23:59:59Z"; "": not soon */
     int64_t from, until; /* in s since 1970 */
+    int64_t first_until; /* the earliest since the daemon started, or 0 */
     ovnha_msec due;
     uint64_t stamp;         /* of the files when they were last read */
     struct ovnha_task task; /* runs openssl */
@@ -115,7 +110,8 @@ struct resident_readiness {
     bool had_active;    /* the daemon of the active node was present then */
     bool is_known;      /* the first check has ended, or is overdue */
     struct resident_checked checked;
-    struct ovnha_err hindrance; /* as the other nodes were told */
+    unsigned impediment;        /* as the other nodes were told, or 0 */
+    struct ovnha_err hindrance; /* its cause */
 };
 
 struct resident_pacemaker {
@@ -128,12 +124,8 @@ struct resident_pacemaker {
     struct resident_certificate certificate;
 };
 
-/* Whether the node should leave the active role to one that has a carrier. */
-bool ovnha_pacemaker_lacks_carrier(const struct resident *r);
-
-/* Returns false if the score has to wait for the first check. */
-bool ovnha_pacemaker_lower_if_not_ready(const struct resident *r,
-                                        struct ovnha_eligibility *eligibility);
+/* Whether a replica's `score` has to wait for the first readiness check. */
+bool ovnha_pacemaker_awaits_check(const struct resident *r, int score);
 /* Whether a promote operation is running, or is the next to begin. */
 bool ovnha_pacemaker_is_promote_called(const struct resident *r);
 /* Refuses the attempt if the job has found a hindrance, and another node can take over.

@@ -23,6 +23,7 @@
 #include "agent/resident/reachability.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/sync.h"
+#include "agent/resident/takeover.h"
 
 #define EVERY_MS 5000
 #define CHECK_MS 3000
@@ -140,22 +141,36 @@ static const char *find_hindrance(const struct resident *r)
         return "its certificate is not valid yet";
     }
     found = ovnha_resident_rejected_by_tls(r);
-    return found ? found : ovnha_reachability_relay_hindrance(r);
+    return found ? found : "";
 }
 
 static void note_hindrance(struct resident *r)
 {
-    struct ovnha_err *noted = &r->pacemaker->readiness.hindrance;
+    struct resident_readiness *readiness = &r->pacemaker->readiness;
     const char *found = find_hindrance(r);
+    const unsigned impediment =
+        found[0] ? OVNHA_IS_NOT_READY
+                 : ovnha_reachability_relay_impediment(r) & OVNHA_LACKS_RELAY;
 
-    if (!found[0] != !noted->text[0]) {
-        qb_log(found[0] ? LOG_WARNING : LOG_NOTICE, "this node is %s%s",
-               found[0] ? "not ready to serve: " : "ready to serve again", found);
+    if (impediment == OVNHA_LACKS_RELAY) {
+        found = ovnha_reachability_relay_hindrance(r);
     }
-    /* What the peers are told also depends on the cause. */
-    if (strncmp(found, noted->text, sizeof noted->text - 1) != 0) {
-        ovnha_text_copy(noted->text, sizeof noted->text, found);
+    if (!impediment != !readiness->impediment) {
+        qb_log(impediment ? LOG_WARNING : LOG_NOTICE, "this node is %s%s",
+               impediment ? "not ready to serve: " : "ready to serve again", found);
+    }
+    ovnha_text_copy(readiness->hindrance.text, sizeof readiness->hindrance.text, found);
+    if (impediment != readiness->impediment) {
+        readiness->impediment = impediment;
         ovnha_resident_tell(r);
+    }
+}
+
+static void note_first_expiry(struct resident_certificate *certificate)
+{
+    if (certificate->known &&
+        (!certificate->first_until || certificate->until < certificate->first_until)) {
+        certificate->first_until = certificate->until;
     }
 }
 
@@ -177,6 +192,7 @@ void ovnha_pacemaker_watch_readiness(struct resident *r)
             start_check(r);
         }
     }
+    note_first_expiry(&r->pacemaker->certificate);
     note_hindrance(r);
 }
 
@@ -184,25 +200,10 @@ void ovnha_pacemaker_watch_readiness(struct resident *r)
  * The consequences.
  */
 
-bool ovnha_pacemaker_lower_if_not_ready(const struct resident *r,
-                                        struct ovnha_eligibility *eligibility)
+bool ovnha_pacemaker_awaits_check(const struct resident *r, int score)
 {
-    if (eligibility->score <= OVNHA_SCORE_NEVER ||
-        eligibility->score >= OVNHA_SCORE_ACTIVE) {
-        return true;
-    }
-    if (*ovnha_pacemaker_gate_obstacle(r)) {
-        eligibility->score = OVNHA_SCORE_NEVER;
-        snprintf(eligibility->reason, sizeof eligibility->reason,
-                 "is not ready to start its gate: %.160s",
-                 ovnha_pacemaker_gate_obstacle(r));
-    } else if (*ovnha_pacemaker_hindrance(r)) {
-        eligibility->score =
-            ovnha_pacemaker_is_unfit(r) ? OVNHA_SCORE_NEVER : OVNHA_SCORE_LAST_CHOICE;
-        snprintf(eligibility->reason, sizeof eligibility->reason,
-                 "is not ready to serve: %.200s", ovnha_pacemaker_hindrance(r));
-    }
-    return r->pacemaker->readiness.is_known;
+    return score > OVNHA_SCORE_NEVER && score < OVNHA_SCORE_ACTIVE &&
+           !r->pacemaker->readiness.is_known;
 }
 
 /* Running servers may still use earlier TLS files.  After a refusal they would not start
@@ -212,7 +213,7 @@ static bool refusal_helps(const struct resident *r,
 {
     return (!readiness->is_about_tls || ovnha_resident_is_restarting(r) ||
             ovnha_peers_can_commit_record(r, ovnha_sync_record(r))) &&
-           ovnha_sync_peer_can_take_over(r, true);
+           ovnha_takeover_is_possible(r, OVNHA_IS_NOT_READY, true);
 }
 
 void ovnha_pacemaker_attempt_if_ready(struct resident *r, struct ovnha_request *request)

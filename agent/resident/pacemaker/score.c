@@ -17,22 +17,14 @@
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/peers.h"
-#include "agent/resident/reachability.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/sync.h"
-#include "agent/resident/synchronous.h"
+#include "agent/resident/takeover.h"
 #include "libovnha/rules/busy_rule.h"
 
 /* By then attrd's instances have come to agree.  A value that is there already costs
  * nothing when it is written again. */
 #define REPEAT_MS 15000
-
-/* Who could take over from a copy that cannot write: the CIB is asked for that. */
-#define RELIEF_MS 1000
-/* By then another one serves, or will not; this one serves what it can then, for so long.
- */
-#define TAKEN_OVER_MS 20000
-#define STAY_MS       (10 * 60 * 1000)
 
 /* With a large transaction, or with a replica that reads everything.  The active is not
  * replaced for that. */
@@ -151,85 +143,6 @@ static void forget_if_repeated(struct resident *r)
     }
 }
 
-/*
- * A full disk, a gate that keeps failing, or a lost carrier.
- */
-
-/* A promotion counts when most members keep its record, and an active that keeps none
- * stays where it would not.  A replica that keeps none is offered to nobody. */
-static bool can_be_recorded(const struct resident *r)
-{
-    const struct ovnha_voters *members = &ovnha_sync_record(r)->voters;
-
-    return !ovnha_sync_is_unsaved(r) || !ovnha_resident_may_acknowledge(r) ||
-           members->n == 0 || ovnha_peers_can_commit(r, members);
-}
-
-static bool somebody_can_take_over(struct resident *r)
-{
-    if (ovnha_deadline_passed(r->pacemaker->score.relief_due, ovnha_now())) {
-        r->pacemaker->score.relief = ovnha_sync_peer_can_take_over(r, true);
-        r->pacemaker->score.relief_due = ovnha_deadline_after(ovnha_now(), RELIEF_MS);
-    }
-    return r->pacemaker->score.relief && can_be_recorded(r);
-}
-
-/* Whoever was to take over has not, for whatever reason.  The time counts from the end of
- * the switchover. */
-static bool is_in_vain(struct resident *r)
-{
-    const bool nobody_serves = ovnha_instance_condition(r) != OVNHA_COPY_ACTIVE &&
-                               !ovnha_resident_serving_peer(r) &&
-                               !ovnha_resident_awaits_handover(r);
-
-    if (ovnha_resident_lasts(&r->pacemaker->score.gave_way_at, nobody_serves,
-                             TAKEN_OVER_MS)) {
-        r->pacemaker->score.stay_until = ovnha_deadline_after(ovnha_now(), STAY_MS);
-    }
-    return r->pacemaker->score.stay_until &&
-           !ovnha_deadline_passed(r->pacemaker->score.stay_until, ovnha_now());
-}
-
-/* Where nobody else could go on, reading is served, and what still fits in. */
-static void give_way_on_full_disk(struct resident *r,
-                                  struct ovnha_eligibility *eligibility)
-{
-    const char *trouble = ovnha_resident_write_trouble(r);
-
-    if (*trouble && eligibility->score > OVNHA_SCORE_NEVER && !is_in_vain(r) &&
-        somebody_can_take_over(r)) {
-        eligibility->score = OVNHA_SCORE_NEVER;
-        snprintf(eligibility->reason, sizeof eligibility->reason,
-                 "cannot write to %.100s: %.60s; another node can take over",
-                 ovnha_sync_is_unsaved(r) ? r->context->paths.record
-                                          : r->context->database_dir,
-                 trouble);
-    }
-}
-
-static void give_way_on_failed_gate(struct resident *r,
-                                    struct ovnha_eligibility *eligibility)
-{
-    if (ovnha_synchronous_has_failed(r) && eligibility->score > OVNHA_SCORE_NEVER &&
-        !is_in_vain(r) && somebody_can_take_over(r)) {
-        eligibility->score = OVNHA_SCORE_NEVER;
-        snprintf(eligibility->reason, sizeof eligibility->reason,
-                 "its gate has failed repeatedly; another node can take over");
-    }
-}
-
-static void give_way_on_lost_carrier(struct resident *r,
-                                     struct ovnha_eligibility *eligibility)
-{
-    if (ovnha_pacemaker_lacks_carrier(r) && eligibility->score > OVNHA_SCORE_NEVER &&
-        !is_in_vain(r) && somebody_can_take_over(r)) {
-        eligibility->score = OVNHA_SCORE_NEVER;
-        snprintf(eligibility->reason, sizeof eligibility->reason,
-                 "%s has no steady carrier; another node can serve the virtual IP",
-                 r->pacemaker->carrier.interface.name);
-    }
-}
-
 void ovnha_resident_publish_if_changed(struct resident *r)
 {
     forget_if_repeated(r);
@@ -257,14 +170,10 @@ void ovnha_resident_publish_if_changed(struct resident *r)
     ovnha_resident_update_candidate(r);
     eligibility = is_busy ? (struct ovnha_eligibility){OVNHA_SCORE_ACTIVE, "is active"}
                           : ovnha_eligibility(ovnha_instance_facts(r));
-    ovnha_peers_lower_if_outdated(r, &eligibility);
-    if (!ovnha_pacemaker_lower_if_not_ready(r, &eligibility)) {
+    if (ovnha_pacemaker_awaits_check(r, eligibility.score)) {
         return;
     }
-    give_way_on_full_disk(r, &eligibility);
-    give_way_on_failed_gate(r, &eligibility);
-    give_way_on_lost_carrier(r, &eligibility);
-    ovnha_reachability_lower_score(r, &eligibility);
+    ovnha_takeover_lower_score(r, &eligibility);
     facts.score = eligibility.score;
     facts.converting = is_being_converted(r);
     facts.moved_at = r->pacemaker->score.moved_at;

@@ -28,6 +28,7 @@
 #include "agent/resident/reporting.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
+#include "agent/resident/takeover.h"
 #include "agent/state/writer.h"
 
 #define BEAT_MS 1000
@@ -356,7 +357,8 @@ static bool a_replica_keeps_up(const struct resident *r)
             ovnha_members_find(&ovnha_sync_record(r)->in_sync, peer->node);
 
         if (entry && peer->present && !peer->slow &&
-            strcmp(entry->attachment, peer->attachment) == 0) {
+            strcmp(entry->attachment, peer->attachment) == 0 &&
+            !ovnha_takeover_is_impeded(r, i)) {
             return true;
         }
     }

@@ -12,6 +12,7 @@
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/pacemaker.h"
+#include "agent/resident/reachability.h"
 #include "agent/resident/reporting.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/sync.h"
@@ -28,6 +29,7 @@ static void heard(uint32_t nodeid, json_t *message, void *aux)
 
     if (target && strcmp(target, ovnha_instance_node(r)) == 0) {
         ovnha_instance_warm_northd(r);
+        ovnha_reachability_release(r);
     }
     ovnha_feeder_answers_hear(r, message, nodeid == r->peers->group->self);
     ovnha_feeders_hear(r, message);

@@ -17,7 +17,7 @@
 
 struct told {
     int protocol, serving, stopped, unbroken, candidate, looked, populated, leaving;
-    bool no_carrier, answers_feeders;
+    bool no_carrier, not_ready, answers_feeders;
     int unwritable, offered, kept_power, ranks_lagging;
     const char *node, *record, *content, *attachment, *confirmed, *barrier, *barrier_seen;
     const char *completed, *version, *unreadable, *member;
@@ -36,6 +36,7 @@ static bool read_told(json_t *message, struct told *told)
     told->leaving = false;
     told->unwritable = false;
     told->no_carrier = json_is_true(json_object_get(message, "no-carrier"));
+    told->not_ready = json_is_true(json_object_get(message, "not-ready"));
     told->answers_feeders = json_is_true(json_object_get(message, "answers-feeders"));
     told->offered = false;
     told->kept_power = false;
@@ -82,8 +83,9 @@ static void take_in(struct resident_peer *peer, const struct told *told,
                     told->unreadable);
     ovnha_text_copy(peer->version, sizeof peer->version, told->version);
     peer->stopped = told->stopped;
-    peer->unwritable = told->unwritable;
-    peer->no_carrier = told->no_carrier;
+    peer->impediments = ovnha_impediment_if(told->unwritable, OVNHA_IS_UNWRITABLE) |
+                        ovnha_impediment_if(told->no_carrier, OVNHA_LACKS_CARRIER) |
+                        ovnha_impediment_if(told->not_ready, OVNHA_IS_NOT_READY);
     peer->answers_feeders = told->answers_feeders;
     peer->offered = told->offered;
     peer->looked = told->looked;
@@ -137,7 +139,6 @@ void ovnha_resident_hear(struct resident *r, uint32_t nodeid, json_t *message)
         peer->nodeid = nodeid;
         take_in(peer, &told, &record);
         ovnha_peers_take_drained(r, peer, json_object_get(message, "drained"));
-        peer->not_ready = json_is_true(json_object_get(message, "not-ready"));
         forget_former_name(r, peer);
     }
     ovnha_sync_recall_failure(

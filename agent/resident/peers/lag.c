@@ -34,9 +34,6 @@
  * several times what a reload takes. */
 #define RELOAD_MS_PER_MB 2000
 
-/* Below that of every other node that can be promoted. */
-#define SCORE_OUTDATED 40
-
 /* Earlier versions cannot use a lagging entry, and display it as in sync. */
 #define FIRST_VERSION "0.3.0"
 
@@ -432,20 +429,13 @@ bool ovnha_peers_has_acknowledged(const struct resident *r)
  */
 
 /* The last heartbeat of the active node still counts when that node is lost. */
-void ovnha_peers_lower_if_outdated(const struct resident *r,
-                                   struct ovnha_eligibility *eligibility)
+bool ovnha_peers_is_outdated(const struct resident *r)
 {
     const struct ovnha_repl_state *record = ovnha_sync_record(r);
     const struct resident_peer *active = ovnha_resident_peer(r, record->active);
 
-    if (active && active->beat.outdated &&
-        active->beat.counter == record->generation.counter &&
-        eligibility->score > SCORE_OUTDATED && eligibility->score < OVNHA_SCORE_ACTIVE) {
-        eligibility->score = SCORE_OUTDATED;
-        ovnha_text_copy(eligibility->reason, sizeof eligibility->reason,
-                        "has every Northbound write, but its Southbound lags by more "
-                        "than max_lag");
-    }
+    return active && active->beat.outdated &&
+           active->beat.counter == record->generation.counter;
 }
 
 /* While a node serves or restarts in place, the replica keeps its score for a failover.

@@ -13,7 +13,6 @@
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
-#include "agent/resident/reachability.h"
 #include "agent/resident/roles.h"
 #include "agent/resident/sync.h"
 
@@ -43,11 +42,8 @@ void ovnha_resident_tell(struct resident *r)
 
     json_object_set_new(message, "no-carrier",
                         json_boolean(ovnha_pacemaker_doubts_carrier(r)));
-    /* A node that cannot write must still give way to one that only lacks its relay. */
     json_object_set_new(message, "not-ready",
-                        json_boolean(*ovnha_pacemaker_hindrance(r) &&
-                                     strcmp(ovnha_pacemaker_hindrance(r),
-                                            ovnha_reachability_relay_hindrance(r)) != 0));
+                        json_boolean(ovnha_pacemaker_readiness(r) & OVNHA_IS_NOT_READY));
     json_object_set_new(message, "failures", ovnha_peers_failures_to_json(r));
     json_object_set_new(message, "answers-feeders", json_true());
     json_object_set(message, "drained", ovnha_roles_drained(r));

@@ -26,9 +26,6 @@
 /* Longer than all nodes need to notice an outage, and the active node to judge it. */
 #define REFUTED_MS 15000
 
-/* The firewall may be intended, so the warning ends by itself. */
-#define WARN_MS 3600000
-
 static enum ovnha_result try_port(const struct ovnha_task_call *call)
 {
     struct ovnha_client_probe probe = *(const struct ovnha_client_probe *)call->aux;
@@ -78,8 +75,8 @@ static void collect(struct resident_attempts *attempts)
         ovnha_task_is_pending(&attempts->task) &&
         !ovnha_attempt_has_failed(attempts->last.attempt) &&
         ovnha_deadline_passed(attempts->started_at + OVERDUE_MS, ovnha_now())) {
-        attempts->last =
-            (struct ovnha_probe_result){OVNHA_ATTEMPT_FAILED, false, {"no response"}};
+        attempts->last = (struct ovnha_probe_result){.attempt = OVNHA_ATTEMPT_FAILED,
+                                                     .err = {"no response"}};
     }
     (void)ovnha_resident_lasts(&attempts->failing_since,
                                ovnha_attempt_has_failed(attempts->last.attempt), 0);
@@ -105,10 +102,11 @@ static void learn(struct resident *r, struct resident_port *port)
 {
     const struct ovnha_probe_result *last = &port->attempts.last;
     const struct ovnha_witness own = ovnha_reports_own_witness(r, port);
-    const bool is_refuted = ovnha_resident_lasts(
-        &port->attempts.refuted_since,
-        port->attempts.failing_since && ovnha_reports_state(r, port) == OVNHA_PORT_SERVED,
-        REFUTED_MS);
+    const bool is_refuted =
+        ovnha_resident_lasts(&port->attempts.refuted_since,
+                             ovnha_attempt_has_failed(own.attempt) &&
+                                 ovnha_reports_state(r, port) == OVNHA_PORT_SERVED,
+                             REFUTED_MS);
 
     set_reach(r, port,
               ovnha_reach_after(&own, ovnha_resident_may_acknowledge(r), is_refuted));
@@ -116,7 +114,8 @@ static void learn(struct resident *r, struct resident_port *port)
         port->is_rejected = false;
     } else if (last->attempt == OVNHA_ATTEMPT_TLS_FAILED && !port->is_relay) {
         port->is_rejected = port->reach == OVNHA_REACH_LOST ||
-                            (port->reach != OVNHA_REACH_NEVER && last->distrusts_itself);
+                            (port->reach != OVNHA_REACH_NEVER &&
+                             (last->distrusts_itself || last->is_own_fault));
         ovnha_fail(&port->rejection, OVNHA_ERR_REFUSED,
                    "its TLS files and those of the active node do not fit, on %s: %.200s",
                    port->method, last->err.text);
@@ -180,7 +179,7 @@ json_t *ovnha_reachability_describe_loss(const struct resident *r)
         const struct resident_port *port = &r->reachability->port[i];
 
         if (port->lost_at && !port->is_rejected && port->attempts.failing_since &&
-            !ovnha_deadline_passed(port->lost_at + WARN_MS, ovnha_now())) {
+            !ovnha_deadline_passed(port->lost_at + RESIDENT_WARN_MS, ovnha_now())) {
             return json_sprintf("%s: %s", port->method, port->attempts.last.err.text);
         }
     }

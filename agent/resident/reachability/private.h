@@ -7,9 +7,12 @@
 #include "agent/host/listeners/relay_ports.h"
 #include "agent/loop/task.h"
 #include "agent/resident/reachability.h"
-#include "libovnha/rules/service_search.h"
+#include "libovnha/rules/outage_rule.h"
 
 /* Only the files in this directory, and tests, include this header. */
+
+/* The firewall may be intended, so a warning about a port ends by itself. */
+#define RESIDENT_WARN_MS 3600000
 
 /* Two for each database, and then that of the relays. */
 #define RESIDENT_PORTS_MAX (2 * OVNHA_DB_MAX + 1)
@@ -24,18 +27,27 @@ struct resident_attempts {
     ovnha_msec refuted_since; /* the active node reports the port as served; or 0 */
 };
 
+/* What the active node has seen of a port's real clients. */
+struct resident_client_watch {
+    struct ovnha_arrivals *arrivals;
+    struct ovnha_clients_seen seen; /* since the last restart */
+    ovnha_msec arrived_at;          /* when `seen.has_new` was last set */
+    ovnha_msec due;                 /* of the next check, unless it is urgent */
+};
+
 /* The active node's judgement of a port in the current generation. */
 struct resident_verdict {
     enum ovnha_port_state state;
-    ovnha_msec failed_since; /* 0 unless the state is OVNHA_PORT_NOT_SERVED */
+    enum ovnha_fault fault;  /* if the state is OVNHA_PORT_NOT_SERVED */
+    ovnha_msec failed_since; /* 0 unless it is */
     bool is_confirmed;       /* that state has lasted */
+    bool is_spare;           /* ovnha_port_is_spare() */
     bool was_served, had_clients;
-    bool has_one_witness, lacks_listener;
-    bool lacks_address; /* the port fails, and the virtual IP is not on this node */
-    struct ovnha_clients_seen clients;
-    ovnha_msec due;         /* of the next judgement */
+    bool is_in_doubt; /* the attempts alone do not show that it is served */
+    bool has_tls_failure;
+    ovnha_msec busy_since;  /* or 0 */
     enum ovnha_attempt own; /* at the last judgement */
-    struct ovnha_arrivals *arrivals;
+    struct resident_client_watch watch;
     struct ovnha_err cause;
 };
 
@@ -47,7 +59,9 @@ struct resident_port {
     enum ovnha_reach reach;
     bool is_rejected; /* this node's TLS files do not fit those of the others */
     struct ovnha_err rejection;
-    ovnha_msec lost_at; /* its reach has fallen from OVNHA_REACH_REMOTE; or 0 */
+    ovnha_msec lost_at;    /* its reach has fallen from OVNHA_REACH_REMOTE; or 0 */
+    bool was_used;         /* by a client, as far as any running daemon knows */
+    bool has_failed_trial; /* it is among the failed ports of this node's trial */
     struct resident_attempts attempts;
     struct resident_verdict verdict;
 };
@@ -61,11 +75,15 @@ struct resident_reachability {
     size_t n_ports;
     struct resident_port port[RESIDENT_PORTS_MAX];
     char generation[OVNHA_UUID_SIZE]; /* whose ports are tried; "" if no node serves */
+    ovnha_msec began_at;              /* when that was first seen */
+    ovnha_msec judge_due;
+    enum ovnha_outage_verdict outage;               /* on the active node */
     struct resident_report report[OVNHA_NODES_MAX]; /* by the index of the peer */
 
     struct ovnha_relay_port relay; /* this node's, if its number is not 0 */
     ovnha_msec relay_due;          /* when that is read again */
-    bool has_worse_relay;          /* than another replica */
+    ovnha_msec worse_since;        /* it is worse than another replica's; or 0 */
+    bool has_worse_relay;          /* that has lasted */
 
     json_t *reached; /* the file's ports when the daemon started, or NULL */
     bool is_unsaved; /* a port's reach has changed */
@@ -73,13 +91,23 @@ struct resident_reachability {
 
     struct ovnha_search search;
     char failure[OVNHA_METHOD_SIZE + OVNHA_ERR_SIZE + 1]; /* that began the trial */
-    const char *successor;                                /* or NULL */
-    ovnha_msec successor_due;                             /* when it is chosen again */
-    ovnha_msec vacant_since; /* this node gives way, and no node serves; or 0 */
-    bool is_eligible;        /* apart from its trial, it has a score */
-    char left_generation[OVNHA_UUID_SIZE]; /* in which it gives way, or "" */
-    bool stays; /* no node took over, so it no longer gives way */
 };
+
+/* This node's latest attempt, as far as it says anything about the port. */
+static inline enum ovnha_attempt ovnha_port_evidence(const struct resident_port *port)
+{
+    return port->attempts.last.is_own_fault ? OVNHA_ATTEMPT_NONE
+                                            : port->attempts.last.attempt;
+}
+
+/* This node's verdict, unless that concerns no client. */
+static inline enum ovnha_port_state
+ovnha_port_public_state(const struct resident_port *port)
+{
+    return port->verdict.state == OVNHA_PORT_NOT_SERVED && port->verdict.is_spare
+               ? OVNHA_PORT_UNKNOWN
+               : port->verdict.state;
+}
 
 /* ports.c */
 void ovnha_ports_load(struct resident *r);
@@ -96,12 +124,15 @@ void ovnha_relay_port_follow(struct resident *r);
 void ovnha_attempts_run(struct resident *r, struct resident_port *port);
 void ovnha_attempts_reset(struct resident_port *port);
 
+/* clients.c */
+void ovnha_watch_run(const struct resident *r, struct resident_port *port,
+                     bool is_urgent);
+void ovnha_watch_restart(struct resident_port *port);
+void ovnha_watch_stop(struct resident_client_watch *watch);
+
 /* verdict.c */
-void ovnha_verdict_update(struct resident *r, struct resident_port *port);
+void ovnha_verdicts_update(struct resident *r);
 void ovnha_verdict_reset(struct resident_port *port);
-/* Whether the only replica may have lost its network, while connected clients are served.
- */
-bool ovnha_verdict_is_doubtful(const struct resident *r);
 
 /* search.c */
 void ovnha_search_update(struct resident *r);
@@ -119,9 +150,14 @@ bool ovnha_reports_witness(const struct resident *r, size_t p,
 /* The port of a relay on any other node; its number is 0 if there is none. */
 struct ovnha_relay_port ovnha_reports_relay(const struct resident *r);
 void ovnha_reports_compare_relays(struct resident *r);
-struct ovnha_trial ovnha_reports_trial(const struct resident *r, size_t p);
-/* Whether peer `p` would have a score if it did not give way. */
-bool ovnha_reports_is_eligible(const struct resident *r, size_t p);
+/* Whether the relay of peer `p` is current, whether its servers may hold an expired
+ * certificate, and whether its version obeys ovnha_reachability_release(). */
+bool ovnha_reports_has_relay(const struct resident *r, size_t p);
+bool ovnha_reports_doubts_tls(const struct resident *r, size_t p);
+bool ovnha_reports_can_release(const struct resident *r, size_t p);
+/* Whether the peer that was tried first in this outage served the port. */
+bool ovnha_reports_was_served_first(const struct resident *r,
+                                    const struct resident_port *port);
 /* The active node's latest judgement, which may be this node's own. */
 enum ovnha_port_state ovnha_reports_state(const struct resident *r,
                                           const struct resident_port *port);

@@ -63,12 +63,14 @@ void ovnha_reachability_run(struct resident *r)
     if (strcmp(generation, self->generation) != 0) {
         ovnha_text_copy(self->generation, sizeof self->generation, generation);
         reset_ports(self);
+        self->began_at = ovnha_now();
+        self->outage = OVNHA_NO_OUTAGE;
     }
     for (size_t i = 0; i < self->n_ports && generation[0]; i++) {
         ovnha_attempts_run(r, &self->port[i]);
-        if (ovnha_resident_phase(r) == RESIDENT_SERVING) {
-            ovnha_verdict_update(r, &self->port[i]);
-        }
+    }
+    if (ovnha_resident_phase(r) == RESIDENT_SERVING) {
+        ovnha_verdicts_update(r);
     }
     ovnha_search_update(r);
     ovnha_ports_save(r);

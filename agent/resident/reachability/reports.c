@@ -4,14 +4,20 @@
 
 #include <string.h>
 
+#include "agent/resident/core.h"
 #include "agent/resident/instance.h"
+#include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/sync.h"
+#include "agent/resident/takeover.h"
 #include "libovnha/base/json_member.h"
 #include "libovnha/rules/relay_rule.h"
 
 /* A daemon that has sent nothing for this long is stalled. */
 #define FRESH_MS 5000
+
+/* A relay is behind for a moment after each promotion and each large transaction. */
+#define BEHIND_MS 2000
 
 #define N_NAMES 4
 
@@ -69,17 +75,19 @@ json_t *ovnha_reachability_to_json(const struct resident *r)
         const struct resident_port *port = &self->port[i];
 
         json_object_set_new(ports, port->method,
-                            json_pack("{s:s,s:s,s:s,s:o*}", "attempt",
-                                      attempt_names[port->attempts.last.attempt], "reach",
+                            json_pack("{s:s,s:s,s:s,s:o*,s:b,s:b}", "attempt",
+                                      attempt_names[ovnha_port_evidence(port)], "reach",
                                       reach_names[port->reach], "state",
-                                      state_names[port->verdict.state], "error",
-                                      json_string(port->attempts.last.err.text)));
+                                      state_names[ovnha_port_public_state(port)], "error",
+                                      json_string(port->attempts.last.err.text), "used",
+                                      port->was_used, "failed", port->has_failed_trial));
     }
-    return json_pack("{s:s,s:I,s:I,s:b,s:o,s:s,s:o*}", "generation", self->generation,
+    return json_pack("{s:s,s:I,s:I,s:b,s:b,s:o,s:s,s:o*}", "generation", self->generation,
                      "turn", (json_int_t)self->search.trial.turn, "failed",
                      (json_int_t)self->search.trial.n_failed, "eligible",
-                     self->is_eligible, "ports", ports, "relay-state", own_relay_state(r),
-                     "relay",
+                     ovnha_takeover_is_withheld(r), "tls-doubt",
+                     ovnha_pacemaker_may_hold_expired(r), "ports", ports, "relay-state",
+                     own_relay_state(r), "relay",
                      self->relay.number ? json_pack("[i,b]", self->relay.number,
                                                     self->relay.protocol == OVNHA_SSL)
                                         : NULL);
@@ -90,6 +98,13 @@ void ovnha_reachability_hear(struct resident *r, size_t p, json_t *report)
     json_decref(r->reachability->report[p].json);
     r->reachability->report[p] =
         (struct resident_report){json_incref(report), ovnha_now()};
+    for (size_t i = 0; i < r->reachability->n_ports; i++) {
+        struct resident_port *port = &r->reachability->port[i];
+        const json_t *entry =
+            json_object_get(json_object_get(report, "ports"), port->method);
+
+        port->was_used = port->was_used || json_is_true(json_object_get(entry, "used"));
+    }
 }
 
 static json_t *fresh_report(const struct resident *r, size_t p)
@@ -145,6 +160,8 @@ bool ovnha_reachability_relay_is_behind(const struct resident *r, const char *no
 void ovnha_reports_compare_relays(struct resident *r)
 {
     const struct ovnha_repl_state *record = ovnha_sync_record(r);
+    const enum ovnha_relay_state own = ovnha_relay_state_parse(own_relay_state(r));
+    struct resident_reachability *self = r->reachability;
     enum ovnha_relay_state best = OVNHA_RELAY_STATE_NONE;
 
     for (size_t p = 0; p < ovnha_peers_count(r); p++) {
@@ -156,22 +173,47 @@ void ovnha_reports_compare_relays(struct resident *r)
             best = state;
         }
     }
-    r->reachability->has_worse_relay =
-        ovnha_relay_is_worse(ovnha_relay_state_parse(own_relay_state(r)), best,
-                             r->reachability->has_worse_relay);
+    self->has_worse_relay = ovnha_resident_lasts(
+        &self->worse_since, ovnha_relay_is_worse(own, best, self->has_worse_relay),
+        own == OVNHA_RELAY_STATE_BEHIND && !self->has_worse_relay ? BEHIND_MS : 0);
 }
 
-const char *ovnha_reachability_relay_hindrance(const struct resident *r)
+unsigned ovnha_reachability_relay_impediment(const struct resident *r)
 {
     const struct ovnha_repl_state *record = ovnha_sync_record(r);
 
     if (!r->reachability->has_worse_relay || !record->active[0] ||
         strcmp(record->active, ovnha_instance_node(r)) == 0 ||
         strcmp(record->attempt_node, ovnha_instance_node(r)) == 0) {
-        return "";
+        return 0;
     }
-    return r->reachability->relay.number ? "its relay receives no changes"
-                                         : "its relay is not running";
+    return strcmp(own_relay_state(r), "loading") == 0 ? OVNHA_RELAY_LOADS
+                                                      : OVNHA_LACKS_RELAY;
+}
+
+const char *ovnha_reachability_relay_hindrance(const struct resident *r)
+{
+    if (!r->reachability->relay.number) {
+        return "its relay is not running";
+    }
+    return strcmp(own_relay_state(r), "busy") == 0 ? "its relay does not respond"
+                                                   : "its relay receives no changes";
+}
+
+bool ovnha_reports_has_relay(const struct resident *r, size_t p)
+{
+    return relay_state(r, ovnha_peers_at(r, p)->state.node) == OVNHA_RELAY_STATE_READY;
+}
+
+bool ovnha_reports_doubts_tls(const struct resident *r, size_t p)
+{
+    return json_is_true(json_object_get(fresh_report(r, p), "tls-doubt"));
+}
+
+/* Both came with version 0.6.0. */
+bool ovnha_reports_can_release(const struct resident *r, size_t p)
+{
+    return json_object_get(fresh_report(r, p), "tls-doubt") != NULL;
 }
 
 static bool is_current(const struct resident *r, size_t p)
@@ -181,7 +223,7 @@ static bool is_current(const struct resident *r, size_t p)
                r->reachability->generation) == 0;
 }
 
-struct ovnha_trial ovnha_reports_trial(const struct resident *r, size_t p)
+struct ovnha_trial ovnha_reachability_peer_trial(const struct resident *r, size_t p)
 {
     const json_t *report =
         ovnha_peers_at(r, p)->state.present ? r->reachability->report[p].json : NULL;
@@ -191,7 +233,19 @@ struct ovnha_trial ovnha_reports_trial(const struct resident *r, size_t p)
         .n_failed = (uint32_t)json_integer_value(json_object_get(report, "failed"))};
 }
 
-bool ovnha_reports_is_eligible(const struct resident *r, size_t p)
+bool ovnha_reports_was_served_first(const struct resident *r,
+                                    const struct resident_port *port)
+{
+    for (size_t p = 0; p < ovnha_peers_count(r); p++) {
+        if (ovnha_reachability_peer_trial(r, p).turn == 1 &&
+            r->reachability->search.trial.turn != 1) {
+            return json_is_false(json_object_get(find_port(r, p, port), "failed"));
+        }
+    }
+    return false;
+}
+
+bool ovnha_reachability_is_withheld(const struct resident *r, size_t p)
 {
     return json_is_true(json_object_get(r->reachability->report[p].json, "eligible"));
 }
@@ -199,7 +253,7 @@ bool ovnha_reports_is_eligible(const struct resident *r, size_t p)
 struct ovnha_witness ovnha_reports_own_witness(const struct resident *r,
                                                const struct resident_port *port)
 {
-    return (struct ovnha_witness){.attempt = port->attempts.last.attempt,
+    return (struct ovnha_witness){.attempt = ovnha_port_evidence(port),
                                   .reach = port->reach,
                                   .gave_way = r->reachability->search.trial.turn > 0};
 }
@@ -215,7 +269,7 @@ bool ovnha_reports_witness(const struct resident *r, size_t p,
         .attempt =
             (enum ovnha_attempt)parse(attempt_names, json_object_get(current, "attempt")),
         .reach = ovnha_reach_parse(json_object_get(entry, "reach")),
-        .gave_way = ovnha_reports_trial(r, p).turn > 0};
+        .gave_way = ovnha_reachability_peer_trial(r, p).turn > 0};
     *error = ovnha_json_string_or_empty(current, "error");
     return entry != NULL;
 }
@@ -230,5 +284,5 @@ enum ovnha_port_state ovnha_reports_state(const struct resident *r,
                 state_names, json_object_get(find_port(r, p, port), "state"));
         }
     }
-    return port->verdict.state;
+    return ovnha_port_public_state(port);
 }

@@ -1,29 +1,20 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Gives up the active role after this node has failed to serve its clients. */
+/* Turns the verdicts on the client ports into impediments. */
 #include "private.h"
 
 #include <stdio.h>
 #include <string.h>
 
-#include <ovnha/text.h>
-
 #include "agent/resident/core.h"
+#include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/peers.h"
-#include "agent/resident/roles.h"
 #include "agent/resident/sync.h"
+#include "agent/resident/takeover.h"
 
-/* How long an answer from the CIB is used. */
-#define SUCCESSOR_MS 1000
-
-/* If no node has taken over by then, something in Pacemaker prevents it. */
-#define VACANT_MS 20000
-
-/* A virtual IP that is stopped or elsewhere is for Pacemaker to recover. */
-static bool may_move(const struct resident *r, const struct resident_port *port)
+static bool is_active(const struct resident *r)
 {
-    return r->context->params.move_if_not_served && !port->verdict.lacks_address &&
-           !ovnha_membership_is_unmanaged(r) && !ovnha_verdict_is_doubtful(r);
+    return ovnha_resident_may_acknowledge(r) && !ovnha_takeover_is_leaving(r);
 }
 
 static uint32_t last_turn(const struct resident *r)
@@ -31,115 +22,202 @@ static uint32_t last_turn(const struct resident *r)
     uint32_t last = 0;
 
     for (size_t p = 0; p < ovnha_peers_count(r); p++) {
-        const uint32_t turn = ovnha_reports_trial(r, p).turn;
+        const uint32_t turn = ovnha_reachability_peer_trial(r, p).turn;
 
         last = turn > last ? turn : last;
     }
     return last;
 }
 
-/* Once the node gives way, Pacemaker stops the virtual IP and demotes it.  A score that
- * returned in the meantime would have it promoted again. */
-static bool is_active(const struct resident *r)
+/* A node that fails a port which the first one served is worse for those clients, however
+ * many other ports it serves. */
+static uint32_t count_failing(const struct resident *r)
 {
-    return ovnha_resident_may_acknowledge(r) &&
-           strcmp(r->reachability->left_generation,
-                  ovnha_sync_record(r)->generation.uuid) != 0;
+    uint32_t n = 0;
+
+    for (size_t i = 0; i < r->reachability->n_ports; i++) {
+        const struct resident_port *port = &r->reachability->port[i];
+
+        if (ovnha_reports_state(r, port) == OVNHA_PORT_NOT_SERVED) {
+            n += ovnha_reports_was_served_first(r, port) ? RESIDENT_PORTS_MAX + 1 : 1;
+        }
+    }
+    return n;
+}
+
+static void note_failures(struct resident_reachability *self)
+{
+    for (size_t i = 0; i < self->n_ports; i++) {
+        struct resident_port *port = &self->port[i];
+        const bool fails = self->search.failed_since &&
+                           ovnha_port_public_state(port) == OVNHA_PORT_NOT_SERVED;
+
+        port->has_failed_trial =
+            fails || (port->has_failed_trial && self->search.trial.n_failed);
+        if (fails && port->verdict.is_confirmed) {
+            snprintf(self->failure, sizeof self->failure, "%s: %s", port->method,
+                     port->verdict.cause.text);
+        }
+    }
 }
 
 void ovnha_search_update(struct resident *r)
 {
     struct resident_reachability *self = r->reachability;
     struct ovnha_search_facts facts = {.is_active = is_active(r),
+                                       .n_failing = count_failing(r),
+                                       .may_move =
+                                           self->outage == OVNHA_MAY_MOVE &&
+                                           r->context->params.move_if_not_served &&
+                                           !ovnha_membership_is_unmanaged(r),
                                        .has_active = self->generation[0] != '\0',
                                        .last_turn = last_turn(r)};
 
     for (size_t i = 0; i < self->n_ports; i++) {
-        const struct resident_port *port = &self->port[i];
-        const enum ovnha_port_state state = ovnha_reports_state(r, port);
-
-        facts.n_failing += state == OVNHA_PORT_NOT_SERVED;
-        facts.has_active = facts.has_active && state != OVNHA_PORT_BUSY;
-        if (port->verdict.is_confirmed && may_move(r, port)) {
-            facts.is_confirmed = true;
-            snprintf(self->failure, sizeof self->failure, "%s: %s", port->method,
-                     port->verdict.cause.text);
-        }
+        facts.has_active =
+            facts.has_active && ovnha_reports_state(r, &self->port[i]) != OVNHA_PORT_BUSY;
     }
     ovnha_search_observe(&self->search, &facts, ovnha_now());
-    /* A final trial has no turn, and must not keep the role vacant either. */
-    self->stays = self->stays && (self->search.trial.turn || !self->generation[0]);
+    note_failures(self);
 }
 
-/* A node that gives way has no score until it learns that it is the best. */
-static bool is_available(const struct resident *r, size_t p)
+void ovnha_reachability_release(struct resident *r)
 {
-    struct resident_peer peer = *ovnha_peers_at(r, p);
-
-    peer.offered = peer.offered || ovnha_reports_is_eligible(r, p);
-    return ovnha_sync_can_take_over(r, &peer, true);
+    ovnha_search_release(&r->reachability->search);
 }
 
-static const char *find_successor(const struct resident *r)
-{
-    for (size_t p = 0; p < ovnha_peers_count(r); p++) {
-        const struct ovnha_trial other = ovnha_reports_trial(r, p);
+/*
+ * Impediments.
+ */
 
-        if (ovnha_search_yields_to(&r->reachability->search, is_active(r), &other,
-                                   ovnha_now()) &&
-            is_available(r, p)) {
-            return ovnha_peers_at(r, p)->state.node;
+struct ovnha_trial ovnha_reachability_trial(const struct resident *r)
+{
+    return r->reachability->search.trial;
+}
+
+unsigned ovnha_reachability_impediments(const struct resident *r)
+{
+    const struct ovnha_search *search = &r->reachability->search;
+    const unsigned relay = ovnha_reachability_relay_impediment(r) & OVNHA_RELAY_LOADS;
+
+    if (!search->trial.n_failed) {
+        return relay;
+    }
+    if (ovnha_search_withholds(search, ovnha_now()) ||
+        (ovnha_resident_may_acknowledge(r) && ovnha_takeover_is_leaving(r))) {
+        return relay | OVNHA_FAILED_CLIENTS;
+    }
+    return relay | ovnha_impediment_if(!ovnha_resident_may_write(r), OVNHA_WAS_TRIED);
+}
+
+/* The relays of the replicas are clients too, so an unexplained fault of several ports or
+ * of the relay's own port may be what has cut them off. */
+static bool successor_needs_relay(const struct resident *r)
+{
+    const struct resident_reachability *self = r->reachability;
+    const struct resident_port *last =
+        &self->port[self->n_ports > 0 ? self->n_ports - 1 : 0];
+
+    if (self->n_ports == 0 || !last->is_relay || !last->was_used) {
+        return false;
+    }
+    for (size_t i = 0; i < self->n_ports; i++) {
+        if (last->verdict.is_confirmed && self->port[i].verdict.is_confirmed &&
+            self->port[i].verdict.fault == OVNHA_FAULT_PATH) {
+            return false;
         }
     }
-    return NULL;
+    return true;
 }
 
-static void choose_successor(struct resident *r)
+static bool has_tls_failure(const struct resident *r)
 {
-    struct resident_reachability *self = r->reachability;
-
-    if (!self->search.trial.n_failed || self->stays) {
-        self->successor = NULL;
-    } else if (ovnha_deadline_passed(self->successor_due, ovnha_now()) ||
-               (self->successor && is_active(r))) {
-        self->successor = find_successor(r);
-        self->successor_due = ovnha_deadline_after(ovnha_now(), SUCCESSOR_MS);
+    for (size_t i = 0; i < r->reachability->n_ports; i++) {
+        if (r->reachability->port[i].verdict.has_tls_failure) {
+            return true;
+        }
     }
-    ovnha_text_copy(self->left_generation, sizeof self->left_generation,
-                    self->successor ? ovnha_sync_record(r)->generation.uuid : "");
+    return false;
 }
 
-void ovnha_reachability_lower_score(struct resident *r,
-                                    struct ovnha_eligibility *eligibility)
+unsigned ovnha_reachability_peer_impediments(const struct resident *r, size_t p)
 {
-    struct resident_reachability *self = r->reachability;
+    const unsigned trial = ovnha_impediment_if(
+        ovnha_reachability_peer_trial(r, p).n_failed > 0, OVNHA_WAS_TRIED);
 
-    choose_successor(r);
-    const bool is_vacant = !self->generation[0] && !ovnha_resident_awaits_handover(r) &&
-                           !ovnha_sync_record(r)->attempt_node[0];
-
-    if (ovnha_resident_lasts(&self->vacant_since, self->successor && is_vacant,
-                             VACANT_MS)) {
-        self->stays = true;
+    if (!is_active(r)) {
+        return trial;
     }
-    self->is_eligible =
-        self->search.trial.n_failed && eligibility->score > OVNHA_SCORE_NEVER;
-    if (self->successor && self->is_eligible) {
-        eligibility->score = OVNHA_SCORE_NEVER;
-        snprintf(eligibility->reason, sizeof eligibility->reason,
-                 "did not serve its clients, and leaves the role to %.128s",
-                 self->successor);
-    }
+    return trial |
+           ovnha_impediment_if(successor_needs_relay(r) && !ovnha_reports_has_relay(r, p),
+                               OVNHA_LACKS_RELAY) |
+           ovnha_impediment_if(has_tls_failure(r) && ovnha_reports_doubts_tls(r, p),
+                               OVNHA_IS_NOT_READY);
 }
+
+/*
+ * Reports.
+ */
 
 bool ovnha_reachability_has_given_way(const struct resident *r, const char *node)
 {
     for (size_t p = 0; p < ovnha_peers_count(r); p++) {
         if (strcmp(ovnha_peers_at(r, p)->state.node, node) == 0) {
-            return ovnha_reports_trial(r, p).turn > 0;
+            return ovnha_reachability_peer_trial(r, p).turn > 0;
         }
     }
     return false;
+}
+
+bool ovnha_reachability_can_release(const struct resident *r, const char *node)
+{
+    for (size_t p = 0; p < ovnha_peers_count(r); p++) {
+        const struct resident_peer *peer = ovnha_peers_at(r, p);
+
+        if (strcmp(peer->state.node, node) == 0) {
+            return !peer->offered && ovnha_reachability_is_withheld(r, p) &&
+                   ovnha_reports_can_release(r, p);
+        }
+    }
+    return strcmp(node, ovnha_instance_node(r)) == 0 && ovnha_takeover_is_withheld(r);
+}
+
+json_t *ovnha_reachability_list_withheld(const struct resident *r)
+{
+    const struct ovnha_members *in_sync = &ovnha_sync_record(r)->in_sync;
+    json_t *nodes = json_object();
+
+    for (size_t i = 0; i < in_sync->n; i++) {
+        if (ovnha_reachability_can_release(r, in_sync->member[i].node)) {
+            json_object_set_new(nodes, in_sync->member[i].node, json_true());
+        }
+    }
+    return nodes;
+}
+
+const char *ovnha_reachability_reason_to_stay(const struct resident *r)
+{
+    switch (is_active(r) ? r->reachability->outage : OVNHA_NO_OUTAGE) {
+    case OVNHA_NO_OUTAGE:
+        return "";
+    case OVNHA_STAY_LOAD:
+        return "the server is busy or full, and its clients would do the same to the next";
+    case OVNHA_STAY_TLS:
+        return "another node may have the same TLS fault, and a move would end the sessions "
+               "that still work";
+    case OVNHA_STAY_NEW:
+        return "it has just been promoted, and the network may still be following the "
+               "virtual IP";
+    case OVNHA_STAY_CLIENTS:
+        return "connected clients are served, and might not be able to return after a move";
+    case OVNHA_STAY_ADDRESS:
+        return "the virtual IP is not on this node, which is for Pacemaker to recover";
+    case OVNHA_MAY_MOVE:
+        break;
+    }
+    return !r->context->params.move_if_not_served ? "move_if_not_served is off"
+           : ovnha_membership_is_unmanaged(r)     ? "the resource is unmanaged"
+                                                  : "";
 }
 
 json_t *ovnha_reachability_describe_trial(const struct resident *r)

@@ -7,6 +7,7 @@
 
 #include <qb/qblog.h>
 
+#include "agent/base/file_limit.h"
 #include "agent/host/listeners/client_wake.h"
 #include "agent/host/service/gate_process.h"
 #include "agent/resident/core.h"
@@ -18,8 +19,11 @@
 /* Longer than a virtual IP needs to follow a promotion. */
 #define CONFIRM_MS 5000
 
-/* The same for a load balancer with slow health checks. */
-#define BALANCER_MS 120000
+/* The same for a cloud's route, or a load balancer with slow health checks. */
+#define SLOW_NETWORK_MS 120000
+
+/* However busy a server is, some new client must get through within this time. */
+#define STARVED_MS 60000
 
 /* Pacemaker needs less to restart a relay. */
 #define RELAY_CONFIRM_MS 15000
@@ -30,19 +34,55 @@
 /* A gate that holds replies for longer is waiting for a replica. */
 #define HELD_MS 1000
 
+/*
+ * The facts.
+ */
+
 /* A hung server counts too: it has its own finding and recovery. */
 static bool is_busy(const struct resident *r, const struct resident_port *port)
 {
-    const char *mode = ovnha_synchronous_attribute(r);
     const char *relay = ovnha_feeders_relay_state(r);
 
     return !ovnha_instance_facts(r)->server[port->db].answered ||
            ovnha_resident_withholds_clients(r, port->db) ||
            (port->is_relay &&
-            (strcmp(relay, "loading") == 0 || strcmp(relay, "busy") == 0)) ||
-           (ovnha_params_is_synchronous(&r->context->params, port->db) &&
-            (ovnha_synchronous_held_ms(r) >= HELD_MS ||
-             (mode && strcmp(mode, "blocked") == 0)));
+            (strcmp(relay, "loading") == 0 || strcmp(relay, "busy") == 0));
+}
+
+/* That has its own finding too. */
+static bool is_held(const struct resident *r, const struct resident_port *port)
+{
+    const char *mode = ovnha_synchronous_attribute(r);
+
+    return ovnha_params_is_synchronous(&r->context->params, port->db) &&
+           (ovnha_synchronous_held_ms(r) >= HELD_MS ||
+            (mode && strcmp(mode, "blocked") == 0));
+}
+
+static bool is_exhausted(const struct resident *r, const struct resident_port *port)
+{
+    int64_t used, limit;
+
+    return !port->is_relay &&
+           ovnha_file_limit_usage(ovnha_instance_facts(r)->server[port->db].pid, &used,
+                                  &limit) &&
+           limit > 0 && used >= limit;
+}
+
+static bool is_stale(const struct resident *r, const struct resident_port *port)
+{
+    const char *relay = ovnha_feeders_relay_state(r);
+
+    return port->is_relay &&
+           (strcmp(relay, "cut-off") == 0 || strcmp(relay, "stale") == 0);
+}
+
+static bool lacks_address(const struct resident *r)
+{
+    const struct ovnha_settings *settings = ovnha_instance_settings(r);
+
+    return settings->listen_on_master_ip_only &&
+           !ovnha_client_address_is_here(settings->master_ip);
 }
 
 static bool lacks_listener(const struct resident *r, const struct resident_port *port)
@@ -83,144 +123,207 @@ static void add_replicas(const struct resident *r, struct resident_port *port,
         if (ovnha_attempt_has_failed(replica->attempt) &&
             replica->reach != OVNHA_REACH_NEVER && replica->reach != OVNHA_REACH_LOST) {
             add_cause(&port->verdict.cause, error);
+            port->verdict.has_tls_failure |= replica->attempt == OVNHA_ATTEMPT_TLS_FAILED;
         }
     }
 }
 
-static void stop_watching(struct resident_verdict *verdict)
+static bool has_failing_port(const struct resident *r)
 {
-    ovnha_arrivals_close(verdict->arrivals);
-    verdict->arrivals = NULL;
+    for (size_t k = 0; k < r->reachability->n_ports; k++) {
+        if (r->reachability->port[k].verdict.state == OVNHA_PORT_NOT_SERVED) {
+            return true;
+        }
+    }
+    return false;
 }
 
-/* Clients are watched from the start of a generation until the port is served, and again
- * when it fails.  A new one refutes the failures until they end, or until this node's own
- * attempts begin to fail. */
-static void watch_clients(const struct resident *r, struct resident_port *port,
-                          bool is_in_doubt)
+/* A new client refutes the failures until they end, or until this node's own attempts
+ * begin to fail.  A busy server has to serve one again and again. */
+static void add_clients(const struct resident *r, struct resident_port *port,
+                        struct ovnha_service_facts *facts)
 {
     struct resident_verdict *verdict = &port->verdict;
-    const enum ovnha_attempt own = port->attempts.last.attempt;
+    const enum ovnha_attempt own = facts->own.attempt;
+    const bool is_in_doubt = ovnha_port_judge(facts) != OVNHA_PORT_SERVED;
 
-    if (!is_in_doubt ||
-        (ovnha_attempt_has_failed(own) && verdict->own == OVNHA_ATTEMPT_SERVED)) {
-        stop_watching(verdict);
-        verdict->clients = (struct ovnha_clients_seen){.has_new = false};
+    if (is_in_doubt != verdict->is_in_doubt ||
+        (ovnha_attempt_has_failed(own) && verdict->own == OVNHA_ATTEMPT_SERVED) ||
+        (facts->is_busy && verdict->watch.seen.has_new)) {
+        ovnha_watch_restart(port);
     }
+    verdict->is_in_doubt = is_in_doubt;
     verdict->own = own;
-    if (is_in_doubt && !verdict->clients.has_new && !verdict->arrivals) {
-        verdict->arrivals = ovnha_arrivals_open(ovnha_instance_settings(r)->master_ip,
-                                                port->number, ovnha_port_is_tls(port));
-    }
-    if (verdict->arrivals) {
-        verdict->clients = ovnha_arrivals_check(verdict->arrivals);
-    }
-    if (verdict->clients.has_new) {
-        stop_watching(verdict);
-    }
+    ovnha_watch_run(r, port,
+                    (is_in_doubt && !verdict->watch.seen.has_new) || has_failing_port(r));
+    facts->has_new_client = verdict->watch.seen.has_new;
+    facts->is_starved =
+        ovnha_resident_lasts(&verdict->busy_since, facts->is_busy && !is_held(r, port),
+                             STARVED_MS) &&
+        ovnha_deadline_passed(verdict->watch.arrived_at + STARVED_MS, ovnha_now());
 }
 
-static enum ovnha_port_state judge(const struct resident *r, struct resident_port *port)
+static void gather(const struct resident *r, struct resident_port *port,
+                   struct ovnha_service_facts *facts)
 {
     struct resident_verdict *verdict = &port->verdict;
-    struct ovnha_service_facts facts = {.own = ovnha_reports_own_witness(r, port),
-                                        .was_served = verdict->was_served};
-    const bool has_failed = ovnha_attempt_has_failed(facts.own.attempt);
 
-    verdict->lacks_listener = facts.lacks_listener =
-        has_failed && lacks_listener(r, port);
+    *facts = (struct ovnha_service_facts){.own = ovnha_reports_own_witness(r, port),
+                                          .is_busy = is_busy(r, port) || is_held(r, port),
+                                          .is_stale = is_stale(r, port),
+                                          .was_served = verdict->was_served};
+    const bool has_failed = ovnha_attempt_has_failed(facts->own.attempt);
+
+    facts->is_exhausted = (has_failed || facts->is_busy) && is_exhausted(r, port);
+    facts->lacks_listener = has_failed && lacks_listener(r, port);
+    verdict->has_tls_failure = facts->own.attempt == OVNHA_ATTEMPT_TLS_FAILED;
     verdict->cause.text[0] = '\0';
-    add_cause(&verdict->cause,
-              facts.lacks_listener ? "the server cannot listen there" : "");
-    if (port->is_relay && !r->reachability->relay.number) {
-        add_cause(&verdict->cause, "its relay is not running");
-    }
+    add_cause(&verdict->cause, facts->is_exhausted
+                                   ? "the server has no file descriptor left"
+                               : facts->is_busy  ? "it has been too busy for a minute"
+                               : facts->is_stale ? ovnha_reachability_relay_hindrance(r)
+                               : facts->lacks_listener ? "the server cannot listen there"
+                                                       : "");
     add_cause(&verdict->cause, has_failed ? port->attempts.last.err.text : "");
-    add_replicas(r, port, &facts);
-    verdict->was_served = facts.was_served;
-    verdict->had_clients = facts.had_clients =
+    add_replicas(r, port, facts);
+    verdict->was_served = facts->was_served;
+    verdict->had_clients = facts->had_clients =
         verdict->had_clients || ovnha_resident_expected_clients(r, port->number) > 0;
-    verdict->has_one_witness = ovnha_port_has_one_witness(&facts);
-    watch_clients(r, port, ovnha_port_judge(&facts) != OVNHA_PORT_SERVED);
-    facts.has_new_client = verdict->clients.has_new;
-    facts.is_busy = is_busy(r, port);
-    return ovnha_port_judge(&facts);
+    add_clients(r, port, facts);
+}
+
+/*
+ * The verdicts.
+ */
+
+static enum ovnha_fault find_fault(const struct resident *r,
+                                   const struct resident_port *port,
+                                   const struct ovnha_service_facts *facts)
+{
+    if (lacks_address(r)) {
+        return OVNHA_FAULT_ADDRESS;
+    }
+    if (facts->is_exhausted || facts->is_busy) {
+        return OVNHA_FAULT_LOAD;
+    }
+    if (facts->is_stale || facts->lacks_listener ||
+        (facts->own.attempt == OVNHA_ATTEMPT_TLS_FAILED &&
+         port->attempts.last.distrusts_itself)) {
+        return OVNHA_FAULT_DIAGNOSED;
+    }
+    return port->verdict.has_tls_failure ? OVNHA_FAULT_TLS : OVNHA_FAULT_PATH;
 }
 
 static int confirm_ms(const struct resident *r, const struct resident_port *port)
 {
     const int usual = port->is_relay ? RELAY_CONFIRM_MS : CONFIRM_MS;
-    const struct ovnha_settings *settings = ovnha_instance_settings(r);
-    const bool awaits_balancer = !settings->listen_on_master_ip_only &&
+    const bool awaits_balancer = !ovnha_instance_settings(r)->listen_on_master_ip_only &&
                                  !port->verdict.was_served &&
                                  port->attempts.last.attempt == OVNHA_ATTEMPT_FAILED &&
-                                 !port->verdict.lacks_listener;
+                                 port->verdict.fault == OVNHA_FAULT_PATH;
 
-    return awaits_balancer ? BALANCER_MS : usual;
+    return awaits_balancer ? SLOW_NETWORK_MS : usual;
 }
 
-/* The attempts that failed without the virtual IP say nothing once it is back. */
-static void watch_address(const struct resident *r, struct resident_verdict *verdict)
-{
-    const struct ovnha_settings *settings = ovnha_instance_settings(r);
-    const bool lacks_address = verdict->state == OVNHA_PORT_NOT_SERVED &&
-                               settings->listen_on_master_ip_only &&
-                               !ovnha_client_address_is_here(settings->master_ip);
-
-    if (verdict->lacks_address && !lacks_address) {
-        verdict->failed_since = 0;
-    }
-    verdict->lacks_address = lacks_address;
-}
-
-void ovnha_verdict_update(struct resident *r, struct resident_port *port)
+static void judge_port(const struct resident *r, struct resident_port *port)
 {
     struct resident_verdict *verdict = &port->verdict;
     const bool was_confirmed = verdict->is_confirmed;
+    const bool lacked_address = verdict->fault == OVNHA_FAULT_ADDRESS;
+    struct ovnha_service_facts facts;
 
-    if (!ovnha_deadline_passed(verdict->due, ovnha_now())) {
-        return;
+    gather(r, port, &facts);
+    verdict->state = ovnha_port_judge(&facts);
+    const bool fails = verdict->state == OVNHA_PORT_NOT_SERVED;
+
+    verdict->fault = fails ? find_fault(r, port, &facts) : OVNHA_FAULT_NONE;
+    /* The attempts that failed without the virtual IP say nothing once it is back. */
+    if (lacked_address && verdict->fault != OVNHA_FAULT_ADDRESS) {
+        verdict->failed_since = 0;
     }
-    verdict->due = ovnha_deadline_after(ovnha_now(), JUDGE_MS);
-    verdict->state = judge(r, port);
-    watch_address(r, verdict);
-    verdict->is_confirmed = ovnha_resident_lasts(&verdict->failed_since,
-                                                 verdict->state == OVNHA_PORT_NOT_SERVED,
-                                                 confirm_ms(r, port));
+    verdict->is_confirmed =
+        ovnha_resident_lasts(&verdict->failed_since, fails, confirm_ms(r, port));
     if (verdict->is_confirmed && !was_confirmed) {
-        qb_log(LOG_CRIT, "clients are not served on %s: %s", port->method,
-               verdict->cause.text);
+        qb_log(verdict->is_spare ? LOG_WARNING : LOG_CRIT,
+               "clients are not served on %s: %s", port->method, verdict->cause.text);
     } else if (was_confirmed && verdict->state == OVNHA_PORT_SERVED) {
         qb_log(LOG_NOTICE, "clients are served on %s again", port->method);
     }
 }
 
+static void judge_outage(struct resident_reachability *self)
+{
+    struct ovnha_port_use use[RESIDENT_PORTS_MAX];
+    struct ovnha_outage_facts facts = {
+        .n_ports = self->n_ports,
+        .port = use,
+        .is_new = !ovnha_deadline_passed(self->began_at + SLOW_NETWORK_MS, ovnha_now())};
+
+    for (size_t k = 0; k < self->n_ports; k++) {
+        const struct resident_verdict *verdict = &self->port[k].verdict;
+        const struct ovnha_clients_seen *seen = &verdict->watch.seen;
+
+        use[k] = (struct ovnha_port_use){.fault = verdict->fault,
+                                         .is_confirmed = verdict->is_confirmed,
+                                         .was_used = self->port[k].was_used,
+                                         .has_clients = seen->has_any || seen->has_live,
+                                         .has_live = seen->has_live};
+        facts.was_reached =
+            facts.was_reached || verdict->was_served || verdict->watch.arrived_at;
+    }
+    for (size_t k = 0; k < self->n_ports; k++) {
+        self->port[k].verdict.is_spare = ovnha_port_is_spare(&facts, k);
+    }
+    self->outage = ovnha_outage_judge(&facts);
+}
+
+void ovnha_verdicts_update(struct resident *r)
+{
+    struct resident_reachability *self = r->reachability;
+
+    if (ovnha_deadline_passed(self->judge_due, ovnha_now())) {
+        self->judge_due = ovnha_deadline_after(ovnha_now(), JUDGE_MS);
+        for (size_t k = 0; k < self->n_ports; k++) {
+            judge_port(r, &self->port[k]);
+        }
+        judge_outage(self);
+    }
+}
+
 void ovnha_verdict_reset(struct resident_port *port)
 {
-    stop_watching(&port->verdict);
+    ovnha_watch_stop(&port->verdict.watch);
     port->verdict = (struct resident_verdict){.state = OVNHA_PORT_UNKNOWN};
 }
 
-bool ovnha_verdict_is_doubtful(const struct resident *r)
+/*
+ * Reports.
+ */
+
+static bool is_outage(const struct resident_port *port)
 {
-    bool has_live_client = false;
-
-    for (size_t k = 0; k < r->reachability->n_ports; k++) {
-        const struct resident_verdict *verdict = &r->reachability->port[k].verdict;
-
-        if (!verdict->has_one_witness) {
-            return false;
-        }
-        has_live_client = has_live_client || verdict->clients.has_live;
-    }
-    return has_live_client;
+    return port->verdict.is_confirmed && !port->verdict.is_spare;
 }
 
 static enum ovnha_port_state reported_state(const struct resident_port *port)
 {
-    return port->verdict.state == OVNHA_PORT_NOT_SERVED && !port->verdict.is_confirmed
+    return port->verdict.state == OVNHA_PORT_NOT_SERVED && !is_outage(port)
                ? OVNHA_PORT_UNKNOWN
                : port->verdict.state;
+}
+
+json_t *ovnha_reachability_describe_spare(const struct resident *r)
+{
+    for (size_t k = 0; k < r->reachability->n_ports; k++) {
+        const struct resident_port *port = &r->reachability->port[k];
+
+        if (port->verdict.is_confirmed && port->verdict.is_spare &&
+            !ovnha_deadline_passed(port->verdict.failed_since + RESIDENT_WARN_MS,
+                                   ovnha_now())) {
+            return json_sprintf("%s: %s", port->method, port->verdict.cause.text);
+        }
+    }
+    return NULL;
 }
 
 json_t *ovnha_reachability_describe(const struct resident *r, size_t i)
@@ -238,9 +341,9 @@ json_t *ovnha_reachability_describe(const struct resident *r, size_t i)
         return NULL;
     }
     return json_pack(
-        "{s:b,s:s,s:s,s:o*}", "doubtful", ovnha_verdict_is_doubtful(r), "state",
-        ovnha_port_state_name(reported_state(worst)), "address", worst->method, "error",
-        worst->verdict.is_confirmed ? json_string(worst->verdict.cause.text) : NULL);
+        "{s:b,s:s,s:s,s:o*}", "doubtful", r->reachability->outage == OVNHA_STAY_CLIENTS,
+        "state", ovnha_port_state_name(reported_state(worst)), "address", worst->method,
+        "error", is_outage(worst) ? json_string(worst->verdict.cause.text) : NULL);
 }
 
 void ovnha_reachability_list_failed(struct resident *r,
@@ -250,7 +353,7 @@ void ovnha_reachability_list_failed(struct resident *r,
         const struct resident_port *port = &r->reachability->port[k];
         const size_t length = strlen(text);
 
-        if (port->verdict.is_confirmed) {
+        if (is_outage(port)) {
             snprintf(text + length, OVNHA_ANNOUNCEMENT_SIZE - length, "%s%s",
                      length ? " " : "", port->method);
         }

@@ -49,7 +49,8 @@ static bool replica_is_joining(const struct resident *r)
             ovnha_repl_is_current(ovnha_sync_record(r), peer->state.node)) {
             return false;
         }
-        is_joining = is_joining || (peer->state.present && !peer->unwritable);
+        is_joining = is_joining ||
+                     (peer->state.present && !(peer->impediments & OVNHA_IS_UNWRITABLE));
     }
     return is_joining;
 }

@@ -33,6 +33,7 @@
 #include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
+#include "agent/resident/takeover.h"
 #include "agent/state/last_backup.h"
 #include "agent/state/writer.h"
 
@@ -255,6 +256,11 @@ json_t *ovnha_resident_answer_to_json(const struct resident *r)
     json_object_set_new(answer, "northd-stall", ovnha_reporting_northd_stall(r));
     json_object_set_new(answer, "gave-way", ovnha_reachability_describe_trial(r));
     json_object_set_new(answer, "lost-port", ovnha_reachability_describe_loss(r));
+    json_object_set_new(answer, "spare-port", ovnha_reachability_describe_spare(r));
+    json_object_set_new(answer, "stays",
+                        json_string(*ovnha_takeover_obstacle(r)
+                                        ? ovnha_takeover_obstacle(r)
+                                        : ovnha_reachability_reason_to_stay(r)));
     json_object_set_new(answer, "lacks-address",
                         json_boolean(!ovnha_pacemaker_had_address(r)));
     json_object_set_new(answer, "last-backup",

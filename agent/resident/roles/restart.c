@@ -24,6 +24,7 @@
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/sync.h"
+#include "agent/resident/takeover.h"
 #include "libovnha/rules/restart_limits.h"
 
 /* Until replicas have found out that their sessions have ended, and said so. */
@@ -55,7 +56,7 @@ static void decide(struct resident *r, struct ovnha_recovery_verdict *verdict)
             strcmp(ovnha_sync_record(r)->active, ovnha_instance_node(r)) == 0 &&
             !ovnha_sync_record(r)->attempt_node[0],
         .turn_is_free = ovnha_resident_may_begin(r),
-        .has_candidate = ovnha_sync_peer_can_take_over(r, false),
+        .has_candidate = ovnha_takeover_is_possible(r, OVNHA_IS_STOPPED, false),
         .restarts = r->roles->restart.past,
     };
 
@@ -71,7 +72,8 @@ static void decide(struct resident *r, struct ovnha_recovery_verdict *verdict)
 
     facts.has_candidate = false;
     ovnha_recovery(&facts, ovnha_now(), &alone);
-    if (alone.recovery != OVNHA_RECOVERY_MOVE && !ovnha_sync_peer_can_take_over(r, true)) {
+    if (alone.recovery != OVNHA_RECOVERY_MOVE &&
+        !ovnha_takeover_is_possible(r, OVNHA_IS_STOPPED, true)) {
         *verdict = alone;
     }
 }

@@ -9,23 +9,13 @@
  * failed promotion does not give way, because the others lack that write. */
 #include "private.h"
 
-#include <stdio.h>
-
 #include <qb/qblog.h>
-
-#include <ovnha/text.h>
 
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/storage.h"
 #include "agent/state/writer.h"
-
-/* This node is offered again if no other node begins a promotion within this time. */
-#define YIELD_MS 20000
-
-/* How long an answer from the CIB is used. */
-#define SUCCESSOR_MS 1000
 
 /* Values of ovnha_sync_failure(), other than a turn. */
 #define FAILURE_FIRST        (-1) /* the node gives way after another one */
@@ -218,34 +208,4 @@ void ovnha_sync_recall_failure(struct resident *r, int64_t failure)
             .turn = failure > 0 ? (uint32_t)failure : 0,
             .had_acknowledged = failure == FAILURE_ACKNOWLEDGED};
     }
-}
-
-bool ovnha_sync_yield_after_failure(struct resident *r,
-                                    struct ovnha_candidacy_verdict *verdict)
-{
-    struct resident_failure *failure = &r->sync->failure;
-    const uint64_t counter = ovnha_repl_counter(&r->sync->record);
-    const bool applies = verdict->candidacy == OVNHA_MAY && ovnha_sync_failed_turn(r) > 0;
-
-    if (!applies || counter != failure->counter) {
-        failure->since = failure->successor_due = 0;
-        failure->counter = counter;
-    }
-    if (!applies || ovnha_resident_lasts(&failure->since, true, YIELD_MS)) {
-        return false;
-    }
-    if (ovnha_deadline_passed(failure->successor_due, ovnha_now())) {
-        failure->successor = ovnha_sync_find_successor(r);
-        failure->successor_due = ovnha_deadline_after(ovnha_now(), SUCCESSOR_MS);
-    }
-    if (!failure->successor) {
-        return false;
-    }
-    *verdict =
-        (struct ovnha_candidacy_verdict){.candidacy = OVNHA_MUST_WAIT, .n_awaited = 1};
-    ovnha_text_copy(verdict->awaited[0], OVNHA_NODE_SIZE, failure->successor);
-    snprintf(verdict->reason, sizeof verdict->reason,
-             "is waiting for %.128s to take over, because its own promotion failed",
-             failure->successor);
-    return true;
 }

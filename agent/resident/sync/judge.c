@@ -16,8 +16,10 @@
 #include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
+#include "agent/resident/reachability.h"
 #include "agent/resident/storage.h"
 #include "agent/resident/synchronous.h"
+#include "agent/resident/takeover.h"
 
 void ovnha_resident_duty_facts(const struct resident *r, struct ovnha_duty_facts *facts)
 {
@@ -41,6 +43,9 @@ void ovnha_resident_duty_facts(const struct resident *r, struct ovnha_duty_facts
     for (size_t i = 0; i < ovnha_peers_count(r); i++) {
         facts->partner[i] = &ovnha_peers_at(r, i)->state;
         facts->standing[i] = ovnha_synchronous_standing(r, i);
+    }
+    for (size_t i = 0; i < facts->n_partners && ovnha_duty_compares_replicas(facts); i++) {
+        facts->is_impeded[i] = ovnha_takeover_is_impeded(r, i);
     }
 }
 
@@ -233,7 +238,7 @@ void ovnha_resident_judge(struct resident *r)
     r->sync->needs_restart = has_mismatch(r);
     explain_files(r, &verdict);
     if (ovnha_resident_defer_if_lagging(r, &verdict) ||
-        ovnha_sync_yield_after_failure(r, &verdict)) {
+        ovnha_takeover_amend_verdict(r, &verdict)) {
         r->sync->reason = OVNHA_REASON_AWAITS_NODES;
     }
     ovnha_resident_note_awaited(r, &verdict);
@@ -325,6 +330,7 @@ json_t *ovnha_resident_judgement_to_json(struct resident *r)
 
     json_object_set_new(status, "reason-code",
                         json_string(ovnha_reason_name(r->sync->reason)));
+    json_object_set_new(status, "withheld", ovnha_reachability_list_withheld(r));
     free(record);
     return status;
 }

@@ -18,10 +18,6 @@ struct resident_failure {
     struct ovnha_client_stamp stamp[OVNHA_DB_MAX];
     bool has_acknowledged; /* a client has written since then, without a gate */
     bool had_acknowledged; /* another node has reported that of an earlier daemon */
-    uint64_t counter;      /* of the last attempt by any node */
-    ovnha_msec since;      /* this node has given way since that attempt; or 0 */
-    const char *successor; /* a name in the table of peers, or NULL */
-    ovnha_msec successor_due;
 };
 
 struct resident_sync {
@@ -62,19 +58,9 @@ struct resident_sync {
     struct resident_failure failure;
 };
 
-/* Whether no ban and no maintenance mode excludes this node.  Reads the CIB. */
-bool ovnha_sync_pacemaker_can_promote_self(const struct resident *r);
-
-/* A peer that can take over after this node's promotion failed, or NULL.  Reads the CIB.
- */
-const char *ovnha_sync_find_successor(const struct resident *r);
-
 void ovnha_sync_load_failure(struct resident *r);
 /* Call on every turn.  Notes the start of a promotion, and that a node serves. */
 void ovnha_sync_watch_promotion(struct resident *r);
-/* Makes this node wait for a successor.  Returns whether it has replaced the verdict. */
-bool ovnha_sync_yield_after_failure(struct resident *r,
-                                    struct ovnha_candidacy_verdict *verdict);
 
 /* The instance is in the in-sync set, with quorum, and serves or is confirmed. */
 void ovnha_sync_continuity_established(struct resident *r);

@@ -21,6 +21,7 @@
 
 #include "agent/resident/instance.h"
 #include "agent/resident/peers.h"
+#include "agent/resident/takeover.h"
 #include "agent/state/writer.h"
 
 /* How late this node learns that it cannot be promoted. */
@@ -68,7 +69,7 @@ void ovnha_resident_set_unbroken(struct resident *r, bool unbroken)
 static bool is_barred(struct resident *r)
 {
     if (ovnha_deadline_passed(r->sync->barred_due, ovnha_now())) {
-        r->sync->barred = !ovnha_sync_pacemaker_can_promote_self(r);
+        r->sync->barred = ovnha_takeover_is_barred(r);
         r->sync->barred_due = ovnha_deadline_after(ovnha_now(), BARRED_MS);
     }
     return r->sync->barred;

@@ -150,9 +150,9 @@ static bool joins(const struct resident_gate *gate, size_t p)
 {
     const struct ovnha_session_facts session = gather_session(gate, p);
 
-    return ovnha_standing_joins(&gate->r->synchronous->replica[p], &session,
-                                &ovnha_peers_at(gate->r, p)->state,
-                                ovnha_peers_at(gate->r, p)->unwritable, ovnha_now());
+    return ovnha_standing_joins(
+        &gate->r->synchronous->replica[p], &session, &ovnha_peers_at(gate->r, p)->state,
+        ovnha_peers_at(gate->r, p)->impediments & OVNHA_IS_UNWRITABLE, ovnha_now());
 }
 
 bool ovnha_gate_choose_orders(const struct resident_gate *gate,

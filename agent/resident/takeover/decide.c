@@ -1,0 +1,229 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Applies the takeover rule to this node's score, and explains the result. */
+#include "private.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include <ovnha/text.h>
+
+#include "agent/resident/core.h"
+#include "agent/resident/instance.h"
+#include "agent/resident/pacemaker.h"
+#include "agent/resident/peers.h"
+#include "agent/resident/roles.h"
+#include "agent/resident/sync.h"
+
+/* If no promotion has begun by then, something in Pacemaker prevents it.  This node then
+ * serves what it can, and does not try again for a while. */
+#define VACANT_MS 20000
+#define STAY_MS   (10 * 60 * 1000)
+
+static const char *name_of(const struct resident *r, int p)
+{
+    return ovnha_peers_at(r, (size_t)p)->state.node;
+}
+
+/*
+ * The decision.
+ */
+
+/* Once the node gives way, Pacemaker stops the virtual IP and demotes it.  A score that
+ * returned in the meantime would have it promoted again. */
+static bool has_role(const struct resident *r)
+{
+    return ovnha_resident_may_acknowledge(r) && !ovnha_takeover_is_leaving(r);
+}
+
+/* A promotion needs a majority of the voters to store the replication state. */
+static bool is_needed_as_voter(const struct resident *r)
+{
+    const struct ovnha_voters *voters = &ovnha_sync_record(r)->voters;
+
+    return ovnha_sync_is_unsaved(r) && ovnha_resident_may_acknowledge(r) &&
+           voters->n > 0 && !ovnha_peers_can_commit(r, voters);
+}
+
+/* Pacemaker is asked only about a peer that would otherwise be the successor. */
+static struct ovnha_takeover find_successor(struct resident *r,
+                                            struct ovnha_takeover_facts *facts)
+{
+    bool was_asked[OVNHA_NODES_MAX] = {false};
+    struct ovnha_takeover result = ovnha_takeover_decide(facts);
+
+    while (result.successor != OVNHA_NO_PEER && !was_asked[result.successor]) {
+        const size_t p = (size_t)result.successor;
+        const unsigned in_cib = ovnha_takeover_read_cib(r, p);
+
+        was_asked[p] = true;
+        facts->peer[p].impediments |=
+            in_cib || !has_role(r) ? in_cib : ovnha_takeover_forecast(r, p);
+        result = ovnha_takeover_decide(facts);
+    }
+    return result;
+}
+
+/* The time counts from the end of the switchover, and from each promotion attempt. */
+static bool is_vacant(struct resident *r, bool has_successor)
+{
+    struct resident_takeover *self = r->takeover;
+    const uint64_t attempt = ovnha_repl_counter(ovnha_sync_record(r));
+    const bool is_same_attempt = attempt == self->attempt;
+
+    self->attempt = attempt;
+    return ovnha_resident_lasts(
+        &self->vacant_since,
+        has_successor && is_same_attempt && !ovnha_resident_may_acknowledge(r) &&
+            !ovnha_resident_serving_peer(r) && !ovnha_resident_awaits_handover(r),
+        VACANT_MS);
+}
+
+/* A node whose promotion fails has no service to keep, so it gives way again each time.
+ */
+static struct ovnha_takeover decide(struct resident *r, int score,
+                                    struct ovnha_takeover_facts *facts)
+{
+    struct resident_takeover *self = r->takeover;
+
+    ovnha_takeover_gather(r, facts);
+    facts->score = score;
+    const struct ovnha_takeover found = find_successor(r, facts);
+    const bool can_serve = found.motive != OVNHA_FAILED_PROMOTION;
+
+    facts->must_stay = is_vacant(r, found.successor != OVNHA_NO_PEER);
+    if (facts->must_stay && can_serve) {
+        self->stay_until = ovnha_deadline_after(ovnha_now(), STAY_MS);
+    } else if (ovnha_resident_serving_peer(r)) {
+        self->stay_until = 0;
+    }
+    facts->must_stay =
+        facts->must_stay || is_needed_as_voter(r) ||
+        (can_serve && !ovnha_deadline_passed(self->stay_until, ovnha_now()));
+    return ovnha_takeover_decide(facts);
+}
+
+/*
+ * The explanations.
+ */
+
+static void explain_score(const struct resident *r, const struct ovnha_takeover *result,
+                          char *text, size_t size)
+{
+    const unsigned cause = result->cause;
+
+    if (cause & OVNHA_IS_UNWRITABLE) {
+        snprintf(text, size, "cannot write to %.100s: %.60s; another node can take over",
+                 ovnha_sync_is_unsaved(r) ? r->context->paths.record
+                                          : r->context->database_dir,
+                 ovnha_resident_write_trouble(r));
+    } else if (cause & OVNHA_FAILED_GATE) {
+        snprintf(text, size,
+                 "its gate has failed repeatedly; another node can take over");
+    } else if (cause & OVNHA_LACKS_CARRIER) {
+        snprintf(text, size,
+                 "%s has no steady carrier; another node can serve the virtual IP",
+                 ovnha_pacemaker_interface(r));
+    } else if (cause & OVNHA_FAILED_PROMOTION) {
+        snprintf(text, size,
+                 "is waiting for %.128s to take over, because its own promotion failed",
+                 name_of(r, result->successor));
+    } else if (cause & (OVNHA_FAILED_CLIENTS | OVNHA_WAS_TRIED)) {
+        snprintf(text, size, "did not serve its clients, and leaves the role to %.128s",
+                 name_of(r, result->successor));
+    } else if (cause & OVNHA_LACKS_GATE) {
+        snprintf(text, size, "is not ready to start its gate: %.160s",
+                 ovnha_pacemaker_gate_obstacle(r));
+    } else if (cause & OVNHA_IS_OUTDATED) {
+        snprintf(
+            text, size,
+            "has every Northbound write, but its Southbound lags by more than max_lag");
+    } else if (cause & OVNHA_RELAY_LOADS) {
+        snprintf(text, size, "its relay is loading");
+    } else if (cause) {
+        snprintf(text, size, "is not ready to serve: %.200s",
+                 ovnha_pacemaker_hindrance(r));
+    }
+}
+
+static void append_obstacle(const struct resident *r, size_t p, unsigned obstacles,
+                            struct ovnha_err *out)
+{
+    const size_t used = strlen(out->text);
+    const char *objection = r->takeover->prospect[p].objection.text;
+
+    if (obstacles & ~(OVNHA_LACKS_ADDRESS | OVNHA_LACKS_FORECAST)) {
+        snprintf(out->text + used, sizeof out->text - used, "; %.64s %s",
+                 name_of(r, (int)p), ovnha_impediments_describe(obstacles));
+    } else if (!objection[0]) {
+        out->text[0] = '\0'; /* the scheduler is being asked */
+    } else if (!strstr(out->text, objection)) {
+        snprintf(out->text + used, sizeof out->text - used, "; %.200s", objection);
+    }
+}
+
+static void explain_stay(const struct resident *r,
+                         const struct ovnha_takeover_facts *facts,
+                         const struct ovnha_takeover *result, struct ovnha_err *out)
+{
+    if (result->successor != OVNHA_NO_PEER) {
+        ovnha_fail(out, OVNHA_ERR_REFUSED, "%s",
+                   is_needed_as_voter(r)
+                       ? "no other node can be promoted without this node's vote"
+                       : "no other node was promoted when this node last gave way");
+        return;
+    }
+    ovnha_fail(out, OVNHA_ERR_REFUSED, "no other node can take over");
+    for (size_t p = 0; p < facts->n_peers && out->text[0]; p++) {
+        append_obstacle(
+            r, p, ovnha_takeover_obstacles(result->motive, &facts->self, &facts->peer[p]),
+            out);
+    }
+}
+
+/*
+ * The results.
+ */
+
+bool ovnha_takeover_amend_verdict(struct resident *r,
+                                  struct ovnha_candidacy_verdict *verdict)
+{
+    struct ovnha_takeover_facts facts;
+    struct ovnha_takeover result = {.cause = 0};
+
+    if (verdict->candidacy == OVNHA_MAY && ovnha_sync_failed_turn(r) > 0) {
+        result = decide(r, OVNHA_SCORE_FOLLOWING, &facts);
+    }
+    r->takeover->has_amended = result.cause == OVNHA_FAILED_PROMOTION;
+    if (r->takeover->has_amended) {
+        *verdict = (struct ovnha_candidacy_verdict){.candidacy = OVNHA_MUST_WAIT,
+                                                    .n_awaited = 1};
+        ovnha_text_copy(verdict->awaited[0], OVNHA_NODE_SIZE,
+                        name_of(r, result.successor));
+        explain_score(r, &result, verdict->reason, sizeof verdict->reason);
+    }
+    return r->takeover->has_amended;
+}
+
+void ovnha_takeover_lower_score(struct resident *r, struct ovnha_eligibility *eligibility)
+{
+    struct resident_takeover *self = r->takeover;
+    struct ovnha_takeover_facts facts;
+
+    self->obstacle.text[0] = '\0';
+    self->is_withheld = false;
+    if (eligibility->score <= OVNHA_SCORE_NEVER) {
+        self->vacant_since = self->has_amended ? self->vacant_since : 0;
+        return;
+    }
+    const struct ovnha_takeover result = decide(r, eligibility->score, &facts);
+    const bool gives_way = result.score <= OVNHA_SCORE_NEVER;
+
+    eligibility->score = result.score;
+    explain_score(r, &result, eligibility->reason, sizeof eligibility->reason);
+    self->is_withheld = result.cause == OVNHA_FAILED_CLIENTS;
+    ovnha_text_copy(self->left_generation, sizeof self->left_generation,
+                    gives_way ? ovnha_sync_record(r)->generation.uuid : "");
+    if (result.motive && facts.n_peers > 0 && has_role(r)) {
+        explain_stay(r, &facts, &result, &self->obstacle);
+    }
+}

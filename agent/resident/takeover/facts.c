@@ -1,0 +1,167 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Gathers the impediments of this node and of its peers. */
+#include "private.h"
+
+#include <string.h>
+
+#include "agent/resident/core.h"
+#include "agent/resident/instance.h"
+#include "agent/resident/membership.h"
+#include "agent/resident/pacemaker.h"
+#include "agent/resident/peers.h"
+#include "agent/resident/reachability.h"
+#include "agent/resident/sync.h"
+#include "agent/resident/synchronous.h"
+
+#define TAKING_OVER_MS 3000
+
+/* How long an answer from the CIB is used. */
+#define CIB_MS 1000
+
+/*
+ * The CIB.
+ */
+
+/* This node in particular.  While the whole resource is unmanaged no node is promoted,
+ * and afterwards this one is as good a choice as before. */
+static bool is_in_maintenance(const struct resident *r, const char *node)
+{
+    bool here = true, elsewhere = true;
+    struct ovnha_err err;
+
+    return r->cluster->ops->is_managed(r->cluster, node, &here, &err) == OVNHA_OK &&
+           !here &&
+           r->cluster->ops->is_managed(r->cluster, "", &elsewhere, &err) == OVNHA_OK &&
+           elsewhere;
+}
+
+static unsigned in_cib(const struct resident *r, const char *node)
+{
+    json_t *bans = r->cluster->ops->get_bans(r->cluster);
+    const bool is_banned = json_object_get(bans, node) != NULL;
+
+    json_decref(bans);
+    return ovnha_impediment_if(is_banned, OVNHA_IS_BANNED) |
+           ovnha_impediment_if(is_in_maintenance(r, node), OVNHA_IS_UNMANAGED);
+}
+
+unsigned ovnha_takeover_read_cib(const struct resident *r, size_t p)
+{
+    struct resident_prospect *prospect = &r->takeover->prospect[p];
+
+    if (ovnha_deadline_passed(prospect->cib_due, ovnha_now())) {
+        prospect->in_cib = in_cib(r, ovnha_peers_at(r, p)->state.node);
+        prospect->cib_due = ovnha_deadline_after(ovnha_now(), CIB_MS);
+    }
+    return prospect->in_cib;
+}
+
+/*
+ * What the daemons know.
+ */
+
+/* A node has no known score for a moment during and after its promotion. */
+static bool is_taking_over(const struct resident *r, const char *node)
+{
+    const struct ovnha_repl_state *record = ovnha_sync_record(r);
+
+    return strcmp(record->attempt_node, node) == 0 ||
+           (strcmp(record->active, node) == 0 &&
+            !ovnha_deadline_passed(ovnha_pacemaker_generation_seen_at(r) + TAKING_OVER_MS,
+                                   ovnha_now()));
+}
+
+/* A lagging node of an earlier version would keep waiting for this one. */
+static unsigned of_data(const struct resident *r, const struct resident_peer *peer)
+{
+    const struct ovnha_repl_state *record = ovnha_sync_record(r);
+    const char *node = peer->state.node;
+    const bool may_lag = ovnha_repl_is_lagging(record, node) && peer->ranks_lagging;
+    const bool has_lost_more = !peer->report.unbroken && ovnha_sync_has_kept_power(r);
+
+    return ovnha_impediment_if(!ovnha_repl_is_current(record, node),
+                               may_lag ? OVNHA_IS_LAGGING : OVNHA_IS_OUT_OF_SYNC) |
+           ovnha_impediment_if(peer->state.late || peer->state.slow, OVNHA_IS_SLOW) |
+           ovnha_impediment_if(peer->beat.ineligible || has_lost_more,
+                               OVNHA_IS_INELIGIBLE);
+}
+
+/* A node that withholds its score has one again when it learns that it is the best. */
+static struct ovnha_contender of_peer(const struct resident *r, size_t p)
+{
+    const struct resident_peer *peer = ovnha_peers_at(r, p);
+    const bool has_score = peer->offered || is_taking_over(r, peer->state.node) ||
+                           ovnha_reachability_is_withheld(r, p);
+
+    return (struct ovnha_contender){
+        .impediments =
+            ovnha_impediment_if(!peer->state.present, OVNHA_IS_ABSENT) |
+            ovnha_impediment_if(peer->state.leaves, OVNHA_IS_STOPPED) |
+            ovnha_impediment_if(!has_score, OVNHA_LACKS_SCORE) | of_data(r, peer) |
+            ovnha_impediment_if(peer->beat.failed_turn > 0, OVNHA_FAILED_PROMOTION) |
+            peer->impediments | ovnha_reachability_peer_impediments(r, p),
+        .failed_turn = peer->beat.failed_turn,
+        .trial = ovnha_reachability_peer_trial(r, p)};
+}
+
+static struct ovnha_contender of_self(const struct resident *r)
+{
+    const uint32_t failed_turn = ovnha_sync_failed_turn(r);
+
+    return (struct ovnha_contender){
+        .impediments =
+            ovnha_impediment_if(failed_turn > 0, OVNHA_FAILED_PROMOTION) |
+            ovnha_impediment_if(ovnha_peers_is_outdated(r), OVNHA_IS_OUTDATED) |
+            ovnha_impediment_if(*ovnha_resident_write_trouble(r), OVNHA_IS_UNWRITABLE) |
+            ovnha_impediment_if(ovnha_synchronous_has_failed(r), OVNHA_FAILED_GATE) |
+            ovnha_impediment_if(ovnha_pacemaker_lacks_carrier(r), OVNHA_LACKS_CARRIER) |
+            ovnha_pacemaker_readiness(r) | ovnha_reachability_impediments(r),
+        .failed_turn = failed_turn,
+        .trial = ovnha_reachability_trial(r)};
+}
+
+void ovnha_takeover_gather(const struct resident *r, struct ovnha_takeover_facts *facts)
+{
+    *facts = (struct ovnha_takeover_facts){.self = of_self(r),
+                                           .n_peers = ovnha_peers_count(r)};
+    for (size_t p = 0; p < facts->n_peers; p++) {
+        facts->peer[p] = of_peer(r, p);
+    }
+}
+
+/*
+ * Questions.
+ */
+
+static bool is_impeded(const struct resident *r, size_t p, enum ovnha_impediment motive,
+                       bool read_cib)
+{
+    const struct ovnha_contender self = of_self(r), peer = of_peer(r, p);
+
+    return ovnha_takeover_obstacles(motive, &self, &peer) ||
+           (read_cib && ovnha_takeover_read_cib(r, p));
+}
+
+bool ovnha_takeover_is_impeded(const struct resident *r, size_t p)
+{
+    return is_impeded(r, p, OVNHA_IS_STOPPED, true);
+}
+
+bool ovnha_takeover_is_possible(const struct resident *r, enum ovnha_impediment motive,
+                                bool read_cib)
+{
+    for (size_t p = 0; p < ovnha_peers_count(r); p++) {
+        r->takeover->prospect[p].cib_due = 0; /* the answer cannot be revised */
+        if (!is_impeded(r, p, motive, read_cib)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+bool ovnha_takeover_is_barred(const struct resident *r)
+{
+    return ovnha_membership_is_banned_by_rule(r) ||
+           ovnha_pacemaker_readiness(r) & OVNHA_IS_UNFIT ||
+           in_cib(r, ovnha_instance_node(r));
+}

@@ -1,0 +1,109 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Asks Pacemaker's scheduler whether the role and the virtual IP would reach a peer. */
+#include "private.h"
+
+#include <string.h>
+
+#include "agent/resident/core.h"
+#include "agent/resident/peers.h"
+
+/* How long a forecast is used.  Each costs some tenths of a second of CPU time. */
+#define PERMITS_MS 2000
+#define OBJECTS_MS 5000
+
+/* The child's time limit, in case Pacemaker does not answer. */
+#define LIMIT_S 10
+
+static const char *target_of(const struct resident *r)
+{
+    return ovnha_peers_at(r, r->takeover->forecast_peer)->state.node;
+}
+
+/* Opens a provider of its own, because the daemon's connections are in use. */
+static enum ovnha_result ask(const struct ovnha_task_call *call)
+{
+    const struct resident *r = call->aux;
+    struct ovnha_provider own = {.ops = r->cluster->ops, .context = r->context};
+
+    if (!own.ops->open(&own)) {
+        return ovnha_fail(call->err, OVNHA_ERR_SYSTEM, "out of memory");
+    }
+    const enum ovnha_result result =
+        own.ops->forecast_move(&own, target_of(r), call->data, call->err);
+
+    own.ops->close(&own);
+    return result;
+}
+
+static const struct ovnha_task_class forecast_task = {
+    .name = "ovnha-forecast",
+    .run = ask,
+    .data_size = sizeof(struct ovnha_forecast),
+    .limit_s = LIMIT_S,
+    .lost = "Pacemaker did not respond"};
+
+static void note(struct resident *r, const struct ovnha_task_outcome *outcome,
+                 const struct ovnha_forecast *forecast)
+{
+    struct resident_prospect *prospect =
+        &r->takeover->prospect[r->takeover->forecast_peer];
+
+    prospect->in_forecast = OVNHA_LACKS_ADDRESS;
+    if (outcome->result != OVNHA_OK) {
+        prospect->in_forecast = OVNHA_LACKS_FORECAST;
+        ovnha_fail(&prospect->objection, outcome->result,
+                   "cannot determine whether the virtual IP would follow: %.180s",
+                   outcome->err.text);
+    } else if (forecast->stranded[0]) {
+        ovnha_fail(&prospect->objection, OVNHA_ERR_REFUSED, "%s", forecast->stranded);
+    } else if (strcmp(forecast->promoted, target_of(r)) != 0) {
+        ovnha_fail(&prospect->objection, OVNHA_ERR_REFUSED,
+                   "Pacemaker would not move the role and the virtual IP to %.128s",
+                   target_of(r));
+    } else {
+        *prospect = (struct resident_prospect){.in_forecast = 0};
+    }
+    prospect->forecast_due = ovnha_deadline_after(
+        ovnha_now(), prospect->in_forecast ? OBJECTS_MS : PERMITS_MS);
+}
+
+static void take_answer(void *aux)
+{
+    struct resident *r = aux;
+    struct ovnha_task_outcome outcome;
+    struct ovnha_forecast forecast;
+
+    if (ovnha_task_take(&r->takeover->forecast, &outcome, &forecast)) {
+        note(r, &outcome, &forecast);
+        ovnha_resident_wake(r);
+    }
+}
+
+static void start(struct resident *r, size_t p)
+{
+    struct ovnha_task *task = &r->takeover->forecast;
+    struct ovnha_task_outcome outcome;
+
+    r->takeover->forecast_peer = p;
+    outcome.result = ovnha_task_start(task, &forecast_task, r, &outcome.err);
+    if (outcome.result == OVNHA_OK) {
+        outcome.result =
+            ovnha_task_watch(task, r->loop, QB_LOOP_HIGH, take_answer, r, &outcome.err);
+    }
+    if (outcome.result != OVNHA_OK) {
+        note(r, &outcome, NULL);
+    }
+}
+
+unsigned ovnha_takeover_forecast(struct resident *r, size_t p)
+{
+    const struct resident_prospect *prospect = &r->takeover->prospect[p];
+
+    if (ovnha_deadline_passed(prospect->forecast_due, ovnha_now()) &&
+        !ovnha_task_is_pending(&r->takeover->forecast)) {
+        start(r, p);
+    }
+    return ovnha_deadline_passed(prospect->forecast_due, ovnha_now())
+               ? OVNHA_LACKS_ADDRESS
+               : prospect->in_forecast;
+}

@@ -1,0 +1,69 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Decides whether a move can help the clients of a node whose ports fail. */
+#include "outage_rule.h"
+
+bool ovnha_port_is_spare(const struct ovnha_outage_facts *facts, size_t i)
+{
+    if (facts->port[i].was_used || facts->port[i].has_clients) {
+        return false;
+    }
+    for (size_t k = 0; k < facts->n_ports; k++) {
+        const struct ovnha_port_use *other = &facts->port[k];
+
+        if (other->has_clients || (other->was_used && facts->is_new)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+static enum ovnha_outage_verdict judge_port(const struct ovnha_outage_facts *facts,
+                                            const struct ovnha_port_use *port)
+{
+    switch (port->fault) {
+    case OVNHA_FAULT_NONE:
+        return OVNHA_NO_OUTAGE;
+    case OVNHA_FAULT_ADDRESS:
+        return OVNHA_STAY_ADDRESS;
+    case OVNHA_FAULT_LOAD:
+        return OVNHA_STAY_LOAD;
+    case OVNHA_FAULT_TLS:
+        return OVNHA_STAY_TLS;
+    case OVNHA_FAULT_PATH:
+    case OVNHA_FAULT_DIAGNOSED:
+        break;
+    }
+    return port->fault == OVNHA_FAULT_PATH && facts->is_new && !facts->was_reached
+               ? OVNHA_STAY_NEW
+               : OVNHA_MAY_MOVE;
+}
+
+/* A move ends every session.  If a port refuses new clients for a reason that the next
+ * node may share, those that are connected to it could not return.  After a TLS failure,
+ * the replicas could not either. */
+static bool has_much_to_lose(const struct ovnha_port_use *port)
+{
+    return port->fault == OVNHA_FAULT_TLS ||
+           (port->has_live &&
+            (port->fault == OVNHA_FAULT_PATH || port->fault == OVNHA_FAULT_LOAD));
+}
+
+enum ovnha_outage_verdict ovnha_outage_judge(const struct ovnha_outage_facts *facts)
+{
+    enum ovnha_outage_verdict verdict = OVNHA_NO_OUTAGE, veto = OVNHA_NO_OUTAGE;
+
+    for (size_t i = 0; i < facts->n_ports; i++) {
+        const struct ovnha_port_use *port = &facts->port[i];
+
+        if (ovnha_port_is_spare(facts, i)) {
+            continue;
+        }
+        const enum ovnha_outage_verdict one = judge_port(facts, port);
+
+        if (has_much_to_lose(port)) {
+            veto = port->fault == OVNHA_FAULT_PATH ? OVNHA_STAY_CLIENTS : one;
+        }
+        verdict = port->is_confirmed && one > verdict ? one : verdict;
+    }
+    return verdict && veto ? veto : verdict;
+}

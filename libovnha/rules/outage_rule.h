@@ -1,0 +1,50 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_RULES_OUTAGE_RULE_H
+#define OVNHA_RULES_OUTAGE_RULE_H
+
+#include <stdbool.h>
+#include <stddef.h>
+
+/* Whether the failing client ports of the active node are a reason to move the role.
+ * takeover.h then decides whether there is a node to move it to. */
+
+enum ovnha_fault {
+    OVNHA_FAULT_NONE,
+    OVNHA_FAULT_PATH,      /* unexplained: a firewall, the network, or the observers */
+    OVNHA_FAULT_DIAGNOSED, /* on this node, and every replica checks itself for it */
+    OVNHA_FAULT_TLS,       /* this node's files do not explain it */
+    OVNHA_FAULT_LOAD,      /* the clients would take it along */
+    OVNHA_FAULT_ADDRESS,   /* the virtual IP is not on this node */
+};
+
+struct ovnha_port_use {
+    enum ovnha_fault fault;
+    bool is_confirmed; /* the fault has lasted */
+    bool was_used;     /* by a client, on any node and at any time */
+    bool has_clients;  /* since the outage began */
+    bool has_live;     /* one is connected, and acknowledges what it is sent */
+};
+
+struct ovnha_outage_facts {
+    size_t n_ports;
+    const struct ovnha_port_use *port;
+    bool is_new;      /* the network and the clients may not have followed a promotion */
+    bool was_reached; /* from another host, on any port, since the promotion */
+};
+
+enum ovnha_outage_verdict {
+    OVNHA_NO_OUTAGE,
+    OVNHA_STAY_LOAD,
+    OVNHA_STAY_TLS,
+    OVNHA_STAY_NEW,
+    OVNHA_STAY_CLIENTS,
+    OVNHA_STAY_ADDRESS,
+    OVNHA_MAY_MOVE,
+};
+
+/* Whether port `i` has never had a client, while another one has some. */
+bool ovnha_port_is_spare(const struct ovnha_outage_facts *facts, size_t i);
+
+enum ovnha_outage_verdict ovnha_outage_judge(const struct ovnha_outage_facts *facts);
+
+#endif

@@ -1,0 +1,146 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Decides a node's promotion score and its successor from the impediments of all nodes.
+ */
+#include "takeover.h"
+
+#include <ovnha/eligibility.h>
+
+enum effect {
+    NONE,      /* it matters only in a successor */
+    LOWERS,    /* the score of a replica */
+    GIVES_WAY, /* lowers the score of any node, if another one can take over */
+};
+
+#define TRIALS (OVNHA_FAILED_CLIENTS | OVNHA_WAS_TRIED)
+
+/* If no client can write here, a successor that may serve only some of them is better. */
+#define PARTIAL (OVNHA_LACKS_RELAY | OVNHA_LACKS_FORECAST | TRIALS)
+
+/* No node serves after a failed promotion, and the others wait for this one. */
+#define WAITING                                                                          \
+    (PARTIAL | OVNHA_LACKS_SCORE | OVNHA_IS_LAGGING | OVNHA_IS_SLOW | OVNHA_IS_NOT_READY)
+
+#define NEVER       OVNHA_SCORE_NEVER
+#define LAST_CHOICE OVNHA_SCORE_LAST_CHOICE
+
+/* Of two impediments with the same score, the first is reported. */
+/* clang-format off */
+static const struct row {
+    enum ovnha_impediment code;
+    enum effect effect;
+    int score;
+    unsigned tolerated; /* in the successor of a node that has it */
+    const char *text;
+} table[] = {
+    {OVNHA_IS_ABSENT,        NONE,      0,                  0,       "is absent"},
+    {OVNHA_IS_UNMANAGED,     NONE,      0,                  0,       "is unmanaged"},
+    {OVNHA_IS_BANNED,        NONE,      0,                  0,       "is banned"},
+    {OVNHA_IS_STOPPED,       NONE,      0,                  PARTIAL, "is stopped"},
+    {OVNHA_IS_OUT_OF_SYNC,   NONE,      0,                  0,       "is out of sync"},
+    {OVNHA_IS_LAGGING,       NONE,      0,                  0,       "is resynchronizing"},
+    {OVNHA_IS_SLOW,          NONE,      0,                  0,       "is behind"},
+    {OVNHA_IS_INELIGIBLE,    NONE,      0,                  0,       "may lack writes"},
+    {OVNHA_FAILED_PROMOTION, GIVES_WAY, NEVER,              WAITING, "failed its promotion"},
+    {OVNHA_LACKS_GATE,       LOWERS,    NEVER,              0,       "cannot start its gate"},
+    {OVNHA_IS_UNFIT,         LOWERS,    NEVER,              0,       "cannot be promoted"},
+    {OVNHA_IS_UNWRITABLE,    GIVES_WAY, NEVER,              PARTIAL, "cannot write"},
+    {OVNHA_FAILED_GATE,      GIVES_WAY, NEVER,              PARTIAL, "has a failing gate"},
+    {OVNHA_LACKS_CARRIER,    GIVES_WAY, NEVER,              PARTIAL, "has no steady carrier"},
+    {OVNHA_FAILED_CLIENTS,   GIVES_WAY, NEVER,              0,       "served no better"},
+    {OVNHA_IS_NOT_READY,     LOWERS,    LAST_CHOICE,        PARTIAL, "is not ready to serve"},
+    {OVNHA_LACKS_RELAY,      LOWERS,    LAST_CHOICE,        0,       "has no current relay"},
+    {OVNHA_WAS_TRIED,        GIVES_WAY, OVNHA_SCORE_TRIED,  0,       "served no better"},
+    {OVNHA_IS_OUTDATED,      LOWERS,    OVNHA_SCORE_BEHIND, 0,       "is behind"},
+    {OVNHA_RELAY_LOADS,      LOWERS,    OVNHA_SCORE_BEHIND, 0,       "has no current relay"},
+    {OVNHA_LACKS_SCORE,      NONE,      0,                  0,       "has no promotion score"},
+    {OVNHA_LACKS_ADDRESS,    NONE,      0,                  0,       "would lack the virtual IP"},
+    {OVNHA_LACKS_FORECAST,   NONE,      0,                  0,       "might lack the virtual IP"},
+};
+/* clang-format on */
+
+#define N_ROWS (sizeof table / sizeof table[0])
+
+static const struct row *find_row(unsigned impediments)
+{
+    size_t i = 0;
+
+    while (i < N_ROWS - 1 && !(table[i].code & impediments)) {
+        i++;
+    }
+    return &table[i];
+}
+
+/* Between two nodes with the same failure, the role moves in only one direction. */
+static unsigned outranked(enum ovnha_impediment motive,
+                          const struct ovnha_contender *self,
+                          const struct ovnha_contender *peer)
+{
+    if (motive & TRIALS) {
+        return ovnha_trial_is_better(&peer->trial, &self->trial) ? TRIALS : 0;
+    }
+    return ovnha_impediment_if(motive != OVNHA_FAILED_PROMOTION ||
+                                   peer->failed_turn < self->failed_turn,
+                               OVNHA_FAILED_PROMOTION);
+}
+
+unsigned ovnha_takeover_obstacles(enum ovnha_impediment motive,
+                                  const struct ovnha_contender *self,
+                                  const struct ovnha_contender *peer)
+{
+    return peer->impediments & ~find_row(motive)->tolerated &
+           ~outranked(motive, self, peer);
+}
+
+static int find_successor(const struct ovnha_takeover_facts *facts,
+                          enum ovnha_impediment motive)
+{
+    for (size_t p = 0; p < facts->n_peers; p++) {
+        if (!ovnha_takeover_obstacles(motive, &facts->self, &facts->peer[p])) {
+            return (int)p;
+        }
+    }
+    return OVNHA_NO_PEER;
+}
+
+struct ovnha_takeover ovnha_takeover_decide(const struct ovnha_takeover_facts *facts)
+{
+    struct ovnha_takeover result = {.score = facts->score, .successor = OVNHA_NO_PEER};
+
+    for (const struct row *row = table; row < table + N_ROWS; row++) {
+        if (!(facts->self.impediments & row->code) || row->score >= result.score) {
+            continue;
+        }
+        bool applies = row->effect == LOWERS && facts->score < OVNHA_SCORE_ACTIVE;
+
+        if (row->effect == GIVES_WAY && result.successor == OVNHA_NO_PEER) {
+            result.successor = find_successor(facts, row->code);
+            applies = result.successor != OVNHA_NO_PEER && !facts->must_stay;
+            if (!result.motive || result.successor != OVNHA_NO_PEER) {
+                result.motive = row->code;
+            }
+        }
+        if (applies) {
+            result.score = row->score;
+            result.cause = row->code;
+        }
+    }
+    return result;
+}
+
+unsigned ovnha_impediments_reduce(unsigned impediments)
+{
+    if (impediments & OVNHA_IS_ABSENT) {
+        return OVNHA_IS_ABSENT;
+    }
+    if (impediments & OVNHA_IS_UNMANAGED) {
+        return OVNHA_IS_UNMANAGED;
+    }
+    return impediments & OVNHA_IS_STOPPED
+               ? impediments & (OVNHA_IS_STOPPED | OVNHA_IS_BANNED)
+               : impediments;
+}
+
+const char *ovnha_impediments_describe(unsigned impediments)
+{
+    return find_row(impediments)->text;
+}

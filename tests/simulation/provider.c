@@ -563,6 +563,7 @@ MOCK(enum ovnha_result, ovnha_child_start, struct ovnha_child *child, const char
         abort();
     }
     work(fds[1], aux);
+    alarm(0); /* the time limit of a task */
     close(fds[1]);
     child->fd =
         fcntl(fds[0], F_DUPFD_CLOEXEC, QUORUM_FD + 1); /* above the simulated ones */

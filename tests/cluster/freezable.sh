@@ -1,19 +1,21 @@
 # shellcheck shell=bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# freezable.sh - file systems of a host that a test can freeze.  Source it after lib.sh.
+# freezable.sh - file systems of a host that a test can freeze or fail.  Source it after lib.sh.
 #
 #   add_freezable node1 /var/lib/ovn    # before anything uses the directory
 #   freeze /var/lib/ovn                 # every write to it blocks, and cannot be killed
 #   thaw /var/lib/ovn
+#   fail_file_system /var/lib/ovn       # as after an I/O error; statvfs() still calls it writable
 #
-# Each is a new ext4 file system on a loop device.  A keeper process mounts it in a namespace of its own, and
+# Each is a new ext4 or XFS file system on a loop device.  A keeper process mounts it in a namespace of its own, and
 # thaws it when the test has ended, even by SIGKILL.  The loop device and its deleted image disappear with the
 # last mount.  fsfreeze only gets a path that exists in no other file system.
 
 # shellcheck disable=SC2016 # the scripts are expanded by other shells
 
 declare -A freezable # by directory: a path on that file system
+declare -A freezable_type
 
 readonly KEEPER='set -e
 	mount -o loop "$1/image" "$1/mount"
@@ -32,13 +34,17 @@ end_keeper() { # PID
 }
 
 # Not for ok, which runs its command in a subshell.
-add_freezable() { # HOST DIRECTORY
-	local home device
+add_freezable() { # HOST DIRECTORY [ext4|xfs]
+	local home device type=${3:-ext4}
 	# shellcheck disable=SC2154 # set by cluster_up
 	home=$(mktemp -d "$scratch/freezable.XXXXXX")
 	mkdir "$home/mount"
-	truncate --size 256M "$home/image"
-	mkfs.ext4 -q "$home/image"
+	truncate --size 320M "$home/image" # the least for XFS
+	case $type in
+	ext4) mkfs.ext4 -q -e remount-ro "$home/image" ;;
+	xfs) mkfs.xfs -q "$home/image" ;;
+	esac
+	freezable_type[$2]=$type
 	setsid unshare --mount bash -c "$KEEPER" keeper "$home" $$ </dev/null >"$home/log" 2>&1 &
 	on_exit end_keeper $!
 	freezable[$2]=/proc/$!/root$home/mount/volume
@@ -59,4 +65,14 @@ freeze() { # DIRECTORY...
 thaw() { # DIRECTORY...
 	local directory
 	for directory; do fsfreeze --unfreeze "${freezable[$directory]}" || return; done
+}
+
+fail_file_system() { # DIRECTORY
+	local path=${freezable[$1]} device
+	if [[ ${freezable_type[$1]} == xfs ]]; then
+		xfs_io -x -c shutdown "$path"
+		return
+	fi
+	device=$(readlink "/sys/dev/block/$(stat --format %Hd:%Ld "$path")") || return
+	[[ ${device##*/} == loop* ]] && echo "a test" >"/sys/fs/ext4/${device##*/}/trigger_fs_error"
 }

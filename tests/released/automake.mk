@@ -63,6 +63,9 @@ EXTRA_DIST += $(released_scripts) \
 	tests/released/0.4.0/policy/northd-in-trouble.case \
 	tests/released/0.4.0/policy/restart-in-place.case \
 	tests/released/0.4.0/policy/restart-replica.case \
+	tests/released/0.5.0/host \
+	tests/released/0.5.0/interface \
+	tests/released/0.5.0/policy/forgotten-source.case \
 	tests/released/README.md \
 	tests/released/host \
 	tests/released/include \

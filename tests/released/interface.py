@@ -110,7 +110,7 @@ def print_strings():
     """What they say only in a cluster is in the programs as it is."""
     inside = open(helper, "rb").read()
     for name in ("ovnha-%s-record", "ovnha-%s-%s", "in-sync", "awaits", "set-aside", "certificate-ends",
-                 "synchronous", "ended", "held-since", "disk-trouble", "rejected"):
+                 "synchronous", "ended", "held-since", "disk-trouble", "rejected", "not-served"):
         if name.encode() + b"\0" in inside:
             print("attribute", name)
     # A compiler keeps a text that ends another one there.

@@ -488,6 +488,25 @@ static void test_last_backup(void **state)
     assert_written_whole(DURABLE "/last-backup.json");
 }
 
+/*
+ * Files that 0.5.0 added.  test_released_host.sh has its undo periods and root row.
+ */
+
+static void test_reached_ports(void **state)
+{
+    struct resident *r = ovnha_resident_allocate(NULL);
+
+    (void)state;
+    install(r, DURABLE "/reached.json", OVNHA_STATE_REACHED);
+    strcpy(r->core->context.params.settings.master_ip, "10.77.0.100");
+    ovnha_ports_load(r);
+    ovnha_ports_add(r, 0, OVNHA_TCP, 6641, false);
+    assert_int_equal(r->reachability->port[0].reach, OVNHA_REACH_REMOTE);
+    json_decref(r->reachability->reached);
+    r->reachability->reached = NULL;
+    ovnha_resident_deallocate(r);
+}
+
 #define TEST(version, path, name)                                                        \
     {                                                                                    \
         version ": " #name, name, set_up, tear_down, (void *)(path)                      \
@@ -518,6 +537,8 @@ int main(void)
         TEST("0.4.0", "0.4.0/host", test_record),
         TEST("0.4.0", "0.4.0/host", test_history),
         TEST("0.4.0", "0.4.0/host", test_last_backup),
+        TEST("0.5.0", "0.5.0/host", test_record),
+        TEST("0.5.0", "0.5.0/host", test_reached_ports),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -234,4 +234,22 @@ print(values["on_crash"], values["resync"], values["max_lag"])' <"$durable/param
 ok "$version: ... which replace the invalid ones" grep -q '"max_lag":"soon"' "$durable/parameters.json"
 expect 1 stop 0
 
+# The files are from the moment between the two transactions of a restore.
+version=0.5.0
+install_host "$released/0.5.0/host"
+ln -s /var/lib/ovn "$durable/databases"
+start_server
+check_databases
+supply_judgement
+
+# The promoted node had received "deleted-after-failover" before a client deleted it.
+is "$version: a row that the promoted node inherited is not lost" \
+	"$(json_of changes '*(r["row"]["name"] for r in j["rows"])' salvage nb-5054cf9b-20261230T215339Z)" only-on-node3
+ok "$version: the periods date a deletion that a replica received" \
+	ovnha --resource ovndb undo --yes --since 2026-12-30T21:53:55Z --until 2026-12-30T21:54:01Z
+is "$version: ... so it is undone" "$(nbctl 1 lsp-list deleted-on-replica | cut -d' ' -f2)" "(port1)"
+ok "$version: an unfinished restore is recognized" answers "*unfinished * a restore on node3;*/before-restore-*" \
+	ovnha restore --yes "$released/0.5.0/host/var/lib/ovn/ovnnb_db.db"
+stop_server
+
 finish

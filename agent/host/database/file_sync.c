@@ -56,6 +56,7 @@ struct ovnha_file_sync {
     struct ovnha_files files;
     int (*sync)(int fd);
     struct told told[OVNHA_DB_MAX];
+    _Atomic ovnha_msec flush_ms[2]; /* of the last two flushes, of any file */
 
     /* The child's, which begins with zeros. */
     struct kept kept[OVNHA_DB_MAX];
@@ -229,6 +230,8 @@ static void sync_if_new(struct ovnha_file_sync *sync, size_t i)
             atomic_store(&told->failure, errno);
             atomic_store(&told->failed_inode, now.st_ino);
         } else {
+            atomic_store(&sync->flush_ms[1], atomic_load(&sync->flush_ms[0]));
+            atomic_store(&sync->flush_ms[0], ovnha_now() - began_at);
             mark_flushed(told, began_at, now.st_size);
             atomic_fetch_add(&sync->told[i].times, 1);
             if (!ovnha_checkpoint_is_survived(&kept->survival)) {
@@ -330,6 +333,8 @@ struct ovnha_file_synced ovnha_file_sync_look(const struct ovnha_file_sync *file
 {
     const struct told *told = &files->told[i];
     const bool has_failed = atomic_load(&told->failed_inode) != 0;
+    const ovnha_msec last = atomic_load(&files->flush_ms[0]);
+    const ovnha_msec previous = atomic_load(&files->flush_ms[1]);
 
     return (struct ovnha_file_synced){.length = atomic_load(&told->length),
                                       .times = atomic_load(&told->times),
@@ -343,6 +348,7 @@ struct ovnha_file_synced ovnha_file_sync_look(const struct ovnha_file_sync *file
                                       .detached = atomic_load(&told->detached),
                                       .flushed_at = atomic_load(&told->flushed_at),
                                       .flushed_size = atomic_load(&told->flushed_size),
+                                      .flush_ms = last < previous ? last : previous,
                                       .is_pending = atomic_load(&told->is_pending),
                                       .written = atomic_load(&told->written)};
 }

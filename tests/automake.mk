@@ -270,8 +270,13 @@ tests_simulation_test_simulation_SOURCES = \
 	tests/simulation/attempt_stories.c \
 	tests/simulation/attribute_stories.c \
 	tests/simulation/client_stories.c \
+	tests/simulation/client_stories.h \
+	tests/simulation/clients.c \
+	tests/simulation/clients.h \
 	tests/simulation/disk_io.c \
 	tests/simulation/disk_stories.c \
+	tests/simulation/faults.c \
+	tests/simulation/faults.h \
 	tests/simulation/gates.c \
 	tests/simulation/history_stories.c \
 	tests/simulation/hosts.c \
@@ -280,8 +285,11 @@ tests_simulation_test_simulation_SOURCES = \
 	tests/simulation/hosts.h \
 	tests/simulation/lag_stories.c \
 	tests/simulation/manual_stories.c \
+	tests/simulation/move_stories.c \
 	tests/simulation/northd.c \
 	tests/simulation/northd_stories.c \
+	tests/simulation/observers.c \
+	tests/simulation/outcomes.c \
 	tests/simulation/pacemaker.c \
 	tests/simulation/person_stories.c \
 	tests/simulation/person_stories.h \

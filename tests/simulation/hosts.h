@@ -18,8 +18,8 @@
  * provider.c implements the cluster interface.  The other files replace the rest of the
  * daemon's environment at link time (tests/README.md): hosts.c has the clock, the event
  * loop, power and network; servers.c OVN's databases and replication; gates.c the gates
- * of synchronous mode; northd.c ovn-northd; pacemaker.c the caller of operations.  Files
- * are real, in one directory for each host. */
+ * of synchronous mode; northd.c ovn-northd; pacemaker.c the caller of operations;
+ * clients.h the path of the clients.  Files are real, in one directory for each host. */
 
 #define HOSTS_MAX  3
 #define DATABASES  2
@@ -157,7 +157,7 @@ extern struct host *here; /* whose code runs; NULL: nobody's */
 extern bool has_fencing, is_in_maintenance;
 extern uint64_t database_bytes; /* of each one */
 extern uint64_t reload_bytes;   /* what each reload adds to a file */
-extern bool is_address_here;    /* the virtual IP, on every host */
+extern bool is_address_here;    /* false: no daemon finds the virtual IP */
 extern bool has_lost_link; /* the first of two that each host has; corosync goes on */
 
 /* Two or three; all are off, and have never run.  `watch` is called after each event. */
@@ -238,13 +238,21 @@ void regroup(void);
 void set_back_cib(struct host *host);
 bool is_quorate(const struct host *host);
 
-/* pacemaker.c */
+/* pacemaker.c.  A move is voluntary if the active node's servers run, and only its score
+ * has it demoted. */
+extern unsigned n_voluntary_moves;
+extern bool ignores_negative_scores; /* there are no such moves */
+unsigned count_role_changes(void);
 void begin_pacemaker(void);
 void forget_host(struct host *host); /* it was lost */
 void retry_call(struct host *host);  /* its helper died */
 void put_off_monitors(void);         /* for a minute: nothing is put right by one */
 void restart_pacemaker(void);        /* of what it was told, nothing is left */
 struct host *promoted_host(void);    /* where there is quorum; or NULL */
+/* Who would be promoted if `active` had -INFINITY and `target` the best score; or NULL.
+ */
+const struct host *forecast_promotion(const struct host *active,
+                                      const struct host *target);
 const char *agent_variable(const char *name, void *environment);
 
 #endif

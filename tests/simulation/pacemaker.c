@@ -22,7 +22,8 @@
 #define STOP_MS    100 /* for the program to stop the servers */
 #define FENCE_MS   1000
 
-bool has_fencing, is_in_maintenance;
+bool has_fencing, is_in_maintenance, ignores_negative_scores;
+unsigned n_voluntary_moves;
 
 struct host *promoted_host(void)
 {
@@ -32,6 +33,16 @@ struct host *promoted_host(void)
         }
     }
     return NULL;
+}
+
+unsigned count_role_changes(void)
+{
+    unsigned n = 0;
+
+    for (size_t i = 0; i < n_hosts; i++) {
+        n += hosts[i].managed.role_changes;
+    }
+    return n;
 }
 
 /*
@@ -255,10 +266,18 @@ void restart_pacemaker(void)
  * What is to be done.
  */
 
+/* Only its own score speaks against the promoted one. */
+static bool gives_way(const struct host *host)
+{
+    return !host->managed.is_banned && host->world.score < 0 &&
+           host->world.server[0].process != GONE && host->world.server[1].process != GONE;
+}
+
 /* Why the promoted one is not to stay so. */
 static bool is_to_be_demoted(const struct host *host)
 {
-    return host->managed.is_banned || host->world.score < 0;
+    return gives_way(host) ? !ignores_negative_scores
+                           : host->managed.is_banned || host->world.score < 0;
 }
 
 static void manage_host(struct host *host)
@@ -275,6 +294,7 @@ static void manage_host(struct host *host)
         return;
     }
     if (managed->role == ROLE_PROMOTED && (is_to_stop || is_to_be_demoted(host))) {
+        n_voluntary_moves += !is_to_stop && gives_way(host);
         call(host, "demote");
     } else if (managed->role == ROLE_STARTED && is_to_stop) {
         call(host, "stop");
@@ -344,6 +364,32 @@ static void promote_best(void)
     }
 }
 
+/* What leaves a host alone is unknown to the scheduler. */
+const struct host *forecast_promotion(const struct host *active,
+                                      const struct host *target)
+{
+    const struct host *best = NULL;
+
+    if (is_in_maintenance) {
+        return active;
+    }
+    for (size_t i = 0; i < n_hosts; i++) {
+        const struct host *host = &hosts[i];
+
+        if (host->managed.role != ROLE_STARTED || host == active ||
+            host->managed.is_banned || host->managed.is_standby) {
+            continue;
+        }
+        if (host == target) {
+            return host;
+        }
+        if (host->world.score > (best ? best->world.score : 0)) {
+            best = host;
+        }
+    }
+    return best;
+}
+
 static void look(void *aux)
 {
     for (size_t i = 0; i < n_hosts; i++) {
@@ -359,6 +405,7 @@ static void look(void *aux)
 
 void begin_pacemaker(void)
 {
+    ignores_negative_scores = false;
     later(NULL, LOOK_MS, look, NULL);
 }
 

@@ -28,6 +28,7 @@
 #define BESIDE_ANOTHER_MS 100
 
 bool clients_rest;
+int write_every_ms;
 
 static int n_written;
 static bool is_to_be_kept[WRITES_MAX];
@@ -94,7 +95,7 @@ static void write_all(void *aux)
             write_row(&hosts[i], n_written++);
         }
     }
-    later(NULL, WRITE_MS, write_all, aux);
+    later(NULL, write_every_ms, write_all, aux);
 }
 
 void write_before_the_start(struct host *host)
@@ -409,6 +410,7 @@ void begin(size_t n, unsigned seed)
 {
     begin_hosts(n, seed, watch_all);
     n_written = 0;
+    write_every_ms = WRITE_MS;
     memset(kept, 0, sizeof kept);
     memset(attempted, 0, sizeof attempted);
     clients_rest = clients_skip_southbound = false;

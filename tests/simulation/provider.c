@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The simulated cluster, as a provider of the cluster interface. */
-#include "hosts.h"
+#include "clients.h"
 
 #include <setjmp.h>
 #include <fcntl.h>
@@ -440,10 +440,17 @@ static enum ovnha_result forecast_move(const struct ovnha_provider *p, const cha
                                        struct ovnha_forecast *forecast,
                                        struct ovnha_err *err)
 {
+    const struct host *next = forecast_promotion(here, find_host(target));
+
     (void)p;
     (void)err;
+    *forecast = (struct ovnha_forecast){.promoted = ""};
     ovnha_text_copy(forecast->promoted, sizeof forecast->promoted,
-                    is_in_maintenance ? here->name : target);
+                    next ? next->name : "");
+    if (clients.is_address_unmanaged && address_holder() != next) {
+        ovnha_text_copy(forecast->stranded, sizeof forecast->stranded,
+                        "the virtual IP is unmanaged");
+    }
     return OVNHA_OK;
 }
 

@@ -10,11 +10,9 @@
 
 #include <ovnha/text.h>
 
-#include "agent/host/listeners/client_wake.h"
 #include "agent/state/record_file.h"
 
 static const struct host *broken; /* whose disk takes no file any more; NULL: nobody's */
-bool is_address_here = true;
 
 static void (*meanwhile)(void); /* once, while somebody writes his record's file */
 
@@ -67,12 +65,6 @@ void qb_log_real_(struct qb_log_callsite *site, ...)
     va_start(values, site);
     qb_log_real_va_(site, values);
     va_end(values);
-}
-
-MOCK(bool, ovnha_client_address_is_here, const char *address)
-{
-    (void)address;
-    return is_address_here;
 }
 
 /* Replicas are struck out nevertheless, or the active would have to stop. */

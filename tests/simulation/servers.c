@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* OVN's databases on each host, and what the helper's workers do to them. */
-#include "hosts.h"
+#include "clients.h"
 
 #include <errno.h>
 #include <stdio.h>
@@ -141,7 +141,9 @@ static void replicate_one(struct host *replica, size_t i)
         server->linked = false;
         replica->source[i] = source->pid[i];
     }
-
+    if (source && !server->linked && !may_replicate(replica, source)) {
+        source = NULL;
+    }
     if (source && !server->linked) {
         replica->session[i]++;
         replica->appended[i] += reload_bytes;

@@ -31,7 +31,7 @@ struct stories {
 };
 extern const struct stories host_stories, server_stories, record_stories, person_stories,
     northd_stories, attempt_stories, lag_stories, history_stories, synchronous_stories,
-    power_stories, promotion_stories, client_stories;
+    power_stories, promotion_stories, client_stories, move_stories;
 
 void power_on_all(void);
 /* All hosts: the active, and the other two. */
@@ -51,6 +51,7 @@ void assert_northd_is_right(const struct host *host);
 void assert_serves_again(struct host *active);
 bool is_in_sync(const struct host *active, const struct host *host);
 extern bool clients_rest; /* they write nothing for now */
+extern int write_every_ms;
 void write_before_the_start(struct host *host);
 /* The age, at `then`, of the oldest write that the host lacks; 0: none. */
 ovnha_msec age_of_loss(const struct host *host, ovnha_msec then);
@@ -66,5 +67,9 @@ int64_t assert_last_change(const struct host *host, enum ovnha_role_cause cause,
                            const struct host *from, const struct host *to);
 /* The entry before that. */
 void assert_earlier_cause(const struct host *host, enum ovnha_role_cause cause);
+
+/* outcomes.c: runs the sequence of lasting faults with this seed, instead of a story.
+ * Prints what clients have suffered, if anything. */
+bool has_good_outcome(unsigned seed);
 
 #endif

@@ -122,15 +122,26 @@ static void run_any_order(unsigned seed, enum synchronous_mode mode)
     end_hosts();
 }
 
+struct seeds {
+    unsigned first, end;
+};
+
 /* OVNHA_TEST_SEED repeats one. */
-static void run_orders(bool synchronous, unsigned usual)
+static struct seeds choose_seeds(unsigned usual)
 {
     const char *given = getenv("OVNHA_TEST_SEED");
     const char *orders = getenv("OVNHA_TEST_ORDERS");
     const unsigned first = given ? (unsigned)strtoul(given, NULL, 10) : 1;
     const unsigned n = orders ? (unsigned)strtoul(orders, NULL, 10) : given ? 1 : usual;
 
-    for (unsigned seed = first; seed < first + n; seed++) {
+    return (struct seeds){first, first + n};
+}
+
+static void run_orders(bool synchronous, unsigned usual)
+{
+    const struct seeds seeds = choose_seeds(usual);
+
+    for (unsigned seed = seeds.first; seed < seeds.end; seed++) {
         printf("# seed %u\n", seed);
         run_any_order(seed, !synchronous    ? ASYNCHRONOUS
                             : seed % 3 == 0 ? STRICTLY_SYNCHRONOUS
@@ -150,6 +161,19 @@ static void test_any_synchronous_order(void **state)
     run_orders(true, 6);
 }
 
+static void test_any_lasting_faults(void **state)
+{
+    const struct seeds seeds = choose_seeds(6);
+    unsigned n_bad = 0;
+
+    (void)state;
+    for (unsigned seed = seeds.first; seed < seeds.end; seed++) {
+        printf("# seed %u\n", seed);
+        n_bad += !has_good_outcome(seed);
+    }
+    assert_int_equal(n_bad, 0);
+}
+
 #define STORIES_MAX 400
 
 int main(void)
@@ -157,10 +181,12 @@ int main(void)
     static const struct stories *const all[] = {
         &host_stories,        &server_stories,  &record_stories,    &person_stories,
         &northd_stories,      &attempt_stories, &lag_stories,       &history_stories,
-        &synchronous_stories, &power_stories,   &promotion_stories, &client_stories};
+        &synchronous_stories, &power_stories,   &promotion_stories, &client_stories,
+        &move_stories};
     struct CMUnitTest tests[STORIES_MAX] = {cmocka_unit_test(test_any_order),
-                                            cmocka_unit_test(test_any_synchronous_order)};
-    size_t n = 2;
+                                            cmocka_unit_test(test_any_synchronous_order),
+                                            cmocka_unit_test(test_any_lasting_faults)};
+    size_t n = 3;
 
     for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
         for (size_t j = 0; j < all[i]->n; j++) {

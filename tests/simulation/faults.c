@@ -1,0 +1,239 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Draws a sequence of faults, and applies it to the hosts. */
+#include "faults.h"
+
+#include <stdio.h>
+
+static const char *const names[N_FAULT_KINDS] = {
+    [BLOCKED_PORTS] = "new connections are dropped",
+    [DROPPED_PORTS] = "all traffic is dropped",
+    [CLIENTS_ONLY_PORTS] = "only clients are admitted",
+    [TAKEN_PORTS] = "another program listens",
+    [BLIND_OBSERVER] = "blind observer",
+    [LOST_NETWORK] = "lost client network",
+    [LOST_CARRIER] = "lost carrier",
+    [OTHER_CA] = "another CA",
+    [EXPIRED_FILES] = "expired certificate",
+    [EXPIRED_IN_SERVERS] = "the servers hold an expired certificate",
+    [SERVER_ONLY_CERTIFICATE] = "certificate for servers only",
+    [WRONG_KEY] = "the key file does not match",
+    [FULL_DISK] = "full disk",
+    [FULL_RUN] = "full /run",
+    [FAILING_PROMOTION] = "failing promotion",
+    [BAN] = "ban",
+    [LOST_HOST] = "lost host",
+    [UNMANAGED_ADDRESS] = "unmanaged address",
+    [FAILING_GATE] = "failing gate",
+    [STOPPED_RELAY] = "stopped relay",
+    [CUT_OFF_RELAY] = "cut-off relay",
+    [HUNG_RELAY] = "hung relay",
+};
+
+/*
+ * Drawing.
+ */
+
+static uint64_t random_state;
+
+/* SplitMix64, which gives unrelated sequences for consecutive seeds. */
+static unsigned draw(size_t n)
+{
+    uint64_t z = random_state += 0x9e3779b97f4a7c15;
+
+    z = (z ^ z >> 30) * 0xbf58476d1ce4e5b9;
+    z = (z ^ z >> 27) * 0x94d049bb133111eb;
+    return (unsigned)((z ^ z >> 31) % n);
+}
+
+/* Never the empty set. */
+static unsigned draw_subset(unsigned set)
+{
+    unsigned subset;
+
+    do {
+        subset = draw(set + 1) & set;
+    } while (!subset);
+    return subset;
+}
+
+/* Faults of single ports are the most varied, so they are drawn more often. */
+static enum fault_kind draw_kind(const struct sequence *sequence)
+{
+    for (;;) {
+        const unsigned n = draw(N_FAULT_KINDS + 4);
+        const enum fault_kind kind = n < N_FAULT_KINDS ? n : n % 2;
+
+        if ((kind != FAILING_GATE || sequence->mode) &&
+            (kind < STOPPED_RELAY || sequence->ports & RELAY)) {
+            return kind;
+        }
+    }
+}
+
+/* The first host is active at the start.  A fault that all hosts share, as after a change
+ * by configuration management, is one that no move can cure. */
+static unsigned draw_hosts(const struct sequence *sequence, enum fault_kind kind)
+{
+    const unsigned all = (1U << sequence->n_hosts) - 1, choice = draw(3);
+
+    if (choice == 0) {
+        return 1;
+    }
+    if (kind == LOST_HOST || kind == BAN) {
+        return 1U << draw(sequence->n_hosts);
+    }
+    return choice == 1 ? all : draw_subset(all);
+}
+
+static void add_fault(struct sequence *sequence, int from)
+{
+    static const int durations[] = {3, 25, 70, FOR_GOOD, FOR_GOOD};
+    struct timed_fault *fault = &sequence->fault[sequence->n_faults++];
+    const int duration = durations[draw(sizeof durations / sizeof durations[0])];
+
+    fault->kind = draw_kind(sequence);
+    fault->hosts = draw_hosts(sequence, fault->kind);
+    if (fault->kind <= TAKEN_PORTS) {
+        fault->ports =
+            draw_subset(sequence->ports & ~(fault->kind == TAKEN_PORTS ? RELAY : 0));
+    }
+    fault->from = from;
+    fault->until = duration == FOR_GOOD ? FOR_GOOD : from + duration;
+
+    const int change = duration == FOR_GOOD ? from : fault->until;
+
+    if (change > sequence->last_change) {
+        sequence->last_change = change;
+    }
+}
+
+struct sequence draw_sequence(unsigned seed)
+{
+    static const int pauses[] = {0, 2, 10, 40, 70};
+    struct sequence sequence = {.seed = seed, .n_hosts = 2 + seed % 2, .ports = BOTH};
+
+    random_state = seed;
+    sequence.mode = draw(4) ? ASYNCHRONOUS : SYNCHRONOUS;
+    sequence.ports |= draw(3) ? 0 : PRIVILEGED;
+    sequence.ports |= draw(2) ? 0 : RELAY;
+    sequence.staying =
+        draw(2) ? sequence.ports & ~PRIVILEGED : draw(ALL_PORTS + 1) & sequence.ports;
+    sequence.arriving = !draw(3) || !sequence.staying ? draw_subset(sequence.ports) : 0;
+    sequence.route_ms = draw(4) ? 0 : 20000;
+    for (int n = 2 + (int)draw(FAULTS_MAX - 1), from = 0; n > 0; n--) {
+        add_fault(&sequence, from);
+        from += pauses[draw(sizeof pauses / sizeof pauses[0])];
+    }
+    return sequence;
+}
+
+/*
+ * Printing.
+ */
+
+static void print_set(const char *title, unsigned set, const char *const members[],
+                      size_t n)
+{
+    printf("%s", set ? title : "");
+    for (size_t i = 0; i < n; i++) {
+        if (set >> i & 1) {
+            printf(" %s", members[i]);
+        }
+    }
+}
+
+void print_sequence(const struct sequence *sequence)
+{
+    static const char *const ports[N_PORTS] = {"nb", "sb", "privileged", "relay"};
+    static const char *const nodes[HOSTS_MAX] = {"node1", "node2", "node3"};
+
+    printf("# %zu hosts, %ssynchronous, route %d ms", sequence->n_hosts,
+           sequence->mode ? "" : "a", sequence->route_ms);
+    print_set("; ports:", sequence->ports, ports, N_PORTS);
+    print_set("; clients stay on:", sequence->staying, ports, N_PORTS);
+    print_set("; clients arrive on:", sequence->arriving, ports, N_PORTS);
+    for (size_t i = 0; i < sequence->n_faults; i++) {
+        const struct timed_fault *fault = &sequence->fault[i];
+
+        printf("\n#   from %d s", fault->from);
+        if (fault->until != FOR_GOOD) {
+            printf(" to %d s", fault->until);
+        }
+        printf(": %s", names[fault->kind]);
+        print_set(" on", fault->ports, ports, N_PORTS);
+        print_set(" at", fault->hosts, nodes, HOSTS_MAX);
+    }
+    printf("\n");
+}
+
+/*
+ * Applying.
+ */
+
+bool hits(const struct timed_fault *fault, const struct host *host)
+{
+    return fault->kind == UNMANAGED_ADDRESS || fault->hosts >> (host - hosts) & 1;
+}
+
+static void apply_to_path(struct path *path, const bool has[], const unsigned ports[])
+{
+    *path = (struct path){
+        .blocked = ports[BLOCKED_PORTS],
+        .dropped = has[LOST_NETWORK] ? ALL_PORTS : ports[DROPPED_PORTS],
+        .clients_only = ports[CLIENTS_ONLY_PORTS],
+        .taken = ports[TAKEN_PORTS],
+        .is_blind = has[BLIND_OBSERVER] || has[LOST_NETWORK],
+        .lacks_carrier = has[LOST_CARRIER],
+        .has_other_ca = has[OTHER_CA],
+        .has_expired = has[EXPIRED_FILES],
+        .holds_expired = has[EXPIRED_IN_SERVERS],
+        .is_server_only = has[SERVER_ONLY_CERTIFICATE],
+        .relay = has[STOPPED_RELAY]   ? RELAY_STOPPED
+                 : has[HUNG_RELAY]    ? RELAY_HUNG
+                 : has[CUT_OFF_RELAY] ? RELAY_CUT_OFF
+                                      : RELAY_SOUND,
+    };
+}
+
+static void apply_to_host(struct host *host, const bool has[])
+{
+    static const struct ovnha_step opening = {.kind = OVNHA_STEP_OPEN_CLIENTS};
+
+    if (has[LOST_HOST] && host->is_on) {
+        power_off(host);
+    } else if (!has[LOST_HOST] && !host->is_on) {
+        power_on(host);
+    }
+    host->has_taken_port = has[TAKEN_PORTS];
+    host->has_unusable_key = has[WRONG_KEY];
+    host->has_full_disk = has[FULL_DISK];
+    host->has_full_run = has[FULL_RUN];
+    host->failing_step = has[FAILING_PROMOTION] ? &opening : NULL;
+    host->managed.is_banned = has[BAN];
+    host->cannot_start_gate = has[FAILING_GATE];
+    host->obstacle = has[FAILING_GATE] ? "the gate cannot start" : NULL;
+    if (has[FAILING_GATE] && host->gate.pid) {
+        kill_gate(host);
+    }
+}
+
+void apply_faults(const struct sequence *sequence, int second)
+{
+    for (size_t h = 0; h < n_hosts; h++) {
+        bool has[N_FAULT_KINDS] = {false};
+        unsigned ports[N_FAULT_KINDS] = {0};
+
+        for (size_t i = 0; i < sequence->n_faults; i++) {
+            const struct timed_fault *fault = &sequence->fault[i];
+
+            if (hits(fault, &hosts[h]) && fault->from <= second &&
+                second < fault->until) {
+                has[fault->kind] = true;
+                ports[fault->kind] |= fault->ports;
+            }
+        }
+        apply_to_path(path_of(&hosts[h]), has, ports);
+        apply_to_host(&hosts[h], has);
+        clients.is_address_unmanaged = has[UNMANAGED_ADDRESS];
+    }
+}

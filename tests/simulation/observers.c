@@ -1,0 +1,132 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* What a daemon can find out about its clients, and about their path to its host. */
+#include "clients.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include <ovnha/text.h>
+
+#include "agent/base/file_limit.h"
+#include "agent/host/listeners/client_wake.h"
+#include "agent/host/listeners/interface.h"
+
+bool is_address_here = true;
+
+static unsigned port_of(unsigned long number)
+{
+    switch (number) {
+    case 6641:
+        return NB;
+    case PRIVILEGED_PORT:
+        return PRIVILEGED;
+    case RELAY_PORT:
+        return RELAY;
+    default:
+        return SB;
+    }
+}
+
+/* A client presents its certificate only after it has accepted the server's. */
+static bool has_own_tls_fault(const struct host *host)
+{
+    const struct path *own = path_of(host);
+
+    return host->has_unusable_key ||
+           ((own->is_server_only || own->has_expired) && trusts(host, address_holder()));
+}
+
+void ovnha_client_probe(const struct ovnha_client_probe *probe, ovnha_msec deadline,
+                        struct ovnha_probe_result *result)
+{
+    const unsigned port = port_of(strtoul(strrchr(probe->method, ':') + 1, NULL, 10));
+
+    (void)deadline;
+    *result =
+        (struct ovnha_probe_result){.attempt = try_port(here, port), .err = {"it fails"}};
+    if (result->attempt == OVNHA_ATTEMPT_TLS_FAILED) {
+        result->distrusts_itself = path_of(here)->has_expired;
+        result->is_own_fault = has_own_tls_fault(here);
+    }
+}
+
+struct ovnha_arrivals {
+    unsigned port;
+    ovnha_msec opened_at;
+};
+
+struct ovnha_arrivals *ovnha_arrivals_open(const char *address, uint16_t port,
+                                           bool is_tls)
+{
+    struct ovnha_arrivals *arrivals = malloc(sizeof *arrivals);
+
+    (void)address;
+    (void)is_tls;
+    *arrivals = (struct ovnha_arrivals){port_of(port), ovnha_now()};
+    return arrivals;
+}
+
+void ovnha_arrivals_close(struct ovnha_arrivals *arrivals)
+{
+    free(arrivals);
+}
+
+struct ovnha_clients_seen ovnha_arrivals_check(struct ovnha_arrivals *arrivals)
+{
+    const bool has_new = has_accepted(here, arrivals->port, arrivals->opened_at);
+    const bool has_live = connected_ports(here) & arrivals->port;
+
+    return (struct ovnha_clients_seen){
+        .has_new = has_new, .has_live = has_live, .has_any = has_new || has_live};
+}
+
+bool ovnha_port_lacks_listener(const char *address, uint16_t port, bool is_bound,
+                               pid_t pid)
+{
+    (void)address;
+    (void)is_bound;
+    (void)pid;
+    return path_of(here)->taken & port_of(port);
+}
+
+MOCK(bool, ovnha_client_address_is_here, const char *address)
+{
+    (void)address;
+    return is_address_here && (!clients.ports || address_holder() == here);
+}
+
+MOCK(void, ovnha_interface_find, const char *address, struct ovnha_interface *interface)
+{
+    (void)address;
+    if (clients.ports) {
+        ovnha_text_copy(interface->name, sizeof interface->name, "eth1");
+        interface->had_address = interface->had_address || address_holder() == here;
+    }
+}
+
+MOCK(bool, ovnha_interface_is_down, const struct ovnha_interface *interface)
+{
+    (void)interface;
+    return path_of(here)->lacks_carrier;
+}
+
+MOCK(struct ovnha_relay_ports, ovnha_relay_ports_find, const char *ovn_rundir)
+{
+    (void)ovn_rundir;
+    return (struct ovnha_relay_ports){.n = clients.ports & RELAY &&
+                                           path_of(here)->relay != RELAY_STOPPED,
+                                      .port = {{OVNHA_TCP, RELAY_PORT}}};
+}
+
+MOCK(const char *, ovnha_feeders_relay_state, const struct resident *r)
+{
+    (void)r;
+    return relay_state(here);
+}
+
+MOCK(bool, ovnha_file_limit_usage, pid_t pid, int64_t *used, int64_t *limit)
+{
+    *limit = OVNHA_FILE_LIMIT;
+    *used = path_of(here)->lacks_descriptors && pid == here->pid[1] ? *limit : 20;
+    return clients.ports != 0;
+}

@@ -1,0 +1,337 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Judges what clients get under a sequence of faults (faults.h):
+ *
+ * 1. If a promotable node could serve them, they are served in the end.  The role stays
+ *    still even if it could not.
+ * 2. They are never served worse than without voluntary moves, apart from the pause of
+ *    one switchover for each node.
+ *
+ * find_exception() lists all that is permitted nevertheless. */
+#include "faults.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#include "stories.h"
+
+/* All times are in seconds. */
+#define SWITCHOVER 2   /* without the time that the network needs */
+#define RECOVERY   20  /* from the end of a fault until the daemons have noticed that */
+#define TRIAL      150 /* for a new active node to be reached, or to give way */
+#define STILL      60  /* this much calm with all clients served ends a run */
+#define PATIENCE   (HOSTS_MAX * TRIAL) /* from the last change of the faults */
+#define RUN_MAX    1024
+
+/* One second of a run. */
+struct moment {
+    struct service service;
+    const struct host *active; /* the last one that Pacemaker has promoted */
+    int moved_at;              /* the latest voluntary move, or -1 */
+    int calm;                  /* since the last promotion or demotion */
+    unsigned failing;          /* the ports on which a client is not served */
+    unsigned unreached;        /* the ports on which no replica is served */
+    unsigned watched;          /* the ports on which a replica's failure is evidence */
+    unsigned connected;
+    bool is_diagnosed; /* the active node can see a fault of its own */
+    bool has_hidden_fault, has_hung_relay, is_address_unmanaged;
+};
+
+struct run_record {
+    int n;
+    struct moment moment[RUN_MAX];
+    const struct host *able; /* in the end: is promotable and could serve; or NULL */
+    bool has_candidate;      /* in the end, some node is promotable */
+};
+
+/*
+ * The exceptions.
+ */
+
+enum property { SERVED_IN_THE_END, NEVER_WORSE };
+
+/* Whether a fault has hit the node that had the role because of a voluntary move. */
+static bool is_unlucky(const struct sequence *sequence, const struct run_record *run,
+                       int second)
+{
+    for (size_t i = 0; i < sequence->n_faults; i++) {
+        const struct timed_fault *fault = &sequence->fault[i];
+        const struct moment *then = &run->moment[fault->from];
+
+        if (fault->from <= second &&
+            second < fault->until + RECOVERY + sequence->route_ms / 1000 &&
+            then->moved_at >= 0 && then->moved_at < fault->from &&
+            hits(fault, then->active)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether the latest move was for a diagnosed fault, or could cut no client of a failing
+ * port.  Any other move answers for all that comes of it. */
+static bool had_reason(const struct run_record *run, int second)
+{
+    const int moved_at = run->moment[second].moved_at;
+    const struct moment *before = &run->moment[moved_at > 0 ? moved_at - 1 : 0];
+
+    return moved_at >= 0 && !before->is_address_unmanaged &&
+           (before->is_diagnosed ||
+            (before->failing && !(before->unreached & before->connected)));
+}
+
+/* Returns why `property` need not hold at `second`, or NULL. */
+static const char *find_exception(enum property property, const struct sequence *sequence,
+                                  const struct run_record *run, int second)
+{
+    const struct moment *now = &run->moment[second];
+    const bool is_unexplained = now->failing && !now->is_diagnosed;
+
+    if (property == NEVER_WORSE) {
+        if (!had_reason(run, second)) {
+            return NULL;
+        }
+        if (is_unlucky(sequence, run, second)) {
+            return "the fault began after the move";
+        }
+        if (now->has_hidden_fault && now->calm < TRIAL) {
+            return "only a trial could reveal the fault of this node";
+        }
+    } else {
+        if (now->is_address_unmanaged) {
+            return "the address cannot follow";
+        }
+        if (is_unexplained && now->unreached & now->connected) {
+            return "a move would cut the clients of a failing port";
+        }
+        if (is_unexplained && now->has_hung_relay) {
+            return "a relay that hangs cannot be told from a busy one";
+        }
+    }
+    return is_unexplained && !(now->failing & now->watched) ? "no observer is left"
+                                                            : NULL;
+}
+
+/*
+ * A run.
+ */
+
+/* For each host, the ports on which it was served when clients last were. */
+static unsigned proven[HOSTS_MAX];
+
+static bool can_observe(const struct host *host)
+{
+    const struct path *path = path_of(host);
+
+    return host->helper && !path->is_blind && !path->lacks_carrier &&
+           !path->has_other_ca && !path->has_expired && !path->is_server_only &&
+           !host->has_unusable_key;
+}
+
+static void note_observers(struct moment *now)
+{
+    const unsigned sound = accepts_writes(now->active) ? sound_ports(now->active) : 0;
+
+    now->unreached = clients.ports;
+    for (size_t i = 0; i < n_hosts; i++) {
+        unsigned served = 0;
+
+        if (&hosts[i] == now->active || !hosts[i].helper) {
+            continue;
+        }
+        for (unsigned port = 1; port & ALL_PORTS; port <<= 1) {
+            served |= try_port(&hosts[i], port) == OVNHA_ATTEMPT_SERVED ? port : 0;
+        }
+        if (now->calm > clients.route_ms / 1000 + SWITCHOVER) {
+            proven[i] = (proven[i] & ~sound) | served;
+        }
+        now->unreached &= ~served;
+        now->watched |= can_observe(&hosts[i]) ? proven[i] : 0;
+    }
+}
+
+static void note_faults(struct moment *now)
+{
+    const struct host *host = now->active;
+    const struct path *path = path_of(host);
+
+    now->is_diagnosed = !accepts_writes(host) || host->has_full_disk ||
+                        path->lacks_carrier || path->taken & now->failing ||
+                        (now->failing & RELAY &&
+                         (path->relay == RELAY_STOPPED || path->relay == RELAY_CUT_OFF));
+    now->has_hidden_fault =
+        path->blocked || path->dropped || path->holds_expired || host->failing_step;
+    now->has_hung_relay = path->relay == RELAY_HUNG;
+    now->is_address_unmanaged = clients.is_address_unmanaged;
+}
+
+static struct moment pass_second(const struct moment *before, int second)
+{
+    const unsigned changes = count_role_changes(), moves = n_voluntary_moves;
+
+    pass(1000);
+    struct moment now = {
+        .service = service_now(),
+        .active = promoted_host() ? promoted_host() : before->active,
+        .moved_at = n_voluntary_moves != moves ? second : before->moved_at,
+        .calm = count_role_changes() != changes ? 0 : before->calm + 1,
+    };
+
+    now.failing = (clients.staying & ~now.service.staying) |
+                  (clients.arriving & ~now.service.arriving);
+    now.connected = connected_ports(now.active);
+    note_observers(&now);
+    note_faults(&now);
+    return now;
+}
+
+static bool is_promotable(const struct host *host)
+{
+    return host->helper && is_quorate(host) && is_in_sync(host, host) &&
+           !host->managed.is_banned && !host->cannot_start_gate &&
+           (accepts_writes(host) || !(host->has_full_run || host->failing_step));
+}
+
+static void note_candidates(struct run_record *run)
+{
+    run->able = NULL;
+    run->has_candidate = false;
+    for (size_t i = 0; i < n_hosts; i++) {
+        const struct host *host = &hosts[i];
+
+        if (is_promotable(host)) {
+            run->has_candidate = true;
+            if (!((clients.staying | clients.arriving) & ~sound_ports(host))) {
+                run->able = host;
+            }
+        }
+    }
+}
+
+static bool has_settled(const struct sequence *sequence, const struct moment *now,
+                        int second)
+{
+    const int quiet = second - sequence->last_change;
+
+    return quiet >= PATIENCE + STILL ||
+           (quiet >= STILL && now->calm >= STILL && !now->failing && !now->unreached) ||
+           (quiet >= TRIAL && now->calm >= TRIAL);
+}
+
+/* A `length` of 0 ends the run when nothing is going to change any more. */
+static void run_sequence(const struct sequence *sequence, bool may_move, int length,
+                         struct run_record *run)
+{
+    struct host *others[2];
+
+    setenv("OCF_RESKEY_move_if_not_served", may_move ? "yes" : "no", 1);
+    begin_clients(sequence->n_hosts, sequence->seed, sequence->ports);
+    set_synchronous_mode(sequence->mode);
+    ignores_negative_scores = !may_move;
+    write_every_ms = 5000;
+    clients.staying = sequence->staying;
+    clients.arriving = sequence->arriving;
+    clients.route_ms = sequence->route_ms;
+
+    struct moment now = {.active = start(others), .moved_at = -1, .calm = STILL};
+
+    for (size_t i = 0; i < n_hosts; i++) {
+        proven[i] = sequence->ports;
+    }
+    for (run->n = 0; length ? run->n < length : !has_settled(sequence, &now, run->n);
+         run->n++) {
+        assert_in_range(run->n, 0, RUN_MAX - 1);
+        apply_faults(sequence, run->n);
+        run->moment[run->n] = now = pass_second(&now, run->n);
+    }
+    note_candidates(run);
+    tear_down_clients(NULL);
+}
+
+/*
+ * The properties.
+ */
+
+static bool is_served_in_the_end(const struct sequence *sequence,
+                                 const struct run_record *run)
+{
+    const struct moment *end = &run->moment[run->n - 1];
+
+    if (run->has_candidate && end->calm < STILL) {
+        printf("# the role does not stay still\n");
+        return false;
+    }
+    if (run->able && end->failing) {
+        const char *exception =
+            find_exception(SERVED_IN_THE_END, sequence, run, run->n - 1);
+
+        printf("# not served in the end, although node%td could serve: %s\n",
+               run->able - hosts + 1, exception ? exception : "no exception applies");
+        return exception != NULL;
+    }
+    return true;
+}
+
+/* A node that serves other clients than the first is neither better nor worse. */
+static bool is_worse(struct service a, struct service b)
+{
+    return !(a.staying & ~b.staying) && !(a.arriving & ~b.arriving) &&
+           (a.staying != b.staying || a.arriving != b.arriving);
+}
+
+static bool is_never_worse(const struct sequence *sequence, const struct run_record *run,
+                           const struct run_record *unmoved)
+{
+    const int allowed = (int)sequence->n_hosts * (SWITCHOVER + sequence->route_ms / 1000);
+    int worse = 0;
+
+    for (int second = 0; second < run->n; second++) {
+        worse += is_worse(run->moment[second].service, unmoved->moment[second].service) &&
+                 !find_exception(NEVER_WORSE, sequence, run, second);
+    }
+    if (worse > allowed) {
+        printf("# served worse than without voluntary moves for %d s\n", worse);
+    }
+    return worse <= allowed;
+}
+
+static void print_run(const char *title, const struct run_record *run)
+{
+    printf("# %s, the active node and its failing ports:", title);
+    for (int second = 0; second < run->n; second++) {
+        const struct moment *now = &run->moment[second];
+
+        if (second == 0 || now->active != now[-1].active ||
+            now->failing != now[-1].failing || now->moved_at == second) {
+            printf(" %d s%s node%td %#x,", second,
+                   now->moved_at == second ? " (voluntary)" : "", now->active - hosts + 1,
+                   now->failing);
+        }
+    }
+    printf(" end at %d s\n", run->n);
+}
+
+bool has_good_outcome(unsigned seed)
+{
+    static struct run_record run, unmoved;
+    const struct sequence sequence = draw_sequence(seed);
+
+    run_sequence(&sequence, true, 0, &run);
+
+    const bool has_moved = run.moment[run.n - 1].moved_at >= 0;
+    bool is_good = is_served_in_the_end(&sequence, &run);
+
+    if (has_moved) {
+        run_sequence(&sequence, false, run.n, &unmoved);
+        is_good = is_never_worse(&sequence, &run, &unmoved) && is_good;
+    }
+    const bool is_shown = !is_good || getenv("OVNHA_TEST_SEED");
+
+    if (is_shown) {
+        print_sequence(&sequence);
+        print_run("with voluntary moves", &run);
+    }
+    if (is_shown && has_moved) {
+        print_run("without them", &unmoved);
+    }
+    return is_good;
+}

@@ -69,8 +69,12 @@ observe_faults() {
 	await_service $((seconds + 2)) "during the faults" || true
 }
 
+may_need_administrator() {
+	[[ $packages_changed || $unmounted ]]
+}
+
 service_returns() {
-	[[ ! $packages_changed && ! $unmounted ]] || return 0
+	! may_need_administrator || return 0
 	await_service "$RECOVERY_SECONDS" "after the faults" || {
 		echo "not served within $RECOVERY_SECONDS s: $(<"$work/outage")"
 		return 1

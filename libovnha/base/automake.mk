@@ -27,6 +27,8 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/base/shell_word.c \
 	libovnha/base/shell_word.h \
 	libovnha/base/spawn.c \
+	libovnha/base/file_access.c \
+	libovnha/base/file_access.h \
 	libovnha/base/owned_file.c \
 	libovnha/base/owned_file.h \
 	libovnha/base/spool.c \

@@ -13,6 +13,7 @@
 #include <ovnha/text.h>
 
 #include "../base/atomic_file.h"
+#include "../base/file_access.h"
 #include "../base/spool.h"
 #include "../base/wall_clock.h"
 #include "datum.h"
@@ -119,6 +120,7 @@ static bool write_record(FILE *body, FILE *out)
 
 struct records {
     FILE *schema, *rows;
+    const char *path;
 };
 
 static bool write_records(int fd, const void *aux)
@@ -126,8 +128,9 @@ static bool write_records(int fd, const void *aux)
     const struct records *records = aux;
     const int copy = dup(fd);
     FILE *out = copy >= 0 ? fdopen(copy, "w") : NULL;
-    const bool written =
-        out && write_record(records->schema, out) && write_record(records->rows, out);
+    const bool written = out && ovnha_file_access_inherit(fd, records->path) == 0 &&
+                         write_record(records->schema, out) &&
+                         write_record(records->rows, out);
     const int errnum = errno;
 
     if (out) {
@@ -143,7 +146,7 @@ enum ovnha_result ovnha_snapshot_write(struct ovnha_snapshot *snapshot, const ch
                                        struct ovnha_err *err)
 {
     const struct ovnha_atomic_file file = {.path = path, .durability = OVNHA_SYNC_ALL};
-    struct records records = {.rows = snapshot->rows};
+    struct records records = {.rows = snapshot->rows, .path = path};
     enum ovnha_result result = ovnha_spool_open(&records.schema, err);
 
     if (result != OVNHA_OK) {

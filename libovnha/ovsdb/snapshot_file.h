@@ -27,7 +27,8 @@ void ovnha_snapshot_close(struct ovnha_snapshot *snapshot);
 /* Adds the rows that it visits.  Those of one table must arrive together. */
 struct ovnha_row_visitor ovnha_snapshot_visitor(struct ovnha_snapshot *snapshot);
 
-/* Creates or replaces the file, atomically and durably.  Call it only once. */
+/* Creates or replaces the file, atomically and durably, and keeps its owner and mode.
+ * Call it only once. */
 enum ovnha_result ovnha_snapshot_write(struct ovnha_snapshot *snapshot, const char *path,
                                        struct ovnha_err *err) OVNHA_MUST_USE;
 

@@ -12,6 +12,8 @@ set -eu
 . "$OVNHA_SRCDIR/tests/lib/hosts.sh"
 # shellcheck source=tests/lib/certificates.sh
 . "$OVNHA_SRCDIR/tests/lib/certificates.sh"
+# shellcheck source=tests/lib/damage.sh
+. "$OVNHA_SRCDIR/tests/lib/damage.sh"
 
 account=nobody:$(id -gn nobody)
 as_user=(OCF_RESKEY_ovn_user=nobody)
@@ -20,6 +22,7 @@ touch "$work/probe"
 chown "$account" "$work/probe" 2>/dev/null || skip_all "a user namespace has no second user"
 
 owners() { stat -c %U:%G "$@" | sort -u | paste -sd' '; } # PATH...
+access() { stat -Lc '%U:%G %a' "$1"; } # PATH
 server_users() { owners "/proc/$(pid_of "$1" nb)" "/proc/$(pid_of "$1" sb)"; } # NODE
 
 other_agent() { # ovn-northd|ovn-relay ACTION CODE [REASON] [NAME=VALUE...]
@@ -143,7 +146,9 @@ ln -s "$work/disk/nb.db" $nb_file
 expect 1 start 1 "user $account must own $work/disk/ " OCF_RESKEY_ovn_ctl="$work/later"
 expect 1 stop 0
 chown "$account" "$work/disk"
+chmod 660 $nb_file
 expect 1 start 0 OCF_RESKEY_ovn_ctl="$work/later"
+is "the converted file keeps its owner and mode" "$(access $nb_file)" "$account 660"
 is "the rows are converted" \
 	"$(ovsdb-client get-schema-version "$(socket 1 nb)" OVN_Northbound) $(switches 1)" "99.0.0 first"
 ok "the former file is kept" ls "$(state_dir 1)"/ovndb/aside/nb-before-conversion-*.db
@@ -152,6 +157,27 @@ expect 1 stop 0
 rm "$work/disk/nb.db"
 expect 1 start 0
 is "a missing target is created for the user" "$(owners "$work/disk/nb.db")" "$account"
+expect 1 stop 0
+
+expecting="a fatal last record behind a symbolic link"
+while read -r transaction; do
+	(ulimit -c 0 && ovsdb-tool transact $nb_file "$transaction" || exit) &>/dev/null || true
+done < <(fatal_transactions fatal)
+chmod 660 $nb_file
+expect 1 start 0
+ok "[outage] the records before it are served" \
+	answers "*fatal*" ovsdb-client dump "$(socket 1 nb)" OVN_Northbound Logical_Switch name
+is "the repaired file keeps its owner and mode" "$(access "$work/disk/nb.db")" "$account 660"
+expect 1 stop 0
+
+# No hard link reaches another file system, so a copy is put back.
+expecting="a failed conversion behind a symbolic link"
+sed '/^ *"Logical_Switch": {/,/"name"/s/"name": {"type": "string"/"name": {"type": {"key": {"type": "string", "maxLength": 3}}/' \
+	-i "$work/later.ovsschema"
+forget_parameters 1
+chmod 660 $nb_file
+expect 1 start 1 "cannot be converted" OCF_RESKEY_ovn_ctl="$work/later"
+is "the original file keeps its owner and mode" "$(access $nb_file)" "$account 660"
 expect 1 stop 0
 rm $nb_file
 

@@ -20,6 +20,7 @@
 #include "agent/host/database/database_file.h"
 #include "agent/host/database/file_notes.h"
 #include "agent/state/writer.h"
+#include "libovnha/base/file_access.h"
 #include "libovnha/base/owned_file.h"
 #include "libovnha/copies/kept_copy.h"
 #include "kept_store.h"
@@ -54,6 +55,18 @@ static int copy(const char *from, const char *to)
                                              .durability = OVNHA_SYNC_CONTENTS};
 
     return ovnha_kept_copy_path(from, false, &target);
+}
+
+/* Returns 0 or an errno value. */
+static int inherit_access(const char *path, const char *original)
+{
+    const int fd = ovnha_owned_file_open(path, O_RDONLY | O_NONBLOCK);
+    const int errnum = fd < 0 ? errno : ovnha_file_access_inherit(fd, original);
+
+    if (fd >= 0) {
+        close(fd);
+    }
+    return errnum;
 }
 
 static int sync_path(const char *path, int flags)
@@ -198,6 +211,12 @@ void ovnha_conversion_end(const struct ovnha_context *context, size_t i)
         unlink(second);
         return;
     }
+    const int errnum = inherit_access(path, second);
+
+    if (errnum != 0) {
+        ovnha_log(LOG_WARNING, "cannot give %s its former owner and mode: %s", path,
+                  strerror(errnum));
+    }
     if (pass_on_note(context, i, second, &err) != OVNHA_OK) {
         ovnha_log(LOG_WARNING, "%s: %s", context->params.settings.db[i].database->name,
                   err.text);
@@ -222,6 +241,8 @@ enum ovnha_result ovnha_conversion_begin(const struct ovnha_context *context, si
         return OVNHA_OK;
     }
     errnum = errno == EEXIST ? EEXIST : copy(file, second);
+    /* The copy replaces the file if the conversion fails. */
+    errnum = errnum ? errnum : inherit_access(second, file);
     return errnum == 0 ? OVNHA_OK
                        : ovnha_fail_errno(
                              err, errnum,

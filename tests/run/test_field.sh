@@ -10,13 +10,14 @@ set -eu
 work=$(mktemp -d)
 on_exit rm -rf "$work"
 
-# A part is a function of the test, an option or a parameter that the test handles, or a file in crm-examples.
+# A part is a function of the test, an option, parameter or file system that it handles, or a file in crm-examples.
 has_part() { # TEST PART
 	case $2 in
 	--*) grep -qF -- "== $2 ]]" "$1" ;;
 	[0-9]*) ;; # the value of an option
 	*=*) grep -qF "PARAMETER=VALUE" "$1" ;;
 	*.crm | *.pcs) [[ -f $OVNHA_SRCDIR/crm-examples/$2 ]] ;;
+	ext4 | xfs) grep -qF "[ext4|xfs" "$1" ;;
 	*) grep -q "^$2() {" "$1" ;;
 	esac
 }

@@ -86,6 +86,7 @@ unit_tests = \
 	tests/unit/test_publication \
 	tests/unit/test_quorum \
 	tests/unit/test_record \
+	tests/unit/test_record_file \
 	tests/unit/test_recovery \
 	tests/unit/test_redact \
 	tests/unit/test_reinit \

@@ -70,7 +70,7 @@ static int take_result(const struct ovnha_subprocess *child)
 int ovnha_bounded_io(ovnha_io_function *function, const void *aux, int limit_ms)
 {
     const struct ovnha_subprocess_options options = {.channel = OVNHA_CHANNEL_TO_PARENT,
-                                                     .name = "ovnha-io",
+                                                     .name = OVNHA_IO_PROCESS,
                                                      .close_fds = true,
                                                      .die_with_parent = true};
     struct call call = {function, aux};

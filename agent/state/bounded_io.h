@@ -5,6 +5,8 @@
 /* Disk I/O that the caller can stop waiting for.  It runs in a child process, because a
  * process with a blocked thread could not exit. */
 
+#define OVNHA_IO_PROCESS "ovnha-io"
+
 /* Returns 0 or an errno value, and changes no memory that the caller needs. */
 typedef int ovnha_io_function(const void *aux);
 

@@ -4,6 +4,7 @@
 
 #include <errno.h>
 #include <fcntl.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -29,9 +30,8 @@ static ssize_t read_text(const char *path, char *text, size_t size)
     return n;
 }
 
-enum ovnha_result ovnha_record_file_read(const char *path,
-                                         struct ovnha_repl_state *record,
-                                         struct ovnha_err *err)
+static enum ovnha_result read_one(const char *path, struct ovnha_repl_state *record,
+                                  struct ovnha_err *err)
 {
     char text[RECORD_TEXT_MAX];
 
@@ -48,6 +48,43 @@ enum ovnha_result ovnha_record_file_read(const char *path,
     return result;
 }
 
+/* Only such a record counts in the temporary file.  Any other contents are left over from
+ * a write that did not return.  So may these be, but that write could as well have been
+ * completed. */
+static bool succeeds(const struct ovnha_repl_state *record,
+                     const struct ovnha_repl_state *stored)
+{
+    return ovnha_repl_exists(stored) && ovnha_repl_supersedes(record, stored, true);
+}
+
+/* Replaces `*stored` if the temporary file has its successor. */
+static bool take_unrenamed(const char *path, char temporary[OVNHA_PATH_SIZE],
+                           struct ovnha_repl_state *stored)
+{
+    struct ovnha_repl_state record;
+
+    if (snprintf(temporary, OVNHA_PATH_SIZE, "%s" OVNHA_STATE_TEMPORARY, path) >=
+            OVNHA_PATH_SIZE ||
+        read_one(temporary, &record, NULL) != OVNHA_OK || !succeeds(&record, stored)) {
+        return false;
+    }
+    *stored = record;
+    return true;
+}
+
+enum ovnha_result ovnha_record_file_read(const char *path,
+                                         struct ovnha_repl_state *record,
+                                         struct ovnha_err *err)
+{
+    char temporary[OVNHA_PATH_SIZE];
+    const enum ovnha_result result = read_one(path, record, err);
+
+    if (result == OVNHA_OK) {
+        (void)take_unrenamed(path, temporary, record);
+    }
+    return result;
+}
+
 enum ovnha_result ovnha_text_file_read(const char *path, char *text, size_t size,
                                        struct ovnha_err *err)
 {
@@ -56,31 +93,46 @@ enum ovnha_result ovnha_text_file_read(const char *path, char *text, size_t size
                : ovnha_fail_errno(err, errno, "cannot read %s", path);
 }
 
+/* Its writer may have been killed before it synced the file. */
+static int complete_rename(const char *temporary, const char *path)
+{
+    const int fd = open(temporary, O_RDONLY | O_CLOEXEC);
+    const int errnum =
+        fd >= 0 && fsync(fd) == 0 && rename(temporary, path) == 0 ? 0 : errno;
+
+    if (fd >= 0) {
+        close(fd);
+    }
+    return errnum;
+}
+
+struct storing {
+    const char *path, *text;
+    const struct ovnha_repl_state *record;
+};
+
+/* The temporary file is reused, so it must not have the only copy of a record.  The first
+ * record and a rollback would not count there, and take a second flush. */
+static int replace(const struct storing *s)
+{
+    char temporary[OVNHA_PATH_SIZE];
+    struct ovnha_repl_state stored;
+    const bool is_readable = read_one(s->path, &stored, NULL) == OVNHA_OK;
+    const int errnum = is_readable && take_unrenamed(s->path, temporary, &stored)
+                           ? complete_rename(temporary, s->path)
+                           : 0;
+
+    return errnum ? errnum
+                  : ovnha_state_replace(OVNHA_STATE_RECORD, s->path, s->text,
+                                        is_readable && succeeds(s->record, &stored)
+                                            ? OVNHA_SYNC_AHEAD
+                                            : OVNHA_SYNC_ALL);
+}
+
 #define ROOM 16384
 
-/* The record has to be written on a full disk, too: of two nodes, the other one cannot be
- * promoted unless this one keeps its attempt.  So there is a file that takes room, and
- * gives it. */
-enum ovnha_result ovnha_record_file_write(const char *path,
-                                          const struct ovnha_repl_state *record,
-                                          struct ovnha_err *err)
+static void reserve_room(const char *room)
 {
-    char *text = ovnha_repl_format(record), room[OVNHA_PATH_SIZE];
-
-    if (!text) {
-        return ovnha_fail_errno(err, ENOMEM, "cannot write %s", path);
-    }
-    enum ovnha_result result = ovnha_state_write(OVNHA_STATE_RECORD, path, text, err);
-    const bool is_full = result != OVNHA_OK && (errno == ENOSPC || errno == EDQUOT);
-
-    ovnha_state_sibling(path, OVNHA_STATE_RECORD_ROOM, room);
-    if (is_full && unlink(room) == 0) {
-        result = ovnha_state_write(OVNHA_STATE_RECORD, path, text, err);
-    }
-    free(text);
-    if (result != OVNHA_OK) {
-        return result;
-    }
     const int fd =
         ovnha_state_open(OVNHA_STATE_RECORD_ROOM, room, O_WRONLY | O_CREAT | O_EXCL);
 
@@ -90,5 +142,39 @@ enum ovnha_result ovnha_record_file_write(const char *path,
         }
         close(fd);
     }
-    return OVNHA_OK;
+}
+
+/* The record has to be written on a full disk, too: of two nodes, the other one cannot be
+ * promoted unless this one keeps its attempt.  So there is a file that takes room, and
+ * gives it. */
+static int store(const void *aux)
+{
+    const struct storing *s = aux;
+    char room[OVNHA_PATH_SIZE];
+    int errnum = replace(s);
+
+    ovnha_state_sibling(s->path, OVNHA_STATE_RECORD_ROOM, room);
+    if ((errnum == ENOSPC || errnum == EDQUOT) && unlink(room) == 0) {
+        errnum = replace(s);
+    }
+    if (errnum == 0) {
+        reserve_room(room);
+    }
+    return errnum;
+}
+
+enum ovnha_result ovnha_record_file_write(const char *path,
+                                          const struct ovnha_repl_state *record,
+                                          struct ovnha_err *err)
+{
+    char *text = ovnha_repl_format(record);
+
+    if (!text) {
+        return ovnha_fail_errno(err, ENOMEM, "cannot write %s", path);
+    }
+    const struct storing storing = {path, text, record};
+    const enum ovnha_result result = ovnha_state_write_with(store, &storing, path, err);
+
+    free(text);
+    return result;
 }

@@ -4,8 +4,9 @@
 
 #include "libovnha/protocol/repl_state.h"
 
-/* The record's copy on this node's disk.  A write returns when it is there: the
- * file and its directory are fsynced before and after the rename. */
+/* The record's copy on this node's disk.  A write returns when it is there.  That takes
+ * one flush, because the rename is not waited for: after a power loss, the record may
+ * still be in the temporary file, where a read finds it. */
 
 /* An absent file is a record that does not exist.  One that cannot be read or
  * understood is an error: history must not be taken for absent.  After an error *record

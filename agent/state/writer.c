@@ -13,9 +13,6 @@
 
 #include <ovnha/text.h>
 
-#include "bounded_io.h"
-#include "libovnha/base/atomic_file.h"
-
 static pid_t bounded_process;
 static int bound_ms;
 
@@ -107,7 +104,8 @@ static bool write_contents(int fd, const void *aux)
 
 /* A runtime file gets a unique temporary name, because the agent and the daemon may write
  * it at the same time.  A persistent one gets a fixed name, so that none accumulate. */
-static int replace(enum ovnha_state_file file, const char *path, const char *text)
+int ovnha_state_replace(enum ovnha_state_file file, const char *path, const char *text,
+                        enum ovnha_durability durability)
 {
     const struct ovnha_state_kind *kind = &ovnha_state_kinds[file];
     const struct contents contents = {text, permissions(file)};
@@ -117,15 +115,15 @@ static int replace(enum ovnha_state_file file, const char *path, const char *tex
     if (errnum != 0) {
         return errnum;
     }
-    snprintf(temporary, sizeof temporary, "%s.new", path);
+    snprintf(temporary, sizeof temporary, "%s" OVNHA_STATE_TEMPORARY, path);
     if (S_ISLNK(kind->mode)) {
         (void)unlink(temporary);
         return symlink(text, temporary) == 0 && rename(temporary, path) == 0 ? 0 : errno;
     }
-    const struct ovnha_atomic_file target = {
-        .path = path,
-        .temporary = kind->is_persistent ? temporary : NULL,
-        .durability = kind->is_persistent ? OVNHA_SYNC_ALL : OVNHA_SYNC_NONE};
+    const struct ovnha_atomic_file target = {.path = path,
+                                             .temporary =
+                                                 kind->is_persistent ? temporary : NULL,
+                                             .durability = durability};
 
     return ovnha_atomic_file_replace(&target, write_contents, &contents);
 }
@@ -135,20 +133,33 @@ struct replacement {
     const char *path, *text;
 };
 
-static int replace_in_child(const void *aux)
+static int replace_durably(const void *aux)
 {
     const struct replacement *replacement = aux;
 
-    return replace(replacement->file, replacement->path, replacement->text);
+    return ovnha_state_replace(replacement->file, replacement->path, replacement->text,
+                               OVNHA_SYNC_ALL);
+}
+
+static int run_in_time(ovnha_io_function *function, const void *aux)
+{
+    return bounded_process == getpid() ? ovnha_bounded_io(function, aux, bound_ms)
+                                       : function(aux);
 }
 
 static int replace_in_time(enum ovnha_state_file file, const char *path, const char *text)
 {
     const struct replacement replacement = {file, path, text};
 
-    return ovnha_state_kinds[file].is_persistent && bounded_process == getpid()
-               ? ovnha_bounded_io(replace_in_child, &replacement, bound_ms)
-               : replace(file, path, text);
+    return ovnha_state_kinds[file].is_persistent
+               ? run_in_time(replace_durably, &replacement)
+               : ovnha_state_replace(file, path, text, OVNHA_SYNC_NONE);
+}
+
+enum ovnha_result ovnha_state_write_with(ovnha_io_function *function, const void *aux,
+                                         const char *path, struct ovnha_err *err)
+{
+    return conclude(run_in_time(function, aux), path, err);
 }
 
 void ovnha_state_bound_writes(int limit_ms)

@@ -6,7 +6,9 @@
 
 #include <ovnha/err.h>
 
+#include "bounded_io.h"
 #include "files.h"
+#include "libovnha/base/atomic_file.h"
 
 /* Writes the files of files.h as their kind requires.  `path` is where `file` is.  Each
  * function that creates a file also creates the missing directories above it, and leaves
@@ -26,6 +28,20 @@ enum ovnha_result ovnha_state_write(enum ovnha_state_file file, const char *path
 enum ovnha_result ovnha_state_write_json(enum ovnha_state_file file, const char *path,
                                          const json_t *json, size_t flags,
                                          struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* Calls `function`, which writes the persistent file `path` in several steps, with the
+ * limit of ovnha_state_bound_writes(). */
+enum ovnha_result ovnha_state_write_with(ovnha_io_function *function, const void *aux,
+                                         const char *path,
+                                         struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* Appended to the name of a persistent file while it is written. */
+#define OVNHA_STATE_TEMPORARY ".new"
+
+/* For such a function: as ovnha_state_write(), without a limit.  Returns 0 or an errno
+ * value. */
+int ovnha_state_replace(enum ovnha_state_file file, const char *path, const char *text,
+                        enum ovnha_durability durability);
 
 /* Creates or removes a file that has no contents. */
 enum ovnha_result ovnha_state_set_flag(enum ovnha_state_file file, const char *path,

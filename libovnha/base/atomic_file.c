@@ -6,6 +6,7 @@
 #include <fcntl.h>
 #include <libgen.h>
 #include <limits.h>
+#include <pthread.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/file.h>
@@ -25,13 +26,57 @@ int ovnha_sync_directory(const char *path)
     return errnum;
 }
 
+struct parent {
+    char path[PATH_MAX];
+    int errnum;
+};
+
+static void *sync_parent(void *aux)
+{
+    struct parent *parent = aux;
+
+    parent->errnum = ovnha_sync_directory(dirname(parent->path));
+    return NULL;
+}
+
+/* Syncs the contents and the temporary name at the same time.  The blocks are written
+ * first, so that one commit of the file system's journal serves both. */
+static bool sync_with_name(const struct ovnha_atomic_file *file, int fd)
+{
+    struct parent parent;
+    pthread_t thread;
+    const unsigned write_and_wait = SYNC_FILE_RANGE_WRITE | SYNC_FILE_RANGE_WAIT_AFTER;
+
+    if (sync_file_range(fd, 0, 0, write_and_wait) != 0 && errno != ENOSYS) {
+        return false;
+    }
+    ovnha_text_copy(parent.path, sizeof parent.path, file->path);
+    const bool has_thread = pthread_create(&thread, NULL, sync_parent, &parent) == 0;
+    const int errnum = fsync(fd) == 0 ? 0 : errno;
+
+    if (has_thread) {
+        pthread_join(thread, NULL);
+    } else {
+        sync_parent(&parent);
+    }
+    errno = errnum ? errnum : parent.errnum;
+    return errno == 0;
+}
+
+static bool sync_contents(const struct ovnha_atomic_file *file, int fd)
+{
+    return file->durability == OVNHA_SYNC_AHEAD
+               ? sync_with_name(file, fd)
+               : file->durability == OVNHA_SYNC_NONE || fsync(fd) == 0;
+}
+
 /* Returns 0 or an errno value. */
 static int write_contents(const struct ovnha_atomic_file *file, int fd,
                           ovnha_atomic_file_writer *writer, const void *aux)
 {
     errno = 0;
     if ((!file->lock || flock(fd, LOCK_EX | LOCK_NB) == 0) && writer(fd, aux) &&
-        (file->durability == OVNHA_SYNC_NONE || fsync(fd) == 0)) {
+        sync_contents(file, fd)) {
         return 0;
     }
     /* A short write does not set errno. */

@@ -9,6 +9,7 @@
 /* What a power failure can leave behind after a successful replacement. */
 enum ovnha_durability {
     OVNHA_SYNC_ALL,      /* The new file. */
+    OVNHA_SYNC_AHEAD,    /* The new file, possibly still under its temporary name. */
     OVNHA_SYNC_CONTENTS, /* The old or the new file: the directory is not synced. */
     OVNHA_SYNC_NONE,     /* Anything.  For files that a reboot discards. */
 };

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include <errno.h>
 #include <fcntl.h>
+#include <pthread.h>
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -22,14 +23,19 @@ static char directory[64], path[80], temporary[80];
  * file, and 'l' renames a locked one. */
 static char calls[8];
 static char failing_call;
+static pthread_barrier_t *rendezvous; /* of two syncs, or NULL */
 
 static bool record_call(char call)
 {
+    static pthread_mutex_t mutex = PTHREAD_MUTEX_INITIALIZER;
+
+    pthread_mutex_lock(&mutex);
     const size_t n = strlen(calls);
 
     assert_true(n + 1 < sizeof calls);
     calls[n] = call;
     calls[n + 1] = '\0';
+    pthread_mutex_unlock(&mutex);
     errno = EDQUOT;
     return call != failing_call;
 }
@@ -38,6 +44,9 @@ int fsync(int fd)
 {
     struct stat status;
 
+    if (rendezvous) {
+        pthread_barrier_wait(rendezvous);
+    }
     assert_int_equal(fstat(fd, &status), 0);
     return record_call(S_ISDIR(status.st_mode) ? 'd' : 'f') ? 0 : -1;
 }
@@ -124,6 +133,31 @@ static void test_order_of_calls(void **state)
     }
 }
 
+/* Syncs in series would not meet, and the alarm would end the test. */
+static void test_syncs_ahead_overlap_and_both_count(void **state)
+{
+    const struct ovnha_atomic_file file = {path, temporary, OVNHA_SYNC_AHEAD, false};
+    pthread_barrier_t barrier;
+
+    (void)state;
+    for (const char *call = "fd"; *call; call++) {
+        calls[0] = '\0';
+        failing_call = *call;
+        assert_int_equal(ovnha_atomic_file_replace(&file, write_text, "new"), EDQUOT);
+        assert_contents("old");
+    }
+    calls[0] = failing_call = '\0';
+    assert_int_equal(pthread_barrier_init(&barrier, NULL, 2), 0);
+    rendezvous = &barrier;
+    alarm(120);
+    assert_int_equal(ovnha_atomic_file_replace(&file, write_text, "new"), 0);
+    alarm(0);
+    rendezvous = NULL;
+    pthread_barrier_destroy(&barrier);
+    assert_true(strcmp(calls, "fdr") == 0 || strcmp(calls, "dfr") == 0);
+    assert_contents("new");
+}
+
 static void test_failed_write_keeps_old_file(void **state)
 {
     const struct ovnha_atomic_file named = {.path = path, .temporary = temporary};
@@ -154,6 +188,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup_teardown(test_order_of_calls, set_up, tear_down),
+        cmocka_unit_test_setup_teardown(test_syncs_ahead_overlap_and_both_count, set_up,
+                                        tear_down),
         cmocka_unit_test_setup_teardown(test_failed_write_keeps_old_file, set_up,
                                         tear_down),
         cmocka_unit_test_setup_teardown(test_failed_calls_are_reported, set_up,

@@ -95,7 +95,8 @@ static const struct {
 bool ovnha_step_runs_at_once(enum ovnha_step_kind kind)
 {
     return kind == OVNHA_STEP_START_SERVER || kind == OVNHA_STEP_STOP_SERVER ||
-           kind == OVNHA_STEP_FOLLOW || kind == OVNHA_STEP_FOLLOW_OR_HOLD;
+           kind == OVNHA_STEP_FOLLOW || kind == OVNHA_STEP_FOLLOW_OR_HOLD ||
+           kind == OVNHA_STEP_WRITE_MARKER;
 }
 
 void ovnha_step_format(const struct ovnha_step *step,

@@ -99,7 +99,7 @@ static void test_what_runs_at_once(void **state)
 {
     static const enum ovnha_step_kind kinds[] = {
         OVNHA_STEP_START_SERVER, OVNHA_STEP_STOP_SERVER, OVNHA_STEP_FOLLOW,
-        OVNHA_STEP_FOLLOW_OR_HOLD};
+        OVNHA_STEP_FOLLOW_OR_HOLD, OVNHA_STEP_WRITE_MARKER};
     size_t n = 0;
 
     (void)state;

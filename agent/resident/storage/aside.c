@@ -39,6 +39,7 @@ static void watch_doubts(struct resident *r)
 {
     const bool serves = ovnha_resident_is_serving(r);
     const bool is_promoting =
+        ovnha_resident_is_promoting(r) ||
         strcmp(ovnha_sync_record(r)->attempt_node, ovnha_instance_node(r)) == 0;
     struct ovnha_err err;
 

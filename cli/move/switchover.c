@@ -7,6 +7,7 @@
 #include "cli/base/progress.h"
 #include "mover.h"
 #include "recovery.h"
+#include "slow_disks.h"
 
 static int go(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *cluster,
               const char *wanted)
@@ -15,6 +16,7 @@ static int go(struct ovnha_cli_work *work, const struct ovnha_cli_cluster *clust
     struct ovnha_cli_preflight preflight;
 
     ovnha_cli_preflight(cluster, wanted, &preflight);
+    ovnha_cli_check_disks(resource, &preflight);
     if (work->json) {
         json_object_set_new(work->json, "resource", json_string(resource));
         json_object_set_new(work->json, "from", json_string(preflight.from));

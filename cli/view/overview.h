@@ -174,6 +174,7 @@ struct ovnha_overview_node {
     enum ovnha_reason reason_code;
     int64_t set_aside; /* copies with rows that nobody has salvaged */
     int64_t backup_at; /* its last backup, in s since 1970; not positive: none is known */
+    int64_t flush_ms;  /* what its flushes to disk have taken lately; -1: unknown */
     bool manages_northd, northd_costly;
     char northd[OVNHA_OVERVIEW_WORD]; /* "active", "paused", "absent" ... */
     int64_t northd_stalled_ms; /* on the active node; 0 while changes are applied */

@@ -417,6 +417,7 @@ static void take_answer(struct ovnha_overview_node *node, json_t *from)
     WORD(from, "stays", node->stays);
     WORD(from, "spare-port", node->spare_port);
     WORD(from, "lost-port", node->lost_port);
+    node->flush_ms = number(from, "flush-ms");
     node->lacks_address = flag(from, "lacks-address");
     node->set_aside = number(from, "set-aside");
     node->backup_at = number(from, "last-backup");

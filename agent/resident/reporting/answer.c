@@ -263,6 +263,8 @@ json_t *ovnha_resident_answer_to_json(const struct resident *r)
                                         : ovnha_reachability_reason_to_stay(r)));
     json_object_set_new(answer, "lacks-address",
                         json_boolean(!ovnha_pacemaker_had_address(r)));
+    json_object_set_new(answer, "flush-ms",
+                        json_integer(ovnha_storage_synced_now(r, 0).flush_ms));
     json_object_set_new(answer, "last-backup",
                         json_integer(ovnha_last_backup_read(r->context->paths.record)));
     if (ovnha_instance_facts(r)->lineage.known) {

@@ -278,6 +278,7 @@ tests_simulation_test_simulation_SOURCES = \
 	tests/simulation/disk_stories.c \
 	tests/simulation/faults.c \
 	tests/simulation/faults.h \
+	tests/simulation/slow_disk_stories.c \
 	tests/simulation/gates.c \
 	tests/simulation/history_stories.c \
 	tests/simulation/hosts.c \
@@ -521,6 +522,7 @@ EXTRA_DIST += $(script_tests) \
 	tests/lib/mock.h \
 	tests/lib/neutron.sh \
 	tests/lib/neutron_client \
+	tests/lib/slow_file \
 	tests/lib/overwrites \
 	tests/lib/parameters \
 	tests/lib/systemctl \

@@ -17,6 +17,7 @@
 #include <ovnha/unixctl.h>
 
 #include "helper_lock.h"
+#include "helper_writes.h"
 #include "log.h"
 #include "memory.h"
 
@@ -265,6 +266,11 @@ enum ovnha_result ovnha_helper_find(const struct ovnha_context *context,
     enum ovnha_result result = ask_version(
         context, &version, ovnha_deadline_part(deadline, ovnha_now(), HUNG_PERCENT), err);
 
+    /* It limits that wait itself, and a new daemon would find the same disk. */
+    if (result == OVNHA_ERR_TIMEOUT && ovnha_helper_writes(context)) {
+        result = ask_version(context, &version,
+                             ovnha_deadline_part(deadline, ovnha_now(), HUNG_PERCENT), err);
+    }
     const bool is_wrong = result == OVNHA_OK && !is_right(context, version);
 
     free(version);

@@ -138,6 +138,7 @@ struct host {
     const char *obstacle;  /* what a check before the start of its gate finds */
     int task_ms;           /* added to the duration of each task, such as a flush */
     int write_ms;          /* what a state file needs; flushes stall if it is not 0 */
+    int flush_ms;          /* what the last flushes that ended have taken */
     int confirm_ms;        /* how long it takes to confirm, as a replica */
     ovnha_msec flushed_at; /* earlier writes survive a power loss */
     const char *bypass;    /* a remote that goes around the gate */

@@ -777,6 +777,7 @@ struct ovnha_file_synced ovnha_file_sync_look(const struct ovnha_file_sync *file
     return (struct ovnha_file_synced){.needs_rewrite = here->has_failed_sync && i == 0,
                                       .unwritable = here->has_full_disk ? ENOSPC : 0,
                                       .flushed_at = here->write_ms ? 1 : 0,
+                                      .flush_ms = here->flush_ms,
                                       .is_pending = here->write_ms != 0};
 }
 

@@ -179,10 +179,10 @@ static void test_any_lasting_faults(void **state)
 int main(void)
 {
     static const struct stories *const all[] = {
-        &host_stories,        &server_stories,  &record_stories,    &person_stories,
-        &northd_stories,      &attempt_stories, &lag_stories,       &history_stories,
-        &synchronous_stories, &power_stories,   &promotion_stories, &client_stories,
-        &move_stories};
+        &host_stories,        &server_stories,   &record_stories,    &person_stories,
+        &northd_stories,      &attempt_stories,  &lag_stories,       &history_stories,
+        &synchronous_stories, &power_stories,    &promotion_stories, &client_stories,
+        &move_stories,        &slow_disk_stories};
     struct CMUnitTest tests[STORIES_MAX] = {cmocka_unit_test(test_any_order),
                                             cmocka_unit_test(test_any_synchronous_order),
                                             cmocka_unit_test(test_any_lasting_faults)};

@@ -8,6 +8,8 @@
 #include "agent/state/writer.h"
 #include "libovnha/rules/disk_rule.h"
 
+#define SLOW_MS 200
+
 struct resident_storage *ovnha_storage_create(const struct ovnha_context *context)
 {
     struct resident_storage *storage = calloc(1, sizeof *storage);
@@ -74,6 +76,19 @@ ovnha_msec ovnha_storage_unflushed_ms(const struct resident *r, size_t i)
 bool ovnha_storage_is_flush_overdue(const struct resident *r)
 {
     return r->storage->files.is_flush_overdue;
+}
+
+/* A flush may have to wait for the one that is in progress. */
+int ovnha_storage_flush_allowance_ms(const struct resident *r)
+{
+    const ovnha_msec ms = 2 * ovnha_storage_synced_now(r, 0).flush_ms;
+
+    return ms < OVNHA_HUNG_MS ? (int)ms : OVNHA_HUNG_MS;
+}
+
+bool ovnha_storage_is_slow(const struct resident *r)
+{
+    return ovnha_storage_flush_allowance_ms(r) >= SLOW_MS;
 }
 
 const char *ovnha_storage_file(const struct resident *r, size_t i)

@@ -14,6 +14,7 @@
 #include "agent/resident/membership.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/roles.h"
+#include "agent/resident/storage.h"
 #include "agent/resident/synchronous.h"
 
 /* How long what a replica misses may be acknowledged while the record still names it.
@@ -48,7 +49,8 @@ static enum ovnha_result do_task(struct resident *r, const struct ovnha_duty_fac
     if (!ovnha_duty_fulfil(facts, task, &fresh)) {
         return OVNHA_OK;
     }
-    return task->kind == OVNHA_DUTY_JOIN || task->kind == OVNHA_DUTY_SETTLE || task->can_wait
+    return task->kind == OVNHA_DUTY_JOIN || task->kind == OVNHA_DUTY_SETTLE ||
+                   task->can_wait
                ? ovnha_resident_add_to_record(r, &fresh, err)
                : ovnha_resident_change_record(r, &fresh, err);
 }
@@ -71,8 +73,26 @@ static void watch_leaving(struct resident *r, const struct ovnha_duty *task,
     }
 }
 
+/* Slow voters can be a revision behind for long, so each revision has its own time. */
+static void note_progress(struct resident *r, const struct ovnha_duty_facts *facts)
+{
+    char why[OVNHA_ERR_SIZE];
+
+    if (r->sync->abandoned) {
+        struct ovnha_duty_facts earlier = *facts;
+
+        earlier.record = r->sync->awaited;
+        if (ovnha_repl_is_abandoned(&earlier, why)) {
+            return;
+        }
+    }
+    r->sync->abandoned = 0;
+    r->sync->awaited = facts->record;
+}
+
 /* The others could be promoted without this copy: they are more, and know of nothing that
- * is acknowledged meanwhile.  Whoever says that quorum does not matter has decided that. */
+ * is acknowledged meanwhile.  Whoever says that quorum does not matter has decided that.
+ */
 static void watch_members(struct resident *r, const struct ovnha_duty_facts *facts)
 {
     const bool matters = facts->serving && r->sync->record.voters.n > 0 &&
@@ -80,9 +100,11 @@ static void watch_members(struct resident *r, const struct ovnha_duty_facts *fac
                          strcmp(ovnha_membership_no_quorum_policy(r), "ignore") != 0;
     struct ovnha_err why;
 
+    note_progress(r, facts);
+    /* A voter may have to store its withdrawal first, which takes two flushes. */
     if (ovnha_resident_lasts(&r->sync->abandoned,
                              matters && ovnha_repl_is_abandoned(facts, why.text),
-                             UNRECORDED_MS)) {
+                             UNRECORDED_MS + 2 * ovnha_storage_flush_allowance_ms(r))) {
         ovnha_resident_turn_read_only(r, why.text);
         r->sync->abandoned = 0;
     }
@@ -90,8 +112,9 @@ static void watch_members(struct resident *r, const struct ovnha_duty_facts *fac
 
 /* Before all members had time to speak up, silence means nothing; and a restart records,
  * too, in the place of just what it knows.  Replicas that lost their sessions with a gate
- * stay promotable until it runs again, in case it cannot be started.  So do those of servers
- * on a hung disk, which the demote kills; if writes go on, they withdraw by themselves. */
+ * stay promotable until it runs again, in case it cannot be started.  So do those of
+ * servers on a hung disk, which the demote kills; if writes go on, they withdraw by
+ * themselves. */
 static bool may_not_record(const struct resident *r, const struct ovnha_duty *task)
 {
     return !ovnha_peers_settled_at(r) ||
@@ -174,6 +197,7 @@ void ovnha_resident_restore_marker(struct resident *r)
             OVNHA_OK) {
         qb_log(LOG_WARNING,
                "cannot restore the generation marker, by which ovnha recognizes current "
-               "data, in the databases: %s", err.text);
+               "data, in the databases: %s",
+               err.text);
     }
 }

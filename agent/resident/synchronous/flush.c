@@ -11,6 +11,7 @@
 #include "agent/resident/core.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/roles.h"
+#include "agent/resident/storage.h"
 #include "libovnha/rules/gate_tasks.h"
 
 static void flushed(json_t *report, void *aux)
@@ -53,8 +54,11 @@ bool ovnha_synchronous_delays_removal(struct resident *r, bool is_due)
     const ovnha_msec now = ovnha_now();
 
     flush->since = flush->since ? flush->since : now;
+    /* The databases are synced one after the other. */
+    const ovnha_msec allowance_ms =
+        (ovnha_msec)r->synchronous->n_gates * ovnha_storage_flush_allowance_ms(r);
     const struct ovnha_flush_facts facts = {.now = now,
-                                            .since = flush->since,
+                                            .since = flush->since + allowance_ms,
                                             .is_running = flush->task != NULL,
                                             .is_done = flush->is_done,
                                             .has_failed = flush->has_failed,

@@ -1,0 +1,97 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Disks whose flushes are slow, and renames that a power loss undoes. */
+#include "stories.h"
+
+#include <stdio.h>
+
+#include <ovnha/text.h>
+
+#include "agent/state/record_file.h"
+#include "agent/state/writer.h"
+
+static void slow_down_all(int ms)
+{
+    for (size_t i = 0; i < n_hosts; i++) {
+        hosts[i].write_ms = hosts[i].flush_ms = ms;
+    }
+    pass(10000);
+}
+
+/* Such a flush is longer than the daemon waits for a disk that it knows to be fast. */
+static void slow_disks_allow_a_failover(void **state)
+{
+    struct host *others[2], *active = start(others);
+
+    (void)state;
+    slow_down_all(5000);
+    power_off(active);
+    pass(SETTLE_MS);
+    assert_true(is_in_sync(the_active(), others[0]));
+    assert_true(is_in_sync(the_active(), others[1]));
+}
+
+/* The other two voters suffice, but this one must not stay behind for ever. */
+static void slow_disks_let_a_replica_store_the_state(void **state)
+{
+    struct host *others[2], *active = start(others);
+
+    (void)state;
+    slow_down_all(3000);
+    power_off(others[0]);
+    pass(SETTLE_MS);
+    power_on(others[0]);
+    pass(SETTLE_MS);
+    for (size_t i = 0; i < 2; i++) {
+        assert_true(ovnha_repl_same(&others[i]->helper->sync->record,
+                                    &active->helper->sync->record));
+    }
+}
+
+/* Fast disks have 10 s for a revision.  A disk that never stores it is not waited for. */
+static void slow_disks_of_voters_get_more_time(void **state)
+{
+    struct host *others[2], *active = start(others);
+
+    (void)state;
+    slow_down_all(3000);
+    others[1]->write_ms = 60000;
+    power_off(others[0]);
+    pass(20000);
+    assert_ptr_equal(the_active(), active);
+    pass(SETTLE_MS);
+    assert_false(somebody_serves());
+}
+
+static void slow_disks_may_lose_the_rename_of_the_state(void **state)
+{
+    struct host *others[2], *active = start(others);
+    const struct ovnha_repl_state before = others[1]->helper->sync->record;
+    char path[OVNHA_PATH_SIZE], temporary[OVNHA_PATH_SIZE + 8],
+        moved[OVNHA_PATH_SIZE + 8];
+
+    (void)state;
+    ovnha_text_copy(path, sizeof path, others[1]->helper->core->context.paths.record);
+    snprintf(temporary, sizeof temporary, "%s" OVNHA_STATE_TEMPORARY, path);
+    snprintf(moved, sizeof moved, "%s.moved", path);
+    power_off(others[0]);
+    pass(SETTLE_MS);
+    power_off(active);
+    power_off(others[1]);
+    assert_int_equal(rename(path, moved), 0);
+    assert_int_equal(ovnha_record_file_write(path, &before, NULL), OVNHA_OK);
+    assert_int_equal(rename(moved, temporary), 0);
+    others[1]->shared = before;
+    power_on(others[0]);
+    power_on(others[1]);
+    pass(SETTLE_MS);
+    assert_ptr_equal(the_active(), others[1]);
+}
+
+static const struct CMUnitTest stories[] = {
+    STORY(slow_disks_allow_a_failover),
+    STORY(slow_disks_let_a_replica_store_the_state),
+    STORY(slow_disks_of_voters_get_more_time),
+    STORY(slow_disks_may_lose_the_rename_of_the_state),
+};
+
+const struct stories slow_disk_stories = {stories, sizeof stories / sizeof stories[0]};

@@ -53,6 +53,7 @@ void ovnha_client_probe(const struct ovnha_client_probe *probe, ovnha_msec deadl
 struct ovnha_arrivals {
     unsigned port;
     ovnha_msec opened_at;
+    bool has_any;
 };
 
 struct ovnha_arrivals *ovnha_arrivals_open(const char *address, uint16_t port,
@@ -62,7 +63,7 @@ struct ovnha_arrivals *ovnha_arrivals_open(const char *address, uint16_t port,
 
     (void)address;
     (void)is_tls;
-    *arrivals = (struct ovnha_arrivals){port_of(port), ovnha_now()};
+    *arrivals = (struct ovnha_arrivals){.port = port_of(port), .opened_at = ovnha_now()};
     return arrivals;
 }
 
@@ -76,8 +77,9 @@ struct ovnha_clients_seen ovnha_arrivals_check(struct ovnha_arrivals *arrivals)
     const bool has_new = has_accepted(here, arrivals->port, arrivals->opened_at);
     const bool has_live = connected_ports(here) & arrivals->port;
 
+    arrivals->has_any = arrivals->has_any || has_new || has_live;
     return (struct ovnha_clients_seen){
-        .has_new = has_new, .has_live = has_live, .has_any = has_new || has_live};
+        .has_new = has_new, .has_live = has_live, .has_any = arrivals->has_any};
 }
 
 bool ovnha_port_lacks_listener(const char *address, uint16_t port, bool is_bound,

@@ -16,6 +16,7 @@
 
 /* All times are in seconds. */
 #define SWITCHOVER 2   /* without the time that the network needs */
+#define NOTICE     5   /* for an attempt to be made, and to fail */
 #define RECOVERY   20  /* from the end of a fault until the daemons have noticed that */
 #define TRIAL      150 /* for a new active node to be reached, or to give way */
 #define STILL      60  /* this much calm with all clients served ends a run */
@@ -72,11 +73,17 @@ static bool is_unlucky(const struct sequence *sequence, const struct run_record 
 static bool had_reason(const struct run_record *run, int second)
 {
     const int moved_at = run->moment[second].moved_at;
-    const struct moment *before = &run->moment[moved_at > 0 ? moved_at - 1 : 0];
 
-    return moved_at >= 0 && !before->is_address_unmanaged &&
-           (before->is_diagnosed ||
-            (before->failing && !(before->unreached & before->connected)));
+    for (int s = moved_at > NOTICE ? moved_at - NOTICE : 0; s <= moved_at; s++) {
+        const struct moment *before = &run->moment[s > 0 ? s - 1 : 0];
+
+        if (!before->is_address_unmanaged &&
+            (before->is_diagnosed ||
+             (before->failing && !(before->unreached & before->connected)))) {
+            return true;
+        }
+    }
+    return false;
 }
 
 /* Returns why `property` need not hold at `second`, or NULL. */
@@ -155,7 +162,8 @@ static void note_faults(struct moment *now)
     const struct path *path = path_of(host);
 
     now->is_diagnosed = !accepts_writes(host) || host->has_full_disk ||
-                        path->lacks_carrier || path->taken & now->failing ||
+                        path->lacks_carrier || path->has_expired ||
+                        path->taken & now->failing ||
                         (now->failing & RELAY &&
                          (path->relay == RELAY_STOPPED || path->relay == RELAY_CUT_OFF));
     now->has_hidden_fault =
@@ -315,6 +323,7 @@ bool has_good_outcome(unsigned seed)
     static struct run_record run, unmoved;
     const struct sequence sequence = draw_sequence(seed);
 
+    print_sequence(&sequence); /* first, because a broken promise ends the test */
     run_sequence(&sequence, true, 0, &run);
 
     const bool has_moved = run.moment[run.n - 1].moved_at >= 0;
@@ -327,7 +336,6 @@ bool has_good_outcome(unsigned seed)
     const bool is_shown = !is_good || getenv("OVNHA_TEST_SEED");
 
     if (is_shown) {
-        print_sequence(&sequence);
         print_run("with voluntary moves", &run);
     }
     if (is_shown && has_moved) {

@@ -864,6 +864,12 @@ MOCK(void, ovnha_readiness_check, const struct ovnha_context *context,
                     : here->has_full_run   ? "cannot write to /run"
                     : here->has_taken_port ? "the port is in use"
                                            : "");
+    /* The ports are not configured for TLS, so the daemon reads no certificate itself. */
+    if (path_of(here)->has_expired && !readiness->hindrance.text[0]) {
+        readiness->is_about_tls = true;
+        ovnha_fail(&readiness->hindrance, OVNHA_ERR_REFUSED,
+                   "its certificate has expired");
+    }
 }
 
 MOCK(enum ovnha_ocf, ovnha_units_check, const struct ovnha_settings *settings,

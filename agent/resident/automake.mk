@@ -114,6 +114,7 @@ agent_libhelper_la_SOURCES += \
 	agent/resident/roles/tails_match.c \
 	agent/resident/storage.h \
 	agent/resident/storage/aside.c \
+	agent/resident/storage/disks.c \
 	agent/resident/storage/files.c \
 	agent/resident/storage/final_state.c \
 	agent/resident/storage/final_state.h \

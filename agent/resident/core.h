@@ -72,6 +72,8 @@ bool ovnha_resident_is_dying(const struct resident *r);
 enum ovnha_tristate ovnha_resident_quorum(const struct resident *r);
 /* Why a database or the record cannot be written, or "". */
 const char *ovnha_resident_write_trouble(const struct resident *r);
+/* Whether this node can store the record. */
+bool ovnha_resident_can_vote(const struct resident *r);
 
 /* Scheduling, and requests that wait. */
 

@@ -76,6 +76,7 @@ struct resident_peer {
     bool looked;                         /* it has read its databases' contents */
     bool stopped;                        /* it reported that its servers have stopped */
     unsigned impediments;                /* of its host: libovnha/rules/takeover.h */
+    bool votes;                          /* it can store the record */
     bool offered;                        /* its score lets Pacemaker promote it */
     bool answers_feeders;                /* its version does */
     bool ranks_lagging; /* its version applies the wait after a power loss when lagging */

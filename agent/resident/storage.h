@@ -22,6 +22,10 @@ bool ovnha_storage_is_replaced(const struct resident *r);
 size_t ovnha_storage_compacted_offline(const struct resident *r);
 /* The damage that a server was started on, or "". */
 const char *ovnha_storage_damage_ban(const struct resident *r);
+/* Why the disk of database `i` cannot be written, or "". */
+const char *ovnha_storage_write_trouble(const struct resident *r, size_t i);
+/* How the file system of the replication state has failed, or "". */
+const char *ovnha_storage_state_failure(const struct resident *r);
 /* The flush state of database `i` as of the last turn. */
 const struct ovnha_file_synced *ovnha_storage_synced(const struct resident *r, size_t i);
 /* The same, as the flushing child reports it now. */

@@ -20,6 +20,9 @@ void ovnha_takeover_destroy(struct resident_takeover *takeover);
 bool ovnha_takeover_is_leaving(const struct resident *r);
 /* Whether only its trial keeps this node from having a score. */
 bool ovnha_takeover_is_withheld(const struct resident *r);
+/* Whether this active node would give way, but cannot store the vote for its successor.
+ */
+bool ovnha_takeover_blocks_successor(const struct resident *r);
 /* Why this active node keeps the role although it would give way, or "". */
 const char *ovnha_takeover_obstacle(const struct resident *r);
 

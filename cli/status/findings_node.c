@@ -289,8 +289,13 @@ static void judge_server(const struct ovnha_overview *o,
                            OVNHA_FINDING_DISK, node,
                            "the %s server on %s cannot write: %s", db->name, node,
                            db->file_trouble);
-        ovnha_advise(f, "free space on the database disk of %s: df -h %s", node,
-                     OVNHA_SHELL(database_directory(o, node).text));
+        if (db->has_failed_disk) {
+            ovnha_advise(f, "on %s, find the disk's error with dmesg; %s", node,
+                         OVNHA_SEE("Failed file system"));
+        } else {
+            ovnha_advise(f, "free space on the database disk of %s: df -h %s", node,
+                         OVNHA_SHELL(database_directory(o, node).text));
+        }
     } else if (db->file_trouble[0] && (!db->damage.file[0] || db->damage.repaired)) {
         ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_FILE, node,
                            "the %s database file on %s has a problem: %s", db->name, node,

@@ -398,6 +398,7 @@ static const struct rule {
 
     /* Why a replica does not replicate, or is out of sync. */
     {{F(NOT_READY)}, {F(NOT_REPLICATING)}, same_node},
+    {{F(DISK)}, {F(NOT_REPLICATING), SERVER_DOWN}, same_server},
     {{F(CERTIFICATE)}, {F(NOT_REPLICATING)}, certificate_blocks_replication},
     {{F(FILE_DAMAGED)}, {F(SERVER_ABSENT)}, same_server},
     {{F(FILE)}, {SERVER_DOWN}, file_blocks_server},

@@ -105,6 +105,7 @@ struct ovnha_overview_db {
     int64_t pid, sessions, bytes, synced_bytes, compactions;
     int64_t waiting_clients, progress_age_ms; /* while its server is busy */
     int64_t unflushed_ms; /* the age of the oldest data that is not on disk */
+    bool has_failed_disk; /* it is unwritable, and needs a repair */
     int64_t open_files, open_files_limit;
     struct ovnha_overview_damage damage;
     struct ovnha_overview_package package;

@@ -294,6 +294,7 @@ static void take_db(struct ovnha_overview_db *db, json_t *from)
     WORD(file, "trouble", db->file_trouble);
     WORD(file, "mismatch", db->mismatch);
     db->unwritable = json_is_false(json_object_get(file, "writable"));
+    db->has_failed_disk = flag(file, "failed");
     WORD(json_object_get(from, "service"), "state", db->service.state);
     WORD(json_object_get(from, "service"), "address", db->service.address);
     WORD(json_object_get(from, "service"), "error", db->service.error);

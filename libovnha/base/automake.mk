@@ -6,6 +6,7 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/base/atomic_file.h \
 	libovnha/base/cpu_clock.c \
 	libovnha/base/deadline.c \
+	libovnha/base/disk_error.h \
 	libovnha/base/disk_spare.h \
 	libovnha/base/disk_wait.c \
 	libovnha/base/disk_wait.h \

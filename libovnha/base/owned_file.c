@@ -43,7 +43,10 @@ static int pin(const char *path, char name[FD_PATH_SIZE])
     if (fd >= 0 && (fstat(fd, &file) != 0 || S_ISLNK(file.st_mode))) {
         close(fd);
         fd = open(path, O_PATH | O_CLOEXEC);
-        if (fd >= 0 && (fstat(fd, &file) != 0 || !may_follow(path, &file))) {
+        if (fd >= 0 && fstat(fd, &file) != 0) {
+            return close_and_return(fd, -1);
+        }
+        if (fd >= 0 && !may_follow(path, &file)) {
             errno = ELOOP;
             return close_and_return(fd, -1);
         }

@@ -18,6 +18,7 @@
 #include <ovnha/process_stat.h>
 #include <ovnha/unixctl.h>
 
+#include "../base/disk_error.h"
 #include "file_lock.h"
 
 /* Witnesses are asked who is there: the lock on the pidfile, the control
@@ -91,10 +92,9 @@ static enum ovnha_result ask_database(const char *database, struct witness *witn
     char real[PATH_MAX];
     char lock[PATH_MAX + 16];
     const char *slash;
-    bool exists;
 
     if (!realpath(database, real)) {
-        if (errno == ENOENT || errno == ENOTDIR) {
+        if (errno == ENOENT || errno == ENOTDIR || ovnha_disk_has_failed(errno)) {
             snprintf(real, sizeof real, "%.*s", (int)sizeof real - 1, database);
         } else {
             return ovnha_fail_errno(err, errno, "cannot find %s", database);
@@ -103,7 +103,15 @@ static enum ovnha_result ask_database(const char *database, struct witness *witn
     slash = strrchr(real, '/');
     snprintf(lock, sizeof lock, "%.*s.%s.~lock~", slash ? (int)(slash - real) + 1 : 0,
              real, slash ? slash + 1 : real);
-    return ask_lock(lock, &exists, witness, err);
+    struct ovnha_file_lock found;
+    struct ovnha_err words;
+    const enum ovnha_result result = ovnha_file_lock_query(lock, &found, &words);
+
+    *witness = (struct witness){found.is_held, found.pid};
+    /* A stop must succeed on a file system that has failed, where no server can write. */
+    return result == OVNHA_OK || ovnha_disk_has_failed(found.errnum)
+               ? OVNHA_OK
+               : ovnha_fail(err, result, "%s", words.text);
 }
 
 bool ovnha_daemon_has_database(const char *file)

@@ -12,7 +12,8 @@ enum ovnha_result ovnha_file_lock_query(const char *path, struct ovnha_file_lock
     struct flock found = {.l_type = F_WRLCK, .l_whence = SEEK_SET};
     const int fd = open(path, O_RDONLY | O_CLOEXEC | O_NOCTTY | O_NONBLOCK);
 
-    *lock = (struct ovnha_file_lock){.file_exists = fd >= 0};
+    *lock =
+        (struct ovnha_file_lock){.file_exists = fd >= 0, .errnum = fd < 0 ? errno : 0};
     if (fd < 0) {
         return errno == ENOENT || errno == ENOTDIR
                    ? OVNHA_OK

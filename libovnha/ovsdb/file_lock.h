@@ -13,7 +13,8 @@
 struct ovnha_file_lock {
     bool file_exists;
     bool is_held;
-    pid_t pid; /* of the holder, or 0 if it is in another pid namespace */
+    pid_t pid;  /* of the holder, or 0 if it is in another pid namespace */
+    int errnum; /* why the file could not be opened, or 0 */
 };
 
 enum ovnha_result ovnha_file_lock_query(const char *path, struct ovnha_file_lock *lock,

@@ -277,8 +277,8 @@ static bool should_admit(const struct ovnha_duty_facts *facts,
                          const struct ovnha_partner *partner)
 {
     return partner->present && partner->id[0] && partner->attachment[0] &&
-           !partner->leaves && stores_generation(facts, partner) &&
-           !is_voter(facts, partner);
+           !partner->leaves && !partner->has_failed_disk &&
+           stores_generation(facts, partner) && !is_voter(facts, partner);
 }
 
 /* Whether the other voters could complete the removal of 'partner'.  One that they
@@ -296,11 +296,22 @@ static bool others_can_settle(const struct ovnha_duty_facts *facts,
     return ovnha_tally_may_write(&tally);
 }
 
+/* Whether the others are a majority of the present voters too. */
+static bool is_dispensable(const struct ovnha_duty_facts *facts,
+                           const struct ovnha_partner *partner)
+{
+    const struct ovnha_tally tally = count(facts, &facts->record.voters, true);
+
+    return 2 * (tally.with - stores(partner, &facts->record)) > tally.members;
+}
+
+/* A voter that cannot vote would only raise the majority. */
 static bool should_dismiss(const struct ovnha_duty_facts *facts,
                            const struct ovnha_partner *partner)
 {
     return is_voter(facts, partner) &&
-           (partner->removed || (partner->leaves && others_can_settle(facts, partner)));
+           (partner->removed || (partner->leaves && others_can_settle(facts, partner)) ||
+            (partner->has_failed_disk && is_dispensable(facts, partner)));
 }
 
 static bool knows_format_1_only(const struct ovnha_duty_facts *facts,

@@ -16,6 +16,7 @@ struct ovnha_partner {
     bool off;                 /* absent, and known to be off */
     bool went;                /* ... because it was fenced or shut down cleanly */
     bool leaves;              /* it is stopping cleanly, or has done so */
+    bool has_failed_disk;     /* it can store no record until that is repaired */
     bool removed;             /* absent, and no longer in the cluster */
     char attachment[OVNHA_UUID_SIZE]; /* its replication session, or "" */
     char token[OVNHA_UUID_SIZE];      /* the last token written for it */

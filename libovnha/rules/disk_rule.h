@@ -9,7 +9,8 @@
 
 /* When a disk counts as slow or hung, and how far it is behind. */
 
-#define OVNHA_DISK_IS_HUNG "the disk is hung: I/O on %s does not complete"
+#define OVNHA_DISK_IS_HUNG    "the disk is hung: I/O on %s does not complete"
+#define OVNHA_DISK_HAS_FAILED "the file system of %s has failed: %s"
 
 /* A killed process needs only a moment to exit on a disk that works. */
 #define OVNHA_KILLED_HUNG_MS 500

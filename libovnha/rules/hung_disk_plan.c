@@ -6,6 +6,8 @@
  * score and a demote, and monitors report a degraded instance instead of a failed one. */
 #include "hung_disk_plan.h"
 
+#include <string.h>
+
 #include <ovnha/eligibility.h>
 
 #include "decide_steps.h"
@@ -85,9 +87,29 @@ static void plan_slow(const struct ovnha_job_facts *job, struct ovnha_plan *plan
                    "a server is waiting for I/O on %s", job->disk.path);
 }
 
+/* The daemon runs without servers, because the other nodes may need its vote.  Once the
+ * disk works again, a monitor finds the servers missing, and Pacemaker restarts them. */
+static void plan_failed(const struct ovnha_job_facts *job, struct ovnha_plan *plan)
+{
+    if (!job->disk.can_vote) {
+        ovnha_plan_end(plan, OVNHA_OUTCOME_FAILED, OVNHA_DISK_HAS_FAILED, job->disk.path,
+                       strerror(job->disk.errnum));
+    } else if (job->base.action == OVNHA_START) {
+        plan_publish(plan, OVNHA_SCORE_NEVER);
+        plan_remember(plan, OVNHA_ROLE_BACKUP, "");
+        ovnha_plan_add(plan, OVNHA_STEP_START_HELPER, 0);
+    } else {
+        ovnha_plan_end(plan,
+                       job->base.probe ? OVNHA_OUTCOME_SUCCESS : OVNHA_OUTCOME_DEGRADED,
+                       OVNHA_DISK_HAS_FAILED "; this node only votes", job->disk.path,
+                       strerror(job->disk.errnum));
+    }
+}
+
 bool ovnha_hung_disk_decides(const struct ovnha_job_facts *facts)
 {
     return facts->disk.state == OVNHA_DISK_HUNG ||
+           facts->disk.state == OVNHA_DISK_FAILED ||
            (facts->disk.state == OVNHA_DISK_SLOW && facts->base.action == OVNHA_MONITOR &&
             has_role(&facts->base));
 }
@@ -99,6 +121,8 @@ void ovnha_hung_disk_plan(const struct ovnha_job_facts *facts,
 
     if (facts->disk.state == OVNHA_DISK_SLOW) {
         plan_slow(facts, &plan->base);
+    } else if (facts->disk.state == OVNHA_DISK_FAILED) {
+        plan_failed(facts, &plan->base);
     } else if (action == OVNHA_MONITOR) {
         plan_monitor(facts, &plan->base);
     } else if (action == OVNHA_DEMOTE) {

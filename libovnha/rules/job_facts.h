@@ -67,13 +67,16 @@ struct ovnha_reinit_facts {
 
 enum ovnha_disk_state {
     OVNHA_DISK_WORKS,
-    OVNHA_DISK_SLOW, /* a server that does not respond is waiting for it */
-    OVNHA_DISK_HUNG, /* a server or the daemon is blocked on it without progress */
+    OVNHA_DISK_SLOW,   /* a server that does not respond is waiting for it */
+    OVNHA_DISK_HUNG,   /* a server or the daemon is blocked on it without progress */
+    OVNHA_DISK_FAILED, /* a replica cannot start its servers on it */
 };
 
 struct ovnha_disk_facts {
     enum ovnha_disk_state state;
     char path[OVNHA_DISK_PATH_SIZE]; /* a file or directory on that disk */
+    int errnum;                      /* with which a failed one refuses writes */
+    bool can_vote; /* ... although the replication state can be stored */
     /* For a demote: the other nodes may need a vote that this one cannot store. */
     bool blocks_promotion;
 };

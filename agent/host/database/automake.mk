@@ -8,6 +8,8 @@ agent_libagent_la_SOURCES += \
 	agent/host/database/damage_report.h \
 	agent/host/database/database_file.c \
 	agent/host/database/database_file.h \
+	agent/host/database/disk_probe.c \
+	agent/host/database/disk_probe.h \
 	agent/host/database/file_integrity.c \
 	agent/host/database/file_integrity.h \
 	agent/host/database/file_notes.c \

@@ -16,11 +16,13 @@
 #include "agent/loop/child.h"
 #include "checkpoint.h"
 #include "database_file.h"
+#include "disk_probe.h"
 #include "file_integrity.h"
 #include "file_notes.h"
 #include "open_file.h"
 
 #define INTERVAL_MS 1000
+#define PROBE_MS    4500
 
 /* What the child tells us: a reader never waits for it. */
 struct told {
@@ -30,6 +32,7 @@ struct told {
     _Atomic bool unnoted;
     _Atomic bool replaced;
     _Atomic int unwritable;
+    _Atomic ovnha_msec proven_at;
     _Atomic int64_t written;
     _Atomic unsigned suspicions;
     _Atomic bool detached;
@@ -57,12 +60,14 @@ struct ovnha_file_sync {
     int (*sync)(int fd);
     struct told told[OVNHA_DB_MAX];
     _Atomic ovnha_msec flush_ms[2]; /* of the last two flushes, of any file */
+    _Atomic int state_errnum;
 
     /* The child's, which begins with zeros. */
     struct kept kept[OVNHA_DB_MAX];
     struct ovnha_file_note note[OVNHA_DB_MAX];
     struct ovnha_file_identity identity[OVNHA_DB_MAX];
     bool to_note;
+    ovnha_msec noted_at; /* when a flush to the disk of the notes last succeeded */
     struct stat valid_notes; /* the notes file when it was last found valid */
 };
 
@@ -176,6 +181,7 @@ static void write_notes(struct ovnha_file_sync *sync)
     }
     sync->to_note = ovnha_file_notes_write_identities(files->notes, files->name, fresh,
                                                   sync->identity, files->n, NULL) != OVNHA_OK;
+    sync->noted_at = sync->to_note ? 0 : ovnha_now();
     for (size_t i = 0; i < files->n; i++) {
         atomic_store(&sync->told[i].unnoted, sync->to_note);
     }
@@ -233,6 +239,7 @@ static void sync_if_new(struct ovnha_file_sync *sync, size_t i)
             atomic_store(&sync->flush_ms[1], atomic_load(&sync->flush_ms[0]));
             atomic_store(&sync->flush_ms[0], ovnha_now() - began_at);
             mark_flushed(told, began_at, now.st_size);
+            atomic_store(&told->proven_at, ovnha_now());
             atomic_fetch_add(&sync->told[i].times, 1);
             if (!ovnha_checkpoint_is_survived(&kept->survival)) {
                 now.st_size = ovnha_checkpoint_without_last(
@@ -245,6 +252,38 @@ static void sync_if_new(struct ovnha_file_sync *sync, size_t i)
             kept->synced = now;
         }
     }
+}
+
+static bool is_unproven(ovnha_msec proven_at)
+{
+    return !proven_at || ovnha_deadline_passed(proven_at + PROBE_MS, ovnha_now());
+}
+
+/* A probe finds the last block of a full disk, but a transaction may need more. */
+static void probe_disks(struct ovnha_file_sync *sync)
+{
+    struct ovnha_disk_round round = {.has_probed = false};
+
+    for (size_t i = 0; i < sync->files.n; i++) {
+        struct told *told = &sync->told[i];
+        int errnum = atomic_load(&told->failed_inode) ? atomic_load(&told->failure) : 0;
+
+        if (!errnum && (is_unproven(atomic_load(&told->proven_at)) ||
+                        atomic_load(&told->unwritable) || atomic_load(&told->errnum))) {
+            errnum = ovnha_disk_probe_beside(sync->files.path[i], &round);
+            atomic_store(&told->proven_at, errnum ? 0 : ovnha_now());
+        }
+        atomic_store(&told->unwritable,
+                     errnum ? errnum : ovnha_disk_room_lacks(sync->files.path[i], 0));
+    }
+    int errnum = 0;
+
+    /* Both results appear together if one file system has both directories. */
+    if (is_unproven(sync->noted_at) || atomic_load(&sync->told[0].unwritable)) {
+        errnum = ovnha_disk_probe_beside(sync->files.notes, &round);
+        sync->noted_at = errnum ? 0 : ovnha_now();
+    }
+    atomic_store(&sync->state_errnum, errnum);
 }
 
 /* Until nobody holds the other end any more, and then once more. */
@@ -272,8 +311,6 @@ static void sync_for_ever(int fd, void *aux)
     while (!last) {
         last = poll(&parent, 1, INTERVAL_MS) > 0;
         for (size_t i = 0; i < files->n; i++) {
-            atomic_store(&sync->told[i].unwritable,
-                         ovnha_disk_room_lacks(files->path[i], 0));
             sync_if_new(sync, i);
         }
         if (!unreadable) {
@@ -286,6 +323,9 @@ static void sync_for_ever(int fd, void *aux)
                              (uint64_t)sync->kept[i].synced.st_size);
             }
             atomic_store(&sync->told[i].written, sync->kept[i].file.date);
+        }
+        if (!last) {
+            probe_disks(sync);
         }
     }
 }
@@ -344,6 +384,8 @@ struct ovnha_file_synced ovnha_file_sync_look(const struct ovnha_file_sync *file
                                       .unnoted = atomic_load(&told->unnoted),
                                       .replaced = atomic_load(&told->replaced),
                                       .unwritable = atomic_load(&told->unwritable),
+                                      .state_errnum = atomic_load(&files->state_errnum),
+                                      .proven_at = atomic_load(&told->proven_at),
                                       .suspicions = atomic_load(&told->suspicions),
                                       .detached = atomic_load(&told->detached),
                                       .flushed_at = atomic_load(&told->flushed_at),

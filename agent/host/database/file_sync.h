@@ -20,7 +20,9 @@
  * Then it notes which record is the last on disk (file_notes.h), of every file that goes
  * on from what was noted before (continuity.h).  Of one that does not, the note stays as
  * it is until somebody forgets it and starts anew: whatever is written to it later, it is
- * not the file that this node held. */
+ * not the file that this node held.
+ *
+ * A disk to which nothing has been flushed for some seconds is probed (disk_probe.h). */
 
 struct ovnha_file_sync;
 
@@ -41,6 +43,8 @@ struct ovnha_file_synced {
     bool unnoted;    /* the notes cannot be written */
     bool replaced;   /* it is not the file that was noted */
     int unwritable;  /* errno of what keeps its server from writing, or 0 */
+    int state_errnum;    /* the same for the disk of the notes */
+    ovnha_msec proven_at; /* when a flush to the file's disk last succeeded, or 0 */
     unsigned suspicions; /* how often it changed in a way that suggests damage */
     bool detached;       /* it was deleted, or replaced by a duplicate of itself */
     ovnha_msec flushed_at; /* everything written before then is on disk */

@@ -4,6 +4,8 @@
 
 #include <sys/stat.h>
 
+#include "libovnha/base/disk_error.h"
+
 void ovnha_start_record_path(const struct ovnha_context *context,
                              const struct ovnha_database *database,
                              char path[OVNHA_PATH_SIZE])
@@ -29,8 +31,9 @@ bool ovnha_start_record_state_has_moved(const struct ovnha_context *context, siz
     json_t *record = json_load_file(path, 0, NULL);
     const json_t *started = json_object_get(record, "state-directory");
     json_t *current = ovnha_start_record_state_directory(context);
+    const bool has_failed = !current && ovnha_disk_has_failed(errno);
     const bool has_moved =
-        started && !json_equal(started, current) &&
+        started && !has_failed && !json_equal(started, current) &&
         (pid == 0 || json_integer_value(json_object_get(record, "pid")) == pid);
 
     json_decref(current);

@@ -3,7 +3,6 @@
 #include "hung_disk.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <poll.h>
 #include <signal.h>
 #include <unistd.h>
@@ -13,6 +12,7 @@
 
 #include "agent/base/helper_lock.h"
 #include "agent/base/log.h"
+#include "agent/host/database/disk_probe.h"
 #include "agent/host/service/disk_watch.h"
 #include "agent/host/service/gate_process.h"
 #include "agent/state/bounded_io.h"
@@ -133,16 +133,50 @@ static void check_daemon(const struct ovnha_context *context, ovnha_msec deadlin
     }
 }
 
-/* Writes to a file without a name, so nothing remains. */
 static int probe(const void *directory)
 {
-    const int fd = open(directory, O_TMPFILE | O_WRONLY | O_CLOEXEC, 0600);
-    const int errnum = fd >= 0 && write(fd, "", 1) == 1 && fsync(fd) == 0 ? 0 : errno;
+    return ovnha_disk_probe(directory, true);
+}
 
-    if (fd >= 0) {
-        close(fd);
+/* A file system that has failed refuses at once, so no start need wait for a flush. */
+static int probe_quickly(const void *directory)
+{
+    return ovnha_disk_probe(directory, false);
+}
+
+static bool lacks_server(const struct ovnha_context *context)
+{
+    for (size_t i = 0; i < context->params.settings.n_dbs; i++) {
+        if (ovnha_hung_disk_server(context, i) <= 0) {
+            return true;
+        }
     }
-    return errnum;
+    return false;
+}
+
+static void check_for_failure(const struct ovnha_context *context,
+                              const struct ovnha_facts *facts,
+                              struct ovnha_disk_facts *disk)
+{
+    const bool is_replica =
+        facts->action == OVNHA_MONITOR && facts->helper_runs == OVNHA_YES &&
+        facts->memory.role == OVNHA_ROLE_BACKUP && facts->expected != OVNHA_ROLE_ACTIVE;
+
+    if (!(facts->action == OVNHA_START || is_replica) || !facts->settings.guard ||
+        !lacks_server(context)) {
+        return;
+    }
+    disk->errnum = ovnha_bounded_io(probe_quickly, context->database_dir, PROBE_MS);
+    if (!ovnha_disk_has_failed(disk->errnum)) {
+        return;
+    }
+    disk->can_vote =
+        ovnha_bounded_io(probe_quickly, context->paths.durable_dir, PROBE_MS) == 0 &&
+        access(context->paths.record, F_OK) == 0;
+    if (disk->can_vote || facts->action == OVNHA_START) {
+        disk->state = OVNHA_DISK_FAILED;
+        ovnha_text_copy(disk->path, sizeof disk->path, context->database_dir);
+    }
 }
 
 static bool blocks_promotion(const struct ovnha_context *context,
@@ -170,6 +204,9 @@ void ovnha_hung_disk_gather(const struct ovnha_context *context,
         if (!facts->base.server[i].answered) {
             check_server(context, i, daemon, deadline, facts);
         }
+    }
+    if (disk->state == OVNHA_DISK_WORKS) {
+        check_for_failure(context, &facts->base, disk);
     }
     disk->blocks_promotion =
         disk->state == OVNHA_DISK_HUNG && blocks_promotion(context, daemon, &facts->base);

@@ -141,9 +141,14 @@ enum ovnha_tristate ovnha_resident_quorum(const struct resident *r)
 const char *ovnha_resident_write_trouble(const struct resident *r)
 {
     for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
-        if (ovnha_storage_synced(r, i)->unwritable) {
-            return strerror(ovnha_storage_synced(r, i)->unwritable);
+        if (*ovnha_storage_write_trouble(r, i)) {
+            return ovnha_storage_write_trouble(r, i);
         }
     }
-    return ovnha_sync_is_unsaved(r) ? "the replication state cannot be saved" : "";
+    return ovnha_resident_can_vote(r) ? "" : "the replication state cannot be saved";
+}
+
+bool ovnha_resident_can_vote(const struct resident *r)
+{
+    return !ovnha_sync_is_unsaved(r) && !*ovnha_storage_state_failure(r);
 }

@@ -19,6 +19,7 @@
 #include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/synchronous.h"
+#include "agent/resident/takeover.h"
 #include "libovnha/rules/busy_rule.h"
 
 /* The share of its time for which an operation waits for the current job.  A monitor can
@@ -199,6 +200,21 @@ static bool answer_with_unsaved_removal(const struct resident *r,
     return blocks;
 }
 
+/* A node that has stopped counts as off, so its successor then needs no vote from it. */
+static bool answer_with_failed_disks(const struct resident *r,
+                                     struct ovnha_request *request)
+{
+    const bool blocks = ovnha_takeover_blocks_successor(r) &&
+                        *ovnha_storage_state_failure(r) &&
+                        *ovnha_storage_write_trouble(r, 0);
+
+    if (blocks) {
+        qb_log(LOG_ERR, "%s", ovnha_storage_write_trouble(r, 0));
+        reply(request, OVNHA_OCF_FAILED_PROMOTED, ovnha_storage_write_trouble(r, 0));
+    }
+    return blocks;
+}
+
 /*
  * Calls.
  */
@@ -253,7 +269,8 @@ static void take(struct resident *r, const struct ovnha_invocation *invocation,
     }
     r->pacemaker->calls.is_stopping = false;
     if (is_monitor && !invocation->is_probe &&
-        (answer_with_relocation(r, request) || answer_with_unsaved_removal(r, request))) {
+        (answer_with_relocation(r, request) || answer_with_unsaved_removal(r, request) ||
+         answer_with_failed_disks(r, request))) {
         return;
     }
     if (!is_monitor || !answer_by_last_look(r, invocation, request)) {

@@ -22,6 +22,7 @@
 #include "agent/resident/peers.h"
 #include "agent/resident/reachability.h"
 #include "agent/resident/roles.h"
+#include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
 #include "agent/resident/takeover.h"
 
@@ -131,6 +132,9 @@ static const char *find_hindrance(const struct resident *r)
     const struct resident_certificate *certificate = &r->pacemaker->certificate;
     const char *found = r->pacemaker->readiness.checked.host.hindrance.text;
 
+    if (*ovnha_storage_state_failure(r)) {
+        return ovnha_storage_state_failure(r);
+    }
     if (found[0]) {
         return found;
     }

@@ -39,7 +39,7 @@ bool ovnha_peers_can_commit(const struct resident *r, const struct ovnha_voters 
     for (size_t i = 0; i < ovnha_peers_count(r); i++) {
         const struct resident_peer *peer = ovnha_peers_at(r, i);
 
-        n += peer->state.present && !(peer->impediments & OVNHA_IS_UNWRITABLE) &&
+        n += peer->state.present && peer->votes &&
              ovnha_voters_find(voters, peer->state.node);
     }
     return 2 * n > voters->n;

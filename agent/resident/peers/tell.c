@@ -14,6 +14,7 @@
 #include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/roles.h"
+#include "agent/resident/storage.h"
 #include "agent/resident/sync.h"
 
 void ovnha_resident_tell(struct resident *r)
@@ -44,6 +45,9 @@ void ovnha_resident_tell(struct resident *r)
                         json_boolean(ovnha_pacemaker_doubts_carrier(r)));
     json_object_set_new(message, "not-ready",
                         json_boolean(ovnha_pacemaker_readiness(r) & OVNHA_IS_NOT_READY));
+    json_object_set_new(message, "votes", json_boolean(ovnha_resident_can_vote(r)));
+    json_object_set_new(message, "state-failed",
+                        json_boolean(*ovnha_storage_state_failure(r)));
     json_object_set_new(message, "failures", ovnha_peers_failures_to_json(r));
     json_object_set_new(message, "answers-feeders", json_true());
     json_object_set(message, "drained", ovnha_roles_drained(r));

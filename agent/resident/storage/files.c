@@ -13,6 +13,7 @@
 
 #include "agent/host/database/damage_report.h"
 #include "agent/host/database/database_file.h"
+#include "agent/host/database/disk_probe.h"
 #include "agent/host/database/file_notes.h"
 #include "agent/host/repair/promotion_ban.h"
 #include "agent/resident/core.h"
@@ -86,7 +87,6 @@ static bool is_as_it_was(const struct ovnha_file_synced *a,
 static void watch_syncing(struct resident *r)
 {
     struct ovnha_err err;
-    bool tell = false;
 
     if (ovnha_file_sync_revive(r->storage->files.sync, &err) != OVNHA_OK) {
         qb_log(LOG_WARNING, "cannot flush the database files to disk: %s", err.text);
@@ -104,10 +104,9 @@ static void watch_syncing(struct resident *r)
         if (synced.suspicions != r->storage->files.synced[i].suspicions) {
             ovnha_scrub_request(r->storage->files.scrub, i);
         }
-        tell = tell || synced.unwritable != r->storage->files.synced[i].unwritable;
         r->storage->files.synced[i] = synced;
     }
-    if (tell) {
+    if (ovnha_storage_assess_disks(r)) {
         ovnha_resident_tell(r);
     }
 }
@@ -284,6 +283,10 @@ static void note_failure(struct resident *r, size_t i, const struct ovnha_err *e
         ovnha_deadline_after(ovnha_now(), OVNHA_COMPACTION_RETRY_MS);
     qb_log(LOG_WARNING, "%s: compaction failed: %s",
            ovnha_instance_settings(r)->db[i].database->name, err->text);
+    if (strstr(err->text, "I/O error")) { /* ovsdb-server's tag; this outlasts the retry */
+        r->storage->files.compaction_fails_until[i] =
+            r->storage->files.compact_again_at + REPAIR_AGAIN_MS;
+    }
     if (repair->is_running) {
         ovnha_text_copy(repair->error, sizeof repair->error, err->text);
     }
@@ -300,6 +303,7 @@ static void take_outcome(struct resident *r)
     }
     if (outcome.result == OVNHA_OK) {
         r->storage->files.n_compacted[i]++;
+        r->storage->files.compaction_fails_until[i] = 0;
         r->storage->files.repair[i].error[0] = '\0';
         r->storage->files.wanted_at[i] = 0;
         r->storage->files.is_reloaded[i] = false;
@@ -422,12 +426,14 @@ json_t *ovnha_resident_files_to_json(const struct resident *r)
         const struct ovnha_file_synced synced =
             ovnha_file_sync_look(r->storage->files.sync, i);
         const char *damage = ovnha_scrub_damage(r->storage->files.scrub, i);
+        const char *unwritable = ovnha_storage_write_trouble(r, i);
         json_t *file =
-            json_pack("{s:I,s:I,s:I,s:s,s:b}", "synced", (json_int_t)synced.length,
+            json_pack("{s:I,s:I,s:I,s:s,s:b,s:b}", "synced", (json_int_t)synced.length,
                       "syncs", (json_int_t)synced.times, "compactions",
                       (json_int_t)r->storage->files.n_compacted[i], "trouble",
-                      *damage && !synced.unwritable ? damage : trouble_of(&synced),
-                      "writable", synced.unwritable == 0);
+                      *unwritable ? unwritable : *damage ? damage : trouble_of(&synced),
+                      "writable", !*unwritable, "failed",
+                      ovnha_disk_has_failed(synced.unwritable));
 
         if (*ovnha_storage_mismatch(r, i)) {
             json_object_set_new(file, "mismatch",

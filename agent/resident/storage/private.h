@@ -25,7 +25,9 @@ struct resident_repair {
 
 struct resident_files {
     struct ovnha_file_sync *sync;
-    struct ovnha_file_synced synced[OVNHA_DB_MAX]; /* as last logged */
+    struct ovnha_file_synced synced[OVNHA_DB_MAX];               /* as last logged */
+    struct ovnha_err write_trouble[OVNHA_DB_MAX], state_failure; /* see storage.h */
+    ovnha_msec compaction_fails_until[OVNHA_DB_MAX]; /* after an I/O error; or 0 */
     bool is_flush_overdue;
     struct ovnha_open_file open[OVNHA_DB_MAX];
     bool has_returned; /* a change of mounts was undone; the child must start again */
@@ -54,6 +56,9 @@ struct resident_storage {
     struct resident_aside aside;
     struct ovnha_final_state final_state;
 };
+
+/* Returns whether the trouble of any disk has changed. */
+bool ovnha_storage_assess_disks(struct resident *r);
 
 /* Whether a server may rewrite a bad file of database `i` from its memory. */
 bool ovnha_storage_may_repair(const struct resident *r, size_t i);

@@ -40,7 +40,7 @@ static bool is_needed_as_voter(const struct resident *r)
 {
     const struct ovnha_voters *voters = &ovnha_sync_record(r)->voters;
 
-    return ovnha_sync_is_unsaved(r) && ovnha_resident_may_acknowledge(r) &&
+    return !ovnha_resident_can_vote(r) && ovnha_resident_may_acknowledge(r) &&
            voters->n > 0 && !ovnha_peers_can_commit(r, voters);
 }
 
@@ -112,9 +112,9 @@ static void explain_score(const struct resident *r, const struct ovnha_takeover 
     const unsigned cause = result->cause;
 
     if (cause & OVNHA_IS_UNWRITABLE) {
-        snprintf(text, size, "cannot write to %.100s: %.60s; another node can take over",
-                 ovnha_sync_is_unsaved(r) ? r->context->paths.record
-                                          : r->context->database_dir,
+        snprintf(text, size, "cannot write to %.80s: %.120s; another node can take over",
+                 ovnha_resident_can_vote(r) ? r->context->database_dir
+                                            : r->context->paths.record,
                  ovnha_resident_write_trouble(r));
     } else if (cause & OVNHA_FAILED_GATE) {
         snprintf(text, size,
@@ -210,7 +210,7 @@ void ovnha_takeover_lower_score(struct resident *r, struct ovnha_eligibility *el
     struct ovnha_takeover_facts facts;
 
     self->obstacle.text[0] = '\0';
-    self->is_withheld = false;
+    self->is_withheld = self->blocks_successor = false;
     if (eligibility->score <= OVNHA_SCORE_NEVER) {
         self->vacant_since = self->has_amended ? self->vacant_since : 0;
         return;
@@ -220,6 +220,7 @@ void ovnha_takeover_lower_score(struct resident *r, struct ovnha_eligibility *el
 
     eligibility->score = result.score;
     explain_score(r, &result, eligibility->reason, sizeof eligibility->reason);
+    self->blocks_successor = result.successor != OVNHA_NO_PEER && is_needed_as_voter(r);
     self->is_withheld = result.cause == OVNHA_FAILED_CLIENTS;
     ovnha_text_copy(self->left_generation, sizeof self->left_generation,
                     gives_way ? ovnha_sync_record(r)->generation.uuid : "");

@@ -27,7 +27,7 @@ struct resident_takeover {
     bool has_amended;        /* the last verdict */
 
     char left_generation[OVNHA_UUID_SIZE]; /* in which it gives way, or "" */
-    bool is_withheld;
+    bool is_withheld, blocks_successor;
     struct ovnha_err obstacle;
 };
 

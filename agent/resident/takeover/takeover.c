@@ -32,6 +32,11 @@ bool ovnha_takeover_is_withheld(const struct resident *r)
     return r->takeover->is_withheld;
 }
 
+bool ovnha_takeover_blocks_successor(const struct resident *r)
+{
+    return r->takeover->blocks_successor;
+}
+
 const char *ovnha_takeover_obstacle(const struct resident *r)
 {
     return r->takeover->obstacle.text;

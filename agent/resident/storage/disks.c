@@ -1,0 +1,84 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Whether this node's disks can be written. */
+#include "private.h"
+
+#include <stdio.h>
+#include <string.h>
+
+#include "agent/host/database/disk_probe.h"
+#include "agent/resident/instance.h"
+#include "libovnha/rules/disk_rule.h"
+
+/* Several rounds of the flushing child on a slow disk. */
+#define UNPROVEN_MS 30000
+
+static void describe(const char *directory, int errnum, struct ovnha_err *out)
+{
+    if (ovnha_disk_has_failed(errnum)) {
+        snprintf(out->text, sizeof out->text, OVNHA_DISK_HAS_FAILED, directory,
+                 strerror(errnum));
+    } else {
+        snprintf(out->text, sizeof out->text, "%s", errnum ? strerror(errnum) : "");
+    }
+}
+
+/* The first write shows a hung disk under the active node, and until then a move could
+ * only harm its readers. */
+static bool is_silent(const struct resident *r, const struct ovnha_file_synced *synced)
+{
+    return ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_BACKUP &&
+           synced->proven_at &&
+           ovnha_deadline_passed(synced->proven_at + UNPROVEN_MS, ovnha_now());
+}
+
+static void assess_database(const struct resident *r, size_t i, struct ovnha_err *out)
+{
+    const struct resident_files *files = &r->storage->files;
+
+    describe(r->context->database_dir, files->synced[i].unwritable, out);
+    if (out->text[0]) {
+        return;
+    }
+    if (!ovnha_deadline_passed(files->compaction_fails_until[i], ovnha_now())) {
+        ovnha_fail(out, OVNHA_ERR_SYSTEM, "a compaction has failed with an I/O error");
+    } else if (is_silent(r, &files->synced[i])) {
+        ovnha_fail(out, OVNHA_ERR_TIMEOUT, "no flush has completed for %d s",
+                   UNPROVEN_MS / 1000);
+    }
+}
+
+static bool update(struct ovnha_err *noted, const struct ovnha_err *found)
+{
+    const bool has_changed = strcmp(noted->text, found->text) != 0;
+
+    *noted = *found;
+    return has_changed;
+}
+
+bool ovnha_storage_assess_disks(struct resident *r)
+{
+    struct resident_files *files = &r->storage->files;
+    const int state_errnum = files->synced[0].state_errnum;
+    struct ovnha_err found;
+
+    /* The replication state has a reserve for a full disk. */
+    describe(r->context->paths.durable_dir,
+             ovnha_disk_has_failed(state_errnum) ? state_errnum : 0, &found);
+    bool has_changed = update(&files->state_failure, &found);
+
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        assess_database(r, i, &found);
+        has_changed = update(&files->write_trouble[i], &found) || has_changed;
+    }
+    return has_changed;
+}
+
+const char *ovnha_storage_write_trouble(const struct resident *r, size_t i)
+{
+    return r->storage->files.write_trouble[i].text;
+}
+
+const char *ovnha_storage_state_failure(const struct resident *r)
+{
+    return r->storage->files.state_failure.text;
+}

@@ -90,7 +90,7 @@ static const char *parameter(const struct ovnha_config *config, const xmlNode *r
 }
 
 bool ovnha_address_must_follow(const struct ovnha_config *config, const xmlNode *resource,
-                               const xmlNode *db, const char *node)
+                               const xmlNode *db, const char *node, bool is_running)
 {
     const char *ip = parameter(config, resource, node, "ip");
 
@@ -100,5 +100,5 @@ bool ovnha_address_must_follow(const struct ovnha_config *config, const xmlNode 
     return (ovnha_boolean_or(parameter(config, db, node, "listen_on_master_ip_only"),
                              true) &&
             ovnha_address_equal(ip, parameter(config, db, node, "master_ip"))) ||
-           is_colocated(config, resource, db);
+           (is_running && is_colocated(config, resource, db));
 }

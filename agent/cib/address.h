@@ -11,8 +11,9 @@ bool ovnha_address_equal(const char *a, const char *b);
 
 /* Whether `resource` is an address that must be on `node` if the primitive `db` is
  * promoted there.  That is a primitive with the parameter `ip`, if it is the only address
- * that `db` listens on, or if it or its group is colocated with the promoted role. */
+ * that `db` listens on, or if it is running, and it or its group is colocated with the
+ * promoted role. */
 bool ovnha_address_must_follow(const struct ovnha_config *config, const xmlNode *resource,
-                               const xmlNode *db, const char *node);
+                               const xmlNode *db, const char *node, bool is_running);
 
 #endif

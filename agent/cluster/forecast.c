@@ -4,16 +4,19 @@
 #include "forecast.h"
 
 #include <errno.h>
+#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
 #include <unistd.h>
 
+#include <ovnha/eligibility.h>
 #include <ovnha/role.h>
 #include <ovnha/spawn.h>
 #include <ovnha/text.h>
 
+#include "agent/base/scalar.h"
 #include "agent/cib/address.h"
 #include "agent/cib/bundle.h"
 #include "agent/cib/managed.h"
@@ -48,8 +51,7 @@ static enum ovnha_result run(const struct move *move, const char *const argv[],
         return ovnha_fail(move->err, OVNHA_ERR_PROTOCOL, "%s printed invalid XML",
                           argv[0]);
     }
-    /* To the caller, a refusal means that the proxy is too old. */
-    return result == OVNHA_ERR_REFUSED ? OVNHA_ERR_UNAVAILABLE : result;
+    return result;
 }
 
 /* A full or read-only disk is a reason to move, so the copy of the CIB is in memory.
@@ -87,7 +89,9 @@ static xmlNode *ensure_child(xmlNode *parent, const char *name)
     return child ? child : xmlNewChild(parent, NULL, BAD_CAST name, NULL);
 }
 
-static void set_score(xmlNode *node_state, const char *resource, const char *score)
+/* Keeps a score of `enough` or more. */
+static void set_score(xmlNode *node_state, const char *resource, const char *score,
+                      long enough)
 {
     xmlNode *set = ensure_child(ensure_child(node_state, "transient_attributes"),
                                 "instance_attributes");
@@ -97,6 +101,9 @@ static void set_score(xmlNode *node_state, const char *resource, const char *sco
     snprintf(name, sizeof name, "master-%s", resource);
     while (pair && !ovnha_xml_attribute_is(pair, "name", name)) {
         pair = (xmlNode *)ovnha_xml_next(pair);
+    }
+    if (pair && ovnha_parse_score(ovnha_xml_get(pair, "value")) >= enough) {
+        return;
     }
     pair = pair ? pair : xmlNewChild(set, NULL, BAD_CAST "nvpair", NULL);
     xmlSetProp(pair, BAD_CAST "name", BAD_CAST name);
@@ -110,7 +117,8 @@ static const char *host_of(const xmlNode *status, const char *node)
                                                : node;
 }
 
-/* Sets the scores of both hosts, and of the guests that `status` shows on them. */
+/* Sets the scores of both hosts, and of the guests that `status` shows on them.  A target
+ * that has given way gets back the score of a replica. */
 static void set_scores(const struct move *move, const xmlNode *status)
 {
     const xmlNode *states = ovnha_xml_child(move->config.root, "status");
@@ -120,9 +128,9 @@ static void set_scores(const struct move *move, const xmlNode *status)
         const char *host = host_of(status, ovnha_xml_get(one, "uname"));
 
         if (strcasecmp(host, move->from) == 0) {
-            set_score((xmlNode *)one, move->resource, "-INFINITY");
+            set_score((xmlNode *)one, move->resource, "-INFINITY", LONG_MAX);
         } else if (strcasecmp(host, move->to) == 0) {
-            set_score((xmlNode *)one, move->resource, "100");
+            set_score((xmlNode *)one, move->resource, "50", OVNHA_SCORE_FOLLOWING);
         }
     }
 }
@@ -199,9 +207,12 @@ static enum ovnha_result read_report(const struct move *move, const xmlNode *rep
                     node ? host_of(after, node) : "");
     while (!forecast->stranded[0] &&
            (one = ovnha_resource_next(move->config.resources, one))) {
+        const char *id = ovnha_xml_get(one, "id");
+
         if (ovnha_address_must_follow(&move->config, one, move->db,
-                                      node ? forecast->promoted : move->to)) {
-            check_address(before, after, ovnha_xml_get(one, "id"), forecast);
+                                      node ? forecast->promoted : move->to,
+                                      find(before, id, NULL, NULL) != NULL)) {
+            check_address(before, after, id, forecast);
         }
     }
     return OVNHA_OK;

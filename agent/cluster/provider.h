@@ -175,8 +175,8 @@ struct ovnha_provider_class {
                                        struct ovnha_placement *placement,
                                        struct ovnha_err *err) OVNHA_MUST_USE;
     /* Runs the scheduler on a copy of the live CIB, in which this node must not be
-     * promoted and `target` has the best score.  OVNHA_ERR_REFUSED if a proxy is too old
-     * to know the request.  Call it in a child process. */
+     * promoted and `target` has at least a replica's score.  Call it in a child process.
+     */
     enum ovnha_result (*forecast_move)(const struct ovnha_provider *p, const char *target,
                                        struct ovnha_forecast *forecast,
                                        struct ovnha_err *err) OVNHA_MUST_USE;

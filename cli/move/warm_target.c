@@ -42,8 +42,9 @@ bool ovnha_cli_warm_target(struct ovnha_cli_work *work, const char *resource,
         *awaited = loading;
         if (ovnha_deadline_passed(deadline, ovnha_now()) &&
             (loading != relay || work->cli->force)) {
-            ovnha_cli_tell(work, "%s on %s has not loaded within %d s; continuing",
-                           loading, node, LOAD_MS / 1000);
+            ovnha_cli_tell(work, "%s on %s has not %s within %d s; continuing", loading,
+                           node, loading == score ? "returned" : "loaded",
+                           LOAD_MS / 1000);
             return true;
         }
         ovnha_activity_step("Waiting for %s on %s%s", loading, node,

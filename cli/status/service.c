@@ -4,6 +4,8 @@
 
 #include <string.h>
 
+#include "cli/view/judge.h"
+
 static void find_unserved(struct ovnha_findings *f,
                           const struct ovnha_overview_node *node,
                           const struct ovnha_overview_db *db)
@@ -28,6 +30,13 @@ static void find_unserved(struct ovnha_findings *f,
             f,
             "connected clients are served, so try a new one from a client's host; "
             "if it fails, check on %.64s: nft list ruleset",
+            node->name);
+    }
+    if (db->service.is_overloaded) {
+        ovnha_advise(f, "%s", OVNHA_SEE("Overloaded server"));
+    } else if (db->service.is_relay) {
+        ovnha_advise(
+            f, "on %.64s, check the relay: crm_mon -1 -rf; tail /var/log/ovn/relay-*.log",
             node->name);
     }
     if (f->n > n) {
@@ -70,8 +79,8 @@ static void find_gave_way(struct ovnha_findings *f, const struct ovnha_overview 
         ovnha_advise(
             f,
             "it has failed twice in a row; check its firewall and any TLS files, "
-            "then: ovnha switchover %.64s",
-            node->name);
+            "then: crm_resource --restart --resource %.128s --node %.64s",
+            o->top, node->name);
     }
 }
 

@@ -5,8 +5,6 @@
 #include "cluster.h"
 #include "libovnha/rules/takeover.h"
 
-#include "cluster.h"
-
 /* The impediments of a node that Pacemaker's status and the CIB show. */
 unsigned ovnha_cli_impediments(const struct ovnha_cli_cluster *cluster,
                                const struct ovnha_cli_node *node);

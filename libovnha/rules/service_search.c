@@ -42,21 +42,20 @@ static void record_failure(struct ovnha_search *search,
 
 /* A node that is promoted despite its trial is either the best one, or the choice of an
  * administrator or a constraint.  It then keeps the role against equally bad nodes. */
-static void note_role(struct ovnha_search *search, bool is_active, ovnha_msec now)
+static void note_role(struct ovnha_search *search, bool is_active)
 {
     if (is_active && !search->was_active && search->trial.turn) {
         search->trial.turn = 1;
     }
-    if (!is_active && search->was_active) {
-        search->left_at = now;
-    }
+    search->is_released = search->is_released && !is_active;
     search->was_active = is_active;
 }
 
 void ovnha_search_observe(struct ovnha_search *search,
                           const struct ovnha_search_facts *facts, ovnha_msec now)
 {
-    note_role(search, facts->is_active, now);
+    note_role(search, facts->is_active);
+    search->is_equal = facts->n_failed >= search->trial.n_failed;
     note(&search->failed_since, facts->is_active && facts->may_move, now);
     note(&search->served_since, facts->has_active && !facts->n_failing, now);
     if (has_lasted(search->failed_since, MOVE_AFTER_MS, now)) {
@@ -74,18 +73,16 @@ void ovnha_search_observe(struct ovnha_search *search,
 void ovnha_search_release(struct ovnha_search *search)
 {
     search->n_outages = 0;
-    search->left_at = 0;
+    search->is_released = true;
 }
 
-/* A location preference must not bring the role back while the next node is tried. */
+/* A location preference must not bring the role back from a node that may be better. */
 bool ovnha_search_withholds(const struct ovnha_search *search, ovnha_msec now)
 {
     if (search->was_active) {
         return has_lasted(search->failed_since, MOVE_AFTER_MS, now);
     }
-    return search->trial.n_failed &&
-           (ovnha_search_is_final(search) ||
-            (search->left_at && !has_lasted(search->left_at, OVER_AFTER_MS, now)));
+    return search->trial.n_failed && !search->is_released && !search->is_equal;
 }
 
 bool ovnha_trial_is_better(const struct ovnha_trial *trial,

@@ -27,8 +27,9 @@ struct ovnha_search {
     uint32_t n_outages;      /* that began here since this node last served */
     ovnha_msec failed_since; /* this node is active, and has a reason to move; or 0 */
     ovnha_msec served_since; /* the active node has no failing port; or 0 */
-    ovnha_msec left_at;      /* when this node was last active; 0 after a release */
     bool was_active;
+    bool is_released; /* an administrator wants the role here */
+    bool is_equal;    /* the active node has failed at least as many ports */
 };
 
 struct ovnha_search_facts {
@@ -37,6 +38,7 @@ struct ovnha_search_facts {
     bool may_move;      /* they are a reason to move */
     bool has_active;    /* a node is active, and is not busy */
     uint32_t last_turn; /* the highest of the other nodes */
+    uint32_t n_failed;  /* in the trial of the active node, if that is another one */
 };
 
 /* Call on every turn of the loop. */

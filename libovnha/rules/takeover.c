@@ -14,7 +14,7 @@ enum effect {
 #define TRIALS (OVNHA_FAILED_CLIENTS | OVNHA_WAS_TRIED)
 
 /* If no client can write here, a successor that may serve only some of them is better. */
-#define PARTIAL (OVNHA_LACKS_RELAY | OVNHA_LACKS_FORECAST | TRIALS)
+#define PARTIAL (OVNHA_LACKS_RELAY | OVNHA_DOUBTS_TLS | OVNHA_LACKS_FORECAST | TRIALS)
 
 /* No node serves after a failed promotion, and the others wait for this one. */
 #define WAITING                                                                          \
@@ -46,12 +46,13 @@ static const struct row {
     {OVNHA_IS_UNWRITABLE,    GIVES_WAY, NEVER,              PARTIAL, "cannot write"},
     {OVNHA_FAILED_GATE,      GIVES_WAY, NEVER,              PARTIAL, "has a failing gate"},
     {OVNHA_LACKS_CARRIER,    GIVES_WAY, NEVER,              PARTIAL, "has no steady carrier"},
-    {OVNHA_FAILED_CLIENTS,   GIVES_WAY, NEVER,              0,       "served no better"},
+    {OVNHA_FAILED_CLIENTS,   GIVES_WAY, NEVER,              0,       "has also failed its clients"},
     {OVNHA_IS_NOT_READY,     LOWERS,    LAST_CHOICE,        PARTIAL, "is not ready to serve"},
     {OVNHA_LACKS_RELAY,      LOWERS,    LAST_CHOICE,        0,       "has no current relay"},
-    {OVNHA_WAS_TRIED,        GIVES_WAY, OVNHA_SCORE_TRIED,  0,       "served no better"},
+    {OVNHA_WAS_TRIED,        GIVES_WAY, OVNHA_SCORE_TRIED,  0,       "has also failed its clients"},
     {OVNHA_IS_OUTDATED,      LOWERS,    OVNHA_SCORE_BEHIND, 0,       "is behind"},
     {OVNHA_RELAY_LOADS,      LOWERS,    OVNHA_SCORE_BEHIND, 0,       "has no current relay"},
+    {OVNHA_DOUBTS_TLS,       NONE,      0,                  0,       "may hold an expired TLS certificate"},
     {OVNHA_LACKS_SCORE,      NONE,      0,                  0,       "has no promotion score"},
     {OVNHA_LACKS_ADDRESS,    NONE,      0,                  0,       "would lack the virtual IP"},
     {OVNHA_LACKS_FORECAST,   NONE,      0,                  0,       "might lack the virtual IP"},

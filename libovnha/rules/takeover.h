@@ -39,13 +39,14 @@ enum ovnha_impediment {
     OVNHA_IS_UNFIT = 1 << 15,      /* ... so that a promotion would certainly fail */
     OVNHA_LACKS_GATE = 1 << 16,    /* its gate could not start */
     OVNHA_LACKS_RELAY = 1 << 17,   /* its relay is stopped, hung or not current */
-    OVNHA_RELAY_LOADS = 1 << 18,
+    OVNHA_RELAY_LOADS = 1 << 18,   /* or has only just fallen behind */
+    OVNHA_DOUBTS_TLS = 1 << 19,    /* its servers may hold an expired certificate */
 
     /* What happened when it had the role. */
-    OVNHA_FAILED_PROMOTION = 1 << 19,
-    OVNHA_FAILED_GATE = 1 << 20,
-    OVNHA_FAILED_CLIENTS = 1 << 21, /* now, a moment ago, or twice in a row */
-    OVNHA_WAS_TRIED = 1 << 22,      /* earlier in an outage that has not ended */
+    OVNHA_FAILED_PROMOTION = 1 << 20,
+    OVNHA_FAILED_GATE = 1 << 21,
+    OVNHA_FAILED_CLIENTS = 1 << 22, /* now, a moment ago, or twice in a row */
+    OVNHA_WAS_TRIED = 1 << 23,      /* earlier in an outage that has not ended */
 };
 
 struct ovnha_contender {

@@ -80,12 +80,12 @@
     CIB("<clone id='top'>" META("promotable", "true"), "</clone>",                       \
         HOST("1", SCORE("1000"), DONE("ovndb", DB, "promote") "%s")                      \
         HOST("2", "", DONE("ovndb", DB, "start") "%s")                                   \
-        HOST("3", SCORE("50"), DONE("ovndb", DB, "start")))
+        HOST("3", SCORE("40"), DONE("ovndb", DB, "start")))
 #define HOST_SCORES_CIB                                                                  \
     CIB(BUNDLE(META("container-attribute-target", "host")), "</bundle>",                 \
         HOST("1", SCORE("1000"), CONTAINER("2") "%s")                                    \
         HOST("2", "", CONTAINER("0") "%s")                                               \
-        HOST("3", SCORE("50"), CONTAINER("1"))                                           \
+        HOST("3", SCORE("40"), CONTAINER("1"))                                           \
         GUEST("2", "", "promote") GUEST("0", "", "start") GUEST("1", "", "start"))
 #define GUEST_SCORES_CIB                                                                 \
     CIB(BUNDLE(""), "</bundle>",                                                         \
@@ -93,7 +93,7 @@
         HOST("2", "", CONTAINER("0") "%s")                                               \
         HOST("3", "", CONTAINER("1"))                                                    \
         GUEST("2", SCORE("1000"), "promote") GUEST("0", "", "start")                     \
-        GUEST("1", SCORE("50"), "start"))
+        GUEST("1", SCORE("40"), "start"))
 /* clang-format on */
 
 #define STAYS   "the virtual IP vip would stay on n1"
@@ -120,6 +120,8 @@ static const struct test_case {
     {"banned from both replicas", "n2", STOPPED,
      .constraints = FOLLOWS("vip") LOCATE("vip", "n2", "-INFINITY")
          LOCATE("vip", "n3", "-INFINITY")},
+    {"another replica is preferred", "n3", "",
+     .constraints = FOLLOWS("vip") LOCATE("top", "n3", "20")},
     {"pinned", "n2", "", .constraints = FOLLOWS("vip") LOCATE("vip", "n1", "INFINITY")},
     {"pinned and loosely colocated", "n2", STAYS, .db = BALANCED,
      .constraints = COLOCATE("vip", "10", "Promoted") LOCATE("vip", "n1", "INFINITY")},
@@ -133,7 +135,7 @@ static const struct test_case {
      .resources = VIP(UNMANAGED), .constraints = COLOCATE("vip", "INFINITY", "Started")},
     {"load balancer kept apart", "n2", "", .db = BALANCED,
      .constraints = COLOCATE("vip", "-INFINITY", "Promoted")},
-    {"second address", "n2", "the virtual IP second would be stopped",
+    {"second address that is stopped anyway", "n2", "",
      .resources = VIP("") ADDRESS("second", "192.0.2.1", UNMANAGED),
      .constraints = FOLLOWS("vip") FOLLOWS("second")},
     {"group", "n2", "", .resources = "<group id='g'>" OTHER VIP("") "</group>",
@@ -232,7 +234,7 @@ static void test_errors(void **state)
 
     (void)state;
     assert_int_equal(ask(&cases[0], "absent", &forecast, &err), OVNHA_ERR_MISSING);
-    assert_int_equal(ask(&broken, "ovndb", &forecast, &err), OVNHA_ERR_UNAVAILABLE);
+    assert_int_equal(ask(&broken, "ovndb", &forecast, &err), OVNHA_ERR_REFUSED);
 }
 
 int main(void)

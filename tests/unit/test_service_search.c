@@ -49,17 +49,19 @@ static void the_number_of_failed_ports_only_rises(void **state)
     assert_int_equal(search.trial.n_failed, 2);
 }
 
-static void a_trial_withholds_the_score_only_for_a_while(void **state)
+static void a_trial_withholds_the_score_while_the_active_node_may_be_better(void **state)
 {
     (void)state;
-    fail_ports(1, 0);
+    fail_ports(2, 0);
+    watch_another(1, 200);
     assert_true(ovnha_search_withholds(&search, now));
-    watch_another(1, 20);
+    observe((struct ovnha_search_facts){.n_failing = 1, .n_failed = 1}, 60);
     assert_true(ovnha_search_withholds(&search, now));
-    watch_another(1, 20);
+    observe((struct ovnha_search_facts){.n_failing = 2, .n_failed = 2}, 0);
     assert_false(ovnha_search_withholds(&search, now));
-    assert_int_equal(search.trial.n_failed, 1);
-    watch_another(0, 30);
+    watch_another(0, 28);
+    assert_true(ovnha_search_withholds(&search, now));
+    watch_another(0, 2);
     assert_int_equal(search.trial.n_failed, 0);
 }
 
@@ -91,7 +93,8 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test_setup(the_number_of_failed_ports_only_rises, set_up),
-        cmocka_unit_test_setup(a_trial_withholds_the_score_only_for_a_while, set_up),
+        cmocka_unit_test_setup(
+            a_trial_withholds_the_score_while_the_active_node_may_be_better, set_up),
         cmocka_unit_test_setup(a_second_failure_lasts_until_a_release, set_up),
         cmocka_unit_test_setup(
             a_node_that_is_chosen_again_keeps_the_role_against_its_equals, set_up),

@@ -84,7 +84,9 @@ struct resident_certificate {
     bool known;
     char ends[32];       /* "2026-12-31 23:59:59Z"; "": not soon */
     int64_t from, until; /* in s since 1970 */
-    int64_t first_until; /* the earliest since the daemon started, or 0 */
+    int64_t held_until;  /* the end of the one that the servers have loaded, or 0 */
+    int64_t noted_until; /* `until` when that was last considered, and ... */
+    uint64_t key_stamp;  /* ... the stamp of the keys then */
     ovnha_msec due;
     uint64_t stamp;         /* of the files when they were last read */
     struct ovnha_task task; /* runs openssl */

@@ -170,12 +170,21 @@ static void note_hindrance(struct resident *r)
     }
 }
 
-static void note_first_expiry(struct resident_certificate *certificate)
+/* ovsdb-server loads a renewed certificate only if the key file has changed too. */
+static void note_held_certificate(const struct resident *r)
 {
-    if (certificate->known &&
-        (!certificate->first_until || certificate->until < certificate->first_until)) {
-        certificate->first_until = certificate->until;
+    struct resident_certificate *certificate = &r->pacemaker->certificate;
+
+    if (!certificate->known || certificate->until == certificate->noted_until) {
+        return;
     }
+    const uint64_t key_stamp = ovnha_readiness_key_stamp(&r->context->params);
+
+    if (!certificate->held_until || key_stamp != certificate->key_stamp) {
+        certificate->held_until = certificate->until;
+    }
+    certificate->key_stamp = key_stamp;
+    certificate->noted_until = certificate->until;
 }
 
 void ovnha_pacemaker_watch_readiness(struct resident *r)
@@ -196,7 +205,7 @@ void ovnha_pacemaker_watch_readiness(struct resident *r)
             start_check(r);
         }
     }
-    note_first_expiry(&r->pacemaker->certificate);
+    note_held_certificate(r);
     note_hindrance(r);
 }
 

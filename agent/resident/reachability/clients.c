@@ -13,7 +13,7 @@ void ovnha_watch_stop(struct resident_client_watch *watch)
     watch->arrivals = NULL;
 }
 
-static void check(struct resident_port *port)
+static void check(const struct resident *r, struct resident_port *port)
 {
     struct resident_client_watch *watch = &port->verdict.watch;
 
@@ -25,22 +25,23 @@ static void check(struct resident_port *port)
     watch->seen = seen;
     watch->arrived_at = seen.has_new ? ovnha_now() : watch->arrived_at;
     watch->due = ovnha_deadline_after(ovnha_now(), CALM_MS);
-    port->was_used = port->was_used || seen.has_any;
+    ovnha_port_note_use(r, port, seen.has_any);
 }
 
-void ovnha_watch_restart(struct resident_port *port)
+void ovnha_watch_restart(const struct resident *r, struct resident_port *port)
 {
-    check(port);
+    check(r, port);
     ovnha_watch_stop(&port->verdict.watch);
     port->verdict.watch.seen = (struct ovnha_clients_seen){.has_new = false};
 }
 
 /* A port is watched until its first client, and while any port fails. */
-void ovnha_watch_run(const struct resident *r, struct resident_port *port, bool is_urgent)
+void ovnha_watch_run(const struct resident *r, struct resident_port *port, bool is_wanted,
+                     bool is_urgent)
 {
     struct resident_client_watch *watch = &port->verdict.watch;
 
-    if (!is_urgent && port->was_used) {
+    if (!is_wanted && port->was_used) {
         ovnha_watch_stop(watch);
         return;
     }
@@ -49,6 +50,6 @@ void ovnha_watch_run(const struct resident *r, struct resident_port *port, bool 
                                               port->number, ovnha_port_is_tls(port));
     }
     if (is_urgent || ovnha_deadline_passed(watch->due, ovnha_now())) {
-        check(port);
+        check(r, port);
     }
 }

@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* The client ports, and the file that records which of them this node has reached. */
+/* The client ports, and the file that records which of them have been reached and used.
+ */
 #include "private.h"
 
 #include <string.h>
@@ -25,8 +26,20 @@ void ovnha_ports_add(struct resident *r, size_t db, enum ovnha_protocol protocol
 
     *port = (struct resident_port){.db = db, .number = number, .is_relay = is_relay};
     ovnha_method_active(port->method, protocol, address, number);
+    const json_t *file = r->reachability->reached;
+
     port->reach =
-        ovnha_reach_parse(json_object_get(r->reachability->reached, port->method));
+        ovnha_reach_parse(json_object_get(json_object_get(file, "ports"), port->method));
+    port->was_used =
+        json_is_true(json_object_get(json_object_get(file, "used"), port->method));
+}
+
+void ovnha_port_note_use(const struct resident *r, struct resident_port *port,
+                         bool is_used)
+{
+    if (is_used && !port->was_used) {
+        port->was_used = r->reachability->is_unsaved = true;
+    }
 }
 
 void ovnha_ports_load(struct resident *r)
@@ -34,9 +47,10 @@ void ovnha_ports_load(struct resident *r)
     const struct ovnha_params *params = &r->context->params;
     char path[OVNHA_PATH_SIZE];
     json_t *file = json_load_file(ovnha_context_path(r->context, KIND, path), 0, NULL);
+    const json_int_t format = json_integer_value(json_object_get(file, "format"));
 
-    if (json_integer_value(json_object_get(file, "format")) == OVNHA_STATE_FORMAT(KIND)) {
-        r->reachability->reached = json_incref(json_object_get(file, "ports"));
+    if (format >= 1 && format <= OVNHA_STATE_FORMAT(KIND)) {
+        r->reachability->reached = json_incref(file);
     }
     for (size_t i = 0; i < params->settings.n_dbs; i++) {
         const struct ovnha_db_settings *db = &params->settings.db[i];
@@ -52,16 +66,17 @@ static enum ovnha_result save(const struct ovnha_task_call *call)
 {
     const struct resident *r = call->aux;
     char path[OVNHA_PATH_SIZE];
-    json_t *ports = json_object();
+    json_t *ports = json_object(), *used = json_object();
 
     for (size_t i = 0; i < r->reachability->n_ports; i++) {
         const struct resident_port *port = &r->reachability->port[i];
 
         json_object_set_new(ports, port->method,
                             json_string(ovnha_reach_name(port->reach)));
+        json_object_set_new(used, port->method, json_boolean(port->was_used));
     }
-    json_t *file =
-        json_pack("{s:i,s:o}", "format", OVNHA_STATE_FORMAT(KIND), "ports", ports);
+    json_t *file = json_pack("{s:i,s:o,s:o}", "format", OVNHA_STATE_FORMAT(KIND), "ports",
+                             ports, "used", used);
     const enum ovnha_result result = ovnha_state_write_json(
         KIND, ovnha_context_path(r->context, KIND, path), file, JSON_COMPACT, call->err);
 

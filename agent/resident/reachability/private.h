@@ -14,6 +14,9 @@
 /* The firewall may be intended, so a warning about a port ends by itself. */
 #define RESIDENT_WARN_MS 3600000
 
+/* Pacemaker needs less to restart a relay. */
+#define RESIDENT_RELAY_MS 15000
+
 /* Two for each database, and then that of the relays. */
 #define RESIDENT_PORTS_MAX (2 * OVNHA_DB_MAX + 1)
 
@@ -60,7 +63,7 @@ struct resident_port {
     bool is_rejected; /* this node's TLS files do not fit those of the others */
     struct ovnha_err rejection;
     ovnha_msec lost_at;    /* its reach has fallen from OVNHA_REACH_REMOTE; or 0 */
-    bool was_used;         /* by a client, as far as any running daemon knows */
+    bool was_used;         /* by a client, on any node */
     bool has_failed_trial; /* it is among the failed ports of this node's trial */
     struct resident_attempts attempts;
     struct resident_verdict verdict;
@@ -85,8 +88,8 @@ struct resident_reachability {
     ovnha_msec worse_since;        /* it is worse than another replica's; or 0 */
     bool has_worse_relay;          /* that has lasted */
 
-    json_t *reached; /* the file's ports when the daemon started, or NULL */
-    bool is_unsaved; /* a port's reach has changed */
+    json_t *reached; /* the file when the daemon started, or NULL */
+    bool is_unsaved; /* a port's reach or use has changed */
     struct ovnha_task saving;
 
     struct ovnha_search search;
@@ -115,6 +118,8 @@ void ovnha_ports_save(struct resident *r);
 /* Does nothing if `number` is 0. */
 void ovnha_ports_add(struct resident *r, size_t db, enum ovnha_protocol protocol,
                      uint16_t number, bool is_relay);
+void ovnha_port_note_use(const struct resident *r, struct resident_port *port,
+                         bool is_used);
 bool ovnha_port_is_tls(const struct resident_port *port);
 
 /* relay_port.c */
@@ -125,9 +130,9 @@ void ovnha_attempts_run(struct resident *r, struct resident_port *port);
 void ovnha_attempts_reset(struct resident_port *port);
 
 /* clients.c */
-void ovnha_watch_run(const struct resident *r, struct resident_port *port,
+void ovnha_watch_run(const struct resident *r, struct resident_port *port, bool is_wanted,
                      bool is_urgent);
-void ovnha_watch_restart(struct resident_port *port);
+void ovnha_watch_restart(const struct resident *r, struct resident_port *port);
 void ovnha_watch_stop(struct resident_client_watch *watch);
 
 /* verdict.c */

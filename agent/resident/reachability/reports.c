@@ -103,7 +103,7 @@ void ovnha_reachability_hear(struct resident *r, size_t p, json_t *report)
         const json_t *entry =
             json_object_get(json_object_get(report, "ports"), port->method);
 
-        port->was_used = port->was_used || json_is_true(json_object_get(entry, "used"));
+        ovnha_port_note_use(r, port, json_is_true(json_object_get(entry, "used")));
     }
 }
 
@@ -187,7 +187,13 @@ unsigned ovnha_reachability_relay_impediment(const struct resident *r)
         strcmp(record->attempt_node, ovnha_instance_node(r)) == 0) {
         return 0;
     }
-    return strcmp(own_relay_state(r), "loading") == 0 ? OVNHA_RELAY_LOADS
+    const char *state = own_relay_state(r);
+    const bool is_recent =
+        ovnha_relay_state_parse(state) == OVNHA_RELAY_STATE_BEHIND &&
+        !ovnha_deadline_passed(r->reachability->worse_since + RESIDENT_RELAY_MS,
+                               ovnha_now());
+
+    return is_recent || strcmp(state, "loading") == 0 ? OVNHA_RELAY_LOADS
                                                       : OVNHA_LACKS_RELAY;
 }
 

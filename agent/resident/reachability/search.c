@@ -29,6 +29,16 @@ static uint32_t last_turn(const struct resident *r)
     return last;
 }
 
+static uint32_t failed_by_active(const struct resident *r)
+{
+    for (size_t p = 0; p < ovnha_peers_count(r); p++) {
+        if (ovnha_peers_at(r, p) == ovnha_resident_serving_peer(r)) {
+            return ovnha_reachability_peer_trial(r, p).n_failed;
+        }
+    }
+    return 0;
+}
+
 /* A node that fails a port which the first one served is worse for those clients, however
  * many other ports it serves. */
 static uint32_t count_failing(const struct resident *r)
@@ -71,7 +81,8 @@ void ovnha_search_update(struct resident *r)
                                            r->context->params.move_if_not_served &&
                                            !ovnha_membership_is_unmanaged(r),
                                        .has_active = self->generation[0] != '\0',
-                                       .last_turn = last_turn(r)};
+                                       .last_turn = last_turn(r),
+                                       .n_failed = failed_by_active(r)};
 
     for (size_t i = 0; i < self->n_ports; i++) {
         facts.has_active =
@@ -152,7 +163,7 @@ unsigned ovnha_reachability_peer_impediments(const struct resident *r, size_t p)
            ovnha_impediment_if(successor_needs_relay(r) && !ovnha_reports_has_relay(r, p),
                                OVNHA_LACKS_RELAY) |
            ovnha_impediment_if(has_tls_failure(r) && ovnha_reports_doubts_tls(r, p),
-                               OVNHA_IS_NOT_READY);
+                               OVNHA_DOUBTS_TLS);
 }
 
 /*
@@ -201,10 +212,9 @@ const char *ovnha_reachability_reason_to_stay(const struct resident *r)
     case OVNHA_NO_OUTAGE:
         return "";
     case OVNHA_STAY_LOAD:
-        return "the server is busy or full, and its clients would do the same to the next";
+        return "a server or relay is busy or at its limit, and a move would only make all clients load again";
     case OVNHA_STAY_TLS:
-        return "another node may have the same TLS fault, and a move would end the sessions "
-               "that still work";
+        return "another node may have the same TLS fault, and then neither clients nor replicas could reconnect";
     case OVNHA_STAY_NEW:
         return "it has just been promoted, and the network may still be following the "
                "virtual IP";

@@ -12,6 +12,7 @@
 #include "agent/host/service/gate_process.h"
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
+#include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/reporting.h"
 #include "agent/resident/synchronous.h"
@@ -24,9 +25,6 @@
 
 /* However busy a server is, some new client must get through within this time. */
 #define STARVED_MS 60000
-
-/* Pacemaker needs less to restart a relay. */
-#define RELAY_CONFIRM_MS 15000
 
 /* A failing port's sessions are listed for each judgement. */
 #define JUDGE_MS 400
@@ -128,10 +126,18 @@ static void add_replicas(const struct resident *r, struct resident_port *port,
     }
 }
 
-static bool has_failing_port(const struct resident *r)
+static bool is_harmless(const struct resident_verdict *verdict)
+{
+    return verdict->is_confirmed && verdict->is_spare;
+}
+
+static bool has_failing_port(const struct resident *r, bool with_spare)
 {
     for (size_t k = 0; k < r->reachability->n_ports; k++) {
-        if (r->reachability->port[k].verdict.state == OVNHA_PORT_NOT_SERVED) {
+        const struct resident_verdict *verdict = &r->reachability->port[k].verdict;
+
+        if (verdict->state == OVNHA_PORT_NOT_SERVED &&
+            (with_spare || !is_harmless(verdict))) {
             return true;
         }
     }
@@ -150,12 +156,15 @@ static void add_clients(const struct resident *r, struct resident_port *port,
     if (is_in_doubt != verdict->is_in_doubt ||
         (ovnha_attempt_has_failed(own) && verdict->own == OVNHA_ATTEMPT_SERVED) ||
         (facts->is_busy && verdict->watch.seen.has_new)) {
-        ovnha_watch_restart(port);
+        ovnha_watch_restart(r, port);
     }
     verdict->is_in_doubt = is_in_doubt;
     verdict->own = own;
-    ovnha_watch_run(r, port,
-                    (is_in_doubt && !verdict->watch.seen.has_new) || has_failing_port(r));
+    const bool awaits_client = is_in_doubt && !verdict->watch.seen.has_new;
+
+    ovnha_watch_run(r, port, awaits_client || has_failing_port(r, true),
+                    (awaits_client && !is_harmless(verdict)) ||
+                        has_failing_port(r, false));
     facts->has_new_client = verdict->watch.seen.has_new;
     facts->is_starved =
         ovnha_resident_lasts(&verdict->busy_since, facts->is_busy && !is_held(r, port),
@@ -211,12 +220,16 @@ static enum ovnha_fault find_fault(const struct resident *r,
          port->attempts.last.distrusts_itself)) {
         return OVNHA_FAULT_DIAGNOSED;
     }
-    return port->verdict.has_tls_failure ? OVNHA_FAULT_TLS : OVNHA_FAULT_PATH;
+    /* If it holds an expired certificate, a successor is one that does not know of any.
+     */
+    return port->verdict.has_tls_failure && !ovnha_pacemaker_may_hold_expired(r)
+               ? OVNHA_FAULT_TLS
+               : OVNHA_FAULT_PATH;
 }
 
 static int confirm_ms(const struct resident *r, const struct resident_port *port)
 {
-    const int usual = port->is_relay ? RELAY_CONFIRM_MS : CONFIRM_MS;
+    const int usual = port->is_relay ? RESIDENT_RELAY_MS : CONFIRM_MS;
     const bool awaits_balancer = !ovnha_instance_settings(r)->listen_on_master_ip_only &&
                                  !port->verdict.was_served &&
                                  port->attempts.last.attempt == OVNHA_ATTEMPT_FAILED &&
@@ -265,7 +278,8 @@ static void judge_outage(struct resident_reachability *self)
 
         use[k] = (struct ovnha_port_use){.fault = verdict->fault,
                                          .is_confirmed = verdict->is_confirmed,
-                                         .was_used = self->port[k].was_used,
+                                         .was_used = self->port[k].was_used ||
+                                                     verdict->had_clients,
                                          .has_clients = seen->has_any || seen->has_live,
                                          .has_live = seen->has_live};
         facts.was_reached =
@@ -314,6 +328,9 @@ static enum ovnha_port_state reported_state(const struct resident_port *port)
 
 json_t *ovnha_reachability_describe_spare(const struct resident *r)
 {
+    if (r->reachability->outage != OVNHA_NO_OUTAGE) {
+        return NULL; /* it would distract from the ports that matter */
+    }
     for (size_t k = 0; k < r->reachability->n_ports; k++) {
         const struct resident_port *port = &r->reachability->port[k];
 
@@ -340,10 +357,13 @@ json_t *ovnha_reachability_describe(const struct resident *r, size_t i)
     if (!worst || !ovnha_resident_may_acknowledge(r)) {
         return NULL;
     }
-    return json_pack(
-        "{s:b,s:s,s:s,s:o*}", "doubtful", r->reachability->outage == OVNHA_STAY_CLIENTS,
-        "state", ovnha_port_state_name(reported_state(worst)), "address", worst->method,
-        "error", is_outage(worst) ? json_string(worst->verdict.cause.text) : NULL);
+    return json_pack("{s:b,s:b,s:b,s:s,s:s,s:o*}", "overloaded",
+                     worst->verdict.fault == OVNHA_FAULT_LOAD, "relay",
+                     worst->is_relay && worst->verdict.fault == OVNHA_FAULT_DIAGNOSED,
+                     "doubtful", r->reachability->outage == OVNHA_STAY_CLIENTS, "state",
+                     ovnha_port_state_name(reported_state(worst)), "address",
+                     worst->method, "error",
+                     is_outage(worst) ? json_string(worst->verdict.cause.text) : NULL);
 }
 
 void ovnha_reachability_list_failed(struct resident *r,

@@ -138,7 +138,7 @@ static void explain_score(const struct resident *r, const struct ovnha_takeover 
             text, size,
             "has every Northbound write, but its Southbound lags by more than max_lag");
     } else if (cause & OVNHA_RELAY_LOADS) {
-        snprintf(text, size, "its relay is loading");
+        snprintf(text, size, "has a relay that is behind");
     } else if (cause) {
         snprintf(text, size, "is not ready to serve: %.200s",
                  ovnha_pacemaker_hindrance(r));

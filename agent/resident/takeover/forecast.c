@@ -8,8 +8,10 @@
 #include "agent/resident/peers.h"
 
 /* How long a forecast is used.  Each costs some tenths of a second of CPU time. */
-#define PERMITS_MS 2000
-#define OBJECTS_MS 5000
+#define PERMITS_MS     2000
+#define OBJECTS_MS     5000
+#define OBJECTS_MAX_MS 30000 /* after this many objections in a row: */
+#define OBJECTIONS_MAX 24
 
 /* The child's time limit, in case Pacemaker does not answer. */
 #define LIMIT_S 10
@@ -64,7 +66,9 @@ static void note(struct resident *r, const struct ovnha_task_outcome *outcome,
         *prospect = (struct resident_prospect){.in_forecast = 0};
     }
     prospect->forecast_due = ovnha_deadline_after(
-        ovnha_now(), prospect->in_forecast ? OBJECTS_MS : PERMITS_MS);
+        ovnha_now(), !prospect->in_forecast                      ? PERMITS_MS
+                     : ++prospect->n_objections > OBJECTIONS_MAX ? OBJECTS_MAX_MS
+                                                                 : OBJECTS_MS);
 }
 
 static void take_answer(void *aux)

@@ -13,6 +13,7 @@ struct resident_prospect {
     ovnha_msec cib_due;
     unsigned in_forecast; /* impediments */
     ovnha_msec forecast_due;
+    unsigned n_objections;
     struct ovnha_err objection; /* of the forecast, or "" */
 };
 

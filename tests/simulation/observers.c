@@ -10,6 +10,8 @@
 #include "agent/base/file_limit.h"
 #include "agent/host/listeners/client_wake.h"
 #include "agent/host/listeners/interface.h"
+#include "agent/host/listeners/readiness_check.h"
+#include "agent/resident/pacemaker.h"
 
 bool is_address_here = true;
 
@@ -89,6 +91,21 @@ bool ovnha_port_lacks_listener(const char *address, uint16_t port, bool is_bound
     (void)is_bound;
     (void)pid;
     return path_of(here)->taken & port_of(port);
+}
+
+MOCK(bool, ovnha_pacemaker_may_hold_expired, const struct resident *r)
+{
+    (void)r;
+    return path_of(here)->has_expired || path_of(here)->holds_expired;
+}
+
+MOCK(uint64_t, ovnha_readiness_tls_stamp, const struct ovnha_params *params)
+{
+    const struct path *own = path_of(here);
+
+    (void)params;
+    return own->has_other_ca + 2u * own->has_expired + 4u * own->is_server_only +
+           8u * here->has_unusable_key;
 }
 
 MOCK(bool, ovnha_client_address_is_here, const char *address)

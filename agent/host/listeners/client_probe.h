@@ -20,6 +20,7 @@ struct ovnha_probe_result {
     enum ovnha_attempt attempt; /* OVNHA_ATTEMPT_NONE if this host could not try */
     bool distrusts_itself; /* after a TLS failure: its CA rejects its own certificate */
     bool is_own_fault;     /* its TLS files are unusable, or unfit for a client */
+    uint64_t tls_stamp;    /* for the caller */
     struct ovnha_err err;
 };
 

@@ -7,6 +7,7 @@
 #include <qb/qblog.h>
 
 #include "agent/host/listeners/client_wake.h"
+#include "agent/host/listeners/readiness_check.h"
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 
@@ -29,9 +30,12 @@
 static enum ovnha_result try_port(const struct ovnha_task_call *call)
 {
     struct ovnha_client_probe probe = *(const struct ovnha_client_probe *)call->aux;
+    const uint64_t tls_stamp = ovnha_readiness_tls_stamp(probe.params);
+    struct ovnha_probe_result *result = call->data;
 
     probe.stop_fd = call->fd;
-    ovnha_client_probe(&probe, ovnha_deadline_after(ovnha_now(), LIMIT_MS), call->data);
+    ovnha_client_probe(&probe, ovnha_deadline_after(ovnha_now(), LIMIT_MS), result);
+    result->tls_stamp = tls_stamp;
     return OVNHA_OK;
 }
 
@@ -119,7 +123,12 @@ static void learn(struct resident *r, struct resident_port *port)
         ovnha_fail(&port->rejection, OVNHA_ERR_REFUSED,
                    "its TLS files and those of the active node do not fit, on %s: %.200s",
                    port->method, last->err.text);
+        port->rejected_stamp = last->tls_stamp;
     }
+    /* The active node may not be there to accept the new files. */
+    port->is_rejected =
+        port->is_rejected &&
+        port->rejected_stamp == ovnha_readiness_tls_stamp(&r->context->params);
 }
 
 /* Such a replica has only tried itself, and may be drawing the clients too. */

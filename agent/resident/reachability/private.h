@@ -62,9 +62,10 @@ struct resident_port {
     enum ovnha_reach reach;
     bool is_rejected; /* this node's TLS files do not fit those of the others */
     struct ovnha_err rejection;
-    ovnha_msec lost_at;    /* its reach has fallen from OVNHA_REACH_REMOTE; or 0 */
-    bool was_used;         /* by a client, on any node */
-    bool has_failed_trial; /* it is among the failed ports of this node's trial */
+    uint64_t rejected_stamp; /* of those files */
+    ovnha_msec lost_at;      /* its reach has fallen from OVNHA_REACH_REMOTE; or 0 */
+    bool was_used;           /* by a client, on any node */
+    bool has_failed_trial;   /* it is among the failed ports of this node's trial */
     struct resident_attempts attempts;
     struct resident_verdict verdict;
 };

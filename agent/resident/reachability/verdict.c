@@ -215,14 +215,16 @@ static enum ovnha_fault find_fault(const struct resident *r,
     if (facts->is_exhausted || facts->is_busy) {
         return OVNHA_FAULT_LOAD;
     }
+    /* No node can see what its peers' servers hold, and certificates expire together. */
+    const bool may_have_expired = ovnha_pacemaker_may_hold_expired(r);
+
     if (facts->is_stale || facts->lacks_listener ||
         (facts->own.attempt == OVNHA_ATTEMPT_TLS_FAILED &&
-         port->attempts.last.distrusts_itself)) {
+         port->attempts.last.distrusts_itself && !may_have_expired)) {
         return OVNHA_FAULT_DIAGNOSED;
     }
-    /* If it holds an expired certificate, a successor is one that does not know of any.
-     */
-    return port->verdict.has_tls_failure && !ovnha_pacemaker_may_hold_expired(r)
+    return port->verdict.has_tls_failure && !may_have_expired &&
+                   facts->own.attempt != OVNHA_ATTEMPT_SERVED
                ? OVNHA_FAULT_TLS
                : OVNHA_FAULT_PATH;
 }

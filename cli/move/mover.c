@@ -15,6 +15,7 @@
 #include "cli/view/vip.h"
 #include "constraint.h"
 #include "move.h"
+#include "not_ready.h"
 #include "outage.h"
 #include "request.h"
 
@@ -101,7 +102,9 @@ static bool report_client(struct ovnha_cli_work *work,
 {
     const char *schema = outage->database->schema;
 
-    if (result->longest_ms < 0) {
+    if (result->longest_ms < 0 ||
+        (!result->at_last &&
+         ovnha_serves_other_clients(work->cli->resource, outage->database->name))) {
         ovnha_cli_tell(work, "cannot measure the outage of %s: test writes to %s fail",
                        schema, outage->method);
         return true;

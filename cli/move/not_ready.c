@@ -1,6 +1,9 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Asks the daemons why the target of a move is not ready. */
+/* Asks the daemons about the target of a move: why it is not ready, and whom it serves.
+ */
 #include "not_ready.h"
+
+#include <string.h>
 
 #include "cli/view/judge_readiness.h"
 
@@ -20,4 +23,24 @@ struct ovnha_finding ovnha_explain_not_ready(const char *resource,
     result.severity = finding->severity;
     ovnha_overview_free(overview);
     return result;
+}
+
+bool ovnha_serves_other_clients(const char *resource, const char *database)
+{
+    struct ovnha_overview *overview = ovnha_overview_gather(resource, NULL);
+    const struct ovnha_cli_node *active = ovnha_cli_cluster_promoted(&overview->cluster);
+    const struct ovnha_overview_node *node =
+        active ? ovnha_overview_node(overview, active->name) : NULL;
+    bool serves = false;
+
+    for (size_t i = 0; node && i < node->n_dbs; i++) {
+        const struct ovnha_overview_db *db = &node->db[i];
+
+        if (strcmp(db->name, database) == 0) {
+            serves = strcmp(db->state, "active") == 0 && !db->unwritable &&
+                     strcmp(db->service.state, "served") == 0;
+        }
+    }
+    ovnha_overview_free(overview);
+    return serves;
 }

@@ -9,4 +9,8 @@
 struct ovnha_finding ovnha_explain_not_ready(const char *resource,
                                              const struct ovnha_finding *finding);
 
+/* Whether the active node serves new clients of `database` ("nb"), although this host may
+ * be unable to reach it. */
+bool ovnha_serves_other_clients(const char *resource, const char *database);
+
 #endif

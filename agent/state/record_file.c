@@ -129,16 +129,20 @@ static int replace(const struct storing *s)
                                             : OVNHA_SYNC_ALL);
 }
 
-#define ROOM 16384
+/* XFS needs a few hundred KiB of free space to create a file. */
+#define ROOM (1024 * 1024)
 
+/* As much of it as is free. */
 static void reserve_room(const char *room)
 {
-    const int fd =
-        ovnha_state_open(OVNHA_STATE_RECORD_ROOM, room, O_WRONLY | O_CREAT | O_EXCL);
+    const int fd = ovnha_state_open(OVNHA_STATE_RECORD_ROOM, room, O_WRONLY | O_CREAT);
 
     if (fd >= 0) {
-        if (posix_fallocate(fd, 0, ROOM) != 0) {
-            unlink(room);
+        const off_t held = lseek(fd, 0, SEEK_END);
+        off_t size = ROOM;
+
+        while (size > 0 && size > held && posix_fallocate(fd, 0, size) != 0) {
+            size /= 2;
         }
         close(fd);
     }

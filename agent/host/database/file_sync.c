@@ -203,6 +203,12 @@ static void mark_flushed(struct told *told, ovnha_msec began_at, off_t size)
     atomic_store(&told->is_pending, false);
 }
 
+static void measure_flush(struct ovnha_file_sync *sync, ovnha_msec began_at)
+{
+    atomic_store(&sync->flush_ms[1], atomic_load(&sync->flush_ms[0]));
+    atomic_store(&sync->flush_ms[0], ovnha_now() - began_at);
+}
+
 /* What is on disk afterwards is at least what was there before the call. */
 static void sync_if_new(struct ovnha_file_sync *sync, size_t i)
 {
@@ -236,8 +242,7 @@ static void sync_if_new(struct ovnha_file_sync *sync, size_t i)
             atomic_store(&told->failure, errno);
             atomic_store(&told->failed_inode, now.st_ino);
         } else {
-            atomic_store(&sync->flush_ms[1], atomic_load(&sync->flush_ms[0]));
-            atomic_store(&sync->flush_ms[0], ovnha_now() - began_at);
+            measure_flush(sync, began_at);
             mark_flushed(told, began_at, now.st_size);
             atomic_store(&told->proven_at, ovnha_now());
             atomic_fetch_add(&sync->told[i].times, 1);
@@ -262,6 +267,7 @@ static bool is_unproven(ovnha_msec proven_at)
 /* A probe finds the last block of a full disk, but a transaction may need more. */
 static void probe_disks(struct ovnha_file_sync *sync)
 {
+    const ovnha_msec began_at = ovnha_now();
     struct ovnha_disk_round round = {.has_probed = false};
 
     for (size_t i = 0; i < sync->files.n; i++) {
@@ -275,6 +281,9 @@ static void probe_disks(struct ovnha_file_sync *sync)
         }
         atomic_store(&told->unwritable,
                      errnum ? errnum : ovnha_disk_room_lacks(sync->files.path[i], 0));
+    }
+    if (round.has_probed && !round.errnum) {
+        measure_flush(sync, began_at);
     }
     int errnum = 0;
 

@@ -204,6 +204,9 @@ struct duty next_duty(const struct config *config, const struct world *world,
         if (config->mutation == SETTLE_EARLY && protocol_record(host->file)->leaving) {
             query.file[h] = host->file;
         }
+        if (config->options & FAILED_DISK && h == config->n - 1) {
+            query.failed_disk = bit(h);
+        }
         query.attachment[h] = host->session[h];
         query.token[h] = host->memory.token[h];
         query.confirmed[h] = world->host[h].confirmed;

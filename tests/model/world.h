@@ -144,6 +144,8 @@ enum option {
     LAG = 1U << 10U,          /* replicas can stay promotable as lagging */
     SYNCHRONOUS = 1U << 11U,
     STRICT = 1U << 12U, /* synchronous_strict */
+    FAILED_DISK =
+        1U << 13U, /* the last host reports one, even if it still stores records */
 };
 
 struct config {

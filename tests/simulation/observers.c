@@ -103,9 +103,8 @@ MOCK(uint64_t, ovnha_readiness_tls_stamp, const struct ovnha_params *params)
 {
     const struct path *own = path_of(here);
 
-    (void)params;
-    return own->has_other_ca + 2u * own->has_expired + 4u * own->is_server_only +
-           8u * here->has_unusable_key;
+    return real_ovnha_readiness_tls_stamp(params) + own->has_other_ca +
+           2U * own->has_expired + 4U * own->is_server_only + 8U * here->has_unusable_key;
 }
 
 MOCK(bool, ovnha_client_address_is_here, const char *address)

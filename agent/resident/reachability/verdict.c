@@ -345,6 +345,15 @@ json_t *ovnha_reachability_describe_spare(const struct resident *r)
     return NULL;
 }
 
+/* A served port must not hide one that has clients and awaits its verdict. */
+static unsigned concern(const struct resident_port *port)
+{
+    const enum ovnha_port_state state = reported_state(port);
+
+    return state == OVNHA_PORT_UNKNOWN && port->was_used ? 2 * OVNHA_PORT_SERVED + 1
+                                                         : 2 * state;
+}
+
 json_t *ovnha_reachability_describe(const struct resident *r, size_t i)
 {
     const struct resident_port *worst = NULL;
@@ -352,7 +361,7 @@ json_t *ovnha_reachability_describe(const struct resident *r, size_t i)
     for (size_t k = 0; k < r->reachability->n_ports; k++) {
         const struct resident_port *port = &r->reachability->port[k];
 
-        if (port->db == i && (!worst || reported_state(port) > reported_state(worst))) {
+        if (port->db == i && (!worst || concern(port) > concern(worst))) {
             worst = port;
         }
     }

@@ -209,6 +209,7 @@ static enum ovnha_result attempt_first(struct client *c, struct ovnha_err *err)
 {
     struct ovnha_err why = {""};
 
+    c->last = ovnha_now(); /* if no write is answered, the outage has begun already */
     for (int i = 0; i < FIRST_ATTEMPTS; i++) {
         const enum ovnha_result result = attempt(c, &why);
 

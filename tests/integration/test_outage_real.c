@@ -172,6 +172,19 @@ static void test_over_tcp(void **state)
     start_server_with(server, (const char *const[]){remote, NULL});
     make_cluster(&cluster, place, port, NULL, NULL);
     expect_writes(&cluster);
+
+    /* An outage that has begun before the measurement counts from its first attempt. */
+    struct ovnha_cli_outage outage;
+    struct ovnha_cli_outage_result result;
+
+    assert_int_equal(kill(server->pid, SIGSTOP), 0);
+    begin(&cluster, &outage);
+    poll(NULL, 0, 1000);
+    assert_int_equal(kill(server->pid, SIGCONT), 0);
+    poll(NULL, 0, 500);
+    ovnha_cli_outage_end(&outage, 5000, 0, &result);
+    assert_true(result.successes == 0 || result.longest_ms >= 1000);
+
     turn_read_only(server);
     expect_no_writes(&cluster);
     tell(server, "ovsdb-server/disconnect-active-ovsdb-server", NULL);

@@ -130,7 +130,7 @@ static int replace(const struct storing *s)
 }
 
 /* XFS needs a few hundred KiB of free space to create a file. */
-#define ROOM (1024 * 1024)
+#define ROOM ((off_t)1024 * 1024)
 
 /* As much of it as is free. */
 static void reserve_room(const char *room)

@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 #include "job_text.h"
 
+#include <errno.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -57,6 +58,8 @@ static bool take_word(const struct word *words, size_t n, const char *key,
 static bool take_job_word(struct ovnha_job_facts *job, const char *key, const char *value)
 {
     struct ovnha_forced_facts *promotion = &job->promotion;
+
+    job->disk.errnum = EIO; /* of disk=failed */
     const struct word words[] = {
         {"synchronous", .flag = &job->synchronous},
         {"recovered", .flag = &job->has_recovered},

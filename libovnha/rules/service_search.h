@@ -28,7 +28,7 @@ struct ovnha_search {
     ovnha_msec failed_since; /* this node is active, and has a reason to move; or 0 */
     ovnha_msec served_since; /* the active node has no failing port; or 0 */
     bool was_active;
-    bool is_released; /* an administrator wants the role here */
+    bool is_released; /* by an administrator, or because the virtual IP is lost */
     bool is_equal;    /* the active node has failed at least as many ports */
 };
 

@@ -14,7 +14,9 @@ enum effect {
 #define TRIALS (OVNHA_FAILED_CLIENTS | OVNHA_WAS_TRIED)
 
 /* If no client can write here, a successor that may serve only some of them is better. */
-#define PARTIAL (OVNHA_LACKS_RELAY | OVNHA_DOUBTS_TLS | OVNHA_LACKS_FORECAST | TRIALS)
+#define PARTIAL                                                                          \
+    (OVNHA_LACKS_RELAY | OVNHA_DOUBTS_TLS | OVNHA_BLOCKS_REPLICAS |                      \
+     OVNHA_LACKS_FORECAST | TRIALS)
 
 /* No node serves after a failed promotion, and the others wait for this one. */
 #define WAITING                                                                          \
@@ -53,6 +55,7 @@ static const struct row {
     {OVNHA_IS_OUTDATED,      LOWERS,    OVNHA_SCORE_BEHIND, 0,       "is behind"},
     {OVNHA_RELAY_LOADS,      LOWERS,    OVNHA_SCORE_BEHIND, 0,       "has no current relay"},
     {OVNHA_DOUBTS_TLS,       NONE,      0,                  0,       "may hold an expired TLS certificate"},
+    {OVNHA_BLOCKS_REPLICAS,  NONE,      0,                  0,       "cannot be reached on its replication ports"},
     {OVNHA_LACKS_SCORE,      NONE,      0,                  0,       "has no promotion score"},
     {OVNHA_LACKS_ADDRESS,    NONE,      0,                  0,       "would lack the virtual IP"},
     {OVNHA_LACKS_FORECAST,   NONE,      0,                  0,       "might lack the virtual IP"},

@@ -53,6 +53,14 @@ static void the_checks_of_a_start_do_not_demote_the_active_node(void **state)
         OVNHA_SCORE_ACTIVE);
 }
 
+static void a_trial_needs_a_way_back(void **state)
+{
+    (void)state;
+    assert_int_equal(score_with(OVNHA_FAILED_CLIENTS, OVNHA_BLOCKS_REPLICAS),
+                     OVNHA_SCORE_ACTIVE);
+    assert_int_equal(score_with(OVNHA_IS_UNWRITABLE, OVNHA_BLOCKS_REPLICAS), NEVER);
+}
+
 static void a_node_gives_way_only_to_one_that_can_take_over(void **state)
 {
     static const unsigned motives[] = {OVNHA_IS_UNWRITABLE, OVNHA_FAILED_GATE,
@@ -145,6 +153,7 @@ int main(void)
                                set_up),
         cmocka_unit_test_setup(the_checks_of_a_start_do_not_demote_the_active_node,
                                set_up),
+        cmocka_unit_test_setup(a_trial_needs_a_way_back, set_up),
         cmocka_unit_test_setup(a_node_gives_way_only_to_one_that_can_take_over, set_up),
         cmocka_unit_test_setup(the_successor_is_the_first_peer_without_an_obstacle,
                                set_up),

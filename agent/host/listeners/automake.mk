@@ -34,6 +34,8 @@ agent_libagent_la_SOURCES += \
 	agent/host/listeners/relay_progress.h \
 	agent/host/listeners/replica_listeners.c \
 	agent/host/listeners/replica_listeners.h \
+	agent/host/listeners/return_path.c \
+	agent/host/listeners/return_path.h \
 	agent/host/listeners/run_relay.c \
 	agent/host/listeners/run_relay.h \
 	agent/host/listeners/socket_diag.c \

@@ -34,14 +34,6 @@ void ovnha_ports_add(struct resident *r, size_t db, enum ovnha_protocol protocol
         json_is_true(json_object_get(json_object_get(file, "used"), port->method));
 }
 
-void ovnha_port_note_use(const struct resident *r, struct resident_port *port,
-                         bool is_used)
-{
-    if (is_used && !port->was_used) {
-        port->was_used = r->reachability->is_unsaved = true;
-    }
-}
-
 void ovnha_ports_load(struct resident *r)
 {
     const struct ovnha_params *params = &r->context->params;

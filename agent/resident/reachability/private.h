@@ -46,7 +46,9 @@ struct resident_verdict {
     bool is_confirmed;       /* that state has lasted */
     bool is_spare;           /* ovnha_port_is_spare() */
     bool was_served, had_clients;
-    bool is_in_doubt; /* the attempts alone do not show that it is served */
+    bool follows_trial; /* a replica has given way, even if its daemon has forgotten that
+                         */
+    bool is_in_doubt;   /* the attempts alone do not show that it is served */
     bool has_tls_failure;
     ovnha_msec busy_since;  /* or 0 */
     enum ovnha_attempt own; /* at the last judgement */
@@ -119,8 +121,6 @@ void ovnha_ports_save(struct resident *r);
 /* Does nothing if `number` is 0. */
 void ovnha_ports_add(struct resident *r, size_t db, enum ovnha_protocol protocol,
                      uint16_t number, bool is_relay);
-void ovnha_port_note_use(const struct resident *r, struct resident_port *port,
-                         bool is_used);
 bool ovnha_port_is_tls(const struct resident_port *port);
 
 /* relay_port.c */
@@ -160,6 +160,7 @@ void ovnha_reports_compare_relays(struct resident *r);
  * certificate, and whether its version obeys ovnha_reachability_release(). */
 bool ovnha_reports_has_relay(const struct resident *r, size_t p);
 bool ovnha_reports_doubts_tls(const struct resident *r, size_t p);
+bool ovnha_reports_lack_address(const struct resident *r); /* on the active node */
 bool ovnha_reports_can_release(const struct resident *r, size_t p);
 /* Whether the peer that was tried first in this outage served the port. */
 bool ovnha_reports_was_served_first(const struct resident *r,
@@ -167,5 +168,13 @@ bool ovnha_reports_was_served_first(const struct resident *r,
 /* The active node's latest judgement, which may be this node's own. */
 enum ovnha_port_state ovnha_reports_state(const struct resident *r,
                                           const struct resident_port *port);
+
+static inline void ovnha_port_note_use(const struct resident *r,
+                                       struct resident_port *port, bool is_used)
+{
+    if (is_used && !port->was_used) {
+        port->was_used = r->reachability->is_unsaved = true;
+    }
+}
 
 #endif

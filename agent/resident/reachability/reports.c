@@ -82,10 +82,11 @@ json_t *ovnha_reachability_to_json(const struct resident *r)
                                       json_string(port->attempts.last.err.text), "used",
                                       port->was_used, "failed", port->has_failed_trial));
     }
-    return json_pack("{s:s,s:I,s:I,s:b,s:b,s:o,s:s,s:o*}", "generation", self->generation,
-                     "turn", (json_int_t)self->search.trial.turn, "failed",
-                     (json_int_t)self->search.trial.n_failed, "eligible",
-                     ovnha_takeover_is_withheld(r), "tls-doubt",
+    return json_pack("{s:s,s:I,s:I,s:b,s:b,s:b,s:o,s:s,s:o*}", "generation",
+                     self->generation, "turn", (json_int_t)self->search.trial.turn,
+                     "failed", (json_int_t)self->search.trial.n_failed, "eligible",
+                     ovnha_takeover_is_withheld(r), "no-address",
+                     self->outage == OVNHA_STAY_ADDRESS, "tls-doubt",
                      ovnha_pacemaker_may_hold_expired(r), "ports", ports, "relay-state",
                      own_relay_state(r), "relay",
                      self->relay.number ? json_pack("[i,b]", self->relay.number,
@@ -214,6 +215,16 @@ bool ovnha_reports_has_relay(const struct resident *r, size_t p)
 bool ovnha_reports_doubts_tls(const struct resident *r, size_t p)
 {
     return json_is_true(json_object_get(fresh_report(r, p), "tls-doubt"));
+}
+
+bool ovnha_reports_lack_address(const struct resident *r)
+{
+    for (size_t p = 0; p < ovnha_peers_count(r); p++) {
+        if (json_is_true(json_object_get(fresh_report(r, p), "no-address"))) {
+            return true;
+        }
+    }
+    return false;
 }
 
 /* Both came with version 0.6.0. */

@@ -88,6 +88,10 @@ void ovnha_search_update(struct resident *r)
         facts.has_active =
             facts.has_active && ovnha_reports_state(r, &self->port[i]) != OVNHA_PORT_BUSY;
     }
+    /* Pacemaker may need this node's score to recover the virtual IP. */
+    if (ovnha_reports_lack_address(r)) {
+        self->search.is_released = true;
+    }
     ovnha_search_observe(&self->search, &facts, ovnha_now());
     note_failures(self);
 }

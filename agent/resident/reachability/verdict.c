@@ -117,6 +117,8 @@ static void add_replicas(const struct resident *r, struct resident_port *port,
             continue;
         }
         facts->n_replicas++;
+        port->verdict.follows_trial |= replica->gave_way;
+        replica->gave_way = port->verdict.follows_trial;
         facts->was_served = facts->was_served || replica->attempt == OVNHA_ATTEMPT_SERVED;
         if (ovnha_attempt_has_failed(replica->attempt) &&
             replica->reach != OVNHA_REACH_NEVER && replica->reach != OVNHA_REACH_LOST) {

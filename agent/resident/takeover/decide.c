@@ -17,7 +17,7 @@
 /* If no promotion has begun by then, something in Pacemaker prevents it.  This node then
  * serves what it can, and does not try again for a while. */
 #define VACANT_MS 20000
-#define STAY_MS   (10 * 60 * 1000)
+#define STAY_MS   600000
 
 static const char *name_of(const struct resident *r, int p)
 {

@@ -1,11 +1,13 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Asks Pacemaker's scheduler whether the role and the virtual IP would reach a peer. */
+/* Finds out whether the role and the virtual IP would reach a peer, and could return. */
 #include "private.h"
 
 #include <string.h>
 
+#include "agent/host/listeners/return_path.h"
 #include "agent/resident/core.h"
 #include "agent/resident/peers.h"
+#include "agent/resident/reachability.h"
 
 /* How long a forecast is used.  Each costs some tenths of a second of CPU time. */
 #define PERMITS_MS     2000
@@ -15,6 +17,11 @@
 
 /* The child's time limit, in case Pacemaker does not answer. */
 #define LIMIT_S 10
+
+struct answer {
+    struct ovnha_forecast forecast;
+    bool blocks_replicas;
+};
 
 static const char *target_of(const struct resident *r)
 {
@@ -26,26 +33,30 @@ static enum ovnha_result ask(const struct ovnha_task_call *call)
 {
     const struct resident *r = call->aux;
     struct ovnha_provider own = {.ops = r->cluster->ops, .context = r->context};
+    struct answer *answer = call->data;
 
     if (!own.ops->open(&own)) {
         return ovnha_fail(call->err, OVNHA_ERR_SYSTEM, "out of memory");
     }
     const enum ovnha_result result =
-        own.ops->forecast_move(&own, target_of(r), call->data, call->err);
+        own.ops->forecast_move(&own, target_of(r), &answer->forecast, call->err);
 
     own.ops->close(&own);
+    /* Only a trial needs a way back. */
+    answer->blocks_replicas = ovnha_reachability_trial(r).turn &&
+                              ovnha_return_path_is_blocked(r->context, target_of(r));
     return result;
 }
 
-static const struct ovnha_task_class forecast_task = {
-    .name = "ovnha-forecast",
-    .run = ask,
-    .data_size = sizeof(struct ovnha_forecast),
-    .limit_s = LIMIT_S,
-    .lost = "Pacemaker did not respond"};
+static const struct ovnha_task_class forecast_task = {.name = "ovnha-forecast",
+                                                      .run = ask,
+                                                      .data_size = sizeof(struct answer),
+                                                      .limit_s = LIMIT_S,
+                                                      .lost =
+                                                          "Pacemaker did not respond"};
 
 static void note(struct resident *r, const struct ovnha_task_outcome *outcome,
-                 const struct ovnha_forecast *forecast)
+                 const struct answer *answer)
 {
     struct resident_prospect *prospect =
         &r->takeover->prospect[r->takeover->forecast_peer];
@@ -56,12 +67,15 @@ static void note(struct resident *r, const struct ovnha_task_outcome *outcome,
         ovnha_fail(&prospect->objection, outcome->result,
                    "cannot determine whether the virtual IP would follow: %.180s",
                    outcome->err.text);
-    } else if (forecast->stranded[0]) {
-        ovnha_fail(&prospect->objection, OVNHA_ERR_REFUSED, "%s", forecast->stranded);
-    } else if (strcmp(forecast->promoted, target_of(r)) != 0) {
+    } else if (answer->forecast.stranded[0]) {
+        ovnha_fail(&prospect->objection, OVNHA_ERR_REFUSED, "%s",
+                   answer->forecast.stranded);
+    } else if (strcmp(answer->forecast.promoted, target_of(r)) != 0) {
         ovnha_fail(&prospect->objection, OVNHA_ERR_REFUSED,
                    "Pacemaker would not move the role and the virtual IP to %.128s",
                    target_of(r));
+    } else if (answer->blocks_replicas) {
+        prospect->in_forecast = OVNHA_BLOCKS_REPLICAS;
     } else {
         *prospect = (struct resident_prospect){.in_forecast = 0};
     }
@@ -75,10 +89,10 @@ static void take_answer(void *aux)
 {
     struct resident *r = aux;
     struct ovnha_task_outcome outcome;
-    struct ovnha_forecast forecast;
+    struct answer answer;
 
-    if (ovnha_task_take(&r->takeover->forecast, &outcome, &forecast)) {
-        note(r, &outcome, &forecast);
+    if (ovnha_task_take(&r->takeover->forecast, &outcome, &answer)) {
+        note(r, &outcome, &answer);
         ovnha_resident_wake(r);
     }
 }

@@ -104,7 +104,8 @@ MOCK(uint64_t, ovnha_readiness_tls_stamp, const struct ovnha_params *params)
     const struct path *own = path_of(here);
 
     return real_ovnha_readiness_tls_stamp(params) + own->has_other_ca +
-           2U * own->has_expired + 4U * own->is_server_only + 8U * here->has_unusable_key;
+           2UL * own->has_expired + 4UL * own->is_server_only +
+           8UL * here->has_unusable_key;
 }
 
 MOCK(bool, ovnha_client_address_is_here, const char *address)

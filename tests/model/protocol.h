@@ -67,9 +67,10 @@ struct judgement protocol_judge(const struct judgement_query *query);
 /* The facts from which the active host chooses its next duty. */
 struct duty_query {
     record_id file[HOSTS_MAX];
+    uint16_t failed_disk; /* wider than a set, so that the structure has no padding */
     uint8_t id[HOSTS_MAX];
     uint8_t configured, self;
-    uint8_t present, off, went, leaves, removed, within_lag, failed_disk;
+    uint8_t present, off, went, leaves, removed, within_lag;
     uint8_t attachment[HOSTS_MAX], token[HOSTS_MAX], confirmed[HOSTS_MAX];
     uint8_t synchronous, strict, unbroken, covered, stalled;
     uint8_t released; /* the input of protocol_released() */

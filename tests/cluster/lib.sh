@@ -84,11 +84,16 @@ check_processes() {
 	ok_within "$LIMIT" "no zombies, and one ovnha-sync for each daemon" processes_are_clean
 }
 
+# The daemon reaps a child in its next round, so only a zombie that lasts is a fault.
 processes_are_clean() {
-	local host table
+	local host table later
 	for host in $(hosts); do
 		table=$(on "$host" ps -eo pid=,ppid=,state=,comm=) || return
-		awk -v host="$host" -f "$HERE/processes.awk" <<<"$table" || return
+		if awk -v host="$host" -f "$HERE/processes.awk" <<<"$table" >/dev/null; then continue; fi
+		sleep 2
+		later=$(on "$host" ps -eo pid=,ppid=,state=,comm=) || return
+		awk 'NR == FNR { was[$1] = $3; next } $3 != "Z" || was[$1] == "Z"' <(echo "$table") <(echo "$later") |
+			awk -v host="$host" -f "$HERE/processes.awk" || return
 	done
 }
 

@@ -33,21 +33,6 @@ static enum ovnha_result ask_over_tcp(const struct ovnha_client_probe *probe,
     return result;
 }
 
-/* The last line of ovsdb-client names only an errno value.  OpenSSL's reason is at the
- * end of a log line before it.  A connection that merely ends is no fault of TLS. */
-static bool find_tls_error(const char *output, struct ovnha_err *err)
-{
-    const char *line = strstr(output, "|stream_ssl|");
-
-    if (!line || strstr(line, "unexpected") || strstr(line, "system error")) {
-        return false;
-    }
-    const char *text = (char *)memrchr(line, '|', strcspn(line, "\n")) + 1;
-
-    ovnha_fail(err, OVNHA_ERR_REFUSED, "%.*s", (int)strcspn(text, "\n"), text);
-    return true;
-}
-
 static enum ovnha_result run_client(const struct ovnha_client_probe *probe,
                                     const char *transaction,
                                     struct ovnha_spawn_result *ran, ovnha_msec deadline,
@@ -80,21 +65,41 @@ static bool is_rejected(const struct ovnha_tls_files *tls, const char *purpose)
                            NULL) != OVNHA_OK;
 }
 
-/* Errors of the handshake are logged with the name of the call that met them; any other
- * one comes from loading the files.  An alert is the server's verdict on this node's
- * certificate, and clients have their own. */
-static void assign_blame(const struct ovnha_tls_files *tls,
-                         struct ovnha_probe_result *out)
+static bool is_from(const char *error, const char *call)
 {
-    const char *error = out->err.text;
-    const bool has_connected =
-        strncmp(error, "SSL_connect", strlen("SSL_connect")) == 0 ||
-        strncmp(error, "SSL_read", strlen("SSL_read")) == 0 ||
-        strncmp(error, "SSL_write", strlen("SSL_write")) == 0;
+    return strncmp(error, call, strlen(call)) == 0;
+}
 
+/* The last line of ovsdb-client names only an errno value.  OpenSSL's reason is at the
+ * end of a log line before it, and begins with the call that met it.  Any other reason
+ * comes from loading the files.
+ *
+ * The server rejects this node's certificate with an alert.  In TLS 1.3 that follows the
+ * handshake, and the client may meet the closed connection first.  Real clients have
+ * their own certificates.  Otherwise, a connection that merely ends is no fault of TLS.
+ */
+static void judge_tls_error(const char *output, const struct ovnha_tls_files *tls,
+                            struct ovnha_probe_result *out)
+{
+    const char *line = strstr(output, "|stream_ssl|");
+
+    if (!line) {
+        return;
+    }
+    const char *error = (char *)memrchr(line, '|', strcspn(line, "\n")) + 1;
+    const bool is_after_handshake =
+        is_from(error, "SSL_read") || is_from(error, "SSL_write");
+    const bool is_unfit =
+        (is_after_handshake || strstr(error, " alert ")) && is_rejected(tls, "sslclient");
+
+    if (!is_unfit && (strstr(line, "unexpected") || strstr(line, "system error"))) {
+        return;
+    }
+    ovnha_fail(&out->err, OVNHA_ERR_REFUSED, "%.*s", (int)strcspn(error, "\n"), error);
+    out->attempt = OVNHA_ATTEMPT_TLS_FAILED;
     out->distrusts_itself = is_rejected(tls, "any");
     out->is_own_fault =
-        !has_connected || (strstr(error, " alert ") && is_rejected(tls, "sslclient"));
+        is_unfit || !(is_after_handshake || is_from(error, "SSL_connect"));
 }
 
 static enum ovnha_result ask_over_tls(const struct ovnha_client_probe *probe,
@@ -112,9 +117,8 @@ static enum ovnha_result ask_over_tls(const struct ovnha_client_probe *probe,
         const char *reply = strstr(ran.output, "[{");
 
         *results = reply ? json_loads(reply, JSON_DISABLE_EOF_CHECK, NULL) : NULL;
-    } else if (result == OVNHA_ERR_REFUSED && find_tls_error(ran.output, &out->err)) {
-        out->attempt = OVNHA_ATTEMPT_TLS_FAILED;
-        assign_blame(&probe->params->tls[probe->db], out);
+    } else if (result == OVNHA_ERR_REFUSED) {
+        judge_tls_error(ran.output, &probe->params->tls[probe->db], out);
     }
     free(text);
     json_decref(request);

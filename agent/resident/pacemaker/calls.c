@@ -27,6 +27,10 @@
 #define CHANGE_PERCENT  50
 #define MONITOR_PERCENT 80
 
+/* Instead, behind a job that connects a replica, which can take several flushes.
+ * Pacemaker starts the virtual IP only when the monitors in progress have ended. */
+#define CONNECTING_MS 1000
+
 /* For our rows in an active copy, which a look leaves out. */
 #define ROWS_MS 500
 
@@ -154,6 +158,9 @@ static void say_how_it_is(const struct resident *r,
         return;
     }
     take_what_is_known(r, invocation, &facts->base);
+    if (facts->base.northd == OVNHA_NORTHD_UNKNOWN && facts->base.memory.northd_paused) {
+        facts->base.northd = OVNHA_NORTHD_PAUSED; /* it is not asked during a job */
+    }
     ovnha_job_decide(facts, &plan);
     reply(request, ovnha_ocf_from_outcome(plan.base.outcome), plan.base.reason);
     free(facts);
@@ -243,6 +250,10 @@ static void add_call(struct resident *r, const struct ovnha_invocation *invocati
     call->patience = ovnha_deadline_part(
         deadline, ovnha_now(),
         call->operation.action == OVNHA_MONITOR ? MONITOR_PERCENT : CHANGE_PERCENT);
+    if (call->operation.action == OVNHA_MONITOR && !invocation->is_probe &&
+        ovnha_pacemaker_connects_replica(r)) {
+        call->patience = ovnha_deadline_after(ovnha_now(), CONNECTING_MS);
+    }
     /* The agent would take the host name, which need not be the name of the node. */
     call->operation.is_manual = !variable(OVNHA_NODE_VARIABLE, environment);
     if (call->operation.is_manual) {

@@ -133,3 +133,13 @@ void ovnha_pacemaker_stop_attributes(struct resident *r)
     ovnha_task_abandon(&r->pacemaker->certificate.task);
     ovnha_task_kill(&r->pacemaker->readiness.task);
 }
+
+bool ovnha_pacemaker_connects_replica(const struct resident *r)
+{
+    const struct resident_job *job = &r->pacemaker->job;
+
+    return job->kind != RESIDENT_IDLE &&
+           ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_BACKUP &&
+           (job->operation->action == OVNHA_POST_PROMOTE ||
+            job->operation->action == OVNHA_FOLLOW);
+}

@@ -142,4 +142,7 @@ bool ovnha_resident_begin_job(struct resident *r, enum resident_job_kind kind,
 /* Enforces the deadline for a change of the record. */
 void ovnha_resident_keep_job(struct resident *r);
 
+/* Whether the current job makes this replica replicate from the active node. */
+bool ovnha_pacemaker_connects_replica(const struct resident *r);
+
 #endif

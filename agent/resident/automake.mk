@@ -71,6 +71,7 @@ agent_libhelper_la_SOURCES += \
 	agent/resident/peers/private.h \
 	agent/resident/peers/switchover.c \
 	agent/resident/peers/tell.c \
+	agent/resident/peers/withdrawal_file.c \
 	agent/resident/reachability.h \
 	agent/resident/reachability/attempts.c \
 	agent/resident/reachability/clients.c \
@@ -131,6 +132,7 @@ agent_libhelper_la_SOURCES += \
 	agent/resident/sync/power_wait.c \
 	agent/resident/sync/private.h \
 	agent/resident/sync/record.c \
+	agent/resident/sync/record_store.c \
 	agent/resident/sync/sync.c \
 	agent/resident/sync/unbroken.c \
 	agent/resident/sync/upkeep.c \

@@ -38,7 +38,8 @@ struct resident_peer_beat {
     bool gated;           /* no lag behind it forbids a promotion */
     bool outdated;        /* it reported that this node's Southbound exceeds max_lag */
     bool northd_cold;     /* its ovnha_instance_northd_is_cold() */
-    ovnha_msec busy_at;   /* of the last one with ovnha_roles_is_catching_up() */
+    ovnha_msec storing_until; /* it is saving a replication state */
+    ovnha_msec busy_at;       /* of the last one with ovnha_roles_is_catching_up() */
     struct ovnha_announced listeners;
     struct resident_stream stream[OVNHA_DB_MAX];
     char tracked[OVNHA_DB_MAX][OVNHA_STREAM_SIZE]; /* the streams of `progress` */
@@ -176,6 +177,10 @@ void ovnha_resident_tell(struct resident *r);
 /* Heartbeats, with which replicas report once a second how far they have read. */
 
 void ovnha_resident_load_withdrawal(struct resident *r);
+/* Starts, continues or repeats the write, and waits up to `wait_ms` for it. */
+void ovnha_peers_save_withdrawal(struct resident *r, int wait_ms);
+/* Whether a peer reports progress in saving a replication state. */
+bool ovnha_peers_are_storing(const struct resident *r);
 /* Call before a check of the servers, and ovnha_resident_beat() after it. */
 void ovnha_resident_sample_streams(struct resident *r);
 void ovnha_resident_beat(struct resident *r);

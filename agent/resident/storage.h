@@ -38,8 +38,8 @@ bool ovnha_storage_is_flush_overdue(const struct resident *r);
 /* What one flush may take on this node's disk, judging by the recent ones.  A limit for a
  * wait that includes flushes must allow for it. */
 int ovnha_storage_flush_allowance_ms(const struct resident *r);
-/* Whether that is enough to matter in a change of roles. */
-bool ovnha_storage_is_slow(const struct resident *r);
+/* How long the write of a state file may go without progress. */
+int ovnha_storage_write_limit_ms(const struct resident *r);
 /* The path from which the file that server `i` writes to can be read. */
 const char *ovnha_storage_file(const struct resident *r, size_t i);
 /* Whether a mount or a directory has changed since the servers were started. */

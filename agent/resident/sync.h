@@ -76,9 +76,13 @@ enum ovnha_result ovnha_resident_open_record(struct resident *r,
                                              const struct ovnha_repl_state *fresh,
                                              struct ovnha_err *err) OVNHA_MUST_USE;
 /* Accepts another node's record if it supersedes ours.  `served`: it comes from its
- * own active node. */
+ * own active node.  On a slow disk, it is saved and takes effect after the return. */
 void ovnha_resident_obey_record(struct resident *r, const struct ovnha_repl_state *record,
                                 bool served);
+/* Whether such a write is running and making progress. */
+bool ovnha_sync_is_storing(const struct resident *r);
+/* Waits for it.  Call before making a revision from the newest state. */
+void ovnha_sync_await_storing(struct resident *r);
 /* On the active node, replaces an older record in the CIB. */
 void ovnha_resident_assert_record(struct resident *r);
 /* Call on every turn.  Retries writes to the disk and the CIB. */

@@ -14,8 +14,12 @@
 
 #define CHECK_MS 100
 
-/* The child of the last call that timed out, and the process that must reap it. */
-static pid_t overdue, overdue_parent;
+/* A longer time between two checks may be a pause of the whole host. */
+#define PAUSE_MS 1500
+
+/* The job of ovnha_bounded_io(), and the process that must reap it. */
+static struct ovnha_io_job shared_job;
+static pid_t shared_job_parent;
 
 struct call {
     ovnha_io_function *function;
@@ -30,44 +34,7 @@ static int run(int fd, void *aux)
     return write(fd, &errnum, sizeof errnum) == (ssize_t)sizeof errnum ? 0 : 1;
 }
 
-/* Counts checks instead of reading the clock, so a pause of the host is no timeout. */
-static bool await_result(const struct ovnha_subprocess *child, int limit_ms)
-{
-    struct pollfd result = {.fd = child->fd, .events = POLLIN};
-    uint64_t progress = 0;
-    int still_ms = 0;
-
-    for (int ms = 0; ms < OVNHA_BUSY_MAX_MS && still_ms < limit_ms; ms += CHECK_MS) {
-        if (poll(&result, 1, CHECK_MS) > 0) {
-            return true;
-        }
-        const uint64_t current = ovnha_disk_wait_read(child->pid).progress;
-
-        still_ms = current == progress ? still_ms + CHECK_MS : CHECK_MS;
-        progress = current;
-    }
-    return false;
-}
-
-void ovnha_bounded_io_reap(void)
-{
-    if (overdue && (overdue_parent != getpid() || waitpid(overdue, NULL, WNOHANG) != 0)) {
-        overdue = 0;
-    }
-}
-
-static int take_result(const struct ovnha_subprocess *child)
-{
-    int errnum;
-    const bool is_complete =
-        read(child->fd, &errnum, sizeof errnum) == (ssize_t)sizeof errnum;
-
-    while (waitpid(child->pid, NULL, 0) < 0 && errno == EINTR) {
-    }
-    return is_complete ? errnum : EIO;
-}
-
-int ovnha_bounded_io(ovnha_io_function *function, const void *aux, int limit_ms)
+static bool start(struct ovnha_io_job *job, ovnha_io_function *function, const void *aux)
 {
     const struct ovnha_subprocess_options options = {.channel = OVNHA_CHANNEL_TO_PARENT,
                                                      .name = OVNHA_IO_PROCESS,
@@ -75,22 +42,82 @@ int ovnha_bounded_io(ovnha_io_function *function, const void *aux, int limit_ms)
                                                      .die_with_parent = true};
     struct call call = {function, aux};
     struct ovnha_subprocess child;
-    int errnum = ETIMEDOUT;
 
+    if (ovnha_subprocess_call(&options, run, &call, &child) != OVNHA_SUBPROCESS_STARTED) {
+        return false;
+    }
+    *job = (struct ovnha_io_job){
+        .pid = child.pid, .fd = child.fd, .checked_at = ovnha_now()};
+    return true;
+}
+
+static void check_progress(struct ovnha_io_job *job)
+{
+    const uint64_t progress = ovnha_disk_wait_read(job->pid).progress;
+    const ovnha_msec passed = ovnha_now() - job->checked_at;
+
+    job->still_ms = (progress == job->progress ? job->still_ms : 0) +
+                    (passed < PAUSE_MS ? passed : PAUSE_MS);
+    job->progress = progress;
+    job->checked_at += passed;
+}
+
+static int take_result(struct ovnha_io_job *job)
+{
+    int errnum;
+    const bool is_complete =
+        read(job->fd, &errnum, sizeof errnum) == (ssize_t)sizeof errnum;
+
+    while (waitpid(job->pid, NULL, 0) < 0 && errno == EINTR) {
+    }
+    close(job->fd);
+    job->pid = 0;
+    return is_complete ? errnum : EIO;
+}
+
+static int await_result(struct ovnha_io_job *job, int wait_ms, int limit_ms)
+{
+    struct pollfd result = {.fd = job->fd, .events = POLLIN};
+
+    do {
+        const bool waits = wait_ms > 0 && job->still_ms < limit_ms;
+
+        if (poll(&result, 1, waits ? CHECK_MS : 0) > 0) {
+            return take_result(job);
+        }
+        check_progress(job);
+        wait_ms -= CHECK_MS;
+    } while (wait_ms > 0 && job->still_ms < limit_ms);
+    return job->still_ms < limit_ms ? EINPROGRESS : ETIMEDOUT;
+}
+
+int ovnha_io_job_run(struct ovnha_io_job *job, ovnha_io_function *function,
+                     const void *aux, int wait_ms, int limit_ms)
+{
+    /* A lack of processes must not keep the replication state from being saved. */
+    return ovnha_io_job_runs(job) || start(job, function, aux)
+               ? await_result(job, wait_ms, limit_ms)
+               : function(aux);
+}
+
+void ovnha_bounded_io_reap(void)
+{
+    if (shared_job_parent != getpid()) {
+        shared_job.pid = 0;
+        shared_job_parent = getpid();
+    } else if (ovnha_io_job_runs(&shared_job)) {
+        (void)await_result(&shared_job, 0, 0);
+    }
+}
+
+int ovnha_bounded_io(ovnha_io_function *function, const void *aux, int limit_ms)
+{
     ovnha_bounded_io_reap();
-    if (overdue) {
+    if (ovnha_io_job_runs(&shared_job)) {
         return ETIMEDOUT;
     }
-    /* A lack of processes must not keep the replication state from being saved. */
-    if (ovnha_subprocess_call(&options, run, &call, &child) != OVNHA_SUBPROCESS_STARTED) {
-        return function(aux);
-    }
-    if (await_result(&child, limit_ms)) {
-        errnum = take_result(&child);
-    } else {
-        overdue = child.pid;
-        overdue_parent = getpid();
-    }
-    close(child.fd);
-    return errnum;
+    const int errnum =
+        ovnha_io_job_run(&shared_job, function, aux, OVNHA_BUSY_MAX_MS, limit_ms);
+
+    return ovnha_io_job_runs(&shared_job) ? ETIMEDOUT : errnum;
 }

@@ -151,9 +151,8 @@ static void reserve_room(const char *room)
 /* The record has to be written on a full disk, too: of two nodes, the other one cannot be
  * promoted unless this one keeps its attempt.  So there is a file that takes room, and
  * gives it. */
-static int store(const void *aux)
+static int store(const struct storing *s)
 {
-    const struct storing *s = aux;
     char room[OVNHA_PATH_SIZE];
     int errnum = replace(s);
 
@@ -177,8 +176,8 @@ enum ovnha_result ovnha_record_file_write(const char *path,
         return ovnha_fail_errno(err, ENOMEM, "cannot write %s", path);
     }
     const struct storing storing = {path, text, record};
-    const enum ovnha_result result = ovnha_state_write_with(store, &storing, path, err);
+    const int errnum = store(&storing);
 
     free(text);
-    return result;
+    return ovnha_state_result(errnum, path, err);
 }

@@ -15,7 +15,8 @@ enum ovnha_result ovnha_record_file_read(const char *path,
                                          struct ovnha_repl_state *record,
                                          struct ovnha_err *err) OVNHA_MUST_USE;
 
-/* `path` is absolute; directories that are missing are made.  Blocks for the disk. */
+/* `path` is absolute; directories that are missing are made.  Blocks for the disk, and
+ * leaves errno set after a failure. */
 enum ovnha_result ovnha_record_file_write(const char *path,
                                           const struct ovnha_repl_state *record,
                                           struct ovnha_err *err) OVNHA_MUST_USE;

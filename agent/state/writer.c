@@ -75,13 +75,13 @@ int ovnha_state_open(enum ovnha_state_file file, const char *path, int flags)
     return open(path, flags | O_CLOEXEC | O_NOFOLLOW, permissions(file));
 }
 
-static enum ovnha_result conclude(int errnum, const char *path, struct ovnha_err *err)
+enum ovnha_result ovnha_state_result(int errnum, const char *path, struct ovnha_err *err)
 {
     if (errnum == 0) {
         return OVNHA_OK;
     }
     const enum ovnha_result result =
-        errnum == ETIMEDOUT
+        errnum == ETIMEDOUT || errnum == EINPROGRESS
             ? ovnha_fail(err, OVNHA_ERR_SYSTEM,
                          "cannot write %s: the disk does not respond", path)
             : ovnha_fail_errno(err, errnum, "cannot write %s", path);
@@ -141,25 +141,16 @@ static int replace_durably(const void *aux)
                                OVNHA_SYNC_ALL);
 }
 
-static int run_in_time(ovnha_io_function *function, const void *aux)
-{
-    return bounded_process == getpid() ? ovnha_bounded_io(function, aux, bound_ms)
-                                       : function(aux);
-}
-
 static int replace_in_time(enum ovnha_state_file file, const char *path, const char *text)
 {
     const struct replacement replacement = {file, path, text};
 
-    return ovnha_state_kinds[file].is_persistent
-               ? run_in_time(replace_durably, &replacement)
-               : ovnha_state_replace(file, path, text, OVNHA_SYNC_NONE);
-}
-
-enum ovnha_result ovnha_state_write_with(ovnha_io_function *function, const void *aux,
-                                         const char *path, struct ovnha_err *err)
-{
-    return conclude(run_in_time(function, aux), path, err);
+    if (!ovnha_state_kinds[file].is_persistent) {
+        return ovnha_state_replace(file, path, text, OVNHA_SYNC_NONE);
+    }
+    return bounded_process == getpid()
+               ? ovnha_bounded_io(replace_durably, &replacement, bound_ms)
+               : replace_durably(&replacement);
 }
 
 void ovnha_state_bound_writes(int limit_ms)
@@ -171,7 +162,7 @@ void ovnha_state_bound_writes(int limit_ms)
 enum ovnha_result ovnha_state_write(enum ovnha_state_file file, const char *path,
                                     const char *text, struct ovnha_err *err)
 {
-    return conclude(replace_in_time(file, path, text), path, err);
+    return ovnha_state_result(replace_in_time(file, path, text), path, err);
 }
 
 enum ovnha_result ovnha_state_write_json(enum ovnha_state_file file, const char *path,
@@ -182,7 +173,7 @@ enum ovnha_result ovnha_state_write_json(enum ovnha_state_file file, const char 
     const int errnum = text ? replace_in_time(file, path, text) : ENOMEM;
 
     free(text);
-    return conclude(errnum, path, err);
+    return ovnha_state_result(errnum, path, err);
 }
 
 enum ovnha_result ovnha_state_set_flag(enum ovnha_state_file file, const char *path,
@@ -195,5 +186,5 @@ enum ovnha_result ovnha_state_set_flag(enum ovnha_state_file file, const char *p
     }
     const int fd = ovnha_state_open(file, path, O_WRONLY | O_CREAT);
 
-    return conclude(fd >= 0 && close(fd) == 0 ? 0 : errno, path, err);
+    return ovnha_state_result(fd >= 0 && close(fd) == 0 ? 0 : errno, path, err);
 }

@@ -29,11 +29,12 @@ enum ovnha_result ovnha_state_write_json(enum ovnha_state_file file, const char 
                                          const json_t *json, size_t flags,
                                          struct ovnha_err *err) OVNHA_MUST_USE;
 
-/* Calls `function`, which writes the persistent file `path` in several steps, with the
- * limit of ovnha_state_bound_writes(). */
-enum ovnha_result ovnha_state_write_with(ovnha_io_function *function, const void *aux,
-                                         const char *path,
-                                         struct ovnha_err *err) OVNHA_MUST_USE;
+/* How long the daemon waits for a write that can continue in the background. */
+#define OVNHA_STATE_BRIEFLY_MS 200
+
+/* Converts the errno value of a write, which may be 0. */
+enum ovnha_result ovnha_state_result(int errnum, const char *path,
+                                     struct ovnha_err *err) OVNHA_MUST_USE;
 
 /* Appended to the name of a persistent file while it is written. */
 #define OVNHA_STATE_TEMPORARY ".new"

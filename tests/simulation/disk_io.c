@@ -6,6 +6,26 @@
 
 #include "hosts.h"
 
+/* The file is written after the host's `write_ms`.  The clock stands still during a
+ * wait, so the job begins that much earlier instead. */
+int ovnha_io_job_run(struct ovnha_io_job *job, ovnha_io_function *function,
+                     const void *aux, int wait_ms, int limit_ms)
+{
+    const int write_ms = here ? here->write_ms : 0;
+
+    if (!ovnha_io_job_runs(job)) {
+        *job = (struct ovnha_io_job){.pid = 1, .checked_at = ovnha_now()};
+    }
+    job->checked_at -= wait_ms < limit_ms ? wait_ms : limit_ms;
+    const ovnha_msec passed = ovnha_now() - job->checked_at;
+
+    if (passed >= write_ms) {
+        job->pid = 0;
+        return function(aux);
+    }
+    return passed < limit_ms ? EINPROGRESS : ETIMEDOUT;
+}
+
 int ovnha_bounded_io(ovnha_io_function *function, const void *aux, int limit_ms)
 {
     return here && here->write_ms > limit_ms ? ETIMEDOUT : function(aux);

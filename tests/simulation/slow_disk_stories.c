@@ -47,8 +47,53 @@ static void slow_disks_let_a_replica_store_the_state(void **state)
     }
 }
 
-/* Fast disks have 10 s for a revision.  A disk that never stores it is not waited for. */
-static void slow_disks_of_voters_get_more_time(void **state)
+/* The second revision reaches the voters' disks after 18 s. */
+static void slow_disks_of_voters_are_waited_for(void **state)
+{
+    struct host *others[2], *active = start(others);
+    const unsigned changes = count_role_changes();
+
+    (void)state;
+    for (size_t i = 0; i < 2; i++) {
+        others[i]->write_ms = others[i]->flush_ms = 9000;
+    }
+    pass(10000);
+    for (size_t i = 0; i < 2; i++) {
+        others[i]->is_refused[0] = true;
+        others[i]->source[0] = 0;
+        pass(1000);
+    }
+    for (int ms = 0; ms < SETTLE_MS; ms += 500) {
+        pass(500);
+        assert_true(accepts_writes(active));
+    }
+    assert_false(is_in_sync(active, others[0]));
+    assert_int_equal(count_role_changes(), changes);
+}
+
+/* Its promotion begins while it still saves the last revision of the lost node. */
+static void slow_disks_do_not_fail_the_next_promotion(void **state)
+{
+    struct host *others[2], *active = start(others);
+
+    (void)state;
+    others[0]->write_ms = others[0]->flush_ms = 9000;
+    pass(10000);
+    others[1]->is_refused[0] = true;
+    others[1]->source[0] = 0;
+    while (!ovnha_sync_is_storing(others[0]->helper)) {
+        pass(100);
+    }
+    const unsigned changes = others[0]->managed.role_changes;
+
+    power_off(active);
+    pass(SETTLE_MS);
+    assert_ptr_equal(the_active(), others[0]);
+    assert_int_equal(others[0]->managed.role_changes, changes + 1);
+}
+
+/* A disk that never stores the revision is not waited for. */
+static void slow_disks_of_voters_must_make_progress(void **state)
 {
     struct host *others[2], *active = start(others);
 
@@ -56,7 +101,7 @@ static void slow_disks_of_voters_get_more_time(void **state)
     slow_down_all(3000);
     others[1]->write_ms = 60000;
     power_off(others[0]);
-    pass(20000);
+    pass(10000);
     assert_ptr_equal(the_active(), active);
     pass(SETTLE_MS);
     assert_false(somebody_serves());
@@ -90,7 +135,9 @@ static void slow_disks_may_lose_the_rename_of_the_state(void **state)
 static const struct CMUnitTest stories[] = {
     STORY(slow_disks_allow_a_failover),
     STORY(slow_disks_let_a_replica_store_the_state),
-    STORY(slow_disks_of_voters_get_more_time),
+    STORY(slow_disks_of_voters_are_waited_for),
+    STORY(slow_disks_do_not_fail_the_next_promotion),
+    STORY(slow_disks_of_voters_must_make_progress),
     STORY(slow_disks_may_lose_the_rename_of_the_state),
 };
 

@@ -110,6 +110,23 @@ static void test_blocked_io_times_out_and_keeps_order(void **state)
     munmap(disk, sizeof *disk);
 }
 
+static void test_slow_io_continues_in_the_background(void **state)
+{
+    sem_t *disk = mmap(NULL, sizeof *disk, PROT_READ | PROT_WRITE,
+                       MAP_SHARED | MAP_ANONYMOUS, -1, 0);
+    struct ovnha_io_job job = {0};
+
+    (void)state;
+    assert_int_equal(sem_init(disk, 1, 0), 0);
+    assert_int_equal(ovnha_io_job_run(&job, block, disk, 0, 60000), EINPROGRESS);
+    assert_int_equal(ovnha_io_job_run(&job, fail_with_enospc, NULL, 60000, 1), ETIMEDOUT);
+    assert_true(ovnha_io_job_runs(&job));
+    sem_post(disk);
+    assert_int_equal(ovnha_io_job_run(&job, fail_with_enospc, NULL, 60000, 60000), 0);
+    assert_false(ovnha_io_job_runs(&job));
+    munmap(disk, sizeof *disk);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -118,6 +135,7 @@ int main(void)
         cmocka_unit_test(test_age_of_unflushed_data),
         cmocka_unit_test(test_completed_writes_are_progress),
         cmocka_unit_test(test_blocked_io_times_out_and_keeps_order),
+        cmocka_unit_test(test_slow_io_continues_in_the_background),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -365,6 +365,17 @@ static void test_a_full_disk_refuses_changes_and_nothing_after_it(void **state)
     assert_everywhere(&fresh);
 }
 
+/* It would be made from a state that this node has already agreed to replace. */
+static void test_no_revision_is_made_before_a_received_one_is_saved(void **state)
+{
+    const struct ovnha_repl_state before = r->sync->record, fresh = without_b();
+
+    (void)state;
+    r->sync->store.has_received = true;
+    assert_int_equal(ovnha_resident_change_record(r, &fresh, NULL), OVNHA_ERR_CONFLICT);
+    assert_everywhere(&before);
+}
+
 /*
  * Obeying.
  */
@@ -559,6 +570,7 @@ int main(void)
         TEST(test_the_own_promise_is_kept),
         TEST(test_not_without_quorum),
         TEST(test_a_full_disk_refuses_changes_and_nothing_after_it),
+        TEST(test_no_revision_is_made_before_a_received_one_is_saved),
         TEST(test_what_supersedes_is_obeyed),
         TEST(test_a_promise_is_not_broken_by_what_is_told),
         TEST(test_a_blank_node_obeys_only_who_serves),

@@ -380,6 +380,9 @@ enum ovnha_result ovnha_file_sync_start(const struct ovnha_files *files,
 struct ovnha_file_synced ovnha_file_sync_look(const struct ovnha_file_sync *files,
                                               size_t i)
 {
+    if (!files) {
+        return (struct ovnha_file_synced){.length = 0};
+    }
     const struct told *told = &files->told[i];
     const bool has_failed = atomic_load(&told->failed_inode) != 0;
     const ovnha_msec last = atomic_load(&files->flush_ms[0]);

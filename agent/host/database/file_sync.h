@@ -60,6 +60,7 @@ enum ovnha_result ovnha_file_sync_start(const struct ovnha_files *files,
                                         struct ovnha_file_sync **started,
                                         struct ovnha_err *err) OVNHA_MUST_USE;
 
+/* All zeros if `files` is NULL. */
 struct ovnha_file_synced ovnha_file_sync_look(const struct ovnha_file_sync *files,
                                               size_t i);
 

@@ -5,6 +5,7 @@
 #include <qb/qblog.h>
 
 #include <ovnha/condition.h>
+#include <ovnha/stall.h>
 
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
@@ -116,7 +117,9 @@ void ovnha_resident_check_exit(struct resident *r)
         if (!r->core->exit.keeps_feeders) {
             ovnha_feeders_release(r);
         }
+        ovnha_sync_await_storing(r);
         withdraw_if_unrecorded(r);
+        ovnha_peers_save_withdrawal(r, OVNHA_BUSY_MAX_MS);
         ovnha_final_state_save(r);
         say_goodbye(r);
         ovnha_resident_reply(&r->core->exit.request, "");

@@ -20,7 +20,6 @@
 #include <ovnha/log_line.h>
 #include <ovnha/text.h>
 
-#include "agent/state/record_file.h"
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
@@ -176,34 +175,6 @@ static bool take_sample(struct resident *r)
  * Withdrawing.
  */
 
-void ovnha_resident_load_withdrawal(struct resident *r)
-{
-    char path[OVNHA_PATH_SIZE];
-    struct ovnha_err err;
-
-    ovnha_context_path(r->context, OVNHA_STATE_WITHDRAWN, path);
-    if (ovnha_text_file_read(path, r->peers->beat.withdrawn,
-                             sizeof r->peers->beat.withdrawn, &err) != OVNHA_OK) {
-        qb_log(LOG_ERR, "%s", err.text);
-    }
-}
-
-/* A failure is logged once, and the next heartbeat tries again. */
-static void save_withdrawal(struct resident *r)
-{
-    char path[OVNHA_PATH_SIZE];
-    struct ovnha_err err;
-
-    ovnha_context_path(r->context, OVNHA_STATE_WITHDRAWN, path);
-    const bool has_failed = ovnha_state_write(OVNHA_STATE_WITHDRAWN, path,
-                                              r->peers->beat.withdrawn, &err) != OVNHA_OK;
-
-    if (has_failed && !r->peers->beat.is_withdrawal_unsaved) {
-        qb_log(LOG_ERR, "%s", err.text);
-    }
-    r->peers->beat.is_withdrawal_unsaved = has_failed;
-}
-
 /* On disk, too: what the copy lacks, it lacks after a restart as well. */
 static void withdraw(struct resident *r, const char *attachment, const char *why)
 {
@@ -213,7 +184,7 @@ static void withdraw(struct resident *r, const char *attachment, const char *why
     qb_log(LOG_WARNING, OVNHA_LINE_WITHDRAWS, why);
     ovnha_text_copy(r->peers->beat.withdrawn, sizeof r->peers->beat.withdrawn,
                     attachment);
-    save_withdrawal(r);
+    ovnha_peers_save_withdrawal(r, OVNHA_STATE_BRIEFLY_MS);
 }
 
 void ovnha_resident_withdraw(struct resident *r, const char *why)
@@ -438,7 +409,7 @@ static json_t *late_to_json(const struct resident *r)
 static json_t *beat_to_json(const struct resident *r)
 {
     return json_pack(
-        "{s:{s:I,s:b,s:o,s:o,s:o,s:b,s:I,s:b,s:b,s:o,s:b,s:o,s:O*,s:o*,s:o}}", "beat",
+        "{s:{s:I,s:b,s:o,s:o,s:o,s:b,s:I,s:b,s:b,s:o,s:b,s:o,s:O*,s:o*,s:o,s:b}}", "beat",
         "at", (json_int_t)ovnha_now(), "serves", ovnha_resident_may_acknowledge(r),
         "streams", streams_to_json(r),
         "late", late_to_json(r), "lag", ovnha_resident_lag_to_json(r),
@@ -447,7 +418,8 @@ static json_t *beat_to_json(const struct resident *r)
         "northd-cold", ovnha_instance_northd_is_cold(r), "listeners",
         ovnha_peers_listeners_to_json(r), "busy", ovnha_roles_is_catching_up(r),
         "outdated", ovnha_peers_outdated_to_json(r), "writes", r->peers->periods.report,
-        "failure", ovnha_sync_failure(r), "reach", ovnha_reachability_to_json(r));
+        "failure", ovnha_sync_failure(r), "reach", ovnha_reachability_to_json(r),
+        "storing", ovnha_sync_is_storing(r));
 }
 
 /* Without it, replicas would assume that a dead container's servers still acknowledge
@@ -511,9 +483,7 @@ void ovnha_resident_beat(struct resident *r)
         take_sample(r);
         watch_peers(r);
         ovnha_resident_tell_beat(r);
-        if (r->peers->beat.is_withdrawal_unsaved) {
-            save_withdrawal(r);
-        }
+        ovnha_peers_save_withdrawal(r, 0);
     } else if (ovnha_peers_owes_streams(r) && r->peers->beat.sampled) {
         take_sample(r);
         ovnha_resident_tell_beat(r);
@@ -608,6 +578,9 @@ bool ovnha_resident_hear_beat(struct resident *r, uint32_t nodeid, json_t *messa
             peer->beat.northd_cold = json_is_true(json_object_get(beat, "northd-cold"));
             if (json_is_true(json_object_get(beat, "busy"))) {
                 peer->beat.busy_at = ovnha_now();
+            }
+            if (json_is_true(json_object_get(beat, "storing"))) {
+                peer->beat.storing_until = ovnha_deadline_after(ovnha_now(), SLOW_MS);
             }
             ovnha_reachability_hear(r, i, json_object_get(beat, "reach"));
             ovnha_peers_take_listeners(peer, json_object_get(beat, "listeners"));

@@ -109,3 +109,13 @@ void ovnha_peers_token_missing(struct resident *r, size_t i)
     assert(i < r->peers->n_peers);
     r->peers->peer[i].state.token[0] = '\0';
 }
+
+bool ovnha_peers_are_storing(const struct resident *r)
+{
+    for (size_t i = 0; i < r->peers->n_peers; i++) {
+        if (!ovnha_deadline_passed(r->peers->peer[i].beat.storing_until, ovnha_now())) {
+            return true;
+        }
+    }
+    return false;
+}

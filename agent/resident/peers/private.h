@@ -5,10 +5,17 @@
 #include "libovnha/protocol/withdrawal.h"
 
 #include "agent/resident/peers.h"
+#include "agent/state/bounded_io.h"
 #include "client_stamp.h"
 #include "periods.h"
 
 /* Only the files in this directory, and tests, include this header. */
+
+struct resident_withdrawal_file {
+    struct ovnha_io_job job;
+    char written[OVNHA_UUID_SIZE]; /* by the last job, which may still run */
+    bool has_failed;
+};
 
 struct resident_beat {
     ovnha_msec due;       /* of the next heartbeat */
@@ -21,8 +28,8 @@ struct resident_beat {
     struct resident_stream stream[OVNHA_DB_MAX]; /* the last valid sample */
     bool was_member;                             /* of the in-sync set */
     struct ovnha_withdrawal withdrawal;
-    char withdrawn[OVNHA_UUID_SIZE]; /* as in the file */
-    bool is_withdrawal_unsaved;
+    char withdrawn[OVNHA_UUID_SIZE];
+    struct resident_withdrawal_file file;
     char told_listeners[OVNHA_DB_MAX][OVNHA_METHOD_SIZE];
 };
 

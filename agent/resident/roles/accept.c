@@ -201,6 +201,7 @@ static enum ovnha_result choose(struct resident *r, struct ovnha_err *err)
     char uuid[OVNHA_UUID_SIZE];
     enum ovnha_result result = ovnha_resident_read_shared(r, err);
 
+    ovnha_sync_await_storing(r);
     if (result == OVNHA_OK) {
         ovnha_resident_make_uuid(uuid);
         make_record(r, uuid, &record);

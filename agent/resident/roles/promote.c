@@ -120,8 +120,10 @@ void ovnha_resident_attempt(struct resident *r, struct ovnha_request *request)
     struct ovnha_err err;
 
     ovnha_resident_look(r);
-    if (ovnha_resident_read_shared(r, &err) != OVNHA_OK ||
-        !make_attempt(r, &fresh, &err)) {
+    const enum ovnha_result result = ovnha_resident_read_shared(r, &err);
+
+    ovnha_sync_await_storing(r);
+    if (result != OVNHA_OK || !make_attempt(r, &fresh, &err)) {
         qb_log(LOG_WARNING, OVNHA_LINE_MAY_NOT, err.text);
         ovnha_request_refuse(request, err.text);
         return;

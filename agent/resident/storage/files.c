@@ -38,10 +38,6 @@
 #define AFTER_RELOAD_MS 30000
 #define POSTPONE_MAX_MS (5 * 60 * 1000)
 
-/* Replaces RESIDENT_WRITE_MS on a replica that is already waiting for a disk and whose
- * vote is not needed, because its monitors would delay a role change between other nodes. */
-#define STALLED_WRITE_MS 200
-
 enum ovnha_result ovnha_resident_keep_files(struct resident *r, struct ovnha_err *err)
 {
     struct ovnha_files files = {.n = ovnha_instance_settings(r)->n_dbs,
@@ -328,26 +324,10 @@ static void compact(struct resident *r, size_t i)
     }
 }
 
-/* A disk that is known to be slow is always waiting, and would never meet the short limit.
- * A flush shows no progress before it ends. */
-static void limit_writes(const struct resident *r)
-{
-    const bool is_bystander = ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_BACKUP &&
-                              !ovnha_resident_is_promoting(r) &&
-                              ovnha_peers_can_commit_record(r, ovnha_sync_record(r));
-    const bool is_stalled =
-        is_bystander && !ovnha_storage_is_slow(r) &&
-        (ovnha_instance_waits_for_disk(r) || r->storage->files.is_flush_overdue);
-    const int allowance_ms = ovnha_storage_flush_allowance_ms(r);
-    const int limit_ms = allowance_ms > RESIDENT_WRITE_MS ? allowance_ms : RESIDENT_WRITE_MS;
-
-    ovnha_bounded_io_reap();
-    ovnha_state_bound_writes(is_stalled ? STALLED_WRITE_MS : limit_ms);
-}
-
 void ovnha_resident_watch_files(struct resident *r)
 {
-    limit_writes(r);
+    ovnha_bounded_io_reap();
+    ovnha_state_bound_writes(ovnha_storage_write_limit_ms(r));
     watch_syncing(r);
     watch_flush_delay(r);
     take_outcome(r);

@@ -8,8 +8,6 @@
 #include "agent/state/writer.h"
 #include "libovnha/rules/disk_rule.h"
 
-#define SLOW_MS 200
-
 struct resident_storage *ovnha_storage_create(const struct ovnha_context *context)
 {
     struct resident_storage *storage = calloc(1, sizeof *storage);
@@ -86,9 +84,12 @@ int ovnha_storage_flush_allowance_ms(const struct resident *r)
     return ms < OVNHA_HUNG_MS ? (int)ms : OVNHA_HUNG_MS;
 }
 
-bool ovnha_storage_is_slow(const struct resident *r)
+/* A flush shows no progress before it ends. */
+int ovnha_storage_write_limit_ms(const struct resident *r)
 {
-    return ovnha_storage_flush_allowance_ms(r) >= SLOW_MS;
+    const int ms = ovnha_storage_flush_allowance_ms(r);
+
+    return ms > RESIDENT_WRITE_MS ? ms : RESIDENT_WRITE_MS;
 }
 
 const char *ovnha_storage_file(const struct resident *r, size_t i)

@@ -4,6 +4,7 @@
 
 #include "agent/resident/peers/client_stamp.h"
 #include "agent/resident/sync.h"
+#include "agent/state/bounded_io.h"
 
 /* Only the files in this directory, and tests, include this header. */
 
@@ -20,7 +21,17 @@ struct resident_failure {
     bool had_acknowledged; /* another node has reported that of an earlier daemon */
 };
 
+/* Written in record_store.c. */
+struct resident_store {
+    struct ovnha_io_job job;
+    struct ovnha_repl_state writing;  /* by `job` */
+    struct ovnha_repl_state received; /* the newest from another node */
+    bool writes_received;             /* `writing` is not this node's own revision */
+    bool has_received;                /* `received` is not on disk yet */
+};
+
 struct resident_sync {
+    struct resident_store store;
     struct ovnha_repl_state record; /* as in the file */
     struct ovnha_repl_state shared; /* as last read from the CIB */
     char unreadable[OVNHA_UNREADABLE_SIZE];
@@ -32,8 +43,7 @@ struct resident_sync {
 
     /* upkeep.c: since when each condition has held, or 0. */
     ovnha_msec unrecorded; /* a replica cannot be removed from the in-sync set */
-    ovnha_msec abandoned;  /* too few voters store `awaited` */
-    struct ovnha_repl_state awaited;
+    ovnha_msec abandoned;  /* too few voters store the state, and none is saving one */
 
     /* In sync and quorate without interruption, so a promotion need not wait for the
      * peers' reports.  Written only in sync.c. */
@@ -58,6 +68,13 @@ struct resident_sync {
 
     struct resident_failure failure;
 };
+
+/* Makes `record` this node's state, and waits for the disk while that makes progress. */
+enum ovnha_result ovnha_sync_store(struct resident *r,
+                                   const struct ovnha_repl_state *record,
+                                   struct ovnha_err *err) OVNHA_MUST_USE;
+/* Call on every turn.  Waits up to `wait_ms` for each write in the background. */
+void ovnha_sync_continue_storing(struct resident *r, int wait_ms);
 
 void ovnha_sync_load_failure(struct resident *r);
 /* Call on every turn.  Notes the start of a promotion, and that a node serves. */

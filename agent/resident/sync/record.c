@@ -30,8 +30,7 @@
 
 /* The CIB's record can be set back at any time, most likely by a tool that read the
  * configuration just before the record changed.  The intervals double after each change. */
-#define RECHECK_FIRST_MS 4000
-#define RECHECK_MAX_MS   64000
+#define RECHECK_MAX_MS 64000
 
 /* Each time the configuration was replaced in the few milliseconds since it was read. */
 #define SET_BACK_TRIES 3
@@ -46,21 +45,6 @@
         qb_log(LOG_NOTICE, FORMAT, record_text);                                         \
         free(record_text);                                                               \
     } while (0)
-
-static enum ovnha_result keep(struct resident *r, const struct ovnha_repl_state *record,
-                              struct ovnha_err *err)
-{
-    const enum ovnha_result result =
-        ovnha_record_file_write(r->context->paths.record, record, err);
-
-    r->sync->unkept = result != OVNHA_OK;
-    if (result == OVNHA_OK) {
-        r->sync->record = *record;
-        r->sync->recheck_ms = RECHECK_FIRST_MS;
-        r->sync->recheck_at = ovnha_deadline_after(ovnha_now(), r->sync->recheck_ms);
-    }
-    return result;
-}
 
 static enum ovnha_result look_at_shared(struct resident *r, struct ovnha_err *err)
 {
@@ -98,33 +82,12 @@ void ovnha_resident_load_record(struct resident *r)
                         r->context->paths.record);
         qb_log(LOG_ERR, "this node will not be promoted: %s", err.text);
     } else if (ovnha_repl_exists(&r->sync->record) &&
-               keep(r, &r->sync->record, &err) != OVNHA_OK) {
+               ovnha_sync_store(r, &r->sync->record, &err) != OVNHA_OK) {
         qb_log(LOG_ERR, "%s", err.text);
     }
     if (ovnha_resident_read_shared(r, &err) != OVNHA_OK) {
         qb_log(LOG_WARNING, "%s", err.text);
     }
-}
-
-void ovnha_resident_obey_record(struct resident *r, const struct ovnha_repl_state *record,
-                                bool served)
-{
-    struct ovnha_err err;
-
-    if (r->sync->unreadable[0] ||
-        !ovnha_repl_supersedes(record, &r->sync->record, served)) {
-        return;
-    }
-    if (keep(r, record, &err) != OVNHA_OK) {
-        qb_log(LOG_ERR, "%s", err.text);
-        return;
-    }
-    log_record(OVNHA_LINE_OBEYS, &r->sync->record);
-    r->sync->unshared = false;
-    if (!ovnha_members_find(&r->sync->record.in_sync, ovnha_instance_node(r))) {
-        ovnha_sync_continuity_lost(r);
-    }
-    ovnha_resident_tell(r);
 }
 
 /*
@@ -143,6 +106,10 @@ static enum ovnha_result may_change(const struct resident *r,
         return ovnha_fail(err, OVNHA_ERR_REFUSED,
                           "the replication state in %s is unreadable",
                           r->sync->unreadable);
+    }
+    if (r->sync->store.has_received) {
+        return ovnha_fail(err, OVNHA_ERR_CONFLICT,
+                          "this node has not yet saved a newer replication state");
     }
     if (!ovnha_repl_supersedes(fresh, &r->sync->record, true)) {
         return ovnha_fail(err, OVNHA_ERR_CONFLICT,
@@ -219,7 +186,7 @@ static void after_failure(struct resident *r, const struct ovnha_repl_state *bef
         r->sync->unshared = true;
         log_record(OVNHA_LINE_RECORDS_ALONE, &r->sync->record);
         ovnha_resident_tell(r);
-    } else if (keep(r, before, &err) != OVNHA_OK) {
+    } else if (ovnha_sync_store(r, before, &err) != OVNHA_OK) {
         qb_log(LOG_ERR,
                "cannot roll back the replication state that the CIB did not "
                "accept: %s",
@@ -233,7 +200,7 @@ static enum ovnha_result put(struct resident *r, const struct ovnha_repl_state *
                              struct ovnha_err *err)
 {
     const struct ovnha_repl_state before = r->sync->record;
-    enum ovnha_result result = keep(r, fresh, err);
+    enum ovnha_result result = ovnha_sync_store(r, fresh, err);
 
     if (result != OVNHA_OK) {
         ovnha_err_wrap(err, "cannot save the replication state on this node");
@@ -265,7 +232,7 @@ put_ahead(struct resident *r, const struct ovnha_repl_state *fresh, struct ovnha
     enum ovnha_result result = may_change(r, fresh, err);
 
     if (result == OVNHA_OK) {
-        result = keep(r, fresh, err);
+        result = ovnha_sync_store(r, fresh, err);
     }
     if (result == OVNHA_OK) {
         r->sync->unshared = true;
@@ -370,7 +337,8 @@ void ovnha_resident_share_record(struct resident *r)
 {
     struct ovnha_err err;
 
-    if (r->sync->unkept && keep(r, &r->sync->record, &err) == OVNHA_OK) {
+    ovnha_sync_continue_storing(r, 0);
+    if (r->sync->unkept && ovnha_sync_store(r, &r->sync->record, &err) == OVNHA_OK) {
         qb_log(LOG_NOTICE, "%s is writable again", r->context->paths.record);
         ovnha_resident_tell(r);
         (void)!ovnha_resident_read_shared(r, &err); /* what was missed */

@@ -14,7 +14,6 @@
 #include "agent/resident/membership.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/roles.h"
-#include "agent/resident/storage.h"
 #include "agent/resident/synchronous.h"
 
 /* How long what a replica misses may be acknowledged while the record still names it.
@@ -73,23 +72,6 @@ static void watch_leaving(struct resident *r, const struct ovnha_duty *task,
     }
 }
 
-/* Slow voters can be a revision behind for long, so each revision has its own time. */
-static void note_progress(struct resident *r, const struct ovnha_duty_facts *facts)
-{
-    char why[OVNHA_ERR_SIZE];
-
-    if (r->sync->abandoned) {
-        struct ovnha_duty_facts earlier = *facts;
-
-        earlier.record = r->sync->awaited;
-        if (ovnha_repl_is_abandoned(&earlier, why)) {
-            return;
-        }
-    }
-    r->sync->abandoned = 0;
-    r->sync->awaited = facts->record;
-}
-
 /* The others could be promoted without this copy: they are more, and know of nothing that
  * is acknowledged meanwhile.  Whoever says that quorum does not matter has decided that.
  */
@@ -100,11 +82,10 @@ static void watch_members(struct resident *r, const struct ovnha_duty_facts *fac
                          strcmp(ovnha_membership_no_quorum_policy(r), "ignore") != 0;
     struct ovnha_err why;
 
-    note_progress(r, facts);
-    /* A voter may have to store its withdrawal first, which takes two flushes. */
     if (ovnha_resident_lasts(&r->sync->abandoned,
-                             matters && ovnha_repl_is_abandoned(facts, why.text),
-                             UNRECORDED_MS + 2 * ovnha_storage_flush_allowance_ms(r))) {
+                             matters && ovnha_repl_is_abandoned(facts, why.text) &&
+                                 !ovnha_peers_are_storing(r),
+                             UNRECORDED_MS)) {
         ovnha_resident_turn_read_only(r, why.text);
         r->sync->abandoned = 0;
     }

@@ -1,0 +1,143 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Saves the replication state on this node.
+ *
+ * The daemon waits for a revision of its own.  One from another node is saved in the
+ * background, because a replica that sends no heartbeats appears to lag.  It takes effect
+ * once it is on disk, as if its message had been delayed until then. */
+#include "private.h"
+
+#include <errno.h>
+#include <stdlib.h>
+
+#include <qb/qblog.h>
+
+#include <ovnha/log_line.h>
+#include <ovnha/stall.h>
+
+#include "agent/resident/instance.h"
+#include "agent/resident/peers.h"
+#include "agent/resident/storage.h"
+#include "agent/state/record_file.h"
+#include "agent/state/writer.h"
+
+/* The first interval of ovnha_resident_share_record(). */
+#define RECHECK_FIRST_MS 4000
+
+static int write_file(const void *aux)
+{
+    const struct resident *r = aux;
+
+    return ovnha_record_file_write(r->context->paths.record, &r->sync->store.writing,
+                                   NULL) == OVNHA_OK
+               ? 0
+               : errno;
+}
+
+static int run_job(struct resident *r, int wait_ms)
+{
+    return ovnha_io_job_run(&r->sync->store.job, write_file, r, wait_ms,
+                            ovnha_storage_write_limit_ms(r));
+}
+
+static enum ovnha_result conclude(struct resident *r, int errnum, struct ovnha_err *err)
+{
+    r->sync->unkept = errnum != 0;
+    if (errnum == 0) {
+        r->sync->record = r->sync->store.writing;
+        r->sync->recheck_ms = RECHECK_FIRST_MS;
+        r->sync->recheck_at = ovnha_deadline_after(ovnha_now(), r->sync->recheck_ms);
+    }
+    return ovnha_state_result(errnum, r->context->paths.record, err);
+}
+
+enum ovnha_result ovnha_sync_store(struct resident *r,
+                                   const struct ovnha_repl_state *record,
+                                   struct ovnha_err *err)
+{
+    struct resident_store *store = &r->sync->store;
+
+    if (ovnha_io_job_runs(&store->job)) {
+        return ovnha_state_result(ETIMEDOUT, r->context->paths.record, err);
+    }
+    store->writing = *record;
+    store->writes_received = false;
+    return conclude(r, run_job(r, OVNHA_BUSY_MAX_MS), err);
+}
+
+static void announce_received(struct resident *r)
+{
+    char *text = ovnha_repl_format_brief(&r->sync->record);
+
+    qb_log(LOG_NOTICE, OVNHA_LINE_OBEYS, text);
+    free(text);
+    r->sync->unshared = false;
+    if (!ovnha_members_find(&r->sync->record.in_sync, ovnha_instance_node(r))) {
+        ovnha_sync_continuity_lost(r);
+    }
+    ovnha_resident_tell(r);
+}
+
+/* After a failure, the state is read from the CIB when the file is writable again. */
+static void finish_received(struct resident *r, int errnum)
+{
+    struct resident_store *store = &r->sync->store;
+    const bool is_running = ovnha_io_job_runs(&store->job);
+    const bool is_known = is_running && r->sync->unkept;
+    struct ovnha_err err;
+
+    store->has_received =
+        is_running ||
+        (errnum == 0 && !ovnha_repl_same(&store->received, &store->writing));
+    if (conclude(r, errnum, &err) == OVNHA_OK) {
+        announce_received(r);
+    } else if (!is_known) {
+        qb_log(LOG_ERR, "%s", err.text);
+    }
+}
+
+/* The result of an own revision that has timed out is ignored, because its caller has
+ * given it up. */
+void ovnha_sync_continue_storing(struct resident *r, int wait_ms)
+{
+    struct resident_store *store = &r->sync->store;
+
+    while (ovnha_io_job_runs(&store->job) || store->has_received) {
+        if (!ovnha_io_job_runs(&store->job)) {
+            store->writing = store->received;
+            store->writes_received = true;
+        }
+        const int errnum = run_job(r, wait_ms);
+
+        if (store->writes_received && errnum != EINPROGRESS) {
+            finish_received(r, errnum);
+        }
+        if (ovnha_io_job_runs(&store->job)) {
+            return;
+        }
+    }
+}
+
+void ovnha_resident_obey_record(struct resident *r, const struct ovnha_repl_state *record,
+                                bool served)
+{
+    struct resident_store *store = &r->sync->store;
+    const struct ovnha_repl_state *newest =
+        store->has_received ? &store->received : &r->sync->record;
+
+    if (!r->sync->unreadable[0] && ovnha_repl_supersedes(record, newest, served)) {
+        store->received = *record;
+        store->has_received = true;
+        ovnha_sync_continue_storing(
+            r, ovnha_io_job_runs(&store->job) ? 0 : OVNHA_STATE_BRIEFLY_MS);
+    }
+}
+
+void ovnha_sync_await_storing(struct resident *r)
+{
+    ovnha_sync_continue_storing(r, OVNHA_BUSY_MAX_MS);
+}
+
+bool ovnha_sync_is_storing(const struct resident *r)
+{
+    return ovnha_io_job_runs(&r->sync->store.job) && !r->sync->unkept;
+}

@@ -77,6 +77,15 @@ def stall_table(samples: Samples) -> str:
         [label, *(cell(samples, system, "stall", metric) for system in systems)] for label, metric in rows.items()])
 
 
+def flush_table(samples: Samples) -> str:
+    systems = ("ours", "synchronous")
+    rows = {"Pause in a switchover": ("flushes-0", "outage_ms"),
+            "The same if each flush takes 0.7 s": ("flushes-700", "outage_ms"),
+            "The difference, in flushes": ("flushes", "in_series")}
+    return measured_table(head_of("Measurement", systems), [
+        [label, *(cell(samples, system, *key) for system in systems)] for label, key in rows.items()])
+
+
 def mode_tables(samples: Samples) -> dict[str, str]:
     return {"throughput": throughput_table(samples),
             "synchronous pauses": pause_table(samples, "synchronous"),

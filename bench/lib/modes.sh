@@ -6,6 +6,8 @@
 #   gate         memory and CPU use of the gate while 1,000 clients are connected and idle, with
 #                and without inactivity probes
 #   throughput   transactions per second and their latency, with one client and with 16
+#   flushes      how many slow flushes lengthen a switchover; all hosts get other disks for it, so this event
+#                has a session of its own
 #   stall        acknowledged writes lost if replication stalls and the active host is then lost;
 #                the host stays off, so this event must be the last of its session
 #
@@ -20,6 +22,7 @@ LOAD=$BUILDDIR/bench/load
 GATE_CLIENTS=${BENCH_GATE_CLIENTS:-1000}
 GATE_SECONDS=${BENCH_GATE_SECONDS:-20}
 WRITE_SECONDS=${BENCH_WRITE_SECONDS:-3}
+FLUSH_MS=700
 STALL_RATE=300 STALL_SECONDS=3
 
 # --- idle clients -----------------------------------------------------------------------------
@@ -86,6 +89,25 @@ event_throughput() {
 	sample_fsync
 	write_with 1
 	write_with 16
+}
+
+# --- slow flushes -----------------------------------------------------------------------------
+
+switchover_with_flushes_of() { # MILLISECONDS
+	local suffix=-$1
+	flushes_take "$1"
+	await settled
+	planned ban unban
+}
+
+# The count includes the flushes of other processes that a promotion waits behind.
+event_flushes() {
+	local fast slow
+	switchover_with_flushes_of 0
+	fast=$("$HISTORY" pause "$acks")
+	switchover_with_flushes_of $FLUSH_MS
+	slow=$("$HISTORY" pause "$acks")
+	sample in_series $(((${slow%% *} - ${fast%% *} + FLUSH_MS / 2) / FLUSH_MS))
 }
 
 # --- lost writes ------------------------------------------------------------------------------

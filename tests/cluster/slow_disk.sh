@@ -1,10 +1,12 @@
 # shellcheck shell=bash
 # SPDX-License-Identifier: Apache-2.0
 #
-# slow_disk.sh - disks whose flushes are slow, as on loaded shared storage.  Source it after lib.sh.
+# slow_disk.sh - disks whose flushes are slow, as on loaded shared storage, or that have a bad sector.  Source it
+# after lib.sh.
 #
 #   add_slow_disk node1    # for /var/lib/ovn and /var/lib/ovnha, before anything uses them
 #   flushes_take 700       # milliseconds, on all of these disks
+#   spoil_sector node1 FILE    # reads in the middle of the file fail with EIO
 #
 # Each disk is ext4 on a loop device, whose image tests/lib/slow_file serves.  The device and that process end
 # with the host.  As on a real disk, a flush also waits for the one that is in progress.
@@ -17,6 +19,21 @@ flushes_take() { # MILLISECONDS
 	echo $(($1 / 2)) >"$scratch/flush-delay"
 }
 
+# The file must be flushed, so that its blocks have a place and can leave the page cache.
+spoil_sector() { # HOST FILE
+	local block
+	block=$(on "$1" python3 -c 'import fcntl, os, struct, sys
+FIBMAP, FIGETBSZ = 1, 2
+file = os.open(sys.argv[1], os.O_RDONLY)
+ask = lambda request, number: struct.unpack("i", fcntl.ioctl(file, request, struct.pack("i", number)))[0]
+size = ask(FIGETBSZ, 0)
+print(ask(FIBMAP, os.fstat(file).st_size // 2 // size) * size)' "$2") || return
+	((block > 0)) || return
+	echo "$block" >"$scratch/bad-sector-$1"
+	on "$1" dd if="$2" iflag=nocache count=0 status=none
+	! on "$1" cat "$2" >/dev/null
+}
+
 # Not for ok, which runs its command in a subshell.
 add_slow_disk() { # HOST
 	local home server device code=0
@@ -27,7 +44,7 @@ add_slow_disk() { # HOST
 	truncate --size 128M "$home/image"
 	mkfs.ext4 -q -E nodiscard,lazy_itable_init=0 "$home/image"
 	setsid unshare --mount "$SOURCE/tests/lib/slow_file" "$home/image" "$home/file" "$scratch/flush-delay" \
-		</dev/null >"$home/log" 2>&1 &
+		"$scratch/bad-sector-$1" </dev/null >"$home/log" 2>&1 &
 	server=$!
 	wait_for "$LIMIT" test -s "/proc/$server/root$home/file" || bail_out "cannot use FUSE: $(<"$home/log")"
 	device=$(nsenter --target "$server" --mount losetup --find --show "$home/file") &&

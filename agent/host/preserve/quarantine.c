@@ -19,7 +19,7 @@
 #include "libovnha/copies/kept_copy.h"
 #include "libovnha/copies/kept_files.h"
 
-#define CHUNK_SIZE 32768
+#define CHUNK_SIZE 4096 /* the unit in which a copy skips what is unreadable */
 
 static const char *const reasons[] = {
     [OVNHA_QUARANTINE_DAMAGED] = "damaged",   [OVNHA_QUARANTINE_REPAIRED] = "repaired",
@@ -32,7 +32,8 @@ static bool is_repaired(const struct ovnha_kept_file *file)
     return strcmp(file->reason, reasons[OVNHA_QUARANTINE_REPAIRED]) == 0;
 }
 
-/* Whether 'source' has the contents of 'kept', followed by more only if it 'may_grow'. */
+/* Whether 'source' has the contents of 'kept', followed by more only if it 'may_grow'.
+ * Another copy would not have its unreadable parts either. */
 static bool has_contents(const char *source, const struct ovnha_kept_file *kept,
                          bool may_grow)
 {
@@ -41,11 +42,14 @@ static bool has_contents(const char *source, const struct ovnha_kept_file *kept,
     char found[CHUNK_SIZE], wanted[CHUNK_SIZE];
     bool same = a >= 0 && b >= 0;
     ssize_t n = 0;
+    off_t at = 0;
 
-    while (same && (n = read(b, wanted, sizeof wanted)) > 0) {
-        same = read(a, found, (size_t)n) == n && memcmp(found, wanted, (size_t)n) == 0;
+    for (; same && (n = read(b, wanted, sizeof wanted)) > 0; at += n) {
+        const ssize_t got = pread(a, found, (size_t)n, at);
+
+        same = got < 0 ? errno == EIO : got == n && memcmp(found, wanted, (size_t)n) == 0;
     }
-    same = same && n == 0 && (may_grow || read(a, found, 1) == 0);
+    same = same && n == 0 && (may_grow || pread(a, found, 1, at) == 0);
     if (a >= 0) {
         close(a);
     }

@@ -179,8 +179,8 @@ void ovnha_resident_tell(struct resident *r);
 void ovnha_resident_load_withdrawal(struct resident *r);
 /* Starts, continues or repeats the write, and waits up to `wait_ms` for it. */
 void ovnha_peers_save_withdrawal(struct resident *r, int wait_ms);
-/* Whether a peer reports progress in saving a replication state. */
-bool ovnha_peers_are_storing(const struct resident *r);
+/* Whether a voter reports progress in saving a replication state. */
+bool ovnha_peers_voter_is_storing(const struct resident *r);
 /* Call before a check of the servers, and ovnha_resident_beat() after it. */
 void ovnha_resident_sample_streams(struct resident *r);
 void ovnha_resident_beat(struct resident *r);

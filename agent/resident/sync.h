@@ -79,7 +79,9 @@ enum ovnha_result ovnha_resident_open_record(struct resident *r,
  * own active node.  On a slow disk, it is saved and takes effect after the return. */
 void ovnha_resident_obey_record(struct resident *r, const struct ovnha_repl_state *record,
                                 bool served);
-/* Whether such a write is running and making progress. */
+/* Whether such a record is not on disk yet.  Nothing may then build on this node's. */
+bool ovnha_sync_is_superseded(const struct resident *r);
+/* Whether its write is running and making progress. */
 bool ovnha_sync_is_storing(const struct resident *r);
 /* Waits for it.  Call before making a revision from the newest state. */
 void ovnha_sync_await_storing(struct resident *r);

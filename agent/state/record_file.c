@@ -173,7 +173,7 @@ enum ovnha_result ovnha_record_file_write(const char *path,
     char *text = ovnha_repl_format(record);
 
     if (!text) {
-        return ovnha_fail_errno(err, ENOMEM, "cannot write %s", path);
+        return ovnha_state_result(ENOMEM, path, err);
     }
     const struct storing storing = {path, text, record};
     const int errnum = store(&storing);

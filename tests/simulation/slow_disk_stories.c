@@ -3,6 +3,7 @@
 #include "stories.h"
 
 #include <stdio.h>
+#include <unistd.h>
 
 #include <ovnha/text.h>
 
@@ -92,19 +93,41 @@ static void slow_disks_do_not_fail_the_next_promotion(void **state)
     assert_int_equal(others[0]->managed.role_changes, changes + 1);
 }
 
-/* A disk that never stores the revision is not waited for. */
+/* The revision begins when the membership has changed, and has 10 s. */
 static void slow_disks_of_voters_must_make_progress(void **state)
 {
     struct host *others[2], *active = start(others);
+    const struct ovnha_repl_state before = active->helper->sync->record;
 
     (void)state;
-    slow_down_all(3000);
     others[1]->write_ms = 60000;
     power_off(others[0]);
-    pass(10000);
-    assert_ptr_equal(the_active(), active);
-    pass(SETTLE_MS);
-    assert_false(somebody_serves());
+    while (ovnha_repl_same(&active->helper->sync->record, &before)) {
+        pass(100);
+    }
+    pass(9000);
+    assert_true(accepts_writes(active));
+    pass(2500);
+    assert_false(accepts_writes(active));
+}
+
+static void slow_disks_get_a_withdrawal_before_the_daemon_exits(void **state)
+{
+    struct host *others[2];
+    char path[OVNHA_PATH_SIZE];
+
+    (void)state;
+    start(others);
+    others[0]->write_ms = 3000;
+    here = others[0];
+    ovnha_context_path(here->helper->context, OVNHA_STATE_WITHDRAWN, path);
+    ovnha_resident_withdraw(here->helper, "a test");
+    here = NULL;
+    assert_int_equal(access(path, F_OK), -1);
+    end_corosync(others[0]);
+    pass(2000);
+    assert_null(others[0]->helper);
+    assert_int_equal(access(path, F_OK), 0);
 }
 
 static void slow_disks_may_lose_the_rename_of_the_state(void **state)
@@ -138,6 +161,7 @@ static const struct CMUnitTest stories[] = {
     STORY(slow_disks_of_voters_are_waited_for),
     STORY(slow_disks_do_not_fail_the_next_promotion),
     STORY(slow_disks_of_voters_must_make_progress),
+    STORY(slow_disks_get_a_withdrawal_before_the_daemon_exits),
     STORY(slow_disks_may_lose_the_rename_of_the_state),
 };
 

@@ -120,6 +120,18 @@ static void test_an_attempt_is_made_from_the_newest_record(void **state)
     assert_int_equal(made->revision, c_record->revision + 1);
 }
 
+/* A node that stores a later attempt counts for this one too. */
+static void test_an_attempt_waits_while_a_later_one_is_saved(void **state)
+{
+    struct ovnha_request request;
+
+    (void)state;
+    begin(&request);
+    r->sync->store.has_received = true;
+    c_keeps(made);
+    assert_false(request.answered);
+}
+
 /*
  * Opening.
  */
@@ -179,6 +191,7 @@ int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(test_an_attempt_is_made_from_the_newest_record),
+        TEST(test_an_attempt_waits_while_a_later_one_is_saved),
         TEST(test_what_was_handed_over_is_complete),
         TEST(test_what_was_lost_is_not_complete),
         TEST(test_nothing_is_opened_when_the_cib_has_another),

@@ -43,6 +43,11 @@ struct told {
     _Atomic int failure;        /* the errno value of that */
 };
 
+/* Of the last two flushes in a directory. */
+struct flush_times {
+    _Atomic ovnha_msec last, previous;
+};
+
 /* What the child knows of a file. */
 struct kept {
     int fd;             /* see ovnha_file_hold() */
@@ -59,7 +64,8 @@ struct ovnha_file_sync {
     struct ovnha_files files;
     int (*sync)(int fd);
     struct told told[OVNHA_DB_MAX];
-    _Atomic ovnha_msec flush_ms[2]; /* of the last two flushes, of any file */
+    struct flush_times database_flushes, state_flushes;
+    ovnha_msec started_at;
     _Atomic int state_errnum;
 
     /* The child's, which begins with zeros. */
@@ -166,8 +172,23 @@ static void repair_notes(struct ovnha_file_sync *sync)
     }
 }
 
+static void note_flush(struct flush_times *times, ovnha_msec ms)
+{
+    atomic_store(&times->previous, atomic_exchange(&times->last, ms));
+}
+
+/* A single slow flush says little about the next one. */
+static ovnha_msec usual_flush_ms(const struct flush_times *times)
+{
+    const ovnha_msec last = atomic_load(&times->last);
+    const ovnha_msec previous = atomic_load(&times->previous);
+
+    return last < previous ? last : previous;
+}
+
 static void write_notes(struct ovnha_file_sync *sync)
 {
+    const ovnha_msec began_at = ovnha_now();
     const struct ovnha_files *files = &sync->files;
     struct ovnha_file_note fresh[OVNHA_DB_MAX] = {{.date = 0}};
 
@@ -182,6 +203,9 @@ static void write_notes(struct ovnha_file_sync *sync)
     sync->to_note = ovnha_file_notes_write_identities(files->notes, files->name, fresh,
                                                   sync->identity, files->n, NULL) != OVNHA_OK;
     sync->noted_at = sync->to_note ? 0 : ovnha_now();
+    if (sync->noted_at) { /* the file and its directory */
+        note_flush(&sync->state_flushes, (sync->noted_at - began_at) / 2);
+    }
     for (size_t i = 0; i < files->n; i++) {
         atomic_store(&sync->told[i].unnoted, sync->to_note);
     }
@@ -201,12 +225,6 @@ static void mark_flushed(struct told *told, ovnha_msec began_at, off_t size)
     atomic_store(&told->flushed_at, began_at);
     atomic_store(&told->flushed_size, (uint64_t)size);
     atomic_store(&told->is_pending, false);
-}
-
-static void measure_flush(struct ovnha_file_sync *sync, ovnha_msec began_at)
-{
-    atomic_store(&sync->flush_ms[1], atomic_load(&sync->flush_ms[0]));
-    atomic_store(&sync->flush_ms[0], ovnha_now() - began_at);
 }
 
 /* What is on disk afterwards is at least what was there before the call. */
@@ -242,7 +260,7 @@ static void sync_if_new(struct ovnha_file_sync *sync, size_t i)
             atomic_store(&told->failure, errno);
             atomic_store(&told->failed_inode, now.st_ino);
         } else {
-            measure_flush(sync, began_at);
+            note_flush(&sync->database_flushes, ovnha_now() - began_at);
             mark_flushed(told, began_at, now.st_size);
             atomic_store(&told->proven_at, ovnha_now());
             atomic_fetch_add(&sync->told[i].times, 1);
@@ -283,13 +301,16 @@ static void probe_disks(struct ovnha_file_sync *sync)
                      errnum ? errnum : ovnha_disk_room_lacks(sync->files.path[i], 0));
     }
     if (round.has_probed && !round.errnum) {
-        measure_flush(sync, began_at);
+        note_flush(&sync->database_flushes, ovnha_now() - began_at);
     }
     int errnum = 0;
 
     /* Both results appear together if one file system has both directories. */
     if (is_unproven(sync->noted_at) || atomic_load(&sync->told[0].unwritable)) {
+        const ovnha_msec probed_at = ovnha_now();
+
         errnum = ovnha_disk_probe_beside(sync->files.notes, &round);
+        note_flush(&sync->state_flushes, ovnha_now() - probed_at);
         sync->noted_at = errnum ? 0 : ovnha_now();
     }
     atomic_store(&sync->state_errnum, errnum);
@@ -364,6 +385,7 @@ enum ovnha_result ovnha_file_sync_start(const struct ovnha_files *files,
     fresh->child = OVNHA_CHILD_NONE;
     fresh->files = *files;
     fresh->sync = sync;
+    fresh->started_at = ovnha_now();
     for (size_t i = 0; i < files->n; i++) {
         mark_flushed(&fresh->told[i], ovnha_now(), 0);
     }
@@ -385,8 +407,8 @@ struct ovnha_file_synced ovnha_file_sync_look(const struct ovnha_file_sync *file
     }
     const struct told *told = &files->told[i];
     const bool has_failed = atomic_load(&told->failed_inode) != 0;
-    const ovnha_msec last = atomic_load(&files->flush_ms[0]);
-    const ovnha_msec previous = atomic_load(&files->flush_ms[1]);
+    const ovnha_msec database_ms = usual_flush_ms(&files->database_flushes);
+    const ovnha_msec state_ms = usual_flush_ms(&files->state_flushes);
 
     return (struct ovnha_file_synced){.length = atomic_load(&told->length),
                                       .times = atomic_load(&told->times),
@@ -402,7 +424,9 @@ struct ovnha_file_synced ovnha_file_sync_look(const struct ovnha_file_sync *file
                                       .detached = atomic_load(&told->detached),
                                       .flushed_at = atomic_load(&told->flushed_at),
                                       .flushed_size = atomic_load(&told->flushed_size),
-                                      .flush_ms = last < previous ? last : previous,
+                                      .flush_ms = database_ms > state_ms ? database_ms
+                                                                         : state_ms,
+                                      .started_at = files->started_at,
                                       .is_pending = atomic_load(&told->is_pending),
                                       .written = atomic_load(&told->written)};
 }

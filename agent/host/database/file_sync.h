@@ -49,7 +49,8 @@ struct ovnha_file_synced {
     bool detached;       /* it was deleted, or replaced by a duplicate of itself */
     ovnha_msec flushed_at; /* everything written before then is on disk */
     uint64_t flushed_size; /* of the file then; unlike `length`, it awaits no notes */
-    ovnha_msec flush_ms;   /* the faster of the last two flushes, of any file */
+    ovnha_msec flush_ms;   /* lately, in the slower of the database and state directories */
+    ovnha_msec started_at; /* of the flushing */
     bool is_pending;       /* a flush has begun, and has not succeeded yet */
     bool needs_rewrite;    /* a sync has failed, which only a new file can remedy */
 };

@@ -120,7 +120,9 @@ void ovnha_resident_check_exit(struct resident *r)
         ovnha_sync_await_storing(r);
         withdraw_if_unrecorded(r);
         ovnha_peers_save_withdrawal(r, OVNHA_BUSY_MAX_MS);
-        ovnha_final_state_save(r);
+        if (!ovnha_sync_is_unsaved(r)) {
+            ovnha_final_state_save(r);
+        }
         say_goodbye(r);
         ovnha_resident_reply(&r->core->exit.request, "");
         qb_loop_stop(r->loop);

@@ -81,6 +81,7 @@ static enum ovnha_result set_up(struct resident *r, struct ovnha_err *err)
 
 static void tear_down(struct resident *r)
 {
+    ovnha_peers_save_withdrawal(r, OVNHA_BUSY_MAX_MS);
     ovnha_role_history_destroy(r);
     ovnha_resident_leave_aside(r);
     ovnha_pacemaker_stop_attributes(r);

@@ -579,9 +579,9 @@ bool ovnha_resident_hear_beat(struct resident *r, uint32_t nodeid, json_t *messa
             if (json_is_true(json_object_get(beat, "busy"))) {
                 peer->beat.busy_at = ovnha_now();
             }
-            if (json_is_true(json_object_get(beat, "storing"))) {
-                peer->beat.storing_until = ovnha_deadline_after(ovnha_now(), SLOW_MS);
-            }
+            peer->beat.storing_until = json_is_true(json_object_get(beat, "storing"))
+                                           ? ovnha_deadline_after(ovnha_now(), OVNHA_HUNG_MS)
+                                           : 0;
             ovnha_reachability_hear(r, i, json_object_get(beat, "reach"));
             ovnha_peers_take_listeners(peer, json_object_get(beat, "listeners"));
             if (take_streams(peer, streams) && ovnha_synchronous_is_on(r)) {

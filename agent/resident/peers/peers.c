@@ -8,6 +8,8 @@
 
 #include <ovnha/text.h>
 
+#include "agent/resident/sync.h"
+
 struct resident_peers *ovnha_peers_create(void)
 {
     return calloc(1, sizeof(struct resident_peers));
@@ -110,10 +112,14 @@ void ovnha_peers_token_missing(struct resident *r, size_t i)
     r->peers->peer[i].state.token[0] = '\0';
 }
 
-bool ovnha_peers_are_storing(const struct resident *r)
+bool ovnha_peers_voter_is_storing(const struct resident *r)
 {
     for (size_t i = 0; i < r->peers->n_peers; i++) {
-        if (!ovnha_deadline_passed(r->peers->peer[i].beat.storing_until, ovnha_now())) {
+        const struct resident_peer *peer = &r->peers->peer[i];
+
+        if (peer->state.present &&
+            ovnha_voters_find_id(&ovnha_sync_record(r)->voters, peer->state.id) &&
+            !ovnha_deadline_passed(peer->beat.storing_until, ovnha_now())) {
             return true;
         }
     }

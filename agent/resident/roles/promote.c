@@ -45,7 +45,7 @@ void ovnha_resident_check_promotion(struct resident *r)
         give_up(r, "the caller has disconnected");
     } else if (!ovnha_repl_same(ovnha_sync_record(r), &r->roles->promotion)) {
         give_up(r, "the replication state changed during the promotion");
-    } else if (ovnha_repl_is_committed(&facts)) {
+    } else if (ovnha_repl_is_committed(&facts) && !ovnha_sync_is_superseded(r)) {
         ovnha_synchronous_record_changed(r, &facts);
         ovnha_resident_reply(&r->roles->promoting, "");
     } else if (facts.quorate == OVNHA_NO) {

@@ -26,9 +26,10 @@ static void describe(const char *directory, int errnum, struct ovnha_err *out)
  * only harm its readers. */
 static bool is_silent(const struct resident *r, const struct ovnha_file_synced *synced)
 {
-    return ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_BACKUP &&
-           synced->proven_at &&
-           ovnha_deadline_passed(synced->proven_at + UNPROVEN_MS, ovnha_now());
+    const ovnha_msec since = synced->proven_at ? synced->proven_at : synced->started_at;
+
+    return ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_BACKUP && since &&
+           ovnha_deadline_passed(since + UNPROVEN_MS, ovnha_now());
 }
 
 static void assess_database(const struct resident *r, size_t i, struct ovnha_err *out)

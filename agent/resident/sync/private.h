@@ -43,7 +43,8 @@ struct resident_sync {
 
     /* upkeep.c: since when each condition has held, or 0. */
     ovnha_msec unrecorded; /* a replica cannot be removed from the in-sync set */
-    ovnha_msec abandoned;  /* too few voters store the state, and none is saving one */
+    ovnha_msec abandoned;  /* too few voters store `awaited` */
+    struct ovnha_repl_state awaited;
 
     /* In sync and quorate without interruption, so a promotion need not wait for the
      * peers' reports.  Written only in sync.c. */

@@ -107,7 +107,7 @@ static enum ovnha_result may_change(const struct resident *r,
                           "the replication state in %s is unreadable",
                           r->sync->unreadable);
     }
-    if (r->sync->store.has_received) {
+    if (ovnha_sync_is_superseded(r)) {
         return ovnha_fail(err, OVNHA_ERR_CONFLICT,
                           "this node has not yet saved a newer replication state");
     }

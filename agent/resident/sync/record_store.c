@@ -3,7 +3,7 @@
  *
  * The daemon waits for a revision of its own.  One from another node is saved in the
  * background, because a replica that sends no heartbeats appears to lag.  It takes effect
- * once it is on disk, as if its message had been delayed until then. */
+ * once it is on disk. */
 #include "private.h"
 
 #include <errno.h>
@@ -140,4 +140,9 @@ void ovnha_sync_await_storing(struct resident *r)
 bool ovnha_sync_is_storing(const struct resident *r)
 {
     return ovnha_io_job_runs(&r->sync->store.job) && !r->sync->unkept;
+}
+
+bool ovnha_sync_is_superseded(const struct resident *r)
+{
+    return r->sync->store.has_received;
 }

@@ -72,6 +72,23 @@ static void watch_leaving(struct resident *r, const struct ovnha_duty *task,
     }
 }
 
+/* Slow voters can be a revision behind for long, so each revision has its own time. */
+static void note_progress(struct resident *r, const struct ovnha_duty_facts *facts)
+{
+    char why[OVNHA_ERR_SIZE];
+
+    if (r->sync->abandoned) {
+        struct ovnha_duty_facts earlier = *facts;
+
+        earlier.record = r->sync->awaited;
+        if (ovnha_repl_is_abandoned(&earlier, why)) {
+            return;
+        }
+    }
+    r->sync->abandoned = 0;
+    r->sync->awaited = facts->record;
+}
+
 /* The others could be promoted without this copy: they are more, and know of nothing that
  * is acknowledged meanwhile.  Whoever says that quorum does not matter has decided that.
  */
@@ -82,10 +99,11 @@ static void watch_members(struct resident *r, const struct ovnha_duty_facts *fac
                          strcmp(ovnha_membership_no_quorum_policy(r), "ignore") != 0;
     struct ovnha_err why;
 
+    note_progress(r, facts);
     if (ovnha_resident_lasts(&r->sync->abandoned,
-                             matters && ovnha_repl_is_abandoned(facts, why.text) &&
-                                 !ovnha_peers_are_storing(r),
-                             UNRECORDED_MS)) {
+                             matters && ovnha_repl_is_abandoned(facts, why.text),
+                             UNRECORDED_MS) &&
+        !ovnha_peers_voter_is_storing(r)) {
         ovnha_resident_turn_read_only(r, why.text);
         r->sync->abandoned = 0;
     }

@@ -70,7 +70,7 @@ include libovnha/base/automake.mk
 lib_LTLIBRARIES = libovnha/libovnha.la
 libovnha_libovnha_la_SOURCES =
 libovnha_libovnha_la_LIBADD = libovnha/libcompat.la libovnha/libcore.la $(JANSSON_LIBS)
-libovnha_libovnha_la_LDFLAGS = $(AM_LDFLAGS) -version-info 2:0:1 \
+libovnha_libovnha_la_LDFLAGS = $(AM_LDFLAGS) -version-info 3:0:2 \
 	-Wl,--version-script=$(srcdir)/libovnha/libovnha.map
 EXTRA_libovnha_libovnha_la_DEPENDENCIES = libovnha/libovnha.map
 EXTRA_DIST += libovnha/libovnha.map

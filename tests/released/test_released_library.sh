@@ -36,6 +36,14 @@ flag() { # NAME: of the build's
 }
 read -ra compiler <<<"$(flag CC) $(flag JANSSON_CFLAGS)"
 
+unexported() { # functions that an installed header declares
+	(cd "$OVNHA_SRCDIR/libovnha" && printf '#include <%s>\n' ovnha/*.h) >"$work/installed.c"
+	"${compiler[@]}" -I"$OVNHA_SRCDIR/libovnha" -E -P "$work/installed.c" | tr '\n;' ' \n' |
+		grep -vw 'typedef\|static' | grep -oP '\bovnha_\w+(?=\()' | sort -u |
+		comm -23 - <(sed 's/.* //; s/@.*//' "$work/symbols" | sort)
+}
+is "each function of an installed header is there" "$(unexported 2>&1)" ""
+
 preprocess() { # INCLUDE-DIRECTORY OPTION...: all released headers, from there
 	(cd "$work/include" && printf '#include <%s>\n' ovnha/*.h) >"$work/all.h"
 	"${compiler[@]}" -E -I"$1" "${@:2}" -xc "$work/all.h"

@@ -174,25 +174,58 @@ static void test_any_lasting_faults(void **state)
     assert_int_equal(n_bad, 0);
 }
 
+static const struct CMUnitTest orders[] = {cmocka_unit_test(test_any_order),
+                                           cmocka_unit_test(test_any_synchronous_order)};
+static const struct CMUnitTest lasting[] = {cmocka_unit_test(test_any_lasting_faults)};
+
+static const struct {
+    const char *name;
+    const struct stories *stories;
+} groups[] = {
+    {"order", &(const struct stories){orders, sizeof orders / sizeof orders[0]}},
+    {"lasting", &(const struct stories){lasting, 1}},
+    {"host", &host_stories},
+    {"server", &server_stories},
+    {"record", &record_stories},
+    {"person", &person_stories},
+    {"northd", &northd_stories},
+    {"attempt", &attempt_stories},
+    {"lag", &lag_stories},
+    {"history", &history_stories},
+    {"synchronous", &synchronous_stories},
+    {"power", &power_stories},
+    {"promotion", &promotion_stories},
+    {"client", &client_stories},
+    {"move", &move_stories},
+    {"slow_disk", &slow_disk_stories},
+};
+
 #define STORIES_MAX 400
 
-int main(void)
+/* With --list, prints the groups. */
+int main(int argc, char **argv)
 {
-    static const struct stories *const all[] = {
-        &host_stories,        &server_stories,   &record_stories,    &person_stories,
-        &northd_stories,      &attempt_stories,  &lag_stories,       &history_stories,
-        &synchronous_stories, &power_stories,    &promotion_stories, &client_stories,
-        &move_stories,        &slow_disk_stories};
-    struct CMUnitTest tests[STORIES_MAX] = {cmocka_unit_test(test_any_order),
-                                            cmocka_unit_test(test_any_synchronous_order),
-                                            cmocka_unit_test(test_any_lasting_faults)};
-    size_t n = 3;
+    const bool lists = argc > 1 && strcmp(argv[1], "--list") == 0;
+    const char *group = getenv("OVNHA_TEST_GROUP");
+    struct CMUnitTest tests[STORIES_MAX] = {{NULL}};
+    size_t n = 0;
 
-    for (size_t i = 0; i < sizeof all / sizeof all[0]; i++) {
-        for (size_t j = 0; j < all[i]->n; j++) {
-            assert(n < STORIES_MAX);
-            tests[n++] = all[i]->story[j];
+    for (size_t i = 0; i < sizeof groups / sizeof groups[0]; i++) {
+        if (lists) {
+            puts(groups[i].name);
+        } else if (!group || strcmp(group, groups[i].name) == 0) {
+            assert(n + groups[i].stories->n <= STORIES_MAX);
+            memcpy(&tests[n], groups[i].stories->story,
+                   groups[i].stories->n * sizeof tests[0]);
+            n += groups[i].stories->n;
         }
+    }
+    if (lists) {
+        return 0;
+    }
+    if (n == 0) {
+        printf("Bail out! OVNHA_TEST_GROUP: no group '%s'; --list prints them\n", group);
+        return 1;
     }
     if (getenv("OVNHA_TEST_ONLY")) {
         cmocka_set_test_filter(getenv("OVNHA_TEST_ONLY"));

@@ -532,7 +532,9 @@ EXTRA_DIST += $(script_tests) \
 	tests/packaging/test-systemd \
 	tests/run/field \
 	tests/run/left_behind.py \
+	tests/run/results.py \
 	tests/run/run \
+	tests/run/summary \
 	tests/run/tap.py \
 	tests/run/times \
 	tests/upgrade \

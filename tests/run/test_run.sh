@@ -184,6 +184,57 @@ PLAN
 ends "things left behind" 1 1 "sleep 98765" "ovnha-sandbox-x" "/tmp."
 ok "they are removed" test -z "$(pgrep -f 'sleep 9876[5]')"
 
+# --- a suite that continues ---------------------------------------------------------------------
+
+mkdir -p clone/{tests/field,doc}
+for name in plain reads calls; do echo "echo $name >>$work/ran; $good" >"clone/tests/field/test-$name"; done
+echo ': doc/page.md' >>clone/tests/field/test-reads
+echo ': test-plain' >>clone/tests/field/test-calls
+touch clone/product.c clone/doc/page.md
+git -C clone init --quiet
+git -C clone add .
+git -C clone -c user.name=test -c user.email=test@example.org commit --quiet --message test
+
+resume() { # [LINE...]: prints the tests that ran
+	: >ran
+	printf '%s\n' 'group|1' 'test|plain|bash clone/tests/field/test-plain' 'test|reads|bash clone/tests/field/test-reads' \
+		'test|calls|bash clone/tests/field/test-calls' "step|lint|echo lint >>$work/ran" 'group|1' "$@" |
+		tr '|' '\t' | "$OVNHA_SRCDIR/tests/run/run" --resume clone suite >output 2>&1 || true
+	sort ran | xargs
+}
+
+after_editing() { # FILE
+	echo '# edited' >>"clone/$1"
+	resume
+}
+
+summarize() {
+	code=0
+	"$OVNHA_SRCDIR/tests/run/summary" suite >output || code=$?
+}
+
+# shellcheck disable=SC2016 # expanded by the made-up test
+is "a run is interrupted" "$(resume 'step|last|kill -TERM $PPID; sleep 60')" "calls lint plain reads"
+summarize
+ends "its summary" 0 1 "suite: did not reach its end"
+is "the next one continues" "$(resume "step|last|echo last >>$work/ran")" last
+summarize
+ends "its summary" 5 0
+is "a test is repeated with those that run it" "$(after_editing tests/field/test-plain)" "calls lint plain"
+is "a document repeats its readers" "$(after_editing doc/page.md)" "lint reads"
+git -C clone -c user.name=test -c user.email=test@example.org commit --quiet --all --message more
+is "a commit alone repeats nothing" "$(resume)" ""
+summarize
+ends "its summary" 4 0 "4 unchanged tests ran at"
+is "the product repeats everything" "$(after_editing product.c)" "calls lint plain reads"
+is "so does a new file" "$(after_editing tests/field/lib.sh)" "calls lint plain reads"
+resume "test|shaky|$(once again)" >/dev/null
+summarize
+ends "a failure" 5 1 "suite: FAILED: shaky"
+resume "test|shaky|$(once again)" >/dev/null
+summarize
+is "a later pass of the same files is a retry" "$code $(grep retry output)" "1 suite: passed only on a retry: shaky"
+
 # A misspelled tag would protect nothing.
 is "cluster tests use the known tags, and only those" \
 	"$(grep -rhoP '\b(ok|refused|is|prints|fail|ok_within \S+) "\[\K[a-z-]+(?=\] )' \

@@ -61,6 +61,7 @@ nobase_dist_doc_DATA = README CHANGELOG \
 	doc/development/contributing.md \
 	doc/development/files.md \
 	doc/development/log-messages.md \
+	doc/development/messages.md \
 	doc/development/protocol.md \
 	doc/disaster-recovery.md \
 	doc/doctor.md \

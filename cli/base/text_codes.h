@@ -23,6 +23,7 @@ enum ovnha_exit_cause {
     OVNHA_EXIT_OTHER,
     OVNHA_EXIT_CRASH, /* a server is gone, possibly because its file is damaged */
     OVNHA_EXIT_PACKAGE_MISMATCH,
+    OVNHA_EXIT_FAILED_DISK,
 };
 
 enum ovnha_exit_cause ovnha_exit_cause(const char *exit_reason);

@@ -311,7 +311,8 @@ lasting_failure(const struct ovnha_cli_cluster *before,
             continue;
         }
         if (ovnha_cli_role_runs(node->role)
-                ? ovnha_exit_is_schema_conflict(f->reason) &&
+                ? (ovnha_exit_is_schema_conflict(f->reason) ||
+                   ovnha_exit_cause(f->reason) == OVNHA_EXIT_FAILED_DISK) &&
                       (was_stuck || !is_known(before, f))
                 : strcmp(f->task, "start") == 0 &&
                       (node->failcount >= OVNHA_CLI_INFINITE || !is_known(before, f))) {
@@ -329,6 +330,11 @@ bool ovnha_cli_cannot_sync(const struct ovnha_cli_cluster *before,
     const struct ovnha_cli_failure *failure =
         one && one->online ? lasting_failure(before, now, one) : NULL;
 
+    if (failure && !ovnha_cli_role_runs(one->role) && is_known(before, failure)) {
+        snprintf(why, 300, "%.64s cannot start until an earlier failure is cleaned up (%.160s)",
+                 node, failure->reason);
+        return true;
+    }
     if (failure) {
         snprintf(why, 300, "%s %s: %s", node,
                  ovnha_cli_role_runs(one->role) ? "cannot get in sync" : "failed to start",

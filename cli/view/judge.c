@@ -254,14 +254,16 @@ void ovnha_by_recovery(struct ovnha_findings *f, const struct ovnha_cli_cluster 
             return;
         }
     }
-    const bool is_mismatch =
-        ovnha_exit_cause(failure->reason) == OVNHA_EXIT_PACKAGE_MISMATCH;
+    const enum ovnha_exit_cause cause = ovnha_exit_cause(failure->reason);
+    const bool is_mismatch = cause == OVNHA_EXIT_PACKAGE_MISMATCH;
     const char *timeout = find_expiry(cluster, failure->resource);
 
     ovnha_by_cleanup(
         f,
         is_mismatch ? "reinstall the previous OVN version (" OVNHA_SEE_DOWNGRADE "), then"
-                    : "fix the cause, then",
+        : cause == OVNHA_EXIT_FAILED_DISK
+            ? "unless that is done, repair it (" OVNHA_SEE("Failed file system") "), then"
+            : "fix the cause, then",
         failure->resource, failure->in_bundle, failure->guest);
     /* A failed stop blocks the resource until a cleanup. */
     if (timeout && !is_mismatch && strcmp(failure->task, "stop") != 0) {

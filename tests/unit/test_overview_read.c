@@ -306,6 +306,8 @@ static void test_exit_reasons_and_refusals_have_codes(void **state)
     assert_int_equal(ovnha_exit_cause(OVNHA_PACKAGE_MISMATCH ": nb would lose rows"),
                      OVNHA_EXIT_PACKAGE_MISMATCH);
     assert_int_equal(ovnha_exit_cause("nb has died (stale pidfile)"), OVNHA_EXIT_CRASH);
+    assert_int_equal(ovnha_exit_cause("the file system of /x has failed: I/O error"),
+                     OVNHA_EXIT_FAILED_DISK);
     assert_int_equal(ovnha_exit_cause("nb is hung"), OVNHA_EXIT_OTHER);
     assert_int_equal(ovnha_refusal_code("ovnha/verify was refused: unknown command"),
                      OVNHA_REFUSAL_UNKNOWN_COMMAND);

@@ -335,6 +335,7 @@ static enum ovnha_former_state former_state(const struct resident *r)
 static json_t *explain(const struct resident *r)
 {
     const char *former = ovnha_roles_promotion(r)->active;
+    const struct resident_peer *peer = ovnha_resident_peer(r, former);
     enum ovnha_role_cause cause = ovnha_role_history_expected_cause(r);
 
     if (cause == OVNHA_CAUSE_UNKNOWN) {
@@ -355,6 +356,8 @@ static json_t *explain(const struct resident *r)
         return json_sprintf("switchover from %s%s", former,
                             ovnha_reachability_has_given_way(r, former)
                                 ? ", which did not serve its clients"
+                            : peer && (peer->impediments & OVNHA_IS_UNWRITABLE)
+                                ? ", which could not write to its disk"
                                 : "");
     case OVNHA_CAUSE_SERVER_FAILURE:
         return json_sprintf("%s failed or was demoted without a switchover", former);

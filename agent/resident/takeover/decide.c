@@ -168,7 +168,7 @@ static void explain_stay(const struct resident *r,
     if (result->successor != OVNHA_NO_PEER) {
         ovnha_fail(out, OVNHA_ERR_REFUSED, "%s",
                    is_needed_as_voter(r)
-                       ? "no other node can be promoted without this node's vote"
+                       ? "no other node can be promoted until the instance there has stopped"
                        : "no other node was promoted when this node last gave way");
         return;
     }

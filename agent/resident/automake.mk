@@ -35,6 +35,7 @@ agent_libhelper_la_SOURCES += \
 	agent/resident/instance/row_digest.h \
 	agent/resident/instance/summary.c \
 	agent/resident/instance/summary.h \
+	agent/resident/instance/unflushed.c \
 	agent/resident/instance/watch.c \
 	agent/resident/membership.h \
 	agent/resident/membership/corosync.c \

@@ -491,6 +491,19 @@ static void set_db(struct ovnha_findings *f, size_t first,
 /* How long after a promotion it is normal that a replica is out of sync. */
 #define RECONNECT_S 60
 
+static bool has_failed_active_disk(const struct ovnha_overview *o)
+{
+    for (size_t n = 0; n < o->n_nodes; n++) {
+        for (size_t i = 0; i < o->node[n].n_dbs; i++) {
+            if (o->node[n].db[i].has_failed_disk &&
+                strcmp(o->node[n].name, o->cluster.record.active) == 0) {
+                return true;
+            }
+        }
+    }
+    return false;
+}
+
 static void judge_sync(const struct ovnha_overview *o,
                        const struct ovnha_overview_node *node, struct ovnha_findings *f)
 {
@@ -502,8 +515,12 @@ static void judge_sync(const struct ovnha_overview *o,
          ovnha_by_confirming_loss(f, &o->cluster))) {
         return;
     }
-    if (o->changed_at > 0 && llabs(age) < RECONNECT_S &&
-        !ovnha_reason_has_remedy(node->reason_code)) {
+    if (has_failed_active_disk(o)) {
+        ovnha_advise(f,
+                     "it cannot get in sync while the active node cannot write, but do "
+                     "not reinitialize it; " OVNHA_SEE("Failed file system"));
+    } else if (o->changed_at > 0 && llabs(age) < RECONNECT_S &&
+               !ovnha_reason_has_remedy(node->reason_code)) {
         ovnha_advise(f, "replicas reconnect and resync after a promotion; wait, then "
                         "check again: ovnha status");
     }

@@ -76,3 +76,16 @@ fail_file_system() { # DIRECTORY
 	device=$(readlink "/sys/dev/block/$(stat --format %Hd:%Ld "$path")") || return
 	[[ ${device##*/} == loop* ]] && echo "a test" >"/sys/fs/ext4/${device##*/}/trigger_fs_error"
 }
+
+# Replays the journal, as a repair does.  The file system cannot be frozen or failed afterwards.
+mount_again() { # HOST DIRECTORY [ITS-OTHER-MOUNT...]
+	local keeper=${freezable[$2]#/proc/}
+	kill -TERM "${keeper%%/*}"
+	wait_for "$LIMIT" not test -e "${freezable[$2]}" || return
+	wait_for "$LIMIT" has_no_process "$1" '^[^ ]*(ovsdb-server|ovnha-)' || return
+	on "$1" sh -ec 'name=$(cd /run && echo loop-*)
+		exec 3<"/dev/$name" # keeps the loop device
+		umount "$@" "/run/$name"
+		mount "/dev/$name" "/run/$name"
+		mount --bind "/run/$name/volume" "$1"' sh "${@:2}"
+}

@@ -166,16 +166,23 @@ static void check_for_failure(const struct ovnha_context *context,
         !lacks_server(context)) {
         return;
     }
-    disk->errnum = ovnha_bounded_io(probe_quickly, context->database_dir, PROBE_MS);
-    if (!ovnha_disk_has_failed(disk->errnum)) {
+    const int databases =
+        ovnha_bounded_io(probe_quickly, context->database_dir, PROBE_MS);
+    const int state =
+        ovnha_bounded_io(probe_quickly, context->paths.durable_dir, PROBE_MS);
+    const bool is_of_databases = ovnha_disk_has_failed(databases);
+
+    if (!is_of_databases && !ovnha_disk_has_failed(state)) {
         return;
     }
-    disk->can_vote =
-        ovnha_bounded_io(probe_quickly, context->paths.durable_dir, PROBE_MS) == 0 &&
-        access(context->paths.record, F_OK) == 0;
+    disk->errnum = is_of_databases ? databases : state;
+    disk->can_vote = state == 0 && access(context->paths.record, F_OK) == 0;
+    /* Running, a node that cannot vote would keep the others from a majority. */
     if (disk->can_vote || facts->action == OVNHA_START) {
         disk->state = OVNHA_DISK_FAILED;
-        ovnha_text_copy(disk->path, sizeof disk->path, context->database_dir);
+        ovnha_text_copy(disk->path, sizeof disk->path,
+                        is_of_databases ? context->database_dir
+                                        : context->paths.durable_dir);
     }
 }
 

@@ -216,6 +216,7 @@ static bool is_lacking(const struct resident *r)
 
 void ovnha_resident_keep_link(struct resident *r)
 {
+    ovnha_instance_guard_unflushed_rows(r);
     if (ovnha_repl_is_current(ovnha_sync_record(r), r->instance->facts.self)) {
         memset(&r->instance->tried, 0, sizeof r->instance->tried);
     }

@@ -105,6 +105,7 @@ struct resident_instance {
     /* follow.c */
     ovnha_msec loads_since;     /* this replica waits for its turn to load; or 0 */
     ovnha_msec reconnected_for; /* when the last handled generation was first seen */
+    bool is_ahead_of_disk;      /* it has rows that the active node could not flush */
     ovnha_msec lacking_since;   /* nothing arrives from a present active node; or 0 */
 
     struct ovnha_announced tried; /* last, since this replica fell out of sync */
@@ -152,5 +153,8 @@ enum ovnha_result ovnha_resident_transact(struct resident *r, size_t i,
 void ovnha_resident_watch_northd(struct resident *r, pid_t pid);
 /* Whether the process has exited or was never watched. */
 bool ovnha_resident_has_ended(const struct resident *r, pid_t pid);
+
+/* unflushed.c.  Call on every turn. */
+void ovnha_instance_guard_unflushed_rows(struct resident *r);
 
 #endif

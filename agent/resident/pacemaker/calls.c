@@ -207,17 +207,23 @@ static bool answer_with_unsaved_removal(const struct resident *r,
     return blocks;
 }
 
-/* A node that has stopped counts as off, so its successor then needs no vote from it. */
+/* A node that has stopped counts as off, so the others then need no vote from it.  The
+ * active node stays for as long as it can write to its databases. */
 static bool answer_with_failed_disks(const struct resident *r,
                                      struct ovnha_request *request)
 {
-    const bool blocks = ovnha_takeover_blocks_successor(r) &&
-                        *ovnha_storage_state_failure(r) &&
-                        *ovnha_storage_write_trouble(r, 0);
+    const bool is_replica = ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_BACKUP;
+    const char *failure = ovnha_storage_state_failure(r);
+    const bool blocks =
+        *failure && (is_replica ? !ovnha_peers_can_commit_record(r, ovnha_sync_record(r))
+                                : ovnha_takeover_blocks_successor(r) &&
+                                      *ovnha_storage_write_trouble(r, 0));
 
     if (blocks) {
-        qb_log(LOG_ERR, "%s", ovnha_storage_write_trouble(r, 0));
-        reply(request, OVNHA_OCF_FAILED_PROMOTED, ovnha_storage_write_trouble(r, 0));
+        failure = is_replica ? failure : ovnha_storage_write_trouble(r, 0);
+        qb_log(LOG_ERR, "%s", failure);
+        reply(request, is_replica ? OVNHA_OCF_ERR_GENERIC : OVNHA_OCF_FAILED_PROMOTED,
+              failure);
     }
     return blocks;
 }

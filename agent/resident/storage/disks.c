@@ -9,8 +9,9 @@
 #include "agent/resident/instance.h"
 #include "libovnha/rules/disk_rule.h"
 
-/* Several rounds of the flushing child on a slow disk. */
-#define UNPROVEN_MS 30000
+/* Several rounds of the flushing child, and on a slow disk the flushes of one round. */
+#define UNPROVEN_MS   30000
+#define ROUND_FLUSHES 6
 
 static void describe(const char *directory, int errnum, struct ovnha_err *out)
 {
@@ -29,7 +30,10 @@ static bool is_silent(const struct resident *r, const struct ovnha_file_synced *
     const ovnha_msec since = synced->proven_at ? synced->proven_at : synced->started_at;
 
     return ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_BACKUP && since &&
-           ovnha_deadline_passed(since + UNPROVEN_MS, ovnha_now());
+           ovnha_deadline_passed(since + UNPROVEN_MS +
+                                     (ovnha_msec)ROUND_FLUSHES *
+                                         ovnha_storage_flush_allowance_ms(r),
+                                 ovnha_now());
 }
 
 static void assess_database(const struct resident *r, size_t i, struct ovnha_err *out)

@@ -332,6 +332,7 @@ integration_tests = \
 	tests/integration/test_ordering_probe_real \
 	tests/integration/test_outage_real \
 	tests/integration/test_row_store_real \
+	tests/integration/test_tls_real \
 	tests/integration/test_unixctl_real \
 	tests/integration/test_verify_real
 # Written in bash; they need no root.

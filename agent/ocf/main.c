@@ -15,6 +15,7 @@
 #include "agent/host/checks/option_check.h"
 #include "agent/host/service/log_levels.h"
 #include "agent/host/service/start_settings.h"
+#include "agent/host/checks/tls_monitor.h"
 #include "agent/host/checks/units.h"
 #include "agent/proxy/guest.h"
 #include "agent/proxy/outage.h"
@@ -144,6 +145,9 @@ static void perform(const struct ovnha_context *context, struct ovnha_operation 
     if (is_blocked || operation->action == OVNHA_STOP ||
         !is_done_by_daemon(context, operation)) {
         ovnha_operation_run(operation, invocation);
+        if (operation->action == OVNHA_MONITOR && !is_blocked) {
+            ovnha_tls_monitor_databases(invocation, context->deadline);
+        }
         if (invocation->proxied) {
             ovnha_guest_conclude(invocation, &operation->answer);
         }

@@ -16,6 +16,7 @@
 #include "agent/host/service/ovn_services.h"
 #include "agent/host/service/run_northd.h"
 #include "agent/host/checks/tls_check.h"
+#include "agent/host/checks/tls_monitor.h"
 #include "agent/host/checks/units.h"
 #include "agent/host/service/hang_check.h"
 #include "agent/host/service/northd_silence.h"
@@ -141,6 +142,9 @@ static enum ovnha_ocf monitor(const struct ovnha_invocation *invocation)
     switch (ovnha_northd_monitor(&context, &pid, &verdict)) {
     case OVNHA_NORTHD_ACTIVE:
     case OVNHA_NORTHD_STANDBY:
+        ovnha_tls_monitor(invocation, context.paths.northd_pidfile,
+                          context.northd_tls.privkey ? &context.northd_tls : NULL, false,
+                          true, context.deadline);
         return check_connections(&context, pid, 0, OVNHA_OCF_DEGRADED);
     case OVNHA_NORTHD_ABSENT:
         return OVNHA_OCF_NOT_RUNNING;

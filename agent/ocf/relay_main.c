@@ -14,6 +14,7 @@
 #include "agent/host/listeners/relay_progress.h"
 #include "agent/host/listeners/run_relay.h"
 #include "agent/host/checks/tls_check.h"
+#include "agent/host/checks/tls_monitor.h"
 #include "agent/host/service/hang_check.h"
 #include "libovnha/base/server_progress.h"
 #include "metadata.h"
@@ -132,6 +133,16 @@ static enum ovnha_relay_state await_answer(const struct ovnha_relay *relay, pid_
     return state;
 }
 
+static void renew_tls(const struct ovnha_relay *relay)
+{
+    const struct ovnha_relay_params *params = &relay->params;
+
+    ovnha_tls_monitor(relay->invocation, relay->pidfile,
+                      ovnha_relay_params_use_tls(params) ? &params->tls : NULL,
+                      params->protocol == OVNHA_SSL,
+                      strstr(params->source, "ssl:") != NULL, relay->deadline);
+}
+
 static enum ovnha_ocf monitor(const struct ovnha_invocation *invocation)
 {
     struct ovnha_relay relay;
@@ -153,6 +164,9 @@ static enum ovnha_ocf monitor(const struct ovnha_invocation *invocation)
         return ovnha_program_report(invocation, OVNHA_OCF_ERR_GENERIC, err.text);
     }
     ovnha_run_relay_raise_backlog(&relay, pid);
+    if (state != OVNHA_RELAY_ABSENT) {
+        renew_tls(&relay);
+    }
     switch (state) {
     case OVNHA_RELAY_SERVES:
         ovnha_relay_forget_progress(&relay);

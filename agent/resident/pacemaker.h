@@ -90,7 +90,10 @@ void ovnha_resident_note_awaited(struct resident *r,
 void ovnha_resident_write_attributes(struct resident *r);
 /* Forgets what was published, so that everything is written again. */
 void ovnha_resident_publish_anew(struct resident *r);
+/* Makes the servers load renewed TLS files, in a task. */
 void ovnha_resident_watch_certificate(struct resident *r);
+/* For the status: why the files are not loaded or unfit for replicas, or null. */
+json_t *ovnha_pacemaker_describe_tls(const struct resident *r);
 
 /* Repeats the checks of a start in a task. */
 void ovnha_pacemaker_watch_readiness(struct resident *r);
@@ -100,8 +103,7 @@ const char *ovnha_pacemaker_hindrance(const struct resident *r);
  * restart after its failed promotion could fail too, and Pacemaker would then ban it
  * beyond the end of the cause. */
 unsigned ovnha_pacemaker_readiness(const struct resident *r);
-/* Whether the servers may still use a certificate that has expired.  They do not load
- * every renewal. */
+/* Whether a certificate in the chain that a server has loaded has expired. */
 bool ovnha_pacemaker_may_hold_expired(const struct resident *r);
 /* Why the gates of this replica could not start, or "". */
 const char *ovnha_pacemaker_gate_obstacle(const struct resident *r);

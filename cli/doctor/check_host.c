@@ -47,6 +47,10 @@ void ovnha_check_certificates(const struct ovnha_doctor_facts *facts,
     const struct ovnha_doctor_host *host = &facts->host;
     const int64_t now = (int64_t)time(NULL), left = host->certificate_until - now;
 
+    if (host->tls_trouble[0] && (!host->certificate[0] || left > 0)) {
+        ovnha_say(findings, OVNHA_WARNING, "%s", host->tls_trouble);
+        ovnha_advise(findings, "see \"Expired certificate\" in doc/troubleshooting.md");
+    }
     if (!host->certificate[0] ||
         !ovnha_tls_ends_soon(host->certificate_from, host->certificate_until, now)) {
         return;

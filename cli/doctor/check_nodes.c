@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cli/view/judge_readiness.h"
+#include "cli/view/judge_tls.h"
 
 void ovnha_check_node_versions(const struct ovnha_doctor_facts *facts,
                                struct ovnha_findings *findings)
@@ -55,7 +56,11 @@ void ovnha_check_readiness(const struct ovnha_doctor_facts *facts,
         if (!is_reported) {
             (void)ovnha_find_not_ready(findings, facts->all, node);
         }
+        if (node != facts->self || !facts->host.tls_trouble[0]) {
+            ovnha_find_tls_trouble(findings, node);
+        }
     }
+    ovnha_find_service_tls_trouble(findings, facts->cluster);
 }
 
 /* A second is what people see in logs. */

@@ -173,8 +173,8 @@ const struct ovnha_check ovnha_checks[] = {
      "file. The second check needs root, and is skipped if files has a finding.",
      NODE, ovnha_check_user},
     {"certificates",
-     "A certificate expires within 30 days or, if it was issued for less than 90 "
-     "days, is in the last third of its lifetime.",
+     "Replicas could not use the TLS files, or a certificate in use or its CA expires "
+     "within 30 days or the last third of its lifetime, whichever is shorter.",
      NODE, ovnha_check_certificates},
     {"units", "The distribution's systemd units would start their own servers.", NODE,
      ovnha_check_units},

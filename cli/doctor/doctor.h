@@ -61,6 +61,7 @@ struct ovnha_doctor_host {
     char old_file[64]; /* settings of the distribution's units, which have no effect here
                         */
     char old_options[256];
+    char tls_trouble[512]; /* why a replica could not use the TLS files */
     char certificate[256]; /* the one that ends first; "": none is used */
     int64_t certificate_from, certificate_until; /* in s since 1970 */
     char installed[OVNHA_OVERVIEW_WORD];         /* the version of ovsdb-server on disk */

@@ -90,10 +90,13 @@ static void look_at_files(const struct ovnha_params *params,
     if (ovnha_params_check_host(params, &err) != OVNHA_OCF_SUCCESS) {
         ovnha_text_copy(host->host_trouble, sizeof host->host_trouble, err.text);
     } else {
-        const struct ovnha_tls_end end = ovnha_tls_first_end(params, within(PROGRAM_MS));
+        const struct ovnha_tls_end end = ovnha_tls_first_end(params, within(2 * PROGRAM_MS));
 
         if (ovnha_tls_check(params, within(PROGRAM_MS), &err) != OVNHA_OCF_SUCCESS) {
             ovnha_text_copy(host->host_trouble, sizeof host->host_trouble, err.text);
+        } else {
+            ovnha_tls_check_peers(params, within(2 * PROGRAM_MS), &err);
+            ovnha_text_copy(host->tls_trouble, sizeof host->tls_trouble, err.text);
         }
         ovnha_text_copy(host->certificate, sizeof host->certificate,
                         end.file ? end.file : "");
@@ -160,6 +163,7 @@ static void take_results(struct ovnha_doctor_host *host,
 {
     TAKE_TEXT(host->host_trouble, found->host_trouble);
     TAKE_TEXT(host->user_trouble, found->user_trouble);
+    TAKE_TEXT(host->tls_trouble, found->tls_trouble);
     TAKE_TEXT(host->certificate, found->certificate);
     host->certificate_from = found->certificate_from;
     host->certificate_until = found->certificate_until;

@@ -10,6 +10,7 @@
 #include "cli/view/judge_bundle.h"
 #include "cli/view/judge_listeners.h"
 #include "cli/view/judge_synchronous.h"
+#include "cli/view/judge_tls.h"
 #include "cli/view/relay.h"
 #include "cli/view/restore_mark.h"
 #include "cli/view/takeover.h"
@@ -667,6 +668,7 @@ void ovnha_overview_judge(const struct ovnha_overview *o, struct ovnha_findings 
         ovnha_find_failed_action(f, &o->cluster, &o->cluster.failure[i]);
     }
     ovnha_find_lost_relays(f, o);
+    ovnha_find_service_tls_trouble(f, &o->cluster);
     judge_services(o, f);
     ovnha_find_rejected_parameters(f, &o->cluster);
     ovnha_find_unfinished_rollout(f, &o->cluster);

@@ -6,6 +6,7 @@
 #include "cli/view/bundle.h"
 #include "cli/view/judge.h"
 #include "cli/view/judge_readiness.h"
+#include "cli/view/judge_tls.h"
 #include "cli/base/text_codes.h"
 #include "damage.h"
 
@@ -632,6 +633,7 @@ static void judge_copy(const struct ovnha_overview *o,
         judge_northd(o, node, f);
     }
     judge_changes(o, node, f);
+    ovnha_find_tls_trouble(f, node);
     (void)ovnha_find_not_ready(f, o, node);
     if (o->cluster.record_known && runs) {
         judge_sync(o, node, f);

@@ -121,6 +121,16 @@ static bool certificate_blocks_replication(const struct pair *p)
            (same_node(p) || cause_is_promoted(p));
 }
 
+static bool tls_blocks_replication(const struct pair *p)
+{
+    return p->cause_node->has_unfit_tls && (same_node(p) || cause_is_promoted(p));
+}
+
+static bool same_tls_trouble(const struct pair *p)
+{
+    return is(p->cause_node->tls_trouble, p->effect_node->tls_trouble);
+}
+
 static bool own_certificate_has_expired(const struct pair *p)
 {
     return same_node(p) &&
@@ -397,6 +407,7 @@ static const struct rule {
      always},
 
     /* Why a replica does not replicate, or is out of sync. */
+    {{F(TLS_FILES)}, {F(NOT_REPLICATING)}, tls_blocks_replication},
     {{F(NOT_READY)}, {F(NOT_REPLICATING)}, same_node},
     {{F(DISK)}, {F(NOT_REPLICATING), SERVER_DOWN}, same_server},
     {{F(CERTIFICATE)}, {F(NOT_REPLICATING)}, certificate_blocks_replication},
@@ -452,6 +463,7 @@ static bool is_repetition(const struct pair *p)
     return ovnha_finding_has(p->effect, OVNHA_ONCE_PER_CLUSTER) ||
            (ovnha_finding_has(p->effect, OVNHA_ONCE_PER_NODE) && same_presence(p)) ||
            (p->effect->kind == F(CERTIFICATE) && same_expiry(p)) ||
+           (p->effect->kind == F(TLS_FILES) && same_tls_trouble(p)) ||
            (p->effect->kind == F(FAILED_ACTION) && same_failure(p));
 }
 

@@ -32,6 +32,9 @@ static void find_unserved(struct ovnha_findings *f,
             "if it fails, check on %.64s: nft list ruleset",
             node->name);
     }
+    if (node->has_unfit_tls && strncmp(db->service.address, "ssl:", 4) == 0) {
+        ovnha_advise(f, "on %.64s, %s", node->name, node->tls_trouble);
+    }
     if (db->service.is_overloaded) {
         ovnha_advise(f, "%s", OVNHA_SEE("Overloaded server"));
     } else if (db->service.is_relay) {
@@ -75,6 +78,9 @@ static void find_gave_way(struct ovnha_findings *f, const struct ovnha_overview 
                        node->gave_way, state);
     ovnha_advise(f, "on %.64s, check the firewall and any TLS files: nft list ruleset",
                  node->name);
+    if (node->has_unfit_tls) {
+        ovnha_advise(f, "on %.64s, %s", node->name, node->tls_trouble);
+    }
     if (node->gave_way_for_good) {
         ovnha_advise(
             f,

@@ -54,6 +54,8 @@ enum ovnha_finding_trait {
     X(NOT_IN_SYNC, "not-in-sync", 0)                                                     \
     X(NOT_READY, "not-ready", 0)                                                         \
     X(CERTIFICATE, "certificate", 0)                                                     \
+    X(TLS_FILES, "tls-files", 0)                                                         \
+    X(SERVICE_TLS, "service-tls", 0)                                                     \
     X(REJECTED_PARAMETER, "rejected-parameter", 0)                                       \
     X(BANNED, "banned", 0)                                                               \
     X(NO_HELPER, "no-helper", 0)                                                         \

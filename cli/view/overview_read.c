@@ -412,6 +412,8 @@ static void take_answer(struct ovnha_overview_node *node, json_t *from)
     WORD(from, "down-interface", node->down_interface);
     WORD(from, "not-ready", node->not_ready);
     node->has_checked = json_is_string(json_object_get(from, "not-ready"));
+    WORD(json_object_get(from, "tls"), "trouble", node->tls_trouble);
+    node->has_unfit_tls = flag(json_object_get(from, "tls"), "unfit");
     node->northd_stalled_ms = number(json_object_get(from, "northd-stall"), "ms");
     node->northd_is_failing = flag(json_object_get(from, "northd-stall"), "failing");
     WORD(json_object_get(from, "gave-way"), "cause", node->gave_way);

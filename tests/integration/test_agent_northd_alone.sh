@@ -99,6 +99,18 @@ ok_within 30 "it recovers with the servers" monitor_is 0
 is "without a restart" "$(northd_pid 1)" "$northd"
 northd stop 0
 
+expecting="a renewed certificate for the same key"
+make_certificate northd other
+tls=(OCF_RESKEY_privkey="$work/northd.key" OCF_RESKEY_cert="$work/northd.pem" OCF_RESKEY_cacert="$work/ovn.pem")
+northd start 0 "${tls[@]}"
+ok_within 30 "the servers reject the first one" monitor_is 190
+nbctl 1 ls-add renewed
+sign_request northd ovn northd.pem
+ok_within 60 "a monitor makes it load the second one" monitor_is 0
+ok_within 30 "it computes" has_datapath 1 renewed
+northd stop 0
+tls=(OCF_RESKEY_privkey="$work/ovn.key" "OCF_RESKEY_"{cert,cacert}"=$work/ovn.pem")
+
 is_degraded() { # DESCRIPTION REASON NAME=VALUE...
 	local expecting=$1
 	northd start 0 "${@:2}"

@@ -17,9 +17,9 @@ set -eu
 
 readonly RELOAD="touch /etc/ovn/ovn.pem /etc/ovn/ovn.key"
 
-serves() { # FILE: the server presents this certificate
+serves() { # FILE [PORT]: the server presents this certificate
 	local presented
-	presented=$(openssl s_client -connect "$vip:6641" -cert old.pem -key old.key </dev/null | openssl x509)
+	presented=$(openssl s_client -connect "$vip:${2-6641}" -cert old.pem -key old.key </dev/null | openssl x509)
 	[[ $presented == "$(<"$1")" ]]
 }
 
@@ -32,6 +32,26 @@ replace() { # FILE NAME
 	cp "$1" "/etc/ovn/$2"
 	ctl 1 nb version >/dev/null
 	ctl 1 nb version >/dev/null
+}
+
+# Without a cluster, a monitor does what the daemon would.
+monitor_says() { # [TEXT]: nothing by default
+	run 1 monitor "${as_promoted[@]}"
+	local trouble
+	trouble=$(head -n 1 "${noted_in-$(pidfile 1 nb)}.tls" | cut -d'"' -f2)
+	echo "exit code $code: $trouble"
+	[[ $code == "${running-8}" && $trouble == *"${1-}"* && (${1-} || ! $trouble) ]]
+}
+
+is_renewed() { # DESCRIPTION FILE
+	ok "$1: a monitor finds no trouble" monitor_says
+	ok "[outage] $1: it is presented" serves "$2"
+}
+
+is_held_back() { # FILE TEXT: the server has second.pem
+	replace "$1" ovn.pem
+	ok "$1: the reason is reported" monitor_says "is not loaded: $2"
+	ok "[outage] $1: the server keeps its certificate" serves second.pem
 }
 
 session_sees() { # SWITCH
@@ -68,6 +88,84 @@ replace renewed.pem ovn.pem
 $RELOAD
 ok_within 30 "[outage] a new certificate for the same key is loaded" serves renewed.pem
 
+replace second.pem ovn.pem
+is_renewed "the same key, without a touch" second.pem
+times=$(stat -c %y /etc/ovn/*)
+ok "another monitor finds no trouble" monitor_says
+is "and leaves the files alone" "$(stat -c %y /etc/ovn/*)" "$times"
+
+replace first.key ovn.key
+ok "a key without its certificate is reported" monitor_says "no matching set"
+ok "[outage] the server keeps its pair" serves second.pem
+replace first.pem ovn.pem
+is_renewed "the certificate after its key" first.pem
+
+replace second.pem ovn.pem
+ok "a certificate without its key is reported" monitor_says "no matching set"
+ok "[outage] the server keeps its pair" serves first.pem
+replace first.key ovn.key
+refused "the old key is written again, and the server drops it" admits old
+ok "that is reported" monitor_says "no matching set"
+replace second.key ovn.key
+is_renewed "the key follows" second.pem
+
+sign_for second old-ca server-only.pem now tomorrow extendedKeyUsage=serverAuth
+sign_for second old-ca client-only.pem now tomorrow extendedKeyUsage=clientAuth
+sign_for second old-ca future.pem "1 hour" tomorrow
+sign_for second old-ca expired.pem yesterday "1 hour ago"
+sign_for middle old-ca middle.pem now tomorrow basicConstraints=CA:TRUE
+sign_request second middle leaf.pem
+cat leaf.pem middle.pem >chain.pem
+sign_request second new-ca foreign.pem
+is_held_back server-only.pem "/etc/ovn/ovn.pem is not valid for a client"
+is_held_back client-only.pem "/etc/ovn/ovn.pem is not valid for a server"
+is_held_back future.pem "/etc/ovn/ovn.pem or its CA in /etc/ovn/ca.pem is not valid now (certificate is not yet"
+is_held_back expired.pem "/etc/ovn/ovn.pem or its CA in /etc/ovn/ca.pem is not valid now (certificate has exp"
+is_held_back foreign.pem "a peer with the CA file /etc/ovn/ca.pem rejects"
+is_held_back chain.pem "Open vSwitch sends only the first certificate"
+cat middle.pem >>/etc/ovn/ca.pem
+is_renewed "the intermediate CA is appended" leaf.pem
+ok "a client that has only the root is admitted" admits old
+
+# The server is stopped meanwhile, so it finds both files changed and loads them itself.
+kill -STOP "$pid"
+cp first.key /etc/ovn/ovn.key
+sign_for first new-ca /etc/ovn/ovn.pem now tomorrow
+kill -CONT "$pid"
+ok "an untrusted pair is loaded" serves /etc/ovn/ovn.pem
+ok "and reported" monitor_says "may not be loaded: a peer with the CA file"
+replace second.key ovn.key
+replace chain.pem ovn.pem
+is_renewed "the former pair is restored" leaf.pem
+
+mkdir writable
+mount --bind /etc/ovn writable
+mount -o remount,bind,ro /etc/ovn
+cp second.pem writable/ovn.pem
+ok "a read-only mount is reported" monitor_says "cannot be set (Read-only file system): touch"
+ok "the server keeps its certificate" serves leaf.pem
+touch writable/ovn.pem writable/ovn.key
+is_renewed "the advice is followed" second.pem
+mount -o remount,bind,rw /etc/ovn
+
+sign_for second old-ca brief.pem yesterday "1 hour ago"
+replace brief.pem ovn.pem
+$RELOAD
+ok "an expired certificate in use is reported" monitor_says "certificate has expired"
+replace server-only.pem ovn.pem
+ok "one for servers only is reported" monitor_says "not valid for a client"
+ok "[outage] but replaces it" serves server-only.pem
+replace renewed.pem ovn.pem
+is_renewed "a good one follows" renewed.pem
+
+cp -p /etc/ovn/ca.pem times
+touch -r times both.pem
+cp -p both.pem /etc/ovn/ca.pem
+refused "the server misses a CA file with the former time" admits new
+ok "a monitor finds no trouble" monitor_says
+ok "and has it loaded" admits new
+replace old-ca.pem ca.pem
+
 refused "a client of the new CA is rejected" admits new
 replace both.pem ca.pem
 ok "with both CAs in the file, it is admitted" admits new
@@ -78,6 +176,59 @@ ok "a client of the new CA is still admitted" admits new
 ok_within 30 "the established session continues" session_sees after
 is "the server was not restarted" "$(pid_of 1 nb)" "$pid"
 expect 1 monitor 8 "${as_promoted[@]}"
+
+replace both.pem ca.pem
+openssl req -newkey rsa:2048 -nodes -subj /CN=rsa -keyout rsa.key -out rsa.csr 2>/dev/null
+sign_request rsa old-ca rsa.pem
+replace rsa.pem ovn.pem
+replace rsa.key ovn.key
+ok "after a change to an RSA key, the server presents its former certificate" serves renewed.pem
+ok "that is reported" monitor_says "another algorithm"
+expect 1 demote 0
+expect 1 stop 0
+expect 1 start 0
+expect 1 promote 0
+is_renewed "a restart" rsa.pem
+
+expecting="a relay"
+databases=$agent agent=${agent%ovndb-servers}ovn-relay
+database_config=("${config[@]}")
+config+=(OCF_RESOURCE_INSTANCE=nb:0 OCF_RESOURCE_TYPE=ovn-relay OCF_RESKEY_database=OVN_Northbound
+	OCF_RESKEY_nb_db="ssl:$vip:6641" OCF_RESKEY_protocol=ssl OCF_RESKEY_port=16641
+	OCF_RESKEY_ovn_rundir="$work/relay" OCF_RESKEY_ovn_logdir="$work/relay"
+	OCF_RESKEY_privkey="$work/relay.key" OCF_RESKEY_cert="$work/relay.pem" OCF_RESKEY_cacert="$work/both.pem")
+noted_in=$work/relay/relay-nb.pid running=0
+install -m 644 second.key relay.key
+install -m 644 second.pem relay.pem
+# A user namespace has no second user.
+user=$(chown nobody times 2>/dev/null && echo nobody) || true
+config+=(OCF_RESKEY_ovn_user="$user")
+expect 1 start 0
+ok "a monitor finds no trouble" monitor_says
+install -m 600 renewed.pem relay.pem
+[[ ! $user ]] || ok "a certificate that the relay cannot read is reported" monitor_says "no matching set of readable"
+chmod 644 relay.pem
+ok "a monitor finds no trouble with a readable one" monitor_says
+ok "[outage] the relay presents the renewed certificate" serves renewed.pem 16641
+sign_for second old-ca relay.pem yesterday "1 hour"
+ok "a certificate that expires soon is reported" monitor_says "$work/relay.pem is valid only until"
+cp server-only.pem relay.pem
+ok "the expiry is that of the certificate in use" monitor_says "Z; the new certificate is not loaded"
+expect 1 stop 0
+
+expecting="a relay that shares the server's certificate, and trusts a further CA"
+config+=(OCF_RESKEY_ovn_user= OCF_RESKEY_ovn_rundir=/run/ovn OCF_RESKEY_privkey=/etc/ovn/ovn.key
+	OCF_RESKEY_cert=/etc/ovn/ovn.pem)
+noted_in=/run/ovn/relay-nb.pid
+replace old-ca.pem ca.pem
+expect 1 start 0
+ok "a monitor finds no trouble" monitor_says
+sign_request rsa new-ca /etc/ovn/ovn.pem
+ok "a certificate of that CA is held back" monitor_says "a peer with the CA file /etc/ovn/ca.pem rejects"
+ok "[outage] the server keeps its certificate" serves rsa.pem
+expect 1 stop 0
+
+expecting='' agent=$databases config=("${database_config[@]}")
 expect 1 demote 0
 expect 1 stop 0
 

@@ -250,6 +250,9 @@ static bool change_node(struct ovnha_overview_node *node, const char *word)
     } else if (strcmp(word, "not-ready") == 0 || strcmp(word, "unfit") == 0) {
         COPY(node->not_ready, "cannot write to /run");
         seen(node)->score = word[0] == 'n' ? "10" : "-INFINITY";
+    } else if (strcmp(word, "tls-unfit") == 0 || strcmp(word, "tls-old") == 0) {
+        COPY(node->tls_trouble, word);
+        node->has_unfit_tls = strcmp(word, "tls-unfit") == 0;
     } else if (strcmp(word, "changes-wait") == 0 || strcmp(word, "commits-fail") == 0) {
         node->northd_stalled_ms = 40000;
         node->northd_is_failing = word[1] == 'o';

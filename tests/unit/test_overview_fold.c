@@ -126,6 +126,14 @@ static const struct {
      "WARNING not-replicating node2 +1\nWARNING certificate node3 +0\n"},
     {"node1 " VALID "; node2 " VALID "; node3 " EXPIRED,
      "WARNING certificate node1 +1\nWARNING certificate node3 +0\n"},
+    {"node2 tls-unfit; node2 disconnected", "WARNING tls-files node2 +2\n"},
+    {"node1 tls-unfit; node2 disconnected", "WARNING tls-files node1 +2\n"},
+    {"node3 tls-unfit; node2 disconnected",
+     "WARNING not-replicating node2 +1\nWARNING tls-files node3 +0\n"},
+    {"node1 tls-old; node2 disconnected",
+     "WARNING tls-files node1 +0\nWARNING not-replicating node2 +1\n"},
+    {"node1 tls-old; node2 tls-old; node3 tls-unfit",
+     "WARNING tls-files node1 +1\nWARNING tls-files node3 +0\n"},
 
     /* Servers and disks. */
     {"node1/nb absent; node2/nb connecting; node3/nb connecting",

@@ -14,5 +14,13 @@ agent_libagent_la_SOURCES += \
 	agent/host/checks/server_check.h \
 	agent/host/checks/tls_check.c \
 	agent/host/checks/tls_check.h \
+	agent/host/checks/tls_monitor.c \
+	agent/host/checks/tls_monitor.h \
+	agent/host/checks/tls_note.c \
+	agent/host/checks/tls_note.h \
+	agent/host/checks/tls_renewal.c \
+	agent/host/checks/tls_renewal.h \
+	agent/host/checks/tls_verify.c \
+	agent/host/checks/tls_verify.h \
 	agent/host/checks/units.c \
 	agent/host/checks/units.h

@@ -5,11 +5,11 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <time.h>
 
 #include <ovnha/spawn.h>
 
 #include "libovnha/base/shell_word.h"
+#include "tls_note.h"
 
 #define OUTPUT_MAX 65536
 
@@ -24,14 +24,14 @@ static char *openssl(const char *const argv[], ovnha_msec deadline)
                : NULL;
 }
 
-static bool has_passphrase(const char *path)
+static bool has_text(const char *path, const char *text)
 {
     FILE *file = fopen(path, "re");
     char line[256];
     bool found = false;
 
     while (file && !found && fgets(line, sizeof line, file)) {
-        found = strstr(line, "ENCRYPTED") != NULL;
+        found = strstr(line, text) != NULL;
     }
     if (file) {
         fclose(file);
@@ -39,14 +39,33 @@ static bool has_passphrase(const char *path)
     return found;
 }
 
+static enum ovnha_tristate compare_keys(const struct ovnha_tls_files *tls,
+                                        ovnha_msec deadline)
+{
+    const char *const key[] = {"openssl", "pkey", "-pubout",    "-passin",
+                               "pass:",   "-in",  tls->privkey, NULL};
+    const char *const cert[] = {"openssl", "x509",    "-pubkey", "-noout",
+                                "-in",     tls->cert, NULL};
+    char *of_key = openssl(key, deadline), *of_cert = openssl(cert, deadline);
+    const enum ovnha_tristate are_equal = !of_key || !of_cert            ? OVNHA_UNKNOWN
+                                          : strcmp(of_key, of_cert) == 0 ? OVNHA_YES
+                                                                         : OVNHA_NO;
+
+    free(of_key);
+    free(of_cert);
+    return are_equal;
+}
+
+bool ovnha_tls_key_matches(const struct ovnha_tls_files *tls, ovnha_msec deadline)
+{
+    return has_text(tls->privkey, "PRIVATE KEY-----") &&
+           compare_keys(tls, deadline) == OVNHA_YES;
+}
+
 enum ovnha_ocf ovnha_tls_check_files(const struct ovnha_tls_files *tls,
                                      ovnha_msec deadline, struct ovnha_err *err)
 {
-    const char *const key[] = {"openssl", "pkey", "-pubout", "-in", tls->privkey, NULL};
-    const char *const cert[] = {"openssl", "x509",    "-pubkey", "-noout",
-                                "-in",     tls->cert, NULL};
-
-    if (has_passphrase(tls->privkey)) {
+    if (has_text(tls->privkey, "ENCRYPTED")) {
         const char *word = OVNHA_SHELL(tls->privkey);
 
         ovnha_fail(
@@ -56,13 +75,8 @@ enum ovnha_ocf ovnha_tls_check_files(const struct ovnha_tls_files *tls,
             tls->privkey, word, word, word, word);
         return OVNHA_OCF_ERR_ARGS;
     }
-    char *of_key = openssl(key, deadline), *of_cert = openssl(cert, deadline);
     /* What cannot be read by openssl is not judged: OVS may know more. */
-    const bool differ = of_key && of_cert && strcmp(of_key, of_cert) != 0;
-
-    free(of_key);
-    free(of_cert);
-    if (differ) {
+    if (compare_keys(tls, deadline) == OVNHA_NO) {
         ovnha_fail(
             err, OVNHA_ERR_INVALID,
             "the key '%s' does not match the certificate '%s': install the matching key",
@@ -85,15 +99,40 @@ enum ovnha_ocf ovnha_tls_check(const struct ovnha_params *params, ovnha_msec dea
     return code;
 }
 
-/* "notAfter=Jan  1 00:00:00 2030 GMT" */
-static int64_t read_date(const char *output, const char *name)
+void ovnha_tls_check_peers(const struct ovnha_params *params, ovnha_msec deadline,
+                           struct ovnha_err *err)
 {
-    const char *line = output ? strstr(output, name) : NULL;
-    struct tm date = {0};
+    err->text[0] = '\0';
+    for (size_t i = 0; i < params->settings.n_dbs && !err->text[0]; i++) {
+        const struct ovnha_tls_files *tls = &params->tls[i];
 
-    return line && strptime(line + strlen(name), "=%b %d %H:%M:%S %Y", &date)
-               ? (int64_t)timegm(&date)
-               : 0;
+        if (params->settings.db[i].protocol == OVNHA_SSL) {
+            const struct ovnha_tls_verdict verdict =
+                ovnha_tls_verify(tls->cert, tls->cacert, deadline);
+
+            ovnha_tls_explain(&verdict, OVNHA_TLS_ANY_DEFECT, tls, err);
+        }
+    }
+}
+
+static struct ovnha_tls_end find_end(const struct ovnha_params *params, size_t i,
+                                     ovnha_msec deadline)
+{
+    const struct ovnha_tls_files *tls = &params->tls[i];
+    char pidfile[OVNHA_TLS_NOTE_PATH_SIZE], path[OVNHA_TLS_NOTE_PATH_SIZE];
+    struct ovnha_tls_note note;
+
+    snprintf(pidfile, sizeof pidfile, "%s/%s.pid", params->ovn_rundir,
+             params->settings.db[i].database->basename);
+    ovnha_tls_note_locate(pidfile, path);
+    const bool is_held = ovnha_tls_note_read(pidfile, &note) && note.held[0];
+    struct ovnha_tls_end end =
+        ovnha_tls_chain_end(is_held ? path : tls->cert, tls->cacert, deadline);
+
+    if (end.file == path) {
+        end.file = tls->cert;
+    }
+    return end;
 }
 
 struct ovnha_tls_end ovnha_tls_first_end(const struct ovnha_params *params,
@@ -102,21 +141,11 @@ struct ovnha_tls_end ovnha_tls_first_end(const struct ovnha_params *params,
     struct ovnha_tls_end first = {.file = NULL};
 
     for (size_t i = 0; i < params->settings.n_dbs; i++) {
-        const char *file = params->tls[i].cert;
-        const char *const argv[] = {"openssl", "x509", "-noout", "-dates",
-                                    "-in",     file,   NULL};
+        if (params->settings.db[i].protocol == OVNHA_SSL) {
+            const struct ovnha_tls_end end = find_end(params, i, deadline);
 
-        if (params->settings.db[i].protocol != OVNHA_SSL) {
-            continue;
+            first = end.file && (!first.file || end.until < first.until) ? end : first;
         }
-        char *output = openssl(argv, deadline);
-        const int64_t until = read_date(output, "notAfter");
-
-        if (until && (!first.file || until < first.until)) {
-            first = (struct ovnha_tls_end){
-                .file = file, .from = read_date(output, "notBefore"), .until = until};
-        }
-        free(output);
     }
     return first;
 }

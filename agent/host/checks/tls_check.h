@@ -6,6 +6,7 @@
 
 #include "agent/base/ocf.h"
 #include "agent/base/params.h"
+#include "tls_verify.h"
 
 /* What openssl(1) says of the keys and certificates of databases that use TLS.  Where
  * there is no such program, nothing is wrong with them. */
@@ -16,11 +17,12 @@ enum ovnha_ocf ovnha_tls_check(const struct ovnha_params *params, ovnha_msec dea
 enum ovnha_ocf ovnha_tls_check_files(const struct ovnha_tls_files *tls,
                                      ovnha_msec deadline, struct ovnha_err *err);
 
-struct ovnha_tls_end {
-    const char *file; /* the certificate that ends first; NULL: there is none */
-    int64_t from;     /* in s since 1970 */
-    int64_t until;
-};
+/* Whether openssl can read both as PEM files, and they belong together. */
+bool ovnha_tls_key_matches(const struct ovnha_tls_files *tls, ovnha_msec deadline);
+
+/* Describes the first set of files that a replica could not use, or stores "". */
+void ovnha_tls_check_peers(const struct ovnha_params *params, ovnha_msec deadline,
+                           struct ovnha_err *err);
 
 /* Within 30 days; of one made for less than 90, within the last third of its life. */
 static inline int64_t ovnha_tls_warning_starts(int64_t from, int64_t until)
@@ -35,6 +37,7 @@ static inline bool ovnha_tls_ends_soon(int64_t from, int64_t until, int64_t now)
     return now >= ovnha_tls_warning_starts(from, until);
 }
 
+/* Of the chains that the servers have loaded, or that they would load at a start. */
 struct ovnha_tls_end ovnha_tls_first_end(const struct ovnha_params *params,
                                          ovnha_msec deadline);
 

@@ -9,9 +9,10 @@
 #include <ovnha/ovsdb.h>
 #include <ovnha/spawn.h>
 
+#include "agent/host/checks/tls_verify.h"
 #include "agent/host/service/words.h"
 
-#define VERIFY_MS 3000
+#define VERIFY_MS 6000
 
 static const struct ovnha_database *database_of(const struct ovnha_client_probe *probe)
 {
@@ -53,16 +54,12 @@ static enum ovnha_result run_client(const struct ovnha_client_probe *probe,
 }
 
 /* A missing openssl counts as a rejection, because doubt must not attract the role. */
-static bool is_rejected(const struct ovnha_tls_files *tls, const char *purpose)
+static unsigned find_defects(const struct ovnha_tls_files *tls)
 {
-    const char *const argv[] = {"openssl", "verify",    "-purpose",   purpose,
-                                "-CAfile", tls->cacert, "-untrusted", tls->cert,
-                                tls->cert, NULL};
-    struct ovnha_spawn_result ran;
+    const struct ovnha_tls_verdict verdict = ovnha_tls_verify(
+        tls->cert, tls->cacert, ovnha_deadline_after(ovnha_now(), VERIFY_MS));
 
-    return ovnha_spawn_run(&(struct ovnha_spawn){.argv = argv}, &ran,
-                           ovnha_deadline_after(ovnha_now(), VERIFY_MS),
-                           NULL) != OVNHA_OK;
+    return verdict.is_known ? verdict.defects : OVNHA_TLS_ANY_DEFECT;
 }
 
 static bool is_from(const char *error, const char *call)
@@ -87,17 +84,18 @@ static void judge_tls_error(const char *output, const struct ovnha_tls_files *tl
         return;
     }
     const char *error = (char *)memrchr(line, '|', strcspn(line, "\n")) + 1;
+    const unsigned defects = find_defects(tls);
     const bool is_after_handshake =
         is_from(error, "SSL_read") || is_from(error, "SSL_write");
-    const bool is_unfit =
-        (is_after_handshake || strstr(error, " alert ")) && is_rejected(tls, "sslclient");
+    const bool is_unfit = (is_after_handshake || strstr(error, " alert ")) &&
+                          defects & ~OVNHA_TLS_NO_SERVER;
 
     if (!is_unfit && (strstr(line, "unexpected") || strstr(line, "system error"))) {
         return;
     }
     ovnha_fail(&out->err, OVNHA_ERR_REFUSED, "%.*s", (int)strcspn(error, "\n"), error);
     out->attempt = OVNHA_ATTEMPT_TLS_FAILED;
-    out->distrusts_itself = is_rejected(tls, "any");
+    out->distrusts_itself = defects & ~(OVNHA_TLS_NO_SERVER | OVNHA_TLS_NO_CLIENT);
     out->is_own_fault =
         is_unfit || !(is_after_handshake || is_from(error, "SSL_connect"));
 }

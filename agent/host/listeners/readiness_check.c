@@ -59,31 +59,18 @@ static uint64_t add_to_stamp(uint64_t stamp, const char *path)
     return stamp * 31 + 1;
 }
 
-static uint64_t stamp_files(const struct ovnha_params *params, bool with_certificates)
+uint64_t ovnha_readiness_tls_stamp(const struct ovnha_params *params)
 {
     uint64_t stamp = 0;
 
     for (size_t i = 0; i < params->settings.n_dbs; i++) {
-        if (params->settings.db[i].protocol != OVNHA_SSL) {
-            continue;
-        }
-        stamp = add_to_stamp(stamp, params->tls[i].privkey);
-        if (with_certificates) {
+        if (params->settings.db[i].protocol == OVNHA_SSL) {
+            stamp = add_to_stamp(stamp, params->tls[i].privkey);
             stamp = add_to_stamp(stamp, params->tls[i].cert);
             stamp = add_to_stamp(stamp, params->tls[i].cacert);
         }
     }
     return stamp;
-}
-
-uint64_t ovnha_readiness_tls_stamp(const struct ovnha_params *params)
-{
-    return stamp_files(params, true);
-}
-
-uint64_t ovnha_readiness_key_stamp(const struct ovnha_params *params)
-{
-    return stamp_files(params, false);
 }
 
 /* ovnha-gate loads the files with the library that ovsdb-server uses.  The CA need not

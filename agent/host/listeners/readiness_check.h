@@ -15,8 +15,6 @@ struct ovnha_readiness {
 
 /* Changes when a TLS file is written or replaced, or its permissions change. */
 uint64_t ovnha_readiness_tls_stamp(const struct ovnha_params *params);
-/* The same for the keys alone. */
-uint64_t ovnha_readiness_key_stamp(const struct ovnha_params *params);
 
 /* Checks the directories, the TLS files unless they have the stamp in `readiness`, and
  * the ports that are not open yet.  A check that cannot be completed finds nothing. */

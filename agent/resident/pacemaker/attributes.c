@@ -16,7 +16,6 @@
 #include <ovnha/text.h>
 
 #include "agent/host/preserve/set_aside.h"
-#include "agent/host/checks/tls_check.h"
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/peers.h"
@@ -30,12 +29,6 @@
 #define COUNT_EVERY_MS 10000
 
 #define NOBODY "none"
-
-/* At the latest: the clock may have been set. */
-#define ASK_EVERY_MS 3600000
-
-/* For openssl, which reads some files. */
-#define ASK_MS 10000
 
 /*
  * The values.
@@ -257,83 +250,5 @@ void ovnha_resident_publish_anew(struct resident *r)
     r->pacemaker->score.known = false;
     for (int i = 0; i < RESIDENT_N_ATTRIBUTES; i++) {
         r->pacemaker->attributes.value[i].known = false;
-    }
-}
-
-/*
- * When a certificate here ends.
- */
-
-static bool uses_tls(const struct resident *r)
-{
-    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
-        if (ovnha_instance_settings(r)->db[i].protocol == OVNHA_SSL) {
-            return true;
-        }
-    }
-    return false;
-}
-
-static enum ovnha_result ask(const struct ovnha_task_call *call)
-{
-    const struct resident *r = call->aux;
-    struct ovnha_tls_end *end = call->data;
-
-    *end = ovnha_tls_first_end(&r->context->params,
-                               ovnha_deadline_after(ovnha_now(), ASK_MS));
-    return end->file ? OVNHA_OK : OVNHA_ERR_MISSING;
-}
-
-static const struct ovnha_task_class certificate_task = {
-    .name = "ovnha-certificate", .run = ask, .data_size = sizeof(struct ovnha_tls_end)};
-
-static void take_answer(struct resident *r)
-{
-    struct ovnha_tls_end end; /* its `file` was the child's */
-    struct ovnha_task_outcome outcome;
-    const time_t now = time(NULL);
-
-    if (!ovnha_task_take(&r->pacemaker->certificate.task, &outcome, &end)) {
-        return;
-    }
-    r->pacemaker->certificate.known = outcome.result == OVNHA_OK;
-    r->pacemaker->certificate.from = end.from;
-    r->pacemaker->certificate.until = end.until;
-    r->pacemaker->certificate.ends[0] = '\0';
-    if (r->pacemaker->certificate.known &&
-        ovnha_tls_ends_soon(end.from, end.until, now)) {
-        const time_t until = (time_t)end.until;
-        struct tm utc;
-
-        strftime(r->pacemaker->certificate.ends, sizeof r->pacemaker->certificate.ends,
-                 "%Y-%m-%d %H:%M:%SZ", gmtime_r(&until, &utc));
-    } else if (r->pacemaker->certificate.known) {
-        const int64_t ms = (ovnha_tls_warning_starts(end.from, end.until) - now) * 1000;
-
-        if (ms < ASK_EVERY_MS) {
-            r->pacemaker->certificate.due = ovnha_deadline_after(ovnha_now(), (int)ms);
-        }
-    }
-}
-
-void ovnha_resident_watch_certificate(struct resident *r)
-{
-    struct resident_certificate *certificate = &r->pacemaker->certificate;
-    struct ovnha_err err;
-
-    take_answer(r);
-    if (ovnha_task_is_pending(&certificate->task) || !uses_tls(r)) {
-        return;
-    }
-    const uint64_t stamp = ovnha_readiness_tls_stamp(&r->context->params);
-
-    if (stamp == certificate->stamp &&
-        !ovnha_deadline_passed(certificate->due, ovnha_now())) {
-        return;
-    }
-    certificate->stamp = stamp;
-    certificate->due = ovnha_deadline_after(ovnha_now(), ASK_EVERY_MS);
-    if (ovnha_task_start(&certificate->task, &certificate_task, r, &err) != OVNHA_OK) {
-        qb_log(LOG_WARNING, "%s", err.text);
     }
 }

@@ -85,7 +85,7 @@ unsigned ovnha_pacemaker_readiness(const struct resident *r)
 
 bool ovnha_pacemaker_may_hold_expired(const struct resident *r)
 {
-    const int64_t until = r->pacemaker->certificate.held_until;
+    const int64_t until = r->pacemaker->certificate.until;
 
     return until && until <= time(NULL);
 }

@@ -6,6 +6,7 @@
 #include <ovnha/eligibility.h>
 
 #include "agent/loop/task.h"
+#include "agent/host/checks/tls_note.h"
 #include "agent/host/operation/worker.h"
 #include "agent/host/listeners/interface.h"
 #include "agent/resident/pacemaker.h"
@@ -79,16 +80,14 @@ struct resident_attributes {
     int64_t held_since;  /* in s since 1970; 0 unless clients are blocked */
 };
 
-/* The local certificate that expires first. */
+/* Written in certificate.c. */
 struct resident_certificate {
     bool known;
-    char ends[32];       /* "2026-12-31 23:59:59Z"; "": not soon */
-    int64_t from, until; /* in s since 1970 */
-    int64_t held_until;  /* the end of the one that the servers have loaded, or 0 */
-    int64_t noted_until; /* `until` when that was last considered, and ... */
-    uint64_t key_stamp;  /* ... the stamp of the keys then */
+    int64_t until; /* the first expiry in the servers' chains, in s since 1970 */
+    char ends[32]; /* "2026-12-31 23:59:59Z"; "": not soon */
+    struct ovnha_tls_report report;
     ovnha_msec due;
-    uint64_t stamp;         /* of the files when they were last read */
+    uint64_t stamp;         /* of the files and servers at the last check */
     struct ovnha_task task; /* runs openssl */
 };
 
@@ -128,6 +127,8 @@ struct resident_pacemaker {
 
 /* Whether a replica's `score` has to wait for the first readiness check. */
 bool ovnha_pacemaker_awaits_check(const struct resident *r, int score);
+/* Why clients would reject this node's certificate, or "". */
+const char *ovnha_pacemaker_certificate_hindrance(const struct resident *r);
 /* Whether a promote operation is running, or is the next to begin. */
 bool ovnha_pacemaker_is_promote_called(const struct resident *r);
 /* Refuses the attempt if the job has found a hindrance, and another node can take over.

@@ -8,7 +8,6 @@
 
 #include <stdio.h>
 #include <string.h>
-#include <time.h>
 
 #include <qb/qblog.h>
 
@@ -129,7 +128,6 @@ static void start_check(struct resident *r)
 
 static const char *find_hindrance(const struct resident *r)
 {
-    const struct resident_certificate *certificate = &r->pacemaker->certificate;
     const char *found = r->pacemaker->readiness.checked.host.hindrance.text;
 
     if (*ovnha_storage_state_failure(r)) {
@@ -138,11 +136,8 @@ static const char *find_hindrance(const struct resident *r)
     if (found[0]) {
         return found;
     }
-    if (certificate->known && certificate->until <= time(NULL)) {
-        return "its certificate has expired";
-    }
-    if (certificate->known && certificate->from > time(NULL)) {
-        return "its certificate is not valid yet";
+    if (*ovnha_pacemaker_certificate_hindrance(r)) {
+        return ovnha_pacemaker_certificate_hindrance(r);
     }
     found = ovnha_resident_rejected_by_tls(r);
     return found ? found : "";
@@ -170,23 +165,6 @@ static void note_hindrance(struct resident *r)
     }
 }
 
-/* ovsdb-server loads a renewed certificate only if the key file has changed too. */
-static void note_held_certificate(const struct resident *r)
-{
-    struct resident_certificate *certificate = &r->pacemaker->certificate;
-
-    if (!certificate->known || certificate->until == certificate->noted_until) {
-        return;
-    }
-    const uint64_t key_stamp = ovnha_readiness_key_stamp(&r->context->params);
-
-    if (!certificate->held_until || key_stamp != certificate->key_stamp) {
-        certificate->held_until = certificate->until;
-    }
-    certificate->key_stamp = key_stamp;
-    certificate->noted_until = certificate->until;
-}
-
 void ovnha_pacemaker_watch_readiness(struct resident *r)
 {
     struct resident_readiness *readiness = &r->pacemaker->readiness;
@@ -205,7 +183,6 @@ void ovnha_pacemaker_watch_readiness(struct resident *r)
             start_check(r);
         }
     }
-    note_held_certificate(r);
     note_hindrance(r);
 }
 

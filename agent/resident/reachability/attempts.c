@@ -120,8 +120,11 @@ static void learn(struct resident *r, struct resident_port *port)
         port->is_rejected = port->reach == OVNHA_REACH_LOST ||
                             (port->reach != OVNHA_REACH_NEVER &&
                              (last->distrusts_itself || last->is_own_fault));
-        ovnha_fail(&port->rejection, OVNHA_ERR_REFUSED,
-                   "its TLS files and those of the active node do not fit, on %s: %.200s",
+        ovnha_fail(&port->rejection, OVNHA_ERR_REFUSED, "%s, on %s: %.200s",
+                   last->distrusts_itself ? "its own CA file rejects its certificate"
+                   : last->is_own_fault
+                       ? "its TLS files are unfit for a client"
+                       : "its TLS files and those of the active node do not fit",
                    port->method, last->err.text);
         port->rejected_stamp = last->tls_stamp;
     }

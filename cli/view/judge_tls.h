@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_CLI_VIEW_JUDGE_TLS_H
+#define OVNHA_CLI_VIEW_JUDGE_TLS_H
+
+#include "finding.h"
+#include "overview.h"
+
+/* Adds what the daemon of `node` reports about the TLS files of the databases. */
+void ovnha_find_tls_trouble(struct ovnha_findings *findings,
+                            const struct ovnha_overview_node *node);
+
+/* The same for the relays and a separate ovn-northd, on all nodes. */
+void ovnha_find_service_tls_trouble(struct ovnha_findings *findings,
+                                    const struct ovnha_cli_cluster *cluster);
+
+#endif

@@ -1,0 +1,209 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Judges real certificates, and the errors that ovsdb-client logs with them. */
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <time.h>
+#include <unistd.h>
+
+#include <cmocka.h>
+
+#include <ovnha/spawn.h>
+
+#include "agent/host/checks/tls_check.h"
+#include "agent/host/checks/tls_renewal.h"
+#include "agent/host/listeners/client_probe.h"
+
+#define DAY 86400
+
+static char directory[] = "/tmp/ovnha-tls.XXXXXX";
+
+static ovnha_msec later(void)
+{
+    return ovnha_deadline_after(ovnha_now(), 120000);
+}
+
+static void shell(const char *script)
+{
+    const char *const argv[] = {
+        "bash", "-ec", ". \"$OVNHA_SRCDIR/tests/lib/certificates.sh\"; eval \"$0\"",
+        script, NULL};
+    struct ovnha_spawn_result ran;
+
+    if (ovnha_spawn_run(&(struct ovnha_spawn){.argv = argv}, &ran, later(), NULL) !=
+        OVNHA_OK) {
+        fail_msg("%s: %s", script, ran.output);
+    }
+}
+
+static int make_certificates(void **state)
+{
+    (void)state;
+    assert_non_null(mkdtemp(directory));
+    assert_int_equal(chdir(directory), 0);
+    shell("ca=basicConstraints=CA:TRUE past='9 days ago'\n"
+          "sign_for root root root.pem \"$past\" '400 days' $ca\n"
+          "sign_for root root root-10.pem \"$past\" '10 days' $ca\n"
+          "sign_for root root root-over.pem \"$past\" '2 days ago' $ca\n"
+          "sign_for other other other.pem \"$past\" '5 days' $ca\n"
+          "sign_for middle root middle.pem \"$past\" '20 days' $ca\n"
+          "sign_for a root a.pem \"$past\" '100 days'\n"
+          "sign_for a middle deep.pem \"$past\" '100 days'\n"
+          "sign_for a root server.pem \"$past\" '100 days' extendedKeyUsage=serverAuth\n"
+          "cat deep.pem middle.pem >chain.pem\n"
+          "cat root.pem other.pem >root+other.pem\n"
+          "cat root-10.pem root-over.pem root.pem >renewed.pem\n"
+          "cat other.pem middle.pem root.pem >all.pem\n"
+          "cat other.pem middle.pem root-10.pem >all-10.pem");
+    return 0;
+}
+
+static int remove_certificates(void **state)
+{
+    (void)state;
+    assert_int_equal(chdir(directory), 0);
+    shell("rm -r \"$PWD\"");
+    return 0;
+}
+
+static void the_chain_ends_with_its_first_link(void **state)
+{
+    static const struct {
+        const char *cert, *cacert, *file;
+        int days;
+    } cases[] = {
+        {"a.pem", "root.pem", "a.pem", 100},
+        {"a.pem", "root-10.pem", "root-10.pem", 10},
+        {"a.pem", "root-over.pem", "root-over.pem", -2},
+        {"a.pem", "root+other.pem", "a.pem", 100},
+        {"a.pem", "renewed.pem", "a.pem", 100},
+        {"a.pem", "other.pem", "a.pem", 100},
+        {"deep.pem", "all.pem", "all.pem", 20},
+        {"deep.pem", "all-10.pem", "all-10.pem", 10},
+    };
+
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        const struct ovnha_tls_end end =
+            ovnha_tls_chain_end(cases[i].cert, cases[i].cacert, later());
+
+        assert_string_equal(end.file, cases[i].file);
+        assert_int_equal((end.until - end.from + DAY / 2) / DAY, 9 + cases[i].days);
+    }
+}
+
+static void defects_are_those_that_a_peer_finds(void **state)
+{
+    static const struct {
+        const char *cert, *cacert;
+        unsigned defects;
+    } cases[] = {
+        {"a.pem", "renewed.pem", 0},
+        {"chain.pem", "all.pem", 0},
+        {"a.pem", "a.key", OVNHA_TLS_UNLOADABLE},
+        {"a.pem", "root-over.pem", OVNHA_TLS_OUT_OF_DATE},
+        {"server.pem", "root.pem", OVNHA_TLS_NO_CLIENT},
+        {"server.pem", "other.pem", OVNHA_TLS_UNTRUSTED | OVNHA_TLS_NO_CLIENT},
+        {"chain.pem", "middle.pem", OVNHA_TLS_UNTRUSTED},
+        {"chain.pem", "root.pem", OVNHA_TLS_UNTRUSTED | OVNHA_TLS_LACKS_CHAIN},
+    };
+
+    (void)state;
+    /* Open vSwitch ignores the CAs of the system. */
+    shell("mkdir system; cp root.pem system; openssl rehash system");
+    setenv("SSL_CERT_DIR", "system", 1);
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        const struct ovnha_tls_verdict verdict =
+            ovnha_tls_verify(cases[i].cert, cases[i].cacert, later());
+
+        assert_true(verdict.is_known);
+        assert_int_equal(verdict.defects, cases[i].defects);
+    }
+}
+
+static void use_files(struct ovnha_params *params, const char *cert, const char *cacert)
+{
+    *params = (struct ovnha_params){
+        .settings = {.n_dbs = 1,
+                     .db = {{.database = &ovnha_databases[0], .protocol = OVNHA_SSL}}},
+        .tls = {{"a.key", cert, cacert}},
+        .ovn_rundir = "."};
+}
+
+static void expiry_is_that_of_the_certificate_in_use(void **state)
+{
+    static struct ovnha_params params;
+    static struct ovnha_tls_note note;
+
+    (void)state;
+    use_files(&params, "a.pem", "all.pem");
+    shell("touch -d yesterday ovnnb_db.pid");
+    assert_false(ovnha_tls_note_read("ovnnb_db.pid", &note));
+    ovnha_tls_read_pem("chain.pem", note.held);
+    assert_true(ovnha_tls_note_write("ovnnb_db.pid", &note));
+    assert_string_equal(ovnha_tls_first_end(&params, later()).file, "all.pem");
+
+    /* A new server loads the file. */
+    shell("touch ovnnb_db.pid");
+    assert_string_equal(ovnha_tls_first_end(&params, later()).file, "a.pem");
+}
+
+/* Which line a rejected client logs depends on a race with the server, so a script
+ * repeats each of them. */
+static void a_rejection_is_recognized_without_its_alert(void **state)
+{
+    static const struct {
+        const char *cert, *line;
+        enum ovnha_attempt attempt;
+        bool is_own_fault, distrusts_itself;
+    } cases[] = {
+        {"server.pem",
+         "SSL_read: error:0A000413:SSL routines::sslv3 alert unsupported certificate",
+         OVNHA_ATTEMPT_TLS_FAILED, true, false},
+        {"server.pem", "SSL_write: system error (Broken pipe)", OVNHA_ATTEMPT_TLS_FAILED,
+         true, false},
+        {"server.pem", "SSL_connect: system error (Connection reset by peer)",
+         OVNHA_ATTEMPT_FAILED, false, false},
+        {"a.pem", "SSL_write: system error (Broken pipe)", OVNHA_ATTEMPT_FAILED, false,
+         false},
+        {"chain.pem",
+         "SSL_connect: error:0A000086:SSL routines::certificate verify failed",
+         OVNHA_ATTEMPT_TLS_FAILED, false, true},
+    };
+    static struct ovnha_params params;
+    const struct ovnha_client_probe probe = {
+        .params = &params, .method = "ssl:127.0.0.1:6641", .generation = ""};
+    struct ovnha_probe_result result;
+    char path[4096];
+
+    (void)state;
+    shell(
+        "printf '%s\\n' '#!/bin/sh' 'echo \"TIME|00001|stream_ssl|WARN|$LINE\" >&2' 'exit 1' "
+        ">ovsdb-client; chmod +x ovsdb-client");
+    snprintf(path, sizeof path, "%s:%s", directory, getenv("PATH"));
+    setenv("PATH", path, 1);
+    for (size_t i = 0; i < sizeof cases / sizeof cases[0]; i++) {
+        use_files(&params, cases[i].cert, "root.pem");
+        setenv("LINE", cases[i].line, 1);
+        ovnha_client_probe(&probe, later(), &result);
+        assert_int_equal(result.attempt, cases[i].attempt);
+        assert_int_equal(result.is_own_fault, cases[i].is_own_fault);
+        assert_int_equal(result.distrusts_itself, cases[i].distrusts_itself);
+    }
+}
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(the_chain_ends_with_its_first_link),
+        cmocka_unit_test(defects_are_those_that_a_peer_finds),
+        cmocka_unit_test(expiry_is_that_of_the_certificate_in_use),
+        cmocka_unit_test(a_rejection_is_recognized_without_its_alert),
+    };
+
+    return cmocka_run_group_tests(tests, make_certificates, remove_certificates);
+}

@@ -102,7 +102,7 @@ northd stop 0
 expecting="a renewed certificate for the same key"
 make_certificate northd other
 tls=(OCF_RESKEY_privkey="$work/northd.key" OCF_RESKEY_cert="$work/northd.pem" OCF_RESKEY_cacert="$work/ovn.pem")
-northd start 0 "${tls[@]}"
+northd start 0 "may not trust" "${tls[@]}"
 ok_within 30 "the servers reject the first one" monitor_is 190
 nbctl 1 ls-add renewed
 sign_request northd ovn northd.pem

@@ -62,9 +62,6 @@ void ovnha_tls_monitor(const struct ovnha_invocation *invocation, const char *pi
         .reports_expiry = true};
     struct ovnha_tls_report report = {.due = 0};
 
-    if (invocation->is_probe) {
-        return;
-    }
     if (tls) {
         report = ovnha_tls_renew(
             &process, ovnha_deadline_part(deadline, ovnha_now(), CHECK_PERCENT));
@@ -78,11 +75,9 @@ void ovnha_tls_monitor_databases(const struct ovnha_invocation *invocation,
 {
     struct ovnha_context context;
 
-    if (!invocation->is_probe) {
-        ovnha_context_init_leniently(&context, invocation);
-        const struct ovnha_tls_report report = ovnha_tls_renew_databases(
-            &context, ovnha_deadline_part(deadline, ovnha_now(), CHECK_PERCENT));
+    ovnha_context_init_leniently(&context, invocation);
+    const struct ovnha_tls_report report = ovnha_tls_renew_databases(
+        &context, ovnha_deadline_part(deadline, ovnha_now(), CHECK_PERCENT));
 
-        log_trouble(&report);
-    }
+    log_trouble(&report);
 }

@@ -128,7 +128,8 @@ static bool tls_blocks_replication(const struct pair *p)
 
 static bool same_tls_trouble(const struct pair *p)
 {
-    return is(p->cause_node->tls_trouble, p->effect_node->tls_trouble);
+    return p->cause_node && p->effect_node &&
+           is(p->cause_node->tls_trouble, p->effect_node->tls_trouble);
 }
 
 static bool own_certificate_has_expired(const struct pair *p)

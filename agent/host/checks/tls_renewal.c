@@ -379,7 +379,9 @@ static void report(struct renewal *self, int errnum)
     }
     /* The text may have been cut within a character, which JSON and XML do not allow. */
     for (char *c = trouble->text; *c; c++) {
-        *c = *c < ' ' || *c > '~' ? '?' : *c;
+        if (*c < ' ' || *c > '~') {
+            *c = '?';
+        }
     }
     note->report.due =
         note->checked_at +

@@ -41,7 +41,7 @@ static void check_within(struct resident_certificate *self, int64_t seconds)
     if (seconds < EVERY_S) {
         self->due = ovnha_deadline_earlier(
             self->due,
-            ovnha_deadline_after(ovnha_now(), seconds > 1 ? (int)seconds * 1000 : 1000));
+            ovnha_deadline_after(ovnha_now(), seconds > 1 ? seconds * 1000 : 1000));
     }
 }
 
@@ -110,7 +110,7 @@ void ovnha_resident_watch_certificate(struct resident *r)
         return;
     }
     self->stamp = stamp;
-    self->due = ovnha_deadline_after(ovnha_now(), EVERY_S * 1000);
+    self->due = ovnha_deadline_after(ovnha_now(), (ovnha_msec)EVERY_S * 1000);
     if (ovnha_task_start(&self->task, &check_task, r, &err) != OVNHA_OK) {
         qb_log(LOG_WARNING, "%s", err.text);
         check_within(self, RETRY_S);

@@ -143,6 +143,16 @@ static void answer_request(struct feeder_adapter *adapter, const char *id)
     json_decref(request);
 }
 
+/* The IDL begins the comment of each transaction with a line that names its program. */
+static bool is_from_chassis(const struct gate_buffer *message)
+{
+    static const char comment[] = "\"comment\":\"ovn-controller";
+    const char *text = gate_buffer_data(message);
+    const char *found = memmem(text, message->length - 1, comment, strlen(comment));
+
+    return found && (found[strlen(comment)] == '"' || found[strlen(comment)] == '\\');
+}
+
 static void handle_relay_message(struct feeder_adapter *adapter)
 {
     const struct gate_token *members = adapter->relay.framer.members;
@@ -153,7 +163,8 @@ static void handle_relay_message(struct feeder_adapter *adapter)
         return;
     }
     if (gate_token_is(&members[GATE_METHOD], "\"transact\"")) {
-        json_object_set_new(adapter->transactions, id, json_true());
+        json_object_set_new(adapter->transactions, id,
+                            json_boolean(is_from_chassis(&adapter->relay.message)));
         gate_buffer_move(&adapter->writes, &adapter->relay.message);
     } else if (!gate_token_is_null(&members[GATE_METHOD])) {
         answer_request(adapter, id);
@@ -325,9 +336,11 @@ void feeder_adapter_begin_session(struct feeder_adapter *adapter)
     send_request(adapter, SCHEMA_ID, "get_schema", json_pack("[s]", adapter->database));
 }
 
-/* A relay that loses its source gives its clients the same error. */
-void feeder_adapter_end_session(struct feeder_adapter *adapter)
+/* A relay that loses its source gives its clients the same error.  The IDL then repeats
+ * the transaction only after it has seen a change. */
+unsigned feeder_adapter_end_session(struct feeder_adapter *adapter)
 {
+    unsigned n_unmarked = 0;
     const char *id;
     json_t *value;
 
@@ -335,12 +348,15 @@ void feeder_adapter_end_session(struct feeder_adapter *adapter)
         json_object_foreach(adapter->transactions, id, value)
         {
             reply(&adapter->replies, id, NULL, "canceled");
+            n_unmarked +=
+                !(json_is_true(value) && feeder_updates_mark(&adapter->updates));
         }
         json_object_clear(adapter->transactions);
     }
     feeder_input_reset(&adapter->session);
     feeder_store_free(&adapter->spool);
     adapter->has_schema = adapter->is_current = adapter->gets_differences = false;
+    return n_unmarked;
 }
 
 void feeder_adapter_init(struct feeder_adapter *adapter, const char *database,

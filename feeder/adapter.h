@@ -19,7 +19,7 @@ struct feeder_adapter {
     struct feeder_store spool; /* the start of a long message of the session */
     struct feeder_ledger ledger;
     struct feeder_updates updates;
-    json_t *transactions;       /* the relay's without a reply: the keys are their IDs */
+    json_t *transactions;       /* without a reply: true for a chassis's, by their IDs */
     struct gate_buffer writes;  /* those that wait for the resume */
     struct gate_buffer replies; /* to the relay, which must follow the ledger's changes */
     bool has_schema;            /* this session has reported the ledger's schema */
@@ -34,7 +34,10 @@ void feeder_adapter_init(struct feeder_adapter *adapter, const char *database,
                          struct gate_buffer *to_session);
 
 void feeder_adapter_begin_session(struct feeder_adapter *adapter);
-void feeder_adapter_end_session(struct feeder_adapter *adapter);
+
+/* Cancels the open transactions.  Returns the number of those whose clients may see no
+ * change. */
+unsigned feeder_adapter_end_session(struct feeder_adapter *adapter);
 
 /* Handles the complete messages in `relay.bytes` and `session.bytes`.  Those of the relay
  * stay there until the schema is known, and those of the session while

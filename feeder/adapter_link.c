@@ -46,12 +46,14 @@ static struct link *current; /* or NULL */
 /* Like `reached_at`, but outlasts the relay's connection. */
 static ovnha_msec connected_at;
 
+static uint64_t n_canceled;
+
 static void end_session(struct link *link)
 {
     if (link->has_session) {
         feeder_session_link_detach();
         gate_channel_close(&link->session, false);
-        feeder_adapter_end_session(&link->adapter);
+        n_canceled += feeder_adapter_end_session(&link->adapter);
         link->has_session = false;
     }
 }
@@ -247,6 +249,11 @@ const char *feeder_adapter_link_condition(void)
         return ovnha_now() - current->heard_at < SILENT_MS ? "ready" : "busy";
     }
     return ovnha_now() - connected_at < CUT_OFF_MS ? "loading" : "cut-off";
+}
+
+uint64_t feeder_adapter_link_canceled(void)
+{
+    return n_canceled;
 }
 
 void feeder_adapter_link_open(const struct feeder_options *given, void (*changed)(void))

@@ -18,4 +18,7 @@ const char *feeder_adapter_link_condition(void);
 void feeder_adapter_link_accept(int fd);
 void feeder_adapter_link_close(void);
 
+/* The member "canceled" of the status. */
+uint64_t feeder_adapter_link_canceled(void);
+
 #endif

@@ -96,7 +96,8 @@ char *feeder_status_text(const char *database, const char *active)
 
     /* clang-format off */
     return feeder_json_to_line(json_pack(
-        "{s:I, s:s, s:o?, s:I, s:s, s:I, s:s?, s:s, s:I, s:o?, s:b, s:I, s:s?, s:s?, s:s}",
+        "{s:I, s:s, s:o?, s:I, s:s, s:I, s:s?, s:s, s:I, s:o?, s:b, s:I, s:s?, s:s?, s:I, "
+        "s:s}",
         "pid", (json_int_t)getpid(),
         "database", database,
         "active", json_string(active),
@@ -112,6 +113,7 @@ char *feeder_status_text(const char *database, const char *active)
         "resumes", (json_int_t)view.n_resumes,
         "failure", failure_name(view.failure),
         "relay", feeder_adapter_link_condition(),
+        "canceled", (json_int_t)feeder_adapter_link_canceled(),
         "last_error", gate_last_warning()));
     /* clang-format on */
 }

@@ -47,16 +47,32 @@ static void format_id(const struct feeder_ledger *ledger, char text[DATUM_UUID_T
     datum_uuid_format(id, text);
 }
 
+static const struct feeder_table *marker_table(const struct feeder_ledger *ledger)
+{
+    static const struct feeder_text name = {MARKER_TABLE, sizeof MARKER_TABLE - 1};
+
+    return feeder_schema_table(&ledger->schema, name);
+}
+
+bool feeder_updates_mark(struct feeder_updates *updates)
+{
+    if (!marker_table(updates->ledger)) {
+        return false;
+    }
+    updates->is_due = updates->must_mark = true;
+    return true;
+}
+
 /* A client learns an ID only with a change that it can see.  The marker is such a change
  * in every transaction, and depends only on the other rows. */
 static void set_marker(struct feeder_updates *updates, bool is_wanted)
 {
-    static const struct feeder_text name = {MARKER_TABLE, sizeof MARKER_TABLE - 1};
     struct feeder_ledger *ledger = updates->ledger;
-    struct feeder_row_id id = {.table = feeder_schema_table(&ledger->schema, name)};
+    struct feeder_row_id id = {.table = marker_table(ledger)};
     char digest[DATUM_UUID_TEXT_SIZE], text[64];
 
-    if (!ledger->has_digest || !id.table || !datum_uuid_parse(MARKER_UUID, id.uuid)) {
+    if (!(is_wanted || updates->is_marked) || !id.table ||
+        !datum_uuid_parse(MARKER_UUID, id.uuid)) {
         return;
     }
     feeder_ledger_put(ledger, &id, (struct feeder_text){"", 0});
@@ -103,7 +119,7 @@ static void begin_update(struct feeder_updates *updates, ovnha_msec now)
     struct feeder_ledger *ledger = updates->ledger;
     const bool was_certain = ledger->n_uncertain == 0;
 
-    set_marker(updates, updates->is_due);
+    set_marker(updates, updates->is_due && (ledger->has_digest || updates->must_mark));
     feeder_ledger_seal(ledger);
     if (ledger->has_digest && was_certain && ledger->n_uncertain > 0) {
         gate_warn(
@@ -111,7 +127,7 @@ static void begin_update(struct feeder_updates *updates, ovnha_msec now)
             "reference");
     }
     put_header(updates);
-    updates->is_due = false;
+    updates->is_due = updates->must_mark = false;
     updates->has_replied = updates->is_writing = true;
     updates->next = 0;
     updates->table = NULL;
@@ -143,13 +159,14 @@ static void put_change(struct feeder_updates *updates, const struct feeder_chang
 }
 
 /* An echo request also ends the relay's batch of messages.  If an update fails, the relay
- * therefore disconnects before it can give a later ID to the wrong rows. */
+ * therefore disconnects before it can give a later ID to the wrong rows.  Its
+ * clients also get the marker before its removal, which would otherwise cancel it out. */
 static void end_update(struct feeder_updates *updates, ovnha_msec now)
 {
     put(updates, updates->table ? "}}]}" : "}]}");
     updates->is_writing = false;
     feeder_ledger_forget_changes(updates->ledger);
-    if (updates->ledger->has_digest) {
+    if (updates->ledger->has_digest || updates->is_marked) {
         put(updates, "{\"id\":" FEEDER_RECEIPT_ID ",\"method\":\"echo\",\"params\":[]}");
         updates->unread_since = updates->n_unread++ > 0 ? updates->unread_since : now;
     }

@@ -12,7 +12,8 @@
 /* Output stops when this much of it is queued. */
 #define FEEDER_UPDATES_QUEUE_LIMIT (256 * (size_t)1024)
 
-/* The JSON-RPC ID of the echo request that follows each update with a transaction ID. */
+/* The JSON-RPC ID of the echo request that follows each update with a transaction ID or
+ * the marker. */
 #define FEEDER_RECEIPT_ID "\"adapter-receipt\""
 
 /* Initialize the first two members, and leave the rest zero. */
@@ -27,6 +28,7 @@ struct feeder_updates {
     size_t next;     /* the change to write */
     const struct feeder_table *table; /* of the last one written, or NULL */
 
+    bool must_mark; /* the next update has the marker, even without a digest */
     bool is_marked;
     ovnha_msec sent_at;
     bool has_receipt;        /* the relay has read the first update */
@@ -38,6 +40,10 @@ struct feeder_updates {
  * Returns whether the ledger may be changed; if not, call this again when the output has
  * room. */
 bool feeder_updates_send(struct feeder_updates *updates, bool may_wait, ovnha_msec now);
+
+/* Makes an update due that ovn-controller sees.  Returns false if the schema has no table
+ * for that. */
+bool feeder_updates_mark(struct feeder_updates *updates);
 
 void feeder_updates_take_receipt(struct feeder_updates *updates);
 

@@ -156,6 +156,26 @@ def without_the_option_a_client_reloads(lab):
 
 
 @case
+def a_canceled_write_is_marked_for_a_chassis_and_counted_for_others(lab):
+    active = new_server(lab, "active")
+    relay = Relay(lab, active)
+    comments = "ovn-controller", "ovn-controller\nmore", "ovn-controller-vtep", '"comment":"ovn-controller"'
+    clients = [Session(relay.unix) for _ in comments]
+    clients[0].call("monitor", DB, None, {MARKED: {}})
+    active.pause()
+    for client, comment in zip(clients, comments):
+        client.request("transact", DB, put("a"), {"op": "comment", "comment": comment})
+    take_turns(relay, "version")
+    take_turns(relay.feeder, "feeder/status")
+    active.kill()
+    inserted, *rest = (clients[0].receive() for _ in range(3))
+    same([list(row) for row in inserted["params"][1][MARKED].values()], [["new"]])
+    assert any(message.get("error") == "canceled" for message in rest)
+    same(relay.feeder.status()["canceled"], 2)
+    assert not any(table == MARKED for table, _ in relay.dump())
+
+
+@case
 def a_client_resumes_on_a_relay_that_has_loaded_the_same_rows(lab):
     active, first = start(lab, 1)
     client = Client(first)
@@ -178,8 +198,9 @@ def an_idle_relay_has_exactly_the_rows_of_the_server(lab):
 @case
 def the_status_tells_whether_the_relay_serves(lab):
     active, relay = start(lab, 1)
-    for action, condition in ((relay.pause, "busy"), (relay.resume, "ready"), (relay.lose_source, "loading"),
-                              (relay.kill, "cut-off"), (lambda: (relay.find_source(active), relay.restart()), "ready")):
+    for action, condition in ((relay.pause, "busy"), (relay.resume, "ready"), (active.pause, "stale"),
+                              (active.resume, "ready"), (relay.lose_source, "loading"), (relay.kill, "cut-off"),
+                              (lambda: (relay.find_source(active), relay.restart()), "ready")):
         before = relay.feeder.until(lambda status: status["relay"] != condition)
         action()
         assert relay.feeder.until(lambda status: status["relay"] == condition)["serial"] > before["serial"]

@@ -356,6 +356,7 @@ script_tests = \
 	tests/integration/test_agent_ocf_tester.sh \
 	tests/integration/test_agent_previous.sh \
 	tests/integration/test_agent_relay.sh \
+	tests/integration/test_agent_relay_clients.sh \
 	tests/integration/test_agent_start_failure.sh \
 	tests/integration/test_agent_reload.sh \
 	tests/integration/test_agent_replication.sh \

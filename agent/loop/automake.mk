@@ -1,13 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
 # Parts of an event loop.
 
+agent_libagent_la_SOURCES += agent/loop/detach.c agent/loop/detach.h
+
 agent_libhelper_la_SOURCES += \
 	agent/loop/control_link.c \
 	agent/loop/control_link.h \
 	agent/loop/control_server.c \
 	agent/loop/control_server.h \
-	agent/loop/detach.c \
-	agent/loop/detach.h \
 	agent/loop/loop_timer.c \
 	agent/loop/loop_timer.h \
 	agent/loop/task.c \

@@ -12,6 +12,7 @@
 #include "agent/host/checks/option_check.h"
 #include "agent/host/listeners/relay_feeder.h"
 #include "agent/host/listeners/relay_progress.h"
+#include "agent/host/listeners/relay_watcher.h"
 #include "agent/host/listeners/run_relay.h"
 #include "agent/host/checks/tls_check.h"
 #include "agent/host/checks/tls_monitor.h"
@@ -160,7 +161,8 @@ static enum ovnha_ocf monitor(const struct ovnha_invocation *invocation)
         ovnha_hang_check_end(&hang, state == OVNHA_RELAY_SILENT ? pid : 0);
 
     if ((state == OVNHA_RELAY_SERVES || state == OVNHA_RELAY_CUT_OFF) &&
-        ovnha_relay_feeder_check(&relay, &err) != OVNHA_OK) {
+        (ovnha_run_relay_attend(&relay, &err) != OVNHA_OK ||
+         ovnha_relay_feeder_check(&relay, &err) != OVNHA_OK)) {
         return ovnha_program_report(invocation, OVNHA_OCF_ERR_GENERIC, err.text);
     }
     ovnha_run_relay_raise_backlog(&relay, pid);
@@ -236,6 +238,10 @@ static enum ovnha_ocf stop(const struct ovnha_invocation *invocation)
     ovnha_run_relay_init(&relay, invocation);
     const struct ovnha_service service = ovnha_relay_service(&relay);
 
+    ovnha_run_relay_withdraw(&relay);
+    if (ovnha_relay_watcher_stop(&relay, &err) != OVNHA_OK) {
+        ovnha_log(LOG_ERR, "cannot stop the relay's watcher: %s", err.text);
+    }
     if (ovnha_service_stop(&service, relay.deadline, &err) != OVNHA_OK) {
         ovnha_log(LOG_ERR, "cannot stop the relay: %s", err.text);
     }

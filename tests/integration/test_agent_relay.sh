@@ -60,7 +60,8 @@ expecting="the database is away"
 kill -9 "$database"
 wait_for 30 gone "$database" || bail_out "pid $database outlives SIGKILL"
 expect 1 monitor 0
-ok "a client reads without it" has first
+ok "a connected client reads without it" answers '*"first"*' \
+	session chassis OVN_Southbound '[{"op":"select","table":"Address_Set","where":[]}]'
 serve
 is "the same session writes again" "$(session_word chassis OVN_Southbound "$(insert second)")" ok
 ok "the database has that, too" has second "tcp:$vip:6642"
@@ -154,14 +155,16 @@ is "[outage] a client writes after the resume" "$(session_word resumed OVN_South
 is "the relay has not reloaded" "$(version_of second)" "$version"
 expect 1 monitor 0 "${resumes[@]}"
 kill -STOP "$feeder"
-expect 1 monitor 1 "^the relay's feeder has exited or is hung" "${resumes[@]}" OCF_RESKEY_CRM_meta_timeout=4000
 expect 1 stop 0
 ok "a stop without the parameter ends the feeder, too" gone "$feeder"
-expect 1 start 0 "${resumes[@]}"
+ln -s "$OVNHA_BUILDDIR/feeder/ovnha-feeder" "$work/ovnha-feeder"
+expect 1 start 0 "${resumes[@]}" OVNHA_FEEDER="$work/ovnha-feeder"
+ok "the daemon can wake the clients" test "$(readlink /run/ovn/relay-sb.other-port)" = tcp:16642
+rm "$work/ovnha-feeder"
 kill -KILL "$(</run/ovn/relay-sb.feeder.pid)"
-expect 1 monitor 1 "^the relay's feeder has exited or is hung" "${resumes[@]}"
+expect 1 monitor 1 "^the relay's feeder cannot be restarted" "${resumes[@]}" OCF_RESKEY_CRM_meta_timeout=4000
 expect 1 stop 0 "${resumes[@]}"
-is "no file of the feeder is left" "$(find /run/ovn -name '*feeder*' -o -name '*.source')" ""
+is "no file of the feeder is left" "$(find /run/ovn -name '*feeder*' -o -name '*.source' -o -name '*port')" ""
 
 since() { # ID: whether the relay has this transaction, and the ID of its last one
 	python3 - "$1" <<'END'

@@ -185,6 +185,13 @@ static void test_listed_at_relay(void **state)
     assert_int_equal(ovnha_relay_port_announce(path, port, NULL), OVNHA_OK);
     assert_int_equal(ovnha_client_sessions(&other, client, 5), 1);
     assert_int_equal(ovnha_relay_ports_find(directory).port[0].protocol, OVNHA_SSL);
+    unlink(path);
+
+    /* The clients of any other relay are woken too, but the role does not need it. */
+    snprintf(path, sizeof path, "%s/relay-sb." OVNHA_RELAY_OTHER_PORT_SUFFIX, directory);
+    assert_int_equal(ovnha_relay_port_announce(path, port, NULL), OVNHA_OK);
+    assert_int_equal(ovnha_client_sessions(&other, client, 5), 1);
+    assert_int_equal(ovnha_relay_ports_find(directory).n, 0);
     assert_int_equal(ovnha_client_end_stranded(&other), 1);
     assert_int_equal(read_error(c.server), ECONNABORTED);
     end(&c);

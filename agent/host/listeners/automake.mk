@@ -32,6 +32,8 @@ agent_libagent_la_SOURCES += \
 	agent/host/listeners/relay_ports.h \
 	agent/host/listeners/relay_progress.c \
 	agent/host/listeners/relay_progress.h \
+	agent/host/listeners/relay_watcher.c \
+	agent/host/listeners/relay_watcher.h \
 	agent/host/listeners/replica_listeners.c \
 	agent/host/listeners/replica_listeners.h \
 	agent/host/listeners/return_path.c \

@@ -107,7 +107,7 @@ size_t ovnha_client_sessions(const struct ovnha_params *params,
     struct search search = {.params = params,
                             .client = client,
                             .max = max,
-                            .relays = ovnha_relay_ports_find(params->ovn_rundir)};
+                            .relays = ovnha_relay_ports_find_all(params->ovn_rundir)};
 
     look_through(&search, take_client);
     return search.n;
@@ -134,7 +134,7 @@ size_t ovnha_client_count(const struct ovnha_params *params, size_t i)
 size_t ovnha_client_end_stranded(const struct ovnha_params *params)
 {
     struct search search = {.params = params,
-                            .relays = ovnha_relay_ports_find(params->ovn_rundir)};
+                            .relays = ovnha_relay_ports_find_all(params->ovn_rundir)};
 
     if (ovnha_diag_open(&search.fd, NULL) != OVNHA_OK) {
         return 0;

@@ -13,7 +13,13 @@ enum ovnha_result ovnha_relay_feeder_start(const struct ovnha_relay *relay,
                                            const struct ovnha_server_user *user,
                                            struct ovnha_err *err) OVNHA_MUST_USE;
 
-/* Fails if the feeder has exited or is hung.  The relay does not notice the latter. */
+/* For the watcher: starts a feeder in place of one that has exited. */
+enum ovnha_result ovnha_relay_feeder_run(const struct ovnha_relay *relay,
+                                         const struct ovnha_server_user *user,
+                                         struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* Ends a hung feeder, which the watcher then replaces.  Fails if one that has exited is
+ * not replaced in time. */
 enum ovnha_result ovnha_relay_feeder_check(const struct ovnha_relay *relay,
                                            struct ovnha_err *err) OVNHA_MUST_USE;
 

@@ -38,19 +38,30 @@ static bool read_port(const char *path, struct ovnha_relay_port *port)
            !ovnha_param_parse_value(OVNHA_PARAM_PORT, colon + 1, &port->number);
 }
 
-struct ovnha_relay_ports ovnha_relay_ports_find(const char *ovn_rundir)
+static struct ovnha_relay_ports find(const char *ovn_rundir, const char *pattern)
 {
     struct ovnha_relay_ports ports = {.n = 0};
     glob_t found = {0};
 
     if (ovn_rundir) {
-        ovnha_glob_prefix(ovn_rundir, "/relay-*." OVNHA_RELAY_PORT_SUFFIX, 0, &found);
+        ovnha_glob_prefix(ovn_rundir, pattern, 0, &found);
     }
     for (size_t i = 0; i < found.gl_pathc && ports.n < OVNHA_RELAY_PORTS_MAX; i++) {
         ports.n += read_port(found.gl_pathv[i], &ports.port[ports.n]);
     }
     globfree(&found);
     return ports;
+}
+
+struct ovnha_relay_ports ovnha_relay_ports_find(const char *ovn_rundir)
+{
+    return find(ovn_rundir, "/relay-*." OVNHA_RELAY_PORT_SUFFIX);
+}
+
+/* One suffix ends with the other. */
+struct ovnha_relay_ports ovnha_relay_ports_find_all(const char *ovn_rundir)
+{
+    return find(ovn_rundir, "/relay-*" OVNHA_RELAY_PORT_SUFFIX);
 }
 
 bool ovnha_relay_ports_have(const struct ovnha_relay_ports *ports, uint16_t number)

@@ -16,13 +16,13 @@
 #include "agent/host/database/ask.h"
 #include "agent/host/service/feeder_process.h"
 #include "agent/host/service/words.h"
-#include "client_sessions.h"
 #include "listener_db.h"
 #include "agent/host/service/server_files.h"
 #include "agent/host/service/start_failure.h"
 #include "port_check.h"
 #include "relay_feeder.h"
 #include "relay_ports.h"
+#include "relay_watcher.h"
 #include "libovnha/base/earlier.h"
 #include "libovnha/base/server_progress.h"
 
@@ -50,7 +50,7 @@ static void name(char to[OVNHA_RELAY_PATH_SIZE], const char *directory,
     snprintf(to, OVNHA_RELAY_PATH_SIZE, "%s/relay-%s.%s", directory, resource, suffix);
 }
 
-_Static_assert(OVNHA_PARAM_PATH_MAX + OVNHA_NODE_SIZE + sizeof "/relay-.feeder.pid" <=
+_Static_assert(OVNHA_PARAM_PATH_MAX + OVNHA_NODE_SIZE + sizeof "/relay-.watcher.pid" <=
                    OVNHA_RELAY_PATH_SIZE,
                "a cut path would be another one");
 
@@ -73,6 +73,8 @@ void ovnha_run_relay_init(struct ovnha_relay *relay,
     name(relay->silence, rundir, resource, "silence");
     name(relay->loading, rundir, resource, "loading");
     name(relay->port, rundir, resource, OVNHA_RELAY_PORT_SUFFIX);
+    name(relay->other_port, rundir, resource, OVNHA_RELAY_OTHER_PORT_SUFFIX);
+    name(relay->watcher, rundir, resource, "watcher.pid");
     name(relay->log, relay->params.ovn_logdir, resource, "log");
     snprintf(suffix, sizeof suffix, OVNHA_RELAY_FEEDER_CONTROL,
              relay->params.database->name);
@@ -204,10 +206,35 @@ static enum ovnha_result check_port(const struct ovnha_relay_params *params,
                                   address_of(params), params->port);
 }
 
+struct ovnha_client_queue ovnha_run_relay_queue(const struct ovnha_relay *relay)
+{
+    return ovnha_client_queue_find(address_of(&relay->params), relay->params.port);
+}
+
+static enum ovnha_result announce_port(const struct ovnha_relay *relay,
+                                       struct ovnha_err *err)
+{
+    const struct ovnha_relay_params *params = &relay->params;
+    const struct ovnha_relay_port port = {params->protocol, params->port};
+    const bool is_required =
+        params->client_resume && ovnha_relay_address_is_any(params->address);
+    struct stat st;
+
+    return lstat(relay->port, &st) == 0 || lstat(relay->other_port, &st) == 0
+               ? OVNHA_OK
+               : ovnha_relay_port_announce(is_required ? relay->port : relay->other_port,
+                                           port, err);
+}
+
+void ovnha_run_relay_withdraw(const struct ovnha_relay *relay)
+{
+    (void)unlink(relay->port);
+    (void)unlink(relay->other_port);
+}
+
 void ovnha_run_relay_raise_backlog(const struct ovnha_relay *relay, pid_t pid)
 {
-    const struct ovnha_client_queue queue =
-        ovnha_client_queue_find(address_of(&relay->params), relay->params.port);
+    const struct ovnha_client_queue queue = ovnha_run_relay_queue(relay);
     struct ovnha_err err;
 
     if (relay->params.client_resume && queue.inode && queue.length < BACKLOG) {
@@ -338,6 +365,14 @@ static enum ovnha_result prepare_files(const struct ovnha_relay *relay,
     return result == OVNHA_OK ? write_listener(relay, user, err) : result;
 }
 
+enum ovnha_result ovnha_run_relay_attend(const struct ovnha_relay *relay,
+                                         struct ovnha_err *err)
+{
+    const enum ovnha_result result = announce_port(relay, err);
+
+    return result == OVNHA_OK ? ovnha_relay_watcher_start(relay, err) : result;
+}
+
 enum ovnha_result ovnha_run_relay_start(const struct ovnha_relay *relay,
                                         struct ovnha_err *err)
 {
@@ -349,7 +384,11 @@ enum ovnha_result ovnha_run_relay_start(const struct ovnha_relay *relay,
     if (result == OVNHA_OK && process.presence == OVNHA_PRESENCE_ABSENT) {
         struct ovnha_server_user user;
 
-        result = ovnha_server_user_find(relay->params.options.user, NULL, &user, err);
+        ovnha_run_relay_withdraw(relay);
+        result = ovnha_relay_watcher_stop(relay, err);
+        if (result == OVNHA_OK) {
+            result = ovnha_server_user_find(relay->params.options.user, NULL, &user, err);
+        }
         if (result == OVNHA_OK) {
             result = check_port(&relay->params, err);
         }
@@ -363,6 +402,9 @@ enum ovnha_result ovnha_run_relay_start(const struct ovnha_relay *relay,
         if (result == OVNHA_OK) {
             result = run_server(relay, &user, err);
         }
+    }
+    if (result == OVNHA_OK) {
+        result = ovnha_run_relay_attend(relay, err);
     }
     return result == OVNHA_OK ? await_listener(relay, err) : result;
 }

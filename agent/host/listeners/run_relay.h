@@ -7,6 +7,7 @@
 #include "agent/base/env.h"
 #include "agent/base/relay_params.h"
 #include "agent/host/service/service.h"
+#include "client_sessions.h"
 
 /* An ovsdb-server as a relay (ovsdb(7)): it has the database in memory, serves clients by
  * itself, and passes on what they write.  It keeps nothing that could be lost.
@@ -38,7 +39,9 @@ struct ovnha_relay {
     char socket[OVNHA_RELAY_PATH_SIZE];
     char listener[OVNHA_RELAY_PATH_SIZE]; /* a database */
     char log[OVNHA_RELAY_PATH_SIZE];
-    char port[OVNHA_RELAY_PATH_SIZE]; /* see relay_ports.h */
+    char watcher[OVNHA_RELAY_PATH_SIZE]; /* its pidfile */
+    /* See relay_ports.h. */
+    char port[OVNHA_RELAY_PATH_SIZE], other_port[OVNHA_RELAY_PATH_SIZE];
     char silence[OVNHA_RELAY_PATH_SIZE], loading[OVNHA_RELAY_PATH_SIZE];
     struct {
         char pidfile[OVNHA_RELAY_PATH_SIZE];
@@ -60,6 +63,16 @@ enum ovnha_relay_state ovnha_run_relay_look(const struct ovnha_relay *relay,
 
 /* The seconds since its start.  Not negative, even if the clock was set back. */
 long ovnha_run_relay_age(const struct ovnha_relay *relay);
+
+/* The listener for its clients. */
+struct ovnha_client_queue ovnha_run_relay_queue(const struct ovnha_relay *relay);
+
+/* Announces the port of a running relay and starts its watcher, if either is missing. */
+enum ovnha_result ovnha_run_relay_attend(const struct ovnha_relay *relay,
+                                         struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* Removes that announcement. */
+void ovnha_run_relay_withdraw(const struct ovnha_relay *relay);
 
 /* For a relay with client_resume=yes.  After a failure, it keeps its own backlog. */
 void ovnha_run_relay_raise_backlog(const struct ovnha_relay *relay, pid_t pid);

@@ -244,7 +244,7 @@ static void put_prompt_clients_first(struct resident *r)
 {
     struct resident_clients *clients = &r->reporting->clients;
     const struct ovnha_relay_ports relays =
-        ovnha_relay_ports_find(r->context->params.ovn_rundir);
+        ovnha_relay_ports_find_all(r->context->params.ovn_rundir);
 
     clients->n_prompt = 0;
     for (size_t k = 0; k < clients->n_heard; k++) {

@@ -144,6 +144,14 @@ static void renew_tls(const struct ovnha_relay *relay)
                       strstr(params->source, "ssl:") != NULL, relay->deadline);
 }
 
+/* A monitor does this too, for a watcher that has died or a relay of an older version. */
+static enum ovnha_result attend(const struct ovnha_relay *relay, struct ovnha_err *err)
+{
+    const enum ovnha_result result = ovnha_run_relay_announce(relay, err);
+
+    return result == OVNHA_OK ? ovnha_relay_watcher_start(relay, err) : result;
+}
+
 static enum ovnha_ocf monitor(const struct ovnha_invocation *invocation)
 {
     struct ovnha_relay relay;
@@ -161,7 +169,7 @@ static enum ovnha_ocf monitor(const struct ovnha_invocation *invocation)
         ovnha_hang_check_end(&hang, state == OVNHA_RELAY_SILENT ? pid : 0);
 
     if ((state == OVNHA_RELAY_SERVES || state == OVNHA_RELAY_CUT_OFF) &&
-        (ovnha_run_relay_attend(&relay, &err) != OVNHA_OK ||
+        (attend(&relay, &err) != OVNHA_OK ||
          ovnha_relay_feeder_check(&relay, &err) != OVNHA_OK)) {
         return ovnha_program_report(invocation, OVNHA_OCF_ERR_GENERIC, err.text);
     }
@@ -213,6 +221,18 @@ static void await_database(const struct ovnha_relay *relay)
     }
 }
 
+/* An earlier watcher may have other parameters. */
+static enum ovnha_result start_processes(const struct ovnha_relay *relay,
+                                         struct ovnha_err *err)
+{
+    enum ovnha_result result = ovnha_relay_watcher_stop(relay, err);
+
+    if (result == OVNHA_OK) {
+        result = ovnha_run_relay_start(relay, err);
+    }
+    return result == OVNHA_OK ? attend(relay, err) : result;
+}
+
 static enum ovnha_ocf start(const struct ovnha_invocation *invocation)
 {
     struct ovnha_relay relay;
@@ -221,7 +241,7 @@ static enum ovnha_ocf start(const struct ovnha_invocation *invocation)
 
     if (code == OVNHA_OCF_SUCCESS) {
         ovnha_run_relay_init(&relay, invocation);
-        code = ovnha_ocf_from_result(ovnha_run_relay_start(&relay, &err));
+        code = ovnha_ocf_from_result(start_processes(&relay, &err));
     }
     if (code == OVNHA_OCF_SUCCESS) {
         await_database(&relay);

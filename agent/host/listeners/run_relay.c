@@ -22,7 +22,6 @@
 #include "port_check.h"
 #include "relay_feeder.h"
 #include "relay_ports.h"
-#include "relay_watcher.h"
 #include "libovnha/base/earlier.h"
 #include "libovnha/base/server_progress.h"
 
@@ -211,8 +210,8 @@ struct ovnha_client_queue ovnha_run_relay_queue(const struct ovnha_relay *relay)
     return ovnha_client_queue_find(address_of(&relay->params), relay->params.port);
 }
 
-static enum ovnha_result announce_port(const struct ovnha_relay *relay,
-                                       struct ovnha_err *err)
+enum ovnha_result ovnha_run_relay_announce(const struct ovnha_relay *relay,
+                                           struct ovnha_err *err)
 {
     const struct ovnha_relay_params *params = &relay->params;
     const struct ovnha_relay_port port = {params->protocol, params->port};
@@ -365,14 +364,6 @@ static enum ovnha_result prepare_files(const struct ovnha_relay *relay,
     return result == OVNHA_OK ? write_listener(relay, user, err) : result;
 }
 
-enum ovnha_result ovnha_run_relay_attend(const struct ovnha_relay *relay,
-                                         struct ovnha_err *err)
-{
-    const enum ovnha_result result = announce_port(relay, err);
-
-    return result == OVNHA_OK ? ovnha_relay_watcher_start(relay, err) : result;
-}
-
 enum ovnha_result ovnha_run_relay_start(const struct ovnha_relay *relay,
                                         struct ovnha_err *err)
 {
@@ -385,10 +376,7 @@ enum ovnha_result ovnha_run_relay_start(const struct ovnha_relay *relay,
         struct ovnha_server_user user;
 
         ovnha_run_relay_withdraw(relay);
-        result = ovnha_relay_watcher_stop(relay, err);
-        if (result == OVNHA_OK) {
-            result = ovnha_server_user_find(relay->params.options.user, NULL, &user, err);
-        }
+        result = ovnha_server_user_find(relay->params.options.user, NULL, &user, err);
         if (result == OVNHA_OK) {
             result = check_port(&relay->params, err);
         }
@@ -402,9 +390,6 @@ enum ovnha_result ovnha_run_relay_start(const struct ovnha_relay *relay,
         if (result == OVNHA_OK) {
             result = run_server(relay, &user, err);
         }
-    }
-    if (result == OVNHA_OK) {
-        result = ovnha_run_relay_attend(relay, err);
     }
     return result == OVNHA_OK ? await_listener(relay, err) : result;
 }

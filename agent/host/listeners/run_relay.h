@@ -67,9 +67,9 @@ long ovnha_run_relay_age(const struct ovnha_relay *relay);
 /* The listener for its clients. */
 struct ovnha_client_queue ovnha_run_relay_queue(const struct ovnha_relay *relay);
 
-/* Announces the port of a running relay and starts its watcher, if either is missing. */
-enum ovnha_result ovnha_run_relay_attend(const struct ovnha_relay *relay,
-                                         struct ovnha_err *err) OVNHA_MUST_USE;
+/* Tells the daemon the port of a running relay, unless that has been done. */
+enum ovnha_result ovnha_run_relay_announce(const struct ovnha_relay *relay,
+                                           struct ovnha_err *err) OVNHA_MUST_USE;
 
 /* Removes that announcement. */
 void ovnha_run_relay_withdraw(const struct ovnha_relay *relay);

@@ -41,11 +41,11 @@ eventually() { # COMMAND...
 	"$@"
 }
 
-connects() { timeout "${1-1}" bash -c 'exec 3<>/dev/tcp/127.0.0.1/16642'; } # [SECONDS]
+connects() { timeout "$1" bash -c 'exec 3<>/dev/tcp/127.0.0.1/16642'; } # SECONDS
 
 is_held() {
 	local code=0
-	connects || code=$?
+	connects 1 || code=$?
 	((code == 124))
 }
 
@@ -90,7 +90,7 @@ late_reply_proves_nothing() {
 	kill -CONT "$(pid_in feeder)"
 	refused "[data-loss] $kind: a late reply admits no client" connects 2
 	kill -CONT "$server"
-	ok_within 30 "$kind: the next one does" eventually connects
+	ok_within 30 "$kind: the next one does" eventually connects 1
 }
 
 feeder_crashes() {
@@ -113,13 +113,13 @@ watcher_is_replaced() { # SIGNAL
 	connect
 	expect 1 monitor 0
 	ok "$kind: the monitor replaces a watcher after SIG$1" gone "$watcher"
-	ok_within 60 "[outage] $kind: the new one admits clients" eventually connects
+	ok_within 60 "[outage] $kind: the new one admits clients" eventually connects 1
 }
 
 # ovn-sbctl repeats a canceled transaction once its rows have changed, or it has reconnected.
 write_is_canceled() {
 	local client
-	ok_within 30 "$kind: a client connects" connects
+	ok_within 30 "$kind: a client connects" connects 1
 	ovn-sbctl --no-leader-only --db="$RELAY" --detach --no-chdir --pidfile="$work/sbctl.pid" --unixctl="$work/sbctl.ctl" \
 		--log-file="$work/sbctl.log" -vjsonrpc:file:dbg -vsyslog:off -vconsole:off >/dev/null
 	timeout 60 ovn-sbctl -u "$work/sbctl.ctl" list Address_Set >/dev/null

@@ -5,10 +5,12 @@
 #include <getopt.h>
 #include <stdint.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "cli/base/common.h"
 #include "cli/base/container_exec.h"
+#include "cli/base/program.h"
 #include "cli/base/spelling.h"
 #include "cli/view/cluster.h"
 
@@ -476,6 +478,20 @@ static int run(size_t command, const struct given given[N_OPTIONS])
     return commands[command].run(&cli);
 }
 
+/* The PATH of cron, or of su without a login, lacks Pacemaker's tools.  The caller's
+ * directories still come first. */
+static void complete_path(void)
+{
+    const char *given = getenv("PATH");
+    char *path;
+
+    if (asprintf(&path, "%s%s" OVNHA_CLI_USUAL_PATH, given ? given : "",
+                 given && given[0] ? ":" : "") >= 0) {
+        setenv("PATH", path, 1);
+        free(path);
+    }
+}
+
 int main(int argc, char *argv[])
 {
     struct given given[N_OPTIONS] = {{false, NULL, NULL}};
@@ -483,6 +499,7 @@ int main(int argc, char *argv[])
     if (argc > 3 && strcmp(argv[1], OVNHA_CLI_LAUNCHER_OPTION) == 0) {
         return ovnha_cli_container_launch(argv + 2);
     }
+    complete_path();
     const int code = read_options(argc, argv, given);
 
     if (code != GO_ON) {

@@ -9,6 +9,8 @@
 /* The distribution's programs, which know their own formats.  `container` is where
  * the program and its files are (container.h); 0 is this host. */
 
+#define OVNHA_CLI_USUAL_PATH "/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin"
+
 /* Run a program to its end, its standard output into `fd`; the progress line shows `what`
  * and the size of the output.  Its error messages are printed when it has ended. */
 enum ovnha_result ovnha_cli_run(pid_t container, const char *const *argv, int fd,

@@ -11,21 +11,23 @@ set -eu
 work=$(mktemp -d)
 on_exit rm -rf "$work"
 cd "$work"
-mkdir empty
+mkdir empty bin
+# No command may get far, or reach a cluster on this machine.
+for tool in cibadmin crmadmin crm_{attribute,mon,node,resource} journalctl tar; do ln -s /bin/false "bin/$tool"; done
 export LC_ALL=C
 
 # A command or an option that is not listed here is expected to be strict.
 readonly READ_ONLY=" status metrics salvage kept doctor history timeline upgrade-check "
 readonly HARMLESS=" --json --yes --timeout --force --all --watch --public "
 
-# libtool's wrapper needs the PATH, which would let the command find Pacemaker's tools.
+# libtool's wrapper needs the usual PATH.
 program=$OVNHA_BUILDDIR/cli/.libs/ovnha
 [[ -x $program ]] || program=$OVNHA_BUILDDIR/cli/ovnha
 
 # Sets $said to the exit code and the output.
 ovnha() { # ARGUMENT...
 	local code=0
-	said=$(PATH=$work/empty LD_LIBRARY_PATH=$OVNHA_BUILDDIR/libovnha/.libs OVNHA_STATE_DIR=$work/empty \
+	said=$(PATH=$work/bin LD_LIBRARY_PATH=$OVNHA_BUILDDIR/libovnha/.libs OVNHA_STATE_DIR=$work/empty \
 		OVNHA_DURABLE_DIR=$work/empty "$program" "$@" 2>&1 </dev/null) || code=$?
 	said="$code $said"
 }
@@ -156,12 +158,12 @@ for typed in "" xyzzy $'a\nb' "$(printf 'x%.0s' {1..500})"; do
 		"3 ovnha: unknown command '${typed//$'\n'/?}'; 'ovnha --help' lists the commands"
 done
 
-starts "cannot execute crm_mon" -r a switchover -r a --yes --yes
-starts "cannot execute crm_mon" --timeout 5 switchover --time 1
+starts "crm_mon failed" -r a switchover -r a --yes --yes
+starts "crm_mon failed" --timeout 5 switchover --time 1
 starts "no preserved databases" salvage -r a -r b
 # 0.1.0 and 0.2.0 ignored these.
 starts "no preserved databases" --yes --force salvage
 starts "no preserved database 'name'" --yes salvage --done name
 
-is "no file was written" "$(find . -mindepth 1 ! -name empty)" ""
+is "no file was written" "$(find . -mindepth 1 ! -name empty ! -path "./bin*")" ""
 finish

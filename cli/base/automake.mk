@@ -16,6 +16,8 @@ cli_libcli_la_SOURCES += \
 	cli/base/progress.h \
 	cli/base/stamp.c \
 	cli/base/stamp.h \
+	cli/base/temporary.c \
+	cli/base/temporary.h \
 	cli/base/text_codes.c \
 	cli/base/text_codes.h
 

@@ -46,13 +46,9 @@ int ovnha_cli_backup(const struct ovnha_cli *cli)
         return EXIT_CRITICAL;
     }
     umask(077);
-    enum ovnha_result result =
-        cli->to ? ovnha_cli_saved_given_place(&site, cli->to, path, &err)
-                : ovnha_cli_saved_place(&site, "", path, &err);
+    const enum ovnha_result result = cli->to ? ovnha_cli_save_at(&site, cli->to, path, &err)
+                                             : ovnha_cli_save(&site, "", path, &err);
 
-    if (result == OVNHA_OK) {
-        result = ovnha_cli_save(&site, path, &err);
-    }
     ovnha_activity_hide();
     if (result != OVNHA_OK) {
         fprintf(stderr, "ovnha: no backup was made: %s\n", err.text);

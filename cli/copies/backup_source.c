@@ -3,7 +3,6 @@
 #include "backup_source.h"
 
 #include <errno.h>
-#include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
@@ -13,23 +12,8 @@
 
 #include "libovnha/base/glob_prefix.h"
 #include "saved.h"
+#include "saved_file.h"
 #include "libovnha/base/shell_word.h"
-
-#define HEAD_SIZE 512
-
-static const struct format {
-    size_t offset;
-    const char *magic, *name;
-    const char *tool;
-    bool is_archive;
-} formats[] = {
-    {0, "\x1f\x8b", "gzip", "gzip", false},
-    {0, "\xfd\x37zXZ", "xz", "xz", false},
-    {0, "BZh", "bzip2", "bzip2", false},
-    {0, "\x28\xb5\x2f\xfd", "zstd", "zstd", false},
-    {0, "PK\x03\x04", "zip", "unzip", true},
-    {257, "ustar", "tar", "tar -xf", true},
-};
 
 static const char *base_name(const char *path)
 {
@@ -46,16 +30,18 @@ static bool is_named_like_tar(const char *path)
     return strstr(name, ".tar") || (suffix && suffix[1] == 't');
 }
 
-static enum ovnha_result refuse(const char *path, const struct format *format,
+static enum ovnha_result refuse(const char *path, const struct ovnha_packing *format,
                                 const char *command, struct ovnha_err *err)
 {
-    if (format->is_archive || is_named_like_tar(path)) {
+    const bool is_archive = !format->suffix;
+
+    if (is_archive || is_named_like_tar(path)) {
         return ovnha_fail(err, OVNHA_ERR_INVALID,
                           "%s is a %s%s archive: unpack it (%s %s), then run 'ovnha "
                           "%s DIR' with the directory that contains " OVNHA_CLI_MANIFEST,
-                          path, format->name, format->is_archive ? "" : "-compressed tar",
-                          format->is_archive ? format->tool : "tar -xf",
-                          OVNHA_SHELL(path), command);
+                          path, format->name, is_archive ? "" : "-compressed tar",
+                          is_archive ? format->tool : "tar -xf", OVNHA_SHELL(path),
+                          command);
     }
     return ovnha_fail(
         err, OVNHA_ERR_INVALID,
@@ -67,21 +53,11 @@ static enum ovnha_result refuse(const char *path, const struct format *format,
 static enum ovnha_result check_format(const char *path, const char *command,
                                       struct ovnha_err *err)
 {
-    char head[HEAD_SIZE] = "";
-    const int fd = open(path, O_RDONLY | O_NONBLOCK | O_CLOEXEC);
+    char head[OVNHA_SAVED_HEAD_SIZE];
+    const struct ovnha_packing *packing = ovnha_saved_file_peek(path, head);
 
-    if (fd >= 0) {
-        (void)!pread(fd, head, sizeof head, 0);
-        close(fd);
-    }
-    if (strncmp(head, "OVSDB ", strlen("OVSDB ")) == 0) {
-        return OVNHA_OK;
-    }
-    for (size_t i = 0; i < sizeof formats / sizeof formats[0]; i++) {
-        if (memcmp(head + formats[i].offset, formats[i].magic,
-                   strlen(formats[i].magic)) == 0) {
-            return refuse(path, &formats[i], command, err);
-        }
+    if (packing) {
+        return refuse(path, packing, command, err);
     }
     /* Anything else may be a database file whose start is damaged. */
     return head[0] == '{'
@@ -89,7 +65,7 @@ static enum ovnha_result check_format(const char *path, const char *command,
                             "%s is a JSON document, not a database file: run 'ovnha %s "
                             "DIR' with the directory that 'ovnha backup' has created",
                             path, command)
-               : OVNHA_OK;
+               : ovnha_saved_file_check(path, err);
 }
 
 /* Unpacking an archive, or "backup --to DIR/", leaves the backups one level down. */

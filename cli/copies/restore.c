@@ -334,11 +334,8 @@ static enum ovnha_result save_present(struct job *job, struct ovnha_err *err)
 {
     json_t *manifest = NULL;
     enum ovnha_result result =
-        ovnha_cli_saved_place(&job->site, "before-restore-", job->before, err);
+        ovnha_cli_save(&job->site, "before-restore-", job->before, err);
 
-    if (result == OVNHA_OK) {
-        result = ovnha_cli_save(&job->site, job->before, err);
-    }
     if (result == OVNHA_OK) {
         result = ovnha_cli_saved_read(job->before, &manifest, err);
     }

@@ -16,11 +16,14 @@
 
 #include "cli/base/program.h"
 #include "cli/base/progress.h"
+#include "cli/base/temporary.h"
 #include "libovnha/base/patience.h"
 #include "libovnha/ovsdb/row_stream.h"
+#include "saved_file.h"
 
 #define MANIFEST   OVNHA_CLI_MANIFEST
 #define FORMAT     1
+#define NUMBER_SIZE 16 /* of the suffix that makes a name unique */
 #define YEAR_10000 253402300800 /* seconds since the epoch */
 
 /* Of files in a directory whose own path fits: the kernel refuses what is too long. */
@@ -124,7 +127,7 @@ static json_t *first_line(pid_t container, const char *program, const char *opti
 
     if (ovnha_cli_capture(container, argv, &text, NULL) == OVNHA_OK) {
         text[strcspn(text, "\n")] = '\0';
-        json = json_string(text);
+        json = json_string_nocheck(text); /* a path need not be UTF-8 */
     }
     free(text);
     return json ? json : json_string("");
@@ -141,11 +144,18 @@ static json_t *version_of(pid_t container, const char *program)
     return version;
 }
 
+/* sha256sum puts a backslash before the sum if it escapes the path.  Version 0.5.0 and
+ * older copied that to the manifest. */
+static const char *bare_sum(const char *text)
+{
+    return text + (text[0] == '\\');
+}
+
 static json_t *sha256_of(const char *path)
 {
-    json_t *line = first_line(0, "sha256sum", "--binary", path);
-    json_t *sum =
-        json_stringn(json_string_value(line), strcspn(json_string_value(line), " "));
+    json_t *line = first_line(0, "sha256sum", "--", path);
+    const char *text = bare_sum(json_string_value(line));
+    json_t *sum = json_stringn(text, strcspn(text, " "));
 
     json_decref(line);
     return sum;
@@ -258,83 +268,83 @@ static enum ovnha_result fill(const struct ovnha_cli_site *site, const char *dir
     return result == OVNHA_OK ? sync_path(directory, err) : result;
 }
 
-/* What a save that failed has left. */
-static void remove_partial(const struct ovnha_cli_site *site, const char *directory)
+static const char *last_part(const char *path)
 {
-    char path[FILE_PATH_SIZE];
+    const char *slash = strrchr(path, '/');
 
-    for (size_t i = 0; i < site->n_servers; i++) {
-        snprintf(path, sizeof path, "%s/%s.db", directory,
-                 site->server[i].database->basename);
-        unlink(path);
-    }
-    snprintf(path, sizeof path, "%s/" MANIFEST, directory);
-    unlink(path);
-    rmdir(directory);
+    return slash ? slash + 1 : path;
 }
 
-/* Under its final name it is whole: rename(2) does not replace a directory that has
- * something in it. */
-enum ovnha_result ovnha_cli_save(const struct ovnha_cli_site *site, const char *directory,
-                                 struct ovnha_err *err)
+/* rename(2) does not replace a directory that has contents, so of several commands that
+ * chose the same name, on whichever hosts, only one gets it. */
+static bool keep(struct ovnha_temporary *partial, char path[OVNHA_CLI_PATH_SIZE],
+                 bool may_number)
 {
-    char partial[OVNHA_CLI_PATH_SIZE + 32], parent[OVNHA_CLI_PATH_SIZE + 4];
+    const size_t length = strlen(path);
 
-    snprintf(partial, sizeof partial, "%s.partial.%ld", directory, (long)getpid());
-    snprintf(parent, sizeof parent, "%s/..", directory);
-    if (access(directory, F_OK) == 0) {
-        return ovnha_fail(err, OVNHA_ERR_INVALID,
-                          "%s already exists: specify a new directory", directory);
+    for (int n = 2; !ovnha_temporary_keep(partial, last_part(path)); n++) {
+        if (errno != EEXIST || !may_number) {
+            return false;
+        }
+        snprintf(path + length, NUMBER_SIZE, "-%d", n);
     }
-    if (mkdir(partial, 0700) != 0) {
-        return ovnha_fail_errno(err, errno, "cannot create the directory %s", partial);
-    }
-    enum ovnha_result result = fill(site, partial, err);
+    return true;
+}
 
-    if (result == OVNHA_OK && rename(partial, directory) != 0) {
-        result = ovnha_fail_errno(err, errno, "cannot rename the backup directory to %s",
-                                  directory);
+/* Under its final name it is whole. */
+static enum ovnha_result save(const struct ovnha_cli_site *site,
+                              char path[OVNHA_CLI_PATH_SIZE], bool may_number,
+                              struct ovnha_err *err)
+{
+    char parent[OVNHA_CLI_PATH_SIZE], directory[OVNHA_CLI_PATH_SIZE + NAME_MAX + 1];
+    struct ovnha_temporary partial;
+    const char *name = last_part(path);
+
+    snprintf(parent, sizeof parent, "%.*s", name > path ? (int)(name - path) : 2,
+             name > path ? path : "./");
+    if (!ovnha_temporary_create(&partial, open(parent, O_PATH | O_DIRECTORY | O_CLOEXEC),
+                                name)) {
+        return ovnha_fail_errno(err, errno, "cannot create the directory %s", path);
+    }
+    snprintf(directory, sizeof directory, "%s%s", parent, partial.name);
+    enum ovnha_result result = fill(site, directory, err);
+
+    if (result == OVNHA_OK && !keep(&partial, path, may_number)) {
+        result =
+            ovnha_fail_errno(err, errno, "cannot rename the backup directory to %s", path);
     }
     if (result != OVNHA_OK) {
-        remove_partial(site, partial);
+        ovnha_temporary_remove(&partial);
         return result;
     }
     return sync_path(parent, err);
 }
 
-static enum ovnha_result name_in(const struct ovnha_cli_site *site, const char *parent,
+static enum ovnha_result save_in(const struct ovnha_cli_site *site, const char *parent,
                                  const char *prefix, char path[OVNHA_CLI_PATH_SIZE],
                                  struct ovnha_err *err)
 {
     const time_t now = time(NULL);
-    char when[32], again[16] = "";
+    char when[32];
     struct tm tm;
-    int n = 1;
 
     strftime(when, sizeof when, "%Y%m%dT%H%M%SZ", gmtime_r(&now, &tm));
-    do {
-        if (snprintf(path, OVNHA_CLI_PATH_SIZE, "%s/%s%s-generation-%llu%s",
-                     parent, prefix, when,
-                     (unsigned long long)site->view.cluster.record.generation.counter,
-                     again) >= OVNHA_CLI_PATH_SIZE) {
-            return ovnha_fail(err, OVNHA_ERR_INVALID, "the path is too long: %.200s...",
-                              path);
-        }
-        snprintf(again, sizeof again, "-%d", ++n);
-    } while (access(path, F_OK) == 0);
-    return OVNHA_OK;
+    if (snprintf(path, OVNHA_CLI_PATH_SIZE, "%s/%s%s-generation-%llu", parent, prefix, when,
+                 (unsigned long long)site->view.cluster.record.generation.counter) >=
+        OVNHA_CLI_PATH_SIZE - NUMBER_SIZE) {
+        return ovnha_fail(err, OVNHA_ERR_INVALID, "the path is too long: %.200s...", path);
+    }
+    return save(site, path, true, err);
 }
 
-enum ovnha_result ovnha_cli_saved_place(const struct ovnha_cli_site *site,
-                                        const char *prefix,
-                                        char path[OVNHA_CLI_PATH_SIZE],
-                                        struct ovnha_err *err)
+enum ovnha_result ovnha_cli_save(const struct ovnha_cli_site *site, const char *prefix,
+                                 char path[OVNHA_CLI_PATH_SIZE], struct ovnha_err *err)
 {
     if (mkdir(site->backups, 0700) != 0 && errno != EEXIST) {
         return ovnha_fail_errno(err, errno, "cannot create the directory %s",
                                 site->backups);
     }
-    return name_in(site, site->backups, prefix, path, err);
+    return save_in(site, site->backups, prefix, path, err);
 }
 
 bool ovnha_cli_is_backup(const char *directory)
@@ -345,10 +355,8 @@ bool ovnha_cli_is_backup(const char *directory)
     return access(path, F_OK) == 0;
 }
 
-enum ovnha_result ovnha_cli_saved_given_place(const struct ovnha_cli_site *site,
-                                              const char *given,
-                                              char path[OVNHA_CLI_PATH_SIZE],
-                                              struct ovnha_err *err)
+enum ovnha_result ovnha_cli_save_at(const struct ovnha_cli_site *site, const char *given,
+                                    char path[OVNHA_CLI_PATH_SIZE], struct ovnha_err *err)
 {
     char bare[OVNHA_CLI_PATH_SIZE];
     size_t length = strlen(given);
@@ -360,10 +368,14 @@ enum ovnha_result ovnha_cli_saved_given_place(const struct ovnha_cli_site *site,
         bare[--length] = '\0';
     }
     if (given[length] == '/' && access(given, F_OK) == 0 && !ovnha_cli_is_backup(bare)) {
-        return name_in(site, bare, "", path, err);
+        return save_in(site, bare, "", path, err);
+    }
+    if (access(bare, F_OK) == 0) {
+        return ovnha_fail(err, OVNHA_ERR_INVALID,
+                          "%s already exists: specify a new directory", bare);
     }
     memcpy(path, bare, length + 1);
-    return OVNHA_OK;
+    return save(site, path, false, err);
 }
 
 static enum ovnha_result check_file(const char *directory, json_t *entry,
@@ -382,9 +394,26 @@ static enum ovnha_result check_file(const char *directory, json_t *entry,
     }
     ovnha_activity_step("Verifying the checksum of %s", file);
     snprintf(path, sizeof path, "%s/%s", directory, file);
+    if (ovnha_saved_file_check(path, err) != OVNHA_OK) {
+        return OVNHA_ERR_REFUSED;
+    }
+    const json_int_t size = json_integer_value(json_object_get(entry, "size"));
+    struct stat st;
+
+    if (stat(path, &st) == 0 && st.st_size < size) {
+        return ovnha_fail(err, OVNHA_ERR_REFUSED,
+                          "%s does not match the manifest: it has only %lld of %lld bytes; "
+                          "copy it again, or use another backup",
+                          path, (long long)st.st_size, (long long)size);
+    }
     json_t *sum = sha256_of(path);
+
+    if (json_string_length(sum) == 0) {
+        json_decref(sum);
+        return ovnha_fail(err, OVNHA_ERR_SYSTEM, "sha256sum failed on %s", path);
+    }
     const enum ovnha_result result =
-        strcmp(json_string_value(sum), sha256) == 0
+        strcmp(json_string_value(sum), bare_sum(sha256)) == 0
             ? OVNHA_OK
             : ovnha_fail(err, OVNHA_ERR_REFUSED,
                          "%s does not match the manifest: its sha256 is '%s', expected "
@@ -444,6 +473,10 @@ enum ovnha_result ovnha_cli_saved_read(const char *directory, json_t **manifest,
     json_error_t error;
 
     snprintf(path, sizeof path, "%s/" MANIFEST, directory);
+    *manifest = NULL;
+    if (ovnha_saved_file_check(path, err) != OVNHA_OK) {
+        return OVNHA_ERR_INVALID;
+    }
     char *text = ovnha_cli_read_text(path);
 
     *manifest = text ? json_loads(text + (strncmp(text, mark, 3) == 0 ? 3 : 0),

@@ -17,23 +17,17 @@
 /* Whether `directory` has a manifest. */
 bool ovnha_cli_is_backup(const char *directory);
 
-/* Take one of this node's copy, at `directory`, which must not be there yet: whole and
- * on disk, or not at all. */
-enum ovnha_result ovnha_cli_save(const struct ovnha_cli_site *site, const char *directory,
+/* Takes a backup of this node's databases: complete and on disk, or not at all.  It is
+ * named after `prefix` and the time, in the usual directory; `path` gets its place. */
+enum ovnha_result ovnha_cli_save(const struct ovnha_cli_site *site, const char *prefix,
+                                 char path[OVNHA_CLI_PATH_SIZE],
                                  struct ovnha_err *err) OVNHA_MUST_USE;
 
-/* The usual place of one that is taken now: `prefix` and the time, among the backups. */
-enum ovnha_result ovnha_cli_saved_place(const struct ovnha_cli_site *site,
-                                        const char *prefix,
-                                        char path[OVNHA_CLI_PATH_SIZE],
-                                        struct ovnha_err *err) OVNHA_MUST_USE;
-
-/* The place of one that a user has asked for at `given`.  With a final slash, an existing
- * directory that is not a backup gets the backup inside, under the usual name. */
-enum ovnha_result ovnha_cli_saved_given_place(const struct ovnha_cli_site *site,
-                                              const char *given,
-                                              char path[OVNHA_CLI_PATH_SIZE],
-                                              struct ovnha_err *err) OVNHA_MUST_USE;
+/* The same as the new directory `given`.  With a final slash, an existing directory that
+ * is not a backup gets the backup inside, under the usual name. */
+enum ovnha_result ovnha_cli_save_at(const struct ovnha_cli_site *site, const char *given,
+                                    char path[OVNHA_CLI_PATH_SIZE],
+                                    struct ovnha_err *err) OVNHA_MUST_USE;
 
 /* The manifest of the copy at `directory`, when its files are as it says. */
 enum ovnha_result ovnha_cli_saved_read(const char *directory, json_t **manifest,

@@ -2,7 +2,6 @@
 /* Provides a temporary directory that is shared with Open vSwitch programs. */
 #include "scratch.h"
 
-#include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
@@ -30,25 +29,14 @@ static enum ovnha_result create(struct ovnha_cli_scratch *scratch, int parent_fd
                                 const char *parent, const char *prefix,
                                 struct ovnha_err *err)
 {
-    char template[NAME_MAX];
-
-    snprintf(template, sizeof template, "/proc/self/fd/%d/%.64s-XXXXXX", parent_fd,
-             prefix);
-    const char *name = strrchr(template, '/') + 1;
-    const int fd = parent_fd >= 0 && mkdtemp(template)
-                       ? openat(parent_fd, name, DIRECTORY | O_NOFOLLOW)
-                       : -1;
-
-    if (fd < 0) {
-        const int errnum = errno;
-
-        close_if_open(parent_fd);
-        return ovnha_fail_errno(err, errnum, "cannot create a temporary directory in %s",
+    if (!ovnha_temporary_create(&scratch->directory, parent_fd, prefix)) {
+        return ovnha_fail_errno(err, errno, "cannot create a temporary directory in %s",
                                 parent);
     }
-    *scratch =
-        (struct ovnha_cli_scratch){.parent_fd = parent_fd, .fd = fd, .held_fd = -1};
-    snprintf(scratch->path, sizeof scratch->path, "%.*s/%s", PATH_MAX / 2, parent, name);
+    scratch->fd = scratch->directory.fd;
+    scratch->held_fd = -1;
+    snprintf(scratch->path, sizeof scratch->path, "%.*s/%s", PATH_MAX / 2, parent,
+             scratch->directory.name);
     return OVNHA_OK;
 }
 
@@ -128,29 +116,12 @@ enum ovnha_result ovnha_cli_scratch_hold(struct ovnha_cli_scratch *scratch,
     return OVNHA_OK;
 }
 
-/* Closes 'fd'. */
-static void remove_files(int fd)
-{
-    DIR *dir = fdopendir(fd);
-
-    if (!dir) {
-        close(fd);
-        return;
-    }
-    for (const struct dirent *entry = readdir(dir); entry; entry = readdir(dir)) {
-        (void)unlinkat(fd, entry->d_name, 0);
-    }
-    closedir(dir);
-}
-
 void ovnha_cli_scratch_close(struct ovnha_cli_scratch *scratch)
 {
     if (!scratch->path[0]) {
         return;
     }
     close_if_open(scratch->held_fd);
-    remove_files(scratch->fd);
-    (void)unlinkat(scratch->parent_fd, strrchr(scratch->path, '/') + 1, AT_REMOVEDIR);
-    close(scratch->parent_fd);
+    ovnha_temporary_remove(&scratch->directory);
     scratch->path[0] = '\0';
 }

@@ -7,13 +7,16 @@
 
 #include <ovnha/err.h>
 
+#include "cli/base/temporary.h"
+
 /* A temporary directory for files that this process shares with Open vSwitch programs.
  *
  * In a bundle, the container can rename the directory and put links into it.  This
  * process therefore uses only descriptors, and follows no link. */
 struct ovnha_cli_scratch {
     char path[PATH_MAX]; /* for the programs; "" until the directory is created */
-    int parent_fd, fd, held_fd;
+    struct ovnha_temporary directory;
+    int fd, held_fd;
 };
 
 /* Creates the directory, unless 'scratch' has one.  'scratch' starts out zeroed.

@@ -225,10 +225,9 @@ static enum ovnha_result plan(struct job *job, struct ovnha_err *err)
 static enum ovnha_result take_backup(struct job *job, struct ovnha_err *err)
 {
     char path[OVNHA_CLI_PATH_SIZE];
-    enum ovnha_result result =
-        ovnha_cli_saved_place(&job->site, "before-undo-", path, err);
+    const enum ovnha_result result =
+        ovnha_cli_save(&job->site, "before-undo-", path, err);
 
-    result = result ? result : ovnha_cli_save(&job->site, path, err);
     if (result == OVNHA_OK) {
         memcpy(job->backup, path, sizeof path);
     } else {

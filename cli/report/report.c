@@ -4,7 +4,6 @@
 
 #include <errno.h>
 #include <fcntl.h>
-#include <ftw.h>
 #include <limits.h>
 #include <poll.h>
 #include <signal.h>
@@ -16,6 +15,7 @@
 #include <time.h>
 #include <unistd.h>
 
+#include "cli/base/temporary.h"
 #include "collect.h"
 #include "libovnha/base/spool.h"
 #include "libovnha/base/subprocess.h"
@@ -25,10 +25,10 @@
 #define TAR_MS     60000
 
 struct job {
-    char name[128];           /* of the directory in the archive */
-    char path[PATH_MAX];      /* of the archive */
-    char scratch[32];         /* a private directory that contains `name` */
-    char directory[PATH_MAX]; /* the two joined */
+    char name[128];              /* of the directory in the archive */
+    char path[PATH_MAX];         /* of the archive */
+    char scratch[NAME_MAX + 16]; /* a private directory that contains `name` */
+    char directory[PATH_MAX];    /* the two joined */
     struct ovnha_report_order order;
 };
 
@@ -174,20 +174,15 @@ static enum ovnha_result pack(const struct job *job, FILE *archive, struct ovnha
                : result;
 }
 
-static int remove_entry(const char *path, const struct stat *st, int type, struct FTW *at)
-{
-    (void)st;
-    (void)type;
-    (void)at;
-    remove(path);
-    return 0;
-}
-
 static enum ovnha_result fill(struct job *job, FILE *archive, struct ovnha_err *err)
 {
-    if (!mkdtemp(job->scratch)) {
+    struct ovnha_temporary scratch;
+
+    if (!ovnha_temporary_create(&scratch, open("/var/tmp", O_PATH | O_CLOEXEC),
+                                "ovnha-report")) {
         return ovnha_fail_errno(err, errno, "cannot create a directory in /var/tmp");
     }
+    snprintf(job->scratch, sizeof job->scratch, "/var/tmp/%s", scratch.name);
     snprintf(job->directory, sizeof job->directory, "%s/%s", job->scratch, job->name);
     enum ovnha_result result =
         mkdir(job->directory, 0700) == 0
@@ -197,7 +192,7 @@ static enum ovnha_result fill(struct job *job, FILE *archive, struct ovnha_err *
     if (result == OVNHA_OK) {
         result = pack(job, archive, err);
     }
-    nftw(job->scratch, remove_entry, 4, FTW_DEPTH | FTW_PHYS);
+    ovnha_temporary_remove(&scratch);
     return result;
 }
 
@@ -221,7 +216,7 @@ static enum ovnha_result write_report(struct job *job, struct ovnha_err *err)
 
 int ovnha_cli_report(const struct ovnha_cli *cli)
 {
-    static struct job job = {.scratch = "/var/tmp/ovnha-report-XXXXXX"};
+    static struct job job;
     struct ovnha_err err;
 
     umask(077);

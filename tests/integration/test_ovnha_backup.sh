@@ -129,6 +129,94 @@ mount -t tmpfs -o size=16k tmpfs "$work/full"
 ok "a full file system makes no backup" says "no backup was made" ovnha backup --to "$work/full/A"
 is "... and keeps nothing" "$(ls "$work/full")" ""
 
+# --- unattended -----------------------------------------------------------------------------
+
+is_empty() { [[ ! $(ls -A "$1") ]] || { ls -A "$1"; return 1; }; } # DIRECTORY
+
+mkdir "$work/shared" "$work/left"
+ok "a PATH without the programs does not matter" env PATH=/nonexistent OVNHA_STATE_DIR="$work/run" \
+	LD_LIBRARY_PATH="$OVNHA_BUILDDIR/libovnha/.libs" "$command" backup --to "$work/cron"
+
+# Nine backups cannot all have a second of their own.  None ends before all have begun.
+together=()
+for n in {1..9}; do
+	FILTER="cat; touch $work/begun.$n; until [ \$(ls $work/begun.* | wc -l) = 9 ]; do sleep 0.1; done" \
+		PATH=$work/bin:$PATH ovnha backup --to "$work/shared/" >/dev/null &
+	together+=($!)
+done
+failed=0
+for pid in "${together[@]}"; do wait "$pid" || failed=$((failed + 1)); done
+is "backups that begin together succeed" "$failed" 0
+is "each has a directory" "$(find "$work/shared" -name manifest.json | wc -l)" 9
+
+# The filter's grandparent is the command.
+signalled() { # SIGNAL
+	FILTER="cat; kill -$1 \$(ps -o ppid= -p \$PPID); sleep 1" PATH=$work/bin:$PATH \
+		LD_LIBRARY_PATH=$OVNHA_BUILDDIR/libovnha/.libs OVNHA_STATE_DIR=$work/run \
+		env --default-signal "$command" backup --to "$work/left/"
+}
+for signal in INT HUP TERM; do
+	refused "SIG$signal ends a backup" signalled $signal
+	ok "... and nothing is left" is_empty "$work/left"
+done
+refused "a backup is killed" signalled KILL
+refused "... and leaves its directory" is_empty "$work/left"
+mkdir "$work/left/"{old.partial.123,running.partial.124,notes.partial.125}
+touch "$work/left/"{old.partial.123/ovnnb_db.db,notes.partial.125/notes}
+touch -d '2 days ago' "$work/left/"{old.partial.123,notes.partial.125}
+ok "the next one succeeds" ovnha backup --to "$work/left/next"
+is "... and removes only what is abandoned" "$(cd "$work/left" && echo *)" \
+	"next notes.partial.125 running.partial.124"
+
+cat >"$work/bin/ovsdb-tool" <<-SCRIPT
+	#!/bin/sh
+	case "\$*" in */var/tmp/ovnha-restore*) kill -"\$SIGNAL" \$PPID ;; esac
+	exec "$(command -v ovsdb-tool)" "\$@"
+SCRIPT
+chmod +x "$work/bin/ovsdb-tool"
+exit_code_of() { "$@" || echo "exit code $?"; } # COMMAND...
+restore_gets() { SIGNAL=$1 PATH=$work/bin:$PATH ovnha restore "$work/A"; } # SIGNAL
+ok "a hang-up ends a restore" answers "*exit code 129" exit_code_of restore_gets HUP
+refused "... and nothing is left" compgen -G "/var/tmp/ovnha-restore*"
+refused "a restore is killed" restore_gets KILL
+ok "... and leaves its directory" compgen -G "/var/tmp/ovnha-restore*"
+rm "$work/bin/ovsdb-tool"
+
+is_intact() { answers "*row count*" not ovnha restore "$1"; } # BACKUP: the preview is shown
+ok "the next restore works" is_intact "$work/A"
+refused "... and removes it" compgen -G "/var/tmp/ovnha-restore*"
+
+for name in 'back\slash' $'new\nline' $'latin\xe9'; do
+	cp -r "$work/A" "$work/$name"
+	ok "a backup is intact as ${name@Q}" is_intact "$work/$name"
+done
+ok "a backup is written to such a path" ovnha backup --to "$work/"'to\it'
+mv "$work/"'to\it' "$work/moved"
+ok "... and is intact elsewhere" is_intact "$work/moved"
+sed -i 's/"sha256": "/&\\\\/' "$work/moved/manifest.json"
+ok "... also if version 0.5.0 wrote it" is_intact "$work/moved"
+
+# spoiled CAUSE COMMAND: the message names the cause, and its commands repair the backup.
+spoiled() {
+	local said
+	rm -rf "$work/spoiled here"
+	cp -r "$work/A" "$work/spoiled here"
+	(cd "$work/spoiled here" && eval "$2")
+	said=$(ovnha restore "$work/spoiled here" 2>&1) || true
+	[[ $said == *"$1"* ]] || { echo "$said"; return 1; }
+	[[ $said != *"try again after: "* ]] || { sh -ec "${said#*try again after: }" && is_intact "$work/spoiled here"; }
+}
+ok "a missing file" spoiled "ovnsb_db.db is missing" "rm ovnsb_db.db"
+ok "a truncated file" spoiled "it has only 9 of" "truncate -s 9 ovnsb_db.db"
+ok "a compressed file" spoiled "ovnnb_db.db.gz is compressed with gzip; try" "gzip ovnnb_db.db"
+ok "... under its old name" spoiled "ovnnb_db.db is compressed with gzip; try" \
+	"gzip ovnnb_db.db; mv ovnnb_db.db.gz ovnnb_db.db"
+ok "a compressed manifest" spoiled "manifest.json.gz is compressed with gzip; try" "gzip manifest.json"
+ok "CRLF" spoiled "converted to CRLF line endings; try" "sed -i 's/\$/\\r/' ovnnb_db.db"
+sed 's/$/\r/' "$work/A/ovnnb_db.db" >"$work/crlf.db"
+ok "... in a single file" says CRLF ovnha restore "$work/crlf.db"
+rm -rf "$work/durable/ovndb/backups/before-restore-"*
+
 # --- what is not restored -------------------------------------------------------------------
 
 nbctl 1 ls-del a1 -- set Logical_Switch a2 other_config:subnet=10.9.0.0/24 -- ls-add b1
@@ -313,7 +401,7 @@ ok "... and changes nothing" rows_are "$work/rows.wanted"
 raft_write 2 >>"$work/raft.db"
 ok "a file with what its cluster has dropped" says "contains writes that its Raft cluster discarded" \
 	ovnha restore --yes "$work/raft.db"
-refused "nothing is left of the conversion" compgen -G "/var/tmp/ovnha-restore-*"
+refused "nothing is left of the conversion" compgen -G "/var/tmp/ovnha-restore*"
 expect 1 monitor 8 "${as_promoted[@]}"
 
 # --- Connection rows and RBAC -----------------------------------------------------------------

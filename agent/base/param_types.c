@@ -3,10 +3,12 @@
 #include "param_types.h"
 
 #include <errno.h>
+#include <fnmatch.h>
 #include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 
 #include "scalar.h"
 
@@ -41,8 +43,9 @@ static const struct {
         {.expects = "an integer with the unit ms, s (the default), min or h, from 0 to "
                     "1h, such as 5s"},
     [OVNHA_PARAM_PERIOD] =
-        {.expects = "an integer with the unit s (the default), min or h, from 0 to 168h, "
-                    "such as 24h"},
+        {.expects =
+             "an integer with the unit s (the default), min, h or d, from 0 to 7d, "
+             "such as 24h"},
     [OVNHA_PARAM_REMOTES] =
         {.expects = "tcp:ADDRESS:PORT or ssl:ADDRESS:PORT, separated by commas"},
     [OVNHA_PARAM_ANY_REMOTES] =
@@ -218,7 +221,8 @@ static const char *parse_databases(const char *text, unsigned *databases)
         for (size_t i = 0; i < ovnha_n_databases; i++) {
             const char *name = ovnha_databases[i].name;
 
-            found |= strlen(name) == length && !strncmp(name, text, length) ? 1U << i : 0;
+            found |=
+                strlen(name) == length && !strncasecmp(name, text, length) ? 1U << i : 0;
         }
         wrong = found ? wrong : "has an unknown database";
         *databases |= found;
@@ -230,23 +234,65 @@ static const char *parse_databases(const char *text, unsigned *databases)
 #define HOUR_MS 3600000
 #define WEEK_MS (168 * HOUR_MS)
 
-/* A parameter has only the plain form: digits, followed directly by a unit. */
-static const char *parse_duration(const char *text, int max_ms, int *ms)
+#define BLANKS  " \t\r\n"
+#define DIGITS  "0123456789"
+#define LETTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ"
+
+/* Pacemaker's units, days and weeks, in ms.  Not positive for any other word. */
+static long long parse_unit(const char *word, size_t length)
 {
-    const size_t digits = strspn(text, "0123456789");
     char one[16];
 
-    snprintf(one, sizeof one, "1%s", text + digits);
-    if (digits == 0 || strpbrk(text, " \t\r\n") || ovnha_parse_duration(one) <= 0) {
+    snprintf(one, sizeof one, "1%.*s", (int)length, word);
+    if (fnmatch("1@(d|day|days)", one, FNM_EXTMATCH | FNM_CASEFOLD) == 0) {
+        return 24 * HOUR_MS;
+    }
+    return fnmatch("1@(w|week|weeks)", one, FNM_EXTMATCH | FNM_CASEFOLD) == 0
+               ? WEEK_MS
+               : ovnha_parse_duration(one);
+}
+
+/* "90", "1.5 h" or "1h 30min", in ms.  Negative if it is invalid. */
+static double add_terms(const char *text)
+{
+    double sum = *text ? 0 : -1;
+
+    for (const char *at = text; *at; at += strspn(at, BLANKS)) {
+        const size_t whole = strspn(at, DIGITS);
+        const size_t digits =
+            whole + (at[whole] == '.' ? 1 + strspn(at + whole + 1, DIGITS) : 0);
+        const char *word = at + digits + strspn(at + digits, BLANKS);
+        const size_t length = strspn(word, LETTERS);
+        const long long unit = parse_unit(word, length);
+
+        /* The last number of "1h30" has no obvious unit. */
+        if (whole == 0 || unit <= 0 || (length == 0 && at != text)) {
+            return -1;
+        }
+        sum += strtod(at, NULL) * (double)unit;
+        at = word + length;
+    }
+    return sum;
+}
+
+static const char *parse_duration(const char *text, int max_ms, int *ms)
+{
+    const double duration =
+        text[0] == 'P' ? (double)ovnha_parse_duration(text) : add_terms(text);
+
+    if (duration < 0) {
         return "is not a valid duration";
     }
-    const long long duration = ovnha_parse_duration(text);
-
-    if (duration < 0 || duration > max_ms) {
+    if (duration > max_ms) {
         return max_ms == HOUR_MS ? "is longer than an hour" : "is longer than a week";
     }
-    *ms = (int)duration;
+    *ms = (int)(duration + 0.5);
     return NULL;
+}
+
+static bool means_off(const char *text)
+{
+    return !ovnha_boolean_or(text, true) || strcasecmp(text, "none") == 0;
 }
 
 const char *ovnha_param_parse_value(enum ovnha_param_type type, const char *text,
@@ -293,11 +339,11 @@ const char *ovnha_param_parse_value(enum ovnha_param_type type, const char *text
         return parse_databases(text, value);
     case OVNHA_PARAM_SUBSET:
         *(unsigned *)value = 0;
-        return *text ? parse_databases(text, value) : NULL;
+        return *text && !means_off(text) ? parse_databases(text, value) : NULL;
     case OVNHA_PARAM_DURATION:
         return parse_duration(text, HOUR_MS, value);
     case OVNHA_PARAM_PERIOD:
-        return parse_duration(text, WEEK_MS, value);
+        return parse_duration(means_off(text) ? "0" : text, WEEK_MS, value);
     case OVNHA_PARAM_USER:
         return ovnha_option_parse_user(text, value);
     case OVNHA_PARAM_LOG_LEVELS:

@@ -280,8 +280,8 @@ const struct ovnha_param ovnha_params_table[] = {
         .shortdesc = "Period for which Northbound changes can be undone",
         .longdesc =
             "How long each node keeps the Northbound transactions that a compaction "
-            "removes from the database file, for 'ovnha undo' (0 to 168h; units s, min "
-            "or h). The history uses at most 1 GiB and a quarter of the spare disk "
+            "removes from the database file, for 'ovnha undo' (0 to 7d; units s, min, "
+            "h or d). The history uses at most 1 GiB and a quarter of the spare disk "
             "space; beyond that, its oldest part is deleted early. With 0, only the "
             "transactions since the last compaction can be undone.",
     },

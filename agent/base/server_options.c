@@ -148,35 +148,44 @@ bool ovnha_option_levels_hide_errors(const char *levels, const char *module)
  * TLS.
  */
 
-/* Open vSwitch 3.5 is case-sensitive. */
 static bool is_tls_version(const char *word)
 {
     static const char *const versions[] = {"TLSv1", "TLSv1.1", "TLSv1.2", "TLSv1.3",
                                            NULL};
 
-    return strncmp(word, "TLSv", strlen("TLSv")) == 0 && is_one_of(word, versions);
+    return is_one_of(word, versions);
 }
 
-/* A list, "FIRST-LAST" or "FIRST+". */
+/* A list, "FIRST-LAST" or "FIRST+".  The result has no blanks, which ovn-ctl would split
+ * at, and the spelling that Open vSwitch 3.5 requires. */
 const char *ovnha_option_parse_protocols(const char *text,
                                          char protocols[OVNHA_OPTION_SIZE])
 {
     const size_t length = strlen(text);
     const bool is_open = length > 0 && text[length - 1] == '+';
-    const bool is_range = strchr(text, '-') != NULL;
-    char copy[OVNHA_OPTION_SIZE], *rest = length > 0 ? copy : NULL;
-    size_t n = 0;
+    const char *dash = strchr(text, '-');
+    const char *separators = dash ? "-" BLANKS : "," BLANKS;
+    char copy[OVNHA_OPTION_SIZE], *rest;
+    size_t n = 0, used = 0;
 
-    if (!ovnha_text_copy(protocols, OVNHA_OPTION_SIZE, text)) {
+    if (length >= sizeof copy - 1) {
         return TOO_LONG;
     }
     snprintf(copy, sizeof copy, "%.*s", (int)length - is_open, text);
-    for (; rest; n++) {
-        if (!is_tls_version(strsep(&rest, is_range ? "-" : ","))) {
+    protocols[0] = '\0';
+    for (const char *word = strtok_r(copy, separators, &rest); word;
+         word = strtok_r(NULL, separators, &rest)) {
+        if (!is_tls_version(word)) {
             return "has an unknown TLS version";
         }
+        used += (size_t)snprintf(protocols + used, OVNHA_OPTION_SIZE - used,
+                                 "%.*sTLSv%s%s", n++ > 0, separators,
+                                 word + strlen("TLSv"), is_open && used == 0 ? "+" : "");
     }
-    return (is_open && n != 1) || (is_range && n != 2) ? "is not a valid range" : NULL;
+    if (n == 0 && length > 0) {
+        return "has an unknown TLS version";
+    }
+    return (is_open && n != 1) || (dash && n != 2) ? "is not a valid range" : NULL;
 }
 
 const char *ovnha_option_parse_ciphers(const char *text, char ciphers[OVNHA_OPTION_SIZE])

@@ -3,6 +3,7 @@
 #include "doctor.h"
 
 #include <stdlib.h>
+#include <string.h>
 #include <strings.h>
 
 #include "agent/base/params.h"
@@ -44,6 +45,26 @@ bool ovnha_is(const char *text, const char *word)
     return text && strcasecmp(text, word) == 0;
 }
 
+/* Questions a duration from `min` to `max` that has no unit, and was probably meant in
+ * `unit`. */
+static void question_seconds(const struct ovnha_cli_resource *db, const char *name,
+                             double min, double max, const char *unit,
+                             struct ovnha_findings *findings)
+{
+    char *end;
+    const double number = strtod(ovnha_doctor_parameter(db, name), &end);
+
+    if (end[strspn(end, " \t\r\n")] || number < min || number > max) {
+        return;
+    }
+    ovnha_say(findings, OVNHA_WARNING, "%s=%g has no unit, so it means %g seconds", name,
+              number, number);
+    ovnha_advise(findings, "add the unit that you mean, for example");
+    ovnha_by_pcs(findings, "pcs resource update %s %s=%g%s", db->id, name, number, unit);
+    ovnha_by_crm(findings, "crm resource param %s set %s %g%s", db->id, name, number,
+                 unit);
+}
+
 void ovnha_check_parameters(const struct ovnha_doctor_facts *facts,
                             struct ovnha_findings *findings)
 {
@@ -51,6 +72,9 @@ void ovnha_check_parameters(const struct ovnha_doctor_facts *facts,
     struct ovnha_params params;
     struct ovnha_err err;
 
+    question_seconds(&db, "undo_history", 0.1, 168, "h", findings);
+    question_seconds(&db, "undo_history", 169, 3599, "min", findings);
+    question_seconds(&db, "max_lag", 500, 3600, "ms", findings);
     if (ovnha_params_parse(ovnha_doctor_get_parameter, &db, &params, &err) != OVNHA_OK) {
         ovnha_say(
             findings, OVNHA_CRITICAL,

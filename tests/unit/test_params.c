@@ -393,9 +393,17 @@ static void test_undo_history(void **state)
     assert_int_equal(params.undo_history_ms, 24 * 3600000);
     parse(SET({"undo_history", "168h"}), &params);
     assert_int_equal(params.undo_history_ms, 168 * 3600000);
+    parse(SET({"undo_history", "7d"}), &params);
+    assert_int_equal(params.undo_history_ms, 168 * 3600000);
+    parse(SET({"undo_history", "1 week"}), &params);
+    assert_int_equal(params.undo_history_ms, 168 * 3600000);
+    parse(SET({"undo_history", "P2D"}), &params);
+    assert_int_equal(params.undo_history_ms, 48 * 3600000);
+    parse(SET({"undo_history", "off"}), &params);
+    assert_int_equal(params.undo_history_ms, 0);
     assert_refused(SET({"undo_history", "169h"}),
                    "undo_history: '169h' is longer than a week: expected an integer with "
-                   "the unit s (the default), min or h, from 0 to 168h, such as 24h");
+                   "the unit s (the default), min, h or d, from 0 to 7d, such as 24h");
 }
 
 static void test_max_lag(void **state)
@@ -404,8 +412,9 @@ static void test_max_lag(void **state)
         const char *text;
         int ms;
     } good[] = {{"", 5000}, {"0", 0}, {"20", 20000}, {"1500ms", 1500}, {"2min", 120000},
-                {"1H", 3600000}};
-    static const char *const bad[] = {"-1", "1.5s", "s", "5 s", "5d", "3601", "61m",
+                {"1H", 3600000}, {"1.5s", 1500}, {"5 s", 5000}, {"1m 30s", 90000}};
+    static const char *const bad[] = {"-1", "1,5s", "s", "1m30", "1e3", "0x10", "off",
+                                      "5d", "3601", "61m",
                                       "99999999999999999999"};
     struct ovnha_params params;
     char expected[256];
@@ -419,7 +428,7 @@ static void test_max_lag(void **state)
         snprintf(expected, sizeof expected,
                  "max_lag: '%s' is %s: expected an integer with the unit ms, s (the "
                  "default), min or h, from 0 to 1h, such as 5s",
-                 bad[i], i < 5 ? "not a valid duration" : "longer than an hour");
+                 bad[i], i < 7 ? "not a valid duration" : "longer than an hour");
         assert_refused(SET({"max_lag", bad[i]}), expected);
     }
 }

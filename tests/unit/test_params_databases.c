@@ -175,6 +175,21 @@ static void test_synchronous_refused(void **state)
                    "synchronous: 'sb' cannot be combined with guard=no: set guard=yes");
 }
 
+static void test_synchronous_off(void **state)
+{
+    static const char *const words[] = {"no", "False", "off", "0", "none", "NB"};
+
+    (void)state;
+    for (size_t i = 0; i < sizeof words / sizeof words[0]; i++) {
+        struct fake_variable set[] = {
+            {"master_ip", "192.0.2.10"}, {"synchronous", words[i]}, {NULL, NULL}};
+        struct ovnha_params params;
+
+        assert_int_equal(ovnha_params_parse(fake_get, set, &params, NULL), OVNHA_OK);
+        assert_int_equal(params.synchronous, strcmp(words[i], "NB") == 0);
+    }
+}
+
 /* Turning the mode off must not stop the resource. */
 static void test_strict_alone(void **state)
 {
@@ -197,6 +212,7 @@ int main(void)
         cmocka_unit_test(test_names),
         cmocka_unit_test(test_synchronous),
         cmocka_unit_test(test_synchronous_refused),
+        cmocka_unit_test(test_synchronous_off),
         cmocka_unit_test(test_strict_alone),
     };
 

@@ -75,8 +75,11 @@ static void test_protocols(void **state)
     (void)state;
     assert_kept(ovnha_option_parse_protocols,
                 LIST("", "TLSv1.2", "TLSv1.2,TLSv1.3", "TLSv1.2+", "TLSv1-TLSv1.3"));
+    assert_parses(ovnha_option_parse_protocols, "TLSv1.2, TLSv1.3", "TLSv1.2,TLSv1.3");
+    assert_parses(ovnha_option_parse_protocols, "tlsv1.2 TLSV1.3,", "TLSv1.2,TLSv1.3");
+    assert_parses(ovnha_option_parse_protocols, "TLSv1.2 - TLSv1.3", "TLSv1.2-TLSv1.3");
     assert_refused(ovnha_option_parse_protocols,
-                   LIST("+", "tlsv1.2", "TLSv1.4", "TLSv1.2,", "TLSv1.2 TLSv1.3",
+                   LIST("+", ",", "TLSv1.4", "TLSv1.2-", "TLSv1 TLSv1.2-TLSv1.3",
                         "TLSv1,TLSv1.2+", "TLSv1-TLSv1.2+", "TLSv1-TLSv1.1-TLSv1.2"));
 }
 

@@ -14,7 +14,7 @@ agent_libcluster_la_SOURCES =
 # What needs libxml2 or Pacemaker's libraries, too.
 noinst_LTLIBRARIES += agent/libhelper.la
 agent_libhelper_la_SOURCES =
-agent_libhelper_la_LIBADD = agent/libchild.la agent/libxml.la
+agent_libhelper_la_LIBADD = agent/libchild.la agent/libforecast.la agent/libxml.la
 agent_libhelper_la_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS) $(CIB_CFLAGS) $(GROUP_CFLAGS) \
 	$(UUID_CFLAGS)
 

@@ -3,7 +3,7 @@
 noinst_LTLIBRARIES += cli/libcli.la
 cli_libcli_la_SOURCES =
 cli_libcli_la_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS)
-cli_libcli_la_LIBADD = agent/libxml.la
+cli_libcli_la_LIBADD = agent/libforecast.la agent/libxml.la
 
 sbin_PROGRAMS = cli/ovnha
 cli_ovnha_SOURCES = cli/ovnha.c

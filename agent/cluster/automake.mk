@@ -18,8 +18,6 @@ agent_libhelper_la_SOURCES += \
 	agent/cluster/cib.h \
 	agent/cluster/crm_mon.c \
 	agent/cluster/crm_mon.h \
-	agent/cluster/forecast.c \
-	agent/cluster/forecast.h \
 	agent/cluster/group.c \
 	agent/cluster/group.h \
 	agent/cluster/local_provider.c \
@@ -41,3 +39,10 @@ agent_libhelper_la_SOURCES += \
 agent_libcluster_la_SOURCES += \
 	agent/cluster/corosync.c \
 	agent/cluster/corosync.h
+
+# For the helper and for the command.
+noinst_LTLIBRARIES += agent/libforecast.la
+agent_libforecast_la_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS)
+agent_libforecast_la_SOURCES = \
+	agent/cluster/forecast.c \
+	agent/cluster/forecast.h

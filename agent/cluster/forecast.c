@@ -1,15 +1,15 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Asks Pacemaker's scheduler where a voluntary move would leave the role and the address.
- */
+/* Asks Pacemaker's scheduler where a move would leave the role and the address. */
 #include "forecast.h"
 
 #include <errno.h>
-#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/mman.h>
 #include <unistd.h>
+
+#include <libxml/parser.h>
 
 #include <ovnha/eligibility.h>
 #include <ovnha/role.h>
@@ -23,9 +23,11 @@
 #include "agent/cib/resources.h"
 #include "agent/cib/xml.h"
 
-/* Less than a container waits for the cluster proxy. */
-#define LIMIT_MS   4000
-#define OUTPUT_MAX ((size_t)16 * 1024 * 1024)
+/* The scheduler's work grows with the CIB.  A small one gets little time, because a node
+ * with a hung disk waits for the result before it gives way. */
+#define LIMIT_MS       4000
+#define MS_PER_ELEMENT 10
+#define OUTPUT_MAX     ((size_t)16 * 1024 * 1024)
 
 struct move {
     const char *resource, *from, *to;
@@ -34,6 +36,7 @@ struct move {
     xmlDoc *cib;
     struct ovnha_config config;
     const xmlNode *db;
+    long from_score, to_score;
 };
 
 /* *doc is NULL on failure. */
@@ -55,8 +58,9 @@ static enum ovnha_result run(const struct move *move, const char *const argv[],
 }
 
 /* A full or read-only disk is a reason to move, so the copy of the CIB is in memory.
- * Without --in-place, crm_simulate would write a second copy to disk. */
-static enum ovnha_result simulate(const struct move *move, xmlDoc **report)
+ * Without --in-place, crm_simulate would write a second copy to disk.  `next`, unless it
+ * is NULL, gets the resulting CIB. */
+static enum ovnha_result simulate(const struct move *move, xmlDoc **report, xmlDoc **next)
 {
     char path[64];
     const char *const argv[] = {"crm_simulate", "--in-place", "--output-as=xml",
@@ -73,6 +77,9 @@ static enum ovnha_result simulate(const struct move *move, xmlDoc **report)
             ? run(move, argv, report)
             : ovnha_fail_errno(move->err, errno, "cannot copy the CIB");
 
+    if (result == OVNHA_OK && next) {
+        *next = xmlReadFile(path, NULL, XML_PARSE_NONET);
+    }
     close(fd);
     return result;
 }
@@ -89,25 +96,25 @@ static xmlNode *ensure_child(xmlNode *parent, const char *name)
     return child ? child : xmlNewChild(parent, NULL, BAD_CAST name, NULL);
 }
 
-/* Keeps a score of `enough` or more. */
-static void set_score(xmlNode *node_state, const char *resource, const char *score,
-                      long enough)
+static void set_score(xmlNode *node_state, const char *resource, long score,
+                      bool keeps_more)
 {
     xmlNode *set = ensure_child(ensure_child(node_state, "transient_attributes"),
                                 "instance_attributes");
     xmlNode *pair = (xmlNode *)ovnha_xml_child(set, "nvpair");
-    char name[OVNHA_NODE_SIZE + 16];
+    char name[OVNHA_NODE_SIZE + 16], value[24];
 
     snprintf(name, sizeof name, "master-%s", resource);
     while (pair && !ovnha_xml_attribute_is(pair, "name", name)) {
         pair = (xmlNode *)ovnha_xml_next(pair);
     }
-    if (pair && ovnha_parse_score(ovnha_xml_get(pair, "value")) >= enough) {
+    if (pair && keeps_more && ovnha_parse_score(ovnha_xml_get(pair, "value")) >= score) {
         return;
     }
     pair = pair ? pair : xmlNewChild(set, NULL, BAD_CAST "nvpair", NULL);
     xmlSetProp(pair, BAD_CAST "name", BAD_CAST name);
-    xmlSetProp(pair, BAD_CAST "value", BAD_CAST score);
+    snprintf(value, sizeof value, "%ld", score);
+    xmlSetProp(pair, BAD_CAST "value", BAD_CAST value);
 }
 
 /* `status` may be NULL. */
@@ -117,8 +124,7 @@ static const char *host_of(const xmlNode *status, const char *node)
                                                : node;
 }
 
-/* Sets the scores of both hosts, and of the guests that `status` shows on them.  A target
- * that has given way gets back the score of a replica. */
+/* Sets the scores of both hosts, and of the guests that `status` shows on them. */
 static void set_scores(const struct move *move, const xmlNode *status)
 {
     const xmlNode *states = ovnha_xml_child(move->config.root, "status");
@@ -128,9 +134,9 @@ static void set_scores(const struct move *move, const xmlNode *status)
         const char *host = host_of(status, ovnha_xml_get(one, "uname"));
 
         if (strcasecmp(host, move->from) == 0) {
-            set_score((xmlNode *)one, move->resource, "-INFINITY", LONG_MAX);
+            set_score((xmlNode *)one, move->resource, move->from_score, false);
         } else if (strcasecmp(host, move->to) == 0) {
-            set_score((xmlNode *)one, move->resource, "50", OVNHA_SCORE_FOLLOWING);
+            set_score((xmlNode *)one, move->resource, move->to_score, true);
         }
     }
 }
@@ -143,7 +149,8 @@ static enum ovnha_result change_scores(const struct move *move)
     const bool is_on_guests =
         ovnha_resource_bundle(move->db) && !(owner && strcasecmp(owner, "host") == 0);
     xmlDoc *report = NULL;
-    const enum ovnha_result result = is_on_guests ? simulate(move, &report) : OVNHA_OK;
+    const enum ovnha_result result =
+        is_on_guests ? simulate(move, &report, NULL) : OVNHA_OK;
 
     set_scores(move, ovnha_xml_child(xmlDocGetRootElement(report), "cluster_status"));
     xmlFreeDoc(report);
@@ -218,43 +225,114 @@ static enum ovnha_result read_report(const struct move *move, const xmlNode *rep
     return OVNHA_OK;
 }
 
-static enum ovnha_result predict(const struct move *move, struct ovnha_forecast *forecast)
+/* Frees move->cib.  The scores stay as they are if move->to_score is 0. */
+static enum ovnha_result predict(struct move *move, struct ovnha_forecast *forecast,
+                                 xmlDoc **next)
 {
+    enum ovnha_result result = OVNHA_OK;
     xmlDoc *report = NULL;
-    enum ovnha_result result = change_scores(move);
 
+    ovnha_config_open(&move->config, xmlDocGetRootElement(move->cib), time(NULL));
+    move->db = ovnha_resource_find(move->config.resources, move->resource);
+    if (!move->db) {
+        result = ovnha_fail(move->err, OVNHA_ERR_MISSING, "the CIB has no resource %s",
+                            move->resource);
+    } else if (move->to_score) {
+        result = change_scores(move);
+    }
     if (result == OVNHA_OK) {
-        result = simulate(move, &report);
+        result = simulate(move, &report, next);
     }
     if (result == OVNHA_OK) {
         result = read_report(move, xmlDocGetRootElement(report), forecast);
     }
     xmlFreeDoc(report);
+    ovnha_config_close(&move->config);
+    xmlFreeDoc(move->cib);
     return result;
 }
 
+static ovnha_msec count_elements(const xmlNode *element)
+{
+    ovnha_msec n = element->type == XML_ELEMENT_NODE;
+
+    for (const xmlNode *one = element->children; one; one = one->next) {
+        n += count_elements(one);
+    }
+    return n;
+}
+
+/* A target that has given way gets back the score of a replica. */
 enum ovnha_result ovnha_forecast_ask(const char *resource, const char *from,
                                      const char *to, struct ovnha_forecast *forecast,
                                      struct ovnha_err *err)
 {
     static const char *const argv[] = {"cibadmin", "--query", NULL};
+    const ovnha_msec began = ovnha_now();
     struct move move = {.resource = resource,
                         .from = from,
                         .to = to,
-                        .deadline = ovnha_deadline_after(ovnha_now(), LIMIT_MS),
-                        .err = err};
-    enum ovnha_result result = run(&move, argv, &move.cib);
+                        .deadline = ovnha_deadline_after(began, LIMIT_MS),
+                        .err = err,
+                        .from_score = -OVNHA_SCORE_INFINITY,
+                        .to_score = OVNHA_SCORE_FOLLOWING};
+    const enum ovnha_result result = run(&move, argv, &move.cib);
 
     memset(forecast, 0, sizeof *forecast);
     if (result != OVNHA_OK) {
         return result;
     }
-    ovnha_config_open(&move.config, xmlDocGetRootElement(move.cib), time(NULL));
-    move.db = ovnha_resource_find(move.config.resources, resource);
-    result = move.db ? predict(&move, forecast)
-                     : ovnha_fail(err, OVNHA_ERR_MISSING, "the CIB has no resource %s",
-                                  resource);
-    ovnha_config_close(&move.config);
-    xmlFreeDoc(move.cib);
+    const ovnha_msec limit =
+        LIMIT_MS + MS_PER_ELEMENT * count_elements(xmlDocGetRootElement(move.cib));
+
+    move.deadline = ovnha_deadline_after(
+        began, limit < OVNHA_FORECAST_MAX_MS ? limit : OVNHA_FORECAST_MAX_MS);
+    return predict(&move, forecast, NULL);
+}
+
+static xmlNode *constraints_of(const xmlDoc *cib)
+{
+    return (xmlNode *)ovnha_xml_child(
+        ovnha_xml_child(xmlDocGetRootElement(cib), "configuration"), "constraints");
+}
+
+enum ovnha_result
+ovnha_forecast_switchover(xmlDoc *cib, const struct ovnha_forecast_question *question,
+                          struct ovnha_forecast *during, struct ovnha_forecast *after,
+                          struct ovnha_err *err)
+{
+    struct move move = {.resource = question->resource,
+                        .from = question->from,
+                        .to = question->to,
+                        .deadline = question->deadline,
+                        .err = err,
+                        .cib = xmlCopyDoc(cib, 1)};
+    xmlDoc *constraint =
+        question->constraint ? ovnha_xml_parse(question->constraint) : NULL;
+    xmlDoc *next = NULL;
+
+    memset(during, 0, sizeof *during);
+    if (constraint) {
+        xmlAddChild(constraints_of(move.cib),
+                    xmlDocCopyNode(xmlDocGetRootElement(constraint), move.cib, 1));
+    }
+    enum ovnha_result result = predict(&move, during, constraint ? &next : NULL);
+    xmlNode *added = (xmlNode *)ovnha_xml_child_by_id(
+        constraints_of(next), "rsc_location",
+        ovnha_xml_get(xmlDocGetRootElement(constraint), "id"));
+
+    *after = *during;
+    if (result == OVNHA_OK && added && strcmp(during->promoted, move.to) == 0) {
+        xmlUnlinkNode(added);
+        xmlFreeNode(added);
+        move.cib = next;
+        move.from_score = OVNHA_SCORE_PREFERRED;
+        move.to_score = OVNHA_SCORE_ACTIVE;
+        memset(after, 0, sizeof *after);
+        result = predict(&move, after, NULL);
+    } else {
+        xmlFreeDoc(next);
+    }
+    xmlFreeDoc(constraint);
     return result;
 }

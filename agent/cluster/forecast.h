@@ -2,6 +2,7 @@
 #ifndef OVNHA_AGENT_CLUSTER_FORECAST_H
 #define OVNHA_AGENT_CLUSTER_FORECAST_H
 
+#include <ovnha/deadline.h>
 #include <ovnha/err.h>
 #include <ovnha/facts.h>
 
@@ -13,11 +14,29 @@ struct ovnha_forecast {
     char stranded[OVNHA_ERR_SIZE];
 };
 
+#define OVNHA_FORECAST_MAX_MS 60000
+
 /* Simulates a move of the primitive `resource` between two hosts, on a copy of the live
- * CIB.  Writes no file, and blocks for four seconds at most.  OVNHA_ERR_UNAVAILABLE if
- * one of Pacemaker's tools fails. */
+ * CIB.  Writes no file, and blocks for some seconds, or with a large CIB for up to
+ * OVNHA_FORECAST_MAX_MS.  Fails if one of Pacemaker's tools fails. */
 enum ovnha_result ovnha_forecast_ask(const char *resource, const char *from,
                                      const char *to, struct ovnha_forecast *forecast,
                                      struct ovnha_err *err) OVNHA_MUST_USE;
+
+struct ovnha_forecast_question {
+    const char *resource, *from, *to;
+    const char *constraint; /* the XML of the switchover's; NULL: nothing is changed */
+    ovnha_msec deadline;
+};
+
+struct _xmlDoc;
+
+/* Simulates a switchover on a copy of `cib`: `during` is the state with its constraint,
+ * and `after` the state once that is removed. */
+enum ovnha_result
+ovnha_forecast_switchover(struct _xmlDoc *cib,
+                          const struct ovnha_forecast_question *question,
+                          struct ovnha_forecast *during, struct ovnha_forecast *after,
+                          struct ovnha_err *err) OVNHA_MUST_USE;
 
 #endif

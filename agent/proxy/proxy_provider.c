@@ -174,8 +174,9 @@ static enum ovnha_result connect_calls(const struct ovnha_provider *p,
 }
 
 /* Takes the reference to `arguments`.  *reply is NULL on failure. */
-static enum ovnha_result call(const struct ovnha_provider *p, const char *method,
-                              json_t *arguments, json_t **reply, struct ovnha_err *err)
+static enum ovnha_result call_within(const struct ovnha_provider *p, const char *method,
+                                     json_t *arguments, ovnha_msec ms, json_t **reply,
+                                     struct ovnha_err *err)
 {
     struct remote *remote = remote_of(p);
     enum ovnha_result result = connect_calls(p, err);
@@ -186,7 +187,7 @@ static enum ovnha_result call(const struct ovnha_provider *p, const char *method
         return result;
     }
     result = ovnha_wire_call(&remote->calls, method, arguments, reply,
-                             ovnha_deadline_after(ovnha_now(), CALL_MS), err);
+                             ovnha_deadline_after(ovnha_now(), ms), err);
     if (result == OVNHA_ERR_TIMEOUT) {
         remote->silent_until = ovnha_deadline_after(ovnha_now(), SILENT_MS);
     }
@@ -200,6 +201,12 @@ static enum ovnha_result call(const struct ovnha_provider *p, const char *method
         *reply = NULL;
     }
     return result;
+}
+
+static enum ovnha_result call(const struct ovnha_provider *p, const char *method,
+                              json_t *arguments, json_t **reply, struct ovnha_err *err)
+{
+    return call_within(p, method, arguments, CALL_MS, reply, err);
 }
 
 /* Frees `reply`.  Fails if the call has succeeded, but its values were not `valid`. */
@@ -399,7 +406,8 @@ static enum ovnha_result remote_forecast_move(const struct ovnha_provider *p,
     json_t *reply;
     const char *promoted = "", *stranded = "";
     const enum ovnha_result result =
-        call(p, "forecast-move", json_pack("{s:s}", "node", target), &reply, err);
+        call_within(p, "forecast-move", json_pack("{s:s}", "node", target),
+                    OVNHA_FORECAST_MAX_MS + 1000, &reply, err);
     const bool valid = json_unpack(reply, "{s:s,s:s}", "promoted", &promoted, "stranded",
                                    &stranded) == 0;
 

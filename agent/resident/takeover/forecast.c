@@ -16,7 +16,7 @@
 #define OBJECTIONS_MAX 24
 
 /* The child's time limit, in case Pacemaker does not answer. */
-#define LIMIT_S 10
+#define LIMIT_S (OVNHA_FORECAST_MAX_MS / 1000 + 6)
 
 struct answer {
     struct ovnha_forecast forecast;

@@ -116,7 +116,7 @@ static int ban(const struct reinit *reinit)
                                 "--scope",  "constraints", "--xml-text",
                                 xml,        NULL};
 
-    ovnha_stamp_utc((int64_t)time(NULL) * 1000 + BAN_MS, until);
+    ovnha_cli_expiry(reinit->work, reinit->before, BAN_MS, until);
     snprintf(rule, sizeof rule, "%s-rule", reinit->ban);
     if (!ovnha_cli_stop_xml(reinit->before, reinit->ban, rule, reinit->node, until,
                             one)) {

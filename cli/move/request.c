@@ -2,9 +2,6 @@
 /* Creates the constraint of a switchover, and decides when it expires. */
 #include "request.h"
 
-#include <time.h>
-
-#include "cli/base/stamp.h"
 #include "cli/view/bundle.h"
 
 /* The time beyond the command's deadline.  It allows for clocks that differ, but is short
@@ -31,12 +28,12 @@ static ovnha_msec lifetime(const struct ovnha_cli_work *work,
                                                                       : MARGIN_MS);
 }
 
-static bool format(const struct ovnha_cli_work *work, struct ovnha_cli_request *request,
+static bool format(struct ovnha_cli_work *work, struct ovnha_cli_request *request,
                    char xml[OVNHA_CLI_MOVE_XML_SIZE])
 {
     char until[OVNHA_STAMP_SIZE];
 
-    ovnha_stamp_utc((int64_t)time(NULL) * 1000 + lifetime(work, request), until);
+    ovnha_cli_expiry(work, request->cluster, lifetime(work, request), until);
     request->renew_at = ovnha_deadline_after(ovnha_now(), OVNHA_CLI_RENEW_MS);
     return ovnha_cli_move_xml(request->cluster, request->ids, request->to, until, xml);
 }

@@ -136,7 +136,7 @@ static bool format_ban(struct turn *turn, const struct ovnha_cli_move_ids *ids,
 {
     char until[OVNHA_STAMP_SIZE];
 
-    ovnha_stamp_utc((int64_t)time(NULL) * 1000 + OVNHA_CLI_LEASE_MS, until);
+    ovnha_cli_expiry(turn->restart->work, turn->before, OVNHA_CLI_LEASE_MS, until);
     turn->renew_at = ovnha_deadline_after(ovnha_now(), OVNHA_CLI_RENEW_MS);
     return ovnha_cli_stop_xml(turn->before, ids->constraint, ids->rule, turn->node, until,
                               xml);

@@ -142,6 +142,13 @@ static int work_on(const struct ovnha_cli *cli, const char *command,
     }
     ovnha_cli_cluster_free(&cluster);
     ovnha_activity_hide();
+    if (code != EXIT_OK && work.dc_clock.dc[0] && !work.dc_clock.is_known &&
+        ovnha_deadline_passed(work.deadline, ovnha_now())) {
+        ovnha_cli_tell(&work,
+                       "if Pacemaker did not react, compare 'date -u' here and on %s: a DC "
+                       "whose clock is ahead takes a temporary constraint for expired",
+                       work.dc_clock.dc);
+    }
     if (work.json) {
         json_object_set_new(work.json, "result", json_string(results[code]));
         ovnha_cli_json_print(stdout, work.json);

@@ -8,6 +8,7 @@
 #include <ovnha/deadline.h>
 
 #include "cli/base/common.h"
+#include "expiry.h"
 #include "preflight.h"
 
 /* A command that changes something, while it works: its deadline, what it says, what it
@@ -18,6 +19,7 @@ struct ovnha_cli_work {
     ovnha_msec began, deadline;
     bool changed; /* Pacemaker was told to change something */
     json_t *json; /* what --json prints at the end; NULL without it */
+    struct ovnha_cli_dc_clock dc_clock;
 };
 
 /* Looks at the cluster, has `change` do the work, and prints what --json wants; an exit

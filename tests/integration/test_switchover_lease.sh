@@ -44,5 +44,7 @@ ok_within 60 "the lease is renewed while the role moves" has_lease_after --modif
 kill "$command"
 wait "$command" || true
 ok "the constraint is removed" not grep ovnha-move- "$work/cib"
+ok "a timeout names the clocks if no daemon reports the DC's" answers "*compare 'date -u' here and on node*" \
+	not env PATH="$work/bin:$PATH" "$OVNHA_BUILDDIR/cli/ovnha" switchover --yes --timeout 15 node1 </dev/null
 
 finish

@@ -8,6 +8,7 @@
 #include <ovnha/endpoint.h>
 #include <ovnha/role.h>
 
+#include "cli/view/judge_address.h"
 #include "cli/view/judge_listeners.h"
 #include "cli/view/vip.h"
 
@@ -97,6 +98,41 @@ void ovnha_check_vip_colocation_score(const struct ovnha_doctor_facts *facts,
             ovnha_by_crm(findings, "crm configure edit %s (score inf:)", c->id);
         }
     }
+}
+
+/* The lock does not apply to clones, so the role leaves without the address. */
+static void check_shutdown_lock(const struct ovnha_cli_cluster *cluster,
+                                struct ovnha_findings *findings)
+{
+    if (!ovnha_cli_vip(cluster) ||
+        !ovnha_cli_is_true(ovnha_cli_cluster_property(cluster, "shutdown-lock", ""))) {
+        return;
+    }
+    ovnha_say(
+        findings, OVNHA_CRITICAL,
+        "shutdown-lock is set: when the active node shuts down, the virtual IP stays "
+        "locked to it, and clients are not served");
+    ovnha_by_pcs(findings, "pcs property set shutdown-lock=false");
+    ovnha_by_crm(findings, "crm configure property shutdown-lock=false");
+}
+
+void ovnha_check_vip_held(const struct ovnha_doctor_facts *facts,
+                          struct ovnha_findings *findings)
+{
+    const struct ovnha_cli_cluster *cluster = facts->cluster;
+    const struct ovnha_cli_resource *address = ovnha_cli_vip(cluster);
+    const struct ovnha_cli_node *active = ovnha_cli_cluster_promoted(cluster);
+
+    check_shutdown_lock(cluster, findings);
+    ovnha_find_address_conflict(findings, cluster);
+    /* The checks "maintenance" and "vip-colocation" report these. */
+    if (address && (!address->managed || !address->with_promoted)) {
+        return;
+    }
+    if (active && active->hold.effect != OVNHA_HOLD_NONE) {
+        ovnha_find_hold(findings, OVNHA_CRITICAL, active);
+    }
+    ovnha_find_holds(findings, cluster);
 }
 
 /* No order is needed: only a promoted copy listens. */

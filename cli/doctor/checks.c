@@ -44,6 +44,10 @@ const struct ovnha_check ovnha_checks[] = {
      ovnha_check_vip_colocation},
     {"vip-colocation-score", "The colocation of the virtual IP is not mandatory.",
      CLUSTER, ovnha_check_vip_colocation_score},
+    {"vip-held",
+     "A constraint, a setting such as shutdown-lock, or another machine keeps the "
+     "virtual IP from following the active role.",
+     CLUSTER, ovnha_check_vip_held},
     {"vip-order",
      "The virtual IP starts before the promotion, so clients can reach a read-only "
      "server.",

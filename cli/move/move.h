@@ -4,59 +4,11 @@
 
 #include <stdbool.h>
 
-#include "cli/view/cluster.h"
+#include "cli/view/move_constraint.h"
 
 /* A role that moves, seen from outside: pure.  Pacemaker is told by one location
  * constraint of our own where the role is to be, and does the rest; this says what its
  * view, read again and again, means. */
-
-/* The constraint.  Its id is from the databases' clone, so that there is one at a time;
- * its rule's id is the move's own, from `who`, so that nobody removes another's. */
-#define OVNHA_CLI_MOVE_ID_SIZE    300
-#define OVNHA_CLI_MOVE_RULE_SIZE  600
-#define OVNHA_CLI_MOVE_XML_SIZE   3000
-#define OVNHA_CLI_MOVE_XPATH_SIZE 1000
-
-struct ovnha_cli_move_ids {
-    char constraint[OVNHA_CLI_MOVE_ID_SIZE];
-    char rule[OVNHA_CLI_MOVE_RULE_SIZE];
-};
-
-/* The kinds of temporary constraint. */
-#define OVNHA_CLI_TO_MOVE    "move"
-#define OVNHA_CLI_TO_RESTART "restart"
-
-/* False when a name cannot be one of Pacemaker's. */
-bool ovnha_cli_constraint_ids(const struct ovnha_cli_cluster *cluster, const char *kind,
-                              const char *who, struct ovnha_cli_move_ids *ids);
-
-/* Its text for `cibadmin`.  The rule ends by itself at `until` ("2026-11-21 16:58:40Z"),
- * should nobody be left to remove it. */
-bool ovnha_cli_move_xml(const struct ovnha_cli_cluster *cluster,
-                        const struct ovnha_cli_move_ids *ids, const char *node,
-                        const char *until, char xml[OVNHA_CLI_MOVE_XML_SIZE]);
-
-/* Whether it bars all others, since one of them is preferred with INFINITY: nobody serves then if
- * `to` fails. */
-bool ovnha_cli_move_bars_others(const struct ovnha_cli_cluster *cluster, const char *to);
-
-/* What finds it, and no other, in the CIB. */
-void ovnha_cli_move_xpath(const char *constraint, const char *rule,
-                          char xpath[OVNHA_CLI_MOVE_XPATH_SIZE]);
-
-/* The constraint that stops the instance on `node`, or its container, until `until`.
- * Returns false if a name is not usable. */
-bool ovnha_cli_stop_xml(const struct ovnha_cli_cluster *cluster, const char *id,
-                        const char *rule, const char *node, const char *until,
-                        char xml[OVNHA_CLI_MOVE_XML_SIZE]);
-
-/* The constraint of `kind`, which may have expired, or NULL. */
-const struct ovnha_cli_location *
-ovnha_cli_constraint_of(const struct ovnha_cli_cluster *cluster, const char *kind);
-
-/* A move's constraint that is there; NULL.  It may have expired. */
-const struct ovnha_cli_location *
-ovnha_cli_move_of(const struct ovnha_cli_cluster *cluster);
 
 enum ovnha_cli_move_state {
     OVNHA_CLI_MOVING,
@@ -84,11 +36,5 @@ typedef void ovnha_cli_say(struct ovnha_cli_work *to, const char *format, ...)
 void ovnha_cli_move_events(const struct ovnha_cli_cluster *earlier,
                            const struct ovnha_cli_cluster *now, ovnha_cli_say *say,
                            struct ovnha_cli_work *to);
-
-/* The constraint that bans the container on `node` from promotion; false if a name is
- * not usable.  Pacemaker applies such a constraint to a bundle only if it names the
- * guest node.  Its ID names the host, so that `crm_resource --clear` finds it. */
-bool ovnha_cli_guest_ban_xml(const struct ovnha_cli_cluster *cluster, const char *node,
-                             char xml[OVNHA_CLI_MOVE_XML_SIZE]);
 
 #endif

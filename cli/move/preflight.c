@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "cli/view/judge.h"
+#include "cli/view/judge_address.h"
 #include "cli/view/judge_synchronous.h"
 #include "cli/view/takeover.h"
 #include "move.h"
@@ -61,6 +62,16 @@ static void check_cluster(const struct ovnha_cli_cluster *cluster,
  * Which node.
  */
 
+static bool is_address_to_blame(const struct ovnha_findings *refused)
+{
+    for (size_t i = 0; i < refused->n; i++) {
+        if (refused->finding[i].kind == OVNHA_FINDING_VIP_HELD) {
+            return true;
+        }
+    }
+    return false;
+}
+
 /* The best of all but `not_this`, and what is to be said of it; "" when there is none,
  * and what is refused of each. */
 static const char *choose(const struct ovnha_cli_cluster *cluster, const char *not_this,
@@ -70,7 +81,6 @@ static const char *choose(const struct ovnha_cli_cluster *cluster, const char *n
     const struct ovnha_cli_node *best = NULL;
     struct ovnha_findings of_best = {0}, refused = {0};
 
-    ovnha_say(&refused, OVNHA_CRITICAL, "%s", complaint);
     for (size_t i = 0; i < cluster->n_nodes; i++) {
         const struct ovnha_cli_node *node = &cluster->node[i];
         struct ovnha_findings found = {0};
@@ -88,6 +98,9 @@ static const char *choose(const struct ovnha_cli_cluster *cluster, const char *n
             of_best = found;
         }
     }
+    if (!best && !is_address_to_blame(&refused)) {
+        ovnha_say(f, OVNHA_CRITICAL, "%s", complaint);
+    }
     ovnha_findings_take(f, best ? &of_best : &refused, OVNHA_FINE);
     return best ? best->name : "";
 }
@@ -99,6 +112,9 @@ static const struct ovnha_cli_node *find_active(const struct ovnha_cli_cluster *
 
     if (active) {
         (void)ovnha_find_unmanaged(f, OVNHA_CRITICAL, cluster, active);
+        if (active->hold.effect != OVNHA_HOLD_NONE) {
+            ovnha_find_hold(f, OVNHA_WARNING, active);
+        }
     } else if (!ovnha_find_several_promoted(f, cluster)) {
         ovnha_say(f, OVNHA_CRITICAL, "there is no active node to switch over from");
         ovnha_advise(f, "find the cause: ovnha status");

@@ -8,6 +8,7 @@
 
 #include "cli/base/stamp.h"
 #include "cli/view/judge.h"
+#include "cli/view/judge_address.h"
 #include "cli/view/takeover.h"
 #include "target_relay.h"
 
@@ -82,9 +83,9 @@ static void check_follower(const struct ovnha_cli_cluster *cluster,
     if (follower->blocked) {
         ovnha_find_blocked(f, "", follower->id);
     } else if (!follower->managed) {
-        ovnha_say(f, OVNHA_CRITICAL,
-                  "%s is unmanaged and would not move with the active role",
-                  follower->id);
+        ovnha_findings_add(f, OVNHA_CRITICAL, OVNHA_FINDING_VIP_HELD, "",
+                           "%s is unmanaged and would not move with the active role",
+                           follower->id);
         ovnha_by_remedy(f, "", OVNHA_MANAGE, follower->id);
     }
     for (size_t i = 0; i < cluster->n_failures; i++) {
@@ -118,11 +119,20 @@ static long preference(const struct ovnha_cli_cluster *cluster, const char *node
 
 /* A role that is drawn elsewhere by more than what being the active weighs goes back as
  * soon as nothing holds it. */
-bool ovnha_cli_role_returns(const struct ovnha_cli_cluster *cluster, const char *from,
-                            const char *to)
+static bool is_preferred(const struct ovnha_cli_cluster *cluster, const char *from,
+                         const char *to)
 {
     return FORMER_SCORE + preference(cluster, from) >
            ACTIVE_SCORE + preference(cluster, to);
+}
+
+bool ovnha_cli_role_returns(const struct ovnha_cli_cluster *cluster, const char *from,
+                            const char *to)
+{
+    const struct ovnha_cli_node *target = ovnha_cli_cluster_node(cluster, to);
+
+    return is_preferred(cluster, from, to) ||
+           (target && target->hold.effect == OVNHA_HOLD_RETURNS);
 }
 
 static void check_preferences(const struct ovnha_cli_cluster *cluster, const char *node,
@@ -137,7 +147,7 @@ static void check_preferences(const struct ovnha_cli_cluster *cluster, const cha
 
         if (location->node[0] && !is_away && concerns_the_role(cluster, location) &&
             ovnha_cli_score(location->score) > 0 &&
-            ovnha_cli_role_returns(cluster, location->node, node)) {
+            is_preferred(cluster, location->node, node)) {
             ovnha_find_preference(f, OVNHA_CRITICAL, location, cluster->db->id);
         }
     }
@@ -182,5 +192,13 @@ void ovnha_cli_preflight_target(const struct ovnha_cli_cluster *cluster,
         }
     }
     check_preferences(cluster, node->name, leaving, f);
+    /* The checks above say more about the causes that they know. */
+    if (f->worst != OVNHA_CRITICAL &&
+        node->hold.effect > (leaving ? OVNHA_HOLD_RETURNS : OVNHA_HOLD_NONE)) {
+        ovnha_find_hold(f,
+                        node->hold.holder.kind == OVNHA_HOLDER_UNKNOWN ? OVNHA_WARNING
+                                                                       : OVNHA_CRITICAL,
+                        node);
+    }
     ovnha_cli_check_target_relay(cluster, node, f);
 }

@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Warns before a switchover that slow flushes would prolong. */
+/* Warns before a switchover of slow disks, and of another machine with the address. */
 #include "slow_disks.h"
 
 #include <string.h>
 
 #include "cli/view/judge.h"
+#include "cli/view/judge_address.h"
 #include "cli/view/overview.h"
 
 /* From here on, the flushes of a promotion take longer than all the rest of it. */
@@ -35,5 +36,6 @@ void ovnha_cli_check_disks(const char *resource, struct ovnha_cli_preflight *pre
 
     check_node(overview, preflight->from, &preflight->findings);
     check_node(overview, preflight->to, &preflight->findings);
+    ovnha_find_address_conflict(&preflight->findings, &overview->cluster);
     ovnha_overview_free(overview);
 }

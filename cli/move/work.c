@@ -18,6 +18,7 @@
 
 #include "cli/base/progress.h"
 #include "move.h"
+#include "cli/view/hold_search.h"
 #include "cli/view/takeover.h"
 #include "not_ready.h"
 
@@ -384,5 +385,8 @@ bool ovnha_cli_look_when_idle(struct ovnha_cli_work *work,
         }
     } while (known && has_outdated_record(cluster) && may_wait(work, until));
     ovnha_text_copy(cluster->state, sizeof cluster->state, state);
+    if (known) {
+        ovnha_cli_search_holds(cluster, ovnha_cli_work_limit(work).deadline);
+    }
     return known;
 }

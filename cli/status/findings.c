@@ -7,6 +7,7 @@
 
 #include "cli/view/bundle.h"
 #include "cli/view/judge.h"
+#include "cli/view/judge_address.h"
 #include "cli/view/judge_bundle.h"
 #include "cli/view/judge_listeners.h"
 #include "cli/view/judge_synchronous.h"
@@ -420,6 +421,7 @@ static void judge_vip(const struct ovnha_overview *o, struct ovnha_findings *f)
     } else {
         return;
     }
+    ovnha_by_lifting_hold(f, promoted);
     if (o->cluster.maintenance_mode && promoted->online) {
         by_manual_vip_move(o, promoted->name, f);
     }
@@ -649,6 +651,8 @@ void ovnha_overview_judge(const struct ovnha_overview *o, struct ovnha_findings 
     if (o->cluster_known) {
         judge_roles(o, f);
         judge_vip(o, f);
+        ovnha_find_holds(f, &o->cluster);
+        ovnha_find_address_conflict(f, &o->cluster);
         ovnha_find_unguarded_bundle(f, &o->cluster);
         ovnha_find_stopped_proxies(f, &o->cluster);
     }

@@ -316,6 +316,7 @@ static void judge_open_files(const struct ovnha_overview *o, const char *node,
 {
     const long long used = db->open_files, limit = db->open_files_limit;
     const bool exhausted = used >= limit;
+    const long long wanted = 2 * (exhausted ? used : limit);
 
     if (limit <= 0 || used * 100 < limit * OPEN_FILES_WARNING_PERCENT) {
         return;
@@ -326,13 +327,15 @@ static void judge_open_files(const struct ovnha_overview *o, const char *node,
         used, limit, exhausted ? " and accepts no more clients" : "");
     if (o->in_bundle) { /* the PID is the container's */
         ovnha_advise(f, "add --ulimit nofile=%lld:%lld to the options of bundle %s",
-                     2 * limit, 2 * limit, o->top);
+                     wanted, wanted, o->top);
         return;
     }
-    ovnha_advise(f,
-                 "on %s: prlimit --pid %lld --nofile=%lld; to keep the limit, set "
-                 "LimitNOFILE for pacemaker.service",
-                 node, (long long)db->pid, 2 * limit);
+    ovnha_advise(
+        f,
+        "on %s: prlimit --pid %lld --nofile=%lld: (without the colon if that exceeds "
+        "the hard limit); to keep the limit, set "
+        "LimitNOFILE for pacemaker.service",
+        node, (long long)db->pid, wanted);
 }
 
 /* "PATH on NODE was damaged at offset N (PROBLEM)", or the like. */

@@ -377,8 +377,9 @@ static const struct rule {
      {F(NO_GENERATION), F(ONE_IN_SYNC)},
      always},
 
-    /* Clients that are not served.  The first three rules have better diagnoses. */
+    /* Clients that are not served.  The first four rules have better diagnoses. */
     {{F(VIP_DOWN), F(VIP_ELSEWHERE), F(VIP_NOT_SERVED)}, {F(NOT_SERVED)}, always},
+    {{F(VIP_CONFLICT)}, {F(NOT_SERVED), F(GAVE_WAY), F(PORT_UNREACHABLE)}, always},
     {{F(NO_CARRIER), F(NOT_LISTENING), F(GATE_DOWN), F(OPEN_FILES)},
      {F(NOT_SERVED)},
      same_server},

@@ -2,6 +2,8 @@
 # One view of the cluster, from Pacemaker and from the helpers.
 
 cli_libcli_la_SOURCES += \
+	cli/view/address_probe.c \
+	cli/view/address_probe.h \
 	cli/view/bundle.c \
 	cli/view/bundle.h \
 	cli/view/cluster.c \
@@ -15,8 +17,14 @@ cli_libcli_la_SOURCES += \
 	cli/view/finding.c \
 	cli/view/finding.h \
 	cli/view/finding_kinds.h \
+	cli/view/hold_search.c \
+	cli/view/hold_search.h \
+	cli/view/holders.c \
+	cli/view/holders.h \
 	cli/view/judge.c \
 	cli/view/judge.h \
+	cli/view/judge_address.c \
+	cli/view/judge_address.h \
 	cli/view/judge_bundle.c \
 	cli/view/judge_bundle.h \
 	cli/view/judge_listeners.c \
@@ -33,6 +41,8 @@ cli_libcli_la_SOURCES += \
 	cli/view/kept_list.h \
 	cli/view/listeners.c \
 	cli/view/listeners.h \
+	cli/view/move_constraint.c \
+	cli/view/move_constraint.h \
 	cli/view/overview.h \
 	cli/view/overview_listeners.c \
 	cli/view/overview_read.c \

@@ -80,6 +80,30 @@ const char *ovnha_cli_role_to_str(enum ovnha_cli_role role);
 /* Whether it is one of those that a copy of the databases has while it runs. */
 bool ovnha_cli_role_runs(enum ovnha_cli_role role);
 
+/* Something that can keep the virtual IP from a node (holders.h). */
+struct ovnha_cli_holder {
+    enum ovnha_cli_holder_kind {
+        OVNHA_HOLDER_UNKNOWN,
+        OVNHA_HOLDER_CONSTRAINT,
+        OVNHA_HOLDER_META,
+        OVNHA_HOLDER_LOCK, /* by the property shutdown-lock */
+        OVNHA_HOLDER_FAILURE,
+    } kind;
+    const char *id;    /* of the constraint or the resource */
+    const char *name;  /* of the meta attribute, or of the node */
+    const char *value; /* of the meta attribute, that would not hold */
+};
+
+/* What the scheduler would make of a switchover to a node (hold_search.h). */
+struct ovnha_cli_hold {
+    enum ovnha_cli_hold_effect {
+        OVNHA_HOLD_NONE,
+        OVNHA_HOLD_RETURNS, /* the role and the address would leave again */
+        OVNHA_HOLD_BLOCKS,  /* they would not both arrive */
+    } effect;
+    struct ovnha_cli_holder holder;
+};
+
 /* A node, and the databases' instance on it.  In a bundle, that runs in a container,
  * which Pacemaker takes for a node: what it says of that one is said of its host here. */
 struct ovnha_cli_node {
@@ -96,6 +120,7 @@ struct ovnha_cli_node {
     const char *synchronous; /* the state that its daemon last published, or NULL */
     int64_t held_since;      /* when that state became "blocked", in s since 1970, or 0 */
     long long failcount;   /* of the databases; INFINITY is 1000000 */
+    struct ovnha_cli_hold hold;
 };
 
 /* The attribute ovnha-RESOURCE-rejected of a node, unless it is "none". */
@@ -163,6 +188,7 @@ struct ovnha_cli_bundle {
 };
 
 #define OVNHA_CLI_STATE_SIZE 40
+#define OVNHA_CLI_CLAIMANTS_SIZE 80
 
 struct ovnha_cli_cluster {
     struct ovnha_cli_documents *documents; /* private: they own the texts */
@@ -186,6 +212,8 @@ struct ovnha_cli_cluster {
 
     const struct ovnha_cli_resource *db; /* the databases' primitive */
     struct ovnha_cli_bundle bundle;
+
+    char claimants[OVNHA_CLI_CLAIMANTS_SIZE]; /* of the virtual IP (address_probe.h) */
 
     int64_t now; /* when it was so, in ms since 1970 */
     char state[OVNHA_CLI_STATE_SIZE]; /* of the DC's controller; "": not known */

@@ -28,6 +28,8 @@ enum ovnha_finding_trait {
     X(VIP_ELSEWHERE, "vip-elsewhere", OVNHA_SHOWS_IMPACT | OVNHA_IS_OUTAGE)              \
     X(VIP_NOT_SERVED, "vip-not-served",                                                  \
       OVNHA_SHOWS_IMPACT | OVNHA_IS_OUTAGE | OVNHA_ONCE_PER_CLUSTER)                     \
+    X(VIP_HELD, "vip-held", 0)                                                           \
+    X(VIP_CONFLICT, "vip-conflict", 0)                                                   \
     X(NO_CARRIER, "no-carrier", OVNHA_SHOWS_IMPACT | OVNHA_IS_OUTAGE)                    \
     X(NOT_SERVED, "not-served", OVNHA_SHOWS_IMPACT)                                      \
     X(PORT_UNREACHABLE, "port-unreachable", 0)                                           \

@@ -5,18 +5,23 @@
 #include <errno.h>
 #include <stdlib.h>
 #include <string.h>
+#include <time.h>
 #include <unistd.h>
 
 #include <ovnha/spawn.h>
 #include <ovnha/text.h>
 #include <ovnha/unixctl.h>
 
+#include "address_probe.h"
 #include "agent/base/env.h"
 #include "agent/state/last_backup.h"
 #include "cli/base/common.h"
+#include "hold_search.h"
 
 #define CLUSTER_MS 15000
+#define HOLDS_MS   8000
 #define NAME_MS    3000
+#define SKEW_S     5
 #define GATE_MS    1000
 #define ROWS_MS    100 /* an idle server answers within a millisecond */
 
@@ -53,6 +58,7 @@ static void ask_cluster(struct ovnha_overview *overview, const char *resource,
         resource = here;
     }
     if (read_cluster(resource, cib, &cluster, &err) == OVNHA_OK) {
+        ovnha_cli_search_holds(&cluster, ovnha_deadline_after(ovnha_now(), HOLDS_MS));
         ovnha_overview_take_cluster(overview, &cluster);
     } else {
         ovnha_text_copy(overview->cluster_trouble, sizeof overview->cluster_trouble,
@@ -141,6 +147,42 @@ static void ask_gate(struct ovnha_overview *overview, const char *db)
     ovnha_unixctl_close(ctl);
 }
 
+static bool has_failed_clients(const struct ovnha_overview *overview)
+{
+    bool has = false;
+
+    for (size_t i = 0; i < overview->n_nodes; i++) {
+        const struct ovnha_overview_node *node = &overview->node[i];
+
+        has = has || node->gave_way[0] || node->lost_port[0] || node->spare_port[0];
+        for (size_t d = 0; d < node->n_dbs; d++) {
+            has = has || strcmp(node->db[d].service.state, "not-served") == 0;
+        }
+    }
+    return has;
+}
+
+/* Routers and clouds can answer for any address, so an answer counts only while clients
+ * fail. */
+static void look_for_claimants(struct ovnha_overview *overview)
+{
+    if (overview->vip_node[0] && has_failed_clients(overview)) {
+        ovnha_cli_find_claimants(overview->vip_address,
+                                 strcmp(overview->vip_node, overview->self) != 0,
+                                 overview->cluster.claimants);
+    }
+}
+
+/* A backup that was dated by a wrong clock would hide all later ones, and their absence. */
+static void ignore_future_backups(struct ovnha_overview *overview)
+{
+    for (size_t i = 0; i < overview->n_nodes; i++) {
+        if (overview->node[i].backup_at > time(NULL) + SKEW_S) {
+            overview->node[i].backup_at = -1;
+        }
+    }
+}
+
 struct ovnha_overview *ovnha_overview_gather(const char *resource, const char *cib)
 {
     struct ovnha_overview *overview = calloc(1, sizeof *overview);
@@ -175,12 +217,14 @@ struct ovnha_overview *ovnha_overview_gather(const char *resource, const char *c
         self->backup_at = ovnha_last_backup_read(
             ovnha_cli_state_path(overview->resource, OVNHA_STATE_RECORD, path));
     }
+    ignore_future_backups(overview);
     for (size_t i = 0; i < ovnha_n_databases && overview->resource[0]; i++) {
         if (!has_reported_gate(self, ovnha_databases[i].name)) {
             ask_gate(overview, ovnha_databases[i].name);
         }
     }
     ovnha_overview_complete(overview);
+    look_for_claimants(overview);
     ovnha_overview_read_listeners(overview, ROWS_MS);
     return overview;
 }

@@ -6,7 +6,8 @@
 
 #include "libovnha/protocol/lag.h"
 
-#define TRIED_SCORE "20"
+#define TEXT_OF(NUMBER)  TEXT_OF_(NUMBER)
+#define TEXT_OF_(NUMBER) #NUMBER
 
 static bool is_banned(const struct ovnha_cli_cluster *cluster, const char *node)
 {
@@ -43,6 +44,12 @@ unsigned ovnha_cli_impediments(const struct ovnha_cli_cluster *cluster,
            ovnha_impediment_if(score <= 0, OVNHA_LACKS_SCORE);
 }
 
+bool ovnha_cli_could_take_over(const struct ovnha_cli_cluster *cluster,
+                               const struct ovnha_cli_node *node)
+{
+    return node->role == OVNHA_CLI_UNPROMOTED && !ovnha_cli_impediments(cluster, node);
+}
+
 void ovnha_cli_anticipate_scores(struct ovnha_cli_cluster *cluster,
                                  const json_t *judgement)
 {
@@ -50,7 +57,7 @@ void ovnha_cli_anticipate_scores(struct ovnha_cli_cluster *cluster,
         struct ovnha_cli_node *node = &cluster->node[i];
 
         if (json_object_get(json_object_get(judgement, "withheld"), node->name)) {
-            node->score = TRIED_SCORE;
+            node->score = TEXT_OF(OVNHA_SCORE_TRIED);
         }
     }
 }

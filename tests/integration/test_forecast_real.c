@@ -1,5 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Forecasts a move from n1 to n2 with the installed cibadmin and crm_simulate. */
+/* Forecasts moves away from n1, and names what holds the address, with Pacemaker's tools.
+ */
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -12,6 +13,9 @@
 #include <cmocka.h>
 
 #include "agent/cluster/forecast.h"
+#include "cli/view/hold_search.h"
+#include "cli/view/judge_address.h"
+#include "libovnha/base/patience.h"
 
 #define TEXT(X)           #X
 #define NUMBER(X)         TEXT(X)
@@ -226,6 +230,99 @@ static void test_cases(void **state)
     assert_int_equal(failures, 0);
 }
 
+#define PINNED(ID, NAME, NODE, SCORE)                                                    \
+    "<rsc_location id='" ID "' rsc='" NAME "' node='" NODE "' score='" SCORE "'/>"
+#define BLOCKS     " keeps the virtual IP from n3: a switchover there would fail | "
+#define OTHER_RUNS DONE("other", DUMMY, "start") VIP_RUNS
+
+/* Only n3 has a score, and could take over.  `stranded` is the finding and its command.
+ */
+static const struct test_case holds[] = {
+    {"free", .stranded = ""},
+    {"left by a move",
+     .stranded =
+         "constraint cli-prefer-vip" BLOCKS "pcs constraint delete cli-prefer-vip",
+     .constraints = FOLLOWS("vip") PINNED("weak", "vip", "n1", "1")
+         PINNED("cli-prefer-vip", "vip", "n1", "INFINITY")},
+    {"a weak preference", .stranded = "",
+     .constraints = FOLLOWS("vip") PINNED("p", "vip", "n1", "10")},
+    {"a strong preference",
+     .stranded =
+         "constraint p would move the virtual IP and the active role away from n3 "
+         "after a switchover | pcs constraint delete p",
+     .constraints = FOLLOWS("vip") PINNED("p", "vip", "n1", "500")},
+    {"another member of the group is banned",
+     .stranded = "constraint p" BLOCKS "pcs constraint delete p",
+     .resources = "<group id='g'>" OTHER VIP("") "</group>",
+     .constraints = FOLLOWS("g") PINNED("p", "other", "n3", "-INFINITY"),
+     .on_n1 = OTHER_RUNS},
+    {"tied to a pinned resource",
+     .stranded = "constraint c" BLOCKS "pcs constraint delete c",
+     .resources = VIP("") OTHER,
+     .constraints = FOLLOWS("vip") LOCATE(
+         "other", "n3",
+         "-INFINITY") "<rsc_colocation id='c' rsc='vip' with-rsc='other' score='INFINITY'/>",
+     .on_n1 = OTHER_RUNS},
+    {"in maintenance",
+     .stranded = "the maintenance setting of vip" BLOCKS
+                 "pcs resource meta vip maintenance=false",
+     .resources = VIP(META("maintenance", "true"))},
+    {"disabled",
+     .stranded =
+         "the target-role setting of vip keeps the virtual IP from the active node | "
+         "pcs resource meta vip target-role=Started",
+     .resources = VIP(META("target-role", "Stopped")), .on_n1 = ""},
+    {"not colocated", .stranded = "Pacemaker's configuration" BLOCKS, .constraints = ""},
+    {"load balancer", .stranded = "", .db = BALANCED, .constraints = ""},
+    {"bundle with a weak preference", .stranded = "", .layout = HOST_SCORES,
+     .constraints = FOLLOWS("vip") PINNED("p", "vip", "n1", "1")},
+    {"bundle", .stranded = "constraint p" BLOCKS "pcs constraint delete p",
+     .layout = HOST_SCORES,
+     .constraints = FOLLOWS("vip") PINNED("p", "vip", "n3", "-INFINITY")},
+};
+
+static void test_holds(void **state)
+{
+    static struct ovnha_findings found;
+    size_t failures = 0;
+
+    (void)state;
+    for (size_t i = 0; i < sizeof holds / sizeof holds[0]; i++) {
+        const struct ovnha_cli_limit limit = {.deadline = OVNHA_NO_DEADLINE};
+        char path[] = "/tmp/ovnha-forecast-XXXXXX", text[3 * OVNHA_FINDING_TEXT] = "";
+        const int fd = mkstemp(path);
+        struct ovnha_cli_cluster cluster;
+
+        write_cib(fd, &holds[i]);
+        close(fd);
+        setenv("CIB_file", path, 1);
+        const enum ovnha_result result =
+            ovnha_cli_cluster_read("ovndb", limit, &cluster, NULL);
+
+        unlink(path);
+        if (result == OVNHA_ERR_MISSING) {
+            ovnha_cli_cluster_free(&cluster);
+            skip();
+        }
+        assert_int_equal(result, OVNHA_OK);
+        ovnha_cli_search_holds(&cluster, OVNHA_NO_DEADLINE);
+        for (size_t k = 0; k < cluster.n_nodes; k++) {
+            if (cluster.node[k].hold.effect != OVNHA_HOLD_NONE) {
+                found.n = 0;
+                ovnha_find_hold(&found, OVNHA_WARNING, &cluster.node[k]);
+                snprintf(text, sizeof text, "%s | %s", found.finding[0].text,
+                         found.finding[0].pcs);
+            }
+        }
+        if (strcmp(text, holds[i].stranded) != 0) {
+            print_message("# %s: '%s'\n", holds[i].name, text);
+            failures++;
+        }
+        ovnha_cli_cluster_free(&cluster);
+    }
+    assert_int_equal(failures, 0);
+}
+
 static void test_errors(void **state)
 {
     const struct test_case broken = {.resources = "<"};
@@ -240,6 +337,7 @@ static void test_errors(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {cmocka_unit_test(test_cases),
+                                       cmocka_unit_test(test_holds),
                                        cmocka_unit_test(test_errors)};
 
     /* crm_simulate fails if it tries to write a temporary file. */

@@ -64,6 +64,14 @@ static const struct configuration {
     const char *crm;
 } configurations[] = {
     {"a good one", "", "", "", NULL, NULL},
+    {"hours without their unit", PARAM_END, PARAM("undo_history", "24"),
+     "warning parameters; ", "undo_history=24h", "undo_history 24h"},
+    {"a day in seconds", PARAM_END, PARAM("undo_history", "86400"), "", NULL, NULL},
+    {"no history", PARAM_END, PARAM("undo_history", "0"), "", NULL, NULL},
+    {"milliseconds without their unit", PARAM_END, PARAM("max_lag", "2000"),
+     "warning parameters; ", "max_lag=2000ms", NULL},
+    {"a shutdown locks the address", CRM_CONFIG, PROPERTY("shutdown-lock", "true"),
+     "critical vip-held; ", "shutdown-lock=false", NULL},
     {"a reference to a meta attribute", META_END,
      "<nvpair id-ref='ovndb-instance_attributes-manage_northd' name='promotable'/>", "",
      NULL, NULL},

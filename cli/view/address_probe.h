@@ -1,0 +1,16 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_CLI_VIEW_ADDRESS_PROBE_H
+#define OVNHA_CLI_VIEW_ADDRESS_PROBE_H
+
+#include <stdbool.h>
+
+#include "cluster.h"
+
+/* Asks this host's network who has `address`, by ARP or neighbor discovery, and waits a
+ * moment.  `is_remote`: another node has it, so one answer is expected.  If there are
+ * more, stores the MAC addresses of all, separated by commas; otherwise "".  Finds
+ * nothing without root, or if the address is not in a local subnet. */
+void ovnha_cli_find_claimants(const char *address, bool is_remote,
+                              char claimants[OVNHA_CLI_CLAIMANTS_SIZE]);
+
+#endif

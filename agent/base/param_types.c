@@ -245,10 +245,10 @@ static long long parse_unit(const char *word, size_t length)
 
     snprintf(one, sizeof one, "1%.*s", (int)length, word);
     if (fnmatch("1@(d|day|days)", one, FNM_EXTMATCH | FNM_CASEFOLD) == 0) {
-        return 24 * HOUR_MS;
+        return 24LL * HOUR_MS;
     }
     return fnmatch("1@(w|week|weeks)", one, FNM_EXTMATCH | FNM_CASEFOLD) == 0
-               ? WEEK_MS
+               ? 7LL * 24 * HOUR_MS
                : ovnha_parse_duration(one);
 }
 

@@ -29,6 +29,7 @@ struct ovnha_forecast_question {
     ovnha_msec deadline;
 };
 
+// NOLINTNEXTLINE(bugprone-reserved-identifier): most users lack the headers of libxml2
 struct _xmlDoc;
 
 /* Simulates a switchover on a copy of `cib`: `during` is the state with its constraint,

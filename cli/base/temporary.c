@@ -24,7 +24,7 @@
 #define HEX           "[0-9a-f]"
 #define ANY_HOST      "*.partial.@(" HEX HEX HEX HEX "??????|+([0-9])?(~))"
 #define BACKUP_FILE   "@(.|..|ovn*_db.db|manifest.json)"
-#define FOREIGN_AGE_S (24 * 3600)
+#define FOREIGN_AGE_S (24L * 3600)
 
 static unsigned hash_of_host(void)
 {

@@ -54,6 +54,7 @@ static const char *promoted_role(const struct ovnha_cli_cluster *cluster)
 {
     int major = 0, minor = 0;
 
+    // NOLINTNEXTLINE(cert-err34-c): Pacemaker has validated the name of its schema
     if (sscanf(cluster->schema, "pacemaker-%d.%d", &major, &minor) != 2) {
         return OVNHA_WORD_PROMOTED;
     }

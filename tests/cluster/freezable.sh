@@ -82,7 +82,7 @@ mount_again() { # HOST DIRECTORY [ITS-OTHER-MOUNT...]
 	local keeper=${freezable[$2]#/proc/}
 	kill -TERM "${keeper%%/*}"
 	wait_for "$LIMIT" not test -e "${freezable[$2]}" || return
-	wait_for "$LIMIT" has_no_process "$1" '^[^ ]*(ovsdb-server|ovnha-)' || return
+	wait_for "$LIMIT" has_no_process "$1" 'ovsdb-server|ovnha-.*' || return
 	on "$1" sh -ec 'name=$(cd /run && echo loop-*)
 		exec 3<"/dev/$name" # keeps the loop device
 		umount "$@" "/run/$name"

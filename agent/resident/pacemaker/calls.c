@@ -208,22 +208,21 @@ static bool answer_with_unsaved_removal(const struct resident *r,
 }
 
 /* A node that has stopped counts as off, so the others then need no vote from it.  The
- * active node stays for as long as it can write to its databases. */
-static bool answer_with_failed_disks(const struct resident *r,
+ * active node stays until it has a successor.  A demote fails after it has been done, or
+ * the next promotion would wait for this node's vote. */
+static bool answer_with_failed_state(const struct resident *r, bool is_demote,
                                      struct ovnha_request *request)
 {
-    const bool is_replica = ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_BACKUP;
+    const bool is_active =
+        !is_demote && ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_ACTIVE;
     const char *failure = ovnha_storage_state_failure(r);
     const bool blocks =
-        *failure && (is_replica ? !ovnha_peers_can_commit_record(r, ovnha_sync_record(r))
-                                : ovnha_takeover_blocks_successor(r) &&
-                                      *ovnha_storage_write_trouble(r, 0));
+        *failure && (is_active ? ovnha_takeover_blocks_successor(r)
+                               : !ovnha_peers_can_commit_record(r, ovnha_sync_record(r)));
 
     if (blocks) {
-        failure = is_replica ? failure : ovnha_storage_write_trouble(r, 0);
         qb_log(LOG_ERR, "%s", failure);
-        reply(request, is_replica ? OVNHA_OCF_ERR_GENERIC : OVNHA_OCF_FAILED_PROMOTED,
-              failure);
+        reply(request, is_active ? OVNHA_OCF_FAILED_PROMOTED : OVNHA_OCF_ERR_GENERIC, failure);
     }
     return blocks;
 }
@@ -287,7 +286,7 @@ static void take(struct resident *r, const struct ovnha_invocation *invocation,
     r->pacemaker->calls.is_stopping = false;
     if (is_monitor && !invocation->is_probe &&
         (answer_with_relocation(r, request) || answer_with_unsaved_removal(r, request) ||
-         answer_with_failed_disks(r, request))) {
+         answer_with_failed_state(r, false, request))) {
         return;
     }
     if (!is_monitor || !answer_by_last_look(r, invocation, request)) {
@@ -326,7 +325,11 @@ static void answer_first(struct resident *r, const struct ovnha_operation *opera
         r->pacemaker->calls.call[0]->operation.helper.has_recovered = true;
         return; /* the next turn sees to what has died, and then begins it again */
     }
-    reply(take_request(r, 0), operation->answer.code, operation->answer.reason);
+    struct ovnha_request *request = take_request(r, 0);
+
+    if (operation->action != OVNHA_DEMOTE || !answer_with_failed_state(r, true, request)) {
+        reply(request, operation->answer.code, operation->answer.reason);
+    }
     if (operation->action != OVNHA_MONITOR || operation->facts.base.probe) {
         ovnha_resident_publish_anew(r);
     }

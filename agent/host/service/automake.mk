@@ -24,6 +24,8 @@ agent_libagent_la_SOURCES += \
 	agent/host/service/ovn_ctl.h \
 	agent/host/service/ovn_services.c \
 	agent/host/service/ovn_services.h \
+	agent/host/service/ovs_monitor.c \
+	agent/host/service/ovs_monitor.h \
 	agent/host/service/run_northd.c \
 	agent/host/service/run_northd.h \
 	agent/host/service/server_files.c \
@@ -41,6 +43,4 @@ agent_libagent_la_SOURCES += \
 
 agent_libhelper_la_SOURCES += \
 	agent/host/service/northd_progress.c \
-	agent/host/service/northd_progress.h \
-	agent/host/service/ovs_monitor.c \
-	agent/host/service/ovs_monitor.h
+	agent/host/service/northd_progress.h

@@ -3,16 +3,19 @@
 #include "ovn_ctl.h"
 
 #include <errno.h>
+#include <poll.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include "agent/base/log.h"
+#include "agent/host/database/ask.h"
 #include "agent/state/writer.h"
 #include "disk_watch.h"
 #include "libovnha/rules/disk_rule.h"
 #include "ovn_services.h"
+#include "ovs_monitor.h"
 #include "server_files.h"
 #include "start_failure.h"
 #include "words.h"
@@ -21,6 +24,8 @@
 
 /* A hung ovn-ctl must leave time for TERM and KILL. */
 #define OVN_CTL_STOP_PERCENT 40
+
+#define ASK_AGAIN_MS 10
 
 /* Where the databases are is said; of all else only what the user set, so that it stays
  * as the distribution or a wrapper around ovn-ctl has it. */
@@ -67,6 +72,28 @@ static enum ovnha_result check_started(const struct ovnha_context *context,
     }
     ovnha_ovn_ctl_log_path(context, database, log);
     return ovnha_start_failure(service->program, output, log, err);
+}
+
+/* From Open vSwitch 3.2 on, ovn-ctl also reports success for a server that has crashed
+ * while it loaded its file, and the monitor restarts that server without end.  So the
+ * monitor of a server that does not answer is ended.  A server that neither answers nor
+ * exits is left to the caller's verification. */
+static void await_answer_or_exit(const struct ovnha_service *server, ovnha_msec deadline)
+{
+    static const struct ovnha_unixctl_command version = {.method = "version"};
+    struct ovnha_daemon process;
+    struct ovnha_err err;
+
+    while (ovnha_ask_daemon(server->paths.control, &version, 1, NULL, deadline, &err) !=
+               OVNHA_OK &&
+           ovnha_service_find(server, &process, deadline, &err) == OVNHA_OK &&
+           process.presence != OVNHA_PRESENCE_ABSENT &&
+           !ovnha_deadline_passed(deadline, ovnha_now())) {
+        if (process.presence == OVNHA_PRESENCE_RUNNING) {
+            (void)ovnha_ovs_monitor_end(process.pid);
+        }
+        poll(NULL, 0, ASK_AGAIN_MS);
+    }
 }
 
 #define CONF_PATH_SIZE (OVNHA_PATH_SIZE + 64)
@@ -214,8 +241,11 @@ enum ovnha_result ovnha_ovn_ctl_start_server(const struct ovnha_context *context
     struct ovnha_spawn_result ran;
 
     result = run_in(context, &env, &args, &ran, deadline, err);
-    return result == OVNHA_OK ? check_started(context, database, &server, ran.output, err)
-                              : result;
+    if (result != OVNHA_OK) {
+        return result;
+    }
+    await_answer_or_exit(&server, deadline);
+    return check_started(context, database, &server, ran.output, err);
 }
 
 /* Where ovn-northd finds database `db` of ovnha_databases, or NULL for ovn-ctl's default.

@@ -21,12 +21,12 @@ static bool proc_file_contains(pid_t pid, const char *name, const char *wanted)
            strstr(text, wanted);
 }
 
-/* The monitor sets its title only after it has reported the start to ovn-ctl.  SIGKILL
- * is the only signal that it does not handle by cleaning up. */
+/* The monitor sets its title only after it has reported the start to ovn-ctl.  While a
+ * restarted server loads its file, the title still names the one that has crashed.
+ * SIGKILL is the only signal that the monitor does not handle by cleaning up. */
 bool ovnha_ovs_monitor_end(pid_t server)
 {
     struct ovnha_process_stat stat;
-    char title[64];
 
     if (ovnha_process_stat_read(server, &stat, NULL) != OVNHA_OK || stat.parent <= 1) {
         return true;
@@ -37,8 +37,7 @@ bool ovnha_ovs_monitor_end(pid_t server)
     if (pidfd < 0) {
         return false;
     }
-    snprintf(title, sizeof title, ": monitoring pid %d (", (int)server);
-    if (proc_file_contains(stat.parent, "cmdline", title)) {
+    if (proc_file_contains(stat.parent, "cmdline", ": monitoring pid ")) {
         done = ovnha_process_signal(pidfd, SIGKILL) == 0;
     } else {
         done = !proc_file_contains(stat.parent, "comm", "monitor") &&

@@ -19,7 +19,8 @@ bool ovnha_aside_is_doubtful(const struct ovnha_facts *facts, size_t i)
 {
     const struct ovnha_server_facts *server = &facts->server[i];
 
-    return server->presence == OVNHA_PRESENCE_FOREIGN ||
+    /* A holder of the file that has hung up is this resource's own server. */
+    return (server->presence == OVNHA_PRESENCE_FOREIGN && !server->hung_up) ||
            (server->answered && server->sync.state != OVNHA_SYNC_BACKUP &&
             facts->memory.role != OVNHA_ROLE_ACTIVE);
 }

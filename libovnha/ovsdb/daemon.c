@@ -34,8 +34,8 @@
  *   remotes and writable if it was.  So whoever monitors the pid in a pidfile that
  *   nobody holds is a fourth witness (lib/daemon-unix.c: "NAME: monitoring pid N (").
  * - On its way out a server removes pidfile and socket before it lets the database
- *   go: it looks foreign for a moment, with its own pid, which is the truth: the
- *   file is still in use.
+ *   go, and a large one takes long to exit.  A holder that is exiting still runs, but
+ *   it is not foreign: it will never write again.
  *
  * F_GETLK asks for a write lock and works on a descriptor open for reading only.
  * Closing it drops all POSIX locks that *this* process has on that file; we take
@@ -176,6 +176,23 @@ static void ask_supervisor(const char *pidfile, struct witness *witness)
     }
 }
 
+/* PF_EXITING is set before a process releases its memory and its locks.  The flags are
+ * the seventh field after the name. */
+static bool is_exiting(pid_t pid)
+{
+    enum { PF_EXITING = 4 };
+    char path[32], text[128];
+
+    snprintf(path, sizeof path, "/proc/%d/stat", (int)pid);
+    read_file(path, text);
+    const char *field = strrchr(text, ')');
+
+    for (int i = 0; i < 7 && field; i++) {
+        field = strchr(field + 1, ' ');
+    }
+    return field && strtoul(field, NULL, 10) & PF_EXITING;
+}
+
 static bool is_running(const struct witnesses *all)
 {
     return all->pidfile.somebody || all->control.somebody;
@@ -239,6 +256,14 @@ enum ovnha_result ovnha_daemon_look_and_stay(const struct ovnha_daemon_paths *pa
         daemon->restarting = 1;
         daemon->stale_pidfile = 0;
         return OVNHA_OK;
+    }
+    if (all.database.somebody && is_exiting(all.database.pid)) {
+        daemon->presence = OVNHA_PRESENCE_RUNNING;
+        daemon->pid = all.database.pid;
+        return OVNHA_OK;
+    }
+    if (!result && all.database.somebody) { /* it may have exited since */
+        result = ask_database(paths->database, &all.database, &words);
     }
     if (result) {
         daemon->presence = OVNHA_PRESENCE_UNKNOWN;

@@ -202,6 +202,23 @@ ctl 2 nb ovsdb-server/connect-active-ovsdb-server
 expect 2 start 0 OCF_RESKEY_CRM_meta_notify_promoted_uname=node1
 is "one that attached again by itself is not marked" "$(marks 2)" ""
 
+# This is how a server looks between the signal that stops it and its exit.
+expecting="an own server without pidfile and socket"
+rm "$(pidfile 2 nb)" "$(control 2 nb)"
+run 2 monitor "${as_unpromoted[@]}"
+refused "$expecting: its copy is not doubted" test -e "$(aside 2)/nb.doubted"
+expect 2 stop 0
+expecting="another program's server"
+ovsdb-server --detach --no-chdir --pidfile="$work/other.pid" --unixctl="$work/other.ctl" "$(dbdir 2)/ovnnb_db.db"
+run 2 monitor "${as_unpromoted[@]}"
+ok "$expecting: its copy is doubted" test -e "$(aside 2)/nb.doubted"
+other=$(<"$work/other.pid")
+kill "$other"
+ok_within 30 "$expecting: it exits" gone "$other"
+rm "$(aside 2)/nb.doubted"
+expect 2 start 0 OCF_RESKEY_CRM_meta_notify_promoted_uname=node1
+ok_within 30 "the replica follows again" follows 2 nb tcp:127.0.0.1:6643
+
 # --- too many of them -----------------------------------------------------------------------
 
 expecting="too many copies that nobody salvaged"

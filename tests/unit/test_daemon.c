@@ -2,6 +2,7 @@
 #include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
+#include <pthread.h>
 #include <setjmp.h>
 #include <signal.h>
 #include <stdarg.h>
@@ -13,6 +14,7 @@
 #include <string.h>
 #include <sys/socket.h>
 #include <sys/stat.h>
+#include <sys/syscall.h>
 #include <sys/un.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -20,6 +22,7 @@
 #include <cmocka.h>
 
 #include <ovnha/daemon.h>
+#include <ovnha/process_stat.h>
 #include <ovnha/unixctl.h>
 
 /* Daemons here are forked children that hold what a daemon holds: the lock on a
@@ -46,6 +49,7 @@ enum holding {
     CONTROL = 2,
     DATABASE = 4,
     IGNORES_TERM = 8,
+    IS_EXITING = 16, /* a second thread keeps the exit from completing */
 };
 
 static ovnha_msec generous(void)
@@ -150,6 +154,14 @@ static bool take(const struct place *place, unsigned int holding)
            (!(holding & DATABASE) || lock_file(place->lock));
 }
 
+static void *sleep_forever(void *aux)
+{
+    for (;;) {
+        pause();
+    }
+    return aux;
+}
+
 static pid_t start_fake(struct place *place, unsigned int holding)
 {
     int ready[2];
@@ -167,9 +179,13 @@ static pid_t start_fake(struct place *place, unsigned int holding)
         if (!take(place, holding) || write(ready[1], "r", 1) != 1) {
             _exit(1);
         }
-        for (;;) {
-            pause();
+        pthread_t thread;
+
+        if (holding & IS_EXITING &&
+            pthread_create(&thread, NULL, sleep_forever, NULL) == 0) {
+            syscall(SYS_exit, 0);
         }
+        sleep_forever(NULL);
     }
     place->fakes[i] = pid;
     close(ready[1]);
@@ -290,6 +306,21 @@ static void test_the_pidfile_has_the_first_word(void **state)
     (void)start_fake(place, CONTROL);
     (void)start_fake(place, DATABASE);
     assert_looks(place, OVNHA_PRESENCE_RUNNING, pid, 0);
+}
+
+static void test_an_exiting_holder_is_not_foreign(void **state)
+{
+    struct place *place = *state;
+    const pid_t pid = start_fake(place, DATABASE | IS_EXITING);
+    struct ovnha_process_stat stat;
+
+    do {
+        assert_int_equal(ovnha_process_stat_read(pid, &stat, NULL), OVNHA_OK);
+    } while (stat.state != 'Z' && poll(NULL, 0, 1) == 0);
+    assert_looks(place, OVNHA_PRESENCE_RUNNING, pid, 0);
+    assert_int_equal(ovnha_daemon_end(&place->paths, pid, generous(), generous(), NULL),
+                     OVNHA_OK);
+    assert_looks(place, OVNHA_PRESENCE_ABSENT, 0, 0);
 }
 
 static void test_a_foreign_holder(void **state)
@@ -614,6 +645,7 @@ int main(void)
         AT_PLACE(test_running_by_any_of_two),
         AT_PLACE(test_northd_has_no_database),
         AT_PLACE(test_the_pidfile_has_the_first_word),
+        AT_PLACE(test_an_exiting_holder_is_not_foreign),
         AT_PLACE(test_a_foreign_holder),
         AT_PLACE(test_a_database_behind_a_link),
         AT_PLACE(test_a_relative_database),

@@ -10,6 +10,7 @@
 #include <ovnha/unixctl.h>
 
 #include "agent/host/service/feeder_process.h"
+#include "agent/host/service/orphans.h"
 #include "libovnha/base/disk_wait.h"
 #include "libovnha/base/server_progress.h"
 #include "libovnha/ovsdb/sync_details.h"
@@ -73,6 +74,20 @@ static void look_at_silent(struct ovnha_server_facts *server, uint16_t activity,
     }
 }
 
+/* A server removes its pidfile and socket before it exits, so only its command line
+ * identifies it.  That disappears too, once the exit has begun. */
+static bool is_own_holder(const struct ovnha_context *context,
+                          const struct ovnha_daemon_paths *paths, pid_t pid)
+{
+    const struct ovnha_orphan_signature ours = {.pidfile = paths->pidfile,
+                                                .source = context->params.settings.hold};
+    struct ovnha_daemon now;
+
+    return ovnha_orphan_matches(pid, &ours) ||
+           (ovnha_daemon_look(paths, &now, NULL) == OVNHA_OK &&
+            now.presence != OVNHA_PRESENCE_FOREIGN);
+}
+
 void ovnha_server_check(const struct ovnha_context *context, size_t i,
                         ovnha_msec deadline, struct ovnha_server_facts *server,
                         char **remotes)
@@ -110,6 +125,8 @@ void ovnha_server_check(const struct ovnha_context *context, size_t i,
         ovnha_text_copy(server->trouble, sizeof server->trouble,
                         "it is a Raft cluster member: convert it first, see ovnha's "
                         "doc/migration.md");
+    } else if (server->presence == OVNHA_PRESENCE_FOREIGN) {
+        server->hung_up = is_own_holder(context, &paths, daemon.pid);
     } else if (!server->answered) {
         server->hung_up = result == OVNHA_ERR_LOST || result == OVNHA_ERR_UNAVAILABLE;
         look_at_silent(server, activity, asked_at);

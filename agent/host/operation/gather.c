@@ -19,7 +19,6 @@
 #include "agent/host/listeners/client_listeners.h"
 #include "agent/host/database/database_file.h"
 #include "agent/host/database/file_notes.h"
-#include "agent/host/service/orphans.h"
 #include "agent/host/listeners/replica_listeners.h"
 #include "agent/host/service/northd_silence.h"
 #include "agent/host/checks/schema_check.h"
@@ -71,16 +70,12 @@ static void await_deaths(const struct ovnha_context *context, ovnha_msec deadlin
 
 /* A server of ours that has lost its pidfile and socket looks like a foreign one.  A stop
  * has to end it. */
-static void recognize_orphans(const struct ovnha_context *context,
-                              struct ovnha_facts *facts)
+static void recognize_orphans(struct ovnha_facts *facts)
 {
     for (size_t i = 0; i < facts->settings.n_dbs && facts->action == OVNHA_STOP; i++) {
         struct ovnha_server_facts *server = &facts->server[i];
-        const struct ovnha_orphan_signature ours = {.pidfile = context->paths.pidfile[i],
-                                                    .source = facts->settings.hold};
 
-        if (server->presence == OVNHA_PRESENCE_FOREIGN && !server->trouble[0] &&
-            ovnha_orphan_matches(server->pid, &ours)) {
+        if (server->presence == OVNHA_PRESENCE_FOREIGN && server->hung_up) {
             server->presence = OVNHA_PRESENCE_RUNNING;
         }
     }
@@ -507,7 +502,7 @@ void ovnha_gather(const struct ovnha_context *context, enum ovnha_action action,
 
     ovnha_gather_local(context, action, facts);
     await_deaths(context, deadline, facts);
-    recognize_orphans(context, facts);
+    recognize_orphans(facts);
     /* The daemon also knows of progress and replies between two monitors. */
     ovnha_facts_continue_silences(facts, helper->runs ? helper->stall : facts->memory.stall,
                                   ovnha_now());

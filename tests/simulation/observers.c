@@ -8,6 +8,7 @@
 #include <ovnha/text.h>
 
 #include "agent/base/file_limit.h"
+#include "agent/host/listeners/client_stall.h"
 #include "agent/host/listeners/client_wake.h"
 #include "agent/host/listeners/interface.h"
 #include "agent/host/listeners/readiness_check.h"
@@ -106,6 +107,21 @@ MOCK(uint64_t, ovnha_readiness_tls_stamp, const struct ovnha_params *params)
     return real_ovnha_readiness_tls_stamp(params) + own->has_other_ca +
            2UL * own->has_expired + 4UL * own->is_server_only +
            8UL * here->has_unusable_key;
+}
+
+/* The simulated servers have no sockets. */
+void ovnha_client_stall_begin(const struct ovnha_context *context, size_t i,
+                              ovnha_msec deadline)
+{
+    (void)context;
+    (void)i;
+    (void)deadline;
+}
+
+void ovnha_client_stall_end(const struct ovnha_context *context, size_t i)
+{
+    (void)context;
+    (void)i;
 }
 
 MOCK(bool, ovnha_client_address_is_here, const char *address)

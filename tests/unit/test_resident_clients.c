@@ -14,6 +14,7 @@
 
 #include <ovnha/text.h>
 
+#include "agent/host/listeners/client_stall.h"
 #include "agent/host/listeners/client_wake.h"
 #include "tests/lib/neighbours.h"
 
@@ -60,6 +61,24 @@ MOCK(enum ovnha_result, ovnha_client_queue_drop, const struct ovnha_client_queue
     }
     dropped = filter->permille;
     return OVNHA_OK;
+}
+
+void ovnha_client_stall_begin(const struct ovnha_context *context, size_t i,
+                              ovnha_msec deadline)
+{
+    (void)context;
+    (void)i;
+    (void)deadline;
+    fail();
+}
+
+static int n_stalls_ended;
+
+void ovnha_client_stall_end(const struct ovnha_context *context, size_t i)
+{
+    (void)context;
+    (void)i;
+    n_stalls_ended++;
 }
 
 MOCK(bool, ovnha_client_address_is_here, const char *address)
@@ -313,6 +332,26 @@ static void neither_the_wait_nor_the_limit_lasts(void **state)
     assert_int_equal(admit(&admission, &facts, 1, 50), 0);
 }
 
+static void an_interrupted_demote_stalls_no_client(void **state)
+{
+    static struct ovnha_operation demote = {.action = OVNHA_DEMOTE};
+
+    (void)state;
+    n_stalls_ended = 0;
+    serve("sb", 6642);
+    const int at_start = n_stalls_ended;
+
+    assert_int_not_equal(at_start, 0);
+    r->pacemaker->job.kind = RESIDENT_OPERATION;
+    r->pacemaker->job.operation = &demote;
+    pass_some_seconds();
+    assert_int_equal(n_stalls_ended, at_start);
+    r->pacemaker->job.kind = RESIDENT_IDLE;
+    pass_some_seconds();
+    pass_some_seconds();
+    assert_int_equal(n_stalls_ended, 2 * at_start);
+}
+
 static void a_short_queue_delays_only_its_own_clients(void **state)
 {
     struct ovnha_client heard[] = {{.server_port = 6642}, {.server_port = 6641}};
@@ -358,6 +397,7 @@ int main(void)
         TEST(the_filter_of_a_killed_daemon_is_removed),
         TEST(the_backlog_is_the_same_work_at_any_size),
         TEST(neither_the_wait_nor_the_limit_lasts),
+        TEST(an_interrupted_demote_stalls_no_client),
         TEST(a_short_queue_delays_only_its_own_clients),
         TEST(who_finds_no_room_is_told_a_moment_later),
     };

@@ -6,6 +6,8 @@ agent_libagent_la_SOURCES += \
 	agent/host/listeners/client_listeners.h \
 	agent/host/listeners/client_sessions.c \
 	agent/host/listeners/client_sessions.h \
+	agent/host/listeners/client_stall.c \
+	agent/host/listeners/client_stall.h \
 	agent/host/listeners/client_wake.c \
 	agent/host/listeners/client_wake.h \
 	agent/host/listeners/gate_audit.c \

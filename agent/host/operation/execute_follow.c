@@ -7,10 +7,16 @@
 #include "agent/base/log.h"
 #include "agent/host/checks/schema_check.h"
 #include "agent/host/database/database_file.h"
+#include "agent/host/listeners/client_stall.h"
 #include "agent/host/preserve/overwrite.h"
 #include "agent/host/preserve/previous_files.h"
 #include "agent/host/preserve/set_aside.h"
 #include "agent/host/service/feeder_notes.h"
+#include "libovnha/base/earlier.h"
+
+/* For the requests that a server has received before its clients were stalled. */
+#define BACKLOG_MS      5000
+#define BACKLOG_PERCENT 25
 
 /* The content is kept only once the server is held: until then it may grow, or a server
  * that this plan starts may not be running. */
@@ -72,9 +78,22 @@ follow(struct execution *x, const struct ovnha_resync_facts *facts, struct ovnha
     return result;
 }
 
+/* Only the daemon could end the stall after an interrupted demote. */
+static void stall_clients(const struct execution *x)
+{
+    if (x->facts->action == OVNHA_DEMOTE && ovnha_facts_guarded(x->facts)) {
+        ovnha_client_stall_begin(
+            x->context, x->step->db,
+            ovnha_deadline_earlier(
+                ovnha_deadline_after(ovnha_now(), BACKLOG_MS),
+                ovnha_deadline_part(x->deadline, ovnha_now(), BACKLOG_PERCENT)));
+    }
+}
+
 enum ovnha_result ovnha_step_follow(struct execution *x, struct ovnha_err *err)
 {
     if (strcmp(x->step->text, x->facts->settings.hold) == 0) {
+        stall_clients(x);
         return ovnha_execute_hold(x, err);
     }
     const struct ovnha_resync_facts facts =

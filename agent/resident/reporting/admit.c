@@ -6,9 +6,11 @@
 
 #include <qb/qblog.h>
 
+#include "agent/host/listeners/client_stall.h"
 #include "agent/host/service/gate_process.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
+#include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/sync.h"
 #include "libovnha/base/disk_wait.h"
@@ -107,6 +109,25 @@ static bool is_closed(const struct resident *r)
                .inode != admission->queue.inode;
 }
 
+/* The listeners' filters then belong to the demote (client_stall.h). */
+static bool is_demoting(const struct resident *r)
+{
+    return ovnha_pacemaker_job(r) == RESIDENT_OPERATION &&
+           ovnha_pacemaker_operation(r)->action == OVNHA_DEMOTE;
+}
+
+/* A demote that was interrupted, even under an earlier daemon, leaves an active server
+ * that hears no client. */
+static void end_stall(struct resident *r, size_t i)
+{
+    bool *is_unstalled = &r->reporting->clients.is_unstalled[i];
+
+    if (!*is_unstalled && !is_demoting(r)) {
+        ovnha_client_stall_end(r->context, i);
+    }
+    *is_unstalled = !is_demoting(r);
+}
+
 /* After a failure, later turns try again until the socket is closed. */
 static void drop(struct resident *r, unsigned dropped)
 {
@@ -114,6 +135,9 @@ static void drop(struct resident *r, unsigned dropped)
     struct ovnha_client_filter filter = {.permille = dropped};
     struct ovnha_err err;
 
+    if (is_demoting(r)) {
+        return;
+    }
     exempt_nodes(r, &filter);
     if (ovnha_client_queue_drop(&admission->queue, find_listener(r, admission->i),
                                 &filter, &err) == OVNHA_OK) {
@@ -136,6 +160,7 @@ void ovnha_admit_clients(struct resident *r, size_t i,
     struct resident_admission *admission = &r->reporting->admission;
     const uint16_t port = ovnha_instance_settings(r)->db[i].port;
 
+    end_stall(r, i);
     if (!is_for_chassis(r, i, port)) {
         return;
     }

@@ -29,6 +29,8 @@ struct resident_clients {
     uint32_t privileged_queue[OVNHA_DB_MAX];
     bool crowded[OVNHA_DB_MAX]; /* the backlog of the client port is short */
     ovnha_msec awaited;         /* the servers should have listened since then; or 0 */
+
+    bool is_unstalled[OVNHA_DB_MAX]; /* no demote can have stalled the clients */
 };
 
 /* At the Southbound client port. */

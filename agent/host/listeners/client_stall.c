@@ -1,0 +1,188 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Keeps the requests of clients from a server that is about to become read-only. */
+#include "client_stall.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <linux/filter.h>
+#include <netinet/in.h>
+#include <poll.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/socket.h>
+#include <sys/syscall.h>
+#include <unistd.h>
+
+#include <ovnha/process_handle.h>
+#include <ovnha/process_stat.h>
+
+#include "agent/base/log.h"
+#include "agent/host/service/gate_process.h"
+
+struct stall {
+    pid_t server;
+    pid_t listener; /* the server, or its gate */
+    uint16_t replication_port;
+    bool is_client_port[UINT16_MAX + 1];
+    int errnum;
+};
+
+/* Returns whether it has changed the socket. */
+typedef bool socket_action(int fd);
+
+/* TCP never cuts a segment's header, so acknowledgements still arrive, and so do new
+ * connections.  These inherit the filter from their listener. */
+static struct sock_filter header_only[] = {BPF_STMT(BPF_RET | BPF_K, 1)};
+
+/* The filter for admission is longer. */
+static bool is_stalled(int fd)
+{
+    socklen_t n_instructions = 0;
+
+    return getsockopt(fd, SOL_SOCKET, SO_GET_FILTER, NULL, &n_instructions) == 0 &&
+           n_instructions == 1;
+}
+
+static bool attach(int fd)
+{
+    const struct sock_fprog program = {.len = 1, .filter = header_only};
+
+    return !is_stalled(fd) &&
+           setsockopt(fd, SOL_SOCKET, SO_ATTACH_FILTER, &program, sizeof program) == 0;
+}
+
+static bool detach(int fd)
+{
+    const int unused = 0;
+
+    return is_stalled(fd) &&
+           setsockopt(fd, SOL_SOCKET, SO_DETACH_FILTER, &unused, sizeof unused) == 0;
+}
+
+/* Clients use every TCP port on which the process listens, except that of replicas. */
+static bool is_for_clients(struct stall *stall, int fd)
+{
+    struct sockaddr_in6 local = {0}; /* the port of IPv4 is in the same place */
+    socklen_t size = sizeof local;
+    int listens = 0;
+
+    if (getsockname(fd, (struct sockaddr *)&local, &size) != 0 ||
+        (local.sin6_family != AF_INET && local.sin6_family != AF_INET6)) {
+        return false;
+    }
+    const uint16_t port = ntohs(local.sin6_port);
+
+    size = sizeof listens;
+    if (getsockopt(fd, SOL_SOCKET, SO_ACCEPTCONN, &listens, &size) == 0 && listens) {
+        stall->is_client_port[port] = port != stall->replication_port;
+    }
+    return stall->is_client_port[port];
+}
+
+/* Closing the duplicate of a file would flush it, which can block. */
+static int duplicate_socket(struct stall *stall, int pidfd, DIR *dir, const char *name)
+{
+    char target[sizeof "socket:"] = "";
+
+    if (readlinkat(dirfd(dir), name, target, sizeof target - 1) < 0 && errno == EACCES) {
+        stall->errnum = errno;
+    }
+    if (strcmp(target, "socket:") != 0) {
+        return -1;
+    }
+    const int fd = (int)syscall(SYS_pidfd_getfd, pidfd, (int)strtol(name, NULL, 10), 0);
+
+    stall->errnum = fd < 0 && errno != EBADF ? errno : stall->errnum;
+    return fd;
+}
+
+/* Returns whether it has changed a socket.  It misses the sessions that it sees before
+ * their listener, and those that the process has yet to accept. */
+static bool change_sockets(struct stall *stall, socket_action *action)
+{
+    const int pidfd = ovnha_process_pin(stall->listener);
+    bool has_changed = false;
+    char path[32];
+
+    if (pidfd < 0) {
+        return false;
+    }
+    snprintf(path, sizeof path, "/proc/%d/fd", (int)stall->listener);
+    DIR *dir = opendir(path);
+
+    stall->errnum = dir ? stall->errnum : errno;
+    for (const struct dirent *entry; dir && (entry = readdir(dir));) {
+        const int fd = duplicate_socket(stall, pidfd, dir, entry->d_name);
+
+        if (fd >= 0) {
+            has_changed = (is_for_clients(stall, fd) && action(fd)) || has_changed;
+            close(fd);
+        }
+    }
+    if (dir) {
+        closedir(dir);
+    }
+    close(pidfd);
+    return has_changed;
+}
+
+static void find_processes(const struct ovnha_context *context, size_t i,
+                           struct stall *stall)
+{
+    const struct ovnha_daemon_paths paths = ovnha_context_server(context, i);
+    struct ovnha_daemon process;
+
+    stall->replication_port = context->params.settings.db[i].replication_port;
+    if (ovnha_daemon_look(&paths, &process, NULL) == OVNHA_OK &&
+        process.presence == OVNHA_PRESENCE_RUNNING) {
+        stall->server = stall->listener = process.pid;
+    }
+    if (ovnha_gate_is_wanted(context, i)) {
+        stall->listener =
+            ovnha_gate_look(context, i, &process, NULL) == OVNHA_OK ? process.pid : 0;
+    }
+}
+
+/* An event loop sleeps only when it has processed all input, including what it has
+ * buffered.  Returns false after the deadline. */
+static bool await_sleep(pid_t pid, ovnha_msec deadline)
+{
+    struct ovnha_process_stat stat;
+
+    while (!ovnha_deadline_passed(deadline, ovnha_now())) {
+        if (ovnha_process_stat_read_main_thread(pid, &stat, NULL) != OVNHA_OK ||
+            stat.state == 'S') {
+            return true;
+        }
+        poll(NULL, 0, 1);
+    }
+    return false;
+}
+
+void ovnha_client_stall_begin(const struct ovnha_context *context, size_t i,
+                              ovnha_msec deadline)
+{
+    struct stall stall = {0};
+    bool is_in_time = true;
+
+    find_processes(context, i, &stall);
+    while (is_in_time && change_sockets(&stall, attach)) {
+        is_in_time =
+            await_sleep(stall.listener, deadline) && await_sleep(stall.server, deadline);
+    }
+    if (stall.errnum != 0 || !is_in_time) {
+        ovnha_log(LOG_NOTICE, "%s: clients may get errors during this switchover: %s",
+                  context->params.settings.db[i].database->name,
+                  is_in_time ? strerror(stall.errnum) : "the server is still busy");
+    }
+}
+
+void ovnha_client_stall_end(const struct ovnha_context *context, size_t i)
+{
+    struct stall stall = {0};
+
+    find_processes(context, i, &stall);
+    while (change_sockets(&stall, detach)) {
+    }
+}

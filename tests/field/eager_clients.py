@@ -1,0 +1,70 @@
+# SPDX-License-Identifier: Apache-2.0
+"""Clients that write without waiting for replies, and print each error that they get.
+
+eager_clients.py ADDRESS
+
+Each database has a client that keeps its session, and one that connects for every few transactions.
+A line is "ok PORT" for a session's first success, or "error PORT ERROR".
+"""
+
+import json
+import socket
+import sys
+import threading
+import time
+
+DATABASES = {6641: ("OVN_Northbound", "Address_Set"), 6642: ("OVN_Southbound", "Controller_Event")}
+AT_ONCE = 5
+
+
+def report(*words):
+    sys.stdout.write(" ".join(map(str, words)) + "\n")
+    sys.stdout.flush()
+
+
+def replies(connection):
+    decoder, text = json.JSONDecoder(), ""
+    while data := connection.recv(1 << 16):
+        text += data.decode()
+        while text:
+            try:
+                message, end = decoder.raw_decode(text)
+            except ValueError:
+                break
+            text = text[end:]
+            if "result" in message:
+                yield message
+
+
+def session(address, port, rounds):
+    """A read-only server refuses a deletion even if it matches no row."""
+    database, table = DATABASES[port]
+    nothing = [["_uuid", "==", ["uuid", "00000000-0000-0000-0000-000000000001"]]]
+    delete = {"op": "delete", "table": table, "where": nothing}
+    request = json.dumps({"id": 1, "method": "transact", "params": [database, delete]}).encode()
+    with socket.create_connection((address, port), timeout=1) as connection:
+        connection.settimeout(5)
+        received = replies(connection)
+        connection.sendall(request * AT_ONCE)
+        for n in range(rounds * AT_ONCE):
+            if n % AT_ONCE == 0:
+                time.sleep(0.005)
+                connection.sendall(request * AT_ONCE)
+            reply = next(received)
+            if error := reply["error"] or reply["result"][0].get("error"):
+                report("error", port, error)
+            elif n == 0:
+                report("ok", port)
+
+
+def repeat(*arguments):
+    while True:
+        try:
+            session(*arguments)
+        except (OSError, StopIteration):
+            time.sleep(0.02)
+
+
+for port in DATABASES:
+    for rounds in (3, 10**9):
+        threading.Thread(target=repeat, args=(sys.argv[1], port, rounds)).start()

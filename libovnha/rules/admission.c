@@ -36,8 +36,7 @@ struct ovnha_admission ovnha_admission_begin(const struct ovnha_admission_facts 
 {
     return (struct ovnha_admission){.demand = (double)n_expected * ATTEMPTS_PER_CYCLE,
                                     .drops = facts->drops,
-                                    .at = facts->now,
-                                    .needed_at = facts->now};
+                                    .at = facts->now};
 }
 
 unsigned ovnha_admission_step(struct ovnha_admission *admission,
@@ -51,22 +50,20 @@ unsigned ovnha_admission_step(struct ovnha_admission *admission,
     admission->demand = admission->demand * kept + (facts->drops - admission->drops);
     admission->drops = facts->drops;
     admission->at = facts->now;
-    if (facts->is_busy || admission->holds || admission->demand <= room) {
-        admission->needed_at = facts->now;
-    } else if (facts->now - admission->needed_at >= CYCLE_MS) {
-        /* Many cheap connections would sustain the limit by their dropped attempts. */
-        admission->demand = 0;
-        admission->needed_at = facts->now;
-    }
     if (admission->demand <= room) {
         admission->held_ms = 0;
         admission->holds = false;
         return 0;
     }
     admission->held_ms += admission->holds ? passed : 0;
-    admission->holds =
-        facts->replica_is_joining && admission->held_ms < (ovnha_msec)hold_ms;
-    return admission->holds
-               ? OVNHA_ADMISSION_ALL
-               : (unsigned)(OVNHA_ADMISSION_ALL * (1 - room / admission->demand));
+    /* A hold makes the server idle, so that does not end it. */
+    admission->holds = (facts->is_busy || admission->holds) &&
+                       facts->replica_is_joining &&
+                       admission->held_ms < (ovnha_msec)hold_ms;
+    if (admission->holds) {
+        return OVNHA_ADMISSION_ALL;
+    }
+    return facts->is_busy
+               ? (unsigned)(OVNHA_ADMISSION_ALL * (1 - room / admission->demand))
+               : 0;
 }

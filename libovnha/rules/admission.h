@@ -16,7 +16,9 @@
  * server is idle.  A client whose first packet is dropped retries within 9 s.  So in a
  * crowd, a random share of the attempts is dropped before the handshake.
  *
- * The crowd also waits for a replica, without which no failover is possible. */
+ * The crowd also waits for a replica, without which no failover is possible.
+ *
+ * Neither begins before the server is busy, because clients may download very little. */
 
 #define OVNHA_BACKLOG_LONG  4096 /* the kernel's default limit (net.core.somaxconn) */
 #define OVNHA_ADMISSION_ALL 1000
@@ -28,8 +30,7 @@ struct ovnha_admission {
     double demand; /* the attempts that were dropped recently */
     uint32_t drops;
     ovnha_msec at;
-    ovnha_msec needed_at; /* when the limit last had a visible reason */
-    ovnha_msec held_ms;   /* for which this crowd has waited for the replicas */
+    ovnha_msec held_ms; /* for which this crowd has waited for the replicas */
     bool holds;
 };
 

@@ -264,11 +264,16 @@ static void a_crowd_waits_for_the_replicas(void **state)
     r->instance->facts.settings.listen_on_master_ip_only = true;
     serve("sb", 6642);
     *clients = (struct resident_clients){.heard = NULL};
+    assert_int_equal(dropped, 0);
+    r->instance->facts.server[0].answered = false;
+    ovnha_instance_service_observed(r, true);
+    ovnha_resident_keep_clients(r);
     assert_int_equal(dropped, OVNHA_ADMISSION_ALL);
     assert_true(ovnha_resident_withholds_clients(r, 0));
     ovnha_repl_join(&r->sync->record, "node2", "token");
     ovnha_resident_keep_clients(r);
     assert_in_range(dropped, 1, OVNHA_ADMISSION_ALL - 1);
+    r->instance->facts.server[0].answered = true;
     r->instance->facts.server[0].sync.state = OVNHA_SYNC_BACKUP;
     ovnha_resident_keep_clients(r);
     assert_int_equal(dropped, 0);
@@ -327,9 +332,25 @@ static void neither_the_wait_nor_the_limit_lasts(void **state)
     assert_in_range(admit(&admission, &facts, 300, 50), 950, 960);
     assert_int_equal(admit(&admission, &facts, 60, 0), 0);
     assert_int_equal(admit(&admission, &facts, 1, 50), OVNHA_ADMISSION_ALL);
-    facts.is_busy = facts.replica_is_joining = false;
-    assert_int_not_equal(admit(&admission, &facts, 16, 50), 0);
+    facts.is_busy = false;
+    assert_int_equal(admit(&admission, &facts, 1, 50), OVNHA_ADMISSION_ALL);
+    facts.replica_is_joining = false;
     assert_int_equal(admit(&admission, &facts, 1, 50), 0);
+}
+
+static void a_crowd_is_limited_only_while_the_server_is_busy(void **state)
+{
+    struct ovnha_admission_facts facts = {.memory_kib = UINT64_C(158) * 1024,
+                                          .replica_is_joining = true};
+    struct ovnha_admission admission = ovnha_admission_begin(&facts, 300);
+
+    (void)state;
+    assert_int_equal(admit(&admission, &facts, 1, 100), 0);
+    facts.replica_is_joining = false;
+    facts.is_busy = true;
+    assert_in_range(admit(&admission, &facts, 1, 100), 800, 850);
+    facts.is_busy = false;
+    assert_int_equal(admit(&admission, &facts, 1, 100), 0);
 }
 
 static void an_interrupted_demote_stalls_no_client(void **state)
@@ -397,6 +418,7 @@ int main(void)
         TEST(the_filter_of_a_killed_daemon_is_removed),
         TEST(the_backlog_is_the_same_work_at_any_size),
         TEST(neither_the_wait_nor_the_limit_lasts),
+        TEST(a_crowd_is_limited_only_while_the_server_is_busy),
         TEST(an_interrupted_demote_stalls_no_client),
         TEST(a_short_queue_delays_only_its_own_clients),
         TEST(who_finds_no_room_is_told_a_moment_later),

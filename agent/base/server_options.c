@@ -203,15 +203,12 @@ const char *ovnha_option_parse_ciphers(const char *text, char ciphers[OVNHA_OPTI
  * Extra arguments.
  */
 
-#define RESERVED(NAME, WHY)                                                              \
-    {                                                                                    \
-        NAME, "has --" NAME ", which is not allowed (" WHY ")"                           \
-    }
-#define LISTENERS  "the agent controls the listeners"
-#define ROLE       "the agent controls the role"
-#define PROCESS    "the agent controls the process"
-#define NO_SERVICE "the process would not run normally"
-#define TLS_FILES  "use the parameters for TLS files"
+#define RESERVED(NAME, WHY) {NAME, "has --" NAME ", which is not allowed (" WHY ")"}
+#define LISTENERS           "the agent controls the listeners"
+#define ROLE                "the agent controls the role"
+#define PROCESS             "the agent controls the process"
+#define NO_SERVICE          "the process would not run normally"
+#define TLS_FILES           "use the parameters for TLS files"
 
 static const struct {
     const char *name, *refusal;

@@ -27,7 +27,7 @@ struct ovnha_location {
     const struct ovnha_location_score {
         const char *node;
         const char *score; /* as it is written */
-    } * score;
+    } *score;
 };
 
 /* The strings in `location` live as long as `config`; the rest only during the call. */

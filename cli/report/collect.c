@@ -99,9 +99,10 @@ static void copy(struct report *r, FILE *from, const char *name, const char *rem
     if (to && json) {
         ovnha_redact_json(r->secrets, json);
         ovnha_cli_json_print(to, json_incref(json));
-    } else if (to) {
-        rewind(from);
+    } else if (to && fseeko(from, 0, SEEK_SET) == 0) {
         copy_lines(r, from, to);
+    } else if (to) {
+        r->is_complete = false;
     }
     if (to) {
         finish(r, to, name, remark);

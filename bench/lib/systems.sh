@@ -17,7 +17,7 @@
 # and, if its clients need Pacemaker: the resource is $CLONE, its address vip.
 
 OVN_CTL=/usr/share/ovn/scripts/ovn-ctl
-STOCK_AGENT=/usr/share/ovn/scripts/ovndb-servers.ocf
+STOCK_AGENT=$HOSTS_ROOT/usr/share/ovn/scripts/ovndb-servers.ocf
 BENCH=$SOURCE/bench
 
 # As an operator would have it, and as baselines were measured.

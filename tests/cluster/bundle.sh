@@ -33,10 +33,10 @@ esac
 # The package conflicts with Pacemaker, so it is only unpacked, once for each version.
 unpack_pacemaker_remote() { # prints the path of the program
 	local version program
-	version=$(dpkg-query --show --showformat='${Version}' pacemaker) || return
+	version=$(dpkg-query --admindir="$HOSTS_ROOT/var/lib/dpkg" --show --showformat='${Version}' pacemaker) || return
 	program=$BUILDDIR/cluster-cache/pacemaker-remoted-${version//:/_}
 	if [[ ! -x $program ]]; then
-		(cd "$work" && apt-get download "pacemaker-remote=$version" &&
+		(cd "$work" && apt-get -o Dir="$HOSTS_ROOT/" download "pacemaker-remote=$version" &&
 			dpkg-deb --extract pacemaker-remote_*.deb remote) >&2 || return
 		install -D "$work/remote/usr/sbin/pacemaker-remoted" "$program.$$" && mv "$program.$$" "$program" || return
 	fi

@@ -37,6 +37,8 @@ WRITER=$BUILDDIR/tests/lib/writer
 ENTER=$BUILDDIR/tests/lib/enter_host
 HISTORY=$SOURCE/tests/lib/history
 TEST=${0##*/}
+HOSTS_ROOT= # the tree that has the hosts' packages; empty for this machine's
+[[ ! ${OVNHA_SANDBOX_UP_OPTIONS-} =~ --root\ ([^ ]+) ]] || HOSTS_ROOT=${BASH_REMATCH[1]}
 followed= # steps of documents
 DOCUMENT_EDITS= # a sed script that is applied to their commands, and to the host that runs them
 

@@ -23,7 +23,7 @@ make_image() { # [FILE...]
 	[[ ! ${OVNHA_IMAGE-} ]] || { ln -s "$OVNHA_IMAGE" "$work/image.tar"; return; }
 	mkdir -p "$root"/{etc/corosync,run,tmp,var/{lib/{corosync,pacemaker/cores},log,tmp}} || return
 	ln -s usr/bin usr/sbin usr/lib usr/lib64 "$root" && ln -s /run "$root/var/run" || return
-	cp -a /etc/{passwd,group,ld.so.cache,alternatives} "$root/etc" || return
+	cp -a "$HOSTS_ROOT"/etc/{passwd,group,ld.so.cache,alternatives} "$root/etc" || return
 	for file; do install -D /dev/null "$root/$file" || return; done
 	tar -C "$root" -cf "$work/image.tar" .
 }

@@ -129,6 +129,7 @@ static void apply(struct feeder_options *options, int option, const char *value)
 /* Returns what follows `prefix`, or NULL. */
 static const char *after(const char *text, const char *prefix)
 {
+    // NOLINTNEXTLINE(clang-analyzer-core.NonNullParamChecker): gate_require() exits
     return strncmp(text, prefix, strlen(prefix)) == 0 ? text + strlen(prefix) : NULL;
 }
 

@@ -56,6 +56,7 @@ static bool set_environment(void)
 
     return clearenv() == 0 && setenv("PATH", HOST_PATH, 1) == 0 &&
            setenv("HOME", "/root", 1) == 0 && setenv("LC_ALL", "C.UTF-8", 1) == 0 &&
+           // NOLINTNEXTLINE(clang-analyzer-security.cert.env.InvalidPtr): see above
            setenv("TERM", terminal && terminal[0] ? terminal : "dumb", 1) == 0 &&
            setenv("USER", "root", 1) == 0 && setenv("LOGNAME", "root", 1) == 0;
 }

@@ -29,6 +29,7 @@ static size_t hash(const void *data, size_t size)
 
 static bool has(unsigned set, unsigned host)
 {
+    // NOLINTNEXTLINE(clang-analyzer-core.BitwiseShift): a model has only a few hosts
     return set >> host & 1U;
 }
 

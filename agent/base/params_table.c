@@ -177,14 +177,12 @@ const struct ovnha_param ovnha_params_table[] = {
         .shortdesc = "Standby mode of ovn-northd on replicas",
         .longdesc =
             "Standby mode of ovn-northd on the replicas, if manage_northd=yes. With hot, "
-            "ovn-northd runs paused with current data, and a promotion only has to "
-            "resume it. With cold, ovn-northd is started on promotion, which saves "
-            "memory but delays new flows. With auto, the mode is hot, except on a node "
-            "that has no ovnha daemon or where a paused ovn-northd uses more than 2% of "
-            "a CPU beyond what the local servers use (OVN 25.03.0 uses a whole CPU). In "
-            "the latter case, the node stays cold until the OVN package changes or the "
-            "resource is restarted. In any mode, ovnha switchover lets the target's "
-            "ovn-northd load first.",
+            "ovn-northd waits with current data, and a promotion only has to activate "
+            "it. With cold, ovn-northd is started on promotion, which saves memory but "
+            "delays new flows. With auto, the mode is hot, except on a node that has no "
+            "ovnha daemon: ovn-northd can only be paused there, and then uses a whole "
+            "CPU in OVN 24.03.6 to 26.03.2. In any mode, ovnha switchover lets the "
+            "target's ovn-northd load first.",
     },
     {
         .name = "northd_threads",

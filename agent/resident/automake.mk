@@ -33,6 +33,7 @@ agent_libhelper_la_SOURCES += \
 	agent/resident/instance/replica_restart.c \
 	agent/resident/instance/row_digest.c \
 	agent/resident/instance/row_digest.h \
+	agent/resident/instance/standby.c \
 	agent/resident/instance/summary.c \
 	agent/resident/instance/summary.h \
 	agent/resident/instance/unflushed.c \

@@ -3,6 +3,7 @@
 #define OVNHA_AGENT_RESIDENT_INSTANCE_H
 
 #include "agent/host/listeners/stream.h"
+#include "agent/host/operation/gather.h"
 #include "agent/resident/instance/divergence.h"
 #include "agent/resident/instance/summary.h"
 #include "agent/resident/resident.h"
@@ -107,6 +108,10 @@ void ovnha_resident_release_northd(struct resident *r);
 bool ovnha_instance_northd_is_cold(const struct resident *r);
 /* A switchover to this node is planned: starts a paused ovn-northd if there is none. */
 void ovnha_instance_warm_northd(struct resident *r);
+
+/* Lets the ovn-northd of a replica wait for its lock. */
+
+enum ovnha_northd_custody ovnha_standby_custody(const struct resident *r);
 
 /* This replica's feeders. */
 

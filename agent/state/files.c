@@ -27,7 +27,6 @@ const struct ovnha_state_kind ovnha_state_kinds[OVNHA_STATE_N_FILES] = {
     [OVNHA_STATE_OVN_CTL] = {"ovn-ctl", RUNTIME, S_IFDIR | 0755, 0},
     [OVNHA_STATE_PROMOTION] = {"promotion", RUNTIME, 0644, 0},
     [OVNHA_STATE_STOPPED] = {"stopped", RUNTIME, 0644, 0},
-    [OVNHA_STATE_NORTHD_COSTLY] = {"northd-costly", RUNTIME, 0644, 0},
     [OVNHA_STATE_NORTHD_REQUESTED] = {"northd-requested", RUNTIME, 0644, 0},
     [OVNHA_STATE_SYNCHRONOUS] = {"synchronous", RUNTIME, 0644, 0},
     [OVNHA_STATE_GATE_FAILED] = {"gate-failed", RUNTIME, 0644, 0},

@@ -7,6 +7,7 @@ libovnha_libcompat_la_SOURCES = \
 	libovnha/compat/decide.c \
 	libovnha/compat/misc.c \
 	libovnha/compat/northd_tries.c \
+	libovnha/compat/northd_watch.c \
 	libovnha/compat/record.c \
 	libovnha/compat/record_convert.h \
 	libovnha/compat/rows.c \

@@ -53,10 +53,8 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/rules/mixed_guard_rule.h \
 	libovnha/rules/names.c \
 	libovnha/rules/northd.c \
-	libovnha/rules/northd_excess.h \
 	libovnha/rules/northd_stall.c \
 	libovnha/rules/northd_stall.h \
-	libovnha/rules/northd_watch.c \
 	libovnha/rules/plan.c \
 	libovnha/rules/plan_run.c \
 	libovnha/rules/progress.c \

@@ -640,10 +640,11 @@ northd_says() { # HOST TEXT
 
 waits_or_is_gone() { # HOST: its northd
 	if [[ $NORTHD == no ]] && has_no_process "$1" ovn-northd; then return; fi
-	northd_says "$1" "Status: paused" || has_no_process "$1" ovn-northd
+	northd_says "$1" "Status: standby" || northd_says "$1" "Status: paused" ||
+		has_no_process "$1" ovn-northd
 }
 
-northd_is_right() { # active on the promoted node, paused or not running on the others
+northd_is_right() { # active on the promoted node, waiting or not running on the others
 	local host promoted
 	promoted=$(promoted_node) || return
 	if [[ $NORTHD == no ]]; then promoted=; fi

@@ -352,7 +352,6 @@ static void clear_memory(struct host *host)
     end_northd(host);
     kill_gate(host);
     host->gate.is_wanted = false;
-    host->is_northd_given_up = false;
 }
 
 void power_on(struct host *host)

@@ -111,14 +111,12 @@ struct host {
     struct ovnha_invocation invocation;
     struct managed managed;
 
-    struct world world;      /* its servers */
-    bool is_busy;            /* one that says nothing uses its processor */
-    bool loses_worker;       /* the next one crashes before it has done anything */
-    bool has_slow_northd;    /* it takes long to start */
-    bool has_costly_northd;  /* ... or uses a processor while it is paused, ... */
-    bool is_northd_given_up; /* ... which the helper has noted */
-    bool lacks_processes;    /* none can be started */
-    bool has_other_files;    /* than its helper has noted */
+    struct world world;   /* its servers */
+    bool is_busy;         /* one that says nothing uses its processor */
+    bool loses_worker;    /* the next one crashes before it has done anything */
+    bool has_slow_northd; /* it takes long to start */
+    bool lacks_processes; /* none can be started */
+    bool has_other_files; /* than its helper has noted */
     bool has_lost_worker;
     void (*after_work)(struct host *host); /* runs before the daemon hears of a worker */
     bool has_taken_port, has_unusable_key, has_full_run; /* for the checks of a start */

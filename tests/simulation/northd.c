@@ -1,10 +1,11 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* ovn-northd on each host: what it says, what it costs, and when it works. */
+/* ovn-northd on each host: what it says, and when it works. */
 #include "stories.h"
 
 #include <errno.h>
 #include <poll.h>
 #include <stdio.h>
+#include <stdlib.h>
 
 #include <ovnha/cpu_clock.h>
 #include <ovnha/unix_connect.h>
@@ -19,10 +20,6 @@
 
 /* Who connects while these wait for an answer is told to try again. */
 #define BACKLOG 10
-
-/* The CPU shares of a paused ovn-northd that is given up, and that is kept. */
-#define COSTLY_PERCENT 50
-#define CHEAP_PERCENT  1
 
 /* For one that does not work to be put right: it has to hang for 10 s to be known for it,
  * and a helper that was killed is replaced by the next monitor. */
@@ -104,31 +101,25 @@ MOCK(enum ovnha_northd_status, ovnha_run_northd_look, const struct ovnha_context
 MOCK(bool, ovnha_cpu_clock_used, pid_t pid, uint64_t *used_ms)
 {
     const struct modelled_northd *northd = &here->northd;
-    const bool is_paused = here->world.northd == OVNHA_NORTHD_PAUSED;
     const bool is_silent = here->world.northd == OVNHA_NORTHD_SILENT;
-    const int percent = is_paused
-                            ? here->has_costly_northd ? COSTLY_PERCENT : CHEAP_PERCENT
-                        : is_silent ? 100 * northd->is_busy
-                                    : 0;
 
-    *used_ms = (uint64_t)ovnha_now() * (uint64_t)percent / 100;
+    *used_ms = is_silent && northd->is_busy ? (uint64_t)ovnha_now() : 0;
     return pid > 0 && pid == northd->pid;
 }
 
-MOCK(enum ovnha_result, ovnha_run_northd_note_costly, const struct ovnha_context *context,
-     pid_t pid, struct ovnha_err *err)
+/* The simulated replicas grant no lock, so the daemon never resumes it. */
+MOCK(enum ovnha_result, ovnha_run_northd_send, const struct ovnha_context *context,
+     pid_t pid, const char *method)
 {
     (void)context;
-    (void)pid;
-    (void)err;
-    here->is_northd_given_up = true;
+    assert_string_equal(method, "pause");
+    if (pid != here->northd.pid) {
+        return OVNHA_ERR_UNAVAILABLE;
+    }
+    *(here->world.northd == OVNHA_NORTHD_SILENT ? &here->northd.before
+                                                : &here->world.northd) =
+        OVNHA_NORTHD_PAUSED;
     return OVNHA_OK;
-}
-
-MOCK(bool, ovnha_run_northd_is_costly, const struct ovnha_context *context)
-{
-    (void)context;
-    return here->is_northd_given_up;
 }
 
 /*
@@ -228,8 +219,10 @@ void watch_northd(const struct host *host)
 
 void assert_northd_is_right(const struct host *host)
 {
-    const enum ovnha_northd_status waits =
-        host->is_northd_given_up ? OVNHA_NORTHD_ABSENT : OVNHA_NORTHD_PAUSED;
+    const char *standby = getenv("OCF_RESKEY_northd_standby");
+    const enum ovnha_northd_status waits = standby && strcmp(standby, "cold") == 0
+                                               ? OVNHA_NORTHD_ABSENT
+                                               : OVNHA_NORTHD_PAUSED;
 
     assert_int_equal(host->world.northd,
                      host->managed.role == ROLE_PROMOTED ? OVNHA_NORTHD_ACTIVE : waits);

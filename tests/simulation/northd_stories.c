@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* ovn-northd dies, hangs, or costs too much.  That it works where clients are served, and
+/* ovn-northd dies or hangs.  That it works where clients are served, and
  * waits elsewhere, is looked at in every story (northd.c). */
 #include "stories.h"
 
@@ -114,12 +114,12 @@ static bool is_prepared(struct host *asked, const struct host *target)
 
 static void a_switchover_starts_it_on_a_cold_target_first(void **state)
 {
-    struct host *others[2], *active = start(others);
+    struct host *others[2];
 
     (void)state;
-    others[0]->has_costly_northd = others[1]->has_costly_northd = true;
-    pass(SETTLE_MS);
-    pass(SETTLE_MS);
+    setenv("OCF_RESKEY_northd_standby", "cold", 1);
+    struct host *active = start(others);
+
     assert_false(is_prepared(active, others[0]));
     pass(5000);
     assert_true(is_prepared(active, others[0]));
@@ -180,36 +180,6 @@ static void one_that_keeps_dying_is_not_started_all_the_time(void **state)
     assert_northd_is_right(active);
 }
 
-/* The next promotion starts it. */
-static void one_that_waits_at_too_high_a_cost_is_given_up(void **state)
-{
-    struct host *others[2], *active = start(others);
-
-    (void)state;
-    others[0]->has_costly_northd = others[1]->has_costly_northd = true;
-    pass(SETTLE_MS);
-    pass(SETTLE_MS);
-    assert_true(others[0]->is_northd_given_up);
-    assert_false(active->is_northd_given_up);
-    active->managed.is_banned = true;
-    assert_all_is_well();
-    assert_ptr_not_equal(the_active(), active);
-}
-
-static void but_not_where_it_is_wanted(void **state)
-{
-    struct host *others[2];
-
-    (void)state;
-    setenv("OCF_RESKEY_northd_standby", "hot", 1);
-    (void)start(others);
-    others[0]->has_costly_northd = true;
-    pass(SETTLE_MS);
-    pass(SETTLE_MS);
-    assert_false(others[0]->is_northd_given_up);
-    assert_northd_is_right(others[0]);
-}
-
 static void in_maintenance_it_is_let_be(void **state)
 {
     struct host *others[2], *active = start(others);
@@ -253,8 +223,6 @@ static const struct CMUnitTest stories[] = {
     STORY(a_promotion_does_not_wait_for_it),
     STORY(nor_does_a_stop),
     STORY(one_that_keeps_dying_is_not_started_all_the_time),
-    STORY(one_that_waits_at_too_high_a_cost_is_given_up),
-    STORY(but_not_where_it_is_wanted),
     STORY(in_maintenance_it_is_let_be),
 };
 

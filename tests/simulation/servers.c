@@ -581,9 +581,6 @@ static void prepare(struct execution *x, const struct ovnha_step *step)
         load_file(here, step->db);
     }
     execute_gate_step(step);
-    if (step->kind == OVNHA_STEP_FORGET_COST) {
-        here->is_northd_given_up = false;
-    }
     if (step->kind == OVNHA_STEP_WRITE_MARKER) {
         write_marker(&here->copy[step->db], x->facts->settings.db[step->db].database, x);
     }

@@ -9,8 +9,6 @@
 
 #include <ovnha/northd_watch.h>
 
-#include "libovnha/rules/northd_excess.h"
-
 static struct ovnha_northd_pulse pulse;
 static struct ovnha_northd_cost cost;
 static struct ovnha_northd_tries tries;
@@ -114,18 +112,6 @@ static void test_it_is_tried_so_often_in_a_minute(void **state)
     assert_true(ovnha_northd_try(&tries, 1200 + OVNHA_NORTHD_TRIES_MS));
 }
 
-static void test_only_time_beyond_that_of_the_servers_is_wasted(void **state)
-{
-    struct ovnha_northd_excess excess = {0};
-
-    (void)state;
-    assert_int_equal(ovnha_northd_excess_ms(&excess, 5000, 9000), 0);
-    assert_int_equal(ovnha_northd_excess_ms(&excess, 5000, 9400), 0);
-    assert_int_equal(ovnha_northd_excess_ms(&excess, 5300, 9400), 0);
-    assert_int_equal(ovnha_northd_excess_ms(&excess, 6300, 9400), 900);
-    assert_int_equal(ovnha_northd_excess_ms(&excess, 7300, 10), 1900); /* a restart */
-}
-
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -137,7 +123,6 @@ int main(void)
         cmocka_unit_test_setup(test_just_more_than_the_limit_is_too_much, set_up),
         cmocka_unit_test_setup(test_the_limit_is_not, set_up),
         cmocka_unit_test_setup(test_a_load_of_the_database_is_not, set_up),
-        cmocka_unit_test(test_only_time_beyond_that_of_the_servers_is_wasted),
         cmocka_unit_test_setup(test_it_is_tried_so_often_in_a_minute, set_up),
     };
 

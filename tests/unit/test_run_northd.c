@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 
-/* What is remembered of a northd that costs too much: here, of this very program. */
+/* The status and the CPU time of ovn-northd. */
 
 #include <poll.h>
 #include <pthread.h>
@@ -20,74 +20,6 @@
 #include <ovnha/cpu_clock.h>
 
 #include "agent/host/service/northd_silence.h"
-
-static struct ovnha_context context;
-static char note[OVNHA_PATH_SIZE + 16];
-
-static int set_up(void **state)
-{
-    (void)state;
-    snprintf(context.paths.state_dir, OVNHA_PATH_SIZE, "/tmp/ovnha-northd-XXXXXX");
-    if (!mkdtemp(context.paths.state_dir)) {
-        return -1;
-    }
-    snprintf(note, sizeof note, "%s/northd-costly", context.paths.state_dir);
-    return 0;
-}
-
-static int tear_down(void **state)
-{
-    struct ovnha_err err;
-
-    (void)state;
-    assert_int_equal(ovnha_run_northd_forget_costly(&context, &err), OVNHA_OK);
-    return rmdir(context.paths.state_dir);
-}
-
-static void test_it_is_remembered_and_forgotten(void **state)
-{
-    struct ovnha_err err;
-
-    (void)state;
-    assert_false(ovnha_run_northd_is_costly(&context));
-    assert_int_equal(ovnha_run_northd_note_costly(&context, getpid(), &err), OVNHA_OK);
-    assert_true(ovnha_run_northd_is_costly(&context));
-    assert_int_equal(ovnha_run_northd_forget_costly(&context, &err), OVNHA_OK);
-    assert_false(ovnha_run_northd_is_costly(&context));
-    assert_int_equal(ovnha_run_northd_forget_costly(&context, &err), OVNHA_OK);
-}
-
-static void write_note(const char *program, const char *identity)
-{
-    FILE *file = fopen(note, "we");
-
-    assert_non_null(file);
-    assert_true(fprintf(file, "%s\n%s\n", program, identity) > 0);
-    assert_int_equal(fclose(file), 0);
-}
-
-static void test_another_program_in_its_place_gets_another_chance(void **state)
-{
-    (void)state;
-    write_note("/proc/self/exe", "1 2 3");
-    assert_false(ovnha_run_northd_is_costly(&context));
-}
-
-static void test_one_that_cannot_be_seen_has_not_changed(void **state)
-{
-    (void)state;
-    write_note("/nonexistent/ovn-northd", "1 2 3");
-    assert_true(ovnha_run_northd_is_costly(&context));
-}
-
-static void test_of_no_process_nothing_is_noted(void **state)
-{
-    struct ovnha_err err;
-
-    (void)state;
-    assert_int_not_equal(ovnha_run_northd_note_costly(&context, 0, &err), OVNHA_OK);
-    assert_false(ovnha_run_northd_is_costly(&context));
-}
 
 static void test_the_clock_of_one_that_works_goes_on(void **state)
 {
@@ -198,14 +130,6 @@ static void test_what_it_says(void **state)
 int main(void)
 {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test_setup_teardown(test_it_is_remembered_and_forgotten, set_up,
-                                        tear_down),
-        cmocka_unit_test_setup_teardown(
-            test_another_program_in_its_place_gets_another_chance, set_up, tear_down),
-        cmocka_unit_test_setup_teardown(test_one_that_cannot_be_seen_has_not_changed,
-                                        set_up, tear_down),
-        cmocka_unit_test_setup_teardown(test_of_no_process_nothing_is_noted, set_up,
-                                        tear_down),
         cmocka_unit_test(test_the_clock_of_one_that_works_goes_on),
         cmocka_unit_test(test_so_does_what_it_has_used),
         cmocka_unit_test(test_the_clock_of_one_that_is_gone_is_not_read),

@@ -46,7 +46,6 @@ static step_function *const functions[] = {
     [OVNHA_STEP_WRITE_MARKER] = ovnha_step_write_marker,
     [OVNHA_STEP_SETTLE_COPIES] = ovnha_step_settle_copies,
     [OVNHA_STEP_PUBLISH_SCORE] = ovnha_step_publish_score,
-    [OVNHA_STEP_FORGET_COST] = ovnha_step_forget_cost,
     [OVNHA_STEP_NOTE_STALL] = ovnha_step_note_stall,
     [OVNHA_STEP_REMEMBER] = ovnha_step_remember,
 };

@@ -126,6 +126,9 @@ enum ovnha_result ovnha_step_remember(struct execution *x, struct ovnha_err *err
 {
     (void)err;
     x->memory.role = x->step->role;
+    if (x->step->role == OVNHA_ROLE_ACTIVE) {
+        x->memory.northd_paused = false; /* also if the daemon is to resume it */
+    }
     ovnha_text_copy(x->memory.promoted, sizeof x->memory.promoted, x->step->text);
     return OVNHA_OK;
 }

@@ -55,8 +55,3 @@ enum ovnha_result ovnha_step_await_northd(struct execution *x, struct ovnha_err 
 {
     return ovnha_run_northd_await_active(x->context, err);
 }
-
-enum ovnha_result ovnha_step_forget_cost(struct execution *x, struct ovnha_err *err)
-{
-    return ovnha_run_northd_forget_costly(x->context, err);
-}

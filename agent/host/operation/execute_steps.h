@@ -36,7 +36,7 @@ step_function ovnha_step_close_replicas;
 /* execute_northd.c */
 step_function ovnha_step_start_northd, ovnha_step_start_northd_paused,
     ovnha_step_pause_northd, ovnha_step_resume_northd, ovnha_step_stop_northd,
-    ovnha_step_await_northd, ovnha_step_forget_cost;
+    ovnha_step_await_northd;
 /* execute_helper.c */
 step_function ovnha_step_start_helper, ovnha_step_stop_helper, ovnha_step_leave_to_helper,
     ovnha_step_settle_copies, ovnha_step_publish_score, ovnha_step_remember,

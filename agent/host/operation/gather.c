@@ -409,9 +409,6 @@ void ovnha_gather_local(const struct ovnha_context *context, enum ovnha_action a
             context, i, ovnha_deadline_part(deadline, ovnha_now(), (int)(100 / (n - i))),
             &facts->server[i]);
     }
-    /* A stop forgets what another setting left, too. */
-    facts->northd_costly = (facts->settings.manage_northd || action == OVNHA_STOP) &&
-                           ovnha_run_northd_is_costly(context);
     if (facts->settings.manage_northd && !ovnha_facts_northd_waits_hot(facts) &&
         ovnha_run_northd_is_requested(context)) {
         facts->settings.northd_standby = OVNHA_STANDBY_HOT;

@@ -115,6 +115,29 @@ static bool has_hung_server(const struct ovnha_helper_facts *daemon,
     return false;
 }
 
+/* The plans know only a paused ovn-northd on a replica.  One that is active there without
+ * the daemon has ignored the flows of the active node, and must be restarted. */
+static enum ovnha_northd_status northd_for_plan(enum ovnha_northd_custody custody,
+                                                const struct ovnha_facts *facts)
+{
+    const enum ovnha_northd_status status = facts->northd;
+    const bool waits = facts->memory.northd_paused;
+
+    if (status == OVNHA_NORTHD_UNKNOWN || status == OVNHA_NORTHD_ABSENT ||
+        (status == OVNHA_NORTHD_SILENT && facts->action == OVNHA_MONITOR)) {
+        return status;
+    }
+    if (custody == OVNHA_CUSTODY_NONE) {
+        return facts->action == OVNHA_PROMOTE && waits && status == OVNHA_NORTHD_ACTIVE
+                   ? OVNHA_NORTHD_STANDBY
+                   : status;
+    }
+    if (facts->action == OVNHA_PROMOTE && custody == OVNHA_CUSTODY_DAEMON) {
+        return status == OVNHA_NORTHD_PAUSED ? status : OVNHA_NORTHD_ACTIVE;
+    }
+    return waits ? OVNHA_NORTHD_PAUSED : OVNHA_NORTHD_ACTIVE;
+}
+
 void ovnha_gather_job(const struct ovnha_context *context, enum ovnha_action action,
                       const struct ovnha_helper_facts *daemon, bool is_manual,
                       struct ovnha_job_facts *facts)
@@ -154,6 +177,7 @@ void ovnha_gather_job(const struct ovnha_context *context, enum ovnha_action act
             context->deadline, ovnha_deadline_after(ovnha_now(), LAST_CHANCE_MS));
     }
     ovnha_gather(&asking, action, daemon, &facts->base);
+    facts->base.northd = northd_for_plan(daemon->northd_custody, &facts->base);
     /* A server may have blocked while it was asked. */
     ovnha_hung_disk_gather(context, daemon, disk_deadline(context, &facts->base), facts);
     ovnha_mixed_guard_gather(context, deadline, facts);

@@ -14,6 +14,8 @@ agent_libagent_la_SOURCES += \
 	agent/host/service/hang_check.h \
 	agent/host/service/northd_connection.c \
 	agent/host/service/northd_connection.h \
+	agent/host/service/northd_lock.c \
+	agent/host/service/northd_lock.h \
 	agent/host/service/northd_silence.c \
 	agent/host/service/northd_silence.h \
 	agent/host/service/log_levels.c \

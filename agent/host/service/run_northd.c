@@ -2,24 +2,19 @@
 /* Starts, pauses, resumes and ends ovn-northd. */
 #include "run_northd.h"
 
-#include <errno.h>
-#include <fcntl.h>
-#include <limits.h>
 #include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-#include <sys/file.h>
-#include <sys/stat.h>
 #include <unistd.h>
 
 #include <ovnha/cpu_clock.h>
-#include <ovnha/ovsdb.h>
 
 #include "agent/base/log.h"
 #include "agent/host/database/ask.h"
 #include "agent/state/record_file.h"
 #include "agent/state/writer.h"
+#include "northd_lock.h"
 #include "ovn_ctl.h"
 #include "ovn_services.h"
 
@@ -47,9 +42,6 @@
 /* The share of the remaining time for ovn-northd.  Waiting for it must not make the
  * promotion time out. */
 #define AWAIT_PERCENT 60
-
-#define LOCK          "ovn_northd"
-#define LOCKED_SCHEMA "OVN_Southbound"
 
 static ovnha_msec earlier(ovnha_msec a, ovnha_msec b)
 {
@@ -129,28 +121,21 @@ static enum ovnha_result tell(const struct ovnha_context *context, pid_t pid,
                             NULL, deadline, err);
 }
 
-/*
- * Its lock, which keeps two of them from writing.
- */
-
-static enum ovnha_result ask_for_lock(const struct ovnha_context *context, bool *is_free,
-                                      ovnha_msec deadline, struct ovnha_err *err)
+enum ovnha_result ovnha_run_northd_send(const struct ovnha_context *context, pid_t pid,
+                                        const char *method)
 {
-    const struct ovnha_settings *settings = &context->params.settings;
-    struct ovnha_ovsdb *db = NULL;
-    size_t i = 0;
+    const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), 1);
+    char control[OVNHA_PATH_SIZE];
+    struct ovnha_unixctl *ctl;
 
-    while (i + 1 < settings->n_dbs &&
-           strcmp(settings->db[i].database->schema, LOCKED_SCHEMA) != 0) {
-        i++;
-    }
-    enum ovnha_result result =
-        ovnha_ovsdb_open(ovnha_context_socket(context, i), deadline, &db, err);
+    ovnha_run_northd_control(context, pid, control);
+    enum ovnha_result result = ovnha_unixctl_open(control, deadline, &ctl, NULL);
 
     if (result == OVNHA_OK) {
-        result = ovnha_ovsdb_lock_is_free(db, LOCK, is_free, deadline, err);
+        result = ovnha_unixctl_send(
+            ctl, &(struct ovnha_unixctl_command){.method = method}, 1, deadline, NULL);
+        ovnha_unixctl_close(ctl);
     }
-    ovnha_ovsdb_close(db);
     return result;
 }
 
@@ -171,8 +156,8 @@ static enum ovnha_result await(const struct ovnha_context *context,
          * later in a large network; but it has its lock. */
         if (status == wanted ||
             (status == OVNHA_NORTHD_SILENT && wanted == OVNHA_NORTHD_ACTIVE &&
-             ask_for_lock(context, &is_free, in_ms(ANSWER_MS, deadline), NULL) ==
-                 OVNHA_OK &&
+             ovnha_northd_lock_is_free(context, &is_free, in_ms(ANSWER_MS, deadline),
+                                       NULL) == OVNHA_OK &&
              !is_free)) {
             return OVNHA_OK;
         }
@@ -243,7 +228,8 @@ static enum ovnha_result await_unlock(const struct ovnha_context *context,
 {
     for (;;) {
         bool is_free = false;
-        const enum ovnha_result result = ask_for_lock(context, &is_free, deadline, err);
+        const enum ovnha_result result =
+            ovnha_northd_lock_is_free(context, &is_free, deadline, err);
 
         if (result != OVNHA_OK || is_free) {
             return result;
@@ -334,6 +320,12 @@ enum ovnha_result ovnha_run_northd_resume(const struct ovnha_context *context,
         tell(context, pid, "resume", in_ms(ANSWER_MS, deadline), &told) != OVNHA_OK) {
         ovnha_log(LOG_WARNING, "ovn-northd: resume: %s", told.text);
     }
+    /* The daemon may hold the lock.  This comes last, because ovn-northd then computes.
+     */
+    if (status != OVNHA_NORTHD_ACTIVE &&
+        ovnha_northd_lock_evict(context, in_ms(ANSWER_MS, deadline), &told) != OVNHA_OK) {
+        ovnha_log(LOG_WARNING, "cannot free the lock of ovn-northd: %s", told.text);
+    }
     if (await(context, OVNHA_NORTHD_ACTIVE, RESUME_MS, deadline, err) == OVNHA_OK) {
         return OVNHA_OK;
     }
@@ -348,72 +340,6 @@ enum ovnha_result ovnha_run_northd_await_active(const struct ovnha_context *cont
 {
     return await(context, OVNHA_NORTHD_ACTIVE, LOAD_MS,
                  ovnha_deadline_part(context->deadline, ovnha_now(), AWAIT_PERCENT), err);
-}
-
-/*
- * What it costs.
- */
-
-/* What tells a program from the one of another package: "INODE SIZE MTIME". */
-static bool identify(const char *path, char text[96])
-{
-    struct stat st;
-
-    if (stat(path, &st) != 0) {
-        return false;
-    }
-    snprintf(text, 96, "%llu %lld %lld", (unsigned long long)st.st_ino,
-             (long long)st.st_size, (long long)st.st_mtime);
-    return true;
-}
-
-/* If the program can no longer be examined, it counts as unchanged. */
-bool ovnha_run_northd_is_costly(const struct ovnha_context *context)
-{
-    char path[OVNHA_PATH_SIZE], program[PATH_MAX] = "", noted[96] = "", now[96];
-
-    ovnha_context_path(context, OVNHA_STATE_NORTHD_COSTLY, path);
-    FILE *file = fopen(path, "re");
-
-    if (!file) {
-        return false;
-    }
-    const bool read = fgets(program, sizeof program, file) && fgets(noted, 96, file);
-
-    fclose(file);
-    program[strcspn(program, "\n")] = '\0';
-    noted[strcspn(noted, "\n")] = '\0';
-    return read && (!identify(program, now) || strcmp(noted, now) == 0);
-}
-
-enum ovnha_result ovnha_run_northd_note_costly(const struct ovnha_context *context,
-                                               pid_t pid, struct ovnha_err *err)
-{
-    char path[OVNHA_PATH_SIZE], exe[64], program[PATH_MAX], identity[96];
-    char text[sizeof program + sizeof identity + 1];
-
-    snprintf(exe, sizeof exe, "/proc/%d/exe", (int)pid);
-    const ssize_t length = readlink(exe, program, sizeof program - 1);
-
-    if (length < 0 || !identify(exe, identity)) {
-        return ovnha_fail_errno(err, errno, "cannot find the executable of process %d",
-                                (int)pid);
-    }
-    program[length] = '\0';
-    ovnha_context_path(context, OVNHA_STATE_NORTHD_COSTLY, path);
-    snprintf(text, sizeof text, "%s\n%s\n", program, identity);
-    return ovnha_state_write(OVNHA_STATE_NORTHD_COSTLY, path, text, err);
-}
-
-enum ovnha_result ovnha_run_northd_forget_costly(const struct ovnha_context *context,
-                                                 struct ovnha_err *err)
-{
-    char path[OVNHA_PATH_SIZE];
-
-    ovnha_context_path(context, OVNHA_STATE_NORTHD_COSTLY, path);
-    return unlink(path) == 0 || errno == ENOENT
-               ? OVNHA_OK
-               : ovnha_fail_errno(err, errno, "cannot remove %s", path);
 }
 
 /*

@@ -17,6 +17,10 @@ void ovnha_run_northd_control(const struct ovnha_context *context, pid_t pid,
                               char path[OVNHA_PATH_SIZE]);
 enum ovnha_northd_status ovnha_run_northd_status_of(const char *text);
 
+/* Queues a command without waiting.  OVNHA_ERR_TIMEOUT if the queue is full. */
+enum ovnha_result ovnha_run_northd_send(const struct ovnha_context *context, pid_t pid,
+                                        const char *method);
+
 enum ovnha_result ovnha_run_northd_start(const struct ovnha_context *context,
                                          ovnha_msec deadline,
                                          struct ovnha_err *err) OVNHA_MUST_USE;
@@ -43,15 +47,6 @@ enum ovnha_result ovnha_run_northd_resume(const struct ovnha_context *context,
 /* OVNHA_ERR_TIMEOUT if ovn-northd exits or stalls before it is active. */
 enum ovnha_result ovnha_run_northd_await_active(const struct ovnha_context *context,
                                                 struct ovnha_err *err) OVNHA_MUST_USE;
-
-/* Whether the program that northd is run from was found to cost too much while it is
- * paused; note that of the one that runs as `pid`, and forget it. */
-bool ovnha_run_northd_is_costly(const struct ovnha_context *context);
-enum ovnha_result ovnha_run_northd_note_costly(const struct ovnha_context *context,
-                                               pid_t pid,
-                                               struct ovnha_err *err) OVNHA_MUST_USE;
-enum ovnha_result ovnha_run_northd_forget_costly(const struct ovnha_context *context,
-                                                 struct ovnha_err *err) OVNHA_MUST_USE;
 
 /* Until `until`, this replica runs a paused ovn-northd whatever northd_standby says,
  * because it is the target of a switchover. */

@@ -135,6 +135,13 @@ bool ovnha_instance_northd_unanswered(const struct resident *r)
     return r->instance->northd.unanswered;
 }
 
+void ovnha_instance_ask_northd_again(struct resident *r)
+{
+    ovnha_control_link_close(&r->instance->northd.link);
+    r->instance->northd.unanswered = false;
+    r->instance->northd.ask_at = 0;
+}
+
 bool ovnha_instance_northd_is_cold(const struct resident *r)
 {
     return r->instance->facts.settings.manage_northd &&

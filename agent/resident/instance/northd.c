@@ -3,8 +3,8 @@
  * right by a worker.
  *
  * Only one that an operation has left here is looked after.  Its death is known by its
- * pidfd; whether it hangs, by a question once a second and by its progress; what a
- * paused one costs, by its processor time.  Another is only asked: people want to know what runs.
+ * pidfd; whether it hangs, by a question once a second and by its progress.
+ * Another is only asked: people want to know what runs.
  */
 
 #include "private.h"
@@ -84,7 +84,8 @@ static void replied(enum ovnha_result result, const char *text, void *aux)
     if (result == OVNHA_OK || result == OVNHA_ERR_REFUSED) {
         const char *status = result == OVNHA_OK ? strstr(text, "Status: ") : NULL;
 
-        r->instance->northd.status = ovnha_run_northd_status_of(status ? status : "");
+        r->instance->northd.status =
+            ovnha_standby_hear(r, ovnha_run_northd_status_of(status ? status : ""));
         r->instance->northd.stall.pid = 0;
         r->instance->northd.unanswered = false;
         r->instance->northd.standby_until =
@@ -151,18 +152,14 @@ static void forget_faults(struct resident *r)
 {
     r->instance->northd.right_at = ovnha_now();
     r->instance->northd.stalled = OVNHA_NOT_STALLED;
-    memset(&r->instance->northd.cost, 0, sizeof r->instance->northd.cost);
-    memset(&r->instance->northd.excess, 0, sizeof r->instance->northd.excess);
 }
 
 static void forget(struct resident *r, pid_t pid)
 {
-    hang_up(r);
+    ovnha_instance_ask_northd_again(r);
     r->instance->northd.has_loaded =
         r->instance->northd.has_loaded && pid == r->instance->northd.pid;
     r->instance->northd.pid = pid;
-    r->instance->northd.ask_at = 0;
-    r->instance->northd.unanswered = false;
     r->instance->northd.status = OVNHA_NORTHD_UNKNOWN;
     forget_faults(r);
 }
@@ -207,49 +204,6 @@ static bool is_wrong(struct resident *r, ovnha_msec now)
     return ovnha_deadline_passed(r->instance->northd.right_at + WRONG_MS, now);
 }
 
-static bool is_paused_by_choice(const struct resident *r)
-{
-    return r->instance->facts.settings.northd_standby == OVNHA_STANDBY_AUTO &&
-           r->instance->northd.status == OVNHA_NORTHD_PAUSED &&
-           r->instance->facts.memory.northd_paused;
-}
-
-static uint64_t used_by_servers(const struct resident *r)
-{
-    uint64_t sum = 0, ms;
-
-    for (size_t i = 0; i < r->instance->facts.settings.n_dbs; i++) {
-        sum += ovnha_cpu_clock_used(r->instance->facts.server[i].pid, &ms) ? ms : 0;
-    }
-    return sum;
-}
-
-/* Noted and said once: where the resource is not managed, it stays there all the same. */
-static bool costs_too_much(struct resident *r, uint64_t used_ms, ovnha_msec now)
-{
-    struct ovnha_err err;
-
-    if (!is_paused_by_choice(r) || r->instance->facts.northd_costly) {
-        return is_paused_by_choice(r);
-    }
-    const uint64_t excess_ms =
-        ovnha_northd_excess_ms(&r->instance->northd.excess, used_ms, used_by_servers(r));
-
-    if (!ovnha_northd_costs(&r->instance->northd.cost, excess_ms, now)) {
-        return false;
-    }
-    if (ovnha_run_northd_note_costly(r->context, r->instance->northd.pid, &err) !=
-        OVNHA_OK) {
-        qb_log(LOG_WARNING, "%s", err.text);
-        return false;
-    }
-    qb_log(LOG_WARNING,
-           "ovn-northd uses more than %d%% of a CPU while paused: this replica runs no "
-           "paused ovn-northd until its package changes or the resource is restarted",
-           OVNHA_NORTHD_COST_PERCENT);
-    return true;
-}
-
 /* Why it is to be put right, or NULL. */
 static const char *find_fault(struct resident *r)
 {
@@ -272,11 +226,7 @@ static const char *find_fault(struct resident *r)
     if (is_wrong(r, now)) {
         return "its status does not match this node's role";
     }
-    if (r->instance->northd.stalled == OVNHA_HUNG) {
-        return "the process is hung";
-    }
-    return costs_too_much(r, used_ms, now) ? "the process uses too much CPU while paused"
-                                           : NULL;
+    return r->instance->northd.stalled == OVNHA_HUNG ? "the process is hung" : NULL;
 }
 
 /*
@@ -363,6 +313,7 @@ void ovnha_resident_keep_northd(struct resident *r)
 
     if (r->instance->facts.settings.manage_northd) {
         find(r);
+        ovnha_standby_run(r);
     }
     if (was_postponed(r)) {
         start_paused(r, "now that this replica has resumed");
@@ -419,5 +370,6 @@ void ovnha_instance_warm_northd(struct resident *r)
 
 void ovnha_resident_release_northd(struct resident *r)
 {
+    ovnha_standby_stop(r);
     hang_up(r);
 }

@@ -2,14 +2,13 @@
 #ifndef OVNHA_AGENT_RESIDENT_INSTANCE_PRIVATE_H
 #define OVNHA_AGENT_RESIDENT_INSTANCE_PRIVATE_H
 
-#include <ovnha/northd_watch.h>
 #include <ovnha/recovery.h>
 
+#include "agent/host/service/northd_lock.h"
 #include "agent/loop/control_link.h"
 #include "agent/loop/task.h"
 #include "agent/resident/instance.h"
 #include "libovnha/base/disk_wait.h"
-#include "libovnha/rules/northd_excess.h"
 
 /* Only the files in this directory, and tests, include this header. */
 
@@ -40,9 +39,15 @@ struct resident_northd {
     ovnha_msec hands_off_until;       /* the resource was unmanaged at the last query */
     struct ovnha_stall stall;         /* since the last reply */
     enum ovnha_stall_verdict stalled; /* OVNHA_NOT_STALLED: it is not judged */
-    struct ovnha_northd_cost cost;
-    struct ovnha_northd_excess excess;
-    bool has_loaded; /* this process has downloaded Southbound */
+    bool has_loaded;                  /* this process has downloaded Southbound */
+};
+
+struct resident_standby {
+    pid_t pid; /* the ovn-northd that the other members describe, or 0 */
+    enum { PAUSE_NONE, PAUSE_DUE, PAUSE_SENT } pause; /* until the next reply */
+    struct ovnha_northd_lock lock;
+    ovnha_msec steal_at; /* not before */
+    pid_t refused_by;    /* a server that grants no lock as a replica */
 };
 
 struct resident_replica_restart {
@@ -113,6 +118,7 @@ struct resident_instance {
     struct resident_replica_restart replica_restart;
     struct resident_watch watch;
     struct resident_northd northd;
+    struct resident_standby standby;
     struct resident_feeder feeder[OVNHA_DB_MAX];
     struct resident_feeder relay_feeder[OVNHA_DB_MAX][RELAY_FEEDERS_MAX];
     struct resident_answer *answers; /* a list, private to feeder_answers.c */
@@ -126,6 +132,16 @@ void ovnha_feeder_link_close(struct resident_feeder *feeder);
 /* A member of the feeder's status or of its "resume"; "" or 0 if there is none. */
 const char *ovnha_feeder_text(const struct resident_feeder *feeder, const char *key);
 json_int_t ovnha_feeder_number(const struct resident_feeder *feeder, const char *key);
+
+/* Drops an outstanding request to ovn-northd.  The next turn sends another one. */
+void ovnha_instance_ask_northd_again(struct resident *r);
+
+void ovnha_standby_run(struct resident *r);
+/* Takes a reply of ovn-northd.  One that waits for the daemon's lock counts as paused. */
+enum ovnha_northd_status ovnha_standby_hear(struct resident *r,
+                                            enum ovnha_northd_status status);
+/* Leaves ovn-northd paused, as the operations do. */
+void ovnha_standby_stop(struct resident *r);
 
 /* Part of each check. */
 void ovnha_instance_update_content(struct resident *r);

@@ -1,0 +1,44 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+#ifndef OVNHA_AGENT_HOST_NORTHD_LOCK_H
+#define OVNHA_AGENT_HOST_NORTHD_LOCK_H
+
+#include "agent/base/context.h"
+#include "libovnha/ovsdb/jsonrpc_socket.h"
+
+/* The lock on the local Southbound server that ovn-northd needs for its work. */
+
+enum ovnha_northd_lock_state {
+    OVNHA_LOCK_CLOSED,
+    OVNHA_LOCK_REQUESTED,
+    OVNHA_LOCK_HELD,
+    OVNHA_LOCK_REFUSED, /* by a replica before Open vSwitch 3.3 */
+    OVNHA_LOCK_LOST,
+};
+
+/* A session that keeps the lock from ovn-northd.  Starts as zeros. */
+struct ovnha_northd_lock {
+    enum ovnha_northd_lock_state state;
+    struct jsonrpc_socket sock; /* open unless the state is OVNHA_LOCK_CLOSED */
+};
+
+/* The index of Southbound among the resource's databases. */
+size_t ovnha_northd_lock_database(const struct ovnha_context *context);
+
+/* Requests the lock without waiting.  The session stays closed if that fails. */
+void ovnha_northd_lock_steal(const struct ovnha_context *context,
+                             struct ovnha_northd_lock *lock);
+/* Updates the state when the socket is readable. */
+void ovnha_northd_lock_read(struct ovnha_northd_lock *lock);
+/* Releases the lock. */
+void ovnha_northd_lock_close(struct ovnha_northd_lock *lock);
+
+enum ovnha_result ovnha_northd_lock_is_free(const struct ovnha_context *context,
+                                            bool *is_free, ovnha_msec deadline,
+                                            struct ovnha_err *err) OVNHA_MUST_USE;
+
+/* Takes the lock from a session that has stolen it, so that ovn-northd gets it. */
+enum ovnha_result ovnha_northd_lock_evict(const struct ovnha_context *context,
+                                          ovnha_msec deadline,
+                                          struct ovnha_err *err) OVNHA_MUST_USE;
+
+#endif

@@ -20,6 +20,7 @@ agent_libhelper_la_SOURCES += \
 	agent/resident/instance/content_fetch.h \
 	agent/resident/instance/divergence.c \
 	agent/resident/instance/divergence.h \
+	agent/resident/instance/early.c \
 	agent/resident/instance/feeder_answers.c \
 	agent/resident/instance/feeder_link.c \
 	agent/resident/instance/feeders.c \

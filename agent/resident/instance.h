@@ -104,7 +104,7 @@ void ovnha_resident_keep_northd(struct resident *r);
 /* A busy ovn-northd counts as having the expected status. */
 enum ovnha_northd_status ovnha_resident_northd_status(const struct resident *r);
 void ovnha_resident_release_northd(struct resident *r);
-/* Whether ovn-northd would still have to download the databases after a promotion. */
+/* Whether ovn-northd has work left that it can do before a promotion. */
 bool ovnha_instance_northd_is_cold(const struct resident *r);
 /* A switchover to this node is planned: starts a paused ovn-northd if there is none. */
 void ovnha_instance_warm_northd(struct resident *r);
@@ -112,6 +112,10 @@ void ovnha_instance_warm_northd(struct resident *r);
 /* Lets the ovn-northd of a replica wait for its lock. */
 
 enum ovnha_northd_custody ovnha_standby_custody(const struct resident *r);
+/* A promotion has stopped replication, and is about to make the servers writable. */
+void ovnha_standby_check_promotion(struct resident *r);
+/* For every group message.  `is_prepare`: it announces a switchover to this node. */
+void ovnha_early_hear(struct resident *r, bool is_prepare);
 
 /* This replica's feeders. */
 

@@ -248,6 +248,9 @@ static bool publish(struct world *world, int score)
 static bool remember(struct world *world, const struct ovnha_step *step)
 {
     world->memory.role = step->role;
+    if (step->role == OVNHA_ROLE_ACTIVE) {
+        world->memory.northd_paused = false;
+    }
     set_text(world->memory.promoted, OVNHA_NODE_SIZE, step->text);
     return true;
 }

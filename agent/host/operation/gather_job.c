@@ -133,7 +133,7 @@ static enum ovnha_northd_status northd_for_plan(enum ovnha_northd_custody custod
                    : status;
     }
     if (facts->action == OVNHA_PROMOTE && custody == OVNHA_CUSTODY_DAEMON) {
-        return status == OVNHA_NORTHD_PAUSED ? status : OVNHA_NORTHD_ACTIVE;
+        return OVNHA_NORTHD_ACTIVE;
     }
     return waits ? OVNHA_NORTHD_PAUSED : OVNHA_NORTHD_ACTIVE;
 }

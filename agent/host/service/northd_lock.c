@@ -15,7 +15,13 @@
 /* For an operation on a local socket that does not depend on the server. */
 #define AT_ONCE_MS 1
 
-enum { AWARE_ID, STEAL_ID };
+enum { AWARE_ID, STEAL_ID, SCHEMA_ID, MONITOR_ID, UNLOCK_ID, ECHO_ID, CANCEL_ID };
+
+/* Chassis and administrators write these tables, so an ovn-northd with the lock expects
+ * changes in them.  It ignores many changes to the others, including Port_Binding. */
+static const char *const foreign_tables[] = {
+    "Chassis",    "Chassis_Private", "Connection", "Controller_Event", "Encap", "FDB",
+    "IGMP_Group", "MAC_Binding",     "SSL"};
 
 size_t ovnha_northd_lock_database(const struct ovnha_context *context)
 {
@@ -64,36 +70,108 @@ void ovnha_northd_lock_steal(const struct ovnha_context *context,
     }
 }
 
-static void notified(void *aux, const char *method, const json_t *params)
-{
-    struct ovnha_northd_lock *lock = aux;
+/*
+ * Lending.
+ */
 
-    (void)params;
-    if (strcmp(method, "stolen") == 0) {
-        lock->state = OVNHA_LOCK_LOST;
+void ovnha_northd_lock_lend(struct ovnha_northd_lock *lock)
+{
+    if (request(&lock->sock, SCHEMA_ID, "get_schema", json_pack("[s]", LOCKED_SCHEMA))) {
+        lock->state = OVNHA_LOCK_LENDING;
     }
 }
 
+/* Every change of a row changes its version.  SB_Global also has ovnha's markers. */
+static json_t *watched_tables(json_t *schema)
+{
+    json_t *tables = json_object(), *unused;
+    const char *name;
+
+    json_object_foreach(json_object_get(schema, "tables"), name, unused)
+    {
+        json_t *columns = strcmp(name, "SB_Global") == 0
+                              ? json_pack("[s,s,s]", "ipsec", "nb_cfg", "options")
+                              : json_pack("[s]", "_version");
+
+        json_object_set_new(
+            tables, name,
+            json_pack("{s:o,s:{s:b}}", "columns", columns, "select", "initial", false));
+    }
+    for (size_t i = 0; i < sizeof foreign_tables / sizeof foreign_tables[0]; i++) {
+        json_object_del(tables, foreign_tables[i]);
+    }
+    return tables;
+}
+
+/* The server sends pending updates before any reply. */
+bool ovnha_northd_lock_give(struct ovnha_northd_lock *lock, ovnha_msec deadline)
+{
+    json_t *message = NULL;
+    const bool is_unchanged =
+        lock->state == OVNHA_LOCK_LENT &&
+        request(&lock->sock, ECHO_ID, "echo", json_array()) &&
+        jsonrpc_receive(&lock->sock, &message, deadline, NULL) == OVNHA_OK &&
+        jsonrpc_is_reply(message) &&
+        request(&lock->sock, CANCEL_ID, "monitor_cancel", json_pack("[i]", MONITOR_ID));
+
+    json_decref(message);
+    if (is_unchanged) {
+        lock->state = OVNHA_LOCK_GIVEN;
+    }
+    return is_unchanged;
+}
+
+/*
+ * Messages from the server.
+ */
+
+/* Returns the next state. */
+static enum ovnha_northd_lock_state take_reply(struct ovnha_northd_lock *lock,
+                                               const json_t *reply)
+{
+    json_t *result = json_object_get(reply, "result");
+    bool goes_on = json_is_object(result);
+
+    switch (json_integer_value(json_object_get(reply, "id"))) {
+    case STEAL_ID:
+        return json_is_true(json_object_get(result, "locked")) ? OVNHA_LOCK_HELD
+                                                               : OVNHA_LOCK_REFUSED;
+    case SCHEMA_ID:
+        goes_on = goes_on && request(&lock->sock, MONITOR_ID, "monitor",
+                                     json_pack("[s,i,o]", LOCKED_SCHEMA, MONITOR_ID,
+                                               watched_tables(result)));
+        break;
+    case MONITOR_ID:
+        goes_on =
+            goes_on && request(&lock->sock, UNLOCK_ID, "unlock", json_pack("[s]", LOCK));
+        break;
+    case UNLOCK_ID:
+        return goes_on ? OVNHA_LOCK_LENT : OVNHA_LOCK_LOST;
+    default:
+        return lock->state;
+    }
+    return goes_on ? lock->state : OVNHA_LOCK_LOST;
+}
+
+/* The server probes no local session, so any other message is "stolen" or an update.  An
+ * update can be large, and is not read if that can be avoided. */
 void ovnha_northd_lock_read(struct ovnha_northd_lock *lock)
 {
-    const struct jsonrpc_handler handler = {notified, lock};
-    enum ovnha_result result;
-    json_t *message;
-
-    while ((result = jsonrpc_receive(&lock->sock, &message, at_once(), NULL)) ==
-           OVNHA_OK) {
-        if (!jsonrpc_is_reply(message)) {
-            (void)!jsonrpc_dispatch(&lock->sock, message, &handler, at_once(), NULL);
-        } else if (json_integer_value(json_object_get(message, "id")) == STEAL_ID) {
-            lock->state = json_is_true(json_object_get(json_object_get(message, "result"),
-                                                       "locked"))
-                              ? OVNHA_LOCK_HELD
-                              : OVNHA_LOCK_REFUSED;
-        }
-        json_decref(message);
-    }
-    if (result != OVNHA_ERR_TIMEOUT) {
+    if (lock->state == OVNHA_LOCK_LENT) {
         lock->state = OVNHA_LOCK_LOST;
+    }
+    while (lock->state != OVNHA_LOCK_LOST) {
+        json_t *message = NULL;
+        const enum ovnha_result result =
+            jsonrpc_receive(&lock->sock, &message, at_once(), NULL);
+
+        if (result == OVNHA_ERR_TIMEOUT) {
+            return;
+        }
+        lock->state = result == OVNHA_OK && jsonrpc_is_reply(message)
+                          ? take_reply(lock, message)
+                          : OVNHA_LOCK_LOST;
+        json_decref(message);
     }
 }
 

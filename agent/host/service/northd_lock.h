@@ -11,8 +11,11 @@ enum ovnha_northd_lock_state {
     OVNHA_LOCK_CLOSED,
     OVNHA_LOCK_REQUESTED,
     OVNHA_LOCK_HELD,
+    OVNHA_LOCK_LENDING,
+    OVNHA_LOCK_LENT,    /* ovn-northd has the lock, and no other one has written since */
+    OVNHA_LOCK_GIVEN,   /* ... until replication stopped; the session no longer watches */
     OVNHA_LOCK_REFUSED, /* by a replica before Open vSwitch 3.3 */
-    OVNHA_LOCK_LOST,
+    OVNHA_LOCK_LOST, /* also if another ovn-northd may have written while it was lent */
 };
 
 /* A session that keeps the lock from ovn-northd.  Starts as zeros. */
@@ -27,6 +30,12 @@ size_t ovnha_northd_lock_database(const struct ovnha_context *context);
 /* Requests the lock without waiting.  The session stays closed if that fails. */
 void ovnha_northd_lock_steal(const struct ovnha_context *context,
                              struct ovnha_northd_lock *lock);
+/* Starts to watch the rows that ovn-northd writes, and then lets it have the held lock.
+ */
+void ovnha_northd_lock_lend(struct ovnha_northd_lock *lock);
+/* Ends the watch after replication has stopped.  Returns false unless the lock was lent,
+ * and the server confirms by `deadline` that none of those rows has changed. */
+bool ovnha_northd_lock_give(struct ovnha_northd_lock *lock, ovnha_msec deadline);
 /* Updates the state when the socket is readable. */
 void ovnha_northd_lock_read(struct ovnha_northd_lock *lock);
 /* Releases the lock. */

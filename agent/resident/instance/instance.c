@@ -142,11 +142,22 @@ void ovnha_instance_ask_northd_again(struct resident *r)
     r->instance->northd.ask_at = 0;
 }
 
+/* After a recompute that was in vain, only the reply to the pause shows its end. */
+static bool has_to_compute(const struct resident_standby *standby)
+{
+    if (standby->lock.state == OVNHA_LOCK_CLOSED) {
+        return false;
+    }
+    return standby->pause != PAUSE_NONE ||
+           (!standby->has_computed &&
+            ovnha_deadline_passed(standby->lend_at, ovnha_now()));
+}
+
 bool ovnha_instance_northd_is_cold(const struct resident *r)
 {
     return r->instance->facts.settings.manage_northd &&
            r->instance->facts.memory.role == OVNHA_ROLE_BACKUP &&
-           !r->instance->northd.has_loaded;
+           (!r->instance->northd.has_loaded || has_to_compute(&r->instance->standby));
 }
 
 static const json_t *member(const struct resident_feeder *feeder, const char *key)

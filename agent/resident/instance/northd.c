@@ -74,6 +74,19 @@ static void reported_memory(enum ovnha_result result, const char *text, void *au
     hang_up(r);
 }
 
+/* A pause that took effect only after the promotion is no fault. */
+static void take_status(struct resident *r, enum ovnha_northd_status status)
+{
+    const bool was_paused_here = r->instance->standby.pause == PAUSE_SENT;
+
+    r->instance->northd.status = ovnha_standby_hear(r, status);
+    if (was_paused_here && status == OVNHA_NORTHD_PAUSED &&
+        !r->instance->facts.memory.northd_paused) {
+        (void)ovnha_resident_begin_own_job(r, RESIDENT_NORTHD, OVNHA_KEEP_NORTHD, KEEP_MS,
+                                           NULL);
+    }
+}
+
 /* An error reply is a response, but has no status. */
 static void replied(enum ovnha_result result, const char *text, void *aux)
 {
@@ -84,8 +97,7 @@ static void replied(enum ovnha_result result, const char *text, void *aux)
     if (result == OVNHA_OK || result == OVNHA_ERR_REFUSED) {
         const char *status = result == OVNHA_OK ? strstr(text, "Status: ") : NULL;
 
-        r->instance->northd.status =
-            ovnha_standby_hear(r, ovnha_run_northd_status_of(status ? status : ""));
+        take_status(r, ovnha_run_northd_status_of(status ? status : ""));
         r->instance->northd.stall.pid = 0;
         r->instance->northd.unanswered = false;
         r->instance->northd.standby_until =
@@ -371,5 +383,6 @@ void ovnha_instance_warm_northd(struct resident *r)
 void ovnha_resident_release_northd(struct resident *r)
 {
     ovnha_standby_stop(r);
+    ovnha_loop_timer_close(r->instance->early.timer);
     hang_up(r);
 }

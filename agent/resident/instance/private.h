@@ -6,6 +6,7 @@
 
 #include "agent/host/service/northd_lock.h"
 #include "agent/loop/control_link.h"
+#include "agent/loop/loop_timer.h"
 #include "agent/loop/task.h"
 #include "agent/resident/instance.h"
 #include "libovnha/base/disk_wait.h"
@@ -48,6 +49,17 @@ struct resident_standby {
     struct ovnha_northd_lock lock;
     ovnha_msec steal_at; /* not before */
     pid_t refused_by;    /* a server that grants no lock as a replica */
+    ovnha_msec lend_at;  /* not before */
+    bool was_lent;       /* in the current session */
+    bool has_computed;   /* since then */
+    bool is_frozen;      /* by SIGSTOP, during a promotion */
+};
+
+struct resident_early {
+    ovnha_msec heard_at; /* the last message from any daemon, including this one */
+    struct ovnha_loop_timer *timer; /* for the silence after it; may be NULL */
+    ovnha_msec suspected_since;     /* the active node seems lost; or 0 */
+    ovnha_msec until;               /* ovn-northd is wanted to compute */
 };
 
 struct resident_replica_restart {
@@ -119,6 +131,7 @@ struct resident_instance {
     struct resident_watch watch;
     struct resident_northd northd;
     struct resident_standby standby;
+    struct resident_early early;
     struct resident_feeder feeder[OVNHA_DB_MAX];
     struct resident_feeder relay_feeder[OVNHA_DB_MAX][RELAY_FEEDERS_MAX];
     struct resident_answer *answers; /* a list, private to feeder_answers.c */
@@ -135,6 +148,9 @@ json_int_t ovnha_feeder_number(const struct resident_feeder *feeder, const char 
 
 /* Drops an outstanding request to ovn-northd.  The next turn sends another one. */
 void ovnha_instance_ask_northd_again(struct resident *r);
+
+/* Call on every turn.  Returns whether a promotion of this node is likely. */
+bool ovnha_early_is_wanted(struct resident *r);
 
 void ovnha_standby_run(struct resident *r);
 /* Takes a reply of ovn-northd.  One that waits for the daemon's lock counts as paused. */

@@ -8,20 +8,33 @@
  * An ovn-northd that has the lock ignores the flows that another one writes, so it must
  * recompute if it may have had the lock on a replica.  A pause forces that.  The daemon
  * therefore pauses it whenever it takes or loses the lock, and resumes it only after a
- * reply to a later request.  If the daemon dies in between, the process stays paused. */
+ * reply to a later request.  If the daemon dies in between, the process stays paused.
+ *
+ * Before a likely promotion (early.c), the daemon lends the lock, so that the recompute
+ * is over by then.  A write of another ovn-northd counts as the loss of the lent lock. */
 #include "private.h"
 
 #include <poll.h>
+#include <signal.h>
+
+#include <qb/qblog.h>
+
+#include <ovnha/process_handle.h>
 
 #include "agent/host/service/run_northd.h"
 #include "agent/resident/core.h"
 #include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
+#include "agent/resident/peers.h"
 
 /* Limits the attempts if another client keeps stealing the lock. */
 #define STEAL_EVERY_MS 1000
 
-#define RESUME_MS 5000
+/* Limits the recomputes that are in vain. */
+#define LEND_EVERY_MS 30000
+
+/* A promotion waits this long for the confirmation that a recompute is still valid. */
+#define CONFIRM_MS 500
 
 static const struct ovnha_server_facts *southbound(const struct resident *r)
 {
@@ -41,6 +54,19 @@ static bool is_to_wait(const struct resident *r)
 static bool is_to_work(const struct resident *r)
 {
     return r->instance->facts.memory.northd && !r->instance->facts.memory.northd_paused;
+}
+
+static bool is_lent(const struct resident *r)
+{
+    const enum ovnha_northd_lock_state state = r->instance->standby.lock.state;
+
+    return state == OVNHA_LOCK_LENDING || state == OVNHA_LOCK_LENT ||
+           state == OVNHA_LOCK_GIVEN;
+}
+
+static bool controls_lock(const struct resident *r)
+{
+    return r->instance->standby.lock.state == OVNHA_LOCK_HELD || is_lent(r);
 }
 
 /* An outstanding request is dropped, because its reply would predate the pause. */
@@ -67,8 +93,13 @@ static void pause_northd(struct resident *r)
 
 static void release_lock(struct resident *r)
 {
-    struct ovnha_northd_lock *lock = &r->instance->standby.lock;
+    struct resident_standby *standby = &r->instance->standby;
+    struct ovnha_northd_lock *lock = &standby->lock;
 
+    if (standby->was_lent) {
+        standby->lend_at = ovnha_deadline_after(ovnha_now(), LEND_EVERY_MS);
+    }
+    standby->was_lent = standby->has_computed = false;
     if (lock->state != OVNHA_LOCK_CLOSED && lock->state != OVNHA_LOCK_LOST) {
         qb_loop_poll_del(r->loop, lock->sock.fd);
     }
@@ -114,8 +145,62 @@ static void steal_lock(struct resident *r)
     }
 }
 
+static void lend_lock(struct resident *r)
+{
+    struct resident_standby *standby = &r->instance->standby;
+
+    if (standby->pause == PAUSE_NONE &&
+        ovnha_deadline_passed(standby->lend_at, ovnha_now()) &&
+        !ovnha_resident_is_promoting(r)) {
+        qb_log(LOG_INFO, "ovn-northd computes in advance of a likely promotion");
+        standby->was_lent = true;
+        ovnha_northd_lock_lend(&standby->lock);
+    }
+}
+
+static void signal_northd(const struct resident *r, int signal)
+{
+    const struct resident_pin *pin = &r->instance->watch.pin[OVNHA_DB_MAX];
+
+    if (pin->pid > 0 && pin->pid == r->instance->standby.pid) {
+        (void)ovnha_process_signal(pin->pidfd, signal);
+    }
+}
+
+/* A write of ovn-northd during a failed promotion would count as acknowledged, and keep
+ * the other nodes from being promoted.  No command stops it in a recompute, and its
+ * Northbound transactions need no lock.  If the daemon dies, it is restarted as hung. */
+void ovnha_standby_check_promotion(struct resident *r)
+{
+    struct resident_standby *standby = &r->instance->standby;
+
+    if (standby->is_frozen || !is_to_wait(r) ||
+        ovnha_pacemaker_operation(r)->facts.base.northd != OVNHA_NORTHD_ACTIVE) {
+        return;
+    }
+    if (ovnha_northd_lock_give(&standby->lock,
+                               ovnha_deadline_after(ovnha_now(), CONFIRM_MS))) {
+        qb_log(LOG_INFO, "ovn-northd keeps what it has computed in advance");
+    } else {
+        pause_northd(r);
+        release_lock(r);
+    }
+    signal_northd(r, SIGSTOP);
+    standby->is_frozen = true;
+}
+
+/* After a failed promotion, Pacemaker restarts the instance anyway. */
+static void thaw(struct resident *r)
+{
+    if (r->instance->standby.is_frozen) {
+        signal_northd(r, is_to_work(r) ? SIGCONT : SIGKILL);
+        r->instance->standby.is_frozen = false;
+    }
+}
+
 void ovnha_standby_stop(struct resident *r)
 {
+    thaw(r);
     if (r->instance->standby.lock.state != OVNHA_LOCK_CLOSED) {
         pause_northd(r);
         release_lock(r);
@@ -133,36 +218,42 @@ static void follow_process(struct resident *r)
     release_lock(r);
     standby->pid = r->instance->northd.pid;
     standby->pause = PAUSE_NONE;
+    standby->is_frozen = false;
     if (is_to_wait(r) && !ovnha_resident_is_promoting(r)) {
         pause_northd(r);
     }
 }
 
+static bool keeps_lock(const struct resident *r, bool is_likely)
+{
+    const struct resident_standby *standby = &r->instance->standby;
+
+    return standby->pid > 0 && is_to_wait(r) && !standby->is_frozen &&
+           !southbound_is(r, OVNHA_SYNC_ACTIVE) &&
+           standby->lock.state != OVNHA_LOCK_LOST &&
+           (!is_lent(r) || is_likely || ovnha_resident_is_promoting(r));
+}
+
 void ovnha_standby_run(struct resident *r)
 {
     struct resident_standby *standby = &r->instance->standby;
+    const bool is_likely = ovnha_early_is_wanted(r);
 
     follow_process(r);
     send_pause(r);
     if (ovnha_resident_is_promoting(r) && is_to_wait(r) &&
-        !southbound_is(r, OVNHA_SYNC_BACKUP)) {
-        return; /* the promotion frees the lock when the listeners are open */
+        (standby->is_frozen || !southbound_is(r, OVNHA_SYNC_BACKUP))) {
+        return; /* ovn-northd may work only when the listeners are open */
     }
-    if (standby->pid <= 0 || !is_to_wait(r) || southbound_is(r, OVNHA_SYNC_ACTIVE) ||
-        standby->lock.state == OVNHA_LOCK_LOST) {
+    if (!keeps_lock(r, is_likely)) {
         ovnha_standby_stop(r);
-    } else if (standby->lock.state == OVNHA_LOCK_CLOSED) {
-        steal_lock(r);
     }
-}
-
-static void resume(struct resident *r, bool was_paused_here)
-{
-    if (is_to_wait(r) && r->instance->standby.lock.state == OVNHA_LOCK_HELD) {
-        (void)ovnha_run_northd_send(r->context, r->instance->standby.pid, "resume");
-    } else if (is_to_work(r) && was_paused_here) {
-        (void)ovnha_resident_begin_own_job(r, RESIDENT_NORTHD, OVNHA_KEEP_NORTHD,
-                                           RESUME_MS, NULL);
+    if (standby->lock.state == OVNHA_LOCK_CLOSED && standby->pid > 0 && is_to_wait(r)) {
+        steal_lock(r);
+    } else if (standby->lock.state == OVNHA_LOCK_HELD && is_likely) {
+        lend_lock(r);
+    } else if (is_lent(r) && !standby->has_computed && !r->instance->northd.unanswered) {
+        ovnha_instance_ask_northd_again(r);
     }
 }
 
@@ -170,26 +261,30 @@ enum ovnha_northd_status ovnha_standby_hear(struct resident *r,
                                             enum ovnha_northd_status status)
 {
     struct resident_standby *standby = &r->instance->standby;
-    const bool was_paused_here = standby->pause == PAUSE_SENT;
 
-    /* A job relies on the custody at its beginning, and is followed by another request.
-     */
+    /* A job relies on the custody at its start.  Another request follows it. */
     if (standby->pause != PAUSE_DUE && ovnha_pacemaker_job(r) == RESIDENT_IDLE) {
         standby->pause = PAUSE_NONE;
-        if (status == OVNHA_NORTHD_PAUSED) {
-            resume(r, was_paused_here);
+        if (status == OVNHA_NORTHD_PAUSED && is_to_wait(r) && controls_lock(r)) {
+            (void)ovnha_run_northd_send(r->context, standby->pid, "resume");
         }
     }
-    return status == OVNHA_NORTHD_STANDBY && standby->lock.state == OVNHA_LOCK_HELD
-               ? OVNHA_NORTHD_PAUSED
-               : status;
+    if (status == OVNHA_NORTHD_ACTIVE && is_lent(r) && is_to_wait(r)) {
+        if (!standby->has_computed) {
+            standby->has_computed = true;
+            ovnha_resident_tell_beat(r); /* a switchover waits for this */
+        }
+        return OVNHA_NORTHD_PAUSED;
+    }
+    return status == OVNHA_NORTHD_STANDBY && controls_lock(r) ? OVNHA_NORTHD_PAUSED
+                                                              : status;
 }
 
 enum ovnha_northd_custody ovnha_standby_custody(const struct resident *r)
 {
     const struct resident_standby *standby = &r->instance->standby;
 
-    if (standby->pause != PAUSE_NONE) {
+    if (standby->pause != PAUSE_NONE || standby->was_lent) {
         return OVNHA_CUSTODY_DAEMON;
     }
     return standby->lock.state == OVNHA_LOCK_HELD ? OVNHA_CUSTODY_LOCK

@@ -258,6 +258,9 @@ static void record(struct resident *r, enum ovnha_step_kind kind)
     while (i < last && recorded_steps[i].kind != kind) {
         i++;
     }
+    if (kind == OVNHA_STEP_RECORD_ATTEMPT) {
+        ovnha_standby_check_promotion(r);
+    }
     job->recorded_by = ovnha_deadline_part(job->operation->deadline, ovnha_now(),
                                            recorded_steps[i].percent);
     job->recording = ovnha_request_new(recorded_steps[i].answered, r);

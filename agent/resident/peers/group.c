@@ -26,8 +26,10 @@ static void heard(uint32_t nodeid, json_t *message, void *aux)
 {
     struct resident *r = aux;
     const char *target = json_string_value(json_object_get(message, "prepare"));
+    const bool is_prepare = target && strcmp(target, ovnha_instance_node(r)) == 0;
 
-    if (target && strcmp(target, ovnha_instance_node(r)) == 0) {
+    ovnha_early_hear(r, is_prepare);
+    if (is_prepare) {
         ovnha_instance_warm_northd(r);
         ovnha_reachability_release(r);
     }

@@ -7,6 +7,7 @@
  * preserves their files before they replicate again. */
 #include "private.h"
 
+#include "agent/resident/membership.h"
 #include "agent/resident/pacemaker.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/sync.h"
@@ -21,7 +22,8 @@ void ovnha_instance_guard_unflushed_rows(struct resident *r)
     if (ovnha_instance_attachment(r)[0]) {
         r->instance->is_ahead_of_disk = !ovnha_instance_is_confirmed(r) && active &&
                                         (active->impediments & OVNHA_IS_UNWRITABLE);
-    } else if (r->instance->is_ahead_of_disk &&
+    } else if (r->instance->is_ahead_of_disk && ovnha_resident_may_begin(r) &&
+               ovnha_resident_is_managed(r) &&
                ovnha_resident_begin_own_job(r, RESIDENT_FOLLOW, OVNHA_LOAD_LATER, HOLD_MS,
                                             NULL)) {
         r->instance->is_ahead_of_disk = false;

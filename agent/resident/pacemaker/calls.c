@@ -207,8 +207,8 @@ static bool answer_with_unsaved_removal(const struct resident *r,
     return blocks;
 }
 
-/* A node that has stopped counts as off, so the others then need no vote from it.  The
- * active node stays until it has a successor.  A demote fails after it has been done, or
+/* A node that has stopped counts as off, so the other of two voters then needs no vote from
+ * it.  The active node stays until it has a successor.  A demote fails after it has been done, or
  * the next promotion would wait for this node's vote. */
 static bool answer_with_failed_state(const struct resident *r, bool is_demote,
                                      struct ovnha_request *request)
@@ -218,7 +218,7 @@ static bool answer_with_failed_state(const struct resident *r, bool is_demote,
     const char *failure = ovnha_storage_state_failure(r);
     const bool blocks =
         *failure && (is_active ? ovnha_takeover_blocks_successor(r)
-                               : !ovnha_peers_can_commit_record(r, ovnha_sync_record(r)));
+                               : ovnha_sync_record(r)->voters.n == 2);
 
     if (blocks) {
         qb_log(LOG_ERR, "%s", failure);

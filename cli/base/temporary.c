@@ -22,7 +22,8 @@
  * therefore begins with a hash of the host name.  Directories of other hosts, and those
  * of version 0.5.0 and older, which end with a PID, are left alone for a day. */
 #define HEX           "[0-9a-f]"
-#define ANY_HOST      "*.partial.@(" HEX HEX HEX HEX "??????|+([0-9])?(~))"
+#define OLD_NAME      "*-generation-*.partial.+([0-9~])"
+#define ANY_HOST      "@(*.partial.ovnha-" HEX HEX HEX HEX "??????|" OLD_NAME ")"
 #define BACKUP_FILE   "@(.|..|ovn*_db.db|manifest.json)"
 #define FOREIGN_AGE_S (24L * 3600)
 
@@ -96,7 +97,7 @@ static bool is_abandoned(int fd, bool is_of_this_host)
 {
     struct stat status;
 
-    return fstat(fd, &status) == 0 &&
+    return fstat(fd, &status) == 0 && status.st_uid == geteuid() &&
            (is_of_this_host || (time(NULL) - status.st_mtime > FOREIGN_AGE_S &&
                                 has_only_backup_files(fd))) &&
            flock(fd, LOCK_EX | LOCK_NB) == 0;
@@ -122,7 +123,7 @@ static void sweep(int parent_fd)
     if (!parent) {
         return;
     }
-    snprintf(own, sizeof own, "*.partial.%04x??????", hash_of_host());
+    snprintf(own, sizeof own, "*.partial.ovnha-%04x??????", hash_of_host());
     for (const struct dirent *entry; (entry = readdir(parent));) {
         const int fd = fnmatch(ANY_HOST, entry->d_name, FNM_EXTMATCH) == 0
                            ? openat(parent_fd, entry->d_name, DIRECTORY)
@@ -198,7 +199,7 @@ static bool create_locked(struct ovnha_temporary *temporary, const char *stem)
 {
     char path[PATH_MAX];
 
-    snprintf(path, sizeof path, "/proc/self/fd/%d/%.200s.partial.%04xXXXXXX",
+    snprintf(path, sizeof path, "/proc/self/fd/%d/%.200s.partial.ovnha-%04xXXXXXX",
              temporary->parent_fd, stem, hash_of_host());
     if (!mkdtemp(path)) {
         return false;

@@ -161,12 +161,12 @@ for signal in INT HUP TERM; do
 done
 refused "a backup is killed" signalled KILL
 refused "... and leaves its directory" is_empty "$work/left"
-mkdir "$work/left/"{old.partial.123,running.partial.124,notes.partial.125}
-touch "$work/left/"{old.partial.123/ovnnb_db.db,notes.partial.125/notes}
-touch -d '2 days ago' "$work/left/"{old.partial.123,notes.partial.125}
+mkdir "$work/left/"{{old,running,notes}-generation-1.partial.123,mine.partial.{20261230,2026-12-30}}
+touch "$work/left/"notes-generation-1.partial.123/notes "$work/left/"{old-generation-1.partial.123,mine.partial.20261230}/ovnnb_db.db
+touch -d '2 days ago' "$work/left/"{old*,notes*,mine*}
 ok "the next one succeeds" ovnha backup --to "$work/left/next"
-is "... and removes only what is abandoned" "$(cd "$work/left" && echo *)" \
-	"next notes.partial.125 running.partial.124"
+is "... and removes only what is abandoned" "$(cd "$work/left" && LC_ALL=C && echo *)" \
+	"mine.partial.2026-12-30 mine.partial.20261230 next notes-generation-1.partial.123 running-generation-1.partial.123"
 
 cat >"$work/bin/ovsdb-tool" <<-SCRIPT
 	#!/bin/sh

@@ -207,7 +207,7 @@ int main(int argc, char **argv)
 {
     const bool lists = argc > 1 && strcmp(argv[1], "--list") == 0;
     const char *group = getenv("OVNHA_TEST_GROUP");
-    struct CMUnitTest tests[STORIES_MAX] = {{NULL}};
+    static struct CMUnitTest tests[STORIES_MAX];
     size_t n = 0;
 
     for (size_t i = 0; i < sizeof groups / sizeof groups[0]; i++) {

@@ -10,6 +10,7 @@
 
 #include <openssl/err.h>
 #include <openssl/sha.h>
+#include <openssl/x509v3.h>
 
 #include "address.h"
 #include "log.h"
@@ -26,6 +27,7 @@ static const struct gate_credentials *paths; /* NULL: TLS is off */
 static const struct gate_tls_policy *tls_policy;
 static SSL_CTX *context;
 static struct fingerprint loaded;
+static int purpose = X509_PURPOSE_SSL_SERVER; /* a feeder is a client */
 
 static struct fingerprint fingerprint_of(const struct gate_credentials *pem)
 {
@@ -53,6 +55,15 @@ enum ovnha_result gate_tls_load(const struct gate_credentials *pem, struct ovnha
 
     if (!fresh) {
         return OVNHA_ERR_INVALID;
+    }
+    const char *objection = gate_tls_context_objection(fresh, fresh, purpose);
+
+    /* Both are judged by the new CA file, which thus applies unless it comes with a worse
+     * certificate. */
+    if (objection && context && !gate_tls_context_objection(context, fresh, purpose)) {
+        SSL_CTX_free(fresh);
+        return ovnha_fail(err, OVNHA_ERR_INVALID, "cannot use the certificate: %s",
+                          objection);
     }
     SSL_CTX_free(context); /* sessions keep their own reference */
     context = fresh;
@@ -156,6 +167,7 @@ SSL *gate_tls_accept(int fd)
 
 SSL *gate_tls_connect(int fd)
 {
+    purpose = X509_PURPOSE_SSL_CLIENT;
     return new_session(fd, SSL_set_connect_state);
 }
 

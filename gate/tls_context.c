@@ -188,6 +188,23 @@ static void set_defaults(SSL_CTX *context)
     SSL_CTX_set_dh_auto(context, 1);
 }
 
+const char *gate_tls_context_objection(SSL_CTX *own, SSL_CTX *trusting, int purpose)
+{
+    X509_STORE_CTX *check = X509_STORE_CTX_new();
+    STACK_OF(X509) *chain = NULL;
+    int error = X509_V_ERR_OUT_OF_MEM;
+
+    if (check && SSL_CTX_get0_chain_certs(own, &chain) &&
+        X509_STORE_CTX_init(check, SSL_CTX_get_cert_store(trusting),
+                            SSL_CTX_get0_certificate(own), chain) &&
+        X509_STORE_CTX_set_purpose(check, purpose)) {
+        error = X509_verify_cert(check) > 0 ? X509_V_OK : X509_STORE_CTX_get_error(check);
+    }
+    X509_STORE_CTX_free(check);
+    ERR_clear_error();
+    return error == X509_V_OK ? NULL : X509_verify_cert_error_string(error);
+}
+
 SSL_CTX *gate_tls_context_new(const struct gate_credentials *pem,
                               const struct gate_tls_policy *policy, struct ovnha_err *err)
 {

@@ -33,4 +33,8 @@ SSL_CTX *gate_tls_context_new(const struct gate_credentials *pem,
 /* The reason for OpenSSL's oldest queued error. */
 const char *gate_tls_reason(void);
 
+/* Why a peer with the CA certificates of `trusting` would reject the certificate of `own`
+ * for an X509_PURPOSE; or NULL. */
+const char *gate_tls_context_objection(SSL_CTX *own, SSL_CTX *trusting, int purpose);
+
 #endif

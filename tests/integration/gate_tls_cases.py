@@ -139,6 +139,20 @@ def readable_files_are_renewed_by_the_gate(lab):
 
 
 @case
+def a_worse_certificate_is_not_loaded(lab):
+    start(lab)
+    lab.certificates("next", "stranger")
+    lab.certificates("ca", "renewed")
+    os.chmod(lab.directory, 0o755)
+    for name in "active.key", "active.pem", "ca.pem":
+        os.chmod(lab.path(name), 0o644)
+    for name, presented in ("stranger", "active"), ("renewed", "renewed"):
+        for suffix in ".key", ".pem":
+            shutil.copyfile(lab.path(name + suffix), lab.path("active" + suffix))
+        same(presented_name(lab.tls("replica")), presented)
+
+
+@case
 def unreadable_files_are_renewed_through_the_control_socket(lab):
     gate = start(lab)
     lab.certificates("next", "renewed", "newcomer")

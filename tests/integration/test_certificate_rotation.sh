@@ -216,6 +216,29 @@ cp server-only.pem relay.pem
 ok "the expiry is that of the certificate in use" monitor_says "Z; the new certificate is not loaded"
 expect 1 stop 0
 
+expecting="a relay that is no TLS server"
+config+=(OCF_RESKEY_protocol=tcp)
+install -m 644 second.pem relay.pem
+expect 1 start 0
+ok "a monitor finds no trouble" monitor_says
+sign_for second old-ca relay.pem yesterday "1 year" extendedKeyUsage=clientAuth
+ok "a certificate that is only for clients is loaded" monitor_says
+expect 1 stop 0
+config+=(OCF_RESKEY_protocol=ssl)
+
+expecting="a relay that shares only the server's key"
+config+=(OCF_RESKEY_ovn_user= OCF_RESKEY_ovn_rundir=/run/ovn OCF_RESKEY_privkey=/etc/ovn/ovn.key)
+noted_in=/run/ovn/relay-nb.pid
+cp rsa.pem relay.pem
+expect 1 start 0
+ok "a monitor finds no trouble" monitor_says
+sign_for rsa old-ca /etc/ovn/ovn.pem yesterday "1 year" extendedKeyUsage=serverAuth
+sign_request rsa old-ca relay.pem
+ok "its renewal waits while the server's would do harm" monitor_says "/etc/ovn/ovn.pem"
+ok "[outage] the server keeps its certificate" serves rsa.pem
+cp rsa.pem /etc/ovn/ovn.pem
+expect 1 stop 0
+
 expecting="a relay that shares the server's certificate, and trusts a further CA"
 config+=(OCF_RESKEY_ovn_user= OCF_RESKEY_ovn_rundir=/run/ovn OCF_RESKEY_privkey=/etc/ovn/ovn.key
 	OCF_RESKEY_cert=/etc/ovn/ovn.pem)

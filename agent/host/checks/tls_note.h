@@ -35,7 +35,9 @@ struct ovnha_tls_note {
     int64_t stamp;      /* of the files that `report` is about */
     int64_t checked_at; /* in s since 1970 */
     struct ovnha_tls_report report;
-    char cert[OVNHA_TLS_NOTE_PATH_SIZE], cacert[OVNHA_TLS_NOTE_PATH_SIZE]; /* its files */
+    int64_t concerns; /* the defects that the process would suffer from */
+    char privkey[OVNHA_TLS_NOTE_PATH_SIZE]; /* its files */
+    char cert[OVNHA_TLS_NOTE_PATH_SIZE], cacert[OVNHA_TLS_NOTE_PATH_SIZE];
     char held[OVNHA_TLS_PEM_SIZE]; /* "" if it is not known */
 };
 

@@ -201,6 +201,8 @@ static void note_start(struct renewal *self)
         memcpy(note->held, self->pem, sizeof note->held);
         note->cert_seen = self->cert_modified;
     }
+    note->concerns = self->process->concerns;
+    ovnha_text_copy(note->privkey, sizeof note->privkey, tls->privkey);
     ovnha_text_copy(note->cert, sizeof note->cert, tls->cert);
     ovnha_text_copy(note->cacert, sizeof note->cacert, tls->cacert);
     note->key_seen = changed_at(tls->privkey) <= note->started ? self->key_modified : 0;
@@ -211,10 +213,13 @@ static bool is_outdated(const struct renewal *self)
     return self->note.doubt || strcmp(self->note.held, self->pem) != 0;
 }
 
-/* Nothing that can be loaded is worse than having no valid certificate. */
+/* Nothing that can be loaded is worse than having no valid certificate.  `user` is the
+ * note of the process that would load the files. */
 static void compare(struct renewal *self, const struct ovnha_tls_verdict *verdict,
-                    unsigned held, const char *cacert)
+                    unsigned held, const struct ovnha_tls_note *user)
 {
+    const unsigned unused =
+        (OVNHA_TLS_NO_SERVER | OVNHA_TLS_NO_CLIENT) & ~(unsigned)user->concerns;
     struct ovnha_tls_files tls = *self->process->tls;
 
     if (self->note.doubt == OVNHA_TLS_LACKS_KEY || held & OVNHA_TLS_OUT_OF_DATE) {
@@ -222,12 +227,14 @@ static void compare(struct renewal *self, const struct ovnha_tls_verdict *verdic
     } else if (held & OVNHA_TLS_UNTRUSTED) {
         held |= OVNHA_TLS_LACKS_CHAIN;
     }
-    tls.cacert = cacert;
-    ovnha_tls_explain(verdict, ~held | OVNHA_TLS_UNLOADABLE, &tls, &self->objection);
+    tls.cert = user->cert;
+    tls.cacert = user->cacert;
+    ovnha_tls_explain(verdict, ~(held | unused) | OVNHA_TLS_UNLOADABLE, &tls,
+                      &self->objection);
 }
 
-/* A reload also reaches the other processes that use the certificate file, and they may
- * have other CA files. */
+/* A reload also reaches the other processes that use the certificate or the key.  They
+ * may have other files besides, and other purposes. */
 static void ask_neighbors(struct renewal *self)
 {
     const struct ovnha_tls_files *tls = self->process->tls;
@@ -239,16 +246,16 @@ static void ask_neighbors(struct renewal *self)
              (int)(strrchr(self->path, '/') - self->path), self->path);
     (void)glob(pattern, 0, NULL, &found);
     for (size_t i = 0; i < found.gl_pathc && !self->objection.text[0]; i++) {
-        if (ovnha_tls_note_read(found.gl_pathv[i], &other) &&
-            strcmp(other.cert, tls->cert) == 0 &&
-            strcmp(other.cacert, tls->cacert) != 0) {
+        ovnha_tls_note_locate(found.gl_pathv[i], path);
+        if (strcmp(path, self->path) != 0 &&
+            ovnha_tls_note_read(found.gl_pathv[i], &other) &&
+            (strcmp(other.cert, tls->cert) == 0 ||
+             strcmp(other.privkey, tls->privkey) == 0)) {
             const struct ovnha_tls_verdict verdict =
-                ovnha_tls_verify(tls->cert, other.cacert, self->deadline);
+                ovnha_tls_verify(other.cert, other.cacert, self->deadline);
 
-            ovnha_tls_note_locate(found.gl_pathv[i], path);
             compare(self, &verdict,
-                    ovnha_tls_verify(path, other.cacert, self->deadline).defects,
-                    other.cacert);
+                    ovnha_tls_verify(path, other.cacert, self->deadline).defects, &other);
         }
     }
     globfree(&found);
@@ -258,7 +265,7 @@ static void ask_neighbors(struct renewal *self)
 static bool may_reload(struct renewal *self)
 {
     if (is_outdated(self)) {
-        compare(self, &self->verdict, self->held_defects, self->process->tls->cacert);
+        compare(self, &self->verdict, self->held_defects, &self->note);
         ask_neighbors(self);
     }
     return !self->objection.text[0] && !self->is_shadowing &&

@@ -207,22 +207,22 @@ static bool answer_with_unsaved_removal(const struct resident *r,
     return blocks;
 }
 
-/* A node that has stopped counts as off, so the other of two voters then needs no vote from
- * it.  The active node stays until it has a successor.  A demote fails after it has been done, or
- * the next promotion would wait for this node's vote. */
+/* A node that has stopped counts as off, so the other of two voters then needs no vote
+ * from it.  The active node stays until it has a successor.  A demote fails after it has
+ * been done, or the next promotion would wait for this node's vote. */
 static bool answer_with_failed_state(const struct resident *r, bool is_demote,
                                      struct ovnha_request *request)
 {
     const bool is_active =
         !is_demote && ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_ACTIVE;
     const char *failure = ovnha_storage_state_failure(r);
-    const bool blocks =
-        *failure && (is_active ? ovnha_takeover_blocks_successor(r)
-                               : ovnha_sync_record(r)->voters.n == 2);
+    const bool blocks = *failure && (is_active ? ovnha_takeover_blocks_successor(r)
+                                               : ovnha_sync_record(r)->voters.n == 2);
 
     if (blocks) {
         qb_log(LOG_ERR, "%s", failure);
-        reply(request, is_active ? OVNHA_OCF_FAILED_PROMOTED : OVNHA_OCF_ERR_GENERIC, failure);
+        reply(request, is_active ? OVNHA_OCF_FAILED_PROMOTED : OVNHA_OCF_ERR_GENERIC,
+              failure);
     }
     return blocks;
 }
@@ -327,7 +327,8 @@ static void answer_first(struct resident *r, const struct ovnha_operation *opera
     }
     struct ovnha_request *request = take_request(r, 0);
 
-    if (operation->action != OVNHA_DEMOTE || !answer_with_failed_state(r, true, request)) {
+    if (operation->action != OVNHA_DEMOTE ||
+        !answer_with_failed_state(r, true, request)) {
         reply(request, operation->answer.code, operation->answer.reason);
     }
     if (operation->action != OVNHA_MONITOR || operation->facts.base.probe) {

@@ -142,11 +142,10 @@ def readable_files_are_renewed_by_the_gate(lab):
 def a_worse_certificate_is_not_loaded(lab):
     start(lab)
     lab.certificates("next", "stranger")
-    lab.certificates("ca", "renewed")
     os.chmod(lab.directory, 0o755)
     for name in "active.key", "active.pem", "ca.pem":
         os.chmod(lab.path(name), 0o644)
-    for name, presented in ("stranger", "active"), ("renewed", "renewed"):
+    for name, presented in ("stranger", "active"), ("replica", "replica"):
         for suffix in ".key", ".pem":
             shutil.copyfile(lab.path(name + suffix), lab.path("active" + suffix))
         same(presented_name(lab.tls("replica")), presented)

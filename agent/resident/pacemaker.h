@@ -94,6 +94,8 @@ void ovnha_resident_publish_anew(struct resident *r);
 void ovnha_resident_watch_certificate(struct resident *r);
 /* For the status: why the files are not loaded or unfit for replicas, or null. */
 json_t *ovnha_pacemaker_describe_tls(const struct resident *r);
+/* The value of the attribute "certificate-ends", or null if it is not known yet. */
+json_t *ovnha_pacemaker_certificate_end(const struct resident *r);
 
 /* Repeats the checks of a start in a task. */
 void ovnha_pacemaker_watch_readiness(struct resident *r);

@@ -9,7 +9,7 @@ bool ovnha_find_not_ready(struct ovnha_findings *f, const struct ovnha_overview 
         return false;
     }
     const char *effect =
-        ovnha_overview_is_active(o, node) ? "could not restart a crashed server"
+        ovnha_overview_is_active(o, node) ? "would be unable to restart a crashed server"
         : ovnha_cli_score(node->seen->score) < 0
             ? "could not serve clients, and cannot be promoted"
             : "could not serve clients, and is the last choice for a promotion";

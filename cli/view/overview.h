@@ -164,6 +164,7 @@ struct ovnha_overview_node {
     char not_ready[OVNHA_ERR_SIZE]; /* why it could not serve clients, or "" */
     bool has_checked;               /* its version reports that */
     char tls_trouble[OVNHA_ERR_SIZE];
+    char certificate_ends[32]; /* read it through `seen` */
     bool has_unfit_tls; /* replicas could not use its TLS files */
     bool lacks_address; /* master_ip has never been on this host */
     char gave_way[OVNHA_OVERVIEW_TEXT]; /* the port that it did not serve, and the error */

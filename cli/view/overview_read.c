@@ -492,6 +492,20 @@ static void take_lag(struct ovnha_overview *overview, json_t *replica)
     }
 }
 
+/* The node attribute follows a renewal only after some seconds. */
+static void take_certificate_end(struct ovnha_overview *overview,
+                                 struct ovnha_overview_node *node, json_t *answer)
+{
+    const char *ends = json_string_value(json_object_get(answer, "certificate-ends"));
+
+    for (size_t i = 0; ends && i < overview->cluster.n_nodes; i++) {
+        if (&overview->cluster.node[i] == node->seen) {
+            COPY(node->certificate_ends, ends);
+            overview->cluster.node[i].certificate_ends = node->certificate_ends;
+        }
+    }
+}
+
 static void take_answers(struct ovnha_overview *overview, json_t *nodes)
 {
     const char *name;
@@ -504,6 +518,7 @@ static void take_answers(struct ovnha_overview *overview, json_t *nodes)
 
         if (node && json_is_object(answer)) {
             take_answer(node, answer);
+            take_certificate_end(overview, node, answer);
             take_reported_mode(overview, node);
             if (node == ovnha_overview_synchronous_node(overview)) {
                 take_confirming(overview, answer);

@@ -142,3 +142,10 @@ json_t *ovnha_pacemaker_describe_tls(const struct resident *r)
     return json_pack("{s:s,s:b}", "trouble", report->trouble.text, "unfit",
                      report->defects != 0);
 }
+
+json_t *ovnha_pacemaker_certificate_end(const struct resident *r)
+{
+    const struct resident_certificate *self = &r->pacemaker->certificate;
+
+    return self->known ? json_string(self->ends) : json_null();
+}

@@ -254,6 +254,7 @@ json_t *ovnha_resident_answer_to_json(const struct resident *r)
                         json_string(ovnha_pacemaker_down_interface(r)));
     json_object_set_new(answer, "not-ready", json_string(ovnha_pacemaker_hindrance(r)));
     json_object_set_new(answer, "tls", ovnha_pacemaker_describe_tls(r));
+    json_object_set_new(answer, "certificate-ends", ovnha_pacemaker_certificate_end(r));
     json_object_set_new(answer, "northd-stall", ovnha_reporting_northd_stall(r));
     json_object_set_new(answer, "gave-way", ovnha_reachability_describe_trial(r));
     json_object_set_new(answer, "lost-port", ovnha_reachability_describe_loss(r));

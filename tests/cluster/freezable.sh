@@ -86,6 +86,11 @@ mount_again() { # HOST DIRECTORY [ITS-OTHER-MOUNT...]
 	on "$1" sh -ec 'name=$(cd /run && echo loop-*)
 		exec 3<"/dev/$name" # keeps the loop device
 		umount "$@" "/run/$name"
-		mount "/dev/$name" "/run/$name"
+		# Until the last process of the keeper has ended, a mount gets the failed file system again.
+		for try in $(seq 100); do
+			if mount "/dev/$name" "/run/$name" && touch "/run/$name/works"; then break; fi
+			umount "/run/$name" || :
+			sleep 0.1
+		done
 		mount --bind "/run/$name/volume" "$1"' sh "${@:2}"
 }

@@ -111,8 +111,11 @@ watcher_is_replaced() { # SIGNAL
 	kill "-$1" "$watcher"
 	touch -d '1 minute ago' /run/ovn/relay-sb.watcher.pid
 	connect
+	[[ $1 != KILL ]] || ok_within 30 "[outage] $kind: a dead watcher leaves no filter" connects 1
 	expect 1 monitor 0
 	ok "$kind: the monitor replaces a watcher after SIG$1" gone "$watcher"
+	add "after$1"
+	ok_within 60 "$kind: the relay is current again" eventually session_has "after$1"
 	ok_within 60 "[outage] $kind: the new one admits clients" eventually connects 1
 }
 

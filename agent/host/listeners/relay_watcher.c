@@ -2,6 +2,7 @@
 /* Runs the watcher of a relay. */
 #include "relay_watcher.h"
 
+#include <errno.h>
 #include <fcntl.h>
 #include <poll.h>
 #include <stdio.h>
@@ -14,6 +15,7 @@
 #include "agent/base/log.h"
 #include "agent/loop/detach.h"
 #include "libovnha/base/json_member.h"
+#include "libovnha/base/subprocess.h"
 #include "libovnha/ovsdb/jsonrpc_socket.h"
 #include "relay_feeder.h"
 
@@ -321,6 +323,26 @@ static void watch(struct watcher *watcher)
  * The process.
  */
 
+/* The channel ends with the watcher, however that dies. */
+static int release_clients(int fd, void *aux)
+{
+    char byte;
+
+    while (read(fd, &byte, 1) < 0 && errno == EINTR) {
+    }
+    hold_clients(aux, false);
+    return EXIT_SUCCESS;
+}
+
+/* The filter would outlast the watcher, and no monitor replaces it in maintenance. */
+static void leave_no_filter(struct watcher *watcher)
+{
+    const struct ovnha_subprocess_options options = {.channel = OVNHA_CHANNEL_TO_CHILD};
+    struct ovnha_subprocess child;
+
+    (void)ovnha_subprocess_call(&options, release_clients, watcher, &child);
+}
+
 static _Noreturn void become_watcher(const struct ovnha_relay *relay)
 {
     const struct flock lock = {.l_type = F_WRLCK, .l_whence = SEEK_SET};
@@ -336,6 +358,7 @@ static _Noreturn void become_watcher(const struct ovnha_relay *relay)
         _exit(EXIT_FAILURE);
     }
     (void)ovnha_detach_ready(EXIT_SUCCESS);
+    leave_no_filter(&watcher);
     watch(&watcher);
     _exit(EXIT_SUCCESS);
 }

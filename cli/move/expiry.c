@@ -19,7 +19,8 @@ static void read_clock(struct ovnha_cli_work *work,
     const ovnha_msec asked_at = ovnha_now();
     char *text = NULL;
     json_t *reply =
-        ovnha_cli_ask(cluster->db->id, "ovnha/status", &text, NULL) == OVNHA_OK
+        ovnha_cli_ask_with(cluster->db->id, "ovnha/status", NULL, &text,
+                           ovnha_deadline_after(asked_at, NOTABLE_MS), NULL) == OVNHA_OK
             ? json_loads(text, 0, NULL)
             : NULL;
     const int64_t there = json_integer_value(json_object_get(

@@ -210,7 +210,7 @@ if [[ -e /etc/default/ovn-central ]]; then
 	umount /etc/default/ovn-central
 fi
 expecting="tools that fail"
-says 2 "cannot create the location constraint" --timeout 20 switchover node1
+says 2 "cannot create the location constraint" --timeout 60 switchover node1
 says 2 "not done" maintenance on node1
 says 2 "not done" --yes demote
 says 2 "not done" promote

@@ -68,7 +68,8 @@ enum ovnha_exit_cause ovnha_exit_cause(const char *exit_reason)
     if (strstr(exit_reason, OVNHA_PACKAGE_MISMATCH)) {
         return OVNHA_EXIT_PACKAGE_MISMATCH;
     }
-    if (strstr(exit_reason, "the file system of ") && strstr(exit_reason, " has failed: ")) {
+    if (strstr(exit_reason, "the file system of ") &&
+        strstr(exit_reason, " has failed: ")) {
         return OVNHA_EXIT_FAILED_DISK;
     }
     return strstr(exit_reason, " has died") || strstr(exit_reason, " is not running") ||

@@ -166,10 +166,11 @@ static void explain_stay(const struct resident *r,
                          const struct ovnha_takeover *result, struct ovnha_err *out)
 {
     if (result->successor != OVNHA_NO_PEER) {
-        ovnha_fail(out, OVNHA_ERR_REFUSED, "%s",
-                   is_needed_as_voter(r)
-                       ? "no other node can be promoted until the instance there has stopped"
-                       : "no other node was promoted when this node last gave way");
+        ovnha_fail(
+            out, OVNHA_ERR_REFUSED, "%s",
+            is_needed_as_voter(r)
+                ? "no other node can be promoted until the instance there has stopped"
+                : "no other node was promoted when this node last gave way");
         return;
     }
     ovnha_fail(out, OVNHA_ERR_REFUSED, "no other node can take over");

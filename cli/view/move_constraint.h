@@ -6,8 +6,8 @@
 
 #include "cluster.h"
 
-/* The constraint.  Its id is from the databases' clone, so that there is one at a time;
- * its rule's id is the move's own, from `who`, so that nobody removes another's. */
+/* A constraint's ID comes from the clone, so only one of each kind can exist.  The ID of
+ * its rule includes `who`, so a command removes only its own constraint. */
 #define OVNHA_CLI_MOVE_ID_SIZE    300
 #define OVNHA_CLI_MOVE_RULE_SIZE  600
 #define OVNHA_CLI_MOVE_XML_SIZE   3000
@@ -22,21 +22,21 @@ struct ovnha_cli_move_ids {
 #define OVNHA_CLI_TO_MOVE    "move"
 #define OVNHA_CLI_TO_RESTART "restart"
 
-/* False when a name cannot be one of Pacemaker's. */
+/* Returns false if a name is not valid in an ID. */
 bool ovnha_cli_constraint_ids(const struct ovnha_cli_cluster *cluster, const char *kind,
                               const char *who, struct ovnha_cli_move_ids *ids);
 
-/* Its text for `cibadmin`.  The rule ends by itself at `until` ("2026-11-21 16:58:40Z"),
- * should nobody be left to remove it. */
+/* Formats the constraint of a move.  It expires at `until` ("2026-11-21 16:58:40Z"), in
+ * case the command cannot remove it. */
 bool ovnha_cli_move_xml(const struct ovnha_cli_cluster *cluster,
                         const struct ovnha_cli_move_ids *ids, const char *node,
                         const char *until, char xml[OVNHA_CLI_MOVE_XML_SIZE]);
 
-/* Whether it bars all others, since one of them is preferred with INFINITY: nobody serves
- * then if `to` fails. */
+/* Whether the move must ban all other nodes, because one of them is preferred with
+ * INFINITY.  No node is then promoted if `to` fails. */
 bool ovnha_cli_move_bars_others(const struct ovnha_cli_cluster *cluster, const char *to);
 
-/* What finds it, and no other, in the CIB. */
+/* Formats an XPath that matches only the constraint with this rule. */
 void ovnha_cli_move_xpath(const char *constraint, const char *rule,
                           char xpath[OVNHA_CLI_MOVE_XPATH_SIZE]);
 
@@ -50,7 +50,7 @@ bool ovnha_cli_stop_xml(const struct ovnha_cli_cluster *cluster, const char *id,
 const struct ovnha_cli_location *
 ovnha_cli_constraint_of(const struct ovnha_cli_cluster *cluster, const char *kind);
 
-/* A move's constraint that is there; NULL.  It may have expired. */
+/* The constraint of a move, which may have expired, or NULL. */
 const struct ovnha_cli_location *
 ovnha_cli_move_of(const struct ovnha_cli_cluster *cluster);
 

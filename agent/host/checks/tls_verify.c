@@ -218,7 +218,7 @@ static bool step_back(const char *listing, const char *cacert, struct ovnha_tls_
     return last.file != NULL;
 }
 
-/* OpenSSL picks the chain anew for each point in time, so it is asked for each. */
+/* OpenSSL's choice of a chain depends on the time, so each possible end is verified. */
 struct ovnha_tls_end ovnha_tls_chain_end(const char *cert, const char *cacert,
                                          ovnha_msec deadline)
 {

@@ -310,7 +310,7 @@ static json_t *monitored_tables(const struct client *client)
 {
     static const char *const whole[] = {
         "SB_Global",       "Chassis",
-        "Encap",           "Controller_Event",
+        "Encap",           "Address_Set",
         "Port_Group",      "Datapath_Binding",
         "DHCP_Options",    "DHCPv6_Options",
         "HA_Chassis",      "HA_Chassis_Group",
@@ -333,7 +333,9 @@ static json_t *monitored_tables(const struct client *client)
         tables, "Chassis_Private",
         json_pack("[[sso]]", "name", "==", json_sprintf("chassis-%d", client->number)));
     /* Without the row that bench/observe updates ten times a second. */
-    add_table(tables, "Address_Set", json_pack("[[sss]]", "name", "!=", "bench_writer"));
+    add_table(
+        tables, "Controller_Event",
+        json_pack("[[ss[s[[ss]]]]]", "event_info", "excludes", "map", "bench", "writer"));
     /* Of this chassis, which has none. */
     add_table(tables, "IGMP_Group", json_pack("[b]", 0));
     return tables;

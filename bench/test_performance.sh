@@ -172,7 +172,7 @@ Switchover: sum of the pauses | 1.00 s | -
 Switchover: sum of the pauses | 6.00 s | -
 CPU time of all feeders in a switchover | 100 ms | 900 ms | - | -
 Strict | 0.80 x
-No order constraint (default) | 9,000 | 900 ms (800 ms to 2.50 s)
+The virtual IP stops after the demote | 9,000 | 900 ms (800 ms to 2.50 s)
 Switchover: connections lost | 0 | 200
 Switchover: first new flow | 0.75 x
 ROWS

@@ -31,6 +31,7 @@ EVENTS = {
     "northd": "ovn-northd crash",
     "standby": "Switchover by standby",
     "role": "Switchover by ban",
+    "loaded": "Switchover by ban, 1,000 writes per second",
     "poweroff": "Host loss",
     "poweroff-default": "Host loss, default token",
     "poweroff-fast": "Host loss, fast profile",

@@ -122,9 +122,9 @@ read_replica_times() { # SINCE-NS REPLICAS
 	"$BENCH/timeline" --replicas "$2" --at "$1" --acks "$acks" "${logs[@]}" >"$scratch/replicas"
 }
 
-has_reached() { # HOST nb|sb TABLE ROW COLUMN VALUE
+has_reached() { # HOST nb|sb TABLE COLUMN VALUE
 	local found
-	found=$(on "$1" "ovn-$2ctl" --timeout=1 get "$3" "$4" "$5" 2>/dev/null) && ((${found//[^0-9]/}+0 >= $6))
+	found=$(on "$1" "ovn-$2ctl" --timeout=1 find "$3" "$4>=$5" 2>/dev/null) && [[ $found ]]
 }
 
 # The stock agent records no promotion, and no replica as in sync.  The times count from the first
@@ -139,8 +139,8 @@ sample_stock_replicas() {
 	while ((${#waiting[@]} && SECONDS <= deadline)); do
 		left=()
 		for host in "${waiting[@]}"; do
-			if has_reached "$host" nb NB_Global . nb_cfg "$nb_cfg" &&
-				has_reached "$host" sb Address_Set bench_writer addresses "$served"; then
+			if has_reached "$host" nb NB_Global nb_cfg "$nb_cfg" &&
+				has_reached "$host" sb Controller_Event seq_num "$served"; then
 				times+=("$(ms_since "$served")")
 			else
 				left+=("$host")

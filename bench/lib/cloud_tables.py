@@ -138,7 +138,7 @@ def resume_tables(runs: dict[str, Samples]) -> str:
 
 
 def load_table(samples: Samples) -> str:
-    systems = {"ours": "No order constraint (default)", "ours-ordered": "The virtual IP stops after the demote"}
+    systems = {"ours-unordered": "No order constraint", "ours": "The virtual IP stops after the demote"}
 
     def every_move(system: str, metric: str) -> str:
         """The medians of the rounds would hide the slow moves."""

@@ -22,14 +22,16 @@ BENCH=$SOURCE/bench
 
 # As an operator would have it, and as baselines were measured.
 MONITOR=10
+# The order constraint of the README; create_resource has the others.
+ORDER=${BENCH_ORDER:-demote-vip}
 
-# NAME is ours[-unguarded|-ordered], synchronous, strict, bundle, large-site[-direct|-resume|-earlier],
+# NAME is ours[-unguarded|-unordered], synchronous, strict, bundle, large-site[-direct|-resume|-earlier],
 # earlier, stock, raft[-fast|-5s|-5s-plain] or floor[-bare].
 # ours and strict may have the suffix -full or -incremental, which
 # sets the parameter resync.
 choose_system() { # NAME
 	case $1 in
-	ours | ours-unguarded | ours-ordered | synchronous | strict | bundle) family=ours ;;
+	ours | ours-unguarded | ours-unordered | synchronous | strict | bundle) family=ours ;;
 	ours-full | ours-incremental | strict-full | strict-incremental) family=ours ;;
 	large-site | large-site-direct | large-site-resume) family=ours ;;
 	earlier | large-site-earlier)
@@ -81,7 +83,7 @@ rows() { "${family}_rows" "$@"; }
 # --- ours -------------------------------------------------------------------------------------
 
 ours_create() {
-	local guard=yes order=${BENCH_ORDER:-none} mode=
+	local guard=yes order=$ORDER mode=
 	if [[ $system == large-site* ]]; then
 		create_large_site
 		return
@@ -89,7 +91,7 @@ ours_create() {
 	! is_synchronous || mode=synchronous=nb
 	[[ $system != strict* ]] || mode+=' synchronous_strict=yes'
 	[[ $system != *-full && $system != *-incremental ]] || mode+=" resync=${system#*-}"
-	[[ $system != ours-ordered ]] || order=demote-vip
+	[[ $system != ours-unordered ]] || order=none
 	[[ $system != ours-unguarded ]] || guard=no
 	# shellcheck disable=SC2086 # NAME=VALUE...
 	create_resource pushed=$PUSHED monitor=$MONITOR order="$order" -- \
@@ -324,7 +326,7 @@ floor_create() {
 	local notify=true
 	[[ $system != floor-bare ]] || notify=false
 	create_resource pushed=$PUSHED agent=ocf:bench:null monitor=$MONITOR \
-		order="${BENCH_ORDER:-none}" notify=$notify -- || return
+		order="$ORDER" notify=$notify -- || return
 	wait_for "$LIMIT" is_idle
 	floor_scores node1
 }

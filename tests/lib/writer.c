@@ -11,6 +11,7 @@
  * acknowledgement may be there or not: its name is never used again.  After a failure it
  * connects again at once; no attempt to connect or to write gets more than 0.3 s.
  * -w sets another limit for an attempt, and -p a longer pause after a failure.
+ * An error from the server is a line "refused: ERROR" on standard error.
  * -v also stores the name of each row in that string column.
  *
  * ADDRESSES may be several, with commas between them, as of a clustered database: after
@@ -136,6 +137,7 @@ static bool write_rows(struct writer *writer)
 {
     const ovnha_msec deadline = ovnha_deadline_after(ovnha_now(), writer->attempt_ms);
     struct ovnha_err err;
+    enum ovnha_result result;
     bool done;
 
     if (!writer->db && ovnha_ovsdb_open(writer->methods[writer->remote], deadline,
@@ -143,7 +145,11 @@ static bool write_rows(struct writer *writer)
         next_remote(writer);
         return false;
     }
-    done = insert(writer, deadline, &err) == OVNHA_OK;
+    result = insert(writer, deadline, &err);
+    done = result == OVNHA_OK;
+    if (result == OVNHA_ERR_REFUSED) {
+        fprintf(stderr, "refused: %s\n", err.text);
+    }
     if (done) {
         keep_acknowledgements(writer);
     } else {

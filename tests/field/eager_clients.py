@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 """Clients that write without waiting for replies, and print each error that they get.
 
-eager_clients.py ADDRESS
+eager_clients.py ADDRESS [KEY CERTIFICATE CA]
 
 Each database has a client that keeps its session, and one that connects for every few transactions.
 A line is "ok PORT" for a session's first success, or "error PORT ERROR".
@@ -9,6 +9,7 @@ A line is "ok PORT" for a session's first success, or "error PORT ERROR".
 
 import json
 import socket
+import ssl
 import sys
 import threading
 import time
@@ -36,13 +37,26 @@ def replies(connection):
                 yield message
 
 
+def tls_context(key, certificate, ca):
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
+    context.check_hostname = False
+    context.load_cert_chain(certificate, key)
+    context.load_verify_locations(ca)
+    return context
+
+
+def connect(address, port):
+    connection = socket.create_connection((address, port), timeout=1)
+    return TLS.wrap_socket(connection) if TLS else connection
+
+
 def session(address, port, rounds):
     """A read-only server refuses a deletion even if it matches no row."""
     database, table = DATABASES[port]
     nothing = [["_uuid", "==", ["uuid", "00000000-0000-0000-0000-000000000001"]]]
     delete = {"op": "delete", "table": table, "where": nothing}
     request = json.dumps({"id": 1, "method": "transact", "params": [database, delete]}).encode()
-    with socket.create_connection((address, port), timeout=1) as connection:
+    with connect(address, port) as connection:
         connection.settimeout(5)
         received = replies(connection)
         connection.sendall(request * AT_ONCE)
@@ -65,6 +79,7 @@ def repeat(*arguments):
             time.sleep(0.02)
 
 
+TLS = tls_context(*sys.argv[2:]) if sys.argv[2:] else None
 for port in DATABASES:
     for rounds in (3, 10**9):
         threading.Thread(target=repeat, args=(sys.argv[1], port, rounds)).start()

@@ -96,6 +96,7 @@ unit_tests = \
 	tests/unit/test_resident_clients \
 	tests/unit/test_resident_handover \
 	tests/unit/test_clients \
+	tests/unit/test_client_stall \
 	tests/unit/test_control_link \
 	tests/unit/test_feeder \
 	tests/unit/test_feeder_values \

@@ -118,10 +118,11 @@ void ovnha_client_stall_begin(const struct ovnha_context *context, size_t i,
     (void)deadline;
 }
 
-void ovnha_client_stall_end(const struct ovnha_context *context, size_t i)
+bool ovnha_client_stall_end(const struct ovnha_context *context, size_t i)
 {
     (void)context;
     (void)i;
+    return true;
 }
 
 MOCK(bool, ovnha_client_address_is_here, const char *address)

@@ -74,11 +74,12 @@ void ovnha_client_stall_begin(const struct ovnha_context *context, size_t i,
 
 static int n_stalls_ended;
 
-void ovnha_client_stall_end(const struct ovnha_context *context, size_t i)
+bool ovnha_client_stall_end(const struct ovnha_context *context, size_t i)
 {
     (void)context;
     (void)i;
     n_stalls_ended++;
+    return true;
 }
 
 MOCK(bool, ovnha_client_address_is_here, const char *address)

@@ -10,6 +10,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/ioctl.h>
 #include <sys/socket.h>
 #include <sys/syscall.h>
 #include <unistd.h>
@@ -28,8 +29,7 @@ struct stall {
     int errnum;
 };
 
-/* Returns whether it has changed the socket. */
-typedef bool socket_action(int fd);
+typedef bool socket_visitor(struct stall *stall, int fd);
 
 /* TCP never cuts a segment's header, so acknowledgements still arrive, and so do new
  * connections.  These inherit the filter from their listener. */
@@ -44,40 +44,66 @@ static bool is_stalled(int fd)
            n_instructions == 1;
 }
 
-static bool attach(int fd)
+static bool is_ready(int fd, short event)
 {
-    const struct sock_fprog program = {.len = 1, .filter = header_only};
+    struct pollfd wanted = {.fd = fd, .events = event};
 
-    return !is_stalled(fd) &&
-           setsockopt(fd, SOL_SOCKET, SO_ATTACH_FILTER, &program, sizeof program) == 0;
+    return poll(&wanted, 1, 0) == 1 && (wanted.revents & event);
 }
 
-static bool detach(int fd)
-{
-    const int unused = 0;
-
-    return is_stalled(fd) &&
-           setsockopt(fd, SOL_SOCKET, SO_DETACH_FILTER, &unused, sizeof unused) == 0;
-}
-
-/* Clients use every TCP port on which the process listens, except that of replicas. */
-static bool is_for_clients(struct stall *stall, int fd)
+/* Returns 0 for a socket that has no port. */
+static uint16_t local_port(int fd)
 {
     struct sockaddr_in6 local = {0}; /* the port of IPv4 is in the same place */
     socklen_t size = sizeof local;
-    int listens = 0;
 
-    if (getsockname(fd, (struct sockaddr *)&local, &size) != 0 ||
-        (local.sin6_family != AF_INET && local.sin6_family != AF_INET6)) {
+    return getsockname(fd, (struct sockaddr *)&local, &size) == 0 &&
+                   (local.sin6_family == AF_INET || local.sin6_family == AF_INET6)
+               ? ntohs(local.sin6_port)
+               : 0;
+}
+
+/* Clients use every TCP port on which the process listens, except that of replicas.
+ * Returns whether clients are waiting to be accepted. */
+static bool note_listener(struct stall *stall, int fd)
+{
+    const uint16_t port = local_port(fd);
+    int listens = 0;
+    socklen_t size = sizeof listens;
+
+    if (!port || port == stall->replication_port ||
+        getsockopt(fd, SOL_SOCKET, SO_ACCEPTCONN, &listens, &size) != 0 || !listens) {
         return false;
     }
-    const uint16_t port = ntohs(local.sin6_port);
+    stall->is_client_port[port] = true;
+    return is_ready(fd, POLLIN);
+}
 
-    size = sizeof listens;
-    if (getsockopt(fd, SOL_SOCKET, SO_ACCEPTCONN, &listens, &size) == 0 && listens) {
-        stall->is_client_port[port] = port != stall->replication_port;
-    }
-    return stall->is_client_port[port];
+static bool attach(struct stall *stall, int fd)
+{
+    const struct sock_fprog program = {.len = 1, .filter = header_only};
+
+    return stall->is_client_port[local_port(fd)] && !is_stalled(fd) &&
+           setsockopt(fd, SOL_SOCKET, SO_ATTACH_FILTER, &program, sizeof program) == 0;
+}
+
+static bool detach(struct stall *stall, int fd)
+{
+    const int unused = 0;
+
+    return stall->is_client_port[local_port(fd)] && is_stalled(fd) &&
+           setsockopt(fd, SOL_SOCKET, SO_DETACH_FILTER, &unused, sizeof unused) == 0;
+}
+
+/* A server processes no request of a client that has yet to read its output, so it would
+ * refuse that request later.  Waiting for such a client would stall all others. */
+static bool disconnect_if_behind(struct stall *stall, int fd)
+{
+    int n_unread;
+
+    return stall->is_client_port[local_port(fd)] &&
+           ioctl(fd, FIONREAD, &n_unread) == 0 && /* fails for a listener */
+           (n_unread > 0 || !is_ready(fd, POLLOUT)) && shutdown(fd, SHUT_WR) == 0;
 }
 
 /* Closing the duplicate of a file would flush it, which can block. */
@@ -97,12 +123,12 @@ static int duplicate_socket(struct stall *stall, int pidfd, DIR *dir, const char
     return fd;
 }
 
-/* Returns whether it has changed a socket.  It misses the sessions that it sees before
- * their listener, and those that the process has yet to accept. */
-static bool change_sockets(struct stall *stall, socket_action *action)
+/* Returns whether `visit` has returned true for a socket.  It misses the sessions that
+ * the process has yet to accept. */
+static bool visit_sockets(struct stall *stall, socket_visitor *visit)
 {
     const int pidfd = ovnha_process_pin(stall->listener);
-    bool has_changed = false;
+    bool any = false;
     char path[32];
 
     if (pidfd < 0) {
@@ -116,7 +142,7 @@ static bool change_sockets(struct stall *stall, socket_action *action)
         const int fd = duplicate_socket(stall, pidfd, dir, entry->d_name);
 
         if (fd >= 0) {
-            has_changed = (is_for_clients(stall, fd) && action(fd)) || has_changed;
+            any = visit(stall, fd) || any;
             close(fd);
         }
     }
@@ -124,7 +150,7 @@ static bool change_sockets(struct stall *stall, socket_action *action)
         closedir(dir);
     }
     close(pidfd);
-    return has_changed;
+    return any;
 }
 
 static void find_processes(const struct ovnha_context *context, size_t i,
@@ -144,8 +170,8 @@ static void find_processes(const struct ovnha_context *context, size_t i,
     }
 }
 
-/* An event loop sleeps only when it has processed all input, including what it has
- * buffered.  Returns false after the deadline. */
+/* An event loop sleeps only when it has processed all the input that it can.  Returns
+ * false after the deadline. */
 static bool await_sleep(pid_t pid, ovnha_msec deadline)
 {
     struct ovnha_process_stat stat;
@@ -167,10 +193,12 @@ void ovnha_client_stall_begin(const struct ovnha_context *context, size_t i,
     bool is_in_time = true;
 
     find_processes(context, i, &stall);
-    while (is_in_time && change_sockets(&stall, attach)) {
+    (void)visit_sockets(&stall, note_listener);
+    while (is_in_time && visit_sockets(&stall, attach)) {
         is_in_time =
             await_sleep(stall.listener, deadline) && await_sleep(stall.server, deadline);
     }
+    (void)visit_sockets(&stall, disconnect_if_behind);
     if (stall.errnum != 0 || !is_in_time) {
         ovnha_log(LOG_NOTICE, "%s: clients may get errors during this switchover: %s",
                   context->params.settings.db[i].database->name,
@@ -178,11 +206,12 @@ void ovnha_client_stall_begin(const struct ovnha_context *context, size_t i,
     }
 }
 
-void ovnha_client_stall_end(const struct ovnha_context *context, size_t i)
+bool ovnha_client_stall_end(const struct ovnha_context *context, size_t i)
 {
     struct stall stall = {0};
 
     find_processes(context, i, &stall);
-    while (change_sockets(&stall, detach)) {
-    }
+    const bool has_queue = visit_sockets(&stall, note_listener);
+
+    return !visit_sockets(&stall, detach) && !has_queue;
 }

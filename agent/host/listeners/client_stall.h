@@ -10,11 +10,13 @@
  * the replies to their earlier requests, and are disconnected when the port closes. */
 
 /* Stalls the present and future clients of database `i`, and waits until the server has
- * processed what it has received, or until `deadline`.  A failure is only logged. */
+ * processed what it has received, or until `deadline`.  Then disconnects the clients
+ * whose requests are still unprocessed.  A failure is only logged. */
 void ovnha_client_stall_begin(const struct ovnha_context *context, size_t i,
                               ovnha_msec deadline);
 
-/* Undoes that, for a switchover that was interrupted.  Does not block. */
-void ovnha_client_stall_end(const struct ovnha_context *context, size_t i);
+/* Undoes that, for a switchover that was interrupted.  Does not block, and returns false
+ * if it must be repeated for connections that the server had not accepted yet. */
+bool ovnha_client_stall_end(const struct ovnha_context *context, size_t i);
 
 #endif

@@ -122,10 +122,8 @@ static void end_stall(struct resident *r, size_t i)
 {
     bool *is_unstalled = &r->reporting->clients.is_unstalled[i];
 
-    if (!*is_unstalled && !is_demoting(r)) {
-        ovnha_client_stall_end(r->context, i);
-    }
-    *is_unstalled = !is_demoting(r);
+    *is_unstalled =
+        !is_demoting(r) && (*is_unstalled || ovnha_client_stall_end(r->context, i));
 }
 
 /* After a failure, later turns try again until the socket is closed. */

@@ -416,6 +416,7 @@ void ovnha_resident_keep_clients(struct resident *r)
         forget_told(clients);
         memset(clients->queue, 0, sizeof clients->queue);
         memset(clients->crowded, 0, sizeof clients->crowded);
+        memset(clients->is_unstalled, 0, sizeof clients->is_unstalled);
         clients->awaited = 0;
         return;
     }

@@ -107,18 +107,20 @@ MOCK(bool, ovnha_cpu_clock_used, pid_t pid, uint64_t *used_ms)
     return pid > 0 && pid == northd->pid;
 }
 
-/* The simulated replicas grant no lock, so the daemon never resumes it. */
+/* The simulated replicas grant no lock, so the daemon resumes it only if active. */
 MOCK(enum ovnha_result, ovnha_run_northd_send, const struct ovnha_context *context,
      pid_t pid, const char *method)
 {
     (void)context;
-    assert_string_equal(method, "pause");
+    const bool resumes = strcmp(method, "resume") == 0;
+
+    assert_true(resumes ? here->world.server[1].active : strcmp(method, "pause") == 0);
     if (pid != here->northd.pid) {
         return OVNHA_ERR_UNAVAILABLE;
     }
     *(here->world.northd == OVNHA_NORTHD_SILENT ? &here->northd.before
                                                 : &here->world.northd) =
-        OVNHA_NORTHD_PAUSED;
+        resumes ? OVNHA_NORTHD_ACTIVE : OVNHA_NORTHD_PAUSED;
     return OVNHA_OK;
 }
 

@@ -210,6 +210,25 @@ static void one_that_is_busy_for_ever_is_started_anew(void **state)
     assert_northd_is_right(active);
 }
 
+/* A new daemon pauses it, which takes effect only after the promotion. */
+static void a_late_pause_ends_beside_a_busy_server(void **state)
+{
+    struct host *others[2], *active = start(others);
+    const pid_t pid = others[0]->northd.pid;
+
+    (void)state;
+    silence_northd(others[0], true, 30000);
+    kill_helper(others[0]);
+    pass(20000);
+    others[1]->managed.is_banned = active->managed.is_banned = true;
+    pass(5000);
+    assert_true(accepts_writes(others[0]));
+    silence_server(others[0], 1, true, 15000);
+    pass(10000);
+    assert_int_equal(others[0]->northd.pid, pid);
+    assert_int_equal(others[0]->world.northd, OVNHA_NORTHD_ACTIVE);
+}
+
 static const struct CMUnitTest stories[] = {
     STORY(a_dead_northd_is_started_again_at_once),
     STORY(also_with_a_dead_server),
@@ -221,6 +240,7 @@ static const struct CMUnitTest stories[] = {
     STORY(meanwhile_a_dead_server_is_started_again),
     STORY(a_switchover_starts_it_on_a_cold_target_first),
     STORY(a_promotion_does_not_wait_for_it),
+    STORY(a_late_pause_ends_beside_a_busy_server),
     STORY(nor_does_a_stop),
     STORY(one_that_keeps_dying_is_not_started_all_the_time),
     STORY(in_maintenance_it_is_let_be),

@@ -74,19 +74,6 @@ static void reported_memory(enum ovnha_result result, const char *text, void *au
     hang_up(r);
 }
 
-/* A pause that took effect only after the promotion is no fault. */
-static void take_status(struct resident *r, enum ovnha_northd_status status)
-{
-    const bool was_paused_here = r->instance->standby.pause == PAUSE_SENT;
-
-    r->instance->northd.status = ovnha_standby_hear(r, status);
-    if (was_paused_here && status == OVNHA_NORTHD_PAUSED &&
-        !r->instance->facts.memory.northd_paused) {
-        (void)ovnha_resident_begin_own_job(r, RESIDENT_NORTHD, OVNHA_KEEP_NORTHD, KEEP_MS,
-                                           NULL);
-    }
-}
-
 /* An error reply is a response, but has no status. */
 static void replied(enum ovnha_result result, const char *text, void *aux)
 {
@@ -97,7 +84,8 @@ static void replied(enum ovnha_result result, const char *text, void *aux)
     if (result == OVNHA_OK || result == OVNHA_ERR_REFUSED) {
         const char *status = result == OVNHA_OK ? strstr(text, "Status: ") : NULL;
 
-        take_status(r, ovnha_run_northd_status_of(status ? status : ""));
+        r->instance->northd.status =
+            ovnha_standby_hear(r, ovnha_run_northd_status_of(status ? status : ""));
         r->instance->northd.stall.pid = 0;
         r->instance->northd.unanswered = false;
         r->instance->northd.standby_until =
@@ -330,7 +318,7 @@ void ovnha_resident_keep_northd(struct resident *r)
     if (was_postponed(r)) {
         start_paused(r, "now that this replica has resumed");
     }
-    if (is_only_shown(r)) {
+    if (is_only_shown(r) || (ovnha_standby_owes_resume(r) && !is_to_be_kept(r))) {
         ask(r);
         forget_faults(r);
         return;

@@ -153,6 +153,8 @@ void ovnha_instance_ask_northd_again(struct resident *r);
 bool ovnha_early_is_wanted(struct resident *r);
 
 void ovnha_standby_run(struct resident *r);
+/* A pause has outlasted the promotion.  The next reply of ovn-northd ends it. */
+bool ovnha_standby_owes_resume(const struct resident *r);
 /* Takes a reply of ovn-northd.  One that waits for the daemon's lock counts as paused. */
 enum ovnha_northd_status ovnha_standby_hear(struct resident *r,
                                             enum ovnha_northd_status status);

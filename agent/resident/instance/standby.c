@@ -169,7 +169,7 @@ static void signal_northd(const struct resident *r, int signal)
 
 /* A write of ovn-northd during a failed promotion would count as acknowledged, and keep
  * the other nodes from being promoted.  No command stops it in a recompute, and its
- * Northbound transactions need no lock.  If the daemon dies, it is restarted as hung. */
+ * Northbound transactions need no lock. */
 void ovnha_standby_check_promotion(struct resident *r)
 {
     struct resident_standby *standby = &r->instance->standby;
@@ -207,7 +207,8 @@ void ovnha_standby_stop(struct resident *r)
     }
 }
 
-/* A process that this daemon has not seen yet may have been resumed by the last one. */
+/* A process that this daemon has not seen yet may have been resumed or frozen by the
+ * last one. */
 static void follow_process(struct resident *r)
 {
     struct resident_standby *standby = &r->instance->standby;
@@ -219,7 +220,9 @@ static void follow_process(struct resident *r)
     standby->pid = r->instance->northd.pid;
     standby->pause = PAUSE_NONE;
     standby->is_frozen = false;
-    if (is_to_wait(r) && !ovnha_resident_is_promoting(r)) {
+    if (is_to_work(r)) {
+        signal_northd(r, SIGCONT);
+    } else if (is_to_wait(r) && !ovnha_resident_is_promoting(r)) {
         pause_northd(r);
     }
 }
@@ -257,16 +260,31 @@ void ovnha_standby_run(struct resident *r)
     }
 }
 
+bool ovnha_standby_owes_resume(const struct resident *r)
+{
+    return r->instance->standby.pause == PAUSE_SENT && is_to_work(r) &&
+           ovnha_pacemaker_job(r) == RESIDENT_IDLE;
+}
+
+static bool resume(const struct resident *r)
+{
+    return ovnha_run_northd_send(r->context, r->instance->standby.pid, "resume") ==
+           OVNHA_OK;
+}
+
 enum ovnha_northd_status ovnha_standby_hear(struct resident *r,
                                             enum ovnha_northd_status status)
 {
     struct resident_standby *standby = &r->instance->standby;
 
+    if (status == OVNHA_NORTHD_PAUSED && ovnha_standby_owes_resume(r) && resume(r)) {
+        status = OVNHA_NORTHD_UNKNOWN; /* it next answers after its recompute */
+    }
     /* A job relies on the custody at its start.  Another request follows it. */
     if (standby->pause != PAUSE_DUE && ovnha_pacemaker_job(r) == RESIDENT_IDLE) {
         standby->pause = PAUSE_NONE;
         if (status == OVNHA_NORTHD_PAUSED && is_to_wait(r) && controls_lock(r)) {
-            (void)ovnha_run_northd_send(r->context, standby->pid, "resume");
+            (void)resume(r);
         }
     }
     if (status == OVNHA_NORTHD_ACTIVE && is_lent(r) && is_to_wait(r)) {

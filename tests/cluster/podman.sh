@@ -32,6 +32,8 @@ make_image() { # [FILE...]
 # shellcheck disable=SC2120 # not all have more
 write_at_boot() { # [COMMAND...]
 	local programs="\"/usr:/usr:ro\", \"$PREFIX:$PREFIX:ro\"," driver=vfs graph=/var/lib/containers/storage
+	# Programs that were built in the hosts' tree have the paths of that tree.
+	[[ $PREFIX != "$HOSTS_ROOT"/opt/* || ! $HOSTS_ROOT ]] || programs+=" \"$PREFIX:${PREFIX#"$HOSTS_ROOT"}:ro\","
 	# vfs would copy a complete image for each container, and an overlay cannot be stored in the host's.
 	[[ ! ${OVNHA_IMAGE-} ]] || programs='' driver=overlay graph=/var/lib/openvswitch/containers
 	cat >"$work/at-boot" <<-SCRIPT

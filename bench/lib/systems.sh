@@ -23,7 +23,7 @@ BENCH=$SOURCE/bench
 # As an operator would have it, and as baselines were measured.
 MONITOR=10
 # The order constraint of the README; create_resource has the others.
-ORDER=${BENCH_ORDER:-demote-vip}
+ORDER=${BENCH_ORDER:-vip-between}
 
 # NAME is ours[-unguarded|-unordered], synchronous, strict, bundle, large-site[-direct|-resume|-earlier],
 # earlier, stock, raft[-fast|-5s|-5s-plain] or floor[-bare].

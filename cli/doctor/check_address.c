@@ -146,12 +146,12 @@ void ovnha_check_vip_order(const struct ovnha_doctor_facts *facts,
         const struct ovnha_cli_order *order = &cluster->order[i];
 
         if (ovnha_cli_is_named(address, order->first) &&
-            ovnha_cli_is_named(cluster->db, order->then)) {
+            ovnha_cli_is_named(cluster->db, order->then) &&
+            ovnha_is(order->kind, "Mandatory")) {
             ovnha_say(findings, OVNHA_WARNING,
-                      "ordering constraint %s keeps %s up before the promotion and "
-                      "during the demotion, so clients can reach a node that does not "
-                      "accept writes",
-                      order->id, address->id);
+                      "ordering constraint %s is mandatory, so Pacemaker demotes %s "
+                      "whenever %s stops or restarts",
+                      order->id, cluster->db->id, address->id);
             ovnha_by_remedy(findings, "", OVNHA_DELETE_CONSTRAINT, order->id);
         }
     }

@@ -49,8 +49,7 @@ const struct ovnha_check ovnha_checks[] = {
      "virtual IP from following the active role.",
      CLUSTER, ovnha_check_vip_held},
     {"vip-order",
-     "The virtual IP starts before the promotion, so clients can reach a read-only "
-     "server.",
+     "A mandatory order demotes the active node whenever the virtual IP restarts.",
      CLUSTER, ovnha_check_vip_order},
     {"order-action",
      "The virtual IP is ordered after the start instead of the promotion.", CLUSTER,

@@ -251,7 +251,7 @@ show_state() {
 # --- the resource -----------------------------------------------------------------------------
 
 # create_resource [NAME=VALUE...] -- PARAMETER...: the clone or bundle $CLONE, and vip.
-#   order=promote-vip|vip-promote|demote-vip|none  notify=true|false  vip=ADDRESS|none
+#   order=promote-vip|vip-promote|demote-vip|vip-between|none  notify=true|false  vip=ADDRESS|none
 #   monitor=SECONDS  of the promoted role; the other role's is a second longer, since Pacemaker
 #                    tells the two apart by their intervals
 #   agent=STANDARD:PROVIDER:TYPE  for the benchmark, which compares agents
@@ -307,6 +307,7 @@ vip_xml() {
 		sequence='first="'$CLONE'" first-action="demote" then="vip" then-action="stop"'
 		sequence+=' kind="Optional" symmetrical="false"'
 		;;
+	vip-between) sequence='first="vip" first-action="start" then="'$CLONE'" then-action="promote" kind="Optional"' ;;
 	none) sequence= ;;
 	esac
 	[[ ! $sequence ]] || sequence="<rsc_order id=\"vip-order\" $sequence/>"

@@ -201,6 +201,10 @@ static const struct configuration {
      "<rsc_order first=\"vip\" then=\"ovndb-clone\" first-action=\"start\" "
      "then-action=\"promote\" id=\"o1\"/>",
      "warning vip-order; ", "pcs constraint delete o1", "crm configure delete o1"},
+    {"the address moves between the demote and the promote", ORDER,
+     "<rsc_order first=\"vip\" then=\"ovndb-clone\" first-action=\"start\" "
+     "then-action=\"promote\" kind=\"Optional\" id=\"o1\"/>",
+     "", NULL, NULL},
     {"a mandatory order", " kind=\"Optional\"", "", "info vip-restart; ",
      "pcs constraint delete order-ovndb-clone-vip-mandatory", NULL},
     {"no order", ORDER, "", "", NULL, NULL},

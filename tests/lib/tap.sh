@@ -164,17 +164,18 @@ is() { # DESCRIPTION GOT WANTED
 }
 
 # Until the command succeeds; when the limit has passed it fails, as the command did at last if that
-# was for want of an answer.  Between two looks it waits for as long as a look takes, so that who
-# waits does not load what is waited for.
+# was for want of an answer.  Between two looks it waits for as long as a look takes, and up to
+# 0.6 s longer as the wait lasts, so that it does not load what is waited for.
 wait_for() { # SECONDS COMMAND...
-	local deadline=$((SECONDS + $1)) began code
+	local deadline=$((SECONDS + $1)) began code wait_backoff=0
 	shift
 	while :; do
 		began=${EPOCHREALTIME//[!0-9]/} code=0
 		"$@" >/dev/null 2>&1 || code=$?
 		((code)) || return 0
 		((SECONDS <= deadline)) || return $((code == UNANSWERED ? code : 1))
-		tap_pause $((${EPOCHREALTIME//[!0-9]/} - began))
+		tap_pause $((${EPOCHREALTIME//[!0-9]/} - began + wait_backoff))
+		((wait_backoff >= 600000)) || wait_backoff=$((wait_backoff + 75000))
 	done
 }
 

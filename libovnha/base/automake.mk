@@ -27,6 +27,8 @@ libovnha_libcore_la_SOURCES += \
 	libovnha/base/server_progress.h \
 	libovnha/base/shell_word.c \
 	libovnha/base/shell_word.h \
+	libovnha/base/socket_diag.c \
+	libovnha/base/socket_diag.h \
 	libovnha/base/spawn.c \
 	libovnha/base/file_access.c \
 	libovnha/base/file_access.h \

@@ -5,12 +5,7 @@
 #include <dirent.h>
 #include <fcntl.h>
 #include <limits.h>
-#include <linux/inet_diag.h>
-#include <linux/rtnetlink.h>
-#include <linux/sock_diag.h>
 #include <linux/tcp.h>
-#include <linux/unix_diag.h>
-#include <netinet/in.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -19,13 +14,7 @@
 #include <unistd.h>
 
 #include "disk_wait.h"
-
-#define DUMP_SIZE 32768
-
-/* From the kernel's net/tcp_states.h.  Unix sockets use them too. */
-#define STATE_ESTABLISHED 1
-#define STATE_CLOSE_WAIT  8
-#define STATE_LISTEN      10
+#include "socket_diag.h"
 
 struct evidence {
     pid_t pid;
@@ -110,45 +99,30 @@ static bool owns(const struct evidence *evidence, uint32_t inode)
                    compare_inodes) != NULL;
 }
 
-/* Copies at most `size` bytes of the attribute.  The attributes begin `offset` bytes into
- * the payload. */
-static void copy_attribute(struct nlmsghdr *header, size_t offset, unsigned short type,
-                           void *value, size_t size)
-{
-    struct rtattr *attribute = (void *)((char *)NLMSG_DATA(header) + offset);
-
-    for (long left = (long)NLMSG_PAYLOAD(header, offset); RTA_OK(attribute, left);
-         attribute = RTA_NEXT(attribute, left)) {
-        if (attribute->rta_type == type) {
-            const size_t length = RTA_PAYLOAD(attribute);
-
-            memcpy(value, RTA_DATA(attribute), length < size ? length : size);
-        }
-    }
-}
-
 /* The sum changes only when the server sends, not when the kernel empties the queue. */
-static void add_tcp(struct evidence *evidence, struct nlmsghdr *header)
+static bool add_tcp(const struct ovnha_socket *socket, void *aux)
 {
-    const struct inet_diag_msg *message = NLMSG_DATA(header);
+    struct evidence *evidence = aux;
+    const struct inet_diag_msg *message = socket->message;
     struct tcp_info info = {0};
 
     if (owns(evidence, message->idiag_inode)) {
-        copy_attribute(header, sizeof *message, INET_DIAG_INFO, &info, sizeof info);
+        ovnha_diag_copy_attribute(socket, INET_DIAG_INFO, &info, sizeof info);
         add(&evidence->sent, message->idiag_inode,
             info.tcpi_bytes_acked + message->idiag_wqueue);
         evidence->n_tcp++;
     }
+    return true;
 }
 
 /* A gate sets the modification time of the server's socket when it receives output. */
-static void add_unix_listener(struct evidence *evidence, struct nlmsghdr *header)
+static void add_unix_listener(struct evidence *evidence,
+                              const struct ovnha_socket *socket)
 {
     char name[128] = "", path[sizeof name + 32];
     struct stat status;
 
-    copy_attribute(header, sizeof(struct unix_diag_msg), UNIX_DIAG_NAME, name,
-                   sizeof name - 1);
+    ovnha_diag_copy_attribute(socket, UNIX_DIAG_NAME, name, sizeof name - 1);
     snprintf(path, sizeof path, "/proc/%d/root%s", (int)evidence->pid, name);
     if (name[0] == '/' && stat(path, &status) == 0) {
         add(&evidence->sum, status.st_ino, (uint64_t)status.st_mtime);
@@ -157,83 +131,52 @@ static void add_unix_listener(struct evidence *evidence, struct nlmsghdr *header
 
 /* The kernel does not count the bytes of a Unix socket, but it shows the connections and
  * requests that are waiting.  Only the server can make them fewer. */
-static void add_unix(struct evidence *evidence, struct nlmsghdr *header)
+static bool add_unix(const struct ovnha_socket *socket, void *aux)
 {
-    const struct unix_diag_msg *message = NLMSG_DATA(header);
+    struct evidence *evidence = aux;
+    const struct unix_diag_msg *message = socket->unix_message;
     struct unix_diag_rqlen queues = {0};
 
     if (!owns(evidence, message->udiag_ino)) {
-        return;
+        return true;
     }
-    copy_attribute(header, sizeof *message, UNIX_DIAG_RQLEN, &queues, sizeof queues);
-    if (message->udiag_state == STATE_LISTEN) {
-        add_unix_listener(evidence, header);
+    ovnha_diag_copy_attribute(socket, UNIX_DIAG_RQLEN, &queues, sizeof queues);
+    if (message->udiag_state == OVNHA_TCP_LISTEN) {
+        add_unix_listener(evidence, socket);
         evidence->queued += queues.udiag_rqueue;
     } else {
         evidence->queued += queues.udiag_rqueue > 0;
     }
+    return true;
 }
 
-/* Returns whether the dump continues. */
-static bool add_batch(struct evidence *evidence, int fd)
+static void add_dump(struct evidence *evidence,
+                     const struct ovnha_diag_question *question, ovnha_diag_take *take)
 {
-    _Alignas(struct nlmsghdr) char batch[DUMP_SIZE];
-    ssize_t size = recv(fd, batch, sizeof batch, MSG_DONTWAIT);
-    const bool has_messages = size > 0;
+    int fd;
 
-    for (struct nlmsghdr *header = (void *)batch; NLMSG_OK(header, size);
-         header = NLMSG_NEXT(header, size)) {
-        if (header->nlmsg_type != SOCK_DIAG_BY_FAMILY) {
-            return false;
-        }
-        if (*(const uint8_t *)NLMSG_DATA(header) == AF_UNIX) {
-            add_unix(evidence, header);
-        } else {
-            add_tcp(evidence, header);
-        }
+    if (ovnha_diag_open(&fd, NULL) == OVNHA_OK) {
+        (void)ovnha_diag_put(fd, question, take, evidence);
+        close(fd);
     }
-    return has_messages;
-}
-
-/* See sock_diag(7).  The kernel prepares each batch during the preceding call. */
-static void add_dump(struct evidence *evidence, const void *request, size_t size)
-{
-    const int fd = socket(AF_NETLINK, SOCK_DGRAM | SOCK_CLOEXEC, NETLINK_SOCK_DIAG);
-    struct {
-        struct nlmsghdr header;
-        char request[sizeof(struct inet_diag_req_v2)];
-    } message = {.header = {.nlmsg_len = (uint32_t)NLMSG_LENGTH(size),
-                            .nlmsg_type = SOCK_DIAG_BY_FAMILY,
-                            .nlmsg_flags = NLM_F_REQUEST | NLM_F_DUMP}};
-
-    if (fd < 0) {
-        return;
-    }
-    memcpy(message.request, request, size);
-    for (bool more = send(fd, &message, message.header.nlmsg_len, 0) > 0; more;) {
-        more = add_batch(evidence, fd);
-    }
-    close(fd);
 }
 
 static void add_connections(struct evidence *evidence)
 {
-    const struct unix_diag_req local = {.sdiag_family = AF_UNIX,
-                                        .udiag_states =
-                                            1U << STATE_ESTABLISHED | 1U << STATE_LISTEN,
-                                        .udiag_show = UDIAG_SHOW_NAME | UDIAG_SHOW_RQLEN};
-    struct inet_diag_req_v2 tcp = {.sdiag_family = AF_INET,
-                                   .sdiag_protocol = IPPROTO_TCP,
-                                   .idiag_ext = 1U << (INET_DIAG_INFO - 1),
-                                   .idiag_states =
-                                       1U << STATE_ESTABLISHED | 1U << STATE_CLOSE_WAIT};
+    struct ovnha_diag_question question;
 
     qsort(evidence->sockets, evidence->n_sockets, sizeof *evidence->sockets,
           compare_inodes);
-    add_dump(evidence, &local, sizeof local);
-    add_dump(evidence, &tcp, sizeof tcp);
-    tcp.sdiag_family = AF_INET6;
-    add_dump(evidence, &tcp, sizeof tcp);
+    ovnha_diag_ask_for_unix(&question,
+                            1U << OVNHA_TCP_ESTABLISHED | 1U << OVNHA_TCP_LISTEN,
+                            UDIAG_SHOW_NAME | UDIAG_SHOW_RQLEN);
+    add_dump(evidence, &question, add_unix);
+    ovnha_diag_ask_for(&question, AF_INET, OVNHA_TCP_ESTABLISHED, NLM_F_DUMP);
+    question.request.idiag_states |= 1U << OVNHA_TCP_CLOSE_WAIT;
+    question.request.idiag_ext = 1U << (INET_DIAG_INFO - 1);
+    add_dump(evidence, &question, add_tcp);
+    question.request.sdiag_family = AF_INET6;
+    add_dump(evidence, &question, add_tcp);
 }
 
 /* The peak, so that the limit does not shrink while a computation frees its memory. */

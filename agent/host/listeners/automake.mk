@@ -42,8 +42,6 @@ agent_libagent_la_SOURCES += \
 	agent/host/listeners/return_path.h \
 	agent/host/listeners/run_relay.c \
 	agent/host/listeners/run_relay.h \
-	agent/host/listeners/socket_diag.c \
-	agent/host/listeners/socket_diag.h \
 	agent/host/listeners/stream.c \
 	agent/host/listeners/stream.h
 

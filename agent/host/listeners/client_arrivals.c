@@ -10,7 +10,7 @@
 
 #include "client_sessions.h"
 #include "client_wake.h"
-#include "socket_diag.h"
+#include "libovnha/base/socket_diag.h"
 
 /* The acknowledged bytes that prove a reply.  SYN and FIN count as one each.  A client
  * that fails the TLS handshake still receives the server's certificates, whereas the

@@ -18,8 +18,8 @@
 #include <ovnha/process_handle.h>
 #include <ovnha/text.h>
 
+#include "libovnha/base/socket_diag.h"
 #include "relay_ports.h"
-#include "socket_diag.h"
 
 static unsigned char family_of(const char *address)
 {

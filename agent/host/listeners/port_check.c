@@ -18,8 +18,8 @@
 #include "agent/host/service/gate_process.h"
 #include "agent/host/service/start_settings.h"
 #include "client_wake.h"
+#include "libovnha/base/socket_diag.h"
 #include "libovnha/rules/connections.h"
-#include "socket_diag.h"
 
 /* What is left of a server that has just ended lets go of its port within that. */
 #define LET_GO_MS     1000

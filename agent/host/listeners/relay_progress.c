@@ -12,7 +12,7 @@
 #include "agent/host/service/feeder_process.h"
 #include "libovnha/base/atomic_file.h"
 #include "libovnha/base/server_progress.h"
-#include "socket_diag.h"
+#include "libovnha/base/socket_diag.h"
 #include "stream.h"
 
 /* Between two monitors; more than inactivity probes amount to. */

@@ -14,7 +14,7 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#include "socket_diag.h"
+#include "libovnha/base/socket_diag.h"
 
 /*
  * Which connection it is.

@@ -1,6 +1,6 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-#ifndef OVNHA_AGENT_HOST_SOCKET_DIAG_H
-#define OVNHA_AGENT_HOST_SOCKET_DIAG_H
+#ifndef OVNHA_BASE_SOCKET_DIAG_H
+#define OVNHA_BASE_SOCKET_DIAG_H
 
 #include <stdbool.h>
 #include <stddef.h>
@@ -10,12 +10,13 @@
 #include <arpa/inet.h>
 #include <linux/inet_diag.h>
 #include <linux/netlink.h>
+#include <linux/unix_diag.h>
 
 #include <ovnha/err.h>
 
-/* TCP sockets of this host, as the kernel lists them: sock_diag(7). */
+/* TCP and Unix sockets of this host, as the kernel lists them: sock_diag(7). */
 
-/* These values are from the kernel's net/tcp_states.h. */
+/* These values are from the kernel's net/tcp_states.h.  Unix sockets use them too. */
 #define OVNHA_TCP_ESTABLISHED 1
 #define OVNHA_TCP_FIN_WAIT1   4
 #define OVNHA_TCP_CLOSE_WAIT  8
@@ -24,18 +25,26 @@
 
 struct ovnha_diag_question {
     struct nlmsghdr header;
-    struct inet_diag_req_v2 request;
+    union {
+        struct inet_diag_req_v2 request;
+        struct unix_diag_req unix_request;
+    };
 };
 
 /* For sockets in `tcp_state`; the caller adds ports, addresses or attributes.  `flags`:
  * NLM_F_DUMP for all that fit, 0 for one. */
 void ovnha_diag_ask_for(struct ovnha_diag_question *question, unsigned char family,
                         int tcp_state, unsigned flags);
+/* For all Unix sockets in the bit mask `states`, with the UDIAG_SHOW_* attributes. */
+void ovnha_diag_ask_for_unix(struct ovnha_diag_question *question, unsigned states,
+                             unsigned show);
 
 enum ovnha_result ovnha_diag_open(int *fd, struct ovnha_err *err) OVNHA_MUST_USE;
 
+/* A Unix socket has only `unix_message` and `size`. */
 struct ovnha_socket {
     const struct inet_diag_msg *message;
+    const struct unix_diag_msg *unix_message;
     size_t size; /* of that, with its attributes */
     char local[INET6_ADDRSTRLEN], remote[INET6_ADDRSTRLEN];
     uint16_t local_port, remote_port;
@@ -56,6 +65,9 @@ void ovnha_diag_take_closed(int fd, ovnha_diag_take *take, void *aux);
 /* The attribute `type`, such as INET_DIAG_INFO, if it has at least `size` bytes. */
 const void *ovnha_diag_attribute(const struct ovnha_socket *socket, unsigned short type,
                                  size_t size);
+/* Copies at most `size` bytes of the attribute, if the socket has it. */
+void ovnha_diag_copy_attribute(const struct ovnha_socket *socket, unsigned short type,
+                               void *value, size_t size);
 
 /* The number by which process `pid` knows the socket `inode`; -1: it does not have it. */
 int ovnha_diag_descriptor(pid_t pid, uint32_t inode);

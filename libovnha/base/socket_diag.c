@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Questions to the kernel about TCP sockets. */
+/* Questions to the kernel about TCP and Unix sockets. */
 #include "socket_diag.h"
 
 #include <dirent.h>
@@ -37,6 +37,17 @@ void ovnha_diag_ask_for(struct ovnha_diag_question *question, unsigned char fami
     question->request.id.idiag_cookie[1] = INET_DIAG_NOCOOKIE;
 }
 
+void ovnha_diag_ask_for_unix(struct ovnha_diag_question *question, unsigned states,
+                             unsigned show)
+{
+    *question = (struct ovnha_diag_question){
+        .header = {.nlmsg_len = NLMSG_LENGTH(sizeof question->unix_request),
+                   .nlmsg_type = SOCK_DIAG_BY_FAMILY,
+                   .nlmsg_flags = NLM_F_REQUEST | NLM_F_DUMP},
+        .unix_request = {
+            .sdiag_family = AF_UNIX, .udiag_states = states, .udiag_show = show}};
+}
+
 enum ovnha_result ovnha_diag_open(int *fd, struct ovnha_err *err)
 {
     const struct timeval limit = {.tv_usec = ANSWER_MS * 1000L};
@@ -49,6 +60,33 @@ enum ovnha_result ovnha_diag_open(int *fd, struct ovnha_err *err)
     return OVNHA_OK;
 }
 
+static bool read_addresses(struct ovnha_socket *socket)
+{
+    const struct inet_diag_msg *message = socket->message;
+
+    socket->local_port = ntohs(message->id.idiag_sport);
+    socket->remote_port = ntohs(message->id.idiag_dport);
+    return inet_ntop(message->idiag_family, message->id.idiag_src, socket->local,
+                     sizeof socket->local) &&
+           inet_ntop(message->idiag_family, message->id.idiag_dst, socket->remote,
+                     sizeof socket->remote);
+}
+
+/* Both kinds of message begin with the address family. */
+static bool read_socket(struct nlmsghdr *header, struct ovnha_socket *socket)
+{
+    *socket = (struct ovnha_socket){.size = NLMSG_PAYLOAD(header, 0)};
+    if (header->nlmsg_type != SOCK_DIAG_BY_FAMILY || socket->size == 0) {
+        return false;
+    }
+    if (*(const uint8_t *)NLMSG_DATA(header) == AF_UNIX) {
+        socket->unix_message = NLMSG_DATA(header);
+        return socket->size >= sizeof *socket->unix_message;
+    }
+    socket->message = NLMSG_DATA(header);
+    return socket->size >= sizeof *socket->message && read_addresses(socket);
+}
+
 /* One datagram.  *more says whether another one is to come. */
 static int take_datagram(struct nlmsghdr *header, int size, ovnha_diag_take *take,
                          void *aux, bool *more)
@@ -59,20 +97,9 @@ static int take_datagram(struct nlmsghdr *header, int size, ovnha_diag_take *tak
             return -((const struct nlmsgerr *)NLMSG_DATA(header))->error;
         }
         *more = (header->nlmsg_flags & NLM_F_MULTI) && header->nlmsg_type != NLMSG_DONE;
-        const struct inet_diag_msg *message = NLMSG_DATA(header);
-        struct ovnha_socket socket = {.message = message,
-                                      .size = NLMSG_PAYLOAD(header, 0)};
+        struct ovnha_socket socket;
 
-        if (header->nlmsg_type != SOCK_DIAG_BY_FAMILY || socket.size < sizeof *message ||
-            !inet_ntop(message->idiag_family, message->id.idiag_src, socket.local,
-                       sizeof socket.local) ||
-            !inet_ntop(message->idiag_family, message->id.idiag_dst, socket.remote,
-                       sizeof socket.remote)) {
-            continue;
-        }
-        socket.local_port = ntohs(message->id.idiag_sport);
-        socket.remote_port = ntohs(message->id.idiag_dport);
-        if (take && !take(&socket, aux)) {
+        if (take && read_socket(header, &socket) && !take(&socket, aux)) {
             *more = false;
             return 0;
         }
@@ -87,7 +114,7 @@ int ovnha_diag_put(int fd, const struct ovnha_diag_question *question,
     int errnum = 0;
     _Alignas(struct nlmsghdr) char answer[ANSWER_SIZE];
 
-    if (send(fd, question, sizeof *question, 0) < 0) {
+    if (send(fd, question, question->header.nlmsg_len, 0) < 0) {
         return errno;
     }
     while (more && !errnum) {
@@ -134,19 +161,42 @@ void ovnha_diag_take_closed(int fd, ovnha_diag_take *take, void *aux)
     }
 }
 
-const void *ovnha_diag_attribute(const struct ovnha_socket *socket, unsigned short type,
-                                 size_t size)
+static const struct rtattr *find_attribute(const struct ovnha_socket *socket,
+                                           unsigned short type)
 {
-    const size_t offset = NLMSG_ALIGN(sizeof *socket->message);
-    const struct rtattr *one = (const void *)((const char *)socket->message + offset);
+    const char *message = socket->message ? (const char *)socket->message
+                                          : (const char *)socket->unix_message;
+    const size_t offset = NLMSG_ALIGN(socket->message ? sizeof *socket->message
+                                                      : sizeof *socket->unix_message);
+    const struct rtattr *one = (const void *)(message + offset);
 
     for (int left = (int)(socket->size - offset); RTA_OK(one, left);
          one = RTA_NEXT(one, left)) {
-        if (one->rta_type == type && RTA_PAYLOAD(one) >= size) {
-            return RTA_DATA(one);
+        if (one->rta_type == type) {
+            return one;
         }
     }
     return NULL;
+}
+
+const void *ovnha_diag_attribute(const struct ovnha_socket *socket, unsigned short type,
+                                 size_t size)
+{
+    const struct rtattr *found = find_attribute(socket, type);
+
+    return found && RTA_PAYLOAD(found) >= size ? RTA_DATA(found) : NULL;
+}
+
+void ovnha_diag_copy_attribute(const struct ovnha_socket *socket, unsigned short type,
+                               void *value, size_t size)
+{
+    const struct rtattr *found = find_attribute(socket, type);
+
+    if (found) {
+        const size_t length = RTA_PAYLOAD(found);
+
+        memcpy(value, RTA_DATA(found), length < size ? length : size);
+    }
 }
 
 int ovnha_diag_descriptor(pid_t pid, uint32_t inode)

@@ -231,9 +231,12 @@ class Relay(Node):
         return {row["name"]: row["_version"] for row in rows}
 
     def lose_source(self):
+        """Repeats the command, because a connection that the server has not accepted yet survives it."""
+        def disconnect():
+            self.feeder.active.ctl("ovsdb-server/reconnect")
+            return self.feeder.status()["state"] == "idle"
         os.unlink(self.address)
-        self.feeder.active.ctl("ovsdb-server/reconnect")
-        self.feeder.until(lambda status: status["state"] == "idle")
+        wait_for(disconnect)
 
     def find_source(self, active):
         self.feeder.active = active

@@ -51,6 +51,7 @@ unit_tests = \
 	tests/unit/test_execute_at_once \
 	tests/unit/test_fallback_rule \
 	tests/unit/test_file_integrity \
+	tests/unit/test_file_repair \
 	tests/unit/test_group \
 	tests/unit/test_guard_config \
 	tests/unit/test_hands_off \

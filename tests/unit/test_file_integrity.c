@@ -239,6 +239,14 @@ static void a_read_error_is_damage(void **state)
                      OVNHA_INTEGRITY_DAMAGED);
 }
 
+static void the_checkpoint_covers_only_a_synced_last_record(void **state)
+{
+    (void)state;
+    assert_false(judge().ends_as_noted);
+    length = offsets[N_SYNCED];
+    assert_true(judge().ends_as_noted);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -252,6 +260,8 @@ int main(void)
         cmocka_unit_test_setup(notes_without_a_chain, with_notes),
         cmocka_unit_test_setup(only_a_short_end_is_torn_without_notes, without_notes),
         cmocka_unit_test_setup(a_read_error_is_damage, with_notes),
+        cmocka_unit_test_setup(the_checkpoint_covers_only_a_synced_last_record,
+                               with_notes),
     };
 
     return cmocka_run_group_tests_name("file_integrity", tests, NULL, NULL);

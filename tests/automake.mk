@@ -152,6 +152,7 @@ unit_tests = \
 	tests/unit/test_upkeep \
 	tests/unit/test_vip \
 	tests/unit/test_watch \
+	tests/unit/test_weak_refs \
 	tests/unit/test_withdrawal \
 	tests/unit/test_worker \
 	tests/unit/test_xml

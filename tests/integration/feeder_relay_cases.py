@@ -324,4 +324,17 @@ def a_relay_reloads_if_the_target_of_a_dangling_reference_returns(lab):
     assert_equal_dumps(relay, second)
 
 
+@case
+def a_relay_reloads_if_that_target_returns_during_a_session(lab):
+    active, _ = lab.pair(schema=LINKED_SCHEMA)
+    active.write(*hold("held"))
+    relay = Relay(lab, active)
+    leave_dangling(active, "held")
+    wait_for(lambda: "held" not in relay.names())
+    before = relay.versions()
+    active.write(put("held"))
+    wait_for(lambda: "held" in relay.names())
+    assert relay.versions()["common"] != before["common"], "the relay has not reloaded"
+
+
 main()

@@ -106,8 +106,10 @@ unit_tests = \
 	tests/unit/test_proxy \
 	tests/unit/test_resident_placement \
 	tests/unit/test_resident_policy \
+	tests/unit/test_resident_ports \
 	tests/unit/test_resident_promote \
 	tests/unit/test_resident_read_only \
+	tests/unit/test_resident_readiness \
 	tests/unit/test_resident_record \
 	tests/unit/test_resident_rest \
 	tests/unit/test_resident_unbroken \
@@ -232,6 +234,8 @@ tests_unit_test_resident_clients_SOURCES = tests/unit/test_resident_clients.c $(
 tests_unit_test_resident_handover_SOURCES = tests/unit/test_resident_handover.c $(neighbours)
 tests_unit_test_resident_placement_SOURCES = tests/unit/test_resident_placement.c $(neighbours)
 tests_unit_test_resident_policy_SOURCES = tests/unit/test_resident_policy.c $(neighbours)
+tests_unit_test_resident_ports_SOURCES = tests/unit/test_resident_ports.c $(neighbours)
+tests_unit_test_resident_readiness_SOURCES = tests/unit/test_resident_readiness.c $(neighbours)
 tests_unit_test_resident_promote_SOURCES = tests/unit/test_resident_promote.c $(neighbours)
 tests_unit_test_resident_read_only_SOURCES = tests/unit/test_resident_read_only.c $(facts_text) $(neighbours)
 tests_unit_test_resident_unbroken_SOURCES = tests/unit/test_resident_unbroken.c $(neighbours)

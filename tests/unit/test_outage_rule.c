@@ -85,6 +85,23 @@ static void a_promoted_node_waits_for_the_network(void **state)
     assert_verdict(MAY_MOVE);
 }
 
+/* The replicas could not connect to the next active node. */
+static void a_tls_failure_on_any_port_keeps_the_role(void **state)
+{
+    (void)state;
+    port[1] = (struct ovnha_port_use){.fault = OVNHA_FAULT_TLS, .was_used = true};
+    assert_verdict(STAY_TLS);
+}
+
+static void a_diagnosed_fault_does_not_wait_for_the_network(void **state)
+{
+    (void)state;
+    facts.is_new = true;
+    facts.was_reached = false;
+    port[0].fault = OVNHA_FAULT_DIAGNOSED;
+    assert_verdict(MAY_MOVE);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -96,6 +113,8 @@ int main(void)
         cmocka_unit_test_setup(an_unused_port_does_not_disturb_the_clients_of_another,
                                set_up),
         cmocka_unit_test_setup(a_promoted_node_waits_for_the_network, set_up),
+        cmocka_unit_test_setup(a_tls_failure_on_any_port_keeps_the_role, set_up),
+        cmocka_unit_test_setup(a_diagnosed_fault_does_not_wait_for_the_network, set_up),
     };
 
     return cmocka_run_group_tests_name("outage rule", tests, NULL, NULL);

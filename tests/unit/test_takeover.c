@@ -146,6 +146,31 @@ static void an_impediment_hides_its_consequences(void **state)
                         "is banned");
 }
 
+static void a_second_motive_does_not_discard_the_successor(void **state)
+{
+    (void)state;
+    facts.must_stay = true;
+    score_with(OVNHA_IS_UNWRITABLE | OVNHA_FAILED_CLIENTS, OVNHA_LACKS_RELAY);
+    assert_int_equal(ovnha_takeover_decide(&facts).successor, 0);
+}
+
+/* Otherwise both nodes would give way, and neither would be promoted. */
+static void a_failed_promotion_does_not_give_way_to_a_simultaneous_one(void **state)
+{
+    (void)state;
+    facts.score = OVNHA_SCORE_PREFERRED;
+    facts.self.failed_turn = facts.peer[0].failed_turn = 1;
+    assert_int_equal(score_with(OVNHA_FAILED_PROMOTION, OVNHA_FAILED_PROMOTION),
+                     facts.score);
+}
+
+static void an_unwritable_node_gives_way_to_one_whose_promotion_has_failed(void **state)
+{
+    (void)state;
+    facts.peer[0].failed_turn = 1;
+    assert_int_equal(score_with(OVNHA_IS_UNWRITABLE, OVNHA_FAILED_PROMOTION), NEVER);
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -163,6 +188,11 @@ int main(void)
         cmocka_unit_test_setup(a_failed_promotion_gives_way_to_any_that_failed_earlier,
                                set_up),
         cmocka_unit_test_setup(an_impediment_hides_its_consequences, set_up),
+        cmocka_unit_test_setup(a_second_motive_does_not_discard_the_successor, set_up),
+        cmocka_unit_test_setup(a_failed_promotion_does_not_give_way_to_a_simultaneous_one,
+                               set_up),
+        cmocka_unit_test_setup(
+            an_unwritable_node_gives_way_to_one_whose_promotion_has_failed, set_up),
     };
 
     return cmocka_run_group_tests_name("takeover", tests, NULL, NULL);

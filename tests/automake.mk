@@ -112,6 +112,7 @@ unit_tests = \
 	tests/unit/test_resident_readiness \
 	tests/unit/test_resident_record \
 	tests/unit/test_resident_rest \
+	tests/unit/test_resident_standby \
 	tests/unit/test_resident_unbroken \
 	tests/unit/test_role \
 	tests/unit/test_role_change \
@@ -238,6 +239,7 @@ tests_unit_test_resident_ports_SOURCES = tests/unit/test_resident_ports.c $(neig
 tests_unit_test_resident_readiness_SOURCES = tests/unit/test_resident_readiness.c $(neighbours)
 tests_unit_test_resident_promote_SOURCES = tests/unit/test_resident_promote.c $(neighbours)
 tests_unit_test_resident_read_only_SOURCES = tests/unit/test_resident_read_only.c $(facts_text) $(neighbours)
+tests_unit_test_resident_standby_SOURCES = tests/unit/test_resident_standby.c $(neighbours)
 tests_unit_test_resident_unbroken_SOURCES = tests/unit/test_resident_unbroken.c $(neighbours)
 # The replication protocol and its lag rule, under every ordering of events.
 model_tests = \

@@ -95,6 +95,7 @@ unit_tests = \
 	tests/unit/test_replace \
 	tests/unit/test_replace_stream \
 	tests/unit/test_resident_clients \
+	tests/unit/test_resident_disks \
 	tests/unit/test_resident_handover \
 	tests/unit/test_clients \
 	tests/unit/test_client_stall \
@@ -240,6 +241,7 @@ tests_unit_test_resident_readiness_SOURCES = tests/unit/test_resident_readiness.
 tests_unit_test_resident_promote_SOURCES = tests/unit/test_resident_promote.c $(neighbours)
 tests_unit_test_resident_read_only_SOURCES = tests/unit/test_resident_read_only.c $(facts_text) $(neighbours)
 tests_unit_test_resident_standby_SOURCES = tests/unit/test_resident_standby.c $(neighbours)
+tests_unit_test_resident_disks_SOURCES = tests/unit/test_resident_disks.c $(neighbours)
 tests_unit_test_resident_unbroken_SOURCES = tests/unit/test_resident_unbroken.c $(neighbours)
 # The replication protocol and its lag rule, under every ordering of events.
 model_tests = \

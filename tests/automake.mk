@@ -149,6 +149,7 @@ unit_tests = \
 	tests/unit/test_tail \
 	tests/unit/test_takeover \
 	tests/unit/test_task \
+	tests/unit/test_temporary \
 	tests/unit/test_text \
 	tests/unit/test_tls_versions \
 	tests/unit/test_units \
@@ -180,6 +181,7 @@ tests_unit_test_quorum_LDADD = $(LDADD) $(GROUP_LIBS)
 tests_unit_test_hands_off_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS)
 tests_unit_test_crm_mon_LDADD = agent/libhelper.la agent/libagent.la libovnha/libcore.la \
 	$(LIBXML_LIBS) $(JANSSON_LIBS) $(COROSYNC_LIBS) $(CMOCKA_LIBS)
+tests_unit_test_temporary_LDADD = cli/libcli.la $(LDADD)
 tests_unit_test_http_LDADD = cli/libcli.la $(LDADD)
 tests_unit_test_overview_fold_SOURCES = tests/unit/test_overview_fold.c tests/unit/overview_text.h
 tests_unit_test_overview_fold_LDADD = cli/libcli.la $(LDADD)

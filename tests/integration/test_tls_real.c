@@ -12,11 +12,13 @@
 
 #include <cmocka.h>
 
+#include <ovnha/daemon.h>
 #include <ovnha/spawn.h>
 
 #include "agent/host/checks/tls_check.h"
 #include "agent/host/checks/tls_renewal.h"
 #include "agent/host/listeners/client_probe.h"
+#include "tests/lib/mock.h"
 
 #define DAY 86400
 
@@ -196,6 +198,68 @@ static void a_rejection_is_recognized_without_its_alert(void **state)
     }
 }
 
+/*
+ * Renewal.  A process loads a file when that gets a new modification time.
+ */
+
+static const char *during_check; /* a script that runs once, or NULL */
+
+MOCK(enum ovnha_result, ovnha_daemon_look, const struct ovnha_daemon_paths *paths,
+     struct ovnha_daemon *daemon, struct ovnha_err *err)
+{
+    (void)paths;
+    (void)err;
+    *daemon = (struct ovnha_daemon){.pid = getpid()};
+    return OVNHA_OK;
+}
+
+MOCK(bool, ovnha_tls_key_matches, const struct ovnha_tls_files *tls, ovnha_msec deadline)
+{
+    if (during_check) {
+        shell(during_check);
+        during_check = NULL;
+    }
+    return real_ovnha_tls_key_matches(tls, deadline);
+}
+
+static bool renewal_touches(const char *path)
+{
+    static const struct ovnha_tls_files tls = {"used.key", "used.pem", "used-ca.pem"};
+    const struct ovnha_tls_process process = {
+        .pidfile = "./used.pid", .tls = &tls, .concerns = OVNHA_TLS_ANY_DEFECT};
+    const int64_t before = ovnha_tls_modified_at(path);
+
+    ovnha_tls_renew(&process, later());
+    return ovnha_tls_modified_at(path) != before;
+}
+
+static int start_process(void **state)
+{
+    (void)state;
+    shell("cp a.key used.key; cp a.pem used.pem; cp all.pem used-ca.pem; touch used.pid");
+    assert_false(renewal_touches("used.key"));
+    return 0;
+}
+
+static void a_certificate_that_arrives_during_the_check_is_not_loaded(void **state)
+{
+    (void)state;
+    shell("cp deep.pem used.pem");
+    during_check = "cp server.pem used.pem";
+    assert_false(renewal_touches("used.key"));
+    shell("cp deep.pem used.pem");
+    assert_true(renewal_touches("used.key"));
+}
+
+static void a_truncated_ca_file_is_not_loaded(void **state)
+{
+    (void)state;
+    shell("truncate -s 100 used-ca.pem");
+    assert_false(renewal_touches("used-ca.pem"));
+    shell("cp -p root.pem used-ca.pem");
+    assert_true(renewal_touches("used-ca.pem"));
+}
+
 int main(void)
 {
     const struct CMUnitTest tests[] = {
@@ -203,6 +267,9 @@ int main(void)
         cmocka_unit_test(defects_are_those_that_a_peer_finds),
         cmocka_unit_test(expiry_is_that_of_the_certificate_in_use),
         cmocka_unit_test(a_rejection_is_recognized_without_its_alert),
+        cmocka_unit_test_setup(a_certificate_that_arrives_during_the_check_is_not_loaded,
+                               start_process),
+        cmocka_unit_test_setup(a_truncated_ca_file_is_not_loaded, start_process),
     };
 
     return cmocka_run_group_tests(tests, make_certificates, remove_certificates);

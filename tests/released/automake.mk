@@ -38,6 +38,7 @@ released_scripts = \
 	tests/released/test_released_policy.sh
 TESTS += $(released_scripts)
 EXTRA_DIST += $(released_scripts) \
+	tests/released/0.2.0/daemon-messages \
 	tests/released/0.2.0/host \
 	tests/released/0.2.0/include \
 	tests/released/0.2.0/interface \
@@ -50,11 +51,13 @@ EXTRA_DIST += $(released_scripts) \
 	tests/released/0.2.0/policy/raft-member.case \
 	tests/released/0.2.0/policy/two-databases-astray-separately.case \
 	tests/released/0.2.0/symbols \
+	tests/released/0.3.0/daemon-messages \
 	tests/released/0.3.0/host \
 	tests/released/0.3.0/interface \
 	tests/released/0.3.0/policy/gate-outlives-its-server.case \
 	tests/released/0.3.0/policy/unguarded-beside-guarded.case \
 	tests/released/0.3.0/wire \
+	tests/released/0.4.0/daemon-messages \
 	tests/released/0.4.0/feeder-messages \
 	tests/released/0.4.0/host \
 	tests/released/0.4.0/interface \
@@ -63,10 +66,12 @@ EXTRA_DIST += $(released_scripts) \
 	tests/released/0.4.0/policy/northd-in-trouble.case \
 	tests/released/0.4.0/policy/restart-in-place.case \
 	tests/released/0.4.0/policy/restart-replica.case \
+	tests/released/0.5.0/daemon-messages \
 	tests/released/0.5.0/host \
 	tests/released/0.5.0/interface \
 	tests/released/0.5.0/policy/forgotten-source.case \
 	tests/released/README.md \
+	tests/released/daemon-messages \
 	tests/released/host \
 	tests/released/include \
 	tests/released/interface \
@@ -77,9 +82,11 @@ EXTRA_DIST += $(released_scripts) \
 	tests/released/versions
 
 if HAVE_CMOCKA
-released_tests = tests/released/test_released_feeder tests/released/test_released_files
+released_tests = tests/released/test_released_feeder tests/released/test_released_files \
+	tests/released/test_released_messages
 check_PROGRAMS += $(released_tests)
 TESTS += $(released_tests)
 tests_released_test_released_feeder_CFLAGS = $(feeder_libfeeder_la_CFLAGS)
 tests_released_test_released_feeder_LDADD = $(feeder_libs) $(CMOCKA_LIBS)
+tests_released_test_released_messages_SOURCES = tests/released/test_released_messages.c $(neighbours)
 endif

@@ -1,0 +1,319 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Replays the messages of each release's daemons to the present daemon.  A member that
+ * a release does not send must have the default in doc/development/messages.md. */
+#include <limits.h>
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stddef.h>
+#include <stdint.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#include "agent/state/role_change.h"
+#include "libovnha/base/json_member.h"
+#include "tests/lib/neighbours.h"
+
+#define SELF "node3"
+
+static struct resident *r;
+static const struct ovnha_group_callbacks *callbacks;
+static json_t *sent; /* the daemon's last heartbeat */
+static unsigned n_obeyed;
+
+/*
+ * The daemon's environment.
+ */
+
+static enum ovnha_result group_join(const struct ovnha_provider *p, const char *name,
+                                    const struct ovnha_group_callbacks *given, void *aux,
+                                    struct ovnha_group **group, struct ovnha_err *err)
+{
+    static struct ovnha_group own = {.self = 3, .fd = -1};
+
+    (void)p;
+    (void)name;
+    (void)aux;
+    (void)err;
+    callbacks = given;
+    *group = &own;
+    return OVNHA_OK;
+}
+
+static void group_try_send(struct ovnha_group *group, json_t *message)
+{
+    (void)group;
+    json_decref(sent);
+    sent = message;
+}
+
+int32_t qb_loop_poll_add(qb_loop_t *l, enum qb_loop_priority p, int32_t fd,
+                         int32_t events, void *data, qb_loop_poll_dispatch_fn dispatch_fn)
+{
+    (void)l;
+    (void)p;
+    (void)fd;
+    (void)events;
+    (void)data;
+    (void)dispatch_fn;
+    return 0;
+}
+
+MOCK(ovnha_msec, ovnha_now, void)
+{
+    return 1000;
+}
+
+MOCK(json_t *, ovnha_resident_answer_to_json, const struct resident *resident)
+{
+    (void)resident;
+    return json_null();
+}
+
+MOCK(void, ovnha_resident_learn_name, struct resident *resident, uint32_t nodeid,
+     const char *name)
+{
+    (void)resident;
+    (void)nodeid;
+    (void)name;
+}
+
+MOCK(void, ovnha_resident_obey_record, struct resident *resident,
+     const struct ovnha_repl_state *record, bool served)
+{
+    (void)resident;
+    (void)record;
+    (void)served;
+    n_obeyed++;
+}
+
+/*
+ * What the daemon must have read.  An absent member is false, 0 or empty.
+ */
+
+#define assert_flag(VALUE, JSON, KEY)                                                    \
+    assert_int_equal(!!(VALUE), json_is_true(json_object_get(JSON, KEY)))
+#define assert_number(VALUE, JSON, KEY)                                                  \
+    assert_int_equal(VALUE, json_integer_value(json_object_get(JSON, KEY)))
+#define assert_text(VALUE, JSON, KEY)                                                    \
+    assert_string_equal(VALUE, ovnha_json_string_or_empty(JSON, KEY))
+
+static void check_required_state(const struct resident_peer *peer, const json_t *state)
+{
+    assert_text(peer->state.node, state, "node");
+    assert_flag(peer->stopped, state, "stopped");
+    assert_flag(peer->state.unbroken, state, "unbroken");
+    assert_flag(peer->looked, state, "looked");
+    assert_flag(peer->report.populated, state, "populated");
+    assert_text(peer->report.content, state, "content");
+    assert_text(peer->state.attachment, state, "attachment");
+    assert_text(peer->state.confirmed, state, "confirmed");
+    assert_text(peer->barrier, state, "barrier");
+    assert_text(peer->barrier_seen, state, "barrier-seen");
+    assert_text(peer->completed, state, "completed");
+    assert_int_equal(peer->tails.known,
+                     json_array_size(json_object_get(state, "tails")) > 0);
+}
+
+static void check_optional_state(const struct resident_peer *peer, const json_t *state)
+{
+    assert_flag(peer->report.candidate, state, "candidate");
+    assert_text(peer->version, state, "version");
+    assert_text(peer->report.unreadable, state, "unreadable");
+    assert_text(peer->state.id, state, "member");
+    assert_flag(peer->state.leaves, state, peer->stopped ? "stopped" : "leaving");
+    assert_flag(peer->offered, state, "offered");
+    assert_flag(peer->impediments & OVNHA_IS_UNWRITABLE, state, "unwritable");
+    assert_flag(peer->report.kept_power, state, "kept-power");
+    assert_flag(peer->ranks_lagging, state, "ranks-lagging");
+    assert_flag(peer->impediments & OVNHA_LACKS_CARRIER, state, "no-carrier");
+    assert_flag(peer->answers_feeders, state, "answers-feeders");
+    assert_flag(peer->impediments & OVNHA_IS_NOT_READY, state, "not-ready");
+    assert_text(peer->drained.barrier, json_object_get(state, "drained"), "barrier");
+    assert_flag(peer->state.has_failed_disk, state, "state-failed");
+    if (!json_object_get(state, "votes")) {
+        assert_flag(!peer->votes, state, "unwritable");
+    }
+}
+
+static void check_beat(const struct resident_peer_beat *read, const json_t *beat)
+{
+    const json_t *lag = json_object_get(beat, "lag");
+    const json_t *stream = json_array_get(json_object_get(beat, "streams"), 0);
+
+    assert_flag(read->serves, beat, "serves");
+    assert_string_equal(read->stream[0].name,
+                        json_string_value(json_array_get(stream, 0)));
+    assert_int_equal(read->stream[0].read, json_integer_value(json_array_get(stream, 1)));
+    assert_int_equal(read->measures, json_object_get(lag, SELF) != NULL);
+    assert_number(read->lag_ms, lag, SELF);
+    assert_flag(read->ineligible, beat, "ineligible");
+    assert_number(read->failed_turn, beat, "failed");
+    assert_flag(read->gated, beat, "gated");
+    assert_flag(read->northd_cold, beat, "northd-cold");
+    assert_int_equal(
+        read->listeners.port[0] != 0,
+        json_string_length(json_array_get(json_object_get(beat, "listeners"), 0)) > 0);
+    assert_flag(read->busy_at, beat, "busy");
+    assert_flag(read->outdated, json_object_get(beat, "outdated"), SELF);
+    assert_number(read->failure, beat, "failure");
+    assert_flag(read->storing_until, beat, "storing");
+}
+
+static void check_reach(size_t p, const json_t *reach)
+{
+    static const struct resident_port port = {.method = "tcp:192.0.2.10:6642"};
+    const json_t *entry = json_object_get(json_object_get(reach, "ports"), port.method);
+    struct ovnha_witness witness;
+    const char *error;
+
+    assert_int_equal(ovnha_reports_witness(r, p, &port, &witness, &error), entry != NULL);
+    assert_text(entry ? ovnha_reach_name(witness.reach) : "", entry, "reach");
+    assert_number(ovnha_reachability_peer_trial(r, p).turn, reach, "turn");
+}
+
+/*
+ * The replay.
+ */
+
+static size_t find_peer(uint32_t nodeid)
+{
+    size_t p = 0;
+
+    while (p < ovnha_peers_count(r) && ovnha_peers_at(r, p)->nodeid != nodeid) {
+        p++;
+    }
+    assert_true(p < ovnha_peers_count(r));
+    return p;
+}
+
+static void replay_state(uint32_t nodeid, json_t *message)
+{
+    n_obeyed = 0;
+    callbacks->message(nodeid, message, r);
+    assert_int_equal(n_obeyed, 1);
+    check_required_state(ovnha_peers_at(r, find_peer(nodeid)), message);
+    check_optional_state(ovnha_peers_at(r, find_peer(nodeid)), message);
+}
+
+static void replay_beat(uint32_t nodeid, json_t *message)
+{
+    const json_t *beat = json_object_get(message, "beat");
+    const size_t p = find_peer(nodeid);
+
+    r->peers->peer[p].beat = (struct resident_peer_beat){.serves = false};
+    callbacks->message(nodeid, message, r);
+    check_beat(&r->peers->peer[p].beat, beat);
+    check_reach(p, json_object_get(beat, "reach"));
+}
+
+static void replay_ask(uint32_t nodeid, json_t *message)
+{
+    json_int_t number;
+
+    callbacks->message(nodeid, message, r);
+    assert_int_equal(json_unpack(sent, "{s:{s:I}}", "answer", "number", &number), 0);
+    assert_number(number, json_object_get(message, "ask"), "number");
+}
+
+static void replay_line(const char *line)
+{
+    char *text;
+    const uint32_t nodeid = (uint32_t)strtoul(line, &text, 10);
+    json_t *message = json_loads(text, 0, NULL);
+    json_t *news = json_object_get(message, "role-change");
+    struct ovnha_role_change change;
+
+    if (news) {
+        assert_true(ovnha_role_change_parse(news, &change));
+    } else if (json_object_get(message, "ask")) {
+        replay_ask(nodeid, message);
+    } else if (json_object_get(message, "beat")) {
+        replay_beat(nodeid, message);
+    } else {
+        replay_state(nodeid, message);
+    }
+    json_decref(message);
+}
+
+static void replay(const char *directory)
+{
+    char path[PATH_MAX], line[8192];
+
+    snprintf(path, sizeof path, "%s/tests/released/%s/daemon-messages",
+             getenv("OVNHA_SRCDIR"), directory);
+    FILE *file = fopen(path, "re");
+
+    assert_non_null(file);
+    while (fgets(line, sizeof line, file)) {
+        if (line[0] != '#') {
+            replay_line(line);
+        }
+    }
+    fclose(file);
+    assert_int_equal(ovnha_peers_count(r), 2);
+}
+
+static int set_up(void **state)
+{
+    r = *state = new_resident(SELF);
+    r->core->context.params.settings = r->instance->facts.settings;
+    fake_provider.group_join = group_join;
+    fake_provider.group_try_send = group_try_send;
+    assert_int_equal(ovnha_resident_join(r, NULL), OVNHA_OK);
+    return 0;
+}
+
+static int tear_down(void **state)
+{
+    for (size_t p = 0; p < ovnha_peers_count(r); p++) {
+        callbacks->left(ovnha_peers_at(r, p)->nodeid, r);
+    }
+    json_decref(sent);
+    sent = NULL;
+    return free_resident(state);
+}
+
+static void messages_of_0_1_0(void **state)
+{
+    (void)state;
+    replay(".");
+}
+
+static void messages_of_0_2_0(void **state)
+{
+    (void)state;
+    replay("0.2.0");
+}
+
+static void messages_of_0_3_0(void **state)
+{
+    (void)state;
+    replay("0.3.0");
+}
+
+static void messages_of_0_4_0(void **state)
+{
+    (void)state;
+    replay("0.4.0");
+}
+
+static void messages_of_0_5_0(void **state)
+{
+    (void)state;
+    replay("0.5.0");
+}
+
+#define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
+
+int main(void)
+{
+    const struct CMUnitTest tests[] = {
+        TEST(messages_of_0_1_0), TEST(messages_of_0_2_0), TEST(messages_of_0_3_0),
+        TEST(messages_of_0_4_0), TEST(messages_of_0_5_0),
+    };
+
+    return cmocka_run_group_tests_name("released messages", tests, NULL, NULL);
+}

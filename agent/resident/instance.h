@@ -111,7 +111,7 @@ void ovnha_instance_warm_northd(struct resident *r);
 
 /* Lets the ovn-northd of a replica wait for its lock. */
 
-enum ovnha_northd_custody ovnha_standby_custody(const struct resident *r);
+bool ovnha_standby_controls_northd(const struct resident *r);
 /* A promotion has stopped replication, and is about to make the servers writable. */
 void ovnha_standby_check_promotion(struct resident *r);
 /* For every group message.  `is_prepare`: it announces a switchover to this node. */

@@ -328,6 +328,25 @@ static void it_is_killed_after_a_failed_promotion(void **state)
     assert_actions("STOP KILL pause close");
 }
 
+static void it_is_frozen_while_the_daemon_holds_the_lock(void **state)
+{
+    (void)state;
+    confirm_pause();
+    assert_true(ovnha_standby_controls_northd(r));
+    begin_promotion();
+    assert_actions("resume STOP");
+    end_promotion(true);
+    assert_actions("CONT close");
+}
+
+static void a_new_daemon_continues_it_on_the_active_node(void **state)
+{
+    (void)state;
+    r->instance->standby.pid = 0;
+    end_promotion(true);
+    assert_actions("close CONT");
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 int main(void)
@@ -342,6 +361,8 @@ int main(void)
         TEST(a_write_of_another_northd_forces_a_recompute),
         TEST(a_write_that_is_unread_at_the_promotion_forces_a_recompute),
         TEST(it_continues_without_a_recompute_after_the_promotion),
+        TEST(it_is_frozen_while_the_daemon_holds_the_lock),
+        TEST(a_new_daemon_continues_it_on_the_active_node),
         TEST(it_is_killed_after_a_failed_promotion),
     };
 

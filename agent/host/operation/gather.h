@@ -12,13 +12,6 @@
  * act in; a server that does not answer by then is silent. */
 #define OVNHA_GATHER_PERCENT 50
 
-/* What the daemon is doing with ovn-northd (resident/instance/standby.c). */
-enum ovnha_northd_custody {
-    OVNHA_CUSTODY_NONE,
-    OVNHA_CUSTODY_LOCK,   /* it holds the lock, which a promotion must free */
-    OVNHA_CUSTODY_DAEMON, /* it activates ovn-northd by itself after a promotion */
-};
-
 /* What the resident helper knows, for an operation that it has in hand; all zeros where
  * there is none. */
 struct ovnha_helper_facts {
@@ -26,7 +19,7 @@ struct ovnha_helper_facts {
     bool has_recovered;   /* what had died was seen to, as far as that can be done */
     bool awaits_quorum;   /* that is why this copy is read-only */
     bool northd_hangs;    /* otherwise a monitor takes a silent one for busy */
-    enum ovnha_northd_custody northd_custody;
+    bool controls_northd; /* it activates ovn-northd by itself after a promotion */
     char active[OVNHA_NODE_SIZE]; /* by its record; "": not known */
     struct ovnha_announced announced;     /* by that node */
     enum ovnha_active_state active_state; /* for a promote */

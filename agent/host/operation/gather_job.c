@@ -117,7 +117,7 @@ static bool has_hung_server(const struct ovnha_helper_facts *daemon,
 
 /* The plans know only a paused ovn-northd on a replica.  One that is active there without
  * the daemon has ignored the flows of the active node, and must be restarted. */
-static enum ovnha_northd_status northd_for_plan(enum ovnha_northd_custody custody,
+static enum ovnha_northd_status northd_for_plan(bool is_controlled,
                                                 const struct ovnha_facts *facts)
 {
     const enum ovnha_northd_status status = facts->northd;
@@ -127,15 +127,13 @@ static enum ovnha_northd_status northd_for_plan(enum ovnha_northd_custody custod
         (status == OVNHA_NORTHD_SILENT && facts->action == OVNHA_MONITOR)) {
         return status;
     }
-    if (custody == OVNHA_CUSTODY_NONE) {
+    if (!is_controlled) {
         return facts->action == OVNHA_PROMOTE && waits && status == OVNHA_NORTHD_ACTIVE
                    ? OVNHA_NORTHD_STANDBY
                    : status;
     }
-    if (facts->action == OVNHA_PROMOTE && custody == OVNHA_CUSTODY_DAEMON) {
-        return OVNHA_NORTHD_ACTIVE;
-    }
-    return waits ? OVNHA_NORTHD_PAUSED : OVNHA_NORTHD_ACTIVE;
+    return waits && facts->action != OVNHA_PROMOTE ? OVNHA_NORTHD_PAUSED
+                                                   : OVNHA_NORTHD_ACTIVE;
 }
 
 void ovnha_gather_job(const struct ovnha_context *context, enum ovnha_action action,
@@ -177,7 +175,7 @@ void ovnha_gather_job(const struct ovnha_context *context, enum ovnha_action act
             context->deadline, ovnha_deadline_after(ovnha_now(), LAST_CHANCE_MS));
     }
     ovnha_gather(&asking, action, daemon, &facts->base);
-    facts->base.northd = northd_for_plan(daemon->northd_custody, &facts->base);
+    facts->base.northd = northd_for_plan(daemon->controls_northd, &facts->base);
     /* A server may have blocked while it was asked. */
     ovnha_hung_disk_gather(context, daemon, disk_deadline(context, &facts->base), facts);
     ovnha_mixed_guard_gather(context, deadline, facts);

@@ -91,6 +91,12 @@ static void pause_northd(struct resident *r)
     }
 }
 
+static bool resume(const struct resident *r)
+{
+    return ovnha_run_northd_send(r->context, r->instance->standby.pid, "resume") ==
+           OVNHA_OK;
+}
+
 static void release_lock(struct resident *r)
 {
     struct resident_standby *standby = &r->instance->standby;
@@ -168,8 +174,8 @@ static void signal_northd(const struct resident *r, int signal)
 }
 
 /* A write of ovn-northd during a failed promotion would count as acknowledged, and keep
- * the other nodes from being promoted.  No command stops it in a recompute, and its
- * Northbound transactions need no lock. */
+ * the other nodes from being promoted.  No command stops it in a recompute, its
+ * Northbound transactions need no lock, and the death of the daemon frees the lock. */
 void ovnha_standby_check_promotion(struct resident *r)
 {
     struct resident_standby *standby = &r->instance->standby;
@@ -181,6 +187,8 @@ void ovnha_standby_check_promotion(struct resident *r)
     if (ovnha_northd_lock_give(&standby->lock,
                                ovnha_deadline_after(ovnha_now(), CONFIRM_MS))) {
         qb_log(LOG_INFO, "ovn-northd keeps what it has computed in advance");
+    } else if (standby->lock.state == OVNHA_LOCK_HELD && standby->pause == PAUSE_NONE) {
+        (void)resume(r); /* if it is still paused; the lock will make it recompute */
     } else {
         pause_northd(r);
         release_lock(r);
@@ -266,12 +274,6 @@ bool ovnha_standby_owes_resume(const struct resident *r)
            ovnha_pacemaker_job(r) == RESIDENT_IDLE;
 }
 
-static bool resume(const struct resident *r)
-{
-    return ovnha_run_northd_send(r->context, r->instance->standby.pid, "resume") ==
-           OVNHA_OK;
-}
-
 enum ovnha_northd_status ovnha_standby_hear(struct resident *r,
                                             enum ovnha_northd_status status)
 {
@@ -280,7 +282,7 @@ enum ovnha_northd_status ovnha_standby_hear(struct resident *r,
     if (status == OVNHA_NORTHD_PAUSED && ovnha_standby_owes_resume(r) && resume(r)) {
         status = OVNHA_NORTHD_UNKNOWN; /* it next answers after its recompute */
     }
-    /* A job relies on the custody at its start.  Another request follows it. */
+    /* A job relies on the control at its start.  Another request follows it. */
     if (standby->pause != PAUSE_DUE && ovnha_pacemaker_job(r) == RESIDENT_IDLE) {
         standby->pause = PAUSE_NONE;
         if (status == OVNHA_NORTHD_PAUSED && is_to_wait(r) && controls_lock(r)) {
@@ -298,13 +300,10 @@ enum ovnha_northd_status ovnha_standby_hear(struct resident *r,
                                                               : status;
 }
 
-enum ovnha_northd_custody ovnha_standby_custody(const struct resident *r)
+bool ovnha_standby_controls_northd(const struct resident *r)
 {
     const struct resident_standby *standby = &r->instance->standby;
 
-    if (standby->pause != PAUSE_NONE || standby->was_lent) {
-        return OVNHA_CUSTODY_DAEMON;
-    }
-    return standby->lock.state == OVNHA_LOCK_HELD ? OVNHA_CUSTODY_LOCK
-                                                  : OVNHA_CUSTODY_NONE;
+    return standby->pause != PAUSE_NONE || standby->was_lent ||
+           standby->lock.state == OVNHA_LOCK_HELD;
 }

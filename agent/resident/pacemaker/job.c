@@ -396,7 +396,7 @@ bool ovnha_resident_begin_own_job(struct resident *r, enum resident_job_kind kin
                         ovnha_action_to_str(action));
         operation->deadline = ovnha_deadline_after(ovnha_now(), ms);
         operation->helper.runs = operation->helper.has_recovered = true;
-        operation->helper.northd_custody = ovnha_standby_custody(r);
+        operation->helper.controls_northd = ovnha_standby_controls_northd(r);
         operation->helper.announces_active = action == OVNHA_POST_PROMOTE;
         ovnha_text_copy(operation->helper.active, OVNHA_NODE_SIZE,
                         ovnha_sync_record(r)->active);

@@ -86,16 +86,20 @@ static bool is_known(const struct ovnha_cli_cluster *before,
     return false;
 }
 
-/* A failure of the databases on that node that was not there before. */
+/* A new failure on that node: of the databases, or of the start of what follows them. */
 static const struct ovnha_cli_failure *new_failure(const struct ovnha_cli_cluster *before,
                                                    const struct ovnha_cli_cluster *now,
                                                    const char *node)
 {
     for (size_t i = 0; i < now->n_failures; i++) {
         const struct ovnha_cli_failure *f = &now->failure[i];
+        bool matters = strcmp(f->resource, now->db->id) == 0;
 
-        if (!is_known(before, f) && strcmp(f->node, node) == 0 && f->resource[0] &&
-            strcmp(f->resource, now->db->id) == 0) {
+        for (size_t k = 0; k < now->n_resources && strcmp(f->task, "start") == 0; k++) {
+            matters |= now->resource[k].with_promoted &&
+                       strcmp(f->resource, now->resource[k].id) == 0;
+        }
+        if (matters && !is_known(before, f) && strcmp(f->node, node) == 0) {
             return f;
         }
     }
@@ -114,6 +118,9 @@ enum ovnha_cli_move_state ovnha_cli_move_judge(const struct ovnha_cli_cluster *b
     why[0] = '\0';
     if (!target || !target->online) {
         snprintf(why, 300, "%s has left the cluster", to);
+    } else if (failure && strcmp(failure->resource, now->db->id) != 0) {
+        snprintf(why, 300, "%s failed to start on %s: %s", failure->resource, to,
+                 failure->reason);
     } else if (failure) {
         snprintf(why, 300, "%s on %s failed: %s", failure->task, to, failure->reason);
     } else if (!now->quorate) {

@@ -218,9 +218,11 @@ static void a_late_pause_ends_beside_a_busy_server(void **state)
 
     (void)state;
     silence_northd(others[0], true, 30000);
+    put_off_monitors();
     kill_helper(others[0]);
+    begin_helper(others[0]);
     pass(20000);
-    others[1]->managed.is_banned = active->managed.is_banned = true;
+    power_off(active);
     pass(5000);
     assert_true(accepts_writes(others[0]));
     silence_server(others[0], 1, true, 15000);

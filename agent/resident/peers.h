@@ -151,6 +151,8 @@ void ovnha_peers_token_missing(struct resident *r, size_t i);
 /* Returns NULL for an unknown node. */
 const struct resident_peer *ovnha_resident_peer(const struct resident *r,
                                                 const char *node);
+/* Whether Corosync is known to have lost `node`. */
+bool ovnha_peers_has_left(const struct resident *r, const char *node);
 /* Whether `node` is this node, or its daemon is in the group. */
 bool ovnha_resident_is_there(const struct resident *r, const char *node);
 /* A present peer whose last heartbeat reported that it serves, or NULL. */

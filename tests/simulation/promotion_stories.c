@@ -705,7 +705,22 @@ static void strict_slow_replica_returns_when_the_last_one_stalls(void **state)
     assert_true(count_acknowledged() > before);
 }
 
+static void no_replica_connects_to_a_lost_target(void **state)
+{
+    (void)state;
+    start(others);
+    power_off(others[0]);
+    pass(SETTLE_MS);
+    memcpy(others[1]->managed.notify_of, others[0]->name, strlen(others[0]->name) + 1);
+    for (int i = 0; i < 500; i++) {
+        pass(10);
+        assert_null(strstr(others[1]->world.server[0].source, others[0]->addr));
+    }
+    assert_string_equal(others[1]->managed.notify_of, "");
+}
+
 static const struct CMUnitTest stories[] = {
+    STORY(no_replica_connects_to_a_lost_target),
     STORY(promotion_failure_at_any_step_lets_another_node_serve),
     STORY(promotion_survives_the_loss_of_its_host_or_daemon),
     STORY(promotion_after_a_failover_survives_the_loss_of_its_host),

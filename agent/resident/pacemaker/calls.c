@@ -243,7 +243,12 @@ static void add_call(struct resident *r, const struct ovnha_invocation *invocati
               "too many operations are pending on this node: try again");
         return;
     }
-    if (!ovnha_operation_init(&call->operation, invocation, deadline)) {
+    /* Pacemaker also announces the promotion of a node that it has lost meanwhile.  The
+     * attempt to connect would delay the next promotion. */
+    if (!ovnha_operation_init(&call->operation, invocation, deadline) ||
+        (call->operation.action == OVNHA_POST_PROMOTE &&
+         invocation->notify.promote.n > 0 &&
+         ovnha_peers_has_left(r, invocation->notify.promote.name[0]))) {
         free(call);
         reply(request, OVNHA_OCF_SUCCESS, "");
         return;

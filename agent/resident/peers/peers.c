@@ -8,6 +8,7 @@
 
 #include <ovnha/text.h>
 
+#include "agent/resident/membership.h"
 #include "agent/resident/sync.h"
 
 struct resident_peers *ovnha_peers_create(void)
@@ -32,6 +33,14 @@ const struct resident_peer *ovnha_peers_at(const struct resident *r, size_t i)
 {
     assert(i < r->peers->n_peers);
     return &r->peers->peer[i];
+}
+
+bool ovnha_peers_has_left(const struct resident *r, const char *node)
+{
+    const struct resident_peer *peer = ovnha_resident_peer(r, node);
+
+    return peer && peer->nodeid && !ovnha_membership_lacks_corosync(r) &&
+           !ovnha_resident_is_cluster_member(r, peer->nodeid);
 }
 
 bool ovnha_peers_can_commit(const struct resident *r, const struct ovnha_voters *voters)

@@ -40,12 +40,21 @@ void end_northd(struct host *host)
     make_readable(host, pid);
 }
 
+static void answer(void *aux)
+{
+    (void)aux;
+    if (here->world.northd >= OVNHA_NORTHD_ACTIVE) {
+        make_readable(here, QUESTION_FD);
+    }
+}
+
 static void end_silence(void *aux)
 {
     struct host *host = aux;
 
     if (host->world.northd == OVNHA_NORTHD_SILENT) {
         host->world.northd = host->northd.before;
+        later(host, ANSWER_MS, answer, NULL); /* a request may have waited */
     }
 }
 
@@ -142,14 +151,6 @@ static int32_t deliver(int32_t fd, int32_t events, void *aux)
         strcmp(link->sent.method, "status") == 0 ? reply : "idl-cells-OVN_Southbound:9",
         link->aux);
     return 0;
-}
-
-static void answer(void *aux)
-{
-    (void)aux;
-    if (here->world.northd >= OVNHA_NORTHD_ACTIVE) {
-        make_readable(here, QUESTION_FD);
-    }
 }
 
 enum ovnha_result ovnha_control_link_open(struct ovnha_control_link *link,

@@ -252,6 +252,7 @@ static void read_bundle(const struct reader *from, struct ovnha_invocation *in)
     in->proxied = true;
     in->guest = strcmp(guest, host) != 0 ? guest : "";
     in->node = in->attribute_node = host;
+    in->attribute_node_is_remote = false;
     translate_names(from, in, &in->notify.promoted);
     translate_names(from, in, &in->notify.promote);
     translate_names(from, in, &in->notify.demote);
@@ -293,6 +294,9 @@ void ovnha_invocation_read(int argc, char *argv[], ovnha_env_get *get, void *aux
         strcasecmp(read_or(&from, META "container_attribute_target", ""), "host")
             ? in.node
             : read_or(&from, META "physical_host", in.node);
+    /* The ID of a Pacemaker Remote node is its name. */
+    in.attribute_node_is_remote =
+        strcmp(read_or(&from, META "on_node_uuid", ""), in.attribute_node) == 0;
     in.exit_reason_prefix = read_or(&from, "OCF_EXIT_REASON_PREFIX", "");
     in.helper = read_or(&from, "OVNHA_HELPER", OVNHA_HELPER_PATH);
     in.agent = "ovndb-servers";

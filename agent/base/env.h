@@ -52,6 +52,7 @@ struct ovnha_invocation {
     const char *machine; /* if `proxied`: the host's ovnha_machine(), if known */
     const char *attribute_node; /* whose attributes and score to set: the host of
                                  * a bundle when the resource asks for it */
+    bool attribute_node_is_remote;
     const char *exit_reason_prefix;
     const char *log_facility;
     const char *log_file;    /* Pacemaker's detail log */

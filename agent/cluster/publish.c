@@ -14,7 +14,12 @@ static enum ovnha_result update(const struct ovnha_context *context, const char 
     const char *node = context->invocation->attribute_node;
     const char *const argv[] = {"attrd_updater", "-n", name, "-U",
                                 value,           "-N", node, NULL};
-    const struct ovnha_spawn spawn = {.argv = argv};
+    /* attrd_updater does not say that a node is remote, and Pacemaker 3 then never writes
+     * the value to the CIB.  crm_attribute does, but depends on the CIB manager. */
+    const char *const remote[] = {"crm_attribute", "-l", "reboot", "-n", name,
+                                  "-v",            value, "-N",    node, NULL};
+    const struct ovnha_spawn spawn = {
+        .argv = context->invocation->attribute_node_is_remote ? remote : argv};
     struct ovnha_spawn_result output;
 
     return ovnha_spawn_run(&spawn, &output, deadline, err);

@@ -928,6 +928,13 @@ move_role() {
 	[[ $way == ban ]] || is_promoted "$to" || { echo "the role did not stay on $to"; return 1; }
 }
 
+# crm_resource of Pacemaker 3.0 denies that a bundle is promotable, so this writes its constraint.
+prefer_role() { # HOST CLONE NODE
+	[[ $BUNDLE ]] || { on "$1" crm_resource --move --promoted --resource "$2" --node "$3"; return; }
+	on "$1" cibadmin --modify --allow-create --scope constraints --xml-text \
+		"<rsc_location id='cli-prefer-$2' rsc='$2' role='Promoted' node='$3' score='INFINITY'/>"
+}
+
 # Its failures are a no, also when nobody answers: who asks again would move the role twice.
 push_role() { # WAY FROM TO
 	local clone barred arrived=("$3") code=0
@@ -935,7 +942,7 @@ push_role() { # WAY FROM TO
 	case $1 in
 	move)
 		barred=$(role_node "$3") || return 1
-		on "$2" crm_resource --move --promoted --resource "$clone" --node "$barred" || code=1
+		prefer_role "$2" "$clone" "$barred" || code=1
 		;;
 	ban)
 		barred=$(role_node "$2") || return 1

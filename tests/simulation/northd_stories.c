@@ -71,6 +71,26 @@ static void one_that_is_busy_is_left_alone(void **state)
     assert_northd_is_right(active);
 }
 
+/* After a promotion, it may reply once more before it gets its lock and computes. */
+static void also_if_it_last_reported_standby(void **state)
+{
+    struct host *others[2], *active = start(others);
+    const pid_t pid = active->northd.pid;
+
+    (void)state;
+    put_off_monitors();
+    active->world.northd = OVNHA_NORTHD_STANDBY;
+    for (int ms = 0; active->helper->instance->northd.status != OVNHA_NORTHD_STANDBY;
+         ms += 100) {
+        assert_true(ms < SETTLE_MS);
+        pass(100);
+    }
+    active->world.northd = OVNHA_NORTHD_ACTIVE;
+    silence_northd(active, true, 2 * SETTLE_MS);
+    pass(2 * SETTLE_MS);
+    assert_int_equal(active->northd.pid, pid);
+}
+
 /* The daemon does not judge it while a server is silent. */
 static void also_beside_a_busy_server(void **state)
 {
@@ -237,6 +257,7 @@ static const struct CMUnitTest stories[] = {
     STORY(what_somebody_does_to_it_is_put_right),
     STORY(one_that_hangs_is_started_anew),
     STORY(one_that_is_busy_is_left_alone),
+    STORY(also_if_it_last_reported_standby),
     STORY(also_beside_a_busy_server),
     STORY(one_that_is_busy_for_ever_is_started_anew),
     STORY(meanwhile_a_dead_server_is_started_again),

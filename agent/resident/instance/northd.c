@@ -86,6 +86,7 @@ static void replied(enum ovnha_result result, const char *text, void *aux)
 
         r->instance->northd.status =
             ovnha_standby_hear(r, ovnha_run_northd_status_of(status ? status : ""));
+        r->instance->northd.replied_at = ovnha_now();
         r->instance->northd.stall.pid = 0;
         r->instance->northd.unanswered = false;
         r->instance->northd.standby_until =
@@ -196,12 +197,15 @@ static bool may_be_right(const struct resident *r)
            r->instance->northd.status == OVNHA_NORTHD_UNKNOWN;
 }
 
+/* Time counts only up to the last reply.  An ovn-northd that was on standby may have got
+ * its lock since, and does not reply while it computes. */
 static bool is_wrong(struct resident *r, ovnha_msec now)
 {
     if (may_be_right(r)) {
         r->instance->northd.right_at = now;
     }
-    return ovnha_deadline_passed(r->instance->northd.right_at + WRONG_MS, now);
+    return ovnha_deadline_passed(r->instance->northd.right_at + WRONG_MS,
+                                 r->instance->northd.replied_at);
 }
 
 /* Why it is to be put right, or NULL. */
@@ -336,8 +340,7 @@ void ovnha_resident_keep_northd(struct resident *r)
 static bool computes(const struct resident *r)
 {
     return r->instance->northd.pid > 0 && r->instance->northd.unanswered &&
-           may_be_right(r) && r->instance->northd.stalled != OVNHA_NOT_STALLED &&
-           r->instance->northd.stalled != OVNHA_HUNG;
+           r->instance->facts.memory.northd && r->instance->northd.stalled != OVNHA_HUNG;
 }
 
 enum ovnha_northd_status ovnha_resident_northd_status(const struct resident *r)

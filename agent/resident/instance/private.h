@@ -35,6 +35,7 @@ struct resident_northd {
     bool unanswered;
     ovnha_msec ask_at;
     enum ovnha_northd_status status;  /* from the last reply */
+    ovnha_msec replied_at;            /* the time of that reply */
     ovnha_msec standby_until;         /* how long a reply "standby" outlasts restarts */
     ovnha_msec right_at;              /* when the status was last as expected */
     ovnha_msec hands_off_until;       /* the resource was unmanaged at the last query */

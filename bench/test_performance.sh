@@ -61,10 +61,10 @@ PYTHON
 }
 
 is "the README's table has the page's figures" "$(misquoted_rows "$SOURCE/README")" ""
-sed 's/^| 10,000 ports, switchover: first new flow | /&99/' "$SOURCE/README" >"$work/README"
-is "a figure that differs is detected" "$(misquoted_rows "$work/README")" "10,000 ports, switchover: first new flow"
-sed -E 's/^([|] 10,000 ports, switchover: first new flow [|])([^|]*[|])([^|]*[|])/\1\3\2/' "$SOURCE/README" >"$work/README"
-is "and so is a figure of another system" "$(misquoted_rows "$work/README")" "10,000 ports, switchover: first new flow"
+sed 's/^| Large site, switchover: first new flow | /&99/' "$SOURCE/README" >"$work/README"
+is "a figure that differs is detected" "$(misquoted_rows "$work/README")" "Large site, switchover: first new flow"
+sed -E 's/^([|] Large site, switchover: first new flow [|])([^|]*[|])([^|]*[|])/\1\3\2/' "$SOURCE/README" >"$work/README"
+is "and so is a figure of another system" "$(misquoted_rows "$work/README")" "Large site, switchover: first new flow"
 
 ok "the committed page and charts are up to date" "$SOURCE/bench/performance" --check
 ok "the charts are well-formed" xmllint --noout "$SOURCE"/doc/benchmark-{outage,size,flow,timeline}.svg
@@ -91,12 +91,12 @@ ok "with its problems" grep -qx '[*] .ours., event .kill.: a node did not recove
 ok "its stored results generate the same page" "$generate" --check
 is "and contain no local path" "$(grep -rl /local/path "$results")" ""
 
-# All runs but the first are optional, and may lack systems.
+# All runs but two are optional, and may lack systems.
 reset_tree
-rm -rf "$results"/{cloud,feeder,chassis,direct,resume,debian13}
+rm -rf "$results"/{cloud,feeder,chassis,direct,resume,load}
 ok "the page is generated without the optional runs" "$generate"
 is "and none of their nine tables has a figure" "$(grep -cx 'Not measured[.]' "$page")" 9
-cp -R "$results/failover" "$work/modes"
+cp -R "$results/modes" "$work/modes"
 sed -i '/^#/d; s/^ovnha\t.*/ovnha\tabc1234/' "$work/modes/facts.tsv"
 tr ' ' '\t' >"$work/known" <<'SAMPLES'
 1 ours kill outage_ms 100
@@ -113,9 +113,9 @@ tr ' ' '\t' >"$work/known" <<'SAMPLES'
 3 synchronous stall lost 2
 1 bundle stall failed 1
 SAMPLES
-grep -vFf <(cut -f2-4 "$work/known") "$results/failover/samples.tsv" | cat - "$work/known" >"$work/modes/samples.tsv"
-ok "a run with known values for the modes is published" "$generate" --failover "$work/modes"
-ok "with its own commit" grep -q '^| ovnha commit | abc1234 |$' "$page"
+grep -vFf <(cut -f2-4 "$work/known") "$results/modes/samples.tsv" | cat - "$work/known" >"$work/modes/samples.tsv"
+ok "a run with known values for the modes is published" "$generate" --modes "$work/modes"
+ok "with its own commit" grep -q '^| ovnha commit | [0-9a-f]* | abc1234 |$' "$page"
 ok "with the baseline of the same run" grep -qxF '| ovsdb-server crash | 120 ms | 1.20 x |' "$page"
 ok "also for a bundle" grep -qxF '| ovsdb-server crash | 150 ms | 1.50 x |' "$page"
 ok "with its rates" grep -qF '16 clients | 6,000 | 8,000 | 1,500 |' "$page"
@@ -125,7 +125,7 @@ ok "with a loss in any round" grep -qF '| Acknowledged writes lost | 900 | 800 |
 ok "with its failed events" grep -qx '[*] .bundle., event .stall.: did not complete (round 1)' "$page"
 ok "the stored run generates the same page" "$generate" --check
 sed -i '/\tbundle\t/d' "$work/modes/samples.tsv"
-ok "a run without a mode is rejected" fails_with "lacks samples for the table 'bundle pauses'" --failover "$work/modes"
+ok "a run without a mode is rejected" fails_with "lacks samples for the table 'bundle pauses'" --modes "$work/modes"
 
 mkdir "$work/cloud"
 cp "$work/modes/facts.tsv" "$work/cloud"
@@ -172,7 +172,7 @@ Switchover: sum of the pauses | 1.00 s | -
 Switchover: sum of the pauses | 6.00 s | -
 CPU time of all feeders in a switchover | 100 ms | 900 ms | - | -
 Strict | 0.80 x
-The virtual IP stops after the demote | 9,000 | 900 ms (800 ms to 2.50 s)
+Recommended order | - | 900 ms (800 ms to 2.50 s) | 9,000
 Switchover: connections lost | 0 | 200
 Switchover: first new flow | 0.75 x
 ROWS
@@ -202,23 +202,26 @@ tr ' ' '\t' >"$work/resume/samples.tsv" <<'SAMPLES'
 1 large-site-resume cloud_poweroff-10000 chassis_resumed 180
 1 large-site-resume cloud_poweroff-10000 pause_longest_ms 5000
 1 large-site-resume cloud_poweroff-10000 chassis_pause_longest_ms 9500
+1 large-site-resume cloud_poweroff-10000 flow_ms 8000
+1 raft-5s cloud_poweroff-10000 flow_ms 10000
 1 raft-5s start-10000 change_ms 3000
 1 raft-5s cloud_poweroff-10000 chassis_pause_longest_ms 19000
 SAMPLES
-ok "two runs with chassis that resume are published" "$generate" --resume "$work/resume" --debian13 "$work/resume"
+ok "a run with chassis that resume is published" "$generate" --resume "$work/resume"
 while read -r row; do
 	ok "with the row ${row%% |*}" grep -qxF "| $row |" "$page"
 done <<'ROWS'
-Host loss: time without updates, last client | 9.50 s | 19.00 s | 9.50 s | 19.00 s
+Host loss: time without updates, last client | 9.50 s | 19.00 s
+Host loss: first new flow / Raft | at most 0.75 x | 0.80 x **missed**
 Host loss: clients that resume / all | at least 0.95 x | 0.90 x **missed**
 Host loss: time without updates, less the pause of Southbound / one change | at most 2 x | 1.50 x
 Host loss: time without updates / Raft | at most 1 x | 0.50 x
 ROWS
 
 reset_tree
-printf 'idle seconds\t45\n' >>"$work/run/facts.tsv"
+printf 'rate\t45\n' >>"$work/run/facts.tsv"
 ok "a run with other settings is published" "$generate" --failover "$work/run"
-ok "with its own method" grep -q 'idle CPU use over 45 s' "$page"
+ok "with its own method" grep -q 'inserts 45 rows' "$page"
 
 reset_tree
 sed -i '/\traft-fast\tpoweroff\t/d' "$work/run/samples.tsv"

@@ -102,8 +102,7 @@ def release_table(samples: Samples) -> str:
         for label, event, metric in rows])
 
 
-def resume_table(runs: dict[str, Samples], ports: int) -> str:
-    """Each run adds a column for each system, with its key appended to the system's name."""
+def resume_table(samples: Samples, ports: int) -> str:
     metrics = {"chassis_lost": "clients that lose their connection", "chassis_resumed": "clients that resume",
                "chassis_served_bytes": "bytes that the median one receives",
                "chassis_pause_median_ms": "time without updates, median client",
@@ -113,39 +112,36 @@ def resume_table(runs: dict[str, Samples], ports: int) -> str:
             ("All clients connect at once: until the last is served", "cloud_chassis", "served_last_ms"),
             *((f"{name}: {what}", event, metric) for event, name in EVENTS.items() for metric, what in metrics.items()
               if event != "cloud_crash" or metric == "flow_ms"),
+            ("Switchover while flows change: first new flow", "cloud_switchover_stream", "flow_ms"),
             *((FOOTPRINT[metric], "cloud_switchover", metric) for metric in ("feeder_peak_kib", "feeder_cpu_ms"))]
-    columns = {name + suffix: (samples, system) for suffix, samples in runs.items() for system, name in RESUMING.items()
-               if samples.values(system, f"start-{ports}", "change_ms")}
 
-    def cell(samples: Samples, system: str, event: str, metric: str) -> str:
+    def cell(system: str, event: str, metric: str) -> str:
         values = samples.values(system, f"{event}-{ports}", metric)
         if metric == "chassis_resumed" and not values and samples.values(system, f"{event}-{ports}", "chassis_served"):
             return "0"
         return spread_of(values, metric)
 
-    cells = ([label, *(cell(*column, event, metric) for column in columns.values())] for label, event, metric in rows)
-    return measured_table([f"{ports:,} ports", *columns], [row for row in cells if set(row[1:]) != {"-"}])
+    cells = ([label, *(cell(system, event, metric) for system in RESUMING)] for label, event, metric in rows)
+    return measured_table([f"{ports:,} ports", *RESUMING.values()], [row for row in cells if set(row[1:]) != {"-"}])
 
 
 def resume_sizes(samples: Samples) -> list[int]:
     return sizes(samples, {"large-site-resume": ""})
 
 
-def resume_tables(runs: dict[str, Samples]) -> str:
-    every_size = sorted({ports for samples in runs.values() for ports in resume_sizes(samples)})
-    return "\n\n".join(resume_table({key: samples for key, samples in runs.items() if ports in resume_sizes(samples)},
-                                    ports) for ports in every_size) or "Not measured."
+def resume_tables(samples: Samples) -> str:
+    return "\n\n".join(resume_table(samples, ports) for ports in resume_sizes(samples)) or "Not measured."
 
 
 def load_table(samples: Samples) -> str:
-    systems = {"ours-unordered": "No order constraint", "ours": "The virtual IP stops after the demote"}
-
-    def every_move(system: str, metric: str) -> str:
-        """The medians of the rounds would hide the slow moves."""
-        return spread_of(samples.every_value(system, "load_standby", metric), metric)
-
-    return measured_table(["Configuration", "Logical switches", "Pause in writes"], [
-        [label, every_move(system, "switches"), every_move(system, "outage_ms")] for system, label in systems.items()])
+    """It covers every move, because the medians of the rounds would hide the slow ones."""
+    systems = {"ours-unordered": "No order constraint", "ours": "Recommended order"}
+    columns = {"Pause with small databases": ("loaded", "outage_ms"),
+               "Pause with many logical switches": ("load_standby", "outage_ms"),
+               "Logical switches": ("load_standby", "switches")}
+    return measured_table(["Configuration", *columns], [
+        [label, *(spread_of(samples.every_value(system, event, metric), metric) for event, metric in columns.values())]
+        for system, label in systems.items()])
 
 
 def feeder_table(samples: Samples) -> str:
@@ -256,16 +252,19 @@ def resume_targets(samples: Samples) -> str:
         pause = value(event, "chassis_pause_longest_ms")
         return quotient(pause and pause - (less or 0), value("start", "change_ms"))
 
-    rows = []
+    rows = [target("Host loss: first new flow / Raft", 0.75, [against_raft("cloud_poweroff", "flow_ms")]),
+            target("Switchover: first new flow / Raft", 0.5, [against_raft("cloud_switchover", "flow_ms")]),
+            target("Switchover while flows change: first new flow / Raft", 1,
+                   [against_raft("cloud_switchover_stream", "flow_ms")])]
     for event in "cloud_switchover", "cloud_poweroff":
         rows += [target(f"{EVENTS[event]}: clients that resume / all", 0.95, [
                      quotient(value(event, "chassis_resumed") or 0, value(event, "chassis_served"))], at_least=True),
-                 target(f"{EVENTS[event]}: their bytes / Raft", 1.2, [against_raft(event, "chassis_served_bytes")])]
+                 target(f"{EVENTS[event]}: their bytes / Raft", 1.2, [against_raft(event, "chassis_served_bytes")]),
+                 target(f"{EVENTS[event]}: time without updates / Raft", 1,
+                        [against_raft(event, "chassis_pause_longest_ms")])]
     rows += [target("Switchover: time without updates / one change", 2, [in_changes("cloud_switchover")]),
              target("Host loss: time without updates, less the pause of Southbound / one change", 2,
                     [in_changes("cloud_poweroff", value("cloud_poweroff", "pause_longest_ms"))]),
-             target("Host loss: time without updates / Raft", 1,
-                    [against_raft("cloud_poweroff", "chassis_pause_longest_ms")]),
              target("Feeder: peak memory / 64 MB", 1,
                     [quotient(value("cloud_switchover", "feeder_peak_kib"), FEEDER_LIMIT_KIB)])]
     return measured_table([f"Ratio at {ports:,} ports", "Target", "Result"], [row for row in rows if row[2] != "-"])

@@ -179,10 +179,10 @@ const struct ovnha_param ovnha_params_table[] = {
             "Standby mode of ovn-northd on the replicas, if manage_northd=yes. With hot, "
             "ovn-northd waits with current data, and a promotion only has to activate "
             "it. With cold, ovn-northd is started on promotion, which saves memory but "
-            "delays new flows. With auto, the mode is hot, except on a node that has no "
-            "ovnha daemon: ovn-northd can only be paused there, and then uses a whole "
-            "CPU in OVN 24.03.6 to 26.03.2. In any mode, ovnha switchover lets the "
-            "target's ovn-northd load first.",
+            "delays new flows. With auto, the mode is hot, but cold on a node without an "
+            "ovnha daemon, where a waiting ovn-northd would use a whole CPU in OVN "
+            "24.03.6 to 26.03.2. In any mode, ovnha switchover lets the target's "
+            "ovn-northd load first, and keeps it running for two minutes.",
     },
     {
         .name = "northd_threads",

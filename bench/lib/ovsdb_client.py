@@ -5,6 +5,7 @@ from __future__ import annotations
 
 import json
 import socket
+import time
 from typing import Any
 
 # The time limit for an attempt to connect or to get a reply, in seconds, as for tests/lib/writer.
@@ -39,8 +40,11 @@ class Database:
         try:
             connection = self.socket or self.connect()
             connection.settimeout(limit)
+            deadline = time.monotonic() + limit
             connection.sendall(json.dumps({"id": 1, "method": method, "params": params}).encode())
             while (message := self.receive(connection)).get("method") == "echo":
+                if time.monotonic() > deadline:
+                    raise TimeoutError("the server sends only inactivity probes")
                 connection.sendall(json.dumps({"id": message["id"], "result": [], "error": None}).encode())
             return message["result"]
         except OSError:

@@ -41,7 +41,7 @@ static void what_somebody_does_to_it_is_put_right(void **state)
     put_off_monitors();
     active->world.northd = OVNHA_NORTHD_PAUSED;
     others[0]->world.northd = OVNHA_NORTHD_STANDBY;
-    pass(5000);
+    pass(7000); /* until the next request, and two more replies */
     assert_northd_is_right(active);
     assert_northd_is_right(others[0]);
 }

@@ -87,7 +87,7 @@ static void also_if_it_last_reported_standby(void **state)
     }
     active->world.northd = OVNHA_NORTHD_ACTIVE;
     silence_northd(active, true, 2 * SETTLE_MS);
-    pass(2 * SETTLE_MS);
+    pass(2 * (ovnha_msec)SETTLE_MS);
     assert_int_equal(active->northd.pid, pid);
 }
 

@@ -154,7 +154,7 @@ void ovnha_cli_preflight(const struct ovnha_cli_cluster *cluster, const char *wa
             snprintf(names + length, sizeof names - length, " %s", cluster->node[i].name);
         }
         ovnha_say(f, OVNHA_CRITICAL, "the cluster has no node '%s'", wanted);
-        ovnha_advise(f, "specify one of:%s", names);
+        ovnha_advise(f, "specify one of:%.680s", names);
     }
     const struct ovnha_cli_node *active = find_active(cluster, f);
 

@@ -536,7 +536,7 @@ static bool leaves_enough_members(const struct ovnha_overview *o, const char *ac
         }
     }
     snprintf(why, OVNHA_ERR_SIZE,
-             "only %zu of %zu database nodes would remain, but a promotion needs %zu%s%s",
+             "only %zu of %zu database nodes would remain, but a promotion needs %zu%s%.360s",
              left, o->cluster.record.voters.n, (o->cluster.record.voters.n + 1) / 2,
              missing[0] ? "; missing: " : "", missing);
     return 2 * left >= o->cluster.record.voters.n;

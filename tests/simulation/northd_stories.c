@@ -71,6 +71,15 @@ static void one_that_is_busy_is_left_alone(void **state)
     assert_northd_is_right(active);
 }
 
+static void await_standby(const struct host *host)
+{
+    for (int ms = 0; host->helper->instance->northd.status != OVNHA_NORTHD_STANDBY;
+         ms += 100) {
+        assert_true(ms < SETTLE_MS);
+        pass(100);
+    }
+}
+
 /* After a promotion, it may reply once more before it gets its lock and computes. */
 static void also_if_it_last_reported_standby(void **state)
 {
@@ -80,14 +89,25 @@ static void also_if_it_last_reported_standby(void **state)
     (void)state;
     put_off_monitors();
     active->world.northd = OVNHA_NORTHD_STANDBY;
-    for (int ms = 0; active->helper->instance->northd.status != OVNHA_NORTHD_STANDBY;
-         ms += 100) {
-        assert_true(ms < SETTLE_MS);
-        pass(100);
-    }
+    await_standby(active);
     active->world.northd = OVNHA_NORTHD_ACTIVE;
     silence_northd(active, true, 2 * SETTLE_MS);
     pass(2 * (ovnha_msec)SETTLE_MS);
+    assert_int_equal(active->northd.pid, pid);
+}
+
+/* The first monitor follows a promotion at once, and can get that reply itself. */
+static void also_if_a_monitor_finds_it_on_standby(void **state)
+{
+    struct host *others[2], *active = start(others);
+    const pid_t pid = active->northd.pid;
+
+    (void)state;
+    active->world.northd = OVNHA_NORTHD_STANDBY;
+    await_standby(active);
+    active->managed.monitor_at = ovnha_now();
+    pass(1000);
+    assert_true(active->managed.monitor_at > ovnha_now());
     assert_int_equal(active->northd.pid, pid);
 }
 
@@ -258,6 +278,7 @@ static const struct CMUnitTest stories[] = {
     STORY(one_that_hangs_is_started_anew),
     STORY(one_that_is_busy_is_left_alone),
     STORY(also_if_it_last_reported_standby),
+    STORY(also_if_a_monitor_finds_it_on_standby),
     STORY(also_beside_a_busy_server),
     STORY(one_that_is_busy_for_ever_is_started_anew),
     STORY(meanwhile_a_dead_server_is_started_again),

@@ -464,6 +464,10 @@ static enum ovnha_northd_status monitor_northd(const struct ovnha_context *conte
                   context, ovnha_deadline_after(ovnha_now(), NORTHD_ANSWERS_MS), NULL)
             : ovnha_northd_monitor(context, &pid, &verdict);
 
+    if (status == OVNHA_NORTHD_STANDBY && helper->runs && !helper->northd_waits &&
+        !facts->memory.northd_paused) {
+        return OVNHA_NORTHD_ACTIVE;
+    }
     if (status != OVNHA_NORTHD_SILENT || verdict != OVNHA_BUSY) {
         return status;
     }

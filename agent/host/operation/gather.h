@@ -19,6 +19,7 @@ struct ovnha_helper_facts {
     bool has_recovered;   /* what had died was seen to, as far as that can be done */
     bool awaits_quorum;   /* that is why this copy is read-only */
     bool northd_hangs;    /* otherwise a monitor takes a silent one for busy */
+    bool northd_waits;    /* for its lock, and for longer than after a promotion */
     bool controls_northd; /* it activates ovn-northd by itself after a promotion */
     char active[OVNHA_NODE_SIZE]; /* by its record; "": not known */
     struct ovnha_announced announced;     /* by that node */

@@ -89,6 +89,9 @@ static void replied(enum ovnha_result result, const char *text, void *aux)
         r->instance->northd.replied_at = ovnha_now();
         r->instance->northd.stall.pid = 0;
         r->instance->northd.unanswered = false;
+        r->instance->northd.waits = ovnha_resident_lasts(
+            &r->instance->northd.standby_since,
+            r->instance->northd.status == OVNHA_NORTHD_STANDBY, WRONG_MS);
         r->instance->northd.standby_until =
             r->instance->northd.status == OVNHA_NORTHD_STANDBY
                 ? ovnha_deadline_after(ovnha_now(), STANDBY_MS)

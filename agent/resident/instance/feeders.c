@@ -185,18 +185,20 @@ static struct ovnha_feeder_facts gather(struct resident_feeder *feeder)
  * Actions.
  */
 
+/* The verification of the files reports damage, because it also learns of the repair. */
 static void note_failure(struct resident_feeder *feeder)
 {
     const char *failure = ovnha_feeder_text(feeder, "failure");
     const char *error = ovnha_feeder_text(feeder, "last_error");
+    const bool is_damaged = strcmp(failure, "damaged") == 0;
     char problem[OVNHA_ERR_SIZE];
 
-    if (strcmp(failure, "reload") == 0) {
+    if (is_damaged) {
+        ovnha_storage_damage_suspected(feeder->r, feeder->i);
+    }
+    if (is_damaged || strcmp(failure, "reload") == 0) {
         ovnha_feeder_note_reload(feeder->r->context, feeder->i, error);
         return;
-    }
-    if (strcmp(failure, "damaged") == 0) {
-        ovnha_storage_damage_suspected(feeder->r, feeder->i);
     }
     snprintf(problem, sizeof problem, "the feeder has failed: %s",
              feeder->silent_since               ? "it does not respond"

@@ -535,10 +535,11 @@ static bool leaves_enough_members(const struct ovnha_overview *o, const char *ac
             append(missing, o->cluster.record.voters.voter[i].node);
         }
     }
-    snprintf(why, OVNHA_ERR_SIZE,
-             "only %zu of %zu database nodes would remain, but a promotion needs %zu%s%.360s",
-             left, o->cluster.record.voters.n, (o->cluster.record.voters.n + 1) / 2,
-             missing[0] ? "; missing: " : "", missing);
+    snprintf(
+        why, OVNHA_ERR_SIZE,
+        "only %zu of %zu database nodes would remain, but a promotion needs %zu%s%.360s",
+        left, o->cluster.record.voters.n, (o->cluster.record.voters.n + 1) / 2,
+        missing[0] ? "; missing: " : "", missing);
     return 2 * left >= o->cluster.record.voters.n;
 }
 

@@ -330,7 +330,7 @@ if [[ ${SYNCHRONOUS-} ]]; then parameters+=(synchronous=nb synchronous_strict=ye
 if [[ ${RESUMING-} ]]; then parameters+=(resync=incremental); fi
 ok "the resource is created" create_resource -- master_ip=$VIP manage_northd=yes "${parameters[@]}"
 all_is_well "at first"
-start_writer upgrade -r 10 # the rows stay, and ovn-northd reads all of them after each write
+start_writer upgrade
 begin "at first"
 is_well "at first"
 upgrade

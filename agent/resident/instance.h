@@ -45,10 +45,9 @@ bool ovnha_instance_has_diverged(const struct resident *r);
 /* ovn-northd: its PID or 0, its last reply, and whether a request is pending. */
 pid_t ovnha_instance_northd_pid(const struct resident *r);
 enum ovnha_northd_status ovnha_instance_northd_reply(const struct resident *r);
-/* Whether its last reply, perhaps from before a restart, was a recent "standby". */
+/* Whether its recent replies, also from before a restart, were "standby" for longer than
+ * the lock takes to arrive after a promotion. */
 bool ovnha_instance_northd_lacks_lock(const struct resident *r);
-/* Whether it has repeated that reply for longer than it does after a promotion. */
-bool ovnha_instance_northd_waits(const struct resident *r);
 bool ovnha_instance_northd_unanswered(const struct resident *r);
 enum ovnha_condition ovnha_instance_condition(const struct resident *r);
 /* The ID of the current attachment (replication session), or "". */

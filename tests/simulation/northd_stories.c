@@ -90,6 +90,7 @@ static void also_if_it_last_reported_standby(void **state)
     put_off_monitors();
     active->world.northd = OVNHA_NORTHD_STANDBY;
     await_standby(active);
+    assert_false(ovnha_instance_northd_lacks_lock(active->helper));
     active->world.northd = OVNHA_NORTHD_ACTIVE;
     silence_northd(active, true, 2 * SETTLE_MS);
     pass(2 * (ovnha_msec)SETTLE_MS);
@@ -109,6 +110,28 @@ static void also_if_a_monitor_finds_it_on_standby(void **state)
     pass(1000);
     assert_true(active->managed.monitor_at > ovnha_now());
     assert_int_equal(active->northd.pid, pid);
+}
+
+/* A cold replica has no ovn-northd whose reply could end the earlier wait. */
+static void a_demotion_ends_the_wait_for_the_lock(void **state)
+{
+    struct host *others[2];
+
+    (void)state;
+    setenv("OCF_RESKEY_northd_standby", "cold", 1);
+    struct host *active = start(others);
+
+    for (int ms = 0; !ovnha_instance_northd_lacks_lock(active->helper); ms += 10) {
+        assert_true(ms < SETTLE_MS);
+        if (active->world.northd == OVNHA_NORTHD_ACTIVE) {
+            active->world.northd = OVNHA_NORTHD_STANDBY;
+        }
+        pass(10);
+    }
+    active->managed.is_banned = true;
+    pass(5000);
+    assert_ptr_not_equal(the_active(), active);
+    assert_false(ovnha_instance_northd_lacks_lock(active->helper));
 }
 
 /* The daemon does not judge it while a server is silent. */
@@ -279,6 +302,7 @@ static const struct CMUnitTest stories[] = {
     STORY(one_that_is_busy_is_left_alone),
     STORY(also_if_it_last_reported_standby),
     STORY(also_if_a_monitor_finds_it_on_standby),
+    STORY(a_demotion_ends_the_wait_for_the_lock),
     STORY(also_beside_a_busy_server),
     STORY(one_that_is_busy_for_ever_is_started_anew),
     STORY(meanwhile_a_dead_server_is_started_again),

@@ -120,11 +120,6 @@ pid_t ovnha_instance_northd_pid(const struct resident *r)
     return r->instance->northd.pid;
 }
 
-bool ovnha_instance_northd_waits(const struct resident *r)
-{
-    return r->instance->northd.waits;
-}
-
 bool ovnha_instance_northd_lacks_lock(const struct resident *r)
 {
     return !ovnha_deadline_passed(r->instance->northd.standby_until, ovnha_now());

@@ -89,11 +89,10 @@ static void replied(enum ovnha_result result, const char *text, void *aux)
         r->instance->northd.replied_at = ovnha_now();
         r->instance->northd.stall.pid = 0;
         r->instance->northd.unanswered = false;
-        r->instance->northd.waits = ovnha_resident_lasts(
-            &r->instance->northd.standby_since,
-            r->instance->northd.status == OVNHA_NORTHD_STANDBY, WRONG_MS);
         r->instance->northd.standby_until =
-            r->instance->northd.status == OVNHA_NORTHD_STANDBY
+            ovnha_resident_lasts(&r->instance->northd.standby_since,
+                                 r->instance->northd.status == OVNHA_NORTHD_STANDBY,
+                                 WRONG_MS)
                 ? ovnha_deadline_after(ovnha_now(), STANDBY_MS)
                 : 0;
     }
@@ -321,6 +320,9 @@ void ovnha_resident_keep_northd(struct resident *r)
     if (r->instance->facts.settings.manage_northd) {
         find(r);
         ovnha_standby_run(r);
+    }
+    if (r->instance->facts.memory.role == OVNHA_ROLE_BACKUP) {
+        r->instance->northd.standby_since = r->instance->northd.standby_until = 0;
     }
     if (was_postponed(r)) {
         start_paused(r, "now that this replica has resumed");

@@ -37,8 +37,7 @@ struct resident_northd {
     enum ovnha_northd_status status;  /* from the last reply */
     ovnha_msec replied_at;            /* the time of that reply */
     ovnha_msec standby_since;         /* every reply since then was "standby" */
-    bool waits;                       /* for longer than the lock takes to arrive */
-    ovnha_msec standby_until;         /* how long a reply "standby" outlasts restarts */
+    ovnha_msec standby_until;         /* until then, a lasting "standby" counts */
     ovnha_msec right_at;              /* when the status was last as expected */
     ovnha_msec hands_off_until;       /* the resource was unmanaged at the last query */
     struct ovnha_stall stall;         /* since the last reply */

@@ -390,7 +390,7 @@ static void begin_first(struct resident *r)
     known->runs = true;
     known->awaits_quorum = ovnha_roles_awaits_quorum(r);
     known->northd_hangs = ovnha_resident_northd_status(r) == OVNHA_NORTHD_SILENT;
-    known->northd_waits = ovnha_instance_northd_waits(r);
+    known->northd_waits = ovnha_instance_northd_lacks_lock(r);
     known->controls_northd = ovnha_standby_controls_northd(r);
     known->lineage = ovnha_instance_facts(r)->lineage;
     ovnha_text_copy(known->active, OVNHA_NODE_SIZE, ovnha_sync_record(r)->active);

@@ -9,13 +9,20 @@ import subprocess
 from pathlib import Path
 
 PROGRAM = re.compile(r"(tests|bench)/(.+/)?(test[-_][^/]+|soak)")
-DOCUMENT = re.compile(r".+\.md|doc/.+\.svg|man/.+\.\d|CHANGELOG")
-READS_DOCUMENTS = re.compile(r"\.md\b|\bdoc\b|\bman\b|CHANGELOG|\bfollow ")
+MAKE_CHECK = r"(fuzz|integration|lint|model|packaging|policy|simulation|unit)/"
+# Files that matter to a test only if its command or code matches the second pattern.  The library of the
+# cluster tests runs steps of doc/security.md.
+OPTIONAL = (
+    (r"(?!doc/security|doc/development).+\.md|doc/.+\.svg|man/.+\.\d", r"\.md\b|\bdoc\b|\bman\b|\bfollow[ _]"),
+    (r"CHANGELOG|doc/development/.+", r"CHANGELOG|\bdevelopment\b|/packaging/"),
+    (rf"tests/{MAKE_CHECK}.+", rf"/{MAKE_CHECK}"),
+    (r"tests/upgrade/.+", r"/upgrade/"),
+)
 # These quick ones can inspect the whole source tree.
 INSPECTOR = re.compile(r"(tests/(unit|run|lint|packaging|released)|bench)/test_.+\.sh")
 COMMENT = re.compile(r"^\s*(#\s|/\*|\* ).*", re.MULTILINE)
-# They choose the commands and their order, which matters only to an inspector.
-PLANNING = ("tests/field/list", "tests/run/times")
+# They choose, order and count the tests, which matters only to an inspector.
+PLANNING = ("tests/field/list", "tests/run/times", "tests/run/summary", "tests/run/results.py")
 
 
 def git(source, *arguments):
@@ -29,7 +36,7 @@ def save(path, value):
 
 
 class Clone:
-    """A test depends on every file, except other test programs and, unless it reads any, documents."""
+    """A test depends on every file, except other test programs and the OPTIONAL files that it does not use."""
 
     def __init__(self, source):
         self.source = Path(source)
@@ -59,8 +66,10 @@ class Clone:
         if not own or any(map(INSPECTOR.fullmatch, own)):  # the linters have no test program
             return self.digests
         ignored = {*self.programs, *PLANNING} - own
-        if not any(READS_DOCUMENTS.search(self.code_of(program)) for program in own):
-            ignored.update(filter(DOCUMENT.fullmatch, self.digests))
+        text = "\n".join([command, *own, *map(self.code_of, own)])
+        for files, use in OPTIONAL:
+            if not re.search(use, text):
+                ignored.update(filter(re.compile(files).fullmatch, self.digests))
         return {name: digest for name, digest in self.digests.items() if name not in ignored}
 
     def key_of(self, command):
@@ -68,15 +77,24 @@ class Clone:
 
 
 class Results:
-    """results.json is saved after each test.  ended.json exists only if the last run has reached its end."""
+    """results.json is saved after each test.  ended.json exists only if the last run has reached its end.
+
+    The file "failures" has those of all runs, so that no later run or edit hides one.
+    """
 
     def __init__(self, logs, source):
         self.path, self.ended, self.clone = logs / "results.json", logs / "ended.json", Clone(source)
         self.tests = json.loads(self.path.read_text()) if self.path.exists() else {}
         self.ended.unlink(missing_ok=True)
 
+    def remember_failure(self, name):
+        with open(self.path.with_name("failures"), "a") as file:
+            print(f"{name} at {self.clone.commit}", file=file)
+
     def end(self, names, failures):
         """FAILURES are those of the run as a whole."""
+        for failure in failures:
+            self.remember_failure(failure)
         save(self.ended, {"commit": self.clone.commit, "tests": {name: self.tests[name] for name in names},
                           "failures": failures})
 
@@ -87,6 +105,8 @@ class Results:
     def add(self, test):
         """A run that follows a failure of the same files is a retry, also in a later run of the suite."""
         earlier = self.find(test)
+        if test.result.failures:
+            self.remember_failure(test.name)
         self.tests[test.name] = {
             "key": self.clone.key_of(test.command), "commit": self.clone.commit, "seconds": test.seconds,
             "passed": test.result.passed, "failed": len(test.result.failures), "skipped": test.result.skipped,

@@ -234,6 +234,18 @@ ends "a failure" 5 1 "suite: FAILED: shaky"
 resume "test|shaky|$(once again)" >/dev/null
 summarize
 is "a later pass of the same files is a retry" "$code $(grep retry output)" "1 suite: passed only on a retry: shaky"
+after_editing product.c >/dev/null
+summarize
+ends "an edit does not hide a failure" 4 0 "suite: failure on record: shaky at"
+resume 'test|absent|echo "1..0 # SKIP no cgroup"' >/dev/null
+summarize
+ends "a test that is skipped as a whole" 4 1 "suite: FAILED: absent was skipped"
+mkdir -p clone/tests/simulation
+is "a file of another kind of test repeats no cluster test" "$(after_editing tests/simulation/stories.c)" lint
+echo ': tests/simulation/' >>clone/tests/field/test-reads
+resume >/dev/null
+is "unless that uses its directory" "$(after_editing tests/simulation/stories.c)" "lint reads"
+is "the changelog repeats no reader of the manual" "$(after_editing CHANGELOG)" lint
 
 # A misspelled tag would protect nothing.
 is "cluster tests use the known tags, and only those" \

@@ -41,11 +41,12 @@ tree_need() {
 		die "not Debian $release: $root"
 }
 
-tree_lock() {
+# shellcheck disable=SC2120 # the option is optional
+tree_lock() { # [--shared]
 	mkdir -p -- "${root%/*}"
 	[[ ! -L $root.lock ]] || die "a link: $root.lock"
 	exec 9>>"$root.lock"
-	flock --nonblock 9 || { say "waiting for $root.lock"; flock 9; }
+	flock "$@" --nonblock 9 || { say "waiting for $root.lock"; flock "$@" 9; }
 }
 
 # In namespaces of its own: what is mounted or started by CMD ends with it, and it with us.

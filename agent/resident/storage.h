@@ -55,6 +55,9 @@ const char *ovnha_storage_mismatch(const struct resident *r, size_t i);
 /* Compares the servers' open files with the files at their paths. */
 void ovnha_storage_check_open_files(struct resident *r);
 
+/* Whether the file of database `i` is known to differ from its server's memory. */
+bool ovnha_storage_needs_repair(const struct resident *r, size_t i);
+
 /* Has the file of database `i` verified soon. */
 void ovnha_storage_damage_suspected(struct resident *r, size_t i);
 

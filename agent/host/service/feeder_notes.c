@@ -85,6 +85,16 @@ void ovnha_feeder_note_reload(const struct ovnha_context *context, size_t i,
                ovnha_deadline_after(ovnha_now(), FAILURE_MS), "");
 }
 
+void ovnha_feeder_excuse_failure(const struct ovnha_context *context, size_t i)
+{
+    char problem[OVNHA_ERR_SIZE];
+    const long long until = read_note(context, OVNHA_STATE_FEEDER_FAILURE, i, problem);
+
+    if (problem[0]) {
+        write_note(context, OVNHA_STATE_FEEDER_FAILURE, i, until, "");
+    }
+}
+
 bool ovnha_feeder_read_failure(const struct ovnha_context *context, size_t i,
                                char problem[OVNHA_ERR_SIZE])
 {

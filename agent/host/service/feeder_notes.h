@@ -23,6 +23,9 @@ void ovnha_feeder_note_failure(const struct ovnha_context *context, size_t i,
 void ovnha_feeder_note_reload(const struct ovnha_context *context, size_t i,
                               const char *reason);
 
+/* Removes the problem from that note, if there is one.  The database stays suspect. */
+void ovnha_feeder_excuse_failure(const struct ovnha_context *context, size_t i);
+
 /* Returns false if there was no failure within that time. */
 bool ovnha_feeder_read_failure(const struct ovnha_context *context, size_t i,
                                char problem[OVNHA_ERR_SIZE]);

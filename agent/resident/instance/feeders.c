@@ -36,6 +36,9 @@
  * a large database, which are slow. */
 #define REFUSALS_MAX 3
 
+/* A failure that a bad file has caused can be noted this long after the repair. */
+#define EXCUSED_MS 10000
+
 #define FOLLOW_MS 20000
 #define APPLY_S   30
 #define STOP_MS   500
@@ -185,20 +188,18 @@ static struct ovnha_feeder_facts gather(struct resident_feeder *feeder)
  * Actions.
  */
 
-/* The verification of the files reports damage, because it also learns of the repair. */
 static void note_failure(struct resident_feeder *feeder)
 {
     const char *failure = ovnha_feeder_text(feeder, "failure");
     const char *error = ovnha_feeder_text(feeder, "last_error");
-    const bool is_damaged = strcmp(failure, "damaged") == 0;
     char problem[OVNHA_ERR_SIZE];
 
-    if (is_damaged) {
-        ovnha_storage_damage_suspected(feeder->r, feeder->i);
-    }
-    if (is_damaged || strcmp(failure, "reload") == 0) {
+    if (strcmp(failure, "reload") == 0) {
         ovnha_feeder_note_reload(feeder->r->context, feeder->i, error);
         return;
+    }
+    if (strcmp(failure, "damaged") == 0) {
+        ovnha_storage_damage_suspected(feeder->r, feeder->i);
     }
     snprintf(problem, sizeof problem, "the feeder has failed: %s",
              feeder->silent_since               ? "it does not respond"
@@ -297,6 +298,20 @@ static void supervise(struct resident_feeder *feeder)
     disconnect(feeder);
 }
 
+/* A bad file makes a feeder fail in many ways.  Status reports the file and its repair
+ * instead, because a warning about the feeder would outlast its cause. */
+static void excuse_bad_file(struct resident *r, size_t i)
+{
+    struct resident_feeder *feeder = &r->instance->feeder[i];
+
+    if (ovnha_storage_needs_repair(r, i)) {
+        feeder->excused_until = ovnha_deadline_after(ovnha_now(), EXCUSED_MS);
+    }
+    if (!ovnha_deadline_passed(feeder->excused_until, ovnha_now())) {
+        ovnha_feeder_excuse_failure(r->context, i);
+    }
+}
+
 void ovnha_feeders_supervise(struct resident *r)
 {
     for (size_t i = 0; i < r->instance->facts.settings.n_dbs; i++) {
@@ -304,6 +319,7 @@ void ovnha_feeders_supervise(struct resident *r)
         if (r->instance->facts.memory.role != OVNHA_ROLE_ACTIVE &&
             !ovnha_core_is_exiting(r)) {
             supervise(&r->instance->feeder[i]);
+            excuse_bad_file(r, i);
         }
     }
 }

@@ -93,6 +93,7 @@ struct resident_feeder {
     /* feeders.c */
     ovnha_msec silent_since, act_at;
     ovnha_msec restarted_at[FEEDER_RESTARTS_MAX];
+    ovnha_msec excused_until; /* its failures are attributed to a bad file */
     struct ovnha_task apply;
     json_int_t applied; /* the last session for which that task was started */
     json_int_t refused; /* the last session that could not go on */

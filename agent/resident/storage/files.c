@@ -227,17 +227,10 @@ static void assess_server(struct resident *r, size_t i)
     }
 }
 
-static bool is_detached(const struct resident *r, size_t i)
-{
-    return r->storage->files.synced[i].detached || r->storage->files.open[i].detached[0];
-}
-
 static bool is_repair_due(const struct resident *r, size_t i)
 {
     const struct resident_repair *repair = &r->storage->files.repair[i];
-    const bool is_needed = (*ovnha_scrub_damage(r->storage->files.scrub, i) || is_detached(r, i) ||
-                            r->storage->files.synced[i].needs_rewrite) &&
-                           ovnha_storage_may_repair(r, i);
+    const bool is_needed = ovnha_storage_needs_repair(r, i) && ovnha_storage_may_repair(r, i);
 
     return (is_needed || repair->is_requested) &&
            ovnha_instance_facts(r)->server[i].answered &&
@@ -373,7 +366,7 @@ static void add_damage(const struct resident *r, size_t i, json_t *file)
         /* The scrubber finds nothing wrong with an intact file that the server has not
          * opened. */
         const bool persists = ovnha_scrub_is_damaged(r->storage->files.scrub, i) ||
-                              (is_detached(r, i) && (error[0] || json_is_true(json_object_get(report, "replaced"))));
+                              (ovnha_storage_is_detached(r, i) && (error[0] || json_is_true(json_object_get(report, "replaced"))));
 
         json_object_set_new(report, "repaired", json_boolean(!banned && !persists));
         json_object_set_new(report, "repair-error", json_string(persists ? error : ""));

@@ -20,6 +20,17 @@ static bool is_foreign(const struct resident *r, size_t i)
     return relation(r, i) == OVNHA_FILE_OTHER || relation(r, i) == OVNHA_FILE_CHANGED;
 }
 
+bool ovnha_storage_is_detached(const struct resident *r, size_t i)
+{
+    return r->storage->files.synced[i].detached || r->storage->files.open[i].detached[0];
+}
+
+bool ovnha_storage_needs_repair(const struct resident *r, size_t i)
+{
+    return *ovnha_scrub_damage(r->storage->files.scrub, i) ||
+           ovnha_storage_is_detached(r, i) || r->storage->files.synced[i].needs_rewrite;
+}
+
 /* A file that another program has put in place may have the only data.  Memory replaces
  * it only if the node is in sync, or is about to resync anyway. */
 bool ovnha_storage_may_repair(const struct resident *r, size_t i)

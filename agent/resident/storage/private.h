@@ -60,6 +60,9 @@ struct resident_storage {
 /* Returns whether the trouble of any disk has changed. */
 bool ovnha_storage_assess_disks(struct resident *r);
 
+/* Whether the file of database `i` was deleted or replaced under its server. */
+bool ovnha_storage_is_detached(const struct resident *r, size_t i);
+
 /* Whether a server may rewrite a bad file of database `i` from its memory. */
 bool ovnha_storage_may_repair(const struct resident *r, size_t i);
 

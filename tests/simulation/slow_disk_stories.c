@@ -31,6 +31,34 @@ static void slow_disks_allow_a_failover(void **state)
     assert_true(is_in_sync(the_active(), others[1]));
 }
 
+/* No daemon lives long enough to measure its disk. */
+static void slow_disks_allow_it_before_they_are_measured(void **state)
+{
+    struct host *others[2], *active = start(others);
+
+    (void)state;
+    others[0]->write_ms = others[1]->write_ms = 7500;
+    power_off(active);
+    pass(2 * (ovnha_msec)SETTLE_MS);
+    assert_true(accepts_writes(the_active()));
+}
+
+static void slow_disks_may_queue_a_write_of_the_active_node(void **state)
+{
+    struct host *others[2], *active = start(others);
+
+    (void)state;
+    slow_down_all(3000);
+    active->write_ms = 15000;
+    power_off(others[0]);
+    for (int ms = 0; ms < SETTLE_MS; ms += 500) {
+        pass(500);
+        assert_true(accepts_writes(active));
+        assert_false(active->helper->sync->unkept);
+    }
+    assert_false(is_in_sync(active, others[0]));
+}
+
 /* The other two voters suffice, but this one must not stay behind for ever. */
 static void slow_disks_let_a_replica_store_the_state(void **state)
 {
@@ -157,6 +185,8 @@ static void slow_disks_may_lose_the_rename_of_the_state(void **state)
 
 static const struct CMUnitTest stories[] = {
     STORY(slow_disks_allow_a_failover),
+    STORY(slow_disks_allow_it_before_they_are_measured),
+    STORY(slow_disks_may_queue_a_write_of_the_active_node),
     STORY(slow_disks_let_a_replica_store_the_state),
     STORY(slow_disks_of_voters_are_waited_for),
     STORY(slow_disks_do_not_fail_the_next_promotion),

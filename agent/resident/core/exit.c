@@ -117,7 +117,9 @@ void ovnha_resident_check_exit(struct resident *r)
         if (!r->core->exit.keeps_feeders) {
             ovnha_feeders_release(r);
         }
-        ovnha_sync_await_storing(r);
+        if (ovnha_sync_is_storing(r)) { /* not for a write that has timed out */
+            ovnha_sync_await_storing(r);
+        }
         withdraw_if_unrecorded(r);
         ovnha_peers_save_withdrawal(r, OVNHA_BUSY_MAX_MS);
         if (!ovnha_sync_is_unsaved(r)) {

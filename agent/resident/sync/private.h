@@ -28,6 +28,7 @@ struct resident_store {
     struct ovnha_repl_state received; /* the newest from another node */
     bool writes_received;             /* `writing` is not this node's own revision */
     bool has_received;                /* `received` is not on disk yet */
+    ovnha_msec slow_until;            /* a write has timed out lately */
 };
 
 struct resident_sync {

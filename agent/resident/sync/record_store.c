@@ -23,6 +23,14 @@
 /* The first interval of ovnha_resident_share_record(). */
 #define RECHECK_FIRST_MS 4000
 
+/* On a slow disk, a write waits behind the flushes of the servers and of the journal, and
+ * shows no progress meanwhile. */
+#define QUEUED_FLUSHES 3
+#define SLOW_WRITE_MS  20000
+
+/* The time that it takes to measure a slow disk. */
+#define UNMEASURED_MS 120000
+
 static int write_file(const void *aux)
 {
     const struct resident *r = aux;
@@ -33,10 +41,29 @@ static int write_file(const void *aux)
                : errno;
 }
 
+/* A write that has timed out disproves the measurement, which a new daemon lacks.  With
+ * the same limit again, each promotion would fail and restart the daemon. */
+static int limit_ms(const struct resident *r)
+{
+    const int usual = ovnha_storage_write_limit_ms(r);
+    const int queued = QUEUED_FLUSHES * ovnha_storage_flush_allowance_ms(r);
+
+    if (queued > SLOW_WRITE_MS ||
+        !ovnha_deadline_passed(r->sync->store.slow_until, ovnha_now())) {
+        return SLOW_WRITE_MS;
+    }
+    return queued > usual ? queued : usual;
+}
+
 static int run_job(struct resident *r, int wait_ms)
 {
-    return ovnha_io_job_run(&r->sync->store.job, write_file, r, wait_ms,
-                            ovnha_storage_write_limit_ms(r));
+    const int errnum =
+        ovnha_io_job_run(&r->sync->store.job, write_file, r, wait_ms, limit_ms(r));
+
+    if (errnum == ETIMEDOUT) {
+        r->sync->store.slow_until = ovnha_deadline_after(ovnha_now(), UNMEASURED_MS);
+    }
+    return errnum;
 }
 
 static enum ovnha_result conclude(struct resident *r, int errnum, struct ovnha_err *err)

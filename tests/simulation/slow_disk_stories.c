@@ -49,7 +49,7 @@ static void slow_disks_may_queue_a_write_of_the_active_node(void **state)
 
     (void)state;
     slow_down_all(3000);
-    active->write_ms = 15000;
+    active->write_ms = 9000;
     power_off(others[0]);
     for (int ms = 0; ms < SETTLE_MS; ms += 500) {
         pass(500);
@@ -57,6 +57,21 @@ static void slow_disks_may_queue_a_write_of_the_active_node(void **state)
         assert_false(active->helper->sync->unkept);
     }
     assert_false(is_in_sync(active, others[0]));
+}
+
+/* While its daemon waits, the node acknowledges writes without supervision. */
+static void slow_disks_count_as_hung_after_ten_seconds_there(void **state)
+{
+    struct host *others[2], *active = start(others);
+
+    (void)state;
+    slow_down_all(5000);
+    active->write_ms = 15000;
+    power_off(others[0]);
+    for (int ms = 0; !active->helper->sync->unkept; ms += 100) {
+        assert_true(ms < SETTLE_MS);
+        pass(100);
+    }
 }
 
 /* The other two voters suffice, but this one must not stay behind for ever. */
@@ -187,6 +202,7 @@ static const struct CMUnitTest stories[] = {
     STORY(slow_disks_allow_a_failover),
     STORY(slow_disks_allow_it_before_they_are_measured),
     STORY(slow_disks_may_queue_a_write_of_the_active_node),
+    STORY(slow_disks_count_as_hung_after_ten_seconds_there),
     STORY(slow_disks_let_a_replica_store_the_state),
     STORY(slow_disks_of_voters_are_waited_for),
     STORY(slow_disks_do_not_fail_the_next_promotion),

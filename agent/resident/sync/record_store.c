@@ -14,6 +14,7 @@
 #include <ovnha/log_line.h>
 #include <ovnha/stall.h>
 
+#include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/peers.h"
 #include "agent/resident/storage.h"
@@ -42,17 +43,18 @@ static int write_file(const void *aux)
 }
 
 /* A write that has timed out disproves the measurement, which a new daemon lacks.  With
- * the same limit again, each promotion would fail and restart the daemon. */
+ * the same limit again, each promotion would fail and restart the daemon.  A node that
+ * serves waits less, because it cannot react to a loss of quorum meanwhile. */
 static int limit_ms(const struct resident *r)
 {
-    const int usual = ovnha_storage_write_limit_ms(r);
+    const int least = ovnha_storage_write_limit_ms(r);
+    const int most = ovnha_resident_may_acknowledge(r) ? OVNHA_HUNG_MS : SLOW_WRITE_MS;
     const int queued = QUEUED_FLUSHES * ovnha_storage_flush_allowance_ms(r);
 
-    if (queued > SLOW_WRITE_MS ||
-        !ovnha_deadline_passed(r->sync->store.slow_until, ovnha_now())) {
-        return SLOW_WRITE_MS;
+    if (queued > most || !ovnha_deadline_passed(r->sync->store.slow_until, ovnha_now())) {
+        return most;
     }
-    return queued > usual ? queued : usual;
+    return queued > least ? queued : least;
 }
 
 static int run_job(struct resident *r, int wait_ms)

@@ -159,15 +159,17 @@ static void reconnect(const struct resident *r, size_t i)
  */
 static void skip_backoff(struct resident *r)
 {
+    /* Also during a job: a later disconnection has another cause, such as new ports. */
+    if (ovnha_repl_is_current(ovnha_sync_record(r), r->instance->facts.self)) {
+        r->instance->reconnected_for = ovnha_pacemaker_generation_seen_at(r);
+    }
     if (r->instance->reconnected_for == ovnha_pacemaker_generation_seen_at(r) ||
         ovnha_pacemaker_job(r) != RESIDENT_IDLE || port_has_changed(r) ||
         r->instance->facts.memory.role != OVNHA_ROLE_BACKUP ||
         ovnha_condition(&r->instance->facts) != OVNHA_COPY_BACKUP) {
         return;
     }
-    if (ovnha_repl_is_current(ovnha_sync_record(r), r->instance->facts.self)) {
-        r->instance->reconnected_for = ovnha_pacemaker_generation_seen_at(r);
-    } else if (is_its_turn(r, ovnha_pacemaker_generation_seen_at(r))) {
+    if (is_its_turn(r, ovnha_pacemaker_generation_seen_at(r))) {
         r->instance->reconnected_for = ovnha_pacemaker_generation_seen_at(r);
         for (size_t i = 0;
              i < r->instance->facts.settings.n_dbs && ovnha_resident_is_managed(r); i++) {

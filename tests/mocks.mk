@@ -130,6 +130,7 @@ tests_simulation_test_simulation_LDFLAGS = $(AM_LDFLAGS) \
 	-Wl,--wrap=ovnha_now \
 	-Wl,--wrap=ovnha_open_file_check \
 	-Wl,--wrap=ovnha_ovsdb_close \
+	-Wl,--wrap=ovnha_ovsdb_get_schema \
 	-Wl,--wrap=ovnha_ovsdb_open \
 	-Wl,--wrap=ovnha_ovsdb_transact \
 	-Wl,--wrap=ovnha_pacemaker_may_hold_expired \

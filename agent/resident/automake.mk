@@ -34,6 +34,7 @@ agent_libhelper_la_SOURCES += \
 	agent/resident/instance/replica_restart.c \
 	agent/resident/instance/row_digest.c \
 	agent/resident/instance/row_digest.h \
+	agent/resident/instance/schemas.c \
 	agent/resident/instance/standby.c \
 	agent/resident/instance/summary.c \
 	agent/resident/instance/summary.h \
@@ -73,6 +74,7 @@ agent_libhelper_la_SOURCES += \
 	agent/resident/peers/periods.c \
 	agent/resident/peers/periods.h \
 	agent/resident/peers/private.h \
+	agent/resident/peers/schemas.c \
 	agent/resident/peers/switchover.c \
 	agent/resident/peers/tell.c \
 	agent/resident/peers/withdrawal_file.c \

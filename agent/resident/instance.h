@@ -37,6 +37,8 @@ const char *ovnha_instance_barrier_seen(const struct resident *r);
 /* A summary of the contents, which is read only while there is no record. */
 bool ovnha_instance_content_known(const struct resident *r);
 const char *ovnha_instance_content(const struct resident *r);
+/* The version of the schema of database `i`, or "" if it is not known yet. */
+const char *ovnha_instance_schema(const struct resident *r, size_t i);
 bool ovnha_instance_is_populated(const struct resident *r);
 /* Whether this node was serving when all its servers last responded. */
 bool ovnha_instance_served(const struct resident *r);

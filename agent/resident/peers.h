@@ -81,6 +81,7 @@ struct resident_peer {
     bool offered;                        /* its score lets Pacemaker promote it */
     bool answers_feeders;                /* its version does */
     bool ranks_lagging; /* its version applies the wait after a power loss when lagging */
+    char schema[OVNHA_DB_MAX][RESIDENT_VERSION_SIZE];
     struct resident_peer_beat beat;
     struct resident_lag lag;
 };
@@ -115,6 +116,9 @@ enum ovnha_result ovnha_peers_search_stream(const struct resident *r, size_t i,
                                             struct ovnha_err *err);
 /* Where the recorded active node listens for replicas; all zeros if that is unknown. */
 const struct ovnha_announced *ovnha_peers_active_listeners(const struct resident *r);
+/* Whether `peer` has an earlier version of any schema than this node. */
+bool ovnha_peers_has_older_schema(const struct resident *r,
+                                  const struct resident_peer *peer);
 /* Whether a local server had no replication connection in the last sample. */
 bool ovnha_peers_lacks_stream(const struct resident *r);
 /* In synchronous mode: whether this replica has just attached, and has not reported its

@@ -24,6 +24,7 @@ enum effect {
 
 #define NEVER       OVNHA_SCORE_NEVER
 #define LAST_CHOICE OVNHA_SCORE_LAST_CHOICE
+#define UPGRADED    OVNHA_SCORE_UPGRADED
 
 /* Of two impediments with the same score, the first is reported. */
 /* clang-format off */
@@ -54,6 +55,7 @@ static const struct row {
     {OVNHA_WAS_TRIED,        GIVES_WAY, OVNHA_SCORE_TRIED,  0,       "did not serve clients either"},
     {OVNHA_IS_OUTDATED,      LOWERS,    OVNHA_SCORE_BEHIND, 0,       "is behind"},
     {OVNHA_RELAY_LOADS,      LOWERS,    OVNHA_SCORE_BEHIND, 0,       "has no current relay"},
+    {OVNHA_IS_UPGRADED,      LOWERS,    UPGRADED,           PARTIAL, "has a newer schema"},
     {OVNHA_DOUBTS_TLS,       NONE,      0,                  0,       "may hold an expired TLS certificate"},
     {OVNHA_BLOCKS_REPLICAS,  NONE,      0,                  0,       "cannot be reached on its replication ports"},
     {OVNHA_LACKS_SCORE,      NONE,      0,                  0,       "has no promotion score"},

@@ -10,6 +10,7 @@
  * table in takeover.c states their effects.  The rule only lowers the score that the
  * protocol allows, so it permits no promotion. */
 
+#define OVNHA_SCORE_UPGRADED    45
 #define OVNHA_SCORE_BEHIND      40
 #define OVNHA_SCORE_TRIED       20
 #define OVNHA_SCORE_LAST_CHOICE 10
@@ -31,23 +32,24 @@ enum ovnha_impediment {
     OVNHA_IS_SLOW = 1 << 9,        /* its replication has stalled, or is seconds behind */
     OVNHA_IS_OUTDATED = 1 << 10,   /* Southbound lags beside a synchronous Northbound */
     OVNHA_IS_INELIGIBLE = 1 << 11, /* the protocol would not let it succeed this node */
+    OVNHA_IS_UPGRADED = 1 << 12,   /* another candidate has an older schema */
 
     /* Its host. */
-    OVNHA_IS_UNWRITABLE = 1 << 12,   /* for example, its disk is full */
-    OVNHA_LACKS_CARRIER = 1 << 13,   /* on the interface of the virtual IP */
-    OVNHA_IS_NOT_READY = 1 << 14,    /* it has failed the checks of a start */
-    OVNHA_IS_UNFIT = 1 << 15,        /* ... so that a promotion would certainly fail */
-    OVNHA_LACKS_GATE = 1 << 16,      /* its gate could not start */
-    OVNHA_LACKS_RELAY = 1 << 17,     /* its relay is stopped, hung or not current */
-    OVNHA_RELAY_LOADS = 1 << 18,     /* or has only just fallen behind */
-    OVNHA_DOUBTS_TLS = 1 << 19,      /* its servers may hold an expired certificate */
-    OVNHA_BLOCKS_REPLICAS = 1 << 20, /* so the role could not return from it */
+    OVNHA_IS_UNWRITABLE = 1 << 13,   /* for example, its disk is full */
+    OVNHA_LACKS_CARRIER = 1 << 14,   /* on the interface of the virtual IP */
+    OVNHA_IS_NOT_READY = 1 << 15,    /* it has failed the checks of a start */
+    OVNHA_IS_UNFIT = 1 << 16,        /* ... so that a promotion would certainly fail */
+    OVNHA_LACKS_GATE = 1 << 17,      /* its gate could not start */
+    OVNHA_LACKS_RELAY = 1 << 18,     /* its relay is stopped, hung or not current */
+    OVNHA_RELAY_LOADS = 1 << 19,     /* or has only just fallen behind */
+    OVNHA_DOUBTS_TLS = 1 << 20,      /* its servers may hold an expired certificate */
+    OVNHA_BLOCKS_REPLICAS = 1 << 21, /* so the role could not return from it */
 
     /* What happened when it had the role. */
-    OVNHA_FAILED_PROMOTION = 1 << 21,
-    OVNHA_FAILED_GATE = 1 << 22,
-    OVNHA_FAILED_CLIENTS = 1 << 23, /* now, a moment ago, or twice in a row */
-    OVNHA_WAS_TRIED = 1 << 24,      /* earlier in an outage that has not ended */
+    OVNHA_FAILED_PROMOTION = 1 << 22,
+    OVNHA_FAILED_GATE = 1 << 23,
+    OVNHA_FAILED_CLIENTS = 1 << 24, /* now, a moment ago, or twice in a row */
+    OVNHA_WAS_TRIED = 1 << 25,      /* earlier in an outage that has not ended */
 };
 
 struct ovnha_contender {

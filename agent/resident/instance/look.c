@@ -309,6 +309,7 @@ static void look(struct resident *r, bool may_keep_marks)
                                    update_marks(r, i, may_keep_marks) &&
                                    r->instance->marks_known;
     }
+    ovnha_instance_read_schemas(r);
     ovnha_instance_update_content(r);
     follow_attachment(r);
     confirm_attachment(r);

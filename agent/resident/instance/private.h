@@ -117,6 +117,7 @@ struct resident_instance {
     struct ovnha_summary_reader content_reader;
     bool populated;
     char content[OVNHA_CONTENT_SIZE];
+    char schema[OVNHA_DB_MAX][32]; /* the versions */
 
     bool served;                            /* written only in instance.c */
     struct resident_attachment *attachment; /* private to attachment.c */
@@ -190,6 +191,9 @@ enum ovnha_result ovnha_resident_transact(struct resident *r, size_t i,
 void ovnha_resident_watch_northd(struct resident *r, pid_t pid);
 /* Whether the process has exited or was never watched. */
 bool ovnha_resident_has_ended(const struct resident *r, pid_t pid);
+
+/* schemas.c */
+void ovnha_instance_read_schemas(struct resident *r);
 
 /* unflushed.c.  Call on every turn. */
 void ovnha_instance_guard_unflushed_rows(struct resident *r);

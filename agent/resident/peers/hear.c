@@ -139,6 +139,7 @@ void ovnha_resident_hear(struct resident *r, uint32_t nodeid, json_t *message)
         peer->nodeid = nodeid;
         take_in(peer, &told, &record);
         ovnha_peers_take_drained(r, peer, json_object_get(message, "drained"));
+        ovnha_peers_take_schemas(peer, json_object_get(message, "schemas"));
         peer->votes = !told.unwritable || json_is_true(json_object_get(message, "votes"));
         peer->state.has_failed_disk = json_is_true(json_object_get(message, "state-failed"));
         forget_former_name(r, peer);

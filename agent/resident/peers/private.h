@@ -84,6 +84,10 @@ void ovnha_peers_take_drained(const struct resident *r, struct resident_peer *pe
  */
 bool ovnha_peers_owes_positions(const struct resident *r);
 
+/* schemas.c */
+json_t *ovnha_peers_schemas_to_json(const struct resident *r);
+void ovnha_peers_take_schemas(struct resident_peer *peer, const json_t *versions);
+
 /* listeners.c */
 json_t *ovnha_peers_listeners_to_json(const struct resident *r);
 void ovnha_peers_take_listeners(struct resident_peer *peer, const json_t *methods);

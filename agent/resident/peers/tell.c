@@ -49,6 +49,7 @@ void ovnha_resident_tell(struct resident *r)
     json_object_set_new(message, "state-failed",
                         json_boolean(*ovnha_storage_state_failure(r)));
     json_object_set_new(message, "failures", ovnha_peers_failures_to_json(r));
+    json_object_set_new(message, "schemas", ovnha_peers_schemas_to_json(r));
     json_object_set_new(message, "answers-feeders", json_true());
     json_object_set(message, "drained", ovnha_roles_drained(r));
     free(record);

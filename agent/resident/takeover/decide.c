@@ -139,6 +139,8 @@ static void explain_score(const struct resident *r, const struct ovnha_takeover 
             "has every Northbound write, but its Southbound lags by more than max_lag");
     } else if (cause & OVNHA_RELAY_LOADS) {
         snprintf(text, size, "has a relay that is behind");
+    } else if (cause & OVNHA_IS_UPGRADED) {
+        snprintf(text, size, "has a newer schema than another node that can be promoted");
     } else if (cause) {
         snprintf(text, size, "is not ready to serve: %.200s",
                  ovnha_pacemaker_hindrance(r));

@@ -120,12 +120,25 @@ static struct ovnha_contender of_self(const struct resident *r)
         .trial = ovnha_reachability_trial(r)};
 }
 
+/* An older schema can rarely replicate from a newer one.  The data comes first, so a peer
+ * counts only if it could take over, and has not lost power. */
+static bool would_leave_behind(const struct resident *r,
+                               const struct ovnha_takeover_facts *facts, size_t p)
+{
+    const struct resident_peer *peer = ovnha_peers_at(r, p);
+
+    return ovnha_peers_has_older_schema(r, peer) && peer->report.unbroken &&
+           !ovnha_takeover_obstacles(OVNHA_IS_UPGRADED, &facts->self, &facts->peer[p]);
+}
+
 void ovnha_takeover_gather(const struct resident *r, struct ovnha_takeover_facts *facts)
 {
     *facts = (struct ovnha_takeover_facts){.self = of_self(r),
                                            .n_peers = ovnha_peers_count(r)};
     for (size_t p = 0; p < facts->n_peers; p++) {
         facts->peer[p] = of_peer(r, p);
+        facts->self.impediments |=
+            ovnha_impediment_if(would_leave_behind(r, facts, p), OVNHA_IS_UPGRADED);
     }
 }
 

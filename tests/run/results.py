@@ -82,7 +82,8 @@ class Results:
     The file "failures" has those of all runs, so that no later run or edit hides one.
     """
 
-    def __init__(self, logs, source):
+    def __init__(self, logs, source, affected):
+        self.affected, self.outdated = affected, []
         self.path, self.ended, self.clone = logs / "results.json", logs / "ended.json", Clone(source)
         self.tests = json.loads(self.path.read_text()) if self.path.exists() else {}
         self.ended.unlink(missing_ok=True)
@@ -96,11 +97,23 @@ class Results:
         for failure in failures:
             self.remember_failure(failure)
         save(self.ended, {"commit": self.clone.commit, "tests": {name: self.tests[name] for name in names},
-                          "failures": failures})
+                          "failures": failures, "outdated": self.outdated})
 
     def find(self, test):
         entry = self.tests.get(test.name)
         return entry if entry and entry["key"] == self.clone.key_of(test.command) else None
+
+    def find_pass(self, test):
+        """A result that makes another run unnecessary."""
+        entry = self.find(test)
+        if self.affected.search(f"{self.path.parent.name}/{test.name}"):
+            return entry if entry and not entry["failed"] and not entry["skipped"] else None
+        earlier = self.tests.get(test.name)
+        if not earlier or earlier["failed"] or not earlier["passed"]:
+            return None
+        if not entry:
+            self.outdated.append(test.name)
+        return earlier
 
     def add(self, test):
         """A run that follows a failure of the same files is a retry, also in a later run of the suite."""

@@ -199,7 +199,7 @@ resume() { # [LINE...]: prints the tests that ran
 	: >ran
 	printf '%s\n' 'group|1' 'test|plain|bash clone/tests/field/test-plain' 'test|reads|bash clone/tests/field/test-reads' \
 		'test|calls|bash clone/tests/field/test-calls' "step|lint|echo lint >>$work/ran" 'group|1' "$@" |
-		tr '|' '\t' | "$OVNHA_SRCDIR/tests/run/run" --resume clone suite >output 2>&1 || true
+		tr '|' '\t' | "$OVNHA_SRCDIR/tests/run/run" --resume clone --affected "${affected-}" suite >output 2>&1 || true
 	sort ran | xargs
 }
 
@@ -246,6 +246,13 @@ echo ': tests/simulation/' >>clone/tests/field/test-reads
 resume >/dev/null
 is "unless that uses its directory" "$(after_editing tests/simulation/stories.c)" "lint reads"
 is "the changelog repeats no reader of the manual" "$(after_editing CHANGELOG)" lint
+resume "step|late|false" >/dev/null
+echo '# fixed' >>clone/product.c
+is "a late fix repeats the affected, the failed and the new tests" \
+	"$(affected=suite/reads resume "step|late|echo late >>$work/ran" "step|new|echo new >>$work/ran")" "late new reads"
+summarize
+ends "its summary" 6 0 "suite: 3 tests ran at" "not repeated after a change"
+is "a later run repeats the others" "$(resume)" "calls lint plain"
 
 # A misspelled tag would protect nothing.
 is "cluster tests use the known tags, and only those" \

@@ -135,6 +135,7 @@ tests_simulation_test_simulation_LDFLAGS = $(AM_LDFLAGS) \
 	-Wl,--wrap=ovnha_ovsdb_transact \
 	-Wl,--wrap=ovnha_pacemaker_may_hold_expired \
 	-Wl,--wrap=ovnha_port_check \
+	-Wl,--wrap=ovnha_port_has_connection \
 	-Wl,--wrap=ovnha_process_pin \
 	-Wl,--wrap=ovnha_process_wait \
 	-Wl,--wrap=ovnha_readiness_check \

@@ -55,6 +55,7 @@ agent_libhelper_la_SOURCES += \
 	agent/resident/pacemaker/certificate.c \
 	agent/resident/pacemaker/job.c \
 	agent/resident/pacemaker/pacemaker.c \
+	agent/resident/pacemaker/port_change.c \
 	agent/resident/pacemaker/private.h \
 	agent/resident/pacemaker/readiness.c \
 	agent/resident/pacemaker/score.c \

@@ -41,6 +41,9 @@ bool ovnha_pacemaker_promotes_no_node(const struct resident *r);
 size_t ovnha_pacemaker_n_calls(const struct resident *r);
 /* Whether the agent is stopping the resource, so that no job may start. */
 bool ovnha_pacemaker_is_stopping(const struct resident *r);
+/* Whether this node is giving a replication port to another database, or is a replica
+ * that is held for that. */
+bool ovnha_pacemaker_changes_ports(const struct resident *r);
 /* The score that was published last, if it is known to be still in place. */
 bool ovnha_pacemaker_score_known(const struct resident *r);
 int ovnha_pacemaker_score(const struct resident *r);

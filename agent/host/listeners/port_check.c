@@ -111,37 +111,48 @@ enum ovnha_result ovnha_port_check(const struct ovnha_context *context, bool all
 }
 
 struct search {
-    pid_t pid;
+    pid_t pid; /* 0: any process */
     uint16_t port;
     bool found;
 };
 
-static bool take_listener(const struct ovnha_socket *socket, void *aux)
+static bool take_socket(const struct ovnha_socket *socket, void *aux)
 {
     struct search *search = aux;
 
     search->found |=
         socket->local_port == search->port &&
-        ovnha_diag_descriptor(search->pid, socket->message->idiag_inode) >= 0;
+        (!search->pid ||
+         ovnha_diag_descriptor(search->pid, socket->message->idiag_inode) >= 0);
     return true;
 }
 
-static bool listens_on(pid_t pid, uint16_t port)
+static bool has_socket(pid_t pid, uint16_t port, int state)
 {
     static const unsigned char families[] = {AF_INET, AF_INET6};
     struct search search = {pid, port, false};
     struct ovnha_diag_question question;
     int fd;
 
-    if (pid <= 0 || ovnha_diag_open(&fd, NULL) != OVNHA_OK) {
+    if (ovnha_diag_open(&fd, NULL) != OVNHA_OK) {
         return false;
     }
     for (size_t i = 0; i < sizeof families; i++) {
-        ovnha_diag_ask_for(&question, families[i], OVNHA_TCP_LISTEN, NLM_F_DUMP);
-        (void)ovnha_diag_put(fd, &question, take_listener, &search);
+        ovnha_diag_ask_for(&question, families[i], state, NLM_F_DUMP);
+        (void)ovnha_diag_put(fd, &question, take_socket, &search);
     }
     close(fd);
     return search.found;
+}
+
+static bool listens_on(pid_t pid, uint16_t port)
+{
+    return pid > 0 && has_socket(pid, port, OVNHA_TCP_LISTEN);
+}
+
+bool ovnha_port_has_connection(uint16_t port)
+{
+    return has_socket(0, port, OVNHA_TCP_ESTABLISHED);
 }
 
 /* Whether the server or the gate of database `i` listens on `port`. */

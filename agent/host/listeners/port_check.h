@@ -28,6 +28,9 @@ enum ovnha_result ovnha_port_check(const struct ovnha_context *context, bool all
 bool ovnha_port_is_reassigned(const struct ovnha_context *context,
                               const struct ovnha_facts *facts, size_t i);
 
+/* Whether an established TCP connection has this local port. */
+bool ovnha_port_has_connection(uint16_t port);
+
 /* Fails if a port or a replication address that the parameters `last` did not have is not
  * available.  A running server would give up its former listener for it. */
 enum ovnha_result ovnha_port_check_new(const struct ovnha_context *context,

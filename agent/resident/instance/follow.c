@@ -6,7 +6,6 @@
  * that resumes blocks nobody, and does not wait. */
 #include "private.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 #include <qb/qblog.h>
@@ -122,23 +121,6 @@ bool ovnha_resident_waits_to_load(const struct resident *r)
            ovnha_condition(&r->instance->facts) == OVNHA_COPY_BACKUP;
 }
 
-/* The former port may now be that of another database.  From Open vSwitch 3.3 on, a
- * replica that reconnects to it makes itself active. */
-static bool port_has_changed(const struct resident *r)
-{
-    const struct ovnha_announced *announced = ovnha_peers_active_listeners(r);
-
-    for (size_t i = 0; i < r->instance->facts.settings.n_dbs; i++) {
-        const char *colon = strrchr(r->instance->facts.memory.remote[i], ':');
-        const unsigned long port = colon ? strtoul(colon + 1, NULL, 10) : 0;
-
-        if (port && announced->port[i] && port != announced->port[i]) {
-            return true;
-        }
-    }
-    return false;
-}
-
 /* feeders.c reconnects a server that has a feeder. */
 static void reconnect(const struct resident *r, size_t i)
 {
@@ -164,7 +146,7 @@ static void skip_backoff(struct resident *r)
         r->instance->reconnected_for = ovnha_pacemaker_generation_seen_at(r);
     }
     if (r->instance->reconnected_for == ovnha_pacemaker_generation_seen_at(r) ||
-        ovnha_pacemaker_job(r) != RESIDENT_IDLE || port_has_changed(r) ||
+        ovnha_pacemaker_job(r) != RESIDENT_IDLE ||
         r->instance->facts.memory.role != OVNHA_ROLE_BACKUP ||
         ovnha_condition(&r->instance->facts) != OVNHA_COPY_BACKUP) {
         return;
@@ -240,9 +222,7 @@ void ovnha_resident_keep_link(struct resident *r)
     if (ovnha_repl_is_current(ovnha_sync_record(r), r->instance->facts.self)) {
         memset(&r->instance->tried, 0, sizeof r->instance->tried);
     }
-    const int wait_ms = port_has_changed(r) && has_untried_listeners(r) ? 0 : LACKING_MS;
-
-    if (ovnha_resident_lasts(&r->instance->lacking_since, is_lacking(r), wait_ms) &&
+    if (ovnha_resident_lasts(&r->instance->lacking_since, is_lacking(r), LACKING_MS) &&
         ovnha_resident_is_managed(r) &&
         ovnha_resident_begin_own_job(r, RESIDENT_FOLLOW, OVNHA_FOLLOW, CHANGE_MS, NULL)) {
         r->instance->lacking_since = 0; /* it begins to follow anew */

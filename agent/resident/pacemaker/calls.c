@@ -354,7 +354,11 @@ static bool waits_for_others(const struct resident *r, enum ovnha_action action)
  * an address before it knows whether the active node has accepted that. */
 static bool waits_for_listeners(const struct resident *r, enum ovnha_action action)
 {
-    return action != OVNHA_PROMOTE && ovnha_source_is_followed(ovnha_instance_facts(r)) &&
+    const struct ovnha_facts *facts = ovnha_instance_facts(r);
+    const bool applies = action == OVNHA_RELOAD ? facts->memory.role == OVNHA_ROLE_BACKUP
+                                                : ovnha_source_is_followed(facts);
+
+    return action != OVNHA_PROMOTE && applies &&
            !ovnha_peers_active_listeners(r)->node[0] &&
            !ovnha_deadline_passed(r->pacemaker->calls.since + FIRST_BEAT_MS, ovnha_now());
 }
@@ -384,7 +388,8 @@ static void begin_first(struct resident *r)
         ovnha_resident_judge_anew(r);
     }
     if (waits_for_others(r, call->operation.action) || waits_for_server(r) ||
-        waits_for_listeners(r, call->operation.action)) {
+        waits_for_listeners(r, call->operation.action) ||
+        ovnha_pacemaker_waits_for_ports(r, call)) {
         return;
     }
     known->runs = true;
@@ -466,6 +471,7 @@ void ovnha_resident_keep_calls(struct resident *r)
     ovnha_resident_keep_job(r);
     forget_abandoned(r);
     ovnha_resident_follow_manual_promotion(r);
+    ovnha_pacemaker_follow_port_change(r);
     if (r->pacemaker->calls.n == (r->pacemaker->job.kind == RESIDENT_OPERATION)) {
         return;
     }

@@ -36,7 +36,8 @@ struct resident_call {
     struct ovnha_request *request;
     json_t *environment; /* of the resource agent */
     struct ovnha_operation operation;
-    ovnha_msec patience; /* it waits for the current job until then */
+    ovnha_msec patience;  /* it waits for the current job until then */
+    ovnha_msec ports_due; /* the end of its wait in port_change.c, or 0 */
 };
 
 struct resident_calls {
@@ -44,6 +45,10 @@ struct resident_calls {
     struct resident_call *call[RESIDENT_CALLS_MAX]; /* the first is running or next */
     bool is_stopping;
     ovnha_msec since; /* the start of the daemon */
+
+    /* port_change.c */
+    bool follows_port_change;
+    ovnha_msec port_job_due;
 };
 
 struct resident_score {
@@ -129,6 +134,9 @@ struct resident_pacemaker {
 bool ovnha_pacemaker_awaits_check(const struct resident *r, int score);
 /* Why clients would reject this node's certificate, or "". */
 const char *ovnha_pacemaker_certificate_hindrance(const struct resident *r);
+/* port_change.c: whether `call` must not begin yet; and the work of each turn. */
+bool ovnha_pacemaker_waits_for_ports(struct resident *r, struct resident_call *call);
+void ovnha_pacemaker_follow_port_change(struct resident *r);
 /* Whether a promote operation is running, or is the next to begin. */
 bool ovnha_pacemaker_is_promote_called(const struct resident *r);
 /* Refuses the attempt if the job has found a hindrance, and another node can take over.

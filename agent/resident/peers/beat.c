@@ -23,6 +23,7 @@
 #include "agent/resident/core.h"
 #include "agent/resident/instance.h"
 #include "agent/resident/membership.h"
+#include "agent/resident/pacemaker.h"
 #include "agent/resident/reachability.h"
 #include "agent/resident/reporting.h"
 #include "agent/resident/sync.h"
@@ -409,8 +410,8 @@ static json_t *late_to_json(const struct resident *r)
 static json_t *beat_to_json(const struct resident *r)
 {
     return json_pack(
-        "{s:{s:I,s:b,s:o,s:o,s:o,s:b,s:I,s:b,s:b,s:o,s:b,s:o,s:O*,s:o*,s:o,s:b}}", "beat",
-        "at", (json_int_t)ovnha_now(), "serves", ovnha_resident_may_acknowledge(r),
+        "{s:{s:I,s:b,s:o,s:o,s:o,s:b,s:I,s:b,s:b,s:o,s:b,s:o,s:O*,s:o*,s:o,s:b,s:b}}",
+        "beat", "at", (json_int_t)ovnha_now(), "serves", ovnha_resident_may_acknowledge(r),
         "streams", streams_to_json(r),
         "late", late_to_json(r), "lag", ovnha_resident_lag_to_json(r),
         "ineligible", ovnha_sync_is_ineligible(r), "failed",
@@ -419,7 +420,8 @@ static json_t *beat_to_json(const struct resident *r)
         ovnha_peers_listeners_to_json(r), "busy", ovnha_roles_is_catching_up(r),
         "outdated", ovnha_peers_outdated_to_json(r), "writes", r->peers->periods.report,
         "failure", ovnha_sync_failure(r), "reach", ovnha_reachability_to_json(r),
-        "storing", ovnha_sync_is_storing(r));
+        "storing", ovnha_sync_is_storing(r),
+        "changes-ports", ovnha_pacemaker_changes_ports(r));
 }
 
 /* Without it, replicas would assume that a dead container's servers still acknowledge
@@ -457,6 +459,7 @@ void ovnha_resident_tell_beat(struct resident *r)
 {
     memcpy(r->peers->beat.told_listeners, ovnha_instance_facts(r)->memory.remote,
            sizeof r->peers->beat.told_listeners);
+    r->peers->beat.told_port_change = ovnha_pacemaker_changes_ports(r);
     r->peers->beat.told_lag = has_lag_to_tell(r);
     r->peers->beat.told_failed = ovnha_sync_failed_turn(r);
     r->peers->beat.told_serving = ovnha_resident_may_acknowledge(r);
@@ -490,6 +493,7 @@ void ovnha_resident_beat(struct resident *r)
     } else if ((ovnha_peers_owes_positions(r) && take_sample(r)) ||
                r->peers->beat.told_serving != ovnha_resident_may_acknowledge(r) ||
                r->peers->beat.told_failed != ovnha_sync_failed_turn(r) ||
+               r->peers->beat.told_port_change != ovnha_pacemaker_changes_ports(r) ||
                r->peers->beat.told_lag != has_lag_to_tell(r) || has_new_listeners(r)) {
         ovnha_resident_tell_beat(r);
     }
@@ -561,10 +565,15 @@ bool ovnha_resident_hear_beat(struct resident *r, uint32_t nodeid, json_t *messa
         if (peer->nodeid == nodeid) {
             const json_t *lag =
                 json_object_get(json_object_get(beat, "lag"), ovnha_instance_node(r));
+            const bool changes_ports = json_is_true(json_object_get(beat, "changes-ports"));
 
             if (serves && !peer->beat.serves) {
                 ovnha_resident_wake(r); /* a feeder can connect now */
             }
+            if (changes_ports != peer->beat.changes_ports) {
+                ovnha_resident_wake(r);
+            }
+            peer->beat.changes_ports = changes_ports;
             peer->beat.serves = serves;
             peer->beat.counter = ovnha_sync_record(r)->generation.counter;
             peer->beat.measures = lag != NULL;

@@ -1,0 +1,148 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Orders the operations of all nodes when a replication port passes to another database.
+ *
+ * A replica's server reconnects by itself, and makes itself active if it reaches the
+ * wrong database.  The active node therefore announces the change, and waits until its
+ * replicas confirm that they are held.  They connect again when the announcement ends. */
+#include "private.h"
+
+#include <qb/qblog.h>
+
+#include "agent/host/listeners/port_check.h"
+#include "agent/resident/core.h"
+#include "agent/resident/instance.h"
+#include "agent/resident/membership.h"
+#include "agent/resident/peers.h"
+#include "agent/resident/sync.h"
+#include "libovnha/base/earlier.h"
+#include "libovnha/rules/connections.h"
+
+/* Replicas of earlier versions do not confirm. */
+#define CONFIRM_MS 8000
+
+#define JOB_MS   10000
+#define RETRY_MS 1000
+
+/*
+ * The active node.
+ */
+
+/* The open replication port of database `i` if it belongs to another one now, or 0. */
+static uint16_t reassigned_port(const struct resident *r, size_t i)
+{
+    struct ovnha_connection open;
+
+    ovnha_connection_parse_target(ovnha_instance_facts(r)->memory.remote[i], &open);
+    for (size_t k = 0; open.is_listener && k < ovnha_instance_settings(r)->n_dbs; k++) {
+        const struct ovnha_db_params *db = ovnha_params_of_db(&r->context->params, k);
+
+        if (k != i && (open.port == db->replication_port || open.port == db->port ||
+                       open.port == db->privileged_port)) {
+            return open.port;
+        }
+    }
+    return 0;
+}
+
+/* New parameters replace the daemons, so the servers of an absent one may be connected.
+ */
+static bool is_in_use(const struct resident *r, uint16_t port)
+{
+    size_t n_present = 1;
+
+    for (size_t p = 0; p < ovnha_peers_count(r); p++) {
+        const struct resident_peer *peer = ovnha_peers_at(r, p);
+
+        if (peer->state.present && !peer->beat.changes_ports) {
+            return true;
+        }
+        n_present += peer->state.present;
+    }
+    return n_present < ovnha_sync_record(r)->voters.n && ovnha_port_has_connection(port);
+}
+
+static bool waits_for_replicas(struct resident *r, struct resident_call *call)
+{
+    for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
+        const uint16_t port = reassigned_port(r, i);
+
+        if (port && !call->ports_due && ovnha_resident_is_managed(r)) {
+            qb_log(LOG_NOTICE, "waiting for the replicas to disconnect from port %d",
+                   port);
+            call->ports_due = ovnha_deadline_earlier(
+                call->patience, ovnha_deadline_after(ovnha_now(), CONFIRM_MS));
+        }
+        if (port && !ovnha_deadline_passed(call->ports_due, ovnha_now()) &&
+            is_in_use(r, port)) {
+            return true;
+        }
+    }
+    return false;
+}
+
+/*
+ * A replica.
+ */
+
+static bool is_announced(const struct resident *r)
+{
+    const struct resident_peer *active =
+        ovnha_resident_peer(r, ovnha_sync_record(r)->active);
+
+    return active && active->state.present && active->beat.changes_ports;
+}
+
+static bool has_source(const struct resident *r)
+{
+    return ovnha_instance_facts(r)->memory.promoted[0];
+}
+
+static bool begin_job(struct resident *r, enum ovnha_action action)
+{
+    return ovnha_resident_is_managed(r) &&
+           ovnha_resident_begin_own_job(r, RESIDENT_FOLLOW, action, JOB_MS, NULL);
+}
+
+/* The first job holds the servers and forgets their source.  The second one finds it. */
+void ovnha_pacemaker_follow_port_change(struct resident *r)
+{
+    struct resident_calls *calls = &r->pacemaker->calls;
+    const bool must_hold = is_announced(r);
+
+    calls->follows_port_change =
+        must_hold || (calls->follows_port_change &&
+                      (!has_source(r) || ovnha_pacemaker_job(r) != RESIDENT_IDLE));
+    if (!calls->follows_port_change || must_hold != has_source(r)) {
+        calls->port_job_due = 0;
+    } else if (ovnha_deadline_passed(calls->port_job_due, ovnha_now()) &&
+               ovnha_resident_may_begin(r) &&
+               (must_hold || ovnha_resident_serving_peer(r)) &&
+               begin_job(r, must_hold ? OVNHA_LOAD_LATER : OVNHA_POST_PROMOTE)) {
+        qb_log(LOG_NOTICE, "%s for a change of the active node's ports",
+               must_hold ? "disconnecting" : "reconnecting");
+        calls->port_job_due = ovnha_deadline_after(ovnha_now(), RETRY_MS);
+    }
+}
+
+/*
+ * Both.
+ */
+
+bool ovnha_pacemaker_changes_ports(const struct resident *r)
+{
+    return (r->pacemaker->calls.n > 0 && r->pacemaker->calls.call[0]->ports_due) ||
+           (is_announced(r) && !has_source(r));
+}
+
+bool ovnha_pacemaker_waits_for_ports(struct resident *r, struct resident_call *call)
+{
+    if (call->operation.action != OVNHA_RELOAD &&
+        call->operation.action != OVNHA_MONITOR) {
+        return false;
+    }
+    if (ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_ACTIVE) {
+        return waits_for_replicas(r, call);
+    }
+    return ovnha_pacemaker_changes_ports(r) &&
+           !ovnha_deadline_passed(call->patience, ovnha_now());
+}

@@ -36,7 +36,7 @@
 #include "agent/host/checks/units.h"
 #include "agent/host/operation/worker.h"
 #include "libovnha/base/server_progress.h"
-#include "tests/lib/resident_state.h"
+#include "stories.h"
 
 /* No process of ours has such a number, nor a descriptor. */
 #define FIRST_PID 100000000
@@ -775,6 +775,8 @@ struct ovnha_file_synced ovnha_file_sync_look(const struct ovnha_file_sync *file
                                       .unwritable = here->has_full_disk ? ENOSPC : 0,
                                       .flushed_at = here->write_ms ? 1 : 0,
                                       .flush_ms = here->flush_ms,
+                                      /* Each start may have converted the file. */
+                                      .suspicions = (unsigned)here->pid[i],
                                       .is_pending = here->write_ms != 0};
 }
 
@@ -799,6 +801,10 @@ MOCK(enum ovnha_result, ovnha_scrubber_start, struct ovnha_task *task,
     (void)reported;
     (void)err;
     (void)task;
+    if (here->helper->pacemaker->job.kind != RESIDENT_IDLE &&
+        here->helper->pacemaker->job.operation->action == OVNHA_RESTART) {
+        fail_msg("%s verifies a file that a restart may have converted", here->name);
+    }
     return OVNHA_OK;
 }
 

@@ -319,6 +319,10 @@ static void compact(struct resident *r, size_t i)
 
 void ovnha_resident_watch_files(struct resident *r)
 {
+    /* A start verifies the file itself, and may convert it and undo that. */
+    const bool is_starting = ovnha_resident_is_restarting(r) ||
+                             ovnha_pacemaker_job(r) == RESIDENT_RESTART_REPLICA;
+
     ovnha_bounded_io_reap();
     ovnha_state_bound_writes(ovnha_storage_write_limit_ms(r));
     watch_syncing(r);
@@ -333,7 +337,8 @@ void ovnha_resident_watch_files(struct resident *r)
     }
     for (size_t i = 0; i < ovnha_instance_settings(r)->n_dbs; i++) {
         ovnha_scrub_run(r->storage->files.scrub, i,
-                        ovnha_instance_facts(r)->server[i].answered, ovnha_now());
+                        ovnha_instance_facts(r)->server[i].answered && !is_starting,
+                        ovnha_now());
         assess_server(r, i);
         detect_reload(r, i);
         if (is_repair_due(r, i)) {

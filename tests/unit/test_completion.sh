@@ -35,6 +35,7 @@ completes() { # DESCRIPTION WANTED WORD...: the last word is the one that is typ
 	is "$description" "${COMPREPLY[*]}" "$wanted"
 }
 
+cd "$work" # other tests create files named ovnha-* in the build directory
 completes "a command" "switchover" sw
 completes "a command, behind options" "demote" --yes --resource x dem
 completes "history, and its options" "--json" history --j

@@ -85,6 +85,11 @@ bool ovnha_instance_content_known(const struct resident *r)
     return r->instance->content_known;
 }
 
+const char *ovnha_instance_schema(const struct resident *r, size_t i)
+{
+    return r->instance->schema[i];
+}
+
 const char *ovnha_instance_content(const struct resident *r)
 {
     return r->instance->content;

@@ -45,8 +45,3 @@ void ovnha_instance_read_schemas(struct resident *r)
         ovnha_resident_tell(r);
     }
 }
-
-const char *ovnha_instance_schema(const struct resident *r, size_t i)
-{
-    return r->instance->schema[i];
-}

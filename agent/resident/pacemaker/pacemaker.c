@@ -134,6 +134,13 @@ void ovnha_pacemaker_stop_attributes(struct resident *r)
     ovnha_task_kill(&r->pacemaker->readiness.task);
 }
 
+bool ovnha_pacemaker_changes_ports(const struct resident *r)
+{
+    const struct resident_calls *calls = &r->pacemaker->calls;
+
+    return calls->is_held_for_ports || (calls->n > 0 && calls->call[0]->ports_due);
+}
+
 bool ovnha_pacemaker_connects_replica(const struct resident *r)
 {
     const struct resident_job *job = &r->pacemaker->job;

@@ -109,6 +109,7 @@ void ovnha_pacemaker_follow_port_change(struct resident *r)
     struct resident_calls *calls = &r->pacemaker->calls;
     const bool must_hold = is_announced(r);
 
+    calls->is_held_for_ports = must_hold && !has_source(r);
     calls->follows_port_change =
         must_hold || (calls->follows_port_change &&
                       (!has_source(r) || ovnha_pacemaker_job(r) != RESIDENT_IDLE));
@@ -128,12 +129,6 @@ void ovnha_pacemaker_follow_port_change(struct resident *r)
  * Both.
  */
 
-bool ovnha_pacemaker_changes_ports(const struct resident *r)
-{
-    return (r->pacemaker->calls.n > 0 && r->pacemaker->calls.call[0]->ports_due) ||
-           (is_announced(r) && !has_source(r));
-}
-
 bool ovnha_pacemaker_waits_for_ports(struct resident *r, struct resident_call *call)
 {
     if (call->operation.action != OVNHA_RELOAD &&
@@ -143,6 +138,6 @@ bool ovnha_pacemaker_waits_for_ports(struct resident *r, struct resident_call *c
     if (ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_ACTIVE) {
         return waits_for_replicas(r, call);
     }
-    return ovnha_pacemaker_changes_ports(r) &&
+    return r->pacemaker->calls.is_held_for_ports &&
            !ovnha_deadline_passed(call->patience, ovnha_now());
 }

@@ -47,7 +47,8 @@ struct resident_calls {
     ovnha_msec since; /* the start of the daemon */
 
     /* port_change.c */
-    bool follows_port_change;
+    bool is_held_for_ports;
+    bool follows_port_change; /* until it has a source again */
     ovnha_msec port_job_due;
 };
 

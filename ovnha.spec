@@ -7,7 +7,7 @@
 %global __provides_exclude_from ^%{_libexecdir}/ovnha/.*$
 
 Name:           ovnha
-Version:        0.6.0
+Version:        1.0.0
 Release:        1%{?dist}
 Summary:        Management command for highly available OVN databases
 License:        Apache-2.0
@@ -130,7 +130,7 @@ rm %{buildroot}%{_libexecdir}/ovnha/ovnha_cluster.la
 %{_mandir}/man3/libovnha.3*
 
 %changelog
-* Wed Dec 30 2026 ovnha maintainers <maintainers@ovnha.example> - 0.6.0-1
+* Wed Dec 30 2026 ovnha maintainers <maintainers@ovnha.example> - 1.0.0-1
 - New version: see CHANGELOG.
 
 * Wed Dec 30 2026 ovnha maintainers <maintainers@ovnha.example> - 0.5.0-1

@@ -227,7 +227,7 @@ bool ovnha_reports_lack_address(const struct resident *r)
     return false;
 }
 
-/* Both came with version 0.6.0. */
+/* Both came with version 1.0.0. */
 bool ovnha_reports_can_release(const struct resident *r, size_t p)
 {
     return json_object_get(fresh_report(r, p), "tls-doubt") != NULL;

@@ -234,6 +234,9 @@ show_on_failure() { # runs first of all that is done on exit
 	mkdir -p "$logs" || return 0
 	for host in $(sandbox status | awk '$1 ~ /^node/ { print $1 }'); do
 		sandbox logs "$host" >"$logs/$host.log" 2>/dev/null || true
+		mkdir -p "$logs/$host"
+		cp -a "$SANDBOX_STATE/hosts/$host"/disk/var/{log/ovn,lib} "$logs/$host" 2>/dev/null || true
+		status_of "$host" >"$logs/$host/status" 2>&1 || true
 	done
 	echo "logs of all hosts: $logs"
 }

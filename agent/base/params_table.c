@@ -231,7 +231,8 @@ const struct ovnha_param ovnha_params_table[] = {
             "hour, the role moves instead. With auto, the server is restarted in place "
             "if its database file is below 9 MB, or if no other node can be promoted; "
             "otherwise the role moves, which is faster. With guard=no, the action is "
-            "always move.",
+            "always move. If Pacemaker restarts the failed instance before it promotes a "
+            "replica, that instance can get the role back, because it has every write.",
     },
     {
         .name = "resync",

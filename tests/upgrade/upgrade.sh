@@ -159,10 +159,24 @@ prints_valid_json() { # HOST NAME-IN-THE-SCHEMA ARGUMENT...
 	{ ovnha "$1" --json "${@:3}" || true; } | "$SOURCE/tests/lib/json_schema.py" "$2"
 }
 
-# A lost host can have a write whose reply was held.  Status warns until that is reviewed.
-all_agree_after_review() { # HOST
-	local name
-	for name in $(salvage "$1" | awk '/^[ns]b-/ {print $1}'); do salvage "$1" --done "$name" || return; done
+# Whether a preserved database has rows of the writer, and none that was acknowledged.
+has_only_held_rows() { # HOST NAME
+	local rows
+	rows=$(salvage "$1" --json "$2" | grep -o '"name": "[^"]*"' | cut -d'"' -f4) || return
+	echo "$1 has preserved: $rows"
+	! grep -wF -e "$rows" "$acks"
+}
+
+# The lost host, or a replica that was not promoted, can have a write whose reply was held.  Status warns
+# until that is reviewed.
+all_agree_after_review() {
+	local host name
+	for host in $(hosts); do
+		for name in $(salvage "$host" | awk '/^[ns]b-/ {print $1}'); do
+			has_only_held_rows "$host" "$name" || return
+			salvage "$host" --done "$name" || return
+		done
+	done
 	all_tell_the_same
 }
 
@@ -245,7 +259,7 @@ fails_over_and_returns() { # DESCRIPTION HOST
 	ok "$1: it boots" sandbox boot "$2"
 	ok "$1: all are online" sandbox wait-online node1 node2 node3
 	ok_within "$LIMIT" "$1: all nodes are in sync" is_settled
-	ok_within "$LIMIT" "$1: all hosts agree" all_agree_after_review "$2"
+	ok_within "$LIMIT" "$1: all hosts agree" all_agree_after_review
 	ok "$1: the role returns" ovnha "$2" --yes switchover "$2"
 	is_well "$1"
 }

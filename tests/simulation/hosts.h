@@ -117,7 +117,7 @@ struct host {
     bool has_slow_northd; /* it takes long to start */
     bool lacks_processes; /* none can be started */
     bool has_other_files; /* than its helper has noted */
-    bool has_newer_schema;
+    bool has_newer_schema, has_unknown_schema;
     bool has_lost_worker;
     void (*after_work)(struct host *host); /* runs before the daemon hears of a worker */
     bool has_taken_port, has_unusable_key, has_full_run; /* for the checks of a start */

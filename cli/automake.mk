@@ -2,8 +2,8 @@
 # What Pacemaker and the logs say, for the command's parts and their tests.
 noinst_LTLIBRARIES += cli/libcli.la
 cli_libcli_la_SOURCES =
-cli_libcli_la_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS)
-cli_libcli_la_LIBADD = agent/libforecast.la agent/libxml.la
+cli_libcli_la_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS) $(GROUP_CFLAGS)
+cli_libcli_la_LIBADD = agent/libforecast.la agent/libxml.la $(GROUP_LIBS)
 
 sbin_PROGRAMS = cli/ovnha
 cli_ovnha_SOURCES = cli/ovnha.c

@@ -12,6 +12,11 @@
  * there is no corosync: OVNHA_ERR_UNAVAILABLE, and the caller does without.  One that is
  * merely busy is another matter (OVNHA_ERR_TIMEOUT): nobody may do without it then. */
 
+/* With these votequorum flags, fewer votes than the current quorum can be enough. */
+#define OVNHA_VARIABLE_QUORUM                                                            \
+    (VOTEQUORUM_INFO_LAST_MAN_STANDING | VOTEQUORUM_INFO_AUTO_TIE_BREAKER |              \
+     VOTEQUORUM_INFO_ALLOW_DOWNSCALE | VOTEQUORUM_INFO_QDEVICE_MASTER_WINS)
+
 /* The node list of corosync.conf as it runs, the whole of it, at least one and at most
  * OVNHA_NODES_MAX.  Blocks while members come or go, and as long as a quorum device
  * votes. */

@@ -14,11 +14,6 @@
 /* The keys are runtime.members.NODEID.status, with the value "joined" or "left". */
 #define MEMBERS "runtime.members."
 
-/* With these options, fewer votes than the current quorum can be enough. */
-#define VARIABLE_QUORUM                                                                  \
-    (VOTEQUORUM_INFO_LAST_MAN_STANDING | VOTEQUORUM_INFO_AUTO_TIE_BREAKER |              \
-     VOTEQUORUM_INFO_ALLOW_DOWNSCALE | VOTEQUORUM_INFO_QDEVICE_MASTER_WINS)
-
 /* Ends the child if Corosync does not answer. */
 #define COUNT_LIMIT_S 5
 
@@ -220,7 +215,7 @@ static enum ovnha_result count_votes(const struct ovnha_task_call *call)
         votes += info.node_votes;
     }
     *lacks_quorum =
-        !(info.flags & VARIABLE_QUORUM) && votes + info.qdevice_votes < info.quorum;
+        !(info.flags & OVNHA_VARIABLE_QUORUM) && votes + info.qdevice_votes < info.quorum;
     votequorum_finalize(votequorum);
     return OVNHA_OK;
 }

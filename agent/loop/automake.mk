@@ -9,10 +9,8 @@ agent_libhelper_la_SOURCES += \
 	agent/loop/control_server.c \
 	agent/loop/control_server.h \
 	agent/loop/loop_timer.c \
-	agent/loop/loop_timer.h \
-	agent/loop/task.c \
-	agent/loop/task.h
+	agent/loop/loop_timer.h
 
 # A child for what may block, for the helper and for the command.
 noinst_LTLIBRARIES += agent/libchild.la
-agent_libchild_la_SOURCES = agent/loop/child.c agent/loop/child.h
+agent_libchild_la_SOURCES = agent/loop/child.c agent/loop/child.h agent/loop/task.c agent/loop/task.h

@@ -4,6 +4,7 @@
 
 #include <errno.h>
 #include <poll.h>
+#include <signal.h>
 #include <stdalign.h>
 #include <string.h>
 #include <sys/mman.h>
@@ -29,6 +30,7 @@ static void run(int fd, void *aux)
         .aux = task->aux, .data = memory->data, .fd = fd, .err = &memory->outcome.err};
 
     if (task->class->limit_s) {
+        (void)signal(SIGALRM, SIG_DFL); /* the parent may have a handler */
         alarm(task->class->limit_s);
     }
     memory->outcome.result = task->class->run(&call);

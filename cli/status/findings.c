@@ -555,6 +555,24 @@ static const char *find_removed_voter(const struct ovnha_overview *o)
     return NULL;
 }
 
+/* A node that has stopped cleanly is no voter, but Corosync still expects its vote. */
+static void judge_remaining_votes(const struct ovnha_overview *o, const char *active,
+                                  struct ovnha_findings *f)
+{
+    const char *policy = ovnha_cli_cluster_property(&o->cluster, "no-quorum-policy", "");
+
+    if (o->votes.remaining >= o->votes.needed || strcmp(policy, "ignore") == 0) {
+        return;
+    }
+    ovnha_findings_add(f, OVNHA_WARNING, OVNHA_FINDING_NO_SUCCESSOR, "",
+                       "no failover is possible if %s fails: quorum needs %u votes, and "
+                       "only %u would remain",
+                       active, o->votes.needed, o->votes.remaining);
+    ovnha_advise(
+        f,
+        "start any missing node or quorum device; check the votes with: corosync-quorumtool -s");
+}
+
 /* Before the loss, there is time for it.  That only one copy is in sync is a finding of
  * its own. */
 static void judge_succession(const struct ovnha_overview *o, struct ovnha_findings *f)
@@ -574,6 +592,7 @@ static void judge_succession(const struct ovnha_overview *o, struct ovnha_findin
             continue;
         }
         if (leaves_enough_members(o, active->name, why)) {
+            judge_remaining_votes(o, active->name, f);
             return;
         }
         lacks_voters = true;

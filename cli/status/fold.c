@@ -198,7 +198,9 @@ static bool cause_prevents_failover(const struct pair *p)
         }
         is_voter = is_voter || voter == p->cause_node;
     }
-    return p->cause_node && (is_voter || p->cause_node->in_sync);
+    return p->cause_node &&
+           (is_voter || p->cause_node->in_sync ||
+            (o->votes.remaining < o->votes.needed && !p->cause_node->seen->online));
 }
 
 /*

@@ -201,6 +201,11 @@ struct ovnha_overview *ovnha_overview_gather(const char *resource, const char *c
     if (!overview->resource[0] && resource) {
         ovnha_text_copy(overview->resource, sizeof overview->resource, resource);
     }
+    const struct ovnha_cli_node *active = ovnha_cli_cluster_promoted(&overview->cluster);
+
+    if (active && overview->may_ask) {
+        overview->votes = ovnha_cli_votes_without(active);
+    }
     ask_helper(overview, resource);
     if (!overview->self[0]) {
         ask_name(overview);

@@ -32,11 +32,13 @@ derive() { # NEW OLD SED-SCRIPT
 ok "the rules are valid" promtool check rules "$rules"
 ok "a healthy cluster" alerts "" 60:healthy
 
-for state in standby patching shutdown maintenance two-standby; do
+for state in standby patching maintenance two-standby; do
 	ok "planned work raises no alert: $state" alerts "" 5:healthy "40:$state"
 done
-ok "nor does the reboot of the only replica" alerts "" 5:healthy 25:two-shutdown
-ok "unless it does not return" alerts OvnhaNodeNotBack:critical 5:healthy 35:two-shutdown
+for state in shutdown two-shutdown; do
+	ok "nor does the reboot of a node that a failover needs: $state" alerts "" 5:healthy "25:$state"
+	ok "unless it does not return: $state" alerts OvnhaNodeNotBack:critical 5:healthy "35:$state"
+done
 ok "forgotten maintenance is a warning" alerts OvnhaLongMaintenance:warning 780:standby
 
 for state in disabled stopped; do

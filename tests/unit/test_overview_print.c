@@ -317,6 +317,10 @@ static void test_situations_name_cause_and_command(void **state)
          "WARNING      node3 is offline\nimpact       no failover is possible if node1 "
          "fails: only 1 of 3 database nodes would remain",
          "lost permanently: pcs cluster node remove node3 --skip-offline\n"},
+        {"members 2; in-sync node1 node2; node3 offline; votes-left 1",
+         "WARNING      node3 is offline\nimpact       no failover is possible if node1 "
+         "fails: quorum needs 2 votes, and only 1 would remain",
+         "node3"},
         {MAINTENANCE "node1 offline", "CRITICAL     the cluster is in maintenance mode",
          "only if the former active node is demoted or off, run on an in-sync replica: "
          "crm_resource --resource ovndb "
@@ -578,6 +582,9 @@ static void test_maintenance_is_no_failure(void **state)
         {"members 3", 1, 0, 0},
         {"members 2; in-sync node1 node2; node3 standby", 1, 1, 0},
         {"members 2; in-sync node1 node2; node3 offline", 1, 1, 0}, /* a clean stop */
+        {"members 2; in-sync node1 node2; node3 offline; votes-left 1", 0, 1, 0},
+        {"members 2; in-sync node1 node2; node3 offline; votes-left 2", 1, 1, 0},
+        {"members 3; votes-left 0; ignored-quorum", 1, 0, 0},
         {"members 3; in-sync node1 node2; node3 offline", 0, 0, 1},
         {"members 3; in-sync node1 node2", 1, 0, 1},
         {"members 2; in-sync node1; node3 standby", 0, 1, 1},

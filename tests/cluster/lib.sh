@@ -175,6 +175,7 @@ cluster_up() { # N [OPTIONS OF sandbox up...]
 
 cluster_down() { # before the next cluster_up of the same test
 	check_processes
+	code=0 TEST=$TEST-after-${SECONDS}s show_on_failure >&2
 	sandbox down
 }
 

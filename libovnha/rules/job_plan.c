@@ -287,6 +287,17 @@ static void plan_role_change(const struct ovnha_job_facts *facts,
     ovnha_forced_promotion_add_failure_steps(facts, plan);
 }
 
+/* Pacemaker records a failed reload as a failed start, which bans the instance until a
+ * cleanup.  The next monitor reports a broken server, or applies the parameters. */
+static bool postpones_reload(const struct ovnha_facts *facts)
+{
+    const enum ovnha_condition condition = ovnha_condition(facts);
+
+    return facts->action == OVNHA_RELOAD && facts->helper_runs == OVNHA_YES &&
+           (condition == OVNHA_COPY_SILENT || condition == OVNHA_COPY_PARTIAL ||
+            condition == OVNHA_COPY_STOPPED);
+}
+
 static void plan_unless_refused(const struct ovnha_job_facts *facts,
                                 struct ovnha_job_plan *plan)
 {
@@ -302,7 +313,7 @@ static void plan_unless_refused(const struct ovnha_job_facts *facts,
         return;
     }
     plan->awaits_daemon = awaits_daemon(facts);
-    if (!refuse_unguarded_gate(facts, &plan->base) &&
+    if (!refuse_unguarded_gate(facts, &plan->base) && !postpones_reload(&facts->base) &&
         !ovnha_forced_promotion_refuse(facts, &plan->base)) {
         plan_role_change(facts, plan);
     }

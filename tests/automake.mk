@@ -302,6 +302,7 @@ tests_simulation_test_simulation_SOURCES = \
 	tests/simulation/lag_stories.c \
 	tests/simulation/manual_stories.c \
 	tests/simulation/move_stories.c \
+	tests/simulation/reload_stories.c \
 	tests/simulation/northd.c \
 	tests/simulation/northd_stories.c \
 	tests/simulation/observers.c \

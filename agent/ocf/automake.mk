@@ -15,7 +15,8 @@ agent_program = \
 	agent/ocf/program.c \
 	agent/ocf/program.h
 agent_ovndb_servers_SOURCES = $(agent_program) agent/ocf/main.c \
-	agent/ocf/notify.c agent/ocf/notify.h
+	agent/ocf/notify.c agent/ocf/notify.h \
+	agent/ocf/omitted_demote.c agent/ocf/omitted_demote.h
 agent_ovndb_servers_LDADD = agent/libagent.la libovnha/libcore.la \
 	$(JANSSON_LIBS) $(DL_LIBS)
 agent_ovn_northd_SOURCES = $(agent_program) agent/ocf/northd_main.c

@@ -20,9 +20,10 @@
 #include "agent/proxy/guest.h"
 #include "agent/proxy/outage.h"
 #include "notify.h"
+#include "omitted_demote.h"
 #include "program.h"
 
-/* Of the timeout of a manual stop, for the demote before it. */
+/* Of the timeout of a stop, for the demote before it. */
 #define DEMOTE_PERCENT 40
 
 static const char longdesc[] =
@@ -111,9 +112,9 @@ static bool is_done_by_daemon(const struct ovnha_context *context,
     return true;
 }
 
-/* Pacemaker demotes before it stops; an administrator need not.  Without the handover the
+/* Neither Pacemaker nor an administrator always demotes first.  Without the handover the
  * replicas could lack the last writes.  The stop follows whatever the result is. */
-static void demote_before_stop(const struct ovnha_invocation *stop)
+static void demote_before_stop(const struct ovnha_invocation *stop, bool is_manual)
 {
     static struct ovnha_operation operation;
     struct ovnha_invocation demote = *stop;
@@ -125,6 +126,7 @@ static void demote_before_stop(const struct ovnha_invocation *stop)
     ovnha_context_init_leniently(&context, &demote);
     ovnha_memory_load(&context, &memory);
     if (memory.role == OVNHA_ROLE_ACTIVE &&
+        (is_manual || ovnha_stop_needs_demote(&context)) &&
         ovnha_operation_init(&operation, &demote, context.deadline)) {
         (void)is_done(&context, &operation);
     }
@@ -137,9 +139,7 @@ static void perform(const struct ovnha_context *context, struct ovnha_operation 
     const bool is_blocked = ovnha_hung_disk_kill_daemon(context);
 
     if (operation->action == OVNHA_STOP && !is_blocked) {
-        if (operation->is_manual) {
-            demote_before_stop(invocation);
-        }
+        demote_before_stop(invocation, operation->is_manual);
         ovnha_helper_let_go(context);
     }
     if (is_blocked || operation->action == OVNHA_STOP ||
@@ -187,6 +187,20 @@ static enum ovnha_ocf call(const struct ovnha_invocation *invocation)
      * nothing but 0. */
     return operation.action == OVNHA_POST_PROMOTE ? OVNHA_OCF_SUCCESS
                                                   : operation.answer.code;
+}
+
+static enum ovnha_ocf notify(const struct ovnha_invocation *invocation)
+{
+    struct ovnha_invocation demote = *invocation;
+
+    if (!ovnha_notification_needs_demote(invocation)) {
+        return call(invocation);
+    }
+    ovnha_log(LOG_NOTICE, "demoting: Pacemaker is about to promote %s",
+              invocation->notify.promote.name[0]);
+    demote.action = "demote";
+    (void)call(&demote);
+    return OVNHA_OCF_SUCCESS;
 }
 
 /* A failure makes Pacemaker restart servers that run with outdated parameters. */
@@ -237,7 +251,7 @@ int main(int argc, char *argv[])
         {"start", call},     {"stop", call},
         {"status", call},    {"monitor", call_if_current},
         {"demote", call},    {"promote", call_if_current},
-        {"notify", call},    {"reload-agent", call},
+        {"notify", notify},  {"reload-agent", call},
         {"meta-data", NULL}, {"validate-all", validate_all},
         {NULL, NULL},
     };

@@ -41,6 +41,8 @@ bool ovnha_pacemaker_promotes_no_node(const struct resident *r);
 size_t ovnha_pacemaker_n_calls(const struct resident *r);
 /* Whether the agent is stopping the resource, so that no job may start. */
 bool ovnha_pacemaker_is_stopping(const struct resident *r);
+/* Whether this instance is active, but Pacemaker has recorded its reload as a start. */
+bool ovnha_pacemaker_has_forgotten_role(const struct resident *r);
 /* Whether this node is giving a replication port to another database, or is a replica
  * that is held for that. */
 bool ovnha_pacemaker_changes_ports(const struct resident *r);
@@ -61,6 +63,8 @@ const char *ovnha_pacemaker_awaited(const struct resident *r, size_t i);
 /* `text` is {"action", "deadline", "environment"}; the reply is {"code", "reason"}. */
 void ovnha_resident_take_call(struct resident *r, struct ovnha_request *request,
                               const char *text);
+/* Replies "true" if a stop must begin with a demote, and otherwise "false". */
+void ovnha_pacemaker_say_demote_need(struct resident *r, struct ovnha_request *request);
 /* Before a stop: aborts the job and fails all queued operations. */
 void ovnha_resident_let_go(struct resident *r, struct ovnha_request *request);
 /* Call on every turn, after crashed servers have been handled. */

@@ -39,6 +39,7 @@ struct resident_peer_beat {
     bool outdated;        /* it reported that this node's Southbound exceeds max_lag */
     bool northd_cold;     /* its ovnha_instance_northd_is_cold() */
     bool changes_ports;   /* its ovnha_pacemaker_changes_ports() */
+    bool has_forgotten_role;  /* its ovnha_pacemaker_has_forgotten_role() */
     ovnha_msec storing_until; /* it is saving a replication state */
     ovnha_msec busy_at;       /* of the last one with ovnha_roles_is_catching_up() */
     struct ovnha_announced listeners;

@@ -31,7 +31,8 @@ struct stories {
 };
 extern const struct stories host_stories, server_stories, record_stories, person_stories,
     northd_stories, attempt_stories, lag_stories, history_stories, synchronous_stories,
-    power_stories, promotion_stories, client_stories, move_stories, slow_disk_stories;
+    power_stories, promotion_stories, client_stories, move_stories, reload_stories,
+    slow_disk_stories;
 
 void power_on_all(void);
 /* All hosts: the active, and the other two. */

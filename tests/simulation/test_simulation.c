@@ -197,6 +197,7 @@ static const struct {
     {"promotion", &promotion_stories},
     {"client", &client_stories},
     {"move", &move_stories},
+    {"reload", &reload_stories},
     {"slow_disk", &slow_disk_stories},
 };
 

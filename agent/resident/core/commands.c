@@ -112,6 +112,7 @@ static const struct {
     {"ovnha/note-restore", .run = ovnha_role_history_note_restore},
     {"ovnha/renew", .run = ovnha_resident_renew},
     {"ovnha/renew-open", .run = complete_restore},
+    {"ovnha/needs-demote", .run = ovnha_pacemaker_say_demote_need},
     {"ovnha/operate", .run_with = ovnha_resident_take_call},
     {"ovnha/where", .run_with = ovnha_resident_say_where},
     {"ovnha/prepare", .run_with = prepare},

@@ -128,7 +128,8 @@ static bool answer_by_last_look(struct resident *r,
     struct ovnha_job_plan plan;
     bool is_in_order = false;
 
-    if (facts && !invocation->is_probe && is_fresh(r) && !ovnha_storage_has_moved(r)) {
+    if (facts && !invocation->is_probe && is_fresh(r) && !ovnha_storage_has_moved(r) &&
+        !ovnha_pacemaker_has_forgotten_role(r)) {
         take_what_is_known(r, invocation, &facts->base);
         ovnha_gather_source(r->context, ovnha_peers_active_listeners(r), &facts->base);
         ovnha_gather_rows(r->context, ovnha_deadline_after(ovnha_now(), ROWS_MS),
@@ -270,6 +271,7 @@ static void add_call(struct resident *r, const struct ovnha_invocation *invocati
         json_object_set_new(environment, OVNHA_NODE_VARIABLE,
                             json_string(ovnha_instance_node(r)));
     }
+    ovnha_pacemaker_track_role(r, invocation, &call->operation);
     call->request = request;
     call->environment = json_incref(environment);
     r->pacemaker->calls.call[r->pacemaker->calls.n++] = call;
@@ -389,7 +391,8 @@ static void begin_first(struct resident *r)
     }
     if (waits_for_others(r, call->operation.action) || waits_for_server(r) ||
         waits_for_listeners(r, call->operation.action) ||
-        ovnha_pacemaker_waits_for_ports(r, call)) {
+        ovnha_pacemaker_waits_for_ports(r, call) ||
+        ovnha_pacemaker_waits_for_demote(r, call)) {
         return;
     }
     known->runs = true;

@@ -134,6 +134,12 @@ void ovnha_pacemaker_stop_attributes(struct resident *r)
     ovnha_task_kill(&r->pacemaker->readiness.task);
 }
 
+bool ovnha_pacemaker_has_forgotten_role(const struct resident *r)
+{
+    return r->pacemaker->calls.was_reloaded &&
+           ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_ACTIVE;
+}
+
 bool ovnha_pacemaker_changes_ports(const struct resident *r)
 {
     const struct resident_calls *calls = &r->pacemaker->calls;

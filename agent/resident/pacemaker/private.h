@@ -46,6 +46,10 @@ struct resident_calls {
     bool is_stopping;
     ovnha_msec since; /* the start of the daemon */
 
+    /* forgotten_role.c */
+    bool was_reloaded;      /* since the last promote or probe */
+    bool was_demote_called; /* since the last promote */
+
     /* port_change.c */
     bool is_held_for_ports;
     bool follows_port_change; /* until it has a source again */
@@ -135,6 +139,14 @@ struct resident_pacemaker {
 bool ovnha_pacemaker_awaits_check(const struct resident *r, int score);
 /* Why clients would reject this node's certificate, or "". */
 const char *ovnha_pacemaker_certificate_hindrance(const struct resident *r);
+/* forgotten_role.c: sees each new operation, and can turn a monitor into a demote; and
+ * whether `call` must not begin yet. */
+void ovnha_pacemaker_track_role(struct resident *r,
+                                const struct ovnha_invocation *invocation,
+                                struct ovnha_operation *operation);
+bool ovnha_pacemaker_waits_for_demote(const struct resident *r,
+                                      const struct resident_call *call);
+
 /* port_change.c: whether `call` must not begin yet; and the work of each turn. */
 bool ovnha_pacemaker_waits_for_ports(struct resident *r, struct resident_call *call);
 void ovnha_pacemaker_follow_port_change(struct resident *r);

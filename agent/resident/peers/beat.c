@@ -410,7 +410,7 @@ static json_t *late_to_json(const struct resident *r)
 static json_t *beat_to_json(const struct resident *r)
 {
     return json_pack(
-        "{s:{s:I,s:b,s:o,s:o,s:o,s:b,s:I,s:b,s:b,s:o,s:b,s:o,s:O*,s:o*,s:o,s:b,s:b}}",
+        "{s:{s:I,s:b,s:o,s:o,s:o,s:b,s:I,s:b,s:b,s:o,s:b,s:o,s:O*,s:o*,s:o,s:b,s:b,s:b}}",
         "beat", "at", (json_int_t)ovnha_now(), "serves", ovnha_resident_may_acknowledge(r),
         "streams", streams_to_json(r),
         "late", late_to_json(r), "lag", ovnha_resident_lag_to_json(r),
@@ -421,7 +421,8 @@ static json_t *beat_to_json(const struct resident *r)
         "outdated", ovnha_peers_outdated_to_json(r), "writes", r->peers->periods.report,
         "failure", ovnha_sync_failure(r), "reach", ovnha_reachability_to_json(r),
         "storing", ovnha_sync_is_storing(r),
-        "changes-ports", ovnha_pacemaker_changes_ports(r));
+        "changes-ports", ovnha_pacemaker_changes_ports(r),
+        "forgotten-role", ovnha_pacemaker_has_forgotten_role(r));
 }
 
 /* Without it, replicas would assume that a dead container's servers still acknowledge
@@ -460,6 +461,7 @@ void ovnha_resident_tell_beat(struct resident *r)
     memcpy(r->peers->beat.told_listeners, ovnha_instance_facts(r)->memory.remote,
            sizeof r->peers->beat.told_listeners);
     r->peers->beat.told_port_change = ovnha_pacemaker_changes_ports(r);
+    r->peers->beat.told_forgotten_role = ovnha_pacemaker_has_forgotten_role(r);
     r->peers->beat.told_lag = has_lag_to_tell(r);
     r->peers->beat.told_failed = ovnha_sync_failed_turn(r);
     r->peers->beat.told_serving = ovnha_resident_may_acknowledge(r);
@@ -494,6 +496,7 @@ void ovnha_resident_beat(struct resident *r)
                r->peers->beat.told_serving != ovnha_resident_may_acknowledge(r) ||
                r->peers->beat.told_failed != ovnha_sync_failed_turn(r) ||
                r->peers->beat.told_port_change != ovnha_pacemaker_changes_ports(r) ||
+               r->peers->beat.told_forgotten_role != ovnha_pacemaker_has_forgotten_role(r) ||
                r->peers->beat.told_lag != has_lag_to_tell(r) || has_new_listeners(r)) {
         ovnha_resident_tell_beat(r);
     }
@@ -566,14 +569,17 @@ bool ovnha_resident_hear_beat(struct resident *r, uint32_t nodeid, json_t *messa
             const json_t *lag =
                 json_object_get(json_object_get(beat, "lag"), ovnha_instance_node(r));
             const bool changes_ports = json_is_true(json_object_get(beat, "changes-ports"));
+            const bool is_forgotten = json_is_true(json_object_get(beat, "forgotten-role"));
 
             if (serves && !peer->beat.serves) {
                 ovnha_resident_wake(r); /* a feeder can connect now */
             }
-            if (changes_ports != peer->beat.changes_ports) {
+            if (changes_ports != peer->beat.changes_ports ||
+                is_forgotten != peer->beat.has_forgotten_role) {
                 ovnha_resident_wake(r);
             }
             peer->beat.changes_ports = changes_ports;
+            peer->beat.has_forgotten_role = is_forgotten;
             peer->beat.serves = serves;
             peer->beat.counter = ovnha_sync_record(r)->generation.counter;
             peer->beat.measures = lag != NULL;

@@ -159,3 +159,29 @@ tree_copy_source() { # SOURCE DIRECTORY-IN-THE-TREE
 	tar -C "$1" -c --exclude=./.git --exclude=./_build --exclude=./autom4te.cache . |
 		tar -C "$root$2" -x --no-same-owner
 }
+
+# Scripts that no build depends on.
+readonly TREE_SCRIPTS=(tests/cluster tests/field tests/upgrade)
+
+# Identifies a build by its sources, its commands and the packages of the tree.
+tree_build_key() { # SOURCE COMMANDS
+	{
+		tar -C "$1" -c --sort=name --mtime=@0 --owner=0 --group=0 --exclude={./.git,./_build,./autom4te.cache,'*~'} \
+			"${TREE_SCRIPTS[@]/#/--exclude=./}" .
+		cat - "$root/var/lib/dpkg/status" <<<"$2"
+	} | sha256sum
+}
+
+# Runs COMMANDS with a fresh copy of SOURCE in WORK/source, unless the last build still holds.
+tree_build() { # SOURCE WORK COMMANDS ARGUMENT
+	local directory
+	if [[ $(cat "$root$2/key" 2>/dev/null) == "$(tree_build_key "$1" "$3 $4")" ]]; then
+		for directory in "${TREE_SCRIPTS[@]}"; do tree_copy_source "$1/$directory" "$2/source/$directory"; done
+		return
+	fi
+	rm -rf -- "${root:?}$2"
+	tree_copy_source "$1" "$2/source"
+	tree_copy_source "$root$2/source" "$2/original" # SOURCE may change during the build
+	in_tree /bin/bash -c "$3" build "$2" "$4"
+	tree_build_key "$root$2/original" "$3 $4" >"$root$2/key"
+}

@@ -88,6 +88,7 @@ static void monitor_of_the_promoted_role_does_not_demote(void **state)
     active->managed.role = ROLE_PROMOTED;
     run_on_active("monitor");
     assert_true(is_writable(active));
+    assert_false(ovnha_pacemaker_has_forgotten_role(active->helper));
 }
 
 static void promote_or_probe_makes_the_role_known(void **state)

@@ -2,9 +2,9 @@
 /* Hands the role over although Pacemaker sends no demote.
  *
  * Pacemaker records a reload as a start, so it considers the active instance unpromoted
- * until it repeats the promotion.  If it chooses another node meanwhile, the only sign
- * without notifications is a monitor of the unpromoted role.  That monitor then demotes,
- * and the other node's promotion waits for it.  See also agent/ocf/omitted_demote.h. */
+ * until a promote or a monitor shows the role.  If it chooses another node meanwhile, the
+ * only sign without notifications is a monitor of the unpromoted role.  That monitor then
+ * demotes, and the other node's promotion waits.  See also agent/ocf/omitted_demote.h. */
 #include "private.h"
 
 #include <qb/qblog.h>
@@ -21,17 +21,19 @@ void ovnha_pacemaker_track_role(struct resident *r,
                                 const struct ovnha_invocation *invocation,
                                 struct ovnha_operation *operation)
 {
+    struct resident_calls *calls = &r->pacemaker->calls;
+
     if (operation->action == OVNHA_PROMOTE) {
-        r->pacemaker->calls.was_reloaded = r->pacemaker->calls.was_demote_called = false;
-    } else if (operation->action == OVNHA_DEMOTE) {
-        r->pacemaker->calls.was_demote_called = true;
-    } else if (operation->is_manual) {
+        calls->was_reloaded = calls->was_demote_called = false;
+    }
+    calls->was_demote_called |= operation->action == OVNHA_DEMOTE;
+    calls->was_reloaded |= operation->action == OVNHA_RELOAD && !operation->is_manual;
+    if (operation->action != OVNHA_MONITOR || operation->is_manual) {
         return;
-    } else if (operation->action == OVNHA_RELOAD || invocation->is_probe) {
-        r->pacemaker->calls.was_reloaded = !invocation->is_probe;
-    } else if (operation->action == OVNHA_MONITOR &&
-               invocation->expected != OVNHA_ROLE_ACTIVE &&
-               ovnha_pacemaker_has_forgotten_role(r) && ovnha_resident_is_managed(r)) {
+    }
+    if (invocation->is_probe || invocation->expected == OVNHA_ROLE_ACTIVE) {
+        calls->was_reloaded = false;
+    } else if (ovnha_pacemaker_has_forgotten_role(r) && ovnha_resident_is_managed(r)) {
         qb_log(LOG_NOTICE,
                "demoting: Pacemaker has left this instance unpromoted after a reload");
         operation->action = OVNHA_DEMOTE; /* both succeed with the same exit code */

@@ -47,7 +47,7 @@ struct resident_calls {
     ovnha_msec since; /* the start of the daemon */
 
     /* forgotten_role.c */
-    bool was_reloaded;      /* since the last promote or probe */
+    bool was_reloaded;      /* since Pacemaker last learned the role */
     bool was_demote_called; /* since the last promote */
 
     /* port_change.c */

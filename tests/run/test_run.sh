@@ -242,6 +242,9 @@ summarize
 ends "a test that is skipped as a whole" 4 1 "suite: FAILED: absent was skipped"
 mkdir -p clone/tests/simulation
 is "a file of another kind of test repeats no cluster test" "$(after_editing tests/simulation/stories.c)" lint
+echo ': tests/unit/' >>clone/tests/field/test-reads
+resume >/dev/null
+is "nor does a scenario of the simulator repeat a unit test" "$(after_editing tests/simulation/stories.c)" lint
 echo ': tests/simulation/' >>clone/tests/field/test-reads
 resume >/dev/null
 is "unless that uses its directory" "$(after_editing tests/simulation/stories.c)" "lint reads"

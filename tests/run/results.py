@@ -16,6 +16,7 @@ OPTIONAL = (
     (r"(?!doc/security|doc/development).+\.md|doc/.+\.svg|man/.+\.\d", r"\.md\b|\bdoc\b|\bman\b|\bfollow[ _]"),
     (r"CHANGELOG|doc/development/.+", r"CHANGELOG|\bdevelopment\b|/packaging/"),
     (rf"tests/{MAKE_CHECK}.+", rf"/{MAKE_CHECK}"),
+    (r"tests/policy/.+\.case", r"/policy/"),
     (r"tests/simulation/.+", r"/simulation/"),
     (r"tests/upgrade/.+", r"/upgrade/"),
 )

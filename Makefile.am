@@ -6,9 +6,16 @@ ACLOCAL_AMFLAGS = -I m4
 AM_CFLAGS = $(OVNHA_CFLAGS)
 AM_LDFLAGS = $(OVNHA_LDFLAGS)
 AM_CPPFLAGS = -I$(srcdir) -I$(srcdir)/libovnha $(JANSSON_CFLAGS) $(LIBQB_CFLAGS) \
-	$(COROSYNC_CFLAGS) $(NETTLE_CFLAGS) \
+	$(COROSYNC_CFLAGS) $(NETTLE_CFLAGS) $(LIBXML_CFLAGS) $(CIB_CFLAGS) $(GROUP_CFLAGS) \
+	$(UUID_CFLAGS) $(OPENSSL_CFLAGS) \
 	-DOVNHA_HELPER_PATH='"$(pkglibexecdir)/ovnha-helper"' \
 	-DOVNHA_MODULE_PATH='"$(pkglibexecdir)/ovnha_cluster.so"'
+
+# libtool takes longer than the compiler or the linker, so only shared objects use it.  Automake
+# links a target that has its own LDFLAGS with libtool, and any other with this command.
+LINK = $(CCLD) $(AM_CFLAGS) $(CFLAGS) $(AM_LDFLAGS) $(LDFLAGS) -o $@
+noinst_LIBRARIES =
+ARFLAGS = cr
 
 EXTRA_DIST = .ci/run .clang-format .clang-tidy .gitignore Containerfile LICENSE README.md \
 	bootstrap

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # The stopwatch of the benchmark, and what it compares every monitor with.
 noinst_PROGRAMS += bench/crowd bench/empty bench/load bench/measure
-bench_crowd_LDADD = libovnha/libcore.la $(JANSSON_LIBS) $(COROSYNC_LIBS)
+bench_crowd_LDADD = $(core_libs) $(JANSSON_LIBS) $(COROSYNC_LIBS)
 bench_empty_LDADD =
 bench_load_LDADD = $(bench_crowd_LDADD)
 bench_measure_LDADD =

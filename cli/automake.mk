@@ -1,15 +1,13 @@
 # SPDX-License-Identifier: Apache-2.0
 # What Pacemaker and the logs say, for the command's parts and their tests.
-noinst_LTLIBRARIES += cli/libcli.la
-cli_libcli_la_SOURCES =
-cli_libcli_la_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS) $(GROUP_CFLAGS)
-cli_libcli_la_LIBADD = agent/libforecast.la agent/libxml.la $(GROUP_LIBS)
+noinst_LIBRARIES += cli/libcli.a
+cli_libcli_a_SOURCES =
+cli_libs = cli/libcli.a agent/libforecast.a agent/libxml.a $(RULES_LIBS) $(GROUP_LIBS)
 
 sbin_PROGRAMS = cli/ovnha
 cli_ovnha_SOURCES = cli/ovnha.c
-cli_ovnha_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS) $(UUID_CFLAGS)
-cli_ovnha_LDADD = cli/libcli.la agent/libchild.la agent/libcluster.la agent/libagent.la \
-	libovnha/libcore.la $(COROSYNC_LIBS) $(LIBXML_LIBS) $(JANSSON_LIBS) $(LIBQB_LIBS) \
+cli_ovnha_LDADD = $(cli_libs) agent/libchild.a agent/libcluster.a agent/libagent.a \
+	$(core_libs) $(COROSYNC_LIBS) $(LIBXML_LIBS) $(JANSSON_LIBS) $(LIBQB_LIBS) \
 	$(UUID_LIBS)
 
 include cli/copies/automake.mk

@@ -2,8 +2,8 @@
 #
 # ovnha-feeder.  It shares the gate's library.
 
-noinst_LTLIBRARIES += feeder/libfeeder.la
-feeder_libfeeder_la_SOURCES = \
+noinst_LIBRARIES += feeder/libfeeder.a
+feeder_libfeeder_a_SOURCES = \
 	feeder/adapter.c \
 	feeder/adapter.h \
 	feeder/adapter_link.c \
@@ -68,12 +68,10 @@ feeder_libfeeder_la_SOURCES = \
 	feeder/updates.h \
 	feeder/values.c \
 	feeder/values.h
-feeder_libfeeder_la_CFLAGS = $(gate_libgate_la_CFLAGS)
-feeder_libs = feeder/libfeeder.la $(gate_libs) $(NETTLE_LIBS)
+feeder_libs = feeder/libfeeder.a $(gate_libs) $(NETTLE_LIBS)
 
 pkglibexec_PROGRAMS += feeder/ovnha-feeder
 feeder_ovnha_feeder_SOURCES = feeder/main.c
-feeder_ovnha_feeder_CFLAGS = $(feeder_libfeeder_la_CFLAGS)
 feeder_ovnha_feeder_LDADD = $(feeder_libs)
 
 EXTRA_DIST += feeder/README.md

@@ -2,8 +2,8 @@
 #
 # ovnha-gate.  It shares three files with the daemon, but none of the cluster libraries.
 
-noinst_LTLIBRARIES += gate/libgate.la
-gate_libgate_la_SOURCES = \
+noinst_LIBRARIES += gate/libgate.a
+gate_libgate_a_SOURCES = \
 	agent/loop/control_server.c \
 	agent/loop/detach.c \
 	agent/loop/loop_timer.c \
@@ -67,12 +67,10 @@ gate_libgate_la_SOURCES = \
 	gate/tls.h \
 	gate/tls_context.c \
 	gate/tls_context.h
-gate_libgate_la_CFLAGS = $(AM_CFLAGS) $(OPENSSL_CFLAGS)
-gate_libs = gate/libgate.la libovnha/libcore.la $(JANSSON_LIBS) $(LIBQB_LIBS) $(OPENSSL_LIBS)
+gate_libs = gate/libgate.a $(core_libs) $(JANSSON_LIBS) $(LIBQB_LIBS) $(OPENSSL_LIBS)
 
 pkglibexec_PROGRAMS += gate/ovnha-gate
 gate_ovnha_gate_SOURCES = gate/main.c
-gate_ovnha_gate_CFLAGS = $(gate_libgate_la_CFLAGS)
 gate_ovnha_gate_LDADD = $(gate_libs)
 
 EXTRA_DIST += gate/README.md

@@ -58,6 +58,14 @@ ovnhainclude_HEADERS = \
 noinst_LTLIBRARIES = libovnha/libcore.la
 libovnha_libcore_la_SOURCES = $(ovnhainclude_HEADERS)
 libovnha_libcore_la_LIBADD = $(NETTLE_LIBS)
+libovnha_libcore_la_LDFLAGS = $(AM_LDFLAGS)
+core_libs = libovnha/libcore.a $(NETTLE_LIBS)
+
+# The same objects as a plain archive, for a link without libtool.
+CLEANFILES += libovnha/libcompat.a libovnha/libcore.a
+SUFFIXES = .la .a
+.la.a:
+	$(AM_V_GEN)cp $(@D)/.libs/$(@F) $@
 include libovnha/compat/automake.mk
 include libovnha/protocol/automake.mk
 include libovnha/rules/automake.mk

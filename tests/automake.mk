@@ -171,42 +171,35 @@ tests_unit_test_operation_SOURCES = tests/unit/test_operation.c tests/unit/say.h
 tests_unit_test_recovery_SOURCES = tests/unit/test_recovery.c tests/unit/say.h $(facts_text)
 tests_unit_test_rows_SOURCES = tests/unit/test_rows.c tests/unit/say.h $(facts_text)
 tests_unit_test_source_SOURCES = tests/unit/test_source.c tests/unit/say.h $(facts_text)
-tests_unit_test_bans_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS)
-tests_lib_read_cib_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS) $(CIB_CFLAGS)
-tests_lib_read_cib_LDADD = cli/libcli.la $(LDADD) $(CIB_LIBS)
-tests_unit_test_cib_config_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS)
-tests_unit_test_cib_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS) $(CIB_CFLAGS)
+tests_lib_read_cib_LDADD = $(cli_libs) $(LDADD) $(CIB_LIBS)
 tests_unit_test_group_LDADD = $(LDADD) $(GROUP_LIBS)
 tests_unit_test_quorum_LDADD = $(LDADD) $(GROUP_LIBS)
-tests_unit_test_hands_off_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS)
-tests_unit_test_crm_mon_LDADD = agent/libhelper.la agent/libagent.la libovnha/libcore.la \
+tests_unit_test_crm_mon_LDADD = $(helper_libs) agent/libagent.a $(core_libs) \
 	$(LIBXML_LIBS) $(JANSSON_LIBS) $(COROSYNC_LIBS) $(CMOCKA_LIBS)
-tests_unit_test_temporary_LDADD = cli/libcli.la $(LDADD)
-tests_unit_test_http_LDADD = cli/libcli.la $(LDADD)
+tests_unit_test_temporary_LDADD = $(cli_libs) $(LDADD)
+tests_unit_test_http_LDADD = $(cli_libs) $(LDADD)
 tests_unit_test_overview_fold_SOURCES = tests/unit/test_overview_fold.c tests/unit/overview_text.h
-tests_unit_test_overview_fold_LDADD = cli/libcli.la $(LDADD)
+tests_unit_test_overview_fold_LDADD = $(cli_libs) $(LDADD)
 tests_unit_test_overview_judge_SOURCES = tests/unit/test_overview_judge.c tests/unit/overview_text.h
-tests_unit_test_overview_judge_LDADD = cli/libcli.la $(LDADD)
+tests_unit_test_overview_judge_LDADD = $(cli_libs) $(LDADD)
 tests_unit_test_overview_print_SOURCES = tests/unit/test_overview_print.c tests/unit/overview_text.h
-tests_unit_test_overview_print_LDADD = cli/libcli.la $(LDADD)
-tests_unit_test_overview_read_LDADD = cli/libcli.la $(LDADD)
-tests_unit_test_cluster_LDADD = cli/libcli.la $(LDADD)
-tests_unit_test_doctor_LDADD = cli/libcli.la $(LDADD)
-tests_unit_test_log_line_LDADD = cli/libcli.la $(LDADD)
-tests_unit_test_stamp_LDADD = cli/libcli.la $(LDADD)
+tests_unit_test_overview_print_LDADD = $(cli_libs) $(LDADD)
+tests_unit_test_overview_read_LDADD = $(cli_libs) $(LDADD)
+tests_unit_test_cluster_LDADD = $(cli_libs) $(LDADD)
+tests_unit_test_doctor_LDADD = $(cli_libs) $(LDADD)
+tests_unit_test_log_line_LDADD = $(cli_libs) $(LDADD)
+tests_unit_test_stamp_LDADD = $(cli_libs) $(LDADD)
 # With what the OCF binary does without libqb.
 tests_unit_test_log_qb_SOURCES = tests/unit/test_log_qb.c agent/base/log_module.c
 tests_unit_test_log_qb_LDADD = $(LDADD) $(DL_LIBS)
-tests_unit_test_switchover_LDADD = cli/libcli.la $(LDADD)
-tests_unit_test_vip_LDADD = cli/libcli.la $(LDADD)
-tests_integration_test_managed_real_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS)
-tests_integration_test_managed_real_LDADD = cli/libcli.la $(LDADD)
-tests_integration_test_forecast_real_LDADD = cli/libcli.la $(LDADD)
-tests_integration_test_outage_real_LDADD = cli/libcli.la $(LDADD)
-tests_unit_test_guard_config_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS) $(CIB_CFLAGS)
-tests_unit_test_reinit_LDADD = cli/libcli.la $(LDADD)
-tests_unit_test_redact_LDADD = cli/libcli.la $(LDADD)
-tests_unit_test_program_wait_LDADD = cli/libcli.la $(LDADD)
+tests_unit_test_switchover_LDADD = $(cli_libs) $(LDADD)
+tests_unit_test_vip_LDADD = $(cli_libs) $(LDADD)
+tests_integration_test_managed_real_LDADD = $(cli_libs) $(LDADD)
+tests_integration_test_forecast_real_LDADD = $(cli_libs) $(LDADD)
+tests_integration_test_outage_real_LDADD = $(cli_libs) $(LDADD)
+tests_unit_test_reinit_LDADD = $(cli_libs) $(LDADD)
+tests_unit_test_redact_LDADD = $(cli_libs) $(LDADD)
+tests_unit_test_program_wait_LDADD = $(cli_libs) $(LDADD)
 tests_integration_test_verify_real_SOURCES = \
 	cli/base/common.c \
 	cli/base/progress.c \
@@ -214,23 +207,15 @@ tests_integration_test_verify_real_SOURCES = \
 	cli/base/verify_session.c \
 	cli/copies/verification.c \
 	tests/integration/test_verify_real.c
-tests_integration_test_verify_real_CFLAGS = $(AM_CFLAGS) $(UUID_CFLAGS)
-tests_unit_test_xml_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS)
-tests_unit_test_xml_LDADD = agent/libxml.la $(LIBXML_LIBS) $(CMOCKA_LIBS)
-tests_unit_test_cli_bundle_LDADD = cli/libcli.la $(LDADD)
-tests_unit_test_cli_relays_LDADD = cli/libcli.la $(LDADD)
-tests_unit_test_cli_synchronous_LDADD = cli/libcli.la $(LDADD)
-tests_unit_test_feeder_CFLAGS = $(feeder_libfeeder_la_CFLAGS)
+tests_unit_test_xml_LDADD = agent/libxml.a $(RULES_LIBS) $(LIBXML_LIBS) $(CMOCKA_LIBS)
+tests_unit_test_cli_bundle_LDADD = $(cli_libs) $(LDADD)
+tests_unit_test_cli_relays_LDADD = $(cli_libs) $(LDADD)
+tests_unit_test_cli_synchronous_LDADD = $(cli_libs) $(LDADD)
 tests_unit_test_feeder_LDADD = $(feeder_libs) $(CMOCKA_LIBS)
-tests_unit_test_feeder_values_CFLAGS = $(feeder_libfeeder_la_CFLAGS)
 tests_unit_test_feeder_values_LDADD = $(feeder_libs) $(CMOCKA_LIBS)
-tests_fuzz_test_fuzz_feeder_CFLAGS = $(feeder_libfeeder_la_CFLAGS)
 tests_fuzz_test_fuzz_feeder_LDADD = $(feeder_libs) $(CMOCKA_LIBS)
-tests_unit_test_gate_CFLAGS = $(gate_libgate_la_CFLAGS)
 tests_unit_test_gate_LDADD = $(gate_libs) $(CMOCKA_LIBS)
-tests_fuzz_test_fuzz_gate_CFLAGS = $(gate_libgate_la_CFLAGS)
 tests_fuzz_test_fuzz_gate_LDADD = $(gate_libs) $(CMOCKA_LIBS)
-tests_unit_test_bundle_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS)
 tests_unit_test_proxy_SOURCES = tests/unit/test_proxy.c tests/unit/fake_cluster.h
 # One part of the resident helper each, among neighbours that only note what they are asked.
 neighbours = tests/lib/neighbours.c tests/lib/neighbours.h tests/lib/resident_state.h
@@ -264,8 +249,8 @@ tests_model_test_model_SOURCES = \
 	tests/model/test_model.c \
 	tests/model/world.c \
 	tests/model/world.h
-# Without libcompat.la, so that the model can only call the code that the daemon runs.
-tests_model_test_model_LDADD = libovnha/libcore.la $(JANSSON_LIBS) $(COROSYNC_LIBS)
+# Without libcompat.a, so that the model can only call the code that the daemon runs.
+tests_model_test_model_LDADD = $(core_libs) $(JANSSON_LIBS) $(COROSYNC_LIBS)
 # Facts and an action in, the expected plan out, as text.
 policy_tests = tests/policy/test_policy
 tests_policy_test_policy_SOURCES = tests/policy/test_policy.c $(facts_text) \
@@ -328,8 +313,7 @@ fuzz_tests = \
 	tests/fuzz/test_fuzz_gate \
 	tests/fuzz/test_fuzz_proxy \
 	tests/fuzz/test_fuzz_rows
-tests_fuzz_test_fuzz_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS)
-tests_fuzz_test_fuzz_LDADD = cli/libcli.la $(LDADD)
+tests_fuzz_test_fuzz_LDADD = $(cli_libs) $(LDADD)
 .PHONY: fuzz
 fuzz: $(fuzz_tests)
 	for test in $(fuzz_tests); do \
@@ -452,8 +436,8 @@ else
 TESTS = $(script_tests)
 endif
 
-LDADD = agent/libhelper.la agent/libcluster.la agent/libagent.la libovnha/libcompat.la \
-	libovnha/libcore.la $(JANSSON_LIBS) $(LIBQB_LIBS) $(COROSYNC_LIBS) $(UUID_LIBS) \
+LDADD = $(helper_libs) agent/libcluster.a agent/libagent.a libovnha/libcompat.a \
+	$(core_libs) $(JANSSON_LIBS) $(LIBQB_LIBS) $(COROSYNC_LIBS) $(UUID_LIBS) \
 	$(LIBXML_LIBS) $(CMOCKA_LIBS)
 
 include tests/mocks.mk
@@ -479,6 +463,7 @@ tests/lib/ovnha_cluster.so: agent/ovnha_cluster.la
 
 # The example of doc/monitoring.md, with no more than programs of others have.
 check_PROGRAMS += doc/watch
+doc_watch_LDFLAGS = $(AM_LDFLAGS)
 doc_watch_LDADD = libovnha/libovnha.la
 
 # What cluster tests and the demonstration write with, delay replication with, lose what was
@@ -488,8 +473,8 @@ noinst_PROGRAMS += tests/lib/cut_unsynced tests/lib/delay_proxy tests/lib/enter_
 tests_lib_cut_unsynced_SOURCES = tests/lib/cut_unsynced.c tests/lib/sync_marks.h
 tests_lib_cut_unsynced_LDADD =
 tests_lib_enter_host_LDADD =
-tests_lib_delay_proxy_LDADD = libovnha/libcore.la $(JANSSON_LIBS) $(COROSYNC_LIBS)
-tests_lib_writer_LDADD = libovnha/libcore.la $(JANSSON_LIBS) $(COROSYNC_LIBS)
+tests_lib_delay_proxy_LDADD = $(core_libs) $(JANSSON_LIBS) $(COROSYNC_LIBS)
+tests_lib_writer_LDADD = $(core_libs) $(JANSSON_LIBS) $(COROSYNC_LIBS)
 # Loaded into processes, so a shared object: -rpath makes libtool build one.
 noinst_LTLIBRARIES += tests/lib/sync_marks.la
 tests_lib_sync_marks_la_SOURCES = tests/lib/sync_marks.c tests/lib/sync_marks.h

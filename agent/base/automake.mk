@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # What every floor uses: parameters, paths, the log.
 
-agent_libagent_la_SOURCES += \
+agent_libagent_a_SOURCES += \
 	agent/base/bundle_host.c \
 	agent/base/bundle_host.h \
 	agent/base/container.c \
@@ -49,14 +49,16 @@ agent_libagent_la_SOURCES += \
 	agent/base/server_user.c \
 	agent/base/server_user.h
 
-agent_libcluster_la_SOURCES += \
+agent_libcluster_a_SOURCES += \
 	agent/base/log_qb.c \
 	agent/base/log_qb.h
 
 moduledir = $(pkglibexecdir)
 module_LTLIBRARIES = agent/ovnha_cluster.la
-# A module takes all of a convenience library; this one needs three of libcore's objects.
-agent_ovnha_cluster_la_SOURCES = libovnha/ovsdb/endpoint.c libovnha/base/err.c libovnha/base/text.c
-agent_ovnha_cluster_la_LIBADD = agent/libcluster.la $(LIBQB_LIBS) $(COROSYNC_LIBS)
+agent_ovnha_cluster_la_SOURCES = $(agent_libcluster_a_SOURCES) \
+	libovnha/ovsdb/endpoint.c libovnha/base/err.c libovnha/base/text.c
+# This gives its objects other names than those of the archive.
+agent_ovnha_cluster_la_CFLAGS = $(AM_CFLAGS)
+agent_ovnha_cluster_la_LIBADD = $(LIBQB_LIBS) $(COROSYNC_LIBS)
 agent_ovnha_cluster_la_LDFLAGS = $(AM_LDFLAGS) -module -avoid-version -shared \
 	-export-symbols-regex '^ovnha_cluster_module$$'

@@ -1,10 +1,8 @@
 # SPDX-License-Identifier: Apache-2.0
 # The meaning of Pacemaker's XML, for the helper and for the command.
 
-noinst_LTLIBRARIES += agent/libxml.la
-agent_libxml_la_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS) $(CIB_CFLAGS)
-agent_libxml_la_LIBADD = $(RULES_LIBS)
-agent_libxml_la_SOURCES = \
+noinst_LIBRARIES += agent/libxml.a
+agent_libxml_a_SOURCES = \
 	agent/cib/address.c \
 	agent/cib/address.h \
 	agent/cib/bans.c \

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Corosync and Pacemaker: one file for each thing that is asked of them.
 
-agent_libagent_la_SOURCES += \
+agent_libagent_a_SOURCES += \
 	agent/cluster/links.c \
 	agent/cluster/links.h \
 	agent/cluster/nodes.c \
@@ -9,7 +9,7 @@ agent_libagent_la_SOURCES += \
 	agent/cluster/publish.c \
 	agent/cluster/publish.h
 
-agent_libhelper_la_SOURCES += \
+agent_libhelper_a_SOURCES += \
 	agent/cluster/guarded_peer.c \
 	agent/cluster/guarded_peer.h \
 	agent/cluster/saved_cib.c \
@@ -36,13 +36,12 @@ agent_libhelper_la_SOURCES += \
 	agent/cluster/publisher.c \
 	agent/cluster/publisher.h
 
-agent_libcluster_la_SOURCES += \
+agent_libcluster_a_SOURCES += \
 	agent/cluster/corosync.c \
 	agent/cluster/corosync.h
 
 # For the helper and for the command.
-noinst_LTLIBRARIES += agent/libforecast.la
-agent_libforecast_la_CFLAGS = $(AM_CFLAGS) $(LIBXML_CFLAGS)
-agent_libforecast_la_SOURCES = \
+noinst_LIBRARIES += agent/libforecast.a
+agent_libforecast_a_SOURCES = \
 	agent/cluster/forecast.c \
 	agent/cluster/forecast.h

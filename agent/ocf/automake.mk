@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # An action of Pacemaker in, an exit code out.
 
-agent_libagent_la_SOURCES += \
+agent_libagent_a_SOURCES += \
 	agent/ocf/descriptions.c \
 	agent/ocf/metadata.c \
 	agent/ocf/metadata.h
@@ -17,7 +17,7 @@ agent_program = \
 agent_ovndb_servers_SOURCES = $(agent_program) agent/ocf/main.c \
 	agent/ocf/notify.c agent/ocf/notify.h \
 	agent/ocf/omitted_demote.c agent/ocf/omitted_demote.h
-agent_ovndb_servers_LDADD = agent/libagent.la libovnha/libcore.la \
+agent_ovndb_servers_LDADD = agent/libagent.a $(core_libs) \
 	$(JANSSON_LIBS) $(DL_LIBS)
 agent_ovn_northd_SOURCES = $(agent_program) agent/ocf/northd_main.c
 agent_ovn_northd_LDADD = $(agent_ovndb_servers_LDADD)
@@ -29,4 +29,4 @@ agent_cluster_proxy_LDADD = $(agent_ovndb_servers_LDADD)
 # It writes the parameters into the manual pages.
 noinst_PROGRAMS = agent/manual
 agent_manual_SOURCES = agent/ocf/manual.c
-agent_manual_LDADD = agent/libagent.la libovnha/libcore.la $(JANSSON_LIBS)
+agent_manual_LDADD = agent/libagent.a $(core_libs) $(JANSSON_LIBS)

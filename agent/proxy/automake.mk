@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # The cluster proxy on a bundle's host, and its clients in the container.
 
-agent_libagent_la_SOURCES += \
+agent_libagent_a_SOURCES += \
 	agent/proxy/control.c \
 	agent/proxy/control.h \
 	agent/proxy/guest.c \
@@ -11,7 +11,7 @@ agent_libagent_la_SOURCES += \
 	agent/proxy/wire.c \
 	agent/proxy/wire.h
 
-agent_libhelper_la_SOURCES += \
+agent_libhelper_a_SOURCES += \
 	agent/proxy/placement_json.c \
 	agent/proxy/placement_json.h \
 	agent/proxy/proxy_provider.c \

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # The resident helper: its loop, and what it sees to.
 
-agent_libhelper_la_SOURCES += \
+agent_libhelper_a_SOURCES += \
 	agent/resident/accept.h \
 	agent/resident/core.h \
 	agent/resident/core/allocate.c \
@@ -170,7 +170,6 @@ agent_libhelper_la_SOURCES += \
 
 pkglibexec_PROGRAMS = agent/ovnha-helper
 agent_ovnha_helper_SOURCES = agent/resident/helper_main.c
-agent_ovnha_helper_CFLAGS = $(AM_CFLAGS) $(GROUP_CFLAGS)
-agent_ovnha_helper_LDADD = agent/libhelper.la agent/libcluster.la agent/libagent.la \
-	libovnha/libcore.la $(COROSYNC_LIBS) $(LIBXML_LIBS) $(CIB_LIBS) $(GROUP_LIBS) \
+agent_ovnha_helper_LDADD = $(helper_libs) agent/libcluster.a agent/libagent.a \
+	$(core_libs) $(COROSYNC_LIBS) $(LIBXML_LIBS) $(CIB_LIBS) $(GROUP_LIBS) \
 	$(UUID_LIBS) $(JANSSON_LIBS) $(LIBQB_LIBS)

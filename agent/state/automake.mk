@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # The files in the runtime and state directories.
 
-agent_libagent_la_SOURCES += \
+agent_libagent_a_SOURCES += \
 	agent/state/bounded_io.c \
 	agent/state/bounded_io.h \
 	agent/state/files.c \

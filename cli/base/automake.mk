@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # What every command uses.
 
-cli_libcli_la_SOURCES += \
+cli_libcli_a_SOURCES += \
 	cli/base/common.c \
 	cli/base/common.h \
 	cli/base/container.c \

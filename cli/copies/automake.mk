@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Copies of the data: backups, what was set aside, which one is to serve.
 
-cli_libcli_la_SOURCES += \
+cli_libcli_a_SOURCES += \
 	cli/copies/scratch.c \
 	cli/copies/scratch.h
 

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Known mistakes in the configuration, and on this host.
 
-cli_libcli_la_SOURCES += \
+cli_libcli_a_SOURCES += \
 	cli/doctor/check_address.c \
 	cli/doctor/check_bundle.c \
 	cli/doctor/check_clone.c \

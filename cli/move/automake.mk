@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # The role moves: by a switchover, for maintenance, by hand.
 
-cli_libcli_la_SOURCES += \
+cli_libcli_a_SOURCES += \
 	cli/move/move.c \
 	cli/move/move.h \
 	cli/move/outage.c \

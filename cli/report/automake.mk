@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # The archive for a support ticket.
 
-cli_libcli_la_SOURCES += \
+cli_libcli_a_SOURCES += \
 	cli/report/redact.c \
 	cli/report/redact.h \
 	cli/report/redact_cib.c \

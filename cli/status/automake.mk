@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # How the databases are: for people, for programs, for Prometheus.
 
-cli_libcli_la_SOURCES += \
+cli_libcli_a_SOURCES += \
 	cli/status/http.c \
 	cli/status/http.h \
 	cli/status/damage.c \

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # What happened, from the logs and from the role history.
 
-cli_libcli_la_SOURCES += \
+cli_libcli_a_SOURCES += \
 	cli/timeline/events.c \
 	cli/timeline/events.h \
 	cli/timeline/events_log.c \

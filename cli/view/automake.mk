@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # One view of the cluster, from Pacemaker and from the helpers.
 
-cli_libcli_la_SOURCES += \
+cli_libcli_a_SOURCES += \
 	cli/view/address_probe.c \
 	cli/view/address_probe.h \
 	cli/view/bundle.c \

@@ -2,6 +2,7 @@
 # Released functions that only libovnha.so and the tests link.
 
 noinst_LTLIBRARIES += libovnha/libcompat.la
+libovnha_libcompat_la_LDFLAGS = $(AM_LDFLAGS)
 libovnha_libcompat_la_SOURCES = \
 	libovnha/compat/candidacy.c \
 	libovnha/compat/decide.c \

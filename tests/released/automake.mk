@@ -11,20 +11,23 @@ tests_released_plans_SOURCES = \
 	tests/released/policy/facts_text.h \
 	tests/released/policy/plans.c
 tests_released_plans_CPPFLAGS = $(released_headers)
+tests_released_plans_LDFLAGS = $(AM_LDFLAGS)
 tests_released_plans_LDADD = libovnha/libovnha.la $(JANSSON_LIBS)
 tests_released_plans_0_2_0_SOURCES = \
 	tests/released/0.2.0/policy/facts_text.c \
 	tests/released/policy/plans.c
 tests_released_plans_0_2_0_CPPFLAGS = -I$(srcdir)/tests/released/0.2.0/include \
 	-I$(srcdir)/tests/released/policy $(released_headers)
+tests_released_plans_0_2_0_LDFLAGS = $(AM_LDFLAGS)
 tests_released_plans_0_2_0_LDADD = $(tests_released_plans_LDADD)
 tests_released_program_CPPFLAGS = $(released_headers)
+tests_released_program_LDFLAGS = $(AM_LDFLAGS)
 tests_released_program_LDADD = libovnha/libovnha.la $(JANSSON_LIBS)
 released_headers = -I$(srcdir)/tests/released/include $(JANSSON_CFLAGS)
 
 # What the command says where there is a cluster.
 check_PROGRAMS += tests/released/overview
-tests_released_overview_LDADD = cli/libcli.la agent/libagent.la libovnha/libcore.la \
+tests_released_overview_LDADD = $(cli_libs) agent/libagent.a $(core_libs) \
 	$(LIBXML_LIBS) $(JANSSON_LIBS) $(COROSYNC_LIBS)
 
 # The present JSON output has a schema.
@@ -86,7 +89,6 @@ released_tests = tests/released/test_released_feeder tests/released/test_release
 	tests/released/test_released_messages
 check_PROGRAMS += $(released_tests)
 TESTS += $(released_tests)
-tests_released_test_released_feeder_CFLAGS = $(feeder_libfeeder_la_CFLAGS)
 tests_released_test_released_feeder_LDADD = $(feeder_libs) $(CMOCKA_LIBS)
 tests_released_test_released_messages_SOURCES = tests/released/test_released_messages.c $(neighbours)
 endif

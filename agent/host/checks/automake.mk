@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Checks that a start and `ovnha doctor` share.
 
-agent_libagent_la_SOURCES += \
+agent_libagent_a_SOURCES += \
 	agent/host/checks/database_check.c \
 	agent/host/checks/database_check.h \
 	agent/host/checks/option_check.c \

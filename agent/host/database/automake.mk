@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # One server and its file.
 
-agent_libagent_la_SOURCES += \
+agent_libagent_a_SOURCES += \
 	agent/host/database/ask.c \
 	agent/host/database/ask.h \
 	agent/host/database/damage_report.c \
@@ -23,7 +23,7 @@ agent_libagent_la_SOURCES += \
 	agent/host/database/start_record.c \
 	agent/host/database/start_record.h
 
-agent_libhelper_la_SOURCES += \
+agent_libhelper_a_SOURCES += \
 	agent/host/database/checkpoint.c \
 	agent/host/database/checkpoint.h \
 	agent/host/database/file_stamp.c \

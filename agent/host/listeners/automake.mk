@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Ports, Connection rows and sockets; the relay.
 
-agent_libagent_la_SOURCES += \
+agent_libagent_a_SOURCES += \
 	agent/host/listeners/client_listeners.c \
 	agent/host/listeners/client_listeners.h \
 	agent/host/listeners/client_sessions.c \
@@ -45,7 +45,7 @@ agent_libagent_la_SOURCES += \
 	agent/host/listeners/stream.c \
 	agent/host/listeners/stream.h
 
-agent_libhelper_la_SOURCES += \
+agent_libhelper_a_SOURCES += \
 	agent/host/listeners/client_arrivals.c \
 	agent/host/listeners/client_arrivals.h \
 	agent/host/listeners/client_probe.c \

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Gathering facts and executing plans.
 
-agent_libagent_la_SOURCES += \
+agent_libagent_a_SOURCES += \
 	agent/host/operation/change_check.c \
 	agent/host/operation/change_check.h \
 	agent/host/operation/execute.c \
@@ -37,6 +37,6 @@ agent_libagent_la_SOURCES += \
 	agent/host/operation/reinit.c \
 	agent/host/operation/reinit.h
 
-agent_libhelper_la_SOURCES += \
+agent_libhelper_a_SOURCES += \
 	agent/host/operation/worker.c \
 	agent/host/operation/worker.h

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Database files that are kept.
 
-agent_libagent_la_SOURCES += \
+agent_libagent_a_SOURCES += \
 	agent/host/preserve/aside_compare.c \
 	agent/host/preserve/aside_compare.h \
 	agent/host/preserve/conversion.c \
@@ -27,6 +27,6 @@ agent_libagent_la_SOURCES += \
 	agent/host/preserve/undo_store.c \
 	agent/host/preserve/undo_store.h
 
-agent_libhelper_la_SOURCES += \
+agent_libhelper_a_SOURCES += \
 	agent/host/preserve/succession.c \
 	agent/host/preserve/succession.h

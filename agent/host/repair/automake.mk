@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Checking, compacting and repairing database files.
 
-agent_libagent_la_SOURCES += \
+agent_libagent_a_SOURCES += \
 	agent/host/repair/fatal_record.c \
 	agent/host/repair/fatal_record.h \
 	agent/host/repair/file_repair.c \
@@ -11,7 +11,7 @@ agent_libagent_la_SOURCES += \
 	agent/host/repair/set_correction.c \
 	agent/host/repair/set_correction.h
 
-agent_libhelper_la_SOURCES += \
+agent_libhelper_a_SOURCES += \
 	agent/host/repair/compactor.c \
 	agent/host/repair/compactor.h \
 	agent/host/repair/scrubber.c \

@@ -1,7 +1,7 @@
 # SPDX-License-Identifier: Apache-2.0
 # Starting, finding and stopping processes.
 
-agent_libagent_la_SOURCES += \
+agent_libagent_a_SOURCES += \
 	agent/host/service/disk_watch.c \
 	agent/host/service/disk_watch.h \
 	agent/host/service/feeder_notes.c \
@@ -43,6 +43,6 @@ agent_libagent_la_SOURCES += \
 	agent/host/service/words.c \
 	agent/host/service/words.h
 
-agent_libhelper_la_SOURCES += \
+agent_libhelper_a_SOURCES += \
 	agent/host/service/northd_progress.c \
 	agent/host/service/northd_progress.h

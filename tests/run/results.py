@@ -4,27 +4,8 @@
 import hashlib
 import json
 import os
-import re
 import subprocess
 from pathlib import Path
-
-PROGRAM = re.compile(r"(tests|bench)/(.+/)?(test[-_][^/]+|soak)")
-MAKE_CHECK = r"(fuzz|integration|lint|model|packaging|policy|simulation|unit)/"
-# Files that matter to a test only if its command or code matches the second pattern.  The library of the
-# cluster tests runs steps of doc/security.md.
-OPTIONAL = (
-    (r"(?!doc/security|doc/development).+\.md|doc/.+\.svg|man/.+\.\d", r"\.md\b|\bdoc\b|\bman\b|\bfollow[ _]"),
-    (r"CHANGELOG|doc/development/.+", r"CHANGELOG|\bdevelopment\b|/packaging/"),
-    (rf"tests/{MAKE_CHECK}.+", rf"/{MAKE_CHECK}"),
-    (r"tests/policy/.+\.case", r"/policy/"),
-    (r"tests/simulation/.+", r"/simulation/"),
-    (r"tests/upgrade/.+", r"/upgrade/"),
-)
-# These quick ones can inspect the whole source tree.
-INSPECTOR = re.compile(r"(tests/(unit|run|lint|packaging|released)|bench)/test_.+\.sh")
-COMMENT = re.compile(r"^\s*(#\s|/\*|\* ).*", re.MULTILINE)
-# They choose, order and count the tests, which matters only to an inspector.
-PLANNING = ("tests/field/list", "tests/run/times", "tests/run/summary", "tests/run/results.py")
 
 
 def git(source, *arguments):
@@ -38,44 +19,19 @@ def save(path, value):
 
 
 class Clone:
-    """A test depends on every file, except other test programs and the OPTIONAL files that it does not use."""
+    """A result holds for one state of all files."""
 
     def __init__(self, source):
         self.source = Path(source)
         names = git(source, "ls-files", "-z", "--cached", "--others", "--exclude-standard").split("\0")
         self.digests = {name: hashlib.sha256((self.source / name).read_bytes()).hexdigest()
                         for name in sorted(names) if (self.source / name).is_file()}
-        self.programs = [name for name in self.digests if PROGRAM.fullmatch(name)]
         self.commit = git(source, "rev-parse", "--short", "HEAD").strip()
         if git(source, "status", "--porcelain"):
             self.commit += " with uncommitted changes"
 
-    def code_of(self, program):
-        return COMMENT.sub("", (self.source / program).read_text(errors="replace"))
-
-    def programs_in(self, text):
-        """Those that TEXT names, and those that they name."""
-        found, texts = set(), [text]
-        while texts:
-            words = set(re.findall(r"[\w-]+", texts.pop()))
-            named = {program for program in self.programs if Path(program).stem in words} - found
-            found |= named
-            texts += map(self.code_of, named)
-        return found
-
-    def inputs_of(self, command):
-        own = self.programs_in(command)
-        if not own or any(map(INSPECTOR.fullmatch, own)):  # the linters have no test program
-            return self.digests
-        ignored = {*self.programs, *PLANNING} - own
-        text = "\n".join([command, *own, *map(self.code_of, own)])
-        for files, use in OPTIONAL:
-            if not re.search(use, text):
-                ignored.update(filter(re.compile(files).fullmatch, self.digests))
-        return {name: digest for name, digest in self.digests.items() if name not in ignored}
-
     def key_of(self, command):
-        return hashlib.sha256(json.dumps([command, self.inputs_of(command)]).encode()).hexdigest()
+        return hashlib.sha256(json.dumps([command, self.digests]).encode()).hexdigest()
 
 
 class Results:

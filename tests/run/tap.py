@@ -8,7 +8,7 @@ import re
 TAG = re.compile(r"\[(data-loss|split-brain|outage|incomplete)\]")
 SANITIZER = re.compile(r"ERROR: (Address|Leak)Sanitizer|AddressSanitizer:DEADLYSIGNAL|: runtime error:")
 CHECK = re.compile(r"(not )?ok\b")
-SKIPPED = re.compile(r"#\s*SKIP", re.IGNORECASE)
+SKIPPED = re.compile(r"#\s*SKIP *(.*)", re.IGNORECASE)
 PLAN = re.compile(r"1\.\.(\d+)")
 REMARKS = 60  # lines of one failed check that are shown
 
@@ -16,10 +16,11 @@ REMARKS = 60  # lines of one failed check that are shown
 class Result:
     """Of one run of one test."""
 
-    def __init__(self, passed=0, skipped=0, failures=(), grave=""):
+    def __init__(self, passed=0, skipped=0, failures=(), grave="", reasons=()):
         self.passed, self.skipped = passed, skipped
         self.failures = list(failures)  # texts: a failed check with its remarks
         self.grave = grave
+        self.reasons = list(reasons)  # for the skips
 
 
 def blocks(text):
@@ -76,4 +77,4 @@ def judge(said, errors, ended):
     grave = grave_in(failures, said + "\n" + errors)
     if grave and not failures:
         failures.append(f"{grave}:\n{end_of(errors)}")
-    return Result(passed, skipped, failures, grave)
+    return Result(passed, skipped, failures, grave, dict.fromkeys(SKIPPED.findall(said)))

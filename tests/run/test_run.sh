@@ -24,7 +24,7 @@ run_plan() {
 ends() { # DESCRIPTION PASSED FAILED [TEXT...]
 	local text wanted=0
 	((!$3)) || wanted=1
-	is "$1" "$(tail -n 1 output), exit code $code" "$2 passed, $3 failed, exit code $wanted"
+	is "$1" "$(tail -n 1 output), exit code $code" "$2 passed, $3 failed${skips:+, $skips skipped}, exit code $wanted"
 	for text in "${@:4}"; do ok "$1: it says '$text'" grep -F -- "$text" output; done
 }
 
@@ -131,7 +131,13 @@ real|d|$(once d)
 PLAN
 ends "too many second tries" 4 2 "more than 2 second tries" "FAILED: d"
 
-run_plan --limit 1 <<PLAN
+run_plan --limit 5 <<PLAN
+group|1
+test|slow|for n in {1..60}; do echo ok; sleep 0.1; done; echo 1..60
+PLAN
+ends "a test that makes progress has no time limit" 60 0
+
+run_plan --limit 5 <<PLAN
 group|4
 test|hangs|echo ok 1 - a; sleep 1000
 test|breaks off|echo ok 1 - a
@@ -146,12 +152,12 @@ group|1
 test|skips|echo '1..0 # SKIP no root'
 test|skips one|echo 'ok 1 - a # SKIP no root'; echo ok 2 - b; echo 1..2
 PLAN
-ends "skipped" 1 0
+skips=2 ends "skipped" 1 0 "SKIPPED: skips: no root" "SKIPPED: skips one: no root" "[2/2]"
 run_plan --need-all <<PLAN
 group|1
 test|skips|echo '1..0 # SKIP no root'
 PLAN
-ends "skipped, and nothing may be" 0 1 "skipped"
+skips=1 ends "skipped, and nothing may be" 0 1 "skipped"
 
 run_plan <<PLAN
 group|1
@@ -188,8 +194,6 @@ ok "they are removed" test -z "$(pgrep -f 'sleep 9876[5]')"
 
 mkdir -p clone/{tests/field,doc}
 for name in plain reads calls; do echo "echo $name >>$work/ran; $good" >"clone/tests/field/test-$name"; done
-echo ': doc/page.md' >>clone/tests/field/test-reads
-echo ': test-plain' >>clone/tests/field/test-calls
 touch clone/product.c clone/doc/page.md
 git -C clone init --quiet
 git -C clone add .
@@ -220,14 +224,12 @@ ends "its summary" 0 1 "suite: did not reach its end"
 is "the next one continues" "$(resume "step|last|echo last >>$work/ran")" last
 summarize
 ends "its summary" 5 0
-is "a test is repeated with those that run it" "$(after_editing tests/field/test-plain)" "calls lint plain"
-is "a document repeats its readers" "$(after_editing doc/page.md)" "lint reads"
+is "any edit repeats everything" "$(after_editing doc/page.md)" "calls lint plain reads"
 git -C clone -c user.name=test -c user.email=test@example.org commit --quiet --all --message more
 is "a commit alone repeats nothing" "$(resume)" ""
 summarize
 ends "its summary" 4 0 "4 unchanged tests ran at"
-is "the product repeats everything" "$(after_editing product.c)" "calls lint plain reads"
-is "so does a new file" "$(after_editing tests/field/lib.sh)" "calls lint plain reads"
+is "a new file repeats everything" "$(after_editing tests/field/lib.sh)" "calls lint plain reads"
 resume "test|shaky|$(once again)" >/dev/null
 summarize
 ends "a failure" 5 1 "suite: FAILED: shaky"
@@ -240,15 +242,6 @@ ends "an edit does not hide a failure" 4 0 "suite: failure on record: shaky at"
 resume 'test|absent|echo "1..0 # SKIP no cgroup"' >/dev/null
 summarize
 ends "a test that is skipped as a whole" 4 1 "suite: FAILED: absent was skipped"
-mkdir -p clone/tests/simulation
-is "a file of another kind of test repeats no cluster test" "$(after_editing tests/simulation/stories.c)" lint
-echo ': tests/unit/' >>clone/tests/field/test-reads
-resume >/dev/null
-is "nor does a scenario of the simulator repeat a unit test" "$(after_editing tests/simulation/stories.c)" lint
-echo ': tests/simulation/' >>clone/tests/field/test-reads
-resume >/dev/null
-is "unless that uses its directory" "$(after_editing tests/simulation/stories.c)" "lint reads"
-is "the changelog repeats no reader of the manual" "$(after_editing CHANGELOG)" lint
 resume "step|late|false" >/dev/null
 echo '# fixed' >>clone/product.c
 is "a late fix repeats the affected, the failed and the new tests" \

@@ -64,4 +64,9 @@ check_linters() { # DIRECTORY: where the small tree is made
 		"$(sed -En 's/.*new\/sourcing:[0-9:]+ [a-z]+: ([a-z]+) .*/\1/p' <<<"$found")" $'unread\nunset'
 	refused "none looks at a released file" grep 'old/untidy\.c' <<<"$found"
 	ok "a released file that was moved is missed" grep 'old/moved\.c' <<<"$found"
+	echo '#include "null.h"' | plant new/outer.h
+	echo '#include "new/outer.h"' | plant new/outer.c
+	is "a changed file is linted with its includers" \
+		"$(cd "$planted" && with_includers $'new/null.h\nnew/library.sh' | xargs)" \
+		"new/null.h new/outer.h new/outer.c new/library.sh new/sourcing"
 }

@@ -407,6 +407,7 @@ script_tests = \
 	tests/packaging/test_install.sh \
 	tests/run/test_field.sh \
 	tests/run/test_run.sh \
+	tests/run/test_suites.sh \
 	tests/unit/test_alert.sh \
 	tests/unit/test_command_line.sh \
 	tests/unit/test_completion.sh \
@@ -462,7 +463,7 @@ tests/lib/ovnha_cluster.so: agent/ovnha_cluster.la
 	$(AM_V_GEN)$(MKDIR_P) tests/lib && cp agent/.libs/ovnha_cluster.so $@
 
 # The example of doc/monitoring.md, with no more than programs of others have.
-check_PROGRAMS += doc/watch
+script_tools += doc/watch
 doc_watch_LDFLAGS = $(AM_LDFLAGS)
 doc_watch_LDADD = libovnha/libovnha.la
 
@@ -536,6 +537,7 @@ EXTRA_DIST += $(script_tests) \
 	tests/run/left_behind.py \
 	tests/run/results.py \
 	tests/run/run \
+	tests/run/suites.sh \
 	tests/run/summary \
 	tests/run/tap.py \
 	tests/run/times \
@@ -583,15 +585,12 @@ check-quick: all
 			echo "no test matches '$$pattern': 'make print-tests' lists the tests" >&2; exit 2; }; \
 		tests="$$tests$$found"; \
 	done; \
-	case $$tests in *.sh*) \
-		for program in $(check_PROGRAMS); do \
-			case " $(TESTS) " in *" $$program "*) ;; *) tools="$$tools $$program" ;; esac; \
-		done ;; \
-	esac; \
+	case $$tests in *.sh*) tools='$(script_tools)' ;; esac; \
 	$(MAKE) $(AM_MAKEFLAGS) check check_PROGRAMS="$$tools" TESTS="$$(echo $$tests)" VERBOSE=1
 
 # For ./bootstrap, which runs each by itself.
-.PHONY: print-tests print-test-environment
+.PHONY: print-tests print-test-environment test-tools
+test-tools: $(script_tools) $(check_DATA)
 print-tests:
 	@printf '%s\n' $(TESTS)
 print-test-environment:
@@ -601,4 +600,4 @@ check-local:
 if !HAVE_CMOCKA
 	@echo "left out: all tests written in C, for want of cmocka (>= 1.1.5)"
 endif
-	@echo "left out: tests/cluster, which need root; './bootstrap check' runs them, too"
+	@echo "left out: tests/cluster, which need root; './bootstrap check' runs the main ones"

@@ -138,8 +138,8 @@ as_member() { # HOST COMMAND...: of haclient, and as nobody else
 }
 
 need_cluster_software() {
-	local tool
-	((EUID == 0)) || skip_all "namespaces need root"
+	local tool missing
+	missing=$("$HERE/check-machine") || skip_all "$missing"
 	PATH=$PATH:/usr/sbin:/sbin
 	for tool in corosync pacemakerd pcs crm_mon ovn-nbctl ovsdb-client xmllint ip; do
 		command -v "$tool" >/dev/null || skip_all "$tool is not installed"

@@ -11,6 +11,7 @@ set -eu
 work=$(mktemp -d)
 on_exit rm -rf "$work"
 unset MAKEFLAGS MFLAGS MAKELEVEL SOURCE_DATE_EPOCH
+export XZ_OPT=-0 # ten times as fast as the default
 
 release() { # NAME: what make dist makes, moved to $work/NAME.tar.xz
 	make -s -C "$OVNHA_BUILDDIR" dist >"$work/$1.log" 2>&1 ||

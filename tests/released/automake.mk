@@ -5,7 +5,7 @@
 
 # Programs of others: compiled with the released headers alone, linked with the present library.
 released_programs = tests/released/plans tests/released/plans-0.2.0 tests/released/program
-check_PROGRAMS += $(released_programs)
+script_tools += $(released_programs)
 tests_released_plans_SOURCES = \
 	tests/released/policy/facts_text.c \
 	tests/released/policy/facts_text.h \
@@ -26,7 +26,7 @@ tests_released_program_LDADD = libovnha/libovnha.la $(JANSSON_LIBS)
 released_headers = -I$(srcdir)/tests/released/include $(JANSSON_CFLAGS)
 
 # What the command says where there is a cluster.
-check_PROGRAMS += tests/released/overview
+script_tools += tests/released/overview
 tests_released_overview_LDADD = $(cli_libs) agent/libagent.a $(core_libs) \
 	$(LIBXML_LIBS) $(JANSSON_LIBS) $(COROSYNC_LIBS)
 

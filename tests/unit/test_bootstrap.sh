@@ -51,6 +51,23 @@ ok "it names all at once" names \
 
 ok "the usage has check-quick" answers "*check-quick ?TEST...?*" "$OVNHA_SRCDIR/bootstrap" help
 
+# A copy of the scripts, on a machine whose unshare fails.
+without_namespaces() { # COMMAND
+	mkdir -p "$work/copy"
+	(cd "$OVNHA_SRCDIR" && cp --parents bootstrap tests/run/suites.sh tests/cluster/check-machine "$work/copy")
+	unshare() { echo "unshare failed: Operation not permitted" && false; }
+	export -f unshare
+	! OVNHA_NEED_ALL=yes "$work/copy/bootstrap" "$1" 2>&1
+}
+
+if ((EUID == 0)); then
+	for command in demo check check-field; do
+		ok "$command says what the machine lacks, and how to get it" \
+			answers "bootstrap: *create namespaces (*not permitted): *--privileged*" without_namespaces "$command"
+	done
+	refused "... before it builds anything" test -e "$work/copy/_build"
+fi
+
 # Prints the value of VARIABLE in the inner make of check-quick, one word per line.  Builds nothing.
 selected() { # VARIABLE [ONLY=PATTERNS]
 	env -u MAKEFLAGS make -s --no-print-directory -C "$OVNHA_BUILDDIR" -o Makefile -o all check-quick \

@@ -94,14 +94,14 @@ PKG_CHECK_MODULES([LIBQB], [libqb >= 2.0])
 PKG_CHECK_MODULES([COROSYNC], [libcmap >= 3.0 libcorosync_common >= 3.0])
 PKG_CHECK_MODULES([GROUP], [libcpg >= 3.0 libquorum >= 3.0 libvotequorum >= 3.0
                            libcorosync_common >= 3.0])
-PKG_CHECK_MODULES([CIB], [pacemaker-cib >= 2.1.5])
+PKG_CHECK_MODULES([CIB], [pacemaker-cib >= 2.1.2])
 dnl Pacemaker's headers are not ours to warn about.
 CIB_CFLAGS=`AS_ECHO(["$CIB_CFLAGS"]) | sed 's/-I/-isystem /g'`
 ovnha_saved_CPPFLAGS=$CPPFLAGS
 CPPFLAGS="$CPPFLAGS $CIB_CFLAGS"
 AC_CHECK_DECLS([free_xml], [], [], [[#include <crm/common/xml.h>]])
 CPPFLAGS=$ovnha_saved_CPPFLAGS
-PKG_CHECK_MODULES([RULES], [pacemaker-pe_rules >= 2.1.5])
+PKG_CHECK_MODULES([RULES], [pacemaker-pe_rules >= 2.1.2])
 PKG_CHECK_MODULES([UUID], [uuid])
 PKG_CHECK_MODULES([OPENSSL], [libssl >= 1.1.1 libcrypto >= 1.1.1])
 PKG_CHECK_MODULES([LIBXML], [libxml-2.0 >= 2.9])

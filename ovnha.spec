@@ -27,8 +27,8 @@ BuildRequires:  pkgconfig(libvotequorum) >= 3.0
 BuildRequires:  pkgconfig(libxml-2.0) >= 2.9
 BuildRequires:  pkgconfig(libssl) >= 1.1.1
 BuildRequires:  pkgconfig(nettle) >= 3.4
-BuildRequires:  pkgconfig(pacemaker-cib) >= 2.1.5
-BuildRequires:  pkgconfig(pacemaker-pe_rules) >= 2.1.5
+BuildRequires:  pkgconfig(pacemaker-cib) >= 2.1.2
+BuildRequires:  pkgconfig(pacemaker-pe_rules) >= 2.1.2
 BuildRequires:  pkgconfig(uuid)
 # By file, because the Fast Datapath has the version in the name, as in ovn24.03-central.
 Recommends:     /usr/bin/ovsdb-client

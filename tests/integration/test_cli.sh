@@ -275,8 +275,12 @@ python3 -c 'import socket, sys
 socket.socket(socket.AF_UNIX).bind(sys.argv[1])' "$other/state/ovndb/helper.ctl"
 chmod -R a+rX "$other"
 chmod 000 "$other/state/ovndb/helper.ctl" "$other/durable/ovndb/aside"
-identity=()
-if ((EUID == 0)); then identity=(setpriv --reuid=65534 --regid=65534 --clear-groups --); fi
+has_second_user() { setpriv --reuid=65534 true 2>/dev/null; }
+if has_second_user; then
+	identity=(setpriv --reuid=65534 --regid=65534 --clear-groups --)
+else
+	identity=(unshare --user --)
+fi
 
 says_to_other() { # CODE PATTERN ARGUMENTS...
 	local wanted=$1 pattern=$2 code=0 said
@@ -299,11 +303,11 @@ says_to_other 2 "not done: only root can connect to the ovnha daemon" accept-los
 says_to_other 3 "permission denied for .*/aside: run this command as root" salvage
 # As Pacemaker's umask leaves them: nobody else sees what is in there.
 chmod 700 "$other/state/ovndb" "$other/durable/ovndb"
-if ((EUID != 0)); then chmod 000 "$other/state" "$other/durable"; fi
+if ! has_second_user; then chmod 000 "$other/state" "$other/durable"; fi
 says_to_other 3 "permission denied: run this command as root to find the resources on this node" backup
 says_to_other 3 "permission denied: run this command as root to find the resources on this node" accept-loss --yes
 says_to_other 3 "permission denied for .*/durable: run this command as root" salvage
-if ((EUID != 0)); then chmod 700 "$other/state" "$other/durable"; fi
+if ! has_second_user; then chmod 700 "$other/state" "$other/durable"; fi
 
 # --- --json -----------------------------------------------------------------------------------
 

@@ -203,6 +203,7 @@ static enum ovnha_result ask(const struct test_case *test, const char *resource,
     }
     unlink(path);
     if (result == OVNHA_ERR_MISSING && strstr(err->text, "cannot execute")) {
+        print_message("# left out: Pacemaker is not installed\n");
         skip();
     }
     return result;
@@ -302,6 +303,7 @@ static void test_holds(void **state)
         unlink(path);
         if (result == OVNHA_ERR_MISSING) {
             ovnha_cli_cluster_free(&cluster);
+            print_message("# left out: Pacemaker is not installed\n");
             skip();
         }
         assert_int_equal(result, OVNHA_OK);

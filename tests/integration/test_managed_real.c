@@ -202,6 +202,7 @@ static void test_cases(void **state)
         free(status);
         free(cib);
         if (!is_installed) {
+            print_message("# left out: Pacemaker is not installed\n");
             skip();
         }
     }

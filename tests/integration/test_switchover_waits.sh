@@ -8,12 +8,6 @@
 # shellcheck disable=SC2317 # questions are called by ok
 
 set -eu
-# A switchover writes to the virtual IP to measure the outage.
-if [[ ${1-} != isolated ]]; then
-	user=
-	((EUID == 0)) || user=--map-root-user
-	exec unshare ${user:+"$user"} --net bash "$0" isolated
-fi
 # shellcheck source=tests/lib/tap.sh
 . "$OVNHA_SRCDIR/tests/lib/tap.sh"
 
@@ -44,7 +38,8 @@ cib() { # NUMBER ATTEMPT-NODE REPLICA...: with these replicas in sync
 	record=$(printf '{"active":"node3","attempt":"%s","attempt-counter":%d,"attempt-node":"%s","counter":%d,%s%s}' \
 		"$attempt" "$number" "$2" "$1" '"format":1,"generation":"cb837637-0a9f-40f4-8520-4a7759c77fe8",' \
 		"\"in-sync\":{$in_sync},\"leaving\":{},\"revision\":2")
-	sed "/ovnha-ovndb-record/s|value=\"[^\"]*\"|value='$record'|" "$data/plain.cib.xml"
+	# Without an address, the command measures no outage, so it needs no network.
+	sed -e 's/10\.77\.0\.100/none/' -e "/ovnha-ovndb-record/s|value=\"[^\"]*\"|value='$record'|" "$data/plain.cib.xml"
 }
 
 check_target() { # N: the first N queries get the early CIB

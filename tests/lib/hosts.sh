@@ -52,8 +52,9 @@ furnish() { # in the namespaces: empty directories, addresses
 if [[ ! ${OVNHA_ISOLATED-} ]]; then
 	[[ -x $ovn_ctl ]] || skip_all "OVN is not installed: no $ovn_ctl"
 	[[ -x $agent ]] || skip_all "not built: $agent"
+	PATH=$PATH:$host_path command -v ip >/dev/null || skip_all "iproute2 is not installed"
 	if ! (isolate bash -c 'mount -t tmpfs tmpfs /run && ip link set lo up') >/dev/null 2>&1; then
-		skip_all "neither root nor user namespaces: servers cannot be kept apart from the machine's"
+		skip_all "needs mount, network and PID namespaces (CAP_SYS_ADMIN or user namespaces)"
 	fi
 	OVNHA_ISOLATED=1 isolate bash "$0" "$@"
 fi

@@ -8,6 +8,7 @@
 #include <stdarg.h>
 #include <stddef.h>
 #include <sys/socket.h>
+#include <sys/syscall.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -170,5 +171,9 @@ int main(void)
         TEST(the_stall_lasts_while_a_client_is_queued),
     };
 
+    if (syscall(SYS_pidfd_getfd, -1, 0, 0) < 0 && errno != EBADF) {
+        print_message("1..0 # SKIP needs pidfd_getfd (CAP_SYS_PTRACE in a container)\n");
+        return 0;
+    }
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -9,12 +9,14 @@
 
 #include <arpa/inet.h>
 #include <errno.h>
+#include <linux/sock_diag.h>
 #include <net/if.h>
 #include <netinet/in.h>
 #include <netinet/tcp.h>
 #include <sched.h>
 #include <sys/ioctl.h>
 #include <sys/socket.h>
+#include <sys/syscall.h>
 #include <sys/time.h>
 #include <unistd.h>
 
@@ -26,41 +28,67 @@
 #include "agent/host/listeners/client_sessions.h"
 #include "agent/host/listeners/relay_ports.h"
 #include "agent/host/listeners/client_wake.h"
+#include "libovnha/base/socket_diag.h"
 #include "tests/lib/mock.h"
 
-#define PORT    6641
-#define ADDRESS "192.0.2.9"
-#define CLIENT  "127.0.0.1"
+#define CLIENT "127.0.0.1"
 
 static struct ovnha_params params;
+static const char *vip = "127.0.0.9";
+static uint16_t db_port;
+static bool has_namespace;
 
-/* A network of this test's own, in which it may do everything. */
-static int own_network(void **state)
+/* Returns false if the namespace grants no capabilities, as under Ubuntu's AppArmor. */
+static bool configure_namespace(void)
 {
-    struct ifreq lo = {.ifr_flags = IFF_UP};
-    const int fd = unshare(CLONE_NEWUSER | CLONE_NEWNET) == 0
-                       ? socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0)
-                       : -1;
+    struct ifreq lo = {.ifr_name = "lo", .ifr_flags = IFF_UP};
+    struct ifreq alias = {.ifr_name = "lo:1"};
+    struct sockaddr_in *address = (struct sockaddr_in *)&alias.ifr_addr;
+    const int fd = socket(AF_INET, SOCK_DGRAM | SOCK_CLOEXEC, 0);
 
-    (void)state;
-    snprintf(lo.ifr_name, sizeof lo.ifr_name, "lo");
-    if (fd < 0 || ioctl(fd, SIOCSIFFLAGS, &lo) != 0) {
-        perror("a network of its own");
-        return -1;
-    }
-    struct sockaddr_in *address = (struct sockaddr_in *)&lo.ifr_addr;
-
-    memset(address, 0, sizeof *address);
+    vip = "192.0.2.9";
     address->sin_family = AF_INET;
-    inet_pton(AF_INET, ADDRESS, &address->sin_addr);
-    snprintf(lo.ifr_name, sizeof lo.ifr_name, "lo:1");
-    assert_int_equal(ioctl(fd, SIOCSIFADDR, &lo), 0);
+    inet_pton(AF_INET, vip, &address->sin_addr);
+    const bool is_up =
+        ioctl(fd, SIOCSIFFLAGS, &lo) == 0 && ioctl(fd, SIOCSIFADDR, &alias) == 0;
+
     close(fd);
-    params.settings.n_dbs = 1;
-    params.settings.db[0].database = &ovnha_databases[0];
-    params.settings.db[0].port = PORT;
-    ovnha_text_copy(params.settings.master_ip, sizeof params.settings.master_ip, ADDRESS);
-    return 0;
+    return is_up;
+}
+
+static void require(bool is_present, const char *what)
+{
+    if (!is_present) {
+        print_message("# left out: needs %s\n", what);
+        skip();
+    }
+}
+
+static void require_namespace(void)
+{
+    require(has_namespace, "a network namespace (CAP_SYS_ADMIN or user namespaces)");
+}
+
+static void require_pidfd_getfd(void)
+{
+    require(syscall(SYS_pidfd_getfd, -1, 0, 0) < 0 && errno == EBADF,
+            "pidfd_getfd (CAP_SYS_PTRACE in a container)");
+}
+
+/* The request matches no socket. */
+static void require_sock_destroy(void)
+{
+    struct ovnha_diag_question question;
+    int fd;
+
+    require_namespace();
+    assert_int_equal(ovnha_diag_open(&fd, NULL), OVNHA_OK);
+    ovnha_diag_ask_for(&question, AF_INET, OVNHA_TCP_ESTABLISHED, NLM_F_ACK);
+    question.header.nlmsg_type = SOCK_DESTROY;
+    const int errnum = ovnha_diag_put(fd, &question, NULL, NULL);
+
+    close(fd);
+    require(errnum != EOPNOTSUPP, "a kernel with CONFIG_INET_DIAG_DESTROY");
 }
 
 struct connection {
@@ -98,17 +126,33 @@ static int bound(const char *text, uint16_t port)
     return fd;
 }
 
+/* The socket stays open, to reserve the port in a shared network namespace. */
+static int set_up(void **state)
+{
+    struct sockaddr_in at = {0};
+    socklen_t size = sizeof at;
+
+    (void)state;
+    assert_int_equal(getsockname(bound("0.0.0.0", 0), (struct sockaddr *)&at, &size), 0);
+    db_port = ntohs(at.sin_port);
+    params.settings.n_dbs = 1;
+    params.settings.db[0].database = &ovnha_databases[0];
+    params.settings.db[0].port = db_port;
+    ovnha_text_copy(params.settings.master_ip, sizeof params.settings.master_ip, vip);
+    return 0;
+}
+
 static void make(struct connection *c, const char *server, const char *client)
 {
     static const struct timeval limit = {.tv_sec = 20};
     struct sockaddr_storage at;
     socklen_t size = sizeof at;
 
-    c->listener = bound(server, PORT);
+    c->listener = bound(server, db_port);
     assert_int_equal(listen(c->listener, 10), 0);
     c->client = bound(client, 0);
     setsockopt(c->client, SOL_SOCKET, SO_RCVTIMEO, &limit, sizeof limit);
-    address(&at, server, PORT);
+    address(&at, server, db_port);
     assert_int_equal(connect(c->client, (struct sockaddr *)&at, sizeof at), 0);
     c->server = accept(c->listener, NULL, NULL);
     assert_true(c->server >= 0);
@@ -147,20 +191,20 @@ static void test_listed(void **state)
     struct ovnha_client client[5];
 
     (void)state;
-    make(&c, ADDRESS, CLIENT);
+    make(&c, vip, CLIENT);
     assert_int_equal(ovnha_client_sessions(&params, client, 5), 1);
     assert_string_equal(client[0].addr, CLIENT);
     assert_int_equal(client[0].port, c.port);
-    assert_int_equal(client[0].server_port, PORT);
-    params.settings.db[0].port = PORT + 1;
+    assert_int_equal(client[0].server_port, db_port);
+    params.settings.db[0].port = db_port + 1;
     assert_int_equal(ovnha_client_sessions(&params, client, 5), 0);
-    params.given[0].privileged_port = PORT;
+    params.given[0].privileged_port = db_port;
     assert_int_equal(ovnha_client_sessions(&params, client, 5), 1);
     params.given[0].privileged_port = 0;
-    params.settings.db[0].port = PORT;
+    params.settings.db[0].port = db_port;
     end(&c);
 
-    make(&own, ADDRESS, ADDRESS);
+    make(&own, vip, vip);
     assert_int_equal(ovnha_client_sessions(&params, client, 5), 0);
     end(&own);
     make(&own, "127.0.0.3", CLIENT);
@@ -170,17 +214,18 @@ static void test_listed(void **state)
 
 static void test_listed_at_relay(void **state)
 {
-    const struct ovnha_relay_port port = {OVNHA_SSL, PORT};
+    const struct ovnha_relay_port port = {OVNHA_SSL, db_port};
     char directory[] = "/tmp/ovnha-test-XXXXXX", path[64];
     struct ovnha_params other = params;
     struct ovnha_client client[5];
     struct connection c;
 
     (void)state;
-    other.settings.db[0].port = PORT + 1;
+    require_sock_destroy();
+    other.settings.db[0].port = db_port + 1;
     other.ovn_rundir = mkdtemp(directory);
     snprintf(path, sizeof path, "%s/relay-sb." OVNHA_RELAY_PORT_SUFFIX, directory);
-    make(&c, ADDRESS, CLIENT);
+    make(&c, vip, CLIENT);
     assert_int_equal(ovnha_client_sessions(&other, client, 5), 0);
     assert_int_equal(ovnha_relay_port_announce(path, port, NULL), OVNHA_OK);
     assert_int_equal(ovnha_client_sessions(&other, client, 5), 1);
@@ -202,7 +247,7 @@ static void test_listed_at_relay(void **state)
 static void check_woken(const char *server, const char *from)
 {
     struct connection c;
-    struct ovnha_client client = {.server_port = PORT};
+    struct ovnha_client client = {.server_port = db_port};
     struct ovnha_err err;
 
     make(&c, server, from);
@@ -224,7 +269,8 @@ static void check_woken(const char *server, const char *from)
 static void test_woken(void **state)
 {
     (void)state;
-    check_woken(ADDRESS, CLIENT);
+    require_namespace();
+    check_woken(vip, CLIENT);
     check_woken("::1", "::1");
 }
 
@@ -241,11 +287,12 @@ static void bind_anywhere(void)
 
 static void test_not_woken(void **state)
 {
-    struct ovnha_client client = {.addr = CLIENT, .port = 1, .server_port = PORT};
+    struct ovnha_client client = {.addr = CLIENT, .port = 1, .server_port = db_port};
     struct ovnha_err err;
 
     (void)state;
-    assert_true(ovnha_client_address_is_here(ADDRESS));
+    require_namespace();
+    assert_true(ovnha_client_address_is_here(vip));
     assert_false(ovnha_client_address_is_here("198.51.100.1"));
     assert_false(ovnha_client_address_is_here(""));
     assert_true(ovnha_client_address_is_here("::1"));
@@ -261,32 +308,34 @@ static void test_stranded(void **state)
     struct connection own, other;
 
     (void)state;
-    make(&own, ADDRESS, ADDRESS);
+    require_sock_destroy();
+    make(&own, vip, vip);
     assert_int_equal(ovnha_client_end_stranded(&params), 1);
     assert_int_equal(read_error(own.client), ECONNABORTED);
     end(&own);
 
-    make(&other, ADDRESS, CLIENT);
+    make(&other, vip, CLIENT);
     assert_int_equal(ovnha_client_end_stranded(&params), 0);
     end(&other);
 }
 
 static void test_queue(void **state)
 {
-    const int fd = bound(ADDRESS, PORT);
+    require_pidfd_getfd();
+    const int fd = bound(vip, db_port);
     struct ovnha_err err;
 
     (void)state;
-    assert_int_equal(ovnha_client_queue_find(ADDRESS, PORT).inode, 0);
+    assert_int_equal(ovnha_client_queue_find(vip, db_port).inode, 0);
     assert_int_equal(listen(fd, 10), 0);
 
-    const struct ovnha_client_queue queue = ovnha_client_queue_find(ADDRESS, PORT);
+    const struct ovnha_client_queue queue = ovnha_client_queue_find(vip, db_port);
 
     assert_int_not_equal(queue.inode, 0);
     assert_int_equal(queue.length, 10);
-    assert_int_equal(ovnha_client_queue_find("127.0.0.3", PORT).inode, 0);
+    assert_int_equal(ovnha_client_queue_find("127.0.0.3", db_port).inode, 0);
     assert_int_equal(ovnha_client_queue_lengthen(&queue, getpid(), 200, &err), OVNHA_OK);
-    assert_int_equal(ovnha_client_queue_find(ADDRESS, PORT).length, 200);
+    assert_int_equal(ovnha_client_queue_find(vip, db_port).length, 200);
     assert_int_equal(ovnha_client_queue_lengthen(&queue, getppid(), 300, &err),
                      OVNHA_ERR_UNAVAILABLE);
     close(fd);
@@ -295,7 +344,8 @@ static void test_queue(void **state)
 /* The kernel repeats a dropped attempt after a second. */
 static void test_attempts_are_dropped_and_counted(void **state)
 {
-    const int fd = bound(ADDRESS, PORT);
+    require_pidfd_getfd();
+    const int fd = bound(vip, db_port);
     const int exempt = bound("127.0.0.3", 0);
     const struct ovnha_client_filter none = {.permille = 0};
     const struct ovnha_client_filter all = {
@@ -308,14 +358,14 @@ static void test_attempts_are_dropped_and_counted(void **state)
     (void)state;
     assert_int_equal(listen(fd, 10), 0);
     assert_int_equal(getsockname(fd, (struct sockaddr *)&to, &size), 0);
-    const struct ovnha_client_queue queue = ovnha_client_queue_find(ADDRESS, PORT);
+    const struct ovnha_client_queue queue = ovnha_client_queue_find(vip, db_port);
 
     assert_int_equal(ovnha_client_queue_drop(&queue, getpid(), &none, NULL), OVNHA_OK);
     assert_int_equal(ovnha_client_queue_drop(&queue, getpid(), &all, NULL), OVNHA_OK);
     assert_int_equal(connect(exempt, (struct sockaddr *)&to, size), 0);
     assert_int_equal(connect(client.fd, (struct sockaddr *)&to, size), -1);
     assert_int_equal(poll(&client, 1, 100), 0);
-    assert_true(ovnha_client_queue_find(ADDRESS, PORT).drops > queue.drops);
+    assert_true(ovnha_client_queue_find(vip, db_port).drops > queue.drops);
     assert_int_equal(ovnha_client_queue_drop(&queue, getpid(), &none, NULL), OVNHA_OK);
     assert_int_equal(poll(&client, 1, 60000), 1);
     assert_int_equal(client.revents, POLLOUT);
@@ -331,7 +381,7 @@ static void test_a_new_connection_is_counted(void **state)
 
     (void)state;
     assert_int_not_equal(before, 0);
-    make(&c, ADDRESS, CLIENT);
+    make(&c, vip, CLIENT);
     assert_true(ovnha_client_accepted() > before);
     end(&c);
 }
@@ -361,14 +411,14 @@ static void test_a_client_from_the_backlog_is_new(void **state)
 
     (void)state;
     are_clients_remote = true;
-    make(&c, ADDRESS, CLIENT);
+    make(&c, vip, CLIENT);
     const int waiting = bound(CLIENT, 0);
 
-    address(&at, ADDRESS, PORT);
+    address(&at, vip, db_port);
     assert_int_equal(connect(waiting, (struct sockaddr *)&at, sizeof at), 0);
     assert_int_equal(poll(&(struct pollfd){.fd = c.listener, .events = POLLIN}, 1, 20000),
                      1);
-    struct ovnha_arrivals *arrivals = ovnha_arrivals_open(ADDRESS, PORT, false);
+    struct ovnha_arrivals *arrivals = ovnha_arrivals_open(vip, db_port, false);
 
     exchange(c.server, c.client);
     assert_false(ovnha_arrivals_check(arrivals).has_new);
@@ -397,5 +447,11 @@ int main(void)
         cmocka_unit_test(test_a_client_from_the_backlog_is_new),
     };
 
-    return cmocka_run_group_tests(tests, own_network, NULL);
+    has_namespace =
+        unshare(CLONE_NEWUSER | CLONE_NEWNET) == 0 || unshare(CLONE_NEWNET) == 0;
+    if (has_namespace && !configure_namespace()) {
+        puts("1..0 # SKIP needs CAP_NET_ADMIN in its network namespace");
+        return 0;
+    }
+    return cmocka_run_group_tests(tests, set_up, NULL);
 }

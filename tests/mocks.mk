@@ -23,6 +23,7 @@ tests_unit_test_client_stall_LDFLAGS = $(AM_LDFLAGS) \
 	-Wl,--wrap=ovnha_gate_is_wanted
 tests_unit_test_clients_LDADD = $(wrap_ldadd)
 tests_unit_test_clients_LDFLAGS = $(AM_LDFLAGS) \
+	-Wl,--wrap=ovnha_diag_put \
 	-Wl,--wrap=ovnha_client_address_is_here
 tests_unit_test_operation_LDADD = $(wrap_ldadd)
 tests_unit_test_operation_LDFLAGS = $(AM_LDFLAGS) \

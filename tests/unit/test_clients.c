@@ -24,6 +24,7 @@
 
 #include <ovnha/text.h>
 
+#include "agent/base/log.h"
 #include "agent/host/listeners/client_arrivals.h"
 #include "agent/host/listeners/client_sessions.h"
 #include "agent/host/listeners/relay_ports.h"
@@ -319,6 +320,47 @@ static void test_stranded(void **state)
     end(&other);
 }
 
+static int destroy_errnum, n_logged;
+
+MOCK(int, ovnha_diag_put, int fd, const struct ovnha_diag_question *question,
+     ovnha_diag_take *take, void *aux)
+{
+    return destroy_errnum && question->header.nlmsg_type == SOCK_DESTROY
+               ? destroy_errnum
+               : real_ovnha_diag_put(fd, question, take, aux);
+}
+
+static void count_line(int priority, const char *function, const char *file,
+                       unsigned line, const char *text)
+{
+    (void)priority;
+    (void)function;
+    (void)file;
+    (void)line;
+    assert_non_null(strstr(text, "CONFIG_INET_DIAG_DESTROY"));
+    n_logged++;
+}
+
+static void test_missing_sock_destroy_is_logged_once(void **state)
+{
+    static const struct ovnha_invocation invocation;
+    struct connection own;
+
+    (void)state;
+    ovnha_log_begin(&invocation, count_line);
+    make(&own, vip, vip);
+    destroy_errnum = ENOENT; /* the client has just closed its socket */
+    assert_int_equal(ovnha_client_end_stranded(&params), 0);
+    assert_int_equal(n_logged, 0);
+    destroy_errnum = EOPNOTSUPP;
+    assert_int_equal(ovnha_client_end_stranded(&params), 0);
+    assert_int_equal(ovnha_client_end_stranded(&params), 0);
+    destroy_errnum = 0;
+    end(&own);
+    ovnha_log_begin(&invocation, NULL);
+    assert_int_equal(n_logged, 1);
+}
+
 static void test_queue(void **state)
 {
     require_pidfd_getfd();
@@ -441,6 +483,7 @@ int main(void)
         cmocka_unit_test(test_woken),
         cmocka_unit_test(test_not_woken),
         cmocka_unit_test(test_stranded),
+        cmocka_unit_test(test_missing_sock_destroy_is_logged_once),
         cmocka_unit_test(test_queue),
         cmocka_unit_test(test_attempts_are_dropped_and_counted),
         cmocka_unit_test(test_a_new_connection_is_counted),

@@ -18,6 +18,7 @@
 #include <ovnha/process_handle.h>
 #include <ovnha/text.h>
 
+#include "agent/base/log.h"
 #include "libovnha/base/socket_diag.h"
 #include "relay_ports.h"
 
@@ -70,6 +71,7 @@ static bool take_client(const struct ovnha_socket *socket, void *aux)
 
 static bool end_stranded(const struct ovnha_socket *socket, void *aux)
 {
+    static bool has_logged;
     struct search *search = aux;
     const char *address = search->params->settings.master_ip;
     struct ovnha_diag_question question;
@@ -82,7 +84,18 @@ static bool end_stranded(const struct ovnha_socket *socket, void *aux)
                            OVNHA_TCP_ESTABLISHED, NLM_F_ACK);
         question.header.nlmsg_type = SOCK_DESTROY;
         question.request.id = socket->message->id;
-        search->n += ovnha_diag_put(search->fd, &question, NULL, NULL) == 0;
+        const int errnum = ovnha_diag_put(search->fd, &question, NULL, NULL);
+
+        search->n += errnum == 0;
+        if ((errnum == EOPNOTSUPP || errnum == EPERM) && !has_logged) {
+            has_logged = true;
+            ovnha_log(LOG_NOTICE,
+                      "local clients of %s wait for their inactivity probe, because "
+                      "SOCK_DESTROY needs %s",
+                      address,
+                      errnum == EPERM ? "CAP_NET_ADMIN"
+                                      : "a kernel with CONFIG_INET_DIAG_DESTROY");
+        }
     }
     return true;
 }

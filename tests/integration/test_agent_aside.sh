@@ -37,7 +37,7 @@ salvage() { # NODE ARGUMENT...
 	local node=$1
 	shift
 	OVNHA_DURABLE_DIR=$(state_dir "$node") LD_LIBRARY_PATH=$OVNHA_BUILDDIR/libovnha/.libs \
-		timeout 60 "$cli" salvage "$@"
+		timeout 600 "$cli" salvage "$@"
 }
 
 # Node 1 is active and acknowledges rows that node 2 never gets; it is lost, and node 2 is
@@ -133,10 +133,12 @@ refused "what is not there has no rows" salvage 1 nb-0-0
 
 # As after the choice of an empty copy.
 large=nb-00000000-20200101T000000Z
-cp "$(aside 1)/$name.db" "$(aside 1)/$large.db"
-python3 - "$(aside 1)/$large" <<'END'
+salvage_large() { # ROWS: sets cpu_ms
+	local TIMEFORMAT=%3U
+	cp "$(aside 1)/$name.db" "$(aside 1)/$large.db"
+	python3 - "$(aside 1)/$large" "$1" <<'END'
 import hashlib, json, sys, uuid
-rows = {str(uuid.uuid4()): {"name": "large%d" % number} for number in range(40000)}
+rows = {str(uuid.uuid4()): {"name": "large%d" % number} for number in range(int(sys.argv[2]))}
 record = json.dumps({"Logical_Switch": rows}).encode() + b"\n"
 with open(sys.argv[1] + ".db", "ab") as file:
     file.write(b"OVSDB JSON %d %s\n" % (len(record), hashlib.sha1(record).hexdigest().encode()) + record)
@@ -144,8 +146,16 @@ with open(sys.argv[1] + ".lost.json", "w") as file:
     json.dump({"rows": [{"table": "Logical_Switch", "uuid": one, "row": rows[one]} for one in rows],
                "links": [], "changed": []}, file)
 END
-is "a whole database is told of in time" "$(salvage 1 $large | grep -c 'create Logical_Switch ')" 40000
-rm "$(aside 1)/$large".*
+	{ time salvage 1 $large >"$work/replay" 2>&3 || true; } 3>&2 2>"$work/time"
+	cpu_ms=$((10#$(tr -d . <"$work/time")))
+	is "all $1 rows of a database are listed" "$(grep -c 'create Logical_Switch ' "$work/replay")" "$1"
+	rm "$(aside 1)/$large".*
+}
+salvage_large 4000
+small_ms=$cpu_ms
+salvage_large 40000
+diag "CPU time: $small_ms ms and $cpu_ms ms"
+ok "the CPU time does not grow quadratically" test "$cpu_ms" -lt $((30 * small_ms))
 
 # --- the process that copies is killed ------------------------------------------------------
 

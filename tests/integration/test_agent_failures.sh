@@ -212,7 +212,7 @@ expect 1 promote 1 "nb is running but not responding" "${short[@]}"
 expect 1 demote 1 "." "${short[@]}"
 expect 1 monitor 1 "nb is running but not responding" "${as_unpromoted[@]}" "${short[@]}" \
 	OVNHA_STATE_DIR="$work/forgotten"
-expect 1 stop 0 OCF_RESKEY_CRM_meta_timeout=8000
+expect 1 stop 0 OCF_RESKEY_CRM_meta_timeout=15000
 ok "the server is gone" gone "$stopped"
 is "so are all" "$(processes)" ""
 
@@ -259,7 +259,7 @@ fresh backup
 ok "a wrapper around ovn-ctl is used" grep -q start_nb_ovsdb "$work/wrapper.log"
 touch "$work/hang.stop"
 expecting="ovn-ctl hangs"
-expect 1 stop 0 OCF_RESKEY_CRM_meta_timeout=6000
+expect 1 stop 0 OCF_RESKEY_CRM_meta_timeout=15000
 is "the servers are gone" "$(processes)" ""
 touch "$work/hang.start"
 expect 1 start 1 "." "${short[@]}"

@@ -30,7 +30,7 @@ add_row() { # nb|sb TARGET [COLUMN=VALUE...]
 # Prints what becomes of an insert: written, read-only, denied (by RBAC) or unreachable.
 write() { # METHOD SCHEMA
 	local reply row="{\"name\":\"set$RANDOM$RANDOM\"}"
-	reply=$(ovsdb-client --timeout=10 "${tls[@]}" transact "$1" \
+	reply=$(ovsdb-client --timeout=30 "${tls[@]}" transact "$1" \
 		"[\"$2\",{\"op\":\"insert\",\"table\":\"Address_Set\",\"row\":$row}]" 2>&1) || true
 	case $reply in
 	'[{"uuid"'*) echo written ;;

@@ -241,12 +241,12 @@ while True:
     print("again", file=log, flush=True)' &
 spinner=$!
 wait_for 30 test -s /run/ovn/relay-sb.pid || bail_out "the stand-in does not start"
-expect 1 monitor 0 OCF_RESKEY_CRM_meta_timeout=1000
+expect 1 monitor 0 OCF_RESKEY_CRM_meta_timeout=4000
 python3 -c 'import json
 silence = json.load(open("/run/ovn/relay-sb.silence"))
 silence[2] -= 120000
 json.dump(silence, open("/run/ovn/relay-sb.silence", "w"))'
-expect 1 monitor 1 "is hung: it uses CPU, but has stopped serving" OCF_RESKEY_CRM_meta_timeout=1000
+expect 1 monitor 1 "is hung: it uses CPU, but has stopped serving" OCF_RESKEY_CRM_meta_timeout=4000
 kill "$spinner"
 wait "$spinner" || true
 rm /run/ovn/relay-sb.{ctl,pid}

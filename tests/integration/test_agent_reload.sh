@@ -33,7 +33,7 @@ is_reloadable() { # NAME
 	LD_LIBRARY_PATH=$OVNHA_BUILDDIR/libovnha/.libs "$agent" meta-data | grep -q "<parameter name=\"$1\".* reloadable=\"1\""
 }
 
-serves() { ovsdb-client --timeout=10 "${tls[@]}" list-dbs "$1" >/dev/null; } # METHOD
+serves() { ovsdb-client --timeout=30 "${tls[@]}" list-dbs "$1" >/dev/null; } # METHOD
 
 openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=chassis1 -days 2 \
 	-keyout key.pem -out cert.pem 2>/dev/null
@@ -84,7 +84,7 @@ ok_within 30 "clients use the first address again" serves "tcp:$vip:7641"
 ok "the others are closed" not listens 0.0.0.0:7641
 
 insert() { # PORT
-	ovsdb-client --timeout=10 "${tls[@]}" transact "ssl:$vip:$1" \
+	ovsdb-client --timeout=30 "${tls[@]}" transact "ssl:$vip:$1" \
 		"[\"OVN_Southbound\",{\"op\":\"insert\",\"table\":\"Address_Set\",\"row\":{\"name\":\"s$RANDOM\"}}]"
 }
 

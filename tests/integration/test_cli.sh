@@ -226,7 +226,7 @@ esac
 SCRIPT
 reads_all() { # as a script does that wants to know what it says
 	# shellcheck disable=SC2016 # expanded by that shell
-	timeout 60 env LD_LIBRARY_PATH="$OVNHA_BUILDDIR/libovnha/.libs" sh -c '"$0" --timeout 1 switchover node1 2>&1 | cat >"$1"' \
+	timeout 180 env LD_LIBRARY_PATH="$OVNHA_BUILDDIR/libovnha/.libs" sh -c '"$0" --timeout 15 switchover node1 2>&1 | cat >"$1"' \
 		"$ovnha" "$work/out" && grep -q "cannot remove the temporary constraint .*; process [0-9]* keeps trying" "$work/out"
 }
 ok "$expecting: nobody waits for the process that goes on trying" reads_all

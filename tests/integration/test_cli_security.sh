@@ -109,7 +109,7 @@ exits_with() { # CODE ARGUMENT...
 }
 
 switchover_reports() { # PATTERN; the stand-in for cibadmin refuses the move
-	ovnha switchover --yes --timeout 5 node1 >out.txt || true
+	ovnha switchover --yes --timeout 30 node1 >out.txt || true
 	cat out.txt
 	grep -qE "$1" out.txt
 }

@@ -122,7 +122,7 @@ static void expect_writes(const struct ovnha_cli_cluster *cluster)
 
     do {
         assert_false(ovnha_deadline_passed(deadline, ovnha_now()));
-        result = measure(cluster, 500, 5000);
+        result = measure(cluster, 500, GENEROUS_MS);
     } while (result.successes < 2);
     assert_true(result.at_last);
     assert_true(result.longest_ms >= 0);

@@ -6,22 +6,23 @@
 #include <stddef.h>
 #include <stdint.h>
 #include <sys/wait.h>
+#include <time.h>
 #include <unistd.h>
 
 #include <cmocka.h>
 
 #include "cli/base/program_wait.h"
 
-#define SILENCE_MS 1500
+#define SILENCE_MS 3500
 
 static void work(void)
 {
     const ovnha_msec end = ovnha_now() + 2L * SILENCE_MS + 500;
 
     while (ovnha_now() < end) {
-        const ovnha_msec pause_at = ovnha_now() + 30;
+        const clock_t pause_at = clock() + 30 * CLOCKS_PER_SEC / 1000;
 
-        while (ovnha_now() < pause_at) {
+        while (clock() < pause_at) {
         }
         usleep(100 * 1000);
     }

@@ -387,15 +387,18 @@ static void test_what_supersedes_is_obeyed(void **state)
     (void)state;
     r->sync->lived_through = true;
     ovnha_resident_obey_record(r, &theirs, true);
+    ovnha_sync_await_storing(r);
     assert_int_equal(told, 0);
     ovnha_repl_leave(&theirs, "b");
     ovnha_resident_obey_record(r, &theirs, false);
+    ovnha_sync_await_storing(r);
     assert_only_here(&theirs);
     assert_int_equal(told, 1);
     assert_true(r->sync->lived_through);
     ovnha_repl_attempt(&theirs, "b", "g2");
     ovnha_repl_open(&theirs);
     ovnha_resident_obey_record(r, &theirs, false);
+    ovnha_sync_await_storing(r);
     assert_only_here(&theirs);
     assert_false(r->sync->lived_through);
 }
@@ -411,6 +414,7 @@ static void test_a_promise_is_not_broken_by_what_is_told(void **state)
     ovnha_repl_attempt_above(&r->sync->record, 2);
     before = r->sync->record;
     ovnha_resident_obey_record(r, &theirs, true);
+    ovnha_sync_await_storing(r);
     assert_true(ovnha_repl_same(&r->sync->record, &before));
 }
 
@@ -422,11 +426,14 @@ static void test_a_blank_node_obeys_only_who_serves(void **state)
     (void)state;
     r->sync->record = none;
     assert_int_equal(ovnha_resident_read_shared(r, NULL), OVNHA_OK);
+    ovnha_sync_await_storing(r);
     assert_false(ovnha_repl_exists(&r->sync->record));
     assert_true(ovnha_repl_same(&r->sync->shared, &theirs));
     ovnha_resident_obey_record(r, &theirs, false);
+    ovnha_sync_await_storing(r);
     assert_false(ovnha_repl_exists(&r->sync->record));
     ovnha_resident_obey_record(r, &theirs, true);
+    ovnha_sync_await_storing(r);
     assert_everywhere(&theirs);
 }
 
@@ -440,6 +447,7 @@ static void test_a_broken_file_is_left_as_it_is(void **state)
     ovnha_text_copy(r->sync->unreadable, sizeof r->sync->unreadable,
                     r->core->context.paths.record);
     ovnha_resident_obey_record(r, &theirs, true);
+    ovnha_sync_await_storing(r);
     assert_false(ovnha_repl_exists(&r->sync->record));
     const struct ovnha_repl_state after = in_file();
 

@@ -208,8 +208,11 @@ static void serve_late(int listener)
     close(accept(listener, NULL, NULL));
     const int fd = accept(listener, NULL, NULL);
 
+    (void)poll(&(struct pollfd){.fd = fd, .events = POLLIN}, 1, 60000);
     (void)poll(NULL, 0, OVNHA_PATIENCE_STEP_MS + 200);
-    _exit(write(fd, reply, strlen(reply)) < 0);
+    /* An exit would end the client's patience, so wait until it has disconnected. */
+    _exit(write(fd, reply, strlen(reply)) < 0 ||
+          poll(&(struct pollfd){.fd = fd}, 1, 60000) != 1);
 }
 
 static void test_a_patient_client_outlasts_its_deadline(void **state)
@@ -232,10 +235,10 @@ static void test_a_patient_client_outlasts_its_deadline(void **state)
         OVNHA_OK);
     assert_int_equal(ovnha_unixctl_run(ctl, &command, 1, &reply, 0, NULL), OVNHA_OK);
     assert_string_equal(reply, "late");
+    ovnha_unixctl_close(ctl);
     assert_int_equal(waitpid(patience.pid, NULL, 0), patience.pid);
     assert_false(ovnha_patience_lasts(&patience, &wait));
     free(reply);
-    ovnha_unixctl_close(ctl);
     close(queued);
     close(listener);
     unlink(address.sun_path);

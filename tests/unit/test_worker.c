@@ -225,9 +225,12 @@ static void nor_when_it_is_ended(void **state)
 static void nor_when_its_time_is_over(void **state)
 {
     (void)state;
-    begin(start_daemon_and_hang, 1000);
-    await_daemon();
-    assert_ends(OVNHA_ERR_TIMEOUT);
+    /* On a slow machine, the deadline can pass before the daemon has started. */
+    for (int ms = 1000; *daemon_pid == 0; ms *= 2) {
+        assert_true(ms < SOON);
+        begin(start_daemon_and_hang, ms);
+        assert_ends(OVNHA_ERR_TIMEOUT);
+    }
     assert_false(daemon_lives());
 }
 

@@ -12,7 +12,7 @@ import time
 
 from feeder_lab import (FEEDER, LINKED_SCHEMA, SCHEMA, Node, assert_equal_dumps, change, change_holder, drop, hold,
                         leave_dangling, main, named, optional, put, record, uuid_of)
-from gate_lab import DB, HOST, LIMIT, REPLICA_PORT, Refused, Session, case, run, same, wait_for
+from gate_lab import DB, HOST, LIMIT, REPLICA_PORT, Refused, Session, case, require_ipv6, run, same, wait_for
 
 TCP_LISTENER, TCP_SOURCE = "--remote=ptcp:%d:%s" % (REPLICA_PORT, HOST), "tcp:%s:%d" % (HOST, REPLICA_PORT)
 
@@ -513,6 +513,7 @@ def only_the_replica_confirms_a_round_of_the_gate(lab):
 
 @case
 def tls_over_ipv6_checks_the_certificate(lab):
+    require_ipv6()
     with socket.socket(socket.AF_INET6) as free:
         free.bind(("::1", 0))
         port = free.getsockname()[1]

@@ -8,7 +8,7 @@ import subprocess
 import threading
 
 from gate_lab import (CLIENT_PORT, DB, HOST, REPLICA_PORT, SELECT, Refused, Server, Session, case,
-                      insert, is_reset, main, run, same, wait_for)
+                      insert, is_reset, main, require_ipv6, run, same, wait_for)
 
 
 def refusal(function, *arguments):
@@ -371,6 +371,7 @@ def concurrent_writers_lose_nothing_when_a_replica_is_killed(lab):
 
 @case
 def ipv6_works_and_mapped_addresses_are_reported_as_ipv4(lab):
+    require_ipv6()
     probes = [socket.create_server(("::1", 0), family=socket.AF_INET6) for _ in range(3)]
     client, backend, replication = (probe.getsockname()[1] for probe in probes)
     for probe in probes:

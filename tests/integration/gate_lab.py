@@ -312,6 +312,17 @@ def case(function):
     return function
 
 
+class Skipped(Exception):
+    pass
+
+
+def require_ipv6():
+    try:
+        socket.create_server(("::1", 0), family=socket.AF_INET6).close()
+    except OSError as error:
+        raise Skipped("needs the IPv6 loopback address") from error
+
+
 def run_case(function, new_lab):
     lab = new_lab()
     try:
@@ -331,6 +342,8 @@ def main(new_lab=Lab):
         try:
             run_case(function, new_lab)
             print("ok %d - %s" % (number, name), flush=True)
+        except Skipped as reason:
+            print("ok %d - %s # SKIP %s" % (number, name, reason), flush=True)
         except Exception as error:
             failed = True
             tag = "".join(one for one in ("[data-loss] ", "[split-brain] ") if str(error).startswith(one))

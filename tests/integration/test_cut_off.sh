@@ -56,12 +56,15 @@ begin() { # TITLE: nothing has happened yet
 	rm -f "$work"/hang* "$work/slow" "$work/cib.other"
 	: >"$work/changes"
 	: >"$work/looks"
-	cp "$DATA/plain.cib.xml" "$work/cib"
+	plain_cib >"$work/cib"
 }
+
+# Without an address, the command measures no outage, so it needs no network.
+plain_cib() { sed 's/10\.77\.0\.100/none/' "$DATA/plain.cib.xml"; }
 
 with_move() { # TO UNTIL: the CIB that has another one's constraint
 	sed "s|<constraints>|&<rsc_location id=\"ovnha-move-ovndb-clone\" rsc=\"ovndb-clone\" role=\"Promoted\"><rule id=\"another-rule\" score=\"INFINITY\" boolean-op=\"and\"><expression id=\"another-node\" attribute=\"#uname\" operation=\"eq\" value=\"$1\" type=\"string\"/><date_expression id=\"another-until\" operation=\"lt\" end=\"$2\"/></rule></rsc_location>|" \
-		"$DATA/plain.cib.xml"
+		<(plain_cib)
 }
 
 run() { # ARGUMENT...: in the background
@@ -85,6 +88,10 @@ asks_to() { # PATTERN: some change was begun
 
 is_awaited() { # the move: two looks were before it
 	(($(wc -l <"$work/looks") > 2))
+}
+
+has_exited() { # PID: in a container, an orphan can remain a zombie
+	! grep -qs '^State:.[^Z]' "/proc/$1/status"
 }
 
 rule_of() { # --create|--delete: the rule that it is about
@@ -140,7 +147,7 @@ ends 3 "cannot remove the temporary constraint .*; process [0-9]+ keeps trying.*
 guard=$(sed -n 's/.*; process \([0-9]*\) keeps trying.*/\1/p' "$work/out")
 ok "nobody can remove it: that process is there" kill -0 "$guard"
 rm "$work/hang--delete" "$work/hang.crm_mon"
-ok_within 60 "nobody can remove it: it ends when somebody can" sh -c "! kill -0 $guard"
+ok_within 60 "nobody can remove it: it ends when somebody can" has_exited "$guard"
 
 begin "maintenance, interrupted"
 touch "$work/hang.crm_attribute"

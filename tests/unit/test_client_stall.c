@@ -1,6 +1,7 @@
 /* SPDX-License-Identifier: Apache-2.0 */
 /* The stall of clients, with real TCP sockets that a sleeping child shares. */
 #include <errno.h>
+#include <linux/filter.h>
 #include <netinet/in.h>
 #include <poll.h>
 #include <setjmp.h>
@@ -160,6 +161,19 @@ static void the_stall_lasts_while_a_client_is_queued(void **state)
     assert_true(ovnha_client_stall_end(&tested, 0));
 }
 
+/* Some kernels require CAP_NET_ADMIN for a filter on a TCP socket. */
+static bool may_filter_sockets(void)
+{
+    struct sock_filter code = BPF_STMT(BPF_RET | BPF_K, 0);
+    const struct sock_fprog program = {.len = 1, .filter = &code};
+    const int fd = socket(AF_INET, SOCK_STREAM, 0);
+    const bool may =
+        setsockopt(fd, SOL_SOCKET, SO_ATTACH_FILTER, &program, sizeof program) == 0;
+
+    close(fd);
+    return may;
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 int main(void)
@@ -173,6 +187,10 @@ int main(void)
 
     if (syscall(SYS_pidfd_getfd, -1, 0, 0) < 0 && errno != EBADF) {
         print_message("1..0 # SKIP needs pidfd_getfd (CAP_SYS_PTRACE in a container)\n");
+        return 0;
+    }
+    if (!may_filter_sockets()) {
+        print_message("1..0 # SKIP needs CAP_NET_ADMIN to filter TCP sockets\n");
         return 0;
     }
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -386,6 +386,7 @@ static void test_queue(void **state)
 /* The kernel repeats a dropped attempt after a second. */
 static void test_attempts_are_dropped_and_counted(void **state)
 {
+    require_namespace(); /* some kernels require CAP_NET_ADMIN for a filter */
     require_pidfd_getfd();
     const int fd = bound(vip, db_port);
     const int exempt = bound("127.0.0.3", 0);

@@ -309,7 +309,7 @@ static void converse_tcp(struct peer *peer, int family, const char *format)
 
     if (listener < 0) {
         print_message("# left out: no loopback address of family %d\n", family);
-        return;
+        skip();
     }
     snprintf(method, sizeof method, "tcp:%s:%u", format, port);
     assert_int_equal(ovnha_ovsdb_open(method, generous(), &db, &err),

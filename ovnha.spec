@@ -7,7 +7,7 @@
 %global __provides_exclude_from ^%{_libexecdir}/ovnha/.*$
 
 Name:           ovnha
-Version:        1.0.0
+Version:        1.1.0
 Release:        1%{?dist}
 Summary:        Management command for highly available OVN databases
 License:        Apache-2.0
@@ -130,7 +130,10 @@ rm %{buildroot}%{_libexecdir}/ovnha/ovnha_cluster.la
 %{_mandir}/man3/libovnha.3*
 
 %changelog
-* Wed Dec 30 2026 ovnha maintainers <maintainers@ovnha.example> - 1.0.0-1
+* Fri Jan 01 2027 ovnha maintainers <maintainers@ovnha.example> - 1.1.0-1
+- New version: see CHANGELOG.
+
+* Thu Dec 31 2026 ovnha maintainers <maintainers@ovnha.example> - 1.0.0-1
 - New version: see CHANGELOG.
 
 * Wed Dec 30 2026 ovnha maintainers <maintainers@ovnha.example> - 0.5.0-1

@@ -73,6 +73,12 @@ EXTRA_DIST += $(released_scripts) \
 	tests/released/0.5.0/host \
 	tests/released/0.5.0/interface \
 	tests/released/0.5.0/policy/forgotten-source.case \
+	tests/released/1.0.0/daemon-messages \
+	tests/released/1.0.0/host \
+	tests/released/1.0.0/interface \
+	tests/released/1.0.0/policy/reload-broken.case \
+	tests/released/1.0.0/symbols \
+	tests/released/1.0.0/wire \
 	tests/released/README.md \
 	tests/released/daemon-messages \
 	tests/released/host \

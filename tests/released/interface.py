@@ -113,6 +113,8 @@ def print_strings():
                  "synchronous", "ended", "held-since", "disk-trouble", "rejected", "not-served"):
         if name.encode() + b"\0" in inside:
             print("attribute", name)
+    if b"tls-trouble\0" in open(agent, "rb").read():
+        print("attribute tls-trouble")
     # A compiler keeps a text that ends another one there.
     for text in set(re.findall(rb"[a-z-]+(?=\0)", open(ovnha, "rb").read())):
         for start in range(len(text)):

@@ -4,6 +4,7 @@
  * that one reads it, too, while a cluster is upgraded, or if a host goes back. */
 
 #include <dirent.h>
+#include <fcntl.h>
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -11,6 +12,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <cmocka.h>
@@ -19,6 +21,7 @@
 #include <ovnha/text.h>
 
 #include "agent/base/bundle_host.h"
+#include "agent/host/checks/tls_note.h"
 #include "agent/host/database/damage_report.h"
 #include "agent/host/database/database_file.h"
 #include "agent/host/database/file_notes.h"
@@ -184,7 +187,7 @@ static void test_nodes(void **state)
 /* The daemon may write to these files, so it gets a copy. */
 static void copy_text(const char *file, char path[OVNHA_PATH_SIZE])
 {
-    char text[1024];
+    char text[4096];
 
     snprintf(path, OVNHA_PATH_SIZE, "%s/%s", directory, strrchr(file, '/') + 1);
     assert_int_equal(ovnha_text_file_read(path_of(file), text, sizeof text, NULL),
@@ -507,6 +510,53 @@ static void test_reached_ports(void **state)
     ovnha_resident_deallocate(r);
 }
 
+/*
+ * Files that 1.0.0 added or changed.
+ */
+
+static void test_used_ports(void **state)
+{
+    struct resident *r = ovnha_resident_allocate(NULL);
+
+    (void)state;
+    install(r, DURABLE "/reached.json", OVNHA_STATE_REACHED);
+    strcpy(r->core->context.params.settings.master_ip, "10.77.0.100");
+    ovnha_ports_load(r);
+    ovnha_ports_add(r, 0, OVNHA_TCP, 6641, false);
+    ovnha_ports_add(r, 1, OVNHA_SSL, 6642, false);
+    assert_true(r->reachability->port[0].was_used);
+    assert_false(r->reachability->port[1].was_used);
+    json_decref(r->reachability->reached);
+    r->reachability->reached = NULL;
+    ovnha_resident_deallocate(r);
+}
+
+/* The note is valid only beside a pidfile with the modification time that it records. */
+static void test_loaded_certificate(void **state)
+{
+    static const struct timespec times[2] = {
+        [1] = {.tv_sec = 1798773021, .tv_nsec = 291094870}};
+    static struct ovnha_tls_note note;
+    const char *name = "run/ovn/ovnsb_db.pid.tls";
+    char pidfile[OVNHA_PATH_SIZE], copy[OVNHA_PATH_SIZE], released[4096], written[4096];
+
+    (void)state;
+    copy_text(name, copy);
+    snprintf(pidfile, sizeof pidfile, "%s/ovnsb_db.pid", directory);
+    assert_int_equal(ovnha_state_write(OVNHA_STATE_RECORD, pidfile, "1", NULL), OVNHA_OK);
+    assert_int_equal(utimensat(AT_FDCWD, pidfile, times, 0), 0);
+    assert_true(ovnha_tls_note_read(pidfile, &note));
+    assert_int_equal(note.report.due, 1798776621);
+    assert_string_equal(note.cert, "/etc/ovn/ovn.pem");
+
+    assert_int_equal(unlink(copy), 0);
+    assert_true(ovnha_tls_note_write(pidfile, &note));
+    assert_int_equal(ovnha_text_file_read(path_of(name), released, sizeof released, NULL),
+                     OVNHA_OK);
+    assert_int_equal(ovnha_text_file_read(copy, written, sizeof written, NULL), OVNHA_OK);
+    assert_string_equal(written, released);
+}
+
 #define TEST(version, path, name)                                                        \
     {version ": " #name, name, set_up, tear_down, (void *)(path)}
 
@@ -537,6 +587,10 @@ int main(void)
         TEST("0.4.0", "0.4.0/host", test_last_backup),
         TEST("0.5.0", "0.5.0/host", test_record),
         TEST("0.5.0", "0.5.0/host", test_reached_ports),
+        TEST("1.0.0", "1.0.0/host", test_record),
+        TEST("1.0.0", "1.0.0/host", test_reached_ports),
+        TEST("1.0.0", "1.0.0/host", test_used_ports),
+        TEST("1.0.0", "1.0.0/host", test_loaded_certificate),
     };
 
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -252,4 +252,18 @@ ok "$version: an unfinished restore is recognized" answers "*unfinished * a rest
 	ovnha restore --yes "$released/0.5.0/host/var/lib/ovn/ovnnb_db.db"
 stop_server
 
+version=1.0.0
+install_host "$released/1.0.0/host"
+ln -s /var/lib/ovn "$durable/databases"
+start_server
+check_databases
+supply_judgement
+
+diverged=$durable/quarantine/ovnnb_db.20270101T031034Z.diverged.db
+ok "$version: a quarantined file with the cause in its name is listed" \
+	answers "*${diverged##*/}*" ovnha --resource ovndb --json kept
+ok "$version: ... and can be restored" ovnha restore --yes "$diverged"
+is "$version: ... with its rows" "$(nbctl 1 --bare --columns=name list Load_Balancer)" diverged
+stop_server
+
 finish

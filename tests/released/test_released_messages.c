@@ -133,8 +133,13 @@ static void check_optional_state(const struct resident_peer *peer, const json_t 
     assert_flag(peer->impediments & OVNHA_IS_NOT_READY, state, "not-ready");
     assert_text(peer->drained.barrier, json_object_get(state, "drained"), "barrier");
     assert_flag(peer->state.has_failed_disk, state, "state-failed");
-    if (!json_object_get(state, "votes")) {
-        assert_flag(!peer->votes, state, "unwritable");
+    assert_int_equal(peer->votes,
+                     json_is_true(json_object_get(state, "votes")) ||
+                         !json_is_true(json_object_get(state, "unwritable")));
+    for (size_t i = 0; i < OVNHA_DB_MAX; i++) {
+        const json_t *schema = json_array_get(json_object_get(state, "schemas"), i);
+
+        assert_string_equal(peer->schema[i], schema ? json_string_value(schema) : "");
     }
 }
 
@@ -160,6 +165,8 @@ static void check_beat(const struct resident_peer_beat *read, const json_t *beat
     assert_flag(read->outdated, json_object_get(beat, "outdated"), SELF);
     assert_number(read->failure, beat, "failure");
     assert_flag(read->storing_until, beat, "storing");
+    assert_flag(read->has_forgotten_role, beat, "forgotten-role");
+    assert_flag(read->changes_ports, beat, "changes-ports");
 }
 
 static void check_reach(size_t p, const json_t *reach)
@@ -172,6 +179,7 @@ static void check_reach(size_t p, const json_t *reach)
     assert_int_equal(ovnha_reports_witness(r, p, &port, &witness, &error), entry != NULL);
     assert_text(entry ? ovnha_reach_name(witness.reach) : "", entry, "reach");
     assert_number(ovnha_reachability_peer_trial(r, p).turn, reach, "turn");
+    assert_flag(ovnha_reports_doubts_tls(r, p), reach, "tls-doubt");
 }
 
 /*
@@ -306,13 +314,19 @@ static void messages_of_0_5_0(void **state)
     replay("0.5.0");
 }
 
+static void messages_of_1_0_0(void **state)
+{
+    (void)state;
+    replay("1.0.0");
+}
+
 #define TEST(name) cmocka_unit_test_setup_teardown(name, set_up, tear_down)
 
 int main(void)
 {
     const struct CMUnitTest tests[] = {
         TEST(messages_of_0_1_0), TEST(messages_of_0_2_0), TEST(messages_of_0_3_0),
-        TEST(messages_of_0_4_0), TEST(messages_of_0_5_0),
+        TEST(messages_of_0_4_0), TEST(messages_of_0_5_0), TEST(messages_of_1_0_0),
     };
 
     return cmocka_run_group_tests_name("released messages", tests, NULL, NULL);

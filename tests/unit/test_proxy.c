@@ -574,15 +574,18 @@ static void test_grace_is_shared_and_ends(void **state)
 }
 
 /*
- * An image or a host of a released version: tests/released/0.3.0/wire.
+ * An image or a host of a released version: tests/released/VERSION/wire.
  */
+
+static const char *release;
 
 static FILE *open_recording(void)
 {
     const char *srcdir = getenv("OVNHA_SRCDIR");
     char path[4096];
 
-    snprintf(path, sizeof path, "%s/tests/released/0.3.0/wire", srcdir ? srcdir : ".");
+    snprintf(path, sizeof path, "%s/tests/released/%s/wire", srcdir ? srcdir : ".",
+             release);
     FILE *file = fopen(path, "re");
 
     assert_non_null(file);
@@ -620,14 +623,13 @@ static void expect_recorded(struct ovnha_wire *wire, const char *text)
     json_decref(recorded);
 }
 
-static void test_released_container(void **state)
+static void replay_container(void)
 {
     struct ovnha_wire wire = OVNHA_WIRE_CLOSED;
     FILE *file = open_recording();
     size_t n_replies = 0;
     char line[1024];
 
-    (void)state;
     while (fgets(line, sizeof line, file)) {
         if (strcmp(line, "connect\n") == 0) {
             ovnha_wire_close(&wire);
@@ -647,6 +649,20 @@ static void test_released_container(void **state)
     assert_true(n_replies > 0);
     ovnha_wire_close(&wire);
     (void)fclose(file);
+}
+
+static void test_released_container(void **state)
+{
+    (void)state;
+    release = "0.3.0";
+    replay_container();
+}
+
+static void test_container_of_1_0_0(void **state)
+{
+    (void)state;
+    release = "1.0.0";
+    replay_container();
 }
 
 /* The reply to the next such request in the recording, or NULL. */
@@ -685,8 +701,8 @@ static int answer_as_recorded(int channel, void *fd)
     return fclose(file);
 }
 
-/* The recording has the requests of these tests, on two connections. */
-static void test_released_host(void **state)
+/* The recording has the requests of `test`, on at most two connections. */
+static void replay_host(CMUnitTestFunction test, void **state)
 {
     const struct ovnha_subprocess_options options = {.die_with_parent = true};
     struct ovnha_subprocess session[2];
@@ -700,14 +716,31 @@ static void test_released_host(void **state)
             ovnha_subprocess_call(&options, answer_as_recorded, &fd, &session[i]),
             OVNHA_SUBPROCESS_STARTED);
     }
-    test_record(state);
-    test_queries(state);
-    test_own_guest_counts_as_its_host(state);
+    test(state);
     for (size_t i = 0; i < 2; i++) {
         (void)kill(session[i].pid, SIGKILL);
         assert_int_equal(waitpid(session[i].pid, NULL, 0), session[i].pid);
     }
     close(fd);
+}
+
+static void send_requests_of_0_3_0(void **state)
+{
+    test_record(state);
+    test_queries(state);
+    test_own_guest_counts_as_its_host(state);
+}
+
+static void test_released_host(void **state)
+{
+    release = "0.3.0";
+    replay_host(send_requests_of_0_3_0, state);
+}
+
+static void test_host_of_1_0_0(void **state)
+{
+    release = "1.0.0";
+    replay_host(test_forecast, state);
 }
 
 #define TEST(NAME) cmocka_unit_test_setup_teardown(NAME, set_up, tear_down)
@@ -729,6 +762,8 @@ int main(void)
         TEST(test_hung_proxy_is_noticed_and_recovers),
         TEST(test_released_container),
         TEST(test_released_host),
+        TEST(test_container_of_1_0_0),
+        TEST(test_host_of_1_0_0),
     };
 
     setenv("PATH", "/nonexistent", 1); /* no attrd_updater */

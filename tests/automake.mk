@@ -443,7 +443,8 @@ LDADD = $(helper_libs) agent/libcluster.a agent/libagent.a libovnha/libcompat.a 
 
 include tests/mocks.mk
 
-AM_TESTS_ENVIRONMENT = \
+AM_TESTS_ENVIRONMENT = PATH=$$PATH:/usr/sbin:/sbin; $(tests_environment)
+tests_environment = \
 	CMOCKA_MESSAGE_OUTPUT=TAP; export CMOCKA_MESSAGE_OUTPUT; \
 	OVNHA_SRCDIR='$(abs_top_srcdir)'; export OVNHA_SRCDIR; \
 	OVNHA_BUILDDIR='$(abs_top_builddir)'; export OVNHA_BUILDDIR; \
@@ -594,7 +595,7 @@ test-tools: $(script_tools) $(check_DATA)
 print-tests:
 	@printf '%s\n' $(TESTS)
 print-test-environment:
-	@printf '%s\n' "$(AM_TESTS_ENVIRONMENT)"
+	@printf '%s\n' "$(tests_environment)"
 
 check-local:
 if !HAVE_CMOCKA

@@ -1,0 +1,199 @@
+# shellcheck shell=bash
+# SPDX-License-Identifier: Apache-2.0
+#
+# steps.sh - the commands of an administrator.  The step NAME:ARGUMENT calls step_NAME.  In an argument, A is the
+# node that is active when the round begins, and B and C are the replicas.
+#
+# The steps run what pcs would run, because pcs needs a second of CPU time for each command.
+
+# shellcheck disable=SC2154 # round.sh sets round and node
+
+# The step that undoes a step, with the same node or parameter.
+declare -rA INVERSES=([standby]=unstandby [ovnha_standby]=unstandby [ban]=clear [ban_role]=clear [move]=clear
+	[stop]=start [unmanage]=manage [unmanage_address]=manage_address [node_maintenance]=end_node_maintenance
+	[resource_maintenance]=end_resource_maintenance [maintenance]=end_maintenance [disable]=enable
+	[demote_all]=enable [disable_address]=enable_address [disable_monitor]=enable_monitor [set]=unset)
+# Seconds for a command that waits for the cluster.  Another command may keep it from ever finishing.
+readonly COMMAND_TIMEOUT=30
+
+stopped= # the node on which the cluster is stopped
+waiting= # the process ID of the command that waits for the cluster
+
+find_inverse() { # STEP: sets inverse, which is empty if there is nothing to undo
+	local name=${1%%:*} step=${1%%=*}
+	inverse=${INVERSES[$name]-}
+	[[ ! $inverse ]] || inverse+=${step#"$name"}
+}
+
+# Replaces the function of lib.sh, because Pacemaker must run on the host.
+observer() {
+	local host
+	for host in $(hosts); do
+		[[ $host == "$stopped" ]] || { echo "$host"; return; }
+	done
+}
+
+admin() { # COMMAND...
+	on "$(observer)" "$@" </dev/null
+}
+
+# An update can fail while the nodes elect a DC.
+update() { # COMMAND...
+	wait_for 10 admin "$@" || admin "$@"
+}
+
+# Another command may have removed the setting already, which Pacemaker 3.0 reports with exit code 105.
+remove() { # COMMAND...
+	admin "$@" || (($? == 105)) || update "$@"
+}
+
+# As in a second terminal: the next steps do not wait for the command, unless they need that terminal.
+in_background() { # COMMAND...
+	await_command || return
+	"$@" &
+	waiting=$!
+}
+
+await_command() {
+	local pid=$waiting
+	waiting=
+	[[ ! $pid ]] || wait "$pid"
+}
+
+# The command may refuse or time out, but wrong usage or a crash is a failure.
+attempt() { # COMMAND...
+	local code=0
+	admin "$@" || code=$?
+	echo "exit code $code: $*"
+	((code != 64 && code < 126))
+}
+
+run_ovnha() { # COMMAND [NODE]
+	in_background attempt "$PREFIX/sbin/ovnha" "$1" --yes --timeout "$COMMAND_TIMEOUT" "${@:2}"
+}
+
+set_meta() { update crm_resource --resource "$1" --meta --set-parameter "$2" --parameter-value "$3"; }
+unset_meta() { remove crm_resource --resource "$1" --meta --delete-parameter "$2"; }
+
+change_monitor() { # promoted|unpromoted ATTRIBUTE
+	local -A ids=([promoted]=ovndb-monitor-interval-2s [unpromoted]=ovndb-monitor-interval-3s)
+	update cibadmin --modify --scope resources --xml-text "<op id='${ids[$1]}' $2/>"
+}
+
+constrain() { # ID NODE ROLE SCORE
+	update cibadmin --modify --allow-create --scope constraints --xml-text \
+		"<rsc_location id='$1' rsc='$CLONE' node='$2' role='$3' score='$4'/>"
+}
+
+# --- nodes ------------------------------------------------------------------------------------
+
+step_standby() { update crm_attribute --node "$1" --name standby --update on; }
+step_ovnha_standby() { run_ovnha standby "$1"; }
+step_unstandby() { await_command && remove crm_attribute --node "$1" --name standby --delete; }
+
+# Only one node is stopped at a time, so that the others keep the quorum.
+step_stop() {
+	await_command || return
+	[[ ! $stopped ]] || step_start "$stopped" || return
+	wait_for "$LIMIT" all_are_online || return
+	stopped=$1
+	in_background sandbox stop-cluster "$1"
+}
+
+step_start() {
+	[[ $stopped == "$1" ]] || return 0
+	await_command && sandbox start-cluster "$1" && wait_for "$LIMIT" all_are_online && stopped=
+}
+
+# As `pcs cluster stop --all`, this stops Corosync only after Pacemaker has stopped on all nodes.
+step_restart_cluster() {
+	local host
+	await_command || return
+	[[ ! $stopped ]] || step_start "$stopped" || return
+	for host in $(hosts); do on "$host" kill "$(on "$host" pgrep -ox pacemakerd)" || return; done
+	for host in $(hosts); do wait_for "$LIMIT" has_no_process "$host" pacemakerd || return; done
+	# shellcheck disable=SC2046 # one word each
+	sandbox stop-cluster $(hosts) && sandbox start-cluster $(hosts) && wait_for "$LIMIT" all_are_online
+}
+
+all_are_online() {
+	xml_says "//current_dc/@present = 'true' and
+		not(//nodes/node[@type='member' and (@online='false' or @pending='true')])"
+}
+
+# --- the role ---------------------------------------------------------------------------------
+
+step_ban() { constrain "cli-ban-$CLONE-on-$1" "$1" Started -INFINITY; }
+step_ban_role() { constrain "cli-ban-$CLONE-on-${role_nodes[$1]}" "${role_nodes[$1]}" Promoted -INFINITY; }
+step_move() { constrain "cli-prefer-$CLONE" "${role_nodes[$1]}" Promoted INFINITY; }
+step_switchover() { run_ovnha switchover "$@"; }
+
+step_clear() {
+	update crm_resource --clear --resource "$CLONE" --node "$1" || return
+	[[ ! $BUNDLE ]] || update crm_resource --clear --resource "$CLONE" --node "${role_nodes[$1]}"
+}
+
+# --- maintenance ------------------------------------------------------------------------------
+
+step_maintenance() { update crm_attribute --name maintenance-mode --update true; }
+step_end_maintenance() { remove crm_attribute --name maintenance-mode --delete; }
+step_node_maintenance() { update crm_attribute --node "$1" --name maintenance --update on; }
+step_end_node_maintenance() { remove crm_attribute --node "$1" --name maintenance --delete; }
+step_resource_maintenance() { set_meta "$CLONE" maintenance true; }
+step_end_resource_maintenance() { unset_meta "$CLONE" maintenance; }
+step_unmanage() { set_meta "$CLONE" is-managed false; }
+step_manage() { unset_meta "$CLONE" is-managed; }
+step_unmanage_address() { set_meta vip is-managed false; }
+step_manage_address() { unset_meta vip is-managed; }
+
+# --- resources --------------------------------------------------------------------------------
+
+step_disable() { await_command && set_meta "$CLONE" target-role Stopped; }
+step_demote_all() { await_command && set_meta "$CLONE" target-role Unpromoted; }
+step_enable() { await_command && unset_meta "$CLONE" target-role; }
+step_disable_address() { set_meta vip target-role Stopped; }
+step_enable_address() { unset_meta vip target-role; }
+step_ovnha_restart() { run_ovnha restart; }
+
+step_restart() { # [NODE]
+	in_background attempt crm_resource --restart --resource "$CLONE" ${1:+--node "$1"} --timeout "${COMMAND_TIMEOUT}s"
+}
+
+# The command waits a minute for the reply of a node that is stopping.
+erase_history() { attempt timeout 10 crm_resource "$@"; }
+step_refresh() { erase_history --refresh --resource "$CLONE" ${1:+--node "$1"}; }
+step_refresh_all() { erase_history --refresh; }
+step_cleanup() { erase_history --cleanup; }
+
+# --- the configuration ------------------------------------------------------------------------
+
+step_set() { update crm_resource --resource "$RESOURCE" --set-parameter "${1%%=*}" --parameter-value "${1#*=}"; }
+step_unset() { remove crm_resource --resource "$RESOURCE" --delete-parameter "$1"; }
+step_disable_monitor() { change_monitor "$1" "enabled='false'"; }
+step_enable_monitor() { change_monitor "$1" "enabled='true'"; }
+
+# Pushes the configuration that was saved when the round began.
+step_push() {
+	await_command && update cibadmin --replace --scope configuration --xml-text "$(<"$round/configuration.xml")"
+}
+
+# --- waiting ----------------------------------------------------------------------------------
+
+step_sleep() { sleep "$1"; }
+
+# Some changes take effect only with the next scheduler run, so this causes one.
+step_settle() {
+	await_command && eventually is_idle || return
+	update crm_attribute --name last-lrm-refresh --update "${EPOCHREALTIME//[!0-9]/}" || return
+	sleep 0.5
+	eventually is_idle
+}
+
+run_step_of_round() { # STEP
+	local name=${1%%:*} argument=
+	[[ $1 != *:* ]] || argument=${1#*:}
+	[[ $argument != [ABC] ]] || argument=${node[$argument]}
+	declare -F "step_$name" >/dev/null || { echo "unknown step '$1': see cluster/commands/steps.sh"; return 1; }
+	echo "+ $(date +%T.%3N) $name $argument"
+	"step_$name" ${argument:+"$argument"}
+}

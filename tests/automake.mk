@@ -232,6 +232,7 @@ tests_unit_test_resident_disks_SOURCES = tests/unit/test_resident_disks.c $(neig
 tests_unit_test_resident_unbroken_SOURCES = tests/unit/test_resident_unbroken.c $(neighbours)
 # The replication protocol and its lag rule, under every ordering of events.
 model_tests = \
+	tests/model/test_holder \
 	tests/model/test_lag \
 	tests/model/test_model
 tests_model_test_model_SOURCES = \
@@ -287,7 +288,7 @@ tests_simulation_test_simulation_SOURCES = \
 	tests/simulation/lag_stories.c \
 	tests/simulation/manual_stories.c \
 	tests/simulation/move_stories.c \
-	tests/simulation/reload_stories.c \
+	tests/simulation/command_stories.c \
 	tests/simulation/northd.c \
 	tests/simulation/northd_stories.c \
 	tests/simulation/observers.c \

@@ -33,13 +33,15 @@ static const char longdesc[] =
     "promoted node. Colocate an IPaddr2 resource for the address master_ip with the "
     "active role. Setting notify=true on the clone is recommended.";
 
-/* Whether this copy had a helper, which has died since.  A probe starts nothing. */
+/* Whether this copy had a helper, which has died since.  Only Pacemaker's probe starts it:
+ * no other operation follows a restart of the cluster during maintenance. */
 static bool lacks_helper(const struct ovnha_invocation *invocation)
 {
     struct ovnha_context context;
     struct ovnha_memory memory;
 
-    if (invocation->is_probe || strcmp(invocation->action, "start") == 0) {
+    if ((invocation->is_probe && !ovnha_env_variable(OVNHA_ORDER_VARIABLE, NULL)) ||
+        strcmp(invocation->action, "start") == 0) {
         return false;
     }
     ovnha_context_init_leniently(&context, invocation);

@@ -54,6 +54,7 @@ agent_libhelper_a_SOURCES += \
 	agent/resident/pacemaker/carrier.c \
 	agent/resident/pacemaker/certificate.c \
 	agent/resident/pacemaker/forgotten_role.c \
+	agent/resident/pacemaker/holder.c \
 	agent/resident/pacemaker/job.c \
 	agent/resident/pacemaker/pacemaker.c \
 	agent/resident/pacemaker/port_change.c \

@@ -23,11 +23,14 @@ const char *ovnha_membership_voter_id(const struct resident *r);
 /* As Corosync reports it.  Decisions use ovnha_resident_quorum(). */
 enum ovnha_tristate ovnha_membership_quorate(const struct resident *r);
 bool ovnha_membership_lacks_corosync(const struct resident *r);
+/* Whether Corosync has reported its members. */
+bool ovnha_membership_is_known(const struct resident *r);
 /* The cluster configuration when it was last read. */
 bool ovnha_membership_is_unmanaged(const struct resident *r);
 const char *ovnha_membership_no_quorum_policy(const struct resident *r);
 const char *ovnha_membership_former_active(const struct resident *r);
-ovnha_msec ovnha_membership_policy_due(const struct resident *r);
+/* Whether this node is unmanaged, but Pacemaker manages an in-sync replica. */
+bool ovnha_membership_has_rival(const struct resident *r);
 /* Where the configuration lets instances run. */
 const struct ovnha_placement *ovnha_membership_placement(const struct resident *r);
 bool ovnha_membership_is_banned_by_rule(const struct resident *r);

@@ -41,8 +41,12 @@ bool ovnha_pacemaker_promotes_no_node(const struct resident *r);
 size_t ovnha_pacemaker_n_calls(const struct resident *r);
 /* Whether the agent is stopping the resource, so that no job may start. */
 bool ovnha_pacemaker_is_stopping(const struct resident *r);
-/* Whether this instance is active, but Pacemaker has recorded its reload as a start. */
-bool ovnha_pacemaker_has_forgotten_role(const struct resident *r);
+/* Whether this instance was promoted, and no demote has ended since. */
+bool ovnha_pacemaker_holds_role(const struct resident *r);
+/* The number of the generation whose active node must hand over to this one, or 0. */
+uint64_t ovnha_pacemaker_claim(const struct resident *r);
+/* Whether another node is the recorded active node, and is known to serve. */
+bool ovnha_pacemaker_holder_serves(const struct resident *r);
 /* Whether this node is giving a replication port to another database, or is a replica
  * that is held for that. */
 bool ovnha_pacemaker_changes_ports(const struct resident *r);

@@ -39,7 +39,9 @@ struct resident_peer_beat {
     bool outdated;        /* it reported that this node's Southbound exceeds max_lag */
     bool northd_cold;     /* its ovnha_instance_northd_is_cold() */
     bool changes_ports;   /* its ovnha_pacemaker_changes_ports() */
-    bool has_forgotten_role;  /* its ovnha_pacemaker_has_forgotten_role() */
+    bool holds_role;      /* it serves, or ovnha_pacemaker_holds_role() */
+    uint64_t claim;       /* its ovnha_pacemaker_claim() */
+    ovnha_msec at;        /* of the last heartbeat, or 0 */
     ovnha_msec storing_until; /* it is saving a replication state */
     ovnha_msec busy_at;       /* of the last one with ovnha_roles_is_catching_up() */
     struct ovnha_announced listeners;
@@ -163,6 +165,8 @@ bool ovnha_peers_has_left(const struct resident *r, const char *node);
 bool ovnha_resident_is_there(const struct resident *r, const char *node);
 /* A present peer whose last heartbeat reported that it serves, or NULL. */
 const struct resident_peer *ovnha_resident_serving_peer(const struct resident *r);
+/* A node that asks the active node of the current generation to hand over, or NULL. */
+const char *ovnha_peers_find_claimant(const struct resident *r);
 
 /* The nodes that may have an instance, and those that are known to be off. */
 

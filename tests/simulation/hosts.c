@@ -438,6 +438,12 @@ bool is_reached(const struct host *from, const struct host *to)
     return from->is_on && to->is_on && from->side == to->side;
 }
 
+bool is_routed(const struct host *from, const struct host *to)
+{
+    return is_reached(from, to) ||
+           (from->is_on && to->is_on && (from->is_outside || to->is_outside));
+}
+
 /* Whatever power does to these files, the test does itself. */
 int fsync(int fd)
 {

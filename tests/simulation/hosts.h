@@ -51,9 +51,11 @@ struct managed {
     ovnha_msec called_at;
     struct ovnha_request *request;
     bool is_unknown; /* Pacemaker has begun anew, and asks what runs */
-    bool is_to_recover, is_banned, is_standby;
-    bool is_left_alone;              /* nothing is called for here, for whatever reason */
-    unsigned role_changes;           /* promotions and demotions that were called for */
+    bool is_to_recover, is_banned, is_standby, is_to_reload;
+    bool rests_on_monitor; /* a reload has replaced the promote in the history */
+    bool is_demoting;      /* as the first part of a stop */
+    bool is_left_alone;    /* nothing is called for here, for whatever reason */
+    unsigned role_changes; /* promotions and demotions that were called for */
     char notify_of[OVNHA_NODE_SIZE]; /* who was promoted, and is to be told */
     ovnha_msec monitor_at;
 };
@@ -91,7 +93,8 @@ struct host {
     char name[OVNHA_NODE_SIZE], addr[OVNHA_ADDR_SIZE], directory[64];
     uint32_t id;
     int side; /* of the network, when it is cut */
-    bool is_on, has_full_disk;
+    bool is_on, has_full_disk, is_in_maintenance;
+    bool is_outside;              /* its cluster is stopped, but its network works */
     uint64_t appended[DATABASES]; /* to each file, since its last compaction */
     bool is_stuck;                /* its databases' connections stand still */
     bool has_stuck_southbound;    /* only that connection does */
@@ -180,6 +183,9 @@ void cut_off(struct host *host);
 void end_corosync(struct host *host); /* Pacemaker sees the host no more either */
 void heal(void);
 bool is_reached(const struct host *from, const struct host *to);
+bool is_routed(const struct host *from, const struct host *to); /* without Corosync */
+/* manual_stories.c: the server that listens on a replication port, or NULL. */
+const struct model_server *find_listener(const char *method);
 
 void begin_helper(struct host *host);
 void kill_helper(struct host *host);
@@ -240,8 +246,10 @@ bool is_quorate(const struct host *host);
 
 /* pacemaker.c.  A move is voluntary if the active node's servers run, and only its score
  * has it demoted. */
-extern unsigned n_voluntary_moves;
-extern bool ignores_negative_scores; /* there are no such moves */
+extern unsigned n_voluntary_moves, n_failed_operations;
+extern bool keeps_monitors; /* is_in_maintenance stands for an unmanaged resource */
+bool needs_demote(struct host *host); /* before a stop */
+extern bool ignores_negative_scores;  /* there are no such moves */
 unsigned count_role_changes(void);
 void begin_pacemaker(void);
 void forget_host(struct host *host); /* it was lost */

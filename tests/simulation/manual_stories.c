@@ -14,24 +14,37 @@
 
 static unsigned n_unanswered_probes; /* each would have cost a timeout */
 
-enum ovnha_listener ovnha_listener_probe(const char *method, int connect_ms, int hold_ms)
+static const struct host *find_host(const char *method)
 {
-    const size_t db = strstr(method, ":6644") != NULL;
-
-    (void)connect_ms;
-    (void)hold_ms;
     for (size_t i = 0; i < n_hosts; i++) {
-        const struct model_server *server = &hosts[i].world.server[db];
         char addr[OVNHA_ADDR_SIZE + 2];
 
         snprintf(addr, sizeof addr, ":%s:", hosts[i].addr);
-        if (strstr(method, addr) && hosts[i].is_on && is_reached(here, &hosts[i])) {
-            return server->process != GONE && server->replicas[0] ? OVNHA_LISTENER_OPEN
-                                                                  : OVNHA_LISTENER_CLOSED;
+        if (strstr(method, addr) && is_routed(here, &hosts[i])) {
+            return &hosts[i];
         }
     }
-    n_unanswered_probes++;
-    return OVNHA_LISTENER_UNREACHABLE;
+    return NULL;
+}
+
+const struct model_server *find_listener(const char *method)
+{
+    const struct host *host = find_host(method);
+    const struct model_server *server =
+        host ? &host->world.server[strstr(method, ":6644") != NULL] : NULL;
+
+    return server && server->process != GONE && server->replicas[0] ? server : NULL;
+}
+
+enum ovnha_listener ovnha_listener_probe(const char *method, int connect_ms, int hold_ms)
+{
+    (void)connect_ms;
+    (void)hold_ms;
+    if (!find_host(method)) {
+        n_unanswered_probes++;
+        return OVNHA_LISTENER_UNREACHABLE;
+    }
+    return find_listener(method) ? OVNHA_LISTENER_OPEN : OVNHA_LISTENER_CLOSED;
 }
 
 struct outcome {

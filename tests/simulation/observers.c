@@ -42,6 +42,13 @@ static bool has_own_tls_fault(const struct host *host)
 void ovnha_client_probe(const struct ovnha_client_probe *probe, ovnha_msec deadline,
                         struct ovnha_probe_result *result)
 {
+    const struct model_server *source = find_listener(probe->method);
+
+    if (source) {
+        result->attempt =
+            source->process == UP ? OVNHA_ATTEMPT_SERVED : OVNHA_ATTEMPT_FAILED;
+        return;
+    }
     const unsigned port = port_of(strtoul(strrchr(probe->method, ':') + 1, NULL, 10));
 
     (void)deadline;

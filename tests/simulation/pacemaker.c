@@ -22,8 +22,8 @@
 #define STOP_MS    100 /* for the program to stop the servers */
 #define FENCE_MS   1000
 
-bool has_fencing, is_in_maintenance, ignores_negative_scores;
-unsigned n_voluntary_moves;
+bool has_fencing, is_in_maintenance, keeps_monitors, ignores_negative_scores;
+unsigned n_voluntary_moves, n_failed_operations;
 
 struct host *promoted_host(void)
 {
@@ -90,6 +90,7 @@ static void take_result(struct host *host, enum ovnha_ocf code)
         managed->is_to_recover = !worked;
     } else if (strcmp(action, "promote") == 0) {
         managed->role = ROLE_PROMOTED;
+        managed->rests_on_monitor = false;
         managed->is_to_recover = !worked;
         tell_others(host);
     } else if (strcmp(action, "demote") == 0) {
@@ -98,9 +99,15 @@ static void take_result(struct host *host, enum ovnha_ocf code)
     } else if (strcmp(action, "stop") == 0) {
         managed->role = ROLE_STOPPED;
         managed->is_to_recover = false;
+    } else if (strcmp(action, "reload-agent") == 0) {
+        /* It is recorded as a start.  A monitor may correct that in time. */
+        managed->rests_on_monitor = true;
+        managed->role = managed->is_to_reload && any_of(2) ? ROLE_STARTED : managed->role;
+        managed->is_to_reload = false;
     } else {
         managed->notify_of[0] = '\0';
     }
+    n_failed_operations += managed->is_to_recover;
 }
 
 /*
@@ -127,6 +134,7 @@ static json_t *environment_of(const struct host *host)
         "OCF_RESKEY_CRM_meta_notify_promoted_uname", promoted ? promoted->name : "");
 
     json_object_update(environment, added);
+    json_object_set_new(environment, OVNHA_ORDER_VARIABLE, json_string("1"));
     json_decref(added);
     return environment;
 }
@@ -156,6 +164,10 @@ static void answered(bool refused, const char *text, void *aux)
     if (host->is_mute) {
         return; /* the connection was lost: it asks another one */
     }
+    if (host->managed.is_demoting) {
+        retry_call(host);
+        return;
+    }
     json_t *answer = refused ? NULL : json_loads(text, 0, NULL);
 
     if (answer) {
@@ -169,9 +181,10 @@ static void answered(bool refused, const char *text, void *aux)
 
 static void have_helper_operate(struct host *host)
 {
-    json_t *asked =
-        json_pack("{s:s,s:I,s:o}", "action", host->managed.calling, "deadline",
-                  (json_int_t)ovnha_now() + CALL_MS, "environment", environment_of(host));
+    json_t *asked = json_pack(
+        "{s:s,s:I,s:o}", "action",
+        host->managed.is_demoting ? "demote" : host->managed.calling, "deadline",
+        (json_int_t)ovnha_now() + CALL_MS, "environment", environment_of(host));
     char *text = json_dumps(asked, 0);
 
     host->managed.request = ovnha_request_new(answered, host);
@@ -199,6 +212,22 @@ static void stop_instance(void *aux)
     }
 }
 
+static void note_need(bool refused, const char *text, void *needs)
+{
+    *(bool *)needs = !refused && strcmp(text, "true") == 0;
+}
+
+bool needs_demote(struct host *host)
+{
+    bool needs = false;
+
+    if (host->helper) {
+        host->command(ovnha_request_new(note_need, &needs), "ovnha/needs-demote", "",
+                      host->helper);
+    }
+    return needs;
+}
+
 static void run_program(void *aux)
 {
     struct host *host = aux;
@@ -208,9 +237,11 @@ static void run_program(void *aux)
         return;
     }
     here = host;
-    if (strcmp(action, "start") == 0) {
+    host->managed.is_demoting = strcmp(action, "stop") == 0 && needs_demote(host);
+    if (strcmp(action, "start") == 0 || (host->managed.is_unknown && !host->helper &&
+                                         host->world.server[0].process == GONE)) {
         run_alone(host);
-    } else if (strcmp(action, "stop") == 0) {
+    } else if (strcmp(action, "stop") == 0 && !host->managed.is_demoting) {
         if (host->helper) {
             host->command(ovnha_request_new(NULL, NULL), "ovnha/let-go", "",
                           host->helper);
@@ -290,10 +321,15 @@ static void manage_host(struct host *host)
         call(host, "monitor");
         return;
     }
-    if (is_in_maintenance || managed->is_left_alone) {
+    if (host->is_in_maintenance || managed->is_left_alone) {
         return;
     }
-    if (managed->role == ROLE_PROMOTED && (is_to_stop || is_to_be_demoted(host))) {
+    if (is_in_maintenance) {
+        if (keeps_monitors && managed->role != ROLE_STOPPED &&
+            ovnha_now() >= managed->monitor_at) {
+            call(host, "monitor");
+        }
+    } else if (managed->role == ROLE_PROMOTED && (is_to_stop || is_to_be_demoted(host))) {
         n_voluntary_moves += !is_to_stop && gives_way(host);
         call(host, "demote");
     } else if (managed->role == ROLE_STARTED && is_to_stop) {
@@ -302,6 +338,8 @@ static void manage_host(struct host *host)
         call(host, "start");
     } else if (managed->role == ROLE_STARTED && managed->notify_of[0]) {
         call(host, "notify");
+    } else if (managed->role != ROLE_STOPPED && managed->is_to_reload) {
+        call(host, "reload-agent");
     } else if (managed->role != ROLE_STOPPED && ovnha_now() >= managed->monitor_at) {
         call(host, "monitor");
     }
@@ -347,14 +385,17 @@ static void promote_best(void)
     for (size_t i = 0; i < n_hosts; i++) {
         struct host *host = &hosts[i];
 
-        if (!host->is_on || !is_quorate(host)) {
+        /* A promotion does not wait for the probe of an instance that will not start. */
+        if (!host->is_on || !is_quorate(host) || host->is_outside ||
+            (host->managed.is_unknown &&
+             (host->is_in_maintenance || host->managed.is_standby))) {
             continue;
         }
         if (host->managed.calling || host->managed.role == ROLE_PROMOTED) {
             return;
         }
         if (host->managed.role == ROLE_STARTED && !host->managed.is_banned &&
-            !host->managed.is_left_alone &&
+            !host->managed.is_left_alone && !host->is_in_maintenance &&
             host->world.score > (best ? best->world.score : 0)) {
             best = host;
         }
@@ -393,7 +434,7 @@ const struct host *forecast_promotion(const struct host *active,
 static void look(void *aux)
 {
     for (size_t i = 0; i < n_hosts; i++) {
-        if (hosts[i].is_on && !hosts[i].managed.calling) {
+        if (hosts[i].is_on && !hosts[i].is_outside && !hosts[i].managed.calling) {
             manage_host(&hosts[i]);
         }
     }
@@ -405,7 +446,8 @@ static void look(void *aux)
 
 void begin_pacemaker(void)
 {
-    ignores_negative_scores = false;
+    ignores_negative_scores = keeps_monitors = false;
+    n_failed_operations = 0;
     later(NULL, LOOK_MS, look, NULL);
 }
 

@@ -383,9 +383,11 @@ static enum ovnha_result is_managed(const struct ovnha_provider *p, const char *
                                     bool *managed, struct ovnha_err *err)
 {
     (void)p;
-    (void)node;
     (void)err;
     *managed = !is_in_maintenance;
+    for (size_t i = 0; i < n_hosts; i++) {
+        *managed &= !hosts[i].is_in_maintenance || strcmp(hosts[i].name, node) != 0;
+    }
     return OVNHA_OK;
 }
 
@@ -457,15 +459,20 @@ static enum ovnha_result forecast_move(const struct ovnha_provider *p, const cha
 /* There is no copy of the CIB on disk. */
 static uint64_t saved_version(const struct ovnha_provider *p)
 {
+    uint64_t version = 2 + is_in_maintenance;
+
     (void)p;
-    return 0;
+    for (size_t i = 0; i < n_hosts; i++) {
+        version = 2 * version + hosts[i].is_in_maintenance;
+    }
+    return version;
 }
 
 static bool saved_is_unmanaged(const struct ovnha_provider *p, const char *node)
 {
-    (void)p;
-    (void)node;
-    return false;
+    bool managed;
+
+    return is_managed(p, node, &managed, NULL) == OVNHA_OK && !managed;
 }
 
 void regroup(void)
@@ -553,11 +560,12 @@ MOCK(enum ovnha_result, ovnha_child_start, struct ovnha_child *child, const char
      void (*work)(int fd, void *aux), void *aux, struct ovnha_err *err)
 {
     const bool is_attribute = strcmp(name, "ovnha-attribute") == 0;
-    const bool is_watched =
-        strcmp(name, "ovnha-readiness") == 0 || strcmp(name, "ovnha-forecast") == 0;
+    const bool is_watched = strcmp(name, "ovnha-readiness") == 0 ||
+                            strcmp(name, "ovnha-forecast") == 0 ||
+                            strcmp(name, "ovnha-holder") == 0;
     int fds[2];
 
-    if (is_attribute && is_moving(here)) {
+    if (is_attribute && is_moving(here) && !ovnha_pacemaker_claim(here->helper)) {
         fail_msg("%s writes an attribute in the midst of a move", here->name);
     }
     *child = OVNHA_CHILD_NONE;

@@ -82,7 +82,7 @@ static struct host *find_address(const struct host *from, const char *method)
         snprintf(addr[0], sizeof addr[0], ":10.77.0.%u:", hosts[i].id);
         snprintf(addr[1], sizeof addr[1], ":10.78.0.%u:", hosts[i].id);
         if ((strstr(method, addr[1]) || (strstr(method, addr[0]) && !has_lost_link)) &&
-            &hosts[i] != from && is_reached(from, &hosts[i])) {
+            &hosts[i] != from && is_routed(from, &hosts[i])) {
             return &hosts[i];
         }
     }

@@ -31,7 +31,7 @@ struct stories {
 };
 extern const struct stories host_stories, server_stories, record_stories, person_stories,
     northd_stories, attempt_stories, lag_stories, history_stories, synchronous_stories,
-    power_stories, promotion_stories, client_stories, move_stories, reload_stories,
+    power_stories, promotion_stories, client_stories, move_stories, command_stories,
     slow_disk_stories;
 
 void power_on_all(void);
@@ -72,5 +72,7 @@ void assert_earlier_cause(const struct host *host, enum ovnha_role_cause cause);
 /* outcomes.c: runs the sequence of lasting faults with this seed, instead of a story.
  * Prints what clients have suffered, if anything. */
 bool has_good_outcome(unsigned seed);
+/* command_stories.c: likewise, for the commands of an administrator. */
+void run_any_commands(unsigned seed);
 
 #endif

@@ -161,6 +161,17 @@ static void test_any_synchronous_order(void **state)
     run_orders(true, 6);
 }
 
+static void test_any_commands(void **state)
+{
+    const struct seeds seeds = choose_seeds(36);
+
+    (void)state;
+    for (unsigned seed = seeds.first; seed < seeds.end; seed++) {
+        printf("# seed %u\n", seed);
+        run_any_commands(seed);
+    }
+}
+
 static void test_any_lasting_faults(void **state)
 {
     const struct seeds seeds = choose_seeds(6);
@@ -176,6 +187,7 @@ static void test_any_lasting_faults(void **state)
 
 static const struct CMUnitTest orders[] = {cmocka_unit_test(test_any_order),
                                            cmocka_unit_test(test_any_synchronous_order)};
+static const struct CMUnitTest commands[] = {cmocka_unit_test(test_any_commands)};
 static const struct CMUnitTest lasting[] = {cmocka_unit_test(test_any_lasting_faults)};
 
 static const struct {
@@ -197,7 +209,8 @@ static const struct {
     {"promotion", &promotion_stories},
     {"client", &client_stories},
     {"move", &move_stories},
-    {"reload", &reload_stories},
+    {"command", &command_stories},
+    {"administrator", &(const struct stories){commands, 1}},
     {"slow_disk", &slow_disk_stories},
 };
 

@@ -18,6 +18,8 @@
 /* Pacemaker sets this variable for every action.  `crm_resource --force-*`, which is
  * behind `pcs resource debug-*`, does not. */
 #define OVNHA_NODE_VARIABLE "OCF_RESKEY_CRM_meta_on_node"
+/* Scripts that imitate Pacemaker set the former, but have no use for this one. */
+#define OVNHA_ORDER_VARIABLE "OCF_RESKEY_CRM_meta_on_node_uuid"
 
 /* How far that has come. */
 struct ovnha_parts {

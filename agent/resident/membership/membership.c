@@ -54,9 +54,14 @@ const char *ovnha_membership_former_active(const struct resident *r)
     return r->membership->policy.former_active;
 }
 
-ovnha_msec ovnha_membership_policy_due(const struct resident *r)
+bool ovnha_membership_has_rival(const struct resident *r)
 {
-    return r->membership->policy.due;
+    return r->membership->policy.has_rival;
+}
+
+bool ovnha_membership_is_known(const struct resident *r)
+{
+    return r->membership->n_members > 0;
 }
 
 const struct ovnha_placement *ovnha_membership_placement(const struct resident *r)

@@ -54,8 +54,18 @@ void ovnha_resident_read_policy(struct resident *r)
     char policy[sizeof r->membership->policy.no_quorum];
     const uint64_t version =
         r->cluster->ops->saved_version(r->cluster); /* before the queries */
+    const struct ovnha_members *in_sync = &ovnha_sync_record(r)->in_sync;
+    bool has_rival = false;
 
     r->membership->policy.unmanaged = !ovnha_resident_is_managed(r);
+    for (size_t i = 0; r->membership->policy.unmanaged && !has_rival && i < in_sync->n;
+         i++) {
+        if (r->cluster->ops->is_managed(r->cluster, in_sync->member[i].node, &has_rival,
+                                        NULL) != OVNHA_OK) {
+            break;
+        }
+    }
+    r->membership->policy.has_rival = has_rival;
     if (r->cluster->ops->get_property(r->cluster, "no-quorum-policy", policy,
                                       sizeof policy, &err) == OVNHA_OK) {
         ovnha_text_copy(r->membership->policy.no_quorum,
@@ -67,18 +77,21 @@ void ovnha_resident_read_policy(struct resident *r)
     } else {
         qb_log(LOG_WARNING, "%s", err.text);
     }
+    r->membership->policy.tried_version = version;
     r->membership->policy.due = ovnha_deadline_after(ovnha_now(), POLICY_MS);
 }
 
 /* Only the active node becomes read-only because of the policy.  Other nodes need to see
- * the end of maintenance; they read later, so that roles/manual.c has its turn first. */
+ * the end of maintenance. */
 void ovnha_resident_keep_policy(struct resident *r)
 {
     const struct resident_policy *policy = &r->membership->policy;
     const ovnha_msec now = ovnha_now();
 
     if (r->membership->quorate != OVNHA_YES ||
-        (ovnha_resident_is_serving(r) && ovnha_deadline_passed(policy->due, now)) ||
+        (ovnha_resident_is_serving(r) &&
+         (ovnha_deadline_passed(policy->due, now) ||
+          r->cluster->ops->saved_version(r->cluster) != policy->tried_version)) ||
         (policy->unmanaged && ovnha_deadline_passed(policy->due + POLICY_MS, now))) {
         ovnha_resident_read_policy(r);
     }

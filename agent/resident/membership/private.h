@@ -24,10 +24,11 @@ struct resident_placement {
 };
 
 struct resident_policy {
-    bool unmanaged;
+    bool unmanaged, has_rival;
     bool unmanaged_in_file; /* according to the CIB file too, at the last read */
     ovnha_msec due;         /* of the next read */
     uint64_t saved_version; /* of the CIB file at the last read; 0: unknown */
+    uint64_t tried_version; /* likewise, even if that read failed */
     char no_quorum[32];     /* no-quorum-policy; "" means the default, stop */
     char former_active[OVNHA_NODE_SIZE]; /* according to OVN's own agent */
 };

@@ -43,6 +43,9 @@
 /* From the start of the daemon to a heartbeat of the active node, at most. */
 #define FIRST_BEAT_MS 3000
 
+/* The time limit of a demote that another node has asked for. */
+#define YIELD_MS 50000
+
 /*
  * Answers.
  */
@@ -128,8 +131,7 @@ static bool answer_by_last_look(struct resident *r,
     struct ovnha_job_plan plan;
     bool is_in_order = false;
 
-    if (facts && !invocation->is_probe && is_fresh(r) && !ovnha_storage_has_moved(r) &&
-        !ovnha_pacemaker_has_forgotten_role(r)) {
+    if (facts && !invocation->is_probe && is_fresh(r) && !ovnha_storage_has_moved(r)) {
         take_what_is_known(r, invocation, &facts->base);
         ovnha_gather_source(r->context, ovnha_peers_active_listeners(r), &facts->base);
         ovnha_gather_rows(r->context, ovnha_deadline_after(ovnha_now(), ROWS_MS),
@@ -266,12 +268,19 @@ static void add_call(struct resident *r, const struct ovnha_invocation *invocati
         call->patience = ovnha_deadline_after(ovnha_now(), CONNECTING_MS);
     }
     /* The agent would take the host name, which need not be the name of the node. */
-    call->operation.is_manual = !variable(OVNHA_NODE_VARIABLE, environment);
+    call->operation.is_manual =
+        environment && !variable(OVNHA_NODE_VARIABLE, environment);
     if (call->operation.is_manual) {
         json_object_set_new(environment, OVNHA_NODE_VARIABLE,
                             json_string(ovnha_instance_node(r)));
     }
-    ovnha_pacemaker_track_role(r, invocation, &call->operation);
+    if (variable(OVNHA_ORDER_VARIABLE, environment) &&
+        strcmp(invocation->action, "notify") != 0) {
+        call->is_order = !invocation->is_probe;
+        call->expects_promoted = call->operation.action == OVNHA_MONITOR &&
+                                 invocation->expected == OVNHA_ROLE_ACTIVE;
+        r->pacemaker->calls.is_mistaken &= call->is_order;
+    }
     call->request = request;
     call->environment = json_incref(environment);
     r->pacemaker->calls.call[r->pacemaker->calls.n++] = call;
@@ -284,9 +293,13 @@ static void take(struct resident *r, const struct ovnha_invocation *invocation,
                  struct ovnha_request *request, json_t *environment, ovnha_msec deadline)
 {
     const bool is_monitor = strcmp(invocation->action, "monitor") == 0;
+    const bool is_routine =
+        is_monitor && !r->pacemaker->calls.is_mistaken &&
+        (invocation->expected == OVNHA_ROLE_ACTIVE) ==
+            (ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_ACTIVE);
 
-    if (is_monitor && (invocation->is_probe ? r->pacemaker->calls.is_stopping
-                                            : ovnha_resident_waits_to_load(r))) {
+    if (invocation->is_probe ? r->pacemaker->calls.is_stopping
+                             : is_routine && ovnha_resident_waits_to_load(r)) {
         say_how_it_is(r, invocation, request);
         return;
     }
@@ -296,7 +309,7 @@ static void take(struct resident *r, const struct ovnha_invocation *invocation,
          answer_with_failed_state(r, false, request))) {
         return;
     }
-    if (!is_monitor || !answer_by_last_look(r, invocation, request)) {
+    if (!is_routine || !answer_by_last_look(r, invocation, request)) {
         add_call(r, invocation, request, environment, deadline);
     }
 }
@@ -334,6 +347,10 @@ static void answer_first(struct resident *r, const struct ovnha_operation *opera
     }
     struct ovnha_request *request = take_request(r, 0);
 
+    if (operation->action == OVNHA_PROMOTE) {
+        r->pacemaker->calls.was_demoted = r->pacemaker->calls.has_yielded = false;
+    }
+    r->pacemaker->calls.was_demoted |= operation->action == OVNHA_DEMOTE;
     if (operation->action != OVNHA_DEMOTE ||
         !answer_with_failed_state(r, true, request)) {
         reply(request, operation->answer.code, operation->answer.reason);
@@ -379,6 +396,20 @@ static bool waits_for_server(const struct resident *r)
            !ovnha_deadline_passed(r->pacemaker->calls.call[0]->patience, ovnha_now());
 }
 
+/* Returns false if call `i` has been answered, or must wait. */
+static bool passes_review(struct resident *r, size_t i)
+{
+    struct resident_call *call = r->pacemaker->calls.call[i];
+    const enum ovnha_response response = ovnha_pacemaker_review(r, call);
+    const enum ovnha_ocf code =
+        call->expects_promoted ? OVNHA_OCF_RUNNING_PROMOTED : OVNHA_OCF_SUCCESS;
+
+    if (response == OVNHA_RESPONSE_SKIP) {
+        reply(take_request(r, i), code, "");
+    }
+    return response == OVNHA_RESPONSE_RUN || response == OVNHA_RESPONSE_DEMOTE;
+}
+
 static void begin_first(struct resident *r)
 {
     struct resident_call *call = r->pacemaker->calls.call[0];
@@ -388,11 +419,11 @@ static void begin_first(struct resident *r)
     if (call->operation.action == OVNHA_PROMOTE ||
         !ovnha_repl_exists(ovnha_sync_record(r))) {
         ovnha_resident_judge_anew(r);
+        ovnha_pacemaker_watch_holder(r, true);
     }
     if (waits_for_others(r, call->operation.action) || waits_for_server(r) ||
         waits_for_listeners(r, call->operation.action) ||
-        ovnha_pacemaker_waits_for_ports(r, call) ||
-        ovnha_pacemaker_waits_for_demote(r, call)) {
+        ovnha_pacemaker_waits_for_ports(r, call) || !passes_review(r, 0)) {
         return;
     }
     known->runs = true;
@@ -404,6 +435,8 @@ static void begin_first(struct resident *r)
     ovnha_text_copy(known->active, OVNHA_NODE_SIZE, ovnha_sync_record(r)->active);
     if (call->operation.action == OVNHA_PROMOTE) {
         known->active_state = ovnha_resident_active_state(r, call->operation.is_manual);
+    } else if (call->operation.action != OVNHA_DEMOTE) {
+        known->announces_active = ovnha_pacemaker_holder_serves(r);
     }
     (void)ovnha_resident_begin_job(r, RESIDENT_OPERATION, &call->operation,
                                    call->environment, answer_first);
@@ -443,6 +476,9 @@ static void answer_monitor(struct resident *r, size_t i)
     struct resident_call *call = r->pacemaker->calls.call[i];
     struct ovnha_invocation invocation;
 
+    if (!passes_review(r, i) || call->operation.action != OVNHA_MONITOR) {
+        return;
+    }
     read_invocation(call->operation.name, call->environment, &invocation);
     if (ovnha_resident_is_restarting(r)) {
         reply(call->request, OVNHA_OCF_DEGRADED_PROMOTED,
@@ -469,11 +505,42 @@ static void make_way(struct resident *r)
     }
 }
 
+static void ignore_answer(bool refused, const char *text, void *aux)
+{
+    (void)refused;
+    (void)text;
+    (void)aux;
+}
+
+/* Queues the demote that Pacemaker has omitted before another node's promotion. */
+static void yield_to_claim(struct resident *r)
+{
+    struct resident_calls *calls = &r->pacemaker->calls;
+    const char *claimant = ovnha_peers_find_claimant(r);
+    struct ovnha_invocation demote = *r->context->invocation;
+    struct ovnha_request *request =
+        claimant && ovnha_pacemaker_holds_role(r) && calls->n == 0 &&
+                !calls->is_stopping &&
+                strcmp(ovnha_sync_record(r)->active, ovnha_instance_node(r)) == 0
+            ? ovnha_request_new(ignore_answer, NULL)
+            : NULL;
+
+    if (request) {
+        qb_log(LOG_NOTICE, "demoting: Pacemaker is promoting %s", claimant);
+        calls->has_yielded = true;
+        demote.action = "demote";
+        add_call(r, &demote, request, NULL, ovnha_deadline_after(ovnha_now(), YIELD_MS));
+    }
+}
+
 void ovnha_resident_keep_calls(struct resident *r)
 {
     ovnha_resident_keep_job(r);
     forget_abandoned(r);
-    ovnha_resident_follow_manual_promotion(r);
+    ovnha_pacemaker_watch_holder(r, false);
+    yield_to_claim(r);
+    ovnha_pacemaker_remind_of_role(r);
+    ovnha_resident_follow_recorded_active(r);
     ovnha_pacemaker_follow_port_change(r);
     if (r->pacemaker->calls.n == (r->pacemaker->job.kind == RESIDENT_OPERATION)) {
         return;

@@ -397,7 +397,9 @@ bool ovnha_resident_begin_own_job(struct resident *r, enum resident_job_kind kin
         operation->deadline = ovnha_deadline_after(ovnha_now(), ms);
         operation->helper.runs = operation->helper.has_recovered = true;
         operation->helper.controls_northd = ovnha_standby_controls_northd(r);
-        operation->helper.announces_active = action == OVNHA_POST_PROMOTE;
+        operation->helper.announces_active =
+            action == OVNHA_POST_PROMOTE ||
+            (action == OVNHA_LOAD_LATER && !r->pacemaker->calls.follows_port_change);
         ovnha_text_copy(operation->helper.active, OVNHA_NODE_SIZE,
                         ovnha_sync_record(r)->active);
         begun = ovnha_resident_begin_job(r, kind, operation, NULL, over);

@@ -131,13 +131,25 @@ void ovnha_pacemaker_stop_attributes(struct resident *r)
 {
     ovnha_task_abandon(&r->pacemaker->attributes.task);
     ovnha_task_abandon(&r->pacemaker->certificate.task);
+    ovnha_task_abandon(&r->pacemaker->holder.probe);
+    ovnha_task_abandon(&r->pacemaker->calls.reminder);
     ovnha_task_kill(&r->pacemaker->readiness.task);
 }
 
-bool ovnha_pacemaker_has_forgotten_role(const struct resident *r)
+bool ovnha_pacemaker_holds_role(const struct resident *r)
 {
-    return r->pacemaker->calls.was_reloaded &&
-           ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_ACTIVE;
+    return ovnha_instance_facts(r)->memory.role == OVNHA_ROLE_ACTIVE &&
+           !r->pacemaker->calls.was_demoted;
+}
+
+uint64_t ovnha_pacemaker_claim(const struct resident *r)
+{
+    return r->pacemaker->calls.n > 0 ? r->pacemaker->calls.call[0]->claims : 0;
+}
+
+bool ovnha_pacemaker_holder_serves(const struct resident *r)
+{
+    return ovnha_holder_serves(&r->pacemaker->holder.facts);
 }
 
 bool ovnha_pacemaker_changes_ports(const struct resident *r)

@@ -2,6 +2,7 @@
 #ifndef OVNHA_AGENT_RESIDENT_PACEMAKER_PRIVATE_H
 #define OVNHA_AGENT_RESIDENT_PACEMAKER_PRIVATE_H
 
+#include <ovnha/eligibility.h>
 #include <ovnha/announcement.h>
 #include <ovnha/eligibility.h>
 
@@ -12,6 +13,7 @@
 #include "agent/resident/pacemaker.h"
 #include "libovnha/rules/carrier.h"
 #include "libovnha/rules/takeover.h"
+#include "libovnha/rules/role_holder.h"
 
 /* Only the files in this directory, and tests, include this header. */
 
@@ -38,6 +40,9 @@ struct resident_call {
     struct ovnha_operation operation;
     ovnha_msec patience;  /* it waits for the current job until then */
     ovnha_msec ports_due; /* the end of its wait in port_change.c, or 0 */
+    bool is_order;        /* from Pacemaker, and neither a probe nor a notification */
+    bool expects_promoted;
+    uint64_t claims; /* the number of the generation whose end it waits for, or 0 */
 };
 
 struct resident_calls {
@@ -47,13 +52,25 @@ struct resident_calls {
     ovnha_msec since; /* the start of the daemon */
 
     /* forgotten_role.c */
-    bool was_reloaded;      /* since Pacemaker last learned the role */
-    bool was_demote_called; /* since the last promote */
-
+    bool was_demoted; /* a demote has ended since the last promote, even in failure */
+    bool has_yielded; /* ... or has begun because of a claim */
+    bool is_mistaken; /* Pacemaker takes this replica for promoted */
+    struct ovnha_task reminder;
+    ovnha_msec remind_at;
     /* port_change.c */
     bool is_held_for_ports;
     bool follows_port_change; /* until it has a source again */
     ovnha_msec port_job_due;
+};
+
+/* Written in holder.c. */
+struct resident_holder {
+    char node[OVNHA_NODE_SIZE];
+    struct ovnha_holder_facts facts;
+    uint64_t cib_version;
+    ovnha_msec cib_due; /* 0: only after a change of the version */
+    struct ovnha_task probe;
+    ovnha_msec probe_due;
 };
 
 struct resident_score {
@@ -130,6 +147,7 @@ struct resident_pacemaker {
     struct resident_carrier carrier;
     struct resident_job job;
     struct resident_calls calls;
+    struct resident_holder holder;
     struct resident_score score;
     struct resident_attributes attributes;
     struct resident_certificate certificate;
@@ -139,13 +157,17 @@ struct resident_pacemaker {
 bool ovnha_pacemaker_awaits_check(const struct resident *r, int score);
 /* Why clients would reject this node's certificate, or "". */
 const char *ovnha_pacemaker_certificate_hindrance(const struct resident *r);
-/* forgotten_role.c: sees each new operation, and can turn a monitor into a demote; and
- * whether `call` must not begin yet. */
-void ovnha_pacemaker_track_role(struct resident *r,
-                                const struct ovnha_invocation *invocation,
-                                struct ovnha_operation *operation);
-bool ovnha_pacemaker_waits_for_demote(const struct resident *r,
-                                      const struct resident_call *call);
+/* holder.c: updates the facts; if `is_urgent`, from the CIB even if its file is
+ * unchanged. */
+void ovnha_pacemaker_watch_holder(struct resident *r, bool is_urgent);
+
+/* forgotten_role.c.  The review of a call that has not begun can turn it into a demote.
+ */
+enum ovnha_response ovnha_pacemaker_review(struct resident *r,
+                                           struct resident_call *call);
+void ovnha_pacemaker_withhold_score(const struct resident *r,
+                                    struct ovnha_eligibility *eligibility);
+void ovnha_pacemaker_remind_of_role(struct resident *r);
 
 /* port_change.c: whether `call` must not begin yet; and the work of each turn. */
 bool ovnha_pacemaker_waits_for_ports(struct resident *r, struct resident_call *call);

@@ -174,6 +174,7 @@ void ovnha_resident_publish_if_changed(struct resident *r)
         return;
     }
     ovnha_takeover_lower_score(r, &eligibility);
+    ovnha_pacemaker_withhold_score(r, &eligibility);
     facts.score = eligibility.score;
     facts.converting = is_being_converted(r);
     facts.moved_at = r->pacemaker->score.moved_at;

@@ -225,10 +225,11 @@ static void count_own_beat(struct resident *r)
 {
     const struct resident_peer *active =
         ovnha_resident_peer(r, ovnha_sync_record(r)->active);
-    const bool active_is_serving = active &&
-                                   ovnha_resident_is_cluster_member(r, active->nodeid) &&
-                                   (active->beat.serves || active->beat.measures) &&
-                                   !active->beat.gated;
+    const bool active_is_serving =
+        active && !active->beat.gated &&
+        (ovnha_resident_is_cluster_member(r, active->nodeid)
+             ? active->beat.serves || active->beat.measures
+             : ovnha_pacemaker_holder_serves(r));
 
     ovnha_withdrawal_count(&r->peers->beat.withdrawal, &ovnha_sync_record(r)->in_sync,
                            ovnha_instance_node(r), ovnha_instance_attachment(r),
@@ -410,7 +411,8 @@ static json_t *late_to_json(const struct resident *r)
 static json_t *beat_to_json(const struct resident *r)
 {
     return json_pack(
-        "{s:{s:I,s:b,s:o,s:o,s:o,s:b,s:I,s:b,s:b,s:o,s:b,s:o,s:O*,s:o*,s:o,s:b,s:b,s:b}}",
+        "{s:{s:I,s:b,s:o,s:o,s:o,s:b,s:I,s:b,s:b,s:o,s:b,s:o,s:O*,s:o*,s:o,s:b,s:b,s:b,"
+        "s:I}}",
         "beat", "at", (json_int_t)ovnha_now(), "serves", ovnha_resident_may_acknowledge(r),
         "streams", streams_to_json(r),
         "late", late_to_json(r), "lag", ovnha_resident_lag_to_json(r),
@@ -422,7 +424,8 @@ static json_t *beat_to_json(const struct resident *r)
         "failure", ovnha_sync_failure(r), "reach", ovnha_reachability_to_json(r),
         "storing", ovnha_sync_is_storing(r),
         "changes-ports", ovnha_pacemaker_changes_ports(r),
-        "forgotten-role", ovnha_pacemaker_has_forgotten_role(r));
+        "forgotten-role", ovnha_pacemaker_holds_role(r), "claim",
+        (json_int_t)ovnha_pacemaker_claim(r));
 }
 
 /* Without it, replicas would assume that a dead container's servers still acknowledge
@@ -461,7 +464,8 @@ void ovnha_resident_tell_beat(struct resident *r)
     memcpy(r->peers->beat.told_listeners, ovnha_instance_facts(r)->memory.remote,
            sizeof r->peers->beat.told_listeners);
     r->peers->beat.told_port_change = ovnha_pacemaker_changes_ports(r);
-    r->peers->beat.told_forgotten_role = ovnha_pacemaker_has_forgotten_role(r);
+    r->peers->beat.told_role = ovnha_pacemaker_holds_role(r);
+    r->peers->beat.told_claim = ovnha_pacemaker_claim(r);
     r->peers->beat.told_lag = has_lag_to_tell(r);
     r->peers->beat.told_failed = ovnha_sync_failed_turn(r);
     r->peers->beat.told_serving = ovnha_resident_may_acknowledge(r);
@@ -496,7 +500,8 @@ void ovnha_resident_beat(struct resident *r)
                r->peers->beat.told_serving != ovnha_resident_may_acknowledge(r) ||
                r->peers->beat.told_failed != ovnha_sync_failed_turn(r) ||
                r->peers->beat.told_port_change != ovnha_pacemaker_changes_ports(r) ||
-               r->peers->beat.told_forgotten_role != ovnha_pacemaker_has_forgotten_role(r) ||
+               r->peers->beat.told_role != ovnha_pacemaker_holds_role(r) ||
+               r->peers->beat.told_claim != ovnha_pacemaker_claim(r) ||
                r->peers->beat.told_lag != has_lag_to_tell(r) || has_new_listeners(r)) {
         ovnha_resident_tell_beat(r);
     }
@@ -569,17 +574,22 @@ bool ovnha_resident_hear_beat(struct resident *r, uint32_t nodeid, json_t *messa
             const json_t *lag =
                 json_object_get(json_object_get(beat, "lag"), ovnha_instance_node(r));
             const bool changes_ports = json_is_true(json_object_get(beat, "changes-ports"));
-            const bool is_forgotten = json_is_true(json_object_get(beat, "forgotten-role"));
+            const bool holds_role =
+                serves || json_is_true(json_object_get(beat, "forgotten-role"));
+            const uint64_t claim =
+                (uint64_t)json_integer_value(json_object_get(beat, "claim"));
 
             if (serves && !peer->beat.serves) {
                 ovnha_resident_wake(r); /* a feeder can connect now */
             }
             if (changes_ports != peer->beat.changes_ports ||
-                is_forgotten != peer->beat.has_forgotten_role) {
+                holds_role != peer->beat.holds_role || claim != peer->beat.claim) {
                 ovnha_resident_wake(r);
             }
             peer->beat.changes_ports = changes_ports;
-            peer->beat.has_forgotten_role = is_forgotten;
+            peer->beat.holds_role = holds_role;
+            peer->beat.claim = claim;
+            peer->beat.at = ovnha_now();
             peer->beat.serves = serves;
             peer->beat.counter = ovnha_sync_record(r)->generation.counter;
             peer->beat.measures = lag != NULL;

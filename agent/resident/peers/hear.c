@@ -161,6 +161,7 @@ void ovnha_resident_lose(struct resident *r, uint32_t nodeid)
             r->peers->peer[i].state.confirmed[0] = '\0';
             r->peers->peer[i].barrier[0] = '\0';
             r->peers->peer[i].beat.ineligible = false;
+            r->peers->peer[i].beat.claim = 0;
             memset(r->peers->peer[i].beat.stream, 0,
                    sizeof r->peers->peer[i].beat.stream);
             ovnha_resident_tails_clear(&r->peers->peer[i].tails);

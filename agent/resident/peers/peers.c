@@ -134,3 +134,16 @@ bool ovnha_peers_voter_is_storing(const struct resident *r)
     }
     return false;
 }
+
+const char *ovnha_peers_find_claimant(const struct resident *r)
+{
+    for (size_t i = 0; i < r->peers->n_peers; i++) {
+        const struct resident_peer *peer = &r->peers->peer[i];
+
+        if (peer->state.present && peer->beat.claim &&
+            peer->beat.claim == ovnha_sync_record(r)->generation.counter) {
+            return peer->state.node;
+        }
+    }
+    return NULL;
+}

@@ -30,7 +30,8 @@ struct resident_beat {
     struct ovnha_withdrawal withdrawal;
     char withdrawn[OVNHA_UUID_SIZE];
     struct resident_withdrawal_file file;
-    bool told_port_change, told_forgotten_role;
+    bool told_port_change, told_role;
+    uint64_t told_claim;
     char told_listeners[OVNHA_DB_MAX][OVNHA_METHOD_SIZE];
 };
 

@@ -1,5 +1,5 @@
 /* SPDX-License-Identifier: Apache-2.0 */
-/* Supports role changes that an administrator makes without Pacemaker. */
+/* Supports role changes that Pacemaker does not order or announce. */
 #include "private.h"
 
 #include <string.h>
@@ -18,10 +18,7 @@
  * is not read during the failover. */
 #define NOTIFIED_MS 400
 
-/* For this long after a promotion the CIB is read at every turn, later only as often as
- * the policy is. */
-#define RECENT_MS 3000
-
+#define RETRY_MS  5000
 #define FOLLOW_MS 20000
 
 static bool is_off(struct resident *r, const char *node)
@@ -60,40 +57,47 @@ static bool has_missed_promotion(const struct resident *r)
         ovnha_resident_peer(r, ovnha_sync_record(r)->active);
 
     return active && active->state.present && active->beat.serves &&
+           !active->beat.changes_ports &&
            ovnha_instance_condition(r) == OVNHA_COPY_BACKUP &&
            strcmp(ovnha_instance_facts(r)->memory.promoted,
                   ovnha_sync_record(r)->active) != 0;
 }
 
 /* A node in maintenance beside a managed active is left alone. */
-static bool is_unmanaged_on_both(struct resident *r)
+static bool may_follow(struct resident *r)
 {
     bool managed = true;
 
     ovnha_resident_read_policy(r);
-    return ovnha_membership_is_unmanaged(r) &&
-           r->cluster->ops->is_managed(r->cluster, ovnha_sync_record(r)->active, &managed,
-                                       NULL) == OVNHA_OK &&
-           !managed;
+    return !ovnha_membership_is_unmanaged(r) ||
+           (r->cluster->ops->is_managed(r->cluster, ovnha_sync_record(r)->active,
+                                        &managed, NULL) == OVNHA_OK &&
+            !managed);
 }
 
-void ovnha_resident_follow_manual_promotion(struct resident *r)
+void ovnha_resident_follow_recorded_active(struct resident *r)
 {
-    const ovnha_msec now = ovnha_now(), moved_at = ovnha_pacemaker_generation_seen_at(r);
+    const ovnha_msec now = ovnha_now();
 
-    if (!has_missed_promotion(r) || ovnha_pacemaker_n_calls(r) > 0 ||
-        !ovnha_resident_may_begin(r) ||
-        strcmp(ovnha_pacemaker_generation(r), ovnha_sync_record(r)->generation.uuid) !=
-            0 ||
-        !ovnha_deadline_passed(moved_at + NOTIFIED_MS, now) ||
-        (ovnha_deadline_passed(moved_at + RECENT_MS, now) &&
-         !ovnha_deadline_passed(ovnha_membership_policy_due(r), now))) {
+    if (!has_missed_promotion(r)) {
+        r->roles->follow_at = 0;
         return;
     }
-    if (is_unmanaged_on_both(r) &&
-        ovnha_resident_begin_own_job(r, RESIDENT_FOLLOW, OVNHA_POST_PROMOTE, FOLLOW_MS,
-                                     NULL)) {
-        qb_log(LOG_NOTICE, "replicating from %s, which was promoted manually",
+    if (ovnha_pacemaker_n_calls(r) > 0 || !ovnha_resident_may_begin(r) ||
+        strcmp(ovnha_pacemaker_generation(r), ovnha_sync_record(r)->generation.uuid) !=
+            0 ||
+        !ovnha_deadline_passed(ovnha_pacemaker_generation_seen_at(r) + NOTIFIED_MS,
+                               now) ||
+        !ovnha_deadline_passed(r->roles->follow_at, now)) {
+        return;
+    }
+    r->roles->follow_at = ovnha_deadline_after(now, RETRY_MS);
+    if (may_follow(r) &&
+        ovnha_resident_begin_own_job(r, RESIDENT_FOLLOW,
+                                     ovnha_resident_load_later(r) ? OVNHA_LOAD_LATER
+                                                                  : OVNHA_POST_PROMOTE,
+                                     FOLLOW_MS, NULL)) {
+        qb_log(LOG_INFO, "replicating from %s without a notification",
                ovnha_sync_record(r)->active);
     }
 }

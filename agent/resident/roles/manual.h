@@ -11,8 +11,7 @@
  * if `is_manual`. */
 enum ovnha_active_state ovnha_resident_active_state(struct resident *r, bool is_manual);
 
-/* Pacemaker notifies no replica of a manual promotion, and monitors leave an unmanaged
- * resource alone.  So the daemon makes its replica follow the new active. */
-void ovnha_resident_follow_manual_promotion(struct resident *r);
+/* Makes this replica replicate from the recorded active node, if no notification has. */
+void ovnha_resident_follow_recorded_active(struct resident *r);
 
 #endif

@@ -57,6 +57,7 @@ struct resident_roles {
     struct ovnha_request *promoting;  /* answered when enough voters store `promotion` */
     ovnha_msec attempt_since;         /* an attempt has been stale since then; or 0 */
     char outbidding[OVNHA_UUID_SIZE]; /* this node's attempt that replaces a stale one */
+    ovnha_msec follow_at;             /* the next attempt of manual.c */
     struct resident_handover handover;
     struct resident_restart restart;
     struct resident_resume resume;

@@ -165,8 +165,8 @@ static bool may_resume(struct resident *r)
     ovnha_resident_judge(r);
     return ovnha_instance_condition(r) == OVNHA_COPY_BACKUP &&
            ovnha_instance_facts(r)->lineage.candidacy == OVNHA_MAY &&
-           !*ovnha_resident_write_trouble(r) && ovnha_resident_is_managed(r) &&
-           ovnha_resident_may_begin(r);
+           !*ovnha_resident_write_trouble(r) && ovnha_resident_may_begin(r) &&
+           (ovnha_resident_is_managed(r) || ovnha_membership_has_rival(r));
 }
 
 void ovnha_resident_resume(struct resident *r)

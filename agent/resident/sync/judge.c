@@ -33,7 +33,7 @@ void ovnha_resident_duty_facts(const struct resident *r, struct ovnha_duty_facts
     facts->quorate = ovnha_resident_quorum(r);
     facts->serve_without_quorum =
         strcmp(ovnha_membership_no_quorum_policy(r), "freeze") == 0 ||
-        ovnha_membership_is_unmanaged(r);
+        (ovnha_membership_is_unmanaged(r) && !ovnha_membership_has_rival(r));
     facts->synchronous = ovnha_synchronous_is_on(r);
     facts->strict = facts->synchronous && r->context->params.synchronous_strict;
     ovnha_resident_all_nodes(r, &facts->configured);

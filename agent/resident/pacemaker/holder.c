@@ -1,0 +1,142 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Finds out whether the recorded active node serves, if that is another node. */
+#include "private.h"
+
+#include <string.h>
+
+#include <ovnha/text.h>
+
+#include "agent/host/operation/role_probe.h"
+#include "agent/resident/core.h"
+#include "agent/resident/instance.h"
+#include "agent/resident/membership.h"
+#include "agent/resident/peers.h"
+#include "agent/resident/sync.h"
+
+/* Longer than the gap between two heartbeats. */
+#define HEARD_MS 1600
+
+#define PROBE_EVERY_MS 900
+
+/* For each server's answer.  A hung host must be recognized before Corosync reports its
+ * loss, but one that has outlived its daemon may be busy. */
+#define ANSWER_MS      600
+#define BUSY_ANSWER_MS 15000
+
+/* A date rule or a transient attribute ends maintenance without a change of the CIB file.
+ */
+#define REREAD_MS 2000
+
+static const struct resident_peer *active_peer(const struct resident *r)
+{
+    return ovnha_resident_peer(r, ovnha_sync_record(r)->active);
+}
+
+static bool is_overdue(const struct resident_peer *peer)
+{
+    return peer && peer->beat.at &&
+           ovnha_deadline_passed(peer->beat.at + HEARD_MS, ovnha_now());
+}
+
+static enum ovnha_result probe(const struct ovnha_task_call *call)
+{
+    const struct resident *r = call->aux;
+    const struct ovnha_holder_facts *facts = &r->pacemaker->holder.facts;
+    const bool is_patient = facts->is_unmanaged &&
+                            (facts->answers == OVNHA_YES || !is_overdue(active_peer(r)));
+
+    return ovnha_active_node_answers(r->context, ovnha_instance_facts(r),
+                                     ovnha_sync_record(r),
+                                     is_patient ? BUSY_ANSWER_MS : ANSWER_MS)
+               ? OVNHA_OK
+               : OVNHA_ERR_UNAVAILABLE;
+}
+
+static void take_probe(void *aux)
+{
+    struct resident *r = aux;
+    struct resident_holder *self = &r->pacemaker->holder;
+    struct ovnha_task_outcome outcome;
+
+    if (ovnha_task_take(&self->probe, &outcome, NULL) &&
+        outcome.result != OVNHA_ERR_LOST) {
+        self->facts.answers = outcome.result == OVNHA_OK ? OVNHA_YES : OVNHA_NO;
+        ovnha_resident_wake(r);
+    }
+}
+
+static void keep_probing(struct resident *r)
+{
+    static const struct ovnha_task_class task = {.name = "ovnha-holder", .run = probe};
+    struct resident_holder *self = &r->pacemaker->holder;
+
+    if (!ovnha_holder_needs_probe(&self->facts)) {
+        ovnha_task_abandon(&self->probe);
+        self->facts.answers = OVNHA_UNKNOWN;
+        self->probe_due = 0;
+    } else if (!ovnha_task_is_pending(&self->probe) &&
+               ovnha_deadline_passed(self->probe_due, ovnha_now()) &&
+               ovnha_task_start(&self->probe, &task, r, NULL) == OVNHA_OK &&
+               ovnha_task_watch(&self->probe, r->loop, QB_LOOP_HIGH, take_probe, r,
+                                NULL) == OVNHA_OK) {
+        self->probe_due = ovnha_deadline_after(ovnha_now(), PROBE_EVERY_MS);
+    }
+}
+
+/* A node without a daemon does not learn that its maintenance has ended. */
+static void read_cib(struct resident *r, bool is_urgent)
+{
+    struct resident_holder *self = &r->pacemaker->holder;
+    const uint64_t version = r->cluster->ops->saved_version(r->cluster);
+    bool there = true, elsewhere = true;
+
+    if (!is_urgent && version == self->cib_version &&
+        !(self->cib_due && ovnha_deadline_passed(self->cib_due, ovnha_now()))) {
+        return;
+    }
+    const bool is_read =
+        r->cluster->ops->is_managed(r->cluster, self->node, &there, NULL) == OVNHA_OK &&
+        (there ||
+         r->cluster->ops->is_managed(r->cluster, "", &elsewhere, NULL) == OVNHA_OK);
+
+    if (is_read) {
+        self->facts.in_maintenance = !there && elsewhere;
+        self->facts.is_unmanaged =
+            !there || (self->facts.is_unmanaged && !self->facts.is_heard);
+    }
+    self->cib_version = version;
+    self->cib_due = is_read && !self->facts.is_unmanaged
+                        ? 0
+                        : ovnha_deadline_after(ovnha_now(), REREAD_MS);
+}
+
+void ovnha_pacemaker_watch_holder(struct resident *r, bool is_urgent)
+{
+    struct resident_holder *self = &r->pacemaker->holder;
+    struct ovnha_holder_facts *facts = &self->facts;
+    const char *active = ovnha_sync_record(r)->active;
+    const struct resident_peer *peer = active_peer(r);
+    const struct ovnha_cluster_node *node =
+        ovnha_nodes_find(ovnha_membership_nodes(r), active);
+    const bool was_heard = peer && peer->beat.at;
+
+    if (strcmp(self->node, active) != 0) {
+        ovnha_task_abandon(&self->probe);
+        /* It may have left the cluster during maintenance, before this daemon started. */
+        *self = (struct resident_holder){.facts.is_unmanaged = !was_heard,
+                                         .cib_due = ovnha_now()};
+        ovnha_text_copy(self->node, sizeof self->node, active);
+    }
+    const bool was_member = facts->is_member;
+
+    facts->has_retired = !node || strcmp(active, ovnha_instance_node(r)) == 0 ||
+                         (peer && peer->stopped) || (was_heard && !peer->beat.holds_role);
+    facts->is_heard = was_heard && peer->state.present && !is_overdue(peer);
+    /* Corosync reports the membership a moment after the start of the daemon. */
+    facts->is_member = node && (!ovnha_membership_is_known(r) ||
+                                ovnha_resident_is_cluster_member(r, node->id));
+    if (!facts->has_retired && (facts->is_member || was_member)) {
+        read_cib(r, is_urgent);
+    }
+    keep_probing(r);
+}

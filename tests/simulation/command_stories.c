@@ -1,0 +1,335 @@
+/* SPDX-License-Identifier: Apache-2.0 */
+/* Scenarios in which an administrator's commands make Pacemaker forget the active role.
+ * The simulated Pacemaker sends no notification before a promotion. */
+#include "stories.h"
+
+static struct host *active, *others[2];
+
+/*
+ * Commands.
+ */
+
+/* Maintenance cancels the monitors, whose result may be Pacemaker's only evidence. */
+static void cancel_monitors(struct host *host)
+{
+    if (host->managed.rests_on_monitor && host->managed.role == ROLE_PROMOTED) {
+        host->managed.role = ROLE_STARTED;
+    }
+}
+
+static void toggle_node_maintenance(struct host *host)
+{
+    host->is_in_maintenance = !host->is_in_maintenance;
+    cancel_monitors(host);
+}
+
+static void toggle_maintenance_mode(struct host *host)
+{
+    (void)host;
+    is_in_maintenance = !is_in_maintenance;
+    keeps_monitors = false;
+    for (size_t i = 0; i < n_hosts; i++) {
+        cancel_monitors(&hosts[i]);
+    }
+}
+
+static void toggle_unmanaged(struct host *host)
+{
+    (void)host;
+    keeps_monitors = is_in_maintenance = !is_in_maintenance;
+}
+
+static void toggle_standby(struct host *host)
+{
+    host->managed.is_standby = !host->managed.is_standby;
+}
+
+static void toggle_ban(struct host *host)
+{
+    host->managed.is_banned = !host->managed.is_banned;
+}
+
+static void move_to(struct host *host)
+{
+    for (size_t i = 0; i < n_hosts; i++) {
+        hosts[i].managed.is_banned = &hosts[i] != host;
+    }
+}
+
+static void disable(struct host *host)
+{
+    (void)host;
+    for (size_t i = 0; i < n_hosts; i++) {
+        hosts[i].managed.is_standby = true;
+    }
+}
+
+static void change_parameter(struct host *host)
+{
+    (void)host;
+    for (size_t i = 0; i < n_hosts; i++) {
+        hosts[i].managed.is_to_reload = true;
+    }
+}
+
+static void await_operation(const struct host *host)
+{
+    while (host->managed.calling) {
+        pass(1);
+    }
+}
+
+static void refresh(struct host *host)
+{
+    await_operation(host);
+    host->managed.role = ROLE_STOPPED;
+    host->managed.is_unknown = true;
+}
+
+/* Pacemaker stops a managed instance first.  The others keep their quorum. */
+static void stop_cluster(struct host *host)
+{
+    for (size_t i = 0; i < n_hosts; i++) {
+        if (hosts[i].is_outside) {
+            return;
+        }
+    }
+    if (!is_in_maintenance && !host->is_in_maintenance) {
+        host->managed.is_standby = true;
+        while (host->managed.role != ROLE_STOPPED || host->managed.is_unknown) {
+            pass(10);
+        }
+    }
+    await_operation(host);
+    host->is_outside = true;
+    forget_host(host);
+    host->world.score = 0;
+    end_corosync(host);
+    pass(100);
+}
+
+static void undo_all(void)
+{
+    is_in_maintenance = false;
+    for (size_t i = 0; i < n_hosts; i++) {
+        hosts[i].managed.is_unknown |= hosts[i].is_outside;
+        hosts[i].is_outside = hosts[i].is_in_maintenance = false;
+        hosts[i].managed.is_standby = hosts[i].managed.is_banned = false;
+    }
+    heal();
+}
+
+/* Every write counts, also one that no replica had to have. */
+static void assert_recovers(void)
+{
+    undo_all();
+    assert_all_is_well();
+    assert_int_equal(n_failed_operations, 0);
+    if (synchronous_mode == ASYNCHRONOUS) {
+        assert_int_equal(age_of_loss(the_active(), ovnha_now() + 1), 0);
+    }
+}
+
+void run_any_commands(unsigned seed)
+{
+    static const struct {
+        const char *name;
+        void (*run)(struct host *host);
+    } commands[] = {
+        {"node maintenance", toggle_node_maintenance},
+        {"maintenance mode", toggle_maintenance_mode},
+        {"unmanage", toggle_unmanaged},
+        {"standby", toggle_standby},
+        {"ban", toggle_ban},
+        {"move", move_to},
+        {"disable", disable},
+        {"parameter", change_parameter},
+        {"refresh", refresh},
+        {"cluster stop", stop_cluster},
+    };
+
+    begin(2 + seed % 2, seed);
+    set_synchronous_mode((enum synchronous_mode)(seed / 2 % 3));
+    has_fencing = false;
+    active = start(others);
+    active->managed.rests_on_monitor = any_of(2);
+    for (int n = 2 + any_of(5); n > 0; n--) {
+        const int command = any_of(sizeof commands / sizeof commands[0]);
+        struct host *host = any_of(2) ? active : &hosts[any_of((int)n_hosts)];
+
+        print_message("#   %s %s\n", commands[command].name, host->name);
+        commands[command].run(host);
+        pass(any_of(4) ? any_of(2000) : 15000);
+    }
+    assert_recovers();
+    end_hosts();
+}
+
+/*
+ * Scenarios.
+ */
+
+static void start_and_forget(void)
+{
+    has_fencing = false;
+    active = start(others);
+    put_off_monitors();
+    active->managed.role = ROLE_STARTED;
+}
+
+static void run_on(struct host *host, const char *action)
+{
+    host->managed.calling = action;
+    retry_call(host);
+    await_operation(host);
+}
+
+static void assert_keeps_role(ovnha_msec ms)
+{
+    for (; ms > 0; ms -= 10) {
+        pass(10);
+        assert_ptr_equal(the_active(), active);
+        assert_true(others[0]->world.server[0].linked &&
+                    others[1]->world.server[0].linked);
+    }
+}
+
+static void active_node_hands_over_to_a_claim(void **state)
+{
+    (void)state;
+    start_and_forget();
+    toggle_ban(active);
+    pass(2000);
+    assert_ptr_not_equal(the_active(), active);
+    assert_recovers();
+}
+
+static void probe_beside_a_promotion_fails_nothing(void **state)
+{
+    (void)state;
+    start_and_forget();
+    active->managed.role = ROLE_PROMOTED;
+    run_on(others[0], "promote");
+    assert_ptr_equal(the_active(), others[0]);
+    run_on(active, "monitor");
+    assert_recovers();
+}
+
+static void promotion_waits_for_an_active_node_without_daemon(void **state)
+{
+    (void)state;
+    start_and_forget();
+    toggle_ban(active);
+    kill_helper(active);
+    assert_keeps_role(45000);
+    begin_helper(active);
+    pass(5000);
+    assert_ptr_not_equal(the_active(), active);
+    assert_recovers();
+}
+
+/* Pacemaker orders a promotion before any replica has learned of the maintenance. */
+static void node_in_maintenance_keeps_the_role(void **state)
+{
+    (void)state;
+    start_and_forget();
+    toggle_node_maintenance(active);
+    run_on(others[0], "promote");
+    run_on(others[0], "monitor");
+    assert_keeps_role(30000);
+    assert_null(promoted_host());
+    assert_true(others[0]->world.score < 0 && others[1]->world.score < 0);
+    assert_recovers();
+    assert_ptr_equal(the_active(), active);
+}
+
+static void node_without_a_cluster_keeps_the_role(void **state)
+{
+    (void)state;
+    start_and_forget();
+    toggle_node_maintenance(active);
+    stop_cluster(active);
+    assert_keeps_role(20000);
+    toggle_node_maintenance(active);
+    assert_keeps_role(10000);
+    kill_helper(others[0]);
+    begin_helper(others[0]);
+    assert_keeps_role(10000);
+    assert_recovers();
+}
+
+static void node_in_maintenance_fails_over_when_lost(void **state)
+{
+    (void)state;
+    start_and_forget();
+    toggle_node_maintenance(active);
+    pass(5000);
+    accept_all_losses();
+    power_off(active);
+    pass(1000);
+    assert_true(somebody_serves());
+}
+
+static void node_in_maintenance_is_read_only_without_quorum(void **state)
+{
+    (void)state;
+    start_and_forget();
+    toggle_node_maintenance(active);
+    pass(5000);
+    accept_all_losses();
+    cut_off(active);
+    pass(5000);
+    assert_ptr_not_equal(the_active(), active);
+}
+
+static void unpromoted_monitor_demotes_only_a_managed_instance(void **state)
+{
+    (void)state;
+    start_and_forget();
+    toggle_unmanaged(active);
+    run_on(active, "monitor");
+    assert_true(accepts_writes(active));
+    toggle_unmanaged(active);
+    run_on(active, "monitor");
+    assert_false(accepts_writes(active));
+    assert_recovers();
+}
+
+static void replicas_follow_without_a_notification(void **state)
+{
+    (void)state;
+    active = start(others);
+    others[1]->managed.is_left_alone = true;
+    toggle_ban(active);
+    pass(3000);
+    assert_true(ovnha_repl_is_current(&others[0]->helper->sync->record, others[1]->name));
+    assert_ptr_equal(the_active(), others[0]);
+}
+
+static void stop_does_not_repeat_a_failed_demote(void **state)
+{
+    (void)state;
+    start_and_forget();
+    is_in_maintenance = true;
+    assert_true(needs_demote(active));
+    active->lacks_processes = true;
+    run_on(active, "demote");
+    assert_true(active->world.server[0].active);
+    assert_false(needs_demote(active));
+    is_in_maintenance = active->lacks_processes = false;
+}
+
+static const struct CMUnitTest stories[] = {
+    STORY(active_node_hands_over_to_a_claim),
+    STORY(probe_beside_a_promotion_fails_nothing),
+    STORY(promotion_waits_for_an_active_node_without_daemon),
+    STORY(node_in_maintenance_keeps_the_role),
+    STORY(node_without_a_cluster_keeps_the_role),
+    STORY(node_in_maintenance_fails_over_when_lost),
+    STORY(node_in_maintenance_is_read_only_without_quorum),
+    STORY(unpromoted_monitor_demotes_only_a_managed_instance),
+    STORY(replicas_follow_without_a_notification),
+    STORY(stop_does_not_repeat_a_failed_demote),
+};
+
+const struct stories command_stories = {stories, sizeof stories / sizeof stories[0]};

@@ -221,9 +221,8 @@ static void promotion_waits_for_an_active_node_without_daemon(void **state)
     start_and_forget();
     toggle_ban(active);
     kill_helper(active);
-    assert_keeps_role(45000);
-    begin_helper(active);
-    pass(5000);
+    assert_keeps_role(25000);
+    pass(15000); /* the promote is skipped, and its notification starts a daemon */
     assert_ptr_not_equal(the_active(), active);
     assert_recovers();
 }
@@ -266,7 +265,7 @@ static void node_in_maintenance_fails_over_when_lost(void **state)
     pass(5000);
     accept_all_losses();
     power_off(active);
-    pass(1000);
+    pass(PROBE_TIMEOUT_MS + 1000); /* the simulated Corosync needs no time */
     assert_true(somebody_serves());
 }
 

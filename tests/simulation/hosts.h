@@ -186,6 +186,10 @@ bool is_reached(const struct host *from, const struct host *to);
 bool is_routed(const struct host *from, const struct host *to); /* without Corosync */
 /* manual_stories.c: the server that listens on a replication port, or NULL. */
 const struct model_server *find_listener(const char *method);
+/* Each would have blocked a job for a timeout.  That of a task delays the task instead.
+ */
+extern unsigned n_unanswered_probes;
+#define PROBE_TIMEOUT_MS 1200
 
 void begin_helper(struct host *host);
 void kill_helper(struct host *host);

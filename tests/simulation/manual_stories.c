@@ -12,7 +12,7 @@
 
 #define ACTION_MS 5000
 
-static unsigned n_unanswered_probes; /* each would have cost a timeout */
+unsigned n_unanswered_probes;
 
 static const struct host *find_host(const char *method)
 {
@@ -231,6 +231,8 @@ void a_failover_waits_for_no_probe(void **state)
     (void)state;
     n_unanswered_probes = 0;
     power_off(active);
+    pass(PROBE_TIMEOUT_MS / 2);
+    assert_true(somebody_serves());
     assert_all_is_well();
     assert_int_equal(n_unanswered_probes, 0);
 }

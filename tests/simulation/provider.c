@@ -577,14 +577,19 @@ MOCK(enum ovnha_result, ovnha_child_start, struct ovnha_child *child, const char
     if (socketpair(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0, fds) != 0) {
         abort();
     }
+    const unsigned before = n_unanswered_probes;
+
     work(fds[1], aux);
+    const int ms = n_unanswered_probes > before ? PROBE_TIMEOUT_MS : 1;
+
+    n_unanswered_probes = before;
     alarm(0); /* the time limit of a task */
     close(fds[1]);
     child->fd =
         fcntl(fds[0], F_DUPFD_CLOEXEC, QUORUM_FD + 1); /* above the simulated ones */
     close(fds[0]);
     if (is_watched) {
-        later(here, 1, end_child, (void *)(intptr_t)child->fd);
+        later(here, ms, end_child, (void *)(intptr_t)child->fd);
     }
     return OVNHA_OK;
 }

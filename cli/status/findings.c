@@ -403,7 +403,9 @@ static void judge_vip(const struct ovnha_overview *o, struct ovnha_findings *f)
 {
     const struct ovnha_cli_node *promoted = ovnha_cli_cluster_promoted(&o->cluster);
 
-    if (!o->vip[0] || !promoted) {
+    /* Pacemaker does not see the address of a node that serves outside the cluster. */
+    if (!o->vip[0] || !promoted ||
+        (!o->vip_node[0] && !promoted->online && !promoted->unclean)) {
         return;
     }
     if (!o->vip_node[0]) {

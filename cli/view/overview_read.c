@@ -628,6 +628,13 @@ enum ovnha_result ovnha_overview_take_report(struct ovnha_overview *overview,
             COPY(node->banned, json_string_value(constraint));
         }
     }
+    /* Its daemon ends with Corosync, but its servers may still answer the replicas. */
+    struct ovnha_overview_node *active =
+        ovnha_overview_node(overview, overview->cluster.record.active);
+
+    if (active && active->heard == OVNHA_HEARD_ABSENT) {
+        active->serving = flag(judged, "holder-serves");
+    }
     json_decref(report);
     return result;
 }

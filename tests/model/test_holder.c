@@ -4,7 +4,7 @@
  * A is active, and B is its replica.  Pacemaker can forget A's role at any moment, and
  * acts on outdated scores.  Heartbeats and probes are delayed.  The administrator can ban
  * A, put it in maintenance, unmanage the resource, and stop the cluster on A.  A's daemon
- * can freeze, and its host can be lost.  A run ends when B has the role.
+ * can freeze, and its host can be lost.
  *
  * The model assumes that B reads the current configuration before it judges, and that
  * A answers probes while it is writable.  It has no network partition. */

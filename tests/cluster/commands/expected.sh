@@ -6,13 +6,12 @@
 # In a maintenance, service must continue unless a command may have interrupted it, because Pacemaker does not finish
 # a move then.  Otherwise, a node that no command has taken out of service must be able to serve.
 
-# shellcheck disable=SC2154 # the test sets nodes, notify and needed; find_inverse sets inverse
+# shellcheck disable=SC2154 # the test sets nodes and needed; find_inverse sets inverse
 
 reset_expectation() {
 	pending=()        # the steps that undo the commands so far
 	affected=         # the nodes that may be out of service or out of date
 	interrupted=      # whether a command may have interrupted the service since it was last checked
-	address_may_stop= # Pacemaker stops a managed address while it knows of no promoted instance
 }
 
 is_pending() { # REGEX
@@ -48,11 +47,7 @@ note_step() { # STEP
 		;;
 	end_maintenance) ! is_pending start || interrupted=yes ;;
 	push) ! is_pending 'start|clear|unstandby|enable|enable_address' || interrupted=yes ;;
-	unmanage | resource_maintenance) address_may_stop=yes ;;
-	refresh | refresh_all) is_pending end_maintenance || address_may_stop=yes ;;
 	esac
-	# After a probe, Pacemaker plans a reload as a restart.  Only notifications delay that until it is aborted.
-	[[ $notify == true || $1 != @(set:*|unset:*|push) ]] || interrupted=yes
 	update_pending "$1"
 }
 
@@ -64,8 +59,7 @@ expected_client() {
 	if is_pending 'enable|enable_address'; then
 		return
 	elif in_maintenance; then
-		[[ ! $interrupted ]] || return 0
-		if [[ $address_may_stop ]]; then echo 'node.'; else echo outside; fi
+		[[ $interrupted ]] || echo outside
 	elif ! is_pending 'unstandby|clear|start' || ((${#unaffected} >= needed)); then
 		echo outside
 	fi
@@ -78,5 +72,5 @@ serves_as_expected() {
 	[[ $client ]] || return 0
 	is_served "$client" 8 || return
 	# A constraint or a returning node can still move the role when a replica gets in sync.
-	in_maintenance || is_pending clear || interrupted='' address_may_stop=''
+	in_maintenance || is_pending clear || interrupted=''
 }

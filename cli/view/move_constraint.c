@@ -65,6 +65,15 @@ static const char *promoted_role(const struct ovnha_cli_cluster *cluster)
 /* A preference for `to` changes nothing then: there is no more than INFINITY. */
 bool ovnha_cli_move_bars_others(const struct ovnha_cli_cluster *cluster, const char *to)
 {
+    for (size_t i = 0; i < cluster->n_resources; i++) {
+        const struct ovnha_cli_resource *one = &cluster->resource[i];
+
+        if (one->with_promoted &&
+            ovnha_cli_score(ovnha_cli_meta(one, "resource-stickiness")) >=
+                OVNHA_CLI_INFINITE) {
+            return true;
+        }
+    }
     for (size_t i = 0; i < cluster->n_locations; i++) {
         const struct ovnha_cli_location *one = &cluster->location[i];
 

@@ -33,7 +33,8 @@ bool ovnha_cli_move_xml(const struct ovnha_cli_cluster *cluster,
                         const char *until, char xml[OVNHA_CLI_MOVE_XML_SIZE]);
 
 /* Whether the move must ban all other nodes, because one of them is preferred with
- * INFINITY.  No node is then promoted if `to` fails. */
+ * INFINITY, by a constraint or by the stickiness of the virtual IP.  No node is then
+ * promoted if `to` fails. */
 bool ovnha_cli_move_bars_others(const struct ovnha_cli_cluster *cluster, const char *to);
 
 /* Formats an XPath that matches only the constraint with this rule. */

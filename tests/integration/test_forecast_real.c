@@ -33,6 +33,7 @@
     "<primitive id='" NAME "'" IP ">" SET("ip", ADDR) MORE "</primitive>"
 #define VIP(MORE) ADDRESS("vip", "fd00:0::1", MORE)
 #define UNMANAGED META("is-managed", "false")
+#define STICKY    META("resource-stickiness", "INFINITY")
 #define OTHER     "<primitive id='other'" DUMMY "/>"
 #define BALANCED  SET("listen_on_master_ip_only", "no")
 
@@ -247,6 +248,12 @@ static const struct test_case holds[] = {
          PINNED("cli-prefer-vip", "vip", "n1", "INFINITY")},
     {"a weak preference", .stranded = "",
      .constraints = FOLLOWS("vip") PINNED("p", "vip", "n1", "10")},
+    {"sticky", .stranded = "", .resources = VIP(STICKY)},
+    {"in a sticky group", .stranded = "",
+     .resources = "<group id='g'>" STICKY OTHER VIP("") "</group>",
+     .constraints = FOLLOWS("g"), .on_n1 = OTHER_RUNS},
+    {"sticky beside a bundle", .stranded = "", .layout = HOST_SCORES,
+     .resources = VIP(STICKY)},
     {"a strong preference",
      .stranded =
          "constraint p would move the virtual IP and the active role away from n3 "

@@ -24,4 +24,20 @@ void ovnha_replica_port_set(struct ovnha_server_facts *server,
 /* Returns "" if the port is closed, or its address is not known. */
 const char *ovnha_replica_port_address(const struct ovnha_server_facts *server);
 
+/* A replica, while the active node passes a replication port to another database. */
+struct ovnha_port_change_facts {
+    bool is_announced;
+    bool was_following; /* `is_following` of the last plan */
+    bool has_source, has_job, peer_serves;
+};
+
+struct ovnha_port_change_plan {
+    bool is_held;
+    bool is_following; /* until it has a source again */
+    bool disconnects, reconnects;
+};
+
+struct ovnha_port_change_plan
+ovnha_port_change_decide(const struct ovnha_port_change_facts *facts);
+
 #endif

@@ -16,6 +16,7 @@
 #include "agent/resident/sync.h"
 #include "libovnha/base/earlier.h"
 #include "libovnha/rules/connections.h"
+#include "libovnha/rules/replica_port.h"
 
 /* Replicas of earlier versions do not confirm. */
 #define CONFIRM_MS 8000
@@ -92,11 +93,6 @@ static bool is_announced(const struct resident *r)
     return active && active->state.present && active->beat.changes_ports;
 }
 
-static bool has_source(const struct resident *r)
-{
-    return ovnha_instance_facts(r)->memory.promoted[0];
-}
-
 static bool begin_job(struct resident *r, enum ovnha_action action)
 {
     return ovnha_resident_is_managed(r) &&
@@ -107,20 +103,23 @@ static bool begin_job(struct resident *r, enum ovnha_action action)
 void ovnha_pacemaker_follow_port_change(struct resident *r)
 {
     struct resident_calls *calls = &r->pacemaker->calls;
-    const bool must_hold = is_announced(r);
+    const struct ovnha_port_change_facts facts = {
+        .is_announced = is_announced(r),
+        .was_following = calls->follows_port_change,
+        .has_source = ovnha_instance_facts(r)->memory.promoted[0] != '\0',
+        .has_job = ovnha_pacemaker_job(r) != RESIDENT_IDLE,
+        .peer_serves = ovnha_resident_serving_peer(r) != NULL};
+    const struct ovnha_port_change_plan plan = ovnha_port_change_decide(&facts);
 
-    calls->is_held_for_ports = must_hold && !has_source(r);
-    calls->follows_port_change =
-        must_hold || (calls->follows_port_change &&
-                      (!has_source(r) || ovnha_pacemaker_job(r) != RESIDENT_IDLE));
-    if (!calls->follows_port_change || must_hold != has_source(r)) {
+    calls->is_held_for_ports = plan.is_held;
+    calls->follows_port_change = plan.is_following;
+    if (!plan.disconnects && !plan.reconnects) {
         calls->port_job_due = 0;
     } else if (ovnha_deadline_passed(calls->port_job_due, ovnha_now()) &&
                ovnha_resident_may_begin(r) &&
-               (must_hold || ovnha_resident_serving_peer(r)) &&
-               begin_job(r, must_hold ? OVNHA_LOAD_LATER : OVNHA_POST_PROMOTE)) {
+               begin_job(r, plan.disconnects ? OVNHA_LOAD_LATER : OVNHA_POST_PROMOTE)) {
         qb_log(LOG_NOTICE, "%s for a change of the active node's ports",
-               must_hold ? "disconnecting" : "reconnecting");
+               plan.disconnects ? "disconnecting" : "reconnecting");
         calls->port_job_due = ovnha_deadline_after(ovnha_now(), RETRY_MS);
     }
 }

@@ -29,6 +29,8 @@ static enum ovnha_outage_verdict judge_port(const struct ovnha_outage_facts *fac
         return OVNHA_STAY_LOAD;
     case OVNHA_FAULT_TLS:
         return OVNHA_STAY_TLS;
+    case OVNHA_FAULT_ROWS:
+        return OVNHA_STAY_ROWS;
     case OVNHA_FAULT_PATH:
     case OVNHA_FAULT_DIAGNOSED:
         break;
@@ -43,7 +45,7 @@ static enum ovnha_outage_verdict judge_port(const struct ovnha_outage_facts *fac
  * the replicas could not either. */
 static bool has_much_to_lose(const struct ovnha_port_use *port)
 {
-    return port->fault == OVNHA_FAULT_TLS ||
+    return port->fault == OVNHA_FAULT_TLS || port->fault == OVNHA_FAULT_ROWS ||
            (port->has_live &&
             (port->fault == OVNHA_FAULT_PATH || port->fault == OVNHA_FAULT_LOAD));
 }

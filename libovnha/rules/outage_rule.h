@@ -15,6 +15,7 @@ enum ovnha_fault {
     OVNHA_FAULT_TLS,       /* this node's files do not explain it */
     OVNHA_FAULT_LOAD,      /* the clients would take it along */
     OVNHA_FAULT_ADDRESS,   /* the virtual IP is not on this node */
+    OVNHA_FAULT_ROWS,      /* in the Connection or SSL table, which all nodes share */
 };
 
 struct ovnha_port_use {
@@ -36,6 +37,7 @@ enum ovnha_outage_verdict {
     OVNHA_NO_OUTAGE,
     OVNHA_STAY_LOAD,
     OVNHA_STAY_TLS,
+    OVNHA_STAY_ROWS,
     OVNHA_STAY_NEW,
     OVNHA_STAY_CLIENTS,
     OVNHA_STAY_ADDRESS,

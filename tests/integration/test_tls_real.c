@@ -154,6 +154,91 @@ static void expiry_is_that_of_the_certificate_in_use(void **state)
     assert_string_equal(ovnha_tls_first_end(&params, later()).file, "a.pem");
 }
 
+/* The server has a loopback port that it has chosen itself, in $PORT. */
+static int start_server(void **state)
+{
+    char port[8] = "";
+
+    (void)state;
+    shell("export OVS_RUNDIR=$PWD ssl=db:OVN_Northbound,SSL\n"
+          "ovsdb-tool create nb.db /usr/share/ovn/ovn-nb.ovsschema\n"
+          "PATH=$PATH:/usr/sbin ovsdb-server nb.db --detach --no-chdir --pidfile=nb.pid "
+          "--log-file=nb.log -vsyslog:off --remote=punix:nb.sock "
+          "--remote=db:OVN_Northbound,NB_Global,connections "
+          "--private-key=$ssl,private_key --certificate=$ssl,certificate "
+          "--ca-cert=$ssl,ca_cert\n"
+          "ovn-nbctl --db=unix:$PWD/nb.sock set-connection ptcp:0:127.0.0.1 -- "
+          "set NB_Global . external_ids:ovnha-ovndb-generation=g\n"
+          "until grep -oP 'listening on port \\K.*' nb.log >port; do sleep 0.1; done");
+    FILE *file = fopen("port", "r");
+
+    assert_non_null(file);
+    assert_int_equal(fscanf(file, "%7s", port), 1);
+    fclose(file);
+    return setenv("PORT", port, 1);
+}
+
+static int stop_server(void **state)
+{
+    (void)state;
+    shell("kill -KILL $(<nb.pid)");
+    return 0;
+}
+
+#define PLAIN  " ptcp:$PORT:127.0.0.1"
+#define SECURE " pssl:$PORT:127.0.0.1"
+
+static void a_probe_follows_the_rows(void **state)
+{
+    static const struct {
+        const char *command;
+        enum ovnha_protocol tried, found;
+        enum ovnha_attempt attempt;
+        bool is_faulty;
+    } steps[] = {
+        {"set-connection" PLAIN, OVNHA_TCP, OVNHA_TCP, OVNHA_ATTEMPT_SERVED, false},
+        {"set-connection" SECURE, OVNHA_SSL, OVNHA_SSL, OVNHA_ATTEMPT_TLS_FAILED, false},
+        {"set-ssl $PWD/{a.key,a.pem,root.pem}", OVNHA_TCP, OVNHA_SSL, OVNHA_ATTEMPT_NONE,
+         false},
+        {"show", OVNHA_SSL, OVNHA_SSL, OVNHA_ATTEMPT_SERVED, false},
+        {"set-connection" PLAIN SECURE, OVNHA_SSL, OVNHA_TCP, OVNHA_ATTEMPT_NONE, true},
+        {"set-connection" PLAIN, OVNHA_SSL, OVNHA_TCP, OVNHA_ATTEMPT_NONE, false},
+        {"set-connection ptcp:$PORT:127.0.0.2", OVNHA_TCP, OVNHA_TCP,
+         OVNHA_ATTEMPT_FAILED, true},
+        {"del-connection", OVNHA_TCP, OVNHA_TCP, OVNHA_ATTEMPT_FAILED, true},
+    };
+    static const struct ovnha_params params = {
+        .settings = {.resource = "ovndb",
+                     .master_ip = "127.0.0.1",
+                     .n_dbs = 1,
+                     .db = {{.database = &ovnha_databases[0], .protocol = OVNHA_TCP}}}};
+    char method[OVNHA_METHOD_SIZE], local[64];
+    const char *port = getenv("PORT");
+    const struct ovnha_client_probe probe = {
+        .params = &params,
+        .method = method,
+        .port = port ? (uint16_t)strtoul(port, NULL, 10) : 0,
+        .local = {local},
+        .generation = "g"};
+
+    (void)state;
+    snprintf(local, sizeof local, "unix:%s/nb.sock", directory);
+    for (size_t i = 0; i < sizeof steps / sizeof steps[0]; i++) {
+        struct ovnha_probe_result result = {.rows.is_known = false};
+
+        setenv("COMMAND", steps[i].command, 1);
+        shell("eval ovn-nbctl --db=unix:$PWD/nb.sock $COMMAND");
+        ovnha_method_active(method, steps[i].tried, "127.0.0.1", probe.port);
+        /* A busy machine can exceed the time limit for the rows. */
+        for (int n = 0; n < 20 && !result.rows.is_known; n++) {
+            ovnha_client_probe(&probe, later(), &result);
+        }
+        assert_int_equal(result.rows.protocol, steps[i].found);
+        assert_int_equal(result.attempt, steps[i].attempt);
+        assert_int_equal(result.rows.is_faulty, steps[i].is_faulty);
+    }
+}
+
 /* Which line a rejected client logs depends on a race with the server, so a script
  * repeats each of them. */
 static void a_rejection_is_recognized_without_its_alert(void **state)
@@ -172,6 +257,15 @@ static void a_rejection_is_recognized_without_its_alert(void **state)
          OVNHA_ATTEMPT_FAILED, false, false},
         {"a.pem", "SSL_write: system error (Broken pipe)", OVNHA_ATTEMPT_FAILED, false,
          false},
+        {"a.pem", "TLSv1.1 protocol is deprecated", OVNHA_ATTEMPT_FAILED, false, false},
+        {"a.pem",
+         "TLSv1.1 protocol is deprecated\nTIME|00002|stream_ssl|WARN|"
+         "SSL_connect: error:0A000086:SSL routines::certificate verify failed",
+         OVNHA_ATTEMPT_TLS_FAILED, false, false},
+        {"a.pem",
+         "TLSv1.1 protocol is deprecated\nTIME|00002|stream_ssl|ERR|"
+         "Private key must be configured to use SSL",
+         OVNHA_ATTEMPT_TLS_FAILED, true, false},
         {"chain.pem",
          "SSL_connect: error:0A000086:SSL routines::certificate verify failed",
          OVNHA_ATTEMPT_TLS_FAILED, false, true},
@@ -266,6 +360,8 @@ int main(void)
         cmocka_unit_test(the_chain_ends_with_its_first_link),
         cmocka_unit_test(defects_are_those_that_a_peer_finds),
         cmocka_unit_test(expiry_is_that_of_the_certificate_in_use),
+        cmocka_unit_test_setup_teardown(a_probe_follows_the_rows, start_server,
+                                        stop_server),
         cmocka_unit_test(a_rejection_is_recognized_without_its_alert),
         cmocka_unit_test_setup(a_certificate_that_arrives_during_the_check_is_not_loaded,
                                start_process),

@@ -5,14 +5,22 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <unistd.h>
 
 #include <ovnha/ovsdb.h>
 #include <ovnha/spawn.h>
+#include <ovnha/text.h>
 
 #include "agent/host/checks/tls_verify.h"
+#include "agent/host/database/ask.h"
 #include "agent/host/service/words.h"
+#include "libovnha/base/json_member.h"
+#include "libovnha/rules/connections.h"
 
 #define VERIFY_MS 6000
+
+/* A busy local server must not make the attempt overdue. */
+#define ROWS_MS 500
 
 static const struct ovnha_database *database_of(const struct ovnha_client_probe *probe)
 {
@@ -35,6 +43,7 @@ static enum ovnha_result ask_over_tcp(const struct ovnha_client_probe *probe,
 }
 
 static enum ovnha_result run_client(const struct ovnha_client_probe *probe,
+                                    const struct ovnha_tls_files *tls,
                                     const char *transaction,
                                     struct ovnha_spawn_result *ran, ovnha_msec deadline,
                                     struct ovnha_err *err)
@@ -42,7 +51,7 @@ static enum ovnha_result run_client(const struct ovnha_client_probe *probe,
     struct ovnha_words words = {0};
 
     ovnha_words_add_list(&words, "ovsdb-client -vsyslog:off --no-leader-only");
-    ovnha_words_add_tls_files(&words, &probe->params->tls[probe->db]);
+    ovnha_words_add_tls_files(&words, tls);
     ovnha_words_add_tls_settings(&words, &probe->params->options);
     ovnha_words_add(&words, "transact");
     ovnha_words_add(&words, "%s", probe->method);
@@ -67,6 +76,18 @@ static bool is_from(const char *error, const char *call)
     return strncmp(error, call, strlen(call)) == 0;
 }
 
+/* Skips notices, such as that a protocol is deprecated. */
+static const char *find_tls_error(const char *output)
+{
+    const char *line = strstr(output, "|stream_ssl|");
+
+    while (line && !is_from(line, "|stream_ssl|ERR|") &&
+           !is_from((char *)memrchr(line, '|', strcspn(line, "\n")), "|SSL_")) {
+        line = strstr(line + 1, "|stream_ssl|");
+    }
+    return line;
+}
+
 /* The last line of ovsdb-client names only an errno value.  OpenSSL's reason is at the
  * end of a log line before it, and begins with the call that met it.  Any other reason
  * comes from loading the files.
@@ -78,7 +99,7 @@ static bool is_from(const char *error, const char *call)
 static void judge_tls_error(const char *output, const struct ovnha_tls_files *tls,
                             struct ovnha_probe_result *out)
 {
-    const char *line = strstr(output, "|stream_ssl|");
+    const char *line = find_tls_error(output);
 
     if (!line) {
         return;
@@ -101,6 +122,7 @@ static void judge_tls_error(const char *output, const struct ovnha_tls_files *tl
 }
 
 static enum ovnha_result ask_over_tls(const struct ovnha_client_probe *probe,
+                                      const struct ovnha_tls_files *tls,
                                       json_t *operations, json_t **results,
                                       ovnha_msec deadline, struct ovnha_probe_result *out)
 {
@@ -109,14 +131,14 @@ static enum ovnha_result ask_over_tls(const struct ovnha_client_probe *probe,
     char *text = json_dumps(request, JSON_COMPACT);
     struct ovnha_spawn_result ran;
     const enum ovnha_result result =
-        text ? run_client(probe, text, &ran, deadline, &out->err) : OVNHA_ERR_SYSTEM;
+        text ? run_client(probe, tls, text, &ran, deadline, &out->err) : OVNHA_ERR_SYSTEM;
 
     if (result == OVNHA_OK) {
         const char *reply = strstr(ran.output, "[{");
 
         *results = reply ? json_loads(reply, JSON_DISABLE_EOF_CHECK, NULL) : NULL;
     } else if (result == OVNHA_ERR_REFUSED) {
-        judge_tls_error(ran.output, &probe->params->tls[probe->db], out);
+        judge_tls_error(ran.output, tls, out);
     }
     free(text);
     json_decref(request);
@@ -136,15 +158,21 @@ static json_t *make_query(const struct ovnha_client_probe *probe)
         probe->generation);
 }
 
-void ovnha_client_probe(const struct ovnha_client_probe *probe, ovnha_msec deadline,
-                        struct ovnha_probe_result *out)
+static enum ovnha_protocol protocol_of(const struct ovnha_client_probe *probe)
+{
+    return strncmp(probe->method, "ssl:", 4) == 0 ? OVNHA_SSL : OVNHA_TCP;
+}
+
+static void attempt(const struct ovnha_client_probe *probe,
+                    const struct ovnha_tls_files *tls, ovnha_msec deadline,
+                    struct ovnha_probe_result *out)
 {
     json_t *operations = make_query(probe), *results = NULL;
 
-    *out = (struct ovnha_probe_result){.attempt = OVNHA_ATTEMPT_FAILED};
+    out->attempt = OVNHA_ATTEMPT_FAILED;
     const enum ovnha_result result =
-        strncmp(probe->method, "ssl:", 4) == 0
-            ? ask_over_tls(probe, operations, &results, deadline, out)
+        protocol_of(probe) == OVNHA_SSL
+            ? ask_over_tls(probe, tls, operations, &results, deadline, out)
             : ask_over_tcp(probe, operations, &results, deadline, &out->err);
 
     if (result == OVNHA_ERR_MISSING) {
@@ -159,4 +187,124 @@ void ovnha_client_probe(const struct ovnha_client_probe *probe, ovnha_msec deadl
     }
     json_decref(operations);
     json_decref(results);
+}
+
+/*
+ * The rows.
+ */
+
+/* The results for the Connection and SSL tables of the local database `i`, or NULL. */
+static json_t *read_tables(const struct ovnha_client_probe *probe, size_t i)
+{
+    json_t *tables = NULL;
+
+    if (probe->local[i] &&
+        ovnha_ask_database(
+            probe->local[i], probe->params->settings.db[i].database->schema,
+            json_pack("[{s:s,s:s,s:[]},{s:s,s:s,s:[]}]", "op", "select", "table",
+                      "Connection", "where", "op", "select", "table", "SSL", "where"),
+            &tables, ovnha_deadline_after(ovnha_now(), ROWS_MS), NULL) == OVNHA_OK) {
+        return tables;
+    }
+    json_decref(tables);
+    return NULL;
+}
+
+/* The protocols in which rows open the port on the virtual IP, a bit for each. */
+static unsigned find_protocols(const struct ovnha_client_probe *probe, json_t *tables)
+{
+    json_t *rows = json_object_get(json_array_get(tables, 0), "rows");
+    struct ovnha_connection wanted = {.is_listener = true, .port = probe->port}, row;
+    unsigned protocols = 0;
+
+    ovnha_text_copy(wanted.addr, sizeof wanted.addr, probe->params->settings.master_ip);
+    for (size_t i = 0; i < json_array_size(rows); i++) {
+        ovnha_connection_parse(json_array_get(rows, i), &row);
+        protocols |= ovnha_connections_overlap(&row, &wanted) ? 1U << row.protocol : 0;
+    }
+    return protocols;
+}
+
+static bool is_claimed_by_another_database(const struct ovnha_client_probe *probe)
+{
+    bool is_claimed = false;
+
+    for (size_t i = 0; i < probe->params->settings.n_dbs && !is_claimed; i++) {
+        json_t *tables = i != probe->db ? read_tables(probe, i) : NULL;
+
+        is_claimed = find_protocols(probe, tables) != 0;
+        json_decref(tables);
+    }
+    return is_claimed;
+}
+
+static const char *find_file(const json_t *ssl, const char *column,
+                             struct ovnha_probe_result *out)
+{
+    const char *path = ovnha_json_string_or_empty(ssl, column);
+
+    if (!out->rows.lacks_files &&
+        (!path[0] || (path[0] == '/' && access(path, F_OK) != 0))) {
+        out->rows.lacks_files = true;
+        ovnha_fail(
+            &out->err, OVNHA_ERR_MISSING,
+            "the %s '%.120s' of the SSL table does not exist: install it, or run set-ssl",
+            column, path);
+    }
+    return path;
+}
+
+/* As in the server, the parameters override the SSL row.  *tls may point into `tables`.
+ */
+static void judge_rows(const struct ovnha_client_probe *probe, json_t *tables,
+                       struct ovnha_tls_files *tls, struct ovnha_probe_result *out)
+{
+    const enum ovnha_protocol configured = probe->params->settings.db[probe->db].protocol;
+    const json_t *ssl =
+        json_array_get(json_object_get(json_array_get(tables, 1), "rows"), 0);
+    const unsigned protocols = find_protocols(probe, tables);
+    struct ovnha_port_rows *rows = &out->rows;
+
+    rows->is_known = true;
+    if (protocols == 1U << OVNHA_TCP || protocols == 1U << OVNHA_SSL) {
+        rows->protocol = protocols == 1U << OVNHA_SSL ? OVNHA_SSL : OVNHA_TCP;
+    } else {
+        rows->protocol = protocols ? configured : protocol_of(probe);
+        rows->is_faulty = true;
+    }
+    if (rows->protocol != OVNHA_SSL) {
+        return;
+    }
+    rows->uses_ssl_row = configured != OVNHA_SSL ||
+                         *ovnha_json_string_or_empty(ssl, "ssl_protocols") ||
+                         *ovnha_json_string_or_empty(ssl, "ssl_ciphers") ||
+                         *ovnha_json_string_or_empty(ssl, "ssl_ciphersuites");
+    if (configured != OVNHA_SSL) {
+        tls->privkey = find_file(ssl, "private_key", out);
+        tls->cert = find_file(ssl, "certificate", out);
+        tls->cacert = find_file(ssl, "ca_cert", out);
+    }
+}
+
+void ovnha_client_probe(const struct ovnha_client_probe *probe, ovnha_msec deadline,
+                        struct ovnha_probe_result *out)
+{
+    json_t *tables = probe->is_relay ? NULL : read_tables(probe, probe->db);
+    struct ovnha_tls_files tls = probe->params->tls[probe->db];
+
+    *out = (struct ovnha_probe_result){
+        .rows.protocol = probe->params->settings.db[probe->db].protocol};
+    if (tables) {
+        judge_rows(probe, tables, &tls, out);
+    }
+    if (out->rows.lacks_files) {
+        out->attempt = OVNHA_ATTEMPT_TLS_FAILED;
+    } else if (probe->is_relay || out->rows.protocol == protocol_of(probe)) {
+        attempt(probe, &tls, deadline, out);
+    }
+    if (tables && ovnha_attempt_has_failed(out->attempt) &&
+        is_claimed_by_another_database(probe)) {
+        out->rows.is_faulty = true;
+    }
+    json_decref(tables);
 }

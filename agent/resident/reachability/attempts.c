@@ -49,8 +49,13 @@ static void start(struct resident *r, struct resident_port *port)
     struct ovnha_client_probe probe = {.params = &r->context->params,
                                        .db = port->db,
                                        .method = port->method,
+                                       .port = port->number,
+                                       .is_relay = port->is_relay,
                                        .generation = r->reachability->generation};
 
+    for (size_t i = 0; i < probe.params->settings.n_dbs; i++) {
+        probe.local[i] = ovnha_context_socket(r->context, i);
+    }
     port->attempts.started_at = ovnha_now();
     if (ovnha_task_start(&port->attempts.task, &attempt_task, &probe, NULL) != OVNHA_OK) {
         port->attempts.last.attempt = OVNHA_ATTEMPT_NONE;
@@ -65,7 +70,7 @@ static ovnha_msec interval(const struct resident_port *port)
     const ovnha_msec failing_ms =
         attempts->failing_since ? attempts->started_at - attempts->failing_since : 0;
 
-    if (!is_useless || failing_ms < EVERY_MS) {
+    if (!is_useless || port->rows.lacks_files || failing_ms < EVERY_MS) {
         return EVERY_MS;
     }
     return failing_ms < RARELY_MS ? failing_ms : RARELY_MS;
@@ -115,7 +120,14 @@ static void learn(struct resident *r, struct resident_port *port)
     set_reach(r, port,
               ovnha_reach_after(&own, ovnha_resident_may_acknowledge(r), is_refuted));
     if (last->attempt == OVNHA_ATTEMPT_SERVED) {
-        port->is_rejected = false;
+        r->reachability->is_unsaved |= port->has_new_protocol;
+        port->is_rejected = port->has_new_protocol = port->has_inherited_reach = false;
+    } else if (last->rows.lacks_files) {
+        port->is_rejected = true;
+        port->rejection = last->err;
+        port->rejected_stamp = last->tls_stamp;
+    } else if (last->attempt == OVNHA_ATTEMPT_TLS_FAILED && port->has_inherited_reach) {
+        set_reach(r, port, OVNHA_REACH_NEVER); /* the clients may have another CA */
     } else if (last->attempt == OVNHA_ATTEMPT_TLS_FAILED && !port->is_relay) {
         port->is_rejected = port->reach == OVNHA_REACH_LOST ||
                             (port->reach != OVNHA_REACH_NEVER &&

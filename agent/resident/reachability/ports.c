@@ -14,24 +14,33 @@ bool ovnha_port_is_tls(const struct resident_port *port)
     return strncmp(port->method, "ssl:", 4) == 0;
 }
 
+/* Reports and the file are by method, so attempts in another protocol never count. */
+void ovnha_port_set_protocol(const struct resident *r, struct resident_port *port,
+                             enum ovnha_protocol protocol)
+{
+    const json_t *file = r->reachability->reached;
+
+    ovnha_method_active(port->method, protocol, r->context->params.settings.master_ip,
+                        port->number);
+    const enum ovnha_reach stored =
+        ovnha_reach_parse(json_object_get(json_object_get(file, "ports"), port->method));
+
+    port->has_inherited_reach = stored == OVNHA_REACH_NEVER;
+    port->reach = port->has_inherited_reach ? port->reach : stored;
+    port->was_used |=
+        json_is_true(json_object_get(json_object_get(file, "used"), port->method));
+}
+
 void ovnha_ports_add(struct resident *r, size_t db, enum ovnha_protocol protocol,
                      uint16_t number, bool is_relay)
 {
-    const char *address = r->context->params.settings.master_ip;
-
-    if (!number || !address[0]) {
+    if (!number || !r->context->params.settings.master_ip[0]) {
         return;
     }
     struct resident_port *port = &r->reachability->port[r->reachability->n_ports++];
 
     *port = (struct resident_port){.db = db, .number = number, .is_relay = is_relay};
-    ovnha_method_active(port->method, protocol, address, number);
-    const json_t *file = r->reachability->reached;
-
-    port->reach =
-        ovnha_reach_parse(json_object_get(json_object_get(file, "ports"), port->method));
-    port->was_used =
-        json_is_true(json_object_get(json_object_get(file, "used"), port->method));
+    ovnha_port_set_protocol(r, port, protocol);
 }
 
 void ovnha_ports_load(struct resident *r)

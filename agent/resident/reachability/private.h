@@ -61,8 +61,11 @@ struct resident_port {
     uint16_t number;
     bool is_relay;
     char method[OVNHA_METHOD_SIZE];
+    struct ovnha_port_rows rows; /* when they were last read */
+    bool has_new_protocol;       /* in which this node has not been served yet */
     enum ovnha_reach reach;
-    bool is_rejected; /* this node's TLS files do not fit those of the others */
+    bool has_inherited_reach; /* it proves the path, but not this protocol */
+    bool is_rejected;         /* this node's TLS files do not fit those of the others */
     struct ovnha_err rejection;
     uint64_t rejected_stamp; /* of those files */
     ovnha_msec lost_at;      /* its reach has fallen from OVNHA_REACH_REMOTE; or 0 */
@@ -121,6 +124,8 @@ void ovnha_ports_save(struct resident *r);
 /* Does nothing if `number` is 0. */
 void ovnha_ports_add(struct resident *r, size_t db, enum ovnha_protocol protocol,
                      uint16_t number, bool is_relay);
+void ovnha_port_set_protocol(const struct resident *r, struct resident_port *port,
+                             enum ovnha_protocol protocol);
 bool ovnha_port_is_tls(const struct resident_port *port);
 
 /* relay_port.c */

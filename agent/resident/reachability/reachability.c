@@ -54,6 +54,26 @@ static const char *served_generation(const struct resident *r)
                : "";
 }
 
+static void follow_rows(const struct resident *r, struct resident_port *port)
+{
+    if (!port->attempts.last.rows.is_known) {
+        return;
+    }
+    if (port->rows.lacks_files && !port->attempts.last.rows.lacks_files) {
+        port->is_rejected = false;
+    }
+    port->rows = port->attempts.last.rows;
+    if (ovnha_port_is_tls(port) != (port->rows.protocol == OVNHA_SSL)) {
+        ovnha_attempts_reset(port);
+        ovnha_watch_restart(r, port); /* notes its last clients */
+        ovnha_verdict_reset(port);
+        ovnha_port_set_protocol(r, port, port->rows.protocol);
+        port->has_new_protocol = true;
+        port->is_rejected = false;
+        port->lost_at = 0;
+    }
+}
+
 void ovnha_reachability_run(struct resident *r)
 {
     struct resident_reachability *self = r->reachability;
@@ -68,6 +88,7 @@ void ovnha_reachability_run(struct resident *r)
     }
     for (size_t i = 0; i < self->n_ports && generation[0]; i++) {
         ovnha_attempts_run(r, &self->port[i]);
+        follow_rows(r, &self->port[i]);
     }
     if (ovnha_resident_phase(r) == RESIDENT_SERVING) {
         ovnha_verdicts_update(r);

@@ -133,7 +133,9 @@ static bool successor_needs_relay(const struct resident *r)
     const struct resident_port *last =
         &self->port[self->n_ports > 0 ? self->n_ports - 1 : 0];
 
-    if (self->n_ports == 0 || !last->is_relay || !last->was_used) {
+    if (self->n_ports == 0 || !last->is_relay ||
+        (!last->was_used &&
+         (last->verdict.is_spare || last->verdict.fault != OVNHA_FAULT_DIAGNOSED))) {
         return false;
     }
     for (size_t i = 0; i < self->n_ports; i++) {
@@ -219,6 +221,8 @@ const char *ovnha_reachability_reason_to_stay(const struct resident *r)
         return "a server or relay is busy or at its limit, and a move would only make all clients load again";
     case OVNHA_STAY_TLS:
         return "another node may have the same TLS fault, and then neither clients nor replicas could reconnect";
+    case OVNHA_STAY_ROWS:
+        return "every node has the same Connection and SSL rows: check them with get-connection and get-ssl";
     case OVNHA_STAY_NEW:
         return "it has just been promoted, and the network may still be following the "
                "virtual IP";

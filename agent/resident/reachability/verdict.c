@@ -185,6 +185,9 @@ static void gather(const struct resident *r, struct resident_port *port,
                                           .was_served = verdict->was_served};
     const bool has_failed = ovnha_attempt_has_failed(facts->own.attempt);
 
+    if (port->rows.lacks_files && facts->own.reach == OVNHA_REACH_NEVER) {
+        facts->own.reach = OVNHA_REACH_LOCAL; /* no earlier success is needed as proof */
+    }
     facts->is_exhausted = (has_failed || facts->is_busy) && is_exhausted(r, port);
     facts->lacks_listener = has_failed && lacks_listener(r, port);
     verdict->has_tls_failure = facts->own.attempt == OVNHA_ATTEMPT_TLS_FAILED;
@@ -207,6 +210,17 @@ static void gather(const struct resident *r, struct resident_port *port,
  * The verdicts.
  */
 
+/* A gate follows a change of the rows only at the next monitor. */
+static bool may_be_due_to_rows(const struct resident_port *port,
+                               const struct ovnha_service_facts *facts)
+{
+    const bool fails_here =
+        ovnha_attempt_has_failed(port->attempts.last.attempt) && !facts->lacks_listener;
+
+    return port->rows.is_faulty || (port->has_new_protocol && fails_here) ||
+           (port->rows.uses_ssl_row && (fails_here || port->verdict.has_tls_failure));
+}
+
 static enum ovnha_fault find_fault(const struct resident *r,
                                    const struct resident_port *port,
                                    const struct ovnha_service_facts *facts)
@@ -216,6 +230,9 @@ static enum ovnha_fault find_fault(const struct resident *r,
     }
     if (facts->is_exhausted || facts->is_busy) {
         return OVNHA_FAULT_LOAD;
+    }
+    if (may_be_due_to_rows(port, facts)) {
+        return OVNHA_FAULT_ROWS;
     }
     /* No node can see what its peers' servers hold, and certificates expire together. */
     const bool may_have_expired = ovnha_pacemaker_may_hold_expired(r);
@@ -246,7 +263,7 @@ static void judge_port(const struct resident *r, struct resident_port *port)
 {
     struct resident_verdict *verdict = &port->verdict;
     const bool was_confirmed = verdict->is_confirmed;
-    const bool lacked_address = verdict->fault == OVNHA_FAULT_ADDRESS;
+    const enum ovnha_fault before = verdict->fault;
     struct ovnha_service_facts facts;
 
     gather(r, port, &facts);
@@ -254,8 +271,10 @@ static void judge_port(const struct resident *r, struct resident_port *port)
     const bool fails = verdict->state == OVNHA_PORT_NOT_SERVED;
 
     verdict->fault = fails ? find_fault(r, port, &facts) : OVNHA_FAULT_NONE;
-    /* The attempts that failed without the virtual IP say nothing once it is back. */
-    if (lacked_address && verdict->fault != OVNHA_FAULT_ADDRESS) {
+    /* Attempts that failed without the virtual IP, or with other rows, say nothing now.
+     */
+    if ((before == OVNHA_FAULT_ADDRESS || before == OVNHA_FAULT_ROWS) &&
+        verdict->fault != before) {
         verdict->failed_since = 0;
     }
     verdict->is_confirmed =
